@@ -109,7 +109,6 @@ func TestOlderLogAndBack(t *testing.T) {
 	secrets, err := os.ReadFile(filepath.Join(string(first), "secrets.json"))
 	check(t, err)
 	write(t, second, "secrets.json", string(secrets))
-	nodes := []apiNode{a, openAPINode(t, second, o, "b")}
 	swap := func(out, in string) {
 		nats.Kill()
 		check(t, os.CopyFS(filepath.Join(copies, out), os.DirFS(nats.Dir())), os.RemoveAll(nats.Dir()))
@@ -128,6 +127,9 @@ func TestOlderLogAndBack(t *testing.T) {
 		}
 	}
 	poll.For(t, repeatTopUp(a, http.StatusCreated))
+	check(t, a.Node.Close()) // else its cache of recent events would hide the loss from the views
+	a = openAPINode(t, first, o, "a")
+	nodes := []apiNode{a, openAPINode(t, second, o, "b")}
 	var available int64
 	check(t, a.Node.Ledger.View(t.Context(), "m", func(m *domain.Merchant) { available = m.Wallet.Available }))
 	balance := `"` + ledgertest.CNY(available).Amount() + `"`
@@ -179,10 +181,15 @@ func TestStartOnAnOlderLogDiscardsNothing(t *testing.T) {
 	s, fake, _ := onKurrent(t, h)
 	o := node.Options{Store: datadir.Engine{Address: fake.URL()}, Serves: true}
 	s.shops("kept")
-	older := fake.Copy()
-	s.shops("lost")
 	check(t, s.Node.Close())
-	check(t, open(t, h, o).Node.Close(), os.RemoveAll(h.Checkpoints()))
+	older, signed := fake.Copy(), filepath.Join(t.TempDir(), "checkpoints")
+	check(t, os.CopyFS(signed, os.DirFS(h.Checkpoints())))
+	s = open(t, h, o)
+	s.shops("lost")
+	poll.For(t, s.MarkIsCurrent(h))
+	check(t, s.Node.Close())
+	check(t, open(t, h, o).Node.Close()) // a start notes where the log ends
+	check(t, os.RemoveAll(h.Checkpoints()), os.Rename(signed, h.Checkpoints()))
 
 	fake.Restore(older)
 	if _, err := node.Open(t.Context(), h, o); !errors.Is(err, history.ErrLogBehind) {
