@@ -51,7 +51,8 @@ func (o *outcome) into(known []entry) []entry {
 
 // apply counts a patch and returns its outcome.
 func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
-	p = p.withoutShownBlock()
+	mayAdd := !p.keeps("total")
+	p = p.keepingUnreadable()
 	m, no := &b.done, p.Facts.ID
 	var stored *record
 	if b.Staff == "" {
@@ -75,7 +76,10 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 		p.Facts.Version, p.Facts.ChangedAt = rival.Version, rival.ChangedAt
 	}
 	switch {
-	case stored == nil && p.keeps("total") && p.Unreadable: // there is nothing to block
+	case stored == nil && p.keeps("total") && len(p.Unreadable) > 0:
+		if mayAdd {
+			out.next.facts = b.placeholder(p, shown)
+		}
 		return out, nil
 	case stored == nil && p.keeps("total"):
 		m.Unknown = append(m.Unknown, no)
@@ -83,7 +87,7 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	case rival != nil && b.older(&p.Facts, &rival.OrderFacts):
 		m.Older++
 		return out, nil
-	case out.at < 0 && stored == nil:
+	case stored == nil && (out.at < 0 || shown.isPlaceholder()):
 		m.Added++
 	default:
 		m.Replaced++
@@ -96,7 +100,7 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if err != nil {
 		return out, err
 	}
-	kept = kept || corrected != p
+	kept = kept || corrected != p || b.outranks(shown)
 	if kept {
 		m.Protected = append(m.Protected, no)
 	}
@@ -112,7 +116,7 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	}
 	next.Uncorrected = b.uncorrected(p, stored, next)
 	next.setBlock(b.blockAfter(p, shown))
-	changed = changed || next.State != shown.State
+	changed = changed || !reflect.DeepEqual(next.Block, shown.Block)
 	if b.Staff != "" && !changed && next.Item == stored.Item && reflect.DeepEqual(next.Uncorrected, stored.Uncorrected) {
 		return out, nil
 	}

@@ -36,9 +36,10 @@ type Patch struct {
 	Digest string
 	// Correction marks a change by hand. What it changes outlasts updates that repeat the earlier value.
 	Correction bool
-	// Unreadable means that the source has facts of the order that could not be read. The order is
-	// then in the state domain.OrderUnreadable until its next update.
-	Unreadable bool
+	// Unreadable names, like Keep, the facts that the source has but that could not be read. They keep
+	// their stored value, and the order is in the state domain.OrderUnreadable until an update that is
+	// not older states them. With "total", an order that is not stored is added with nothing but that state.
+	Unreadable []string
 }
 
 // record is an order as it is stored. Its total is before refunds.

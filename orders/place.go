@@ -44,7 +44,8 @@ func place(known []entry, merchant string, same func(*domain.OrderFacts) bool) (
 		switch {
 		case e.merchant == merchant:
 			own = i
-		case e.facts != nil && (merchant == "" || e.merchant == "") && same(cmp.Or(e.facts.Platform, e.facts).orderFacts()):
+		case e.facts == nil, merchant != "" && e.merchant != "":
+		case e.facts.isPlaceholder(), same(cmp.Or(e.facts.Platform, e.facts).orderFacts()):
 			alike = i
 			count++
 		}

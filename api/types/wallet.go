@@ -134,7 +134,7 @@ type OrderMerge struct {
 	TotalAfterRefunds bool     `json:"total_after_refunds,omitempty" doc:"Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too"`
 	Refunds           []Refund `json:"refunds,omitempty" doc:"Refunds that the source lists one by one. They join those of earlier updates; each reference counts once" maxItems:"1000"`
 	Correction        bool     `json:"correction,omitempty" doc:"Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value"`
-	Unreadable        bool     `json:"unreadable,omitempty" doc:"Whether the source has details of the order that could not be read. The order then has the state import_unreadable, and cannot be paid until its next update"`
+	Unreadable        []string `json:"unreadable,omitempty" doc:"Details that the source has but that could not be read. They keep their stored value. The order has the state import_unreadable, and cannot be paid, until an update that is not older gives them" enum:"total,refunded,state,customer,payee,placed_at,completed_at,version,changed_at" maxItems:"9"`
 }
 
 // OrdersStored is what became of them.

@@ -100,3 +100,17 @@ func (t *Table) torn(cells cell.Row, why error) error {
 	cells = slices.Concat(cells, make(cell.Row, max(0, t.named-len(cells))))
 	return &Torn{&Row{Table: t, Line: cells[0].Line, Cells: cells}, why}
 }
+
+// fewestTelling is the fewest columns with which holdsRows is no coincidence.
+const fewestTelling = 4
+
+// holdsRows reports whether two stray quotes have made one cell of the text between them: it then has
+// the separators of a whole row for each line break.
+func (t *Table) holdsRows(c cell.Cell) bool {
+	breaks := strings.Count(c.Text, "\n")
+	if breaks == 0 || t.named < fewestTelling {
+		return false
+	}
+	fits := func(separator string) bool { return strings.Count(c.Text, separator) == breaks*(t.wide-1) }
+	return slices.ContainsFunc([]string{",", "\t", ";"}, fits)
+}

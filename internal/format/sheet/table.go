@@ -332,6 +332,9 @@ func (t *Table) shape(row *cell.Row) error {
 	if len(cells) != t.wide && len(cells) != t.named || !cells[min(t.named, len(cells)):].Empty() {
 		return fault.New("text.width", "row", strconv.Itoa(len(cells)), "header", strconv.Itoa(t.named))
 	}
+	if t.Salvages && slices.ContainsFunc(cells, t.holdsRows) {
+		return fault.New("text.quote")
+	}
 	*row = cells[:t.named]
 	return nil
 }

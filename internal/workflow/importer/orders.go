@@ -101,6 +101,7 @@ type fileOrder struct {
 	assumed bool     // it counts as refunded in full, for lack of an amount
 	dead    bool     // nothing of it was paid for good: what is counted of other rows goes before
 	unread  []string // fields that decide money and cannot be read
+	guessed bool     // its number is from a torn row
 }
 
 // Readable returns the errors that prevent reading a table of orders at all.

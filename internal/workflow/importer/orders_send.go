@@ -52,7 +52,7 @@ func (r *Orders) MissingFacts() ([]string, error) {
 }
 
 func refundsExceedTotal(o *types.OrderPut) bool {
-	if o.Merge.TotalAfterRefunds || slices.Contains(o.Merge.Keep, "total") {
+	if o.Merge.TotalAfterRefunds || slices.Contains(o.Merge.Keep, "total") || slices.Contains(o.Merge.Unreadable, "total") {
 		return false
 	}
 	refunded := sumOfRefunds(o.Merge.Refunds)
@@ -144,7 +144,7 @@ func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) er
 	showsRefunds := r.in.RefundRows() || slices.ContainsFunc([]string{"refunded", "refund_items", "refund_state"}, r.in.Has)
 	add := func(o fileOrder) error {
 		defer delete(r.refunds, o.ID)
-		if len(o.unread) > 0 {
+		if len(o.unread) > 0 && !o.guessed {
 			done.Unreadable++
 		}
 		if o.isOpaque() {
@@ -197,13 +197,24 @@ func (r *Orders) refundsRequest(order string) types.OrderPut {
 	}
 }
 
-// blockRequest blocks a stored order. The row's revision keeps an outdated file from doing so, and
+// blockRequest blocks an order until the file's amounts and state are given again. The row's revision keeps an outdated file from doing so, and
 // its customer and date tell the order from another merchant's with the same number.
 func (r *Orders) blockRequest(o fileOrder) types.OrderPut {
 	put := r.refundsRequest(o.ID)
 	put.Version, put.ChangedAt = o.Version, optionalTime(o.ChangedAt)
 	put.Customer, put.PlacedAt = o.account, optionalTime(o.PlacedAt)
-	put.Merge.Unreadable = true
+	put.Merge.Unreadable = []string{"total"}
+	if !r.in.RefundRows() { // else the corrected row may be a refund, which gives nothing but its amount
+		if r.in.Has("state") {
+			put.Merge.Unreadable = append(put.Merge.Unreadable, "state")
+		}
+		if r.in.Has("refunded") || r.in.Has("refund_items") {
+			put.Merge.Unreadable = append(put.Merge.Unreadable, "refunded")
+		}
+	}
+	if !o.guessed { // a new order is added as blocked
+		put.Merge.Keep = slices.DeleteFunc(put.Merge.Keep, func(fact string) bool { return fact == "total" })
+	}
 	return put
 }
 
@@ -218,7 +229,7 @@ func (r *Orders) missingFacts() []string {
 // request updates what the file says of an order, and keeps the rest.
 func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 	merge := &types.OrderMerge{Keep: slices.Concat(missing, o.keep, o.unread), TotalAfterRefunds: r.afterRefunds, Refunds: r.refunds[o.ID]}
-	merge.Unreadable = len(o.unread) > 0
+	merge.Unreadable = o.unread
 	put := types.OrderPut{OrderNo: o.ID, Merge: merge, OrderFacts: types.OrderFacts{
 		State: o.State, Customer: o.account, Payee: o.payee, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
 		PlacedAt: optionalTime(o.PlacedAt), CompletedAt: optionalTime(o.CompletedAt), Version: o.Version, ChangedAt: optionalTime(o.ChangedAt),

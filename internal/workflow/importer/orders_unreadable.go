@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
@@ -74,6 +75,9 @@ func (r *Orders) checkTexts(row Row) {
 		text := row.Text(checked.field)
 		if checked.field == "customer" {
 			text = row.customer()
+		}
+		if checked.field == "customer" && person.Masked(text) { // it is not stored
+			continue
 		}
 		row.fault(checked.field, row.Damage(text))
 		if checked.maxChars > 0 && utf8.RuneCountInString(text) > checked.maxChars {
@@ -154,7 +158,7 @@ func tornOrder(row *sheet.Row) fileOrder {
 	if err != nil || row.Damage(no) != nil || len(no) > domain.MaxReferenceBytes {
 		return fileOrder{}
 	}
-	return fileOrder{OrderFacts: domain.OrderFacts{ID: no}, line: row.Line, unread: []string{"total"}}
+	return fileOrder{OrderFacts: domain.OrderFacts{ID: no}, line: row.Line, unread: []string{"total"}, guessed: true}
 }
 
 // markUnread notes fields that cannot be read, and drops what was read of them.

@@ -60,10 +60,10 @@ func (s sent) outcomes() string {
 	var all []string
 	for _, o := range s.puts {
 		text := o.OrderNo + " " + o.Total.Amount
-		if slices.Contains(o.Merge.Keep, "total") {
+		if slices.Contains(o.Merge.Keep, "total") || slices.Contains(o.Merge.Unreadable, "total") {
 			text = o.OrderNo + " kept"
 		}
-		if o.Merge.Unreadable {
+		if len(o.Merge.Unreadable) > 0 {
 			text += " blocked"
 		}
 		all = append(all, text)
@@ -171,6 +171,8 @@ func TestBadRowsAffectOnlyTheirOrder(t *testing.T) {
 		{own + "A,8,x\nB,8,Tea, green\nC,8,x\n", "A 8.00, B kept blocked, C 8.00", "3   skipped fault.text.width"},
 		{own + "A,8,x\nB,8,x\nB,8\n", "A 8.00, B kept blocked", "4   skipped fault.text.width"},
 		{own + "A,8,x\n#N/A,8\nB\ufffd,8\n", "A 8.00", "3   skipped fault.text.width", "4   skipped fault.text.width"},
+		{"order_no,item,total,refunded\nA,x,8,0\nB,\"x,8,0\nC,x,8,8\nD,pan 12\",8,0\n", "A 8.00, B kept blocked", "3   skipped fault.text.quote"},
+		{"order_no,item,total,refunded\nA,\"cup, red\npan, 12\",8,0\n", "A 8.00"},
 		{own + "A,8,\"Best\" mug\n", "A 8.00"},
 		{own + "A,8,Caf\ufffd\nA,,Th\ufffd\n", "A 8.00", "2 item A kept fault.text.lost", "3 item A kept fault.text.lost"},
 		{"order_no,total,item,Item\nA,8,x,y\n", "A 8.00"},
@@ -201,6 +203,21 @@ func TestBlockIdentifiesItsOrderAndRevision(t *testing.T) {
 	s := sendOrders(t, "order_no,total,version,changed_at,customer,placed_at\nA,8,,,,\nB,much,7,2026-03-02,bob,2026-03-01\n", Options{})
 	if b := s.puts[1]; b.Version != "7" || described(b) != "0 customer=bob placed=03-01 changed=03-02" || !slices.Contains(b.Merge.Keep, "changed_at") {
 		t.Errorf("got %+v, %+v", b, b.Merge)
+	}
+}
+
+func TestBlockNamesWhatItsFileWouldGive(t *testing.T) {
+	for file, want := range map[string]string{
+		"order_no,total\nA,8\nB,much\n":                          "[total], adds true",
+		"order_no,total,state,refunded\nA,8,,\nB,8,,some\n":      "[total state refunded], adds true",
+		"order_no,total,state\nA,8,\nB,8\n":                      "[total state], adds false",
+		"order_no,total,state,placed_at\nA,8,,\nB,8,paid,soon\n": "[placed_at], adds true",
+		"Date,Order #,Net sales,Status,Customer type\n2026-03-01,A,8.00,completed,new\nsoon,B,-2.00,completed,new\n": "[total], adds true",
+	} {
+		merge := sendOrders(t, file, Options{}).puts[1].Merge
+		if got := fmt.Sprintf("%v, adds %t", merge.Unreadable, !slices.Contains(merge.Keep, "total")); got != want {
+			t.Errorf("%sgives %s, want %s", file, got, want)
+		}
 	}
 }
 
