@@ -208,7 +208,7 @@ func (j job) refused(ctx context.Context, rail Rail, e domain.PayoutSubmitted, r
 	case err != nil && final && j.d.viewer == nil:
 		return Result{}, err
 	case err != nil:
-		return Result{}, &refusalError{Rejection: *r, unproved: !refusesCaller(r.Code, err)}
+		return Result{}, &refusalError{Rejection: *r, unproved: !refusesCaller(r, err)}
 	case !final && !overdue:
 		return Result{}, &refusalError{Rejection: *r}
 	}
@@ -217,10 +217,11 @@ func (j job) refused(ctx context.Context, rail Rail, e domain.PayoutSubmitted, r
 }
 
 // refusesCaller reports whether a query was refused like its order, because of the key or the address.
-// The provider then reads no request, so the order has created no transfer.
-func refusesCaller(code string, queryErr error) bool {
+// The provider then reads no request, so the order has created no transfer. The words must match too,
+// because WeChat has one code for many causes.
+func refusesCaller(order *Rejection, queryErr error) bool {
 	t := TroubleOf(queryErr)
-	return t != nil && t.Cause == domain.CauseSettings && t.Code == code
+	return t != nil && order.Cause == domain.CauseSettings && t.Code == order.Code && t.Do == order.Why
 }
 
 // refusal is the outcome of an order that was refused and will be sent again.
@@ -263,7 +264,7 @@ func (j job) proveRefusal(ctx context.Context, rail Rail, e domain.PayoutSubmitt
 	switch {
 	case s.found: // the ticket is gone, and the next try takes the transfer for what it is
 		return outcome{then: j.askAgain(0)}, nil
-	case err != nil && !refusesCaller(report.Code, err):
+	case err != nil:
 		return j.unknown(report.Code+": "+report.Why, w), nil
 	}
 	s.ticket.unproved = false

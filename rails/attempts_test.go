@@ -351,3 +351,15 @@ func TestOnlyTheSameRefusalOfTheCallerNeedsNoQuery(t *testing.T) {
 	l.try(0, "pay query RecordUnknown !EMPTY again", errFunds, errFunds)
 	l.is(domain.Unknown, false)
 }
+
+func TestSameCodeForAnotherCauseProvesNothing(t *testing.T) {
+	for _, order := range []*Trouble{
+		{Code: errToken.Code, Do: errToken.Do, Cause: domain.CauseLimit, Refused: true},
+		{Code: errToken.Code, Do: "declare the scene", Cause: domain.CauseSettings, Refused: true},
+	} {
+		l := newLogged(t)
+		l.try(0, "pay query RecordUnknown !TOKEN again", order, errToken)
+		l.try(1, "query RecordUnknown again", errToken)
+		l.is(domain.Unknown, false)
+	}
+}

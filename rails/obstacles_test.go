@@ -8,18 +8,23 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/railtest"
 )
+
+func isStop(o rails.Obstacle) bool { return o.Payout == "" }
 
 func TestObstacles(t *testing.T) {
 	const unlisted, other, noFunds, paid = "CHECK_RECEIVER_CERT_NOT_ALLOW", "JUDICIAL_FREEZE", "PAYER_BALANCE_NOT_ENOUGH", ""
 	for name, c := range map[string]struct {
-		answers []string // to one payee each
-		stuck   []int    // indexes of answers
-		stopped bool
+		answers  []string // to one payee each
+		stuck    []int    // indexes of answers
+		stopped  bool
+		restarts bool
 	}{
 		"one unknown refusal":    {answers: []string{unlisted}, stuck: []int{0}},
 		"two payees in a row":    {answers: []string{unlisted, unlisted}, stopped: true},
+		"and a restart":          {answers: []string{unlisted, unlisted}, stopped: true, restarts: true},
 		"a payment in between":   {answers: []string{unlisted, paid, unlisted}, stuck: []int{0, 2}},
 		"different codes":        {answers: []string{unlisted, other}, stuck: []int{0, 1}},
 		"a payment after a stop": {answers: []string{unlisted, unlisted, paid}, stuck: []int{0, 1}},
@@ -40,7 +45,8 @@ func TestObstacles(t *testing.T) {
 				}
 				return refusal{code: answerTo[no]}
 			})
-			d, _ := w.dispatch(w.optionsFor(provider, railtest.Client(t, provider.url), true))
+			o := w.optionsFor(provider, railtest.Client(t, provider.url), true)
+			d, stop := w.dispatch(o)
 			var want []string
 			for i := range c.answers {
 				no := w.requestNow(fmt.Sprint(i))
@@ -51,6 +57,11 @@ func TestObstacles(t *testing.T) {
 				if slices.Contains(c.stuck, i) {
 					want = append(want, no)
 				}
+			}
+			if c.restarts {
+				stop()
+				d, _ = w.dispatch(o)
+				poll.Until(t, "the rail to stop", func() bool { return slices.ContainsFunc(d.Obstacles(), isStop) })
 			}
 			if c.stopped {
 				want = []string{""}

@@ -124,7 +124,7 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 		return outcome{name: "failed", command: j.failed(ctx, rail, result)}, nil
 	}
 	if !s.found { // not for a transfer that a query keeps finding
-		j.d.troubles.accepted(rail.Name(), j.payout, false)
+		j.d.troubles.accepted(rail.Name(), j.payout, result.confirming())
 	}
 	return j.pending(rail, result, w), nil
 }
@@ -236,7 +236,7 @@ func (e *keptError) Unwrap() []error { return e.causes }
 // tell has somebody look at a rail. ends tells whether the payout ends by it.
 func (j job) tell(rail Rail, is Trouble, ends bool) {
 	seen := sighting{Trouble: is, payout: j.payout, ended: ends}
-	if j.standing != nil && j.standing.first {
+	if s := j.standing; s != nil && (s.first || s.Code == is.Code) { // else the trouble may be of the payout's past
 		seen.payee = cmp.Or(j.payee, j.payout)
 	}
 	j.d.troubles.note(rail.Name(), seen)

@@ -17,7 +17,7 @@ type Trouble struct {
 	// Cause is as in Result.
 	Cause domain.Cause `json:",omitempty"`
 	// Refused, in an error of Pay, says that the provider itself refused this order. That counts once a
-	// query finds no transfer, or is refused with the same Code and CauseSettings, as for a wrong key.
+	// query finds no transfer, or meets the same Trouble with CauseSettings, as for a wrong key.
 	// While every order is refused so, the payout stays SUBMITTED; after two days it fails.
 	Refused bool `json:",omitempty"`
 }

@@ -40,7 +40,7 @@ type troubled struct {
 type sighting struct {
 	Trouble
 	payout string
-	payee  string // of a first order; "" for a retry, which is no new evidence
+	payee  string // if the provider has refused its order
 	ended  bool   // the payout failed for it
 }
 
@@ -74,15 +74,16 @@ func (t *troubles) note(rail string, s sighting) {
 
 // metBySeveral counts a sighting, and reports whether another payee has met its code too.
 func (r *railTroubles) metBySeveral(s sighting) bool {
-	if s.Cause != "" || s.payee == "" {
+	_, repeated := r.stuck[s.payout]
+	if s.Cause != "" || s.payee == "" || repeated {
 		return false
 	}
 	r.metBy[s.Code] = cmp.Or(r.metBy[s.Code], s.payee)
 	return r.metBy[s.Code] != s.payee
 }
 
-// accepted notes that the rail has taken a payout's order, and whether it has paid it.
-func (t *troubles) accepted(rail, payout string, paid bool) {
+// accepted notes that the rail has taken a payout's order, and whether it had the money for it.
+func (t *troubles) accepted(rail, payout string, funded bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	r := t.byRail[rail]
@@ -91,7 +92,7 @@ func (t *troubles) accepted(rail, payout string, paid bool) {
 	}
 	delete(r.stuck, payout)
 	clear(r.metBy)
-	if paid {
+	if funded {
 		r.latest, r.stop = nil, nil
 	}
 }

@@ -61,8 +61,9 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 		line = lineOf(event.Payout, event.Money.String(), railtext.Name(string(t.o.Language), event.Rail))
 		return Retrying, about{Merchant: merchant, Payout: event.Payout}, line + " · " + railtext.Failure(string(t.o.Language), event.Cause, event.Code, event.Why), nil
 	case domain.PayeeAsked: // the provider tells the customer nothing, who has long left the page
+		wasUnknown := event.After == domain.Unknown
 		err := t.o.View(ctx, merchant, []string{event.Payout}, func(m *domain.Merchant) {
-			if p := m.Payouts[event.Payout]; p != nil && p.Confirming && p.Attempts != nil {
+			if p := m.Payouts[event.Payout]; p != nil && p.Confirming && (p.Attempts != nil || wasUnknown) {
 				line = lineOf(event.Payout, p.Money.String())
 			}
 		})

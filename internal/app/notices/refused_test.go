@@ -32,17 +32,20 @@ func TestRefusalIsToldOnce(t *testing.T) {
 func TestAcceptedRetryIsToldIfTheCustomerMustConfirm(t *testing.T) {
 	inShop(t, func(s *shop) {
 		defer s.run()()
-		asked := func(no string, attempts *domain.Attempts) []notices.Message {
+		asked := func(no, after string, attempts *domain.Attempts) []notices.Message {
 			s.set(func() { s.states[no], s.attempts, s.confirming = domain.Submitted, attempts, true })
-			s.happens("m1", "PayeeAsked", fmt.Sprintf(`{"payout_no":%q,"rail":"wechat"}`, no))
+			s.happens("m1", "PayeeAsked", fmt.Sprintf(`{"payout_no":%q,"rail":"wechat","after":%q}`, no, after))
 			return s.take(time.Hour)
 		}
-		if told := asked("P1", nil); len(told) != 0 {
+		if told := asked("P1", "", nil); len(told) != 0 {
 			t.Errorf("a first order: %+v", told)
 		}
-		told := asked("P2", &domain.Attempts{Last: 2, Code: "NOT_ENOUGH"})
+		told := asked("P2", "", &domain.Attempts{Last: 2, Code: "NOT_ENOUGH"})
 		if len(told) != 1 || told[0].Title != texts.In("en").Say("notice.resumed.one") || !slices.Equal(told[0].Lines, []string{"m1 · P2 · CNY 12.30"}) {
 			t.Errorf("a retry: %+v", told)
+		}
+		if told := asked("P3", "UNKNOWN", nil); len(told) != 1 {
+			t.Errorf("after an unknown outcome: %+v", told)
 		}
 	})
 }

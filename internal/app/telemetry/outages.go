@@ -72,7 +72,7 @@ type railState struct {
 	Orders  streak `json:"orders,omitzero"`
 	Queries streak `json:"queries,omitzero"`
 	Probes  streak `json:"probes,omitzero"`
-	// ProbeRefused lasts until any call succeeds, and PayoutRefused until a payout is paid.
+	// ProbeRefused lasts until any call succeeds, and PayoutRefused until a payout is paid or awaits its payee.
 	ProbeRefused  *Refusal `json:"probe_refused,omitempty"`
 	PayoutRefused *Refusal `json:"payout_refused,omitempty"`
 
@@ -141,7 +141,7 @@ func (o *Outages) railCalled(rail, reference string, order bool, result rails.Re
 		case err != nil:
 		case result.State == rails.Failed && result.Cause.OfPayer():
 			s.PayoutRefused = payoutRefusal(result.Code, result.Cause)
-		case result.State == rails.Paid:
+		case result.State == rails.Paid, order && (result.Confirming || result.Waits != ""): // the money is locked
 			s.PayoutRefused = nil
 			o.noteWorked(rail)
 		}
