@@ -1,6 +1,7 @@
 package console
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
@@ -32,5 +33,20 @@ func TestAccountThatLooksRoundedCanBePaid(t *testing.T) {
 	request := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "shipping", Payee: "bank:3100012345678910, Lin Mei"}
 	if _, err := s.As(apitest.Owner).Merchant("m1").RequestPayout(t.Context(), request); err != nil {
 		t.Errorf("the API: %v", err)
+	}
+}
+
+func TestPayWarnsOfAnOrdersDoubtfulAccount(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	for number, want := range map[string]bool{"6222021234567890000": true, "6222021234567890128": false} {
+		facts := types.OrderFacts{Total: apitest.CNY("80.00"), Customer: "buyer", Payee: "bank:" + number + ", Lin Mei"}
+		if err := s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "o"+number, facts); err != nil {
+			t.Fatal(err)
+		}
+		page := s.as(apitest.Agent).get(Root + "/pay?order=o" + number)
+		if got := strings.Contains(page.html, `id="payee-doubtful"`); got != want {
+			t.Errorf("%s: warned %t", number, got)
+		}
 	}
 }

@@ -17,6 +17,7 @@ type room struct {
 	// The order lacks these, so the request has to supply them.
 	NeedsCustomer, NeedsPayee bool
 	PayeeAbsent               bool // the order's account cannot be paid
+	PayeeDoubtful             bool // it may have an error
 	NoRail                    bool
 
 	Marked     bool   // the owner has marked the customer
@@ -45,7 +46,7 @@ func (v *visit) roomFor(order, earlier string) (*room, error) {
 func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 	currency := domain.Currency(v.about.Profile.Currency)
 	r := &room{Marked: limits.CustomerMarked, Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
-	r.PayeeAbsent, r.NoRail = limits.PayeeAbsent, limits.NoRail
+	r.PayeeAbsent, r.PayeeDoubtful, r.NoRail = limits.PayeeAbsent, limits.PayeeDoubtful, limits.NoRail
 	if r.NoRail && len(limits.Obstacles) == 0 {
 		r.Obstacle = &problemBox{Title: v.say("pay.impossible"), Rules: []ruleBox{{What: v.say("pay.no_rail")}}}
 		return r

@@ -9,6 +9,7 @@ type PayoutLimits struct {
 	NeedsCustomer bool          `json:"needs_customer,omitempty" doc:"Whether the request must name the customer"`
 	NeedsPayee    bool          `json:"needs_payee,omitempty" doc:"Whether the request must name the account to pay"`
 	PayeeAbsent   bool          `json:"payee_absent,omitempty" doc:"Whether the order names an account that cannot be paid, and so counts as absent"`
+	PayeeDoubtful bool          `json:"payee_doubtful,omitempty" doc:"Whether the order's account fails its check digit or looks rounded. It is paid nevertheless"`
 	NoRail        bool          `json:"no_rail,omitempty" doc:"Whether the merchant has no open rail, so that every request is rejected"`
 
 	CustomerMarked bool             `json:"customer_marked,omitempty" doc:"Whether the owner has marked the order's customer"`

@@ -7276,6 +7276,9 @@ components:
         payee_absent:
           description: Whether the order names an account that cannot be paid, and so counts as absent
           type: boolean
+        payee_doubtful:
+          description: Whether the order's account fails its check digit or looks rounded. It is paid nevertheless
+          type: boolean
       required:
         - obstacles
         - amounts

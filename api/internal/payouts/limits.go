@@ -13,8 +13,10 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/accountcheck"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/rails"
 )
 
 type limitsInput struct {
@@ -108,6 +110,12 @@ func (s *Handlers) describeRoute(ctx context.Context, merchant string, terms dom
 	if _, invalid := errors.AsType[*domain.Invalid](err); invalid {
 		return nil
 	}
+	if err != nil || !named || out.PayeeAbsent {
+		return err
+	}
+	text, err := s.Privacy.Value(ctx, merchant, terms.Order.Payee)
+	account, _ := rails.ReadAccount(text) // Route has checked it
+	out.PayeeDoubtful = accountcheck.Doubtful(account.Kind, account.ID)
 	return err
 }
 
