@@ -52,16 +52,21 @@ func (v *visit) answer() {
 		v.show(http.StatusForbidden, "denied", missing, nil)
 		return
 	}
+	refused := v.takeRefusal()
+	// The frame does without what it could not read, unless that decides whose figures the page shows.
+	if refused != nil && v.shopsUnknown && v.merchant.ID() == "" && !v.page.settings {
+		v.fail(refused)
+		return
+	}
 	if v.page.aboutMerchant() && v.merchant.ID() == "" && !v.coversCurrency() {
 		v.chooseMerchant()
 		return
 	}
-	_ = v.takeRefusal() // the frame does without what it could not read
 	view, err := v.handle()
 	if _, ok := view.(answered); ok || v.askConfirmation(err) {
 		return
 	}
-	refused := v.takeRefusal()
+	refused = v.takeRefusal()
 	if refused != nil && v.Method != http.MethodPost {
 		v.fail(refused)
 		return

@@ -76,6 +76,9 @@ func (v *visit) problem(err error) *problemBox {
 		if fromOrderSource(err) || fitsSeveralOrders(err) {
 			box.Notes = []string{p.Detail}
 		}
+		if isPreparing(err) && v.Method == http.MethodPost { // the form may have stopped before its command, or after it
+			box.Detail = v.say("problem.preparing.form")
+		}
 		if lag := p.Lag; lag != nil && lag.Wanted > 0 {
 			box.Notes = []string{v.say("problem.progress", "percent", 100*lag.Position/lag.Wanted)}
 			box.Request = "" // it is no fault

@@ -72,7 +72,9 @@ func (v *visit) setupUnfinished() bool {
 	}
 	setup, err := v.api.Setup(v.Context(), v.merchant.ID())
 	if err != nil {
-		v.c.o.Log.WarnContext(v.Context(), "console: cannot get the set-up checklist", "error", err)
+		if !isPreparing(err) {
+			v.c.o.Log.WarnContext(v.Context(), "console: cannot get the set-up checklist", "error", err)
+		}
 	}
 	return slices.ContainsFunc(setup.Steps, func(s types.SetupStep) bool { return !s.Done && !s.Optional })
 }

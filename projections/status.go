@@ -68,7 +68,7 @@ func (r *Runner) ownStatus(ctx context.Context) ([]Status, error) {
 			s.describe(t.generation, now)
 			switch {
 			case s.State == Stopped:
-			case slices.Contains(r.joined, t):
+			case slices.Contains(r.joined, t) && r.progress[v.Name].refill == nil:
 				s.State = Live
 			default:
 				s.State = CatchingUp
