@@ -49,6 +49,14 @@ func (o *outcome) into(known []entry) []entry {
 	return slices.DeleteFunc(known, func(e entry) bool { return slices.Contains(o.drop, e.merchant) })
 }
 
+// others returns the entries that the outcome does not replace.
+func (o *outcome) others(known []entry) []entry {
+	if o.at < 0 {
+		return known
+	}
+	return slices.Concat(known[:o.at], known[o.at+1:])
+}
+
 // apply counts a patch and returns its outcome.
 func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	mayAdd := !p.keeps("total")
@@ -127,6 +135,10 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	}
 	for _, merchant := range out.drop { // what that merchant saw is what changes
 		stored, changed = known[indexOf(known, merchant)].facts, true
+	}
+	hides := func(e entry) bool { return e.merchant != "" && !slices.Contains(out.drop, e.merchant) }
+	if out.next.merchant == "" && slices.ContainsFunc(out.others(known), hides) {
+		m.Hidden = append(m.Hidden, no)
 	}
 	// Confirming an account from staff changes how it is paid.
 	if b.Record != nil && (changed || stored.Supplied != next.Supplied) {

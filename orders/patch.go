@@ -67,6 +67,7 @@ type Merged struct {
 	Unknown      []string // orders that were skipped because neither the store nor the patch has a total
 	OverRefunded []string // stored orders whose refunds exceed their total
 	TotalKept    []string // orders whose total after refunds does not fit the stored total and refunds
+	Hidden       []string // shared orders whose number a merchant has for another order, which is not updated
 	Protected    []string // orders that kept a stored refund, total or state, or a correction, which the update may not undo
 }
 
@@ -90,6 +91,11 @@ func (p *Patch) sameOrder(stored *domain.OrderFacts) bool {
 	facts := p.Facts
 	if merged, err := p.over(&record{OrderFacts: *stored}); err == nil {
 		facts.Total = merged.Total
+	}
+	// An order that was added by hand has only a day, and often that of its entry.
+	sameSale := facts.Customer != "" && facts.Customer == stored.Customer && facts.Total == stored.Total
+	if sameSale {
+		return true
 	}
 	return facts.SameOrder(stored)
 }

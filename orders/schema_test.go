@@ -20,7 +20,8 @@ const (
 		`"version":"7","changed_at":"2026-01-03T00:00:00Z","fetched_at":"2026-01-04T00:00:00Z","supplied":{"by":"owner/boss","upload":"u"},` +
 		`"refund_rows":{"r":100},"item":"mug","platform":{"id":"full","total":{"amount":"4.00","currency":"CNY"}},` +
 		`"numbers":{"other":["a"],"staff":["b"],"tracking":["c"]},"first_seen":"2026-01-05T00:00:00Z",` +
-		`"digest":"d","uncorrected":{"state":"paid","parties":{"payee":"pa_b"}},"shipped":true,"block":{"state":"paid","by_staff":true}}`
+		`"digest":"d","uncorrected":{"state":"paid","parties":{"payee":"pa_b"}},"shipped":true,` +
+		`"block":{"state":"paid","facts":["total"],"by_staff":true,"version":"8","changed_at":"2026-01-06T00:00:00Z","placeholder":true}}`
 	bareOrder = `{"id":"bare","total":{"amount":"5","currency":"JPY"}}`
 )
 

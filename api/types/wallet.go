@@ -147,6 +147,8 @@ type OrdersStored struct {
 	FirstUnknown      string `json:"first_unknown,omitempty" doc:"Order number of the first such update"`
 	OverRefunded      int    `json:"over_refunded,omitempty" doc:"Number of orders stored with refunds above their total"`
 	FirstOverRefunded string `json:"first_over_refunded,omitempty" doc:"Number of the first such order"`
+	Hidden            int    `json:"hidden,omitempty" doc:"Number of orders for all merchants whose number a merchant has for an order of its own, which was not updated"`
+	FirstHidden       string `json:"first_hidden,omitempty" doc:"Number of the first such order"`
 	TotalKept         int    `json:"total_kept,omitempty" doc:"Number of orders that kept their stored total, because a total after refunds came without its refunds and does not fit the stored ones"`
 	FirstTotalKept    string `json:"first_total_kept,omitempty" doc:"Number of the first such order"`
 	Protected         int    `json:"protected,omitempty" doc:"Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff"`

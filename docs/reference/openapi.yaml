@@ -6284,8 +6284,21 @@ components:
           description: Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too
           type: boolean
         unreadable:
-          description: Whether the source has details of the order that could not be read. The order then has the state import_unreadable, and cannot be paid until its next update
-          type: boolean
+          description: Details that the source has but that could not be read. They keep their stored value. The order has the state import_unreadable, and cannot be paid, until an update that is not older gives them
+          items:
+            enum:
+              - total
+              - refunded
+              - state
+              - customer
+              - payee
+              - placed_at
+              - completed_at
+              - version
+              - changed_at
+            type: string
+          maxItems: 9
+          type: array
       type: object
     OrderPut:
       additionalProperties: false
@@ -6528,6 +6541,9 @@ components:
           description: Number of orders from before their customer's or payee's erasure, which were stored without those accounts
           format: int64
           type: integer
+        first_hidden:
+          description: Number of the first such order
+          type: string
         first_other_currency:
           description: Number of the first such order
           type: string
@@ -6543,6 +6559,10 @@ components:
         first_unknown:
           description: Order number of the first such update
           type: string
+        hidden:
+          description: Number of orders for all merchants whose number a merchant has for an order of its own, which was not updated
+          format: int64
+          type: integer
         older:
           description: Number of orders skipped because a newer version is stored
           format: int64

@@ -71,12 +71,16 @@ func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyI
 	if out.TotalKept = len(done.TotalKept); out.TotalKept > 0 {
 		out.FirstTotalKept = done.TotalKept[0]
 	}
+	out.Hidden = len(done.Hidden)
+	if out.Hidden > 0 {
+		out.FirstHidden = done.Hidden[0]
+	}
 	if out.Protected = len(done.Protected); out.Protected > 0 {
 		out.FirstProtected = done.Protected[0]
 	}
 	// A shop's export may mix currencies, and its other orders are payable.
 	for i := range patches {
-		if p := &patches[i]; currency != "" && p.Facts.Total.Currency != currency && !slices.Contains(p.Keep, "total") {
+		if p := &patches[i]; currency != "" && p.Facts.Total.Currency != currency && !slices.Contains(slices.Concat(p.Keep, p.Unreadable), "total") {
 			out.OtherCurrency, out.FirstOtherCurrency = out.OtherCurrency+1, cmp.Or(out.FirstOtherCurrency, p.Facts.ID)
 		}
 	}

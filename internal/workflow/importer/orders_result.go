@@ -37,12 +37,15 @@ type OrderResult struct {
 	NoState    int `json:"without_state"`
 	NoRefunds  int `json:"without_refunds"`
 
+	Hidden      int `json:"hidden,omitempty"` // orders behind a merchant's own with the same number
+	firstHidden string
+
 	UnreadNumbers           int `json:"unread_numbers,omitempty"` // orders with a tracking or other number that was left out
 	firstUnread, unreadText string
 
 	Unregistered string `json:"unregistered_merchant,omitempty"` // the merchant, if it is not registered
 
-	Unreadable int        `json:"unreadable_orders"` // blocked, or not stored
+	Unreadable int        `json:"unreadable_orders"` // blocked
 	Skipped    int        `json:"skipped_rows"`      // rows that cannot be assigned to an order
 	Damaged    int        `json:"damaged_cells"`     // cells that decide nothing, stored as they are
 	Cells      []CellNote `json:"cells,omitempty"`   // the first of each kind
@@ -62,6 +65,7 @@ func (r *OrderResult) add(u types.OrdersStored) {
 	r.OverRefunded, r.firstOver = r.OverRefunded+u.OverRefunded, cmp.Or(r.firstOver, u.FirstOverRefunded)
 	r.UnknownOrders, r.firstUnknown = r.UnknownOrders+u.Unknown, cmp.Or(r.firstUnknown, u.FirstUnknown)
 	r.TotalKept, r.firstKept = r.TotalKept+u.TotalKept, cmp.Or(r.firstKept, u.FirstTotalKept)
+	r.Hidden, r.firstHidden = r.Hidden+u.Hidden, cmp.Or(r.firstHidden, u.FirstHidden)
 	r.Protected, r.firstProtected = r.Protected+u.Protected, cmp.Or(r.firstProtected, u.FirstProtected)
 	r.otherCurrency, r.firstOtherCurrency = r.otherCurrency+u.OtherCurrency, cmp.Or(r.firstOtherCurrency, u.FirstOtherCurrency)
 }
@@ -161,6 +165,9 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 	}
 	if r.OverRefunded > 0 {
 		all = append(all, in.Say("orders.over_refunded", "n", r.OverRefunded, "order", r.firstOver))
+	}
+	if r.Hidden > 0 {
+		all = append(all, in.Say("orders.hidden", "n", r.Hidden, "order", r.firstHidden))
 	}
 	if r.TotalKept > 0 {
 		all = append(all, in.Say("orders.total_kept", "n", r.TotalKept, "order", r.firstKept, "heading", "退款金额"))
