@@ -28,6 +28,7 @@ func TestObstacles(t *testing.T) {
 		"a payment in between":   {answers: []string{unlisted, paid, unlisted}, stuck: []int{0, 2}},
 		"different codes":        {answers: []string{unlisted, other}, stuck: []int{0, 1}},
 		"a payment after a stop": {answers: []string{unlisted, unlisted, paid}, stuck: []int{0, 1}},
+		"payouts that failed":    {answers: []string{"SECURITY_CHECK_FAILED", paid, "SECURITY_CHECK_FAILED"}},
 		"bad accounts":           {answers: []string{"PAYEE_NOT_EXIST", "PAYEE_NOT_EXIST", "PAYEE_NOT_EXIST"}},
 		"payees at their limit":  {answers: []string{"EXCEED_LIMIT_DC_RECEIVED", "EXCEED_LIMIT_DC_RECEIVED"}},
 		"the payer has no funds": {answers: []string{noFunds}, stopped: true},

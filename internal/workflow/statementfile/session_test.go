@@ -186,9 +186,10 @@ func TestWhatTheLedgerKnowsOfADay(t *testing.T) {
 		later domain.Event
 		want  railDay
 	}{
-		"covered":                     {paid, imported("bank", 2, 3), railDay{1, true}},
+		"covered":                     {paid, imported("bank", 2, 3), railDay{unmatched: 1, covered: true, daily: true}},
 		"another rail":                {domain.PayoutPaid{Money: yuan, Rail: "wechat"}, imported("wechat", 2, 3), railDay{}},
-		"booked late":                 {domain.PayoutPaid{Money: yuan, Rail: "bank", After: domain.Requested}, imported("bank", 3, 4), railDay{}},
+		"booked late":                 {domain.PayoutPaid{Money: yuan, Rail: "bank", After: domain.Requested}, imported("bank", 3, 4), railDay{daily: true}},
+		"a later upload of a week":    {paid, imported("bank", 3, 10), railDay{unmatched: 1}},
 		"a break outside a statement": {paid, domain.BreakOpened{Payout: ourPayout}, railDay{unmatched: 1}},
 	} {
 		events := []types.Event{event(t, test.paid, 2), event(t, test.later, 5)}
