@@ -1,17 +1,20 @@
 package importer
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 )
 
-// hasShippingTime is false for what exports write instead of a time: a dash, null, zeros or the Unix epoch.
+// hasShippingTime is false for what exports write instead of a time: a dash, null, zeros or the start of a calendar.
 func (r Row) hasShippingTime() bool {
 	text := r.Text("shipped_at")
-	return strings.ContainsAny(text, "123456789") && !strings.Contains(text, "1970")
+	return strings.ContainsAny(text, "123456789") && !emptyYear.MatchString(text)
 }
+
+var emptyYear = regexp.MustCompile(`\b(0001|1899|1900|1970)\b`)
 
 // minTrackingChars is below any courier's format, and above placeholders such as -1.
 const minTrackingChars = 5

@@ -45,6 +45,7 @@ func TestRefundedWithoutShipment(t *testing.T) {
 		headings + "A,80,79,待发货,,\n":                                    "待发货",
 		headings + "A,0,0,交易关闭,,0\n":                                    "交易关闭",
 		headings + "A,80,80,退款成功,,7.73012E+14\n":                        "退款成功",
+		headings + "A,80,80,退款成功,1899-12-30 00:00:00,\n":                "refunded_unshipped",
 		headings + "A,80,80,退款成功,1970-01-01 08:00:00,\n":                "refunded_unshipped",
 		headings + "A,80,80,退款成功,,1234\n":                               "refunded_unshipped",
 		headings + "A,80,80,退款成功,,000000\n":                             "refunded_unshipped",

@@ -116,10 +116,18 @@ func (r *Orders) noteRow(o *fileOrder, flaws []flaw) {
 		return
 	}
 	found.unreadRows++
-	// So many errors mean a wrong column or a wrong file.
-	if r.passes == 0 && found.errors.Count() >= maxMistakes && 2*found.unreadRows > found.rows {
+	if r.passes == 0 && found.rows >= sampleRows && found.mostlyUnread() {
 		r.in.Mistakes = found.errors
 	}
+}
+
+// sampleRows is how many rows are read before the rest is given up. An export is sorted, so its bad rows
+// may stand together.
+const sampleRows = 2_000
+
+// mostlyUnread reports whether the errors are so many that they mean a wrong column or a wrong file.
+func (f *findings) mostlyUnread() bool {
+	return f.errors.Count() >= maxMistakes && 2*f.unreadRows > f.rows
 }
 
 func isDescriptive(field string) bool {
@@ -131,7 +139,7 @@ func isDescriptive(field string) bool {
 func (r *Orders) checkWhole(needsMapping bool) error {
 	found := &r.findings
 	useless := !found.anyOrder && len(r.refunds) == 0
-	refused := useless || needsMapping
+	refused := useless || needsMapping || found.mostlyUnread()
 	if refused && r.in.Mistakes.Count() == 0 {
 		r.in.Mistakes = found.errors
 	}

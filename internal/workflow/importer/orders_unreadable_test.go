@@ -232,6 +232,21 @@ func TestManyBadRowsAmongMoreGoodOnes(t *testing.T) {
 	}
 }
 
+func TestBadRowsAtTheTopRefuseAFileOnlyIfTheyAreMost(t *testing.T) {
+	for good, refused := range map[int]bool{150: false, 149: true} {
+		file := "order_no,total\n"
+		for i := range 150 {
+			file += fmt.Sprintf("bad%d,much\n", i)
+		}
+		for i := range good {
+			file += fmt.Sprintf("good%d,8\n", i)
+		}
+		if _, err := checkedOrders(t, file, Options{}); (err != nil) != refused {
+			t.Errorf("with %d good rows: %v", good, err)
+		}
+	}
+}
+
 func TestFilesThatAreRefusedWhole(t *testing.T) {
 	gbk := func(text string) string {
 		encoded, err := simplifiedchinese.GBK.NewEncoder().String(text)
