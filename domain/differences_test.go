@@ -174,3 +174,19 @@ func TestAnotherPayoutsOverpaymentIsNotOffered(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestFinanceBooksASurplusOnlyBySettlingItsBreak(t *testing.T) {
+	k := &bookkeeper{world: newWorld(t)}
+	k.open(Policy{}, "100.00")
+	k.no, _ = k.request("p", byOwner, k.terms("10.00"))
+	k.pay(k.no)
+	k.step("bank: returned 1 S2, returned 1 S3 3.00")
+	entry := k.command([]string{"accept"}).(AdjustWallet)
+	for _, settles := range []bool{false, true} {
+		entry.Settles = settles
+		events, err := k.try(entry, Actor{Role: RoleFinance}, k.nextName())
+		if err != nil || (failuresOf(events) == nil) != settles {
+			t.Errorf("settles %t: %+v, %v", settles, events, err)
+		}
+	}
+}

@@ -175,6 +175,16 @@ func TestLateProofBesideAGuessedReplacement(t *testing.T) {
 	}
 }
 
+func TestPayoutBesideOneThatWasOnlyOnItsWayOpensNoBreak(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.olderPayoutIn("sent")
+	b := w.olderPayoutIn("paid", ofAmount(12), forReason("other"))
+	w.report(a, "paid")
+	if w.hasPaidTwice(a, b) {
+		t.Errorf("breaks: %v", w.m.Breaks)
+	}
+}
+
 func TestPayingTheGuessedReplacementAgain(t *testing.T) {
 	for proved, want := range map[bool]string{false: "yes", true: "ask REPLACEMENT_AT_RISK/unrecorded:A"} {
 		w := newChainWorld(t, Policy{})
