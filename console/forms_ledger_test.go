@@ -1,6 +1,7 @@
 package console
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -130,6 +131,9 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 	s.site = newSiteWith(t, func(o *api.Options) {
 		o.Upkeep.DemoRail, o.ClaimURL, s.ledger = nil, testClaimURL, o.Ledger
 		withProviders(o, &fakeMessaging{})
+		o.Upkeep.Health = func(context.Context) (types.Health, error) { // the conditions that have a button
+			return types.Health{Conditions: []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}}}, nil
+		}
 	}, func(o *Options) { o.API = s.intercept(o.API) })
 	files, _ := markedTemplates(t)
 	for _, c := range s.consoles {

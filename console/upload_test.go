@@ -152,7 +152,7 @@ func TestUploadLimitsAndPermission(t *testing.T) {
 			t.Errorf("%d bytes: %d %s", size, got.status, errorsOn(t, got))
 		}
 	}
-	platform.upload(ordersPath, "bad.csv", []byte("order_no,total\n"+strings.Repeat(",1.00\n", 1000))).has(t, english("upload.stopped", "n", 100))
+	platform.upload(ordersPath, "bad.csv", []byte("order_no,total\n"+strings.Repeat(",1.00\n", 3000))).has(t, english("upload.stopped", "n", 2000))
 
 	wordsAt(t, owner.upload(ordersPath, "o.csv", file), "forbidden")
 	allowed := platform.confirmed(platform.pressOn(platform.get(Root+ordersPath+"?merchant=m1"), "allow"))

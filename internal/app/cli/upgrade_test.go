@@ -144,7 +144,11 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 			})
 		}
 		first("projections verify", func(t *testing.T, home string) { // which never builds a view, and says so
-			must(t, problem.ExitNotFound, "projections", "verify", "--home", home)
+			want := problem.ExitNotFound
+			if release == "f5abda11" { // its views are still current
+				want = 0
+			}
+			must(t, want, "projections", "verify", "--home", home)
 		})
 		first("backup", func(t *testing.T, home string) {
 			backups, restored := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "restored")
