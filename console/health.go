@@ -45,7 +45,8 @@ func (v *visit) testProvider(view *healthView) error {
 func showHealth(v *visit, view *healthView) (any, error) {
 	ctx := v.Context()
 	view.Form, view.Book = v.newForm(), v.URL.Query().Get("book") != ""
-	view.ChecksFunds = v.can("check-funds")
+	view.ChecksFunds, view.SeesChannels = v.can("check-funds"), v.can("list-notification-channels")
+	view.UploadsStatements = v.can("import-statement") && v.can("store-statement-file")
 	var err error
 	if view.Health, err = v.api.Health(ctx); err != nil {
 		return nil, err
@@ -103,9 +104,11 @@ type healthView struct {
 	SMS                  types.SMSProvider
 	TestsRails, TestsSMS bool // there is a real provider, and the person may test it
 	Connects             bool // the person may connect providers
-	ChecksFunds          bool
 	RailTests            []types.RailTrial
 	SMSTest              *types.TestResult
+
+	// The remedies that the person may use.
+	ChecksFunds, UploadsStatements, SeesChannels bool
 }
 
 type certificateRow struct {
