@@ -144,7 +144,8 @@ func (r *reconciliation) compareAll(references []string, of map[string][]numbere
 // rail, and is found all the same. other is as otherTransfer returns it.
 func (r *reconciliation) payout(reference string) (p *Payout, other int) {
 	no, n := ParseReference(reference)
-	if p = r.m.findPayout(no); p == nil || n > 1 && p.Claim == nil {
+	p = r.m.findPayout(no)
+	if p == nil || n > 1 && p.Claim == nil {
 		return nil, 0
 	}
 	rail := p.Rail
