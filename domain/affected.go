@@ -10,21 +10,31 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 	switch e := e.(type) {
 	case PayoutRequested:
 		keys = appendAffected(keys, e.Payout, e.orderNo(), e.customerOrZero().Pseudonym, e.countedAccount())
-		return m.appendReplaced(append(keys, disputeKeys(e.Earlier)...), e.Replaces)
+		keys = m.appendPromiseOf(append(keys, disputeKeys(e.Earlier)...), e.Earlier)
+		if o := m.findOrder(e.orderNo()); o != nil && o.Unpaid != nil && e.mayReplaceUnrecorded() {
+			keys = m.appendPayoutsOn(keys, e.orderNo())
+		}
+		return m.appendReplaced(appendParts(keys, e.Order.parts()), e.Replaces)
+	case CustomerMarked:
+		keys = appendParts(appendAffected(keys, "", e.OrderNo, e.Pseudonym), m.findOrder(e.OrderNo).linked())
+		for _, no := range m.payoutsOfCustomer(e.Pseudonym, e.OrderNo) {
+			keys = append(keys, ColdKey{ColdPayout, no})
+		}
+		return keys
 	case PayoutRefused:
 		return m.appendReplaced(keys, e.Replaces)
 	case PayoutReplaced:
-		keys = append(keys, ColdKey{ColdPayout, e.By})
+		keys = m.appendPromiseOf(append(keys, ColdKey{ColdPayout, e.By}), e.By)
 	case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded:
 		keys = appendDisputes(keys, e.spec().payout)
 	case DisputeResolved:
-		keys = appendDisputes(appendDisputes(keys, e.Payout), e.FollowUp)
+		keys = m.appendPromiseOf(append(appendDisputes(keys, e.Payout), disputeKeys(e.FollowUp)...), e.FollowUp)
 	case LostOrderNamed:
 		return appendAffected(keys, e.Payout, e.OrderNo)
 	case PayoutClaimed:
-		return m.appendChainOf(appendAffected(keys, e.Payout, "", e.Account.id()), e.Payout)
+		return m.appendPromiseOf(appendAffected(keys, e.Payout, "", e.Account.id()), e.Payout)
 	case TransferRejected: // afterwards the payout does not lead to the account
-		return m.appendChainOf(appendAffected(keys, e.Payout, m.orderOf(e.Payout), e.AccountID), e.Payout)
+		return m.appendPromiseOf(appendAffected(keys, e.Payout, m.orderOf(e.Payout), e.AccountID), e.Payout)
 	case RefundObserved:
 		return append(appendAffected(keys, "", e.OrderNo), ColdKey{ColdBooking, bookedBy(e)})
 	case TopUpReversed:
@@ -76,7 +86,7 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 		return keys
 	}
 	if p := m.findPayout(no); p != nil {
-		return appendChain(appendAffected(keys, no, p.Order, p.Customer.Pseudonym, p.countedAccount()), p.Chain)
+		return appendPromise(appendAffected(keys, no, p.Order, p.Customer.Pseudonym, p.countedAccount()), p)
 	}
 	return append(keys, ColdKey{ColdPayout, no})
 }
@@ -94,7 +104,15 @@ func (m *Merchant) appendReplaced(keys []ColdKey, replaced string) []ColdKey {
 	if replaced == "" {
 		return keys
 	}
-	return m.appendChainOf(append(keys, ColdKey{ColdPayout, replaced}), replaced)
+	keys = append(keys, ColdKey{ColdPayout, replaced})
+	p := m.findPayout(replaced)
+	if p == nil {
+		return keys
+	}
+	for _, no := range p.chain().Payouts { // the opening state of an evidence bundle has no more of the promise
+		keys = append(keys, ColdKey{ColdPayout, no})
+	}
+	return appendPromise(keys, p)
 }
 
 func appendAffected(keys []ColdKey, payout, order string, windows ...string) []ColdKey {

@@ -80,10 +80,14 @@ func (o *Order) compensated() int64 {
 
 // checkEnteredAllowance asks an approver before a replacement uses an allowance that its original had
 // nothing to do with. Otherwise a compensation could outlive its order's refund as return postage.
-func (r *request) checkEnteredAllowance() {
+func checkEnteredAllowance(r *request) {
+	r.appliesIf(false) // in the table of checks, it shares the row of checkDoubts
+	if r.chain == nil || r.recorded != nil {
+		return
+	}
 	original := r.m.findPayout(r.chain.Payouts[0])
 	related := original.Allowance || original.Reason == r.terms.Reason || original.Reason == reasonUnknown
-	if r.fromAllowance() && !related && (r.payout == nil || r.payout.No != original.No) {
-		r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "allowance", Earlier: original.No})
+	if r.fromAllowance() && !related && r.candidate.No != original.No {
+		r.fail(atRisk(riskAllowance, original.No))
 	}
 }

@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -119,7 +120,8 @@ func TestNoSequenceExceedsTheAllowance(t *testing.T) {
 	full := 0
 	for seed := range uint64(60) {
 		r, w := rand.New(rand.NewPCG(seed, 0)), newReturnWorld(t)
-		held := map[string]int64{} // of return postage
+		held := map[string]int64{}   // of return postage
+		first := map[string]string{} // of each payout's promise
 		var all, paid, sent []string
 		state, refunded := OrderCompleted, int64(0)
 		take := func(list *[]string) string {
@@ -146,8 +148,10 @@ func TestNoSequenceExceedsTheAllowance(t *testing.T) {
 				amount, reason := 1+r.Int64N(20), []string{ReasonReturnShipping, ReasonReturnShipping, ReasonQuality}[r.IntN(3)]
 				relation := onTopOf(all...)
 				replaces := len(all) > 0 && r.IntN(3) == 0
+				replaced := ""
 				if replaces {
-					relation = replacing(all[r.IntN(len(all))])
+					replaced = all[r.IntN(len(all))]
+					relation = replacing(replaced)
 				}
 				used := sumOf(held)
 				no, events := w.ask(forReason(reason), ofAmount(amount), orderIs(state, refunded), relation)
@@ -158,6 +162,7 @@ func TestNoSequenceExceedsTheAllowance(t *testing.T) {
 					continue
 				}
 				all = append(all, no)
+				first[no] = cmp.Or(first[replaced], no)
 				end := []string{"paid", "sent", "unknown", "failed", "cancelled"}[r.IntN(5)]
 				w.advance(no, end)
 				if end == "failed" || end == "cancelled" {
@@ -172,7 +177,11 @@ func TestNoSequenceExceedsTheAllowance(t *testing.T) {
 					held[no] = amount
 				}
 			}
-			switch total := sumOf(held); {
+			perPromise := map[string]int64{}
+			for no, amount := range held {
+				perPromise[first[no]] = max(perPromise[first[no]], amount)
+			}
+			switch total := sumOf(perPromise); {
 			case total > 30:
 				t.Fatalf("seed %d: the order got %d of return postage", seed, total)
 			case total == 30:

@@ -28,7 +28,7 @@ func (m *Merchant) ApprovalRights(p *Payout, meta Meta, administrator string, po
 }
 
 // RefusesApproval reports whether a payout that awaits approval fails a rule that no approver lifts.
-// order is as in ApprovePayout, and policy as for Decide. The payout's chain must be in memory.
+// order is as in ApprovePayout, and policy as for Decide. The payouts of its order must be in memory.
 func (m *Merchant) RefusesApproval(p *Payout, meta Meta, order *OrderFacts, policy *PolicyPublished) bool {
 	at := atApproval
 	if p.claimed() {

@@ -61,11 +61,11 @@ type PayoutRejected struct {
 	Money  Money  `json:"money"`
 	Why    string `json:"why,omitempty"`
 	// Failures is set if no person rejected the payout: it failed these rules after it was held back
-	// or delayed, or another payout of its chain was paid.
+	// or delayed, or another payout of its promise was paid.
 	Failures *[]Failure  `json:"failures,omitempty"`
 	Order    *OrderFacts `json:"order,omitempty"` // as in SMSConfirmed
 	// StillUnpaid is set for a replacement, and for a payout that could not have gone on because of its
-	// merchant, its requester or a correction of its order, unless its chain was closed or is paid.
+	// merchant, its requester or a correction of its order, unless its promise is closed or paid.
 	// Declining it does not decide that the customer gets nothing.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
 }
@@ -152,7 +152,7 @@ func (c RejectPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	switch p.State {
 	case AwaitingApproval:
-		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p, c.Order)}}, nil
+		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p, false, c.Order)}}, nil
 	case Rejected:
 		return nil, nil
 	}
@@ -204,7 +204,7 @@ func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 	c := p.clearance()
 	c.OwnerConfirms = c.OwnerConfirms || m.ownerConfirms(p, meta.Actor)
 	c.AboveOrder = c.AboveOrder || slices.ContainsFunc(e.Excess, func(f Failure) bool { return f.Name == "order_percent_max" })
-	c.Granted = Several(mergeFailures(Each(c.Granted), e.Excess))
+	c.Granted = Several(mergeFailures(Each(c.Granted), m.liftClosings(p, e.Excess)))
 	p.setClearance(c)
 	if !e.Self {
 		m.noteApprover(p, &meta)

@@ -2,6 +2,7 @@ package domain
 
 import (
 	"cmp"
+	"slices"
 	"time"
 )
 
@@ -170,7 +171,7 @@ func (c RetryTransfer) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, nil
 	case c.Found || !p.AllRefused():
 		retried.InDoubt = true
-	case p.Waived: // it was closed while an order was on its way
+	case p.isClosed(): // it was closed while an order was on its way
 		return m.stopRefused(p, meta.EffectiveAt), nil
 	case m.superseded(p), c.Closed:
 		return RecordFailed{Code: a.Code, Why: a.Why, Cause: a.Cause}.fail(m, p, meta.EffectiveAt), nil
@@ -188,14 +189,26 @@ func (c RetryTransfer) decide(m *Merchant, meta Meta) ([]Event, error) {
 // forbidsRetry returns the rule that a refused payout no longer passes, or "".
 func (m *Merchant) forbidsRetry(p *Payout, meta Meta, order *OrderFacts, missing bool) (_ Rule, why string) {
 	for _, f := range m.reevaluate(atLateSubmission, p, meta, order, nil).withMissingOrder(p, missing).failures {
-		if f.Rule != RuleReplacementForbidden { // a replacement that only waits does not stop it: see superseded
+		switch {
+		case f.Rule == RuleReplacementForbidden: // a replacement that only waits does not stop it: see superseded
+		case f.Rule == RuleReplacementAtRisk && f.Name == riskLost:
+			return f.Rule, "not sent again, because " + f.Earlier + ", which a restore lost, may have replaced it"
+		default:
 			return f.Rule, "not sent again, because it no longer passes the rules"
 		}
 	}
-	if lost := m.lostReplacement(m.purchase(p.Order, order), p, p.Chain); lost != "" {
-		return RuleReplacementAtRisk, "not sent again, because " + lost + ", which a restore lost, may have replaced it"
-	}
 	return "", ""
+}
+
+// MayResend reports whether an order whose outcome is unknown may be sent again under its reference. The
+// payouts of its promise must be in memory.
+func (m *Merchant) MayResend(p *Payout) bool {
+	s := m.strangerOf(p)
+	accepted := slices.Contains(Each(p.clearance().Granted), s.failure())
+	toStranger := s.Finding != "" && !accepted
+	// The approver of a replacement accepted that the provider may have this order, not that it is sent anew.
+	replaced := m.PromiseOf(p).has(func(other *Payout) bool { return other.Began > p.Began && other.Approved })
+	return !p.isClosed() && !toStranger && !replaced && !m.superseded(p)
 }
 
 // dispatched is the payout of a report that only the dispatcher can make, or why it is refused.
@@ -206,17 +219,12 @@ func (m *Merchant) dispatched(no string, meta Meta) (*Payout, []Failure) {
 	return m.payout(no)
 }
 
-// superseded reports whether another payout of the chain is paid, or has replaced p and is on its way.
+// superseded reports whether another payout of the promise is received, or is newer and on its way.
 func (m *Merchant) superseded(p *Payout) bool {
-	later := false
-	for _, no := range p.chain().Payouts {
-		other := m.findPayout(no)
-		if other.Reached() || later && (other.State == Authorized || other.atRail()) {
-			return true
-		}
-		later = later || no == p.No
-	}
-	return false
+	return m.PromiseOf(p).has(func(other *Payout) bool {
+		onItsWay := other.State == Authorized || other.atRail()
+		return other.isReceived() || other.Began > p.Began && onItsWay
+	})
 }
 
 func (e TransferRefused) spec() eventSpec { return eventSpec{"TransferRefused", 1, e.Payout} }

@@ -160,7 +160,7 @@ func (e BreakOpened) apply(m *Merchant, meta Meta) {
 	case BreakStateDiffers:
 		mayHavePaid := e.Outcome == string(ProviderPending) || e.Outcome == LinePaid
 		if mayHavePaid && (p.State == Failed || p.State == Returned) {
-			p.InDoubt = true
+			m.noteDelivery(p, DeliveryUnconfirmed)
 		}
 	case BreakNotReturned:
 		m.stopAwaiting(p)

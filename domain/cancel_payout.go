@@ -39,7 +39,7 @@ func (c CancelPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	switch p.State {
 	case Requested, AwaitingSMS, AwaitingApproval, Authorized:
-		unpaid := c.StillUnpaid && m.chainOwes(p) || m.declineLeavesUnpaid(p, c.Order)
+		unpaid := m.declineLeavesUnpaid(p, c.StillUnpaid, c.Order)
 		return []Event{PayoutCancelled{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: unpaid}}, nil
 	case Cancelled:
 		return nil, nil

@@ -53,7 +53,7 @@ const lateEvidence = `
 	failed    cancelled   A:paid                 PAID      CANCELLED     -   -
 	returned  cancelled   -                      RETURNED  CANCELLED     B   -
 	expired   cancelled   -                      EXPIRED   CANCELLED     B   -
-	closed    cancelled   -                      FAILED    CANCELLED     -   -
+	closed    cancelled   -                      FAILED    CANCELLED     B   -
 	closed    rejected    -                      FAILED    REJECTED      -   -
 	sent      cancelled   -                      SUBMITTED CANCELLED     A   -
 	doubted   paid        -                      FAILED    PAID          -   -
@@ -62,7 +62,7 @@ const lateEvidence = `
 	sent      rejected    -                      SUBMITTED REJECTED      A   -
 	sent      approval    A:paid                 PAID      REJECTED      -   -
 	sent      approval    A:failed               FAILED    AWAITING_APPROVAL - -
-	sent      sent        -                      SUBMITTED SUBMITTED     AB  -
+	sent      sent        -                      SUBMITTED SUBMITTED     B   -
 	sent      sent        A:paid                 PAID      SUBMITTED     -   break
 	sent      sent        A:failed               FAILED    SUBMITTED     B   -
 	sent      paid        -                      SUBMITTED PAID          -   break
@@ -70,8 +70,8 @@ const lateEvidence = `
 	sent      paid        A:failed               FAILED    PAID          -   -
 	sent      paid        B:returned             SUBMITTED RETURNED      B   -
 	sent      paid        B:returned,A:failed    FAILED    RETURNED      B   -
-	sent      failed      -                      SUBMITTED FAILED        A   -
-	sent      failed      A:failed               FAILED    FAILED        A   -
+	sent      failed      -                      SUBMITTED FAILED        B   -
+	sent      failed      A:failed               FAILED    FAILED        B   -
 	sent      expired     -                      SUBMITTED EXPIRED       A   -
 `
 

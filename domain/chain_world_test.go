@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -124,4 +125,15 @@ func answer(events []Event, names map[string]string) string {
 		words = append(words, strings.TrimRight(string(f.Rule)+"/"+f.Name, "/")+":"+names[f.Earlier])
 	}
 	return strings.Join(words, " ")
+}
+
+// breakBetween returns the ID of the open PAID_TWICE break about two payouts, or "".
+func (m *Merchant) breakBetween(a, b string) string {
+	for id, open := range m.Breaks {
+		pair := []string{open.Payout, open.Other}
+		if open.Kind == BreakPaidTwice && slices.Contains(pair, a) && slices.Contains(pair, b) {
+			return id
+		}
+	}
+	return ""
 }

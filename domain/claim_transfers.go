@@ -123,7 +123,7 @@ type TransferRejected struct {
 // correctable reports whether the customer may try another account after the current transfer has
 // failed. If it was closed, or anything suggests that its money has left, the payout fails and a person looks at it.
 func (p *Payout) correctable() bool {
-	return p.claimed() && p.Claim.Transfer < MaxTransfers && p.Statement == "" && p.Breaks == 0 && !p.Waived
+	return p.claimed() && p.Claim.Transfer < MaxTransfers && p.Statement == "" && p.Breaks == 0 && !p.isClosed()
 }
 
 func (m *Merchant) rejectTransfer(p *Payout, c *RecordFailed, at time.Time) []Event {

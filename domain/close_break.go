@@ -92,6 +92,10 @@ func (e BreakClosed) apply(m *Merchant, _ Meta) {
 		p.matchRecovery(b)
 		m.touch(p)
 	}
+	unfounded := withdrawn || e.Resolution == ResolvedRailCorrected
+	if p := m.findPayout(e.Payout); p != nil && unfounded && b.Opened.showsReturn() && p.State == Paid && p.Delivery == DeliveryCredited {
+		m.noteDelivery(p, "")
+	}
 	delete(m.Breaks, e.Break)
 	if p := m.findPayout(e.Payout); p != nil && e.Said != "" {
 		m.hear(p, LineReturned, e.Said)

@@ -77,18 +77,18 @@ func (c ConfirmSMS) spec() spec {
 	return spec{name: "ConfirmSMS", kind: underPolicy, payout: c.Payout, others: Each(c.Payouts)}
 }
 
-func (c ConfirmSMS) needsMore(m *Merchant) []ColdKey { return m.chainsOfCode(c.Payout) }
-func (c CompareSMS) needsMore(m *Merchant) []ColdKey { return m.chainsOfCode(c.Payout) }
+func (c ConfirmSMS) needsMore(m *Merchant) []ColdKey { return m.relatedByCode(c.Payout) }
+func (c CompareSMS) needsMore(m *Merchant) []ColdKey { return m.relatedByCode(c.Payout) }
 
-// chainsOfCode names the chains of all payouts that a payout's code confirms.
-func (m *Merchant) chainsOfCode(payout string) (keys []ColdKey) {
+// relatedByCode names what is related to all payouts that a payout's code confirms.
+func (m *Merchant) relatedByCode(payout string) (keys []ColdKey) {
 	p := m.findPayout(payout)
 	if p == nil {
 		return nil
 	}
 	group, _ := m.Sharing(p)
 	for _, q := range group {
-		keys = appendChain(keys, q.Chain)
+		keys = m.appendRelated(keys, q)
 	}
 	return keys
 }

@@ -148,7 +148,7 @@ func (e WalletDebited) apply(m *Merchant, meta Meta) {
 	m.noteDifference(e.Reference, -e.Money.Minor, AdjustLoss)
 	m.book(bookedDebit, e.Reference, e.Money.Minor)
 	if p := m.findPayout(e.Payout); p != nil {
-		p.Recovered, p.ChangedAt = p.Recovered-e.Money.Minor, meta.EffectiveAt
-		m.uncompensate(p, -e.Money.Minor)
+		p.ChangedAt = meta.EffectiveAt
+		m.noteRecoveryLowered(p, e.Money.Minor)
 	}
 }

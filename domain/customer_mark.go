@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"slices"
 	"strings"
 	"time"
 )
@@ -14,7 +15,7 @@ type SetCustomerMark struct {
 }
 
 // CustomerMarked records that each payout to a customer needs approval, including those that are
-// not yet authorized. It also holds if the customer is erased and orders again.
+// not yet authorized. It also holds if the customer is erased and orders again. A repeated one adds an order.
 type CustomerMarked struct {
 	Pseudonym string `json:"pseudonym"`
 	OrderNo   string `json:"order_no,omitempty"` // the order by which the owner found the customer
@@ -27,6 +28,14 @@ type CustomerUnmarked CustomerMarked
 type CustomerMark struct {
 	OrderNo string
 	At      time.Time
+	// MoreOrders are the further orders by which the owner has marked the customer.
+	MoreOrders *[]string `json:",omitempty"`
+	// Accounts are the PayeeAccount.ID of the customer's recent payouts, and of those on these orders.
+	Accounts *[]string `json:",omitempty"`
+}
+
+func (k CustomerMark) covers(orderNo string) bool {
+	return orderNo != "" && (k.OrderNo == orderNo || slices.Contains(Each(k.MoreOrders), orderNo))
 }
 
 // maxMarks limits the marks of a merchant, which are always in memory.
@@ -60,7 +69,10 @@ func (c SetCustomerMark) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return events, nil
 	}
 	if marked != nil {
-		return nil, nil
+		if c.OrderNo == "" || m.MarkedCustomers[marked[0]].covers(c.OrderNo) {
+			return nil, nil
+		}
+		return []Event{CustomerMarked{marked[0], c.OrderNo}}, nil
 	}
 	if len(m.MarkedCustomers) >= maxMarks {
 		return nil, &Invalid{"customer", "the merchant has reached the limit of " + itoa(maxMarks) + " marked customers; remove a mark first"}
@@ -87,8 +99,31 @@ func checkCustomerMark(r *request) {
 	if o := r.terms.Order; o != nil && !marked {
 		_, marked = r.m.MarkedCustomers[o.Customer]
 	}
-	if r.appliesIf(marked) {
+	r.appliesIf(false)
+	switch {
+	case marked:
 		r.fail(Failure{Rule: RuleCustomerMarked})
+	case r.recorded != nil:
+		r.repeatRecorded(func(f Failure) bool { return f.Rule == RuleCustomerMarked && f.Name != "" })
+	case r.terms.Order == nil || r.terms.Order.Customer == "":
+		checkMarkedOtherwise(r)
+	}
+}
+
+// checkMarkedOtherwise recognizes a marked customer whose name staff type, and may spell in any way.
+func checkMarkedOtherwise(r *request) {
+	name := ""
+	for _, mark := range r.m.MarkedCustomers {
+		if mark.covers(r.orderNo) || slices.ContainsFunc(r.terms.Order.parts(), mark.covers) {
+			name = "order"
+			break
+		}
+		if slices.Contains(Each(mark.Accounts), r.payee.account.id) {
+			name = "account"
+		}
+	}
+	if name != "" {
+		r.fail(Failure{Rule: RuleCustomerMarked, Name: name})
 	}
 }
 
@@ -99,7 +134,21 @@ func (e CustomerMarked) apply(m *Merchant, meta Meta) {
 	if m.MarkedCustomers == nil {
 		m.MarkedCustomers = map[string]CustomerMark{}
 	}
-	m.MarkedCustomers[e.Pseudonym] = CustomerMark{e.OrderNo, meta.EffectiveAt}
+	mark, marked := m.MarkedCustomers[e.Pseudonym]
+	if marked {
+		mark.MoreOrders = Several(append(slices.Clip(Each(mark.MoreOrders)), e.OrderNo))
+	} else {
+		mark.OrderNo, mark.At = e.OrderNo, meta.EffectiveAt
+	}
+	accounts := slices.Clip(Each(mark.Accounts))
+	for _, no := range m.payoutsOfCustomer(e.Pseudonym, e.OrderNo) {
+		p := m.findPayout(no)
+		if p != nil && p.AccountID != "" && !slices.Contains(accounts, p.AccountID) {
+			accounts = append(accounts, p.AccountID)
+		}
+	}
+	mark.Accounts = Several(accounts)
+	m.MarkedCustomers[e.Pseudonym] = mark
 }
 
 func (e CustomerUnmarked) apply(m *Merchant, _ Meta) {

@@ -50,7 +50,7 @@ func Decide(m *Merchant, cmd Command, meta Meta, policy *PolicyPublished) ([]Eve
 	return append([]Event{adopted}, events...), meta, nil
 }
 
-// eventsOf returns the command's events, followed by their consequences for other payouts.
+// eventsOf returns the command's events, followed by their consequences for the promises that they touch.
 func (m *Merchant) eventsOf(cmd Command, meta Meta) ([]Event, error) {
 	events, err := cmd.decide(m, meta)
 	if err != nil {
@@ -58,12 +58,7 @@ func (m *Merchant) eventsOf(cmd Command, meta Meta) ([]Event, error) {
 	}
 	m.addRemedy(events, cmd, meta)
 	own := len(events)
-	m.markMisdirected(events)
-	events = m.settleChains(m.keepClosed(events), meta.EffectiveAt)
-	events = m.settleGuesses(events, meta.EffectiveAt)
-	events = m.closeFollowedUp(events, meta.EffectiveAt)
-	events = m.reportPaidAfterClosed(events)
-	events = m.cancelToStrangers(events)
+	events = m.settle(events, meta)
 	if n := len(events); n > own && n > maxStatementEvents { // only a statement comes close
 		return nil, tooManyEvents(n)
 	}

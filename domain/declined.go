@@ -1,15 +1,20 @@
 package domain
 
-import "slices"
+// Cancelling or rejecting a promise's only payout withdraws the promise. Declining a further payout, for
+// example to correct a typo, does not end the debt that it was to pay: only closing does, because that
+// records a reason. Nor does declining a payout that could not have gone on anyway, for a reason that
+// is not its customer's doing.
 
-// Cancelling or rejecting a replacement, for example to correct a typo, does not end the debt that
-// it was to pay. Only closing does, because that records a reason. Nor does declining a payout that
-// could not have gone on anyway, for a reason that is not its customer's doing.
-
-// standsIn reports whether another payout may be off the list of unpaid customers because of an open one.
-func (m *Merchant) standsIn(p *Payout) bool {
-	o := m.findOrder(p.Order)
-	return p.Chain != nil || o != nil && slices.ContainsFunc(o.Guesses, func(g Guess) bool { return g.Sure && g.Later == p.No })
+// declineLeavesUnpaid is StillUnpaid for an open payout that a person rejects or cancels. owed is set if
+// that person says so. order is as it is now, or nil.
+func (m *Merchant) declineLeavesUnpaid(p *Payout, owed bool, order *OrderFacts) bool {
+	others := m.PromiseOf(p).without(p)
+	if others.has((*Payout).isReceived) || others.closingStands() {
+		return false
+	}
+	firstFollowUp := p.Chain == nil && len(others.payouts) == 1 && others.first().isHeld() // its case is still to be decided
+	standsIn := p.Promise != nil && !firstFollowUp
+	return owed || standsIn || m.isBlocked(p) || m.isMisaddressed(p, order)
 }
 
 // isBlocked reports whether the state of the merchant or of the requester stops an open payout.
@@ -23,9 +28,12 @@ func (m *Merchant) isBlocked(p *Payout) bool {
 	return len(r.failures) > 0
 }
 
-// isMisaddressed reports whether the order, which may be nil, has been corrected to another account
-// or customer than an open payout's.
+// isMisaddressed reports whether a case calls an open payout's account somebody else's, or its order,
+// which may be nil, has been corrected to another account or customer.
 func (m *Merchant) isMisaddressed(p *Payout, order *OrderFacts) bool {
+	if m.strangerOf(p).Finding != "" {
+		return true
+	}
 	if order == nil || p.Basis == nil {
 		return false
 	}
@@ -35,27 +43,4 @@ func (m *Merchant) isMisaddressed(p *Payout, order *OrderFacts) bool {
 	r.restoreTerms(p.Basis.news(order))
 	r.describePayee(nil)
 	return r.payee.outdated || r.otherCustomer()
-}
-
-// declineLeavesUnpaid is StillUnpaid for an open payout that a person rejects or cancels. order is as it
-// is now, or nil.
-func (m *Merchant) declineLeavesUnpaid(p *Payout, order *OrderFacts) bool {
-	undecided := m.standsIn(p) || m.isBlocked(p) || m.isMisaddressed(p, order)
-	return undecided && m.chainOwes(p)
-}
-
-// chainOwes reports whether no other payout of p's chain has paid its customer or been closed.
-func (m *Merchant) chainOwes(p *Payout) bool {
-	triedSince := false // a later payout has left the customer unpaid, which overrules a closing
-	for _, no := range slices.Backward(p.chain().Payouts) {
-		other := m.findPayout(no)
-		if other == p {
-			continue
-		}
-		if other.Reached() || m.resentBy(other) != "" || other.Waived && !triedSince {
-			return false
-		}
-		triedSince = triedSince || other.State != Cancelled && other.State != Rejected
-	}
-	return true
 }

@@ -10,7 +10,8 @@ func TestOnlyClosingEndsADebt(t *testing.T) {
 		"cancelled":                  false,
 		"failed cancelled":           true,
 		"failed cancelled cancelled": true,
-		"closed cancelled cancelled": false,
+		"closed cancelled cancelled": true, // the approval has lifted the closing
+		"closed rejected rejected":   false,
 		"closed failed cancelled":    true,
 		"failed closed rejected":     false,
 	} {
@@ -61,7 +62,7 @@ func TestCancellingWhileTheMoneyIsOwed(t *testing.T) {
 	first := w.payoutIn("authorized", ofAmount(3), forReason(ReasonOther))
 	w.do(CancelPayout{Payout: first, StillUnpaid: true}, byOwner)
 	expect(t, "a first payout is unpaid", w.m.Payouts[first].IsUnpaid(w.now), true)
-	replacement := w.payoutIn("authorized", replacing(w.payoutIn("closed")))
+	replacement := w.payoutIn("approval", replacing(w.payoutIn("closed")))
 	w.do(CancelPayout{Payout: replacement, StillUnpaid: true}, byOwner)
 	expect(t, "the replacement of a closed payout is unpaid", w.m.Payouts[replacement].IsUnpaid(w.now), false)
 }

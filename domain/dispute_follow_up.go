@@ -1,7 +1,5 @@
 package domain
 
-import "slices"
-
 // A follow-up is an ordinary payout that settles a case. It is requested on the disputed payout's
 // order with that payout as Earlier, and linked to the case once it is paid.
 
@@ -24,14 +22,20 @@ func (m *Merchant) overlookedFollowUp(k *Case) []Failure {
 // followedCase returns the open case for which a request is the follow-up, or nil. A case has one
 // follow-up at a time: another can be requested only if the last one ended without payment.
 func (m *Merchant) followedCase(t *PayoutTerms) *Case {
+	k := m.caseNamedBy(t)
+	if k == nil || m.findOrder(k.Order).counts(k.FollowUp) {
+		return nil
+	}
+	return k
+}
+
+// caseNamedBy returns the open case of the payout that a request names as Earlier, if it is on the same order.
+func (m *Merchant) caseNamedBy(t *PayoutTerms) *Case {
 	if t.Earlier == "" {
 		return nil
 	}
 	k := m.openCase(t.Earlier)
 	if k == nil || k.Legacy || k.Order == "" || k.Order != t.orderNo() {
-		return nil
-	}
-	if o := m.findOrder(k.Order); o != nil && slices.ContainsFunc(o.Payouts, func(p OrderPayout) bool { return p.Payout == k.FollowUp }) {
 		return nil
 	}
 	return k

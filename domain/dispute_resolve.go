@@ -14,7 +14,15 @@ const (
 
 // Repayers lists who can repay a recovery. They are roles, because a name could never be erased
 // from the log. An account holder is someone other than the customer who received the payout.
-func Repayers() []string { return []string{"customer", "account_holder", "staff", "provider"} }
+func Repayers() []string {
+	return []string{SideCustomer, repaidByHolder, repaidByStaff, repaidByProvider}
+}
+
+const (
+	repaidByHolder   = "account_holder"
+	repaidByStaff    = "staff"
+	repaidByProvider = "provider"
+)
 
 // ResolveDispute closes a case. The owner can close only a case in which nobody else has
 // complained. Only the platform can report recovered money, so that merchants cannot credit their
@@ -77,7 +85,7 @@ func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 		c.FollowUp = ""
 	}
 	if c.Recovered == nil {
-		return []Event{DisputeResolved(c)}, nil
+		return []Event{m.resolution(c)}, nil
 	}
 	return c.recover(m, m.findPayout(c.Payout))
 }
@@ -102,7 +110,7 @@ func (c ResolveDispute) recover(m *Merchant, p *Payout) ([]Event, error) {
 	if err := m.recalledOrder(p); err != nil {
 		return nil, err
 	}
-	events := []Event{DisputeResolved(c), WalletCredited{Money: *c.Recovered, Reference: c.Dispute}}
+	events := []Event{m.resolution(c), WalletCredited{Money: *c.Recovered, Reference: c.Dispute}}
 	withEarlier := c.Recovered.Minor + max(p.unmatchedCredits(), 0) // the rest of one that was entered too low
 	if id := cmp.Or(m.creditBreak(p, c.Recovered.Minor), m.creditBreak(p, withEarlier)); id != "" {
 		events = append(events, BreakClosed{Payout: p.No, Break: id, Resolution: ResolvedMatchedLater, Note: c.Dispute})
@@ -192,18 +200,8 @@ func (e DisputeResolved) apply(m *Merchant, meta Meta) {
 	// The case may be older than the payout, if a refused request was booked as a lost payout.
 	p.Disputes, p.Dispute, p.ChangedAt = max(p.Disputes, d.Count), "", meta.EffectiveAt
 	m.idle(ColdPayout, p.No, &p.resident)
-	if e.Recovered != nil {
-		p.Recovered += e.Recovered.Minor
-		m.uncompensate(p, e.Recovered.Minor)
-	}
 	if e.FollowUp != "" {
-		m.noteFollowUp(p, k, e.FollowUp)
+		m.mirrorFollowUp(p, k, e.FollowUp)
 	}
-	if stranger := e.findsStranger(k); stranger || k.doubtsAccount() && p.Reached() {
-		m.noteAccount(p, stranger)
-	}
-	if e.StillUnpaid {
-		p.Misdirected = true
-		m.noteUnpaid(p, e, meta.EffectiveAt)
-	}
+	m.noteResolved(p, k, &e, meta.EffectiveAt)
 }

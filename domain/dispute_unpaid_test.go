@@ -19,7 +19,7 @@ func (w chainWorld) uphold(no string, c ResolveDispute) {
 }
 
 func TestReturnAfterAFollowUp(t *testing.T) {
-	const ask = "ask REPLACEMENT_AT_RISK/follow_up:F"
+	const ask, paid = "ask REPLACEMENT_AT_RISK/follow_up:F", "no REPLACEMENT_FORBIDDEN/paid:F"
 	for name, c := range map[string]struct {
 		kind, state string
 		amount      int64
@@ -27,11 +27,11 @@ func TestReturnAfterAFollowUp(t *testing.T) {
 		unpaid      bool
 		again       string
 	}{
-		"settled":              {DisputeNotReceived, "paid", 10, true, false, ask},
-		"case still open":      {DisputeNotReceived, "paid", 10, false, false, ask},
-		"follow-up on its way": {DisputeNotReceived, "sent", 10, false, false, ask},
-		"follow-up is listed":  {DisputeNotReceived, "failed", 10, false, false, ask},
-		"follow-up cancelled":  {DisputeNotReceived, "cancelled", 10, false, true, ask},
+		"settled":              {DisputeNotReceived, "paid", 10, true, false, paid},
+		"case still open":      {DisputeNotReceived, "paid", 10, false, false, paid},
+		"follow-up on its way": {DisputeNotReceived, "sent", 10, false, false, "ask REPLACEMENT_AT_RISK/provider:F"},
+		"follow-up is listed":  {DisputeNotReceived, "failed", 10, false, false, "yes"},
+		"follow-up cancelled":  {DisputeNotReceived, "cancelled", 10, false, true, "yes"},
 		"a part":               {DisputeNotReceived, "paid", 4, true, true, ask},
 		"another complaint":    {DisputeOther, "paid", 10, true, true, ask},
 		"underpaid":            {DisputeUnderpaid, "paid", 10, true, true, "yes"},
@@ -67,18 +67,28 @@ func TestFollowUpNamedAfterTheReturn(t *testing.T) {
 }
 
 func TestMoneyThatDidNotReachTheCustomer(t *testing.T) {
+	const (
+		stranger = "ask REPLACEMENT_AT_RISK/misdirected:A PAYEE_DISPUTED/upheld:A"
+		paid     = "no REPLACEMENT_FORBIDDEN/paid:A"
+	)
 	for name, c := range map[string]struct {
 		kind    string
 		outcome ResolveDispute
 		unpaid  bool
+		again   string
 	}{
-		"a stranger repays":       {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: "account_holder"}, true},
-		"a stranger repays some":  {DisputeOther, ResolveDispute{Recovered: yuan(4), RepaidBy: "account_holder"}, true},
-		"a stranger keeps it":     {DisputeWrongPayee, ResolveDispute{}, true},
-		"the provider repays":     {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, true},
-		"the customer repays":     {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: "customer"}, false},
-		"it arrived in the end":   {DisputeNotReceived, ResolveDispute{}, false},
-		"a caller claims as much": {DisputeOther, ResolveDispute{StillUnpaid: true}, false},
+		"a stranger repays":                      {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: "account_holder"}, true, stranger},
+		"a stranger repays some":                 {DisputeOther, ResolveDispute{Recovered: yuan(4), RepaidBy: "account_holder"}, true, stranger},
+		"a stranger keeps it":                    {DisputeWrongPayee, ResolveDispute{}, true, stranger},
+		"the provider repays":                    {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, true, "yes"},
+		"the provider repays, whatever the case": {DisputeOther, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, true, "yes"},
+		"the provider repays some":               {DisputeNotReceived, ResolveDispute{Recovered: yuan(4), RepaidBy: "provider"}, false, paid},
+		"staff make it good":                     {DisputeOther, ResolveDispute{Recovered: yuan(10), RepaidBy: "staff"}, false, paid},
+		"staff make good what never arrived":     {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "staff"}, true, "ask REPLACEMENT_AT_RISK/misdirected:A"},
+		"the customer repays":                    {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: "customer"}, false, "ask REPLACEMENT_AT_RISK/closed:A"},
+		"the customer repays some":               {DisputeOther, ResolveDispute{Recovered: yuan(4), RepaidBy: "customer"}, false, paid},
+		"it arrived in the end":                  {DisputeNotReceived, ResolveDispute{}, false, paid},
+		"a caller claims as much":                {DisputeOther, ResolveDispute{StillUnpaid: true}, false, paid},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newChainWorld(t, Policy{})
@@ -87,10 +97,8 @@ func TestMoneyThatDidNotReachTheCustomer(t *testing.T) {
 			if got := w.m.Payouts[a].IsUnpaid(w.now); got != c.unpaid {
 				t.Errorf("unpaid: %t", got)
 			}
-			want := map[bool]string{true: "ask REPLACEMENT_AT_RISK/misdirected:A", false: "no REPLACEMENT_FORBIDDEN/paid:A"}[c.unpaid]
-			if _, events := w.ask(replacing(a)); answer(events, map[string]string{a: "A"}) != want {
-				t.Errorf("paying again: got %q, want %q", answer(events, map[string]string{a: "A"}), want)
-			}
+			_, events := w.ask(replacing(a))
+			expect(t, "paying again", answer(events, map[string]string{a: "A"}), c.again)
 		})
 	}
 }

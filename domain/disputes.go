@@ -203,9 +203,7 @@ func (m *Merchant) complained(k *Case, no, side string, meta Meta) {
 		if meta.Actor.Role == RoleCustomer {
 			p.Claim.Disputed = true
 		}
-		if k.doubtsAccount() && p.State == Paid {
-			m.noteAccount(p, true)
-		}
+		m.noteComplaint(p, k)
 		p.ChangedAt = meta.EffectiveAt
 		m.idle(ColdPayout, p.No, &p.resident)
 	}

@@ -193,4 +193,7 @@ func (e ReturnNoted) apply(m *Merchant, _ Meta) {
 	p := m.findPayout(e.Payout)
 	p.addTransfer(e.transfer())
 	m.stopAwaiting(p)
+	if p.Delivery == DeliveryCredited && p.State == Returned && sourceOf(e.Evidence) == nil { // the provider or a person calls it a return
+		m.noteDelivery(p, "")
+	}
 }

@@ -103,7 +103,7 @@ func TestShapeOfAll(t *testing.T) {
 func TestStatementHashStays(t *testing.T) {
 	at := time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC)
 	c := ImportStatement{Statement: "S", Rail: "bank", From: at, To: at.Add(24 * time.Hour), Currency: "CNY", Lines: []StatementLine{
-		{"P1", Money{1000, "CNY"}, LinePaid, "B-1", "", at, ""}, {"P2", Money{1, "CNY"}, LineFailed, "", "CLOSED", time.Time{}, ""},
+		{"P1", Money{1000, "CNY"}, LinePaid, "B-1", "", at, "", false}, {"P2", Money{1, "CNY"}, LineFailed, "", "CLOSED", time.Time{}, "", false},
 	}}
 	if got := c.exactHash(); got != "eTTi4UWIlGfToXZWq5AZFL7h8DU9rwurJ8yBXZUe7h8" {
 		t.Error(got)

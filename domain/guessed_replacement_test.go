@@ -23,6 +23,9 @@ func (w chainWorld) olderPayoutIn(state string, changes ...func(*PayoutTerms)) s
 			requested.Outstanding = 0
 			e = requested
 		}
+		for range 3 { // as a fold does
+			w.recall(w.cold.AppendAffected(nil, e))
+		}
 		w.store(w.m, e, meta, n, len(events))
 	}
 	no := PayoutNo(meta.ID)
@@ -33,18 +36,18 @@ func (w chainWorld) olderPayoutIn(state string, changes ...func(*PayoutTerms)) s
 func (w chainWorld) hasPaidTwice(a, b string) bool { return w.m.breakBetween(a, b) != "" }
 
 func TestPayingAgainWhatAnEarlierReleaseLeftUnpaid(t *testing.T) {
-	const asksAboutB = "ask REPLACEMENT_AT_RISK/unrecorded:B"
+	const asksAboutB, paid = "ask REPLACEMENT_AT_RISK/unrecorded:B", "no REPLACEMENT_FORBIDDEN/paid:B"
 	for name, c := range map[string]struct {
 		original, later string
 		amount          int64
 		unpaid          bool
 		want            string
 	}{
-		"same amount":          {"failed", "paid", 10, false, asksAboutB},
-		"returned":             {"returned", "paid", 10, false, asksAboutB},
-		"waiting":              {"failed", "code", 10, false, asksAboutB},
+		"same amount":          {"failed", "paid", 10, false, paid},
+		"returned":             {"returned", "paid", 10, false, paid},
+		"waiting":              {"failed", "code", 10, false, "no REPLACEMENT_FORBIDDEN/waiting:B"},
 		"another amount":       {"failed", "paid", 12, true, asksAboutB},
-		"that failed too":      {"failed", "failed", 12, true, asksAboutB},
+		"that failed too":      {"failed", "failed", 12, true, "yes"},
 		"failed after the new": {"sent", "paid", 10, true, asksAboutB},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -58,9 +61,8 @@ func TestPayingAgainWhatAnEarlierReleaseLeftUnpaid(t *testing.T) {
 			if got := w.m.IsUnpaid(w.m.Payouts[a], w.now); got != c.unpaid {
 				t.Errorf("unpaid: %t", got)
 			}
-			if _, atRisk := w.m.Replaceable(w.m.Payouts[a]); !atRisk {
-				t.Error("paying again is offered without a risk")
-			}
+			replaceable, atRisk := w.m.Replaceable(w.m.Payouts[a])
+			expect(t, "offered without a risk", replaceable && !atRisk, c.want == "yes")
 			_, events := w.ask(replacing(a), ofAmount(9))
 			if got := answer(events, map[string]string{b: "B"}); got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)
@@ -135,9 +137,7 @@ func TestWaitingPayoutAfterTheOlderOneProvesPaid(t *testing.T) {
 	}
 	w.do(ApprovePayout{Payout: b}, byOwner)
 	w.pay(b)
-	if !w.hasPaidTwice(a, b) {
-		t.Error("no break names both payments")
-	}
+	expect(t, "a break about what the approver has accepted", w.hasPaidTwice(a, b), false)
 }
 
 func TestAuthorizedPayoutAfterTheOlderOneProvesPaid(t *testing.T) {
@@ -145,9 +145,13 @@ func TestAuthorizedPayoutAfterTheOlderOneProvesPaid(t *testing.T) {
 	a := w.olderPayoutIn("failed")
 	b := w.olderPayoutIn("authorized", forReason("other"))
 	w.report(a, "paid")
-	if _, err := w.try(SubmitPayout{Payout: b, Rail: "sandbox"}, byProcessor, w.nextName()); err != nil || w.m.Payouts[b].State != Rejected {
-		t.Errorf("error %v, state %s", err, w.m.Payouts[b].State)
-	}
+	expect(t, "the surely replacing payout", w.m.Payouts[b].State, Rejected)
+
+	w = newChainWorld(t, Policy{})
+	a = w.olderPayoutIn("failed")
+	b = w.olderPayoutIn("authorized", ofAmount(12), forReason("other"))
+	w.report(a, "paid")
+	w.wantEvents(w.do(SubmitPayout{Payout: b, Rail: "sandbox"}, byProcessor), "PayoutRejected")
 }
 
 func TestLateProofBesideAGuessedReplacement(t *testing.T) {
@@ -186,7 +190,7 @@ func TestPayoutBesideOneThatWasOnlyOnItsWayOpensNoBreak(t *testing.T) {
 }
 
 func TestPayingTheGuessedReplacementAgain(t *testing.T) {
-	for proved, want := range map[bool]string{false: "yes", true: "ask REPLACEMENT_AT_RISK/unrecorded:A"} {
+	for proved, want := range map[bool]string{false: "yes", true: "no REPLACEMENT_FORBIDDEN/paid:A"} {
 		w := newChainWorld(t, Policy{})
 		a := w.olderPayoutIn("failed")
 		w.now = w.now.Add(day24)

@@ -42,6 +42,8 @@ type StatementLine struct {
 	SettledAt time.Time `json:"settled_at,omitzero"`
 	// BankDate is the line's date in the bank's calendar. Default: the merchant's day at SettledAt.
 	BankDate string `json:"bank_date,omitempty"`
+	// Confirmed is set if an account statement calls a credit a return. Otherwise the customer may have sent it.
+	Confirmed bool `json:"confirmed,omitempty"`
 }
 
 // What a line can say. Returned is money that went out and came back.
@@ -93,7 +95,7 @@ func (c ImportStatement) needsMore(m *Merchant) (keys []ColdKey) {
 	for i := range c.Lines {
 		no := payoutOfReference(c.Lines[i].Reference)
 		if c.Lines[i].Outcome == LineFailed {
-			keys = m.appendChainOf(keys, no)
+			keys = m.appendPromiseOf(keys, no)
 		} else {
 			keys = m.appendMissing(keys, no)
 		}
@@ -101,11 +103,11 @@ func (c ImportStatement) needsMore(m *Merchant) (keys []ColdKey) {
 	return keys
 }
 
-// stable also omits Account and the bank dates, which earlier releases did not send for the same file.
+// stable also omits Account, the bank dates and Confirmed, which earlier releases did not send for the same file.
 func (c ImportStatement) stable() Command {
 	c.Expected, c.Account, c.Lines = nil, false, slices.Clone(c.Lines)
 	for i := range c.Lines {
-		c.Lines[i].BankDate = ""
+		c.Lines[i].BankDate, c.Lines[i].Confirmed = "", false
 	}
 	return c
 }

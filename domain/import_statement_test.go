@@ -71,7 +71,7 @@ func TestStatementFitsOneWrite(t *testing.T) {
 // A statement is told apart by rail, period and what its lines say, in any order.
 func TestStatementHash(t *testing.T) {
 	at := time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC)
-	line := StatementLine{"ab", Money{1, "CNY"}, LinePaid, "c", "d", at, ""}
+	line := StatementLine{"ab", Money{1, "CNY"}, LinePaid, "c", "d", at, "", false}
 	base := ImportStatement{Statement: "S", Rail: "bank", From: at, To: at.Add(1), Currency: "CNY", Lines: []StatementLine{line}}
 	if first, again := base.hash(), base.hash(); first != again || len(first) != 43 {
 		t.Error(first, again)

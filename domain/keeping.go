@@ -35,7 +35,7 @@ type mark struct {
 func (m *Merchant) Mark(e Event) {
 	_, addsAccount := e.(PayoutClaimed)
 	if no := e.spec().payout; no != "" && !addsAccount {
-		if p := m.Payouts[no]; p != nil && p.marked == m.moment+1 && p.IsOpen() {
+		if p := m.Payouts[no]; p != nil && p.marked == m.moment+1 && p.IsOpen() && p.Promise == nil {
 			return // so are its order and its customer, which can't have been missing
 		}
 	}

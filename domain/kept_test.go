@@ -303,7 +303,9 @@ func TestAffected(t *testing.T) {
 			}
 		}
 		switch e := e.(type) {
-		case CustomerMarked, CustomerUnmarked: // the order number only informs
+		case CustomerMarked:
+			want = append(want, ColdKey{ColdCustomer, e.Pseudonym})
+		case CustomerUnmarked: // the order number only informs
 			want = nil
 		case PayoutRequested:
 			want = append(want, ColdKey{ColdPayout, e.Earlier}, ColdKey{ColdDisputes, e.Earlier})

@@ -65,8 +65,11 @@ func (m *Merchant) reevaluate(at step, p *Payout, meta Meta, current *OrderFacts
 		known.Basis, p = b, &known
 	}
 	news := b.news(current)
-	r.payout, r.chain, r.step = p, p.Chain, at
+	r.payout, r.chain, r.candidate, r.step = p, p.Chain, m.candidateOf(p), at
 	r.restoreTerms(news)
+	if !r.purchase.hasOnly(p) {
+		r.leaveOut(r.uncountedFor())
+	}
 	r.countOtherPayouts()
 	r.describePayee(claimed)
 	r.evaluate(at)
@@ -93,7 +96,8 @@ func (r *request) restoreTerms(order *OrderFacts) {
 	}
 	r.customerRoom = Subject{Pseudonym: p.Customer.Pseudonym, Also: was.Customer} // the request matched the two
 	r.room = PayoutTerms{Money: p.Money, Reason: p.Reason, OrderNo: p.Order, Order: order, Customer: &r.customerRoom}
-	r.terms, r.orderNo, r.order = &r.room, p.Order, r.m.purchase(p.Order, order)
+	r.terms, r.orderNo, r.purchase = &r.room, p.Order, r.m.purchase(p.Order, order)
+	r.order = r.purchase
 }
 
 // countOtherPayouts leaves out the order's later payouts, because their decisions counted this one.
@@ -118,16 +122,14 @@ func (r *request) countOtherPayouts() {
 	}
 }
 
-func (r *request) paidMeanwhile() bool {
-	return r.order != nil && r.order.Undecided > r.payout.Basis.Undecided
-}
+func (r *request) paidMeanwhile() bool { return r.purchase.paidSince(r.payout) }
 
 // byClaim reports whether the account to pay comes from a claim.
 func (r *request) byClaim() bool { return r.step == atClaim || r.payout != nil && r.payout.claimed() }
 
 func (r *request) describePayee(claimed *PayeeAccount) {
 	p, b := r.payout, r.payout.Basis
-	r.payee = payeeFacts{origin: b.Origin, counted: p.countedAccount(), byAgent: p.By.Role == RoleAgent, fromStaff: b.FromStaff}
+	r.payee = payeeFacts{account: p.account(), origin: b.Origin, counted: p.countedAccount(), byAgent: p.By.Role == RoleAgent, fromStaff: b.FromStaff}
 	paid := cmp.Or(p.Payee, p.Customer.Pseudonym)
 	if r.byClaim() {
 		shownTo := p.Claim.ShownBefore
@@ -135,7 +137,7 @@ func (r *request) describePayee(claimed *PayeeAccount) {
 			shownTo, r.payee.counted = p.Claim.ShownTo, claimed.id()
 		}
 		if claimed != nil {
-			paid = claimed.Pseudonym
+			paid, r.payee.account = claimed.Pseudonym, account{claimed.ID, claimed.Pseudonym}
 		}
 		r.payee.origin, r.payee.byAgent, r.payee.fromStaff = claimOrigin(shownTo), shownTo == RoleAgent, b.FromStaff || shownTo != ""
 	}

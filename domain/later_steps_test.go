@@ -48,7 +48,7 @@ var changingFacts = []changingFact{
 	{"-   no  -   no  no  ask no  -    end ", RuleOrderAmountExceeded, "order_percent_max", nil, func(w *waiting) { w.order.Refunded = *yuan(90) }},
 	{"-   no  -   no  no  ask no  -    end ", RuleOrderAmountExceeded, allowanceKey, allowance(30), allowance(20)},
 	{"-   ask -   -   -   -   -   -    -   ", RuleDuplicateSuspected, "", nil, anotherPayout("O2", "c1", "25.00")},
-	{"-   ask -   ask ask ask ask -    end ", RuleDuplicateSuspected, "", (*waiting).failOne, func(w *waiting) { w.do(RecordPaid{Payout: w.failed, RailID: "late"}, byProcessor) }},
+	{"-   ask -   ask ask ask ask end  end ", RuleDuplicateSuspected, "", (*waiting).failOne, func(w *waiting) { w.do(RecordPaid{Payout: w.failed, RailID: "late"}, byProcessor) }},
 	{"-   no  no  no  no  -   -   -    -   ", RuleQuotaMissing, "", nil, does(RemoveQuota{Agent: "amy"}, byOwner)},
 	{"-   no  no  no  no  -   -   -    -   ", RuleQuotaDisabled, "", nil, does(DisableQuota{Agent: "amy"}, byOwner)},
 	{"-   ask -   -   -   -   -   -    -   ", RuleQuotaExceeded, "", nil, does(SetQuota{Agent: "amy", DailyAmount: yuan(1)}, byOwner)},
@@ -59,6 +59,9 @@ var changingFacts = []changingFact{
 	{"-   no  no  no  no  -   -   hold hold", RuleArrearsOutstanding, "", nil, does(RecordArrears{Money: *yuan(1)}, byPlatform)},
 	{rule: RuleAutomationForbidden}, // reads only the request
 	{"-   ask -   ask ask ask ask end  end ", RuleReplacementAtRisk, "provider", (*waiting).replaceFailed, (*waiting).doubtFailure},
+	{"-   ask -   ask ask ask ask end  end ", RuleReplacementAtRisk, riskLost, (*waiting).replaceFailed, (*waiting).findLostPayout},
+	{rule: RuleReplacementAtRisk, change: func(*waiting) {}, outcomes: "- - - - - - - - -"}, // no later fact changes it; see allowance_test.go
+	{"-   ask -   ask ask ask ask end  end ", RulePayeeDisputed, strangerDisputed, (*waiting).payAccountEarlier, (*waiting).disputeAccount},
 	{"-   ask -   ask ask ask ask -    end ", RuleCustomerMarked, "", nil, does(SetCustomerMark{Customer: Subject{Pseudonym: "c1"}, Marked: true}, byOwner)},
 	{"-   ask -   ask ask ask ask -    end ", RuleOrderAmountExceeded, "approval_percent", nil, func(w *waiting) { w.order.Refunded = *yuan(50) }},
 	{"-   ask -   ask ask ask ask -    end ", RulePayeeNotOnOrder, platformApprovalKey, (*waiting).staffNameAccount, policy(func(p *Policy) { p.PlatformApprovalAbove = yuan(5) })},
@@ -336,4 +339,22 @@ func (w *world) force(e Event) {
 
 func (w *waiting) emptyWallet() {
 	w.do(DebitWallet{Money: Money{w.m.Wallet.Available, "CNY"}, Reference: "d1"}, byPlatform)
+}
+
+func (w *waiting) findLostPayout() {
+	w.do(BookLostPayout{Payout: PayoutNo(commandID("lost")), Money: *yuan(2), Rail: "sandbox", Evidence: "statement"}, byPlatform)
+}
+
+// payAccountEarlier pays the request's account for another order of the customer.
+func (w *waiting) payAccountEarlier() {
+	w.staffNameAccount()
+	earlier := w.request
+	earlier.Money, earlier.OrderNo, earlier.Order, earlier.Claim = *yuan(1), "O9", nil, ""
+	earlier.Payee, earlier.Account = staffAccount().Pseudonym, staffAccount()
+	no, _ := w.world.request("earlier", byOwner, earlier)
+	w.pay(no)
+}
+
+func (w *waiting) disputeAccount() {
+	w.do(OpenDispute{Payout: PayoutNo(commandID("earlier")), Kind: DisputeWrongPayee}, byPlatform)
 }

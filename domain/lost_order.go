@@ -41,7 +41,7 @@ func (c BookLostPayout) nameOrder(m *Merchant, p *Payout, meta *Meta) []Event {
 	if reason := cmp.Or(c.Reason, p.Reason); reason != reasonUnknown {
 		named.Reason = reason
 	}
-	if p.State != Paid || p.Chain != nil {
+	if p.State != Paid || p.Promise != nil {
 		return []Event{named}
 	}
 	return append([]Event{named}, c.replaceRepeated(m, meta)...)
@@ -51,11 +51,11 @@ func (c BookLostPayout) nameOrder(m *Merchant, p *Payout, meta *Meta) []Event {
 // one would be listed after the restore, and be paid a second time.
 func (c BookLostPayout) replaceRepeated(m *Merchant, meta *Meta) []Event {
 	terms := c.terms()
-	unpaid := m.repeated(&terms, meta)
+	unpaid := m.repeated(&terms, meta.EffectiveAt)
 	if unpaid == nil || unpaid.atRail() { // that one is not paid again without an approver
 		return nil
 	}
-	return m.replace(m.lastOfChain(unpaid), c.Payout)
+	return []Event{m.lastOfChain(unpaid).replacedBy(c.Payout)}
 }
 
 // checkOrderless applies whatever the policy says of duplicates: no limit of an order can see these

@@ -58,7 +58,7 @@ func (c BookLostPayout) needs() []ColdKey {
 
 func (c BookLostPayout) needsMore(m *Merchant) []ColdKey {
 	t := c.terms()
-	return m.appendRepeatable(m.appendChainOf(nil, c.Payout), t.orderNo())
+	return m.appendPayoutsOn(m.appendPromiseOf(nil, c.Payout), t.orderNo())
 }
 
 func (c BookLostPayout) person() Subject {

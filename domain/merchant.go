@@ -29,6 +29,7 @@ type Merchant struct {
 	LinkBase     int  `json:",omitempty"` // see ClaimLinksRenumbered
 
 	MarkedCustomers map[string]CustomerMark `json:",omitempty"` // by pseudonym
+	Strangers       map[string][]Stranger   `json:",omitempty"` // by PayeeAccount.ID, or else by the account's pseudonym
 
 	Owner  Account
 	Agents map[string]*Account
@@ -68,6 +69,8 @@ type Merchant struct {
 
 	// missed is nil outside WithRecords. It is a pointer, because Decide may work on a shallow copy.
 	missed *[]ColdKey
+	// original is the state that a preview copies its records from, and nil for any other.
+	original *Merchant
 
 	closed retirees // what may leave memory, in order of time
 	timers timers   // what expires
@@ -95,9 +98,10 @@ type Profile struct {
 	EntityType     string   `json:"entity_type,omitempty"` // entity type, e.g. jingxi_enterprise
 	SelfAfterSales bool     `json:"self_after_sales,omitempty"`
 	WalletOpen     bool     `json:"wallet_open,omitempty"`
-	Zone           string   `json:"zone"`     // IANA time zone for daily and monthly limits
-	Currency       Currency `json:"currency"` // currency of the wallet and all payouts
-	Policy         string   `json:"policy"`   // name of the platform policy that applies
+	WalletClosed   bool     `json:"wallet_closed,omitempty"` // the platform has said so, and not merely left wallet_open out
+	Zone           string   `json:"zone"`                    // IANA time zone for daily and monthly limits
+	Currency       Currency `json:"currency"`                // currency of the wallet and all payouts
+	Policy         string   `json:"policy"`                  // name of the platform policy that applies
 }
 
 // Agreement is what was ticked, by whom, when.
@@ -240,24 +244,29 @@ type Payout struct {
 	Claim *Claim `json:",omitempty"` // nil for a payout without a claim link
 	Chain *Chain `json:",omitempty"` // nil unless it is a replacement or has one
 
+	// Promise has the numbers of all payouts of its promise, oldest first. It is nil if there is no other.
+	Promise *[]string `json:",omitempty"`
+	// Follows is the disputed payout that this one follows up, or that its original did.
+	Follows string `json:",omitempty"`
+	// AdditionalTo are the payouts that its request said it comes on top of.
+	AdditionalTo *[]string `json:",omitempty"`
+	Began        int64     `json:",omitempty"` // revision of its request
+	PaidSince    int64     `json:",omitempty"` // revision at which it last became PAID
+	// PlainlyPaid is when it was paid and nothing cast doubt on that.
+	PlainlyPaid Span     `json:",omitzero"`
+	Delivery    Delivery `json:",omitempty"`
+	// DoubtedBy is set while a case about its arrival is open: SideMerchant if nobody else has complained,
+	// or else SideCustomer.
+	DoubtedBy string  `json:",omitempty"`
+	Repaid    int64   `json:",omitempty"` // the part of Recovered that did not come from staff
+	Closing   Closing `json:",omitempty"` // "" unless a closing of its promise names it, and is not lifted
+
 	// UnpaidAt is from when its customer counts as unpaid, or zero: see IsUnpaid.
 	UnpaidAt time.Time `json:",omitzero"`
 	// ConfirmBy is until when the provider waits for the payee's confirmation.
 	ConfirmBy time.Time `json:",omitzero"`
 	// Reminded is the latest reminder of its current wait.
 	Reminded ReminderKind `json:",omitempty"`
-	// Waived: a person decided that its customer will not be paid.
-	Waived bool `json:",omitempty"`
-	// WasWaived stays set when a later outcome ends Waived: the customer may still have been compensated otherwise.
-	WasWaived bool `json:",omitempty"`
-	// InDoubt: it ended by a person's word, and its provider may still pay it or have paid it.
-	InDoubt bool `json:",omitempty"`
-	// Misdirected: it is PAID, but a dispute found that its money did not reach the customer.
-	Misdirected bool `json:",omitempty"`
-	// FollowUp was requested to settle a dispute about it, unless the complaint was of too small an amount.
-	FollowUp string `json:",omitempty"`
-	// Resent: that complaint was that the money had not arrived, so FollowUp pays the same promise.
-	Resent bool `json:",omitempty"`
 	// ReturnDenied: a person took its return back, so a statement alone does not book one again.
 	ReturnDenied bool `json:",omitempty"`
 	// Redirected: the requester named another account than the order's.
@@ -270,6 +279,21 @@ type Payout struct {
 	Disputes  int    // opened so far
 	Dispute   string // the open one
 	Recovered int64  // by disputes, minor units
+
+	// No decision reads the following six fields (see deprecated.go). Ask [Merchant.PromiseOf] instead.
+
+	// Waived: a person decided that its customer will not be paid.
+	Waived bool `json:",omitempty"`
+	// WasWaived stays set when a later outcome ends Waived: the customer may still have been compensated otherwise.
+	WasWaived bool `json:",omitempty"`
+	// InDoubt: it ended by a person's word, and its provider may still pay it or have paid it.
+	InDoubt bool `json:",omitempty"`
+	// Misdirected: it is PAID, but a dispute found that its money did not reach the customer.
+	Misdirected bool `json:",omitempty"`
+	// FollowUp was requested to settle a dispute about it, unless the complaint was of too small an amount.
+	FollowUp string `json:",omitempty"`
+	// Resent: that complaint was that the money had not arrived, so FollowUp pays the same promise.
+	Resent bool `json:",omitempty"`
 
 	timer    int32 // place in Merchant.timers, from 1; 0: none
 	resident       // cache bookkeeping

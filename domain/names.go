@@ -80,6 +80,7 @@ var eventTypes = map[string]func([]byte) (Event, error){
 	"PayoutExpired/1":          decodeEvent[PayoutExpired],
 	"PayoutReplaced/1":         decodeEvent[PayoutReplaced],
 	"UnpaidClosed/1":           decodeEvent[UnpaidClosed],
+	"DeliveryChanged/1":        decodeEvent[DeliveryChanged],
 	"TransferRefused/1":        decodeEvent[TransferRefused],
 	"TransferRetried/1":        decodeEvent[TransferRetried],
 	"PayoutReminded/1":         decodeEvent[PayoutReminded],

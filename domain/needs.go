@@ -6,8 +6,8 @@ import (
 )
 
 // Needs names the records that a command is likely to read. For a decision it is a hint, which saves
-// [Merchant.WithRecords] further attempts. For a RequestPayout, Needs and NeedsMore name all that a
-// replay of its decision reads.
+// [Merchant.WithRecords] further attempts. For a RequestPayout, Needs and NeedsMore name all that its
+// decision reads.
 func Needs(c Command) []ColdKey {
 	if n, ok := c.(needer); ok {
 		return n.needs()
@@ -28,17 +28,56 @@ func Needs(c Command) []ColdKey {
 	return keys
 }
 
-// NeedsMore names what a command reads besides, now that its payout is in memory:
-// an outcome or a dispute of a closed payout changes the payout's order, and its
-// customer's window where it had ended without payment. Any step reads the payout's chain.
+// NeedsMore names what a command reads besides, given the records that are in memory: its payout's
+// order, promise and rivals, and its customer's window where it had ended without payment. Those records
+// may lead to further ones, so ask again after loading any.
 func (m *Merchant) NeedsMore(c Command) (keys []ColdKey) {
 	if n, ok := c.(laterNeeder); ok {
 		return m.appendLaterParts(n.needsMore(m), c)
 	}
-	return m.appendLaterParts(m.appendChainOf(nil, c.spec().payout), c)
+	if p := m.findPayout(c.spec().payout); p != nil {
+		keys = m.appendRelated(keys, p)
+	}
+	return m.appendLaterParts(keys, c)
 }
 
-// appendMissing appends the order, the customer and the chain of a payout, where they are not
+// appendPromiseOf appends the keys of the payouts of a payout's promise, once that is in memory.
+func (m *Merchant) appendPromiseOf(keys []ColdKey, payout string) []ColdKey {
+	if p := m.findPayout(payout); p != nil {
+		return appendPromise(keys, p)
+	}
+	return keys
+}
+
+func appendPromise(keys []ColdKey, p *Payout) []ColdKey {
+	for _, no := range Each(p.Promise) {
+		keys = append(keys, ColdKey{ColdPayout, no})
+	}
+	return keys
+}
+
+// appendPayoutsOn appends the keys of the promises on an order, once that is in memory.
+func (m *Merchant) appendPayoutsOn(keys []ColdKey, orderNo string) []ColdKey {
+	for no := range m.findOrder(orderNo).numbers() {
+		keys = m.appendPromiseOf(append(keys, ColdKey{ColdPayout, no}), no)
+	}
+	return keys
+}
+
+// appendRelated appends the keys of the other payouts that the rules compare a payout with.
+func (m *Merchant) appendRelated(keys []ColdKey, p *Payout) []ColdKey {
+	keys = appendPromise(keys, p)
+	o := m.findOrder(p.Order)
+	if o.hasOnly(p) {
+		return keys
+	}
+	for _, part := range o.linked() {
+		keys = m.appendPayoutsOn(append(keys, ColdKey{ColdOrder, part}), part)
+	}
+	return m.appendPayoutsOn(keys, p.Order)
+}
+
+// appendMissing appends the order, the customer and the related payouts of a payout, where they are not
 // in memory.
 func (m *Merchant) appendMissing(keys []ColdKey, payout string) []ColdKey {
 	p := m.findPayout(payout)
@@ -51,7 +90,7 @@ func (m *Merchant) appendMissing(keys []ColdKey, payout string) []ColdKey {
 		}
 	}
 	add(ColdOrder, p.Order)
-	for _, k := range appendChain(nil, p.Chain) {
+	for _, k := range m.appendRelated(nil, p) {
 		add(k.Kind, k.ID)
 	}
 	if p.State.GaveBack() {

@@ -36,7 +36,31 @@ func (o *OrderFacts) checkParts() error {
 
 // purchase returns what payouts did to an order and its parts, or nil. Do not modify the result.
 func (m *Merchant) purchase(no string, facts *OrderFacts) *Order {
-	parts := facts.parts()
+	return m.withParts(no, facts.parts())
+}
+
+// linkedPurchase is purchase where no facts are at hand.
+func (m *Merchant) linkedPurchase(no string) *Order { return m.withParts(no, m.findOrder(no).linked()) }
+
+// linked returns a copy of Order.Linked. o may be nil.
+func (o *Order) linked() []string {
+	if o == nil {
+		return nil
+	}
+	return slices.Clone(o.Linked)
+}
+
+// linkParts folds the parts that a request names into Order.Linked, on both sides.
+func (m *Merchant) linkParts(no string, facts *OrderFacts) {
+	for _, other := range facts.parts() {
+		own, part := m.findOrder(no), m.findOrder(other)
+		if own != nil && part != nil && !slices.Contains(own.Linked, other) {
+			own.Linked, part.Linked = append(own.linked(), other), append(part.linked(), no)
+		}
+	}
+}
+
+func (m *Merchant) withParts(no string, parts []string) *Order {
 	if len(parts) == 0 {
 		return m.findOrder(no)
 	}
@@ -53,8 +77,6 @@ func (m *Merchant) purchase(no string, facts *OrderFacts) *Order {
 		all.Declined = all.Declined || o.Declined
 		all.Payouts = append(all.Payouts, o.Payouts...)
 		all.Unpaid = append(all.Unpaid, o.Unpaid...)
-		all.Guesses = append(all.Guesses, o.Guesses...)
-		all.Withdrawn = append(all.Withdrawn, o.Withdrawn...)
 	}
 	return all
 }

@@ -1,6 +1,9 @@
 package domain
 
-import "slices"
+import (
+	"iter"
+	"slices"
+)
 
 // Order is what payouts did to one order. Failed, expired, cancelled and
 // rejected payouts are not in it.
@@ -17,7 +20,10 @@ type Order struct {
 	// Unpaid are the payouts that have ended with the customer unpaid, closed or in doubt, oldest first.
 	Unpaid []UnpaidPayout `json:",omitempty"`
 
-	// Guesses are the replacements that may have been made without a record, oldest first.
+	// Linked are the purchase's other numbers that have had payouts, as far as requests have named them.
+	Linked []string `json:",omitempty"`
+
+	// Guesses are the replacements that may have been made without a record, oldest first (see deprecated.go).
 	Guesses []Guess `json:",omitempty"`
 	// Withdrawn are the newest payouts that a person has rejected or cancelled, and nobody has replaced.
 	Withdrawn []string `json:",omitempty"`
@@ -47,19 +53,59 @@ type OrderPayout struct {
 	Returned  bool  `json:",omitempty"`
 }
 
+// numbers yields the payouts that hold or took money, and those that have ended unpaid. One may come
+// twice. o may be nil.
+func (o *Order) numbers() iter.Seq[string] {
+	return func(yield func(string) bool) {
+		if o == nil {
+			return
+		}
+		for i := range o.Payouts {
+			if !yield(o.Payouts[i].Payout) {
+				return
+			}
+		}
+		for i := range o.Unpaid {
+			if !yield(o.Unpaid[i].Payout) {
+				return
+			}
+		}
+	}
+}
+
+// hasOnly reports whether the purchase has no other payout than p, which is open. o may be nil.
+func (o *Order) hasOnly(p *Payout) bool {
+	return o == nil || p.IsOpen() && len(o.Payouts) == 1 && o.Unpaid == nil && o.Linked == nil
+}
+
+// counts reports whether a payout is in the order's totals. o may be nil.
+func (o *Order) counts(no string) bool {
+	return o != nil && slices.ContainsFunc(o.Payouts, func(p OrderPayout) bool { return p.Payout == no })
+}
+
+// lost reports whether one of the order's payouts was booked after a restore.
+func (o *Order) lost(no string) bool {
+	return slices.ContainsFunc(o.Payouts, func(p OrderPayout) bool { return p.Payout == no && p.Lost })
+}
+
+// paidSince reports whether the order got a payment that nobody decided on after an open payout's request.
+// o may be nil.
+func (o *Order) paidSince(p *Payout) bool {
+	return o != nil && p.Basis != nil && o.Undecided > p.Basis.Undecided
+}
+
 // isFor reports whether the payout has the reason, or stands in for one that had it.
 func (p *OrderPayout) isFor(reason string) bool {
 	return p.Reason == reason || p.Chain != nil && slices.Contains(p.Chain.Reasons, reason)
 }
 
-// latest is the last payout on the order for the reason, outside a chain that may be nil. It is ""
-// if there is none.
-func (o *Order) latest(reason string, except *Chain) string {
+// latest is the last payout on the order for the reason, apart from exceptions. It is "" if there is none.
+func (o *Order) latest(reason string, except func(no string) bool) string {
 	if o == nil {
 		return ""
 	}
 	for _, p := range slices.Backward(o.Payouts) {
-		if p.isFor(reason) && !except.has(p.Payout) {
+		if p.isFor(reason) && !except(p.Payout) {
 			return p.Payout
 		}
 	}

@@ -101,6 +101,7 @@ func (a *PayeeAccount) check(t *PayoutTerms) error {
 
 // payeeFacts is what the rules read of the account to pay.
 type payeeFacts struct {
+	account   account
 	origin    PayeeOrigin
 	counted   string // see countedAccount
 	byAgent   bool   // if staff chose the account, an agent did

@@ -1,5 +1,7 @@
 package domain
 
+import "slices"
+
 // PayoutLimit is a row of the table of checks before an amount and a reason are chosen. It holds if
 // the smallest amount would pass.
 type PayoutLimit struct {
@@ -10,11 +12,14 @@ type PayoutLimit struct {
 // PayoutLimits evaluates the rules of a request on what is known before it is filled in: the merchant,
 // the actor, and the order and customer in terms. With nil terms, it evaluates only the rules about
 // the merchant's service. policy is as for Decide.
+//
+// The last rows are DUPLICATE_SUSPECTED, one for each promise of the purchase that is not plainly paid. They
+// hold, because the request can still name those payouts.
 func PayoutLimits(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPublished) (limits []PayoutLimit) {
 	if !m.Registered {
 		return []PayoutLimit{{Check: Check{Failure: Failure{Rule: RuleMerchantMissing}}}}
 	}
-	r := m.tabulatedRequest(terms, meta, policy)
+	r := m.tabulatedRequest(m.withUsualAmount(terms), meta, policy)
 	defer r.done()
 	if r.step = atRequest; terms != nil {
 		r.terms.Money = Money{1, m.Profile.Currency}
@@ -25,7 +30,7 @@ func PayoutLimits(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 	for i := range payoutRules {
 		row := &payoutRules[i]
 		ofService := row.steps&atOpening != 0 || row.name == RuleAgreementRequired || row.name == RuleServiceNotOpen
-		needsInput := row.name == RuleReasonNotAllowed || row.name == RuleDuplicateSuspected
+		needsInput := slices.Contains(rulesOfInput, row.name)
 		if row.steps&atRequest == 0 || needsInput || terms == nil && !ofService {
 			continue
 		}
@@ -36,5 +41,28 @@ func PayoutLimits(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 			limits = append(limits, PayoutLimit{c, r.overridable(row)})
 		}
 	}
+	if terms == nil || m.followedCase(terms) != nil { // a follow-up has said what it is for
+		return limits
+	}
+	for _, promise := range r.unsettled() {
+		question := Failure{Rule: RuleDuplicateSuspected, Name: unsettledName, Earlier: promise.representative().No}
+		limits = append(limits, PayoutLimit{Check: Check{question, true}})
+	}
 	return limits
+}
+
+// rulesOfInput depend on what the requester has yet to choose.
+var rulesOfInput = []Rule{RuleReasonNotAllowed, RuleDuplicateSuspected, RuleReplacementForbidden, RuleReplacementAccount}
+
+// withUsualAmount gives a follow-up the amount of the disputed payout, so that it joins that promise, which
+// the limits count once. t may be nil.
+func (m *Merchant) withUsualAmount(t *PayoutTerms) *PayoutTerms {
+	if t == nil {
+		return nil
+	}
+	usual := *t
+	if disputed, _ := m.followed(t); disputed != nil {
+		usual.Money = disputed.Money
+	}
+	return &usual
 }

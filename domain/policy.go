@@ -16,7 +16,8 @@ type Policy struct {
 	Rollout           bool     `json:"rollout,omitempty"` // only invited merchants may open
 	SelfAfterSales    bool     `json:"self_after_sales_required,omitempty"`
 	WalletRequired    bool     `json:"wallet_required,omitempty"`
-	AgreementVersion  string   `json:"agreement_version,omitempty"` // must have been accepted in this version
+	ClosedWalletStops bool     `json:"closed_wallet_stops,omitempty"` // as WalletRequired, once Profile.WalletClosed is set
+	AgreementVersion  string   `json:"agreement_version,omitempty"`   // must have been accepted in this version
 	CustomerRequired  bool     `json:"customer_required,omitempty"`
 	OrderRequired     bool     `json:"order_required,omitempty"`
 	OrderStatesDenied []string `json:"order_states_denied,omitempty"`
@@ -50,6 +51,9 @@ type Policy struct {
 	// Same order and reason, or same customer and amount within so many minutes:
 	// the request must name the earlier payout to go on.
 	DuplicateMinutes int `json:"duplicate_minutes,omitempty"`
+	// NameUnsettled makes a request name each promise of its purchase that is under way, in doubt or closed, in
+	// Replaces or AdditionalTo.
+	NameUnsettled bool `json:"name_unsettled,omitempty"`
 
 	MerchantDailyAmount *Money `json:"merchant_daily_amount,omitempty"`
 	CustomerDailyAmount *Money `json:"customer_daily_amount,omitempty"`

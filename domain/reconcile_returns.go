@@ -82,7 +82,7 @@ func (r *reconciliation) returned(p *Payout, known transfers, lines []numbered) 
 			state = Returned
 			r.events = append(r.events, PayoutReturned{
 				Payout: p.No, Money: p.Money, Rail: p.Rail, RailID: l.RailID, Code: l.Code, Evidence: evidenceOf(r.c.Statement), BankDate: r.bankDate(l),
-				From: r.c.From, To: r.c.To, Entry: l.entry, Cause: UsualCause(l.Code),
+				From: r.c.From, To: r.c.To, Entry: l.entry, Cause: UsualCause(l.Code), Confirmed: l.Confirmed,
 			})
 		}
 		known = after

@@ -188,6 +188,8 @@ func (c RecordFailed) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return m.rejectTransfer(p, &c, meta.EffectiveAt), nil
 	case p.atRail():
 		return c.fail(m, p, meta.EffectiveAt), nil
+	case p.State == Failed && p.MayStillBePaid() && p.Statement == "" && c.Evidence == "" && c.Attempt == 0:
+		return []Event{DeliveryChanged{Payout: p.No, Money: p.Money}}, nil // the provider's own word ends the doubt
 	case p.State == Failed:
 		return nil, nil
 	}
@@ -286,7 +288,8 @@ func (e PayoutPaid) apply(m *Merchant, meta Meta) {
 	}
 	m.Wallet.pay(p.Money.Minor)
 	m.close(p, Paid, meta.EffectiveAt)
-	p.InDoubt = false
+	p.PaidSince = m.Rev
+	m.noteDelivery(p, "")
 	m.noteAccount(p, false)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 	switch {
@@ -300,8 +303,11 @@ func (e PayoutPaid) apply(m *Merchant, meta Meta) {
 
 func (e PayoutFailed) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
-	p.Unconfirmed, p.InDoubt = e.unconfirmed(), e.inDoubt()
+	p.Unconfirmed = e.unconfirmed()
 	m.release(p, Failed, meta.EffectiveAt)
+	if e.inDoubt() {
+		m.noteDelivery(p, DeliveryUnconfirmed)
+	}
 	if e.Cause == CausePayee {
 		m.noteAccount(p, true)
 	}

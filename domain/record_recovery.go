@@ -1,10 +1,16 @@
 package domain
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // RecordRecovery records that money of a paid payout was paid back, and credits the wallet. It opens
 // and upholds a case at once, so the recovery is listed and corrected like any other. If the
 // payout has an overpayment, the money repays that instead. A break that shows the money is closed.
+//
+// If only an account statement shows a payout as returned, the command says who sent that money. Unless
+// it was the provider, the return is taken back first.
 type RecordRecovery struct {
 	Payout        string `json:"payout_no"`
 	Money         Money  `json:"money"`
@@ -44,6 +50,8 @@ func (c RecordRecovery) decide(m *Merchant, meta Meta) ([]Event, error) {
 	switch {
 	case failures != nil:
 		return refuse(c, c.Payout, failures...), nil
+	case p.State == Returned && p.Delivery == DeliveryCredited:
+		return c.explainCredit(m, p, meta)
 	case p.State != Paid:
 		return refuse(c, c.Payout, p.wrongState()), nil
 	case m.overpaid(p) > 0:
@@ -61,6 +69,29 @@ func (c RecordRecovery) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	opened := DisputeOpened{Dispute: id, Payout: c.Payout, AnswerBy: DisputeDeadline(time.Time{}, meta.EffectiveAt), Side: SidePlatform}
 	return append([]Event{opened}, events...), nil
+}
+
+// explainCredit decides the command for a credit that was booked as a return.
+func (c RecordRecovery) explainCredit(m *Merchant, p *Payout, meta Meta) ([]Event, error) {
+	if c.Money != p.Money {
+		return nil, &Invalid{"money", "must be the " + p.Money.String() + " that the statement shows"}
+	}
+	if c.RepaidBy == repaidByProvider {
+		return []Event{ReturnNoted{Payout: p.No, Money: p.Money, Rail: p.Rail, Evidence: "the bank returned it"}}, nil
+	}
+	reversed := ReturnReversed{Payout: p.No, Money: p.Money, Rail: p.Rail, Evidence: "the credit was a repayment"}
+	paid := m.preview()
+	paid.try(reversed, meta)
+	events, err := c.decide(paid, meta)
+	if err != nil || slices.ContainsFunc(events, isRefusal) {
+		return events, err
+	}
+	return append([]Event{reversed}, events...), nil
+}
+
+func isRefusal(e Event) bool {
+	_, refused := e.(CommandRefused)
+	return refused
 }
 
 // nextDispute is the ID of the next case about a payout number.

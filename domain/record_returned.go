@@ -42,6 +42,8 @@ type PayoutReturned struct {
 	From  time.Time `json:"from,omitzero"`   // same as in ReturnNoted
 	To    time.Time `json:"to,omitzero"`     // same as in ReturnNoted
 	Entry string    `json:"entry,omitempty"` // same as in BreakOpened
+	// Confirmed is set if an account statement calls the credit a return, without giving a code.
+	Confirmed bool `json:"confirmed,omitempty"`
 }
 
 func (c RecordReturned) spec() spec {
@@ -205,9 +207,18 @@ func (e PayoutReturned) apply(m *Merchant, meta Meta) {
 	if e.Cause == CausePayee {
 		m.noteAccount(p, true)
 	}
-	p.State, p.ChangedAt, p.InDoubt = Returned, meta.EffectiveAt, false
-	p.ReturnDenied, p.Misdirected = false, false
+	p.State, p.ChangedAt, p.ReturnDenied = Returned, meta.EffectiveAt, false
+	m.noteDelivery(p, e.delivery())
 	m.noteUnpaid(p, e, meta.EffectiveAt)
+}
+
+// delivery is Payout.Delivery after the return. An account statement shows a customer's repayment like a
+// return, unless the bank calls it one or gives a reason.
+func (e *PayoutReturned) delivery() Delivery {
+	if e.Entry != "" && e.Code == "" && !e.Confirmed {
+		return DeliveryCredited
+	}
+	return ""
 }
 
 func (e *PayoutReturned) addTransfer(p *Payout) {

@@ -96,10 +96,21 @@ func (m *Merchant) noteAffected(events []Event) {
 
 func findIn[R any](m *Merchant, records map[string]*R, kind, id string) *R {
 	r := records[id]
-	if r == nil {
+	switch {
+	case r != nil:
+	case m.original != nil:
+		m.copyRecord(ColdKey{kind, id})
+		r = records[id]
+	default:
 		m.noteMiss(kind, id)
 	}
 	return r
+}
+
+// startEmpty gives a preview maps of its own. findIn relies on none of them being nil.
+func (m *Merchant) startEmpty() {
+	m.Payouts, m.Orders, m.Customers = map[string]*Payout{}, map[string]*Order{}, map[string]*Customer{}
+	m.Statements, m.Bookings, m.Disputes = map[string]*Statement{}, map[string]*Booking{}, map[string]*PayoutDisputes{}
 }
 
 // These return nil if there is no such record.

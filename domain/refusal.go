@@ -25,7 +25,7 @@ const (
 	RuleCustomerMissing       Rule = "CUSTOMER_MISSING"
 	RuleOrderMissing          Rule = "ORDER_MISSING"
 	RuleOrderCustomerMismatch Rule = "ORDER_CUSTOMER_MISMATCH"
-	RuleReplacementForbidden  Rule = "REPLACEMENT_FORBIDDEN"       // another payout of the chain is paid or waiting
+	RuleReplacementForbidden  Rule = "REPLACEMENT_FORBIDDEN"       // another payout of the promise is paid or waiting
 	RuleReplacementAccount    Rule = "REPLACEMENT_ACCOUNT_CHANGED" // nobody chose the other account
 	RulePayeeNotOnOrder       Rule = "PAYEE_NOT_ON_ORDER"
 	RuleOrderStateForbidden   Rule = "ORDER_STATE_FORBIDDEN"
@@ -47,6 +47,7 @@ const (
 	RuleArrearsOutstanding    Rule = "ARREARS_OUTSTANDING"
 	RuleAutomationForbidden   Rule = "AUTOMATION_FORBIDDEN"
 	RuleReplacementAtRisk     Rule = "REPLACEMENT_AT_RISK" // the payout waits for an approver to accept the risk of paying twice
+	RulePayeeDisputed         Rule = "PAYEE_DISPUTED"      // a case calls the account somebody else's, so the payout waits for approval
 	RuleCustomerMarked        Rule = "CUSTOMER_MARKED"     // the owner has marked the customer, so the payout waits for approval
 	RulePersonRequired        Rule = "PERSON_REQUIRED"     // never a refusal: the payout waits for approval
 )

@@ -6,11 +6,11 @@ import (
 	"time"
 )
 
-// MaxChain limits the payouts that replace one another.
+// MaxChain limits the payouts of a promise.
 const MaxChain = 50
 
-// Chain is a payout and its replacements, which together pay the customer once. All of them are for
-// the same order. A value is never changed.
+// Chain is a payout and its replacements, all for the same order. They belong to one [Promise], which
+// may also have follow-ups. A value is never changed.
 type Chain struct {
 	Payouts []string // the original first
 	Reasons []string // of those payouts, each once
@@ -48,104 +48,50 @@ func (m *Merchant) lastOfChain(p *Payout) *Payout {
 	return m.findPayout(all[len(all)-1])
 }
 
-// appendChain appends the keys of a chain's payouts. c may be nil.
-func appendChain(keys []ColdKey, c *Chain) []ColdKey {
-	if c != nil {
-		for _, no := range c.Payouts {
-			keys = append(keys, ColdKey{ColdPayout, no})
-		}
-	}
-	return keys
-}
-
-// appendChainOf is appendChain for a payout, once that is in memory.
-func (m *Merchant) appendChainOf(keys []ColdKey, payout string) []ColdKey {
-	if p := m.findPayout(payout); p != nil {
-		return appendChain(keys, p.Chain)
-	}
-	return keys
-}
-
-// appendRepeatable appends the keys of the payouts that a request for an order may replace without
-// naming them, once the order is in memory.
-func (m *Merchant) appendRepeatable(keys []ColdKey, orderNo string) []ColdKey {
-	o := m.findOrder(orderNo)
-	if o == nil {
-		return keys
-	}
-	for _, u := range o.Unpaid {
-		keys = appendChain(append(keys, ColdKey{ColdPayout, u.Payout}), u.Chain)
-	}
-	for _, standing := range o.Payouts {
-		keys = appendChain(keys, standing.Chain)
-	}
-	return keys
-}
-
 // repeated returns the payout that a request evidently replaces, or nil.
-func (m *Merchant) repeated(t *PayoutTerms, meta *Meta) (closed *Payout) {
-	o := m.findOrder(t.orderNo())
-	if o == nil {
-		return nil
-	}
-	var candidates []*Payout
-	for _, u := range slices.Backward(o.Unpaid) {
-		candidates = append(candidates, m.findPayout(u.Payout))
-	}
-	for _, standing := range slices.Backward(o.Payouts) {
-		if p := m.openPayout(standing.Payout); p != nil && p.atRail() {
-			candidates = append(candidates, p)
-		}
-	}
-	for _, p := range candidates {
-		if !m.owes(p, meta.EffectiveAt) || !t.mayJoin(p) {
+func (m *Merchant) repeated(t *PayoutTerms, at time.Time) (closed *Payout) {
+	for _, promise := range slices.Backward(m.promisesOn(m.findOrder(t.orderNo()))) {
+		p := promise.representative()
+		if !promise.owes(at) || !t.mayJoin(promise) {
 			continue
 		}
-		if m.repeats(t, p) {
+		if m.repeats(t, promise) {
 			return p
 		}
-		// Otherwise a cent less would avoid the approval. No customer leaves To do by this guess alone.
-		if closed == nil && p.WasWaived && t.resembles(p.Reason, p.Money.Minor) {
+		// Unless the request has to name the promise, a cent less would avoid the approval.
+		resembles := func(p *Payout) bool { return p.isClosed() && t.resembles(p.Reason, p.Money.Minor) }
+		if closed == nil && !m.Adopted.Policy.NameUnsettled && promise.has(resembles) {
 			closed = p
 		}
 	}
 	return closed
 }
 
-// owes reports whether a payout's customer is unpaid, or whether it is closed or in doubt and nothing
-// has taken its place.
-func (m *Merchant) owes(p *Payout, now time.Time) bool {
-	missing := func(no string) bool { return m.findPayout(no) == nil }
-	if p == nil || slices.ContainsFunc(p.chain().Payouts, missing) { // a replay loads only what its events name
-		return false
+// owes reports whether a promise is unpaid, or is closed and can be paid again.
+func (pr Promise) owes(now time.Time) bool {
+	if pr.Standing(now) == StandingClosed {
+		return !pr.has((*Payout).blocksReplacement)
 	}
-	if p.IsUnpaid(now) {
-		return true
-	}
-	if !p.InDoubt && !p.Waived {
-		return false
-	}
-	replaceable, _ := m.Replaceable(p)
-	return replaceable
+	return pr.Standing(now) == StandingUnpaid
 }
 
-// repeats reports whether a request has the amount and reason of a payout of p's chain, or settles a
+// repeats reports whether a request has the amount and reason of a payout of a promise, or settles a
 // dispute about one.
-func (m *Merchant) repeats(t *PayoutTerms, p *Payout) bool {
-	chain := p.chain()
-	if chain.has(t.Earlier) && m.followedCase(t) != nil {
+func (m *Merchant) repeats(t *PayoutTerms, promise Promise) bool {
+	if promise.includes(t.Earlier) && m.followedCase(t) != nil {
 		return true
 	}
-	return slices.ContainsFunc(chain.Payouts, func(no string) bool {
-		earlier := m.findPayout(no)
-		return earlier.Money == t.Money && (earlier.Reason == t.Reason || t.Reason == reasonUnknown)
+	return promise.has(func(earlier *Payout) bool {
+		sameReason := earlier.Reason == t.Reason || t.Reason == reasonUnknown
+		return earlier.Money == t.Money && sameReason
 	})
 }
 
-// mayJoin reports whether a request that does not name p could replace it.
-func (t *PayoutTerms) mayJoin(p *Payout) bool {
-	chain := p.chain()
-	return len(chain.Payouts) < MaxChain && t.forCustomerOf(p) && !slices.ContainsFunc(Each(t.AdditionalTo), chain.has)
+// mayJoin reports whether a request that does not name a promise could continue it.
+func (t *PayoutTerms) mayJoin(promise Promise) bool {
+	p := promise.representative()
+	sameOrder := p.Order == t.orderNo() && t.forCustomerOf(p)
+	return sameOrder && len(promise.payouts) < MaxChain && !slices.ContainsFunc(Each(t.AdditionalTo), promise.includes)
 }
 
 // resembles reports whether a request has the reason or the amount of another payout.
@@ -165,40 +111,33 @@ func (t *PayoutTerms) forCustomerOf(p *Payout) bool {
 
 // link completes what a request says of other payouts. Replaces becomes the newest payout of the
 // chain that the request names or repeats.
-func (t *PayoutTerms) link(m *Merchant, meta *Meta) error {
+func (t *PayoutTerms) link(m *Merchant, at time.Time) error {
 	original, named := m.findPayout(t.Replaces), t.Replaces != ""
 	if !named {
-		original = m.repeated(t, meta)
+		original = m.repeated(t, at)
 	}
 	repeatsEarlier := original != nil && original.chain().has(t.Earlier)
 	if t.Earlier != "" && t.AdditionalTo == nil && !repeatsEarlier {
 		t.AdditionalTo = &[]string{t.Earlier} // see checkDuplicate
 	}
-	if original == nil {
-		return nil
+	if original != nil {
+		last := m.lastOfChain(original)
+		t.Replaces = last.No
+		// A program corrects a failed account in its order and repeats the request, which is its choice.
+		// Falling back on an account that the requester had overruled is not.
+		if !named && !last.Redirected && !t.paysAccountOf(last) {
+			t.NewAccount = AccountRepeated
+		}
 	}
-	if len(original.chain().Payouts) >= MaxChain {
+	if len(m.candidateFor(t).others.payouts) >= MaxChain {
 		return &Invalid{"replaces", "has reached the limit of " + itoa(MaxChain) + " payouts that replace one another; close it and request a new payout"}
-	}
-	last := m.lastOfChain(original)
-	t.Replaces = last.No
-	// A program corrects a failed account in its order and repeats the request, which is its choice.
-	// Falling back on an account that the requester had overruled is not.
-	if !named && !last.Redirected && !t.paysAccountOf(last) {
-		t.NewAccount = AccountRepeated
 	}
 	return nil
 }
 
-// replace returns the events by which the payout next takes the place of last and its chain.
-func (m *Merchant) replace(last *Payout, next string) []Event {
-	events := []Event{PayoutReplaced{Payout: last.No, By: next, State: last.State}}
-	for _, no := range last.chain().Payouts {
-		if p := m.findPayout(no); p != last && !p.IsOpen() && !p.UnpaidAt.IsZero() {
-			events = append(events, UnpaidClosed{Payout: no, Instead: next})
-		}
-	}
-	return events
+// replacedBy is the event by which the payout next takes the place of p.
+func (p *Payout) replacedBy(next string) Event {
+	return PayoutReplaced{Payout: p.No, By: next, State: p.State}
 }
 
 // paysAccountOf reports whether the request is for the payout's account, or leaves the choice to the
@@ -211,101 +150,6 @@ func (t *PayoutTerms) paysAccountOf(p *Payout) bool {
 		return t.Account.ID == p.AccountID
 	}
 	return t.PaidTo() == cmp.Or(p.Payee, t.customerOrZero().Pseudonym)
-}
-
-// MayStillBePaid reports whether a provider may yet pay the payout, or has done so unnoticed.
-func (p *Payout) MayStillBePaid() bool { return p.atRail() || p.InDoubt }
-
-// Replaceable reports whether the chain of a payout has none that is paid or waiting, and whether a
-// replacement would need an approver to accept a risk. The chain's payouts must be in memory.
-func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
-	for _, no := range p.chain().Payouts {
-		member := m.findPayout(no)
-		if member.Reached() || member.isAhead() {
-			return false, false
-		}
-		atRisk = atRisk || member.MayStillBePaid() || member.WasWaived || member.Misdirected || member.outsideFollowUp() != ""
-	}
-	return true, atRisk || m.hasGuessedRival(p, "")
-}
-
-// others returns the other payouts of the chain that is being decided, oldest first.
-func (r *request) others() (all []*Payout) {
-	for _, no := range r.chain.Payouts {
-		if r.payout == nil || no != r.payout.No {
-			all = append(all, r.m.findPayout(no))
-		}
-	}
-	return all
-}
-
-// checkOneStanding allows a chain one payout that is paid or waiting. One that is at its provider is
-// left to checkReplacementRisk.
-func checkOneStanding(r *request) {
-	if !r.appliesIf(r.chain != nil || r.terms.Replaces != "") {
-		return
-	}
-	if r.chain == nil {
-		r.fail(Failure{Rule: RuleReplacementForbidden, Name: "unrelated", Earlier: r.terms.Replaces})
-		return
-	}
-	for _, other := range r.others() {
-		switch {
-		case other.Reached():
-			r.fail(Failure{Rule: RuleReplacementForbidden, Name: "paid", Earlier: other.No})
-		case other.isAhead():
-			r.fail(Failure{Rule: RuleReplacementForbidden, Name: "waiting", Earlier: other.No})
-		}
-	}
-}
-
-// checkReplacementRisk asks an approver about each payout through which the customer may get or
-// have the money after all.
-func checkReplacementRisk(r *request) {
-	guessed := r.guessedRisks()
-	for _, risk := range guessed {
-		r.fail(risk)
-	}
-	if !r.appliesIf(r.chain != nil || guessed != nil) || r.chain == nil {
-		return
-	}
-	for _, other := range r.others() {
-		if other.MayStillBePaid() {
-			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "provider", Earlier: other.No})
-		}
-		if other.WasWaived {
-			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "closed", Earlier: other.No})
-		}
-		if other.Misdirected {
-			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "misdirected", Earlier: other.No})
-		}
-		if followUp := other.outsideFollowUp(); followUp != "" {
-			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "follow_up", Earlier: followUp})
-		}
-	}
-	r.checkEnteredAllowance()
-	if lost := r.m.lostReplacement(r.order, r.m.findPayout(r.chain.Payouts[0]), r.chain); lost != "" {
-		r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "lost", Earlier: lost})
-	}
-}
-
-// lostReplacement returns a payment that a restore lost and that may have replaced a payout, or "".
-// order and chain may be nil.
-func (m *Merchant) lostReplacement(order *Order, original *Payout, chain *Chain) (no string) {
-	if order != nil {
-		for _, other := range slices.Backward(order.Payouts) {
-			if other.Lost && other.Chain == nil && !chain.has(other.Payout) {
-				return other.Payout
-			}
-		}
-	}
-	for other, lost := range m.Orderless {
-		sameCustomer := lost.Customer == "" || lost.Customer == original.Customer.Pseudonym
-		if sameCustomer && !lost.BookedAt.Before(original.RequestedAt) {
-			no = max(no, other) // whatever the map's order
-		}
-	}
-	return no
 }
 
 // checkReplacementAccount requires a choice before a replacement goes to another account.
@@ -342,6 +186,8 @@ func (e PayoutReplaced) apply(m *Merchant, meta Meta) {
 	if next == nil { // a replay of this payout alone, or under a policy that refuses the replacement
 		return
 	}
+	m.join(p, next)
+	next.Follows = cmp.Or(next.Follows, p.Follows)
 	before := p.chain()
 	chain := &Chain{Payouts: append(slices.Clip(before.Payouts), next.No), Reasons: before.Reasons}
 	if !slices.Contains(chain.Reasons, next.Reason) {

@@ -16,6 +16,10 @@ type RequestPayout struct {
 	// Recorded says that the terms come from a stored event and are decided again, as in a replay.
 	// They already name the payouts that the request was linked to.
 	Recorded bool `json:"-"`
+	// Beside names the payouts that earlier rows of the same batch request for this order. Under
+	// Policy.NameUnsettled, those with another reason and amount are added to AdditionalTo. The ledger sets it;
+	// it is not part of the request's content.
+	Beside *[]string `json:"-"`
 }
 
 // PayoutTerms is what was asked for, as the request and both of its answers have it.
@@ -49,6 +53,10 @@ type PayoutTerms struct {
 	// them. They count as duplicates and against the order's limits. The ledger sets it; it is not part
 	// of the request.
 	InDoubt *[]string `json:"in_doubt,omitempty"`
+	// Uncounted names the payouts that do not count against the limits of the order and the customer: they did
+	// not reach the customer, or their promise is counted with another payout. The ledger sets it; it is not
+	// part of the request.
+	Uncounted *[]string `json:"uncounted,omitempty"`
 	// Notes: for the buyer (≤ 60 characters), on the rail (≤ 32), internal (≤ 200).
 	BuyerNote    string `json:"buyer_note,omitempty"`
 	RailNote     string `json:"rail_note,omitempty"`
@@ -128,9 +136,16 @@ func (RequestPayout) spec() spec         { return spec{name: "RequestPayout", ki
 func (c RequestPayout) needs() []ColdKey { return c.PayoutTerms.needs() }
 
 func (c RequestPayout) needsMore(m *Merchant) []ColdKey {
-	keys := m.appendRepeatable(m.appendChainOf(nil, c.Replaces), c.orderNo())
+	keys := m.appendPromiseOf(m.appendPromiseOf(nil, c.Replaces), c.Earlier)
+	keys = m.appendPayoutsOn(keys, c.orderNo())
 	for _, part := range c.Order.parts() {
-		keys = m.appendRepeatable(keys, part)
+		keys = m.appendPayoutsOn(keys, part)
+	}
+	if c.Customer != nil {
+		day := m.MerchantDay.Period
+		for _, recent := range m.customerOf(c.Customer, day).atLimit(&m.Adopted.Policy, c.Money, day, m.At) {
+			keys = m.appendPromiseOf(append(keys, ColdKey{ColdPayout, recent.Payout}), recent.Payout)
+		}
 	}
 	return keys
 }
@@ -145,7 +160,10 @@ func (c RequestPayout) withLookup(s Subject) Command {
 
 func (c RequestPayout) person() Subject { return c.customerOrZero() }
 
-func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
+func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) { return c.answer(m, meta, nil) }
+
+// answer decides the request. recorded is nil unless it is replayed: see ReplayRequest.
+func (c RequestPayout) answer(m *Merchant, meta Meta, recorded *[]Failure) ([]Event, error) {
 	if err := checkOptionalID("order_no", c.AskedOrderNo, maxAskedOrderNo); err != nil {
 		return nil, err
 	}
@@ -162,13 +180,15 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	c.dropUnusedCaller(m, meta.Actor)
 	if !c.Recorded {
-		if err := c.link(m, &meta); err != nil {
+		if err := c.link(m, meta.EffectiveAt); err != nil {
 			return nil, err
 		}
+		c.declareBeside(m)
 		c.InDoubt = m.inDoubtBeside(&c.PayoutTerms)
 	}
-	r := m.request(&meta, &c.PayoutTerms)
+	r := m.replayedRequest(&meta, &c.PayoutTerms, recorded)
 	defer r.done()
+	c.Uncounted = Several(r.uncounted)
 	r.evaluate(atRequest)
 	labels := Labels{r.policy.Label, r.policy.ReasonLabels[c.Reason]}
 	if r.refused {
@@ -182,15 +202,29 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if c.Replaces == "" {
 		requested.Outstanding = len(m.outstanding(m.findOrder(r.orderNo), no, r.at))
 	}
-	if slices.ContainsFunc(r.failures, Failure.risksSecondPayment) { // entering a code does not accept that risk
+	if slices.ContainsFunc(r.failures, Failure.needsApprover) {
 		requested.Administrator = ""
 	}
 	r.chooseNextStep(&requested)
 	events := r.emit(&requested, c.Together)
 	if c.Replaces != "" {
-		events = append(events, m.replace(m.findPayout(c.Replaces), no)...)
+		events = append(events, m.findPayout(c.Replaces).replacedBy(no))
 	}
 	return events, nil
+}
+
+// declareBeside adds those of Beside to AdditionalTo that are evidently for something else.
+func (c *RequestPayout) declareBeside(m *Merchant) {
+	if !m.Adopted.Policy.NameUnsettled || c.Entry == EntryAutomated {
+		return
+	}
+	for _, no := range Each(c.Beside) {
+		other := m.findPayout(no)
+		hasRoom := len(Each(c.AdditionalTo)) < MaxAdditionalTo
+		if other != nil && hasRoom && !c.resembles(other.Reason, other.Money.Minor) && !c.confirms(no) {
+			c.AdditionalTo = Several(append(slices.Clone(Each(c.AdditionalTo)), no))
+		}
+	}
 }
 
 // chooseNextStep sets how an accepted request is confirmed.
@@ -233,7 +267,7 @@ func (r *request) emit(e *PayoutRequested, together bool) []Event {
 // bounds keeps the state from growing without end. They are not the policy's and
 // not a refusal: nothing is recorded, and the same key may come again later.
 func (r *request) bounds() error {
-	if r.order != nil && r.order.Count >= MaxOrderPayouts {
+	if r.purchase != nil && r.purchase.Count >= MaxOrderPayouts {
 		return &Invalid{"order_no", "has reached the limit of " + itoa(MaxOrderPayouts) + " payouts per order"}
 	}
 	if r.m.OpenPayouts >= MaxOpenPayouts {
@@ -309,14 +343,19 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	}
 	if k := m.followedCase(&e.PayoutTerms); k != nil {
 		m.changeCase(e.Earlier).FollowUp = p.No
-		m.noteFollowUp(m.findPayout(e.Earlier), k, p.No)
+		m.mirrorFollowUp(m.findPayout(e.Earlier), k, p.No)
 	}
+	p.Began, p.AdditionalTo = m.Rev, e.declared()
 	order := m.reserve(p, e.PayoutTerms.Order)
+	if disputed, k := m.followed(&e.PayoutTerms); disputed != nil {
+		m.noteFollowUp(disputed, k, p)
+	}
+	m.linkParts(p.Order, e.PayoutTerms.Order)
 	if order != nil && e.Confirm == ConfirmRecovered {
 		order.Undecided++
 	}
-	m.guessReplaced(order, &e, meta.EffectiveAt)
-	p.Basis = newBasis(&e.PayoutTerms, order)
+	m.guessReplaced(order, &e, m.joinSurelyReplaced(order, &e, p), meta.EffectiveAt)
+	p.Basis = newBasis(&e.PayoutTerms, order.without(Each(e.Uncounted)))
 	m.noteClearance(p, &e)
 	if e.AwaitsCode() { // should no code be asked for, it does not hold the money for ever
 		m.setDeadline(p, meta.EffectiveAt.Add(m.Adopted.Policy.expireSMS()))

@@ -48,7 +48,7 @@ func (c ReverseReturn) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, c.Payout, p.wrongState()), nil
 	case c.Provider == ProviderPending, c.Provider == ProviderFailed:
 		return refuse(c, c.Payout, Failure{Rule: RuleProviderDisagrees, Name: string(c.Provider)}), nil
-	case p.InDoubt && p.Statement == "" && c.Provider != ProviderPaid: // its last word was that it is in progress
+	case p.MayStillBePaid() && p.Statement == "" && c.Provider != ProviderPaid: // its last word was that it is in progress
 		return refuse(c, c.Payout, Failure{Rule: RuleProviderDisagrees, Name: string(ProviderPending)}), nil
 	}
 	known := p.transfers()
@@ -71,7 +71,11 @@ func (e ReturnReversed) apply(m *Merchant, meta Meta) {
 	}
 	m.uncompensate(p, -p.Money.Minor)
 	m.noteAccount(p, false)
-	p.State, p.ChangedAt, p.InDoubt = Paid, meta.EffectiveAt, false
+	p.State, p.ChangedAt, p.PaidSince = Paid, meta.EffectiveAt, m.Rev
+	m.noteDelivery(p, "")
+	if o := m.findOrder(p.Order); o != nil {
+		o.Undecided++
+	}
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 }
 

@@ -12,7 +12,7 @@ const (
 	atClaim
 	atClaimApproval
 	atSubmission
-	atLateSubmission // follows atSubmission if the payout was held back or delayed, or is in a chain
+	atLateSubmission // follows atSubmission if the payout was held back or delayed, or is entangled with others
 
 	// untilAuthorized are the steps that the requester's rights must last for.
 	untilAuthorized = atRequest | atResend | atCode | atApproval
@@ -79,7 +79,10 @@ var payoutRules = [...]rule{
 	{RuleInsufficientBalance, checkBalance, atRequest, byNobody},
 	{RuleArrearsOutstanding, checkArrears, ofMerchant, byNobody},
 	{RuleAutomationForbidden, checkAutomated, atRequest, byNobody},
-	{RuleReplacementAtRisk, checkReplacementRisk, ofPayout, byApprover},
+	{RuleReplacementAtRisk, checkDoubts, ofPayout, byApprover},
+	{RuleReplacementAtRisk, checkRivals, ofPayout, byApprover},
+	{RuleReplacementAtRisk, checkEnteredAllowance, ofPayout, byApprover},
+	{RulePayeeDisputed, checkStranger, ofPayout, byApprover},
 	{RuleCustomerMarked, checkCustomerMark, ofPayout, byApprover},
 	{RuleOrderAmountExceeded, checkApprovalShare, ofPayout, byApprover},
 	{RulePayeeNotOnOrder, checkPlatformApproval, ofPayout, byPlatformOnly},

@@ -18,15 +18,19 @@ type request struct {
 	account *Account // of the actor; nil: none of this merchant's
 	agent   bool     // the account is an agent's, so quotas apply
 
-	orderNo  string
-	order    *Order    // nil: no payout on it yet
-	customer *Customer // nil: no payout to them lately
-	day      string    // local, at
-	month    string
+	orderNo   string
+	purchase  *Order    // nil: no payout on it yet
+	order     *Order    // purchase without the payouts that do not count
+	uncounted []string  // see PayoutTerms.Uncounted
+	customer  *Customer // nil: no payout to them lately
+	day       string    // local, at
+	month     string
 
-	payout *Payout // nil until it is requested
-	chain  *Chain  // that it belongs to or joins; nil for none
-	payee  payeeFacts
+	payout    *Payout    // nil until it is requested
+	chain     *Chain     // that it belongs to or joins; nil for none
+	candidate candidate  // zero for the request of a new promise, and in a replay
+	recorded  *[]Failure // nil unless the request is replayed: see ReplayRequest
+	payee     payeeFacts
 	// earlier is the total of the order's other payouts that counts toward a threshold, and shared
 	// that which counts toward a share of the order.
 	earlier, shared int64
@@ -57,11 +61,16 @@ func (r *request) done() {
 // request prepares a decision. A merchant that is not known fails
 // MERCHANT_MISSING and nothing else: there is nothing to check against.
 func (m *Merchant) request(meta *Meta, terms *PayoutTerms) *request {
+	return m.replayedRequest(meta, terms, nil)
+}
+
+// replayedRequest is request with the failures that were recorded, or with nil for a new decision.
+func (m *Merchant) replayedRequest(meta *Meta, terms *PayoutTerms, recorded *[]Failure) *request {
 	r := requests.Get().(*request)
 	*r = request{
 		m: m, policy: &m.Adopted.Policy,
 		at: meta.EffectiveAt, zone: meta.Zone, actor: meta.Actor,
-		account: m.account(meta.Actor),
+		account: m.account(meta.Actor), recorded: recorded,
 	}
 	r.agent = r.account != nil && r.account != &m.Owner
 	if r.zone == nil {
@@ -74,14 +83,22 @@ func (m *Merchant) request(meta *Meta, terms *PayoutTerms) *request {
 	r.room = *terms
 	r.terms = &r.room
 	if r.orderNo = terms.orderNo(); r.orderNo != "" {
-		r.order = m.purchase(r.orderNo, terms.Order)
+		r.purchase = m.purchase(r.orderNo, terms.Order)
 	}
-	r.chain = m.chainOf(terms)
-	r.earlier, r.shared = r.orderUsed(), r.order.compensated()
-	r.countInDoubt()
-	r.payee = payeeFacts{origin: terms.PayeeOrigin(), counted: terms.countedAccount(), byAgent: r.agent, fromStaff: terms.fromStaff()}
 	if r.hasCustomer() {
 		r.customer = m.customerOf(terms.Customer, r.day)
+	}
+	r.chain = m.chainOf(terms)
+	if recorded == nil {
+		r.candidate = m.candidateFor(terms)
+		r.leaveOut(r.uncountedFor())
+	} else {
+		r.leaveOut(Each(terms.Uncounted))
+	}
+	r.earlier, r.shared = r.orderUsed(), r.order.compensated()
+	r.countInDoubt()
+	r.payee = payeeFacts{
+		account: terms.account(), origin: terms.PayeeOrigin(), counted: terms.countedAccount(), byAgent: r.agent, fromStaff: terms.fromStaff(),
 	}
 	return r
 }

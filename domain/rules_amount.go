@@ -23,25 +23,55 @@ func checkAmountMax(r *request) {
 	}
 }
 
-// checkDuplicate flags a second payout for the same order and reason at any time, or for
-// the same customer and amount within the policy's window (a request exactly at its end
-// passes). A payout that the request confirms or replaces is not flagged.
+// checkDuplicate reports the payouts that a request may repeat without saying so.
 func checkDuplicate(r *request) {
-	t, minutes := r.terms, r.policy.DuplicateMinutes
-	if r.m.followedCase(t) != nil {
+	linked := r.terms.Replaces != "" || r.terms.Earlier != ""
+	if linked && r.replays(RuleDuplicateSuspected, true) {
+		return
+	}
+	if r.m.followedCase(r.terms) != nil {
 		return
 	}
 	checkInDoubt(r)
+	checkSimilar(r)
+	checkUnsettled(r)
+}
+
+// failDuplicate reports a suspected duplicate.
+func (r *request) failDuplicate(name, earlier string) {
+	r.fail(Failure{Rule: RuleDuplicateSuspected, Name: name, Earlier: earlier})
+}
+
+// suspects reports whether a payout has been reported as a suspected duplicate.
+func (r *request) suspects(no string) bool {
+	return slices.ContainsFunc(r.failures, func(f Failure) bool { return f.Rule == RuleDuplicateSuspected && f.Earlier == no })
+}
+
+// isNoDuplicate reports whether a payout belongs to the request's promise, or was declared apart from it.
+func (r *request) isNoDuplicate(no string) bool {
+	c := r.candidate
+	if c.Payout == nil {
+		return false
+	}
+	other := r.m.findPayout(no)
+	return c.others.includes(no) || other != nil && c.declaredApart(other, r.m.PromiseOf(other))
+}
+
+// checkSimilar flags a second payout for the same order and reason at any time, or for
+// the same customer and amount within the policy's window (a request exactly at its end
+// passes). A payout that the request confirms or replaces is not flagged.
+func checkSimilar(r *request) {
+	t, minutes := r.terms, r.policy.DuplicateMinutes
 	if minutes == 0 && !r.account.Automated() { // a program may retry under a new key
 		checkOrderless(r)
 		return
 	}
-	sameOrder := cmp.Or(r.order.latest(t.Reason, r.chain), r.order.latest("", r.chain)) // see LostOrderNamed.Reason
+	sameOrder := cmp.Or(r.purchase.latest(t.Reason, r.isNoDuplicate), r.purchase.latest("", r.isNoDuplicate)) // see LostOrderNamed.Reason
 	sameAmount := ""
 	window := time.Duration(minutes) * time.Minute
 	recent := r.customer.since(r.at.Add(-window))
 	for i := len(recent) - 1; i >= 0 && sameAmount == ""; i-- {
-		if recent[i].Amount == t.Money.Minor && !r.chain.has(recent[i].Payout) {
+		if recent[i].Amount == t.Money.Minor && !r.isNoDuplicate(recent[i].Payout) {
 			sameAmount = recent[i].Payout
 		}
 	}
@@ -79,14 +109,23 @@ func newerOf(recent []CustomerPayout, a, b string) string {
 // checkPaidMeanwhile: a waiting payout needs approval if another one for the same order and reason
 // turns out to be paid, after it had failed or a restore had lost it.
 func checkPaidMeanwhile(r *request) {
-	if !r.paidMeanwhile() || r.policy.DuplicateMinutes == 0 && !r.account.Automated() {
-		return
+	if no := r.duplicateMeanwhile(); no != "" {
+		r.failDuplicate("paid_meanwhile", no)
 	}
-	for _, other := range slices.Backward(r.order.Payouts) {
-		outside := other.Payout != r.payout.No && !r.chain.has(other.Payout) // a chain has its own rule
+}
+
+// duplicateMeanwhile returns the payout that checkPaidMeanwhile names, or "". Rule 3 covers the further
+// payouts of a promise.
+func (r *request) duplicateMeanwhile() string {
+	checked := r.policy.DuplicateMinutes > 0 || r.account.Automated()
+	if !r.paidMeanwhile() || !checked || !r.candidate.isFirst() {
+		return ""
+	}
+	for _, other := range slices.Backward(r.purchase.Payouts) {
+		outside := other.Payout != r.payout.No && !r.candidate.others.includes(other.Payout)
 		if outside && (other.isFor(r.terms.Reason) || other.Reason == "") {
-			r.fail(Failure{Rule: RuleDuplicateSuspected, Name: "paid_meanwhile", Earlier: other.Payout})
-			return
+			return other.Payout
 		}
 	}
+	return ""
 }

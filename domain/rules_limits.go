@@ -16,16 +16,14 @@ func checkCustomerLimit(r *request) {
 	if !r.hasCustomer() {
 		return
 	}
-	day := Use{Period: r.day}
-	if r.customer != nil {
-		day = r.customer.Day.in(r.day)
-	}
-	r.limitPeriod(RuleCustomerLimitExceeded, "customer_daily_amount", r.policy.CustomerDailyAmount, day)
+	r.limitPeriod(RuleCustomerLimitExceeded, "customer_daily_amount", r.policy.CustomerDailyAmount, r.customerDay())
 	if limit := r.policy.CustomerCountMax; limit > 0 {
-		window := time.Duration(r.policy.CustomerCountDays) * day24
+		window := r.policy.customerWindow()
 		in := r.customer.since(r.at.Add(-window))
-		if r.chain != nil { // a replacement takes the place of its chain
-			in = slices.DeleteFunc(slices.Clone(in), func(p CustomerPayout) bool { return r.chain.has(p.Payout) })
+		if r.chain != nil || r.uncounted != nil { // requests up to 0.6.0 name only their chain
+			in = slices.DeleteFunc(slices.Clone(in), func(p CustomerPayout) bool {
+				return r.chain.has(p.Payout) || slices.Contains(r.uncounted, p.Payout)
+			})
 		}
 		var resets time.Time
 		if len(in) >= limit { // there is room again when all but limit-1 of them have left the window

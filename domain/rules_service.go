@@ -35,7 +35,9 @@ func checkSelfAfterSales(r *request) {
 }
 
 func checkWalletOpen(r *request) {
-	if r.policy.WalletRequired && !r.m.Profile.WalletOpen {
+	policy, profile := r.policy, &r.m.Profile
+	required := policy.WalletRequired || policy.ClosedWalletStops && profile.WalletClosed
+	if required && !profile.WalletOpen {
 		r.fail(Failure{Rule: RuleWalletNotOpen})
 	}
 }

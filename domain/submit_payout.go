@@ -99,7 +99,7 @@ func (c SubmitPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return []Event{PayoutHeldBack{Payout: p.No, Failures: held}}, nil
 	}
 	var v verdict
-	if c.Late || p.HeldBack || p.Chain != nil || m.hasGuessedRival(p, p.No) {
+	if c.Late || p.HeldBack || m.isEntangled(p) {
 		v = m.reevaluate(atLateSubmission, p, meta, c.Order, nil).withMissingOrder(p, c.OrderMissing)
 	}
 	if v.failures != nil {

@@ -12,7 +12,7 @@ func TestReplacingWhatALaterPayoutMayHavePaid(t *testing.T) {
 		{"failed", "paid", false, asksAboutB},
 		{"failed", "paid", true, "yes"},
 		{"failed", "code", false, asksAboutB},
-		{"failed", "failed", false, asksAboutB}, // each could be paid again
+		{"failed", "failed", false, "yes"}, // whichever is paid again second is questioned
 		{"failed", "cancelled", false, "yes"},
 		{"returned", "paid", false, asksAboutB},
 		{"expired", "paid", false, asksAboutB},

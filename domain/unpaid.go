@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// A transfer that failed is finished, but its customer was still promised money. This file is the
-// one definition of when that customer counts as unpaid. The state and the views both fold it.
+// A transfer that failed is finished, but its customer was still promised money. An event that lets a
+// customer down gives its payout a row among the unpaid customers, and settle then leaves the promise at
+// most one. The state and the views both fold these rows.
 
 const (
 	// providerPatience is how long a payout may be at its provider before its customer counts as unpaid.
@@ -16,8 +17,6 @@ const (
 	UnpaidBeforeUpgrade = 30 * day24
 	// UnpaidLevel is the first Level that records replacements and closings.
 	UnpaidLevel = 4
-	// MaxUnpaidClosed limits the payouts of one CloseUnpaid.
-	MaxUnpaidClosed = 200
 	// maxOrderUnpaid limits Order.Unpaid. An older payout can still be replaced by naming it.
 	maxOrderUnpaid = 100
 )
@@ -34,16 +33,20 @@ func UnpaidAfter(e Event, at, before time.Time) time.Time {
 	case PayoutFailed, PayoutExpired, PayoutReturned:
 		return at
 	case PayoutRejected:
-		byRule := e.Failures != nil && !hasRule(*e.Failures, RuleReplacementForbidden)
-		if byRule || e.StillUnpaid {
+		if e.LeavesUnpaid() {
 			return at
 		}
 	case PayoutCancelled:
-		if e.Automatic || e.StillUnpaid {
+		if e.LeavesUnpaid() {
 			return at
 		}
 	case DisputeResolved:
 		if e.StillUnpaid {
+			return at
+		}
+		return before
+	case DeliveryChanged:
+		if e.Delivery != "" {
 			return at
 		}
 		return before
@@ -61,10 +64,20 @@ func UnpaidAfter(e Event, at, before time.Time) time.Time {
 	return time.Time{}
 }
 
+// LeavesUnpaid reports whether the customer is still owed the money. They are not if a person decided so, or
+// if another payout of the promise stopped this one.
+func (e PayoutRejected) LeavesUnpaid() bool {
+	byRule := e.Failures != nil && !hasRule(*e.Failures, RuleReplacementForbidden)
+	return byRule || e.StillUnpaid
+}
+
+// LeavesUnpaid reports whether the customer is still owed the money.
+func (e PayoutCancelled) LeavesUnpaid() bool { return e.Automatic || e.StillUnpaid }
+
 // IsUnpaid reports whether the customer of a payout with this state and Payout.UnpaidAt is still unpaid.
 func IsUnpaid(state PayoutState, unpaidAt, now time.Time) bool {
 	switch state {
-	case Failed, Returned, Expired, Rejected, Cancelled, Paid: // for Paid, see Payout.Misdirected
+	case Failed, Returned, Expired, Rejected, Cancelled, Paid: // for Paid, see Payout.Delivery
 		return !unpaidAt.IsZero()
 	case Submitted, Unknown:
 		return !unpaidAt.IsZero() && !now.Before(unpaidAt)
@@ -74,6 +87,9 @@ func IsUnpaid(state PayoutState, unpaidAt, now time.Time) bool {
 
 // IsUnpaid reports whether the payout's customer is still unpaid.
 func (p *Payout) IsUnpaid(now time.Time) bool { return IsUnpaid(p.State, p.UnpaidAt, now) }
+
+// hasRow reports whether the payout is listed as unpaid, or will be once its provider has had it for a day.
+func (p *Payout) hasRow() bool { return !p.UnpaidAt.IsZero() }
 
 func hasRule(failures []Failure, rule Rule) bool {
 	return slices.ContainsFunc(failures, func(f Failure) bool { return f.Rule == rule })
@@ -97,119 +113,20 @@ func (m *Merchant) noteUnpaid(p *Payout, e Event, at time.Time) {
 		return
 	}
 	p.UnpaidAt = UnpaidAfter(e, at, p.UnpaidAt)
-	paid, isPayment := e.(PayoutPaid)
-	arrived := isPayment && !paid.Retakes() // the transfer that somebody had stopped waiting for
-	p.Waived = p.Waived && p.UnpaidAt.IsZero() && !arrived
+	p.mirrorUnpaid(e)
 	o := m.findOrder(p.Order)
 	if o == nil {
 		return
 	}
 	o.noteGuessed(p, e)
 	unpaid := slices.DeleteFunc(slices.Clone(o.Unpaid), func(u UnpaidPayout) bool { return u.Payout == p.No })
-	listed := !p.UnpaidAt.IsZero()
-	withoutPayment := !p.IsOpen() && !p.Reached()
-	if withoutPayment && (listed || p.Waived || p.InDoubt) {
+	listed := p.hasRow()
+	withoutPayment := !p.IsOpen() && !p.isHeld()
+	if withoutPayment && (listed || p.isClosed() || p.MayStillBePaid()) {
 		unpaid = append(unpaid, UnpaidPayout{Payout: p.No, Reason: p.Reason, Amount: p.Money.Minor, Chain: p.Chain, Listed: listed, Allowance: p.Allowance})
 	}
 	o.Unpaid = nil // when empty, as a snapshot restores it
 	if len(unpaid) > 0 {
 		o.Unpaid = unpaid[max(0, len(unpaid)-maxOrderUnpaid):]
 	}
-}
-
-// CloseUnpaid records that the customers of unpaid payouts will not be paid through the ledger, and why.
-// The requester, the owner and the platform may decide so. A payout that is at its provider can be closed
-// before it counts as unpaid, and fails first if the provider has refused it so far. One that can still be
-// cancelled is refused, since it would be paid. Others that are not unpaid are ignored.
-type CloseUnpaid struct {
-	Payouts *[]string `json:"payouts"` // numbers of the payouts
-	Why     string    `json:"why"`
-}
-
-// UnpaidClosed records that a payout's customer no longer counts as unpaid. Either a person
-// decided so, or another payout of its chain has taken its place.
-type UnpaidClosed struct {
-	Payout  string `json:"payout_no"`
-	Why     string `json:"why,omitempty"`               // the person's reason
-	Instead string `json:"instead_payout_no,omitempty"` // the other payout; absent if a person decided
-	// Kept marks a return that renews a person's earlier decision, which has the reason.
-	Kept bool `json:"kept,omitempty"`
-}
-
-// keepClosed appends a closing for each return of a payout that a person had closed after it ended.
-// A correction made it PAID in between, but the customer was still compensated otherwise.
-func (m *Merchant) keepClosed(events []Event) []Event {
-	for _, e := range events {
-		returned, isReturn := e.(PayoutReturned)
-		if !isReturn {
-			continue
-		}
-		p := m.findPayout(returned.Payout)
-		if p == nil || !p.Waived || p.atRail() {
-			continue
-		}
-		if chain := p.chain().Payouts; chain[len(chain)-1] == p.No { // a replacement overrules the decision
-			events = append(events, UnpaidClosed{Payout: p.No, Kept: true})
-		}
-	}
-	return events
-}
-
-func (CloseUnpaid) spec() spec { return spec{name: "CloseUnpaid", kind: ordinary} }
-
-func (c CloseUnpaid) needs() (keys []ColdKey) {
-	for _, no := range Each(c.Payouts) {
-		keys = appendAffected(keys, no, "")
-	}
-	return keys
-}
-
-func (c CloseUnpaid) needsMore(m *Merchant) (keys []ColdKey) {
-	for _, no := range Each(c.Payouts) {
-		keys = m.appendMissing(keys, no)
-	}
-	return keys
-}
-
-func (c CloseUnpaid) decide(m *Merchant, meta Meta) (events []Event, _ error) {
-	if n := len(Each(c.Payouts)); n < 1 || n > MaxUnpaidClosed {
-		return nil, &Invalid{"payouts", "must have 1 to " + itoa(MaxUnpaidClosed) + " entries"}
-	}
-	if c.Why == "" {
-		return nil, &Invalid{"why", "is required: say why the customer will not be paid"}
-	}
-	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
-		return nil, err
-	}
-	for i, no := range *c.Payouts {
-		p, failures := m.payout(no)
-		if failures != nil {
-			return refuse(c, "", failures...), nil
-		}
-		if !m.MayCloseUnpaid(meta.Actor, p) {
-			return refuse(c, no, Failure{Rule: RulePermissionMissing, Name: meta.Actor.String()}), nil
-		}
-		if p.isAhead() {
-			return refuse(c, no, p.wrongState()), nil
-		}
-		if !p.UnpaidAt.IsZero() && !slices.Contains((*c.Payouts)[:i], no) {
-			events = append(events, m.stopRefused(p, meta.EffectiveAt)...)
-			events = append(events, UnpaidClosed{Payout: no, Why: c.Why})
-		}
-	}
-	return events, nil
-}
-
-// MayCloseUnpaid reports whether the actor may decide that the payout's customer stays unpaid.
-func (m *Merchant) MayCloseUnpaid(a Actor, p *Payout) bool {
-	return a.Role == RolePlatform || m.actsFor(a, p)
-}
-
-func (e UnpaidClosed) spec() eventSpec { return eventSpec{"UnpaidClosed", 1, e.Payout} }
-
-func (e UnpaidClosed) apply(m *Merchant, meta Meta) {
-	p := m.findPayout(e.Payout)
-	p.Waived = e.Instead == ""
-	p.WasWaived = p.WasWaived || p.Waived
-	m.noteUnpaid(p, e, meta.EffectiveAt)
 }

@@ -237,7 +237,8 @@ func TestClosingOutlastsACorrection(t *testing.T) {
 		}
 		w.report(no, "returned")
 		p := w.m.Payouts[no]
-		if _, atRisk := w.m.Replaceable(p); p.IsUnpaid(w.now) == staysClosed || !atRisk {
+		lifted := from == "replaced"
+		if _, atRisk := w.m.Replaceable(p); p.IsUnpaid(w.now) == staysClosed || atRisk == lifted {
 			t.Errorf("closed when %s: unpaid %t, paying again is at risk: %t", from, p.IsUnpaid(w.now), atRisk)
 		}
 		w.recallAll()

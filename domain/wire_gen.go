@@ -226,6 +226,21 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 			b = append(b, ']')
 		}
 	}
+	if v.PayoutTerms.Uncounted != nil {
+		b = append(b, `,"uncounted":`...)
+		if (*v.PayoutTerms.Uncounted) == nil {
+			b = append(b, `null`...)
+		} else {
+			b = append(b, '[')
+			for i1 := range *v.PayoutTerms.Uncounted {
+				if i1 > 0 {
+					b = append(b, ',')
+				}
+				b = appendString(b, (*v.PayoutTerms.Uncounted)[i1])
+			}
+			b = append(b, ']')
+		}
+	}
 	if len(v.PayoutTerms.BuyerNote) > 0 {
 		b = appendString(append(b, `,"buyer_note":`...), v.PayoutTerms.BuyerNote)
 	}
@@ -381,6 +396,30 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 			v.PayoutTerms.InDoubt = p1
 		}
 	}
+	if r.lit(`,"uncounted":`) {
+		if !r.lit(`null`) {
+			p1 := new([]string)
+			switch {
+			case r.lit(`null`):
+			case r.lit(`[]`):
+				(*p1) = []string{}
+			case r.lit(`[`):
+				for more := true; more; more = r.lit(`,`) {
+					var e2 string
+					if !readText(r, &e2) {
+						return false
+					}
+					(*p1) = append((*p1), e2)
+				}
+				if !r.lit(`]`) {
+					return false
+				}
+			default:
+				return false
+			}
+			v.PayoutTerms.Uncounted = p1
+		}
+	}
 	if r.lit(`,"buyer_note":`) && !readText(r, &v.PayoutTerms.BuyerNote) {
 		return false
 	}
@@ -499,6 +538,21 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 					b = append(b, ',')
 				}
 				b = appendString(b, (*v.PayoutTerms.InDoubt)[i1])
+			}
+			b = append(b, ']')
+		}
+	}
+	if v.PayoutTerms.Uncounted != nil {
+		b = append(b, `,"uncounted":`...)
+		if (*v.PayoutTerms.Uncounted) == nil {
+			b = append(b, `null`...)
+		} else {
+			b = append(b, '[')
+			for i1 := range *v.PayoutTerms.Uncounted {
+				if i1 > 0 {
+					b = append(b, ',')
+				}
+				b = appendString(b, (*v.PayoutTerms.Uncounted)[i1])
 			}
 			b = append(b, ']')
 		}
@@ -667,6 +721,30 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 				return false
 			}
 			v.PayoutTerms.InDoubt = p1
+		}
+	}
+	if r.lit(`,"uncounted":`) {
+		if !r.lit(`null`) {
+			p1 := new([]string)
+			switch {
+			case r.lit(`null`):
+			case r.lit(`[]`):
+				(*p1) = []string{}
+			case r.lit(`[`):
+				for more := true; more; more = r.lit(`,`) {
+					var e2 string
+					if !readText(r, &e2) {
+						return false
+					}
+					(*p1) = append((*p1), e2)
+				}
+				if !r.lit(`]`) {
+					return false
+				}
+			default:
+				return false
+			}
+			v.PayoutTerms.Uncounted = p1
 		}
 	}
 	if r.lit(`,"buyer_note":`) && !readText(r, &v.PayoutTerms.BuyerNote) {
@@ -1597,6 +1675,7 @@ var (
 		NewAccount    AccountChoice
 		AdditionalTo  *[]string
 		InDoubt       *[]string
+		Uncounted     *[]string
 		BuyerNote     string
 		RailNote      string
 		InternalNote  string

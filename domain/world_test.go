@@ -158,7 +158,10 @@ func (w *world) decideCold(c Command, by Actor, name string, want []Event) {
 	decide := func() { got, _, err = w.decide(w.cold, c, w.meta(by, name)) }
 	if _, isRequest := c.(RequestPayout); isRequest && len(want) > 0 {
 		w.recall(Needs(c))
-		w.recall(w.cold.NeedsMore(c))
+		for loaded := -1; loaded < w.cold.Records(); {
+			loaded = w.cold.Records()
+			w.recall(w.cold.NeedsMore(c))
+		}
 		decide()
 		if diff := cmp.Diff(want, got); diff != "" {
 			w.t.Fatalf("Needs and NeedsMore do not name all that the request reads:\n%s", diff)

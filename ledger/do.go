@@ -130,7 +130,7 @@ func (l *Ledger) Zone(ctx context.Context, merchant string) (zone string, err er
 	return zone, err
 }
 
-// ViewPayouts is View with these payouts, their chains and their orders loaded into memory.
+// ViewPayouts is View with these payouts, their promises, their orders and the other payouts of those loaded into memory.
 func (l *Ledger) ViewPayouts(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error {
 	reads := make([]domain.Command, len(payouts))
 	for i, no := range payouts {

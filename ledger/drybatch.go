@@ -20,7 +20,7 @@ func (l *Ledger) CheckBatch(ctx context.Context, merchant string, rs []Request) 
 	tasks := make([]*task, len(rs))
 	look := l.newTask()
 	look.merchant, look.stream = merchant, domain.MerchantStream(merchant)
-	for i, r := range rs {
+	for i, r := range l.withEarlierRows(rs) {
 		if r.Merchant != merchant {
 			return nil, &domain.Invalid{Field: "merchant", Why: "all commands of a batch must be for the same merchant"}
 		}

@@ -205,13 +205,12 @@ func (l *Ledger) foldEvent(f *folder, st *state, rec *eventstore.Recorded) (err 
 	if err != nil {
 		return err
 	}
-	if st.kept.rest {
-		for range 2 { // again for what only the payout tells
-			f.keys = st.m.AppendAffected(f.keys[:0], e)
-			if err := l.recall(st, f.keys); err != nil {
-				return err
-			}
-		}
+	err = l.recallAll(st, func() []domain.ColdKey {
+		f.keys = st.m.AppendAffected(f.keys[:0], e)
+		return f.keys
+	})
+	if err != nil {
+		return err
 	}
 	l.recordPoint(st, e)
 	domain.Apply(st.m, e, meta, rec.Revision)

@@ -231,11 +231,26 @@ func (lp *loop) recall(st *state, c domain.Command) error {
 	if !st.kept.rest {
 		return nil
 	}
-	err := lp.l.recall(st, domain.Needs(c))
-	if err == nil {
-		err = lp.l.recall(st, st.m.NeedsMore(c)) // what only the payout tells
+	return lp.dropIfDamaged(st, lp.l.recallFor(st, c))
+}
+
+// recallFor brings back the records that a command's needs name.
+func (l *Ledger) recallFor(st *state, c domain.Command) error {
+	if err := l.recall(st, domain.Needs(c)); err != nil {
+		return err
 	}
-	return lp.dropIfDamaged(st, err)
+	return l.recallAll(st, func() []domain.ColdKey { return st.m.NeedsMore(c) })
+}
+
+// recallAll brings back the records that keys names, and asks again as long as those lead to further ones.
+func (l *Ledger) recallAll(st *state, keys func() []domain.ColdKey) error {
+	for held := -1; st.kept.rest && held < st.m.Records(); {
+		held = st.m.Records()
+		if err := l.recall(st, keys()); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // withRecords is domain.Merchant.WithRecords on the records of the state's snapshot.

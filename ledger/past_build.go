@@ -80,6 +80,37 @@ func (l *Ledger) addAffected(st *state, e domain.Event) error {
 	for _, k := range unseen {
 		st.points.add(st.m, k)
 	}
+	return l.addRelated(st, e)
+}
+
+// addRelated adds the payouts that the rules compare a request, a claim or an approval with, so that it can be
+// decided again under another policy.
+func (l *Ledger) addRelated(st *state, e domain.Event) error {
+	var c domain.Command
+	switch e := e.(type) {
+	case domain.PayoutRequested:
+		hasParts := e.Order != nil && e.Order.Parts != nil
+		if hasParts || e.Uncounted != nil || st.m.Orders[e.OrderNo] != nil {
+			c = domain.RequestPayout{PayoutTerms: e.PayoutTerms}
+		}
+	case domain.PayoutRefused:
+		c = domain.RequestPayout{PayoutTerms: e.PayoutTerms}
+	case domain.PayoutClaimed:
+		c = domain.ApprovePayout{Payout: e.Payout}
+	case domain.PayoutApproved:
+		c = domain.ApprovePayout{Payout: e.Payout}
+	}
+	if c == nil {
+		return nil
+	}
+	if err := l.recallFor(st, c); err != nil {
+		return err
+	}
+	for _, k := range st.m.NeedsMore(c) {
+		if !st.points.seen[k] {
+			st.points.add(st.m, k)
+		}
+	}
 	return nil
 }
 

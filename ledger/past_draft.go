@@ -65,18 +65,12 @@ func (d *Draft) Merchant() *domain.Merchant { return d.st.m }
 // Recall brings back what a command reads, or an event changes; one of them is nil.
 func (d *Draft) Recall(c domain.Command, e domain.Event) error {
 	if c != nil {
-		if err := d.l.recall(d.st, domain.Needs(c)); err != nil {
-			return err
-		}
-		return d.l.recall(d.st, d.st.m.NeedsMore(c))
+		return d.l.recallFor(d.st, c)
 	}
-	for range 2 { // again for what only the payout tells
+	return d.l.recallAll(d.st, func() []domain.ColdKey {
 		d.keys = d.st.m.AppendAffected(d.keys[:0], e)
-		if err := d.l.recall(d.st, d.keys); err != nil {
-			return err
-		}
-	}
-	return nil
+		return d.keys
+	})
 }
 
 // Apply folds an event behind the others.

@@ -49,13 +49,25 @@ func (l *Ledger) stamp(r Request) (*task, error) {
 	t.merchant, t.stream, t.command, t.said, t.again = r.Merchant, stream, r.Command, r.Said, r.Again
 	t.bindKey = r.BindKey
 	t.meta = domain.Meta{
-		ID: st.id(stream, r.Key), Key: r.Key, Fingerprint: fingerprint, Actor: r.Actor, Via: r.Via, Person: r.Person, Credential: r.Credential,
+		ID: l.commandID(st, stream, r.Key), Key: r.Key, Fingerprint: fingerprint, Actor: r.Actor, Via: r.Via, Person: r.Person, Credential: r.Credential,
 		EffectiveAt: r.EffectiveAt.UTC().Round(0), RecordedAt: now.Round(0),
 	}
-	if l.o.LiveIDs != nil && l.o.LiveIDs() {
-		t.meta.ID = twin(t.meta.ID)
-	}
 	return t, nil
+}
+
+func (l *Ledger) commandID(st *stamper, stream, key string) uuid.UUID {
+	id := st.id(stream, key)
+	if l.o.LiveIDs != nil && l.o.LiveIDs() {
+		return twin(id)
+	}
+	return id
+}
+
+// payoutNo is the number that a request for a payout will get.
+func (l *Ledger) payoutNo(r Request) string {
+	st := l.stampers.Get().(*stamper)
+	defer l.stampers.Put(st)
+	return domain.PayoutNo(l.commandID(st, route(r), r.Key))
 }
 
 // stamper keeps what hashing needs from one request to the next. It is not safe for

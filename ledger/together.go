@@ -24,7 +24,7 @@ import (
 // After a crash in between, the same requests again find the payouts and ask for the
 // code. The order of their events then is that of the payouts in rs.
 func (l *Ledger) DoTogether(ctx context.Context, rs []Request) (results, codes []Result) {
-	together := slices.Clone(rs)
+	together := l.withEarlierRows(rs)
 	for i := range together {
 		if c, ok := together[i].Command.(domain.RequestPayout); ok {
 			c.Together = true
@@ -50,6 +50,27 @@ func (l *Ledger) DoTogether(ctx context.Context, rs []Request) (results, codes [
 		}
 	}
 	return results, codes
+}
+
+// withEarlierRows returns a copy of a batch in which each request knows the earlier ones for its order.
+// Its sender cannot name them, because they have no numbers yet.
+func (l *Ledger) withEarlierRows(batch []Request) []Request {
+	rs := slices.Clone(batch)
+	previous := make(map[string]int, len(rs)) // the latest row of each order
+	for i := range rs {
+		c, ok := rs[i].Command.(domain.RequestPayout)
+		if !ok || c.OrderNo == "" {
+			continue
+		}
+		if j, repeats := previous[c.OrderNo]; repeats {
+			beside := domain.Each(rs[j].Command.(domain.RequestPayout).Beside)
+			beside = beside[max(0, len(beside)+1-domain.MaxAdditionalTo):]
+			c.Beside = domain.Several(append(slices.Clone(beside), l.payoutNo(rs[j])))
+			rs[i].Command = c
+		}
+		previous[c.OrderNo] = i
+	}
+	return rs
 }
 
 // firstCodes returns the answers that gave a group of requests their first code: the
@@ -161,7 +182,7 @@ var (
 func needsCode(events []domain.Event) bool {
 	for _, e := range slices.Backward(events) {
 		switch e := e.(type) {
-		case domain.PayoutReplaced, domain.UnpaidClosed: // about the payouts that it replaces
+		case domain.PayoutReplaced, domain.UnpaidClosed: // about the other payouts of its promise
 		case domain.PayoutRequested:
 			return e.AwaitsCode()
 		default:

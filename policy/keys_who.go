@@ -56,6 +56,11 @@ var whoKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.WalletRequired },
 	},
 	{
+		Name: "closed_wallet_stops", Section: sectionWho, More: Tighter, Example: "true",
+		Meaning: "Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets a profile leave that out.",
+		field:   func(p *domain.Policy) any { return &p.ClosedWalletStops },
+	},
+	{
 		Name: "agreement_version", Section: sectionWho,
 		Meaning: "The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.",
 		Reason:  "every merchant accepts an agreement before using the service",
@@ -181,6 +186,12 @@ var limitKeys = []Key{
 		Meaning: "A request for the same order and reason as an earlier payout, or for the same customer and amount within this many minutes, must refer to that payout to proceed.",
 		Reason:  "paying a customer twice is a common error",
 		field:   func(p *domain.Policy) any { return &p.DuplicateMinutes },
+	},
+	{
+		Name: "name_unsettled", Section: sectionLimits, More: Tighter,
+		Meaning: "A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.",
+		Reason:  "a second request for a slow transfer would pay the customer twice",
+		field:   func(p *domain.Policy) any { return &p.NameUnsettled },
 	},
 	{
 		Name: "merchant_daily_amount", Section: sectionLimits, More: Looser,

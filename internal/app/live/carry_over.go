@@ -54,7 +54,8 @@ func carriesOver(e domain.Event) (bool, error) {
 		domain.ApprovalRequested, domain.PayoutReviewed, domain.PayoutApproved, domain.PayoutRejected, domain.PayoutExpired, domain.DuplicateSuspected,
 		domain.DisputeJoined, domain.DisputeOpened, domain.DisputeReminded, domain.DisputeReplied, domain.DisputeResolved, domain.FindingRaised,
 		domain.FindingClosed, domain.PersonalDataRevealed, domain.PayeeAsked, domain.TransferRejected, domain.FileAttached, domain.ReceiptRequested,
-		domain.ReceiptUnavailable, domain.PayoutReplaced, domain.UnpaidClosed, domain.PayoutReminded, domain.TransferRefused, domain.TransferRetried:
+		domain.ReceiptUnavailable, domain.PayoutReplaced, domain.UnpaidClosed, domain.PayoutReminded, domain.TransferRefused, domain.TransferRetried,
+		domain.DeliveryChanged:
 		return false, nil // simulated payouts, and what was done about them
 	}
 	return false, fmt.Errorf("event %s does not state whether it carries over on going live", domain.TypeName(e))

@@ -154,7 +154,7 @@ func (r *run) repeatCancellations(ctx context.Context) error {
 			func() (client.Answer[types.Changed], error) {
 				m := r.o.Ledger.Merchant(e.merchant)
 				cancel := m.Cancel
-				if cancelled.StillUnpaid || cancelled.Automatic {
+				if cancelled.LeavesUnpaid() {
 					cancel = m.CancelStillUnpaid
 				}
 				_, err := cancel(ctx, cancelled.Payout, cancelled.Why, asOwner)

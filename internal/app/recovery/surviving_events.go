@@ -244,7 +244,7 @@ func (r *run) survived(e exportedEvent) error {
 		r.noteEnd(event.Payout, event.Money, e.Revision)
 		return nil
 	case domain.PayoutRejected: // for the restored payout, a cancellation has the same effect
-		unpaid := event.StillUnpaid || event.Failures != nil
+		unpaid := event.LeavesUnpaid()
 		r.noteCancellation(lost, domain.PayoutCancelled{Payout: event.Payout, Money: event.Money, Why: event.Why, StillUnpaid: unpaid})
 		return nil
 	case domain.PayoutCancelled:
@@ -269,7 +269,7 @@ func (r *run) survived(e exportedEvent) error {
 }
 
 func (r *run) noteCancellation(lost survivor, cancelled domain.PayoutCancelled) {
-	if cancelled.StillUnpaid || cancelled.Automatic {
+	if cancelled.LeavesUnpaid() {
 		r.noteEnd(cancelled.Payout, cancelled.Money, lost.revision)
 	}
 	lost.event = cancelled

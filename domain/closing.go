@@ -1,0 +1,161 @@
+package domain
+
+import (
+	"slices"
+	"time"
+)
+
+// Whoever closes a promise has often compensated its customer in another way. The ledger then sends
+// nothing more for it unless an approver lifts the closing, and reports a payment that it could not prevent.
+
+// MaxUnpaidClosed limits the payouts of one CloseUnpaid.
+const MaxUnpaidClosed = 200
+
+// Closing is a decision not to pay a promise. It is kept with the payout that it named.
+type Closing string
+
+const (
+	closedForGood Closing = "final"
+	// closedEarly is decided while a payout of the promise is open or disputed. If that fails or comes back, the news
+	// needs a new decision, so the customer is listed again.
+	closedEarly       Closing = "early"
+	closedByRepayment Closing = "repaid" // the customer paid their only payment back
+)
+
+// riskClosed is the name of the REPLACEMENT_AT_RISK failure whose approval lifts a closing.
+const riskClosed = "closed"
+
+// isClosed reports whether the payout has a closing that no approver has lifted.
+func (p *Payout) isClosed() bool { return p.Closing != "" }
+
+// closingStands reports whether a closing keeps the promise's customer off the list.
+func (pr Promise) closingStands() bool {
+	return pr.has(func(p *Payout) bool {
+		overtaken := p.Closing == closedEarly && !p.atRail()
+		return p.isClosed() && !overtaken
+	})
+}
+
+// CloseUnpaid records that the customers of unpaid payouts will not be paid through the ledger, and why.
+// The requester, the owner and the platform may decide so. A payout that is at its provider can be closed
+// before it counts as unpaid, and fails first if the provider has refused it so far. One that can still be
+// cancelled is refused, since it would be paid. Others that are not unpaid are ignored.
+type CloseUnpaid struct {
+	Payouts *[]string `json:"payouts"` // numbers of the payouts
+	Why     string    `json:"why"`
+}
+
+// UnpaidClosed records that a payout's customer no longer counts as unpaid. Either a person
+// decided so, or another payout of its promise has taken its place.
+type UnpaidClosed struct {
+	Payout string `json:"payout_no"`
+	Why    string `json:"why,omitempty"` // the person's reason
+	// Instead is the payout that pays the customer or keeps them listed. It is the same payout if that did
+	// arrive after all, and absent if a person decided.
+	Instead string `json:"instead_payout_no,omitempty"`
+	// Kept is set if an earlier closing of the promise still stands, which has the reason.
+	Kept bool `json:"kept,omitempty"`
+}
+
+func (CloseUnpaid) spec() spec { return spec{name: "CloseUnpaid", kind: ordinary} }
+
+func (c CloseUnpaid) needs() (keys []ColdKey) {
+	for _, no := range Each(c.Payouts) {
+		keys = appendAffected(keys, no, "")
+	}
+	return keys
+}
+
+func (c CloseUnpaid) needsMore(m *Merchant) (keys []ColdKey) {
+	for _, no := range Each(c.Payouts) {
+		keys = m.appendMissing(keys, no)
+	}
+	return keys
+}
+
+func (c CloseUnpaid) decide(m *Merchant, meta Meta) (events []Event, _ error) {
+	if n := len(Each(c.Payouts)); n < 1 || n > MaxUnpaidClosed {
+		return nil, &Invalid{"payouts", "must have 1 to " + itoa(MaxUnpaidClosed) + " entries"}
+	}
+	if c.Why == "" {
+		return nil, &Invalid{"why", "is required: say why the customer will not be paid"}
+	}
+	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
+		return nil, err
+	}
+	for i, no := range *c.Payouts {
+		p, failures := m.payout(no)
+		if failures != nil {
+			return refuse(c, "", failures...), nil
+		}
+		if !m.MayCloseUnpaid(meta.Actor, p) {
+			return refuse(c, no, Failure{Rule: RulePermissionMissing, Name: meta.Actor.String()}), nil
+		}
+		if p.isAhead() {
+			return refuse(c, no, p.wrongState()), nil
+		}
+		pending := p.atRail() && !p.isClosed() && !p.Backfilled
+		if (p.hasRow() || pending) && !slices.Contains((*c.Payouts)[:i], no) {
+			events = append(events, m.stopRefused(p, meta.EffectiveAt)...)
+			events = append(events, UnpaidClosed{Payout: no, Why: c.Why})
+		}
+	}
+	return events, nil
+}
+
+// MayCloseUnpaid reports whether the actor may decide that the payout's customer stays unpaid.
+func (m *Merchant) MayCloseUnpaid(a Actor, p *Payout) bool {
+	return a.Role == RolePlatform || m.actsFor(a, p)
+}
+
+// stopRefused fails a closed payout if its provider has refused every order, so that none follows.
+func (m *Merchant) stopRefused(p *Payout, at time.Time) []Event {
+	if !p.AllRefused() {
+		return nil
+	}
+	stop := RecordFailed{Code: p.AttemptsSoFar().Code, Why: "not sent again, because a person closed it", Cause: CauseStopped}
+	return stop.fail(m, p, at)
+}
+
+func (e UnpaidClosed) spec() eventSpec { return eventSpec{"UnpaidClosed", 1, e.Payout} }
+
+func (e UnpaidClosed) apply(m *Merchant, meta Meta) {
+	p := m.findPayout(e.Payout)
+	if e.Instead == "" && !e.Kept {
+		m.noteClosing(p)
+	}
+	p.mirrorClosing(e)
+	m.noteUnpaid(p, e, meta.EffectiveAt)
+}
+
+// noteClosing folds a person's closing. The promise's transfers that are at a provider get it too, so
+// that none of them is sent again. Beside a payout that the customer has, it only removes the row.
+func (m *Merchant) noteClosing(p *Payout) {
+	promise := m.PromiseOf(p)
+	switch {
+	case promise.has((*Payout).isReceived):
+	case promise.Current() != nil: // open, or disputed
+		p.Closing = closedEarly
+	default:
+		p.Closing = closedForGood
+	}
+	for _, other := range promise.payouts {
+		if other.atRail() {
+			other.Closing = closedEarly
+		}
+	}
+}
+
+// liftClosings ends the closings of a payout's promise that its approver has overruled. It returns
+// what else was approved.
+func (m *Merchant) liftClosings(p *Payout, approved []Failure) (rest []Failure) {
+	for _, f := range approved {
+		lifts := f.Rule == RuleReplacementAtRisk && f.Name == riskClosed && slices.Contains(Each(p.Promise), f.Earlier)
+		if !lifts {
+			rest = append(rest, f)
+		} else if closed := m.findPayout(f.Earlier); closed != nil {
+			closed.Closing = ""
+		}
+	}
+	return rest
+}

@@ -1,0 +1,91 @@
+package domain
+
+import "time"
+
+// Delivery is what is known about a payout's money beyond its state. It is empty if the state says it all.
+type Delivery string
+
+// What can be known about the money of a payout that has ended.
+const (
+	// DeliveryUnconfirmed: a person ended the payout, and its provider may still pay it or have paid it.
+	DeliveryUnconfirmed Delivery = "unconfirmed"
+	// DeliveryCredited: its amount came back, and it is unclear whether the customer is still owed it.
+	DeliveryCredited Delivery = "credited"
+	// DeliveryMisdirected: it is PAID, but did not reach the customer.
+	DeliveryMisdirected Delivery = "misdirected"
+	// DeliverySentBack: it is PAID, but its provider has paid all of it back.
+	DeliverySentBack Delivery = "sent_back"
+)
+
+// DeliveryChanged records news about a payout's money that changes neither its state nor the wallet.
+// The customer of a paid payout is then unpaid.
+type DeliveryChanged struct {
+	Payout string `json:"payout_no"`
+	Money  Money  `json:"money"`
+	// Delivery is misdirected if a case about another payout found that its account is somebody else's,
+	// and credited if the money came back after the return window, or the customer paid it back in place of
+	// a payout that they do not have. It is absent if the provider has confirmed a failure that a person had recorded.
+	Delivery Delivery `json:"delivery,omitempty"`
+}
+
+// Reached reports whether the payout is paid, and nothing shows that its customer did not get it.
+func (p *Payout) Reached() bool { return p.State == Paid && p.Delivery == "" }
+
+// MayStillBePaid reports whether a provider may yet pay the payout, or has done so unnoticed.
+func (p *Payout) MayStillBePaid() bool { return p.atRail() || p.Delivery == DeliveryUnconfirmed }
+
+// noteDelivery folds what an event says about a payout's money, after the payout's state.
+func (m *Merchant) noteDelivery(p *Payout, d Delivery) {
+	p.Delivery = d
+	p.mirrorDelivery()
+	m.notePlainlyPaid(p)
+}
+
+// Span is a range of revisions of a merchant's stream. Zero means that it has not begun, or not ended.
+type Span struct{ From, Until int64 }
+
+func (s Span) includes(revision int64) bool {
+	ended := s.Until != 0 && s.Until < revision
+	return s.From != 0 && s.From < revision && !ended
+}
+
+func (p *Payout) isPlainlyPaid() bool { return p.Reached() && p.DoubtedBy == "" }
+
+// wasPlainlyPaidAt is false between a return and its reversal, when a request may have been meant to replace it.
+func (p *Payout) wasPlainlyPaidAt(revision int64) bool {
+	return p.PlainlyPaid.includes(revision) || p.isPlainlyPaid() && p.PaidSince < revision
+}
+
+// notePlainlyPaid folds a change of the payout's share into Payout.PlainlyPaid. A doubt that ends leaves no gap.
+func (m *Merchant) notePlainlyPaid(p *Payout) {
+	plain, span := p.isPlainlyPaid(), &p.PlainlyPaid
+	switch {
+	case plain && span.From == 0:
+		span.From = m.Rev
+	case plain && span.From >= p.PaidSince:
+		span.Until = 0
+	case !plain && span.From != 0 && span.Until == 0:
+		span.Until = m.Rev
+	}
+}
+
+// cameBackLate reports whether a break shows the return of a payout that can no longer be booked as
+// returned.
+func (m *Merchant) cameBackLate(p *Payout, b BreakOpened, at time.Time) bool {
+	days, age := m.returnAge(p, at)
+	unexplained := p.Recovered == 0 && !p.ReturnDenied && p.transfers().payments(p) == 1
+	return b.showsReturn() && p.Reached() && unexplained && age > time.Duration(days)*day24
+}
+
+func (e *BreakOpened) showsReturn() bool {
+	return e != nil && e.Kind == BreakStateDiffers && e.Outcome == LineReturned
+}
+
+func (e DeliveryChanged) spec() eventSpec { return eventSpec{"DeliveryChanged", 1, e.Payout} }
+
+func (e DeliveryChanged) apply(m *Merchant, meta Meta) {
+	p := m.findPayout(e.Payout)
+	m.noteDelivery(p, e.Delivery)
+	m.noteUnpaid(p, e, meta.EffectiveAt)
+	m.touch(p)
+}
