@@ -21,4 +21,32 @@
 // The package reads no clock, draws no random numbers and does no I/O, so the same state, command and
 // [Meta] always produce the same events. A decision reads only the merchant's stream, and is stored
 // with one append at an expected revision.
+//
+// # Promises
+//
+// A [Promise] is one compensation that the merchant owes. Its first payout, the replacements and the
+// follow-ups of a case about its arrival together pay the customer once. Read promise.go first.
+//
+// # Files by subject
+//
+// A command's file has its name, such as request_payout.go, and holds its events too.
+//
+//   - Deciding and folding: decide.go, command.go, merchant.go, payout.go, state.go.
+//   - Promises: promise.go (share and standing), delivery.go, closing.go, declined.go, replacement.go and
+//     dispute_promise.go. settle.go derives what follows from a command, and unpaid.go folds the list.
+//   - The four rules of a promise: promise_rules.go, rivals.go, stranger.go.
+//   - All rules of a payout: rule_table.go lists them, rules*.go and promise_limits.go check them, and
+//     later_steps.go repeats them after the request.
+//   - Approval and codes: approve_payout.go, clearance.go, confirm_*.go, sms_*.go.
+//   - Who is paid: payee.go, accounts.go, claim*.go, customer*.go.
+//   - Orders: order*.go, allowance.go, observe_refund.go.
+//   - Providers: submit_payout.go, attempts.go, record_outcome.go, record_returned.go, duplicates.go.
+//   - Statements and breaks: import_statement.go, reconcile*.go, breaks.go, close_break.go.
+//   - Disputes: dispute*.go, record_recovery.go.
+//   - The wallet and money: wallet.go, booking.go, arrears.go, money.go.
+//   - Policies: policy*.go.
+//   - Restores: recovery.go, lost_*.go, epoch.go.
+//   - What a decision needs in memory: needs.go, affected.go, records.go, keeping.go, kept.go.
+//   - Encoding: wire*.go, pack*.go, fingerprint.go.
+//   - Earlier releases: level.go, earlier_replacement.go, replay_request.go, deprecated.go.
 package domain

@@ -1,0 +1,371 @@
+package domain
+
+import (
+	"slices"
+	"testing"
+)
+
+func (w chainWorld) standing(no string) Standing {
+	w.recallAll()
+	return w.m.PromiseOf(w.m.Payouts[no]).Standing(w.now)
+}
+
+// wantAnswer requests a payout. The earlier payouts are called A, B and so on.
+func (w chainWorld) wantAnswer(want string, earlier []string, changes ...func(*PayoutTerms)) string {
+	w.t.Helper()
+	names := map[string]string{}
+	for i, no := range earlier {
+		names[no] = string(rune('A' + i))
+	}
+	no, events := w.ask(changes...)
+	if got := answer(events, names); got != want {
+		w.t.Fatalf("got %q, want %q", got, want)
+	}
+	return no
+}
+
+// credit imports an account statement with a credit of a payout's amount.
+func (w chainWorld) credit(no string, confirmed bool) {
+	w.now = w.now.Add(day24)
+	line := StatementLine{Reference: no, Money: *yuan(10), Outcome: LineReturned, SettledAt: w.now.Add(-day24 / 2), Confirmed: confirmed}
+	w.do(ImportStatement{
+		Statement: w.nextName(), Rail: "sandbox", Currency: "CNY", From: w.now.Add(-day24), To: w.now, Account: true, Lines: []StatementLine{line},
+	}, byPlatform)
+}
+
+func toAccount(id string) func(*PayoutTerms) {
+	return func(t *PayoutTerms) {
+		t.Payee, t.Account = "pa-"+id, &PayeeAccount{Pseudonym: "pa-" + id, ID: id, Origin: PayeeAdded}
+	}
+}
+
+func onOrderOf(orderNo, customer string) func(*PayoutTerms) {
+	return func(t *PayoutTerms) {
+		t.OrderNo, t.Order.ID, t.Order.Customer, t.Customer.Pseudonym = orderNo, orderNo, customer, customer
+	}
+}
+
+func TestStandingOfAPromise(t *testing.T) {
+	for _, c := range []struct {
+		first, second string // states; the second payout replaces the first
+		want          Standing
+	}{
+		{"code", "", StandingUnderWay},
+		{"sent", "", StandingUnderWay},
+		{"paid", "", StandingPaid},
+		{"failed", "", StandingUnpaid},
+		{"returned", "", StandingUnpaid},
+		{"doubted", "", StandingUnpaid},
+		{"cancelled", "", StandingClosed},
+		{"closed", "", StandingClosed},
+		{"failed", "code", StandingUnderWay},
+		{"failed", "paid", StandingPaid},
+		{"failed", "cancelled", StandingUnpaid},
+		{"closed", "rejected", StandingClosed},
+		{"closed", "paid", StandingPaid},
+		{"closed", "failed", StandingUnpaid},
+	} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn(c.first)
+		if c.second != "" {
+			w.payoutIn(c.second, replacing(a))
+		}
+		if got := w.standing(a); got != c.want {
+			t.Errorf("%s, then %q: got %s, want %s", c.first, c.second, got, c.want)
+		}
+	}
+}
+
+func TestStandingAfterLaterNews(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("sent")
+	w.now = w.now.Add(day24)
+	expect(t, "after a day", w.standing(a), StandingUnpaid)
+	b := w.payoutIn("paid", replacing(a))
+	w.report(a, "paid")
+	expect(t, "after both are paid", w.standing(b), StandingPaidTwice)
+	w.do(RecordRecovery{Payout: b, Money: *yuan(10)}, byPlatform)
+	expect(t, "after one is paid back", w.standing(a), StandingPaid)
+
+	w = newChainWorld(t, Policy{})
+	a = w.payoutIn("closed")
+	w.report(a, "paid")
+	expect(t, "paid despite a closing", w.standing(a), StandingPaidTwice)
+}
+
+func TestRequestNamesUnsettledPromises(t *testing.T) {
+	const refused = "no DUPLICATE_SUSPECTED/unsettled:A"
+	for state, want := range map[string]string{
+		"code": refused, "sent": refused, "doubted": refused, "closed": refused,
+		"paid": "yes", "failed": "yes", "returned": "yes", "cancelled": "yes",
+	} {
+		t.Run(state, func(t *testing.T) {
+			w := newChainWorld(t, Policy{NameUnsettled: true})
+			a := w.payoutIn(state)
+			b := w.wantAnswer(want, []string{a}, ofAmount(3), forReason(ReasonOther))
+			if want != refused {
+				w.advance(b, "paid")
+			}
+			w.wantAnswer("yes", nil, ofAmount(4), forReason(ReasonQuality), onTopOf(a))
+
+			w = newChainWorld(t, Policy{})
+			w.payoutIn(state)
+			w.wantAnswer("yes", nil, ofAmount(3), forReason(ReasonOther))
+		})
+	}
+}
+
+func TestRowsOfABatchNeedNotNameEachOther(t *testing.T) {
+	w := newChainWorld(t, Policy{NameUnsettled: true})
+	a := w.payoutIn("code")
+	row := func(amount string) string {
+		c := RequestPayout{PayoutTerms: w.terms(amount), Beside: &[]string{a}}
+		c.Reason = ReasonOther
+		events, _ := w.try(c, byAgent("amy"), w.nextName())
+		return answer(events, map[string]string{a: "A"})
+	}
+	expect(t, "the same amount", row("10.00"), "no DUPLICATE_SUSPECTED/customer_and_amount:A")
+	expect(t, "another amount", row("3.00"), "yes")
+}
+
+func TestReplacementOfADisputedPayoutOutlastsTheCase(t *testing.T) {
+	for state, want := range map[string]Standing{"approval": StandingUnderWay, "rejected": StandingUnpaid, "failed": StandingUnpaid, "paid": StandingPaid} {
+		w := newChainWorld(t, Policy{})
+		a := w.disputed(DisputeNotReceived)
+		b := w.wantAnswer("ask REPLACEMENT_AT_RISK/disputed:A", []string{a}, replacing(a))
+		w.advance(b, state)
+		w.uphold(a, ResolveDispute{})
+		if got := w.standing(a); got != want || len(w.m.Breaks) > 0 {
+			t.Errorf("%s: the promise is %s, want %s; breaks %v", state, got, want, w.m.Breaks)
+		}
+	}
+}
+
+func TestClosingDuringACaseIsRemembered(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeNotReceived)
+	b := w.payoutIn("closed", naming(a))
+	w.report(a, "returned")
+	expect(t, "standing", w.standing(a), StandingUnpaid)
+	w.wantAnswer("ask REPLACEMENT_AT_RISK/closed:B", []string{a, b}, replacing(a))
+}
+
+func TestLimitsOfAFollowUpOrReplacementLeaveOutItsPromise(t *testing.T) {
+	w := newChainWorld(t, Policy{OrderCountMax: 1})
+	a := w.disputed(DisputeNotReceived)
+	w.recallAll()
+	fits := func(change func(*PayoutTerms)) bool {
+		terms := w.terms("1.00")
+		change(&terms)
+		limits := PayoutLimits(w.m, &terms, w.meta(byAgent("amy"), w.nextName()), nil)
+		return !slices.ContainsFunc(limits, func(l PayoutLimit) bool { return l.Rule == RuleOrderCountExceeded && !l.Holds })
+	}
+	expect(t, "a further payout", fits(onTopOf(a)), false)
+	expect(t, "a follow-up", fits(naming(a)), true)
+	expect(t, "a replacement", fits(replacing(a)), true)
+}
+
+func TestFollowUpDoesNotAcceptLaterProof(t *testing.T) {
+	for state, wantBreak := range map[string]bool{"authorized": false, "paid": true} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("failed")
+		w.do(OpenDispute{Payout: a, Kind: DisputeNotReceived}, byPlatform)
+		b := w.payoutIn(state, naming(a))
+		w.report(a, "paid")
+		expect(t, "break", w.m.breakBetween(a, b) != "", wantBreak)
+		if !wantBreak {
+			w.do(SubmitPayout{Payout: b, Rail: "sandbox"}, byProcessor)
+			expect(t, "state", w.m.Payouts[b].State, Rejected)
+		}
+	}
+}
+
+func TestCancellingASecondFollowUpKeepsTheCustomerListed(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeNotReceived)
+	b := w.payoutIn("failed", naming(a))
+	w.payoutIn("cancelled", replacing(b))
+	w.uphold(a, ResolveDispute{})
+	expect(t, "standing", w.standing(a), StandingUnpaid)
+}
+
+func TestNamingAReplacementNamesItsPromise(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("failed")
+	b := w.payoutIn("code", replacing(a))
+	extra := w.payoutIn("paid", onTopOf(b), ofAmount(8), forReason(ReasonQuality))
+	w.report(a, "paid")
+	expect(t, "break", w.m.breakBetween(a, extra), "")
+}
+
+func TestRequestBesideAPaidReplacementIsNoRival(t *testing.T) {
+	w := newChainWorld(t, Policy{NameUnsettled: true})
+	a := w.payoutIn("failed")
+	w.payoutIn("paid", replacing(a))
+	extra := w.payoutIn("paid", ofAmount(8), forReason(ReasonQuality))
+	w.report(a, "paid")
+	expect(t, "break", w.m.breakBetween(a, extra), "")
+	w.wantAnswer("yes", nil, ofAmount(7), forReason(ReasonOther))
+}
+
+func TestReversedReturnRivalsOnlyRequestsSinceTheReturn(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("paid")
+	before := w.payoutIn("paid", ofAmount(8), forReason(ReasonQuality))
+	w.do(RecordReturned{Payout: a, Evidence: "a letter"}, byPlatform)
+	since := w.payoutIn("paid", ofAmount(7), forReason(ReasonOther))
+	w.do(ReverseReturn{Payout: a, Evidence: "it was about another payout"}, byPlatform)
+	expect(t, "break with the earlier request", w.m.breakBetween(a, before) != "", false)
+	expect(t, "break with the later request", w.m.breakBetween(a, since) != "", true)
+}
+
+func TestReplacedOrderIsNotSentAgain(t *testing.T) {
+	for state, want := range map[string]bool{"approval": true, "rejected": true, "code": false, "sent": false, "paid": false, "failed": false} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("unknown")
+		w.payoutIn(state, replacing(a))
+		w.recallAll()
+		expect(t, "may resend beside "+state, w.m.MayResend(w.m.Payouts[a]), want)
+	}
+}
+
+func TestLimitsCountAPromiseOnce(t *testing.T) {
+	const exceeded = "no ORDER_AMOUNT_EXCEEDED/order_percent_max:"
+	w := newChainWorld(t, Policy{OrderPercentMax: percent("100")})
+	a := w.payoutIn("sent", ofAmount(60))
+	b := w.wantAnswer("ask REPLACEMENT_AT_RISK/provider:A", []string{a}, ofAmount(60), replacing(a))
+	w.advance(b, "sent")
+	w.wantAnswer(exceeded, nil, ofAmount(41), forReason(ReasonOther))
+	w.advance(w.wantAnswer("yes", nil, ofAmount(40), forReason(ReasonOther)), "cancelled")
+	w.report(a, "paid")
+	w.report(b, "paid")
+	w.wantAnswer(exceeded, nil, ofAmount(1), forReason(ReasonOther))
+}
+
+func TestStrangersAccountIsRememberedOnAllOrders(t *testing.T) {
+	for outcome, want := range map[string]string{"": "ask PAYEE_DISPUTED/open:A", DisputeUpheld: "ask PAYEE_DISPUTED/upheld:A", DisputeDismissed: "yes"} {
+		w := newChainWorld(t, Policy{PayeeNotOnOrder: PayeeAllow})
+		a := w.payoutIn("paid", toAccount("a1"))
+		earlier := w.payoutIn("paid", toAccount("a1"), onOrderOf("O2", "c1"), ofAmount(2))
+		w.do(OpenDispute{Payout: a, Kind: DisputeWrongPayee}, byPlatform)
+		if outcome != "" {
+			w.do(ResolveDispute{Payout: a, Dispute: DisputeID(a, 1), Outcome: outcome, Reason: "checked"}, byPlatform)
+		}
+		w.wantAnswer(want, []string{a}, toAccount("a1"), onOrderOf("O3", "c1"), ofAmount(3))
+		w.wantAnswer("yes", nil, toAccount("a2"), onOrderOf("O4", "c1"), ofAmount(4))
+		w.wantAnswer("yes", nil, toAccount("a1"), onOrderOf("O5", "c2")) // its holder may be a customer too
+		expect(t, "the other payout is unpaid", w.standing(earlier) == StandingUnpaid, outcome == DisputeUpheld)
+	}
+}
+
+func TestApprovalDuringACaseDoesNotOverruleItsOutcome(t *testing.T) {
+	w := newChainWorld(t, Policy{PayeeNotOnOrder: PayeeAllow})
+	a := w.payoutIn("paid", toAccount("a1"))
+	w.do(OpenDispute{Payout: a, Kind: DisputeWrongPayee}, byPlatform)
+	b := w.payoutIn("authorized", toAccount("a1"), onOrderOf("O2", "c1"), ofAmount(2))
+	w.uphold(a, ResolveDispute{})
+	expect(t, "standing", w.standing(b), StandingUnpaid)
+	expect(t, "state", w.m.Payouts[b].State, Cancelled)
+}
+
+func TestSecondPaymentToAStrangerIsReportedUntilItIsBack(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("failed")
+	b := w.payoutIn("paid", replacing(a))
+	w.report(a, "paid")
+	w.do(RecordRecovery{Payout: a, Money: *yuan(4), RepaidBy: repaidByHolder}, byPlatform)
+	expect(t, "break after a part", w.m.breakBetween(a, b) != "", true)
+	w.do(RecordRecovery{Payout: a, Money: *yuan(6), RepaidBy: repaidByHolder}, byPlatform)
+	expect(t, "break after the rest", w.m.breakBetween(a, b), "")
+}
+
+func TestMarkHoldsWhereOrdersNameNoCustomer(t *testing.T) {
+	typed := func(orderNo, name string) func(*PayoutTerms) {
+		return func(t *PayoutTerms) {
+			onOrderOf(orderNo, name)(t)
+			t.Order.Customer = ""
+		}
+	}
+	w := newChainWorld(t, Policy{PayeeNotOnOrder: PayeeAllow})
+	w.payoutIn("paid", typed("O1", "lin"), toAccount("a1"))
+	w.do(SetCustomerMark{Customer: Subject{Pseudonym: "lin"}, Marked: true, OrderNo: "O1"}, byOwner)
+	w.wantAnswer("ask CUSTOMER_MARKED/order:", nil, typed("O1", "lin mei"), toAccount("a2"), forReason(ReasonOther))
+	w.wantAnswer("ask CUSTOMER_MARKED/account:", nil, typed("O2", "mei"), toAccount("a1"))
+	w.wantAnswer("yes", nil, typed("O3", "wang"), toAccount("a3"))
+	w.do(SetCustomerMark{Customer: Subject{Pseudonym: "lin"}, Marked: true, OrderNo: "O4"}, byOwner)
+	w.wantAnswer("ask CUSTOMER_MARKED/order:", nil, typed("O4", "l. mei"), toAccount("a4"))
+}
+
+func TestCreditSaysWhoSentIt(t *testing.T) {
+	for sender, want := range map[string]struct {
+		standing Standing
+		again    string
+	}{
+		"":               {StandingUnpaid, "ask REPLACEMENT_AT_RISK/paid_back:A"},
+		SideCustomer:     {StandingClosed, "ask REPLACEMENT_AT_RISK/closed:A"},
+		repaidByHolder:   {StandingUnpaid, "ask REPLACEMENT_AT_RISK/misdirected:A PAYEE_DISPUTED/upheld:A"},
+		repaidByProvider: {StandingUnpaid, "yes"},
+	} {
+		t.Run(sender, func(t *testing.T) {
+			w := newChainWorld(t, Policy{})
+			a := w.payoutIn("paid")
+			w.credit(a, false)
+			if sender != "" {
+				w.do(RecordRecovery{Payout: a, Money: *yuan(10), RepaidBy: sender}, byPlatform)
+			}
+			expect(t, "standing", w.standing(a), want.standing)
+			expect(t, "wallet", w.m.Wallet.Available, yuan(1000).Minor)
+			w.wantAnswer(want.again, []string{a}, replacing(a))
+		})
+	}
+}
+
+func TestBanksReturnIsPaidAgainFreely(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("paid")
+	w.credit(a, true)
+	w.wantAnswer("yes", nil, replacing(a))
+}
+
+func TestRepaymentClosesBesideAWaitingReplacement(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("paid")
+	w.credit(a, false)
+	b := w.payoutIn("approval", replacing(a))
+	w.do(RecordRecovery{Payout: a, Money: *yuan(10)}, byPlatform)
+	w.do(RejectPayout{Payout: b}, byOwner)
+	expect(t, "standing", w.standing(a), StandingClosed)
+	w.wantAnswer("ask REPLACEMENT_AT_RISK/closed:A", []string{a}, replacing(a))
+}
+
+func TestLateReturnListsItsCustomer(t *testing.T) {
+	for days, want := range map[int]PayoutState{5: Returned, 6: Paid} {
+		w := newChainWorld(t, Policy{ReturnDays: 5})
+		a := w.payoutIn("paid")
+		for range days {
+			w.now = w.now.Add(day24)
+		}
+		_, err := w.try(RecordReturned{Payout: a, RailID: "back"}, byProcessor, w.nextName())
+		expect(t, "error", err, nil)
+		expect(t, "standing", w.standing(a), StandingUnpaid)
+		expect(t, "state", w.m.Payouts[a].State, want)
+	}
+}
+
+func TestOrdinaryPayoutGetsNoFurtherEvent(t *testing.T) {
+	w := newChainWorld(t, Policy{NameUnsettled: true})
+	a := w.payoutIn("sent")
+	events := w.do(RecordPaid{Payout: a, RailID: "r1"}, byProcessor)
+	onlyPaid := !slices.ContainsFunc(events, func(e Event) bool { return TypeName(e) != "PayoutPaid" })
+	expect(t, "only PayoutPaid", onlyPaid, true)
+}
+
+func TestOnlyAWalletStatedAsClosedStops(t *testing.T) {
+	for closed, want := range map[bool]string{false: "yes", true: "no WALLET_NOT_OPEN:"} {
+		w := newChainWorld(t, Policy{ClosedWalletStops: true})
+		changed := w.profile()
+		changed.WalletOpen, changed.WalletClosed = false, closed
+		w.do(UpdateMerchantProfile{Profile: changed}, byPlatform)
+		w.wantAnswer(want, nil)
+	}
+}
