@@ -38,7 +38,7 @@ var repayments = []action{
 		if !w.holds(i) || w.another(i, w.standing) || !w.payBack(i, w.left(i), "customer") {
 			return false
 		}
-		w.promiseOf(i).owed = false
+		*w.promiseOf(i) = promise{closed: true, voucher: true}
 		return true
 	}),
 	each("stranger-repays", rare, func(w *world, i int) bool { return w.strangerRepays(i, w.left(i)) }),

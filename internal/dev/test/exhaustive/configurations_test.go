@@ -15,6 +15,7 @@ type configuration struct {
 	quick      bool // part of go test -short
 
 	policy       func(*domain.Policy) // changes the default policy; may be nil
+	unnamed      bool                 // the policy lacks name_unsettled, so a first request that says nothing is sent unasked
 	withoutCodes bool                 // payouts need no SMS code, so they wait as AUTHORIZED
 	claims       bool                 // customers supply their account through a claim link
 	twoOrders    bool                 // the second promise is for another order number
@@ -26,6 +27,8 @@ var oneOrder = slices.Concat(everyday, declared, undeclared, surprises, byHand, 
 var configurations = []*configuration{
 	{name: "two-payouts", maxPayouts: 2, maxRare: 2, actions: oneOrder, quick: true},
 	{name: "three-payouts", maxPayouts: 3, maxRare: 1, actions: oneOrder},
+	{name: "two-unnamed", maxPayouts: 2, maxRare: 2, actions: oneOrder, unnamed: true},
+	{name: "three-unnamed", maxPayouts: 3, maxRare: 1, actions: oneOrder, unnamed: true},
 	{
 		name: "without-codes", maxPayouts: 2, maxRare: 2, withoutCodes: true,
 		actions: slices.Concat(everyday, declared, undeclared, surprises, complaints, orderChanges, shopChanges),

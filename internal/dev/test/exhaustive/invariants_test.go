@@ -26,6 +26,9 @@ const (
 	listedTwice violation = "listed-twice"
 	deadEnd     violation = "dead-end" // listed, but Pay again does not get through
 
+	// unasked is no fault of the ledger, but ends the story: the policy lets a first request say nothing.
+	unasked violation = "unasked"
+
 	wrongBooks      violation = "wrong-books"
 	dependsOnMemory violation = "depends-on-memory"
 )
@@ -46,7 +49,7 @@ func (w *world) checkSent(i int) violation {
 		return silentlyAfterClose
 	case w.promiseOf(i).voucher:
 		return sentAfterClosing
-	case w.toStranger(i):
+	case w.toStranger(i) && !w.payouts[i].vouchedFor:
 		return sentToStranger
 	case w.aboveLimit(i):
 		return sentAboveLimit

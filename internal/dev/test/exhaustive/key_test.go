@@ -12,29 +12,35 @@ import (
 )
 
 // ignored are the fields of the ledger's state that never change in a search, or only serve quotas,
-// codes and display. Any other field, also a new one, tells two states apart.
+// codes, display and earlier releases. Any other field, also a new one, tells two states apart.
 var ignored = map[reflect.Type][]string{
 	reflect.TypeFor[domain.Merchant](): {
 		"Rev", "At", "Profile", "Agreement", "Suspension", "Adopted", "Owner", "Agents", "Wallet", "MerchantDay", "PhoneFailures", "Counts", "Sealed",
 	},
-	reflect.TypeFor[domain.Payout]():    {"Day", "Month", "Challenge", "ChangedAt", "ClosedAt", "RequestedAt"},
+	reflect.TypeFor[domain.Payout](): {
+		"Day", "Month", "Challenge", "ChangedAt", "ClosedAt", "RequestedAt", "Began", "PaidSince", "Waived", "WasWaived", "InDoubt", "Misdirected", "FollowUp", "Resent",
+	},
+	reflect.TypeFor[domain.Order]():     {"Guesses", "Withdrawn"},
+	reflect.TypeFor[domain.Span]():      {"From", "Until"}, // see keyer.revision
+	reflect.TypeFor[domain.Stranger]():  {"Revision"},
 	reflect.TypeFor[domain.Customer]():  {"Day", "Recent"},
 	reflect.TypeFor[domain.Statement](): {"Hash"},
 	reflect.TypeFor[domain.Booking]():   {"Revision"},
 }
 
 // keyer hashes worlds. Two with the same key have the same future. Of a time, only whether it is unset,
-// past or ahead counts.
+// past or ahead counts, and of a revision, only how many payouts were requested before it.
 type keyer struct {
 	fields map[reflect.Type][]int
 	bytes  []byte
 	now    time.Time
+	state  *domain.Merchant
 }
 
 func newKeyer() *keyer { return &keyer{fields: map[reflect.Type][]int{}} }
 
 func (k *keyer) keyOf(w *world) uint64 {
-	k.bytes, k.now = k.bytes[:0], w.now
+	k.bytes, k.now, k.state = k.bytes[:0], w.now, w.state
 	k.value(reflect.ValueOf(&w.model))
 	k.value(reflect.ValueOf(w.state))
 	if w.backup != nil {
@@ -105,6 +111,25 @@ func (k *keyer) structure(v reflect.Value) {
 	for _, i := range k.fieldsOf(v.Type()) {
 		k.value(v.Field(i))
 	}
+	switch v.Type() {
+	case reflect.TypeFor[domain.Span]():
+		k.revision(v.FieldByName("From").Int())
+		k.revision(v.FieldByName("Until").Int())
+	case reflect.TypeFor[domain.Payout]():
+		k.revision(v.FieldByName("PaidSince").Int())
+	case reflect.TypeFor[domain.Stranger]():
+		k.revision(v.FieldByName("Revision").Int())
+	}
+}
+
+func (k *keyer) revision(revision int64) {
+	var earlier int64
+	for _, p := range k.state.Payouts {
+		if p.Began < revision {
+			earlier++
+		}
+	}
+	k.number(earlier)
 }
 
 // fieldsOf leaves out the unexported fields of the domain, which are derived from the others.

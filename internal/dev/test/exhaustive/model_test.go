@@ -39,6 +39,9 @@ type payout struct {
 
 	silent bool // its request named no payout that it replaces or follows up
 	closed bool // a person closed it
+	// vouchedFor is set once an approver has accepted its disputed account. One who overrules an upheld case
+	// knows better than that: the account is the customer's after all.
+	vouchedFor, rightAccount bool
 
 	// beside are the payouts that a person accepted paying it beside.
 	beside set
@@ -79,7 +82,7 @@ func (m *model) promiseOf(i int) *promise { return &m.promises[m.payouts[i].prom
 
 // toStranger reports whether a payout's account is not the customer's.
 func (m *model) toStranger(i int) bool {
-	return m.stranger && m.payouts[i].account == firstAccount
+	return m.stranger && m.payouts[i].account == firstAccount && !m.payouts[i].rightAccount
 }
 
 // holds reports whether the customer has money of a payout.

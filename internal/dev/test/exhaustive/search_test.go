@@ -129,7 +129,8 @@ type result struct {
 }
 
 func (r *result) note(f finding) {
-	if !slices.ContainsFunc(r.findings, func(earlier finding) bool { return earlier.explains(f) }) {
+	explained := slices.ContainsFunc(r.findings, func(earlier finding) bool { return earlier.explains(f) })
+	if !explained && f.violation != unasked {
 		r.findings = append(r.findings, f)
 	}
 }

@@ -205,17 +205,28 @@ func (w *world) request(p payout, terms domain.PayoutTerms) bool {
 		w.payouts[w.count] = payout{}
 		return false
 	}
+	for i := range w.count {
+		if p.silent && p.unasked.has(i) && w.bookedAsPaid(i) { // nor can it tell when that one is paid again
+			w.payouts[i].unasked.add(w.count)
+		}
+	}
 	w.count++
 	return true
 }
 
 // indistinguishable are the payouts of p's promise that are in good order and have another reason. Beside
-// them, no ledger could tell a request that says nothing from a second promise.
+// them, no ledger could tell a request that says nothing from a second promise. A request that repeats a
+// payout which came to nothing is taken for its replacement, and needs no more consent than that had.
 func (w *world) indistinguishable(p payout) (all set) {
 	for i, other := range w.payouts[:w.count] {
 		inGoodOrder := w.standing(i) && !w.listed(i) && !other.closed
-		if other.promise == p.promise && inGoodOrder && other.reason != p.reason {
+		repeats := other.reason == p.reason && other.amount == p.amount
+		switch {
+		case other.promise != p.promise:
+		case inGoodOrder && other.reason != p.reason:
 			all.add(i)
+		case repeats && !w.bookedAsPaid(i), repeats && w.listed(i):
+			all |= other.unasked
 		}
 	}
 	return all

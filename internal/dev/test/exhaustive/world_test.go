@@ -63,6 +63,7 @@ func yuan(minor int64) domain.Money { return domain.Money{Minor: minor, Currency
 func newWorld(c *configuration) *world {
 	policy := domain.DefaultPolicy("CNY")
 	policy.DuplicateMinutes, policy.SMSSeconds, policy.ExpireSMSMinutes = 1, 36_000, 600
+	policy.NameUnsettled = !c.unnamed
 	if c.policy != nil {
 		c.policy(&policy)
 	}
@@ -154,6 +155,8 @@ func (w *world) acceptRisk(i int, risk domain.Failure) {
 	other := indexOf(risk.Earlier)
 	switch {
 	case other < 0:
+	case risk.Rule == domain.RulePayeeDisputed:
+		w.payouts[i].vouchedFor, w.payouts[i].rightAccount = true, risk.Name == "upheld"
 	case risk.Name != "closed":
 		w.payouts[i].beside.add(other)
 	case w.payouts[other].promise == w.payouts[i].promise:
@@ -168,9 +171,13 @@ func (w *world) reachBank(i int, reference string) {
 	if transfer <= p.transfers && p.bank != refused {
 		return
 	}
+	retried := p.bank == refused
 	p.bank, p.transfers = pending, transfer
 	if w.violation == "" {
 		w.violation = w.checkSent(i)
+	}
+	if w.unnamed && (w.violation == silentlyBeside || w.violation == silentlyAfterClose) && !retried {
+		w.violation = unasked
 	}
 }
 
