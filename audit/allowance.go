@@ -15,14 +15,15 @@ func (b *book) askAllowance(s *step, p *payout, v *domain.PayoutRequested) {
 	case has && !p.apart:
 		s.fail(I4, "payout %s does not count against the allowance of its reason", v.Payout)
 	case has:
-		b.checkAllowance(s, p, v.Payout)
+		o, _ := b.orders.get(p.order)
+		b.checkAllowance(s, p, v.Payout, o.less(p.replaced.ofOrder))
 	}
 }
 
 // checkAllowance accepts no approval.
-func (b *book) checkAllowance(s *step, p *payout, no string) {
+func (b *book) checkAllowance(s *step, p *payout, no string, o order) {
 	total := p.minor
-	if o, _ := b.orders.get(p.order); !b.unsure {
+	if !b.unsure {
 		total = max(total, o.apart)
 	}
 	if above(total, b.policy.AllowanceAmount) {

@@ -104,7 +104,7 @@ func (s *step) silent() *step {
 
 // take folds one event in, and tells what is wrong with it.
 func (b *book) take(c *Checker, s *step, body domain.Event) {
-	b.takeFacts(s, body)
+	b.takeFacts(c, s, body)
 	b.takeChain(c, s, body)
 	b.takeAttempt(s, body)
 	switch v := body.(type) {

@@ -12,6 +12,10 @@ import (
 type replaced struct {
 	counted int       // payouts of the chain that are still in the counts of the order and the customer
 	since   time.Time // when the original was requested; zero if that is forgotten
+
+	// What the payouts that the request leaves out add to its order, and to its customer's day.
+	ofOrder    order
+	ofCustomer int64
 }
 
 // requestInChain remembers a request, and checks it against the chain that it joins.
@@ -25,6 +29,7 @@ func (b *book) requestInChain(c *Checker, s *step, p *payout, v *domain.PayoutRe
 		m.terms, b.chains.forgot = terms{}, true
 	}
 	b.chains.add(m)
+	b.noteUnlinked(m, v)
 	b.noteFollowUp(c, s, v.Earlier, v.Payout)
 	if v.Replaces == "" {
 		return replaced{since: p.at}
@@ -56,7 +61,7 @@ func (m *member) checkAlone(s *step, action string) {
 	for _, other := range m.chain.members {
 		switch {
 		case other == m:
-		case other.state == domain.Paid:
+		case other.state == domain.Paid && !other.disputed:
 			s.fail(I3, "payout %s is %s while payout %s of its chain is paid", m.no, action, other.no)
 		case other.waiting():
 			s.fail(I3, "payout %s is %s while payout %s of its chain is waiting", m.no, action, other.no)
@@ -81,6 +86,8 @@ func (m *member) checkSubmission(s *step) {
 		case other == m:
 		case mayBePaid && !accepted("provider"):
 			s.fail(I4, "payout %s is submitted while a provider may still pay payout %s, and no approval names that", m.no, other.no)
+		case other.state == domain.Paid && other.disputed && !m.chain.hasFollowUp() && !accepted("disputed"):
+			s.fail(I4, "payout %s is submitted while payout %s is only disputed, and no approval names that", m.no, other.no)
 		case other.wasWaived && !accepted("closed"):
 			s.fail(I4, "payout %s is submitted after a person closed payout %s, and no approval names that", m.no, other.no)
 		}
@@ -90,7 +97,7 @@ func (m *member) checkSubmission(s *step) {
 // checkDeclined requires that cancelling or rejecting a payout of a chain does not hide its customer.
 func (m *member) checkDeclined(s *step) {
 	accountsForCustomer := func(other *member) bool {
-		return other.unpaid || other.waived || other.state == domain.Paid || other.followUps != nil || other.requestedAt == 0
+		return other.unpaid || other.waived || other.state == domain.Paid || other.reachesBeyondChain() || other.requestedAt == 0
 	}
 	if m.chain != nil && !slices.ContainsFunc(m.chain.members, accountsForCustomer) {
 		s.fail(I3, "payout %s is declined, and the customer of its chain is neither paid, unpaid nor closed", m.no)
@@ -102,12 +109,16 @@ func (c *chains) endCommand(s *step) {
 	for _, m := range c.justPaid {
 		for _, other := range m.chain.members {
 			bothPaid := other != m && m.state == domain.Paid && other.state == domain.Paid
-			if bothPaid && !m.chain.hasBreak(m.no, other.no) {
+			if bothPaid && !m.disputed && !other.disputed && !m.chain.hasBreak(m.no, other.no) {
 				s.fail(I3, "payouts %s and %s of one chain are both paid, and no break names them", other.no, m.no)
 			}
 		}
 	}
 	c.justPaid = nil
+}
+
+func (c *chain) hasFollowUp() bool {
+	return slices.ContainsFunc(c.members, func(m *member) bool { return m.follows })
 }
 
 func (c *chain) hasBreak(a, b string) bool {
@@ -123,26 +134,33 @@ func (c *chain) hasBreak(a, b string) bool {
 // takes the place of this one.
 func (b *book) closeUnpaid(c *Checker, s *step, v domain.UnpaidClosed) {
 	m := b.member(c, s, v.Payout)
-	unpaid := m.unpaid && (v.Instead != "" || !m.backfilled)
+	unpaid := (m.unpaid || m.atProvider()) && (v.Instead != "" || !m.backfilled)
 	switch {
 	case m.state != "" && !unpaid:
 		s.fail(I3, "payout %s is closed as unpaid, but its customer did not count as unpaid", v.Payout)
-	case v.Kept && m.state != domain.Returned:
-		s.fail(I3, "payout %s stays closed after a return, but is not returned", v.Payout)
+	case v.Kept && m.state != domain.Returned && !m.isTangled():
+		s.fail(I3, "payout %s stays closed, but has neither come back nor another payout that was closed", v.Payout)
+	case v.Instead == v.Payout && m.missed:
+		m.state, m.missed = domain.Paid, false
 	case v.Instead == "" && v.Why == "" && !v.Kept:
 		s.fail(I3, "payout %s is closed as unpaid without a reason", v.Payout)
 	case v.Instead != "" && !b.member(c, s, v.Instead).standsInFor(m):
 		s.fail(I3, "payout %s is closed in favour of payout %s, which does not take its place", v.Payout, v.Instead)
 	}
 	m.unpaid, m.waived = false, v.Instead == ""
-	m.wasWaived = m.wasWaived || m.waived
+	// Beside a payout that the customer has, a closing only removes the row.
+	mayBePaid := func(other *member) bool { return other.state == domain.Paid || other.reachesBeyondChain() }
+	if m.waived && !v.Kept && !slices.ContainsFunc(m.all(), mayBePaid) {
+		m.wasWaived = true
+	}
 }
 
 // standsInFor is false if a payout is known neither to pay the customer of another, nor to keep them listed.
 func (m *member) standsInFor(other *member) bool {
 	forgotten := m.all()[0].requestedAt == 0 || other.all()[0].requestedAt == 0
-	followsUp := slices.ContainsFunc(m.all(), func(f *member) bool { return slices.Contains(other.followUps, f.no) })
-	related := followsUp || m != other && m.chain != nil && m.chain == other.chain
-	standing := m.state == domain.Paid || m.waiting() || m.atProvider() || m.unpaid
+	beyond := func(m *member) bool { return slices.ContainsFunc(m.all(), (*member).reachesBeyondChain) }
+	sameChain := m.chain != nil && m.chain == other.chain
+	related := m != other && (sameChain || beyond(m) && beyond(other))
+	standing := m.state == domain.Paid || m.missed || m.waiting() || m.atProvider() || m.unpaid
 	return forgotten || related && standing
 }

@@ -13,8 +13,9 @@ import (
 type chains struct {
 	members  map[string]*member
 	swept    time.Time
-	forgot   bool      // a payout that the log has may be unknown
-	justPaid []*member // of chains, paid by the command that is being read
+	forgot   bool                 // a payout that the log has may be unknown
+	onOrder  map[uint64][]*member // the members of each order
+	justPaid []*member            // of chains, paid by the command that is being read
 }
 
 // member is a payout as its chain sees it.
@@ -28,6 +29,10 @@ type member struct {
 	unpaid, waived, inDoubt bool
 	wasWaived               bool
 	backfilled              bool
+	follows                 bool             // it may follow up a case about another payout
+	disputed                bool             // a case about it is open
+	unlinked                bool             // a release that recorded no replacements may have replaced it, or another with it
+	missed                  bool             // it is PAID, but its customer does not have the money
 	changed                 bool             // since the last sweep
 	accepted                []domain.Failure // the risks that its approvers were shown
 	followUps               []string         // the payouts that may settle a dispute about it
@@ -83,15 +88,25 @@ func (c *chains) sweep(now time.Time, keep time.Duration) {
 	for _, m := range c.members {
 		m.changed = false
 	}
+	for order, members := range c.onOrder {
+		c.onOrder[order] = slices.DeleteFunc(members, func(m *member) bool { return c.members[m.no] != m })
+		if len(c.onOrder[order]) == 0 {
+			delete(c.onOrder, order)
+		}
+	}
 }
 
-// retire returns the terms of a payout that was just paid, and keeps no more of it unless it has a chain.
+// retire returns the terms of a payout that was just paid, and keeps no more of it unless it is tangled.
 func (c *chains) retire(no string) terms {
 	m := c.members[no]
-	if m == nil || m.chain != nil {
+	if m == nil || m.isTangled() || m.disputed {
 		return terms{}
 	}
 	delete(c.members, no)
+	c.onOrder[m.order] = slices.DeleteFunc(c.onOrder[m.order], func(other *member) bool { return other == m })
+	if len(c.onOrder[m.order]) == 0 {
+		delete(c.onOrder, m.order)
+	}
 	return m.terms
 }
 
@@ -116,9 +131,12 @@ func (b *book) member(c *Checker, s *step, no string) *member {
 
 func (c *chains) add(m *member) {
 	if c.members == nil {
-		c.members = map[string]*member{}
+		c.members, c.onOrder = map[string]*member{}, map[uint64][]*member{}
 	}
 	c.members[m.no] = m
+	if m.order != 0 {
+		c.onOrder[m.order] = append(c.onOrder[m.order], m)
+	}
 }
 
 // join makes next the newest payout of the chain of m.
@@ -165,6 +183,7 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		if p := b.open[v.Payout]; p != nil && p.phase == awaitingApproval { // entering a code accepts no risk
 			m := of(v.Payout)
 			m.accepted = append(m.accepted, v.Excess...)
+			b.chains.liftClosings(v.Excess)
 		}
 	case domain.PayoutClaimed:
 		if a := v.Account; a != nil {
@@ -216,8 +235,16 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		m.unpaid = m.unpaid && m.atProvider()
 	case domain.DisputeResolved:
 		b.noteFollowUp(c, s, v.Payout, v.FollowUp)
-		if v.StillUnpaid { // for its chain, the money never arrived
-			b.member(c, s.silent(), v.Payout).set(domain.Returned, true)
+		b.takeOutcome(c, v)
+	case domain.DisputeOpened:
+		if v.Refused == nil {
+			b.member(c, s.silent(), v.Payout).disputed = true
+		}
+	case domain.DeliveryChanged:
+		m := b.member(c, s.silent(), v.Payout)
+		m.inDoubt = false
+		if v.Delivery != "" {
+			m.miss(true)
 		}
 	case domain.UnpaidClosed:
 		b.closeUnpaid(c, s, v)
@@ -235,8 +262,52 @@ func (b *book) noteFollowUp(c *Checker, s *step, disputed, followUp string) {
 	if disputed != "" && followUp != "" {
 		m := b.member(c, s.silent(), disputed)
 		m.followUps = append(m.followUps, followUp)
+		b.member(c, s.silent(), followUp).follows = true
 	}
 }
+
+// takeOutcome notes whether a case leaves the customer without the payout's money.
+func (b *book) takeOutcome(c *Checker, v domain.DisputeResolved) {
+	m := b.chains.members[v.Payout]
+	if m == nil {
+		return
+	}
+	m.disputed = false
+	paid := m.state == domain.Paid || m.missed
+	if !paid || v.Outcome != domain.DisputeUpheld {
+		return
+	}
+	allBack := v.Recovered != nil && !b.mayHold(c, v.Payout, v.Recovered.Minor+1)
+	mayBeMadeUp := m.followUps != nil || m.chain != nil
+	if v.StillUnpaid || allBack || mayBeMadeUp || v.RepaidBy == "account_holder" {
+		m.miss(m.unpaid || v.StillUnpaid)
+	}
+	m.waived = m.waived || allBack
+}
+
+// miss records that the money of a paid payout may not be with its customer. For its chain, it has come back.
+func (m *member) miss(unpaid bool) {
+	m.set(domain.Returned, unpaid)
+	m.missed = true
+}
+
+// liftClosings takes what an approver has accepted.
+func (c *chains) liftClosings(accepted []domain.Failure) {
+	for _, f := range accepted {
+		if closed := c.members[f.Earlier]; closed != nil && f.Name == "closed" {
+			closed.wasWaived = false
+		}
+	}
+}
+
+// isTangled reports whether a payout may be left out of the limits: it did not reach its customer, or is not
+// the only payout of its promise.
+func (m *member) isTangled() bool {
+	return m.missed || m.chain != nil || m.reachesBeyondChain()
+}
+
+// reachesBeyondChain reports whether the payout's promise may have payouts that are no replacements.
+func (m *member) reachesBeyondChain() bool { return m.follows || m.followUps != nil || m.unlinked }
 
 func (m *member) noteBreak(v domain.BreakOpened) {
 	switch v.Kind {

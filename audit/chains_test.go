@@ -245,7 +245,7 @@ func TestForgedChainsAreFound(t *testing.T) {
 			w.closeUnpaid("P1", inCash)
 		}},
 		{audit.I3, "did not count as unpaid", func(w *tale) { w.failed("P1", promise); w.replace("P1", "P2", promise); w.closeUnpaid("P1", inCash) }},
-		{audit.I3, "is not returned", func(w *tale) { w.failed("P1", promise); w.closeUnpaid("P1", `,"kept":true`) }},
+		{audit.I3, "has neither come back", func(w *tale) { w.failed("P1", promise); w.closeUnpaid("P1", `,"kept":true`) }},
 		{audit.I3, "without a reason", func(w *tale) { w.failed("P1", promise); w.closeUnpaid("P1", "") }},
 		{audit.I3, "does not take its place", func(w *tale) {
 			w.failed("P1", promise)
@@ -258,7 +258,7 @@ func TestForgedChainsAreFound(t *testing.T) {
 			w.outcome("PayoutCancelled", "P2", "5.00", "")
 			w.closeUnpaid("P1", `,"instead_payout_no":"P2"`)
 		}},
-		{audit.I4, "order_count_max CUSTOMER_LIMIT_EXCEEDED customer_count_max DUPLICATE_SUSPECTED", func(w *tale) { // of a payout outside the chain
+		{audit.I4, "order_count_max CUSTOMER_LIMIT_EXCEEDED customer_count_max]", func(w *tale) { // of a payout outside the chain
 			w.failed("P1", promise)
 			w.paid(boss, "P2", "5.00", promise)
 			w.replace("P1", "P3", promise)

@@ -31,6 +31,7 @@ func (b *book) noteFacts(c *Checker, s *step, p *payout, v *domain.PayoutRequest
 		return
 	}
 	o, _ := b.orders.get(p.order)
+	o = o.less(p.replaced.ofOrder)
 	order, origin := cmp.Or(v.Order, &domain.OrderFacts{}), v.PayeeOrigin()
 	f := &facts{requested: v.Order, latest: v.Order, paidTo: v.PaidTo(), base: order.Total.Minor - max(order.Refunded.Minor, o.refunded)}
 	p.facts, f.ownAccount = f, origin.NotOnOrder() && f.paidTo != order.Payee
@@ -58,7 +59,7 @@ func (b *book) noteFacts(c *Checker, s *step, p *payout, v *domain.PayoutRequest
 	over(domain.RulePayeeNotOnOrder, "platform_approval_above", f.needsPlatform)
 	if v.Confirm == domain.ConfirmRecovered { // its time and reason are not the original's, and no step follows
 		p.facts = nil
-	} else if b.repeats(c, p, v) && v.Earlier == "" && len(domain.Each(v.AdditionalTo)) == 0 {
+	} else if b.repeats(c, p, v) && v.Earlier == "" && len(domain.Each(v.AdditionalTo)) == 0 && v.Replaces == "" { // a replacement inherits what was declared
 		over(domain.RuleDuplicateSuspected, anyLimit, true)
 	}
 }
@@ -114,7 +115,7 @@ func (b *book) forbids(p *payout, order *domain.OrderFacts, fromAllowance bool) 
 }
 
 // takeFacts follows what the steps after a request recorded, and checks those that let a payout go on.
-func (b *book) takeFacts(s *step, body domain.Event) {
+func (b *book) takeFacts(c *Checker, s *step, body domain.Event) {
 	with := func(no string, do func(p *payout, f *facts)) {
 		if p := b.open[no]; p != nil && p.facts != nil {
 			do(p, p.facts)
@@ -131,7 +132,7 @@ func (b *book) takeFacts(s *step, body domain.Event) {
 		with(v.Payout, func(p *payout, f *facts) {
 			if f.latest = cmp.Or(v.Order, f.requested); v.Account != nil {
 				f.paidTo = v.Account.Pseudonym
-				f.needsPlatform = v.Account.Origin.NotOnOrder() && above(p.minor+b.earlier(p), b.policy.PlatformApprovalAbove)
+				f.needsPlatform = v.Account.Origin.NotOnOrder() && above(p.minor+b.earlier(c, p, v.Payout), b.policy.PlatformApprovalAbove)
 			}
 		})
 	case domain.PayoutApproved:
@@ -140,9 +141,9 @@ func (b *book) takeFacts(s *step, body domain.Event) {
 			f.needsPlatform = f.needsPlatform && s.meta.Actor.Role != domain.RolePlatform && !v.Self
 		})
 	case domain.PayoutAuthorized:
-		with(v.Payout, func(p *payout, _ *facts) { b.checkFacts(s, p, v.Payout) })
+		with(v.Payout, func(p *payout, _ *facts) { b.checkFacts(c, s, p, v.Payout) })
 	case domain.ClaimAccepted:
-		with(v.Payout, func(p *payout, _ *facts) { b.checkFacts(s, p, v.Payout) })
+		with(v.Payout, func(p *payout, _ *facts) { b.checkFacts(c, s, p, v.Payout) })
 	case domain.PayoutHeldBack:
 		with(v.Payout, func(p *payout, _ *facts) { p.heldBack = true })
 	case domain.PayoutSubmitted:
@@ -152,22 +153,22 @@ func (b *book) takeFacts(s *step, body domain.Event) {
 			}
 			if p.heldBack || v.Order != nil {
 				f.latest, p.heldBack = cmp.Or(v.Order, f.requested), false
-				b.checkFacts(s, p, v.Payout)
+				b.checkFacts(c, s, p, v.Payout)
 			}
 		})
 	}
 }
 
 // earlier is what remains of the payouts that were on the order before this one, at most.
-func (b *book) earlier(p *payout) int64 {
-	if o, _ := b.orders.get(p.order); !b.unsure {
+func (b *book) earlier(c *Checker, p *payout, no string) int64 {
+	if o := b.orderBeside(c, p, no); !b.unsure {
 		return max(0, min(p.facts.earlier, o.minor-p.minor))
 	}
 	return 0
 }
 
 // checkFacts requires an approval for whatever the latest facts hold against a payout.
-func (b *book) checkFacts(s *step, p *payout, no string) {
+func (b *book) checkFacts(c *Checker, s *step, p *payout, no string) {
 	f := p.facts
 	if f.needsPlatform {
 		s.fail(I4, "payout %s needs the platform's approval and goes on without it", no)
@@ -177,8 +178,9 @@ func (b *book) checkFacts(s *step, p *payout, no string) {
 		s.fail(I4, "payout %s goes on to a marked customer without an approval", no)
 	}
 	fromAllowance := p.apart && b.hasAllowance(f.reason)
+	o := b.orderBeside(c, p, no)
 	if fromAllowance {
-		b.checkAllowance(s, p, no)
+		b.checkAllowance(s, p, no, o)
 	}
 	if f.latest == nil {
 		return
@@ -197,7 +199,6 @@ func (b *book) checkFacts(s *step, p *payout, no string) {
 	if fromAllowance {
 		return
 	}
-	o, _ := b.orders.get(p.order)
 	base, total := now.Total.Minor-max(now.Refunded.Minor, o.refunded), p.minor
 	switch {
 	case b.unsure:

@@ -202,6 +202,8 @@ func (b *book) ask(c *Checker, s *step, p *payout, v *domain.PayoutRequested) {
 			p.over = append(p.over, excess{rule, name})
 		}
 	}
+	p.replaced.ofOrder, p.replaced.ofCustomer = b.checkUncounted(c, s, p, v)
+	p.replaced.counted = max(p.replaced.counted, len(domain.Each(v.Uncounted)))
 	a := b.account(p.account)
 	if p.account != "" {
 		if a.quota == nil || a.removed {
@@ -266,7 +268,7 @@ func (b *book) askOrder(p *payout, v *domain.PayoutRequested, over func(domain.R
 	if b.unsure || p.apart {
 		return
 	}
-	base, minor := facts.Total.Minor-max(facts.Refunded.Minor, o.refunded), max(o.shared(), p.minor)
+	base, minor := facts.Total.Minor-max(facts.Refunded.Minor, o.refunded), max(o.less(p.replaced.ofOrder).shared(), p.minor)
 	if most := policy.OrderPercentMax; most != nil {
 		over(domain.RuleOrderAmountExceeded, "order_percent_max", moreThan(minor, base, *most))
 	}
@@ -316,7 +318,7 @@ func (b *book) askCustomer(checker *Checker, p *payout, who *domain.Subject, ove
 			}
 		}
 	}
-	over(domain.RuleCustomerLimitExceeded, "customer_daily_amount", above(minor, policy.CustomerDailyAmount))
+	over(domain.RuleCustomerLimitExceeded, "customer_daily_amount", above(max(p.minor, minor-p.replaced.ofCustomer), policy.CustomerDailyAmount))
 	if policy.CustomerCountMax > 0 {
 		drop := 0
 		for drop < len(c.latest) && !c.latest[drop].at.After(p.at.Add(-window)) {

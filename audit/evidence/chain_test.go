@@ -118,7 +118,7 @@ func TestEvidenceOfChains(t *testing.T) {
 		if c.Closed != nil {
 			chains[of.No] = append(chains[of.No], c.Closed.By, c.Closed.Why)
 		}
-		if alone.Story.Form != replay.FormChain {
+		if alone.Story.Form < replay.FormChain {
 			t.Errorf("payout %s has form %d", of.No, alone.Story.Form)
 		}
 	}

@@ -88,10 +88,10 @@ func withoutOtherPayouts(a *domain.Account, events []eventstore.Recorded) *domai
 	return &own
 }
 
-// withoutOthers leaves out the payouts of its chain, and those that share its code.
+// withoutOthers leaves out the payouts that it is related to, and those that share its code.
 func withoutOthers(p *domain.Payout) *domain.Payout {
 	own := *p
-	own.Chain = nil
+	own.Chain, own.Promise, own.Follows, own.AdditionalTo = nil, nil, "", nil
 	if p.Challenge != nil {
 		code := *p.Challenge
 		if code.Common = nil; sharedChallenge(code.ID, p.No) {
@@ -138,11 +138,12 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 	for no, o := range few.Orders { // at most one, so the placeholders do not depend on map order
 		order := *o
 		order.Refunds, order.Unpaid, order.Payouts = nil, keptInDoubt(o, terms), slices.Clone(o.Payouts)
-		order.Guesses, order.Withdrawn = nil, nil
+		order.Guesses, order.Withdrawn, order.Linked = nil, nil, nil
 		for i, p := range order.Payouts {
-			unlinked := terms.Replaces != "" && p.Lost && p.Chain == nil // it may have been the replacement
-			order.Payouts[i] = domain.OrderPayout{Payout: rename(p.Payout), Reason: p.Reason, Chain: otherReasons(p), Lost: unlinked}
-			order.Payouts[i].Returned = p.Returned && terms.Replaces != "" && no != orderOf(terms) // it is no rival
+			order.Payouts[i] = domain.OrderPayout{Payout: rename(p.Payout), Reason: p.Reason, Chain: otherReasons(p)}
+			if slices.Contains(domain.Each(terms.Uncounted), p.Payout) { // the limits take it off the totals
+				order.Payouts[i].Amount, order.Payouts[i].Allowance = p.Amount, p.Allowance
+			}
 		}
 		alone.Orders[no] = &order
 	}
@@ -168,12 +169,10 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 			alone.Customers[id] = &customer
 		}
 	}
-	for _, check := range domain.PayoutChecks(few, terms, meta, nil) {
+	_, checks := domain.ReplayRequest(few, terms, nil, meta)
+	for _, check := range checks {
 		if lost, awaited := few.Orderless[check.Earlier]; awaited { // the request's own events name it
 			alone.Orderless = map[string]domain.Orderless{check.Earlier: {Amount: lost.Amount, BookedAt: lost.BookedAt}}
-		}
-		if o := alone.Orders[orderOf(terms)]; o != nil && check.Rule == domain.RuleReplacementAtRisk && check.Name == "unrecorded" {
-			o.Guesses = append(o.Guesses, domain.Guess{Earlier: terms.Replaces, Later: rename(check.Earlier)})
 		}
 		if check.Rule == domain.RulePayeeLimitExceeded && check.Used != "" {
 			alone.Customers[terms.Account.ID] = accountWindow(check, meta.EffectiveAt, &few.Adopted.Policy)
@@ -203,7 +202,7 @@ func keepOwn(alone, few *domain.Merchant, payout string) {
 	for no, o := range few.Orders {
 		order := *o
 		order.Refunds, order.Unpaid, order.Payouts = nil, nil, nil
-		order.Guesses, order.Withdrawn = nil, nil
+		order.Guesses, order.Withdrawn, order.Linked = nil, nil, nil
 		for _, p := range o.Payouts {
 			if p.Payout == payout {
 				order.Payouts = append(order.Payouts, domain.OrderPayout{Payout: p.Payout, Reason: p.Reason})

@@ -23,6 +23,20 @@ func (s *Story) hasChainEvents() bool {
 		slices.ContainsFunc(s.Breaks, func(b Break) bool { return b.Other != "" || b.Reopens != "" })
 }
 
+func (s *Story) hasStep(eventType string) bool {
+	return slices.ContainsFunc(s.Steps, func(e Step) bool { return e.Type == eventType })
+}
+
+// isOfPromise reports whether a failure is about other payouts, which a release without promises would
+// judge by rules of its own.
+func isOfPromise(f domain.Failure) bool {
+	switch f.Rule {
+	case domain.RulePayeeDisputed, domain.RuleReplacementAtRisk, domain.RuleReplacementForbidden:
+		return true
+	}
+	return f.Rule == domain.RuleCustomerMarked && f.Name != ""
+}
+
 // noteChain takes the latest closing by a person before the step, or nil.
 func (c *Conclusion) noteChain(e domain.Event, step *Step, closing *Act) {
 	switch e := e.(type) {
@@ -34,6 +48,10 @@ func (c *Conclusion) noteChain(e domain.Event, step *Step, closing *Act) {
 			c.Instead = e.By
 		}
 	case domain.UnpaidClosed:
+		if e.Instead != "" && e.Instead == e.Payout { // it did arrive
+			c.Instead = ""
+			return
+		}
 		c.Instead = e.Instead
 		if e.Kept {
 			c.Closed = closing
@@ -45,12 +63,12 @@ func (c *Conclusion) noteChain(e domain.Event, step *Step, closing *Act) {
 	}
 }
 
-// withChain returns the payouts that a later step of p reads. p takes the place of its record in m.
-func withChain(m *domain.Merchant, p *domain.Payout) map[string]*domain.Payout {
+// withCopy returns the payouts of m, with p in the place of its record.
+func withCopy(m *domain.Merchant, p *domain.Payout) map[string]*domain.Payout {
 	all := map[string]*domain.Payout{}
-	if p.Chain != nil {
-		for _, no := range p.Chain.Payouts {
-			all[no] = m.Payouts[no]
+	for _, k := range m.NeedsMore(domain.ApprovePayout{Payout: p.No}) {
+		if other := m.Payouts[k.ID]; k.Kind == domain.ColdPayout && other != nil {
+			all[k.ID] = other
 		}
 	}
 	all[p.No] = p
@@ -77,14 +95,11 @@ func keepChain(alone, few *domain.Merchant, terms *domain.PayoutTerms, rename fu
 	for _, no := range numbers {
 		p := few.Payouts[no]
 		kept := &domain.Payout{
-			No: rename(no), State: p.State, Order: p.Order, InDoubt: p.InDoubt, WasWaived: p.WasWaived, Waived: p.Waived, Misdirected: p.Misdirected, Chain: chain,
+			No: rename(no), State: p.State, Order: p.Order, Chain: chain,
 			Money: domain.Money{Currency: p.Money.Currency}, // a record cannot be read without a currency
 		}
-		if no == numbers[0] { // for the order's window and the allowance
-			kept.RequestedAt, kept.Reason, kept.Allowance = p.RequestedAt, p.Reason, p.Allowance
-		}
-		if p.FollowUp != "" {
-			kept.FollowUp = rename(p.FollowUp)
+		if no == numbers[0] { // for the order's window
+			kept.RequestedAt = p.RequestedAt
 		}
 		if p == last {
 			keepAccount(kept, p, rename)

@@ -4,12 +4,14 @@ import (
 	"bytes"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 )
 
 // decide tells how a request was answered in state m; other events have no decision.
-func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) error {
+func (t *Teller) decide(m *domain.Merchant, rec *eventstore.Recorded, e domain.Event, meta domain.Meta) error {
 	var terms *domain.PayoutTerms
 	outcome := OutcomeRefused
 	switch e := e.(type) {
@@ -17,6 +19,12 @@ func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) er
 		terms, outcome = &e.PayoutTerms, e.Confirm
 	case domain.PayoutRefused:
 		terms = &e.PayoutTerms
+	case domain.ApprovalRequested:
+		if t.awaitsExcess != nil {
+			t.awaitsExcess(e.Excess)
+		}
+		t.awaitsExcess = nil
+		return nil
 	default:
 		return nil
 	}
@@ -59,14 +67,15 @@ func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) er
 	if adopted.Policy.AllowanceAmount != nil || m.MarkedCustomers != nil {
 		t.story.Form = FormChain
 	}
+	if terms.Uncounted != nil || adopted.Policy.NameUnsettled || adopted.Policy.ClosedWalletStops {
+		t.story.Form = FormPromise
+	}
 	t.story.Decision = Decision{
 		At: meta.EffectiveAt.UTC(), By: meta.Actor.String(), Entry: terms.Entry, Outcome: outcome,
 		Policy: Policy{Name: adopted.Name, Version: adopted.Version, Limits: adopted.Policy},
-		Checks: domain.PayoutChecks(m, terms, meta, nil),
-		Again:  again(m, e, terms, meta),
 	}
-	if recovered {
-		t.story.Decision.Checks = []domain.Check{} // no rule applied
+	if err := t.decideAgain(m, rec, e, meta); err != nil {
+		return err
 	}
 	if a := accountOf(m, meta.Actor); a != nil && !a.Removed {
 		t.story.Decision.Account = &Account{a.ID, a == &m.Owner, a.Permissions, a.Quota}
@@ -82,27 +91,66 @@ func orderOf(t *domain.PayoutTerms) string {
 	return t.OrderNo
 }
 
-// again decides the request once more in the same state, and tells whether the answer is
-// the one that was stored.
-func again(m *domain.Merchant, stored domain.Event, terms *domain.PayoutTerms, meta domain.Meta) bool {
-	if refused, ok := stored.(domain.PayoutRefused); ok && !m.Registered { // in the stream of those that name nobody
-		m = domain.NewMerchant(refused.Merchant)
-	}
-	var command domain.Command = domain.RequestPayout{PayoutTerms: *terms, Recorded: true}
-	if e, ok := stored.(domain.PayoutRequested); ok && e.Confirm == domain.ConfirmRecovered {
-		command = domain.BookLostPayout{ // the rail and the evidence are not part of the event that is compared
-			Payout: e.Payout, Money: e.Money, Reason: e.Reason, OrderNo: e.OrderNo, Order: e.Order, Customer: e.Customer, Rail: "any", Evidence: "any",
+// decideAgain completes the decision with its table of checks, and with whether the same state gives the
+// stored answer once more. The failures that wait for an approver may be in the next event only.
+func (t *Teller) decideAgain(m *domain.Merchant, rec *eventstore.Recorded, stored domain.Event, meta domain.Meta) error {
+	decision, terms := &t.story.Decision, t.terms
+	replay := func(failures []domain.Failure) {
+		var answer domain.Event
+		answer, decision.Checks = domain.ReplayRequest(m, terms, failures, meta)
+		decision.Again = sameDecision(stored, answer)
+		if slices.ContainsFunc(failures, isOfPromise) {
+			t.story.Form = FormPromise
 		}
 	}
-	events, _, err := domain.Decide(m, command, meta, nil)
-	if err != nil || len(events) == 0 {
+	switch e := stored.(type) {
+	case domain.PayoutRefused:
+		if !m.Registered { // in the stream of those that name nobody
+			m = domain.NewMerchant(e.Merchant)
+		}
+		replay(e.Failures)
+	case domain.PayoutRequested:
+		if e.Confirm == domain.ConfirmRecovered {
+			decision.Checks, decision.Again = []domain.Check{}, bookedAgain(m, e, meta) // no rule applied
+			return nil
+		}
+		replay(domain.Each(e.Excess))
+		if e.Confirm == domain.ConfirmByApproval && e.Excess == nil {
+			before, err := copyFor(m, rec)
+			m, t.awaitsExcess = before, replay
+			return err
+		}
+	}
+	return nil
+}
+
+// copyFor returns a state with what a request reads, which later events do not change.
+func copyFor(m *domain.Merchant, request *eventstore.Recorded) (*domain.Merchant, error) {
+	opening, err := Open(m, []eventstore.Recorded{*request})
+	if err != nil {
+		return nil, err
+	}
+	return opening.merchant()
+}
+
+// bookedAgain decides the booking of a lost payout once more.
+func bookedAgain(m *domain.Merchant, e domain.PayoutRequested, meta domain.Meta) bool {
+	events, _, err := domain.Decide(m, domain.BookLostPayout{ // the rail and the evidence are not part of the event that is compared
+		Payout: e.Payout, Money: e.Money, Reason: e.Reason, OrderNo: e.OrderNo, Order: e.Order, Customer: e.Customer, Rail: "any", Evidence: "any",
+	}, meta, nil)
+	return err == nil && len(events) > 0 && sameDecision(e, events[0])
+}
+
+// sameDecision compares a stored answer with a new one, which may be nil.
+func sameDecision(stored, answer domain.Event) bool {
+	if answer == nil {
 		return false
 	}
 	want, err := domain.AppendData(nil, decisionOf(stored))
 	if err != nil {
 		return false
 	}
-	got, err := domain.AppendData(nil, decisionOf(events[0]))
+	got, err := domain.AppendData(nil, decisionOf(answer))
 	return err == nil && bytes.Equal(want, got)
 }
 

@@ -30,6 +30,10 @@ const FormOrderHistory = 5
 // or marked customers, for the same reason.
 const FormChain = 6
 
+// FormPromise is the form of a story that depends on limits that count a promise once, on a disputed account,
+// or on another rule that came with promises.
+const FormPromise = 7
+
 // Story is what happened to a payout, or to a request that was refused. Amounts are
 // decimal strings of Currency; people are pseudonyms.
 type Story struct {

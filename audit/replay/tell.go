@@ -88,6 +88,8 @@ type Teller struct {
 	story   Story
 	asked   *domain.Payout // as the request described it
 	terms   *domain.PayoutTerms
+	// awaitsExcess completes the decision of a request whose failures are in the next event. It may be nil.
+	awaitsExcess func([]domain.Failure)
 }
 
 // NewTeller begins the story of a payout.
@@ -120,7 +122,7 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 	if err != nil {
 		return err
 	}
-	if err := t.decide(m, e, meta); err != nil {
+	if err := t.decide(m, rec, e, meta); err != nil {
 		return err
 	}
 	if _, refused := e.(domain.CommandRefused); refused && t.asked == nil { // it named a payout that a restore had lost
@@ -206,7 +208,10 @@ func (t *Teller) Story() (*Story, error) {
 		t.story.Form = max(t.story.Form, FormProvenance)
 	}
 	if t.story.hasChainEvents() {
-		t.story.Form = FormChain
+		t.story.Form = max(t.story.Form, FormChain)
+	}
+	if t.story.hasStep(domain.TypeName(domain.DeliveryChanged{})) {
+		t.story.Form = FormPromise
 	}
 	return &t.story, nil
 }

@@ -31,7 +31,7 @@ func (u *Under) Follow(m *domain.Merchant, rec *eventstore.Recorded) error {
 	if claimed, ok := e.(domain.PayoutClaimed); ok && u.granted != nil {
 		p := *m.Payouts[claimed.Payout]
 		p.Clearance = &domain.Clearance{Granted: u.granted}
-		under.Payouts = withChain(m, &p)
+		under.Payouts = withCopy(m, &p)
 	}
 	turn, err := u.later.decide(&under, e, meta)
 	switch {

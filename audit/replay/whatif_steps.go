@@ -46,7 +46,7 @@ func (l *laterSteps) decide(m *domain.Merchant, e domain.Event, meta domain.Meta
 // decideStep decides a command on a copy of a payout, which gets the excess that the decision finds.
 func decideStep(m *domain.Merchant, p *domain.Payout, c domain.Command, meta domain.Meta, passed string) (*Turn, error) {
 	alone := *m // shallow: deciding only reads
-	alone.Payouts = withChain(m, p)
+	alone.Payouts = withCopy(m, p)
 	events, _, err := domain.Decide(&alone, c, meta, nil)
 	turn := &Turn{Payout: p.No, At: p.RequestedAt.UTC(), Amount: p.Money.Amount(), Order: p.Order, Before: passed, After: passed}
 	for _, e := range events {
