@@ -43,6 +43,11 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		if e.Kept {
 			f.Outcome = "kept"
 		}
+		if e.Instead == e.Payout && e.Instead != "" {
+			f.Reference, f.Outcome = "", "arrived"
+		}
+	case domain.DeliveryChanged:
+		f.Money, f.Outcome = e.Money, string(e.Delivery)
 	case domain.PayoutReminded:
 		f.Outcome, f.Expires = string(e.For), e.Until
 	case domain.PayoutAuthorized:

@@ -93,7 +93,7 @@ func (f Facts) variant() string {
 		return f.Type + ".replacement"
 	case f.is(domain.UnpaidClosed{}) && f.Reference != "":
 		return f.Type + ".instead"
-	case (f.is(domain.PayoutReminded{}) || f.is(domain.UnpaidClosed{}) || f.is(domain.PayoutRejected{})) && f.Outcome != "":
+	case (f.is(domain.PayoutReminded{}) || f.is(domain.UnpaidClosed{}) || f.is(domain.PayoutRejected{}) || f.is(domain.DeliveryChanged{})) && f.Outcome != "":
 		return f.Type + "." + f.Outcome
 	case f.is(domain.BreakOpened{}) && f.Kind == domain.BreakPaidTwice:
 		return f.Type + "." + f.Kind

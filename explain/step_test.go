@@ -135,8 +135,13 @@ func TestStepsGolden(t *testing.T) {
 		case "UnpaidClosed":
 			f.Reference, f.Outcome = "", ""
 			show(f)
-			f.Outcome = "kept"
-			show(f)
+			for _, f.Outcome = range []string{"kept", "arrived"} {
+				show(f)
+			}
+		case "DeliveryChanged":
+			for _, f.Outcome = range []string{string(domain.DeliveryMisdirected), string(domain.DeliveryCredited)} {
+				show(f)
+			}
 		case "BreakOpened":
 			f.Kind = domain.BreakPaidTwice
 			show(f)

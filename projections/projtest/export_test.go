@@ -161,5 +161,15 @@ func (s *Story) PlayUnpaid() error {
 		}
 		terms.Replaces = no
 	}
-	return s.do(p, owner, domain.CloseUnpaid{Payouts: &[]string{terms.Replaces}, Why: "refunded instead"})
+	if err := s.do(p, owner, domain.CloseUnpaid{Payouts: &[]string{terms.Replaces}, Why: "refunded instead"}); err != nil {
+		return err
+	}
+	terms.Replaces = ""
+	if err := s.do(p, owner, domain.RequestPayout{PayoutTerms: terms}); err != nil || len(p.open) == 0 {
+		return errors.Join(errors.New("the payout that comes back late was not requested"), err)
+	}
+	no := p.open[0]
+	paid := errors.Join(s.do(p, processor, domain.SubmitPayout{Payout: no, Rail: "bank"}), s.do(p, processor, domain.RecordPaid{Payout: no, RailID: "r-" + no}))
+	p.now = p.now.AddDate(0, 0, domain.DefaultReturnDays+1)
+	return errors.Join(paid, s.do(p, processor, domain.RecordReturned{Payout: no, RailID: "back-" + no}))
 }

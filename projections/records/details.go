@@ -33,7 +33,7 @@ type Details struct {
 	Total     *domain.Money    `json:"total,omitempty"`
 	First     string           `json:"first_payout_no,omitempty"`
 	Dispute   string           `json:"dispute,omitempty"`
-	Outcome   string           `json:"outcome,omitempty"`   // of the dispute
+	Outcome   string           `json:"outcome,omitempty"`   // of the dispute, or a domain.Delivery
 	Recovered *domain.Money    `json:"recovered,omitempty"` // in a WalletDebited, the amount taken off the recovery
 	BankDate  string           `json:"bank_date,omitempty"` // of a return
 	Command   string           `json:"command,omitempty"`
@@ -122,6 +122,8 @@ func DetailsOf(body domain.Event) Details {
 		return Details{Other: b.By, State: string(b.State)}
 	case domain.UnpaidClosed:
 		return Details{Other: b.Instead, Why: b.Why}
+	case domain.DeliveryChanged:
+		return Details{Outcome: string(b.Delivery)}
 	case domain.PayoutReminded:
 		return Details{Reminder: string(b.For), ExpiresAt: b.Until}
 	case domain.DisputeJoined:

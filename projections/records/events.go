@@ -57,6 +57,7 @@ var payoutEvents = []domain.Event{
 	domain.ReceiptUnavailable{},
 	domain.PayoutReplaced{},
 	domain.UnpaidClosed{},
+	domain.DeliveryChanged{},
 	domain.PayoutReminded{},
 	domain.TransferRefused{},
 	domain.TransferRetried{},

@@ -273,7 +273,7 @@ func effect(e projections.Event) projections.Row {
 		return projections.Row{"dispute": b.Dispute}
 	case domain.DisputeResolved:
 		return projections.Row{"dispute": ""}
-	case domain.WalletDebited, domain.PayoutReplaced, domain.UnpaidClosed:
+	case domain.WalletDebited, domain.PayoutReplaced, domain.UnpaidClosed, domain.DeliveryChanged:
 		return projections.Row{}
 	}
 	return effectOfClaim(e.Body)

@@ -26,7 +26,7 @@ func TestStatusOfAReplacedPayout(t *testing.T) {
 		{domain.Payout{No: "B", State: domain.Failed, Chain: chain}, Failed},
 		{domain.Payout{No: "A", State: domain.Submitted, Chain: chain}, Processing},
 		{domain.Payout{No: "A", State: domain.Paid, Chain: chain}, Paid},
-		{domain.Payout{No: "A", State: domain.Paid, Misdirected: true}, Failed},
+		{domain.Payout{No: "A", State: domain.Paid, Delivery: domain.DeliveryMisdirected}, Failed},
 	} {
 		if got := statusOf(&c.payout); got != c.want {
 			t.Errorf("%s is %s, with the chain %v: got %s, want %s", c.payout.No, c.payout.State, c.payout.Chain, got, c.want)

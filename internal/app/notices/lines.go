@@ -43,6 +43,10 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 		if event.StillUnpaid {
 			return t.readUnpaid(ctx, merchant, event.Payout, e, event)
 		}
+	case domain.DeliveryChanged:
+		if event.Delivery != "" {
+			return t.readUnpaid(ctx, merchant, event.Payout, e, event)
+		}
 	case domain.PayoutOutcomeUnknown:
 		var money domain.Money
 		err := t.o.View(ctx, merchant, []string{event.Payout}, func(m *domain.Merchant) {

@@ -89,7 +89,7 @@ func inShop(t *testing.T, fn func(s *shop)) {
 					m.Payouts[no] = &domain.Payout{No: no, State: state, By: domain.Actor{Role: domain.RoleAgent, ID: "amy"}, Reason: "gift", Money: domain.Money{Minor: 12_30, Currency: "CNY"}}
 					m.Payouts[no].Attempts, m.Payouts[no].Confirming = s.attempts, s.confirming
 					if s.order != nil {
-						m.Payouts[no].Order = "o1"
+						m.Payouts[no].Order, m.Payouts[no].Promise = "o1", &[]string{no, "P2"}
 					}
 					if s.unpaid[no] {
 						m.Payouts[no].UnpaidAt = time.Now()

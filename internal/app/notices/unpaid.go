@@ -62,6 +62,11 @@ func (t *Teller) cause(event domain.Event) string {
 		state = domain.Failed
 	case domain.DisputeResolved:
 		return t.say("todo.misdirected")
+	case domain.DeliveryChanged:
+		if e.Delivery == domain.DeliveryCredited {
+			return t.say("todo.returned")
+		}
+		return t.say("todo.misdirected")
 	case domain.PayoutReminded:
 		return t.say("notice.pending")
 	case domain.PayoutReturned:
