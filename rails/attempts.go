@@ -18,6 +18,11 @@ type viewer interface {
 	View(ctx context.Context, merchant string, look func(*domain.Merchant)) error
 }
 
+// promiseViewer is a viewer that loads the payouts of a promise that have left memory.
+type promiseViewer interface {
+	ViewPayouts(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error
+}
+
 // ticket is this process's sole right to an attempt that the log has without an answer. It holds
 // while none of the orders that were sent under it can have created a transfer.
 type ticket struct {
@@ -37,7 +42,7 @@ type standing struct {
 	allRefused bool
 	heldBack   bool // with allRefused: no order may be sent now
 	ended      bool
-	closed     bool // a person decided that it will not be paid
+	stopped    bool // no further order may be sent: see domain.Merchant.MayResend
 	found      bool // a query has just found the transfer
 	// byRefusal is set when the only proof of a failure is that no attempt was accepted.
 	byRefusal bool
@@ -50,7 +55,7 @@ func (s *standing) unsent() bool { return s.allRefused || s.ticket.attempt > 0 }
 var errNotRecorded = fmt.Errorf("%w: the attempt is not in the log", ErrNotBegun)
 
 // errClosed leaves the outcome unknown: an earlier order may yet arrive, so a person has to end the payout.
-var errClosed = errors.New("not sent again, because a person closed the payout: check at the provider, then resolve it")
+var errClosed = errors.New("not sent again, because the payout was closed or replaced, or a case disputes its account: check at the provider, then resolve it")
 
 // stand finds the payout's standing. The first attempt of a new payout reads nothing.
 func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w follow.Work) (*standing, error) {
@@ -67,15 +72,20 @@ func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w f
 	}
 	if j.d.viewer != nil {
 		no, reference := j.payout, e.Reference // or the closure would move j and e to the heap for every payout
-		err := j.d.viewer.View(ctx, j.merchant, func(m *domain.Merchant) {
+		hasOthers := false
+		look := func(m *domain.Merchant) {
 			p := m.Payouts[no]
 			s.ended = p == nil || !p.IsOpen() || p.Reference() != reference
 			if !s.ended {
 				s.Attempts, s.allRefused = p.AttemptsSoFar(), p.AllRefused()
-				s.closed = p.Waived
+				s.stopped, hasOthers = !m.MayResend(p), p.Promise != nil
 				s.heldBack = s.allRefused && m.HeldBackBy() != nil
 			}
-		})
+		}
+		err := j.d.viewer.View(ctx, j.merchant, look)
+		if whole, ok := j.d.viewer.(promiseViewer); ok && hasOthers && err == nil {
+			err = whole.ViewPayouts(ctx, j.merchant, []string{no}, look)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("read the attempts of payout %s: %w", j.payout, err)
 		}
@@ -106,7 +116,7 @@ func (j job) announce(ctx context.Context, rail Rail) error {
 	switch {
 	case s.ended:
 		return errNotRecorded
-	case s.closed && !s.allRefused && !s.found: // after refusals alone, the ledger fails it below
+	case s.stopped && !s.allRefused && !s.found: // after refusals alone, the ledger fails it below
 		return errClosed
 	case s.ticket.attempt > 0, s.InDoubt, s.found:
 		return nil
