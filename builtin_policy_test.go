@@ -27,3 +27,21 @@ func TestOnlyNewMerchantsGetTheBuiltinAllowance(t *testing.T) {
 		t.Errorf("the new merchant has the policy %s", got)
 	}
 }
+
+func TestBuiltinPolicyStopsAtAClosedWallet(t *testing.T) {
+	t.Parallel()
+	ctx, c := t.Context(), openLedger(t, amends.Options{}).Client()
+	shop := openShop(t, c, 1, types.MerchantProfile{})
+	put := func(name string, walletOpen bool) {
+		must(shop.Put(ctx, types.MerchantPut{Profile: types.MerchantProfile{Name: name, Zone: "Asia/Shanghai", Currency: "CNY", WalletOpen: walletOpen}}))
+	}
+	put("never stated", false)
+	must(shop.RequestPayout(ctx, payoutOn(1), asOwner))
+	put("open", true)
+	put("closed", false)
+	wantError(t, errorOf(shop.RequestPayout(ctx, payoutOn(2), asOwner)), "WALLET_NOT_OPEN")
+	put("renamed", false)
+	wantError(t, errorOf(shop.RequestPayout(ctx, payoutOn(3), asOwner)), "WALLET_NOT_OPEN")
+	put("open again", true)
+	must(shop.RequestPayout(ctx, payoutOn(4), asOwner))
+}

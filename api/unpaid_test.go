@@ -129,7 +129,7 @@ func (w *world) upgrade() {
 	}
 }
 
-// Earlier releases linked nothing, which additional_to imitates.
+// Earlier releases linked nothing, which additional_to imitates for the views.
 func TestPaidAgainBeforeTheUpgrade(t *testing.T) {
 	t.Parallel()
 	w := unpaidWorld(t)
@@ -137,7 +137,7 @@ func TestPaidAgainBeforeTheUpgrade(t *testing.T) {
 	q.AdditionalTo = &[]string{original}
 	next := w.accepted(asAgent, q).PayoutNo
 	w.upgrade()
-	if p := w.payout(original); p.PaidAgain != next || p.ReplacedBy != next || p.UnpaidSince != nil || p.Replaceable != "" {
+	if p := w.payout(original); p.ReplacedBy != next || p.UnpaidSince != nil {
 		t.Errorf("the payout that was paid again is %+v", p)
 	}
 	w.wantTasks(asAgent, "code! o1 AWAITING_SMS")

@@ -31,6 +31,9 @@ func (m Merchant) PayoutLimits(ctx context.Context, orderNo, earlier string, opt
 	return ask[types.PayoutLimits](ctx, m.c, call)
 }
 
+// Replacing makes PayoutLimits return the limits of a replacement for a payout.
+func Replacing(payoutNo string) Option { return func(c *call) { c.set("replaces", payoutNo) } }
+
 // Confirm hands in the SMS code of a payout. A wrong one counts; after a few the code is
 // void. A try that broke off is compared once, however often it is sent.
 func (m Merchant) Confirm(ctx context.Context, payoutNo, code string, opts ...Option) (Answer[types.PayoutReceipt], error) {

@@ -24,6 +24,7 @@ type StatementLine struct {
 	Code      string     `json:"code,omitempty" doc:"The rail's code for a failure or return" maxLength:"128"`
 	SettledAt *time.Time `json:"settled_at,omitempty"`
 	BankDate  string     `json:"bank_date,omitempty" doc:"Date of the line in the bank's calendar. Defaults to the merchant's day at settled_at" maxLength:"10" example:"2026-03-02"`
+	Confirmed bool       `json:"confirmed,omitempty" doc:"Whether an account statement calls this credit a return. Otherwise, and without a code, the customer may have sent it, so paying again needs an approval"`
 }
 
 // StatementResult tells what a statement came to.

@@ -121,20 +121,18 @@ func (s *Handlers) loginsIn(ctx context.Context, c *route.Call, merchant string,
 	return names, err
 }
 
-// paidBy is another payout of the chain that paid the customer; "" if none did.
+// paidBy is another payout of the promise that paid the customer; "" if none did.
 func (s *Handlers) paidBy(ctx context.Context, merchant, payout string) (other string, err error) {
 	if merchant == "" { // the request named an unknown merchant
 		return "", nil
 	}
 	err = s.Ledger.ViewPayouts(ctx, merchant, []string{payout}, func(m *domain.Merchant) {
 		p := m.Payouts[payout]
-		if p == nil || p.Chain == nil {
+		if p == nil {
 			return
 		}
-		for _, no := range p.Chain.Payouts {
-			if no != payout && m.Payouts[no].State == domain.Paid {
-				other = no
-			}
+		if current := m.PromiseOf(p).Current(); current != nil && current != p && current.Reached() {
+			other = current.No
 		}
 	})
 	return other, err

@@ -107,7 +107,7 @@ func statementLines(in []types.StatementLine) ([]domain.StatementLine, error) {
 		if err != nil {
 			return nil, err
 		}
-		out[i] = domain.StatementLine{Reference: strings.ToUpper(l.Reference), Money: m, Outcome: l.Outcome, RailID: l.RailID, Code: l.Code, BankDate: l.BankDate}
+		out[i] = domain.StatementLine{Reference: strings.ToUpper(l.Reference), Money: m, Outcome: l.Outcome, RailID: l.RailID, Code: l.Code, Confirmed: l.Confirmed, BankDate: l.BankDate}
 		if l.SettledAt != nil {
 			out[i].SettledAt = l.SettledAt.UTC()
 		}

@@ -13,24 +13,36 @@ import (
 
 func builtinName(c domain.Currency) string { return "builtin-" + string(c) }
 
-// renewedName stands in for builtinName if a release without allowances has published that. Its
-// merchants must decide as before, so it cannot get a new version.
-func renewedName(c domain.Currency) string { return builtinName(c) + "-2" }
+// builtinNames are the names of the built-in policy's versions, oldest first. The merchants of a version must
+// decide as before, so a ledger that has published it gets the next one under another name.
+func builtinNames(c domain.Currency) []string {
+	return []string{builtinName(c), builtinName(c) + "-2", builtinName(c) + "-3"}
+}
 
 // builtinFor names the policy of a new merchant that is registered without one. A built-in policy
 // that the platform has changed is the platform's choice.
 func (s *Handlers) builtinFor(c domain.Currency) string {
-	p, published := s.Ledger.Policy(builtinName(c))
-	if published && p.Version == 1 && slices.Equal(p.Policy.ReasonsAllowed, domain.DefaultPolicy(c).ReasonsAllowed) && p.Policy.AgreementVersion == defaults.Agreement {
-		return renewedName(c)
+	names := builtinNames(c)
+	for _, name := range names {
+		if p, published := s.Ledger.Policy(name); !published || !isEarlierBuiltin(&p, c) {
+			return name
+		}
 	}
-	return builtinName(c)
+	return names[len(names)-1]
+}
+
+// isEarlierBuiltin reports whether a policy is the built-in one of an earlier release, unchanged.
+func isEarlierBuiltin(p *domain.PolicyPublished, c domain.Currency) bool {
+	reasons := p.Policy.ReasonsAllowed
+	released := slices.Equal(reasons, domain.DefaultPolicy(c).ReasonsAllowed) || slices.Equal(reasons, defaults.Policy(c).ReasonsAllowed)
+	return p.Version == 1 && released && p.Policy.AgreementVersion == defaults.Agreement && !p.Policy.ClosedWalletStops
 }
 
 func builtinPolicy(c domain.Currency) domain.Policy {
 	p := defaults.ShopPolicy(c)
-	p.WalletRequired = false // programs register these merchants without wallet_open
-	if c != "CNY" {          // the labels are Chinese
+	// Programs register these merchants without wallet_open, and their requests name no other payouts.
+	p.WalletRequired, p.ClosedWalletStops, p.NameUnsettled = false, true, false
+	if c != "CNY" { // the labels are Chinese
 		p.Label, p.ReasonLabels = "", nil
 	}
 	return p
@@ -46,7 +58,7 @@ func (s *Handlers) publishBuiltin(ctx context.Context, merchant string, opening 
 	var needed bool
 	if err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) {
 		profile = m.Profile
-		builtin := profile.Policy == builtinName(profile.Currency) || profile.Policy == renewedName(profile.Currency)
+		builtin := slices.Contains(builtinNames(profile.Currency), profile.Policy)
 		needed = builtin || opening && profile.Policy == policy.TemplateName && m.Adopted.Version == 0
 	}); err != nil || !needed {
 		return err

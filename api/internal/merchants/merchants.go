@@ -103,7 +103,8 @@ type merchantPut struct {
 
 type merchantProfilePut struct {
 	types.MerchantProfile
-	Policy string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. If omitted, a new merchant gets the built-in policy of its currency, such as builtin-CNY, and an existing one keeps its policy" maxLength:"64" example:"standard"`
+	WalletOpen *bool  `json:"wallet_open,omitempty" doc:"Whether the merchant's enterprise wallet is open. The built-in policy stops payouts only if it is given as false, or is left out after it has been given"`
+	Policy     string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. If omitted, a new merchant gets the built-in policy of its currency, such as builtin-CNY, and an existing one keeps its policy" maxLength:"64" example:"standard"`
 }
 
 // setProfile issues a command that may assign the built-in policy.
@@ -118,14 +119,17 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.ChangeInput[merchantPut]) (*route.Written[types.Changed], error) {
 	p := domain.Profile{
 		Name: in.Body.Profile.Name, Mode: in.Body.Profile.Mode, EntityType: in.Body.Profile.EntityType,
-		SelfAfterSales: in.Body.Profile.SelfAfterSales, WalletOpen: in.Body.Profile.WalletOpen, Zone: in.Body.Profile.Zone,
+		SelfAfterSales: in.Body.Profile.SelfAfterSales, Zone: in.Body.Profile.Zone,
 		Currency: domain.Currency(in.Body.Profile.Currency), Policy: in.Body.Profile.Policy,
 	}
-	if p.Policy == "" {
-		builtin := s.builtinFor(p.Currency)
-		if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { p.Policy = cmp.Or(m.Profile.Policy, builtin) }); err != nil {
-			return nil, err
-		}
+	var was domain.Profile
+	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { was = m.Profile }); err != nil {
+		return nil, err
+	}
+	p.Policy = cmp.Or(p.Policy, was.Policy, s.builtinFor(p.Currency))
+	p.WalletClosed = was.WalletOpen || was.WalletClosed // clients leave out false, and so does get-merchant
+	if open := in.Body.Profile.WalletOpen; open != nil {
+		p.WalletOpen, p.WalletClosed = *open, !*open
 	}
 	if in.Body.Owner == nil {
 		return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p})
@@ -168,7 +172,7 @@ func patchedProfile(p domain.Profile, by *types.MerchantPatch) domain.Profile {
 		p.SelfAfterSales = *by.SelfAfterSales
 	}
 	if by.WalletOpen != nil {
-		p.WalletOpen = *by.WalletOpen
+		p.WalletOpen, p.WalletClosed = *by.WalletOpen, !*by.WalletOpen
 	}
 	return p
 }

@@ -41,7 +41,7 @@ func payoutNumbers(typed []string) *[]string {
 // replaceable is types.Payout.Replaceable for a payout that has ended or is unpaid.
 func replaceable(m *domain.Merchant, p *domain.Payout) string {
 	switch allowed, atRisk := m.Replaceable(p); {
-	case !allowed, requestedAnew(m, p):
+	case !allowed, atRisk && requestedAnew(m, p):
 		return ""
 	case atRisk:
 		return types.ReplaceableAtRisk
@@ -76,7 +76,11 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 			return
 		}
 		body.Chain, body.InDoubt, body.Misdirected = chainOf(m, p), p.InDoubt, p.Misdirected
+		body.MaybePaidBack = p.Delivery == domain.DeliveryCredited
 		closed, customer = p.Waived, p.Customer.Pseudonym
+		if current := m.PromiseOf(p).Current(); current != nil && hasEnded {
+			body.PaidAgain = current.No
+		}
 		if withoutPayment || p.Misdirected {
 			body.Replaceable = replaceable(m, p)
 			again = againFromAllowance(p, body.Replaceable)
@@ -87,9 +91,6 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 	}
 	if err == nil {
 		body.AllowanceLeft = s.allowanceShortOf(ctx, body.Merchant, again)
-	}
-	if err == nil && hasEnded {
-		err = s.addPaidAgain(ctx, body)
 	}
 	if err == nil && closed {
 		body.Closed, err = s.closing(ctx, body.Merchant, body.PayoutNo)
@@ -109,36 +110,6 @@ func chainOf(m *domain.Merchant, p *domain.Payout) *[]types.ChainPayout {
 	return &all
 }
 
-// addPaidAgain names the payout that stands in place of one that has ended, preferring a paid one.
-func (s *Handlers) addPaidAgain(ctx context.Context, body *types.Payout) error {
-	if body.Chain != nil {
-		for _, member := range *body.Chain {
-			if slices.Contains(standing, member.Status) {
-				body.PaidAgain = member.PayoutNo
-			}
-			if member.Status == string(domain.Paid) {
-				break
-			}
-		}
-		return nil
-	}
-	// Only the view has the replacements that earlier releases made.
-	next := body.ReplacedBy
-	for steps := 0; next != "" && steps < domain.MaxChain; steps++ {
-		found, err := s.recordsOf(ctx, body.Merchant, []string{next})
-		if err != nil || found[next] == nil {
-			return err
-		}
-		body.Replaceable = "" // the ledger would not know of the later payouts
-		if slices.Contains(standing, found[next].Status) {
-			body.PaidAgain = next
-			break
-		}
-		next = found[next].ReplacedBy
-	}
-	return nil
-}
-
 // closing returns the latest decision to close a payout.
 func (s *Handlers) closing(ctx context.Context, merchant, no string) (*types.UnpaidClosing, error) {
 	page, err := records.FindDecisions(ctx, s.Views, records.DecisionFilter{Merchant: merchant, Payout: no}, projections.PageOptions{})
@@ -150,15 +121,15 @@ func (s *Handlers) closing(ctx context.Context, merchant, no string) (*types.Unp
 	return nil, err
 }
 
-// requestedAnew reports whether a payout was rejected or cancelled, and a later one with its reason or
-// amount stands in for it.
+// requestedAnew reports whether a payout was withdrawn, and a later one has its reason or amount.
 func requestedAnew(m *domain.Merchant, p *domain.Payout) bool {
 	o := m.Orders[p.Order]
 	if o == nil || !domain.Withdrawn(p.State, p.UnpaidAt) {
 		return false
 	}
-	return slices.ContainsFunc(o.Payouts, func(later domain.OrderPayout) bool {
-		alike := later.Reason == p.Reason || later.Amount == p.Money.Minor
-		return alike && !later.Returned && slices.Contains(o.Guesses, domain.Guess{Earlier: p.No, Later: later.Payout})
+	return slices.ContainsFunc(o.Payouts, func(standing domain.OrderPayout) bool {
+		other := m.Payouts[standing.Payout]
+		alike := standing.Reason == p.Reason || standing.Amount == p.Money.Minor
+		return alike && other != nil && other.Began > p.Began && other.State != domain.Returned
 	})
 }

@@ -21,7 +21,7 @@ func (s *Handlers) withEarlierPayee(ctx context.Context, c *route.Call, q *types
 	no, pseudonym := strings.ToUpper(q.PayeeOf), ""
 	err := s.Ledger.ViewPayouts(ctx, c.Merchant, []string{no}, func(m *domain.Merchant) {
 		p := m.Payouts[no]
-		if p == nil || p.Misdirected || p.Order != q.OrderNo || customer == nil || !customer.Is(p.Customer.Pseudonym) {
+		if p == nil || p.Delivery == domain.DeliveryMisdirected || p.Order != q.OrderNo || customer == nil || !customer.Is(p.Customer.Pseudonym) {
 			return
 		}
 		own := p.By.Role == c.Actor.Role && p.By.ID == c.Actor.ID

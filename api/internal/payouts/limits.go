@@ -21,8 +21,9 @@ import (
 
 type limitsInput struct {
 	route.OfMerchant
-	Order   string `query:"order_no" maxLength:"128" doc:"Without it, the response has only the obstacles that concern the merchant's service"`
-	Earlier string `query:"earlier_payout_no" maxLength:"64" doc:"Disputed payout that the request would follow up"`
+	Order    string `query:"order_no" maxLength:"128" doc:"Without it, the response has only the obstacles that concern the merchant's service"`
+	Earlier  string `query:"earlier_payout_no" maxLength:"64" doc:"Disputed payout that the request would follow up"`
+	Replaces string `query:"replaces" maxLength:"64" doc:"Payout that the request would replace"`
 }
 
 func (s *Handlers) limitRoutes() {
@@ -83,6 +84,8 @@ func (s *Handlers) limitsOn(ctx context.Context, c *route.Call, in *limitsInput,
 			return out, route.NoMerchant()
 		case l.Rule == domain.RuleCustomerMissing:
 			out.NeedsCustomer = !l.Holds
+		case l.Rule == domain.RuleDuplicateSuspected:
+			out.Unsettled = domain.Several(append(domain.Each(out.Unsettled), l.Earlier))
 		case l.Rule == domain.RuleCustomerMarked:
 			out.CustomerMarked = !l.Holds
 		case !l.Holds && !l.Approvable:
@@ -125,7 +128,7 @@ func (s *Handlers) knownTerms(ctx context.Context, c *route.Call, in *limitsInpu
 		return nil, nil
 	}
 	q := &types.PayoutRequest{OrderNo: in.Order}
-	terms := &domain.PayoutTerms{Entry: defaultEntry, OrderNo: in.Order, Earlier: strings.ToUpper(in.Earlier)}
+	terms := &domain.PayoutTerms{Entry: defaultEntry, OrderNo: in.Order, Earlier: strings.ToUpper(in.Earlier), Replaces: payoutNumber(in.Replaces)}
 	c.Said = &q.Customer
 	if err := s.lookUpParties(ctx, c, q, terms, s.issuer(c)); errors.Is(err, privacy.ErrErased) {
 		return nil, personErased()

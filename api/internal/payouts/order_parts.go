@@ -39,7 +39,7 @@ func (s *Handlers) numberPayout(ctx context.Context, merchant string, t *domain.
 			if p == nil {
 				continue
 			}
-			repeats := p.Money == t.Money || p.WasWaived && p.Reason == t.Reason
+			repeats := p.Money == t.Money || p.Closing != "" && p.Reason == t.Reason
 			if i >= len(named) && !repeats {
 				continue
 			}

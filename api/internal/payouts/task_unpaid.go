@@ -131,7 +131,8 @@ func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tas
 	return err
 }
 
-// addReplaceable says of the unpaid and ended payouts among the tasks whether they can be paid again.
+// addReplaceable says of the unpaid and ended payouts among the tasks whether they can be paid again, and
+// whether a later payout has paid their customer.
 func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []types.Task) error {
 	var numbers []string
 	var concerned []*types.Task
@@ -150,6 +151,9 @@ func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []ty
 		for i, task := range concerned {
 			if p := m.Payouts[task.PayoutNo]; p != nil {
 				task.Replaceable = replaceable(m, p)
+				if later := m.PaidAfter(p); later != nil && task.Unpaid {
+					task.PaidLater = later.No
+				}
 				customers[i] = p.Customer.Pseudonym
 				again[i] = againFromAllowance(p, task.Replaceable)
 			}

@@ -102,9 +102,6 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	if err == nil {
 		err = s.addReplaceable(ctx, c.Merchant, list.Tasks)
 	}
-	if err == nil {
-		err = s.addPaidLater(ctx, c.Merchant, list.Tasks)
-	}
 	return route.OK(list), err
 }
 

@@ -48,6 +48,7 @@ func Policy(c domain.Currency) domain.Policy {
 	p := domain.DefaultPolicy(c)
 	p.ExpireApprovalHours = weekendHours
 	p.ExpireAuthorizedHours = weekendHours
+	p.NameUnsettled = true
 	allowance := domain.Money{Minor: allowanceYuan, Currency: c}
 	digits, _ := c.Scale()
 	for range digits {

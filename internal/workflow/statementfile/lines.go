@@ -1,6 +1,7 @@
 package statementfile
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -106,6 +107,15 @@ func (r Row) outcome() string {
 	return code
 }
 
+// bankTerm matches what only a bank calls a return. A customer may write 退回, "returned" or "refund" under a
+// repayment, so such words count only as the row's status.
+var bankTerm = regexp.MustCompile(`(?i)退汇|退匯|退票|冲正|沖正|\b(?:R?RTN|reversal|undeliverable)\b`)
+
+// isCalledReturn reports whether the bank says that a credit is a return.
+func (r StatementRow) isCalledReturn() bool {
+	return bankTerm.MatchString(r.allText()) || sentBack.MatchString(r.Text("status"))
+}
+
 // Parse reads the rest of a row; mistakes are noted.
 func (r StatementRow) Parse(currency domain.Currency, zone *time.Location) domain.StatementLine {
 	l := domain.StatementLine{Reference: r.reference, Outcome: r.outcome, RailID: r.transactionID(), Code: r.Text("code")}
@@ -119,6 +129,7 @@ func (r StatementRow) Parse(currency domain.Currency, zone *time.Location) domai
 		}
 	}
 	l.SettledAt = r.Moment("settled_at", zone)
+	l.Confirmed = r.step != nil && r.outcome == domain.LineReturned && r.isCalledReturn()
 	return l
 }
 

@@ -350,3 +350,16 @@ func TestCellsOfAnExcerpt(t *testing.T) {
 	lines, err = Excerpt(strings.NewReader(":20:S\n:25:47114711\n:61:261201D1,NTRF\n:86:"+ourPayout+"\n"), ourPayout)
 	check(t, "the account's number", []any{len(lines), strings.Contains(fmt.Sprint(lines), "4711"), err}, "[1 false <nil>]")
 }
+
+func TestOnlyTheBankCallsACreditAReturn(t *testing.T) {
+	for pairs, want := range map[string]bool{
+		"in=1.00,reference=退汇":          true,
+		"in=1.00,reference=RTN":         true,
+		"in=1.00,status=returned":       true,
+		"in=1.00,reference=退回":          false,
+		"in=1.00,reference=returned":    false,
+		"in=1.00,reference=PARTNERSHIP": false,
+	} {
+		check(t, pairs, StatementRow{Row: row(t, pairs)}.isCalledReturn(), want)
+	}
+}

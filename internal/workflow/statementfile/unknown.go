@@ -92,7 +92,7 @@ func (b *Statement) openUnassigned(ctx context.Context, s *Session, dry bool) (a
 func WireLine(l domain.StatementLine) types.StatementLine {
 	wire := types.StatementLine{
 		Reference: l.Reference, Money: importer.WireMoney(l.Money), Outcome: l.Outcome, RailID: l.RailID, Code: l.Code,
-		BankDate: l.BankDate,
+		BankDate: l.BankDate, Confirmed: l.Confirmed,
 	}
 	if !l.SettledAt.IsZero() {
 		wire.SettledAt = &l.SettledAt
