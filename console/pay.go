@@ -249,8 +249,17 @@ func (p *payView) prepare(v *visit) error {
 	if err := p.relate(v); err != nil {
 		return err
 	}
-	if p.Room, err = v.roomFor(p.OrderNo, domain.PayoutOfDispute(p.Case)); err != nil {
+	if p.Room, err = v.roomFor(p.OrderNo, domain.PayoutOfDispute(p.Case), p.Replaced); err != nil {
 		return err
+	}
+	if err := p.askAboutUnsettled(v); err != nil {
+		return err
+	}
+	exhausted := p.Room.Obstacle != nil || p.Room.OnlyReason != ""
+	if other := p.newestReplaceable(); exhausted && p.Replaced == nil && other != nil { // a replacement may still fit
+		if p.Room, err = v.roomFor(p.OrderNo, "", other); err != nil {
+			return err
+		}
 	}
 	if p.Room.OnlyReason != "" {
 		p.offerOnly(v, p.Room.OnlyReason)
@@ -272,9 +281,6 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	if slices.Contains(p.Articles, p.Article) { // an import may have renamed it meanwhile, which must not stop the payout
 		q.Article = p.Article
 	}
-	if err := p.relation.complete(v, &q); err != nil {
-		return q, err
-	}
 	if p.Room.NeedsCustomer {
 		if q.Customer = p.Customer; q.Customer == "" || person.Masked(q.Customer) {
 			return q, v.wrongField("customer_account", "pay.customer.missing")
@@ -282,6 +288,9 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	}
 	var err error
 	if q.Money, err = v.money(p.Amount); err != nil {
+		return q, err
+	}
+	if err := p.relation.complete(v, &q); err != nil {
 		return q, err
 	}
 	if q.Payee, err = p.Account.payee(v); err != nil {

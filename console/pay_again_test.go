@@ -143,8 +143,12 @@ func TestDuplicateTickStaysWithItsPayout(t *testing.T) {
 	second := payoutAt(amy.pressOn(form, "ask", "additional_to", first))
 	refused := amy.pressOn(form, "ask", "additional_to", first, "key", client.NewKey()).hasStatus(t, http.StatusUnprocessableEntity)
 	all, ticked := answers(t, refused, "additional_to")
-	if !slices.Equal(all, []string{first, second}) || !slices.Equal(ticked, []string{first}) {
-		t.Errorf("the ticks are %q, ticked %q; want %s ticked and %s not", all, ticked, first, second)
+	if !slices.Equal(all, []string{first}) || !slices.Equal(ticked, all) {
+		t.Errorf("the ticks are %q, ticked %q; want %s", all, ticked, first)
+	}
+	all, ticked = answers(t, refused, "unpaid")
+	if !slices.Equal(all, []string{second, additionalPrefix + second}) || ticked != nil {
+		t.Errorf("the answers are %q, ticked %q; want a question about %s", all, ticked, second)
 	}
 }
 
@@ -235,5 +239,21 @@ func TestPayAgainInThePanel(t *testing.T) {
 	made := b.pressOn(b.payAgain(own), "ask", "amount", "4")
 	if got := s.payout(payoutAt(made)).Replaces; got != own {
 		t.Errorf("the payout replaces %q, want %s", got, own)
+	}
+}
+
+func TestPayAsksAboutAnOpenPayout(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	amy := s.as(apitest.Agent)
+	waiting := payoutAt(amy.act(Root+"/pay", "ask", "order", "o1", "amount", "5", "reason", "shipping"))
+	form := amy.act(Root+"/pay", "ask", "order", "o1", "amount", "7", "reason", "quality")
+	form.has(t, english("pay.unpaid.missing"))
+	all, _ := answers(t, form, "unpaid")
+	if !slices.Equal(all, []string{waiting, additionalPrefix + waiting}) {
+		t.Fatalf("the answers are %q", all)
+	}
+	if p := s.payout(payoutAt(amy.pressOn(form, "ask", "unpaid", all[1]))); p.Status != "AWAITING_SMS" {
+		t.Errorf("the additional payout is %s", p.Status)
 	}
 }

@@ -27,8 +27,9 @@ type relation struct {
 	From     string        // the payout whose Pay again opened the form
 	Replaced *types.Payout // the newest payout of the chain that the request joins
 
-	Unpaid []recordRow // to ask about, if From is empty
-	Answer string      // one of their numbers, or Additional
+	Unpaid   []recordRow   // to ask about, if From is empty: a payout of each promise that is not plainly paid
+	Answer   string        // one of their numbers, or Additional
+	answered *types.Payout // that Answer names
 
 	Duplicates []duplicate
 }
@@ -50,7 +51,7 @@ func (r *relation) Additional() string {
 	return additionalPrefix + strings.Join(numbers, " ")
 }
 
-// relate finds the payout that the form replaces, or the unpaid payouts to ask about.
+// relate finds the payout that the form replaces, if any.
 func (p *payView) relate(v *visit) error {
 	for _, no := range v.PostForm["additional_to"] {
 		p.Duplicates = append(p.Duplicates, duplicate{PayoutNo: no, Ticked: true})
@@ -74,30 +75,55 @@ func (p *payView) relate(v *visit) error {
 			return err
 		}
 	}
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.Order.OrderNo, Unpaid: true}, client.Page{Limit: unpaidAsked})
-	if err == nil {
-		page.Payouts, err = v.withPayoutsOfParts(page.Payouts, p.Order, client.PayoutFilter{Unpaid: true})
-	}
-	if err != nil {
-		return err
-	}
-	p.Unpaid, p.Answer = v.recordRows(page.Payouts), v.text("unpaid")
+	p.Answer = v.text("unpaid")
 	if !domain.IsPayoutNo(p.Answer) {
 		return nil
 	}
-	// If it is no longer unpaid, the ledger refuses the replacement and says why.
 	was, err := p.payoutOfOrder(v, p.Answer)
 	if err != nil {
 		return err
 	}
-	listed := slices.ContainsFunc(p.Unpaid, func(row recordRow) bool { return row.PayoutNo == was.PayoutNo })
-	if !listed && p.InPanel && !v.inPanel(was) {
+	p.answered = was
+	return p.replace(v, was)
+}
+
+// askAboutUnsettled lists the promises of the purchase that are not plainly paid. It needs p.Room.
+func (p *payView) askAboutUnsettled(v *visit) error {
+	if p.From != "" {
+		return nil
+	}
+	numbers := p.Room.Unsettled
+	numbers = numbers[max(0, len(numbers)-unpaidAsked):]
+	for some := range slices.Chunk(numbers, payoutsPerFilter) {
+		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
+		if err != nil {
+			return err
+		}
+		p.Unpaid = append(p.Unpaid, v.recordRows(page.Payouts)...)
+	}
+	p.Unpaid = slices.DeleteFunc(p.Unpaid, func(row recordRow) bool { // a panel names others' payouts only if they are unpaid
+		return p.InPanel && row.UnpaidSince == nil && !v.inPanel(&row.Payout)
+	})
+	if p.answered == nil || slices.ContainsFunc(p.Unpaid, func(row recordRow) bool { return row.PayoutNo == p.answered.PayoutNo }) {
+		return nil
+	}
+	// It has been paid since. The ledger refuses the replacement, and says why.
+	if p.InPanel && !v.inPanel(p.answered) {
 		return outsidePanel()
 	}
-	if !listed {
-		p.Unpaid = append(p.Unpaid, v.recordRows([]types.Payout{*was})...)
+	p.Unpaid = append(p.Unpaid, v.recordRows([]types.Payout{*p.answered})...)
+	return nil
+}
+
+// newestReplaceable returns the last payout that the form asks about and that is not waiting, or nil.
+func (r *relation) newestReplaceable() *types.Payout {
+	for _, row := range slices.Backward(r.Unpaid) {
+		atProvider := row.Status == string(domain.Submitted) || row.Status == string(domain.Unknown)
+		if atProvider || !slices.Contains(openStates(), row.Status) {
+			return &row.Payout
+		}
 	}
-	return p.replace(v, was)
+	return nil
 }
 
 func (p *payView) payoutOfOrder(v *visit, no string) (*types.Payout, error) {
@@ -178,7 +204,7 @@ func (r *relation) complete(v *visit, q *types.PayoutRequest) error {
 	if shown, ok := strings.CutPrefix(r.Answer, additionalPrefix); ok {
 		additional = strings.Fields(shown)
 	}
-	unanswered := func(row recordRow) bool { return !slices.Contains(additional, row.PayoutNo) }
+	unanswered := func(row recordRow) bool { return !slices.Contains(additional, row.PayoutNo) && !mayBeOwn(row, q) }
 	switch {
 	case r.Replaced != nil:
 		q.Replaces = r.Replaced.PayoutNo
@@ -197,11 +223,18 @@ func (r *relation) complete(v *visit, q *types.PayoutRequest) error {
 	return nil
 }
 
+// mayBeOwn reports whether this very form may have requested an open payout, and is being sent again. The
+// ledger then repeats its response, and otherwise suspects a duplicate.
+func mayBeOwn(row recordRow, q *types.PayoutRequest) bool {
+	return row.UnpaidSince == nil && !domain.PayoutState(row.Status).GaveBack() && row.Money == q.Money && row.Reason == q.Reason
+}
+
 // askAbout adds the questions that a refusal raises.
 func (p *payView) askAbout(err error) {
 	for _, f := range failuresOf(err, domain.RuleDuplicateSuspected) {
 		listed := slices.ContainsFunc(p.Duplicates, func(d duplicate) bool { return d.PayoutNo == f.Earlier })
-		if f.Earlier != "" && !listed {
+		asked := slices.ContainsFunc(p.Unpaid, func(row recordRow) bool { return row.PayoutNo == f.Earlier })
+		if f.Earlier != "" && !listed && !asked {
 			p.Duplicates = append(p.Duplicates, duplicate{PayoutNo: f.Earlier})
 		}
 	}

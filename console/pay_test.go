@@ -25,13 +25,13 @@ func TestPayOnce(t *testing.T) {
 	}
 	no := strings.TrimPrefix(first.at, "/console/records/")
 	tab := ask("two")
-	if tab.status < 400 || !strings.Contains(tab.html, `name="additional_to" value="`+no+`"`) || !strings.Contains(tab.html, `value="12.30"`) {
+	if tab.status < 400 || !strings.Contains(tab.html, `name="unpaid" value="`+no+`"`) || !strings.Contains(tab.html, `value="12.30"`) {
 		t.Errorf("a second tab: %d at %s: %s", tab.status, tab.at, tab.html)
 	}
 	if all := listed(b.get("/console/records?status=AWAITING_SMS")); len(all) != 1 {
 		t.Errorf("%v wait for a code", all)
 	}
-	if meant := ask("three", "additional_to", no); !strings.HasPrefix(meant.at, "/console/records/P") || meant.at == first.at {
+	if meant := ask("three", "unpaid", additionalPrefix+no); !strings.HasPrefix(meant.at, "/console/records/P") || meant.at == first.at {
 		t.Errorf("meant twice: %d at %s: %s", meant.status, meant.at, meant.html)
 	}
 }

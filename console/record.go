@@ -47,8 +47,6 @@ type recordView struct {
 
 	Unpaid       unpaidView
 	PhotosFailed bool // the Pay form could not attach its photos
-	// MaybePaidBack: a bank's account statement booked its return, and shows a customer's repayment alike.
-	MaybePaidBack bool
 
 	RailID string // the provider's reference
 
@@ -137,8 +135,6 @@ func (v *visit) recordView(no string) (*recordView, error) {
 			view.Due = cmp.Or(v.at(&e.AnswerBy), view.Due)
 		case domain.PayoutPaid:
 			view.RailID = e.RailID
-		case domain.PayoutReturned:
-			view.MaybePaidBack = e.Entry != "" && p.UnpaidSince != nil
 		case domain.DisputeResolved:
 			view.Dispute = ""
 		}
@@ -190,7 +186,9 @@ func (r *recordView) addCases(v *visit) (err error) {
 			return err
 		}
 	}
-	r.PaidBack = r.Dispute == "" && r.Status == string(domain.Paid) && amountOf(r.Recovered) != r.Money.Amount && v.can("record-recovery")
+	moneyOut := r.Status == string(domain.Paid) && amountOf(r.Recovered) != r.Money.Amount
+	unexplained := r.Status == string(domain.Returned) && r.MaybePaidBack
+	r.PaidBack = (moneyOut || unexplained) && r.Dispute == "" && v.can("record-recovery")
 	if !v.open(&casePage) {
 		return nil
 	}
@@ -200,6 +198,9 @@ func (r *recordView) addCases(v *visit) (err error) {
 	}
 	return err
 }
+
+// Repayers are the answers to who sent money back.
+func (*recordView) Repayers() []string { return domain.Repayers() }
 
 // next says what the person can do about it.
 func (r *recordView) next(v *visit) {

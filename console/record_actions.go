@@ -1,10 +1,13 @@
 package console
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
 )
 
 // actOnRecord runs the action of the pressed button.
@@ -44,7 +47,7 @@ func (v *visit) actOnRecord(no string) (any, error) {
 	return v.goTo(v.URL.Path)
 }
 
-// recordPaidBack records money that the customer paid back.
+// recordPaidBack records money that came back, and who sent it.
 func (v *visit) recordPaidBack(no string) (any, error) {
 	amount, err := v.optionalMoney("paid_back")
 	if err != nil {
@@ -53,11 +56,18 @@ func (v *visit) recordPaidBack(no string) (any, error) {
 	if amount == nil {
 		return nil, v.wrongField("paid_back", "record.paid_back.missing")
 	}
-	c := confirmation{Action: "paid_back", Amount: amount, Facts: []keyValue{v.entered("case.bank_reference", "bank_reference")}}
+	sender := v.text("repaid_by")
+	if !slices.Contains(domain.Repayers(), sender) {
+		return nil, v.wrongField("repaid_by", "record.paid_back.who.missing")
+	}
+	c := confirmation{Action: "paid_back", Amount: amount, Facts: []keyValue{
+		{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", sender)}, v.entered("case.bank_reference", "bank_reference"),
+	}}
 	if err := v.confirmPayout(no, c); err != nil {
 		return nil, err
 	}
-	if _, err := v.merchant.RecordRecovery(v.Context(), no, types.Recovered{Money: *amount, BankReference: v.text("bank_reference")}, v.key("")); err != nil {
+	back := types.Recovered{Money: *amount, RepaidBy: sender, BankReference: v.text("bank_reference")}
+	if _, err := v.merchant.RecordRecovery(v.Context(), no, back, v.key("")); err != nil {
 		return nil, err
 	}
 	return v.goTo(v.URL.Path)

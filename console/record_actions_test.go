@@ -11,9 +11,9 @@ func TestMoneyPaidBackIsRecordedInOneStep(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	no, admin := s.pay("o1", "12.30"), s.as(apitest.Platform)
-	admin.confirmed(admin.act(payoutAddress(no), "paid_back", "paid_back", "3")).has(t, `id="recovered"`, "¥3.00")
+	admin.confirmed(admin.act(payoutAddress(no), "paid_back", "paid_back", "3", "repaid_by", "customer")).has(t, `id="recovered"`, "¥3.00")
 	s.as(apitest.Owner).get(Root+"/records").has(t, english("report.recovered")+" <b>¥3.00")
-	rest := admin.confirmed(admin.act(payoutAddress(no), "paid_back", "paid_back", "9.30"))
+	rest := admin.confirmed(admin.act(payoutAddress(no), "paid_back", "paid_back", "9.30", "repaid_by", "customer"))
 	if strings.Contains(rest.html, `id="paid-back"`) {
 		t.Error("more than the payout can be paid back")
 	}

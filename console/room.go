@@ -2,6 +2,7 @@ package console
 
 import (
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
@@ -20,6 +21,8 @@ type room struct {
 	PayeeDoubtful             bool // it may have an error
 	NoRail                    bool
 
+	Unsettled []string // a payout of each promise of the purchase that is not plainly paid
+
 	Marked     bool   // the owner has marked the customer
 	OnlyReason string // set if only the reason with an allowance can be paid, whose limits these are
 	Allowance  string // otherwise, what is possible for that reason
@@ -34,9 +37,14 @@ type limitLeft struct {
 	Approvable bool // an approval lifts it
 }
 
-// roomFor reads the limits for an order. earlier is the disputed payout to follow up, if any.
-func (v *visit) roomFor(order, earlier string) (*room, error) {
-	limits, err := v.merchant.PayoutLimits(v.Context(), order, earlier)
+// roomFor reads the limits for an order. earlier is the disputed payout to follow up, and replaced the payout
+// to replace, if any.
+func (v *visit) roomFor(order, earlier string, replaced *types.Payout) (*room, error) {
+	var options []client.Option
+	if replaced != nil {
+		options = append(options, client.Replacing(replaced.PayoutNo))
+	}
+	limits, err := v.merchant.PayoutLimits(v.Context(), order, earlier, options...)
 	if err != nil {
 		return nil, err
 	}
@@ -47,6 +55,7 @@ func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 	currency := domain.Currency(v.about.Profile.Currency)
 	r := &room{Marked: limits.CustomerMarked, Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
 	r.PayeeAbsent, r.PayeeDoubtful, r.NoRail = limits.PayeeAbsent, limits.PayeeDoubtful, limits.NoRail
+	r.Unsettled = domain.Each(limits.Unsettled)
 	if r.NoRail && len(limits.Obstacles) == 0 {
 		r.Obstacle = &problemBox{Title: v.say("pay.impossible"), Rules: []ruleBox{{What: v.say("pay.no_rail")}}}
 		return r

@@ -47,7 +47,7 @@ const webhooksPath = Root + "/webhooks"
 var commonEvents = eventtypes.Of(
 	domain.PayoutRequested{}, domain.PayoutRefused{}, domain.ApprovalRequested{}, domain.PayoutPaid{},
 	domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.ReturnReversed{},
-	domain.PayoutRejected{}, domain.PayoutReplaced{}, domain.UnpaidClosed{}, domain.PayoutReminded{},
+	domain.PayoutRejected{}, domain.PayoutReplaced{}, domain.UnpaidClosed{}, domain.DeliveryChanged{}, domain.PayoutReminded{},
 	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReplied{},
 	domain.DisputeReminded{}, domain.DisputeResolved{}, domain.WalletCredited{},
 )
