@@ -107,7 +107,7 @@ func (w *world) checkRail(atEnd bool) {
 	}
 	for _, b := range w.observer.judge.inOrder() {
 		for _, p := range b.papers {
-			w.compareWithBook(p, book[p.reference()], atEnd && !b.retryWaits(p))
+			w.compareWithBook(p, book[p.reference()], atEnd && !w.isNotSentAgain(b, p))
 		}
 	}
 }
@@ -222,7 +222,7 @@ func (w *world) checkDone() {
 	l, waiting := w.life, 0
 	for _, b := range w.observer.judge.inOrder() {
 		for _, p := range b.papers {
-			if b.retryWaits(p) {
+			if w.isNotSentAgain(b, p) {
 				waiting++
 			}
 		}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -8,10 +9,29 @@ import (
 
 // dispute is the judge's record of an open case.
 type dispute struct {
-	id       string
+	id, kind string
+	accuses  bool   // it called the account of a paid payout somebody else's
 	external bool   // somebody other than the merchant has complained
 	reminded bool   // of the current deadline
 	followUp *paper // the latest that was requested
+}
+
+// isAboutArrival reports whether the complaint is that the customer does not have the money. d may be nil.
+func (d *dispute) isAboutArrival() bool {
+	return d != nil && slices.Contains([]string{domain.DisputeNotReceived, domain.DisputeWrongPayee}, d.kind)
+}
+
+// accusesAccount is false for a nil d.
+func (d *dispute) accusesAccount() bool { return d != nil && d.accuses }
+
+// noteComplaint books a complaint about p. The first specific one gives the case its kind.
+func (d *dispute) noteComplaint(p *paper, kind string) {
+	if d.kind == "" || d.kind == domain.DisputeOther {
+		d.kind = kind
+	}
+	if d.kind == domain.DisputeWrongPayee && p.state == domain.Paid {
+		d.accuses = true
+	}
 }
 
 // complain opens or joins a case. Some deadlines are near enough for a reminder during the run.
@@ -34,8 +54,12 @@ func (w *world) inDispute(s *shop, p *paper) deed {
 	case n < 45 && d.followUp == nil:
 		for _, o := range s.orders {
 			if o.no == p.order {
-				return deed{w.actor(s), domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
-					Money: s.money(1 + r.Int64N(300)), Entry: "api", Reason: p.reason, OrderNo: o.no, Order: o.facts(s.currency), Customer: &o.customer, Earlier: p.no,
+				by, minor := w.actor(s), 1+r.Int64N(300)
+				if !w.basic && chance(r, 60) {
+					minor = p.minor
+				}
+				return deed{by, domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
+					Money: s.money(minor), Entry: "api", Reason: p.reason, OrderNo: o.no, Order: o.facts(s.currency), Customer: &o.customer, Earlier: p.no,
 				}}}
 			}
 		}
@@ -43,6 +67,10 @@ func (w *world) inDispute(s *shop, p *paper) deed {
 	c := domain.ResolveDispute{Payout: p.no, Dispute: d.id, Outcome: pick(r, domain.DisputeUpheld, domain.DisputeDismissed), Reason: "checked"}
 	if left := p.minor - p.recovered; left > 0 && c.Outcome == domain.DisputeUpheld && chance(r, 60) {
 		c.Recovered = new(s.money(1 + r.Int64N(left)))
+		if !w.basic {
+			c.Recovered.Minor = pick(r, c.Recovered.Minor, left, left)
+			c.RepaidBy = pick(r, append(domain.Repayers(), "")...)
+		}
 	}
 	if c.Outcome == domain.DisputeUpheld && d.followUp != nil {
 		c.FollowUp = d.followUp.no
@@ -86,9 +114,11 @@ func (b *books) bookDispute(e domain.Event, meta domain.Meta) {
 			b.violate("I6", "dispute %s is opened while %s is open", e.Dispute, p.dispute.id)
 		}
 		p.dispute = &dispute{id: e.Dispute, external: !byMerchant}
+		p.dispute.noteComplaint(p, e.Kind)
 	case domain.DisputeJoined:
 		d := b.openDispute(e.Payout, e.Dispute, e)
 		d.external, d.reminded = d.external || !byMerchant, d.reminded && e.AnswerBy.IsZero()
+		d.noteComplaint(b.payout(e.Payout, e), e.Kind)
 	case domain.DisputeReplied:
 		b.openDispute(e.Payout, e.Dispute, e)
 	case domain.DisputeReminded:
@@ -106,9 +136,24 @@ func (b *books) bookDispute(e domain.Event, meta domain.Meta) {
 }
 
 func (b *books) resolved(p *paper, e domain.DisputeResolved) {
+	if p.dispute == nil {
+		return // openDispute has reported it
+	}
+	reached, madeUp := p.reached(), p.isMadeUpFor(b.byNo[e.FollowUp])
+	if f := b.byNo[e.FollowUp]; f != nil && p.dispute.kind != domain.DisputeUnderpaid {
+		p.followUpWith(f)
+	}
+	if e.Outcome == domain.DisputeUpheld {
+		p.uphold(e, madeUp)
+	}
 	p.dispute = nil
+	if owed := reached && !p.reached() && !madeUp; owed != e.StillUnpaid {
+		b.violate("I3", "dispute %s leaves the customer of %v unpaid: %t, want %t", e.Dispute, p, e.StillUnpaid, owed)
+	}
+	p.list(p.unpaid || e.StillUnpaid)
 	if e.Recovered != nil {
-		if p.recovered += e.Recovered.Minor; p.state != domain.Paid || p.recovered > p.minor {
+		p.recover(e.Recovered.Minor, e.RepaidBy)
+		if p.state != domain.Paid || p.recovered > p.minor {
 			b.violate("I1", "dispute %s recovers money that was not paid", e.Dispute)
 		}
 	}
@@ -120,4 +165,48 @@ func (b *books) resolved(p *paper, e domain.DisputeResolved) {
 		b.violate("I8", "payout %s cannot be the follow-up of dispute %s", f.no, e.Dispute)
 	}
 	f.settles = e.Dispute
+}
+
+// isMadeUpFor reports whether a later payout takes the place of a disputed payout. named may be nil.
+func (p *paper) isMadeUpFor(named *paper) bool {
+	if named != nil && p.dispute.isAboutArrival() && named.minor >= p.minor {
+		return true
+	}
+	return p.promise.has(func(f *paper) bool {
+		standsIn := isOpen(f.state) || f.isHeld() || f.unpaid
+		return f.began > p.began && standsIn
+	})
+}
+
+// uphold books what an upheld case proves about the payout's money.
+func (p *paper) uphold(e domain.DisputeResolved, madeUp bool) {
+	byCustomer := e.RepaidBy == domain.SideCustomer // who therefore had the money
+	wrongPayee := p.dispute.kind == domain.DisputeWrongPayee && !byCustomer
+	stranger := wrongPayee || e.RepaidBy == "account_holder"
+	p.toStranger = p.toStranger || stranger
+	allBack := e.Recovered != nil && p.recovered+e.Recovered.Minor == p.minor
+	compensated := allBack || madeUp
+	switch {
+	case p.state != domain.Paid, p.isImported(), p.misdirected:
+	case byCustomer:
+		p.credited = false
+	case !stranger && allBack && e.RepaidBy == "provider":
+		p.sentBack, p.credited = true, false
+	case stranger, p.dispute.isAboutArrival() && compensated:
+		p.misdirected, p.credited = true, false
+	}
+}
+
+// recover books money that was paid back. What staff make good stays with the customer. A customer who
+// pays their only payment back closes the promise.
+func (p *paper) recover(minor int64, by string) {
+	p.recovered += minor
+	if by == "staff" {
+		return
+	}
+	p.repaid += minor
+	another := p.promise.without(p).has(func(q *paper) bool { return q.counts() && !q.isWaiting() })
+	if p.reached() && !p.isHeld() && !another {
+		p.closed = true
+	}
 }

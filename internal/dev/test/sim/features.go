@@ -89,6 +89,8 @@ func drawValue(r *rand.Rand, key policy.Key, s *shop) (value any) {
 	switch {
 	case choices[key.Name] != nil:
 		return pick(r, choices[key.Name]...)
+	case key.Name == "name_unsettled":
+		return chance(r, 60)
 	case key.Kind() == policy.Amount:
 		return s.money(500 + r.Int64N(6_000))
 	case key.Kind() == policy.Count:
@@ -138,6 +140,9 @@ func (w *world) vary(s *shop, d deed) deed {
 			c.Account = &domain.PayeeAccount{Pseudonym: c.Payee, ID: "account id " + who, Origin: domain.PayeeAdded}
 		} else if w.uses(domain.CommandName(domain.AddAutomatedAgent{})) && chance(r, 15) {
 			d.by, c.Session = byAgent(robot), ""
+		}
+		if b != nil && c.Replaces == "" && chance(r, 60) {
+			b.nameUnsettled(&c.PayoutTerms)
 		}
 		d.c = c
 	case domain.ConfirmSMS:

@@ -38,7 +38,7 @@ func (w *world) furtherCommand(s *shop) deed {
 
 func (w *world) furtherCommands(s *shop) []deed {
 	r, o, withoutWallet := w.rng, pick(w.rng, s.orders...), s.profile()
-	withoutWallet.WalletOpen = false
+	withoutWallet.WalletOpen, withoutWallet.WalletClosed = false, chance(r, 50)
 	all := append(w.furtherSettings(s), []deed{
 		{byPlatform, domain.SuspendMerchant{Why: "an audit"}},
 		{byPlatform, domain.UpdateMerchantProfile{Profile: withoutWallet}},
@@ -92,6 +92,13 @@ func (w *world) furtherSteps(s *shop, p *paper) (all []deed) {
 	}
 	if p.state == domain.Paid && p.dispute == nil { // with a deadline whose reminder is due in half a day
 		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeKinds[0], AnswerBy: w.Now().Add(24*time.Hour + 5*time.Minute)}})
+	}
+	if p.isReceived() && p.dispute == nil {
+		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeWrongPayee}})
+	}
+	if p.state == domain.Failed && p.unconfirmed && w.bank.entries()[p.reference()].State == "failed" {
+		report := deed{byProcessor, domain.RecordFailed{Payout: p.no, Transfer: p.transfer(), Code: "ACCOUNT_CLOSED"}}
+		all = append(all, slices.Repeat([]deed{report}, 5)...) // few payouts get that far
 	}
 	if p.dispute != nil {
 		all = append(all, w.inDispute(s, p), w.complain(p), deed{byOwner, domain.ReplyToDispute{Dispute: p.dispute.id, Payout: p.no, Text: "it was sent"}})

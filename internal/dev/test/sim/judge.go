@@ -31,6 +31,7 @@ type books struct {
 	policy domain.Policy
 
 	open, walletOpen  bool
+	walletClosed      bool // the platform has said so
 	coverTotal        int64
 	covers            map[string]*cover // by agent
 	lastTopUp         domain.WalletCredited
@@ -87,12 +88,30 @@ type paper struct {
 	listed                             int    // when it came onto its order's list last
 
 	terms       domain.PayoutTerms
-	promise     *promise // shared with the payouts that it replaces or is replaced by
-	unpaid      bool     // its customer is, or will be after a day at the provider
-	misdirected bool     // it is paid, but not to its customer
-	risks       []string // payouts of its chain whose payment an approver has risked
 	submittedAt time.Time
 	reminders   []domain.PayoutReminded // since its last submission
+
+	began   int     // how many payouts were requested before it
+	wasPaid int     // how many had been requested when it was first paid; 0 if it never was
+	promise promise // with itself
+	chain   promise // those of them that replace one another
+	follows *paper  // the disputed payout that it, or one that it replaces, follows up
+	unpaid  bool    // its customer is, or will be after a day at the provider
+	closed  bool    // a person decided not to pay its promise, or the customer paid it back
+	repaid  int64   // the part of recovered that the payee has lost
+
+	unconfirmed   bool     // it has ended, and its provider may pay it all the same
+	misdirected   bool     // it is paid, but not to its customer
+	sentBack      bool     // it is paid, and its provider has paid all of it back
+	credited      bool     // its amount came back, perhaps from the customer
+	shownReturned bool     // a break says that it came back
+	toStranger    bool     // an upheld case found that its account is somebody else's
+	paidBeside    []string // the payouts that its breaks call a second payment
+
+	// What its approvers have accepted.
+	risks            []string // payouts that may pay as well
+	rivalClosings    []string // payouts that were closed
+	strangerAccepted bool
 }
 
 func newJudge(w *world) *judge {
@@ -128,9 +147,10 @@ func (j *judge) add(e eventstore.Recorded, body domain.Event, meta domain.Meta) 
 	b.judge(body, meta)
 	b.judgeClearance(body, meta)
 	b.judgeClaim(body, meta)
-	b.judgeChain(body, meta)
+	b.judgeReminder(body, meta)
+	b.judgePromise(body)
 	b.apply(body, meta)
-	b.applyChain(body, meta)
+	b.applyPromise(body)
 	b.applyClaim(body)
 	domain.Apply(b.state, body, meta, e.Revision)
 	b.money(e.Revision)

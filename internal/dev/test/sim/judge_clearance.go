@@ -18,7 +18,10 @@ type cover struct {
 
 // mayPay reports whether the merchant's authorized payouts may be submitted.
 func (b *books) mayPay() bool {
-	return b.open && b.arrears == 0 && (b.walletOpen || !b.policy.WalletRequired)
+	saidClosed := b.policy.ClosedWalletStops && b.walletClosed
+	needsWallet := b.policy.WalletRequired || saidClosed
+	lacksWallet := needsWallet && !b.walletOpen
+	return b.open && b.arrears == 0 && !lacksWallet
 }
 
 // judgeClearance checks and books what stands in for a code or a second person (I5).
@@ -84,4 +87,11 @@ func (b *books) judgeTypedAccount(e domain.PayoutRequested, meta domain.Meta) {
 // retryWaits reports whether a payout was refused at every attempt, and may not be sent again now.
 func (b *books) retryWaits(p *paper) bool {
 	return p.state == domain.Submitted && !b.mayPay() && b.state.Payouts[p.no].AllRefused()
+}
+
+// isNotSentAgain reports whether a payout rightly stays at a provider that does not have it: its retry
+// waits, or a person has closed it.
+func (w *world) isNotSentAgain(b *books, p *paper) bool {
+	closedInTransit := p.closed && p.atProvider() && w.bank.entries()[p.reference()].State == ""
+	return closedInTransit || b.retryWaits(p)
 }

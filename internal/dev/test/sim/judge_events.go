@@ -42,7 +42,9 @@ func (b *books) payout(no string, e domain.Event) *paper {
 	p := b.byNo[no]
 	if p == nil {
 		b.violate("I8", "%s names payout %s, which was never requested", domain.TypeName(e), no)
-		return &paper{no: no, promise: &promise{}}
+		p = &paper{no: no}
+		p.promise = promise{p}
+		return p
 	}
 	states, ok := before[domain.TypeName(e)]
 	if paid, is := e.(domain.PayoutPaid); is && paid.After != "" {
@@ -56,7 +58,7 @@ func (b *books) payout(no string, e domain.Event) *paper {
 	}
 	if rejected, is := e.(domain.PayoutRejected); is && rejected.Failures != nil {
 		states = []domain.PayoutState{domain.Authorized}
-		if stoppedByChain(rejected) {
+		if stoppedByPromise(rejected) {
 			states = before[domain.TypeName(domain.PayoutCancelled{})]
 		}
 	}
@@ -148,7 +150,7 @@ func (b *books) apply(e domain.Event, meta domain.Meta) {
 			b.j.w.reach(key)
 		}
 	case domain.MerchantProfileChanged:
-		b.walletOpen = e.WalletOpen
+		b.walletOpen, b.walletClosed = e.WalletOpen, e.WalletClosed
 	case domain.ServiceOpened, domain.ServiceResumed:
 		b.open = true
 	case domain.ServiceSuspended, domain.ServiceClosed:
@@ -235,7 +237,7 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 			covered: e.Cover != "", review: e.Review != "", excess: domain.Each(e.Excess), payee: e.Payee, terms: e.PayoutTerms,
 			apart: e.Reason == b.policy.AllowanceReason,
 		}
-		p.promise = &promise{p}
+		p.began, p.promise, p.chain = len(b.papers), promise{p}, promise{p}
 		if e.Customer != nil {
 			p.customer, p.payee = e.Customer.Pseudonym, cmp.Or(e.Payee, e.Customer.Pseudonym)
 		}

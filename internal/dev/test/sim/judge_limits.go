@@ -43,15 +43,20 @@ func (b *books) broken(by domain.Actor, t *domain.PayoutTerms, at time.Time) map
 	}
 	over(domain.RuleAmountAboveMax, p.AmountMax, b.split(domain.RuleAmountAboveMax, t))
 	chain := b.chainOf(t)
-	_, onOrder := b.sum(func(q *paper) bool { return q.order != "" && q.order == orderOf(t) && !slices.Contains(chain, q) })
+	_, onOrder := b.sum(func(q *paper) bool {
+		return q.order != "" && q.order == orderOf(t) && !slices.Contains(chain, q) && !leavesOut(t, q)
+	})
 	for _, q := range b.inDoubt(t) {
 		if !q.counts() {
 			onOrder++
 		}
-		named := q.no == t.Earlier || slices.Contains(domain.Each(t.AdditionalTo), q.no)
-		if (q.reason == t.Reason || q.minor == asked) && !named && b.followed(t) == nil {
+		resembles := q.reason == t.Reason || q.minor == asked
+		if resembles && !declares(t, q) && !b.isNoDuplicate(t, q) && b.followed(t) == nil {
 			out[domain.RuleDuplicateSuspected] = true
 		}
+	}
+	if len(b.unsettled(t)) > 0 && b.followed(t) == nil {
+		out[domain.RuleDuplicateSuspected] = true
 	}
 	if p.OrderCountMax > 0 && onOrder >= p.OrderCountMax {
 		out[domain.RuleOrderCountExceeded] = true
@@ -67,7 +72,7 @@ func (b *books) broken(by domain.Actor, t *domain.PayoutTerms, at time.Time) map
 	today, _ := b.sum(func(q *paper) bool { return b.day(q.at) == b.day(at) })
 	over(domain.RuleMerchantLimitExceeded, p.MerchantDailyAmount, today)
 	if t.Customer != nil {
-		b.customer(out, t.Customer.Pseudonym, chain, asked, at)
+		b.customer(out, t, at)
 	}
 	if gone, _ := b.sum(func(q *paper) bool { return q.state != domain.Returned }); b.credited-b.debited-gone < asked {
 		out[domain.RuleInsufficientBalance] = true
@@ -102,22 +107,28 @@ func (b *books) quota(out map[domain.Rule]bool, id string, a *clerk, asked, spli
 	}
 }
 
-func (b *books) customer(out map[domain.Rule]bool, id string, chain promise, asked int64, at time.Time) {
-	p := &b.policy
-	today, _ := b.sum(func(q *paper) bool { return q.customer == id && b.day(q.at) == b.day(at) })
-	if p.CustomerDailyAmount != nil && today+asked > p.CustomerDailyAmount.Minor {
+// customer judges the customer's limits. A request that is within them need not leave anything out.
+func (b *books) customer(out map[domain.Rule]bool, t *domain.PayoutTerms, at time.Time) {
+	p, chain := &b.policy, b.chainOf(t)
+	counted := func(q *paper) bool { return q.customer == t.Customer.Pseudonym && !leavesOut(t, q) }
+	ofToday := func(q *paper) bool { return counted(q) && b.day(q.at) == b.day(at) }
+	today, _ := b.sum(ofToday)
+	if p.CustomerDailyAmount != nil && today+t.Money.Minor > p.CustomerDailyAmount.Minor {
 		out[domain.RuleCustomerLimitExceeded] = true
+		b.judgeCounted(t, ofToday)
 	}
 	window := time.Duration(p.CustomerCountDays) * 24 * time.Hour
-	_, n := b.sum(func(q *paper) bool { return q.customer == id && at.Sub(q.at) < window && !slices.Contains(chain, q) })
+	inWindow := func(q *paper) bool { return counted(q) && at.Sub(q.at) < window && !slices.Contains(chain, q) }
+	_, n := b.sum(inWindow)
 	if p.CustomerCountMax > 0 && n >= p.CustomerCountMax {
 		out[domain.RuleCustomerLimitExceeded] = true
+		b.judgeCounted(t, inWindow)
 	}
 }
 
 func (b *books) onOrder(t *domain.PayoutTerms, only func(*paper) bool) (used int64) {
 	for _, q := range b.papers {
-		if q.counts() && q.state != domain.Returned && q.order != "" && q.order == orderOf(t) && only(q) {
+		if q.counts() && q.state != domain.Returned && q.order != "" && q.order == orderOf(t) && only(q) && !leavesOut(t, q) {
 			used += q.minor - q.recovered
 		}
 	}
@@ -156,19 +167,20 @@ func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
 	}
 	var sameOrder, sameAmount string
 	var recent []string // of the customer
-	latest, chain := 0, b.chainOf(t)
+	latest := 0
 	for _, q := range b.papers {
-		if !q.counts() || slices.Contains(chain, q) {
+		if !q.counts() {
 			continue
 		}
-		if q.order != "" && q.order == orderOf(t) && q.isFor(t.Reason) && q.listed > latest {
+		similar := !b.isNoDuplicate(t, q)
+		if similar && q.order != "" && q.order == orderOf(t) && q.isFor(t.Reason) && q.listed > latest {
 			sameOrder, latest = q.no, q.listed
 		}
 		if t.Customer == nil || q.customer != t.Customer.Pseudonym || at.Sub(q.at) >= time.Duration(b.policy.DuplicateMinutes)*time.Minute {
 			continue
 		}
 		recent = append(recent, q.no)
-		if q.minor == t.Money.Minor {
+		if similar && q.minor == t.Money.Minor {
 			sameAmount = q.no
 		}
 	}
@@ -226,6 +238,7 @@ func (b *books) refused(e domain.PayoutRefused, meta domain.Meta) {
 	if b.zone == nil {
 		return // not a merchant yet: one rule, which is not judged
 	}
+	b.judgeUncounted(&e.PayoutTerms)
 	broken := b.broken(meta.Actor, &e.PayoutTerms, meta.EffectiveAt)
 	for _, f := range e.Failures {
 		if slices.Contains(judged, f.Rule) && !broken[f.Rule] {
@@ -240,6 +253,7 @@ func (b *books) refused(e domain.PayoutRefused, meta domain.Meta) {
 }
 
 func (b *books) requested(e domain.PayoutRequested, meta domain.Meta) {
+	b.judgeUncounted(&e.PayoutTerms)
 	broken := b.broken(meta.Actor, &e.PayoutTerms, meta.EffectiveAt)
 	followed := b.followed(&e.PayoutTerms)
 	for rule := range broken {

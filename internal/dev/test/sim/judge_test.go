@@ -130,24 +130,28 @@ func TestJudgeSees(t *testing.T) {
 		"effective time goes back":      {"clock", story(paid("A", 400), said{domain.WalletCredited{Money: judgeCNY(1)}, byPlatform, -time.Hour})},
 		"released without a known fate": {"I6", story(paid("A", 400), said{domain.PayoutFailed{Payout: "A", Money: judgeCNY(400), Rail: "sandbox", Code: "X"}, byProcessor, 7 * time.Minute})},
 	} {
-		t.Run(name, func(t *testing.T) {
-			w := &world{began: time.Now()}
-			j := newJudge(w)
-			now := time.Duration(0)
-			for rev, s := range append(judgeBase(), c.story...) {
-				if now = max(now, s.at); s.at < 0 { // on purpose
-					now = s.at
-				}
-				meta := domain.Meta{ID: uuid.UUID{byte(rev)}, Actor: s.by, EffectiveAt: judgeNoon.Add(now)}
-				j.add(eventstore.Recorded{Stream: "merchant-m", Revision: int64(rev)}, s.e, meta)
-			}
-			found := ""
-			for _, v := range w.found {
-				found += v.Invariant + " "
-			}
-			if c.want == "" && found != "" || c.want != "" && !strings.Contains(found, c.want+" ") {
-				t.Errorf("found %v, want %q", w.found, c.want)
-			}
-		})
+		t.Run(name, func(t *testing.T) { wantVerdict(t, c.story, c.want) })
+	}
+}
+
+// wantVerdict requires that the judge finds an invariant broken, or none if want is empty.
+func wantVerdict(t *testing.T, events []said, want string) {
+	t.Helper()
+	w := &world{began: time.Now()}
+	j := newJudge(w)
+	now := time.Duration(0)
+	for rev, s := range append(judgeBase(), events...) {
+		if now = max(now, s.at); s.at < 0 { // on purpose
+			now = s.at
+		}
+		meta := domain.Meta{ID: uuid.UUID{byte(rev)}, Actor: s.by, EffectiveAt: judgeNoon.Add(now)}
+		j.add(eventstore.Recorded{Stream: "merchant-m", Revision: int64(rev)}, s.e, meta)
+	}
+	found := ""
+	for _, v := range w.found {
+		found += v.Invariant + " "
+	}
+	if want == "" && found != "" || want != "" && !strings.Contains(found, want+" ") {
+		t.Errorf("found %v, want %q", w.found, want)
 	}
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -72,6 +73,9 @@ func (p *process) open(ctx context.Context, e Env, s settings, codes *sms.Codes)
 				o.Ledger, o.Store = gatedLedger{o.Ledger.(*ledger.Ledger), e.Net, "rails"}, readStore{o.Store.(*segment.Log), e.Net, "rails"}
 				o.Later, o.Claimed = nil, nil // the gate is in Do, and there is one rail
 				o.Rail, o.Workers, o.CallTimeout, o.AskFirst, o.AskMax, o.Log = rail, s.RailWorkers, s.CallTimeout, s.AskFirst, s.AskMax, e.Log
+				// A payout that pauses after a refusal wakes at a fraction of AskMax, and makes no call. At whole
+				// seconds it would tie with the checkpoint's timer, and the scheduler would decide the order.
+				o.AskMax = cmp.Or(o.AskMax, rails.DefaultAskMax) + time.Millisecond
 			},
 		},
 	}

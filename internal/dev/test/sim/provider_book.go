@@ -185,6 +185,7 @@ func (w *world) closeBooks() {
 func (w *world) checkMoney() {
 	book := w.bank.entries()
 	for _, b := range w.observer.judge.inOrder() {
+		b.judgeStandings()
 		for _, p := range b.papers {
 			gone, received := 0, 0
 			for _, reference := range p.references() {
@@ -199,8 +200,10 @@ func (w *world) checkMoney() {
 			if p.state == domain.Paid {
 				want = 1
 			}
+			// A statement's return is the same credit as a recovery of the whole amount, which is booked already.
+			recovered := p.recovered == p.minor && received == 0 && gone == 0
 			switch {
-			case received == want && gone == want:
+			case received == want && gone == want, recovered:
 			case b.hasBreak(p.no):
 				w.count(func(s *Stats) { s.DifferencesNamed++ })
 			default:
