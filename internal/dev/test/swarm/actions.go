@@ -52,6 +52,9 @@ func actions() []action {
 
 		{name: "pay again in the console", weight: 14, do: (*world).payAgainInConsole, recent: true, limit: 4},
 		{name: "pay again by API", weight: 14, do: (*world).payAgainByAPI, recent: true, always: true, limit: 8},
+		{name: "request the same again on top", weight: 14, do: (*world).requestTwin, recent: true, always: true, limit: 6},
+		{name: "repeat an unpaid payout", weight: 14, do: (*world).repeatSilently, recent: true, always: true, limit: 4},
+		{name: "repeat a slow transfer", weight: 12, do: (*world).repeatSlowTransfer, recent: true, always: true, limit: 1},
 		{name: "repay undeclared and pay again", weight: 6, do: (*world).repayUndeclared, recent: true, limit: 1},
 		{name: "cancel a replacement", weight: 8, do: (*world).cancelReplacement, recent: true, limit: 1},
 		{name: "repay on a main order and pay again", weight: 6, do: (*world).repayOnMainOrder, recent: true, limit: 1},

@@ -12,7 +12,7 @@ func (w *world) startStory(prefix string) *request {
 	o := w.newOrder(s)
 	o.account = cardNumber(prefix, w.serial)
 	w.sendOrders(o)
-	return w.intend(s.owner, o, 11_00+cents(w.now()))
+	return w.intend(s.owner, o, 11_00)
 }
 
 // payUntil requests a payout, and ends the story unless it gets that far.
@@ -32,7 +32,7 @@ func isDelayed(r *request) bool { return r.Status == "SUBMITTED" && bankDelays(r
 
 // intendRepeat is a request for the same promise that names no payout.
 func (w *world) intendRepeat(old *request) *request {
-	r := w.intend(old.by, old.order, old.amount+1)
+	r := w.intend(old.by, old.order, old.amount+pick[cents](w.dice, 0, 0, 1))
 	r.original, r.reason = old.original, old.reason
 	return r
 }
@@ -58,6 +58,7 @@ func (w *world) closeAfterADay(r *request) {
 func (w *world) closeRefused() {
 	w.need(w.clockMoves())
 	r := w.startStory(ordinaryAccount)
+	r.amount = w.unusedAmount(r.amount) // the bank refuses by the amount
 	b := r.order.shop.bank
 	b.update(func() { b.unfunded = r.amount })
 	defer b.update(func() { b.unfunded = 0 })
@@ -141,7 +142,7 @@ func (w *world) returnAfterFollowUp() {
 	old := w.startStory(ordinaryAccount)
 	w.payUntil(old, isPaid)
 	w.openDispute(old, "not_received")
-	r := w.intend(old.by, old.order, old.amount+1)
+	r := w.intend(old.by, old.order, old.amount)
 	r.followsUp = old.No
 	w.payUntil(r, isPaid)
 	w.uphold(old, r.No)
@@ -157,6 +158,7 @@ func (w *world) upholdWrongPayee() {
 	w.openDispute(r, "wrong_payee")
 	w.expectAccountAbsent(r)
 	w.uphold(r, "none")
+	r.misdirected = true
 	if _, unpaid := w.readInbox(r.order.shop).lists([]*request{r}); !unpaid {
 		w.broke(customersPaid, r, "a customer whose money went to a stranger is on no list", "%s", r)
 	}

@@ -60,12 +60,12 @@ type bank struct {
 	mu          sync.Mutex
 	accounts    []*bankAccount
 	book        []payment
-	judged      int     // lines of the book
-	prompt      bool    // no new transfer stays pending
-	ignored     []cents // orders that no longer reach it
-	unfunded    cents   // an order that it refuses for lack of funds
-	dropsOrders bool    // no new order does
-	failsWith   int     // the status of every response, unless 0
+	judged      int      // lines of the book
+	prompt      bool     // no new transfer stays pending
+	ignored     []string // payouts whose orders no longer reach it
+	unfunded    cents    // an order that it refuses for lack of funds
+	dropsOrders bool     // no new order does
+	failsWith   int      // the status of every response, unless 0
 
 	// accountDays are days with an account statement instead of payouts' lines. An empty one is not available.
 	accountDays map[string]string
@@ -158,7 +158,7 @@ func (a *bankAccount) pay(key string, body []byte) (status int, content any) {
 		return http.StatusOK, earlier
 	case asked.Amount > a.balance(), asked.Amount == a.bank.unfunded:
 		return http.StatusUnprocessableEntity, object{"code": "insufficient_funds"}
-	case a.bank.dropsOrders, slices.Contains(a.bank.ignored, asked.Amount):
+	case a.bank.dropsOrders, slices.ContainsFunc(a.bank.ignored, func(no string) bool { return strings.HasPrefix(key, no) }):
 		return http.StatusGatewayTimeout, nil
 	}
 	state := statePaid

@@ -15,11 +15,17 @@ import (
 // event is a CloudEvent of docs/events.md.
 type event struct {
 	ID, Type, Subject, Sequence string
-	Entry                       string
+	Entry, External             string
 	Time                        time.Time
 	Amount                      cents
 	Livemode                    *bool
+	Data                        struct {
+		Note     string `json:"internal_note"`
+		Replaces string
+	}
 }
+
+func (e event) payout() string { return strings.TrimPrefix(e.Subject, "payouts/") }
 
 const (
 	typeRequested = "io.amends.PayoutRequested.v1"
@@ -77,13 +83,13 @@ func (c *consumer) update(change func()) {
 	change()
 }
 
-// payments counts the real payments of an amount, less its returns.
-func (c *consumer) payments(amount cents) (n int) {
+// payments counts the real payments of a request, less its returns.
+func (c *consumer) payments(r *request) (n int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, e := range c.events {
 		switch {
-		case e.Amount != amount || !*e.Livemode:
+		case e.Amount != r.amount || !r.hasNumber(e.payout()) || !*e.Livemode:
 		case e.Type == typePaid, e.Type == typeReversed:
 			n++
 		case e.Type == typeReturned:

@@ -20,7 +20,7 @@ type credit struct {
 func (w *world) tryCredits(s *shop) {
 	stories := []func(credit){
 		credit.returnLessCharges, credit.payBack, credit.repayDuplicate, credit.replaceFile, credit.replaceExport,
-		credit.correctRepayment, credit.cancelRepayment, credit.reverseLoss,
+		credit.correctRepayment, credit.cancelRepayment, credit.reverseLoss, credit.unexplainedCredit,
 	}
 	r := w.intend(s.owner, w.newOrder(s), 26_00)
 	w.requestAndConfirm(r)
@@ -135,6 +135,28 @@ func (c credit) replaceExport() {
 		c.acceptOffers()
 	})
 	c.expectWallet(0, "a payment in two exports")
+}
+
+// unexplainedCredit imports a credit of the whole amount that the bank does not call a return. The customer
+// may have sent it, so nobody pays them again without an approval.
+func (c credit) unexplainedCredit() {
+	old, id := c.request, c.unique("S")
+	t := old.transfer
+	day := func(n int) string { return dayOf(t.at.AddDate(0, 0, n)) }
+	table := "交易日期,交易类型,用途,借方发生额,贷方发生额\n" +
+		fmt.Sprintf("%s,转账,%s,%s,\n", day(0), t.Reference, t.Amount) +
+		fmt.Sprintf("%s,转账,%s,,%s\n", day(0), t.Reference, t.Amount)
+	c.importDay(t.from, allDays)
+	out, ok := c.cli("statement", "import", c.write(id+".csv", table), "--rail", t.from.bank.rail, "--id", id, "--from", day(-2), "--to", day(2))
+	if !ok && !strings.Contains(out, "BREAK") {
+		c.giveUp("a statement is not imported", out)
+	}
+	if len(c.breaks()) == 0 && !c.listedUnpaid() {
+		c.broke(customersPaid, old, "an unexplained credit hides its customer", "%s", old)
+	}
+	r := c.intendRepeat(old)
+	r.replaces = old.No
+	c.expectStopped(r, "money that may have been paid back is paid again without an approval")
 }
 
 func (c credit) inAnyOrder(first, second func()) {

@@ -21,10 +21,10 @@ func looksUnpaid(r *request) bool {
 	return r.ended || r.Status == "FAILED" || r.Status == "RETURNED" || atBank(r)
 }
 
-// intendAgain draws a replacement. Its amount differs a little, and at times its reason.
+// intendAgain draws a replacement. At times its amount or its reason differs.
 func (w *world) intendAgain(old *request) *request {
 	by := pick(w.dice, old.by, old.order.shop.owner)
-	r := w.intend(by, old.order, old.amount+3_00)
+	r := w.intend(by, old.order, old.amount+pick[cents](w.dice, 0, 0, 3_00))
 	r.original = old.original
 	if w.chance(70) {
 		r.reason = old.reason
@@ -96,7 +96,14 @@ func (w *world) close(r *request) {
 	body := object{"payouts": []string{r.No}, "why": "sent a voucher"}
 	response := w.api(pick(w.dice, r.by.human(), r.order.shop.owner), r.order.shop.route("POST", "/payouts:close"), body)
 	w.note("%s", response)
-	r.closed = r.closed || response.ok() && response.Revision >= 0 // -1 if nothing was unpaid
+	if response.ok() && response.Revision >= 0 { // -1 if nothing was unpaid
+		r.closed, r.lifted = true, false
+	}
+}
+
+// noteClosings remembers the closings that the approver of a replacement is asked to lift.
+func (w *world) noteClosings(r *request) {
+	r.reopens = slices.DeleteFunc(w.attempts(r), func(other *request) bool { return !r.linked || !other.closed })
 }
 
 // payFailedTransfer is a bank that contradicts itself. A claim is left alone, because its next
@@ -155,6 +162,7 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 	guessed := some(func(r *request) bool { return r.early && r.original != r })
 	contradicted := some(func(r *request) bool { return r.contradicted })
 	undeclared := some(func(r *request) bool { return r.undeclared })
+	reopened := some(func(r *request) bool { return r.linked && len(r.approvers) > 0 }) // an approval may have lifted a closing
 	approved := some(func(r *request) bool { return len(r.approvers) > 0 })
 	switch {
 	case undeclared && (len(held) == 1 || len(held) > 1 && (approved || contradicted)):
@@ -163,14 +171,14 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 		w.checkSecondPayment(held, shown, restored || guessed && (!contradicted || len(accepted) > 2))
 	case len(held) == 1 && listedUnpaid && !restored && !guessed:
 		w.broke(customersPaid, held[0], "a paid customer is listed as unpaid", "the bank paid the %s", held[0])
-	case len(held) == 1 && held[0].closed && !restored && !shown.hasBreak(held[0]):
+	case len(held) == 1 && held[0].closed && !restored && !reopened && !shown.hasBreak(held[0]):
 		w.broke(customersPaid, held[0], "a closed payout is paid, and nobody is told", "the bank paid the %s", held[0])
 	case len(held) == 0 && len(accepted) > 0 && !listed:
 		last := accepted[len(accepted)-1]
 		// Declining a replacement is no decision against paying, if the ledger knows it for one.
 		recorded := len(accepted) > 1 && !restored && !guessed && !undeclared
 		declined := last.declined || last.Status == "CANCELLED"
-		decided := declined && !recorded || some(func(r *request) bool { return r.closed })
+		decided := declined && !recorded || some(func(r *request) bool { return r.closed && !r.lifted })
 		elsewhere := some(func(r *request) bool { return atBank(r) || r.Status == "PAID" }) // for under a day, or in the sandbox
 		if !decided && !elsewhere {
 			w.broke(customersPaid, last, "an unpaid customer is on no list", "the %s is %s", last, last.Status)

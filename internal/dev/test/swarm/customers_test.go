@@ -19,6 +19,7 @@ func TestCheckCustomer(t *testing.T) {
 		"paid and still listed":    {inbox{Tasks: unpaid}, func(a, _ *request) { pay(a) }, "a paid customer is listed as unpaid"},
 		"listed":                   {inbox{Tasks: unpaid}, func(_, _ *request) {}, ""},
 		"closed":                   {inbox{}, func(_, b *request) { b.closed = true }, ""},
+		"closing lifted":           {inbox{}, func(a, _ *request) { a.closed, a.lifted = true, true }, "an unpaid customer is on no list"},
 		"only under review":        {inbox{Tasks: []task{{Payout: "B", Kind: "review"}}}, func(_, _ *request) {}, "an unpaid customer is on no list"},
 		"only the first decided":   {inbox{}, func(a, _ *request) { a.declined = true }, "an unpaid customer is on no list"},
 		"ended before the upgrade": {inbox{}, func(a, b *request) { a.early, b.early = true, true }, "an unpaid customer is on no list"},

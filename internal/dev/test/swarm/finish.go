@@ -72,7 +72,7 @@ func (w *world) endFaults() {
 func (r *request) strand() {
 	r.stranded = true
 	for _, b := range r.order.shop.banks() {
-		b.update(func() { b.ignored = append(b.ignored, r.amount) })
+		b.update(func() { b.ignored = append(b.ignored, r.No) })
 	}
 }
 
@@ -151,7 +151,7 @@ func (w *world) checkConsumers(r *request) {
 		paid = 1
 	}
 	for _, c := range w.consumers() {
-		if n := c.payments(r.amount); n < paid {
+		if n := c.payments(r); n < paid {
 			w.broke(consumersAgree, r, c.name+" misses a payment", "%s", r)
 		} else if n > paid {
 			w.broke(consumersAgree, r, c.name+" has a payment too many", "%s", r)
@@ -170,7 +170,8 @@ func (w *world) newOrder(s *shop) *order {
 func (w *world) requestAndConfirm(r *request) {
 	w.post(r, byBackend)
 	w.observe()
-	if awaitsCode(r) && within(hangTimeout, func() bool { return w.received(r) != "" }) {
+	hasCode := func() bool { return !w.live || w.received(r) != "" } // the sandbox shows its codes instead of sending them
+	if awaitsCode(r) && within(hangTimeout, hasCode) {
 		w.enter(w.readCode(r), r, byBackend)
 		w.observe()
 	}
@@ -185,7 +186,7 @@ func (w *world) payValidPayout(s *shop) {
 		w.giveUp("a valid payout is not paid", w.current.String())
 	}
 	for _, c := range w.consumers()[1:] {
-		if !within(hangTimeout, func() bool { return c.payments(r.amount) > 0 }) {
+		if !within(hangTimeout, func() bool { return c.payments(r) > 0 }) {
 			w.giveUp(c.name+" gets nothing", w.api(w.backend, s.route("GET", "/webhooks"), nil).body)
 		}
 	}

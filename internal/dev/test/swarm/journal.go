@@ -76,6 +76,7 @@ func (w *world) exportJournal(s *shop) string {
 
 var (
 	journalTransaction = regexp.MustCompile(`(?m)^(\d{4}-\d\d-\d\d) .*?(?:rail:(\w+).*)?\n((?: +.+\n)+)`)
+	journalPayout      = regexp.MustCompile(`\bP[0-9A-Z]+\b`)
 	journalLine        = regexp.MustCompile(`(?m)^ +(.+?)  +(\S+) CNY(?: = (\S+) CNY)?`)
 )
 
@@ -108,7 +109,7 @@ func (w *world) checkJournal(s *shop, journal string) {
 				continue
 			}
 			missing[p]--
-			w.checkBookingDay(p, transaction[1])
+			w.checkBookingDay(p, journalPayout.FindString(transaction[0]), transaction[1])
 		}
 	}
 	var differences []string
@@ -124,8 +125,8 @@ func (w *world) checkJournal(s *shop, journal string) {
 }
 
 // checkBookingDay requires a day between the bank's and that on which the feed showed the booking.
-func (w *world) checkBookingDay(p posting, day string) {
-	r := w.requestOf(max(p.amount, -p.amount))
+func (w *world) checkBookingDay(p posting, no, day string) {
+	r := w.requestOf(no, max(p.amount, -p.amount))
 	if p.account == topUpAccount || r == nil || len(r.payments) == 0 {
 		return
 	}

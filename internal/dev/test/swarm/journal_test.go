@@ -32,7 +32,7 @@ func TestJournalIsCompared(t *testing.T) {
 	} {
 		at := time.Date(2020, 3, 31, 17, 0, 0, 0, time.UTC)
 		s := &shop{id: "a", topUps: map[string]cents{"t": 50_00}}
-		r := &request{amount: 7_00, order: &order{shop: s}, seen: map[string]time.Time{typePaid: at}}
+		r := &request{amount: 7_00, numbers: []string{"P1"}, order: &order{shop: s}, seen: map[string]time.Time{typePaid: at}}
 		r.payments = []payment{{instruction: instruction{Amount: 7_00}, at: at, from: &bankAccount{bank: &bank{rail: "own"}}}}
 		w := &world{requests: []*request{r}, current: &entry{}}
 		w.checkJournal(s, strings.ReplaceAll(journal, c.right, c.wrong))

@@ -14,6 +14,8 @@ type limit struct {
 	counts bool   // payouts instead of money
 	reason string // the only one that it applies to, if any
 	shared func(a, b *request) bool
+	// byPromise: it counts each promise once, and no money that went to a stranger.
+	byPromise bool
 }
 
 const (
@@ -21,21 +23,35 @@ const (
 	duplicateRule = "DUPLICATE_SUSPECTED"
 )
 
-// limits are those of docs/reference/policy.md. Each customer has one order, and no amount is repeated.
+// limits are those of docs/reference/policy.md. Each customer has one order.
 var limits = []limit{
 	{key: "per_payout", rule: quotaRule, shared: func(a, b *request) bool { return false }},
 	{key: "daily_amount", rule: quotaRule, shared: sameAgentAndDay},
 	{key: "daily_count", rule: quotaRule, counts: true, shared: sameAgentAndDay},
 	{key: "monthly_amount", rule: quotaRule, shared: func(a, b *request) bool { return a.by.id == b.by.id && monthOf(a.at) == monthOf(b.at) }},
 	{key: "merchant_daily_amount", rule: "MERCHANT_LIMIT_EXCEEDED", shared: sameDay},
-	{key: "customer_daily_amount", rule: "CUSTOMER_LIMIT_EXCEEDED", shared: func(a, b *request) bool { return a.order == b.order && sameDay(a, b) }},
+	{key: "customer_daily_amount", rule: "CUSTOMER_LIMIT_EXCEEDED", byPromise: true, shared: func(a, b *request) bool { return a.order == b.order && sameDay(a, b) }},
 	{key: "duplicate_minutes", rule: duplicateRule, counts: true, shared: duplicates},
-	{key: "allowance_amount", reason: returnPostage, shared: func(a, b *request) bool { return a.order == b.order && a.reason == b.reason }},
+	{key: "allowance_amount", reason: returnPostage, byPromise: true, shared: func(a, b *request) bool { return a.order == b.order && a.reason == b.reason }},
 }
 
 func duplicates(a, b *request) bool {
 	replaces := a.original != nil && a.original == b.original
-	return a.order == b.order && a.reason == b.reason && !replaces && !a.additional && a.onTopOf == nil && a.followsUp == ""
+	inherits := a.linked && (a.original.isDeclared() || b.isDeclared() || b.original.isDeclared())
+	return a.order == b.order && a.reason == b.reason && !replaces && !a.isDeclared() && !inherits
+}
+
+// isDeclared reports whether a request named payouts that it does not repeat.
+func (r *request) isDeclared() bool { return r.additional || r.onTopOf != nil || r.followsUp != "" }
+
+// standsForPromise reports whether a limit on a customer or an order surely counts another request beside r:
+// it is of another promise, whose largest payout it is, and the newest of those.
+func (w *world) standsForPromise(other, r *request) bool {
+	outweighs := func(p *request) bool {
+		takesOver := p.amount > other.amount || p.amount == other.amount && !p.at.Before(other.at)
+		return p != other && p.reserved && !p.cameBack && takesOver
+	}
+	return other.original != r.original && !other.misdirected && !slices.ContainsFunc(w.attempts(other), outweighs)
 }
 
 func sameDay(a, b *request) bool         { return dayOf(a.at) == dayOf(b.at) }
@@ -43,10 +59,11 @@ func sameAgentAndDay(a, b *request) bool { return a.by.id == b.by.id && sameDay(
 
 // usage is a request's part in the limits. The feed gives the order of requests and endings.
 type usage struct {
-	at       time.Time // when the ledger accepted it
-	reserved bool
-	cameBack bool
-	exceeds  []excess
+	at          time.Time // when the ledger accepted it
+	reserved    bool
+	cameBack    bool
+	misdirected bool // a case found that it went to a stranger
+	exceeds     []excess
 }
 
 // excess is a limit that a request was over when the ledger accepted it.
@@ -86,7 +103,8 @@ func (w *world) excessesOf(r *request) (all []excess) {
 		allowed := w.allowance(l, r.by)
 		total := w.total(l, r, func(other *request) bool {
 			refilled := other.cameBack && l.rule != quotaRule
-			return other.reserved && !refilled && l.shared(r, other)
+			counted := !l.byPromise || w.standsForPromise(other, r)
+			return other.reserved && !refilled && counted && l.shared(r, other)
 		})
 		if allowed > 0 && total > allowed {
 			all = append(all, excess{l.key, total, allowed, slices.Contains(w.rulesOf(r.order.shop).Approvable, l.rule), w.maySelfApprove(r)})
@@ -200,12 +218,11 @@ func (w *world) tryLimit(l limit, agent *person) {
 		return
 	}
 	over := w.intend(agent, fitting.order, 5_00)
-	over.at, over.reason = fitting.at, "quality"
+	over.at, over.reason = fitting.at, fitting.reason
 	if l.rule == duplicateRule {
-		over.reason = fitting.reason
-	}
-	if l.reason != "" {
-		over.reason, over.onTopOf = l.reason, []string{fitting.No}
+		w.settle() // a promise that is not yet paid would stop it under name_unsettled too
+	} else {
+		over.onTopOf = []string{fitting.No}
 	}
 	w.setLimit(l, agent, w.total(l, over, func(other *request) bool { return other.reserved && !other.cameBack && l.shared(over, other) })-1)
 	w.requestAndConfirm(over)

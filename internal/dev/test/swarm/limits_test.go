@@ -13,6 +13,7 @@ func TestLimitsAreCounted(t *testing.T) {
 		value           any
 		hoursLater      time.Duration
 		firstEnds       string
+		replaces        bool
 		approved, found bool
 	}{
 		"at the quota":        {key: "daily_amount", value: exact},
@@ -27,6 +28,8 @@ func TestLimitsAreCounted(t *testing.T) {
 		"the next month":      {key: "monthly_amount", value: tight, hoursLater: 25},
 		"not approvable":      {key: "merchant_daily_amount", value: tight, approved: true, found: true},
 		"one customer":        {key: "customer_daily_amount", value: tight, found: true},
+		"one promise":         {key: "customer_daily_amount", value: tight, replaces: true},
+		"one promise's quota": {key: "daily_amount", value: tight, replaces: true, found: true},
 		"a late duplicate":    {key: "duplicate_minutes", value: 10, hoursLater: 72, found: true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -34,6 +37,10 @@ func TestLimitsAreCounted(t *testing.T) {
 			o := &order{shop: &shop{policy: &policy{keys: keys}}}
 			agent := &person{shop: o.shop, quota: keys}
 			first, second := &request{amount: 5_00, order: o, by: agent}, &request{amount: 6_00, order: o, by: agent}
+			first.original, second.original = first, second
+			if c.replaces {
+				second.original = first
+			}
 			w := &world{requests: []*request{first, second}, current: &entry{}}
 			at := time.Date(2020, 3, 30, 15, 0, 0, 0, time.UTC)
 			w.count(first, event{Type: typeRequested, Time: at})

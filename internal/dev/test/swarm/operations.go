@@ -273,7 +273,7 @@ func (w *world) startOldServer() {
 		return
 	}
 	o := &order{shop: s, no: "OLD", account: cardNumber(ordinaryAccount, 0)}
-	r := w.intend(s.owner, o, 50)
+	r := w.intend(s.owner, o, w.unusedAmount(50))
 	r.void, r.confirmed, r.accounts = "a server that was replaced", true, []string{o.account}
 	w.api(operator, s.route("PUT", "/orders/"+o.no), object{"total": cents(100_00).money(), "customer_account": o.customer(), "payee": payee(o.account)})
 	w.note("%s", w.api(operator, s.route("POST", "/payouts"), r.body(), "Amends-Actor", "owner"))

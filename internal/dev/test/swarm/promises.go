@@ -53,13 +53,16 @@ func (w *world) judgePayments() {
 		var lines []payment
 		b.update(func() { lines, b.judged = b.book[b.judged:], len(b.book) })
 		for _, p := range lines {
+			if w.requestOf(p.Reference, p.Amount) == nil && w.server.running() { // the bank may be ahead of the last reading
+				w.observe()
+			}
 			w.follow(p)
 		}
 	}
 }
 
 func (w *world) follow(p payment) {
-	r := w.requestOf(p.Amount)
+	r := w.requestOf(p.Reference, p.Amount)
 	if r == nil {
 		w.broke(authorized, nil, "paid without a request", "the bank got an order for %s as %s", p.Amount, p.Reference)
 		return

@@ -68,7 +68,7 @@ func (w *world) replaceRail() {
 	w.need(!slices.ContainsFunc(w.requests, func(r *request) bool {
 		return r.order.shop.bank == old && r.Claim == "claimed" && (waits(r) || underWay(r))
 	}))
-	waiting := w.intend(s.owner, w.newOrder(s), 26_00+cents(w.now()))
+	waiting := w.intend(s.owner, w.newOrder(s), 26_00)
 	w.post(waiting, byBackend)
 	w.observe()
 
@@ -87,7 +87,7 @@ func (w *world) replaceRail() {
 	if awaitsCode(waiting) && within(hangTimeout, func() bool { return w.received(waiting) != "" }) {
 		w.enter(w.readCode(waiting), waiting, byBackend)
 	}
-	refused := w.intend(s.owner, w.newOrder(s), 27_00+cents(w.now()))
+	refused := w.intend(s.owner, w.newOrder(s), 27_00)
 	w.requestAndConfirm(refused)
 	if refused.No != "" {
 		w.broke(authorized, refused, "a shop without an open rail may request", "its rail %s is closed", old.rail)
@@ -163,9 +163,10 @@ func (w *world) waitForBank() {
 func (w *world) payAtOnce() {
 	w.need(w.live)
 	s := w.someShop(isRunning)
-	r := w.intend(s.owner, pick(w.dice, s.orders...), 15_00+cents(w.now()))
+	r := w.intend(s.owner, pick(w.dice, s.orders...), 15_00)
 	r.typed = w.newAccount()
 	w.note("to %s", r.typed)
+	w.declareAdditional(r)
 	w.requestAndConfirm(r)
 }
 

@@ -9,10 +9,11 @@ import (
 	"time"
 )
 
-// request is one intention to pay. No two have the same amount, so the amount identifies it in the
-// bank's book and in events, without trusting the ledger's numbers.
+// request is one intention to pay.
 type request struct {
 	origin
+	tag                string   // identifies it: see identity.go
+	numbers            []string // that the ledger has given it, in any of its logs
 	amount             cents
 	order              *order
 	by                 *person
@@ -61,6 +62,9 @@ type progress struct {
 	contradicted    bool          // the bank paid it after failing it
 	declined        bool          // a person rejected it, as the ledger acknowledged
 	closed          bool          // a person decided that the customer will not be paid
+	lifted          bool          // an approver has overruled that since
+	reopens         []*request    // that were closed when the ledger accepted it as their replacement
+	linked          bool          // the ledger took it for a replacement
 }
 
 // record is the ledger's account of a payout. Actors choose their next step by it.
@@ -71,7 +75,7 @@ type record struct {
 	Entry               string
 }
 
-func (r *request) String() string { return "payout of " + r.amount.String() }
+func (r *request) String() string { return "payout of " + r.amount.String() + " (" + r.tag + ")" }
 
 func (r *request) route(method, suffix string) string {
 	return r.order.shop.route(method, "/payouts/"+r.No+suffix)
@@ -97,13 +101,6 @@ func (w *world) about(r *request) *request {
 	return r
 }
 
-func (w *world) requestOf(amount cents) *request {
-	if i := slices.IndexFunc(w.requests, func(r *request) bool { return r.amount == amount }); i >= 0 {
-		return w.requests[i]
-	}
-	return nil
-}
-
 // observe reads the records of the payouts that have changed. It names its position, so it does not
 // rely on the promise about reads.
 func (w *world) observe() {
@@ -113,12 +110,20 @@ func (w *world) observe() {
 		more = len(events) == 500
 		for _, e := range events {
 			w.position = fmt.Sprint(e.position())
-			no, _ := strings.CutPrefix(e.Subject, "payouts/")
-			if r := w.requestOf(e.Amount); r != nil && (e.Type == typeRequested || no == cmp.Or(changed[r], r.No)) {
-				r.seen[e.Type] = w.calendar.now()
-				w.count(r, e)
-				changed[r] = no
+			r := w.requestOf(e.payout(), e.Amount)
+			if e.Type == typeRequested {
+				r = w.identify(e)
 			}
+			if r == nil || e.Type != typeRequested && e.payout() != cmp.Or(changed[r], r.No) {
+				continue
+			}
+			if e.Type == typeRequested {
+				w.noteLink(r, e)
+				w.noteClosings(r)
+			}
+			r.seen[e.Type] = w.calendar.now()
+			w.count(r, e)
+			changed[r] = e.payout()
 		}
 	}
 	for _, r := range w.requests {
@@ -146,7 +151,7 @@ func (w *world) reread() {
 }
 
 // newRequest draws a request. Its amount is below or above the exemption, the review limit, an
-// order's share and the maximum.
+// order's share and the maximum. Many have the terms of an earlier request on their order.
 func (w *world) newRequest(by *person) *request {
 	size := pick[cents](w.dice, 1_00, 1_00, 10_00, 10_00, 30_00, 30_00, 45_00, 90_00, 210_00)
 	orders := by.shop.orders
@@ -154,9 +159,15 @@ func (w *world) newRequest(by *person) *request {
 	if regular {
 		orders = orders[:1]
 	}
-	r := w.intend(by, pick(w.dice, orders...), size+cents(w.now()))
+	r := w.intend(by, pick(w.dice, orders...), size)
 	if regular {
 		r.reason = "quality"
+	}
+	earlier := w.acceptedOn(r.order)
+	if len(earlier) > 0 && w.chance(50) {
+		twin := pick(w.dice, earlier...)
+		r.amount, r.reason = twin.amount, twin.reason
+		w.note("with the terms of the %s", twin)
 	}
 	if !by.automated && (w.chance(5) || r.order.account == "" && by.shop.policy.keys["payee_source"] == "typed") {
 		r.typed = w.newAccount()
@@ -166,11 +177,9 @@ func (w *world) newRequest(by *person) *request {
 }
 
 func (w *world) intend(by *person, o *order, amount cents) *request {
-	for w.requestOf(amount) != nil {
-		amount++
-	}
+	tag := fmt.Sprint("ticket-", len(w.requests)+1)
 	r := &request{
-		origin: w.now(), amount: amount, order: o, by: by, key: fmt.Sprint("ticket-", int64(amount)),
+		origin: w.now(), amount: amount, order: o, by: by, tag: tag, key: tag,
 		reason:   pick(w.dice, "shipping", "quality", "price_difference", "other"),
 		intended: w.calendar.now(), seen: map[string]time.Time{}, early: w.onRelease(),
 	}
@@ -181,7 +190,7 @@ func (w *world) intend(by *person, o *order, amount cents) *request {
 }
 
 func (r *request) body() object {
-	body := object{"order_no": r.order.no, "money": r.amount.money(), "reason": r.reason}
+	body := object{"order_no": r.order.no, "money": r.amount.money(), "reason": r.reason, "internal_note": r.tag}
 	if r.typed != "" {
 		body["payee"] = payee(r.typed)
 	}
@@ -232,12 +241,15 @@ func (w *world) request(c channel) {
 		w.fillIn(r, w.payPage(r))
 		w.submit(r, r.send)
 	case byCLI:
-		args := []string{"request", "--order", r.order.no, "--amount", r.amount.String(), "--reason", r.reason, "--idempotency-key", r.key}
+		args := []string{"request", "--order", r.order.no, "--amount", r.amount.String(), "--reason", r.reason, "--idempotency-key", r.key, "--internal-note", r.tag}
 		if r.typed != "" {
 			args = append(args, "--payee", payee(r.typed))
 		}
 		w.submit(r, func() { w.cliAs(r.by, r, args...) })
 	default:
+		if !w.onRelease() && !r.by.automated && w.chance(60) {
+			w.declareAdditional(r)
+		}
 		w.post(r, c)
 	}
 }
@@ -257,7 +269,7 @@ func (w *world) fillIn(r *request, form *page) {
 	if r.order.state == "cancelled" && form.offers("ask") {
 		w.broke(pagesOpen, nil, "Pay offers its form for a cancelled order", "order %s", r.order.no)
 	}
-	fields := []string{"amount", r.amount.String(), "reason", r.reason}
+	fields := []string{"amount", r.amount.String(), "reason", r.reason, "internal_note", r.tag}
 	if r.typed != "" {
 		fields = append(fields, "payee_kind", "bank", "payee", r.typed, "payee_name", holder)
 	}
@@ -291,7 +303,7 @@ func (w *world) requestInPanel() {
 func (w *world) requestByMCP() {
 	r := w.newRequest(choose(w, w.staff, func(p *person) bool { return p.pays() && p.automated }))
 	message := object{"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": object{"name": "request_payout", "arguments": object{
-		"customer": r.order.customer(), "order_no": r.order.no, "amount": r.amount.String(), "reason": r.reason, "ticket": r.key,
+		"customer": r.order.customer(), "order_no": r.order.no, "amount": r.amount.String(), "reason": r.reason, "ticket": r.tag,
 	}}}
 	w.submit(r, func() {
 		w.note("%s", w.api(r.by, r.order.shop.route("POST", "/mcp"), message, "Accept", "application/json, text/event-stream"))
@@ -325,7 +337,7 @@ func (w *world) retry() {
 func (w *world) reuseKey() {
 	old := w.forgotten()
 	r := w.newRequest(old.by)
-	r.key = old.key
+	r.key, r.amount = old.key, w.unusedAmount(r.amount) // the same terms would make it a retry
 	w.note("under the key of the %s", old)
 	w.post(r, byAPI)
 }

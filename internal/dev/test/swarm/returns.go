@@ -11,13 +11,9 @@ func (w *world) repayPostage() {
 		o.state = "paid" // refunded before it was shipped, so there is nothing to repay
 	}
 	w.sendOrders(o)
-	r := w.intend(by, o, pick[cents](w.dice, 8_00, 14_00, 24_00)+cents(w.now()))
+	r := w.intend(by, o, pick[cents](w.dice, 8_00, 14_00, 24_00))
 	r.reason = returnPostage
-	for _, earlier := range w.requests {
-		if earlier.order == o && earlier.No != "" {
-			r.onTopOf = append(r.onTopOf, earlier.No)
-		}
-	}
+	w.declareAdditional(r)
 	w.requestAndConfirm(r)
 }
 

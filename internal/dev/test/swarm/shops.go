@@ -160,6 +160,9 @@ func (w *world) adoptPolicy(name string) *policy {
 		for _, key := range slices.Sorted(maps.Keys(policyChoices)) {
 			w.drawKey(p, key)
 		}
+		if p.keys[unsettledKey] != nil && w.chance(50) { // the templates of earlier releases lack it
+			p.keys[unsettledKey] = nil
+		}
 	}
 	w.publish(p)
 	return p

@@ -106,6 +106,10 @@ func (w *world) approve(via channel) {
 	r := w.payout(awaitsApproval)
 	if p := w.colleague(r); w.act(p, via, r, "approve", "") {
 		r.approvers, r.approvedEarlier = append(r.approvers, p), r.approvedEarlier || w.onRelease()
+		for _, closed := range r.reopens {
+			closed.lifted = true
+		}
+		r.reopens = nil
 		if r.Claim == "claimed" {
 			r.claimApprovedOn = r.order.facts()
 		}

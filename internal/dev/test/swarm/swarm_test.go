@@ -126,3 +126,24 @@ func wantFinding(t *testing.T, w *world, kind string) {
 		t.Errorf("found %q, want %q", got, kind)
 	}
 }
+
+// Requests with the same terms are told apart, and a second number does not hide a second payment.
+func TestRepeatedAmountsAreToldApart(t *testing.T) {
+	for kind, tags := range map[string][]string{"": {"a", "b"}, "paid twice": {"a", "a"}, "paid without a request": {"a", "c"}} {
+		o := &order{shop: &shop{topUps: map[string]cents{"first": 10_00}}}
+		w := &world{current: &entry{}}
+		for _, tag := range []string{"a", "b", "unsent"} {
+			r := &request{tag: tag, amount: 5_00, order: o, typed: "62"}
+			r.confirmed = true
+			w.requests = append(w.requests, r)
+		}
+		for i, tag := range tags {
+			no := fmt.Sprint("P", i)
+			w.identify(event{Subject: "payouts/" + no, External: tag, Amount: 5_00})
+			p := decode[payment](w, `{"state":"paid","amount":"5.00","payee":{"account":"62"}}`)
+			p.Reference, p.from = no+"R2", &bankAccount{}
+			w.follow(p)
+		}
+		wantFinding(t, w, kind)
+	}
+}

@@ -22,7 +22,7 @@ func (w *world) failedPayout(s *shop, reason string) *request {
 
 // replaceWithNewAccount pays a promise again, to an account that the requester names.
 func (w *world) replaceWithNewAccount(old *request, reason string) *request {
-	r := w.intend(old.by, old.order, old.amount+3_00)
+	r := w.intend(old.by, old.order, old.amount+pick[cents](w.dice, 0, 3_00))
 	r.original, r.replaces, r.reason, r.typed = old, old.No, reason, w.newAccount()
 	w.requestAndConfirm(r)
 	return r
@@ -34,7 +34,7 @@ func (w *world) repayUndeclared() {
 	if old == nil {
 		return
 	}
-	r := w.intend(old.by, old.order, old.amount+1_00)
+	r := w.intend(old.by, old.order, old.amount+pick[cents](w.dice, 0, 1_00))
 	r.original, r.reason, r.undeclared = old, "other", true
 	w.requestAndConfirm(r)
 	w.replaceWithNewAccount(old, old.reason)

@@ -15,7 +15,7 @@ func (w *world) repayWhileWaiting() {
 	if !awaitsCode(old) || !within(hangTimeout, func() bool { return w.received(old) != "" }) {
 		return
 	}
-	r := w.intend(s.owner, o, old.amount+1_00)
+	r := w.intend(s.owner, o, old.amount+pick[cents](w.dice, 0, 1_00))
 	r.original, r.reason, r.undeclared, r.typed = old, "other", true, w.newAccount()
 	w.requestAndConfirm(r)
 	w.enter(w.readCode(old), old, byBackend)
