@@ -55,6 +55,8 @@ channels:
         $ref: '#/components/messages/io.amends.CustomerMarked.v1'
       io.amends.CustomerUnmarked.v1:
         $ref: '#/components/messages/io.amends.CustomerUnmarked.v1'
+      io.amends.DeliveryChanged.v1:
+        $ref: '#/components/messages/io.amends.DeliveryChanged.v1'
       io.amends.DisputeJoined.v1:
         $ref: '#/components/messages/io.amends.DisputeJoined.v1'
       io.amends.DisputeOpened.v1:
@@ -294,6 +296,8 @@ channels:
         $ref: '#/components/messages/io.amends.CustomerMarked.v1'
       io.amends.CustomerUnmarked.v1:
         $ref: '#/components/messages/io.amends.CustomerUnmarked.v1'
+      io.amends.DeliveryChanged.v1:
+        $ref: '#/components/messages/io.amends.DeliveryChanged.v1'
       io.amends.DisputeJoined.v1:
         $ref: '#/components/messages/io.amends.DisputeJoined.v1'
       io.amends.DisputeOpened.v1:
@@ -985,7 +989,7 @@ components:
             $ref: schemas/events/CommandRefused.v1.json
     io.amends.CustomerMarked.v1:
       name: CustomerMarked
-      summary: CustomerMarked records that each payout to a customer needs approval, including those that are not yet authorized. It also holds if the customer is erased and orders again.
+      summary: CustomerMarked records that each payout to a customer needs approval, including those that are not yet authorized. It also holds if the customer is erased and orders again. A repeated one adds an order.
       payload:
         type: object
         required:
@@ -1037,6 +1041,33 @@ components:
             const: urn:amends:event:CustomerUnmarked:v1
           data:
             $ref: schemas/events/CustomerUnmarked.v1.json
+    io.amends.DeliveryChanged.v1:
+      name: DeliveryChanged
+      summary: DeliveryChanged records news about a payout's money that changes neither its state nor the wallet. The customer of a paid payout is then unpaid.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.DeliveryChanged.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:DeliveryChanged:v1
+          data:
+            $ref: schemas/events/DeliveryChanged.v1.json
     io.amends.DisputeJoined.v1:
       name: DisputeJoined
       summary: DisputeJoined records a further complaint in an open case. If the merchant had opened the case and the complaint is somebody else's, the merchant can no longer resolve it.
@@ -3442,7 +3473,7 @@ components:
             $ref: schemas/events/TransferRetried.v1.json
     io.amends.UnpaidClosed.v1:
       name: UnpaidClosed
-      summary: UnpaidClosed records that a payout's customer no longer counts as unpaid. Either a person decided so, or another payout of its chain has taken its place.
+      summary: UnpaidClosed records that a payout's customer no longer counts as unpaid. Either a person decided so, or another payout of its promise has taken its place.
       payload:
         type: object
         required:

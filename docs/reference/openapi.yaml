@@ -2827,6 +2827,45 @@ components:
           maxLength: 800
           type: string
       type: object
+    DeliveryChangedData:
+      additionalProperties: true
+      properties:
+        delivery:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - money
+      type: object
+    DeliveryChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DeliveryChangedData"
+        type:
+          enum:
+            - DeliveryChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DeliveryChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DeliveryChangedData"
+        type:
+          enum:
+            - io.amends.DeliveryChanged.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Detection:
       additionalProperties: false
       properties:
@@ -3763,6 +3802,7 @@ components:
           CommandRefused: "#/components/schemas/CommandRefusedEvent"
           CustomerMarked: "#/components/schemas/CustomerMarkedEvent"
           CustomerUnmarked: "#/components/schemas/CustomerUnmarkedEvent"
+          DeliveryChanged: "#/components/schemas/DeliveryChangedEvent"
           DisputeJoined: "#/components/schemas/DisputeJoinedEvent"
           DisputeOpened: "#/components/schemas/DisputeOpenedEvent"
           DisputeReminded: "#/components/schemas/DisputeRemindedEvent"
@@ -3881,6 +3921,7 @@ components:
         - $ref: "#/components/schemas/CommandRefusedEvent"
         - $ref: "#/components/schemas/CustomerMarkedEvent"
         - $ref: "#/components/schemas/CustomerUnmarkedEvent"
+        - $ref: "#/components/schemas/DeliveryChangedEvent"
         - $ref: "#/components/schemas/DisputeJoinedEvent"
         - $ref: "#/components/schemas/DisputeOpenedEvent"
         - $ref: "#/components/schemas/DisputeRemindedEvent"
@@ -5534,6 +5575,8 @@ components:
           type: string
         self_after_sales:
           type: boolean
+        wallet_closed:
+          type: boolean
         wallet_open:
           type: boolean
         zone:
@@ -5603,7 +5646,7 @@ components:
           description: Whether the merchant handles its own after-sales service
           type: boolean
         wallet_open:
-          description: Whether the merchant's enterprise wallet is open
+          description: Whether the merchant's enterprise wallet is open. The built-in policy stops payouts only if it is given as false, or is left out after it has been given
           type: boolean
         zone:
           description: IANA time zone that defines the merchant's days and months
@@ -5645,6 +5688,8 @@ components:
         policy:
           type: string
         self_after_sales:
+          type: boolean
+        wallet_closed:
           type: boolean
         wallet_open:
           type: boolean
@@ -6837,6 +6882,9 @@ components:
         livemode:
           description: Whether the payout moves real money; false in the sandbox
           type: boolean
+        maybe_paid_back:
+          description: Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval. Returned only by get-payout
+          type: boolean
         merchant:
           type: string
         misdirected:
@@ -7299,6 +7347,11 @@ components:
         payee_doubtful:
           description: Whether the order's account fails its check digit or looks rounded. It is paid nevertheless
           type: boolean
+        unsettled:
+          description: One payout number for each promise of the purchase that is not plainly paid. A request should name each in replaces or additional_to. The policy key name_unsettled requires that, unless the promise is plainly unpaid
+          items:
+            type: string
+          type: array
       required:
         - obstacles
         - amounts
@@ -7540,6 +7593,10 @@ components:
           type: string
         session:
           type: string
+        uncounted:
+          items:
+            type: string
+          type: array
       required:
         - payout_no
         - money
@@ -7896,6 +7953,10 @@ components:
           type: string
         session:
           type: string
+        uncounted:
+          items:
+            type: string
+          type: array
       required:
         - payout_no
         - money
@@ -7940,6 +8001,8 @@ components:
           type: string
         code:
           type: string
+        confirmed:
+          type: boolean
         entry:
           type: string
         evidence:
@@ -8865,6 +8928,9 @@ components:
         claim_links_to_staff:
           description: "If true, owners and agents can copy a payout's claim link. Each access is recorded, and payee_not_on_order applies to the account that claims with it: with require_approval, a link that an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it."
           type: boolean
+        closed_wallet_stops:
+          description: Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets a profile leave that out.
+          type: boolean
         code_before_approval:
           description: Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.
           type: boolean
@@ -8934,6 +9000,9 @@ components:
         name:
           description: The name in the path. Required in YAML
           type: string
+        name_unsettled:
+          description: A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.
+          type: boolean
         order_count_max:
           description: Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
           format: int64
@@ -12369,6 +12438,9 @@ components:
           description: The rail's code for a failure or return
           maxLength: 128
           type: string
+        confirmed:
+          description: Whether an account statement calls this credit a return. Otherwise, and without a code, the customer may have sent it, so paying again needs an approval
+          type: boolean
         money:
           $ref: "#/components/schemas/Money"
         outcome:
@@ -13107,6 +13179,9 @@ components:
         claim_links_to_staff:
           description: "If true, owners and agents can copy a payout's claim link. Each access is recorded, and payee_not_on_order applies to the account that claims with it: with require_approval, a link that an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it."
           type: boolean
+        closed_wallet_stops:
+          description: Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets a profile leave that out.
+          type: boolean
         code_before_approval:
           description: Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.
           type: boolean
@@ -13170,6 +13245,9 @@ components:
         merchant_daily_amount:
           $ref: "#/components/schemas/StoredMoney"
           description: Maximum total of a merchant's payouts per day in its time zone.
+        name_unsettled:
+          description: A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.
+          type: boolean
         order_count_max:
           description: Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
           format: int64
@@ -14704,6 +14782,7 @@ components:
           io.amends.CommandRefused.v1: "#/components/schemas/CommandRefusedWebhook"
           io.amends.CustomerMarked.v1: "#/components/schemas/CustomerMarkedWebhook"
           io.amends.CustomerUnmarked.v1: "#/components/schemas/CustomerUnmarkedWebhook"
+          io.amends.DeliveryChanged.v1: "#/components/schemas/DeliveryChangedWebhook"
           io.amends.DisputeJoined.v1: "#/components/schemas/DisputeJoinedWebhook"
           io.amends.DisputeOpened.v1: "#/components/schemas/DisputeOpenedWebhook"
           io.amends.DisputeReminded.v1: "#/components/schemas/DisputeRemindedWebhook"
@@ -14823,6 +14902,7 @@ components:
         - $ref: "#/components/schemas/CommandRefusedWebhook"
         - $ref: "#/components/schemas/CustomerMarkedWebhook"
         - $ref: "#/components/schemas/CustomerUnmarkedWebhook"
+        - $ref: "#/components/schemas/DeliveryChangedWebhook"
         - $ref: "#/components/schemas/DisputeJoinedWebhook"
         - $ref: "#/components/schemas/DisputeOpenedWebhook"
         - $ref: "#/components/schemas/DisputeRemindedWebhook"
@@ -19674,6 +19754,14 @@ paths:
           name: earlier_payout_no
           schema:
             description: Disputed payout that the request would follow up
+            maxLength: 64
+            type: string
+        - description: Payout that the request would replace
+          explode: false
+          in: query
+          name: replaces
+          schema:
+            description: Payout that the request would replace
             maxLength: 64
             type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"

@@ -45,6 +45,10 @@ self_after_sales_required: true
 # Why: payouts are paid from it.
 wallet_required: true
 
+# Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets
+# a profile leave that out.
+# closed_wallet_stops: true
+
 # The version of the agreement that the owner must have accepted. A new version stops payouts until
 # the owner accepts it.
 # Why: every merchant accepts an agreement before using the service.
@@ -147,6 +151,11 @@ approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 # A number of minutes, 1 to 1440.
 # Why: paying a customer twice is a common error.
 duplicate_minutes: 10
+
+# A request must name each payout of its order that is under way, in doubt or closed, in replaces or
+# in additional_to.
+# Why: a second request for a slow transfer would pay the customer twice.
+name_unsettled: true
 
 # Maximum total of a merchant's payouts per day in its time zone.
 # Why: QQ wallet pays 50,000 a day.

@@ -41,7 +41,7 @@ func TestRules(t *testing.T) {
 	if diff := cmp.Diff(domain.Rules(), codes); diff != "" {
 		t.Errorf("(-domain.Rules +read):\n%s", diff)
 	}
-	if request != 36 || d.Rules[35].Code != string(domain.RulePersonRequired) {
+	if request != 37 || d.Rules[36].Code != string(domain.RulePersonRequired) {
 		t.Errorf("%d rules of RequestPayout, the last is %s", request, d.Rules[request-1].Code)
 	}
 }
@@ -72,6 +72,7 @@ func TestFailures(t *testing.T) {
 			{Name: "lost_payout", Earlier: true},
 			{Name: "order_and_reason", Earlier: true},
 			{Name: "paid_meanwhile", Earlier: true},
+			{Name: "unsettled", Earlier: true},
 		},
 		"SMS_RESEND_TOO_SOON": {{Name: "sms_resend_seconds", Resets: true}},
 		"ORDER_WINDOW_CLOSED": {{Limit: true, Used: true, Unit: "days"}},

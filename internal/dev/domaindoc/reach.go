@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // reach is what a function can make, by itself and by what it calls.
@@ -36,8 +37,8 @@ func (d *Domain) readReach() error {
 		if err := d.source.follow(d.source.method(c.Name, "decide"), events, &r, map[ast.Node]bool{}); err != nil {
 			return err
 		}
-		if slices.ContainsFunc(chainOutcomes, func(e string) bool { return r.events[e] }) {
-			if err := d.source.follow(d.source.function("settleChains"), events, &r, map[ast.Node]bool{}); err != nil {
+		if slices.ContainsFunc(settledEvents, func(e string) bool { return r.events[e] }) {
+			if err := d.source.follow(d.source.function("settle"), events, &r, map[ast.Node]bool{}); err != nil {
 				return err
 			}
 		}
@@ -69,11 +70,12 @@ func (d *Domain) readReach() error {
 	return nil
 }
 
-// chainOutcomes are the events after which Decide settles the payout's chain of replacements.
-var chainOutcomes = []string{
-	domain.TypeName(domain.PayoutPaid{}), domain.TypeName(domain.PayoutFailed{}), domain.TypeName(domain.PayoutReturned{}),
-	domain.TypeName(domain.ReturnReversed{}), domain.TypeName(domain.PayoutExpired{}), domain.TypeName(domain.TransferRejected{}),
-}
+// settledEvents are the events after which Decide may find consequences for the payout's promise.
+var settledEvents = eventtypes.Of(
+	domain.PayoutReplaced{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutReturned{}, domain.ReturnReversed{},
+	domain.PayoutExpired{}, domain.PayoutRejected{}, domain.PayoutCancelled{}, domain.TransferRejected{}, domain.UnpaidClosed{},
+	domain.DisputeResolved{}, domain.BreakOpened{}, domain.WalletDebited{},
+)
 
 // function finds a function or method whose name is unique.
 func (s *source) function(name string) ast.Node {

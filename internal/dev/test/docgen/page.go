@@ -140,6 +140,8 @@ func typeWords(typ string) string {
 		return "`account` or `receipt`"
 	case "AccountChoice":
 		return "`confirmed` or `repeated`"
+	case "Delivery":
+		return "`misdirected` or `credited`"
 	case "ReminderKind":
 		return "`approval`, `claim`, `confirmation` or `provider`"
 	case "Policy":

@@ -33,9 +33,9 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 	})
 	p.heading(2, "The built-in policy")
 	p.paragraph("A merchant that is registered without a policy gets `builtin-CURRENCY`, such as `builtin-CNY`. It has the defaults below, " +
-		"with agreement 1.1 and without the rules under Eligibility. Here, in the template, in the console's set-up and in suggested quotas, maximums are 10, 100 or 1,000 times " +
+		"with agreement 1.1, without `name_unsettled`, and with `closed_wallet_stops` as its only rule under Eligibility. Here, in the template, in the console's set-up and in suggested quotas, maximums are 10, 100 or 1,000 times " +
 		"as high in currencies with small units, such as JPY, KRW and VND, and otherwise not converted: review them. " +
-		"If 0.5.0 or earlier has published `builtin-CNY` and nobody has changed it, its merchants keep it and new ones get `builtin-CNY-2`. It is published at its first use, and also as `standard` " +
+		"If an earlier release has published `builtin-CNY` and nobody has changed it, its merchants keep it and new ones get the next free name: `builtin-CNY-2`, then `builtin-CNY-3`. It is published at its first use, and also as `standard` " +
 		"if that name is unpublished when its first merchant opens the service. To change it, edit the output of `amends policy show builtin-CNY` and publish all of it, " +
 		"because a new version replaces every rule. " +
 		"`PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")

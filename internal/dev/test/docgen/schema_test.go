@@ -214,6 +214,9 @@ func fill(v reflect.Value) {
 	case reflect.TypeOf(domain.AccountChoice("")):
 		v.SetString(string(domain.AccountConfirmed))
 		return
+	case reflect.TypeOf(domain.Delivery("")):
+		v.SetString(string(domain.DeliveryCredited))
+		return
 	case reflect.TypeOf(domain.ReminderKind("")):
 		v.SetString(string(domain.RemindClaim))
 		return

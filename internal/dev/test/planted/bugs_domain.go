@@ -48,7 +48,7 @@ var domainBugs = []bug{
 	{
 		name: "a replacement is accepted beside one that is waiting",
 		dir:  "audit/evidence", test: "TestRandomChains", says: "of its chain is waiting",
-		edits: []edit{{"domain/replacement.go", "case other.isAhead():", "case false:"}},
+		edits: []edit{{"domain/promise_rules.go", "\t\t\tr.fail(forbidden(\"waiting\", other.No))\n", ""}},
 	},
 	{
 		name: "a program's key holder approves under another role",
