@@ -218,8 +218,12 @@ func (l *Ledger) foldEvent(f *folder, st *state, rec *eventstore.Recorded) (err 
 		st.born = rec.Position
 	}
 	st.change(e, rec.ID, rec.RecordedAt)
-	if st.m.Marked() >= min(keepFolding, max(l.o.SnapshotEvery, l.o.IdleRecords)) {
-		return l.keep(st)
+	if st.m.Marked() < min(keepFolding, max(l.o.SnapshotEvery, l.o.IdleRecords)) {
+		return nil
+	}
+	// Another loop can fill the snapshot store after keep has found room. The next fold sees that, and goes on without.
+	if err := l.keep(st); err != nil {
+		return fmt.Errorf("%w: %w", ErrBusy, err)
 	}
 	return nil
 }

@@ -32,6 +32,8 @@ type harness struct {
 
 	every     int // events behind a snapshot; 0: the default
 	snapBytes int // of snapshots in memory; the same
+
+	generations func() uint64 // of snapshots; nil: random
 }
 
 func newHarness(t *testing.T) *harness {
@@ -55,7 +57,10 @@ func (h *harness) open() {
 	if h.keys, err = keyindex.Open(keyindex.Options{FS: h.fs, Dir: "/keys"}); err != nil {
 		h.t.Fatal(err)
 	}
-	if h.snaps, err = snapshot.Open(snapshot.Options{FS: h.fs, Dir: "/snapshots", Shape: domain.Shape(), MemBytes: h.snapBytes, Inline: h.snapBytes > 0}); err != nil {
+	h.snaps, err = snapshot.Open(snapshot.Options{
+		FS: h.fs, Dir: "/snapshots", Shape: domain.Shape(), MemBytes: h.snapBytes, Inline: h.snapBytes > 0, Random: h.generations,
+	})
+	if err != nil {
 		h.t.Fatal(err)
 	}
 	h.Ledger, err = Open(ctx, Options{

@@ -76,6 +76,42 @@ func TestRecordIsDamagedUnderWay(t *testing.T) {
 	tr.check("at the end")
 }
 
+func TestFoldThatLosesItsRoomForASnapshotCanBeRetried(t *testing.T) {
+	tr := newTraffic(t, 3)
+	tr.give(200)
+	var fill func()
+	tr.generations = func() uint64 { // a fold draws one between finding room and using it
+		if fill != nil {
+			fill()
+		}
+		return rand.Uint64() | 1
+	}
+	tr.reopen()
+	defer tr.shut()
+	stream := domain.MerchantStream("c")
+	if err := tr.snaps.Drop(stream); err != nil {
+		t.Fatal(err)
+	}
+	fill = func() {
+		tr.fs.Inject(func(op vfs.Op) error {
+			if op.Kind == vfs.OpCreate {
+				return errors.New("the disk is slow")
+			}
+			return nil
+		})
+		if err := tr.snaps.Put("other", snapshot.Snapshot{Generation: 1, Core: make([]byte, 8*tr.snapBytes)}, nil); err != nil {
+			t.Error(err)
+		}
+	}
+	defer tr.fs.Inject(func(vfs.Op) error { return nil })
+	if _, err := tr.fold(t.Context(), stream); !errors.Is(err, ErrBusy) {
+		t.Errorf("the first fold returned %v, want ErrBusy", err)
+	}
+	if _, err := tr.fold(t.Context(), stream); err != nil {
+		t.Errorf("the second fold returned %v", err)
+	}
+}
+
 // A snapshot of another log, or of one that was longer, names an event that this
 // log does not have.
 func TestForeignSnapshotsAreNotUsed(t *testing.T) {
