@@ -15,6 +15,11 @@ import (
 // noteEnd remembers a surviving event by which a payout ended with its customer unpaid.
 func (r *run) noteEnd(no string, money domain.Money, revision int64) {
 	r.failed[no] = money
+	r.noteListed(no, revision)
+}
+
+// noteListed remembers a surviving event that made a payout's customer unpaid.
+func (r *run) noteListed(no string, revision int64) {
 	r.endedAt[no] = max(r.endedAt[no], revision)
 }
 

@@ -21,6 +21,9 @@ const noReference = "-"
 func (r *run) repeatEvents(ctx context.Context) error {
 	others := map[string]int{}
 	for _, e := range r.lost {
+		if r.belongsToCase(e) {
+			continue
+		}
 		m, key := r.o.Ledger.Merchant(e.merchant), client.WithKey("recover:"+e.id)
 		action := Action{Merchant: e.merchant}
 		var send func() (client.Answer[types.Changed], error)

@@ -85,8 +85,9 @@ type run struct {
 	uploadedFirst offsite.Guarantee // of the restored log
 
 	failed   map[string]domain.Money // payouts that ended unpaid according to surviving events, until they are reported
-	endedAt  map[string]int64        // the revision of the last such event
+	endedAt  map[string]int64        // the revision of the last surviving event that listed its customer
 	replaces map[string]string       // the payout that each surviving request replaced
+	repaid   map[caseID]bool         // cases whose surviving outcome has a recovered amount
 
 	maybeSent map[string]string // the merchant of each payout that --payouts lists or a surviving event submits
 
@@ -98,13 +99,13 @@ type run struct {
 func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err error) {
 	r := &run{
 		o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{},
-		failed: map[string]domain.Money{}, endedAt: map[string]int64{}, replaces: map[string]string{},
+		failed: map[string]domain.Money{}, endedAt: map[string]int64{}, replaces: map[string]string{}, repaid: map[caseID]bool{},
 	}
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
-		r.repeatCancellations, r.voidPayouts, r.closeAfterOutcomes, r.voidAccess, r.review, r.saveProgress, r.resume,
+		r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.voidAccess, r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

@@ -41,6 +41,8 @@ const (
 	actionBreak         = "open_break"
 	actionCancelled     = "cancel"
 	actionClosed        = "close"
+	actionDisputed      = "open_dispute"
+	actionResolved      = "resolve_dispute"
 	actionLinkRevoked   = "revoke_link"
 	actionCredited      = "credit"
 	actionDebited       = "debit"
@@ -81,7 +83,8 @@ var unknowable = []string{
 	"top-ups, debits and reversals: compare your bank account and enter them again with their original references or idempotency keys",
 	"erasures, removed agents, changed permissions, phones and quotas: repeat those that --events did not cover",
 	"withdrawn statements and reversed returns: repeat them, or a customer who was paid is listed as unpaid",
-	"orders, refunds, disputes, new merchants, policies, logins, webhook endpoints and second factors",
+	"disputes and money that was paid back: repeat those that --events did not cover",
+	"orders, refunds, new merchants, policies, logins, webhook endpoints and second factors",
 	"tokens issued before the restore are invalid: issue new ones with amends token issue",
 }
 

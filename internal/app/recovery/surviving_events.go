@@ -250,7 +250,17 @@ func (r *run) survived(e exportedEvent) error {
 	case domain.PayoutCancelled:
 		r.noteCancellation(lost, event)
 		return nil
-	case domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeResolved:
+	case domain.DisputeResolved:
+		r.repaid[caseID{merchant, event.Dispute}] = event.Recovered != nil
+		if event.StillUnpaid {
+			r.noteListed(event.Payout, e.Revision)
+		}
+	case domain.DeliveryChanged:
+		if event.LeavesUnpaid() {
+			r.noteListed(event.Payout, e.Revision)
+		}
+		return nil
+	case domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied:
 	case domain.CommandRefused, domain.NothingChanged, domain.PolicyAdopted, domain.StatementSealed, domain.TimeCorrected:
 		return nil
 	case domain.ReturnReversed: // listed, because the payout counts as returned again
