@@ -242,8 +242,8 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		}
 	case domain.DeliveryChanged:
 		m := b.member(c, s.silent(), v.Payout)
-		m.inDoubt = false
-		if v.Delivery != "" {
+		m.inDoubt = v.Delivery == domain.DeliveryUnconfirmed
+		if v.Delivery != "" && !m.inDoubt {
 			m.miss(true)
 		}
 	case domain.UnpaidClosed:

@@ -7,7 +7,7 @@ type Delivery string
 
 // What can be known about the money of a payout that has ended.
 const (
-	// DeliveryUnconfirmed: a person ended the payout, and its provider may still pay it or have paid it.
+	// DeliveryUnconfirmed: the payout ended without its provider's word, who may still pay it or have paid it.
 	DeliveryUnconfirmed Delivery = "unconfirmed"
 	// DeliveryCredited: its amount came back, and it is unclear whether the customer is still owed it.
 	DeliveryCredited Delivery = "credited"
@@ -24,8 +24,15 @@ type DeliveryChanged struct {
 	Money  Money  `json:"money"`
 	// Delivery is misdirected if a case about another payout found that its account is somebody else's,
 	// and credited if the money came back after the return window, or the customer paid it back in place of
-	// a payout that they do not have. It is absent if the provider has confirmed a failure that a person had recorded.
+	// a payout that they do not have. It is unconfirmed if the statement that proved the payout's failure was
+	// withdrawn, and absent if the provider has confirmed a failure that was in doubt.
 	Delivery Delivery `json:"delivery,omitempty"`
+	Evidence string   `json:"evidence,omitempty"` // the statement that has the provider's confirmation, if any
+}
+
+// LeavesUnpaid reports whether the news is that the customer of a paid payout does not have its money.
+func (e DeliveryChanged) LeavesUnpaid() bool {
+	return e.Delivery != "" && e.Delivery != DeliveryUnconfirmed
 }
 
 // Reached reports whether the payout is paid, and nothing shows that its customer did not get it.
@@ -33,6 +40,12 @@ func (p *Payout) Reached() bool { return p.State == Paid && p.Delivery == "" }
 
 // MayStillBePaid reports whether a provider may yet pay the payout, or has done so unnoticed.
 func (p *Payout) MayStillBePaid() bool { return p.atRail() || p.Delivery == DeliveryUnconfirmed }
+
+// awaitsConfirmation reports whether the provider's report of a failure would end the doubt about the payout.
+// It does not if a statement shows the payment.
+func (p *Payout) awaitsConfirmation() bool {
+	return p.State == Failed && p.MayStillBePaid() && p.Statement == ""
+}
 
 // noteDelivery folds what an event says about a payout's money, after the payout's state.
 func (m *Merchant) noteDelivery(p *Payout, d Delivery) {
@@ -85,6 +98,7 @@ func (e DeliveryChanged) spec() eventSpec { return eventSpec{"DeliveryChanged", 
 
 func (e DeliveryChanged) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
+	p.FailedIn = statementOf(e.Evidence)
 	m.noteDelivery(p, e.Delivery)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 	m.touch(p)

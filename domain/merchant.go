@@ -255,6 +255,8 @@ type Payout struct {
 	// PlainlyPaid is when it was paid and nothing cast doubt on that.
 	PlainlyPaid Span     `json:",omitzero"`
 	Delivery    Delivery `json:",omitempty"`
+	// FailedIn is the statement whose word it is that the payout has failed.
+	FailedIn string `json:",omitempty"`
 	// DoubtedBy is set while a case about its arrival is open: SideMerchant if nobody else has complained,
 	// or else SideCustomer.
 	DoubtedBy string  `json:",omitempty"`

@@ -309,10 +309,13 @@ func (r *reconciliation) agrees(p *Payout, l numbered) bool {
 
 // failed compares lines that say "failed", where none shows money going out.
 func (r *reconciliation) failed(p *Payout, lines []numbered) {
-	done := p.State == Failed
+	done := p.State == Failed && !p.awaitsConfirmation()
 	for _, l := range lines {
 		switch {
 		case !r.agrees(p, l) || done:
+		case p.State == Failed:
+			done = true
+			r.events = append(r.events, DeliveryChanged{Payout: p.No, Money: p.Money, Evidence: evidenceOf(r.c.Statement)})
 		case !p.atRail():
 			r.differ(BreakStateDiffers, p, l)
 		default:

@@ -188,7 +188,7 @@ func (c RecordFailed) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return m.rejectTransfer(p, &c, meta.EffectiveAt), nil
 	case p.atRail():
 		return c.fail(m, p, meta.EffectiveAt), nil
-	case p.State == Failed && p.MayStillBePaid() && p.Statement == "" && c.Evidence == "" && c.Attempt == 0:
+	case p.awaitsConfirmation() && c.Evidence == "" && c.Attempt == 0:
 		return []Event{DeliveryChanged{Payout: p.No, Money: p.Money}}, nil // the provider's own word ends the doubt
 	case p.State == Failed:
 		return nil, nil
@@ -304,6 +304,7 @@ func (e PayoutPaid) apply(m *Merchant, meta Meta) {
 func (e PayoutFailed) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
 	p.Unconfirmed = e.unconfirmed()
+	p.FailedIn = statementOf(e.Evidence)
 	m.release(p, Failed, meta.EffectiveAt)
 	if e.inDoubt() {
 		m.noteDelivery(p, DeliveryUnconfirmed)

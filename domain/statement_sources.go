@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -38,6 +39,9 @@ func sourceOf(evidence string) *[]string {
 	}
 	return nil
 }
+
+// statementOf is sourceOf as a single name, or "".
+func statementOf(evidence string) string { return cmp.Or(Each(sourceOf(evidence))...) }
 
 // repeatReturn notes a line that shows a return which the payout already has.
 func (r *reconciliation) repeatReturn(p *Payout, l numbered) {

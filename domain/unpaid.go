@@ -46,7 +46,7 @@ func UnpaidAfter(e Event, at, before time.Time) time.Time {
 		}
 		return before
 	case DeliveryChanged:
-		if e.Delivery != "" {
+		if e.LeavesUnpaid() {
 			return at
 		}
 		return before

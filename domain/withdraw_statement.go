@@ -11,7 +11,7 @@ import (
 const ResolvedWithdrawn = "statement_withdrawn"
 
 // WithdrawStatement takes back an imported statement. Returns that only it proved are reversed, and
-// breaks that only it showed are closed. Payments and failures that it booked remain.
+// breaks that only it showed are closed. Payments that it booked remain, and its failures are in doubt.
 type WithdrawStatement struct {
 	Statement string `json:"statement"`
 	// Payouts are all those that the events of its import name. The caller reads them from the log.
@@ -122,6 +122,8 @@ func (w *withdrawal) reconsider(p *Payout) error {
 		w.events = append(w.events, after.awaitReturn(w.at)...)
 	case p.State == Failed && lostReturn && after.Statement != "": // the other statements show that it was paid
 		w.events = append(w.events, w.m.reported(p, BreakOpened{Kind: BreakStateDiffers, Outcome: LinePaid})...)
+	case p.State == Failed && p.FailedIn == w.c.Statement:
+		w.events = append(w.events, DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryUnconfirmed})
 	}
 	if after.State == Paid || after.State == Returned {
 		w.reopenDuplicates(&after)

@@ -139,7 +139,7 @@ func TestStepsGolden(t *testing.T) {
 				show(f)
 			}
 		case "DeliveryChanged":
-			for _, f.Outcome = range []string{string(domain.DeliveryMisdirected), string(domain.DeliveryCredited)} {
+			for _, f.Outcome = range []string{string(domain.DeliveryMisdirected), string(domain.DeliveryCredited), string(domain.DeliveryUnconfirmed)} {
 				show(f)
 			}
 		case "BreakOpened":

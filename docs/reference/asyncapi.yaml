@@ -3311,7 +3311,7 @@ components:
             $ref: schemas/events/StatementSealed.v1.json
     io.amends.StatementWithdrawn.v1:
       name: StatementWithdrawn
-      summary: StatementWithdrawn records that a statement no longer counts, and that its ID can be imported again. The resulting reversals and breaks follow it. WithdrawStatement takes back an imported statement. Returns that only it proved are reversed, and breaks that only it showed are closed. Payments and failures that it booked remain.
+      summary: StatementWithdrawn records that a statement no longer counts, and that its ID can be imported again. The resulting reversals and breaks follow it. WithdrawStatement takes back an imported statement. Returns that only it proved are reversed, and breaks that only it showed are closed. Payments that it booked remain, and its failures are in doubt.
       payload:
         type: object
         required:

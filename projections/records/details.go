@@ -123,7 +123,7 @@ func DetailsOf(body domain.Event) Details {
 	case domain.UnpaidClosed:
 		return Details{Other: b.Instead, Why: b.Why}
 	case domain.DeliveryChanged:
-		return Details{Outcome: string(b.Delivery)}
+		return Details{Outcome: string(b.Delivery), Evidence: b.Evidence}
 	case domain.PayoutReminded:
 		return Details{Reminder: string(b.For), ExpiresAt: b.Until}
 	case domain.DisputeJoined:

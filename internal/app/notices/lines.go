@@ -44,7 +44,7 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 			return t.readUnpaid(ctx, merchant, event.Payout, e, event)
 		}
 	case domain.DeliveryChanged:
-		if event.Delivery != "" {
+		if event.LeavesUnpaid() {
 			return t.readUnpaid(ctx, merchant, event.Payout, e, event)
 		}
 	case domain.PayoutOutcomeUnknown:

@@ -114,6 +114,8 @@ func (b *books) judgeDelivery(p *paper, e domain.DeliveryChanged) {
 	case domain.DeliveryCredited:
 		cameBack := p.shownReturned || p.repaid == p.minor
 		justified = p.reached() && cameBack
+	case domain.DeliveryUnconfirmed:
+		justified = p.state == domain.Failed
 	case "":
 		justified = p.state == domain.Failed && p.unconfirmed
 	}

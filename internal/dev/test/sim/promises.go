@@ -174,9 +174,9 @@ func (b *books) applyPromise(e domain.Event) {
 		b.noteBreak(e)
 	case domain.DeliveryChanged:
 		p := b.byNo[e.Payout]
-		p.unconfirmed = false
+		p.unconfirmed = e.Delivery == domain.DeliveryUnconfirmed
 		p.misdirected, p.credited = e.Delivery == domain.DeliveryMisdirected, e.Delivery == domain.DeliveryCredited
-		p.list(p.unpaid || e.Delivery != "")
+		p.list(p.unpaid || p.misdirected || p.credited)
 	case domain.UnpaidClosed:
 		p := b.byNo[e.Payout]
 		p.list(false)
