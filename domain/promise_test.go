@@ -279,13 +279,65 @@ func TestSecondPaymentToAStrangerIsReportedUntilItIsBack(t *testing.T) {
 	expect(t, "break after the rest", w.m.breakBetween(a, b), "")
 }
 
-func TestMarkHoldsWhereOrdersNameNoCustomer(t *testing.T) {
-	typed := func(orderNo, name string) func(*PayoutTerms) {
-		return func(t *PayoutTerms) {
-			onOrderOf(orderNo, name)(t)
-			t.Order.Customer = ""
-		}
+// typed is for an order that names no customer.
+func typed(orderNo, name string) func(*PayoutTerms) {
+	return func(t *PayoutTerms) {
+		onOrderOf(orderNo, name)(t)
+		t.Order.Customer = ""
 	}
+}
+
+func TestStrangersAccountIsRememberedWhereOrdersNameNoCustomer(t *testing.T) {
+	w := newChainWorld(t, Policy{PayeeNotOnOrder: PayeeAllow})
+	a := w.payoutIn("paid", typed("O1", "lin"), toAccount("a1"))
+	paid := w.payoutIn("paid", typed("O2", "wang"), toAccount("a1"), ofAmount(2))
+	waiting := w.payoutIn("authorized", typed("O3", "lin mei"), toAccount("a1"), ofAmount(3))
+	w.do(OpenDispute{Payout: a, Kind: DisputeWrongPayee}, byPlatform)
+	w.uphold(a, ResolveDispute{})
+	w.wantAnswer("ask PAYEE_DISPUTED/upheld:A", []string{a}, typed("O4", "mei"), toAccount("a1"), ofAmount(4))
+	w.wantAnswer("yes", nil, typed("O5", "mei"), toAccount("a2"), ofAmount(5))
+	w.try(SubmitPayout{Payout: waiting, Rail: "sandbox"}, byPlatform, w.nextName())
+	expect(t, "the waiting payout", w.standing(waiting), StandingUnpaid)
+	expect(t, "the payout under another name", w.standing(paid), StandingPaid)
+}
+
+func TestFailureIsInDoubtWithoutItsStatement(t *testing.T) {
+	listAsFailed := func(w chainWorld, no string) WithdrawStatement {
+		w.now = w.now.Add(day24)
+		name := w.nextName()
+		line := StatementLine{Reference: no, Money: *yuan(10), Outcome: LineFailed, SettledAt: w.now.Add(-day24 / 2)}
+		w.do(ImportStatement{Statement: name, Rail: "sandbox", Currency: "CNY", From: w.now.Add(-day24), To: w.now, Lines: []StatementLine{line, line}}, byPlatform)
+		return WithdrawStatement{Statement: name, Payouts: []string{no}, Why: "the wrong file"}
+	}
+	for state, want := range map[string]bool{"sent": true, "doubted": true, "failed": false} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn(state)
+		isAtRisk := func() bool {
+			w.recallAll()
+			_, atRisk := w.m.Replaceable(w.m.Payouts[a])
+			return atRisk
+		}
+		withdrawal := listAsFailed(w, a)
+		expect(t, state+", with the statement", isAtRisk(), false)
+		w.do(withdrawal, byPlatform)
+		expect(t, state+", without it", isAtRisk(), want)
+		expect(t, state+", standing", w.standing(a), StandingUnpaid)
+		listAsFailed(w, a)
+		expect(t, state+", with the right one", isAtRisk(), false)
+	}
+}
+
+func TestDecliningAReplacementKeepsAClosing(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("closed")
+	b := w.payoutIn("rejected", replacing(a))
+	w.recallAll()
+	events, _ := w.try(CancelPayout{Payout: w.payoutIn("approval", replacing(b))}, byOwner, w.nextName())
+	expect(t, "events", len(events), 1)
+	expect(t, "still unpaid", events[0].(PayoutCancelled).StillUnpaid, false)
+}
+
+func TestMarkHoldsWhereOrdersNameNoCustomer(t *testing.T) {
 	w := newChainWorld(t, Policy{PayeeNotOnOrder: PayeeAllow})
 	w.payoutIn("paid", typed("O1", "lin"), toAccount("a1"))
 	w.do(SetCustomerMark{Customer: Subject{Pseudonym: "lin"}, Marked: true, OrderNo: "O1"}, byOwner)

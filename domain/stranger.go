@@ -6,8 +6,8 @@ import (
 )
 
 // An account that a case calls somebody else's is paid only if an approver accepts that. This holds
-// while the case is open and if it is upheld, for that customer on all orders, and for that order
-// however its customer is spelled.
+// while the case is open and if it is upheld, for that customer on all orders, and for that order. Where an
+// order names no customer, staff may spell the name in any way, so it holds for whomever they type.
 
 // Names of a PAYEE_DISPUTED failure.
 const (
@@ -88,27 +88,29 @@ func (m *Merchant) forgetStranger(p *Payout) {
 }
 
 // strangerAt returns the finding against paying an account for a customer or order, preferring an
-// upheld one. Its Finding is "" if there is none.
-func (m *Merchant) strangerAt(to account, customer Subject, orders ...string) (found Stranger) {
-	if m.Strangers == nil {
-		return found
-	}
+// upheld one. Its Finding is "" if there is none. customer is nil if it could be anybody.
+func (m *Merchant) strangerAt(to account, customer *Subject, orders ...string) (found Stranger) {
 	for _, s := range slices.Concat(m.Strangers[to.id], m.Strangers[to.pseudonym]) {
-		sameCustomer := s.Customer != "" && customer.knownAs(s.Customer)
+		sameCustomer := s.Customer != "" && customer != nil && customer.knownAs(s.Customer)
 		sameOrder := s.Order != "" && slices.Contains(orders, s.Order)
-		if (sameCustomer || sameOrder) && found.Finding != strangerFound {
+		concerns := customer == nil || sameCustomer || sameOrder
+		if concerns && found.Finding != strangerFound {
 			found = s
 		}
 	}
 	return found
 }
 
-// strangerOf is strangerAt for a payout.
+// strangerOf is strangerAt for a payout. One that has ended is judged by the name that it was paid under.
 func (m *Merchant) strangerOf(p *Payout) Stranger {
 	if m.Strangers == nil {
 		return Stranger{}
 	}
-	return m.strangerAt(p.account(), p.Customer, append(m.findOrder(p.Order).linked(), p.Order)...)
+	customer := &p.Customer
+	if p.Basis != nil && p.Basis.Order.Customer == "" {
+		customer = nil
+	}
+	return m.strangerAt(p.account(), customer, append(m.findOrder(p.Order).linked(), p.Order)...)
 }
 
 // checkStranger is rule 4.
@@ -116,7 +118,11 @@ func checkStranger(r *request) {
 	if r.replays(RulePayeeDisputed, false) || !r.appliesIf(r.m.Strangers != nil) {
 		return
 	}
-	s := r.m.strangerAt(r.payee.account, r.terms.customerOrZero(), append(slices.Clone(r.terms.Order.parts()), r.orderNo)...)
+	var customer *Subject
+	if r.terms.Order != nil && r.terms.Order.Customer != "" {
+		customer = new(r.terms.customerOrZero())
+	}
+	s := r.m.strangerAt(r.payee.account, customer, append(slices.Clone(r.terms.Order.parts()), r.orderNo)...)
 	if r.appliesIf(s.Finding != "") {
 		r.fail(s.failure())
 	}
