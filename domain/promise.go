@@ -106,22 +106,19 @@ func (pr Promise) Standing(now time.Time) Standing {
 		return StandingPaidTwice
 	case received != nil:
 		return StandingPaid
-	case pr.closingStands(), pr.isWithdrawn():
+	case pr.closingStands():
 		return StandingClosed
-	case pr.has(isPending) && !pr.has(hasRow):
+	case pr.has(hasRow):
+		return StandingUnpaid
+	case pr.has(isPending):
 		return StandingUnderWay
 	}
-	return StandingUnpaid
+	return StandingClosed // its only payout was withdrawn, or is imported history
 }
 
 // Current returns the payout whose money the customer has, or else the newest one that is open, or nil.
 func (pr Promise) Current() *Payout {
 	return cmp.Or(pr.newest((*Payout).isHeld), pr.newest((*Payout).IsOpen))
-}
-
-// isWithdrawn reports whether a person rejected or cancelled the promise's only payout, and meant that.
-func (pr Promise) isWithdrawn() bool {
-	return len(pr.payouts) == 1 && Withdrawn(pr.first().State, pr.first().UnpaidAt)
 }
 
 // blocksReplacement reports whether no other payout of the promise may be requested or sent.

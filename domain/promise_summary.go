@@ -1,0 +1,82 @@
+package domain
+
+import "time"
+
+// PromiseSummary says what a customer was promised, and what they have.
+type PromiseSummary struct {
+	No       string          `json:"promise_no"` // that of its first payout
+	Standing Standing        `json:"standing"`
+	Promised Money           `json:"promised"` // the amount of its first payout
+	Received Money           `json:"received"` // less what was paid back, and without money that is in doubt
+	Payouts  []PromisePayout `json:"payouts"`  // oldest first
+}
+
+// PromisePayout is one payout of a promise.
+type PromisePayout struct {
+	No     string    `json:"payout_no"`
+	Money  Money     `json:"money"`
+	Result Result    `json:"result"`
+	PaidAt time.Time `json:"paid_at,omitzero"` // if its result is received or disputed
+	Repaid Money     `json:"repaid,omitzero"`  // likewise: how much of it was paid back
+}
+
+// Result is what became of a payout's money.
+type Result string
+
+// The results of a payout.
+const (
+	ResultWaiting     Result = "waiting"     // it is not yet submitted
+	ResultSent        Result = "sent"        // it is at its provider
+	ResultReceived    Result = "received"    // it reached the customer, who may have paid it back since
+	ResultDisputed    Result = "disputed"    // it is paid, but an open case doubts its arrival
+	ResultMisdirected Result = "misdirected" // it is paid, but did not reach the customer
+	ResultInDoubt     Result = "in_doubt"    // it ended without its provider's word
+	ResultCredited    Result = "credited"    // its money came back, perhaps from the customer
+	ResultReturned    Result = "returned"    // its provider sent the money back
+	ResultFailed      Result = "failed"
+	ResultNotSent     Result = "not_sent" // it was cancelled or rejected, or it expired
+)
+
+// Summary returns the promise as it stands at a time.
+func (pr Promise) Summary(now time.Time) PromiseSummary {
+	first := pr.first()
+	s := PromiseSummary{No: first.No, Standing: pr.Standing(now), Promised: first.Money, Received: Money{0, first.Money.Currency}}
+	for _, p := range pr.payouts {
+		summary := PromisePayout{No: p.No, Money: p.Money, Result: p.result()}
+		if p.Reached() {
+			summary.PaidAt = p.ClosedAt.UTC()
+		}
+		if p.Reached() && p.Repaid > 0 {
+			summary.Repaid = Money{p.Repaid, p.Money.Currency}
+		}
+		if p.isReceived() {
+			s.Received.Minor += p.Money.Minor - p.Repaid
+		}
+		s.Payouts = append(s.Payouts, summary)
+	}
+	return s
+}
+
+func (p *Payout) result() Result {
+	switch {
+	case p.isAhead():
+		return ResultWaiting
+	case p.atRail():
+		return ResultSent
+	case p.doubt() == doubtProvider:
+		return ResultInDoubt
+	case p.doubt() == doubtPaidBack:
+		return ResultCredited
+	case p.doubt() == doubtDisputed:
+		return ResultDisputed
+	case p.Reached():
+		return ResultReceived
+	case p.Delivery == DeliveryMisdirected:
+		return ResultMisdirected
+	case p.State == Paid, p.State == Returned:
+		return ResultReturned
+	case p.State == Failed:
+		return ResultFailed
+	}
+	return ResultNotSent
+}

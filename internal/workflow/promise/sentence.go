@@ -1,0 +1,127 @@
+// Package promise says what a customer was promised and what they have, in one sentence that every
+// account of a payout opens with. It also derives that from the events of the promise alone, for
+// readers who have no ledger.
+package promise
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/texts"
+)
+
+// Wording says for whom a sentence is written. The zero value is English, about the customer, in UTC.
+type Wording struct {
+	Lang       string
+	Zone       *time.Location
+	ToCustomer bool                     // address the customer as "you"
+	Shop       string                   // the merchant's name, if it is known
+	Order      string                   // the order's number, if there is one
+	Money      func(types.Money) string // nil writes CNY 12.00
+}
+
+// Sentence says what was promised, what the customer received and when, and whether it is still owed.
+func Sentence(p types.Promise, w Wording) string {
+	t := texts.In(w.Lang)
+	who := t.Say("promise.customer")
+	if w.ToCustomer {
+		who = t.Say("promise.you")
+	}
+	shop := cmp.Or(w.Shop, t.Say("promise.merchant"))
+	clauses := []string{t.Say("promise.promised", "shop", shop, "who", who, "money", w.money(&p.Promised), "order", w.Order)}
+	if receivedNothing(p) {
+		clauses = append(clauses, t.Say("promise.nothing", "who", who))
+	}
+	for _, payout := range p.Payouts {
+		if has(withoutConsequence...)(payout) {
+			continue
+		}
+		key := "promise.payout." + payout.Result
+		if len(p.Payouts) > 1 && has(domain.ResultReceived)(payout) {
+			key = "promise.payout.received_by"
+		}
+		clauses = append(clauses, t.Say(key,
+			"no", payout.PayoutNo, "who", who, "money", w.money(&payout.Money), "time", w.time(payout.PaidAt), "repaid", w.money(payout.Repaid)))
+	}
+	if verdict := verdictOf(p); verdict != "" {
+		clauses = append(clauses, t.Say("promise.verdict."+verdict))
+	}
+	return t.Say("promise.sentence", "clauses", t.Join("promise.clauses", clauses))
+}
+
+var (
+	// withoutConsequence are left to the history: the customer neither has that money nor may get it.
+	withoutConsequence = []domain.Result{domain.ResultFailed, domain.ResultReturned, domain.ResultNotSent}
+	uncertain          = []domain.Result{domain.ResultSent, domain.ResultDisputed, domain.ResultInDoubt, domain.ResultCredited}
+)
+
+func has(results ...domain.Result) func(types.PromisePayout) bool {
+	return func(p types.PromisePayout) bool { return slices.Contains(results, domain.Result(p.Result)) }
+}
+
+// receivedNothing is false if that is uncertain, or goes without saying.
+func receivedNothing(p types.Promise) bool {
+	justRequested := len(p.Payouts) == 1 && has(domain.ResultWaiting)(p.Payouts[0])
+	mayHave := slices.ContainsFunc(p.Payouts, has(uncertain...)) || slices.ContainsFunc(p.Payouts, has(domain.ResultReceived))
+	return !justRequested && !mayHave
+}
+
+// verdictOf names the last clause. It is "" if the others say where the promise stands.
+func verdictOf(p types.Promise) string {
+	held := slices.DeleteFunc(slices.Clone(p.Payouts), func(payout types.PromisePayout) bool {
+		allRepaid := payout.Repaid != nil && *payout.Repaid == payout.Money
+		return !has(domain.ResultReceived)(payout) || allRepaid
+	})
+	switch standing := domain.Standing(p.Standing); {
+	case standing == domain.StandingPaid && p.Received != p.Promised:
+		return "settled"
+	case standing == domain.StandingPaidTwice && len(held) > 1:
+		return "paid_twice"
+	case standing == domain.StandingPaidTwice:
+		return "paid_after_closed"
+	case standing == domain.StandingClosed:
+		return "closed"
+	case standing == domain.StandingUnpaid && slices.ContainsFunc(p.Payouts, has(uncertain...)):
+		return "owed_unless"
+	case standing == domain.StandingUnpaid:
+		return "owed"
+	}
+	return ""
+}
+
+func (w Wording) money(m *types.Money) string {
+	switch {
+	case m == nil:
+		return ""
+	case w.Money != nil:
+		return w.Money(*m)
+	}
+	return m.Currency + " " + m.Amount
+}
+
+func (w Wording) time(t *time.Time) string {
+	if t == nil {
+		return ""
+	}
+	return t.In(cmp.Or(w.Zone, time.UTC)).Format("2006-01-02 15:04")
+}
+
+// Wire returns a summary as the API has it.
+func Wire(s domain.PromiseSummary) types.Promise {
+	money := func(m domain.Money) types.Money { return types.Money{Amount: m.Amount(), Currency: string(m.Currency)} }
+	out := types.Promise{PromiseNo: s.No, Standing: string(s.Standing), Promised: money(s.Promised), Received: money(s.Received)}
+	for _, p := range s.Payouts {
+		payout := types.PromisePayout{PayoutNo: p.No, Money: money(p.Money), Result: string(p.Result)}
+		if !p.PaidAt.IsZero() {
+			payout.PaidAt = &p.PaidAt
+		}
+		if p.Repaid.Minor > 0 {
+			payout.Repaid = new(money(p.Repaid))
+		}
+		out.Payouts = append(out.Payouts, payout)
+	}
+	return out
+}
