@@ -43,7 +43,8 @@
 //
 //	— amends/5b1d3e9a40c7f286 SIGNATURE      the seal, over everything before the blank line
 //
-// A stream with a gap is several parts, each with its own line "stream". The platform's part
+// A stream with a gap is several parts, each with its own line "stream". The events of the promise's other
+// payouts are parts without an opening: the promise follows from events alone. The platform's part
 // has the policy, and may have gaps. A file without summary, withheld and attachment lines is of
 // version 1, as earlier releases wrote it.
 package bundle

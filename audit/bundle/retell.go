@@ -27,6 +27,7 @@ func (b *Bundle) retell(c *Checked) error {
 		Payee     replay.Payee        `json:"payee"`
 		State     *domain.PayoutState `json:"state"`
 		Statement string              `json:"statement"`
+		Promise   json.RawMessage     `json:"promise"`
 		Decision  struct {
 			Checks []domain.Check `json:"checks"`
 			Again  bool           `json:"decided_again"`
@@ -38,6 +39,9 @@ func (b *Bundle) retell(c *Checked) error {
 	if said.Form > replay.FormPromise || errors.Is(err, replay.ErrOpening) {
 		c.Story.Why = fmt.Errorf("the payout history was written by release %s, and this release cannot reproduce it", b.Release)
 		return nil
+	}
+	if err == nil && said.Promise != nil { // a file without it may lack the promise's other payouts
+		err = story.AddPromise(b.merchantEvents())
 	}
 	if err != nil {
 		return wrong("cannot derive the payout history from the events: %w", err)
@@ -106,6 +110,9 @@ func (b *Bundle) tell() (*replay.Story, error) {
 			platform = append(platform, events...)
 			continue
 		}
+		if p.Opening == nil && len(events) > 0 && events[0].Revision > 0 { // of another payout of the promise
+			continue
+		}
 		s := replay.Stretch{Events: events}
 		if p.Opening != nil {
 			s.Opening = &replay.Opening{}
@@ -116,6 +123,17 @@ func (b *Bundle) tell() (*replay.Story, error) {
 		log = append(log, s)
 	}
 	return replay.Tell(b.Payout, log, replay.Options{Platform: platform})
+}
+
+func (b *Bundle) merchantEvents() (all []eventstore.Recorded) {
+	for _, p := range b.Parts {
+		for _, e := range p.Events {
+			if p.Stream == b.Stream {
+				all = append(all, e.Recorded)
+			}
+		}
+	}
+	return all
 }
 
 // says tells whether all of what is in part is in whole too, and the same there. Both are

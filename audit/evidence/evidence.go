@@ -4,6 +4,7 @@ package evidence
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -18,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/audit/witness"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -64,6 +66,9 @@ type Payout struct {
 	Statement string  // that shows its payment, if one does
 	MadeAt    time.Time
 	Release   string // of the program, one word
+	// Promise has the revisions of the events of all payouts of its promise, ascending. Without them, the
+	// file does not say what the customer received.
+	Promise []int64
 }
 
 // Bundle gathers all but personal values and attachments. It is not sealed yet.
@@ -82,6 +87,9 @@ func (s *Source) Bundle(ctx context.Context, p Payout) (*bundle.Bundle, error) {
 		return nil, err
 	}
 	if story, err = replay.Tell(p.No, log, replay.Options{Platform: platform}); err != nil {
+		return nil, err
+	}
+	if log, err = s.addPromise(ctx, p, story, log); err != nil {
 		return nil, err
 	}
 	if story.Payee != nil {
@@ -104,7 +112,7 @@ func (s *Source) Bundle(ctx context.Context, p Payout) (*bundle.Bundle, error) {
 // payout's own events with an opening before each run of them.
 func (s *Source) stretches(ctx context.Context, p Payout) (log []replay.Stretch, withheld []bundle.Withheld, err error) {
 	if p.Whole {
-		last := p.Revisions[len(p.Revisions)-1]
+		last := slices.Max(slices.Concat(p.Revisions, p.Promise))
 		if last >= WholeAtMost {
 			return nil, nil, ErrTooMany
 		}
@@ -126,6 +134,31 @@ func (s *Source) stretches(ctx context.Context, p Payout) (log []replay.Stretch,
 		}
 		return replay.Fold(m, rec)
 	})
+}
+
+// addPromise completes the story. It returns the log with the events that this took.
+func (s *Source) addPromise(ctx context.Context, p Payout, story *replay.Story, log []replay.Stretch) ([]replay.Stretch, error) {
+	if p.Promise == nil {
+		return log, nil
+	}
+	for _, revision := range p.Promise {
+		if p.Whole || slices.Contains(p.Revisions, revision) {
+			continue
+		}
+		events, err := s.recorded(ctx, p.Stream, revision, revision)
+		if err != nil {
+			return nil, err
+		}
+		if len(events) > 0 && promise.Concerns(events[0].Type) {
+			log = append(log, replay.Stretch{Events: events})
+		}
+	}
+	slices.SortFunc(log, func(a, b replay.Stretch) int { return cmp.Compare(a.Events[0].Revision, b.Events[0].Revision) })
+	var events []eventstore.Recorded
+	for _, stretch := range log {
+		events = append(events, stretch.Events...)
+	}
+	return log, story.AddPromise(events)
 }
 
 // own groups a payout's events into runs without a gap, leaving out those that name other payouts.

@@ -3,6 +3,7 @@ package evidence_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/audit"
+	"github.com/amends-ledger/amends/audit/evidence"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
@@ -71,6 +73,25 @@ func (s *chainShop) raiseLevel() {
 	}
 }
 
+// wantPromise verifies the evidence of a payout with its promise.
+func (p *prover) wantPromise(of evidence.Payout, want domain.PromiseSummary) {
+	p.Helper()
+	for _, other := range p.payouts {
+		if slices.ContainsFunc(want.Payouts, func(member domain.PromisePayout) bool { return member.No == other.No }) {
+			of.Promise = append(of.Promise, other.Revisions...)
+		}
+	}
+	slices.Sort(of.Promise)
+	for _, whole := range []bool{false, true} {
+		_, _, checked := p.verified(of, whole)
+		got := checked.Story.Promise.PromiseSummary
+		got.Standing = want.Standing // no clock records here that a transfer is overdue
+		if diff := cmp.Diff(want, got); diff != "" {
+			p.Fatalf("payout %s, whole: %t (-ledger +evidence):\n%s", of.No, whole, diff)
+		}
+	}
+}
+
 // Whatever the rules allow of chains passes the independent checker, and is decided the same from
 // the evidence of one payout.
 func TestRandomChains(t *testing.T) {
@@ -103,6 +124,9 @@ func TestRandomChains(t *testing.T) {
 		}
 		p := newProver(t, s.log)
 		of := p.payouts[r.IntN(len(p.payouts))]
+		if payout := s.m.Payouts[of.No]; payout != nil {
+			p.wantPromise(of, s.m.PromiseOf(payout).Summary(s.now))
+		}
 		_, _, alone := p.verified(of, false)
 		_, _, whole := p.verified(of, true)
 		if diff := cmp.Diff(asJSON(t, whole.Story.Decision), asJSON(t, alone.Story.Decision)); diff != "" || !alone.Story.Decision.Again {

@@ -28,19 +28,25 @@ func (t *Teller) noteBreak(rec *eventstore.Recorded) error {
 	if err != nil {
 		return err
 	}
+	t.story.Breaks = withBreak(t.story.Breaks, e, meta)
+	return nil
+}
+
+// withBreak folds the opening or closing of a break.
+func withBreak(all []Break, e domain.Event, meta domain.Meta) []Break {
 	act := Act{By: meta.Actor.String(), Via: meta.Via, Person: meta.Person, Credential: meta.Credential, At: meta.EffectiveAt.UTC()}
 	switch e := e.(type) {
 	case domain.BreakOpened:
-		t.story.Breaks = append(t.story.Breaks, Break{BreakOpened: e, Opened: act})
+		all = append(all, Break{BreakOpened: e, Opened: act})
 	case domain.BreakClosed:
 		act.Why = e.Note
-		for i := range t.story.Breaks {
-			if b := &t.story.Breaks[i]; b.Break == e.Break && b.Closed == nil {
+		for i := range all {
+			if b := &all[i]; b.Break == e.Break && b.Closed == nil {
 				b.Resolution, b.Closed = e.Resolution, &act
 			}
 		}
 	}
-	return nil
+	return all
 }
 
 func isBreak(rec *eventstore.Recorded) bool { return strings.HasPrefix(rec.Type, "Break") }

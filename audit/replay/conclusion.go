@@ -9,9 +9,11 @@ import (
 )
 
 // Conclusion is what a reader of a story needs first. It is read from the payout's own events and
-// needs no other state, apart from Payee.Masked, PaidBy and a Proof of the kind ProofStatement, which the
+// needs no other state, apart from Payee.Masked, Promise, PaidBy and a Proof of the kind ProofStatement, which the
 // story has from its caller.
 type Conclusion struct {
+	Promise *domain.PromiseSummary `json:"promise,omitempty"` // as in Story
+
 	State        domain.PayoutState `json:"state"`
 	Currency     domain.Currency    `json:"currency,omitempty"`
 	Amount       string             `json:"amount"`
@@ -84,7 +86,8 @@ type Dispute struct {
 	Reason    string        `json:"reason,omitempty"`
 	Resolved  *Act          `json:"resolved,omitempty"`
 	FollowUp  string        `json:"follow_up,omitempty"`
-	Recovered *domain.Money `json:"recovered,omitempty"` // as recorded with the outcome; corrections are wallet entries
+	Recovered *domain.Money `json:"recovered,omitempty"` // as recorded with the outcome
+	Corrected *domain.Money `json:"corrected,omitempty"` // by how much that was lowered since
 
 	RepaidBy      string `json:"repaid_by,omitempty"` // one of domain.Repayers
 	BankReference string `json:"bank_reference,omitempty"`
@@ -165,6 +168,7 @@ func Conclude(s *Story) Conclusion {
 			c.noteCredential(*b.Closed)
 		}
 	}
+	c.notePromise(s.Promise)
 	c.Decisions = decisions.all
 	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
 	if s.Statement != "" {

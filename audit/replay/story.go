@@ -30,8 +30,7 @@ const FormOrderHistory = 5
 // or marked customers, for the same reason.
 const FormChain = 6
 
-// FormPromise is the form of a story that depends on limits that count a promise once, on a disputed account,
-// or on another rule that came with promises.
+// FormPromise is the form of a story that has its Promise, or depends on a rule that came with promises.
 const FormPromise = 7
 
 // Story is what happened to a payout, or to a request that was refused. Amounts are
@@ -51,9 +50,10 @@ type Story struct {
 	// Statement is the ID of the provider's statement that has a line for the payment. The event
 	// of a statement covers many payouts and is no step, so Tell leaves this to the caller.
 	Statement string `json:"statement,omitempty"`
-	// PaidBy is another payout of its chain that is paid. Its own events do not say what became
-	// of a replacement, so Tell leaves this to the caller too.
+	// PaidBy is another payout of its promise that the customer has. AddPromise sets it.
 	PaidBy string `json:"paid_by,omitempty"`
+	// Promise is nil for a refused request, and in evidence of release 0.6.0 and earlier. See AddPromise.
+	Promise *Promise `json:"promise,omitempty"`
 }
 
 func (s *Story) hasProvenance() bool {

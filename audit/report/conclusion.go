@@ -21,37 +21,10 @@ type concluder struct {
 
 func (c *concluder) label(k explain.Kind, code string) string { return explain.Label(c.Lang, k, code) }
 
-func (c *concluder) summary() string {
-	key := "replay.summary"
-	switch { // the payout's status alone would mislead
-	case c.PaidBy != "" && c.State != domain.Paid:
-		key = "replay.summary.paid_by"
-	case slices.ContainsFunc(c.Breaks, func(b replay.Break) bool { return b.Closed == nil && c.tells(&b) }):
-		key = "replay.summary.break"
-	case c.Instead != "":
-		key = "replay.summary.instead"
-	}
-	return c.Say(key, "money", string(c.Currency)+" "+c.Amount, "order", c.Order, "state", c.label(explain.State, string(c.State)),
-		"other", cmp.Or(c.PaidBy, c.Instead))
-}
-
-// chain names the payouts before and after this one, and who decided that the customer stays unpaid.
-func (c *concluder) chain() (all facts) {
-	all.add(c.of("replaces"), c.Replaces)
-	all.add(c.of("replaced_by"), c.ReplacedBy)
-	switch {
-	case c.Closed == nil:
-	case c.ForCustomer: // the staff and their reason are internal
-		all.add(c.of("closed"), c.time(c.Closed.At))
-	default:
-		all.add(c.of("closed"), c.act(c.Closed))
-	}
-	return all
-}
-
 // conclusion answers who asked, who approved, which account and from where, what proves or
 // contradicts the payment, and which rule decided.
 func (c *concluder) conclusion() (all facts) {
+	all = c.payouts()
 	if !c.ForCustomer {
 		all.add(c.of("requested_by"), c.act(&c.Requested)+" · "+c.label(explain.Entry, c.story.Decision.Entry))
 		all.add(c.of("ticket"), c.Ticket)
@@ -69,7 +42,7 @@ func (c *concluder) conclusion() (all facts) {
 	for _, proof := range c.proofs() {
 		all.add(c.of("proof"), proof)
 	}
-	all = append(all, c.chain()...)
+	all = append(all, c.closings()...)
 	all = append(all, c.breaks()...)
 	if !c.ForCustomer {
 		all = append(all, c.recoveries()...)
@@ -116,7 +89,7 @@ func (c *concluder) disputes() (all facts) {
 			who = c.staff(d.Resolved)
 		}
 		all.add(c.of("dispute_outcome"), c.Say("replay.dispute_outcome.value", "dispute", d.ID, "outcome", c.label(explain.Outcome, cmp.Or(d.Outcome, "open")),
-			"who", who, "follow_up", d.FollowUp, "money", amount(d.Recovered), "reason", d.Reason))
+			"who", who, "follow_up", d.FollowUp, "money", amount(d.Recovered), "corrected", amount(d.Corrected), "reason", d.Reason))
 	}
 	return all
 }

@@ -84,11 +84,10 @@ func failedReplacement(t *testing.T, then act) *replay.Story {
 	)
 }
 
-func replaced(t *testing.T, paidBy string) *replay.Story {
+// replaced is as the evidence of release 0.6.0 has it, without a promise.
+func replaced(t *testing.T) *replay.Story {
 	t.Helper()
-	s := failedReplacement(t, act{"owner", "", domain.PayoutReplaced{By: "P2", State: domain.Failed}})
-	s.PaidBy = paidBy
-	return s
+	return failedReplacement(t, act{"owner", "", domain.PayoutReplaced{By: "P2", State: domain.Failed}})
 }
 
 func closed(t *testing.T) *replay.Story {
@@ -105,8 +104,13 @@ func paidTwice(t *testing.T) *replay.Story {
 		act{"owner", "", domain.PayoutReplaced{By: "P2", State: domain.Failed}},
 		act{"processor", "", domain.PayoutPaid{Money: money, Rail: "alipay", After: domain.Failed}},
 	)
-	s.PaidBy = "P2"
-	s.Breaks = []replay.Break{{BreakOpened: domain.BreakOpened{Kind: domain.BreakPaidTwice, Other: "P2"}, Opened: replay.Act{At: s.Steps[4].EffectiveAt}}}
+	at := s.Steps[4].EffectiveAt
+	s.Promise = &replay.Promise{
+		PromiseSummary: domain.PromiseSummary{Standing: domain.StandingPaidTwice, Promised: money, Payouts: []domain.PromisePayout{
+			{No: s.Payout, Money: money, Result: domain.ResultReceived, PaidAt: at}, {No: "P2", Money: money, Result: domain.ResultReceived, PaidAt: at},
+		}},
+		Breaks: []replay.Break{{BreakOpened: domain.BreakOpened{Break: "P2-B1", Payout: "P2", Kind: domain.BreakPaidTwice, Other: s.Payout}, Opened: replay.Act{At: at}}},
+	}
 	return s
 }
 
@@ -132,7 +136,7 @@ func TestConclusions(t *testing.T) {
 			act{"auditor/ann", "", domain.DisputeOpened{Dispute: "P1-D2", Side: domain.SidePlatform}},
 		),
 		withAccount(t, "", &uploaded), contested(t),
-		replaced(t, ""), replaced(t, "P3"), closed(t), paidTwice(t),
+		replaced(t), closed(t), paidTwice(t),
 	}
 	var got strings.Builder
 	for _, lang := range explain.Langs() {

@@ -58,9 +58,15 @@ func (c *concluder) links() (all facts) {
 }
 
 // tells reports whether the reader may know of a break. Locked money concerns only the merchant
-// and the provider.
+// and the provider, and whether the customer holds a second payment is in the summary.
 func (c *concluder) tells(b *replay.Break) bool {
-	return !c.ForCustomer || b.Kind != domain.BreakNotReturned
+	internal := b.Kind == domain.BreakNotReturned || isSecondPayment(b)
+	return !c.ForCustomer || !internal
+}
+
+// isSecondPayment is true of the breaks in which the provider agrees with the ledger.
+func isSecondPayment(b *replay.Break) bool {
+	return b.Kind == domain.BreakPaidTwice || b.Kind == domain.BreakPaidAfterClosed
 }
 
 // breaks states both sides of each break, and how it was resolved.
@@ -92,8 +98,9 @@ func (c *concluder) breaks() (all facts) {
 			}
 			status = c.Say("replay.break.closed", "at", c.time(b.Closed.At), "who", c.staff(b.Closed), "resolution", resolution, "note", note)
 		}
-		if b.Kind == domain.BreakPaidTwice || b.Kind == domain.BreakPaidAfterClosed { // the provider agrees with the ledger, so there are no two sides
-			all.add(c.of("other_payout"), b.Other+" · "+status)
+		if isSecondPayment(&b) { // it has no two sides
+			all.add(c.of("break"), c.Say("replay.break.payouts", "break", b.Break, "kind", c.label(explain.BreakKind, b.Kind),
+				"payout", b.Payout, "other", b.Other, "status", status))
 			continue
 		}
 		all.add(c.of("break"), c.Say("replay.break.value", "break", b.Break, "kind", c.label(explain.BreakKind, b.Kind),
@@ -113,7 +120,11 @@ func (c *concluder) recoveries() (all facts) {
 		if d.RepaidBy != "" {
 			repayer = c.label("repayer", d.RepaidBy)
 		}
-		all.add(c.of("recovery"), c.Say("replay.recovery.value", "money", d.Recovered.String(), "dispute", d.ID,
+		corrected := ""
+		if d.Corrected != nil {
+			corrected = d.Corrected.String()
+		}
+		all.add(c.of("recovery"), c.Say("replay.recovery.value", "money", d.Recovered.String(), "dispute", d.ID, "corrected", corrected,
 			"who", repayer, "reference", cmp.Or(d.BankReference, c.of("unrecorded"))))
 	}
 	return all

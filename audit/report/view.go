@@ -3,6 +3,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -38,7 +39,7 @@ type View struct {
 	Steps   []Step
 	Decided string // whether the rules decide the same again
 
-	Summary string // amount, order and outcome in one sentence
+	Summary string // what the customer was promised and has received, in one sentence
 	// Conclusion says who asked, who approved, which account was paid, what proves it and which
 	// rule decided.
 	Conclusion []Fact
@@ -104,6 +105,7 @@ func Of(s *replay.Story, o Options) *View {
 	t := words{texts.In(string(o.Lang))}
 	d := &s.Decision
 	lead := &concluder{replay.Conclude(s), t, o, s}
+	lead.Breaks = breaksOfPromise(s)
 	v := &View{Lang: o.Lang, Title: t.of("title") + " " + s.Payout, Summary: lead.summary(), Conclusion: lead.conclusion(), Facts: lead.details()}
 	if o.ForCustomer {
 		return v
@@ -122,8 +124,8 @@ func Of(s *replay.Story, o Options) *View {
 		}
 		v.Checks = append(v.Checks, row)
 	}
-	for i := range s.Steps {
-		v.Steps = append(v.Steps, step(&s.Steps[i], s, t, o))
+	for _, e := range stepsOfPromise(s) {
+		v.Steps = append(v.Steps, step(&e, s, t, o))
 	}
 	return v
 }
@@ -135,7 +137,7 @@ func (w words) of(name string) string { return w.Say("replay." + name) }
 
 const clock = "2006-01-02 15:04:05 -07:00"
 
-func step(e *replay.Step, s *replay.Story, t words, o Options) Step {
+func step(e *promiseStep, s *replay.Story, t words, o Options) Step {
 	by := domain.ParseActor(e.By)
 	facts := explain.Facts{Type: e.Type, Actor: by}
 	if event, err := domain.Decode(e.Type, e.Version, e.Said); err == nil { // a later release's event has its name alone
@@ -146,6 +148,7 @@ func step(e *replay.Step, s *replay.Story, t words, o Options) Step {
 				facts.Phone = o.Phones[c.Phone]
 			}
 		}
+		facts.Money = cmp.Or(facts.Money, e.payout.Money)
 		if facts.Money.Currency == "" {
 			facts.Money, _ = domain.ParseMoney(s.Amount, s.Currency) // the ledger wrote it
 		}
@@ -161,6 +164,9 @@ func step(e *replay.Step, s *replay.Story, t words, o Options) Step {
 	out := Step{
 		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), By: t.actor(&o, &replay.Act{By: e.By, Via: e.Via, Person: e.Person}), What: explain.Step(o.Lang, facts, o.Zone),
 		State: explain.Label(o.Lang, explain.State, string(e.After.State)), Revision: e.Revision, Type: e.Type, Event: e.Event,
+	}
+	if e.payout.No != "" {
+		out.What = t.Say("replay.line", "name", t.Say("replay.payout.other", "no", e.payout.No), "value", out.What)
 	}
 	move := func(name, before, after string) {
 		if before != after {

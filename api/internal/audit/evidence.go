@@ -41,7 +41,7 @@ func (s *Handlers) evidenceRoutes() {
 	}}
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-evidence", Method: http.MethodGet, Path: path, Summary: "Download a payout's evidence file", Tags: []string{"audit"}, Responses: file, Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity},
-		Description: "Contains the conclusion, the events of the payout and its cases with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. " +
+		Description: "Contains the conclusion, the events of the payout, its cases and the other payouts of its promise with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. " +
 			"It has nothing about other customers unless whole is set. People appear as pseudonyms and the payee account is masked.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.OfPayout
@@ -132,6 +132,9 @@ func (s *Handlers) evidenceOf(ctx context.Context, merchant, payout string, whol
 		return nil, err
 	}
 	if of.Revisions, err = s.revisionsOf(ctx, &record); err != nil {
+		return nil, err
+	}
+	if of.Promise, err = s.promiseRevisions(ctx, &record); err != nil {
 		return nil, err
 	}
 	from := evidence.Source{Store: s.Store, Past: s.Past, Signed: signed, Countersigned: s.Countersigned, Witnesses: s.Witnesses, Log: s.Log}

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -63,17 +64,8 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 	if err != nil {
 		return nil, err
 	}
-	for i := range story.Steps {
-		step := &story.Steps[i]
-		if step.Said, err = c.VisibleData(step.Type, step.Said); err != nil {
-			return nil, err
-		}
-		step.Said = redact.Fields(step.Said) // the summary quotes complaints, which earlier releases stored unmasked
-	}
-	for _, b := range story.Breaks {
-		if b.Closed != nil && !c.May("list-breaks") {
-			b.Closed.Why = "" // the note may be about the agent who reads it
-		}
+	if err := hideFrom(c, story); err != nil {
+		return nil, err
 	}
 	if story.Payee != nil {
 		if story.Payee.Masked, _, err = s.Privacy.MaskedPayee(ctx, at.Merchant, at.Payee); err != nil {
@@ -81,9 +73,6 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 		}
 	}
 	if story.Statement, err = s.statementOf(ctx, at.Merchant, at.Payout); err != nil {
-		return nil, err
-	}
-	if story.PaidBy, err = s.paidBy(ctx, at.Merchant, at.Payout); err != nil {
 		return nil, err
 	}
 	body := types.PayoutReplay{Story: redact.Fields(route.JSON(story)), Conclusion: redact.Fields(route.JSON(replay.Conclude(story))), Phones: map[string]string{}}
@@ -121,21 +110,25 @@ func (s *Handlers) loginsIn(ctx context.Context, c *route.Call, merchant string,
 	return names, err
 }
 
-// paidBy is another payout of the promise that paid the customer; "" if none did.
-func (s *Handlers) paidBy(ctx context.Context, merchant, payout string) (other string, err error) {
-	if merchant == "" { // the request named an unknown merchant
-		return "", nil
+// hideFrom takes out of a story what the caller may not read.
+func hideFrom(c *route.Call, story *replay.Story) error {
+	var errs []error
+	visible := func(eventType string, data json.RawMessage) json.RawMessage {
+		data, err := c.VisibleData(eventType, data)
+		errs = append(errs, err)
+		return redact.Fields(data) // the summary quotes complaints, which earlier releases stored unmasked
 	}
-	err = s.Ledger.ViewPayouts(ctx, merchant, []string{payout}, func(m *domain.Merchant) {
-		p := m.Payouts[payout]
-		if p == nil {
-			return
-		}
-		if current := m.PromiseOf(p).Current(); current != nil && current != p && current.Reached() {
-			other = current.No
-		}
-	})
-	return other, err
+	for i, step := range story.Steps {
+		story.Steps[i].Said = visible(step.Type, step.Said)
+	}
+	others := cmp.Or(story.Promise, &replay.Promise{})
+	for i, e := range others.Events {
+		others.Events[i].Said = visible(e.Type, e.Said)
+	}
+	if !c.May("list-breaks") {
+		story.Breaks, others.Breaks = nil, nil
+	}
+	return errors.Join(errs...)
 }
 
 // statementOf is the ID of the statement that shows a payout's payment; "" if none does.
@@ -173,7 +166,14 @@ func (s *Handlers) story(ctx context.Context, merchant, payout string) (*replay.
 		return nil, record, err
 	}
 	story, err := teller.Story()
-	return story, record, err
+	if err != nil {
+		return nil, record, err
+	}
+	events, err := s.promiseEvents(ctx, stream, &record)
+	if err != nil {
+		return nil, record, err
+	}
+	return story, record, story.AddPromise(events)
 }
 
 // revisionsOf lists the events of a payout and of its breaks, ascending.
