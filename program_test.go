@@ -53,8 +53,9 @@ func TestEventsAndErrorsStandAlone(t *testing.T) {
 	shop := openShop(t, openLedger(t, amends.Options{Clock: noon().Now}).Client(), 1, types.MerchantProfile{})
 	want := types.EventPayout{
 		PayoutNo: pay(t, shop, payoutOn(7), asOwner).PayoutNo, Merchant: "m1", OrderNo: "order-7", External: "ticket-of-order-7", Entry: "api",
-		Money: cny("12.30"), Reason: "shipping", Requester: "owner/boss", BookingDay: "2026-03-02",
+		Money: cny("12.30"), Reason: "shipping", Requester: "owner/boss", BookingDay: "2026-03-02", NetAmount: "12.30", Standing: "paid",
 	}
+	want.PromiseNo = want.PayoutNo
 	got := map[string]*types.EventPayout{}
 	for e, err := range shop.Events(ctx, client.EventFilter{}) {
 		got[must(e, err).Type] = e.Payout

@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 )
 
 // Subjects of events: those of a merchant have the merchant's id, percent-encoded as in
@@ -61,6 +62,12 @@ type CloudEvent struct {
 	Requester  string `json:"requester,omitempty"`  // such as agent/amy
 	BookingDay string `json:"bookingday,omitempty"` // the merchant's day of Time, such as 2026-03-02
 	Replaces   string `json:"replaces,omitempty"`   // the payout that it replaces
+
+	// NetAmount is by how much the event changes the net paid, such as 12.30 or -12.30. Most events have none.
+	NetAmount string `json:"netamount,omitempty"`
+	// Events that may change where their payout's promise stands have its number, and its standing after their command.
+	Promise  string `json:"promise,omitempty"`
+	Standing string `json:"standing,omitempty"`
 }
 
 // common are texts that all events of a stream and type have: where they are published, and
@@ -109,7 +116,7 @@ func (m commons) of(rec *eventstore.Recorded) common {
 func appendEvent(b []byte, rec *eventstore.Recorded, c common) ([]byte, error) {
 	b = appendID(append(b, `{"specversion":"1.0","id":"`...), rec.ID)
 	b = append(append(b, '"'), c.source...)
-	if payout, err := domain.PayoutOf(rec.Data); err == nil { // many events are about none
+	if payout := promise.PayoutOf(rec); payout != "" {
 		b = member(b, "subject", "payouts/"+payout)
 	}
 	at, actor, via, ok := plainMeta(rec.Meta)

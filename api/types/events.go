@@ -18,4 +18,8 @@ type EventPayout struct {
 	Requester  string `json:"requester" example:"agent/amy"`
 	BookingDay string `json:"booking_day" doc:"The merchant's day of this event" example:"2026-03-02"`
 	Replaces   string `json:"replaces,omitempty" doc:"Number of the payout that this one replaces"`
+
+	NetAmount string `json:"net_amount,omitempty" doc:"By how much this event changes the net paid, in the payout's currency. Absent if it does not" example:"-12.30"`
+	PromiseNo string `json:"promise_no,omitempty" doc:"Number of the payout's promise. Present with standing"`
+	Standing  string `json:"standing,omitempty" enum:"paid,paid_twice,closed,under_way,unpaid" doc:"Where the promise stands after this event's command. Present on the events that may change that"`
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 	"github.com/amends-ledger/amends/internal/workflow/published"
 )
 
@@ -55,12 +56,11 @@ func (f *feed) payoutOf(rec *eventstore.Recorded) (*types.EventPayout, error) {
 		return nil, err
 	}
 	merchant, _ := domain.MerchantOfStream(rec.Stream)
-	no, err := domain.PayoutOf(rec.Data)
 	return &types.EventPayout{
-		PayoutNo: no, Merchant: merchant, OrderNo: a.OrderNo, External: a.External, Entry: a.Entry,
+		PayoutNo: promise.PayoutOf(rec), Merchant: merchant, OrderNo: a.OrderNo, External: a.External, Entry: a.Entry,
 		Money: types.Money{Amount: a.Amount, Currency: a.Currency}, Reason: a.Reason, Requester: a.Requester, BookingDay: a.BookingDay,
-		Replaces: a.Replaces,
-	}, err
+		Replaces: a.Replaces, NetAmount: a.NetAmount, PromiseNo: a.Promise, Standing: a.Standing,
+	}, nil
 }
 
 // aboutPayout is what remains of an event's data where only the payout is told.

@@ -9,9 +9,11 @@ import (
 	"fmt"
 	"strconv"
 	"sync"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -63,8 +65,8 @@ func (d *Describer) payoutAttributes(ctx context.Context, rec *eventstore.Record
 	if !ok {
 		return nil, nil
 	}
-	payout, err := domain.PayoutOf(rec.Data)
-	if err != nil { // it names none
+	payout := promise.PayoutOf(rec)
+	if payout == "" {
 		return nil, nil
 	}
 	if members, err = d.describe(ctx, d.merchant(id), payout, rec); err != nil {
@@ -74,20 +76,30 @@ func (d *Describer) payoutAttributes(ctx context.Context, rec *eventstore.Record
 }
 
 func (d *Describer) describe(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded) ([]byte, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if err := d.advance(ctx, m, rec); err != nil {
-		return nil, err
-	}
-	requested, err := d.request(ctx, m, payout, rec)
-	if err != nil || requested == "" {
-		return nil, err
-	}
-	meta, _, err := domain.DecodeMeta(rec.Meta)
+	meta, ofCommand, err := domain.DecodeMeta(rec.Meta)
 	if err != nil {
 		return nil, err
 	}
-	return []byte(requested + `,"bookingday":"` + m.day(rec.Revision, meta.EffectiveAt) + `"`), nil
+	requested, day, err := d.requestAndDay(ctx, m, payout, rec, meta.EffectiveAt)
+	if err != nil || requested.members == "" {
+		return nil, err
+	}
+	net, err := netAmount(rec)
+	if err != nil {
+		return nil, err
+	}
+	standing, err := d.standing(ctx, m, payout, requested, rec, ofCommand)
+	return []byte(requested.members + `,"bookingday":"` + day + `"` + net + standing), err
+}
+
+func (d *Describer) requestAndDay(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded, at time.Time) (request, string, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if err := d.advance(ctx, m, rec); err != nil {
+		return request{}, "", err
+	}
+	requested, err := d.request(ctx, m, payout, rec)
+	return requested, m.day(rec.Revision, at), err
 }
 
 // Extend adds members to the JSON object that ends text.
@@ -95,31 +107,38 @@ func Extend(text, members []byte) []byte {
 	return append(append(text[:len(text)-len("}")], members...), '}')
 }
 
-// membersOf returns the attributes of a PayoutRequested or PayoutRefused.
-func (m *merchant) membersOf(rec *eventstore.Recorded) (string, error) {
+// requestOf reads a PayoutRequested or PayoutRefused.
+func (m *merchant) requestOf(rec *eventstore.Recorded) (request, error) {
 	event, meta, err := decode(rec)
 	if err != nil {
-		return "", err
+		return request{}, err
 	}
+	r := request{revision: rec.Revision}
 	var t domain.PayoutTerms
 	switch e := event.(type) {
 	case domain.PayoutRequested:
 		t = e.PayoutTerms
+		r.first = t.Replaces == "" && t.Earlier == "" && e.Confirm != domain.ConfirmRecovered
 	case domain.PayoutRefused:
 		t = e.PayoutTerms
 		t.Replaces = "" // a refused request replaces nothing
 	}
-	if t.OrderNo == "" && t.Order != nil {
-		t.OrderNo = t.Order.ID
-	}
 	if meta.Actor == (domain.Actor{Role: domain.RoleOwner}) { // as the statistics name the owner
 		meta.Actor.ID = m.owner
 	}
-	object, err := json.Marshal(attributes{t.OrderNo, t.External, t.Entry, t.Money.Amount(), string(t.Money.Currency), t.Reason, meta.Actor.String(), t.Replaces})
+	object, err := json.Marshal(attributes{orderOf(&t), t.External, t.Entry, t.Money.Amount(), string(t.Money.Currency), t.Reason, meta.Actor.String(), t.Replaces})
 	if err != nil {
-		return "", err
+		return request{}, err
 	}
-	return "," + string(object[1:len(object)-1]), nil
+	r.members = "," + string(object[1:len(object)-1])
+	return r, nil
+}
+
+func orderOf(t *domain.PayoutTerms) string {
+	if t.OrderNo == "" && t.Order != nil {
+		return t.Order.ID
+	}
+	return t.OrderNo
 }
 
 func decode(rec *eventstore.Recorded) (domain.Event, domain.Meta, error) {

@@ -24,15 +24,16 @@ type payoutKey struct{ merchant, payout string }
 type request struct {
 	revision int64
 	members  string
+	first    bool // it surely begins a promise
 }
 
-// request returns the attributes of the request that rec is about, or "" if there was none: a
+// request returns the request that rec is about. It is zero if there was none: a
 // refused command may name any number.
-func (d *Describer) request(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded) (string, error) {
+func (d *Describer) request(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded) (request, error) {
 	key := payoutKey{m.id, payout}
 	switch rec.Type {
 	case refusedType:
-		return m.membersOf(rec)
+		return m.requestOf(rec)
 	case requestedType:
 		return d.remember(m, key, rec)
 	}
@@ -46,31 +47,31 @@ func (d *Describer) request(ctx context.Context, m *merchant, payout string, rec
 	case !ok:
 		return d.search(ctx, m, key, rec)
 	case known.revision > rec.Revision:
-		return "", nil
+		return request{}, nil
 	}
-	return known.members, nil
+	return known, nil
 }
 
-func (d *Describer) remember(m *merchant, key payoutKey, rec *eventstore.Recorded) (string, error) {
-	members, err := m.membersOf(rec)
+func (d *Describer) remember(m *merchant, key payoutKey, rec *eventstore.Recorded) (request, error) {
+	r, err := m.requestOf(rec)
 	if err != nil {
-		return "", err
+		return request{}, err
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if len(d.recent) >= maxRecent {
 		d.recent, d.past = map[payoutKey]request{}, d.recent
 	}
-	d.recent[key] = request{rec.Revision, members}
-	return members, nil
+	d.recent[key] = r
+	return r, nil
 }
 
 // search reads the merchant's stream backwards to the request.
-func (d *Describer) search(ctx context.Context, m *merchant, key payoutKey, rec *eventstore.Recorded) (string, error) {
+func (d *Describer) search(ctx context.Context, m *merchant, key payoutKey, rec *eventstore.Recorded) (request, error) {
 	from, after := d.locate(ctx, key, rec.Revision)
 	for e, err := range d.store.ReadStream(ctx, rec.Stream, from, eventstore.ReadOptions{Backwards: true}) {
 		if err != nil || e.Position <= after {
-			return "", err
+			return request{}, err
 		}
 		if e.Type != requestedType {
 			continue
@@ -79,7 +80,7 @@ func (d *Describer) search(ctx context.Context, m *merchant, key payoutKey, rec 
 			return d.remember(m, key, &e)
 		}
 	}
-	return "", nil
+	return request{}, nil
 }
 
 // locate narrows a search by the records view: the request is at the revision from or earlier, and
@@ -88,8 +89,7 @@ func (d *Describer) locate(ctx context.Context, key payoutKey, latest int64) (fr
 	if d.views == nil {
 		return latest, 0
 	}
-	var seen eventstore.Position // read first, as the view moves on; 0 if it cannot be read
-	_ = d.views.Read(ctx, records.Name, func(r *projections.Reader) error { seen = r.AsOf; return nil })
+	seen := d.positionOf(ctx, records.Name) // first, as the view moves on
 	story, err := records.Show(ctx, d.views, key.merchant, key.payout)
 	switch {
 	case errors.Is(err, records.ErrNotFound):
@@ -103,4 +103,10 @@ func (d *Describer) locate(ctx context.Context, key payoutKey, latest int64) (fr
 		}
 	}
 	return latest, story.AsOf // so far it was only refused
+}
+
+// positionOf returns how far a view is, or 0 if it cannot be read.
+func (d *Describer) positionOf(ctx context.Context, view string) (position eventstore.Position) {
+	_ = d.views.Read(ctx, view, func(r *projections.Reader) error { position = r.AsOf; return nil })
+	return position
 }
