@@ -54,7 +54,7 @@ func (s *Server) assemble() {
 		Reader: views, Vault: o.Vault, Privacy: s.privacy, Moves: o.Moves, Sandbox: o.Sandbox, Restores: query.NewRestores(o.Store, o.Readers, o.Log),
 	}
 	reader.Reports = reports.New(o.Ledger, o.Views, o.Vault, o.Orders)
-	reader.ViewMerchant = o.Ledger.View
+	reader.ViewMerchant, reader.ViewPayouts = o.Ledger.View, o.Ledger.ViewPayouts
 	reader.Now = o.Clock.Now
 	reader.Modes = published.New(o.Store, o.Views)
 	reader.Remote, _ = index.Store.(query.SubscribedStore)

@@ -155,16 +155,18 @@ type Payout struct {
 
 	CustomerLabel string `json:"customer_label,omitempty" doc:"Short, stable label that tells customers apart and reveals nothing about them" example:"7K9M-4X1Q"`
 
+	Promise *Promise `json:"promise,omitempty" doc:"What the customer was promised and has received, over all payouts that were to pay it. Absent for a refused request"`
+
 	Replaces      string         `json:"replaces,omitempty" doc:"Number of the payout that this one replaces"`
 	Recovered     *Money         `json:"recovered,omitempty" doc:"Amount that was paid back, less corrections"`
 	ReplacedBy    string         `json:"replaced_by,omitempty" doc:"Number of the payout that replaces this one"`
 	UnpaidSince   *time.Time     `json:"unpaid_since,omitempty" doc:"Present while the customer is still unpaid: the payout failed, was returned, expired, was rejected automatically, did not reach the customer or has been at its provider for over a day, and nobody has replaced or closed it"`
-	Closed        *UnpaidClosing `json:"closed,omitempty" doc:"Present if a person decided that the customer will not be paid. Returned only by get-payout"`
+	Closed        *UnpaidClosing `json:"closed,omitempty" doc:"Present if a person decided that the customer will not be paid, and nothing has overtaken that"`
 	Chain         *[]ChainPayout `json:"chain,omitempty" doc:"The original payout and its replacements, oldest first and including this one. Omitted if there is no replacement. Returned only by get-payout" maxItems:"50"`
 	Replaceable   string         `json:"replaceable,omitempty" enum:"yes,at_risk" doc:"Present if the payout has ended without payment or is unpaid, and no payout of its chain is paid or waiting. Absent for a rejected or cancelled one that was requested anew. at_risk: an approver must accept that the customer may be paid twice. Returned only by get-payout"`
-	InDoubt       bool           `json:"in_doubt,omitempty" doc:"Whether a person ended the payout although its provider may still pay it. Returned only by get-payout"`
-	Misdirected   bool           `json:"misdirected,omitempty" doc:"Whether the payout is PAID, but a dispute found that it did not reach the customer. Returned only by get-payout"`
-	MaybePaidBack bool           `json:"maybe_paid_back,omitempty" doc:"Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval. Returned only by get-payout"`
+	InDoubt       bool           `json:"in_doubt,omitempty" doc:"Whether a person ended the payout although its provider may still pay it"`
+	Misdirected   bool           `json:"misdirected,omitempty" doc:"Whether the payout is PAID, but a dispute found that it did not reach the customer"`
+	MaybePaidBack bool           `json:"maybe_paid_back,omitempty" doc:"Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval"`
 
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"What is left of the order's allowance, if the payout is replaceable but its amount no longer fits. Returned only by get-payout"`
 

@@ -2832,6 +2832,8 @@ components:
       properties:
         delivery:
           type: string
+        evidence:
+          type: string
         money:
           $ref: "#/components/schemas/StoredMoney"
         payout_no:
@@ -4104,9 +4106,17 @@ components:
           type: string
         money:
           $ref: "#/components/schemas/Money"
+        net_amount:
+          description: By how much this event changes the net paid, in the payout's currency. Absent if it does not
+          examples:
+            - "-12.30"
+          type: string
         order_no:
           type: string
         payout_no:
+          type: string
+        promise_no:
+          description: Number of the payout's promise. Present with standing
           type: string
         reason:
           type: string
@@ -4116,6 +4126,15 @@ components:
         requester:
           examples:
             - agent/amy
+          type: string
+        standing:
+          description: Where the promise stands after this event's command. Present on the events that may change that
+          enum:
+            - paid
+            - paid_twice
+            - closed
+            - under_way
+            - unpaid
           type: string
       required:
         - payout_no
@@ -6833,7 +6852,7 @@ components:
           description: State of the claim link. Returned only by get-payout
         closed:
           $ref: "#/components/schemas/UnpaidClosing"
-          description: Present if a person decided that the customer will not be paid. Returned only by get-payout
+          description: Present if a person decided that the customer will not be paid, and nothing has overtaken that
         confirm_method:
           type: string
         confirmed_at:
@@ -6868,7 +6887,7 @@ components:
           maxItems: 10
           type: array
         in_doubt:
-          description: Whether a person ended the payout although its provider may still pay it. Returned only by get-payout
+          description: Whether a person ended the payout although its provider may still pay it
           type: boolean
         internal_note:
           description: Internal note
@@ -6883,12 +6902,12 @@ components:
           description: Whether the payout moves real money; false in the sandbox
           type: boolean
         maybe_paid_back:
-          description: Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval. Returned only by get-payout
+          description: Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval
           type: boolean
         merchant:
           type: string
         misdirected:
-          description: Whether the payout is PAID, but a dispute found that it did not reach the customer. Returned only by get-payout
+          description: Whether the payout is PAID, but a dispute found that it did not reach the customer
           type: boolean
         money:
           $ref: "#/components/schemas/Money"
@@ -6931,6 +6950,9 @@ components:
           description: Position of the last event that changed the payout. What it waits for can change without one
           format: int64
           type: integer
+        promise:
+          $ref: "#/components/schemas/Promise"
+          description: What the customer was promised and has received, over all payouts that were to pay it. Absent for a refused request
         provider_error:
           $ref: "#/components/schemas/ProviderError"
           description: Why the provider refused or failed the latest transfer
@@ -9288,6 +9310,73 @@ components:
           type: array
       required:
         - views
+      type: object
+    Promise:
+      additionalProperties: false
+      properties:
+        payouts:
+          description: The first payout, its replacements and the follow-ups of a dispute about its arrival, oldest first
+          items:
+            $ref: "#/components/schemas/PromisePayout"
+          maxItems: 1000
+          type: array
+        promise_no:
+          description: Number of the first payout
+          type: string
+        promised:
+          $ref: "#/components/schemas/Money"
+          description: Amount of the first payout
+        received:
+          $ref: "#/components/schemas/Money"
+          description: What reached the customer, less what was paid back. Money that is in doubt is not included
+        standing:
+          description: "Where the promise stands. unpaid: the customer is in the list of unpaid payouts"
+          enum:
+            - paid
+            - paid_twice
+            - closed
+            - under_way
+            - unpaid
+          type: string
+      required:
+        - promise_no
+        - standing
+        - promised
+        - received
+        - payouts
+      type: object
+    PromisePayout:
+      additionalProperties: false
+      properties:
+        money:
+          $ref: "#/components/schemas/Money"
+        paid_at:
+          description: Present if the result is received or disputed
+          format: date-time
+          type: string
+        payout_no:
+          type: string
+        repaid:
+          $ref: "#/components/schemas/Money"
+          description: How much of a received or disputed payout was paid back
+        result:
+          description: "What became of the money. credited: it came back, perhaps from the customer. not_sent: the payout was cancelled or rejected, or it expired"
+          enum:
+            - waiting
+            - sent
+            - received
+            - disputed
+            - misdirected
+            - in_doubt
+            - credited
+            - returned
+            - failed
+            - not_sent
+          type: string
+      required:
+        - payout_no
+        - money
+        - result
       type: object
     ProviderError:
       additionalProperties: false
@@ -15024,9 +15113,13 @@ components:
           type: string
         livemode:
           type: boolean
+        netamount:
+          type: string
         orderno:
           type: string
         partitionkey:
+          type: string
+        promise:
           type: string
         reason:
           type: string
@@ -15045,6 +15138,8 @@ components:
         source:
           type: string
         specversion:
+          type: string
+        standing:
           type: string
         subject:
           type: string
@@ -22631,7 +22726,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/evidence:
     get:
-      description: Contains the conclusion, the events of the payout and its cases with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. It has nothing about other customers unless whole is set. People appear as pseudonyms and the payee account is masked.
+      description: Contains the conclusion, the events of the payout, its cases and the other payouts of its promise with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. It has nothing about other customers unless whole is set. People appear as pseudonyms and the payee account is masked.
       operationId: get-evidence
       parameters:
         - description: Merchant ID

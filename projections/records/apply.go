@@ -329,8 +329,10 @@ func (r *Record) change(e *projections.Event) error {
 	case domain.ReturnReversed:
 		r.end(domain.Paid, "", "")
 		r.ReturnedAt, r.ReturnedDay, r.BankDate = 0, "", ""
+	case domain.UnpaidClosed, domain.DeliveryChanged:
+		r.Irregular = 1
 	case domain.DisputeOpened:
-		r.Dispute = b.Dispute
+		r.Dispute, r.Irregular = b.Dispute, 1
 	case domain.DisputeResolved:
 		r.Dispute = ""
 		if b.Recovered != nil {

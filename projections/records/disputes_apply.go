@@ -158,10 +158,11 @@ func (w *disputeWriter) resolve(d *Dispute, b *domain.DisputeResolved, entry *Di
 	if b.FollowUp == "" {
 		return nil
 	}
-	paid := w.payouts.Get(b.FollowUp)
+	paid := w.payouts.Change(b.FollowUp)
 	if paid == nil || !w.followUps.Insert(b.FollowUp, followUp{b.FollowUp, b.Dispute}) {
 		return fmt.Errorf("follow-up %s of dispute %s was never requested, or settles another dispute", b.FollowUp, b.Dispute)
 	}
+	paid.Irregular = 1
 	d.FollowUpAmount = projections.Null{V: paid.Amount, Valid: true}
 	return nil
 }

@@ -15,8 +15,12 @@ import (
 // days. If ok is false, the payout may still exist: wait for the view.
 func Recent(ctx context.Context, runner *projections.Runner, position eventstore.Position, merchant, payout string) (page projections.Page[Record], ok bool) {
 	var later []projections.Event // newest first
+	settlesCase := false
 	runner.Recent(ctx, position, Name, func(e *projections.Event) bool {
 		page.AsOf = max(page.AsOf, e.Position)
+		if b, resolved := e.Body.(domain.DisputeResolved); resolved && b.FollowUp == payout {
+			settlesCase = true
+		}
 		if e.Merchant != merchant || payoutOf(e.Body) != payout || !changes(e.Body) {
 			return true
 		}
@@ -30,6 +34,9 @@ func Recent(ctx context.Context, runner *projections.Runner, position eventstore
 	})
 	if len(page.Rows) == 0 {
 		return page, false
+	}
+	if settlesCase {
+		page.Rows[0].Irregular = 1
 	}
 	for _, e := range slices.Backward(later) {
 		if page.Rows[0].change(&e) != nil {

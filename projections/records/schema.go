@@ -17,7 +17,7 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 20
+const version = 21
 
 // View describes the view.
 func View() *projections.View {
@@ -103,6 +103,10 @@ type Record struct {
 	DecidingRule string // of a request that was refused: see domain.Refusal.Deciding
 
 	Article int64 // see domain.PayoutTerms.Article
+
+	// Irregular is 1 once it was disputed, closed or named as a follow-up, or there was news about its money.
+	// Its row then no longer shows where its promise stands.
+	Irregular int64
 }
 
 // Conditions as the partial indexes have them.
@@ -176,6 +180,7 @@ var payouts = &projections.Schema{
 		{Name: "provider_error", Type: projections.Text},
 		{Name: "deciding_rule", Type: projections.Text, Fixed: true},
 		{Name: "article", Type: projections.Integer, Fixed: true},
+		{Name: "irregular", Type: projections.Integer},
 	},
 	Private: originColumns(),
 	Packed: packed.Columns{
@@ -237,7 +242,7 @@ func (r *Record) appendFields(fields []any) []any {
 		&r.External, &r.Earlier, &r.BuyerNote, &r.RailNote, &r.InternalNote,
 		&r.Revision, &r.EventID, &r.Position, &r.RecordedAt, &r.UTCOffset, &r.Payee, &r.PayeeOrigin, &r.Claim,
 		&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate, &r.Replaces, &r.ReplacedBy, &r.UnpaidAt, &r.ProviderError,
-		&r.DecidingRule, &r.Article,
+		&r.DecidingRule, &r.Article, &r.Irregular,
 	)
 }
 

@@ -57,6 +57,10 @@ func (s *simple) Add(e projections.Event) {
 		return
 	case domain.PayoutReplaced:
 		s.replaces[b.By] = no
+	case domain.DisputeResolved:
+		if b.FollowUp != "" {
+			s.days[b.FollowUp]["irregular"] = int64(1)
+		}
 	case domain.PayoutRequested, domain.PayoutRefused:
 		if len(s.events[no]) > 0 { // a lost payout whose retry was refused
 			break
@@ -150,7 +154,7 @@ func story(events []projections.Event) (row projections.Row, steps []projections
 		"approved_at": nil, "returned_at": nil, "dispute": "", "recovered": int64(0),
 		"requested_by": first.Actor.String(), "entry": terms.Entry, "confirm_method": "",
 		"rail": "", "rail_ref": "", "rail_id": "", "external": terms.External, "earlier": terms.Earlier,
-		"buyer_note": terms.BuyerNote, "rail_note": terms.RailNote, "internal_note": terms.InternalNote, "article": int64(terms.Article),
+		"buyer_note": terms.BuyerNote, "rail_note": terms.RailNote, "internal_note": terms.InternalNote, "article": int64(terms.Article), "irregular": int64(0),
 		"payee": "", "payee_origin": string(terms.PayeeOrigin()), "claim": claimsAtFirst[terms.Claim],
 	}
 	if terms.PayeeOrigin() != "" {
@@ -270,10 +274,12 @@ func effect(e projections.Event) projections.Row {
 	case domain.ReturnReversed:
 		return projections.Row{"status": "PAID", "returned_at": nil, "failure_code": "", "failure_why": ""}
 	case domain.DisputeOpened:
-		return projections.Row{"dispute": b.Dispute}
+		return projections.Row{"dispute": b.Dispute, "irregular": int64(1)}
 	case domain.DisputeResolved:
 		return projections.Row{"dispute": ""}
-	case domain.WalletDebited, domain.PayoutReplaced, domain.UnpaidClosed, domain.DeliveryChanged:
+	case domain.UnpaidClosed, domain.DeliveryChanged:
+		return projections.Row{"irregular": int64(1)}
+	case domain.WalletDebited, domain.PayoutReplaced:
 		return projections.Row{}
 	}
 	return effectOfClaim(e.Body)

@@ -89,15 +89,9 @@ func (s *Handlers) batchRoutes() {
 		}
 		slices.SortFunc(page.Rows, func(a, b records.Record) int { return place[a.Payout] - place[b.Payout] })
 		out.Position = int64(page.AsOf)
-		for _, r := range page.Rows {
-			p, err := s.Payout(ctx, &r)
-			if err != nil {
-				return nil, err
-			}
-			out.Body.Payouts = append(out.Body.Payouts, p)
-		}
 		out.Body.Position = out.Position
-		return out, nil
+		out.Body.Payouts, err = s.Payouts(ctx, page.Rows)
+		return out, err
 	})
 }
 

@@ -11,8 +11,6 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/records"
 )
 
 func (s *Handlers) closeRoutes() {
@@ -68,16 +66,14 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 	if !withoutPayment && body.Replaces == "" && body.ReplacedBy == "" && body.Recovered == nil {
 		return nil // reading the state would hold up the merchant's commands
 	}
-	closed, customer := false, ""
+	customer := ""
 	var again *domain.PayoutTerms
 	err := s.Ledger.ViewPayouts(ctx, body.Merchant, []string{body.PayoutNo}, func(m *domain.Merchant) {
 		p := m.Payouts[body.PayoutNo]
 		if p == nil {
 			return
 		}
-		body.Chain, body.InDoubt, body.Misdirected = chainOf(m, p), p.InDoubt, p.Misdirected
-		body.MaybePaidBack = p.Delivery == domain.DeliveryCredited
-		closed, customer = p.Waived, p.Customer.Pseudonym
+		body.Chain, customer = chainOf(m, p), p.Customer.Pseudonym
 		if current := m.PromiseOf(p).Current(); current != nil && hasEnded {
 			body.PaidAgain = current.No
 		}
@@ -92,9 +88,6 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 	if err == nil {
 		body.AllowanceLeft = s.allowanceShortOf(ctx, body.Merchant, again)
 	}
-	if err == nil && closed {
-		body.Closed, err = s.closing(ctx, body.Merchant, body.PayoutNo)
-	}
 	return err
 }
 
@@ -108,17 +101,6 @@ func chainOf(m *domain.Merchant, p *domain.Payout) *[]types.ChainPayout {
 		all = append(all, types.ChainPayout{PayoutNo: no, Status: string(member.State), Money: *route.WireMoney(member.Money)})
 	}
 	return &all
-}
-
-// closing returns the latest decision to close a payout.
-func (s *Handlers) closing(ctx context.Context, merchant, no string) (*types.UnpaidClosing, error) {
-	page, err := records.FindDecisions(ctx, s.Views, records.DecisionFilter{Merchant: merchant, Payout: no}, projections.PageOptions{})
-	for _, d := range page.Rows {
-		if d.Kind == records.DecisionClosed {
-			return &types.UnpaidClosing{Why: d.Why, By: d.DecidedBy, At: d.DecidedAt.Time()}, nil
-		}
-	}
-	return nil, err
 }
 
 // requestedAnew reports whether a payout was withdrawn, and a later one has its reason or amount.

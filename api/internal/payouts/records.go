@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -72,7 +71,10 @@ func (s *Handlers) recordRoutes() {
 			}
 		}
 		out := &query.Result[types.Payouts]{Position: int64(page.AsOf)}
-		out.Body.Paging, out.Body.Payouts = query.Paging(page), make([]types.Payout, len(page.Rows))
+		out.Body.Paging = query.Paging(page)
+		if out.Body.Payouts, err = s.Payouts(ctx, page.Rows); err != nil {
+			return nil, err
+		}
 		if in.Totals {
 			out.Body.Totals, err = s.totals(ctx, filter, figure)
 			if err != nil {
@@ -83,10 +85,7 @@ func (s *Handlers) recordRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		for i, r := range page.Rows {
-			if out.Body.Payouts[i], err = s.Payout(ctx, &r); err != nil {
-				return nil, err
-			}
+		for i := range page.Rows {
 			out.Body.Payouts[i].Item = items[i]
 		}
 		return out, nil
@@ -107,16 +106,21 @@ func (s *Handlers) recordRoutes() {
 		if len(page.Rows) == 0 || automated && (page.Rows[0].RequestedBy != c.Actor.String() || page.Rows[0].Status == string(domain.Refused)) {
 			return nil, route.NotFound("payout " + in.Payout + " not found")
 		}
-		body, err := s.Payout(ctx, &page.Rows[0])
+		found, err := s.Payouts(ctx, page.Rows[:1])
+		if err != nil {
+			return nil, err
+		}
+		body := found[0]
 		// Only a payout that can wait for a person is looked up: that holds up the merchant's commands.
 		state := domain.PayoutState(body.Status)
-		if err == nil && state != domain.Paid && !state.GaveBack() && (state != domain.Authorized || body.Claim != "") {
+		if state != domain.Paid && !state.GaveBack() && (state != domain.Authorized || body.Claim != "") {
 			body.Waiting, err = s.waiting(ctx, c, body.PayoutNo)
 		}
 		if automated {
 			if w := body.Waiting; w != nil { // without the customer's link and the approver's phone
 				body.Waiting = &types.Waiting{For: w.For, Until: w.Until}
 			}
+			body.Closed = nil // its reason is internal
 			return &query.Result[types.Payout]{Position: int64(page.AsOf), Body: body}, err
 		}
 		if err == nil {
@@ -147,7 +151,7 @@ func (s *Handlers) recordRoutes() {
 	})
 }
 
-// needsView reports whether addChain or orderPayee reads the view for a payout.
+// needsView reports whether its closing or orderPayee is read from the view for a payout.
 func needsView(r *records.Record) bool {
-	return !slices.Contains(standing, r.Status) || r.ReplacedBy != "" || r.PayeeOrigin == string(domain.PayeeReplaced)
+	return !query.IsOrdinary(r) || r.PayeeOrigin == string(domain.PayeeReplaced)
 }

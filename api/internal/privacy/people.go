@@ -70,12 +70,12 @@ func (s *Handlers) exportPerson(ctx context.Context, c *route.Call, in *route.Bo
 	if err != nil {
 		return nil, accountProblem(err, in.Body.PersonQuery)
 	}
-	out.Orders, out.Payouts = make([]types.StoredOrder, len(out.OrderRows)), make([]types.Payout, len(out.PayoutRows))
+	out.Orders = make([]types.StoredOrder, len(out.OrderRows))
 	for i := 0; err == nil && i < len(out.Orders); i++ {
 		out.Orders[i], err = s.Order(ctx, c, &out.OrderRows[i])
 	}
-	for i := 0; err == nil && i < len(out.Payouts); i++ {
-		out.Payouts[i], err = s.Payout(ctx, &out.PayoutRows[i])
+	if err == nil {
+		out.Payouts, err = s.Payouts(ctx, out.PayoutRows)
 	}
 	return route.OK(out.PersonExport), err
 }

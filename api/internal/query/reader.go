@@ -36,6 +36,7 @@ type Reader struct {
 	Now      func() time.Time
 
 	ViewMerchant func(ctx context.Context, merchant string, look func(*domain.Merchant)) error // the ledger's View
+	ViewPayouts  func(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error
 }
 
 // PayoutInput is the request for something about one payout.

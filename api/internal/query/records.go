@@ -139,8 +139,8 @@ func (s *Reader) ResolveFilter(ctx context.Context, c *route.Call, f *RecordFilt
 	return out, err
 }
 
-// Payout is a row of the view as the API shows it.
-func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, error) {
+// payout is a row of the view as the API shows it.
+func (s *Reader) payout(ctx context.Context, r *records.Record) (types.Payout, error) {
 	customer, err := s.Privacy.Masked(ctx, r.Merchant, vault.Customer, r.Customer)
 	if err != nil {
 		return types.Payout{}, err
