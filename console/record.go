@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/railtext"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 )
 
 // recordPage is the one page of a payout or refused request: its state, the next action, and its history.
@@ -43,6 +44,7 @@ type recordView struct {
 	Link  claimLinkView
 	Task  types.Task // of its approval or review, if it awaits one
 	Goods string
+	Story string // the sentence about its promise
 	Form  *form
 
 	Unpaid       unpaidView
@@ -101,6 +103,7 @@ func (v *visit) recordView(no string) (*recordView, error) {
 	}
 	p := state.Payout
 	view := &recordView{Payout: p, State: state, Link: v.claimLink(&p), Form: v.newForm(), Unpaid: v.unpaidView(&p)}
+	view.Story = v.promiseSentence(&p, promise.Wording{})
 	view.PhotosFailed = v.URL.Query().Get("photos") == "failed"
 	state.SendsLink = view.Link.Show
 	if v.isForwarded() && p.Waiting != nil && v.isCaller(p.RequestedBy) {

@@ -13,10 +13,12 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -68,20 +70,30 @@ func (p *page) AccountText() string {
 	return texts.In(string(p.Lang)).Say("claimpage.method."+kind) + " " + strings.TrimPrefix(p.Account, p.AccountKind+":")
 }
 
-// Time is a time in the merchant's zone.
-func (p *page) Time(t time.Time) string {
-	zone, err := time.LoadLocation(p.Zone)
-	if err != nil {
-		zone = time.UTC
-	}
-	return t.In(zone).Format("2006-01-02 15:04 (UTC-07:00)")
+// PromiseText says what the customer was promised and has received.
+func (p *page) PromiseText() string {
+	money := func(m types.Money) string { return withSymbol(m.Currency, m.Amount) }
+	return promise.Sentence(promise.Wire(p.Promise), promise.Wording{Lang: string(p.Lang), Zone: p.zone(), ToCustomer: true, Shop: p.Shop, Money: money})
 }
 
-func amount(m domain.Money) string {
-	if m.Currency == "CNY" {
-		return "¥" + m.Amount()
+// Time is a time in the merchant's zone.
+func (p *page) Time(t time.Time) string { return t.In(p.zone()).Format("2006-01-02 15:04 (UTC-07:00)") }
+
+func (p *page) zone() *time.Location {
+	zone, err := time.LoadLocation(p.Zone)
+	if err != nil {
+		return time.UTC
 	}
-	return m.String()
+	return zone
+}
+
+func amount(m domain.Money) string { return withSymbol(string(m.Currency), m.Amount()) }
+
+func withSymbol(currency, amount string) string {
+	if currency == "CNY" {
+		return "¥" + amount
+	}
+	return currency + " " + amount
 }
 
 var templates = sync.OnceValue(func() map[explain.Lang]*template.Template {

@@ -38,6 +38,7 @@ type View struct {
 	Merchant, Payout string // IDs
 	Shop, Zone       string // the merchant's name and time zone
 	Money            domain.Money
+	Promise          domain.PromiseSummary
 	Reason           string // code
 	ReasonLabel      string
 	OrderNo          string
@@ -68,6 +69,7 @@ type View struct {
 type found struct {
 	link
 	payout      domain.Payout
+	promise     domain.PromiseSummary
 	profile     domain.Profile
 	reasonLabel string
 	source      string // the policy's payee_source
@@ -87,6 +89,7 @@ func (s *Service) find(ctx context.Context, token string) (f *found, err error) 
 		if p := m.Payouts[l.payout]; p != nil && m.LinkWorks(p, l.number, s.o.Clock.Now()) {
 			f = &found{link: l, payout: *p, profile: m.Profile, reasonLabel: m.Adopted.Policy.ReasonLabels[p.Reason], source: m.Adopted.Policy.PayeeSource}
 			f.payout.Claim = new(*p.Claim)
+			f.promise = m.PromiseOf(p).Summary(s.o.Clock.Now())
 		}
 	})
 	if err != nil {
@@ -127,7 +130,7 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 	p := &f.payout
 	v := View{
 		Status: statusOf(p), Merchant: f.merchant, Payout: p.No, Shop: f.profile.Name, Zone: f.profile.Zone,
-		Money: p.Money, OrderNo: p.Order, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note, Opened: p.Claim.Opened,
+		Money: p.Money, Promise: f.promise, OrderNo: p.Order, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note, Opened: p.Claim.Opened,
 	}
 	if a := p.AttemptsSoFar(); p.WaitsAfterRefusal() {
 		v.Cause, v.Why = a.Cause, a.Why
