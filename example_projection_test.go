@@ -8,23 +8,42 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 )
 
-// ticketView is a program's own projection: the payouts that are paid on each ticket.
+// ticketView is a program's own projection: the promises that are paid on each ticket.
 type ticketView struct {
-	Paid map[string]int
+	Paid     map[string]int
+	Promises map[string]promiseRow // by number
 	// The checkpoint. With the event's ID, the ledger notices a position that it no longer has.
 	Position int64
 	Event    string
 }
 
+type promiseRow struct{ Ticket, Standing string }
+
+// note takes the new standing of a promise, which belongs to the ticket of its first payout.
+func (v ticketView) note(p *types.EventPayout) {
+	row, known := v.Promises[p.PromiseNo]
+	if !known {
+		row.Ticket = p.External
+	}
+	if strings.HasPrefix(row.Standing, "paid") { // paid or paid_twice
+		v.Paid[row.Ticket]--
+	}
+	if strings.HasPrefix(p.Standing, "paid") {
+		v.Paid[row.Ticket]++
+	}
+	v.Promises[p.PromiseNo] = promiseRow{row.Ticket, p.Standing}
+}
+
 // followTickets keeps the view in a file up to date, for as long as changed returns true.
 func followTickets(ctx context.Context, c *client.Client, file string, changed func(ticketView) bool) error {
-	view := ticketView{Paid: map[string]int{}}
+	view := ticketView{Paid: map[string]int{}, Promises: map[string]promiseRow{}}
 	stored, err := os.ReadFile(file)
 	if err == nil {
 		err = json.Unmarshal(stored, &view)
@@ -32,16 +51,15 @@ func followTickets(ctx context.Context, c *client.Client, file string, changed f
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	filter := client.EventFilter{Follow: true, Types: []string{"PayoutPaid", "PayoutReturned"}, After: view.Position, AfterEvent: view.Event}
+	filter := client.EventFilter{Follow: true, After: view.Position, AfterEvent: view.Event}
 	for e, err := range c.Events(ctx, filter) {
 		if err != nil {
 			return err // POSITION_LOST follows a restore or going live: delete the file to rebuild the view
 		}
-		if e.Type == "PayoutPaid" {
-			view.Paid[e.Payout.External]++
-		} else {
-			view.Paid[e.Payout.External]--
+		if e.Payout == nil || e.Payout.Standing == "" {
+			continue
 		}
+		view.note(e.Payout)
 		// Rows and checkpoint are stored together, so no event counts twice. In a database, use one transaction.
 		view.Position, view.Event = e.Position, e.ID
 		if err := os.WriteFile(file+".new", must(json.Marshal(view)), 0o600); err != nil {
@@ -69,8 +87,11 @@ func Example_projection() {
 		stopped := make(chan error)
 		go func() {
 			stopped <- followTickets(ctx, ledger.Client(), filepath.Join(dir, "tickets.json"), func(view ticketView) bool {
-				fmt.Println(view.Paid)
-				return false
+				paid := view.Paid["T-1"]+view.Paid["T-2"] > i
+				if paid {
+					fmt.Println(view.Paid)
+				}
+				return !paid
 			})
 		}()
 		no := must(shop.RequestPayout(ctx, types.PayoutRequest{

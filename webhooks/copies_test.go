@@ -87,12 +87,15 @@ func TestCopies(t *testing.T) {
 				t.Errorf("what it can't handle is answered %d, and would not come again", status)
 			}
 			run(t, s)
-			if _, err := store.Append(t.Context(), eventstore.Write{
-				Stream: domain.MerchantStream("m1"), Events: []eventstore.Event{{
-					ID: uuid.New(), Type: "PayoutPaid", Version: 1, RecordedAt: time.Now(), Data: []byte(`{"payout_no":"P7","money":{"amount":"12.30","currency":"CNY"}}`),
-					Meta: []byte(`{"effective_at":"2026-12-01T08:00:00Z","actor":"processor"}`),
-				}},
-			}); err != nil {
+			event := func(name, data string) eventstore.Event {
+				meta := `{"effective_at":"2026-12-01T08:00:00Z","actor":"platform","events":1}`
+				return eventstore.Event{ID: uuid.New(), Type: name, Version: 1, RecordedAt: time.Now(), Data: []byte(data), Meta: []byte(meta)}
+			}
+			const payout = `{"payout_no":"P7","money":{"amount":"12.30","currency":"CNY"}}`
+			_, err = store.Append(t.Context(), eventstore.Write{
+				Stream: domain.MerchantStream("m1"), Events: []eventstore.Event{event("PayoutRequested", payout), event("PayoutPaid", payout)},
+			})
+			if err != nil {
 				t.Fatal(err)
 			}
 			if line, err := bufio.NewReader(out).ReadString('\n'); strings.TrimSpace(line) != "P7 12.30 CNY" {

@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""Keep a PostgreSQL table of what was paid, from the events of a ledger.
+"""Keep PostgreSQL tables of the net paid and of promises, from the events of a ledger.
 
     python3 table.py nats://127.0.0.1:4222 TOKEN "host=127.0.0.1 dbname=shop user=me"
 
-Needs psycopg2 (Debian: python3-psycopg2). An event that comes twice changes nothing, as
-its row is there already.
+Needs psycopg2 (Debian: python3-psycopg2). An event that comes twice changes nothing.
 """
 
 import sys
@@ -12,19 +11,25 @@ import sys
 import psycopg2
 from events import events
 
-TABLE = """CREATE TABLE IF NOT EXISTS paid (
-  payout text PRIMARY KEY, merchant text NOT NULL, amount numeric NOT NULL, currency text NOT NULL, paid_at timestamptz NOT NULL)"""
-ROW = "INSERT INTO paid VALUES (%s, %s, %s, %s, %s) ON CONFLICT (payout) DO NOTHING"
+TABLES = """
+CREATE TABLE IF NOT EXISTS net_paid (id uuid PRIMARY KEY, source text, day date, reason text, requester text, amount numeric, currency text);
+CREATE TABLE IF NOT EXISTS promises (promise text PRIMARY KEY, source text, standing text, revision bigint)"""
+NET = """INSERT INTO net_paid VALUES (%(id)s, %(source)s, %(bookingday)s, %(reason)s, %(requester)s, %(netamount)s, %(currency)s)
+  ON CONFLICT DO NOTHING"""
+STANDING = """INSERT INTO promises VALUES (%(promise)s, %(source)s, %(standing)s, %(revision)s) ON CONFLICT (promise)
+  DO UPDATE SET standing = excluded.standing, revision = excluded.revision WHERE promises.revision < excluded.revision"""
 
 
 def main(url, token, database):
-    table = psycopg2.connect(database)
-    with table, table.cursor() as rows:
-        rows.execute(TABLE)
-    for event, done in events(url, token, name="paid-table", subject="amends.events.*.PayoutPaid"):
-        payout, money = event["data"]["payout_no"], event["data"]["money"]
-        with table, table.cursor() as rows:  # committed before the event counts as dealt with
-            rows.execute(ROW, (payout, event["source"].removeprefix("/merchants/"), money["amount"], money["currency"], event["time"]))
+    tables = psycopg2.connect(database)
+    with tables, tables.cursor() as rows:
+        rows.execute(TABLES)
+    for event, done in events(url, token, name="tables"):
+        with tables, tables.cursor() as rows:  # committed before the event counts as dealt with
+            if "netamount" in event:
+                rows.execute(NET, event)
+            if "standing" in event:
+                rows.execute(STANDING, event)
         done()
 
 

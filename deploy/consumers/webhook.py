@@ -34,9 +34,10 @@ def signed(secret, headers, body):
 def handle(event):
     """Do the work. The same event may come again: what must happen once is stored under its
     id, in the same transaction as the work."""
-    if event["type"] == "io.amends.PayoutPaid.v1":
-        money = event["data"]["money"]
-        print(event["data"]["payout_no"], money["amount"], money["currency"], flush=True)
+    if "netamount" in event:  # money went out, or came back
+        print(event["subject"].removeprefix("payouts/"), event["netamount"], event["currency"], flush=True)
+    if event.get("standing") == "unpaid":
+        print(event["promise"], "is unpaid", flush=True)
 
 
 class Receiver(BaseHTTPRequestHandler):

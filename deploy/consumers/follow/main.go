@@ -1,5 +1,5 @@
-// Command follow prints what is paid, from the events of an Amends ledger over NATS
-// JetStream: a consumer to copy.
+// Command follow prints each change of the net paid, and where promises stand, from the events of
+// an Amends ledger over NATS JetStream: a consumer to copy.
 //
 //	go run ./deploy/consumers/follow nats://127.0.0.1:4222 TOKEN
 package main
@@ -17,15 +17,13 @@ import (
 
 // event has what this consumer needs of a CloudEvent.
 type event struct {
-	Source string `json:"source"` // /merchants/ID
-	Time   string `json:"time"`
-	Data   struct {
-		Payout string `json:"payout_no"`
-		Money  struct {
-			Amount   string `json:"amount"`
-			Currency string `json:"currency"`
-		} `json:"money"`
-	} `json:"data"`
+	Source    string `json:"source"` // /merchants/ID
+	Time      string `json:"time"`
+	Subject   string `json:"subject"` // payouts/NUMBER
+	NetAmount string `json:"netamount"`
+	Currency  string `json:"currency"`
+	Promise   string `json:"promise"`
+	Standing  string `json:"standing"`
 }
 
 func main() {
@@ -53,7 +51,7 @@ func follow(ctx context.Context, url, token string) error {
 	}
 	// The server remembers how far a durable consumer has come.
 	consumer, err := js.CreateOrUpdateConsumer(ctx, "AMENDS_EVENTS", jetstream.ConsumerConfig{
-		Durable: "follow-go", FilterSubject: "amends.events.*.PayoutPaid", AckPolicy: jetstream.AckExplicitPolicy,
+		Durable: "follow-go", FilterSubject: "amends.events.>", AckPolicy: jetstream.AckExplicitPolicy,
 	})
 	if err != nil {
 		return err
@@ -80,7 +78,12 @@ func follow(ctx context.Context, url, token string) error {
 		if err := json.Unmarshal(m.Data(), &e); err != nil {
 			return err
 		}
-		fmt.Println(e.Time, e.Source, e.Data.Payout, e.Data.Money.Amount, e.Data.Money.Currency)
+		if e.NetAmount != "" {
+			fmt.Println(e.Time, e.Source, e.Subject, e.NetAmount, e.Currency)
+		}
+		if e.Standing != "" {
+			fmt.Println(e.Time, e.Source, "promise", e.Promise, e.Standing)
+		}
 		if err := m.Ack(); err != nil { // behind what was done: an event can come twice, and none is left out
 			return err
 		}

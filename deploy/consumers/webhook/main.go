@@ -14,6 +14,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"strings"
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 )
@@ -21,19 +22,23 @@ import (
 // event is what this program needs of a CloudEvent. Others come with members that it leaves out.
 type event struct {
 	ID       string `json:"id"`
-	Type     string `json:"type"`
 	Revision int64  `json:"revision"` // counts the merchant's events, without a gap
-	Data     struct {
-		Payout string `json:"payout_no"`
-		Money  struct{ Amount, Currency string }
-	}
+
+	Subject   string `json:"subject"` // payouts/NUMBER
+	NetAmount string `json:"netamount"`
+	Currency  string `json:"currency"`
+	Promise   string `json:"promise"`
+	Standing  string `json:"standing"`
 }
 
 // handle does the work. The same event may come again: what must happen once is stored under
 // its id, in the same transaction as the work.
 func handle(e event) error {
-	if e.Type == "io.amends.PayoutPaid.v1" {
-		fmt.Println(e.Data.Payout, e.Data.Money.Amount, e.Data.Money.Currency)
+	if e.NetAmount != "" { // money went out, or came back
+		fmt.Println(strings.TrimPrefix(e.Subject, "payouts/"), e.NetAmount, e.Currency)
+	}
+	if e.Standing == "unpaid" {
+		fmt.Println(e.Promise, "is unpaid")
 	}
 	return nil
 }

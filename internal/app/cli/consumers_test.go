@@ -87,7 +87,8 @@ runpy.run_path(sys.argv[0], run_name="__main__")`
 		defer db.Close()
 		poll.For(t, func() error {
 			var rows int
-			if err := db.QueryRowContext(t.Context(), "SELECT count(*) FROM paid").Scan(&rows); err != nil || rows != len(paid) {
+			const query = "SELECT least((SELECT count(*) FROM net_paid), (SELECT count(*) FROM promises WHERE standing = 'paid'))"
+			if err := db.QueryRowContext(t.Context(), query).Scan(&rows); err != nil || rows != len(paid) {
 				return fmt.Errorf("%d rows of %d: %v", rows, len(paid), err)
 			}
 			return nil
