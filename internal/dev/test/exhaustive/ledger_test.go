@@ -13,6 +13,8 @@ type entry struct {
 	event    domain.Event
 	meta     domain.Meta
 	previous *entry
+
+	index, ofCommand int32 // among the events of its command, and how many those are
 }
 
 // ledger is a merchant's log and its state. Copies share the state until they record an event.
@@ -74,9 +76,9 @@ func (l *ledger) record(m *domain.Merchant, events []domain.Event, meta domain.M
 	if !changesState(events) {
 		return
 	}
-	for _, e := range events {
+	for i, e := range events {
 		domain.Apply(m, e, meta, m.Rev+1)
-		l.last = &entry{e, meta, l.last}
+		l.last = &entry{e, meta, l.last, int32(i), int32(len(events))}
 	}
 }
 

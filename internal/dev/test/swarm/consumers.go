@@ -17,7 +17,10 @@ type event struct {
 	ID, Type, Subject, Sequence string
 	Entry, External             string
 	Time                        time.Time
-	Amount                      cents
+	Amount, NetAmount           cents
+	BookingDay, Reason          string
+	Requester                   string
+	Promise, Standing           string
 	Livemode                    *bool
 	Data                        struct {
 		Note     string `json:"internal_note"`

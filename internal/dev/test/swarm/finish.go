@@ -33,6 +33,7 @@ func (w *world) finish() {
 		w.checkCustomers(s)
 		w.checkWallet(s)
 		w.checkJournal(s, w.exportJournal(s))
+		w.checkRecipes(s)
 	}
 	w.tryCredits(w.shops[0])
 	w.reconcileBank(w.shops[0].bank)
