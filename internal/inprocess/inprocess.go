@@ -61,6 +61,7 @@ func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	case <-w.begun:
 	case <-ctx.Done():
 		if cause := r.Context().Err(); cause != nil { // else the handler has just ended
+			_ = body.CloseWithError(cause) // or the handler would wait for a reader for ever
 			return nil, cause
 		}
 		<-w.begun
