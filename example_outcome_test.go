@@ -39,14 +39,31 @@ func ExampleLedger_ReportOutcome() {
 	must(shop.Confirm(ctx, no, <-phone.codes, owner))
 	payment := <-bank.accepted
 
-	// The bank's messages, each of which arrives twice.
-	for _, outcome := range []string{"paid", "paid", "returned", "returned"} {
-		err := ledger.ReportOutcome(ctx, types.RailCallback{Reference: payment.Reference, Outcome: outcome, Money: cny("12.30"), RailID: "bank-77"})
-		fmt.Println(err, must(shop.AwaitPayout(ctx, no)).Status, must(shop.Get(ctx)).Available.Amount)
+	// handle is the worker's step. A message that it does not acknowledge stays in the queue.
+	handle := func(message types.RailCallback) string {
+		err := ledger.ReportOutcome(ctx, message)
+		switch {
+		case err == nil:
+			return "acknowledged"
+		case client.IsFinal(err):
+			return "acknowledged, and passed to a person"
+		}
+		return "kept for another try"
 	}
+	paid := types.RailCallback{Reference: payment.Reference, Outcome: "paid", Money: cny("12.30"), RailID: "bank-77"}
+	returned := types.RailCallback{Reference: payment.Reference, Outcome: "returned", Money: cny("12.30"), RailID: "bank-78"}
+	lessCharges := returned
+	lessCharges.Money = cny("11.80")
+	for _, message := range []types.RailCallback{paid, paid, lessCharges, returned, returned} {
+		fmt.Println(handle(message)+":", must(shop.AwaitPayout(ctx, no)).Status, must(shop.Get(ctx)).Available.Amount)
+	}
+	ledger.Close()
+	fmt.Println(handle(returned))
 	// Output:
-	// <nil> PAID 487.70
-	// <nil> PAID 487.70
-	// <nil> RETURNED 500.00
-	// <nil> RETURNED 500.00
+	// acknowledged: PAID 487.70
+	// acknowledged: PAID 487.70
+	// acknowledged, and passed to a person: PAID 487.70
+	// acknowledged: RETURNED 500.00
+	// acknowledged: RETURNED 500.00
+	// kept for another try
 }

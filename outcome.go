@@ -14,6 +14,9 @@ import (
 // paid, failed, or came back. Reference is that of the rails.Payment. A report may be repeated. One
 // whose amount or payee differs from the payment records no outcome, opens a break and is an error.
 // Without a Cause, a usual code such as ACCOUNT_CLOSED implies one.
+//
+// Acknowledge the provider's message if the error is nil or satisfies [client.IsFinal]. After any other
+// error, report it again later.
 func (l *Ledger) ReportOutcome(ctx context.Context, outcome types.RailCallback) error {
 	if l.rail == "" {
 		return errors.New("report outcome: the ledger was opened without Options.Rail")

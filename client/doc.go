@@ -22,6 +22,8 @@
 //   - *Problem (RFC 9457): the server's answer. Code names it for ever, Failures are all
 //     rules that refused a command; a refusal is stored, and the same key gets it again.
 //
+// [IsFinal] tells a worker whether to give up on a request, or to send it again later.
+//
 // Lists are iterators that fetch page after page; feeds of events go on behind the last
 // event when a connection breaks. Tokens are sent to the server that New names and to
 // nobody else: redirects are not followed.

@@ -87,3 +87,22 @@ func IsNotFound(err error) bool {
 	p, ok := errors.AsType[*Problem](err)
 	return ok && p.Status == http.StatusNotFound && len(p.Failures) == 0
 }
+
+// IsFinal reports whether err is the ledger's answer to the request itself, so that sending it again
+// is pointless: a refusal, an invalid request, or one about something unknown. A worker acknowledges
+// its message after nil or a final error, and keeps it after any other: an outage, an unknown outcome,
+// a wrong token or address, or a proxy's answer says nothing about the message.
+func IsFinal(err error) bool {
+	if _, unknown := errors.AsType[*OutcomeUnknown](err); unknown { // it wraps the answer to the last try only
+		return false
+	}
+	p, ok := errors.AsType[*Problem](err)
+	if !ok || p.Retryable || p.Type == "about:blank" { // the ledger's problems have a type
+		return false
+	}
+	switch p.Code {
+	case "INVALID_REQUEST", "REQUEST_TOO_LARGE", "NOT_FOUND":
+		return true
+	}
+	return IsRefusal(err) || p.Status == http.StatusUnprocessableEntity
+}

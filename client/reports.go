@@ -98,6 +98,7 @@ func (c *Client) Rails(ctx context.Context, book bool, opts ...Option) (types.Ra
 }
 
 // RailCallback is a rail's word on a payout that it was given. It is a processor's.
+// After an error, report it again unless [IsFinal].
 func (c *Client) RailCallback(ctx context.Context, rail string, word types.RailCallback, opts ...Option) (Answer[types.Changed], error) {
 	s, err := segment("the rail", rail)
 	out := newCall("report outcome", http.MethodPost, "/v1/rails/"+s+"/callbacks", opts).json(word)

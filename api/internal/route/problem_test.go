@@ -1,6 +1,7 @@
 package route
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -9,6 +10,10 @@ import (
 	"testing"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/vault"
 )
 
 // unprintable is a value that must not be written out: it may be as large as the body.
@@ -39,5 +44,15 @@ func TestFullDisk(t *testing.T) {
 	err := fmt.Errorf("change totp.json: %w", &os.PathError{Op: "write", Path: "totp.json.new", Err: syscall.ENOSPC})
 	if p := problemOf(err); p.Status != http.StatusInsufficientStorage || p.Code != "DISK_FULL" || !p.Retryable || strings.Contains(p.Detail, "totp") {
 		t.Errorf("it is told as %+v", p)
+	}
+}
+
+// A worker drops its message after a final error, so no failure of the server may be one.
+func TestOnlyTheRequestsOwnFaultsAreFinal(t *testing.T) {
+	for _, f := range faults {
+		want := errors.Is(f.is, ledger.ErrKeyReused) || errors.Is(f.is, vault.ErrInvalid)
+		if client.IsFinal(&problemOf(f.is).Problem) != want {
+			t.Errorf("%s (%v): want final %t", f.code, f.is, want)
+		}
 	}
 }
