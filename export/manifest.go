@@ -13,6 +13,8 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 // Manifest says what is in an export. It is the JSON beside the file.
@@ -113,6 +115,11 @@ type Options struct {
 	Payee func(merchant, pseudonym string) (account, id string)
 	// Items returns the item of each payout's order; nil leaves the column empty.
 	Items func([]records.Record) ([]string, error)
+	// Goods overrides Items, and also fills the columns of articles and tracking numbers.
+	Goods func([]records.Record) ([]Goods, error)
+	// Requests returns the requests of the payouts of wallet entries, by payout number; nil leaves
+	// the columns reason and requested_by empty.
+	Requests func([]wallet.Entry) (map[string]statistics.Request, error)
 	// ReasonLabel is a reason's name for people, for payouts that do not carry the
 	// one that was in force when they were requested; nil is the reason's code.
 	ReasonLabel func(reason string) string

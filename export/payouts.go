@@ -3,6 +3,7 @@ package export
 import (
 	"context"
 	"io"
+	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
@@ -55,6 +56,33 @@ var payoutColumns = []Column{
 	{"replaces", ID},
 	{"replaced_by", ID},
 	{"unpaid_since", Time},
+	{"article", Text},
+	{"articles", Text},
+	{"tracking_numbers", ID},
+}
+
+// Goods is what a payout's order says about it.
+type Goods struct {
+	Item            string   // of the whole order
+	Article         string   // the one that the request named
+	Articles        []string // those that share the payout's money; the first ones get the odd minor units
+	TrackingNumbers []string
+}
+
+// listSeparator joins the values of a cell. No article's name contains it.
+const listSeparator = "; "
+
+// goodsOfItems is Options.Goods for a caller that has only Options.Items, or neither.
+func (o Options) goodsOfItems(of []records.Record) ([]Goods, error) {
+	if o.Items == nil {
+		return nil, nil
+	}
+	items, err := o.Items(of)
+	all := make([]Goods, len(items))
+	for i, item := range items {
+		all[i].Item = item
+	}
+	return all, err
 }
 
 // Payouts writes payout records, refused requests among them, to w: one row
@@ -83,17 +111,17 @@ func payouts(o Options) *table[records.Record] {
 	if o.ReasonLabel == nil {
 		o.ReasonLabel = keep
 	}
-	if o.Items == nil {
-		o.Items = func([]records.Record) ([]string, error) { return nil, nil }
+	if o.Goods == nil {
+		o.Goods = o.goodsOfItems
 	}
-	items := map[int64]string{} // of the current batch
+	goods := map[int64]Goods{} // of the current batch
 	return &table[records.Record]{
 		name: "payouts", columns: payoutColumns, amount: 7, status: 5, paid: string(domain.Paid),
 		prepare: func(batch []records.Record) error {
-			clear(items)
-			found, err := o.Items(batch)
-			for i, item := range found {
-				items[batch[i].RequestedPosition] = item
+			clear(goods)
+			found, err := o.Goods(batch)
+			for i, g := range found {
+				goods[batch[i].RequestedPosition] = g
 			}
 			return err
 		},
@@ -115,6 +143,7 @@ func payouts(o Options) *table[records.Record] {
 			if payee != "" && o.Payee != nil {
 				payee, payeeID = o.Payee(r.Merchant, r.Payee)
 			}
+			g := goods[r.RequestedPosition]
 			copy(into, []Cell{
 				text(r.Payout), text(r.OrderNo), customer, text(r.Reason), text(label),
 				text(r.Status), text(r.FailureCode),
@@ -131,8 +160,9 @@ func payouts(o Options) *table[records.Record] {
 				text(payee), text(r.PayeeOrigin), text(payeeID),
 				text(r.RequestedDay), text(r.PaidDay), text(r.ReturnedDay), text(r.BankDate),
 				{Int: r.Recovered, Currency: currency},
-				text(r.RailID), text(items[r.RequestedPosition]), text(person.Label(r.Customer)),
+				text(r.RailID), text(g.Item), text(person.Label(r.Customer)),
 				text(r.Replaces), text(r.ReplacedBy), time(r.UnpaidSince(o.Now)),
+				text(g.Article), text(strings.Join(g.Articles, listSeparator)), text(strings.Join(g.TrackingNumbers, listSeparator)),
 			})
 		},
 	}

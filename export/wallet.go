@@ -8,60 +8,75 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
+	"github.com/amends-ledger/amends/projections/statistics"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-var walletTable = table[wallet.Entry]{
-	name: "wallet",
-	columns: []Column{
-		{"merchant", ID},
-		{"position", Integer},
-		{"kind", Text},
-		{"amount", Amount},
-		{"currency", Text},
-		{"available", Amount},
-		{"held", Amount},
-		{"payout_no", ID},
-		{"reference", ID},
-		{"effective_at", Time},
-		{"recorded_at", Time},
-		{"revision", Integer},
-		{"owed", Amount},
-		{"day", ID},
-		{"category", Text},
-		{"net", Amount},
-		{"rail", Text},
-		{"bank_date", ID},
-	},
-	amount: 3, status: 2,
-	cells: func(e wallet.Entry, into []Cell) {
-		currency := domain.Currency(e.Currency)
-		copy(into, []Cell{
-			{Text: e.Merchant},
-			{Int: e.Position},
-			{Text: e.Kind},
-			{Int: e.Amount, Currency: currency},
-			{Text: e.Currency},
-			{Int: e.Available, Currency: currency},
-			{Int: e.Held, Currency: currency},
-			{Text: e.Payout},
-			{Text: e.Reference},
-			instant(e.EffectiveAt), instant(e.RecordedAt),
-			{Int: e.Revision},
-			{Int: e.Owed, Currency: currency},
-			{Text: e.Day},
-			{Text: e.Category},
-			{Int: e.Net(), Currency: currency},
-			{Text: e.Rail},
-			{Text: e.BankDate},
-		})
-	},
+// walletColumns are the columns of a wallet entry. New ones come at the end.
+var walletColumns = []Column{
+	{"merchant", ID},
+	{"position", Integer},
+	{"kind", Text},
+	{"amount", Amount},
+	{"currency", Text},
+	{"available", Amount},
+	{"held", Amount},
+	{"payout_no", ID},
+	{"reference", ID},
+	{"effective_at", Time},
+	{"recorded_at", Time},
+	{"revision", Integer},
+	{"owed", Amount},
+	{"day", ID},
+	{"category", Text},
+	{"net", Amount},
+	{"rail", Text},
+	{"bank_date", ID},
+	{"reason", Text},
+	{"requested_by", ID},
+}
+
+func walletTable(o Options) *table[wallet.Entry] {
+	var requests map[string]statistics.Request // of the current batch
+	return &table[wallet.Entry]{
+		name: "wallet", columns: walletColumns, amount: 3, status: 2,
+		prepare: func(batch []wallet.Entry) (err error) {
+			if o.Requests != nil {
+				requests, err = o.Requests(batch)
+			}
+			return err
+		},
+		cells: func(e wallet.Entry, into []Cell) {
+			currency := domain.Currency(e.Currency)
+			copy(into, []Cell{
+				{Text: e.Merchant},
+				{Int: e.Position},
+				{Text: e.Kind},
+				{Int: e.Amount, Currency: currency},
+				{Text: e.Currency},
+				{Int: e.Available, Currency: currency},
+				{Int: e.Held, Currency: currency},
+				{Text: e.Payout},
+				{Text: e.Reference},
+				instant(e.EffectiveAt), instant(e.RecordedAt),
+				{Int: e.Revision},
+				{Int: e.Owed, Currency: currency},
+				{Text: e.Day},
+				{Text: e.Category},
+				{Int: e.Net(), Currency: currency},
+				{Text: e.Rail},
+				{Text: e.BankDate},
+				{Text: requests[e.Payout].Reason},
+				{Text: requests[e.Payout].RequestedBy},
+			})
+		},
+	}
 }
 
 // Wallet writes the movements of wallets to w, in the order of the log. The
 // position of one export's manifest is the Filter.After of the next.
 func Wallet(ctx context.Context, db *projections.DB, w io.Writer, f wallet.EntryFilter, o Options) (Manifest, error) {
-	return walletTable.write(w, func(each func(wallet.Entry) error) (eventstore.Position, error) {
+	return walletTable(o).write(w, func(each func(wallet.Entry) error) (eventstore.Position, error) {
 		return wallet.EachEntry(ctx, db, f, each)
 	}, f, o)
 }

@@ -2,6 +2,7 @@ package orders
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -30,6 +31,29 @@ const maxListing = 20
 
 // HasOtherNumbers reports whether any order may have other or tracking numbers.
 func (f *File) HasOtherNumbers(ctx context.Context) (bool, error) { return f.kept.hasNumbers(ctx) }
+
+// TrackingNumbers returns those of a merchant's orders, by main number. An unknown or damaged order has none.
+func (f *File) TrackingNumbers(ctx context.Context, merchant string, numbers []string) (map[string][]string, error) {
+	var known map[string][]entry
+	numbered, err := f.kept.hasNumbers(ctx)
+	if numbered {
+		known, err = f.kept.entries(ctx, numbers)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("look up the tracking numbers of orders: %w", err)
+	}
+	found := map[string][]string{}
+	for no, entries := range known {
+		i := slices.IndexFunc(entries, func(e entry) bool { return e.merchant == merchant })
+		if i < 0 {
+			i = slices.IndexFunc(entries, func(e entry) bool { return e.merchant == "" })
+		}
+		if i >= 0 && entries[i].facts != nil {
+			found[no] = entries[i].facts.Numbers.Tracking
+		}
+	}
+	return found, nil
+}
 
 func (f *sqliteTable) hasNumbers(context.Context) (bool, error) { return f.numbered.Load(), nil }
 

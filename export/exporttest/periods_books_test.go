@@ -36,7 +36,8 @@ type books struct {
 	log    *projtest.Log
 	ledger *ledger.Ledger
 	views  *projections.DB
-	url    string // of the API and the console
+	orders api.Orders // nil unless a test stores some
+	url    string     // of the API and the console
 	rand   *rand.Rand
 	keys   int
 
@@ -134,7 +135,7 @@ func (b *books) serve(t *testing.T) {
 	formats["parquet"] = func(bool) export.Format { return parquet.Format() }
 	quiet := slog.New(slog.DiscardHandler)
 	server := api.New(api.Options{
-		Ledger: b.ledger, Store: b.log, Views: b.views, Runner: runner, Vault: persons, Tokens: ownerTokens{},
+		Ledger: b.ledger, Store: b.log, Views: b.views, Runner: runner, Vault: persons, Tokens: ownerTokens{}, Orders: b.orders,
 		Log: quiet, Exports: t.TempDir(), ExportFormats: formats, StatementFiles: t.TempDir(), StatementKey: key,
 	})
 	t.Cleanup(func() { server.Close() })

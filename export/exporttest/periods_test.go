@@ -188,8 +188,8 @@ func consoleReports(t *testing.T, b *books) monthly {
 	return got
 }
 
-// exported requests an export through the API, and returns its rows by column name.
-func (b *books) exported(t *testing.T, merchant string, q types.ExportRequest) (rows []map[string]string) {
+// exportFile requests an export through the API.
+func (b *books) exportFile(t *testing.T, merchant string, q types.ExportRequest) *bytes.Buffer {
 	c := b.client(t, merchant)
 	job, err := c.CreateExport(t.Context(), q)
 	check(t, err)
@@ -198,6 +198,12 @@ func (b *books) exported(t *testing.T, merchant string, q types.ExportRequest) (
 	var file bytes.Buffer
 	_, err = c.ExportFile(t.Context(), job, &file)
 	check(t, err)
+	return &file
+}
+
+// exported returns the rows of an export by column name.
+func (b *books) exported(t *testing.T, merchant string, q types.ExportRequest) (rows []map[string]string) {
+	file := b.exportFile(t, merchant, q)
 	var table [][]string
 	switch q.Format {
 	case "jsonl":
@@ -212,13 +218,14 @@ func (b *books) exported(t *testing.T, merchant string, q types.ExportRequest) (
 		}
 		return rows
 	case "xlsx":
-		book, err := excelize.OpenReader(&file, excelize.Options{RawCellValue: true})
+		book, err := excelize.OpenReader(file, excelize.Options{RawCellValue: true})
 		check(t, err)
 		defer book.Close()
 		table, err = book.GetRows(book.GetSheetName(0), excelize.Options{RawCellValue: true})
 		check(t, err)
 	default:
-		table, err = csv.NewReader(&file).ReadAll()
+		var err error
+		table, err = csv.NewReader(file).ReadAll()
 		check(t, err)
 	}
 	for _, cells := range table[1:] {

@@ -60,6 +60,26 @@ func Days(ctx context.Context, db *projections.DB, f Filter, o projections.PageO
 	return dayList.Page(ctx, db, f.where(), o)
 }
 
+// Request is what all of a payout's money counts under.
+type Request struct{ Reason, RequestedBy string }
+
+var countedList = projections.List[counted]{View: Name, Table: payouts, Fields: (*counted).fields, Sort: payouts.Key}
+
+// Requests returns those of some payouts, by number. A refused or unknown one is left out.
+func Requests(ctx context.Context, db *projections.DB, numbers []string) (map[string]Request, error) {
+	found := make(map[string]Request, len(numbers))
+	if len(numbers) == 0 {
+		return found, nil
+	}
+	var w projections.Where
+	w.In("payout_no", numbers)
+	_, err := countedList.Each(ctx, db, w, func(c counted) error {
+		found[c.Payout] = Request{c.Reason, c.RequestedBy}
+		return nil
+	})
+	return found, err
+}
+
 // Groupings of Sum.
 const (
 	ByDay       = "day"

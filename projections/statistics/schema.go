@@ -133,8 +133,8 @@ type counted struct {
 	Amount                                               int64
 }
 
-// payouts loses those that came back; a paid one may still do so, and one that ended
-// unpaid may turn out to be paid.
+// payouts keeps every accepted request: a paid one may come back, and one that ended unpaid may turn
+// out to be paid.
 var payouts = &projections.Schema{
 	Name: "statistics_payouts",
 	Columns: []projections.Column{

@@ -31,6 +31,7 @@ import (
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
 	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
 	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -295,7 +296,8 @@ func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, ro
 	failed = new(error)
 	o = export.Options{
 		Format: export.Format{Name: q.Format}, Now: s.Clock.Now().UTC(), Rows: rows,
-		Items: func(of []records.Record) ([]string, error) { return s.Reports.Items(ctx, of) },
+		Goods:    func(of []records.Record) ([]export.Goods, error) { return s.Reports.Goods(ctx, of) },
+		Requests: func(of []wallet.Entry) (map[string]statistics.Request, error) { return s.requestsOf(ctx, of) },
 		CustomerAt: func(merchant, pseudonym string) string {
 			text, err := s.Privacy.Masked(ctx, merchant, vault.Customer, pseudonym)
 			if err != nil && *failed == nil {

@@ -19,7 +19,7 @@ var translatedColumns = map[string]explain.Kind{
 	"payouts.status": explain.State, "payouts.reason": explain.Reason,
 	"payouts.entry": explain.Entry, "payouts.confirm_method": explain.Confirm, "payouts.payee_origin": explain.PayeeOrigin,
 	"payouts.payee": "payee", "wallet.kind": explain.WalletEntry, "wallet.category": explain.WalletCategory, "quota.kind": "period",
-	"journal.category": explain.WalletCategory,
+	"journal.category": explain.WalletCategory, "wallet.reason": explain.Reason,
 }
 
 // translated wraps a format so that it writes labels in place of codes. The manifest is
@@ -66,7 +66,7 @@ func (t *translator) column(name string) func(string) string {
 		return func(rail string) string { return railtext.Name(string(t.lang), rail) }
 	case "payouts.reason_label":
 		return reasonLabels(t.lang)
-	case "payouts.requested_by", "events.actor":
+	case "payouts.requested_by", "wallet.requested_by", "events.actor":
 		return func(actor string) string {
 			a := domain.ParseActor(actor)
 			return strings.TrimSpace(explain.Label(t.lang, explain.Role, string(a.Role)) + " " + a.ID)

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
 	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -50,7 +51,7 @@ func (a *app) exportPayouts() *cobra.Command {
 func (a *app) exportWallet() *cobra.Command {
 	q := types.ExportRequest{What: "wallet"}
 	var when call.TimeFlags
-	var x exportFlags
+	x := exportFlags{joins: []string{statistics.Name}}
 	cmd := &cobra.Command{
 		Use: "wallet", Short: "Export wallet entries", Args: cobra.NoArgs,
 		Long: "Export wallet entries, one per row, in log order.\n" + exportHelp,

@@ -80,6 +80,7 @@ func TestBatchColumnsThatAreNotRead(t *testing.T) {
 		{"cards under any heading", "打到", someCard, "", "打到", "batch.account"},
 		{"an openid under no heading", ",x", someOpenID + ",1", "", "batch.unnamed x", "batch.account"},
 		{"an export's own column", "payout_no,status,payee_id", "P1,REFUSED,ab1234567", "", "payee_id", ""},
+		{"an export's parcel that looks like a card", "payout_no,status,快递单号", "P1,REFUSED," + someCard, "", "快递单号", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			asked, unread, errs := batchOf(t, "订单号,金额,原因,"+test.headings+"\no1,3,补运费,"+test.cells+"\n", nil)

@@ -19,6 +19,7 @@ import (
 // Orders is a store of orders that reports can read.
 type Orders interface {
 	SalesOf(ctx context.Context, merchant string, numbers []string) ([]orders.Sale, error)
+	TrackingNumbers(ctx context.Context, merchant string, numbers []string) (map[string][]string, error)
 	Search(ctx context.Context, q orders.Query) ([]orders.Found, error)
 	SalesByDay(ctx context.Context, merchants []string, from, to time.Time, visit func(orders.Sale)) error
 	SalesByItem(ctx context.Context, merchants []string, from, to time.Time, visit func(orders.Sale)) error
