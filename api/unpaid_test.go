@@ -231,12 +231,13 @@ func TestUnpaidPayoutsInListsExportsAndEvents(t *testing.T) {
 			t.Fatal(err)
 		}
 		var got []string
+		first := slices.Index(rows[0], "replaces")
 		for _, row := range rows[1:] {
-			last := row[len(row)-3:]
-			if last[2] != "" {
-				last[2] = "unpaid"
+			chain := row[first : first+3]
+			if chain[2] != "" {
+				chain[2] = "unpaid"
 			}
-			if text := strings.Join(last, ","); text != ",," {
+			if text := strings.Join(chain, ","); text != ",," {
 				got = append(got, row[0]+","+text)
 			}
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -48,6 +49,10 @@ var lookups = []struct {
 	{"a payout's story", "payout_no", func(ctx context.Context, db *projections.DB) error {
 		_, err := records.Show(ctx, db, "m", "P1")
 		return ignoreMissing(err)
+	}},
+	{"the requests of exported wallet entries", "payout_no", func(ctx context.Context, db *projections.DB) error {
+		_, err := statistics.Requests(ctx, db, []string{"P1", "P2"})
+		return err
 	}},
 	{"a payout's steps", "requested_position", func(ctx context.Context, db *projections.DB) error {
 		_, err := records.Show(ctx, db, "", "P00000000000000000000") // the first sample

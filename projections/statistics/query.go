@@ -63,7 +63,8 @@ func Days(ctx context.Context, db *projections.DB, f Filter, o projections.PageO
 // Request is what all of a payout's money counts under.
 type Request struct{ Reason, RequestedBy string }
 
-var countedList = projections.List[counted]{View: Name, Table: payouts, Fields: (*counted).fields, Sort: payouts.Key}
+// countedList is sorted by number, or PostgreSQL may read the whole table in the order of its key.
+var countedList = projections.List[counted]{View: Name, Table: payouts, Fields: (*counted).fields, Sort: []string{"payout_no"}}
 
 // Requests returns those of some payouts, by number. A refused or unknown one is left out.
 func Requests(ctx context.Context, db *projections.DB, numbers []string) (map[string]Request, error) {
