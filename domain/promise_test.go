@@ -2,6 +2,7 @@ package domain
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -219,6 +220,14 @@ func TestReversedReturnRivalsOnlyRequestsSinceTheReturn(t *testing.T) {
 	expect(t, "break with the later request", w.m.breakBetween(a, since) != "", true)
 }
 
+func TestLostPayoutMayHaveFollowedALaterReturn(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a, lost := w.payoutIn("paid"), PayoutNo(commandID("lost"))
+	w.do(BookLostPayout{Payout: lost, Money: *yuan(12), Rail: "sandbox", Evidence: "statement", OrderNo: "O1"}, byPlatform)
+	w.report(a, "returned")
+	w.wantAnswer("ask REPLACEMENT_AT_RISK/lost:B", []string{a, lost}, replacing(a))
+}
+
 func TestReplacedOrderIsNotSentAgain(t *testing.T) {
 	for state, want := range map[string]bool{"approval": true, "rejected": true, "code": false, "sent": false, "paid": false, "failed": false} {
 		w := newChainWorld(t, Policy{})
@@ -370,6 +379,18 @@ func TestCreditSaysWhoSentIt(t *testing.T) {
 			w.wantAnswer(want.again, []string{a}, replacing(a))
 		})
 	}
+}
+
+func TestCreditDuringACaseIsExplainedAfterIt(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeWrongPayee)
+	w.credit(a, false)
+	repayment := RecordRecovery{Payout: a, Money: *yuan(10), RepaidBy: repaidByHolder}
+	_, err := w.try(repayment, byPlatform, w.nextName())
+	expect(t, "the advice", err != nil && strings.Contains(err.Error(), "without an amount"), true)
+	w.uphold(a, ResolveDispute{})
+	w.do(repayment, byPlatform)
+	expect(t, "standing", w.standing(a), StandingUnpaid)
 }
 
 func TestBanksReturnIsPaidAgainFreely(t *testing.T) {

@@ -76,6 +76,9 @@ func (c RecordRecovery) explainCredit(m *Merchant, p *Payout, meta Meta) ([]Even
 	if c.Money != p.Money {
 		return nil, &Invalid{"money", "must be the " + p.Money.String() + " that the statement shows"}
 	}
+	if m.openCase(p.No) != nil && c.RepaidBy != repaidByProvider {
+		return nil, &Invalid{"payout_no", "has an open dispute: resolve it without an amount, and then record who sent the money"}
+	}
 	if c.RepaidBy == repaidByProvider {
 		return []Event{ReturnNoted{Payout: p.No, Money: p.Money, Rail: p.Rail, Evidence: "the bank returned it"}}, nil
 	}

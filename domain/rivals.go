@@ -56,6 +56,16 @@ func (pr Promise) wasPaidAt(revision int64) bool {
 	return pr.has(func(p *Payout) bool { return p.wasPlainlyPaidAt(revision) })
 }
 
+// beganAt is the revision of the promise's first request. It is 0 if a restore has lost that request: the
+// order in which a recovery books things says nothing about what its requester knew.
+func (pr Promise) beganAt() int64 {
+	first := pr.first()
+	if o := pr.m.findOrder(first.Order); o != nil && o.lost(first.No) {
+		return 0
+	}
+	return first.Began
+}
+
 // declaredApart reports whether a person said that the candidate and a payout of another promise are
 // two compensations.
 func (c candidate) declaredApart(p *Payout, other Promise) bool {
@@ -66,7 +76,7 @@ func (c candidate) declaredApart(p *Payout, other Promise) bool {
 // riskOf returns why a payout of another promise is the candidate's rival, or "".
 func (c candidate) riskOf(p *Payout, other Promise) string {
 	whole := c.whole()
-	paidBefore := other.standingFor(p).wasPaidAt(whole.first().Began) || whole.standingFor(c.Payout).wasPaidAt(other.first().Began)
+	paidBefore := other.standingFor(p).wasPaidAt(whole.beganAt()) || whole.standingFor(c.Payout).wasPaidAt(other.beganAt())
 	switch {
 	case p.share() == shareNone && !p.isClosed():
 		return ""
