@@ -19,7 +19,11 @@ import (
 // bookPayments books the lost payouts. The rails' other lines that may change an outcome, such as returns,
 // then go through ordinary reconciliation.
 func (r *run) bookPayments(ctx context.Context) error {
-	pending := map[[2]string][]domain.StatementLine{} // by merchant and rail
+	pending := map[source][]domain.StatementLine{}
+	reconcileLater := func(merchant string, p *payment) {
+		from := source{merchant, p.rail, p.ofAccount}
+		pending[from] = append(pending[from], p.lines...)
+	}
 	var known []*payment
 	// A payout's last transfer comes first: the provider failed the earlier ones.
 	payments := slices.SortedStableFunc(slices.Values(r.payments), func(a, b *payment) int { return transferOf(b.number) - transferOf(a.number) })
@@ -36,7 +40,7 @@ func (r *run) bookPayments(ctx context.Context) error {
 		}
 		if payout == nil && !slices.ContainsFunc(p.lines, movedMoney) {
 			if merchant := r.reportFailure(p); merchant != "" { // reconciliation opens its break
-				pending[[2]string{merchant, p.rail}] = append(pending[[2]string{merchant, p.rail}], p.lines...)
+				reconcileLater(merchant, p)
 			}
 			continue
 		}
@@ -48,11 +52,11 @@ func (r *run) bookPayments(ctx context.Context) error {
 			continue
 		}
 		if known = append(known, p); !agrees {
-			pending[[2]string{merchant, p.rail}] = append(pending[[2]string{merchant, p.rail}], p.lines...)
+			reconcileLater(merchant, p)
 		}
 	}
-	for _, to := range slices.SortedFunc(maps.Keys(pending), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
-		if err := r.reconcile(ctx, to[0], to[1], pending[to]); err != nil {
+	for _, from := range slices.SortedFunc(maps.Keys(pending), func(a, b source) int { return cmp.Compare(fmt.Sprint(a), fmt.Sprint(b)) }) {
+		if err := r.reconcile(ctx, from, pending[from]); err != nil {
 			return err
 		}
 	}
@@ -62,6 +66,12 @@ func (r *run) bookPayments(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// source is where lines are from.
+type source struct {
+	merchant, rail string
+	account        bool // as payment.ofAccount
 }
 
 func isReturn(l domain.StatementLine) bool { return l.Outcome == domain.LineReturned }
@@ -187,13 +197,14 @@ func (r *run) leaveOpen(ctx context.Context, p *payment, paid domain.StatementLi
 }
 
 // reconcile imports lines of known payouts as a statement that expects no further line.
-func (r *run) reconcile(ctx context.Context, merchant, rail string, lines []domain.StatementLine) error {
+func (r *run) reconcile(ctx context.Context, from source, lines []domain.StatementLine) error {
 	if r.request.DryRun {
 		return nil
 	}
+	merchant, rail := from.merchant, from.rail
 	for _, indexes := range domain.StatementParts(lines, nil) {
 		p := statementfile.Part{Merchant: r.o.Ledger.Merchant(merchant)}
-		p.Rail = rail
+		p.Rail, p.Account = rail, from.account
 		for _, i := range indexes.Lines {
 			at := cmp.Or(lines[i].SettledAt, r.o.Now())
 			if begin := statementfile.DayOf(at, time.UTC, 0); p.From.IsZero() || begin.Before(p.From) {

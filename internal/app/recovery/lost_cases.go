@@ -1,8 +1,11 @@
 package recovery
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"maps"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -11,101 +14,257 @@ import (
 )
 
 // A case decides whether a customer has a payout's money, and whose account it went to. So a recovery
-// repeats the case itself, and not only the credit of what was paid back. It does so once the payouts have
-// their outcomes.
+// repeats the case itself, and not only the credit of what was paid back. The ledger decides it again, which
+// gives the same result only from the same facts. Otherwise a person has to enter it.
 
 type change = client.Answer[types.Changed]
 
 // caseID identifies a case among all merchants.
 type caseID struct{ merchant, dispute string }
 
-// belongsToCase reports whether repeatCases repeats a lost event, or the one that caused it.
-func (r *run) belongsToCase(e survivor) bool {
-	switch event := e.event.(type) {
-	case domain.DisputeOpened, domain.DisputeJoined, domain.DisputeResolved:
-		return true
+// caseOf returns the case that a lost event belongs to, and its payout. Both are "" for any other event.
+func caseOf(e domain.Event) (dispute, payout string) {
+	switch e := e.(type) {
+	case domain.DisputeOpened:
+		return e.Dispute, e.Payout
+	case domain.DisputeJoined:
+		return e.Dispute, e.Payout
+	case domain.DisputeResolved:
+		return e.Dispute, e.Payout
 	case domain.WalletDebited:
-		return event.Payout != ""
-	case domain.WalletCredited:
-		return r.repaid[caseID{e.merchant, event.Reference}]
+		if e.Payout != "" {
+			return e.Reference, e.Payout
+		}
 	}
-	return false
+	return "", ""
 }
 
-// repeatCases opens and resolves the lost cases in their order, and corrects their recovered amounts.
+// belongsToCase reports whether repeatCases deals with a lost event, or with the one that caused it.
+func (r *run) belongsToCase(e survivor) bool {
+	if credit, ok := e.event.(domain.WalletCredited); ok {
+		return r.repaid[caseID{e.merchant, credit.Reference}].Minor > 0
+	}
+	dispute, _ := caseOf(e.event)
+	return dispute != ""
+}
+
+// repeatCases repeats the lost cases of each payout, once the payouts have their outcomes.
 func (r *run) repeatCases(ctx context.Context) error {
+	var all []*lostCases
+	byPayout := map[string]*lostCases{}
 	for _, e := range r.lost {
-		c := lostCase{run: r, merchant: r.o.Ledger.Merchant(e.merchant), survivor: e}
-		var err error
-		switch event := e.event.(type) {
-		case domain.DisputeOpened:
-			err = c.open(ctx, event)
-		case domain.DisputeJoined:
-			err = c.join(ctx, event)
-		case domain.DisputeResolved:
-			err = c.resolve(ctx, event)
-		case domain.WalletDebited:
-			err = c.correct(ctx, event)
+		_, payout := caseOf(e.event)
+		if payout == "" {
+			continue
 		}
-		if err != nil {
+		if byPayout[payout] == nil {
+			byPayout[payout] = &lostCases{run: r, merchant: r.o.Ledger.Merchant(e.merchant), payout: payout}
+			all = append(all, byPayout[payout])
+		}
+		byPayout[payout].events = append(byPayout[payout].events, e)
+	}
+	if all == nil {
+		return nil
+	}
+	if err := r.catchUp(ctx); err != nil {
+		return err
+	}
+	for _, c := range all {
+		if err := c.repeat(ctx); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// lostCase repeats one event of a case.
-type lostCase struct {
+// lostCases are the lost events of the cases about one payout, in order.
+type lostCases struct {
 	run      *run
 	merchant client.Merchant
-	survivor survivor
+	payout   string
+	events   []survivor
 }
 
-// repeat gives send the case as the log has it now. Its State is "" if the log lacks it.
-func (c lostCase) repeat(ctx context.Context, action Action, send func(types.Dispute, ...client.Option) (change, error)) error {
-	action.Merchant = c.survivor.merchant
-	return c.run.repeat(action, func() (change, error) {
-		known, err := c.merchant.Dispute(ctx, action.Subject)
-		if err != nil && !client.IsNotFound(err) {
-			return change{}, err
+func (c *lostCases) repeat(ctx context.Context) error {
+	obstacle, err := c.obstacle(ctx)
+	if err != nil {
+		return err
+	}
+	if obstacle != "" {
+		c.leaveToAPerson(obstacle)
+		return nil
+	}
+	for _, e := range c.events {
+		if err := c.repeatEvent(ctx, e); err != nil {
+			return err
 		}
-		answer, err := send(known.Dispute, client.WithKey("recover:"+c.survivor.id))
-		if p, ok := errors.AsType[*types.Problem](err); ok && p.Replayed { // this run may have booked the payout
-			return send(known.Dispute)
+	}
+	return nil
+}
+
+// obstacle says why the cases cannot be repeated, or returns "".
+func (c *lostCases) obstacle(ctx context.Context) (string, error) {
+	for _, e := range c.events {
+		known, err := c.known(ctx, e)
+		if err != nil {
+			return "", err
 		}
-		return answer, err
-	})
+		if c.contradicts(known, e) {
+			return "the ledger has another case " + known.Dispute, nil
+		}
+	}
+	lost, err := c.lostPayoutOnOrder(ctx)
+	if lost == "" {
+		return "", err
+	}
+	return "the restore lost payout " + lost + " of its order, and so its account and what it replaced", err
+}
+
+// known returns an event's case as the log has it now. Its State is "" if the log lacks it.
+func (c *lostCases) known(ctx context.Context, e survivor) (types.Dispute, error) {
+	dispute, _ := caseOf(e.event)
+	found, err := c.merchant.Dispute(ctx, dispute)
+	if client.IsNotFound(err) {
+		return types.Dispute{}, nil
+	}
+	return found.Dispute, err
+}
+
+// contradicts reports whether somebody has given a lost case's number to another since the restore.
+func (c *lostCases) contradicts(known types.Dispute, e survivor) bool {
+	switch event := e.event.(type) {
+	case domain.DisputeOpened:
+		joined := slices.ContainsFunc(c.events, func(other survivor) bool {
+			complaint, ok := other.event.(domain.DisputeJoined)
+			return ok && complaint.Dispute == event.Dispute && complaint.Kind == known.Kind
+		})
+		return known.State != "" && known.Kind != cmp.Or(event.Kind, domain.DisputeOther) && !joined
+	case domain.DisputeResolved:
+		sameAmount := amountOf(known) == minorOf(event.Recovered) || amountOf(known) == minorOf(event.Recovered)-c.correction(event.Dispute)
+		return known.Outcome != "" && (known.Outcome != event.Outcome || !sameAmount)
+	}
+	return false
+}
+
+// correction is by how much a lost event lowered a case's recovered amount, in minor units.
+func (c *lostCases) correction(dispute string) int64 {
+	for _, e := range c.events {
+		if debit, ok := e.event.(domain.WalletDebited); ok && debit.Reference == dispute {
+			return debit.Money.Minor
+		}
+	}
+	return 0
+}
+
+// lostPayoutOnOrder returns a payout of the disputed one's order whose request the log lacks, or "".
+func (c *lostCases) lostPayoutOnOrder(ctx context.Context) (string, error) {
+	disputed, err := c.run.session.FindPayout(ctx, c.payout)
+	if err != nil || isLost(disputed) {
+		return c.payout, err
+	}
+	for _, no := range slices.Sorted(maps.Keys(c.run.owners)) {
+		o := c.run.owners[no]
+		if o.merchant != disputed.Merchant || o.orderNo != disputed.OrderNo || o.orderNo == "" {
+			continue
+		}
+		other, err := c.run.session.FindPayout(ctx, no)
+		if err != nil || isLost(other) {
+			return no, err
+		}
+	}
+	return "", nil
+}
+
+func isLost(p *types.Payout) bool { return p == nil || p.ConfirmMethod == domain.ConfirmRecovered }
+
+// leaveToAPerson names what the events say. Their money is not credited meanwhile, so no wallet has too much.
+func (c *lostCases) leaveToAPerson(obstacle string) {
+	const format = "%s: case %s was not repeated, because %s. Enter it unless the ledger has it: %s"
+	for _, e := range c.events {
+		dispute, _ := caseOf(e.event)
+		c.run.check(format, e.merchant, dispute, obstacle, describe(e.event))
+	}
+}
+
+func describe(e domain.Event) string {
+	switch e := e.(type) {
+	case domain.DisputeOpened:
+		return "opened as " + cmp.Or(e.Kind, domain.DisputeOther)
+	case domain.DisputeJoined:
+		return "a further complaint of the kind " + cmp.Or(e.Kind, domain.DisputeOther)
+	case domain.DisputeResolved:
+		text := e.Outcome
+		if e.Recovered != nil {
+			text += ", with " + e.Recovered.String() + " paid back by " + cmp.Or(e.RepaidBy, "somebody")
+		}
+		if e.FollowUp != "" {
+			text += ", with the follow-up " + e.FollowUp
+		}
+		return text
+	case domain.WalletDebited:
+		return "its recovered amount was lowered by " + e.Money.String()
+	}
+	return ""
 }
 
 // doneBefore is the response for a step that an earlier run or a person has taken.
 var doneBefore = change{Replayed: true}
 
-const caseOpen = "open"
-
-func (c lostCase) open(ctx context.Context, e domain.DisputeOpened) error {
-	hasComplaint := e.Side != domain.SidePlatform || e.Kind != "" || e.Why != ""
-	if !hasComplaint && c.run.repaid[caseID{c.survivor.merchant, e.Dispute}] { // recording the repayment opens it
-		return nil
+func (c *lostCases) repeatEvent(ctx context.Context, e survivor) error {
+	action := Action{Action: actionDisputed, Merchant: e.merchant}
+	action.Subject, _ = caseOf(e.event)
+	switch event := e.event.(type) {
+	case domain.DisputeOpened:
+		hasComplaint := event.Side != domain.SidePlatform || event.Kind != "" || event.Why != ""
+		if !hasComplaint && c.run.repaid[caseID{e.merchant, event.Dispute}].Minor > 0 { // recording the repayment opens it
+			return nil
+		}
+	case domain.DisputeResolved:
+		action.Action = actionResolved
+		if event.Recovered != nil {
+			action.Money = event.Recovered.String()
+		}
+	case domain.WalletDebited:
+		action.Action, action.Money = actionDebited, event.Money.String()
 	}
-	return c.repeat(ctx, Action{Action: actionDisputed, Subject: e.Dispute}, func(known types.Dispute, opts ...client.Option) (change, error) {
-		if known.State != "" {
-			return doneBefore, nil
+	return c.run.repeat(action, func() (change, error) {
+		known, err := c.known(ctx, e)
+		if err != nil {
+			return change{}, err
 		}
-		complaint := domain.DisputeJoined{Payout: e.Payout, Why: e.Why, AnswerBy: e.AnswerBy, Kind: e.Kind, Claimed: e.Claimed, Side: e.Side}
-		return c.complain(ctx, complaint, opts)
+		answer, err := c.send(ctx, e, known, client.WithKey("recover:"+e.id))
+		if p, ok := errors.AsType[*types.Problem](err); ok && p.Replayed { // an earlier run's refusal is not final
+			return c.send(ctx, e, known)
+		}
+		return answer, err
 	})
 }
 
-func (c lostCase) join(ctx context.Context, e domain.DisputeJoined) error {
-	return c.repeat(ctx, Action{Action: actionDisputed, Subject: e.Dispute}, func(known types.Dispute, opts ...client.Option) (change, error) {
-		if known.State != "" && known.State != caseOpen {
-			return doneBefore, nil
+func (c *lostCases) send(ctx context.Context, e survivor, known types.Dispute, opts ...client.Option) (change, error) {
+	switch event := e.event.(type) {
+	case domain.DisputeOpened:
+		if known.State == "" {
+			return c.complain(ctx, domain.DisputeJoined{Why: event.Why, AnswerBy: event.AnswerBy, Kind: event.Kind, Claimed: event.Claimed, Side: event.Side}, opts)
 		}
-		return c.complain(ctx, e, opts)
-	})
+	case domain.DisputeJoined:
+		if known.Outcome == "" {
+			return c.complain(ctx, event, opts)
+		}
+	case domain.DisputeResolved:
+		if known.Outcome == "" {
+			return c.resolve(ctx, event, known, opts)
+		}
+	case domain.WalletDebited:
+		// Without the recovered amount, the debit would be a withdrawal. A person may have entered it corrected.
+		lost, wasLost := c.run.repaid[caseID{e.merchant, event.Reference}]
+		if known.Recovered != nil && (!wasLost || amountOf(known) == lost.Minor) {
+			return c.merchant.Debit(ctx, types.Movement{Money: importer.WireMoney(event.Money), Reference: event.Reference}, opts...)
+		}
+	}
+	return doneBefore, nil
 }
 
-func (c lostCase) complain(ctx context.Context, e domain.DisputeJoined, opts []client.Option) (change, error) {
+func (c *lostCases) complain(ctx context.Context, e domain.DisputeJoined, opts []client.Option) (change, error) {
 	complaint := types.DisputeOpen{Why: e.Why, Kind: e.Kind, Claimed: optionalMoney(e.Claimed), Side: e.Side}
 	if e.AnswerBy.After(c.run.o.Now()) {
 		complaint.AnswerBy = &e.AnswerBy
@@ -113,44 +272,37 @@ func (c lostCase) complain(ctx context.Context, e domain.DisputeJoined, opts []c
 	if e.Side == domain.SideMerchant {
 		opts = append(opts, asOwner)
 	}
-	return c.merchant.Contest(ctx, e.Payout, complaint, opts...)
+	return c.merchant.Contest(ctx, c.payout, complaint, opts...)
 }
 
-func (c lostCase) resolve(ctx context.Context, e domain.DisputeResolved) error {
-	action := Action{Action: actionResolved, Subject: e.Dispute}
-	if e.Recovered != nil {
-		action.Money = e.Recovered.String()
+func (c *lostCases) resolve(ctx context.Context, e domain.DisputeResolved, known types.Dispute, opts []client.Option) (change, error) {
+	if known.State == "" && e.Recovered != nil {
+		repayment := types.Recovered{Money: importer.WireMoney(*e.Recovered), RepaidBy: e.RepaidBy, BankReference: e.BankReference, Why: e.Why}
+		return c.merchant.RecordRecovery(ctx, c.payout, repayment, opts...)
 	}
-	return c.repeat(ctx, action, func(known types.Dispute, opts ...client.Option) (change, error) {
-		switch {
-		case known.State == "" && e.Recovered != nil:
-			repayment := types.Recovered{Money: importer.WireMoney(*e.Recovered), RepaidBy: e.RepaidBy, BankReference: e.BankReference, Why: e.Why}
-			return c.merchant.RecordRecovery(ctx, e.Payout, repayment, opts...)
-		case known.State == "" || known.State == caseOpen:
-			return c.merchant.ResolveDispute(ctx, e.Payout, e.Dispute, types.DisputeResolve{
-				Outcome: e.Outcome, Recovered: optionalMoney(e.Recovered), Why: e.Why, Reason: e.Reason,
-				FollowUp: e.FollowUp, RepaidBy: e.RepaidBy, BankReference: e.BankReference,
-			}, opts...)
-		case known.Recovered == nil && e.Recovered != nil:
-			c.run.check("%s: case %s was resolved again without the %s that were paid back: record them", c.survivor.merchant, e.Dispute, e.Recovered)
-		}
-		return doneBefore, nil
-	})
+	if e.FollowUp == "" && e.Reason+e.Why != "" { // the event does not keep that a follow-up was set aside, which needs a reason
+		e.FollowUp = domain.NoFollowUp
+	}
+	return c.merchant.ResolveDispute(ctx, c.payout, e.Dispute, types.DisputeResolve{
+		Outcome: e.Outcome, Recovered: optionalMoney(e.Recovered), Why: e.Why, Reason: e.Reason,
+		FollowUp: e.FollowUp, RepaidBy: e.RepaidBy, BankReference: e.BankReference,
+	}, opts...)
 }
 
-// correct lowers a recovered amount. Without that amount, the debit would be a withdrawal.
-func (c lostCase) correct(ctx context.Context, e domain.WalletDebited) error {
-	if e.Payout == "" {
-		return nil
+// amountOf is a case's recovered amount in minor units.
+func amountOf(d types.Dispute) int64 {
+	if d.Recovered == nil {
+		return 0
 	}
-	action := Action{Action: actionDebited, Subject: e.Reference, Money: e.Money.String()}
-	return c.repeat(ctx, action, func(known types.Dispute, opts ...client.Option) (change, error) {
-		if known.Recovered == nil {
-			c.run.unresolved("%s: the correction of %s in case %s waits for its recovered amount", c.survivor.merchant, e.Money, e.Reference)
-			return doneBefore, nil
-		}
-		return c.merchant.Debit(ctx, types.Movement{Money: importer.WireMoney(e.Money), Reference: e.Reference}, opts...)
-	})
+	money, _ := domain.ParseMoney(d.Recovered.Amount, domain.Currency(d.Recovered.Currency)) // the ledger wrote it
+	return money.Minor
+}
+
+func minorOf(m *domain.Money) int64 {
+	if m == nil {
+		return 0
+	}
+	return m.Minor
 }
 
 func optionalMoney(m *domain.Money) *types.Money {

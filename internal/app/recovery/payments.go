@@ -17,6 +17,7 @@ type payment struct {
 	evidence     string
 	lines        []domain.StatementLine
 	breaks       []openBreak // that its lines have opened
+	ofAccount    bool        // a line is from the statement of a bank account, whose credits may be repayments
 	explained    bool        // an operator closed its break
 }
 
@@ -89,6 +90,7 @@ func (r *run) readBreaks(ctx context.Context) error {
 			continue
 		}
 		p.merchant, p.breaks = cmp.Or(p.merchant, b.merchant), append(p.breaks, openBreak{b.merchant, b.Break, b.Outcome})
+		p.ofAccount = p.ofAccount || b.Entry != ""
 		// A callback may have another transaction ID than the statement's line.
 		if b.Theirs.Minor > 0 && !slices.ContainsFunc(p.lines, func(l domain.StatementLine) bool { return l.Outcome == b.Outcome }) {
 			p.add(domain.StatementLine{Reference: b.Reference, Money: b.Theirs, Outcome: b.Outcome, RailID: b.RailID, SettledAt: b.SettledAt})

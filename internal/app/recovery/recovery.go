@@ -87,7 +87,7 @@ type run struct {
 	failed   map[string]domain.Money // payouts that ended unpaid according to surviving events, until they are reported
 	endedAt  map[string]int64        // the revision of the last surviving event that listed its customer
 	replaces map[string]string       // the payout that each surviving request replaced
-	repaid   map[caseID]bool         // cases whose surviving outcome has a recovered amount
+	repaid   map[caseID]domain.Money // the recovered amount of each surviving outcome that has one
 
 	maybeSent map[string]string // the merchant of each payout that --payouts lists or a surviving event submits
 
@@ -99,7 +99,7 @@ type run struct {
 func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err error) {
 	r := &run{
 		o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{},
-		failed: map[string]domain.Money{}, endedAt: map[string]int64{}, replaces: map[string]string{}, repaid: map[caseID]bool{},
+		failed: map[string]domain.Money{}, endedAt: map[string]int64{}, replaces: map[string]string{}, repaid: map[caseID]domain.Money{},
 	}
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{

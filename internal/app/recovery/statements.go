@@ -159,14 +159,24 @@ func (r *run) readStatement(ctx context.Context, b *statementfile.Statement) err
 	index := r.index()
 	for _, row := range b.Rows {
 		line := row.Parse(currency, zone)
-		if !statementfile.IsReference(line.Reference) || !r.inGap(line.SettledAt) {
+		if !statementfile.IsReference(line.Reference) || !r.mayBeInGap(line.SettledAt, zone) {
 			continue
 		}
 		p := r.payment(index, b.Rail, line.Reference, "statement "+filepath.Base(name))
 		p.merchant = cmp.Or(p.merchant, row.Text("merchant"))
+		p.ofAccount = p.ofAccount || b.IsBankStatement()
 		p.add(line)
 	}
 	return b.File.Err("the statement has errors; nothing was recovered")
+}
+
+// mayBeInGap is inGap for a line. One at midnight may have only a date, and so be of any time of that day.
+func (r *run) mayBeInGap(at time.Time, zone *time.Location) bool {
+	onlyDate := !at.IsZero() && at.Equal(statementfile.DayOf(at, zone, 0))
+	if onlyDate && !r.afterBackup(at) {
+		return r.afterBackup(statementfile.DayOf(at, zone, 1).Add(-time.Second))
+	}
+	return r.inGap(at)
 }
 
 // storeStatements stores the originals before anything is booked, so that no booking lacks its evidence.

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -48,6 +49,16 @@ func TestUploadingFirstReplacesStatements(t *testing.T) {
 			r.readLedger(t.Context()), r.readOrigin(t.Context()), r.download(t.Context(), connection.Connection{Name: "alipay"}), r.closeStatements())
 		if err != nil || len(r.report.Unresolved) != test.unresolved {
 			t.Errorf("%s: unresolved %q, error %v; want %d", name, r.report.Unresolved, err, test.unresolved)
+		}
+	}
+}
+
+func TestLineWithOnlyADateMayBeOfAnyTime(t *testing.T) {
+	r := &run{state: types.Recovery{Since: &backedUp, StartedAt: &restored}}
+	midnight := backedUp.Truncate(24 * time.Hour)
+	for at, want := range map[time.Time]bool{midnight: true, midnight.AddDate(0, 0, -1): false, midnight.Add(time.Hour): false, restored: true} {
+		if got := r.mayBeInGap(at, time.UTC); got != want {
+			t.Errorf("a line of %v is in the gap: %t", at, got)
 		}
 	}
 }

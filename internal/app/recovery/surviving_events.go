@@ -251,7 +251,9 @@ func (r *run) survived(e exportedEvent) error {
 		r.noteCancellation(lost, event)
 		return nil
 	case domain.DisputeResolved:
-		r.repaid[caseID{merchant, event.Dispute}] = event.Recovered != nil
+		if event.Recovered != nil {
+			r.repaid[caseID{merchant, event.Dispute}] = *event.Recovered
+		}
 		if event.StillUnpaid {
 			r.noteListed(event.Payout, e.Revision)
 		}

@@ -29,8 +29,8 @@ func IsAccount(in *importer.Table) bool {
 // providerLayout matches the names of layouts whose rows have the provider's transaction IDs.
 var providerLayout = regexp.MustCompile(`^(?:alipay|wechat|stripe|paypal)-`)
 
-// isBankStatement reports whether the file is an account statement with serial numbers of its own.
-func (b *Statement) isBankStatement() bool {
+// IsBankStatement reports whether the file is an account statement with serial numbers of its own.
+func (b *Statement) IsBankStatement() bool {
 	return IsAccount(b.File) && !providerLayout.MatchString(b.File.Layout.Name)
 }
 

@@ -252,7 +252,7 @@ func TestWhichFilesAreAccountStatements(t *testing.T) {
 		b.File.Layout, b.File.Mapping = &columns.Layout{Name: name}, &columns.Layout{}
 		withMapping := b.provesDirections()
 		b.File.Mapping = nil
-		check(t, name, [3]bool{b.isBankStatement(), withMapping, b.provesDirections()}, want)
+		check(t, name, [3]bool{b.IsBankStatement(), withMapping, b.provesDirections()}, want)
 	}
 	check(t, "no trade bill", b.OnlyTrades(), false)
 	b.File.Layout, b.Rows = &columns.Layout{Fixed: map[string]string{"kind": "trade"}}, []StatementRow{{step: &step{}}}

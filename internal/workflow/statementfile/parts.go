@@ -66,7 +66,7 @@ func partsOf(ctx context.Context, s *Session, m *merchant, b *Statement, file *f
 	if err != nil {
 		return nil, zoneError(err)
 	}
-	whole := domain.ImportStatement{Rail: b.Rail, Currency: currency, Account: b.isBankStatement()}
+	whole := domain.ImportStatement{Rail: b.Rail, Currency: currency, Account: b.IsBankStatement()}
 	lines := make([]domain.StatementLine, len(rows))
 	for i, r := range rows {
 		lines[i] = r.Parse(currency, zone)

@@ -96,7 +96,7 @@ func (b *Statement) bareCredits() (credits []StatementRow, debits int) {
 
 // provesDirections reports whether the format or the balances rule out a swap of debits and credits.
 func (b *Statement) provesDirections() bool {
-	fixedFormat := b.isStandard() || !b.isBankStatement()
+	fixedFormat := b.isStandard() || !b.IsBankStatement()
 	if fixedFormat && b.File.Mapping == nil {
 		return true
 	}
