@@ -157,7 +157,7 @@ func TestConclusionStatesBreaksAndRecoveries(t *testing.T) {
 		}
 	}
 	amounts := []string{"CNY 8.10", "CNY 4.10"}
-	everywhere("", append(amounts, english("replay.summary.break", "money", "CNY 8.10", "order", "order-0", "state", "paid")), []string{"s1-B1"})
+	everywhere("", append(amounts, "differ, and that is not resolved yet"), []string{"s1-B1"})
 	warns(t, eve.get(Root+"/records/"+no), amounts...)
 
 	closed, err := s.platform().CloseBreak(ctx, "s1-B1", types.BreakClose{Resolution: domain.ResolvedWrittenOff, Note: "note-mark"})
@@ -172,7 +172,7 @@ func TestConclusionStatesBreaksAndRecoveries(t *testing.T) {
 
 	seen, err := s.As(apitest.Agent).Merchant("m1").Replay(ctx, no, client.MinPosition(closed.Position))
 	s.must(nil, err)
-	if text := string(seen.Story) + string(seen.Conclusion) + strings.Join(seen.Summary, ""); strings.Contains(text, "-mark") || !strings.Contains(text, "CNY 4.10") {
+	if text := string(seen.Story) + string(seen.Conclusion) + strings.Join(seen.Summary, ""); strings.Contains(text, "-mark") || strings.Contains(text, "s1-B1") {
 		t.Errorf("the agent reads %s", text)
 	}
 }

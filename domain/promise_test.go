@@ -336,6 +336,13 @@ func TestFailureIsInDoubtWithoutItsStatement(t *testing.T) {
 	}
 }
 
+func TestPersonCannotConfirmAFailure(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("doubted")
+	w.try(RecordFailed{Payout: a, Code: "X", Evidence: "another call"}, byPlatform, w.nextName())
+	w.wantAnswer("ask REPLACEMENT_AT_RISK/provider:A", []string{a}, replacing(a))
+}
+
 func TestDecliningAReplacementKeepsAClosing(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	a := w.payoutIn("closed")
