@@ -97,7 +97,9 @@ func (c *concluder) disputes() (all facts) {
 // details are the facts of the request.
 func (c *concluder) details() (all facts) {
 	all.add(c.of("amount"), string(c.Currency)+" "+c.Amount)
-	all.add(c.of("state"), c.label(explain.State, string(c.State)))
+	if !c.ForCustomer || c.Promise == nil { // "paid" would contradict a summary that says that they received nothing
+		all.add(c.of("state"), c.label(explain.State, string(c.State)))
+	}
 	all.add(c.of("merchant"), cmp.Or(c.Options.Merchant, c.story.Merchant))
 	all.add(c.of("customer"), c.Options.Customer)
 	all.add(c.of("order_no"), c.Order)

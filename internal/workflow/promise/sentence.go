@@ -39,12 +39,15 @@ func Sentence(p types.Promise, w Wording) string {
 		if has(withoutConsequence...)(payout) {
 			continue
 		}
-		key := "promise.payout." + payout.Result
-		if len(p.Payouts) > 1 && has(domain.ResultReceived)(payout) {
+		key, money := "promise.payout."+payout.Result, w.money(&payout.Money)
+		switch {
+		case len(p.Payouts) == 1:
+		case has(domain.ResultReceived)(payout):
 			key = "promise.payout.received_by"
+		default:
+			money = t.Say("promise.money_of", "money", money, "no", payout.PayoutNo)
 		}
-		clauses = append(clauses, t.Say(key,
-			"no", payout.PayoutNo, "who", who, "money", w.money(&payout.Money), "time", w.time(payout.PaidAt), "repaid", w.money(payout.Repaid)))
+		clauses = append(clauses, t.Say(key, "no", payout.PayoutNo, "who", who, "money", money, "time", w.time(payout.PaidAt), "repaid", w.money(payout.Repaid)))
 	}
 	if verdict := verdictOf(p); verdict != "" {
 		clauses = append(clauses, t.Say("promise.verdict."+verdict))
