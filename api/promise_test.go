@@ -22,6 +22,9 @@ func (w *world) replacement(no, order, amount string) string {
 	w.t.Helper()
 	var got types.PayoutReceipt
 	w.want(w.must(asAgent, "POST", m1+"/payouts", types.PayoutRequest{Money: cny(amount), Reason: "shipping", OrderNo: order, Replaces: no}), 201, &got)
+	if got.Status == string(domain.AwaitingApproval) {
+		w.must(asOwner, "POST", m1+"/payouts/"+got.PayoutNo+":approve", types.Deed{})
+	}
 	w.sendOn(asAgent, got.PayoutNo)
 	return got.PayoutNo
 }
@@ -51,7 +54,13 @@ func (w *world) tangledPromises() map[string]string {
 	w.must(asPlatform, "POST", m1+"/payouts/"+corrected+"/recoveries", types.Recovered{Money: cny("12.30")})
 	w.must(asPlatform, "POST", m1+"/wallet/debits", types.Movement{Money: cny("10.00"), Reference: corrected + "-D1"})
 
+	late := w.submitted("o8", "sandbox")
+	early := w.replacement(late, "o8", "12.30")
+	w.process(domain.RecordPaid{Payout: early, RailID: "r8"}, "paid early")
+	w.process(domain.RecordPaid{Payout: late, RailID: "r9"}, "paid late")
+
 	return map[string]string{
+		late: "paid_twice 12.30 24.60", early: "paid_twice 12.30 24.60",
 		ordinary: "paid 12.30 12.30", failed: "paid 12.30 3.00", smaller: "paid 12.30 3.00", toStranger: "closed 12.30 0.00 misdirected closed",
 		slow: "closed 12.30 0.00 closed", paidAnyway: "paid_twice 12.30 12.30", corrected: "paid 12.30 10.00", w.failed("o7"): "unpaid 12.30 0.00",
 	}
@@ -135,5 +144,27 @@ func TestAgentReadsNoBreakOfAPromise(t *testing.T) {
 				t.Errorf("%s reads a break in the replay of %s: %t", token, no, got)
 			}
 		}
+	}
+}
+
+func TestPromiseThatJoinsAnotherEndsAsMerged(t *testing.T) {
+	t.Parallel()
+	w := unpaidWorld(t)
+	disputed := w.paid("o1")
+	var second, followUp types.PayoutReceipt
+	request := types.PayoutRequest{Money: cny("12.30"), Reason: "quality", OrderNo: "o1", AdditionalTo: &[]string{disputed}}
+	w.want(w.must(asOwner, "POST", m1+"/payouts", request), 201, &second)
+	w.must(asOwner, "POST", m1+"/payouts/"+second.PayoutNo+":cancel", node{"still_unpaid": true})
+	w.must(asPlatform, "POST", m1+"/payouts/"+disputed+"/disputes", types.DisputeOpen{Kind: "not_received", Side: "customer"})
+	both := node{"money": cny("12.30"), "reason": "quality", "order_no": "o1", "earlier_payout_no": disputed, "replaces": second.PayoutNo}
+	w.want(w.must(asOwner, "POST", m1+"/payouts", both), 201, &followUp)
+	got := map[string]string{}
+	for _, e := range w.cloudEvents("after=0") {
+		if e.Standing != "" {
+			got[e.Promise] = e.Standing
+		}
+	}
+	if diff := cmp.Diff(map[string]string{disputed: "under_way", second.PayoutNo: "merged"}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -121,6 +121,9 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 	}
 	p.DoubtedBy = ""
 	m.noteDelivery(p, delivery)
+	if delivery == DeliveryMisdirected && p.Closing == closedByRepayment { // it was not the customer who paid it back
+		p.Closing = ""
+	}
 	if e.Recovered != nil {
 		m.noteRecovered(p, e.Recovered.Minor, e.RepaidBy)
 	}
@@ -153,10 +156,7 @@ func (m *Merchant) noteRecoveryLowered(p *Payout, minor int64) {
 	if p.Closing == closedByRepayment {
 		p.Closing = ""
 	}
-	switch p.Delivery {
-	case DeliverySentBack:
-		m.noteDelivery(p, DeliveryMisdirected)
-	case DeliveryCredited:
+	if p.Delivery == DeliverySentBack || p.Delivery == DeliveryCredited { // both rest on all of it having come back
 		m.noteDelivery(p, "")
 	}
 }

@@ -57,7 +57,7 @@ func (m *Merchant) joinSurelyReplaced(o *Order, e *PayoutRequested, p *Payout) s
 	if o == nil || o.Unpaid == nil || !e.mayReplaceUnrecorded() {
 		return ""
 	}
-	ended := slices.DeleteFunc(slices.Clone(o.Unpaid), func(u UnpaidPayout) bool { return o.surelyReplaced(u.Payout) })
+	ended := slices.DeleteFunc(slices.Clone(o.Unpaid), func(u UnpaidPayout) bool { return !u.Listed || o.surelyReplaced(u.Payout) })
 	no := SureReplaced(ended, e.Money.Minor)
 	if replaced := m.findPayout(no); replaced != nil {
 		m.join(replaced, p)

@@ -101,15 +101,17 @@ func (pr Promise) Standing(now time.Time) Standing {
 	isSecond := func(p *Payout) bool { return p != received && p.isReceived() }
 	hasRow := func(p *Payout) bool { return pr.m.IsUnpaid(p, now) }
 	isPending := func(p *Payout) bool { return p.IsOpen() || p.isHeld() }
+	// An early closing of another payout was not about the money that has arrived.
+	wasClosed := func(p *Payout) bool { return p.Closing == closedForGood || p == received && p.isClosed() }
 	switch {
-	case received != nil && (pr.has(isSecond) || pr.has((*Payout).isClosed)):
+	case received != nil && (pr.has(isSecond) || pr.has(wasClosed)):
 		return StandingPaidTwice
 	case received != nil:
 		return StandingPaid
-	case pr.closingStands():
-		return StandingClosed
 	case pr.has(hasRow):
 		return StandingUnpaid
+	case pr.closingStands():
+		return StandingClosed
 	case pr.has(isPending):
 		return StandingUnderWay
 	}

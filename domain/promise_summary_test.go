@@ -59,3 +59,37 @@ func TestSummaryFollowsTheMoney(t *testing.T) {
 	w.do(RecordRecovery{Payout: a, Money: *yuan(10), RepaidBy: repaidByProvider}, byPlatform)
 	expect(t, "the provider's repayment", w.summary(a), "unpaid 0.00 of 10.00: returned")
 }
+
+func TestSummaryAfterSecondThoughts(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("paid")
+	w.do(RecordRecovery{Payout: a, Money: *yuan(10), RepaidBy: repaidByProvider}, byPlatform)
+	w.do(DebitWallet{Money: *yuan(10), Reference: DisputeID(a, 1)}, byPlatform)
+	expect(t, "the provider repaid nothing", w.summary(a), "paid 10.00 of 10.00: received@")
+	expect(t, "listed", w.m.Payouts[a].hasRow(), false)
+
+	w = newChainWorld(t, Policy{})
+	a = w.payoutIn("paid")
+	w.do(RecordRecovery{Payout: a, Money: *yuan(10)}, byPlatform)
+	w.do(OpenDispute{Payout: a, Kind: DisputeWrongPayee}, byPlatform)
+	w.do(ResolveDispute{Payout: a, Dispute: DisputeID(a, 2), Outcome: DisputeUpheld}, byPlatform)
+	expect(t, "it was a stranger who repaid", w.summary(a), "unpaid 0.00 of 10.00: misdirected")
+
+	w = newChainWorld(t, Policy{})
+	a = w.disputed(DisputeNotReceived)
+	b := w.payoutIn("failed", replacing(a))
+	w.do(CloseUnpaid{Payouts: &[]string{b}, Why: "the money has turned up"}, byOwner)
+	w.do(ResolveDispute{Payout: a, Dispute: DisputeID(a, 1), Outcome: DisputeDismissed}, byPlatform)
+	expect(t, "it had arrived", w.summary(a), "paid 10.00 of 10.00: received@ failed")
+}
+
+func TestRequestAfterARepaymentIsAPromiseOfItsOwn(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("paid")
+	w.do(RecordRecovery{Payout: a, Money: *yuan(10)}, byPlatform)
+	w.recallAll()
+	// Release 0.6.0 did not take a repayment for a closing, and so left nothing outstanding.
+	later := &Payout{No: "later"}
+	replaced := w.m.joinSurelyReplaced(w.m.Orders["O1"], &PayoutRequested{PayoutTerms: PayoutTerms{Money: *yuan(10)}}, later)
+	expect(t, "replaced", replaced, "")
+}

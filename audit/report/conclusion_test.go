@@ -114,6 +114,20 @@ func paidTwice(t *testing.T) *replay.Story {
 	return s
 }
 
+func upheld(t *testing.T, kind, followUp string) *replay.Story {
+	t.Helper()
+	s := story(t, domain.Paid, replay.OutcomeSMS,
+		act{"owner", "", domain.PayoutRequested{PayoutTerms: terms}},
+		act{"platform", "", domain.DisputeOpened{Dispute: "P1-D1", Kind: kind, Side: domain.SideCustomer}},
+		act{"platform", "", domain.DisputeResolved{Dispute: "P1-D1", Outcome: domain.DisputeUpheld, FollowUp: followUp}},
+	)
+	s.Promise = &replay.Promise{PromiseSummary: domain.PromiseSummary{
+		Standing: domain.StandingPaid, Promised: money, Received: money,
+		Payouts: []domain.PromisePayout{{No: s.Payout, Money: money, Result: domain.ResultReceived, PaidAt: s.Steps[0].EffectiveAt}},
+	}}
+	return s
+}
+
 // AMENDS_UPDATE=1 rewrites the golden file.
 func TestConclusions(t *testing.T) {
 	requested, claim := act{"agent/amy", "", domain.PayoutRequested{PayoutTerms: terms}}, terms
@@ -136,7 +150,7 @@ func TestConclusions(t *testing.T) {
 			act{"auditor/ann", "", domain.DisputeOpened{Dispute: "P1-D2", Side: domain.SidePlatform}},
 		),
 		withAccount(t, "", &uploaded), contested(t),
-		replaced(t), closed(t), paidTwice(t),
+		replaced(t), closed(t), paidTwice(t), upheld(t, domain.DisputeUnderpaid, "P2"), upheld(t, domain.DisputeNotReceived, ""), upheld(t, "", ""),
 	}
 	var got strings.Builder
 	for _, lang := range explain.Langs() {

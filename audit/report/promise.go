@@ -20,11 +20,33 @@ func (c *concluder) summary() string {
 	} else {
 		sentence = c.Say("replay.summary", "money", string(c.Currency)+" "+c.Amount, "order", c.Order, "state", c.label(explain.State, string(c.State)))
 	}
+	for _, d := range c.Disputes {
+		if upheld := c.upheldBeside(d); upheld != "" {
+			sentence = c.Say("replay.summary.upheld", "sentence", sentence, "kind", upheld, "no", d.FollowUp)
+		}
+	}
 	contradicted := slices.ContainsFunc(c.Breaks, func(b replay.Break) bool { return b.Closed == nil && c.tells(&b) && !isSecondPayment(&b) })
 	if contradicted {
 		return c.Say("replay.summary.contradicted", "sentence", sentence)
 	}
 	return sentence
+}
+
+// upheldBeside names a complaint that was upheld although the promise does not show it: the payout still
+// counts as received, or its follow-up is a promise of its own. Otherwise it returns "".
+func (c *concluder) upheldBeside(d replay.Dispute) string {
+	if c.Promise == nil || d.Outcome != domain.DisputeUpheld || d.Complaints == nil {
+		return ""
+	}
+	kind := cmp.Or(d.Complaints[0].Kind, domain.DisputeOther)
+	stillReceived := func(p domain.PromisePayout) bool { return p.No == c.story.Payout && p.Result == domain.ResultReceived }
+	isFollowUp := func(p domain.PromisePayout) bool { return p.No == d.FollowUp }
+	separate := d.FollowUp != "" && !slices.ContainsFunc(c.Promise.Payouts, isFollowUp)
+	unanswered := d.FollowUp == "" && kind != domain.DisputeOther && slices.ContainsFunc(c.Promise.Payouts, stillReceived)
+	if !separate && !unanswered {
+		return ""
+	}
+	return c.label(explain.DisputeKind, kind)
 }
 
 // payouts lists the payouts of the promise, if there are several.

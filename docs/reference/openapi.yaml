@@ -4128,13 +4128,14 @@ components:
             - agent/amy
           type: string
         standing:
-          description: Where the promise stands after this event's command. Present on the events that may change that
+          description: "Where the promise stands after this event's command. merged: it has become part of another promise. Present on the events that may change that"
           enum:
             - paid
             - paid_twice
             - closed
             - under_way
             - unpaid
+            - merged
           type: string
       required:
         - payout_no

@@ -85,6 +85,8 @@ func verdictOf(p types.Promise) string {
 		return "paid_twice"
 	case standing == domain.StandingPaidTwice:
 		return "paid_after_closed"
+	case standing == domain.StandingClosed && slices.ContainsFunc(p.Payouts, has(domain.ResultWaiting)):
+		return "closed_unless"
 	case standing == domain.StandingClosed:
 		return "closed"
 	case standing == domain.StandingUnpaid && slices.ContainsFunc(p.Payouts, has(uncertain...)):

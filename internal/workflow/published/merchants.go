@@ -24,6 +24,9 @@ type merchant struct {
 	owner string
 	zones []zoneChange
 
+	since    int64           // every event from this revision on has been seen
+	replaced map[string]bool // see noteReplaced
+
 	calendar localday.Calendar // after the first applied of zones
 	applied  int
 }
@@ -39,7 +42,7 @@ func (d *Describer) merchant(id string) *merchant {
 	defer d.mu.Unlock()
 	m := d.merchants[id]
 	if m == nil {
-		m = &merchant{id: id}
+		m = &merchant{id: id, replaced: map[string]bool{}}
 		d.merchants[id] = m
 	}
 	return m
@@ -54,6 +57,7 @@ func (d *Describer) advance(ctx context.Context, m *merchant, rec *eventstore.Re
 		if err := d.skipUnchanged(ctx, m); err != nil {
 			return err
 		}
+		m.since = m.next
 	}
 	if m.next < rec.Revision {
 		if err := d.read(ctx, m, int(rec.Revision-m.next)); err != nil {
@@ -61,13 +65,16 @@ func (d *Describer) advance(ctx context.Context, m *merchant, rec *eventstore.Re
 		}
 	}
 	m.next = max(m.next, rec.Revision+1) // an event about a payout changes no zone
-	return nil
+	return m.noteReplaced(rec)
 }
 
-// read takes the owner and the zones from the next n events.
+// read takes the owner, the zones and the replaced payouts from the next n events.
 func (d *Describer) read(ctx context.Context, m *merchant, n int) error {
 	for rec, err := range d.store.ReadStream(ctx, domain.MerchantStream(m.id), m.next, eventstore.ReadOptions{Limit: n}) {
 		if err != nil {
+			return err
+		}
+		if err := m.noteReplaced(&rec); err != nil {
 			return err
 		}
 		if rec.Type == registeredType || rec.Type == profileType {

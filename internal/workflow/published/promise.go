@@ -2,18 +2,15 @@ package published
 
 import (
 	"bytes"
-	"cmp"
 	"context"
-	"errors"
-	"maps"
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/promise"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
-	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 // changeStanding are the events after which a promise may stand elsewhere.
@@ -24,7 +21,13 @@ var changeStanding = eventtypes.Of(
 	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeResolved{}, domain.WalletDebited{}, domain.BreakClosed{},
 )
 
-var paidType = domain.TypeName(domain.PayoutPaid{})
+var (
+	paidType     = domain.TypeName(domain.PayoutPaid{})
+	replacedType = domain.TypeName(domain.PayoutReplaced{})
+)
+
+// merged is the last standing of a promise that has become part of another.
+const merged domain.Standing = "merged"
 
 // standing returns the attributes promise and standing, or "". They are as of the end of the event's
 // command, so that a consumer never acts on a step in between.
@@ -32,15 +35,17 @@ func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r 
 	members := func(no string, s domain.Standing) string {
 		return `,"promise":"` + no + `","standing":"` + string(s) + `"`
 	}
+	// A payment that is late, or meets a closing or a stranger's account, is not alone in its command.
+	plainPayment := rec.Type == paidType && ofCommand == 1 && !bytes.Contains(rec.Data, []byte(`"after":`))
 	switch {
 	case !slices.Contains(changeStanding, rec.Type):
 		return "", nil
 	case r.first && rec.Type == requestedType:
 		return members(payout, domain.StandingUnderWay), nil
-	case r.first && rec.Type == paidType && ofCommand == 1: // beside a closing or another payout, it has consequences
+	case r.first && plainPayment && d.wasNeverReplaced(ctx, m, payout, r, rec):
 		return members(payout, domain.StandingPaid), nil
 	}
-	last, err := d.endOfCommand(ctx, rec)
+	first, last, err := d.commandOf(ctx, rec)
 	if err != nil {
 		return "", err
 	}
@@ -48,154 +53,55 @@ func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r 
 	if err != nil {
 		return "", err
 	}
-	summary, err := promise.Fold(payout, events)
+	after, err := promise.Fold(payout, events)
 	if err != nil { // the request was refused; or no ledger wrote these events, which must not stop a feed for good
 		return "", nil
 	}
-	return members(summary.No, summary.Standing), nil
+	earlier := slices.DeleteFunc(events, func(e eventstore.Recorded) bool { return e.Revision >= first })
+	before, err := promise.Fold(payout, earlier)
+	if err == nil && before.No != after.No { // another event of the command has the promise that remains
+		return members(before.No, merged), nil
+	}
+	return members(after.No, after.Standing), nil
 }
 
-// endOfCommand returns the revision of the last event that was stored together with rec.
-func (d *Describer) endOfCommand(ctx context.Context, rec *eventstore.Recorded) (int64, error) {
-	from := eventstore.ReadOptions{Backwards: true}
-	for e, err := range d.store.ReadStream(ctx, rec.Stream, rec.Revision, from) {
-		if err != nil {
-			return 0, err
-		}
-		_, events, err := domain.DecodeMeta(e.Meta)
-		if err != nil || events > 0 {
-			return max(rec.Revision, e.Revision+int64(events)-1), err
-		}
+// wasNeverReplaced is false if that cannot be told without reading the log.
+func (d *Describer) wasNeverReplaced(ctx context.Context, m *merchant, payout string, r request, rec *eventstore.Recorded) bool {
+	m.mu.Lock()
+	followed, replaced := r.revision >= m.since, m.replaced[payout]
+	m.mu.Unlock()
+	if followed || d.views == nil {
+		return followed && !replaced
 	}
-	return rec.Revision, nil
+	page, err := records.Find(ctx, d.views, records.Filter{Merchant: m.id, Payout: payout}, projections.PageOptions{Limit: 1})
+	return err == nil && page.AsOf >= rec.Position && len(page.Rows) == 1 && page.Rows[0].ReplacedBy == ""
 }
 
-// relatives are the payouts that may share a promise: those of an order, and those that they name.
-type relatives struct {
-	merchant        string
-	payouts, orders map[string]bool
-	events          map[int64]eventstore.Recorded // by revision
-}
-
-// related returns the events of a payout's relatives up to a revision, in order.
-func (d *Describer) related(ctx context.Context, merchant, payout string, last int64) ([]eventstore.Recorded, error) {
-	r := &relatives{merchant, map[string]bool{payout: true}, map[string]bool{}, map[int64]eventstore.Recorded{}}
-	for known := 0; known < len(r.payouts)+len(r.orders); {
-		known = len(r.payouts) + len(r.orders)
-		revisions, through := d.indexed(ctx, r)
-		if err := d.readRevisions(ctx, r, revisions, last); err != nil {
-			return nil, err
-		}
-		if err := d.readAfter(ctx, r, through, last); err != nil {
-			return nil, err
-		}
-	}
-	byRevision := func(a, b eventstore.Recorded) int { return cmp.Compare(a.Revision, b.Revision) }
-	return slices.SortedFunc(maps.Values(r.events), byRevision), nil
-}
-
-// indexed returns the revisions that the views have of the relatives, and up to which position they
-// have them all. That is 0 if the views cannot tell.
-func (d *Describer) indexed(ctx context.Context, r *relatives) (revisions []int64, through eventstore.Position) {
-	if d.views == nil {
-		return nil, 0
-	}
-	through = min(d.positionOf(ctx, records.Name), d.positionOf(ctx, wallet.Name)) // first, as they move on
-	for order := range r.orders {
-		_, err := records.Each(ctx, d.views, records.Filter{Merchant: r.merchant, Order: order}, func(record records.Record) error {
-			if record.Status != string(domain.Refused) {
-				r.payouts[record.Payout] = true
-			}
-			return nil
-		})
-		if err != nil {
-			return nil, 0
-		}
-	}
-	for payout := range r.payouts {
-		breaks, err := wallet.BreakRevisions(ctx, d.views, r.merchant, payout)
-		if err != nil {
-			return nil, 0
-		}
-		revisions = append(revisions, breaks...)
-		story, err := records.Show(ctx, d.views, r.merchant, payout)
-		if err != nil && !errors.Is(err, records.ErrNotFound) {
-			return nil, 0
-		}
-		for _, step := range story.Steps {
-			if promise.Concerns(step.Type) {
-				revisions = append(revisions, step.Revision)
-			}
-		}
-	}
-	return revisions, through
-}
-
-func (d *Describer) readRevisions(ctx context.Context, r *relatives, revisions []int64, last int64) error {
-	for _, revision := range revisions {
-		if _, known := r.events[revision]; known || revision > last {
-			continue
-		}
-		for rec, err := range d.store.ReadStream(ctx, domain.MerchantStream(r.merchant), revision, eventstore.ReadOptions{Limit: 1}) {
-			if err == nil {
-				err = r.note(rec)
-			}
-			if err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// readAfter reads the events from a position up to a revision.
-func (d *Describer) readAfter(ctx context.Context, r *relatives, after eventstore.Position, last int64) error {
-	for rec, err := range d.store.ReadStream(ctx, domain.MerchantStream(r.merchant), last, eventstore.ReadOptions{Backwards: true}) {
-		if err != nil || rec.Position <= after {
-			return err
-		}
-		if err := r.note(rec); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// note keeps an event if it is about a relative, and follows the payouts that it names.
-func (r *relatives) note(rec eventstore.Recorded) error {
-	no := promise.PayoutOf(&rec)
-	mayJoin := rec.Type == requestedType && len(r.orders) > 0
-	if !promise.Concerns(rec.Type) || !r.payouts[no] && !mayJoin {
+// noteReplaced remembers a payout that was replaced while its provider had it.
+func (m *merchant) noteReplaced(rec *eventstore.Recorded) error {
+	if rec.Type != replacedType {
 		return nil
 	}
 	event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-	if err != nil {
-		return err
+	e, _ := event.(domain.PayoutReplaced)
+	if e.State == domain.Submitted || e.State == domain.Unknown {
+		m.replaced[e.Payout] = true
 	}
-	order, other := "", ""
-	switch e := event.(type) {
-	case domain.PayoutRequested:
-		order, other = orderOf(&e.PayoutTerms), e.Replaces
-	case domain.LostOrderNamed:
-		order = e.OrderNo
-	case domain.PayoutReplaced:
-		other = e.By
-	case domain.DisputeResolved:
-		other = e.FollowUp
+	return err
+}
+
+// commandOf returns the revisions of the first and the last event that were stored together with rec.
+func (d *Describer) commandOf(ctx context.Context, rec *eventstore.Recorded) (first, last int64, _ error) {
+	for e, err := range d.store.ReadStream(ctx, rec.Stream, rec.Revision, eventstore.ReadOptions{Backwards: true}) {
+		if err != nil {
+			return 0, 0, err
+		}
+		_, events, err := domain.DecodeMeta(e.Meta)
+		if err != nil || events > 0 {
+			return e.Revision, max(rec.Revision, e.Revision+int64(events)-1), err
+		}
 	}
-	if !r.payouts[no] && !r.orders[order] {
-		return nil
-	}
-	r.payouts[no] = true
-	if order != "" {
-		r.orders[order] = true
-	}
-	if other != "" {
-		r.payouts[other] = true
-	}
-	rec.Data, rec.Meta = bytes.Clone(rec.Data), bytes.Clone(rec.Meta)
-	r.events[rec.Revision] = rec
-	return nil
+	return rec.Revision, rec.Revision, nil
 }
 
 // netAmount returns the attribute netamount, or "" if the event does not change the net paid.

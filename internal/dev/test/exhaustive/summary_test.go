@@ -101,7 +101,7 @@ func (w *world) checkSentences(seen map[string]bool) (wrong string) {
 			return "To do contradicts: " + sentence
 		case !known:
 			continue
-		case summary.Received.Minor != holds, holds > 0 && !saysReceived, holds > 0 && says("received nothing"):
+		case summary.Received.Minor != holds, holds > 0 && !saysReceived, holds > 0 && says("received none"):
 			return fmt.Sprintf("the customer holds %d: %s", holds, sentence)
 		case says("more than once") != (payments > 1):
 			return fmt.Sprintf("the customer holds %d payments: %s", payments, sentence)

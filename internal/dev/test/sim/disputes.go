@@ -194,6 +194,7 @@ func (p *paper) uphold(e domain.DisputeResolved, madeUp bool) {
 		p.sentBack, p.credited = true, false
 	case stranger, p.dispute.isAboutArrival() && compensated:
 		p.misdirected, p.credited = true, false
+		p.closed = p.closed && !p.declined // it was not the customer who paid it back
 	}
 }
 
@@ -206,7 +207,7 @@ func (p *paper) recover(minor int64, by string) {
 	}
 	p.repaid += minor
 	another := p.promise.without(p).has(func(q *paper) bool { return q.counts() && !q.isWaiting() })
-	if p.reached() && !p.isHeld() && !another {
-		p.closed = true
+	if p.reached() && !p.isHeld() && !another && !p.closed {
+		p.closed, p.declined = true, true
 	}
 }

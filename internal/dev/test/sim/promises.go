@@ -226,7 +226,7 @@ func (p *paper) accept(excess []domain.Failure) {
 
 // close books a person's decision not to pay. Beside a payout that the customer has, it only removes a row.
 func (p *paper) close() {
-	p.closed = p.closed || !p.promise.has((*paper).isReceived)
+	p.closed, p.declined = p.closed || !p.promise.has((*paper).isReceived), false
 	for _, other := range p.promise.where((*paper).atProvider) {
 		other.closed = true
 	}
