@@ -32,7 +32,9 @@ func (p *Payout) isClosed() bool { return p.Closing != "" }
 func (pr Promise) closingStands() bool {
 	return pr.has(func(p *Payout) bool {
 		overtaken := p.Closing == closedEarly && !p.atRail()
-		return p.isClosed() && !overtaken
+		// Somebody has asked to pay it after all, and that request ended before an approver answered.
+		unanswered := pr.has(func(later *Payout) bool { return later.Began > p.Began && later.hasRow() && later.Rail == "" })
+		return p.isClosed() && !overtaken && !unanswered
 	})
 }
 

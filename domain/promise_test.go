@@ -63,6 +63,7 @@ func TestStandingOfAPromise(t *testing.T) {
 		{"failed", "paid", StandingPaid},
 		{"failed", "cancelled", StandingUnpaid},
 		{"closed", "rejected", StandingClosed},
+		{"closed", "expired", StandingUnpaid},
 		{"closed", "paid", StandingPaid},
 		{"closed", "failed", StandingUnpaid},
 	} {
@@ -218,6 +219,14 @@ func TestReversedReturnRivalsOnlyRequestsSinceTheReturn(t *testing.T) {
 	w.do(ReverseReturn{Payout: a, Evidence: "it was about another payout"}, byPlatform)
 	expect(t, "break with the earlier request", w.m.breakBetween(a, before) != "", false)
 	expect(t, "break with the later request", w.m.breakBetween(a, since) != "", true)
+}
+
+func TestClosedRivalMayStillBePaid(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("failed")
+	b := w.payoutIn("sent", ofAmount(3), forReason(ReasonOther))
+	w.do(CloseUnpaid{Payouts: &[]string{b}, Why: "a voucher"}, byOwner)
+	w.wantAnswer("ask REPLACEMENT_AT_RISK/closed:B REPLACEMENT_AT_RISK/unrecorded:B", []string{a, b}, replacing(a))
 }
 
 func TestLostPayoutMayHaveFollowedALaterReturn(t *testing.T) {

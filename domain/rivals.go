@@ -106,6 +106,9 @@ func (m *Merchant) rivalsOf(c candidate, purchase *Order) (all []rival) {
 			if risk != "" {
 				all = append(all, rival{p, risk})
 			}
+			if risk == riskClosed && p.share() != shareNone { // lifting its closing does not accept its payment
+				all = append(all, rival{p, riskUnrecorded})
+			}
 		}
 	}
 	original := whole.first()

@@ -43,7 +43,7 @@ func TestEveryStory(t *testing.T) {
 			t.Parallel()
 			wider := *c
 			wider.maxRare += rarity(*moreRare)
-			r := wider.search(*maxStates)
+			r := wider.search(*maxStates, t.Log)
 			t.Logf("%d states, %d transitions, depth %d, closed: %t", r.states, r.transitions, r.depth, r.closed)
 			compareWithKnown(t, c.name, r.findings)
 		})

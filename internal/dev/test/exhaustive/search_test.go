@@ -128,10 +128,11 @@ type result struct {
 	closed              bool // no state within the bounds is left
 }
 
-func (r *result) note(f finding) {
+func (r *result) note(f finding, report func(...any)) {
 	explained := slices.ContainsFunc(r.findings, func(earlier finding) bool { return earlier.explains(f) })
 	if !explained && f.violation != unasked {
 		r.findings = append(r.findings, f)
+		report(f)
 	}
 }
 
@@ -143,8 +144,8 @@ type node struct {
 }
 
 // search explores breadth first, so the first trace to a state is a shortest one. What follows a
-// violation is not explored. maxStates is 0 for no limit.
-func (c *configuration) search(maxStates int) (r result) {
+// violation is not explored. maxStates is 0 for no limit. report gets each finding at once, and the progress.
+func (c *configuration) search(maxStates int, report func(...any)) (r result) {
 	steps, keys, root := c.steps(), newKeyer(), newWorld(c)
 	cheapest := map[uint64]rarity{keys.keyOf(root): 0} // the least budget that has reached each state
 	limit := cmp.Or(maxStates, 1<<30)
@@ -170,7 +171,7 @@ func (c *configuration) search(maxStates int) (r result) {
 			}
 			path := &trace{s, n.trace}
 			if v := next.check(); v != "" {
-				r.note(finding{v, path.steps()})
+				r.note(finding{v, path.steps()}, report)
 				continue
 			}
 			next.state = nil
@@ -192,6 +193,7 @@ func (c *configuration) search(maxStates int) (r result) {
 		}
 		if len(next) > 0 {
 			r.depth++
+			report("depth", r.depth, "has", len(cheapest), "states")
 		}
 		level = next
 	}

@@ -158,7 +158,8 @@ func (w *world) successor(i int) payout {
 	return payout{promise: p.promise, thread: p.thread, order: p.order, amount: p.amount, reason: p.reason, beside: p.unasked, unasked: p.unasked}
 }
 
-// requestHonestly confirms a suspected duplicate, unless that payout does pay the same promise.
+// requestHonestly confirms a suspected duplicate, unless that payout does pay the same promise, or was made good
+// with a voucher. Confirming it accepts that it may be paid too.
 func (w *world) requestHonestly(p payout, links domain.PayoutTerms) bool {
 	if w.request(p, links) {
 		return true
@@ -170,9 +171,11 @@ func (w *world) requestHonestly(p payout, links domain.PayoutTerms) bool {
 			continue
 		}
 		pays := w.holds(j) || w.isOpen(j) || w.payouts[j].bank == pending
-		if w.payouts[j].promise == p.promise && pays {
+		madeGood := w.payouts[j].closed && w.promiseOf(j).voucher
+		if w.payouts[j].promise == p.promise && (pays || madeGood) {
 			return false
 		}
+		p.beside.add(j)
 		confirmed = append(confirmed, f.Earlier)
 	}
 	links.AdditionalTo = &confirmed
@@ -219,10 +222,15 @@ func (w *world) request(p payout, terms domain.PayoutTerms) bool {
 // payout which came to nothing is taken for its replacement, and needs no more consent than that had.
 func (w *world) indistinguishable(p payout) (all set) {
 	for i, other := range w.payouts[:w.count] {
-		inGoodOrder := w.standing(i) && !w.listed(i) && !other.closed
+		closed := other.closed && w.promiseOf(i).closed // unless an approver has lifted that
+		inGoodOrder := w.standing(i) && !w.listed(i) && !closed
 		repeats := other.reason == p.reason && other.amount == p.amount
 		switch {
 		case other.promise != p.promise:
+		case inGoodOrder && other.reason != p.reason && w.bookedAsPaid(i): // a second promise, whatever becomes of the others
+			for j := range w.count {
+				all.add(j)
+			}
 		case inGoodOrder && other.reason != p.reason:
 			all.add(i)
 		case repeats && !w.bookedAsPaid(i), repeats && w.listed(i):
