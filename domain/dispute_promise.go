@@ -36,7 +36,7 @@ func (m *Merchant) noteFollowUp(disputed *Payout, k *Case, followUp *Payout) {
 	if k == nil || k.Kind == DisputeUnderpaid {
 		return
 	}
-	followUp.Follows = disputed.No
+	followUp.Follows, followUp.FollowsSince = disputed.No, followUp.Began
 	if k.followUpJoins(disputed, followUp.Money) {
 		m.join(disputed, followUp)
 	}

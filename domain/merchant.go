@@ -248,6 +248,8 @@ type Payout struct {
 	Promise *[]string `json:",omitempty"`
 	// Follows is the disputed payout that this one follows up, or that its original did.
 	Follows string `json:",omitempty"`
+	// FollowsSince is the revision of that follow-up's request. Nothing that became known later was accepted.
+	FollowsSince int64 `json:",omitempty"`
 	// AdditionalTo are the payouts that its request said it comes on top of.
 	AdditionalTo *[]string `json:",omitempty"`
 	Began        int64     `json:",omitempty"` // revision of its request

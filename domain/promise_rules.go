@@ -32,13 +32,13 @@ func (m *Merchant) candidateOf(p *Payout) candidate {
 
 // candidateFor returns the payout that a request would create. It is zero unless the request continues a promise.
 func (m *Merchant) candidateFor(t *PayoutTerms) candidate {
-	others, follows := Promise{m: m}, ""
+	others, follows, since := Promise{m: m}, "", int64(0)
 	if m.chainOf(t) != nil {
 		replaced := m.findPayout(t.Replaces)
-		others, follows = m.PromiseOf(replaced), replaced.Follows
+		others, follows, since = m.PromiseOf(replaced), replaced.Follows, replaced.FollowsSince
 	}
 	if disputed, k := m.followed(t); disputed != nil {
-		follows = disputed.No
+		follows, since = disputed.No, m.Rev+1
 		if k.followUpJoins(disputed, t.Money) {
 			others = others.with(m.PromiseOf(disputed))
 		}
@@ -46,7 +46,7 @@ func (m *Merchant) candidateFor(t *PayoutTerms) candidate {
 	if others.payouts == nil {
 		return candidate{}
 	}
-	return candidate{&Payout{State: Requested, Money: t.Money, Began: m.Rev + 1, Follows: follows, AdditionalTo: t.declared()}, others}
+	return candidate{&Payout{State: Requested, Money: t.Money, Began: m.Rev + 1, Follows: follows, FollowsSince: since, AdditionalTo: t.declared()}, others}
 }
 
 // whole returns the promise with the candidate in it.
@@ -117,7 +117,7 @@ func (c candidate) doubts() (all []Failure) {
 
 // followsPaid reports whether p follows up a payout that its requester knew to be paid.
 func (p *Payout) followsPaid(disputed *Payout) bool {
-	return p.Follows == disputed.No && disputed.State == Paid && disputed.PaidSince < p.Began
+	return p.Follows == disputed.No && disputed.State == Paid && disputed.PaidSince < p.FollowsSince
 }
 
 // Replaceable reports whether a payout's promise has none that is received or waiting, and whether
@@ -127,7 +127,7 @@ func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 	if promise.has((*Payout).blocksReplacement) {
 		return false, false
 	}
-	again := candidate{&Payout{State: Requested, Money: p.Money, Began: m.Rev + 1, Follows: p.Follows}, promise}
+	again := candidate{&Payout{State: Requested, Money: p.Money, Began: m.Rev + 1, Follows: p.Follows, FollowsSince: p.FollowsSince}, promise}
 	return true, again.doubts() != nil || m.rivalsOf(again, m.linkedPurchase(p.Order)) != nil
 }
 

@@ -182,6 +182,21 @@ func TestFollowUpDoesNotAcceptLaterProof(t *testing.T) {
 	}
 }
 
+func TestReplacedFollowUpAcceptsOnlyWhatItsRequesterKnew(t *testing.T) {
+	for wasReturned, want := range map[bool]string{false: "yes", true: "ask REPLACEMENT_AT_RISK/disputed:A"} {
+		w := newChainWorld(t, Policy{})
+		a := w.disputed(DisputeNotReceived)
+		if wasReturned {
+			w.do(RecordReturned{Payout: a, Evidence: "a call"}, byPlatform)
+		}
+		b := w.payoutIn("failed", naming(a))
+		if wasReturned {
+			w.do(ReverseReturn{Payout: a, Evidence: "it was about another payout"}, byPlatform)
+		}
+		w.wantAnswer(want, []string{a, b}, replacing(b))
+	}
+}
+
 func TestCancellingASecondFollowUpKeepsTheCustomerListed(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	a := w.disputed(DisputeNotReceived)

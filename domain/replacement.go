@@ -187,7 +187,7 @@ func (e PayoutReplaced) apply(m *Merchant, meta Meta) {
 		return
 	}
 	m.join(p, next)
-	next.Follows = cmp.Or(next.Follows, p.Follows)
+	next.Follows, next.FollowsSince = cmp.Or(next.Follows, p.Follows), cmp.Or(next.FollowsSince, p.FollowsSince)
 	before := p.chain()
 	chain := &Chain{Payouts: append(slices.Clip(before.Payouts), next.No), Reasons: before.Reasons}
 	if !slices.Contains(chain.Reasons, next.Reason) {

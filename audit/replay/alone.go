@@ -91,7 +91,7 @@ func withoutOtherPayouts(a *domain.Account, events []eventstore.Recorded) *domai
 // withoutOthers leaves out the payouts that it is related to, and those that share its code.
 func withoutOthers(p *domain.Payout) *domain.Payout {
 	own := *p
-	own.Chain, own.Promise, own.Follows, own.AdditionalTo = nil, nil, "", nil
+	own.Chain, own.Promise, own.Follows, own.FollowsSince, own.AdditionalTo = nil, nil, "", 0, nil
 	if p.Challenge != nil {
 		code := *p.Challenge
 		if code.Common = nil; sharedChallenge(code.ID, p.No) {
