@@ -35,14 +35,6 @@ type PromiseEvent struct {
 	Said        json.RawMessage `json:"said"`
 }
 
-// Step returns the event as a step.
-func (e *PromiseEvent) Step() Step {
-	return Step{
-		Revision: e.Revision, Event: e.Event, Type: e.Type, Version: e.Version, By: e.By, Via: e.Via, Person: e.Person,
-		EffectiveAt: e.EffectiveAt, RecordedAt: e.RecordedAt, Said: e.Said,
-	}
-}
-
 // AddPromise derives the story's promise from the events of all its payouts, in order. They need no
 // opening state, and may have gaps. A refused request has no promise.
 func (s *Story) AddPromise(events []eventstore.Recorded) error {

@@ -98,7 +98,10 @@ func stepsOfPromise(s *replay.Story) (all []promiseStep) {
 	}
 	whole := cmp.Or(s.Promise, &replay.Promise{})
 	for _, e := range whole.Events {
-		step := promiseStep{Step: e.Step()}
+		step := promiseStep{Step: replay.Step{
+			Revision: e.Revision, Event: e.Event, Type: e.Type, Version: e.Version, By: e.By, Via: e.Via, Person: e.Person,
+			EffectiveAt: e.EffectiveAt, RecordedAt: e.RecordedAt, Said: e.Said,
+		}}
 		for _, p := range whole.Payouts {
 			if p.No == e.Payout && p.No != s.Payout {
 				step.payout = p
