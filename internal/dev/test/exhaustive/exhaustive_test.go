@@ -17,7 +17,7 @@ import (
 
 var (
 	update    = flag.Bool("update", false, "rewrite the known traces in testdata")
-	replay    = flag.String("trace", "", "print the events of these `steps`, separated by semicolons, and do not search")
+	replay    = flag.String("steps", "", "print the events of these `steps`, separated by semicolons, and do not search")
 	moreRare  = flag.Int("more-rare", 0, "allow so many further rare actions")
 	maxStates = flag.Int("states", 0, "stop a search after so many states")
 )
@@ -71,7 +71,7 @@ func compareWithKnown(t *testing.T, name string, findings []finding) {
 	}
 	lines := func(text string) []string { return slices.Collect(strings.Lines(text)) }
 	if diff := cmp.Diff(lines(string(known)), lines(found.String())); diff != "" {
-		t.Errorf("violations (-known +found); replay one with -v -run 'EveryStory/%s' -trace 'STEPS':\n%s", name, diff)
+		t.Errorf("violations (-known +found); replay one with -v -run 'EveryStory/%s' -steps 'STEPS':\n%s", name, diff)
 	}
 }
 
