@@ -4,6 +4,7 @@
     python3 table.py nats://127.0.0.1:4222 TOKEN "host=127.0.0.1 dbname=shop user=me"
 
 Needs psycopg2 (Debian: python3-psycopg2). An event that comes twice changes nothing.
+After the ledger is restored or goes live, rebuild both tables: see docs/events.md.
 """
 
 import sys

@@ -6888,7 +6888,7 @@ components:
           maxItems: 10
           type: array
         in_doubt:
-          description: Whether a person ended the payout although its provider may still pay it
+          description: "Whether its provider may still pay it: a person ended the payout, or the statement that showed its failure was withdrawn"
           type: boolean
         internal_note:
           description: Internal note
