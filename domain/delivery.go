@@ -62,16 +62,14 @@ func (s Span) includes(revision int64) bool {
 	return s.From != 0 && s.From < revision && !ended
 }
 
-func (p *Payout) isPlainlyPaid() bool { return p.Reached() && p.DoubtedBy == "" }
-
 // wasPlainlyPaidAt is false between a return and its reversal, when a request may have been meant to replace it.
 func (p *Payout) wasPlainlyPaidAt(revision int64) bool {
-	return p.PlainlyPaid.includes(revision) || p.isPlainlyPaid() && p.PaidSince < revision
+	return p.PlainlyPaid.includes(revision) || p.isReceived() && p.PaidSince < revision
 }
 
 // notePlainlyPaid folds a change of the payout's share into Payout.PlainlyPaid. A doubt that ends leaves no gap.
 func (m *Merchant) notePlainlyPaid(p *Payout) {
-	plain, span := p.isPlainlyPaid(), &p.PlainlyPaid
+	plain, span := p.isReceived(), &p.PlainlyPaid
 	switch {
 	case plain && span.From == 0:
 		span.From = m.Rev

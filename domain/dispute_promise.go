@@ -140,6 +140,7 @@ func (m *Merchant) noteRecovered(p *Payout, minor int64, by string) {
 		return
 	}
 	p.Repaid += minor
+	m.notePlainlyPaid(p)
 	mayHavePaid := func(other *Payout) bool {
 		return other.MayStillBePaid() || other.State == Paid || other.State == Returned
 	}
@@ -153,6 +154,7 @@ func (m *Merchant) noteRecoveryLowered(p *Payout, minor int64) {
 	p.Recovered -= minor
 	m.uncompensate(p, -minor)
 	p.Repaid = min(p.Repaid, p.Recovered)
+	m.notePlainlyPaid(p)
 	if p.Closing == closedByRepayment {
 		p.Closing = ""
 	}

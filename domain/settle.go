@@ -211,8 +211,7 @@ func (s *settlement) closeMatched(p *Payout, kind string) {
 }
 
 // reportSecondPayments opens a break when a payout is paid beside another that is paid or at its
-// provider, and closes it when the money of either is back. Late proof is also compared
-// with the payout's rivals, which no approver has weighed against it.
+// provider, and closes it when the money of either is back.
 func (s *settlement) reportSecondPayments(promise Promise) {
 	for _, p := range slices.Backward(promise.payouts) {
 		s.closeMatched(p, BreakPaidTwice)
@@ -222,15 +221,22 @@ func (s *settlement) reportSecondPayments(promise Promise) {
 			continue
 		}
 		others := promise.without(p).payouts
-		if !was.IsOpen() && !cleared {
-			for _, other := range s.after.rivalsOf(s.after.candidateOf(p), s.after.linkedPurchase(p.Order)) {
-				others = append(others, other.Payout)
-			}
+		for _, other := range s.unweighedRivals(p) {
+			others = append(others, other.Payout)
 		}
 		for _, other := range others {
 			s.reportPair(p, other)
 		}
 	}
+}
+
+// unweighedRivals returns the rivals of a payout that proves paid after it had ended. No approver has
+// weighed them against it.
+func (s *settlement) unweighedRivals(p *Payout) []rival {
+	if was := s.was(p); was.IsOpen() || was.isHeld() {
+		return nil
+	}
+	return s.after.rivalsOf(s.after.candidateOf(p), s.after.linkedPurchase(p.Order))
 }
 
 func (s *settlement) reportPair(paid, other *Payout) {
@@ -248,13 +254,16 @@ func (p *Payout) acceptedBeside(disputed *Payout) bool {
 	return disputed.doubt() == doubtDisputed && (p.followsPaid(disputed) || approved)
 }
 
-// reportPaidAfterClosed opens a break when a closed promise is paid, and closes it when the money comes
-// back. A payout that had ended without payment has a break already.
+// reportPaidAfterClosed opens a break when a closed promise is paid, or the rival of one, and closes it when
+// the money comes back. A payout that had ended without payment has a break already.
 func (s *settlement) reportPaidAfterClosed(promise Promise) {
 	for _, p := range promise.payouts {
 		s.closeMatched(p, BreakPaidAfterClosed)
 		was := s.was(p)
-		if p.isHeld() && !was.isHeld() && !was.State.GaveBack() && promise.has((*Payout).isClosed) {
+		if !p.isHeld() || was.isHeld() || was.State.GaveBack() {
+			continue
+		}
+		if promise.has((*Payout).isClosed) || slices.ContainsFunc(s.unweighedRivals(p), rival.isClosed) {
 			s.openBreak(BreakPaidAfterClosed, p, "")
 		}
 	}
