@@ -80,7 +80,10 @@ func (w *world) resolve(i int, c domain.ResolveDispute) bool {
 	if c.Outcome == domain.DisputeDismissed {
 		c.FollowUp = domain.NoFollowUp
 	}
-	w.payouts[i].caseOpen = false
+	p := &w.payouts[i]
+	madeUpFor := w.another(i, func(j int) bool { return j > i && (w.standing(j) || w.listed(j)) })
+	p.writtenOff = madeUpFor && c.Outcome == domain.DisputeUpheld
+	p.caseOpen = false
 	return w.do(platform, c)
 }
 

@@ -112,7 +112,10 @@ func (w *world) checkHeld(i int) violation {
 	if !w.knownToHold(i) {
 		return ""
 	}
-	unnoticed := func(j int) bool { return w.knownToHold(j) && !w.accepted(i, j) && !w.hasBreak(i, j) }
+	unnoticed := func(j int) bool {
+		toldOtherwise := w.payouts[i].writtenOff || w.payouts[j].writtenOff
+		return w.knownToHold(j) && !toldOtherwise && !w.accepted(i, j) && !w.hasBreak(i, j)
+	}
 	if w.another(i, unnoticed) {
 		return paidTwice
 	}

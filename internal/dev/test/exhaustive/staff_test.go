@@ -302,7 +302,7 @@ func (w *world) decline(i int, c domain.Command) bool {
 // close decides not to pay. Staff give a voucher then, unless they only tidy the list because another
 // payout pays the customer.
 func (w *world) close(i int) bool {
-	voucher := !w.another(i, w.standing)
+	voucher := !w.another(i, func(j int) bool { return w.standing(j) && !w.toStranger(j) })
 	givesUp := w.atProvider(i) && voucher
 	if !w.listed(i) && !givesUp {
 		return false
