@@ -16,12 +16,15 @@ import (
 var agentPage = page{
 	name: "agent", path: "/team/{agent}", needs: []string{"list-agents", "get-quota"},
 	does:    map[string]string{"agent grant": "/team/{1}", "quota set": "/team/{1}", "quota enable": "/team/{1}"},
-	actions: []string{"grant", "quota", "enable", "disable", "delete_quota", "phone", "remove", "invite"},
+	actions: []string{"grant", "quota", "enable", "disable", "delete_quota", "phone", "remove", "invite", "limits"},
 	get:     showAgent,
 	post: func(v *visit) (any, error) {
 		id := v.PathValue("agent")
 		if v.action() == "invite" {
 			return v.orShow(showAgent)(v.invite(types.Membership{Role: string(domain.RoleAgent), Merchant: v.merchant.ID(), Account: id}, v.URL.EscapedPath()))
+		}
+		if v.action() == "limits" {
+			return v.orShow(showAgent)(v.editPolicy(v.about.Profile.Policy, (*visit).setLimits))
 		}
 		to, err := v.actOnAgent(id)
 		if err == nil {
@@ -44,6 +47,7 @@ type agentView struct {
 	Removes   bool
 	Records   string
 	Login     *staffLogins
+	Limits    *limitsForm // see tighterForm
 }
 
 // tick is a box that can be ticked.
@@ -88,6 +92,12 @@ func showAgent(v *visit) (any, error) {
 	if q.DailyCount != nil {
 		view.Suggested.Count = strconv.FormatInt(*q.DailyCount, 10)
 	}
+	p, err := v.nextPolicy()
+	if err != nil {
+		return nil, err
+	}
+	view.Tighter = v.tighterLimits(p, &q)
+	view.Limits = v.tighterForm(p, view.Tighter)
 	return view, nil
 }
 

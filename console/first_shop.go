@@ -28,7 +28,7 @@ func (v *visit) shopPolicy(currency domain.Currency, payeeSource string) domain.
 	p.ClaimLinksToStaff = v.page.name == "setup" // no platform delivers a single shop's links, which WeChat needs too
 	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
 	p.SMSCoverMax = &domain.Money{Minor: 10 * p.AmountMax.Minor, Currency: currency}
-	p.PayeeReviewMax = &domain.Money{Minor: p.AmountMax.Minor / 4, Currency: currency}
+	p.PayeeReviewMax = new(*p.AmountMax) // so an agent's quota governs typed accounts too
 	p.Label = v.say("setup.policy.label")
 	for reason := range p.ReasonLabels {
 		p.ReasonLabels[reason] = v.label(explain.Reason, reason) // unchanged, so that other languages still translate it

@@ -50,6 +50,7 @@ type limitField struct{ Name, Label, Help, Value, Prefix, Mode, Placeholder stri
 var limitRules = map[string]domain.Rule{
 	"amount_max": domain.RuleAmountAboveMax, "order_count_max": domain.RuleOrderCountExceeded, "order_percent_max": domain.RuleOrderAmountExceeded,
 	"customer_daily_amount": domain.RuleCustomerLimitExceeded, "merchant_daily_amount": domain.RuleMerchantLimitExceeded,
+	"customer_count_max": domain.RuleCustomerLimitExceeded, "payee_customers_max": domain.RulePayeeLimitExceeded,
 }
 
 func approvable(p *domain.Policy, key string) bool {
@@ -57,16 +58,18 @@ func approvable(p *domain.Policy, key string) bool {
 }
 
 // limitWords are the label and help of a limit, which say what happens above it.
-func (v *visit) limitWords(p *domain.Policy, key string) (label, help string) {
-	name, above := "limits."+key, ""
-	if approvable(p, key) {
-		if above = " " + v.say("limits.approvable"); hasText(name + ".approval") {
+func (v *visit) limitWords(p *domain.Policy, l limit) (label, help string) {
+	name, above := "limits."+l.key, ""
+	switch {
+	case approvable(p, l.key):
+		above = " " + v.say("limits.approvable")
+		if hasText(name + ".approval") {
 			name += ".approval"
 		}
-	} else if limitRules[key] != "" {
+	case limitRules[l.key] != "":
 		above = " " + v.say("limits.final")
 	}
-	return v.say(name), v.say(name+".help") + above
+	return v.say(name), v.say(name+".help", "days", l.days) + above
 }
 
 // exemptionLimits lists when a payout within the SMS exemption needs a code all the same.
@@ -92,18 +95,36 @@ type limit struct {
 	amount  **domain.Money
 	percent **domain.Percent
 	count   *int
+	days    int // the period of a count, if it has one
 }
 
+const (
+	reviewKey   = "payee_review_max"
+	platformKey = "platform_approval_above"
+	// customerDays is the period of customer_count_max in a policy that had no such limit.
+	customerDays = 30
+)
+
+// mainLimits are the limits that can decide an everyday payout under a policy.
 func mainLimits(p *domain.Policy) []limit {
-	return []limit{
-		{key: "amount_max", amount: &p.AmountMax},
-		{key: "order_count_max", count: &p.OrderCountMax},
-		{key: "order_window_days", count: &p.OrderWindowDays},
-		{key: "approval_percent", percent: &p.ApprovalPercent},
-		{key: "approval_floor", amount: &p.ApprovalFloor},
-		{key: "customer_daily_amount", amount: &p.CustomerDailyAmount},
-		{key: "merchant_daily_amount", amount: &p.MerchantDailyAmount},
+	all := []limit{{key: "amount_max", amount: &p.AmountMax}}
+	if p.PayeeNotOnOrder == domain.PayeeRequireApproval {
+		all = append(all, limit{key: reviewKey, amount: &p.PayeeReviewMax})
 	}
+	if p.PlatformApprovalAbove != nil {
+		all = append(all, limit{key: platformKey, amount: &p.PlatformApprovalAbove})
+	}
+	return append(all,
+		limit{key: "approval_percent", percent: &p.ApprovalPercent},
+		limit{key: "approval_floor", amount: &p.ApprovalFloor},
+		limit{key: "order_percent_max", percent: &p.OrderPercentMax},
+		limit{key: "order_count_max", count: &p.OrderCountMax},
+		limit{key: "order_window_days", count: &p.OrderWindowDays},
+		limit{key: "customer_count_max", count: &p.CustomerCountMax, days: cmp.Or(p.CustomerCountDays, customerDays)},
+		limit{key: "payee_customers_max", count: &p.PayeeCustomersMax, days: cmp.Or(p.PayeeCustomersDays, domain.DefaultPayeeCustomersDays)},
+		limit{key: "customer_daily_amount", amount: &p.CustomerDailyAmount},
+		limit{key: "merchant_daily_amount", amount: &p.MerchantDailyAmount},
+	)
 }
 
 // currencyOf is the currency of a policy's amounts, or the default if it has none.
@@ -116,7 +137,10 @@ func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
 	sign := signOf(&types.Money{Currency: currency})
 	for _, l := range mainLimits(p) {
 		field := limitField{Name: l.key, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
-		field.Label, field.Help = v.limitWords(p, l.key)
+		field.Label, field.Help = v.limitWords(p, l)
+		if l.key == reviewKey { // left empty, it allows less
+			field.Placeholder = v.say("limits.off")
+		}
 		switch {
 		case l.amount != nil:
 			if field.Prefix = sign; *l.amount != nil {
@@ -178,25 +202,40 @@ func (l limit) set(text string, currency domain.Currency) (valid bool) {
 	return text == "" || err == nil && n > 0
 }
 
-// setLimits puts the limits that were entered into p.
+// setLimits puts the limits that were entered into p. Those that the form lacks stay as they are.
 func (v *visit) setLimits(p *domain.Policy) error {
+	allowance := p.AllowanceAmount
 	currency := currencyOf(p)
-	for _, l := range mainLimits(p) {
-		if !l.set(pasted.Number(v.text(l.key)), currency) {
+	for _, l := range append(mainLimits(p), limit{key: allowanceKey, amount: &allowance}) {
+		if !v.PostForm.Has(l.key) {
+			continue
+		}
+		valid := l.set(pasted.Number(v.text(l.key)), currency)
+		switch {
+		case valid:
+		case l.key == allowanceKey, l.key == reviewKey:
+			return v.wrongField(l.key, "pay.amount.positive")
+		default:
 			return v.wrongField(l.key, "limits.wrong")
 		}
 	}
-	var allowance *domain.Money
-	valid := limit{amount: &allowance}.set(pasted.Number(v.text(allowanceKey)), currency)
-	if !valid {
-		return v.wrongField(allowanceKey, "pay.amount.positive")
+	defaults.SetAllowance(p, allowance)
+	if v.PostForm.Has("amount_max") {
+		p.ApprovalRules = setMember(p.ApprovalRules, domain.RuleAmountAboveMax, v.text("firm") == "")
 	}
-	if v.PostForm.Has(allowanceKey) { // a page from before the upgrade lacks the field
-		defaults.SetAllowance(p, allowance)
+	p.CustomerCountDays = cmp.Or(p.CustomerCountDays, customerDays)
+	if p.CustomerCountMax == 0 {
+		p.CustomerCountDays = 0
 	}
-	p.ApprovalRules = setMember(p.ApprovalRules, domain.RuleAmountAboveMax, v.text("firm") == "")
+	return v.checkLimits(p)
+}
+
+func (v *visit) checkLimits(p *domain.Policy) error {
 	if p.ApprovalPercent == nil && p.ApprovalFloor != nil {
 		return v.wrongField("approval_floor", "limits.floor.alone")
+	}
+	if p.PayeeReviewMax != nil && p.PayeeCustomersMax == 0 {
+		return v.wrongField("payee_customers_max", "limits.review.alone", "limit", v.say("limits."+reviewKey))
 	}
 	if invalid, ok := errors.AsType[*domain.Invalid](p.Validate()); ok {
 		return v.wrongField(strings.Replace(invalid.Field, "amount_min", "amount_max", 1), "limits.range")

@@ -34,7 +34,7 @@ var policyPage = page{
 	get:     func(v *visit) (any, error) { return showPolicy(v, nil) },
 	post: func(v *visit) (any, error) {
 		if edit := policyEdits[v.action()]; edit != nil {
-			return v.orShow(func(v *visit) (any, error) { return showPolicy(v, nil) })(v.editPolicy(edit))
+			return v.orShow(func(v *visit) (any, error) { return showPolicy(v, nil) })(v.editPolicy(v.PathValue("policy"), edit))
 		}
 		return v.publish(func(d *draft) (any, error) { return showPolicy(v, d) })
 	},

@@ -52,9 +52,9 @@ func (v *visit) policyForms(p *domain.Policy) *policyForms {
 	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p), sources, sourceOf(p)}
 }
 
-// editPolicy publishes the next version of the page's policy, after a confirmation of the changes.
-func (v *visit) editPolicy(edit func(*visit, *domain.Policy) error) (any, error) {
-	latest, err := v.api.Policy(v.Context(), v.PathValue("policy"))
+// editPolicy publishes the next version of a policy, after a confirmation of the changes, and returns to the page.
+func (v *visit) editPolicy(name string, edit func(*visit, *domain.Policy) error) (any, error) {
+	latest, err := v.api.Policy(v.Context(), name)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (v *visit) editPolicy(edit func(*visit, *domain.Policy) error) (any, error)
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(policiesPath + escape(latest.Name))
+	return v.goTo(v.URL.EscapedPath())
 }
 
 // distinct joins lists, and keeps the first of equal codes.

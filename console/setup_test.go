@@ -96,6 +96,9 @@ func TestSetupForm(t *testing.T) {
 		if *p.AmountMax != (domain.Money{Minor: 2000, Currency: "JPY"}) || p.PayeeNotOnOrder != domain.PayeeRequireApproval || p.PayeeSource != domain.PayeeSourceOrder {
 			t.Errorf("policy %+v", p)
 		}
+		if *p.PayeeReviewMax != *p.AmountMax {
+			t.Errorf("typed accounts need approval above %s, before an agent's quota may", p.PayeeReviewMax)
+		}
 		s.must(shop.Change(ctx, types.MerchantPatch{WalletOpen: new(false)}))
 		limits, err := s.As(apitest.Platform).Merchant(firstShop).PayoutLimits(ctx, "", "", client.As("owner"))
 		if err != nil || len(limits.Obstacles) != 1 || limits.Obstacles[0].Rule != string(domain.RuleWalletNotOpen) {

@@ -49,8 +49,9 @@ type teamView struct {
 // agentRow is an agent with the quota that it has.
 type agentRow struct {
 	types.Agent
-	Quota *types.Quota
-	Href  string
+	Quota   *types.Quota
+	Tighter []tighterLimit
+	Href    string
 }
 
 // used is what was paid of a limit.
@@ -109,10 +110,14 @@ func showTeam(v *visit) (any, error) {
 		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
 		Suggested: v.suggestedQuota(), Approvers: v.approvers(list.Agents), Stops: v.can("remove-agent"),
 	}
-	if p, err := v.nextPolicy(); err == nil && p.SMSExemptMax != nil { // the page works without the hint
+	p, err := v.nextPolicy()
+	if err != nil {
+		return nil, err
+	}
+	if p.SMSExemptMax != nil {
 		view.ExemptMax = new(minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
 		view.Exemption, view.Except = *lower(view.ExemptMax, view.Exemption, p.SMSExemptMax.Currency), v.exemptionLimits(p)
-	} else if err == nil {
+	} else {
 		view.Exempt = false // the policy allows none
 	}
 	if view.Finance, err = v.staffLogins(domain.RoleFinance, ""); err != nil {
@@ -136,7 +141,11 @@ func showTeam(v *visit) (any, error) {
 	for _, a := range shown {
 		view.Agents = append(view.Agents, agentRow{Agent: a, Href: Root + "/team/" + escape(a.ID)})
 	}
-	return view, v.quotasOf(view.Agents)
+	err = v.quotasOf(view.Agents)
+	for i, a := range view.Agents {
+		view.Agents[i].Tighter = v.tighterLimits(p, a.Quota)
+	}
+	return view, err
 }
 
 // quotasOf fills in the quotas of agents, who are in order as quotas are.

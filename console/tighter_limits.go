@@ -1,0 +1,76 @@
+package console
+
+import (
+	"math"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// An owner sets one figure for an agent: the quota per payout, which is how much they may pay without
+// asking. Team names each limit of the policy that stops the agent below that figure.
+
+// tighterLimit is such a limit.
+type tighterLimit struct {
+	key  string // of the field that raises it
+	Text string
+}
+
+// tighterLimits returns the limits that are below a quota. There are none without a quota, which may be nil.
+func (v *visit) tighterLimits(p *domain.Policy, q *types.Quota) (all []tighterLimit) {
+	if q == nil {
+		return nil
+	}
+	figure := figureOf(q)
+	note := func(key string, limit *domain.Money) {
+		if limit != nil && limit.Minor < figure {
+			all = append(all, tighterLimit{key, v.say("team.tighter."+key, "amount", amounts(limit.String()))})
+		}
+	}
+	note("amount_max", p.AmountMax)
+	if p.PayeeNotOnOrder == domain.PayeeRequireApproval && p.PayeeReviewMax == nil {
+		all = append(all, tighterLimit{reviewKey, v.say("team.tighter.typed")})
+	} else if p.PayeeNotOnOrder == domain.PayeeRequireApproval {
+		note(reviewKey, p.PayeeReviewMax)
+	}
+	note(platformKey, p.PlatformApprovalAbove)
+	note("customer_daily_amount", p.CustomerDailyAmount)
+	note("merchant_daily_amount", p.MerchantDailyAmount)
+	switch share, floor := p.ApprovalPercent, p.ApprovalFloor; {
+	case share == nil:
+	case floor == nil:
+		all = append(all, tighterLimit{"approval_floor", v.say("team.tighter.share", "percent", share.String())})
+	case floor.Minor < figure:
+		text := v.say("team.tighter.share.floor", "percent", share.String(), "amount", amounts(floor.String()))
+		all = append(all, tighterLimit{"approval_floor", text})
+	}
+	return all
+}
+
+// figureOf returns the most that a quota allows for one payout, in minor units.
+func figureOf(q *types.Quota) int64 {
+	figure := int64(math.MaxInt64)
+	for _, limit := range []*types.Money{q.PerPayout, q.DailyAmount, q.MonthlyAmount} {
+		if limit != nil {
+			m, _ := domain.ParseMoney(limit.Amount, domain.Currency(limit.Currency)) // the API wrote it
+			figure = min(figure, m.Minor)
+		}
+	}
+	return figure
+}
+
+// tighterForm has the fields of those limits. It is nil if there are none, or the person cannot change them.
+func (v *visit) tighterForm(p *domain.Policy, limits []tighterLimit) *limitsForm {
+	if limits == nil || !v.can("publish-policy") {
+		return nil
+	}
+	offered := map[string]bool{}
+	for _, l := range limits {
+		offered[l.key] = true
+	}
+	offered["payee_customers_max"] = offered[reviewKey] && p.PayeeCustomersMax == 0 // a review requires it
+	form := v.limitsForm(p)
+	form.Fields = slices.DeleteFunc(form.Fields, func(f limitField) bool { return !offered[f.Name] })
+	return form
+}
