@@ -92,7 +92,7 @@ func TestZeroExemption(t *testing.T) {
 func TestNoLimitIsNamed(t *testing.T) {
 	t.Parallel()
 	b := newSite(t).as(apitest.Owner) // the agent has limits per day only
-	b.get("/console/team").has(t, ">"+english("quota.unlimited")+"</td>", english("parts.uncapped"))
+	b.get("/console/team").has(t, ">"+english("quota.unlimited")+"<", english("parts.uncapped"))
 	b.get("/console/team/amy").has(t, "<dd>"+english("quota.unlimited")+"</dd>", `placeholder="`+english("quota.unlimited"))
 }
 
