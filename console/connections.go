@@ -72,7 +72,10 @@ var connectPage = page{
 			password = "remove_password"
 			result, err = v.api.RemoveConnection(v.Context(), types.ConnectionRemove{Kind: view.Kind, Name: view.Saved.Name, Verification: v.proof("remove_")})
 		default:
-			result, err = v.api.SaveConnection(v.Context(), v.enteredConnection(view))
+			result, err = v.saveConnection(view)
+		}
+		if wrong := v.wrongSetting(view.Settings, result.Findings); wrong != nil && !result.Changed {
+			return view, wrong
 		}
 		view.Findings, view.Changed = result.Findings, result.Changed
 		switch {
@@ -166,6 +169,14 @@ func settingLabel(kind, setting string) string {
 		return own
 	}
 	return "connect.set." + setting
+}
+
+func (v *visit) saveConnection(view *connectView) (types.ConnectionResult, error) {
+	save := v.enteredConnection(view)
+	if err := v.completeLowBalance(save.Settings); err != nil {
+		return types.ConnectionResult{}, err
+	}
+	return v.api.SaveConnection(v.Context(), save)
 }
 
 // enteredConnection takes the secrets out of the form, so that no page can repeat them.

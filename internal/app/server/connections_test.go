@@ -279,6 +279,28 @@ func TestConnectInConsole(t *testing.T) {
 	}
 }
 
+func TestLowBalanceIsReadInTheShopsCurrency(t *testing.T) {
+	t.Parallel()
+	c := startConnecting(t, map[string]string{"AMENDS_WEBHOOKS_NETWORKS": "127.0.0.1"}, node.Options{})
+	provider, _ := newProvider(t, "")
+	bot := provider + "/bot?key=k"
+	c.submit("wecom", `id="e-set.low"`, "set.address", bot, "set.low", "500") // no shop says which currency
+	_, err := c.api.Merchant("shop").Put(t.Context(), types.MerchantPut{
+		Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY"}, Owner: &types.Operator{ID: "owner", Phone: "+8613800138000"},
+	})
+	c.must(err)
+	poll.Until(t, "the console lists the shop", func() bool {
+		return strings.Contains(c.read(c.browser.Get(c.service.Load().Address+"/console/platform")), "/merchants/shop")
+	})
+	c.submit("wecom", `id="e-set.low"`, "set.address", bot, "set.low", "500 yuan each")
+	c.submit("wecom", connected, "set.address", bot, "set.low", "1,500")
+	all, err := c.api.Connections(t.Context())
+	c.must(err)
+	if low := all.Connections[0].Settings["low"]; low != "1500 CNY" {
+		t.Errorf("the threshold is %q", low)
+	}
+}
+
 // Another node takes the connection over, and no real rail gets a wallet that the sandbox has filled.
 func TestConnectOnCluster(t *testing.T) {
 	if testing.Short() {
