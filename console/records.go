@@ -122,6 +122,7 @@ func showRecords(v *visit) (any, error) {
 		if err != nil {
 			return view, err
 		}
+		view.Agents = []string{v.ownerName()}
 		for _, a := range agents.Agents[:min(len(agents.Agents), agentsOffered)] {
 			view.Agents = append(view.Agents, a.ID)
 		}
@@ -214,6 +215,9 @@ func (v *visit) who(actor string) string {
 	}
 	return id
 }
+
+// ownerName is what lists call the merchant's owner.
+func (v *visit) ownerName() string { return v.who(string(domain.RoleOwner)) }
 
 // withOwnerID completes an actor that names the merchant's owner by role alone, as the CLI does.
 func (v *visit) withOwnerID(actor string) string {

@@ -150,6 +150,9 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 		Item: f.Item, CustomerLabel: f.Label, CustomerOf: f.CustomerOf, Without: f.Without, RequestedBy: f.Requester, Booked: f.Booked != "",
 		DecidingRule: f.Rule, Currency: f.Currency, Unpaid: f.Unpaid != "", ItemContains: f.ItemPart,
 	}
+	if f.Requester == "" && f.Agent == v.ownerName() {
+		out.Agent, out.RequestedBy = "", string(domain.RoleOwner)
+	}
 	if f.Reason != "" {
 		out.Reasons = []string{f.Reason}
 	}

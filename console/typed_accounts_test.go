@@ -104,3 +104,18 @@ func TestTeamMarksSupervisors(t *testing.T) {
 	b.act(Root+"/team/amy", "grant", "may", "view", "may", "approve")
 	b.get(Root+"/team").has(t, mark)
 }
+
+func TestRecordsFindTheOwnerByTheNameShown(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	owners, agents := payoutAt(s.ask(s.wang, "6.00")), payoutAt(s.ask(s.amy, "7.00"))
+	offered := attribute(readDocument(t, s.wang.get(Root+"/records")).find("id", "agents").FirstChild, "value")
+	page := s.wang.get(Root + "/records?agent=" + offered)
+	page.has(t, owners)
+	page.lacks(t, agents)
+}
+
+func TestPaySaysThatNotesAreMasked(t *testing.T) {
+	t.Parallel()
+	newSite(t).as(apitest.Agent).get(Root+"/pay?order=o1").has(t, `aria-describedby="h-internal_note"`, english("pay.notes.masked"))
+}

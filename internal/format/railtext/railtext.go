@@ -2,7 +2,7 @@
 package railtext
 
 import (
-	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -40,13 +40,12 @@ func Cause[C ~string](lang string, cause C) string {
 	return texts.In(lang).Say("rail.cause.other")
 }
 
-// Failure is Cause, followed by the rail's reason with the provider's own sentence, and its code.
+// Failure is Cause, followed by the meaning of a usual code, the rail's reason with the provider's own
+// sentence, and the code.
 func Failure[C ~string](lang string, cause C, code, why string) string {
-	details := cmp.Or(why, code)
-	if why != "" && code != "" {
-		details += " · " + code
-	}
-	return texts.In(lang).Say("rail.failure", "cause", Cause(lang, cause), "details", details)
+	meaning, _ := texts.In(lang).Text("rail.code." + strings.TrimPrefix(strings.ToLower(code), "payee_"))
+	details := slices.DeleteFunc([]string{meaning, why, code}, func(s string) bool { return s == "" })
+	return texts.In(lang).Say("rail.failure", "cause", Cause(lang, cause), "details", strings.Join(details, " · "))
 }
 
 // Sentence is the provider's own sentence in a reason, without the advice for staff that precedes

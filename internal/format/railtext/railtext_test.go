@@ -11,6 +11,7 @@ func TestFailure(t *testing.T) {
 	for _, c := range [][2]string{
 		{Failure("en", "funds", "EMPTY", "top up (余额不足)"), say("rail.cause.funds") + ". Details: top up (余额不足) · EMPTY"},
 		{Failure("en", "", "NAME_NOT_CORRECT", ""), say("rail.cause.other") + ". Details: NAME_NOT_CORRECT"},
+		{Failure("en", "payee", "PAYEE_ACCOUNT_CLOSED", ""), say("rail.cause.payee") + ". Details: the account is closed · PAYEE_ACCOUNT_CLOSED"},
 		{Failure("en", "stopped", "", ""), say("rail.cause.stopped")},
 		{Sentence("correct it (姓名不一致 (1))"), "姓名不一致 (1)"},
 		{Sentence("correct it and request the payout again"), ""},
