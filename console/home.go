@@ -73,7 +73,7 @@ func showHome(v *visit) (any, error) {
 		lists[0] = "queues"
 		scope = v.api.AllMerchants()
 		if profile, err = v.leadingProfile(); err == nil {
-			err = view.addQueues(v)
+			err = view.addTasksOfAll(v)
 		}
 	} else {
 		view.Available, view.Sample = &v.about.Available, v.c.o.Demo != nil && v.c.o.Demo.Sample == v.merchant.ID()
@@ -251,10 +251,17 @@ func (h *homeView) addTasks(v *visit) error {
 		}
 		h.Attention = append(h.Attention, attentionRow{What: task.What, Href: task.Href, Tone: task.Tone, Money: t.Money, Count: 1})
 	}
-	if err != nil || !v.oneShop() || !v.open(&queuesPage) {
+	if err != nil || !v.oneShop() {
 		return err
 	}
-	unassigned, err := v.unassignedBreaks() // with one shop there is no page of all merchants to show them
+	return h.addUnassignedBreaks(v) // with one shop there is no page of all merchants to show them
+}
+
+func (h *homeView) addUnassignedBreaks(v *visit) error {
+	if !v.open(&queuesPage) {
+		return nil
+	}
+	unassigned, err := v.unassignedBreaks()
 	if len(unassigned) > 0 {
 		h.Attention = append(h.Attention, attentionRow{What: v.say("todo.break"), Href: Root + financePage.path, Tone: "bad", Count: len(unassigned)})
 	}
@@ -272,6 +279,30 @@ func (h *homeView) addQuota(v *visit) error {
 	today := (&agentRow{Quota: &quota}).Today()
 	h.Quota = &today
 	return err
+}
+
+// addTasksOfAll shows an owner of every shop the tasks of each. Anybody else gets the platform's queues,
+// which lack what only an owner does, such as reviews.
+func (h *homeView) addTasksOfAll(v *visit) error {
+	if !v.ownsEveryShop() {
+		return h.addQueues(v)
+	}
+	for _, shop := range v.shops {
+		there, err := v.asOwnerOf(shop.Merchant)
+		if err != nil {
+			return err
+		}
+		var own homeView
+		if err := own.addTasks(there); err != nil {
+			return err
+		}
+		for _, row := range own.Attention {
+			row.What = cmp.Or(there.about.Profile.Name, shop.Merchant) + " · " + row.What
+			row.Href = withMerchant(row.Href, shop.Merchant)
+			h.Attention = append(h.Attention, row)
+		}
+	}
+	return h.addUnassignedBreaks(v)
 }
 
 // queueCounted is how far a queue is counted; a longer one is shown as "50+".

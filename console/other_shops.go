@@ -62,7 +62,7 @@ func (v *visit) searchAs(session roleAccess, role types.Membership, text string)
 		return nil, err
 	}
 	there := *v
-	there.api, there.caller, there.deciding = as.api, as.caller, nil
+	there.api, there.caller = as.api, as.caller
 	there.turnTo(about)
 	for _, o := range found.Orders {
 		row := there.orderRow(o)
@@ -93,6 +93,38 @@ func (p *payView) findElsewhere(v *visit) {
 }
 
 func orderAddress(no string) string { return Root + "/orders/" + escape(no) }
+
+// ownsEveryShop reports whether an administrator owns each merchant, and there are few enough to visit all.
+func (v *visit) ownsEveryShop() bool {
+	isOthers := func(shop types.Balance) bool { return v.ownerRole(shop.Merchant).Role == "" }
+	return v.ownShop != "" && len(v.shops) > 1 && len(v.shops) <= shopsInSwitcher && !slices.ContainsFunc(v.shops, isOthers)
+}
+
+// ownerRole is zero unless the person owns the merchant.
+func (v *visit) ownerRole(merchant string) types.Membership {
+	for _, role := range v.caller.Roles {
+		if role.Role == string(domain.RoleOwner) && role.Merchant == merchant {
+			return role
+		}
+	}
+	return types.Membership{}
+}
+
+// asOwnerOf turns an administrator's page about all merchants to one of their own, for reading its tasks.
+func (v *visit) asOwnerOf(merchant string) (*visit, error) {
+	owner, err := v.inRole(roleAccess{api: v.api, caller: v.caller}, v.ownerRole(merchant))
+	if err != nil {
+		return nil, err
+	}
+	about, err := owner.api.Merchant(merchant).Get(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	there := *v
+	there.owner, there.administrator = owner.api, v.api
+	there.turnTo(about)
+	return &there, nil
+}
 
 // soleOwner returns the administrator who owns every merchant; "" if nobody does, or the person may not know.
 func (v *visit) soleOwner() (string, error) {

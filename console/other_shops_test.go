@@ -91,3 +91,28 @@ func TestOrderIsFoundInAnyShopOfThePerson(t *testing.T) {
 		}
 	}
 }
+
+func TestHomeOfAllShopsHasTheOwnersReviews(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.enterCode(s.amy, s.ask(s.amy, "6.00", "payee_kind", "alipay", "payee", "13812340001", "payee_name", "Li Lei"))
+	s.addOwnShop("m2")
+	const review = `href="/console/todo?merchant=m1#review"`
+	s.wang.get(Root+"/home?merchant=").has(t, review, english("todo.review"))
+	s.addShop("m3")
+	s.wang.get(Root+"/home?merchant=").lacks(t, review)
+}
+
+func TestReportOfAllShopsNamesAnAddedReason(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.wang.confirmed(s.wang.pressOn(s.wang.get(standardPolicy), "reasons", "new_reason", "Crushed parcel"))
+	reasons := s.latestPolicy().ReasonsAllowed
+	code := reasons[len(reasons)-1]
+	s.must(nil, s.Orders(t.Context(), "crushed"))
+	s.enterCode(s.amy, s.amy.act(Root+"/pay", "ask", "order", "crushed", "amount", "6", "reason", code))
+	s.addOwnShop("m2")
+	for _, page := range []string{"/report", "/records"} {
+		s.wang.get(Root+page+"?currency=CNY").has(t, ">Crushed parcel<")
+	}
+}

@@ -33,13 +33,35 @@ func (v *visit) nextPolicy() (*domain.Policy, error) {
 	return v.deciding, nil
 }
 
-// reason is the label of a reason code under the merchant's policy.
+// reason is the label of a reason code under the merchant's policy. On a page about all merchants, it is
+// the label that their policies agree on.
 func (v *visit) reason(code string) string {
-	label := ""
-	if p, err := v.nextPolicy(); err == nil { // the catalog's label is better than no page
-		label = p.ReasonLabels[code]
+	if v.reasonLabels == nil {
+		v.reasonLabels = v.fetchReasonLabels()
 	}
-	return reasonLabel(v.lang, code, label)
+	return reasonLabel(v.lang, code, v.reasonLabels[code])
+}
+
+// fetchReasonLabels ignores errors: the catalog's label is better than no page.
+func (v *visit) fetchReasonLabels() map[string]string {
+	labels := map[string]string{}
+	if v.merchant.ID() != "" {
+		if p, err := v.nextPolicy(); err == nil {
+			maps.Copy(labels, p.ReasonLabels)
+		}
+		return labels
+	}
+	all, _ := v.api.Policies(v.Context())
+	for _, published := range all.Policies {
+		p, _ := policyIn(&published)
+		for code, label := range p.ReasonLabels {
+			if other, seen := labels[code]; seen && other != label {
+				label = ""
+			}
+			labels[code] = label
+		}
+	}
+	return labels
 }
 
 // reasonLabel prefers the everyday word for a built-in reason to the label that exports must keep.

@@ -38,7 +38,7 @@ func (r *reportView) addArticles(v *visit, t *reportTable, found *types.Statisti
 			Href:       r.link("/records", r.Period, "item", a.Name, "booked", "yes"),
 			Rate:       rate,
 			Excess:     v.say("report.unusual.excess", "money", shownIn(minorOf(a.Excess), r.Currency)),
-			Reason:     v.say("report.unusual.reason", "reason", r.reasonName(v, a.Reason), "part", showCount(a.ReasonPayouts), "whole", showCount(a.Payouts)),
+			Reason:     v.say("report.unusual.reason", "reason", v.reason(a.Reason), "part", showCount(a.ReasonPayouts), "whole", showCount(a.Payouts)),
 			ReasonHref: r.link("/records", r.Period, "item", a.Name, "booked", "yes", "reason", a.Reason),
 		})
 		for i := range t.Rows {

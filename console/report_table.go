@@ -127,20 +127,13 @@ func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
 	case g.Group == "":
 		return "–"
 	case r.By == "reason":
-		return r.reasonName(v, g.Group)
+		return v.reason(g.Group)
 	case r.By == "agent":
 		return v.requesters([]types.StatisticsGroup{g})(g.Group)
 	case r.By == "rule":
 		return v.ruleName(g.Group)
 	}
 	return g.Group
-}
-
-func (r *reportView) reasonName(v *visit, code string) string {
-	if r.All { // merchants' policies may word it differently
-		return reasonLabel(v.lang, code, "")
-	}
-	return v.reason(code)
 }
 
 func (v *visit) ruleName(code string) string {

@@ -50,6 +50,8 @@ type visit struct {
 
 	viewsDown bool           // a read has failed, so the frame does not wait for another
 	deciding  *domain.Policy // see nextPolicy
+
+	reasonLabels map[string]string // by code; nil until a page needs one
 }
 
 // patience bounds what a page waits for the API: it is in the same process, and a person
@@ -127,6 +129,7 @@ func (v *visit) meet() error {
 // turnTo makes the page be about a merchant.
 func (v *visit) turnTo(m types.Merchant) {
 	v.merchant, v.about = v.api.Merchant(m.ID), m
+	v.deciding, v.reasonLabels, v.tasks = nil, nil, nil // they were another merchant's
 	if zone, err := time.LoadLocation(m.Profile.Zone); err == nil {
 		v.zone = zone
 	}
