@@ -26,6 +26,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/published"
 	reports "github.com/amends-ledger/amends/internal/workflow/report"
@@ -86,9 +87,13 @@ func (s *Server) assemble() {
 	if o.OrderSource != nil || o.Shop != nil {
 		o.Ledger.LookAgain(ordering.Recheck)
 	}
+	preparer := &payout.Preparer{
+		Ledger: o.Ledger, Vault: o.Vault, Privacy: s.privacy, Clock: o.Clock, Orders: o.Orders, Sources: ordering,
+		StoredItem: reader.Reports.StoredItem, Router: o.PayoutRouter,
+	}
 	paying := payouts.Register(router, payouts.Deps{
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
-		Administrator: s.logins.Administrator, CurrentOrder: ordering.Current, Sources: ordering,
+		Administrator: s.logins.Administrator, Preparer: preparer, Sources: ordering,
 	})
 	s.logins.ReplaceSeenLinks = paying.ReplaceSeenLinks
 	signer, _ := o.Checkpoints.(statements.Signer)
@@ -107,7 +112,7 @@ func (s *Server) assemble() {
 		Commands: commands, Reader: reader, Attachments: o.Attachments, FetchReceipt: o.FetchReceipt, ReplayPayout: auditing.ReplayPayout,
 	})
 	privacyapi.Register(router, privacyapi.Deps{Commands: commands, Reader: reader})
-	mcp.Register(router, mcp.Deps{Commands: commands, Reader: reader, PublicURL: o.PublicURL, CurrentOrder: paying.CurrentOrder, PayoutCommand: paying.Command})
+	mcp.Register(router, mcp.Deps{Commands: commands, Reader: reader, PublicURL: o.PublicURL, CurrentOrder: ordering.Current, Prepare: paying.Prepare})
 	s.feed = feed.Register(router, feed.Deps{Commands: commands, Reader: reader, Webhooks: o.Webhooks})
 	s.exports = exports.Register(router, exports.Deps{
 		Commands: commands, Reader: reader, ExportFormats: o.ExportFormats, Exports: o.Exports, Chart: o.Chart, Shared: cluster.exports,

@@ -31,6 +31,7 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/internal/storage/moves"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 	"github.com/amends-ledger/amends/ledger"
@@ -173,6 +174,8 @@ type Options struct {
 	Rail func(name string) rails.Rail
 	// PayeeKinds lists the kinds of account that a merchant's rail pays, or the default rail (""). Optional: it pays any.
 	PayeeKinds func(merchant string) []string
+	// PayoutRouter chooses a request's claim link and checks its rail. Optional: the ledger's options do.
+	PayoutRouter *payout.Router
 	// PublicURL is the scheme and host at which people reach the service. Optional.
 	PublicURL string
 	// ListenURL is where the server listens. Without a PublicURL, links created through Owned use it.

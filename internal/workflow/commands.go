@@ -91,3 +91,14 @@ func Registered(ctx context.Context, l *ledger.Ledger, merchant string) (known b
 	err = l.View(ctx, merchant, func(m *domain.Merchant) { known = m.Registered })
 	return known, err
 }
+
+// Policy returns the policy that decides a merchant's next command. It is nil if the merchant is not registered.
+func Policy(ctx context.Context, l *ledger.Ledger, merchant string) (*domain.Policy, error) {
+	name, known := "", false
+	err := l.View(ctx, merchant, func(m *domain.Merchant) { name, known = m.Profile.Policy, m.Registered })
+	if err != nil || !known {
+		return nil, err
+	}
+	published, _ := l.Policy(name)
+	return &published.Policy, nil
+}

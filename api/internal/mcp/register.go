@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 // maxMessageBytes is many times the longest tool call, and leaves room for a client's metadata.
@@ -35,9 +36,9 @@ type Deps struct {
 	*route.Commands
 	*query.Reader
 
-	PublicURL     string
-	CurrentOrder  func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-	PayoutCommand func(context.Context, *route.Call, *types.PayoutRequest) (domain.Command, error)
+	PublicURL    string
+	CurrentOrder func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+	Prepare      func(ctx context.Context, c *route.Call, key string, q *types.PayoutRequest) (ledger.Request, error)
 }
 
 type endpoint struct {

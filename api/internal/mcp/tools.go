@@ -139,31 +139,30 @@ func (s *endpoint) showOrder(ctx context.Context, c *route.Call, in orderInput) 
 	return result{Order: out, Next: "Call check_payout before you offer the customer an amount."}, err
 }
 
-// command builds the request as the HTTP API does.
-func (s *endpoint) command(ctx context.Context, c *route.Call, in requestInput) (_ domain.Command, err error) {
+// prepare builds the request as the HTTP API does, with the key of a dry run.
+func (s *endpoint) prepare(ctx context.Context, c *route.Call, in requestInput) (r ledger.Request, err error) {
 	if err := checkID("order_no", in.OrderNo); err != nil {
-		return nil, err
+		return r, err
 	}
 	q := types.PayoutRequest{Money: types.Money{Amount: in.Amount}, OrderNo: in.OrderNo, Reason: in.Reason, External: in.Ticket, InternalNote: in.Note}
 	q.Replaces = in.Replaces
 	if q.Customer, err = in.verified(ctx); err != nil {
-		return nil, err
+		return r, err
 	}
 	if err := s.View(ctx, c, func(m *domain.Merchant) { q.Money.Currency = string(m.Profile.Currency) }); err != nil {
-		return nil, err
+		return r, err
 	}
 	if m, err := route.ParseMoney("amount", q.Money); err != nil || m.Minor <= 0 { // the parser's message quotes the input
-		return nil, route.BadRequest("amount", "must be a positive decimal number without a symbol, with no more decimals than "+q.Money.Currency+" has")
+		return r, route.BadRequest("amount", "must be a positive decimal number without a symbol, with no more decimals than "+q.Money.Currency+" has")
 	}
-	return s.PayoutCommand(ctx, c, &q)
+	return s.Prepare(ctx, c, workflow.DryKey, &q)
 }
 
 func (s *endpoint) checkPayout(ctx context.Context, c *route.Call, in checkInput) (result, error) {
-	command, err := s.command(ctx, c, requestInput{checkInput: in})
+	r, err := s.prepare(ctx, c, requestInput{checkInput: in})
 	if err != nil {
 		return result{}, err
 	}
-	r := c.Request(workflow.DryKey, command)
 	receipt, err := s.Ledger.Check(ctx, r)
 	switch {
 	case err != nil:
@@ -183,17 +182,19 @@ func (s *endpoint) requestPayout(ctx context.Context, c *route.Call, in requestI
 	if err := checkID("ticket", in.Ticket); err != nil {
 		return result{}, err
 	}
-	command, err := s.command(ctx, c, in)
+	r, err := s.prepare(ctx, c, in)
 	if err != nil {
 		return result{}, err
 	}
+	command := r.Command.(domain.RequestPayout)
 	identity := []string{c.Actor.ID, in.Ticket, in.OrderNo, in.Reason}
-	if replaced := command.(domain.RequestPayout).Replaces; replaced != "" { // the ticket may be that of the replaced payout
+	if replaced := command.Replaces; replaced != "" { // the ticket may be that of the replaced payout
 		identity = append(identity, replaced)
 	}
 	series := sha256.Sum256(route.JSON(identity))
 	for n := range maxRefusals {
-		receipt, err := s.decideOnce(ctx, c, fmt.Sprintf("mcp-%x-%d", series, n), command)
+		r.Key = fmt.Sprintf("mcp-%x-%d", series, n)
+		receipt, err := s.decideOnce(ctx, r)
 		if err != nil {
 			return result{}, err
 		}
@@ -201,7 +202,7 @@ func (s *endpoint) requestPayout(ctx context.Context, c *route.Call, in requestI
 			continue
 		}
 		out, err := s.payoutStatus(ctx, c, statusInput{in.customerInput, receipt.Payout()})
-		if err == nil && out.Payout.Amount != command.(domain.RequestPayout).Money.Amount() {
+		if err == nil && out.Payout.Amount != command.Money.Amount() {
 			out.Refusals, out.Next = []refusal{ruleRefusal(domain.RuleDuplicateSuspected)}, advice[domain.RuleDuplicateSuspected]
 		}
 		return out, err
@@ -211,14 +212,16 @@ func (s *endpoint) requestPayout(ctx context.Context, c *route.Call, in requestI
 
 // decideOnce returns the stored response to a key, whatever was requested with it, and otherwise
 // issues the command. Only a new refusal is an error.
-func (s *endpoint) decideOnce(ctx context.Context, c *route.Call, key string, command domain.Command) (ledger.Receipt, error) {
-	stream := domain.MerchantStream(c.Merchant)
-	receipt, err := s.Ledger.Lookup(ctx, stream, key)
+func (s *endpoint) decideOnce(ctx context.Context, r ledger.Request) (ledger.Receipt, error) {
+	stream := domain.MerchantStream(r.Merchant)
+	receipt, err := s.Ledger.Lookup(ctx, stream, r.Key)
 	if err != nil || receipt.Repeated {
 		return receipt, err
 	}
-	if receipt, err = s.Do(ctx, c, key, command); errors.Is(err, ledger.ErrKeyReused) { // a concurrent call came first
-		return s.Ledger.Lookup(ctx, stream, key)
+	r.BindKey = true
+	receipt, err = workflow.Do(ctx, s.Ledger, r)
+	if errors.Is(err, ledger.ErrKeyReused) { // a concurrent call came first
+		return s.Ledger.Lookup(ctx, stream, r.Key)
 	}
 	return receipt, err
 }

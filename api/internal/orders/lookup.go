@@ -157,10 +157,9 @@ func mainNumbers(all []orders.Purchase) (numbers []string) {
 	return numbers
 }
 
-// ambiguous counts as a failed lookup, so that a retry of an answered request still gets its response.
 func ambiguous(numbers []string) error {
-	return sourceError(route.NewProblem(http.StatusUnprocessableEntity, "ORDER_AMBIGUOUS", "the number fits several orders: "+strings.Join(numbers, ", "),
-		"use the main number of the order that you mean"))
+	return route.NewProblem(http.StatusUnprocessableEntity, "ORDER_AMBIGUOUS", "the number fits several orders: "+strings.Join(numbers, ", "),
+		"use the main number of the order that you mean")
 }
 
 // Stated returns the stored purchase of an order that a payout request states, with the parts that

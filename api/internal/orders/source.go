@@ -160,17 +160,15 @@ func (s *Handlers) logFailure(ctx context.Context, merchant string, err error) {
 }
 
 func sourceUnavailable(cause string) error {
-	return sourceError(route.NewProblem(http.StatusServiceUnavailable, "ORDER_SOURCE_UNAVAILABLE", "the order source is unavailable: "+cause,
-		"the request had no effect; retry with the same Idempotency-Key").Retry(int(sourcePause / time.Second)))
+	return route.NewProblem(http.StatusServiceUnavailable, "ORDER_SOURCE_UNAVAILABLE", "the order source is unavailable: "+cause,
+		"the request had no effect; retry with the same Idempotency-Key").Retry(int(sourcePause / time.Second))
 }
 
 func invalidAtSource(cause string) error {
-	return sourceError(route.NewProblem(http.StatusUnprocessableEntity, "ORDER_SOURCE_INVALID", "the order source gave no usable order: "+cause,
-		"the request had no effect; ask the administrator to correct the order source"))
+	return route.NewProblem(http.StatusUnprocessableEntity, "ORDER_SOURCE_INVALID", "the order source gave no usable order: "+cause,
+		"the request had no effect; ask the administrator to correct the order source")
 }
 
 func missingAtSource(orderNo, hint string) error {
-	return sourceError(route.NewProblem(http.StatusUnprocessableEntity, string(domain.RuleOrderMissing), "the order source has no order "+orderNo, hint))
+	return route.NewProblem(http.StatusUnprocessableEntity, string(domain.RuleOrderMissing), "the order source has no order "+orderNo, hint)
 }
-
-func sourceError(p *route.Problem) error { return fmt.Errorf("%w: %w", route.ErrOrderSource, p) }

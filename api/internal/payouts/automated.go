@@ -4,14 +4,8 @@ import (
 	"context"
 
 	"github.com/amends-ledger/amends/api/internal/route"
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
-
-// Command builds the command of a payout request, for interfaces other than these routes.
-func (s *Handlers) Command(ctx context.Context, c *route.Call, q *types.PayoutRequest) (domain.Command, error) {
-	return s.requestPayout(ctx, c, q)
-}
 
 // actsAsProgram reports whether the actor is an automated agent, whatever its credential.
 func (s *Handlers) actsAsProgram(ctx context.Context, c *route.Call) (automated bool, err error) {

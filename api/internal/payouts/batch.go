@@ -20,7 +20,6 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
-	"github.com/amends-ledger/amends/vault"
 )
 
 const (
@@ -174,8 +173,7 @@ type batchRow struct {
 	problem *route.Problem // why it never gets to the ledger
 }
 
-// readBatch reads the rows and makes requests of them. Personal values of all rows
-// become pseudonyms together: one by one, each new customer would wait for a sync.
+// readBatch reads the rows and makes requests of them.
 func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, body []byte, b *batch) {
 	rows := b.rows
 	for i := range rows {
@@ -186,13 +184,13 @@ func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, bod
 		}
 	}
 	ctx = s.prefetchOrders(ctx, c, key, rows)
-	issue := s.issueTogether(ctx, c, rows)
+	customers := s.Preparer.IssueCustomers(ctx, c.Merchant, customerNames(rows))
 	for i := range rows {
 		row := &rows[i]
 		if row.problem != nil {
 			continue
 		}
-		command, err := s.payoutCommand(ctx, c, &row.PayoutRequest, issue)
+		asked, err := s.readRequest(ctx, c, &row.PayoutRequest)
 		if err != nil {
 			row.problem = s.Failed(ctx, c, err)
 			continue
@@ -200,7 +198,8 @@ func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, bod
 		if row.Key == "" {
 			row.Key = rowKey(key, i+1)
 		}
-		b.requests = append(b.requests, c.Request(row.Key, command))
+		asked.Customers = customers
+		b.requests = append(b.requests, s.prepare(ctx, c, row.Key, asked))
 	}
 }
 
@@ -220,36 +219,18 @@ func (s *Handlers) readRow(line []byte, row *batchRow) error {
 	return nil
 }
 
-// issueTogether makes pseudonyms of all customers that the rows name, and returns how
-// each row gets its own. What fails together, each row tries by itself: one bad value
-// is the matter of one row.
-func (s *Handlers) issueTogether(ctx context.Context, c *route.Call, rows []batchRow) issue {
-	at := make(map[string]int, len(rows))
-	values := make([]string, 0, len(rows))
-	add := func(value string) {
-		if _, known := at[value]; !known && value != "" {
-			at[value] = len(values)
-			values = append(values, value)
-		}
-	}
+// customerNames lists the customers that the readable rows name, in themselves or in their orders.
+func customerNames(rows []batchRow) []string {
+	names := make([]string, 0, 2*len(rows))
 	for i := range rows {
 		if row := &rows[i]; row.problem == nil {
-			add(row.Customer)
+			names = append(names, row.Customer)
 			if row.Order != nil {
-				add(row.Order.Customer)
+				names = append(names, row.Order.Customer)
 			}
 		}
 	}
-	subjects, err := s.Vault.At(c.Merchant).Issue(ctx, vault.Customer, s.Privacy.Country(ctx, c.Merchant, values...), values...)
-	if err != nil {
-		return s.issuer(c)
-	}
-	return func(ctx context.Context, location string, kind vault.Kind, value string) (vault.Issued, error) {
-		if n, known := at[value]; known && kind == vault.Customer {
-			return subjects[n], nil
-		}
-		return s.subject(ctx, c, location, kind, value) // the customer of an order that a row only names
-	}
+	return names
 }
 
 // appendRow appends the answer to a row that the ledger was asked for.

@@ -23,11 +23,11 @@ func (s *Handlers) payoutRoutes() {
 		Description: "Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.",
 		Errors:      []int{http.StatusConflict, http.StatusUnprocessableEntity},
 	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.PayoutRequest]) (*route.Written[types.PayoutReceipt], error) {
-		command, err := s.requestPayout(ctx, c, &in.Body)
+		r, err := s.Prepare(ctx, c, in.Key, &in.Body)
 		if err != nil {
 			return nil, err
 		}
-		receipt, err := s.Do(ctx, c, in.Key, command)
+		receipt, err := s.issue(ctx, r)
 		if err != nil {
 			return nil, err
 		}
@@ -39,11 +39,10 @@ func (s *Handlers) payoutRoutes() {
 		Description: "Makes the same decision as request-payout on the current state, without recording anything.",
 		Errors:      []int{http.StatusUnprocessableEntity},
 	}, func(ctx context.Context, c *route.Call, in *route.BodyInput[types.PayoutRequest]) (*route.Written[types.PayoutReceipt], error) {
-		command, err := s.requestPayout(ctx, c, &in.Body)
+		r, err := s.Prepare(ctx, c, workflow.DryKey, &in.Body)
 		if err != nil {
 			return nil, err
 		}
-		r := c.Request(workflow.DryKey, command)
 		receipt, err := s.Ledger.Check(ctx, r)
 		if err != nil {
 			return nil, err
@@ -56,7 +55,7 @@ func (s *Handlers) payoutRoutes() {
 		out, err := s.payoutAnswer(ctx, http.StatusOK, "", receipt)
 		if err == nil {
 			out.Body.DryRun = true
-			out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, command, receipt.Events)
+			out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, r.Command, receipt.Events)
 		}
 		return out, err
 	})

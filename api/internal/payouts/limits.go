@@ -2,7 +2,6 @@ package payouts
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -13,10 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/format/accountcheck"
-	"github.com/amends-ledger/amends/internal/workflow"
-	"github.com/amends-ledger/amends/internal/workflow/privacy"
-	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 )
 
 type limitsInput struct {
@@ -36,18 +32,23 @@ func (s *Handlers) limitRoutes() {
 }
 
 func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput) (*route.Body[types.PayoutLimits], error) {
-	terms, err := s.knownTerms(ctx, c, in)
+	if in.Order == "" {
+		out, err := s.limitsOn(ctx, c, in, nil)
+		return route.OK(out), err
+	}
+	asked := payout.Request{Merchant: c.Merchant, Actor: c.Actor, Automated: c.Automated(), Terms: domain.PayoutTerms{
+		Entry: defaultEntry, OrderNo: in.Order, Earlier: strings.ToUpper(in.Earlier), Replaces: payoutNumber(in.Replaces),
+	}}
+	draft, err := s.Preparer.Draft(ctx, asked)
+	if err != nil {
+		return nil, requestProblem("query.", err)
+	}
+	out, err := s.limitsOn(ctx, c, in, &draft.Terms)
 	if err != nil {
 		return nil, err
 	}
-	out, err := s.limitsOn(ctx, c, in, terms)
-	if err != nil || terms == nil {
-		return route.OK(out), err
-	}
-	if err := s.describeRoute(ctx, c.Merchant, *terms, &out); err != nil {
-		return nil, err
-	}
-	out.Allowance, err = s.allowanceLimits(ctx, c, in, *terms)
+	out.NeedsPayee, out.NoRail, out.PayeeAbsent, out.PayeeDoubtful = draft.NeedsPayee, draft.NoRail, draft.PayeeAbsent, draft.PayeeDoubtful
+	out.Allowance, err = s.allowanceLimits(ctx, c, in, draft.Terms)
 	return route.OK(out), err
 }
 
@@ -98,51 +99,6 @@ func (s *Handlers) limitsOn(ctx context.Context, c *route.Call, in *limitsInput,
 		out.NeedsApproval = out.NeedsApproval || !l.Holds && l.Approvable
 	}
 	return out, nil
-}
-
-// describeRoute says why a request cannot simply go to the order's account.
-func (s *Handlers) describeRoute(ctx context.Context, merchant string, terms domain.PayoutTerms, out *types.PayoutLimits) error {
-	if terms.Order == nil {
-		return nil
-	}
-	named := terms.Order.Payee != ""
-	terms.Money, _ = domain.ParseMoney("1", terms.Order.Total.Currency) // knownTerms has checked the currency
-	err := s.Ledger.Route(ctx, merchant, &terms)
-	_, out.NoRail = errors.AsType[workflow.NoRail](err)
-	out.PayeeAbsent = named && !out.NoRail && (out.NeedsPayee || terms.Claim == domain.ClaimAccount)
-	if _, invalid := errors.AsType[*domain.Invalid](err); invalid {
-		return nil
-	}
-	if err != nil || !named || out.PayeeAbsent {
-		return err
-	}
-	text, err := s.Privacy.Value(ctx, merchant, terms.Order.Payee)
-	account, _ := rails.ReadAccount(text) // Route has checked it
-	out.PayeeDoubtful = accountcheck.Doubtful(account.Kind, account.ID)
-	return err
-}
-
-// knownTerms are the order, customer and account that a request would have; nil without an order.
-func (s *Handlers) knownTerms(ctx context.Context, c *route.Call, in *limitsInput) (*domain.PayoutTerms, error) {
-	if in.Order == "" {
-		return nil, nil
-	}
-	q := &types.PayoutRequest{OrderNo: in.Order}
-	terms := &domain.PayoutTerms{Entry: defaultEntry, OrderNo: in.Order, Earlier: strings.ToUpper(in.Earlier), Replaces: payoutNumber(in.Replaces)}
-	c.Said = &q.Customer
-	if err := s.lookUpParties(ctx, c, q, terms, s.issuer(c)); errors.Is(err, privacy.ErrErased) {
-		return nil, personErased()
-	} else if err != nil {
-		return nil, err
-	}
-	var currency domain.Currency
-	if err := s.View(ctx, c, func(m *domain.Merchant) { currency = m.Profile.Currency }); err != nil {
-		return nil, err
-	}
-	if o := terms.Order; o != nil && o.Total.Currency != currency {
-		return nil, route.BadRequest("query.order_no", "the order is in "+string(o.Total.Currency)+", but the merchant pays in "+string(currency))
-	}
-	return terms, nil
 }
 
 // amountLimit converts a row of the table of checks, if it limits the amount.

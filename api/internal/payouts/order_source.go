@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"github.com/amends-ledger/amends/api/internal/route"
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -13,18 +12,7 @@ import (
 type orderSources interface {
 	PurchaseNumbers(ctx context.Context, merchant, text string) (map[string][]string, error)
 	HasSource(merchant string) bool
-	Stated(ctx context.Context, merchant, orderNo string, listed []string) (known *domain.OrderFacts, parts *[]string, err error)
 	Prefetch(ctx context.Context, merchant string, orderNos []string) context.Context
-}
-
-// withoutStatedOrder drops the platform's copy of an order that will be fetched.
-func (s *Handlers) withoutStatedOrder(c *route.Call, q *types.PayoutRequest) *types.PayoutRequest {
-	if q.Order == nil || q.OrderNo == "" || c.Principal.Role != domain.RolePlatform || !s.Sources.HasSource(c.Merchant) {
-		return q
-	}
-	request := *q
-	request.Order = nil
-	return &request
 }
 
 // prefetchOrders skips the rows that are decided already, so that each retry of a batch that was

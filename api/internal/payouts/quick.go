@@ -90,11 +90,12 @@ func (s *Handlers) WithFastPath(compress func(http.Handler) http.Handler, next h
 
 // payQuick is what the handler of the route does.
 func (s *Handlers) payQuick(ctx context.Context, key string, c *route.Call, q *types.PayoutRequest) (receipt ledger.Receipt, body *types.PayoutReceipt, err error) {
-	command, err := s.requestPayout(ctx, c, q)
+	r, err := s.Prepare(ctx, c, key, q)
 	if err != nil {
 		return receipt, nil, err
 	}
-	if receipt, err = s.Do(ctx, c, key, command); err != nil {
+	receipt, err = s.issue(ctx, r)
+	if err != nil {
 		return receipt, nil, err
 	}
 	answer, err := s.payoutReceipt(ctx, c, receipt.Payout(), &receipt)

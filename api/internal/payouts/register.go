@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -18,7 +19,7 @@ type Deps struct {
 	*query.Reader
 
 	Orders                workflow.Orders
-	CurrentOrder          func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+	Preparer              *payout.Preparer
 	Sources               orderSources
 	ClaimURL              func(merchant, payout string, number int) string
 	NextSend, SendVerdict func(ctx context.Context, merchant string, issued domain.SMSChallengeIssued) (time.Time, error)

@@ -37,7 +37,6 @@ type Call struct {
 	gate      *limit.Gate // in which it has a place; nil: in none
 	Said      *string     // of what the next command has looked up: see ledger.Request.Said
 	Again     ledger.Remaker
-	Veto      error  // of the next command: see ledger.Request.Veto
 	unkeyed   bool   // the caller sent no idempotency key, so cannot repeat the request
 	allBooks  bool   // Principal has lost its merchant: see KeepsAllBooks
 	Epoch     string // of the positions that the caller sends; "" if it does not say

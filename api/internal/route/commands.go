@@ -48,7 +48,7 @@ func Respond[B any](status int, receipt ledger.Receipt, body B) *Written[B] {
 func (c *Call) Request(key string, command domain.Command) ledger.Request {
 	return ledger.Request{
 		Merchant: c.Merchant, Key: key, Actor: c.Actor, Via: c.Via, Person: c.Principal.Person, Credential: c.Principal.Credential,
-		Command: command, Said: c.Said, Again: c.Again, Veto: c.Veto,
+		Command: command, Said: c.Said, Again: c.Again,
 	}
 }
 

@@ -86,10 +86,14 @@ func payNickname(ctx context.Context, m *node.Node, table *orders.File) (no stri
 		}
 		return receipt, err
 	}
-	receipt, err := do("request", domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
+	terms := domain.PayoutTerms{
 		Money: domain.Money{Minor: 8_00, Currency: currency}, Reason: "shipping", Entry: "api", OrderNo: order.ID, Order: &order,
 		Customer: &customers[0], BuyerNote: "Sorry that your parcel was late!",
-	}})
+	}
+	if err := m.PayoutRouter().Route(ctx, Shop, &terms); err != nil {
+		return "", err
+	}
+	receipt, err := do("request", domain.RequestPayout{PayoutTerms: terms})
 	if err != nil {
 		return "", err
 	}

@@ -17,6 +17,7 @@ import (
 // openClaims starts the back end of claim links, if the operator has enabled them or no real
 // rail can pay.
 func (m *Node) openClaims(p Place, s datadir.Secrets) {
+	m.hasClaimPage = p.ClaimURL != ""
 	if p.ClaimURL == "" && len(m.Connected.all) == 0 {
 		p.ClaimURL = p.SandboxClaimURL
 	}

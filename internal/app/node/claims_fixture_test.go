@@ -112,9 +112,9 @@ func (s *served) offer(nickname string) (no, token string) {
 	t := s.World.T.(*testing.T)
 	customer, err := s.Vault.IssueIn(t.Context(), vault.Customer, "", nickname)
 	check(t, err)
-	no = s.Give("m1", nickname, ledgertest.Owner, time.Time{}, domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
-		Money: ledgertest.CNY(500), Reason: "shipping", Entry: "api", Customer: &customer[0], BuyerNote: "sorry",
-	}}).Payout()
+	terms := domain.PayoutTerms{Money: ledgertest.CNY(500), Reason: "shipping", Entry: "api", Customer: &customer[0], BuyerNote: "sorry"}
+	check(t, s.PayoutRouter().Route(t.Context(), "m1", &terms))
+	no = s.Give("m1", nickname, ledgertest.Owner, time.Time{}, domain.RequestPayout{PayoutTerms: terms}).Payout()
 	url, err := s.Claims.Link(t.Context(), "m1", no)
 	check(t, err)
 	return no, strings.TrimPrefix(url, claimURL+claims.PathPrefix)

@@ -35,7 +35,14 @@ func (s *served) requestOnOrder(key, ordered, typed string) (ledger.Receipt, err
 	if typed != "" {
 		terms.NewAccount = domain.AccountConfirmed
 	}
-	return s.Node.Ledger.Do(t.Context(), ledger.Request{Merchant: "m1", Key: key, Actor: ledgertest.Owner, Command: domain.RequestPayout{PayoutTerms: terms}})
+	return s.requestRouted("m1", key, terms)
+}
+
+// requestRouted requests a payout as the owner, after the last two steps of preparing it.
+func (s *served) requestRouted(merchant, key string, terms domain.PayoutTerms) (ledger.Receipt, error) {
+	ctx := s.World.T.Context()
+	veto := s.PayoutRouter().Route(ctx, merchant, &terms)
+	return s.Node.Ledger.Do(ctx, ledger.Request{Merchant: merchant, Key: key, Actor: ledgertest.Owner, Command: domain.RequestPayout{PayoutTerms: terms}, Veto: veto})
 }
 
 func (s *served) claimAndWait(no string, bank *claimBank) {

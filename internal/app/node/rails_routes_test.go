@@ -41,7 +41,9 @@ func TestPolicyDecidesWhoSuppliesTheAccount(t *testing.T) {
 		s := serveClaims(t, datadir.Home(t.TempDir()))
 		s.World.Open("m1", "ph_m1", domain.Policy{PayeeSource: source})
 		for ctx, want := range map[context.Context]bool{workflow.WithConsole(t.Context()): asks, t.Context(): false} {
-			if _, got, err := s.Node.Ledger.Limits(ctx, "m1", ledgertest.Owner, &domain.PayoutTerms{Entry: "api"}); err != nil || got != want {
+			terms := domain.PayoutTerms{Money: ledgertest.CNY(1_00), Entry: "api"}
+			err := s.PayoutRouter().Route(ctx, "m1", &terms)
+			if got := err != nil; got != want || got == (terms.Claim == domain.ClaimAccount) {
 				t.Errorf("%q, console %t: needs an account: %t, %v", source, workflow.InConsole(ctx), got, err)
 			}
 		}

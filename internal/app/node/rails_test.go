@@ -86,10 +86,8 @@ func (s *served) request(merchant, key, payee string) (ledger.Receipt, error) {
 			s.World.T.Fatal(err)
 		}
 	}
-	return s.Node.Ledger.Do(s.World.T.Context(), ledger.Request{
-		Merchant: merchant, Key: key, Actor: ledgertest.Owner, Command: domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
-			Money: ledgertest.CNY(500), Reason: "shipping", Entry: "api", OrderNo: "o-" + key, Customer: &domain.Subject{Pseudonym: "cu_" + key}, Payee: of,
-		}},
+	return s.requestRouted(merchant, key, domain.PayoutTerms{
+		Money: ledgertest.CNY(500), Reason: "shipping", Entry: "api", OrderNo: "o-" + key, Customer: &domain.Subject{Pseudonym: "cu_" + key}, Payee: of,
 	})
 }
 

@@ -59,6 +59,7 @@ type Node struct {
 	// StatementKey encrypts the originals of statements.
 	StatementKey []byte
 	Claims       *claims.Service // nil: claims are not enabled
+	hasClaimPage bool            // the operator has given it an address
 	shared       *pgsql.Shared   // has the vault and what else nodes share; nil: the folder has it
 	Clock        func() error    // why nothing is decided: the machine's clock jumped
 	inbox        *inbox.Inbox
@@ -356,9 +357,6 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	}
 	if m.Vault != nil {
 		o.Forgotten = m.Vault.Forgotten
-		o.ClaimFor = func(ctx context.Context, merchant string, t *domain.PayoutTerms) (domain.ClaimKind, error) {
-			return m.routeRequest(ctx, merchant, t, p.ClaimURL != "")
-		}
 	}
 	if m.identity != nil {
 		o.LiveIDs = m.identity.Separate

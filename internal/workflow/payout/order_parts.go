@@ -1,4 +1,4 @@
-package payouts
+package payout
 
 import (
 	"context"
@@ -10,7 +10,8 @@ import (
 
 // numberPayout gives a request the main number of its order. One that continues a payout of a part,
 // by replacing it or following it up, gets that part's number: limits count the same under both.
-func (s *Handlers) numberPayout(ctx context.Context, merchant string, t *domain.PayoutTerms) error {
+func (s *preparation) numberPayout(ctx context.Context) error {
+	merchant, t := s.Merchant, &s.Terms
 	if t.Order == nil {
 		return nil
 	}
@@ -39,7 +40,8 @@ func (s *Handlers) numberPayout(ctx context.Context, merchant string, t *domain.
 			if p == nil {
 				continue
 			}
-			repeats := p.Money == t.Money || p.Closing != "" && p.Reason == t.Reason
+			reopens := p.Closing != "" && p.Reason == t.Reason
+			repeats := p.Money == t.Money || reopens
 			if i >= len(named) && !repeats {
 				continue
 			}

@@ -1,0 +1,81 @@
+package payout
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/article"
+)
+
+// Sources finds orders at a merchant's order source, or else among the stored ones.
+type Sources interface {
+	// Current returns an order as it is now, or nil.
+	Current(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+	// Stated returns what is known of an order that a request states, with its other numbers.
+	Stated(ctx context.Context, merchant, orderNo string, listed []string) (known *domain.OrderFacts, parts *[]string, err error)
+}
+
+// findOrder sets the order's facts and the number under which the payout is counted.
+func (s *preparation) findOrder(ctx context.Context) (err error) {
+	switch {
+	case s.Order != nil:
+		err = s.takeStatedOrder(ctx)
+	case s.Terms.OrderNo != "":
+		err = s.takeCurrentOrder(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	if err := s.numberPayout(ctx); err != nil {
+		return err
+	}
+	if err := s.checkCurrency(); err != nil {
+		return err
+	}
+	return s.checkArticle(ctx)
+}
+
+func (s *preparation) takeCurrentOrder(ctx context.Context) (err error) {
+	s.Terms.Order, err = s.Sources.Current(ctx, s.Merchant, s.Terms.OrderNo)
+	if err != nil {
+		return err
+	}
+	return s.checkNotErased(ctx, s.Terms.Order)
+}
+
+// checkNotErased accepts a nil order.
+func (s *preparation) checkNotErased(ctx context.Context, order *domain.OrderFacts) error {
+	if order == nil {
+		return nil
+	}
+	return s.Privacy.CheckNotErased(ctx, s.Merchant, order.Customer)
+}
+
+// checkCurrency leaves a stated order to the ledger, which names the field that is wrong.
+func (s *preparation) checkCurrency() error {
+	order, currency := s.Terms.Order, s.Terms.Money.Currency
+	if s.Order != nil || order == nil || order.Total.Currency == currency {
+		return nil
+	}
+	return &FieldError{"order_no", "the order is in " + string(order.Total.Currency) + ", but the payout is in " + string(currency) + "; both must be in the merchant's currency"}
+}
+
+func (s *preparation) checkArticle(ctx context.Context) error {
+	name := article.Name(s.Article)
+	if name == "" {
+		return nil
+	}
+	orderNo := s.Terms.OrderNo
+	if s.Terms.Order != nil { // the payout may be numbered by one of its parts
+		orderNo = s.Terms.Order.ID
+	}
+	item, err := s.StoredItem(ctx, s.Merchant, orderNo)
+	if err != nil {
+		return err
+	}
+	if !slices.Contains(article.Split(item), name) {
+		return &FieldError{"article", "the stored order has no such article; use one of its articles, or omit the field"}
+	}
+	return nil
+}
