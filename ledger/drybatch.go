@@ -18,34 +18,56 @@ import (
 func (l *Ledger) CheckBatch(ctx context.Context, merchant string, rs []Request) ([]Result, error) {
 	results := make([]Result, len(rs))
 	tasks := make([]*task, len(rs))
-	look := l.newTask()
-	look.merchant, look.stream = merchant, domain.MerchantStream(merchant)
+	var reads []domain.Command
+	var records []domain.ColdKey
 	for i, r := range l.withEarlierRows(rs) {
 		if r.Merchant != merchant {
 			return nil, &domain.Invalid{Field: "merchant", Why: "all commands of a batch must be for the same merchant"}
 		}
 		if tasks[i], results[i].Err = l.ready(ctx, r); results[i].Err == nil {
-			look.reads = append(look.reads, r.Command)
-			look.records = append(look.records, domain.ColdKey{Kind: domain.ColdPayout, ID: domain.PayoutNo(tasks[i].meta.ID)})
+			reads = append(reads, r.Command)
+			records = append(records, domain.ColdKey{Kind: domain.ColdPayout, ID: domain.PayoutNo(tasks[i].meta.ID)})
 		}
 	}
+	c, err := l.copyState(ctx, merchant, reads, records)
+	if err != nil {
+		return nil, err
+	}
+	for i, t := range tasks {
+		if t != nil {
+			results[i] = l.checkOn(c.m, c.zone, t, c.load)
+		}
+	}
+	return results, nil
+}
+
+// stateCopy is a merchant's state for dry runs outside its loop.
+type stateCopy struct {
+	m    *domain.Merchant
+	zone *time.Location
+	load func(domain.ColdKey) error // copies a further record: see domain.Merchant.WithRecords
+}
+
+// copyState copies these records, and those that the commands are likely to read.
+func (l *Ledger) copyState(ctx context.Context, merchant string, reads []domain.Command, records []domain.ColdKey) (stateCopy, error) {
 	var state []byte
 	absent := map[domain.ColdKey]bool{}
-	look.look = func(m *domain.Merchant) { state = scratch(m, look.reads, look.records, absent) }
-	stream := look.stream
+	look := l.newTask()
+	look.merchant, look.stream, look.reads, look.records = merchant, domain.MerchantStream(merchant), reads, records
+	look.look = func(m *domain.Merchant) { state = scratch(m, reads, records, absent) }
 	if err := l.carryOut(ctx, look).Err; err != nil {
-		return nil, err
+		return stateCopy{}, err
 	}
 	m, err := domain.UnmarshalState(state)
 	if err != nil {
-		return nil, err
+		return stateCopy{}, err
 	}
 	if err := l.freshPolicies(ctx); err != nil {
-		return nil, err
+		return stateCopy{}, err
 	}
 	zone, err := l.zone(m.Profile.Zone)
 	if err != nil {
-		return nil, fmt.Errorf("calendar of %s: %w", stream, err)
+		return stateCopy{}, fmt.Errorf("calendar of %s: %w", domain.MerchantStream(merchant), err)
 	}
 	load := func(k domain.ColdKey) error {
 		if absent[k] {
@@ -53,12 +75,7 @@ func (l *Ledger) CheckBatch(ctx context.Context, merchant string, rs []Request) 
 		}
 		return l.copyRecord(ctx, merchant, k, m)
 	}
-	for i, t := range tasks {
-		if t != nil {
-			results[i] = l.checkOn(m, zone, t, load)
-		}
-	}
-	return results, nil
+	return stateCopy{m, zone, load}, nil
 }
 
 // copyRecord adds a record of a merchant, if it exists, to a copy of its state.
