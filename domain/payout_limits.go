@@ -19,7 +19,7 @@ func PayoutLimits(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 	if !m.Registered {
 		return []PayoutLimit{{Check: Check{Failure: Failure{Rule: RuleMerchantMissing}}}}
 	}
-	r := m.tabulatedRequest(m.withUsualAmount(terms), meta, policy)
+	r := m.tabulatedRequest(m.asRequested(terms), meta, policy)
 	defer r.done()
 	if r.step = atRequest; terms != nil {
 		r.terms.Money = Money{1, m.Profile.Currency}
@@ -41,6 +41,11 @@ func PayoutLimits(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 			limits = append(limits, PayoutLimit{c, r.overridable(row)})
 		}
 	}
+	if terms != nil && r.reviewSuffices() { // the table of checks has no figures for it
+		r.holding = nil
+		r.limitAmount(RulePayeeNotOnOrder, "payee_review_max", r.policy.PayeeReviewMax.Minor, r.earlier)
+		limits = append(limits, PayoutLimit{r.holding[0], true})
+	}
 	if terms == nil || m.followedCase(terms) != nil { // a follow-up has said what it is for
 		return limits
 	}
@@ -54,9 +59,9 @@ func PayoutLimits(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 // rulesOfInput depend on what the requester has yet to choose.
 var rulesOfInput = []Rule{RuleReasonNotAllowed, RuleDuplicateSuspected, RuleReplacementForbidden, RuleReplacementAccount}
 
-// withUsualAmount gives a follow-up the amount of the disputed payout, so that it joins that promise, which
-// the limits count once. t may be nil.
-func (m *Merchant) withUsualAmount(t *PayoutTerms) *PayoutTerms {
+// asRequested adds what the ledger adds to a request. A follow-up gets the amount of the disputed payout, so
+// that it joins that promise, which the limits count once. t may be nil.
+func (m *Merchant) asRequested(t *PayoutTerms) *PayoutTerms {
 	if t == nil {
 		return nil
 	}
@@ -64,5 +69,6 @@ func (m *Merchant) withUsualAmount(t *PayoutTerms) *PayoutTerms {
 	if disputed, _ := m.followed(t); disputed != nil {
 		usual.Money = disputed.Money
 	}
+	usual.InDoubt = m.inDoubtBeside(&usual)
 	return &usual
 }

@@ -48,7 +48,7 @@ func againFromAllowance(p *domain.Payout, replaceable string) *domain.PayoutTerm
 	if replaceable == "" || !p.Allowance {
 		return nil
 	}
-	return &domain.PayoutTerms{Entry: defaultEntry, OrderNo: p.Order, Reason: p.Reason, Money: p.Money}
+	return &domain.PayoutTerms{Entry: defaultEntry, OrderNo: p.Order, Reason: p.Reason, Money: p.Money, Replaces: p.No}
 }
 
 // allowanceShortOf returns what is left of the order's allowance, if that is less than the terms ask for.
