@@ -34,6 +34,12 @@ func (m Merchant) PayoutLimits(ctx context.Context, orderNo, earlier string, opt
 // Replacing makes PayoutLimits return the limits of a replacement for a payout.
 func Replacing(payoutNo string) Option { return func(c *call) { c.set("replaces", payoutNo) } }
 
+// ForReason makes PayoutLimits return the limits of a payout with a reason.
+func ForReason(reason string) Option { return func(c *call) { c.set("reason", reason) } }
+
+// WithRange makes CheckPayout also return how large the request could be.
+func WithRange() Option { return func(c *call) { c.set("range", "true") } }
+
 // Confirm hands in the SMS code of a payout. A wrong one counts; after a few the code is
 // void. A try that broke off is compared once, however often it is sent.
 func (m Merchant) Confirm(ctx context.Context, payoutNo, code string, opts ...Option) (Answer[types.PayoutReceipt], error) {

@@ -50,25 +50,26 @@ type OrderFacts struct {
 // PayoutReceipt answers a command about a payout. It is made from the command's own
 // events, so a repeat of the same Idempotency-Key gets the same one.
 type PayoutReceipt struct {
-	PayoutNo    string     `json:"payout_no" example:"P2V7K9M4X1QRT8WY6ZJ3N"`
-	Status      string     `json:"status,omitempty" doc:"Payout status immediately after this command" example:"AWAITING_SMS"`
-	Money       *Money     `json:"money,omitempty"`
-	OrderNo     string     `json:"order_no,omitempty"`
-	Reason      string     `json:"reason,omitempty"`
-	Phone       string     `json:"phone,omitempty" doc:"Masked phone number that receives the verification code"`
-	ExpiresAt   *time.Time `json:"expires_at,omitempty" doc:"Time at which the verification code or approval request expires"`
-	EffectiveAt time.Time  `json:"effective_at"`
-	Position    int64      `json:"position" doc:"Position of the last event; 0 for a dry run"`
-	Revision    int64      `json:"revision" doc:"Revision of the merchant's stream"`
-	DryRun      bool       `json:"dry_run,omitempty" doc:"Whether this was a dry run, which records nothing"`
-	Payee       string     `json:"payee,omitempty" doc:"Masked account that would be paid. Dry runs only"`
-	PayeeOrigin string     `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Same as a payout's payee_origin. Dry runs only"`
-	Warnings    []string   `json:"warnings,omitempty" maxItems:"100"`
-	Payouts     []string   `json:"payouts,omitempty" doc:"All payouts that share the verification code. If present, money is their total" maxItems:"200"`
-	Unsent      *Unsent    `json:"unsent,omitempty" doc:"Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code"`
-	Clearance   *Clearance `json:"clearance,omitempty" doc:"Present if a cover, a code before the approval or a review applies"`
-	RefundOpen  bool       `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress. Requests only"`
-	Events      []Event    `json:"events" doc:"Events that the command produced" maxItems:"1000"`
+	PayoutNo    string       `json:"payout_no" example:"P2V7K9M4X1QRT8WY6ZJ3N"`
+	Status      string       `json:"status,omitempty" doc:"Payout status immediately after this command" example:"AWAITING_SMS"`
+	Money       *Money       `json:"money,omitempty"`
+	OrderNo     string       `json:"order_no,omitempty"`
+	Reason      string       `json:"reason,omitempty"`
+	Phone       string       `json:"phone,omitempty" doc:"Masked phone number that receives the verification code"`
+	ExpiresAt   *time.Time   `json:"expires_at,omitempty" doc:"Time at which the verification code or approval request expires"`
+	EffectiveAt time.Time    `json:"effective_at"`
+	Position    int64        `json:"position" doc:"Position of the last event; 0 for a dry run"`
+	Revision    int64        `json:"revision" doc:"Revision of the merchant's stream"`
+	DryRun      bool         `json:"dry_run,omitempty" doc:"Whether this was a dry run, which records nothing"`
+	Payee       string       `json:"payee,omitempty" doc:"Masked account that would be paid. Dry runs only"`
+	PayeeOrigin string       `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Same as a payout's payee_origin. Dry runs only"`
+	Range       *AmountRange `json:"range,omitempty" doc:"How large this request could be. Only in dry runs that ask for it"`
+	Warnings    []string     `json:"warnings,omitempty" maxItems:"100"`
+	Payouts     []string     `json:"payouts,omitempty" doc:"All payouts that share the verification code. If present, money is their total" maxItems:"200"`
+	Unsent      *Unsent      `json:"unsent,omitempty" doc:"Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code"`
+	Clearance   *Clearance   `json:"clearance,omitempty" doc:"Present if a cover, a code before the approval or a review applies"`
+	RefundOpen  bool         `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress. Requests only"`
+	Events      []Event      `json:"events" doc:"Events that the command produced" maxItems:"1000"`
 }
 
 // Unsent says why a code can't go out now, and what to do.

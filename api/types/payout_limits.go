@@ -1,10 +1,11 @@
 package types
 
-// PayoutLimits says what the caller can request, before an amount and a reason are chosen.
+// PayoutLimits says what the caller can request, before an amount is chosen.
 type PayoutLimits struct {
 	Obstacles     []Failure     `json:"obstacles" doc:"Rules that refuse every amount"`
 	Minimum       *Money        `json:"minimum,omitempty" doc:"Smallest amount that the policy allows"`
 	Amounts       []AmountLimit `json:"amounts" doc:"Limits on the amount"`
+	Range         *AmountRange  `json:"range,omitempty" doc:"How large the request can be. Omitted if no amount is accepted"`
 	NeedsApproval bool          `json:"needs_approval,omitempty" doc:"Whether every amount needs an approval"`
 	NeedsCustomer bool          `json:"needs_customer,omitempty" doc:"Whether the request must name the customer"`
 	NeedsPayee    bool          `json:"needs_payee,omitempty" doc:"Whether the request must name the account to pay"`
@@ -23,7 +24,14 @@ type AllowanceLimits struct {
 	Reason        string        `json:"reason" example:"return_shipping"`
 	Obstacles     []Failure     `json:"obstacles"`
 	Amounts       []AmountLimit `json:"amounts"`
+	Range         *AmountRange  `json:"range,omitempty"`
 	NeedsApproval bool          `json:"needs_approval,omitempty"`
+}
+
+// AmountRange is how large a payout request can be, according to dry runs of it.
+type AmountRange struct {
+	WithoutApproval Money `json:"without_approval" doc:"Largest amount that needs no approval; 0 if every amount needs one"`
+	Maximum         Money `json:"maximum" doc:"Largest amount that is accepted"`
 }
 
 // AmountLimit is one limit on the amount of a payout.

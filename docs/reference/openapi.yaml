@@ -659,6 +659,8 @@ components:
           items:
             $ref: "#/components/schemas/Failure"
           type: array
+        range:
+          $ref: "#/components/schemas/AmountRange"
         reason:
           examples:
             - return_shipping
@@ -692,6 +694,19 @@ components:
         - name
         - limit
         - left
+      type: object
+    AmountRange:
+      additionalProperties: false
+      properties:
+        maximum:
+          $ref: "#/components/schemas/Money"
+          description: Largest amount that is accepted
+        without_approval:
+          $ref: "#/components/schemas/Money"
+          description: Largest amount that needs no approval; 0 if every amount needs one
+      required:
+        - without_approval
+        - maximum
       type: object
     ApprovalRequestedData:
       additionalProperties: true
@@ -7370,6 +7385,9 @@ components:
         payee_doubtful:
           description: Whether the order's account fails its check digit or looks rounded. It is paid nevertheless
           type: boolean
+        range:
+          $ref: "#/components/schemas/AmountRange"
+          description: How large the request can be. Omitted if no amount is accepted
         unsettled:
           description: One payout number for each promise of the purchase that is not plainly paid. A request should name each in replaces or additional_to. The policy key name_unsettled requires that, unless the promise is plainly unpaid
           items:
@@ -7523,6 +7541,9 @@ components:
           description: Position of the last event; 0 for a dry run
           format: int64
           type: integer
+        range:
+          $ref: "#/components/schemas/AmountRange"
+          description: How large this request could be. Only in dry runs that ask for it
         reason:
           type: string
         refund_open:
@@ -19823,7 +19844,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/limits:
     get:
-      description: Evaluates the rules of request-payout that depend on neither the amount nor the reason, and returns what is left of each limit.
+      description: Makes dry runs of request-payout at different amounts, and returns what is left of each limit. Where the request must name a customer or an account, it assumes new ones; check-payout returns the range for those that are entered. It assumes that the request confirms suspected duplicates and a replacement's account.
       operationId: get-payout-limits
       parameters:
         - description: Merchant ID
@@ -19843,6 +19864,14 @@ paths:
           schema:
             description: Without it, the response has only the obstacles that concern the merchant's service
             maxLength: 128
+            type: string
+        - description: "Reason of the request. Default: any that has no allowance"
+          explode: false
+          in: query
+          name: reason
+          schema:
+            description: "Reason of the request. Default: any that has no allowance"
+            maxLength: 64
             type: string
         - description: Disputed payout that the request would follow up
           explode: false
@@ -24298,6 +24327,13 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: Also return how large the request could be, if the caller may retrieve limits
+          explode: false
+          in: query
+          name: range
+          schema:
+            description: Also return how large the request could be, if the caller may retrieve limits
+            type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor

@@ -15,6 +15,12 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
+type checkInput struct {
+	route.OfMerchant
+	Range bool `query:"range" doc:"Also return how large the request could be, if the caller may retrieve limits"`
+	Body  types.PayoutRequest
+}
+
 // payoutRoutes are the commands about payouts.
 func (s *Handlers) payoutRoutes() {
 	route.Add(s.router, huma.Operation{
@@ -38,7 +44,7 @@ func (s *Handlers) payoutRoutes() {
 		Summary: "Check a payout request (dry run)", Tags: []string{"payouts"},
 		Description: "Makes the same decision as request-payout on the current state, without recording anything.",
 		Errors:      []int{http.StatusUnprocessableEntity},
-	}, func(ctx context.Context, c *route.Call, in *route.BodyInput[types.PayoutRequest]) (*route.Written[types.PayoutReceipt], error) {
+	}, func(ctx context.Context, c *route.Call, in *checkInput) (*route.Written[types.PayoutReceipt], error) {
 		r, err := s.Prepare(ctx, c, workflow.DryKey, &in.Body)
 		if err != nil {
 			return nil, err
@@ -53,9 +59,13 @@ func (s *Handlers) payoutRoutes() {
 			return nil, p
 		}
 		out, err := s.payoutAnswer(ctx, http.StatusOK, "", receipt)
-		if err == nil {
-			out.Body.DryRun = true
-			out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, r.Command, receipt.Events)
+		if err != nil {
+			return nil, err
+		}
+		out.Body.DryRun = true
+		out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, r.Command, receipt.Events)
+		if err == nil && in.Range && c.May("get-payout-limits") {
+			out.Body.Range, err = s.rangeOf(ctx, c, &in.Body)
 		}
 		return out, err
 	})

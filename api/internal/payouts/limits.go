@@ -3,7 +3,6 @@ package payouts
 import (
 	"context"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -18,6 +17,7 @@ import (
 type limitsInput struct {
 	route.OfMerchant
 	Order    string `query:"order_no" maxLength:"128" doc:"Without it, the response has only the obstacles that concern the merchant's service"`
+	Reason   string `query:"reason" maxLength:"64" doc:"Reason of the request. Default: any that has no allowance"`
 	Earlier  string `query:"earlier_payout_no" maxLength:"64" doc:"Disputed payout that the request would follow up"`
 	Replaces string `query:"replaces" maxLength:"64" doc:"Payout that the request would replace"`
 }
@@ -26,79 +26,98 @@ func (s *Handlers) limitRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-payout-limits", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/limits",
 		Summary: "Retrieve the obstacles and limits for the caller's next payout", Tags: []string{"payouts"},
-		Description: "Evaluates the rules of request-payout that depend on neither the amount nor the reason, and returns what is left of each limit.",
-		Errors:      []int{http.StatusConflict},
+		Description: "Makes dry runs of request-payout at different amounts, and returns what is left of each limit. Where the request must name a customer or an account, " +
+			"it assumes new ones; check-payout returns the range for those that are entered. It assumes that the request confirms suspected duplicates and a replacement's account.",
+		Errors: []int{http.StatusConflict},
 	}, s.getLimits)
 }
 
 func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput) (*route.Body[types.PayoutLimits], error) {
 	if in.Order == "" {
-		out, err := s.limitsOn(ctx, c, in, nil)
-		return route.OK(out), err
+		return s.serviceLimits(ctx, c)
 	}
 	asked := payout.Request{Merchant: c.Merchant, Actor: c.Actor, Automated: c.Automated(), Terms: domain.PayoutTerms{
-		Entry: defaultEntry, OrderNo: in.Order, Earlier: strings.ToUpper(in.Earlier), Replaces: payoutNumber(in.Replaces),
+		Entry: defaultEntry, OrderNo: in.Order, Reason: in.Reason, Earlier: strings.ToUpper(in.Earlier), Replaces: payoutNumber(in.Replaces),
 	}}
-	draft, err := s.Preparer.Draft(ctx, asked)
+	outlook, err := s.Preparer.Outlook(ctx, asked)
 	if err != nil {
 		return nil, requestProblem("query.", err)
 	}
-	out, err := s.limitsOn(ctx, c, in, &draft.Terms)
+	about := s.aboutRequest(ctx, c, in.Order)
+	out := limitsBody(c.Lang, about, &outlook.Limits)
+	out.NeedsCustomer, out.NeedsPayee, out.NoRail = outlook.NeedsCustomer, outlook.NeedsPayee, outlook.NoRail
+	out.PayeeAbsent, out.PayeeDoubtful = outlook.PayeeAbsent, outlook.PayeeDoubtful
+	if a := outlook.Allowance; a != nil {
+		own := limitsBody(c.Lang, about, a)
+		out.Allowance = &types.AllowanceLimits{Reason: a.Reason, Obstacles: own.Obstacles, Amounts: own.Amounts, Range: own.Range, NeedsApproval: own.NeedsApproval}
+	}
+	return route.OK(out), nil
+}
+
+// serviceLimits has only the obstacles to any payout of the merchant.
+func (s *Handlers) serviceLimits(ctx context.Context, c *route.Call) (*route.Body[types.PayoutLimits], error) {
+	checks, _, err := s.Ledger.Limits(ctx, c.Merchant, c.Actor, nil)
 	if err != nil {
 		return nil, err
 	}
-	out.NeedsPayee, out.NoRail, out.PayeeAbsent, out.PayeeDoubtful = draft.NeedsPayee, draft.NoRail, draft.PayeeAbsent, draft.PayeeDoubtful
-	out.Allowance, err = s.allowanceLimits(ctx, c, in, draft.Terms)
-	return route.OK(out), err
+	var limits payout.Limits
+	for _, check := range checks {
+		if check.Rule == domain.RuleMerchantMissing {
+			return nil, route.NoMerchant()
+		}
+		if !check.Holds {
+			limits.Obstacles = append(limits.Obstacles, check.Failure)
+		}
+	}
+	return route.OK(limitsBody(c.Lang, s.aboutRequest(ctx, c, ""), &limits)), nil
 }
 
-// allowanceLimits evaluates the rules again for the reason that has an allowance, if it can be paid.
-func (s *Handlers) allowanceLimits(ctx context.Context, c *route.Call, in *limitsInput, terms domain.PayoutTerms) (*types.AllowanceLimits, error) {
-	var name string
-	if err := s.View(ctx, c, func(m *domain.Merchant) { name = m.Profile.Policy }); err != nil {
-		return nil, err
-	}
-	published, _ := s.Ledger.Policy(name)
-	p := &published.Policy
-	terms.Reason = p.AllowanceReason
-	unlisted := len(p.ReasonsAllowed) > 0 && !slices.Contains(p.ReasonsAllowed, terms.Reason)
-	if terms.Reason == "" || unlisted || slices.Contains(p.ReasonsDenied, terms.Reason) {
-		return nil, nil
-	}
-	l, err := s.limitsOn(ctx, c, in, &terms)
-	return &types.AllowanceLimits{Reason: terms.Reason, Obstacles: l.Obstacles, Amounts: l.Amounts, NeedsApproval: l.NeedsApproval}, err
-}
-
-func (s *Handlers) limitsOn(ctx context.Context, c *route.Call, in *limitsInput, terms *domain.PayoutTerms) (out types.PayoutLimits, err error) {
-	limits, needsPayee, err := s.Ledger.Limits(ctx, c.Merchant, c.Actor, terms)
-	if err != nil {
-		return out, err
-	}
-	about := explain.Context{Merchant: c.Merchant, Command: domain.CommandName(domain.RequestPayout{}), Order: in.Order, Zone: s.messageZone(ctx, c.Merchant)}
+func (s *Handlers) aboutRequest(ctx context.Context, c *route.Call, orderNo string) explain.Context {
+	about := explain.Context{Merchant: c.Merchant, Command: domain.CommandName(domain.RequestPayout{}), Order: orderNo, Zone: s.messageZone(ctx, c.Merchant)}
 	if c.Actor.Role == domain.RoleAgent {
 		about.Agent = c.Actor.ID
 	}
-	out = types.PayoutLimits{Obstacles: []types.Failure{}, Amounts: []types.AmountLimit{}, NeedsPayee: needsPayee}
-	for _, l := range limits {
+	return about
+}
+
+func limitsBody(lang explain.Lang, about explain.Context, limits *payout.Limits) types.PayoutLimits {
+	out := types.PayoutLimits{Obstacles: []types.Failure{}, Amounts: []types.AmountLimit{}, Range: rangeBody(limits.Range)}
+	out.NeedsApproval = out.Range != nil && limits.WithoutApproval.Minor == 0
+	for _, f := range limits.Obstacles {
+		out.Obstacles = append(out.Obstacles, route.Failure(lang, f, about))
+	}
+	for _, l := range limits.Checks {
 		switch amount, isAmount := amountLimit(&l); {
-		case l.Rule == domain.RuleMerchantMissing:
-			return out, route.NoMerchant()
-		case l.Rule == domain.RuleCustomerMissing:
-			out.NeedsCustomer = !l.Holds
 		case l.Rule == domain.RuleDuplicateSuspected:
 			out.Unsettled = domain.Several(append(domain.Each(out.Unsettled), l.Earlier))
 		case l.Rule == domain.RuleCustomerMarked:
 			out.CustomerMarked = !l.Holds
-		case !l.Holds && !l.Approvable:
-			out.Obstacles = append(out.Obstacles, route.Failure(c.Lang, l.Failure, about))
+		case !l.Holds && !l.Approvable: // it is among the obstacles
 		case isAmount && l.Rule == domain.RuleAmountBelowMin:
 			out.Minimum = &amount.Limit
 		case isAmount:
 			out.Amounts = append(out.Amounts, amount)
 		}
-		out.NeedsApproval = out.NeedsApproval || !l.Holds && l.Approvable
 	}
-	return out, nil
+	return out
+}
+
+// rangeBody is nil if no amount is accepted.
+func rangeBody(r payout.Range) *types.AmountRange {
+	if r.Maximum.Minor == 0 {
+		return nil
+	}
+	return &types.AmountRange{WithoutApproval: *route.WireMoney(r.WithoutApproval), Maximum: *route.WireMoney(r.Maximum)}
+}
+
+// rangeOf returns how large a request could be.
+func (s *Handlers) rangeOf(ctx context.Context, c *route.Call, q *types.PayoutRequest) (*types.AmountRange, error) {
+	asked, err := s.readRequest(ctx, c, q)
+	if err != nil {
+		return nil, err
+	}
+	found, err := s.Preparer.RangeOf(ctx, asked)
+	return rangeBody(found), requestProblem("body.", err)
 }
 
 // amountLimit converts a row of the table of checks, if it limits the amount.

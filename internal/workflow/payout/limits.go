@@ -1,0 +1,120 @@
+package payout
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+// Limits are what dry runs of a request say about its amount.
+type Limits struct {
+	Reason string
+	Range
+	Obstacles []domain.Failure     // why even the smallest amount is refused
+	Checks    []domain.PayoutLimit // the table of checks, which names the limits behind Range
+}
+
+// Outlook says what a request can be before it is filled in.
+type Outlook struct {
+	Needs
+	Limits
+	Allowance *Limits // for the reason that has an allowance; nil if none can be paid
+}
+
+// Outlook returns the limits of a request on an order that has no amount yet. For whatever else the
+// request leaves open, it assumes what a requester would enter: a customer and an account that were
+// never paid, an ordinary reason, and that the payout comes on top of the order's others.
+func (p *Preparer) Outlook(ctx context.Context, r Request) (out Outlook, err error) {
+	s, needs, err := p.draft(ctx, r)
+	if err != nil {
+		return out, err
+	}
+	err = s.try(ctx, func(t trial) {
+		out = Outlook{Needs: needs}
+		out.NeedsCustomer = t.policy().CustomerRequired && t.terms.Customer == nil
+		if out.NeedsCustomer {
+			t.terms.Customer = &domain.Subject{Pseudonym: unnamed}
+		}
+		out.Limits = t.limitsFor(r.Terms.Reason)
+		if reason := t.policy().AllowanceReason; reason != "" && allowsReason(t.policy(), reason) {
+			out.Allowance = new(t.limitsFor(reason))
+		}
+	})
+	return out, err
+}
+
+// RangeOf returns the other amounts that a complete request could have. It fails with the request's veto.
+func (p *Preparer) RangeOf(ctx context.Context, r Request) (out Range, err error) {
+	s := p.begin(r)
+	if err := s.run(ctx, slices.Concat(partySteps, railSteps)); err != nil {
+		return out, err
+	}
+	if err := p.Ledger.Route(ctx, r.Merchant, &s.Terms); err != nil {
+		return out, err
+	}
+	err = s.try(ctx, func(t trial) { out = t.search(t.terms.Money.Minor) })
+	return out, err
+}
+
+// try calls use with a copy of the merchant's state.
+func (s *preparation) try(ctx context.Context, use func(trial)) error {
+	r := ledger.Request{Merchant: s.Merchant, Key: workflow.DryKey, Actor: s.Actor, Command: domain.RequestPayout{PayoutTerms: s.Terms}}
+	return s.Ledger.Try(ctx, r, func(m *domain.Merchant, meta domain.Meta, latest *domain.PolicyPublished) {
+		use(trial{m: m, meta: meta, latest: latest, terms: s.Terms, railRejects: s.railRejects})
+	})
+}
+
+// railRejects reports whether an amount is too large for the rail, which pays one unit to the account.
+func (s *preparation) railRejects(money domain.Money) bool {
+	asksRail := s.Router != nil && s.Terms.Payee != unnamed
+	unit := oneUnit(money.Currency)
+	return asksRail && money.Minor > unit.Minor && s.payment.checkRail(unit) == nil && s.payment.checkRail(money) != nil
+}
+
+// limitsFor returns the limits of a draft with a reason, or with an ordinary one for "".
+func (t trial) limitsFor(reason string) Limits {
+	t.terms.Reason = reason
+	if reason == "" {
+		t.terms.Reason = t.ordinaryReason()
+		t.anyReason = t.terms.Replaces == ""
+	}
+	l := Limits{Reason: t.terms.Reason, Checks: domain.PayoutLimits(t.m, &t.terms, t.meta, t.latest)}
+	for _, c := range l.Checks {
+		if c.Rule == domain.RuleDuplicateSuspected && t.terms.Replaces == "" {
+			t.confirm(c.Earlier)
+		}
+	}
+	usual := t.least()
+	if disputed := t.m.Payouts[t.terms.Earlier]; disputed != nil {
+		usual = disputed.Money.Minor // a smaller follow-up is counted beside that payout, and not in its place
+	}
+	l.Range = t.search(usual)
+	if l.Maximum.Minor == 0 {
+		l.Obstacles = t.decide(t.least()).obstacles
+	}
+	return l
+}
+
+// ordinaryReason returns a reason that can be paid and has no allowance, if there is one. A
+// replacement keeps its reason if it can.
+func (t trial) ordinaryReason() string {
+	policy := t.policy()
+	reasons := slices.Concat(policy.ReasonsAllowed, []string{domain.ReasonOther, unnamed})
+	if replaced := t.m.Payouts[t.terms.Replaces]; replaced != nil && replaced.Reason != "" {
+		reasons = slices.Insert(reasons, 0, replaced.Reason)
+	}
+	for _, reason := range reasons {
+		if reason != policy.AllowanceReason && allowsReason(policy, reason) {
+			return reason
+		}
+	}
+	return domain.ReasonOther // the dry run reports it
+}
+
+func allowsReason(p *domain.Policy, reason string) bool {
+	listed := len(p.ReasonsAllowed) == 0 || slices.Contains(p.ReasonsAllowed, reason)
+	return listed && !slices.Contains(p.ReasonsDenied, reason)
+}
