@@ -249,17 +249,15 @@ func (p *payView) prepare(v *visit) error {
 	if err := p.relate(v); err != nil {
 		return err
 	}
-	if p.Room, err = v.roomFor(p.OrderNo, domain.PayoutOfDispute(p.Case), p.Replaced); err != nil {
+	p.Room, err = p.roomFor(v, domain.PayoutOfDispute(p.Case), p.Replaced)
+	if err != nil {
 		return err
 	}
 	if err := p.askAboutUnsettled(v); err != nil {
 		return err
 	}
-	exhausted := p.Room.Obstacle != nil || p.Room.OnlyReason != ""
-	if other := p.newestReplaceable(); exhausted && p.Replaced == nil && other != nil { // a replacement may still fit
-		if p.Room, err = v.roomFor(p.OrderNo, "", other); err != nil {
-			return err
-		}
+	if err := p.findRoomByReplacing(v); err != nil {
+		return err
 	}
 	if p.Room.OnlyReason != "" {
 		p.offerOnly(v, p.Room.OnlyReason)

@@ -18,13 +18,13 @@ func (v *visit) withAllowance(r *room, limits types.PayoutLimits) *room {
 		return r
 	}
 	refunded := isRefunded(limits.Obstacles)
-	limits.Obstacles, limits.Amounts, limits.NeedsApproval = a.Obstacles, a.Amounts, a.NeedsApproval
+	limits.Obstacles, limits.Amounts, limits.Range = a.Obstacles, a.Amounts, a.Range
 	own := v.roomWithin(&limits)
 	switch {
-	case r.Obstacle == nil && own.Obstacle == nil:
-		most, _ := showMoney(own.Most) // the allowance is a firm limit, so there is one
+	case r.Obstacle == nil && own.Most != nil:
+		most, _ := showMoney(own.Most) // it accepts a Money
 		r.Allowance = v.say("pay.allowance", "reason", v.reason(a.Reason), "most", most)
-	case own.Obstacle == nil, refunded:
+	case own.Most != nil, refunded:
 		own.OnlyReason = a.Reason
 		return own
 	}

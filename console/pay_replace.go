@@ -115,12 +115,22 @@ func (p *payView) askAboutUnsettled(v *visit) error {
 	return nil
 }
 
-// newestReplaceable returns the last payout that the form asks about and that is not waiting, or nil.
-func (r *relation) newestReplaceable() *types.Payout {
-	for _, row := range slices.Backward(r.Unpaid) {
-		atProvider := row.Status == string(domain.Submitted) || row.Status == string(domain.Unknown)
-		if atProvider || !slices.Contains(openStates(), row.Status) {
-			return &row.Payout
+// findRoomByReplacing offers the form on an order that has no room for a further payout, if replacing one
+// that the form asks about would be accepted. It prefers the newest.
+func (p *payView) findRoomByReplacing(v *visit) error {
+	if p.Replaced != nil {
+		return nil
+	}
+	for _, row := range slices.Backward(p.Unpaid) {
+		if p.Room.Obstacle == nil && p.Room.OnlyReason == "" {
+			return nil
+		}
+		room, err := p.roomFor(v, "", &row.Payout)
+		if err != nil {
+			return err
+		}
+		if room.Obstacle == nil {
+			p.Room = room
 		}
 	}
 	return nil

@@ -2,6 +2,7 @@ package console
 
 import (
 	"encoding/json"
+	"errors"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -35,17 +36,30 @@ func (p *payView) Button() string {
 
 // judge asks what would become of a request, and records nothing.
 func (p *payView) judge(v *visit, q types.PayoutRequest) error {
-	answer, err := v.merchant.CheckPayout(v.Context(), q)
+	answer, err := v.merchant.CheckPayout(v.Context(), q, client.WithRange())
 	if client.IsRefusal(err) {
 		p.askAbout(err)
 		p.Judged = &verdict{No: v.problem(err)}
+		p.Room.setRange(v.rangeBelow(q, err))
 		return nil
 	}
 	if err != nil {
 		return err
 	}
 	p.Judged = v.verdictOf(&q, &answer)
+	p.Room.setRange(answer.Range)
 	return nil
+}
+
+// rangeBelow returns the range of a request that was refused for its amount alone, or nil.
+func (v *visit) rangeBelow(q types.PayoutRequest, refusal error) *types.AmountRange {
+	refused, ok := errors.AsType[*types.Problem](refusal)
+	if !ok || refused.Largest == nil {
+		return nil
+	}
+	q.Money = *refused.Largest
+	answer, _ := v.merchant.CheckPayout(v.Context(), q, client.WithRange()) // without it, the order's figures stay
+	return answer.Range
 }
 
 func (v *visit) verdictOf(q *types.PayoutRequest, answer *types.PayoutReceipt) *verdict {

@@ -1,6 +1,8 @@
 package console
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
@@ -37,18 +39,42 @@ type limitLeft struct {
 	Approvable bool // an approval lifts it
 }
 
-// roomFor reads the limits for an order. earlier is the disputed payout to follow up, and replaced the payout
-// to replace, if any.
-func (v *visit) roomFor(order, earlier string, replaced *types.Payout) (*room, error) {
+// roomFor reads the limits for the form's order. earlier is the disputed payout to follow up, and replaced
+// the payout to replace, if any. The form's reason changes the figures, but never hides the form: it
+// can be changed there.
+func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout) (*room, error) {
 	var options []client.Option
 	if replaced != nil {
 		options = append(options, client.Replacing(replaced.PayoutNo))
 	}
-	limits, err := v.merchant.PayoutLimits(v.Context(), order, earlier, options...)
+	limits, err := v.merchant.PayoutLimits(v.Context(), p.OrderNo, earlier, options...)
 	if err != nil {
 		return nil, err
 	}
-	return v.withAllowance(v.roomWithin(&limits), limits), nil
+	r := v.withAllowance(v.roomWithin(&limits), limits)
+	offered := slices.ContainsFunc(p.Reasons, func(o reasonOption) bool { return o.Code == p.Reason })
+	if r.Obstacle != nil || !offered {
+		return r, nil
+	}
+	limits, err = v.merchant.PayoutLimits(v.Context(), p.OrderNo, earlier, append(options, client.ForReason(p.Reason))...)
+	if err != nil {
+		return nil, err
+	}
+	if own := v.roomWithin(&limits); own.Most != nil {
+		r.Most, r.Freely, r.Limits = own.Most, own.Freely, own.Limits
+	}
+	return r, nil
+}
+
+// setRange shows the figures of a dry run. found may be nil.
+func (r *room) setRange(found *types.AmountRange) {
+	if found == nil {
+		return
+	}
+	r.Most, r.Freely = &found.Maximum, nil
+	if found.WithoutApproval != found.Maximum {
+		r.Freely = &found.WithoutApproval
+	}
 }
 
 func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
@@ -72,20 +98,10 @@ func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 		return r
 	}
 	for _, l := range limits.Amounts {
-		if l.Approvable {
-			r.Freely = lower(r.Freely, l.Left, currency)
-		} else {
-			r.Most = lower(r.Most, l.Left, currency)
-		}
 		name := v.limitName(&types.Failure{Rule: l.Rule, Name: l.Name})
 		r.Limits = append(r.Limits, limitLeft{Name: name, Left: l.Left, Of: l.Limit, Used: l.Left != l.Limit, Approvable: l.Approvable})
 	}
-	switch {
-	case limits.NeedsApproval:
-		r.Freely = new(minor(0, currency))
-	case r.Freely != nil && r.Most != nil && !lessThan(*r.Freely, *r.Most, currency):
-		r.Freely = nil
-	}
+	r.setRange(limits.Range)
 	return r
 }
 

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -35,7 +36,12 @@ func (s *site) publish(change func(*domain.Policy)) {
 // roomOf is what the page for an order shows the agent.
 func (s *site) roomOf(order string) *room {
 	s.t.Helper()
-	r := httptest.NewRequestWithContext(s.t.Context(), http.MethodGet, Root+"/pay?order="+order, nil)
+	return s.payViewOf(url.Values{"order": {order}}).Room
+}
+
+func (s *site) payViewOf(query url.Values) *payView {
+	s.t.Helper()
+	r := httptest.NewRequestWithContext(s.t.Context(), http.MethodGet, Root+"/pay?"+query.Encode(), nil)
 	v := &visit{Request: r, c: s.consoles[0], w: httptest.NewRecorder(), page: &payPage, lang: explain.English}
 	v.api, v.horizon = v.c.clientFor(r, string(apitest.Agent))
 	if err := v.meet(); err != nil {
@@ -45,7 +51,7 @@ func (s *site) roomOf(order string) *room {
 	if err := view.prepare(v); err != nil {
 		s.t.Fatal(err)
 	}
-	return view.Room
+	return view
 }
 
 // Each limit on the page is a boundary of the decision: one fen more changes the outcome.

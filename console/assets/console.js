@@ -61,6 +61,9 @@ const checkWhileTyping = (form) => {
       const error = page.querySelector('.wrong .error');
       if (error) now.prepend(Object.assign(document.createElement('div'), { className: 'judged no', textContent: error.textContent }));
       if (!old.isEqualNode(now)) old.replaceWith(now);
+      // The limits depend on the reason and the account.
+      const limits = page.getElementById('h-amount');
+      if (limits) form.querySelector('#h-amount')?.replaceChildren(limits.textContent);
       form.querySelector('.main').textContent = page.querySelector('form[data-judge] .main').textContent;
     }, 300);
   });
