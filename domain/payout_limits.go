@@ -41,11 +41,6 @@ func PayoutLimits(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 			limits = append(limits, PayoutLimit{c, r.overridable(row)})
 		}
 	}
-	if terms != nil && r.reviewSuffices() { // the table of checks has no figures for it
-		r.holding = nil
-		r.limitAmount(RulePayeeNotOnOrder, "payee_review_max", r.policy.PayeeReviewMax.Minor, r.earlier)
-		limits = append(limits, PayoutLimit{r.holding[0], true})
-	}
 	if terms == nil || m.followedCase(terms) != nil { // a follow-up has said what it is for
 		return limits
 	}

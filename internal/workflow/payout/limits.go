@@ -95,7 +95,25 @@ func (t trial) limitsFor(reason string) Limits {
 	if l.Maximum.Minor == 0 {
 		l.Obstacles = t.decide(t.least()).obstacles
 	}
+	l.Checks = append(l.Checks, t.reviewLimit(l.WithoutApproval)...)
 	return l
+}
+
+// reviewLimit returns a row for payee_review_max, if that is why more than free needs an approval. The
+// table of checks has none, because that rule's failure has no figures.
+func (t trial) reviewLimit(free domain.Money) []domain.PayoutLimit {
+	limit := t.policy().PayeeReviewMax
+	if limit == nil || free.Minor == 0 {
+		return nil
+	}
+	row := domain.Failure{Rule: domain.RulePayeeNotOnOrder, Name: string(domain.PayeeAdded)}
+	if !slices.Contains(t.decide(free.Minor+1).failures, row) {
+		return nil
+	}
+	used := domain.Money{Minor: limit.Minor - free.Minor, Currency: free.Currency}
+	row.Name, row.Unit = "payee_review_max", string(free.Currency)
+	row.Limit, row.Used, row.Asked = limit.Amount(), used.Amount(), free.Amount()
+	return []domain.PayoutLimit{{Check: domain.Check{Failure: row, Holds: true}, Approvable: true}}
 }
 
 // ordinaryReason returns a reason that can be paid and has no allowance, if there is one. A

@@ -25,6 +25,7 @@ type trial struct {
 // verdict is the outcome of a dry run. The zero value is that of an invalid request.
 type verdict struct {
 	accepted, needsApproval bool
+	failures                []domain.Failure // whether they refuse the request or need an approval
 	obstacles               []domain.Failure // of a refusal, without those that an approval would lift
 }
 
@@ -81,9 +82,9 @@ func (t trial) decide(minor int64) verdict {
 		return verdict{}
 	}
 	for { // each round confirms something new, and the ledger limits additional_to
-		v, failures := t.decideOnce()
+		v := t.decideOnce()
 		confirmed := false
-		for _, f := range failures {
+		for _, f := range v.failures {
 			confirmed = t.answer(f, v) || confirmed
 		}
 		if !confirmed {
@@ -92,29 +93,28 @@ func (t trial) decide(minor int64) verdict {
 	}
 }
 
-// decideOnce also returns all failures, whether they refuse the request or need an approval.
-func (t trial) decideOnce() (v verdict, failures []domain.Failure) {
+func (t trial) decideOnce() (v verdict) {
 	events, _, err := domain.Decide(t.m, domain.RequestPayout{PayoutTerms: t.terms}, t.meta, t.latest)
 	if err != nil { // the request itself reports what is invalid
-		return v, nil
+		return v
 	}
 	for _, e := range events {
 		switch e := e.(type) {
 		case domain.PayoutRequested:
 			v.accepted, v.needsApproval = true, e.Confirm == domain.ConfirmByApproval
-			failures = domain.Each(e.Excess)
+			v.failures = domain.Each(e.Excess)
 		case domain.ApprovalRequested:
-			failures = e.Excess
+			v.failures = e.Excess
 		case domain.PayoutRefused:
-			failures = e.Failures
-			for i, f := range failures {
+			v.failures = e.Failures
+			for i, f := range e.Failures {
 				if e.Remedy.LiftedBy[i] != domain.LiftedByApprover {
 					v.obstacles = append(v.obstacles, f)
 				}
 			}
 		}
 	}
-	return v, failures
+	return v
 }
 
 // answer gives the confirmation that a failure asks for, and reports whether that changed the request.
