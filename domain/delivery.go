@@ -23,9 +23,10 @@ type DeliveryChanged struct {
 	Payout string `json:"payout_no"`
 	Money  Money  `json:"money"`
 	// Delivery is misdirected if a case about another payout found that its account is somebody else's,
-	// and credited if the money came back after the return window, or the customer paid it back in place of
-	// a payout that they do not have. It is unconfirmed if the statement that proved the payout's failure was
-	// withdrawn, and absent if the provider has confirmed a failure that was in doubt.
+	// and credited if the money came back after the return window, its provider paid a part back, or the
+	// customer paid it back in place of a payout that they do not have. It is unconfirmed if the statement that
+	// proved the payout's failure was withdrawn, and absent if the provider has confirmed a failure that was
+	// in doubt.
 	Delivery Delivery `json:"delivery,omitempty"`
 	Evidence string   `json:"evidence,omitempty"` // the statement that has the provider's confirmation, if any
 }

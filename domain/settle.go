@@ -100,11 +100,18 @@ func (s *settlement) findMissedMoney(e Event) {
 		s.stopToStranger(p)
 	case DisputeResolved:
 		s.questionRepayment(p)
+		if e.RepaidBy == repaidByProvider {
+			s.questionRemainder(p)
+		}
 		if s.after.strangerOf(p).Finding != strangerFound {
 			return
 		}
 		for _, no := range s.after.payoutsOfCustomer(p.Customer.Pseudonym, p.Order) {
 			s.stopToStranger(s.after.findPayout(no))
+		}
+	case WalletDebited: // the correction of a recovery
+		if s.was(p).Delivery != "" {
+			s.questionRemainder(p)
 		}
 	case BreakOpened:
 		if s.after.cameBackLate(p, e, s.meta.EffectiveAt) && !p.Backfilled {
@@ -120,6 +127,14 @@ func (s *settlement) questionRepayment(p *Payout) {
 		return other.isHeld() || other.isAhead() || other.hasRow() || other.isClosed()
 	}
 	if p.isRepaid() && s.was(p).isHeld() && !p.Backfilled && !s.after.PromiseOf(p).has(inView) {
+		s.record(DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryCredited})
+	}
+}
+
+// questionRemainder lists the customer of a transfer that came back only in part. The rest is usually the
+// provider's fee, and not with the customer.
+func (s *settlement) questionRemainder(p *Payout) {
+	if p.isHeld() && p.Repaid > 0 && !p.Backfilled {
 		s.record(DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryCredited})
 	}
 }

@@ -112,7 +112,7 @@ func (b *books) judgeDelivery(p *paper, e domain.DeliveryChanged) {
 	case domain.DeliveryMisdirected:
 		justified = p.isHeld() && b.sameAccount(p).has(func(q *paper) bool { return q.toStranger })
 	case domain.DeliveryCredited:
-		cameBack := p.shownReturned || p.repaid == p.minor
+		cameBack := p.shownReturned || p.repaid > 0
 		justified = p.reached() && cameBack
 	case domain.DeliveryUnconfirmed:
 		justified = p.state == domain.Failed

@@ -1,0 +1,25 @@
+package domain
+
+import "testing"
+
+func TestTransferThatCameBackLessAFeeListsItsCustomer(t *testing.T) {
+	for sender, want := range map[string]Standing{repaidByProvider: StandingUnpaid, SideCustomer: StandingPaid, repaidByStaff: StandingPaid} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("paid")
+		w.do(RecordRecovery{Payout: a, Money: *yuan(9), RepaidBy: sender}, byPlatform)
+		expect(t, "from "+sender, w.standing(a), want)
+		if sender == repaidByProvider {
+			w.wantAnswer("ask REPLACEMENT_AT_RISK/paid_back:A", []string{a}, replacing(a))
+		}
+	}
+}
+
+func TestCorrectingAProvidersRepayment(t *testing.T) {
+	for lowered, want := range map[int64]Standing{1: StandingUnpaid, 10: StandingPaid} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("paid")
+		w.do(RecordRecovery{Payout: a, Money: *yuan(10), RepaidBy: repaidByProvider}, byPlatform)
+		w.do(DebitWallet{Money: *yuan(lowered), Reference: DisputeID(a, 1)}, byPlatform)
+		expect(t, "standing", w.standing(a), want)
+	}
+}
