@@ -37,6 +37,9 @@ func (v *visit) tighterLimits(p *domain.Policy, q *types.Quota) (all []tighterLi
 	note(platformKey, p.PlatformApprovalAbove)
 	note("customer_daily_amount", p.CustomerDailyAmount)
 	note("merchant_daily_amount", p.MerchantDailyAmount)
+	if share := p.OrderPercentMax; share != nil && share.Of(100) < 100 { // nobody expects to pay more than the order
+		all = append(all, tighterLimit{"order_percent_max", v.say("team.tighter.order_percent_max", "percent", share.String())})
+	}
 	switch share, floor := p.ApprovalPercent, p.ApprovalFloor; {
 	case share == nil:
 	case floor == nil:

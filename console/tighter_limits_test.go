@@ -73,6 +73,8 @@ func TestTighterLimits(t *testing.T) {
 		{domain.Policy{AmountMax: yuan(100)}, &types.Quota{}, "[amount_max]"},
 		{domain.Policy{PayeeReviewMax: yuan(99)}, &types.Quota{PerPayout: hundred}, "[]"},
 		{domain.Policy{PayeeNotOnOrder: domain.PayeeRequireApproval}, &types.Quota{PerPayout: hundred}, "[payee_review_max]"},
+		{domain.Policy{OrderPercentMax: share}, &types.Quota{PerPayout: hundred}, "[order_percent_max]"},
+		{domain.Policy{OrderPercentMax: new(domain.Percent(100_0000))}, &types.Quota{PerPayout: hundred}, "[]"},
 		{domain.Policy{ApprovalPercent: share}, &types.Quota{PerPayout: hundred}, "[approval_floor]"},
 		{domain.Policy{ApprovalPercent: share, ApprovalFloor: yuan(99)}, &types.Quota{PerPayout: hundred}, "[approval_floor]"},
 		{domain.Policy{ApprovalPercent: share, ApprovalFloor: yuan(100)}, &types.Quota{PerPayout: hundred}, "[]"},

@@ -63,7 +63,7 @@ const checkWhileTyping = (form) => {
       if (!old.isEqualNode(now)) old.replaceWith(now);
       // The limits depend on the reason and the account.
       const limits = page.getElementById('h-amount');
-      if (limits) form.querySelector('#h-amount')?.replaceChildren(limits.textContent);
+      form.querySelector('#h-amount')?.replaceChildren(limits?.textContent ?? '');
       form.querySelector('.main').textContent = page.querySelector('form[data-judge] .main').textContent;
     }, 300);
   });
