@@ -245,3 +245,13 @@ func TestPayShowsTheLimitOfATypedAccount(t *testing.T) {
 	})
 	amy.get(Root+"/pay?order=o1").has(t, figures("¥50.00"), english("limit.payee_review_max"))
 }
+
+func TestPaySaysFromWhichAmountAFollowUpFits(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	disputed := s.pay("o1", "50.00") // beside it, more than 40.00 needs an approval
+	amy := s.as(apitest.Agent)
+	s.as(apitest.Platform).act(payoutAddress(disputed), "dispute", "kind", domain.DisputeNotReceived, "side", "customer", "why", "nothing arrived")
+	limits := english("pay.room.approval", "free", "¥90.00", "most", "¥300.00")
+	amy.get(Root+"/pay?order=o1&case="+domain.DisputeID(disputed, 1)).has(t, english("pay.room.from", "limits", limits, "from", "¥50.00"))
+}

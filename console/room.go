@@ -14,6 +14,7 @@ type room struct {
 	Least    *types.Money // nothing smaller is possible; nil: no minimum
 	Most     *types.Money // nothing larger is possible, even with approval
 	Freely   *types.Money // more needs an approval; nil: nothing does
+	From     *types.Money // the figures do not hold for less; nil: they do
 	Limits   []limitLeft
 	Obstacle *problemBox // why no amount is possible
 
@@ -61,7 +62,7 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout) (*ro
 		return nil, err
 	}
 	if own := v.roomWithin(&limits); own.Most != nil {
-		r.Most, r.Freely, r.Limits = own.Most, own.Freely, own.Limits
+		r.Most, r.Freely, r.From, r.Limits = own.Most, own.Freely, own.From, own.Limits
 	}
 	return r, nil
 }
@@ -71,10 +72,30 @@ func (r *room) setRange(found *types.AmountRange) {
 	if found == nil {
 		return
 	}
-	r.Most, r.Freely = &found.Maximum, nil
+	r.Most, r.Freely, r.From = &found.Maximum, nil, found.From
 	if found.WithoutApproval != found.Maximum {
 		r.Freely = &found.WithoutApproval
 	}
+}
+
+// help is the line under the amount.
+func (r *room) help(lang explain.Lang) string {
+	if r.Most == nil {
+		return ""
+	}
+	most, _ := showMoney(r.Most) // the API wrote these amounts
+	text := say(lang, "pay.room.most", "most", most)
+	if r.Freely != nil && isZero(*r.Freely) {
+		text = say(lang, "pay.room.approval.only", "most", most)
+	} else if r.Freely != nil {
+		free, _ := showMoney(r.Freely)
+		text = say(lang, "pay.room.approval", "free", free, "most", most)
+	}
+	if r.From == nil {
+		return text
+	}
+	from, _ := showMoney(r.From)
+	return say(lang, "pay.room.from", "limits", text, "from", from)
 }
 
 func (v *visit) roomWithin(limits *types.PayoutLimits) *room {

@@ -92,21 +92,7 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"reason": func(code, label string) string {
 			return reasonLabel(lang, code, label)
 		},
-		"roomHelp": func(r *room) string {
-			switch {
-			case r.Most == nil:
-				return ""
-			case r.Freely != nil && strings.Trim(r.Freely.Amount, "0.") == "":
-				most, _ := showMoney(r.Most)
-				return say(lang, "pay.room.approval.only", "most", most)
-			case r.Freely != nil && r.Freely.Amount != r.Most.Amount:
-				free, _ := showMoney(r.Freely) // amounts of ours
-				most, _ := showMoney(r.Most)
-				return say(lang, "pay.room.approval", "free", free, "most", most)
-			}
-			most, _ := showMoney(r.Most)
-			return say(lang, "pay.room.most", "most", most)
-		},
+		"roomHelp": func(r *room) string { return r.help(lang) },
 		"states": func() []string {
 			return slices.Concat(stateGroups[1].states, stateGroups[2].states, stateGroups[3].states, stateGroups[4].states)
 		},

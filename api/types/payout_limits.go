@@ -30,8 +30,9 @@ type AllowanceLimits struct {
 
 // AmountRange is how large a payout request can be, according to dry runs of it.
 type AmountRange struct {
-	WithoutApproval Money `json:"without_approval" doc:"Largest amount that needs no approval; 0 if every amount needs one"`
-	Maximum         Money `json:"maximum" doc:"Largest amount that is accepted"`
+	WithoutApproval Money  `json:"without_approval" doc:"Largest amount that needs no approval; 0 if every amount needs one"`
+	Maximum         Money  `json:"maximum" doc:"Largest amount that is accepted"`
+	From            *Money `json:"from,omitempty" doc:"Amount from which these figures hold, if a smaller follow-up may be refused or need approval"`
 }
 
 // AmountLimit is one limit on the amount of a payout.

@@ -698,6 +698,9 @@ components:
     AmountRange:
       additionalProperties: false
       properties:
+        from:
+          $ref: "#/components/schemas/Money"
+          description: Amount from which these figures hold, if a smaller follow-up may be refused or need approval
         maximum:
           $ref: "#/components/schemas/Money"
           description: Largest amount that is accepted

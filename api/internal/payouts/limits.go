@@ -107,7 +107,11 @@ func rangeBody(r payout.Range) *types.AmountRange {
 	if r.Maximum.Minor == 0 {
 		return nil
 	}
-	return &types.AmountRange{WithoutApproval: *route.WireMoney(r.WithoutApproval), Maximum: *route.WireMoney(r.Maximum)}
+	wire := &types.AmountRange{WithoutApproval: *route.WireMoney(r.WithoutApproval), Maximum: *route.WireMoney(r.Maximum)}
+	if r.From != nil {
+		wire.From = route.WireMoney(*r.From)
+	}
+	return wire
 }
 
 // rangeOf returns how large a request could be.

@@ -87,11 +87,7 @@ func (t trial) limitsFor(reason string) Limits {
 			t.confirm(c.Earlier)
 		}
 	}
-	usual := t.least()
-	if disputed := t.m.Payouts[t.terms.Earlier]; disputed != nil {
-		usual = disputed.Money.Minor // a smaller follow-up is counted beside that payout, and not in its place
-	}
-	l.Range = t.search(usual)
+	l.Range = t.search(t.least())
 	if l.Maximum.Minor == 0 {
 		l.Obstacles = t.decide(t.least()).obstacles
 	}

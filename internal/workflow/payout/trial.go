@@ -10,6 +10,8 @@ import (
 // unit more. It is 0 if there is no such amount.
 type Range struct {
 	WithoutApproval, Maximum domain.Money
+	// From is the amount from which the figures hold, or nil if they hold for the smallest too.
+	From *domain.Money
 }
 
 // trial decides one request at many amounts. It knows no limit itself, so it cannot disagree with the rules.
@@ -46,13 +48,33 @@ func (t trial) least() int64 {
 // search starts from the usual amount if that passes, and otherwise from the smallest.
 func (t trial) search(usual int64) Range {
 	starts := []int64{usual, t.least()}
+	disputed := t.m.Payouts[t.terms.Earlier]
+	if disputed != nil { // a smaller follow-up is counted beside that payout, and not in its place
+		starts = slices.Insert(starts, 0, disputed.Money.Minor)
+	}
 	maximum := largest(starts, t.m.Wallet.Available, func(minor int64) bool { return t.decide(minor).accepted })
 	free := largest(starts, maximum, func(minor int64) bool {
 		v := t.decide(minor)
 		return v.accepted && !v.needsApproval
 	})
 	currency := t.terms.Money.Currency
-	return Range{WithoutApproval: domain.Money{Minor: free, Currency: currency}, Maximum: domain.Money{Minor: maximum, Currency: currency}}
+	found := Range{WithoutApproval: domain.Money{Minor: free, Currency: currency}, Maximum: domain.Money{Minor: maximum, Currency: currency}}
+	if disputed != nil && t.smallerFaresWorse(disputed.Money.Minor) {
+		found.From = new(disputed.Money)
+	}
+	return found
+}
+
+// smallerFaresWorse reports whether one minor unit less than an amount is refused or needs an approval,
+// although the amount itself does not.
+func (t trial) smallerFaresWorse(minor int64) bool {
+	whole := t.decide(minor)
+	if !whole.accepted || minor <= t.least() {
+		return false
+	}
+	smaller := t.decide(minor - 1)
+	needsMore := smaller.needsApproval && !whole.needsApproval
+	return !smaller.accepted || needsMore
 }
 
 // largest bisects between the first start that passes and a ceiling above which nothing does. It
