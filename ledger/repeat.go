@@ -81,10 +81,15 @@ func (l *Ledger) sameAsThen(ctx context.Context, t *task, events []domain.Event,
 		return same, err
 	}
 	if t.again != nil {
-		if old, ok := t.again.Remake(events); ok {
-			return is(domain.AsWritten(old, events))
+		old, ok := t.again.Remake(events)
+		if !ok {
+			return false, nil
 		}
-		return false, nil
+		made, err := st.fingerprint(&Request{Actor: t.meta.Actor, Command: old, Said: t.said})
+		if made == fingerprint || err != nil {
+			return err == nil, err
+		}
+		return is(domain.AsWritten(old, events))
 	}
 	old, ok := domain.AsAnswered(written, events)
 	if !ok {

@@ -41,8 +41,8 @@ type Request struct {
 	// up, and all of it must come again.
 	Said *string
 	// Again makes Command anew as it was when it led to answer, with what was looked up
-	// then: it is asked when the key was answered before there was Said. nil: as
-	// domain.AsAnswered does.
+	// then. It is asked when the fingerprints differ, for example because the key was answered
+	// before there was Said. nil: as domain.AsAnswered does.
 	Again Remaker
 	// BindKey stores the answer even if there is nothing to do, as a domain.NothingChanged event
 	// that the receipt does not list. Without it such a command leaves its key unused, and is

@@ -34,7 +34,7 @@ func (s *Handlers) Prepare(ctx context.Context, c *route.Call, key string, q *ty
 func (s *Handlers) prepare(ctx context.Context, c *route.Call, key string, asked payout.Request) ledger.Request {
 	prepared := s.Preparer.Prepare(ctx, asked)
 	r := c.Request(key, prepared.Command)
-	r.Said, r.Veto = prepared.Said, requestProblem("body.", prepared.Veto)
+	r.Said, r.Again, r.Veto = prepared.Said, prepared.Again, requestProblem("body.", prepared.Veto)
 	return r
 }
 

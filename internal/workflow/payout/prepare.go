@@ -51,6 +51,7 @@ type Prepared struct {
 	Command domain.RequestPayout
 	Said    *string
 	Veto    error
+	Again   ledger.Remaker
 }
 
 // FieldError is a validation error in one field of a request.
@@ -92,10 +93,32 @@ func (p *Preparer) Prepare(ctx context.Context, r Request) Prepared {
 	if command.OrderNo != s.askedOrderNo {
 		command.AskedOrderNo = s.askedOrderNo
 	}
+	prepared := Prepared{Command: command, Said: said, Veto: veto}
 	if name := article.Name(r.Article); name != "" { // it is part of the fingerprint, so a veto must not skip it
-		command.Article = article.Tag(command.OrderNo, name)
+		prepared.Command.Article = article.Tag(command.OrderNo, name)
+		prepared.Again = articleRequest{command, name}
 	}
-	return Prepared{Command: command, Said: said, Veto: veto}
+	return prepared
+}
+
+// articleRequest is a request for one article. Its tag depends on the number under which the order is
+// found, which may be another by the time of a retry.
+type articleRequest struct {
+	command domain.RequestPayout
+	name    string
+}
+
+// Remake tags the article under the number that the first attempt recorded.
+func (a articleRequest) Remake(events []domain.Event) (domain.Command, bool) {
+	for _, e := range events {
+		switch e := e.(type) {
+		case domain.PayoutRequested:
+			a.command.Article = article.Tag(e.OrderNo, a.name)
+		case domain.PayoutRefused:
+			a.command.Article = article.Tag(e.OrderNo, a.name)
+		}
+	}
+	return a.command, a.command.Article != 0
 }
 
 // begin drops masked names, which would make many buyers one customer.

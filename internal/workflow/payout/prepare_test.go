@@ -96,3 +96,31 @@ func TestRetryMayNameAnAccountThatCanNoLongerBeReused(t *testing.T) {
 		t.Errorf("a new request got %v, want payee_of to be rejected", err)
 	}
 }
+
+func TestRetryWithAnArticleOutlastsItsOrdersNumber(t *testing.T) {
+	t.Parallel()
+	w, ctx := openShop(t), t.Context()
+	platform, amy := w.As(apitest.Platform).Merchant("m1"), w.As(apitest.Agent).Merchant("m1")
+	facts := types.OrderFacts{State: "completed", Customer: "lily", Payee: account, Total: apitest.CNY("300.00")}
+	part := types.OrderPut{OrderNo: "r1", OrderFacts: facts}
+	part.Item = "Tea"
+	_, err := platform.PutOrders(ctx, []types.OrderPut{part})
+	check(t, err)
+	q := types.PayoutRequest{OrderNo: "r1", Reason: "quality", Money: apitest.CNY("5.00"), Article: "Tea"}
+	first, err := amy.RequestPayout(ctx, q, client.WithKey("tea"))
+	check(t, err)
+
+	whole := types.OrderPut{OrderNo: "main", OrderFacts: facts}
+	whole.OtherNumbers = &[]string{"r1"}
+	_, err = platform.PutOrders(ctx, []types.OrderPut{whole})
+	check(t, err)
+	again, err := amy.RequestPayout(ctx, q, client.WithKey("tea"))
+	if err != nil || !again.Replayed || again.Value.PayoutNo != first.Value.PayoutNo {
+		t.Errorf("the retry got %+v, %v", again, err)
+	}
+	q.Article = "Cups"
+	_, err = amy.RequestPayout(ctx, q, client.WithKey("tea"))
+	if p, _ := errors.AsType[*types.Problem](err); p == nil || p.Code != "IDEMPOTENCY_KEY_REUSED" {
+		t.Errorf("another article under that key got %v", err)
+	}
+}
