@@ -82,7 +82,7 @@ func TestMoneyThatDidNotReachTheCustomer(t *testing.T) {
 		"a stranger keeps it":                    {DisputeWrongPayee, ResolveDispute{}, true, stranger},
 		"the provider repays":                    {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, true, "yes"},
 		"the provider repays, whatever the case": {DisputeOther, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, true, "yes"},
-		"the provider repays some":               {DisputeNotReceived, ResolveDispute{Recovered: yuan(4), RepaidBy: "provider"}, false, paid},
+		"the provider repays some":               {DisputeNotReceived, ResolveDispute{Recovered: yuan(4), RepaidBy: "provider"}, true, "ask REPLACEMENT_AT_RISK/paid_back:A"},
 		"staff make it good":                     {DisputeOther, ResolveDispute{Recovered: yuan(10), RepaidBy: "staff"}, false, paid},
 		"staff make good what never arrived":     {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "staff"}, true, "ask REPLACEMENT_AT_RISK/misdirected:A"},
 		"the customer repays":                    {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: "customer"}, false, "ask REPLACEMENT_AT_RISK/closed:A"},
