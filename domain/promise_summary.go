@@ -17,7 +17,7 @@ type PromisePayout struct {
 	Money  Money     `json:"money"`
 	Result Result    `json:"result"`
 	PaidAt time.Time `json:"paid_at,omitzero"` // if its result is received or disputed
-	Repaid Money     `json:"repaid,omitzero"`  // likewise: how much of it was paid back
+	Repaid Money     `json:"repaid,omitzero"`  // likewise, or if only a part was credited: how much came back
 }
 
 // Result is what became of a payout's money.
@@ -46,7 +46,8 @@ func (pr Promise) Summary(now time.Time) PromiseSummary {
 		if p.Reached() {
 			summary.PaidAt = p.ClosedAt.UTC()
 		}
-		if p.Reached() && p.Repaid > 0 {
+		partlyBack := summary.Result == ResultCredited && p.Repaid < p.Money.Minor
+		if p.Repaid > 0 && (p.Reached() || partlyBack) {
 			summary.Repaid = Money{p.Repaid, p.Money.Currency}
 		}
 		if p.isReceived() {

@@ -132,9 +132,12 @@ func (s *settlement) questionRepayment(p *Payout) {
 }
 
 // questionRemainder lists the customer of a transfer that came back only in part. The rest is usually the
-// provider's fee, and not with the customer.
+// provider's fee, and not with the customer. Beside a second payment it counts as received, so that their
+// break opens or stays open.
 func (s *settlement) questionRemainder(p *Payout) {
-	if p.isHeld() && p.Repaid > 0 && !p.Backfilled {
+	isOut := func(other *Payout) bool { return other.isHeld() || other.atRail() }
+	paidTwice := len(s.breaks[p.No]) > 0 || s.after.PromiseOf(p).without(p).has(isOut)
+	if p.isHeld() && p.Repaid > 0 && !paidTwice && !p.Backfilled {
 		s.record(DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryCredited})
 	}
 }

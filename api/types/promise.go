@@ -17,5 +17,5 @@ type PromisePayout struct {
 	Money    Money      `json:"money"`
 	Result   string     `json:"result" enum:"waiting,sent,received,disputed,misdirected,in_doubt,credited,returned,failed,not_sent" doc:"What became of the money. credited: it came back, perhaps from the customer. not_sent: the payout was cancelled or rejected, or it expired"`
 	PaidAt   *time.Time `json:"paid_at,omitempty" doc:"Present if the result is received or disputed"`
-	Repaid   *Money     `json:"repaid,omitempty" doc:"How much of a received or disputed payout was paid back"`
+	Repaid   *Money     `json:"repaid,omitempty" doc:"How much of a received, disputed or partly credited payout was paid back"`
 }

@@ -9383,7 +9383,7 @@ components:
           type: string
         repaid:
           $ref: "#/components/schemas/Money"
-          description: How much of a received or disputed payout was paid back
+          description: How much of a received, disputed or partly credited payout was paid back
         result:
           description: "What became of the money. credited: it came back, perhaps from the customer. not_sent: the payout was cancelled or rejected, or it expired"
           enum:

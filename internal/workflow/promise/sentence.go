@@ -40,6 +40,9 @@ func Sentence(p types.Promise, w Wording) string {
 			continue
 		}
 		key, money := "promise.payout."+payout.Result, w.money(&payout.Money)
+		if has(domain.ResultCredited)(payout) && payout.Repaid != nil {
+			key += ".part"
+		}
 		switch {
 		case len(p.Payouts) == 1:
 		case has(domain.ResultReceived)(payout):

@@ -45,6 +45,7 @@ func TestSentences(t *testing.T) {
 		of(domain.StandingUnpaid, 0, failed, payout(domain.ResultMisdirected, 30, 0)),
 		of(domain.StandingUnpaid, 0, payout(domain.ResultInDoubt, 30, 0)),
 		of(domain.StandingUnpaid, 0, payout(domain.ResultCredited, 30, 0)),
+		of(domain.StandingUnpaid, 0, payout(domain.ResultCredited, 30, 29)),
 	} {
 		fmt.Fprintln(&got, Sentence(Wire(summary), Wording{}))
 		for _, lang := range explain.Langs() {
