@@ -268,6 +268,7 @@ func (d *model) duplicates(t PayoutTerms, at time.Time, fail func(Rule, string))
 		return
 	}
 	var sameOrder, sameAmount string
+	var customers []string // the customer's recent payouts
 	latest := 0
 	for _, p := range d.payouts {
 		switch p.state {
@@ -278,17 +279,25 @@ func (d *model) duplicates(t PayoutTerms, at time.Time, fail func(Rule, string))
 			sameOrder, latest = p.no, p.listed
 		}
 		recent := at.Sub(p.at) < time.Duration(d.policy.DuplicateMinutes)*time.Minute
-		if t.Customer != nil && p.customer == t.Customer.Pseudonym && p.minor == t.Money.Minor && recent {
+		if t.Customer == nil || p.customer != t.Customer.Pseudonym || !recent {
+			continue
+		}
+		customers = append(customers, p.no)
+		if p.minor == t.Money.Minor {
 			sameAmount = p.no
 		}
 	}
-	if t.Earlier != "" && (t.Earlier == sameOrder || t.Earlier == sameAmount) {
+	newer := sameOrder
+	if slices.Index(customers, sameAmount) > slices.Index(customers, sameOrder) {
+		newer = sameAmount
+	}
+	if t.Earlier != "" && t.Earlier == newer { // whoever names the newer one has seen both
 		return
 	}
-	if sameOrder != "" {
+	if sameOrder != "" && sameOrder != t.Earlier {
 		fail(RuleDuplicateSuspected, "order_and_reason")
 	}
-	if sameAmount != "" && sameAmount != sameOrder {
+	if sameAmount != "" && sameAmount != sameOrder && sameAmount != t.Earlier {
 		fail(RuleDuplicateSuspected, "customer_and_amount")
 	}
 }
