@@ -76,9 +76,11 @@ type reply struct {
 	}
 	Verdict string
 	Payout  struct {
-		No     string `json:"payout_no"`
-		Status string
+		No       string `json:"payout_no"`
+		Status   string
+		Standing string
 	}
+	Next     string
 	Refusals []struct{ Code, Limit string }
 
 	isError bool

@@ -38,6 +38,7 @@ type order struct {
 type payout struct {
 	PayoutNo string `json:"payout_no"`
 	Status   string `json:"status" jsonschema:"WAITING_FOR_PERSON, WAITING_FOR_CUSTOMER, SENDING, PAID, REJECTED, CANCELLED, EXPIRED, FAILED or RETURNED"`
+	Standing string `json:"standing" jsonschema:"Whether the customer has this compensation, by this payout or by one in its place: paid, paid_twice, under_way, unpaid or closed. A PAID payout may not have reached them"`
 	Amount   string `json:"amount"`
 	Currency string `json:"currency"`
 	Reason   string `json:"reason"`
@@ -63,9 +64,15 @@ func orderOf(facts *domain.OrderFacts, used *domain.Order, policy *domain.Policy
 	}
 }
 
-func payoutOf(p *domain.Payout) payout {
-	status, _ := progress(p)
-	return payout{PayoutNo: p.No, Status: status, Amount: p.Money.Amount(), Currency: string(p.Money.Currency), Reason: p.Reason}
+// payoutOf describes a payout, and says what to do about it. Its promise must be in memory.
+func payoutOf(m *domain.Merchant, p *domain.Payout, now time.Time) (described payout, next string) {
+	promise := m.PromiseOf(p)
+	standing := promise.Standing(now)
+	status, next := string(p.State), afterEnd(standing, promise.Current() == p)
+	if p.IsOpen() {
+		status, next = progress(p)
+	}
+	return payout{PayoutNo: p.No, Status: status, Standing: string(standing), Amount: p.Money.Amount(), Currency: string(p.Money.Currency), Reason: p.Reason}, next
 }
 
 const handOver = "Hand the case to a person."
@@ -77,12 +84,22 @@ func progress(p *domain.Payout) (status, next string) {
 		return "WAITING_FOR_PERSON", "Tell the customer that a colleague will review the payout. Do not promise it or request it again."
 	case p.AwaitsClaim() || p.Confirming:
 		return "WAITING_FOR_CUSTOMER", "Tell the customer that the shop will send them a link to collect the money. You cannot see that link."
-	case p.IsOpen():
-		return "SENDING", "Tell the customer that the payout is being processed. Call payout_status later, and do not request it again."
-	case p.State == domain.Paid:
-		return string(p.State), "Tell the customer that the money was sent."
 	}
-	return string(p.State), "The customer does not have this money. Do not request it again. " + handOver
+	return "SENDING", "Tell the customer that the payout is being processed. Call payout_status later, and do not request it again."
+}
+
+// afterEnd says what to do about a payout that has ended. It is current if no other takes its place.
+func afterEnd(standing domain.Standing, isCurrent bool) string {
+	paid := standing == domain.StandingPaid || standing == domain.StandingPaidTwice
+	switch {
+	case paid && isCurrent:
+		return "Tell the customer that the money was sent."
+	case paid:
+		return "Another payout has paid the customer in its place; show_order lists it. Do not request it again."
+	case standing == domain.StandingUnderWay:
+		return "Tell the customer that a colleague is dealing with it. Do not promise the money or request it again."
+	}
+	return "Do not tell the customer that they were paid, and do not request it again. " + handOver
 }
 
 const withinLimit = "If the limit is an amount, you may request up to limit minus used. Do not split the payout. Otherwise hand the case to a person."

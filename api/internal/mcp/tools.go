@@ -132,7 +132,8 @@ func (s *endpoint) showOrder(ctx context.Context, c *route.Call, in orderInput) 
 	err = s.Ledger.ViewPayouts(ctx, c.Merchant, earlier, func(m *domain.Merchant) {
 		for _, no := range earlier {
 			if p := m.Payouts[no]; p != nil {
-				out.Payouts = append(out.Payouts, payoutOf(p))
+				described, _ := payoutOf(m, p, s.Now())
+				out.Payouts = append(out.Payouts, described)
 			}
 		}
 	})
@@ -238,8 +239,8 @@ func (s *endpoint) payoutStatus(ctx context.Context, c *route.Call, in statusInp
 	no := strings.ToUpper(in.PayoutNo)
 	err = s.Ledger.ViewPayouts(ctx, c.Merchant, []string{no}, func(m *domain.Merchant) {
 		if p := m.Payouts[no]; p != nil && p.By == c.Actor && slices.Contains(customer, p.Customer.Pseudonym) {
-			out.Payout = new(payoutOf(p))
-			_, out.Next = progress(p)
+			described, next := payoutOf(m, p, s.Now())
+			out.Payout, out.Next = &described, next
 		}
 	})
 	if err == nil && out.Payout == nil {

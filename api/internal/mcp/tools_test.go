@@ -235,3 +235,25 @@ func TestReplacementInTheSameTicket(t *testing.T) {
 		t.Errorf("%s replaces %q and its retry is %s; want it to replace %s", second, record.Replaces, again, first)
 	}
 }
+
+func TestStatusFollowsThePromise(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "50.00")
+	first := s.call("request_payout", request("o1", "8")).Payout.No
+	expect := func(standing, next string) {
+		t.Helper()
+		got := s.call("payout_status", args{"customer": "buyer-o1", "payout_no": first})
+		if got.Payout.Standing != standing || !strings.Contains(got.Next, next) {
+			t.Errorf("got %s, want %s and %q", got.text, standing, next)
+		}
+	}
+	s.book()
+	expect("paid", "the money was sent")
+
+	back := domain.RecordRecovery{Payout: first, Money: domain.Money{Minor: 800, Currency: "CNY"}, RepaidBy: "provider"}
+	s.must(s.options.Ledger.Do(t.Context(), ledger.Request{Merchant: "m1", Key: "back", Actor: domain.Actor{Role: domain.RolePlatform}, Command: back}))
+	expect("unpaid", "Hand the case to a person")
+
+	s.call("request_payout", request("o1", "8", "replaces", first))
+	expect("under_way", "a colleague is dealing with it")
+}
