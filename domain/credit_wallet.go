@@ -149,6 +149,6 @@ func (e WalletDebited) apply(m *Merchant, meta Meta) {
 	m.book(bookedDebit, e.Reference, e.Money.Minor)
 	if p := m.findPayout(e.Payout); p != nil {
 		p.ChangedAt = meta.EffectiveAt
-		m.noteRecoveryLowered(p, e.Money.Minor)
+		m.noteRepaymentLowered(p, e.Reference, e.Money.Minor)
 	}
 }

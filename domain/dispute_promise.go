@@ -77,14 +77,15 @@ func (m *Merchant) deliveryAfter(p *Payout, k *Case, e *DisputeResolved) Deliver
 		return p.Delivery
 	}
 	allBack := e.Recovered != nil && p.Recovered+e.Recovered.Minor == p.Money.Minor
+	fromProvider := p.repaidBy(repaidByProvider)
 	switch {
-	case e.RepaidBy == SideCustomer && p.Delivery == DeliveryCredited:
+	case e.RepaidBy == SideCustomer && p.Delivery == DeliveryCredited && fromProvider == 0:
 		return ""
 	case e.RepaidBy == SideCustomer, p.Delivery == DeliveryMisdirected:
 		return p.Delivery
 	case e.findsStranger(k):
 		return DeliveryMisdirected
-	case allBack && e.RepaidBy == repaidByProvider:
+	case allBack && e.RepaidBy == repaidByProvider && fromProvider == p.Recovered:
 		return DeliverySentBack
 	case k.aboutArrival() && (allBack || m.madeUpFor(p, k, e)):
 		return DeliveryMisdirected
@@ -125,40 +126,9 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 		p.Closing = ""
 	}
 	if e.Recovered != nil {
-		m.noteRecovered(p, e.Recovered.Minor, e.RepaidBy)
+		m.noteRepayment(p, Repayment{Dispute: e.Dispute, By: e.RepaidBy, Minor: e.Recovered.Minor})
 	}
 	if e.StillUnpaid || p.Closing == closedByRepayment {
 		m.noteUnpaid(p, *e, at)
-	}
-}
-
-// noteRecovered folds money that was paid back. What staff make good stays with the customer.
-func (m *Merchant) noteRecovered(p *Payout, minor int64, by string) {
-	p.Recovered += minor
-	m.uncompensate(p, minor)
-	if by == repaidByStaff {
-		return
-	}
-	p.Repaid += minor
-	m.notePlainlyPaid(p)
-	mayHavePaid := func(other *Payout) bool {
-		return other.MayStillBePaid() || other.State == Paid || other.State == Returned
-	}
-	if p.isRepaid() && !p.isClosed() && !m.PromiseOf(p).without(p).has(mayHavePaid) {
-		p.Closing = closedByRepayment
-	}
-}
-
-// noteRecoveryLowered folds the correction of a recovery.
-func (m *Merchant) noteRecoveryLowered(p *Payout, minor int64) {
-	p.Recovered -= minor
-	m.uncompensate(p, -minor)
-	p.Repaid = min(p.Repaid, p.Recovered)
-	m.notePlainlyPaid(p)
-	if p.Closing == closedByRepayment {
-		p.Closing = ""
-	}
-	if p.Delivery == DeliverySentBack || p.Delivery == DeliveryCredited { // both rest on all of it having come back
-		m.noteDelivery(p, "")
 	}
 }

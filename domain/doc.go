@@ -42,7 +42,7 @@
 //   - Orders: order*.go, allowance.go, observe_refund.go.
 //   - Providers: submit_payout.go, attempts.go, record_outcome.go, record_returned.go, duplicates.go.
 //   - Statements and breaks: import_statement.go, reconcile*.go, breaks.go, close_break.go.
-//   - Disputes: dispute*.go, record_recovery.go.
+//   - Disputes: dispute*.go, record_recovery.go, repayment.go.
 //   - The wallet and money: wallet.go, booking.go, arrears.go, money.go.
 //   - Policies: policy*.go.
 //   - Restores: recovery.go, lost_*.go, epoch.go.

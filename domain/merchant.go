@@ -225,6 +225,8 @@ type Payout struct {
 	Unconfirmed bool `json:",omitempty"`
 	// Transfers are its duplicate payments and its returns.
 	Transfers *[]Transfer `json:",omitempty"`
+	// Repayments say who sent the amount that is Recovered.
+	Repayments *[]Repayment `json:",omitempty"`
 	// Differences are the entries that were booked under the IDs of its breaks.
 	Differences *[]Difference `json:",omitempty"`
 	// Breaks counts those that were opened about it; Said is what lines and reports
@@ -262,7 +264,6 @@ type Payout struct {
 	// DoubtedBy is set while a case about its arrival is open: SideMerchant if nobody else has complained,
 	// or else SideCustomer.
 	DoubtedBy string  `json:",omitempty"`
-	Repaid    int64   `json:",omitempty"` // the part of Recovered that did not come from staff
 	Closing   Closing `json:",omitempty"` // "" unless a closing of its promise names it, and is not lifted
 
 	// UnpaidAt is from when its customer counts as unpaid, or zero: see IsUnpaid.

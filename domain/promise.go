@@ -75,7 +75,7 @@ func (p *Payout) doubt() string {
 
 // isHeld reports whether the customer has money of the payout, as far as anything is proved. An open
 // case proves nothing.
-func (p *Payout) isHeld() bool { return p.Reached() && p.Repaid < p.Money.Minor }
+func (p *Payout) isHeld() bool { return p.Reached() && p.repaid() < p.Money.Minor }
 
 // isRepaid reports whether the customer had the payout's money, and has paid all of it back.
 func (p *Payout) isRepaid() bool { return p.Reached() && !p.isHeld() }

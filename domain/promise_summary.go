@@ -46,12 +46,14 @@ func (pr Promise) Summary(now time.Time) PromiseSummary {
 		if p.Reached() {
 			summary.PaidAt = p.ClosedAt.UTC()
 		}
-		partlyBack := summary.Result == ResultCredited && p.Repaid < p.Money.Minor
-		if p.Repaid > 0 && (p.Reached() || partlyBack) {
-			summary.Repaid = Money{p.Repaid, p.Money.Currency}
+		repaid := p.repaid()
+		partlyBack := summary.Result == ResultCredited && repaid < p.Money.Minor
+		mayHaveArrived := p.Reached() || partlyBack
+		if repaid > 0 && mayHaveArrived {
+			summary.Repaid = Money{repaid, p.Money.Currency}
 		}
 		if p.isReceived() {
-			s.Received.Minor += p.Money.Minor - p.Repaid
+			s.Received.Minor += p.Money.Minor - repaid
 		}
 		s.Payouts = append(s.Payouts, summary)
 	}

@@ -40,3 +40,51 @@ func TestPartialRepaymentHidesNoSecondPayment(t *testing.T) {
 	w.do(DebitWallet{Money: *yuan(9), Reference: DisputeID(a, 1)}, byPlatform)
 	expect(t, "break after the correction", w.m.breakBetween(a, b) != "", true)
 }
+
+func TestRepaymentsOfSeveralSenders(t *testing.T) {
+	const provider, customer, staff = repaidByProvider, SideCustomer, repaidByStaff
+	const unclear = "ask REPLACEMENT_AT_RISK/paid_back:A"
+	for _, c := range []struct{ first, second, answer string }{
+		{staff, provider, unclear},
+		{customer, provider, unclear},
+		{provider, customer, unclear},
+		{provider, staff, unclear},
+		{provider, provider, "yes"},
+	} {
+		t.Run(c.first+" then "+c.second, func(t *testing.T) {
+			w := newChainWorld(t, Policy{})
+			a := w.payoutIn("paid")
+			w.do(RecordRecovery{Payout: a, Money: *yuan(9), RepaidBy: c.first}, byPlatform)
+			w.do(RecordRecovery{Payout: a, Money: *yuan(1), RepaidBy: c.second}, byPlatform)
+			expect(t, "standing", w.standing(a), StandingUnpaid)
+			w.wantAnswer(c.answer, []string{a}, replacing(a))
+		})
+	}
+}
+
+func TestCorrectionLowersTheRepaymentOfItsCase(t *testing.T) {
+	for _, c := range []struct {
+		first, second string
+		corrected     int   // the case
+		lowered       int64 // of 3 and 4
+		standing      Standing
+		repaid        int64
+	}{
+		{SideCustomer, repaidByProvider, 2, 4, StandingPaid, 3},
+		{SideCustomer, repaidByProvider, 1, 3, StandingUnpaid, 4},
+		{SideCustomer, repaidByProvider, 2, 5, StandingPaid, 2},
+		{SideCustomer, repaidByProvider, 1, 5, StandingUnpaid, 2},
+		{SideCustomer, repaidByStaff, 1, 2, StandingPaid, 1},
+		{repaidByStaff, repaidByProvider, 1, 3, StandingUnpaid, 4},
+	} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("paid")
+		w.do(RecordRecovery{Payout: a, Money: *yuan(3), RepaidBy: c.first}, byPlatform)
+		w.do(RecordRecovery{Payout: a, Money: *yuan(4), RepaidBy: c.second}, byPlatform)
+		w.do(DebitWallet{Money: *yuan(c.lowered), Reference: DisputeID(a, c.corrected)}, byPlatform)
+		summary := w.m.PromiseOf(w.m.Payouts[a]).Summary(w.now)
+		if summary.Standing != c.standing || summary.Payouts[0].Repaid != *yuan(c.repaid) {
+			t.Errorf("%+v: got %+v", c, summary)
+		}
+	}
+}

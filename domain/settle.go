@@ -137,7 +137,7 @@ func (s *settlement) questionRepayment(p *Payout) {
 func (s *settlement) questionRemainder(p *Payout) {
 	isOut := func(other *Payout) bool { return other.isHeld() || other.atRail() }
 	paidTwice := len(s.breaks[p.No]) > 0 || s.after.PromiseOf(p).without(p).has(isOut)
-	if p.isHeld() && p.Repaid > 0 && !paidTwice && !p.Backfilled {
+	if p.isHeld() && p.repaidBy(repaidByProvider) > 0 && !paidTwice && !p.Backfilled {
 		s.record(DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryCredited})
 	}
 }

@@ -189,8 +189,8 @@ func (p *paper) uphold(e domain.DisputeResolved, madeUp bool) {
 	switch {
 	case p.state != domain.Paid, p.isImported(), p.misdirected:
 	case byCustomer:
-		p.credited = false
-	case !stranger && allBack && e.RepaidBy == "provider":
+		p.credited = p.credited && p.fromProvider > 0
+	case !stranger && allBack && e.RepaidBy == "provider" && p.fromProvider == p.recovered:
 		p.sentBack, p.credited = true, false
 	case stranger, p.dispute.isAboutArrival() && compensated:
 		p.misdirected, p.credited = true, false
@@ -206,8 +206,11 @@ func (p *paper) recover(minor int64, by string) {
 		return
 	}
 	p.repaid += minor
+	if by == "provider" {
+		p.fromProvider += minor
+	}
 	another := p.promise.without(p).has(func(q *paper) bool { return q.counts() && !q.isWaiting() })
-	if p.reached() && !p.isHeld() && !another && !p.closed {
+	if p.reached() && !p.isHeld() && p.fromProvider == 0 && !another && !p.closed {
 		p.closed, p.declined = true, true
 	}
 }

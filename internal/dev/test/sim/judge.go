@@ -91,15 +91,16 @@ type paper struct {
 	submittedAt time.Time
 	reminders   []domain.PayoutReminded // since its last submission
 
-	began    int     // how many payouts were requested before it
-	wasPaid  int     // how many had been requested when it was first paid; 0 if it never was
-	promise  promise // with itself
-	chain    promise // those of them that replace one another
-	follows  *paper  // the disputed payout that it, or one that it replaces, follows up
-	unpaid   bool    // its customer is, or will be after a day at the provider
-	closed   bool    // a person decided not to pay its promise, or the customer paid it back
-	declined bool    // it is closed only because it was paid back
-	repaid   int64   // the part of recovered that the payee has lost
+	began        int     // how many payouts were requested before it
+	wasPaid      int     // how many had been requested when it was first paid; 0 if it never was
+	promise      promise // with itself
+	chain        promise // those of them that replace one another
+	follows      *paper  // the disputed payout that it, or one that it replaces, follows up
+	unpaid       bool    // its customer is, or will be after a day at the provider
+	closed       bool    // a person decided not to pay its promise, or the customer paid it back
+	declined     bool    // it is closed only because it was paid back
+	repaid       int64   // the part of recovered that the payee has lost
+	fromProvider int64   // the part of repaid that the provider sent
 
 	unconfirmed   bool     // it has ended, and its provider may pay it all the same
 	misdirected   bool     // it is paid, but not to its customer
