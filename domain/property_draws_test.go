@@ -123,7 +123,10 @@ func (g *generator) advance() (Command, Actor) {
 func (g *generator) resolve(p *Payout) (Command, Actor) {
 	c := ResolveDispute{Payout: p.No, Dispute: p.Dispute, Outcome: DisputeUpheld}
 	if left := p.Money.Minor - p.Recovered; left > 0 && rapid.Bool().Draw(g.t, "recovered?") {
-		c.Recovered = &Money{rapid.Int64Range(1, left).Draw(g.t, "recovered"), "CNY"}
+		recovered := Money{rapid.Int64Range(1, left).Draw(g.t, "recovered"), "CNY"}
+		if g.m.checkNotBooked(p, "recovered", recovered) == nil {
+			c.Recovered = &recovered
+		}
 	}
 	return c, byPlatform
 }

@@ -124,7 +124,7 @@ func (g *generator) give(c Command, by Actor) {
 	if _, ok := c.(ImportStatement); ok {
 		g.checkStatement(events, statement, known)
 	}
-	if _, ok := c.(RequestPayout); ok {
+	if _, ok := c.(RequestPayout); ok && !g.meetsPromise(events) {
 		g.checkAnswer(events, failing, confirm)
 	}
 	for _, e := range events {
@@ -138,6 +138,24 @@ func (g *generator) give(c Command, by Actor) {
 		return // a second approval accepts the larger excess; only its key tells it from a retry
 	}
 	g.again(c, by, name)
+}
+
+// meetsPromise reports whether the answer to a request rests on a promise with further payouts, or on
+// one in doubt. The model knows single payouts only; the exhaustive search and the simulation judge the rest.
+func (g *generator) meetsPromise(events []Event) bool {
+	for _, e := range events {
+		var t PayoutTerms
+		switch e := e.(type) {
+		case PayoutRequested:
+			t = e.PayoutTerms
+		case PayoutRefused:
+			t = e.PayoutTerms
+		default:
+			continue
+		}
+		return t.Replaces != "" || t.Uncounted != nil || t.InDoubt != nil
+	}
+	return false
 }
 
 // checkAnswer compares an answer with what the model expects.
