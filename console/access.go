@@ -10,7 +10,7 @@ const accessPath = "/access"
 
 // accessPage shows auditors who can act in which role, and who changed that.
 var accessPage = page{
-	name: "access", path: accessPath, settings: true, everywhere: true, needs: []string{"list-access-changes", "list-members"},
+	name: "access", path: accessPath, everywhere: true, needs: []string{"list-access-changes", "list-members"},
 	get: showAccess,
 }
 

@@ -54,7 +54,7 @@ func (v *visit) answer() {
 	}
 	refused := v.takeRefusal()
 	// The frame does without what it could not read, unless that decides whose figures the page shows.
-	if refused != nil && v.shopsUnknown && v.merchant.ID() == "" && !v.page.settings {
+	if refused != nil && v.shopsUnknown && v.merchant.ID() == "" && !v.page.isSetting() {
 		v.fail(refused)
 		return
 	}

@@ -21,7 +21,7 @@ const (
 
 // connectionsPage lists the ledger's providers by purpose.
 var connectionsPage = page{
-	name: "connections", path: connectionsPath, settings: true, needs: []string{"list-connections"},
+	name: "connections", path: connectionsPath, needs: []string{"list-connections"},
 	does: map[string]string{"rails add": connectionsPath, "sms add": connectionsPath, "notices add": connectionsPath},
 	get: func(v *visit) (any, error) {
 		all, err := v.api.Connections(v.Context())

@@ -7,7 +7,7 @@
 // # A new page
 //
 // A page NAME is a variable of type page in NAME.go, a template in templates/NAME.html, its
-// words in internal/format/texts, and a line in table (pages.go). The table makes the Settings page, the
+// words in internal/format/texts, and a line in table (pages.go). menu.go lists it. The table makes the
 // access check, the links in remedies, and the tests that try every page as every role, in
 // every language, on a phone and on a desk.
 //

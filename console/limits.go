@@ -17,7 +17,7 @@ import (
 // limitsPage shows a shop's people the policy that applies to them. An administrator gets the
 // policy's own page, which has the forms.
 var limitsPage = page{
-	name: "limits", path: "/limits", settings: true, needs: []string{"get-merchant-policy"},
+	name: "limits", path: "/limits", needs: []string{"get-merchant-policy"},
 	get: func(v *visit) (any, error) {
 		_, err := v.policy()
 		switch {

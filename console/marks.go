@@ -12,7 +12,7 @@ import (
 
 // marksPage lists the customers whose payouts all need approval, and marks and unmarks them.
 var marksPage = page{
-	name: "marks", path: "/marks", settings: true, needs: []string{"list-customer-marks", "set-customer-mark"},
+	name: "marks", path: "/marks", needs: []string{"list-customer-marks", "set-customer-mark"},
 	actions: []string{"mark", "unmark"},
 	get:     showMarks,
 	post:    func(v *visit) (any, error) { return v.orShow(showMarks)(v.setMark()) },

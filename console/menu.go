@@ -11,9 +11,46 @@ import (
 var (
 	mainMenu  = []string{"home", "todo", "platform", "pay", "orders", "records", "report", "wallet", "settings"}
 	agentMenu = []string{"pay", "records", "todo"}
-	// moneyPages share the wallet's menu entry and a row of tabs.
-	moneyPages = []string{"wallet", "finance"}
 )
+
+// phoneMenu has the pages that keep their tab on a phone, by priority. The others are listed under More.
+var phoneMenu = []string{"settings", "home", "todo", "pay", "records", "wallet", "orders", "report", "platform"}
+
+const phoneTabs = 5
+
+// section is pages about one subject. They share an entry in a menu, and a row of tabs.
+type section struct {
+	name  string
+	pages []string
+}
+
+var moneySection = section{"wallet", []string{"wallet", "finance"}}
+
+// settingsSections are the entries of the Settings page, with the texts settings.NAME and settings.NAME.about.
+var settingsSections = []section{
+	{"people", []string{"team", "people", "access"}},
+	{"limits", []string{"limits", "policies", "marks"}},
+	{"shops", []string{"service", "platform"}},
+	{"connections", []string{"connections", "notifications", "webhooks", "tokens"}},
+	{"health", []string{"health", "setup"}},
+	{"privacy", []string{"privacy"}},
+	{"account", []string{"account"}},
+}
+
+func (s section) has(p *page) bool { return slices.Contains(s.pages, p.name) }
+
+func (p *page) isSetting() bool {
+	return slices.ContainsFunc(settingsSections, func(s section) bool { return s.has(p) })
+}
+
+// pagesOf returns the pages of a section that the person may open. One shop has limits, and several have policies.
+func (v *visit) pagesOf(s section) []*page {
+	other := "limits"
+	if v.oneShop() {
+		other = "policies"
+	}
+	return slices.DeleteFunc(v.openPages(s.pages...), func(p *page) bool { return p.name == other && v.page.name != other })
+}
 
 const settingsPath = "/settings"
 
@@ -21,20 +58,22 @@ const settingsPath = "/settings"
 var settingsPage = page{
 	name: "settings", path: settingsPath, needs: []string{"get-caller"},
 	get: func(v *visit) (any, error) {
-		var all []entry
-		for i := range v.c.pages {
-			p := &v.c.pages[i]
-			duplicate := p.name == "policies" && v.oneShop() || p.name == "limits" && !v.oneShop()
-			if p.settings && v.open(p) && !duplicate {
-				e := entry{Name: p.name, Words: v.say(p.name + ".title"), Href: Root + p.path}
-				if about := "settings.about." + p.name; hasText(about) {
-					e.About = v.say(about)
-				}
-				all = append(all, e)
+		view := &settingsView{More: slices.DeleteFunc(v.menu(), func(e entry) bool { return !e.UnderMore })}
+		for _, s := range settingsSections {
+			pages := v.pagesOf(s)
+			if len(pages) == 0 {
+				continue
 			}
+			key := "settings." + s.name
+			view.Sections = append(view.Sections, entry{Name: pages[0].name, Words: v.say(key), About: v.say(key + ".about"), Href: Root + pages[0].path})
 		}
-		return all, nil
+		return view, nil
 	},
+}
+
+type settingsView struct {
+	More     []entry // of the menu, for a phone
+	Sections []entry
 }
 
 // entry is a page in the menu or on the Settings page.
@@ -45,6 +84,8 @@ type entry struct {
 	Href  string
 	Count int
 	Here  bool
+
+	UnderMore bool // a phone has no tab for it
 }
 
 // openPages are those of the named pages that the person may open.
@@ -77,10 +118,10 @@ func (v *visit) menuPages() []*page {
 func (c *Console) parent(p *page) (found *page) {
 	name := p.under
 	switch {
-	case p.settings:
+	case p.isSetting():
 		name = "settings"
-	case slices.Index(moneyPages, p.name) > 0:
-		name = moneyPages[0]
+	case moneySection.has(p) && p.name != moneySection.name:
+		name = moneySection.name
 	}
 	for i := range c.pages {
 		other := &c.pages[i]
@@ -99,8 +140,10 @@ func (v *visit) menu() (all []entry) {
 	for here != nil && !slices.ContainsFunc(pages, func(p *page) bool { return p.name == here.name }) {
 		here = v.c.parent(here)
 	}
+	tabs := phoneTabsOf(pages)
 	for _, p := range pages {
 		e := entry{Name: p.name, Words: v.say(p.name + ".title"), Href: Root + p.path, Here: here != nil && here.name == p.name}
+		e.UnderMore = !slices.Contains(tabs, p.name)
 		if p.name == "pay" && v.owner == nil {
 			e.Href = withMerchant(e.Href, v.ownShop)
 		}
@@ -122,13 +165,26 @@ func (v *visit) menu() (all []entry) {
 	return all
 }
 
-// sectionTabs link the pages about money to each other.
+// phoneTabsOf returns the names of those pages of a menu that have a tab on a phone.
+func phoneTabsOf(menu []*page) []string {
+	names := slices.DeleteFunc(slices.Clone(phoneMenu), func(name string) bool {
+		return !slices.ContainsFunc(menu, func(p *page) bool { return p.name == name })
+	})
+	return names[:min(len(names), phoneTabs)]
+}
+
+// sectionTabs link the pages of a section to each other.
 func (v *visit) sectionTabs() (tabs []choice) {
-	if !slices.Contains(moneyPages, v.page.name) {
-		return nil
+	for _, s := range append([]section{moneySection}, settingsSections...) {
+		if !s.has(v.page) {
+			continue
+		}
+		for _, p := range v.pagesOf(s) {
+			tabs = append(tabs, choice{v.say(p.name + ".title"), Root + p.path, p.name == v.page.name})
+		}
 	}
-	for _, p := range v.openPages(moneyPages...) {
-		tabs = append(tabs, choice{v.say(p.name + ".title"), Root + p.path, p.name == v.page.name})
+	if len(tabs) < 2 {
+		return nil
 	}
 	return tabs
 }

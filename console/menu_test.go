@@ -119,3 +119,30 @@ func TestMerchantIsInTheURL(t *testing.T) {
 		t.Errorf("a top-up for m2 leads to %s", saved.at)
 	}
 }
+
+func TestPhoneHasFiveTabsAndSettingsSevenEntries(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	s.addAdministrator()
+	s.must(s.As(s.sessions[0]).Merchant("m1").AssumeOwnership(t.Context()))
+	b := s.session(s.sessions[0])
+	document := readDocument(t, b.get(Root+settingsPath))
+	links := func(id string) (paths []string) {
+		for n := range document.find("id", id).Descendants() {
+			if n.Data == "a" && attribute(n.Parent, "class") != "desk" {
+				paths = append(paths, strings.TrimPrefix(attribute(n, "href"), Root+"/"))
+			}
+		}
+		return paths
+	}
+	for id, want := range map[string]string{
+		"menu":     "home todo pay records settings",
+		"more":     "orders report wallet",
+		"settings": "team limits service platform/connections platform/health account",
+	} {
+		if got := strings.Join(links(id), " "); got != want {
+			t.Errorf("%s links to %q, want %q", id, got, want)
+		}
+	}
+	b.get(Root+"/team").has(t, `href="/console/platform/people"`, `href="/console/access"`)
+}

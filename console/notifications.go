@@ -8,7 +8,7 @@ import (
 
 // notificationsPage lists the notification channels and tests them.
 var notificationsPage = page{
-	name: "notifications", path: "/platform/notifications", settings: true, needs: []string{"list-notification-channels"},
+	name: "notifications", path: "/platform/notifications", needs: []string{"list-notification-channels"},
 	actions: []string{"test"},
 	get:     func(v *visit) (any, error) { return showNotifications(v, &notificationsView{}) },
 	post: func(v *visit) (any, error) {

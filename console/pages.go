@@ -15,8 +15,6 @@ type page struct {
 	// needs are the operations of the API without which the page says nothing. Who may
 	// not use one has no menu entry for it, and is told what is missing.
 	needs []string
-	// settings lists it on the Settings page. menu.go has the menu itself.
-	settings bool
 	// everywhere makes it cover all merchants for a person who is bound to none.
 	everywhere bool
 	// byCurrency makes it cover all merchants of a currency, if the address names one and no merchant.
@@ -38,7 +36,7 @@ type page struct {
 	get, post func(*visit) (any, error)
 }
 
-// table is all pages, in the order of the Settings page.
+// table is all pages. menu.go says where each is listed.
 func table() []page {
 	return []page{
 		homePage,

@@ -44,9 +44,14 @@ func TestPages(t *testing.T) {
 		for _, lang := range explain.Langs() {
 			b.lang = string(lang)
 			menu := b.get("/console/settings").html
+			for _, link := range regexp.MustCompile(`<li><a href="([^"]+)"`).FindAllStringSubmatch(menu[strings.Index(menu, `id="settings"`):], -1) {
+				_, tabs, _ := strings.Cut(b.get(link[1]).html, `<nav class="section"`)
+				tabs, _, _ = strings.Cut(tabs, "</nav>")
+				menu += tabs
+			}
 			for _, p := range table() {
 				may := seenBy(role, &p)
-				if got := strings.Contains(menu, `href="/console`+p.path+`"`); got && !may || p.settings && may && !got && p.name != "policies" {
+				if got := strings.Contains(menu, `href="/console`+p.path+`"`); got && !may || p.isSetting() && may && !got && p.name != "policies" {
 					t.Errorf("%s: in the menu of %s: %t", p.path, role, got)
 				}
 				got := b.get("/console" + sample.Replace(p.path))

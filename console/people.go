@@ -16,7 +16,7 @@ const peoplePath = "/platform/people"
 
 // peoplePage lists every login, and invites owners and the platform's own staff.
 var peoplePage = page{
-	name: "people", path: peoplePath, settings: true, needs: []string{"list-all-members", "invite-platform-member"},
+	name: "people", path: peoplePath, needs: []string{"list-all-members", "invite-platform-member"},
 	does:    map[string]string{"user ls": peoplePath, "user invite": peoplePath},
 	actions: []string{"invite", "renew", "reset", "remove"},
 	get:     showPeople,

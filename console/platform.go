@@ -12,7 +12,7 @@ import (
 // platformPage is the merchants of a platform, found by a part of their name or by the state
 // of their service, and the form for a new one.
 var platformPage = page{
-	name: "platform", path: "/platform", settings: true, needs: []string{"list-merchants"},
+	name: "platform", path: "/platform", needs: []string{"list-merchants"},
 	does:    map[string]string{"merchant ls": "/platform", "merchant register": "/platform"},
 	actions: []string{"register"},
 	get:     showPlatform,

@@ -17,7 +17,7 @@ import (
 
 // policiesPage lists the policies that merchants are under, and takes new ones.
 var policiesPage = page{
-	name: "policies", path: "/platform/policies", settings: true, needs: []string{"list-policies"},
+	name: "policies", path: "/platform/policies", needs: []string{"list-policies"},
 	does:    map[string]string{"policy publish": "/platform/policies"},
 	actions: draftActions,
 	get:     func(v *visit) (any, error) { return showPolicies(v, nil) },

@@ -12,7 +12,7 @@ import (
 // privacyPage finds, exports and erases one person's data. The account is always posted, so that
 // it reaches no address bar, browser history or proxy log.
 var privacyPage = page{
-	name: "privacy", path: "/privacy", settings: true, needs: []string{"find-person", "export-person", "erase-person"},
+	name: "privacy", path: "/privacy", needs: []string{"find-person", "export-person", "erase-person"},
 	actions: []string{"find", "export", "erase"},
 	get:     showPrivacy,
 	post: func(v *visit) (any, error) {

@@ -21,7 +21,7 @@ import (
 // servicePage opens the service: the owner reads the agreement, ticks it, and pays from then
 // on. It also suspends, resumes and closes.
 var servicePage = page{
-	name: "service", path: "/service", settings: true, needs: []string{"open-service", "get-agreement"},
+	name: "service", path: "/service", needs: []string{"open-service", "get-agreement"},
 	does: map[string]string{
 		"service open": "/service", "service status": "/service", "service resume": "/service", "merchant show": "/service",
 	},

@@ -13,7 +13,7 @@ import (
 // setupPage has one form that takes an empty ledger to its first payout, and afterwards links to
 // what is left before going live. The API derives each step's state from the ledger.
 var setupPage = page{
-	name: "setup", path: "/setup", settings: true, needs: []string{"get-setup"},
+	name: "setup", path: "/setup", needs: []string{"get-setup"},
 	actions: []string{"start"},
 	get: func(v *visit) (any, error) {
 		view, err := showSetup(v)

@@ -15,7 +15,7 @@ import (
 // teamPage is who works for the merchant: what each may do and pay, and what they have paid
 // today and this month; and up to which amount nobody needs a code.
 var teamPage = page{
-	name: "team", path: "/team", settings: true, needs: []string{"list-agents", "list-quotas"},
+	name: "team", path: "/team", needs: []string{"list-agents", "list-quotas"},
 	does:    map[string]string{"agent ls": "/team", "agent add": "/team", "sms-exempt set": "/team"},
 	actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
 	get:     showTeam,

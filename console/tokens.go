@@ -16,7 +16,7 @@ const tokensPath = "/platform/tokens"
 
 // tokensPage issues and revokes the API tokens of programs.
 var tokensPage = page{
-	name: "tokens", path: tokensPath, settings: true, needs: []string{"list-tokens", "issue-token"},
+	name: "tokens", path: tokensPath, needs: []string{"list-tokens", "issue-token"},
 	does:    map[string]string{"token ls": tokensPath, "token issue": tokensPath},
 	actions: []string{"issue", "revoke"},
 	get:     showTokens,

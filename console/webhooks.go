@@ -15,7 +15,7 @@ import (
 
 // webhooksPage lists a merchant's webhook endpoints and adds one.
 var webhooksPage = page{
-	name: "webhooks", path: "/webhooks", settings: true, needs: []string{"list-webhooks"},
+	name: "webhooks", path: "/webhooks", needs: []string{"list-webhooks"},
 	actions: []string{"add"},
 	get:     func(v *visit) (any, error) { return showWebhooks(v, nil) },
 	post: func(v *visit) (any, error) {
