@@ -40,10 +40,13 @@ func check(t *testing.T, err error) {
 	}
 }
 
-func openShop(t *testing.T) *apitest.World {
+func openShop(t *testing.T) *apitest.World { return openShopWith(t, smallRail{}, false) }
+
+func openShopWith(t *testing.T, connected payout.Rails, claimPage bool) *apitest.World {
 	w, err := apitest.Open(t.Context(), func(o *api.Options) {
 		o.PayoutRouter = &payout.Router{
-			Ledger: o.Ledger, RailsOf: func(string) payout.Rails { return smallRail{} },
+			Ledger: o.Ledger, RailsOf: func(string) payout.Rails { return connected },
+			Claims: claimPage, ClaimPage: claimPage,
 			ReadAccount: func(ctx context.Context, pseudonym string) (a rails.Account, wrong, err error) {
 				value, _, err := o.Vault.Reveal(ctx, pseudonym)
 				a, _ = rails.ReadAccount(value) // a customer's name is no account
