@@ -8,12 +8,13 @@ type Tasks struct {
 	Yours    int    `json:"yours" doc:"Number of tasks that the caller can act on"`
 	Total    int    `json:"total" doc:"Total number of tasks, including any that are not listed"`
 	Unpaid   int    `json:"unpaid" required:"false" doc:"Number of payouts among the tasks whose customer is still unpaid, including any that are not listed"`
+	Reviews  int    `json:"reviews" required:"false" doc:"Number of reviews among the tasks, including any that are not listed"`
 	Revision int64  `json:"revision" doc:"Revision of the merchant's stream"`
 }
 
 // Task is something that waits for somebody, or that somebody should know.
 type Task struct {
-	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected"`
+	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved"`
 	Yours       bool       `json:"yours" doc:"Whether the caller can act on this task"`
 	ID          string     `json:"id,omitempty" doc:"ID of the break or finding"`
 	PayoutNo    string     `json:"payout_no,omitempty"`
@@ -27,10 +28,10 @@ type Task struct {
 	Since       *time.Time `json:"since,omitempty"`
 	Until       *time.Time `json:"until,omitempty" doc:"Expiry time, the time by which the customer must use a link, or the response deadline of a dispute"`
 
-	Customer    string `json:"customer_account,omitempty" doc:"For an approval or a review, the masked customer"`
-	Item        string `json:"item,omitempty" doc:"For an approval or a review, the chosen article, or else what the order was for"`
+	Customer    string `json:"customer_account,omitempty" doc:"For an approval, a review, or an unpaid or decided payout, the masked customer"`
+	Item        string `json:"item,omitempty" doc:"Likewise, the chosen article, or else what the order was for"`
 	RefundOpen  bool   `json:"refund_open,omitempty" doc:"For an approval, whether a refund of the order is in progress"`
-	Reason      string `json:"reason,omitempty" doc:"For an approval or a review, the payout's reason"`
+	Reason      string `json:"reason,omitempty" doc:"The payout's reason, wherever the task has customer_account"`
 	ReasonLabel string `json:"reason_label,omitempty"`
 	SameAccount int    `json:"same_account,omitempty" doc:"Number of other customers with a recent payout to this account, if the order does not name it"`
 	SameHolder  int    `json:"same_holder,omitempty" doc:"The same for any account under this holder's name"`
@@ -47,6 +48,9 @@ type Task struct {
 	Figures     string     `json:"figures,omitempty" doc:"For an approval, the payout's waiting.figures"`
 	Over        *[]Failure `json:"over,omitempty" doc:"For an approval, the limits and risks that approving accepts" maxItems:"100"`
 	Attachments int        `json:"attachments,omitempty" doc:"For an approval, the number of files attached to the payout"`
+
+	InternalNote string `json:"internal_note,omitempty" doc:"The requester's note, wherever the task has reason"`
+	ApprovalPays bool   `json:"approval_pays,omitempty" doc:"For an approval, whether approving pays without a further code"`
 
 	ProviderError *ProviderError `json:"provider_error,omitempty" doc:"For a refused, failed or returned payout, the provider's reason"`
 

@@ -9464,6 +9464,9 @@ components:
         allowance_left:
           $ref: "#/components/schemas/Money"
           description: Same as a payout's allowance_left
+        approval_pays:
+          description: For an approval, whether approving pays without a further code
+          type: boolean
         attachments:
           description: For an approval, the number of files attached to the payout
           format: int64
@@ -9472,7 +9475,7 @@ components:
           description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
         customer_account:
-          description: For an approval or a review, the masked customer
+          description: For an approval, a review, or an unpaid or decided payout, the masked customer
           type: string
         customer_label:
           description: For an approval or a review, the payout's customer_label
@@ -9491,8 +9494,11 @@ components:
         id:
           description: ID of the break or finding
           type: string
+        internal_note:
+          description: The requester's note, wherever the task has reason
+          type: string
         item:
-          description: For an approval or a review, the chosen article, or else what the order was for
+          description: Likewise, the chosen article, or else what the order was for
           type: string
         kind:
           enum:
@@ -9518,6 +9524,7 @@ components:
             - pending
             - refused
             - misdirected
+            - approved
           type: string
         merchant:
           type: string
@@ -9562,7 +9569,7 @@ components:
           $ref: "#/components/schemas/ProviderError"
           description: For a refused, failed or returned payout, the provider's reason
         reason:
-          description: For an approval or a review, the payout's reason
+          description: The payout's reason, wherever the task has customer_account
           type: string
         reason_label:
           type: string
@@ -13634,6 +13641,9 @@ components:
         allowance_left:
           $ref: "#/components/schemas/Money"
           description: Same as a payout's allowance_left
+        approval_pays:
+          description: For an approval, whether approving pays without a further code
+          type: boolean
         attachments:
           description: For an approval, the number of files attached to the payout
           format: int64
@@ -13642,7 +13652,7 @@ components:
           description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
         customer_account:
-          description: For an approval or a review, the masked customer
+          description: For an approval, a review, or an unpaid or decided payout, the masked customer
           type: string
         customer_label:
           description: For an approval or a review, the payout's customer_label
@@ -13661,8 +13671,11 @@ components:
         id:
           description: ID of the break or finding
           type: string
+        internal_note:
+          description: The requester's note, wherever the task has reason
+          type: string
         item:
-          description: For an approval or a review, the chosen article, or else what the order was for
+          description: Likewise, the chosen article, or else what the order was for
           type: string
         kind:
           enum:
@@ -13688,6 +13701,7 @@ components:
             - pending
             - refused
             - misdirected
+            - approved
           type: string
         money:
           $ref: "#/components/schemas/Money"
@@ -13728,7 +13742,7 @@ components:
           $ref: "#/components/schemas/ProviderError"
           description: For a refused, failed or returned payout, the provider's reason
         reason:
-          description: For an approval or a review, the payout's reason
+          description: The payout's reason, wherever the task has customer_account
           type: string
         reason_label:
           type: string
@@ -13780,6 +13794,10 @@ components:
     Tasks:
       additionalProperties: false
       properties:
+        reviews:
+          description: Number of reviews among the tasks, including any that are not listed
+          format: int64
+          type: integer
         revision:
           description: Revision of the merchant's stream
           format: int64
@@ -27999,7 +28017,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in the last 24 hours, payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID

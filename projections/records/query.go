@@ -102,6 +102,8 @@ type Filter struct {
 
 	Requesters []string `json:"requesters,omitempty"` // any of these, as RequestedBy
 
+	ApprovedFrom time.Time `json:"approved_from,omitzero"` // keeps the payouts that were approved since
+
 	// Parts are further order numbers that count as Order, by merchant; those of "" at every merchant.
 	Parts map[string][]string `json:"-"`
 }
@@ -156,6 +158,7 @@ func (f Filter) where() projections.Where {
 	w.Is("requested_by", f.RequestedBy)
 	w.In("requested_by", f.Requesters)
 	f.requester(&w)
+	w.During("approved_at", f.ApprovedFrom, time.Time{})
 	if f.DecidingRule != "" {
 		w.And("status = 'REFUSED' AND "+notPaid+" AND deciding_rule = ?", f.DecidingRule)
 	}

@@ -36,6 +36,7 @@ func (s *Handlers) tasksOfReviews(ctx context.Context, merchant string, t *tasks
 	if len(t.unreviewed) == 0 {
 		return nil
 	}
+	t.out.Reviews = len(t.unreviewed)
 	slices.Sort(t.unreviewed)
 	shown := t.unreviewed[:min(len(t.unreviewed), tasksShown)]
 	t.countUnlisted(len(t.unreviewed)-len(shown), true)

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -54,18 +55,23 @@ func (s *Handlers) recordsOf(ctx context.Context, merchant string, numbers []str
 	return byNumber, err
 }
 
-// addDetails adds what is needed to judge the approvals and reviews among the tasks.
+// isJudged reports whether somebody has to look at the account of a task's payout.
+func isJudged(t *types.Task) bool { return t.Kind == "approval" || t.Kind == "review" }
+
+// addDetails says what the tasks' payouts are for, and adds what is needed to judge approvals and reviews.
 func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.Task) error {
-	filter, judged := records.Filter{Merchant: merchant}, map[string]*types.Task{}
+	var described []*types.Task
+	var numbers []string
 	for i := range all {
-		if t := &all[i]; t.Kind == "approval" || t.Kind == "review" {
-			filter.Payouts, judged[t.PayoutNo] = append(filter.Payouts, t.PayoutNo), t
+		t := &all[i]
+		if isJudged(t) || t.Unpaid || t.DecidedBy != "" || t.Kind == "approved" {
+			described, numbers = append(described, t), append(numbers, t.PayoutNo)
 		}
 	}
-	if len(judged) == 0 {
+	if len(described) == 0 {
 		return nil
 	}
-	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: len(judged)})
+	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Payouts: numbers}, projections.PageOptions{Limit: len(numbers)})
 	if err != nil {
 		return err
 	}
@@ -73,31 +79,58 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 	if err != nil {
 		return err
 	}
+	rowOf := map[string]int{}
 	for i, r := range page.Rows {
-		t := judged[r.Payout]
-		article, err := s.Reports.Article(ctx, &r)
-		if err != nil {
+		rowOf[r.Payout] = i
+	}
+	judged := map[string]*types.Task{}
+	for _, t := range described {
+		i, found := rowOf[t.PayoutNo]
+		if !found { // the view is behind
+			continue
+		}
+		r := &page.Rows[i]
+		if err := s.describeTask(ctx, t, r, items[i]); err != nil {
 			return err
 		}
-		t.Item = cmp.Or(article, items[i])
-		t.PayeeOrigin, t.Reason, t.ReasonLabel = r.PayeeOrigin, r.Reason, r.ReasonLabel
-		t.CustomerLabel, t.Replaces = person.Label(r.Customer), r.Replaces
-		if t.Kind == "approval" {
-			files, err := attachment.ReadHistory(ctx, s.Views, s.Store, merchant, r.Payout)
-			if err != nil {
-				return err
-			}
-			t.Attachments = len(files.Distinct())
-			t.RefundOpen = s.refundOpenNow(ctx, merchant, t.OrderNo)
+		if !isJudged(t) {
+			continue
 		}
-		if t.Payee, _, err = s.Privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
-			return err
-		}
-		if t.Customer, err = s.Privacy.Masked(ctx, merchant, vault.Customer, r.Customer); err != nil {
+		judged[t.PayoutNo] = t
+		if err := s.addEvidence(ctx, t, r); err != nil {
 			return err
 		}
 	}
-	return s.countRecurrences(ctx, merchant, page.Rows, judged)
+	notJudged := func(r records.Record) bool { return judged[r.Payout] == nil }
+	return s.countRecurrences(ctx, merchant, slices.DeleteFunc(page.Rows, notJudged), judged)
+}
+
+// describeTask says what a task's payout is for, and for whom.
+func (s *Handlers) describeTask(ctx context.Context, t *types.Task, r *records.Record, item string) error {
+	article, err := s.Reports.Article(ctx, r)
+	if err != nil {
+		return err
+	}
+	t.Item, t.Reason, t.ReasonLabel = cmp.Or(article, item), r.Reason, r.ReasonLabel
+	t.InternalNote = redact.Evident(r.InternalNote, r.OrderNo)
+	t.Customer, err = s.Privacy.Masked(ctx, r.Merchant, vault.Customer, r.Customer)
+	return err
+}
+
+// addEvidence adds what an approver or a reviewer judges by.
+func (s *Handlers) addEvidence(ctx context.Context, t *types.Task, r *records.Record) (err error) {
+	t.PayeeOrigin, t.CustomerLabel, t.Replaces = r.PayeeOrigin, person.Label(r.Customer), r.Replaces
+	t.Payee, _, err = s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
+	if err != nil || t.Kind != "approval" {
+		return err
+	}
+	files, err := attachment.ReadHistory(ctx, s.Views, s.Store, r.Merchant, r.Payout)
+	if err != nil {
+		return err
+	}
+	t.Attachments = len(files.Distinct())
+	t.RefundOpen = s.refundOpenNow(ctx, r.Merchant, t.OrderNo)
+	return nil
 }
 
 // countRecurrences counts the customers of each account and holder that orders do not name.

@@ -33,6 +33,8 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 		case p.State == domain.AwaitingApproval:
 			one.Kind, one.Yours = "approval", t.may("approve-payout") && t.approver.rights(m, p).Approve
 			one.Blocked = held && (p.Claim == nil || p.Claim.Rail == "") || requesterRemoved(m, p)
+			claimed := p.Claim != nil && p.Claim.Rail != ""
+			one.ApprovalPays = m.ApprovalPays(p) || claimed
 			one.Over, one.Figures = domain.Several(excessOf(t.lang, t.about, p)), p.Figures()
 		case p.State == domain.AwaitingSMS, p.State == domain.Requested:
 			one.Kind, one.Yours = "code", responsible
