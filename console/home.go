@@ -237,7 +237,8 @@ func (h *homeView) addTasks(v *visit) error {
 		h.Attention = append(h.Attention, attentionRow{What: v.say("todo.unpaid"), Href: all + "#unpaid", Tone: "bad", Count: tasks.Unpaid})
 	}
 	for _, t := range tasks.Tasks {
-		if t.Unpaid {
+		needless := t.Kind == "review" && !needsReview(&t)
+		if t.Unpaid || needless {
 			continue
 		}
 		task := v.taskRow(t)

@@ -158,7 +158,7 @@ func (v *visit) menu() (all []entry) {
 			if err != nil { // a page without a number is better than none
 				v.c.o.Log.InfoContext(v.Context(), "console: cannot count the tasks", "error", err)
 			}
-			e.Count = tasks.Yours
+			e.Count = tasks.Yours - tasks.Reviews // nothing waits for a review
 		}
 		all = append(all, e)
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
@@ -158,3 +159,13 @@ type orderPayout struct {
 func (o *orderView) title(v *visit) string { return v.say("order.title") + " " + o.OrderNo }
 
 func (o *orderView) number() string { return o.OrderNo }
+
+// orderTail names a long order number by its last digits, as staff and customers do.
+func orderTail(lang explain.Lang, no string) string {
+	const digits, short = 4, 12
+	characters := []rune(no)
+	if len(characters) <= short {
+		return no
+	}
+	return say(lang, "parts.order_tail", "digits", string(characters[len(characters)-digits:]))
+}

@@ -45,5 +45,5 @@ func TestRemovedAgentsCustomerStaysInToDo(t *testing.T) {
 	s.must(s.As(apitest.Owner).Merchant("m1").Cancel(t.Context(), no, ""))
 	todo := s.upToDate(apitest.Owner).get(todoAddress)
 	todo.has(t, "from="+no)
-	todo.has(t, english("todo.paid_later")+` <a href="`+payoutAddress(later))
+	todo.has(t, payoutAddress(later)+`">`+english("todo.paid_later"))
 }

@@ -25,7 +25,7 @@ func (v *visit) afterPayment(to string) (any, error) {
 
 // actOnPayment does what the pressed button says.
 func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], error) {
-	m, ctx, key, why := v.merchant, v.Context(), v.key(""), strings.TrimSpace(v.PostFormValue("why"))
+	m, ctx, key := v.merchant, v.Context(), v.key("")
 	together := strings.Fields(v.PostFormValue("together"))
 	switch v.action() {
 	case "confirm":
@@ -47,6 +47,12 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 	if err := v.confirmPayout(no, c); err != nil {
 		return client.Answer[types.PayoutReceipt]{}, err
 	}
+	return v.decidePayment(no)
+}
+
+// decidePayment approves, rejects or cancels a payout, as the pressed button says.
+func (v *visit) decidePayment(no string) (client.Answer[types.PayoutReceipt], error) {
+	m, ctx, key, why := v.merchant, v.Context(), v.key(""), v.text("why")
 	if v.administrator != nil && v.action() != "cancel" { // the administrator decides what the owner cannot
 		p, err := m.Payout(ctx, no)
 		if err == nil && (v.isCaller(p.RequestedBy) || p.Waiting != nil && p.Waiting.MayReject && !p.Waiting.MayApprove) {
@@ -243,7 +249,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 func (v *visit) failure(code string, e *types.ProviderError) string {
 	switch {
 	case e != nil:
-		return railtext.Failure(string(v.lang), e.Cause, e.Code, e.Why)
+		return capital(v.lang, railtext.Reason(string(v.lang), e.Cause, e.Code))
 	case code == byHand:
 		return v.say("payment.by_hand")
 	}

@@ -92,7 +92,6 @@ func TestStoryMarkedCustomer(t *testing.T) {
 			owner.sees("主账号已标记该客户")
 			owner.sound("mark-4-todo")
 			owner.press(`button[value=approve]`)
-			owner.press(`button.main[name=confirmation]`)
 			amy.has(`#payment .done`)
 
 			owner.open(Root + "/marks")

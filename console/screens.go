@@ -92,7 +92,8 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"reason": func(code, label string) string {
 			return reasonLabel(lang, code, label)
 		},
-		"roomHelp": func(r *room) string { return r.help(lang) },
+		"orderTail": func(no string) string { return orderTail(lang, no) },
+		"roomHelp":  func(r *room) string { return r.help(lang) },
 		"states": func() []string {
 			return slices.Concat(stateGroups[1].states, stateGroups[2].states, stateGroups[3].states, stateGroups[4].states)
 		},

@@ -120,8 +120,8 @@ func TestReviewShowsWhatToJudge(t *testing.T) {
 	page := s.wang.get(Root + "/todo")
 	page.has(t, "Teapot", reasonLabel("en", "shipping", ""))
 	page.lacks(t, " checked>")
-	if n := len(regexp.MustCompile(`<small>\w{4}-\w{4}</small>`).FindAllString(page.html, -1)); n != 3 {
-		t.Errorf("%d rows have a customer label, want 3", n)
+	if n := strings.Count(page.html, "<span>bu****r"); n != 3 {
+		t.Errorf("%d rows have a masked customer, want 3", n)
 	}
 	if n := strings.Count(page.html, english("todo.same_holder", "n", 1)); n != 2 {
 		t.Errorf("%d rows are marked, want 2", n)

@@ -25,7 +25,7 @@ func TestAutomatedAgent(t *testing.T) {
 
 	s.amy.expect(s.amy.get("/console/todo"), "/console/todo", no)
 	s.amy.expect(s.amy.get("/console/records/"+no), "/console/records/", `value="approve"`)
-	approved := s.amy.confirmed(s.amy.pressOn(s.amy.get(todoAddress), "approve")) // leads to the code
+	approved := s.amy.pressOn(s.amy.get(todoAddress), "approve") // leads to the code
 	s.amy.expect(s.amy.get("/console/todo"), "/console/todo", no)
 	if c := s.conclusion(s.enterCode(s.amy, approved)); c.Approved == nil || c.Confirmed == nil || c.Confirmed.By != "agent/amy" {
 		t.Errorf("conclusion: %+v", c)

@@ -32,22 +32,23 @@ var todoPage = page{
 }
 
 type todoView struct {
-	Form     *form
-	Yours    []taskRow
-	Unpaid   []taskRow
-	Declined []taskRow // the person's payouts that somebody rejected or cancelled
-	Review   []taskRow // payouts that skipped approval
-	Others   []taskRow
-	More     int // that are not listed
-
-	MayClose bool // one of Unpaid
-	Unmarked int  // reviews without a warning
-	Select   bool // tick those
+	Form    *form
+	Yours   []taskRow
+	Unpaid  []taskRow
+	Decided []taskRow // the person's payouts that somebody approved, rejected or cancelled
+	Reviews reviews   // of payouts that skipped approval
+	Others  []taskRow
+	More    int // that are not listed
 }
 
 // Idle reports whether nothing needs the person's attention.
 func (t *todoView) Idle() bool {
-	return len(t.Yours)+len(t.Unpaid)+len(t.Declined)+len(t.Review) == 0
+	return len(t.Yours)+len(t.Unpaid)+len(t.Decided)+len(t.Reviews.Unusual)+len(t.Reviews.Days) == 0
+}
+
+// Closable are the unpaid payouts that the person may decide not to pay.
+func (t *todoView) Closable() []taskRow {
+	return slices.DeleteFunc(slices.Clone(t.Unpaid), func(r taskRow) bool { return !r.MayClose })
 }
 
 // Version changes with the tasks of a list, so that other changes leave what was ticked or typed in it.
@@ -97,20 +98,16 @@ func showTodo(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &todoView{Form: v.newForm(), More: tasks.Total - len(tasks.Tasks), Select: v.URL.Query().Get("select") == "unmarked"}
+	view := &todoView{Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
 	for _, t := range tasks.Tasks {
 		row := v.taskRow(t)
 		switch {
 		case t.Kind == "review":
-			view.Review = append(view.Review, row)
-			if !row.Marked() {
-				view.Unmarked++
-			}
+			view.Reviews.add(v, row)
 		case t.Unpaid:
 			view.Unpaid = append(view.Unpaid, row)
-			view.MayClose = view.MayClose || row.MayClose
-		case t.Kind == "rejected", t.Kind == "cancelled":
-			view.Declined = append(view.Declined, row)
+		case t.Kind == "approved", t.Kind == "rejected", t.Kind == "cancelled":
+			view.Decided = append(view.Decided, row)
 		case t.Yours:
 			view.Yours = append(view.Yours, row)
 		default:

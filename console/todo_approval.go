@@ -8,7 +8,7 @@ import (
 // approvalsInList limits the size, queries and downloads of one page. Later rows link to their payout.
 const approvalsInList = 20
 
-// completeApprovals loads the photos of the approvals that the user can decide in the list.
+// completeApprovals loads the photos and accounts of the approvals that the user can decide in the list.
 func (v *visit) completeApprovals(rows []taskRow) error {
 	shown := 0
 	for i := range rows {
@@ -18,14 +18,14 @@ func (v *visit) completeApprovals(rows []taskRow) error {
 			continue
 		}
 		shown++
-		if err := row.addPictures(v); err != nil {
+		if err := row.addEvidence(v); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (r *taskRow) addPictures(v *visit) error {
+func (r *taskRow) addEvidence(v *visit) error {
 	if r.Attachments > 0 {
 		files, err := v.attachments(r.PayoutNo, "", false)
 		if err != nil {
@@ -34,13 +34,11 @@ func (r *taskRow) addPictures(v *visit) error {
 		r.Pictures = files.Pictures()
 		r.Attachments -= len(r.Pictures)
 	}
-	if r.Replaces == "" {
-		return nil
-	}
 	p, err := v.merchant.Payout(v.Context(), r.PayoutNo)
 	if err != nil {
 		return err
 	}
+	r.Payout = &p
 	earlier, err := v.picturesOfReplaced(&p)
 	r.Pictures = append(r.Pictures, earlier...)
 	return err
@@ -52,7 +50,11 @@ func (v *visit) decideInList() (next string, err error) {
 	if err := v.checkRowIsCurrent(no); err != nil {
 		return "", err
 	}
-	answer, err := v.actOnPayment(no)
+	act := v.actOnPayment
+	if v.action() == "approve" { // its row is the confirmation
+		act = v.decidePayment
+	}
+	answer, err := act(no)
 	if client.IsRefusal(err) { // approving may have found a larger excess
 		if changed := v.checkRowIsCurrent(no); changed != nil {
 			return "", changed

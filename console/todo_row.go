@@ -28,6 +28,15 @@ type taskRow struct {
 	Over     []ruleBox
 	Shown    string // digest of Over
 	Pictures []attachmentRow
+	Payout   *types.Payout // for what its approver should know about the account
+}
+
+// Page is where the row's title leads.
+func (r taskRow) Page() string {
+	if r.Kind == "review" {
+		return payoutAddress(r.PayoutNo)
+	}
+	return r.Href
 }
 
 // Marked reports whether a review has a warning. An account that the order lacks is none, because
@@ -92,6 +101,11 @@ func (r *taskRow) describe(v *visit) {
 		r.Why, r.Tone = v.declinedWhy(&r.Task), "bad"
 	case "review":
 		r.Href = todoAddress + "#review"
+	case "approved":
+		r.Tone = "good"
+		if r.Status == string(domain.Paid) {
+			r.What, r.Next = v.say("todo.approved.paid"), v.say("todo.next.tell")
+		}
 	case "expired":
 		r.Tone = "bad"
 		if hasText("todo.expired." + r.Detail) {

@@ -25,7 +25,7 @@ func TestDecideInTheList(t *testing.T) {
 	amy.get(todoAddress).lacks(t, `value="approve"`)
 	list := owner.get(todoAddress)
 	list.has(t, "¥150.00", `class="recurs"`)
-	if done := owner.confirmed(owner.pressOn(list, "approve")); done.at != todoAddress || s.payout(approved).Status != "AWAITING_SMS" {
+	if done := owner.pressOn(list, "approve"); done.at != todoAddress || s.payout(approved).Status != "AWAITING_SMS" {
 		t.Errorf("after approving at %s the payout is %s", done.at, s.payout(approved).Status)
 	}
 	amy.confirmed(amy.act(payoutAddress(approved), "cancel"))
@@ -47,13 +47,13 @@ func TestApprovalAcceptsOnlyWhatItsRowShowed(t *testing.T) {
 	s.publish(func(p *domain.Policy) { p.AmountMax.Minor = 12_000 })
 	changed := english("todo.approval.changed", "money", "¥150.00", "order", "order-0")
 
-	current := owner.confirmed(owner.pressOn(stale, "approve")).hasStatus(t, http.StatusUnprocessableEntity)
+	current := owner.pressOn(stale, "approve").hasStatus(t, http.StatusUnprocessableEntity)
 	current.has(t, changed, "¥120.00")
 	owner.pressOn(stale, "approve", "key", "another").has(t, changed)
 	if got := s.payout(no).Status; got != "AWAITING_APPROVAL" {
 		t.Fatalf("the payout is %s", got)
 	}
-	owner.confirmed(owner.pressOn(current, "approve"))
+	owner.pressOn(current, "approve")
 	if got := s.payout(no).Status; got != "AWAITING_SMS" {
 		t.Errorf("after approving the new figures the payout is %s", got)
 	}
@@ -71,7 +71,7 @@ func TestApprovalInTheListWithASecondFactor(t *testing.T) {
 	s.must(s.owner().ConfirmSecondFactor(t.Context(), totp.Code(secret, clocktest.Now())))
 
 	owner := s.session(apitest.Owner)
-	asked := readDocument(t, owner.confirmed(owner.pressOn(owner.get(todoAddress), "approve")))
+	asked := readDocument(t, owner.pressOn(owner.get(todoAddress), "approve"))
 	f := asked.forms[slices.IndexFunc(asked.forms, func(f *htmlForm) bool { return f.to == Root+"/step-up" })]
 	done := owner.submit(f, with(f.filled(), factorField, totp.Code(secret, clocktest.Now().Add(30*time.Second)))) // each code is valid once
 	if got := s.payout(no).Status; done.at != todoAddress || got != "AWAITING_SMS" {
@@ -92,19 +92,57 @@ func (s *clearingSite) addReviews() (payouts []string) {
 	return payouts
 }
 
-func TestSelectUnmarkedReviews(t *testing.T) {
+func TestUsualReviewsAreOneLineADay(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
 	payouts := s.addReviews()
 	page := s.wang.get(todoAddress)
-	page.has(t, `<span class="badge good">`+heading("label.state.PAID"), heading("label.state.RETURNED"))
-	if all, ticked := answers(t, page, "reviewed"); len(all) != 4 || ticked != nil {
-		t.Fatalf("the reviews are %v, ticked %v", all, ticked)
+	page.has(t, "2 small payouts, ¥16.00 in all, nothing unusual", english("todo.same_holder", "n", 1))
+	page.has(t, `<b class="count">1</b>`) // the payout that came back
+	forms := slices.DeleteFunc(readDocument(t, page).forms, func(f *htmlForm) bool { return !f.filled().Has("reviewed") })
+	if len(forms) != 3 {
+		t.Fatalf("%d forms mark reviews, want one for each unusual payout and one for the day", len(forms))
 	}
-	_, ticked := answers(t, s.wang.get(attribute(readDocument(t, page).find("id", "select-unmarked"), "href")), "reviewed")
-	if len(ticked) != 2 || !slices.Contains(ticked, payouts[2]) || !slices.Contains(ticked, payouts[3]) {
-		t.Errorf("ticked %v, want %v", ticked, payouts[2:])
+	s.wang.submit(forms[2], with(forms[2].filled(), "do", "review"))
+	tasks, err := s.owner().Tasks(t.Context())
+	s.must(nil, err)
+	for _, task := range tasks.Tasks {
+		if task.Kind == "review" && !slices.Contains(payouts[:2], task.PayoutNo) {
+			t.Errorf("%s still awaits its review", task.PayoutNo)
+		}
 	}
+	if tasks.Reviews != 2 {
+		t.Errorf("%d reviews are left, want the unusual ones", tasks.Reviews)
+	}
+}
+
+func TestFailedPayoutIsReviewedAlongWithOthers(t *testing.T) {
+	t.Parallel()
+	v := &visit{zone: time.UTC}
+	v.about.Profile.Currency = "CNY"
+	var all reviews
+	for no, status := range map[string]string{"P1": "FAILED", "P2": "PAID"} {
+		all.add(v, taskRow{Task: types.Task{PayoutNo: no, Status: status, Money: new(apitest.CNY("8.00")), Since: &time.Time{}}})
+	}
+	if !slices.Equal(all.Failed, []string{"P1"}) || all.Days[0].Total != apitest.CNY("8.00") {
+		t.Errorf("got %+v", all)
+	}
+}
+
+func TestAgentLearnsOfAnApproval(t *testing.T) {
+	t.Parallel()
+	s := newFormSite(t, openShop)
+	s.refusal.Store(nil)
+	owner, amy := s.session(apitest.Owner), s.session(apitest.Agent)
+	no := s.request("150.00", "AWAITING_APPROVAL")
+	owner.pressOn(owner.get(todoAddress), "approve")
+	amy.get(todoAddress).lacks(t, english("todo.approved.paid"))
+	code, err := s.Code(t.Context(), no)
+	s.must(nil, err)
+	amy.act(payoutAddress(no), "confirm", "code", code)
+	s.awaitStatus(no, 0, "PAID")
+	s.upToDate(apitest.Agent).get(todoAddress).has(t, english("todo.approved.paid"), english("todo.next.tell"), payoutAddress(no))
+	owner.get(todoAddress).lacks(t, english("todo.approved.paid"))
 }
 
 func TestAge(t *testing.T) {

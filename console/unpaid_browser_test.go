@@ -63,7 +63,6 @@ func TestStoryInbox(t *testing.T) {
 			amy.confirm(second)
 			owner.open(todoAddress)
 			owner.press(`button[value=approve]`)
-			owner.press(`button.main[name=confirmation]`)
 			amy.has(`#payment .done`)
 			if p := s.payout(second); p.Replaces != first || p.PayeeID != s.payout(first).PayeeID {
 				t.Errorf("the payout replaces %q and went to %s", p.Replaces, p.Payee)
@@ -84,13 +83,14 @@ func TestStoryInbox(t *testing.T) {
 			}
 
 			owner.open(todoAddress)
+			owner.choose(`#close-unpaid summary`)
 			owner.choose(`[name=unpaid][value="` + reviews[3] + `"]`)
 			owner.fill("close_why", "已在平台退款")
 			owner.press(`button[value=close_unpaid]`)
 			owner.press(`button.danger`)
-			owner.press(`#select-unmarked`)
+			owner.choose(`.day summary`)
 			owner.sound("inbox-7-review")
-			owner.press(`button[value=review]`)
+			owner.press(`.day button[value=review]`)
 			if got := ask[int](owner, `document.querySelectorAll('[name=reviewed], [name=unpaid]').length`); got != 2 {
 				t.Errorf("%d rows are left, want the two marked reviews", got)
 			}

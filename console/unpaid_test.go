@@ -123,7 +123,7 @@ func TestPayoutInDoubt(t *testing.T) {
 
 	replacement := payoutAt(amy.pressOn(amy.payAgain(no), "ask"))
 	owner := s.session(apitest.Owner)
-	owner.confirmed(owner.pressOn(owner.get(todoAddress), "approve"))
+	owner.pressOn(owner.get(todoAddress), "approve")
 	code, err := s.Code(t.Context(), replacement)
 	s.must(nil, err)
 	amy.act(payoutAddress(replacement), "confirm", "code", code)

@@ -2,6 +2,7 @@
 package railtext
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -40,11 +41,21 @@ func Cause[C ~string](lang string, cause C) string {
 	return texts.In(lang).Say("rail.cause.other")
 }
 
+// Meaning puts a provider's usual code into words. It is "" for any other code.
+func Meaning(lang, code string) string {
+	meaning, _ := texts.In(lang).Text("rail.code." + strings.TrimPrefix(strings.ToLower(code), "payee_"))
+	return meaning
+}
+
+// Reason is the meaning of a usual code, or else Cause. Unlike Failure, it is all in the reader's language.
+func Reason[C ~string](lang string, cause C, code string) string {
+	return cmp.Or(Meaning(lang, code), Cause(lang, cause))
+}
+
 // Failure is Cause, followed by the meaning of a usual code, the rail's reason with the provider's own
 // sentence, and the code.
 func Failure[C ~string](lang string, cause C, code, why string) string {
-	meaning, _ := texts.In(lang).Text("rail.code." + strings.TrimPrefix(strings.ToLower(code), "payee_"))
-	details := slices.DeleteFunc([]string{meaning, why, code}, func(s string) bool { return s == "" })
+	details := slices.DeleteFunc([]string{Meaning(lang, code), why, code}, func(s string) bool { return s == "" })
 	return texts.In(lang).Say("rail.failure", "cause", Cause(lang, cause), "details", strings.Join(details, " · "))
 }
 

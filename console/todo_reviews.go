@@ -1,0 +1,49 @@
+package console
+
+import (
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// reviews sorts the payouts that skipped approval by how much attention they need.
+type reviews struct {
+	Unusual []taskRow
+	Days    []reviewDay
+	// Failed paid nothing, so they need no look. They are marked along with any other, because they
+	// count toward an agent's limit of unreviewed payouts.
+	Failed []string
+}
+
+// reviewDay is one day's reviews with nothing unusual.
+type reviewDay struct {
+	Day   string
+	Rows  []taskRow
+	Total types.Money
+}
+
+func needsReview(t *types.Task) bool { return !domain.PayoutState(t.Status).GaveBack() }
+
+func (r *reviews) add(v *visit, row taskRow) {
+	switch {
+	case !needsReview(&row.Task):
+		r.Failed = append(r.Failed, row.PayoutNo)
+	case row.Marked():
+		r.Unusual = append(r.Unusual, row)
+	default:
+		day := r.dayOf(row.Task.Since.In(v.zone).Format(time.DateOnly))
+		day.Rows = append(day.Rows, row)
+		day.Total = v.sum([]types.Money{day.Total, *row.Money})
+	}
+}
+
+func (r *reviews) dayOf(date string) *reviewDay {
+	i := slices.IndexFunc(r.Days, func(d reviewDay) bool { return d.Day == date })
+	if i < 0 {
+		i = len(r.Days)
+		r.Days = append(r.Days, reviewDay{Day: date})
+	}
+	return &r.Days[i]
+}
