@@ -36,9 +36,12 @@ type clearingSite struct {
 	phoneFull atomic.Bool // no phone can get a code
 }
 
-func newClearingSite(t *testing.T) *clearingSite {
+func newClearingSite(t *testing.T, changes ...func(*api.Options)) *clearingSite {
 	s, ctx := &clearingSite{}, t.Context()
 	s.formSite = &formSite{site: newSiteWith(t, func(o *api.Options) {
+		for _, change := range changes {
+			change(o)
+		}
 		s.log, s.ledger = o.Store, o.Ledger
 		o.NextSend = func(context.Context, string, domain.SMSChallengeIssued) (at time.Time, _ error) {
 			if s.phoneFull.Load() {
@@ -153,7 +156,7 @@ func TestOneCodeCoversASession(t *testing.T) {
 	// A second customer's money to the same account waits for the owner, whose approval pays.
 	diverted := s.ask(s.amy, "6.00", account(1)...)
 	s.amy.expect(diverted, "/console/records/", english("payment.approval.pays"))
-	diverted.has(t, `<li class="past"><span>`+english("payment.confirmed"))
+	diverted.has(t, english("payment.approval.pays"))
 	s.wang.confirmed(s.wang.post(diverted.at, "key", client.NewKey(), "do", "approve"))
 	if c := s.conclusion(diverted); c.Approved == nil || c.CoveredBy == "" || c.NeedsReview || c.State == domain.AwaitingSMS {
 		t.Errorf("an approved payout: %+v", c)

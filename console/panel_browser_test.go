@@ -155,8 +155,9 @@ func TestPanelRetriesAndConfirms(t *testing.T) {
 	b := newHostTab(t, s, explain.English)
 	b.frame(host, s.link("o1"))
 	b.typeInFrame("amount", "8")
+	b.clickInFrame(`#more-reasons summary`)
 	b.clickInFrame(`[value=other]`)
-	b.clickInFrame(`summary`)
+	b.clickInFrame(`#extras summary`)
 	b.typeInFrame("payee", "alipay:2088123412341234")
 
 	b.inFrame(`document.forms[0].action = '/healthz'`) // not a page of the panel, like a proxy's error

@@ -196,6 +196,17 @@ func (v *visit) payView() *payView {
 	return view
 }
 
+// StartsAtAccount reports whether Pay again has filled in everything but a new account.
+func (p *payView) StartsAtAccount() bool {
+	return p.From != "" && !p.Sent && p.Choice != nil && p.Choice.Answer == otherAccount
+}
+
+// HasExtras reports whether the folded part of the form has something in it.
+func (p *payView) HasExtras() bool {
+	hasPhotos := p.Photos != nil && len(p.Photos.Kept) > 0
+	return hasPhotos || p.BuyerNote+p.InternalNote+p.Article != ""
+}
+
 // latelyShown is how many payouts of one's own are on the page before there is an order.
 const latelyShown = 5
 

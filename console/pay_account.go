@@ -27,11 +27,22 @@ func (v *visit) accountFields(kinds []string) accountFields {
 	if len(kinds) == 0 {
 		kinds = []string{rails.KindBank, rails.KindAlipay, rails.KindWechat}
 	}
-	a := accountFields{Kinds: kinds, Kind: v.text("payee_kind"), Number: v.text("payee"), Holder: v.text("payee_name"), Checked: v.text("payee_checked")}
+	a := accountFields{Kinds: kinds, Kind: v.text("payee_kind"), Checked: v.text("payee_checked")}
+	a.Number, a.Holder = v.enteredAccount()
 	if len(kinds) == 1 {
 		a.Kind = kinds[0]
 	}
 	return a
+}
+
+// enteredAccount returns the form's account number and holder. The number's field may have a customer's message.
+func (v *visit) enteredAccount() (number, holder string) {
+	number, holder = v.text("payee"), v.text("payee_name")
+	if pasted.AccountKind(number) != "" {
+		return number, holder
+	}
+	found, named := pasted.Account(number)
+	return cmp.Or(found, number), cmp.Or(holder, named)
 }
 
 // payee is the account as the API takes it; "" if none was entered. The number field also
@@ -83,11 +94,12 @@ var fourCharacters = regexp.MustCompile(`.{1,4}`)
 
 // typedAccount is the account in the submitted form, with a bank's number in groups of four.
 func (v *visit) typedAccount() []keyValue {
-	number := pasted.Number(v.text("payee"))
+	number, holder := v.enteredAccount()
+	number = pasted.Number(number)
 	if account, err := rails.ReadAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
 		number = strings.Join(fourCharacters.FindAllString(account.ID, -1), " ")
 	}
-	return []keyValue{{v.say("pay.payee.number"), number}, v.entered("pay.payee.holder", "payee_name")}
+	return []keyValue{{v.say("pay.payee.number"), number}, {v.say("pay.payee.holder"), holder}}
 }
 
 // rejected says what an account of the chosen kind looks like, and recommends no other kind.

@@ -62,7 +62,7 @@ func TestPayAsksForThePayeeThatARailNeeds(t *testing.T) {
 	b := s.as(apitest.Agent)
 	for order, payee := range map[string]string{"o1": "alipay:13800138000, Wang Ming", "o2": ""} {
 		page := b.get(Root + "/pay?order=" + order)
-		if asks := strings.Contains(page.html, english("pay.payee.needed")); asks != (payee != "") {
+		if asks := hasAttribute(readDocument(t, page).find("name", "payee"), "required"); asks != (payee != "") {
 			t.Errorf("%s asks for a payee: %t", order, asks)
 		}
 		if got := b.pressOn(page, "ask", "amount", "5.00", "reason", "shipping", "payee", payee); !strings.HasPrefix(got.at, Root+"/records/P") {

@@ -23,18 +23,20 @@ type sandboxRails struct{ payout.Rails }
 func (sandboxRails) InSandbox() bool      { return true }
 func (sandboxRails) SandboxBarred() error { return nil }
 
+func routeToSandbox(o *api.Options) {
+	o.PayoutRouter = &payout.Router{
+		Ledger: o.Ledger, RailsOf: func(string) payout.Rails { return sandboxRails{} },
+		ReadAccount: func(ctx context.Context, pseudonym string) (account rails.Account, wrong, err error) {
+			value, _, err := o.Vault.Reveal(ctx, pseudonym)
+			account, _ = rails.ReadAccount(value) // a customer's name is no account
+			return account, nil, err
+		},
+	}
+}
+
 // newRoutedSite is newSite with the steps that a node adds to a request.
 func newRoutedSite(t *testing.T) *formSite {
-	s := &formSite{site: newSiteWith(t, func(o *api.Options) {
-		o.PayoutRouter = &payout.Router{
-			Ledger: o.Ledger, RailsOf: func(string) payout.Rails { return sandboxRails{} },
-			ReadAccount: func(ctx context.Context, pseudonym string) (account rails.Account, wrong, err error) {
-				value, _, err := o.Vault.Reveal(ctx, pseudonym)
-				account, _ = rails.ReadAccount(value) // a customer's name is no account
-				return account, nil, err
-			},
-		}
-	}, nil)}
+	s := &formSite{site: newSiteWith(t, routeToSandbox, nil)}
 	s.must(nil, s.Shop(t.Context()))
 	return s
 }

@@ -3,12 +3,14 @@ package console
 import (
 	"cmp"
 	"net/http"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
 
-// accountChoice asks which account a replacement goes to, because the replaced payout's is not the order's.
+// accountChoice offers the account of an earlier payout that is not the order's: the replaced payout's, or a
+// returning customer's last good one.
 type accountChoice struct {
 	Previous, Ordered string // masked; Ordered is empty if the order has none
 	Reusable          bool   // the user may name Previous without entering it again
@@ -18,10 +20,10 @@ type accountChoice struct {
 	Answer      string
 }
 
-const otherAccount = "other"
+const otherAccount, samePrefix = "other", "same "
 
 func (p *payView) newAccountChoice() *accountChoice {
-	c := &accountChoice{Previous: cmp.Or(p.Replaced.Payee, p.Replaced.Customer), Same: "same " + p.Replaced.PayoutNo}
+	c := &accountChoice{Previous: cmp.Or(p.Replaced.Payee, p.Replaced.Customer), Same: samePrefix + p.Replaced.PayoutNo}
 	c.Refused = p.Replaced.ProviderError != nil && p.Replaced.ProviderError.Cause == string(domain.CausePayee)
 	if !p.Room.NeedsPayee {
 		c.Ordered = cmp.Or(p.Order.Payee, p.Order.Customer)
@@ -34,7 +36,7 @@ func (p *payView) newAccountChoice() *accountChoice {
 // dry runs ask the ledger.
 func (p *payView) chooseAccount(v *visit) error {
 	if p.Replaced == nil {
-		return nil
+		return p.offerLastAccount(v)
 	}
 	was, answer := p.Replaced, v.text("account")
 	trial := types.PayoutRequest{OrderNo: p.OrderNo, Customer: p.Customer, Entry: p.Entry, Money: was.Money, Reason: was.Reason, Replaces: was.PayoutNo}
@@ -56,6 +58,9 @@ func (p *payView) chooseAccount(v *visit) error {
 	}
 	p.Choice = p.newAccountChoice()
 	p.Choice.Answer = answer
+	if answer == "" && p.Choice.Refused && p.Choice.Ordered == "" {
+		p.Choice.Answer = otherAccount
+	}
 	p.Choice.Reusable = !rejectsField(err, "payee_of") && was.Payee != types.PayeeErased
 	return nil
 }
@@ -69,7 +74,7 @@ func (c *accountChoice) complete(v *visit, q *types.PayoutRequest) error {
 		return v.wrongField("payee", "pay.account.both")
 	case q.Payee != "":
 	case same:
-		q.PayeeOf = q.Replaces
+		q.PayeeOf = strings.TrimPrefix(c.Same, samePrefix)
 	case order:
 		q.NewAccount = true
 	case c.Answer == otherAccount, !c.Reusable && c.Ordered == "":

@@ -143,3 +143,24 @@ func (v *visit) valueOf(p *domain.Policy, key string) string {
 	}
 	return "–"
 }
+
+// reasonsInView is how many reasons Pay shows without a further tap.
+const reasonsInView = 4
+
+var commonReasons = []string{domain.ReasonPriceDifference, domain.ReasonShipping, domain.ReasonQuality}
+
+// isUsual holds for every reason of a shop that has few, or none of the common ones.
+func (p *payView) isUsual(r reasonOption) bool {
+	isCommon := func(r reasonOption) bool { return slices.Contains(commonReasons, r.Code) }
+	return isCommon(r) || r.Code == p.Reason || len(p.Reasons) <= reasonsInView || !slices.ContainsFunc(p.Reasons, isCommon)
+}
+
+// UsualReasons are in view on the Pay form.
+func (p *payView) UsualReasons() []reasonOption {
+	return slices.DeleteFunc(slices.Clone(p.Reasons), func(r reasonOption) bool { return !p.isUsual(r) })
+}
+
+// RareReasons are folded.
+func (p *payView) RareReasons() []reasonOption {
+	return slices.DeleteFunc(slices.Clone(p.Reasons), p.isUsual)
+}

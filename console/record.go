@@ -202,6 +202,13 @@ func (r *recordView) addCases(v *visit) (err error) {
 	return err
 }
 
+// OpensActions reports whether a rare action is the next step.
+func (r *recordView) OpensActions() bool {
+	unresolved := r.Tell && r.Status == string(domain.Unknown)
+	disputing := r.Opening != nil && r.Opening.Why != ""
+	return unresolved || disputing || r.PhotosFailed
+}
+
 // Repayers are the answers to who sent money back.
 func (*recordView) Repayers() []string { return domain.Repayers() }
 
@@ -227,16 +234,7 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
 	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
-	facts.Code = railtext.Code(string(v.lang), facts.Code)
-	facts.Provider = railtext.SMSProvider(string(v.lang), facts.Provider)
-	if _, attached := event.(domain.FileAttached); attached { // its digest is in Original
-		facts.Reference = ""
-	}
-	if facts.Rail != "" && facts.Code == "" && actor.Role == domain.RoleProcessor { // a call's error and a link are in Original
-		facts.Why, facts.Link = "", ""
-	}
-	facts.Rail = railtext.Name(string(v.lang), facts.Rail)
-	step.What = amounts(explain.Step(v.lang, facts, v.zone))
+	step.What = amounts(explain.Step(v.lang, v.withoutCodes(facts, event, actor), v.zone))
 	var failed, folded []domain.Failure
 	switch event := event.(type) {
 	case domain.PayoutRefused:
@@ -271,6 +269,24 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	}
 	step.Rules, step.Folded = describe(failed), describe(folded)
 	return step, event, nil
+}
+
+// withoutCodes leaves references, digests and a provider's own words to storyStep.Original.
+func (v *visit) withoutCodes(facts explain.Facts, event domain.Event, actor domain.Actor) explain.Facts {
+	lang := string(v.lang)
+	switch event.(type) {
+	case domain.FileAttached, domain.PayoutAuthorized, domain.PayoutSubmitted:
+		facts.Reference = ""
+	}
+	meaning := railtext.Meaning(lang, facts.Code)
+	needsNoQuote := facts.Code == "" || meaning != ""
+	if facts.Rail != "" && actor.Role == domain.RoleProcessor && needsNoQuote {
+		facts.Why, facts.Link = "", ""
+	}
+	facts.Code = cmp.Or(meaning, railtext.Code(lang, facts.Code))
+	facts.Provider = railtext.SMSProvider(lang, facts.Provider)
+	facts.Rail, facts.RailID = railtext.Name(lang, facts.Rail), ""
+	return facts
 }
 
 // repeatsRefusal reports whether an event belongs to a retry without news. There can be a hundred.

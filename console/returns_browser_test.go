@@ -75,6 +75,7 @@ func TestStoryMarkedCustomer(t *testing.T) {
 
 			owner.open(Root + "/pay?order=A1")
 			owner.sound("mark-1-pay")
+			owner.choose(`#order-details summary`)
 			owner.press(`#mark`)
 			owner.press(`button[value=mark]`)
 			owner.has(`#marks`)

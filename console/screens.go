@@ -93,6 +93,7 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 			return reasonLabel(lang, code, label)
 		},
 		"orderTail": func(no string) string { return orderTail(lang, no) },
+		"isZero":    isZero,
 		"roomHelp":  func(r *room) string { return r.help(lang) },
 		"states": func() []string {
 			return slices.Concat(stateGroups[1].states, stateGroups[2].states, stateGroups[3].states, stateGroups[4].states)

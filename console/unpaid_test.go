@@ -82,7 +82,7 @@ func TestUnpaidCustomerIsShownEverywhere(t *testing.T) {
 	s.as(apitest.Auditor).get(todoAddress+"?merchant=m1").lacks(t, `name="unpaid"`, "from="+no)
 
 	record := amy.get(payoutAddress(no))
-	record.has(t, `id="unpaid"`, `class="way ended"`)
+	record.has(t, `id="unpaid"`)
 	record.lacks(t, "<span>"+english("payment.paid")+"</span>")
 
 	amy.pressOn(amy.payAgain(no), "ask")

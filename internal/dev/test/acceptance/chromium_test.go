@@ -189,10 +189,13 @@ func (p *person) contains(selector string, texts ...string) {
 	}
 }
 
-// unfold opens a details element.
+// unfold opens a details element, and any that it is in.
 func (p *person) unfold(selector string) {
 	p.t.Helper()
-	p.call(`(selector) => (document.querySelector(selector + " summary").click(), "")`, selector)
+	p.call(`(selector) => {
+		for (let folded = document.querySelector(selector); folded; folded = folded.parentElement.closest("details")) folded.open = true;
+		return "";
+	}`, selector)
 }
 
 // choose puts a file into the page's file field.

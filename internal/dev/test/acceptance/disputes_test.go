@@ -152,6 +152,7 @@ func (s *disputeShop) agentPaidFriend() {
 	if strings.Contains(eve.see("main"), friend) {
 		s.t.Error("the case shows the whole account without a recorded access")
 	}
+	eve.unfold("#details")
 	eve.press("#evidence")
 	eve.do("reveal", "why", "核查 F-1")
 	eve.contains("#revealed", friend)

@@ -1,0 +1,156 @@
+//go:build long
+
+package console
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// smallPhone counts what a job takes on a screen of 390 by 664 pixels, and fails if it needs scrolling.
+type smallPhone struct {
+	*tab
+	taps, fields int
+	lastField    string
+}
+
+func newSmallPhone(c *chrome, name string) *smallPhone {
+	b := c.tab(look{phone, "zh-Hans", false, true})
+	emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: phone, Height: 664, DeviceScaleFactor: 1, Mobile: true})
+	b.open(Root + "/login")
+	b.fill("name", name)
+	b.fill("password", testPassword)
+	b.press(`form:has([name=password]) button`)
+	return &smallPhone{tab: b}
+}
+
+// reach counts a tap on something that has to be in view, with the page at its top.
+func (p *smallPhone) reach(selector string) {
+	p.t.Helper()
+	p.taps++
+	p.inView(selector)
+}
+
+func (p *smallPhone) inView(selector string) {
+	p.t.Helper()
+	p.awaitVisible(selector)
+	inView := ask[bool](p.tab, fmt.Sprintf(`{
+		document.querySelector('.sandbox')?.remove(); // a live shop has no such banner
+		scrollTo(0, 0);
+		const target = document.querySelector(%q), box = target.getBoundingClientRect();
+		[box.top + 4, box.bottom - 4].every((y) => target.contains(document.elementFromPoint(box.x + box.width / 2, y)));
+	}`, selector))
+	if !inView {
+		p.t.Errorf("%s needs scrolling", selector)
+	}
+}
+
+func (p *smallPhone) tap(selector string) {
+	p.t.Helper()
+	p.reach(selector)
+	p.choose(selector)
+}
+
+func (p *smallPhone) follow(selector string) {
+	p.t.Helper()
+	p.reach(selector)
+	p.press(selector)
+}
+
+// enter counts a tap too, unless the field has the focus already.
+func (p *smallPhone) enter(name, text string) {
+	p.t.Helper()
+	field := `[name="` + name + `"]:not([type=hidden])`
+	p.inView(field)
+	if !ask[bool](p.tab, fmt.Sprintf(`document.querySelector(%q).autofocus`, field)) {
+		p.taps++
+	}
+	p.fields++
+	p.lastField = field
+	p.run(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`document.querySelector(%q).focus()`, field)), chromedp.KeyEvent(text))
+}
+
+func (p *smallPhone) took(job string, taps, fields int) {
+	p.t.Helper()
+	if p.taps != taps || p.fields != fields {
+		p.t.Errorf("%s took %d taps and %d fields, want %d and %d", job, p.taps, p.fields, taps, fields)
+	}
+	p.taps, p.fields = 0, 0
+}
+
+func (p *smallPhone) startPayout(order, amount string) {
+	p.t.Helper()
+	p.open(Root + "/pay")
+	p.enter("order", order)
+	p.follow(`#find-order button`)
+	p.enter("amount", amount)
+	p.tap(`[name=reason][value=shipping]`)
+}
+
+func (p *smallPhone) send(picture string) string {
+	p.t.Helper()
+	p.has(`#judged .judged`)
+	p.inView(`[name=amount]`)
+	p.inView(p.lastField)
+	p.sound(picture)
+	p.follow(`button[value=ask]`)
+	p.reach(`button.main[name=confirmation]`)
+	p.sound(picture + "-confirm")
+	p.press(`button.main[name=confirmation]`)
+	p.has(`#payment .done`)
+	return p.payoutNo()
+}
+
+func TestDailyJobsFitASmallPhone(t *testing.T) {
+	s := newTypingShop(t)
+	for i, customer := range []string{"noah", "风吹茶香2019", "风吹茶香2019", "emma"} {
+		s.addOrderWithoutAccount(fmt.Sprint("412345678901234140", i), customer)
+	}
+	c := newChrome(t, s.site)
+	amy := newSmallPhone(c, "amy")
+	amy.open(Root + "/pay?order=4123456789012341400&amount=5&reason=shipping")
+	amy.fill("payee", "6200000000000021 孙丽")
+	amy.press(`button[value=ask]`)
+	amy.confirm(amy.payoutNo()) // this code covers the others
+
+	amy.startPayout("1401", "10")
+	amy.enter("payee", "卡号：6200 0000 0000 0013 林梅")
+	amy.send("job-1-typed")
+	amy.took("paying a typed card", 5, 3)
+	amy.sound("job-2-paid")
+
+	amy.startPayout("1402", "12")
+	amy.tap(`[name=account][value^=same]`)
+	returning := amy.send("job-3-returning")
+	amy.took("paying a returning customer", 5, 2)
+
+	closed := types.Outcome{Outcome: "returned", Code: "account_closed", Evidence: "a letter from the bank"}
+	s.must(s.platform().ResolvePayout(t.Context(), returning, closed))
+	amy.follow(`#menu a[href^="/console/todo"]`)
+	amy.sound("job-4-unpaid")
+	amy.follow(`#unpaid .again`)
+	amy.enter("payee", "6200000000000039 林梅")
+	amy.send("job-5-again")
+	amy.took("paying again", 4, 1)
+
+	large := types.PayoutRequest{OrderNo: "4123456789012341403", Money: apitest.CNY("90.00"), Reason: "quality", InternalNote: "开裂，已看照片", Payee: "bank:6200000000000047, 钱进"}
+	waiting := s.send(large, "AWAITING_APPROVAL")
+	owner := newSmallPhone(c, "wang")
+	owner.follow(`#menu a[href^="/console/todo"]`)
+	owner.sees("开裂，已看照片")
+	owner.sound("job-6-approve")
+	owner.follow(`button[value=approve]`)
+	owner.took("approving", 2, 0)
+	s.awaitStatus(waiting, 0, "PAID")
+	owner.open(payoutAddress(waiting))
+	owner.choose(`#more-actions > summary`)
+	owner.sound("job-7-actions")
+	owner.open(Root + settingsPath)
+	owner.sound("job-8-more")
+}

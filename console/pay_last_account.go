@@ -1,0 +1,61 @@
+package console
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// accountsSearched is how many of a customer's newest payouts are searched for an account.
+const accountsSearched = 10
+
+// offerLastAccount sets p.Choice if the order needs an account, and its customer has received a payout.
+// A dry run says whether that account may be used again.
+func (p *payView) offerLastAccount(v *visit) error {
+	if !p.Room.NeedsPayee || p.InPanel || !v.can("list-payouts") {
+		return nil
+	}
+	answer := v.text("account")
+	chosen, isChosen := strings.CutPrefix(answer, samePrefix)
+	if len(p.Unpaid) > 0 && !isChosen { // the request may turn out to be a replacement, which asks for itself
+		return nil
+	}
+	recent, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: p.OrderNo}, client.Page{Limit: accountsSearched})
+	if err != nil {
+		return err
+	}
+	last := lastGoodAccount(recent.Payouts, chosen)
+	if last == nil {
+		return nil
+	}
+	trial := types.PayoutRequest{OrderNo: p.OrderNo, Customer: p.Customer, Entry: p.Entry, Money: last.Money, Reason: last.Reason, PayeeOf: last.PayoutNo}
+	_, err = v.merchant.CheckPayout(v.Context(), trial)
+	if statusOf(err) >= http.StatusInternalServerError {
+		return err
+	}
+	if !rejectsField(err, "payee_of") && !rejectsField(err, "payee") {
+		p.Choice = &accountChoice{Previous: last.Payee, Reusable: true, Same: samePrefix + last.PayoutNo, Answer: answer}
+	}
+	return nil
+}
+
+// lastGoodAccount returns the newest paid payout whose account has not failed since, or nil. It keeps to
+// one that was chosen already, so that a form that is sent again makes the same request.
+func lastGoodAccount(newestFirst []types.Payout, chosen string) (last *types.Payout) {
+	failed := map[string]bool{types.PayeeErased: true, "": true}
+	for i := range newestFirst {
+		p := &newestFirst[i]
+		switch {
+		case p.PayoutNo == chosen:
+			return p
+		case p.Misdirected, p.Status == string(domain.Failed), p.Status == string(domain.Returned):
+			failed[p.Payee] = true
+		case last == nil && p.Status == string(domain.Paid) && !failed[p.Payee]:
+			last = p
+		}
+	}
+	return last
+}

@@ -1,0 +1,101 @@
+package console
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+
+	"github.com/amends-ledger/amends/api"
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// newTypingShop pays to bank cards that its staff type.
+func newTypingShop(t *testing.T) *clearingSite {
+	s := newClearingSite(t, routeToSandbox, func(o *api.Options) {
+		o.PayeeKinds = func(string) []string { return []string{rails.KindBank} }
+	})
+	s.wang.confirmed(s.wang.act(standardPolicy, "payee", "payee_source", "typed"))
+	return s
+}
+
+// addOrderWithoutAccount adds an order of a shop whose staff type accounts.
+func (s *clearingSite) addOrderWithoutAccount(no, customer string) {
+	s.t.Helper()
+	facts := types.OrderFacts{State: "completed", Customer: customer, Total: apitest.CNY("300.00"), Item: "景德镇陶瓷茶杯 青花手绘主人杯"}
+	s.must(nil, s.platform().PutOrder(s.t.Context(), no, facts))
+}
+
+func TestLastGoodAccount(t *testing.T) {
+	t.Parallel()
+	paid := func(no, account string) types.Payout {
+		return types.Payout{PayoutNo: no, Payee: account, Status: "PAID"}
+	}
+	for name, c := range map[string]struct {
+		newestFirst  []types.Payout
+		chosen, want string
+	}{
+		"newest":         {[]types.Payout{paid("B", "b"), paid("A", "a")}, "", "B"},
+		"chosen":         {[]types.Payout{paid("B", "a"), paid("A", "a")}, "A", "A"},
+		"failed since":   {[]types.Payout{{PayoutNo: "C", Payee: "b", Status: "FAILED"}, paid("B", "b"), paid("A", "a")}, "", "A"},
+		"failed before":  {[]types.Payout{paid("B", "a"), {PayoutNo: "A", Payee: "a", Status: "FAILED"}}, "", "B"},
+		"returned since": {[]types.Payout{{PayoutNo: "B", Payee: "a", Status: "RETURNED"}, paid("A", "a")}, "", ""},
+		"a stranger's":   {[]types.Payout{{PayoutNo: "B", Payee: "a", Status: "PAID", Misdirected: true}, paid("A", "a")}, "", ""},
+		"not yet paid":   {[]types.Payout{{PayoutNo: "A", Payee: "a", Status: "SUBMITTED"}}, "", ""},
+		"erased":         {[]types.Payout{paid("A", types.PayeeErased)}, "", ""},
+	} {
+		got := ""
+		if last := lastGoodAccount(c.newestFirst, c.chosen); last != nil {
+			got = last.PayoutNo
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	for no, customer := range map[string]string{"r1": "lily", "r2": "lily", "r3": "lily", "other": "noah"} {
+		s.addOrderWithoutAccount(no, customer)
+	}
+	pay := func(order string, fields ...string) shown {
+		return s.amy.pressOn(s.amy.get(Root+"/pay?order="+order), "ask", append(fields, "reason", "shipping")...)
+	}
+	first := payoutAt(s.enterCode(s.amy, pay("r1", "amount", "6", "payee", "卡号：6200 0000 0000 0013 林梅")))
+	s.awaitStatus(first, 0, "PAID")
+
+	offered, ticked := answers(t, s.amy.get(Root+"/pay?order=r2"), "account")
+	if !slices.Equal(offered, []string{samePrefix + first, otherAccount}) || ticked != nil {
+		t.Fatalf("the accounts are %v, ticked %v", offered, ticked)
+	}
+	second := s.payout(payoutAt(s.amy.confirmed(pay("r2", "amount", "7", "account", offered[0]))))
+	if second.PayeeID != s.payout(first).PayeeID || second.PayeeOrigin != "added" {
+		t.Errorf("the payout went to %s, of the origin %s", second.Payee, second.PayeeOrigin)
+	}
+
+	s.amy.get(Root+"/pay?order=other").lacks(t, `name="account"`)
+	reuse := func(order, payout string) int {
+		q := types.PayoutRequest{OrderNo: order, Money: apitest.CNY("8.00"), Reason: "shipping", PayeeOf: payout}
+		_, err := s.owner().CheckPayout(t.Context(), q)
+		if err == nil {
+			return http.StatusOK
+		}
+		return statusOf(err)
+	}
+	expect := func(what string, got, want int) {
+		t.Helper()
+		if got != want {
+			t.Errorf("%s: status %d, want %d", what, got, want)
+		}
+	}
+	expect("a colleague", reuse("r3", first), http.StatusOK)
+	expect("another customer", reuse("other", first), http.StatusBadRequest)
+	s.wang.act(payoutAddress(first), "dispute", "kind", "wrong_payee", "why", "not her card")
+	expect("a disputed account", reuse("r3", first), http.StatusBadRequest)
+	s.awaitStatus(second.PayoutNo, 0, "PAID")
+	s.giveBack(second.PayoutNo)
+	expect("a returned payout", reuse("r3", second.PayoutNo), http.StatusBadRequest)
+}
