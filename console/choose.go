@@ -116,7 +116,11 @@ func (v *visit) switcher() []choice {
 	if v.page.byCurrency {
 		overview = path
 	}
-	all := []choice{{v.say("home.all"), Root + overview + "?merchant=", v.merchant.ID() == ""}}
+	everything := "home.all"
+	if v.runsOwnShops() {
+		everything = "home.all.own"
+	}
+	all := []choice{{v.say(everything), Root + overview + "?merchant=", v.merchant.ID() == ""}}
 	ownersOnly := v.owner != nil && slices.ContainsFunc(v.page.needs, func(op string) bool { return !slices.Contains(access.Of(op).Roles, domain.RolePlatform) })
 	for _, m := range v.shops[:min(len(v.shops), shopsInSwitcher)] {
 		path := path

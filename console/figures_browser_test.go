@@ -35,7 +35,12 @@ func TestStoryTrendAndRepeatCustomer(t *testing.T) {
 			sound("records")
 
 			s.setClock(clocktest.Now().AddDate(0, 0, 7))
-			b.press(`#menu a[href^="/console/report"]`)
+			menu := "#menu"
+			if l.width == phone {
+				b.press(`#menu a[href^="/console/settings"]`)
+				menu = "#more"
+			}
+			b.press(menu + ` a[href^="/console/report"]`)
 			b.press(".segments a:nth-child(3)")
 			b.sees("−100.0%")
 			b.has("#running")

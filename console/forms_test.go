@@ -27,6 +27,8 @@ var (
 		"/records/{payout} confirm", "/several/{batch} confirm", "/step-up ",
 		// The preview is the confirmation.
 		"/upload/orders import", "/upload/statement import",
+		// Its row is the confirmation: see TestApprovalAcceptsOnlyWhatItsRowShowed.
+		"/todo approve",
 		// Withdrawing a permission is safe.
 		"/upload/orders forbid",
 		// These move no money and can be undone or repeated.

@@ -79,9 +79,16 @@ func showHome(v *visit) (any, error) {
 		view.Available, view.Sample = &v.about.Available, v.c.o.Demo != nil && v.c.o.Demo.Sample == v.merchant.ID()
 		view.addStopped(v)
 		err = view.addTasks(v)
+		if err == nil {
+			err = view.addOtherShops(v)
+		}
 	}
 	for _, p := range v.openPages(lists...) {
-		view.Lists = append(view.Lists, choice{Name: v.say(p.name + ".title"), Href: Root + p.path})
+		list := choice{Name: v.say(p.name + ".title"), Href: Root + p.path}
+		if p.name == "queues" && v.runsOwnShops() {
+			list = choice{Name: v.say("todo.title"), Href: v.todoOfAll()}
+		}
+		view.Lists = append(view.Lists, list)
 	}
 	if err == nil {
 		err = view.addFigures(v, scope, profile)
@@ -288,22 +295,29 @@ func (h *homeView) addTasksOfAll(v *visit) error {
 	if !v.ownsEveryShop() {
 		return h.addQueues(v)
 	}
-	for _, shop := range v.shops {
-		there, err := v.asOwnerOf(shop.Merchant)
-		if err != nil {
-			return err
+	if err := h.addOtherShops(v); err != nil {
+		return err
+	}
+	return h.addUnassignedBreaks(v)
+}
+
+// addOtherShops adds the tasks of the further shops that the person can act in.
+func (h *homeView) addOtherShops(v *visit) error {
+	for _, shop := range v.otherShops() {
+		if shop.role != "" {
+			continue
 		}
 		var own homeView
-		if err := own.addTasks(there); err != nil {
+		if err := own.addTasks(shop.visit); err != nil {
 			return err
 		}
 		for _, row := range own.Attention {
-			row.What = cmp.Or(there.about.Profile.Name, shop.Merchant) + " · " + row.What
-			row.Href = withMerchant(row.Href, shop.Merchant)
+			row.What = shop.shopName() + " · " + row.What
+			row.Href = withMerchant(row.Href, shop.merchant.ID())
 			h.Attention = append(h.Attention, row)
 		}
 	}
-	return h.addUnassignedBreaks(v)
+	return nil
 }
 
 // queueCounted is how far a queue is counted; a longer one is shown as "50+".

@@ -43,13 +43,28 @@ func (p *page) isSetting() bool {
 	return slices.ContainsFunc(settingsSections, func(s section) bool { return s.has(p) })
 }
 
-// pagesOf returns the pages of a section that the person may open. One shop has limits, and several have policies.
+// pagesOf returns the pages of a section that the person may open. A shop has limits, and a marketplace policies.
 func (v *visit) pagesOf(s section) []*page {
-	other := "limits"
-	if v.oneShop() {
-		other = "policies"
+	other := "policies"
+	if v.hasMarketplace() {
+		other = "limits"
 	}
 	return slices.DeleteFunc(v.openPages(s.pages...), func(p *page) bool { return p.name == other && v.page.name != other })
+}
+
+// sectionPage is the page whose tab is current. Limits lead an administrator to their policy.
+func (v *visit) sectionPage() *page {
+	switch {
+	case v.page.name != "policy":
+		return v.page
+	case v.hasMarketplace():
+		return v.c.pageNamed("policies")
+	}
+	return v.c.pageNamed("limits")
+}
+
+func (c *Console) pageNamed(name string) *page {
+	return &c.pages[slices.IndexFunc(c.pages, func(p page) bool { return p.name == name })]
 }
 
 const settingsPath = "/settings"
@@ -103,10 +118,10 @@ func (v *visit) menuPages() []*page {
 	if all := v.openPages(agentMenu...); v.caller.Role == string(domain.RoleAgent) && all != nil {
 		return all
 	}
-	all := slices.DeleteFunc(v.openPages(mainMenu...), func(p *page) bool { return p.name == "platform" && v.oneShop() })
+	all := slices.DeleteFunc(v.openPages(mainMenu...), func(p *page) bool { return p.name == "platform" && !v.hasMarketplace() })
 	if v.ownShop != "" && v.owner == nil { // Pay leads to their own shop
-		pay := slices.IndexFunc(v.c.pages, func(p page) bool { return p.name == "pay" })
-		all = slices.Insert(all, min(len(all), slices.Index(mainMenu, "pay")), &v.c.pages[pay])
+		all = append(all, v.c.pageNamed("pay"))
+		slices.SortFunc(all, func(a, b *page) int { return slices.Index(mainMenu, a.name) - slices.Index(mainMenu, b.name) })
 	}
 	if len(all) == 0 { // the API did not say who the person is
 		return []*page{&v.c.pages[0]}
@@ -150,19 +165,26 @@ func (v *visit) menu() (all []entry) {
 		if short := p.name + ".menu"; hasText(short) {
 			e.Words = v.say(short)
 		}
-		if p.name == "todo" && v.merchant.ID() == "" && v.open(&queuesPage) { // the inbox of all merchants
-			e.Href = Root + queuesPage.path
+		if p.name == "todo" && v.merchant.ID() == "" {
+			e.Href = v.todoOfAll()
 		}
 		if p.name == "todo" && !v.viewsDown {
-			tasks, err := v.whatWaits()
-			if err != nil { // a page without a number is better than none
-				v.c.o.Log.InfoContext(v.Context(), "console: cannot count the tasks", "error", err)
-			}
-			e.Count = tasks.Yours - tasks.Reviews // nothing waits for a review
+			e.Count = v.countDecisions()
 		}
 		all = append(all, e)
 	}
 	return all
+}
+
+// todoOfAll is where To do leads while no merchant is selected.
+func (v *visit) todoOfAll() string {
+	switch {
+	case v.runsOwnShops():
+		return withMerchant(todoAddress, v.ownShop)
+	case v.open(&queuesPage):
+		return Root + queuesPage.path
+	}
+	return todoAddress
 }
 
 // phoneTabsOf returns the names of those pages of a menu that have a tab on a phone.
@@ -175,12 +197,13 @@ func phoneTabsOf(menu []*page) []string {
 
 // sectionTabs link the pages of a section to each other.
 func (v *visit) sectionTabs() (tabs []choice) {
+	here := v.sectionPage()
 	for _, s := range append([]section{moneySection}, settingsSections...) {
-		if !s.has(v.page) {
+		if !s.has(here) {
 			continue
 		}
 		for _, p := range v.pagesOf(s) {
-			tabs = append(tabs, choice{v.say(p.name + ".title"), Root + p.path, p.name == v.page.name})
+			tabs = append(tabs, choice{v.say(p.name + ".title"), Root + p.path, p.name == here.name})
 		}
 	}
 	if len(tabs) < 2 {

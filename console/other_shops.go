@@ -100,6 +100,15 @@ func (v *visit) ownsEveryShop() bool {
 	return v.ownShop != "" && len(v.shops) > 1 && len(v.shops) <= shopsInSwitcher && !slices.ContainsFunc(v.shops, isOthers)
 }
 
+// runsOwnShops reports whether the administrator is the owner of all there is, and so needs no platform.
+func (v *visit) runsOwnShops() bool {
+	ownsTheOnlyShop := v.administrator != nil && v.oneShop()
+	return ownsTheOnlyShop || v.ownsEveryShop()
+}
+
+// hasMarketplace reports whether the person works on merchants that are not their own.
+func (v *visit) hasMarketplace() bool { return !v.oneShop() && !v.ownsEveryShop() }
+
 // ownerRole is zero unless the person owns the merchant.
 func (v *visit) ownerRole(merchant string) types.Membership {
 	for _, role := range v.caller.Roles {
@@ -108,22 +117,6 @@ func (v *visit) ownerRole(merchant string) types.Membership {
 		}
 	}
 	return types.Membership{}
-}
-
-// asOwnerOf turns an administrator's page about all merchants to one of their own, for reading its tasks.
-func (v *visit) asOwnerOf(merchant string) (*visit, error) {
-	owner, err := v.inRole(roleAccess{api: v.api, caller: v.caller}, v.ownerRole(merchant))
-	if err != nil {
-		return nil, err
-	}
-	about, err := owner.api.Merchant(merchant).Get(v.Context())
-	if err != nil {
-		return nil, err
-	}
-	there := *v
-	there.owner, there.administrator = owner.api, v.api
-	there.turnTo(about)
-	return &there, nil
 }
 
 // soleOwner returns the administrator who owns every merchant; "" if nobody does, or the person may not know.

@@ -2,6 +2,7 @@ package console
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,13 +10,16 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 // addShop registers a merchant whose owner has no login.
 func (s *clearingSite) addShop(id string) client.Merchant {
 	m := s.As(apitest.Platform).Merchant(id)
 	s.must(m.Put(s.t.Context(), types.MerchantPut{
-		Profile: types.MerchantProfile{Name: "Shop " + id, Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "other", Phone: "+8613600136000"},
+		Profile: types.MerchantProfile{Name: "Shop " + id, Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "UTC", Currency: "CNY", Policy: "standard"},
+		Owner:   &types.Operator{ID: "other", Phone: "+8613600136000"},
 	}))
 	return m
 }
@@ -115,4 +119,69 @@ func TestReportOfAllShopsNamesAnAddedReason(t *testing.T) {
 	for _, page := range []string{"/report", "/records"} {
 		s.wang.get(Root+page+"?currency=CNY").has(t, ">Crushed parcel<")
 	}
+}
+
+// addWaitingShop gives wang a second shop, where amy's request awaits approval.
+func (s *clearingSite) addWaitingShop() (payoutNo string) {
+	ctx := s.t.Context()
+	shop := s.addOwnShop("m2")
+	s.must(shop.PutOrders(ctx, []types.OrderPut{{OrderNo: "7001", OrderFacts: types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00")}}}))
+	s.wang.confirmed(s.wang.post("/console/wallet", "merchant", "m2", "key", client.NewKey(), "do", "credit", "amount", "500", "reference", "r1"))
+	s.wang.post("/console/team", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000", "pays", "yes", "per_payout", "20")
+	owner := domain.Actor{Role: domain.RoleOwner}
+	s.must(s.ledger.Do(ctx, ledger.Request{Merchant: "m2", Key: "open", Actor: owner, Command: domain.OpenService{Agreement: s.latestPolicy().AgreementVersion}}))
+	link, err := shop.InviteMember(ctx, types.MemberInvite{Role: "agent", Account: "amy"})
+	s.must(nil, err)
+	s.join(link.Path, "amy")
+	amy := s.logIn("amy")
+	amy.post("/console/roles", "do", "switch", "as", "agent/m2")
+	asked := amy.pressOn(amy.get(Root+"/pay?order=7001"), "ask", "amount", "30", "reason", "quality")
+	poll.Until(s.t, "the code is sent", func() bool {
+		asked = amy.get(asked.at)
+		return strings.Contains(asked.html, `id="sandbox-code"`)
+	})
+	code := s.shownText(asked, "sandbox-code")
+	return payoutAt(amy.pressOn(asked, "confirm", "code", code))
+}
+
+func TestToDoCoversAllOwnShops(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.enterCode(s.amy, s.ask(s.amy, "150.00"))
+	elsewhere := s.addWaitingShop()
+
+	home := s.wang.get(Root + "/home?merchant=")
+	home.has(t, `<b class="count">2</b>`, english("home.all.own"))
+	if got := menuOf(t, home); got != "home* todo pay orders records report wallet settings" {
+		t.Errorf("the menu is %q", got)
+	}
+	list := readDocument(t, s.wang.get(todoAddress+"?merchant=m1"))
+	approval := list.forms[slices.IndexFunc(list.forms, func(f *htmlForm) bool { return f.filled().Get("payout") == elsewhere })]
+	s.wang.submit(approval, with(approval.filled(), "do", "approve")).has(t, `<b class="count">1</b>`, "¥150.00")
+	poll.Until(t, "the other shop's payout is paid", func() bool {
+		p, err := s.As(apitest.Platform).Merchant("m2").Payout(t.Context(), elsewhere)
+		return err == nil && p.Status == "PAID"
+	})
+
+	s.must(s.As(apitest.Platform).Merchant("m2").ResolvePayout(t.Context(), elsewhere, types.Outcome{Outcome: "returned", Evidence: "a letter"}))
+	s.wang.get(todoAddress+"?merchant=m1").has(t, "from="+elsewhere+"&amp;merchant=m2")
+	amy := s.logIn("amy")
+	amy.post("/console/roles", "do", "switch", "as", "agent/m1")
+	amy.get(todoAddress).has(t, `<b class="count">1</b>`, `value="agent/m2/amy"`)
+}
+
+func TestOwnerSavesLimitsWithoutAPlatform(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	page := s.wang.get(Root + "/limits")
+	page.has(t, `id="advanced"><summary>`, `href="/console/marks"`)
+	asked := s.wang.pressOn(page, "limits", "amount_max", "250")
+	asked.has(t, english("confirm.save_limits.effect"))
+	asked.lacks(t, english("confirm.publish"))
+	s.wang.confirmed(asked)
+	if got := s.latestPolicy().AmountMax.Minor; got != 250_00 {
+		t.Errorf("the limit is %d", got)
+	}
+	s.addShop("m2")
+	s.wang.get(standardPolicy).lacks(t, `id="advanced"`)
 }

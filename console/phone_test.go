@@ -79,7 +79,8 @@ func TestCountdownAndCopy(t *testing.T) {
 	b.has(`button[value="resend"]:disabled`)
 
 	ask[bool](b, `!!(navigator.clipboard.writeText = async (text) => { window.copied = text; })`)
-	b.choose("h1 .copy button")
+	b.choose("#details summary")
+	b.choose("#record .copy button")
 	b.await("the copied number", func() bool { return ask[string](b, `window.copied ?? ''`) == p.PayoutNo })
 
 	// Each reading is two hours later, because a live refresh starts the countdown again.

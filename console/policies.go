@@ -53,6 +53,7 @@ type policiesView struct {
 }
 
 type policyView struct {
+	OwnShops     bool // the administrator sets limits for themselves, so the rest is folded
 	Name         string
 	Uncontrolled string // see uncontrolled
 	Versions     []versionRow
@@ -61,6 +62,8 @@ type policyView struct {
 	Values       []keyValue   // of Is
 	Forms        *policyForms // nil for who cannot publish
 	Draft        *draft
+
+	compares bool // the address names a version
 }
 
 func (p *policyView) title(v *visit) string {
@@ -68,6 +71,12 @@ func (p *policyView) title(v *visit) string {
 		return v.say("limits.title")
 	}
 	return v.say("policy.title.of", "name", p.Name)
+}
+
+// OpensAdvanced reports whether the person has come from the folded part of the page.
+func (p *policyView) OpensAdvanced() bool {
+	checked := p.Draft != nil && p.Draft.Checked
+	return checked || p.compares
 }
 
 // versionRow is a policy as it was published.
@@ -125,11 +134,12 @@ func showPolicy(v *visit, d *draft) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &policyView{Name: all.Policies[0].Name, Draft: d}
+	view := &policyView{Name: all.Policies[0].Name, OwnShops: v.runsOwnShops(), Draft: d}
 	if view.Uncontrolled, err = uncontrolled(&all.Policies[0]); err != nil {
 		return nil, err
 	}
 	is, was := chosenVersions(v, all.Policies)
+	view.compares = v.URL.Query().Has("version")
 	for i, p := range all.Policies {
 		row := v.versionRow(p)
 		row.Href += "?version=" + strconv.Itoa(p.Version)
@@ -249,7 +259,11 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 }
 
 func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
-	if err := v.confirm(confirmation{Action: "publish", Facts: []keyValue{v.fact("policy", d.Name)}, Changes: d.Changes}); err != nil {
+	c := confirmation{Action: "publish", Facts: []keyValue{v.fact("policy", d.Name)}, Changes: d.Changes}
+	if v.runsOwnShops() && v.action() != "publish" {
+		c = confirmation{Action: "save_limits", Changes: d.Changes, Everywhere: true}
+	}
+	if err := v.confirm(c); err != nil {
 		return err
 	}
 	written, err := json.Marshal(p)

@@ -30,6 +30,7 @@ func TestStoryArticles(t *testing.T) {
 
 			b.as("agent")
 			b.open(Root + "/pay?order=tea-7")
+			b.choose(`#extras summary`)
 			b.choose(`[name="article"][value="Coaster"]`)
 			b.has(`[name="article"][value="Coaster"]:checked`)
 			b.sound("articles-pay-" + lang)

@@ -32,6 +32,14 @@ var todoPage = page{
 }
 
 type todoView struct {
+	Shops     []*shopTasks
+	Elsewhere []tasksElsewhere
+}
+
+// shopTasks are one shop's part of To do.
+type shopTasks struct {
+	Name    string
+	Suffix  string // of its IDs in the page; "" for the page's own merchant
 	Form    *form
 	Yours   []taskRow
 	Unpaid  []taskRow
@@ -42,17 +50,17 @@ type todoView struct {
 }
 
 // Idle reports whether nothing needs the person's attention.
-func (t *todoView) Idle() bool {
+func (t *shopTasks) Idle() bool {
 	return len(t.Yours)+len(t.Unpaid)+len(t.Decided)+len(t.Reviews.Unusual)+len(t.Reviews.Days) == 0
 }
 
 // Closable are the unpaid payouts that the person may decide not to pay.
-func (t *todoView) Closable() []taskRow {
+func (t *shopTasks) Closable() []taskRow {
 	return slices.DeleteFunc(slices.Clone(t.Unpaid), func(r taskRow) bool { return !r.MayClose })
 }
 
 // Version changes with the tasks of a list, so that other changes leave what was ticked or typed in it.
-func (t *todoView) Version(rows []taskRow) string {
+func (t *shopTasks) Version(rows []taskRow) string {
 	var tasks []types.Task
 	for _, row := range rows {
 		tasks = append(tasks, row.Task)
@@ -94,13 +102,26 @@ func (v *visit) addAdministratorTasks(tasks *types.Tasks) error {
 }
 
 func showTodo(v *visit) (any, error) {
+	own, err := v.shopTasks()
+	if err != nil {
+		return nil, err
+	}
+	view := &todoView{Shops: []*shopTasks{own}}
+	if err := view.addOtherShops(v); err != nil {
+		return nil, err
+	}
+	return view, nil
+}
+
+func (v *visit) shopTasks() (*shopTasks, error) {
 	tasks, err := v.whatWaits()
 	if err != nil {
 		return nil, err
 	}
-	view := &todoView{Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
+	view := &shopTasks{Name: v.shopName(), Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
 	for _, t := range tasks.Tasks {
 		row := v.taskRow(t)
+		row.pin(v.pinnedMerchant())
 		switch {
 		case t.Kind == "review":
 			view.Reviews.add(v, row)

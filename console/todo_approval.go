@@ -34,6 +34,9 @@ func (r *taskRow) addEvidence(v *visit) error {
 		r.Pictures = files.Pictures()
 		r.Attachments -= len(r.Pictures)
 	}
+	if r.Replaces == "" && !r.namesAccount {
+		return nil
+	}
 	p, err := v.merchant.Payout(v.Context(), r.PayoutNo)
 	if err != nil {
 		return err

@@ -29,6 +29,17 @@ type taskRow struct {
 	Shown    string // digest of Over
 	Pictures []attachmentRow
 	Payout   *types.Payout // for what its approver should know about the account
+
+	namesAccount bool // its account is not the order's
+}
+
+// pin makes the row's links name its merchant, which may not be the page's. A payout's number names it already.
+func (r *taskRow) pin(merchant string) {
+	for _, address := range []*string{&r.Href, &r.Again} {
+		if *address != "" {
+			*address = withMerchant(*address, merchant)
+		}
+	}
 }
 
 // Page is where the row's title leads.
@@ -46,8 +57,9 @@ func (r taskRow) Marked() bool {
 }
 
 func (v *visit) taskRow(t types.Task) taskRow {
+	namesAccount := t.PayeeOrigin != "" && t.PayeeOrigin != string(domain.PayeeOfOrder)
 	t.PayeeOrigin = v.unusualOrigin(t.PayeeOrigin)
-	row := taskRow{Task: t, What: v.say("todo." + t.Kind), Since: v.at(t.Since), Until: v.at(t.Until), Age: v.age(t.Since), Tone: "wait"}
+	row := taskRow{Task: t, What: v.say("todo." + t.Kind), Since: v.at(t.Since), Until: v.at(t.Until), Age: v.age(t.Since), Tone: "wait", namesAccount: namesAccount}
 	if t.By != "" {
 		row.By = v.who(t.By)
 	}

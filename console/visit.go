@@ -45,8 +45,9 @@ type visit struct {
 	about    types.Merchant
 	zone     *time.Location
 
-	tasks *types.Tasks // what waits, once it was asked for
-	form  *form        // that the answer has: see newForm
+	tasks  *types.Tasks // what waits, once it was asked for
+	others []otherShop  // see otherShops
+	form   *form        // that the answer has: see newForm
 
 	viewsDown bool           // a read has failed, so the frame does not wait for another
 	deciding  *domain.Policy // see nextPolicy
