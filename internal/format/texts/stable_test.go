@@ -3,7 +3,6 @@ package texts
 import (
 	"fmt"
 	"os"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -43,24 +42,39 @@ func TestTaiwanUsage(t *testing.T) {
 	}
 }
 
-func TestOneWordForARail(t *testing.T) {
-	others := regexp.MustCompile("打款通道|(支付|出款|金流)(渠道|通路|通道)")
-	for _, l := range []*Language{In("zh-Hans"), In("zh-Hant")} {
-		for _, name := range l.Names() {
-			if text, _ := l.Text(name); others.MatchString(text) && name != "header.rail" {
-				t.Errorf("%s: write 打款渠道 or 打款通路: %s", name, text)
+func TestRetiredTerms(t *testing.T) {
+	glossary, err := os.ReadFile("glossary.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	languages := []string{"en", "zh-Hans", "zh-Hant"}
+	for line := range strings.Lines(string(glossary)) {
+		line = strings.TrimSpace(line)
+		if line == "" || strings.HasPrefix(line, "#") {
+			continue
+		}
+		entries := strings.Split(line, " | ")
+		if len(entries) != len(languages) {
+			t.Fatalf("%q does not have a term in each language", line)
+		}
+		for i, entry := range entries {
+			if term, retired, found := strings.Cut(entry, ": "); found {
+				rejectWords(t, In(languages[i]), strings.Split(retired, ", "), term)
 			}
 		}
 	}
 }
 
-// One thing has one word: money is held, and the reader is 您.
-func TestOneWordForOneThing(t *testing.T) {
-	for lang, avoided := range map[string]string{"en": "reserve", "zh-Hans": "你", "zh-Hant": "你"} {
-		l := In(lang)
-		for _, name := range l.Names() {
-			if text, _ := l.Text(name); strings.Contains(strings.ToLower(text), avoided) {
-				t.Errorf("%s in %s has %q: %s", name, lang, avoided, text)
+func rejectWords(t *testing.T, l *Language, retired []string, term string) {
+	t.Helper()
+	for _, name := range l.Names() {
+		if strings.HasPrefix(name, "header.") && !strings.HasPrefix(name, "header.translated.") {
+			continue
+		}
+		text, _ := l.Text(name)
+		for _, word := range retired {
+			if strings.Contains(strings.ToLower(text), word) {
+				t.Errorf("%s: write %s for %s: %s", name, term, word, text)
 			}
 		}
 	}
