@@ -86,7 +86,7 @@ func TestPayAgainReplacesWhateverIsEdited(t *testing.T) {
 	if got := s.payout(payoutAt(second)).Replaces; got != first {
 		t.Errorf("the new payout replaces %q, want %s", got, first)
 	}
-	second.has(t, `id="chain"`, `href="`+payoutAddress(first)+`"`)
+	second.has(t, `id="chain"`, `<p class="what"><a href="`+payoutAddress(first)+`"`, fragment("record.step.replacement"))
 	amy.get(payoutAddress(first)).lacks(t, `id="again"`, `id="unpaid"`)
 	amy.get(form.at).has(t, `id="not-replaceable"`)
 	amy.pressOn(otherTab, "ask", "amount", "13").hasStatus(t, http.StatusUnprocessableEntity)

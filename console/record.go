@@ -50,7 +50,8 @@ type recordView struct {
 	RailID string // the provider's reference
 
 	Warnings *warnings
-	Steps    []storyStep
+	Steps    []storyStep // all of its own
+	Timeline []storyStep
 	Dispute  string  // the open one
 	Due      *moment // to answer it
 
@@ -125,6 +126,9 @@ func (v *visit) recordView(no string) (*recordView, error) {
 		case domain.DisputeResolved:
 			view.Dispute = ""
 		}
+	}
+	if err := view.addTimeline(v); err != nil {
+		return nil, err
 	}
 	view.Warnings = v.warnings(&p)
 	if p.OrderNo != "" { // a stored order: opening a payout must not depend on the shop's server

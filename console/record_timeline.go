@@ -3,6 +3,8 @@ package console
 import (
 	"cmp"
 	"fmt"
+	"net/http"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -21,6 +23,65 @@ type storyStep struct {
 	Rules    []ruleBox
 	Position int64
 	Tone     string
+	Payout   string // if it is about another payout of the promise
+
+	routine bool // it says nothing once the payout has gone on
+}
+
+// payoutsInTimeline limits the queries of one page. Older payouts of a promise are only linked.
+const payoutsInTimeline = 4
+
+// addTimeline tells the promise's history: the payout's steps, and those of the others that the person may see.
+func (r *recordView) addTimeline(v *visit) error {
+	r.Timeline = slices.Clone(r.Steps)
+	var others []types.PromisePayout
+	if r.Promise != nil {
+		others = slices.DeleteFunc(slices.Clone(r.Promise.Payouts), func(p types.PromisePayout) bool { return p.PayoutNo == r.PayoutNo })
+	}
+	for _, other := range others[max(0, len(others)-payoutsInTimeline):] {
+		steps, err := v.stepsOfOther(&types.Payout{PayoutNo: other.PayoutNo, OrderNo: r.OrderNo})
+		if err != nil {
+			return err
+		}
+		r.Timeline = append(r.Timeline, steps...)
+	}
+	slices.SortStableFunc(r.Timeline, func(a, b storyStep) int { return cmp.Compare(a.Position, b.Position) })
+	r.Timeline = slices.CompactFunc(r.Timeline, func(a, b storyStep) bool { return a.Position == b.Position })
+	var latest int64
+	for _, step := range r.Steps {
+		latest = step.Position
+	}
+	r.Timeline = slices.DeleteFunc(r.Timeline, func(s storyStep) bool { return s.routine && s.Position != latest })
+	return nil
+}
+
+func (v *visit) stepsOfOther(p *types.Payout) (steps []storyStep, err error) {
+	happened, err := v.merchant.PayoutEvents(v.Context(), p.PayoutNo)
+	if status := statusOf(err); status == http.StatusForbidden || status == http.StatusNotFound {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	for i := range happened.Events {
+		step, event, err := v.step(&happened.Events[i], p)
+		if err != nil {
+			return nil, err
+		}
+		step.Payout, step.Rules, step.Folded = p.PayoutNo, nil, nil
+		if !repeatsRefusal(event) {
+			steps = append(steps, step)
+		}
+	}
+	return steps, nil
+}
+
+func isRoutine(event domain.Event) bool {
+	switch event.(type) {
+	case domain.SMSChallengeIssued, domain.SMSSent, domain.SMSConfirmed, domain.PayoutAuthorized, domain.PayoutSubmitted, domain.PayoutReplaced:
+		return true
+	}
+	return false
 }
 
 // step puts an event into words.
@@ -33,10 +94,14 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	if err != nil {
 		return step, nil, fmt.Errorf("read event %d: %w", e.Position, err)
 	}
+	step.routine = isRoutine(event)
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
 	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
 	step.What = amounts(explain.Step(v.lang, v.withoutCodes(facts, event, actor), v.zone))
+	if requested, ok := event.(domain.PayoutRequested); ok && requested.Confirm != domain.ConfirmRecovered {
+		step.What = v.requestedWords(&requested)
+	}
 	var failed, folded []domain.Failure
 	switch event := event.(type) {
 	case domain.PayoutRefused:
@@ -71,6 +136,14 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	}
 	step.Rules, step.Folded = describe(failed), describe(folded)
 	return step, event, nil
+}
+
+// requestedWords leaves the wallet's and the quota's bookkeeping to storyStep.Original.
+func (v *visit) requestedWords(e *domain.PayoutRequested) string {
+	if e.Replaces != "" {
+		return v.say("record.step.replacement", "money", amounts(e.Money.String()))
+	}
+	return v.say("record.step.requested", "money", amounts(e.Money.String()))
 }
 
 // withoutCodes leaves references, digests and a provider's own words to storyStep.Original.
