@@ -38,8 +38,8 @@ func staffText(n *html.Node) string {
 }
 
 // technicalPages are about IDs and keys: the policy as a document, a merchant's registration, the
-// operator's settings, and the evidence of who had access.
-var technicalPages = regexp.MustCompile(`^/console/(platform$|platform/(policies|merchants|connections/|health)|access|webhooks)`)
+// operator's settings and API tokens, and the evidence of who had access.
+var technicalPages = regexp.MustCompile(`^/console/(platform$|platform/(policies|merchants|connections/|health|tokens)|access|webhooks)`)
 
 func TestStaffSeeNames(t *testing.T) {
 	t.Parallel()
