@@ -6,7 +6,7 @@ import "time"
 type PromiseSummary struct {
 	No       string          `json:"promise_no"` // that of its first payout
 	Standing Standing        `json:"standing"`
-	Promised Money           `json:"promised"` // the amount of its first payout
+	Promised Money           `json:"promised"` // the amount of its first payout that was not rejected or cancelled, if any
 	Received Money           `json:"received"` // less what was paid back, and without money that is in doubt
 	Payouts  []PromisePayout `json:"payouts"`  // oldest first
 }
@@ -40,7 +40,7 @@ const (
 // Summary returns the promise as it stands at a time.
 func (pr Promise) Summary(now time.Time) PromiseSummary {
 	first := pr.first()
-	s := PromiseSummary{No: first.No, Standing: pr.Standing(now), Promised: first.Money, Received: Money{0, first.Money.Currency}}
+	s := PromiseSummary{No: first.No, Standing: pr.Standing(now), Promised: pr.amount(), Received: Money{0, first.Money.Currency}}
 	for _, p := range pr.payouts {
 		summary := PromisePayout{No: p.No, Money: p.Money, Result: p.result()}
 		if p.Reached() {
@@ -58,6 +58,16 @@ func (pr Promise) Summary(now time.Time) PromiseSummary {
 		s.Payouts = append(s.Payouts, summary)
 	}
 	return s
+}
+
+// amount passes over a request that was rejected or cancelled, and then made again with another amount.
+func (pr Promise) amount() Money {
+	for _, p := range pr.payouts {
+		if p.State != Rejected && p.State != Cancelled {
+			return p.Money
+		}
+	}
+	return pr.first().Money
 }
 
 func (p *Payout) result() Result {

@@ -93,3 +93,14 @@ func TestRequestAfterARepaymentIsAPromiseOfItsOwn(t *testing.T) {
 	replaced := w.m.joinSurelyReplaced(w.m.Orders["O1"], &PayoutRequested{PayoutTerms: PayoutTerms{Money: *yuan(10)}}, later)
 	expect(t, "replaced", replaced, "")
 }
+
+func TestRejectedAmountWasNotPromised(t *testing.T) {
+	for state, want := range map[string]int64{"cancelled": 3, "expired": 10, "failed": 10} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn(state)
+		promised := func() Money { return w.m.PromiseOf(w.m.Payouts[a]).Summary(w.now).Promised }
+		expect(t, state+" alone", promised(), *yuan(10))
+		w.payoutIn("paid", replacing(a), ofAmount(3))
+		expect(t, state+" and replaced", promised(), *yuan(want))
+	}
+}

@@ -9350,7 +9350,7 @@ components:
           type: string
         promised:
           $ref: "#/components/schemas/Money"
-          description: Amount of the first payout
+          description: Amount of the first payout that was not rejected or cancelled, or else of the first
         received:
           $ref: "#/components/schemas/Money"
           description: What reached the customer, less what was paid back. Money that is in doubt is not included
