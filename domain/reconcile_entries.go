@@ -220,6 +220,10 @@ func (r *reconciliation) withoutRecoveries(p *Payout, credits []numbered) []numb
 			known[redated].Entry = entry
 			return true
 		}
+		calledAReturn := l.Confirmed || l.Code != ""
+		if calledAReturn && minor > p.Recovered-p.repaidBy(repaidByStaff)+p.reportedCredits() { // what staff made good is other money
+			return false
+		}
 		if minor > unmatched || minor < unmatched && single { // only the total of several recoveries is known
 			return false
 		}

@@ -88,3 +88,45 @@ func TestCorrectionLowersTheRepaymentOfItsCase(t *testing.T) {
 		}
 	}
 }
+
+func TestFeeIsNoPaymentOnceTheOtherPayoutIsBack(t *testing.T) {
+	for name, end := range map[string]func(w chainWorld, b string){
+		"failed": func(w chainWorld, b string) { w.report(b, "failed") },
+		"returned": func(w chainWorld, b string) {
+			w.report(b, "paid")
+			w.report(b, "returned")
+		},
+		"repaid": func(w chainWorld, b string) {
+			w.report(b, "paid")
+			w.do(RecordRecovery{Payout: b, Money: *yuan(10), RepaidBy: SideCustomer}, byPlatform)
+		},
+	} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("sent")
+		b := w.payoutIn("sent", replacing(a))
+		w.report(a, "paid")
+		w.do(RecordRecovery{Payout: a, Money: *yuan(9), RepaidBy: repaidByProvider}, byPlatform)
+		end(w, b)
+		expect(t, "standing after the other was "+name, w.standing(a), StandingUnpaid)
+	}
+}
+
+func TestBanksReturnIsNotWhatStaffMadeGood(t *testing.T) {
+	for _, c := range []struct {
+		sender    string
+		confirmed bool
+		breaks    int
+	}{
+		{repaidByStaff, true, 1},
+		{repaidByStaff, false, 0},
+		{repaidByProvider, true, 0},
+	} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("paid")
+		w.do(RecordRecovery{Payout: a, Money: *yuan(10), RepaidBy: c.sender}, byPlatform)
+		w.credit(a, c.confirmed)
+		if len(w.m.Breaks) != c.breaks {
+			t.Errorf("%+v: the breaks are %v", c, w.m.Breaks)
+		}
+	}
+}

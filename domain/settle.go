@@ -28,6 +28,7 @@ func (m *Merchant) settle(events []Event, meta Meta) []Event {
 		promise := s.after.PromiseOf(p)
 		if !settled[promise.first().No] {
 			settled[promise.first().No] = true
+			s.questionRemainders(promise)
 			s.stopWaiting(promise)
 			s.reportSecondPayments(promise)
 			s.placeRow(promise)
@@ -100,18 +101,11 @@ func (s *settlement) findMissedMoney(e Event) {
 		s.stopToStranger(p)
 	case DisputeResolved:
 		s.questionRepayment(p)
-		if e.RepaidBy == repaidByProvider {
-			s.questionRemainder(p)
-		}
 		if s.after.strangerOf(p).Finding != strangerFound {
 			return
 		}
 		for _, no := range s.after.payoutsOfCustomer(p.Customer.Pseudonym, p.Order) {
 			s.stopToStranger(s.after.findPayout(no))
-		}
-	case WalletDebited: // the correction of a recovery
-		if s.was(p).Delivery != "" {
-			s.questionRemainder(p)
 		}
 	case BreakOpened:
 		if s.after.cameBackLate(p, e, s.meta.EffectiveAt) && !p.Backfilled {
@@ -131,14 +125,23 @@ func (s *settlement) questionRepayment(p *Payout) {
 	}
 }
 
-// questionRemainder lists the customer of a transfer that came back only in part. The rest is usually the
-// provider's fee, and not with the customer. Beside a second payment it counts as received, so that their
-// break opens or stays open.
-func (s *settlement) questionRemainder(p *Payout) {
+// questionRemainders lists the customer of a transfer that came back only in part. The rest is usually the
+// provider's fee, and not with the customer. While a second payment is out, it counts as received, so that
+// their break opens or stays open.
+func (s *settlement) questionRemainders(promise Promise) {
 	isOut := func(other *Payout) bool { return other.isHeld() || other.atRail() }
-	paidTwice := len(s.breaks[p.No]) > 0 || s.after.PromiseOf(p).without(p).has(isOut)
-	if p.isHeld() && p.repaidBy(repaidByProvider) > 0 && !paidTwice && !p.Backfilled {
-		s.record(DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryCredited})
+	reachesOutside := func(id string) bool {
+		b, open := s.after.Breaks[id]
+		return open && !(promise.includes(b.Payout) && promise.includes(b.Other))
+	}
+	for _, p := range promise.payouts {
+		if !p.isHeld() || p.repaidBy(repaidByProvider) == 0 || p.Backfilled {
+			continue
+		}
+		paidTwice := promise.without(p).has(isOut) || slices.ContainsFunc(s.breaks[p.No], reachesOutside)
+		if !paidTwice {
+			s.record(DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryCredited})
+		}
 	}
 }
 
