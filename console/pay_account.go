@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/amends-ledger/amends/internal/format/accountcheck"
 	"github.com/amends-ledger/amends/internal/format/pasted"
@@ -38,7 +39,7 @@ func (v *visit) accountFields(kinds []string) accountFields {
 // enteredAccount returns the form's account number and holder. The number's field may have a customer's message.
 func (v *visit) enteredAccount() (number, holder string) {
 	number, holder = v.text("payee"), v.text("payee_name")
-	if pasted.AccountKind(number) != "" {
+	if !strings.ContainsFunc(number, func(c rune) bool { return unicode.Is(unicode.Han, c) }) {
 		return number, holder
 	}
 	found, named := pasted.Account(number)
