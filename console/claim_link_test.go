@@ -94,3 +94,19 @@ func TestExemptClaimIsConfirmedAsReserved(t *testing.T) {
 	owner.post("/console/pay", "key", "k1", "do", "check", "order", "o1", "amount", "1.00", "reason", "shipping").has(t, english("pay.judged.claim"))
 	owner.post("/console/pay", "key", "k1", "do", "ask", "order", "o1", "amount", "1.00", "reason", "shipping").has(t, english("confirm.pay_claim.effect", "amount", "¥1.00"))
 }
+
+func TestPayNamesTheLimitOfAClaim(t *testing.T) {
+	t.Parallel()
+	v := &visit{deciding: &domain.Policy{
+		PayeeSource: domain.PayeeSourceClaim, ClaimLinksToStaff: true, PayeeNotOnOrder: domain.PayeeRequireApproval,
+		PayeeReviewMax: &domain.Money{Minor: 200_00, Currency: "CNY"},
+	}}
+	v.caller.Role = string(domain.RoleAgent)
+	for most, want := range map[string]bool{"200.00": false, "200.01": true} {
+		r := &room{Most: new(apitest.CNY(most))}
+		r.ClaimReview = v.claimReview(&types.Order{}, r)
+		if help := r.help("en"); strings.Contains(help, "a claim above ¥200.00") != want {
+			t.Errorf("up to %s: %s", most, help)
+		}
+	}
+}

@@ -275,6 +275,7 @@ func (p *payView) prepare(v *visit) error {
 	}
 	p.MayMark = !p.InPanel && order.Customer != "" && !isErased(order.Customer) && v.open(&marksPage)
 	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim
+	p.Room.ClaimReview = v.claimReview(&order, p.Room)
 	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" {
 		order.Remaining = nil
 	}
@@ -300,6 +301,9 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		return q, err
 	}
 	if err := p.relation.complete(v, &q); err != nil {
+		return q, err
+	}
+	if err := p.Choice.checkNotBoth(v, &p.Account); err != nil {
 		return q, err
 	}
 	if q.Payee, err = p.Account.payee(v); err != nil {

@@ -257,3 +257,17 @@ func TestPayAsksAboutAnOpenPayout(t *testing.T) {
 		t.Errorf("the additional payout is %s", p.Status)
 	}
 }
+
+func TestPayAgainSentTwiceGetsItsFirstResponse(t *testing.T) {
+	t.Parallel()
+	s := newFormSite(t, openShop)
+	s.refusal.Store(nil)
+	no := s.send(types.PayoutRequest{OrderNo: "order-0", Money: apitest.CNY("10.00"), Reason: "shipping"}, "PAID")
+	s.giveBack(no)
+	amy := s.session(apitest.Agent)
+	form := amy.payAgain(no)
+	first, second := amy.pressOn(form, "ask"), amy.pressOn(form, "ask")
+	if second.status != http.StatusOK || payoutAt(second) != payoutAt(first) {
+		t.Errorf("the second response is %d at %s, the first at %s", second.status, second.at, first.at)
+	}
+}

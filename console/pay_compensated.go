@@ -1,28 +1,39 @@
 package console
 
 import (
+	"maps"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
-// compensated says how often an order's customer has been paid, and links to those payouts. It is
+// compensationsCounted is how many of a customer's newest payouts are counted.
+const compensationsCounted = 100
+
+// compensated says how many promises an order's customer has received, and links to those payouts. It is
 // nil if never, and for anyone who may not see them: the pay panel is limited to its one order.
 func (v *visit) compensated(orderNo string) *choice {
 	if v.panel != nil || !v.can("list-payouts") {
 		return nil
 	}
 	paid := []string{string(domain.Paid)}
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: orderNo, Statuses: paid, Totals: true}, client.Page{Limit: 1})
+	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: orderNo, Statuses: paid}, client.Page{Limit: compensationsCounted})
 	if err != nil { // paying does not depend on it
 		v.c.o.Log.WarnContext(v.Context(), "console: cannot count a customer's payouts", "error", err)
-	}
-	if err != nil || page.Totals.Count == 0 {
 		return nil
 	}
-	money := ""
-	if sums := tallies(page.Totals, paid); len(sums) == 1 {
-		money, _ = showMoney(sums[0].Sum) // it accepts a Sum
+	received := map[string]types.Money{} // by promise
+	for _, p := range page.Payouts {
+		if p.Promise != nil && !isZero(p.Promise.Received) {
+			received[p.Promise.PromiseNo] = p.Promise.Received
+		}
 	}
+	if len(received) == 0 {
+		return nil
+	}
+	money, _ := showMoney(v.sum(slices.Collect(maps.Values(received)))) // the API wrote them
 	filter := recordFilter{CustomerOf: orderNo, Status: paid}
-	return &choice{Name: v.say("records.compensated", "n", page.Totals.Count, "money", money), Href: Root + "/records" + filter.query()}
+	return &choice{Name: v.say("records.compensated", "n", len(received), "money", money), Href: Root + "/records" + filter.query()}
 }

@@ -2,6 +2,7 @@ package console
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -46,16 +47,25 @@ func (p *payView) offerLastAccount(v *visit) error {
 // one that was chosen already, so that a form that is sent again makes the same request.
 func lastGoodAccount(newestFirst []types.Payout, chosen string) (last *types.Payout) {
 	failed := map[string]bool{types.PayeeErased: true, "": true}
+	for _, p := range newestFirst { // a doubt about an account holds for its later payouts too
+		failed[p.Payee] = failed[p.Payee] || p.Misdirected || isDisputed(&p)
+	}
 	for i := range newestFirst {
 		p := &newestFirst[i]
 		switch {
 		case p.PayoutNo == chosen:
 			return p
-		case p.Misdirected, p.Status == string(domain.Failed), p.Status == string(domain.Returned):
+		case p.Status == string(domain.Failed), p.Status == string(domain.Returned):
 			failed[p.Payee] = true
 		case last == nil && p.Status == string(domain.Paid) && !failed[p.Payee]:
 			last = p
 		}
 	}
 	return last
+}
+
+func isDisputed(p *types.Payout) bool {
+	return p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, func(member types.PromisePayout) bool {
+		return member.PayoutNo == p.PayoutNo && member.Result == string(domain.ResultDisputed)
+	})
 }

@@ -32,18 +32,20 @@ func TestLastGoodAccount(t *testing.T) {
 	paid := func(no, account string) types.Payout {
 		return types.Payout{PayoutNo: no, Payee: account, Status: "PAID"}
 	}
+	disputed := &types.Promise{Payouts: []types.PromisePayout{{PayoutNo: "A", Result: "disputed"}}}
 	for name, c := range map[string]struct {
 		newestFirst  []types.Payout
 		chosen, want string
 	}{
-		"newest":         {[]types.Payout{paid("B", "b"), paid("A", "a")}, "", "B"},
-		"chosen":         {[]types.Payout{paid("B", "a"), paid("A", "a")}, "A", "A"},
-		"failed since":   {[]types.Payout{{PayoutNo: "C", Payee: "b", Status: "FAILED"}, paid("B", "b"), paid("A", "a")}, "", "A"},
-		"failed before":  {[]types.Payout{paid("B", "a"), {PayoutNo: "A", Payee: "a", Status: "FAILED"}}, "", "B"},
-		"returned since": {[]types.Payout{{PayoutNo: "B", Payee: "a", Status: "RETURNED"}, paid("A", "a")}, "", ""},
-		"a stranger's":   {[]types.Payout{{PayoutNo: "B", Payee: "a", Status: "PAID", Misdirected: true}, paid("A", "a")}, "", ""},
-		"not yet paid":   {[]types.Payout{{PayoutNo: "A", Payee: "a", Status: "SUBMITTED"}}, "", ""},
-		"erased":         {[]types.Payout{paid("A", types.PayeeErased)}, "", ""},
+		"newest":          {[]types.Payout{paid("B", "b"), paid("A", "a")}, "", "B"},
+		"chosen":          {[]types.Payout{paid("B", "a"), paid("A", "a")}, "A", "A"},
+		"failed since":    {[]types.Payout{{PayoutNo: "C", Payee: "b", Status: "FAILED"}, paid("B", "b"), paid("A", "a")}, "", "A"},
+		"failed before":   {[]types.Payout{paid("B", "a"), {PayoutNo: "A", Payee: "a", Status: "FAILED"}}, "", "B"},
+		"returned since":  {[]types.Payout{{PayoutNo: "B", Payee: "a", Status: "RETURNED"}, paid("A", "a")}, "", ""},
+		"a stranger's":    {[]types.Payout{{PayoutNo: "B", Payee: "a", Status: "PAID", Misdirected: true}, paid("A", "a")}, "", ""},
+		"disputed before": {[]types.Payout{paid("B", "a"), {PayoutNo: "A", Payee: "a", Status: "PAID", Promise: disputed}}, "", ""},
+		"not yet paid":    {[]types.Payout{{PayoutNo: "A", Payee: "a", Status: "SUBMITTED"}}, "", ""},
+		"erased":          {[]types.Payout{paid("A", types.PayeeErased)}, "", ""},
 	} {
 		got := ""
 		if last := lastGoodAccount(c.newestFirst, c.chosen); last != nil {

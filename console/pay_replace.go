@@ -154,12 +154,27 @@ func (p *payView) refill(v *visit, was *types.Payout) {
 // replace makes the request a replacement in the chain of a payout.
 func (p *payView) replace(v *visit, was *types.Payout) (err error) {
 	p.Replaced = was
-	if chain := domain.Each(was.Chain); len(chain) > 0 && was.ReplacedBy != "" {
-		if p.Replaced, err = p.payoutOfOrder(v, chain[len(chain)-1].PayoutNo); err != nil {
-			return err
-		}
+	if no := v.newestOfChain(was); no != was.PayoutNo {
+		p.Replaced, err = p.payoutOfOrder(v, no)
+	}
+	if err != nil {
+		return err
 	}
 	return p.keepCase(v, p.Replaced.PayoutNo)
+}
+
+// newestOfChain keeps to the payout that the form showed, so that a form that is sent again makes the same
+// request. The ledger links it to the chain's end anyway.
+func (v *visit) newestOfChain(p *types.Payout) string {
+	chain, shown := domain.Each(p.Chain), v.text("shown")
+	newest := p.PayoutNo
+	for _, member := range chain {
+		if member.PayoutNo == shown {
+			return shown
+		}
+		newest = member.PayoutNo
+	}
+	return newest
 }
 
 // keepCase makes the request a follow-up for the open case that a payout followed up, if any.

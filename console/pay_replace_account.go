@@ -65,17 +65,28 @@ func (p *payView) chooseAccount(v *visit) error {
 	return nil
 }
 
+func (c *accountChoice) isSame() bool  { return c.Reusable && c.Answer == c.Same }
+func (c *accountChoice) isOrder() bool { return c.Ordered != "" && c.Answer == c.Order }
+
+// checkNotBoth comes before the entered account's own errors, because choosing another hides its fields. c may be nil.
+func (c *accountChoice) checkNotBoth(v *visit, entered *accountFields) error {
+	chosen := c != nil && (c.isSame() || c.isOrder())
+	switch {
+	case chosen && entered.Number != "":
+		return v.wrongField("payee", "pay.account.both")
+	case chosen && entered.Holder != "":
+		return v.wrongField("payee_name", "pay.account.both")
+	}
+	return nil
+}
+
 // complete adds the chosen account to a request. Entering an account is a choice too.
 func (c *accountChoice) complete(v *visit, q *types.PayoutRequest) error {
-	same := c.Reusable && c.Answer == c.Same
-	order := c.Ordered != "" && c.Answer == c.Order
 	switch {
-	case q.Payee != "" && (same || order):
-		return v.wrongField("payee", "pay.account.both")
 	case q.Payee != "":
-	case same:
+	case c.isSame():
 		q.PayeeOf = strings.TrimPrefix(c.Same, samePrefix)
-	case order:
+	case c.isOrder():
 		q.NewAccount = true
 	case c.Answer == otherAccount, !c.Reusable && c.Ordered == "":
 		return v.wrongField("payee", "pay.account.enter")

@@ -26,6 +26,8 @@ type room struct {
 
 	Unsettled []string // a payout of each promise of the purchase that is not plainly paid
 
+	ClaimReview *types.Money // a claim above it needs an approval of its own; nil: none does
+
 	Marked     bool   // the owner has marked the customer
 	OnlyReason string // set if only the reason with an allowance can be paid, whose limits these are
 	Allowance  string // otherwise, what is possible for that reason
@@ -67,6 +69,25 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout) (*ro
 	return r, nil
 }
 
+// claimReview returns the limit for typed accounts if it may stop an agent's payout later, and nil otherwise.
+// Whoever has seen a claim link could enter the account, so the claim counts as typed by them.
+func (v *visit) claimReview(order *types.Order, r *room) *types.Money {
+	policy := v.deciding
+	byLink := policy.PayeeSource == domain.PayeeSourceClaim && policy.ClaimLinksToStaff && order.Payee == ""
+	controlled := v.caller.Role == string(domain.RoleAgent) && policy.PayeeNotOnOrder == domain.PayeeRequireApproval
+	if !byLink || !controlled || r.Most == nil {
+		return nil
+	}
+	var limit int64
+	if policy.PayeeReviewMax != nil {
+		limit = policy.PayeeReviewMax.Minor
+	}
+	if limit >= minorOf(types.Sum(*r.Most)) {
+		return nil
+	}
+	return new(minor(limit, domain.Currency(r.Most.Currency)))
+}
+
 // setRange shows the figures of a dry run. found may be nil.
 func (r *room) setRange(found *types.AmountRange) {
 	if found == nil {
@@ -90,6 +111,10 @@ func (r *room) help(lang explain.Lang) string {
 	} else if r.Freely != nil {
 		free, _ := showMoney(r.Freely)
 		text = say(lang, "pay.room.approval", "free", free, "most", most)
+	}
+	if r.ClaimReview != nil {
+		limit, _ := showMoney(r.ClaimReview)
+		text = say(lang, "pay.room.claim", "limits", text, "limit", limit)
 	}
 	if r.From == nil {
 		return text
