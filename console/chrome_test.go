@@ -186,7 +186,10 @@ func (b *tab) awaitVisible(selector string) {
 	b.t.Helper()
 	b.watchdog.Reset(stepTimeout)
 	b.await(selector, func() bool {
-		return ask[bool](b, fmt.Sprintf(`!!document.querySelector(%q)?.checkVisibility()`, selector))
+		return ask[bool](b, fmt.Sprintf(`{
+			const target = document.querySelector(%q);
+			!!target?.checkVisibility() && getComputedStyle(target).pointerEvents !== 'none';
+		}`, selector))
 	})
 }
 

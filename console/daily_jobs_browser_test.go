@@ -145,6 +145,14 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	owner.follow(`#menu a[href^="/console/todo"]`)
 	owner.sees("开裂，已看照片")
 	owner.sound("job-6-approve")
+	ignoresTaps := ask[bool](owner.tab, `{
+		const old = document.querySelector('button[value=approve]'), fresh = old.cloneNode(true);
+		old.replaceWith(fresh);
+		getComputedStyle(fresh).pointerEvents === 'none';
+	}`)
+	if !ignoresTaps {
+		t.Error("a button that has just appeared takes the second half of a double tap")
+	}
 	owner.follow(`button[value=approve]`)
 	owner.took("approving", 2, 0)
 	s.awaitStatus(waiting, 0, "PAID")

@@ -26,6 +26,17 @@ type reviewDay struct {
 
 func needsReview(t *types.Task) bool { return !domain.PayoutState(t.Status).GaveBack() }
 
+// troubleWith names a task that casts doubt on where a payout's money went, or returns "".
+func (v *visit) troubleWith(payoutNo string, tasks []types.Task) string {
+	for _, t := range tasks {
+		doubts := t.Kind == "dispute" || t.Kind == "misdirected" || t.Kind == "break"
+		if doubts && t.PayoutNo == payoutNo {
+			return v.say("todo." + t.Kind)
+		}
+	}
+	return ""
+}
+
 func (r *reviews) add(v *visit, row taskRow) {
 	switch {
 	case !needsReview(&row.Task):

@@ -53,7 +53,7 @@ func (r taskRow) Page() string {
 // Marked reports whether a review has a warning. An account that the order lacks is none, because
 // that is what reviews are for.
 func (r taskRow) Marked() bool {
-	return r.SameAccount+r.SameHolder > 0 || r.PayeeOrigin == string(domain.PayeeReplaced)
+	return r.Why != "" || r.SameAccount+r.SameHolder > 0 || r.PayeeOrigin == string(domain.PayeeReplaced)
 }
 
 func (v *visit) taskRow(t types.Task) taskRow {

@@ -97,7 +97,7 @@ func TestUsualReviewsAreOneLineADay(t *testing.T) {
 	s := newClearingSite(t)
 	payouts := s.addReviews()
 	page := s.wang.get(todoAddress)
-	page.has(t, "2 small payouts, ¥16.00 in all, nothing unusual", english("todo.same_holder", "n", 1))
+	page.has(t, "small payouts (2), ¥16.00 in all, nothing unusual", english("todo.same_holder", "n", 1))
 	page.has(t, `<b class="count">1</b>`) // the payout that came back
 	forms := slices.DeleteFunc(readDocument(t, page).forms, func(f *htmlForm) bool { return !f.filled().Has("reviewed") })
 	if len(forms) != 3 {
@@ -156,4 +156,12 @@ func TestAge(t *testing.T) {
 			t.Errorf("%s: %q, want %q", ago, got, want)
 		}
 	}
+}
+
+func TestDisputedPayoutIsNotUsual(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	payouts := s.addReviews()
+	s.wang.act(payoutAddress(payouts[2]), "dispute", "kind", "wrong_payee", "why", "not her account")
+	s.wang.get(todoAddress).has(t, "¥8.00 in all")
 }
