@@ -84,13 +84,13 @@ func (p *smallPhone) took(job string, taps, fields int) {
 	p.taps, p.fields = 0, 0
 }
 
-func (p *smallPhone) startPayout(order, amount string) {
+func (p *smallPhone) startPayout(order, amount, reason string) {
 	p.t.Helper()
 	p.open(Root + "/pay")
 	p.enter("order", order)
 	p.follow(`#find-order button`)
 	p.enter("amount", amount)
-	p.tap(`[name=reason][value=shipping]`)
+	p.tap(`[name=reason][value=` + reason + `]`)
 }
 
 func (p *smallPhone) send(picture string) string {
@@ -119,16 +119,16 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	amy.press(`button[value=ask]`)
 	amy.confirm(amy.payoutNo()) // this code covers the others
 
-	amy.startPayout("1401", "10")
+	amy.startPayout("1401", "10", "shipping")
 	amy.enter("payee", "卡号：6200 0000 0000 0013 林梅")
 	amy.send("job-1-typed")
 	amy.took("paying a typed card", 5, 3)
 	amy.sound("job-2-paid")
 
-	amy.startPayout("1402", "12")
+	amy.startPayout("1401", "12", "quality")
 	amy.tap(`[name=account][value^=same]`)
 	returning := amy.send("job-3-returning")
-	amy.took("paying a returning customer", 5, 2)
+	amy.took("paying the same order again", 5, 2)
 
 	closed := types.Outcome{Outcome: "returned", Code: "account_closed", Evidence: "a letter from the bank"}
 	s.must(s.platform().ResolvePayout(t.Context(), returning, closed))

@@ -10,10 +10,10 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// accountsSearched is how many of a customer's newest payouts are searched for an account.
+// accountsSearched is how many of an order's newest payouts are searched for an account.
 const accountsSearched = 10
 
-// offerLastAccount sets p.Choice if the order needs an account, and its customer has received a payout.
+// offerLastAccount sets p.Choice if the order needs an account, and an earlier payout of it has arrived.
 // A dry run says whether that account may be used again.
 func (p *payView) offerLastAccount(v *visit) error {
 	if !p.Room.NeedsPayee || p.InPanel || !v.can("list-payouts") {
@@ -24,7 +24,7 @@ func (p *payView) offerLastAccount(v *visit) error {
 	if len(p.Unpaid) > 0 && !isChosen { // the request may turn out to be a replacement, which asks for itself
 		return nil
 	}
-	recent, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: p.OrderNo}, client.Page{Limit: accountsSearched})
+	recent, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: accountsSearched})
 	if err != nil {
 		return err
 	}

@@ -60,32 +60,32 @@ func TestLastGoodAccount(t *testing.T) {
 func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	for no, customer := range map[string]string{"r1": "lily", "r2": "lily", "r3": "lily", "other": "noah"} {
+	for no, customer := range map[string]string{"r1": "微信用户", "other": "微信用户"} {
 		s.addOrderWithoutAccount(no, customer)
 	}
 	pay := func(order string, fields ...string) shown {
-		return s.amy.pressOn(s.amy.get(Root+"/pay?order="+order), "ask", append(fields, "reason", "shipping")...)
+		return s.amy.pressOn(s.amy.get(Root+"/pay?order="+order), "ask", fields...)
 	}
-	first := payoutAt(s.enterCode(s.amy, pay("r1", "amount", "6", "payee", "卡号：6200 0000 0000 0013 林梅")))
+	first := payoutAt(s.enterCode(s.amy, pay("r1", "reason", "shipping", "amount", "6", "payee", "卡号：6200 0000 0000 0013 林梅")))
 	s.awaitStatus(first, 0, "PAID")
 
-	offered, ticked := answers(t, s.amy.get(Root+"/pay?order=r2"), "account")
+	offered, ticked := answers(t, s.amy.get(Root+"/pay?order=r1"), "account")
 	if !slices.Equal(offered, []string{samePrefix + first, otherAccount}) || ticked != nil {
 		t.Fatalf("the accounts are %v, ticked %v", offered, ticked)
 	}
-	second := s.payout(payoutAt(s.amy.confirmed(pay("r2", "amount", "7", "account", offered[0]))))
+	second := s.payout(payoutAt(s.amy.confirmed(pay("r1", "reason", "quality", "amount", "7", "account", offered[0]))))
 	if second.PayeeID != s.payout(first).PayeeID || second.PayeeOrigin != "added" {
 		t.Errorf("the payout went to %s, of the origin %s", second.Payee, second.PayeeOrigin)
 	}
 
 	s.amy.get(Root+"/pay?order=other").lacks(t, `name="account"`)
 	reuse := func(order, payout string) int {
-		q := types.PayoutRequest{OrderNo: order, Money: apitest.CNY("8.00"), Reason: "shipping", PayeeOf: payout}
+		q := types.PayoutRequest{OrderNo: order, Money: apitest.CNY("8.00"), Reason: "other", PayeeOf: payout}
 		_, err := s.owner().CheckPayout(t.Context(), q)
-		if err == nil {
-			return http.StatusOK
+		if rejectsField(err, "payee_of") {
+			return statusOf(err)
 		}
-		return statusOf(err)
+		return http.StatusOK // whatever the limits say
 	}
 	expect := func(what string, got, want int) {
 		t.Helper()
@@ -93,11 +93,11 @@ func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 			t.Errorf("%s: status %d, want %d", what, got, want)
 		}
 	}
-	expect("a colleague", reuse("r3", first), http.StatusOK)
-	expect("another customer", reuse("other", first), http.StatusBadRequest)
+	expect("a colleague", reuse("r1", first), http.StatusOK)
+	expect("another order under the same nickname", reuse("other", first), http.StatusBadRequest)
 	s.wang.act(payoutAddress(first), "dispute", "kind", "wrong_payee", "why", "not her card")
-	expect("a disputed account", reuse("r3", first), http.StatusBadRequest)
+	expect("a disputed account", reuse("r1", first), http.StatusBadRequest)
 	s.awaitStatus(second.PayoutNo, 0, "PAID")
 	s.giveBack(second.PayoutNo)
-	expect("a returned payout", reuse("r3", second.PayoutNo), http.StatusBadRequest)
+	expect("a returned payout", reuse("r1", second.PayoutNo), http.StatusBadRequest)
 }

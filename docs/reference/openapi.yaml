@@ -1304,7 +1304,7 @@ components:
           maxLength: 240
           type: string
         payee_of:
-          description: "In place of payee: the number of a payout to a typed account that this customer has received, or of your own or the replaced payout for the same order and customer. Its account counts as entered again"
+          description: "In place of payee: the number of an earlier payout for the same order and customer: your own, the replaced one, or a paid one to a typed account. Its account counts as entered again"
           maxLength: 64
           type: string
         rail_note:
@@ -7903,7 +7903,7 @@ components:
           maxLength: 240
           type: string
         payee_of:
-          description: "In place of payee: the number of a payout to a typed account that this customer has received, or of your own or the replaced payout for the same order and customer. Its account counts as entered again"
+          description: "In place of payee: the number of an earlier payout for the same order and customer: your own, the replaced one, or a paid one to a typed account. Its account counts as entered again"
           maxLength: 64
           type: string
         rail_note:

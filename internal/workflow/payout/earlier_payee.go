@@ -24,7 +24,7 @@ func (s *preparation) earlierPayee(ctx context.Context) (string, error) {
 		return "", err
 	}
 	if pseudonym == "" {
-		return "", &FieldError{"payee_of", "must be a payout of this customer to a typed account that they received, or one for this order that you entered or that this one replaces; enter the account instead"}
+		return "", &FieldError{"payee_of", "must be a payout for this order and customer that this one replaces, or one to a typed account that was paid or that you entered; enter the account instead"}
 	}
 	account, err := s.Privacy.Value(ctx, s.Merchant, pseudonym)
 	if err == nil && account == "" {
@@ -34,21 +34,20 @@ func (s *preparation) earlierPayee(ctx context.Context) (string, error) {
 }
 
 // mayReuseAccountOf lets anybody use a typed account again that the customer has been paid at. Until
-// then only its requester may, who has seen the whole account, and only for the same order. A replacement
-// may keep the account of the payout that it replaces, whoever asks.
+// then only its requester may, who has seen the whole account. A replacement may keep the account of the
+// payout that it replaces, whoever asks.
+//
+// The payout must be of the same order: many shops name customers by a nickname, which others share.
 func (s *preparation) mayReuseAccountOf(p *domain.Payout) bool {
 	customer, replaced := s.Terms.Customer, s.Terms.Replaces
 	sameCustomer := customer != nil && customer.Is(p.Customer.Pseudonym)
-	if p.Delivery == domain.DeliveryMisdirected || !sameCustomer {
+	if p.Delivery == domain.DeliveryMisdirected || p.Order != s.askedOrderNo || !sameCustomer {
 		return false
 	}
 	claimed := p.Claim != nil && p.Claim.Kind != domain.ClaimReceipt
 	typed := p.NotOnOrder && !claimed
 	if typed && p.Reached() && p.DoubtedBy == "" {
 		return true
-	}
-	if p.Order != s.askedOrderNo {
-		return false
 	}
 	typedByCaller := typed && p.By.Role == s.Actor.Role && p.By.ID == s.Actor.ID
 	inChain := p.Chain != nil && slices.Contains(p.Chain.Payouts, replaced)
