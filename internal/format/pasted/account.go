@@ -9,7 +9,8 @@ import (
 
 var (
 	accountInMessage = regexp.MustCompile(`[\w.+-]+@[\w.-]+\w|\d{11,}|\d{4}([ -]\d{4}){2,}([ -]\d{1,3})?|\d{3}[ -]\d{4}[ -]\d{4}`)
-	partOfANumber    = regexp.MustCompile(`[\w*]`)
+	// otherNumber finds the signs that the number is incomplete, or no account at all.
+	otherNumber = regexp.MustCompile(`[\w*]|微信|电话|電話|手机|手機|收[货貨]|[单單][号號]`)
 	// accountWords are what customers write around an account and its holder.
 	accountWords = regexp.MustCompile(`(我的)?(银行|銀行|收款|支付宝|支付寶)?(卡号|卡號|账号|帳號|帐号|账户|帳戶)[是为為]?|支付[宝寶]|[银銀]行卡|` +
 		`(收款人|持卡人|开户人|開戶人)?(姓名|名字)[是为為叫]?|我[叫是]|[开開]?[户戶]名[是为為]?|收款人|持卡人|[开開][户戶][人行]|[谢謝]{2}|[你您]好|好的|麻[烦煩][你您]?了?`)
@@ -32,7 +33,7 @@ func Account(message string) (number, holder string) {
 		return "", ""
 	}
 	rest := message[:at[0]] + " " + message[at[1]:]
-	if partOfANumber.MatchString(rest) {
+	if otherNumber.MatchString(rest) {
 		return "", ""
 	}
 	number = message[at[0]:at[1]]

@@ -8,6 +8,8 @@ import (
 const card = "6200 0000 0000 0013"
 
 var accountMessages = map[string][2]string{
+	"微信13812340001 张三":       {},
+	"退货单号773100000039":       {},
 	card + "，王五，工商银行":        {card, "王五"},
 	"我叫张三 " + card:           {card, "张三"},
 	card + "赵六工行":            {card, ""},
