@@ -28,17 +28,15 @@ func (v *visit) accountFields(kinds []string) accountFields {
 	if len(kinds) == 0 {
 		kinds = []string{rails.KindBank, rails.KindAlipay, rails.KindWechat}
 	}
-	a := accountFields{Kinds: kinds, Kind: v.text("payee_kind"), Checked: v.text("payee_checked")}
-	a.Number, a.Holder = v.enteredAccount()
+	a := accountFields{Kinds: kinds, Kind: v.text("payee_kind"), Number: v.text("payee"), Holder: v.text("payee_name"), Checked: v.text("payee_checked")}
 	if len(kinds) == 1 {
 		a.Kind = kinds[0]
 	}
 	return a
 }
 
-// enteredAccount returns the form's account number and holder. The number's field may have a customer's message.
-func (v *visit) enteredAccount() (number, holder string) {
-	number, holder = v.text("payee"), v.text("payee_name")
+// readMessage returns the account number and holder of a form whose number's field may have a customer's message.
+func readMessage(number, holder string) (string, string) {
 	if !strings.ContainsFunc(number, func(c rune) bool { return unicode.Is(unicode.Han, c) }) {
 		return number, holder
 	}
@@ -52,19 +50,20 @@ func (a *accountFields) payee(v *visit) (string, error) {
 	if a.Number == "" && a.Holder == "" {
 		return "", nil
 	}
-	account, err := rails.ReadAccount(a.Number, a.Kinds...)
-	kind := cmp.Or(a.Kind, pasted.AccountKind(a.Number))
+	number, holder := readMessage(a.Number, a.Holder)
+	account, err := rails.ReadAccount(number, a.Kinds...)
+	kind := cmp.Or(a.Kind, pasted.AccountKind(number))
 	if err != nil && kind == "" {
 		return "", v.wrongField("payee_kind", "pay.payee.kind.missing")
 	} else if err != nil {
-		account, err = rails.ReadAccount(kind+":"+a.Number, a.Kinds...)
+		account, err = rails.ReadAccount(kind+":"+number, a.Kinds...)
 	}
 	if err != nil || strings.Contains(account.ID, ":") {
 		return "", a.rejected(v)
 	}
 	a.read = account.Kind
 	if !accountcheck.SplitNumber(account.ID, account.Name) {
-		account.Name = cmp.Or(pasted.Visible(a.Holder), account.Name)
+		account.Name = cmp.Or(pasted.Visible(holder), account.Name)
 	}
 	defect, _ := errors.AsType[accountcheck.Defect](accountcheck.Check(account.Kind, account.ID, account.Name))
 	bank, looks := account.Kind == rails.KindBank, pasted.AccountKind(account.ID)
@@ -95,7 +94,7 @@ var fourCharacters = regexp.MustCompile(`.{1,4}`)
 
 // typedAccount is the account in the submitted form, with a bank's number in groups of four.
 func (v *visit) typedAccount() []keyValue {
-	number, holder := v.enteredAccount()
+	number, holder := readMessage(v.text("payee"), v.text("payee_name"))
 	number = pasted.Number(number)
 	if account, err := rails.ReadAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
 		number = strings.Join(fourCharacters.FindAllString(account.ID, -1), " ")

@@ -183,5 +183,7 @@ if (position && 'EventSource' in window) {
     feed.onmessage = (e) => { last = e.lastEventId; catchUp(); };
   };
   document.addEventListener('visibilitychange', follow);
+  // The feed is one merchant's, so a page with the tasks of others also asks now and then.
+  if (document.querySelector('.shop-name')) setInterval(() => document.hidden || refresh().catch(() => {}), 15000);
   follow();
 }

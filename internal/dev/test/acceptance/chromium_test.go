@@ -115,7 +115,8 @@ func (p *person) open(address string) {
 
 // pressScript fills in a form and presses its button in one step, because a page replaces parts of
 // itself when the ledger changes. It fails where a person could not press the button.
-const pressScript = `(selector, pairs) => {
+const pressScript = `async (selector, pairs) => {
+	await Promise.allSettled(document.querySelector(selector)?.getAnimations().map((a) => a.finished) ?? []); // it may ignore taps at first
 	const button = document.querySelector(selector);
 	if (!button) throw new Error("the page has no " + selector);
 	for (let i = 0; i < pairs.length; i += 2) {

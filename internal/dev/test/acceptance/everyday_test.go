@@ -42,7 +42,7 @@ func TestThirtyPayoutsInARow(t *testing.T) {
 		amy.write("order", fmt.Sprint(7000+n))
 		amy.follow("#find-order button")
 		amy.contains("#item", fmt.Sprint("马克杯 ", n))
-		amy.write("amount", "6\t")
+		amy.write("amount", "6\t\t\t") // past the reasons
 		amy.write("payee", cardNumber(n)+"\t")
 		amy.write("payee_name", "李四")
 		amy.tap(`.chips input[value=shipping]`)

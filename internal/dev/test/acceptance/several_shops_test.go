@@ -27,7 +27,7 @@ func TestOwnerLearnsWhyRequestsAreRefused(t *testing.T) {
 	amy.join("amy")
 	amy.open(console + "/pay?order=2312011234567897000")
 	typing := &thumb{person: amy}
-	typing.write("amount", "800\t")
+	typing.write("amount", "800\t\t\t") // past the reasons
 	typing.write("payee", cardNumber(0)+"\t")
 	typing.write("payee_name", "李四")
 	typing.tap(`.chips input[value=shipping]`)
