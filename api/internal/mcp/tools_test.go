@@ -254,6 +254,10 @@ func TestStatusFollowsThePromise(t *testing.T) {
 	s.must(s.options.Ledger.Do(t.Context(), ledger.Request{Merchant: "m1", Key: "back", Actor: domain.Actor{Role: domain.RolePlatform}, Command: back}))
 	expect("unpaid", "Hand the case to a person")
 
-	s.call("request_payout", request("o1", "8", "replaces", first))
+	second := s.call("request_payout", request("o1", "8", "replaces", first)).Payout.No
+	s.book()
+	expect("paid", "Another payout has paid")
+
+	s.must(s.owner.Contest(t.Context(), second, types.DisputeOpen{Kind: "not_received", Why: "nothing arrived"}))
 	expect("under_way", "a colleague is dealing with it")
 }
