@@ -76,7 +76,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	}
 	workCtx, endWork := context.WithCancel(context.WithoutCancel(ctx))
 	defer endWork()
-	defer context.AfterFunc(ctx, f.stop)() // the reader may be waiting for room
+	defer f.stopWith(ctx)() // the reader may be waiting for room
 
 	saver := make(chan struct{})
 	var saving sync.WaitGroup
@@ -99,6 +99,22 @@ func (f *Follower) Run(ctx context.Context) error {
 	}
 	f.mu.Unlock()
 	return fmt.Errorf("follow events for %s: %w", f.o.Name, errors.Join(err, f.save()))
+}
+
+// stopWith stops the follower when ctx ends. release waits for a stop that has begun, which would
+// otherwise stop the next run.
+func (f *Follower) stopWith(ctx context.Context) (release func()) {
+	stopped := make(chan struct{})
+	prevent := context.AfterFunc(ctx, func() {
+		f.stop()
+		close(stopped)
+	})
+	return func() {
+		prevented := prevent()
+		if !prevented {
+			<-stopped
+		}
+	}
 }
 
 // stop makes the workers end after what they have, and the reader give up.
