@@ -66,6 +66,8 @@ type Restores struct {
 	read    bool
 	all     epochs.List
 
+	saving sync.Mutex // a Keeper takes one writer at a time
+
 	mu      sync.Mutex
 	records map[string]readerRecord
 	unsaved map[string]bool
@@ -137,6 +139,8 @@ func (r *Restores) Returned(all epochs.List, name string, at, or eventstore.Posi
 // SaveReader stores a record that has changed. Without it the caller only has to resume from further back.
 func (s *Reader) SaveReader(name string) {
 	r := s.Restores
+	r.saving.Lock()
+	defer r.saving.Unlock()
 	r.mu.Lock()
 	record, unsaved := r.records[name], r.unsaved[name]
 	delete(r.unsaved, name)
