@@ -263,17 +263,6 @@ func TestLimitsCountAPromiseOnce(t *testing.T) {
 	w.wantAnswer(exceeded, nil, ofAmount(1), forReason(ReasonOther))
 }
 
-func TestSecondPaymentToAStrangerIsReportedUntilItIsBack(t *testing.T) {
-	w := newChainWorld(t, Policy{})
-	a := w.payoutIn("failed")
-	b := w.payoutIn("paid", replacing(a))
-	w.report(a, "paid")
-	w.do(RecordRecovery{Payout: a, Money: *yuan(4), RepaidBy: repaidByHolder}, byPlatform)
-	expect(t, "break after a part", w.m.breakBetween(a, b) != "", true)
-	w.do(RecordRecovery{Payout: a, Money: *yuan(6), RepaidBy: repaidByHolder}, byPlatform)
-	expect(t, "break after the rest", w.m.breakBetween(a, b), "")
-}
-
 func TestFailureIsInDoubtWithoutItsStatement(t *testing.T) {
 	listAsFailed := func(w chainWorld, no string) WithdrawStatement {
 		w.now = w.now.Add(day24)

@@ -130,3 +130,14 @@ func TestBanksReturnIsNotWhatStaffMadeGood(t *testing.T) {
 		}
 	}
 }
+
+func TestSecondPaymentToAStrangerIsReportedUntilItIsBack(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("failed")
+	b := w.payoutIn("paid", replacing(a))
+	w.report(a, "paid")
+	w.do(RecordRecovery{Payout: a, Money: *yuan(4), RepaidBy: repaidByHolder}, byPlatform)
+	expect(t, "break after a part", w.m.breakBetween(a, b) != "", true)
+	w.do(RecordRecovery{Payout: a, Money: *yuan(6), RepaidBy: repaidByHolder}, byPlatform)
+	expect(t, "break after the rest", w.m.breakBetween(a, b), "")
+}
