@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -16,8 +18,8 @@ const MaxBatch = 1_000
 
 // Batch asks for many payouts at once: an answer for each row, in order, with
 // independent outcomes. A row without a key of its own has the batch's, a slash and its
-// number, so the same batch sent again with the same key pays nothing twice. Ask again
-// like that too where a row's Problem is retryable.
+// number, so the same batch sent again with the same key pays nothing twice. Rows with an
+// unknown outcome are retried twice; send the batch again while any row's Problem.NeedsRetry.
 func (m Merchant) Batch(ctx context.Context, rows []types.BatchRequest, opts ...Option) (Answer[[]types.BatchRow], error) {
 	return m.batch(ctx, rows, false, opts)
 }
@@ -46,20 +48,55 @@ func (m Merchant) batch(ctx context.Context, rows []types.BatchRequest, dry bool
 	}
 	c.body, c.media = body.Bytes(), ndjson
 	out := Answer[[]types.BatchRow]{Key: c.key}
-	a, err := m.c.send(ctx, c, func(a *answer) (err error) { // an answer that was cut off lacks rows
-		out.Value, err = batchRows(a.body, len(rows))
-		return err
+	responses := 0
+	a, err := m.c.send(ctx, c, func(a *answer) error {
+		latest, err := batchRows(a.body, len(rows)) // an answer that was cut off lacks rows
+		if err != nil {
+			return err
+		}
+		responses++
+		out.Value = mergeRows(out.Value, latest)
+		open := slices.IndexFunc(out.Value, outcomeOpen)
+		if open < 0 || dry || responses == maxFaults {
+			return nil
+		}
+		return out.Value[open].Problem
 	})
-	if err != nil {
-		out.Value = nil
+	unknown, gaveUp := errors.AsType[*OutcomeUnknown](err)
+	switch {
+	case err == nil:
+		out.Tries = a.tries
+	case gaveUp && responses > 0: // each row says whether it is decided
+		out.Tries = unknown.Tries
+	default:
 		return out, err
 	}
-	out.Tries, out.Replayed = a.tries, true
+	out.Replayed = true
 	for i := range out.Value {
 		out.Position = max(out.Position, out.Value[i].Position)
 		out.Replayed = out.Replayed && out.Value[i].Replayed
 	}
 	return out, nil
+}
+
+// outcomeOpen reports whether a row may have been applied although it has a problem.
+func outcomeOpen(row types.BatchRow) bool {
+	return row.Problem != nil && row.Problem.NeedsRetry() && !row.Problem.Unprocessed()
+}
+
+// mergeRows combines the responses to two attempts at a batch. A row stays open until it is decided,
+// and does not count as replayed merely because another row was retried.
+func mergeRows(earlier, latest []types.BatchRow) []types.BatchRow {
+	decided := func(row types.BatchRow) bool { return row.Problem == nil || decidesKey(row.Problem) }
+	for i, row := range earlier {
+		switch {
+		case decided(row) && decided(latest[i]):
+			latest[i].Replayed = row.Replayed
+		case decided(row), outcomeOpen(row) && !decided(latest[i]):
+			latest[i] = row
+		}
+	}
+	return latest
 }
 
 // BatchStands is where the payouts of a batch stand, in its order, by its key and the

@@ -41,7 +41,7 @@ func answerProblem(w http.ResponseWriter, status int, code, retryAfter string) {
 		w.Header().Set("Retry-After", retryAfter)
 	}
 	w.WriteHeader(status)
-	fmt.Fprintf(w, `{"status":%d,"code":%q,"title":"t","detail":"d","retryable":true}`, status, code)
+	fmt.Fprintf(w, `{"status":%d,"code":%q,"title":"t","detail":"d","retryable":%t}`, status, code, retryAfter != "")
 }
 
 const changed = `{"position":7,"revision":3,"effective_at":"2026-03-02T01:00:00Z","events":[]}`

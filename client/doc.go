@@ -12,13 +12,12 @@
 // again with that key, so it is done once however often it arrives. Store the key
 // before you call (NewKey), and a process that dies in the middle can ask again too.
 //
-// A call is tried again after a broken connection, a time-out, 429, 503 and 507 (after
-// Retry-After), 502, 504 and other faults of a server, and 409 while an earlier try is still on its way:
-// with back-off and jitter, for Options.Patience in all. What then?
+// A call is sent again if it gets no response, or one for which Problem.NeedsRetry is true. It waits
+// for Retry-After or a jittered backoff, and after Options.Patience returns one of these:
 //
 //   - *OutcomeUnknown: a try may have been taken and nobody has said what became of it.
 //     Ask again with the same key. A new key could pay a second time.
-//   - *Unavailable: no try was taken. Nothing was done.
+//   - *Unavailable: no try was taken. Retry later with the same key.
 //   - *Problem (RFC 9457): the server's answer. Code names it for ever, Failures are all
 //     rules that refused a command; a refusal is stored, and the same key gets it again.
 //

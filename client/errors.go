@@ -33,7 +33,7 @@ func (e *OutcomeUnknown) Unwrap() error { return e.Err }
 // can't be reached, or that sends callers away for now.
 type Unavailable struct {
 	Operation string
-	Key       string // of a command; it is safe to use again, and so is a new one
+	Key       string // Idempotency-Key of a command, to retry with
 	Tries     int
 	Err       error // of the last try: a *Problem if the server said no
 }
@@ -69,11 +69,6 @@ var ErrTooLarge = errors.New("the response is too large")
 // ErrInvalid says that a call can't be made of its arguments. Nothing was sent.
 var ErrInvalid = errors.New("invalid argument")
 
-// untaken are problems with which a server says that it has not begun.
-var untaken = map[string]bool{
-	"RATE_LIMITED": true, "OVERLOADED": true, "BUSY": true, "TOKENS_UNAVAILABLE": true, "DISK_FULL": true, "OPENING": true,
-}
-
 // IsRefusal tells whether an error is the ledger's own "no", with its rules. It is
 // stored: the same key gets it again.
 func IsRefusal(err error) bool {
@@ -97,7 +92,7 @@ func IsFinal(err error) bool {
 		return false
 	}
 	p, ok := errors.AsType[*Problem](err)
-	if !ok || p.Retryable || p.Type == "about:blank" { // the ledger's problems have a type
+	if !ok || p.NeedsRetry() || p.Type == "about:blank" { // the ledger's problems have a type
 		return false
 	}
 	switch p.Code {

@@ -95,10 +95,11 @@ func ExampleOutcomeUnknown() {
 		_, err := m.Credit(ctx, types.Movement{Money: types.Money{Amount: "5.00", Currency: "CNY"}, Reference: "bank-2"}, client.WithKey(key))
 		return err
 	}
-	err := credit(client.NewKey())
-	var unknown *client.OutcomeUnknown
-	for errors.As(err, &unknown) { // also later, by another process that has the key
-		err = credit(unknown.Key)
+	key := client.NewKey() // stored before the call, so that another process can continue
+	err := credit(key)
+	for err != nil && !client.IsFinal(err) && ctx.Err() == nil {
+		time.Sleep(time.Second)
+		err = credit(key)
 	}
 	fmt.Println(err)
 	// Output: <nil>

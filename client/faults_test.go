@@ -240,11 +240,11 @@ func TestOutcomeUnknown(t *testing.T) {
 	}
 }
 
-// An answer about who asks says nothing of a command that was sent before.
+// An error other than a refusal says nothing of a command that was sent before.
 func TestOutcomeUnknownBehindDenial(t *testing.T) {
 	t.Parallel()
 	w := opened(t)
-	for _, status := range []int{401, 403, 404, 408, 429, 503} {
+	for _, status := range []int{400, 401, 403, 404, 405, 408, 409, 413, 422, 429, 503} {
 		t.Run(fmt.Sprint(status), func(t *testing.T) {
 			t.Parallel()
 			var n atomic.Int64

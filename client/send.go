@@ -146,28 +146,21 @@ func (c *Client) fetch(ctx context.Context, call *call) (*answer, verdict) {
 func judge(a *answer) verdict {
 	p := problemOf(a)
 	v := verdict{err: p, after: retryAfter(a.header)}
-	switch p.Status {
-	case http.StatusTooManyRequests, http.StatusRequestTimeout: // or it was not whole in time
-		v.again = true
-	case http.StatusServiceUnavailable, http.StatusInsufficientStorage:
-		// The server has already waited for the shop, so the caller decides whether to wait longer.
-		if p.Code != "ORDER_SOURCE_UNAVAILABLE" {
-			v.again, v.maybe = true, !untaken[p.Code]
-		}
-	case http.StatusConflict:
-		// In flight: an earlier try with this key is still on its way.
-		v.again, v.maybe, v.final = p.Retryable, p.Retryable, !p.Retryable
-	case http.StatusUnauthorized:
-	case http.StatusForbidden, http.StatusNotFound:
-		// Without a rule that failed it is about who asks, and not about what became
-		// of an earlier try.
-		v.final = len(p.Failures) > 0
-	default:
-		if v.final = p.Status < http.StatusInternalServerError; !v.final {
-			v.again, v.maybe, v.fault = true, true, p.Status == http.StatusInternalServerError
-		}
+	if !p.NeedsRetry() {
+		v.final = decidesKey(p)
+		return v
 	}
+	// The server has already waited for the shop, so the caller decides whether to wait longer.
+	v.again = p.Code != "ORDER_SOURCE_UNAVAILABLE"
+	v.maybe = !p.Unprocessed()
+	v.fault = p.Status == http.StatusInternalServerError
 	return v
+}
+
+// decidesKey reports whether p also tells the outcome of earlier attempts with the same key. Other
+// errors can come before the key is looked up: from a proxy, an expired token or an older node.
+func decidesKey(p *Problem) bool {
+	return len(p.Failures) > 0 || p.Code == "IDEMPOTENCY_KEY_REUSED"
 }
 
 // maxProblemText bounds how much of an answer that is no problem is shown.

@@ -2,6 +2,7 @@ package types
 
 import (
 	"cmp"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -64,6 +65,28 @@ type Lag struct {
 	View     string `json:"view" example:"records"`
 	Position int64  `json:"position" doc:"Current position of the view"`
 	Wanted   int64  `json:"wanted" doc:"Position that the view must reach to serve the request"`
+}
+
+// NeedsRetry reports whether the request is undecided, so that the caller must send it again with
+// the same Idempotency-Key. It may have been applied, or may still be.
+func (p *Problem) NeedsRetry() bool {
+	return p.Retryable || p.Status >= http.StatusInternalServerError || p.Unprocessed()
+}
+
+// Unprocessed reports whether the server put this attempt off before it had any effect. That says
+// nothing about an earlier attempt with the same key.
+func (p *Problem) Unprocessed() bool {
+	switch p.Status {
+	case http.StatusRequestTimeout, http.StatusTooManyRequests:
+		return true
+	case http.StatusServiceUnavailable, http.StatusInsufficientStorage:
+		return slices.Contains(unprocessedCodes, p.Code)
+	}
+	return false
+}
+
+var unprocessedCodes = []string{
+	"BUSY", "DISK_FULL", "OPENING", "ORDER_SOURCE_UNAVAILABLE", "OVERLOADED", "RATE_LIMITED", "TOKENS_UNAVAILABLE", "UPGRADE_PENDING",
 }
 
 // Error has the code and the detail, then each invalid field and failed rule, the fix, and the

@@ -137,7 +137,7 @@ func refusalOf(p *route.Problem) result {
 	switch {
 	case p.Failures != nil:
 		return failedRules(p.Failures)
-	case p.Retryable:
+	case p.NeedsRetry():
 		return only("temporarily unavailable", "Wait a few seconds, then repeat the call with the same arguments. That never pays twice.")
 	case len(p.Errors) == 0:
 		return only("the call cannot be completed", "Do not repeat the call. "+handOver)

@@ -201,7 +201,7 @@ func (b *batch) results(ctx context.Context, rows []types.BatchRow, now map[stri
 				return nil, err
 			}
 		default:
-			r.Status, r.Rule, r.Words, r.safeAgain = "FAULT", p.Code, p.Detail, p.Retryable
+			r.Status, r.Rule, r.Words, r.safeAgain = "FAULT", p.Code, p.Detail, p.NeedsRetry()
 		}
 		if row.RefundOpen {
 			r.Refund = true
