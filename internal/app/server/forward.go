@@ -86,7 +86,11 @@ func (f *forwarder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	answer, err := f.ask(r, to, body)
 	if err != nil {
 		r.Body = readAgain{bytes.NewReader(body), r.Body}
-		f.next.ServeHTTP(w, r)
+		if errors.Is(err, errPeerDeclined) {
+			f.next.ServeHTTP(w, r)
+		} else {
+			serveSecondAttempt(f.next, w, r)
+		}
 		return
 	}
 	defer answer.Body.Close()
@@ -121,6 +125,9 @@ func (f *forwarder) better(r *http.Request) (to members.Member, ok bool) {
 	if to.Address == "" || to.ID == f.nodes.Me().ID || f.rests(to.ID) {
 		return to, false
 	}
+	if to.Level < f.nodes.Me().Level { // it would call a newer request invalid, or store a refusal for it
+		return to, false
+	}
 	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") {
 		return to, false
@@ -135,8 +142,11 @@ func (f *forwarder) rests(id string) bool {
 	return time.Now().Before(f.away[id])
 }
 
-// errPeer is an answer that another node would not have given.
-var errPeer = errors.New("peer node is unavailable")
+// These are answers that another node might not have given.
+var (
+	errPeer         = errors.New("peer node is unavailable")
+	errPeerDeclined = errors.New("peer node did not process the request")
+)
 
 // ask passes a request on. After an error it is to be worked on here.
 func (f *forwarder) ask(r *http.Request, to members.Member, body []byte) (*http.Response, error) {
@@ -157,7 +167,12 @@ func (f *forwarder) ask(r *http.Request, to members.Member, body []byte) (*http.
 	if err == nil {
 		switch answer.StatusCode {
 		case http.StatusUnauthorized, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
-			answer.Body.Close()
+			defer answer.Body.Close()
+			stalled := time.AfterFunc(peerPatience, func() { _ = answer.Body.Close() })
+			defer stalled.Stop()
+			if answer.StatusCode == http.StatusUnauthorized || unprocessed(answer.Body) {
+				return nil, errPeerDeclined
+			}
 			return nil, errPeer
 		}
 		return answer, nil

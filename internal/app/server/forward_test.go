@@ -161,3 +161,58 @@ func TestForwardingToOneThatHangs(t *testing.T) {
 		}
 	})
 }
+
+// responding is a node that always gives one response. With status 0 it drops the connection.
+type responding struct {
+	status int
+	code   string
+}
+
+func (n responding) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
+	if n.status == 0 {
+		panic(http.ErrAbortHandler)
+	}
+	w.WriteHeader(n.status)
+	fmt.Fprintf(w, `{"status":%d,"code":%q}`, n.status, n.code)
+}
+
+func TestForwardedResponse(t *testing.T) {
+	t.Parallel()
+	const level = 2
+	var (
+		dropped    = responding{}
+		accepted   = responding{201, ""}
+		invalid    = responding{400, "INVALID_REQUEST"}
+		refused    = responding{422, "QUOTA_EXCEEDED"}
+		overloaded = responding{503, "OVERLOADED"}
+		pending    = responding{503, "UPGRADE_PENDING"}
+		timeout    = responding{503, "TIMEOUT"}
+	)
+	for name, c := range map[string]struct {
+		peerLevel         int
+		peer, local, want responding
+	}{
+		"an older peer is not asked":    {level - 1, invalid, pending, pending},
+		"a newer peer is":               {level + 1, accepted, invalid, accepted},
+		"neither processed it":          {level, overloaded, overloaded, overloaded},
+		"a silent peer may have":        {level, dropped, overloaded, timeout},
+		"a failing peer may have":       {level, responding{503, "LOG_UNAVAILABLE"}, responding{429, "RATE_LIMITED"}, timeout},
+		"the second attempt succeeds":   {level, dropped, accepted, accepted},
+		"the second attempt is refused": {level, dropped, refused, refused},
+	} {
+		peer := httptest.NewServer(c.peer)
+		t.Cleanup(peer.Close)
+		all := fixed{{Member: members.Member{ID: "0", Level: level}}, {Member: members.Member{ID: "1", Address: peer.URL, Level: c.peerLevel}}}
+		g, err := members.Join(t.Context(), members.Options{Board: all, Me: all[0].Member, Every: time.Hour})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := httptest.NewRequest("POST", "/v1/merchants/"+merchantOf(g, "1")+"/payouts", strings.NewReader("text"))
+		r.Header = http.Header{"Authorization": {"Bearer good"}, "Idempotency-Key": {"k"}}
+		out := httptest.NewRecorder()
+		forwarding(g, oneToken{}, poll.Timeout, c.local).ServeHTTP(out, r)
+		if out.Code != c.want.status || !strings.Contains(out.Body.String(), `"code":"`+c.want.code+`"`) {
+			t.Errorf("%s: got %d %s, want %v", name, out.Code, out.Body, c.want)
+		}
+	}
+}
