@@ -120,34 +120,6 @@ func TestOnlyADayThatNetsToZeroFollowsTheDayBefore(t *testing.T) {
 	}
 }
 
-func TestNewerFileReplacesItsPeriod(t *testing.T) {
-	week := account{"01": dayOf(1), "02": dayOf(2), "03": dayOf(3), "04": dayOf(4), "05": dayOf(5)}
-	for name, c := range map[string]struct {
-		old, newer      account
-		whole, overlaps bool
-		want            string
-	}{
-		"whole days":                 {week, account{"03": dayOf(9)}, true, true, "01: 1 = 1; 03: 9 = 9; 05: 5 = 5"},
-		"partial days":               {week, account{"03": dayOf(9)}, false, true, "01: 1 = 1; 02: 2 = 2; 03: 9 = 9; 04: 4 = 4; 05: 5 = 5"},
-		"a day that it lacks":        {account{"03": dayOf(3)}, account{"02": dayOf(9)}, false, true, "02: 9 = 9"},
-		"other days":                 {account{"01": dayOf(1), "05": dayOf(5)}, account{"03": dayOf(9)}, true, false, "01: 1 = 1; 03: 9 = 9; 05: 5 = 5"},
-		"its first day continues":    {account{"02": dayOf(100, -5, -6)}, account{"02": dayOf(95, -6, -7)}, false, true, "02: 100 -5 -6 -7 = 82"},
-		"a whole day does not":       {account{"02": dayOf(100, -5, -6)}, account{"02": dayOf(95, -6, -7)}, true, true, "02: 95 -6 -7 = 82"},
-		"nor its last day":           {account{"04": dayOf(100, -5, -6)}, account{"04": dayOf(95, -6, -7)}, false, true, "04: 95 -6 -7 = 82"},
-		"it passes the old opening":  {account{"02": dayOf(100, -5)}, account{"02": dayOf(95, 5, -1)}, false, true, "02: 95 +5 -1 = 99"},
-		"its last day is continued":  {account{"04": dayOf(100, -5, -6)}, account{"04": dayOf(100, -5)}, false, true, "04: 100 -5 -6 = 89"},
-		"its first day is not":       {account{"02": dayOf(100, -5, -6)}, account{"02": dayOf(100, -5)}, false, true, "02: 100 -5 = 95"},
-		"it passes the old closing":  {account{"04": dayOf(100, -5, -6)}, account{"04": dayOf(100, -11, 6)}, false, true, "04: 100 -11 +6 = 95"},
-		"balances that do not match": {account{"02": dayOf(100, -5), "04": dayOf(95, -5)}, account{"02": dayOf(50, -1), "04": dayOf(49, -1)}, false, true, "02: 50 -1 = 49; 04: 49 -1 = 48"},
-	} {
-		a := maps.Clone(c.old)
-		overlaps := a.replace(c.newer, types.StatementPeriod{FirstDay: "02", LastDay: "04", WholeDays: c.whole})
-		if got := describe(a); got != c.want || overlaps != c.overlaps {
-			t.Errorf("%s: got %q, %t, want %q, %t", name, got, overlaps, c.want, c.overlaps)
-		}
-	}
-}
-
 func TestFileOfSeveralAccounts(t *testing.T) {
 	s, payouts := newSides(), map[string]bool{}
 	var r FileRecord

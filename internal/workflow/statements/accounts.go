@@ -172,44 +172,6 @@ func signedMinor(amount string, currency domain.Currency) (minor int64, ok bool)
 	return m.Minor, err == nil
 }
 
-// replace puts a newer file in place of its period, and reports whether the account had days in it.
-// Where the file begins or ends within a day, the rows that lead to or from its balance stay.
-func (a account) replace(newer account, p types.StatementPeriod) (overlaps bool) {
-	for day, old := range a {
-		d, shared := newer[day]
-		partial := !p.WholeDays && (day == p.FirstDay || day == p.LastDay)
-		if !shared && (partial || day < p.FirstDay || day > p.LastDay) {
-			continue
-		}
-		overlaps = true
-		if delete(a, day); !partial {
-			continue
-		}
-		if n := old.reaches(d.opening); day == p.FirstDay && n >= 0 && d.reaches(old.opening) < 0 {
-			d.opening, d.items = old.opening, slices.Concat(old.items[:n], d.items)
-		}
-		if n := old.reaches(d.closing); day == p.LastDay && n >= 0 && d.reaches(old.closing) < 0 {
-			d.closing, d.items = old.closing, slices.Concat(d.items, old.items[n:])
-		}
-		newer[day] = d
-	}
-	maps.Copy(a, newer)
-	return overlaps
-}
-
-// reaches returns after how many movements the account first has a balance, or -1.
-func (d accountDay) reaches(balance int64) int {
-	for n, at := 0, d.opening; ; n++ {
-		if at == balance {
-			return n
-		}
-		if n == len(d.items) {
-			return -1
-		}
-		at += d.items[n].minor
-	}
-}
-
 // addFiles adds the files that s lacks, oldest first, and returns their payouts: true for those with
 // a debit. valid is false if they change what s had.
 func (s *sides) addFiles(ctx context.Context, o Originals, q BankQuery) (payouts map[string]bool, valid bool, err error) {

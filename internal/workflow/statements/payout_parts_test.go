@@ -49,10 +49,11 @@ func TestPairingWithoutItsRowLeavesThePayoutWhole(t *testing.T) {
 	t.Parallel()
 	s := openShop(t, bankRow{2, "bank", -30_00})
 	s.paidBack(3, 10_00)
-	s.upload("bank", 500_00, s.paid[0], bankRow{3, "林梅", 10_00})
+	wrong := s.upload("bank", 500_00, s.paid[0], bankRow{3, "林梅", 10_00})
 	s.must(s.decide("pair", s.open(10_00, -10_00)...))
 	s.paidBack(41, 5_00)
 	s.upload("bank", 500_00, s.paid[0])
+	s.must(s.decide("withdraw", wrong))
 	s.shows("480.00, payout_difference -10.00 = 470.00; 1 open")
 	if got, want := s.open(-10_00)[0], endOfMarch.itemID(s.paid[0].text, -15_00, 0); got != want {
 		t.Errorf("the item is %s, want %s", got, want)
