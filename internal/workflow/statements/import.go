@@ -3,13 +3,16 @@
 package statements
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"strconv"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/statementparts"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -37,11 +40,15 @@ type Import struct {
 // MaxKeyBytes leaves room in an idempotency key for the number of a part.
 const MaxKeyBytes = ledger.MaxKeyBytes - 8
 
-// Import splits a statement into parts that each fit a command, and issues them in order. After an
-// error it returns the receipts so far; a retry with the same key resumes.
+// Import splits a statement into parts that each fit a command, checks them all, and issues them in
+// order. If that is interrupted, it returns the receipts so far; a retry with the same key resumes.
 func (b Books) Import(ctx context.Context, in Import) (receipts []ledger.Receipt, err error) {
 	whole := in.Statement
-	if err := workflow.View(ctx, b.Ledger, in.Request.Merchant, func(m *domain.Merchant) { whole.Currency = m.Profile.Currency }); err != nil {
+	var forecast statementparts.Forecast
+	err = workflow.View(ctx, b.Ledger, in.Request.Merchant, func(m *domain.Merchant) {
+		whole.Currency, forecast.OpenBreaks = m.Profile.Currency, len(m.Breaks)
+	})
+	if err != nil {
 		return nil, err
 	}
 	if in.Request.Key, err = b.importKey(ctx, in.Request, whole.Statement); err != nil {
@@ -51,10 +58,7 @@ func (b Books) Import(ctx context.Context, in Import) (receipts []ledger.Receipt
 	if err != nil {
 		return nil, err
 	}
-	decide := workflow.Do
-	if in.DryRun {
-		decide = workflow.DryRun
-	}
+	requests := make([]ledger.Request, len(parts))
 	for n, p := range parts {
 		command, r := whole, in.Request
 		command.Lines, command.Expected = make([]domain.StatementLine, len(p.Lines)), p.Expected
@@ -65,13 +69,48 @@ func (b Books) Import(ctx context.Context, in Import) (receipts []ledger.Receipt
 			command.Statement += "/" + strconv.Itoa(n+1)
 			r.Key += "/" + strconv.Itoa(n+1)
 		}
-		r.Command, r.BindKey = command, !in.DryRun
-		receipt, err := decide(ctx, b.Ledger, r)
-		if err == nil {
-			err = workflow.Refusal(r, receipt) // a dry run may have recalled one
-		}
+		r.Command, r.BindKey = command, true
+		requests[n] = r
+	}
+	if in.DryRun {
+		return b.checkParts(ctx, requests, forecast)
+	}
+	if len(requests) > 1 {
+		_, err = b.checkParts(ctx, requests, forecast)
+	}
+	if refused, ok := errors.AsType[*workflow.Refused](err); ok {
+		_, recorded := workflow.Do(ctx, b.Ledger, refused.Request) // so that the log has the refusal
+		err = cmp.Or(recorded, err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range requests {
+		receipt, err := workflow.Do(ctx, b.Ledger, r)
 		if err != nil {
 			return receipts, err
+		}
+		receipts = append(receipts, receipt)
+	}
+	return receipts, nil
+}
+
+// checkParts is the dry run of all parts of a statement.
+func (b Books) checkParts(ctx context.Context, requests []ledger.Request, forecast statementparts.Forecast) (receipts []ledger.Receipt, _ error) {
+	for _, r := range requests {
+		dry := r
+		dry.BindKey = false
+		receipt, err := workflow.DryRun(ctx, b.Ledger, dry)
+		err = cmp.Or(workflow.Refusal(r, receipt), err) // also a recalled one, and with the part's own key
+		if err != nil {
+			return nil, err
+		}
+		fits := true
+		if !receipt.Repeated {
+			receipt.Events, fits = forecast.Add(receipt.Events)
+		}
+		if !fits {
+			return nil, &domain.Invalid{Field: "lines", Why: "would bring the number of open breaks over the limit of " + strconv.Itoa(domain.MaxOpenBreaks)}
 		}
 		receipts = append(receipts, receipt)
 	}

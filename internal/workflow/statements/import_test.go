@@ -3,6 +3,7 @@ package statements
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
@@ -71,5 +72,37 @@ func TestRetryExpectsThePayoutsOfItsFirstTry(t *testing.T) {
 	s.give(domain.Actor{Role: domain.RoleProcessor}, march(45), domain.RecordPaid{Payout: s.submit(bankRow{45, "bank", -6_00})})
 	if parts, err := s.books.split(s.ctx, &in); err != nil || len(parts[0].Expected) != 1 {
 		t.Errorf("%+v, %v", parts, err)
+	}
+}
+
+func TestLongStatementIsImportedWholeOrNotAtAll(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	unknown := func(n int) Import {
+		lines := make([]domain.StatementLine, n)
+		for i := range lines {
+			lines[i] = domain.StatementLine{Reference: fmt.Sprint("X", i), Money: cny(1), Outcome: domain.LinePaid}
+		}
+		return marchStatement(lines...)
+	}
+	taken := marchStatement()
+	taken.Request.Key, taken.Statement.Statement = "other", "T/2"
+	_, err := s.books.Import(s.ctx, taken)
+	s.must(err)
+
+	lateMistake, lateRefusal := unknown(301), unknown(301)
+	lateMistake.Statement.Lines[300].SettledAt = march(40)
+	lateRefusal.Request.Key, lateRefusal.Statement.Statement = "refused", "T"
+	for want, in := range map[string]Import{"open breaks": unknown(domain.MaxOpenBreaks + 1), "settled_at": lateMistake, "refused": lateRefusal} {
+		for _, in.DryRun = range []bool{true, false} {
+			_, err := s.books.Import(s.ctx, in)
+			if open := len(s.State("m1").Breaks); !strings.Contains(fmt.Sprint(err), want) || open > 0 {
+				t.Fatalf("%s, dry run %t: %d breaks, %v", want, in.DryRun, open, err)
+			}
+		}
+	}
+	recorded, err := s.Ledger.Lookup(s.ctx, domain.MerchantStream("m1"), "refused/2")
+	if err != nil || recorded.Refusal() == nil {
+		t.Errorf("the log lacks the refusal: %v", err)
 	}
 }
