@@ -1,6 +1,7 @@
 package console
 
 import (
+	"context"
 	"encoding/csv"
 	"errors"
 	"net/http"
@@ -15,6 +16,9 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 )
+
+// statementImportTimeout ends an import that hangs. It is far more than the largest upload needs.
+const statementImportTimeout = 10 * time.Minute
 
 // statementUploadPage reconciles a rail's statement file with the ledger.
 var statementUploadPage = page{
@@ -122,9 +126,27 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 		session.Only = v.merchant.ID()
 	}
 	dry := !s.confirmed(v)
-	results, err := statementfile.Import(v.Context(), session, b, statementfile.Options{DryRun: dry})
+	ctx := v.Context()
+	if !dry { // closing the tab must not leave half a file
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), statementImportTimeout)
+		defer cancel()
+	}
+	results, err := statementfile.Import(ctx, session, b, statementfile.Options{DryRun: dry})
+	if b.Incomplete {
+		s.Mistakes = append(s.Mistakes, capital(v.lang, v.say("bill.incomplete")))
+	}
+	if said, ok := errors.AsType[*types.Problem](err); ok && said.Status == http.StatusNotFound {
+		return v.wrong("statement_upload.unknown_merchant")
+	}
+	if limit, ok := errors.AsType[*statementfile.BreakLimitError](err); ok {
+		return &mistake{text: capital(v.lang, limit.Message)}
+	}
 	if err != nil {
 		return err
+	}
+	if len(results) > 0 && results[0].Result == statementfile.LineRefused { // then all are
+		return &types.Problem{Status: http.StatusUnprocessableEntity, Failures: results[0].Failures}
 	}
 	s.Ready, s.Notes = true, b.Notes()
 	if b.OnlyTrades() {
@@ -133,8 +155,6 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 	s.Imported, s.Summary = !dry, statementfile.Summarize(results)
 	for _, r := range results {
 		switch {
-		case r.Result == statementfile.LineRefused:
-			err = &types.Problem{Status: http.StatusUnprocessableEntity, Failures: r.Failures}
 		case r.Result == statementfile.LineAgrees:
 		case len(s.Lines) == rowsShown:
 			s.More++
@@ -143,7 +163,7 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 			s.Lines = append(s.Lines, statementLine{r, importer.WireMoney(r.Money)})
 		}
 	}
-	return err
+	return nil
 }
 
 // sendSandboxStatement sends a file that this page accepts.

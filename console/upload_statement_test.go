@@ -1,11 +1,13 @@
 package console
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 )
 
 func TestWrongStatementAsksBeforeItBooks(t *testing.T) {
@@ -27,6 +29,29 @@ func TestWrongStatementAsksBeforeItBooks(t *testing.T) {
 	}
 	page = b.pressOn(page, "preview", "option_as_is", "yes")
 	b.pressOn(page, "import").has(t, `id="uploaded"`, "*7002")
+}
+
+func TestRefusedStatementsAreExplained(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.pay("o1", "14.10")
+	b := s.upToDate(apitest.Finance)
+	const header, row = "reference,outcome,amount,settled_at\n", "X-1,paid,1.00,2026-01-01\n"
+	var unknown strings.Builder
+	for n := range domain.MaxOpenBreaks + 1 {
+		fmt.Fprint(&unknown, n, row)
+	}
+	for key, rows := range map[string]string{
+		"bill.too_many_breaks":     unknown.String(),
+		"fault.statement.repeated": strings.Repeat(row, domain.MaxStatementLines+1),
+		"problem.field.lines":      strings.Repeat("X-1,paid,9000000000000.00,2026-01-01\n", 2),
+		"upload.usage.period":      "X-1,paid,1.00,\n",
+	} {
+		page := b.upload("/upload/statement", "bank.csv", []byte(header+rows), "rail", "sandbox")
+		page.has(t, fragment(key))
+	}
+	page := b.upload("/upload/statement", "bank.csv", []byte("merchant,"+header+"m9,"+row), "rail", "sandbox")
+	page.has(t, english("statement_upload.unknown_merchant"))
 }
 
 func TestCloseDayOfAllMerchants(t *testing.T) {

@@ -1,23 +1,15 @@
 package statementfile
 
-import (
-	"cmp"
-	"context"
-	"errors"
-	"slices"
-
-	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
-)
+import "context"
 
 // Options say how a statement is imported.
 type Options struct {
 	DryRun bool // report without recording anything
-	// Accepted, if set, is called when the file has passed every check, before anything is recorded.
+	// Accepted, if set, is called when the file has been read, before the ledger checks or records anything.
 	Accepted func(parts []Part) error
 }
 
-// PartError reports that a part failed. The parts before it were imported.
+// PartError reports that a part failed. Nothing was imported, unless the statement is Incomplete.
 type PartError struct {
 	Key string // the part's idempotency key
 	Err error
@@ -28,7 +20,8 @@ func (e *PartError) Error() string { return e.Err.Error() }
 func (e *PartError) Unwrap() error { return e.Err }
 
 // Import checks a statement, stores its file and reconciles its lines, for the merchant of the session
-// or for all. It returns the result of each line. Importing a file again changes nothing.
+// or for all. It returns the result of each line. If the ledger would refuse any line, nothing is
+// stored. Importing a file again changes nothing.
 func Import(ctx context.Context, s *Session, b *Statement, o Options) ([]LineResult, error) {
 	s, err := s.snapshot(ctx)
 	if err != nil {
@@ -41,39 +34,22 @@ func Import(ctx context.Context, s *Session, b *Statement, o Options) ([]LineRes
 	if err != nil {
 		return nil, err
 	}
-	if !o.DryRun {
-		if refused, err := b.refuseTakenID(ctx, s, parts); err != nil || refused != nil {
-			return refused, err
-		}
-		if err := b.StoreOriginal(ctx, s, parts); err != nil {
-			return nil, err
-		}
+	checked, failed, err := b.check(ctx, s, parts)
+	switch {
+	case failed != nil:
+		return b.refuseAll(ctx, s, parts, failed, err, o.DryRun)
+	case err != nil:
+		return nil, err
+	case o.DryRun:
+		unassigned, err := b.openUnassigned(ctx, s, true)
+		return append(unassigned, checked...), err
 	}
-	return b.reconcile(ctx, s, parts, o.DryRun)
-}
-
-// refuseTakenID refuses all lines if another file has the ID that was given. Once stored, this file
-// would count in the bank reconciliation, and as evidence of the other's statement.
-func (b *Statement) refuseTakenID(ctx context.Context, s *Session, parts []Part) (all []LineResult, _ error) {
-	if b.ID == "" {
-		return nil, nil
+	if err := b.StoreOriginal(ctx, s, parts); err != nil {
+		return nil, err
 	}
-	for _, p := range parts {
-		_, err := p.Send(ctx, s, true)
-		said, ok := errors.AsType[*client.Problem](err)
-		if !ok || len(said.Failures) == 0 || said.Failures[0].Rule != string(domain.RuleStatementExists) {
-			continue // the import reports any other error
-		}
-		_, err = p.Send(ctx, s, false) // so that the log has the refusal
-		if !hasStatus(err, said.Status) || len(p.Lines) == 0 {
-			return nil, &PartError{p.Key, cmp.Or(err, error(said))}
-		}
-		for _, p := range parts {
-			all = append(all, p.refused(said.Failures)...)
-		}
-		break
-	}
-	return all, nil
+	results, err := b.record(ctx, s, parts)
+	b.Incomplete = err != nil
+	return results, err
 }
 
 // plan matches the rows with merchants and payouts, and returns the commands to send.
@@ -93,22 +69,17 @@ func (b *Statement) plan(ctx context.Context, s *Session) ([]Part, error) {
 	return statementParts(ctx, s, b)
 }
 
-func (b *Statement) reconcile(ctx context.Context, s *Session, parts []Part, dry bool) ([]LineResult, error) {
-	all, err := b.openUnassigned(ctx, s, dry)
+func (b *Statement) record(ctx context.Context, s *Session, parts []Part) ([]LineResult, error) {
+	all, err := b.openUnassigned(ctx, s, false)
 	if err != nil {
 		return nil, err
 	}
-	all = slices.Grow(all, len(b.Rows))
 	for _, p := range parts {
-		out, err := p.Send(ctx, s, dry)
-		switch said, ok := errors.AsType[*client.Problem](err); {
-		case ok && len(said.Failures) > 0 && len(p.Lines) > 0:
-			all = append(all, p.refused(said.Failures)...)
-		case err != nil:
+		out, err := p.Send(ctx, s, false)
+		if err != nil {
 			return nil, &PartError{p.Key, err}
-		default:
-			all = append(all, p.results(b.File, s.Actor, out, dry)...)
 		}
+		all = append(all, p.results(b.File, s.Actor, decoded(out.Value.Events...), out.Replayed, false)...)
 	}
 	return all, nil
 }

@@ -106,6 +106,9 @@ func partsOf(ctx context.Context, s *Session, m *merchant, b *Statement, file *f
 		for _, i := range slices.Sorted(slices.Values(c.Lines)) { // as the file has them
 			p.Lines, p.rows = append(p.Lines, lines[i]), append(p.rows, rows[i])
 		}
+		if len(p.rows) > domain.MaxStatementLines { // they are all of one payout
+			p.rows[0].Fault("reference", fault.New("statement.repeated", "payout", p.Lines[0].Reference, "most", strconv.Itoa(domain.MaxStatementLines)))
+		}
 		p.Key = file.key(p.ImportStatement)
 		all = append(all, p)
 	}
@@ -170,14 +173,20 @@ func (p *Part) Send(ctx context.Context, s *Session, dry bool) (client.Answer[ty
 	for i, l := range p.Lines {
 		in.Lines[i] = WireLine(l)
 	}
-	if dry { // with the import's key, so that it recognizes a repetition as the import does
-		out, err := p.Merchant.CheckStatement(ctx, in, append(slices.Clip(s.As), client.WithKey(p.Key))...)
+	send := func(key string) (client.Answer[types.StatementResult], error) {
+		options := append(slices.Clip(s.As), client.WithKey(key))
+		if !dry {
+			return p.Merchant.ImportStatement(ctx, in, options...)
+		}
+		// With the import's key, a dry run recognizes a repetition as the import does.
+		out, err := p.Merchant.CheckStatement(ctx, in, options...)
 		return client.Answer[types.StatementResult]{Value: out, Replayed: out.Repeated}, err
 	}
-	out, err := p.Merchant.ImportStatement(ctx, in, append(slices.Clip(s.As), client.WithKey(p.Key))...)
+	out, err := send(p.Key)
 	var said *client.Problem
 	if errors.As(err, &said) && len(said.Failures) > 0 && !said.Replayed && s.Own && p.file != nil {
-		if then, err := p.Merchant.ImportStatement(ctx, in, append(slices.Clip(s.As), client.WithKey(statementKey(p.ImportStatement, p.file.first)))...); err == nil && then.Replayed {
+		then, err := send(statementKey(p.ImportStatement, p.file.first))
+		if err == nil && then.Replayed {
 			return then, nil
 		}
 	}

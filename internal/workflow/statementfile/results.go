@@ -2,7 +2,6 @@ package statementfile
 
 import (
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
@@ -89,19 +88,19 @@ func (p *Part) refused(why []types.Failure) []LineResult {
 }
 
 // results reads a part's answer, line by line.
-func (p *Part) results(file *importer.Table, actor domain.Actor, out client.Answer[types.StatementResult], dry bool) []LineResult {
+func (p *Part) results(file *importer.Table, actor domain.Actor, events []domain.Event, repeated, dry bool) []LineResult {
 	all := p.agreeing()
 	for i := range all {
-		all[i].Words, all[i].Repeated, all[i].DryRun = file.Say("line.agrees"), out.Replayed, dry
+		all[i].Words, all[i].Repeated, all[i].DryRun = file.Say("line.agrees"), repeated, dry
 	}
-	for _, e := range decoded(out.Value.Events...) {
+	for _, e := range events {
 		words := explain.Step(file.Lang, explain.FactsOf(e, actor), p.zone)
 		switch e := e.(type) {
 		case domain.BreakOpened:
 			if e.Line == 0 {
 				all = append(all, LineResult{
 					Merchant: p.Merchant.ID(), Statement: p.Statement, Reference: e.Reference, Money: e.Ours,
-					Repeated: out.Replayed, DryRun: dry,
+					Repeated: repeated, DryRun: dry,
 				})
 				e.Line = len(all)
 			}

@@ -206,42 +206,42 @@ func TestAnAnswerUnderTheFirstReleasesKey(t *testing.T) {
 		file          *fingerprint
 		want          string
 	}{
-		"found":           {refusal, replayed{}, true, file, "ok"},
+		"found":           {refusal, replayed{types.StatementResult{Repeated: true}}, true, file, "ok"},
 		"not found":       {refusal, nil, true, file, "REFUSED"},
 		"a remote server": {refusal, replayed{}, false, file, "REFUSED"},
 		"no file":         {refusal, replayed{}, true, nil, "REFUSED"},
 		"refused before":  {replayed{refusal}, replayed{}, true, file, "REFUSED"},
 		"no refusal":      {conflict, replayed{}, true, file, "CONFLICT"},
 	} {
-		s := answers{"statements": inTurn{test.first, test.second}}.session(t)
-		s.Own = test.own
-		_, err := (&Part{Merchant: s.Merchant("m1"), Key: "k", file: test.file}).Send(t.Context(), s, false)
-		check(t, name, codeOf(err), test.want)
+		for _, dry := range []bool{false, true} {
+			s := answers{"statements": inTurn{test.first, test.second}}.session(t)
+			s.Own = test.own
+			_, err := (&Part{Merchant: s.Merchant("m1"), Key: "k", file: test.file}).Send(t.Context(), s, dry)
+			check(t, name, codeOf(err), test.want)
+		}
 	}
 }
 
 func TestRefusedParts(t *testing.T) {
 	taken := problem(422, "TAKEN", string(domain.RuleStatementExists))
 	for name, test := range map[string]struct {
-		id           string
-		lines        int
-		answer       any
-		before, then string // the refused lines and the error, before the file is stored and afterwards
+		lines  int
+		answer any    // to the dry run, and then to the import
+		want   string // the refused lines, the error, and whether the import is incomplete
 	}{
-		"a taken ID":    {"7", 1, taken, "1 ok", "1 ok"},
-		"a derived ID":  {"", 1, taken, "0 ok", "1 ok"},
-		"no lines":      {"7", 0, taken, "0 TAKEN", "0 TAKEN"},
-		"another rule":  {"7", 1, problem(422, "OTHER", "OTHER"), "0 ok", "1 ok"},
-		"no refusal":    {"7", 1, conflict, "0 ok", "0 CONFLICT"},
-		"a later error": {"7", 1, inTurn{taken, conflict}, "0 CONFLICT", "0 CONFLICT"},
+		"a refusal":           {1, taken, "1 ok false"},
+		"no lines":            {0, taken, "0 TAKEN false"},
+		"no right":            {1, inTurn{forbidden, taken}, "1 ok false"},
+		"no refusal":          {1, inTurn{conflict, nil}, "0 CONFLICT false"},
+		"a later error":       {1, inTurn{taken, conflict}, "0 CONFLICT false"},
+		"a refusal that ends": {1, inTurn{taken, nil}, "1 ok true"},
 	} {
-		s, b := answers{"statements": test.answer}.session(t), &Statement{ID: test.id}
+		s, b := answers{"statements": test.answer}.session(t), &Statement{}
 		parts := []Part{{Merchant: s.Merchant("m1"), Key: "k", rows: []StatementRow{{Row: row(t, "amount=1.00")}}}}
 		parts[0].Lines = make([]domain.StatementLine, test.lines)
-		results, err := b.refuseTakenID(t.Context(), s, parts)
-		check(t, name, fmt.Sprint(len(results), " ", codeOf(err)), test.before)
-		results, err = b.reconcile(t.Context(), s, parts, false)
-		check(t, name, fmt.Sprint(len(results), " ", codeOf(err)), test.then)
+		_, failed, err := b.check(t.Context(), s, parts)
+		results, err := b.refuseAll(t.Context(), s, parts, failed, err, false)
+		check(t, name, fmt.Sprint(len(results), " ", codeOf(err), " ", b.Incomplete), test.want)
 	}
 }
 
@@ -276,7 +276,7 @@ func TestEventsAreToldAtTheirLines(t *testing.T) {
 		event(t, domain.BreakOpened{Line: 3}, 1), event(t, domain.BreakOpened{Line: 6}, 1),
 		event(t, domain.ReturnNoted{Money: yuan, Payout: "a"}, 1), event(t, domain.PayoutPaid{Money: yuan, Payout: "c"}, 1),
 	}
-	results := p.results(file, domain.Actor{}, client.Answer[types.StatementResult]{Value: types.StatementResult{Events: events}}, false)
+	results := p.results(file, domain.Actor{}, decoded(events...), false, false)
 	var got []string
 	for _, r := range results {
 		got = append(got, words(map[string]bool{r.Result: true, "explained": r.Words != "line.agrees"}))

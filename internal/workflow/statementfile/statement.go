@@ -82,6 +82,8 @@ type Statement struct {
 
 	Rows     []StatementRow // about payouts; set by Read and narrowed by Examine
 	Unstored bool           // set by StoreOriginal if the server is too old to store files
+	// Incomplete is set if the import was interrupted after it had begun to record. Another one resumes it.
+	Incomplete bool
 
 	Question Question // that a refused file raises
 

@@ -2,7 +2,6 @@ package statementfile
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -65,6 +64,10 @@ func (b *Statement) openUnassigned(ctx context.Context, s *Session, dry bool) (a
 			return nil, err
 		}
 	}
+	open := map[string]bool{}
+	for _, opened := range known.Breaks {
+		open[opened.Break] = true
+	}
 	for _, u := range b.unassigned {
 		l := u.line
 		r := LineResult{
@@ -74,7 +77,8 @@ func (b *Statement) openUnassigned(ctx context.Context, s *Session, dry bool) (a
 		if l.Outcome != domain.LineFailed {
 			r.Result, r.Kind, r.Break = LineBreaks, domain.BreakMissingHere, domain.OpenUnassignedBreak{Rail: b.Rail, Line: l}.Break()
 			r.Words = explain.Label(b.File.Lang, explain.BreakKind, r.Kind)
-			r.Repeated = slices.ContainsFunc(known.Breaks, func(open types.UnassignedBreakOpened) bool { return open.Break == r.Break })
+			r.Repeated = open[r.Break]
+			open[r.Break] = true
 		}
 		if r.Result == LineBreaks && !dry {
 			out, err := s.OpenUnassignedBreak(ctx, types.UnassignedBreak{Rail: b.Rail, Line: WireLine(l)})

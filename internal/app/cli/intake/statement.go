@@ -102,6 +102,12 @@ func importStatement(ctx context.Context, d *call.Action, b *statementfile.State
 		if b.Unstored {
 			c.Note("%s", c.Words.Say("bill.unstored"))
 		}
+		if b.Incomplete {
+			c.Note("%s", c.Words.Say("bill.incomplete"))
+		}
+		if limit, ok := errors.AsType[*statementfile.BreakLimitError](err); ok {
+			return &problem.Problem{Exit: problem.ExitUsage, Code: "INVALID", Message: limit.Message}
+		}
 		if failed, ok := errors.AsType[*statementfile.PartError](err); ok {
 			return (&call.Action{Call: c, Key: failed.Key}).Failed(s, call.Command{Type: domain.ImportStatement{}}, failed.Err)
 		}
