@@ -44,6 +44,7 @@ type statementUploadView struct {
 	Summary  statementfile.Summary
 	Lines    []statementLine // that are not plain matches
 	More     int
+	ToPair   int // payouts that a file without payout numbers does not name
 }
 
 type statementLine struct {
@@ -153,9 +154,15 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 		s.Notes = append(s.Notes, v.say("bill.trades"))
 	}
 	s.Imported, s.Summary = !dry, statementfile.Summarize(results)
+	withoutNumbers := b.WithoutNumbers()
 	for _, r := range results {
 		switch {
 		case r.Result == statementfile.LineAgrees:
+		case withoutNumbers && r.Kind == domain.BreakMissingThere:
+			if !r.Repeated {
+				s.ToPair++
+				s.Summary.Breaks--
+			}
 		case len(s.Lines) == rowsShown:
 			s.More++
 		default:

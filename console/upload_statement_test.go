@@ -54,6 +54,16 @@ func TestRefusedStatementsAreExplained(t *testing.T) {
 	page.has(t, english("statement_upload.unknown_merchant"))
 }
 
+func TestPreviewOfAStatementWithoutNumbers(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	no := s.pay("o1", "14.10")
+	const file = "交易日期,摘要,借方发生额,贷方发生额,余额\n2020-01-01,货款,,20.00,20.00\n2090-01-01,转账,14.10,,5.90\n"
+	page := s.upToDate(apitest.Finance).upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
+	page.has(t, english("statement_upload.to_pair", "n", 1), english("statement_upload.breaks")+"</dt><dd>0<")
+	page.lacks(t, no)
+}
+
 func TestCloseDayOfAllMerchants(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)

@@ -38,6 +38,8 @@ type StatementMovement struct {
 	Reversal  bool   `json:"reversal,omitempty" doc:"The bank reverses an earlier row"`
 	Account   string `json:"account,omitempty" doc:"As in the period's balances" maxLength:"4"`
 	Text      string `json:"text,omitempty" doc:"The row's type and remarks" maxLength:"60"`
+	FeeOf     string `json:"fee_of,omitempty" doc:"The payout number that a fee's row contains" maxLength:"128"`
+	Return    bool   `json:"return,omitempty" doc:"The bank calls the credit a return"`
 }
 
 // StatementTotals adds up all transactions of an account statement in one currency. Amounts are decimals.

@@ -12612,10 +12612,17 @@ components:
           type: string
         fee:
           type: boolean
+        fee_of:
+          description: The payout number that a fee's row contains
+          maxLength: 128
+          type: string
         reference:
           description: The payout number that the row contains
           maxLength: 128
           type: string
+        return:
+          description: The bank calls the credit a return
+          type: boolean
         reversal:
           description: The bank reverses an earlier row
           type: boolean

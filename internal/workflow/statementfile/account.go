@@ -108,7 +108,10 @@ func (b *Statement) readTransaction(r Row, signs signs) StatementRow {
 		s.name(b.payoutOf(r, !m.amount.Negative))
 	}
 	if no != "" || reason != asOther || b.IsTradeBill() { // else payoutOf has searched the row
-		b.skip(r, reason, no)
+		named := b.skip(r, reason, no)
+		if m.fee {
+			s.nameAsFee(named)
+		}
 	}
 	if no != "" && (m.field != "status" || !s.shown) { // else the balance decides
 		r.Fault(m.field, m.err)
@@ -132,7 +135,7 @@ func (b *Statement) withoutCharges(rows []StatementRow) (rest []StatementRow) {
 			b.unsure[r.reference] = true
 		}
 		if _, known := b.known[r.reference]; mentions[i] && (!known && plain[transfer{r.reference, r.outcome}] || b.cannotBePayment(r)) {
-			r.step.name("")
+			r.step.nameAsFee(r.reference)
 			b.noteSkipped(r.Line, r.reference, asCharge)
 			continue
 		}

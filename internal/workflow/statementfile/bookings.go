@@ -23,15 +23,17 @@ const maxRowText = 60
 
 // rowDetail is what the bank reconciliation needs of a row besides its amount.
 type rowDetail struct {
-	day, text, payout string
-	reversal          bool
-	charges           units // within the row's change
+	day, text, payout  string
+	feeOf              string // the payout that a fee's row names
+	reversal, returned bool
+	charges            units // within the row's change
 }
 
 func detailOf(r Row, m movement, s *step, day string) *rowDetail {
 	words := strings.Fields(strings.Join(append(r.Texts("kind"), r.Texts("reference")...), " "))
 	text := []rune(redact.Personal(strings.Join(words, " ")))
 	d := &rowDetail{day: day, text: string(text[:min(len(text), maxRowText)]), reversal: m.reversal}
+	d.returned = !m.amount.Negative && StatementRow{Row: r}.isCalledReturn()
 	if amount, _ := unitsOf(m.amount); s.fee != 0 {
 		d.charges = s.change - amount
 	}
@@ -42,6 +44,13 @@ func detailOf(r Row, m movement, s *step, day string) *rowDetail {
 func (s *step) name(payout string) {
 	if s != nil && s.detail != nil {
 		s.detail.payout = payout
+	}
+}
+
+// nameAsFee marks the step of a row as a payout's fee, and not its payment. s may be nil.
+func (s *step) nameAsFee(payout string) {
+	if s != nil && s.detail != nil {
+		s.detail.payout, s.detail.feeOf = "", payout
 	}
 }
 
@@ -104,9 +113,10 @@ func (t *totals) movements(implied string) (all []types.StatementMovement) {
 			}
 			m := types.StatementMovement{Day: d.day, Currency: cmp.Or(a.currency, implied), Account: t.label(a), Text: d.text, Fee: true}
 			if fee := d.charges + a.feeFactor*s.fee; fee != 0 {
-				m.Amount = fee.text(0)
+				m.Amount, m.FeeOf = fee.text(0), cmp.Or(d.payout, d.feeOf)
 				all = append(all, m)
 			}
+			m.FeeOf, m.Return = d.feeOf, d.returned
 			if m.Amount, m.Reference, m.Fee, m.Reversal = (s.change - d.charges).text(0), d.payout, s.isFee, d.reversal; d.payout != "" {
 				m.Text = "" // it may name the payee
 			}

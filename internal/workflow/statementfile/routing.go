@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
 
@@ -23,6 +24,15 @@ func routed(ctx context.Context, s *Session, b *Statement) (map[string][]Stateme
 	if (b.fetched() || b.span(time.UTC) != nil) && one == "" {
 		if err := b.paidInPeriod(ctx, s, all); err != nil {
 			return nil, err
+		}
+	}
+	if len(all) == 0 && !b.fetched() && b.WithoutNumbers() { // a period without payouts
+		used, err := s.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Rail: b.Rail}, client.Page{Limit: 1}, s.Fresh)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range used.Payouts { // its merchant gives the file a currency
+			all[p.Merchant] = nil
 		}
 	}
 	for _, r := range b.Rows {

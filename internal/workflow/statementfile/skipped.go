@@ -1,6 +1,7 @@
 package statementfile
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -25,8 +26,9 @@ const (
 const maxSkipped = 4 * MaxStatementRows
 
 // skip notes the payouts that a row names, except the one that it is used for. A number that may
-// be something else, such as a sale's order number, counts only if the ledger has it.
-func (b *Statement) skip(r Row, reason skipReason, used string) {
+// be something else, such as a sale's order number, counts only if the ledger has it. It returns
+// the first that it noted.
+func (b *Statement) skip(r Row, reason skipReason, used string) (first string) {
 	seen := map[string]bool{used: true}
 	for _, c := range candidates(r.allText()) {
 		switch _, known := b.known[c.no]; {
@@ -36,8 +38,10 @@ func (b *Statement) skip(r Row, reason skipReason, used string) {
 		default:
 			seen[c.no] = true
 			b.noteSkipped(r.Line, c.no, reason)
+			first = cmp.Or(first, c.no)
 		}
 	}
+	return first
 }
 
 func (b *Statement) noteSkipped(line int, payout string, reason skipReason) {

@@ -117,6 +117,10 @@ const noStatement = "the statement has errors; nothing was imported"
 // as missing.
 func (b *Statement) OnlyTrades() bool { return b.IsTradeBill() && len(b.Rows) == 0 }
 
+// WithoutNumbers reports whether the file names no payout, but counts in the bank reconciliation, which
+// pairs its rows with payouts.
+func (b *Statement) WithoutNumbers() bool { return len(b.Rows) == 0 && b.coverage("") != nil }
+
 // StoreOriginal stores the file. It precedes every booking, so that no statement lacks its evidence.
 func (b *Statement) StoreOriginal(ctx context.Context, s *Session, parts []Part) error {
 	about := types.StatementFileInfo{Name: strings.ToValidUTF8(filepath.Base(b.File.Name), "?"), Rail: b.Rail, Statements: []string{}, Totals: b.Totals()}
@@ -141,6 +145,12 @@ func (b *Statement) StoreOriginal(ctx context.Context, s *Session, parts []Part)
 		}
 	}
 	_, err := s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
+	if about.Period != nil && rejectsMovements(err) { // servers up to 0.6.0 lack these fields
+		for i := range about.Movements {
+			about.Movements[i].FeeOf, about.Movements[i].Return = "", false
+		}
+		_, err = s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
+	}
 	if about.Period != nil && rejectsMovements(err) {
 		about.Period, about.Movements = nil, nil
 		_, err = s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
