@@ -14,6 +14,7 @@ type modelBooks struct {
 	statements map[string]bool
 	shownBy    map[string]string // payout → statement that shows it as paid
 	missing    map[string]string // payout → open break MISSING_THERE
+	unexpected map[string]string // open break PAID_AFTER_FAILED → its payout
 	breaks     map[string]bool   // that are open
 	paidAt     map[string]time.Time
 	rails      map[string]string
@@ -58,7 +59,7 @@ func newModelBooks() modelBooks {
 		statements: map[string]bool{}, shownBy: map[string]string{}, missing: map[string]string{}, breaks: map[string]bool{},
 		paidAt: map[string]time.Time{}, rails: map[string]string{}, said: map[string]bool{},
 		numbers: map[string][2]string{}, asked: map[string]bool{}, differs: map[string]bool{}, due: map[string]time.Time{},
-		twice: map[string]string{}, away: map[string]string{},
+		twice: map[string]string{}, away: map[string]string{}, unexpected: map[string]string{},
 	}
 }
 
@@ -159,6 +160,8 @@ func (b *modelBooks) apply(e Event, by Actor, at time.Time) {
 			if e.Statement != "" && e.Outcome == LinePaid {
 				b.listed = append(b.listed, e.Payout)
 			}
+		case BreakPaidAfterFailed:
+			b.unexpected[e.Break] = e.Payout
 		case BreakNotReturned:
 			delete(b.due, e.Payout)
 			b.away[e.Break] = e.Payout
@@ -169,6 +172,7 @@ func (b *modelBooks) apply(e Event, by Actor, at time.Time) {
 		delete(b.breaks, e.Break)
 		delete(b.twice, e.Break)
 		delete(b.away, e.Break)
+		delete(b.unexpected, e.Break)
 		if e.Resolution == ResolvedRailCorrected {
 			b.moves = slices.DeleteFunc(b.moves, func(m modelMove) bool { return m.opened == e.Break })
 		}

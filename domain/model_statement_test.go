@@ -184,7 +184,8 @@ func (d *model) statement(c ImportStatement, at time.Time, returnDays int) (out 
 			continue
 		}
 		wasPaid, unnumbered := s == Paid, map[bool]int{}
-		for _, l := range slices.DeleteFunc(returned, other) {
+		returned = slices.DeleteFunc(returned, other)
+		for _, l := range returned {
 			unnumbered[l.RailID == ""]++
 			same := 0
 			for _, m := range moves {
@@ -218,6 +219,11 @@ func (d *model) statement(c ImportStatement, at time.Time, returnDays int) (out 
 				tell("RETURNED %s", no)
 			}
 			moves = with
+		}
+		if s == Returned && len(returned) > 0 {
+			for _, id := range of(d.books.unexpected, no) {
+				tell("close %s", id)
+			}
 		}
 	}
 	for _, no := range c.Expected {

@@ -28,6 +28,8 @@ type reconciliation struct {
 	twice map[string][]string // payout → its open breaks DUPLICATE_LINE
 	said  map[string]bool     // by lines that opened a break, here or in earlier statements
 
+	afterFailed map[string][]string // payout → its open breaks PAID_AFTER_FAILED
+
 	opened  map[string]string // Break.Line → its open break
 	earlier int               // breaks of withdrawn statements with the same ID
 }
@@ -47,7 +49,7 @@ type numbered struct {
 func reconcile(m *Merchant, c *ImportStatement, hash string, meta Meta) ([]Event, error) {
 	r := &reconciliation{
 		m: m, c: c, at: meta.EffectiveAt, day: meta.Day, lined: map[string]bool{}, late: map[string]string{}, away: map[string][]string{}, back: map[string]bool{},
-		twice: map[string][]string{}, said: map[string]bool{}, opened: map[string]string{},
+		twice: map[string][]string{}, said: map[string]bool{}, opened: map[string]string{}, afterFailed: map[string][]string{},
 		sum: StatementImported{
 			Statement: c.Statement, Rail: c.Rail, From: c.From, To: c.To, Lines: len(c.Lines), Hash: hash, Expected: len(c.Expected),
 			Paid: Money{0, c.Currency}, Returned: Money{0, c.Currency},
@@ -60,6 +62,9 @@ func reconcile(m *Merchant, c *ImportStatement, hash string, meta Meta) ([]Event
 		r.opened[b.Line] = id
 		if b.Kind == BreakMissingThere {
 			r.late[b.Payout] = id
+		}
+		if b.Kind == BreakPaidAfterFailed {
+			r.afterFailed[b.Payout] = append(r.afterFailed[b.Payout], id)
 		}
 		if b.Kind == BreakDuplicateLine {
 			r.twice[b.Payout] = append(r.twice[b.Payout], id)

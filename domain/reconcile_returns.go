@@ -19,7 +19,12 @@ func (r *reconciliation) undelivered(p *Payout, payment *numbered, paid, returne
 	} else {
 		r.repeatReturn(p, returned[0])
 	}
-	for _, id := range slices.Sorted(slices.Values(r.away[p.No])) {
+	r.closeMatched(p, r.away[p.No])
+}
+
+// closeMatched closes breaks that ended when the payout's money came back.
+func (r *reconciliation) closeMatched(p *Payout, breaks []string) {
+	for _, id := range slices.Sorted(slices.Values(breaks)) {
 		r.events = append(r.events, BreakClosed{Payout: p.No, Break: id, Resolution: ResolvedMatchedLater, Note: evidenceOf(r.c.Statement)})
 	}
 }
@@ -54,7 +59,8 @@ func (r *reconciliation) returned(p *Payout, known transfers, lines []numbered) 
 		state = Returned
 	}
 	unnumbered := 0
-	for _, l := range r.agreeing(p, lines) {
+	lines = r.agreeing(p, lines)
+	for _, l := range lines {
 		t, nth := r.transferOf(l), 1
 		if l.RailID == "" && l.entry == "" {
 			unnumbered++
@@ -86,6 +92,9 @@ func (r *reconciliation) returned(p *Payout, known transfers, lines []numbered) 
 			})
 		}
 		known = after
+	}
+	if state == Returned && len(lines) > 0 {
+		r.closeMatched(p, r.afterFailed[p.No])
 	}
 	return nil
 }

@@ -113,6 +113,7 @@ func (w *withdrawal) reconsider(p *Payout) error {
 	case p.State == Returned && !allBack && (lostReturn || was.booked() && !is.booked()):
 		after.State = Paid
 		w.events = append(w.events, ReturnReversed{Payout: p.No, Money: p.Money, Rail: p.Rail, Statement: w.c.Statement, Evidence: w.c.Why})
+		w.reopenPaidAfterFailed(p)
 	case p.State == Paid && allBack && !w.m.canReturn(p, w.at):
 		w.events = append(w.events, w.m.reported(p, BreakOpened{Kind: BreakStateDiffers, Outcome: LineReturned})...)
 	case p.State == Paid && allBack: // the duplicate was false, so what came back was the payment
@@ -132,6 +133,22 @@ func (w *withdrawal) reconsider(p *Payout) error {
 		return w.m.recalledOrder(p)
 	}
 	return nil
+}
+
+// reopenPaidAfterFailed reports an unexpected payment again, since its return had ended that break.
+func (w *withdrawal) reopenPaidAfterFailed(p *Payout) {
+	if !p.toldFailed() || len(w.m.Breaks)+len(w.events) > MaxOpenBreaks { // any of the events may open one
+		return
+	}
+	for _, b := range w.m.Breaks {
+		if b.Payout == p.No && b.Kind == BreakPaidAfterFailed {
+			return
+		}
+	}
+	w.events = append(w.events, BreakOpened{
+		Payout: p.No, Break: BreakID(p.No, p.Breaks+1), Kind: BreakPaidAfterFailed, Rail: p.Rail, Reference: p.Reference(),
+		Ours: p.Money, State: Failed, Outcome: LinePaid,
+	})
 }
 
 // reopenDuplicates opens the breaks of second payments again whose returns are no longer proved.
