@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"net/http"
+	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
 )
@@ -25,7 +26,17 @@ func (c *Client) BankReconciliation(ctx context.Context, day, currency string, o
 	return ask[types.BankReconciliation](ctx, c, call)
 }
 
-// DecideReconciliation pairs or explains items of the bank reconciliation, undoes that, or withdraws statement files.
+// OpenDifference makes BankReconciliation list the items of a difference, or of a break's, without the first few.
+func OpenDifference(id string, skip int) Option {
+	return func(c *call) {
+		c.set("open", id)
+		if skip > 0 {
+			c.set("skip", strconv.Itoa(skip))
+		}
+	}
+}
+
+// DecideReconciliation accepts the steps of differences, pairs or explains items of the bank reconciliation, undoes that, or withdraws statement files.
 func (c *Client) DecideReconciliation(ctx context.Context, d types.BankDecision, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, c, newCall("decide reconciliation", http.MethodPost, "/v1/bank-reconciliation/decisions", opts).json(d))
 }

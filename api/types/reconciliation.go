@@ -28,6 +28,7 @@ type OpenBreak struct {
 	SettledAt  *time.Time  `json:"settled_at,omitempty" doc:"Time according to the rail"`
 	OpenedAt   time.Time   `json:"opened_at"`
 	Settlement *Settlement `json:"settlement,omitempty" doc:"Omitted if no adjustment settles the break, or its payout must be resolved first"`
+	Step       string      `json:"step,omitempty" doc:"What settles it, as in a difference: settle, record, upload or investigate"`
 }
 
 // Settlement is the adjustment that settles a break.
@@ -79,6 +80,11 @@ type BankReconciliation struct {
 	OpenItems  int  `json:"open_items,omitempty" doc:"Number of items that nobody has accounted for"`
 	// StatementsEnd prevents Reconciled, since fees and returns after it would go unnoticed.
 	StatementsEnd string `json:"statements_end,omitempty" doc:"Set if the statements of an account that holds money end before the day: the last day that they cover" example:"2026-02-28"`
+
+	Differences []Difference      `json:"differences,omitempty" doc:"The open items and the open breaks as one list, each with the step that settles it" maxItems:"1000"`
+	Open        Sum               `json:"open,omitzero" required:"false" doc:"Sum of the differences. Books, open and accounted add up to statement"`
+	Accounted   []Difference      `json:"accounted,omitempty" doc:"What was explained, or reached the other side after the day, by kind" maxItems:"100"`
+	Opened      *OpenedDifference `json:"opened,omitempty" doc:"The items of the difference that the parameter open names"`
 }
 
 // AccountBalance is an account's balance according to its statements.
@@ -112,11 +118,13 @@ type SuggestedItem struct {
 
 // BankDecision is a person's decision in the bank reconciliation.
 type BankDecision struct {
-	Action   string   `json:"action" enum:"pair,explain,withdraw,undo" doc:"Paired items must add up to zero. Explain what will never have another side, such as sales; a payout cannot be explained" example:"explain"`
-	Items    []string `json:"items" doc:"IDs of items; for withdraw, of statement files; for undo, of decisions" minItems:"1" maxItems:"1000"`
+	Action   string   `json:"action" enum:"pair,explain,withdraw,undo,accept" doc:"Accept takes the steps of differences. Paired items must add up to zero. Explain what will never have another side, such as sales; a payout cannot be explained" example:"explain"`
+	Items    []string `json:"items" doc:"IDs of items or differences; for withdraw, of statement files; for undo, of decisions" minItems:"1" maxItems:"1000"`
 	Why      string   `json:"why,omitempty" doc:"Required to explain or withdraw" maxLength:"500" example:"sales"`
-	Day      string   `json:"day,omitempty" doc:"Of the reconciliation that lists the items. Required to pair or explain" maxLength:"10" example:"2026-03-31"`
+	Day      string   `json:"day,omitempty" doc:"Of the reconciliation that lists the items. Required to accept, pair or explain" maxLength:"10" example:"2026-03-31"`
 	Currency string   `json:"currency,omitempty" doc:"Required with day" maxLength:"3" example:"CNY"`
+	PayoutNo string   `json:"payout_no,omitempty" doc:"With accept: the payout that the one selected credit belongs to" maxLength:"64"`
+	Wallet   string   `json:"wallet,omitempty" doc:"With accept: the merchant whose wallet takes the entries of differences that name none" maxLength:"128"`
 }
 
 // BankDecisionMade is a pairing or an explanation that applies.

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -43,26 +44,32 @@ func (s *Handlers) reconciliationRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-bank-reconciliation", Method: http.MethodGet, Path: "/v1/bank-reconciliation",
 		Summary: "Compare the statements' balances with the wallets at the end of a day", Tags: tags,
-	}, func(ctx context.Context, _ *route.Call, in *struct {
+	}, func(ctx context.Context, c *route.Call, in *struct {
 		Day      string `query:"day" required:"true" minLength:"10" maxLength:"10" example:"2026-03-31" doc:"Last day of the period"`
 		Currency string `query:"currency" required:"true" maxLength:"3" example:"CNY" doc:"Currency of the wallets"`
+		Open     string `query:"open" maxLength:"128" doc:"ID of a difference whose items to list, or of a break whose difference that is"`
+		Skip     int    `query:"skip" minimum:"0" maximum:"10000000" doc:"Number of those items to leave out"`
 	},
 	) (*route.Body[types.BankReconciliation], error) {
-		out, err := s.Books.ReconcileBank(ctx, s.Originals, s.bankQuery(in.Day, in.Currency))
+		q, err := s.bankQuery(ctx, c, in.Day, in.Currency)
+		if err != nil {
+			return nil, err
+		}
+		q.Open, q.Skip = in.Open, in.Skip
+		out, err := s.Books.ReconcileBank(ctx, s.Originals, q)
 		return route.OK(out), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "decide-reconciliation", Method: http.MethodPost, Path: "/v1/bank-reconciliation/decisions",
-		Summary: "Pair or explain items of the bank reconciliation, undo that, or withdraw statement files", Tags: tags, Errors: route.CommandErrors,
-		Description: "Undoing a booking reverses its entry. Withdrawing a file reverses the returns that only it proved, and closes the breaks that only it opened. " +
+		Summary: "Accept steps, pair or explain items of the bank reconciliation, undo that, or withdraw statement files", Tags: tags, Errors: route.CommandErrors,
+		Description: "Pairing a payout with its row closes its break. Undoing a decision reverses the entry or the return that it booked. Withdrawing a file reverses the returns that only it proved, and closes the breaks that only it opened. " +
 			"The file stays stored, and the payments that it booked remain.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.Keyed
 		Body types.BankDecision
 	},
 	) (*route.Written[types.Changed], error) {
-		d := domain.DecideReconciliation{Action: in.Body.Action, Items: in.Body.Items, Why: strings.TrimSpace(in.Body.Why)}
-		receipt, err := s.Books.Decide(ctx, s.Originals, s.bankQuery(in.Body.Day, in.Body.Currency), c.Request(workflow.KeyOrNew(in.Key), nil), d)
+		receipt, err := s.decide(ctx, c, c.Request(workflow.KeyOrNew(in.Key), nil), in.Body)
 		return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), itemProblem(err)
 	})
 	s.sandboxStatementRoute()
@@ -83,14 +90,37 @@ func (s *Handlers) reconciliationRoutes() {
 	})
 }
 
-func (s *Handlers) bankQuery(day, currency string) statements.BankQuery {
-	return statements.BankQuery{Day: day, Currency: domain.Currency(currency), SameAccount: s.SameAccount}
+func (s *Handlers) bankQuery(ctx context.Context, c *route.Call, day, currency string) (statements.BankQuery, error) {
+	q := statements.BankQuery{Day: day, Currency: domain.Currency(currency), SameAccount: s.SameAccount, Role: c.Actor.Role, Merchants: map[string][]string{}}
+	if s.Rails == nil {
+		return q, nil
+	}
+	configured, err := s.Rails(ctx, false)
+	for _, r := range configured {
+		if !r.Closed {
+			q.Merchants[r.Rail] = r.Merchants
+		}
+	}
+	return q, err
+}
+
+func (s *Handlers) decide(ctx context.Context, c *route.Call, r ledger.Request, d types.BankDecision) (ledger.Receipt, error) {
+	q, err := s.bankQuery(ctx, c, d.Day, d.Currency)
+	if err != nil {
+		return ledger.Receipt{}, err
+	}
+	why := strings.TrimSpace(d.Why)
+	if d.Action == "accept" {
+		return s.Books.Accept(ctx, s.Originals, q, r, statements.Acceptance{IDs: d.Items, Why: why, Payout: strings.ToUpper(d.PayoutNo), Merchant: d.Wallet})
+	}
+	return s.Books.Decide(ctx, s.Originals, q, r, domain.DecideReconciliation{Action: d.Action, Items: d.Items, Why: why})
 }
 
 // itemProblem gives a rejected decision its code.
 func itemProblem(err error) error {
 	for code, reason := range map[string]error{
 		"ITEM_NOT_OPEN": statements.ErrNotOpen, "ITEMS_UNBALANCED": statements.ErrUnbalanced, "ITEM_KIND_WRONG": statements.ErrWrongKind, "ITEM_MAYBE_BOOKED": statements.ErrMaybeBooked,
+		"ITEM_OTHER_MERCHANT": statements.ErrOtherShop, "ITEM_HAS_NO_STEP": statements.ErrNoStep, "ITEM_PAYOUT_WRONG": statements.ErrNotItsPayout,
 	} {
 		if errors.Is(err, reason) {
 			return route.NewProblem(http.StatusConflict, code, err.Error(), "")
@@ -100,7 +130,7 @@ func itemProblem(err error) error {
 }
 
 func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Reconciliation], error) {
-	out := types.Reconciliation{Breaks: []types.OpenBreak{}, ClosedDays: []types.ClosedDay{}}
+	out := types.Reconciliation{ClosedDays: []types.ClosedDay{}}
 	zone := s.Zone(ctx, c.Merchant)
 	now := s.Clock.Now().In(zone)
 	var sealed domain.Seal
@@ -119,13 +149,7 @@ func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *rout
 	if err != nil {
 		return nil, err
 	}
-	for _, b := range books.OpenBreaks {
-		e := &b.Event
-		out.Breaks = append(out.Breaks, types.OpenBreak{
-			BreakLine: breakLine(e), Statement: e.Statement, Rail: e.Rail, RailID: e.RailID, SettledAt: route.OptionalTime(e.SettledAt), OpenedAt: b.EffectiveAt.Time(),
-		})
-	}
-	if err := s.offerSettlements(ctx, c, out.Breaks); err != nil {
+	if out.Breaks, err = s.Books.OpenBreaks(ctx, c.Merchant, books.OpenBreaks, c.Actor.Role); err != nil {
 		return nil, err
 	}
 	for _, b := range books.Seals {
@@ -143,28 +167,6 @@ func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *rout
 	out.TodayClosed = sealed.Day >= out.Today
 	out.Rails, err = s.statementRails(ctx, c, books.Rails)
 	return route.OK(out), err
-}
-
-// offerSettlements adds to each break the adjustment that settles it, unless that would be refused to
-// finance staff: a surplus that no payout limits.
-func (s *Handlers) offerSettlements(ctx context.Context, c *route.Call, breaks []types.OpenBreak) error {
-	var payouts []string
-	for _, b := range breaks {
-		if b.PayoutNo != "" && b.Theirs != nil {
-			payouts = append(payouts, b.PayoutNo)
-		}
-	}
-	return s.Books.Ledger.ViewPayouts(ctx, c.Merchant, payouts, func(m *domain.Merchant) {
-		for i, b := range breaks {
-			money, categories := m.Settlement(b.Break)
-			if p := m.Payouts[b.PayoutNo]; c.Actor.Role == domain.RoleFinance && (p == nil || money.Minor > p.Money.Minor) {
-				categories = slices.DeleteFunc(categories, func(category string) bool { return category == domain.AdjustSurplus })
-			}
-			if len(categories) > 0 {
-				breaks[i].Settlement = &types.Settlement{Money: route.Money(money.Minor, string(money.Currency)), Categories: categories}
-			}
-		}
-	})
 }
 
 // closedDay has the balances at the day's end. Those in the event are of the moment of closing.

@@ -122,22 +122,8 @@ func statementResult(out *types.StatementResult, events []domain.Event) {
 		case domain.StatementImported:
 			out.Resolved += e.Resolved
 		case domain.BreakOpened:
-			out.Breaks = append(out.Breaks, breakLine(&e))
+			out.Breaks = append(out.Breaks, statements.BreakLine(&e))
 		}
-	}
-}
-
-func breakLine(e *domain.BreakOpened) types.BreakLine {
-	side := func(m domain.Money) *types.Money {
-		if m.Currency == "" {
-			return nil
-		}
-		amount := route.Money(m.Minor, string(m.Currency))
-		return &amount
-	}
-	return types.BreakLine{
-		Break: e.Break, Kind: e.Kind, Reference: e.Reference, PayoutNo: e.Payout, Outcome: e.Outcome, Status: string(e.State), Ours: side(e.Ours), Theirs: side(e.Theirs),
-		OtherPayout: e.Other,
 	}
 }
 

@@ -122,7 +122,11 @@ func (s *Handlers) adjustWallet(ctx context.Context, c *route.Call, in *route.Ch
 	if c.Principal.Merchant != "" && c.Actor.Role != domain.RoleFinance { // finance staff get here only if one person owns every merchant
 		return nil, route.NewProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "statement rows concern all merchants, but the token is restricted to one", "")
 	}
-	receipt, err := s.Books.BookRows(ctx, s.Originals, s.bankQuery(rows.Day, string(m.Currency)), c.Request(in.Key, nil), command, rows.Items)
+	q, err := s.bankQuery(ctx, c, rows.Day, string(m.Currency))
+	if err != nil {
+		return nil, err
+	}
+	receipt, err := s.Books.BookRows(ctx, s.Originals, q, c.Request(in.Key, nil), command, rows.Items)
 	return route.Respond(http.StatusCreated, receipt, route.Changed(receipt)), itemProblem(err)
 }
 

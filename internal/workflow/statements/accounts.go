@@ -113,6 +113,7 @@ func (r *FileRecord) accounts(p types.StatementPeriod, currency domain.Currency)
 		balance := balances[number]
 		for _, day := range slices.Backward(a.days()) {
 			d := accountDay{opening: balance, closing: balance, items: a[day].items}
+			noteCharges(d.items)
 			for _, it := range d.items {
 				d.opening -= it.minor
 			}

@@ -42,14 +42,20 @@ type sides struct {
 	position eventstore.Position
 	opening  int64     // the books before first
 	entries  []booking // from first on
+	uses     map[railUse]bool
 
 	settled        int64  // the change of the books by payouts that were dropped from both sides
 	settledThrough string // none of them has a later day
 }
 
 func newSides() *sides {
-	return &sides{accounts: map[accountKey]account{}, numbers: map[string]string{}, covered: map[accountKey][]span{}, quiet: map[railDay]bool{}}
+	return &sides{
+		uses: map[railUse]bool{}, accounts: map[accountKey]account{}, numbers: map[string]string{}, covered: map[accountKey][]span{}, quiet: map[railDay]bool{},
+	}
 }
+
+// railUse says that a merchant has paid through a rail, or for "" that it has a wallet.
+type railUse struct{ merchant, rail string }
 
 // booking is a wallet entry.
 type booking struct {
@@ -102,6 +108,7 @@ func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source
 	s.first = first
 	debited, continued := maps.Clone(named), s.position > 0
 	s.position, err = source(s.position, func(e wallet.Entry) error {
+		s.uses[railUse{e.Merchant, e.Rail}] = true
 		if e.Day < s.first && !debited[e.Payout] { // else it was in transit when the statements began
 			s.opening += e.Change()
 			valid = valid && !continued // an earlier file may have its debit

@@ -18,8 +18,13 @@ type BankQuery struct {
 	Day         string // the last one that counts
 	Currency    domain.Currency
 	SameAccount func(rail string) []string // other rails that pay from its account; may be nil
+	Merchants   map[string][]string        // that each configured rail serves; none for a default rail
+	Role        domain.Role                // of the caller
+	Open        string                     // the difference whose items are listed, or a break of it
+	Skip        int                        // so many of those items
 
-	yesterday string // no statement can cover a later day yet
+	without   []string // files that are about to be withdrawn
+	yesterday string   // no statement can cover a later day yet
 	decided   Decisions
 	withdrawn []wallet.Entry // booked from files that no longer count
 }
@@ -43,8 +48,11 @@ func (b Books) ReconcileBank(ctx context.Context, files Originals, q BankQuery) 
 	if err != nil {
 		return types.BankReconciliation{}, err
 	}
-	return m.result, nil
+	return m.result, b.nameOrders(ctx, m.result.Differences)
 }
+
+// movingKinds are the wallet entries that move money at the bank.
+var movingKinds = []string{wallet.Credit, wallet.Debit, wallet.Pay, wallet.Retake, wallet.Return}
 
 func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *matcher, err error) {
 	if _, err := time.Parse(time.DateOnly, q.Day); err != nil {
@@ -57,21 +65,36 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if q.decided, err = b.Decisions(ctx); err != nil {
 		return nil, err
 	}
+	for _, id := range q.without {
+		q.decided.withdrawn[id] = true
+	}
 	if q.withdrawn, err = b.withdrawnOutcomes(ctx, files, q); err != nil {
 		return nil, err
 	}
-	return b.Bank.reconcile(ctx, files, q, func(after eventstore.Position, each func(wallet.Entry) error) (eventstore.Position, error) {
+	m, err := b.Bank.reconcile(ctx, files, q, func(after eventstore.Position, each func(wallet.Entry) error) (eventstore.Position, error) {
 		if err := b.Reader.WaitForTail(ctx, wallet.Name); err != nil {
 			return 0, err
 		}
-		moving := []string{wallet.Credit, wallet.Debit, wallet.Pay, wallet.Retake, wallet.Return}
-		return wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(q.Currency), Kinds: moving, After: after}, each)
+		return wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(q.Currency), Kinds: movingKinds, After: after}, each)
 	})
+	if err != nil {
+		return nil, err
+	}
+	if m.breaks, err = b.allBreaks(ctx, q); err != nil {
+		return nil, err
+	}
+	if err := b.findPayouts(ctx, m); err != nil {
+		return nil, err
+	}
+	m.listDifferences()
+	return m, nil
 }
 
 // match looks at later days too, so that an item can say when it was cleared.
 func (q BankQuery) match(s *sides) *matcher {
 	m := &matcher{BankQuery: q, groups: map[itemKey]*openItem{}, byID: map[string][]*openItem{}, byRow: map[string][]*openItem{}}
+	m.debitPaired, m.orphans = map[string]bool{}, map[string]bool{}
+	m.findOwners(s)
 	m.result.Accounts = []types.AccountBalance{}
 	var statement, books int64
 	openings := map[accountKey]*openItem{}
@@ -96,6 +119,8 @@ func (q BankQuery) match(s *sides) *matcher {
 		books = m.addBooks(s, openings)
 	}
 	m.clear(s)
+	m.suggest()
+	m.sortRows(s)
 	m.report(statement, books)
 	return m
 }
@@ -112,6 +137,7 @@ func (m *matcher) addAccount(key accountKey, a account) (opening *openItem, last
 			last = day
 		}
 	}
+	opening.account.rail = key.rail
 	return opening, last
 }
 
@@ -128,7 +154,7 @@ func (m *matcher) addBooks(s *sides, openings map[accountKey]*openItem) int64 {
 			books -= e.minor
 		}
 		if _, known := ofRail[e.rail]; !known {
-			ofRail[e.rail] = openings[accountKey{rail: m.accountOf(e.rail)}]
+			ofRail[e.rail] = openings[accountKey{rail: m.accountName(e.rail)}]
 		}
 		// An account whose statements begin later than another's has its earlier payouts in its opening balance.
 		if o, p := ofRail[e.rail], m.groups[itemKey{reference: e.payout()}]; o != nil && e.day < o.day && o.day <= m.Day && (p == nil || !p.debited) {

@@ -17,20 +17,37 @@ func (m *matcher) clear(s *sides) {
 			named[id] = true
 		}
 	}
+	var waiting []decision
 	for i, d := range m.decided.inForce {
 		m.splitFor(d, named, m.decided.inForce[i+1:])
-		m.apply(d, named)
+		applied := m.apply(d, named)
+		if !applied && d.ofPayouts {
+			waiting = append(waiting, d)
+		}
+	}
+	for _, d := range waiting { // a return may have been paired before its payout's debit
+		m.splitFor(d, named, nil)
+		applied := m.apply(d, named)
+		if !applied {
+			m.noteWaiting(d, named)
+		}
 	}
 	if openings := m.stillOpen(func(it *openItem) bool { return it.isOpening() && it.day <= m.Day }); total(openings) == 0 {
 		cancel(openings...)
 	}
 	m.clearReversals(s)
-	m.clearFees()
-	m.suggest()
+	byPool := map[string][]*openItem{}
+	for _, it := range m.stillOpen(func(it *openItem) bool { return it.fee }) {
+		pool := m.owners.poolOfItem(it)
+		byPool[pool] = append(byPool[pool], it)
+	}
+	for _, fees := range byPool {
+		clearFees(fees)
+	}
 }
 
 func (m *matcher) stillOpen(wanted func(*openItem) bool) []*openItem {
-	return slices.DeleteFunc(slices.Clone(m.items), func(it *openItem) bool { return !it.open() || !wanted(it) })
+	return filter(m.items, func(it *openItem) bool { return it.open() && wanted(it) })
 }
 
 // find returns the open items of a decision. A row that a newer file words differently is found by
@@ -53,7 +70,7 @@ func (m *matcher) find(d decision, named map[string]bool) (items []*openItem) {
 }
 
 // apply ignores a pairing that has lost an item, such as a row of a file that was withdrawn.
-func (m *matcher) apply(d decision, named map[string]bool) {
+func (m *matcher) apply(d decision, named map[string]bool) (applied bool) {
 	items := m.find(d, named)
 	var amount int64
 	switch {
@@ -67,15 +84,54 @@ func (m *matcher) apply(d decision, named map[string]bool) {
 			amount += max(it.minor, 0)
 		}
 		cancel(items...)
+		m.notePaired(items)
 	default:
 		for _, it := range items {
 			it.lostRows = it.lostRows || it.adjustment
 		}
-		return
+		return false
 	}
 	if slices.ContainsFunc(items, func(it *openItem) bool { return it.day <= m.Day }) {
-		d.Count, d.Amount = len(items), m.sum(amount)
-		m.result.Decisions = append(m.result.Decisions, d.BankDecisionMade)
+		m.listDecision(d, len(items), amount)
+	}
+	return true
+}
+
+// listDecision lists the events of one decision as one.
+func (m *matcher) listDecision(d decision, count int, minor int64) {
+	all := m.result.Decisions
+	if n := len(all) - 1; n >= 0 && all[n].ID == d.ID {
+		before, _ := signedMinor(all[n].Amount.Amount, m.Currency)
+		all, count, minor = all[:n], count+all[n].Count, minor+before
+	}
+	d.Count, d.Amount = count, m.sum(minor)
+	m.result.Decisions = append(all, d.BankDecisionMade)
+}
+
+// notePaired remembers which rows are payouts.
+func (m *matcher) notePaired(items []*openItem) {
+	payouts := map[int64][]*openItem{}
+	for _, it := range filter(items, (*openItem).ofPayout) {
+		payouts[-it.minor] = append(payouts[-it.minor], it)
+		m.debitPaired[it.reference] = m.debitPaired[it.reference] || it.minor > 0
+	}
+	for _, row := range filter(items, (*openItem).isRow) {
+		if same := payouts[row.minor]; len(same) > 0 {
+			row.pairedPayout, payouts[row.minor] = same[0], same[1:]
+		}
+	}
+}
+
+// noteWaiting handles a pairing of payouts that does not apply. Either it has lost a row, or it waits for
+// the books, and its credit must not be used again meanwhile.
+func (m *matcher) noteWaiting(d decision, named map[string]bool) {
+	rows := filter(m.find(d, named), (*openItem).isRow)
+	had := slices.DeleteFunc(slices.Clone(d.rows), func(id string) bool { return id == "" })
+	if len(rows) < len(had) {
+		m.orphans[d.ID] = true
+	} else if len(rows) == 1 && rows[0].minor > 0 {
+		rows[0].awaits = d.ID
+		m.listDecision(d, len(d.items), rows[0].minor)
 	}
 }
 
@@ -116,9 +172,9 @@ func (m *matcher) clearReversals(s *sides) {
 
 // clearFees cancels what the bank calls fees against what the books call fees, wherever their running
 // totals meet: fees are often booked as one sum.
-func (m *matcher) clearFees() {
-	rows := m.stillOpen(func(it *openItem) bool { return it.kind == unbookedFee })
-	entries := m.stillOpen(func(it *openItem) bool { return it.fee && it.booked })
+func clearFees(fees []*openItem) {
+	rows := filter(fees, func(it *openItem) bool { return it.kind == unbookedFee })
+	entries := filter(fees, func(it *openItem) bool { return it.booked })
 	var charged, booked int64
 	reached := map[int64]int{} // a total, after so many rows
 	for i, it := range rows {

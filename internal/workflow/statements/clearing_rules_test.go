@@ -110,7 +110,7 @@ func TestOnlyBookedFeesCancelTheBanksFees(t *testing.T) {
 		item{id: "part", kind: outstandingEntry, minor: 1, booked: true, fee: true},
 		item{id: "rest", kind: outstandingEntry, minor: 2, booked: true, fee: true},
 	)
-	m.clearFees()
+	clearFees(m.stillOpen(func(it *openItem) bool { return it.fee }))
 	if got := openIDs(m); got != "loss" {
 		t.Errorf("%q are open, want the loss", got)
 	}

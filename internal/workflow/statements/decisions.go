@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -17,10 +18,13 @@ import (
 
 // Reasons for rejecting a decision.
 var (
-	ErrNotOpen     = errors.New("an item is already booked, paired or explained, or has changed; retrieve the reconciliation again")
-	ErrUnbalanced  = errors.New("the two sides do not have the same amount")
-	ErrWrongKind   = errors.New("a payout cannot be explained, and only statement rows without a payout can be booked")
-	ErrMaybeBooked = errors.New("the books have an open entry that may be these rows; pair, explain or reverse that entry first")
+	ErrNotOpen      = errors.New("an item is already booked, paired or explained, or has changed; retrieve the reconciliation again")
+	ErrUnbalanced   = errors.New("the two sides do not have the same amount")
+	ErrWrongKind    = errors.New("a payout cannot be explained, and only statement rows that no open break is about can be booked")
+	ErrMaybeBooked  = errors.New("the books have an open entry that may be these rows; pair, explain or reverse that entry first")
+	ErrOtherShop    = errors.New("a row belongs to the account or the payout of another merchant; use that merchant's wallet")
+	ErrNoStep       = errors.New("the step of a difference cannot be accepted; take it as the list describes")
+	ErrNotItsPayout = errors.New("select one open credit, and name a payout that was paid before it and has not come back, of at least its amount")
 )
 
 // Decisions are what people have decided in the bank reconciliation.
@@ -33,10 +37,16 @@ type decision struct {
 	types.BankDecisionMade
 	items []string
 	rows  []string // see domain.DecideReconciliation; nil in decisions of earlier releases
+
+	ofPayouts bool // a pairing that may have imported statement lines
 }
 
-// partMark follows the ID of a decision in the idempotency keys of its further events.
-const partMark = ":part:"
+// Marks in the idempotency keys of a decision's further events.
+const (
+	partMark   = ":part:"   // follows the decision's ID
+	payoutMark = "payouts:" // follows partMark in a pairing of payouts
+	moreMark   = ":more:"   // follows the key of the event that this one continues
+)
 
 // decisionID is the same for all events of one request, so that they are undone together.
 func decisionID(key string) string {
@@ -49,6 +59,7 @@ func decisionID(key string) string {
 // Decisions reads them from the log, so all nodes have the same.
 func (b Books) Decisions(ctx context.Context) (Decisions, error) {
 	all, requested := Decisions{withdrawn: map[string]bool{}}, map[string]bool{}
+	at := map[string]int{} // index in inForce, by key
 	for rec, err := range b.Reader.Store.ReadStream(ctx, domain.ReconciliationStream, 0, eventstore.ReadOptions{}) {
 		if err != nil {
 			return all, err
@@ -64,15 +75,29 @@ func (b Books) Decisions(ctx context.Context) (Decisions, error) {
 				all.withdrawn[id] = true
 			}
 		case domain.ReconcileUndo:
+			clear(at)
 			all.inForce = slices.DeleteFunc(all.inForce, func(d decision) bool { return slices.Contains(e.Items, d.ID) })
 		case domain.ReconcilePair, domain.ReconcileExplain:
+			first, _, _ := strings.Cut(meta.Key, moreMark)
+			if i, continues := at[first]; continues {
+				d := &all.inForce[i]
+				d.items, d.rows = append(d.items, e.Items...), append(d.rows, e.Rows...)
+				continue
+			}
+			if strings.Contains(meta.Key, partMark) {
+				at[meta.Key] = len(all.inForce)
+			}
 			made := types.BankDecisionMade{ID: decisionID(meta.Key), Action: e.Action, Why: e.Why, By: meta.Actor.String(), At: meta.EffectiveAt}
 			requested[made.ID] = requested[made.ID] || !strings.Contains(meta.Key, partMark)
-			all.inForce = append(all.inForce, decision{made, e.Items, e.Rows})
+			ofPayouts, last := strings.Contains(meta.Key, partMark+payoutMark), len(all.inForce)-1
+			if !ofPayouts && last >= 0 && all.inForce[last].ofPayouts && all.inForce[last].ID == made.ID { // its request repeats it
+				continue
+			}
+			all.inForce = append(all.inForce, decision{made, e.Items, e.Rows, ofPayouts})
 		}
 	}
 	for i, d := range all.inForce { // the request of a booking is in its merchant's stream
-		all.inForce[i].Booked = d.Action == domain.ReconcilePair && !requested[d.ID]
+		all.inForce[i].Booked = d.Action == domain.ReconcilePair && !requested[d.ID] && !d.ofPayouts
 	}
 	return all, nil
 }
@@ -109,16 +134,21 @@ func (b Books) Decide(ctx context.Context, files Originals, q BankQuery, r ledge
 	r.Command = d
 	return b.checked(ctx, &r, func() error {
 		if d.Action == domain.ReconcileWithdraw || d.Action == domain.ReconcileUndo {
-			return b.takeBack(ctx, files, r, d)
+			return b.takeBack(ctx, files, q, r, d)
 		}
-		_, items, err := b.openItems(ctx, files, q, d.Items)
+		m, items, err := b.openItems(ctx, files, q, d.Items)
+		ofPayouts := slices.ContainsFunc(items, (*openItem).ofPayout)
 		switch {
 		case err != nil:
 			return err
 		case d.Action == domain.ReconcilePair && total(items) != 0:
 			return ErrUnbalanced
-		case d.Action == domain.ReconcileExplain && slices.ContainsFunc(items, (*openItem).ofPayout):
+		case d.Action == domain.ReconcilePair && m.owners.crosses(items):
+			return ErrOtherShop
+		case d.Action == domain.ReconcileExplain && ofPayouts:
 			return ErrWrongKind
+		case ofPayouts:
+			return b.pair(ctx, m, r, d.Why, items)
 		}
 		d.Rows = q.rowIDs(items)
 		if slices.Equal(idsOf(items), d.Items) {
@@ -126,7 +156,7 @@ func (b Books) Decide(ctx context.Context, files Originals, q BankQuery, r ledge
 			return nil
 		}
 		d.Items = idsOf(items) // the ID of a sum does not last, so its items are recorded too
-		return b.record(ctx, r, d)
+		return b.record(ctx, r, "", d)
 	})
 }
 
@@ -137,16 +167,16 @@ func (q BankQuery) rowIDs(items []*openItem) (ids []string) {
 	return ids
 }
 
-// record stores a decision beside a request. A long explanation takes several events.
-func (b Books) record(ctx context.Context, r ledger.Request, whole domain.DecideReconciliation) error {
-	size, prefix := len(whole.Items), decisionID(r.Merchant+r.Key)+partMark
-	if whole.Action == domain.ReconcileExplain {
-		size = domain.MaxDecidedItems
-	}
-	for from := 0; from < len(whole.Items); from += size {
-		d, to := whole, min(from+size, len(whole.Items))
+// record stores a decision beside a request. A long one takes several events.
+func (b Books) record(ctx context.Context, r ledger.Request, mark string, whole domain.DecideReconciliation) error {
+	key := decisionID(r.Merchant+r.Key) + partMark + mark + workflow.KeyOrNew("")
+	for from := 0; from < len(whole.Items); from += domain.MaxDecidedItems {
+		d, to := whole, min(from+domain.MaxDecidedItems, len(whole.Items))
 		d.Items, d.Rows = whole.Items[from:to], whole.Rows[from:to]
-		r.Merchant, r.Key, r.Command = "", prefix+workflow.KeyOrNew(""), d
+		r.Merchant, r.Key, r.Command = "", key, d
+		if from > 0 {
+			r.Key += moreMark + strconv.Itoa(from)
+		}
 		if _, err := workflow.Do(ctx, b.Ledger, r); err != nil {
 			return err
 		}
@@ -159,22 +189,45 @@ func (b Books) record(ctx context.Context, r ledger.Request, whole domain.Decide
 func (b Books) BookRows(ctx context.Context, files Originals, q BankQuery, r ledger.Request, a domain.AdjustWallet, ids []string) (ledger.Receipt, error) {
 	r.Command = a
 	return b.checked(ctx, &r, func() error {
-		entry := entryItem(wallet.Entry{Merchant: r.Merchant, Category: a.Category, Reference: a.Reference, Amount: a.Money.Minor})
 		m, rows, err := b.openItems(ctx, files, q, ids)
-		switch {
-		case err != nil:
+		if err != nil {
 			return err
-		case a.Settles || slices.ContainsFunc(rows, func(it *openItem) bool { return !it.isRow() }):
-			return ErrWrongKind
-		case m.maybeBooked(rows):
-			return ErrMaybeBooked
-		case a.Category == domain.AdjustWriteOff || total(rows) != -entry.minor:
-			return ErrUnbalanced
 		}
-		return b.record(ctx, r, domain.DecideReconciliation{
-			Action: domain.ReconcilePair, Items: append(idsOf(rows), q.itemID(entry.id, entry.minor, 0)), Rows: append(q.rowIDs(rows), ""),
-		})
+		pairing, err := m.booking(r.Merchant, a, rows)
+		if err != nil {
+			return err
+		}
+		return b.record(ctx, r, "", pairing)
 	})
+}
+
+// booking checks that an entry books exactly some rows, and returns their pairing with it.
+func (m *matcher) booking(merchant string, a domain.AdjustWallet, rows []*openItem) (d domain.DecideReconciliation, err error) {
+	entry := entryItem(wallet.Entry{Merchant: merchant, Category: a.Category, Reference: a.Reference, Amount: a.Money.Minor})
+	switch {
+	case a.Settles || slices.ContainsFunc(rows, func(it *openItem) bool { return !m.bookable(it) }):
+		return d, ErrWrongKind
+	case slices.ContainsFunc(rows, func(it *openItem) bool { return !m.owners.mayOwn(merchant, it) }):
+		return d, ErrOtherShop
+	case m.maybeBooked(rows):
+		return d, ErrMaybeBooked
+	case a.Category == domain.AdjustWriteOff || total(rows) != -entry.minor:
+		return d, ErrUnbalanced
+	}
+	return domain.DecideReconciliation{
+		Action: domain.ReconcilePair, Items: append(idsOf(rows), m.itemID(entry.id, entry.minor, 0)), Rows: append(m.rowIDs(rows), ""),
+	}, nil
+}
+
+// bookable is true of a row, and of a payout's difference whose break was closed without an entry. Money
+// that came back is recorded on its payout instead.
+func (m *matcher) bookable(it *openItem) bool {
+	if !it.bankHasMore() {
+		return it.isRow()
+	}
+	credited := slices.ContainsFunc(it.parts.rows, func(p part) bool { return p.minor > 0 })
+	cameBack := credited && it.minor > 0 && it.merchant != ""
+	return !cameBack && !slices.ContainsFunc(m.breaks, func(b merchantBreak) bool { return strings.HasPrefix(b.Reference, it.reference) })
 }
 
 // openItems returns a reconciliation, and its items that IDs stand for, each once, by ID.

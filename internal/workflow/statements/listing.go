@@ -20,7 +20,7 @@ const (
 const (
 	rankSuggested  = iota // a row with a suggestion or an entry's reference, and that entry
 	rankSameAmount        // an item that would cancel one of the other side
-	rankEntry             // any other top-up or entry that waits for a row
+	rankEntry             // any other top-up or entry that waits for a row, and what may be a return
 	rankOther
 )
 
@@ -42,7 +42,7 @@ func (m *matcher) ranker() func(*openItem) int {
 			return rankSuggested
 		case it.isRow() && others[-it.minor], !it.isRow() && rows[-it.minor]:
 			return rankSameAmount
-		case it.kind == outstandingTopUp || it.kind == outstandingEntry:
+		case it.kind == outstandingTopUp, it.kind == outstandingEntry, it.class == possibleReturn:
 			return rankEntry
 		}
 		return rankOther
@@ -63,7 +63,7 @@ func (m *matcher) list(items []*openItem) []types.ReconcilingItem {
 			all = append(all, m.show(it))
 			continue
 		}
-		key := fmt.Sprint(it.kind, it.open(), pairable)
+		key := fmt.Sprint(it.kind, it.open(), pairable, it.class)
 		rest[key] = append(rest[key], it)
 	}
 	for _, key := range slices.Sorted(maps.Keys(rest)) {

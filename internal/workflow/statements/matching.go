@@ -38,7 +38,9 @@ type item struct {
 	booked         bool  // no statement contributes to it
 	id, rail, text string
 	fee, reversal  bool
-	adjustment     bool // or the reversal of one
+	adjustment     bool   // or the reversal of one
+	returned       bool   // the bank calls it, or one of its rows, a return
+	charge         charge // of a fee
 }
 
 func (it item) isOpening() bool { return it.kind == openingBalance || it.kind == openingBooks }
@@ -67,6 +69,13 @@ func (it item) payout() string {
 
 func statementItem(rail string, m types.StatementMovement, minor int64) item {
 	it := item{kind: unknownDebit, day: m.Day, minor: minor, rail: rail, text: m.Text, fee: m.Fee, reversal: m.Reversal}
+	if minor > 0 {
+		it.returned = m.Return || returnWords.MatchString(m.Text)
+	}
+	if m.FeeOf != "" {
+		it.charge.payout, _ = domain.ParseReference(m.FeeOf)
+		it.charge.quoted = true
+	}
 	switch {
 	case m.Reference != "":
 		it.kind = payoutDifference
@@ -100,19 +109,29 @@ func entryItem(e wallet.Entry) item {
 // openItem is an item during one reconciliation. Its minor includes later days.
 type openItem struct {
 	item
-	account accountKey // of a row
-	due     int64      // the part of minor up to the reconciliation's day
-	last    string     // day of its latest part
-	stated  bool       // a statement has a part of it
-	debited bool       // a statement shows money going out
-	count   int        // of the items in a sum
-	parts   *parts     // of a payout
+	account  accountKey // of a row
+	due      int64      // the part of minor up to the reconciliation's day
+	last     string     // day of its latest part
+	stated   bool       // a statement has a part of it
+	debited  bool       // a statement shows money going out
+	count    int        // of the items in a sum
+	parts    *parts     // of a payout
+	whole    *openItem  // of a leg
+	merchant string     // if an entry or a payout says whose money it is
 
 	cleared    string // the day from which both sides have it
 	explained  bool
 	suggestion *openItem
 	named      bool // a row whose text has the reference of an open entry
 	lostRows   bool // an entry that was booked from rows which no file has any more
+
+	suggested    bool      // an entry that is some row's suggestion
+	sure         bool      // a row whose step has no likely alternative
+	pairedPayout *openItem // of a row
+	awaits       string    // the decision that gave a credit to a payout whose books still lack it
+	class        itemKind  // of an open row: see sortRows
+	wording      string
+	candidates   []types.ReturnCandidate
 }
 
 func (it *openItem) open() bool { return it.cleared == "" && !it.explained }
@@ -151,6 +170,14 @@ type matcher struct {
 	byRow   map[string][]*openItem // by rowID
 	earlier map[string]earlierSum  // by ID; nil until a pairing lacks an item
 	result  types.BankReconciliation
+
+	accounts    map[string]string // by rail
+	owners      owners
+	legs        []*openItem     // what remains of payouts whose payment alone has a suggestion
+	debitPaired map[string]bool // payouts
+	orphans     map[string]bool // pairings of payouts that have lost a row
+	breaks      []merchantBreak
+	differences []*difference
 }
 
 // itemKey names a payout, or with a merchant one of its top-ups or adjustments.
@@ -184,7 +211,8 @@ func (m *matcher) add(it item, merchant string) *openItem {
 		to.due += it.minor
 	}
 	to.last, to.debited = max(to.last, it.day), to.debited || !it.booked && it.minor < 0
-	to.stated = to.stated || !it.booked
+	to.stated, to.returned = to.stated || !it.booked, to.returned || it.returned
+	to.merchant = cmp.Or(to.merchant, merchant)
 	return to
 }
 

@@ -121,7 +121,7 @@ func (m *matcher) split(id string) {
 		return
 	}
 	p := rest.parts
-	first := &openItem{item: rest.item}
+	first := &openItem{item: rest.item, merchant: rest.merchant}
 	m.sumUp(first, slices.Concat(p.rows[:sum.rows], p.entries[:sum.entries]))
 	first.id, m.byID[id] = id, []*openItem{first}
 	m.items = append(m.items, first)

@@ -25,7 +25,8 @@ var (
 	cny        = ledgertest.CNY
 )
 
-// bankRow is a transaction of March 2026. The text of a payout's row is its number.
+// bankRow is a transaction of March 2026. The text of a payout's row is its number, and that of a fee
+// begins with 收费.
 type bankRow struct {
 	day   int
 	text  string
@@ -123,6 +124,10 @@ func (s *shop) upload(rail string, balance int64, rows ...bankRow) string {
 	for _, r := range rows {
 		balance += r.minor
 		m := types.StatementMovement{Day: march(r.day).Format(time.DateOnly), Amount: cny(r.minor).Amount(), Text: r.text}
+		m.Fee = strings.HasPrefix(r.text, "收费")
+		if no, quoted := strings.CutPrefix(r.text, "收费 P"); quoted {
+			m.FeeOf = "P" + no
+		}
 		if len(r.text) > 20 && strings.HasPrefix(r.text, "P") {
 			m.Reference, m.Text = r.text, ""
 			line := domain.StatementLine{Reference: r.text, Money: cny(max(r.minor, -r.minor)), Outcome: domain.LinePaid, BankDate: m.Day}

@@ -3,7 +3,6 @@ package statements
 import (
 	"regexp"
 	"slices"
-	"sort"
 	"strings"
 )
 
@@ -15,25 +14,46 @@ var word = regexp.MustCompile(`[0-9A-Z]+`)
 
 func wordsOf(text string) []string { return word.FindAllString(strings.ToUpper(text), -1) }
 
-// openEntries are the wallet entries that wait for a row. Payouts have numbers, so they are not among them.
+// openEntries are the wallet entries that wait for a row. Payouts are not among them.
 func (m *matcher) openEntries() []*openItem {
 	return m.stillOpen(func(it *openItem) bool { return it.kind == outstandingTopUp || it.kind == outstandingEntry })
 }
 
-// suggest offers each open wallet entry to the row that names its reference. It offers any other to
-// the latest row of its amount up to its day, or else to the next.
+// suggest offers each open wallet entry to the row that names its reference, and payouts to their only
+// candidates. It offers any other entry to the latest row of its amount up to its day, or else to the next.
 func (m *matcher) suggest() {
 	entries := m.suggestByReference(m.openEntries())
-	rows := map[int64][]*openItem{}
-	for _, it := range m.stillOpen(func(it *openItem) bool { return it.isRow() && !it.named }) {
-		rows[-it.minor] = append(rows[-it.minor], it)
+	m.suggestPayouts()
+	rows, rivals := map[poolAmount][]*openItem{}, map[poolAmount][]*openItem{}
+	for _, it := range m.stillOpen(func(it *openItem) bool { return it.isRow() && !it.named && it.suggestion == nil && it.awaits == "" }) {
+		key := m.owners.amountOfRow(it)
+		rows[key] = append(rows[key], it)
 	}
 	for _, e := range entries {
-		if same := rows[e.minor]; len(same) > 0 {
-			i := max(sort.Search(len(same), func(i int) bool { return same[i].day > e.day })-1, 0)
-			same[i].suggestion = e
-			rows[e.minor] = slices.Delete(same, i, i+1)
+		key := m.owners.amountOfEntry(e)
+		rivals[key] = append(rivals[key], e)
+	}
+	for key, same := range rivals {
+		suggestByAmount(same, rows[key])
+	}
+}
+
+// suggestByAmount is sure of a row that is close to its entry, where as many rows as entries are.
+func suggestByAmount(entries, rows []*openItem) {
+	if entries[0].kind == outstandingTopUp {
+		rows = filter(rows, func(row *openItem) bool { return !row.saysSentBack() })
+		if called := filter(rows, func(row *openItem) bool { return topUpWords.MatchString(row.text) }); len(called) >= len(entries) {
+			rows = called
 		}
+	}
+	around := func(items []*openItem, day string) int {
+		return through(items, addDays(day, nearDays)) - through(items, addDays(day, -nearDays-1))
+	}
+	free := slices.Clone(rows)
+	for _, e := range entries[:min(len(entries), len(rows))] {
+		i := max(through(free, e.day)-1, 0)
+		offer(free[i:i+1], []*openItem{e}, near(free[i].day, e.day) && around(rows, e.day) == around(entries, e.day))
+		free = slices.Delete(free, i, i+1)
 	}
 }
 
@@ -53,10 +73,11 @@ func (m *matcher) suggestByReference(entries []*openItem) []*openItem {
 		}
 		rarest := slices.MinFunc(words, func(a, b string) int { return len(byWord[a]) - len(byWord[b]) })
 		naming := slices.DeleteFunc(slices.Clone(byWord[rarest]), func(row *openItem) bool {
-			return row.named || !strings.Contains(spaced(wordsOf(row.text)), spaced(words))
+			return row.named || m.owners.poolOfItem(row) != m.owners.poolOfItem(e) || !strings.Contains(spaced(wordsOf(row.text)), spaced(words))
 		})
 		if i := slices.IndexFunc(naming, func(row *openItem) bool { return row.minor == -e.minor }); i >= 0 {
-			naming[i].named, naming[i].suggestion = true, e
+			naming[i].named = true
+			offer(naming[i:i+1], []*openItem{e}, true)
 			return true
 		}
 		if len(naming) != 1 || len(strings.Join(words, "")) < distinctReference {
@@ -72,15 +93,19 @@ func spaced(words []string) string { return " " + strings.Join(words, " ") + " "
 // maybeBooked reports whether an open entry may already stand for one of the rows: it is suggested or
 // named, was booked from rows that are gone, or equals the rows' sum or that of their neighbours.
 func (m *matcher) maybeBooked(rows []*openItem) bool {
+	if len(rows) == 0 {
+		return false
+	}
 	selected, sum := map[*openItem]bool{}, total(rows)
 	for _, row := range rows {
-		if row.suggestion != nil || row.named {
+		if row.suggestion != nil || row.named || row.awaits != "" {
 			return true
 		}
 		selected[row] = true
 	}
+	entries := filter(m.openEntries(), func(e *openItem) bool { return m.owners.poolOfItem(e) == m.owners.poolOfItem(rows[0]) })
 	alike := m.stillOpen(func(it *openItem) bool { return it.isRow() && (it.minor < 0) == (sum < 0) })
-	return slices.ContainsFunc(m.openEntries(), func(e *openItem) bool {
+	return slices.ContainsFunc(entries, func(e *openItem) bool {
 		return e.lostRows && (e.minor > 0) == (sum < 0) || e.minor == -sum || e.adjustment && hasRun(alike, selected, -e.minor)
 	})
 }

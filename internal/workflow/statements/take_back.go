@@ -15,7 +15,7 @@ import (
 )
 
 // takeBack reverses what the files or the decisions that d names have booked.
-func (b Books) takeBack(ctx context.Context, files Originals, r ledger.Request, d domain.DecideReconciliation) error {
+func (b Books) takeBack(ctx context.Context, files Originals, q BankQuery, r ledger.Request, d domain.DecideReconciliation) error {
 	decided, err := b.Decisions(ctx)
 	if err != nil {
 		return err
@@ -37,6 +37,9 @@ func (b Books) takeBack(ctx context.Context, files Originals, r ledger.Request, 
 		for _, statement := range stored[i].Statements {
 			named[statementKey{stored[i].Rail, statement}] = true
 		}
+	}
+	if err := b.undoOrphans(ctx, files, q, r, d.Items); err != nil {
+		return err
 	}
 	withdrawn := withdrawnStatements(stored)
 	maps.DeleteFunc(withdrawn, func(k statementKey, _ bool) bool { return !named[k] })
@@ -98,7 +101,7 @@ func (b Books) importKey(ctx context.Context, r ledger.Request, statement string
 	}
 }
 
-// undo reverses the entries that decisions booked. An entry that a person only paired stays.
+// undo reverses the entries and the returns that decisions booked. An entry that a person only paired stays.
 func (b Books) undo(ctx context.Context, r ledger.Request, decided Decisions, ids []string) error {
 	bookedBy := map[string][]string{} // item → the decisions that have it
 	for _, id := range ids {
@@ -111,6 +114,9 @@ func (b Books) undo(ctx context.Context, r ledger.Request, decided Decisions, id
 			entry := d.items[len(d.items)-1]
 			bookedBy[entry] = append(bookedBy[entry], d.ID)
 		}
+	}
+	if err := b.withdrawLines(ctx, r, ids); err != nil {
+		return err
 	}
 	entries, err := b.adjustments(ctx, bookedBy)
 	if err != nil {

@@ -68,7 +68,11 @@ type storedImport struct {
 }
 
 // importsOf returns all imports of some statements, oldest first.
-func (b Books) importsOf(ctx context.Context, statements map[statementKey]bool) (all []*storedImport, err error) {
+func (b Books) importsOf(ctx context.Context, statements map[statementKey]bool) ([]*storedImport, error) {
+	return b.findImports(ctx, func(k statementKey) bool { return statements[k] })
+}
+
+func (b Books) findImports(ctx context.Context, wanted func(statementKey) bool) (all []*storedImport, err error) {
 	counts, latest := map[[2]string]int{}, map[[2]string]*storedImport{} // by merchant and ID
 	filter := eventstore.Filter{Types: eventtypes.Of(domain.StatementImported{}, domain.StatementWithdrawn{})}
 	for rec, err := range b.Reader.Store.ReadAll(ctx, 0, filter, 0) {
@@ -84,7 +88,7 @@ func (b Books) importsOf(ctx context.Context, statements map[statementKey]bool) 
 		case domain.StatementImported:
 			key := [2]string{merchant, e.Statement}
 			whole := e.Statement[:max(strings.LastIndex(e.Statement, "/"), 0)] // a long one is imported as ID/1, ID/2, …
-			if statements[statementKey{e.Rail, e.Statement}] || statements[statementKey{e.Rail, whole}] {
+			if wanted(statementKey{e.Rail, e.Statement}) || wanted(statementKey{e.Rail, whole}) {
 				latest[key] = &storedImport{StatementImported: e, merchant: merchant, revision: rec.Revision, position: rec.Position, earlier: counts[key]}
 				all = append(all, latest[key])
 			}

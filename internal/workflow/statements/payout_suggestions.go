@@ -1,0 +1,168 @@
+package statements
+
+import (
+	"cmp"
+	"slices"
+)
+
+const (
+	// debitDays is how long after a payout the bank may book its debit: a long weekend.
+	debitDays = 4
+	// nearDays is how far apart a person and the bank may date the same credit.
+	nearDays = 7
+)
+
+func near(a, b string) bool { return max(a, b) <= addDays(min(a, b), nearDays) }
+
+// accountAmount is what a debit has in common with the payouts that it may be. minor has the row's sign.
+type accountAmount struct {
+	account string
+	minor   int64
+}
+
+// undebited is the payment of a payout's item, if neither a row nor a pairing accounts for it.
+func (it *openItem) undebited() (payment part, found bool) {
+	p := it.parts
+	if p == nil || it.debited || len(p.taken) > 0 || len(p.entries) == 0 {
+		return part{}, false
+	}
+	return p.entries[0], p.entries[0].minor > 0
+}
+
+// leg is a part of a payout's item that the bank shows as one row. It has the ID under which a pairing
+// splits it off.
+func (m *matcher) leg(of *openItem, day string, minor int64) *openItem {
+	leg := &openItem{item: of.item, merchant: of.merchant, last: day, whole: of}
+	leg.kind, leg.day, leg.minor, leg.booked, leg.id = outstandingPayout, day, minor, true, m.nextID(of, minor)
+	if day <= m.Day {
+		leg.due = minor
+	}
+	m.byID[leg.id] = []*openItem{leg}
+	return leg
+}
+
+// suggestPayouts finds the rows of payouts on statements that do not quote their numbers.
+func (m *matcher) suggestPayouts() {
+	payments := map[accountAmount][]*openItem{}
+	var credits []*openItem
+	for _, it := range m.groups {
+		paired := it.minor != 0 && !it.open()
+		if !it.ofPayout() || paired {
+			continue
+		}
+		if payment, found := it.undebited(); found {
+			if payment.minor != it.minor {
+				it = m.leg(it, payment.day, payment.minor)
+			}
+			key := accountAmount{m.accountName(it.rail), -it.minor}
+			payments[key] = append(payments[key], it)
+		} else if it.minor < 0 {
+			credits = append(credits, it)
+		}
+	}
+	debits := map[accountAmount][]*openItem{}
+	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unknownDebit && !it.named }) {
+		key := accountAmount{row.account.rail, row.minor}
+		debits[key] = append(debits[key], row)
+	}
+	for key, payouts := range payments {
+		slices.SortFunc(payouts, byDayAndReference)
+		suggestDebits(payouts, debits[key])
+		for _, payment := range payouts {
+			if it := payment.whole; it != nil && payment.suggested {
+				rest := m.leg(it, it.last, it.minor-payment.minor)
+				rest.due = it.due - payment.due
+				it.suggested, m.legs, credits = true, append(m.legs, rest), append(credits, rest)
+			}
+		}
+	}
+	slices.SortFunc(m.legs, byDayAndReference)
+	slices.SortFunc(credits, byDayAndReference)
+	m.suggestCredits(credits)
+}
+
+func byDayAndReference(a, b *openItem) int {
+	return cmp.Or(cmp.Compare(a.day, b.day), cmp.Compare(a.reference, b.reference))
+}
+
+// offer suggests the nth entry to the nth row.
+func offer(rows, entries []*openItem, sure bool) {
+	for i, row := range rows {
+		row.suggestion, row.sure, entries[i].suggested = entries[i], sure, true
+	}
+}
+
+// through counts the items up to a day. They are sorted by day.
+func through(items []*openItem, day string) int {
+	n, _ := slices.BinarySearchFunc(items, day, func(it *openItem, day string) int { return cmp.Or(cmp.Compare(it.day, day), -1) })
+	return n
+}
+
+// suggestDebits matches payouts and debits of one amount and account. Equal payouts cannot be told apart,
+// and need not be where their days have exactly as many debits.
+func suggestDebits(payouts, rows []*openItem) {
+	for len(payouts) > 0 {
+		day := payouts[0].day
+		rows = rows[through(rows, addDays(day, -1)):]
+		n := balancedRun(payouts, rows)
+		offer(rows[:n], payouts, true)
+		payouts, rows = payouts[cmp.Or(n, through(payouts, day)):], rows[n:]
+	}
+}
+
+// balancedRun returns after how many payouts a day ends with each of them debited, or 0.
+func balancedRun(payouts, rows []*openItem) int {
+	for i := range min(len(payouts), len(rows)) {
+		day, latest := rows[i].day, addDays(payouts[i].day, debitDays)
+		if day < payouts[i].day || day > latest {
+			return 0
+		}
+		if through(rows, day) != i+1 || through(payouts, day) != i+1 {
+			continue
+		}
+		if day != payouts[i].day && through(rows, latest) > through(payouts, latest) { // a later debit fits as well
+			return 0
+		}
+		return i + 1
+	}
+	return 0
+}
+
+// suggestCredits finds the rows of returns and repayments that the books already have.
+func (m *matcher) suggestCredits(credits []*openItem) {
+	entries, rows := map[poolAmount][]*openItem{}, map[poolAmount][]*openItem{}
+	for _, it := range credits {
+		key := m.owners.amountOfEntry(it)
+		entries[key] = append(entries[key], it)
+	}
+	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unbookedCredit && !it.named && it.awaits == "" }) {
+		if key := m.owners.amountOfRow(row); entries[key] != nil {
+			rows[key] = append(rows[key], row)
+		}
+	}
+	for key, same := range entries {
+		fitting := filter(rows[key], (*openItem).saysSentBack)
+		if len(fitting) == 0 && !slices.ContainsFunc(same, (*openItem).bankHasMore) {
+			fitting = filter(rows[key], func(row *openItem) bool {
+				return slices.ContainsFunc(same, func(e *openItem) bool { return near(e.last, row.day) })
+			})
+		}
+		if len(fitting) == len(same) {
+			offer(fitting, same, true)
+		}
+	}
+}
+
+// bankHasMore reports whether a payout's item comes from its rows, and not from an entry that lacks one.
+func (it *openItem) bankHasMore() bool {
+	return it.parts != nil && len(it.parts.rows) >= len(it.parts.entries)
+}
+
+func filter(items []*openItem, wanted func(*openItem) bool) (found []*openItem) {
+	for _, it := range items {
+		if wanted(it) {
+			found = append(found, it)
+		}
+	}
+	return found
+}

@@ -1,0 +1,271 @@
+package statements
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// What the rows without a payout number are sorted into, besides unbookedFee. Sorting books nothing: it
+// decides which rows a person sees apart, and which step they are offered.
+const (
+	possibleReturn   itemKind = "possible_return"
+	possiblePayout   itemKind = "possible_payout"
+	possibleEntry    itemKind = "possible_entry"
+	unbookedTopUp    itemKind = "unbooked_top_up"
+	unnumberedPayout itemKind = "unnumbered_payout"
+	unnumberedCredit itemKind = "unnumbered_credit"
+	matchingEntry    itemKind = "matching_entry"
+	payoutFee        itemKind = "payout_fee"
+	otherBusiness    itemKind = "other_business"
+)
+
+// returnDays is how long after a payout a row of its amount is suspected of concerning it.
+const returnDays = 31
+
+var (
+	// returnWords stand in for StatementMovement.Return in the files of earlier releases.
+	returnWords   = regexp.MustCompile(`(?i)退[汇匯票]|[冲沖]正|\b(?:R?RTN|reversal|undeliverable)\b`)
+	sentBackWords = regexp.MustCompile(`(?i)退|[还還][款回]|[返归歸][还還]|[销銷][户戶]|不符|return|refund|repa[iy]|(?:paid|pay|sent) ?back|reject`)
+	topUpWords    = regexp.MustCompile(`(?i)充值|[储儲]值|[备備][付用]金|top.?up`)
+
+	feeWords         = regexp.MustCompile(`(?i)手[续續][费費]|\b(?:fees?|charges?)\b`)
+	accountFeeWords  = regexp.MustCompile(`(?i)管理|[维維][护護]|[年月][费費]|短信|[简簡][讯訊]|工本|account|maintenance|monthly|annual`)
+	salesFeeWords    = regexp.MustCompile(`(?i)收[款单單钱錢]|[货貨]款|佣金|\b(?:sales?|card|acquiring)\b`)
+	transferFeeWords = regexp.MustCompile(`(?i)[转轉][账帐賬帳]|[付打]款|代[发發付]|[汇匯]|跨行|transfer|payout|wire`)
+)
+
+func (it *openItem) saysSentBack() bool { return it.returned || sentBackWords.MatchString(it.text) }
+
+// wording is a row's text without its numbers, which rows of one sort have in common.
+func wording(text string) string {
+	const separators = "-_/#*"
+	text = numbered.ReplaceAllString(text, " ")
+	return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(separators, r) }), " ")
+}
+
+var numbered = regexp.MustCompile(`[A-Za-z]*[0-9][0-9A-Za-z]*`)
+
+// charge is the transaction that a fee may have been charged for.
+type charge struct {
+	payout string
+	minor  int64
+	quoted bool // the fee's row has the payout's number
+}
+
+func (it item) mayBeFee() bool {
+	return it.kind == unbookedFee || it.isRow() && (it.charge.quoted || it.minor < 0 && feeWords.MatchString(it.text))
+}
+
+// noteCharges gives each fee of a day the row that it was split from, or else the row that only it follows.
+func noteCharges(rows []item) {
+	for i := range rows {
+		fee := &rows[i]
+		if !fee.mayBeFee() || fee.charge.quoted {
+			continue
+		}
+		last := i+1 == len(rows)
+		switch {
+		case !last && rows[i+1].mayBeFee():
+		case !last && fee.text != "" && rows[i+1].text == fee.text:
+			fee.charge = charge{payout: rows[i+1].payout(), minor: rows[i+1].minor}
+		case i > 0 && !rows[i-1].mayBeFee():
+			fee.charge = charge{payout: rows[i-1].payout(), minor: rows[i-1].minor}
+		}
+	}
+}
+
+// rowSort is what rows of one sort have in common.
+type rowSort struct {
+	account, wording string
+	credit           bool
+}
+
+func (it *openItem) sort() rowSort { return rowSort{it.account.rail, it.wording, it.minor > 0} }
+
+type dayAmount struct {
+	accountAmount
+	day string
+}
+
+// sorter has what the other rows and the books say about a row.
+type sorter struct {
+	owners   owners
+	paidOn   map[accountAmount][]string // the days of payouts, sorted
+	awaited  map[poolAmount][]string    // the days of entries that lack a row
+	debitsOf map[dayAmount][]*openItem  // the payouts that unnumbered debits are, or probably are
+	ordinary map[rowSort]bool           // some such row has no payout's amount
+	credits  map[string]int             // by account
+	onSales  map[rowSort]int            // fees beside a credit
+}
+
+// sortRows decides for each open row whether it concerns payouts, may do so, or is other business.
+func (m *matcher) sortRows(s *sides) {
+	by := sorter{
+		owners: m.owners, paidOn: m.payoutDays(s), awaited: m.awaitedAmounts(),
+		debitsOf: map[dayAmount][]*openItem{}, ordinary: map[rowSort]bool{}, credits: map[string]int{}, onSales: map[rowSort]int{},
+	}
+	rows := filter(m.items, func(it *openItem) bool { return it.isRow() && !it.explained })
+	for _, row := range rows {
+		row.wording = wording(row.text)
+		if p := row.counterpart(); p != nil && p.ofPayout() {
+			key := dayAmount{accountAmount{row.account.rail, row.minor}, row.day}
+			by.debitsOf[key] = append(by.debitsOf[key], p)
+		} else if p == nil && !by.hasPayoutAmount(row) {
+			by.ordinary[row.sort()] = true
+		}
+		if row.kind == unbookedCredit {
+			by.credits[row.account.rail]++
+		}
+		if row.charge.minor > 0 {
+			by.onSales[row.sort()]++
+		}
+	}
+	for _, row := range filter(rows, (*openItem).open) {
+		row.class = by.classOf(row)
+	}
+}
+
+// counterpart is the entry that a row is suggested for, or the payout that it was paired with.
+func (it *openItem) counterpart() *openItem {
+	if it.suggestion != nil {
+		return it.suggestion
+	}
+	return it.pairedPayout
+}
+
+func (m *matcher) payoutDays(s *sides) map[accountAmount][]string {
+	days := map[accountAmount][]string{}
+	add := func(account string, minor int64, day string) {
+		key := accountAmount{account, minor}
+		days[key] = append(days[key], day)
+	}
+	for key, a := range s.accounts {
+		for day, d := range a {
+			for minor := range d.settled {
+				add(key.rail, minor, day)
+			}
+			for _, it := range d.items {
+				if it.ofPayout() {
+					add(key.rail, it.minor, day)
+				}
+			}
+		}
+	}
+	for _, e := range s.entries {
+		if p := m.groups[itemKey{reference: e.reference}]; e.payment && p != nil && !p.debited {
+			add(m.accountName(e.rail), -e.minor, e.day)
+		}
+	}
+	for _, all := range days {
+		slices.Sort(all)
+	}
+	return days
+}
+
+// awaitedAmounts has each entry without a sure row, and each day's sum of such payouts, which a bank
+// may debit as one.
+func (m *matcher) awaitedAmounts() map[poolAmount][]string {
+	type poolDay struct{ pool, day string }
+	days, batches := map[poolAmount][]string{}, map[poolDay]int64{}
+	add := func(key poolAmount, day string) {
+		if !slices.Contains(days[key], day) {
+			days[key] = append(days[key], day)
+		}
+	}
+	for _, it := range filter(slices.Concat(m.items, m.legs), (*openItem).open) {
+		if it.suggestion != nil && !it.sure {
+			add(m.owners.amountOfRow(it), it.suggestion.day)
+		}
+		if it.merchant == "" || it.suggested {
+			continue
+		}
+		key := m.owners.amountOfEntry(it)
+		add(key, it.last)
+		if payment, found := it.undebited(); found {
+			add(poolAmount{key.pool, -payment.minor}, payment.day)
+			batches[poolDay{key.pool, payment.day}] -= payment.minor
+		}
+	}
+	for key, minor := range batches {
+		add(poolAmount{key.pool, minor}, key.day)
+	}
+	return days
+}
+
+func (s *sorter) hasPayoutAmount(row *openItem) bool {
+	days := s.paidOn[accountAmount{row.account.rail, min(row.minor, -row.minor)}]
+	if len(days) == 0 {
+		return false
+	}
+	i, _ := slices.BinarySearch(days, addDays(row.day, -returnDays))
+	return i < len(days) && days[i] <= row.day
+}
+
+func (s *sorter) classOf(row *openItem) itemKind {
+	credit, e := row.minor > 0, row.suggestion
+	suspect := !s.ordinary[row.sort()] && s.hasPayoutAmount(row)
+	awaited := slices.ContainsFunc(s.awaited[s.owners.amountOfRow(row)], func(day string) bool { return near(day, row.day) })
+	switch {
+	case e != nil && !e.ofPayout():
+		return matchingEntry
+	case e != nil && credit:
+		return unnumberedCredit
+	case e != nil:
+		return unnumberedPayout
+	case row.awaits != "":
+		return possibleReturn
+	case row.mayBeFee():
+		return s.classOfFee(row)
+	case credit && row.saysSentBack():
+		return possibleReturn
+	case row.named, awaited:
+		return possibleEntry
+	case credit && topUpWords.MatchString(row.text):
+		return unbookedTopUp
+	case credit && suspect:
+		return possibleReturn
+	case suspect:
+		return possiblePayout
+	}
+	return otherBusiness
+}
+
+// salesPerFee is how many credits an account may have for each fee beside one, if those are the fees of sales.
+const salesPerFee = 4
+
+// classOfFee also notes a fee's merchant, and whether it is sure to be the wallet's.
+func (s *sorter) classOfFee(row *openItem) itemKind {
+	of := row.charge
+	payouts := s.debitsOf[dayAmount{accountAmount{row.account.rail, of.minor}, row.day}]
+	besidePayout := of.payout != "" || len(payouts) > 0
+	plausible := row.fee || row.minor > of.minor
+	usual := s.onSales[row.sort()] > max(1, s.credits[row.account.rail]/salesPerFee)
+	switch {
+	case of.quoted:
+		return payoutFee
+	case accountFeeWords.MatchString(row.text):
+		row.sure = row.fee
+	case salesFeeWords.MatchString(row.text):
+		return otherBusiness
+	case besidePayout && plausible:
+		if len(payouts) > 0 {
+			row.merchant = shared(payouts, s.owners.sole)
+		}
+		return payoutFee
+	case of.minor > 0 && usual:
+		return otherBusiness
+	case of.minor >= 0: // else it is the fee of another transfer
+		row.sure = row.fee && transferFeeWords.MatchString(row.text)
+	}
+	return unbookedFee
+}
+
+// shared is the value that all items have, or "".
+func shared(items []*openItem, value func(*openItem) string) string {
+	if len(items) == 0 || slices.ContainsFunc(items, func(it *openItem) bool { return value(it) != value(items[0]) }) {
+		return ""
+	}
+	return value(items[0])
+}
