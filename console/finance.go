@@ -13,18 +13,18 @@ import (
 	"github.com/amends-ledger/amends/explain"
 )
 
-// financePage is a merchant's reconciliation: open breaks, statements, and closed days and months.
+// financePage is a merchant's reconciliation: the month's differences, statements, and closed days and months.
 var financePage = page{
 	name: "finance", path: "/finance", needs: []string{"get-reconciliation", "list-statements"},
 	does:    map[string]string{"statement ls": "/finance"},
-	actions: []string{"break", "settle", "adjust", "reverse_entry", "close", "pair", "accept", "explain", "book", "undo", "withdraw"},
+	actions: []string{"break", "settle", "adjust", "reverse_entry", "close", "pair", "accept", "assign", "explain", "book", "undo", "withdraw"},
 	get:     showFinance,
 	post: func(v *visit) (any, error) {
 		act := v.closeDay
 		switch v.action() {
 		case "settle", "adjust", "reverse_entry":
 			act = v.adjust
-		case "pair", "accept", "explain", "book":
+		case "pair", "accept", "assign", "explain", "book":
 			act = v.decideItems
 		case "undo", "withdraw":
 			act = v.takeBack
@@ -51,24 +51,20 @@ const breaksShown, statementsShown, closedDaysShown, monthsShown = 20, 20, 10, 1
 
 type financeView struct {
 	types.Reconciliation
-	Form       *form
-	Breaks     []breakRow
-	MoreBreaks int
-	Days       []closedDayRow
-	Statements []statementRow
-	Files      []types.StatementFile
-	Pager      *pager
-	Closing    *closingView
-	Categories []string // of adjustments; none if the person may book none
-	CloseAll   bool     // the person may close the days of several merchants
+	Form                   *form
+	Differences, Accounted []differenceRow
+	Suggestions            suggestions
+	Closable               bool // the day that is shown has begun, and is not closed
+	MoreBreaks             int
+	Days                   []closedDayRow
+	Statements             []statementRow
+	Files                  []types.StatementFile
+	Pager                  *pager
+	Closing                *closingView
+	Categories             []string // of adjustments; none if the person may book none
+	CloseAll               bool     // the person may close the days of several merchants
 
 	Upload, CloseBreaks, CloseDays, Decide, Export, Report bool // the person may
-}
-
-type breakRow struct {
-	types.OpenBreak
-	Opened, Settled *moment
-	Unassigned      bool // no merchant has its reference
 }
 
 type closedDayRow struct {
@@ -102,31 +98,13 @@ func showFinance(v *visit) (any, error) {
 			return category == domain.AdjustSurplus && v.caller.Role != string(domain.RolePlatform) // it creates money, like a top-up
 		})
 	}
-	if day := v.URL.Query().Get("through"); day != "" {
-		if view.Closing, err = v.closing(day); err != nil {
-			return view, err
-		}
+	if view.Closing, err = v.shownClosing(books); err != nil {
+		return nil, err
 	}
-	return view, cmp.Or(view.listBreaks(v), view.listStatements(v), view.listFiles(v))
-}
-
-func (f *financeView) listBreaks(v *visit) error {
-	for _, b := range f.Reconciliation.Breaks {
-		f.Breaks = append(f.Breaks, breakRow{OpenBreak: b, Opened: v.at(&b.OpenedAt), Settled: v.at(b.SettledAt)})
-	}
-	if v.can("get-recovery") {
-		ledger, err := v.api.Recovery(v.Context())
-		if err != nil {
-			return err
-		}
-		for _, b := range ledger.Breaks {
-			line := types.BreakLine{Break: b.Break, Kind: domain.BreakMissingHere, Reference: b.Reference, Theirs: b.Money, Outcome: b.Outcome}
-			f.Breaks = append(f.Breaks, breakRow{OpenBreak: types.OpenBreak{BreakLine: line, Rail: b.Rail}, Unassigned: true})
-		}
-	}
-	f.MoreBreaks = max(len(f.Breaks)-breaksShown, 0)
-	f.Breaks = f.Breaks[:len(f.Breaks)-f.MoreBreaks]
-	return nil
+	closed := len(books.ClosedDays) > 0 && books.ClosedDays[0].Day >= view.Closing.Day
+	view.Closable = view.CloseDays && !closed && view.Closing.Day <= books.Today
+	view.listDifferences(v)
+	return view, cmp.Or(view.listStatements(v), view.listFiles(v))
 }
 
 func (f *financeView) listStatements(v *visit) error {
@@ -157,18 +135,15 @@ func (v *visit) closeDay() error {
 		return err
 	}
 	available := types.Money(closing.Period.Closing.Available)
+	open := len(breaks.Breaks)
+	if closing.Bank != nil {
+		open = len(closing.Bank.Differences)
+	}
 	c := confirmation{Action: "close_day", Amount: &available, Facts: []keyValue{
 		{v.say("finance.through"), day.Day},
-		{v.say("finance.breaks"), strconv.Itoa(len(breaks.Breaks))},
+		{v.say("finance.breaks"), strconv.Itoa(open)},
 		v.fact("open_payouts", strconv.Itoa(v.about.OpenPayouts)),
 	}}
-	if bank := closing.Bank; bank != nil && len(bank.Accounts) > 0 {
-		rest, err := showMoney(bank.Unexplained)
-		if err != nil {
-			return err
-		}
-		c.Facts = append(c.Facts, keyValue{v.say("finance.bank.unexplained"), rest})
-	}
 	if bank := closing.Bank; bank != nil && bank.OpenItems > 0 {
 		c.Warning = v.say("finance.bank.unmatched", "n", strconv.Itoa(bank.OpenItems))
 	} else if bank != nil && bank.StatementsEnd != "" {
@@ -201,8 +176,10 @@ func (v *visit) adjust() error {
 	if err != nil {
 		return err
 	}
-	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Warning: warning, Facts: []keyValue{
-		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)}, v.entered("wallet.reference", "reference"),
+	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Warning: warning, Everywhere: true, Facts: []keyValue{
+		v.walletFact(),
+		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)},
+		v.entered("wallet.reference", "reference"),
 	}}); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package console
 
 import (
 	"net/url"
+	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -12,8 +13,6 @@ type closingView struct {
 	Day       string
 	Period    types.Period
 	Bank      *types.BankReconciliation // nil if the person may not see it
-	Groups    []itemGroup
-	Suggested bool // some item has a suggestion
 	Decisions []decisionRow
 }
 
@@ -25,6 +24,31 @@ func financePath(day string) string {
 	return Root + "/finance?through=" + url.QueryEscape(day)
 }
 
+// shownClosing is the day that was asked for. Otherwise it is the end of last month while that has
+// statements and is not closed, or today.
+func (v *visit) shownClosing(books types.Reconciliation) (*closingView, error) {
+	query := v.URL.Query()
+	if day := query.Get("through"); day != "" {
+		return v.closing(day)
+	}
+	if len(books.Months) > 1 && books.Months[1].State == "due" && !query.Has("open") {
+		c, err := v.closing(books.Months[1].LastDay)
+		if err != nil {
+			return nil, err
+		}
+		if c.Bank != nil && len(c.Bank.Accounts) > 0 {
+			return c, nil
+		}
+	}
+	return v.closing(books.Today)
+}
+
+// openedLine asks for the items that the page's address opens.
+func (v *visit) openedLine() client.Option {
+	skip, _ := strconv.Atoi(v.URL.Query().Get("skip")) // anything else is the first page
+	return client.OpenDifference(v.URL.Query().Get("open"), skip)
+}
+
 func (v *visit) closing(day string) (*closingView, error) {
 	period, err := v.merchant.WalletPeriod(v.Context(), client.Days{Day: day})
 	if err != nil {
@@ -32,7 +56,7 @@ func (v *visit) closing(day string) (*closingView, error) {
 	}
 	c := &closingView{Day: day, Period: period}
 	if v.can("get-bank-reconciliation") {
-		bank, err := v.api.BankReconciliation(v.Context(), day, period.Paid.Currency)
+		bank, err := v.api.BankReconciliation(v.Context(), day, period.Paid.Currency, v.openedLine())
 		if err != nil {
 			return nil, err
 		}

@@ -86,9 +86,9 @@ func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, it := range bank.Items {
-			if it.Suggestion != nil {
-				b.pressOn(b.get(path), "accept", "item", it.ID, "day", "2099-12-31")
+		for _, it := range bank.Differences {
+			if it.Step == "pair" {
+				b.confirmed(b.pressOn(b.get(path), "accept", "item", it.ID))
 			}
 		}
 	}

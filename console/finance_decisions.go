@@ -11,29 +11,12 @@ import (
 	"github.com/amends-ledger/amends/explain"
 )
 
-// itemGroup selects all open items of one kind with one box.
-type itemGroup struct {
-	Kind, IDs string
-	Count     int
-}
-
 type decisionRow struct {
 	types.BankDecisionMade
 	When *moment
 }
 
 func (c *closingView) listDecisions(v *visit) {
-	for _, kind := range []string{"unbooked_credit", "unbooked_fee", "unknown_debit"} {
-		g := itemGroup{Kind: kind}
-		for _, it := range slices.Concat(c.Bank.Items, c.Bank.Unknown) {
-			if c.Suggested = c.Suggested || it.Suggestion != nil; it.Kind == kind && it.ID != "" {
-				g.IDs, g.Count = g.IDs+" "+it.ID, g.Count+max(it.Count, 1)
-			}
-		}
-		if g.Count > 1 {
-			c.Groups = append(c.Groups, g)
-		}
-	}
 	for _, d := range c.Bank.Decisions {
 		d.By = v.who(d.By)
 		c.Decisions = append(c.Decisions, decisionRow{d, v.at(&d.At)})
@@ -45,7 +28,7 @@ const filesShown = 62
 
 // listFiles lists the latest files that a reconciliation rests on.
 func (f *financeView) listFiles(v *visit) error {
-	if f.Closing == nil || !f.Decide {
+	if !f.Decide {
 		return nil
 	}
 	all, err := v.api.StatementFiles(v.Context())
@@ -57,10 +40,10 @@ func (f *financeView) listFiles(v *visit) error {
 	return err
 }
 
-// decideItems pairs, explains or books the selected items.
+// decideItems acts on the selected lines and items.
 func (v *visit) decideItems() error {
 	d := types.BankDecision{Action: v.action(), Day: v.PostFormValue("day"), Currency: v.about.Profile.Currency, Why: v.text("why")}
-	d.Items = slices.Compact(slices.Sorted(strings.FieldsSeq(strings.Join(v.PostForm["item"], " "))))
+	d.Items = slices.Compact(slices.Sorted(strings.FieldsSeq(strings.Join(slices.Concat(v.PostForm["item"], v.PostForm["rest"]), " "))))
 	switch {
 	case len(d.Items) == 0:
 		return v.wrong("finance.select")
@@ -68,28 +51,34 @@ func (v *visit) decideItems() error {
 		return v.wrong("finance.why.missing")
 	case d.Action == domain.ReconcilePair || d.Action == domain.ReconcileExplain:
 		return v.decideBank(d)
+	case d.Action == "assign":
+		return v.assign(d)
 	}
-	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency)
+	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency, v.openedLine())
 	if err != nil {
 		return err
 	}
-	items := slices.DeleteFunc(slices.Concat(bank.Items, bank.Unknown), func(it types.ReconcilingItem) bool { return !slices.Contains(d.Items, it.ID) })
-	switch rows := (types.BankItems{Day: d.Day, Items: d.Items}); {
-	case len(items) < len(d.Items):
+	if d.Action == "accept" {
+		return v.accept(d, bank)
+	}
+	var items []types.ReconcilingItem
+	for _, line := range bank.Differences {
+		items = append(items, types.ReconcilingItem{ID: line.ID, Amount: line.Amount, Count: line.Count})
+	}
+	if bank.Opened != nil {
+		items = append(items, bank.Opened.Items...)
+	}
+	items = slices.DeleteFunc(items, func(it types.ReconcilingItem) bool { return !slices.Contains(d.Items, it.ID) })
+	rows := types.BankItems{Day: d.Day, Items: d.Items}
+	if len(items) < len(d.Items) {
 		return v.requireJustBooked(rows)
-	case d.Action == "book":
-		return v.bookRows(rows, items)
 	}
-	err = v.wrong("finance.select")
-	for _, it := range items {
-		if it.Suggestion != nil {
-			d.Action, d.Items = domain.ReconcilePair, []string{it.ID, it.Suggestion.ID}
-			if err = v.decideBank(d); err != nil {
-				break
-			}
-		}
-	}
-	return err
+	return v.bookRows(rows, items)
+}
+
+// walletFact names the wallet that an entry goes to.
+func (v *visit) walletFact() keyValue {
+	return keyValue{v.say("finance.wallet"), v.shopLabel(v.merchant.ID())}
 }
 
 func (v *visit) decideBank(d types.BankDecision) error {
@@ -126,9 +115,14 @@ func (v *visit) bookRows(rows types.BankItems, items []types.ReconcilingItem) er
 		}
 		sum, count = sum+m.Minor, count+max(it.Count, 1)
 	}
+	if sum == 0 {
+		return v.wrong("problem.ITEMS_UNBALANCED")
+	}
 	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: minor(max(sum, -sum), currency), Reference: v.bookingReference(rows), Rows: &rows}
-	if err := v.confirm(confirmation{Action: "adjust", Amount: &a.Money, Facts: []keyValue{
-		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)}, {explain.Header(v.lang, "", "lines"), strconv.Itoa(count)},
+	if err := v.confirm(confirmation{Action: "adjust", Amount: &a.Money, Everywhere: true, Facts: []keyValue{
+		v.walletFact(),
+		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)},
+		{explain.Header(v.lang, "", "lines"), strconv.Itoa(count)},
 	}}); err != nil {
 		return err
 	}

@@ -47,7 +47,7 @@ func (s *submission) refill(doc *html.Node) {
 			setAttribute(n, "action", s.to)
 		}
 		if s.isOf(n) {
-			s.fill(n)
+			s.fill(doc, n)
 		}
 	}
 }
@@ -62,13 +62,19 @@ func (s *submission) isOf(form *html.Node) bool {
 	return false
 }
 
-func (s *submission) fill(form *html.Node) {
+func (s *submission) fill(doc, form *html.Node) {
 	for n := range form.Ancestors() {
 		if n.DataAtom == atom.Details {
 			setFlag(n, "open", true)
 		}
 	}
-	for _, n := range slices.Collect(form.Descendants()) {
+	controls := slices.Collect(form.Descendants())
+	for n := range doc.Descendants() {
+		if id := attribute(n, "form"); id != "" && id == attribute(form, "id") {
+			controls = append(controls, n)
+		}
+	}
+	for _, n := range controls {
 		name, kind := attribute(n, "name"), attribute(n, "type")
 		switch {
 		case kind == "hidden", kind == "file", kind == "password", attribute(n, "autocomplete") == "one-time-code", attribute(n, "data-secret") != "":

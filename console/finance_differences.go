@@ -1,0 +1,185 @@
+package console
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/explain"
+)
+
+// differenceRow is a line of the month's list.
+type differenceRow struct {
+	types.Difference
+	Form                form // for the line's merchant
+	Title, Advice, Shop string
+	Link, More          string // open its items, and their next page
+	Opened              *types.OpenedDifference
+	Found, Settled      *moment // of its break
+	Allowed             bool    // the person may take its step
+}
+
+// suggestions are the lines that one form accepts, as IDs between spaces.
+type suggestions struct {
+	IDs, Rest string // Rest needs a tick of its own
+	Count     int    // of IDs
+}
+
+// listDifferences shows only the merchant's breaks to a person who may not see the accounts.
+func (f *financeView) listDifferences(v *visit) {
+	bank := f.Closing.Bank
+	if bank == nil {
+		f.listBreaks(v)
+		return
+	}
+	for _, d := range bank.Differences {
+		f.Differences = append(f.Differences, f.newRow(v, d, bank.Opened))
+		switch s := &f.Suggestions; {
+		case !d.Suggested:
+		case d.Step == "explain":
+			s.Rest += " " + d.ID
+		default:
+			s.IDs, s.Count = s.IDs+" "+d.ID, s.Count+1
+		}
+	}
+	for _, d := range bank.Accounted {
+		f.Accounted = append(f.Accounted, f.newRow(v, d, bank.Opened))
+	}
+}
+
+func (f *financeView) listBreaks(v *visit) {
+	for i, b := range f.Breaks {
+		var opened *types.OpenedDifference
+		if b.Break == v.URL.Query().Get("open") {
+			opened = &types.OpenedDifference{ID: b.Break}
+		} else if i >= breaksShown {
+			f.MoreBreaks++
+			continue
+		}
+		d := types.Difference{ID: b.Break, Kind: "break", Step: b.Step, Merchant: v.merchant.ID(), PayoutNo: b.PayoutNo, Break: &b}
+		f.Differences = append(f.Differences, f.newRow(v, d, opened))
+	}
+}
+
+func (f *financeView) newRow(v *visit, d types.Difference, opened *types.OpenedDifference) differenceRow {
+	row := differenceRow{Difference: d, Form: *f.Form, Title: v.titleOf(d), Advice: v.adviceOn(d)}
+	row.Form.Merchant = cmp.Or(d.Merchant, row.Form.Merchant)
+	row.Allowed = f.Decide
+	if d.NeedsAdministrator {
+		row.Allowed = v.can("record-recovery")
+	}
+	if len(v.shops) > 1 {
+		row.Shop = v.shopLabel(d.Merchant)
+	}
+	address := financePath(f.Closing.Day) + "&open=" + url.QueryEscape(d.ID)
+	if d.Count > 1 || d.Step == "pair" || d.Step == "" {
+		row.Link = address + "#opened"
+	}
+	if opened != nil && opened.ID == d.ID {
+		row.Opened = opened
+		if opened.Next > 0 {
+			row.More = address + "&skip=" + strconv.Itoa(opened.Next) + "#opened"
+		}
+	}
+	if b := d.Break; b != nil && !b.OpenedAt.IsZero() {
+		row.Found, row.Settled = v.at(&b.OpenedAt), v.at(b.SettledAt)
+	}
+	return row
+}
+
+// shopLabel is a merchant's name, or its ID if the page has not read that.
+func (v *visit) shopLabel(id string) string {
+	if id == v.merchant.ID() {
+		return cmp.Or(v.about.Profile.Name, id)
+	}
+	if i := slices.IndexFunc(v.shops, func(s types.Balance) bool { return s.Merchant == id }); i >= 0 {
+		return cmp.Or(v.shops[i].Name, id)
+	}
+	return id
+}
+
+func (v *visit) titleOf(d types.Difference) string {
+	title := v.say("finance.item." + d.Kind)
+	if d.Kind == "break" && d.Break != nil {
+		title = v.say("finance.break", "kind", v.label(explain.BreakKind, d.Break.Kind))
+	}
+	if d.Count > 1 {
+		title += " (" + strconv.Itoa(d.Count) + ")"
+	}
+	return title
+}
+
+// adviceOn describes a line's step, in the words for its kind if there are any.
+func (v *visit) adviceOn(d types.Difference) string {
+	key := "finance.step." + cmp.Or(d.Step, "open")
+	elsewhere := d.Step == "investigate" || d.Step == "upload"
+	switch {
+	case hasText(key + "." + d.Kind):
+		key += "." + d.Kind
+	case elsewhere && d.Kind == "break":
+		return v.say("break.advice." + d.Break.Kind)
+	}
+	return v.say(key, "payout", d.PayoutNo, "wallet", v.shopLabel(cmp.Or(d.Merchant, v.merchant.ID())), "category", v.label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
+}
+
+// accept takes the steps of the selected lines, and closes the books if asked to and nothing remains.
+func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) error {
+	d.Why, d.Wallet = v.say("finance.item.other_business"), v.merchant.ID()
+	c := confirmation{Action: "accept", Everywhere: true}
+	for _, line := range bank.Differences {
+		if !slices.Contains(d.Items, line.ID) {
+			continue
+		}
+		amount, err := showMoney(line.Amount)
+		if line.Step == "pair" {
+			amount, err = showMoney(line.Statement)
+		} else if line.Break != nil {
+			amount, err = showMoney(line.Break.Theirs)
+		}
+		if err != nil {
+			return err
+		}
+		c.Facts = append(c.Facts, keyValue{v.titleOf(line), amount + " · " + v.adviceOn(line)})
+	}
+	if len(c.Facts) < len(d.Items) && v.PostFormValue(confirmField) == "" { // else the API knows whether it is a retry
+		return v.wrong("problem.ITEM_NOT_OPEN")
+	}
+	closing := v.PostFormValue("then_close") != ""
+	if closing {
+		c.Warning = v.say("confirm.accept.close", "day", d.Day, "wallet", v.shopLabel(v.merchant.ID()))
+	}
+	if err := v.confirm(c); err != nil {
+		return err
+	}
+	if err := v.decideBank(d); err != nil || !closing {
+		return err
+	}
+	return v.closeIfReconciled(d)
+}
+
+func (v *visit) closeIfReconciled(d types.BankDecision) error {
+	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency)
+	if err != nil {
+		return err
+	}
+	if !bank.Reconciled {
+		return v.wrong("finance.not_closed")
+	}
+	_, err = v.merchant.CloseDay(v.Context(), types.DayClose{Day: d.Day, Early: true}, v.key(d.Day))
+	return err
+}
+
+// assign says which payout a credit belongs to.
+func (v *visit) assign(d types.BankDecision) error {
+	d.Action, d.PayoutNo = "accept", strings.ToUpper(v.text("payout_no"))
+	if d.PayoutNo == "" {
+		return v.wrong("finance.payout.missing")
+	}
+	if err := v.confirm(confirmation{Action: "assign", Everywhere: true, Facts: []keyValue{v.fact("payout_no", d.PayoutNo)}}); err != nil {
+		return err
+	}
+	return v.decideBank(d)
+}
