@@ -1088,12 +1088,13 @@ components:
       additionalProperties: false
       properties:
         action:
-          description: Paired items must add up to zero. Explain what will never have another side, such as sales; a payout cannot be explained
+          description: Accept takes the steps of differences. Paired items must add up to zero. Explain what will never have another side, such as sales; a payout cannot be explained
           enum:
             - pair
             - explain
             - withdraw
             - undo
+            - accept
           examples:
             - explain
           type: string
@@ -1104,18 +1105,26 @@ components:
           maxLength: 3
           type: string
         day:
-          description: Of the reconciliation that lists the items. Required to pair or explain
+          description: Of the reconciliation that lists the items. Required to accept, pair or explain
           examples:
             - "2026-03-31"
           maxLength: 10
           type: string
         items:
-          description: IDs of items; for withdraw, of statement files; for undo, of decisions
+          description: IDs of items or differences; for withdraw, of statement files; for undo, of decisions
           items:
             type: string
           maxItems: 1000
           minItems: 1
           type: array
+        payout_no:
+          description: "With accept: the payout that the one selected credit belongs to"
+          maxLength: 64
+          type: string
+        wallet:
+          description: "With accept: the merchant whose wallet takes the entries of differences that name none"
+          maxLength: 128
+          type: string
         why:
           description: Required to explain or withdraw
           examples:
@@ -1185,6 +1194,12 @@ components:
     BankReconciliation:
       additionalProperties: false
       properties:
+        accounted:
+          description: What was explained, or reached the other side after the day, by kind
+          items:
+            $ref: "#/components/schemas/Difference"
+          maxItems: 100
+          type: array
         accounts:
           description: Empty if no statement with balances begins by that day; nothing is compared then
           items:
@@ -1200,16 +1215,28 @@ components:
             $ref: "#/components/schemas/BankDecisionMade"
           maxItems: 1000
           type: array
+        differences:
+          description: The open items and the open breaks as one list, each with the step that settles it
+          items:
+            $ref: "#/components/schemas/Difference"
+          maxItems: 1000
+          type: array
         items:
           description: Oldest first. Of more than 200, those that may pair come first, and the last are summed by kind
           items:
             $ref: "#/components/schemas/ReconcilingItem"
           maxItems: 1000
           type: array
+        open:
+          $ref: "#/components/schemas/Sum"
+          description: Sum of the differences. Books, open and accounted add up to statement
         open_items:
           description: Number of items that nobody has accounted for
           format: int64
           type: integer
+        opened:
+          $ref: "#/components/schemas/OpenedDifference"
+          description: The items of the difference that the parameter open names
         reconciled:
           description: The statements equal the books, apart from items that a later statement, a later entry or a person has accounted for
           type: boolean
@@ -2936,6 +2963,72 @@ components:
       required:
         - hits
         - position
+      type: object
+    Difference:
+      additionalProperties: false
+      properties:
+        amount:
+          $ref: "#/components/schemas/Sum"
+          description: What the statements have more than the books at the end of the day
+        books:
+          $ref: "#/components/schemas/Sum"
+          description: Change of the wallets. Omitted if they have no record
+        break:
+          $ref: "#/components/schemas/OpenBreak"
+        candidates:
+          description: The latest paid payouts that a credit may be the return of
+          items:
+            $ref: "#/components/schemas/ReturnCandidate"
+          maxItems: 10
+          type: array
+        category:
+          description: Of the entry that the step book makes
+          type: string
+        count:
+          description: Number of items, or of pairs. Omitted for a break without an item
+          format: int64
+          type: integer
+        day:
+          description: Of the first item
+          examples:
+            - "2026-03-31"
+          type: string
+        id:
+          description: For accepting its step, opening it, or deciding on all its items. Changes with them
+          type: string
+        kind:
+          description: A kind of item, or possible_return, possible_payout, possible_entry, unbooked_top_up, unnumbered_payout, unnumbered_credit, matching_entry, payout_fee, other_business or break
+          type: string
+        merchant:
+          description: Whose wallet it concerns. Omitted if that may be several
+          type: string
+        needs_administrator:
+          description: Finance staff cannot take the step
+          type: boolean
+        payout_no:
+          description: The payout that the step is about
+          type: string
+        rail:
+          type: string
+        reference:
+          description: Payout number, or the reference of a wallet entry
+          type: string
+        statement:
+          $ref: "#/components/schemas/Sum"
+          description: Change of the accounts. Omitted if they have no record
+        step:
+          description: "The action accept takes the steps pair, book, explain, return, repayment, assign and close. The others are taken elsewhere: settle (the break's adjustment), record (on the payout), top_up, upload (a statement), select (the other side) and investigate"
+          type: string
+        suggested:
+          description: Amount, day and account leave no other reading, so the step may be accepted together with others
+          type: boolean
+        text:
+          description: The rows' type and remarks; for many rows, the first few wordings
+          type: string
+      required:
+        - id
+        - kind
+        - amount
       type: object
     Dispute:
       additionalProperties: false
@@ -6063,6 +6156,9 @@ components:
         status:
           description: Status according to the ledger
           type: string
+        step:
+          description: "What settles it, as in a difference: settle, record, upload or investigate"
+          type: string
         theirs:
           $ref: "#/components/schemas/Money"
       required:
@@ -6071,6 +6167,24 @@ components:
         - break
         - kind
         - reference
+      type: object
+    OpenedDifference:
+      additionalProperties: false
+      properties:
+        id:
+          type: string
+        items:
+          items:
+            $ref: "#/components/schemas/ReconcilingItem"
+          maxItems: 1000
+          type: array
+        next:
+          description: The value of skip for the next page
+          format: int64
+          type: integer
+      required:
+        - id
+        - items
       type: object
     Operator:
       additionalProperties: false
@@ -10869,6 +10983,24 @@ components:
       required:
         - type
         - data
+      type: object
+    ReturnCandidate:
+      additionalProperties: false
+      properties:
+        day:
+          examples:
+            - "2026-03-12"
+          type: string
+        merchant:
+          type: string
+        order_no:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - merchant
+        - day
       type: object
     ReturnNotedData:
       additionalProperties: true
@@ -15961,6 +16093,24 @@ paths:
               - CNY
             maxLength: 3
             type: string
+        - description: ID of a difference whose items to list, or of a break whose difference that is
+          explode: false
+          in: query
+          name: open
+          schema:
+            description: ID of a difference whose items to list, or of a break whose difference that is
+            maxLength: 128
+            type: string
+        - description: Number of those items to leave out
+          explode: false
+          in: query
+          name: skip
+          schema:
+            description: Number of those items to leave out
+            format: int64
+            maximum: 10000000
+            minimum: 0
+            type: integer
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -16007,7 +16157,7 @@ paths:
         - finance
   /v1/bank-reconciliation/decisions:
     post:
-      description: Undoing a booking reverses its entry. Withdrawing a file reverses the returns that only it proved, and closes the breaks that only it opened. The file stays stored, and the payments that it booked remain.
+      description: Pairing a payout with its row closes its break. Undoing a decision reverses the entry or the return that it booked. Withdrawing a file reverses the returns that only it proved, and closes the breaks that only it opened. The file stays stored, and the payments that it booked remain.
       operationId: decide-reconciliation
       parameters:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
@@ -16068,7 +16218,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Pair or explain items of the bank reconciliation, undo that, or withdraw statement files
+      summary: Accept steps, pair or explain items of the bank reconciliation, undo that, or withdraw statement files
       tags:
         - statements
       x-roles:
