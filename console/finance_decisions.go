@@ -51,14 +51,15 @@ func (v *visit) decideItems() error {
 		return v.wrong("finance.why.missing")
 	case d.Action == domain.ReconcilePair || d.Action == domain.ReconcileExplain:
 		return v.decideBank(d)
-	case d.Action == "assign":
-		return v.assign(d)
 	}
 	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency, v.openedLine())
 	if err != nil {
 		return err
 	}
-	if d.Action == "accept" {
+	switch d.Action {
+	case "assign":
+		return v.assign(d, bank)
+	case "accept":
 		return v.accept(d, bank)
 	}
 	var items []types.ReconcilingItem

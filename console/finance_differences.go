@@ -172,13 +172,21 @@ func (v *visit) closeIfReconciled(d types.BankDecision) error {
 	return err
 }
 
-// assign says which payout a credit belongs to.
-func (v *visit) assign(d types.BankDecision) error {
+// assign says which payout a credit belongs to. A part of a payout moves no money yet, so it needs no confirmation.
+func (v *visit) assign(d types.BankDecision, bank types.BankReconciliation) error {
 	d.Action, d.PayoutNo = "accept", strings.ToUpper(v.text("payout_no"))
 	if d.PayoutNo == "" {
 		return v.wrong("finance.payout.missing")
 	}
-	if err := v.confirm(confirmation{Action: "assign", Everywhere: true, Facts: []keyValue{v.fact("payout_no", d.PayoutNo)}}); err != nil {
+	c := confirmation{Action: "assign", Everywhere: true, Facts: []keyValue{v.fact("payout_no", d.PayoutNo)}}
+	if p, err := v.merchant.Payout(v.Context(), d.PayoutNo); err == nil { // else it may be another shop's, which the API checks
+		isPart := func(line types.Difference) bool { return line.ID == d.Items[0] && line.Amount != types.Sum(p.Money) }
+		if slices.ContainsFunc(bank.Differences, isPart) {
+			return v.decideBank(d)
+		}
+		c.Payout, c.Facts = &p, append(c.Facts, v.fact("order_no", p.OrderNo), v.walletFact())
+	}
+	if err := v.confirm(c); err != nil {
 		return err
 	}
 	return v.decideBank(d)

@@ -270,15 +270,25 @@ const bankDay = "2099-12-31"
 
 // storeBankStatement adds a statement with a credit of 7.00 and the shop's top-up.
 func (s *formSite) storeBankStatement() types.BankReconciliation {
-	s.must(nil, s.Register(s.t.Context()))
-	s.must(s.platform().Credit(s.t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "bank-1"}))
+	s.openShop()
 	s.must(s.As(apitest.Platform).StoreStatementFile(s.t.Context(), types.StatementFileInfo{
-		Name: "bank.csv", Rail: sandbox.Name, Totals: []types.StatementTotals{{ClosingBalance: "107"}},
-		Movements: []types.StatementMovement{{Day: "2020-01-01", Amount: "7"}, {Day: "2020-01-02", Amount: "100"}},
+		Name: "bank.csv", Rail: sandbox.Name, Totals: []types.StatementTotals{{ClosingBalance: "1007"}},
+		Movements: []types.StatementMovement{{Day: "2020-01-01", Amount: "7"}, {Day: "2020-01-02", Amount: "1000"}},
 	}, strings.NewReader("statement")))
 	bank, err := s.As(apitest.Platform).BankReconciliation(s.t.Context(), bankDay, "CNY")
 	s.must(nil, err)
 	return bank
+}
+
+// storeCredit adds a later statement with money that was sent back, and returns the ID of its line.
+func (s *formSite) storeCredit(amount string) string {
+	s.must(s.As(apitest.Platform).StoreStatementFile(s.t.Context(), types.StatementFileInfo{
+		Name: "later.csv", Rail: sandbox.Name, Totals: []types.StatementTotals{{ClosingBalance: amount}},
+		Movements: []types.StatementMovement{{Day: bankDay, Amount: amount, Text: "退回"}},
+	}, strings.NewReader("later statement")))
+	bank, err := s.As(apitest.Platform).BankReconciliation(s.t.Context(), bankDay, "CNY")
+	s.must(nil, err)
+	return bank.Differences[0].ID
 }
 
 // makeBusy adds a payout in each state that has a form, batches, breaks and findings.

@@ -51,6 +51,9 @@ func (w trail) confirmTwice(t *testing.T) {
 			entry := types.Adjustment{Category: values.Get("category"), Money: apitest.CNY(values.Get("amount")), Reference: values.Get("reference")}
 			s.must(s.platform().Adjust(t.Context(), entry))
 		}
+		if values.Get("do") == "assign" {
+			values = with(values, "payout_no", s.request("6.00", "PAID"), "item", s.storeCredit("6"))
+		}
 		page = b.submit(f, values)
 	}
 	// Counting by actor leaves out what the rail and the SMS sender record meanwhile.
