@@ -110,7 +110,7 @@ func (p *smallPhone) send(picture string) string {
 func TestDailyJobsFitASmallPhone(t *testing.T) {
 	s := newTypingShop(t)
 	for i, customer := range []string{"noah", "风吹茶香2019", "风吹茶香2019", "emma"} {
-		s.addOrderWithoutAccount(fmt.Sprint("412345678901234140", i), customer)
+		s.addOrderIn("taobao", fmt.Sprint("412345678901234140", i), customer)
 	}
 	c := newChrome(t, s.site)
 	amy := newSmallPhone(c, "amy")
@@ -125,10 +125,10 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	amy.took("paying a typed card", 5, 3)
 	amy.sound("job-2-paid")
 
-	amy.startPayout("1401", "12", "quality")
+	amy.startPayout("1402", "12", "quality")
 	amy.tap(`[name=account][value^=same]`)
 	returning := amy.send("job-3-returning")
-	amy.took("paying the same order again", 5, 2)
+	amy.took("paying a returning customer", 5, 2)
 
 	closed := types.Outcome{Outcome: "returned", Code: "account_closed", Evidence: "a letter from the bank"}
 	s.must(s.platform().ResolvePayout(t.Context(), returning, closed))

@@ -10,35 +10,47 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// accountsSearched is how many of an order's newest payouts are searched for an account.
+// accountsSearched is how many of the newest payouts are searched for an account.
 const accountsSearched = 10
 
-// offerLastAccount sets p.Choice if the order needs an account, and an earlier payout of it has arrived.
+// offerLastAccount sets p.Choice if the order needs an account, and its customer has received a payout.
 // A dry run says whether that account may be used again.
 func (p *payView) offerLastAccount(v *visit) error {
 	if !p.Room.NeedsPayee || p.InPanel || !v.can("list-payouts") {
 		return nil
 	}
-	answer := v.text("account")
-	chosen, isChosen := strings.CutPrefix(answer, samePrefix)
+	chosen, isChosen := strings.CutPrefix(v.text("account"), samePrefix)
 	if len(p.Unpaid) > 0 && !isChosen { // the request may turn out to be a replacement, which asks for itself
 		return nil
 	}
-	recent, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: accountsSearched})
-	if err != nil {
-		return err
+	for _, filter := range []client.PayoutFilter{{CustomerOf: p.OrderNo}, {OrderNo: p.OrderNo}} { // the newest may be a namesake's
+		recent, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: accountsSearched})
+		if err != nil {
+			return err
+		}
+		last := lastGoodAccount(recent.Payouts, chosen)
+		if last == nil && len(recent.Payouts) > 0 {
+			return nil
+		}
+		err = p.offerAccountOf(v, last)
+		if err != nil || p.Choice != nil {
+			return err
+		}
 	}
-	last := lastGoodAccount(recent.Payouts, chosen)
+	return nil
+}
+
+func (p *payView) offerAccountOf(v *visit, last *types.Payout) error {
 	if last == nil {
 		return nil
 	}
 	trial := types.PayoutRequest{OrderNo: p.OrderNo, Customer: p.Customer, Entry: p.Entry, Money: last.Money, Reason: last.Reason, PayeeOf: last.PayoutNo}
-	_, err = v.merchant.CheckPayout(v.Context(), trial)
+	_, err := v.merchant.CheckPayout(v.Context(), trial)
 	if statusOf(err) >= http.StatusInternalServerError {
 		return err
 	}
-	if !rejectsField(err, "payee_of") && !rejectsField(err, "payee") {
-		p.Choice = &accountChoice{Previous: last.Payee, Reusable: true, Same: samePrefix + last.PayoutNo, Answer: answer}
+	if err == nil || client.IsRefusal(err) { // any other error may have come before the account was looked at
+		p.Choice = &accountChoice{Previous: last.Payee, Reusable: true, Same: samePrefix + last.PayoutNo, Answer: v.text("account")}
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package console
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api"
@@ -23,7 +24,12 @@ func newTypingShop(t *testing.T) *clearingSite {
 // addOrderWithoutAccount adds an order of a shop whose staff type accounts.
 func (s *clearingSite) addOrderWithoutAccount(no, customer string) {
 	s.t.Helper()
-	facts := types.OrderFacts{State: "completed", Customer: customer, Total: apitest.CNY("300.00"), Item: "景德镇陶瓷茶杯 青花手绘主人杯"}
+	s.addOrderIn("", no, customer)
+}
+
+func (s *clearingSite) addOrderIn(namespace, no, customer string) {
+	s.t.Helper()
+	facts := types.OrderFacts{CustomerNamespace: namespace, State: "completed", Customer: customer, Total: apitest.CNY("300.00"), Item: "景德镇陶瓷茶杯 青花手绘主人杯"}
 	s.must(nil, s.platform().PutOrder(s.t.Context(), no, facts))
 }
 
@@ -100,4 +106,30 @@ func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 	s.awaitStatus(second.PayoutNo, 0, "PAID")
 	s.giveBack(second.PayoutNo)
 	expect("a returned payout", reuse("r1", second.PayoutNo), http.StatusBadRequest)
+}
+
+func TestAccountCarriesOverOnlyForAUniqueCustomer(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.addOrderIn("taobao", "first", "lily")
+	asked := s.amy.pressOn(s.amy.get(Root+"/pay?order=first"), "ask", "reason", "shipping", "amount", "6", "payee", "6200000000000013 林梅")
+	first := payoutAt(s.enterCode(s.amy, asked))
+	s.awaitStatus(first, 0, "PAID")
+	expect := func(namespace, customer string, want bool) {
+		t.Helper()
+		s.addOrderIn(namespace, "next", customer)
+		offered := strings.Contains(s.amy.get(Root+"/pay?order=next").html, samePrefix+first)
+		q := types.PayoutRequest{OrderNo: "next", Customer: "lily", Money: apitest.CNY("8.00"), Reason: "quality", PayeeOf: first}
+		_, err := s.owner().CheckPayout(t.Context(), q)
+		if offered != want || rejectsField(err, "payee_of") == want {
+			t.Errorf("%s in %q: offered %t, want %t; the request got %v", customer, namespace, offered, want, err)
+		}
+	}
+	expect("taobao", "l**", false)
+	expect("taobao", "noah", false)
+	expect("", "lily", false)
+	expect("jd", "lily", false)
+	expect("taobao", "lily", true)
+	s.addOrderIn("", "first", "lily")
+	expect("taobao", "lily", false)
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// accountChoice offers the account of an earlier payout that is not the order's: the replaced payout's, or the
-// last one that was paid on this order.
+// accountChoice offers the account of an earlier payout that is not the order's: the replaced payout's, or a
+// returning customer's last good one.
 type accountChoice struct {
 	Previous, Ordered string // masked; Ordered is empty if the order has none
 	Reusable          bool   // the user may name Previous without entering it again

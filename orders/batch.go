@@ -115,8 +115,8 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if next.Refunded.Minor > next.Total.Minor {
 		m.OverRefunded = append(m.OverRefunded, no)
 	}
-	renumbered := b.carryOver(p, stored, next)
-	changed := stored == nil || renumbered || !next.sameFacts(stored) || !maps.Equal(next.Refunds, stored.Refunds)
+	detailsChanged := b.carryOver(p, stored, next)
+	changed := stored == nil || detailsChanged || !next.sameFacts(stored) || !maps.Equal(next.Refunds, stored.Refunds)
 	next.Item = corrected.Item
 	// A client that sends back the shortened item which it was shown must not cut the list.
 	if stored != nil && (next.Item == "" || next.Item == article.Summary(stored.Item)) {

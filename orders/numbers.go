@@ -72,9 +72,9 @@ func (r *record) keys() []string {
 	return slices.Compact(all)
 }
 
-// carryOver gives next what is stored beside the facts of an order, and reports whether its
-// numbers have changed. stored may be nil.
-func (b *batch) carryOver(p *Patch, stored, next *record) (renumbered bool) {
+// carryOver gives next what is stored beside the facts of an order, and reports whether that
+// has changed. stored may be nil.
+func (b *batch) carryOver(p *Patch, stored, next *record) (changed bool) {
 	if stored == nil {
 		stored = &record{}
 	}
@@ -83,12 +83,13 @@ func (b *batch) carryOver(p *Patch, stored, next *record) (renumbered bool) {
 		next.FirstSeen = stored.FirstSeen
 		next.noteSeen(b.Now)
 	}
-	return !next.Numbers.equal(stored.Numbers)
+	next.CustomerNamespace = p.namespaceOf(next.Customer, stored)
+	return !next.Numbers.equal(stored.Numbers) || next.CustomerNamespace != stored.CustomerNamespace
 }
 
 func (r *record) found(merchant, key string) Found {
 	return Found{
-		OrderFacts: r.OrderFacts, Merchant: merchant, Key: key, Item: r.Item, FirstSeen: r.FirstSeen,
+		OrderFacts: r.OrderFacts, Merchant: merchant, Key: key, Item: r.Item, FirstSeen: r.FirstSeen, CustomerNamespace: r.CustomerNamespace,
 		OtherNumbers: domain.Several(r.Numbers.parts()), TrackingNumbers: domain.Several(r.Numbers.Tracking),
 	}
 }

@@ -32,6 +32,9 @@ type Patch struct {
 	// OtherNumbers are those of the order's sub-orders and parts, and TrackingNumbers those of its
 	// parcels: see Purchases. nil keeps the stored ones.
 	OtherNumbers, TrackingNumbers *[]string
+	// CustomerNamespace names the system in which no other person has the customer's account, such as
+	// a marketplace. It is "" for a name that people can share.
+	CustomerNamespace string
 	// Digest identifies the update to its source, which need not send it again: see File.Digests.
 	Digest string
 	// Correction marks a change by hand. What it changes outlasts updates that repeat the earlier value.
@@ -59,6 +62,8 @@ type record struct {
 	Shipped bool `json:"shipped,omitempty"`
 	// Block is set while the state is domain.OrderUnreadable.
 	Block *block `json:"block,omitempty"`
+
+	CustomerNamespace string `json:"customer_namespace,omitempty"` // see Patch
 }
 
 // Merged is the result of Merge.
@@ -152,6 +157,19 @@ func (p *Patch) keepDetails(next, stored *domain.OrderFacts) {
 	if p.keeps("payee") && (next.Customer == stored.Customer || next.Customer == "" || stored.Customer == "") {
 		next.Payee = stored.Payee
 	}
+}
+
+// namespaceOf returns the namespace of the customer that the order has after the patch. It comes from
+// whoever named that customer.
+func (p *Patch) namespaceOf(customer string, stored *record) string {
+	switch {
+	case customer == "":
+	case customer == p.Facts.Customer && !p.keeps("customer"):
+		return p.CustomerNamespace
+	case customer == stored.Customer:
+		return stored.CustomerNamespace
+	}
+	return ""
 }
 
 // keptState is the stored state, unless a source that has no states reports a refund in progress

@@ -21,7 +21,8 @@ const (
 		`"refund_rows":{"r":100},"item":"mug","platform":{"id":"full","total":{"amount":"4.00","currency":"CNY"}},` +
 		`"numbers":{"other":["a"],"staff":["b"],"tracking":["c"]},"first_seen":"2026-01-05T00:00:00Z",` +
 		`"digest":"d","uncorrected":{"state":"paid","parties":{"payee":"pa_b"}},"shipped":true,` +
-		`"block":{"state":"paid","facts":["total"],"by_staff":true,"version":"8","changed_at":"2026-01-06T00:00:00Z","placeholder":true}}`
+		`"block":{"state":"paid","facts":["total"],"by_staff":true,"version":"8","changed_at":"2026-01-06T00:00:00Z","placeholder":true},` +
+		`"customer_namespace":"taobao"}`
 	bareOrder = `{"id":"bare","total":{"amount":"5","currency":"JPY"}}`
 )
 

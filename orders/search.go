@@ -43,6 +43,8 @@ type Found struct {
 	OtherNumbers, TrackingNumbers *[]string // see Patch; nil for none
 	// FirstSeen is when an order without a date was first stored. See also NoteSeen.
 	FirstSeen time.Time
+
+	CustomerNamespace string // see Patch
 }
 
 // dialect has the expressions that the indexes cover. PostgreSQL's are computed from the stored facts,

@@ -13,7 +13,7 @@ type PayoutRequest struct {
 	OrderNo      string `json:"order_no,omitempty" maxLength:"128" example:"2026030100017"`
 	Customer     string `json:"customer_account,omitempty" doc:"Customer account. Defaults to the order's customer. Never stored in the event log in plaintext" maxLength:"256" example:"buyer-1775"`
 	Payee        string `json:"payee,omitempty" doc:"Account to pay, for rails that require one: wechat:OPENID, alipay:2088…, alipay:PHONE, NAME or bank:NUMBER, NAME. Defaults to the order's payee, or to customer_account if that has one of these formats" maxLength:"240" example:"wechat:o-MYE42l80oelYMDE34nYD456Xoy"`
-	PayeeOf      string `json:"payee_of,omitempty" doc:"In place of payee: the number of an earlier payout for the same order and customer: your own, the replaced one, or a paid one to a typed account. Its account counts as entered again" maxLength:"64"`
+	PayeeOf      string `json:"payee_of,omitempty" doc:"In place of payee: the number of an earlier payout for the same order and customer: your own, the replaced one, or a paid one to a typed account, which may be for another order with the same customer_namespace. Its account counts as entered again" maxLength:"64"`
 	Article      string `json:"article,omitempty" doc:"Which of the stored order's articles the payout is for. If omitted, they share it in statistics. The name is never logged" maxLength:"200"`
 	Earlier      string `json:"earlier_payout_no,omitempty" doc:"Number of an earlier payout that this one intentionally repeats" maxLength:"64"`
 	External     string `json:"external,omitempty" doc:"Your own reference number for this request" maxLength:"128"`
@@ -45,6 +45,8 @@ type OrderFacts struct {
 	Articles        *[]string `json:"articles,omitempty" doc:"Names of the articles, without quantities, in place of item. Each is cut to 200 characters" maxItems:"100"`
 	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. A payout request stores none" maxItems:"200"`
 	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" doc:"Numbers of the order's parcels. Each finds the order. If omitted, the stored ones stay. A payout request ignores them" maxItems:"200"`
+
+	CustomerNamespace string `json:"customer_namespace,omitempty" doc:"Name of the system in which customer_account belongs to one person only, such as taobao. Omit it for a nickname. payee_of works across stored orders that have the same customer in the same namespace. A payout request ignores it" maxLength:"32"`
 }
 
 // PayoutReceipt answers a command about a payout. It is made from the command's own

@@ -158,6 +158,7 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 	}
 	item := cmp.Or(article.Join(domain.Each(o.Articles)), article.OnOneLine(o.Item))
 	p.Item, p.Digest = redact.Personal(item, o.OrderNo), o.Digest
+	p.CustomerNamespace = o.CustomerNamespace
 	if p.Facts = *facts; o.Merge == nil {
 		return nil
 	}

@@ -87,6 +87,16 @@ func (r *Row) Texts(field string) (all []string) {
 	return all
 }
 
+// HeadingOf returns the heading of the first of a field's columns that has the text, or "".
+func (r *Row) HeadingOf(field, text string) string {
+	for _, i := range r.Table.match.Index[field] {
+		if said, _ := r.Cells[i].Said(); said == text {
+			return r.Table.Header[i].Text
+		}
+	}
+	return ""
+}
+
 // Reference is a field that names something by its digits and letters.
 func (r *Row) Reference(field string) (string, error) {
 	text, err := r.Table.habits.names[field].Reference(r.Cell(field))

@@ -83,6 +83,8 @@ type Orders struct {
 
 	payeeKinds func() []string   // see BatchTerms.PayeeKinds
 	payees     map[string]string // valid accounts, by their text in the file
+
+	namespaces map[string]*namespace // by heading
 }
 
 // fileOrder is one order, of one row or more.
@@ -102,6 +104,8 @@ type fileOrder struct {
 	dead    bool     // nothing of it was paid for good: what is counted of other rows goes before
 	unread  []string // fields that decide money and cannot be read
 	guessed bool     // its number is from a torn row
+
+	accountHeading string // of the column that account is from
 }
 
 // Readable returns the errors that prevent reading a table of orders at all.

@@ -17,7 +17,7 @@ import (
 var orderHeadings = map[string]string{
 	"order_no":     "订单编号 订单号码 訂單編號 訂單號碼",
 	"total":        "实付金额 实付款 实际支付金额 买家实付 买家实付金额 买家实际支付金额 用户实付金额 實付金額 實付款 實際支付金額 買家實付 買家實付金額",
-	"customer":     "买家账号 买家会员名 会员名 会员账号 买家昵称 客户昵称 買家帳號 買家會員名 會員帳號 買家暱稱",
+	"customer":     "买家账号 买家会员名 会员名 会员账号 买家昵称 客户昵称 買家帳號 買家會員名 會員帳號 買家暱稱 " + customerIDHeadings,
 	"state":        "交易状态 交易狀態 order_status",
 	"refunded":     "已退款金额 已退金额 退款总额 已退款金額 已退金額 退款總額 refunded_total refunded_amount refund_amount",
 	"refund_state": "售后状态 售後狀態 refund_status",

@@ -128,7 +128,7 @@ func (r *Orders) continueOrder(o *fileOrder, row Row) {
 	o.numbers.add(row.otherNumbers())
 	o.shipped = o.shipped || row.hasShippingTime()
 	if o.account == "" {
-		o.account = row.customer()
+		o.readCustomer(row)
 	}
 }
 
@@ -142,7 +142,8 @@ func (r *Orders) readFacts(o *fileOrder, row Row, currency domain.Currency) {
 	if !row.namesCurrency() {
 		o.keep = append(o.keep, "currency")
 	}
-	o.account, o.payee, o.Version = row.customer(), r.payee(row), row.OneLine("version")
+	o.readCustomer(row)
+	o.payee, o.Version = r.payee(row), row.OneLine("version")
 	r.addArticles(o, row)
 	o.numbers = row.otherNumbers()
 	o.shipped = row.hasShippingTime()
@@ -168,7 +169,10 @@ func (r *Orders) joinRows(o *fileOrder, part fileOrder) {
 // join adds another row of the same order. It is false where nobody can tell whether the rows
 // are parts of it, or say the same.
 func (o *fileOrder) join(part fileOrder, together string) bool {
-	o.account, o.payee = cmp.Or(o.account, part.account), cmp.Or(o.payee, part.payee)
+	if o.account == "" {
+		o.account, o.accountHeading = part.account, part.accountHeading
+	}
+	o.payee = cmp.Or(o.payee, part.payee)
 	if o.State == "" && (together == columns.Same || !part.dead) { // one cancelled item does not cancel the order
 		o.State = part.State
 	}

@@ -234,6 +234,7 @@ func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 		State: o.State, Customer: o.account, Payee: o.payee, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
 		PlacedAt: optionalTime(o.PlacedAt), CompletedAt: optionalTime(o.CompletedAt), Version: o.Version, ChangedAt: optionalTime(o.ChangedAt),
 	}}
+	put.CustomerNamespace = r.customerNamespace(&o)
 	o.putArticles(&put.OrderFacts)
 	put.OtherNumbers = r.statedNumbers("other_numbers", o.numbers.other, o.numbers.unreadOther, merge)
 	put.TrackingNumbers = r.statedNumbers("tracking_numbers", o.numbers.tracking, o.numbers.unreadTracking, merge)
