@@ -20,6 +20,7 @@ import (
 	privacyapi "github.com/amends-ledger/amends/api/internal/privacy"
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/storage/logindex"
@@ -64,6 +65,9 @@ func (s *Server) assemble() {
 		Limits: o.Limits, Gate: o.Gate, Behind: o.Behind, Jumped: o.Jumped, Metrics: o.Metrics, Version: o.Version, Brief: o.Brief, Timeout: o.Timeout,
 		VerifySession: func(ctx context.Context, p identity.Principal) (identity.Principal, error) {
 			return s.logins.VerifySession(ctx, p)
+		},
+		FactorAccount: func(ctx context.Context, p identity.Principal) (totp.Account, error) {
+			return s.logins.FactorAccount(ctx, p)
 		},
 		SoleOwner: func(ctx context.Context) (string, int, error) {
 			return s.logins.SoleOwner(ctx, views.CountMerchants)

@@ -122,6 +122,9 @@ func (s *Handlers) factorOf(ctx context.Context, c *route.Call) (totp.Account, e
 	if s.Factors == nil {
 		return totp.Account{}, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "second factors are not configured on this server", "")
 	}
+	if c.Principal.Role == domain.RoleOwner {
+		return s.FactorAccount(ctx, c.Principal)
+	}
 	who := totp.Account{Merchant: c.Merchant}
 	if c.Actor.Role == domain.RoleOwner {
 		who.Owner = c.Actor.ID

@@ -228,7 +228,11 @@ func NoMerchant() *Problem { return problemOf(workflow.ErrNoMerchant) }
 // the stream anyway, and their refusals are recorded.
 func (s *Router) Standing(ctx context.Context, entry access.Entry, c *Call) error {
 	if entry.SecondFactorDue(c.Principal, s.Clock.Now()) && s.SecondFactors != nil {
-		has, err := s.SecondFactors.Enrolled(ctx, c.Merchant, c.Principal.Subject)
+		who, err := s.FactorAccount(ctx, c.Principal)
+		if err != nil {
+			return err
+		}
+		has, err := s.SecondFactors.Enrolled(ctx, who.Merchant, who.Owner)
 		if err != nil {
 			return err
 		}

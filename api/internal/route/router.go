@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/limit"
+	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/storage/readfloor"
@@ -33,6 +34,8 @@ type Options struct {
 	SecondFactors interface {
 		Enrolled(ctx context.Context, merchant, account string) (bool, error)
 	}
+	// FactorAccount returns the account whose second factor protects an owner's token.
+	FactorAccount func(context.Context, identity.Principal) (totp.Account, error)
 	// VerifySession refuses the token of a session that has ended, and adds the person behind it.
 	VerifySession func(context.Context, identity.Principal) (identity.Principal, error)
 	// VerifyPanel refuses the credential of a pay panel that is not valid.

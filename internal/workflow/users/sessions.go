@@ -221,6 +221,19 @@ func (d *Directory) session(p identity.Principal, maxAge time.Duration) (Session
 	return s, roles, err
 }
 
+// Held returns all roles of the person behind a session's token, including those that the session has lost.
+func (d *Directory) Held(p identity.Principal) ([]Grant, error) {
+	s, _, err := d.Session(p)
+	if err != nil || s.User == "" {
+		return s.Roles, err
+	}
+	c, err := d.read(0)
+	if err != nil {
+		return nil, err
+	}
+	return c.grantsOf(s.User), nil
+}
+
 // Switch returns a token of the principal's session for another role. An empty account matches any.
 func (d *Directory) Switch(p identity.Principal, to Grant) (Token, error) {
 	s, roles, err := d.Session(p)
