@@ -38,6 +38,8 @@ type Clearance struct {
 	AboveOrder    bool       `json:",omitempty"` // an approver let it exceed order_percent_max
 	Granted       *[]Failure `json:",omitempty"` // what approvers let it exceed
 
+	ReviewSuspended bool `json:",omitempty"` // it ended without payment while it awaited review
+
 	// The phone whose code, or cover, came before the approval, and when.
 	VerifiedPhone string    `json:",omitempty"`
 	VerifiedAt    time.Time `json:",omitzero"`

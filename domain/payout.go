@@ -53,6 +53,7 @@ func (m *Merchant) release(p *Payout, state PayoutState, at time.Time) {
 			m.findCustomer(key).remove(p)
 		}
 	}
+	m.suspendReview(p)
 	m.close(p, state, at)
 }
 
@@ -61,6 +62,7 @@ func (m *Merchant) release(p *Payout, state PayoutState, at time.Time) {
 func (m *Merchant) reopen(p *Payout) {
 	minor := p.Money.Minor
 	m.OpenPayouts++
+	m.resumeReview(p)
 	m.Counts.add(p.State, -1)
 	m.Wallet.reserve(minor)
 	m.MerchantDay.takeAgain(p.Day, minor)

@@ -75,11 +75,38 @@ func (m *Merchant) awaitReview(p *Payout) {
 	}
 }
 
+// suspendReview is for a payout that ends without payment, which leaves nothing to review.
+func (m *Merchant) suspendReview(p *Payout) {
+	a := m.spender(p.By)
+	if !slices.Contains(a.Unreviewed, p.No) {
+		return
+	}
+	a.dropReview(p.No)
+	c := p.clearance()
+	c.ReviewSuspended = true
+	p.setClearance(c)
+}
+
+// resumeReview is for such a payout that is paid after all.
+func (m *Merchant) resumeReview(p *Payout) {
+	c := p.clearance()
+	if !c.ReviewSuspended {
+		return
+	}
+	c.ReviewSuspended = false
+	p.setClearance(c)
+	m.awaitReview(p)
+}
+
 func (e PayoutReviewed) spec() eventSpec { return eventSpec{"PayoutReviewed", 1, e.Payout} }
 
 func (e PayoutReviewed) apply(m *Merchant, _ Meta) {
 	if a := m.Agents[e.Agent]; a != nil {
-		rest := slices.DeleteFunc(slices.Clone(a.Unreviewed), func(no string) bool { return no == e.Payout })
-		a.Unreviewed = Each(Several(rest)) // nil when empty, as a snapshot restores it
+		a.dropReview(e.Payout)
 	}
+}
+
+func (a *Account) dropReview(payout string) {
+	rest := slices.DeleteFunc(slices.Clone(a.Unreviewed), func(no string) bool { return no == payout })
+	a.Unreviewed = Each(Several(rest)) // nil when empty, as a snapshot restores it
 }
