@@ -281,7 +281,7 @@ func TestAbout(t *testing.T) {
 		}
 		s.happens("m1", "BreakOpened", `{"payout_no":"P3","break":"b","kind":"amount","statement":"s","rail":"wechat","reference":"P3","ours":{"amount":"12.30","currency":"CNY"},"theirs":{"amount":"12.00","currency":"CNY"}}`)
 		told := s.take(2 * time.Minute)
-		if len(told) != 2 || told[0].Title != "有一笔打款待审批" || !slices.Equal(told[0].Lines, []string{"青禾 · P1 · CNY 12.30 · 子账号 amy · 赠品"}) ||
+		if len(told) != 2 || told[0].Title != "有一笔打款待审批" || !slices.Equal(told[0].Lines, []string{"青禾 · P1 · CNY 12.30 · 客服 amy · 赠品"}) ||
 			told[1].Title != "对账发现差异" || !strings.HasSuffix(told[1].Lines[0], texts.In("zh-Hans").Say("notice.differ", "ours", "CNY 12.30", "theirs", "CNY 12.00")) {
 			t.Errorf("%+v", told)
 		}
