@@ -14,7 +14,7 @@ const casesPath = "/cases"
 
 // casesPage is the queue of dispute cases. Open ones are ordered by deadline, so overdue ones come first.
 var casesPage = page{
-	name: "cases", path: casesPath, under: "home", everywhere: true, needs: []string{"list-disputes"},
+	name: "cases", path: casesPath, everywhere: true, needs: []string{"list-disputes"},
 	does: map[string]string{"disputes ls": casesPath},
 	get:  showCases,
 }

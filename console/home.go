@@ -34,6 +34,9 @@ type homeView struct {
 	Stopped    string // why the merchant cannot pay
 	Service    bool   // the person may open the Service page
 
+	Shops  []shopBalance // the owner's further ones
+	Unread []string      // see unreadShopNotices
+
 	Attention []attentionRow
 	Lists     []choice // of everything that waits
 }
@@ -47,6 +50,12 @@ type dayFigures struct {
 	Refused  headline
 	Period   headline // net paid in the trend's days
 	Trend    *chart
+}
+
+// shopBalance says whether a shop can pay.
+type shopBalance struct {
+	ID, Name, Stopped string
+	Available         types.Money
 }
 
 // attentionRow is the tasks of one kind.
@@ -104,15 +113,20 @@ func showHome(v *visit) (any, error) {
 
 // addStopped replaces the Pay button with a notice while the service is suspended or closed.
 func (h *homeView) addStopped(v *visit) {
+	h.Stopped = v.whyStopped()
+	if h.Stopped != "" {
+		h.Pay, h.Service = false, v.open(&servicePage)
+	}
+}
+
+func (v *visit) whyStopped() string {
 	switch service := v.about.Service; {
 	case service.SuspendedByPlatform:
-		h.Stopped = v.say("home.suspended.platform")
+		return v.say("home.suspended.platform")
 	case service.State == "suspended", service.State == "closed":
-		h.Stopped = v.say("home." + service.State)
-	default:
-		return
+		return v.say("home." + service.State)
 	}
-	h.Pay, h.Service = false, v.open(&servicePage)
+	return ""
 }
 
 // leadingProfile gives the trend of all merchants its dates and first currency.
@@ -244,8 +258,7 @@ func (h *homeView) addTasks(v *visit) error {
 		h.Attention = append(h.Attention, attentionRow{What: v.say("todo.unpaid"), Href: all + "#unpaid", Tone: "bad", Count: tasks.Unpaid})
 	}
 	for _, t := range tasks.Tasks {
-		needless := t.Kind == "review" && !needsReview(&t)
-		if t.Unpaid || needless {
+		if t.Unpaid {
 			continue
 		}
 		task := v.taskRow(t)
@@ -301,12 +314,13 @@ func (h *homeView) addTasksOfAll(v *visit) error {
 	return h.addUnassignedBreaks(v)
 }
 
-// addOtherShops adds the tasks of the further shops that the person can act in.
+// addOtherShops adds the balances and tasks of the further shops that the person can act in.
 func (h *homeView) addOtherShops(v *visit) error {
 	for _, shop := range v.otherShops() {
 		if shop.role != "" {
 			continue
 		}
+		h.Shops = append(h.Shops, shopBalance{shop.merchant.ID(), shop.shopName(), shop.whyStopped(), shop.about.Available})
 		var own homeView
 		if err := own.addTasks(shop.visit); err != nil {
 			return err
@@ -317,6 +331,7 @@ func (h *homeView) addOtherShops(v *visit) error {
 			h.Attention = append(h.Attention, row)
 		}
 	}
+	h.Unread = v.unreadShopNotices()
 	return nil
 }
 

@@ -24,7 +24,11 @@ type section struct {
 	pages []string
 }
 
-var moneySection = section{"wallet", []string{"wallet", "finance"}}
+// menuSections are listed in the menu by their first page.
+var menuSections = []section{
+	{"records", []string{"records", "cases"}},
+	{"wallet", []string{"wallet", "finance"}},
+}
 
 // settingsSections are the entries of the Settings page, with the texts settings.NAME and settings.NAME.about.
 var settingsSections = []section{
@@ -132,11 +136,13 @@ func (v *visit) menuPages() []*page {
 // parent is the page that p belongs to; nil for none.
 func (c *Console) parent(p *page) (found *page) {
 	name := p.under
-	switch {
-	case p.isSetting():
+	if p.isSetting() {
 		name = "settings"
-	case moneySection.has(p) && p.name != moneySection.name:
-		name = moneySection.name
+	}
+	for _, s := range menuSections {
+		if s.has(p) && p.name != s.name {
+			name = s.name
+		}
 	}
 	for i := range c.pages {
 		other := &c.pages[i]
@@ -198,7 +204,7 @@ func phoneTabsOf(menu []*page) []string {
 // sectionTabs link the pages of a section to each other.
 func (v *visit) sectionTabs() (tabs []choice) {
 	here := v.sectionPage()
-	for _, s := range append([]section{moneySection}, settingsSections...) {
+	for _, s := range slices.Concat(menuSections, settingsSections) {
 		if !s.has(here) {
 			continue
 		}

@@ -34,6 +34,7 @@ var todoPage = page{
 type todoView struct {
 	Shops     []*shopTasks
 	Elsewhere []tasksElsewhere
+	Unread    []string // see unreadShopNotices
 }
 
 // shopTasks are one shop's part of To do.
@@ -128,7 +129,7 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 			view.Reviews.add(v, row)
 		case t.Unpaid:
 			view.Unpaid = append(view.Unpaid, row)
-		case t.Kind == "approved", t.Kind == "rejected", t.Kind == "cancelled":
+		case isAnswer(&t):
 			view.Decided = append(view.Decided, row)
 		case t.Yours:
 			view.Yours = append(view.Yours, row)
@@ -139,6 +140,7 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 	if err := v.completeApprovals(view.Yours); err != nil {
 		return nil, err
 	}
+	v.noteAnswersShown(tasks.Tasks)
 	return view, nil
 }
 

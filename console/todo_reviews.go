@@ -5,16 +5,12 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 )
 
 // reviews sorts the payouts that skipped approval by how much attention they need.
 type reviews struct {
 	Unusual []taskRow
 	Days    []reviewDay
-	// Failed paid nothing, so they need no look. They are marked along with any other, because they
-	// count toward an agent's limit of unreviewed payouts.
-	Failed []string
 }
 
 // reviewDay is one day's reviews with nothing unusual.
@@ -23,8 +19,6 @@ type reviewDay struct {
 	Rows  []taskRow
 	Total types.Money
 }
-
-func needsReview(t *types.Task) bool { return !domain.PayoutState(t.Status).GaveBack() }
 
 // troubleWith names a task that casts doubt on where a payout's money went, or returns "".
 func (v *visit) troubleWith(payoutNo string, tasks []types.Task) string {
@@ -38,16 +32,13 @@ func (v *visit) troubleWith(payoutNo string, tasks []types.Task) string {
 }
 
 func (r *reviews) add(v *visit, row taskRow) {
-	switch {
-	case !needsReview(&row.Task):
-		r.Failed = append(r.Failed, row.PayoutNo)
-	case row.Marked():
+	if row.Marked() {
 		r.Unusual = append(r.Unusual, row)
-	default:
-		day := r.dayOf(row.Task.Since.In(v.zone).Format(time.DateOnly))
-		day.Rows = append(day.Rows, row)
-		day.Total = v.sum([]types.Money{day.Total, *row.Money})
+		return
 	}
+	day := r.dayOf(row.Task.Since.In(v.zone).Format(time.DateOnly))
+	day.Rows = append(day.Rows, row)
+	day.Total = v.sum([]types.Money{day.Total, *row.Money})
 }
 
 func (r *reviews) dayOf(date string) *reviewDay {

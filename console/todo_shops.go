@@ -16,7 +16,7 @@ type otherShop struct {
 }
 
 // otherShops is read once for a page: the menu counts their tasks as well. A shop that cannot be read
-// is left out.
+// is left out, and noted in v.unreadShops.
 func (v *visit) otherShops() []otherShop {
 	if v.others != nil || v.panel != nil {
 		return v.others
@@ -31,6 +31,7 @@ func (v *visit) otherShops() []otherShop {
 		shop, err := v.visitShop(role)
 		if err != nil {
 			v.c.o.Log.InfoContext(v.Context(), "console: cannot read the tasks of another shop", "merchant", role.Merchant, "error", err)
+			v.unreadShops = append(v.unreadShops, role.Merchant)
 			continue
 		}
 		v.others = append(v.others, shop)
@@ -72,8 +73,19 @@ func (v *visit) visitShop(role types.Membership) (shop otherShop, err error) {
 	return shop, err
 }
 
-// decisions counts the tasks that wait for the person. Nothing waits for a review.
-func decisions(tasks *types.Tasks) int { return tasks.Yours - tasks.Reviews }
+// unreadShopNotices name the shops whose tasks are missing, so that nobody takes them to have none.
+func (v *visit) unreadShopNotices() (all []string) {
+	for _, id := range v.unreadShops {
+		all = append(all, v.say("todo.unread", "shop", v.merchantName(id)))
+	}
+	return all
+}
+
+// decisions counts the tasks that wait for the person, and new answers. Nothing waits for a review.
+func (v *visit) decisions(tasks *types.Tasks) int {
+	answers, _ := v.newAnswers(tasks.Tasks)
+	return tasks.Yours - tasks.Reviews + answers
+}
 
 // countDecisions is the number on the menu's To do.
 func (v *visit) countDecisions() int {
@@ -81,9 +93,9 @@ func (v *visit) countDecisions() int {
 	if err != nil { // a page without a number is better than none
 		v.c.o.Log.InfoContext(v.Context(), "console: cannot count the tasks", "error", err)
 	}
-	n := decisions(&tasks)
+	n := v.decisions(&tasks)
 	for _, shop := range v.otherShops() {
-		n += decisions(shop.tasks)
+		n += shop.decisions(shop.tasks)
 	}
 	return n
 }
@@ -99,7 +111,7 @@ func (t *todoView) addOtherShops(v *visit) error {
 	for _, shop := range v.otherShops() {
 		if shop.role != "" {
 			t.Elsewhere = append(t.Elsewhere, tasksElsewhere{
-				Shop: shop.shopName(), Count: decisions(shop.tasks),
+				Shop: shop.shopName(), Count: shop.decisions(shop.tasks),
 				Href: withMerchant(todoAddress, shop.merchant.ID()), Role: shop.role, Action: v.say("elsewhere.open", "shop", shop.shopName()),
 			})
 			continue
@@ -111,6 +123,7 @@ func (t *todoView) addOtherShops(v *visit) error {
 		tasks.Suffix = "-" + hashOf(shop.merchant.ID())
 		t.Shops = append(t.Shops, tasks)
 	}
+	t.Unread = v.unreadShopNotices()
 	t.Elsewhere = slices.DeleteFunc(t.Elsewhere, func(e tasksElsewhere) bool { return e.Count == 0 })
 	// An action leads to its shop's To do, where nothing should have moved.
 	slices.SortStableFunc(t.Shops, func(a, b *shopTasks) int { return strings.Compare(a.Form.Merchant, b.Form.Merchant) })

@@ -116,19 +116,6 @@ func TestUsualReviewsAreOneLineADay(t *testing.T) {
 	}
 }
 
-func TestFailedPayoutIsReviewedAlongWithOthers(t *testing.T) {
-	t.Parallel()
-	v := &visit{zone: time.UTC}
-	v.about.Profile.Currency = "CNY"
-	var all reviews
-	for no, status := range map[string]string{"P1": "FAILED", "P2": "PAID"} {
-		all.add(v, taskRow{Task: types.Task{PayoutNo: no, Status: status, Money: new(apitest.CNY("8.00")), Since: &time.Time{}}})
-	}
-	if !slices.Equal(all.Failed, []string{"P1"}) || all.Days[0].Total != apitest.CNY("8.00") {
-		t.Errorf("got %+v", all)
-	}
-}
-
 func TestAgentLearnsOfAnApproval(t *testing.T) {
 	t.Parallel()
 	s := newFormSite(t, openShop)
@@ -141,7 +128,10 @@ func TestAgentLearnsOfAnApproval(t *testing.T) {
 	s.must(nil, err)
 	amy.act(payoutAddress(no), "confirm", "code", code)
 	s.awaitStatus(no, 0, "PAID")
-	s.upToDate(apitest.Agent).get(todoAddress).has(t, english("todo.approved.paid"), english("todo.next.tell"), payoutAddress(no))
+	amy = s.upToDate(apitest.Agent)
+	amy.get(Root+"/pay").has(t, `<b class="count">1</b>`)
+	amy.get(todoAddress).has(t, english("todo.approved.paid"), english("todo.next.tell"), payoutAddress(no))
+	amy.get(Root+"/pay").lacks(t, `class="count"`)
 	owner.get(todoAddress).lacks(t, english("todo.approved.paid"))
 }
 
@@ -164,4 +154,15 @@ func TestDisputedPayoutIsNotUsual(t *testing.T) {
 	payouts := s.addReviews()
 	s.wang.act(payoutAddress(payouts[2]), "dispute", "kind", "wrong_payee", "why", "not her account")
 	s.wang.get(todoAddress).has(t, "¥8.00 in all")
+}
+
+func TestApprovalShowsTheOrderAsItIsNow(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.addOrderWithoutAccount("r1", "lily")
+	s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("90.00"), Reason: "quality", Payee: "bank:6200000000000047, 钱进"}, "AWAITING_APPROVAL")
+	s.wang.get(todoAddress).has(t, english("pay.paid")+" ¥300.00")
+	refunded := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("40.00"))}
+	s.must(nil, s.platform().PutOrder(t.Context(), "r1", refunded))
+	s.wang.get(todoAddress).has(t, english("pay.refunded")+" ¥40.00")
 }

@@ -49,6 +49,9 @@ type visit struct {
 	others []otherShop  // see otherShops
 	form   *form        // that the answer has: see newForm
 
+	unreadShops  []string // the merchants that otherShops left out
+	showsAnswers bool     // see noteAnswersShown
+
 	viewsDown bool           // a read has failed, so the frame does not wait for another
 	deciding  *domain.Policy // see nextPolicy
 

@@ -49,6 +49,9 @@ type Task struct {
 	Over        *[]Failure `json:"over,omitempty" doc:"For an approval, the limits and risks that approving accepts" maxItems:"100"`
 	Attachments int        `json:"attachments,omitempty" doc:"For an approval, the number of files attached to the payout"`
 
+	OrderTotal    *Money `json:"order_total,omitempty" doc:"For an approval, what the customer paid for the order"`
+	OrderRefunded *Money `json:"order_refunded,omitempty" doc:"For an approval, how much of that has been refunded, if any"`
+
 	InternalNote string `json:"internal_note,omitempty" doc:"The requester's note, wherever the task has reason"`
 	ApprovalPays bool   `json:"approval_pays,omitempty" doc:"For an approval, whether approving pays without a further code"`
 

@@ -1331,7 +1331,7 @@ components:
           maxLength: 240
           type: string
         payee_of:
-          description: "In place of payee: the number of an earlier payout for the same order and customer: your own, the replaced one, or a paid one to a typed account. Its account counts as entered again"
+          description: "In place of payee: the number of an earlier payout for the same order and customer: your own, the replaced one, or a paid one to a typed account, which may be for another order with the same customer_namespace. Its account counts as entered again"
           maxLength: 64
           type: string
         rail_note:
@@ -6405,6 +6405,10 @@ components:
           description: Customer account of the order
           maxLength: 256
           type: string
+        customer_namespace:
+          description: Name of the system in which customer_account belongs to one person only, such as taobao. Omit it for a nickname. payee_of works across stored orders that have the same customer in the same namespace. A payout request ignores it
+          maxLength: 32
+          type: string
         item:
           description: What was bought; a semicolon and a space separate articles. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
           maxLength: 200
@@ -6516,6 +6520,10 @@ components:
         customer_account:
           description: Customer account of the order
           maxLength: 256
+          type: string
+        customer_namespace:
+          description: Name of the system in which customer_account belongs to one person only, such as taobao. Omit it for a nickname. payee_of works across stored orders that have the same customer in the same namespace. A payout request ignores it
+          maxLength: 32
           type: string
         digest:
           description: Identifies these details, so that compare-orders can tell whether they need to be sent again
@@ -8017,7 +8025,7 @@ components:
           maxLength: 240
           type: string
         payee_of:
-          description: "In place of payee: the number of an earlier payout for the same order and customer: your own, the replaced one, or a paid one to a typed account. Its account counts as entered again"
+          description: "In place of payee: the number of an earlier payout for the same order and customer: your own, the replaced one, or a paid one to a typed account, which may be for another order with the same customer_namespace. Its account counts as entered again"
           maxLength: 64
           type: string
         rail_note:
@@ -9654,6 +9662,12 @@ components:
           type: string
         order_no:
           type: string
+        order_refunded:
+          $ref: "#/components/schemas/Money"
+          description: For an approval, how much of that has been refunded, if any
+        order_total:
+          $ref: "#/components/schemas/Money"
+          description: For an approval, what the customer paid for the order
         other_payout_no:
           description: For a PAID_TWICE break, the other payout
           type: string
@@ -13852,6 +13866,12 @@ components:
           type: string
         order_no:
           type: string
+        order_refunded:
+          $ref: "#/components/schemas/Money"
+          description: For an approval, how much of that has been refunded, if any
+        order_total:
+          $ref: "#/components/schemas/Money"
+          description: For an approval, what the customer paid for the order
         other_payout_no:
           description: For a PAID_TWICE break, the other payout
           type: string

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
@@ -129,8 +130,29 @@ func (s *Handlers) addEvidence(ctx context.Context, t *types.Task, r *records.Re
 		return err
 	}
 	t.Attachments = len(files.Distinct())
-	t.RefundOpen = s.refundOpenNow(ctx, r.Merchant, t.OrderNo)
-	return nil
+	return s.addOrder(ctx, t, r)
+}
+
+// addOrder adds an order's figures as they are now: a refund may have come since the request.
+func (s *Handlers) addOrder(ctx context.Context, t *types.Task, r *records.Record) error {
+	var total, refunded int64
+	err := s.Ledger.View(ctx, r.Merchant, func(m *domain.Merchant) {
+		if o := m.Orders[r.OrderNo]; o != nil { // an open payout keeps it in memory
+			total, refunded = o.Total, max(o.Refunded, o.Stated)
+		}
+	})
+	stored := s.storedOrder(ctx, r.Merchant, r.OrderNo)
+	if stored != nil && string(stored.Total.Currency) == r.Currency {
+		total, refunded = stored.Total.Minor, max(refunded, stored.Refunded.Minor)
+	}
+	t.RefundOpen = s.hasOpenRefund(ctx, r.Merchant, stored)
+	if total > 0 {
+		t.OrderTotal = new(route.Money(total, r.Currency))
+	}
+	if refunded > 0 {
+		t.OrderRefunded = new(route.Money(refunded, r.Currency))
+	}
+	return err
 }
 
 // countRecurrences counts the customers of each account and holder that orders do not name.
