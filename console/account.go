@@ -9,7 +9,7 @@ import (
 
 // accountPage shows who is logged in, and manages their password, authenticator app and sessions.
 var accountPage = page{
-	name: "account", path: "/account", needs: []string{"get-caller"},
+	name: "account", path: "/account", anyOwnShop: true, needs: []string{"get-caller"},
 	does:    map[string]string{"totp enroll": "/account"},
 	actions: []string{"password", "enrol", "confirm", "end"},
 	get:     showAccount,

@@ -17,7 +17,7 @@ import (
 // limitsPage shows a shop's people the policy that applies to them. An administrator gets the
 // policy's own page, which has the forms.
 var limitsPage = page{
-	name: "limits", path: "/limits", needs: []string{"get-merchant-policy"},
+	name: "limits", path: "/limits", anyOwnShop: true, needs: []string{"get-merchant-policy"},
 	get: func(v *visit) (any, error) {
 		_, err := v.policy()
 		switch {
@@ -42,6 +42,8 @@ type limitsForm struct {
 	Form   *form
 	Fields []limitField
 	Firm   bool // no approval exceeds amount_max
+
+	Original string // see originalField
 }
 
 type limitField struct{ Name, Label, Help, Value, Prefix, Mode, Placeholder string }
@@ -133,8 +135,11 @@ func currencyOf(p *domain.Policy) domain.Currency {
 }
 
 func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
-	f, currency := &limitsForm{Form: v.newForm(), Firm: !approvable(p, "amount_max")}, string(currencyOf(p))
-	sign := signOf(&types.Money{Currency: currency})
+	return &limitsForm{Form: v.newForm(), Fields: v.limitFields(p), Firm: !approvable(p, "amount_max"), Original: v.policyFields(p).Encode()}
+}
+
+func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
+	sign := signOf(&types.Money{Currency: string(currencyOf(p))})
 	for _, l := range mainLimits(p) {
 		field := limitField{Name: l.key, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
 		field.Label, field.Help = v.limitWords(p, l)
@@ -155,10 +160,9 @@ func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
 				field.Value = strconv.Itoa(*l.count)
 			}
 		}
-		f.Fields = append(f.Fields, field)
+		all = append(all, field)
 	}
-	f.Fields = append(f.Fields, v.allowanceField(p, sign))
-	return f
+	return append(all, v.allowanceField(p, sign))
 }
 
 const allowanceKey = "allowance_amount"

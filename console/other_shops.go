@@ -106,6 +106,28 @@ func (v *visit) runsOwnShops() bool {
 	return ownsTheOnlyShop || v.ownsEveryShop()
 }
 
+// ownShopsUnder names the shops that a policy's limits hold for, if the person owns several and all.
+func (v *visit) ownShopsUnder(policy string) (names string, err error) {
+	if !v.ownsEveryShop() {
+		return "", nil
+	}
+	for _, shop := range v.shops {
+		about, err := cmp.Or(v.administrator, v.api).Merchant(shop.Merchant).Get(v.Context())
+		if err != nil {
+			return "", err
+		}
+		name := cmp.Or(about.Profile.Name, about.ID)
+		switch {
+		case about.Profile.Policy != policy:
+		case names == "":
+			names = name
+		default:
+			names = v.say("list", "one", names, "other", name)
+		}
+	}
+	return names, nil
+}
+
 // hasMarketplace reports whether the person works on merchants that are not their own.
 func (v *visit) hasMarketplace() bool { return !v.oneShop() && !v.ownsEveryShop() }
 

@@ -1,15 +1,20 @@
 package console
 
 import (
+	"encoding/base32"
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -184,4 +189,60 @@ func TestOwnerSavesLimitsWithoutAPlatform(t *testing.T) {
 	}
 	s.addShop("m2")
 	s.wang.get(standardPolicy).lacks(t, `id="advanced"`)
+}
+
+func TestAuthenticatorProtectsEveryShopOfALogin(t *testing.T) {
+	t.Parallel()
+	s, ctx := newClearingSite(t), t.Context()
+	no := s.addWaitingShop()
+	enrolment, err := s.owner().EnrolSecondFactor(ctx, types.SecondFactorEnrol{})
+	s.must(nil, err)
+	secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(enrolment.Secret)
+	s.must(nil, err)
+	s.must(s.owner().ConfirmSecondFactor(ctx, totp.Code(secret, clocktest.Now())))
+	for _, shop := range []string{"", "m2"} {
+		s.wang.get(Root+"/account?merchant="+shop).has(t, english("account.factor.replace"))
+	}
+	s.wang.post(Root+"/account", "merchant", "m2", "do", "enrol", ownerPasswordField, testPassword).hasStatus(t, http.StatusConflict)
+
+	asked := readDocument(t, s.wang.pressOn(s.wang.get(todoAddress+"?merchant=m1"), "approve").hasStatus(t, http.StatusForbidden))
+	f := asked.forms[slices.IndexFunc(asked.forms, func(f *htmlForm) bool { return strings.HasPrefix(f.to, Root+"/step-up") })]
+	s.wang.submit(f, with(f.filled(), factorField, totp.Code(secret, clocktest.Now().Add(30*time.Second)))) // each code is valid once
+	poll.Until(t, "the other shop's payout is paid", func() bool {
+		p, err := s.As(apitest.Platform).Merchant("m2").Payout(ctx, no)
+		return err == nil && p.Status == "PAID"
+	})
+}
+
+func TestHomeAndLimitsNameBothShops(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.addWaitingShop()
+	s.wang.pressOn(s.wang.get(Root+"/service?merchant=m2"), "suspend")
+	s.wang.get(Root+"/home?merchant=").has(t, "¥470.00", "Shop m2: "+english("home.suspended"))
+	limits := s.wang.get(Root + "/limits?merchant=")
+	limits.has(t, english("limits.shops"), ", Shop m2")
+	s.wang.pressOn(limits, "limits", "amount_max", "250").has(t, english("limits.shops"), ", Shop m2")
+}
+
+func TestUnreadableShopIsNamed(t *testing.T) {
+	t.Parallel()
+	var down atomic.Bool
+	s := newClearingSite(t)
+	for _, c := range s.consoles {
+		api := c.o.API
+		c.o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if down.Load() && strings.HasSuffix(r.URL.Path, "/m2/tasks") {
+				w.WriteHeader(http.StatusConflict)
+				return
+			}
+			api.ServeHTTP(w, r)
+		})
+	}
+	s.addOwnShop("m2")
+	notice := english("todo.unread", "shop", "Shop m2")
+	s.wang.get(todoAddress+"?merchant=m1").lacks(t, notice)
+	down.Store(true)
+	s.wang.get(todoAddress+"?merchant=m1").has(t, notice)
+	s.wang.get(Root+"/home?merchant=").has(t, notice)
 }

@@ -19,6 +19,8 @@ type page struct {
 	everywhere bool
 	// byCurrency makes it cover all merchants of a currency, if the address names one and no merchant.
 	byCurrency bool
+	// anyOwnShop makes it open at one of an owner's shops without asking which: they share what it shows.
+	anyOwnShop bool
 	// under is the page of the menu that this one belongs to, where its path does not say it.
 	under string
 	// does are the commands that people can give here in place of a command line, with

@@ -53,7 +53,8 @@ type policiesView struct {
 }
 
 type policyView struct {
-	OwnShops     bool // the administrator sets limits for themselves, so the rest is folded
+	OwnShops     bool   // the administrator sets limits for themselves, so the rest is folded
+	Shops        string // see ownShopsUnder
 	Name         string
 	Uncontrolled string // see uncontrolled
 	Versions     []versionRow
@@ -67,7 +68,8 @@ type policyView struct {
 }
 
 func (p *policyView) title(v *visit) string {
-	if v.administrator != nil && p.Name == v.about.Profile.Policy {
+	ofThisShop := v.administrator != nil && p.Name == v.about.Profile.Policy
+	if ofThisShop || p.Shops != "" {
 		return v.say("limits.title")
 	}
 	return v.say("policy.title.of", "name", p.Name)
@@ -136,6 +138,10 @@ func showPolicy(v *visit, d *draft) (any, error) {
 	}
 	view := &policyView{Name: all.Policies[0].Name, OwnShops: v.runsOwnShops(), Draft: d}
 	if view.Uncontrolled, err = uncontrolled(&all.Policies[0]); err != nil {
+		return nil, err
+	}
+	view.Shops, err = v.ownShopsUnder(view.Name)
+	if err != nil {
 		return nil, err
 	}
 	is, was := chosenVersions(v, all.Policies)
@@ -261,7 +267,11 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
 	c := confirmation{Action: "publish", Facts: []keyValue{v.fact("policy", d.Name)}, Changes: d.Changes}
 	if v.runsOwnShops() && v.action() != "publish" {
-		c = confirmation{Action: "save_limits", Changes: d.Changes, Everywhere: true}
+		shops, err := v.ownShopsUnder(d.Name)
+		if err != nil {
+			return err
+		}
+		c = confirmation{Action: "save_limits", Facts: []keyValue{{v.say("limits.shops"), shops}}, Changes: d.Changes, Everywhere: true}
 	}
 	if err := v.confirm(c); err != nil {
 		return err

@@ -23,6 +23,7 @@ type policyForms struct {
 	Standing []standingField
 	Sources  []string // the choices of how customers are paid
 	Source   string
+	Original string // see originalField
 }
 
 type reasonField struct {
@@ -49,7 +50,7 @@ func (s standingField) Value() string {
 
 func (v *visit) policyForms(p *domain.Policy) *policyForms {
 	sources := setMember(domain.PayeeSources(), linksByPlatform, !v.oneShop() || sourceOf(p) == linksByPlatform)
-	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p), sources, sourceOf(p)}
+	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p), sources, sourceOf(p), v.policyFields(p).Encode()}
 }
 
 // editPolicy publishes the next version of a policy, after a confirmation of the changes, and returns to the page.
@@ -60,7 +61,7 @@ func (v *visit) editPolicy(name string, edit func(*visit, *domain.Policy) error)
 	}
 	p, err := policyIn(&latest)
 	if err == nil {
-		err = edit(v, &p)
+		err = edit(v.withCurrentFields(&p), &p)
 	}
 	d := &draft{Name: latest.Name}
 	if err == nil {

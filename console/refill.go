@@ -77,6 +77,8 @@ func (s *submission) fill(doc, form *html.Node) {
 	for _, n := range controls {
 		name, kind := attribute(n, "name"), attribute(n, "type")
 		switch {
+		case name == originalField: // it belongs to the values that are put back
+			setAttribute(n, "value", s.values.Get(name))
 		case kind == "hidden", kind == "file", kind == "password", attribute(n, "autocomplete") == "one-time-code", attribute(n, "data-secret") != "":
 			// Hidden fields describe the new page, and secrets are never sent back.
 		case kind == "checkbox", kind == "radio":

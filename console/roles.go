@@ -38,7 +38,9 @@ func (v *visit) joinRoles() error {
 		}
 		id = cmp.Or(id, v.PathValue("id"), v.chosenMerchant())
 		wantsAll := v.URL.Query().Has("merchant") || v.coversCurrency()
-		if id == "" && (!v.open(v.page) || session.caller.Merchant != "" && !wantsAll) {
+		staysAtShop := session.caller.Merchant != "" && !wantsAll
+		needsShop := !v.open(v.page) || v.page.anyOwnShop || staysAtShop
+		if id == "" && needsShop {
 			id = v.ownShop
 		}
 	}
