@@ -49,7 +49,7 @@ var (
 	}
 	// withoutAmount buttons are confirmed, but are not about an amount.
 	withoutAmount = []string{
-		"/todo finding", "/todo break", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
+		"/todo finding", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
 		"/cases/{case} uphold", "/cases/{case} dismiss", "/findings finding", "/privacy erase", "/finance break", "/finance accept", "/finance assign", "/upload/orders allow",
 		"/team remove", "/team stop_agent", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",

@@ -267,7 +267,7 @@ func (h *homeView) addTasks(v *visit) error {
 			row.Href, row.Money, row.Count, row.More = all, nil, row.Count+1, tasks.Total > len(tasks.Tasks)
 			continue
 		}
-		if task.Href == "" || task.Close != "" {
+		if task.Href == "" || task.Close {
 			task.Href = all
 		}
 		h.Attention = append(h.Attention, attentionRow{What: task.What, Href: task.Href, Tone: task.Tone, Money: t.Money, Count: 1})

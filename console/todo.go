@@ -16,7 +16,7 @@ const todoAddress = Root + "/todo"
 var todoPage = page{
 	name: "todo", path: "/todo", needs: []string{"list-tasks"},
 	does:    map[string]string{"breaks ls": "/todo"},
-	actions: []string{"break", "finding", "review", "approve", "reject", "close_unpaid"},
+	actions: []string{"finding", "review", "approve", "reject", "close_unpaid"},
 	get:     showTodo,
 	post: func(v *visit) (any, error) {
 		next, err := v.actOnTask()
@@ -137,11 +137,28 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 			view.Others = append(view.Others, row)
 		}
 	}
+	view.Yours, view.Others = v.foldBreaks(view.Yours), v.foldBreaks(view.Others)
 	if err := v.completeApprovals(view.Yours); err != nil {
 		return nil, err
 	}
 	v.noteAnswersShown(tasks.Tasks)
 	return view, nil
+}
+
+// breaksListed is how many breaks get a row each. One statement can open hundreds.
+const breaksListed = 3
+
+// foldBreaks puts one row in the place of many breaks. A customer who was paid twice keeps theirs.
+func (v *visit) foldBreaks(rows []taskRow) []taskRow {
+	rest := slices.DeleteFunc(slices.Clone(rows), func(r taskRow) bool { return r.Kind == "break" && r.OtherPayout == "" })
+	n := len(rows) - len(rest)
+	if n <= breaksListed {
+		return rows
+	}
+	all := taskRow{What: v.say("todo.break"), Why: v.say("home.items", "n", n), Href: Root + "/finance", Next: v.say("todo.next.break"), Tone: "bad"}
+	all.Detail = all.Why // see Version
+	all.pin(v.pinnedMerchant())
+	return append(rest, all)
 }
 
 // actOnTask runs the action of the pressed button, and returns where to go on.

@@ -2,6 +2,7 @@ package console
 
 import (
 	"cmp"
+	"net/url"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -22,7 +23,7 @@ type taskRow struct {
 	Next     string // the label of a button that opens Href
 	Again    string // address of the Pay form that replaces the payout
 	MayClose bool   // as not to be paid
-	Close    string // what the form that ends it says: break or finding
+	Close    bool   // the row has the form that ends a finding
 
 	Decide   bool // the row has Approve and Reject
 	Over     []ruleBox
@@ -98,15 +99,11 @@ func (r *taskRow) describe(v *visit) {
 			r.What = v.say("todo." + r.Kind + ".send")
 		}
 	case "break":
-		r.Href, r.Why, r.Tone = Root+"/finance", v.label(explain.BreakKind, r.Detail), "bad"
-		if r.Yours {
-			r.Close = r.Kind
-		}
+		r.Href = Root + "/finance?open=" + url.QueryEscape(r.ID) + "#opened"
+		r.Why, r.Tone = v.label(explain.BreakKind, r.Detail), "bad"
 	case "finding":
 		r.Href, r.Why, r.Tone = Root+findingsPath, r.Detail, "bad"
-		if r.Yours {
-			r.Close = r.Kind
-		}
+		r.Close = r.Yours
 	case "failed", "returned", "refused":
 		r.Why, r.Tone = v.failure(r.Detail, r.ProviderError), "bad"
 	case "rejected", "cancelled":

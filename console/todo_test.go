@@ -166,3 +166,14 @@ func TestApprovalShowsTheOrderAsItIsNow(t *testing.T) {
 	s.must(nil, s.platform().PutOrder(t.Context(), "r1", refunded))
 	s.wang.get(todoAddress).has(t, english("pay.refunded")+" ¥40.00")
 }
+
+func TestManyBreaksAreOneRow(t *testing.T) {
+	t.Parallel()
+	v := &visit{lang: explain.English}
+	one, twice := taskRow{Task: types.Task{Kind: "break"}}, taskRow{Task: types.Task{Kind: "break", OtherPayout: "P2"}}
+	for breaks, want := range map[int]int{breaksListed: breaksListed + 1, breaksListed + 1: 2} {
+		if got := v.foldBreaks(append(slices.Repeat([]taskRow{one}, breaks), twice)); len(got) != want {
+			t.Errorf("%d breaks and a double payment have %d rows, want %d", breaks, len(got), want)
+		}
+	}
+}
