@@ -288,7 +288,10 @@ func (v *visit) shopName() string { return cmp.Or(v.about.Profile.Name, v.mercha
 func (v *visit) keepKey(err error) {
 	var unknown *client.OutcomeUnknown
 	var away *client.Unavailable
-	if v.form != nil && v.PostFormValue("key") != "" && (errors.As(err, &unknown) || errors.As(err, &away)) {
+	problem, isProblem := errors.AsType[*types.Problem](err)
+	retryable := isProblem && problem.Retryable // an earlier attempt may have been taken
+	unanswered := retryable || errors.As(err, &unknown) || errors.As(err, &away)
+	if v.form != nil && v.PostFormValue("key") != "" && unanswered {
 		v.form.Key = v.PostFormValue("key")
 	}
 }

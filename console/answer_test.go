@@ -1,0 +1,20 @@
+package console
+
+import (
+	"net/http"
+	"net/url"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+func TestRetryableErrorKeepsTheKey(t *testing.T) {
+	t.Parallel()
+	for retryable, want := range map[bool]string{true: "sent", false: "new"} {
+		v := &visit{Request: &http.Request{PostForm: url.Values{"key": {"sent"}}}, form: &form{Key: "new"}}
+		v.keepKey(&types.Problem{Retryable: retryable})
+		if v.form.Key != want {
+			t.Errorf("retryable %t: the key is %q, want %q", retryable, v.form.Key, want)
+		}
+	}
+}
