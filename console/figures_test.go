@@ -153,6 +153,7 @@ func TestCustomerIsRankedFoundAndMarked(t *testing.T) {
 			t.Errorf("by %s: %+v, %v", sort, top.Groups, err)
 		}
 	}
+	b.get(Root+"/report?by=customer").has(t, ">c****l<")
 	theirs, typed := append([]string{refused}, teapots...), strings.ToLower(strings.ReplaceAll(often, "-", ""))
 	for _, path := range []string{"/search?q=" + often, "/search?q=" + typed, "/records?search=" + typed} {
 		page := b.get(Root + path)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/export"
@@ -100,6 +101,9 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 		if r.By == "merchant" && g.Group != "" {
 			one.Name, _ = profiles.visit(v, g.Group)
 		}
+		if r.By == report.ByCustomer && g.Group != "" && len(t.Rows) < groupsShown { // each name takes a search of the period
+			one.Name = r.customerName(v, g.Group)
+		}
 		one.addRate(g.Article)
 		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !hasText("report.without."+r.By) { // no filter selects these
 			one.Href, one.RefusedHref, one.Bar = "", "", 0
@@ -134,6 +138,16 @@ func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
 		return v.ruleName(g.Group)
 	}
 	return g.Group
+}
+
+// customerName returns a customer's masked account, or else their label, which is all that statistics have.
+func (r *reportView) customerName(v *visit, label string) string {
+	filter := client.PayoutFilter{CustomerLabel: label, Currency: r.Currency, On: client.Days{From: r.Period.From(), To: r.Period.To()}}
+	found, err := v.covered().PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+	if err != nil || len(found.Payouts) == 0 || isErased(found.Payouts[0].Customer) {
+		return label
+	}
+	return found.Payouts[0].Customer
 }
 
 func (v *visit) ruleName(code string) string {

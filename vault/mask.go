@@ -47,6 +47,9 @@ func Mask(kind Kind, value string) string {
 		return ends(r, 0, len(r)/4)
 	}
 	each := min(2, len(r)/4)
+	if kind == Customer && each == 0 && len(r) > 1 && unicode.Is(unicode.Han, r[0]) { // most Chinese names are this short
+		return ends(r, 1, 0)
+	}
 	return ends(r, each, each)
 }
 

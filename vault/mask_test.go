@@ -18,6 +18,8 @@ func TestMask(t *testing.T) {
 		{Phone, "110", "****"},
 		{Customer, "17850", "1****0"},
 		{Customer, "customer-17850", "cu****50"},
+		{Customer, "山间茶", "山****"},
+		{Customer, "山", "****"},
 		{Customer, "ab", "****"},
 		{Customer, "li.wei@example.com", "l****@example.com"},
 		{Customer, "x@example.com", "****@example.com"},
