@@ -87,8 +87,8 @@ func TestOwningAdministratorStaysWithAllMerchants(t *testing.T) {
 	b := s.browser()
 	b.post(Root+"/login", "name", "wang", "password", testPassword)
 	b.post(Root+rolesPath, "key", "k1", "do", "switch", "as", roleValue(types.Membership{Role: "owner", Account: "boss", Merchant: "m1"}))
-	if page := b.get(Root + "/records"); strings.Contains(page.html, `id="scopes"`) {
+	if page := b.get(Root + "/records"); strings.Contains(page.html, `name="currency"`) {
 		t.Error("without a choice, the page is not about their own shop")
 	}
-	b.get(Root+"/records?currency=CNY").has(t, `id="scopes"`)
+	b.get(Root+"/records?currency=CNY").has(t, `name="currency"`)
 }

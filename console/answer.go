@@ -238,7 +238,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if name == "nothing" && isPreparing(err) {
 		s.Title = v.say("preparing.title")
 	}
-	if v.administrator != nil {
+	if v.administrator != nil || v.ownsEveryShop() {
 		s.Role = string(domain.RoleOwner)
 	}
 	s.GoLive = name == "home" && v.can("list-connections") && v.c.o.Demo == nil

@@ -187,6 +187,8 @@ func TestOwnerSavesLimitsWithoutAPlatform(t *testing.T) {
 	if got := s.latestPolicy().AmountMax.Minor; got != 250_00 {
 		t.Errorf("the limit is %d", got)
 	}
+	s.wang.get(Root+"/platform").lacks(t, ">standard</td>")
+	s.wang.get(Root+"/upload/orders").lacks(t, `value="allow"`)
 	s.addShop("m2")
 	s.wang.get(standardPolicy).lacks(t, `id="advanced"`)
 }

@@ -31,6 +31,7 @@ type platformView struct {
 	Search    string
 	Merchants []shopRow
 	Pager     *pager
+	OwnShops  bool         // see runsOwnShops
 	MayOwn    bool         // the person has a login, which can own the new merchant
 	Profile   *profileForm // of a new merchant; nil for who cannot add one
 }
@@ -57,7 +58,7 @@ func showPlatform(v *visit) (any, error) {
 	for _, m := range list.Merchants {
 		view.Merchants = append(view.Merchants, shopRow{m, shopsPath + escape(m.Merchant)})
 	}
-	view.Pager = v.newPager(list.Next)
+	view.Pager, view.OwnShops = v.newPager(list.Next), v.runsOwnShops()
 	if v.can("put-merchant") {
 		view.Profile, err = v.profileForm(types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", SelfAfterSales: true, WalletOpen: true})
 	}
@@ -75,6 +76,7 @@ var knownCodes = map[string][]string{
 type profileForm struct {
 	types.MerchantProfile
 	Modes, Entities, Policies []string
+	Folded                    bool // an owner of all shops needs none of it
 }
 
 // profileForm offers the codes that are built in or that a policy names, and those that the
@@ -85,6 +87,7 @@ func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error)
 		return nil, err
 	}
 	f := &profileForm{MerchantProfile: profile, Modes: distinct([]string{"", profile.Mode}, knownCodes["mode"]), Entities: distinct([]string{"", profile.EntityType}, knownCodes["entity"])}
+	f.Folded = v.runsOwnShops()
 	for _, published := range all.Policies {
 		p, err := policyIn(&published)
 		if err != nil {

@@ -70,6 +70,9 @@ func showOrderUpload(v *visit) (_ any, err error) {
 		return nil, err
 	}
 	view := &orderUploadView{upload: v.newUpload(), May: v.can("put-orders"), Pay: v.open(&payPage), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads")}
+	if v.runsOwnShops() && !view.OwnerMay { // they upload as the administrator
+		view.Decides = false
+	}
 	if !v.hasUpload() {
 		return view, nil
 	}
