@@ -38,7 +38,7 @@ func TestStoryExport(t *testing.T) {
 		b.press(`.toolbar > button`)
 		b.press(`a[href="/console/records/` + first + `"]`)
 		b.sound("story-export-1-story")
-		if steps := ask[int](b, `document.querySelectorAll('.story > li').length`); steps < 3 {
+		if steps := ask[int](b, `document.querySelectorAll('.story > li').length`); steps != 2 { // the request and the payment
 			t.Errorf("the story has %d steps", steps)
 		}
 		b.open("/console/records?status=PAID")

@@ -222,7 +222,7 @@ func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days, t
 		return f
 	}
 	f.Trend = v.dayChart(first, trendDays, currency, paid, func(i int, day time.Time) string {
-		if (trendDays-1-i)%7 != 1 { // weekly, and clear of the right edge
+		if (trendDays-1-i)%7 != 0 { // weekly, ending with today
 			return ""
 		}
 		return day.Format("01-02")

@@ -201,6 +201,11 @@ func phoneTabsOf(menu []*page) []string {
 	return names[:min(len(names), phoneTabs)]
 }
 
+// TabIsHeading reports whether the current tab says what the heading would.
+func (s *screenView) TabIsHeading() bool {
+	return slices.ContainsFunc(s.Section, func(tab choice) bool { return tab.Here && tab.Name == s.Title })
+}
+
 // sectionTabs link the pages of a section to each other.
 func (v *visit) sectionTabs() (tabs []choice) {
 	here := v.sectionPage()

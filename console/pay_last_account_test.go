@@ -29,7 +29,7 @@ func (s *clearingSite) addOrderWithoutAccount(no, customer string) {
 
 func (s *clearingSite) addOrderIn(namespace, no, customer string) {
 	s.t.Helper()
-	facts := types.OrderFacts{CustomerNamespace: namespace, State: "completed", Customer: customer, Total: apitest.CNY("300.00"), Item: "景德镇陶瓷茶杯 青花手绘主人杯"}
+	facts := types.OrderFacts{CustomerNamespace: namespace, State: "completed", Customer: customer, Total: apitest.CNY("300.00"), Item: "景德镇陶瓷茶杯 青花手绘主人杯 高档功夫茶具 单杯个人专用品茗杯 礼盒装送长辈 家用办公室"}
 	s.must(nil, s.platform().PutOrder(s.t.Context(), no, facts))
 }
 

@@ -165,6 +165,9 @@ func (v *visit) rule(f *types.Failure) ruleBox {
 		failed := domain.Failure{Rule: domain.Rule(f.Rule), Name: f.Name, Limit: f.Limit, Used: f.Used, Asked: f.Asked, Unit: f.Unit, ResetsAt: *cmp.Or(f.ResetsAt, &time.Time{})}
 		what = explain.Failure(v.lang, failed, explain.Context{Merchant: v.shopName(), Zone: v.zone}).What // the API names it by its ID
 	}
+	if f.Name == "approval_percent" && isZero(types.Money{Amount: f.Used}) { // the commonest wait; the page has the order and the amount
+		what = v.say("pay.over_share", "limit", f.Unit+" "+f.Limit)
+	}
 	return ruleBox{Title: up(explain.Title(v.lang, domain.Rule(f.Rule))), What: up(what), Why: up(f.Why), Try: v.advice(f)}
 }
 

@@ -78,7 +78,8 @@ func (v *visit) stepsOfOther(p *types.Payout) (steps []storyStep, err error) {
 
 func isRoutine(event domain.Event) bool {
 	switch event.(type) {
-	case domain.SMSChallengeIssued, domain.SMSSent, domain.SMSConfirmed, domain.PayoutAuthorized, domain.PayoutSubmitted, domain.PayoutReplaced:
+	case domain.SMSChallengeIssued, domain.SMSSent, domain.SMSAttempted, domain.SMSConfirmed, domain.SMSCoverOpened,
+		domain.PayoutAuthorized, domain.PayoutSubmitted, domain.PayoutReplaced:
 		return true
 	}
 	return false
