@@ -45,7 +45,7 @@ func TestPages(t *testing.T) {
 			b.lang = string(lang)
 			menu := b.get("/console/settings").html
 			for _, link := range regexp.MustCompile(`<li><a href="([^"]+)"`).FindAllStringSubmatch(menu[strings.Index(menu, `id="settings"`):], -1) {
-				_, tabs, _ := strings.Cut(b.get(link[1]).html, `<nav class="section"`)
+				_, tabs, _ := strings.Cut(b.get(link[1]).html, `<nav class="section`)
 				tabs, _, _ = strings.Cut(tabs, "</nav>")
 				menu += tabs
 			}
