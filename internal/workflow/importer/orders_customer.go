@@ -2,7 +2,10 @@ package importer
 
 import (
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
@@ -10,9 +13,8 @@ import (
 
 // namespace is a system in which an account belongs to one person.
 type namespace struct {
-	name     string
-	headings string
-	form     *regexp.Regexp // of its accounts
+	name string
+	form *regexp.Regexp // of its accounts
 }
 
 var (
@@ -20,37 +22,64 @@ var (
 	emailForm = regexp.MustCompile(`^\S+@\S+$`)
 	// A shop's own table may have names under any heading, so an ID needs a digit or an at sign.
 	idForm = regexp.MustCompile(`^[!-~]*[1-9@][!-~]*$`)
+	// rounded matches what a spreadsheet makes of a long number.
+	rounded = regexp.MustCompile(`^([\d.,]+e\+?\d+|\d{15}0+|\d{6}0{6,})$`)
 	// placeholder matches what shop systems write for all customers whom they do not know.
-	placeholder = regexp.MustCompile(`匿名|[游遊散]客|未知|注销|註銷|保密|[隐隱]藏|^[暂暫]?[无無]$|(用[户戶]|[买買]家|客[户戶]|[顾顧]客|[会會][员員])$|` +
+	placeholder = regexp.MustCompile(`匿名|[游遊散]客|未知|注销|註銷|保密|[隐隱]藏|^[暂暫]?[无無]$|(用[户戶]|[买買]家|客[户戶]|[顾顧]客|[会會][员員]|先生|女士|小姐)$|` +
 		`^(guest|anonymous|unknown|none|null|n/?a|no-?(reply|e?mail))(@|$)|^[-0\pP]+$|^-1$`)
 )
 
-// namespaces leaves out the field's own names, under which people also put nicknames.
-var namespaces = []namespace{
-	{"taobao", "买家会员名 買家會員名", loginForm},
-	{"jd", "下单帐号 下单账号", loginForm},
-	{"alipay", "买家支付宝账号", idForm},
-	{"email", "email customer_email billing_email", emailForm},
-	{"account", "买家账号 会员账号 買家帳號 會員帳號", idForm},
-	{"id", customerIDHeadings + " customer_id buyer_id user_id member_id", idForm},
-}
-
 const customerIDHeadings = "买家ID 会员ID 客户ID 用户ID 買家ID 會員ID 客戶ID 用戶ID"
 
-// namespaceUnder returns nil for a heading whose values people can share.
-func namespaceUnder(heading string) *namespace {
-	for i := range namespaces {
-		for known := range strings.FieldsSeq(namespaces[i].headings) {
-			if columns.Fold(known) == columns.Fold(heading) {
-				return &namespaces[i]
-			}
-		}
+// accountHeadings leaves out the field's own names, under which people also put nicknames.
+const accountHeadings = customerIDHeadings + " customer_id buyer_id user_id member_id 买家支付宝账号 买家账号 会员账号 買家帳號 會員帳號"
+
+// namespaceUnder returns nil for a column whose values people can share.
+func (in *Table) namespaceUnder(heading string) *namespace {
+	heading = columns.Fold(heading)
+	among := func(headings string) bool {
+		return slices.ContainsFunc(strings.Fields(headings), func(h string) bool { return columns.Fold(h) == heading })
+	}
+	switch {
+	case among("买家会员名") && in.isExportOf("taobao"):
+		return &namespace{"taobao", loginForm}
+	case among("下单帐号 下单账号") && in.isExportOf("jd"):
+		return &namespace{"jd", loginForm}
+	case among("email customer_email billing_email"):
+		return &namespace{"email", emailForm}
+	case among(accountHeadings): // two systems may both count from 1
+		return &namespace{heading, idForm}
 	}
 	return nil
 }
 
+// isExportOf goes by the header, whatever mapping is in use.
+func (in *Table) isExportOf(marketplace string) bool {
+	matcher := columns.Matcher{Layouts: LayoutsFor(columns.Orders, nil)}
+	found, ok := matcher.Find(in.Header)
+	return ok && strings.HasPrefix(found.Layout.Name, marketplace+"-")
+}
+
 func (n *namespace) identifies(account string) bool {
-	return n != nil && n.form.MatchString(account) && !person.Masked(account) && !placeholder.MatchString(person.Fold(account))
+	if n == nil || !n.form.MatchString(account) || person.Masked(account) {
+		return false
+	}
+	folded := person.Fold(account)
+	return !placeholder.MatchString(folded) && !rounded.MatchString(folded)
+}
+
+// nameFor keeps IDs apart that differ only in case, which the vault takes for one customer.
+func (n *namespace) nameFor(account string) string {
+	var capitals uint64
+	for i, c := range account {
+		if unicode.IsUpper(c) {
+			capitals ^= 1 << (i % 64)
+		}
+	}
+	if n.form != idForm || capitals == 0 {
+		return n.name
+	}
+	return n.name + "/" + strconv.FormatUint(capitals, 36)
 }
 
 // readCustomer also notes the column, which says whether the customer is unique.
@@ -66,11 +95,11 @@ func (r *Orders) customerNamespace(o *fileOrder) string {
 	}
 	n, known := r.namespaces[o.accountHeading]
 	if !known {
-		n = namespaceUnder(o.accountHeading)
+		n = r.in.namespaceUnder(o.accountHeading)
 		r.namespaces[o.accountHeading] = n
 	}
 	if !n.identifies(o.account) {
 		return ""
 	}
-	return n.name
+	return n.nameFor(o.account)
 }
