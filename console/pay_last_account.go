@@ -60,14 +60,15 @@ func (p *payView) offerAccountOf(v *visit, last *types.Payout) error {
 func lastGoodAccount(newestFirst []types.Payout, chosen string) (last *types.Payout) {
 	failed := map[string]bool{types.PayeeErased: true, "": true}
 	for _, p := range newestFirst { // a doubt about an account holds for its later payouts too
-		failed[p.Payee] = failed[p.Payee] || p.Misdirected || isDisputed(&p)
+		cameBack := p.Status == string(domain.Returned) || p.Recovered != nil // perhaps after they were paid
+		failed[p.Payee] = failed[p.Payee] || p.Misdirected || isDisputed(&p) || cameBack
 	}
 	for i := range newestFirst {
 		p := &newestFirst[i]
 		switch {
 		case p.PayoutNo == chosen:
 			return p
-		case p.Status == string(domain.Failed), p.Status == string(domain.Returned):
+		case p.Status == string(domain.Failed):
 			failed[p.Payee] = true
 		case last == nil && p.Status == string(domain.Paid) && !failed[p.Payee]:
 			last = p

@@ -50,6 +50,8 @@ func TestLastGoodAccount(t *testing.T) {
 		"returned since":  {[]types.Payout{{PayoutNo: "B", Payee: "a", Status: "RETURNED"}, paid("A", "a")}, "", ""},
 		"a stranger's":    {[]types.Payout{{PayoutNo: "B", Payee: "a", Status: "PAID", Misdirected: true}, paid("A", "a")}, "", ""},
 		"disputed before": {[]types.Payout{paid("B", "a"), {PayoutNo: "A", Payee: "a", Status: "PAID", Promise: disputed}}, "", ""},
+		"returned late":   {[]types.Payout{paid("B", "a"), {PayoutNo: "A", Payee: "a", Status: "RETURNED"}}, "", ""},
+		"paid back":       {[]types.Payout{paid("B", "a"), {PayoutNo: "A", Payee: "a", Status: "PAID", Recovered: &types.Money{}}}, "", ""},
 		"not yet paid":    {[]types.Payout{{PayoutNo: "A", Payee: "a", Status: "SUBMITTED"}}, "", ""},
 		"erased":          {[]types.Payout{paid("A", types.PayeeErased)}, "", ""},
 	} {
@@ -132,4 +134,9 @@ func TestAccountCarriesOverOnlyForAUniqueCustomer(t *testing.T) {
 	expect("taobao", "lily", true)
 	s.addOrderIn("", "first", "lily")
 	expect("taobao", "lily", false)
+
+	s.addOrderIn("taobao", "first", "lily")
+	s.wang.confirmed(s.wang.act(payoutAddress(first), "paid_back", "paid_back", "6", "repaid_by", "staff"))
+	expect("taobao", "lily", false)
+	s.wang.get(todoAddress).has(t, english("todo.review.paid_back"))
 }

@@ -125,7 +125,7 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 		row.pin(v.pinnedMerchant())
 		switch {
 		case t.Kind == "review":
-			row.Why = v.troubleWith(t.PayoutNo, tasks.Tasks)
+			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, tasks.Tasks), row.Why)
 			view.Reviews.add(v, row)
 		case t.Unpaid:
 			view.Unpaid = append(view.Unpaid, row)

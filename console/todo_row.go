@@ -54,7 +54,7 @@ func (r taskRow) Page() string {
 // Marked reports whether a review has a warning. An account that the order lacks is none, because
 // that is what reviews are for.
 func (r taskRow) Marked() bool {
-	return r.Why != "" || r.SameAccount+r.SameHolder > 0 || r.PayeeOrigin == string(domain.PayeeReplaced)
+	return r.Why != "" || r.Replaces != "" || r.SameAccount+r.SameHolder > 0 || r.PayeeOrigin == string(domain.PayeeReplaced)
 }
 
 func (v *visit) taskRow(t types.Task) taskRow {
@@ -110,6 +110,9 @@ func (r *taskRow) describe(v *visit) {
 		r.Why, r.Tone = v.declinedWhy(&r.Task), "bad"
 	case "review":
 		r.Href = todoAddress + "#review"
+		if r.Detail == "paid_back" {
+			r.Why = v.say("todo.review.paid_back")
+		}
 	case "approved":
 		r.Tone = "good"
 		if r.Status == string(domain.Paid) {

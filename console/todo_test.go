@@ -177,3 +177,16 @@ func TestManyBreaksAreOneRow(t *testing.T) {
 		}
 	}
 }
+
+func TestPayoutAfterARejectionIsNotUsual(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.addOrderWithoutAccount("r1", "lily")
+	rejected := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("90.00"), Reason: "quality", Payee: "bank:6200000000000047, 钱进"}, "AWAITING_APPROVAL")
+	s.wang.confirmed(s.wang.pressOn(s.wang.get(todoAddress), "reject", "why", "10 at most"))
+	asked := s.amy.pressOn(s.amy.get(payAgainAddress("r1", rejected)), "ask", "amount", "20", "account", samePrefix+rejected)
+	s.awaitStatus(payoutAt(s.enterCode(s.amy, asked)), 0, "PAID")
+	page := s.wang.get(todoAddress)
+	page.has(t, `name="reviewed"`)
+	page.lacks(t, `class="day"`)
+}

@@ -44,6 +44,9 @@ func (s *Handlers) tasksOfReviews(ctx context.Context, merchant string, t *tasks
 	for i := range page.Rows {
 		task := taskOf("review", &page.Rows[i])
 		task.Yours = true
+		if page.Rows[i].Recovered > 0 {
+			task.Detail = "paid_back"
+		}
 		t.all = append(t.all, task)
 	}
 	return err

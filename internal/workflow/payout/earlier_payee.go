@@ -76,7 +76,7 @@ func (s *preparation) mayReuseAccountOf(p *domain.Payout) bool {
 	}
 	claimed := p.Claim != nil && p.Claim.Kind != domain.ClaimReceipt
 	typed := p.NotOnOrder && !claimed
-	if typed && p.Reached() && p.DoubtedBy == "" {
+	if typed && p.Reached() && p.DoubtedBy == "" && p.Recovered == 0 {
 		return true
 	}
 	if p.Order != s.askedOrderNo {
