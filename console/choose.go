@@ -143,6 +143,7 @@ type chooseView struct {
 	Merchants []types.Balance
 	Pager     *pager
 	Scopes    []choice // the page for all merchants of each currency
+	OwnShops  bool     // they are few, and known by name
 }
 
 // merchantsShown is how many are on one page of a list.
@@ -154,7 +155,7 @@ func (c *chooseView) At(merchant string) string {
 }
 
 func (v *visit) chooseMerchant() {
-	view := &chooseView{Action: v.URL.Path, Asked: v.URL.Query().Get("merchant"), Query: v.listQuery()}
+	view := &chooseView{Action: v.URL.Path, Asked: v.URL.Query().Get("merchant"), Query: v.listQuery(), OwnShops: v.ownsEveryShop()}
 	view.Query.Del("merchant")
 	if v.can("list-merchants") {
 		filter := client.MerchantFilter{Search: view.Asked, Currencies: v.page.byCurrency && v.Method != http.MethodPost}

@@ -168,6 +168,9 @@ func (v *visit) menu() (all []entry) {
 		if p.name == "pay" && v.owner == nil {
 			e.Href = withMerchant(e.Href, v.ownShop)
 		}
+		if p.name == "home" && v.ownsEveryShop() { // whichever shop the last task was of
+			e.Href += "?merchant="
+		}
 		if short := p.name + ".menu"; hasText(short) {
 			e.Words = v.say(short)
 		}

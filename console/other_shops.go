@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/url"
 	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -126,6 +127,17 @@ func (v *visit) ownShopsUnder(policy string) (names string, err error) {
 		}
 	}
 	return names, nil
+}
+
+// useOwnZone shows an owner of every shop their local time while none is selected.
+func (v *visit) useOwnZone() {
+	if !v.ownsEveryShop() {
+		return
+	}
+	profile, _ := v.leadingProfile() // without it the zone is UTC, and Health still opens
+	if zone, err := time.LoadLocation(profile.Zone); err == nil {
+		v.zone = zone
+	}
 }
 
 // hasMarketplace reports whether the person works on merchants that are not their own.

@@ -223,7 +223,7 @@ func TestHomeAndLimitsNameBothShops(t *testing.T) {
 	s.wang.pressOn(s.wang.get(Root+"/service?merchant=m2"), "suspend")
 	s.wang.get(Root+"/home?merchant=").has(t, "¥470.00", "Shop m2: "+english("home.suspended"))
 	limits := s.wang.get(Root + "/limits?merchant=")
-	limits.has(t, english("limits.shops"), ", Shop m2")
+	limits.has(t, english("limits.shops"), ", Shop m2", `href="/console/home?merchant="><svg`)
 	s.wang.pressOn(limits, "limits", "amount_max", "250").has(t, english("limits.shops"), ", Shop m2")
 }
 

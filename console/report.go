@@ -77,6 +77,9 @@ func showReport(v *visit) (any, error) {
 	if r.All {
 		r.Currency = strings.ToUpper(v.FormValue("currency"))
 		r.Merchant = v.say("report.all", "currency", r.Currency)
+		if v.ownsEveryShop() {
+			r.Merchant = v.say("home.all.own")
+		}
 		if _, err := domain.ParseMoney("1", domain.Currency(r.Currency)); err != nil {
 			return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 		}

@@ -140,10 +140,20 @@ func (r *taskRow) describe(v *visit) {
 	}
 }
 
+// cancellations are the messages for the reasons that the ledger records in English.
+var cancellations = map[string]string{
+	"its account is somebody else's": "todo.cancelled.stranger",
+	"agent removed":                  "todo.cancelled.removed",
+	"service closed":                 "todo.cancelled.closed",
+}
+
 // declinedWhy is a person's reason, or the rule that ended the payout.
 func (v *visit) declinedWhy(t *types.Task) string {
 	if t.DecidedBy != "" {
 		return v.say("todo.decided", "who", v.who(t.DecidedBy), "why", t.Detail)
+	}
+	if key := cancellations[t.Detail]; key != "" {
+		return v.say(key)
 	}
 	return cmp.Or(v.stoppingRule(t.Detail), t.Detail)
 }

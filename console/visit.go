@@ -109,6 +109,7 @@ func (v *visit) meet() error {
 		return v.wrong("problem.merchant", "merchant", posted)
 	}
 	if id == "" {
+		v.useOwnZone()
 		return nil
 	}
 	v.merchant = v.api.Merchant(id)
