@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // ownKindText stands in for a missing message about a kind of account that an embedding program's
@@ -16,5 +17,6 @@ func ownKindText(lang explain.Lang, key string) string {
 	case "pay.payee.wrong.":
 		return say(lang, "problem.wrong.value")
 	}
+	texts.OnMissing(key)
 	return key
 }

@@ -241,8 +241,9 @@ func (v *visit) later(first, t *time.Time) *moment {
 func (v *visit) say(name string, pairs ...any) string { return say(v.lang, name, pairs...) }
 
 func say(lang explain.Lang, name string, pairs ...any) string {
-	if text := texts.In(string(lang)).Say(name, pairs...); text != name {
-		return text
+	words := texts.In(string(lang))
+	if _, ok := words.Text(name); ok {
+		return words.Say(name, pairs...)
 	}
 	return ownKindText(lang, name)
 }

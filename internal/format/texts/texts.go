@@ -68,6 +68,9 @@ func (l *Language) Text(name string) (text string, ok bool) {
 // Names lists what there are texts of, sorted.
 func (l *Language) Names() []string { return slices.Sorted(maps.Keys(l.texts)) }
 
+// OnMissing is called with each name that Say has no text for. Tests replace it before they start.
+var OnMissing = func(string) {}
+
 // Say is a text with its places filled: pairs are their names and values, in turn. It is the
 // text NAME.one where the value n is 1 and the language has such a text. A name that there is
 // no text for is shown as it is, so that nothing is hidden.
@@ -85,6 +88,7 @@ func (l *Language) Say(name string, pairs ...any) string {
 		text = one
 	}
 	if !ok {
+		OnMissing(name)
 		return name
 	}
 	return l.Fill(text, value)

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"go/ast"
 	"go/token"
 	"path"
@@ -15,7 +16,7 @@ const textsFile = "internal/format/texts/en.txt"
 
 // speaks are the functions that say a text by its name, and their values by name and value
 // in turn.
-var speaks = map[string]bool{"say": true, "Say": true, "v.wrong": true, "fault.New": true}
+var speaks = map[string]bool{"say": true, "Say": true, "v.wrong": true, "v.wrongField": true, "v.wrongAmount": true, "fault.New": true}
 
 var (
 	inTemplate = regexp.MustCompile(`\bt "([^"]+)"`)
@@ -116,12 +117,18 @@ func (t *Tree) spoken(call *ast.CallExpr, texts map[string]string) []Finding {
 	if len(args)%2 == 0 && len(args) > 0 { // say(language, name, …)
 		args = args[1:]
 	}
-	if !speaks[function] || len(args) == 0 || !nameOfText.MatchString(literal(args[0])) {
+	if !speaks[function] || len(args) == 0 {
 		return nil
 	}
-	name := literal(args[0])
+	name := keyPattern(args[0])
+	if !nameOfText.MatchString(strings.ReplaceAll(name, "*", "x")) {
+		return nil
+	}
 	if function == "fault.New" {
 		name = "fault." + name
+	}
+	if strings.Contains(name, "*") && anyMatches(name, texts) {
+		return nil
 	}
 	text, ok := texts[name]
 	if !ok {
@@ -141,6 +148,23 @@ func (t *Tree) spoken(call *ast.CallExpr, texts map[string]string) []Finding {
 		}
 	}
 	return out
+}
+
+// keyPattern is a key with a * for each piece that is known only at run time.
+func keyPattern(e ast.Expr) string {
+	if sum, ok := e.(*ast.BinaryExpr); ok && sum.Op == token.ADD {
+		return keyPattern(sum.X) + keyPattern(sum.Y)
+	}
+	return cmp.Or(literal(e), "*")
+}
+
+func anyMatches(pattern string, texts map[string]string) bool {
+	for key := range texts {
+		if ok, _ := path.Match(pattern, key); ok {
+			return true
+		}
+	}
+	return false
 }
 
 // literal is the text of a string that stands in the code; "" for anything else.
