@@ -118,6 +118,11 @@ func (s *shop) give(by domain.Actor, at time.Time, c domain.Command) ledger.Rece
 // The same rows make the same statement, under the same key.
 func (s *shop) upload(rail string, balance int64, rows ...bankRow) string {
 	s.T.Helper()
+	return s.uploadFor("m1", "2026-03-31", rail, balance, rows)
+}
+
+func (s *shop) uploadFor(merchant, lastDay, rail string, balance int64, rows []bankRow) string {
+	s.T.Helper()
 	rows = slices.SortedStableFunc(slices.Values(rows), func(a, b bankRow) int { return a.day - b.day })
 	statement := domain.ImportStatement{Statement: rail + "-" + newID(rows), Rail: rail, From: march(0), To: march(32), Account: true}
 	info := types.StatementFileInfo{Name: "bank.csv", Rail: rail, Statements: []string{statement.Statement}}
@@ -138,13 +143,13 @@ func (s *shop) upload(rail string, balance int64, rows ...bankRow) string {
 		}
 		info.Movements = append(info.Movements, m)
 	}
-	info.Period = &types.StatementPeriod{FirstDay: "2026-03-01", LastDay: "2026-03-31", WholeDays: true, Balances: []types.StatementBalance{{Closing: cny(balance).Amount()}}}
+	info.Period = &types.StatementPeriod{FirstDay: "2026-03-01", LastDay: lastDay, WholeDays: true, Balances: []types.StatementBalance{{Closing: cny(balance).Amount()}}}
 	decided, err := s.books.Decisions(s.ctx)
 	s.must(err)
 	s.Clock.Advance(time.Second)
 	file, err := s.files.Put(s.ctx, types.StatementFileUpload{StatementFileInfo: info}, s.Clock.Now(), decided)
 	s.must(err)
-	_, err = s.books.Import(s.ctx, Import{Request: ledger.Request{Merchant: "m1", Key: statement.Statement, Actor: finance}, Statement: statement})
+	_, err = s.books.Import(s.ctx, Import{Request: ledger.Request{Merchant: merchant, Key: statement.Statement, Actor: finance}, Statement: statement})
 	s.must(err)
 	return file.ID
 }
