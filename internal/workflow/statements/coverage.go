@@ -1,6 +1,7 @@
 package statements
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -51,20 +52,44 @@ func (r *FileRecord) span(p types.StatementPeriod, stored time.Time) span {
 	// Rows may follow on the day of an upload.
 	return span{
 		first: p.FirstDay,
-		last:  min(coveredThrough(p), dayBefore(stored.UTC().Add(east))),
+		last:  min(r.coveredThrough(p), dayBefore(stored.UTC().Add(east))),
 		sure:  min(p.LastDay, dayBefore(stored.UTC())),
 	}
 }
 
 func dayBefore(t time.Time) string { return t.AddDate(0, 0, -1).Format(time.DateOnly) }
 
-// coveredThrough takes a file that states no period for the export of a month, unless it has only one day.
-func coveredThrough(p types.StatementPeriod) string {
+// coveredThrough takes a file that states no period for the export of a month, unless it has only one day
+// or seems to be cut off.
+func (r *FileRecord) coveredThrough(p types.StatementPeriod) string {
 	last, err := time.Parse(time.DateOnly, p.LastDay)
 	if p.FirstDay == p.LastDay || err != nil {
 		return p.LastDay
 	}
-	return time.Date(last.Year(), last.Month()+1, 0, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+	end := time.Date(last.Year(), last.Month()+1, 0, 0, 0, 0, 0, time.UTC)
+	if r.isUnusualPause(end.Sub(last)) {
+		return p.LastDay
+	}
+	return end.Format(time.DateOnly)
+}
+
+// regularDays is how many days with rows show how often an account is used: a working week.
+const regularDays = 5
+
+// isUnusualPause reports whether a time without rows is more than twice as long as any in the file.
+func (r *FileRecord) isUnusualPause(pause time.Duration) bool {
+	used := map[string]bool{}
+	for _, m := range r.Movements {
+		used[m.Day] = true
+	}
+	days := slices.Sorted(maps.Keys(used))
+	var longest time.Duration
+	for i := 1; i < len(days); i++ {
+		from, _ := time.Parse(time.DateOnly, days[i-1]) // checked with the file's accounts
+		to, _ := time.Parse(time.DateOnly, days[i])
+		longest = max(longest, to.Sub(from))
+	}
+	return len(days) >= regularDays && pause > 2*longest
 }
 
 // reach returns the last day that an account's statements speak for, among those that begin by a day.

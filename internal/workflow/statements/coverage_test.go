@@ -84,3 +84,24 @@ func TestUploadDoesNotCoverItsOwnDay(t *testing.T) {
 		}
 	}
 }
+
+func TestExportOfABusyAccountThatIsCutOff(t *testing.T) {
+	for name, c := range map[string]struct {
+		days    []int
+		through int
+	}{
+		"daily rows stop":           {[]int{24, 25, 26, 27, 28}, 28},
+		"a weekend ends the month":  {[]int{25, 26, 27, 28, 29}, 31},
+		"it has paused before":      {[]int{2, 3, 11, 12, 15}, 31},
+		"but not half as long":      {[]int{2, 3, 10, 12, 15}, 15},
+		"too few days show a habit": {[]int{2, 2, 3, 4, 5}, 31},
+	} {
+		var r FileRecord
+		for _, day := range c.days {
+			r.Movements = append(r.Movements, types.StatementMovement{Day: march(day).Format(time.DateOnly)})
+		}
+		if got := r.span(r.period(), march(41)).last; got != march(c.through).Format(time.DateOnly) {
+			t.Errorf("%s: the file counts through %s", name, got)
+		}
+	}
+}
