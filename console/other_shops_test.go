@@ -248,3 +248,18 @@ func TestUnreadableShopIsNamed(t *testing.T) {
 	s.wang.get(todoAddress+"?merchant=m1").has(t, notice)
 	s.wang.get(Root+"/home?merchant=").has(t, notice)
 }
+
+func TestExportInTheWrongShopIsNoticed(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.addWaitingShop() // with a payout on 7001
+	for order, want := range map[string]bool{"7001": true, "7002": false} {
+		preview := s.wang.upload("/upload/orders", "orders.csv", []byte("order_no,total,customer\n"+order+",300.00,lily\n"))
+		s.wang.pressOn(preview, "import").has(t, `id="uploaded"`)
+		for _, page := range []shown{preview, s.amy.get(Root + "/pay?order=" + order)} {
+			if got := strings.Contains(page.html, `id="other-shop"`); got != want {
+				t.Errorf("order %s at %s: warned %t, want %t", order, page.at, got, want)
+			}
+		}
+	}
+}

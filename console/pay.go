@@ -177,6 +177,8 @@ type payView struct {
 
 	InPanel bool
 	History []recordRow // of the order, in the panel
+
+	PaidElsewhere string // see shopThatPaid
 }
 
 // payView is what the address and the form say.
@@ -260,6 +262,7 @@ func (p *payView) prepare(v *visit) error {
 	if err := p.relate(v); err != nil {
 		return err
 	}
+	p.PaidElsewhere = v.shopThatPaid(p.OrderNo)
 	p.Room, err = p.roomFor(v, domain.PayoutOfDispute(p.Case), p.Replaced)
 	if err != nil {
 		return err

@@ -43,6 +43,9 @@ type orderUploadView struct {
 	Heads   []string
 	Preview [][]string
 
+	Shop      string // that gets the orders, if there are several
+	OtherShop string // see shopWithOrders
+
 	Started  bool // the page shows the import's progress, and then its result
 	Result   *importer.OrderResult
 	Warnings []string
@@ -96,6 +99,7 @@ func showOrderUpload(v *visit) (_ any, err error) {
 		return view, err
 	}
 	if !view.confirmed(v) {
+		view.Shop, view.OtherShop = v.merchantName(v.pinnedMerchant()), v.shopWithOrders(view.Preview)
 		missing, err := orders.MissingFacts()
 		view.Notes = append(view.Notes, missing...)
 		return view, err
