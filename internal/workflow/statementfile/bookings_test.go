@@ -71,9 +71,17 @@ func TestFileWithoutNumbersNeedsNoMerchant(t *testing.T) {
 	const quiet = balanced + "2026-11-10,sale,,5.00,5.00\n"
 	b.refuses(&upload{text: quiet}, 0, "usage: no_merchant") // the rail has never paid
 	b.pay("m2")
+	b.refuses(&upload{text: sides + "2026-11-10,sale,,5.00\n"}, 0, "usage: no_merchant") // without balances, nothing would use it
 	b.expect(&upload{text: quiet}, "")
 	b.expect(&upload{text: balanced + "2026-12-01,transfer,5.00,,0.00\n"}, "m2 $1 BREAK MISSING_THERE")
 	if len(b.periods("m2")) != 2 || b.periods("m1") != nil {
 		t.Errorf("periods: %v and %v", b.periods("m1"), b.periods("m2"))
 	}
+}
+
+func TestUnreadableFeeIsSkipped(t *testing.T) {
+	t.Parallel()
+	b := openBooks(t, 1)
+	b.pay("m1")
+	b.expect(&upload{text: "交易日期,交易类型,摘要,借方发生额,贷方发生额\n2026-12-01,转账,$1,5.00,\n2026-12-01,手续费,$1,免收,\n"}, "m1 $1 AGREES")
 }
