@@ -153,7 +153,10 @@ func TestCustomerIsRankedFoundAndMarked(t *testing.T) {
 			t.Errorf("by %s: %+v, %v", sort, top.Groups, err)
 		}
 	}
-	b.get(Root+"/report?by=customer").has(t, ">c****l<")
+	zone, err := time.LoadLocation("Asia/Shanghai")
+	s.must(nil, err)
+	day := s.payout(teapots[0]).RequestedAt.In(zone).Format(time.DateOnly)
+	b.get(Root+"/report?by=customer&from="+day+"&to="+day).has(t, ">b****@example.com<")
 	theirs, typed := append([]string{refused}, teapots...), strings.ToLower(strings.ReplaceAll(often, "-", ""))
 	for _, path := range []string{"/search?q=" + often, "/search?q=" + typed, "/records?search=" + typed} {
 		page := b.get(Root + path)

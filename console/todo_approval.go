@@ -1,6 +1,8 @@
 package console
 
 import (
+	"net/http"
+
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -28,11 +30,14 @@ func (v *visit) completeApprovals(rows []taskRow) error {
 func (r *taskRow) addEvidence(v *visit) error {
 	if r.Attachments > 0 {
 		files, err := v.attachments(r.PayoutNo, "", false)
-		if err != nil {
+		switch {
+		case statusOf(err) == http.StatusForbidden: // a supervisor learns only how many there are
+		case err != nil:
 			return err
+		default:
+			r.Pictures = files.Pictures()
+			r.Attachments -= len(r.Pictures)
 		}
-		r.Pictures = files.Pictures()
-		r.Attachments -= len(r.Pictures)
 	}
 	if r.Replaces == "" && !r.namesAccount {
 		return nil

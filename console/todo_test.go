@@ -190,3 +190,14 @@ func TestPayoutAfterARejectionIsNotUsual(t *testing.T) {
 	page.has(t, `name="reviewed"`)
 	page.lacks(t, `class="day"`)
 }
+
+func TestSupervisorSeesARequestWithAPhoto(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.wang.act(Root+"/team", "add", "id", "sue", "phone", "+8613700137000")
+	s.must(s.owner().GrantPermissions(t.Context(), "sue", []string{"view", "approve"}))
+	sue, _ := s.join(s.shownText(s.wang.post(Root+"/team/sue", "do", "invite"), "link"), "sue")
+	no := payoutAt(s.enterCode(s.amy, s.ask(s.amy, "150.00")))
+	s.amy.attach(payoutAddress(no), "crack.png", pngFile(1))
+	sue.get(todoAddress).has(t, `value="approve"`, english("todo.attachments", "n", 1))
+}
