@@ -142,7 +142,7 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 		if err != nil {
 			return err
 		}
-		c.Facts = append(c.Facts, keyValue{v.titleOf(line), amount + " · " + v.adviceOn(line)})
+		c.Facts = append(c.Facts, keyValue{v.titleOf(line), amount + " " + line.Text + " · " + v.adviceOn(line)})
 	}
 	if len(c.Facts) < len(d.Items) && v.PostFormValue(confirmField) == "" { // else the API knows whether it is a retry
 		return v.wrong("problem.ITEM_NOT_OPEN")

@@ -23,12 +23,12 @@ type Difference struct {
 	Merchant  string `json:"merchant,omitempty" doc:"Whose wallet it concerns. Omitted if that may be several"`
 	Category  string `json:"category,omitempty" doc:"Of the entry that the step book makes"`
 
-	Candidates []ReturnCandidate `json:"candidates,omitempty" doc:"The latest paid payouts that a credit may be the return of" maxItems:"10"`
+	Candidates []CandidatePayout `json:"candidates,omitempty" doc:"Paid payouts that a credit may be the return of, or unpaid ones that a debit may be" maxItems:"10"`
 	Break      *OpenBreak        `json:"break,omitempty"`
 }
 
-// ReturnCandidate is a paid payout with the amount and the account of a credit.
-type ReturnCandidate struct {
+// CandidatePayout is a payout that a row without a number may belong to.
+type CandidatePayout struct {
 	PayoutNo string `json:"payout_no"`
 	Merchant string `json:"merchant"`
 	OrderNo  string `json:"order_no,omitempty"`

@@ -44,13 +44,17 @@ type sides struct {
 	entries  []booking // from first on
 	uses     map[railUse]bool
 
+	openingOf  map[string]int64 // opening, by merchant
+	paidBefore []item           // shortly before first, so a statement may have their debits or returns
+
 	settled        int64  // the change of the books by payouts that were dropped from both sides
 	settledThrough string // none of them has a later day
 }
 
 func newSides() *sides {
 	return &sides{
-		uses: map[railUse]bool{}, accounts: map[accountKey]account{}, numbers: map[string]string{}, covered: map[accountKey][]span{}, quiet: map[railDay]bool{},
+		uses: map[railUse]bool{}, openingOf: map[string]int64{},
+		accounts: map[accountKey]account{}, numbers: map[string]string{}, covered: map[accountKey][]span{}, quiet: map[railDay]bool{},
 	}
 }
 
@@ -106,11 +110,16 @@ func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source
 		return false, nil
 	}
 	s.first = first
+	recent := addDays(first, -returnDays)
 	debited, continued := maps.Clone(named), s.position > 0
 	s.position, err = source(s.position, func(e wallet.Entry) error {
 		s.uses[railUse{e.Merchant, e.Rail}] = true
 		if e.Day < s.first && !debited[e.Payout] { // else it was in transit when the statements began
 			s.opening += e.Change()
+			s.openingOf[e.Merchant] += e.Change()
+			if e.Category == wallet.CategoryPaid && e.Day >= recent {
+				s.paidBefore = append(s.paidBefore, entryItem(e))
+			}
 			valid = valid && !continued // an earlier file may have its debit
 		} else {
 			s.entries, named[e.Payout] = append(s.entries, booking{entryItem(e), e.Merchant, e.Category == wallet.CategoryPaid}), true
@@ -178,5 +187,5 @@ func (s *sides) settle(through string) (left int) {
 		}
 	}
 	s.entries = entries
-	return left + len(entries)
+	return left + len(entries) + len(s.paidBefore)
 }

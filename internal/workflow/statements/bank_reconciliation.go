@@ -86,6 +86,9 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if err := b.findPayouts(ctx, m); err != nil {
 		return nil, err
 	}
+	if err := b.findFailedPayouts(ctx, m); err != nil {
+		return nil, err
+	}
 	m.listDifferences()
 	return m, nil
 }

@@ -24,14 +24,14 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 		return nil
 	}
 	from, _ := time.Parse(time.DateOnly, addDays(rows[0].day, -returnDays-1))
-	merchants, back, paid := map[string]string{}, map[string]int64{}, map[accountAmount][]types.ReturnCandidate{}
+	merchants, back, paid := map[string]string{}, map[string]int64{}, map[accountAmount][]types.CandidatePayout{}
 	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), Kinds: movingKinds, From: from}, func(e wallet.Entry) error {
 		if e.Category != wallet.CategoryPaid {
 			back[e.Payout] += e.Change()
 			return nil
 		}
 		key := accountAmount{m.accountName(e.Rail), e.Amount}
-		merchants[e.Payout], paid[key] = e.Merchant, append(paid[key], types.ReturnCandidate{PayoutNo: e.Payout, Merchant: e.Merchant, Day: e.Day})
+		merchants[e.Payout], paid[key] = e.Merchant, append(paid[key], types.CandidatePayout{PayoutNo: e.Payout, Merchant: e.Merchant, Day: e.Day})
 		return nil
 	})
 	for _, row := range rows {
@@ -50,6 +50,32 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 		}
 	}
 	m.noteSureReturns(rows)
+	return err
+}
+
+// findFailedPayouts sets apart the debits that may be payouts which the books take for unpaid. The cache
+// has no such payouts, since they moved no money.
+func (b Books) findFailedPayouts(ctx context.Context, m *matcher) error {
+	rows := m.stillOpen(func(it *openItem) bool {
+		return it.kind == unknownDebit && it.suggestion == nil && it.class != payoutFee
+	})
+	if len(rows) == 0 {
+		return nil
+	}
+	byAmount := map[poolAmount][]*openItem{}
+	for _, row := range rows {
+		key := m.owners.amountOfRow(row)
+		byAmount[key] = append(byAmount[key], row)
+	}
+	from, _ := time.Parse(time.DateOnly, addDays(rows[0].day, -nearDays-1))
+	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), Kinds: []string{wallet.Release}, From: from}, func(e wallet.Entry) error {
+		for _, row := range byAmount[poolAmount{m.owners.poolOf(e.Merchant), -e.Amount}] {
+			if len(row.candidates) < candidatesListed && near(row.day, e.Day) {
+				row.class, row.candidates = possiblePayout, append(row.candidates, types.CandidatePayout{PayoutNo: e.Payout, Merchant: e.Merchant, Day: e.Day})
+			}
+		}
+		return nil
+	})
 	return err
 }
 

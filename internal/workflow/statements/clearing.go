@@ -32,7 +32,9 @@ func (m *matcher) clear(s *sides) {
 			m.noteWaiting(d, named)
 		}
 	}
-	if openings := m.stillOpen(func(it *openItem) bool { return it.isOpening() && it.day <= m.Day }); total(openings) == 0 {
+	short, unstated := m.shortAtOpening(s)
+	m.openingInDoubt = short || unstated
+	if openings := m.stillOpen(func(it *openItem) bool { return it.isOpening() && it.day <= m.Day }); total(openings) == 0 && !short {
 		cancel(openings...)
 	}
 	m.clearReversals(s)
@@ -58,6 +60,9 @@ func (m *matcher) find(d decision, named map[string]bool) (items []*openItem) {
 		found := m.byID[id]
 		if found == nil && d.rows != nil {
 			found = m.byRow[d.rows[i]]
+			if d.Action == domain.ReconcileExplain { // whoever explained it did not know that it came back
+				found = filter(found, func(it *openItem) bool { return it.minor < 0 || !it.saysSentBack() })
+			}
 		}
 		for _, it := range found {
 			if it.open() && !taken[it] && (it.id == id || !named[it.id]) {

@@ -95,7 +95,7 @@ func (m *matcher) findDifferences() []*difference {
 	hasBusiness := slices.ContainsFunc(all.list, func(d *difference) bool { return d.kind == otherBusiness })
 	for _, d := range all.list {
 		if d.kind == openingBalance { // such an account holds more than the wallets
-			d.suggested = hasBusiness && total(d.items) > 0
+			d.suggested = hasBusiness && total(d.items) > 0 && !m.openingInDoubt
 		}
 	}
 	return all.list

@@ -83,6 +83,11 @@ func TestRowsAreSorted(t *testing.T) {
 		"its amount in other words":     {[]bankRow{sale, {9, "来账", 15_00}}, "possible_return 1 assign, other_business 1 explain!"},
 		"its amount on its day":         {[]bankRow{{5, "来账", 15_00}}, "possible_return 1 assign"},
 		"its amount before it":          {[]bankRow{{4, "来账", 15_00}}, "other_business 1 explain!"},
+		"a sale with the buyer's name":  {[]bankRow{{9, "货款 王伟", 15_00}}, "other_business 1 explain!"},
+		"words that two others have":    {[]bankRow{{7, "来账", 1}, {8, "来账", 2}, {9, "来账", 15_00}}, "possible_return 1 assign, other_business 2 explain!"},
+		"words that three others have":  {[]bankRow{{6, "来账", 3}, {7, "来账", 1}, {8, "来账", 2}, {9, "来账", 15_00}}, "other_business 4 explain!"},
+		"only the bank's reason":        {[]bankRow{{9, "收款账号不存在", 13_00}}, "possible_return 1 assign"},
+		"a fee that names the payee":    {[]bankRow{{5, "电子汇划费 收款人", -10}}, "payout_fee 1 book!"},
 		"a return":                      {[]bankRow{{5, "退汇", 15_00}}, "possible_return 1 return!"},
 		"a return before it":            {[]bankRow{{4, "退汇", 15_00}}, "possible_return 1 assign"},
 		"a return less charges":         {[]bankRow{{9, "退汇", 13_00}}, "possible_return 1 assign"},
@@ -137,7 +142,7 @@ func TestDebitsAreSuggestedOnlyWithoutAChoice(t *testing.T) {
 			return items
 		}
 		rows, got := on(c.debits), make([]int, len(c.debits))
-		suggestDebits(on(c.payouts), rows)
+		suggestDebits(on(c.payouts), rows, 0)
 		for i, row := range rows {
 			if row.suggestion != nil {
 				got[i] = row.suggestion.count
@@ -198,4 +203,12 @@ func TestLongListStillHasTheBreakThatWasAskedFor(t *testing.T) {
 			t.Errorf("break %s opens %+v", id, items)
 		}
 	}
+}
+
+func TestWrongDebitWithoutANumberIsNoOtherBusiness(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -5_00}, bankRow{2, "bank", -6_00}, bankRow{3, "bank", -20_00})
+	s.upload("bank", 500_00, bankRow{2, "补偿", -5_00}, bankRow{2, "补偿", -6_00}, bankRow{3, "补偿", -21_00}, bankRow{3, "房租", -90_00})
+	s.must(s.accept(finance, s.suggestions()))
+	s.lists("outstanding_payout 1 upload", "possible_payout 1 select")
 }

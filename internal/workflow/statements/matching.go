@@ -39,7 +39,7 @@ type item struct {
 	id, rail, text string
 	fee, reversal  bool
 	adjustment     bool   // or the reversal of one
-	returned       bool   // the bank calls it, or one of its rows, a return
+	returned       bool   // the bank or the books call it, or a part of it, a return
 	charge         charge // of a fee
 }
 
@@ -93,7 +93,7 @@ func entryItem(e wallet.Entry) item {
 	category := cmp.Or(e.ReversedAdjustment(), e.Category) // a reversal has the ID of its entry
 	switch {
 	case e.Payout != "":
-		it.kind = outstandingPayout
+		it.kind, it.returned = outstandingPayout, e.Category == wallet.CategoryReturned
 	case e.Category == wallet.CategoryTopUp, e.Category == wallet.CategoryReversal:
 		it.kind = outstandingTopUp
 	default:
@@ -131,7 +131,7 @@ type openItem struct {
 	awaits       string    // the decision that gave a credit to a payout whose books still lack it
 	class        itemKind  // of an open row: see sortRows
 	wording      string
-	candidates   []types.ReturnCandidate
+	candidates   []types.CandidatePayout
 }
 
 func (it *openItem) open() bool { return it.cleared == "" && !it.explained }
@@ -178,6 +178,8 @@ type matcher struct {
 	orphans     map[string]bool // pairings of payouts that have lost a row
 	breaks      []merchantBreak
 	differences []*difference
+
+	openingInDoubt bool // see shortAtOpening
 }
 
 // itemKey names a payout, or with a merchant one of its top-ups or adjustments.

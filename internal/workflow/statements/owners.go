@@ -128,3 +128,26 @@ func (o owners) amountOfRow(it *openItem) poolAmount { return poolAmount{o.poolO
 func (o owners) amountOfEntry(it *openItem) poolAmount {
 	return poolAmount{o.poolOfItem(it), -it.minor}
 }
+
+// shortAtOpening reports whether one of several shops' accounts began with less than its wallet, and whether some
+// wallet with money has no statements. The sum of all opening balances would hide both.
+func (m *matcher) shortAtOpening(s *sides) (short, unstated bool) {
+	spare, stated := map[string]int64{}, map[string]bool{}
+	for _, merchants := range m.owners.of {
+		for _, merchant := range merchants {
+			stated[m.owners.poolOf(merchant)] = true
+		}
+	}
+	for _, it := range filter(m.items, func(it *openItem) bool { return it.kind == openingBalance }) {
+		spare[m.owners.poolOfItem(it)] += it.minor
+	}
+	for merchant, minor := range s.openingOf {
+		spare[m.owners.poolOf(merchant)] -= minor
+	}
+	for pool, minor := range spare {
+		if minor < 0 {
+			short, unstated = short || stated[pool], unstated || !stated[pool]
+		}
+	}
+	return short && len(stated) > 1, unstated
+}

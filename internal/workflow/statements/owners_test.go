@@ -2,6 +2,7 @@ package statements
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
@@ -83,4 +84,26 @@ func TestOwnersOfAccounts(t *testing.T) {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}
 	}
+}
+
+func TestOneShopsOpeningBalanceDoesNotCoverAnothers(t *testing.T) {
+	t.Parallel()
+	for _, opening := range []int64{525_00, 8000_00} {
+		s := openShop(t, bankRow{2, "bank", -10_00})
+		theirs := s.neighbour(bankRow{2, "other", -11_00})
+		s.upload("bank", opening, s.paid[0], bankRow{3, "货款", 59_00})
+		s.lists("outstanding_payout 1 upload", "opening_balance 2 explain", "other_business 1 explain!")
+		s.upload("other", 75_00, bankRow{2, "补偿", theirs.minor})
+		s.lists("unnumbered_payout 1 pair!", "opening_balance 3 explain", "other_business 1 explain!")
+	}
+}
+
+func TestEqualPayoutsOfTwoShopsEachGetAFee(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -10_00})
+	s.neighbour(bankRow{2, "bank", -10_00})
+	s.upload("bank", 600_00, slices.Repeat([]bankRow{{2, "补偿", -10_00}, {2, "收费", -10}}, 2)...)
+	s.must(s.accept(finance, s.suggestions()))
+	s.lists()
+	s.has(489_90)
 }

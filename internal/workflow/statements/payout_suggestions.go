@@ -65,9 +65,10 @@ func (m *matcher) suggestPayouts() {
 		key := accountAmount{row.account.rail, row.minor}
 		debits[key] = append(debits[key], row)
 	}
+	lags := usualLags(payments, debits)
 	for key, payouts := range payments {
 		slices.SortFunc(payouts, byDayAndReference)
-		suggestDebits(payouts, debits[key])
+		suggestDebits(payouts, debits[key], lags[key.account])
 		for _, payment := range payouts {
 			if it := payment.whole; it != nil && payment.suggested {
 				rest := m.leg(it, it.last, it.minor-payment.minor)
@@ -100,32 +101,68 @@ func through(items []*openItem, day string) int {
 
 // suggestDebits matches payouts and debits of one amount and account. Equal payouts cannot be told apart,
 // and need not be where their days have exactly as many debits.
-func suggestDebits(payouts, rows []*openItem) {
+func suggestDebits(payouts, rows []*openItem, lag int) {
 	for len(payouts) > 0 {
 		day := payouts[0].day
 		rows = rows[through(rows, addDays(day, -1)):]
-		n := balancedRun(payouts, rows)
+		n := cmp.Or(balancedRun(payouts, rows, lag), balancedRun(payouts, rows, 0))
 		offer(rows[:n], payouts, true)
 		payouts, rows = payouts[cmp.Or(n, through(payouts, day)):], rows[n:]
 	}
 }
 
-// balancedRun returns after how many payouts a day ends with each of them debited, or 0.
-func balancedRun(payouts, rows []*openItem) int {
+// balancedRun returns after how many payouts a day ends with each of them debited, or 0. The bank
+// usually takes lag days.
+func balancedRun(payouts, rows []*openItem, lag int) int {
 	for i := range min(len(payouts), len(rows)) {
 		day, latest := rows[i].day, addDays(payouts[i].day, debitDays)
 		if day < payouts[i].day || day > latest {
 			return 0
 		}
-		if through(rows, day) != i+1 || through(payouts, day) != i+1 {
+		paid := addDays(day, -lag)
+		if through(rows, day) != i+1 || through(payouts, paid) != i+1 {
 			continue
 		}
-		if day != payouts[i].day && through(rows, latest) > through(payouts, latest) { // a later debit fits as well
+		if paid != payouts[i].day && through(rows, latest) > through(payouts, latest) { // a later debit fits as well
 			return 0
 		}
 		return i + 1
 	}
 	return 0
+}
+
+// usualLags returns for each account after how many days most payouts have a debit, and the fewest lack one.
+func usualLags(payments, debits map[accountAmount][]*openItem) map[string]int {
+	const (
+		maxLag   = 2
+		evidence = 3 // fewer payouts show no habit
+	)
+	rows, paid, last := map[dayAmount]int{}, map[dayAmount]int{}, map[string]string{}
+	for key, payouts := range payments {
+		for _, p := range payouts {
+			paid[dayAmount{key, p.day}]++
+		}
+		for _, row := range debits[key] {
+			rows[dayAmount{key, row.day}]++
+			last[key.account] = max(last[key.account], row.day)
+		}
+	}
+	lags, best := map[string]int{}, map[string]int{}
+	for lag := range maxLag + 1 {
+		scores := map[string]int{}
+		for key, n := range paid {
+			key.day = addDays(key.day, lag)
+			if found := min(n, rows[key]); key.day <= last[key.account] {
+				scores[key.account] += found - (n - found)
+			}
+		}
+		for account, score := range scores {
+			if score >= evidence && score > best[account] {
+				lags[account], best[account] = lag, score
+			}
+		}
+	}
+	return lags
 }
 
 // suggestCredits finds the rows of returns and repayments that the books already have.
@@ -141,16 +178,28 @@ func (m *matcher) suggestCredits(credits []*openItem) {
 		}
 	}
 	for key, same := range entries {
-		fitting := filter(rows[key], (*openItem).saysSentBack)
-		if len(fitting) == 0 && !slices.ContainsFunc(same, (*openItem).bankHasMore) {
-			fitting = filter(rows[key], func(row *openItem) bool {
-				return slices.ContainsFunc(same, func(e *openItem) bool { return near(e.last, row.day) })
-			})
+		fitting := filter(rows[key], func(row *openItem) bool { return slices.ContainsFunc(same, row.mayBeCreditOf) })
+		sentBack := filter(fitting, (*openItem).saysSentBack)
+		if len(sentBack) > 0 && !slices.ContainsFunc(same, func(e *openItem) bool { return !e.returned }) {
+			fitting = sentBack
 		}
 		if len(fitting) == len(same) {
 			offer(fitting, same, true)
 		}
 	}
+}
+
+// mayBeCreditOf compares a row with a payout's item of its amount.
+func (it *openItem) mayBeCreditOf(e *openItem) bool {
+	switch {
+	case e.bankHasMore():
+		return it.saysSentBack() && it.day >= e.day
+	case it.returned && !e.returned: // the bank's return is no customer's repayment
+		return false
+	case it.saysSentBack():
+		return it.day >= addDays(e.last, -returnDays) && it.day <= addDays(e.last, nearDays)
+	}
+	return near(e.last, it.day)
 }
 
 // bankHasMore reports whether a payout's item comes from its rows, and not from an entry that lacks one.

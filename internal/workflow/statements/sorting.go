@@ -27,12 +27,13 @@ const returnDays = 31
 var (
 	// returnWords stand in for StatementMovement.Return in the files of earlier releases.
 	returnWords   = regexp.MustCompile(`(?i)退[汇匯票]|[冲沖]正|\b(?:R?RTN|reversal|undeliverable)\b`)
-	sentBackWords = regexp.MustCompile(`(?i)退|[还還][款回]|[返归歸][还還]|[销銷][户戶]|不符|return|refund|repa[iy]|(?:paid|pay|sent) ?back|reject`)
+	sentBackWords = regexp.MustCompile(`(?i)退|[还還][款回]|[返归歸][还還]|[销銷][户戶]|不符|不存在|有[误誤]|[异異]常|[冻凍][结結]|失[败敗]|拒[收绝絕]|closed|invalid|return|refund|repa[iy]|(?:paid|pay|sent) ?back|reject`)
+	saleWords     = regexp.MustCompile(`(?i)[货貨]款|[销銷]售|在[线線]支付|交易[付收]款|\bsales?\b`)
 	topUpWords    = regexp.MustCompile(`(?i)充值|[储儲]值|[备備][付用]金|top.?up`)
 
-	feeWords         = regexp.MustCompile(`(?i)手[续續][费費]|\b(?:fees?|charges?)\b`)
+	feeWords         = regexp.MustCompile(`(?i)(?:手[续續]|服[务務]|[汇匯][划劃款]?|[转轉][账帐賬帳]|跨行)[费費]|\b(?:fees?|charges?|commissions?)\b`)
 	accountFeeWords  = regexp.MustCompile(`(?i)管理|[维維][护護]|[年月][费費]|短信|[简簡][讯訊]|工本|account|maintenance|monthly|annual`)
-	salesFeeWords    = regexp.MustCompile(`(?i)收[款单單钱錢]|[货貨]款|佣金|\b(?:sales?|card|acquiring)\b`)
+	salesFeeWords    = regexp.MustCompile(`(?i)收[款单單钱錢](?:$|[^人方账帐賬帳行户戶])|[货貨]款|佣金|\b(?:sales?|acquiring)\b`)
 	transferFeeWords = regexp.MustCompile(`(?i)[转轉][账帐賬帳]|[付打]款|代[发發付]|[汇匯]|跨行|transfer|payout|wire`)
 )
 
@@ -95,7 +96,8 @@ type sorter struct {
 	paidOn   map[accountAmount][]string // the days of payouts, sorted
 	awaited  map[poolAmount][]string    // the days of entries that lack a row
 	debitsOf map[dayAmount][]*openItem  // the payouts that unnumbered debits are, or probably are
-	ordinary map[rowSort]bool           // some such row has no payout's amount
+	ordinary map[rowSort]int            // rows that have no payout's amount
+	payouts  map[rowSort]int            // rows that are payouts, or probably are
 	credits  map[string]int             // by account
 	onSales  map[rowSort]int            // fees beside a credit
 }
@@ -104,16 +106,17 @@ type sorter struct {
 func (m *matcher) sortRows(s *sides) {
 	by := sorter{
 		owners: m.owners, paidOn: m.payoutDays(s), awaited: m.awaitedAmounts(),
-		debitsOf: map[dayAmount][]*openItem{}, ordinary: map[rowSort]bool{}, credits: map[string]int{}, onSales: map[rowSort]int{},
+		debitsOf: map[dayAmount][]*openItem{}, ordinary: map[rowSort]int{}, payouts: map[rowSort]int{}, credits: map[string]int{}, onSales: map[rowSort]int{},
 	}
 	rows := filter(m.items, func(it *openItem) bool { return it.isRow() && !it.explained })
 	for _, row := range rows {
 		row.wording = wording(row.text)
-		if p := row.counterpart(); p != nil && p.ofPayout() {
+		if p := row.counterpart(); p != nil && p.ofPayout() && row.minor < 0 {
 			key := dayAmount{accountAmount{row.account.rail, row.minor}, row.day}
 			by.debitsOf[key] = append(by.debitsOf[key], p)
+			by.payouts[row.sort()]++
 		} else if p == nil && !by.hasPayoutAmount(row) {
-			by.ordinary[row.sort()] = true
+			by.ordinary[row.sort()]++
 		}
 		if row.kind == unbookedCredit {
 			by.credits[row.account.rail]++
@@ -122,8 +125,15 @@ func (m *matcher) sortRows(s *sides) {
 			by.onSales[row.sort()]++
 		}
 	}
+	for _, row := range rows {
+		by.noteFeeOwner(row)
+	}
 	for _, row := range filter(rows, (*openItem).open) {
 		row.class = by.classOf(row)
+		byAmount := row.class == matchingEntry || row.class == unnumberedCredit
+		if byAmount && !row.named && !row.saysSentBack() && by.looksOrdinary(row) { // the entry's money may never have arrived
+			row.sure = false
+		}
 	}
 }
 
@@ -157,6 +167,9 @@ func (m *matcher) payoutDays(s *sides) map[accountAmount][]string {
 		if p := m.groups[itemKey{reference: e.reference}]; e.payment && p != nil && !p.debited {
 			add(m.accountName(e.rail), -e.minor, e.day)
 		}
+	}
+	for _, it := range s.paidBefore {
+		add(m.accountName(it.rail), -it.minor, it.day)
 	}
 	for _, all := range days {
 		slices.Sort(all)
@@ -203,9 +216,35 @@ func (s *sorter) hasPayoutAmount(row *openItem) bool {
 	return i < len(days) && days[i] <= row.day
 }
 
+// ordinaryRows is how many rows without a payout's amount show that a wording is one of other business.
+const ordinaryRows = 3
+
+// looksOrdinary reports whether a row is worded like the account's other business.
+func (s *sorter) looksOrdinary(row *openItem) bool {
+	sale := row.minor > 0 && saleWords.MatchString(row.text)
+	return sale || s.ordinary[row.sort()] >= ordinaryRows
+}
+
+// looksLikePayout weighs a row's amount and its wording. Either is enough unless the other speaks against it.
+func (s *sorter) looksLikePayout(row *openItem) bool {
+	payouts := s.payouts[row.sort()]
+	if s.hasPayoutAmount(row) {
+		return payouts > 0 || !s.looksOrdinary(row)
+	}
+	return payouts > s.ordinary[row.sort()]
+}
+
+// noteFeeOwner gives the fee after an unnumbered debit to that debit's payout. Equal debits take turns.
+func (s *sorter) noteFeeOwner(row *openItem) {
+	key := dayAmount{accountAmount{row.account.rail, row.charge.minor}, row.day}
+	if payouts := s.debitsOf[key]; row.charge.payout == "" && len(payouts) > 0 {
+		row.charge.payout, s.debitsOf[key] = payouts[0].reference, append(payouts[1:], payouts[0])
+	}
+}
+
 func (s *sorter) classOf(row *openItem) itemKind {
 	credit, e := row.minor > 0, row.suggestion
-	suspect := !s.ordinary[row.sort()] && s.hasPayoutAmount(row)
+	suspect := s.looksLikePayout(row)
 	awaited := slices.ContainsFunc(s.awaited[s.owners.amountOfRow(row)], func(day string) bool { return near(day, row.day) })
 	switch {
 	case e != nil && !e.ofPayout():
@@ -235,11 +274,9 @@ func (s *sorter) classOf(row *openItem) itemKind {
 // salesPerFee is how many credits an account may have for each fee beside one, if those are the fees of sales.
 const salesPerFee = 4
 
-// classOfFee also notes a fee's merchant, and whether it is sure to be the wallet's.
+// classOfFee also notes whether a fee is sure to be the wallet's.
 func (s *sorter) classOfFee(row *openItem) itemKind {
 	of := row.charge
-	payouts := s.debitsOf[dayAmount{accountAmount{row.account.rail, of.minor}, row.day}]
-	besidePayout := of.payout != "" || len(payouts) > 0
 	plausible := row.fee || row.minor > of.minor
 	usual := s.onSales[row.sort()] > max(1, s.credits[row.account.rail]/salesPerFee)
 	switch {
@@ -249,10 +286,7 @@ func (s *sorter) classOfFee(row *openItem) itemKind {
 		row.sure = row.fee
 	case salesFeeWords.MatchString(row.text):
 		return otherBusiness
-	case besidePayout && plausible:
-		if len(payouts) > 0 {
-			row.merchant = shared(payouts, s.owners.sole)
-		}
+	case of.payout != "" && plausible:
 		return payoutFee
 	case of.minor > 0 && usual:
 		return otherBusiness
