@@ -210,3 +210,41 @@ func TestAnyNumberOfFeesIsOneEntry(t *testing.T) {
 	s.must(s.book("fee", 45_00, "by hand", s.line(unbookedFee).ID))
 	s.lists()
 }
+
+func TestReplacedRowKeepsItsReturn(t *testing.T) {
+	t.Parallel()
+	s, rows := withoutNumbers(t)
+	unrelated := s.upload("bank", 500_00, rows[0])
+	s.upload("bank", 500_00, rows...)
+	s.must(s.accept(finance, s.suggestions()))
+	wrong := s.upload("bank", 7_00, bankRow{1, "货款", 1_00}, bankRow{31, "货款", 1_00})
+	s.must(s.decide("withdraw", unrelated))
+	s.must(s.decide("withdraw", wrong))
+	s.has(489_70)
+	s.lists()
+}
+
+func TestChargesOfAReturnAreBookedAfterItsBreakWasClosed(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -20_00})
+	s.upload("bank", 500_00, s.paid[0], bankRow{9, s.paid[0].text, 18_00})
+	s.give(domain.Actor{Role: domain.RoleProcessor}, march(9), domain.RecordReturned{Payout: s.paid[0].text})
+	s.give(finance, s.Clock.Now(), domain.CloseBreak{Break: s.line(openBreak).Break.Break, Resolution: domain.ResolvedWrittenOff})
+	s.must(s.book("fee", 2_00, "charges", s.line(payoutDifference).ID))
+	s.lists()
+}
+
+func TestOnlyAnAdministratorIsOfferedAnUnlimitedSurplus(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	s.upload("bank", 500_00, bankRow{9, "P2A8MC0BSESEND9Y3GAN0", 18_00})
+	for role, offered := range map[domain.Role]bool{domain.RolePlatform: true, domain.RoleFinance: false} {
+		q := endOfMarch
+		q.Role = role
+		bank, err := s.books.ReconcileBank(s.ctx, s.files, q)
+		s.must(err)
+		if d := bank.Differences[0]; (d.Break.Settlement != nil) != offered || d.NeedsAdministrator == offered {
+			t.Errorf("%s sees %+v", role, d)
+		}
+	}
+}

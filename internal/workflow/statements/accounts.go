@@ -236,6 +236,9 @@ func (s *sides) addFile(rail string, r *FileRecord, stored time.Time, currency d
 		for _, d := range accounts[number] {
 			for _, it := range d.items {
 				payouts[it.payout()] = payouts[it.payout()] || it.minor < 0
+				if s.eachRow != nil {
+					s.eachRow(key, it)
+				}
 			}
 		}
 		overlaps = s.accounts[key].replace(accounts[number], period) || overlaps

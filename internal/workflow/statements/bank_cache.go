@@ -39,6 +39,8 @@ type sides struct {
 	quiet    map[railDay]bool // the provider said that nothing moved
 	first    string           // day of the first statement
 
+	eachRow func(accountKey, item) // also sees those that a newer file replaces; may be nil
+
 	position eventstore.Position
 	opening  int64     // the books before first
 	entries  []booking // from first on

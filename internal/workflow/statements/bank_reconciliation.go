@@ -23,8 +23,7 @@ type BankQuery struct {
 	Open        string                     // the difference whose items are listed, or a break of it
 	Skip        int                        // so many of those items
 
-	without   []string // files that are about to be withdrawn
-	yesterday string   // no statement can cover a later day yet
+	yesterday string // no statement can cover a later day yet
 	decided   Decisions
 	withdrawn []wallet.Entry // booked from files that no longer count
 }
@@ -65,9 +64,6 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if q.decided, err = b.Decisions(ctx); err != nil {
 		return nil, err
 	}
-	for _, id := range q.without {
-		q.decided.withdrawn[id] = true
-	}
 	if q.withdrawn, err = b.withdrawnOutcomes(ctx, files, q); err != nil {
 		return nil, err
 	}
@@ -96,7 +92,7 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 // match looks at later days too, so that an item can say when it was cleared.
 func (q BankQuery) match(s *sides) *matcher {
 	m := &matcher{BankQuery: q, groups: map[itemKey]*openItem{}, byID: map[string][]*openItem{}, byRow: map[string][]*openItem{}}
-	m.debitPaired, m.orphans = map[string]bool{}, map[string]bool{}
+	m.debitPaired = map[string]bool{}
 	m.findOwners(s)
 	m.result.Accounts = []types.AccountBalance{}
 	var statement, books int64

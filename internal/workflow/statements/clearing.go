@@ -131,10 +131,7 @@ func (m *matcher) notePaired(items []*openItem) {
 // the books, and its credit must not be used again meanwhile.
 func (m *matcher) noteWaiting(d decision, named map[string]bool) {
 	rows := filter(m.find(d, named), (*openItem).isRow)
-	had := slices.DeleteFunc(slices.Clone(d.rows), func(id string) bool { return id == "" })
-	if len(rows) < len(had) {
-		m.orphans[d.ID] = true
-	} else if len(rows) == 1 && rows[0].minor > 0 {
+	if len(d.items) == 2 && len(rows) == 1 && rows[0].minor > 0 {
 		rows[0].awaits = d.ID
 		m.listDecision(d, len(d.items), rows[0].minor)
 	}

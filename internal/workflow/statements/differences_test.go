@@ -88,6 +88,8 @@ func TestRowsAreSorted(t *testing.T) {
 		"words that three others have":  {[]bankRow{{6, "来账", 3}, {7, "来账", 1}, {8, "来账", 2}, {9, "来账", 15_00}}, "other_business 4 explain!"},
 		"only the bank's reason":        {[]bankRow{{9, "收款账号不存在", 13_00}}, "possible_return 1 assign"},
 		"a fee that names the payee":    {[]bankRow{{5, "电子汇划费 收款人", -10}}, "payout_fee 1 book!"},
+		"a second payment comes back":   {[]bankRow{{5, "#", -15_00}, {5, "退汇", 15_00}}, "break 0 settle, unnumbered_credit 1 pair!"},
+		"a return before both payments": {[]bankRow{{5, "#", -15_00}, {4, "退汇", 15_00}}, "possible_return 1 assign, break 1 settle"},
 		"a return":                      {[]bankRow{{5, "退汇", 15_00}}, "possible_return 1 return!"},
 		"a return before it":            {[]bankRow{{4, "退汇", 15_00}}, "possible_return 1 assign"},
 		"a return less charges":         {[]bankRow{{9, "退汇", 13_00}}, "possible_return 1 assign"},

@@ -175,7 +175,6 @@ type matcher struct {
 	owners      owners
 	legs        []*openItem     // what remains of payouts whose payment alone has a suggestion
 	debitPaired map[string]bool // payouts
-	orphans     map[string]bool // pairings of payouts that have lost a row
 	breaks      []merchantBreak
 	differences []*difference
 

@@ -187,31 +187,50 @@ func (b Books) withdrawLines(ctx context.Context, r ledger.Request, ids []string
 	return nil
 }
 
-// undoOrphans undoes the pairings of payouts whose rows no file has, once some files are withdrawn.
+// undoOrphans undoes the pairings of payouts with a row that no file has, once some files are withdrawn.
+// A row that a newer file merely replaces still counts, as it would with a number.
 func (b Books) undoOrphans(ctx context.Context, files Originals, q BankQuery, r ledger.Request, withdrawn []string) error {
 	imports, err := b.pairedImports(ctx)
 	if err != nil {
 		return err
 	}
-	byCurrency := map[domain.Currency]*matcher{}
-	q.Day, q.without = b.Clock.Now().UTC().Add(east).Format(time.DateOnly), withdrawn
-	for _, id := range slices.Sorted(maps.Keys(imports)) {
-		q.Currency = imports[id][0].Paid.Currency
-		if byCurrency[q.Currency] == nil {
-			if byCurrency[q.Currency], err = b.match(ctx, files, q); err != nil {
+	for _, id := range withdrawn {
+		q.decided.withdrawn[id] = true
+	}
+	stored := map[domain.Currency]map[string]int{}
+	for _, d := range q.decided.inForce {
+		if imports[d.ID] == nil {
+			continue
+		}
+		q.Currency = imports[d.ID][0].Paid.Currency
+		if stored[q.Currency] == nil {
+			if stored[q.Currency], err = q.storedRows(ctx, files); err != nil {
 				return err
 			}
 		}
-		if !byCurrency[q.Currency].orphans[id] {
+		left := stored[q.Currency]
+		for _, id := range d.rows {
+			left[id]--
+		}
+		if !slices.ContainsFunc(d.rows, func(id string) bool { return id != "" && left[id] < 0 }) {
 			continue
 		}
-		if err := b.withdrawLines(ctx, r, []string{id}); err != nil {
+		delete(imports, d.ID)
+		if err := b.withdrawLines(ctx, r, []string{d.ID}); err != nil {
 			return err
 		}
-		r.Key, r.Command = workflow.KeyOrNew(""), domain.DecideReconciliation{Action: domain.ReconcileUndo, Items: []string{id}, Why: "its file was withdrawn"}
+		r.Key, r.Command = workflow.KeyOrNew(""), domain.DecideReconciliation{Action: domain.ReconcileUndo, Items: []string{d.ID}, Why: "its file was withdrawn"}
 		if _, err := workflow.Do(ctx, b.Ledger, r); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// storedRows counts the rows of all files that are not withdrawn, by row ID.
+func (q BankQuery) storedRows(ctx context.Context, files Originals) (map[string]int, error) {
+	counts, s := map[string]int{}, newSides()
+	s.eachRow = func(key accountKey, it item) { counts[q.rowID(&openItem{item: it, account: key})]++ }
+	_, _, err := s.addFiles(ctx, files, q)
+	return counts, err
 }

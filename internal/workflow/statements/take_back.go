@@ -38,6 +38,7 @@ func (b Books) takeBack(ctx context.Context, files Originals, q BankQuery, r led
 			named[statementKey{stored[i].Rail, statement}] = true
 		}
 	}
+	q.decided = decided
 	if err := b.undoOrphans(ctx, files, q, r, d.Items); err != nil {
 		return err
 	}
