@@ -1710,6 +1710,24 @@ components:
         - as_of_position
         - operations
       type: object
+    CandidatePayout:
+      additionalProperties: false
+      properties:
+        day:
+          examples:
+            - "2026-03-12"
+          type: string
+        merchant:
+          type: string
+        order_no:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - merchant
+        - day
+      type: object
     Certificate:
       additionalProperties: false
       properties:
@@ -2976,9 +2994,9 @@ components:
         break:
           $ref: "#/components/schemas/OpenBreak"
         candidates:
-          description: The latest paid payouts that a credit may be the return of
+          description: Paid payouts that a credit may be the return of, or unpaid ones that a debit may be
           items:
-            $ref: "#/components/schemas/ReturnCandidate"
+            $ref: "#/components/schemas/CandidatePayout"
           maxItems: 10
           type: array
         category:
@@ -10997,24 +11015,6 @@ components:
       required:
         - type
         - data
-      type: object
-    ReturnCandidate:
-      additionalProperties: false
-      properties:
-        day:
-          examples:
-            - "2026-03-12"
-          type: string
-        merchant:
-          type: string
-        order_no:
-          type: string
-        payout_no:
-          type: string
-      required:
-        - payout_no
-        - merchant
-        - day
       type: object
     ReturnNotedData:
       additionalProperties: true
