@@ -154,15 +154,15 @@ func (m *matcher) clearReversals(s *sides) {
 			rows[k] = append(rows[k], it)
 		}
 	}
+	paidOn := m.payoutDays(s)
 	for _, r := range m.stillOpen(func(it *openItem) bool { return it.isRow() && it.reversal }) {
 		var found []*openItem
 		ofPayout := false
 		date, _ := time.Parse(time.DateOnly, r.day) // checked with its file
 		for back := range reversalDays + 1 {
 			day := date.AddDate(0, 0, -back).Format(time.DateOnly)
-			d := s.accounts[r.account][day]
 			found = append(found, rows[key{r.account, day, -r.minor}]...)
-			ofPayout = ofPayout || d.settled[-r.minor] || slices.ContainsFunc(d.items, func(it item) bool { return it.ofPayout() && it.minor == -r.minor })
+			ofPayout = ofPayout || slices.Contains(paidOn[accountAmount{r.account.rail, -r.minor}], day)
 		}
 		if i := slices.IndexFunc(found, func(it *openItem) bool {
 			return it.open() && !ofPayout && (len(found) == 1 || it.text != "" && strings.Contains(r.text, it.text))

@@ -60,7 +60,7 @@ func (m *matcher) shorten(list []*difference) []*difference {
 	counts := map[heading]int{}
 	for _, d := range list {
 		h, sort := d.heading, heading{kind: d.kind, step: d.step}
-		if slices.ContainsFunc(d.items, func(it *openItem) bool { return it.returned }) {
+		if slices.ContainsFunc(d.items, func(it *openItem) bool { return it.minor > 0 && it.saysSentBack() }) {
 			sort.group = "called a return"
 		}
 		if !d.suggested {

@@ -157,7 +157,7 @@ func (m *matcher) headingOf(it *openItem) heading {
 	alike := it.account.rail + " " + it.wording
 	switch h.kind {
 	case unnumberedPayout:
-		h.step, h.suggested, h.group = stepPair, true, it.account.rail
+		h.step, h.suggested, h.group = stepPair, it.sure, it.account.rail
 	case unnumberedCredit, matchingEntry:
 		h.step, h.suggested, h.merchant, h.payout = stepPair, it.sure, it.suggestion.merchant, it.suggestion.payout()
 	case possibleReturn:

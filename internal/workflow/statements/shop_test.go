@@ -129,7 +129,7 @@ func (s *shop) uploadFor(merchant, lastDay, rail string, balance int64, rows []b
 	for _, r := range rows {
 		balance += r.minor
 		m := types.StatementMovement{Day: march(r.day).Format(time.DateOnly), Amount: cny(r.minor).Amount(), Text: r.text}
-		m.Fee = strings.HasPrefix(r.text, "收费")
+		m.Fee, m.Reversal = strings.HasPrefix(r.text, "收费"), strings.HasPrefix(r.text, "冲正")
 		if no, quoted := strings.CutPrefix(r.text, "收费 P"); quoted {
 			m.FeeOf = "P" + no
 		}

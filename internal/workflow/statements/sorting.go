@@ -128,13 +128,38 @@ func (m *matcher) sortRows(s *sides) {
 	for _, row := range rows {
 		by.noteFeeOwner(row)
 	}
+	quoted := map[railDay]bool{}
 	for _, row := range filter(rows, (*openItem).open) {
 		row.class = by.classOf(row)
+		if row.class == unnumberedPayout {
+			key := railDay{row.account.rail, row.day}
+			if _, known := quoted[key]; !known {
+				quoted[key] = s.accounts[row.account].quotesNumbers(row.day)
+			}
+			row.sure = !quoted[key]
+		}
 		byAmount := row.class == matchingEntry || row.class == unnumberedCredit
 		if byAmount && !row.named && !row.saysSentBack() && by.looksOrdinary(row) { // the entry's money may never have arrived
 			row.sure = false
 		}
 	}
+}
+
+// quotesNumbers reports whether payouts around a day have their numbers. A debit without one is then
+// probably something else.
+func (a account) quotesNumbers(day string) bool {
+	for n := -debitDays; n <= debitDays; n++ {
+		d := a[addDays(day, n)]
+		for minor := range d.settled {
+			if minor < 0 {
+				return true
+			}
+		}
+		if slices.ContainsFunc(d.items, func(it item) bool { return it.ofPayout() && it.minor < 0 }) {
+			return true
+		}
+	}
+	return false
 }
 
 // counterpart is the entry that a row is suggested for, or the payout that it was paired with.
@@ -177,7 +202,7 @@ func (m *matcher) payoutDays(s *sides) map[accountAmount][]string {
 	return days
 }
 
-// awaitedAmounts has each entry without a sure row, and each day's sum of such payouts, which a bank
+// awaitedAmounts has each entry without a sure row, and a few days' sums of such payouts, which a bank
 // may debit as one.
 func (m *matcher) awaitedAmounts() map[poolAmount][]string {
 	type poolDay struct{ pool, day string }
@@ -201,8 +226,12 @@ func (m *matcher) awaitedAmounts() map[poolAmount][]string {
 			batches[poolDay{key.pool, payment.day}] -= payment.minor
 		}
 	}
-	for key, minor := range batches {
-		add(poolAmount{key.pool, minor}, key.day)
+	for key := range batches {
+		var minor int64
+		for back := range debitDays {
+			minor += batches[poolDay{key.pool, addDays(key.day, -back)}]
+			add(poolAmount{key.pool, minor}, key.day)
+		}
 	}
 	return days
 }

@@ -78,3 +78,31 @@ func TestPayoutsBeforeTheFirstStatementAreRemembered(t *testing.T) {
 	s.must(s.decide("pair", s.line(possiblePayout).ID, s.line(openingBalance).ID))
 	s.lists()
 }
+
+func TestDebitAmongNumberedPayoutsIsNotSure(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -15_00}, bankRow{3, "bank", -12_00})
+	s.upload("bank", 500_00, s.paid[0], bankRow{3, "订单退款", -12_00})
+	s.lists("unnumbered_payout 1 pair")
+}
+
+func TestSumOfAWeekendsPayoutsIsKeptApart(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{7, "bank", -8_00}, bankRow{8, "bank", -7_00})
+	s.upload("bank", 500_00, bankRow{1, "货款", 59_00}, bankRow{9, "批量代发", -15_00})
+	s.lists("outstanding_payout 1 upload", "outstanding_payout 1 upload", "possible_entry 1 select", "other_business 1 explain!")
+}
+
+func TestMoneySentBackKeepsItsLineInALongList(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -15_00})
+	s.upload("bank", 500_00, append(slices.Repeat([]bankRow{{3, "来账", 15_00}}, linesPerSort), s.paid[0], bankRow{9, "退回", 15_00})...)
+	s.lists(slices.Repeat([]string{"possible_return 1 assign"}, linesPerSort+1)...)
+}
+
+func TestReversalOfAnUnnumberedPayoutIsListed(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -15_00})
+	s.upload("bank", 500_00, bankRow{2, "补偿", -15_00}, bankRow{3, "冲正 补偿", 15_00})
+	s.lists("possible_return 1 return!", "unnumbered_payout 1 pair!")
+}
