@@ -204,7 +204,11 @@ func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 	c := p.clearance()
 	c.OwnerConfirms = c.OwnerConfirms || m.ownerConfirms(p, meta.Actor)
 	c.AboveOrder = c.AboveOrder || slices.ContainsFunc(e.Excess, func(f Failure) bool { return f.Name == "order_percent_max" })
-	c.Granted = Several(mergeFailures(Each(c.Granted), m.liftClosings(p, e.Excess)))
+	if slices.ContainsFunc(e.Excess, Failure.isAboutGap) {
+		c.Gap = m.Gap
+	}
+	granted := slices.DeleteFunc(m.liftClosings(p, e.Excess), Failure.isAboutGap) // it would cover the next gap too
+	c.Granted = Several(mergeFailures(Each(c.Granted), granted))
 	p.setClearance(c)
 	if !e.Self {
 		m.noteApprover(p, &meta)

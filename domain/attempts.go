@@ -188,16 +188,18 @@ func (c RetryTransfer) decide(m *Merchant, meta Meta) ([]Event, error) {
 
 // forbidsRetry returns the rule that a refused payout no longer passes, or "".
 func (m *Merchant) forbidsRetry(p *Payout, meta Meta, order *OrderFacts, missing bool) (_ Rule, why string) {
-	for _, f := range m.reevaluate(atLateSubmission, p, meta, order, nil).withMissingOrder(p, missing).failures {
-		switch {
-		case f.Rule == RuleReplacementForbidden: // a replacement that only waits does not stop it: see superseded
-		case f.Rule == RuleReplacementAtRisk && f.Name == riskLost:
-			return f.Rule, "not sent again, because " + f.Earlier + ", which a restore lost, may have replaced it"
-		default:
-			return f.Rule, "not sent again, because it no longer passes the rules"
-		}
+	failures := m.reevaluate(atLateSubmission, p, meta, order, nil).withMissingOrder(p, missing).failures
+	if len(failures) == 0 {
+		return "", ""
 	}
-	return "", ""
+	f := failures[0]
+	switch {
+	case f.isAboutGap():
+		return f.Rule, "not sent again, because a restore may have lost its closing or its replacement"
+	case f.Rule == RuleReplacementAtRisk && f.Name == riskLost:
+		return f.Rule, "not sent again, because " + f.Earlier + ", which a restore lost, may have replaced it"
+	}
+	return f.Rule, "not sent again, because it no longer passes the rules"
 }
 
 // MayResend reports whether an order whose outcome is unknown may be sent again under its reference. The
@@ -208,7 +210,7 @@ func (m *Merchant) MayResend(p *Payout) bool {
 	toStranger := s.Finding != "" && !accepted
 	// The approver of a replacement accepted that the provider may have this order, not that it is sent anew.
 	replaced := m.PromiseOf(p).has(func(other *Payout) bool { return other.Began > p.Began && other.Approved })
-	return !p.isClosed() && !toStranger && !replaced && !m.superseded(p)
+	return !p.isClosed() && !toStranger && !replaced && !m.superseded(p) && !m.candidateOf(p).stoppedByGap()
 }
 
 // dispatched is the payout of a report that only the dispatcher can make, or why it is refused.

@@ -37,6 +37,7 @@ type Clearance struct {
 	OwnerConfirms bool       `json:",omitempty"` // the owner approved it for an automated agent
 	AboveOrder    bool       `json:",omitempty"` // an approver let it exceed order_percent_max
 	Granted       *[]Failure `json:",omitempty"` // what approvers let it exceed
+	Gap           int64      `json:",omitempty"` // the Merchant.Gap that an approver accepted
 
 	ReviewSuspended bool `json:",omitempty"` // it ended without payment while it awaited review
 

@@ -166,6 +166,9 @@ func (r *request) seen(row *rule, f Failure) bool {
 }
 
 func (f Failure) sameLimit(g Failure) bool {
+	if f.isAboutGap() { // it is one risk, whichever payout it names
+		return g.isAboutGap()
+	}
 	return f.Rule == g.Rule && f.Name == g.Name && f.Earlier == g.Earlier
 }
 

@@ -51,11 +51,25 @@ func (c BookLostPayout) nameOrder(m *Merchant, p *Payout, meta *Meta) []Event {
 // one would be listed after the restore, and be paid a second time.
 func (c BookLostPayout) replaceRepeated(m *Merchant, meta *Meta) []Event {
 	terms := c.terms()
-	unpaid := m.repeated(&terms, meta.EffectiveAt)
+	unpaid := cmp.Or(m.repeated(&terms, meta.EffectiveAt), m.waitingInPlaceOf(&terms))
 	if unpaid == nil || unpaid.atRail() { // that one is not paid again without an approver
 		return nil
 	}
 	return []Event{m.lastOfChain(unpaid).replacedBy(c.Payout)}
+}
+
+// waitingInPlaceOf returns a replacement that waits to pay what a lost payout has paid, or nil.
+func (m *Merchant) waitingInPlaceOf(lost *PayoutTerms) *Payout {
+	for _, promise := range m.promisesOn(m.findOrder(lost.orderNo())) {
+		waiting := promise.newest((*Payout).isAhead)
+		if waiting == nil || waiting.Chain == nil || !promise.predatesGap() {
+			continue
+		}
+		if lost.mayJoin(promise) && m.repeats(lost, promise) {
+			return waiting
+		}
+	}
+	return nil
 }
 
 // checkOrderless applies whatever the policy says of duplicates: no limit of an order can see these

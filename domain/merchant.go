@@ -28,6 +28,8 @@ type Merchant struct {
 	OrderUploads bool `json:",omitempty"` // the owner may store orders
 	LinkBase     int  `json:",omitempty"` // see ClaimLinksRenumbered
 
+	Gap int64 `json:",omitempty"` // revision of the latest GapRecorded
+
 	MarkedCustomers map[string]CustomerMark `json:",omitempty"` // by pseudonym
 	Strangers       map[string][]Stranger   `json:",omitempty"` // by PayeeAccount.ID, or else by the account's pseudonym
 
@@ -248,6 +250,8 @@ type Payout struct {
 
 	// Promise has the numbers of all payouts of its promise, oldest first. It is nil if there is no other.
 	Promise *[]string `json:",omitempty"`
+	// DisputedBegan is the Began of the payout whose case, of any kind, this one was requested to settle.
+	DisputedBegan int64 `json:",omitempty"`
 	// Follows is the disputed payout that this one follows up, or that its original did.
 	Follows string `json:",omitempty"`
 	// FollowsSince is the revision of that follow-up's request. Nothing that became known later was accepted.

@@ -6,7 +6,8 @@ import "slices"
 // until the last retry:
 //
 //  1. If another payout of the promise is received or waiting, this one is refused.
-//  2. If another is maybe, or the promise was closed, this one needs an approval that names it.
+//  2. If another is maybe, or the promise was closed, this one needs an approval that names it. So does
+//     any payout of a promise from before a restore's gap (gap.go).
 //  3. Sending money again needs an approval that names each rival (rivals.go).
 //  4. An account that a case calls a stranger's needs an approval (stranger.go).
 
@@ -68,10 +69,10 @@ func checkOneStanding(r *request) {
 		return
 	}
 	for _, other := range r.candidate.others.payouts {
-		switch other.share() {
-		case shareWaiting:
+		switch {
+		case other.isAhead() && !r.candidate.atRail(): // a replacement that only waits stops no retry: see superseded
 			r.fail(forbidden("waiting", other.No))
-		case shareReceived:
+		case other.isReceived():
 			r.fail(forbidden("paid", other.No))
 		}
 	}
@@ -94,10 +95,11 @@ func checkDoubts(r *request) {
 	for _, f := range r.candidate.doubts() {
 		r.fail(f)
 	}
+	checkGap(r)
 	r.appliesIf(r.chain != nil)
 }
 
-// doubts returns what an approver must accept about the promise's other payouts. Requesting a follow-up
+// doubts returns what an approver must accept about the rest of the promise. Requesting a follow-up
 // accepts that the disputed payout may have arrived, and so does replacing that follow-up.
 func (c candidate) doubts() (all []Failure) {
 	for _, other := range c.others.payouts {
@@ -111,6 +113,9 @@ func (c candidate) doubts() (all []Failure) {
 		if other.isClosed() {
 			all = append(all, atRisk(riskClosed, other.No))
 		}
+	}
+	if c.Payout != nil && c.stoppedByGap() {
+		all = append(all, atRisk(riskRestored, c.whole().first().No))
 	}
 	return all
 }
@@ -133,7 +138,7 @@ func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 
 // isEntangled reports whether the rules may stop a payout since the step that authorized it.
 func (m *Merchant) isEntangled(p *Payout) bool {
-	return p.Promise != nil || m.strangerOf(p).Finding != "" || m.findOrder(p.Order).paidSince(p)
+	return p.Promise != nil || m.strangerOf(p).Finding != "" || m.findOrder(p.Order).paidSince(p) || p.Began < m.Gap
 }
 
 // checkInDoubt applies whatever the policy says of duplicates. The requester has to say whether a
@@ -177,7 +182,8 @@ func (r *request) unsettled() []Promise {
 }
 
 func (pr Promise) isPlainlyUnpaid() bool {
-	return !pr.has(func(p *Payout) bool { return p.share() != shareNone || p.isClosed() })
+	mayBeSettled := func(p *Payout) bool { return p.share() != shareNone || p.isClosed() }
+	return !pr.has(mayBeSettled) && !pr.predatesGap()
 }
 
 // representative returns the payout that people know a promise by: the listed one, or else the newest.

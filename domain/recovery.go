@@ -6,6 +6,8 @@ import "time"
 // time. A restore issues it.
 type StartRecovery struct {
 	Since time.Time `json:"since"` // time of the last event that survived
+	// Complete is set if the log is known to have every payment, and every confirmed decision not to pay.
+	Complete bool `json:"complete,omitempty"`
 }
 
 // RecoveryStarted records that events may have been lost. Until RecoveryEnded, the ledger accepts
@@ -17,6 +19,8 @@ type EndRecovery struct {
 	Note string `json:"note,omitempty"` // what was left unresolved
 	// VoidAccess stops the webhook endpoints from before the restore, and records that passwords were locked.
 	VoidAccess bool `json:"void_access,omitempty"`
+	// Complete is set if the recovery found that the restore left no gap. Otherwise every merchant gets GapRecorded.
+	Complete bool `json:"complete,omitempty"`
 }
 
 // RecoveryEnded records that an operator resumed the ledger. It is stored in the recovery stream.
@@ -29,7 +33,7 @@ func (StartRecovery) spec() spec {
 func (EndRecovery) spec() spec { return spec{name: "EndRecovery", kind: ordinary, stream: toRecovery} }
 
 func (c StartRecovery) decide(_ *Merchant, meta Meta) ([]Event, error) {
-	return platformOnly(c, meta, RecoveryStarted{Since: c.Since.UTC()}), nil
+	return platformOnly(c, meta, RecoveryStarted{Since: c.Since.UTC(), Complete: c.Complete}), nil
 }
 
 func (c EndRecovery) decide(_ *Merchant, meta Meta) ([]Event, error) {

@@ -59,7 +59,10 @@ func (m *Merchant) repeated(t *PayoutTerms, at time.Time) (closed *Payout) {
 			return p
 		}
 		// Unless the request has to name the promise, a cent less would avoid the approval.
-		resembles := func(p *Payout) bool { return p.isClosed() && t.resembles(p.Reason, p.Money.Minor) }
+		resembles := func(p *Payout) bool {
+			mayBeClosed := p.isClosed() || promise.predatesGap()
+			return mayBeClosed && t.resembles(p.Reason, p.Money.Minor)
+		}
 		if closed == nil && !m.Adopted.Policy.NameUnsettled && promise.has(resembles) {
 			closed = p
 		}

@@ -343,7 +343,11 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	}
 	if k := m.followedCase(&e.PayoutTerms); k != nil {
 		m.changeCase(e.Earlier).FollowUp = p.No
-		m.mirrorFollowUp(m.findPayout(e.Earlier), k, p.No)
+		disputed := m.findPayout(e.Earlier) // nil if the case is about a refused request
+		m.mirrorFollowUp(disputed, k, p.No)
+		if disputed != nil {
+			p.DisputedBegan = disputed.Began
+		}
 	}
 	p.Began, p.AdditionalTo = m.Rev, e.declared()
 	order := m.reserve(p, e.PayoutTerms.Order)

@@ -67,6 +67,10 @@ func checkSimilar(r *request) {
 		return
 	}
 	sameOrder := cmp.Or(r.purchase.latest(t.Reason, r.isNoDuplicate), r.purchase.latest("", r.isNoDuplicate)) // see LostOrderNamed.Reason
+	// A lost payout may have had any reason. Decisions from before there were gaps replay without this.
+	if r.m.Gap > 0 {
+		sameOrder = cmp.Or(sameOrder, r.purchase.latest(reasonUnknown, r.isNoDuplicate))
+	}
 	sameAmount := ""
 	window := time.Duration(minutes) * time.Minute
 	recent := r.customer.since(r.at.Add(-window))

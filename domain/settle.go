@@ -54,7 +54,7 @@ func promisePayout(e Event) string {
 // mayConcernOthers is false for the ordinary steps of a payout that is a promise by itself.
 func (m *Merchant) mayConcernOthers(e Event) bool {
 	if requested, ok := e.(PayoutRequested); ok {
-		return requested.Replaces != "" || requested.Earlier != ""
+		return requested.Replaces != "" || requested.Earlier != "" || requested.Confirm == ConfirmRecovered
 	}
 	no := promisePayout(e)
 	if no == "" {
@@ -238,7 +238,8 @@ func (s *settlement) reportSecondPayments(promise Promise) {
 		s.closeMatched(p, BreakPaidTwice)
 		was := s.was(p)
 		cleared := was.isHeld() && !was.isReceived() && p.isReceived() // a case has ended
-		if !p.isHeld() || was.isHeld() && !cleared {
+		isNews := !was.isHeld() || cleared || s.reachesOrder(p)
+		if !p.isHeld() || !isNews {
 			continue
 		}
 		others := promise.without(p).payouts
@@ -251,13 +252,26 @@ func (s *settlement) reportSecondPayments(promise Promise) {
 	}
 }
 
-// unweighedRivals returns the rivals of a payout that proves paid after it had ended. No approver has
-// weighed them against it.
+// reachesOrder reports whether the command gives a paid payout its order, which only a lost one can lack.
+func (s *settlement) reachesOrder(p *Payout) bool { return s.was(p).Order != p.Order }
+
+// unweighedRivals returns the rivals that no approver has weighed against a paid payout: it had ended
+// without payment, or a restore had lost it and they resemble it, and are closed or were decided since.
 func (s *settlement) unweighedRivals(p *Payout) []rival {
-	if was := s.was(p); was.IsOpen() || was.isHeld() {
+	was := s.was(p)
+	hadEnded := !was.IsOpen() && !was.isHeld()
+	if !hadEnded && !s.reachesOrder(p) {
 		return nil
 	}
-	return s.after.rivalsOf(s.after.candidateOf(p), s.after.linkedPurchase(p.Order))
+	rivals := s.after.rivalsOf(s.after.candidateOf(p), s.after.linkedPurchase(p.Order))
+	if hadEnded {
+		return rivals
+	}
+	return slices.DeleteFunc(rivals, func(other rival) bool {
+		resembles := other.Money == p.Money || other.Reason == p.Reason || p.Reason == reasonUnknown
+		unweighed := other.isClosed() || s.after.decidedAfterGap(other.Payout)
+		return !resembles || !unweighed
+	})
 }
 
 func (s *settlement) reportPair(paid, other *Payout) {

@@ -77,6 +77,8 @@ channels:
         $ref: '#/components/messages/io.amends.FindingClosed.v1'
       io.amends.FindingRaised.v1:
         $ref: '#/components/messages/io.amends.FindingRaised.v1'
+      io.amends.GapRecorded.v1:
+        $ref: '#/components/messages/io.amends.GapRecorded.v1'
       io.amends.LostOrderAwaited.v1:
         $ref: '#/components/messages/io.amends.LostOrderAwaited.v1'
       io.amends.LostOrderNamed.v1:
@@ -318,6 +320,8 @@ channels:
         $ref: '#/components/messages/io.amends.FindingClosed.v1'
       io.amends.FindingRaised.v1:
         $ref: '#/components/messages/io.amends.FindingRaised.v1'
+      io.amends.GapRecorded.v1:
+        $ref: '#/components/messages/io.amends.GapRecorded.v1'
       io.amends.LostOrderAwaited.v1:
         $ref: '#/components/messages/io.amends.LostOrderAwaited.v1'
       io.amends.LostOrderNamed.v1:
@@ -1338,6 +1342,33 @@ components:
             const: urn:amends:event:FindingRaised:v1
           data:
             $ref: schemas/events/FindingRaised.v1.json
+    io.amends.GapRecorded.v1:
+      name: GapRecorded
+      summary: GapRecorded records that the stream may lack events. From now on, a payout for an earlier promise is sent only with a new approval. RecordGap puts a merchant's earlier promises in doubt. The ledger issues it when it resumes after a restore that may have lost events.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.GapRecorded.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:GapRecorded:v1
+          data:
+            $ref: schemas/events/GapRecorded.v1.json
     io.amends.LostOrderAwaited.v1:
       name: LostOrderAwaited
       summary: LostOrderAwaited records that a lost payout was booked without its order. Until LostOrderNamed, any request for its amount may repeat it, and is a suspected duplicate.

@@ -14,11 +14,17 @@ var surprises = []action{
 	}),
 	each("retry", common, func(w *world, i int) bool {
 		c := domain.RetryTransfer{Payout: numbers[i], Transfer: w.payouts[i].transfers, Attempt: 2, Order: w.orderOf(i)}
-		return w.payouts[i].bank == refused && w.do(processor, c)
+		return w.payouts[i].bank == refused && w.dispatcherRetries(i) && w.do(processor, c)
 	}),
 	each("unknown", rare, func(w *world, i int) bool {
 		return w.payouts[i].bank == pending && w.do(processor, domain.RecordUnknown{Payout: numbers[i], Transfer: w.payouts[i].transfers})
 	}),
+}
+
+// dispatcherRetries is false for a stopped payout whose refusal the log lacks, as in package rails.
+func (w *world) dispatcherRetries(i int) bool {
+	p := w.record(i)
+	return p != nil && (p.AllRefused() || w.state.MayResend(p))
 }
 
 // byHand are outcomes that the operator records, rightly or wrongly.
@@ -83,7 +89,8 @@ func (w *world) recordPaid(i int) domain.Command {
 
 // reportPaid books a payout that a restore has lost, as the operator does from the bank's statement.
 func (w *world) reportPaid(i int) bool {
-	if w.record(i) != nil {
+	lostSubmission := w.payouts[i].sentInGap && w.waiting(i)
+	if w.record(i) != nil && !lostSubmission {
 		return w.tell(processor, w.recordPaid(i))
 	}
 	p := w.payouts[i]

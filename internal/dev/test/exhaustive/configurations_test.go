@@ -20,6 +20,7 @@ type configuration struct {
 	claims       bool                 // customers supply their account through a claim link
 	twoOrders    bool                 // the second promise is for another order number
 	postage      bool                 // both promises are for return postage
+	afterRestore int                  // so many of the payouts can only be requested after a restore
 }
 
 var oneOrder = slices.Concat(everyday, declared, undeclared, surprises, byHand, statements, complaints, orderChanges, shopChanges)
@@ -54,6 +55,14 @@ var configurations = []*configuration{
 		actions: slices.Concat(only(everyday, "request", "approve", "send", "cancel", "paid", "failed"), only(declared, "extra"), complaints),
 	},
 	{name: "restore", maxPayouts: 2, maxRare: 1, actions: slices.Concat(everyday, restoring)},
+	{
+		name: "restore-replaced", maxPayouts: 3, afterRestore: 1, maxRare: 1,
+		actions: slices.Concat(only(everyday, "request", "replace", "approve", "send", "paid", "failed", "returned", "close"), restoring),
+	},
+	{
+		name: "restore-retries", maxPayouts: 2, afterRestore: 1, maxRare: 2, withoutCodes: true,
+		actions: slices.Concat(everyday, only(surprises, "refused", "retry"), restoring),
+	},
 }
 
 func allowPostage(p *domain.Policy) {

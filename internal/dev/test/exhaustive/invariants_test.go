@@ -38,16 +38,19 @@ func (w *world) checkSent(i int) violation {
 	silent := w.payouts[i].silent
 	beside := w.another(i, func(j int) bool {
 		mayHave := w.onItsWay(j) || w.knownToHold(j)
-		return mayHave && !w.accepted(i, j)
+		return mayHave && !w.accepted(i, j) && !w.invisible(j)
 	})
+	facts := w.promiseOf(i)
+	withoutTrace := facts.closedInGap && facts.unseen
+	voucher := facts.voucher && !withoutTrace
 	switch {
 	case beside && silent:
 		return silentlyBeside
 	case beside:
 		return sentBesideAnother
-	case w.promiseOf(i).voucher && silent:
+	case voucher && silent:
 		return silentlyAfterClose
-	case w.promiseOf(i).voucher:
+	case voucher:
 		return sentAfterClosing
 	case w.toStranger(i) && !w.payouts[i].vouchedFor:
 		return sentToStranger
@@ -119,7 +122,7 @@ func (w *world) checkHeld(i int) violation {
 	if w.another(i, unnoticed) {
 		return paidTwice
 	}
-	if w.promiseOf(i).voucher && !w.hasBreak(i) {
+	if w.promiseOf(i).voucher && !w.promiseOf(i).closedInGap && !w.hasBreak(i) {
 		return paidDespiteVoucher
 	}
 	return ""
@@ -136,7 +139,7 @@ func (w *world) checkOwed(promise int) violation {
 	misdirected := func(i int) bool { return w.payouts[i].bank == paid && w.toStranger(i) }
 	facts := w.promises[promise]
 	owed := facts.owed || !facts.closed && w.some(promise, misdirected)
-	if !owed || facts.voucher || w.someCaseOpen() || w.some(promise, w.looksAfter) {
+	if !owed || facts.voucher || facts.liftedInGap || w.someCaseOpen() || w.some(promise, w.looksAfter) {
 		return ""
 	}
 	if !w.some(promise, w.listed) {

@@ -18,7 +18,7 @@ var ignored = map[reflect.Type][]string{
 		"Rev", "At", "Profile", "Agreement", "Suspension", "Adopted", "Owner", "Agents", "Wallet", "MerchantDay", "PhoneFailures", "Counts", "Sealed",
 	},
 	reflect.TypeFor[domain.Payout](): {
-		"Day", "Month", "Challenge", "ChangedAt", "ClosedAt", "RequestedAt", "Began", "PaidSince", "Waived", "WasWaived", "InDoubt", "Misdirected", "FollowUp", "Resent",
+		"Day", "Month", "Challenge", "ChangedAt", "ClosedAt", "RequestedAt", "Began", "DisputedBegan", "PaidSince", "Waived", "WasWaived", "InDoubt", "Misdirected", "FollowUp", "Resent",
 	},
 	reflect.TypeFor[domain.Order]():     {"Guesses", "Withdrawn"},
 	reflect.TypeFor[domain.Span]():      {"From", "Until"}, // see keyer.revision

@@ -37,6 +37,7 @@ type payout struct {
 	complaint   string
 	caseOpen    bool
 	writtenOff  bool // staff upheld, rightly or not, that it did not arrive, and made up for it
+	sentInGap   bool // a restore has lost that it reached the bank
 
 	silent bool // its request named no payout that it replaces or follows up
 	closed bool // a person closed it
@@ -56,6 +57,10 @@ type promise struct {
 	owed    bool // a payout let the customer down, and nobody has closed the matter since
 	closed  bool // a person decided not to pay it, and no approver has overruled that
 	voucher bool // the customer was compensated otherwise then
+
+	closedInGap bool // a restore has lost the closing
+	liftedInGap bool // a restore has lost that an approver lifted the closing
+	unseen      bool // a restore has lost all of its payouts that were not withdrawn
 }
 
 // The first account is the one that a complaint may call a stranger's.

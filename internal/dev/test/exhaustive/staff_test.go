@@ -96,7 +96,12 @@ var claiming = []action{
 	}),
 }
 
-func (w *world) hasRoom() bool { return w.count < w.maxPayouts }
+func (w *world) hasRoom() bool {
+	if w.wasRestored() {
+		return w.count < w.maxPayouts
+	}
+	return w.count < w.maxPayouts-w.afterRestore
+}
 
 func (w *world) switchOn(fact *bool) bool {
 	was := *fact

@@ -157,6 +157,8 @@ func (w *world) acceptRisk(i int, risk domain.Failure) {
 	case other < 0:
 	case risk.Rule == domain.RulePayeeDisputed:
 		w.payouts[i].vouchedFor, w.payouts[i].rightAccount = true, risk.Name == "upheld"
+	case risk.Name == "restored":
+		w.acceptGap(i)
 	case risk.Name != "closed":
 		w.payouts[i].beside.add(other)
 	case w.payouts[other].promise == w.payouts[i].promise:
