@@ -254,6 +254,24 @@ func TestRetryWaitsForItsBackup(t *testing.T) {
 	l.is(domain.Submitted, true)
 }
 
+func TestPayoutThatEndsDuringItsUploadIsNotSent(t *testing.T) {
+	for step, want := range map[string]string{"close": "again", "fail": "again", "wait": "pay RecordPaid done"} {
+		l := newLogged(t)
+		no := l.submitted.Payout
+		l.BeforePay = func(context.Context, eventstore.Position) error {
+			l.w.Clock.Advance(5 * time.Second)
+			switch step {
+			case "close":
+				l.w.Give("m1", step, ledgertest.Owner, l.Now(), domain.CloseUnpaid{Payouts: &[]string{no}, Why: "paid in cash"})
+			case "fail":
+				l.w.Give("m1", step, ledgertest.Platform, l.Now(), domain.RecordFailed{Payout: no, Code: "X", Evidence: "a call"})
+			}
+			return nil
+		}
+		l.try(0, want, isPaid)
+	}
+}
+
 func TestRefusalIsStoredBeforeTheNextOrder(t *testing.T) {
 	l := newLogged(t)
 	l.before = func(domain.Command) error { return errDown }

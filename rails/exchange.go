@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
@@ -95,11 +96,28 @@ func (j job) beforePay(ctx context.Context, recorded eventstore.Position) error 
 	if j.d.o.BeforePay == nil {
 		return nil
 	}
+	began := j.d.o.Now()
 	err := j.d.o.BeforePay(ctx, recorded)
+	if err == nil && j.d.o.Now().Sub(began) > standingLife {
+		err = j.checkStanding(ctx)
+	}
 	if err != nil {
 		j.keepTicket(true)
 	}
 	return err
+}
+
+// standingLife is how long a payout's standing counts as current: longer than a healthy backup's
+// upload, and shorter than a person needs to end the payout.
+const standingLife = 2 * time.Second
+
+// checkStanding stops an order whose payout was ended, closed or replaced since its standing was read.
+func (j job) checkStanding(ctx context.Context) error {
+	now, err := j.stand(ctx, nil, domain.PayoutSubmitted{Reference: j.reference}, follow.Work{})
+	if err != nil || now.ended || now.stopped != j.standing.stopped {
+		return errors.Join(errNotRecorded, err)
+	}
+	return nil
 }
 
 // pay sends the order. A payment that the rail cannot make fails only if no earlier order can have
