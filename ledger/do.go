@@ -17,7 +17,10 @@ func (l *Ledger) Do(ctx context.Context, r Request) (Receipt, error) {
 		return Receipt{}, err
 	}
 	res := l.finish(ctx, &r, t)
-	return res.Receipt, res.Err
+	if res.Err != nil || l.o.BeforeAnswer == nil || res.Receipt.Refusal() != nil {
+		return res.Receipt, res.Err
+	}
+	return res.Receipt, l.o.BeforeAnswer(ctx, r.Command)
 }
 
 // DoLater is Do for a caller who does not wait for the answer: then gets it, once. It is

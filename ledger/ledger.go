@@ -68,6 +68,9 @@ type Options struct {
 	// ExpiryGuard is Guard for domain.ExpirePayout alone. An expiry cannot be undone, so it may need
 	// more proof of the time than other commands do. Default none.
 	ExpiryGuard func() error
+	// BeforeAnswer is called after Do has carried out a command. Do returns its error, although the
+	// command stands. Default none.
+	BeforeAnswer func(context.Context, domain.Command) error
 	// FingerprintKey keys the hash of a request's content, so that the log tells
 	// nothing of low-entropy values in it. Use the same 32 secret bytes for the life of
 	// a log. By default the hash has no key.

@@ -7,6 +7,7 @@ type Health struct {
 	Version      string        `json:"version"`
 	Conditions   []Condition   `json:"conditions,omitempty" doc:"Everything that needs attention. Omitted if the service is healthy"`
 	BackupAt     time.Time     `json:"backup_at,omitzero" required:"false" doc:"Time of the newest backup. Omitted if there is none"`
+	BackupStrict bool          `json:"backup_strict,omitempty" doc:"True if payments wait for the continuous backup however long it takes, so that a restore loses none"`
 	BackupError  string        `json:"backup_error,omitempty" doc:"Why the continuous backup is failing"`
 	Certificates []Certificate `json:"certificates,omitempty"`
 	ExcessLimits []ExcessLimit `json:"excess_limits,omitempty"`

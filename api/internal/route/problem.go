@@ -158,6 +158,7 @@ var faults = []struct {
 	{totp.ErrLost, http.StatusServiceUnavailable, "SECOND_FACTOR_LOST", "ask the operator to restore the second factors from a backup, or to remove this one", 60},
 	{totp.ErrDamaged, http.StatusServiceUnavailable, "SECOND_FACTOR_LOST", "ask the operator to restore the second factors from a backup", 60},
 	{epochs.ErrReplaced, http.StatusServiceUnavailable, "REPLACED", "the request had no effect; send it with the same Idempotency-Key to the server that took over", 60},
+	{epochs.ErrNotBackedUp, http.StatusServiceUnavailable, "BACKUP_PENDING", "a restore would lose it; retry with the same Idempotency-Key until it is confirmed", 60},
 	{eventstore.ErrUnavailable, http.StatusServiceUnavailable, "LOG_UNAVAILABLE", "retry with the same Idempotency-Key", 5},
 	{projections.ErrUnreachable, http.StatusServiceUnavailable, "DATABASE_UNREACHABLE", "retry with the same Idempotency-Key", 5},
 	{projections.ErrCursor, http.StatusBadRequest, "CURSOR_INVALID", "use a cursor only with the filters of the request that returned it", 0},

@@ -131,6 +131,27 @@ func (g *Gate) Await(ctx context.Context, at eventstore.Position) error {
 	return g.interrupted(ctx)
 }
 
+// AwaitStrict waits until a strict backup has a position. It does not wait for any other backup, nor
+// during a known outage.
+func (g *Gate) AwaitStrict(ctx context.Context, at eventstore.Position) error {
+	g.mu.Lock()
+	unserved := g.refusal != nil // a command uploads nothing
+	hasBackup := !g.ungated || unserved
+	lacks := g.state.Strict && hasBackup && g.uploaded < at
+	overdue := g.state.Overdue
+	g.mu.Unlock()
+	if !lacks {
+		return nil
+	}
+	if overdue || unserved {
+		return epochs.ErrNotBackedUp
+	}
+	if err := g.awaitUpload(ctx, at); err != nil {
+		return epochs.ErrNotBackedUp
+	}
+	return nil
+}
+
 // interrupted is why a payment must not be sent now, whatever has been uploaded.
 func (g *Gate) interrupted(ctx context.Context) error {
 	if err := errors.Join(g.Held(), ctx.Err()); err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/consumer"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -128,4 +129,29 @@ func TestReplacedServerPublishesNothing(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestOnlyAStrictBackupHoldsADecision(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		start := time.Now()
+		if err := testGate(false).AwaitStrict(t.Context(), 1); err != nil {
+			t.Errorf("without backup.strict: %v", err)
+		}
+		g := testGate(true)
+		for range 2 { // the second knows of the outage
+			err := g.AwaitStrict(t.Context(), 1)
+			if !errors.Is(err, epochs.ErrNotBackedUp) || time.Since(start) != uploadWait {
+				t.Errorf("during an outage: %v after %v", err, time.Since(start))
+			}
+		}
+		g.update(func() { g.progress(1) })
+		time.AfterFunc(time.Second, func() { g.update(func() { g.progress(2) }) })
+		if err := g.AwaitStrict(t.Context(), 2); err != nil {
+			t.Errorf("after the outage: %v", err)
+		}
+		g.ungated, g.refusal = true, errNoUploads
+		if err := g.AwaitStrict(t.Context(), 3); !errors.Is(err, epochs.ErrNotBackedUp) {
+			t.Errorf("while the service is stopped: %v", err)
+		}
+	})
 }

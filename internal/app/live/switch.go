@@ -126,7 +126,7 @@ func recordSwitch(ctx context.Context, sandbox, log eventstore.Store, secrets da
 	if err != nil {
 		return err
 	}
-	replaced := domain.SandboxReplaced{Ledger: key.Public.Origin(), Epoch: rand.Text(), CommonEvent: uuid.Nil.String(), SandboxEnd: int64(end)}
+	replaced := domain.SandboxReplaced{Ledger: key.Public.Origin(), Epoch: rand.Text(), CommonEvent: uuid.Nil.String(), SandboxEnd: int64(end), StrictBackup: true}
 	for kept, err := range log.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
 		was, unreadable := eventstore.EventAt(ctx, sandbox, kept.Position)
 		if err := errors.Join(err, unreadable); err != nil {

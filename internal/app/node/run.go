@@ -351,7 +351,7 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 		return err
 	}
 	o := ledger.Options{
-		Guard: func() error { return cmp.Or(m.HistoryErr(), m.Clock()) }, ExpiryGuard: m.checkExpiry,
+		Guard: func() error { return cmp.Or(m.HistoryErr(), m.Clock()) }, ExpiryGuard: m.checkExpiry, BeforeAnswer: m.awaitBackup,
 		Store: m.guard.Writer(), Keys: keys, Snapshots: snapshots, Codes: codes, Clock: p.Clock, FingerprintKey: fingerprint,
 		CachedRecords: cachedRecords, IdleRecords: idleRecords,
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 )
 
 // backupBucket opens backup.to without a request; nil if it is not set.
@@ -47,13 +48,29 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.
 	}
 	c.Clock = m.Time
 	c.Interval, c.Keep = o.Config.Duration("backup.interval"), o.Config.Duration("backup.keep")
-	c.Strict = o.Config.Text("backup.strict") == "on" || c.Inherited && o.Config.Source["backup.strict"] == "" && m.BackupGate.State().Strict
+	c.Strict, err = o.strictBackup(ctx, m, c.Inherited)
+	if err != nil {
+		return err
+	}
 	shipper, err := m.StartBackup(ctx, h, c)
 	if err != nil {
 		return err
 	}
 	metrics.MustRegister(backupMetrics{shipper, m.Store, m.Time})
 	return nil
+}
+
+// strictBackup is backup.strict. Its default is in the log, so that it holds after a restore and on every node.
+func (o *Options) strictBackup(ctx context.Context, m *node.Node, inherited bool) (bool, error) {
+	on := o.Config.Text("backup.strict") == "on"
+	if on || o.Config.Source["backup.strict"] != "" {
+		return on, nil
+	}
+	if inherited && m.BackupGate.State().Strict {
+		return true, nil
+	}
+	wentLive, err := epochs.ReadSwitch(ctx, m.Store)
+	return wentLive != nil && wentLive.StrictBackup, err
 }
 
 // backupMetrics are exported by the node that runs the continuous backup.

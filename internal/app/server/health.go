@@ -40,6 +40,7 @@ func (s *Service) health(ctx context.Context, hooks *webhooks.Sender, version st
 	if out.BackupAt, out.BackupError = last.MadeAt, last.Error; unreadable != nil {
 		out.BackupError = unreadable.Error()
 	}
+	out.BackupStrict = s.BackupGate.State().Strict
 	elsewhere, _ := s.ClusterBackupAt(ctx) // a condition reports a database or log that is unavailable
 	if elsewhere.After(out.BackupAt) {
 		out.BackupAt = elsewhere

@@ -313,6 +313,8 @@ func (d *Action) faulty(err error) error {
 		p.Try += ", then " + again
 	case p.Code == "REPLACED":
 		p.Try = again + " on the server that took over"
+	case p.Code == "BACKUP_PENDING":
+		p.Try = "start the service and make its backup available, then " + again
 	case p.Code == "RECOVERING":
 		p.Try = "finish the recovery with amends recover, then " + again
 	case p.Exit == problem.ExitUnavailable, p.Exit == problem.ExitUnknown:
