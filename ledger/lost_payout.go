@@ -103,6 +103,13 @@ func (l *Ledger) bookLostPayout(ctx context.Context, by Request, c domain.BookLo
 
 // assign reserves a payout number for a merchant, unless another merchant has it.
 func (l *Ledger) assign(ctx context.Context, merchant string, c domain.BookLostPayout) error {
+	state, err := l.Recovery(ctx)
+	if state.Complete && !state.Active { // this payment proves that there was a gap after all
+		err = l.recordGap(ctx, state)
+	}
+	if err != nil {
+		return err
+	}
 	assign := domain.AssignLostPayout{Number: c.Payout, Merchant: merchant, Money: c.Money, Rail: c.Rail, RailID: c.RailID}
 	if _, err := l.doOnce(ctx, "assign:"+c.Payout, byPlatform, assign); err != nil {
 		return err
@@ -141,6 +148,9 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 	s := &l.recovery
 	if !s.matters.Load() && !s.stale.Load() {
 		return nil, nil
+	}
+	if _, expires := r.Command.(domain.ExpirePayout); expires { // its provider may be paying it
+		return nil, l.checkResumed(ctx)
 	}
 	c, ok := r.Command.(domain.RequestPayout)
 	if !ok {

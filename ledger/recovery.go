@@ -16,8 +16,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 )
 
-// ErrRecovering is the error of a payout request in recovery mode: the wallet may still hold money
-// that was paid out. Nothing was done, and the same key is safe.
+// ErrRecovering is the error of a payout request or an expiry in recovery mode: the wallet may still hold
+// money that was paid out. Nothing was done, and the same key is safe.
 var ErrRecovering = errors.New("the ledger was restored and is in recovery mode")
 
 // Recovery is the state of the latest recovery. It is zero if there was none.
@@ -26,7 +26,12 @@ type Recovery struct {
 	Since      time.Time // events after this time may be lost
 	StartedAt  time.Time
 	VoidAccess bool // see domain.EndRecovery
+	Complete   bool // the restore left no gap: see domain.StartRecovery
 }
+
+// gapSettles is how long the payments of a gap can take to appear in statements. A further restore
+// within that time keeps looking for them.
+const gapSettles = 7 * 24 * time.Hour
 
 // recoveryState is the fold of the recovery stream.
 type recoveryState struct {
@@ -71,12 +76,17 @@ func (s *recoveryState) apply(e domain.Event, rec *eventstore.Recorded) {
 	}
 	switch e := e.(type) {
 	case domain.RecoveryStarted:
-		if s.latest.Active && s.latest.Since.Before(e.Since) { // the earlier gap is not closed yet
+		recentGap := !s.latest.Complete && e.Since.Sub(s.latest.StartedAt) < gapSettles
+		unsettled := s.latest.Active || recentGap
+		if unsettled && s.latest.Since.Before(e.Since) {
 			e.Since = s.latest.Since
 		}
-		s.latest, s.started = Recovery{Active: true, Since: e.Since, StartedAt: rec.RecordedAt.UTC()}, rec.Revision
+		hadGap := s.latest.Active && !s.latest.Complete
+		s.latest = Recovery{Active: true, Since: e.Since, StartedAt: rec.RecordedAt.UTC(), Complete: e.Complete && !hadGap}
+		s.started = rec.Revision
 	case domain.RecoveryEnded:
 		s.latest.Active, s.latest.VoidAccess = false, e.VoidAccess
+		s.latest.Complete = e.Complete
 	case domain.BreakOpened:
 		s.breaks[e.Reference], s.ofBreak[e.Break] = append(s.breaks[e.Reference], e), e.Reference
 	case domain.BreakClosed:
@@ -88,6 +98,7 @@ func (s *recoveryState) apply(e domain.Event, rec *eventstore.Recorded) {
 		}
 	case domain.LostPayoutAssigned:
 		s.assigned[e.Number] = domain.AssignLostPayout(e)
+		s.latest.Complete = false // whatever the backup promised
 	}
 	s.next = rec.Revision + 1
 	s.matters.Store(s.latest.Active || len(s.breaks)+len(s.assigned) > 0)
@@ -110,7 +121,16 @@ func (s *recoveryState) state() Recovery {
 	return s.latest
 }
 
-// Resume ends recovery mode, if the ledger is in it.
+// checkResumed returns ErrRecovering in recovery mode.
+func (l *Ledger) checkResumed(ctx context.Context) error {
+	state, err := l.Recovery(ctx)
+	if state.Active {
+		return ErrRecovering
+	}
+	return err
+}
+
+// Resume ends recovery mode, if the ledger is in it. It assumes that the restore left a gap.
 func (l *Ledger) Resume(ctx context.Context, note string) error {
 	return l.EndRecovery(ctx, domain.EndRecovery{Note: note})
 }
@@ -127,15 +147,24 @@ func (l *Ledger) EndRecovery(ctx context.Context, c domain.EndRecovery) error {
 	if !latest.Active {
 		return nil
 	}
-	if err := l.renumberLinks(ctx, latest.StartedAt); err != nil {
+	if err := l.tellMerchants(ctx, "renumber-links", latest, domain.RenumberClaimLinks{RestoredAt: latest.StartedAt}); err != nil {
 		return err
+	}
+	if !c.Complete {
+		if err := l.recordGap(ctx, latest); err != nil {
+			return err
+		}
 	}
 	_, err := l.doOnce(ctx, "resume:"+strconv.FormatInt(started, 10), byPlatform, c)
 	return err
 }
 
-// renumberLinks keeps every merchant from issuing a claim link that the lost period had.
-func (l *Ledger) renumberLinks(ctx context.Context, restoredAt time.Time) error {
+func (l *Ledger) recordGap(ctx context.Context, of Recovery) error {
+	return l.tellMerchants(ctx, "gap", of, domain.RecordGap{Since: of.Since})
+}
+
+// tellMerchants gives every merchant a command, once for each name and recovery.
+func (l *Ledger) tellMerchants(ctx context.Context, name string, of Recovery, c domain.Command) error {
 	var merchants []string
 	for rec, err := range l.o.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 0) {
 		if err != nil {
@@ -145,11 +174,11 @@ func (l *Ledger) renumberLinks(ctx context.Context, restoredAt time.Time) error 
 			merchants = append(merchants, merchant)
 		}
 	}
-	key := "renumber-links:" + strconv.FormatInt(restoredAt.UnixNano(), 10)
+	key := name + ":" + strconv.FormatInt(of.StartedAt.UnixNano(), 10)
 	for _, merchant := range merchants {
-		r := Request{Merchant: merchant, Key: key, Actor: byPlatform, Command: domain.RenumberClaimLinks{RestoredAt: restoredAt}}
+		r := Request{Merchant: merchant, Key: key, Actor: byPlatform, Command: c}
 		if _, err := l.Do(ctx, withPersonOf(ctx, r)); err != nil {
-			return fmt.Errorf("renumber the claim links of merchant %s: %w", merchant, err)
+			return fmt.Errorf("%s of merchant %s: %w", domain.CommandName(c), merchant, err)
 		}
 	}
 	return nil

@@ -3,9 +3,11 @@ package ledger
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 )
 
 func lostPayout(r Request) domain.BookLostPayout {
@@ -113,5 +115,67 @@ func TestRetryClaimsAnUnassignedPayment(t *testing.T) {
 	}
 	if breaks, err := h.UnassignedBreaks(ctx); err != nil || len(breaks) != 0 {
 		t.Error(breaks, err)
+	}
+}
+
+func TestNothingExpiresInRecoveryMode(t *testing.T) {
+	h, ctx := newHarness(t), t.Context()
+	h.merchant("m", 100_00, 50_00)
+	no := h.do(payout("m", "before", 10_00)).Payout()
+	h.startRecovery()
+	expire := Request{Merchant: "m", Key: "expire", Actor: platform, Command: domain.ExpirePayout{Payout: no}}
+	if _, err := h.Do(ctx, expire); !errors.Is(err, ErrRecovering) {
+		t.Fatalf("an expiry: %v", err)
+	}
+	if err := h.Resume(ctx, ""); err != nil {
+		t.Fatal(err)
+	}
+	h.do(expire)
+}
+
+func TestLedgerKnowsWhetherARestoreLeftAGap(t *testing.T) {
+	for steps, want := range map[string]bool{
+		"manual resume":          true,
+		"complete resume":        false,
+		"manual complete resume": true,
+		"complete book resume":   true,
+		"complete resume book":   true,
+		"book":                   false,
+	} {
+		h, ctx := newHarness(t), t.Context()
+		h.merchant("m", 100_00, 50_00)
+		for step := range strings.FieldsSeq(steps) {
+			state, unreadable := h.Recovery(ctx)
+			var err error
+			switch step {
+			case "resume":
+				err = h.EndRecovery(ctx, domain.EndRecovery{Complete: state.Complete})
+			case "book":
+				_, err = h.BookLostPayout(ctx, "m", platform, lostPayout(payout("m", "lost", 1_00)))
+			default:
+				h.do(Request{Key: step, Actor: platform, Command: domain.StartRecovery{Since: day(1), Complete: step == "complete"}})
+			}
+			if err := errors.Join(err, unreadable); err != nil {
+				t.Fatal(err)
+			}
+			h.reopen()
+		}
+		var gap bool
+		err := h.View(ctx, "m", func(m *domain.Merchant) { gap = m.Gap > 0 })
+		if err != nil || gap != want {
+			t.Errorf("%s: gap %t, error %v", steps, gap, err)
+		}
+	}
+}
+
+func TestSecondRestoreRemembersARecentGap(t *testing.T) {
+	for days, want := range map[int]bool{1: true, 8: false} {
+		var s recoveryState
+		s.apply(domain.RecoveryStarted{Since: day(1)}, &eventstore.Recorded{Event: eventstore.Event{RecordedAt: day(2)}})
+		s.apply(domain.RecoveryEnded{}, &eventstore.Recorded{})
+		s.apply(domain.RecoveryStarted{Since: day(2).AddDate(0, 0, days)}, &eventstore.Recorded{})
+		if got := s.state().Since.Equal(day(1)); got != want {
+			t.Errorf("after %d days, the first gap is remembered: %t", days, got)
+		}
 	}
 }

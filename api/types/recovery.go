@@ -7,6 +7,7 @@ type Recovery struct {
 	Active    bool                    `json:"active" doc:"True in recovery mode: payout requests are rejected, and nothing is sent"`
 	Since     *time.Time              `json:"since,omitempty" doc:"Events after this time may be lost. Omitted if the ledger was never restored"`
 	StartedAt *time.Time              `json:"started_at,omitempty" doc:"Time of the latest restore"`
+	Complete  bool                    `json:"complete,omitempty" doc:"True if the latest restore is known to have lost no payment and no confirmed closing. Otherwise paying an earlier promise needs an approval"`
 	Breaks    []UnassignedBreakOpened `json:"breaks" doc:"Open breaks that belong to no merchant" maxItems:"100000"`
 }
 
@@ -29,6 +30,7 @@ type UnassignedBreakOpened struct {
 type Resumption struct {
 	Note       string `json:"note,omitempty" doc:"What was left unresolved; recorded in the log" maxLength:"200"`
 	VoidAccess bool   `json:"void_access,omitempty" doc:"Lock every login until its password is reset, and stop every restored webhook endpoint until it is replayed"`
+	Complete   bool   `json:"complete,omitempty" doc:"The restore left no gap. Otherwise paying an earlier promise needs an approval"`
 }
 
 // LostPayout is a payment that a rail made and that the log lost.

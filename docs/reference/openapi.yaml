@@ -3944,6 +3944,7 @@ components:
           FileAttached: "#/components/schemas/FileAttachedEvent"
           FindingClosed: "#/components/schemas/FindingClosedEvent"
           FindingRaised: "#/components/schemas/FindingRaisedEvent"
+          GapRecorded: "#/components/schemas/GapRecordedEvent"
           LostOrderAwaited: "#/components/schemas/LostOrderAwaitedEvent"
           LostOrderNamed: "#/components/schemas/LostOrderNamedEvent"
           LostPayoutAssigned: "#/components/schemas/LostPayoutAssignedEvent"
@@ -4063,6 +4064,7 @@ components:
         - $ref: "#/components/schemas/FileAttachedEvent"
         - $ref: "#/components/schemas/FindingClosedEvent"
         - $ref: "#/components/schemas/FindingRaisedEvent"
+        - $ref: "#/components/schemas/GapRecordedEvent"
         - $ref: "#/components/schemas/LostOrderAwaitedEvent"
         - $ref: "#/components/schemas/LostOrderNamedEvent"
         - $ref: "#/components/schemas/LostPayoutAssignedEvent"
@@ -5008,6 +5010,41 @@ components:
           maxLength: 64
           type: string
       type: object
+    GapRecordedData:
+      additionalProperties: true
+      properties:
+        since:
+          format: date-time
+          type: string
+      required:
+        - since
+      type: object
+    GapRecordedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/GapRecordedData"
+        type:
+          enum:
+            - GapRecorded
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    GapRecordedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/GapRecordedData"
+        type:
+          enum:
+            - io.amends.GapRecorded.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     GoingLive:
       additionalProperties: false
       properties:
@@ -5035,6 +5072,9 @@ components:
         backup_error:
           description: Why the continuous backup is failing
           type: string
+        backup_strict:
+          description: True if payments wait for the continuous backup however long it takes, so that a restore loses none
+          type: boolean
         certificates:
           items:
             $ref: "#/components/schemas/Certificate"
@@ -10670,6 +10710,9 @@ components:
             $ref: "#/components/schemas/UnassignedBreakOpened"
           maxItems: 100000
           type: array
+        complete:
+          description: True if the latest restore is known to have lost no payment and no confirmed closing. Otherwise paying an earlier promise needs an approval
+          type: boolean
         since:
           description: Events after this time may be lost. Omitted if the ledger was never restored
           format: date-time
@@ -10685,6 +10728,8 @@ components:
     RecoveryEndedData:
       additionalProperties: true
       properties:
+        complete:
+          type: boolean
         note:
           type: string
         void_access:
@@ -10728,6 +10773,8 @@ components:
     RecoveryStartedData:
       additionalProperties: true
       properties:
+        complete:
+          type: boolean
         since:
           format: date-time
           type: string
@@ -10964,6 +11011,9 @@ components:
     Resumption:
       additionalProperties: false
       properties:
+        complete:
+          description: The restore left no gap. Otherwise paying an earlier promise needs an approval
+          type: boolean
         note:
           description: What was left unresolved; recorded in the log
           maxLength: 200
@@ -11856,6 +11906,8 @@ components:
           type: integer
         ledger:
           type: string
+        strict_backup:
+          type: boolean
       required:
         - ledger
         - epoch
@@ -15084,6 +15136,7 @@ components:
           io.amends.FileAttached.v1: "#/components/schemas/FileAttachedWebhook"
           io.amends.FindingClosed.v1: "#/components/schemas/FindingClosedWebhook"
           io.amends.FindingRaised.v1: "#/components/schemas/FindingRaisedWebhook"
+          io.amends.GapRecorded.v1: "#/components/schemas/GapRecordedWebhook"
           io.amends.LostOrderAwaited.v1: "#/components/schemas/LostOrderAwaitedWebhook"
           io.amends.LostOrderNamed.v1: "#/components/schemas/LostOrderNamedWebhook"
           io.amends.LostPayoutAssigned.v1: "#/components/schemas/LostPayoutAssignedWebhook"
@@ -15204,6 +15257,7 @@ components:
         - $ref: "#/components/schemas/FileAttachedWebhook"
         - $ref: "#/components/schemas/FindingClosedWebhook"
         - $ref: "#/components/schemas/FindingRaisedWebhook"
+        - $ref: "#/components/schemas/GapRecordedWebhook"
         - $ref: "#/components/schemas/LostOrderAwaitedWebhook"
         - $ref: "#/components/schemas/LostOrderNamedWebhook"
         - $ref: "#/components/schemas/LostPayoutAssignedWebhook"

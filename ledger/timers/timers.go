@@ -234,7 +234,7 @@ func (d *Dispatcher) spread(payout string) time.Duration {
 
 // FireDue expires every payout of a merchant whose deadline is now or before, and
 // returns how many. It is for a process that does not stay: one that runs for
-// long has a Dispatcher. Nothing is due while the ledger distrusts its clock.
+// long has a Dispatcher. Nothing is due while the ledger distrusts its clock or is in recovery mode.
 func FireDue(ctx context.Context, l Ledger, merchant string, now time.Time) (fired int, err error) {
 	for {
 		var due []string
@@ -252,7 +252,7 @@ func FireDue(ctx context.Context, l Ledger, merchant string, now time.Time) (fir
 		}
 		for _, no := range due {
 			_, err := expire(ctx, l, merchant, no, deadlines[no])
-			if errors.Is(err, clock.ErrJumped) {
+			if errors.Is(err, clock.ErrJumped) || errors.Is(err, ledger.ErrRecovering) {
 				return fired, nil
 			}
 			if err != nil {

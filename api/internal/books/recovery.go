@@ -94,7 +94,7 @@ func (s *Handlers) resume(ctx context.Context, r types.Resumption) error {
 	if err != nil {
 		return err
 	}
-	return s.Ledger.EndRecovery(ctx, domain.EndRecovery{Note: r.Note, VoidAccess: r.VoidAccess})
+	return s.Ledger.EndRecovery(ctx, domain.EndRecovery{Note: r.Note, VoidAccess: r.VoidAccess, Complete: r.Complete})
 }
 
 func (s *Handlers) recovery(ctx context.Context) (*route.Body[types.Recovery], error) {
@@ -103,7 +103,10 @@ func (s *Handlers) recovery(ctx context.Context) (*route.Body[types.Recovery], e
 		return nil, err
 	}
 	state, err := s.Ledger.Recovery(ctx)
-	out := types.Recovery{Active: state.Active, Since: route.OptionalTime(state.Since), StartedAt: route.OptionalTime(state.StartedAt), Breaks: []types.UnassignedBreakOpened{}}
+	out := types.Recovery{
+		Active: state.Active, Complete: state.Complete, Since: route.OptionalTime(state.Since), StartedAt: route.OptionalTime(state.StartedAt),
+		Breaks: []types.UnassignedBreakOpened{},
+	}
 	for _, b := range breaks {
 		one := types.UnassignedBreakOpened{Break: b.Break, Rail: b.Rail, Reference: b.Reference, Outcome: b.Outcome}
 		if b.Theirs.Currency != "" {

@@ -68,7 +68,7 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, dest s
 	if outdated != nil && o.AcceptOutdated == nil {
 		return nil, nil, outdated
 	}
-	strict := d.Origin.UploadedFirst == offsite.Always
+	strict := d.Origin.UploadedFirst == offsite.Complete || d.Origin.UploadedFirst == offsite.Always
 	if outdated != nil {
 		o.AcceptOutdated(outdated.Message)
 		d.Origin.UploadedFirst = "" // so that recovery needs the rails' statements

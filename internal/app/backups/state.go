@@ -49,6 +49,12 @@ func ReadState(h datadir.Home) (State, error) {
 	return jsonfile.Read[State](h.Path(datadir.ContinuousBackupFile), datadir.ContinuousBackupFile)
 }
 
+// RestoredComplete reports whether a directory that was just restored has the end of a strict backup.
+func RestoredComplete(h datadir.Home) bool {
+	state, err := ReadState(h)
+	return err == nil && state.Restored != nil && state.Restored.UploadedFirst == offsite.Complete
+}
+
 // holds reports whether payments wait for their upload however long it takes. A restored ledger's
 // first upload is what proves that its predecessor has stopped.
 func (s State) holds() bool { return s.Strict || s.Restored != nil }

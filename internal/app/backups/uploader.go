@@ -140,7 +140,7 @@ func (u Uploader) NewShipper(ctx context.Context, o Continuous) (*offsite.Shippe
 		Interval: o.Interval, Keep: o.Keep, Clock: o.Clock, Log: slog.Default(), ReplacesSandbox: replaced != nil,
 	}
 	if o.Strict {
-		options.UploadsFirst = offsite.Always
+		options.UploadsFirst = offsite.Complete
 	}
 	if state.knows(o.To) && state.MadeAt.After(recovery.StartedAt) { // it has taken over, so any other writer is its successor
 		options.Resumed = time.Time{}

@@ -16,16 +16,19 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/bus/natstest"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/fsck"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/sms/webhook"
 )
 
@@ -62,7 +65,12 @@ func TestDataDirectoryContract(t *testing.T) {
 		}
 		// With a bucket, only a service would pay.
 		check(t, backups.NoContinuousBackup(t.Context(), restored))
-		must(t, 0, "recover", "--resume", "--force", "--home", string(restored)) // the fake bank has no statements
+		// amends recover would assume a gap, after which the waiting payout needs an approval.
+		now, err := time.Parse(time.RFC3339, morning)
+		check(t, err)
+		m, err := node.Open(t.Context(), restored, node.Options{Clock: clock.NewManual(now)})
+		check(t, err)
+		check(t, errors.Join(m.Ledger.EndRecovery(t.Context(), domain.EndRecovery{Complete: true}), m.Close()))
 		copies["restored from a backup of the "+name+" ledger"] = restored
 	}
 	want := l.decisions(clone("intact"))

@@ -78,6 +78,7 @@ func TestDisasterDrill(t *testing.T) {
 		rounds = 20
 	}
 	l, server := newBankedLedger(t, "100000.00"), s3test.New(t)
+	l.settings = "backup: {strict: 'on'}\n"
 	server.SetDelay(drillUploadDelay)
 	bucket := server.Address("drill")
 	secrets, err := os.ReadFile(l.path("home/secrets.json"))

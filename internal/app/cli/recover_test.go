@@ -34,6 +34,7 @@ import (
 
 // bankedLedger is a live ledger with two merchants that pay through the example bank.
 type bankedLedger struct {
+	settings  string // further lines of amends.yaml
 	t         *testing.T
 	dir, home string
 	orders    atomic.Int64 // how many payment orders the bank has received
@@ -113,7 +114,7 @@ func (l *bankedLedger) run(want int, args ...string) string {
 
 func (l *bankedLedger) serve(args ...string) *running {
 	l.t.Helper()
-	config := l.write("amends.yaml", "limits:\n  person: none\n  merchant: none\n")
+	config := l.write("amends.yaml", "limits:\n  person: none\n  merchant: none\n"+l.settings)
 	return serveHome(l.t, datadir.Home(l.home), append(args, "--nats", "off", "--config", config)...)
 }
 

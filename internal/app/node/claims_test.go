@@ -192,6 +192,8 @@ func TestClaimAfterRestore(t *testing.T) {
 	}
 	_, err := s.Claims.Claim(ctx, rejectedToken, "first", card("62225678"))
 	check(t, err)
+	s.until(rejectedToken, claims.InReview) // the gap may also have had a replacement
+	s.Give("m1", "approve", ledgertest.Platform, time.Time{}, domain.ApprovePayout{Payout: rejected})
 	s.until(rejectedToken, claims.Paid)
 	if diff := cmp.Diff(map[string]string{rejected + "R2": "62225678"}, first.paid()); diff != "" {
 		t.Error(diff)

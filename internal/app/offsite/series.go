@@ -72,7 +72,8 @@ type Guarantee string
 
 // The guarantees of a server that holds payments for their upload.
 const (
-	Always        Guarantee = "always"
+	Complete      Guarantee = "complete"       // Always, and it confirmed a decision not to pay only after its upload
+	Always        Guarantee = "always"         // backup.strict of releases up to 0.6.0
 	UnlessOverdue Guarantee = "unless-overdue" // the bucket cannot know of an outage just before the loss
 )
 

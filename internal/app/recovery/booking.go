@@ -177,6 +177,7 @@ func (r *run) book(ctx context.Context, rail, evidence string, paid domain.State
 		return why, nil
 	}
 	if err == nil {
+		r.progress.Lacks = true
 		r.did(Action{Action: actionBooked, Merchant: o.merchant, Subject: paid.Reference, Money: paid.Money.String(), OrderNo: o.orderNo})
 	}
 	return "", err

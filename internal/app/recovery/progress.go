@@ -18,7 +18,8 @@ import (
 type progress struct {
 	StartedAt time.Time       `json:"started_at"`
 	Shown     map[string]bool `json:"shown"` // references of the payments that only a rail knows of
-	Whole     bool            `json:"whole"` // the old log was appended, and no rail knows of a later payment
+	Whole     bool            `json:"whole"` // the old log was appended
+	Lacks     bool            `json:"lacks"` // a rail knows of a payment that the log lacked
 }
 
 // Appended is the result of AppendTails.
@@ -56,6 +57,9 @@ func (r *run) loadProgress(context.Context) error {
 		r.progress = progress{StartedAt: startedAt, Shown: map[string]bool{}}
 	}
 	tails := r.request.Appended
+	if tails.Events > 0 && !r.request.DryRun { // they may have that payment
+		r.progress.Lacks = false
+	}
 	r.progress.Whole = r.progress.Whole || tails.Whole && !r.request.DryRun
 	r.report.Appended, r.report.Check = tails.Events, append(r.report.Check, tails.Skipped...)
 	return nil
@@ -75,7 +79,7 @@ func (r *run) saveProgress(context.Context) error {
 // showFirst reports whether a lost payment has to wait for the next run, because no input of the
 // operator names it and no run has shown it. A booking is final.
 func (r *run) showFirst(paid domain.StatementLine, merchant string) bool {
-	r.progress.Whole = false // the old log does not have it
+	r.progress.Lacks = true
 	if !r.state.Active || r.ownerOf(paid.Reference).merchant != "" || r.progress.Shown[paid.Reference] {
 		return false
 	}

@@ -20,26 +20,15 @@ func (r *run) askRails(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	denials := map[string]int{} // by payout number
 	for _, c := range r.rails {
 		rail, err := c.Open(nil)
 		if err != nil {
 			r.unresolved("rail %s cannot be opened: %v", c.Name, err)
 			continue
 		}
-		if err := r.askRail(ctx, c, rail, open, denials); err != nil {
+		if err := r.askRail(ctx, c, rail, open); err != nil {
 			return err
 		}
-	}
-	r.unsent = map[string]bool{}
-	for _, p := range open {
-		serving := 0
-		for _, c := range r.rails {
-			if serves(c, p.Merchant) {
-				serving++
-			}
-		}
-		r.unsent[p.PayoutNo] = serving > 0 && denials[p.PayoutNo] == serving && !r.hasAbsentRail(p.Merchant)
 	}
 	return nil
 }
@@ -48,7 +37,7 @@ func serves(c connection.Connection, merchant string) bool {
 	return len(c.Merchants) == 0 || slices.Contains(c.Merchants, merchant)
 }
 
-func (r *run) askRail(ctx context.Context, c connection.Connection, rail rails.Rail, open []types.Payout, denials map[string]int) error {
+func (r *run) askRail(ctx context.Context, c connection.Connection, rail rails.Rail, open []types.Payout) error {
 	for _, p := range open {
 		if !serves(c, p.Merchant) || r.booked[p.PayoutNo] {
 			continue
@@ -58,10 +47,9 @@ func (r *run) askRail(ctx context.Context, c connection.Connection, rail rails.R
 		case err != nil: // the other queries would wait as long
 			r.unresolved("rail %s: cannot query payout %s: %s", c.Name, p.PayoutNo, rails.PlainText(err.Error()))
 			return ctx.Err()
-		case is.State == rails.NotFound || is.State == rails.Failed:
-			denials[p.PayoutNo]++
-		case is.State == rails.Pending && (p.Status != string(domain.Authorized) || p.Claim == types.ClaimRequired): // else it is submitted under the same reference
-			r.unresolved("payout %s is pending on rail %s, but its confirmation or claim was lost: rerun when it has settled", p.PayoutNo, c.Name)
+		case is.State == rails.Pending:
+			r.progress.Lacks = true
+			r.unresolved("payout %s is pending on rail %s, but its submission was lost: rerun when it has settled", p.PayoutNo, c.Name)
 		case is.State == rails.Paid && !is.Returned:
 			paid := domain.StatementLine{Reference: reference, Money: is.Money, RailID: is.RailID}
 			if paid.Money == (domain.Money{}) {

@@ -52,7 +52,7 @@ type Request struct {
 	AsIs       bool     // likewise
 	DryRun     bool
 	Resume     bool // end recovery mode if nothing is unresolved
-	Force      bool // with Resume: end it in any case
+	Force      bool // with Resume: end it in any case, and assume a gap
 }
 
 // Service recovers one ledger.
@@ -78,7 +78,6 @@ type run struct {
 	keys      map[string]commandKey // by stream, while a source of events is read
 	payments  []*payment
 	booked    map[string]bool // payout numbers of this run
-	unsent    map[string]bool // payouts that every rail of their merchant has denied paying
 	progress  progress
 	report    Report
 
@@ -105,7 +104,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
-		r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.voidAccess, r.review, r.saveProgress, r.resume,
+		r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.voidAccess, r.reportGap, r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err
@@ -144,7 +143,7 @@ func (r *run) resume(ctx context.Context) error {
 	if !r.resumes() {
 		return nil
 	}
-	resumption := types.Resumption{VoidAccess: r.voids()}
+	resumption := types.Resumption{VoidAccess: r.voids(), Complete: !r.report.Gap}
 	if unresolved > 0 {
 		resumption.Note = "forced with " + problem.Counted(unresolved, "unresolved item")
 	}

@@ -62,6 +62,13 @@ func newService(t *testing.T, log ...types.Event) (*Service, *restoredLedger) {
 		if r.Method != http.MethodGet {
 			t.Errorf("unexpected write: %s %s", r.Method, r.URL)
 		}
+		if r.URL.Path == "/v1/events" {
+			w.Header().Set("Content-Type", "application/x-ndjson")
+			for _, e := range log {
+				_ = json.NewEncoder(w).Encode(e) // the client reports a failure
+			}
+			return
+		}
 		w.Header().Set("Content-Type", "application/json")
 		_, _ = io.WriteString(w, "{}") // the client reports a failure
 	}))
@@ -100,11 +107,12 @@ func TestResumeNeedsCompletenessOrForce(t *testing.T) {
 		want       []types.Resumption
 		incomplete bool
 	}{
-		"not asked":  {request: Request{}},
-		"complete":   {request: Request{Resume: true}, want: []types.Resumption{{VoidAccess: true}}},
-		"whole log":  {request: Request{Resume: true, Appended: Appended{Tail: rollback.Tail{Whole: true}}}, want: []types.Resumption{{}}},
-		"incomplete": {request: Request{Resume: true, Events: unrepeatable}, incomplete: true},
-		"forced":     {request: Request{Resume: true, Force: true, Events: unrepeatable}, want: []types.Resumption{{Note: "forced with 1 unresolved item", VoidAccess: true}}},
+		"not asked":   {request: Request{}},
+		"complete":    {request: Request{Resume: true}, want: []types.Resumption{{VoidAccess: true}}},
+		"whole log":   {request: Request{Resume: true, Appended: Appended{Tail: rollback.Tail{Whole: true}}}, want: []types.Resumption{{Complete: true}}},
+		"doubted log": {request: Request{Resume: true, Force: true, Appended: Appended{Tail: rollback.Tail{Whole: true}}}, want: []types.Resumption{{}}},
+		"incomplete":  {request: Request{Resume: true, Events: unrepeatable}, incomplete: true},
+		"forced":      {request: Request{Resume: true, Force: true, Events: unrepeatable}, want: []types.Resumption{{Note: "forced with 1 unresolved item", VoidAccess: true}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, l := newService(t)
@@ -160,5 +168,20 @@ func TestBadInputGivesTypedErrors(t *testing.T) {
 		if report, err := s.Run(t.Context(), test.request); report != nil || !errors.As(err, test.want) || l.resumptions != nil {
 			t.Errorf("%s: report %v, error %v, resumptions %v", name, report, err, l.resumptions)
 		}
+	}
+}
+
+func TestProvedGapOutlastsARepeatedRun(t *testing.T) {
+	s, _ := newService(t)
+	request, ctx := Request{Appended: Appended{Tail: rollback.Tail{Whole: true}}}, t.Context()
+	first := &run{o: s.o, session: s.o.Importer, request: request}
+	err := errors.Join(first.readLedger(ctx), first.loadProgress(ctx))
+	first.showFirst(domain.StatementLine{Reference: "P1"}, "m1")
+	if err := errors.Join(err, first.saveProgress(ctx)); err != nil {
+		t.Fatal(err)
+	}
+	report, err := s.Run(ctx, request)
+	if err != nil || !report.Gap {
+		t.Errorf("report %+v, error %v", report, err)
 	}
 }

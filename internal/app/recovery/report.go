@@ -14,7 +14,9 @@ type Report struct {
 	Resumed bool       `json:"resumed"`
 	DryRun  bool       `json:"dry_run,omitempty"`
 	Since   *time.Time `json:"since,omitempty"`
-	Actions []Action   `json:"actions"`
+	// Gap is set if the log may lack payments or closings, which puts the earlier promises in doubt.
+	Gap     bool     `json:"gap"`
+	Actions []Action `json:"actions"`
 	// Appended counts the events that were taken whole from surviving logs.
 	Appended int `json:"appended_events,omitempty"`
 	// WithoutOrder counts the lost payouts that this run books without an order.
@@ -80,10 +82,10 @@ func (r *run) didReconcile(merchant string, events []types.Event) {
 
 // unknowable is what no statement shows.
 var unknowable = []string{
+	"requests that were accepted but not yet sent: have staff and programs repeat them with their idempotency keys; --payouts names those that are missing",
 	"top-ups, debits and reversals: compare your bank account and enter them again with their original references or idempotency keys",
 	"erasures, removed agents, changed permissions, phones and quotas: repeat those that --events did not cover",
-	"withdrawn statements and reversed returns: repeat them, or a customer who was paid is listed as unpaid",
-	"disputes and money that was paid back: repeat those that --events did not cover",
+	"rejections, cancellations, disputes, money that was paid back and corrections of the books: repeat those that --events did not cover",
 	"orders, refunds, new merchants, policies, logins, webhook endpoints and second factors",
 	"tokens issued before the restore are invalid: issue new ones with amends token issue",
 }

@@ -32,6 +32,9 @@ func (r *run) readStatements(ctx context.Context) error {
 		table, err := r.o.OpenTable(file, statementfile.Form)
 		b := &statementfile.Statement{File: table, Rail: rail}
 		r.statements = append(r.statements, b)
+		if err == nil {
+			err = r.readRows(b)
+		}
 		if err != nil {
 			return err
 		}
@@ -73,33 +76,80 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 	}
 	now := r.o.Now()
 	zone := biller.Ready(now).Location()
+	ledger := func(fn func(*statementfile.Session) error) error { return fn(&r.session) }
+	var quiet []string
 	for begin := statementfile.DayOf(r.state.Since.Add(-clockMargin), zone, 0); !begin.After(now) && r.inGap(statementfile.DayOf(begin, zone, 1)); begin = statementfile.DayOf(begin, zone, 1) {
 		y, m, d := begin.In(zone).Date()
 		day := time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
-		download, err := statementfile.Fetch(ctx, statementfile.FetchRequest{Rail: c.Name, Biller: biller, Day: day})
-		// Our own bank protocol answers for the day so far. Other providers have nothing before the day's end.
-		if errors.Is(err, rails.ErrNoBill) && (c.Kind == "http" || !biller.Ready(day).After(now)) {
+		published := !biller.Ready(day).After(now)
+		b, err := r.fetch(ctx, statementfile.FetchRequest{Rail: c.Name, Biller: biller, Day: day, Ledger: ledger})
+		if errors.Is(err, rails.ErrNoBill) && published {
+			quiet = append(quiet, day.Format(time.DateOnly))
 			continue
-		}
-		if unavailable, ok := errors.AsType[*statementfile.UnavailableError](err); ok {
-			err = unavailable.Err // the report names the rail
 		}
 		if err != nil {
-			if !begin.After(*r.state.StartedAt) { // later days only have payments that were pending
-				r.lacksStatement(biller.Ready(day).After(now), "rail %s: the statement of %s is unavailable (%v): retry later, or pass --statement %s=FILE", c.Name, day.Format(time.DateOnly), err, c.Name)
-			}
+			r.reportUnavailable(c.Name, day, published, begin.After(*r.state.StartedAt), err)
 			continue
 		}
-		b, err := r.o.OpenDownload(download)
 		r.statements = append(r.statements, b)
-		if err != nil {
-			return err
-		}
 		if err := r.readStatement(ctx, b); err != nil {
 			return err
 		}
 	}
+	if quiet != nil && !r.state.Complete { // a bank that has no statements at all gives the same answer
+		r.check("rail %s reports no transactions on %s: if the account had some, pass --statement %s=FILE", c.Name, strings.Join(quiet, ", "), c.Name)
+	}
 	return nil
+}
+
+// fetch downloads and reads a day's statement. A list of payouts without a row proves no more than no list.
+func (r *run) fetch(ctx context.Context, request statementfile.FetchRequest) (*statementfile.Statement, error) {
+	download, err := statementfile.Fetch(ctx, request)
+	if err != nil {
+		return nil, err
+	}
+	b, err := r.o.OpenDownload(download)
+	if err == nil {
+		err = r.readRows(b)
+	}
+	if err == nil && len(b.Rows) == 0 && !b.IsBankStatement() {
+		request.Biller = withoutBills{request.Biller}
+		_, err = statementfile.Fetch(ctx, request)
+	}
+	if err != nil {
+		return nil, errors.Join(err, b.File.Close())
+	}
+	return b, nil
+}
+
+// withoutBills says of every day that it had no transactions.
+type withoutBills struct{ rails.Biller }
+
+func (withoutBills) Bill(context.Context, time.Time) (string, []byte, error) {
+	return "", nil, rails.ErrNoBill
+}
+
+func (r *run) readRows(b *statementfile.Statement) error {
+	b.Accounts, b.AsIs = r.request.Accounts, r.request.AsIs
+	return b.Read()
+}
+
+// reportUnavailable names a day without its statement. One after the restore only has payments that were
+// pending, and does not keep the ledger from resuming.
+func (r *run) reportUnavailable(rail string, day time.Time, published, afterRestore bool, err error) {
+	const format = "rail %s: the statement of %s is unavailable (%v): retry later, or pass --statement %s=FILE"
+	if unavailable, ok := errors.AsType[*statementfile.UnavailableError](err); ok {
+		err = unavailable.Err // the report names the rail
+	}
+	if errors.Is(err, rails.ErrNoBill) {
+		err = errors.New("the provider has none yet")
+	}
+	switch {
+	case !afterRestore:
+		r.lacksStatement(!published, format, rail, day.Format(time.DateOnly), err, rail)
+	case published:
+		r.check(format, rail, day.Format(time.DateOnly), err, rail)
+	}
 }
 
 // readOrigin finds out whether the restored log has every payment that was sent.
@@ -119,8 +169,10 @@ func (r *run) readOrigin(context.Context) error {
 // lacksStatement leaves the recovery incomplete, unless payments were uploaded first. Without
 // backup.strict that is likely but not proven, so only a statement that cannot exist yet is waived.
 func (r *run) lacksStatement(unpublished bool, format string, args ...any) {
+	hasOldLog := r.state.Active && !r.voids()
 	switch {
-	case r.uploadedFirst == offsite.Always:
+	case r.state.Complete, hasOldLog && unpublished, r.uploadedFirst == offsite.Always:
+		r.check("no payment should be missing, but only a statement proves that: "+format, args...)
 	case r.uploadedFirst == offsite.UnlessOverdue && unpublished:
 		r.check("the log has every payment unless the backup was overdue, so run amends recover again tomorrow: "+format, args...)
 	default:
@@ -131,11 +183,7 @@ func (r *run) lacksStatement(unpublished bool, format string, args ...any) {
 // readStatement collects the lines of a file that fall into the gap.
 func (r *run) readStatement(ctx context.Context, b *statementfile.Statement) error {
 	name := b.File.Name
-	b.Accounts, b.AsIs = r.request.Accounts, r.request.AsIs
 	defer func() { b.Rows = nil }() // only the file and its totals are needed later
-	if err := b.Read(); err != nil {
-		return err
-	}
 	if b.IsTradeBill() {
 		return inputError("%s is a trade bill, which lists no transfers: use the account's statement of funds", name)
 	}

@@ -12,6 +12,8 @@ import (
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/offsite"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
+	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -59,6 +61,51 @@ func TestLineWithOnlyADateMayBeOfAnyTime(t *testing.T) {
 	for at, want := range map[time.Time]bool{midnight: true, midnight.AddDate(0, 0, -1): false, midnight.Add(time.Hour): false, restored: true} {
 		if got := r.mayBeInGap(at, time.UTC); got != want {
 			t.Errorf("a line of %v is in the gap: %t", at, got)
+		}
+	}
+}
+
+// emptyBiller delivers a file without transactions, or says that the day had none.
+type emptyBiller struct {
+	silentBiller
+	file string
+}
+
+func (b emptyBiller) Bill(context.Context, time.Time) (string, []byte, error) {
+	if b.file == "" {
+		return "", nil, rails.ErrNoBill
+	}
+	return "day.csv", []byte(b.file), nil
+}
+
+func TestMissingStatementIsNoEmptyDay(t *testing.T) {
+	paid := types.Event{
+		Position: 1, Stream: "merchant-m1", Type: "PayoutPaid", Version: 1, EffectiveAt: &backedUp,
+		Data: []byte(`{"payout_no":"P1","rail":"http","money":{"amount":"1.00","currency":"CNY"}}`),
+	}
+	for name, test := range map[string]struct {
+		delay             time.Duration
+		log               []types.Event
+		file              string
+		unresolved, check int
+	}{
+		"the day is over":     {check: 1},
+		"the day is not over": {delay: 24 * time.Hour, unresolved: 1},
+		"the ledger has paid": {log: []types.Event{paid}, unresolved: 1},
+		"only a header":       {log: []types.Event{paid}, file: "reference,outcome,amount,currency\n", unresolved: 1},
+		"a maintenance page":  {file: "<html>Back soon</html>", unresolved: 1},
+	} {
+		s, _ := newService(t, test.log...)
+		s.o.Biller = func(string) (rails.Biller, error) {
+			return emptyBiller{silentBiller{delay: test.delay}, test.file}, nil
+		}
+		s.o.OpenDownload = func(d *statementfile.Download) (*statementfile.Statement, error) {
+			return d.Open(importer.Options{Lang: "en", Say: func(key string, _ ...any) string { return key }})
+		}
+		r := &run{o: s.o, session: s.o.Importer}
+		err := errors.Join(r.readLedger(t.Context()), r.download(t.Context(), connection.Connection{Name: "http", Kind: "http"}))
+		if err != nil || len(r.report.Unresolved) != test.unresolved || len(r.report.Check) != test.check {
+			t.Errorf("%s: unresolved %q, to check %q, error %v", name, r.report.Unresolved, r.report.Check, err)
 		}
 	}
 }

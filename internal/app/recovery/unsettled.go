@@ -62,12 +62,16 @@ func (r *run) settleAll(ctx context.Context, all []*askedRail) error {
 			continue
 		}
 		o := r.owners[no].or(owner{merchant: r.maybeSent[no]})
-		unknown, err := r.settle(ctx, all, no, o)
+		found, unknown, err := r.settle(ctx, all, no, o)
 		if err != nil {
 			return err
 		}
 		_, failed := r.failed[no]
-		if unknown != "" && payout == nil && !listed[no] && !failed {
+		switch {
+		case found, payout != nil, listed[no], failed:
+		case unknown == "":
+			r.check("lost payout %s%s was not paid: request it again if it is still wanted", no, o.forOrder())
+		default:
 			r.lacksStatement(false, "lost payout %s%s is in no statement and may be pending (%s): rerun with a later statement, "+
 				"or leave it out if the provider confirms that it will not pay it", no, o.forOrder(), unknown)
 		}
@@ -77,7 +81,7 @@ func (r *run) settleAll(ctx context.Context, all []*askedRail) error {
 
 // settle books or reports a payout that a rail has. Otherwise it says why a rail could not be asked,
 // or returns "" if all deny paying it.
-func (r *run) settle(ctx context.Context, all []*askedRail, no string, o owner) (unknown string, err error) {
+func (r *run) settle(ctx context.Context, all []*askedRail, no string, o owner) (found bool, unknown string, err error) {
 	if r.hasAbsentRail(o.merchant) {
 		unknown = "its rail has no settings here"
 	}
@@ -94,15 +98,15 @@ func (r *run) settle(ctx context.Context, all []*askedRail, no string, o owner) 
 		case a.err != nil:
 			unknown = fmt.Sprintf("rail %s cannot be asked: %s", a.Name, rails.PlainText(a.err.Error()))
 		case is.State == rails.Pending:
-			r.progress.Whole = false // the old log does not have it
+			r.progress.Lacks = true
 			r.unresolved("lost payout %s%s is pending on rail %s: rerun when it has settled", no, o.forOrder(), a.Name)
-			return "", nil
+			return true, "", nil
 		case is.State == rails.Paid && !is.Returned:
-			r.progress.Whole = false
-			return "", r.bookQueried(ctx, a.Name, domain.StatementLine{Reference: reference, Money: is.Money, RailID: is.RailID}, o)
+			r.progress.Lacks = true
+			return true, "", r.bookQueried(ctx, a.Name, domain.StatementLine{Reference: reference, Money: is.Money, RailID: is.RailID}, o)
 		}
 	}
-	return unknown, ctx.Err()
+	return false, unknown, ctx.Err()
 }
 
 func (r *run) bookQueried(ctx context.Context, rail string, paid domain.StatementLine, o owner) (err error) {

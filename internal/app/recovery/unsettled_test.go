@@ -28,15 +28,15 @@ func TestPayoutInNoStatement(t *testing.T) {
 	const no = "P0BQ7ZK3M5N8R2T4V6X9A"
 	money := domain.Money{Minor: 16_00, Currency: "CNY"}
 	for name, test := range map[string]struct {
-		first, second rails.Result
-		down          error
-		absent        bool
-		line          string // its outcome in a statement
-		unresolved    string
-		booked        int
+		first, second  rails.Result
+		down           error
+		absent         bool
+		line           string // its outcome in a statement
+		unresolved     string
+		booked, unpaid int
 	}{
-		"never received":        {},
-		"failed":                {first: rails.Result{State: rails.Failed}},
+		"never received":        {unpaid: 1},
+		"failed":                {first: rails.Result{State: rails.Failed}, unpaid: 1},
 		"pending":               {first: rails.Result{State: rails.Pending}, unresolved: "is pending on rail bank"},
 		"correction is pending": {first: rails.Result{State: rails.Failed}, second: rails.Result{State: rails.Pending}, line: domain.LineFailed, unresolved: "is pending"},
 		"paid":                  {first: rails.Result{State: rails.Paid, Money: money}, booked: 1},
@@ -62,6 +62,9 @@ func TestPayoutInNoStatement(t *testing.T) {
 			}
 		}
 		err := errors.Join(r.catchUp(t.Context()), r.settleAll(t.Context(), []*askedRail{{connection.Connection{Name: "bank"}, bank, test.down}}))
+		if len(r.report.Check) != test.unpaid {
+			t.Errorf("%s: to check: %q", name, r.report.Check)
+		}
 		got := strings.Join(r.report.Unresolved, "\n")
 		if err != nil || (got == "") != (test.unresolved == "") || !strings.Contains(got, test.unresolved) || len(r.report.Actions) != test.booked {
 			t.Errorf("%s: error %v, report %+v", name, err, r.report)

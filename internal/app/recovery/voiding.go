@@ -13,7 +13,9 @@ import (
 // voids reports whether the log may lack withdrawals. What they could concern becomes void on
 // resuming: until then nothing is paid or sent, and a surviving log may turn up.
 func (r *run) voids() bool {
-	return r.state.Active && !r.progress.Whole && !(r.request.DryRun && r.request.Appended.Whole)
+	appended := r.progress.Whole || r.request.Appended.Whole // a dry run does not note it
+	hasOldLog := appended && !r.progress.Lacks
+	return r.state.Active && !hasOldLog
 }
 
 // voidPayouts revokes the links that can still be claimed, and cancels what would be paid without
@@ -40,8 +42,6 @@ func (r *run) voidPayouts(ctx context.Context) error {
 			}
 			action.Action = actionLinkRevoked
 			r.did(action)
-		case !r.unsent[p.PayoutNo]: // cancelling a payment that may be under way would free its order
-			r.check("payout %s will be paid on resuming, even if it was cancelled in the gap: its rail has not confirmed that it is unsent", p.PayoutNo)
 		case !r.resumes():
 			r.check("resuming cancels the authorized payout %s of %s (%s %s): request it again if it is still wanted", p.PayoutNo, p.Merchant, p.Money.Currency, p.Money.Amount)
 		default:

@@ -229,7 +229,8 @@ func (a *acceptance) startEpoch(ctx context.Context, cause domain.EpochCause) er
 		return err
 	}
 	// Recovery mode comes first: once the epoch is there, a repeated run finds no loss to act on.
-	if _, err := StartRecovery(ctx, a.store, common.RecordedAt, a.now, a.h); err != nil {
+	start := domain.StartRecovery{Since: common.RecordedAt, Complete: cause == domain.EpochDatabaseRestored}
+	if _, err := StartRecovery(ctx, a.store, start, a.now, a.h); err != nil {
 		return err
 	}
 	if err := AppendEpoch(ctx, a.store, rand.Text(), cause, &common, a.now); err != nil {

@@ -57,8 +57,8 @@ func AppendEpoch(ctx context.Context, store eventstore.Store, id string, cause d
 
 // StartRecovery puts a ledger that went back in time into recovery mode, and reports whether it did:
 // a ledger without a real provider or a bucket, in its log or in the settings of one of the directories, has
-// nothing to protect. No node may have the store open. since is the time of the last surviving event.
-func StartRecovery(ctx context.Context, store eventstore.Store, since, now time.Time, settings ...datadir.Home) (started bool, err error) {
+// nothing to protect. No node may have the store open.
+func StartRecovery(ctx context.Context, store eventstore.Store, c domain.StartRecovery, now time.Time, settings ...datadir.Home) (started bool, err error) {
 	hasBucket := slices.ContainsFunc(settings, func(h datadir.Home) bool {
 		all, err := connection.GroupNamed(connection.Backup).Read(string(h))
 		return len(all) > 0 || err != nil
@@ -68,7 +68,7 @@ func StartRecovery(ctx context.Context, store eventstore.Store, since, now time.
 	}
 	meta := domain.Meta{ID: uuid.New(), Actor: domain.Actor{Role: domain.RolePlatform}, EffectiveAt: now, RecordedAt: now.UTC()}
 	meta.Key = "start:" + meta.ID.String()
-	events, meta, err := domain.Decide(domain.NewMerchant(""), domain.StartRecovery{Since: since}, meta, nil)
+	events, meta, err := domain.Decide(domain.NewMerchant(""), c, meta, nil)
 	if err != nil {
 		return false, err
 	}

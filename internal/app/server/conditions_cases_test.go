@@ -139,7 +139,7 @@ var conditionCases = map[string]conditionCase{
 		raise: func(w *watched) {
 			w.restart(func() {
 				log := valueOf(w.home.OpenLog(w.t.Context()))
-				valueOf(rollback.StartRecovery(w.t.Context(), log, w.now(), w.now()))
+				valueOf(rollback.StartRecovery(w.t.Context(), log, domain.StartRecovery{Since: w.now()}, w.now()))
 				w.must(log.Close())
 			})
 		},

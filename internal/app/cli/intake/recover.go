@@ -74,7 +74,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 	answerFlags(cmd, &o.Accounts, &o.AsIs)
 	f.BoolVar(&o.DryRun, "dry-run", false, "report without recording anything")
 	f.BoolVar(&o.Resume, "resume", false, "end recovery mode afterwards")
-	f.BoolVar(&o.Force, "force", false, "resume even if the recovery is incomplete")
+	f.BoolVar(&o.Force, "force", false, "resume even if the recovery is incomplete, and assume that the restore left a gap")
 	return cmd
 }
 

@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/backup"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/backups"
@@ -390,7 +391,9 @@ func (r *restorer) check(ctx context.Context, h datadir.Home) (made restored, er
 	if err := rollback.StartEpoch(ctx, h, store, r.a.Now()); err != nil {
 		return made, err
 	}
-	if made.recovering, err = rollback.StartRecovery(ctx, store, last.RecordedAt, r.a.Now(), h, r.home); err != nil {
+	start := domain.StartRecovery{Since: last.RecordedAt, Complete: r.isComplete(h)}
+	made.recovering, err = rollback.StartRecovery(ctx, store, start, r.a.Now(), h, r.home)
+	if err != nil {
 		return made, err
 	}
 	if err := h.BuildSnapshots(ctx, store); err != nil && ctx.Err() == nil {

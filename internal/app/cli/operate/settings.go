@@ -33,6 +33,10 @@ func (a *App) valueOf(s settings.Setting) (value, source string) {
 			return "", source
 		}
 		return folder, source
+	case backupStrict:
+		if source == "default" && a.servedStrictly() {
+			return "on", datadir.ContinuousBackupFile
+		}
 	case "config":
 		return a.Settings.File.Name, source
 	case "context":

@@ -5,6 +5,7 @@ package acceptance
 import (
 	"bytes"
 	"encoding/base64"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -54,7 +55,11 @@ func TestDisasterDrillFromTheConsole(t *testing.T) {
 
 		in.home, in.env = filepath.Join(in.dir, fmt.Sprint("restored-", round)), []string{"AWS_ACCESS_KEY_ID=test-access-key", "AWS_SECRET_ACCESS_KEY=test-secret-key"}
 		in.run("restore", "--secrets", "key.json", "--home", in.home)
-		in.run("recover", "--resume")
+		var report struct{ Resumed, Gap bool }
+		in.must(json.Unmarshal(in.run("recover", "--resume", "-o", "json"), &report))
+		if !report.Resumed || report.Gap {
+			t.Errorf("round %d: going live makes the backup strict for good, but recover reports %+v", round+1, report)
+		}
 		if round%2 == 0 {
 			returns() // even before its successor runs
 		}

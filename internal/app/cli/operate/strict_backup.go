@@ -1,0 +1,25 @@
+package operate
+
+import (
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+)
+
+const backupStrict = "backup.strict"
+
+// isComplete reports whether the restore leaves no gap. A bucket cannot know that backup.strict was
+// turned off during its outage, so the operator's settings overrule it.
+func (r *restorer) isComplete(h datadir.Home) bool {
+	turnedOff := r.a.Settings.Source[backupStrict] != "" && r.a.Settings.Text(backupStrict) == "off"
+	return backups.RestoredComplete(h) && !turnedOff && !r.o.acceptLoss
+}
+
+// servedStrictly reports whether the service last ran with a strict backup, which the log can ask for.
+func (a *App) servedStrictly() bool {
+	folder, err := a.HomeFolder()
+	if err != nil {
+		return false
+	}
+	state, err := backups.ReadState(datadir.Home(folder))
+	return err == nil && state.Strict
+}
