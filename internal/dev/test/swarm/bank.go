@@ -66,6 +66,7 @@ type bank struct {
 	unfunded    cents    // an order that it refuses for lack of funds
 	dropsOrders bool     // no new order does
 	failsWith   int      // the status of every response, unless 0
+	unpublished bool     // it has no statement of today
 
 	// accountDays are days with an account statement instead of payouts' lines. An empty one is not available.
 	accountDays map[string]string
@@ -128,7 +129,8 @@ func (b *bank) respond(r *http.Request, body []byte) (status int, content any) {
 		} else if has {
 			return http.StatusOK, table
 		}
-		if table := a.statement(name); table != "" {
+		withheld := b.unpublished && name == b.calendar.now().UTC().Format(time.DateOnly)
+		if table := a.statement(name); table != "" && !withheld {
 			return http.StatusOK, table
 		}
 		return http.StatusNotFound, object{"code": "no_statement"}

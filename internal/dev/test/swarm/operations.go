@@ -160,10 +160,15 @@ func (w *world) restore() {
 		}
 		w.need(w.uploaded())
 	}
+	var gap *outage
+	if w.setup.backup != manualBackups && w.chance(60) {
+		gap = w.workThroughOutage()
+	}
 	w.observe()
 	wanted := slices.DeleteFunc(slices.Clone(w.requests), func(r *request) bool { return r.No == "" || r.Status == "CANCELLED" })
 	w.server.stop()
 	lost := time.Now()
+	w.bucket.down.Store(false)
 	w.dropOrders(true) // the lost machine's last one must not arrive during the recovery
 	w.deliverBankResponses()
 	w.judgePayments()
@@ -184,12 +189,22 @@ func (w *world) restore() {
 		r.ended, r.reserved = false, false
 		r.reported, r.order.marked = "", false
 	}
-	w.mustCLI("recover", "--resume", "--payouts", w.write("payouts.csv", known))
+	w.write(knownPayouts, known)
+	if gap != nil {
+		w.resumeWithoutStatement()
+	} else {
+		w.resumeLedger("--payouts", knownPayouts)
+	}
 	w.dropOrders(false)
 	w.start()
 	w.reread()
+	if gap != nil || w.setup.backup == manualBackups {
+		w.giveUpUnsentOrders()
+	}
 	w.restoreAccess()
-	w.checkLostFailures()
+	if gap == nil {
+		w.checkLostFailures()
+	}
 	w.repeatWithdrawals()
 	for _, r := range wanted {
 		if r.Status == "CANCELLED" && len(w.attempts(r)) == 1 {
@@ -206,6 +221,9 @@ func (w *world) restore() {
 		w.repeatChanges(s)
 	}
 	w.fetching = slices.Contains(decode[struct{ Connections []struct{ Kind string } }](w, w.must(operator, "GET /v1/connections", nil).body).Connections, struct{ Kind string }{"shop"})
+	if gap != nil {
+		w.payAgainAfter(gap)
+	}
 }
 
 // uploaded reports whether the bucket must have a restore point: payments wait for their upload.

@@ -60,6 +60,7 @@ func relay(out http.ResponseWriter, r *http.Request, body []byte, host string) {
 type bucket struct {
 	url       string
 	delayNext atomic.Bool
+	down      atomic.Bool
 	delayed   atomic.Pointer[func()]
 }
 
@@ -68,6 +69,10 @@ func (w *world) newBucket() *bucket {
 	w.check(err)
 	b, host := &bucket{}, strings.TrimPrefix(address.Query().Get("endpoint"), "http://")
 	b.url = w.listen(func(out http.ResponseWriter, r *http.Request, body []byte) {
+		if b.down.Load() {
+			out.WriteHeader(http.StatusServiceUnavailable)
+			return
+		}
 		if r.Method == http.MethodPut && b.delayNext.Swap(false) {
 			late := r.Clone(context.Background())
 			b.delayed.Store(new(func() { relay(httptest.NewRecorder(), late, body, host) }))

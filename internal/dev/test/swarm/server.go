@@ -15,6 +15,7 @@ import (
 type server struct {
 	binary, home, address string
 	backupTo              string
+	lenient               bool // backup.strict is off
 	web, socket           *http.Client
 	*process
 }
@@ -77,6 +78,9 @@ func (w *world) command(ctx context.Context, s *server, args ...string) *exec.Cm
 		"AWS_ACCESS_KEY_ID=" + bucketKey, "AWS_SECRET_ACCESS_KEY=" + bucketSecret,
 		"CLOCKED_OFFSET_FILE=" + w.offsetFile(),
 		"GOMAXPROCS=1", "GOGC=200", // many run at once
+	}
+	if s.lenient {
+		cmd.Env = append(cmd.Env, "AMENDS_BACKUP_STRICT=off") // the last value counts
 	}
 	if s.backupTo != "" {
 		cmd.Env = append(cmd.Env, "AMENDS_BACKUP_TO="+s.backupTo)
