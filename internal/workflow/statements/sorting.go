@@ -59,24 +59,6 @@ func (it item) mayBeFee() bool {
 	return it.kind == unbookedFee || it.isRow() && (it.charge.quoted || it.minor < 0 && feeWords.MatchString(it.text))
 }
 
-// noteCharges gives each fee of a day the row that it was split from, or else the row that only it follows.
-func noteCharges(rows []item) {
-	for i := range rows {
-		fee := &rows[i]
-		if !fee.mayBeFee() || fee.charge.quoted {
-			continue
-		}
-		last := i+1 == len(rows)
-		switch {
-		case !last && rows[i+1].mayBeFee():
-		case !last && fee.text != "" && rows[i+1].text == fee.text:
-			fee.charge = charge{payout: rows[i+1].payout(), minor: rows[i+1].minor}
-		case i > 0 && !rows[i-1].mayBeFee():
-			fee.charge = charge{payout: rows[i-1].payout(), minor: rows[i-1].minor}
-		}
-	}
-}
-
 // rowSort is what rows of one sort have in common.
 type rowSort struct {
 	account, wording string
