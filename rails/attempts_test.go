@@ -67,6 +67,10 @@ func (l *logged) View(ctx context.Context, merchant string, look func(*domain.Me
 	return l.w.Ledger.View(ctx, merchant, look)
 }
 
+func (l *logged) ViewIf(ctx context.Context, merchant string, needed func(*domain.Merchant) bool, look func(*domain.Merchant)) error {
+	return l.w.Ledger.ViewIf(ctx, merchant, needed, look)
+}
+
 // try makes an attempt, as fixture.expect does; the one numbered 0 is the first of a new payout.
 func (l *logged) try(n int, want string, replies ...any) follow.Answer {
 	l.t.Helper()
@@ -259,7 +263,7 @@ func TestPayoutThatEndsDuringItsUploadIsNotSent(t *testing.T) {
 		l := newLogged(t)
 		no := l.submitted.Payout
 		l.BeforePay = func(context.Context, eventstore.Position) error {
-			l.w.Clock.Advance(5 * time.Second)
+			l.w.Clock.Advance(time.Second)
 			switch step {
 			case "close":
 				l.w.Give("m1", step, ledgertest.Owner, l.Now(), domain.CloseUnpaid{Payouts: &[]string{no}, Why: "paid in cash"})

@@ -107,17 +107,39 @@ func (j job) beforePay(ctx context.Context, recorded eventstore.Position) error 
 	return err
 }
 
-// standingLife is how long a payout's standing counts as current: longer than a healthy backup's
-// upload, and shorter than a person needs to end the payout.
-const standingLife = 2 * time.Second
+// standingLife is how long a payout's standing counts as current. It spares the payouts that did not wait a read.
+const standingLife = 20 * time.Millisecond
 
 // checkStanding stops an order whose payout was ended, closed or replaced since its standing was read.
 func (j job) checkStanding(ctx context.Context) error {
+	if j.plainlyStands(ctx) {
+		return nil
+	}
 	now, err := j.stand(ctx, nil, domain.PayoutSubmitted{Reference: j.reference}, follow.Work{})
 	if err != nil || now.ended || now.stopped != j.standing.stopped {
 		return errors.Join(errNotRecorded, err)
 	}
 	return nil
+}
+
+// conditionalViewer is a viewer that can answer without holding up the merchant's commands.
+type conditionalViewer interface {
+	ViewIf(ctx context.Context, merchant string, needed func(*domain.Merchant) bool, look func(*domain.Merchant)) error
+}
+
+// plainlyStands is the fast path of checkStanding, for an open payout that is a promise by itself.
+func (j job) plainlyStands(ctx context.Context) bool {
+	viewer, ok := j.d.viewer.(conditionalViewer)
+	if !ok {
+		return false
+	}
+	doubtful := func(m *domain.Merchant) bool {
+		p := m.Payouts[j.payout]
+		return p == nil || !p.IsOpen() || p.Reference() != j.reference || p.Promise != nil || !m.MayResend(p)
+	}
+	stands := true
+	err := viewer.ViewIf(ctx, j.merchant, doubtful, func(m *domain.Merchant) { stands = !doubtful(m) })
+	return err == nil && stands
 }
 
 // pay sends the order. A payment that the rail cannot make fails only if no earlier order can have
