@@ -141,7 +141,11 @@ func (v *visit) actOnCase() (any, error) {
 		if reply.Internal && reply.Side == domain.SideCustomer {
 			return nil, v.wrongField("internal", "case.reply.internal.customer")
 		}
-		_, err = v.merchant.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
+		speaker := v.merchant
+		if v.owner != nil && reply.Side != domain.SideCustomer { // her customers know the shop, and no platform
+			speaker = v.owner.Merchant(v.merchant.ID())
+		}
+		_, err = speaker.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
 	case "uphold", "dismiss":
 		_, err = v.resolveCase(&d.Dispute)
 	default:

@@ -263,3 +263,15 @@ func TestExportInTheWrongShopIsNoticed(t *testing.T) {
 		}
 	}
 }
+
+func TestOwnerRepliesAsHerShop(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	no := payoutAt(s.ask(s.amy, "6.00"))
+	s.addOwnShop("m2")
+	ctx, id := t.Context(), domain.DisputeID(no, 1)
+	s.must(s.owner().Cancel(ctx, no, "a typo"))
+	s.must(s.platform().Contest(ctx, no, types.DisputeOpen{Kind: domain.DisputeOther, Side: domain.SideCustomer, Why: "too slow"}))
+	page := s.wang.act(caseAddress(id), "reply", "merchant", "m1", "text", "sorry")
+	page.has(t, "sorry", `<span class="badge">Merchant</span>`)
+}
