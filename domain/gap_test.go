@@ -150,3 +150,17 @@ func TestFollowUpMayHaveBeenPaidInTheGap(t *testing.T) {
 		w.wantAnswer(asksAboutGap, []string{b}, replacing(b), ofAmount(6))
 	}
 }
+
+func TestLostPaymentOpensNoBreakWithAnotherCompensation(t *testing.T) {
+	for _, c := range []struct {
+		amount int64
+		reason string
+		want   bool
+	}{{10, ReasonQuality, true}, {3, ReasonShipping, true}, {3, ReasonQuality, false}} {
+		w := newChainWorld(t, Policy{})
+		w.restoreWithGap()
+		later, lost := w.payoutIn("paid"), PayoutNo([16]byte{0xf0})
+		w.do(BookLostPayout{Payout: lost, Money: *yuan(c.amount), Reason: c.reason, Rail: "sandbox", Evidence: "a statement", OrderNo: "O1"}, byPlatform)
+		expect(t, "a break for "+c.reason, w.hasPaidTwice(lost, later), c.want)
+	}
+}
