@@ -123,13 +123,16 @@ func readBothWays(t *testing.T, s *Server, body []byte) (taken bool) {
 }
 
 // declined has the fields that the fast path leaves to the ordinary one, each with a value.
-var declined = map[string]string{"new_account": `true`, "additional_to": `["P1"]`, "articles": `["Mug"]`, "other_numbers": `["A1"]`, "tracking_numbers": `["T1"]`}
+var declined = map[string]string{
+	"new_account": `true`, "additional_to": `["P1"]`, "articles": `["Mug"]`, "other_numbers": `["A1"]`, "tracking_numbers": `["T1"]`,
+	"customer_namespace": `"taobao"`,
+}
 
 func TestQuickDeclinesRareFields(t *testing.T) {
 	t.Parallel()
 	for name, value := range declined {
 		field := `"` + name + `":` + value
-		if strings.HasSuffix(name, "_numbers") {
+		if strings.HasSuffix(name, "_numbers") || name == "customer_namespace" {
 			field = `"order":{"total":{"amount":"1","currency":"CNY"},` + field + `}`
 		}
 		body := `{"money":{"amount":"1","currency":"CNY"},"reason":"shipping",` + field + `}`
