@@ -114,7 +114,9 @@ func (j *judge) allows(o operation, a attempt) error {
 			all = append(all, joined(found))
 		}
 	}
-	if o.op["requestBody"] != nil && !strings.Contains(r.Header.Get("Content-Type"), "ndjson") {
+	body, _ := o.op["requestBody"].(node)
+	omitted := a.body == "" && body["required"] != true // so its Content-Type describes nothing
+	if body != nil && !omitted && !strings.Contains(r.Header.Get("Content-Type"), "ndjson") {
 		if ok, found := j.requests.ValidateRequestBodyWithPathItem(r, item, o.path); !ok {
 			all = append(all, joined(found))
 		}
