@@ -77,7 +77,7 @@ func newTradingMonth(t *testing.T, numbered bool) *tradingMonth {
 			walletRow("收费", "手续费", no, -10)
 		}
 	}
-	turnTo(26)
+	turnTo(28) // an earlier last row would make the export look cut off
 	m.returned, m.repaid = m.payouts[100], m.payouts[203]
 	walletRow("退汇", "账号户名不符", m.returned, 8_50)
 	walletRow("转账", "退还多收", m.repaid, 1_50)

@@ -105,7 +105,7 @@ func TestStatementProperties(t *testing.T) {
 			a, i := openApril(t, payouts...), random.IntN(len(payouts))
 			lost := a.paid[i]
 			foreign := bankRow{2 + random.IntN(25), remarks[seed%len(remarks)], []int64{lost.minor, -1 - random.Int64N(200_00)}[random.IntN(2)]}
-			lines := bankLines(500_00, append(slices.Delete(a.paid, i, i+1), foreign, bankRow{1, "货款", 9_01}, bankRow{28, "货款", 9_01})...)
+			lines := bankLines(500_00, append(slices.Delete(a.paid, i, i+1), foreign, bankRow{1, "货款", 9_01}, bankRow{30, "货款", 9_01})...)
 			for _, file := range overlappingFiles(random, lines) {
 				a.upload("bank", file)
 			}
