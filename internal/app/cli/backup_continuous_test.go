@@ -140,7 +140,7 @@ func TestLonePayoutAddsOneUpload(t *testing.T) {
 	restored := filepath.Join(t.TempDir(), "restored")
 	must(t, 0, "restore", server.Address("shop"), "--home", restored, "--secrets", h.SecretsFile())
 	must(t, 0, "payouts", "show", payout, "--home", restored)
-	if state, err := backups.ReadState(datadir.Home(restored)); err != nil || state.Restored == nil || state.Restored.UploadedFirst != "always" {
+	if state, err := backups.ReadState(datadir.Home(restored)); err != nil || state.Restored == nil || state.Restored.UploadedFirst != "complete" {
 		t.Errorf("the restored state is %+v, %v", state, err)
 	}
 }
