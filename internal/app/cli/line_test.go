@@ -140,7 +140,7 @@ func TestKillsOfTheWholeLine(t *testing.T) {
 		t.Cleanup(func() { _ = p.cmd.Process.Kill(); _ = p.cmd.Wait() })
 	}
 
-	c, err := client.New("http://"+address, client.Options{Tokens: client.Token(owner), Patience: patience, TryTimeout: 5 * time.Second})
+	c, err := client.New("http://"+address, client.Options{Tokens: client.Token(owner), Patience: patience, Tries: 1000, TryTimeout: 5 * time.Second})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -41,7 +41,7 @@ func (p *repeating) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		return
 	}
-	if r.Method == http.MethodGet {
+	if r.Method == http.MethodGet || r.Method == http.MethodHead { // a slow run meets the check of the clock
 		w.WriteHeader(http.StatusNotFound)
 		fmt.Fprintf(w, `{"code":"payment_not_found","detail":"no %s"}`, r.URL.Path)
 		return
