@@ -1,20 +1,16 @@
 package console
 
 import (
-	"encoding/base32"
 	"net/http"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/amends-ledger/amends/api/apitest"
-	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -197,19 +193,13 @@ func TestAuthenticatorProtectsEveryShopOfALogin(t *testing.T) {
 	t.Parallel()
 	s, ctx := newClearingSite(t), t.Context()
 	no := s.addWaitingShop()
-	enrolment, err := s.owner().EnrolSecondFactor(ctx, types.SecondFactorEnrol{})
-	s.must(nil, err)
-	secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(enrolment.Secret)
-	s.must(nil, err)
-	s.must(s.owner().ConfirmSecondFactor(ctx, totp.Code(secret, clocktest.Now())))
+	code := s.enrolFactor(s.owner())
 	for _, shop := range []string{"", "m2"} {
 		s.wang.get(Root+"/account?merchant="+shop).has(t, english("account.factor.replace"))
 	}
 	s.wang.post(Root+"/account", "merchant", "m2", "do", "enrol", ownerPasswordField, testPassword).hasStatus(t, http.StatusConflict)
 
-	asked := readDocument(t, s.wang.pressOn(s.wang.get(todoAddress+"?merchant=m1"), "approve").hasStatus(t, http.StatusForbidden))
-	f := asked.forms[slices.IndexFunc(asked.forms, func(f *htmlForm) bool { return strings.HasPrefix(f.to, Root+"/step-up") })]
-	s.wang.submit(f, with(f.filled(), factorField, totp.Code(secret, clocktest.Now().Add(30*time.Second)))) // each code is valid once
+	s.proveFactor(t, s.wang.pressOn(s.wang.get(todoAddress+"?merchant=m1"), "approve"), code)
 	poll.Until(t, "the other shop's payout is paid", func() bool {
 		p, err := s.As(apitest.Platform).Merchant("m2").Payout(ctx, no)
 		return err == nil && p.Status == "PAID"

@@ -44,3 +44,23 @@ func (s *Handlers) FactorAccount(ctx context.Context, p identity.Principal) (tot
 	}
 	return found.Account, nil
 }
+
+// switchRole keeps a proved second factor between shops that the same factor protects.
+func (s *Handlers) switchRole(ctx context.Context, d *users.Directory, from identity.Principal, to users.Grant) (users.Token, error) {
+	token, err := d.Switch(from, to)
+	betweenShops := from.Role == domain.RoleOwner && to.Role == domain.RoleOwner
+	if err != nil || !betweenShops || from.SecondFactorAt.IsZero() {
+		return token, err
+	}
+	proved, err := s.FactorAccount(ctx, from)
+	if err != nil {
+		return users.Token{}, err
+	}
+	there := from
+	there.Merchant, there.Subject = token.Grant.Merchant, token.Grant.Account
+	needed, err := s.FactorAccount(ctx, there)
+	if err != nil || needed != proved {
+		return token, err
+	}
+	return d.SwitchProved(from, to, from.SecondFactorAt)
+}

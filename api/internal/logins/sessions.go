@@ -58,11 +58,11 @@ func (s *Handlers) sessionRoutes() {
 			return nil, d.EndSession(ctx, session, in.ID)
 		}))
 	route.Add(s.router, op("switch-role", http.MethodPost, "/v1/sessions:switch", http.StatusOK, "Get a token of the caller's session for another role", "The caller's token stays valid. Both end with the session."),
-		withUsers(s, func(_ context.Context, c *route.Call, d *users.Directory, in *struct{ Body types.RoleSwitch }) (*route.Body[types.SessionToken], error) {
+		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *struct{ Body types.RoleSwitch }) (*route.Body[types.SessionToken], error) {
 			if !users.IsSession(c.Principal) {
 				return nil, sessionNeeded()
 			}
-			return sessionToken(d.Switch(c.Principal, users.Grant{Role: domain.Role(in.Body.Role), Merchant: in.Body.Merchant, Account: in.Body.Account}))
+			return sessionToken(s.switchRole(ctx, d, c.Principal, users.Grant{Role: domain.Role(in.Body.Role), Merchant: in.Body.Merchant, Account: in.Body.Account}))
 		}))
 	route.Add(s.router, op("change-password", http.MethodPut, "/v1/password", http.StatusNoContent, "Change the caller's password", "Ends the caller's other sessions."),
 		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *struct{ Body types.PasswordChange }) (*struct{}, error) {

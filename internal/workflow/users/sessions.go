@@ -236,6 +236,11 @@ func (d *Directory) Held(p identity.Principal) ([]Grant, error) {
 
 // Switch returns a token of the principal's session for another role. An empty account matches any.
 func (d *Directory) Switch(p identity.Principal, to Grant) (Token, error) {
+	return d.SwitchProved(p, to, time.Time{})
+}
+
+// SwitchProved is Switch to a role whose second factor the person proved at that time.
+func (d *Directory) SwitchProved(p identity.Principal, to Grant, provedAt time.Time) (Token, error) {
 	s, roles, err := d.Session(p)
 	if err != nil {
 		return Token{}, err
@@ -245,6 +250,9 @@ func (d *Directory) Switch(p identity.Principal, to Grant) (Token, error) {
 	})
 	if i < 0 {
 		return Token{}, ErrNoRole
+	}
+	if provedAt.After(s.SecondFactorAt) {
+		s.SecondFactorAt = provedAt
 	}
 	return d.token(s, roles[i], roles)
 }
