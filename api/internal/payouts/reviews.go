@@ -43,7 +43,7 @@ func (s *Handlers) tasksOfReviews(ctx context.Context, merchant string, t *tasks
 	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Payouts: shown}, projections.PageOptions{Limit: tasksShown})
 	for i := range page.Rows {
 		task := taskOf("review", &page.Rows[i])
-		task.Yours = true
+		task.Yours, task.Since = true, query.OptionalTime(page.Rows[i].RequestedAt)
 		if page.Rows[i].Recovered > 0 {
 			task.Detail = "paid_back"
 		}

@@ -237,6 +237,7 @@ func boolOrder(b bool) int {
 func (s *Handlers) describeDisputeTask(ctx context.Context, caller *tasks, r *records.Record, task *types.Task) error {
 	d, err := records.ShowDispute(ctx, s.Views, r.Merchant, r.Dispute)
 	task.ID, task.Until, task.OpenedBy, task.Yours = d.ID, query.OptionalTime(d.AnswerBy), d.OpenedBy, caller.may("reply-to-dispute")
+	task.Since = query.OptionalTime(d.OpenedAt)
 	return err
 }
 
