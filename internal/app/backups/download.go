@@ -17,7 +17,6 @@ import (
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/logcopy"
-	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
@@ -68,7 +67,6 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, dest s
 	if outdated != nil && o.AcceptOutdated == nil {
 		return nil, nil, outdated
 	}
-	strict := d.Origin.UploadedFirst == offsite.Complete || d.Origin.UploadedFirst == offsite.Always
 	if outdated != nil {
 		o.AcceptOutdated(outdated.Message)
 		d.Origin.UploadedFirst = "" // so that recovery needs the rails' statements
@@ -88,7 +86,7 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, dest s
 		return nil, nil, err
 	}
 	defer snap.Close()
-	state, err := json.Marshal(State{Restored: &d.Origin, Inherited: bucket.Address(from, true), Holder: bucket.Address(from, false), Strict: strict})
+	state, err := json.Marshal(State{Restored: &d.Origin, Inherited: bucket.Address(from, true), Holder: bucket.Address(from, false), Strict: d.Strict})
 	if err != nil {
 		return nil, nil, err
 	}

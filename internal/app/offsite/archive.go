@@ -78,6 +78,8 @@ func Open(b bucket.Bucket, ledger string, secret []byte) (*Archive, error) {
 // String is the address, without credentials.
 func (a *Archive) String() string { return a.bucket.String() }
 
+func (a *Archive) address() string { return bucket.Address(a.bucket, false) }
+
 // IsAt reports whether an address is that of a continuous backup, and not a directory of sets.
 func IsAt(ctx context.Context, address string) bool {
 	if bucket.IsURL(address) {

@@ -35,13 +35,15 @@ type Download struct {
 	Checkpoint []byte
 	Origin     Origin
 	Series     string
+	// Strict is set if the server held every payment for its upload, whatever this point lacks.
+	Strict bool
 }
 
 // Origin is what a restored ledger knows of the backup that it came from.
 type Origin struct {
 	// LastActive is when the backup had last changed. A later change means that the original still runs.
 	LastActive time.Time `json:"last_active"`
-	// UploadedFirst is "" unless the newest restore point was restored.
+	// UploadedFirst is "" unless the newest restore point was restored, from where it was uploaded to.
 	UploadedFirst Guarantee `json:"uploaded_first,omitempty"`
 	// Reserved is the empty series that holds the writer's place from resuming until the first upload.
 	Reserved string `json:"reserved,omitempty"`
@@ -57,7 +59,8 @@ func (o Origin) covers(series string, lastActive time.Time) bool {
 
 func (a *Archive) origin(ctx context.Context, restored head, p point) (Origin, error) {
 	o := Origin{LastActive: restored.lastActive()}
-	if p.MadeAt.Equal(o.LastActive) {
+	isCopy := p.UploadedTo != "" && p.UploadedTo != a.address() // the original may have gone on
+	if p.MadeAt.Equal(o.LastActive) && !isCopy {
 		o.UploadedFirst = p.UploadedFirst
 	}
 	w, err := a.readWriter(ctx)
@@ -86,6 +89,7 @@ func (a *Archive) Download(ctx context.Context, at, dir string, store func([]eve
 		return d, err
 	}
 	d = Download{Series: h.Series, MadeAt: p.MadeAt, Events: p.Events, Newest: []byte(h.Point.Checkpoint), Checkpoint: []byte(p.Checkpoint)}
+	d.Strict = h.Point.UploadedFirst == Complete || h.Point.UploadedFirst == Always
 	if d.Origin, err = a.origin(ctx, h, p); err != nil {
 		return d, err
 	}

@@ -65,6 +65,8 @@ type point struct {
 	Folders map[string]string `json:"folders"`
 
 	UploadedFirst Guarantee `json:"uploaded_first,omitempty"`
+	// UploadedTo is the address at which that guarantee holds. Releases up to 0.6.0 name none.
+	UploadedTo string `json:"uploaded_to,omitempty"`
 }
 
 // Guarantee says whether a server uploaded every payment before it sent it. "" promises nothing.

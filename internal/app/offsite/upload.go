@@ -39,6 +39,7 @@ func (s *Shipper) upload(ctx context.Context) (at time.Time, err error) {
 		return at, err
 	}
 	p := point{MadeAt: s.pointDate(&h, at), Position: pinned.Position, Events: pinned.Events, Checkpoint: string(pinned.Checkpoint), UploadedFirst: s.o.UploadsFirst}
+	p.UploadedTo = s.archive.address()
 	if p.Folders, err = n.addFiles(ctx, pinned.Files); err != nil {
 		return at, err
 	}
@@ -47,7 +48,7 @@ func (s *Shipper) upload(ctx context.Context) (at time.Time, err error) {
 	}
 	s.rotateSnapshots(&h, p.MadeAt)
 	if !n.dirty && len(n.data.buffer) == 0 && n.data.end == h.Data && p.Position == h.Point.Position && maps.Equal(p.Folders, h.Point.Folders) &&
-		p.UploadedFirst == h.Point.UploadedFirst {
+		p.UploadedFirst == h.Point.UploadedFirst && p.UploadedTo == h.Point.UploadedTo {
 		return at, nil
 	}
 	if err := s.addEvents(ctx, &h); err != nil {

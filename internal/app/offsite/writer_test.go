@@ -138,6 +138,25 @@ func TestOnlyTheNewestPointKnowsEveryPayment(t *testing.T) {
 	}
 }
 
+// mirror has the objects of a bucket at another address.
+type mirror struct{ *memoryBucket }
+
+func (mirror) String() string { return "mirror" }
+
+func TestCopyOfABackupMayLackPayments(t *testing.T) {
+	original := newBucket()
+	l := newLedger(t, original)
+	l.o.UploadsFirst = Complete
+	l.step()
+	for from, want := range map[bucket.Bucket]Guarantee{original: Complete, mirror{original}: ""} {
+		archive := must(Open(from, "amends/1", []byte("secret")))
+		got := must(archive.Download(t.Context(), "", t.TempDir(), func([]eventstore.Recorded) error { return nil }))
+		if got.Origin.UploadedFirst != want || !got.Strict {
+			t.Errorf("restore from %s: guarantee %q, strict %t; want %q and true", from, got.Origin.UploadedFirst, got.Strict, want)
+		}
+	}
+}
+
 // laggingBucket omits the newest object of the log from its next listings.
 type laggingBucket struct {
 	*memoryBucket

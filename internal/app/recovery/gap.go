@@ -31,7 +31,7 @@ func (r *run) reportGap(ctx context.Context) error {
 		r.check("there is no gap, provided that --events was the directory that paid last and no older copy of it" + otherwise)
 		return nil
 	}
-	r.check("there is no gap, provided that any backup was read from its live destination and backup.strict stayed on" + otherwise)
+	r.check("there is no gap, provided that nobody put an older copy of the backup in its place or turned backup.strict off" + otherwise)
 	return r.listSubmitted(ctx, "is sent if its provider does not have it: close it before resuming if its customer was compensated otherwise")
 }
 

@@ -38,7 +38,7 @@ func AppendTail(ctx context.Context, h datadir.Home, old datadir.Home, dryRun bo
 		return tail, err
 	} else if conn != nil {
 		_ = conn.Close() // nothing was sent
-		return tail, fmt.Errorf("%w while the service runs", ErrNoTail)
+		return tail, fmt.Errorf("%w while the service runs; to leave no gap, restore into a new directory, and run amends recover before amends serve", ErrNoTail)
 	}
 	store, err := datadir.InTurn(ctx, h.OpenLog)
 	if err != nil {

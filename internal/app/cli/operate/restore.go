@@ -153,6 +153,7 @@ func (a *App) restore(ctx context.Context, h datadir.Home, dest string, o restor
 	if err := r.place(datadir.Home(work)); err != nil {
 		return err
 	}
+	r.noteContinuousBackup()
 	return r.tell(made)
 }
 

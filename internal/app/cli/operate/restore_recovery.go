@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
@@ -33,4 +34,13 @@ func (r *restorer) revokeTokens(ctx context.Context, made restored, work datadir
 		revoked = true
 	}
 	return revoked || made.recovering, nil // a service revokes those of a key ring that arrives later
+}
+
+// noteContinuousBackup points from a manual backup to the continuous one, which resuming would replace.
+func (r *restorer) noteContinuousBackup() {
+	state, err := backups.ReadState(r.home)
+	isManual := err == nil && state.Restored == nil
+	if isManual && state.Inherited != "" {
+		r.a.Note("! this ledger also had a continuous backup, which is probably newer: unless it is lost, restore from %s instead", state.Inherited)
+	}
 }
