@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -165,17 +166,18 @@ func (l *Ledger) hand(ctx context.Context, r Request, then func(*task)) (*task, 
 	if err := l.checkZone(r.Command); err != nil {
 		return nil, err
 	}
-	if err := l.payable(ctx, &r); err != nil {
-		return nil, err
-	}
+	veto := l.payable(ctx, &r)
 	if _, ok := r.Command.(domain.CompareSMS); ok {
 		return nil, &domain.Invalid{Field: "command", Why: "CompareSMS is internal to the ledger and cannot be submitted"}
 	}
 	t, err := l.stamp(r)
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(veto, err)
 	}
 	answer, err := l.admit(ctx, &r)
+	if answer == nil && err == nil { // no veto holds against a payment that was made
+		err = veto
+	}
 	if err != nil {
 		l.recycle(t)
 		return nil, err

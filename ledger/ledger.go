@@ -71,6 +71,10 @@ type Options struct {
 	// BeforeAnswer is called after Do has carried out a command. Do returns its error, although the
 	// command stands. Default none.
 	BeforeAnswer func(context.Context, domain.Command) error
+	// FindPayment asks a merchant's rails about a payout number that a restore may have lost. The result
+	// has no Rail if none is known to have paid it, and no Money if the rail states none. An error is
+	// returned to the requester. Default: rails are not asked.
+	FindPayment func(ctx context.Context, merchant, number string) (domain.AssignLostPayout, error)
 	// FingerprintKey keys the hash of a request's content, so that the log tells
 	// nothing of low-entropy values in it. Use the same 32 secret bytes for the life of
 	// a log. By default the hash has no key.

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -149,8 +150,16 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 	if !s.matters.Load() && !s.stale.Load() {
 		return nil, nil
 	}
-	if _, expires := r.Command.(domain.ExpirePayout); expires { // its provider may be paying it
-		return nil, l.checkResumed(ctx)
+	switch c := r.Command.(type) {
+	case domain.ExpirePayout:
+		if err := l.checkResumed(ctx); err != nil { // its provider may be paying it
+			return nil, err
+		}
+		return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
+	case domain.CancelPayout:
+		return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
+	case domain.RejectPayout:
+		return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
 	}
 	c, ok := r.Command.(domain.RequestPayout)
 	if !ok {
@@ -162,7 +171,12 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 	}
 	paid, lost := s.payment(PayoutOfKey(r.Merchant, r.Key))
 	if !lost && !state.Active {
-		return nil, nil
+		paid, err = l.unlistedPayment(ctx, r, state)
+		lost = paid.Rail != ""
+		if err != nil || !lost {
+			return nil, err
+		}
+		paid.Money = cmp.Or(paid.Money, c.Money)
 	}
 	switch before, err := l.Recall(ctx, *r); {
 	case err != nil:

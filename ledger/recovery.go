@@ -29,6 +29,8 @@ type Recovery struct {
 	Complete   bool // the restore left no gap: see domain.StartRecovery
 }
 
+func (r Recovery) hasGap() bool { return !r.StartedAt.IsZero() && !r.Complete }
+
 // gapSettles is how long the payments of a gap can take to appear in statements. A further restore
 // within that time keeps looking for them.
 const gapSettles = 7 * 24 * time.Hour
@@ -101,7 +103,7 @@ func (s *recoveryState) apply(e domain.Event, rec *eventstore.Recorded) {
 		s.latest.Complete = false // whatever the backup promised
 	}
 	s.next = rec.Revision + 1
-	s.matters.Store(s.latest.Active || len(s.breaks)+len(s.assigned) > 0)
+	s.matters.Store(s.latest.Active || s.latest.hasGap() || len(s.breaks)+len(s.assigned) > 0)
 }
 
 // Recovery returns the state of the latest recovery.

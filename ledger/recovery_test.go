@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -115,6 +116,73 @@ func TestRetryClaimsAnUnassignedPayment(t *testing.T) {
 	}
 	if breaks, err := h.UnassignedBreaks(ctx); err != nil || len(breaks) != 0 {
 		t.Error(breaks, err)
+	}
+}
+
+func TestPaymentOfAGapIsNotRefused(t *testing.T) {
+	h, ctx := newHarness(t), t.Context()
+	h.merchant("m", 10_00, 50_00)
+	h.startRecovery()
+	if err := h.Resume(ctx, ""); err != nil {
+		t.Fatal(err)
+	}
+	atBank := map[string]bool{}
+	h.o.FindPayment = func(_ context.Context, _, number string) (found domain.AssignLostPayout, _ error) {
+		if atBank[number] {
+			found = domain.AssignLostPayout{Number: number, Rail: "bank"}
+		}
+		return found, nil
+	}
+	noAccount := errors.New("the order has no account")
+	for _, c := range []struct {
+		key    string
+		amount int64
+		veto   error
+		atBank bool
+		booked int64
+		err    error
+	}{
+		{"accepted", 1_00, nil, true, 0, nil},
+		{"new-and-vetoed", 2_00, noAccount, false, 0, noAccount},
+		{"vetoed", 3_00, noAccount, true, 3_00, nil},
+		{"vetoed", 3_00, noAccount, true, 0, nil},
+		{"new-and-refused", 20_00, nil, false, 0, nil},
+		{"refused", 30_00, nil, true, 30_00, nil},
+	} {
+		request, before := payout("m", c.key, c.amount), h.wallet("m").Paid
+		request.Veto = c.veto
+		atBank[PayoutOfKey("m", c.key)] = c.atBank
+		_, err := h.Do(ctx, request)
+		if booked := h.wallet("m").Paid - before; booked != c.booked || !errors.Is(err, c.err) {
+			t.Errorf("%s: booked %d with the error %v, want %d and %v", c.key, booked, err, c.booked, c.err)
+		}
+	}
+}
+
+func TestPaymentOfAGapDoesNotEndUnsent(t *testing.T) {
+	h := newHarness(t)
+	h.merchant("m", 100_00, 50_00)
+	h.startRecovery()
+	if err := h.Resume(t.Context(), ""); err != nil {
+		t.Fatal(err)
+	}
+	h.o.FindPayment = func(_ context.Context, _, number string) (domain.AssignLostPayout, error) {
+		return domain.AssignLostPayout{Number: number, Rail: "bank", Money: cny(10_00)}, nil
+	}
+	repeat := func(key string, amount int64) string { return h.do(payout("m", key, amount)).Payout() }
+	for i, end := range []domain.Command{
+		domain.ExpirePayout{Payout: repeat("a", 10_00)},
+		domain.CancelPayout{Payout: repeat("b", 10_00)},
+		domain.RejectPayout{Payout: repeat("c", 10_00)},
+		domain.CancelPayout{Payout: repeat("another-amount", 7_00)},
+	} {
+		_, err := h.Do(t.Context(), Request{Merchant: "m", Key: fmt.Sprint("end-", i), Actor: domain.Actor{Role: domain.RoleOwner}, Command: end})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if paid := h.wallet("m").Paid; paid != 30_00 {
+		t.Errorf("the wallet has paid %d, want 3000", paid)
 	}
 }
 

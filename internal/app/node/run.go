@@ -352,7 +352,8 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	}
 	o := ledger.Options{
 		Guard: func() error { return cmp.Or(m.HistoryErr(), m.Clock()) }, ExpiryGuard: m.checkExpiry, BeforeAnswer: m.awaitBackup,
-		Store: m.guard.Writer(), Keys: keys, Snapshots: snapshots, Codes: codes, Clock: p.Clock, FingerprintKey: fingerprint,
+		FindPayment: m.findPayment,
+		Store:       m.guard.Writer(), Keys: keys, Snapshots: snapshots, Codes: codes, Clock: p.Clock, FingerprintKey: fingerprint,
 		CachedRecords: cachedRecords, IdleRecords: idleRecords,
 	}
 	if m.Vault != nil {
