@@ -135,8 +135,8 @@ func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout)
 		o = owner{merchant: payout.Merchant, orderNo: payout.OrderNo}
 	case i < 0 || p.explained && o.merchant == "": // no money moved, or an operator found that it is not ours
 		return "", false, nil
-	case payout != nil:
-		o.merchant = payout.Merchant
+	case payout != nil: // a retry of the lost request was refused
+		o = requesterOf(payout).or(o)
 	}
 	if o.merchant = cmp.Or(o.merchant, p.merchant, r.session.Only, r.onlyMerchant(p.rail)); o.merchant == "" {
 		return "", false, r.leaveOpen(ctx, p, paid, "no merchant is known: name it in --payouts")
@@ -152,6 +152,10 @@ func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout)
 		r.report.WithoutOrder++
 	}
 	return o.merchant, onlyPaid, err
+}
+
+func requesterOf(p *types.Payout) owner {
+	return owner{merchant: p.Merchant, orderNo: p.OrderNo, reason: p.Reason, requestedBy: p.RequestedBy}
 }
 
 // onlyMerchant is the one merchant that a rail can have paid for; "" if there are several.

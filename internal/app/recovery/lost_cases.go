@@ -232,7 +232,8 @@ func (c *lostCases) repeatEvent(ctx context.Context, e survivor) error {
 		if err != nil {
 			return change{}, err
 		}
-		answer, err := c.send(ctx, e, known, client.WithKey("recover:"+e.id))
+		key := cmp.Or(e.key, "recover:"+e.id) // under the original key, a client's retry cannot count again
+		answer, err := c.send(ctx, e, known, client.WithKey(key))
 		if p, ok := errors.AsType[*types.Problem](err); ok && p.Replayed { // an earlier run's refusal is not final
 			return c.send(ctx, e, known)
 		}

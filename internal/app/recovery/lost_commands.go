@@ -95,7 +95,7 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			send = func() (client.Answer[types.Changed], error) {
 				return m.GrantPermissions(ctx, event.Agent, event.Permissions, key, asOwner)
 			}
-		case domain.PayoutCancelled, domain.UnpaidClosed: // they have steps of their own
+		case domain.PayoutCancelled, domain.UnpaidClosed, domain.PayoutReturned: // they have steps of their own
 			continue
 		default:
 			others[domain.TypeName(event)+" of "+cmp.Or(e.merchant, "the platform")]++

@@ -45,6 +45,57 @@ func (r *run) reportSurvivingFailures(ctx context.Context) error {
 	return nil
 }
 
+// reportSurvivingReturns names the returns that no statement has brought back, such as one that staff recorded.
+func (r *run) reportSurvivingReturns(ctx context.Context) error {
+	returned := map[string]bool{}
+	for _, e := range r.lost {
+		switch event := e.event.(type) {
+		case domain.PayoutReturned:
+			returned[event.Payout] = true
+		case domain.ReturnReversed:
+			delete(returned, event.Payout)
+		}
+	}
+	if err := r.catchUp(ctx); err != nil {
+		return err
+	}
+	for _, no := range slices.Sorted(maps.Keys(returned)) {
+		p, err := r.session.FindPayout(ctx, no)
+		if err != nil {
+			return err
+		}
+		if p != nil && p.Status == string(domain.Paid) {
+			r.check("%s: payout %s came back in the gap, and its customer may be unpaid: record that with amends payouts resolve %[2]s returned", p.Merchant, no)
+		}
+	}
+	return nil
+}
+
+// reportLostReplacements names the customers who are listed although a surviving event shows their
+// replacement. A booked payment joins only a promise of its amount that was unpaid by then.
+func (r *run) reportLostReplacements(ctx context.Context) error {
+	if err := r.catchUp(ctx); err != nil {
+		return err
+	}
+	for _, no := range slices.Sorted(maps.Keys(r.replaces)) {
+		replacement, err := r.session.FindPayout(ctx, no)
+		if err != nil {
+			return err
+		}
+		if replacement == nil || replacement.Status != string(domain.Paid) {
+			continue
+		}
+		old, err := r.session.FindPayout(ctx, r.replaces[no])
+		if err != nil {
+			return err
+		}
+		if old != nil && old.UnpaidSince != nil {
+			r.check("%s: payout %s is listed as unpaid, but %s replaced it and is paid: close it", old.Merchant, old.PayoutNo, no)
+		}
+	}
+	return nil
+}
+
 func (o owner) forOrder() string {
 	if o.orderNo == "" {
 		return ""

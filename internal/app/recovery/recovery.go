@@ -88,7 +88,7 @@ type run struct {
 	replaces map[string]string       // the payout that each surviving request replaced
 	repaid   map[caseID]domain.Money // the recovered amount of each surviving outcome that has one
 
-	maybeSent map[string]string // the merchant of each payout that --payouts lists or a surviving event submits
+	maybeSent map[string]string // the merchant of each payout that --payouts lists or a surviving event requests
 
 	statements []*statementfile.Statement // open until the run ends
 }
@@ -104,7 +104,8 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
-		r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.voidAccess, r.reportGap, r.review, r.saveProgress, r.resume,
+		r.reportSurvivingReturns, r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.reportLostReplacements,
+		r.voidAccess, r.reportGap, r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

@@ -82,7 +82,7 @@ func (r *run) didReconcile(merchant string, events []types.Event) {
 
 // unknowable is what no statement shows.
 var unknowable = []string{
-	"requests that were accepted but not yet sent: have staff and programs repeat them with their idempotency keys; --payouts names those that are missing",
+	"requests that were accepted but not yet sent: once top-ups, orders and quotas are back, have staff and programs repeat them with their idempotency keys; --payouts names those that are missing",
 	"top-ups, debits and reversals: compare your bank account and enter them again with their original references or idempotency keys",
 	"erasures, removed agents, changed permissions, phones and quotas: repeat those that --events did not cover",
 	"rejections, cancellations, disputes, money that was paid back and corrections of the books: repeat those that --events did not cover",

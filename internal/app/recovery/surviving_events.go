@@ -227,6 +227,7 @@ func (r *run) survived(e exportedEvent) error {
 			}
 		}
 		r.owners[event.Payout] = o.or(have)
+		r.noteMaybeSent(event.Payout, merchant)
 		if event.Replaces != "" {
 			r.replaces[event.Payout] = event.Replaces
 		}
@@ -238,11 +239,11 @@ func (r *run) survived(e exportedEvent) error {
 		r.noteEnd(event.Payout, event.Money, e.Revision)
 		return nil
 	case domain.PayoutExpired:
+		delete(r.maybeSent, event.Payout)
 		r.noteEnd(event.Payout, event.Money, e.Revision)
 		return nil
 	case domain.PayoutReturned:
 		r.noteEnd(event.Payout, event.Money, e.Revision)
-		return nil
 	case domain.PayoutRejected: // for the restored payout, a cancellation has the same effect
 		unpaid := event.LeavesUnpaid()
 		r.noteCancellation(lost, domain.PayoutCancelled{Payout: event.Payout, Money: event.Money, Why: event.Why, StillUnpaid: unpaid})
@@ -281,6 +282,7 @@ func (r *run) survived(e exportedEvent) error {
 }
 
 func (r *run) noteCancellation(lost survivor, cancelled domain.PayoutCancelled) {
+	delete(r.maybeSent, cancelled.Payout)
 	if cancelled.LeavesUnpaid() {
 		r.noteEnd(cancelled.Payout, cancelled.Money, lost.revision)
 	}

@@ -62,6 +62,9 @@ func (r *run) settleAll(ctx context.Context, all []*askedRail) error {
 			continue
 		}
 		o := r.owners[no].or(owner{merchant: r.maybeSent[no]})
+		if payout != nil {
+			o = requesterOf(payout).or(o)
+		}
 		found, unknown, err := r.settle(ctx, all, no, o)
 		if err != nil {
 			return err

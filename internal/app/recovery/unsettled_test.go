@@ -83,3 +83,15 @@ func TestSurvivingSubmissionBlocksResuming(t *testing.T) {
 		t.Errorf("error %v, report %+v", err, r.report)
 	}
 }
+
+func TestSurvivingRequestIsNamed(t *testing.T) {
+	requested := domain.PayoutRequested{Payout: "P1", PayoutTerms: domain.PayoutTerms{OrderNo: "o1", Money: domain.Money{Minor: 16_00, Currency: "CNY"}}}
+	s, _ := newService(t)
+	r := &run{o: s.o, session: s.o.Importer, owners: map[string]owner{}, request: Request{Events: fileOf(t, requested, restored)}}
+	ctx := t.Context()
+	err := errors.Join(r.readLedger(ctx), r.catchUp(ctx), r.readEvents(ctx), r.findUnsettled(ctx))
+	const want = "lost payout P1 for order o1 was not paid: request it again if it is still wanted"
+	if err != nil || len(r.report.Check) != 1 || r.report.Check[0] != want {
+		t.Errorf("error %v, report %+v", err, r.report)
+	}
+}
