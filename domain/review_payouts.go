@@ -58,7 +58,16 @@ func (r *request) reviewSuffices() bool {
 	default: // what came after the account was named does not count against it
 		return total <= limit.Minor
 	}
-	return total <= limit.Minor && len(r.m.spender(r.actor).Unreviewed) < MaxUnreviewed && len(r.otherCustomers()) == 0
+	return total <= limit.Minor && !r.hasReviewBacklog() && len(r.otherCustomers()) == 0
+}
+
+// hasReviewBacklog reports whether too many of the agent's payouts await review. A replay believes a
+// recorded backlog, because releases up to 0.6.0 counted failed payouts too.
+func (r *request) hasReviewBacklog() bool {
+	if r.recorded != nil && hasRule(*r.recorded, RulePayeeNotOnOrder) {
+		return true
+	}
+	return len(r.m.spender(r.actor).Unreviewed) >= MaxUnreviewed
 }
 
 // review is the rule that the owner reviews afterwards, or "". An approval replaces the review.
