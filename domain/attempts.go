@@ -210,7 +210,8 @@ func (m *Merchant) MayResend(p *Payout) bool {
 	toStranger := s.Finding != "" && !accepted
 	// The approver of a replacement accepted that the provider may have this order, not that it is sent anew.
 	replaced := m.PromiseOf(p).has(func(other *Payout) bool { return other.Began > p.Began && other.Approved })
-	return !p.isClosed() && !toStranger && !replaced && !m.superseded(p) && !m.candidateOf(p).stoppedByGap()
+	paused := p.State == Unknown && m.HeldBackBy() != nil
+	return !p.isClosed() && !toStranger && !replaced && !paused && !m.superseded(p) && !m.candidateOf(p).stoppedByGap()
 }
 
 // dispatched is the payout of a report that only the dispatcher can make, or why it is refused.
@@ -221,11 +222,12 @@ func (m *Merchant) dispatched(no string, meta Meta) (*Payout, []Failure) {
 	return m.payout(no)
 }
 
-// superseded reports whether another payout of the promise is received, or is newer and on its way.
+// superseded reports whether another payout of the promise is received, or is newer and open. Even one
+// that only waits may correct the account or the amount.
 func (m *Merchant) superseded(p *Payout) bool {
 	return m.PromiseOf(p).has(func(other *Payout) bool {
-		onItsWay := other.State == Authorized || other.atRail()
-		return other.isReceived() || other.Began > p.Began && onItsWay
+		replaces := other.Began > p.Began && other.IsOpen()
+		return other.isReceived() || replaces
 	})
 }
 

@@ -93,7 +93,7 @@ func TestAttempts(t *testing.T) {
 
 func TestReplacedPayoutIsNotRetried(t *testing.T) {
 	t.Parallel()
-	for replacement, want := range map[string]PayoutState{"approval": Submitted, "authorized": Failed, "sent": Failed, "paid": Failed, "failed": Submitted} {
+	for replacement, want := range map[string]PayoutState{"approval": Failed, "rejected": Submitted, "authorized": Failed, "sent": Failed, "paid": Failed, "failed": Submitted} {
 		w := newChainWorld(t, Policy{})
 		w.retire = 0
 		no := w.payoutIn("sent")

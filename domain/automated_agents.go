@@ -136,7 +136,8 @@ func checkAutomated(r *request) {
 }
 
 // checkUnattended: an automated agent needs a person for whatever is not exempt from SMS, counting
-// all payouts of the order, and for any payout on an order on which one was rejected.
+// all payouts of the order, for any payout on an order on which one was rejected, and to replace a
+// payout with a smaller one.
 func checkUnattended(r *request) {
 	switch {
 	case !r.appliesIf(r.account.Automated()):
@@ -144,5 +145,17 @@ func checkUnattended(r *request) {
 		r.fail(Failure{Rule: RulePersonRequired})
 	case r.order != nil && r.order.Declined:
 		r.fail(Failure{Rule: RulePersonRequired, Name: "rejected"})
+	case r.settlesForLess():
+		r.fail(Failure{Rule: RulePersonRequired})
 	}
+}
+
+// settlesForLess reports whether a request replaces a larger payout, whose rest is then never paid.
+func (r *request) settlesForLess() bool {
+	if r.terms.Replaces == "" {
+		return false
+	}
+	passedThen := r.recorded != nil && !hasRule(*r.recorded, RulePersonRequired) // releases up to 0.6.0 did not ask
+	replaced := r.m.findPayout(r.terms.Replaces)
+	return !passedThen && replaced != nil && r.terms.Money.Minor < replaced.Money.Minor
 }

@@ -127,3 +127,13 @@ func TestClosingOutlastsALaterOutcome(t *testing.T) {
 		expect(t, "a similar request", answer(events, map[string]string{a: "A"}), "ask REPLACEMENT_AT_RISK/closed:A")
 	}
 }
+
+func TestClosingAReplacedPayoutIsRefused(t *testing.T) {
+	for replacement, refused := range map[string]bool{"code": true, "sent": true, "paid": false, "closed": false} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("failed")
+		w.payoutIn(replacement, replacing(a))
+		got := w.answer(CloseUnpaid{Payouts: &[]string{a}, Why: "voucher"}, byOwner)
+		expect(t, replacement, got == string(RuleReplacementForbidden), refused)
+	}
+}

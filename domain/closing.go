@@ -41,7 +41,8 @@ func (pr Promise) closingStands() bool {
 // CloseUnpaid records that the customers of unpaid payouts will not be paid through the ledger, and why.
 // The requester, the owner and the platform may decide so. A payout that is at its provider can be closed
 // before it counts as unpaid, and fails first if the provider has refused it so far. One that can still be
-// cancelled is refused, since it would be paid. Others that are not unpaid are ignored.
+// cancelled is refused, since it would be paid, and so is one whose replacement is open. Others that
+// are not unpaid are ignored.
 type CloseUnpaid struct {
 	Payouts *[]string `json:"payouts"` // numbers of the payouts
 	Why     string    `json:"why"`
@@ -97,12 +98,26 @@ func (c CloseUnpaid) decide(m *Merchant, meta Meta) (events []Event, _ error) {
 			return refuse(c, no, p.wrongState()), nil
 		}
 		pending := p.atRail() && !p.isClosed() && !p.Backfilled
-		if (p.hasRow() || pending) && !slices.Contains((*c.Payouts)[:i], no) {
+		closable := p.hasRow() || pending
+		failures = m.openInstead(p, *c.Payouts)
+		if !closable && failures != nil {
+			return refuse(c, no, failures...), nil
+		}
+		if closable && !slices.Contains((*c.Payouts)[:i], no) {
 			events = append(events, m.stopRefused(p, meta.EffectiveAt)...)
 			events = append(events, UnpaidClosed{Payout: no, Why: c.Why})
 		}
 	}
 	return events, nil
+}
+
+// openInstead names a payout that is on its way in place of p, unless that is closed too.
+func (m *Merchant) openInstead(p *Payout, closing []string) []Failure {
+	other := m.PromiseOf(p).newest((*Payout).IsOpen)
+	if other == nil || other.isClosed() || slices.Contains(closing, other.No) {
+		return nil
+	}
+	return []Failure{forbidden("waiting", other.No)}
 }
 
 // MayCloseUnpaid reports whether the actor may decide that the payout's customer stays unpaid.

@@ -58,7 +58,7 @@ func (c candidate) isFirst() bool {
 	return c.others.payouts == nil || c.Began < c.others.first().Began
 }
 
-// checkOneStanding is rule 1.
+// checkOneStanding refuses a payout if another of its promise is received or waiting (rule 1).
 func checkOneStanding(r *request) {
 	replaces := r.terms.Replaces != ""
 	if r.replays(RuleReplacementForbidden, replaces) {
@@ -70,7 +70,7 @@ func checkOneStanding(r *request) {
 	}
 	for _, other := range r.candidate.others.payouts {
 		switch {
-		case other.isAhead() && !r.candidate.atRail(): // a replacement that only waits stops no retry: see superseded
+		case other.isAhead():
 			r.fail(forbidden("waiting", other.No))
 		case other.isReceived():
 			r.fail(forbidden("paid", other.No))
@@ -87,7 +87,7 @@ func atRisk(name string, other string) Failure {
 	return Failure{Rule: RuleReplacementAtRisk, Name: name, Earlier: other}
 }
 
-// checkDoubts is rule 2.
+// checkDoubts requires an approval if the promise may be settled already (rule 2).
 func checkDoubts(r *request) {
 	if r.replays(RuleReplacementAtRisk, r.chain != nil) {
 		return

@@ -241,7 +241,7 @@ func TestLostPayoutMayHaveFollowedALaterReturn(t *testing.T) {
 }
 
 func TestReplacedOrderIsNotSentAgain(t *testing.T) {
-	for state, want := range map[string]bool{"approval": true, "rejected": true, "code": false, "sent": false, "paid": false, "failed": false} {
+	for state, want := range map[string]bool{"approval": false, "rejected": true, "code": false, "sent": false, "paid": false, "failed": false} {
 		w := newChainWorld(t, Policy{})
 		a := w.payoutIn("unknown")
 		w.payoutIn(state, replacing(a))
@@ -389,5 +389,27 @@ func TestOnlyAWalletStatedAsClosedStops(t *testing.T) {
 		changed.WalletOpen, changed.WalletClosed = false, closed
 		w.do(UpdateMerchantProfile{Profile: changed}, byPlatform)
 		w.wantAnswer(want, nil)
+	}
+}
+
+func TestUnansweredOrderWaitsForTheEndOfASuspension(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("unknown")
+	w.do(SuspendService{}, byOwner)
+	expect(t, "may resend while suspended", w.m.MayResend(w.m.Payouts[a]), false)
+	w.do(ResumeService{}, byOwner)
+	expect(t, "may resend afterwards", w.m.MayResend(w.m.Payouts[a]), true)
+}
+
+func TestProgramCannotSettleForLess(t *testing.T) {
+	for amount, want := range map[string]string{"9.99": "ask PERSON_REQUIRED:", "10.00": "yes"} {
+		w := newChainWorld(t, Policy{SMSExemptMax: yuan(20)})
+		a := w.payoutIn("failed")
+		w.do(SetSMSExemption{Max: *yuan(20)}, byOwner)
+		w.do(AddAutomatedAgent{Agent: "bot", DailyAmount: yuan(100)}, byOwner)
+		terms := w.terms(amount)
+		terms.Replaces = a
+		_, events := w.request(w.nextName(), byAgent("bot"), terms)
+		expect(t, amount, answer(events, nil), want)
 	}
 }

@@ -122,7 +122,7 @@ func (m *Merchant) rivalsOf(c candidate, purchase *Order) (all []rival) {
 	return all
 }
 
-// checkRivals is rule 3.
+// checkRivals requires an approval to send money again beside a rival (rule 3).
 func checkRivals(r *request) {
 	r.appliesIf(false) // in the table of checks, it shares the row of rule 2
 	c := r.candidate

@@ -113,7 +113,7 @@ func (m *Merchant) strangerOf(p *Payout) Stranger {
 	return m.strangerAt(p.account(), customer, append(m.findOrder(p.Order).linked(), p.Order)...)
 }
 
-// checkStranger is rule 4.
+// checkStranger requires an approval for an account that a case calls somebody else's (rule 4).
 func checkStranger(r *request) {
 	if r.replays(RulePayeeDisputed, false) || !r.appliesIf(r.m.Strangers != nil) {
 		return

@@ -55,7 +55,7 @@ func (s *standing) unsent() bool { return s.allRefused || s.ticket.attempt > 0 }
 var errNotRecorded = fmt.Errorf("%w: the attempt is not in the log", ErrNotBegun)
 
 // errClosed leaves the outcome unknown: an earlier order may yet arrive, so a person has to end the payout.
-var errClosed = errors.New("not sent again, because the payout was closed or replaced, a restore may have lost that, or a case disputes its account: check at the provider, then resolve it")
+var errClosed = errors.New("not sent again, because the payout was closed or replaced, a restore may have lost that, a case disputes its account, or its merchant cannot pay: check at the provider, then resolve it")
 
 // stand finds the payout's standing. The first attempt of a new payout reads nothing.
 func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w follow.Work) (*standing, error) {

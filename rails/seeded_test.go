@@ -256,6 +256,11 @@ func (s *seeded) try(actor domain.Actor, c domain.Command) {
 
 // finish lets every payout end: the key is right, and each has a limited number of faults.
 func (s *seeded) finish() {
+	for no, p := range s.State("m1").Payouts {
+		if p.State == domain.AwaitingApproval { // it holds up the payout that it replaces
+			s.try(ledgertest.Owner, domain.CancelPayout{Payout: no})
+		}
+	}
 	_, stop := s.dispatch(s.optionsFor(s.provider, s.client, true))
 	poll.Until(s.t, "the end of every payout", func() bool {
 		return s.all(func(p *domain.Payout) bool { return !p.IsOpen() || p.State == domain.AwaitingApproval })
