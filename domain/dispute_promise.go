@@ -11,10 +11,17 @@ func (k *Case) aboutArrival() bool {
 }
 
 // followUpJoins reports whether a case's follow-up of an amount pays the disputed payout's promise.
-// Beside a payout that did reach the customer, only one that makes up for all of it does.
+// A smaller one does so only where an approver has to weigh the two.
 func (k *Case) followUpJoins(disputed *Payout, amount Money) bool {
-	makesUp := k.aboutArrival() && amount.Minor >= disputed.Money.Minor
-	return makesUp || !disputed.Reached()
+	if disputed.Reached() {
+		return k.aboutArrival() && amount.Minor >= disputed.Money.Minor
+	}
+	return !disputed.owesMoreThan(amount)
+}
+
+// owesMoreThan reports whether the payout came to nothing, and a follow-up of an amount falls short of it.
+func (p *Payout) owesMoreThan(amount Money) bool {
+	return amount.Minor < p.Money.Minor && p.share() == shareNone && !p.isClosed()
 }
 
 // followed returns the disputed payout that a request follows up, and its case. Both are nil if there
@@ -97,17 +104,25 @@ func (m *Merchant) deliveryAfter(p *Payout, k *Case, e *DisputeResolved) Deliver
 func (m *Merchant) resolution(c ResolveDispute) DisputeResolved {
 	e := DisputeResolved(c)
 	p, k := m.findPayout(e.Payout), m.openCase(e.Payout)
-	e.StillUnpaid = p != nil && p.Reached() && m.deliveryAfter(p, k, &e) != "" && !m.madeUpFor(p, k, &e)
+	if p == nil || !p.Reached() || p.Backfilled {
+		e.StillUnpaid = false
+		return e
+	}
+	// Only the event says this, so that what releases up to 0.6.0 upheld keeps its meaning.
+	neverArrived := k.aboutArrival() && e.Outcome == DisputeUpheld && e.RepaidBy != SideCustomer
+	missed := neverArrived || m.deliveryAfter(p, k, &e) != ""
+	e.StillUnpaid = missed && !m.madeUpFor(p, k, &e)
 	return e
 }
 
 // noteResolved folds a case's outcome into its payout and promise. k may be nil.
 func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.Time) {
 	delivery, reached := m.deliveryAfter(p, k, e), p.Reached()
-	if e.StillUnpaid && delivery == "" { // the opening state of an evidence bundle may lack the case
+	if e.StillUnpaid && delivery == "" {
 		delivery = DeliveryMisdirected
 	}
-	if followUp := m.findPayout(e.FollowUp); followUp != nil {
+	followUp := m.findPayout(e.FollowUp)
+	if followUp != nil {
 		m.noteFollowUp(p, k, followUp)
 	}
 	switch {
@@ -119,6 +134,8 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 		if reached {
 			m.noteAccount(p, false)
 		}
+	case delivery == DeliveryMisdirected && followUp != nil && followUp.account() != p.account(): // staff gave that account up
+		m.noteAccount(p, true)
 	}
 	p.DoubtedBy = ""
 	m.noteDelivery(p, delivery)

@@ -50,7 +50,7 @@ type PayoutDisputes struct {
 // Case is an open dispute.
 type Case struct {
 	ID       string
-	Kind     string `json:",omitempty"` // of the first complaint that names one but "other"
+	Kind     string `json:",omitempty"` // the gravest of its complaints
 	AnswerBy time.Time
 	RemindAt time.Time // zero once the reminder is recorded
 

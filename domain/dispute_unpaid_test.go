@@ -66,6 +66,61 @@ func TestFollowUpNamedAfterTheReturn(t *testing.T) {
 	}
 }
 
+func TestSmallerFollowUpLeavesTheDebt(t *testing.T) {
+	for _, kind := range []string{DisputeNotReceived, DisputeUnderpaid, DisputeOther} {
+		for amount, unpaid := range map[int64]bool{9: true, 10: false} {
+			w := newChainWorld(t, Policy{})
+			a := w.disputed(kind)
+			w.report(a, "returned")
+			f := w.payoutIn("paid", naming(a), ofAmount(amount))
+			w.uphold(a, ResolveDispute{FollowUp: f})
+			expect(t, kind+" with "+yuan(amount).String(), w.m.Payouts[a].IsUnpaid(w.now), unpaid)
+		}
+	}
+}
+
+func TestFollowUpMayRepeatAColleaguesPayout(t *testing.T) {
+	for _, kind := range []string{DisputeNotReceived, DisputeUnderpaid} {
+		w := newChainWorld(t, Policy{})
+		w.payoutIn("paid", ofAmount(2), forReason(ReasonQuality))
+		a := w.disputed(kind)
+		b := w.payoutIn("paid", ofAmount(5), onTopOf(a))
+		w.wantAnswer("no DUPLICATE_SUSPECTED/order_and_reason:B", []string{a, b}, ofAmount(5), naming(a))
+		w.advance(w.wantAnswer("yes", nil, ofAmount(5), naming(a), onTopOf(b)), "cancelled")
+		w.wantAnswer("yes", nil, ofAmount(5), naming(a), forReason(ReasonQuality))
+	}
+}
+
+func TestFollowUpDoesNotPayAnotherPromise(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeNotReceived)
+	b := w.payoutIn("failed", onTopOf(a))
+	w.payoutIn("paid", naming(a))
+	w.recallAll()
+	expect(t, "the other promise is unpaid", w.m.Payouts[b].IsUnpaid(w.now), true)
+}
+
+func TestCaseHasItsGravestKind(t *testing.T) {
+	for _, kinds := range [][2]string{{DisputeNotReceived, DisputeWrongPayee}, {DisputeWrongPayee, DisputeUnderpaid}} {
+		w := newChainWorld(t, Policy{})
+		a := w.disputed(kinds[0])
+		w.do(OpenDispute{Payout: a, Kind: kinds[1]}, byPlatform)
+		w.uphold(a, ResolveDispute{})
+		w.wantAnswer("ask REPLACEMENT_AT_RISK/misdirected:A PAYEE_DISPUTED/upheld:A", []string{a}, replacing(a))
+	}
+}
+
+func TestFollowUpToAnotherAccountRetiresTheOrders(t *testing.T) {
+	for payee, refused := range map[string]bool{"": false, "pa-other": true} {
+		w := newChainWorld(t, Policy{})
+		a := w.disputed(DisputeNotReceived)
+		f := w.payoutIn("paid", naming(a), func(t *PayoutTerms) { t.Payee = payee })
+		w.uphold(a, ResolveDispute{FollowUp: f})
+		w.recallAll()
+		expect(t, "follow-up to "+payee, w.m.Orders["O1"].Refused("c1"), refused)
+	}
+}
+
 func TestMoneyThatDidNotReachTheCustomer(t *testing.T) {
 	const (
 		stranger = "ask REPLACEMENT_AT_RISK/misdirected:A PAYEE_DISPUTED/upheld:A"
@@ -82,12 +137,12 @@ func TestMoneyThatDidNotReachTheCustomer(t *testing.T) {
 		"a stranger keeps it":                    {DisputeWrongPayee, ResolveDispute{}, true, stranger},
 		"the provider repays":                    {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, true, "yes"},
 		"the provider repays, whatever the case": {DisputeOther, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, true, "yes"},
-		"the provider repays some":               {DisputeNotReceived, ResolveDispute{Recovered: yuan(4), RepaidBy: "provider"}, true, "ask REPLACEMENT_AT_RISK/paid_back:A"},
+		"the provider repays some":               {DisputeOther, ResolveDispute{Recovered: yuan(4), RepaidBy: "provider"}, true, "ask REPLACEMENT_AT_RISK/paid_back:A"},
 		"staff make it good":                     {DisputeOther, ResolveDispute{Recovered: yuan(10), RepaidBy: "staff"}, false, paid},
 		"staff make good what never arrived":     {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "staff"}, true, "ask REPLACEMENT_AT_RISK/misdirected:A"},
 		"the customer repays":                    {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: "customer"}, false, "ask REPLACEMENT_AT_RISK/closed:A"},
 		"the customer repays some":               {DisputeOther, ResolveDispute{Recovered: yuan(4), RepaidBy: "customer"}, false, paid},
-		"it arrived in the end":                  {DisputeNotReceived, ResolveDispute{}, false, paid},
+		"it never arrived":                       {DisputeNotReceived, ResolveDispute{}, true, "ask REPLACEMENT_AT_RISK/misdirected:A"},
 		"a caller claims as much":                {DisputeOther, ResolveDispute{StillUnpaid: true}, false, paid},
 	} {
 		t.Run(name, func(t *testing.T) {

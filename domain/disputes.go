@@ -188,11 +188,18 @@ func (e DisputeJoined) apply(m *Merchant, meta Meta) {
 	if !e.AnswerBy.IsZero() {
 		k.setDeadline(e.AnswerBy, meta.EffectiveAt)
 	}
-	if k.Kind == "" || k.Kind == DisputeOther {
-		k.Kind = e.Kind
-	}
+	k.Kind = GraverDisputeKind(k.Kind, e.Kind)
 	k.count(e.Side)
 	m.complained(k, e.Payout, e.Side, meta)
+}
+
+// GraverDisputeKind returns the kind of a case that has complaints of both kinds. Either may be "".
+func GraverDisputeKind(a, b string) string {
+	ascending := []string{DisputeOther, DisputeUnderpaid, DisputeNotReceived, DisputeWrongPayee}
+	if slices.Index(ascending, b) > slices.Index(ascending, a) {
+		return b
+	}
+	return a
 }
 
 // complained makes a side a party to the case.

@@ -52,7 +52,7 @@ func (m *Merchant) lastOfChain(p *Payout) *Payout {
 func (m *Merchant) repeated(t *PayoutTerms, at time.Time) (closed *Payout) {
 	for _, promise := range slices.Backward(m.promisesOn(m.findOrder(t.orderNo()))) {
 		p := promise.representative()
-		if !promise.owes(at) || !t.mayJoin(promise) {
+		if !promise.owes(at) || !t.mayJoin(promise) || m.followsAnother(t, promise) {
 			continue
 		}
 		if m.repeats(t, promise) {
@@ -70,6 +70,12 @@ func (m *Merchant) repeated(t *PayoutTerms, at time.Time) (closed *Payout) {
 	return closed
 }
 
+// followsAnother reports whether a request follows up a case that has nothing to do with a promise.
+func (m *Merchant) followsAnother(t *PayoutTerms, promise Promise) bool {
+	k := m.followedCase(t)
+	return k != nil && k.Refused == nil && !promise.includes(t.Earlier) && !promise.includes(k.FollowUp)
+}
+
 // owes reports whether a promise is unpaid, or is closed and can be paid again.
 func (pr Promise) owes(now time.Time) bool {
 	if pr.Standing(now) == StandingClosed {
@@ -82,7 +88,7 @@ func (pr Promise) owes(now time.Time) bool {
 // dispute about one.
 func (m *Merchant) repeats(t *PayoutTerms, promise Promise) bool {
 	if promise.includes(t.Earlier) && m.followedCase(t) != nil {
-		return true
+		return !promise.representative().owesMoreThan(t.Money)
 	}
 	return promise.has(func(earlier *Payout) bool {
 		sameReason := earlier.Reason == t.Reason || t.Reason == reasonUnknown

@@ -30,11 +30,29 @@ func checkDuplicate(r *request) {
 		return
 	}
 	if r.m.followedCase(r.terms) != nil {
+		checkMadeUpFor(r)
 		return
 	}
 	checkInDoubt(r)
 	checkSimilar(r)
 	checkUnsettled(r)
+}
+
+// checkMadeUpFor is checkSimilar for a follow-up, which is meant to repeat the disputed payout. A later
+// one with its reason may be a colleague's answer to the same complaint.
+func checkMadeUpFor(r *request) {
+	disputed := r.m.findPayout(r.terms.Earlier)
+	if disputed == nil || r.policy.DuplicateMinutes == 0 {
+		return
+	}
+	own := r.candidate.others.with(r.m.PromiseOf(disputed))
+	later := r.purchase.latest(r.terms.Reason, func(no string) bool {
+		p := r.m.findPayout(no)
+		return p == nil || p.Began < disputed.Began || own.includes(no)
+	})
+	if later != "" && !r.terms.confirms(later) {
+		r.failDuplicate("order_and_reason", later)
+	}
 }
 
 // failDuplicate reports a suspected duplicate.

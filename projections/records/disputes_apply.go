@@ -135,12 +135,13 @@ func (w *disputeWriter) open(e *projections.Event, b *domain.DisputeOpened, r *R
 }
 
 // complain takes a complaint. The first one from outside replaces the merchant's own; others can
-// only supply the amount.
+// only supply the amount or a graver kind.
 func (d *Dispute) complain(c *DisputeEntry) {
 	replaces := d.Side == "" || d.Side == domain.SideMerchant && c.Side != domain.SideMerchant
 	if replaces {
-		d.Side, d.Kind, d.Why = c.Side, cmp.Or(c.Kind, d.Kind), cmp.Or(c.Text, d.Why)
+		d.Side, d.Why = c.Side, cmp.Or(c.Text, d.Why)
 	}
+	d.Kind = domain.GraverDisputeKind(d.Kind, c.Kind)
 	if c.Amount.Valid && (replaces || !d.Claimed.Valid) {
 		d.Claimed = c.Amount
 	}

@@ -87,13 +87,14 @@ func (s *simple) disputeRow(id string, record projections.Row, events []projecti
 		}
 	}
 	lead := complaints[max(0, slices.IndexFunc(complaints, func(c DisputeEntry) bool { return c.Side != domain.SideMerchant }))]
-	claimed := lead.Amount
+	claimed, kind := lead.Amount, ""
 	for _, c := range complaints {
+		kind = domain.GraverDisputeKind(kind, c.Kind)
 		if claimed = cmp.Or(claimed, c.Amount); c.Side == domain.SideCustomer {
 			row["customer_is_party"] = int64(1)
 		}
 	}
-	row["side"], row["kind"], row["why"] = lead.Side, cmp.Or(lead.Kind, complaints[0].Kind), cmp.Or(lead.Text, complaints[0].Text)
+	row["side"], row["kind"], row["why"] = lead.Side, kind, cmp.Or(lead.Text, complaints[0].Text)
 	row["claimed"], row["recovered"] = nullable(claimed), nullable(recovered)
 	return row
 }

@@ -29,13 +29,25 @@ var complaints = []action{
 	each("repays", common, func(w *world, i int) bool { return w.paidTwice(i) && w.payBack(i, w.left(i), "customer") }),
 }
 
+// lookalikes are second promises that a case could be confused with.
+var lookalikes = []action{
+	once("extra-alike", common, func(w *world) bool {
+		p, earlier := w.firstPromise(), numbers[:w.count:w.count]
+		p.promise, p.silent = 1, false
+		return w.mayAddPromise() && w.request(p, domain.PayoutTerms{AdditionalTo: &earlier})
+	}),
+	each("small-follow-up", common, func(w *world, i int) bool {
+		return w.payouts[i].caseOpen && w.mayAddPromise() && w.request(w.secondPromise(), domain.PayoutTerms{Earlier: numbers[i]})
+	}),
+}
+
 // repayments are the other ways in which paid money comes back.
 var repayments = []action{
 	each("repays-part", common, func(w *world, i int) bool {
 		return w.holds(i) && w.payouts[i].repaid == 0 && w.payBack(i, 4_00, "customer")
 	}),
 	each("declines-money", rare, func(w *world, i int) bool {
-		if !w.holds(i) || w.another(i, w.standing) || !w.payBack(i, w.left(i), "customer") {
+		if !w.holds(i) || w.payouts[i].writtenOff || w.another(i, w.standing) || !w.payBack(i, w.left(i), "customer") {
 			return false
 		}
 		*w.promiseOf(i) = promise{closed: true, voucher: true}
@@ -49,7 +61,9 @@ var repayments = []action{
 
 func (w *world) complain(i int, kind string) bool {
 	p := &w.payouts[i]
-	if p.bank != paid || w.status(i) != domain.Paid || p.complaint != "" {
+	findsCause := p.caseOpen && p.complaint == domain.DisputeNotReceived && kind == domain.DisputeWrongPayee
+	isNews := p.complaint == "" || findsCause
+	if p.bank != paid || w.status(i) != domain.Paid || !isNews {
 		return false
 	}
 	p.complaint, p.caseOpen = kind, true
@@ -81,8 +95,11 @@ func (w *world) resolve(i int, c domain.ResolveDispute) bool {
 		c.FollowUp = domain.NoFollowUp
 	}
 	p := &w.payouts[i]
-	madeUpFor := w.another(i, func(j int) bool { return j > i && (w.standing(j) || w.listed(j)) })
-	p.writtenOff = madeUpFor && c.Outcome == domain.DisputeUpheld
+	p.writtenOff = c.Outcome == domain.DisputeUpheld
+	facts := w.promiseOf(i)
+	if p.writtenOff && !facts.closed {
+		facts.owed = true
+	}
 	p.caseOpen = false
 	return w.do(platform, c)
 }

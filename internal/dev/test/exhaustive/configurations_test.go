@@ -51,6 +51,13 @@ var configurations = []*configuration{
 		actions: slices.Concat(everyday, declared, surprises, complaints, repayments),
 	},
 	{
+		name: "lookalikes", maxPayouts: 3, maxRare: 2,
+		actions: slices.Concat(
+			only(everyday, "approve", "send", "paid", "failed", "returned"), only(complaints, "not-received", "follow-up", "uphold"), lookalikes,
+			[]action{once("request", common, func(w *world) bool { return w.count == 0 && w.request(w.firstPromise(), domain.PayoutTerms{}) })},
+		),
+	},
+	{
 		name: "second-order", maxPayouts: 3, maxRare: 2, twoOrders: true,
 		actions: slices.Concat(only(everyday, "request", "approve", "send", "cancel", "paid", "failed"), only(declared, "extra"), complaints),
 	},

@@ -10,12 +10,13 @@ type violation string
 
 const (
 	// A payout went to the bank although nobody had accepted exactly that risk.
-	sentBesideAnother  violation = "sent-beside-another"
-	silentlyBeside     violation = "silently-beside-another" // its request named no other payout
-	sentAfterClosing   violation = "sent-after-closing"
-	silentlyAfterClose violation = "silently-after-closing"
-	sentToStranger     violation = "sent-to-stranger"
-	sentAboveLimit     violation = "sent-above-limit"
+	sentBesideAnother   violation = "sent-beside-another"
+	silentlyBeside      violation = "silently-beside-another" // its request named no other payout
+	sentAfterClosing    violation = "sent-after-closing"
+	silentlyAfterClose  violation = "silently-after-closing"
+	sentToStranger      violation = "sent-to-stranger"
+	sentAfterCorrection violation = "sent-after-correction" // a waiting replacement has another account or amount
+	sentAboveLimit      violation = "sent-above-limit"
 
 	// The customer has too much, without a consent or an open break.
 	paidTwice          violation = "paid-twice"
@@ -38,7 +39,8 @@ func (w *world) checkSent(i int) violation {
 	silent := w.payouts[i].silent
 	beside := w.another(i, func(j int) bool {
 		mayHave := w.onItsWay(j) || w.knownToHold(j)
-		return mayHave && !w.accepted(i, j) && !w.invisible(j)
+		deniedByStaff := silent && w.payouts[j].writtenOff // then its promise is plainly unpaid
+		return mayHave && !deniedByStaff && !w.accepted(i, j) && !w.invisible(j)
 	})
 	facts := w.promiseOf(i)
 	withoutTrace := facts.closedInGap && facts.unseen
@@ -54,10 +56,19 @@ func (w *world) checkSent(i int) violation {
 		return sentAfterClosing
 	case w.toStranger(i) && !w.payouts[i].vouchedFor:
 		return sentToStranger
+	case w.another(i, func(j int) bool { return w.corrects(j, i) }):
+		return sentAfterCorrection
 	case w.aboveLimit(i):
 		return sentAboveLimit
 	}
 	return ""
+}
+
+// corrects reports whether payout j waits to replace payout i with another account or amount.
+func (w *world) corrects(j, i int) bool {
+	next, old := w.payouts[j], w.payouts[i]
+	differs := next.account != old.account || next.amount != old.amount
+	return j > i && next.thread == old.thread && w.waiting(j) && differs
 }
 
 func (w *world) aboveLimit(i int) bool {
@@ -112,12 +123,11 @@ func (w *world) booksAgree() bool {
 
 // checkHeld judges a payment that the customer has.
 func (w *world) checkHeld(i int) violation {
-	if !w.knownToHold(i) {
+	if !w.knownToHold(i) || w.payouts[i].writtenOff {
 		return ""
 	}
 	unnoticed := func(j int) bool {
-		toldOtherwise := w.payouts[i].writtenOff || w.payouts[j].writtenOff
-		return w.knownToHold(j) && !toldOtherwise && !w.accepted(i, j) && !w.hasBreak(i, j)
+		return w.knownToHold(j) && !w.payouts[j].writtenOff && !w.accepted(i, j) && !w.hasBreak(i, j)
 	}
 	if w.another(i, unnoticed) {
 		return paidTwice
@@ -162,7 +172,8 @@ func (w *world) allowanceTaken(promise int) bool {
 func (w *world) looksAfter(i int) bool {
 	bank := w.payouts[i].bank
 	investigated := bank != paid && w.bookedAsPaid(i) && w.hasBreak(i)
-	return w.holds(i) || bank == pending || w.isOpen(i) || investigated
+	arrived := w.holds(i) && !w.payouts[i].writtenOff
+	return arrived || bank == pending || w.isOpen(i) || investigated
 }
 
 func (w *world) someCaseOpen() bool {

@@ -36,7 +36,7 @@ type payout struct {
 	falseReturn bool  // the ledger was told of a return that did not happen
 	complaint   string
 	caseOpen    bool
-	writtenOff  bool // staff upheld, rightly or not, that it did not arrive, and made up for it
+	writtenOff  bool // staff upheld, rightly or not, that it did not arrive
 	sentInGap   bool // a restore has lost that it reached the bank
 
 	silent bool // its request named no payout that it replaces or follows up

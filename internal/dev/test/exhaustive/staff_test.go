@@ -298,7 +298,8 @@ func (w *world) decline(i int, c domain.Command) bool {
 	p := w.payouts[i]
 	orphaned := w.agentGone && w.record(i).By == agent && w.status(i) != domain.Authorized
 	misaddressed := !w.claims && p.account != w.account || w.toStranger(i)
-	if w.suspended || orphaned || misaddressed {
+	refusesClaim := w.claims && p.account != noAccount && w.status(i) == domain.AwaitingApproval
+	if w.suspended || orphaned || misaddressed || refusesClaim {
 		w.promiseOf(i).owed = true
 	}
 	return w.do(owner, c)

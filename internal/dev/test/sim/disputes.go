@@ -26,9 +26,7 @@ func (d *dispute) accusesAccount() bool { return d != nil && d.accuses }
 
 // noteComplaint books a complaint about p. The first specific one gives the case its kind.
 func (d *dispute) noteComplaint(p *paper, kind string) {
-	if d.kind == "" || d.kind == domain.DisputeOther {
-		d.kind = kind
-	}
+	d.kind = domain.GraverDisputeKind(d.kind, kind)
 	if d.kind == domain.DisputeWrongPayee && p.state == domain.Paid {
 		d.accuses = true
 	}
@@ -185,14 +183,14 @@ func (p *paper) uphold(e domain.DisputeResolved, madeUp bool) {
 	stranger := wrongPayee || e.RepaidBy == "account_holder"
 	p.toStranger = p.toStranger || stranger
 	allBack := e.Recovered != nil && p.recovered+e.Recovered.Minor == p.minor
-	compensated := allBack || madeUp
+	missed := allBack || madeUp || p.reached()
 	switch {
 	case p.state != domain.Paid, p.isImported(), p.misdirected:
 	case byCustomer:
 		p.credited = p.credited && p.fromProvider > 0
 	case !stranger && allBack && e.RepaidBy == "provider" && p.fromProvider == p.recovered:
 		p.sentBack, p.credited = true, false
-	case stranger, p.dispute.isAboutArrival() && compensated:
+	case stranger, p.dispute.isAboutArrival() && missed:
 		p.misdirected, p.credited = true, false
 		p.closed = p.closed && !p.declined // it was not the customer who paid it back
 	}

@@ -162,9 +162,7 @@ func (b *books) overShare(share *domain.Percent, t *domain.PayoutTerms) bool {
 // suspected: a second payout for the same order and reason, or to the same
 // customer of the same amount within minutes, unless the first is named or replaced.
 func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
-	if b.followed(t) != nil {
-		return false
-	}
+	followsUp := b.followed(t) != nil
 	var sameOrder, sameAmount string
 	var recent []string // of the customer
 	latest := 0
@@ -173,6 +171,10 @@ func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
 			continue
 		}
 		similar := !b.isNoDuplicate(t, q)
+		if followsUp {
+			disputed := b.byNo[t.Earlier]
+			similar = q.began > disputed.began && !slices.Contains(disputed.promise.with(b.continued(t)), q)
+		}
 		if similar && q.order != "" && q.order == orderOf(t) && q.isFor(t.Reason) && q.listed > latest {
 			sameOrder, latest = q.no, q.listed
 		}
@@ -183,6 +185,9 @@ func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
 		if similar && q.minor == t.Money.Minor {
 			sameAmount = q.no
 		}
+	}
+	if followsUp {
+		return sameOrder != "" && !declares(t, b.byNo[sameOrder])
 	}
 	newer := sameOrder
 	if slices.Index(recent, sameAmount) > slices.Index(recent, sameOrder) {

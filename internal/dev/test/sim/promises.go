@@ -124,7 +124,9 @@ func (b *books) disputedBy(t *domain.PayoutTerms) *paper {
 // isMadeUpBy reports whether a follow-up of an amount belongs to the promise of a disputed payout.
 func (p *paper) isMadeUpBy(minor int64) bool {
 	inFull := p.dispute.isAboutArrival() && minor >= p.minor
-	return inFull || !p.reached()
+	mayBeSettled := !promise{p}.isPlainlyUnpaid()
+	replaces := minor >= p.minor || mayBeSettled
+	return inFull || !p.reached() && replaces
 }
 
 func (p *paper) followUpWith(f *paper) {
