@@ -16,6 +16,7 @@ type payment struct {
 	merchant     string // if a statement or a break names it
 	evidence     string
 	lines        []domain.StatementLine
+	fromFiles    int         // so many of the lines are from --statement; set once all files are read
 	breaks       []openBreak // that its lines have opened
 	ofAccount    bool        // a line is from the statement of a bank account, whose credits may be repayments
 	explained    bool        // an operator closed its break
@@ -41,6 +42,11 @@ func (r *run) payment(in paymentIndex, rail, number, evidence string) *payment {
 		in[[2]string{rail, number}], r.payments = p, append(r.payments, p)
 	}
 	return p
+}
+
+// fileShows reports whether --statement has the outcome. A download may give that transfer another ID.
+func (p *payment) fileShows(outcome string) bool {
+	return slices.ContainsFunc(p.lines[:p.fromFiles], func(l domain.StatementLine) bool { return l.Outcome == outcome })
 }
 
 // add ignores a line that another file or a break has supplied.

@@ -44,7 +44,7 @@ type Options struct {
 
 // Request is the input of one run.
 type Request struct {
-	Statements []string // RAIL=FILE, read instead of downloading the rail's statements
+	Statements []string // RAIL=FILE, read in addition to what the rail provides
 	Events     []string // JSON Lines files, data directories or backups
 	Payouts    string   // a table of payouts and their owners
 	Appended   Appended // of Events, by AppendTails
@@ -72,6 +72,7 @@ type run struct {
 	state     types.Recovery
 	rails     []connection.Connection
 	absent    map[string][]string // whom each live rail without settings pays for; "" is everybody
+	hasFile   map[string]bool     // the rails that --statement names
 	merchants []string
 	owners    map[string]owner      // by payout number
 	lost      []survivor            // events that the log lacks

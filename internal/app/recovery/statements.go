@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -17,9 +18,10 @@ import (
 	"github.com/amends-ledger/amends/rails"
 )
 
-// readStatements reads the files of --statement, and downloads the gap's statements of the other rails.
+// readStatements reads the files of --statement, and downloads the gap's statements too: a file may have
+// only some of its days.
 func (r *run) readStatements(ctx context.Context) error {
-	given := map[string]bool{}
+	r.hasFile = map[string]bool{}
 	for _, flag := range r.request.Statements {
 		rail, file, _ := strings.Cut(flag, "=")
 		if rail == "" || file == "" {
@@ -28,7 +30,7 @@ func (r *run) readStatements(ctx context.Context) error {
 		if len(r.rails) > 0 && r.connection(rail) == nil && r.absent[rail] == nil {
 			return &UnknownRailError{rail}
 		}
-		given[rail] = true
+		r.hasFile[rail] = true
 		table, err := r.o.OpenTable(file, statementfile.Form)
 		b := &statementfile.Statement{File: table, Rail: rail}
 		r.statements = append(r.statements, b)
@@ -46,15 +48,16 @@ func (r *run) readStatements(ctx context.Context) error {
 		return nil
 	}
 	for _, rail := range slices.Sorted(maps.Keys(r.absent)) {
-		if !given[rail] {
+		if !r.hasFile[rail] {
 			r.unresolved("rail %s has no settings here: put them back, or pass --statement %s=FILE", rail, rail)
 		}
 	}
+	for _, p := range r.payments {
+		p.fromFiles = len(p.lines)
+	}
 	for _, c := range r.rails {
-		if !given[c.Name] {
-			if err := r.download(ctx, c); err != nil {
-				return err
-			}
+		if err := r.download(ctx, c); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -70,6 +73,10 @@ func (r *run) connection(rail string) *connection.Connection {
 // download reads a rail's statement of each day of the gap. One that is unavailable leaves the recovery incomplete.
 func (r *run) download(ctx context.Context, c connection.Connection) error {
 	biller, err := r.o.Biller(c.Name)
+	if err != nil && r.hasFile[c.Name] {
+		r.check("rail %s: make sure that --statement covers every day since %s", c.Name, r.state.Since.Format(time.DateOnly))
+		return nil
+	}
 	if err != nil {
 		r.lacksStatement(false, "rail %s: cannot download statements (%v): pass --statement %s=FILE", c.Name, err, c.Name)
 		return nil
@@ -87,18 +94,25 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 			quiet = append(quiet, day.Format(time.DateOnly))
 			continue
 		}
+		if err == nil {
+			err = r.readDownload(ctx, b)
+		}
 		if err != nil {
 			r.reportUnavailable(c.Name, day, published, begin.After(*r.state.StartedAt), err)
-			continue
-		}
-		r.statements = append(r.statements, b)
-		if err := r.readStatement(ctx, b); err != nil {
-			return err
 		}
 	}
 	if quiet != nil && !r.state.Complete { // a bank that has no statements at all gives the same answer
 		r.check("rail %s reports no transactions on %s: if the account had some, pass --statement %s=FILE", c.Name, strings.Join(quiet, ", "), c.Name)
 	}
+	return nil
+}
+
+// readDownload takes a downloaded statement whole or not at all.
+func (r *run) readDownload(ctx context.Context, b *statementfile.Statement) error {
+	if err := r.readStatement(ctx, b); err != nil {
+		return errors.Join(err, b.File.Close())
+	}
+	r.statements = append(r.statements, b)
 	return nil
 }
 
@@ -145,6 +159,8 @@ func (r *run) reportUnavailable(rail string, day time.Time, published, afterRest
 		err = errors.New("the provider has none yet")
 	}
 	switch {
+	case r.hasFile[rail]:
+		r.check("rail %s: make sure that --statement covers %s, which could not be downloaded", rail, day.Format(time.DateOnly))
 	case !afterRestore:
 		r.lacksStatement(!published, format, rail, day.Format(time.DateOnly), err, rail)
 	case published:
@@ -204,18 +220,27 @@ func (r *run) readStatement(ctx context.Context, b *statementfile.Statement) err
 	if err != nil {
 		return err
 	}
+	lines := make([]domain.StatementLine, len(b.Rows))
+	for i, row := range b.Rows {
+		lines[i] = row.Parse(currency, zone)
+	}
+	if err := b.File.Err("the statement has errors; nothing was recovered"); err != nil {
+		return err
+	}
 	index := r.index()
-	for _, row := range b.Rows {
-		line := row.Parse(currency, zone)
+	for i, line := range lines {
 		if !statementfile.IsReference(line.Reference) || !r.mayBeInGap(line.SettledAt, zone) {
 			continue
 		}
 		p := r.payment(index, b.Rail, line.Reference, "statement "+filepath.Base(name))
-		p.merchant = cmp.Or(p.merchant, row.Text("merchant"))
+		if p.fileShows(line.Outcome) {
+			continue
+		}
+		p.merchant = cmp.Or(p.merchant, b.Rows[i].Text("merchant"))
 		p.ofAccount = p.ofAccount || b.IsBankStatement()
 		p.add(line)
 	}
-	return b.File.Err("the statement has errors; nothing was recovered")
+	return nil
 }
 
 // mayBeInGap is inGap for a line. One at midnight may have only a date, and so be of any time of that day.

@@ -109,3 +109,36 @@ func TestMissingStatementIsNoEmptyDay(t *testing.T) {
 		}
 	}
 }
+
+func TestFileOfOneDayHidesNoOther(t *testing.T) {
+	const (
+		header   = "reference,outcome,amount,currency,rail_id\n"
+		earlier  = "P0BQ7ZK3M5N8R2T4V6X9A,paid,11.00,CNY,r1\n"
+		today    = "P0BQ7ZK3M5N8R2T4V6X9B,paid,12.00,CNY,"
+		given    = header + today + "f2\n"
+		provided = header + earlier + today + "r2\n"
+	)
+	s, _ := newService(t)
+	s.o.OpenDownload = func(d *statementfile.Download) (*statementfile.Statement, error) {
+		return d.Open(importer.Options{Lang: "en", Say: func(key string, _ ...any) string { return key }})
+	}
+	s.o.Biller = func(string) (rails.Biller, error) { return emptyBiller{file: provided}, nil }
+	s.o.OpenTable = func(string, importer.Form) (*importer.Table, error) {
+		file, err := statementfile.Fetch(t.Context(), statementfile.FetchRequest{Rail: "http", Biller: emptyBiller{file: given}, Day: backedUp})
+		if err != nil {
+			t.Fatal(err)
+		}
+		opened, err := s.o.OpenDownload(file)
+		return opened.File, err
+	}
+	r := &run{o: s.o, session: s.o.Importer, request: Request{Statements: []string{"http=today.csv"}}}
+	if err := r.readLedger(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	r.session.Only = "m1"
+	r.rails = []connection.Connection{{Name: "http", Kind: "http"}}
+	err := errors.Join(r.readStatements(t.Context()), r.closeStatements())
+	if err != nil || len(r.payments) != 2 || len(r.payments[0].lines) != 1 {
+		t.Errorf("%d payments, report %+v, error %v; want two payments of one line each", len(r.payments), r.report, err)
+	}
+}

@@ -68,7 +68,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 		},
 	}
 	f := cmd.Flags()
-	f.StringArrayVar(&o.Statements, "statement", nil, "read a rail's statement from a file instead of downloading it, as `RAIL=FILE`; repeatable")
+	f.StringArrayVar(&o.Statements, "statement", nil, "also read a rail's statement from a file, for days that cannot be downloaded, as `RAIL=FILE`; repeatable")
 	f.StringVar(&o.Payouts, "payouts", "", "`file` with the columns merchant, and payout_no or idempotency_key; optional: order_no, agent, reason")
 	f.StringArrayVar(&o.Events, "events", nil, "surviving events: a JSON Lines `file`, an old data directory or a newer backup; repeatable")
 	answerFlags(cmd, &o.Accounts, &o.AsIs)
