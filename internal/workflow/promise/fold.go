@@ -52,6 +52,7 @@ func Fold(payout string, events []eventstore.Recorded) (_ domain.PromiseSummary,
 		}
 	}()
 	m := domain.NewMerchant("")
+	m.Registered = true // or else it ignores breaks
 	m.Agents = map[string]*domain.Account{}
 	for i := range events {
 		if err := apply(m, &events[i]); err != nil {
@@ -79,6 +80,9 @@ func apply(m *domain.Merchant, rec *eventstore.Recorded) error {
 	}
 	if by := meta.Actor; by.Role == domain.RoleAgent && m.Agents[by.ID] == nil {
 		m.Agents[by.ID] = &domain.Account{ID: by.ID}
+	}
+	if requested, ok := e.(domain.PayoutRequested); ok {
+		m.Profile.Currency = requested.Money.Currency
 	}
 	domain.Apply(m, e, meta, rec.Revision)
 	return nil
