@@ -23,7 +23,7 @@ const (
 	Confirm    Status = "confirm"    // the provider waits for the customer
 	Paid       Status = "paid"
 	Failed     Status = "failed"   // failed, returned or paid to somebody else, for good
-	Replaced   Status = "replaced" // like Failed, and a later payout has taken its place
+	Replaced   Status = "replaced" // a later payout of its promise has taken its place
 )
 
 // Rail is a rail that the customer can choose.
@@ -108,7 +108,10 @@ func (s *Service) find(ctx context.Context, token string) (f *found, err error) 
 	return f, nil
 }
 
-func statusOf(p *domain.Payout) Status {
+func statusOf(p *domain.Payout, promise domain.PromiseSummary) Status {
+	own := slices.IndexFunc(promise.Payouts, func(other domain.PromisePayout) bool { return other.No == p.No })
+	later := promise.Payouts[own+1:]
+	paidInstead := slices.ContainsFunc(later, func(other domain.PromisePayout) bool { return other.Result == domain.ResultReceived })
 	switch {
 	case p.AwaitsClaim():
 		return Open
@@ -116,11 +119,11 @@ func statusOf(p *domain.Payout) Status {
 		return InReview
 	case p.Confirming:
 		return Confirm
-	case p.IsOpen():
+	case p.IsOpen() && !paidInstead:
 		return Processing
 	case p.Reached():
 		return Paid
-	case p.Chain != nil && p.Chain.Payouts[len(p.Chain.Payouts)-1] != p.No:
+	case len(later) > 0:
 		return Replaced
 	}
 	return Failed
@@ -129,7 +132,7 @@ func statusOf(p *domain.Payout) Status {
 func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 	p := &f.payout
 	v := View{
-		Status: statusOf(p), Merchant: f.merchant, Payout: p.No, Shop: f.profile.Name, Zone: f.profile.Zone,
+		Status: statusOf(p, f.promise), Merchant: f.merchant, Payout: p.No, Shop: f.profile.Name, Zone: f.profile.Zone,
 		Money: p.Money, Promise: f.promise, OrderNo: p.Order, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note, Opened: p.Claim.Opened,
 	}
 	if a := p.AttemptsSoFar(); p.WaitsAfterRefusal() {

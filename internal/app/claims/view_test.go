@@ -16,20 +16,25 @@ func TestRehearsedKinds(t *testing.T) {
 }
 
 func TestStatusOfAReplacedPayout(t *testing.T) {
-	chain := &domain.Chain{Payouts: []string{"A", "B"}}
+	alone := []domain.PromisePayout{{No: "A"}}
+	replaced := []domain.PromisePayout{{No: "A"}, {No: "B"}}
+	paidInstead := []domain.PromisePayout{{No: "A"}, {No: "B", Result: domain.ResultReceived}}
 	for _, c := range []struct {
-		payout domain.Payout
-		want   Status
+		payout  domain.Payout
+		promise []domain.PromisePayout
+		want    Status
 	}{
-		{domain.Payout{No: "A", State: domain.Failed}, Failed},
-		{domain.Payout{No: "A", State: domain.Failed, Chain: chain}, Replaced},
-		{domain.Payout{No: "B", State: domain.Failed, Chain: chain}, Failed},
-		{domain.Payout{No: "A", State: domain.Submitted, Chain: chain}, Processing},
-		{domain.Payout{No: "A", State: domain.Paid, Chain: chain}, Paid},
-		{domain.Payout{No: "A", State: domain.Paid, Delivery: domain.DeliveryMisdirected}, Failed},
+		{domain.Payout{No: "A", State: domain.Failed}, alone, Failed},
+		{domain.Payout{No: "A", State: domain.Failed}, replaced, Replaced},
+		{domain.Payout{No: "B", State: domain.Failed}, replaced, Failed},
+		{domain.Payout{No: "A", State: domain.Submitted}, replaced, Processing},
+		{domain.Payout{No: "A", State: domain.Submitted}, paidInstead, Replaced},
+		{domain.Payout{No: "A", State: domain.Paid}, paidInstead, Paid},
+		{domain.Payout{No: "A", State: domain.Paid, Delivery: domain.DeliveryMisdirected}, alone, Failed},
+		{domain.Payout{No: "A", State: domain.Paid, Delivery: domain.DeliveryMisdirected}, paidInstead, Replaced},
 	} {
-		if got := statusOf(&c.payout); got != c.want {
-			t.Errorf("%s is %s, with the chain %v: got %s, want %s", c.payout.No, c.payout.State, c.payout.Chain, got, c.want)
+		if got := statusOf(&c.payout, domain.PromiseSummary{Payouts: c.promise}); got != c.want {
+			t.Errorf("%s is %s, in the promise %v: got %s, want %s", c.payout.No, c.payout.State, c.promise, got, c.want)
 		}
 	}
 }
