@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/vault"
@@ -80,6 +81,9 @@ func (b *Bundle) Claims(c *Checked, lang string) (proven, not []string) {
 // bundle reveals the value that an event commits to.
 func (c *Checked) payeeClaim(lang string) (claim string, proved bool) {
 	if c.Story.Story == nil || c.Story.Payee == nil {
+		return "", false
+	}
+	if c.Story.Decision.Outcome == domain.ConfirmRecovered { // it has its order's account, whichever was paid
 		return "", false
 	}
 	p, key := c.Story.Payee, "evidence.not.payee"

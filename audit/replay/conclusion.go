@@ -168,6 +168,9 @@ func Conclude(s *Story) Conclusion {
 			c.noteCredential(*b.Closed)
 		}
 	}
+	if s.Decision.Outcome == domain.ConfirmRecovered {
+		c.dropAssumptions()
+	}
 	c.notePromise(s.Promise)
 	c.Decisions = decisions.all
 	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
@@ -175,6 +178,15 @@ func Conclude(s *Story) Conclusion {
 		c.Proofs = append(c.Proofs, Proof{Kind: ProofStatement, Outcome: domain.Paid, Statement: s.Statement})
 	}
 	return c
+}
+
+// dropAssumptions removes what the booking of a lost payout only seems to say. It has the order's account,
+// whichever was paid, and is issued in the requester's name, whoever recorded the payment.
+func (c *Conclusion) dropAssumptions() {
+	c.Payee, c.Source = nil, ""
+	if len(c.Proofs) > 0 {
+		c.Proofs[0].By, c.Proofs[0].Person = "", ""
+	}
 }
 
 func (c *Conclusion) noteDecision(e domain.Event, step *Step) {

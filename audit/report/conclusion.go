@@ -21,6 +21,9 @@ type concluder struct {
 
 func (c *concluder) label(k explain.Kind, code string) string { return explain.Label(c.Lang, k, code) }
 
+// wasLost reports whether the payout was booked after a restore had lost its request.
+func (c *concluder) wasLost() bool { return c.story.Decision.Outcome == domain.ConfirmRecovered }
+
 // conclusion answers who asked, who approved, which account and from where, what proves or
 // contradicts the payment, and which rule decided.
 func (c *concluder) conclusion() (all facts) {
@@ -42,6 +45,7 @@ func (c *concluder) conclusion() (all facts) {
 	for _, proof := range c.proofs() {
 		all.add(c.of("proof"), proof)
 	}
+	all.add(c.of("proof"), c.misdirection())
 	all = append(all, c.closings()...)
 	all = append(all, c.breaks()...)
 	if !c.ForCustomer {
@@ -145,8 +149,8 @@ func (c *concluder) approval() (name, value string) {
 		return name, c.Say("replay.approval.reviewed", "who", c.act(c.Reviewed))
 	case c.NeedsReview:
 		return name, c.of("approval.review")
-	case c.story.Decision.Outcome == domain.ConfirmRecovered:
-		return name, c.of("approval.lost")
+	case c.wasLost():
+		return name, c.of("lost")
 	}
 	return name, c.of("approval.not_needed")
 }
@@ -166,6 +170,8 @@ func (c *concluder) confirmation() string {
 func (c *concluder) account() string {
 	p := c.Payee
 	switch {
+	case c.wasLost():
+		return c.of("lost")
 	case p == nil && (c.Source == replay.SourceClaim || c.Source == replay.SourceClaimSeen): // the log does not prove who that was
 		return c.Say("replay.account.claimed", "customer", cmp.Or(c.Options.Customer, c.Conclusion.Customer))
 	case c.AwaitsAccount:
@@ -188,7 +194,7 @@ func (c *concluder) proofs() (all []string) {
 	}
 	confirmed := slices.ContainsFunc(c.Proofs, func(p replay.Proof) bool { return p.Outcome == domain.Paid && p.Kind != replay.ProofRecorded })
 	switch {
-	case c.State == domain.Paid && !confirmed:
+	case c.State == domain.Paid && !confirmed && !c.wasLost(): // the booking of a lost payout cites its own proof
 		all = append(all, c.of("proof.unconfirmed"))
 	case len(all) > 0:
 	case c.State == domain.Submitted || c.State == domain.Unknown:
@@ -218,7 +224,10 @@ func (c *concluder) proof(p *replay.Proof) string {
 	case replay.ProofReceipt:
 		return c.Say("replay.proof.receipt", "hash", p.SHA256)
 	case replay.ProofRecorded:
-		who, evidence := c.staff(&replay.Act{By: p.By, Person: p.Person}), p.Evidence
+		who, evidence := "", p.Evidence
+		if p.By != "" {
+			who = c.staff(&replay.Act{By: p.By, Person: p.Person})
+		}
 		if c.ForCustomer {
 			who, evidence = "", ""
 		}
@@ -252,7 +261,7 @@ func (c *concluder) rules() (all []string) {
 	switch {
 	case len(all) > 0:
 		return all
-	case c.story.Decision.Outcome == domain.ConfirmRecovered:
+	case c.wasLost():
 		return []string{c.of("rule.recovered")}
 	case c.story.Decision.Outcome == replay.OutcomeCover:
 		return []string{c.of("rule.cover")}

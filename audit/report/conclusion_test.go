@@ -128,6 +128,57 @@ func upheld(t *testing.T, kind, followUp string) *replay.Story {
 	return s
 }
 
+func lost(t *testing.T) *replay.Story {
+	t.Helper()
+	booked := terms
+	booked.Order = &domain.OrderFacts{ID: terms.OrderNo, Total: money, Payee: "pa_1"}
+	s := story(t, domain.Paid, domain.ConfirmRecovered,
+		act{"agent/amy", "", domain.PayoutRequested{PayoutTerms: booked, Confirm: domain.ConfirmRecovered}},
+		act{"agent/amy", "", domain.PayoutPaid{Money: money, Rail: "bank", Evidence: "statement r.csv", After: domain.Requested}},
+	)
+	s.Payee = &replay.Payee{Pseudonym: "pa_1", Masked: "bank:****4461"}
+	return s
+}
+
+func paidAfterFailed(t *testing.T) *replay.Story {
+	t.Helper()
+	s := failedReplacement(t, act{"processor", "", domain.PayoutPaid{Money: money, Rail: "alipay", After: domain.Failed}})
+	late := domain.BreakOpened{Break: "S1-B1", Kind: domain.BreakPaidAfterFailed, Ours: money, State: domain.Failed, Theirs: money, Outcome: domain.LinePaid}
+	s.State, s.Breaks = domain.Paid, []replay.Break{{BreakOpened: late, Opened: replay.Act{At: s.Steps[3].EffectiveAt}}}
+	return s
+}
+
+// replacementUnderpaid has a case about another payout of the promise, whose second complaint is the graver.
+func replacementUnderpaid(t *testing.T) *replay.Story {
+	t.Helper()
+	s, less := replaced(t), domain.Money{Minor: 1_20, Currency: "CNY"}
+	s.Promise = &replay.Promise{PromiseSummary: domain.PromiseSummary{
+		Standing: domain.StandingPaid, Promised: money, Received: less, Payouts: []domain.PromisePayout{
+			{No: s.Payout, Money: money, Result: domain.ResultFailed},
+			{No: "P2", Money: less, Result: domain.ResultReceived, PaidAt: s.Steps[3].EffectiveAt},
+		},
+	}}
+	replacement := story(t, domain.Paid, replay.OutcomeSMS,
+		act{"owner", "", domain.DisputeOpened{Dispute: "P2-D1", Kind: domain.DisputeOther}},
+		act{"platform", "", domain.DisputeJoined{Dispute: "P2-D1", Kind: domain.DisputeUnderpaid, Side: domain.SideCustomer}},
+		act{"platform", "", domain.DisputeResolved{Dispute: "P2-D1", Outcome: domain.DisputeUpheld, FollowUp: "P3"}},
+	)
+	for _, e := range replacement.Steps {
+		s.Promise.Events = append(s.Promise.Events, replay.PromiseEvent{Payout: "P2", Type: e.Type, Version: e.Version, By: e.By, Said: e.Said})
+	}
+	return s
+}
+
+func misdirectedByAnotherCase(t *testing.T) *replay.Story {
+	t.Helper()
+	return story(t, domain.Paid, replay.OutcomeSMS,
+		act{"owner", "", domain.PayoutRequested{PayoutTerms: terms}},
+		submitted,
+		act{"processor", "", domain.PayoutPaid{Money: money, Rail: "alipay"}},
+		act{"platform", "", domain.DeliveryChanged{Money: money, Delivery: domain.DeliveryMisdirected}},
+	)
+}
+
 // AMENDS_UPDATE=1 rewrites the golden file.
 func TestConclusions(t *testing.T) {
 	requested, claim := act{"agent/amy", "", domain.PayoutRequested{PayoutTerms: terms}}, terms
@@ -151,6 +202,7 @@ func TestConclusions(t *testing.T) {
 		),
 		withAccount(t, "", &uploaded), contested(t),
 		replaced(t), closed(t), paidTwice(t), upheld(t, domain.DisputeUnderpaid, "P2"), upheld(t, domain.DisputeNotReceived, ""), upheld(t, "", ""),
+		lost(t), paidAfterFailed(t), replacementUnderpaid(t), misdirectedByAnotherCase(t),
 	}
 	var got strings.Builder
 	for _, lang := range explain.Langs() {

@@ -20,33 +20,75 @@ func (c *concluder) summary() string {
 	} else {
 		sentence = c.Say("replay.summary", "money", string(c.Currency)+" "+c.Amount, "order", c.Order, "state", c.label(explain.State, string(c.State)))
 	}
-	for _, d := range c.Disputes {
-		if upheld := c.upheldBeside(d); upheld != "" {
-			sentence = c.Say("replay.summary.upheld", "sentence", sentence, "kind", upheld, "no", d.FollowUp)
+	for _, k := range upheldCases(c.story) {
+		if c.promiseOmits(k) {
+			sentence = c.Say("replay.summary.upheld", "sentence", sentence, "kind", c.label(explain.DisputeKind, k.kind), "no", k.followUp)
 		}
 	}
-	contradicted := slices.ContainsFunc(c.Breaks, func(b replay.Break) bool { return b.Closed == nil && c.tells(&b) && !isSecondPayment(&b) })
-	if contradicted {
+	if slices.ContainsFunc(c.Breaks, c.contradicts) {
 		return c.Say("replay.summary.contradicted", "sentence", sentence)
 	}
 	return sentence
 }
 
-// upheldBeside names a complaint that was upheld although the promise does not show it: the payout still
-// counts as received, or its follow-up is a promise of its own. Otherwise it returns "".
-func (c *concluder) upheldBeside(d replay.Dispute) string {
-	if c.Promise == nil || d.Outcome != domain.DisputeUpheld || d.Complaints == nil {
-		return ""
+// contradicts reports whether a break shows the reader that the provider still disagrees with the ledger.
+func (c *concluder) contradicts(b replay.Break) bool {
+	if b.Closed != nil || !c.tells(&b) || isSecondPayment(&b) {
+		return false
 	}
-	kind := cmp.Or(d.Complaints[0].Kind, domain.DisputeOther)
-	stillReceived := func(p domain.PromisePayout) bool { return p.No == c.story.Payout && p.Result == domain.ResultReceived }
-	isFollowUp := func(p domain.PromisePayout) bool { return p.No == d.FollowUp }
-	separate := d.FollowUp != "" && !slices.ContainsFunc(c.Promise.Payouts, isFollowUp)
-	unanswered := d.FollowUp == "" && kind != domain.DisputeOther && slices.ContainsFunc(c.Promise.Payouts, stillReceived)
-	if !separate && !unanswered {
-		return ""
+	aboutState := b.Kind == domain.BreakPaidAfterFailed || b.Kind == domain.BreakStateDiffers
+	hadEnded := b.State == domain.Failed || b.State == domain.Cancelled || b.State == domain.Expired
+	booked := c.State == domain.Paid || c.State == domain.Returned
+	agreesNow := aboutState && hadEnded && booked && b.Outcome == domain.LinePaid
+	return !agreesNow
+}
+
+// upheldCase names its follow-up without an outcome: the story lacks the events of another promise.
+type upheldCase struct{ payout, kind, followUp string }
+
+// upheldCases returns those of all payouts of the promise, in the order of their decisions.
+func upheldCases(s *replay.Story) (all []upheldCase) {
+	kinds := map[string]string{}
+	for _, step := range stepsOfPromise(s) {
+		event, _ := domain.Decode(step.Type, step.Version, step.Said) // nil for an event of a later release
+		switch e := event.(type) {
+		case domain.DisputeOpened:
+			kinds[e.Dispute] = e.Kind
+		case domain.DisputeJoined:
+			kinds[e.Dispute] = domain.GraverDisputeKind(kinds[e.Dispute], e.Kind)
+		case domain.DisputeResolved:
+			kind, complained := kinds[e.Dispute]
+			if complained && e.Outcome == domain.DisputeUpheld {
+				all = append(all, upheldCase{cmp.Or(step.payout.No, s.Payout), cmp.Or(kind, domain.DisputeOther), e.FollowUp})
+			}
+		}
 	}
-	return c.label(explain.DisputeKind, kind)
+	return all
+}
+
+// promiseOmits reports whether the promise does not show that a case was upheld: its follow-up is a
+// promise of its own, or it has none and the payout still counts as received.
+func (c *concluder) promiseOmits(k upheldCase) bool {
+	if c.Promise == nil {
+		return false
+	}
+	if k.followUp != "" {
+		return !slices.ContainsFunc(c.Promise.Payouts, func(p domain.PromisePayout) bool { return p.No == k.followUp })
+	}
+	stillReceived := func(p domain.PromisePayout) bool { return p.No == k.payout && p.Result == domain.ResultReceived }
+	return k.kind != domain.DisputeOther && slices.ContainsFunc(c.Promise.Payouts, stillReceived)
+}
+
+// misdirection gives the ground on which a payout without a case of its own did not reach the customer, or "".
+func (c *concluder) misdirection() string {
+	for _, s := range c.story.Steps {
+		e, _ := domain.Decode(s.Type, s.Version, s.Said) // nil for an event of a later release
+		changed, _ := e.(domain.DeliveryChanged)
+		if changed.Delivery == domain.DeliveryMisdirected {
+			return c.Say("step.DeliveryChanged.misdirected") + " · " + c.time(s.EffectiveAt)
+		}
+	}
+	return ""
 }
 
 // payouts lists the payouts of the promise, if there are several.

@@ -23,15 +23,18 @@ type Wording struct {
 	Money      func(types.Money) string // nil writes CNY 12.00
 }
 
-// Sentence says what was promised, what the customer received and when, and whether it is still owed.
+// Sentence says what was promised, what the customer received, and whether it is still owed.
 func Sentence(p types.Promise, w Wording) string {
 	t := texts.In(w.Lang)
 	who := t.Say("promise.customer")
 	if w.ToCustomer {
 		who = t.Say("promise.you")
 	}
-	shop := cmp.Or(w.Shop, t.Say("promise.merchant"))
-	clauses := []string{t.Say("promise.promised", "shop", shop, "who", who, "money", w.money(&p.Promised), "order", w.Order)}
+	opening, shop := "promise.promised", cmp.Or(w.Shop, t.Say("promise.merchant"))
+	if !slices.ContainsFunc(p.Payouts, wasSubmitted) { // the merchant may never have agreed to it
+		opening, shop = "promise.requested", w.Shop
+	}
+	clauses := []string{t.Say(opening, "shop", shop, "who", who, "money", w.money(&p.Promised), "order", w.Order)}
 	if receivedNothing(p) {
 		clauses = append(clauses, t.Say("promise.nothing", "who", who))
 	}
@@ -66,6 +69,10 @@ var (
 
 func has(results ...domain.Result) func(types.PromisePayout) bool {
 	return func(p types.PromisePayout) bool { return slices.Contains(results, domain.Result(p.Result)) }
+}
+
+func wasSubmitted(p types.PromisePayout) bool {
+	return !has(domain.ResultWaiting, domain.ResultNotSent)(p)
 }
 
 // receivedNothing is false if that is uncertain, or goes without saying.
@@ -114,7 +121,7 @@ func (w Wording) time(t *time.Time) string {
 	if t == nil {
 		return ""
 	}
-	return t.In(cmp.Or(w.Zone, time.UTC)).Format("2006-01-02 15:04")
+	return t.In(cmp.Or(w.Zone, time.UTC)).Format("2006-01-02 15:04 -07:00")
 }
 
 // Wire returns a summary as the API has it.

@@ -37,6 +37,7 @@ func TestSentences(t *testing.T) {
 		of(domain.StandingPaidTwice, 30, payout(domain.ResultReceived, 30, 30), paid),
 		of(domain.StandingPaidTwice, 30, failed, paid),
 		of(domain.StandingClosed, 0, payout(domain.ResultReturned, 30, 0)),
+		of(domain.StandingClosed, 0, payout(domain.ResultNotSent, 180, 0)),
 		of(domain.StandingClosed, 0, failed, payout(domain.ResultWaiting, 30, 0)),
 		of(domain.StandingClosed, 0, payout(domain.ResultReceived, 30, 30)),
 		of(domain.StandingUnderWay, 0, payout(domain.ResultWaiting, 30, 0)),
