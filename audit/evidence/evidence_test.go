@@ -304,13 +304,13 @@ func TestNothingAboutOtherCustomers(t *testing.T) {
 // another customer's payout as the earlier one does not disclose that case.
 func TestFollowUp(t *testing.T) {
 	s := newShop(t, domain.Policy{DuplicateMinutes: 60})
-	first := s.request(0, "", "PayoutRequested").(domain.PayoutRequested).Payout
-	s.do(owner, domain.CancelPayout{Payout: first}, "PayoutCancelled")
-	s.request(0, "", "PayoutRequested")
-	s.do(platform, domain.OpenDispute{Payout: first, Why: "complaint"}, "DisputeOpened")
-	s.request(0, first, "PayoutRequested")
-	s.request(0, first, "PayoutRefused") // a case has one follow-up at a time
-	s.request(1, first, "PayoutRequested")
+	similar := s.request(0, "", "PayoutRequested").(domain.PayoutRequested).Payout
+	disputed := s.request(0, similar, "PayoutRequested").(domain.PayoutRequested).Payout
+	s.do(owner, domain.CancelPayout{Payout: disputed}, "PayoutCancelled")
+	s.do(platform, domain.OpenDispute{Payout: disputed, Why: "complaint"}, "DisputeOpened")
+	s.request(0, disputed, "PayoutRequested")
+	s.request(0, disputed, "PayoutRefused") // a case has one follow-up at a time
+	s.request(1, disputed, "PayoutRequested")
 	p := newProver(t, s.log)
 	for i, of := range p.payouts {
 		file, _, c := p.verified(of, false)
