@@ -33,6 +33,8 @@ type CandidatePayout struct {
 	Merchant string `json:"merchant"`
 	OrderNo  string `json:"order_no,omitempty"`
 	Day      string `json:"day" example:"2026-03-12"`
+	Payee    string `json:"payee,omitempty" doc:"Masked payee account"`
+	Unpaid   bool   `json:"unpaid,omitempty" doc:"Whether the books say that the payout was never paid, as after a failure"`
 }
 
 // OpenedDifference is a page of the items of a difference.
