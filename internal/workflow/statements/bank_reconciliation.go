@@ -92,7 +92,7 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 // match looks at later days too, so that an item can say when it was cleared.
 func (q BankQuery) match(s *sides) *matcher {
 	m := &matcher{BankQuery: q, groups: map[itemKey]*openItem{}, byID: map[string][]*openItem{}, byRow: map[string][]*openItem{}}
-	m.debitPaired = map[string]bool{}
+	m.debitPaired, m.waitingFor = map[string]bool{}, map[string]*openItem{}
 	m.findOwners(s)
 	m.result.Accounts = []types.AccountBalance{}
 	var statement, books int64

@@ -89,6 +89,11 @@ func (m *matcher) apply(d decision, named map[string]bool) (applied bool) {
 			amount += max(it.minor, 0)
 		}
 		cancel(items...)
+		if !slices.ContainsFunc(items, func(it *openItem) bool { return it.due != it.minor }) { // later parts cancel each other
+			for _, it := range items {
+				it.cleared = min(it.cleared, m.Day)
+			}
+		}
 		m.notePaired(items)
 	default:
 		for _, it := range items {
@@ -130,10 +135,20 @@ func (m *matcher) notePaired(items []*openItem) {
 // noteWaiting handles a pairing of payouts that does not apply. Either it has lost a row, or it waits for
 // the books, and its credit must not be used again meanwhile.
 func (m *matcher) noteWaiting(d decision, named map[string]bool) {
-	rows := filter(m.find(d, named), (*openItem).isRow)
-	if len(d.items) == 2 && len(rows) == 1 && rows[0].minor > 0 {
+	if len(d.items) != 2 {
+		return
+	}
+	found := m.find(d, named)
+	rows := filter(found, (*openItem).isRow)
+	switch {
+	case len(rows) == 1 && rows[0].minor > 0:
 		rows[0].awaits = d.ID
+		for _, id := range d.items {
+			m.waitingFor[id] = rows[0]
+		}
 		m.listDecision(d, len(d.items), rows[0].minor)
+	case len(rows) == 0 && total(found) < 0: // its return is still booked, so it can be undone
+		m.listDecision(d, len(d.items), -total(found))
 	}
 }
 

@@ -92,10 +92,9 @@ func (m *matcher) publish(d *difference) types.Difference {
 		Count: len(d.items), Rail: shared(filter(d.items, func(it *openItem) bool { return it.rail != "" }), func(it *openItem) string { return it.rail }),
 		NeedsAdministrator: d.step == stepRecord || d.step == stepRepayment || d.step == stepTopUp || d.category == domain.AdjustSurplus,
 	}
+	out.Count -= len(filter(d.items, func(it *openItem) bool { return it.suggested })) // each counts with its row
 	m.addSides(&out, d.items)
 	switch {
-	case d.step == stepPair:
-		out.Count /= 2
 	case d.step == "", d.step == stepClose:
 		out.Count = max(out.Count, len(d.breaks))
 	case len(d.breaks) == 1:
@@ -122,6 +121,8 @@ func (m *matcher) addSides(out *types.Difference, items []*openItem) {
 	for _, it := range items {
 		due += it.due
 		switch {
+		case it.suggested && !it.bankHasMore(): // only the part that the row is for
+			books, booked = books-it.minor, true
 		case it.parts != nil:
 			for _, p := range it.parts.rows {
 				statement, stated = statement+p.minor, true

@@ -83,8 +83,10 @@ func (m *matcher) findDifferences() []*difference {
 			items = append(items, it.suggestion)
 		}
 		if slices.ContainsFunc(items, func(it *openItem) bool { return it.due != 0 }) {
-			no := items[len(items)-1].payout()
-			ofPayout[no] = cmp.Or(ofPayout[no], all.add(m.headingOf(it), items...))
+			d, entry := all.add(m.headingOf(it), items...), items[len(items)-1]
+			if ofPayout[entry.payout()] == nil || entry.isPaymentLeg() {
+				ofPayout[entry.payout()] = d
+			}
 		}
 	}
 	for _, b := range m.breaks {

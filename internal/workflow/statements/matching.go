@@ -125,7 +125,7 @@ type openItem struct {
 	named      bool // a row whose text has the reference of an open entry
 	lostRows   bool // an entry that was booked from rows which no file has any more
 
-	suggested    bool      // an entry that is some row's suggestion
+	suggested    bool      // an entry that is some row's suggestion, or a payout that its legs stand for
 	sure         bool      // a row whose step has no likely alternative
 	pairedPayout *openItem // of a row
 	awaits       string    // the decision that gave a credit to a payout whose books still lack it
@@ -173,8 +173,9 @@ type matcher struct {
 
 	accounts    map[string]string // by rail
 	owners      owners
-	legs        []*openItem     // what remains of payouts whose payment alone has a suggestion
-	debitPaired map[string]bool // payouts
+	legs        []*openItem          // see listLegs
+	waitingFor  map[string]*openItem // assigned credits, by the ID of the item that they are paired with
+	debitPaired map[string]bool      // payouts
 	breaks      []merchantBreak
 	differences []*difference
 

@@ -40,7 +40,7 @@ func linesOf(items []*openItem) (lines []pairedLine) {
 		}
 	}
 	for _, it := range items {
-		payment, undebited := cmp.Or(it.whole, it).undebited()
+		payment, undebited := it.undebited()
 		switch {
 		case undebited && it.minor > 0 && batch != nil:
 			row := batch

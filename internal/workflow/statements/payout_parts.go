@@ -35,6 +35,7 @@ func (p *parts) add(it item) {
 type earlierSum struct {
 	of            *openItem
 	rows, entries int
+	minor         int64
 }
 
 // nextID is the ID of a payout's item. Equal instalments differ by their number.
@@ -68,7 +69,7 @@ func (m *matcher) noteEarlierSums(it *openItem) {
 				continue
 			}
 			if id := m.nextID(it, minor); m.earlier[id].of == nil {
-				m.earlier[id] = earlierSum{it, rows, entries}
+				m.earlier[id] = earlierSum{it, rows, entries, minor}
 			}
 		}
 	}
@@ -92,12 +93,19 @@ func (m *matcher) splitFor(d decision, named map[string]bool, later []decision) 
 		}
 	}
 	var ids []string
+	rests := 0 // that the pairing names together with their earlier sums
 	for _, id := range d.items {
-		if m.earlier[id].of != nil && m.byID[id] == nil {
-			ids = append(ids, id)
+		sum := m.earlier[id]
+		if sum.of == nil || m.byID[id] != nil {
+			continue
+		}
+		ids = append(ids, id)
+		rest := m.nextID(sum.of, sum.of.minor-sum.minor)
+		if m.earlier[rest].of == nil && slices.Contains(d.items, rest) {
+			rests++
 		}
 	}
-	if len(found)+len(ids) != len(d.items) || pairedAgain(found, later) {
+	if len(found)+len(ids)+rests != len(d.items) || pairedAgain(found, later) {
 		return
 	}
 	for _, id := range ids {

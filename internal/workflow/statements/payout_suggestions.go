@@ -22,6 +22,9 @@ type accountAmount struct {
 
 // undebited is the payment of a payout's item, if neither a row nor a pairing accounts for it.
 func (it *openItem) undebited() (payment part, found bool) {
+	if it.isPaymentLeg() {
+		it = it.whole
+	}
 	p := it.parts
 	if p == nil || it.debited || len(p.taken) > 0 || len(p.entries) == 0 {
 		return part{}, false
@@ -41,10 +44,14 @@ func (m *matcher) leg(of *openItem, day string, minor int64) *openItem {
 	return leg
 }
 
+func (it *openItem) isPaymentLeg() bool {
+	return it.whole != nil && it.minor == it.whole.parts.entries[0].minor
+}
+
 // suggestPayouts finds the rows of payouts on statements that do not quote their numbers.
 func (m *matcher) suggestPayouts() {
 	payments := map[accountAmount][]*openItem{}
-	var credits []*openItem
+	var credits, unmatched []*openItem
 	for _, it := range m.groups {
 		paired := it.minor != 0 && !it.open()
 		if !it.ofPayout() || paired {
@@ -70,16 +77,55 @@ func (m *matcher) suggestPayouts() {
 		slices.SortFunc(payouts, byDayAndReference)
 		suggestDebits(payouts, debits[key], lags[key.account])
 		for _, payment := range payouts {
-			if it := payment.whole; it != nil && payment.suggested {
-				rest := m.leg(it, it.last, it.minor-payment.minor)
-				rest.due = it.due - payment.due
-				it.suggested, m.legs, credits = true, append(m.legs, rest), append(credits, rest)
+			if payment.whole != nil && payment.suggested {
+				m.listLegs(payment)
+			} else if payment.whole != nil {
+				unmatched = append(unmatched, payment)
 			}
 		}
 	}
-	slices.SortFunc(m.legs, byDayAndReference)
+	for _, payment := range unmatched {
+		net := payment.whole.minor
+		if net >= payment.minor { // the books have nothing that came back
+			continue
+		}
+		if net != 0 || m.mayBeStated(payment) {
+			m.listLegs(payment)
+		}
+	}
+	credits = append(credits, filter(m.legs, func(leg *openItem) bool { return leg.minor < 0 && !leg.suggested })...)
+	slices.SortStableFunc(m.legs, byDayAndReference)
 	slices.SortFunc(credits, byDayAndReference)
 	m.suggestCredits(credits)
+}
+
+// listLegs puts a payout's payment and the rest of it in the place of their sum, which no row has.
+func (m *matcher) listLegs(payment *openItem) {
+	whole := payment.whole
+	rest := m.leg(whole, whole.last, whole.minor-payment.minor)
+	rest.due = whole.due - payment.due
+	whole.suggested = true
+	m.legs = append(m.legs, payment, rest)
+	if row := m.waitingFor[rest.id]; row != nil {
+		offer([]*openItem{row}, []*openItem{rest}, false)
+	}
+}
+
+// mayBeStated reports whether an open row may hold the payment or the return of a payout that came back.
+// Without one there is nothing to settle: some banks show neither.
+func (m *matcher) mayBeStated(payment *openItem) bool {
+	account, lastDebit := m.accountName(payment.rail), addDays(payment.day, debitDays)
+	from := through(m.items, addDays(payment.day, -1))
+	to := through(m.items, addDays(payment.whole.last, nearDays))
+	return slices.ContainsFunc(m.items[from:to], func(row *openItem) bool {
+		if !row.isRow() || !row.open() || row.account.rail != account {
+			return false
+		}
+		if row.minor > 0 {
+			return row.minor == payment.minor
+		}
+		return row.suggestion == nil && -row.minor >= payment.minor && row.day <= lastDebit
+	})
 }
 
 func byDayAndReference(a, b *openItem) int {

@@ -258,14 +258,14 @@ func (s *sorter) classOf(row *openItem) itemKind {
 	suspect := s.looksLikePayout(row)
 	awaited := slices.ContainsFunc(s.awaited[s.owners.amountOfRow(row)], func(day string) bool { return near(day, row.day) })
 	switch {
+	case row.awaits != "":
+		return possibleReturn
 	case e != nil && !e.ofPayout():
 		return matchingEntry
 	case e != nil && credit:
 		return unnumberedCredit
 	case e != nil:
 		return unnumberedPayout
-	case row.awaits != "":
-		return possibleReturn
 	case row.mayBeFee():
 		return s.classOfFee(row)
 	case credit && row.saysSentBack():
