@@ -149,8 +149,10 @@ func (b Books) prepareCredit(ctx context.Context, m *matcher, r ledger.Request, 
 		return nil, ErrNotItsPayout
 	}
 	var payment wallet.Entry
-	var kept int64 // by the customer, according to the books
-	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), Payout: d.payout, Kinds: movingKinds}, func(e wallet.Entry) error {
+	var began string // its payment may be booked long after the debit
+	var kept int64   // by the customer, according to the books
+	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), Payout: d.payout}, func(e wallet.Entry) error {
+		began = cmp.Or(began, e.Day)
 		if e.Category == wallet.CategoryPaid {
 			payment = e
 		}
@@ -162,7 +164,7 @@ func (b Books) prepareCredit(ctx context.Context, m *matcher, r ledger.Request, 
 	switch {
 	case err != nil:
 		return nil, err
-	case payment.Payout == "" || payment.Day > addDays(row.day, 1): // the bank's day may lag
+	case payment.Payout == "" || began > addDays(row.day, 1): // the bank's day may lag
 		return nil, ErrNotItsPayout
 	case !m.owners.mayOwn(payment.Merchant, row):
 		return nil, ErrOtherShop

@@ -1,6 +1,7 @@
 package statements
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -23,34 +24,130 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	from, _ := time.Parse(time.DateOnly, addDays(rows[0].day, -returnDays-1))
-	merchants, back, paid := map[string]string{}, map[string]int64{}, map[accountAmount][]types.CandidatePayout{}
-	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), Kinds: movingKinds, From: from}, func(e wallet.Entry) error {
-		if e.Category != wallet.CategoryPaid {
-			back[e.Payout] += e.Change()
-			return nil
-		}
-		key := accountAmount{m.accountName(e.Rail), e.Amount}
-		merchants[e.Payout], paid[key] = e.Merchant, append(paid[key], types.CandidatePayout{PayoutNo: e.Payout, Merchant: e.Merchant, Day: e.Day})
-		return nil
-	})
+	recent, err := b.readTransfers(ctx, m, addDays(rows[0].day, -returnDays-1))
+	if err != nil {
+		return err
+	}
+	rivals := m.rivalReturns(addDays(rows[0].day, -returnDays))
 	for _, row := range rows {
 		if row.class == payoutFee {
-			row.merchant = merchants[row.charge.payout]
+			if t := recent.byNumber[row.charge.payout]; t != nil {
+				row.merchant = t.merchant
+			}
 			continue
 		}
-		earliest := addDays(row.day, -returnDays)
-		for _, c := range slices.Backward(paid[accountAmount{row.account.rail, row.minor}]) {
-			if c.Day < earliest || len(row.candidates) == candidatesListed {
-				break
+		found, err := b.transfersFor(ctx, m, row, recent.byAmount[row.minor])
+		if err != nil {
+			return err
+		}
+		for _, t := range found {
+			row.candidates = append(row.candidates, t.candidate(row.day))
+		}
+		alone := len(found) == 1 && rivals[accountAmount{row.account.rail, row.minor}] == 1
+		row.sure = alone && recent.isPlainReturn(row, found[0])
+	}
+	return nil
+}
+
+// transfer is what the wallet's entries say of a payout. Its money left, if at all, between the days on
+// which it was held and ended: a payment may be booked weeks after its debit.
+type transfer struct {
+	payout, merchant, rail string
+	held, ended            string // "" before the entries that were read, and while it is open
+	paid                   bool
+	back                   int64 // the sum of its later entries
+	looked                 bool  // the ledger was asked for its rail
+}
+
+func (t *transfer) candidate(credited string) types.CandidatePayout {
+	c := types.CandidatePayout{PayoutNo: t.payout, Merchant: t.merchant, Day: t.ended, Unpaid: !t.paid}
+	if t.ended == "" || t.ended > credited {
+		c.Day = cmp.Or(t.held, t.ended)
+	}
+	return c
+}
+
+type transfers struct {
+	byNumber map[string]*transfer
+	byAmount map[int64][]*transfer // oldest first
+	largest  map[railDay]int64     // payment of an account's day
+}
+
+func (b Books) readTransfers(ctx context.Context, m *matcher, day string) (transfers, error) {
+	all := transfers{map[string]*transfer{}, map[int64][]*transfer{}, map[railDay]int64{}}
+	from, _ := time.Parse(time.DateOnly, day) // checked with its file
+	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), From: from}, func(e wallet.Entry) error {
+		t := all.byNumber[e.Payout]
+		if e.Kind != wallet.Hold && e.Kind != wallet.Release && e.Category != wallet.CategoryPaid {
+			if t != nil {
+				t.back += e.Change()
 			}
-			if c.Day <= row.day && back[c.PayoutNo] <= 0 {
-				row.candidates = append(row.candidates, c)
+			return nil
+		}
+		if t == nil {
+			t = &transfer{payout: e.Payout, merchant: e.Merchant}
+			all.byNumber[e.Payout] = t
+			all.byAmount[e.Amount] = append(all.byAmount[e.Amount], t)
+		}
+		switch e.Kind {
+		case wallet.Hold:
+			t.held = e.Day
+		case wallet.Release:
+			t.ended = e.Day
+		default:
+			t.ended, t.rail, t.paid = e.Day, e.Rail, true
+			key := railDay{m.accountName(e.Rail), e.Day}
+			all.largest[key] = max(all.largest[key], e.Amount)
+		}
+		return nil
+	})
+	return all, err
+}
+
+// transfersFor returns the latest transfers of a credit's amount that may have come back as that credit.
+// Failed and open payouts are among them, since the bank may have debited those too.
+func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same []*transfer) (found []*transfer, _ error) {
+	earliest := addDays(row.day, -returnDays)
+	for _, t := range slices.Backward(same) {
+		if len(found) == candidatesListed {
+			break
+		}
+		if t.held > row.day || cmp.Or(t.ended, row.day) < earliest || t.back > 0 {
+			continue
+		}
+		if !t.paid && !t.looked {
+			t.looked = true
+			err := b.Ledger.ViewPayouts(ctx, t.merchant, []string{t.payout}, func(m *domain.Merchant) {
+				if p := m.Payouts[t.payout]; p != nil {
+					t.rail = p.Rail
+				}
+			})
+			if err != nil {
+				return nil, err
 			}
 		}
+		if t.rail != "" && m.accountName(t.rail) == row.account.rail {
+			found = append(found, t)
+		}
 	}
-	m.noteSureReturns(rows)
-	return err
+	return found, nil
+}
+
+// isPlainReturn reports whether nothing speaks against a credit being all of a transfer, sent back by the bank.
+func (all transfers) isPlainReturn(row *openItem, t *transfer) bool {
+	paidOnce := t.paid && t.ended <= row.day && t.back == 0
+	if !row.returned || !paidOnce || deductionWords.MatchString(row.text) {
+		return false
+	}
+	if near(t.ended, row.day) {
+		return true
+	}
+	for back := range nearDays + 1 { // most returns come within days, and some less charges
+		if all.largest[railDay{row.account.rail, addDays(row.day, -back)}] > row.minor {
+			return false
+		}
+	}
+	return true
 }
 
 // findFailedPayouts sets apart the debits that may be payouts which the books take for unpaid. The cache
@@ -79,10 +176,9 @@ func (b Books) findFailedPayouts(ctx context.Context, m *matcher) error {
 	return err
 }
 
-// noteSureReturns marks the credits that the bank calls returns, if only one transfer can have come back.
-func (m *matcher) noteSureReturns(rows []*openItem) {
-	rivals := map[accountAmount]int{} // returns, and the other transfers that they may be of
-	earliest := addDays(rows[0].day, -returnDays)
+// rivalReturns counts the credits that the bank calls returns, and what else than a candidate they may be.
+func (m *matcher) rivalReturns(earliest string) map[accountAmount]int {
+	rivals := map[accountAmount]int{}
 	for _, it := range slices.Concat(m.items, m.legs) {
 		otherDebit := it.kind == unknownDebit && it.counterpart() == nil && it.day >= earliest
 		bookedReturn := it.ofPayout() && it.open() && it.minor < 0 && !it.suggested
@@ -93,9 +189,7 @@ func (m *matcher) noteSureReturns(rows []*openItem) {
 			rivals[accountAmount{it.account.rail, it.minor}]++
 		}
 	}
-	for _, row := range rows {
-		row.sure = row.returned && len(row.candidates) == 1 && rivals[accountAmount{row.account.rail, row.minor}] == 1
-	}
+	return rivals
 }
 
 // nameOrders shows whose payouts the candidates are.

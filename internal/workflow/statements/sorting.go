@@ -32,6 +32,7 @@ var (
 	topUpWords    = regexp.MustCompile(`(?i)充值|[储儲]值|[备備][付用]金|top.?up`)
 
 	feeWords         = regexp.MustCompile(`(?i)(?:手[续續]|服[务務]|[汇匯][划劃款]?|[转轉][账帐賬帳]|跨行)[费費]|\b(?:fees?|charges?|commissions?)\b`)
+	deductionWords   = regexp.MustCompile(`(?i)扣|[费費]|\b(?:fees?|charges?|chgs?|less)\b`)
 	accountFeeWords  = regexp.MustCompile(`(?i)管理|[维維][护護]|[年月][费費]|短信|[简簡][讯訊]|工本|account|maintenance|monthly|annual`)
 	salesFeeWords    = regexp.MustCompile(`(?i)收[款单單钱錢](?:$|[^人方账帐賬帳行户戶])|[货貨]款|佣金|\b(?:sales?|acquiring)\b`)
 	transferFeeWords = regexp.MustCompile(`(?i)[转轉][账帐賬帳]|[付打]款|代[发發付]|[汇匯]|跨行|transfer|payout|wire`)
