@@ -118,6 +118,7 @@ func (q BankQuery) match(s *sides) *matcher {
 		books = m.addBooks(s, openings)
 	}
 	m.clear(s)
+	m.wordings = m.readWordings(s)
 	m.suggest()
 	m.sortRows(s)
 	m.report(statement, books)

@@ -3,6 +3,7 @@ package statements
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -27,7 +28,9 @@ var listOrder = []itemKind{
 // listDifferences completes the result.
 func (m *matcher) listDifferences() {
 	m.differences = m.shorten(m.findDifferences())
-	slices.SortStableFunc(m.differences, func(a, b *difference) int { return slices.Index(listOrder, a.kind) - slices.Index(listOrder, b.kind) })
+	slices.SortStableFunc(m.differences, func(a, b *difference) int {
+		return cmp.Or(slices.Index(listOrder, a.kind)-slices.Index(listOrder, b.kind), b.urgency()-a.urgency())
+	})
 	m.differences = m.differences[:min(len(m.differences), maxLines)]
 	for _, d := range m.differences {
 		if d.step == stepBook && m.maybeBooked(d.items) {
@@ -59,10 +62,7 @@ func (m *matcher) shorten(list []*difference) []*difference {
 	var short differences
 	counts := map[heading]int{}
 	for _, d := range list {
-		h, sort := d.heading, heading{kind: d.kind, step: d.step}
-		if slices.ContainsFunc(d.items, func(it *openItem) bool { return it.minor > 0 && it.saysSentBack() }) {
-			sort.group = "called a return"
-		}
+		h, sort := d.heading, heading{kind: d.kind, step: d.step, group: strconv.Itoa(d.urgency())}
 		if !d.suggested {
 			counts[sort]++
 		}
@@ -74,6 +74,18 @@ func (m *matcher) shorten(list []*difference) []*difference {
 		to.breaks = append(to.breaks, d.breaks...)
 	}
 	return short.list
+}
+
+// urgency ranks a credit that the bank calls a return above one whose remark hints at it, and that above the rest.
+func (d *difference) urgency() int {
+	switch {
+	case d.kind != possibleReturn:
+	case d.items[0].returned:
+		return 2
+	case d.items[0].saysSentBack():
+		return 1
+	}
+	return 0
 }
 
 func (d *difference) hasBreak(id string) bool {

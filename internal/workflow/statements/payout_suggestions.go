@@ -68,7 +68,7 @@ func (m *matcher) suggestPayouts() {
 		}
 	}
 	debits := map[accountAmount][]*openItem{}
-	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unknownDebit && !it.named }) {
+	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unknownDebit && !it.named && !m.wordings.excludes(it) }) {
 		key := accountAmount{row.account.rail, row.minor}
 		debits[key] = append(debits[key], row)
 	}

@@ -26,19 +26,27 @@ const returnDays = 31
 
 var (
 	// returnWords stand in for StatementMovement.Return in the files of earlier releases.
-	returnWords   = regexp.MustCompile(`(?i)退[汇匯票]|[冲沖]正|\b(?:R?RTN|reversal|undeliverable)\b`)
-	sentBackWords = regexp.MustCompile(`(?i)退|[还還][款回]|[返归歸][还還]|[销銷][户戶]|不符|不存在|有[误誤]|[异異]常|[冻凍][结結]|失[败敗]|拒[收绝絕]|closed|invalid|return|refund|repa[iy]|(?:paid|pay|sent) ?back|reject`)
-	saleWords     = regexp.MustCompile(`(?i)[货貨]款|[销銷]售|在[线線]支付|交易[付收]款|\bsales?\b`)
-	topUpWords    = regexp.MustCompile(`(?i)充值|[储儲]值|[备備][付用]金|top.?up`)
+	returnWords    = regexp.MustCompile(`(?i)退[汇匯票]|[冲沖]正|\b(?:R?RTN|reversal|undeliverable)\b`)
+	sentBackWords  = regexp.MustCompile(`(?i)退[回还還款]|[还還][款回]|[返归歸][还還]|[销銷][户戶]|不符|不存在|有[误誤]|[异異]常|[冻凍][结結]|失[败敗]|拒[收绝絕]|closed|invalid|return|refund|repa[iy]|(?:paid|pay|sent) ?back|reject`)
+	saleWords      = regexp.MustCompile(`(?i)[货貨]款|[销銷]售|在[线線]支付|交易[付收]款|\bsales?\b`)
+	refundWords    = regexp.MustCompile(`(?i)退[款货貨]|refund`)
+	taxRefundWords = regexp.MustCompile(`退[税稅库庫]`)
+	topUpWords     = regexp.MustCompile(`(?i)充值|[储儲]值|[备備][付用]金|top.?up`)
 
 	feeWords         = regexp.MustCompile(`(?i)(?:手[续續]|服[务務]|[汇匯][划劃款]?|[转轉][账帐賬帳]|跨行)[费費]|\b(?:fees?|charges?|commissions?)\b`)
 	deductionWords   = regexp.MustCompile(`(?i)扣|[费費]|\b(?:fees?|charges?|chgs?|less)\b`)
+	inclusiveWords   = regexp.MustCompile(`(?i)含.{0,6}[费費]|\bincl`)
 	accountFeeWords  = regexp.MustCompile(`(?i)管理|[维維][护護]|[年月][费費]|短信|[简簡][讯訊]|工本|account|maintenance|monthly|annual`)
 	salesFeeWords    = regexp.MustCompile(`(?i)收[款单單钱錢](?:$|[^人方账帐賬帳行户戶])|[货貨]款|佣金|\b(?:sales?|acquiring)\b`)
 	transferFeeWords = regexp.MustCompile(`(?i)[转轉][账帐賬帳]|[付打]款|代[发發付]|[汇匯]|跨行|transfer|payout|wire`)
 )
 
-func (it *openItem) saysSentBack() bool { return it.returned || sentBackWords.MatchString(it.text) }
+func (it *openItem) saysSentBack() bool {
+	if it.returned || sentBackWords.MatchString(it.text) {
+		return true
+	}
+	return strings.Contains(it.text, "退") && !saleWords.MatchString(it.text) && !taxRefundWords.MatchString(it.text)
+}
 
 // wording is a row's text without its numbers, which rows of one sort have in common.
 func wording(text string) string {
@@ -57,7 +65,13 @@ type charge struct {
 }
 
 func (it item) mayBeFee() bool {
-	return it.kind == unbookedFee || it.isRow() && (it.charge.quoted || it.minor < 0 && feeWords.MatchString(it.text))
+	switch {
+	case !it.isRow():
+		return false
+	case it.kind == unbookedFee, it.charge.quoted:
+		return true
+	}
+	return it.minor < 0 && feeWords.MatchString(it.text) && !inclusiveWords.MatchString(it.text) && !refundWords.MatchString(it.text)
 }
 
 // rowSort is what rows of one sort have in common.
@@ -83,6 +97,9 @@ type sorter struct {
 	payouts  map[rowSort]int            // rows that are payouts, or probably are
 	credits  map[string]int             // by account
 	onSales  map[rowSort]int            // fees beside a credit
+
+	undebited  map[railDay][]int64 // the payments that lack a row, sorted
+	paysOthers map[string]bool     // accounts with transfers that are no payouts
 }
 
 // sortRows decides for each open row whether it concerns payouts, may do so, or is other business.
@@ -91,6 +108,7 @@ func (m *matcher) sortRows(s *sides) {
 		owners: m.owners, paidOn: m.payoutDays(s), awaited: m.awaitedAmounts(),
 		debitsOf: map[dayAmount][]*openItem{}, ordinary: map[rowSort]int{}, payouts: map[rowSort]int{}, credits: map[string]int{}, onSales: map[rowSort]int{},
 	}
+	by.undebited, by.paysOthers = m.undebitedAmounts(), m.accountsPayingOthers()
 	rows := filter(m.items, func(it *openItem) bool { return it.isRow() && !it.explained })
 	for _, row := range rows {
 		row.wording = wording(row.text)
@@ -119,7 +137,7 @@ func (m *matcher) sortRows(s *sides) {
 			if _, known := quoted[key]; !known {
 				quoted[key] = s.accounts[row.account].quotesNumbers(row.day)
 			}
-			row.sure = !quoted[key]
+			row.sure = !quoted[key] && !m.wordings.doubts(row)
 		}
 		byAmount := row.class == matchingEntry || row.class == unnumberedCredit
 		if byAmount && !row.named && !row.saysSentBack() && by.looksOrdinary(row) { // the entry's money may never have arrived
@@ -171,10 +189,8 @@ func (m *matcher) payoutDays(s *sides) map[accountAmount][]string {
 			}
 		}
 	}
-	for _, e := range s.entries {
-		if p := m.groups[itemKey{reference: e.reference}]; e.payment && p != nil && !p.debited {
-			add(m.accountName(e.rail), -e.minor, e.day)
-		}
+	for _, e := range m.unnumberedPayments(s) {
+		add(m.accountName(e.rail), -e.minor, e.day)
 	}
 	for _, it := range s.paidBefore {
 		add(m.accountName(it.rail), -it.minor, it.day)
@@ -217,6 +233,46 @@ func (m *matcher) awaitedAmounts() map[poolAmount][]string {
 		}
 	}
 	return days
+}
+
+func (m *matcher) undebitedAmounts() map[railDay][]int64 {
+	amounts := map[railDay][]int64{}
+	for _, it := range slices.Concat(m.items, m.legs) {
+		if payment, found := it.undebited(); found && it.open() && !it.suggested {
+			key := railDay{m.accountName(it.rail), payment.day}
+			amounts[key] = append(amounts[key], payment.minor)
+		}
+	}
+	for _, all := range amounts {
+		slices.Sort(all)
+	}
+	return amounts
+}
+
+func (m *matcher) accountsPayingOthers() map[string]bool {
+	accounts := map[string]bool{}
+	for _, it := range m.items {
+		unpaired := it.kind == unknownDebit && it.cleared == "" && it.suggestion == nil
+		if unpaired && !accounts[it.account.rail] {
+			accounts[it.account.rail] = !it.mayBeFee()
+		}
+	}
+	return accounts
+}
+
+// isFeeSized reports whether an amount is small enough to be taken for the fee of a transfer.
+func isFeeSized(fee, transfer int64) bool { return fee <= transfer/4 }
+
+// mayIncludeFee reports whether a debit is slightly above a payout that lacks one.
+func (s *sorter) mayIncludeFee(row *openItem) bool {
+	for back := range debitDays + 1 {
+		amounts := s.undebited[railDay{row.account.rail, addDays(row.day, -back)}]
+		i, _ := slices.BinarySearch(amounts, -row.minor)
+		if i > 0 && isFeeSized(-row.minor-amounts[i-1], amounts[i-1]) {
+			return true
+		}
+	}
+	return false
 }
 
 func (s *sorter) hasPayoutAmount(row *openItem) bool {
@@ -279,6 +335,8 @@ func (s *sorter) classOf(row *openItem) itemKind {
 		return possibleReturn
 	case suspect:
 		return possiblePayout
+	case !credit && s.mayIncludeFee(row):
+		return possibleEntry
 	}
 	return otherBusiness
 }
@@ -289,7 +347,7 @@ const salesPerFee = 4
 // classOfFee also notes whether a fee is sure to be the wallet's.
 func (s *sorter) classOfFee(row *openItem) itemKind {
 	of := row.charge
-	plausible := row.fee || row.minor > of.minor
+	plausible := row.fee || isFeeSized(-row.minor, -of.minor)
 	usual := s.onSales[row.sort()] > max(1, s.credits[row.account.rail]/salesPerFee)
 	switch {
 	case of.quoted:
@@ -303,7 +361,7 @@ func (s *sorter) classOfFee(row *openItem) itemKind {
 	case of.minor > 0 && usual:
 		return otherBusiness
 	case of.minor >= 0: // else it is the fee of another transfer
-		row.sure = row.fee && transferFeeWords.MatchString(row.text)
+		row.sure = row.fee && transferFeeWords.MatchString(row.text) && !s.paysOthers[row.account.rail]
 	}
 	return unbookedFee
 }

@@ -49,7 +49,7 @@ func TestSaleIsNotTakenForATopUp(t *testing.T) {
 	t.Parallel()
 	s := openShop(t)
 	s.give(ledgertest.Platform, march(9), domain.CreditWallet{Money: cny(70_00), Reference: "t2"})
-	s.upload("bank", 500_00, bankRow{9, "货款", 70_00})
+	s.upload("bank", 500_00, bankRow{9, "茶叶尾款", 70_00})
 	s.lists("matching_entry 1 pair")
 }
 
@@ -98,6 +98,26 @@ func TestMoneySentBackKeepsItsLineInALongList(t *testing.T) {
 	s := openShop(t, bankRow{2, "bank", -15_00})
 	s.upload("bank", 500_00, append(slices.Repeat([]bankRow{{3, "来账", 15_00}}, linesPerSort), s.paid[0], bankRow{9, "退回", 15_00})...)
 	s.lists(slices.Repeat([]string{"possible_return 1 assign"}, linesPerSort+1)...)
+}
+
+func TestBanksReturnLeadsALongList(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	s.upload("bank", 500_00, append(slices.Repeat([]bankRow{{3, "退回", 7_00}}, linesPerSort+1), bankRow{9, "退汇", 15_00})...)
+	if d := s.line(possibleReturn); d.Text != "退汇" || d.Step != stepAssign {
+		t.Errorf("the first line is %+v", d)
+	}
+}
+
+func TestDebitThatIncludesItsFee(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -10_00})
+	s.give(finance, march(31), domain.AdjustWallet{Category: "fee", Money: cny(50), Reference: "f1"})
+	s.upload("bank", 500_00, bankRow{2, "补偿", -10_50}, bankRow{2, "房租", -90_00})
+	s.must(s.accept(finance, s.suggestions()))
+	s.pairLines(outstandingPayout, outstandingEntry, possibleEntry)
+	s.lists()
+	s.has(489_50)
 }
 
 func TestReversalOfAnUnnumberedPayoutIsListed(t *testing.T) {

@@ -38,7 +38,8 @@ func (m *matcher) suggest() {
 	}
 }
 
-// suggestByAmount is sure of a row that is close to its entry, where as many rows as entries are.
+// suggestByAmount is sure of a row that is close to its entry, where as many rows as entries are. A top-up's
+// row must also say so, since a buyer may have paid the amount of one that never arrived.
 func suggestByAmount(entries, rows []*openItem) {
 	if entries[0].kind == outstandingTopUp {
 		rows = filter(rows, func(row *openItem) bool { return !row.saysSentBack() })
@@ -52,7 +53,9 @@ func suggestByAmount(entries, rows []*openItem) {
 	free := slices.Clone(rows)
 	for _, e := range entries[:min(len(entries), len(rows))] {
 		i := max(through(free, e.day)-1, 0)
-		offer(free[i:i+1], []*openItem{e}, near(free[i].day, e.day) && around(rows, e.day) == around(entries, e.day))
+		alone := near(free[i].day, e.day) && around(rows, e.day) == around(entries, e.day)
+		worded := e.kind != outstandingTopUp || topUpWords.MatchString(free[i].text)
+		offer(free[i:i+1], []*openItem{e}, alone && worded)
 		free = slices.Delete(free, i, i+1)
 	}
 }

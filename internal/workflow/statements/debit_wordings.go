@@ -1,0 +1,68 @@
+package statements
+
+import "slices"
+
+// debitWordings says how each account's bank words the debits of payouts, and its other debits. Settled
+// rows count too, so that settling some rows does not change the verdict on the rest.
+type debitWordings struct {
+	fitting, others map[rowSort]int // debits with and without a payout of their amount just before
+	known           map[string]bool // accounts most of whose payouts have wordings of their own
+}
+
+// fittingPerOther allows for a few late or wrong debits in a wording of payouts.
+const fittingPerOther = 4
+
+func (m *matcher) readWordings(s *sides) debitWordings {
+	w := debitWordings{map[rowSort]int{}, map[rowSort]int{}, map[string]bool{}}
+	paid, payouts := map[dayAmount]bool{}, map[string]int{}
+	for _, e := range m.unnumberedPayments(s) {
+		account := m.accountName(e.rail)
+		if e.day <= m.Day {
+			payouts[account]++
+		}
+		for lag := range debitDays + 1 {
+			paid[dayAmount{accountAmount{account, -e.minor}, addDays(e.day, lag)}] = true
+		}
+	}
+	for _, row := range filter(m.items, func(it *openItem) bool { return it.kind == unknownDebit }) {
+		row.wording = wording(row.text)
+		if paid[dayAmount{accountAmount{row.account.rail, row.minor}, row.day}] {
+			w.fitting[row.sort()]++
+		} else {
+			w.others[row.sort()]++
+		}
+	}
+	worded := map[string]int{}
+	for sort, n := range w.fitting {
+		if w.ofPayouts(sort) {
+			worded[sort.account] += n
+			w.known[sort.account] = 2*worded[sort.account] > payouts[sort.account]
+		}
+	}
+	return w
+}
+
+// unnumberedPayments are the payments whose debit no row names.
+func (m *matcher) unnumberedPayments(s *sides) []booking {
+	return slices.DeleteFunc(slices.Clone(s.entries), func(e booking) bool {
+		p := m.groups[itemKey{reference: e.reference}]
+		return !e.payment || p == nil || p.debited
+	})
+}
+
+func (w debitWordings) ofPayouts(sort rowSort) bool {
+	return w.fitting[sort] >= max(ordinaryRows, fittingPerOther*w.others[sort])
+}
+
+// doubts reports whether a debit is worded unlike the account's payouts, or like its refunds of sales.
+func (w debitWordings) doubts(row *openItem) bool {
+	if w.ofPayouts(row.sort()) {
+		return false
+	}
+	return w.known[row.account.rail] || refundWords.MatchString(row.text)
+}
+
+// excludes reports whether such a debit is also worded like the account's other business.
+func (w debitWordings) excludes(row *openItem) bool {
+	return w.doubts(row) && w.others[row.sort()] >= ordinaryRows
+}

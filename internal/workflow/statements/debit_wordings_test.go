@@ -1,0 +1,30 @@
+package statements
+
+import (
+	"testing"
+)
+
+func TestDebitsArePairedByTheirWording(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string][]string{
+		"补偿": nil,
+		"快递": {"outstanding_payout 1 upload", "possible_entry 1 select"},
+		"取现": {"unnumbered_payout 1 pair"},
+	} {
+		s := openShop(t, bankRow{3, "bank", -10_00}, bankRow{4, "bank", -10_00}, bankRow{5, "bank", -10_00}, bankRow{20, "bank", -20_00})
+		rows := []bankRow{{4, "快递", -10_00}, {22, text, -20_00}}
+		for day := 3; day <= 5; day++ {
+			rows = append(rows, bankRow{day, "补偿", -10_00}, bankRow{day, "快递", -53_00})
+		}
+		s.upload("bank", 500_00, rows...)
+		s.must(s.accept(finance, s.suggestions()))
+		s.lists(want...)
+	}
+}
+
+func TestRefundIsNoSureDebitOfTheOnlyPayout(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{3, "bank", -10_00})
+	s.upload("bank", 500_00, bankRow{3, "订单退款", -10_00})
+	s.lists("unnumbered_payout 1 pair")
+}
