@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/storage/archive"
+	"github.com/amends-ledger/amends/internal/workflow/statements"
 )
 
 // maxFileRecordBytes leaves each of the 200,000 movements of a file 330 bytes.
@@ -30,13 +31,11 @@ func (s *Handlers) statementFileRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "store-statement-file", Method: http.MethodPost, Path: files, DefaultStatus: http.StatusCreated, MaxBodyBytes: maxFileRecordBytes,
 		Summary: "Store the original file of a statement as evidence", Tags: tags,
-		Description: "Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing.",
-	}, func(ctx context.Context, _ *route.Call, in *struct{ Body types.StatementFileUpload }) (*route.Body[types.StatementFile], error) {
-		decided, err := s.Books.Decisions(ctx)
-		if err != nil {
-			return nil, err
-		}
-		file, err := s.Originals.Put(ctx, in.Body, s.Clock.Now(), decided)
+		Description: "Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing. " +
+			"If the file gives an assigned credit the number of another payout, the assignment is undone.",
+	}, func(ctx context.Context, c *route.Call, in *struct{ Body types.StatementFileUpload }) (*route.Body[types.StatementFile], error) {
+		q := statements.BankQuery{SameAccount: s.SameAccount}
+		file, err := s.Books.StoreFile(ctx, s.Originals, q, c.Request("", nil), in.Body)
 		return route.OK(file), err
 	})
 	route.Add(s.router, huma.Operation{

@@ -60,6 +60,9 @@ func (m *matcher) find(d decision, named map[string]bool) (items []*openItem) {
 		found := m.byID[id]
 		if found == nil && d.rows != nil {
 			found = m.byRow[d.rows[i]]
+			if d.ofPayouts { // its row may have a number now, and a sale of that amount is not that row
+				found = filter(found, func(it *openItem) bool { return it.minor < 0 || it.saysSentBack() || !saleWords.MatchString(it.text) })
+			}
 			if d.Action == domain.ReconcileExplain { // whoever explained it did not know that it came back
 				found = filter(found, func(it *openItem) bool { return it.minor < 0 || !it.saysSentBack() })
 			}

@@ -244,7 +244,7 @@ func (m *matcher) identify() {
 			cancel(it)
 			continue
 		}
-		content := cmp.Or(it.id, it.payout(), fmt.Sprintln(it.kind, it.rail, it.account.number, it.day, it.text))
+		content := it.content()
 		first := m.itemID(content, it.minor, 0)
 		it.id = m.itemID(content, it.minor, seen[first])
 		m.byID[it.id] = []*openItem{it}
@@ -253,6 +253,10 @@ func (m *matcher) identify() {
 			m.byRow[row] = append(m.byRow[row], it)
 		}
 	}
+}
+
+func (it *openItem) content() string {
+	return cmp.Or(it.id, it.payout(), fmt.Sprintln(it.kind, it.rail, it.account.number, it.day, it.text))
 }
 
 // itemID is the ID of the nth item with the same content and amount.

@@ -216,15 +216,21 @@ func (b Books) undoOrphans(ctx context.Context, files Originals, q BankQuery, r 
 			continue
 		}
 		delete(imports, d.ID)
-		if err := b.withdrawLines(ctx, r, []string{d.ID}); err != nil {
-			return err
-		}
-		r.Key, r.Command = workflow.KeyOrNew(""), domain.DecideReconciliation{Action: domain.ReconcileUndo, Items: []string{d.ID}, Why: "its file was withdrawn"}
-		if _, err := workflow.Do(ctx, b.Ledger, r); err != nil {
+		if err := b.undoPairing(ctx, r, d.ID, "its file was withdrawn"); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (b Books) undoPairing(ctx context.Context, r ledger.Request, id, why string) error {
+	if err := b.withdrawLines(ctx, r, []string{id}); err != nil {
+		return err
+	}
+	r.Merchant, r.Key = "", workflow.KeyOrNew("")
+	r.Command = domain.DecideReconciliation{Action: domain.ReconcileUndo, Items: []string{id}, Why: why}
+	_, err := workflow.Do(ctx, b.Ledger, r)
+	return err
 }
 
 // storedRows counts the rows of all files that are not withdrawn, by row ID.

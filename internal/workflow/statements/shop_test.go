@@ -144,10 +144,8 @@ func (s *shop) uploadFor(merchant, lastDay, rail string, balance int64, rows []b
 		info.Movements = append(info.Movements, m)
 	}
 	info.Period = &types.StatementPeriod{FirstDay: "2026-03-01", LastDay: lastDay, WholeDays: true, Balances: []types.StatementBalance{{Closing: cny(balance).Amount()}}}
-	decided, err := s.books.Decisions(s.ctx)
-	s.must(err)
 	s.Clock.Advance(time.Second)
-	file, err := s.files.Put(s.ctx, types.StatementFileUpload{StatementFileInfo: info}, s.Clock.Now(), decided)
+	file, err := s.books.StoreFile(s.ctx, s.files, BankQuery{}, ledger.Request{Actor: finance}, types.StatementFileUpload{StatementFileInfo: info})
 	s.must(err)
 	_, err = s.books.Import(s.ctx, Import{Request: ledger.Request{Merchant: merchant, Key: statement.Statement, Actor: finance}, Statement: statement})
 	s.must(err)

@@ -61,9 +61,20 @@ func (b Books) withdraw(ctx context.Context, r ledger.Request, in *storedImport,
 	if in.withdrawn {
 		return nil
 	}
-	results, err := b.resultsOf(ctx, in)
+	payouts, err := b.payoutsOf(ctx, in)
 	if err != nil {
 		return err
+	}
+	r.Merchant, r.Key = in.merchant, withdrawalKey(in.Statement, in.earlier)
+	r.Command = domain.WithdrawStatement{Statement: in.Statement, Payouts: payouts, Why: why}
+	_, err = workflow.Do(ctx, b.Ledger, r)
+	return err
+}
+
+func (b Books) payoutsOf(ctx context.Context, in *storedImport) ([]string, error) {
+	results, err := b.resultsOf(ctx, in)
+	if err != nil {
+		return nil, err
 	}
 	payouts := slices.Clone(in.Payouts)
 	for _, e := range in.Entries {
@@ -77,11 +88,7 @@ func (b Books) withdraw(ctx context.Context, r ledger.Request, in *storedImport,
 		payouts = append(payouts, no)
 	}
 	slices.Sort(payouts)
-	payouts = slices.DeleteFunc(slices.Compact(payouts), func(no string) bool { return no == "" })
-	r.Merchant, r.Key = in.merchant, withdrawalKey(in.Statement, in.earlier)
-	r.Command = domain.WithdrawStatement{Statement: in.Statement, Payouts: payouts, Why: why}
-	_, err = workflow.Do(ctx, b.Ledger, r)
-	return err
+	return slices.DeleteFunc(slices.Compact(payouts), func(no string) bool { return no == "" }), nil
 }
 
 // withdrawalKey is the idempotency key that withdraws a statement after so many earlier withdrawals.
