@@ -108,6 +108,7 @@ func (s *Server) assemble() {
 		Orders: o.Orders, Metrics: o.Metrics, Rail: o.Rail, Rails: o.Rails,
 		DemoRail: upkeep.DemoRail, SameAccount: upkeep.SameAccount, Funds: upkeep.Funds, CheckFunds: upkeep.CheckFunds,
 	})
+	paying.HasOpenReturn = booking.HasOpenReturn
 	auditing := auditapi.Register(router, auditapi.Deps{
 		Commands: commands, Reader: reader, Past: o.Past, Checkpoints: o.Checkpoints, Witnesses: o.Witnesses, Countersigned: o.Countersigned,
 		Attachments: o.Attachments, LoginNames: s.logins.Names, Version: o.Version, Clustered: o.Cluster != nil,

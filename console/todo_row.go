@@ -101,6 +101,9 @@ func (r *taskRow) describe(v *visit) {
 	case "break":
 		r.Href = Root + "/finance?open=" + url.QueryEscape(r.ID) + "#opened"
 		r.Why, r.Tone = v.label(explain.BreakKind, r.Detail), "bad"
+	case "bank_return":
+		r.Href = financePath(v.c.now().In(v.zone).Format(time.DateOnly))
+		r.Why, r.Tone = v.say("todo.bank_return.why"), "bad"
 	case "finding":
 		r.Href, r.Why, r.Tone = Root+findingsPath, r.Detail, "bad"
 		r.Close = r.Yours

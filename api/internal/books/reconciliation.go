@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -57,7 +58,10 @@ func (s *Handlers) reconciliationRoutes() {
 		}
 		q.Open, q.Skip = in.Open, in.Skip
 		out, err := s.Books.ReconcileBank(ctx, s.Originals, q)
-		return route.OK(out), err
+		if err != nil {
+			return nil, err
+		}
+		return route.OK(out), s.namePayees(ctx, out.Differences)
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "decide-reconciliation", Method: http.MethodPost, Path: "/v1/bank-reconciliation/decisions",
@@ -102,6 +106,29 @@ func (s *Handlers) bankQuery(ctx context.Context, c *route.Call, day, currency s
 		}
 	}
 	return q, err
+}
+
+// namePayees lets a person compare the candidates with the name on the bank's statement.
+func (s *Handlers) namePayees(ctx context.Context, list []types.Difference) error {
+	for _, d := range list {
+		for i, c := range d.Candidates {
+			page, err := records.Find(ctx, s.Views, records.Filter{Merchant: c.Merchant, Payouts: []string{c.PayoutNo}}, projections.PageOptions{Limit: 1})
+			if err == nil && len(page.Rows) > 0 {
+				d.Candidates[i].Payee, _, err = s.Privacy.MaskedPayee(ctx, c.Merchant, page.Rows[0].Payee)
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// HasOpenReturn reports whether a bank's return that may be the merchant's waits to be assigned.
+func (s *Handlers) HasOpenReturn(ctx context.Context, c *route.Call, currency string) (bool, error) {
+	return s.Books.HasOpenReturn(ctx, s.Originals, c.Merchant, domain.Currency(currency), func() (statements.BankQuery, error) {
+		return s.bankQuery(ctx, c, "", currency)
+	})
 }
 
 func (s *Handlers) decide(ctx context.Context, c *route.Call, r ledger.Request, d types.BankDecision) (ledger.Receipt, error) {

@@ -34,6 +34,9 @@ type Deps struct {
 type Handlers struct {
 	Deps
 	router *route.Router
+
+	// HasOpenReturn is set once the routes of the books are registered.
+	HasOpenReturn func(ctx context.Context, c *route.Call, currency string) (bool, error)
 }
 
 // Register adds the routes.

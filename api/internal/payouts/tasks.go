@@ -34,7 +34,7 @@ func (s *Handlers) taskRoutes() {
 		OperationID: "list-tasks", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/tasks",
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
 		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), " +
-			"the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in the last 24 hours, payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. " +
+			"the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in the last 24 hours, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. " +
 			"A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. " +
 			"At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.",
 	}, s.listTasks)
@@ -91,6 +91,9 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	}
 	if err == nil && t.may("list-disputes") {
 		err = s.tasksOfUnsettled(ctx, c.Merchant, &t)
+	}
+	if err == nil && t.role != domain.RoleAgent {
+		s.taskOfBankReturn(ctx, c, available.Currency, &t)
 	}
 	list := t.list()
 	if err == nil {
@@ -171,6 +174,17 @@ func (s *Handlers) tasksOfDisputes(ctx context.Context, merchant string, t *task
 		t.all = append(t.all, task)
 	}
 	return err
+}
+
+// taskOfBankReturn has no amount, because the credit of a shared account may be another merchant's.
+func (s *Handlers) taskOfBankReturn(ctx context.Context, c *route.Call, currency string, t *tasks) {
+	open, err := s.HasOpenReturn(ctx, c, currency)
+	if err != nil && ctx.Err() == nil { // a damaged statement file must not hide the other tasks
+		s.Log.WarnContext(ctx, "tasks: cannot read the bank's returns", "error", err)
+	}
+	if open {
+		t.all = append(t.all, types.Task{Kind: "bank_return", Yours: t.may("decide-reconciliation")})
+	}
 }
 
 // taskOfBalance tells of a wallet that will be empty soon.

@@ -25,6 +25,17 @@ type BankCache struct {
 	mu       sync.Mutex
 	sides    map[domain.Currency]*sides
 	deciding sync.Mutex // held from the check of a decision until it is recorded
+	returns  returnsCache
+}
+
+// earliestDay is the first that can be reconciled without reading everything again.
+func (c *BankCache) earliestDay(currency domain.Currency) string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if s := c.sides[currency]; s != nil {
+		return s.settledThrough
+	}
+	return ""
 }
 
 // entrySource visits the wallet entries that moved money after a position, and returns how far it read.

@@ -67,10 +67,12 @@ func (it item) payout() string {
 	return ""
 }
 
+func callsReturn(m types.StatementMovement) bool { return m.Return || returnWords.MatchString(m.Text) }
+
 func statementItem(rail string, m types.StatementMovement, minor int64) item {
 	it := item{kind: unknownDebit, day: m.Day, minor: minor, rail: rail, text: m.Text, fee: m.Fee, reversal: m.Reversal}
 	if minor > 0 {
-		it.returned = m.Return || returnWords.MatchString(m.Text)
+		it.returned = callsReturn(m)
 	}
 	if m.FeeOf != "" {
 		it.charge.payout, _ = domain.ParseReference(m.FeeOf)

@@ -1,0 +1,133 @@
+package statements
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"os"
+	"sync"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+)
+
+// returnsCache remembers who has an open return, because every page of the console counts the tasks.
+type returnsCache struct {
+	mu        sync.Mutex
+	asOf      returnsVersion
+	merchants map[domain.Currency]map[string]bool
+	lastDays  map[string]string // of a return without a number, by file; "" if it has none
+}
+
+// returnsVersion changes with what opens and settles a return: files, which are only added, and decisions.
+type returnsVersion struct {
+	files        int
+	nextDecision int64
+	hour         int64 // in rare cases, an entry or a setting does too
+}
+
+// HasOpenReturn reports whether a credit of any day that the bank calls a return may be a merchant's, and
+// is not yet assigned, paired or explained. query is called only if the answer is not cached.
+func (b Books) HasOpenReturn(ctx context.Context, files Originals, merchant string, currency domain.Currency, query func() (BankQuery, error)) (bool, error) {
+	stored, err := os.ReadDir(files.Dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	}
+	if err != nil || len(stored) == 0 {
+		return false, err
+	}
+	c := &b.Bank.returns
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	now := returnsVersion{len(stored), c.asOf.nextDecision, b.Clock.Now().Truncate(time.Hour).Unix()}
+	for rec, err := range b.Reader.Store.ReadStream(ctx, domain.ReconciliationStream, now.nextDecision, eventstore.ReadOptions{}) {
+		if err != nil {
+			return false, err
+		}
+		now.nextDecision = rec.Revision + 1
+	}
+	if now != c.asOf {
+		c.asOf, c.merchants = now, map[domain.Currency]map[string]bool{}
+	}
+	if c.merchants[currency] == nil {
+		c.merchants[currency], err = b.findOpenReturns(ctx, files, query)
+	}
+	return c.merchants[currency][merchant], err
+}
+
+// findOpenReturns returns the merchants of each open return's candidates, or else those of its account.
+func (b Books) findOpenReturns(ctx context.Context, files Originals, query func() (BankQuery, error)) (map[string]bool, error) {
+	day, err := b.Bank.returns.lastDay(ctx, files)
+	if err != nil {
+		return nil, err
+	}
+	merchants := map[string]bool{}
+	if day == "" {
+		return merchants, nil
+	}
+	q, err := query()
+	if err != nil {
+		return nil, err
+	}
+	q.Day = max(day, b.Bank.earliestDay(q.Currency))
+	m, err := b.match(ctx, files, q)
+	if err != nil {
+		return nil, err
+	}
+	for _, row := range m.stillOpen(func(it *openItem) bool { return it.isBankReturn() && it.awaits == "" }) {
+		for _, c := range row.candidates {
+			merchants[c.Merchant] = true
+		}
+		if len(row.candidates) == 0 {
+			for _, merchant := range m.owners.merchants(cmp.Or(row.suggestion, row)) {
+				merchants[merchant] = true
+			}
+		}
+	}
+	return merchants, nil
+}
+
+func (it item) isBankReturn() bool { return it.kind == unbookedCredit && it.returned }
+
+// lastDay is that of the latest return without a number, or "". It spares most ledgers the reconciliation.
+func (c *returnsCache) lastDay(ctx context.Context, files Originals) (last string, _ error) {
+	dir, err := files.open(ctx)
+	if err != nil {
+		return "", err
+	}
+	records, err := dir.Records()
+	if err != nil {
+		return "", err
+	}
+	days := map[string]string{}
+	for _, stored := range records {
+		id := fileID(stored.Content)
+		day, known := c.lastDays[id]
+		if !known {
+			var r FileRecord
+			if err := json.Unmarshal(stored.Content, &r); err != nil {
+				return "", err
+			}
+			if err := r.loadMovements(dir); err != nil {
+				return "", err
+			}
+			day = r.lastReturn()
+		}
+		days[id], last = day, max(last, day)
+	}
+	c.lastDays = days
+	return last, nil
+}
+
+func (r *FileRecord) lastReturn() (day string) {
+	for _, m := range r.Movements {
+		_, err := time.Parse(time.DateOnly, m.Day)
+		if err == nil && m.Reference == "" && callsReturn(m) {
+			day = max(day, m.Day)
+		}
+	}
+	return day
+}

@@ -1,0 +1,35 @@
+package statements
+
+import (
+	"testing"
+)
+
+func TestReturnIsOpenUntilItIsAssigned(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{30, "bank", -15_00}, bankRow{30, "bank", -15_00})
+	s.neighbour(bankRow{3, "bank", -6_00})
+	other := s.books // another node
+	other.Bank = &BankCache{}
+	reconciliations := 0
+	check := func(merchant string, want bool, wantReconciliations int) {
+		t.Helper()
+		got, err := other.HasOpenReturn(s.ctx, s.files, merchant, "CNY", func() (BankQuery, error) {
+			reconciliations++
+			return BankQuery{Currency: "CNY"}, nil
+		})
+		if err != nil || got != want || reconciliations != wantReconciliations {
+			t.Errorf("open: %t, after %d reconciliations: %v", got, reconciliations, err)
+		}
+	}
+	s.upload("bank", 600_00, s.paid...)
+	check("m1", false, 0)
+	file := s.upload("bank", 600_00, append(s.paid, bankRow{31, "退汇", 15_00})...)
+	check("m1", true, 1)
+	check("m2", false, 1)
+	s.must(s.assign(s.paid[0].text))
+	check("m1", false, 2)
+	s.must(s.decide("undo", s.bank().Decisions[0].ID))
+	check("m1", true, 3)
+	s.must(s.decide("withdraw", file))
+	check("m1", false, 4)
+}
