@@ -12,7 +12,7 @@ func TestNumberedCreditOverridesItsAssignment(t *testing.T) {
 		credit string
 		named  int    // the payout of the newer file's numbered credit
 		beside string // its other credit of that amount
-		want   domain.State
+		want   domain.PayoutState
 	}{
 		"confirmed":              {"退汇", 0, "货款", domain.Returned},
 		"contradicted":           {"退汇", 1, "货款", domain.Paid},
