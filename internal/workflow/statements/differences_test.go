@@ -113,6 +113,7 @@ func TestRowsAreSorted(t *testing.T) {
 		"fees of the payroll":           {[]bankRow{{6, "工资", -90_00}, {6, "收费 代发", -4_00}, {6, "收费 代发", -4_00}}, "unbooked_fee 2 book, other_business 1 explain!"},
 		"goods and taxes with 退":        {[]bankRow{{9, "货款 退热贴", 29_90}, {9, "退税", 300_00}}, "other_business 2 explain!"},
 		"a customer's 退":                {[]bankRow{{9, "退你", 3_00}}, "possible_return 1 assign"},
+		"a marketplace's rows":          {[]bankRow{{5, "收费 基础软件服务费", -35}, {8, "交易退款", -15_00}, {8, "淘宝客佣金退款", 2_20}}, "other_business 3 explain!"},
 		"a lawyer's fee":                {[]bankRow{{5, "legal fee", -90_00}}, "unbooked_fee 1 book"},
 		"a small part comes back":       {[]bankRow{{9, "#", 7_50}}, "break 1 repayment!"},
 		"most of it comes back":         {[]bankRow{{9, "#", 7_51}}, "break 1 record"},

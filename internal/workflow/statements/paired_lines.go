@@ -99,6 +99,9 @@ func statementsByRail(m *domain.Merchant, lines []pairedLine) map[string]*domain
 		if p == nil {
 			continue
 		}
+		if l.minor < 0 && p.Statement != "" { // its debit is known, and another date would make it a second one
+			continue
+		}
 		day, _ := time.ParseInLocation(time.DateOnly, l.row.day, zone) // checked with its file
 		rail := cmp.Or(p.Rail, l.row.rail)
 		if all[rail] == nil {

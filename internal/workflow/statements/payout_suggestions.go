@@ -2,6 +2,7 @@ package statements
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 )
 
@@ -76,6 +77,9 @@ func (m *matcher) suggestPayouts() {
 	for key, payouts := range payments {
 		slices.SortFunc(payouts, byDayAndReference)
 		suggestDebits(payouts, debits[key], lags[key.account])
+	}
+	leaveBatches(payments, debits)
+	for _, payouts := range payments {
 		for _, payment := range payouts {
 			if payment.whole != nil && payment.suggested {
 				m.listLegs(payment)
@@ -97,6 +101,31 @@ func (m *matcher) suggestPayouts() {
 	slices.SortStableFunc(m.legs, byDayAndReference)
 	slices.SortFunc(credits, byDayAndReference)
 	m.suggestCredits(credits)
+}
+
+// leaveBatches takes back the suggestion of a debit that is also the sum of its day's payouts, if none of
+// those has a debit of its own. That may complete an earlier day's sum, so the latest day comes first.
+func leaveBatches(payments, debits map[accountAmount][]*openItem) {
+	byDay := map[railDay][]*openItem{}
+	for key, payouts := range payments {
+		for _, p := range payouts {
+			day := railDay{key.account, p.day}
+			byDay[day] = append(byDay[day], p)
+		}
+	}
+	for _, key := range slices.SortedFunc(maps.Keys(byDay), func(a, b railDay) int { return cmp.Compare(b.day, a.day) }) {
+		batch := byDay[key]
+		if len(batch) < 2 || slices.ContainsFunc(batch, func(p *openItem) bool { return p.suggested }) {
+			continue
+		}
+		rows := debits[accountAmount{key.rail, -total(batch)}]
+		for _, row := range rows[through(rows, addDays(key.day, -1)):through(rows, key.day)] {
+			if row.suggestion != nil {
+				row.suggestion.suggested = false
+				row.suggestion, row.sure = nil, false
+			}
+		}
+	}
 }
 
 // listLegs puts a payout's payment and the rest of it in the place of their sum, which no row has.

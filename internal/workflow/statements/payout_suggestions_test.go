@@ -74,3 +74,20 @@ func TestUndoneReturnLeavesItsDebitSettled(t *testing.T) {
 	s.must(s.decide("undo", s.bank().Decisions[0].ID))
 	s.shows("485.00, unbooked_credit 15.00 = 500.00; 1 open")
 }
+
+func TestBatchIsNotAnEarlierPayoutsDebit(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{3, "bank", -20_00}, bankRow{3, "bank", -5_00}, bankRow{4, "bank", -10_00}, bankRow{4, "bank", -10_00})
+	s.upload("bank", 500_00, bankRow{3, "代发", -25_00}, bankRow{4, "代发", -20_00})
+	s.lists(append(slices.Repeat([]string{"outstanding_payout 1 upload"}, 4), "possible_entry 1 select", "possible_entry 1 select")...)
+}
+
+func TestRedatedDebitIsNoSecondPayment(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{3, "bank", -15_00})
+	for _, day := range []int{3, 4} {
+		s.upload("bank", 500_00, bankRow{day, "补偿", -15_00})
+		s.must(s.accept(finance, s.suggestions()))
+		s.lists()
+	}
+}
