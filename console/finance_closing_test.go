@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 )
 
 // addLogins gives the administrator and the shop's owner their logins, which may be the same.
@@ -108,6 +109,31 @@ func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 	upload("D,充值,,1000.00,1000.00\n" + returned)
 	pairTopUp()
 	b.get(path).has(t, english("finance.bank.agrees"))
+}
+
+func TestUnassignedReturnIsInToDo(t *testing.T) {
+	roundrobin.Skip(t, "another node shows the task once it has replicated the file")
+	t.Parallel()
+	s := newSite(t)
+	no := s.pay("o1", "14.10")
+	b := s.upToDate(apitest.Finance)
+	paid, err := s.As(apitest.Finance).Merchant("m1").WalletEntriesPage(t.Context(), client.EntryFilter{PayoutNo: no}, client.Page{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := strings.NewReplacer("D", paid.Entries[0].Day, "#", no).Replace("D,#,14.10,,985.90\nD,退汇,,14.10,1000.00\n")
+	b.pressOn(b.upload("/upload/statement", "bank.csv", []byte("交易日期,摘要,借方发生额,贷方发生额,余额\n"+rows), "rail", "sandbox"), "import")
+	owner := s.upToDate(apitest.Owner)
+	owner.get(todoAddress).has(t, english("todo.bank_return"), "through=")
+
+	bank, err := s.As(apitest.Finance).BankReconciliation(t.Context(), "2099-12-31", "CNY")
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.confirmed(b.pressOn(b.get(financePath("2099-12-31")+"&merchant=m1"), "accept", "item", bank.Differences[0].ID))
+	if strings.Contains(owner.get(todoAddress).html, english("todo.bank_return")) {
+		t.Error("the task outlasts the assignment")
+	}
 }
 
 func TestBatchReadsThePayFormsHeading(t *testing.T) {

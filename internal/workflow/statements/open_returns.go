@@ -7,6 +7,8 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -77,7 +79,7 @@ func (b Books) findOpenReturns(ctx context.Context, files Originals, query func(
 	if err != nil {
 		return nil, err
 	}
-	for _, row := range m.stillOpen(func(it *openItem) bool { return it.isBankReturn() && it.awaits == "" }) {
+	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unbookedCredit && it.returned && !m.reachedItsPayout(it) }) {
 		for _, c := range row.candidates {
 			merchants[c.Merchant] = true
 		}
@@ -90,7 +92,15 @@ func (b Books) findOpenReturns(ctx context.Context, files Originals, query func(
 	return merchants, nil
 }
 
-func (it item) isBankReturn() bool { return it.kind == unbookedCredit && it.returned }
+// reachedItsPayout reports whether an assigned credit is booked or has a break, which have their own tasks.
+func (m *matcher) reachedItsPayout(row *openItem) bool {
+	if row.awaits == "" {
+		return false
+	}
+	return row.suggestion != nil || slices.ContainsFunc(m.breaks, func(b merchantBreak) bool {
+		return strings.HasPrefix(b.Statement, pairedStatement(row.awaits))
+	})
+}
 
 // lastDay is that of the latest return without a number, or "". It spares most ledgers the reconciliation.
 func (c *returnsCache) lastDay(ctx context.Context, files Originals) (last string, _ error) {

@@ -2,6 +2,9 @@ package statements
 
 import (
 	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
 )
 
 func TestReturnIsOpenUntilItIsAssigned(t *testing.T) {
@@ -32,4 +35,22 @@ func TestReturnIsOpenUntilItIsAssigned(t *testing.T) {
 	check("m1", true, 3)
 	s.must(s.decide("withdraw", file))
 	check("m1", false, 4)
+}
+
+func TestAssignedReturnIsOpenAgainIfNothingIsBooked(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{3, "bank", -15_00})
+	s.upload("bank", 500_00, s.paid[0], bankRow{4, "退汇", 13_00})
+	s.must(s.assign(s.paid[0].text))
+	check := func(want bool) {
+		t.Helper()
+		got, err := s.books.HasOpenReturn(s.ctx, s.files, "m1", "CNY", func() (BankQuery, error) { return endOfMarch, nil })
+		if err != nil || got != want {
+			t.Errorf("open: %t, %v", got, err)
+		}
+	}
+	check(false)
+	s.give(finance, s.Clock.Now(), domain.CloseBreak{Break: s.line(openBreak).Break.Break, Resolution: domain.ResolvedWrittenOff})
+	s.Clock.Advance(time.Hour)
+	check(true)
 }
