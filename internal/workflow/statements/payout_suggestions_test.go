@@ -86,7 +86,7 @@ func TestRedatedDebitIsNoSecondPayment(t *testing.T) {
 	t.Parallel()
 	s := openShop(t, bankRow{3, "bank", -15_00})
 	for _, day := range []int{3, 4} {
-		s.upload("bank", 500_00, bankRow{day, "补偿", -15_00})
+		s.upload("bank", 500_00, bankRow{1, "货款", 59_00}, bankRow{day, "补偿", -15_00})
 		s.must(s.accept(finance, s.suggestions()))
 		s.lists()
 	}
