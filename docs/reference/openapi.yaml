@@ -1721,8 +1721,14 @@ components:
           type: string
         order_no:
           type: string
+        payee:
+          description: Masked payee account
+          type: string
         payout_no:
           type: string
+        unpaid:
+          description: Whether the books say that the payout was never paid, as after a failure
+          type: boolean
       required:
         - payout_no
         - merchant
@@ -9705,6 +9711,7 @@ components:
             - refused
             - misdirected
             - approved
+            - bank_return
           type: string
         merchant:
           type: string
@@ -13907,6 +13914,7 @@ components:
             - refused
             - misdirected
             - approved
+            - bank_return
           type: string
         money:
           $ref: "#/components/schemas/Money"
@@ -28248,7 +28256,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in the last 24 hours, payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in the last 24 hours, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID
@@ -31871,7 +31879,7 @@ paths:
         - auditor
         - finance
     post:
-      description: Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing.
+      description: Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing. If the file gives an assigned credit the number of another payout, the assignment is undone.
       operationId: store-statement-file
       requestBody:
         content:
