@@ -273,7 +273,7 @@ func (s *formSite) storeBankStatement() types.BankReconciliation {
 	s.openShop()
 	s.must(s.As(apitest.Platform).StoreStatementFile(s.t.Context(), types.StatementFileInfo{
 		Name: "bank.csv", Rail: sandbox.Name, Totals: []types.StatementTotals{{ClosingBalance: "1007"}},
-		Movements: []types.StatementMovement{{Day: "2020-01-01", Amount: "7"}, {Day: "2020-01-02", Amount: "1000"}},
+		Movements: []types.StatementMovement{{Day: "2020-01-01", Amount: "7"}, {Day: "2020-01-02", Amount: "1000", Text: "充值"}},
 	}, strings.NewReader("statement")))
 	bank, err := s.As(apitest.Platform).BankReconciliation(s.t.Context(), bankDay, "CNY")
 	s.must(nil, err)
