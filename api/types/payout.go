@@ -72,6 +72,8 @@ type PayoutReceipt struct {
 	Clearance   *Clearance   `json:"clearance,omitempty" doc:"Present if a cover, a code before the approval or a review applies"`
 	RefundOpen  bool         `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress. Requests only"`
 	Events      []Event      `json:"events" doc:"Events that the command produced" maxItems:"1000"`
+
+	OtherCustomers int `json:"other_customers,omitempty" doc:"Number of other customers that count against the account's payee_customers_max. Only in dry runs that ask for the range"`
 }
 
 // Unsent says why a code can't go out now, and what to do.
@@ -172,6 +174,7 @@ type Payout struct {
 	MaybePaidBack bool           `json:"maybe_paid_back,omitempty" doc:"Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval"`
 
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"What is left of the order's allowance, if the payout is replaceable but its amount no longer fits. Returned only by get-payout"`
+	PaidLater     string `json:"paid_later_payout_no,omitempty" doc:"If the payout is replaceable, a paid one on the same order that was requested after its chain began. Returned only by get-payout"`
 
 	ProviderError *ProviderError `json:"provider_error,omitempty" doc:"Why the provider refused or failed the latest transfer"`
 }

@@ -51,6 +51,7 @@ type Task struct {
 
 	OrderTotal    *Money `json:"order_total,omitempty" doc:"For an approval, what the customer paid for the order"`
 	OrderRefunded *Money `json:"order_refunded,omitempty" doc:"For an approval, how much of that has been refunded, if any"`
+	OtherPayouts  *Money `json:"order_other_payouts,omitempty" doc:"For an approval, the total of the order's other paid and open payouts, if any"`
 
 	InternalNote string `json:"internal_note,omitempty" doc:"The requester's note, wherever the task has reason"`
 	ApprovalPays bool   `json:"approval_pays,omitempty" doc:"For an approval, whether approving pays without a further code"`
@@ -59,5 +60,5 @@ type Task struct {
 
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"Same as a payout's allowance_left"`
 
-	PaidLater string `json:"paid_later_payout_no,omitempty" doc:"For an unpaid payout, a paid one on the same order that was requested after it and does not replace it"`
+	PaidLater string `json:"paid_later_payout_no,omitempty" doc:"For an unpaid payout, a paid one on the same order that was requested after it and does not replace it. Likewise for the approval of its replacement"`
 }

@@ -81,6 +81,9 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 			body.Replaceable = replaceable(m, p)
 			again = againFromAllowance(p, body.Replaceable)
 		}
+		if body.Replaceable != "" {
+			body.PaidLater = paidLater(m, p)
+		}
 	})
 	if err == nil {
 		body.Replaceable, err = s.unlessErased(ctx, body.Merchant, customer, body.Replaceable)
@@ -89,6 +92,17 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 		body.AllowanceLeft = s.allowanceShortOf(ctx, body.Merchant, again)
 	}
 	return err
+}
+
+// paidLater returns the number of a paid payout that may have made up for the first of p's chain, or "".
+func paidLater(m *domain.Merchant, p *domain.Payout) string {
+	if p.Chain != nil {
+		p = m.Payouts[p.Chain.Payouts[0]]
+	}
+	if later := m.PaidAfter(p); later != nil {
+		return later.No
+	}
+	return ""
 }
 
 func chainOf(m *domain.Merchant, p *domain.Payout) *[]types.ChainPayout {

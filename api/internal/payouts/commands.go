@@ -64,9 +64,14 @@ func (s *Handlers) payoutRoutes() {
 		}
 		out.Body.DryRun = true
 		out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, r.Command, receipt.Events)
-		if err == nil && in.Range && c.May("get-payout-limits") {
-			out.Body.Range, err = s.rangeOf(ctx, c, &in.Body)
+		if err != nil || !in.Range || !c.May("get-payout-limits") {
+			return out, err
 		}
+		out.Body.Range, err = s.rangeOf(ctx, c, &in.Body)
+		if err != nil {
+			return nil, err
+		}
+		out.Body.OtherCustomers, err = s.customersAtAccount(ctx, c, r.Command)
 		return out, err
 	})
 	s.payoutVerb("confirm", "Confirm a payout with its verification code", "Each wrong code uses an attempt; the code is locked when none remain. An expired, locked or used code is reported without being compared.",

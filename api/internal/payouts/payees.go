@@ -3,8 +3,10 @@ package payouts
 import (
 	"cmp"
 	"context"
+	"strconv"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -59,4 +61,20 @@ func otherCustomers(m *domain.Merchant, p *domain.Payout, now time.Time) int {
 	}
 	delete(others, own)
 	return len(others)
+}
+
+// customersAtAccount counts the other customers of a request's account, as its limit does. An automated
+// agent learns nothing about other customers.
+func (s *Handlers) customersAtAccount(ctx context.Context, c *route.Call, command domain.Command) (int, error) {
+	request, _ := command.(domain.RequestPayout)
+	if c.Automated() || !request.PayeeOrigin().NotOnOrder() {
+		return 0, nil
+	}
+	limits, _, err := s.Ledger.Limits(ctx, c.Merchant, c.Actor, &request.PayoutTerms)
+	for _, l := range limits {
+		if l.Rule == domain.RulePayeeLimitExceeded && l.Used != "" {
+			return strconv.Atoi(l.Used)
+		}
+	}
+	return 0, err
 }

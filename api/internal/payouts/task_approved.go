@@ -11,8 +11,6 @@ import (
 )
 
 const (
-	// approvalShown is how long an agent is told that their payout was approved.
-	approvalShown = 24 * time.Hour
 	// approvalsSearched bounds the search by the time of the request, which has an index.
 	approvalsSearched = 14 * 24 * time.Hour
 	approvalsListed   = 20
@@ -21,7 +19,7 @@ const (
 // tasksOfApproved tells an agent which of their payouts were approved lately, so that they can tell the
 // customer. A payout that waits for something else, or has not reached its customer, has that task instead.
 func (s *Handlers) tasksOfApproved(ctx context.Context, merchant string, t *tasks) error {
-	filter := records.Filter{Merchant: merchant, Requesters: t.requesters, From: t.now.Add(-approvalsSearched), ApprovedFrom: t.now.Add(-approvalShown)}
+	filter := records.Filter{Merchant: merchant, Requesters: t.requesters, From: t.now.Add(-approvalsSearched), ApprovedFrom: t.now.Add(-decisionShown)}
 	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: approvalsListed})
 	listed := map[string]bool{}
 	for _, task := range t.all {

@@ -133,12 +133,21 @@ func (s *Handlers) addEvidence(ctx context.Context, t *types.Task, r *records.Re
 	return s.addOrder(ctx, t, r)
 }
 
-// addOrder adds an order's figures as they are now: a refund may have come since the request.
+// addOrder adds an order's figures as they are now: a refund or another payout may have come since the request.
 func (s *Handlers) addOrder(ctx context.Context, t *types.Task, r *records.Record) error {
-	var total, refunded int64
-	err := s.Ledger.View(ctx, r.Merchant, func(m *domain.Merchant) {
-		if o := m.Orders[r.OrderNo]; o != nil { // an open payout keeps it in memory
-			total, refunded = o.Total, max(o.Refunded, o.Stated)
+	var total, refunded, others int64
+	err := s.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
+		o, p := m.Orders[r.OrderNo], m.Payouts[r.Payout]
+		if o == nil || p == nil {
+			return
+		}
+		total, refunded = o.Total, max(o.Refunded, o.Stated)
+		others = amountBeside(o, p.No)
+		for _, part := range o.Linked {
+			others += amountBeside(m.Orders[part], p.No)
+		}
+		if r.Replaces != "" {
+			t.PaidLater = paidLater(m, p)
 		}
 	})
 	stored := s.storedOrder(ctx, r.Merchant, r.OrderNo)
@@ -152,7 +161,23 @@ func (s *Handlers) addOrder(ctx context.Context, t *types.Task, r *records.Recor
 	if refunded > 0 {
 		t.OrderRefunded = new(route.Money(refunded, r.Currency))
 	}
+	if others > 0 {
+		t.OtherPayouts = new(route.Money(others, r.Currency))
+	}
 	return err
+}
+
+// amountBeside adds up an order's paid and open payouts, except for one. o may be nil.
+func amountBeside(o *domain.Order, payoutNo string) (minor int64) {
+	if o == nil {
+		return 0
+	}
+	for _, p := range o.Payouts {
+		if p.Payout != payoutNo {
+			minor += p.Amount
+		}
+	}
+	return minor
 }
 
 // countRecurrences counts the customers of each account and holder that orders do not name.

@@ -14,7 +14,7 @@ import (
 	"github.com/amends-ledger/amends/projections/records"
 )
 
-// decisionShown is how long a requester is told that somebody rejected or cancelled their payout.
+// decisionShown is how long a requester is told that somebody approved, rejected or cancelled their payout.
 const decisionShown = 7 * 24 * time.Hour
 
 // ended are the statuses of payouts that are over without a payment.
@@ -151,8 +151,8 @@ func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []ty
 		for i, task := range concerned {
 			if p := m.Payouts[task.PayoutNo]; p != nil {
 				task.Replaceable = replaceable(m, p)
-				if later := m.PaidAfter(p); later != nil && task.Unpaid {
-					task.PaidLater = later.No
+				if task.Unpaid {
+					task.PaidLater = paidLater(m, p)
 				}
 				customers[i] = p.Customer.Pseudonym
 				again[i] = againFromAllowance(p, task.Replaceable)
