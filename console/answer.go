@@ -152,6 +152,10 @@ func (v *visit) fail(err error) {
 		v.c.toLogin(v.w, v.Request, "over")
 	case p != nil && p.Code == secondFactorNeeded && v.Method == http.MethodPost:
 		v.askFactor(nil)
+	case errors.Is(err, errOtherMerchantsForm):
+		v.refuseOtherMerchantsForm()
+	case statusOf(err) == http.StatusNotFound:
+		v.showNotFound(err)
 	case isPreparing(err):
 		v.show(http.StatusServiceUnavailable, "nothing", nil, err)
 	default:

@@ -141,9 +141,19 @@ func showRoles(v *visit) (any, error) {
 func (v *visit) roleChoices() *rolesView {
 	view := &rolesView{To: inside(v.FormValue("to"))}
 	for _, m := range v.caller.Roles {
-		view.Roles = append(view.Roles, roleChoice{m, roleValue(m), m == v.role(), v.merchantName(m.Merchant)})
+		view.Roles = append(view.Roles, roleChoice{m, roleValue(m), m == v.role(), v.workplaceName(m.Merchant)})
 	}
 	return view
+}
+
+// workplaceName also knows the shops that the person can read only in another role.
+func (v *visit) workplaceName(id string) string {
+	for _, shop := range v.otherShops() {
+		if shop.merchant.ID() == id {
+			return shop.shopName()
+		}
+	}
+	return v.merchantName(id)
 }
 
 func roleValue(m types.Membership) string {

@@ -114,3 +114,12 @@ func TestOffline(t *testing.T) {
 		b.sound("offline")
 	}
 }
+
+func TestPageSaysThatItsRefreshIsRefused(t *testing.T) {
+	s := newSite(t)
+	b := newChrome(t, s).tab(look{phone, "en", false, true})
+	b.as("agent")
+	b.run(chromedp.Evaluate[chromedp.Void](`void (fetchPage = async () => new Response('', { status: 404 }))`))
+	s.pay("o1", "5.00")
+	b.await("the notice", func() bool { return !ask[bool](b, `document.getElementById('offline').hidden`) })
+}

@@ -60,6 +60,12 @@ func showSearch(v *visit) (any, error) {
 	if len(view.Payouts) == 1 && strings.EqualFold(view.Payouts[0].PayoutNo, view.Query) {
 		return redirect(view.Payouts[0].Href), nil
 	}
+	if len(view.Payouts) == 0 && !everywhere {
+		no := strings.ToUpper(view.Query)
+		if shop := v.shopOfPayout(no); shop != nil {
+			return redirect(withMerchant(payoutAddress(no), shop.merchant.ID())), nil
+		}
+	}
 	if to := customerFound(view.Query, &found); to != "" {
 		return redirect(to), nil
 	}

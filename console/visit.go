@@ -106,7 +106,7 @@ func (v *visit) meet() error {
 		}
 		id = cmp.Or(id, v.chosenMerchant())
 	} else if posted := v.postedMerchant(); posted != "" && posted != id { // a form from before another login
-		return v.wrong("problem.merchant", "merchant", posted)
+		return errOtherMerchantsForm
 	}
 	if id == "" {
 		v.useOwnZone()

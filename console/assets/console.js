@@ -169,6 +169,8 @@ if (position && 'EventSource' in window) {
       await wait(100); // what belongs together comes together
       const ok = await refresh().then(() => true, () => false);
       if (ok) shown = now;
+      if (!ok) unheard();
+      else if (feed?.readyState === EventSource.OPEN) heard();
       await wait(ok ? apart : afterFailure);
     }
     busy = false;
@@ -179,7 +181,7 @@ if (position && 'EventSource' in window) {
     if (feed) return;
     feed = new EventSource('/console/live?merchant=' + encodeURIComponent(merchant) + '&after=' + last);
     feed.onopen = heard;
-    feed.onerror = () => { if (feed?.readyState !== EventSource.CLOSED) unheard(); }; // it ends now and then, and comes back
+    feed.onerror = unheard; // it ends now and then, and comes back, unless another tab has changed the role
     feed.onmessage = (e) => { last = e.lastEventId; catchUp(); };
   };
   document.addEventListener('visibilitychange', follow);
