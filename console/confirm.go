@@ -31,7 +31,7 @@ type confirmation struct {
 	Rows    []judgedRow     // of a batch: those whose account is not the order's
 	Changes []policy.Change // of a policy
 	Excess  []types.Failure // that an approval accepts
-	Figures string          // the API's digest of Excess
+	Figures string          // digest of what may change meanwhile: Excess, or the order's account
 	Warning string          // a further effect
 	Danger  bool            // the action stops a payout or takes something away
 	// NoAmount is set if an action on a payout is not about the payout's amount.

@@ -123,7 +123,7 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 	if opensClaim(&answer) {
 		action = "pay_claim"
 	}
-	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Facts: slices.Concat(v.typedAccount(), []keyValue{
+	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Figures: hashOf(answer.Payee), Facts: slices.Concat(v.typedAccount(), []keyValue{
 		v.fact("order_no", q.OrderNo),
 		{v.say("upload.field.item"), cmp.Or(q.Article, p.Order.Item)},
 		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", v.reason(q.Reason)), v.fact("replaces", q.Replaces),
@@ -173,7 +173,8 @@ type payView struct {
 	Try         string         // an order to try with, in a demo
 
 	Compensated *choice
-	MayMark     bool // the order's customer
+	Awaited     *types.Payout // see awaitedOnOtherOrder
+	MayMark     bool          // the order's customer
 
 	InPanel bool
 	History []recordRow // of the order, in the panel
@@ -251,6 +252,7 @@ func (p *payView) prepare(v *visit) error {
 		p.Articles = articles
 	}
 	p.Compensated = v.compensated(p.OrderNo)
+	p.Awaited = v.awaitedOnOtherOrder(&order)
 	reasons, err := v.allowedReasons()
 	if err != nil {
 		return err

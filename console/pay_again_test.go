@@ -147,7 +147,7 @@ func TestDuplicateTickStaysWithItsPayout(t *testing.T) {
 		t.Errorf("the ticks are %q, ticked %q; want %s", all, ticked, first)
 	}
 	all, ticked = answers(t, refused, "unpaid")
-	if !slices.Equal(all, []string{second, additionalPrefix + second}) || ticked != nil {
+	if !slices.Equal(all, []string{additionalPrefix + second}) || ticked != nil {
 		t.Errorf("the answers are %q, ticked %q; want a question about %s", all, ticked, second)
 	}
 }
@@ -250,10 +250,13 @@ func TestPayAsksAboutAnOpenPayout(t *testing.T) {
 	form := amy.act(Root+"/pay", "ask", "order", "o1", "amount", "7", "reason", "quality")
 	form.has(t, english("pay.unpaid.missing"))
 	all, _ := answers(t, form, "unpaid")
-	if !slices.Equal(all, []string{waiting, additionalPrefix + waiting}) {
+	if !slices.Equal(all, []string{additionalPrefix + waiting}) {
 		t.Fatalf("the answers are %q", all)
 	}
-	if p := s.payout(payoutAt(amy.pressOn(form, "ask", "unpaid", all[1]))); p.Status != "AWAITING_SMS" {
+	form.has(t, payoutAddress(waiting)+`">To correct ¥5.00`)
+	replacing := amy.act(Root+"/pay", "check", "order", "o1", "amount", "7", "reason", "quality", "unpaid", waiting)
+	replacing.has(t, english("advice.REPLACEMENT_FORBIDDEN/waiting"))
+	if p := s.payout(payoutAt(amy.pressOn(form, "ask", "unpaid", all[0]))); p.Status != "AWAITING_SMS" {
 		t.Errorf("the additional payout is %s", p.Status)
 	}
 }

@@ -37,3 +37,22 @@ func (v *visit) compensated(orderNo string) *choice {
 	filter := recordFilter{CustomerOf: orderNo, Status: paid}
 	return &choice{Name: v.say("records.compensated", "n", len(received), "money", money), Href: Root + "/records" + filter.query()}
 }
+
+// awaitedOnOtherOrder returns an unpaid or open payout for another purchase of an order's customer, or nil.
+// Somebody who takes over the conversation may be about to pay the same compensation.
+func (v *visit) awaitedOnOtherOrder(order *types.Order) *types.Payout {
+	if v.panel != nil || !v.can("list-payouts") {
+		return nil
+	}
+	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: order.OrderNo}, client.Page{Limit: compensationsCounted})
+	if err != nil { // paying does not depend on it
+		v.c.o.Log.WarnContext(v.Context(), "console: cannot list a customer's payouts", "error", err)
+	}
+	for _, p := range page.Payouts {
+		awaited := p.UnpaidSince != nil || slices.Contains(openStates(), p.Status)
+		if awaited && p.OrderNo != order.OrderNo && !slices.Contains(order.Parts, p.OrderNo) {
+			return &p
+		}
+	}
+	return nil
+}

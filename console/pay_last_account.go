@@ -28,36 +28,36 @@ func (p *payView) offerLastAccount(v *visit) error {
 		if err != nil {
 			return err
 		}
-		last := lastGoodAccount(recent.Payouts, chosen)
-		if last == nil && len(recent.Payouts) > 0 {
+		good := goodAccounts(recent.Payouts, chosen)
+		if good == nil && len(recent.Payouts) > 0 {
 			return nil
 		}
-		err = p.offerAccountOf(v, last)
-		if err != nil || p.Choice != nil {
-			return err
+		for _, paid := range good {
+			err = p.offerAccountOf(v, paid)
+			if err != nil || p.Choice != nil {
+				return err
+			}
 		}
 	}
 	return nil
 }
 
 func (p *payView) offerAccountOf(v *visit, last *types.Payout) error {
-	if last == nil {
-		return nil
-	}
 	trial := types.PayoutRequest{OrderNo: p.OrderNo, Customer: p.Customer, Entry: p.Entry, Money: last.Money, Reason: last.Reason, PayeeOf: last.PayoutNo}
-	_, err := v.merchant.CheckPayout(v.Context(), trial)
+	checked, err := v.merchant.CheckPayout(v.Context(), trial)
 	if statusOf(err) >= http.StatusInternalServerError {
 		return err
 	}
-	if err == nil || client.IsRefusal(err) { // any other error may have come before the account was looked at
+	judged := err == nil || client.IsRefusal(err) // any other error may have come before the account was looked at
+	if judged && !disputesAccount(&checked, err) {
 		p.Choice = &accountChoice{Previous: last.Payee, Reusable: true, Same: samePrefix + last.PayoutNo, Answer: v.text("account")}
 	}
 	return nil
 }
 
-// lastGoodAccount returns the newest paid payout whose account has not failed since, or nil. It keeps to
+// goodAccounts returns the paid payouts whose accounts have not failed since, newest first. It keeps to
 // one that was chosen already, so that a form that is sent again makes the same request.
-func lastGoodAccount(newestFirst []types.Payout, chosen string) (last *types.Payout) {
+func goodAccounts(newestFirst []types.Payout, chosen string) (good []*types.Payout) {
 	failed := map[string]bool{types.PayeeErased: true, "": true}
 	for _, p := range newestFirst { // a doubt about an account holds for its later payouts too
 		cameBack := p.Status == string(domain.Returned) || p.Recovered != nil // perhaps after they were paid
@@ -67,14 +67,14 @@ func lastGoodAccount(newestFirst []types.Payout, chosen string) (last *types.Pay
 		p := &newestFirst[i]
 		switch {
 		case p.PayoutNo == chosen:
-			return p
+			return []*types.Payout{p}
 		case p.Status == string(domain.Failed):
 			failed[p.Payee] = true
-		case last == nil && p.Status == string(domain.Paid) && !failed[p.Payee]:
-			last = p
+		case p.Status == string(domain.Paid) && !failed[p.Payee]:
+			good = append(good, p)
 		}
 	}
-	return last
+	return good
 }
 
 func isDisputed(p *types.Payout) bool {

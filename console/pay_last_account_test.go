@@ -56,8 +56,8 @@ func TestLastGoodAccount(t *testing.T) {
 		"erased":          {[]types.Payout{paid("A", types.PayeeErased)}, "", ""},
 	} {
 		got := ""
-		if last := lastGoodAccount(c.newestFirst, c.chosen); last != nil {
-			got = last.PayoutNo
+		if good := goodAccounts(c.newestFirst, c.chosen); good != nil {
+			got = good[0].PayoutNo
 		}
 		if got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
@@ -139,4 +139,49 @@ func TestAccountCarriesOverOnlyForAUniqueCustomer(t *testing.T) {
 	s.wang.confirmed(s.wang.act(payoutAddress(first), "paid_back", "paid_back", "6", "repaid_by", "staff"))
 	expect("taobao", "lily", false)
 	s.wang.get(todoAddress).has(t, english("todo.review.paid_back"))
+}
+
+// sendToCard requests a payout to a typed card, on a new order.
+func (s *clearingSite) sendToCard(namespace, order, amount, card, status string) string {
+	s.t.Helper()
+	s.addOrderIn(namespace, order, "lily")
+	return s.send(types.PayoutRequest{OrderNo: order, Money: apitest.CNY(amount), Reason: "quality", Payee: "bank:" + card + ", 林梅"}, status)
+}
+
+func TestNamesakeDoesNotEndTheOffer(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	own := s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
+	namesakes := s.sendToCard("", "by-hand", "7.00", "6200000000000021", "PAID")
+	s.addOrderIn("taobao", "next", "lily")
+	form := s.amy.get(Root + "/pay?order=next")
+	form.has(t, samePrefix+own)
+	form.lacks(t, samePrefix+namesakes)
+}
+
+func TestPayAgainDoesNotOfferAStrangersAccount(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	paid := s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
+	waiting := s.sendToCard("taobao", "next", "70.00", "6200000000000013", "AWAITING_APPROVAL")
+	opened := s.wang.act(payoutAddress(paid), "dispute", "kind", "wrong_payee", "why", "not her card")
+	s.wang.confirmed(s.wang.pressOn(opened, "uphold", "reason", "a stranger's card"))
+	form := s.amy.payAgain(waiting)
+	form.has(t, `name="payee"`)
+	form.lacks(t, `value="`+samePrefix+waiting)
+}
+
+func TestPayNoticesAnotherCustomersAccount(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
+	check := func(b *browser, customer, card string) shown {
+		s.addOrderIn("taobao", "next", customer)
+		return b.act(Root+"/pay", "check", "order", "next", "amount", "5", "reason", "shipping", "payee", card+" 林梅").hasStatus(t, http.StatusOK)
+	}
+	for _, b := range []*browser{s.amy, s.wang} {
+		check(b, "noah", "6200000000000013").has(t, english("todo.same_account", "n", 1))
+		check(b, "noah", "6200000000000021").lacks(t, `id="same-account"`)
+		check(b, "lily", "6200000000000013").lacks(t, `id="same-account"`)
+	}
 }

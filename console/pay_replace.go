@@ -115,6 +115,12 @@ func (p *payView) askAboutUnsettled(v *visit) error {
 	return nil
 }
 
+// AwaitsSending reports whether the payout can still be cancelled, and so cannot be replaced.
+func (r recordRow) AwaitsSending() bool {
+	waiting := []domain.PayoutState{domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized}
+	return slices.Contains(waiting, domain.PayoutState(r.Status))
+}
+
 // findRoomByReplacing offers the form on an order that has no room for a further payout, if replacing one
 // that the form asks about would be accepted. It prefers the newest.
 func (p *payView) findRoomByReplacing(v *visit) error {
@@ -159,6 +165,9 @@ func (p *payView) replace(v *visit, was *types.Payout) (err error) {
 	}
 	if err != nil {
 		return err
+	}
+	if p.Replaced.Replaceable == "" && was.Replaceable != "" { // the customer has paid the newest one back
+		p.Replaced = was
 	}
 	return p.keepCase(v, p.Replaced.PayoutNo)
 }

@@ -3,6 +3,7 @@ package console
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -52,7 +53,7 @@ func (p *payView) chooseAccount(v *visit) error {
 		return nil
 	}
 	trial.PayeeOf = was.PayoutNo
-	_, err := v.merchant.CheckPayout(v.Context(), trial)
+	checked, err := v.merchant.CheckPayout(v.Context(), trial)
 	if statusOf(err) >= http.StatusInternalServerError {
 		return err
 	}
@@ -61,8 +62,16 @@ func (p *payView) chooseAccount(v *visit) error {
 	if answer == "" && p.Choice.Refused && p.Choice.Ordered == "" {
 		p.Choice.Answer = otherAccount
 	}
-	p.Choice.Reusable = !rejectsField(err, "payee_of") && was.Payee != types.PayeeErased
+	p.Choice.Reusable = !rejectsField(err, "payee_of") && was.Payee != types.PayeeErased && !disputesAccount(&checked, err)
 	return nil
+}
+
+// disputesAccount reports whether a dry run met a case that calls its account somebody else's.
+func disputesAccount(checked *types.PayoutReceipt, refusal error) bool {
+	const rule = domain.RulePayeeDisputed
+	afterCode := checked.Clearance != nil && slices.ContainsFunc(checked.Clearance.Over, func(f types.Failure) bool { return f.Rule == string(rule) })
+	beforeCode := slices.ContainsFunc(excess(checked), func(f domain.Failure) bool { return f.Rule == rule })
+	return afterCode || beforeCode || failuresOf(refusal, rule) != nil
 }
 
 func (c *accountChoice) isSame() bool  { return c.Reusable && c.Answer == c.Same }

@@ -25,7 +25,7 @@ func TestPayOnce(t *testing.T) {
 	}
 	no := strings.TrimPrefix(first.at, "/console/records/")
 	tab := ask("two")
-	if tab.status < 400 || !strings.Contains(tab.html, `name="unpaid" value="`+no+`"`) || !strings.Contains(tab.html, `value="12.30"`) {
+	if tab.status < 400 || !strings.Contains(tab.html, `name="unpaid" value="`+additionalPrefix+no+`"`) || !strings.Contains(tab.html, `value="12.30"`) {
 		t.Errorf("a second tab: %d at %s: %s", tab.status, tab.at, tab.html)
 	}
 	if all := listed(b.get("/console/records?status=AWAITING_SMS")); len(all) != 1 {

@@ -17,6 +17,8 @@ type verdict struct {
 	Limits []ruleBox   // limits for which it needs approval
 	No     *problemBox // why it would be refused
 
+	OtherCustomers int // who were paid at its account: it may be the previous customer's, pasted again
+
 	types.Clearance
 	Unsent *types.Unsent // why its code would not come
 	Retry  *moment       // when one can
@@ -64,7 +66,7 @@ func (v *visit) rangeBelow(q types.PayoutRequest, refusal error) *types.AmountRa
 }
 
 func (v *visit) verdictOf(q *types.PayoutRequest, answer *types.PayoutReceipt) *verdict {
-	out := &verdict{Status: answer.Status, Claim: opensClaim(answer), Unsent: answer.Unsent}
+	out := &verdict{Status: answer.Status, Claim: opensClaim(answer), Unsent: answer.Unsent, OtherCustomers: answer.OtherCustomers}
 	if answer.Unsent != nil {
 		out.Retry = v.at(answer.Unsent.RetryAt)
 	}

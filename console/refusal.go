@@ -39,7 +39,9 @@ func (v *visit) remedy(f *types.Failure, largest *types.Money, general []step) (
 	default:
 		return general
 	}
-	if f.LiftedBy == domain.LiftedByOwner && v.caller.Role == string(domain.RoleAgent) {
+	if largest != nil && f.Rule == string(domain.RuleInsufficientBalance) {
+		steps = append(steps, step{Text: " " + v.say("pay.exhausted.wallet")})
+	} else if f.LiftedBy == domain.LiftedByOwner && v.caller.Role == string(domain.RoleAgent) {
 		steps = append(steps, step{Text: " " + v.say("remedy.owner")})
 	}
 	return append(steps, slices.DeleteFunc(general, func(s step) bool { return s.Href == "" })...)

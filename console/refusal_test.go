@@ -51,3 +51,12 @@ func TestApprovalOfOtherFiguresIsRefused(t *testing.T) {
 	}
 	s.must(s.owner().ApproveFigures(ctx, no, p.Waiting.Figures, ""))
 }
+
+func TestLowBalanceAdvisesATopUp(t *testing.T) {
+	t.Parallel()
+	v := &visit{lang: "en", about: types.Merchant{Profile: types.MerchantProfile{Currency: "CNY"}}}
+	steps := v.remedy(&types.Failure{Rule: string(domain.RuleInsufficientBalance)}, new(apitest.CNY("115.00")), nil)
+	if len(steps) != 2 || !strings.Contains(steps[1].Text, message("pay.exhausted.wallet")) {
+		t.Errorf("the advice is %+v", steps)
+	}
+}

@@ -14,7 +14,7 @@ var (
 	// accountWords are what customers write around an account and its holder.
 	accountWords = regexp.MustCompile(`(我的)?(银行|銀行|收款|支付宝|支付寶)?(卡号|卡號|账号|帳號|帐号|账户|帳戶)[是为為]?|支付[宝寶]|[银銀]行卡|` +
 		`(收款人|持卡人|开户人|開戶人)?(姓名|名字)[是为為叫]?|我[叫是]|[开開]?[户戶]名[是为為]?|收款人|持卡人|[开開][户戶][人行]|[谢謝]{2}|[你您]好|好的|麻[烦煩][你您]?了?`)
-	bankName = regexp.MustCompile(`[银銀支分]行|[工建农農中招交]行$|信用社|[邮郵][政储儲]|[储儲]蓄`)
+	bankName = regexp.MustCompile(`[银銀支分]行|[工建农農中招交]行$|^(工商|建[设設]|[农農][业業]|招商|交通)$|信用社|[邮郵][政储儲]|[储儲]蓄`)
 	// holderName needs a common surname, because most other words of its length are not names.
 	holderName = regexp.MustCompile(`^([` + surnames + `]\p{Han}{1,2}|(欧阳|歐陽|司马|司馬|上官|诸葛|諸葛)\p{Han}{1,2}|\p{Han}+(·\p{Han}+)+)$`)
 	notAName   = regexp.MustCompile(`(先生|女士|小姐|老师|老師|[的收卡总總姐哥了吧])$`)

@@ -11,6 +11,7 @@ var accountMessages = map[string][2]string{
 	"微信13812340001 张三":       {},
 	"退货单号773100000039":       {},
 	card + "，王五，工商银行":        {card, "王五"},
+	"招商 " + card + " 张五":     {card, "张五"},
 	"我叫张三 " + card:           {card, "张三"},
 	card + "赵六工行":            {card, ""},
 	card + " 张先生":            {card, ""},
