@@ -14,7 +14,7 @@ const todoAddress = Root + "/todo"
 // todoPage is the inbox: first what the person can do, then the customers who are still unpaid, and
 // below what others have to do, or what is good to know.
 var todoPage = page{
-	name: "todo", path: "/todo", needs: []string{"list-tasks"},
+	name: "todo", path: "/todo", anyOwnShop: true, needs: []string{"list-tasks"},
 	does:    map[string]string{"breaks ls": "/todo"},
 	actions: []string{"finding", "review", "approve", "reject", "close_unpaid"},
 	get:     showTodo,
@@ -119,13 +119,18 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 	if err != nil {
 		return nil, err
 	}
+	misdirected, err := v.misdirectedReviews(tasks.Tasks)
+	if err != nil {
+		return nil, err
+	}
+	troubles := slices.Concat(tasks.Tasks, misdirected)
 	view := &shopTasks{Name: v.shopName(), Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
 	for _, t := range tasks.Tasks {
 		row := v.taskRow(t)
 		row.pin(v.pinnedMerchant())
 		switch {
 		case t.Kind == "review":
-			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, tasks.Tasks), row.Why)
+			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, troubles), row.Why)
 			view.Reviews.add(v, row)
 		case t.Unpaid:
 			view.Unpaid = append(view.Unpaid, row)

@@ -1,8 +1,11 @@
 package console
 
 import (
+	"cmp"
 	"net/http"
+	"slices"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -22,6 +25,26 @@ func (v *visit) completeApprovals(rows []taskRow) error {
 		shown++
 		if err := row.addEvidence(v); err != nil {
 			return err
+		}
+		if err := row.explainClosing(v); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// explainClosing gives the reason of a decision not to pay, which approving would overrule.
+func (r *taskRow) explainClosing(v *visit) error {
+	for i, f := range domain.Each(r.Task.Over) {
+		if f.Rule != string(domain.RuleReplacementAtRisk) || f.Name != "closed" {
+			continue
+		}
+		p, err := v.merchant.Payout(v.Context(), f.Earlier)
+		if err != nil {
+			return err
+		}
+		if p.Closed != nil {
+			r.Over[i].What = v.say("unpaid.closed", "who", v.who(p.Closed.By), "why", p.Closed.Why)
 		}
 	}
 	return nil
@@ -78,7 +101,7 @@ func (v *visit) decideInList() (next string, err error) {
 	return todoAddress, nil // it is approved, whatever the query did
 }
 
-// checkRowIsCurrent refuses an approval that would accept more than its row showed.
+// checkRowIsCurrent refuses an approval whose limits or order are no longer as its row showed them.
 func (v *visit) checkRowIsCurrent(no string) error {
 	if v.action() != "approve" {
 		return nil
@@ -87,7 +110,14 @@ func (v *visit) checkRowIsCurrent(no string) error {
 	if err != nil || p.Waiting == nil || p.Waiting.For != "approval" { // then the ledger answers
 		return err
 	}
-	if p.Waiting.Figures == v.PostFormValue("shown") {
+	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
+	if err != nil {
+		return err
+	}
+	asShown := func(t types.Task) bool {
+		return t.Kind == "approval" && t.PayoutNo == no && taskRow{Task: t}.OrderShown() == v.PostFormValue("order_shown")
+	}
+	if p.Waiting.Figures == v.PostFormValue("shown") && slices.ContainsFunc(tasks.Tasks, asShown) {
 		return nil
 	}
 	money, _ := showMoney(p.Money) // the API wrote it

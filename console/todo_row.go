@@ -2,6 +2,7 @@ package console
 
 import (
 	"cmp"
+	"fmt"
 	"net/url"
 	"time"
 
@@ -19,6 +20,7 @@ type taskRow struct {
 	Age          string
 	By           string
 	Tone         string
+	Overdue      bool // a case that is past its deadline
 
 	Next     string // the label of a button that opens Href
 	Again    string // address of the Pay form that replaces the payout
@@ -49,6 +51,11 @@ func (r taskRow) Page() string {
 		return payoutAddress(r.PayoutNo)
 	}
 	return r.Href
+}
+
+// OrderShown is a digest of what an approval's row says about its order.
+func (r taskRow) OrderShown() string {
+	return hashOf(fmt.Sprintln(amountOf(r.OrderTotal), amountOf(r.OrderRefunded), amountOf(r.OtherPayouts), r.RefundOpen))
 }
 
 // Marked reports whether a review has a warning. An account that the order lacks is none, because
@@ -130,6 +137,7 @@ func (r *taskRow) describe(v *visit) {
 		r.Href, r.Why = Root+"/orders/"+escape(r.OrderNo), v.say("todo.refund.why")
 	case "unknown", "dispute":
 		r.Tone = "bad"
+		r.Overdue = r.Task.Until != nil && r.Task.Until.Before(v.c.now())
 		if r.OpenedBy != "" {
 			r.Why = v.say("todo.dispute.by", "who", v.who(r.OpenedBy))
 		}

@@ -201,3 +201,55 @@ func TestSupervisorSeesARequestWithAPhoto(t *testing.T) {
 	s.amy.attach(payoutAddress(no), "crack.png", pngFile(1))
 	sue.get(todoAddress).has(t, `value="approve"`, english("todo.attachments", "n", 1))
 }
+
+func TestApprovalStopsIfItsOrderHasChanged(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.addOrderWithoutAccount("r1", "lily")
+	no := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("120.00"), Reason: "quality"}, "AWAITING_APPROVAL")
+	list := s.wang.get(todoAddress)
+	list.lacks(t, fragment("todo.other_payouts"))
+
+	other := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("8.00"), Reason: "other", AdditionalTo: &[]string{no}}, "AWAITING_APPROVAL")
+	s.must(s.owner().Approve(t.Context(), other, ""))
+	list = s.wang.pressOn(list, "approve").hasStatus(t, http.StatusUnprocessableEntity)
+	list.has(t, english("todo.other_payouts", "money", "¥8.00"))
+
+	refunded := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("40.00"))}
+	s.must(nil, s.platform().PutOrder(t.Context(), "r1", refunded))
+	list = s.wang.pressOn(list, "approve").hasStatus(t, http.StatusUnprocessableEntity)
+	s.wang.pressOn(list, "approve").hasStatus(t, http.StatusOK)
+	s.awaitStatus(no, 0, "PAID")
+}
+
+func TestCaseIsOverdueAfterItsDeadline(t *testing.T) {
+	t.Parallel()
+	v := &visit{c: newSite(t).consoles[0], lang: "en", zone: time.UTC}
+	for left, want := range map[time.Duration]bool{time.Hour: false, -time.Hour: true} {
+		row := v.taskRow(types.Task{Kind: "dispute", Until: new(v.c.now().Add(left))})
+		if row.Overdue != want {
+			t.Errorf("with %s left, overdue is %t", left, row.Overdue)
+		}
+	}
+}
+
+func TestMisdirectedPayoutStaysUnusual(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "15.00", "6200000000000013", "PAID")
+	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "wrong_payee", "why", "not her card")
+	s.wang.confirmed(s.wang.pressOn(opened, "uphold", "reason", "a stranger's card"))
+	s.amy.pressOn(s.amy.payAgain(no), "ask", "payee", "6200000000000021 林梅")
+	list := s.wang.get(todoAddress)
+	list.has(t, english("todo.misdirected"))
+	list.lacks(t, "from="+no, `class="day"`)
+}
+
+func TestApprovalGivesTheReasonOfAClosing(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	no := s.returned("o1", "12.00", "shipping")
+	s.must(s.owner().CloseUnpaid(t.Context(), []string{no}, "sent a voucher"))
+	s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("12.00"), Reason: "shipping", Replaces: no}, "AWAITING_APPROVAL")
+	s.wang.get(todoAddress).has(t, "sent a voucher")
+}
