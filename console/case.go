@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -54,7 +55,7 @@ type caseView struct {
 	Resolved *moment
 
 	Later     []recordRow // the order's payouts after the disputed one, newest first
-	Suggested string      // the newest that was paid during the case
+	Suggested string      // the newest that was paid for the case
 	Paid      []recordRow // those among them that can be linked as the follow-up
 	Unlinked  string      // the newest that was requested during the case, and is paid or may still be
 	PayLater  string      // address of the form for a follow-up
@@ -109,6 +110,9 @@ func (c *caseView) addFollowUps(v *visit) error {
 		c.PayLater = Root + payPage.path + "?" + url.Values{"order": {c.OrderNo}, "case": {c.number()}}.Encode()
 	}
 	later, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: c.OrderNo}, client.Page{Limit: recordsShown})
+	if err != nil {
+		return err
+	}
 	for _, row := range v.recordRows(later.Payouts) {
 		if row.PayoutNo == c.PayoutNo {
 			break
@@ -120,11 +124,36 @@ func (c *caseView) addFollowUps(v *visit) error {
 		if c.Later = append(c.Later, row); row.Status != string(domain.Paid) {
 			continue
 		}
-		if c.Paid = append(c.Paid, row); c.Suggested == "" && !row.RequestedAt.Before(c.OpenedAt) {
+		c.Paid = append(c.Paid, row)
+		if c.Suggested != "" || row.RequestedAt.Before(c.OpenedAt) {
+			continue
+		}
+		follows, err := v.followsUp(&row.Payout, c.PayoutNo)
+		if err != nil {
+			return err
+		}
+		if follows {
 			c.Suggested = row.PayoutNo
 		}
 	}
-	return err
+	return nil
+}
+
+// followsUp reports whether a payout was requested because of a disputed one. Any other may be a second
+// compensation, and linking that would end the debt.
+func (v *visit) followsUp(p *types.Payout, disputed string) (follows bool, err error) {
+	if p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, func(member types.PromisePayout) bool { return member.PayoutNo == disputed }) {
+		return true, nil
+	}
+	if !v.can("list-payout-events") {
+		return false, nil
+	}
+	err = v.eachEvent(p.PayoutNo, func(event domain.Event) {
+		if requested, ok := event.(domain.PayoutRequested); ok {
+			follows = requested.Earlier == disputed
+		}
+	})
+	return follows, err
 }
 
 func (v *visit) actOnCase() (any, error) {

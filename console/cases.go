@@ -104,7 +104,7 @@ func (v *visit) speaksForCustomers() bool {
 }
 
 func (v *visit) caseOpening() (*caseOpening, error) {
-	o := &caseOpening{Kinds: domain.DisputeKinds, ForCustomer: v.speaksForCustomers()}
+	o := &caseOpening{Kinds: domain.DisputeKinds, ForCustomer: v.speaksForCustomers() || v.administrator != nil}
 	id := v.URL.Query().Get("finding")
 	if id == "" || !v.can("list-findings") {
 		return o, nil
@@ -130,7 +130,11 @@ func (v *visit) openCase(no string) (any, error) {
 	if open.AnswerBy, err = v.deadline("answer_by"); err != nil {
 		return nil, err
 	}
-	answer, err := v.merchant.Contest(v.Context(), no, open, v.key("dispute"))
+	speaker := v.merchant
+	if v.administrator != nil && open.Side == domain.SideCustomer {
+		speaker = v.administrator.Merchant(v.merchant.ID())
+	}
+	answer, err := speaker.Contest(v.Context(), no, open, v.key("dispute"))
 	if err != nil {
 		return nil, err
 	}
