@@ -63,7 +63,9 @@ type unpaidView struct {
 }
 
 func (v *visit) unpaidView(p *types.Payout) unpaidView {
-	view := unpaidView{Since: v.at(p.UnpaidSince), MayClose: p.UnpaidSince != nil && v.mayClose(p.RequestedBy)}
+	retried := p.ProviderError != nil && p.ProviderError.Retrying && p.Closed == nil // closing it stops the retries
+	closable := p.UnpaidSince != nil || retried
+	view := unpaidView{Since: v.at(p.UnpaidSince), MayClose: closable && v.mayClose(p.RequestedBy)}
 	fits := p.Replaceable != "" && p.AllowanceLeft == nil
 	offered := fits || p.Status == string(domain.Refused)
 	if offered && p.OrderNo != "" && v.can("request-payout") {

@@ -138,3 +138,14 @@ func TestPayoutInDoubt(t *testing.T) {
 		owner.get(address).has(t, both)
 	}
 }
+
+func TestRefusedTransferCanBeStopped(t *testing.T) {
+	t.Parallel()
+	v := &visit{caller: types.Caller{Role: "owner", Operations: []string{"close-unpaid-payouts"}}}
+	for _, retrying := range []bool{true, false} {
+		p := types.Payout{Status: "SUBMITTED", ProviderError: &types.ProviderError{Retrying: retrying}}
+		if got := v.unpaidView(&p).MayClose; got != retrying {
+			t.Errorf("retrying is %t, and the button is offered: %t", retrying, got)
+		}
+	}
+}
