@@ -180,6 +180,7 @@ type payView struct {
 	History []recordRow // of the order, in the panel
 
 	PaidElsewhere string // see shopThatPaid
+	Rejection     string // see lastRejection
 }
 
 // payView is what the address and the form say.
@@ -265,6 +266,10 @@ func (p *payView) prepare(v *visit) error {
 		return err
 	}
 	p.PaidElsewhere = v.shopThatPaid(p.OrderNo)
+	p.Rejection, err = v.lastRejection(p.OrderNo)
+	if err != nil {
+		return err
+	}
 	p.Room, err = p.roomFor(v, domain.PayoutOfDispute(p.Case), p.Replaced)
 	if err != nil {
 		return err

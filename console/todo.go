@@ -123,6 +123,10 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 	if err != nil {
 		return nil, err
 	}
+	rejections, err := v.rejectionsByOrder(tasks.Reviews)
+	if err != nil {
+		return nil, err
+	}
 	troubles := slices.Concat(tasks.Tasks, misdirected)
 	view := &shopTasks{Name: v.shopName(), Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
 	for _, t := range tasks.Tasks {
@@ -130,7 +134,7 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 		row.pin(v.pinnedMerchant())
 		switch {
 		case t.Kind == "review":
-			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, troubles), row.Why)
+			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, troubles), row.Why, rejections[t.OrderNo])
 			view.Reviews.add(v, row)
 		case t.Unpaid:
 			view.Unpaid = append(view.Unpaid, row)

@@ -1,0 +1,45 @@
+package console
+
+import (
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// A rejection withdraws its promise, so no rule stops a colleague from paying the same customer within
+// their quota. They and the reviewer should know of it.
+
+// rejectionsSearched is how many of a shop's newest rejections its reviews are compared with.
+const rejectionsSearched = 100
+
+// lastRejection describes the newest payout of an order that a person rejected, or returns "".
+func (v *visit) lastRejection(orderNo string) (string, error) {
+	if v.panel != nil || !v.can("list-payouts") { // the panel lists the order's payouts
+		return "", nil
+	}
+	filter := client.PayoutFilter{OrderNo: orderNo, WholePurchase: true, Statuses: []string{string(domain.Rejected)}}
+	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+	if err != nil || len(page.Payouts) == 0 {
+		return "", err
+	}
+	p, err := v.merchant.Payout(v.Context(), page.Payouts[0].PayoutNo) // a list lacks the reason
+	if err != nil || v.stoppingRule(p.Rejection) != "" {
+		return "", err
+	}
+	money, _ := showMoney(p.Money) // the API wrote it
+	return v.say("todo.review.rejected", "money", money, "why", p.Rejection), nil
+}
+
+// rejectionsByOrder describes the shop's newest rejections, if it has reviews to compare them with.
+func (v *visit) rejectionsByOrder(reviews int) (map[string]string, error) {
+	if reviews == 0 {
+		return nil, nil
+	}
+	filter := client.PayoutFilter{Statuses: []string{string(domain.Rejected)}}
+	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: rejectionsSearched})
+	byOrder := map[string]string{}
+	for _, p := range page.Payouts {
+		money, _ := showMoney(p.Money) // the API wrote it
+		byOrder[p.OrderNo] = v.say("todo.review.rejected", "money", money, "why", "")
+	}
+	return byOrder, err
+}
