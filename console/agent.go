@@ -182,6 +182,9 @@ func (v *visit) actOnAgent(id string) (to string, err error) {
 		if err != nil {
 			return to, err
 		}
+		for _, shop := range v.otherShops() { // the person may have another account there
+			deletion.Warning += " " + v.say("confirm.remove.elsewhere", "shop", shop.shopName())
+		}
 		if err := v.confirm(deletion); err != nil {
 			return to, err
 		}

@@ -33,3 +33,10 @@ func TestTabOfAnotherShopLeadsBack(t *testing.T) {
 	amy.get(Root+rolesPath).has(t, "Shop m2")
 	s.wang.get(todoAddress+"?merchant=").has(t, `value="approve"`)
 }
+
+func TestRemovalNamesTheOtherShops(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.addOwnShop("m2")
+	s.wang.pressOn(s.wang.get(Root+"/team/amy?merchant=m1"), "remove").has(t, english("confirm.remove.elsewhere", "shop", "Shop m2"))
+}
