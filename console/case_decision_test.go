@@ -28,6 +28,8 @@ func TestOwnerAndAdministratorEntersAComplaint(t *testing.T) {
 	page := s.wang.get(payoutAddress(no))
 	page.has(t, `name="side"`)
 	s.wang.pressOn(page, "dispute", "kind", "not_received", "why", "nothing came", "side", "customer").has(t, english("case.not_received.help"))
+	joined := s.wang.pressOn(s.wang.get(page.at), "dispute", "kind", "wrong_payee", "why", "a mistyped card")
+	joined.has(t, "nothing came", "a mistyped card")
 	d, err := s.owner().Dispute(t.Context(), domain.DisputeID(no, 1))
 	s.must(nil, err)
 	if got := d.History[0].Side; got != domain.SideCustomer {

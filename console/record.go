@@ -170,9 +170,9 @@ func (r *recordView) offerReveal(v *visit, customer *domain.Subject) {
 	}
 }
 
-// addCases lists the payout's cases, and offers a new one once the payout has ended.
+// addCases lists the payout's cases, and takes a complaint once the payout has ended. It joins an open case.
 func (r *recordView) addCases(v *visit) (err error) {
-	if r.Dispute == "" && v.can("open-dispute") && !slices.Contains(openStates(), r.Status) {
+	if v.can("open-dispute") && !slices.Contains(openStates(), r.Status) {
 		if r.Opening, err = v.caseOpening(); err != nil {
 			return err
 		}
