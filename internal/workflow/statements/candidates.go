@@ -24,7 +24,11 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	recent, err := b.readTransfers(ctx, m, addDays(rows[0].day, -returnDays-1))
+	earliest := rows[0].day
+	for _, row := range rows {
+		earliest = min(earliest, row.earliestPayout())
+	}
+	recent, err := b.readTransfers(ctx, m, addDays(earliest, -1))
 	if err != nil {
 		return err
 	}
@@ -47,6 +51,15 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 		row.sure = alone && recent.isPlainReturn(row, found[0])
 	}
 	return nil
+}
+
+// earliestPayout is the first day whose payouts a row may concern. What the bank calls a return may be of
+// a payout that is months old, so a recent one of its amount is not the only one that fits.
+func (it *openItem) earliestPayout() string {
+	if it.returned {
+		return addDays(it.day, -domain.DefaultReturnDays)
+	}
+	return addDays(it.day, -returnDays)
 }
 
 // transfer is what the wallet's entries say of a payout. Its money left, if at all, between the days on
@@ -107,7 +120,7 @@ func (b Books) readTransfers(ctx context.Context, m *matcher, day string) (trans
 // transfersFor returns the latest transfers of a credit's amount that may have come back as that credit.
 // Failed and open payouts are among them, since the bank may have debited those too.
 func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same []*transfer) (found []*transfer, _ error) {
-	earliest := addDays(row.day, -returnDays)
+	earliest := row.earliestPayout()
 	for _, t := range slices.Backward(same) {
 		if len(found) == candidatesListed {
 			break

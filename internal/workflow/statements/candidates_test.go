@@ -50,3 +50,13 @@ func TestReturnOfABookedOverpaymentIsNotSuggested(t *testing.T) {
 	s.give(finance, s.Clock.Now(), domain.AdjustWallet{Category: "overpayment", Money: cny(15_00), Reference: s.line(openBreak).Break.Break, Settles: true})
 	s.lists("possible_return 1 assign")
 }
+
+func TestReturnMayBeOfAnOldPayout(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{-5, "bank", -11_00}, bankRow{28, "bank", -11_00})
+	s.upload("bank", 489_00, s.paid[1], bankRow{30, "退汇", 11_00})
+	d := s.line(possibleReturn)
+	if d.Suggested || len(d.Candidates) != 2 {
+		t.Errorf("suggested: %t, with the candidates %+v", d.Suggested, d.Candidates)
+	}
+}
