@@ -46,7 +46,10 @@ func (v *visit) closeUnpaid(numbers []string) error {
 	if err := v.confirm(c); err != nil {
 		return err
 	}
-	_, err := v.merchant.CloseUnpaid(v.Context(), numbers, why, v.key(""))
+	closed, err := v.merchant.CloseUnpaid(v.Context(), numbers, why, v.key(""))
+	if err == nil && len(closed.Value.Events) == 0 {
+		return v.wrong("unpaid.close.nothing")
+	}
 	return err
 }
 

@@ -106,6 +106,8 @@ func TestCloseUnpaid(t *testing.T) {
 	record.has(t, english("unpaid.closed", "who", "amy", "why", "sent a voucher"), english("unpaid.at_risk.closed"), `id="again"`)
 	record.lacks(t, `id="unpaid"`)
 	amy.get(todoAddress).has(t, english("todo.empty"))
+	stale := amy.act(todoAddress, "close_unpaid", "unpaid", three, "close_why", "refunded")
+	amy.confirmed(stale).has(t, english("unpaid.close.nothing"))
 }
 
 func TestPayoutInDoubt(t *testing.T) {
