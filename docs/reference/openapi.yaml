@@ -7131,6 +7131,9 @@ components:
         paid_at:
           format: date-time
           type: string
+        paid_later_payout_no:
+          description: If the payout is replaceable, a paid one on the same order that was requested after its chain began. Returned only by get-payout
+          type: string
         payee:
           description: Masked payee account, or the word erased. Omitted if the customer account itself is paid
           examples:
@@ -7703,6 +7706,10 @@ components:
           $ref: "#/components/schemas/Money"
         order_no:
           type: string
+        other_customers:
+          description: Number of other customers that count against the account's payee_customers_max. Only in dry runs that ask for the range
+          format: int64
+          type: integer
         payee:
           description: Masked account that would be paid. Dry runs only
           type: string
@@ -9727,6 +9734,9 @@ components:
           type: string
         order_no:
           type: string
+        order_other_payouts:
+          $ref: "#/components/schemas/Money"
+          description: For an approval, the total of the order's other paid and open payouts, if any
         order_refunded:
           $ref: "#/components/schemas/Money"
           description: For an approval, how much of that has been refunded, if any
@@ -9743,7 +9753,7 @@ components:
           maxItems: 100
           type: array
         paid_later_payout_no:
-          description: For an unpaid payout, a paid one on the same order that was requested after it and does not replace it
+          description: For an unpaid payout, a paid one on the same order that was requested after it and does not replace it. Likewise for the approval of its replacement
           type: string
         payee:
           description: For an approval or a review, the masked payee account
@@ -13926,6 +13936,9 @@ components:
           type: string
         order_no:
           type: string
+        order_other_payouts:
+          $ref: "#/components/schemas/Money"
+          description: For an approval, the total of the order's other paid and open payouts, if any
         order_refunded:
           $ref: "#/components/schemas/Money"
           description: For an approval, how much of that has been refunded, if any
@@ -13942,7 +13955,7 @@ components:
           maxItems: 100
           type: array
         paid_later_payout_no:
-          description: For an unpaid payout, a paid one on the same order that was requested after it and does not replace it
+          description: For an unpaid payout, a paid one on the same order that was requested after it and does not replace it. Likewise for the approval of its replacement
           type: string
         payee:
           description: For an approval or a review, the masked payee account
@@ -28256,7 +28269,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in the last 24 hours, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID
