@@ -90,8 +90,11 @@ func (b *books) retryWaits(p *paper) bool {
 }
 
 // isNotSentAgain reports whether a payout rightly stays at a provider that does not have it: its retry
-// waits, or a person has closed it.
+// waits, its merchant cannot pay, or a person has closed or replaced it.
 func (w *world) isNotSentAgain(b *books, p *paper) bool {
-	closedInTransit := p.closed && p.atProvider() && w.bank.entries()[p.reference()].State == ""
-	return closedInTransit || b.retryWaits(p)
+	neverArrived := p.atProvider() && w.bank.entries()[p.reference()].State == ""
+	paused := p.state == domain.Unknown && !b.mayPay()
+	replaced := p.promise.has(func(other *paper) bool { return other.began > p.began && isOpen(other.state) })
+	stopped := neverArrived && (p.closed || paused || replaced)
+	return stopped || b.retryWaits(p)
 }
