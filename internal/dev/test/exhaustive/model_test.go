@@ -126,7 +126,8 @@ func (m *model) used(order int, counts func(reason string) bool) (total int64) {
 	var largest [len(m.promises)]int64
 	for i, p := range m.payouts[:m.count] {
 		samePurchase := p.order == order || m.split
-		out := m.knownToHold(i) || m.onItsWay(i)
+		arrived := m.knownToHold(i) && !p.writtenOff
+		out := arrived || m.onItsWay(i)
 		if samePurchase && out && counts(p.reason) {
 			largest[p.promise] = max(largest[p.promise], p.amount-p.repaid)
 		}
