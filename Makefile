@@ -93,7 +93,7 @@ test-race:
 # Without the browser tests: the full suite already takes a browser through three nodes.
 ## test-nodes: run the API and console tests on three servers behind a proxy
 test-nodes:
-	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -parallel 4 ./api ./console
+	GOGC=400 AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -parallel 4 ./api ./console
 
 ## test-s3: test the continuous backup on SeaweedFS; needs weed in PATH, or WEED=file
 test-s3:
