@@ -121,6 +121,18 @@ func TestFollowUpToAnotherAccountRetiresTheOrders(t *testing.T) {
 	}
 }
 
+func TestNextCaseReplacesAReturnedFollowUp(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeUnderpaid)
+	first := w.payoutIn("paid", naming(a), ofAmount(2))
+	w.uphold(a, ResolveDispute{FollowUp: first})
+	w.report(first, "returned")
+	w.do(OpenDispute{Payout: a, Kind: DisputeUnderpaid}, byPlatform)
+	w.payoutIn("paid", naming(a), ofAmount(2))
+	w.recallAll()
+	expect(t, "the returned follow-up is unpaid", w.m.Payouts[first].IsUnpaid(w.now), false)
+}
+
 func TestMoneyThatDidNotReachTheCustomer(t *testing.T) {
 	const (
 		stranger = "ask REPLACEMENT_AT_RISK/misdirected:A PAYEE_DISPUTED/upheld:A"

@@ -70,10 +70,17 @@ func (m *Merchant) repeated(t *PayoutTerms, at time.Time) (closed *Payout) {
 	return closed
 }
 
-// followsAnother reports whether a request follows up a case that has nothing to do with a promise.
+// followsAnother reports whether a request follows up a payout that is neither of a promise, nor was
+// followed up by it.
 func (m *Merchant) followsAnother(t *PayoutTerms, promise Promise) bool {
-	k := m.followedCase(t)
-	return k != nil && k.Refused == nil && !promise.includes(t.Earlier) && !promise.includes(k.FollowUp)
+	if m.followedCase(t) == nil {
+		return false
+	}
+	disputed := m.findPayout(t.Earlier)
+	related := func(p *Payout) bool {
+		return p.No == disputed.No || p.Follows == disputed.No || p.DisputedBegan == disputed.Began
+	}
+	return disputed != nil && !promise.has(related)
 }
 
 // owes reports whether a promise is unpaid, or is closed and can be paid again.
