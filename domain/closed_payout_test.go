@@ -137,3 +137,12 @@ func TestClosingAReplacedPayoutIsRefused(t *testing.T) {
 		expect(t, replacement, got == string(RuleReplacementForbidden), refused)
 	}
 }
+
+func TestClosedReplacementRefusesNoClosing(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("failed")
+	b := w.payoutIn("sent", replacing(a))
+	w.do(CloseUnpaid{Payouts: &[]string{b}, Why: "voucher"}, byOwner)
+	got := w.answer(CloseUnpaid{Payouts: &[]string{a}, Why: "voucher"}, byOwner)
+	expect(t, "refused", got == string(RuleReplacementForbidden), false)
+}

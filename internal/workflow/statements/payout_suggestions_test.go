@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -90,4 +91,29 @@ func TestRedatedDebitIsNoSecondPayment(t *testing.T) {
 		s.must(s.accept(finance, s.suggestions()))
 		s.lists()
 	}
+}
+
+func TestOnlyItsOwnAccountAndDaysMayHoldAReturnedPayout(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		rail   string
+		day    int
+		listed bool
+	}{{"bank", 10, true}, {"bank", 19, false}, {"other", 10, false}} {
+		s := openShop(t, bankRow{10, "bank", -15_00})
+		s.give(processor, march(20), domain.RecordReturned{Payout: s.paid[0].text})
+		s.upload(c.rail, 500_00, bankRow{2, "货款", 70_00}, bankRow{c.day, "代发", -90_00})
+		listed := slices.ContainsFunc(s.bank().Differences, func(d types.Difference) bool { return itemKind(d.Kind) == outstandingPayout })
+		if listed != c.listed {
+			t.Errorf("a debit of %s on day %d lists the payout: %t", c.rail, c.day, listed)
+		}
+	}
+}
+
+func TestReturnWithoutItsCreditIsListedBesideASuggestedDebit(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{10, "bank", -15_00})
+	s.give(processor, march(12), domain.RecordReturned{Payout: s.paid[0].text})
+	s.upload("bank", 500_00, bankRow{10, "补偿", -15_00})
+	s.lists("outstanding_payout 1 upload", "unnumbered_payout 1 pair!")
 }
