@@ -186,7 +186,7 @@ func (c RetryTransfer) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{retried}, nil
 }
 
-// forbidsRetry returns the rule that a refused payout no longer passes, or "".
+// forbidsRetry returns the rule that a submitted payout no longer passes, or "".
 func (m *Merchant) forbidsRetry(p *Payout, meta Meta, order *OrderFacts, missing bool) (_ Rule, why string) {
 	failures := m.reevaluate(atLateSubmission, p, meta, order, nil).withMissingOrder(p, missing).failures
 	if len(failures) == 0 {
@@ -210,8 +210,20 @@ func (m *Merchant) MayResend(p *Payout) bool {
 	toStranger := s.Finding != "" && !accepted
 	// The approver of a replacement accepted that the provider may have this order, not that it is sent anew.
 	replaced := m.PromiseOf(p).has(func(other *Payout) bool { return other.Began > p.Began && other.Approved })
-	paused := p.State == Unknown && m.HeldBackBy() != nil
+	heldBack := p.State == Unknown && m.HeldBackBy() != nil
+	paused := heldBack || m.Service == ServiceIsSuspended // also an order that has only waited for its backup
 	return !p.isClosed() && !toStranger && !replaced && !paused && !m.superseded(p) && !m.candidateOf(p).stoppedByGap()
+}
+
+// PassesRetry reports whether a submitted payout passes the rules of a retry, which is not recorded
+// if the last order had no answer. What c reads must be in memory.
+func (m *Merchant) PassesRetry(c RetryTransfer, at time.Time) bool {
+	p := m.openPayout(c.Payout)
+	if p == nil {
+		return false
+	}
+	rule, _ := m.forbidsRetry(p, Meta{EffectiveAt: at}, c.Order, c.OrderMissing)
+	return rule == ""
 }
 
 // dispatched is the payout of a report that only the dispatcher can make, or why it is refused.
@@ -222,11 +234,12 @@ func (m *Merchant) dispatched(no string, meta Meta) (*Payout, []Failure) {
 	return m.payout(no)
 }
 
-// superseded reports whether another payout of the promise is received, or is newer and open. Even one
-// that only waits may correct the account or the amount.
+// superseded reports whether another payout of the promise is received, or has taken p's place. One that has
+// ended still does if it corrected the account.
 func (m *Merchant) superseded(p *Payout) bool {
 	return m.PromiseOf(p).has(func(other *Payout) bool {
-		replaces := other.Began > p.Began && other.IsOpen()
+		stands := other.IsOpen() || other.account().key() != p.account().key()
+		replaces := other.Began > p.Began && stands
 		return other.isReceived() || replaces
 	})
 }

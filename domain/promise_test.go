@@ -240,6 +240,14 @@ func TestReplacedOrderIsNotSentAgain(t *testing.T) {
 	}
 }
 
+func TestCorrectionOfAnAccountOutlastsItsRequest(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("unknown")
+	w.payoutIn("rejected", replacing(a), func(t *PayoutTerms) { t.Payee = "pa-other" })
+	w.recallAll()
+	expect(t, "may resend", w.m.MayResend(w.m.Payouts[a]), false)
+}
+
 func TestLimitsCountAPromiseOnce(t *testing.T) {
 	const exceeded = "no ORDER_AMOUNT_EXCEEDED/order_percent_max:"
 	w := newChainWorld(t, Policy{OrderPercentMax: percent("100")})
@@ -315,18 +323,32 @@ func TestOnlyAWalletStatedAsClosedStops(t *testing.T) {
 }
 
 func TestUnansweredOrderWaitsForTheEndOfASuspension(t *testing.T) {
-	w := newChainWorld(t, Policy{})
-	a := w.payoutIn("unknown")
-	w.do(SuspendService{}, byOwner)
-	expect(t, "may resend while suspended", w.m.MayResend(w.m.Payouts[a]), false)
-	w.do(ResumeService{}, byOwner)
-	expect(t, "may resend afterwards", w.m.MayResend(w.m.Payouts[a]), true)
+	for _, state := range []string{"sent", "unknown"} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn(state)
+		w.do(SuspendService{}, byOwner)
+		expect(t, "may resend while suspended", w.m.MayResend(w.m.Payouts[a]), false)
+		w.do(ResumeService{}, byOwner)
+		expect(t, "may resend afterwards", w.m.MayResend(w.m.Payouts[a]), true)
+	}
+}
+
+func TestRetryIsJudgedOnTheCurrentOrder(t *testing.T) {
+	w := newChainWorld(t, Policy{OrderStatesDenied: []string{"refunded"}})
+	var order OrderFacts
+	retry := RetryTransfer{Payout: w.payoutIn("unknown", func(t *PayoutTerms) { order = *t.Order }), Order: &order}
+	expect(t, "unchanged", w.m.PassesRetry(retry, w.now), true)
+	order.State = "refunded"
+	expect(t, "refunded", w.m.PassesRetry(retry, w.now), false)
+	w.report(retry.Payout, "paid")
+	expect(t, "paid", w.m.PassesRetry(RetryTransfer{Payout: retry.Payout}, w.now), false)
 }
 
 func TestProgramCannotSettleForLess(t *testing.T) {
 	for amount, want := range map[string]string{"9.99": "ask PERSON_REQUIRED:", "10.00": "yes"} {
 		w := newChainWorld(t, Policy{SMSExemptMax: yuan(20)})
 		a := w.payoutIn("failed")
+		w.payoutIn("cancelled", replacing(a), ofAmount(3))
 		w.do(SetSMSExemption{Max: *yuan(20)}, byOwner)
 		w.do(AddAutomatedAgent{Agent: "bot", DailyAmount: yuan(100)}, byOwner)
 		terms := w.terms(amount)

@@ -33,16 +33,16 @@ func (l *Ledger) addCurrentOrders(ctx context.Context, r *Request) (err error) {
 	if source == nil || *source == nil {
 		return nil
 	}
-	one := func(payout string, state domain.PayoutState) (*domain.OrderFacts, error) {
-		facts, err := l.ordersOf(ctx, *source, r.Merchant, payout, state)
+	one := func(payout string, states ...domain.PayoutState) (*domain.OrderFacts, error) {
+		facts, err := l.ordersOf(ctx, *source, r.Merchant, payout, states...)
 		if len(facts) == 0 {
 			return nil, err
 		}
 		return facts[0], err
 	}
 	// No member of staff sees the error of these steps, so the payout would wait for ever.
-	unattended := func(payout string, state domain.PayoutState) (_ *domain.OrderFacts, missing bool, _ error) {
-		facts, err := one(payout, state)
+	unattended := func(payout string, states ...domain.PayoutState) (_ *domain.OrderFacts, missing bool, _ error) {
+		facts, err := one(payout, states...)
 		if errors.Is(err, ErrOrderMissing) {
 			return nil, true, nil
 		}
@@ -73,11 +73,22 @@ func (l *Ledger) addCurrentOrders(ctx context.Context, r *Request) (err error) {
 		}
 	case domain.RetryTransfer:
 		if c.AfterRefusals {
-			c.Order, c.OrderMissing, err = unattended(c.Payout, domain.Submitted)
+			c.Order, c.OrderMissing, err = unattended(c.Payout, domain.Submitted, domain.Unknown)
 			r.Command = c
 		}
 	}
 	return err
+}
+
+// PassesRetry reports whether a submitted payout still passes the rules, with its order as it is now.
+func (l *Ledger) PassesRetry(ctx context.Context, merchant, payout string) (passes bool, _ error) {
+	r := Request{Merchant: merchant, Command: domain.RetryTransfer{Payout: payout, AfterRefusals: true}}
+	if err := l.addCurrentOrders(ctx, &r); err != nil {
+		return false, err
+	}
+	retry := r.Command.(domain.RetryTransfer)
+	err := l.view(ctx, merchant, func(m *domain.Merchant) { passes = m.PassesRetry(retry, l.o.Clock.Now()) }, retry)
+	return passes, err
 }
 
 // declineLookupTimeout is short, because a payout may be submitted while its cancellation waits.
@@ -106,11 +117,11 @@ func (l *Ledger) orderIfAvailable(ctx context.Context, source Orders, merchant, 
 
 // ordersOf looks up the orders of a payout and of those that share its code. A payout in another
 // state needs none, so a retry gets its stored response while the source is unavailable.
-func (l *Ledger) ordersOf(ctx context.Context, source Orders, merchant, payout string, state domain.PayoutState) ([]*domain.OrderFacts, error) {
+func (l *Ledger) ordersOf(ctx context.Context, source Orders, merchant, payout string, states ...domain.PayoutState) ([]*domain.OrderFacts, error) {
 	var orders []string
 	if err := l.view(ctx, merchant, func(m *domain.Merchant) {
 		p := m.Payouts[payout] // an open payout is always in memory
-		if p == nil || p.State != state {
+		if p == nil || !slices.Contains(states, p.State) {
 			return
 		}
 		all, _ := m.Sharing(p)

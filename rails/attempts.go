@@ -54,9 +54,6 @@ func (s *standing) unsent() bool { return s.allRefused || s.ticket.attempt > 0 }
 // errNotRecorded: the log does not allow an order now. Nothing was sent, and the next try reads why.
 var errNotRecorded = fmt.Errorf("%w: the attempt is not in the log", ErrNotBegun)
 
-// errClosed leaves the outcome unknown: an earlier order may yet arrive, so a person has to end the payout.
-var errClosed = errors.New("not sent again, because the payout was closed or replaced, a restore may have lost that, a case disputes its account, or its merchant cannot pay: check at the provider, then resolve it")
-
 // stand finds the payout's standing. The first attempt of a new payout reads nothing.
 func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w follow.Work) (*standing, error) {
 	s := &standing{Attempts: domain.Attempts{Last: 1}}
@@ -116,8 +113,12 @@ func (j job) announce(ctx context.Context, rail Rail) error {
 	switch {
 	case s.ended:
 		return errNotRecorded
-	case s.stopped && !s.allRefused && !s.found: // after refusals alone, the ledger fails it below
-		return errClosed
+	case !s.first && !s.allRefused && !s.found: // after refusals alone, the ledger decides below
+		if err := j.checkResend(ctx); err != nil {
+			return err
+		}
+	}
+	switch {
 	case s.ticket.attempt > 0, s.InDoubt, s.found:
 		return nil
 	case s.Code == "" && !j.d.shared(): // the only process that could record a refusal of the first attempt is gone
