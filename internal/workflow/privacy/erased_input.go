@@ -44,6 +44,9 @@ func (s *Service) checkMayReturn(ctx context.Context, merchant string, order *do
 		if owed, err := s.owedOn(ctx, merchant, order.ID); err != nil || owed {
 			return err
 		}
+		if missed, err := s.missedByRetention(ctx, merchant, order.ID, erased.At); err != nil || missed {
+			return err
+		}
 	}
 	storedAgain := false
 	if order != nil {
@@ -70,6 +73,16 @@ func (s *Service) checkMayReturn(ctx context.Context, merchant string, order *do
 		}
 	}
 	return ErrErased
+}
+
+// missedByRetention reports whether an order was stored while its customer was being erased. Its date
+// would have kept them under the shortest retention period, which is a day.
+func (s *Service) missedByRetention(ctx context.Context, merchant, orderNo string, erasedAt time.Time) (missed bool, _ error) {
+	err := s.eachOrder(ctx, orders.Query{Merchant: merchant, Number: orderNo}, func(o orders.Found) error {
+		missed = ageFrom(&o).Sub(erasedAt).Abs() < 24*time.Hour
+		return nil
+	})
+	return missed, err
 }
 
 // checkOrderNotErased returns ErrErased for an order that was stored or paid before an erasure.

@@ -57,3 +57,25 @@ func TestUndatedOrderAgesFromItsFirstImport(t *testing.T) {
 	w.expect("customers", w.values("m1", old, payable), []string{"", "payable"})
 	w.expect("numbers", w.stored("m1", "old").TrackingNumbers, (*[]string)(nil))
 }
+
+func TestOrderStoredDuringAnErasureCanBeImportedAgain(t *testing.T) {
+	w := newWorld(t)
+	customer := w.customer("regular")
+	w.order("m1", "old", customer, "", day(0))
+	w.expectErased(day(9), 1)
+	w.order("m1", "new", customer, "", day(40))
+	w.expect("old order", w.accepts("m1", "regular", &domain.OrderFacts{ID: "old", PlacedAt: day(0)}), false)
+	w.expect("new order", w.accepts("m1", "regular", &domain.OrderFacts{ID: "new", PlacedAt: day(40)}), true)
+}
+
+func TestComplaintAfterRetentionCanBePaid(t *testing.T) {
+	w := newWorld(t)
+	customer := w.customer("regular")
+	w.order("m1", "old", customer, "", day(0))
+	order := &domain.OrderFacts{ID: "old", Customer: customer, PlacedAt: day(0), Total: ledgertest.CNY(100_00)}
+	no := w.closedPayout("m1", customer, domain.PayoutTerms{OrderNo: "old", Order: order})
+	w.expectErased(day(9), 1)
+	w.expect("without a case", w.accepts("m1", "regular", order), false)
+	w.give("m1", ledgertest.Owner, domain.OpenDispute{Payout: no, Kind: domain.DisputeUnderpaid})
+	w.expect("with an open case", w.accepts("m1", "regular", order), true)
+}

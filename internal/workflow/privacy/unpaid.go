@@ -59,7 +59,7 @@ func (s *Service) ErasedOnRequest(ctx context.Context, merchant, customer string
 }
 
 // owedOn reports whether an order may store its customer again after the retention period: one of
-// its payouts is unpaid, or has been replaced for the customer who is stored again.
+// its payouts is unpaid or disputed, or has been replaced for the customer who is stored again.
 func (s *Service) owedOn(ctx context.Context, merchant, orderNo string) (bool, error) {
 	owed, requested := false, false
 	err := s.o.EachPayout(ctx, records.Filter{Merchant: merchant, Order: orderNo}, func(r records.Record) error {
@@ -69,8 +69,13 @@ func (s *Service) owedOn(ctx context.Context, merchant, orderNo string) (bool, e
 		}
 		requested = requested || onRequest
 		owed = owed || r.UnpaidSince(s.o.Clock.Now()) != 0
-		if owed || r.Replaces == "" {
-			return nil
+		err = s.o.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
+			p := m.Payouts[r.Payout]
+			disputed := p != nil && p.Dispute != ""
+			owed = owed || disputed
+		})
+		if err != nil || owed || r.Replaces == "" {
+			return err
 		}
 		erasedAt, err := s.o.Vault.At(r.Merchant).ErasedAt(ctx, r.Customer)
 		owed = erasedAt.IsZero()
