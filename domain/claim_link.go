@@ -87,9 +87,12 @@ type ClaimLinkOpened struct {
 // outcome of a claim it serves as the receipt for as long as the payout could be returned, and
 // it shows a customer who has complained the case and its outcome.
 func (m *Merchant) LinkWorks(p *Payout, link int, at time.Time) bool {
+	return p.hasLink(link) && m.linksLast(p, at)
+}
+
+// linksLast reports whether any link of the payout could work at a time.
+func (m *Merchant) linksLast(p *Payout, at time.Time) bool {
 	switch {
-	case !p.hasLink(link):
-		return false
 	case p.IsOpen():
 		return !p.AwaitsClaim() || at.Before(p.Deadline)
 	case p.Claim.Disputed && (p.Dispute != "" || at.Sub(p.ChangedAt) <= outcomeShown):
@@ -189,6 +192,9 @@ func (c ReissueClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	p, failures := m.linked(c.Payout, meta.Actor)
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
+	}
+	if !p.IsOpen() && !m.linksLast(p, meta.EffectiveAt) {
+		return refuse(c, c.Payout, p.wrongState()), nil
 	}
 	issued, err := m.nextLink(p, meta.Actor, c.Why)
 	if err != nil {

@@ -84,6 +84,16 @@ func TestMerchantCannotUseUpThePlatformsLinks(t *testing.T) {
 	expect(t, "platform", w.answer(ReissueClaimLink{Payout: no}, byPlatform), "ClaimLinkIssued")
 }
 
+func TestLinkThatCouldNotWorkIsNotIssued(t *testing.T) {
+	w, no := unclaimed(t)
+	w.do(ClaimPayout{Payout: no, Link: 1, Transfer: 1, Rail: "wx"}, Actor{Role: RoleCustomer})
+	w.do(SubmitPayout{Payout: no, Rail: "wx"}, byProcessor)
+	w.do(RecordPaid{Payout: no}, byProcessor)
+	expect(t, "a receipt", w.answer(ReissueClaimLink{Payout: no}, byOwner), "ClaimLinkIssued")
+	w.now = w.now.Add(181 * day24)
+	expect(t, "after the return window", w.answer(ReissueClaimLink{Payout: no}, byOwner), "PAYOUT_STATE_FORBIDDEN")
+}
+
 func TestParseReference(t *testing.T) {
 	const no = "P0123456789ABCDEFGHJK"
 	for reference, want := range map[string]int{
@@ -93,5 +103,20 @@ func TestParseReference(t *testing.T) {
 		payout, n := ParseReference(reference)
 		expect(t, reference, n, want)
 		expect(t, reference, TransferReference(payout, n), reference)
+	}
+}
+
+func TestRejectedClaimIsOwedUnlessItsOrderWasRefunded(t *testing.T) {
+	for refunded, want := range map[bool]Standing{false: StandingUnpaid, true: StandingClosed} {
+		w := newChainWorld(t, Policy{OrderStatesDenied: []string{"refunded"}})
+		var order OrderFacts
+		a := w.payoutIn("authorized", func(t *PayoutTerms) { t.Claim, order = ClaimAccount, *t.Order })
+		w.do(SetCustomerMark{Customer: Subject{Pseudonym: "c1"}, Marked: true}, byOwner)
+		if refunded {
+			order.State = "refunded"
+		}
+		w.do(ClaimPayout{Payout: a, Link: 1, Transfer: 1, Rail: "sandbox", Account: staffAccount(), Order: &order}, Actor{Role: RoleCustomer})
+		w.do(RejectPayout{Payout: a}, byOwner)
+		expect(t, "standing", w.standing(a), want)
 	}
 }

@@ -14,8 +14,9 @@ func (m *Merchant) declineLeavesUnpaid(p *Payout, owed bool, order *OrderFacts) 
 	}
 	firstFollowUp := p.Chain == nil && len(others.payouts) == 1 && others.first().isHeld() // its case is still to be decided
 	standsIn := p.Promise != nil && !firstFollowUp
-	inDoubt := m.PromiseOf(p).predatesGap()                      // withdrawing it would let a new request pass unasked
-	refusesAccount := p.claimed() && p.State == AwaitingApproval // the customer has had the link
+	inDoubt := m.PromiseOf(p).predatesGap() // withdrawing it would let a new request pass unasked
+	orderChanged := hasRule(p.Excess, RuleOrderStateForbidden) || hasRule(p.Excess, RuleOrderAmountExceeded)
+	refusesAccount := p.claimed() && p.State == AwaitingApproval && !orderChanged // the customer has had the link
 	return owed || standsIn || inDoubt || refusesAccount || m.isBlocked(p) || m.isMisaddressed(p, order)
 }
 
