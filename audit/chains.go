@@ -273,6 +273,7 @@ func (b *book) takeOutcome(c *Checker, v domain.DisputeResolved) {
 		return
 	}
 	m.disputed = false
+	m.unpaid, m.waived = m.unpaid || v.StillUnpaid, m.waived && !v.StillUnpaid
 	paid := m.state == domain.Paid || m.missed
 	if !paid || v.Outcome != domain.DisputeUpheld {
 		return
@@ -280,7 +281,7 @@ func (b *book) takeOutcome(c *Checker, v domain.DisputeResolved) {
 	allBack := v.Recovered != nil && !b.mayHold(c, v.Payout, v.Recovered.Minor+1)
 	mayBeMadeUp := m.followUps != nil || m.chain != nil
 	if v.StillUnpaid || allBack || mayBeMadeUp || v.RepaidBy == "account_holder" {
-		m.miss(m.unpaid || v.StillUnpaid)
+		m.miss(m.unpaid)
 	}
 	m.waived = m.waived || allBack
 }

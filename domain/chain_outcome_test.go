@@ -234,7 +234,7 @@ func TestFollowUpReplacesAnUnpaidPayout(t *testing.T) {
 		if disputed {
 			w.do(OpenDispute{Payout: a}, byPlatform)
 		}
-		w.payoutIn("paid", naming(a), ofAmount(15), forReason(ReasonQuality))
+		w.payoutIn("paid", naming(a), ofAmount(15))
 		if unpaid := w.m.Payouts[a].IsUnpaid(w.now); unpaid == disputed {
 			t.Errorf("disputed: %t; still unpaid: %t", disputed, unpaid)
 		}

@@ -38,6 +38,15 @@ func (pr Promise) closingStands() bool {
 	})
 }
 
+// questionClosings lets a closed promise be listed again. Paying it still needs an approval.
+func (pr Promise) questionClosings() {
+	for _, p := range pr.payouts {
+		if p.isClosed() {
+			p.Closing = closedEarly
+		}
+	}
+}
+
 // CloseUnpaid records that the customers of unpaid payouts will not be paid through the ledger, and why.
 // The requester, the owner and the platform may decide so. A payout that is at its provider can be closed
 // before it counts as unpaid, and fails first if the provider has refused it so far. One that can still be

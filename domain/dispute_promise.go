@@ -10,18 +10,19 @@ func (k *Case) aboutArrival() bool {
 	return k != nil && (k.Kind == DisputeNotReceived || k.Kind == DisputeWrongPayee)
 }
 
-// followUpJoins reports whether a case's follow-up of an amount pays the disputed payout's promise.
-// A smaller one does so only where an approver has to weigh the two.
-func (k *Case) followUpJoins(disputed *Payout, amount Money) bool {
-	if disputed.Reached() {
-		return k.aboutArrival() && amount.Minor >= disputed.Money.Minor
+// followUpJoins reports whether a case's follow-up pays the promise of payout p. It does if it repeats p, or
+// if an approver has to weigh the two. A smaller one, or a larger one for another reason, may be a second
+// compensation.
+func (k *Case) followUpJoins(p *Payout, amount Money, reason string) bool {
+	raises := amount.Minor > p.Money.Minor && reason == p.Reason
+	repeats := amount == p.Money || raises
+	switch {
+	case p.Reached() && p.Closing != closedByRepayment:
+		return repeats && k.aboutArrival()
+	case p.mayHaveSettled():
+		return true
 	}
-	return !disputed.owesMoreThan(amount)
-}
-
-// owesMoreThan reports whether the payout came to nothing, and a follow-up of an amount falls short of it.
-func (p *Payout) owesMoreThan(amount Money) bool {
-	return amount.Minor < p.Money.Minor && p.share() == shareNone && !p.isClosed()
+	return repeats && k.Kind != DisputeUnderpaid
 }
 
 // followed returns the disputed payout that a request follows up, and its case. Both are nil if there
@@ -38,13 +39,13 @@ func (m *Merchant) followed(t *PayoutTerms) (*Payout, *Case) {
 	return disputed, k
 }
 
-// noteFollowUp folds that a payout follows up a case about another.
-func (m *Merchant) noteFollowUp(disputed *Payout, k *Case, followUp *Payout) {
+// noteFollowUp folds that a payout follows up a case about another, for a reason.
+func (m *Merchant) noteFollowUp(disputed *Payout, k *Case, followUp *Payout, reason string) {
 	if k == nil || k.Kind == DisputeUnderpaid {
 		return
 	}
 	followUp.Follows, followUp.FollowsSince = disputed.No, followUp.Began
-	if k.followUpJoins(disputed, followUp.Money) {
+	if k.followUpJoins(disputed, followUp.Money, reason) {
 		m.join(disputed, followUp)
 	}
 }
@@ -59,9 +60,12 @@ func (m *Merchant) noteComplaint(p *Payout, k *Case) {
 		p.DoubtedBy = SideMerchant
 	}
 	m.notePlainlyPaid(p)
-	if k.doubtsAccount() && p.State == Paid {
+	if !k.doubtsAccount() {
+		return
+	}
+	m.noteStranger(p, strangerDisputed)
+	if p.State == Paid {
 		m.noteAccount(p, true)
-		m.noteStranger(p, strangerDisputed)
 	}
 }
 
@@ -72,11 +76,11 @@ func (m *Merchant) madeUpFor(disputed *Payout, k *Case, e *DisputeResolved) bool
 	if named != nil && k.aboutArrival() && named.Money.Minor >= disputed.Money.Minor {
 		return true
 	}
-	return m.PromiseOf(disputed).has(func(p *Payout) bool {
-		standsIn := p.IsOpen() || p.isHeld() || p.hasRow()
-		return p.Began > disputed.Began && standsIn
-	})
+	return m.PromiseOf(disputed).has(func(p *Payout) bool { return p.Began > disputed.Began && p.looksAfterCustomer() })
 }
+
+// looksAfterCustomer reports whether the payout is on its way, is with its customer, or lists them as unpaid.
+func (p *Payout) looksAfterCustomer() bool { return p.IsOpen() || p.isHeld() || p.hasRow() }
 
 // deliveryAfter returns Payout.Delivery after the outcome of a case about it. k may be nil.
 func (m *Merchant) deliveryAfter(p *Payout, k *Case, e *DisputeResolved) Delivery {
@@ -104,26 +108,33 @@ func (m *Merchant) deliveryAfter(p *Payout, k *Case, e *DisputeResolved) Deliver
 func (m *Merchant) resolution(c ResolveDispute) DisputeResolved {
 	e := DisputeResolved(c)
 	p, k := m.findPayout(e.Payout), m.openCase(e.Payout)
-	if p == nil || !p.Reached() || p.Backfilled {
-		e.StillUnpaid = false
-		return e
-	}
 	// Only the event says this, so that what releases up to 0.6.0 upheld keeps its meaning.
 	neverArrived := k.aboutArrival() && e.Outcome == DisputeUpheld && e.RepaidBy != SideCustomer
-	missed := neverArrived || m.deliveryAfter(p, k, &e) != ""
-	e.StillUnpaid = missed && !m.madeUpFor(p, k, &e)
+	switch {
+	case p == nil || p.Backfilled:
+		e.StillUnpaid = false
+	case p.Reached():
+		missed := neverArrived || m.deliveryAfter(p, k, &e) != ""
+		e.StillUnpaid = missed && !m.madeUpFor(p, k, &e)
+	default: // the promise may have been closed or withdrawn
+		e.StillUnpaid = neverArrived && e.FollowUp == "" && !m.PromiseOf(p).has((*Payout).looksAfterCustomer)
+	}
 	return e
 }
 
 // noteResolved folds a case's outcome into its payout and promise. k may be nil.
 func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.Time) {
 	delivery, reached := m.deliveryAfter(p, k, e), p.Reached()
-	if e.StillUnpaid && delivery == "" {
+	switch {
+	case !e.StillUnpaid:
+	case !reached:
+		m.PromiseOf(p).questionClosings()
+	case delivery == "":
 		delivery = DeliveryMisdirected
 	}
 	followUp := m.findPayout(e.FollowUp)
 	if followUp != nil {
-		m.noteFollowUp(p, k, followUp)
+		m.noteFollowUp(p, k, followUp, p.Reason) // whoever names it says what it was for
 	}
 	switch {
 	case e.findsStranger(k):
@@ -134,11 +145,10 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 		if reached {
 			m.noteAccount(p, false)
 		}
-	case delivery == DeliveryMisdirected && followUp != nil && followUp.account() != p.account(): // staff gave that account up
-		m.noteAccount(p, true)
 	}
 	p.DoubtedBy = ""
 	m.noteDelivery(p, delivery)
+	m.noteAbandonedAccount(p, followUp)
 	if delivery == DeliveryMisdirected && p.Closing == closedByRepayment { // it was not the customer who paid it back
 		p.Closing = ""
 	}
@@ -147,5 +157,13 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 	}
 	if e.StillUnpaid || p.Closing == closedByRepayment {
 		m.noteUnpaid(p, *e, at)
+	}
+}
+
+// noteAbandonedAccount takes an account off its order if money did not arrive there, and staff pay another
+// instead. next may be nil.
+func (m *Merchant) noteAbandonedAccount(p, next *Payout) {
+	if p.Delivery == DeliveryMisdirected && next != nil && next.account() != p.account() {
+		m.noteAccount(p, true)
 	}
 }

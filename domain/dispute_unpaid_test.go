@@ -87,7 +87,8 @@ func TestFollowUpMayRepeatAColleaguesPayout(t *testing.T) {
 		b := w.payoutIn("paid", ofAmount(5), onTopOf(a))
 		w.wantAnswer("no DUPLICATE_SUSPECTED/order_and_reason:B", []string{a, b}, ofAmount(5), naming(a))
 		w.advance(w.wantAnswer("yes", nil, ofAmount(5), naming(a), onTopOf(b)), "cancelled")
-		w.wantAnswer("yes", nil, ofAmount(5), naming(a), forReason(ReasonQuality))
+		w.wantAnswer("no DUPLICATE_SUSPECTED/customer_and_amount:B", []string{a, b}, ofAmount(5), naming(a), forReason(ReasonQuality))
+		w.wantAnswer("yes", nil, ofAmount(2), naming(a), forReason(ReasonQuality))
 	}
 }
 
@@ -118,6 +119,30 @@ func TestFollowUpToAnotherAccountRetiresTheOrders(t *testing.T) {
 		w.uphold(a, ResolveDispute{FollowUp: f})
 		w.recallAll()
 		expect(t, "follow-up to "+payee, w.m.Orders["O1"].Refused("c1"), refused)
+	}
+}
+
+func TestReplacementToAnotherAccountRetiresTheOrders(t *testing.T) {
+	for payee, refused := range map[string]bool{"": false, "pa-other": true} {
+		w := newChainWorld(t, Policy{})
+		a := w.disputed(DisputeNotReceived)
+		w.uphold(a, ResolveDispute{})
+		w.payoutIn("paid", replacing(a), func(t *PayoutTerms) { t.Payee = payee })
+		w.recallAll()
+		expect(t, "replacement to "+payee, w.m.Orders["O1"].Refused("c1"), refused)
+	}
+}
+
+func TestLargerPayoutForAnotherReasonPaysOnlyIfTheOutcomeNamesIt(t *testing.T) {
+	for named, want := range map[bool]Standing{false: StandingUnpaid, true: StandingPaid} {
+		w := newChainWorld(t, Policy{})
+		a := w.disputed(DisputeNotReceived)
+		outcome := ResolveDispute{FollowUp: w.payoutIn("paid", naming(a), ofAmount(12), forReason(ReasonQuality))}
+		if !named {
+			outcome.FollowUp = NoFollowUp
+		}
+		w.uphold(a, outcome)
+		expect(t, "standing", w.standing(a), want)
 	}
 }
 

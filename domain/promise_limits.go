@@ -67,6 +67,13 @@ func (r *request) appendUncounted(numbers []string, promise Promise, inTotal fun
 			largest[p.Allowance] = p
 		}
 	}
+	// Money that is only said not to have arrived is still owed. If it did not count, neither would that debt.
+	denied := promise.newest(func(p *Payout) bool {
+		return p.Delivery == DeliveryMisdirected && inTotal(p.No) && r.m.strangerOf(p).Finding != strangerFound
+	})
+	if denied != nil && len(largest) == 0 {
+		largest[denied.Allowance] = denied
+	}
 	for _, p := range promise.payouts {
 		counts := p == largest[p.Allowance] || p.isReceived() // both of a promise that is paid twice
 		if own {                                              // a case that the merchant opened itself lifts no limit, or the owner could do so at will

@@ -40,7 +40,7 @@ func (m *Merchant) candidateFor(t *PayoutTerms) candidate {
 	}
 	if disputed, k := m.followed(t); disputed != nil {
 		follows, since = disputed.No, m.Rev+1
-		if k.followUpJoins(disputed, t.Money) {
+		if k.followUpJoins(disputed, t.Money, t.Reason) {
 			others = others.with(m.PromiseOf(disputed))
 		}
 	}
@@ -182,9 +182,10 @@ func (r *request) unsettled() []Promise {
 }
 
 func (pr Promise) isPlainlyUnpaid() bool {
-	mayBeSettled := func(p *Payout) bool { return p.share() != shareNone || p.isClosed() }
-	return !pr.has(mayBeSettled) && !pr.predatesGap()
+	return !pr.has((*Payout).mayHaveSettled) && !pr.predatesGap()
 }
+
+func (p *Payout) mayHaveSettled() bool { return p.share() != shareNone || p.isClosed() }
 
 // representative returns the payout that people know a promise by: the listed one, or else the newest.
 func (pr Promise) representative() *Payout {

@@ -94,8 +94,10 @@ func (pr Promise) owes(now time.Time) bool {
 // repeats reports whether a request has the amount and reason of a payout of a promise, or settles a
 // dispute about one.
 func (m *Merchant) repeats(t *PayoutTerms, promise Promise) bool {
-	if promise.includes(t.Earlier) && m.followedCase(t) != nil {
-		return !promise.representative().owesMoreThan(t.Money)
+	k, p := m.followedCase(t), promise.representative()
+	followsUp := k != nil && promise.includes(t.Earlier)
+	if followsUp && k.followUpJoins(p, t.Money, t.Reason) {
+		return true
 	}
 	return promise.has(func(earlier *Payout) bool {
 		sameReason := earlier.Reason == t.Reason || t.Reason == reasonUnknown
@@ -203,6 +205,7 @@ func (e PayoutReplaced) apply(m *Merchant, meta Meta) {
 		return
 	}
 	m.join(p, next)
+	m.noteAbandonedAccount(p, next)
 	next.Follows, next.FollowsSince = cmp.Or(next.Follows, p.Follows), cmp.Or(next.FollowsSince, p.FollowsSince)
 	before := p.chain()
 	chain := &Chain{Payouts: append(slices.Clip(before.Payouts), next.No), Reasons: before.Reasons}

@@ -352,7 +352,7 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	p.Began, p.AdditionalTo = m.Rev, e.declared()
 	order := m.reserve(p, e.PayoutTerms.Order)
 	if disputed, k := m.followed(&e.PayoutTerms); disputed != nil {
-		m.noteFollowUp(disputed, k, p)
+		m.noteFollowUp(disputed, k, p, p.Reason)
 	}
 	m.linkParts(p.Order, e.PayoutTerms.Order)
 	if order != nil && e.Confirm == ConfirmRecovered {

@@ -39,19 +39,27 @@ func checkDuplicate(r *request) {
 }
 
 // checkMadeUpFor is checkSimilar for a follow-up, which is meant to repeat the disputed payout. A later
-// one with its reason may be a colleague's answer to the same complaint.
+// one with its reason or amount may be a colleague's answer to the same complaint.
 func checkMadeUpFor(r *request) {
 	disputed := r.m.findPayout(r.terms.Earlier)
-	if disputed == nil || r.policy.DuplicateMinutes == 0 {
+	if disputed == nil || r.purchase == nil || r.policy.DuplicateMinutes == 0 {
 		return
 	}
 	own := r.candidate.others.with(r.m.PromiseOf(disputed))
-	later := r.purchase.latest(r.terms.Reason, func(no string) bool {
-		p := r.m.findPayout(no)
-		return p == nil || p.Began < disputed.Began || own.includes(no)
-	})
-	if later != "" && !r.terms.confirms(later) {
-		r.failDuplicate("order_and_reason", later)
+	for _, counted := range slices.Backward(r.purchase.Payouts) {
+		p := r.m.findPayout(counted.Payout)
+		isLater := p != nil && p.Began > disputed.Began && p.State != Returned && !own.includes(p.No)
+		if !isLater || !r.terms.resembles(p.Reason, p.Money.Minor) {
+			continue
+		}
+		name := "order_and_reason"
+		if p.Reason != r.terms.Reason {
+			name = "customer_and_amount"
+		}
+		if !r.terms.confirms(p.No) {
+			r.failDuplicate(name, p.No)
+		}
+		return
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 // dispute is the judge's record of an open case.
 type dispute struct {
 	id, kind string
-	accuses  bool   // it called the account of a paid payout somebody else's
 	external bool   // somebody other than the merchant has complained
 	reminded bool   // of the current deadline
 	followUp *paper // the latest that was requested
@@ -22,15 +21,7 @@ func (d *dispute) isAboutArrival() bool {
 }
 
 // accusesAccount is false for a nil d.
-func (d *dispute) accusesAccount() bool { return d != nil && d.accuses }
-
-// noteComplaint books a complaint about p. The first specific one gives the case its kind.
-func (d *dispute) noteComplaint(p *paper, kind string) {
-	d.kind = domain.GraverDisputeKind(d.kind, kind)
-	if d.kind == domain.DisputeWrongPayee && p.state == domain.Paid {
-		d.accuses = true
-	}
-}
+func (d *dispute) accusesAccount() bool { return d != nil && d.kind == domain.DisputeWrongPayee }
 
 // complain opens or joins a case. Some deadlines are near enough for a reminder during the run.
 func (w *world) complain(p *paper) deed {
@@ -111,12 +102,11 @@ func (b *books) bookDispute(e domain.Event, meta domain.Meta) {
 		if p.dispute != nil {
 			b.violate("I6", "dispute %s is opened while %s is open", e.Dispute, p.dispute.id)
 		}
-		p.dispute = &dispute{id: e.Dispute, external: !byMerchant}
-		p.dispute.noteComplaint(p, e.Kind)
+		p.dispute = &dispute{id: e.Dispute, external: !byMerchant, kind: e.Kind}
 	case domain.DisputeJoined:
 		d := b.openDispute(e.Payout, e.Dispute, e)
 		d.external, d.reminded = d.external || !byMerchant, d.reminded && e.AnswerBy.IsZero()
-		d.noteComplaint(b.payout(e.Payout, e), e.Kind)
+		d.kind = domain.GraverDisputeKind(d.kind, e.Kind)
 	case domain.DisputeReplied:
 		b.openDispute(e.Payout, e.Dispute, e)
 	case domain.DisputeReminded:
@@ -139,13 +129,19 @@ func (b *books) resolved(p *paper, e domain.DisputeResolved) {
 	}
 	reached, madeUp := p.reached(), p.isMadeUpFor(b.byNo[e.FollowUp])
 	if f := b.byNo[e.FollowUp]; f != nil && p.dispute.kind != domain.DisputeUnderpaid {
-		p.followUpWith(f)
+		p.followUpWith(f, p.reason)
 	}
 	if e.Outcome == domain.DisputeUpheld {
 		p.uphold(e, madeUp)
 	}
+	owed := !p.reached() && !madeUp
+	if !reached {
+		inView := p.promise.has(func(q *paper) bool { return isOpen(q.state) || q.isHeld() || q.isListed() })
+		upheld := e.Outcome == domain.DisputeUpheld && e.RepaidBy != domain.SideCustomer && p.dispute.isAboutArrival()
+		owed = upheld && e.FollowUp == "" && !inView && !p.isImported()
+	}
 	p.dispute = nil
-	if owed := reached && !p.reached() && !madeUp; owed != e.StillUnpaid {
+	if owed != e.StillUnpaid {
 		b.violate("I3", "dispute %s leaves the customer of %v unpaid: %t, want %t", e.Dispute, p, e.StillUnpaid, owed)
 	}
 	p.list(p.unpaid || e.StillUnpaid)

@@ -171,11 +171,13 @@ func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
 			continue
 		}
 		similar := !b.isNoDuplicate(t, q)
+		alike := q.isFor(t.Reason)
 		if followsUp {
+			alike = q.state != domain.Returned && (q.reason == t.Reason || q.minor == t.Money.Minor)
 			disputed := b.byNo[t.Earlier]
 			similar = q.began > disputed.began && !slices.Contains(disputed.promise.with(b.continued(t)), q)
 		}
-		if similar && q.order != "" && q.order == orderOf(t) && q.isFor(t.Reason) && q.listed > latest {
+		if similar && q.order != "" && q.order == orderOf(t) && alike && q.listed > latest {
 			sameOrder, latest = q.no, q.listed
 		}
 		if t.Customer == nil || q.customer != t.Customer.Pseudonym || at.Sub(q.at) >= time.Duration(b.policy.DuplicateMinutes)*time.Minute {

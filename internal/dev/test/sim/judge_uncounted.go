@@ -57,7 +57,9 @@ func (b *books) judgeCounted(t *domain.PayoutTerms, inTotal func(*paper) bool) {
 	for _, p := range promise(b.papers).where(counted) {
 		standsIn := func(q *paper) bool { return counted(q) && q.standsFor(p) }
 		twice := !slices.Contains(continued, p) && p.promise.has(standsIn)
-		if twice || p.neverCounts(continued) {
+		stillOwed := p.misdirected && !p.toStranger && !slices.Contains(continued, p) && len(p.promise.where(counted)) == 1
+		missed := p.neverCounts(continued) && !stillOwed
+		if twice || missed {
 			b.violate("I4", "a request counts %v against a limit, although its promise or its fate leaves it out", p)
 		}
 	}

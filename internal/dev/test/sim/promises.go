@@ -105,7 +105,7 @@ func (b *books) continued(t *domain.PayoutTerms) (others promise) {
 	if b.chainOf(t) != nil {
 		others = b.byNo[t.Replaces].promise
 	}
-	if disputed := b.disputedBy(t); disputed != nil && disputed.isMadeUpBy(t.Money.Minor) {
+	if disputed := b.disputedBy(t); disputed != nil && disputed.isMadeUpBy(t.Money.Minor, t.Reason) {
 		others = others.with(disputed.promise)
 	}
 	return others
@@ -121,17 +121,19 @@ func (b *books) disputedBy(t *domain.PayoutTerms) *paper {
 	return p
 }
 
-// isMadeUpBy reports whether a follow-up of an amount belongs to the promise of a disputed payout.
-func (p *paper) isMadeUpBy(minor int64) bool {
-	inFull := p.dispute.isAboutArrival() && minor >= p.minor
-	mayBeSettled := !promise{p}.isPlainlyUnpaid()
-	replaces := minor >= p.minor || mayBeSettled
-	return inFull || !p.reached() && replaces
+// isMadeUpBy reports whether a follow-up belongs to the promise of a disputed payout.
+func (p *paper) isMadeUpBy(minor int64, reason string) bool {
+	inFull := minor == p.minor || minor > p.minor && reason == p.reason
+	declined := p.closed && !p.isHeld()
+	if p.reached() && !declined {
+		return inFull && p.dispute.isAboutArrival()
+	}
+	return inFull || !promise{p}.isPlainlyUnpaid()
 }
 
-func (p *paper) followUpWith(f *paper) {
+func (p *paper) followUpWith(f *paper, reason string) {
 	f.follows = p
-	if p.isMadeUpBy(f.minor) {
+	if p.isMadeUpBy(f.minor, reason) {
 		join(p, f)
 	}
 }
@@ -141,7 +143,7 @@ func (b *books) applyPromise(e domain.Event) {
 	switch e := e.(type) {
 	case domain.PayoutRequested:
 		if disputed := b.disputedBy(&e.PayoutTerms); disputed != nil {
-			disputed.followUpWith(b.byNo[e.Payout])
+			disputed.followUpWith(b.byNo[e.Payout], e.Reason)
 		}
 	case domain.PayoutReplaced:
 		b.byNo[e.Payout].replaceWith(b.byNo[e.By])
@@ -243,6 +245,7 @@ func (b *books) noteBreak(e domain.BreakOpened) {
 	if e.Kind == domain.BreakPaidTwice {
 		p.paidBeside = append(p.paidBeside, e.Other)
 	}
+	p.shownReturned = p.shownReturned || e.Outcome == domain.LineReturned
 	if e.Kind != domain.BreakStateDiffers {
 		return
 	}
@@ -250,8 +253,6 @@ func (b *books) noteBreak(e domain.BreakOpened) {
 	switch e.Outcome {
 	case string(domain.ProviderPending), domain.LinePaid:
 		p.unconfirmed = p.unconfirmed || ended
-	case domain.LineReturned:
-		p.shownReturned = true
 	}
 }
 

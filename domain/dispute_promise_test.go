@@ -1,0 +1,51 @@
+package domain
+
+import "testing"
+
+func TestUpheldComplaintListsACustomerWhoWasNotToBePaid(t *testing.T) {
+	for state, again := range map[string]string{"closed": "ask REPLACEMENT_AT_RISK/closed:A", "cancelled": "yes"} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn(state)
+		w.do(OpenDispute{Payout: a, Kind: DisputeNotReceived}, byPlatform)
+		w.uphold(a, ResolveDispute{FollowUp: NoFollowUp})
+		expect(t, state, w.standing(a), StandingUnpaid)
+		expect(t, "delivery", w.m.Payouts[a].Delivery, Delivery(""))
+		w.wantAnswer(again, []string{a}, replacing(a))
+	}
+}
+
+func TestUpheldComplaintListsNobodyBesideAReplacement(t *testing.T) {
+	for state, want := range map[string]Standing{"code": StandingUnderWay, "paid": StandingPaid} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("failed")
+		w.payoutIn(state, replacing(a))
+		w.do(OpenDispute{Payout: a, Kind: DisputeNotReceived}, byPlatform)
+		w.uphold(a, ResolveDispute{})
+		expect(t, state, w.standing(a), want)
+	}
+}
+
+func TestCaseDisputesTheAccountOfAReturnedPayout(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("returned")
+	w.do(OpenDispute{Payout: a, Kind: DisputeWrongPayee}, byPlatform)
+	w.wantAnswer("ask PAYEE_DISPUTED/open:A", []string{a}, replacing(a))
+}
+
+func TestMissingPartDoesNotPayAReturnedPayout(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeUnderpaid)
+	w.report(a, "returned")
+	w.payoutIn("paid", naming(a), ofAmount(15))
+	expect(t, "standing", w.standing(a), StandingUnpaid)
+}
+
+func TestDeniedArrivalFreesNoLimitForAnotherPromise(t *testing.T) {
+	elsewhere := func(t *PayoutTerms) { t.Payee = "pa-other" }
+	for kind, want := range map[string]string{DisputeNotReceived: "no ORDER_COUNT_EXCEEDED/order_count_max:", DisputeWrongPayee: "yes"} {
+		w := newChainWorld(t, Policy{OrderCountMax: 1})
+		a := w.disputed(kind)
+		w.uphold(a, ResolveDispute{})
+		w.wantAnswer(want, nil, onTopOf(a), elsewhere)
+	}
+}
