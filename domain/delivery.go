@@ -81,16 +81,23 @@ func (m *Merchant) notePlainlyPaid(p *Payout) {
 	}
 }
 
-// cameBackLate reports whether a break shows the return of a payout that can no longer be booked as
-// returned.
-func (m *Merchant) cameBackLate(p *Payout, b BreakOpened, at time.Time) bool {
+// cameBackUnbooked reports whether a break shows the return of a payout that cannot be booked as returned:
+// it is too late, or the provider has deducted charges.
+func (m *Merchant) cameBackUnbooked(p *Payout, b BreakOpened, at time.Time) bool {
 	days, age := m.returnAge(p, at)
-	unexplained := p.Recovered == 0 && !p.ReturnDenied && p.transfers().payments(p) == 1
-	return b.showsReturn() && p.Reached() && unexplained && age > time.Duration(days)*day24
+	unbookable := age > time.Duration(days)*day24 || b.Kind == BreakAmountDiffers
+	unexplained := p.Recovered == 0 && !p.ReturnDenied && p.transfers().payments(p) == 1 && m.overpaid(p) == 0
+	return b.showsReturn() && p.Reached() && unexplained && unbookable
 }
 
+// showsReturn reports whether all or most of the payout's amount came back. e may be nil.
 func (e *BreakOpened) showsReturn() bool {
-	return e != nil && e.Kind == BreakStateDiffers && e.Outcome == LineReturned
+	if e == nil || e.Outcome != LineReturned {
+		return false
+	}
+	kept := e.Ours.Minor - e.Theirs.Minor
+	lessCharges := e.Kind == BreakAmountDiffers && kept > 0 && kept < e.Theirs.Minor
+	return e.Kind == BreakStateDiffers || lessCharges
 }
 
 func (e DeliveryChanged) spec() eventSpec { return eventSpec{"DeliveryChanged", 1, e.Payout} }

@@ -81,3 +81,17 @@ func TestLateReturnListsItsCustomer(t *testing.T) {
 		expect(t, "state", w.m.Payouts[a].State, want)
 	}
 }
+
+func TestReturnLessChargesListsItsCustomer(t *testing.T) {
+	for back, want := range map[int64]Standing{5_00: StandingPaid, 5_01: StandingUnpaid, 9_99: StandingUnpaid, 10_01: StandingPaid} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("paid")
+		w.now = w.now.Add(day24)
+		line := StatementLine{Reference: a, Money: Money{back, "CNY"}, Outcome: LineReturned}
+		w.do(ImportStatement{Statement: "s1", Rail: "sandbox", Currency: "CNY", From: w.now.Add(-day24), To: w.now, Lines: []StatementLine{line}}, byPlatform)
+		expect(t, "standing after "+line.Money.String(), w.standing(a), want)
+		w.do(WithdrawStatement{Statement: "s1", Payouts: []string{a}, Why: "wrong file"}, byPlatform)
+		expect(t, "standing without the statement", w.standing(a), StandingPaid)
+		expect(t, "listed", w.m.Payouts[a].IsUnpaid(w.now), false)
+	}
+}

@@ -108,7 +108,7 @@ func (s *settlement) findMissedMoney(e Event) {
 			s.stopToStranger(s.after.findPayout(no))
 		}
 	case BreakOpened:
-		if s.after.cameBackLate(p, e, s.meta.EffectiveAt) && !p.Backfilled {
+		if s.after.cameBackUnbooked(p, e, s.meta.EffectiveAt) && !p.Backfilled {
 			s.record(DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryCredited})
 		}
 	}
