@@ -14,17 +14,34 @@ var surprises = []action{
 	}),
 	each("retry", common, func(w *world, i int) bool {
 		c := domain.RetryTransfer{Payout: numbers[i], Transfer: w.payouts[i].transfers, Attempt: 2, Order: w.orderOf(i)}
-		return w.payouts[i].bank == refused && w.dispatcherRetries(i) && w.do(processor, c)
+		return w.payouts[i].bank == refused && w.dispatcherRetries(c) && w.do(processor, c)
 	}),
 	each("unknown", rare, func(w *world, i int) bool {
 		return w.payouts[i].bank == pending && w.do(processor, domain.RecordUnknown{Payout: numbers[i], Transfer: w.payouts[i].transfers})
 	}),
 }
 
+// outage loses an order on its way to the bank. An old file may then undo the correction of its account.
+var outage = []action{
+	each("unanswered", rare, func(w *world, i int) bool {
+		firstAttempt := w.atProvider(i) && w.record(i).Attempts == nil
+		return firstAttempt && w.bankMoves(i, pending, refused) && w.tell(processor, domain.RecordUnknown{Payout: numbers[i]})
+	}),
+	once("stale-import", common, func(w *world) bool {
+		corrected := w.account == secondAccount
+		w.account = firstAccount
+		return corrected
+	}),
+}
+
 // dispatcherRetries is false for a stopped payout whose refusal the log lacks, as in package rails.
-func (w *world) dispatcherRetries(i int) bool {
-	p := w.record(i)
-	return p != nil && (p.AllRefused() || w.state.MayResend(p))
+func (w *world) dispatcherRetries(c domain.RetryTransfer) bool {
+	p := w.state.Payouts[c.Payout]
+	if p == nil {
+		return false
+	}
+	mayResend := w.state.MayResend(p) && w.state.PassesRetry(c, w.now)
+	return p.AllRefused() || mayResend
 }
 
 // byHand are outcomes that the operator records, rightly or wrongly.

@@ -39,6 +39,11 @@ var lookalikes = []action{
 	each("small-follow-up", common, func(w *world, i int) bool {
 		return w.payouts[i].caseOpen && w.mayAddPromise() && w.request(w.secondPromise(), domain.PayoutTerms{Earlier: numbers[i]})
 	}),
+	each("larger-extra", common, func(w *world, i int) bool { // a batch names payouts as a follow-up does
+		p := w.secondPromise()
+		p.amount = firstAmount + secondAmount
+		return w.payouts[i].caseOpen && w.mayAddPromise() && w.request(p, domain.PayoutTerms{Earlier: numbers[i]})
+	}),
 }
 
 // repayments are the other ways in which paid money comes back.
@@ -63,7 +68,9 @@ func (w *world) complain(i int, kind string) bool {
 	p := &w.payouts[i]
 	findsCause := p.caseOpen && p.complaint == domain.DisputeNotReceived && kind == domain.DisputeWrongPayee
 	isNews := p.complaint == "" || findsCause
-	if p.bank != paid || w.status(i) != domain.Paid || !isNews {
+	seemsPaid := p.bank == paid && w.status(i) == domain.Paid
+	hasEnded := w.lateCases && !w.isOpen(i)
+	if !(seemsPaid || hasEnded) || !isNews {
 		return false
 	}
 	p.complaint, p.caseOpen = kind, true
@@ -90,6 +97,9 @@ func (w *world) resolve(i int, c domain.ResolveDispute) bool {
 	c.Dispute, c.Payout, c.Reason = open.ID, numbers[i], "checked"
 	if followUp := indexOf(open.FollowUp); followUp >= 0 && w.status(followUp) == domain.Paid {
 		c.FollowUp = open.FollowUp
+		if w.payouts[followUp].amount > w.payouts[i].amount && w.payouts[followUp].promise != w.payouts[i].promise {
+			c.FollowUp = domain.NoFollowUp
+		}
 	}
 	if c.Outcome == domain.DisputeDismissed {
 		c.FollowUp = domain.NoFollowUp
@@ -101,7 +111,14 @@ func (w *world) resolve(i int, c domain.ResolveDispute) bool {
 		facts.owed = true
 	}
 	p.caseOpen = false
-	return w.do(platform, c)
+	hasNothing := w.status(i) != domain.Paid && !w.some(p.promise, w.standing)
+	if !w.do(platform, c) {
+		return false
+	}
+	if p.writtenOff && hasNothing && !w.some(p.promise, w.listed) { // also after a closing
+		w.violation = notListed
+	}
+	return true
 }
 
 func (w *world) paidTwice(i int) bool { return w.holds(i) && w.another(i, w.holds) }

@@ -20,6 +20,7 @@ type configuration struct {
 	claims       bool                 // customers supply their account through a claim link
 	twoOrders    bool                 // the second promise is for another order number
 	postage      bool                 // both promises are for return postage
+	lateCases    bool                 // customers also complain about payouts that ended without payment
 	afterRestore int                  // so many of the payouts can only be requested after a restore
 }
 
@@ -60,6 +61,11 @@ var configurations = []*configuration{
 	{
 		name: "second-order", maxPayouts: 3, maxRare: 2, twoOrders: true,
 		actions: slices.Concat(only(everyday, "request", "approve", "send", "cancel", "paid", "failed"), only(declared, "extra"), complaints),
+	},
+	{name: "late-cases", maxPayouts: 2, maxRare: 2, lateCases: true, actions: slices.Concat(everyday, complaints)},
+	{
+		name: "outage", maxPayouts: 2, maxRare: 3,
+		actions: slices.Concat(only(everyday, "request", "replace", "approve", "send", "reject", "paid"), only(declared, "extra"), outage, only(surprises, "retry"), orderChanges, only(shopChanges, "suspend", "resume")),
 	},
 	{name: "restore", maxPayouts: 2, maxRare: 1, actions: slices.Concat(everyday, restoring)},
 	{

@@ -17,6 +17,8 @@ const (
 	sentToStranger      violation = "sent-to-stranger"
 	sentAfterCorrection violation = "sent-after-correction" // a waiting replacement has another account or amount
 	sentAboveLimit      violation = "sent-above-limit"
+	sentToOldAccount    violation = "sent-to-old-account" // its order names another by now
+	sentWhileSuspended  violation = "sent-while-suspended"
 
 	// The customer has too much, without a consent or an open break.
 	paidTwice          violation = "paid-twice"
@@ -60,15 +62,21 @@ func (w *world) checkSent(i int) violation {
 		return sentAfterCorrection
 	case w.aboveLimit(i):
 		return sentAboveLimit
+	case !w.claims && w.payouts[i].account != w.account:
+		return sentToOldAccount
+	case w.suspended:
+		return sentWhileSuspended
 	}
 	return ""
 }
 
-// corrects reports whether payout j waits to replace payout i with another account or amount.
+// corrects reports whether payout j has corrected payout i's account, or waits to replace it with another amount.
 func (w *world) corrects(j, i int) bool {
 	next, old := w.payouts[j], w.payouts[i]
-	differs := next.account != old.account || next.amount != old.amount
-	return j > i && next.thread == old.thread && w.waiting(j) && differs
+	otherAccount := next.account != old.account && (!w.claims || w.waiting(j))
+	waits := w.waiting(j) && next.amount != old.amount
+	differs := otherAccount || waits
+	return j > i && next.thread == old.thread && differs
 }
 
 func (w *world) aboveLimit(i int) bool {

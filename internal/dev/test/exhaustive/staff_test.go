@@ -149,7 +149,7 @@ func (w *world) payAgain(i int) bool { return w.replace(i, w.payouts[i].amount, 
 
 func (w *world) replace(i int, amount int64, reason string) bool {
 	links := domain.PayoutTerms{Replaces: numbers[i]}
-	if w.payouts[i].account != w.account {
+	if w.some(w.payouts[i].promise, func(j int) bool { return w.payouts[j].account != w.account }) {
 		links.NewAccount = domain.AccountConfirmed
 	}
 	p := w.successor(i)
