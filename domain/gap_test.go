@@ -164,3 +164,24 @@ func TestLostPaymentOpensNoBreakWithAnotherCompensation(t *testing.T) {
 		expect(t, "a break for "+c.reason, w.hasPaidTwice(lost, later), c.want)
 	}
 }
+
+func TestLostRequestSaysWhatItReplaced(t *testing.T) {
+	for name, c := range map[string]struct {
+		amount int64
+		says   func(booking *BookLostPayout, unpaid string)
+		want   Standing
+	}{
+		"the same amount": {10_00, func(*BookLostPayout, string) {}, StandingPaid},
+		"another amount":  {8_00, func(*BookLostPayout, string) {}, StandingUnpaid},
+		"additional":      {10_00, func(b *BookLostPayout, no string) { b.AdditionalTo = &[]string{no} }, StandingUnpaid},
+		"a replacement":   {8_00, func(b *BookLostPayout, no string) { b.Replaces = no }, StandingPaid},
+		"another order":   {8_00, func(b *BookLostPayout, no string) { b.Replaces, b.OrderNo = no, "O2" }, StandingUnpaid},
+	} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("failed")
+		booking := BookLostPayout{Payout: PayoutNo(commandID("lost")), Money: Money{c.amount, "CNY"}, Rail: "sandbox", Evidence: "statement", OrderNo: "O1"}
+		c.says(&booking, a)
+		w.do(booking, byPlatform)
+		expect(t, name, w.standing(a), c.want)
+	}
+}

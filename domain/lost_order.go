@@ -51,7 +51,14 @@ func (c BookLostPayout) nameOrder(m *Merchant, p *Payout, meta *Meta) []Event {
 // one would be listed after the restore, and be paid a second time.
 func (c BookLostPayout) replaceRepeated(m *Merchant, meta *Meta) []Event {
 	terms := c.terms()
+	terms.AdditionalTo = c.AdditionalTo
 	unpaid := cmp.Or(m.repeated(&terms, meta.EffectiveAt), m.waitingInPlaceOf(&terms))
+	if named := m.findPayout(c.Replaces); named != nil {
+		promise := m.PromiseOf(named)
+		if promise.owes(meta.EffectiveAt) && terms.mayJoin(promise) {
+			unpaid = promise.representative()
+		}
+	}
 	if unpaid == nil || unpaid.atRail() { // that one is not paid again without an approver
 		return nil
 	}

@@ -27,6 +27,11 @@ type BookLostPayout struct {
 	Order    *OrderFacts `json:"order,omitempty"`
 	Customer *Subject    `json:"customer,omitempty"`
 	Transfer int         `json:"transfer,omitempty"` // same as in RecordPaid
+
+	// Replaces and AdditionalTo are those of the lost request, if it is known. Otherwise the payout
+	// replaces an unpaid one that it repeats.
+	Replaces     string    `json:"replaces,omitempty"`
+	AdditionalTo *[]string `json:"additional_to,omitempty"`
 }
 
 // AssignLostPayout reserves the number of a lost payout for one merchant, so that the payment is

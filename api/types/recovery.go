@@ -42,4 +42,7 @@ type LostPayout struct {
 	OrderNo     string `json:"order_no,omitempty" doc:"Order that the payout counts for, with its customer" maxLength:"128"`
 	Reason      string `json:"reason,omitempty" doc:"Defaults to unknown" maxLength:"64"`
 	RequestedBy string `json:"requested_by,omitempty" doc:"Account whose quota the payout counts for, such as agent/amy" maxLength:"128"`
+
+	Replaces     string    `json:"replaces,omitempty" doc:"Payout that the lost request replaced" maxLength:"64"`
+	AdditionalTo *[]string `json:"additional_to,omitempty" doc:"Payouts that the lost request came on top of" maxItems:"100"`
 }

@@ -82,6 +82,7 @@ func (s *Handlers) recoveryRoutes() {
 		no, transfer := transferOf(strings.ToUpper(in.Payout))
 		return s.bookLost(ctx, c, requester, domain.BookLostPayout{
 			Payout: no, Transfer: transfer, Money: paid, Rail: b.Rail, RailID: b.RailID, Evidence: b.Evidence, Reason: b.Reason, OrderNo: b.OrderNo,
+			Replaces: b.Replaces, AdditionalTo: b.AdditionalTo,
 		})
 	})
 }

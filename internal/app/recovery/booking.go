@@ -175,6 +175,7 @@ func (r *run) book(ctx context.Context, rail, evidence string, paid domain.State
 	if !r.request.DryRun {
 		_, err = r.o.Ledger.Merchant(o.merchant).BookLostPayout(ctx, paid.Reference, types.LostPayout{
 			Money: importer.WireMoney(paid.Money), Rail: rail, RailID: paid.RailID, Evidence: evidence, OrderNo: o.orderNo, Reason: o.reason, RequestedBy: o.requestedBy,
+			Replaces: r.originalOf(paid.Reference), AdditionalTo: o.additionalTo,
 		})
 	}
 	if why = rejection(err); why != "" {
@@ -185,6 +186,16 @@ func (r *run) book(ctx context.Context, rail, evidence string, paid domain.State
 		r.did(Action{Action: actionBooked, Merchant: o.merchant, Subject: paid.Reference, Money: paid.Money.String(), OrderNo: o.orderNo})
 	}
 	return "", err
+}
+
+// originalOf returns the oldest payout that surviving requests show a transfer to replace, or "".
+func (r *run) originalOf(reference string) (original string) {
+	no, _ := domain.ParseReference(reference)
+	for range domain.MaxChain {
+		no = r.replaces[no]
+		original = cmp.Or(no, original)
+	}
+	return original
 }
 
 // leaveOpen makes sure that a payment that was not booked has a break.

@@ -97,6 +97,9 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			}
 		case domain.PayoutCancelled, domain.UnpaidClosed, domain.PayoutReturned: // they have steps of their own
 			continue
+		case domain.ReturnReversed:
+			others["ReturnReversed of "+e.merchant+", payout "+event.Payout]++
+			continue
 		default:
 			others[domain.TypeName(event)+" of "+cmp.Or(e.merchant, "the platform")]++
 			continue

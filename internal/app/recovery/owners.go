@@ -15,11 +15,18 @@ import (
 )
 
 // owner is who requested a lost payout, and for what.
-type owner struct{ merchant, orderNo, reason, requestedBy string }
+type owner struct {
+	merchant, orderNo, reason, requestedBy string
+
+	additionalTo *[]string // as in its request
+}
 
 // or fills in what o lacks from another record of the same payout.
 func (o owner) or(other owner) owner {
-	return owner{cmp.Or(o.merchant, other.merchant), cmp.Or(o.orderNo, other.orderNo), cmp.Or(o.reason, other.reason), cmp.Or(o.requestedBy, other.requestedBy)}
+	return owner{
+		cmp.Or(o.merchant, other.merchant), cmp.Or(o.orderNo, other.orderNo), cmp.Or(o.reason, other.reason), cmp.Or(o.requestedBy, other.requestedBy),
+		cmp.Or(o.additionalTo, other.additionalTo),
+	}
 }
 
 var ownersForm = importer.Form{

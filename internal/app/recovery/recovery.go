@@ -87,7 +87,9 @@ type run struct {
 	failed   map[string]domain.Money // payouts that ended unpaid according to surviving events, until they are reported
 	endedAt  map[string]int64        // the revision of the last surviving event that listed its customer
 	replaces map[string]string       // the payout that each surviving request replaced
-	repaid   map[caseID]domain.Money // the recovered amount of each surviving outcome that has one
+
+	firstRow map[*statementfile.Statement]string // the earliest date in each file of --statement
+	repaid   map[caseID]domain.Money             // the recovered amount of each surviving outcome that has one
 
 	maybeSent map[string]string // the merchant of each payout that --payouts lists or a surviving event requests
 

@@ -21,7 +21,7 @@ import (
 // readStatements reads the files of --statement, and downloads the gap's statements too: a file may have
 // only some of its days.
 func (r *run) readStatements(ctx context.Context) error {
-	r.hasFile = map[string]bool{}
+	r.hasFile, r.firstRow = map[string]bool{}, map[*statementfile.Statement]string{}
 	for _, flag := range r.request.Statements {
 		rail, file, _ := strings.Cut(flag, "=")
 		if rail == "" || file == "" {
@@ -40,6 +40,7 @@ func (r *run) readStatements(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		r.firstRow[b] = ""
 		if err := r.readStatement(ctx, b); err != nil {
 			return err
 		}
@@ -159,13 +160,23 @@ func (r *run) reportUnavailable(rail string, day time.Time, published, afterRest
 		err = errors.New("the provider has none yet")
 	}
 	switch {
-	case r.hasFile[rail]:
+	case r.fileMayCover(rail, day):
 		r.check("rail %s: make sure that --statement covers %s, which could not be downloaded", rail, day.Format(time.DateOnly))
 	case !afterRestore:
 		r.lacksStatement(!published, format, rail, day.Format(time.DateOnly), err, rail)
 	case published:
 		r.check(format, rail, day.Format(time.DateOnly), err, rail)
 	}
+}
+
+// fileMayCover reports whether a file of --statement has rows as old as a day, or has no dates.
+func (r *run) fileMayCover(rail string, day time.Time) bool {
+	for file, first := range r.firstRow {
+		if file.Rail == rail && first <= day.Format(time.DateOnly) {
+			return true
+		}
+	}
+	return false
 }
 
 // readOrigin finds out whether the restored log has every payment that was sent.
@@ -226,6 +237,10 @@ func (r *run) readStatement(ctx context.Context, b *statementfile.Statement) err
 	}
 	if err := b.File.Err("the statement has errors; nothing was recovered"); err != nil {
 		return err
+	}
+	if _, isFile := r.firstRow[b]; isFile {
+		first := slices.MinFunc(lines, func(x, y domain.StatementLine) int { return x.SettledAt.Compare(y.SettledAt) })
+		r.firstRow[b] = first.SettledAt.In(zone).Format(time.DateOnly)
 	}
 	index := r.index()
 	for i, line := range lines {

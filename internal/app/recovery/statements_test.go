@@ -142,3 +142,26 @@ func TestFileOfOneDayHidesNoOther(t *testing.T) {
 		t.Errorf("%d payments, report %+v, error %v; want two payments of one line each", len(r.payments), r.report, err)
 	}
 }
+
+func TestFileDoesNotStandInForAnEarlierDay(t *testing.T) {
+	for rowAt, unresolved := range map[time.Time]int{backedUp: 0, backedUp.AddDate(0, 0, 2): 1} {
+		s, _ := newService(t)
+		s.o.Biller = func(string) (rails.Biller, error) { return silentBiller{}, nil }
+		s.o.OpenTable = func(string, importer.Form) (*importer.Table, error) {
+			given := "reference,outcome,amount,currency,settled_at\nP0BQ7ZK3M5N8R2T4V6X9B,paid,12.00,CNY," + rowAt.Format(time.RFC3339) + "\n"
+			file, err := statementfile.Fetch(t.Context(), statementfile.FetchRequest{Rail: "http", Biller: emptyBiller{file: given}, Day: backedUp})
+			if err != nil {
+				t.Fatal(err)
+			}
+			opened, err := file.Open(importer.Options{Lang: "en", Say: func(key string, _ ...any) string { return key }})
+			return opened.File, err
+		}
+		r := &run{o: s.o, session: s.o.Importer, request: Request{Statements: []string{"http=today.csv"}}}
+		err := r.readLedger(t.Context())
+		r.session.Only, r.rails = "m1", []connection.Connection{{Name: "http", Kind: "http"}}
+		err = errors.Join(err, r.readStatements(t.Context()), r.closeStatements())
+		if err != nil || len(r.report.Unresolved) != unresolved {
+			t.Errorf("a row of %v: unresolved %q, error %v", rowAt, r.report.Unresolved, err)
+		}
+	}
+}

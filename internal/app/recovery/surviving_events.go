@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
+	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
 // maxEventLine limits a line of an events file; the largest event is far smaller.
@@ -63,11 +64,11 @@ func (r *run) readEvents(ctx context.Context) error {
 	if len(r.request.Events) == 0 {
 		return nil
 	}
-	sandbox, err := r.o.Ledger.Sandbox(ctx)
+	archive, err := r.o.Ledger.Sandbox(ctx)
 	if err != nil {
 		return err
 	}
-	r.wentLive = sandbox.ReplacedAt
+	r.wentLive = archive.ReplacedAt
 	for _, name := range r.request.Events {
 		info, err := os.Stat(name)
 		r.keys = map[string]commandKey{}
@@ -226,6 +227,9 @@ func (r *run) survived(e exportedEvent) error {
 				have, o = o, have
 			}
 		}
+		if event.Replaces == "" {
+			o.additionalTo = event.AdditionalTo
+		}
 		r.owners[event.Payout] = o.or(have)
 		r.noteMaybeSent(event.Payout, merchant)
 		if event.Replaces != "" {
@@ -233,6 +237,9 @@ func (r *run) survived(e exportedEvent) error {
 		}
 		return nil
 	case domain.PayoutSubmitted:
+		if event.Rail != sandbox.Name {
+			r.noteRail(event.Rail, merchant) // it may have been connected after the backup
+		}
 		r.noteMaybeSent(event.Payout, merchant)
 		return nil
 	case domain.PayoutFailed:

@@ -77,7 +77,6 @@ func TestSurvivingSubmissionBlocksResuming(t *testing.T) {
 	s, _ := newService(t)
 	r := &run{o: s.o, session: s.o.Importer, request: Request{Events: fileOf(t, submitted, restored), Resume: true}}
 	ctx := t.Context()
-	r.absent = map[string][]string{"own": {""}}
 	err := errors.Join(r.readLedger(ctx), r.catchUp(ctx), r.readEvents(ctx), r.findUnsettled(ctx))
 	if err != nil || r.resumes() {
 		t.Errorf("error %v, report %+v", err, r.report)

@@ -18,6 +18,7 @@ import (
 // RecoverCommand books what a restore lost, and resumes the ledger.
 func (a *App) RecoverCommand() *cobra.Command {
 	var o recovery.Request
+	var columns string
 	cmd := &cobra.Command{
 		Use: "recover", Short: "Record the payouts that a restore lost, and resume the ledger", Args: cobra.NoArgs,
 		Long: "Record the payouts that a restore lost, and resume the ledger.\n\n" +
@@ -54,7 +55,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 				if !s.Own {
 					return problem.Usage("recover needs the rails' settings: run it in a data directory, not through a context")
 				}
-				return a.runRecovery(ctx, s, o)
+				return a.runRecovery(ctx, s, o, columns)
 			})
 			if err != nil || !o.Resume {
 				return err
@@ -69,6 +70,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringArrayVar(&o.Statements, "statement", nil, "also read a rail's statement from a file, for days that cannot be downloaded, as `RAIL=FILE`; repeatable")
+	f.StringVar(&columns, "columns", "", "column `mapping` of the --statement files, as for statement import")
 	f.StringVar(&o.Payouts, "payouts", "", "`file` with the columns merchant, and payout_no or idempotency_key; optional: order_no, agent, reason")
 	f.StringArrayVar(&o.Events, "events", nil, "surviving events: a JSON Lines `file`, an old data directory or a newer backup; repeatable")
 	answerFlags(cmd, &o.Accounts, &o.AsIs)
@@ -78,7 +80,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 	return cmd
 }
 
-func (a *App) runRecovery(ctx context.Context, s *call.Session, request recovery.Request) error {
+func (a *App) runRecovery(ctx context.Context, s *call.Session, request recovery.Request, columns string) error {
 	folder, err := a.HomeFolder()
 	if err != nil {
 		return err
@@ -86,7 +88,10 @@ func (a *App) runRecovery(ctx context.Context, s *call.Session, request recovery
 	report, err := recovery.New(recovery.Options{
 		Ledger: s.Client, Importer: *s.Importer(), Home: datadir.Home(folder), Now: a.Now, Biller: a.biller, OpenDownload: a.openDownload,
 		OpenTable: func(name string, form importer.Form) (*importer.Table, error) {
-			return a.take(name, form, tableFlags{})
+			if name == request.Payouts {
+				return a.take(name, form, tableFlags{})
+			}
+			return a.take(name, form, tableFlags{columns: columns})
 		},
 	}).Run(ctx, request)
 	if report != nil {
