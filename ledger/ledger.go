@@ -73,7 +73,8 @@ type Options struct {
 	BeforeAnswer func(context.Context, domain.Command) error
 	// FindPayment asks a merchant's rails about a payout number that a restore may have lost. The result
 	// has no Rail if none is known to have paid it, and no Money if the rail states none. An error is
-	// returned to the requester. Default: rails are not asked.
+	// returned in place of a refusal. One that wraps ErrRecovering also keeps a waiting payout from
+	// ending. Default: rails are not asked.
 	FindPayment func(ctx context.Context, merchant, number string) (domain.AssignLostPayout, error)
 	// FingerprintKey keys the hash of a request's content, so that the log tells
 	// nothing of low-entropy values in it. Use the same 32 secret bytes for the life of

@@ -160,6 +160,12 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 		return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
 	case domain.RejectPayout:
 		return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
+	case domain.SubmitPayout:
+		if c.Late && l.wouldReject(ctx, r) {
+			return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
+		}
+	case domain.CloseService:
+		return nil, l.bookIfPaid(ctx, r.Merchant, allUnsent)
 	}
 	c, ok := r.Command.(domain.RequestPayout)
 	if !ok {
@@ -190,7 +196,7 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 	}
 	booking := domain.BookLostPayout{
 		Payout: paid.Number, Money: paid.Money, Rail: paid.Rail, RailID: paid.RailID, Evidence: "the rail's record, and a retry of the request",
-		Reason: c.Reason, OrderNo: c.OrderNo, Order: c.Order, Customer: c.Customer,
+		Reason: c.Reason, OrderNo: c.OrderNo, Order: c.Order, Customer: c.Customer, Replaces: c.Replaces, AdditionalTo: c.AdditionalTo,
 	}
 	booked, err := l.bookLostPayout(ctx, *r, booking)
 	if err == nil && booked.Repeated {

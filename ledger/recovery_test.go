@@ -186,6 +186,34 @@ func TestPaymentOfAGapDoesNotEndUnsent(t *testing.T) {
 	}
 }
 
+func TestPaymentOfAGapIsNotEndedByTheLedger(t *testing.T) {
+	h := newHarness(t)
+	h.merchant("m", 100_00, 50_00)
+	h.startRecovery()
+	if err := h.Resume(t.Context(), ""); err != nil {
+		t.Fatal(err)
+	}
+	h.o.FindPayment = func(_ context.Context, _, number string) (domain.AssignLostPayout, error) {
+		return domain.AssignLostPayout{Number: number, Rail: "bank"}, nil
+	}
+	repeat := func(key string, amount int64) string { return h.do(payout("m", key, amount)).Payout() }
+	sent, rejected := repeat("sent", 1_00), repeat("rejected", 2_00)
+	repeat("cancelled", 4_00)
+	for i, c := range []struct {
+		command domain.Command
+		paid    int64
+	}{
+		{domain.SubmitPayout{Payout: sent, Rail: "bank", Late: true}, 0},
+		{domain.SubmitPayout{Payout: rejected, Rail: "bank", Late: true, OrderMissing: true}, 2_00},
+		{domain.CloseService{}, 6_00},
+	} {
+		_, err := h.Do(t.Context(), Request{Merchant: "m", Key: fmt.Sprint("end-", i), Actor: platform, Command: c.command})
+		if paid := h.wallet("m").Paid; err != nil || paid != c.paid {
+			t.Errorf("%+v: the wallet has paid %d with the error %v, want %d", c.command, paid, err, c.paid)
+		}
+	}
+}
+
 func TestNothingExpiresInRecoveryMode(t *testing.T) {
 	h, ctx := newHarness(t), t.Context()
 	h.merchant("m", 100_00, 50_00)

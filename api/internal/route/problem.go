@@ -153,6 +153,7 @@ var faults = []struct {
 	{ledger.ErrClosed, http.StatusServiceUnavailable, "CLOSING", "the request had no effect; retry with the same Idempotency-Key", 5},
 	{ledger.ErrUpgradePending, http.StatusServiceUnavailable, "UPGRADE_PENDING", "the request had no effect; retry with the same Idempotency-Key once all nodes are upgraded", 30},
 	{ledger.ErrReleaseTooOld, http.StatusServiceUnavailable, "RELEASE_TOO_OLD", "the request had no effect; retry on another node, and upgrade this one", 5},
+	{epochs.ErrPaymentPending, http.StatusServiceUnavailable, "PAYMENT_PENDING", "retry with the same Idempotency-Key until the provider has answered; a new key could pay twice", 60},
 	{ledger.ErrRecovering, http.StatusServiceUnavailable, "RECOVERING", "the request had no effect; retry with the same Idempotency-Key after the operator has run amends recover --resume", 60},
 	{clock.ErrJumped, http.StatusServiceUnavailable, "CLOCK_JUMPED", "ask the operator to check the server's clock, then retry with the same Idempotency-Key", 60},
 	{totp.ErrLost, http.StatusServiceUnavailable, "SECOND_FACTOR_LOST", "ask the operator to restore the second factors from a backup, or to remove this one", 60},

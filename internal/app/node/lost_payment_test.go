@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -21,6 +21,10 @@ func (r queriedRail) Query(context.Context, string) (rails.Result, error) { retu
 func TestRailsAreAskedForALostPayment(t *testing.T) {
 	t.Parallel()
 	silent := link{rail: queriedRail{err: context.DeadlineExceeded}}
+	if _, err := (route{links: []link{silent}}).findPayment(t.Context(), "P1"); !errors.Is(err, epochs.ErrPaymentPending) {
+		t.Errorf("an open rail that does not answer: %v", err)
+	}
+	silent.Closed = true
 	for name, c := range map[string]struct {
 		result rails.Result
 		rail   string
@@ -28,7 +32,7 @@ func TestRailsAreAskedForALostPayment(t *testing.T) {
 	}{
 		"paid":     {rails.Result{State: rails.Paid}, "bank", nil},
 		"returned": {rails.Result{State: rails.Paid, Returned: true}, "", nil},
-		"pending":  {rails.Result{State: rails.Pending}, "", ledger.ErrRecovering},
+		"pending":  {rails.Result{State: rails.Pending}, "", epochs.ErrPaymentPending},
 		"unknown":  {rails.Result{State: rails.NotFound}, "", nil},
 	} {
 		bank := link{rail: queriedRail{result: c.result}}
