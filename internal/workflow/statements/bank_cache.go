@@ -123,7 +123,7 @@ func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source
 		return false, nil
 	}
 	s.first = first
-	recent := addDays(first, -returnDays)
+	recent := addDays(first, -suspectDays)
 	debited, continued := maps.Clone(named), s.position > 0
 	s.position, err = source(s.position, func(e wallet.Entry) error {
 		s.uses[railUse{e.Merchant, e.Rail}] = true

@@ -24,15 +24,20 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 	if len(rows) == 0 {
 		return nil
 	}
+	if err := b.readReturnDays(ctx, m, rows); err != nil {
+		return err
+	}
 	earliest := rows[0].day
 	for _, row := range rows {
-		earliest = min(earliest, row.earliestPayout())
+		for _, merchant := range m.owners.merchants(row) {
+			earliest = min(earliest, m.earliestPayout(row, merchant))
+		}
 	}
 	recent, err := b.readTransfers(ctx, m, addDays(earliest, -1))
 	if err != nil {
 		return err
 	}
-	rivals := m.rivalReturns(addDays(rows[0].day, -returnDays))
+	rivals := m.rivalReturns(addDays(rows[0].day, -suspectDays))
 	for _, row := range rows {
 		if row.class == payoutFee {
 			if t := recent.byNumber[row.charge.payout]; t != nil {
@@ -48,18 +53,43 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 			row.candidates = append(row.candidates, t.candidate(row.day))
 		}
 		alone := len(found) == 1 && rivals[accountAmount{row.account.rail, row.minor}] == 1
-		row.sure = alone && recent.isPlainReturn(row, found[0])
+		row.sure = alone && m.canReturn(found[0], row.day) && recent.isPlainReturn(row, found[0])
 	}
 	return nil
 }
 
-// earliestPayout is the first day whose payouts a row may concern. What the bank calls a return may be of
-// a payout that is months old, so a recent one of its amount is not the only one that fits.
-func (it *openItem) earliestPayout() string {
-	if it.returned {
-		return addDays(it.day, -domain.DefaultReturnDays)
+// readReturnDays reads the policies of the merchants whose rows they may be.
+func (b Books) readReturnDays(ctx context.Context, m *matcher, rows []*openItem) error {
+	m.returnDays = map[string]int{}
+	for _, row := range rows {
+		for _, merchant := range m.owners.merchants(row) {
+			if m.returnDays[merchant] > 0 {
+				continue
+			}
+			err := b.Ledger.View(ctx, merchant, func(state *domain.Merchant) {
+				m.returnDays[merchant] = cmp.Or(state.Adopted.Policy.ReturnDays, domain.DefaultReturnDays)
+			})
+			if err != nil {
+				return err
+			}
+		}
 	}
-	return addDays(it.day, -returnDays)
+	return nil
+}
+
+// canReturn reports whether the policy lets a return on a day be booked. A later one opens a break.
+func (m *matcher) canReturn(t *transfer, day string) bool {
+	return t.ended >= addDays(day, -m.returnDays[t.merchant])
+}
+
+// earliestPayout is the first day whose payouts a row may concern. What the bank calls a return may be of
+// a payout that is months old, so a recent one of its amount is not the only one that fits. A policy can
+// extend that time, but a short one does not bind the bank.
+func (m *matcher) earliestPayout(row *openItem, merchant string) string {
+	if row.returned {
+		return addDays(row.day, -max(m.returnDays[merchant], domain.DefaultReturnDays))
+	}
+	return addDays(row.day, -suspectDays)
 }
 
 // transfer is what the wallet's entries say of a payout. Its money left, if at all, between the days on
@@ -120,12 +150,11 @@ func (b Books) readTransfers(ctx context.Context, m *matcher, day string) (trans
 // transfersFor returns the latest transfers of a credit's amount that may have come back as that credit.
 // Failed and open payouts are among them, since the bank may have debited those too.
 func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same []*transfer) (found []*transfer, _ error) {
-	earliest := row.earliestPayout()
 	for _, t := range slices.Backward(same) {
 		if len(found) == candidatesListed {
 			break
 		}
-		if t.held > row.day || cmp.Or(t.ended, row.day) < earliest || t.back > 0 {
+		if t.held > row.day || t.back > 0 || cmp.Or(t.ended, row.day) < m.earliestPayout(row, t.merchant) {
 			continue
 		}
 		if !t.paid && !t.looked {

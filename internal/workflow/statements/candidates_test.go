@@ -60,3 +60,24 @@ func TestReturnMayBeOfAnOldPayout(t *testing.T) {
 		t.Errorf("suggested: %t, with the candidates %+v", d.Suggested, d.Candidates)
 	}
 }
+
+func TestCandidatesFollowReturnDays(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		returnDays, firstPaid, candidates int
+		suggested                         bool
+	}{
+		{0, -200, 1, true},
+		{365, -200, 2, false},
+		{10, -200, 1, true},
+		{9, -200, 1, false},
+		{10, -60, 2, false},
+	} {
+		s := openShopUnder(t, domain.Policy{ReturnDays: c.returnDays}, bankRow{c.firstPaid, "bank", -11_00}, bankRow{20, "bank", -11_00})
+		s.upload("bank", 489_00, s.paid[1], bankRow{30, "退汇", 11_00})
+		d := s.line(possibleReturn)
+		if d.Suggested != c.suggested || len(d.Candidates) != c.candidates {
+			t.Errorf("%+v: suggested: %t, with the candidates %+v", c, d.Suggested, d.Candidates)
+		}
+	}
+}

@@ -178,6 +178,7 @@ type matcher struct {
 	legs        []*openItem          // see listLegs
 	waitingFor  map[string]*openItem // assigned credits, by the ID of the item that they are paired with
 	debitPaired map[string]bool      // payouts
+	returnDays  map[string]int       // by merchant; see readReturnDays
 	wordings    debitWordings
 	breaks      []merchantBreak
 	differences []*difference

@@ -272,7 +272,7 @@ func (it *openItem) mayBeCreditOf(e *openItem) bool {
 	case it.returned && !e.returned: // the bank's return is no customer's repayment
 		return false
 	case it.saysSentBack():
-		return it.day >= addDays(e.last, -returnDays) && it.day <= addDays(e.last, nearDays)
+		return it.day >= addDays(e.last, -suspectDays) && it.day <= addDays(e.last, nearDays)
 	}
 	return near(e.last, it.day)
 }

@@ -49,6 +49,11 @@ type shop struct {
 
 // openShop makes the payouts, each through the rail that its text names.
 func openShop(t *testing.T, payouts ...bankRow) *shop {
+	return openShopUnder(t, domain.Policy{}, payouts...)
+}
+
+func openShopUnder(t *testing.T, policy domain.Policy, payouts ...bankRow) *shop {
+	policy.SMSExemptMax = new(cny(50_00))
 	codes, err := sms.NewCodes([]byte(ledgertest.Key))
 	s := &shop{World: ledgertest.New(t, codes), files: Originals{Dir: t.TempDir()}, ctx: workflow.WithUnlimitedWait(t.Context())}
 	s.must(err)
@@ -66,15 +71,18 @@ func openShop(t *testing.T, payouts ...bankRow) *shop {
 		Ledger: s.Ledger, Reader: workflow.Reader{Store: s.Store, Views: views, Runner: runner}, Clock: s.Clock, Bank: &BankCache{},
 		Lock: func(context.Context, string) (func(), error) { return func() {}, nil },
 	}
-	february := march(-5)
-	s.Give("", "policy", ledgertest.Platform, february, domain.PublishPolicy{Name: "p", Policy: domain.Policy{SMSExemptMax: new(cny(50_00))}})
-	s.give(ledgertest.Platform, february, domain.RegisterMerchant{
+	opened := march(-5)
+	if len(payouts) > 0 {
+		opened = march(min(-5, payouts[0].day))
+	}
+	s.Give("", "policy", ledgertest.Platform, opened, domain.PublishPolicy{Name: "p", Policy: policy})
+	s.give(ledgertest.Platform, opened, domain.RegisterMerchant{
 		Profile: domain.Profile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "p", WalletOpen: true, SelfAfterSales: true},
 		Owner:   domain.Operator{ID: ledgertest.Owner.ID, Phone: domain.Subject{Pseudonym: "ph"}},
 	})
-	s.give(ledgertest.Platform, february, domain.CreditWallet{Money: cny(500_00), Reference: "t1"})
-	s.give(ledgertest.Owner, february, domain.OpenService{Agreement: "1"})
-	s.give(ledgertest.Owner, february, domain.SetSMSExemption{Max: cny(50_00)})
+	s.give(ledgertest.Platform, opened, domain.CreditWallet{Money: cny(500_00), Reference: "t1"})
+	s.give(ledgertest.Owner, opened, domain.OpenService{Agreement: "1"})
+	s.give(ledgertest.Owner, opened, domain.SetSMSExemption{Max: cny(50_00)})
 	for _, p := range payouts {
 		no := s.submit(p)
 		s.give(domain.Actor{Role: domain.RoleProcessor}, march(p.day), domain.RecordPaid{Payout: no})

@@ -21,8 +21,8 @@ const (
 	otherBusiness    itemKind = "other_business"
 )
 
-// returnDays is how long after a payout a row of its amount is suspected of concerning it.
-const returnDays = 31
+// suspectDays is how long after a payout a row of its amount is suspected of concerning it.
+const suspectDays = 31
 
 var (
 	// returnWords stand in for StatementMovement.Return in the files of earlier releases.
@@ -287,7 +287,7 @@ func (s *sorter) hasPayoutAmount(row *openItem) bool {
 	if len(days) == 0 {
 		return false
 	}
-	i, _ := slices.BinarySearch(days, addDays(row.day, -returnDays))
+	i, _ := slices.BinarySearch(days, addDays(row.day, -suspectDays))
 	return i < len(days) && days[i] <= row.day
 }
 
