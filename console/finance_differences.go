@@ -122,7 +122,7 @@ func (v *visit) adviceOn(d types.Difference) string {
 	case elsewhere && d.Kind == "break":
 		return v.say("break.advice." + d.Break.Kind)
 	}
-	return v.say(key, "payout", d.PayoutNo, "wallet", v.shopLabel(cmp.Or(d.Merchant, v.merchant.ID())), "category", v.label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
+	return v.say(key, "payout", d.PayoutNo, "reference", d.Reference, "wallet", v.shopLabel(cmp.Or(d.Merchant, v.merchant.ID())), "category", v.label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
 }
 
 // accept takes the steps of the selected lines, and closes the books if asked to and nothing remains.
@@ -134,7 +134,7 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 			continue
 		}
 		amount, err := showMoney(line.Amount)
-		if line.Step == "pair" {
+		if line.Step == "pair" || line.Step == "reassign" {
 			amount, err = showMoney(line.Statement)
 		} else if line.Break != nil {
 			amount, err = showMoney(line.Break.Theirs)

@@ -4,8 +4,8 @@ package types
 // with the step that settles it. Similar items share a line.
 type Difference struct {
 	ID   string `json:"id" doc:"For accepting its step, opening it, or deciding on all its items. Changes with them"`
-	Kind string `json:"kind" doc:"A kind of item, or possible_return, possible_payout, possible_entry, unbooked_top_up, unnumbered_payout, unnumbered_credit, matching_entry, payout_fee, other_business or break"`
-	Step string `json:"step,omitempty" doc:"The action accept takes the steps pair, book, explain, return, repayment, assign and close. The others are taken elsewhere: settle (the break's adjustment), record (on the payout), top_up, upload (a statement), select (the other side) and investigate"`
+	Kind string `json:"kind" doc:"A kind of item, or possible_return, contested_credit, possible_payout, possible_entry, unbooked_top_up, unnumbered_payout, unnumbered_credit, matching_entry, payout_fee, other_business or break"`
+	Step string `json:"step,omitempty" doc:"The action accept takes the steps pair, book, explain, return, repayment, assign, reassign and close. The others are taken elsewhere: settle (the break's adjustment), record (on the payout), top_up, upload (a statement), select (the other side) and investigate"`
 
 	Suggested          bool `json:"suggested,omitempty" doc:"Amount, day and account leave no other reading, so the step may be accepted together with others"`
 	NeedsAdministrator bool `json:"needs_administrator,omitempty" doc:"Finance staff cannot take the step"`

@@ -3021,7 +3021,7 @@ components:
           description: For accepting its step, opening it, or deciding on all its items. Changes with them
           type: string
         kind:
-          description: A kind of item, or possible_return, possible_payout, possible_entry, unbooked_top_up, unnumbered_payout, unnumbered_credit, matching_entry, payout_fee, other_business or break
+          description: A kind of item, or possible_return, contested_credit, possible_payout, possible_entry, unbooked_top_up, unnumbered_payout, unnumbered_credit, matching_entry, payout_fee, other_business or break
           type: string
         merchant:
           description: Whose wallet it concerns. Omitted if that may be several
@@ -3041,7 +3041,7 @@ components:
           $ref: "#/components/schemas/Sum"
           description: Change of the accounts. Omitted if they have no record
         step:
-          description: "The action accept takes the steps pair, book, explain, return, repayment, assign and close. The others are taken elsewhere: settle (the break's adjustment), record (on the payout), top_up, upload (a statement), select (the other side) and investigate"
+          description: "The action accept takes the steps pair, book, explain, return, repayment, assign, reassign and close. The others are taken elsewhere: settle (the break's adjustment), record (on the payout), top_up, upload (a statement), select (the other side) and investigate"
           type: string
         suggested:
           description: Amount, day and account leave no other reading, so the step may be accepted together with others

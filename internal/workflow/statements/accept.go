@@ -96,6 +96,11 @@ func (b Books) prepare(ctx context.Context, m *matcher, r ledger.Request, d *dif
 		return b.prepareBooking(ctx, m, r, d)
 	case stepReturn, stepAssign:
 		return b.prepareCredit(ctx, m, r, d)
+	case stepReassign:
+		if len(a.IDs) > 1 { // two lines may have the same rival
+			return nil, ErrNotItsPayout
+		}
+		return b.prepareReassignment(ctx, m, r, m.contestIn(d))
 	case stepRepayment:
 		minor, _ := signedMinor(d.breaks[0].Theirs.Amount, m.Currency)
 		r.Merchant = d.merchant

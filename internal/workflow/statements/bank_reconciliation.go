@@ -85,6 +85,9 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if err := b.findFailedPayouts(ctx, m); err != nil {
 		return nil, err
 	}
+	if err := b.findContests(ctx, m); err != nil {
+		return nil, err
+	}
 	m.listDifferences()
 	return m, nil
 }

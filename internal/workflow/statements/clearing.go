@@ -98,6 +98,7 @@ func (m *matcher) apply(d decision, named map[string]bool) (applied bool) {
 			}
 		}
 		m.notePaired(items)
+		m.noteAssignment(d, items)
 	default:
 		for _, it := range items {
 			it.lostRows = it.lostRows || it.adjustment
@@ -146,6 +147,7 @@ func (m *matcher) noteWaiting(d decision, named map[string]bool) {
 	switch {
 	case len(rows) == 1 && rows[0].minor > 0:
 		rows[0].awaits = d.ID
+		m.noteAssignment(d, rows)
 		for _, id := range d.items {
 			m.waitingFor[id] = rows[0]
 		}

@@ -21,7 +21,7 @@ const (
 
 // listOrder begins with what may leave a customer unpaid.
 var listOrder = []itemKind{
-	possibleReturn, statementGap, openBreak, payoutDifference, outstandingPayout, possiblePayout, outstandingTopUp, outstandingEntry, possibleEntry, unbookedTopUp,
+	contestedCredit, possibleReturn, statementGap, openBreak, payoutDifference, outstandingPayout, possiblePayout, outstandingTopUp, outstandingEntry, possibleEntry, unbookedTopUp,
 	unnumberedPayout, unnumberedCredit, matchingEntry, payoutFee, unbookedFee, openingBalance, otherBusiness,
 }
 
@@ -115,6 +115,10 @@ func (m *matcher) publish(d *difference) types.Difference {
 	}
 	if out.NeedsAdministrator && m.Role == domain.RoleFinance {
 		out.Suggested = false
+	}
+	if c := m.contestIn(d); c != nil {
+		m.showContest(&out, c)
+		return out
 	}
 	if len(d.items) == 0 {
 		return out

@@ -16,6 +16,7 @@ const (
 	stepReturn    = "return"
 	stepRepayment = "repayment"
 	stepAssign    = "assign"
+	stepReassign  = "reassign"
 	stepClose     = "close"
 )
 
@@ -73,6 +74,7 @@ func (all *differences) add(h heading, items ...*openItem) *difference {
 func (m *matcher) findDifferences() []*difference {
 	var all differences
 	taken := m.addBreaks(&all)
+	m.addContests(&all, taken)
 	ofPayout := map[string]*difference{}
 	for _, it := range slices.Concat(m.items, m.legs) {
 		if !it.open() || it.suggested || taken[it] {

@@ -180,6 +180,8 @@ type matcher struct {
 	debitPaired map[string]bool      // payouts
 	returnDays  map[string]int       // by merchant; see readReturnDays
 	wordings    debitWordings
+	assignments []assignment
+	contests    []*contest
 	breaks      []merchantBreak
 	differences []*difference
 

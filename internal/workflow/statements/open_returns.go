@@ -14,25 +14,30 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 // returnsCache remembers who has an open return, because every page of the console counts the tasks.
 type returnsCache struct {
 	mu        sync.Mutex
 	asOf      returnsVersion
+	read      eventstore.Position // of the wallet entries
 	merchants map[domain.Currency]map[string]bool
 	lastDays  map[string]string // of a return without a number, by file; "" if it has none
 }
 
-// returnsVersion changes with what opens and settles a return: files, which are only added, and decisions.
+// returnsVersion changes with what opens and settles a return: files, which are only added,
+// decisions, and booked returns.
 type returnsVersion struct {
 	files        int
 	nextDecision int64
-	hour         int64 // in rare cases, an entry or a setting does too
+	lastReturn   int64 // its position
+	hour         int64 // in rare cases, another event or a setting does too
 }
 
 // HasOpenReturn reports whether a credit of any day that the bank calls a return may be a merchant's, and
-// is not yet assigned, paired or explained. query is called only if the answer is not cached.
+// is not yet assigned, paired or explained, or is contested. query is called only if
+// the answer is not cached.
 func (b Books) HasOpenReturn(ctx context.Context, files Originals, merchant string, currency domain.Currency, query func() (BankQuery, error)) (bool, error) {
 	stored, err := os.ReadDir(files.Dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -44,13 +49,21 @@ func (b Books) HasOpenReturn(ctx context.Context, files Originals, merchant stri
 	c := &b.Bank.returns
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	now := returnsVersion{len(stored), c.asOf.nextDecision, b.Clock.Now().Truncate(time.Hour).Unix()}
+	now := returnsVersion{len(stored), c.asOf.nextDecision, c.asOf.lastReturn, b.Clock.Now().Truncate(time.Hour).Unix()}
 	for rec, err := range b.Reader.Store.ReadStream(ctx, domain.ReconciliationStream, now.nextDecision, eventstore.ReadOptions{}) {
 		if err != nil {
 			return false, err
 		}
 		now.nextDecision = rec.Revision + 1
 	}
+	read, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Kinds: []string{wallet.Return}, After: c.read}, func(e wallet.Entry) error {
+		now.lastReturn = max(now.lastReturn, e.Position)
+		return nil
+	})
+	if err != nil {
+		return false, err
+	}
+	c.read = read
 	if now != c.asOf {
 		c.asOf, c.merchants = now, map[domain.Currency]map[string]bool{}
 	}
@@ -78,6 +91,9 @@ func (b Books) findOpenReturns(ctx context.Context, files Originals, query func(
 	m, err := b.match(ctx, files, q)
 	if err != nil {
 		return nil, err
+	}
+	for _, c := range m.contests {
+		merchants[c.merchant] = true
 	}
 	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unbookedCredit && it.returned && !m.reachedItsPayout(it) }) {
 		for _, c := range row.candidates {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
@@ -26,6 +27,12 @@ type pairedLine struct {
 	merchant, payout string
 	row              *openItem
 	minor            int64
+}
+
+// isConfirmed reports whether the bank calls a credit a return, and no other payout fits it. A choice
+// among several may be wrong, so paying that customer again needs an approval.
+func (l pairedLine) isConfirmed() bool {
+	return l.row.returned && !slices.ContainsFunc(l.row.candidates, func(c types.CandidatePayout) bool { return c.PayoutNo != l.payout })
 }
 
 // linesOf returns what a pairing tells the ledger: that payouts were debited, or that a debit which
@@ -109,7 +116,7 @@ func statementsByRail(m *domain.Merchant, lines []pairedLine) map[string]*domain
 		}
 		line := domain.StatementLine{Reference: p.Reference(), Money: p.Money, Outcome: domain.LinePaid, BankDate: l.row.day}
 		if l.minor > 0 {
-			line.Money.Minor, line.Outcome, line.Confirmed = l.minor, domain.LineReturned, l.row.returned
+			line.Money.Minor, line.Outcome, line.Confirmed = l.minor, domain.LineReturned, l.isConfirmed()
 		}
 		all[rail].To, all[rail].Lines = day.AddDate(0, 0, 1).UTC(), append(all[rail].Lines, line)
 	}
