@@ -19,7 +19,7 @@ const candidatesListed = 10
 func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 	rows := m.stillOpen(func(it *openItem) bool {
 		ownerless := it.class == payoutFee && m.owners.sole(it) == ""
-		return ownerless || it.class == possibleReturn
+		return ownerless || it.class == possibleReturn || it.isOfferedAReturn()
 	})
 	if len(rows) == 0 {
 		return nil
@@ -49,13 +49,54 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 		if err != nil {
 			return err
 		}
+		offered := row.isOfferedAReturn()
+		if offered && recent.byNumber[row.suggestion.reference].explains(row, found) {
+			continue
+		}
+		if offered {
+			m.retractOffer(row)
+		}
 		for _, t := range found {
 			row.candidates = append(row.candidates, t.candidate(row.day))
 		}
-		alone := len(found) == 1 && rivals[accountAmount{row.account.rail, row.minor}] == 1
+		alone := !offered && len(found) == 1 && rivals[accountAmount{row.account.rail, row.minor}] == 1
 		row.sure = alone && m.canReturn(found[0], row.day) && recent.isPlainReturn(row, found[0])
 	}
 	return nil
+}
+
+// isOfferedAReturn reports whether a credit is suggested for a return that the books have.
+func (it *openItem) isOfferedAReturn() bool {
+	return it.class == unnumberedCredit && it.saysSentBack() && it.suggestion.returned && !it.suggestion.bankHasMore()
+}
+
+// explains reports whether a credit can be taken for the transfer's booked return. One that is dated after
+// the credit may be on a later statement, so then nothing else may fit. t is nil if it was paid too long ago.
+func (t *transfer) explains(row *openItem, fitting []*transfer) bool {
+	if t == nil || t.held > row.day {
+		return false
+	}
+	return t.returned <= row.day || !slices.ContainsFunc(fitting, func(other *transfer) bool { return other != t })
+}
+
+// retractOffer leaves it to a person which payout a credit belongs to.
+func (m *matcher) retractOffer(row *openItem) {
+	row.suggestion.suggested = false
+	row.suggestion, row.class = nil, possibleReturn
+	for i, shown := range m.result.Items {
+		if shown.ID == row.id {
+			m.result.Items[i].Suggestion = nil
+		}
+	}
+}
+
+// lacksCredit reports whether a transfer's booked return waits for a row such as this one.
+func (m *matcher) lacksCredit(t *transfer, row *openItem) bool {
+	if t.back != row.minor || t.returned == "" {
+		return false
+	}
+	booked := m.byID[m.creditID(t.payout, row.minor)]
+	return booked != nil && !booked[0].suggested
 }
 
 // readReturnDays reads the policies of the merchants whose rows they may be.
@@ -97,6 +138,7 @@ func (m *matcher) earliestPayout(row *openItem, merchant string) string {
 type transfer struct {
 	payout, merchant, rail string
 	held, ended            string // "" before the entries that were read, and while it is open
+	returned               string // on the bank's date, if that is known
 	paid                   bool
 	back                   int64 // the sum of its later entries
 	looked                 bool  // the ledger was asked for its rail
@@ -125,6 +167,9 @@ func (b Books) readTransfers(ctx context.Context, m *matcher, day string) (trans
 			if t != nil {
 				t.back += e.Change()
 			}
+			if t != nil && e.Category == wallet.CategoryReturned {
+				t.returned = cmp.Or(e.BankDate, e.Day)
+			}
 			return nil
 		}
 		if t == nil {
@@ -148,13 +193,17 @@ func (b Books) readTransfers(ctx context.Context, m *matcher, day string) (trans
 }
 
 // transfersFor returns the latest transfers of a credit's amount that may have come back as that credit.
-// Failed and open payouts are among them, since the bank may have debited those too.
+// Failed and open payouts are among them, since the bank may have debited those too. Those whose
+// booked return lacks a credit come first.
 func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same []*transfer) (found []*transfer, _ error) {
 	for _, t := range slices.Backward(same) {
-		if len(found) == candidatesListed {
-			break
+		offered := row.suggestion != nil && row.suggestion.reference == t.payout
+		booked := offered || m.lacksCredit(t, row)
+		surplus := t.back > 0 || len(found) >= candidatesListed
+		if surplus && !booked {
+			continue
 		}
-		if t.held > row.day || t.back > 0 || cmp.Or(t.ended, row.day) < m.earliestPayout(row, t.merchant) {
+		if t.held > row.day || cmp.Or(t.ended, row.day) < m.earliestPayout(row, t.merchant) {
 			continue
 		}
 		if !t.paid && !t.looked {
@@ -168,11 +217,15 @@ func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same
 				return nil, err
 			}
 		}
-		if t.rail != "" && m.accountName(t.rail) == row.account.rail {
+		switch {
+		case t.rail == "" || m.accountName(t.rail) != row.account.rail:
+		case booked:
+			found = slices.Insert(found, 0, t)
+		default:
 			found = append(found, t)
 		}
 	}
-	return found, nil
+	return found[:min(len(found), candidatesListed)], nil
 }
 
 // isPlainReturn reports whether nothing speaks against a credit being all of a transfer, sent back by the bank.

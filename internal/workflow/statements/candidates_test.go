@@ -81,3 +81,34 @@ func TestCandidatesFollowReturnDays(t *testing.T) {
 		}
 	}
 }
+
+func TestLaterReturnDoesNotTakeAnothersCredit(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		other          int64
+		paid           int
+		bankDate, want string
+		candidates     int
+	}{
+		"paid after the credit":  {-10_00, 30, "", "possible_return 1 assign", 1},
+		"both fit":               {-10_00, 4, "", "possible_return 1 assign", 2},
+		"the bank's date agrees": {-10_00, 4, inMarch(5), "unnumbered_credit 1 pair!", 0},
+		"nothing else fits":      {-7_00, 4, "", "unnumbered_credit 1 pair!", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := openShop(t, bankRow{3, "bank", c.other}, bankRow{c.paid, "bank", -10_00})
+			s.give(processor, march(33), domain.RecordReturned{Payout: s.paid[1].text, BankDate: c.bankDate})
+			s.upload("bank", 500_00, append(s.paid, bankRow{5, "退汇", 10_00})...)
+			s.lists(c.want)
+			found := s.bank().Differences[0].Candidates
+			if len(found) != c.candidates {
+				t.Fatalf("candidates: %+v", found)
+			}
+			if len(found) == 2 {
+				s.must(s.assign(found[0].PayoutNo))
+				s.lists()
+				s.has(490_00)
+			}
+		})
+	}
+}

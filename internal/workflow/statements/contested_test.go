@@ -87,7 +87,7 @@ func TestProviderContestsAnAssignment(t *testing.T) {
 func TestSecondCreditEndsAContest(t *testing.T) {
 	t.Parallel()
 	s := assignedShop(t)
-	s.providerLists(1, 21)
+	s.providerLists(1, 26)
 	s.upload("bank", 500_00, append(s.paid, bankRow{20, "退汇", 15_00}, bankRow{26, "退汇", 15_00})...)
 	s.lists("unnumbered_credit 1 pair!")
 }
