@@ -123,11 +123,11 @@ func (m *matcher) canReturn(t *transfer, day string) bool {
 	return t.ended >= addDays(day, -m.returnDays[t.merchant])
 }
 
-// earliestPayout is the first day whose payouts a row may concern. What the bank calls a return may be of
+// earliestPayout is the first day whose payouts a row may concern. A credit that says it came back may be of
 // a payout that is months old, so a recent one of its amount is not the only one that fits. A policy can
 // extend that time, but a short one does not bind the bank.
 func (m *matcher) earliestPayout(row *openItem, merchant string) string {
-	if row.returned {
+	if row.saysSentBack() {
 		return addDays(row.day, -max(m.returnDays[merchant], domain.DefaultReturnDays))
 	}
 	return addDays(row.day, -suspectDays)

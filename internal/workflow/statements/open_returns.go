@@ -35,7 +35,7 @@ type returnsVersion struct {
 	hour         int64 // in rare cases, another event or a setting does too
 }
 
-// HasOpenReturn reports whether a credit of any day that the bank calls a return may be a merchant's, and
+// HasOpenReturn reports whether a credit of any day that looks like a return may be a merchant's, and
 // is not yet assigned, paired or explained, or is contested. query is called only if
 // the answer is not cached.
 func (b Books) HasOpenReturn(ctx context.Context, files Originals, merchant string, currency domain.Currency, query func() (BankQuery, error)) (bool, error) {
@@ -95,7 +95,7 @@ func (b Books) findOpenReturns(ctx context.Context, files Originals, query func(
 	for _, c := range m.contests {
 		merchants[c.merchant] = true
 	}
-	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unbookedCredit && it.returned && !m.reachedItsPayout(it) }) {
+	for _, row := range m.stillOpen(func(it *openItem) bool { return it.mayLeaveUnpaid() && !m.reachedItsPayout(it) }) {
 		for _, c := range row.candidates {
 			merchants[c.Merchant] = true
 		}
@@ -106,6 +106,15 @@ func (b Books) findOpenReturns(ctx context.Context, files Originals, query func(
 		}
 	}
 	return merchants, nil
+}
+
+// mayLeaveUnpaid is true of what the bank calls a return, and of a credit that hints at one and fits a payout.
+func (it *openItem) mayLeaveUnpaid() bool {
+	if it.kind != unbookedCredit {
+		return false
+	}
+	hinted := len(it.candidates) > 0 && it.saysSentBack()
+	return it.returned || hinted
 }
 
 // reachedItsPayout reports whether an assigned credit is booked or has a break, which have their own tasks.
@@ -151,7 +160,11 @@ func (c *returnsCache) lastDay(ctx context.Context, files Originals) (last strin
 func (r *FileRecord) lastReturn() (day string) {
 	for _, m := range r.Movements {
 		_, err := time.Parse(time.DateOnly, m.Day)
-		if err == nil && m.Reference == "" && callsReturn(m) {
+		if err != nil || m.Reference != "" || strings.HasPrefix(m.Amount, "-") {
+			continue
+		}
+		row := openItem{item: item{text: m.Text, returned: callsReturn(m)}}
+		if row.saysSentBack() {
 			day = max(day, m.Day)
 		}
 	}

@@ -54,3 +54,12 @@ func TestAssignedReturnIsOpenAgainIfNothingIsBooked(t *testing.T) {
 	s.Clock.Advance(time.Hour)
 	check(true)
 }
+
+func TestHintAtAReturnIsOpenIfAPayoutFits(t *testing.T) {
+	t.Parallel()
+	for minor, fits := range map[int64]bool{11_00: true, 12_00: false} {
+		s := openShop(t, bankRow{-20, "bank", -11_00})
+		s.upload("bank", 489_00, bankRow{30, "转账退回 账户已销户", minor})
+		s.hasTask(fits)
+	}
+}
