@@ -59,13 +59,41 @@ type equalCredits struct {
 	others     []string // the IDs of the rest
 }
 
+// creditsByRow has credits under the row ID that they have without a number: on their own day, and on the
+// days that another export may give them.
+type creditsByRow struct{ onDay, nearby map[string]equalCredits }
+
+// of returns the credits that may stand for a row now.
+func (c creditsByRow) of(row string) equalCredits {
+	if same, found := c.onDay[row]; found {
+		return same
+	}
+	return c.nearby[row]
+}
+
+func (c creditsByRow) addNearby(q BankQuery, row openItem, payout string) {
+	day := row.day
+	for n := -debitDays; n <= debitDays; n++ {
+		row.day = addDays(day, n)
+		id := q.rowID(&row)
+		same := c.nearby[id]
+		if payout == "" {
+			same.unnumbered++
+		} else {
+			same.payouts = append(same.payouts, payout)
+		}
+		c.nearby[id] = same
+	}
+}
+
 // contradicted returns the assignments that the numbered credits leave too few rows for.
 func (b Books) contradicted(ctx context.Context, files Originals, q BankQuery) (ids []string, _ error) {
 	imports, err := b.pairedImports(ctx)
 	if err != nil {
 		return nil, err
 	}
-	credits, read := map[string]equalCredits{}, map[domain.Currency]bool{}
+	credits := creditsByRow{map[string]equalCredits{}, map[string]equalCredits{}}
+	read := map[domain.Currency]bool{}
 	unconfirmed := map[string][]string{} // decisions, by row ID
 	for _, d := range q.decided.inForce {
 		if len(d.items) != 2 || imports[d.ID] == nil {
@@ -80,28 +108,28 @@ func (b Books) contradicted(ctx context.Context, files Originals, q BankQuery) (
 			}
 		}
 		row := strings.Join(d.rows, "") // a payout's item has none
-		unchanged := slices.ContainsFunc(d.items, func(id string) bool { return slices.Contains(credits[row].others, id) })
-		if credits[row].payouts == nil || unchanged {
+		unchanged := slices.ContainsFunc(d.items, func(id string) bool { return slices.Contains(credits.of(row).others, id) })
+		if credits.of(row).payouts == nil || unchanged {
 			continue
 		}
 		assigned, err := b.payoutsOf(ctx, in)
 		if err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(assigned, func(no string) bool { return slices.Contains(credits[row].payouts, no) }) {
+		if !slices.ContainsFunc(assigned, func(no string) bool { return slices.Contains(credits.of(row).payouts, no) }) {
 			unconfirmed[row] = append(unconfirmed[row], d.ID)
 		}
 	}
 	for _, row := range slices.Sorted(maps.Keys(unconfirmed)) {
-		if len(unconfirmed[row]) > credits[row].unnumbered {
+		if len(unconfirmed[row]) > credits.of(row).unnumbered {
 			ids = append(ids, unconfirmed[row]...)
 		}
 	}
 	return ids, nil
 }
 
-// addCredits adds the credits that count now, under the row ID that they have without a number.
-func (q BankQuery) addCredits(ctx context.Context, files Originals, credits map[string]equalCredits) error {
+// addCredits adds the credits that count now.
+func (q BankQuery) addCredits(ctx context.Context, files Originals, credits creditsByRow) error {
 	s, seen := newSides(), map[string]int{}
 	_, _, err := s.addFiles(ctx, files, q)
 	for key, a := range s.accounts {
@@ -113,16 +141,18 @@ func (q BankQuery) addCredits(ctx context.Context, files Originals, credits map[
 				row := &openItem{item: it, account: key}
 				row.kind = unbookedCredit
 				id := q.rowID(row)
-				same := credits[id]
+				same := credits.onDay[id]
 				if it.ofPayout() {
 					same.payouts = append(same.payouts, it.reference)
+					credits.addNearby(q, *row, it.reference)
 				} else if row.saysSentBack() {
 					same.unnumbered++
+					credits.addNearby(q, *row, "")
 				} else {
 					same.others = append(same.others, q.itemID(row.content(), row.minor, seen[id+row.text]))
 					seen[id+row.text]++
 				}
-				credits[id] = same
+				credits.onDay[id] = same
 			}
 		}
 	}

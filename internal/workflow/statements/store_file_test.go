@@ -46,3 +46,15 @@ func TestAssignmentWithoutItsRowCanBeUndone(t *testing.T) {
 	}
 	s.has(485_00)
 }
+
+func TestRedatedCreditOverridesItsAssignment(t *testing.T) {
+	t.Parallel()
+	for named := range 2 {
+		s := openShop(t, bankRow{3, "bank", -15_00}, bankRow{3, "bank", -15_00})
+		s.upload("bank", 500_00, s.paid[0], s.paid[1], bankRow{6, "退汇", 15_00})
+		s.must(s.assign(s.paid[0].text))
+		s.upload("bank", 500_00, s.paid[0], s.paid[1], s.paid[named].back(7))
+		s.has(485_00)
+		s.lists()
+	}
+}
