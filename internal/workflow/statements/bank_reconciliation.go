@@ -82,7 +82,7 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if err := b.findPayouts(ctx, m); err != nil {
 		return nil, err
 	}
-	if err := b.findFailedPayouts(ctx, m); err != nil {
+	if err := b.findUndebited(ctx, m); err != nil {
 		return nil, err
 	}
 	if err := b.findContests(ctx, m); err != nil {

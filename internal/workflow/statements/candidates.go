@@ -206,16 +206,8 @@ func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same
 		if t.held > row.day || cmp.Or(t.ended, row.day) < m.earliestPayout(row, t.merchant) {
 			continue
 		}
-		if !t.paid && !t.looked {
-			t.looked = true
-			err := b.Ledger.ViewPayouts(ctx, t.merchant, []string{t.payout}, func(m *domain.Merchant) {
-				if p := m.Payouts[t.payout]; p != nil {
-					t.rail = p.Rail
-				}
-			})
-			if err != nil {
-				return nil, err
-			}
+		if err := b.lookUp(ctx, t); err != nil {
+			return nil, err
 		}
 		switch {
 		case t.rail == "" || m.accountName(t.rail) != row.account.rail:
@@ -243,32 +235,6 @@ func (all transfers) isPlainReturn(row *openItem, t *transfer) bool {
 		}
 	}
 	return true
-}
-
-// findFailedPayouts sets apart the debits that may be payouts which the books take for unpaid. The cache
-// has no such payouts, since they moved no money.
-func (b Books) findFailedPayouts(ctx context.Context, m *matcher) error {
-	rows := m.stillOpen(func(it *openItem) bool {
-		return it.kind == unknownDebit && it.suggestion == nil && it.class != payoutFee
-	})
-	if len(rows) == 0 {
-		return nil
-	}
-	byAmount := map[poolAmount][]*openItem{}
-	for _, row := range rows {
-		key := m.owners.amountOfRow(row)
-		byAmount[key] = append(byAmount[key], row)
-	}
-	from, _ := time.Parse(time.DateOnly, addDays(rows[0].day, -nearDays-1))
-	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), Kinds: []string{wallet.Release}, From: from}, func(e wallet.Entry) error {
-		for _, row := range byAmount[poolAmount{m.owners.poolOf(e.Merchant), -e.Amount}] {
-			if len(row.candidates) < candidatesListed && near(row.day, e.Day) {
-				row.class, row.candidates = possiblePayout, append(row.candidates, types.CandidatePayout{PayoutNo: e.Payout, Merchant: e.Merchant, Day: e.Day})
-			}
-		}
-		return nil
-	})
-	return err
 }
 
 // rivalReturns counts the credits that the bank calls returns, and what else than a candidate they may be.

@@ -1,0 +1,110 @@
+package statements
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/wallet"
+)
+
+// findUndebited sets apart the debits that may be payouts which had moved no money by then, according to
+// the books: failed ones, open ones, and those that were confirmed late.
+func (b Books) findUndebited(ctx context.Context, m *matcher) error {
+	rows := m.stillOpen(func(it *openItem) bool {
+		return it.kind == unknownDebit && it.suggestion == nil && it.class != payoutFee
+	})
+	if len(rows) == 0 {
+		return nil
+	}
+	transfers, err := b.undebitedTransfers(ctx, m, addDays(rows[0].day, -nearDays-1))
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		if err := b.noteUndebited(ctx, m, row, transfers[m.owners.amountOfRow(row)]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (b Books) noteUndebited(ctx context.Context, m *matcher, row *openItem, same []*transfer) error {
+	apart := row.class != otherBusiness
+	for _, t := range same {
+		if len(row.candidates) == candidatesListed {
+			break
+		}
+		day, open := t.ended, t.ended == ""
+		switch {
+		case t.paid && apart:
+			continue
+		case !open && near(row.day, t.ended):
+		case !open && t.ended < row.day:
+			continue
+		default:
+			if err := b.lookUp(ctx, t); err != nil {
+				return err
+			}
+			if t.held > row.day || t.rail == "" || m.accountName(t.rail) != row.account.rail {
+				continue
+			}
+			day = t.held
+		}
+		row.class = possiblePayout
+		row.candidates = append(row.candidates, types.CandidatePayout{PayoutNo: t.payout, Merchant: t.merchant, Day: day})
+	}
+	return nil
+}
+
+// lookUp completes a transfer's first day and its rail, which is "" if it was never sent.
+func (b Books) lookUp(ctx context.Context, t *transfer) (err error) {
+	if t.held == "" {
+		t.held, _, err = b.daysOf(ctx, t.payout)
+	}
+	if err != nil || t.paid || t.looked {
+		return err
+	}
+	t.looked = true
+	return b.Ledger.ViewPayouts(ctx, t.merchant, []string{t.payout}, func(m *domain.Merchant) {
+		if p := m.Payouts[t.payout]; p != nil {
+			t.rail = p.Rail
+		}
+	})
+}
+
+// undebitedTransfers leaves out those that failed before a day.
+func (b Books) undebitedTransfers(ctx context.Context, m *matcher, day string) (map[poolAmount][]*transfer, error) {
+	all := map[poolAmount][]*transfer{}
+	add := func(minor int64, t transfer) {
+		key := poolAmount{m.owners.poolOf(t.merchant), -minor}
+		all[key] = append(all[key], &t)
+	}
+	for _, it := range slices.Concat(m.items, m.legs) {
+		if payment, found := it.undebited(); found && it.open() && !it.suggested {
+			add(payment.minor, transfer{payout: it.reference, merchant: it.merchant, rail: it.rail, ended: payment.day, paid: true})
+		}
+	}
+	from, _ := time.Parse(time.DateOnly, day) // checked with its file
+	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), Kinds: []string{wallet.Release}, From: from}, func(e wallet.Entry) error {
+		add(e.Amount, transfer{payout: e.Payout, merchant: e.Merchant, ended: e.Day})
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	options := projections.PageOptions{Limit: projections.MaxPage}
+	for {
+		page, err := wallet.Holds(ctx, b.Reader.Views, "", options)
+		for _, hold := range page.Rows {
+			add(hold.Amount, transfer{payout: hold.Payout, merchant: hold.Merchant})
+		}
+		if err != nil || page.Next == "" {
+			return all, err
+		}
+		options.Cursor = page.Next
+	}
+}
