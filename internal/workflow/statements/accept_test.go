@@ -248,3 +248,16 @@ func TestOnlyAnAdministratorIsOfferedAnUnlimitedSurplus(t *testing.T) {
 		}
 	}
 }
+
+func TestSecondEqualInstalmentIsRecordedOnItsPayout(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{3, "bank", -20_00})
+	s.upload("bank", 500_00, s.paid[0], bankRow{6, "退还", 5_00}, bankRow{9, "退还", 5_00})
+	s.must(s.assign(s.paid[0].text))
+	s.must(s.accept(ledgertest.Platform, s.suggestions()))
+	s.must(s.assign(s.paid[0].text))
+	s.lists("possible_return 1 record")
+	s.give(ledgertest.Platform, s.Clock.Now(), domain.RecordRecovery{Payout: s.line(possibleReturn).PayoutNo, Money: cny(5_00)})
+	s.lists()
+	s.has(490_00)
+}

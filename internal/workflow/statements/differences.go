@@ -168,6 +168,9 @@ func (m *matcher) headingOf(it *openItem) heading {
 		h.step = stepAssign
 		if it.awaits != "" {
 			h.step = stepInvestigate
+			if p := m.settledPayoutOf(it); p != nil {
+				h.step, h.merchant, h.payout = stepRecord, p.merchant, p.reference
+			}
 		} else if it.sure {
 			h.step, h.suggested, h.merchant, h.payout = stepReturn, true, it.candidates[0].Merchant, it.candidates[0].PayoutNo
 		}
@@ -196,6 +199,21 @@ func (m *matcher) headingOf(it *openItem) heading {
 		}
 	}
 	return h
+}
+
+// settledPayoutOf is the payout of an assigned credit, if it has no line. The books then lack that money.
+func (m *matcher) settledPayoutOf(row *openItem) *openItem {
+	for _, a := range m.assignments {
+		if a.row != row {
+			continue
+		}
+		p := m.groups[itemKey{reference: a.payout}]
+		hasBreak := slices.ContainsFunc(m.breaks, func(b merchantBreak) bool { return b.PayoutNo == a.payout })
+		if !p.open() && !p.suggested && !hasBreak {
+			return p
+		}
+	}
+	return nil
 }
 
 func feeCategory(row *openItem) string {
