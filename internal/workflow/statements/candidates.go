@@ -223,7 +223,7 @@ func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same
 // isPlainReturn reports whether nothing speaks against a credit being all of a transfer, sent back by the bank.
 func (all transfers) isPlainReturn(row *openItem, t *transfer) bool {
 	paidOnce := t.paid && t.ended <= row.day && t.back == 0
-	if !row.returned || !paidOnce || deductionWords.MatchString(row.text) {
+	if !row.returned || !paidOnce || deductionWords.MatchString(row.text) || saleRefundWords.MatchString(row.text) {
 		return false
 	}
 	if near(t.ended, row.day) {
@@ -241,7 +241,7 @@ func (all transfers) isPlainReturn(row *openItem, t *transfer) bool {
 func (m *matcher) rivalReturns(earliest string) map[accountAmount]int {
 	rivals := map[accountAmount]int{}
 	for _, it := range slices.Concat(m.items, m.legs) {
-		otherDebit := it.kind == unknownDebit && it.counterpart() == nil && it.day >= earliest
+		otherDebit := it.isRow() && it.minor < 0 && it.counterpart() == nil && it.day >= earliest
 		bookedReturn := it.ofPayout() && it.open() && it.minor < 0 && !it.suggested
 		switch {
 		case otherDebit, bookedReturn:

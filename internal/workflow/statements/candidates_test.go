@@ -112,3 +112,14 @@ func TestLaterReturnDoesNotTakeAnothersCredit(t *testing.T) {
 		})
 	}
 }
+
+func TestOtherMoneyComesBackToo(t *testing.T) {
+	t.Parallel()
+	for credit, debit := range map[string]bankRow{"冲正": {3, "收费", -2_00}, "退汇 订单退款": {3, "批量退款", -90_00}} {
+		s := openShop(t, bankRow{3, "bank", -2_00})
+		s.upload("bank", 500_00, s.paid[0], debit, bankRow{5, credit, 2_00})
+		if s.line(possibleReturn).Suggested {
+			t.Errorf("%s is suggested as the payout's return", credit)
+		}
+	}
+}

@@ -26,6 +26,9 @@ func (m *matcher) readWordings(s *sides) debitWordings {
 	}
 	for _, row := range filter(m.items, func(it *openItem) bool { return it.kind == unknownDebit }) {
 		row.wording = wording(row.text)
+		if row.mayBeFee() { // it follows each payout, and may have the amount of one
+			continue
+		}
 		if paid[dayAmount{accountAmount{row.account.rail, row.minor}, row.day}] {
 			w.fitting[row.sort()]++
 		} else {

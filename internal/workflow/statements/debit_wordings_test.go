@@ -28,3 +28,17 @@ func TestRefundIsNoSureDebitOfTheOnlyPayout(t *testing.T) {
 	s.upload("bank", 500_00, bankRow{3, "订单退款", -10_00})
 	s.lists("unnumbered_payout 1 pair")
 }
+
+func TestFeesAreNotTheWordingOfPayouts(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -2_00}, bankRow{3, "bank", -10_00}, bankRow{4, "bank", -20_00})
+	var rows []bankRow
+	for i, name := range []string{"林梅", "王伟", "张三"} {
+		p := s.paid[i]
+		rows = append(rows, bankRow{p.day, name, p.minor}, bankRow{p.day, "手续费", -2_00})
+	}
+	s.upload("bank", 500_00, rows...)
+	if d := s.line(unnumberedPayout); !d.Suggested || d.Count != 2 {
+		t.Errorf("%+v", d)
+	}
+}

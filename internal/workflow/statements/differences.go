@@ -201,7 +201,8 @@ func (m *matcher) headingOf(it *openItem) heading {
 	return h
 }
 
-// settledPayoutOf is the payout of an assigned credit, if it has no line. The books then lack that money.
+// settledPayoutOf is the payout of an assigned credit, if it has no line. The books then lack that money,
+// unless a person has reversed its return.
 func (m *matcher) settledPayoutOf(row *openItem) *openItem {
 	for _, a := range m.assignments {
 		if a.row != row {
@@ -209,7 +210,7 @@ func (m *matcher) settledPayoutOf(row *openItem) *openItem {
 		}
 		p := m.groups[itemKey{reference: a.payout}]
 		hasBreak := slices.ContainsFunc(m.breaks, func(b merchantBreak) bool { return b.PayoutNo == a.payout })
-		if !p.open() && !p.suggested && !hasBreak {
+		if !p.open() && !p.suggested && !p.returned && !hasBreak {
 			return p
 		}
 	}

@@ -15,7 +15,8 @@ import (
 // the books: failed ones, open ones, and those that were confirmed late.
 func (b Books) findUndebited(ctx context.Context, m *matcher) error {
 	rows := m.stillOpen(func(it *openItem) bool {
-		return it.kind == unknownDebit && it.suggestion == nil && it.class != payoutFee
+		refund := it.class == otherBusiness && saleRefundWords.MatchString(it.text)
+		return it.kind == unknownDebit && it.suggestion == nil && it.class != payoutFee && !refund
 	})
 	if len(rows) == 0 {
 		return nil
@@ -38,24 +39,22 @@ func (b Books) noteUndebited(ctx context.Context, m *matcher, row *openItem, sam
 		if len(row.candidates) == candidatesListed {
 			break
 		}
-		day, open := t.ended, t.ended == ""
-		switch {
-		case t.paid && apart:
+		nearItsEnd := t.ended != "" && near(row.day, t.ended)
+		over := t.ended != "" && t.ended < row.day && !nearItsEnd
+		listed := t.paid && apart
+		if over || listed {
 			continue
-		case !open && near(row.day, t.ended):
-		case !open && t.ended < row.day:
+		}
+		if err := b.lookUp(ctx, t); err != nil {
+			return err
+		}
+		sent := t.rail != "" && m.accountName(t.rail) == row.account.rail
+		fits := sent || nearItsEnd
+		if !fits || t.held > addDays(row.day, 1) { // the bank's day may lag
 			continue
-		default:
-			if err := b.lookUp(ctx, t); err != nil {
-				return err
-			}
-			if t.held > row.day || t.rail == "" || m.accountName(t.rail) != row.account.rail {
-				continue
-			}
-			day = t.held
 		}
 		row.class = possiblePayout
-		row.candidates = append(row.candidates, types.CandidatePayout{PayoutNo: t.payout, Merchant: t.merchant, Day: day})
+		row.candidates = append(row.candidates, types.CandidatePayout{PayoutNo: t.payout, Merchant: t.merchant, Day: t.held})
 	}
 	return nil
 }

@@ -18,8 +18,8 @@ func TestDebitOfASlowTransferIsNoOtherBusiness(t *testing.T) {
 			case "paid":
 				s.give(processor, march(34), domain.RecordPaid{Payout: no})
 			}
-			s.upload("bank", 500_00, bankRow{2, "文具", -13_00}, bankRow{5, "补偿", -13_00})
-			s.lists("possible_payout 1 select", "other_business 1 explain!")
+			s.upload("bank", 500_00, bankRow{2, "文具", -13_00}, bankRow{5, "补偿", -13_00}, bankRow{6, "交易退款", -13_00})
+			s.lists("possible_payout 1 select", "other_business 2 explain!")
 			if d := s.line(possiblePayout); d.Day != inMarch(5) || len(d.Candidates) != 1 || d.Candidates[0].PayoutNo != no {
 				t.Errorf("%+v", d)
 			}
