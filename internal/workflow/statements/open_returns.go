@@ -24,6 +24,20 @@ type returnsCache struct {
 	read      eventstore.Position // of the wallet entries
 	merchants map[domain.Currency]map[string]bool
 	lastDays  map[string]string // of a return without a number, by file; "" if it has none
+
+	unsettled   bool // some return is open, contested, or waits for its break
+	contestable bool // some assignment is recent enough for a new return to contest it
+}
+
+// holdsAt spares a ledger whose returns are all settled the reconciliation, until the next file or decision.
+func (c *returnsCache) holdsAt(now returnsVersion) bool {
+	switch {
+	case c.unsettled:
+		return now == c.asOf
+	case c.contestable && now.lastReturn != c.asOf.lastReturn:
+		return false
+	}
+	return now.files == c.asOf.files && now.nextDecision == c.asOf.nextDecision
 }
 
 // returnsVersion changes with what opens and settles a return: files, which are only added,
@@ -64,7 +78,8 @@ func (b Books) HasOpenReturn(ctx context.Context, files Originals, merchant stri
 		return false, err
 	}
 	c.read = read
-	if now != c.asOf {
+	if !c.holdsAt(now) {
+		c.unsettled, c.contestable = false, false
 		c.asOf, c.merchants = now, map[domain.Currency]map[string]bool{}
 	}
 	if c.merchants[currency] == nil {
@@ -92,10 +107,15 @@ func (b Books) findOpenReturns(ctx context.Context, files Originals, query func(
 	if err != nil {
 		return nil, err
 	}
+	open, cache := m.stillOpen((*openItem).mayLeaveUnpaid), &b.Bank.returns
+	cache.unsettled = cache.unsettled || len(open)+len(m.contests) > 0
+	for _, a := range m.assignments {
+		cache.contestable = cache.contestable || addDays(a.row.day, suspectDays) >= m.yesterday
+	}
 	for _, c := range m.contests {
 		merchants[c.merchant] = true
 	}
-	for _, row := range m.stillOpen(func(it *openItem) bool { return it.mayLeaveUnpaid() && !m.reachedItsPayout(it) }) {
+	for _, row := range filter(open, func(it *openItem) bool { return !m.reachedItsPayout(it) }) {
 		for _, c := range row.candidates {
 			merchants[c.Merchant] = true
 		}

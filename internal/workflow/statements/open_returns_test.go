@@ -31,6 +31,8 @@ func TestReturnIsOpenUntilItIsAssigned(t *testing.T) {
 	check("m2", false, 1)
 	s.must(s.assign(s.paid[0].text))
 	check("m1", false, 2)
+	s.Clock.Advance(time.Hour)
+	check("m1", false, 2)
 	s.must(s.decide("undo", s.bank().Decisions[0].ID))
 	check("m1", true, 3)
 	s.must(s.decide("withdraw", file))
