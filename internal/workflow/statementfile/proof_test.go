@@ -104,6 +104,16 @@ func TestIgnoredBalance(t *testing.T) {
 	}
 }
 
+func TestReturnOutsideTheReconciliationIsReported(t *testing.T) {
+	text := bankHeader + "2026-12-01,-12.30,9.00,$P\n2026-12-02,12.30,21.30,退汇 $P\n2026-12-03,5.00,26.30,退汇\n2026-12-04,1.00,27.30,货款\n"
+	for _, ignored := range [][]string{nil, {"balance"}} {
+		b, err := readText(t, text, ignored...)
+		if err != nil || slices.Contains(b.Notes(), "bill.returns 1") != (ignored != nil) {
+			t.Errorf("without %v: %q, %v", ignored, b.Notes(), err)
+		}
+	}
+}
+
 func TestSkippedRowsAreReported(t *testing.T) {
 	b, err := readText(t, "about $P\n记账日期,交易金额,余额,交易类型,交易状态,摘要\n"+
 		"2026-12-01,-12.30,,,,转账\n,,,,,$P\n"+

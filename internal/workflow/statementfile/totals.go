@@ -262,6 +262,21 @@ func (b *Statement) otherRows() int {
 	return n
 }
 
+// unlistedReturns counts the returns without a payout number in a file that the bank reconciliation does not use.
+func (b *Statement) unlistedReturns() (n int) {
+	if b.coverage("") != nil {
+		return 0
+	}
+	for _, a := range b.totals.accounts {
+		for _, s := range a.rows {
+			if d := s.detail; s.moved && d != nil && d.returned && d.payout == "" && d.feeOf == "" {
+				n++
+			}
+		}
+	}
+	return n
+}
+
 // Totals returns the totals of an account statement, by currency.
 func (b *Statement) Totals() []types.StatementTotals { return b.totals.list() }
 
@@ -280,6 +295,7 @@ func (b *Statement) Notes() []string {
 		count("bill.summaries", t.summaries)
 		count("bill.unread", t.unread)
 		count("bill.unchecked", t.unchecked)
+		count("bill.returns", b.unlistedReturns())
 		if t.off {
 			notes = append(notes, b.File.Say("bill.balances_off"))
 		} else if !b.IsTradeBill() && b.coverage("") == nil {
