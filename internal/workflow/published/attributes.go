@@ -65,11 +65,15 @@ func (d *Describer) payoutAttributes(ctx context.Context, rec *eventstore.Record
 	if !ok {
 		return nil, nil
 	}
+	m := d.merchant(id)
+	if err := m.noteReread(rec); err != nil {
+		return nil, fmt.Errorf("describe event %d: %w", rec.Position, err)
+	}
 	payout := promise.PayoutOf(rec)
 	if payout == "" {
 		return nil, nil
 	}
-	if members, err = d.describe(ctx, d.merchant(id), payout, rec); err != nil {
+	if members, err = d.describe(ctx, m, payout, rec); err != nil {
 		return nil, fmt.Errorf("describe event %d of payout %s: %w", rec.Position, payout, err)
 	}
 	return members, nil

@@ -25,10 +25,35 @@ type merchant struct {
 	zones []zoneChange
 
 	since    int64           // every event from this revision on has been seen
+	reread   span            // and so have these earlier ones
 	replaced map[string]bool // see noteReplaced
 
 	calendar localday.Calendar // after the first applied of zones
 	applied  int
+}
+
+// span is the revisions from first up to, but without, next.
+type span struct{ first, next int64 }
+
+func (s span) has(revision int64) bool { return s.first <= revision && revision < s.next }
+
+// noteReread follows a reader through the events that skipUnchanged left out. One who reads them all
+// passes every replacement, which spares a query for each payment.
+func (m *merchant) noteReread(rec *eventstore.Recorded) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	followed := m.since > 0 && rec.Revision >= m.since
+	if followed || m.reread.has(rec.Revision) {
+		return nil
+	}
+	if err := m.noteReplaced(rec); err != nil {
+		return err
+	}
+	if rec.Revision != m.reread.next {
+		m.reread.first = rec.Revision
+	}
+	m.reread.next = rec.Revision + 1
+	return nil
 }
 
 type zoneChange struct {

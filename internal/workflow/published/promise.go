@@ -68,7 +68,8 @@ func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r 
 // wasNeverReplaced is false if that cannot be told without reading the log.
 func (d *Describer) wasNeverReplaced(ctx context.Context, m *merchant, payout string, r request, rec *eventstore.Recorded) bool {
 	m.mu.Lock()
-	followed, replaced := r.revision >= m.since, m.replaced[payout]
+	reread := m.reread.has(r.revision) && m.reread.has(rec.Revision)
+	followed, replaced := r.revision >= m.since || reread, m.replaced[payout]
 	m.mu.Unlock()
 	if followed || d.views == nil {
 		return followed && !replaced
