@@ -13,7 +13,7 @@ import (
 // accountChoice offers the account of an earlier payout that is not the order's: the replaced payout's, or a
 // returning customer's last good one.
 type accountChoice struct {
-	Previous, Ordered string // masked; Ordered is empty if the order has none
+	Previous, Ordered string // masked; empty if a restore lost the first, or the order has none
 	Reusable          bool   // the user may name Previous without entering it again
 	Refused           bool   // by the provider of the replaced payout
 	// The answers for the two accounts. They are void once either account has changed.
@@ -25,6 +25,9 @@ const otherAccount, samePrefix = "other", "same "
 
 func (p *payView) newAccountChoice() *accountChoice {
 	c := &accountChoice{Previous: cmp.Or(p.Replaced.Payee, p.Replaced.Customer), Same: samePrefix + p.Replaced.PayoutNo}
+	if p.Replaced.ConfirmMethod == domain.ConfirmRecovered {
+		c.Previous = ""
+	}
 	c.Refused = p.Replaced.ProviderError != nil && p.Replaced.ProviderError.Cause == string(domain.CausePayee)
 	if !p.Room.NeedsPayee {
 		c.Ordered = cmp.Or(p.Order.Payee, p.Order.Customer)

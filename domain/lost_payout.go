@@ -1,6 +1,9 @@
 package domain
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // ConfirmRecovered marks a payout that was booked from a rail's record after the log had lost it.
 // How it was confirmed is unknown.
@@ -32,6 +35,12 @@ type BookLostPayout struct {
 	// replaces an unpaid one that it repeats.
 	Replaces     string    `json:"replaces,omitempty"`
 	AdditionalTo *[]string `json:"additional_to,omitempty"`
+}
+
+// WasLost reports whether the payout was booked after a restore had lost its request. It then has its
+// order's account, whichever was paid.
+func (p *Payout) WasLost() bool {
+	return p.Statement == entryRecovery || slices.Contains(Each(p.EarlierStatements), entryRecovery)
 }
 
 // AssignLostPayout reserves the number of a lost payout for one merchant, so that the payment is

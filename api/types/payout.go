@@ -124,7 +124,7 @@ type Payout struct {
 	ReasonLabel   string          `json:"reason_label,omitempty" doc:"Label of the reason at the time of the request"`
 	OrderNo       string          `json:"order_no,omitempty"`
 	Customer      string          `json:"customer_account,omitempty" doc:"Masked phone number"`
-	Payee         string          `json:"payee,omitempty" doc:"Masked payee account, or the word erased. Omitted if the customer account itself is paid" example:"bank:****9876, 王**"`
+	Payee         string          `json:"payee,omitempty" doc:"Masked payee account, or the word erased. Omitted if the customer account itself is paid, or if a restore lost the request" example:"bank:****9876, 王**"`
 	PayeeID       string          `json:"payee_id,omitempty" doc:"Stable ID of the payee account within a merchant, independent of the customer, formatting and holder name" example:"ac_7K9M4X1QRT8WY6ZJ"`
 	PayeeOrigin   string          `json:"payee_origin,omitempty" enum:"order,replaced,added,claimed" doc:"Source of the payee account. order: it matches the order. replaced: the order has a different account. added: there is no order, or the order has no account, or staff have seen the claim link. An account that staff uploaded with the order is added, or replaced if the platform had named another. claimed: the customer supplied it"`
 	Claim         string          `json:"claim,omitempty" enum:"required,claimed,receipt" doc:"required: the customer has to supply an account, and an AUTHORIZED payout waits for that. claimed: they have. receipt: the account was known, and the link serves as the receipt. Omitted if the payout has no claim link"`

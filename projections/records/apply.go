@@ -208,7 +208,15 @@ func requestedRecord(e *projections.Event, b *domain.PayoutRequested) Record {
 	r := Record{Status: string(domain.Requested), ConfirmMethod: b.Confirm, Label: b.Label, ReasonLabel: b.ReasonLabel}
 	r.setRequest(e, b.Payout, &b.PayoutTerms)
 	r.Replaces = b.Replaces
+	r.dropAssumedPayee()
 	return r
+}
+
+// dropAssumedPayee is for a payout that a restore lost. Its booking has the order's account, whichever was paid.
+func (r *Record) dropAssumedPayee() {
+	if r.ConfirmMethod == domain.ConfirmRecovered {
+		r.Payee, r.PayeeOrigin = "", ""
+	}
 }
 
 // setRequest sets the fields that accepted and refused requests share.
@@ -281,6 +289,7 @@ func (r *Record) change(e *projections.Event) error {
 		r.ReplacedBy = b.By
 	case domain.PayoutRequested:
 		r.Status, r.ConfirmMethod = string(domain.Requested), b.Confirm
+		r.dropAssumedPayee()
 	case domain.SMSChallengeIssued:
 		r.Status = string(domain.AwaitingSMS)
 	case domain.ApprovalRequested:

@@ -223,6 +223,9 @@ func effect(e projections.Event) projections.Row {
 	}
 	switch b := e.Body.(type) {
 	case domain.PayoutRequested:
+		if b.Confirm == domain.ConfirmRecovered {
+			return projections.Row{"status": "REQUESTED", "confirm_method": b.Confirm, "payee": "", "payee_origin": ""}
+		}
 		return projections.Row{"status": "REQUESTED", "confirm_method": b.Confirm}
 	case domain.PayoutRefused:
 		return projections.Row{"status": "REFUSED", "failures": text(b.Failures), "failure_code": string(b.Failures[0].Rule)}

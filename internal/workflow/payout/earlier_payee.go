@@ -71,7 +71,7 @@ func (s *preparation) customerNamespace(ctx context.Context, orderNo string) (st
 func (s *preparation) mayReuseAccountOf(p *domain.Payout) bool {
 	customer, replaced := s.Terms.Customer, s.Terms.Replaces
 	sameCustomer := customer != nil && customer.Is(p.Customer.Pseudonym)
-	if p.Delivery == domain.DeliveryMisdirected || !sameCustomer {
+	if p.Delivery == domain.DeliveryMisdirected || p.WasLost() || !sameCustomer {
 		return false
 	}
 	claimed := p.Claim != nil && p.Claim.Kind != domain.ClaimReceipt
