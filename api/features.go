@@ -93,7 +93,7 @@ func (s *Server) assemble() {
 	}
 	preparer := &payout.Preparer{
 		Ledger: o.Ledger, Vault: o.Vault, Privacy: s.privacy, Clock: o.Clock, Orders: o.Orders, Sources: ordering,
-		StoredItem: reader.Reports.StoredItem, Router: o.PayoutRouter,
+		StoredItem: reader.Reports.StoredItem, OtherShops: s.logins.OtherShops, Router: o.PayoutRouter,
 	}
 	paying := payouts.Register(router, payouts.Deps{
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,

@@ -5,6 +5,11 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 func TestTabOfAnotherShopLeadsBack(t *testing.T) {
@@ -39,4 +44,47 @@ func TestRemovalNamesTheOtherShops(t *testing.T) {
 	s := newClearingSite(t)
 	s.addOwnShop("m2")
 	s.wang.pressOn(s.wang.get(Root+"/team/amy?merchant=m1"), "remove").has(t, english("confirm.remove.elsewhere", "shop", "Shop m2"))
+}
+
+func TestAccountDisputedInAnotherShopIsNotOffered(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	paid := s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
+	s.addOrderIn("taobao", "next", "lily")
+	s.addOwnShop("m2")
+	s.addShop("m3")
+	form := func() shown { return s.amy.get(Root + "/pay?order=next") } // she works for m1 alone
+
+	s.disputeCardIn("m3", "lily", "6200000000000013") // another owner's
+	s.disputeCardIn("m2", "noah", "6200000000000013")
+	form().has(t, samePrefix+paid)
+	s.disputeCardIn("m2", "lily", "6200000000000013")
+	form().lacks(t, samePrefix+paid)
+}
+
+// disputeCardIn has a shop pay a customer at a card, and opens a case that calls the card somebody else's.
+func (s *clearingSite) disputeCardIn(merchant, customer, card string) {
+	s.t.Helper()
+	ctx, shop := s.t.Context(), s.As(apitest.Platform).Merchant(merchant)
+	do := func(role domain.Role, key string, c domain.Command) {
+		s.must(s.ledger.Do(ctx, ledger.Request{Merchant: merchant, Key: key, Actor: domain.Actor{Role: role}, Command: c}))
+	}
+	do(domain.RoleOwner, "open", domain.OpenService{Agreement: s.latestPolicy().AgreementVersion})
+	do(domain.RolePlatform, "fund", domain.CreditWallet{Money: domain.Money{Minor: 10000, Currency: "CNY"}, Reference: "r1"})
+	s.must(nil, shop.PutOrder(ctx, customer, types.OrderFacts{State: "completed", Customer: customer, Total: apitest.CNY("300.00")}))
+	owner := s.As(client.Token("owner:" + merchant + ":other")).Merchant(merchant)
+	asked, err := owner.RequestPayout(ctx, types.PayoutRequest{OrderNo: customer, Money: apitest.CNY("6.00"), Reason: "quality", Payee: "bank:" + card + ", 林梅"})
+	s.must(nil, err)
+	no := asked.Value.PayoutNo
+	var sms types.Texted
+	poll.For(s.t, func() (err error) {
+		sms, err = owner.SandboxCode(ctx, no)
+		return err
+	})
+	s.must(owner.Confirm(ctx, no, sms.Code))
+	poll.Until(s.t, "the payout is paid", func() bool {
+		p, err := owner.Payout(ctx, no)
+		return err == nil && p.Status == string(domain.Paid)
+	})
+	s.must(owner.Contest(ctx, no, types.DisputeOpen{Kind: domain.DisputeWrongPayee}))
 }

@@ -82,6 +82,29 @@ func (s *Handlers) SoleOwner(ctx context.Context, count merchantCounter) (login 
 	return login, merchants, nil
 }
 
+// OtherShops returns the other merchants of the logins that own one.
+func (s *Handlers) OtherShops(ctx context.Context, merchant string) (shops []string, err error) {
+	if s.Users == nil {
+		return nil, nil
+	}
+	d, err := s.users(ctx)
+	if err != nil {
+		return nil, err
+	}
+	owners, err := d.Owners()
+	for _, roles := range owners {
+		if !hasRole(roles, domain.RoleOwner, merchant) {
+			continue
+		}
+		for _, g := range roles {
+			if g.Role == domain.RoleOwner && g.Merchant != merchant {
+				shops = append(shops, g.Merchant)
+			}
+		}
+	}
+	return shops, err
+}
+
 // ownsAll returns the number of merchants if the roles include the owner of each, and otherwise 0.
 // Logins are not restored with the log, so a role counts only if the log has its merchant and account.
 func (s *Handlers) ownsAll(ctx context.Context, roles []users.Grant, count merchantCounter) (int, error) {

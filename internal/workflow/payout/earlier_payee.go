@@ -23,10 +23,38 @@ func (s *preparation) earlierPayee(ctx context.Context) (string, error) {
 		return "", &FieldError{"payee_of", "must be a payout for this order and customer that this one replaces, or one to a typed account that was paid or that you entered; a paid one for another order needs the same customer_namespace; enter the account instead"}
 	}
 	account, err := s.Privacy.Value(ctx, s.Merchant, pseudonym)
-	if err == nil && account == "" {
-		err = privacy.ErrErased
+	if err != nil {
+		return "", err
 	}
-	return account, err
+	if account == "" {
+		return "", privacy.ErrErased
+	}
+	return account, s.checkOtherShops(ctx, pseudonym, s.identityOf(account))
+}
+
+// checkOtherShops rejects an account that a case in another shop of the owner calls somebody else's. A
+// merchant's rules see its own cases only.
+func (s *preparation) checkOtherShops(ctx context.Context, pseudonym, identity string) error {
+	if s.OtherShops == nil {
+		return nil
+	}
+	shops, err := s.OtherShops(ctx, s.Merchant)
+	if err != nil {
+		return err
+	}
+	ofCustomer := func(finding domain.Stranger) bool { return s.Terms.Customer.Is(finding.Customer) }
+	for _, shop := range shops {
+		var findings []domain.Stranger
+		id := s.Vault.AccountID(shop, identity)
+		err := s.Ledger.View(ctx, shop, func(m *domain.Merchant) { findings = slices.Concat(m.Strangers[id], m.Strangers[pseudonym]) })
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(findings, ofCustomer) {
+			return &FieldError{"payee_of", "has an account that a case in another of the owner's shops calls somebody else's; ask the customer for their account"}
+		}
+	}
+	return nil
 }
 
 // reusableAccount returns the pseudonym of a payout's account, or "" if the request may not use it.

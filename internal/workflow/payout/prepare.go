@@ -26,6 +26,8 @@ type Preparer struct {
 	Sources Sources
 	// StoredItem returns the articles of a stored order, as one string.
 	StoredItem func(ctx context.Context, merchant, orderNo string) (string, error)
+	// OtherShops returns the merchants that share an owner with one. It may be nil.
+	OtherShops func(ctx context.Context, merchant string) ([]string, error)
 	// Router is nil if the ledger's own options choose claim links and check rails.
 	Router *Router
 }
