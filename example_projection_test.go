@@ -60,6 +60,9 @@ func followTickets(ctx context.Context, c *client.Client, file string, changed f
 			continue
 		}
 		view.note(e.Payout)
+		if e.Payout.Merged != "" {
+			view.note(&types.EventPayout{PromiseNo: e.Payout.Merged, Standing: "merged"})
+		}
 		// Rows and checkpoint are stored together, so no event counts twice. In a database, use one transaction.
 		view.Position, view.Event = e.Position, e.ID
 		if err := os.WriteFile(file+".new", must(json.Marshal(view)), 0o600); err != nil {

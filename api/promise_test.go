@@ -158,13 +158,38 @@ func TestPromiseThatJoinsAnotherEndsAsMerged(t *testing.T) {
 	w.must(asPlatform, "POST", m1+"/payouts/"+disputed+"/disputes", types.DisputeOpen{Kind: "not_received", Side: "customer"})
 	both := node{"money": cny("12.30"), "reason": "quality", "order_no": "o1", "earlier_payout_no": disputed, "replaces": second.PayoutNo}
 	w.want(w.must(asOwner, "POST", m1+"/payouts", both), 201, &followUp)
+	w.wantStandings(map[string]string{disputed: "under_way", second.PayoutNo: "merged"})
+}
+
+func TestLinkedFollowUpEndsAsMerged(t *testing.T) {
+	t.Parallel()
+	w := unpaidWorld(t)
+	disputed := w.paid("o1")
+	var second types.PayoutReceipt
+	request := types.PayoutRequest{Money: cny("12.30"), Reason: "quality", OrderNo: "o1", AdditionalTo: &[]string{disputed}}
+	w.want(w.must(asOwner, "POST", m1+"/payouts", request), 201, &second)
+	w.must(asPlatform, "POST", m1+"/payouts/"+disputed+"/disputes", types.DisputeOpen{Kind: "not_received", Side: "customer"})
+	w.sendOn(asOwner, second.PayoutNo)
+	w.process(domain.RecordPaid{Payout: second.PayoutNo, RailID: "second"}, "paid second")
+	outcome := node{"outcome": "upheld", "reason": "paid again", "follow_up": second.PayoutNo}
+	w.must(asPlatform, "POST", m1+"/payouts/"+disputed+"/disputes/"+disputed+"-D1:resolve", outcome)
+	w.wantStandings(map[string]string{disputed: "paid", second.PayoutNo: "merged"})
+	w.wantAttributesFromTheLogAlone()
+}
+
+// wantStandings follows the recipe of docs/events.md.
+func (w *world) wantStandings(want map[string]string) {
+	w.t.Helper()
 	got := map[string]string{}
 	for _, e := range w.cloudEvents("after=0") {
 		if e.Standing != "" {
 			got[e.Promise] = e.Standing
 		}
+		if e.Merged != "" {
+			got[e.Merged] = "merged"
+		}
 	}
-	if diff := cmp.Diff(map[string]string{disputed: "under_way", second.PayoutNo: "merged"}, got); diff != "" {
-		t.Errorf("(-want +got):\n%s", diff)
+	if diff := cmp.Diff(want, got); diff != "" {
+		w.t.Errorf("(-want +got):\n%s", diff)
 	}
 }

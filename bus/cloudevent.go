@@ -68,6 +68,7 @@ type CloudEvent struct {
 	// Events that may change where their payout's promise stands have its number, and its standing after their command.
 	Promise  string `json:"promise,omitempty"`
 	Standing string `json:"standing,omitempty"`
+	Merged   string `json:"merged,omitempty"` // a promise that has become part of this one
 }
 
 // common are texts that all events of a stream and type have: where they are published, and

@@ -21,5 +21,6 @@ type EventPayout struct {
 
 	NetAmount string `json:"net_amount,omitempty" doc:"By how much this event changes the net paid, in the payout's currency. Absent if it does not" example:"-12.30"`
 	PromiseNo string `json:"promise_no,omitempty" doc:"Number of the payout's promise. Present with standing"`
-	Standing  string `json:"standing,omitempty" enum:"paid,paid_twice,closed,under_way,unpaid,merged" doc:"Where the promise stands after this event's command. merged: it has become part of another promise. Present on the events that may change that"`
+	Standing  string `json:"standing,omitempty" enum:"paid,paid_twice,closed,under_way,unpaid" doc:"Where the promise stands after this event's command. Present on the events that may change that"`
+	Merged    string `json:"merged,omitempty" doc:"Number of a promise that has become part of this one, and no longer has a standing"`
 }

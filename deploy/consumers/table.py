@@ -31,6 +31,8 @@ def main(url, token, database):
                 rows.execute(NET, event)
             if "standing" in event:
                 rows.execute(STANDING, event)
+            if "merged" in event:
+                rows.execute(STANDING, {**event, "promise": event["merged"], "standing": "merged"})
         done()
 
 

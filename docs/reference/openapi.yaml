@@ -4241,6 +4241,9 @@ components:
           type: string
         merchant:
           type: string
+        merged:
+          description: Number of a promise that has become part of this one, and no longer has a standing
+          type: string
         money:
           $ref: "#/components/schemas/Money"
         net_amount:
@@ -4265,14 +4268,13 @@ components:
             - agent/amy
           type: string
         standing:
-          description: "Where the promise stands after this event's command. merged: it has become part of another promise. Present on the events that may change that"
+          description: Where the promise stands after this event's command. Present on the events that may change that
           enum:
             - paid
             - paid_twice
             - closed
             - under_way
             - unpaid
-            - merged
           type: string
       required:
         - payout_no
@@ -7135,7 +7137,7 @@ components:
           description: If the payout is replaceable, a paid one on the same order that was requested after its chain began. Returned only by get-payout
           type: string
         payee:
-          description: Masked payee account, or the word erased. Omitted if the customer account itself is paid
+          description: Masked payee account, or the word erased. Omitted if the customer account itself is paid, or if a restore lost the request
           examples:
             - bank:****9876, 王**
           type: string
@@ -15390,6 +15392,8 @@ components:
           type: string
         livemode:
           type: boolean
+        merged:
+          type: string
         netamount:
           type: string
         orderno:

@@ -59,7 +59,7 @@ func (f *feed) payoutOf(rec *eventstore.Recorded) (*types.EventPayout, error) {
 	return &types.EventPayout{
 		PayoutNo: promise.PayoutOf(rec), Merchant: merchant, OrderNo: a.OrderNo, External: a.External, Entry: a.Entry,
 		Money: types.Money{Amount: a.Amount, Currency: a.Currency}, Reason: a.Reason, Requester: a.Requester, BookingDay: a.BookingDay,
-		Replaces: a.Replaces, NetAmount: a.NetAmount, PromiseNo: a.Promise, Standing: a.Standing,
+		Replaces: a.Replaces, NetAmount: a.NetAmount, PromiseNo: a.Promise, Standing: a.Standing, Merged: a.Merged,
 	}, nil
 }
 

@@ -24,6 +24,7 @@ type event struct {
 	Currency  string `json:"currency"`
 	Promise   string `json:"promise"`
 	Standing  string `json:"standing"`
+	Merged    string `json:"merged"`
 }
 
 func main() {
@@ -83,6 +84,9 @@ func follow(ctx context.Context, url, token string) error {
 		}
 		if e.Standing != "" {
 			fmt.Println(e.Time, e.Source, "promise", e.Promise, e.Standing)
+		}
+		if e.Merged != "" {
+			fmt.Println(e.Time, e.Source, "promise", e.Merged, "merged")
 		}
 		if err := m.Ack(); err != nil { // behind what was done: an event can come twice, and none is left out
 			return err

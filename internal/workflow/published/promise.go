@@ -26,10 +26,10 @@ var (
 	replacedType = domain.TypeName(domain.PayoutReplaced{})
 )
 
-// merged is the last standing of a promise that has become part of another.
-const merged domain.Standing = "merged"
+// joinPromises are the events that may make one promise of two.
+var joinPromises = eventtypes.Of(domain.PayoutRequested{}, domain.PayoutReplaced{}, domain.DisputeResolved{})
 
-// standing returns the attributes promise and standing, or "". They are as of the end of the event's
+// standing returns the attributes promise, standing and merged, or "". They are as of the end of the event's
 // command, so that a consumer never acts on a step in between.
 func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r request, rec *eventstore.Recorded, ofCommand int) (string, error) {
 	members := func(no string, s domain.Standing) string {
@@ -57,12 +57,32 @@ func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r 
 	if err != nil { // the request was refused; or no ledger wrote these events, which must not stop a feed for good
 		return "", nil
 	}
-	earlier := slices.DeleteFunc(events, func(e eventstore.Recorded) bool { return e.Revision >= first })
-	before, err := promise.Fold(payout, earlier)
-	if err == nil && before.No != after.No { // another event of the command has the promise that remains
-		return members(before.No, merged), nil
+	attributes := members(after.No, after.Standing)
+	if !slices.Contains(joinPromises, rec.Type) {
+		return attributes, nil
 	}
-	return members(after.No, after.Standing), nil
+	earlier := slices.DeleteFunc(events, func(e eventstore.Recorded) bool { return e.Revision >= first })
+	if no := mergedInto(after, earlier); no != "" {
+		attributes += `,"merged":"` + no + `"`
+	}
+	return attributes, nil
+}
+
+// mergedInto returns the promise that a command made part of another, or "". The command may have no
+// event about it. earlier are the events before the command, which joins at most two promises.
+func mergedInto(after domain.PromiseSummary, earlier []eventstore.Recorded) string {
+	before, err := promise.Fold(after.No, earlier)
+	if err != nil {
+		return ""
+	}
+	for _, p := range after.Payouts {
+		belonged := slices.ContainsFunc(before.Payouts, func(member domain.PromisePayout) bool { return member.No == p.No })
+		existed := slices.ContainsFunc(earlier, func(e eventstore.Recorded) bool { return e.Type == requestedType && promise.PayoutOf(&e) == p.No })
+		if existed && !belonged {
+			return p.No
+		}
+	}
+	return ""
 }
 
 // wasNeverReplaced is false if that cannot be told without reading the log.

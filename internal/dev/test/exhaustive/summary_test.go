@@ -177,8 +177,8 @@ func (w *world) checkConsumer(t *testing.T, log storedLog) (wrong string) {
 	describer, standings, net := published.New(log.Store, nil), map[string]domain.Standing{}, int64(0)
 	for _, rec := range log.events {
 		var e struct {
-			Promise, NetAmount string
-			Standing           domain.Standing
+			Promise, Merged, NetAmount string
+			Standing                   domain.Standing
 		}
 		attributes, err := describer.Attributes(t.Context(), &rec)
 		if err == nil {
@@ -190,6 +190,7 @@ func (w *world) checkConsumer(t *testing.T, log storedLog) (wrong string) {
 		if e.Standing != "" {
 			standings[e.Promise] = e.Standing
 		}
+		delete(standings, e.Merged)
 		amount, negative := strings.CutPrefix(e.NetAmount, "-")
 		moved, _ := domain.ParseMoney(amount, "CNY") // zero if there is none
 		if negative {
@@ -208,8 +209,8 @@ func (w *world) checkConsumer(t *testing.T, log storedLog) (wrong string) {
 		if standings[want.No] != want.Standing {
 			return fmt.Sprintf("the consumer has P%d's promise as %q, and the ledger as %s", i+1, standings[want.No], want.Standing)
 		}
-		if want.No != numbers[i] && standings[numbers[i]] == domain.StandingUnpaid {
-			return fmt.Sprintf("the consumer lists P%d as a promise of its own", i+1)
+		if want.No != numbers[i] && standings[numbers[i]] != "" {
+			return fmt.Sprintf("the consumer has P%d as a promise of its own", i+1)
 		}
 	}
 	return ""

@@ -20,7 +20,7 @@ type event struct {
 	Amount, NetAmount           cents
 	BookingDay, Reason          string
 	Requester                   string
-	Promise, Standing           string
+	Promise, Standing, Merged   string
 	Livemode                    *bool
 	Data                        struct {
 		Note     string `json:"internal_note"`

@@ -25,6 +25,7 @@ func (r recipes) add(e event) {
 	} else if e.Standing != "" {
 		delete(r.unpaid, e.Promise)
 	}
+	delete(r.unpaid, e.Merged)
 }
 
 // checkRecipes compares that consumer with a shop's report and To do.
