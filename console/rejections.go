@@ -6,14 +6,14 @@ import (
 )
 
 // A rejection withdraws its promise, so no rule stops a colleague from paying the same customer within
-// their quota. They and the reviewer should know of it.
+// their quota. They, the approver and the reviewer should know of it.
 
-// rejectionsSearched is how many of a shop's newest rejections its reviews are compared with.
+// rejectionsSearched is how many of a shop's newest rejections its reviews and batches are compared with.
 const rejectionsSearched = 100
 
 // lastRejection describes the newest payout of an order that a person rejected, or returns "".
 func (v *visit) lastRejection(orderNo string) (string, error) {
-	if v.panel != nil || !v.can("list-payouts") { // the panel lists the order's payouts
+	if orderNo == "" || v.panel != nil || !v.can("list-payouts") { // the panel lists the order's payouts
 		return "", nil
 	}
 	filter := client.PayoutFilter{OrderNo: orderNo, WholePurchase: true, Statuses: []string{string(domain.Rejected)}}
@@ -29,9 +29,9 @@ func (v *visit) lastRejection(orderNo string) (string, error) {
 	return v.say("todo.review.rejected", "money", money, "why", p.Rejection), nil
 }
 
-// rejectionsByOrder describes the shop's newest rejections, if it has reviews to compare them with.
-func (v *visit) rejectionsByOrder(reviews int) (map[string]string, error) {
-	if reviews == 0 {
+// rejectionsByOrder describes the shop's newest rejections, if there are rows to compare them with.
+func (v *visit) rejectionsByOrder(rows int) (map[string]string, error) {
+	if rows == 0 || !v.can("list-payouts") {
 		return nil, nil
 	}
 	filter := client.PayoutFilter{Statuses: []string{string(domain.Rejected)}}
@@ -41,5 +41,6 @@ func (v *visit) rejectionsByOrder(reviews int) (map[string]string, error) {
 		money, _ := showMoney(p.Money) // the API wrote it
 		byOrder[p.OrderNo] = v.say("todo.review.rejected", "money", money, "why", "")
 	}
+	delete(byOrder, "") // payouts without an order have nothing in common
 	return byOrder, err
 }

@@ -106,7 +106,8 @@ type judgedRow struct {
 	Money           types.Money
 	Line            int
 	Rules           []ruleBox
-	Doubtful        bool // its card number fails the check
+	Doubtful        bool   // its card number fails the check
+	Rejection       string // see rejectionsByOrder
 }
 
 func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
@@ -116,7 +117,7 @@ func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
 // UnpaidPayouts lists the payouts of the row's order that it leaves unpaid.
 func (r judgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Unpaid), ", ") }
 
-func (r judgedRow) hasWarning() bool { return r.Doubtful || r.Unpaid != nil }
+func (r judgedRow) hasWarning() bool { return r.Doubtful || r.Unpaid != nil || r.Rejection != "" }
 
 func (r judgedRow) notOnOrder() bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
 
@@ -154,6 +155,10 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 	if err != nil {
 		return err
 	}
+	rejections, err := v.rejectionsByOrder(len(answers))
+	if err != nil {
+		return err
+	}
 	var good []types.Money
 	var taken, marked, refused []judgedRow
 	var leave []string
@@ -180,6 +185,7 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 			refused = append(refused, row)
 			continue
 		}
+		row.Rejection = rejections[row.OrderNo]
 		s.Good++
 		good = append(good, row.Money)
 		if row.notOnOrder() {

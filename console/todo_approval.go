@@ -29,6 +29,11 @@ func (v *visit) completeApprovals(rows []taskRow) error {
 		if err := row.explainClosing(v); err != nil {
 			return err
 		}
+		rejection, err := v.lastRejection(row.OrderNo)
+		if err != nil {
+			return err
+		}
+		row.Rejection = rejection
 	}
 	return nil
 }

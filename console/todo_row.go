@@ -27,11 +27,12 @@ type taskRow struct {
 	MayClose bool   // as not to be paid
 	Close    bool   // the row has the form that ends a finding
 
-	Decide   bool // the row has Approve and Reject
-	Over     []ruleBox
-	Shown    string // digest of Over
-	Pictures []attachmentRow
-	Payout   *types.Payout // for what its approver should know about the account
+	Decide    bool // the row has Approve and Reject
+	Over      []ruleBox
+	Shown     string // digest of Over
+	Rejection string // see lastRejection
+	Pictures  []attachmentRow
+	Payout    *types.Payout // for what its approver should know about the account
 
 	namesAccount bool // its account is not the order's
 }
