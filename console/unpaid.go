@@ -66,7 +66,8 @@ type unpaidView struct {
 }
 
 func (v *visit) unpaidView(p *types.Payout) unpaidView {
-	retried := p.ProviderError != nil && p.ProviderError.Retrying && p.Closed == nil // closing it stops the retries
+	refused := p.ProviderError != nil && p.ProviderError.Retrying
+	retried := (refused || p.Status == string(domain.Unknown)) && p.Closed == nil // closing it stops the retries
 	closable := p.UnpaidSince != nil || retried
 	view := unpaidView{Since: v.at(p.UnpaidSince), MayClose: closable && v.mayClose(p.RequestedBy)}
 	fits := p.Replaceable != "" && p.AllowanceLeft == nil

@@ -150,4 +150,7 @@ func TestRefusedTransferCanBeStopped(t *testing.T) {
 			t.Errorf("retrying is %t, and the button is offered: %t", retrying, got)
 		}
 	}
+	if !v.unpaidView(&types.Payout{Status: "UNKNOWN"}).MayClose {
+		t.Error("a transfer without an answer cannot be stopped")
+	}
 }
