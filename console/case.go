@@ -128,7 +128,7 @@ func (c *caseView) addFollowUps(v *visit) error {
 		if c.Suggested != "" || row.RequestedAt.Before(c.OpenedAt) {
 			continue
 		}
-		follows, err := v.followsUp(&row.Payout, c.PayoutNo)
+		follows, err := v.followsUp(&row.Payout, &c.Dispute)
 		if err != nil {
 			return err
 		}
@@ -141,11 +141,13 @@ func (c *caseView) addFollowUps(v *visit) error {
 
 // followsUp reports whether a payout was requested because of a disputed one. Any other may be a second
 // compensation, and linking that would end the debt.
-func (v *visit) followsUp(p *types.Payout, disputed string) (follows bool, err error) {
+func (v *visit) followsUp(p *types.Payout, d *types.Dispute) (follows bool, err error) {
+	disputed := d.PayoutNo
 	if p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, func(member types.PromisePayout) bool { return member.PayoutNo == disputed }) {
 		return true, nil
 	}
-	if !v.can("list-payout-events") {
+	wouldEndDebt := isAboutArrival(d) && lessThan(d.Money, p.Money, domain.Currency(d.Money.Currency))
+	if wouldEndDebt || !v.can("list-payout-events") {
 		return false, nil
 	}
 	err = v.eachEvent(p.PayoutNo, func(event domain.Event) {
@@ -154,6 +156,10 @@ func (v *visit) followsUp(p *types.Payout, disputed string) (follows bool, err e
 		}
 	})
 	return follows, err
+}
+
+func isAboutArrival(d *types.Dispute) bool {
+	return d.Kind == domain.DisputeNotReceived || d.Kind == domain.DisputeWrongPayee
 }
 
 func (v *visit) actOnCase() (any, error) {
@@ -218,6 +224,12 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 	case end.Recovered != nil:
 		c.Action, c.Amount = "recover", end.Recovered
 		c.Facts = append(c.Facts, keyValue{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", end.RepaidBy)}, v.entered("case.bank_reference", "bank_reference"))
+	}
+	findsMissing := isAboutArrival(d) && end.Outcome == domain.DisputeUpheld && end.RepaidBy != domain.SideCustomer
+	if findsMissing && d.PayoutStatus == string(domain.Paid) {
+		finding := v.say("promise.payout.misdirected", "money", disputed, "who", v.say("promise.customer"))
+		c.Facts = append(c.Facts, keyValue{v.say("case.outcome"), finding})
+		c.Warning = v.say("case.not_received.help")
 	}
 	if end.FollowUp == "" && v.text("without_follow_up") != "" {
 		end.FollowUp = domain.NoFollowUp

@@ -36,3 +36,26 @@ func TestOwnerAndAdministratorEntersAComplaint(t *testing.T) {
 		t.Errorf("the complaint is of the side %q", got)
 	}
 }
+
+func TestLargerPayoutOutsideThePromiseIsNotSuggested(t *testing.T) {
+	t.Parallel()
+	v := &visit{caller: types.Caller{Operations: []string{"list-payout-events"}}}
+	d := types.Dispute{PayoutNo: "A", Kind: domain.DisputeNotReceived, Money: apitest.CNY("10.00")}
+	for first, want := range map[string]bool{"A": true, "B": false} {
+		p := types.Payout{PayoutNo: "B", Money: apitest.CNY("25.00"), Promise: &types.Promise{Payouts: []types.PromisePayout{{PayoutNo: first}}}}
+		got, err := v.followsUp(&p, &d)
+		if err != nil || got != want {
+			t.Errorf("in the promise of %s: got %t, %v", first, got, err)
+		}
+	}
+}
+
+func TestUpholdingSaysThatTheMoneyIsStillOwed(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "10.00", "6200000000000013", "PAID")
+	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
+	finding := english("promise.payout.misdirected", "money", "¥10.00", "who", english("promise.customer"))
+	s.wang.pressOn(opened, "dismiss", "reason", "it arrived").lacks(t, finding)
+	s.wang.pressOn(opened, "uphold", "reason", "it did not").has(t, finding, english("case.not_received.help"))
+}

@@ -24,6 +24,7 @@ func TestComplaintAndReply(t *testing.T) {
 			}
 		}
 	}
+	want(b.get(link), http.StatusOK, `name="kind" required>`, `<option value="">`, `value="not_received">`)
 	want(b.post("do", "dispute", "kind", "underpaid", "claimed", "a lot", "text", "kept"),
 		http.StatusUnprocessableEntity, `id="problem-claimed"`, `value="underpaid" selected`, ">kept</textarea>")
 	want(b.post("do", "dispute", "kind", "underpaid", "claimed", "￥１２.５", "text", "<b>more</b>"),
