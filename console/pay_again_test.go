@@ -275,3 +275,26 @@ func TestPayAgainSentTwiceGetsItsFirstResponse(t *testing.T) {
 		t.Errorf("the second response is %d at %s, the first at %s", second.status, second.at, first.at)
 	}
 }
+
+func TestPayAgainQuestionsTheOrdersAccount(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	pay := func(order string) string {
+		facts := types.OrderFacts{State: "completed", Customer: order, Payee: "bank:6200000000000021, Lin Mei", Total: apitest.CNY("800.00")}
+		s.must(nil, s.platform().PutOrder(t.Context(), order, facts))
+		return s.send(types.PayoutRequest{OrderNo: order, Money: apitest.CNY("15.00"), Reason: "shipping"}, "PAID")
+	}
+	returned, missing := pay("r1"), pay("r2")
+	s.amy.get(Root+"/pay?order=r1").lacks(t, `id="extras" open`)
+	s.giveBack(returned)
+	s.awaitStatus(returned, 0, "RETURNED")
+	s.amy.payAgain(returned).has(t, `id="extras" open`, english("pay.account.refused"))
+
+	opened := s.wang.act(payoutAddress(missing), "dispute", "kind", "not_received", "why", "nothing came")
+	s.wang.confirmed(s.wang.pressOn(opened, "uphold", "reason", "it did not arrive"))
+	form := s.wang.payAgain(missing).html
+	folded := strings.Index(form, `id="extras">`)
+	if folded >= 0 && folded < strings.Index(form, `name="payee"`) {
+		t.Error("the field for another account is folded away")
+	}
+}

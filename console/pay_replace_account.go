@@ -28,12 +28,29 @@ func (p *payView) newAccountChoice() *accountChoice {
 	if p.Replaced.ConfirmMethod == domain.ConfirmRecovered {
 		c.Previous = ""
 	}
-	c.Refused = p.Replaced.ProviderError != nil && p.Replaced.ProviderError.Cause == string(domain.CausePayee)
+	c.Refused = p.AccountWasRefused()
 	if !p.Room.NeedsPayee {
 		c.Ordered = cmp.Or(p.Order.Payee, p.Order.Customer)
 		c.Order = "order " + hashOf(c.Previous+" "+c.Ordered)
 	}
 	return c
+}
+
+// AccountWasRefused reports whether the replaced payout's account is why it did not arrive. That is also
+// the usual cause of a return that gives none.
+func (p *payView) AccountWasRefused() bool {
+	if p.Replaced == nil {
+		return false
+	}
+	e := cmp.Or(p.Replaced.ProviderError, &types.ProviderError{})
+	unexplainedReturn := p.Replaced.Status == string(domain.Returned) && e.Cause == "" && e.Code == ""
+	return e.Cause == string(domain.CausePayee) || unexplainedReturn
+}
+
+// MayNeedAnotherAccount reports whether the fields for an account other than the order's start unfolded.
+func (p *payView) MayNeedAnotherAccount() bool {
+	misdirected := p.Replaced != nil && p.Replaced.Misdirected
+	return p.Account.Number != "" || p.Failure != "" || p.Choice != nil || misdirected || p.AccountWasRefused()
 }
 
 // chooseAccount sets p.Choice if a replacement needs one. Masked accounts cannot be compared, so
