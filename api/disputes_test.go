@@ -94,6 +94,11 @@ func TestDisputeOfRefusedRequest(t *testing.T) {
 	if w.want(w.send(asOwner, "GET", m1+"/tasks", nil), 200, &tasks); tasks.Total != 2 || tasks.Tasks[0].Kind != "returned" || tasks.Tasks[1].ID != id || tasks.Tasks[1].Detail != "unsettled" {
 		t.Errorf("the tasks are %+v", tasks.Tasks)
 	}
+	w.replacement(followUp, "o1", "12.30")
+	w.want(w.send(asOwner, "GET", m1+"/tasks", nil), 200, &tasks)
+	if tasks.Total != 0 {
+		t.Errorf("after a replacement, the tasks are %+v", tasks.Tasks)
+	}
 	w.must(asPlatform, "POST", path, nil)
 	if ids, _ := w.disputeIDs("m1", "state=unsettled"); ids != nil {
 		t.Errorf("after a new case, %v is still unsettled", ids)

@@ -255,10 +255,24 @@ func (s *Handlers) describeDisputeTask(ctx context.Context, caller *tasks, r *re
 	return err
 }
 
-// tasksOfUnsettled adds the cases whose follow-up payout came back: the customer is owed again.
+// tasksOfUnsettled adds the cases whose follow-up payout came back, until that is replaced or closed.
 func (s *Handlers) tasksOfUnsettled(ctx context.Context, merchant string, t *tasks) error {
 	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: merchant, State: records.DisputeUnsettled}, projections.PageOptions{Limit: tasksShown})
+	if err != nil || len(page.Rows) == 0 {
+		return err
+	}
+	followUps, owed := records.Filter{Merchant: merchant}, map[string]bool{}
 	for _, d := range page.Rows {
+		followUps.Payouts = append(followUps.Payouts, d.FollowUp)
+	}
+	_, err = records.Each(ctx, s.Views, followUps, func(r records.Record) error {
+		owed[r.Payout] = r.UnpaidAt != 0
+		return nil
+	})
+	for _, d := range page.Rows {
+		if !owed[d.FollowUp] {
+			continue
+		}
 		t.all = append(t.all, types.Task{
 			Kind: "dispute", ID: d.ID, Detail: records.DisputeUnsettled, Yours: t.may("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
 			Money: query.OptionalMoney(d.FollowUpAmount, d.Currency), OpenedBy: d.OpenedBy, Since: query.OptionalTime(d.ResolvedAt),
