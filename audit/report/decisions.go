@@ -29,7 +29,10 @@ func (c *concluder) decisions() (all facts) {
 			parts = append(parts, c.Say("replay.facts."+d.Facts, "host", d.Host))
 		}
 		for _, f := range c.explained(d.Rules) {
-			parts = append(parts, f.What+" ("+f.Code+")")
+			if f.Code != "" {
+				f.What += " (" + f.Code + ")"
+			}
+			parts = append(parts, f.What)
 		}
 		all.add(c.of("at."+d.Step), strings.Join(parts, " · "))
 	}
