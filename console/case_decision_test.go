@@ -55,6 +55,7 @@ func TestUpholdingSaysThatTheMoneyIsStillOwed(t *testing.T) {
 	s := newTypingShop(t)
 	no := s.sendToCard("", "r1", "10.00", "6200000000000013", "PAID")
 	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
+	s.wang.get(Root+"/pay?order=r1").has(t, english("todo.dispute"))
 	finding := english("promise.payout.misdirected", "money", "¥10.00", "who", english("promise.customer"))
 	s.wang.pressOn(opened, "dismiss", "reason", "it arrived").lacks(t, finding)
 	s.wang.pressOn(opened, "uphold", "reason", "it did not").has(t, finding, english("case.not_received.help"))

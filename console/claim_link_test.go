@@ -110,3 +110,20 @@ func TestPayNamesTheLimitOfAClaim(t *testing.T) {
 		}
 	}
 }
+
+func TestClaimTaskShowsTheOrdersOtherPayouts(t *testing.T) {
+	t.Parallel()
+	s := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim})
+	s.refusal.Store(nil)
+	cny := func(minor int64) domain.Money { return domain.Money{Minor: minor, Currency: "CNY"} }
+	order := domain.OrderFacts{ID: "r1", State: domain.OrderCompleted, Total: cny(30000)}
+	for reason, minor := range map[string]int64{"shipping": 300, "quality": 400} {
+		terms := domain.PayoutTerms{Money: cny(minor), Reason: reason, Entry: "api", Claim: domain.ClaimAccount, OrderNo: order.ID, Order: &order}
+		receipt, err := s.ledger.Do(t.Context(), ledger.Request{
+			Merchant: "m1", Key: reason, Actor: domain.Actor{Role: domain.RoleAgent, ID: "amy"}, Command: domain.RequestPayout{PayoutTerms: terms},
+		})
+		s.must(nil, err)
+		s.awaitStatus(receipt.Payout(), int64(receipt.Position), "AUTHORIZED")
+	}
+	s.session(apitest.Agent).get(todoAddress).has(t, english("todo.other_payouts", "money", "¥3.00"), english("todo.other_payouts", "money", "¥4.00"))
+}

@@ -56,6 +56,7 @@ func (p *payView) relate(v *visit) error {
 	for _, no := range v.PostForm["additional_to"] {
 		p.Duplicates = append(p.Duplicates, duplicate{PayoutNo: no, Ticked: true})
 	}
+	p.takeDisputedArticle(v)
 	if no := v.FormValue("from"); no != "" {
 		was, err := p.payoutOfOrder(v, no)
 		if err != nil {
@@ -121,6 +122,9 @@ func (r recordRow) AwaitsSending() bool {
 	return slices.Contains(waiting, domain.PayoutState(r.Status))
 }
 
+// IsDisputed reports whether an open case doubts the payout's arrival.
+func (r recordRow) IsDisputed() bool { return isDisputed(&r.Payout) }
+
 // findRoomByReplacing offers the form on an order that has no room for a further payout, if replacing one
 // that the form asks about would be accepted. It prefers the newest.
 func (p *payView) findRoomByReplacing(v *visit) error {
@@ -148,6 +152,17 @@ func (p *payView) payoutOfOrder(v *visit, no string) (*types.Payout, error) {
 		return nil, v.wrong("pay.replaces.unrelated", "payout", no)
 	}
 	return &was, err
+}
+
+// takeDisputedArticle starts a follow-up with the article of the disputed payout, so that reports count both for it.
+func (p *payView) takeDisputedArticle(v *visit) {
+	if p.Case == "" || p.Sent || p.InPanel {
+		return
+	}
+	disputed, err := p.payoutOfOrder(v, domain.PayoutOfDispute(p.Case))
+	if err == nil { // paying does not depend on it
+		p.Article = disputed.Article
+	}
 }
 
 func (p *payView) refill(v *visit, was *types.Payout) {

@@ -78,6 +78,7 @@ func TestAgentChoosesTheArticle(t *testing.T) {
 	b, shop := s.as(apitest.Agent), s.As(apitest.Platform).Merchant("m1")
 	b.get(Root+"/pay?order=tea-13").lacks(t, `name="article"`)
 	asked := b.pressOn(b.get(Root+"/pay?order=tea-7"), "ask", "amount", "30.00", "reason", "quality", "article", "Coaster")
+	b.get(Root+"/pay?order=tea-7&case="+payoutAt(asked)+"-D1").has(t, `value="Coaster" checked`)
 	no := strings.TrimPrefix(asked.at, Root+"/records/")
 	if got := s.payout(no).Article; got != "Coaster" {
 		t.Fatalf("the payout is for %q", got)

@@ -28,9 +28,9 @@ type Task struct {
 	Since       *time.Time `json:"since,omitempty"`
 	Until       *time.Time `json:"until,omitempty" doc:"Expiry time, the time by which the customer must use a link, or the response deadline of a dispute"`
 
-	Customer    string `json:"customer_account,omitempty" doc:"For an approval, a review, or an unpaid or decided payout, the masked customer"`
+	Customer    string `json:"customer_account,omitempty" doc:"For an approval, a review, a claim, or an unpaid or decided payout, the masked customer"`
 	Item        string `json:"item,omitempty" doc:"Likewise, the chosen article, or else what the order was for"`
-	RefundOpen  bool   `json:"refund_open,omitempty" doc:"For an approval, whether a refund of the order is in progress"`
+	RefundOpen  bool   `json:"refund_open,omitempty" doc:"For an approval or a claim, whether a refund of the order is in progress"`
 	Reason      string `json:"reason,omitempty" doc:"The payout's reason, wherever the task has customer_account"`
 	ReasonLabel string `json:"reason_label,omitempty"`
 	SameAccount int    `json:"same_account,omitempty" doc:"Number of other customers with a recent payout to this account, if the order does not name it"`
@@ -49,9 +49,9 @@ type Task struct {
 	Over        *[]Failure `json:"over,omitempty" doc:"For an approval, the limits and risks that approving accepts" maxItems:"100"`
 	Attachments int        `json:"attachments,omitempty" doc:"For an approval, the number of files attached to the payout"`
 
-	OrderTotal    *Money `json:"order_total,omitempty" doc:"For an approval, what the customer paid for the order"`
-	OrderRefunded *Money `json:"order_refunded,omitempty" doc:"For an approval, how much of that has been refunded, if any"`
-	OtherPayouts  *Money `json:"order_other_payouts,omitempty" doc:"For an approval, the total of the order's other paid and open payouts, if any"`
+	OrderTotal    *Money `json:"order_total,omitempty" doc:"For an approval or a claim, what the customer paid for the order"`
+	OrderRefunded *Money `json:"order_refunded,omitempty" doc:"For an approval or a claim, how much of that has been refunded, if any"`
+	OtherPayouts  *Money `json:"order_other_payouts,omitempty" doc:"For an approval or a claim, the total of the order's other paid and open payouts, if any"`
 
 	InternalNote string `json:"internal_note,omitempty" doc:"The requester's note, wherever the task has reason"`
 	ApprovalPays bool   `json:"approval_pays,omitempty" doc:"For an approval, whether approving pays without a further code"`

@@ -65,7 +65,7 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 	var numbers []string
 	for i := range all {
 		t := &all[i]
-		if isJudged(t) || t.Unpaid || t.DecidedBy != "" || t.Kind == "approved" {
+		if isJudged(t) || t.Unpaid || t.DecidedBy != "" || t.Kind == "approved" || t.Kind == "claim" {
 			described, numbers = append(described, t), append(numbers, t.PayoutNo)
 		}
 	}
@@ -94,11 +94,14 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 		if err := s.describeTask(ctx, t, r, items[i]); err != nil {
 			return err
 		}
-		if !isJudged(t) {
-			continue
+		switch {
+		case isJudged(t):
+			judged[t.PayoutNo] = t
+			err = s.addEvidence(ctx, t, r)
+		case t.Kind == "claim": // a colleague may have paid the customer in another way
+			err = s.addOrder(ctx, t, r)
 		}
-		judged[t.PayoutNo] = t
-		if err := s.addEvidence(ctx, t, r); err != nil {
+		if err != nil {
 			return err
 		}
 	}
