@@ -298,3 +298,38 @@ func TestPayAgainQuestionsTheOrdersAccount(t *testing.T) {
 		t.Error("the field for another account is folded away")
 	}
 }
+
+func TestPayNamesAClosing(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
+	s.giveBack(no)
+	closed, err := s.owner().CloseUnpaid(t.Context(), []string{no}, "sent a voucher")
+	s.must(nil, err)
+	s.awaitStatus(no, closed.Value.Position, "RETURNED")
+	s.amy.get(Root+"/pay?order=r1").has(t, "sent a voucher")
+}
+
+func TestPayAgainPassesOverADeclinedAmount(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
+	s.giveBack(no)
+	typo := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("80.00"), Reason: "quality", Replaces: no, PayeeOf: no}, "AWAITING_APPROVAL")
+	s.must(s.owner().Reject(t.Context(), typo, "too much"))
+	s.awaitStatus(typo, 0, "REJECTED")
+	s.amy.payAgain(typo).has(t, `value="20.00"`)
+}
+
+func TestFormOfADismissedCaseIsNoFollowUp(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
+	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
+	form := s.wang.get(Root + "/pay?order=r1&case=" + no + "-D1")
+	form.has(t, `id="follows"`)
+	s.wang.confirmed(s.wang.pressOn(opened, "dismiss", "reason", "it arrived"))
+	checked := s.wang.pressOn(form, "check", "amount", "20", "reason", "quality", "payee", "6200000000000013 林梅")
+	checked.lacks(t, `id="follows"`)
+	checked.has(t, `name="additional_to"`)
+}

@@ -31,6 +31,7 @@ type relation struct {
 	Answer   string        // one of their numbers, or Additional
 	answered *types.Payout // that Answer names
 
+	Closings   map[string]string // who closed which of Unpaid, and why
 	Duplicates []duplicate
 }
 
@@ -55,6 +56,9 @@ func (r *relation) Additional() string {
 func (p *payView) relate(v *visit) error {
 	for _, no := range v.PostForm["additional_to"] {
 		p.Duplicates = append(p.Duplicates, duplicate{PayoutNo: no, Ticked: true})
+	}
+	if err := p.dropResolvedCase(v); err != nil {
+		return err
 	}
 	p.takeDisputedArticle(v)
 	if no := v.FormValue("from"); no != "" {
@@ -105,6 +109,12 @@ func (p *payView) askAboutUnsettled(v *visit) error {
 	p.Unpaid = slices.DeleteFunc(p.Unpaid, func(row recordRow) bool { // a panel names others' payouts only if they are unpaid
 		return p.InPanel && row.UnpaidSince == nil && !v.inPanel(&row.Payout)
 	})
+	p.Closings = map[string]string{}
+	for _, row := range p.Unpaid {
+		if c := row.Payout.Closed; c != nil {
+			p.Closings[row.PayoutNo] = v.say("unpaid.closed", "who", v.who(c.By), "why", c.Why)
+		}
+	}
 	if p.answered == nil || slices.ContainsFunc(p.Unpaid, func(row recordRow) bool { return row.PayoutNo == p.answered.PayoutNo }) {
 		return nil
 	}
@@ -154,6 +164,22 @@ func (p *payView) payoutOfOrder(v *visit, no string) (*types.Payout, error) {
 	return &was, err
 }
 
+// dropResolvedCase makes a form that has outlived its case an ordinary one. Without an open case, naming the
+// disputed payout would declare the request additional to it.
+func (p *payView) dropResolvedCase(v *visit) error {
+	if p.Case == "" || !v.can("get-dispute") {
+		return nil
+	}
+	d, err := v.merchant.Dispute(v.Context(), p.Case)
+	if client.IsNotFound(err) {
+		return nil
+	}
+	if err == nil && d.State != "open" {
+		p.Case = ""
+	}
+	return err
+}
+
 // takeDisputedArticle starts a follow-up with the article of the disputed payout, so that reports count both for it.
 func (p *payView) takeDisputedArticle(v *visit) {
 	if p.Case == "" || p.Sent || p.InPanel {
@@ -167,6 +193,10 @@ func (p *payView) takeDisputedArticle(v *visit) {
 
 func (p *payView) refill(v *visit, was *types.Payout) {
 	p.Amount, p.Reason = was.Money.Amount, was.Reason
+	neverSent := slices.Contains([]domain.PayoutState{domain.Rejected, domain.Cancelled, domain.Expired}, domain.PayoutState(was.Status))
+	if neverSent && was.UnpaidSince != nil && was.Promise != nil { // nobody may have agreed to its own amount
+		p.Amount = was.Promise.Promised.Amount
+	}
 	p.Article = was.Article
 	p.Failure = cmp.Or(v.stoppingRule(was.Rejection), was.Rejection, v.failure(cmp.Or(was.DecidingRule, was.FailureCode), was.ProviderError))
 	p.BuyerNote, p.InternalNote, p.External = was.BuyerNote, was.InternalNote, was.External

@@ -9670,7 +9670,7 @@ components:
           description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
         customer_account:
-          description: For an approval, a review, or an unpaid or decided payout, the masked customer
+          description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
           type: string
         customer_label:
           description: For an approval or a review, the payout's customer_label
@@ -9738,13 +9738,13 @@ components:
           type: string
         order_other_payouts:
           $ref: "#/components/schemas/Money"
-          description: For an approval, the total of the order's other paid and open payouts, if any
+          description: For an approval or a claim, the total of the order's other paid and open payouts, if any
         order_refunded:
           $ref: "#/components/schemas/Money"
-          description: For an approval, how much of that has been refunded, if any
+          description: For an approval or a claim, how much of that has been refunded, if any
         order_total:
           $ref: "#/components/schemas/Money"
-          description: For an approval, what the customer paid for the order
+          description: For an approval or a claim, what the customer paid for the order
         other_payout_no:
           description: For a PAID_TWICE break, the other payout
           type: string
@@ -9779,7 +9779,7 @@ components:
         reason_label:
           type: string
         refund_open:
-          description: For an approval, whether a refund of the order is in progress
+          description: For an approval or a claim, whether a refund of the order is in progress
           type: boolean
         replaceable:
           description: Same as a payout's replaceable
@@ -13876,7 +13876,7 @@ components:
           description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
         customer_account:
-          description: For an approval, a review, or an unpaid or decided payout, the masked customer
+          description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
           type: string
         customer_label:
           description: For an approval or a review, the payout's customer_label
@@ -13940,13 +13940,13 @@ components:
           type: string
         order_other_payouts:
           $ref: "#/components/schemas/Money"
-          description: For an approval, the total of the order's other paid and open payouts, if any
+          description: For an approval or a claim, the total of the order's other paid and open payouts, if any
         order_refunded:
           $ref: "#/components/schemas/Money"
-          description: For an approval, how much of that has been refunded, if any
+          description: For an approval or a claim, how much of that has been refunded, if any
         order_total:
           $ref: "#/components/schemas/Money"
-          description: For an approval, what the customer paid for the order
+          description: For an approval or a claim, what the customer paid for the order
         other_payout_no:
           description: For a PAID_TWICE break, the other payout
           type: string
@@ -13981,7 +13981,7 @@ components:
         reason_label:
           type: string
         refund_open:
-          description: For an approval, whether a refund of the order is in progress
+          description: For an approval or a claim, whether a refund of the order is in progress
           type: boolean
         replaceable:
           description: Same as a payout's replaceable
