@@ -96,6 +96,7 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 func (q BankQuery) match(s *sides) *matcher {
 	m := &matcher{BankQuery: q, groups: map[itemKey]*openItem{}, byID: map[string][]*openItem{}, byRow: map[string][]*openItem{}}
 	m.debitPaired, m.waitingFor = map[string]bool{}, map[string]*openItem{}
+	m.firstDay = s.first
 	m.findOwners(s)
 	m.result.Accounts = []types.AccountBalance{}
 	var statement, books int64

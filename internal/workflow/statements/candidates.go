@@ -90,10 +90,13 @@ func (m *matcher) retractOffer(row *openItem) {
 	}
 }
 
-// lacksCredit reports whether a transfer's booked return waits for a row such as this one.
+// lacksCredit reports whether a transfer's booked return or repayment waits for a row such as this one.
 func (m *matcher) lacksCredit(t *transfer, row *openItem) bool {
-	if t.back != row.minor || t.returned == "" {
+	if t.back != row.minor {
 		return false
+	}
+	if t.returned != "" && t.returned < m.firstDay && near(t.returned, row.day) { // the opening balance has it
+		return true
 	}
 	booked := m.byID[m.creditID(t.payout, row.minor)]
 	return booked != nil && !booked[0].suggested

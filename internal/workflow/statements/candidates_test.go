@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
 func TestFailedPayoutIsACandidate(t *testing.T) {
@@ -121,5 +122,33 @@ func TestOtherMoneyComesBackToo(t *testing.T) {
 		if s.line(possibleReturn).Suggested {
 			t.Errorf("%s is suggested as the payout's return", credit)
 		}
+	}
+}
+
+func TestBookedMoneyWithoutItsCreditIsACandidate(t *testing.T) {
+	t.Parallel()
+	for _, inOpening := range []bool{true, false} {
+		s := openShop(t, bankRow{-3, "bank", -17_00}, bankRow{-3, "bank", -17_00})
+		no := s.paid[0].text
+		if inOpening {
+			s.give(processor, march(0), domain.RecordReturned{Payout: no})
+		} else {
+			s.give(ledgertest.Platform, march(2), domain.RecordRecovery{Payout: no, Money: cny(17_00), RepaidBy: "provider"})
+		}
+		s.upload("bank", 466_00, bankRow{1, "退汇", 17_00})
+		if d := s.line(possibleReturn); d.Suggested || len(d.Candidates) != 2 || d.Candidates[0].PayoutNo != no {
+			t.Errorf("in the opening balance: %t: %+v", inOpening, d)
+		}
+	}
+}
+
+func TestUnrelatedCreditIsNotSuggestedForBookedMoney(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{3, "bank", -9_00}, bankRow{3, "bank", -20_00})
+	s.give(ledgertest.Platform, march(20), domain.RecordRecovery{Payout: s.paid[1].text, Money: cny(5_00)})
+	s.give(processor, march(28), domain.RecordReturned{Payout: s.paid[0].text})
+	s.upload("bank", 500_00, append(s.paid, bankRow{5, "汇款退回", 5_00}, bankRow{25, "转账 王芳", 9_00})...)
+	if ids := s.suggestions().IDs; len(ids) > 0 {
+		t.Errorf("%+v", s.bank().Differences)
 	}
 }

@@ -185,7 +185,8 @@ type matcher struct {
 	breaks      []merchantBreak
 	differences []*difference
 
-	openingInDoubt bool // see shortAtOpening
+	firstDay       string // of the statements
+	openingInDoubt bool   // see shortAtOpening
 }
 
 // itemKey names a payout, or with a merchant one of its top-ups or adjustments.

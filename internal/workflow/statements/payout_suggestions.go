@@ -258,8 +258,12 @@ func (m *matcher) suggestCredits(credits []*openItem) {
 		if len(sentBack) > 0 && !slices.ContainsFunc(same, func(e *openItem) bool { return !e.returned }) {
 			fitting = sentBack
 		}
-		if len(fitting) == len(same) {
-			offer(fitting, same, true)
+		if len(fitting) != len(same) {
+			continue
+		}
+		offer(fitting, same, true)
+		for _, row := range fitting { // else the bank's own credit may still come, and pass for another payout's
+			row.sure = row.returned || !row.suggestion.returned
 		}
 	}
 }
@@ -271,7 +275,7 @@ func (it *openItem) mayBeCreditOf(e *openItem) bool {
 		return it.saysSentBack() && it.day >= e.day
 	case it.returned && !e.returned: // the bank's return is no customer's repayment
 		return false
-	case it.saysSentBack():
+	case it.saysSentBack() && e.returned:
 		return it.day >= addDays(e.last, -suspectDays) && it.day <= addDays(e.last, nearDays)
 	}
 	return near(e.last, it.day)
