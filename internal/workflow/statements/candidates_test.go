@@ -147,7 +147,7 @@ func TestUnrelatedCreditIsNotSuggestedForBookedMoney(t *testing.T) {
 	s := openShop(t, bankRow{3, "bank", -9_00}, bankRow{3, "bank", -20_00})
 	s.give(ledgertest.Platform, march(20), domain.RecordRecovery{Payout: s.paid[1].text, Money: cny(5_00)})
 	s.give(processor, march(28), domain.RecordReturned{Payout: s.paid[0].text})
-	s.upload("bank", 500_00, append(s.paid, bankRow{5, "汇款退回", 5_00}, bankRow{25, "转账 王芳", 9_00})...)
+	s.upload("bank", 500_00, append(s.paid, bankRow{5, "汇款退回", 5_00}, bankRow{19, "汇款退回 户名不符", 5_00}, bankRow{25, "转账 王芳", 9_00})...)
 	if ids := s.suggestions().IDs; len(ids) > 0 {
 		t.Errorf("%+v", s.bank().Differences)
 	}

@@ -270,10 +270,11 @@ func (m *matcher) suggestCredits(credits []*openItem) {
 
 // mayBeCreditOf compares a row with a payout's item of its amount.
 func (it *openItem) mayBeCreditOf(e *openItem) bool {
+	fromBank := it.returned || bankCauseWords.MatchString(it.text)
 	switch {
 	case e.bankHasMore():
 		return it.saysSentBack() && it.day >= e.day
-	case it.returned && !e.returned: // the bank's return is no customer's repayment
+	case fromBank && !e.returned: // the bank's return is no customer's repayment
 		return false
 	case it.saysSentBack() && e.returned:
 		return it.day >= addDays(e.last, -suspectDays) && it.day <= addDays(e.last, nearDays)

@@ -27,7 +27,8 @@ const suspectDays = 31
 var (
 	// returnWords stand in for StatementMovement.Return in the files of earlier releases.
 	returnWords     = regexp.MustCompile(`(?i)退[汇匯票]|[冲沖]正|\b(?:R?RTN|reversal|undeliverable)\b`)
-	sentBackWords   = regexp.MustCompile(`(?i)退[回还還款]|[还還][款回]|[返归歸][还還]|[销銷][户戶]|不符|不存在|有[误誤]|[异異]常|[冻凍][结結]|失[败敗]|拒[收绝絕]|closed|invalid|return|refund|repa[iy]|(?:paid|pay|sent) ?back|reject`)
+	sentBackWords   = regexp.MustCompile(`(?i)退[回还還款]|[还還][款回]|[返归歸][还還]|有[误誤]|拒[收绝絕]|return|refund|repa[iy]|(?:paid|pay|sent) ?back|reject`)
+	bankCauseWords  = regexp.MustCompile(`(?i)[销銷][户戶]|不符|不存在|[异異]常|[冻凍][结結]|失[败敗]|closed|invalid`)
 	saleWords       = regexp.MustCompile(`(?i)[货貨]款|[销銷]售|在[线線]支付|交易[付收]款|\bsales?\b`)
 	refundWords     = regexp.MustCompile(`(?i)退[款货貨]|refund`)
 	saleRefundWords = regexp.MustCompile(`(?:交易|[订訂][单單])退款`)
@@ -49,7 +50,7 @@ func (it *openItem) saysSentBack() bool {
 		return true
 	case shopsOwnWords.MatchString(it.text):
 		return false
-	case sentBackWords.MatchString(it.text):
+	case sentBackWords.MatchString(it.text), bankCauseWords.MatchString(it.text):
 		return true
 	}
 	return strings.Contains(it.text, "退") && !saleWords.MatchString(it.text)
