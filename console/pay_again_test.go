@@ -319,6 +319,7 @@ func TestPayAgainPassesOverADeclinedAmount(t *testing.T) {
 	s.must(s.owner().Reject(t.Context(), typo, "too much"))
 	s.awaitStatus(typo, 0, "REJECTED")
 	s.amy.payAgain(typo).has(t, `value="20.00"`)
+	s.amy.get(payAgainAddress("r1", no)).has(t, "too much")
 }
 
 func TestFormOfADismissedCaseIsNoFollowUp(t *testing.T) {

@@ -74,7 +74,11 @@ func (p *payView) relate(v *visit) error {
 		}
 		if was.Status != string(domain.Refused) {
 			p.From = was.PayoutNo
-			return p.replace(v, was)
+			if err := p.replace(v, was); err != nil {
+				return err
+			}
+			p.Failure = v.whyEnded(p.Replaced)
+			return nil
 		}
 		if err := p.keepCase(v, no); err != nil {
 			return err
@@ -198,8 +202,12 @@ func (p *payView) refill(v *visit, was *types.Payout) {
 		p.Amount = was.Promise.Promised.Amount
 	}
 	p.Article = was.Article
-	p.Failure = cmp.Or(v.stoppingRule(was.Rejection), was.Rejection, v.failure(cmp.Or(was.DecidingRule, was.FailureCode), was.ProviderError))
+	p.Failure = v.whyEnded(was)
 	p.BuyerNote, p.InternalNote, p.External = was.BuyerNote, was.InternalNote, was.External
+}
+
+func (v *visit) whyEnded(p *types.Payout) string {
+	return cmp.Or(v.stoppingRule(p.Rejection), p.Rejection, v.failure(cmp.Or(p.DecidingRule, p.FailureCode), p.ProviderError))
 }
 
 // replace makes the request a replacement in the chain of a payout.
