@@ -59,6 +59,7 @@ type caseView struct {
 	Paid      []recordRow // those among them that can be linked as the follow-up
 	Unlinked  string      // the newest that was requested during the case, and is paid or may still be
 	PayLater  string      // address of the form for a follow-up
+	Instead   string      // the payout that had replaced the disputed one before the complaint about its arrival
 
 	// What the person may do.
 	Reply, ForCustomer, Recover, Evidence, Print bool
@@ -125,6 +126,9 @@ func (c *caseView) addFollowUps(v *visit) error {
 			continue
 		}
 		c.Paid = append(c.Paid, row)
+		if isAboutArrival(&c.Dispute) && !row.RequestedAt.After(c.OpenedAt) && sharesPromise(&row.Payout, c.PayoutNo) {
+			c.Instead = cmp.Or(c.Instead, row.PayoutNo)
+		}
 		if c.Suggested != "" || row.RequestedAt.Before(c.OpenedAt) {
 			continue
 		}
@@ -143,7 +147,7 @@ func (c *caseView) addFollowUps(v *visit) error {
 // compensation, and linking that would end the debt.
 func (v *visit) followsUp(p *types.Payout, d *types.Dispute) (follows bool, err error) {
 	disputed := d.PayoutNo
-	if p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, func(member types.PromisePayout) bool { return member.PayoutNo == disputed }) {
+	if sharesPromise(p, disputed) {
 		return true, nil
 	}
 	wouldEndDebt := isAboutArrival(d) && lessThan(d.Money, p.Money, domain.Currency(d.Money.Currency))
@@ -156,6 +160,10 @@ func (v *visit) followsUp(p *types.Payout, d *types.Dispute) (follows bool, err 
 		}
 	})
 	return follows, err
+}
+
+func sharesPromise(p *types.Payout, other string) bool {
+	return p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, func(member types.PromisePayout) bool { return member.PayoutNo == other })
 }
 
 func isAboutArrival(d *types.Dispute) bool {

@@ -60,3 +60,14 @@ func TestUpholdingSaysThatTheMoneyIsStillOwed(t *testing.T) {
 	s.wang.pressOn(opened, "dismiss", "reason", "it arrived").lacks(t, finding)
 	s.wang.pressOn(opened, "uphold", "reason", "it did not").has(t, finding, english("case.not_received.help"))
 }
+
+func TestComplaintAboutAReplacedPayoutLeadsToItsReplacement(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
+	s.giveBack(no)
+	again := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("20.00"), Reason: "quality", Replaces: no, PayeeOf: no}, "PAID")
+	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
+	opened.has(t, english("case.instead", "payout", again))
+	opened.lacks(t, english("case.not_received.help"))
+}
