@@ -5391,6 +5391,12 @@ components:
     LostPayout:
       additionalProperties: false
       properties:
+        additional_to:
+          description: Payouts that the lost request came on top of
+          items:
+            type: string
+          maxItems: 100
+          type: array
         evidence:
           description: What proves the payment
           examples:
@@ -5416,6 +5422,10 @@ components:
           type: string
         reason:
           description: Defaults to unknown
+          maxLength: 64
+          type: string
+        replaces:
+          description: Payout that the lost request replaced
           maxLength: 64
           type: string
         requested_by:
