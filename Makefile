@@ -134,7 +134,7 @@ lint: analyze
 # The part of lint that make test does not cover.
 ## analyze: check formatting, and run vet and staticcheck
 analyze: vet
-	@test -z "$$($(TOOL) gofumpt -l . | tee /dev/stderr)" || { echo "not formatted: run $(TOOL) gofumpt -w ."; exit 1; }
+	@test -z "$$($(TOOL) gofumpt -l . | tee -a /dev/stderr)" || { echo "not formatted: run $(TOOL) gofumpt -w ."; exit 1; }
 	GOGC=200 $(TOOL) staticcheck -tags long ./...
 
 # It downloads Go's advisories, so .ci/run leaves it out. VULNDB=file:///DIR reads a local copy.
