@@ -1,6 +1,7 @@
 package payout
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -117,7 +118,7 @@ func (t trial) reviewLimit(free domain.Money) []domain.PayoutLimit {
 func (t trial) ordinaryReason() string {
 	policy := t.policy()
 	reasons := slices.Concat(policy.ReasonsAllowed, []string{domain.ReasonOther, unnamed})
-	if replaced := t.m.Payouts[t.terms.Replaces]; replaced != nil && replaced.Reason != "" {
+	if replaced := t.m.Payouts[cmp.Or(t.terms.Replaces, t.terms.Earlier)]; replaced != nil && replaced.Reason != "" {
 		reasons = slices.Insert(reasons, 0, replaced.Reason)
 	}
 	for _, reason := range reasons {
