@@ -39,8 +39,8 @@ type ResolveDispute struct {
 	RepaidBy      string `json:"repaid_by,omitempty"`      // who repaid the recovered amount: customer, account_holder, staff or provider
 	BankReference string `json:"bank_reference,omitempty"` // the bank's reference of that repayment
 
-	// StillUnpaid is set if the payout's money did not reach its customer, and no follow-up makes up
-	// for it. The ledger sets it; it is not part of the request.
+	// StillUnpaid is set if the customer does not have the payout's money, and nothing else pays or
+	// lists them. The ledger sets it; it is not part of the request.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
 }
 

@@ -31,10 +31,10 @@ type BookLostPayout struct {
 	Customer *Subject    `json:"customer,omitempty"`
 	Transfer int         `json:"transfer,omitempty"` // same as in RecordPaid
 
-	// Replaces and AdditionalTo are those of the lost request, if it is known. Otherwise the payout
-	// replaces an unpaid one that it repeats.
+	// Replaces is the payout that the lost request replaced. If that is unknown, the payout replaces an
+	// unpaid one that it repeats.
 	Replaces     string    `json:"replaces,omitempty"`
-	AdditionalTo *[]string `json:"additional_to,omitempty"`
+	AdditionalTo *[]string `json:"additional_to,omitempty"` // the payouts that the lost request came on top of
 }
 
 // WasLost reports whether the payout was booked after a restore had lost its request. It then has its

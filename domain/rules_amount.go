@@ -52,12 +52,12 @@ func checkMadeUpFor(r *request) {
 		if !isLater || !r.terms.resembles(p.Reason, p.Money.Minor) {
 			continue
 		}
-		name := "order_and_reason"
-		if p.Reason != r.terms.Reason {
-			name = "customer_and_amount"
-		}
-		if !r.terms.confirms(p.No) {
-			r.failDuplicate(name, p.No)
+		switch {
+		case r.terms.confirms(p.No):
+		case p.Reason == r.terms.Reason:
+			r.failDuplicate("order_and_reason", p.No)
+		default:
+			r.failDuplicate("customer_and_amount", p.No)
 		}
 		return
 	}
