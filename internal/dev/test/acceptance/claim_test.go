@@ -175,6 +175,7 @@ func (s *claimShop) claimAtBank(browser context.Context) string {
 	}
 	p.tap(`#dispute summary`)
 	p.audit("bank-paid", `#dispute button`)
+	p.fill(`#dispute-kind`, "not_received")
 	p.follow(`#dispute button`)
 	p.audit("bank-disputed", `#disputed`)
 	if page := s.fetch(link, http.StatusOK); strings.Contains(page, "6222021234567890123") || !strings.Contains(page, "0123") {
