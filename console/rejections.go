@@ -8,7 +8,7 @@ import (
 // A rejection withdraws its promise, so no rule stops a colleague from paying the same customer within
 // their quota. They, the approver and the reviewer should know of it.
 
-// rejectionsSearched is how many of a shop's newest rejections its reviews and batches are compared with.
+// rejectionsSearched is how many of a shop's newest rejections its tasks and batches are compared with.
 const rejectionsSearched = 100
 
 // lastRejection describes the newest payout of an order that a person rejected, or returns "".

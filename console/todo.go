@@ -123,7 +123,7 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 	if err != nil {
 		return nil, err
 	}
-	rejections, err := v.rejectionsByOrder(tasks.Reviews)
+	rejections, err := v.rejectionsByOrder(len(tasks.Tasks))
 	if err != nil {
 		return nil, err
 	}
@@ -147,7 +147,7 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 		}
 	}
 	view.Yours, view.Others = v.foldBreaks(view.Yours), v.foldBreaks(view.Others)
-	if err := v.completeApprovals(view.Yours); err != nil {
+	if err := v.completeApprovals(view.Yours, rejections); err != nil {
 		return nil, err
 	}
 	v.noteAnswersShown(tasks.Tasks)

@@ -14,7 +14,7 @@ import (
 const approvalsInList = 20
 
 // completeApprovals loads the photos and accounts of the approvals that the user can decide in the list.
-func (v *visit) completeApprovals(rows []taskRow) error {
+func (v *visit) completeApprovals(rows []taskRow, rejections map[string]string) error {
 	shown := 0
 	for i := range rows {
 		row := &rows[i]
@@ -29,7 +29,10 @@ func (v *visit) completeApprovals(rows []taskRow) error {
 		if err := row.explainClosing(v); err != nil {
 			return err
 		}
-		rejection, err := v.lastRejection(row.OrderNo)
+		if rejections[row.OrderNo] == "" {
+			continue
+		}
+		rejection, err := v.lastRejection(row.OrderNo) // with its reason
 		if err != nil {
 			return err
 		}
