@@ -310,7 +310,7 @@ func TestPayNamesAClosing(t *testing.T) {
 	s.amy.get(Root+"/pay?order=r1").has(t, "sent a voucher")
 }
 
-func TestPayAgainPassesOverADeclinedAmount(t *testing.T) {
+func TestPayAgainDoesNotChooseBetweenTwoAmounts(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
 	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
@@ -318,7 +318,7 @@ func TestPayAgainPassesOverADeclinedAmount(t *testing.T) {
 	typo := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("80.00"), Reason: "quality", Replaces: no, PayeeOf: no}, "AWAITING_APPROVAL")
 	s.must(s.owner().Reject(t.Context(), typo, "too much"))
 	s.awaitStatus(typo, 0, "REJECTED")
-	s.amy.payAgain(typo).has(t, `value="20.00"`)
+	s.amy.payAgain(typo).lacks(t, `value="20.00"`, `value="80.00"`)
 	s.amy.get(payAgainAddress("r1", no)).has(t, "too much")
 }
 

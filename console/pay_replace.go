@@ -198,8 +198,9 @@ func (p *payView) takeDisputedArticle(v *visit) {
 func (p *payView) refill(v *visit, was *types.Payout) {
 	p.Amount, p.Reason = was.Money.Amount, was.Reason
 	neverSent := slices.Contains([]domain.PayoutState{domain.Rejected, domain.Cancelled, domain.Expired}, domain.PayoutState(was.Status))
-	if neverSent && was.UnpaidSince != nil && was.Promise != nil { // nobody may have agreed to its own amount
-		p.Amount = was.Promise.Promised.Amount
+	corrected := was.Promise != nil && was.Promise.Promised != was.Money
+	if neverSent && corrected && was.UnpaidSince != nil { // either amount may be the mistake
+		p.Amount = ""
 	}
 	p.Article = was.Article
 	p.Failure = v.whyEnded(was)
