@@ -26,8 +26,8 @@ func (j job) checkResend(ctx context.Context) error {
 		return errors.Join(errNotRecorded, err)
 	}
 	passes, err := checker.PassesRetry(ctx, j.merchant, j.payout)
-	if err != nil {
-		return errors.Join(errNotRecorded, err)
+	if err != nil { // not as ErrNotBegun, which is retried without back-off
+		return err
 	}
 	if !passes {
 		return errClosed

@@ -22,7 +22,7 @@ func TestUnansweredTransferIsResentOnlyWhileItsOrderStands(t *testing.T) {
 	}{
 		"another account":    {"account2", nil, "query RecordUnknown again"},
 		"deleted":            {"account1", ledger.ErrOrderMissing, "query RecordUnknown again"},
-		"source unavailable": {"account1", errDown, "query again"},
+		"source unavailable": {"account1", errDown, "query RecordUnknown again"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLogged(t)
