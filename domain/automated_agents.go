@@ -150,12 +150,12 @@ func checkUnattended(r *request) {
 	}
 }
 
-// settlesForLess reports whether a request replaces a payout of a larger promise, whose rest is then never paid.
+// settlesForLess reports whether a request replaces a larger payout or promise, whose rest is then never paid.
 func (r *request) settlesForLess() bool {
 	if r.terms.Replaces == "" {
 		return false
 	}
 	passedThen := r.recorded != nil && !hasRule(*r.recorded, RulePersonRequired) // releases up to 0.6.0 did not ask
 	replaced := r.m.findPayout(r.terms.Replaces)
-	return !passedThen && replaced != nil && r.terms.Money.Minor < r.m.PromiseOf(replaced).amount().Minor
+	return !passedThen && replaced != nil && r.terms.Money.Minor < max(replaced.Money.Minor, r.m.PromiseOf(replaced).amount().Minor)
 }

@@ -1,5 +1,7 @@
 package domain
 
+import "slices"
+
 // Cancelling or rejecting a promise's only payout withdraws the promise. Declining a further payout, for
 // example to correct a typo, does not end the debt that it was to pay: only closing does, because that
 // records a reason. Nor does declining a payout that could not have gone on anyway, for a reason that
@@ -15,7 +17,9 @@ func (m *Merchant) declineLeavesUnpaid(p *Payout, owed bool, order *OrderFacts) 
 	firstFollowUp := p.Chain == nil && len(others.payouts) == 1 && others.first().isHeld() // its case is still to be decided
 	standsIn := p.Promise != nil && !firstFollowUp
 	inDoubt := m.PromiseOf(p).predatesGap() // withdrawing it would let a new request pass unasked
-	orderChanged := hasRule(p.Excess, RuleOrderStateForbidden) || hasRule(p.Excess, RuleOrderAmountExceeded)
+	orderChanged := slices.ContainsFunc(p.Excess, func(f Failure) bool {
+		return f.Rule == RuleOrderStateForbidden || f.Name == "order_percent_max"
+	})
 	refusesAccount := p.claimed() && p.State == AwaitingApproval && !orderChanged // the customer has had the link
 	return owed || standsIn || inDoubt || refusesAccount || m.isBlocked(p) || m.isMisaddressed(p, order)
 }

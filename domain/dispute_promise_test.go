@@ -49,3 +49,12 @@ func TestDeniedArrivalFreesNoLimitForAnotherPromise(t *testing.T) {
 		w.wantAnswer(want, nil, onTopOf(a), elsewhere)
 	}
 }
+
+func TestFollowUpMayRepeatAColleaguesReplacement(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("failed")
+	w.do(OpenDispute{Payout: a, Kind: DisputeNotReceived}, byPlatform)
+	b := w.payoutIn("paid", replacing(a))
+	w.wantAnswer("no DUPLICATE_SUSPECTED/order_and_reason:B", []string{a, b}, naming(a), ofAmount(12), forReason(ReasonQuality))
+	w.wantAnswer("yes", nil, naming(a), ofAmount(2), forReason(ReasonQuality))
+}

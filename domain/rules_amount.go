@@ -39,22 +39,27 @@ func checkDuplicate(r *request) {
 }
 
 // checkMadeUpFor is checkSimilar for a follow-up, which is meant to repeat the disputed payout. A later
-// one with its reason or amount may be a colleague's answer to the same complaint.
+// one with its reason or amount, or that paid the disputed one again,
+// may be a colleague's answer to the same complaint.
 func checkMadeUpFor(r *request) {
 	disputed := r.m.findPayout(r.terms.Earlier)
 	if disputed == nil || r.purchase == nil || r.policy.DuplicateMinutes == 0 {
 		return
 	}
-	own := r.candidate.others.with(r.m.PromiseOf(disputed))
+	own, coversDisputed := r.candidate.others, r.terms.Money.Minor >= disputed.Money.Minor
 	for _, counted := range slices.Backward(r.purchase.Payouts) {
 		p := r.m.findPayout(counted.Payout)
 		isLater := p != nil && p.Began > disputed.Began && p.State != Returned && !own.includes(p.No)
-		if !isLater || !r.terms.resembles(p.Reason, p.Money.Minor) {
+		if !isLater {
+			continue
+		}
+		paidItAgain := coversDisputed && r.m.PromiseOf(disputed).includes(p.No)
+		if !paidItAgain && !r.terms.resembles(p.Reason, p.Money.Minor) {
 			continue
 		}
 		switch {
 		case r.terms.confirms(p.No):
-		case p.Reason == r.terms.Reason:
+		case p.Reason == r.terms.Reason, p.Money != r.terms.Money:
 			r.failDuplicate("order_and_reason", p.No)
 		default:
 			r.failDuplicate("customer_and_amount", p.No)

@@ -173,9 +173,11 @@ func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
 		similar := !b.isNoDuplicate(t, q)
 		alike := q.isFor(t.Reason)
 		if followsUp {
-			alike = q.state != domain.Returned && (q.reason == t.Reason || q.minor == t.Money.Minor)
 			disputed := b.byNo[t.Earlier]
-			similar = q.began > disputed.began && !slices.Contains(disputed.promise.with(b.continued(t)), q)
+			paidItAgain := t.Money.Minor >= disputed.minor && slices.Contains(disputed.promise, q)
+			resembles := q.reason == t.Reason || q.minor == t.Money.Minor || paidItAgain
+			alike = resembles && q.state != domain.Returned
+			similar = q.began > disputed.began && !slices.Contains(b.continued(t), q)
 		}
 		if similar && q.order != "" && q.order == orderOf(t) && alike && q.listed > latest {
 			sameOrder, latest = q.no, q.listed
