@@ -66,7 +66,7 @@ func (m *Merchant) followUpFlaw(k *Case, disputed *Payout, no string) string {
 		return "missing"
 	case f == disputed || f.RequestedAt.Before(about.RequestedAt):
 		return "not_later"
-	case !about.matches(f, disputed == nil):
+	case no != k.FollowUp && !about.matches(f, disputed == nil): // an erasure may have changed its pseudonym
 		return "unrelated"
 	case !f.Reached() || f.Recovered > 0:
 		return "not_paid"

@@ -39,6 +39,24 @@ func (m *Merchant) followed(t *PayoutTerms) (*Payout, *Case) {
 	return disputed, k
 }
 
+// owedBeside returns the payout that an underpaid customer lacks too, if the case's follow-up names it neither
+// in Replaces nor in AdditionalTo. Only the requester knows whether the follow-up includes its amount.
+func (m *Merchant) owedBeside(t *PayoutTerms, at time.Time) *Payout {
+	k := m.followedCase(t)
+	if k == nil || k.Kind != DisputeUnderpaid || t.Replaces != "" {
+		return nil
+	}
+	disputed := m.findPayout(t.Earlier)
+	if disputed == nil { // the case is about a refused request
+		return nil
+	}
+	promise := m.PromiseOf(disputed)
+	if !promise.owes(at) || !t.mayJoin(promise) {
+		return nil
+	}
+	return promise.representative()
+}
+
 // noteFollowUp folds that a payout follows up a case about another, for a reason.
 func (m *Merchant) noteFollowUp(disputed *Payout, k *Case, followUp *Payout, reason string) {
 	if k == nil || k.Kind == DisputeUnderpaid {
@@ -149,6 +167,7 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 	p.DoubtedBy = ""
 	m.noteDelivery(p, delivery)
 	m.noteAbandonedAccount(p, followUp)
+	m.noteAbandonedAccount(p, m.PromiseOf(p).Current())
 	if delivery == DeliveryMisdirected && p.Closing == closedByRepayment { // it was not the customer who paid it back
 		p.Closing = ""
 	}
@@ -163,7 +182,8 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 // noteAbandonedAccount takes an account off its order if money did not arrive there, and staff pay another
 // instead. next may be nil.
 func (m *Merchant) noteAbandonedAccount(p, next *Payout) {
-	if p.Delivery == DeliveryMisdirected && next != nil && next.account() != p.account() {
+	movedOn := next != nil && next.Began > p.Began && next.account() != p.account()
+	if p.Delivery == DeliveryMisdirected && movedOn {
 		m.noteAccount(p, true)
 	}
 }

@@ -41,14 +41,28 @@ func PayoutLimits(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 			limits = append(limits, PayoutLimit{c, r.overridable(row)})
 		}
 	}
-	if terms == nil || m.followedCase(terms) != nil { // a follow-up has said what it is for
+	if terms == nil {
 		return limits
 	}
-	for _, promise := range r.unsettled() {
-		question := Failure{Rule: RuleDuplicateSuspected, Name: unsettledName, Earlier: promise.representative().No}
+	for _, p := range r.toBeNamed() {
+		question := Failure{Rule: RuleDuplicateSuspected, Name: unsettledName, Earlier: p.No}
 		limits = append(limits, PayoutLimit{Check: Check{question, true}})
 	}
 	return limits
+}
+
+// toBeNamed returns a payout of each promise that the request should replace or come on top of.
+func (r *request) toBeNamed() (all []*Payout) {
+	if owed := r.m.owedBeside(r.terms, r.at); owed != nil {
+		return []*Payout{owed}
+	}
+	if r.m.followedCase(r.terms) != nil { // a follow-up has said what it is for
+		return nil
+	}
+	for _, promise := range r.unsettled() {
+		all = append(all, promise.representative())
+	}
+	return all
 }
 
 // rulesOfInput depend on what the requester has yet to choose.

@@ -169,6 +169,14 @@ func checkUnsettled(r *request) {
 	}
 }
 
+// checkOwedBeside is checkUnsettled for a follow-up.
+func checkOwedBeside(r *request) {
+	owed := r.m.owedBeside(r.terms, r.at)
+	if r.policy.NameUnsettled && owed != nil && !r.suspects(owed.No) {
+		r.failDuplicate(unsettledName, owed.No)
+	}
+}
+
 // Names of the DUPLICATE_SUSPECTED failures that ask how a request relates to a promise.
 const (
 	inDoubtName   = "in_doubt"

@@ -130,6 +130,9 @@ func (t *PayoutTerms) forCustomerOf(p *Payout) bool {
 // link completes what a request says of other payouts. Replaces becomes the newest payout of the
 // chain that the request names or repeats.
 func (t *PayoutTerms) link(m *Merchant, at time.Time) error {
+	if m.Adopted.Policy.NameUnsettled && m.owedBeside(t, at) != nil {
+		return nil // checkOwedBeside asks
+	}
 	original, named := m.findPayout(t.Replaces), t.Replaces != ""
 	if !named {
 		original = m.repeated(t, at)

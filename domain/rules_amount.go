@@ -31,6 +31,7 @@ func checkDuplicate(r *request) {
 	}
 	if r.m.followedCase(r.terms) != nil {
 		checkMadeUpFor(r)
+		checkOwedBeside(r)
 		return
 	}
 	checkInDoubt(r)

@@ -46,6 +46,30 @@ var lookalikes = []action{
 	}),
 }
 
+// underpayments are a complaint that the first payout was half of what was promised, and its follow-ups.
+var underpayments = []action{
+	once("underpaid", rare, func(w *world) bool { return w.count == 1 && w.complain(0, domain.DisputeUnderpaid) }),
+	once("other-half", common, func(w *world) bool {
+		p := w.firstPromise()
+		p.promise, p.silent = 1, false
+		return w.mayAddPromise() && w.answerIfAsked(p, domain.PayoutTerms{AdditionalTo: &[]string{numbers[0]}})
+	}),
+	once("both-halves", common, func(w *world) bool {
+		p := w.successor(0)
+		p.amount *= 2
+		return w.count == 1 && w.listed(0) && w.answerIfAsked(p, domain.PayoutTerms{Replaces: numbers[0]})
+	}),
+}
+
+// answerIfAsked follows up the first payout's case, and adds links only if the ledger refuses that.
+func (w *world) answerIfAsked(p payout, links domain.PayoutTerms) bool {
+	if !w.payouts[0].caseOpen {
+		return false
+	}
+	links.Earlier = numbers[0]
+	return w.request(p, domain.PayoutTerms{Earlier: numbers[0]}) || w.request(p, links)
+}
+
 // repayments are the other ways in which paid money comes back.
 var repayments = []action{
 	each("repays-part", common, func(w *world, i int) bool {

@@ -26,6 +26,10 @@ type configuration struct {
 
 var oneOrder = slices.Concat(everyday, declared, undeclared, surprises, byHand, statements, complaints, orderChanges, shopChanges)
 
+var oneRequest = []action{
+	once("request", common, func(w *world) bool { return w.count == 0 && w.request(w.firstPromise(), domain.PayoutTerms{}) }),
+}
+
 var configurations = []*configuration{
 	{name: "two-payouts", maxPayouts: 2, maxRare: 2, actions: oneOrder, quick: true},
 	{name: "three-payouts", maxPayouts: 3, maxRare: 1, actions: oneOrder},
@@ -55,8 +59,12 @@ var configurations = []*configuration{
 		name: "lookalikes", maxPayouts: 3, maxRare: 2,
 		actions: slices.Concat(
 			only(everyday, "approve", "send", "paid", "failed", "returned"), only(complaints, "not-received", "follow-up", "uphold"), lookalikes,
-			[]action{once("request", common, func(w *world) bool { return w.count == 0 && w.request(w.firstPromise(), domain.PayoutTerms{}) })},
+			oneRequest,
 		),
+	},
+	{
+		name: "underpaid", maxPayouts: 3, maxRare: 2,
+		actions: slices.Concat(oneRequest, only(everyday, "replace", "approve", "send", "paid", "returned"), underpayments),
 	},
 	{
 		name: "second-order", maxPayouts: 3, maxRare: 2, twoOrders: true,
