@@ -78,4 +78,6 @@ func TestComplaintAfterRetentionCanBePaid(t *testing.T) {
 	w.expect("without a case", w.accepts("m1", "regular", order), false)
 	w.give("m1", ledgertest.Owner, domain.OpenDispute{Payout: no, Kind: domain.DisputeUnderpaid})
 	w.expect("with an open case", w.accepts("m1", "regular", order), true)
+	w.order("m1", "old", w.customer("regular"), "", day(0))
+	w.expectErased(day(9), 0)
 }

@@ -23,8 +23,7 @@ func (h *holdings) unpaid(now time.Time) (numbers []string) {
 // isUnsettled reports whether a customer is owed money, or has a payout with an open break. Their
 // orders count too, because an unpaid payout may have the pseudonym from before an erasure.
 func (s *Service) isUnsettled(ctx context.Context, merchant string, h *holdings) (unsettled bool, err error) {
-	now := s.o.Clock.Now()
-	if len(h.unpaid(now)) > 0 {
+	if len(h.unpaid(s.o.Clock.Now())) > 0 {
 		return true, nil
 	}
 	inBreak := map[string]bool{}
@@ -40,12 +39,26 @@ func (s *Service) isUnsettled(ctx context.Context, merchant string, h *holdings)
 			unsettled = inBreak[r.payout.Payout]
 		case r.order != nil:
 			err = s.o.EachPayout(ctx, records.Filter{Merchant: merchant, Order: r.order.ID}, func(p records.Record) error {
-				unsettled = unsettled || p.UnpaidSince(now) != 0
-				return nil
+				owed, err := s.mayBeOwed(ctx, p)
+				unsettled = unsettled || owed
+				return err
 			})
 		}
 	}
 	return unsettled, err
+}
+
+// mayBeOwed reports whether a payout is unpaid or disputed.
+func (s *Service) mayBeOwed(ctx context.Context, r records.Record) (bool, error) {
+	if r.UnpaidSince(s.o.Clock.Now()) != 0 {
+		return true, nil
+	}
+	disputed := false
+	err := s.o.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
+		p := m.Payouts[r.Payout]
+		disputed = p != nil && p.Dispute != ""
+	})
+	return disputed, err
 }
 
 // ErasedOnRequest reports whether a customer's payouts can never be paid again, because the merchant
@@ -68,12 +81,8 @@ func (s *Service) owedOn(ctx context.Context, merchant, orderNo string) (bool, e
 			return err
 		}
 		requested = requested || onRequest
-		owed = owed || r.UnpaidSince(s.o.Clock.Now()) != 0
-		err = s.o.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
-			p := m.Payouts[r.Payout]
-			disputed := p != nil && p.Dispute != ""
-			owed = owed || disputed
-		})
+		mayBeOwed, err := s.mayBeOwed(ctx, r)
+		owed = owed || mayBeOwed
 		if err != nil || owed || r.Replaces == "" {
 			return err
 		}
