@@ -215,15 +215,15 @@ func (m *Merchant) MayResend(p *Payout) bool {
 	return !p.isClosed() && !toStranger && !replaced && !paused && !m.superseded(p) && !m.candidateOf(p).stoppedByGap()
 }
 
-// PassesRetry reports whether a submitted payout passes the rules of a retry, which is not recorded
-// if the last order had no answer. What c reads must be in memory.
-func (m *Merchant) PassesRetry(c RetryTransfer, at time.Time) bool {
+// RuleAgainstRetry returns the first rule of a retry that a submitted payout fails, or "". It is for an
+// order that had no answer, whose retry is not recorded. What c reads must be in memory.
+func (m *Merchant) RuleAgainstRetry(c RetryTransfer, at time.Time) Rule {
 	p := m.openPayout(c.Payout)
 	if p == nil {
-		return false
+		return RulePayoutStateForbidden
 	}
 	rule, _ := m.forbidsRetry(p, Meta{EffectiveAt: at}, c.Order, c.OrderMissing)
-	return rule == ""
+	return rule
 }
 
 // dispatched is the payout of a report that only the dispatcher can make, or why it is refused.

@@ -333,27 +333,40 @@ func TestUnansweredOrderWaitsForTheEndOfASuspension(t *testing.T) {
 	}
 }
 
+func TestUnansweredOrderWaitsWhileTheWalletIsClosed(t *testing.T) {
+	w := newChainWorld(t, Policy{ClosedWalletStops: true})
+	a := w.payoutIn("unknown")
+	closed := w.m.Profile
+	closed.WalletOpen, closed.WalletClosed = false, true
+	w.do(UpdateMerchantProfile{Profile: closed}, byPlatform)
+	expect(t, "may resend", w.m.MayResend(w.m.Payouts[a]), false)
+}
+
 func TestRetryIsJudgedOnTheCurrentOrder(t *testing.T) {
 	w := newChainWorld(t, Policy{OrderStatesDenied: []string{"refunded"}})
 	var order OrderFacts
 	retry := RetryTransfer{Payout: w.payoutIn("unknown", func(t *PayoutTerms) { order = *t.Order }), Order: &order}
-	expect(t, "unchanged", w.m.PassesRetry(retry, w.now), true)
+	expect(t, "unchanged", w.m.RuleAgainstRetry(retry, w.now), Rule(""))
 	order.State = "refunded"
-	expect(t, "refunded", w.m.PassesRetry(retry, w.now), false)
+	expect(t, "refunded", w.m.RuleAgainstRetry(retry, w.now), RuleOrderStateForbidden)
 	w.report(retry.Payout, "paid")
-	expect(t, "paid", w.m.PassesRetry(RetryTransfer{Payout: retry.Payout}, w.now), false)
+	expect(t, "paid", w.m.RuleAgainstRetry(RetryTransfer{Payout: retry.Payout}, w.now), RulePayoutStateForbidden)
 }
 
 func TestProgramCannotSettleForLess(t *testing.T) {
-	for amount, want := range map[string]string{"9.99": "ask PERSON_REQUIRED:", "10.00": "yes"} {
+	const ask = "ask PERSON_REQUIRED:"
+	for _, c := range []struct {
+		second       int64 // the amount of an earlier replacement
+		amount, want string
+	}{{3, "9.99", ask}, {3, "10.00", "yes"}, {15, "14.99", ask}, {15, "15.00", "yes"}} {
 		w := newChainWorld(t, Policy{SMSExemptMax: yuan(20)})
 		a := w.payoutIn("failed")
-		w.payoutIn("cancelled", replacing(a), ofAmount(3))
+		w.payoutIn("cancelled", replacing(a), ofAmount(c.second))
 		w.do(SetSMSExemption{Max: *yuan(20)}, byOwner)
 		w.do(AddAutomatedAgent{Agent: "bot", DailyAmount: yuan(100)}, byOwner)
-		terms := w.terms(amount)
+		terms := w.terms(c.amount)
 		terms.Replaces = a
 		_, events := w.request(w.nextName(), byAgent("bot"), terms)
-		expect(t, amount, answer(events, nil), want)
+		expect(t, c.amount, answer(events, nil), c.want)
 	}
 }

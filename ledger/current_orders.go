@@ -80,15 +80,15 @@ func (l *Ledger) addCurrentOrders(ctx context.Context, r *Request) (err error) {
 	return err
 }
 
-// PassesRetry reports whether a submitted payout still passes the rules, with its order as it is now.
-func (l *Ledger) PassesRetry(ctx context.Context, merchant, payout string) (passes bool, _ error) {
+// RuleAgainstRetry returns the first rule that a submitted payout fails with its order as it is now, or "".
+func (l *Ledger) RuleAgainstRetry(ctx context.Context, merchant, payout string) (rule domain.Rule, _ error) {
 	r := Request{Merchant: merchant, Command: domain.RetryTransfer{Payout: payout, AfterRefusals: true}}
 	if err := l.addCurrentOrders(ctx, &r); err != nil {
-		return false, err
+		return "", err
 	}
 	retry := r.Command.(domain.RetryTransfer)
-	err := l.view(ctx, merchant, func(m *domain.Merchant) { passes = m.PassesRetry(retry, l.o.Clock.Now()) }, retry)
-	return passes, err
+	err := l.view(ctx, merchant, func(m *domain.Merchant) { rule = m.RuleAgainstRetry(retry, l.o.Clock.Now()) }, retry)
+	return rule, err
 }
 
 // declineLookupTimeout is short, because a payout may be submitted while its cancellation waits.

@@ -3,14 +3,16 @@ package rails
 import (
 	"context"
 	"errors"
+
+	"github.com/amends-ledger/amends/domain"
 )
 
 // errClosed leaves the outcome unknown: an earlier order may yet arrive, so a person has to end the payout.
-var errClosed = errors.New("not sent again, because the payout was closed or replaced, or fails a rule now, such as after a refund, a suspension or a restore: check at the provider, then resolve it")
+var errClosed = errors.New("not sent again, because the payout was closed or replaced, or is stopped by a dispute, a suspension or a restore: check at the provider, then resolve it")
 
 // retryChecker is a Ledger that can evaluate a submitted payout again, as ledger.Ledger can.
 type retryChecker interface {
-	PassesRetry(ctx context.Context, merchant, payout string) (bool, error)
+	RuleAgainstRetry(ctx context.Context, merchant, payout string) (domain.Rule, error)
 }
 
 // checkResend returns an error unless an order that had no answer may be sent again.
@@ -25,12 +27,12 @@ func (j job) checkResend(ctx context.Context) error {
 	if err := j.d.awaitOrders(ctx); err != nil {
 		return errors.Join(errNotRecorded, err)
 	}
-	passes, err := checker.PassesRetry(ctx, j.merchant, j.payout)
+	rule, err := checker.RuleAgainstRetry(ctx, j.merchant, j.payout)
 	if err != nil { // not as ErrNotBegun, which is retried without back-off
 		return err
 	}
-	if !passes {
-		return errClosed
+	if rule != "" {
+		return &Trouble{Code: string(rule), Cause: domain.CauseStopped, Do: "not sent again while the payout fails this rule: check at the provider, then resolve it"}
 	}
 	return nil
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
-func (l *logged) PassesRetry(ctx context.Context, merchant, payout string) (bool, error) {
-	return l.w.Ledger.PassesRetry(ctx, merchant, payout)
+func (l *logged) RuleAgainstRetry(ctx context.Context, merchant, payout string) (domain.Rule, error) {
+	return l.w.Ledger.RuleAgainstRetry(ctx, merchant, payout)
 }
 
 func TestUnansweredTransferIsResentOnlyWhileItsOrderStands(t *testing.T) {
@@ -20,8 +20,8 @@ func TestUnansweredTransferIsResentOnlyWhileItsOrderStands(t *testing.T) {
 		err   error
 		trace string
 	}{
-		"another account":    {"account2", nil, "query RecordUnknown again"},
-		"deleted":            {"account1", ledger.ErrOrderMissing, "query RecordUnknown again"},
+		"another account":    {"account2", nil, "query RecordUnknown !PAYEE_NOT_ON_ORDER again"},
+		"deleted":            {"account1", ledger.ErrOrderMissing, "query RecordUnknown !ORDER_MISSING again"},
 		"source unavailable": {"account1", errDown, "query RecordUnknown again"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -138,7 +138,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "payout_stuck", Warning: true, Topic: notices.Rail, Doctor: "rails", find: (*Source).payoutStuck, relearn: railRelearn,
-		When: "one payout needs the operator, because the provider refuses it for an unknown cause or its record differs from the order",
+		When: "one payout needs the operator, because the provider refuses it for an unknown cause, its record differs from the order, or a rule stops its retry",
 	},
 	{
 		Name: FundsShort, Topic: notices.Funds, Doctor: "funds", find: (*Source).fundsShort, offline: true,

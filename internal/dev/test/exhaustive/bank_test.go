@@ -40,7 +40,7 @@ func (w *world) dispatcherRetries(c domain.RetryTransfer) bool {
 	if p == nil {
 		return false
 	}
-	mayResend := w.state.MayResend(p) && w.state.PassesRetry(c, w.now)
+	mayResend := w.state.MayResend(p) && w.state.RuleAgainstRetry(c, w.now) == ""
 	return p.AllRefused() || mayResend
 }
 
