@@ -155,17 +155,17 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 		if err := l.checkResumed(ctx); err != nil { // its provider may be paying it
 			return nil, err
 		}
-		return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
+		return nil, l.bookIfPaid(ctx, r, c.Payout)
 	case domain.CancelPayout:
-		return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
+		return nil, l.bookIfPaid(ctx, r, c.Payout)
 	case domain.RejectPayout:
-		return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
+		return nil, l.bookIfPaid(ctx, r, c.Payout)
 	case domain.SubmitPayout:
-		if c.Late && l.wouldReject(ctx, r) {
-			return nil, l.bookIfPaid(ctx, r.Merchant, c.Payout)
+		if c.Late {
+			return nil, l.bookIfPaid(ctx, r, c.Payout)
 		}
 	case domain.CloseService:
-		return nil, l.bookIfPaid(ctx, r.Merchant, allUnsent)
+		return nil, l.bookIfPaid(ctx, r, allUnsent)
 	}
 	c, ok := r.Command.(domain.RequestPayout)
 	if !ok {

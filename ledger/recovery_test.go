@@ -119,13 +119,19 @@ func TestRetryClaimsAnUnassignedPayment(t *testing.T) {
 	}
 }
 
-func TestPaymentOfAGapIsNotRefused(t *testing.T) {
-	h, ctx := newHarness(t), t.Context()
-	h.merchant("m", 10_00, 50_00)
+// afterGap is a ledger that has resumed after a restore with a gap.
+func afterGap(t *testing.T, credit int64) *harness {
+	h := newHarness(t)
+	h.merchant("m", credit, 50_00)
 	h.startRecovery()
-	if err := h.Resume(ctx, ""); err != nil {
+	if err := h.Resume(t.Context(), ""); err != nil {
 		t.Fatal(err)
 	}
+	return h
+}
+
+func TestPaymentOfAGapIsNotRefused(t *testing.T) {
+	h, ctx := afterGap(t, 10_00), t.Context()
 	atBank := map[string]bool{}
 	h.o.FindPayment = func(_ context.Context, _, number string) (found domain.AssignLostPayout, _ error) {
 		if atBank[number] {
@@ -160,56 +166,37 @@ func TestPaymentOfAGapIsNotRefused(t *testing.T) {
 }
 
 func TestPaymentOfAGapDoesNotEndUnsent(t *testing.T) {
-	h := newHarness(t)
-	h.merchant("m", 100_00, 50_00)
-	h.startRecovery()
-	if err := h.Resume(t.Context(), ""); err != nil {
-		t.Fatal(err)
-	}
-	h.o.FindPayment = func(_ context.Context, _, number string) (domain.AssignLostPayout, error) {
-		return domain.AssignLostPayout{Number: number, Rail: "bank", Money: cny(10_00)}, nil
-	}
-	repeat := func(key string, amount int64) string { return h.do(payout("m", key, amount)).Payout() }
-	for i, end := range []domain.Command{
-		domain.ExpirePayout{Payout: repeat("a", 10_00)},
-		domain.CancelPayout{Payout: repeat("b", 10_00)},
-		domain.RejectPayout{Payout: repeat("c", 10_00)},
-		domain.CancelPayout{Payout: repeat("another-amount", 7_00)},
-	} {
-		_, err := h.Do(t.Context(), Request{Merchant: "m", Key: fmt.Sprint("end-", i), Actor: domain.Actor{Role: domain.RoleOwner}, Command: end})
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	if paid := h.wallet("m").Paid; paid != 30_00 {
-		t.Errorf("the wallet has paid %d, want 3000", paid)
-	}
-}
-
-func TestPaymentOfAGapIsNotEndedByTheLedger(t *testing.T) {
-	h := newHarness(t)
-	h.merchant("m", 100_00, 50_00)
-	h.startRecovery()
-	if err := h.Resume(t.Context(), ""); err != nil {
-		t.Fatal(err)
-	}
-	h.o.FindPayment = func(_ context.Context, _, number string) (domain.AssignLostPayout, error) {
-		return domain.AssignLostPayout{Number: number, Rail: "bank"}, nil
-	}
-	repeat := func(key string, amount int64) string { return h.do(payout("m", key, amount)).Payout() }
-	sent, rejected := repeat("sent", 1_00), repeat("rejected", 2_00)
-	repeat("cancelled", 4_00)
-	for i, c := range []struct {
-		command domain.Command
-		paid    int64
+	no, errDown := PayoutOfKey("m", "repeat"), errors.New("the bank is down")
+	timer, dispatcher := domain.Actor{Role: domain.RoleClock}, domain.Actor{Role: domain.RoleProcessor}
+	submit := domain.SubmitPayout{Payout: no, Rail: "bank", Late: true}
+	reject := domain.SubmitPayout{Payout: no, Rail: "bank", Late: true, OrderMissing: true}
+	for name, c := range map[string]struct {
+		by        domain.Actor
+		command   domain.Command
+		atBank    int64
+		bankError error
+		paid      int64
+		err       error
 	}{
-		{domain.SubmitPayout{Payout: sent, Rail: "bank", Late: true}, 0},
-		{domain.SubmitPayout{Payout: rejected, Rail: "bank", Late: true, OrderMissing: true}, 2_00},
-		{domain.CloseService{}, 6_00},
+		"expiry":                    {timer, domain.ExpirePayout{Payout: no}, 10_00, nil, 10_00, nil},
+		"cancellation":              {owner, domain.CancelPayout{Payout: no}, 10_00, nil, 10_00, nil},
+		"another amount":            {owner, domain.CancelPayout{Payout: no}, 7_00, nil, 0, nil},
+		"submission":                {dispatcher, submit, 10_00, nil, 0, nil},
+		"rejection":                 {dispatcher, reject, 10_00, nil, 10_00, nil},
+		"closing the service":       {owner, domain.CloseService{}, 10_00, nil, 10_00, nil},
+		"without permission":        {timer, domain.CloseService{}, 10_00, nil, 0, nil},
+		"expiry in an outage":       {timer, domain.ExpirePayout{Payout: no}, 10_00, errDown, 0, ErrRecovering},
+		"rejection in an outage":    {dispatcher, reject, 10_00, errDown, 0, ErrRecovering},
+		"cancellation in an outage": {owner, domain.CancelPayout{Payout: no}, 10_00, errDown, 0, nil},
 	} {
-		_, err := h.Do(t.Context(), Request{Merchant: "m", Key: fmt.Sprint("end-", i), Actor: platform, Command: c.command})
-		if paid := h.wallet("m").Paid; err != nil || paid != c.paid {
-			t.Errorf("%+v: the wallet has paid %d with the error %v, want %d", c.command, paid, err, c.paid)
+		h := afterGap(t, 100_00)
+		h.o.FindPayment = func(_ context.Context, _, number string) (domain.AssignLostPayout, error) {
+			return domain.AssignLostPayout{Number: number, Rail: "bank", Money: cny(c.atBank)}, c.bankError
+		}
+		h.do(payout("m", "repeat", 10_00))
+		_, err := h.Do(t.Context(), Request{Merchant: "m", Key: "end", Actor: c.by, EffectiveAt: day(44), Command: c.command})
+		if paid := h.wallet("m").Paid; !errors.Is(err, c.err) || paid != c.paid {
+			t.Errorf("%s: the wallet has paid %d with the error %v, want %d and %v", name, paid, err, c.paid, c.err)
 		}
 	}
 }

@@ -32,26 +32,32 @@ func (l *Ledger) unlistedPayment(ctx context.Context, r *Request, state Recovery
 	return l.o.FindPayment(ctx, r.Merchant, PayoutOfKey(r.Merchant, r.Key))
 }
 
-// wouldReject reports whether a rule would end a payout at its submission.
-func (l *Ledger) wouldReject(ctx context.Context, r *Request) bool {
-	dryRun, _ := l.Check(ctx, *r) // the submission meets the same error
-	return slices.ContainsFunc(dryRun.Events, func(e domain.Event) bool {
-		_, rejected := e.(domain.PayoutRejected)
-		return rejected
+// mayEndPayout reports whether a request would end a payout unsent, or that cannot be known.
+func (l *Ledger) mayEndPayout(ctx context.Context, r *Request) bool {
+	dryRun, err := l.Check(ctx, *r)
+	return err != nil || slices.ContainsFunc(dryRun.Events, func(e domain.Event) bool {
+		switch e.(type) {
+		case domain.PayoutRejected, domain.PayoutCancelled, domain.PayoutExpired:
+			return true
+		}
+		return false
 	})
 }
 
 // allUnsent stands for the numbers of all payouts that are not yet submitted.
 const allUnsent = ""
 
-// bookIfPaid books the payment of a payout that is about to end unsent.
-func (l *Ledger) bookIfPaid(ctx context.Context, merchant, number string) error {
+// bookIfPaid books the payment of a payout that a request is about to end unsent.
+func (l *Ledger) bookIfPaid(ctx context.Context, r *Request, number string) error {
 	state, err := l.Recovery(ctx)
 	if err != nil || !l.asksRails(state) {
 		return err
 	}
+	if !l.mayEndPayout(ctx, r) {
+		return nil
+	}
 	unsent := map[string]domain.Money{}
-	err = l.View(ctx, merchant, func(m *domain.Merchant) {
+	err = l.View(ctx, r.Merchant, func(m *domain.Merchant) {
 		payouts := m.Payouts
 		if number != allUnsent {
 			payouts = map[string]*domain.Payout{number: m.Payouts[number]}
@@ -66,16 +72,21 @@ func (l *Ledger) bookIfPaid(ctx context.Context, merchant, number string) error 
 		return err
 	}
 	for no, amount := range unsent {
-		if err := l.bookFoundPayment(ctx, merchant, no, amount); err != nil {
+		if err := l.bookFoundPayment(ctx, r, no, amount); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (l *Ledger) bookFoundPayment(ctx context.Context, merchant, number string, unsent domain.Money) error {
-	paid, err := l.o.FindPayment(ctx, merchant, number)
-	if err != nil && !errors.Is(err, ErrRecovering) { // a rail's outage must keep nobody from stopping a payout
+func (l *Ledger) bookFoundPayment(ctx context.Context, r *Request, number string, unsent domain.Money) error {
+	paid, err := l.o.FindPayment(ctx, r.Merchant, number)
+	unanswered := err != nil && !errors.Is(err, ErrRecovering)
+	canWait := r.Actor.Role == domain.RoleClock || r.Actor.Role == domain.RoleProcessor
+	switch {
+	case unanswered && canWait:
+		return errors.Join(err, ErrRecovering)
+	case unanswered: // a rail's outage must keep no person from stopping a payout
 		return ctx.Err()
 	}
 	sameAmount := cmp.Or(paid.Money, unsent) == unsent // otherwise its statement opens a break
@@ -83,6 +94,6 @@ func (l *Ledger) bookFoundPayment(ctx context.Context, merchant, number string, 
 		return err
 	}
 	booking := domain.BookLostPayout{Payout: number, Money: unsent, Rail: paid.Rail, RailID: paid.RailID, Evidence: "query of rail " + paid.Rail}
-	_, err = l.bookLostPayout(ctx, Request{Merchant: merchant, Actor: byPlatform}, booking)
+	_, err = l.bookLostPayout(ctx, Request{Merchant: r.Merchant, Actor: byPlatform}, booking)
 	return err
 }
