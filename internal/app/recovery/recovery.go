@@ -72,7 +72,6 @@ type run struct {
 	state     types.Recovery
 	rails     []connection.Connection
 	absent    map[string][]string // whom each live rail without settings pays for; "" is everybody
-	hasFile   map[string]bool     // the rails that --statement names
 	merchants []string
 	owners    map[string]owner      // by payout number
 	lost      []survivor            // events that the log lacks
@@ -88,8 +87,8 @@ type run struct {
 	endedAt  map[string]int64        // the revision of the last surviving event that listed its customer
 	replaces map[string]string       // the payout that each surviving request replaced
 
-	firstRow map[*statementfile.Statement]string // the earliest date in each file of --statement
-	repaid   map[caseID]domain.Money             // the recovered amount of each surviving outcome that has one
+	given  map[*statementfile.Statement]period // the files of --statement
+	repaid map[caseID]domain.Money             // the recovered amount of each surviving outcome that has one
 
 	maybeSent map[string]string // the merchant of each payout that --payouts lists or a surviving event requests
 

@@ -21,7 +21,7 @@ import (
 // readStatements reads the files of --statement, and downloads the gap's statements too: a file may have
 // only some of its days.
 func (r *run) readStatements(ctx context.Context) error {
-	r.hasFile, r.firstRow = map[string]bool{}, map[*statementfile.Statement]string{}
+	r.given = map[*statementfile.Statement]period{}
 	for _, flag := range r.request.Statements {
 		rail, file, _ := strings.Cut(flag, "=")
 		if rail == "" || file == "" {
@@ -30,7 +30,6 @@ func (r *run) readStatements(ctx context.Context) error {
 		if len(r.rails) > 0 && r.connection(rail) == nil && r.absent[rail] == nil {
 			return &UnknownRailError{rail}
 		}
-		r.hasFile[rail] = true
 		table, err := r.o.OpenTable(file, statementfile.Form)
 		b := &statementfile.Statement{File: table, Rail: rail}
 		r.statements = append(r.statements, b)
@@ -40,7 +39,7 @@ func (r *run) readStatements(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		r.firstRow[b] = ""
+		r.given[b] = period{}.with(b.Days()...)
 		if err := r.readStatement(ctx, b); err != nil {
 			return err
 		}
@@ -49,7 +48,7 @@ func (r *run) readStatements(ctx context.Context) error {
 		return nil
 	}
 	for _, rail := range slices.Sorted(maps.Keys(r.absent)) {
-		if !r.hasFile[rail] {
+		if !r.hasFile(rail) {
 			r.unresolved("rail %s has no settings here: put them back, or pass --statement %s=FILE", rail, rail)
 		}
 	}
@@ -74,8 +73,8 @@ func (r *run) connection(rail string) *connection.Connection {
 // download reads a rail's statement of each day of the gap. One that is unavailable leaves the recovery incomplete.
 func (r *run) download(ctx context.Context, c connection.Connection) error {
 	biller, err := r.o.Biller(c.Name)
-	if err != nil && r.hasFile[c.Name] {
-		r.check("rail %s: make sure that --statement covers every day since %s", c.Name, r.state.Since.Format(time.DateOnly))
+	if err != nil && r.hasFile(c.Name) {
+		r.checkFilesReachRestore(c.Name)
 		return nil
 	}
 	if err != nil {
@@ -169,16 +168,6 @@ func (r *run) reportUnavailable(rail string, day time.Time, published, afterRest
 	}
 }
 
-// fileMayCover reports whether a file of --statement has rows as old as a day, or has no dates.
-func (r *run) fileMayCover(rail string, day time.Time) bool {
-	for file, first := range r.firstRow {
-		if file.Rail == rail && first <= day.Format(time.DateOnly) {
-			return true
-		}
-	}
-	return false
-}
-
 // readOrigin finds out whether the restored log has every payment that was sent.
 func (r *run) readOrigin(context.Context) error {
 	state, err := backups.ReadState(r.o.Home)
@@ -238,10 +227,7 @@ func (r *run) readStatement(ctx context.Context, b *statementfile.Statement) err
 	if err := b.File.Err("the statement has errors; nothing was recovered"); err != nil {
 		return err
 	}
-	if _, isFile := r.firstRow[b]; isFile {
-		first := slices.MinFunc(lines, func(x, y domain.StatementLine) int { return x.SettledAt.Compare(y.SettledAt) })
-		r.firstRow[b] = first.SettledAt.In(zone).Format(time.DateOnly)
-	}
+	r.notePeriod(b, lines, zone)
 	index := r.index()
 	for i, line := range lines {
 		if !statementfile.IsReference(line.Reference) || !r.mayBeInGap(line.SettledAt, zone) {

@@ -143,10 +143,16 @@ func TestFileOfOneDayHidesNoOther(t *testing.T) {
 	}
 }
 
-func TestFileDoesNotStandInForAnEarlierDay(t *testing.T) {
-	for rowAt, unresolved := range map[time.Time]int{backedUp: 0, backedUp.AddDate(0, 0, 2): 1} {
+func TestFileDoesNotStandInForAnotherDay(t *testing.T) {
+	noDownloads := errors.New("no downloads")
+	for _, c := range []struct {
+		days       int // from the backup to the file's row
+		biller     error
+		unresolved int
+	}{{0, nil, 0}, {2, nil, 1}, {-1, nil, 1}, {0, noDownloads, 0}, {-1, noDownloads, 1}} {
+		rowAt := backedUp.AddDate(0, 0, c.days)
 		s, _ := newService(t)
-		s.o.Biller = func(string) (rails.Biller, error) { return silentBiller{}, nil }
+		s.o.Biller = func(string) (rails.Biller, error) { return silentBiller{}, c.biller }
 		s.o.OpenTable = func(string, importer.Form) (*importer.Table, error) {
 			given := "reference,outcome,amount,currency,settled_at\nP0BQ7ZK3M5N8R2T4V6X9B,paid,12.00,CNY," + rowAt.Format(time.RFC3339) + "\n"
 			file, err := statementfile.Fetch(t.Context(), statementfile.FetchRequest{Rail: "http", Biller: emptyBiller{file: given}, Day: backedUp})
@@ -160,8 +166,8 @@ func TestFileDoesNotStandInForAnEarlierDay(t *testing.T) {
 		err := r.readLedger(t.Context())
 		r.session.Only, r.rails = "m1", []connection.Connection{{Name: "http", Kind: "http"}}
 		err = errors.Join(err, r.readStatements(t.Context()), r.closeStatements())
-		if err != nil || len(r.report.Unresolved) != unresolved {
-			t.Errorf("a row of %v: unresolved %q, error %v", rowAt, r.report.Unresolved, err)
+		if err != nil || len(r.report.Unresolved) != c.unresolved {
+			t.Errorf("%+v: unresolved %q, error %v", c, r.report.Unresolved, err)
 		}
 	}
 }

@@ -56,6 +56,14 @@ func (t *totals) date(r Row, extend bool) time.Time {
 	return wall
 }
 
+// Days returns the days of the earliest and the latest row of an account statement, or none.
+func (b *Statement) Days() []string {
+	if b.totals == nil || b.totals.first.wall.IsZero() {
+		return nil
+	}
+	return []string{b.totals.first.day(), b.totals.last.day()}
+}
+
 // span returns the times of the earliest and the latest row of an account statement, or none.
 func (b *Statement) span(merchant *time.Location) []time.Time {
 	if b.totals == nil || b.totals.first.wall.IsZero() || b.IsTradeBill() {
