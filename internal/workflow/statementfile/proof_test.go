@@ -105,10 +105,10 @@ func TestIgnoredBalance(t *testing.T) {
 }
 
 func TestReturnOutsideTheReconciliationIsReported(t *testing.T) {
-	text := bankHeader + "2026-12-01,-12.30,9.00,$P\n2026-12-02,12.30,21.30,退汇 $P\n2026-12-03,5.00,26.30,退汇\n2026-12-04,1.00,27.30,货款\n"
+	text := bankHeader + "2026-12-01,-12.30,9.00,$P\n2026-12-02,12.30,21.30,退汇 $P\n2026-12-03,5.00,26.30,退汇\n2026-12-04,1.00,27.30,货款\n2026-12-05,2.00,29.30,汇款退回 户名不符\n2026-12-06,-1.00,28.30,退回货款\n"
 	for _, ignored := range [][]string{nil, {"balance"}} {
 		b, err := readText(t, text, ignored...)
-		if err != nil || slices.Contains(b.Notes(), "bill.returns 1") != (ignored != nil) {
+		if err != nil || slices.Contains(b.Notes(), "bill.returns 2") != (ignored != nil) {
 			t.Errorf("without %v: %q, %v", ignored, b.Notes(), err)
 		}
 	}

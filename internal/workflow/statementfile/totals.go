@@ -269,7 +269,12 @@ func (b *Statement) unlistedReturns() (n int) {
 	}
 	for _, a := range b.totals.accounts {
 		for _, s := range a.rows {
-			if d := s.detail; s.moved && d != nil && d.returned && d.payout == "" && d.feeOf == "" {
+			d := s.detail
+			if !s.moved || d == nil || d.payout != "" || d.feeOf != "" {
+				continue
+			}
+			saysSentBack := s.change > 0 && strings.Contains(d.text, "退回")
+			if d.returned || saysSentBack {
 				n++
 			}
 		}
