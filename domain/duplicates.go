@@ -24,6 +24,9 @@ type ReturnNoted struct {
 	From  time.Time `json:"from,omitzero"`
 	To    time.Time `json:"to,omitzero"`     // end of that period
 	Entry string    `json:"entry,omitempty"` // same as in BreakOpened
+	// SenderOnly is set if a person names the bank as the sender of a statement's credit. That is no proof of
+	// its own, so the return still ends with that statement.
+	SenderOnly bool `json:"sender_only,omitempty"`
 }
 
 // Transfer is a duplicate payment or a return under a payout's reference, as one channel reported it,
@@ -191,7 +194,9 @@ func (e ReturnNoted) transfer() Transfer {
 
 func (e ReturnNoted) apply(m *Merchant, _ Meta) {
 	p := m.findPayout(e.Payout)
-	p.addTransfer(e.transfer())
+	if !e.SenderOnly {
+		p.addTransfer(e.transfer())
+	}
 	m.stopAwaiting(p)
 	if p.Delivery == DeliveryCredited && p.State == Returned && sourceOf(e.Evidence) == nil { // the provider or a person calls it a return
 		m.noteDelivery(p, "")

@@ -80,7 +80,7 @@ func (c RecordRecovery) explainCredit(m *Merchant, p *Payout, meta Meta) ([]Even
 		return nil, &Invalid{"payout_no", "has an open dispute: resolve it without an amount, and then record who sent the money"}
 	}
 	if c.RepaidBy == repaidByProvider {
-		return []Event{ReturnNoted{Payout: p.No, Money: p.Money, Rail: p.Rail, Evidence: "the bank returned it"}}, nil
+		return []Event{ReturnNoted{Payout: p.No, Money: p.Money, Rail: p.Rail, Evidence: "the bank returned it", SenderOnly: true}}, nil
 	}
 	reversed := ReturnReversed{Payout: p.No, Money: p.Money, Rail: p.Rail, Evidence: "the credit was a repayment"}
 	paid := m.preview()

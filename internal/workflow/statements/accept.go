@@ -174,7 +174,7 @@ func (b Books) prepareCredit(ctx context.Context, m *matcher, r ledger.Request, 
 	case !m.owners.mayOwn(payment.Merchant, row):
 		return nil, ErrOtherShop
 	case booked != nil:
-		return func() error { return b.pair(ctx, m, r, "", []*openItem{row, booked[0]}) }, nil
+		return func() error { return b.pair(ctx, m, r, d.payout, []*openItem{row, booked[0]}) }, nil
 	case row.minor > kept:
 		return nil, ErrNotItsPayout
 	}

@@ -96,7 +96,7 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 func (q BankQuery) match(s *sides) *matcher {
 	m := &matcher{BankQuery: q, groups: map[itemKey]*openItem{}, byID: map[string][]*openItem{}, byRow: map[string][]*openItem{}}
 	m.debitPaired, m.waitingFor = map[string]bool{}, map[string]*openItem{}
-	m.firstDay = s.first
+	m.firstDay, m.statedUntil = s.first, map[accountKey]string{}
 	m.findOwners(s)
 	m.result.Accounts = []types.AccountBalance{}
 	var statement, books int64
@@ -104,6 +104,7 @@ func (q BankQuery) match(s *sides) *matcher {
 	for _, key := range slices.SortedFunc(maps.Keys(s.accounts), func(a, b accountKey) int {
 		return cmp.Or(cmp.Compare(a.rail, b.rail), cmp.Compare(a.number, b.number))
 	}) {
+		m.statedUntil[key] = s.reach(key, max(q.Day, q.yesterday), true)
 		a, last := s.accounts[key].connected(), ""
 		if openings[key], last = m.addAccount(key, a); last != "" {
 			m.result.Accounts = append(m.result.Accounts, types.AccountBalance{Rail: key.rail, Account: key.number, Day: last, Balance: q.sum(a[last].closing)})

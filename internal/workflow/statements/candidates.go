@@ -38,6 +38,7 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 		return err
 	}
 	rivals := m.rivalReturns(addDays(rows[0].day, -suspectDays))
+	uncredited := m.returnsWithoutCredit()
 	for _, row := range rows {
 		if row.class == payoutFee {
 			if t := recent.byNumber[row.charge.payout]; t != nil {
@@ -60,9 +61,37 @@ func (b Books) findPayouts(ctx context.Context, m *matcher) error {
 			row.candidates = append(row.candidates, t.candidate(row.day))
 		}
 		alone := !offered && len(found) == 1 && rivals[accountAmount{row.account.rail, row.minor}] == 1
-		row.sure = alone && m.canReturn(found[0], row.day) && recent.isPlainReturn(row, found[0])
+		plain := alone && m.canReturn(found[0], row.day) && recent.isPlainReturn(row, found[0])
+		row.sure = plain && !slices.ContainsFunc(uncredited, row.mayBeWhatIsLeftOf)
+		if row.sure {
+			row.sure, err = b.othersAreAccountedFor(ctx, m, row, recent.byAmount[row.minor])
+		}
+		if err != nil {
+			return err
+		}
 	}
 	return nil
+}
+
+// mayBeWhatIsLeftOf reports whether a credit may be a booked return less the bank's charges.
+func (it *openItem) mayBeWhatIsLeftOf(booked *openItem) bool {
+	return -booked.minor > it.minor && it.mayBeCreditOf(booked)
+}
+
+// othersAreAccountedFor is false if money of a transfer of the credit's amount is booked as back, but no
+// account statement has shown its return. The credit may then be that transfer's, although it is no candidate.
+func (b Books) othersAreAccountedFor(ctx context.Context, m *matcher, row *openItem, same []*transfer) (bool, error) {
+	isAccountsReturn := func(t domain.Transfer) bool { return t.Return && t.Entry != "" }
+	for _, t := range same {
+		if t.back == 0 || t.held > row.day || m.accountName(t.rail) != row.account.rail {
+			continue
+		}
+		known, err := b.returnsOf(ctx, t.merchant, t.payout)
+		if err != nil || !slices.ContainsFunc(known, isAccountsReturn) {
+			return false, err
+		}
+	}
+	return true, nil
 }
 
 // isOfferedAReturn reports whether a credit is suggested for a return that the books have.
@@ -226,7 +255,8 @@ func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same
 // isPlainReturn reports whether nothing speaks against a credit being all of a transfer, sent back by the bank.
 func (all transfers) isPlainReturn(row *openItem, t *transfer) bool {
 	paidOnce := t.paid && t.ended <= row.day && t.back == 0
-	if !row.returned || !paidOnce || deductionWords.MatchString(row.text) || saleRefundWords.MatchString(row.text) {
+	notOnePayout := deductionWords.MatchString(row.text) || summedWords.MatchString(row.text)
+	if !row.returned || !paidOnce || notOnePayout || saleRefundWords.MatchString(row.text) {
 		return false
 	}
 	if near(t.ended, row.day) {

@@ -35,12 +35,33 @@ func TestReturnMayBeALargerPayoutLessCharges(t *testing.T) {
 	for row, step := range map[bankRow]string{
 		{4, "退汇", 8_00}:         "return!",
 		{4, "退汇 已扣手续费2元", 8_00}: "assign",
+		{4, "批量代发退汇", 8_00}:     "assign",
 		{19, "退汇", 8_00}:        "return!",
 		{25, "退汇", 8_00}:        "assign",
 	} {
 		s := openShop(t, bankRow{3, "bank", -8_00}, bankRow{3, "bank", -10_00}, bankRow{24, "bank", -10_00})
 		s.upload("bank", 500_00, append(s.paid, row)...)
 		s.lists("possible_return 1 " + step)
+	}
+}
+
+func TestReturnMayBeOfMoneyThatIsBookedAsBack(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		minor int64
+		back  func(payout string) domain.Command
+	}{
+		"a larger return": {10_00, func(no string) domain.Command { return domain.RecordReturned{Payout: no, Evidence: "a call"} }},
+		"a repayment": {8_00, func(no string) domain.Command {
+			return domain.RecordRecovery{Payout: no, Money: cny(3_00), RepaidBy: "staff"}
+		}},
+	} {
+		s := openShop(t, bankRow{3, "bank", -c.minor}, bankRow{3, "bank", -8_00})
+		s.give(ledgertest.Platform, march(5), c.back(s.paid[0].text))
+		s.upload("bank", 500_00, append(s.paid, bankRow{6, "退汇", 8_00})...)
+		if d := s.line(possibleReturn); d.Step != "assign" {
+			t.Errorf("after %s: %+v", name, d)
+		}
 	}
 }
 

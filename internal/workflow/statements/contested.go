@@ -40,17 +40,22 @@ func (m *matcher) noteAssignment(d decision, items []*openItem) {
 
 // findContests finds those of any day, whoever reported the rival's return.
 func (b Books) findContests(ctx context.Context, m *matcher) error {
+	hasCredit := map[string]bool{} // payouts that an open return may belong to
+	for _, row := range m.stillOpen((*openItem).mayLeaveUnpaid) {
+		for _, c := range row.candidates {
+			hasCredit[c.PayoutNo] = hasCredit[c.PayoutNo] || row.awaits == ""
+		}
+	}
 	rivals := map[accountAmount][]*openItem{}
-	for _, it := range slices.Concat(m.items, m.legs) {
-		bookedReturn := it.ofPayout() && it.returned && it.minor < 0 && !it.bankHasMore()
-		if bookedReturn && it.open() && !it.suggested {
+	for _, it := range m.returnsWithoutCredit() {
+		if !hasCredit[it.reference] {
 			key := accountAmount{m.accountName(it.rail), -it.minor}
 			rivals[key] = append(rivals[key], it)
 		}
 	}
 	for _, a := range m.assignments {
-		for _, rival := range filter(rivals[accountAmount{a.row.account.rail, a.row.minor}], a.row.mayBeCreditOf) {
-			c, err := b.contestOf(ctx, a, rival)
+		for _, rival := range rivals[accountAmount{a.row.account.rail, a.row.minor}] {
+			c, err := b.contestOf(ctx, a, rival, m.statedUntil[a.row.account])
 			if err != nil {
 				return err
 			}
@@ -63,29 +68,56 @@ func (b Books) findContests(ctx context.Context, m *matcher) error {
 	return nil
 }
 
-// contestOf is nil if the rival's dates rule the credit out, or the assigned return has other proof.
-func (b Books) contestOf(ctx context.Context, a assignment, rival *openItem) (*contest, error) {
-	began, returned, err := b.daysOf(ctx, rival.reference)
-	tooLate := began > addDays(a.row.day, 1) || returned > addDays(a.row.day, nearDays)
-	if err != nil || tooLate || rival.reference == a.payout {
-		return nil, err
-	}
-	c, unproved := &contest{assignment: a, rival: rival}, false
-	err = b.Ledger.ViewPayouts(ctx, a.merchant, []string{a.payout}, func(m *domain.Merchant) {
-		if p := m.Payouts[a.payout]; p != nil && p.State == domain.Returned {
-			known := domain.Each(p.Transfers)
-			unproved, c.byHand = !slices.ContainsFunc(known, provesReturn), slices.ContainsFunc(known, isManualReturn)
-		}
+// returnsWithoutCredit are the booked returns for which no row is found or suggested.
+func (m *matcher) returnsWithoutCredit() []*openItem {
+	return filter(slices.Concat(m.items, m.legs), func(it *openItem) bool {
+		bookedReturn := it.ofPayout() && it.returned && it.minor < 0 && !it.bankHasMore()
+		return bookedReturn && it.open() && !it.suggested
 	})
-	if err != nil || !unproved {
+}
+
+// contestOf is nil if the rival's dates rule the credit out, or the assigned return has other proof.
+// statedUntil is the last day of the account's statements.
+func (b Books) contestOf(ctx context.Context, a assignment, rival *openItem, statedUntil string) (*contest, error) {
+	began, returned, err := b.daysOf(ctx, rival.reference)
+	paidLater := began > addDays(a.row.day, 1)
+	if err != nil || paidLater || rival.reference == a.payout {
 		return nil, err
 	}
+	known, err := b.returnsOf(ctx, rival.merchant, rival.reference)
+	var fits bool
+	switch {
+	case returned != "":
+		fits = near(returned, a.row.day)
+	case slices.ContainsFunc(known, provesReturn):
+		fits = a.row.mayBeCreditOf(rival)
+	default: // a person may record a return long after its credit, or before its statement
+		fits = a.row.day <= addDays(rival.last, nearDays) && rival.last <= statedUntil
+	}
+	if err != nil || !fits {
+		return nil, err
+	}
+	own, err := b.returnsOf(ctx, a.merchant, a.payout)
+	if err != nil || own == nil || slices.ContainsFunc(own, provesReturn) {
+		return nil, err
+	}
+	c := &contest{assignment: a, rival: rival, byHand: slices.ContainsFunc(own, isManualReturn)}
 	assigned, _, err := b.daysOf(ctx, a.payout)
 	c.payouts = []types.CandidatePayout{
 		{PayoutNo: a.payout, Merchant: a.merchant, Day: assigned},
 		{PayoutNo: rival.reference, Merchant: rival.merchant, Day: began},
 	}
 	return c, err
+}
+
+// returnsOf returns what each source knows of a payout's return, or nil if it is not returned.
+func (b Books) returnsOf(ctx context.Context, merchant, payout string) (known []domain.Transfer, err error) {
+	err = b.Ledger.ViewPayouts(ctx, merchant, []string{payout}, func(m *domain.Merchant) {
+		if p := m.Payouts[payout]; p != nil && p.State == domain.Returned {
+			known = slices.Clone(domain.Each(p.Transfers))
+		}
+	})
+	return known, err
 }
 
 // daysOf returns the day of a payout's first entry, and the bank's date of its return if that is known.

@@ -3,6 +3,7 @@ package statements
 import (
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
@@ -28,6 +29,10 @@ func (s *shop) providerLists(payout, day int) {
 
 func (s *shop) providerReports(payout int) {
 	s.give(processor, s.Clock.Now(), domain.RecordReturned{Payout: s.paid[payout].text})
+}
+
+func (s *shop) recordReturn(payout int) {
+	s.give(ledgertest.Platform, s.Clock.Now(), domain.RecordReturned{Payout: s.paid[payout].text, Evidence: "a call"})
 }
 
 func (s *shop) hasTask(want bool) {
@@ -109,7 +114,7 @@ func TestOneReturnTakesOneOfTwoCredits(t *testing.T) {
 func TestAdministratorReassignsAReturnThatOneRecorded(t *testing.T) {
 	t.Parallel()
 	s := assignedShop(t)
-	s.give(ledgertest.Platform, s.Clock.Now(), domain.RecordRecovery{Payout: s.paid[0].text, Money: cny(15_00), RepaidBy: "provider"})
+	s.recordReturn(0)
 	s.providerLists(1, 21)
 	d := s.line(contestedCredit)
 	err := s.accept(finance, Acceptance{IDs: []string{d.ID}})
@@ -132,4 +137,63 @@ func TestContestBeforeTheDebitsArePaired(t *testing.T) {
 	s.must(s.accept(finance, s.suggestions()))
 	s.lists()
 	s.has(485_00)
+}
+
+func TestUndoReversesAReturnWhoseSenderIsRecorded(t *testing.T) {
+	t.Parallel()
+	s := assignedShop(t)
+	s.give(ledgertest.Platform, s.Clock.Now(), domain.RecordRecovery{Payout: s.paid[0].text, Money: cny(15_00), RepaidBy: "provider"})
+	s.must(s.decide(domain.ReconcileUndo, s.bank().Decisions[0].ID))
+	s.has(440_00)
+	s.lists("possible_return 1 assign")
+}
+
+func TestReturnWithAnOpenCreditContestsNothing(t *testing.T) {
+	t.Parallel()
+	s := assignedShop(t)
+	s.providerReports(1)
+	s.upload("bank", 500_00, append(s.paid, bankRow{20, "退汇", 15_00}, bankRow{26, "退汇", 15_00})...)
+	for _, d := range s.bank().Differences {
+		if d.Kind == string(contestedCredit) {
+			t.Errorf("the first credit is contested: %+v", d)
+		}
+	}
+	s.must(s.assign(s.paid[1].text))
+	s.lists()
+}
+
+func TestContestGoesByTheBanksDate(t *testing.T) {
+	t.Parallel()
+	for bankDate, contested := range map[string]bool{"2026-03-20": true, "2026-03-03": false} {
+		debit := bankRow{2, "bank", -15_00}
+		s := openShop(t, debit, debit)
+		s.upload("bank", 500_00, append(s.paid, bankRow{20, "退汇", 15_00})...)
+		s.must(s.assign(s.paid[0].text))
+		s.Clock.Advance(40 * 24 * time.Hour)
+		s.hasTask(false)
+		s.give(processor, s.Clock.Now(), domain.RecordReturned{Payout: s.paid[1].text, BankDate: bankDate})
+		s.hasTask(contested)
+	}
+}
+
+func TestReturnThatWasRecordedBeforeItsAssignmentIsContested(t *testing.T) {
+	t.Parallel()
+	debit := bankRow{18, "bank", -15_00}
+	s := openShop(t, debit, debit)
+	s.upload("bank", 500_00, append(s.paid, bankRow{20, "退汇", 15_00})...)
+	s.recordReturn(0)
+	s.must(s.assign(s.paid[0].text))
+	s.providerLists(1, 21)
+	s.lists("contested_credit 1 reassign")
+}
+
+func TestUndatedReturnWaitsForItsStatement(t *testing.T) {
+	t.Parallel()
+	s := assignedShop(t)
+	s.Clock.Advance(40 * 24 * time.Hour)
+	s.recordReturn(1)
+	s.hasTask(false)
+	s.Clock.Advance(15 * 24 * time.Hour)
+	s.uploadFor("m1", s.Clock.Now().AddDate(0, 0, -2).Format(time.DateOnly), "bank", 500_00, append(s.paid, bankRow{20, "退汇", 15_00}))
+	s.hasTask(true)
 }

@@ -185,8 +185,9 @@ type matcher struct {
 	breaks      []merchantBreak
 	differences []*difference
 
-	firstDay       string // of the statements
-	openingInDoubt bool   // see shortAtOpening
+	firstDay       string                // of the statements
+	statedUntil    map[accountKey]string // the last day of each account's statements
+	openingInDoubt bool                  // see shortAtOpening
 }
 
 // itemKey names a payout, or with a merchant one of its top-ups or adjustments.

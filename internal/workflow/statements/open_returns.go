@@ -26,7 +26,7 @@ type returnsCache struct {
 	lastDays  map[string]string // of a return without a number, by file; "" if it has none
 
 	unsettled   bool // some return is open, contested, or waits for its break
-	contestable bool // some assignment is recent enough for a new return to contest it
+	contestable bool // there is an assignment, which a new return may contest
 }
 
 // holdsAt spares a ledger whose returns are all settled the reconciliation, until the next file or decision.
@@ -109,9 +109,7 @@ func (b Books) findOpenReturns(ctx context.Context, files Originals, query func(
 	}
 	open, cache := m.stillOpen((*openItem).mayLeaveUnpaid), &b.Bank.returns
 	cache.unsettled = cache.unsettled || len(open)+len(m.contests) > 0
-	for _, a := range m.assignments {
-		cache.contestable = cache.contestable || addDays(a.row.day, suspectDays) >= m.yesterday
-	}
+	cache.contestable = cache.contestable || len(m.assignments) > 0
 	for _, c := range m.contests {
 		merchants[c.merchant] = true
 	}

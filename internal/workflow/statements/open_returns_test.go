@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 func TestReturnIsOpenUntilItIsAssigned(t *testing.T) {
@@ -16,6 +17,7 @@ func TestReturnIsOpenUntilItIsAssigned(t *testing.T) {
 	reconciliations := 0
 	check := func(merchant string, want bool, wantReconciliations int) {
 		t.Helper()
+		s.must(other.Reader.WaitForTail(s.ctx, wallet.Name)) // a return that it shows later costs another reconciliation
 		got, err := other.HasOpenReturn(s.ctx, s.files, merchant, "CNY", func() (BankQuery, error) {
 			reconciliations++
 			return BankQuery{Currency: "CNY"}, nil

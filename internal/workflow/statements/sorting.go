@@ -38,6 +38,7 @@ var (
 
 	feeWords         = regexp.MustCompile(`(?i)(?:手[续續]|服[务務]|[汇匯][划劃款]?|[转轉][账帐賬帳]|跨行)[费費]|\b(?:fees?|charges?|commissions?)\b`)
 	deductionWords   = regexp.MustCompile(`(?i)扣|[费費]|\b(?:fees?|charges?|chgs?|less)\b`)
+	summedWords      = regexp.MustCompile(`(?i)批量|[汇匯彙][总總]|\b(?:batch|bulk)\b`)
 	inclusiveWords   = regexp.MustCompile(`(?i)含.{0,6}[费費]|\bincl`)
 	accountFeeWords  = regexp.MustCompile(`(?i)管理|[维維][护護]|[年月][费費]|短信|[简簡][讯訊]|工本|account|maintenance|monthly|annual`)
 	salesFeeWords    = regexp.MustCompile(`(?i)收[款单單钱錢](?:$|[^人方账帐賬帳行户戶])|[货貨]款|佣金|(?:[软軟]件|支付)服[务務]|花[呗唄]|扣除交易|\b(?:sales?|acquiring)\b`)
