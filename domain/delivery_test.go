@@ -82,6 +82,17 @@ func TestLateReturnListsItsCustomer(t *testing.T) {
 	}
 }
 
+func TestDeniedReturnDoesNotListItsCustomerAgain(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("paid")
+	w.do(RecordReturned{Payout: a, Evidence: "a call"}, byPlatform)
+	w.do(ReverseReturn{Payout: a, Evidence: "the bank"}, byPlatform)
+	w.now = w.now.Add(day24)
+	line := StatementLine{Reference: a, Money: *yuan(9), Outcome: LineReturned}
+	w.do(ImportStatement{Statement: "s1", Rail: "sandbox", Currency: "CNY", From: w.now.Add(-day24), To: w.now, Lines: []StatementLine{line}}, byPlatform)
+	expect(t, "standing", w.standing(a), StandingPaid)
+}
+
 func TestReturnLessChargesListsItsCustomer(t *testing.T) {
 	for back, want := range map[int64]Standing{5_00: StandingPaid, 5_01: StandingUnpaid, 9_99: StandingUnpaid, 10_01: StandingPaid} {
 		w := newChainWorld(t, Policy{})
