@@ -100,10 +100,16 @@ func showCase(v *visit) (any, error) {
 	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
 		return nil, err
 	}
-	if open && d.OrderNo != "" {
+	mayBeOwed := open || leavesUnderpaid(d.Kind, d.Outcome, d.FollowUp)
+	if mayBeOwed && d.OrderNo != "" {
 		err = view.addFollowUps(v)
 	}
 	return view, err
+}
+
+// leavesUnderpaid reports whether an outcome admits a debt that no payout, and so no list, has.
+func leavesUnderpaid(kind, outcome, followUp string) bool {
+	return kind == domain.DisputeUnderpaid && outcome == domain.DisputeUpheld && followUp == ""
 }
 
 func (c *caseView) addFollowUps(v *visit) error {
@@ -238,6 +244,9 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		finding := v.say("promise.payout.misdirected", "money", disputed, "who", v.say("promise.customer"))
 		c.Facts = append(c.Facts, keyValue{v.say("case.outcome"), finding})
 		c.Warning = v.say("case.not_received.help")
+	}
+	if leavesUnderpaid(d.Kind, end.Outcome, end.FollowUp) {
+		c.Warning = v.say("case.underpaid.unlisted")
 	}
 	if end.FollowUp == "" && v.text("without_follow_up") != "" {
 		end.FollowUp = domain.NoFollowUp

@@ -71,3 +71,23 @@ func TestComplaintAboutAReplacedPayoutLeadsToItsReplacement(t *testing.T) {
 	opened.has(t, english("case.instead", "payout", again))
 	opened.lacks(t, english("case.not_received.help"))
 }
+
+func TestFollowUpAsksAboutTheReturnedPayout(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "10.00", "6200000000000013", "PAID")
+	s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "only one of two cups")
+	form := Root + "/pay?order=r1&case=" + domain.DisputeID(no, 1)
+	s.wang.get(form).lacks(t, `name="unpaid"`)
+	s.wang.confirmed(s.wang.act(payoutAddress(no), "returned", "evidence", "a letter from the bank"))
+	s.wang.get(form).has(t, `name="unpaid" value="`+no+`"`)
+}
+
+func TestUnderpaymentCanBePaidAfterItIsUpheld(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "10.00", "6200000000000013", "PAID")
+	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "only one of two cups")
+	s.wang.pressOn(opened, "uphold", "reason", "she is right").has(t, english("case.underpaid.unlisted"))
+	s.wang.confirmed(s.wang.act(opened.at, "uphold", "reason", "she is right")).has(t, `id="pay-follow-up"`)
+}

@@ -113,7 +113,7 @@ const panelHistoryShown = 20
 
 // panelHistory lists the order's payouts, newest first, with links to those that the panel may open.
 func (v *visit) panelHistory(o *types.Order) ([]recordRow, error) {
-	filter := client.PayoutFilter{OrderNo: o.OrderNo, Statuses: append([]string{string(domain.Paid)}, openStates()...)}
+	filter := client.PayoutFilter{OrderNo: o.OrderNo, Statuses: append([]string{string(domain.Paid), string(domain.Rejected)}, openStates()...)}
 	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: panelHistoryShown})
 	if err == nil {
 		page.Payouts, err = v.withPayoutsOfParts(page.Payouts, o, filter)

@@ -110,8 +110,8 @@ func (p *payView) askAboutUnsettled(v *visit) error {
 		}
 		p.Unpaid = append(p.Unpaid, v.recordRows(page.Payouts)...)
 	}
-	p.Unpaid = slices.DeleteFunc(p.Unpaid, func(row recordRow) bool { // a panel names others' payouts only if they are unpaid
-		return p.InPanel && row.UnpaidSince == nil && !v.inPanel(&row.Payout)
+	p.Unpaid = slices.DeleteFunc(p.Unpaid, func(row recordRow) bool { // a panel names others' payouts only if they are unpaid or closed
+		return p.InPanel && row.UnpaidSince == nil && row.Payout.Closed == nil && !v.inPanel(&row.Payout)
 	})
 	p.Closings = map[string]string{}
 	for _, row := range p.Unpaid {

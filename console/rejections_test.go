@@ -1,6 +1,11 @@
 package console
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+)
 
 func TestRejectionIsKnownToTheNextPayout(t *testing.T) {
 	t.Parallel()
@@ -19,4 +24,13 @@ func TestRejectionIsKnownToTheNextPayout(t *testing.T) {
 	list := s.wang.get(todoAddress)
 	list.has(t, english("todo.review.rejected", "money", "¥90.00", "why", ""))
 	list.lacks(t, `class="day"`)
+}
+
+func TestPanelShowsWhatAColleagueWasDenied(t *testing.T) {
+	t.Parallel()
+	s := newPanelSite(t, deskOrigin)
+	s.must(s.owner().SetQuota(t.Context(), "amy", types.QuotaPut{PerPayout: new(apitest.CNY("10.00"))}))
+	asked := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("21.00"), Reason: "other", OrderNo: "o1", External: "T-2"})
+	s.must(s.owner().Reject(t.Context(), asked.PayoutNo, "a false claim"))
+	s.frame(credentialFor(s.link("o1"))).get("/console/pay").has(t, "¥21.00", "Rejected")
 }

@@ -29,6 +29,9 @@ func (v *visit) completeApprovals(rows []taskRow, rejections map[string]string) 
 		if err := row.explainClosing(v); err != nil {
 			return err
 		}
+		if err := row.addClosings(v); err != nil {
+			return err
+		}
 		if rejections[row.OrderNo] == "" {
 			continue
 		}
@@ -53,6 +56,24 @@ func (r *taskRow) explainClosing(v *visit) error {
 		}
 		if p.Closed != nil {
 			r.Over[i].What = v.say("unpaid.closed", "who", v.who(p.Closed.By), "why", p.Closed.Why)
+		}
+	}
+	return nil
+}
+
+// addClosings names the closed payouts that a request comes on top of. Their customer may have been
+// compensated in another way.
+func (r *taskRow) addClosings(v *visit) error {
+	for some := range slices.Chunk(domain.Each(r.AdditionalTo), payoutsPerFilter) {
+		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
+		if err != nil {
+			return err
+		}
+		for _, p := range page.Payouts {
+			if p.Closed != nil {
+				money, _ := showMoney(p.Money) // the API wrote it
+				r.Closings = append(r.Closings, v.say("todo.approval.closed", "money", money, "why", p.Closed.Why))
+			}
 		}
 	}
 	return nil

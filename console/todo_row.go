@@ -29,8 +29,9 @@ type taskRow struct {
 
 	Decide    bool // the row has Approve and Reject
 	Over      []ruleBox
-	Shown     string // digest of Over
-	Rejection string // see lastRejection
+	Shown     string   // digest of Over
+	Rejection string   // see lastRejection
+	Closings  []string // see addClosings
 	Pictures  []attachmentRow
 	Payout    *types.Payout // for what its approver should know about the account
 

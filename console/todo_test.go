@@ -253,3 +253,14 @@ func TestApprovalGivesTheReasonOfAClosing(t *testing.T) {
 	s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("12.00"), Reason: "shipping", Replaces: no}, "AWAITING_APPROVAL")
 	s.wang.get(todoAddress).has(t, "sent a voucher")
 }
+
+func TestApprovalNamesAClosingThatItComesOnTopOf(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "10.00", "6200000000000013", "PAID")
+	s.wang.confirmed(s.wang.act(payoutAddress(no), "returned", "evidence", "a letter from the bank"))
+	s.must(s.owner().CloseUnpaid(t.Context(), []string{no}, "sent a voucher"))
+	q := types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("80.00"), Reason: "other", Payee: "bank:6200000000000021, 林梅", AdditionalTo: &[]string{no}}
+	s.send(q, "AWAITING_APPROVAL")
+	s.wang.get(todoAddress).has(t, english("todo.approval.closed", "money", "¥10.00", "why", "sent a voucher"))
+}

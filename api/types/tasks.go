@@ -47,7 +47,10 @@ type Task struct {
 	Blocked     bool       `json:"blocked,omitempty" doc:"For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order"`
 	Figures     string     `json:"figures,omitempty" doc:"For an approval, the payout's waiting.figures"`
 	Over        *[]Failure `json:"over,omitempty" doc:"For an approval, the limits and risks that approving accepts" maxItems:"100"`
-	Attachments int        `json:"attachments,omitempty" doc:"For an approval, the number of files attached to the payout"`
+
+	AdditionalTo *[]string `json:"additional_to,omitempty" doc:"For an approval, the payouts that its request comes on top of" maxItems:"101"`
+
+	Attachments int `json:"attachments,omitempty" doc:"For an approval, the number of files attached to the payout"`
 
 	OrderTotal    *Money `json:"order_total,omitempty" doc:"For an approval or a claim, what the customer paid for the order"`
 	OrderRefunded *Money `json:"order_refunded,omitempty" doc:"For an approval or a claim, how much of that has been refunded, if any"`

@@ -9666,6 +9666,12 @@ components:
     QueuedTask:
       additionalProperties: false
       properties:
+        additional_to:
+          description: For an approval, the payouts that its request comes on top of
+          items:
+            type: string
+          maxItems: 101
+          type: array
         allowance_left:
           $ref: "#/components/schemas/Money"
           description: Same as a payout's allowance_left
@@ -11113,6 +11119,8 @@ components:
           type: string
         rail_id:
           type: string
+        sender_only:
+          type: boolean
         to:
           format: date-time
           type: string
@@ -13872,6 +13880,12 @@ components:
     Task:
       additionalProperties: false
       properties:
+        additional_to:
+          description: For an approval, the payouts that its request comes on top of
+          items:
+            type: string
+          maxItems: 101
+          type: array
         allowance_left:
           $ref: "#/components/schemas/Money"
           description: Same as a payout's allowance_left

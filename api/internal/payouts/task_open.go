@@ -36,6 +36,7 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 			claimed := p.Claim != nil && p.Claim.Rail != ""
 			one.ApprovalPays = m.ApprovalPays(p) || claimed
 			one.Over, one.Figures = domain.Several(excessOf(t.lang, t.about, p)), p.Figures()
+			one.AdditionalTo = p.AdditionalTo
 		case p.State == domain.AwaitingSMS, p.State == domain.Requested:
 			one.Kind, one.Yours = "code", responsible
 		case p.AwaitsClaim() && p.Claim.Revoked:
