@@ -106,3 +106,17 @@ func TestReturnLessChargesListsItsCustomer(t *testing.T) {
 		expect(t, "listed", w.m.Payouts[a].IsUnpaid(w.now), false)
 	}
 }
+
+func TestReturnOfAnUnsentPayoutHasTheStatementsRail(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("authorized")
+	w.now = w.now.Add(day24)
+	lines := []StatementLine{{Reference: a, Money: *yuan(10), Outcome: LinePaid}, {Reference: a, Money: *yuan(10), Outcome: LineReturned}}
+	rail := ""
+	for _, e := range w.do(ImportStatement{Statement: "s1", Rail: "bank", Currency: "CNY", From: w.now.Add(-day24), To: w.now, Lines: lines}, byPlatform) {
+		if returned, ok := e.(PayoutReturned); ok {
+			rail = returned.Rail
+		}
+	}
+	expect(t, "rail", rail, "bank")
+}

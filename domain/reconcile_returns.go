@@ -1,6 +1,9 @@
 package domain
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // undelivered compares lines that do not prove that the payee got the money: the provider has
 // only locked it, has given it back, or has a record that differs from the order.
@@ -47,7 +50,7 @@ func distinct(lines []numbered) (n int) {
 // note records a return that leaves the payout as it is.
 func (r *reconciliation) note(p *Payout, l numbered) {
 	r.events = append(r.events, ReturnNoted{
-		Payout: p.No, Money: p.Money, Rail: p.Rail, RailID: l.RailID, Evidence: evidenceOf(r.c.Statement), From: r.c.From, To: r.c.To,
+		Payout: p.No, Money: p.Money, Rail: r.railOf(p), RailID: l.RailID, Evidence: evidenceOf(r.c.Statement), From: r.c.From, To: r.c.To,
 		Entry: l.entry,
 	})
 }
@@ -87,7 +90,7 @@ func (r *reconciliation) returned(p *Payout, known transfers, lines []numbered) 
 			}
 			state = Returned
 			r.events = append(r.events, PayoutReturned{
-				Payout: p.No, Money: p.Money, Rail: p.Rail, RailID: l.RailID, Code: l.Code, Evidence: evidenceOf(r.c.Statement), BankDate: r.bankDate(l),
+				Payout: p.No, Money: p.Money, Rail: r.railOf(p), RailID: l.RailID, Code: l.Code, Evidence: evidenceOf(r.c.Statement), BankDate: r.bankDate(l),
 				From: r.c.From, To: r.c.To, Entry: l.entry, Cause: UsualCause(l.Code), Confirmed: l.Confirmed,
 			})
 		}
@@ -98,6 +101,9 @@ func (r *reconciliation) returned(p *Payout, known transfers, lines []numbered) 
 	}
 	return nil
 }
+
+// railOf is the statement's rail for a payout that was never submitted, as far as a restored ledger knows.
+func (r *reconciliation) railOf(p *Payout) string { return cmp.Or(p.Rail, r.c.Rail) }
 
 // bankDate is "" for a line without a date.
 func (r *reconciliation) bankDate(l numbered) string {
