@@ -201,7 +201,7 @@ func TestClosedPayoutIsNotSentAgain(t *testing.T) {
 	l.restarted("query pay RecordUnknown again", isMissing, errDown)
 	l.w.Clock.Advance(25 * time.Hour)
 	l.w.Give("m1", "close", ledgertest.Owner, l.Now(), domain.CloseUnpaid{Payouts: &[]string{l.submitted.Payout}, Why: "paid in cash"})
-	l.restarted("query RecordUnknown again", isMissing)
+	l.restarted("query RecordUnknown !NOT_RESENT again", isMissing)
 	l.is(domain.Unknown, false)
 }
 

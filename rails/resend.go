@@ -7,8 +7,10 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// errClosed leaves the outcome unknown: an earlier order may yet arrive, so a person has to end the payout.
-var errClosed = errors.New("not sent again, because the payout was closed or replaced, or is stopped by a dispute, a suspension or a restore: check at the provider, then resolve it")
+// notResent leaves the outcome unknown: an earlier order may yet arrive, so a person has to end the payout.
+func notResent(because string) error {
+	return &Trouble{Code: "NOT_RESENT", Do: "not sent again, because the payout " + because + ": check at the provider, then resolve it"}
+}
 
 // retryChecker is a Ledger that can evaluate a submitted payout again, as ledger.Ledger can.
 type retryChecker interface {
@@ -18,7 +20,7 @@ type retryChecker interface {
 // checkResend returns an error unless an order that had no answer may be sent again.
 func (j job) checkResend(ctx context.Context) error {
 	if j.standing.stopped {
-		return errClosed
+		return notResent("was closed or replaced, or is stopped by a dispute, a suspension or a restore")
 	}
 	checker, ok := j.d.o.Ledger.(retryChecker)
 	if !ok {
@@ -32,7 +34,7 @@ func (j job) checkResend(ctx context.Context) error {
 		return err
 	}
 	if rule != "" {
-		return &Trouble{Code: string(rule), Cause: domain.CauseStopped, Do: "not sent again while the payout fails this rule: check at the provider, then resolve it"}
+		return notResent("fails the rule " + string(rule))
 	}
 	return nil
 }

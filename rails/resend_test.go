@@ -20,8 +20,8 @@ func TestUnansweredTransferIsResentOnlyWhileItsOrderStands(t *testing.T) {
 		err   error
 		trace string
 	}{
-		"another account":    {"account2", nil, "query RecordUnknown !PAYEE_NOT_ON_ORDER again"},
-		"deleted":            {"account1", ledger.ErrOrderMissing, "query RecordUnknown !ORDER_MISSING again"},
+		"another account":    {"account2", nil, "query RecordUnknown !NOT_RESENT again"},
+		"deleted":            {"account1", ledger.ErrOrderMissing, "query RecordUnknown !NOT_RESENT again"},
 		"source unavailable": {"account1", errDown, "query RecordUnknown again"},
 	} {
 		t.Run(name, func(t *testing.T) {

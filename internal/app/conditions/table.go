@@ -138,7 +138,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "payout_stuck", Warning: true, Topic: notices.Rail, Doctor: "rails", find: (*Source).payoutStuck, relearn: railRelearn,
-		When: "one payout needs the operator, because the provider refuses it for an unknown cause, its record differs from the order, or a rule stops its retry",
+		When: "one payout needs the operator, because the provider refuses it for an unknown cause, its record differs from the order, or it had no answer and may not be sent again",
 	},
 	{
 		Name: FundsShort, Topic: notices.Funds, Doctor: "funds", find: (*Source).fundsShort, offline: true,

@@ -100,7 +100,8 @@ func (w *world) settled() bool {
 		if w.replaced != nil && r.Status == "UNKNOWN" && slices.Contains(w.unpaidEarlier, r.No) && !r.stranded {
 			r.strand()
 		}
-		if r.closed && atBank(r) && r.transfer.from == nil && !r.stranded { // it is not sent again
+		unsent := atBank(r) && r.transfer.from == nil && !r.stranded
+		if unsent && (r.closed || w.yieldsToAnother(r)) { // it is not sent again
 			r.strand()
 		}
 	}

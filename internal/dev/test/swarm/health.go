@@ -11,6 +11,17 @@ func (w *world) heldUp() bool {
 	return slices.ContainsFunc(health.Conditions, func(c struct{ Stops string }) bool { return c.Stops == "payouts" || c.Stops == "rail" })
 }
 
+// yieldsToAnother reports whether Health leaves a payout to a person, and its promise has another request.
+func (w *world) yieldsToAnother(r *request) bool {
+	samePromise := func(other *request) bool { return other != r && other.original == r.original }
+	if !slices.ContainsFunc(w.requests, samePromise) {
+		return false
+	}
+	type condition struct{ Name, Subject string }
+	health := decode[struct{ Conditions []condition }](w, w.must(operator, "GET /v1/health", nil).body)
+	return slices.Contains(health.Conditions, condition{"payout_stuck", r.No})
+}
+
 // payDuringOutage requests a valid payout while its banks fail in one of three ways. It runs after all
 // other faults have ended, so the outage is the only cause that Health can name.
 func (w *world) payDuringOutage(s *shop) {
