@@ -77,6 +77,9 @@ func (w *world) passUntil(fits func(day time.Time) bool) {
 	to := w.calendar.nextDay(fits).Add(pick(w.dice, 2*time.Hour, 10*time.Hour))
 	pause := to.Sub(w.calendar.now())
 	w.need(w.clockMoves() && pause <= longestPause)
+	if w.replaced != nil { // after a gap, an expiry waits for the bank's answer
+		w.deliverBankResponses()
+	}
 	w.setClock(to)
 	for _, p := range append([]*person{w.admin}, w.staff...) {
 		if p.login == "" {

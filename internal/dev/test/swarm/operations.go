@@ -94,7 +94,7 @@ func (w *world) switchOrderSource() {
 		w.note("removed")
 		w.must(operator, "POST /v1/connections:remove", object{"kind": "shop", "name": "shop"})
 		for _, s := range w.shops {
-			w.sendOrders(s.orders...)
+			w.sendOrders(w.ordersOf(s)...)
 		}
 		return
 	}
@@ -251,7 +251,7 @@ func (w *world) restoreAccess() {
 // repeatChanges enters again what a restore may have lost. Those that it has not lost may be refused.
 func (w *world) repeatChanges(s *shop) {
 	w.publish(s.policy)
-	w.sendOrders(s.orders...)
+	w.sendOrders(w.ordersOf(s)...)
 	w.forgetStoppage(s)
 	for _, how := range slices.Backward(stoppages) {
 		w.api(w.backend, s.route(how.end.method, how.end.path), how.end.body, "Amends-Actor", how.actor)

@@ -239,6 +239,17 @@ func (o *order) customer() string {
 	return "buyer-" + o.no
 }
 
+// ordersOf returns a shop's usual orders, and those that actions have made for their own payouts.
+func (w *world) ordersOf(s *shop) []*order {
+	all := slices.Clone(s.orders)
+	for _, r := range w.requests {
+		if r.order.shop == s && !slices.Contains(all, r.order) {
+			all = append(all, r.order)
+		}
+	}
+	return all
+}
+
 // sendOrders puts one shop's orders into the order source, and sends them unless the ledger fetches them.
 func (w *world) sendOrders(orders ...*order) {
 	var all []object
