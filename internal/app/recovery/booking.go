@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
@@ -173,9 +174,8 @@ func (r *run) onlyMerchant(rail string) string {
 // book returns the ledger's reason if it rejects the booking.
 func (r *run) book(ctx context.Context, rail, evidence string, paid domain.StatementLine, o owner) (why string, err error) {
 	if !r.request.DryRun {
-		_, err = r.o.Ledger.Merchant(o.merchant).BookLostPayout(ctx, paid.Reference, types.LostPayout{
+		_, err = r.bookLost(ctx, o, paid.Reference, types.LostPayout{
 			Money: importer.WireMoney(paid.Money), Rail: rail, RailID: paid.RailID, Evidence: evidence, OrderNo: o.orderNo, Reason: o.reason, RequestedBy: o.requestedBy,
-			Replaces: r.originalOf(paid.Reference), AdditionalTo: o.additionalTo,
 		})
 	}
 	if why = rejection(err); why != "" {
@@ -188,15 +188,36 @@ func (r *run) book(ctx context.Context, rail, evidence string, paid domain.State
 	return "", err
 }
 
-// originalOf returns the oldest payout that surviving requests show a transfer to replace, or "".
-func (r *run) originalOf(reference string) (original string) {
-	no, _ := domain.ParseReference(reference)
-	for range domain.MaxChain {
-		no = r.replaces[no]
-		original = cmp.Or(no, original)
+// bookLost books a payout with the links of its request, if that has survived.
+func (r *run) bookLost(ctx context.Context, o owner, reference string, lost types.LostPayout) (client.Answer[types.Changed], error) {
+	lost.Replaces, lost.AdditionalTo = r.originalOf(reference), o.additionalTo
+	answer, err := r.o.Ledger.Merchant(o.merchant).BookLostPayout(ctx, reference, lost)
+	for _, e := range decodeKnown(answer.Value.Events) {
+		r.reportAssumedReplacement(e)
 	}
-	return original
+	return answer, err
 }
+
+// reportAssumedReplacement names a customer whom a booking took off the unpaid list by its amount alone.
+func (r *run) reportAssumedReplacement(e domain.Event) {
+	replaced, ok := e.(domain.PayoutReplaced)
+	if ok && !slices.Contains(r.replacedBy(replaced.By), replaced.Payout) {
+		r.check("payout %s is booked in place of %s, which it seems to repeat: if it was an additional payout, request the earlier amount again", replaced.By, replaced.Payout)
+	}
+}
+
+// replacedBy returns the payouts that surviving requests show a transfer to replace, oldest first.
+func (r *run) replacedBy(reference string) (chain []string) {
+	no, _ := domain.ParseReference(reference)
+	for r.replaces[no] != "" && len(chain) < domain.MaxChain {
+		no = r.replaces[no]
+		chain = slices.Insert(chain, 0, no)
+	}
+	return chain
+}
+
+// originalOf returns the oldest of replacedBy, or "".
+func (r *run) originalOf(reference string) string { return cmp.Or(r.replacedBy(reference)...) }
 
 // leaveOpen makes sure that a payment that was not booked has a break.
 func (r *run) leaveOpen(ctx context.Context, p *payment, paid domain.StatementLine, why string) error {

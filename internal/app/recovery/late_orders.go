@@ -43,7 +43,7 @@ func (r *run) nameOrders(ctx context.Context) error {
 			continue
 		}
 		err = r.repeat(Action{Action: actionOrderNamed, Merchant: p.Merchant, Subject: no, OrderNo: o.orderNo}, func() (client.Answer[types.Changed], error) {
-			return r.o.Ledger.Merchant(p.Merchant).BookLostPayout(ctx, no, types.LostPayout{
+			return r.bookLost(ctx, o, no, types.LostPayout{
 				Money: p.Money, Rail: p.Rail, Evidence: "the operator's records", OrderNo: o.orderNo, Reason: o.reason,
 			})
 		})

@@ -180,7 +180,8 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 		declined := last.declined || last.Status == "CANCELLED"
 		decided := declined && !recorded || some(func(r *request) bool { return r.closed && !r.lifted })
 		elsewhere := some(func(r *request) bool { return atBank(r) || r.Status == "PAID" }) // for under a day, or in the sandbox
-		if !decided && !elsewhere {
+		reported := slices.ContainsFunc(accepted, w.recoveryAsksAbout)
+		if !decided && !elsewhere && !reported {
 			w.broke(customersPaid, last, "an unpaid customer is on no list", "the %s is %s", last, last.Status)
 		}
 	}

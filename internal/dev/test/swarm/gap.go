@@ -99,6 +99,11 @@ func (w *world) resumeLedger(flags ...string) string {
 	return w.mustCLI(append(args, "--force")...)
 }
 
+// recoveryAsksAbout reports whether the operator was asked to check that a lost payout replaced this one.
+func (w *world) recoveryAsksAbout(r *request) bool {
+	return strings.Contains(w.recoveryReports, "in place of "+r.No)
+}
+
 // resumeWithoutStatement recovers with nothing but the backup.
 func (w *world) resumeWithoutStatement() {
 	w.withholdStatements(true)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -96,6 +97,9 @@ func (w *world) cli(args ...string) (output string, ok bool) {
 	ctx, cancel := context.WithTimeout(w.t.Context(), hangTimeout)
 	defer cancel()
 	out, err := w.command(ctx, w.server, args...).CombinedOutput()
+	if slices.Contains(args, "recover") {
+		w.recoveryReports += string(out)
+	}
 	return string(out), err == nil
 }
 

@@ -44,9 +44,12 @@ type world struct {
 	historyBegan   origin   // the step that went live, restored, or turned the backup on
 	statement      string   // the ID of the last import
 	unpaidEarlier  []string // the references that failed or came back before any restore
-	keyFile        string
-	position       string // up to which observe has read
-	rereading      bool   // what it reads now happened earlier
+
+	recoveryReports string // the output of every amends recover
+
+	keyFile   string
+	position  string // up to which observe has read
+	rereading bool   // what it reads now happened earlier
 
 	backend, admin *person
 	shops          []*shop
