@@ -111,3 +111,16 @@ func TestFollowUpOfARefusedRequestIsNoDuplicate(t *testing.T) {
 	w.do(OpenDispute{Payout: refused, Kind: DisputeUnderpaid, Refused: about}, byPlatform)
 	w.wantAnswer("yes", nil, naming(refused))
 }
+
+func TestLimitsNameTheReturnedPayoutOfAnUnderpaidCase(t *testing.T) {
+	for kind, want := range map[string]bool{DisputeUnderpaid: true, DisputeNotReceived: false} {
+		w := newChainWorld(t, Policy{})
+		a := w.disputed(kind)
+		w.report(a, "returned")
+		w.recallAll()
+		terms := w.terms("5.00")
+		terms.Earlier = a
+		limits := PayoutLimits(w.m, &terms, Meta{Actor: byOwner, EffectiveAt: w.now}, nil)
+		expect(t, kind, limits[len(limits)-1].Earlier == a, want)
+	}
+}

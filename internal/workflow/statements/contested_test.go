@@ -35,6 +35,15 @@ func (s *shop) recordReturn(payout int) {
 	s.give(ledgertest.Platform, s.Clock.Now(), domain.RecordReturned{Payout: s.paid[payout].text, Evidence: "a call"})
 }
 
+func (s *shop) hasNoContest() {
+	s.T.Helper()
+	for _, d := range s.bank().Differences {
+		if d.Kind == string(contestedCredit) {
+			s.T.Errorf("a credit is contested: %+v", d)
+		}
+	}
+}
+
 func (s *shop) hasTask(want bool) {
 	s.T.Helper()
 	s.must(s.books.Reader.WaitForTail(s.ctx, wallet.Name))
@@ -153,11 +162,7 @@ func TestReturnWithAnOpenCreditContestsNothing(t *testing.T) {
 	s := assignedShop(t)
 	s.providerReports(1)
 	s.upload("bank", 500_00, append(s.paid, bankRow{20, "退汇", 15_00}, bankRow{26, "退汇", 15_00})...)
-	for _, d := range s.bank().Differences {
-		if d.Kind == string(contestedCredit) {
-			t.Errorf("the first credit is contested: %+v", d)
-		}
-	}
+	s.hasNoContest()
 	s.must(s.assign(s.paid[1].text))
 	s.lists()
 }
@@ -196,4 +201,12 @@ func TestUndatedReturnWaitsForItsStatement(t *testing.T) {
 	s.Clock.Advance(15 * 24 * time.Hour)
 	s.uploadFor("m1", s.Clock.Now().AddDate(0, 0, -2).Format(time.DateOnly), "bank", 500_00, append(s.paid, bankRow{20, "退汇", 15_00}))
 	s.hasTask(true)
+}
+
+func TestReversedReturnIsNotContested(t *testing.T) {
+	t.Parallel()
+	s := assignedShop(t)
+	s.give(ledgertest.Platform, s.Clock.Now(), domain.ReverseReturn{Payout: s.paid[0].text, Evidence: "the bank"})
+	s.providerLists(1, 21)
+	s.hasNoContest()
 }
