@@ -198,7 +198,7 @@ func (in inbox) lists(all []*request) (listed, unpaid bool) {
 }
 
 func (in inbox) hasBreak(r *request) bool {
-	return slices.ContainsFunc(in.Breaks, func(b openBreak) bool { return b.Payout == r.No })
+	return slices.ContainsFunc(in.Breaks, func(b openBreak) bool { return b.Payout == r.No || b.Other == r.No })
 }
 
 func (w *world) checkSecondPayment(held []*request, shown inbox, unlinked bool) {

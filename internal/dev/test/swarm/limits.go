@@ -107,10 +107,18 @@ func (w *world) excessesOf(r *request) (all []excess) {
 			return other.reserved && !refilled && counted && l.shared(r, other)
 		})
 		if allowed > 0 && total > allowed {
-			all = append(all, excess{l.key, total, allowed, slices.Contains(w.rulesOf(r.order.shop).Approvable, l.rule), w.maySelfApprove(r)})
+			reopens := l.rule == duplicateRule && w.repeatsClosed(r)
+			approvable := reopens || slices.Contains(w.rulesOf(r.order.shop).Approvable, l.rule)
+			all = append(all, excess{l.key, total, allowed, approvable, w.maySelfApprove(r)})
 		}
 	}
 	return all
+}
+
+// repeatsClosed reports whether a request was taken for the replacement of a closed payout with its reason,
+// as it is under a policy without name_unsettled.
+func (w *world) repeatsClosed(r *request) bool {
+	return r.linked && slices.ContainsFunc(w.requests, func(other *request) bool { return other.closed && duplicates(r, other) })
 }
 
 // total adds up a request and those of its shop that count with it.
