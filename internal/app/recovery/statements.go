@@ -50,7 +50,9 @@ func (r *run) readStatements(ctx context.Context) error {
 	for _, rail := range slices.Sorted(maps.Keys(r.absent)) {
 		if !r.hasFile(rail) {
 			r.unresolved("rail %s has no settings here: put them back, or pass --statement %s=FILE", rail, rail)
+			continue
 		}
+		r.checkFilesReachRestore(rail)
 	}
 	for _, p := range r.payments {
 		p.fromFiles = len(p.lines)

@@ -144,12 +144,12 @@ func TestFileOfOneDayHidesNoOther(t *testing.T) {
 }
 
 func TestFileDoesNotStandInForAnotherDay(t *testing.T) {
-	noDownloads := errors.New("no downloads")
+	noDownloads, noSettings := errors.New("no downloads"), errors.New("no settings")
 	for _, c := range []struct {
 		days       int // from the backup to the file's row
 		biller     error
 		unresolved int
-	}{{0, nil, 0}, {2, nil, 1}, {-1, nil, 1}, {0, noDownloads, 0}, {-1, noDownloads, 1}} {
+	}{{0, nil, 0}, {2, nil, 1}, {-1, nil, 1}, {0, noDownloads, 0}, {-1, noDownloads, 1}, {0, noSettings, 0}, {-1, noSettings, 1}} {
 		rowAt := backedUp.AddDate(0, 0, c.days)
 		s, _ := newService(t)
 		s.o.Biller = func(string) (rails.Biller, error) { return silentBiller{}, c.biller }
@@ -165,6 +165,9 @@ func TestFileDoesNotStandInForAnotherDay(t *testing.T) {
 		r := &run{o: s.o, session: s.o.Importer, request: Request{Statements: []string{"http=today.csv"}}}
 		err := r.readLedger(t.Context())
 		r.session.Only, r.rails = "m1", []connection.Connection{{Name: "http", Kind: "http"}}
+		if errors.Is(c.biller, noSettings) {
+			r.rails, r.absent = nil, map[string][]string{"http": {""}}
+		}
 		err = errors.Join(err, r.readStatements(t.Context()), r.closeStatements())
 		if err != nil || len(r.report.Unresolved) != c.unresolved {
 			t.Errorf("%+v: unresolved %q, error %v", c, r.report.Unresolved, err)
