@@ -100,19 +100,23 @@ func (o outdated) rows(ctx context.Context, query string, args, fields []any, ne
 }
 
 func (r *Reader) open(view string) error {
-	if r.d.shared { // a failed query would abort the transaction
-		if there, err := r.hasState(); !there {
-			return cmp.Or(err, ErrNoView)
-		}
+	// SQLite scans its whole schema for hasState, so it tries without. In PostgreSQL a failed query
+	// would abort the transaction.
+	if !r.d.shared && r.readState(view) == nil {
+		return nil
 	}
+	if there, err := r.hasState(); !there {
+		return cmp.Or(err, ErrNoView)
+	}
+	// A query of a missing table starts no snapshot, so a runner may have created the table since.
+	return r.readState(view)
+}
+
+// readState reads the position and version of a view's current generation.
+func (r *Reader) readState(view string) error {
 	position := int64(-1)
 	err := r.s.rows(r.ctx, "SELECT position, stopped, version FROM projection_generations WHERE view_name = ? AND is_current = 1",
 		[]any{view}, []any{&position, &r.Stopped, &r.version}, func() bool { return false })
-	if err != nil { // only now, because SQLite scans its whole schema for it
-		if there, failed := r.hasState(); failed == nil && !there {
-			return ErrNoView
-		}
-	}
 	if err == nil && position < 0 {
 		return ErrNoView
 	}
