@@ -3,7 +3,6 @@ package orders
 import (
 	"cmp"
 	"context"
-	"encoding/binary"
 	"fmt"
 	"slices"
 	"strings"
@@ -74,38 +73,13 @@ func (f *sqliteTable) salesOf(ctx context.Context, merchant string, numbers []st
 	})
 }
 
-// sortedIndexes returns the indexes of numbers in ascending order of the numbers. It compares the
-// eight bytes after their common prefix first, which is much faster than following each string.
+// sortedIndexes returns the indexes of numbers in ascending order of the numbers.
 func sortedIndexes(numbers []string) []int {
-	prefix := ""
-	for i, no := range numbers {
-		if i == 0 {
-			prefix = no
-		}
-		for !strings.HasPrefix(no, prefix) {
-			prefix = prefix[:len(prefix)-1]
-		}
-	}
-	type entry struct {
-		start uint64
-		index int
-	}
-	entries := make([]entry, len(numbers))
-	for i, no := range numbers {
-		var start [8]byte
-		copy(start[:], no[len(prefix):])
-		entries[i] = entry{binary.BigEndian.Uint64(start[:]), i}
-	}
-	slices.SortFunc(entries, func(a, b entry) int {
-		if a.start != b.start {
-			return cmp.Compare(a.start, b.start)
-		}
-		return strings.Compare(numbers[a.index], numbers[b.index])
-	})
 	sorted := make([]int, len(numbers))
-	for i, e := range entries {
-		sorted[i] = e.index
+	for i := range sorted {
+		sorted[i] = i
 	}
+	slices.SortFunc(sorted, func(a, b int) int { return strings.Compare(numbers[a], numbers[b]) })
 	return sorted
 }
 
