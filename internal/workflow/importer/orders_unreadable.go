@@ -20,7 +20,7 @@ import (
 // findings are what a pass over the file could not read.
 type findings struct {
 	blocking, skipped, damaged cellNotes
-	errors                     yamlnode.Mistakes // the blocking and the skipped, should the file be refused
+	errors                     yamlnode.Mistakes // the blocking and the skipped, should the import fail
 
 	rows, unreadRows int
 	anyOrder         bool // was read whole
@@ -200,7 +200,13 @@ func (r *Orders) Incomplete() error {
 	if r.findings.skipped.count == 0 {
 		return nil
 	}
-	return &FileError{Message: "the orders file has rows that cannot be imported; correct them and import it again"}
+	found := &r.findings.errors
+	byLine := func(a, b yamlnode.Mistake) int { return a.Line - b.Line }
+	return &FileError{
+		Message:  "the orders file has rows that cannot be imported; correct them and import it again",
+		Mistakes: slices.SortedStableFunc(slices.Values(found.First), byLine),
+		More:     found.More,
+	}
 }
 
 func (r *OrderResult) noteFindings(found *findings) {
@@ -209,19 +215,27 @@ func (r *OrderResult) noteFindings(found *findings) {
 }
 
 // cellWarnings names each effect, and then its cells.
-func (r *OrderResult) cellWarnings(in *Table) (all []string) {
-	add := func(key string, n int, effect string) {
-		if n > 0 {
-			all = append(all, in.Say(key, "n", n))
-		}
-		for _, c := range r.Cells {
-			if c.Effect == effect {
-				all = append(all, in.Say("orders.cell", "line", strconv.Itoa(c.Line), "column", c.Column, "order", c.Order, "what", c.Problem))
-			}
+func (r *OrderResult) cellWarnings(in *Table) []string {
+	return slices.Concat(
+		r.BlockedWarnings(in),
+		r.effectWarnings(in, "orders.skipped_rows", r.Skipped, effectSkipped),
+		r.effectWarnings(in, "orders.damaged", r.Damaged, effectKept),
+	)
+}
+
+// BlockedWarnings are those of Warnings that concern blocked orders.
+func (r *OrderResult) BlockedWarnings(in *Table) []string {
+	return r.effectWarnings(in, "orders.unreadable", r.Unreadable, effectBlocked)
+}
+
+func (r *OrderResult) effectWarnings(in *Table, key string, n int, effect string) (all []string) {
+	if n > 0 {
+		all = append(all, in.Say(key, "n", n))
+	}
+	for _, c := range r.Cells {
+		if c.Effect == effect {
+			all = append(all, in.Say("orders.cell", "line", strconv.Itoa(c.Line), "column", c.Column, "order", c.Order, "what", c.Problem))
 		}
 	}
-	add("orders.unreadable", r.Unreadable, effectBlocked)
-	add("orders.skipped_rows", r.Skipped, effectSkipped)
-	add("orders.damaged", r.Damaged, effectKept)
 	return all
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -156,7 +157,7 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry,
 		if err := preview(c, in, orders.Zone, orders.Currency); err != nil {
 			return err
 		}
-		return orders.Incomplete()
+		return incomplete(c, orders, nil)
 	}
 	if scheduled {
 		orders.SkipUnchanged(time.Now())
@@ -170,7 +171,26 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry,
 	if err := printOrderResult(c, in, &r); err != nil {
 		return err
 	}
-	return orders.Incomplete()
+	return incomplete(c, orders, r.BlockedWarnings(in))
+}
+
+// incomplete returns the error of an import that skipped rows, or nil. It also warns a script of
+// blocked orders: within the error if there is one, because scripts parse that from standard error.
+func incomplete(c *call.Call, orders *importer.Orders, blocked []string) error {
+	p, failed := errors.AsType[*problem.Problem](asProblem(orders.Incomplete()))
+	forPeople := c.Format == print.AsTable // who have had every cell among the warnings
+	if !failed {
+		if !forPeople {
+			printNotes(c, blocked)
+		}
+		return nil
+	}
+	if forPeople {
+		p.Mistakes, p.More = nil, 0
+	} else {
+		p.Why = strings.Join(blocked, "; ")
+	}
+	return p
 }
 
 func printOrderResult(c *call.Call, in *importer.Table, r *importer.OrderResult) error {
