@@ -39,12 +39,11 @@ SEEDS ?= 200
 VERSION ?= $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/amends/main.go)
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
-PAYOUTS ?= 100000
 RELEASE ?= f5abda11
 ROUNDS ?= 5
 VULNDB ?= https://vuln.go.dev
 
-.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint analyze vuln compat fuzz sim swarm torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
+.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint analyze vuln generate compat fuzz sim swarm torture planted bench bench-compare screenshots release deployed clean skipped kurrent-test
 
 ## help: list the targets
 help:
@@ -142,6 +141,16 @@ analyze: vet
 vuln: build
 	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.11.0 -db $(VULNDB) -mode binary bin/amends
 
+# The codecs come first, because every later step compiles them.
+## generate: rewrite generated code, reference pages and expected output; review the diff
+generate:
+	$(GO) generate ./domain
+	$(GO) test -vet=off -count=1 ./domain -run 'StoredEvents|Scripts' -write-examples -rewrite
+	$(GO) test -vet=off -count=1 ./explain -run Golden -update
+	$(GO) run ./internal/dev/test/docgen
+	AMENDS_UPDATE=1 $(GO) test -vet=off -count=1 -run '^Test(Page|OpenAPI|CLIPage|Reference|ConfigurationPage|DataDirectoryPage)$$' \
+		./api/access ./api ./internal/app/cli ./internal/app/conditions ./internal/app/settings ./internal/app/datadir
+
 ## compat: check that programs written against the releases still work
 compat:
 	internal/dev/test/compat/check
@@ -187,12 +196,6 @@ bench:
 ## bench-compare: compare the speed of RELEASE and the working tree; ONLY=idle selects
 bench-compare:
 	$(GO) test ./internal/dev/compare -run '^$$' -bench Compare -benchtime 1x -timeout 0 -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)
-
-# PAYOUTS=10000 is a quick look; with the usual 100,000, and a million in the end, it
-# takes half an hour and 5 GB of disk.
-## growth: measure time and memory at PAYOUTS and at ten times as many
-growth: build-pgo
-	$(GO) run ./internal/dev/test/growth -payouts $(PAYOUTS)
 
 # It needs nothing but AMENDS_TEST_KURRENT, so that it can be carried to where the server is.
 ## kurrent-test: build bin/kurrent.test, which tests a real KurrentDB
