@@ -39,7 +39,7 @@ SEEDS ?= 200
 VERSION ?= $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/amends/main.go)
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
-RELEASE ?= f5abda11
+RELEASE ?= 4cea28bf
 ROUNDS ?= 5
 VULNDB ?= https://vuln.go.dev
 

@@ -29,7 +29,7 @@ import (
 // of them. Their secrets are throwaway test values.
 
 // afterReleases is later than every event in testdata/released.
-const afterReleases = "2026-12-30T05:00:00Z"
+const afterReleases = "2026-12-31T21:00:00Z"
 
 // releases has the number of a paid payout for each release in testdata/released.
 var releases = map[string]string{
@@ -39,10 +39,11 @@ var releases = map[string]string{
 	"47fad20e": "P4C048CCPY5FW74BCSCC7",
 	"80104b7c": "P4C048CCPY5FW74BCSCC7",
 	"f5abda11": "P4C048CCPY5FW74BCSCC7",
+	"4cea28bf": "P4C048CCPY5FW74BCSCC7",
 }
 
 // recentReleases also have a login, an attachment and a continuous backup.
-var recentReleases = []string{"5d570760", "47fad20e", "80104b7c", "f5abda11"}
+var recentReleases = []string{"5d570760", "47fad20e", "80104b7c", "f5abda11", "4cea28bf"}
 
 // released unpacks an archive that a release wrote, and returns the directory.
 func released(t *testing.T, release, name string) string {
