@@ -14,7 +14,7 @@ func (w *world) payAgain(s *shop) deed {
 		return w.request(s)
 	}
 	p := pick(r, b.papers...)
-	unpaid := slices.DeleteFunc(slices.Clone(b.papers), func(p *paper) bool { return !p.unpaid })
+	unpaid := slices.DeleteFunc(slices.Clone(b.papers), func(p *paper) bool { return b.state.Payouts[p.no].UnpaidAt.IsZero() })
 	if len(unpaid) > 0 && chance(r, 80) {
 		p = pick(r, unpaid...)
 	}
@@ -35,46 +35,57 @@ func (w *world) payAgain(s *shop) deed {
 	return deed{pick(r, requester(p), byOwner), domain.RequestPayout{PayoutTerms: t}}
 }
 
-// nameUnsettled declares a request additional to the promises that the policy would ask about.
+// nameUnsettled declares a request additional to the payouts that the policy may ask about.
 func (b *books) nameUnsettled(t *domain.PayoutTerms) {
+	if !b.policy.NameUnsettled || b.continuesPromise(t) {
+		return
+	}
 	numbers := domain.Each(t.AdditionalTo)
-	for _, p := range b.unsettled(t) {
-		numbers = append(slices.Clip(numbers), p.no)
+	for _, p := range b.ofOrder(t) {
+		if !declares(t, p) {
+			numbers = append(slices.Clip(numbers), p.no)
+		}
 	}
 	t.AdditionalTo = domain.Several(numbers)
 }
 
-// unsettled returns a payout of each promise that a new one on its order has to name, and does not.
-// One that is plainly paid, or that nothing can pay any more, asks nothing unless it was closed.
-func (b *books) unsettled(t *domain.PayoutTerms) (all promise) {
-	if !b.policy.NameUnsettled || t.Entry == domain.EntryBackfill || orderOf(t) == "" || b.continued(t) != nil {
-		return nil
-	}
-	for _, p := range b.papers {
-		ofOrder := p.order == orderOf(t) && !p.isImported()
-		if !ofOrder || p.promise.isPlainlyPaid() || p.promise.isPlainlyUnpaid() {
-			continue
-		}
-		if !p.promise.has(func(q *paper) bool { return declares(t, q) || slices.Contains(all, q) }) {
-			all = append(all, p)
-		}
-	}
-	return all
+// ofOrder returns the payouts of a request's order.
+func (b *books) ofOrder(t *domain.PayoutTerms) []*paper {
+	return slices.DeleteFunc(slices.Clone(b.papers), func(p *paper) bool { return p.order == "" || p.order != orderOf(t) })
 }
 
-// isNoDuplicate reports whether a request continues a payout's promise, or one that was declared apart from it.
-func (b *books) isNoDuplicate(t *domain.PayoutTerms, p *paper) bool {
-	others := b.continued(t)
-	if others == nil {
-		return false
+// continuesPromise reports whether a request names a payout to replace, or a disputed one to follow up.
+func (b *books) continuesPromise(t *domain.PayoutTerms) bool {
+	earlier := b.byNo[t.Earlier]
+	followsUp := earlier != nil && earlier.dispute != nil
+	return followsUp || t.Replaces != ""
+}
+
+// declares reports whether a request says that it comes on top of a payout.
+func declares(t *domain.PayoutTerms, p *paper) bool {
+	return p.no == t.Earlier || slices.Contains(domain.Each(t.AdditionalTo), p.no)
+}
+
+// leavesOut reports whether the ledger left a payout out of a request's limits. Which ones it may
+// leave out is a rule of the promise.
+func leavesOut(t *domain.PayoutTerms, p *paper) bool {
+	return slices.Contains(domain.Each(t.Uncounted), p.no)
+}
+
+// isFor reports whether a payout has the reason, or stands in for one that had it.
+func (p *paper) isFor(reason string) bool {
+	return slices.ContainsFunc(p.chain, func(q *paper) bool { return q.reason == reason })
+}
+
+func (p *paper) replaceWith(next *paper) {
+	chain := slices.Concat(p.chain, next.chain)
+	for _, member := range chain {
+		member.chain = chain
 	}
-	next := &paper{began: len(b.papers), minor: t.Money.Minor, terms: *t}
-	own, theirs := others.with(promise{next}).speakingFor(next), p.promise.speakingFor(p)
-	return slices.Contains(others, p) || own.names(theirs) || theirs.names(own)
 }
 
 // chainOf returns the payouts that a request takes the place of.
-func (b *books) chainOf(t *domain.PayoutTerms) promise {
+func (b *books) chainOf(t *domain.PayoutTerms) []*paper {
 	p := b.byNo[t.Replaces]
 	if p == nil || p.order != orderOf(t) {
 		return nil

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -9,19 +8,11 @@ import (
 
 // dispute is the judge's record of an open case.
 type dispute struct {
-	id, kind string
+	id       string
 	external bool   // somebody other than the merchant has complained
 	reminded bool   // of the current deadline
 	followUp *paper // the latest that was requested
 }
-
-// isAboutArrival reports whether the complaint is that the customer does not have the money. d may be nil.
-func (d *dispute) isAboutArrival() bool {
-	return d != nil && slices.Contains([]string{domain.DisputeNotReceived, domain.DisputeWrongPayee}, d.kind)
-}
-
-// accusesAccount is false for a nil d.
-func (d *dispute) accusesAccount() bool { return d != nil && d.kind == domain.DisputeWrongPayee }
 
 // complain opens or joins a case. Some deadlines are near enough for a reminder during the run.
 func (w *world) complain(p *paper) deed {
@@ -102,11 +93,10 @@ func (b *books) bookDispute(e domain.Event, meta domain.Meta) {
 		if p.dispute != nil {
 			b.violate("I6", "dispute %s is opened while %s is open", e.Dispute, p.dispute.id)
 		}
-		p.dispute = &dispute{id: e.Dispute, external: !byMerchant, kind: e.Kind}
+		p.dispute = &dispute{id: e.Dispute, external: !byMerchant}
 	case domain.DisputeJoined:
 		d := b.openDispute(e.Payout, e.Dispute, e)
 		d.external, d.reminded = d.external || !byMerchant, d.reminded && e.AnswerBy.IsZero()
-		d.kind = domain.GraverDisputeKind(d.kind, e.Kind)
 	case domain.DisputeReplied:
 		b.openDispute(e.Payout, e.Dispute, e)
 	case domain.DisputeReminded:
@@ -127,26 +117,9 @@ func (b *books) resolved(p *paper, e domain.DisputeResolved) {
 	if p.dispute == nil {
 		return // openDispute has reported it
 	}
-	reached, madeUp := p.reached(), p.isMadeUpFor(b.byNo[e.FollowUp])
-	if f := b.byNo[e.FollowUp]; f != nil && p.dispute.kind != domain.DisputeUnderpaid {
-		p.followUpWith(f, p.reason)
-	}
-	if e.Outcome == domain.DisputeUpheld {
-		p.uphold(e, madeUp)
-	}
-	owed := !p.reached() && !madeUp
-	if !reached {
-		inView := p.promise.has(func(q *paper) bool { return isOpen(q.state) || q.isHeld() || q.isListed() })
-		upheld := e.Outcome == domain.DisputeUpheld && e.RepaidBy != domain.SideCustomer && p.dispute.isAboutArrival()
-		owed = upheld && e.FollowUp == "" && !inView && !p.isImported()
-	}
 	p.dispute = nil
-	if owed != e.StillUnpaid {
-		b.violate("I3", "dispute %s leaves the customer of %v unpaid: %t, want %t", e.Dispute, p, e.StillUnpaid, owed)
-	}
-	p.list(p.unpaid || e.StillUnpaid)
 	if e.Recovered != nil {
-		p.recover(e.Recovered.Minor, e.RepaidBy)
+		p.recovered += e.Recovered.Minor
 		if p.state != domain.Paid || p.recovered > p.minor {
 			b.violate("I1", "dispute %s recovers money that was not paid", e.Dispute)
 		}
@@ -159,52 +132,4 @@ func (b *books) resolved(p *paper, e domain.DisputeResolved) {
 		b.violate("I8", "payout %s cannot be the follow-up of dispute %s", f.no, e.Dispute)
 	}
 	f.settles = e.Dispute
-}
-
-// isMadeUpFor reports whether a later payout takes the place of a disputed payout. named may be nil.
-func (p *paper) isMadeUpFor(named *paper) bool {
-	if named != nil && p.dispute.isAboutArrival() && named.minor >= p.minor {
-		return true
-	}
-	return p.promise.has(func(f *paper) bool {
-		standsIn := isOpen(f.state) || f.isHeld() || f.unpaid
-		return f.began > p.began && standsIn
-	})
-}
-
-// uphold books what an upheld case proves about the payout's money.
-func (p *paper) uphold(e domain.DisputeResolved, madeUp bool) {
-	byCustomer := e.RepaidBy == domain.SideCustomer // who therefore had the money
-	wrongPayee := p.dispute.kind == domain.DisputeWrongPayee && !byCustomer
-	stranger := wrongPayee || e.RepaidBy == "account_holder"
-	p.toStranger = p.toStranger || stranger
-	allBack := e.Recovered != nil && p.recovered+e.Recovered.Minor == p.minor
-	missed := allBack || madeUp || p.reached()
-	switch {
-	case p.state != domain.Paid, p.isImported(), p.misdirected:
-	case byCustomer:
-		p.credited = p.credited && p.fromProvider > 0
-	case !stranger && allBack && e.RepaidBy == "provider" && p.fromProvider == p.recovered:
-		p.sentBack, p.credited = true, false
-	case stranger, p.dispute.isAboutArrival() && missed:
-		p.misdirected, p.credited = true, false
-		p.closed = p.closed && !p.declined // it was not the customer who paid it back
-	}
-}
-
-// recover books money that was paid back. What staff make good stays with the customer. A customer who
-// pays their only payment back closes the promise.
-func (p *paper) recover(minor int64, by string) {
-	p.recovered += minor
-	if by == "staff" {
-		return
-	}
-	p.repaid += minor
-	if by == "provider" {
-		p.fromProvider += minor
-	}
-	another := p.promise.without(p).has(func(q *paper) bool { return q.counts() && !q.isWaiting() })
-	if p.reached() && !p.isHeld() && p.fromProvider == 0 && !another && !p.closed {
-		p.closed, p.declined = true, true
-	}
 }

@@ -92,11 +92,18 @@ func (w *world) furtherSteps(s *shop, p *paper) (all []deed) {
 	}
 	if p.state == domain.Paid && p.dispute == nil { // with a deadline whose reminder is due in half a day
 		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeKinds[0], AnswerBy: w.Now().Add(24*time.Hour + 5*time.Minute)}})
-	}
-	if p.isReceived() && p.dispute == nil {
 		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeWrongPayee}})
+		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeOther}})
 	}
-	if p.state == domain.Failed && p.unconfirmed && w.bank.entries()[p.reference()].State == "failed" {
+	if p.state == domain.Paid && p.dispute != nil && p.recovered == 0 {
+		partlyBack := domain.ResolveDispute{
+			Payout: p.no, Dispute: p.dispute.id, Outcome: domain.DisputeUpheld, Reason: "checked", Recovered: new(s.money(1)), RepaidBy: "provider",
+		}
+		all = append(all, slices.Repeat([]deed{{byPlatform, partlyBack}}, 5)...) // few payouts get that far
+	}
+	b := w.observer.judge.shops[domain.MerchantStream(s.id)]
+	unconfirmed := p.state == domain.Failed && b.state.Payouts[p.no].Delivery == domain.DeliveryUnconfirmed
+	if unconfirmed && w.bank.entries()[p.reference()].State == "failed" {
 		report := deed{byProcessor, domain.RecordFailed{Payout: p.no, Transfer: p.transfer(), Code: "ACCOUNT_CLOSED"}}
 		all = append(all, slices.Repeat([]deed{report}, 5)...) // few payouts get that far
 	}

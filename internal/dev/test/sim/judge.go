@@ -15,7 +15,8 @@ import (
 // merchant, and sums that are added up anew each time. It shares no code with the
 // decisions but the calendar's time zones, and keeps no limit's counter: money
 // (I1), limits (I4), who may submit (I5), what is released (I6). Beside it the
-// product's own fold runs along, and must have the same figures.
+// product's own fold runs along, and must have the same figures. The rules of a
+// promise are left to the exhaustive test and the swarm.
 type judge struct {
 	w     *world
 	shops map[string]*books // by stream
@@ -91,29 +92,7 @@ type paper struct {
 	submittedAt time.Time
 	reminders   []domain.PayoutReminded // since its last submission
 
-	began        int     // how many payouts were requested before it
-	wasPaid      int     // how many had been requested when it was first paid; 0 if it never was
-	promise      promise // with itself
-	chain        promise // those of them that replace one another
-	follows      *paper  // the disputed payout that it, or one that it replaces, follows up
-	unpaid       bool    // its customer is, or will be after a day at the provider
-	closed       bool    // a person decided not to pay its promise, or the customer paid it back
-	declined     bool    // it is closed only because it was paid back
-	repaid       int64   // the part of recovered that the payee has lost
-	fromProvider int64   // the part of repaid that the provider sent
-
-	unconfirmed   bool     // it has ended, and its provider may pay it all the same
-	misdirected   bool     // it is paid, but not to its customer
-	sentBack      bool     // it is paid, and its provider has paid all of it back
-	credited      bool     // its amount came back, perhaps from the customer
-	shownReturned bool     // a break says that it came back
-	toStranger    bool     // an upheld case found that its account is somebody else's
-	paidBeside    []string // the payouts that its breaks call a second payment
-
-	// What its approvers have accepted.
-	risks            []string // payouts that may pay as well
-	rivalClosings    []string // payouts that were closed
-	strangerAccepted bool
+	chain []*paper // the payouts that replace one another, with itself
 }
 
 func newJudge(w *world) *judge {
@@ -150,9 +129,7 @@ func (j *judge) add(e eventstore.Recorded, body domain.Event, meta domain.Meta) 
 	b.judgeClearance(body, meta)
 	b.judgeClaim(body, meta)
 	b.judgeReminder(body, meta)
-	b.judgePromise(body)
 	b.apply(body, meta)
-	b.applyPromise(body)
 	b.applyClaim(body)
 	domain.Apply(b.state, body, meta, e.Revision)
 	b.money(e.Revision)

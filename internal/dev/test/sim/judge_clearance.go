@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -92,9 +93,16 @@ func (b *books) retryWaits(p *paper) bool {
 // isNotSentAgain reports whether a payout rightly stays at a provider that does not have it: its retry
 // waits, its merchant cannot pay, or a person has closed or replaced it.
 func (w *world) isNotSentAgain(b *books, p *paper) bool {
-	neverArrived := p.atProvider() && w.bank.entries()[p.reference()].State == ""
+	atProvider := p.state == domain.Submitted || p.state == domain.Unknown
+	neverArrived := atProvider && w.bank.entries()[p.reference()].State == ""
 	paused := p.state == domain.Unknown && !b.mayPay()
-	replaced := p.promise.has(func(other *paper) bool { return other.began > p.began && isOpen(other.state) })
-	stopped := neverArrived && (p.closed || paused || replaced)
+	hasRow := !b.state.Payouts[p.no].UnpaidAt.IsZero()
+	replaced := slices.ContainsFunc(p.chain, func(other *paper) bool {
+		corrected := other.payee != p.payee && hasRow // the old account is not paid, so a person has to act
+		stands := isOpen(other.state) || corrected
+		return other.listed > p.listed && stands
+	})
+	closed := b.state.Payouts[p.no].Closing != ""
+	stopped := neverArrived && (closed || paused || replaced)
 	return stopped || b.retryWaits(p)
 }

@@ -42,9 +42,7 @@ func (b *books) payout(no string, e domain.Event) *paper {
 	p := b.byNo[no]
 	if p == nil {
 		b.violate("I8", "%s names payout %s, which was never requested", domain.TypeName(e), no)
-		p = &paper{no: no}
-		p.promise = promise{p}
-		return p
+		return &paper{no: no}
 	}
 	states, ok := before[domain.TypeName(e)]
 	if paid, is := e.(domain.PayoutPaid); is && paid.After != "" {
@@ -68,6 +66,10 @@ func (b *books) payout(no string, e domain.Event) *paper {
 	return p
 }
 
+func stoppedByPromise(e domain.PayoutRejected) bool {
+	return slices.ContainsFunc(domain.Each(e.Failures), func(f domain.Failure) bool { return f.Rule == domain.RuleReplacementForbidden })
+}
+
 // judge looks at an event before it is booked.
 func (b *books) judge(e domain.Event, meta domain.Meta) {
 	switch e := e.(type) {
@@ -76,6 +78,9 @@ func (b *books) judge(e domain.Event, meta domain.Meta) {
 	case domain.PayoutRequested:
 		if b.byNo[e.Payout] != nil {
 			b.violate("I8", "payout %s is requested twice", e.Payout)
+		}
+		if e.Replaces != "" && b.chainOf(&e.PayoutTerms) == nil {
+			b.violate("I3", "payout %s replaces %s, which is for another order or customer", e.Payout, e.Replaces)
 		}
 		b.requested(e, meta)
 	case domain.SMSAttempted:
@@ -237,7 +242,7 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 			covered: e.Cover != "", review: e.Review != "", excess: domain.Each(e.Excess), payee: e.Payee, terms: e.PayoutTerms,
 			apart: e.Reason == b.policy.AllowanceReason,
 		}
-		p.began, p.promise, p.chain = len(b.papers), promise{p}, promise{p}
+		p.chain = []*paper{p}
 		if e.Customer != nil {
 			p.customer, p.payee = e.Customer.Pseudonym, cmp.Or(e.Payee, e.Customer.Pseudonym)
 		}
@@ -249,6 +254,8 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 		}
 		b.papers, b.byNo[p.no] = append(b.papers, p), p
 		b.list(p)
+	case domain.PayoutReplaced:
+		b.payout(e.Payout, e).replaceWith(b.payout(e.By, e))
 	case domain.ApprovalRequested:
 		p := to(e.Payout, domain.AwaitingApproval)
 		p.excess, p.approved = e.Excess, false

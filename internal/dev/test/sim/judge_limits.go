@@ -51,12 +51,9 @@ func (b *books) broken(by domain.Actor, t *domain.PayoutTerms, at time.Time) map
 			onOrder++
 		}
 		resembles := q.reason == t.Reason || q.minor == asked
-		if resembles && !declares(t, q) && !b.isNoDuplicate(t, q) && b.followed(t) == nil {
+		if resembles && !declares(t, q) && !b.continuesPromise(t) {
 			out[domain.RuleDuplicateSuspected] = true
 		}
-	}
-	if len(b.unsettled(t)) > 0 && b.followed(t) == nil {
-		out[domain.RuleDuplicateSuspected] = true
 	}
 	if p.OrderCountMax > 0 && onOrder >= p.OrderCountMax {
 		out[domain.RuleOrderCountExceeded] = true
@@ -107,7 +104,7 @@ func (b *books) quota(out map[domain.Rule]bool, id string, a *clerk, asked, spli
 	}
 }
 
-// customer judges the customer's limits. A request that is within them need not leave anything out.
+// customer judges the customer's limits.
 func (b *books) customer(out map[domain.Rule]bool, t *domain.PayoutTerms, at time.Time) {
 	p, chain := &b.policy, b.chainOf(t)
 	counted := func(q *paper) bool { return q.customer == t.Customer.Pseudonym && !leavesOut(t, q) }
@@ -115,14 +112,12 @@ func (b *books) customer(out map[domain.Rule]bool, t *domain.PayoutTerms, at tim
 	today, _ := b.sum(ofToday)
 	if p.CustomerDailyAmount != nil && today+t.Money.Minor > p.CustomerDailyAmount.Minor {
 		out[domain.RuleCustomerLimitExceeded] = true
-		b.judgeCounted(t, ofToday)
 	}
 	window := time.Duration(p.CustomerCountDays) * 24 * time.Hour
 	inWindow := func(q *paper) bool { return counted(q) && at.Sub(q.at) < window && !slices.Contains(chain, q) }
 	_, n := b.sum(inWindow)
 	if p.CustomerCountMax > 0 && n >= p.CustomerCountMax {
 		out[domain.RuleCustomerLimitExceeded] = true
-		b.judgeCounted(t, inWindow)
 	}
 }
 
@@ -162,7 +157,9 @@ func (b *books) overShare(share *domain.Percent, t *domain.PayoutTerms) bool {
 // suspected: a second payout for the same order and reason, or to the same
 // customer of the same amount within minutes, unless the first is named or replaced.
 func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
-	followsUp := b.followed(t) != nil
+	if b.continuesPromise(t) {
+		return false
+	}
 	var sameOrder, sameAmount string
 	var recent []string // of the customer
 	latest := 0
@@ -170,28 +167,16 @@ func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
 		if !q.counts() {
 			continue
 		}
-		similar := !b.isNoDuplicate(t, q)
-		alike := q.isFor(t.Reason)
-		if followsUp {
-			disputed := b.byNo[t.Earlier]
-			paidItAgain := t.Money.Minor >= disputed.minor && slices.Contains(disputed.promise, q)
-			resembles := q.reason == t.Reason || q.minor == t.Money.Minor || paidItAgain
-			alike = resembles && q.state != domain.Returned
-			similar = q.began > disputed.began && !slices.Contains(b.continued(t), q)
-		}
-		if similar && q.order != "" && q.order == orderOf(t) && alike && q.listed > latest {
+		if q.order != "" && q.order == orderOf(t) && q.isFor(t.Reason) && q.listed > latest {
 			sameOrder, latest = q.no, q.listed
 		}
 		if t.Customer == nil || q.customer != t.Customer.Pseudonym || at.Sub(q.at) >= time.Duration(b.policy.DuplicateMinutes)*time.Minute {
 			continue
 		}
 		recent = append(recent, q.no)
-		if similar && q.minor == t.Money.Minor {
+		if q.minor == t.Money.Minor {
 			sameAmount = q.no
 		}
-	}
-	if followsUp {
-		return sameOrder != "" && !declares(t, b.byNo[sameOrder])
 	}
 	newer := sameOrder
 	if slices.Index(recent, sameAmount) > slices.Index(recent, sameOrder) {
@@ -247,9 +232,13 @@ func (b *books) refused(e domain.PayoutRefused, meta domain.Meta) {
 	if b.zone == nil {
 		return // not a merchant yet: one rule, which is not judged
 	}
-	b.judgeUncounted(&e.PayoutTerms)
 	broken := b.broken(meta.Actor, &e.PayoutTerms, meta.EffectiveAt)
+	mayBeUnsettled := b.policy.NameUnsettled && len(b.ofOrder(&e.PayoutTerms)) > 0
+	promiseDecides := mayBeUnsettled || b.continuesPromise(&e.PayoutTerms)
 	for _, f := range e.Failures {
+		if f.Rule == domain.RuleDuplicateSuspected && promiseDecides {
+			continue
+		}
 		if slices.Contains(judged, f.Rule) && !broken[f.Rule] {
 			b.violate("I4", "payout %s was refused by %+v, which holds", e.Payout, f)
 		}
@@ -262,7 +251,6 @@ func (b *books) refused(e domain.PayoutRefused, meta domain.Meta) {
 }
 
 func (b *books) requested(e domain.PayoutRequested, meta domain.Meta) {
-	b.judgeUncounted(&e.PayoutTerms)
 	broken := b.broken(meta.Actor, &e.PayoutTerms, meta.EffectiveAt)
 	followed := b.followed(&e.PayoutTerms)
 	for rule := range broken {

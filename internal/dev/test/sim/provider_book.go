@@ -185,7 +185,6 @@ func (w *world) closeBooks() {
 func (w *world) checkMoney() {
 	book := w.bank.entries()
 	for _, b := range w.observer.judge.inOrder() {
-		b.judgeStandings()
 		for _, p := range b.papers {
 			gone, received := 0, 0
 			for _, reference := range p.references() {
