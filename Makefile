@@ -72,13 +72,13 @@ test:
 	@$(MAKE) --no-print-directory skipped
 
 # -k: report every failing target, not only the first.
-## test-all: run vet, test-long, test-race and test-nodes
+## test-all: run vet, test, test-long, test-race and test-nodes
 test-all:
-	@$(MAKE) --no-print-directory -k vet test-long test-race test-nodes skipped
+	@$(MAKE) --no-print-directory -k vet test test-long test-race test-nodes
 
-## test-long: run the full suite, with browsers, simulations, crashes and several processes
+## test-long: run what make test skips or shrinks: browsers, simulations, crashes, several processes
 test-long:
-	$(GO) test $(TESTFLAGS) -tags long ./...
+	selected=$$($(GO) run ./internal/dev/test/longtests) && $(GO) test $(TESTFLAGS) -tags long $$selected
 
 ## vet: run go vet
 vet:
@@ -90,9 +90,9 @@ test-race:
 	else echo "skipped: the race detector, which needs a C compiler (gcc and libc6-dev, or clang)"; fi
 
 # Without the browser tests: the full suite already takes a browser through three nodes.
-## test-nodes: run the API and console tests on three servers behind a proxy
+## test-nodes: run the quick API and console tests on three servers behind a proxy
 test-nodes:
-	GOGC=400 AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -parallel 4 ./api ./console
+	GOGC=400 AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -short -parallel 4 ./api ./console
 
 ## test-s3: test the continuous backup on SeaweedFS; needs weed in PATH, or WEED=file
 test-s3:
@@ -179,9 +179,10 @@ swarm:
 
 # -count=1: the size of these tests comes from the environment, which the cache of
 # test results does not always see.
-## torture: run the crash and corruption tests for hours; AMENDS_TORTURE=0.1 runs a tenth
+## torture: run every test at its full size, for hours; AMENDS_TORTURE=0.1 runs a tenth
 torture:
-	AMENDS_TORTURE=$(or $(AMENDS_TORTURE),1) $(GO) test -tags long -count=1 -timeout 3h ./eventstore/... ./ledger/... ./projections/... ./rails/... ./sms/... ./internal/storage/runs ./internal/vfs/... ./audit/... ./backfill ./internal/dev/test/sim ./internal/dev/test/cluster ./internal/dev/test/planted ./internal/app/cli
+	AMENDS_TORTURE=$(or $(AMENDS_TORTURE),1) $(GO) test -tags long -count=1 -timeout 3h ./...
+	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test -count=1 -timeout 3h -parallel 4 ./api ./console
 
 ## planted: insert known bugs, one at a time, and check that a test finds each
 planted:
