@@ -191,7 +191,10 @@ func TestEveryDecisionNamesItsPerson(t *testing.T) {
 }
 
 func checkNamesPerson(t *testing.T, routes []operation, id, caller string) {
-	w := newWorldWith(t, func(o *Options) { o.Tokens, o.Upkeep.Connections = namedTokens{o.Tokens}, recordedConnections{} })
+	w := newWorldWith(t, func(o *Options) {
+		lazyRoutes(o)
+		o.Tokens, o.Upkeep.Connections = namedTokens{o.Tokens}, recordedConnections{}
+	})
 	w.open()
 	q := w.example(routes, id)
 	if prepare := decides[id]; prepare != nil {

@@ -6,14 +6,16 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
-// fuzzRounds is how many requests every operation gets: some 2,000 in all.
-const fuzzRounds = "25"
+// fuzzRounds is how many requests every operation gets.
+var fuzzRounds = strconv.Itoa(torture.Of(8, 25))
 
 // Another library than the server's reads the served document, sends requests that it
 // allows and requests that it hardly allows to every operation of a live server, and

@@ -124,6 +124,9 @@ func (l *logBuffer) String() string {
 
 func newWorld(t testing.TB) *world { return newWorldWith(t, nil) }
 
+// lazyRoutes builds each route on its first use. It is for tests that open a server for each case.
+func lazyRoutes(o *Options) { o.Brief = true }
+
 // newWorldWith is a world whose server has changed options.
 func newWorldWith(t testing.TB, change func(*Options)) *world {
 	t.Helper()

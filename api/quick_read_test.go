@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/payouts"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
 // humaReads is how huma reads a body: twice, against the schema in between.
@@ -69,7 +70,8 @@ func TestReadPayoutOfMutants(t *testing.T) {
 		`"`, `\`, `{`, `}`, `,`, `:`, ` `, `0`, `.`, `"reason"`, `"Reason":"x",`, `"order":{`, `null`, `"money":{"amount":"1","currency":"CNY"},`, "\xff", "é", "\x00", `"amount"`, `[]`,
 	}
 	taken := 0
-	for range 30_000 {
+	mutants := torture.Of(6_000, 30_000)
+	for range mutants {
 		body := slices.Clone(bodies[rng.IntN(len(bodies))])
 		for range rng.IntN(3) {
 			at := rng.IntN(len(body) + 1)
@@ -88,7 +90,7 @@ func TestReadPayoutOfMutants(t *testing.T) {
 			taken++
 		}
 	}
-	if taken < 1_000 {
+	if taken < mutants/30 {
 		t.Errorf("only %d bodies were taken the quick way", taken)
 	}
 }

@@ -20,6 +20,7 @@ func (w *world) stuckServer(t *testing.T, batch int) *Server {
 	arrive := sync.OnceFunc(func() { close(stuck) })
 	o := w.options
 	o.Metrics, o.Exports = nil, ""
+	lazyRoutes(&o)
 	o.Views = projtest.SQLite(t)(t, projections.Options{Statement: func(sql string) error {
 		if strings.HasPrefix(sql, "UPDATE projection_generations SET position") {
 			arrive()

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 )
 
 // notRepeatable are the write routes whose answers are by design not stored under a key.
@@ -91,7 +92,7 @@ var notRepeatable = map[string]string{
 // second request mostly finds its work done, or is refused. After further activity and a restart
 // both keys must get their first answers, and append nothing.
 func TestEveryWriteRepeats(t *testing.T) {
-	if testing.Short() {
+	if testing.Short() && !roundrobin.Enabled() { // a retry that reaches another node is what that mode is for
 		t.Skip("long: opens a ledger for each route")
 	}
 	t.Parallel()
@@ -111,7 +112,7 @@ func TestEveryWriteRepeats(t *testing.T) {
 		}
 		t.Run(r.id, func(t *testing.T) {
 			t.Parallel()
-			w := newWorld(t)
+			w := newWorldWith(t, lazyRoutes)
 			w.open()
 			q := w.example(routes, r.id)
 			var later func()

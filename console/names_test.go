@@ -42,6 +42,9 @@ func staffText(n *html.Node) string {
 var technicalPages = regexp.MustCompile(`^/console/(platform$|platform/(policies|merchants|connections/|health|tokens)|access|webhooks)`)
 
 func TestStaffSeeNames(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: reads every page")
+	}
 	t.Parallel()
 	s, ctx := newFormSite(t, ledgerState{setUp: (*formSite).addLogins}), t.Context()
 	shop, err := s.platform().Get(ctx)

@@ -199,6 +199,9 @@ func (w *rangeWorld) step(orderNo, from string) string {
 }
 
 func TestPayShowsTheLimitsThatHold(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many random payouts")
+	}
 	t.Parallel()
 	seen := map[string]int{}
 	for seed := range uint64(4) {

@@ -56,6 +56,7 @@ func rebuildingSite(t *testing.T, s *site, at eventstore.Position, change func(*
 	o := s.options
 	log := heldLog{o.Store, at, make(chan struct{})}
 	o.Metrics, o.Exports = nil, t.TempDir()
+	o.Brief = false // getRoutes reads the OpenAPI document
 	o.Views = projtest.SQLite(t)(t, projections.Options{})
 	var stop func()
 	o.Runner, stop = projtest.Start(t, log, o.Views, o.Runner.Views(), projections.RunnerOptions{Batch: 1})
@@ -185,6 +186,9 @@ func (s *site) getRoutes(values map[string]string) map[string]string {
 // Every GET route and every page, while a rebuild is held halfway: it answers as it
 // does after the rebuild, or says that it is not ready.
 func TestReadsDuringARebuild(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: reads every route and page")
+	}
 	t.Parallel()
 	s, ctx := newSite(t), t.Context()
 	must := func(_ any, err error) {

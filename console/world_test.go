@@ -57,6 +57,7 @@ func newSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change fun
 	var options api.Options
 	w, err := apitest.OpenWithClock(t.Context(), wall, nodes, db, func(o *api.Options) {
 		o.Timeout = poll.Timeout
+		o.Brief = true // a test uses few of the routes, so each is built on its first use
 		if of != nil {
 			of(o)
 		}
