@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -102,7 +103,7 @@ func TestOpenMendsTheTree(t *testing.T) {
 	}
 	const n = 3_000
 	all := synthetic(n)
-	for seed := range uint64(200) {
+	for seed := range uint64(torture.Of(50, 200)) {
 		s := newShop(t)
 		if err := s.mustOpen(t, &events{all: all.all[:n-300]}).Close(); err != nil {
 			t.Fatal(err)

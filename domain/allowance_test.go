@@ -3,6 +3,7 @@ package domain
 import (
 	"cmp"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"testing"
 )
@@ -118,7 +119,11 @@ func TestAllowanceCountsLostPayouts(t *testing.T) {
 // The test keeps its own account of what each payout is for and whether the customer has it or may get it.
 func TestNoSequenceExceedsTheAllowance(t *testing.T) {
 	full := 0
-	for seed := range uint64(60) {
+	seeds := uint64(15)
+	if os.Getenv("AMENDS_TORTURE") != "" { // the domain cannot import package torture
+		seeds = 60
+	}
+	for seed := range seeds {
 		r, w := rand.New(rand.NewPCG(seed, 0)), newReturnWorld(t)
 		held := map[string]int64{}   // of return postage
 		first := map[string]string{} // of each payout's promise

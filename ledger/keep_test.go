@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger/snapshot"
 )
@@ -17,7 +18,7 @@ import (
 // TestSnapshotAndTailAreTheWholeFold: whatever was folded, kept, retired, recalled,
 // flushed, lost or restarted, the state is that of the events.
 func TestSnapshotAndTailAreTheWholeFold(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range uint64(torture.Of(2, 6)) {
 		tr := newTrafficWith(t, seed, []int{4 << 10, 0}[seed%2])
 		snapshots := 0
 		for round := range 12 {
@@ -38,7 +39,7 @@ func TestSnapshotAndTailAreTheWholeFold(t *testing.T) {
 func TestDamagedSnapshotsAreNotBelieved(t *testing.T) {
 	tr := newTraffic(t, 77)
 	defer tr.shut()
-	for round := range 15 {
+	for round := range torture.Of(5, 15) {
 		tr.give(150)
 		tr.shut()
 		names, err := tr.fs.List("/snapshots")

@@ -15,6 +15,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/rails/railtest"
@@ -175,7 +176,7 @@ type seeded struct {
 }
 
 func TestSeededRefusalsLossesAndRestarts(t *testing.T) {
-	seeds := uint64(20)
+	seeds := uint64(torture.Of(5, 20))
 	if testing.Short() {
 		seeds = 2
 	}

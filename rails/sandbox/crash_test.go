@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/rails"
@@ -207,7 +208,7 @@ func (k *killed) check() {
 // Whenever a process is killed, whatever becomes of the references on the disk: the next one knows
 // every payment that was answered for, and pays none twice.
 func TestKilledBook(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range uint64(torture.Of(2, 6)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			k := &killed{t: t, random: rand.New(rand.NewPCG(seed, 0)), dir: t.TempDir(), booked: map[string]Entry{}}
 			k.open()

@@ -25,8 +25,8 @@ const (
 // servedStories leave the folder alone and need no verb that has to have it. The others are told
 // by make torture.
 var (
-	servedStories = []string{"approval", "batch", "connect", "disputes", "expiry", "phone", "resend", "unknown", "upkeep", "watch"}
-	otherStories  = []string{"auditor", "close", "days", "duplicate", "failed", "records", "reference", "refund", "refused", "wrong_code"}
+	servedStories = []string{"approval", "batch", "connect", "unknown", "upkeep", "watch"}
+	otherStories  = []string{"auditor", "close", "days", "disputes", "duplicate", "expiry", "failed", "phone", "records", "reference", "refund", "refused", "resend", "wrong_code"}
 )
 
 // TestActingServed tells stories of TestActing once more beside a process that

@@ -20,7 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
-// Real credits come to the same on every engine: the first thousand to what they come to in
+// Real credits come to the same on every engine: the first 200 to what they come to in
 // memory, and under torture all of them to what is expected. What is backed up, checked and
 // copied from there is the same ledger, and it goes on from a copy of its log in its own folder.
 func TestEngines(t *testing.T) {
@@ -49,7 +49,7 @@ func TestEngines(t *testing.T) {
 // sets it is backed up, restored and checked before, which does not depend on the engine.
 func onServers(t *testing.T, name, address string, sets bool) {
 	home := filepath.Join(t.TempDir(), "home")
-	plan, want := firstCredits(t, 1_000)
+	plan, want := firstCredits(t, 200)
 	if torture.Share > 0 {
 		plan, want = carriedPlan(t, name)
 	}

@@ -29,7 +29,7 @@ import (
 )
 
 const (
-	killsInTest    = 50
+	killsInTest    = 16
 	killsInTorture = 10_000
 	killsOfAHome   = 250 // so that a start stays as fast as that of a young ledger
 	killCallers    = 8   // at the same time

@@ -28,7 +28,7 @@ import (
 )
 
 const (
-	lineKills        = 50
+	lineKills        = 16
 	lineKillsTorture = 2_000
 	lineCallers      = 6
 	lineWorkers      = 2

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -11,6 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/amends-ledger/amends/bus/natstest"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
@@ -70,6 +72,12 @@ func runScripts(t *testing.T, dir string) {
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("PLANS", filepath.Join(repository, "testdata", "plans"))
 			return nil
+		},
+		Condition: func(name string) (bool, error) {
+			if name != "torture" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			return torture.Share > 0, nil
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits":     cmdExits,

@@ -23,6 +23,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
 // testdata/released/RELEASE has a data directory and a backup that the release wrote, and its listings
@@ -112,7 +113,12 @@ func list(t *testing.T, home, name string) string {
 	return succeeds(t, home, append(strings.Fields(releasedListings[name]), "-o", "jsonl", "--lang", "zh-Hant")...)
 }
 
-// Any command may be the first after an upgrade.
+func isOldestOrNewest(release string) bool {
+	return release == "a4388bd" || release == recentReleases[len(recentReleases)-1]
+}
+
+// Any command may be the first after an upgrade. The oldest release needs every migration, so those
+// between it and the newest get only the listings, except under torture.
 func TestFirstCommandAfterUpgrade(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: opens a ledger many times")
@@ -129,6 +135,9 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 		}
 		for name, command := range releasedListings {
 			first(command, func(t *testing.T, home string) { requireListing(t, release, name, list(t, home, name)) })
+		}
+		if torture.Share == 0 && !isOldestOrNewest(release) {
+			continue
 		}
 		for _, command := range []string{
 			"fsck", "doctor", "projections ls", "projections rebuild",

@@ -72,7 +72,7 @@ func TestViewsOfRealData(t *testing.T) {
 		t.Skip("long: real data sets")
 	}
 	t.Parallel()
-	plans := map[string]int{"retail-c": 1_500, "tsa-t1": 1_000} // how many requests of it; 0: all
+	plans := map[string]int{"retail-c": 300, "tsa-t1": 200} // how many requests of it; 0: all
 	if torture.Whole() {
 		plans = map[string]int{"retail-c": 0, "retail-d": 0, "tsa-t1": 0}
 	}
@@ -87,14 +87,14 @@ func TestViewsOfRealData(t *testing.T) {
 	}
 }
 
-// A view runner that dies at each kind of statement, in both databases, with 500 rows
+// A view runner that dies at each kind of statement, in both databases, with rows
 // of real data under way; under torture it dies at every statement.
 func TestViewsOfRealDataKilled(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: real data, several kills")
 	}
 	t.Parallel()
-	log, times := realLog(t, "retail-d", 500), torture.Of(1, 100)
+	log, times := realLog(t, "retail-d", torture.Of(150, 500)), torture.Of(1, 100)
 	if torture.Whole() {
 		times = 0 // at every statement
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/fakealipay"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
 // No link that the console offers leads to an error, whoever follows it and however the ledger was
@@ -24,7 +25,14 @@ func TestEveryLinkOpens(t *testing.T) {
 		t.Skip("long: loads thousands of pages")
 	}
 	for _, source := range domain.PayeeSources() {
-		for shops := 1; shops <= 2; shops++ {
+		// Each source is tried with one shop or with two, and under torture with both.
+		sizes := []int{1}
+		if torture.Share > 0 {
+			sizes = []int{1, 2}
+		} else if source == domain.PayeeSourceOrder {
+			sizes = []int{2}
+		}
+		for _, shops := range sizes {
 			t.Run(fmt.Sprint(source, "/", shops), func(t *testing.T) {
 				t.Parallel()
 				in := install(t)

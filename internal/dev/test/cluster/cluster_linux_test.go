@@ -88,7 +88,7 @@ func TestFaults(t *testing.T) {
 		}},
 	}
 	longest := map[string]time.Duration{}
-	rounds := torture.Of(10, 1_000)
+	rounds := torture.Of(len(faults), 1_000)
 	for round := range rounds {
 		f := faults[round%len(faults)]
 		began := time.Now()

@@ -19,7 +19,7 @@ func TestCaught(t *testing.T) {
 		t.Skip("compiles each package once for each bug")
 	}
 	bugs := all()
-	some := make([]bug, torture.Of(5, len(bugs)))
+	some := make([]bug, torture.Of(2, len(bugs)))
 	for i := range some {
 		some[i] = bugs[i*len(bugs)/len(some)]
 	}

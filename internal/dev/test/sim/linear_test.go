@@ -40,7 +40,7 @@ const (
 // whether some order of all commands one by one, each within the time that its
 // caller waited, gives the same answers.
 func TestLinearizable(t *testing.T) {
-	want := torture.Of(20_000, 5_000_000)
+	want := torture.Of(10_000, 5_000_000)
 	ops, lost := 0, 0
 	for round := uint64(0); ops < want; round++ {
 		n, l := newLinear(t, round, 1).live()

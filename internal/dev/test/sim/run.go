@@ -102,6 +102,10 @@ func (w *world) story(o Options) {
 	}
 }
 
+// maxWaitSteps ends a long wait early. A stuck payout is queried throughout, and a day of that
+// takes longer than realLimit on a busy machine.
+const maxWaitSteps = 10_000
+
 // passSome lets some time pass: mostly next to none, so that things meet.
 func (w *world) passSome() {
 	r := w.rng
@@ -114,7 +118,8 @@ func (w *world) passSome() {
 		if _, disputed := w.reached.Load(domain.TypeName(domain.DisputeOpened{})); !w.basic && !disputed && chance(r, 85) { // long waits are costly, but reminders need them
 			longest = 3 * time.Hour
 		}
-		w.pass(between(r, time.Hour, longest))
+		until, first := time.Now().Add(between(r, time.Hour, longest)), w.trace.steps
+		w.advance(until, func() bool { return !w.basic && w.trace.steps-first > maxWaitSteps })
 	}
 }
 

@@ -10,10 +10,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
 var (
-	seeds   = flag.Uint64("seeds", 6, "number of seeds")
+	seeds   = flag.Uint64("seeds", uint64(torture.Of(3, 6)), "number of seeds")
 	from    = flag.Uint64("from", 1, "first seed")
 	reruns  = flag.Int("reruns", 40, "runs to spend on reducing each kind of failure")
 	binary  = flag.String("binary", "", "amends to test (default: a build of this tree)")
