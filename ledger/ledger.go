@@ -21,8 +21,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/google/uuid"
-
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -344,6 +342,3 @@ func (l *Ledger) adopt(platform *domain.Merchant) {
 }
 
 func (l *Ledger) policy(name string) *domain.PolicyPublished { return (*l.policies.Load())[name] }
-
-// idSpace is the UUID namespace of command ids.
-var idSpace = uuid.MustParse("b7f0c2f4-93a5-4a0e-8d43-6f1f4a0c9e11")

@@ -2,7 +2,6 @@ package ledger
 
 import (
 	"crypto/hmac"
-	"crypto/sha1" // of UUIDs, where nothing depends on its strength
 	"crypto/sha256"
 	"encoding/base64"
 	"errors"
@@ -13,6 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/commandid"
 )
 
 // stamp turns a request into what a loop works on: its stream, its id (a pure
@@ -83,11 +83,7 @@ func newStamper(key []byte) *stamper {
 
 // id is the command's id for ever: the UUID, version 5, of scope and key.
 func (s *stamper) id(stream, key string) (id uuid.UUID) {
-	s.buf = append(append(append(append(s.buf[:0], idSpace[:]...), stream...), 0), key...)
-	sum := sha1.Sum(s.buf)
-	copy(id[:], sum[:])
-	id[6] = id[6]&0x0f | 5<<4
-	id[8] = id[8]&0x3f | 0x80
+	id, s.buf = commandid.Of(s.buf, stream, key)
 	return id
 }
 

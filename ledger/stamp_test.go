@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/commandid"
 )
 
 // TestStamp: ids and fingerprints are remembered for ever, so they must come out as
@@ -23,7 +24,7 @@ func TestStamp(t *testing.T) {
 		{Key: "k3", Actor: platform, Command: domain.PublishPolicy{Name: "p"}},
 	} {
 		stream := route(r)
-		if got, want := s.id(stream, r.Key), uuid.NewSHA1(idSpace, []byte(stream+"\x00"+r.Key)); got != want {
+		if got, want := s.id(stream, r.Key), uuid.NewSHA1(commandid.Space, []byte(stream+"\x00"+r.Key)); got != want {
 			t.Errorf("%s: id %s, want %s", r.Key, got, want)
 		}
 		mac := hmac.New(sha256.New, key)
