@@ -25,7 +25,7 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 		return m.appendReplaced(keys, e.Replaces)
 	case PayoutReplaced:
 		keys = m.appendPromiseOf(append(keys, ColdKey{ColdPayout, e.By}), e.By)
-	case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded:
+	case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded, DisputeSettled:
 		keys = appendDisputes(keys, e.spec().payout)
 	case DisputeResolved:
 		keys = m.appendPromiseOf(append(appendDisputes(keys, e.Payout), disputeKeys(e.FollowUp)...), e.FollowUp)

@@ -87,7 +87,8 @@ func checkEnteredAllowance(r *request) {
 	}
 	original := r.m.findPayout(r.chain.Payouts[0])
 	related := original.Allowance || original.Reason == r.terms.Reason || original.Reason == reasonUnknown
-	if r.fromAllowance() && !related && r.candidate.No != original.No {
+	corrects := !r.candidate.others.has(func(p *Payout) bool { return p.Unsent != unsentWithdrawn })
+	if r.fromAllowance() && !related && !corrects && r.candidate.No != original.No {
 		r.fail(atRisk(riskAllowance, original.No))
 	}
 }

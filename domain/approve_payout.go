@@ -64,7 +64,7 @@ type PayoutRejected struct {
 	// or delayed, or another payout of its promise was paid.
 	Failures *[]Failure  `json:"failures,omitempty"`
 	Order    *OrderFacts `json:"order,omitempty"` // as in SMSConfirmed
-	// StillUnpaid is set for a replacement, and for a payout that could not have gone on because of its
+	// StillUnpaid is set for a payout that was to pay a debt, and for one that could not have gone on because of its
 	// merchant, its requester or a correction of its order, unless its promise is closed or paid.
 	// Declining it does not decide that the customer gets nothing.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
@@ -152,7 +152,7 @@ func (c RejectPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	switch p.State {
 	case AwaitingApproval:
-		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p, false, c.Order)}}, nil
+		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p, Rejected, false, c.Order)}}, nil
 	case Rejected:
 		return nil, nil
 	}
@@ -219,4 +219,5 @@ func (e PayoutRejected) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
 	m.release(p, Rejected, meta.EffectiveAt)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
+	m.noteDeclined(p)
 }

@@ -1,14 +1,21 @@
 package domain
 
+import "slices"
+
 // CancelPayout cancels a payout that has not been submitted to a rail.
 type CancelPayout struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
 	// StillUnpaid says that the customer is still owed the money.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
+	// Others are cancelled with it, such as the rest of its batch. If one is refused, none is cancelled.
+	Others *[]string `json:"others,omitempty"`
 	// Order is as in ApprovePayout, or nil if it could not be looked up.
 	Order *OrderFacts `json:"-"`
 }
+
+// maxCancelledOthers is as many payouts as share a code.
+const maxCancelledOthers = 200
 
 // PayoutCancelled records a cancellation and releases what PayoutRequested reserved.
 type PayoutCancelled struct {
@@ -23,28 +30,35 @@ type PayoutCancelled struct {
 }
 
 func (c CancelPayout) spec() spec {
-	return spec{name: "CancelPayout", kind: ordinary, payout: c.Payout}
+	return spec{name: "CancelPayout", kind: ordinary, payout: c.Payout, others: Each(c.Others)}
 }
 
 func (c CancelPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
 		return nil, err
 	}
-	p, failures := m.payout(c.Payout)
-	if failures != nil {
-		return refuse(c, c.Payout, failures...), nil
+	if len(Each(c.Others)) > maxCancelledOthers {
+		return nil, &Invalid{"others", "must have at most " + itoa(maxCancelledOthers) + " entries"}
 	}
-	if !m.actsFor(meta.Actor, p) {
-		return refuse(c, c.Payout, Failure{Rule: RulePermissionMissing, Name: meta.Actor.String()}), nil
+	var events []Event
+	numbers, order := append([]string{c.Payout}, Each(c.Others)...), c.Order
+	for i, no := range numbers {
+		p, failures := m.payout(no)
+		switch {
+		case failures != nil:
+			return refuse(c, no, failures...), nil
+		case !m.actsFor(meta.Actor, p):
+			return refuse(c, no, Failure{Rule: RulePermissionMissing, Name: meta.Actor.String()}), nil
+		case p.State == Cancelled, slices.Contains(numbers[:i], no):
+		case !p.isAhead():
+			return refuse(c, no, p.wrongState()), nil
+		default:
+			unpaid := m.declineLeavesUnpaid(p, Cancelled, c.StillUnpaid, order)
+			events = append(events, PayoutCancelled{Payout: no, Money: p.Money, Why: c.Why, StillUnpaid: unpaid})
+		}
+		order = nil // it is that of the first
 	}
-	switch p.State {
-	case Requested, AwaitingSMS, AwaitingApproval, Authorized:
-		unpaid := m.declineLeavesUnpaid(p, c.StillUnpaid, c.Order)
-		return []Event{PayoutCancelled{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: unpaid}}, nil
-	case Cancelled:
-		return nil, nil
-	}
-	return refuse(c, c.Payout, p.wrongState()), nil
+	return events, nil
 }
 
 func (e PayoutCancelled) spec() eventSpec { return eventSpec{"PayoutCancelled", 1, e.Payout} }
@@ -53,4 +67,5 @@ func (e PayoutCancelled) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
 	m.release(p, Cancelled, meta.EffectiveAt)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
+	m.noteDeclined(p)
 }

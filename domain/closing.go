@@ -38,9 +38,10 @@ func (pr Promise) closingStands() bool {
 	})
 }
 
-// questionClosings lets a closed promise be listed again. Paying it still needs an approval.
+// questionClosings lets a closed or withdrawn promise be listed again. Paying a closed one still needs an approval.
 func (pr Promise) questionClosings() {
 	for _, p := range pr.payouts {
+		p.Unsent = ""
 		if p.isClosed() {
 			p.Closing = closedEarly
 		}
@@ -53,7 +54,7 @@ func (pr Promise) questionClosings() {
 // cancelled is refused, since it would be paid, and so is one whose replacement is open. Others that
 // are not unpaid are ignored.
 type CloseUnpaid struct {
-	Payouts *[]string `json:"payouts"` // numbers of the payouts
+	Payouts *[]string `json:"payouts"` // numbers of the payouts, or IDs of upheld underpaid cases whose rest will not be paid
 	Why     string    `json:"why"`
 }
 
@@ -96,6 +97,15 @@ func (c CloseUnpaid) decide(m *Merchant, meta Meta) (events []Event, _ error) {
 		return nil, err
 	}
 	for i, no := range *c.Payouts {
+		if PayoutOfDispute(no) != "" {
+			if failures := m.ownerOnly(meta); failures != nil && meta.Actor.Role != RolePlatform {
+				return refuse(c, "", failures...), nil
+			}
+			if !slices.Contains((*c.Payouts)[:i], no) {
+				events = append(events, m.closeShortfall(no, c.Why)...)
+			}
+			continue
+		}
 		p, failures := m.payout(no)
 		if failures != nil {
 			return refuse(c, "", failures...), nil

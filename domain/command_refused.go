@@ -1,6 +1,7 @@
 package domain
 
-// CommandRefused records the refusal of any command other than RequestPayout.
+// CommandRefused records the refusal of any command other than RequestPayout. A request with because gets
+// it too, if the step about the replaced payout is undone with it.
 type CommandRefused struct {
 	Command  string    `json:"command"`
 	Merchant string    `json:"merchant,omitempty"`  // merchant ID given in the command, if no such merchant exists

@@ -2,20 +2,69 @@ package domain
 
 import "slices"
 
-// Cancelling or rejecting a promise's only payout withdraws the promise. Declining a further payout, for
-// example to correct a typo, does not end the debt that it was to pay: only closing does, because that
-// records a reason. Nor does declining a payout that could not have gone on anyway, for a reason that
-// is not its customer's doing.
+// Taking a request back makes no debt, and ends none. Declining the replacement of a payout that let its
+// customer down leaves them unpaid: only closing ends that debt, because it records a reason. So does
+// declining a payout that could not have gone on anyway, for a reason that is not its customer's doing.
 
-// declineLeavesUnpaid is StillUnpaid for an open payout that a person rejects or cancels. owed is set if
-// that person says so. order is as it is now, or nil.
-func (m *Merchant) declineLeavesUnpaid(p *Payout, owed bool, order *OrderFacts) bool {
+// Values of Payout.Unsent.
+const (
+	unsentWithdrawn  = "withdrawn"  // a person declined it, and that listed nobody
+	unsentUnanswered = "unanswered" // its customer is listed only until an approver answers
+)
+
+// owesAfter reports whether these payouts have left a debt that remains if the next one ends as
+// Cancelled or Rejected.
+func (pr Promise) owesAfter(end PayoutState) bool {
+	if pr.has((*Payout).isHeld) { // its case is still to be decided
+		return false
+	}
+	answered := end == Rejected
+	for _, p := range slices.Backward(pr.payouts) {
+		switch {
+		case p.Unsent == "", !p.State.GaveBack():
+			return true
+		case p.Unsent == unsentUnanswered && !answered:
+			return true
+		}
+		answered = true
+	}
+	return false
+}
+
+// noteDeclined folds a cancellation or rejection into Payout.Unsent, after the payout's row.
+func (m *Merchant) noteDeclined(p *Payout) {
+	others := m.candidateOf(p).others
+	awaitsAnswer := others.owesAfter(Cancelled) && !others.owesAfter(Rejected)
+	switch {
+	case !p.hasRow():
+		p.Unsent = unsentWithdrawn
+	case p.State == Cancelled && awaitsAnswer:
+		p.Unsent = unsentUnanswered
+	}
+}
+
+// due is the amount to pay again: that of the newest payout, except for a declined attempt to pay an earlier one.
+func (pr Promise) due() Money {
+	amount := pr.first().Money
+	for i, p := range pr.payouts {
+		earlier := Promise{pr.m, pr.payouts[:i]}
+		declined := p.State == Cancelled || p.State == Rejected
+		stoodIn := earlier.owesAfter(p.State) || earlier.has((*Payout).isHeld)
+		if !declined || !stoodIn {
+			amount = p.Money
+		}
+	}
+	return amount
+}
+
+// declineLeavesUnpaid is StillUnpaid for an open payout that a person ends as Cancelled or Rejected. owed is
+// set if that person says so. order is as it is now, or nil.
+func (m *Merchant) declineLeavesUnpaid(p *Payout, end PayoutState, owed bool, order *OrderFacts) bool {
 	others := m.PromiseOf(p).without(p)
 	if others.has((*Payout).isReceived) || others.closingStands() {
 		return false
 	}
-	firstFollowUp := p.Chain == nil && len(others.payouts) == 1 && others.first().isHeld() // its case is still to be decided
-	standsIn := p.Promise != nil && !firstFollowUp
+	standsIn := others.owesAfter(end)
 	inDoubt := m.PromiseOf(p).predatesGap() // withdrawing it would let a new request pass unasked
 	orderChanged := slices.ContainsFunc(p.Excess, func(f Failure) bool {
 		return f.Rule == RuleOrderStateForbidden || f.Name == "order_percent_max"

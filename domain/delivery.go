@@ -23,7 +23,8 @@ type DeliveryChanged struct {
 	Payout string `json:"payout_no"`
 	Money  Money  `json:"money"`
 	// Delivery is misdirected if a case about another payout found that its account is somebody else's,
-	// and credited if the money came back after the return window, its provider paid a part back, or the
+	// or if a return is taken back and a case had found that it did not arrive. It is
+	// credited if the money came back after the return window, its provider paid a part back, or the
 	// customer paid it back in place of a payout that they do not have. It is unconfirmed if the statement that
 	// proved the payout's failure was withdrawn, and absent if the provider has confirmed a failure that was
 	// in doubt.

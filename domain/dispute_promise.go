@@ -69,11 +69,13 @@ func (m *Merchant) noteFollowUp(disputed *Payout, k *Case, followUp *Payout, rea
 }
 
 // noteComplaint folds a complaint into its payout.
-func (m *Merchant) noteComplaint(p *Payout, k *Case) {
+func (m *Merchant) noteComplaint(p *Payout, k *Case, by Actor) {
 	switch {
 	case !k.aboutArrival():
 	case k.External:
 		p.DoubtedBy = SideCustomer
+	case by.Role == RoleAgent:
+		p.DoubtedBy = doubtedByAgent
 	default:
 		p.DoubtedBy = SideMerchant
 	}
@@ -126,6 +128,7 @@ func (m *Merchant) deliveryAfter(p *Payout, k *Case, e *DisputeResolved) Deliver
 func (m *Merchant) resolution(c ResolveDispute) DisputeResolved {
 	e := DisputeResolved(c)
 	p, k := m.findPayout(e.Payout), m.openCase(e.Payout)
+	e.RestOwed, e.RestPaid = m.restAfter(k, &e)
 	// Only the event says this, so that what releases up to 0.6.0 upheld keeps its meaning.
 	neverArrived := k.aboutArrival() && e.Outcome == DisputeUpheld && e.RepaidBy != SideCustomer
 	switch {
@@ -165,6 +168,11 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 		}
 	}
 	p.DoubtedBy = ""
+	if e.RepaidBy == SideCustomer {
+		p.NotReceived = false
+	} else if k.aboutArrival() && e.Outcome == DisputeUpheld {
+		p.NotReceived = delivery == DeliveryMisdirected || p.State == Returned
+	}
 	m.noteDelivery(p, delivery)
 	m.noteAbandonedAccount(p, followUp)
 	m.noteAbandonedAccount(p, m.PromiseOf(p).Current())

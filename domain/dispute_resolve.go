@@ -42,6 +42,11 @@ type ResolveDispute struct {
 	// StillUnpaid is set if the customer does not have the payout's money, and nothing else pays or
 	// lists them. The ledger sets it; it is not part of the request.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
+	// RestOwed is set if an underpaid case is upheld before the rest is paid. DisputeSettled ends that. The
+	// ledger sets it.
+	RestOwed bool `json:"rest_owed,omitempty"`
+	// RestPaid is what has been sent to make up for an underpaid case that is upheld. The ledger sets it.
+	RestPaid *Money `json:"rest_paid,omitempty"`
 }
 
 // DisputeResolved records the outcome of a dispute. If money was recovered, a
@@ -85,7 +90,7 @@ func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 		c.FollowUp = ""
 	}
 	if c.Recovered == nil {
-		return []Event{m.resolution(c)}, nil
+		return m.superseding(m.resolution(c)), nil
 	}
 	return c.recover(m, m.findPayout(c.Payout))
 }
@@ -110,7 +115,7 @@ func (c ResolveDispute) recover(m *Merchant, p *Payout) ([]Event, error) {
 	if err := m.recalledOrder(p); err != nil {
 		return nil, err
 	}
-	events := []Event{m.resolution(c), WalletCredited{Money: *c.Recovered, Reference: c.Dispute}}
+	events := append(m.superseding(m.resolution(c)), WalletCredited{Money: *c.Recovered, Reference: c.Dispute})
 	withEarlier := c.Recovered.Minor + max(p.unmatchedCredits(), 0) // the rest of one that was entered too low
 	if id := cmp.Or(m.creditBreak(p, c.Recovered.Minor), m.creditBreak(p, withEarlier)); id != "" {
 		events = append(events, BreakClosed{Payout: p.No, Break: id, Resolution: ResolvedMatchedLater, Note: c.Dispute})
@@ -187,6 +192,9 @@ func (e DisputeResolved) apply(m *Merchant, meta Meta) {
 	d := m.changeDisputes(e.Payout)
 	k := d.Open
 	d.Open = nil
+	if e.RestOwed && k != nil { // the opening state of an evidence bundle may lack the case
+		d.Owed = k.Shortfall
+	}
 	if e.Recovered != nil && e.BankReference != "" {
 		d.Repayments = Several(append(slices.Clip(Each(d.Repayments)), e.repayment()))
 	}

@@ -41,6 +41,8 @@ type PayoutDisputes struct {
 	Count   int    // cases opened so far
 	Open    *Case  `json:",omitempty"`
 	Settles string `json:",omitempty"` // the case that was resolved with this payout as its follow-up
+	// Owed is what an upheld underpaid case has left to pay, or nil.
+	Owed *Shortfall `json:",omitempty"`
 	// Repayments identify the recoveries that had a bank reference, so that none is recorded twice.
 	Repayments *[]string `json:",omitempty"`
 
@@ -61,6 +63,9 @@ type Case struct {
 	// Legacy is set while all of the case's events are from a release without follow-ups, so that
 	// requests of that time replay as they were decided.
 	Legacy bool
+
+	// Shortfall is nil unless somebody has complained of too small an amount.
+	Shortfall *Shortfall `json:",omitempty"`
 
 	Refused      *RefusedRequest // nil if the case is about a payout
 	Order        string

@@ -8,7 +8,8 @@ import (
 )
 
 // OpenDispute opens a case about a payout that has ended, or about a refused request. If a case is
-// already open, the complaint joins it.
+// already open, the complaint joins it. An agent who may pay can only pass on that a paid payout has not
+// arrived: the kind is not_received, without a deadline or an amount.
 type OpenDispute struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
@@ -74,6 +75,9 @@ func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if p != nil {
 		c.Refused = nil // a refused request can turn out to have been paid: see BookLostPayout
 	}
+	if c.isPassedOn(m, p, meta.Actor) {
+		return c.passOn(m, p, meta)
+	}
 	if failures == nil || m.Registered && c.Refused != nil {
 		failures = m.mayDispute(c.Payout, meta)
 	}
@@ -92,10 +96,36 @@ func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if k := m.openCase(c.Payout); k != nil {
 		return c.join(k, meta)
 	}
+	return c.open(m, meta), nil
+}
+
+// isPassedOn reports whether the command is the one complaint that an agent can enter. p may be nil.
+func (c OpenDispute) isPassedOn(m *Merchant, p *Payout, by Actor) bool {
+	a := m.account(by)
+	mayPay := by.Role == RoleAgent && a != nil && !a.Automated() && PermitsPaying(a.Permissions)
+	c.Side = cmp.Or(c.Side, SideMerchant)
+	return mayPay && p != nil && c == OpenDispute{Payout: c.Payout, Why: c.Why, Kind: DisputeNotReceived, Side: SideMerchant}
+}
+
+// passOn joins no case: in one from outside, an agent's word would lift limits.
+func (c OpenDispute) passOn(m *Merchant, p *Payout, meta Meta) ([]Event, error) {
+	switch k := m.openCase(p.No); {
+	case !p.Reached():
+		return refuse(c, p.No, p.wrongState()), nil
+	case k.aboutArrival():
+		return nil, nil
+	case k != nil:
+		return refuse(c, p.No, m.ownerOnly(meta)...), nil
+	}
+	c.Side = SideMerchant
+	return c.open(m, meta), nil
+}
+
+func (c OpenDispute) open(m *Merchant, meta Meta) []Event {
 	return []Event{DisputeOpened{
 		Dispute: m.nextDispute(c.Payout), Payout: c.Payout, Why: c.Why, AnswerBy: DisputeDeadline(c.AnswerBy, meta.EffectiveAt),
 		Kind: c.Kind, Claimed: c.Claimed, Side: c.Side, Refused: c.Refused,
-	}}, nil
+	}}
 }
 
 func (c OpenDispute) check(m *Merchant, meta Meta) error {
@@ -180,6 +210,7 @@ func (e DisputeOpened) apply(m *Merchant, meta Meta) {
 	} else if e.Refused != nil {
 		k.Order = e.Refused.OrderNo
 	}
+	m.noteShortfall(k, e.Side, e.Claimed)
 	m.complained(k, e.Payout, cmp.Or(e.Side, SideOf(meta.Actor)), meta)
 }
 
@@ -190,6 +221,7 @@ func (e DisputeJoined) apply(m *Merchant, meta Meta) {
 	}
 	k.Kind = GraverDisputeKind(k.Kind, e.Kind)
 	k.count(e.Side)
+	m.noteShortfall(k, e.Side, e.Claimed)
 	m.complained(k, e.Payout, e.Side, meta)
 }
 
@@ -210,7 +242,7 @@ func (m *Merchant) complained(k *Case, no, side string, meta Meta) {
 		if meta.Actor.Role == RoleCustomer {
 			p.Claim.Disputed = true
 		}
-		m.noteComplaint(p, k)
+		m.noteComplaint(p, k, meta.Actor)
 		p.ChangedAt = meta.EffectiveAt
 		m.idle(ColdPayout, p.No, &p.resident)
 	}

@@ -45,6 +45,10 @@ func (e PayoutExpired) spec() eventSpec { return eventSpec{"PayoutExpired", 1, e
 
 func (e PayoutExpired) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
+	needsApproval := e.State == AwaitingApproval || p.Excess != nil
+	if needsApproval && !p.claimed() {
+		p.Unsent = unsentUnanswered
+	}
 	m.release(p, Expired, meta.EffectiveAt)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 }

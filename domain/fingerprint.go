@@ -120,7 +120,7 @@ func (t *PayoutTerms) appendFingerprint(dst []byte) []byte {
 	if t.Payee != "" { // who names none asks for the same as before there were any
 		dst = appendField(dst, t.Payee)
 	}
-	if t.Replaces == "" && t.NewAccount == "" && len(Each(t.AdditionalTo)) == 0 && t.Article == 0 { // as before these fields existed
+	if t.Replaces == "" && t.NewAccount == "" && len(Each(t.AdditionalTo)) == 0 && t.Article == 0 && t.Because == "" { // as before these fields existed
 		return dst
 	}
 	dst = appendField(dst, "") // no payee is empty, so what follows is not taken for one
@@ -130,8 +130,11 @@ func (t *PayoutTerms) appendFingerprint(dst []byte) []byte {
 	for _, no := range Each(t.AdditionalTo) {
 		dst = appendField(dst, no)
 	}
-	if t.Article != 0 {
+	if t.Article != 0 || t.Because != "" {
 		dst = binary.AppendVarint(dst, int64(t.Article))
+	}
+	if t.Because != "" {
+		dst = appendField(dst, string(t.Because))
 	}
 	return dst
 }

@@ -265,11 +265,13 @@ type Payout struct {
 	Delivery    Delivery `json:",omitempty"`
 	// FailedIn is the statement whose word it is that the payout has failed.
 	FailedIn string `json:",omitempty"`
-	// DoubtedBy is set while a case about its arrival is open: SideMerchant if nobody else has complained,
-	// or else SideCustomer.
+	// DoubtedBy is set while a case about its arrival is open: "agent" if an agent has passed it on, SideMerchant
+	// if only the owner has complained, or else SideCustomer.
 	DoubtedBy string  `json:",omitempty"`
 	Closing   Closing `json:",omitempty"` // "" unless a closing of its promise names it, and is not lifted
 
+	// Unsent is withdrawn or unanswered if it ended before the merchant had agreed to pay it.
+	Unsent string `json:",omitempty"`
 	// UnpaidAt is from when its customer counts as unpaid, or zero: see IsUnpaid.
 	UnpaidAt time.Time `json:",omitzero"`
 	// ConfirmBy is until when the provider waits for the payee's confirmation.
@@ -278,6 +280,8 @@ type Payout struct {
 	Reminded ReminderKind `json:",omitempty"`
 	// ReturnDenied: a person took its return back, so a statement alone does not book one again.
 	ReturnDenied bool `json:",omitempty"`
+	// NotReceived: an upheld case found that it did not arrive. Unlike Delivery, that outlasts a false return.
+	NotReceived bool `json:",omitempty"`
 	// Redirected: the requester named another account than the order's.
 	Redirected bool `json:",omitempty"`
 	// Backfilled: it is imported history.

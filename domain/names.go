@@ -88,6 +88,7 @@ var eventTypes = map[string]func([]byte) (Event, error){
 	"DuplicateSuspected/1":     decodeEvent[DuplicateSuspected],
 	"DisputeJoined/1":          decodeEvent[DisputeJoined],
 	"DisputeOpened/1":          decodeEvent[DisputeOpened],
+	"DisputeSettled/1":         decodeEvent[DisputeSettled],
 	"DisputeReminded/1":        decodeEvent[DisputeReminded],
 	"DisputeReplied/1":         decodeEvent[DisputeReplied],
 	"DisputeResolved/1":        decodeEvent[DisputeResolved],

@@ -77,7 +77,7 @@ func (r *request) appendUncounted(numbers []string, promise Promise, inTotal fun
 	for _, p := range promise.payouts {
 		counts := p == largest[p.Allowance] || p.isReceived() // both of a promise that is paid twice
 		if own {                                              // a case that the merchant opened itself lifts no limit, or the owner could do so at will
-			counts = p.No == c.No || p.isHeld() && p.DoubtedBy == SideMerchant
+			counts = p.No == c.No || p.isDoubtedByStaff()
 		}
 		if inTotal(p.No) && !counts && !slices.Contains(numbers, p.No) {
 			numbers = append(numbers, p.No)

@@ -95,6 +95,7 @@ func checkDoubts(r *request) {
 	for _, f := range r.candidate.doubts() {
 		r.fail(f)
 	}
+	checkPassedOn(r)
 	checkGap(r)
 	r.appliesIf(r.chain != nil)
 }

@@ -9,6 +9,8 @@ type PromiseSummary struct {
 	Promised Money           `json:"promised"` // the amount of its first payout that was not rejected or cancelled, if any
 	Received Money           `json:"received"` // less what was paid back, and without money that is in doubt
 	Payouts  []PromisePayout `json:"payouts"`  // oldest first
+	// Due is the amount to pay again, if that is possible and differs from Promised.
+	Due Money `json:"due,omitzero"`
 }
 
 // PromisePayout is one payout of a promise.
@@ -41,6 +43,9 @@ const (
 func (pr Promise) Summary(now time.Time) PromiseSummary {
 	first := pr.first()
 	s := PromiseSummary{No: first.No, Standing: pr.Standing(now), Promised: pr.amount(), Received: Money{0, first.Money.Currency}}
+	if due := pr.due(); due != s.Promised && !pr.has((*Payout).blocksReplacement) {
+		s.Due = due
+	}
 	for _, p := range pr.payouts {
 		summary := PromisePayout{No: p.No, Money: p.Money, Result: p.result()}
 		if p.Reached() {

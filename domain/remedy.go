@@ -1,6 +1,9 @@
 package domain
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Who can let a request pass a rule that it fails.
 const (
@@ -157,7 +160,7 @@ func (m *Merchant) addRemedy(events []Event, cmd Command, meta Meta) {
 		e.Remedy = m.remedyOfRequest(&e, cmd, meta)
 		events[0] = e
 	case CommandRefused:
-		e.Remedy = m.remedyOfStep(&e, meta)
+		e.Remedy = cmp.Or(e.Remedy, m.remedyOfStep(&e, meta))
 		events[0] = e
 	}
 }
@@ -173,7 +176,7 @@ func (m *Merchant) remedyOfRequest(e *PayoutRefused, cmd Command, meta Meta) *Re
 	}
 	// Another amount can be too small, or repeat another payout, so it is decided in full.
 	lower.Money.Minor = left
-	events, err := lower.decide(m, meta)
+	events, err := lower.answer(m, meta, nil)
 	if err != nil || len(events) == 0 {
 		return refusal.Remedy
 	}

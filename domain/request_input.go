@@ -81,5 +81,8 @@ func (t *PayoutTerms) checkOtherPayouts() error {
 	if c := t.NewAccount; c != "" && c != AccountConfirmed && c != AccountRepeated {
 		return &Invalid{"new_account", "must be confirmed or repeated"}
 	}
+	if err := checkOptionalID("unproven", t.Unproven, MaxReferenceBytes); err != nil {
+		return err
+	}
 	return checkOptionalID("replaces", t.Replaces, MaxReferenceBytes)
 }

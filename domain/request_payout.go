@@ -43,6 +43,12 @@ type PayoutTerms struct {
 	// unpaid payout's order, amount and reason gets it without asking. The event names the newest
 	// payout of that chain.
 	Replaces string `json:"replaces,omitempty"`
+	// Because lets the request replace a payout that is waiting or paid, in one step: mistake cancels it, lowered
+	// rejects it for a smaller amount, and not_received opens a case about it.
+	Because Because `json:"because,omitempty"`
+	// Unproven names a replaced payout of which only staff say that it has not arrived. It still counts
+	// against every limit. The ledger sets it; it is not part of the request.
+	Unproven string `json:"unproven,omitempty"`
 	// NewAccount is why a replacement may go to the order's account although the replaced payout had
 	// another one: confirmed by the requester, or repeated by a program that has corrected the order.
 	NewAccount AccountChoice `json:"new_account,omitempty"`
@@ -138,6 +144,9 @@ func (c RequestPayout) needs() []ColdKey { return c.PayoutTerms.needs() }
 func (c RequestPayout) needsMore(m *Merchant) []ColdKey {
 	keys := m.appendPromiseOf(m.appendPromiseOf(nil, c.Replaces), c.Earlier)
 	keys = m.appendPayoutsOn(keys, c.orderNo())
+	if p := m.findPayout(c.Replaces); p != nil && c.Because != "" {
+		keys = m.AppendAffected(keys, DisputeOpened{Payout: p.No})
+	}
 	for _, part := range c.Order.parts() {
 		keys = m.appendPayoutsOn(keys, part)
 	}
@@ -160,7 +169,12 @@ func (c RequestPayout) withLookup(s Subject) Command {
 
 func (c RequestPayout) person() Subject { return c.customerOrZero() }
 
-func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) { return c.answer(m, meta, nil) }
+func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if c.Because != "" && !c.Recorded {
+		return c.correct(m, meta)
+	}
+	return c.answer(m, meta, nil)
+}
 
 // answer decides the request. recorded is nil unless it is replayed: see ReplayRequest.
 func (c RequestPayout) answer(m *Merchant, meta Meta, recorded *[]Failure) ([]Event, error) {
@@ -184,6 +198,7 @@ func (c RequestPayout) answer(m *Merchant, meta Meta, recorded *[]Failure) ([]Ev
 			return nil, err
 		}
 		c.declareBeside(m)
+		c.Unproven = m.unprovenBeside(&c.PayoutTerms)
 		c.InDoubt = m.inDoubtBeside(&c.PayoutTerms)
 	}
 	r := m.replayedRequest(&meta, &c.PayoutTerms, recorded)

@@ -131,6 +131,12 @@ func (m *Merchant) tabulatedRequest(terms *PayoutTerms, meta Meta, policy *Polic
 	if meta.EffectiveAt.Before(m.At) {
 		meta.EffectiveAt = m.At
 	}
+	if terms != nil && terms.Because != "" {
+		first, _ := terms.firstStep(m, meta) // the request itself reports what is invalid
+		m = m.after(first, meta)
+		terms = new(*terms)
+		terms.Unproven = m.unprovenBeside(terms)
+	}
 	r := m.request(&meta, terms)
 	r.table = []Check{}
 	return r

@@ -22,7 +22,7 @@ func checkCustomerLimit(r *request) {
 		in := r.customer.since(r.at.Add(-window))
 		if r.chain != nil || r.uncounted != nil { // requests up to 0.6.0 name only their chain
 			in = slices.DeleteFunc(slices.Clone(in), func(p CustomerPayout) bool {
-				return r.chain.has(p.Payout) || slices.Contains(r.uncounted, p.Payout)
+				return r.replacedInLimits().has(p.Payout) || slices.Contains(r.uncounted, p.Payout)
 			})
 		}
 		var resets time.Time

@@ -107,8 +107,8 @@ func checkOrderWindow(r *request) {
 		return
 	}
 	at := r.at
-	if r.chain != nil {
-		at = r.m.findPayout(r.chain.Payouts[0]).RequestedAt
+	if chain := r.replacedInLimits(); chain != nil {
+		at = r.m.findPayout(chain.Payouts[0]).RequestedAt
 	}
 	age := max(0, at.Sub(from))
 	if closed := age > time.Duration(days)*day24; r.needsFigures(closed) {
@@ -120,7 +120,7 @@ func checkOrderWindow(r *request) {
 // takes the place of its chain.
 func checkOrderCount(r *request) {
 	if limit := r.policy.OrderCountMax; limit > 0 && r.orderNo != "" {
-		r.limitCount(RuleOrderCountExceeded, "order_count_max", limit, r.order.countOutside(r.chain)+r.failedInDoubt(), time.Time{})
+		r.limitCount(RuleOrderCountExceeded, "order_count_max", limit, r.order.countOutside(r.replacedInLimits())+r.failedInDoubt(), time.Time{})
 	}
 }
 

@@ -33,6 +33,7 @@ func (m *Merchant) settle(events []Event, meta Meta) []Event {
 			s.reportSecondPayments(promise)
 			s.placeRow(promise)
 			s.reportPaidAfterClosed(promise)
+			s.settleShortfalls(promise)
 		}
 	}
 	return s.events
@@ -45,7 +46,7 @@ func promisePayout(e Event) string {
 		return e.Payout
 	case PayoutReplaced, PayoutSubmitted, PayoutPaid, PayoutFailed, PayoutReturned, ReturnReversed, ReturnNoted, PayoutExpired,
 		PayoutRejected, PayoutCancelled, TransferRejected, DeliveryChanged, UnpaidClosed, LostOrderNamed,
-		DisputeOpened, DisputeResolved, WalletDebited, BreakOpened, BreakClosed:
+		DisputeOpened, DisputeResolved, DisputeSettled, WalletDebited, BreakOpened, BreakClosed:
 		return e.spec().payout
 	}
 	return ""
@@ -63,6 +64,9 @@ func (m *Merchant) mayConcernOthers(e Event) bool {
 	p := m.findPayout(no)
 	if p == nil {
 		return false
+	}
+	if _, paid := e.(PayoutPaid); paid && p.AdditionalTo != nil { // it may be the rest of an underpaid case
+		return true
 	}
 	mayBeInBreak := len(m.Breaks) > 0 && !m.findOrder(p.Order).hasOnly(p)
 	return !p.IsOpen() || p.Promise != nil || p.isClosed() || mayBeInBreak || m.strangerOf(p).Finding != ""
@@ -99,6 +103,9 @@ func (s *settlement) findMissedMoney(e Event) {
 	switch e := e.(type) {
 	case PayoutPaid, ReturnReversed:
 		s.stopToStranger(p)
+		if p.NotReceived && p.isHeld() && !p.Backfilled {
+			s.record(DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryMisdirected})
+		}
 	case DisputeResolved:
 		s.questionRepayment(p)
 		if s.after.strangerOf(p).Finding != strangerFound {

@@ -193,6 +193,12 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 	if len(v.PayoutTerms.Replaces) > 0 {
 		b = appendString(append(b, `,"replaces":`...), v.PayoutTerms.Replaces)
 	}
+	if len(v.PayoutTerms.Because) > 0 {
+		b = appendString(append(b, `,"because":`...), string(v.PayoutTerms.Because))
+	}
+	if len(v.PayoutTerms.Unproven) > 0 {
+		b = appendString(append(b, `,"unproven":`...), v.PayoutTerms.Unproven)
+	}
 	if len(v.PayoutTerms.NewAccount) > 0 {
 		b = appendString(append(b, `,"new_account":`...), string(v.PayoutTerms.NewAccount))
 	}
@@ -343,6 +349,12 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 		return false
 	}
 	if r.lit(`,"replaces":`) && !readText(r, &v.PayoutTerms.Replaces) {
+		return false
+	}
+	if r.lit(`,"because":`) && !readText(r, &v.PayoutTerms.Because) {
+		return false
+	}
+	if r.lit(`,"unproven":`) && !readText(r, &v.PayoutTerms.Unproven) {
 		return false
 	}
 	if r.lit(`,"new_account":`) && !readText(r, &v.PayoutTerms.NewAccount) {
@@ -509,6 +521,12 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	if len(v.PayoutTerms.Replaces) > 0 {
 		b = appendString(append(b, `,"replaces":`...), v.PayoutTerms.Replaces)
 	}
+	if len(v.PayoutTerms.Because) > 0 {
+		b = appendString(append(b, `,"because":`...), string(v.PayoutTerms.Because))
+	}
+	if len(v.PayoutTerms.Unproven) > 0 {
+		b = appendString(append(b, `,"unproven":`...), v.PayoutTerms.Unproven)
+	}
 	if len(v.PayoutTerms.NewAccount) > 0 {
 		b = appendString(append(b, `,"new_account":`...), string(v.PayoutTerms.NewAccount))
 	}
@@ -670,6 +688,12 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if r.lit(`,"replaces":`) && !readText(r, &v.PayoutTerms.Replaces) {
+		return false
+	}
+	if r.lit(`,"because":`) && !readText(r, &v.PayoutTerms.Because) {
+		return false
+	}
+	if r.lit(`,"unproven":`) && !readText(r, &v.PayoutTerms.Unproven) {
 		return false
 	}
 	if r.lit(`,"new_account":`) && !readText(r, &v.PayoutTerms.NewAccount) {
@@ -1672,6 +1696,8 @@ var (
 		Account       *PayeeAccount
 		Earlier       string
 		Replaces      string
+		Because       Because
+		Unproven      string
 		NewAccount    AccountChoice
 		AdditionalTo  *[]string
 		InDoubt       *[]string

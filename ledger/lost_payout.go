@@ -157,7 +157,16 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 		}
 		return nil, l.bookIfPaid(ctx, r, c.Payout)
 	case domain.CancelPayout:
+		if c.Others != nil {
+			return nil, l.bookIfPaid(ctx, r, allUnsent)
+		}
 		return nil, l.bookIfPaid(ctx, r, c.Payout)
+	case domain.RequestPayout:
+		if c.Because != "" { // it may end the payout that it replaces
+			if err := l.bookIfPaid(ctx, r, c.Replaces); err != nil {
+				return nil, err
+			}
+		}
 	case domain.RejectPayout:
 		return nil, l.bookIfPaid(ctx, r, c.Payout)
 	case domain.SubmitPayout:

@@ -1,0 +1,131 @@
+package domain
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Upholding a complaint of too small an amount admits a debt that no payout has. It stays with the case
+// until the rest is paid, or a person closes it.
+
+// Shortfall is what an underpaid case asks for. A value is never changed.
+type Shortfall struct {
+	Dispute string
+	Order   string
+	Claimed int64 // minor units; 0 if no complaint names an amount
+	Since   int64 // revision of the complaint
+}
+
+// DisputeSettled records that nothing more is owed for an underpaid case that was upheld with rest_owed.
+// Either the rest was paid, or a person decided not to pay it, or a later case took its place.
+type DisputeSettled struct {
+	Dispute  string `json:"dispute"`
+	Payout   string `json:"payout_no"`
+	FollowUp string `json:"follow_up,omitempty"` // the payout that completed the rest
+	RestPaid *Money `json:"rest_paid,omitempty"` // by that payout and any before it
+	Why      string `json:"why,omitempty"`       // the person's reason, never shown to the customer
+}
+
+// noteShortfall folds a complaint before its side becomes a party. The first amount from outside counts, or
+// else the merchant's own.
+func (m *Merchant) noteShortfall(k *Case, side string, claimed *Money) {
+	if k.Kind != DisputeUnderpaid {
+		return
+	}
+	s := *cmp.Or(k.Shortfall, &Shortfall{Dispute: k.ID, Order: k.Order, Since: m.Rev})
+	takesOver := !k.External && side != SideMerchant
+	counts := s.Claimed == 0 || takesOver
+	if claimed != nil && counts {
+		s.Claimed = claimed.Minor
+	}
+	k.Shortfall = &s
+}
+
+// paidToward adds up what was requested since the complaint and has reached the customer: on top of the
+// disputed payout, or in its place and beyond its amount. A complaint may name the rest or the total.
+func (m *Merchant) paidToward(s *Shortfall) (paid Money, enough bool) {
+	no := PayoutOfDispute(s.Dispute)
+	disputed := cmp.Or(m.findPayout(no), &Payout{No: no}) // a refused request has paid nothing
+	paid.Currency = m.Profile.Currency
+	for _, promise := range m.promisesOn(m.linkedPurchase(s.Order)) {
+		p := promise.newest((*Payout).isHeld)
+		switch {
+		case p == nil || p.Began < s.Since:
+		case promise.includes(no):
+			paid.Minor += max(0, p.Money.Minor-disputed.Money.Minor)
+		case promise.names(m.PromiseOf(disputed)):
+			paid.Minor += p.Money.Minor
+		}
+	}
+	covers := paid.Minor >= s.Claimed || paid.Minor+disputed.Money.Minor == s.Claimed
+	return paid, paid.Minor > 0 && covers
+}
+
+// restAfter returns RestOwed and RestPaid of an outcome. Whoever links a follow-up says that it is enough.
+// k may be nil.
+func (m *Merchant) restAfter(k *Case, e *DisputeResolved) (owed bool, paid *Money) {
+	if !e.upholdsShortfall(k) {
+		return false, nil
+	}
+	if linked := m.findPayout(e.FollowUp); linked != nil {
+		return false, new(linked.Money)
+	}
+	sum, enough := m.paidToward(k.Shortfall)
+	if sum.Minor > 0 {
+		paid = &sum
+	}
+	return !enough, paid
+}
+
+func (e *DisputeResolved) upholdsShortfall(k *Case) bool {
+	return k != nil && k.Kind == DisputeUnderpaid && k.Shortfall != nil && e.Outcome == DisputeUpheld
+}
+
+// owedFor returns what a case about a payout number has left to pay, or nil.
+func (m *Merchant) owedFor(no string) *Shortfall {
+	if d := m.findDisputes(no); d != nil {
+		return d.Owed
+	}
+	return nil
+}
+
+// superseding returns an outcome, after the end of the earlier debt that it decides again.
+func (m *Merchant) superseding(e DisputeResolved) []Event {
+	earlier := m.owedFor(e.Payout)
+	if earlier == nil || !e.upholdsShortfall(m.openCase(e.Payout)) {
+		return []Event{e}
+	}
+	return []Event{DisputeSettled{Dispute: earlier.Dispute, Payout: e.Payout}, e}
+}
+
+// closeShortfall ignores a case for which nothing is owed.
+func (m *Merchant) closeShortfall(id, why string) []Event {
+	no := PayoutOfDispute(id)
+	if owed := m.owedFor(no); owed == nil || owed.Dispute != id {
+		return nil
+	}
+	return []Event{DisputeSettled{Dispute: id, Payout: no, Why: why}}
+}
+
+// settleShortfalls ends the debts that a payment of the promise completes.
+func (s *settlement) settleShortfalls(promise Promise) {
+	paid := promise.newest((*Payout).isHeld)
+	if paid == nil || s.was(paid).isHeld() {
+		return
+	}
+	for _, p := range promise.payouts {
+		for _, no := range append(slices.Clone(Each(p.AdditionalTo)), p.No) {
+			owed := s.after.owedFor(no)
+			if owed == nil {
+				continue
+			}
+			if sum, enough := s.after.paidToward(owed); enough {
+				s.record(DisputeSettled{Dispute: owed.Dispute, Payout: no, FollowUp: paid.No, RestPaid: &sum})
+			}
+		}
+	}
+}
+
+func (e DisputeSettled) spec() eventSpec { return eventSpec{"DisputeSettled", 1, e.Payout} }
+
+func (e DisputeSettled) apply(m *Merchant, _ Meta) { m.changeDisputes(e.Payout).Owed = nil }
