@@ -43,7 +43,7 @@ func ofAmount(n int64) func(*PayoutTerms) { return func(t *PayoutTerms) { t.Mone
 func (w chainWorld) advance(no, state string) {
 	w.t.Helper()
 	p := w.m.Payouts[no]
-	if p.State == AwaitingApproval && state != "approval" && state != "rejected" {
+	if p.State == AwaitingApproval && state != "approval" && state != "rejected" && state != "overlooked" {
 		w.do(ApprovePayout{Payout: no}, byOwner)
 	}
 	switch state {
@@ -55,7 +55,7 @@ func (w chainWorld) advance(no, state string) {
 	case "cancelled":
 		w.do(CancelPayout{Payout: no}, byOwner)
 		return
-	case "expired":
+	case "expired", "overlooked":
 		w.now = p.Deadline
 		w.do(ExpirePayout{Payout: no}, byClock)
 		return

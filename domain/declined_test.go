@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 )
@@ -65,4 +66,49 @@ func TestCancellingWhileTheMoneyIsOwed(t *testing.T) {
 	replacement := w.payoutIn("approval", replacing(w.payoutIn("closed")))
 	w.do(CancelPayout{Payout: replacement, StillUnpaid: true}, byOwner)
 	expect(t, "the replacement of a closed payout is unpaid", w.m.Payouts[replacement].IsUnpaid(w.now), false)
+}
+
+// The payouts of a chain are for 10.00, 11.00 and so on, and each needs an approval.
+func TestTakingBackMakesNoDebt(t *testing.T) {
+	for chain, want := range map[string]struct {
+		unpaid bool
+		due    int64
+	}{
+		"cancelled rejected":            {false, 11},
+		"rejected cancelled cancelled":  {false, 12},
+		"overlooked rejected":           {false, 11},
+		"overlooked cancelled":          {true, 10},
+		"overlooked cancelled rejected": {false, 12},
+		"overlooked rejected cancelled": {false, 12},
+		"expired rejected":              {true, 10}, // after its approval
+		"failed overlooked rejected":    {true, 11},
+		"cancelled failed rejected":     {true, 11},
+	} {
+		w, last := newChainWorld(t, Policy{AmountMax: yuan(5), ApprovalRules: []Rule{RuleAmountAboveMax}}), ""
+		for i, state := range strings.Fields(chain) {
+			last = w.payoutIn(state, replacing(last), ofAmount(int64(10+i)))
+		}
+		expect(t, chain+": unpaid", w.standing(last) == StandingUnpaid, want.unpaid)
+		s := w.m.PromiseOf(w.payout(last)).Summary(w.now)
+		expect(t, chain+": due", cmp.Or(s.Due, s.Promised), *yuan(want.due))
+	}
+}
+
+func TestCodeThatExpiresBeforeItsApproval(t *testing.T) {
+	w := newChainWorld(t, Policy{AmountMax: yuan(5), ApprovalRules: []Rule{RuleAmountAboveMax}, CodeBeforeApproval: true})
+	again := w.payoutIn("authorized", replacing(w.payoutIn("expired")))
+	w.advance(again, "rejected")
+	expect(t, "standing", w.standing(again), StandingClosed)
+}
+
+func TestCancellingSeveral(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("code")
+	b := w.payoutIn("code", onTopOf(a))
+	sent := w.payoutIn("sent", onTopOf(b))
+	with := func(others ...string) string { return w.eventsOf(CancelPayout{Payout: a, Others: &others}, byOwner) }
+	expect(t, "too many", with(make([]string, 201)...), "invalid others")
+	expect(t, "with one that is sent", with(b, sent), "CommandRefused PAYOUT_STATE_FORBIDDEN")
+	expect(t, "with repetitions", with(a, b, b), "PayoutCancelled PayoutCancelled")
+	expect(t, "again", with(b), "")
 }

@@ -28,9 +28,9 @@ var unfingerprinted = []string{
 	".Session", ".Administrator", "ApprovePayout.Order.", "SubmitPayout.Order.", "SubmitPayout.Late", // what the edge and the ledger look up
 	"RejectPayout.Order.", "CancelPayout.Order.",
 	"RetryTransfer.Order.", "RetryTransfer.AfterRefusals", "ReverseReturn.Provider", // looked up as well
-	".OrderMissing",                                               // likewise
-	"RequestPayout.PayoutTerms.InDoubt",                           // the ledger sets it
-	"RequestPayout.PayoutTerms.Uncounted", "RequestPayout.Beside", // likewise
+	".OrderMissing",                                                                                     // likewise
+	"RequestPayout.PayoutTerms.InDoubt",                                                                 // the ledger sets it
+	"RequestPayout.PayoutTerms.Uncounted", "RequestPayout.PayoutTerms.Unproven", "RequestPayout.Beside", // likewise
 	"ImportStatement.Lines.Confirmed", // as BankDate
 	"RequestPayout.Recorded",          // only a replay sets it
 	"DecideReconciliation.Rows",       // the API adds them

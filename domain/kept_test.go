@@ -309,7 +309,7 @@ func TestAffected(t *testing.T) {
 			want = nil
 		case PayoutRequested:
 			want = append(want, ColdKey{ColdPayout, e.Earlier}, ColdKey{ColdDisputes, e.Earlier})
-		case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded, DisputeResolved:
+		case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded, DisputeResolved, DisputeSettled:
 			want = slices.Insert(want, 0, ColdKey{ColdDisputes, e.spec().payout})
 		case PayoutClaimed:
 			want = append(want, ColdKey{ColdCustomer, e.Account.ID})

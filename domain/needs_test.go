@@ -53,6 +53,8 @@ func TestNeeds(t *testing.T) {
 				ColdKey{ColdBooking, bookingID(bookedCredit, c.Dispute)})
 		case ErasePersonalData:
 			want = append(want, ColdKey{ColdPayout, (*c.Payouts)[0]}, ColdKey{ColdDisputes, (*c.Payouts)[0]})
+		case CancelPayout:
+			want = append(want, ColdKey{ColdPayout, (*c.Others)[0]})
 		case CloseUnpaid:
 			want = append(want, ColdKey{ColdPayout, (*c.Payouts)[0]})
 		case WithdrawStatement:

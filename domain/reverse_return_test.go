@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"strings"
 	"testing"
 	"time"
 )
@@ -82,5 +83,21 @@ func TestReturnWindowCountsToTheBanksDate(t *testing.T) {
 		w.recallAll()
 		expect(t, "entered by hand", w.m.Payouts[typed].State, want)
 		expect(t, "imported", w.m.Payouts[imported].State, want)
+	}
+}
+
+func TestReversingAReturnKeepsAFinding(t *testing.T) {
+	for steps, want := range map[string]Standing{"uphold return": StandingUnpaid, "return uphold": StandingUnpaid, "return dismiss": StandingPaid} {
+		w := newChainWorld(t, Policy{})
+		no := w.disputed(DisputeNotReceived)
+		for step := range strings.FieldsSeq(steps) {
+			w.do(map[string]Command{
+				"return":  RecordReturned{Payout: no, Evidence: "a call", Provider: ProviderPaid},
+				"uphold":  ResolveDispute{Payout: no, Dispute: DisputeID(no, 1), Outcome: DisputeUpheld},
+				"dismiss": ResolveDispute{Payout: no, Dispute: DisputeID(no, 1), Outcome: DisputeDismissed},
+			}[step], byPlatform)
+		}
+		w.do(ReverseReturn{Payout: no, Evidence: "the bank", Provider: ProviderPaid}, byPlatform)
+		expect(t, steps, w.standing(no), want)
 	}
 }

@@ -21,6 +21,11 @@ func (w *world) checkTable(m *Merchant, c Command, meta Meta, events []Event) {
 			asked.PayoutTerms, want = e.PayoutTerms, Each(e.Excess)
 		case ApprovalRequested:
 			want = e.Excess
+		case CommandRefused:
+			if e.Command != CommandName(c) { // the first step of a correction
+				return
+			}
+			want = e.Failures
 		}
 	}
 	policy := w.policy()
