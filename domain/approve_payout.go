@@ -219,5 +219,7 @@ func (e PayoutRejected) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
 	m.release(p, Rejected, meta.EffectiveAt)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
-	m.noteDeclined(p)
+	if e.Failures == nil {
+		m.noteDeclined(p)
+	}
 }

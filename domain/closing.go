@@ -38,10 +38,9 @@ func (pr Promise) closingStands() bool {
 	})
 }
 
-// questionClosings lets a closed or withdrawn promise be listed again. Paying a closed one still needs an approval.
+// questionClosings lets a closed promise be listed again. Paying it still needs an approval.
 func (pr Promise) questionClosings() {
 	for _, p := range pr.payouts {
-		p.Unsent = ""
 		if p.isClosed() {
 			p.Closing = closedEarly
 		}

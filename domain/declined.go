@@ -31,7 +31,7 @@ func (pr Promise) owesAfter(end PayoutState) bool {
 	return false
 }
 
-// noteDeclined folds a cancellation or rejection into Payout.Unsent, after the payout's row.
+// noteDeclined folds a cancellation, or a person's rejection, into Payout.Unsent, after the payout's row.
 func (m *Merchant) noteDeclined(p *Payout) {
 	others := m.candidateOf(p).others
 	awaitsAnswer := others.owesAfter(Cancelled) && !others.owesAfter(Rejected)
@@ -87,7 +87,7 @@ func (m *Merchant) isBlocked(p *Payout) bool {
 // isMisaddressed reports whether a case calls an open payout's account somebody else's, or its order,
 // which may be nil, has been corrected to another account or customer.
 func (m *Merchant) isMisaddressed(p *Payout, order *OrderFacts) bool {
-	if m.strangerOf(p).Finding != "" {
+	if m.strangerOf(p).Finding != "" && !p.overrulesStranger() {
 		return true
 	}
 	if order == nil || p.Basis == nil {

@@ -112,3 +112,13 @@ func TestCancellingSeveral(t *testing.T) {
 	expect(t, "with repetitions", with(a, b, b), "PayoutCancelled PayoutCancelled")
 	expect(t, "again", with(b), "")
 }
+
+func TestUpheldCaseMakesAWithdrawnPayoutADebt(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	first := w.payoutIn("cancelled")
+	second := w.payoutIn("code", replacing(first))
+	w.do(OpenDispute{Payout: first, Kind: DisputeNotReceived}, byPlatform)
+	w.uphold(first, ResolveDispute{})
+	w.advance(second, "cancelled")
+	expect(t, "standing", w.standing(first), StandingUnpaid)
+}

@@ -172,6 +172,7 @@ func (m *Merchant) noteResolved(p *Payout, k *Case, e *DisputeResolved, at time.
 		p.NotReceived = false
 	} else if k.aboutArrival() && e.Outcome == DisputeUpheld {
 		p.NotReceived = delivery == DeliveryMisdirected || p.State == Returned
+		p.Unsent = "" // the merchant has agreed that it owes the money
 	}
 	m.noteDelivery(p, delivery)
 	m.noteAbandonedAccount(p, followUp)

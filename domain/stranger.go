@@ -132,10 +132,13 @@ func checkStranger(r *request) {
 // no approver has overruled that finding.
 func (m *Merchant) goesToStranger(p *Payout) bool {
 	s := m.strangerOf(p)
-	overruled := slices.ContainsFunc(Each(p.clearance().Granted), func(f Failure) bool {
+	return s.Finding == strangerFound && p.Began < s.Revision && !p.overrulesStranger() && !p.Backfilled
+}
+
+func (p *Payout) overrulesStranger() bool {
+	return slices.ContainsFunc(Each(p.clearance().Granted), func(f Failure) bool {
 		return f.Rule == RulePayeeDisputed && f.Name == strangerFound
 	})
-	return s.Finding == strangerFound && p.Began < s.Revision && !overruled && !p.Backfilled
 }
 
 // payoutsOfCustomer returns the numbers of a customer's recent payouts, and of those on an order and
