@@ -137,7 +137,7 @@ func (w *world) correctReturn(i int, c domain.Command) bool {
 	if !w.payouts[i].falseReturn {
 		return false
 	}
-	w.payouts[i].falseReturn, w.payouts[i].writtenOff = false, false // the bank has the last word
+	w.payouts[i].falseReturn = false
 	return w.do(platform, c) && w.status(i) == domain.Paid
 }
 

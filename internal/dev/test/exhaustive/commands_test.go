@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
 // notActions gives the reason why each of these commands is no action.
@@ -57,7 +59,7 @@ func TestEveryCommandIsAnAction(t *testing.T) {
 
 // commandsOfRandomStories returns the commands that had an effect in a seeded sample of all searches.
 func commandsOfRandomStories() map[string]bool {
-	const stories, attempts = 100, 300
+	stories, attempts := torture.Of(20, 100), 300
 	accepted, rng := map[string]bool{}, rand.New(rand.NewPCG(1, 1))
 	for _, c := range configurations {
 		steps, root := c.steps(), newWorld(c)

@@ -14,6 +14,11 @@ type configuration struct {
 	actions    []action
 	quick      bool // part of go test -short
 
+	// Without AMENDS_TORTURE, a search has fewer rare actions, or ends after so many states. 0 changes nothing.
+	ciRare     rarity
+	ciStates   int
+	ciInMemory bool // and it does not decide again with records evicted
+
 	policy       func(*domain.Policy) // changes the default policy; may be nil
 	unnamed      bool                 // the policy lacks name_unsettled, so a first request that says nothing is sent unasked
 	withoutCodes bool                 // payouts need no SMS code, so they wait as AUTHORIZED
@@ -32,31 +37,31 @@ var oneRequest = []action{
 
 var configurations = []*configuration{
 	{name: "two-payouts", maxPayouts: 2, maxRare: 2, actions: oneOrder, quick: true},
-	{name: "three-payouts", maxPayouts: 3, maxRare: 1, actions: oneOrder},
-	{name: "two-unnamed", maxPayouts: 2, maxRare: 2, actions: oneOrder, unnamed: true},
-	{name: "three-unnamed", maxPayouts: 3, maxRare: 1, actions: oneOrder, unnamed: true},
+	{name: "three-payouts", maxPayouts: 3, maxRare: 1, ciInMemory: true, actions: oneOrder},
+	{name: "two-unnamed", maxPayouts: 2, maxRare: 2, ciRare: 1, actions: oneOrder, unnamed: true},
+	{name: "three-unnamed", maxPayouts: 3, maxRare: 1, ciStates: 4_000, actions: oneOrder, unnamed: true},
 	{
-		name: "without-codes", maxPayouts: 2, maxRare: 2, withoutCodes: true,
+		name: "without-codes", maxPayouts: 2, maxRare: 2, ciRare: 1, withoutCodes: true,
 		actions: slices.Concat(everyday, declared, undeclared, surprises, complaints, orderChanges, shopChanges),
 	},
 	{
-		name: "claim-links", maxPayouts: 2, maxRare: 2, claims: true,
+		name: "claim-links", maxPayouts: 2, maxRare: 2, ciRare: 1, claims: true,
 		actions: slices.Concat(everyday, declared, claiming, surprises, complaints),
 	},
 	{
-		name: "split-order", maxPayouts: 2, maxRare: 2, twoOrders: true,
+		name: "split-order", maxPayouts: 2, maxRare: 2, ciRare: 1, twoOrders: true,
 		actions: slices.Concat(everyday, declared, undeclared, splitting, surprises, orderChanges),
 	},
 	{
-		name: "allowance", maxPayouts: 2, maxRare: 2, postage: true, policy: allowPostage,
+		name: "allowance", maxPayouts: 2, maxRare: 2, ciRare: 1, postage: true, policy: allowPostage,
 		actions: slices.Concat(everyday, declared, undeclared, surprises, byHand, complaints, orderChanges),
 	},
 	{
-		name: "repayments", maxPayouts: 2, maxRare: 2,
+		name: "repayments", maxPayouts: 2, maxRare: 2, ciRare: 1,
 		actions: slices.Concat(everyday, declared, surprises, complaints, repayments),
 	},
 	{
-		name: "lookalikes", maxPayouts: 3, maxRare: 2,
+		name: "lookalikes", maxPayouts: 3, maxRare: 2, ciRare: 1,
 		actions: slices.Concat(
 			only(everyday, "approve", "send", "paid", "failed", "returned"), only(complaints, "not-received", "follow-up", "uphold"), lookalikes,
 			oneRequest,
@@ -67,21 +72,33 @@ var configurations = []*configuration{
 		actions: slices.Concat(oneRequest, only(everyday, "replace", "approve", "send", "paid", "returned"), underpayments),
 	},
 	{
-		name: "second-order", maxPayouts: 3, maxRare: 2, twoOrders: true,
+		name: "second-order", maxPayouts: 3, maxRare: 2, ciStates: 4_000, twoOrders: true,
 		actions: slices.Concat(only(everyday, "request", "approve", "send", "cancel", "paid", "failed"), only(declared, "extra"), complaints),
 	},
-	{name: "late-cases", maxPayouts: 2, maxRare: 2, lateCases: true, actions: slices.Concat(everyday, complaints)},
 	{
-		name: "outage", maxPayouts: 2, maxRare: 3,
+		name: "corrections", maxPayouts: 3, maxRare: 1, ciStates: 5_000, policy: approveEverything, quick: true,
+		actions: slices.Concat(
+			only(everyday, "request", "approve", "send", "cancel", "reject", "days-pass", "paid", "failed"), typos, only(answers, "was-a-mistake", "pay-less"),
+		),
+	},
+	{
+		name: "resends", maxPayouts: 3, maxRare: 2, ciRare: 1,
+		actions: slices.Concat(
+			oneRequest, only(everyday, "replace", "approve", "send", "reject", "days-pass", "paid", "returned"), answers, only(complaints, "uphold", "dismiss"),
+		),
+	},
+	{name: "late-cases", maxPayouts: 2, maxRare: 2, ciRare: 1, lateCases: true, actions: slices.Concat(everyday, complaints)},
+	{
+		name: "outage", maxPayouts: 2, maxRare: 3, ciRare: 2,
 		actions: slices.Concat(only(everyday, "request", "replace", "approve", "send", "reject", "paid"), only(declared, "extra"), outage, only(surprises, "retry"), orderChanges, only(shopChanges, "suspend", "resume")),
 	},
-	{name: "restore", maxPayouts: 2, maxRare: 1, actions: slices.Concat(everyday, restoring)},
+	{name: "restore", maxPayouts: 2, maxRare: 1, ciStates: 5_000, actions: slices.Concat(everyday, restoring)},
 	{
-		name: "restore-replaced", maxPayouts: 3, afterRestore: 1, maxRare: 1,
+		name: "restore-replaced", maxPayouts: 3, afterRestore: 1, maxRare: 1, ciStates: 5_000,
 		actions: slices.Concat(only(everyday, "request", "replace", "approve", "send", "paid", "failed", "returned", "close"), restoring),
 	},
 	{
-		name: "restore-retries", maxPayouts: 2, afterRestore: 1, maxRare: 2, withoutCodes: true,
+		name: "restore-retries", maxPayouts: 2, afterRestore: 1, maxRare: 2, ciStates: 5_000, withoutCodes: true,
 		actions: slices.Concat(everyday, only(surprises, "refused", "retry"), restoring),
 	},
 }

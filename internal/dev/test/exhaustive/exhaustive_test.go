@@ -1,6 +1,7 @@
 package exhaustive
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -10,9 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
+	gocmp "github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
 var (
@@ -41,13 +43,29 @@ func TestEveryStory(t *testing.T) {
 				t.Skip("long: searches many states")
 			}
 			t.Parallel()
-			wider := *c
-			wider.maxRare += rarity(*moreRare)
-			r := wider.search(*maxStates, t.Log)
+			sized := c.sized()
+			sized.maxRare += rarity(*moreRare)
+			r := sized.search(cmp.Or(*maxStates, sized.ciStates), t.Log)
 			t.Logf("%d states, %d transitions, depth %d, closed: %t", r.states, r.transitions, r.depth, r.closed)
 			compareWithKnown(t, c.name, r.findings)
 		})
 	}
+}
+
+// shortStates limits each search of go test -short.
+const shortStates = 6_000
+
+// sized returns the configuration with the bounds of this run.
+func (c configuration) sized() *configuration {
+	if torture.Share > 0 {
+		c.ciStates, c.ciInMemory = 0, false
+		return &c
+	}
+	c.maxRare = cmp.Or(c.ciRare, c.maxRare)
+	if testing.Short() {
+		c.maxRare, c.ciStates = 1, shortStates
+	}
+	return &c
 }
 
 // compareWithKnown takes a configuration without a file for one without violations.
@@ -70,7 +88,7 @@ func compareWithKnown(t *testing.T, name string, findings []finding) {
 		t.Fatal(err)
 	}
 	lines := func(text string) []string { return slices.Collect(strings.Lines(text)) }
-	if diff := cmp.Diff(lines(string(known)), lines(found.String())); diff != "" {
+	if diff := gocmp.Diff(lines(string(known)), lines(found.String())); diff != "" {
 		t.Errorf("violations (-known +found); replay one with -v -run 'EveryStory/%s' -steps 'STEPS':\n%s", name, diff)
 	}
 }

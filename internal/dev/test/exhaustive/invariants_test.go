@@ -1,6 +1,10 @@
 package exhaustive
 
-import "github.com/amends-ledger/amends/domain"
+import (
+	"cmp"
+
+	"github.com/amends-ledger/amends/domain"
+)
 
 // The invariants read the model, and of the ledger only what it shows to staff: statuses, amounts, the
 // wallet, open breaks and the list of unpaid customers.
@@ -28,6 +32,10 @@ const (
 	notListed   violation = "not-listed"
 	listedTwice violation = "listed-twice"
 	deadEnd     violation = "dead-end" // listed, but Pay again does not get through
+
+	// The customer is listed, but is owed nothing.
+	falseDebt        violation = "false-debt"
+	listedThoughPaid violation = "listed-though-paid"
 
 	// unasked is no fault of the ledger, but ends the story: the policy lets a first request say nothing.
 	unasked violation = "unasked"
@@ -98,7 +106,7 @@ func (w *world) check() violation {
 		return wrongBooks
 	}
 	for i := range w.count {
-		if v := w.checkHeld(i); v != "" {
+		if v := cmp.Or(w.checkHeld(i), w.checkListed(i)); v != "" {
 			return v
 		}
 	}
@@ -146,6 +154,40 @@ func (w *world) checkHeld(i int) violation {
 	return ""
 }
 
+// isOwed reports whether something has let the customer down, whatever has made up for that since.
+func (w *world) isOwed(promise int) bool {
+	misdirected := func(i int) bool { return w.payouts[i].bank == paid && w.toStranger(i) }
+	unanswered := func(i int) bool { return w.payouts[i].unanswered }
+	facts := w.promises[promise]
+	lost := !facts.closed && w.some(promise, misdirected)
+	return facts.owed || lost || w.some(promise, unanswered)
+}
+
+// checkListed judges whether a row among the unpaid customers is true.
+func (w *world) checkListed(i int) violation {
+	if !w.listed(i) || w.wasRestored() { // a gap puts every promise in doubt
+		return ""
+	}
+	linked := w.linkedWith(i)
+	arrived := func(j int) bool {
+		p := w.payouts[j]
+		return linked.has(j) && w.knownToHold(j) && w.bookedAsPaid(j) && !p.writtenOff && !p.caseOpen
+	}
+	gaveCause := func(j int) bool {
+		p := w.payouts[j]
+		missed := p.writtenOff || p.bank == failed || p.bank == cameBack || w.toStranger(j)
+		troubled := p.letDown || p.unanswered || missed || w.atProvider(j)
+		return linked.has(j) && troubled
+	}
+	switch promise := w.payouts[i].promise; {
+	case w.some(promise, arrived):
+		return listedThoughPaid
+	case !w.some(promise, gaveCause):
+		return falseDebt
+	}
+	return ""
+}
+
 // checkOwed judges whether a customer who is owed money is in view.
 func (w *world) checkOwed(promise int) violation {
 	for i := range w.count {
@@ -154,10 +196,8 @@ func (w *world) checkOwed(promise int) violation {
 			return listedTwice
 		}
 	}
-	misdirected := func(i int) bool { return w.payouts[i].bank == paid && w.toStranger(i) }
 	facts := w.promises[promise]
-	owed := facts.owed || !facts.closed && w.some(promise, misdirected)
-	if !owed || facts.voucher || facts.liftedInGap || w.someCaseOpen() || w.some(promise, w.looksAfter) {
+	if !w.isOwed(promise) || facts.voucher || facts.liftedInGap || w.someCaseOpen() || w.some(promise, w.looksAfter) {
 		return ""
 	}
 	if !w.some(promise, w.listed) {

@@ -23,6 +23,7 @@ var ignored = map[reflect.Type][]string{
 	reflect.TypeFor[domain.Order]():     {"Guesses", "Withdrawn"},
 	reflect.TypeFor[domain.Span]():      {"From", "Until"}, // see keyer.revision
 	reflect.TypeFor[domain.Stranger]():  {"Revision"},
+	reflect.TypeFor[domain.Shortfall](): {"Since"},
 	reflect.TypeFor[domain.Customer]():  {"Day", "Recent"},
 	reflect.TypeFor[domain.Statement](): {"Hash"},
 	reflect.TypeFor[domain.Booking]():   {"Revision"},
@@ -116,7 +117,9 @@ func (k *keyer) structure(v reflect.Value) {
 		k.revision(v.FieldByName("From").Int())
 		k.revision(v.FieldByName("Until").Int())
 	case reflect.TypeFor[domain.Payout]():
-		k.revision(v.FieldByName("PaidSince").Int())
+		k.revision(v.Addr().Interface().(*domain.Payout).PaidSince)
+	case reflect.TypeFor[domain.Shortfall]():
+		k.revision(v.FieldByName("Since").Int())
 	case reflect.TypeFor[domain.Stranger]():
 		k.revision(v.FieldByName("Revision").Int())
 	}

@@ -23,7 +23,8 @@ type ledger struct {
 	state *domain.Merchant
 	owned bool
 	// probing is set in a copy that only answers a question, where restarts are not worth their time.
-	probing bool
+	probing  bool
+	inMemory bool // no record is evicted
 }
 
 func fold(last *entry) *domain.Merchant {
@@ -42,7 +43,7 @@ func (l *ledger) give(c domain.Command, meta domain.Meta, policy *domain.PolicyP
 	if changesState(events) && !l.owned {
 		l.state, l.owned = fold(l.last), true
 	}
-	if l.probing {
+	if l.probing || l.inMemory {
 		l.record(l.state, events, meta)
 		return events, invalid, nil
 	}

@@ -45,6 +45,10 @@ type payout struct {
 	// knows better than that: the account is the customer's after all.
 	vouchedFor, rightAccount bool
 
+	letDown    bool // it failed, came back, expired, or was stopped without a choice
+	unanswered bool // its approval expired, and no approver has rejected it since
+	asksAgain  set  // the payouts that it names or evidently repeats, and theirs
+
 	// beside are the payouts that a person accepted paying it beside.
 	beside set
 	// unasked are those of them that needed no approver, which also holds for its replacements: it follows
@@ -85,6 +89,20 @@ type model struct {
 }
 
 func (m *model) promiseOf(i int) *promise { return &m.promises[m.payouts[i].promise] }
+
+func (m *model) letDown(i int) { m.payouts[i].letDown, m.promiseOf(i).owed = true, true }
+
+// linkedWith returns a payout with those that it asks for again, and those that ask for any of them.
+func (m *model) linkedWith(i int) set {
+	all := m.payouts[i].asksAgain
+	all.add(i)
+	for j, p := range m.payouts[:m.count] {
+		if p.asksAgain&all != 0 {
+			all.add(j)
+		}
+	}
+	return all
+}
 
 // toStranger reports whether a payout's account is not the customer's.
 func (m *model) toStranger(i int) bool {

@@ -15,7 +15,7 @@ var restoring = []action{
 		if w.backup != nil {
 			return false
 		}
-		w.backup = &backup{last: w.last, truth: w.model, key: newKeyer().keyOf(w)}
+		w.backup = &backup{last: w.last, truth: w.model, key: w.keys.keyOf(w)}
 		return true
 	}).like(noCause),
 	once("restore", common, (*world).restore),
@@ -52,6 +52,7 @@ func (w *world) noteLosses(backedUp model) {
 	for i := range w.count {
 		p := &w.payouts[i]
 		p.sentInGap = p.bank != unsent && backedUp.payouts[i].bank <= refused
+		p.unanswered = p.unanswered && backedUp.payouts[i].unanswered
 		if w.record(i) == nil {
 			p.thread = i
 		}

@@ -146,7 +146,8 @@ type node struct {
 // search explores breadth first, so the first trace to a state is a shortest one. What follows a
 // violation is not explored. maxStates is 0 for no limit. report gets each finding at once, and the progress.
 func (c *configuration) search(maxStates int, report func(...any)) (r result) {
-	steps, keys, root := c.steps(), newKeyer(), newWorld(c)
+	steps, root := c.steps(), newWorld(c)
+	keys := root.keys
 	cheapest := map[uint64]rarity{keys.keyOf(root): 0} // the least budget that has reached each state
 	limit := cmp.Or(maxStates, 1<<30)
 

@@ -160,7 +160,10 @@ func (w *world) replace(i int, amount int64, reason string) bool {
 // successor is a payout that is declared to pay what payout i was for.
 func (w *world) successor(i int) payout {
 	p := w.payouts[i]
-	return payout{promise: p.promise, thread: p.thread, order: p.order, amount: p.amount, reason: p.reason, beside: p.unasked, unasked: p.unasked}
+	return payout{
+		promise: p.promise, thread: p.thread, order: p.order, amount: p.amount, reason: p.reason,
+		beside: p.unasked, unasked: p.unasked, asksAgain: w.linkedWith(i),
+	}
 }
 
 // requestHonestly confirms a suspected duplicate, unless that payout does pay the same promise, or was made good
@@ -203,9 +206,10 @@ func (w *world) request(p payout, terms domain.PayoutTerms) bool {
 	if p.silent {
 		p.unasked = w.indistinguishable(p)
 		p.beside = p.unasked
+		p.asksAgain = w.repeatedBy(p, terms)
 	}
 	by := agent
-	if w.agentGone {
+	if w.agentGone || terms.Because == domain.BecauseLowered {
 		by = owner
 	}
 	w.payouts[w.count] = p
@@ -245,6 +249,28 @@ func (w *world) indistinguishable(p payout) (all set) {
 	return all
 }
 
+// repeatedBy returns the payouts that a request is documented to replace without naming them: those of the
+// newest unpaid or closed promise with its order, amount and reason.
+func (w *world) repeatedBy(p payout, terms domain.PayoutTerms) (all set) {
+	for i, other := range w.payouts[:w.count] {
+		linked := w.linkedWith(i)
+		awaits := func(j int) bool {
+			paidBack := w.payouts[j].repaid == w.payouts[j].amount
+			canBePaidAgain := w.listed(j) || w.payouts[j].closed || paidBack
+			return linked.has(j) && canBePaidAgain
+		}
+		sameAmount, sameReason := other.amount == p.amount, other.reason == p.reason
+		repeats := sameAmount && sameReason
+		if w.unnamed && other.closed {
+			repeats = sameAmount || sameReason
+		}
+		if repeats && other.order == p.order && terms.AdditionalTo == nil && w.some(other.promise, awaits) {
+			all = linked
+		}
+	}
+	return all
+}
+
 func payeeAccount(account int) *domain.PayeeAccount {
 	return &domain.PayeeAccount{Pseudonym: accounts[account], ID: accounts[account], Origin: domain.PayeeOfOrder}
 }
@@ -260,6 +286,9 @@ func (w *world) approve(i int) bool {
 
 // send enters the code if one is awaited, and lets the dispatcher submit the payout.
 func (w *world) send(i int) bool {
+	if w.payouts[i].amount == mistypedAmount && !w.probing {
+		return false
+	}
 	waited := w.status(i) == domain.Authorized && !w.record(i).AwaitsClaim()
 	if !waited && !w.enterCode(i) {
 		return false
@@ -300,7 +329,7 @@ func (w *world) decline(i int, c domain.Command) bool {
 	misaddressed := !w.claims && p.account != w.account || w.toStranger(i)
 	refusesClaim := w.claims && p.account != noAccount && w.status(i) == domain.AwaitingApproval
 	if w.suspended || orphaned || misaddressed || refusesClaim {
-		w.promiseOf(i).owed = true
+		w.letDown(i)
 	}
 	return w.do(owner, c)
 }
@@ -318,6 +347,11 @@ func (w *world) close(i int) bool {
 	}
 	facts := w.promiseOf(i)
 	w.payouts[i].closed = true
+	for j := range w.count {
+		if p := &w.payouts[j]; p.unanswered && p.promise == w.payouts[i].promise {
+			p.unanswered, p.letDown = false, true // like any debt, it ends here
+		}
+	}
 	facts.owed, facts.closed, facts.voucher = false, true, facts.voucher || voucher
 	return true
 }

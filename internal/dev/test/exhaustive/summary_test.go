@@ -25,7 +25,7 @@ func TestWhatIsSaidOfAPromise(t *testing.T) {
 	t.Parallel()
 	seen := map[string]bool{}
 	for _, c := range configurations {
-		for seed := range uint64(torture.Of(40, 200)) {
+		for seed := range uint64(torture.Of(10, 200)) {
 			var path *trace
 			w, steps, dice := newWorld(c), c.steps(), rand.New(rand.NewPCG(seed, 0))
 			for range 400 {

@@ -50,6 +50,7 @@ type world struct {
 	model
 	ledger
 	now    time.Time
+	keys   *keyer  // shared by the worlds of a search
 	backup *backup // nil until one is taken
 
 	refusal   []domain.Failure // of the latest command
@@ -71,7 +72,7 @@ func newWorld(c *configuration) *world {
 		Mode: domain.ModePOPSOP, EntityType: domain.EntityJingxiEnterprise, SelfAfterSales: true, WalletOpen: true,
 		Zone: "UTC", Currency: "CNY", Policy: "p",
 	}
-	w := &world{configuration: c, ledger: ledger{state: fold(nil)}, now: opening}
+	w := &world{configuration: c, ledger: ledger{state: fold(nil), inMemory: c.ciInMemory}, now: opening, keys: newKeyer()}
 	setUp := func(by domain.Actor, command domain.Command) {
 		meta := domain.Meta{Key: "k", Actor: by, EffectiveAt: opening}
 		events, _, _ := w.give(command, meta, &domain.PolicyPublished{Name: "p", Version: 1, Policy: policy})
@@ -119,7 +120,7 @@ func (w *world) do(by domain.Actor, c domain.Command) bool {
 
 // observe is what the bank, the customer and the approver make of an event.
 func (w *world) observe(e domain.Event) {
-	letDown := func(no string) { w.promiseOf(indexOf(no)).owed = true }
+	letDown := func(no string) { w.letDown(indexOf(no)) }
 	switch e := e.(type) {
 	case domain.PayoutRefused:
 		w.refusal = e.Failures
@@ -138,14 +139,30 @@ func (w *world) observe(e domain.Event) {
 	case domain.PayoutReturned:
 		letDown(e.Payout)
 	case domain.PayoutExpired:
-		letDown(e.Payout)
+		p := &w.payouts[indexOf(e.Payout)]
+		claimed := w.claims && p.account != noAccount
+		p.unanswered = e.State == domain.AwaitingApproval && !claimed
+		if !p.unanswered {
+			letDown(e.Payout)
+		}
 	case domain.PayoutRejected:
 		if e.Failures != nil { // no person did it
 			letDown(e.Payout)
+		} else {
+			w.noteAnswer(indexOf(e.Payout))
 		}
 	case domain.PayoutCancelled:
 		if e.Why != "" { // the staff of these stories give no reason
 			letDown(e.Payout)
+		}
+	}
+}
+
+// noteAnswer takes the rejection of payout i for the answer to the approvals that it asks for again.
+func (w *world) noteAnswer(i int) {
+	for j := range w.count {
+		if w.payouts[i].asksAgain.has(j) {
+			w.payouts[j].unanswered = false
 		}
 	}
 }

@@ -176,7 +176,14 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 	case len(held) == 0 && len(accepted) > 0 && !listed:
 		last := accepted[len(accepted)-1]
 		// Declining a replacement is no decision against paying, if the ledger knows it for one.
-		recorded := len(accepted) > 1 && !restored && !guessed && !undeclared
+		answered := some(func(r *request) bool { return r.Status == "REJECTED" })
+		owed := slices.ContainsFunc(accepted, func(r *request) bool { // taking requests back makes no debt
+			if r.Status == "EXPIRED" {
+				return !answered
+			}
+			return r.Status != "CANCELLED" && r.Status != "REJECTED"
+		})
+		recorded := len(accepted) > 1 && owed && !restored && !guessed && !undeclared
 		declined := last.declined || last.Status == "CANCELLED"
 		decided := declined && !recorded || some(func(r *request) bool { return r.closed && !r.lifted })
 		elsewhere := some(func(r *request) bool { return atBank(r) || r.Status == "PAID" }) // for under a day, or in the sandbox
