@@ -23,7 +23,8 @@ func (b *book) requestInChain(c *Checker, s *step, p *payout, v *domain.PayoutRe
 	b.chains.sweep(p.at, b.returnable())
 	m := &member{
 		no: v.Payout, state: domain.Requested, order: p.order, changed: true, backfilled: v.Entry == domain.EntryBackfill,
-		terms: terms{requestedAt: p.at.UnixNano(), to: destinationOf(c, &v.PayoutTerms)},
+		needsApproval: v.Excess != nil,
+		terms:         terms{requestedAt: p.at.UnixNano(), to: destinationOf(c, &v.PayoutTerms)},
 	}
 	if v.Confirm == domain.ConfirmRecovered && p.order == 0 { // its order may be named later
 		m.terms, b.chains.forgot = terms{}, true
@@ -42,6 +43,9 @@ func (b *book) requestInChain(c *Checker, s *step, p *payout, v *domain.PayoutRe
 	}
 	if chosen := v.Payee != "" || v.NewAccount != ""; !chosen && m.to.differs(last.to) {
 		s.fail(I3, "payout %s goes to another account than payout %s, and nobody chose that", m.no, last.no)
+	}
+	if v.Unproven != "" {
+		return replaced{since: p.at}
 	}
 	original := m.chain.members[0]
 	if original.requestedAt == 0 { // any payout that is counted may be of this chain
@@ -99,9 +103,26 @@ func (m *member) checkDeclined(s *step) {
 	accountsForCustomer := func(other *member) bool {
 		return other.unpaid || other.waived || other.state == domain.Paid || other.reachesBeyondChain() || other.requestedAt == 0
 	}
-	if m.chain != nil && !slices.ContainsFunc(m.chain.members, accountsForCustomer) {
+	if m.chain != nil && m.chain.owes() && !slices.ContainsFunc(m.chain.members, accountsForCustomer) {
 		s.fail(I3, "payout %s is declined, and the customer of its chain is neither paid, unpaid nor closed", m.no)
 	}
+}
+
+// owes reports whether the chain has more than requests that were taken back. A rejection answers the
+// approvals that had expired before it.
+func (c *chain) owes() bool {
+	unanswered := false
+	for _, m := range c.members {
+		switch {
+		case m.agreed, m.state == domain.Failed, m.state == domain.Returned:
+			return true
+		case m.state == domain.Expired:
+			unanswered = true
+		case m.state == domain.Rejected:
+			unanswered = false
+		}
+	}
+	return unanswered
 }
 
 // endCommand requires an open break for each second payment that the command recorded.

@@ -29,6 +29,8 @@ type member struct {
 	unpaid, waived, inDoubt bool
 	wasWaived               bool
 	backfilled              bool
+	agreed                  bool // it was submitted, the ledger stopped it, or it expired without needing an approval
+	needsApproval           bool
 	follows                 bool             // it may follow up a case about another payout
 	disputed                bool             // a case about it is open
 	unlinked                bool             // a release that recorded no replacements may have replaced it, or another with it
@@ -119,7 +121,7 @@ func (b *book) member(c *Checker, s *step, no string) *member {
 	m := &member{no: no, changed: true}
 	key := c.key(no)
 	if was, _ := b.settled.get(key); was.requestedAt != 0 {
-		m.state, m.order, m.terms = domain.Paid, was.order, was.terms
+		m.state, m.order, m.terms, m.agreed = domain.Paid, was.order, was.terms, true
 		was.terms = terms{} // the member has them now, and may come back or join a chain
 		b.settled.put(key, was)
 	} else if !b.chains.forgot && !b.settled.forgot {
@@ -179,7 +181,10 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		return m
 	}
 	switch v := body.(type) {
+	case domain.ApprovalRequested:
+		of(v.Payout).needsApproval = true
 	case domain.PayoutApproved:
+		of(v.Payout).needsApproval = false
 		if p := b.open[v.Payout]; p != nil && p.phase == awaitingApproval { // entering a code accepts no risk
 			m := of(v.Payout)
 			m.accepted = append(m.accepted, v.Excess...)
@@ -193,6 +198,7 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		m := of(v.Payout)
 		m.checkSubmission(s)
 		m.set(domain.Submitted, true)
+		m.agreed = true
 	case domain.TransferRejected:
 		m := of(v.Payout)
 		m.set(domain.Requested, false)
@@ -219,15 +225,20 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 			b.chains.justPaid = append(b.chains.justPaid, m)
 		}
 	case domain.PayoutExpired:
-		of(v.Payout).set(domain.Expired, true)
+		m := of(v.Payout)
+		m.set(domain.Expired, true)
+		m.agreed = m.agreed || !m.needsApproval
 	case domain.PayoutCancelled:
 		of(v.Payout).set(domain.Cancelled, v.Automatic || v.StillUnpaid)
+		of(v.Payout).agreed = of(v.Payout).agreed || v.Automatic
 		of(v.Payout).checkDeclined(s)
 	case domain.PayoutRejected:
 		superseded := slices.ContainsFunc(domain.Each(v.Failures), excess{domain.RuleReplacementForbidden, anyLimit}.is)
 		of(v.Payout).set(domain.Rejected, v.StillUnpaid || v.Failures != nil && !superseded)
 		if v.Failures == nil {
 			of(v.Payout).checkDeclined(s)
+		} else {
+			of(v.Payout).agreed = true
 		}
 	case domain.PayoutReplaced:
 		m := b.member(c, s, v.Payout)

@@ -118,6 +118,12 @@ func TestChainsAreAllowed(t *testing.T) {
 			w.outcome("PayoutExpired", "P2", "5.00", "")
 			w.replaceAt(april, "P2", "P3", promise)
 		},
+		"every request is taken back": func(w *tale) {
+			w.exempt(boss, "P1", "5.00", promise)
+			w.outcome("PayoutCancelled", "P1", "5.00", "")
+			w.replace("P1", "P2", promise)
+			w.outcome("PayoutCancelled", "P2", "5.00", "")
+		},
 		"additional": func(w *tale) {
 			w.say("platform", "PolicyAdopted", `{"name":"p","version":3,"policy":{"duplicate_minutes":10}}`)
 			w.request(boss, "P1", "5.00", "sms", promise)
@@ -245,6 +251,17 @@ func TestForgedChainsAreFound(t *testing.T) {
 			w.closeUnpaid("P1", inCash)
 		}},
 		{audit.I3, "did not count as unpaid", func(w *tale) { w.failed("P1", promise); w.replace("P1", "P2", promise); w.closeUnpaid("P1", inCash) }},
+		{audit.I3, "neither paid, unpaid nor closed", func(w *tale) {
+			w.failed("P1", promise)
+			w.replace("P1", "P2", promise)
+			w.outcome("PayoutCancelled", "P2", "5.00", "")
+		}},
+		{audit.I3, "neither paid, unpaid nor closed", func(w *tale) {
+			w.exempt(boss, "P1", "5.00", promise)
+			w.outcome("PayoutExpired", "P1", "5.00", "")
+			w.replace("P1", "P2", promise)
+			w.outcome("PayoutRejected", "P2", "5.00", "")
+		}},
 		{audit.I3, "has neither come back", func(w *tale) { w.failed("P1", promise); w.closeUnpaid("P1", `,"kept":true`) }},
 		{audit.I3, "without a reason", func(w *tale) { w.failed("P1", promise); w.closeUnpaid("P1", "") }},
 		{audit.I3, "does not take its place", func(w *tale) {

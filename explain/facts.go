@@ -105,6 +105,8 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		f.Dispute, f.Why = e.Dispute, e.Why
 	case domain.DisputeReplied:
 		f.Dispute = e.Dispute
+	case domain.DisputeSettled:
+		f.Dispute, f.Why, f.Reference = e.Dispute, e.Why, e.FollowUp
 	case domain.DisputeReminded:
 		f.Dispute, f.Expires = e.Dispute, e.AnswerBy
 	case domain.DisputeResolved:

@@ -111,7 +111,7 @@ func TestEveryCodeHasALabel(t *testing.T) {
 		Outcome:      {domain.DisputeUpheld, domain.DisputeDismissed, "open"},
 		DisputeKind:  domain.DisputeKinds,
 		DisputeSide:  {domain.SideCustomer, domain.SideMerchant, domain.SidePlatform},
-		DisputeEntry: {"opened", "joined", "replied", "reminded", "resolved", "recovery_corrected", "follow_up_returned", "follow_up_paid"},
+		DisputeEntry: {"opened", "joined", "replied", "reminded", "resolved", "settled", "recovery_corrected", "follow_up_returned", "follow_up_paid"},
 		CommandName:  commandNames,
 		BreakKind:    domain.BreakKinds,
 		Resolution:   append([]string{domain.ResolvedAdjusted, domain.ResolvedWithdrawn}, domain.Resolutions...),

@@ -35,6 +35,8 @@ type PromiseEvent struct {
 	Said        json.RawMessage `json:"said"`
 }
 
+var settledType = domain.TypeName(domain.DisputeSettled{})
+
 // AddPromise derives the story's promise from the events of all its payouts, in order. They need no
 // opening state, and may have gaps. A refused request has no promise.
 func (s *Story) AddPromise(events []eventstore.Recorded) error {
@@ -45,7 +47,11 @@ func (s *Story) AddPromise(events []eventstore.Recorded) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrEvents, err)
 	}
-	s.Promise, s.Form = &Promise{PromiseSummary: summary}, FormPromise
+	s.Promise, s.Form = &Promise{PromiseSummary: summary}, max(s.Form, FormPromise)
+	settles := func(rec eventstore.Recorded) bool { return rec.Type == settledType }
+	if summary.Due.Minor > 0 || slices.ContainsFunc(events, settles) {
+		s.Form = FormCorrection
+	}
 	for i := range events {
 		if err := s.Promise.add(&events[i], s.Payout); err != nil {
 			return err

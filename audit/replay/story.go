@@ -33,6 +33,9 @@ const FormChain = 6
 // FormPromise is the form of a story that has its Promise, or depends on a rule that came with promises.
 const FormPromise = 7
 
+// FormCorrection is the form of a story with a correction, an amount due, or the rest of an underpaid case.
+const FormCorrection = 8
+
 // Story is what happened to a payout, or to a request that was refused. Amounts are
 // decimal strings of Currency; people are pseudonyms.
 type Story struct {

@@ -213,5 +213,9 @@ func (t *Teller) Story() (*Story, error) {
 	if t.story.hasStep(domain.TypeName(domain.DeliveryChanged{})) {
 		t.story.Form = FormPromise
 	}
+	corrects := t.terms != nil && (t.terms.Because != "" || t.terms.Unproven != "")
+	if corrects || t.story.hasStep(settledType) {
+		t.story.Form = FormCorrection
+	}
 	return &t.story, nil
 }

@@ -21,8 +21,15 @@ func (c *concluder) summary() string {
 		sentence = c.Say("replay.summary", "money", string(c.Currency)+" "+c.Amount, "order", c.Order, "state", c.label(explain.State, string(c.State)))
 	}
 	for _, k := range upheldCases(c.story) {
-		if c.promiseOmits(k) {
-			sentence = c.Say("replay.summary.upheld", "sentence", sentence, "kind", c.label(explain.DisputeKind, k.kind), "no", k.followUp)
+		kind := c.label(explain.DisputeKind, k.kind)
+		switch {
+		case k.restPaid != nil:
+			sentence = c.Say("replay.summary.rest", "sentence", sentence, "kind", kind, "money", k.restPaid.String(), "no", k.followUp)
+		case k.restOwed || c.promiseOmits(k):
+			sentence = c.Say("replay.summary.upheld", "sentence", sentence, "kind", kind, "no", k.followUp)
+		}
+		if k.restOwed {
+			sentence = c.Say("replay.summary.rest.owed", "sentence", sentence)
 		}
 	}
 	if slices.ContainsFunc(c.Breaks, c.contradicts) {
@@ -44,7 +51,11 @@ func (c *concluder) contradicts(b replay.Break) bool {
 }
 
 // upheldCase names its follow-up without an outcome: the story lacks the events of another promise.
-type upheldCase struct{ payout, kind, followUp string }
+type upheldCase struct {
+	id, payout, kind, followUp string
+	restPaid                   *domain.Money
+	restOwed                   bool
+}
 
 // upheldCases returns those of all payouts of the promise, in the order of their decisions.
 func upheldCases(s *replay.Story) (all []upheldCase) {
@@ -59,7 +70,12 @@ func upheldCases(s *replay.Story) (all []upheldCase) {
 		case domain.DisputeResolved:
 			kind, complained := kinds[e.Dispute]
 			if complained && e.Outcome == domain.DisputeUpheld {
-				all = append(all, upheldCase{cmp.Or(step.payout.No, s.Payout), cmp.Or(kind, domain.DisputeOther), e.FollowUp})
+				all = append(all, upheldCase{e.Dispute, cmp.Or(step.payout.No, s.Payout), cmp.Or(kind, domain.DisputeOther), e.FollowUp, e.RestPaid, e.RestOwed})
+			}
+		case domain.DisputeSettled:
+			if i := slices.IndexFunc(all, func(k upheldCase) bool { return k.id == e.Dispute }); i >= 0 {
+				k := &all[i]
+				k.followUp, k.restPaid, k.restOwed = e.FollowUp, cmp.Or(e.RestPaid, k.restPaid), false
 			}
 		}
 	}

@@ -55,5 +55,10 @@ func (s *Story) PlayDisputes() error {
 			errs = append(errs, errors.New("the follow-up of "+id+" was not linked and returned"))
 		}
 	}
+	short := pay(3_00, no)
+	for n, kind := range []string{domain.DisputeUnderpaid, domain.DisputeUnderpaid, domain.DisputeOther} { // only the second still owes its rest
+		do(owner, domain.OpenDispute{Payout: short, Kind: kind})
+		do(owner, domain.ResolveDispute{Dispute: domain.DisputeID(short, n+1), Payout: short, Outcome: domain.DisputeUpheld})
+	}
 	return errors.Join(errs...)
 }

@@ -130,6 +130,8 @@ func DetailsOf(body domain.Event) Details {
 		return Details{Dispute: b.Dispute}
 	case domain.DisputeReplied: // the text is only in the case, which fewer roles may read
 		return Details{Dispute: b.Dispute}
+	case domain.DisputeSettled:
+		return Details{Dispute: b.Dispute, Why: b.Why, Reference: b.FollowUp}
 	case domain.DisputeReminded:
 		return Details{Dispute: b.Dispute, ExpiresAt: b.AnswerBy}
 	case domain.DisputeResolved:

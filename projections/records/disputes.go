@@ -14,7 +14,7 @@ const (
 	DisputeOpen     = "open"
 	DisputeResolved = "resolved"
 	// DisputeUnsettled is a resolved case whose follow-up payout came back, until the next case
-	// about its payout is opened.
+	// about its payout is opened. Without a follow-up, it is an underpaid case whose rest is still owed.
 	DisputeUnsettled = "unsettled"
 )
 
@@ -112,7 +112,7 @@ func (d *Dispute) fields() []any {
 type DisputeEntry struct {
 	Position int64
 	Dispute  string
-	Type     string // opened, joined, replied, reminded, resolved, recovery_corrected, follow_up_returned or follow_up_paid
+	Type     string // opened, joined, replied, reminded, resolved, settled, recovery_corrected, follow_up_returned or follow_up_paid
 	At       projections.Instant
 	Actor    string
 	Side     string
@@ -175,6 +175,8 @@ func disputeEntry(e *projections.Event) (entry DisputeEntry) {
 		entry = DisputeEntry{Dispute: b.Dispute, Type: "reminded"}
 	case domain.DisputeResolved:
 		entry, public = DisputeEntry{Dispute: b.Dispute, Type: "resolved", Side: domain.SideOf(e.Actor), Text: b.Reason}, true
+	case domain.DisputeSettled:
+		entry, amount = DisputeEntry{Dispute: b.Dispute, Type: "settled", Text: b.Why}, b.RestPaid
 	case domain.WalletDebited:
 		entry, amount = DisputeEntry{Dispute: b.Reference, Type: "recovery_corrected"}, &b.Money
 	case domain.PayoutReturned:

@@ -30,7 +30,7 @@ func newDisputeWriter(payouts *projections.Table[string, storedRecord]) disputeW
 func mayConcernCase(body domain.Event) bool {
 	switch b := body.(type) {
 	case domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeReminded, domain.DisputeResolved,
-		domain.PayoutReturned, domain.ReturnReversed:
+		domain.DisputeSettled, domain.PayoutReturned, domain.ReturnReversed:
 		return true
 	case domain.WalletDebited:
 		return b.Payout != ""
@@ -112,7 +112,7 @@ func (w *disputeWriter) apply(e *projections.Event, r *Record) error {
 		d.Recovered = projections.Null{V: d.Recovered.V - b.Money.Minor, Valid: true}
 	case domain.PayoutReturned:
 		d.State = DisputeUnsettled
-	case domain.ReturnReversed:
+	case domain.ReturnReversed, domain.DisputeSettled:
 		d.State = DisputeResolved
 	}
 	return nil
@@ -120,7 +120,7 @@ func (w *disputeWriter) apply(e *projections.Event, r *Record) error {
 
 func (w *disputeWriter) open(e *projections.Event, b *domain.DisputeOpened, r *Record) error {
 	for _, id := range earlierCases(b.Dispute, b.Payout) {
-		if d := w.cases.Get(id); d != nil && d.State == DisputeUnsettled {
+		if d := w.cases.Get(id); d != nil && d.State == DisputeUnsettled && d.FollowUp != "" {
 			w.cases.Change(id).State = DisputeResolved
 		}
 	}
@@ -155,6 +155,9 @@ func (w *disputeWriter) resolve(d *Dispute, b *domain.DisputeResolved, entry *Di
 	d.ResolvedBy, d.ResolvedAt, d.FollowUp = entry.Actor, entry.At, b.FollowUp
 	if b.Recovered != nil {
 		d.Recovered = projections.Null{V: d.Recovered.V + b.Recovered.Minor, Valid: true}
+	}
+	if b.RestOwed {
+		d.State = DisputeUnsettled
 	}
 	if b.FollowUp == "" {
 		return nil

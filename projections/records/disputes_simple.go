@@ -72,6 +72,8 @@ func (s *simple) disputeRow(id string, record projections.Row, events []projecti
 			}
 		case domain.DisputeReminded:
 			row["reminded_at"] = e.EffectiveAt.UnixNano()
+		case domain.DisputeSettled:
+			row["state"] = DisputeResolved
 		case domain.WalletDebited:
 			recovered = projections.Null{V: recovered.V - b.Money.Minor, Valid: true}
 		case domain.DisputeResolved:
@@ -79,6 +81,9 @@ func (s *simple) disputeRow(id string, record projections.Row, events []projecti
 			row["resolved_by"], row["resolved_at"], row["follow_up"] = e.Actor.String(), e.EffectiveAt.UnixNano(), b.FollowUp
 			if b.Recovered != nil {
 				recovered = projections.Null{V: recovered.V + b.Recovered.Minor, Valid: true}
+			}
+			if b.RestOwed {
+				row["state"] = DisputeUnsettled
 			}
 			if b.FollowUp != "" {
 				paid, _ := story(s.events[b.FollowUp])

@@ -38,6 +38,7 @@ var payoutEvents = []domain.Event{
 	domain.DisputeJoined{},
 	domain.DisputeReplied{},
 	domain.DisputeReminded{},
+	domain.DisputeSettled{},
 	domain.DisputeResolved{},
 	domain.WalletDebited{},
 	domain.PayeeAsked{},

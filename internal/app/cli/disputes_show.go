@@ -34,7 +34,7 @@ type disputeFacts struct {
 	OpenedBy   string `json:"opened_by" col:"opened by,wide"`
 	FollowUp   string `json:"follow_up" col:"follow-up,wide"`
 	Overdue    bool   `json:"overdue" col:"overdue,yesno"`
-	Unsettled  bool   `json:"unsettled" col:"unsettled,wide,yesno"` // the follow-up came back
+	Unsettled  bool   `json:"unsettled" col:"unsettled,wide,yesno"` // the follow-up came back, or the rest is owed
 }
 
 func factsOfDispute(d types.Dispute) disputeFacts {
@@ -56,7 +56,7 @@ func (a *app) disputesList() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "ls", Short: "List disputes", Args: cobra.NoArgs,
 		Long: "List disputes, newest first. Open, overdue and unsettled ones are listed by deadline. A dispute is\n" +
-			"unsettled if the follow-up payout that settled it came back.",
+			"unsettled if the follow-up payout that settled it came back, or the rest of an underpayment is owed.",
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&f.State, "state", "", "filter by `state`: open, resolved or unsettled")

@@ -274,6 +274,7 @@ func (r *run) survived(e exportedEvent) error {
 	case domain.CommandRefused, domain.NothingChanged, domain.PolicyAdopted, domain.StatementSealed, domain.TimeCorrected:
 		return nil
 	case domain.ReturnReversed: // listed, because the payout counts as returned again
+	case domain.DisputeSettled: // listed, because the rest may count as owed again
 	case domain.FileAttached: // listed, so that somebody attaches the file again
 	case domain.UnpaidClosed: // only a person's decision needs repeating
 		if event.Instead != "" || event.Kept {

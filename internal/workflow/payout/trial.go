@@ -128,12 +128,20 @@ func (t trial) decideOnce() (v verdict) {
 		case domain.ApprovalRequested:
 			v.failures = e.Excess
 		case domain.PayoutRefused:
-			v.failures = e.Failures
-			for i, f := range e.Failures {
-				if e.Remedy.LiftedBy[i] != domain.LiftedByApprover {
-					v.obstacles = append(v.obstacles, f)
-				}
-			}
+			return refused(e.Failures, e.Remedy)
+		case domain.CommandRefused:
+			return refused(e.Failures, e.Remedy)
+		}
+	}
+	return v
+}
+
+// refused is the verdict of a refusal. remedy may be nil.
+func refused(failures []domain.Failure, remedy *domain.Remedy) verdict {
+	v := verdict{failures: failures}
+	for i, f := range failures {
+		if remedy == nil || remedy.LiftedBy[i] != domain.LiftedByApprover {
+			v.obstacles = append(v.obstacles, f)
 		}
 	}
 	return v

@@ -18,7 +18,7 @@ var folded = eventtypes.Of(
 	domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{},
 	domain.PayoutReturned{}, domain.ReturnNoted{}, domain.ReturnReversed{}, domain.DeliveryChanged{},
 	domain.PayoutReplaced{}, domain.UnpaidClosed{}, domain.PayoutReminded{}, domain.LostOrderNamed{},
-	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeResolved{}, domain.WalletDebited{},
+	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeResolved{}, domain.DisputeSettled{}, domain.WalletDebited{},
 	domain.BreakOpened{}, domain.BreakClosed{},
 )
 

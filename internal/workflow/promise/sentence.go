@@ -1,4 +1,4 @@
-// Package promise says what a customer was promised and what they have, in one sentence that every
+// Package promise says what was requested for a customer and what they have, in one sentence that every
 // account of a payout opens with. It also derives that from the events of the promise alone, for
 // readers who have no ledger.
 package promise
@@ -23,18 +23,19 @@ type Wording struct {
 	Money      func(types.Money) string // nil writes CNY 12.00
 }
 
-// Sentence says what was promised, what the customer received, and whether it is still owed.
+// Sentence says what was requested, what the customer received, and whether it is still owed. The ledger does
+// not know what staff promised in the chat.
 func Sentence(p types.Promise, w Wording) string {
 	t := texts.In(w.Lang)
 	who := t.Say("promise.customer")
 	if w.ToCustomer {
 		who = t.Say("promise.you")
 	}
-	opening, shop := "promise.promised", cmp.Or(w.Shop, t.Say("promise.merchant"))
-	if !slices.ContainsFunc(p.Payouts, wasSubmitted) { // the merchant may never have agreed to it
-		opening, shop = "promise.requested", w.Shop
+	amount := &p.Promised
+	if p.Due != nil && p.Standing != string(domain.StandingUnderWay) {
+		amount = p.Due
 	}
-	clauses := []string{t.Say(opening, "shop", shop, "who", who, "money", w.money(&p.Promised), "order", w.Order)}
+	clauses := []string{t.Say("promise.requested", "shop", w.Shop, "who", who, "money", w.money(amount), "order", w.Order)}
 	if receivedNothing(p) {
 		clauses = append(clauses, t.Say("promise.nothing", "who", who))
 	}
@@ -69,10 +70,6 @@ var (
 
 func has(results ...domain.Result) func(types.PromisePayout) bool {
 	return func(p types.PromisePayout) bool { return slices.Contains(results, domain.Result(p.Result)) }
-}
-
-func wasSubmitted(p types.PromisePayout) bool {
-	return !has(domain.ResultWaiting, domain.ResultNotSent)(p)
 }
 
 // receivedNothing is false if that is uncertain, or goes without saying.
@@ -128,6 +125,9 @@ func (w Wording) time(t *time.Time) string {
 func Wire(s domain.PromiseSummary) types.Promise {
 	money := func(m domain.Money) types.Money { return types.Money{Amount: m.Amount(), Currency: string(m.Currency)} }
 	out := types.Promise{PromiseNo: s.No, Standing: string(s.Standing), Promised: money(s.Promised), Received: money(s.Received)}
+	if s.Due.Minor > 0 {
+		out.Due = new(money(s.Due))
+	}
 	for _, p := range s.Payouts {
 		payout := types.PromisePayout{PayoutNo: p.No, Money: money(p.Money), Result: string(p.Result)}
 		if !p.PaidAt.IsZero() {

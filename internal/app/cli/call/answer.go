@@ -128,7 +128,7 @@ func (s *Session) describe(ans *answer, actor domain.Actor, events []domain.Even
 			ans.Warnings = append(ans.Warnings, s.Call.Words.Say("warn.exposure", "order", e.OrderNo, "paid", print.Money(e.Paid),
 				"refunded", e.Refunded.String(), "compensated", e.Compensated.String(), "over", print.Money(e.Over), "payouts", strings.Join(e.Payouts, ", ")))
 			continue
-		case domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeResolved,
+		case domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeResolved, domain.DisputeSettled,
 			domain.BreakOpened, domain.BreakClosed, domain.ReturnNoted:
 		default:
 			if payoutIn(e) != "" {
