@@ -34,6 +34,9 @@ func (m Merchant) PayoutLimits(ctx context.Context, orderNo, earlier string, opt
 // Replacing makes PayoutLimits return the limits of a replacement for a payout.
 func Replacing(payoutNo string) Option { return func(c *call) { c.set("replaces", payoutNo) } }
 
+// Because adds types.PayoutRequest.Because to Replacing.
+func Because(why string) Option { return func(c *call) { c.set("because", why) } }
+
 // ForReason makes PayoutLimits return the limits of a payout with a reason.
 func ForReason(reason string) Option { return func(c *call) { c.set("reason", reason) } }
 
@@ -102,6 +105,15 @@ func (m Merchant) Cancel(ctx context.Context, payoutNo, why string, opts ...Opti
 // CancelStillUnpaid is Cancel for a customer who is still owed the money. They count as unpaid.
 func (m Merchant) CancelStillUnpaid(ctx context.Context, payoutNo, why string, opts ...Option) (Answer[types.PayoutReceipt], error) {
 	return m.deed(ctx, "cancel", payoutNo, types.Deed{Why: why, StillUnpaid: true}, opts)
+}
+
+// CancelWith is Cancel for a payout and up to 200 others. If one is refused, none is cancelled.
+func (m Merchant) CancelWith(ctx context.Context, payoutNo string, others []string, why string, opts ...Option) (Answer[types.PayoutReceipt], error) {
+	d := types.Deed{Why: why}
+	if len(others) > 0 {
+		d.Others = &others
+	}
+	return m.deed(ctx, "cancel", payoutNo, d, opts)
 }
 
 // deed is a command about a payout.

@@ -52,6 +52,9 @@ func supervising(e Entry) Entry {
 // disputants can act in a dispute. The domain limits which ones an owner can resolve.
 var disputants = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor}
 
+// complainants can open a dispute. The domain limits an agent to passing on that a payout has not arrived.
+var complainants = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor}
+
 // linkManagers can revoke and reissue claim links.
 var linkManagers = []domain.Role{domain.RolePlatform, domain.RoleOwner, domain.RoleAgent}
 
@@ -198,7 +201,7 @@ var entries = []Entry{
 	supervising(command("reject-payout", Merchant, both, domain.RejectPayout{}, not)),
 	command("review-payouts", Merchant, owner, domain.ReviewPayouts{}, not),
 	command("close-unpaid-payouts", Merchant, unpaidClosers, domain.CloseUnpaid{}, not),
-	command("open-dispute", Merchant, disputants, domain.OpenDispute{}, not),
+	command("open-dispute", Merchant, complainants, domain.OpenDispute{}, not),
 	command("reply-to-dispute", Merchant, disputants, domain.ReplyToDispute{}, not),
 	command("resolve-dispute", Merchant, disputants, domain.ResolveDispute{}, not),
 	command("record-recovery", Merchant, platform, domain.RecordRecovery{}, not),

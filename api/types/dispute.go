@@ -39,7 +39,7 @@ type Dispute struct {
 	OrderNo      string `json:"order_no,omitempty"`
 	PayoutStatus string `json:"payout_status" doc:"Current status of the payout"`
 	Money        Money  `json:"money" doc:"Amount of the payout"`
-	State        string `json:"state" enum:"open,resolved,unsettled" doc:"unsettled: resolved, but the follow-up payout came back and no case has been opened since"`
+	State        string `json:"state" enum:"open,resolved,unsettled" doc:"unsettled: resolved, but the follow-up payout came back and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"`
 
 	Kind    string `json:"kind" enum:"not_received,underpaid,wrong_payee,other"`
 	Claimed *Money `json:"claimed,omitempty" doc:"Amount that the complaint asks for"`
@@ -79,7 +79,7 @@ type DisputeCase struct {
 
 // DisputeEntry is one event in the history of a case.
 type DisputeEntry struct {
-	Type     string    `json:"type" enum:"opened,joined,replied,reminded,resolved,recovery_corrected,follow_up_returned,follow_up_paid"`
+	Type     string    `json:"type" enum:"opened,joined,replied,reminded,resolved,settled,recovery_corrected,follow_up_returned,follow_up_paid"`
 	At       time.Time `json:"at"`
 	By       string    `json:"by" doc:"Who entered it" example:"owner"`
 	Side     string    `json:"side,omitempty" enum:"customer,merchant,platform" doc:"Whose statement it is"`

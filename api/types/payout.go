@@ -22,6 +22,7 @@ type PayoutRequest struct {
 	InternalNote string `json:"internal_note,omitempty" doc:"Internal note, at most 200 characters" maxLength:"800"`
 
 	Replaces     string    `json:"replaces,omitempty" doc:"Number of the unpaid payout that this one replaces. It must be for the same order and customer. If omitted, a request that repeats an unpaid payout's order, amount and reason replaces that payout" maxLength:"64"`
+	Because      string    `json:"because,omitempty" enum:"mistake,lowered,not_received" doc:"Lets replaces name a payout that is waiting or paid. mistake cancels it; lowered rejects it, for an owner who pays less; not_received opens a case if it is paid, and the new payout needs an approval. If the request is refused, that payout stays as it is"`
 	NewAccount   bool      `json:"new_account,omitempty" doc:"Confirms that a replacement goes to the order's account although the replaced payout had another one. Not needed with payee or payee_of"`
 	AdditionalTo *[]string `json:"additional_to,omitempty" doc:"Numbers of payouts that this one knowingly comes on top of. It does not replace them and is not their duplicate. Any other payout is still checked" maxItems:"100"`
 
@@ -248,6 +249,8 @@ type BatchRow struct {
 	NeedsApproval bool `json:"needs_approval,omitempty" doc:"Whether the payout would wait for an approval, before or after its code. Dry runs only"`
 	RefundOpen    bool `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress"`
 
+	OtherPayouts *Money `json:"order_other_payouts,omitempty" doc:"Total of the paid and open payouts that the order has already, if any. Dry runs only"`
+
 	RepeatsRow int `json:"repeats_row,omitempty" doc:"The earlier row that this one is suspected to repeat, if that decides its refusal. The payout number in the failure is not stored. Dry runs only"`
 
 	Unpaid *[]string `json:"unpaid,omitempty" doc:"The order's unpaid payouts that additional_to does not name, if the row replaces no payout. They would stay unpaid. Dry runs only" maxItems:"100"`
@@ -261,6 +264,8 @@ type Deed struct {
 	Figures string `json:"figures,omitempty" doc:"The payout's waiting.figures as the approver saw it. If it has changed, the approval is refused with APPROVAL_OUTDATED. Used only to approve" maxLength:"64"`
 
 	StillUnpaid bool `json:"still_unpaid,omitempty" doc:"Whether the customer is still owed the money, and so counts as unpaid. Used only to cancel"`
+
+	Others *[]string `json:"others,omitempty" doc:"Further payouts, such as the rest of a batch. If one is refused, none is cancelled. Used only to cancel" maxItems:"200"`
 }
 
 // Why gives a reason for the record.

@@ -7,6 +7,7 @@ type Promise struct {
 	PromiseNo string          `json:"promise_no" doc:"Number of the first payout"`
 	Standing  string          `json:"standing" enum:"paid,paid_twice,closed,under_way,unpaid" doc:"Where the promise stands. unpaid: the customer is in the list of unpaid payouts"`
 	Promised  Money           `json:"promised" doc:"Amount of the first payout that was not rejected or cancelled, or else of the first"`
+	Due       *Money          `json:"due,omitempty" doc:"Amount to pay again, if that is possible and a correction has made it differ from promised"`
 	Received  Money           `json:"received" doc:"What reached the customer, less what was paid back. Money that is in doubt is not included"`
 	Payouts   []PromisePayout `json:"payouts" doc:"The first payout, its replacements and the follow-ups of a dispute about its arrival, oldest first" maxItems:"1000"`
 }

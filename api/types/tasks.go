@@ -61,6 +61,9 @@ type Task struct {
 
 	ProviderError *ProviderError `json:"provider_error,omitempty" doc:"For a refused, failed or returned payout, the provider's reason"`
 
+	Due       *Money `json:"due,omitempty" doc:"For an unpaid payout, the amount that is owed, if that is not its own"`
+	LoweredTo *Money `json:"lowered_to,omitempty" doc:"For a rejected payout, the smaller amount that the owner requested in its place"`
+
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"Same as a payout's allowance_left"`
 
 	PaidLater string `json:"paid_later_payout_no,omitempty" doc:"For an unpaid payout, a paid one on the same order that was requested after it and does not replace it. Likewise for the approval of its replacement"`

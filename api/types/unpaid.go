@@ -10,7 +10,7 @@ const (
 
 // UnpaidClose names payouts whose customers will not be paid through the ledger.
 type UnpaidClose struct {
-	Payouts []string `json:"payouts" doc:"Payout numbers. Those that are not unpaid are ignored" minItems:"1" maxItems:"200"`
+	Payouts []string `json:"payouts" doc:"Payout numbers, or IDs of upheld underpaid disputes whose rest will not be paid. Those that are not unpaid are ignored" minItems:"1" maxItems:"200"`
 	Why     string   `json:"why" doc:"Reason, recorded in the event log" minLength:"1" maxLength:"800" example:"refunded on the marketplace instead"`
 }
 

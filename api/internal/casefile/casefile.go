@@ -126,7 +126,7 @@ func (b builder) outcome() []report.Fact {
 	if c.FollowUp != "" {
 		paid := b.Say("casefile.follow_up", "money", money(c.FollowUpMoney), "no", c.FollowUp)
 		if c.State == "unsettled" {
-			paid += " · " + b.Say("cases.state.unsettled")
+			paid += " · " + b.Say("case.entry.follow_up_returned")
 		}
 		all = append(all, b.fact("case.follow_up", paid))
 	}

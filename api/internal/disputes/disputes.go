@@ -30,7 +30,7 @@ func (s *Handlers) disputeRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "open-dispute", Method: http.MethodPost, Path: ofPayout,
 		Summary: "Open a dispute on a payout that has ended, or on a refused request", Tags: tags, Errors: route.CommandErrors,
-		Description: "If the payout has an open dispute, the complaint joins it, and the event is DisputeJoined.",
+		Description: "If the payout has an open dispute, the complaint joins it, and the event is DisputeJoined. An agent can only open a not_received dispute about a paid payout.",
 		// The response is 200. Released documents list 201, so generated clients need both.
 		DefaultStatus: http.StatusCreated, Responses: map[string]*huma.Response{"200": {
 			Description: "OK", Content: map[string]*huma.MediaType{"application/json": {Schema: &huma.Schema{Ref: "#/components/schemas/Changed"}}},
@@ -172,7 +172,7 @@ func (s *Handlers) recordRecovery(ctx context.Context, c *route.Call, in *route.
 func (s *Handlers) listDisputes(ctx context.Context, c *route.Call, in *struct {
 	route.OfMerchant
 	query.Paged
-	State   string `query:"state" enum:"open,resolved,unsettled" doc:"unsettled: resolved, but the follow-up payout came back"`
+	State   string `query:"state" enum:"open,resolved,unsettled" doc:"unsettled: resolved, but the follow-up payout came back, or the rest of an underpayment is still owed"`
 	Kind    string `query:"kind" enum:"not_received,underpaid,wrong_payee,other"`
 	Overdue bool   `query:"overdue" doc:"Return only open disputes that are past their deadline"`
 	Payout  string `query:"payout" maxLength:"64" doc:"Payout number"`

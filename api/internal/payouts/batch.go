@@ -130,13 +130,13 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, b
 	b.rows = slices.Grow(b.rows, n)[:n]
 	s.readBatch(ctx, c, key, body, b)
 	var results, codes []ledger.Result
-	var unpaid unpaidByOrder
+	var orders orderHistories
 	if dry {
 		var err error
 		if results, err = s.Ledger.CheckBatch(ctx, c.Merchant, b.requests); err != nil {
 			return err
 		}
-		if unpaid, err = s.findUnpaid(ctx, c.Merchant); err != nil {
+		if orders, err = s.findHistories(ctx, c, results); err != nil {
 			return err
 		}
 	} else {
@@ -154,7 +154,7 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, b
 			b.out = append(appendJSON(b.out, types.BatchRow{Row: i + 1, Problem: &p.Problem}), '\n')
 			continue
 		}
-		b.out = s.appendRow(ctx, b.out, c, i+1, &b.requests[next], &results[next], waiting, unpaid, dryRows, dry)
+		b.out = s.appendRow(ctx, b.out, c, i+1, &b.requests[next], &results[next], waiting, orders, dryRows, dry)
 		if dry && results[next].Err == nil && results[next].Receipt.Refusal() == nil {
 			dryRows[results[next].Receipt.Payout()] = i + 1
 		}
@@ -234,7 +234,7 @@ func customerNames(rows []batchRow) []string {
 }
 
 // appendRow appends the answer to a row that the ledger was asked for.
-func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row int, r *ledger.Request, ans *ledger.Result, waiting map[string]codeOf, unpaid unpaidByOrder, dryRows map[string]int, dry bool) []byte {
+func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row int, r *ledger.Request, ans *ledger.Result, waiting map[string]codeOf, orders orderHistories, dryRows map[string]int, dry bool) []byte {
 	answer := types.BatchRow{Row: row}
 	if ans.Err != nil {
 		answer.Problem = &s.Failed(ctx, c, ans.Err).Problem
@@ -264,8 +264,9 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 		answer.Position = max(answer.Position, int64(code.position))
 		return append(appendJSON(b, answer), '\n')
 	}
-	answer.Unpaid = unpaid.unnamedBy(receipt.Events)
-	if answer.Unpaid != nil {
+	answer.Unpaid = orders.unpaid.unnamedBy(receipt.Events)
+	answer.OtherPayouts = orders.totalBefore(receipt.Events)
+	if answer.Unpaid != nil || answer.OtherPayouts != nil {
 		return append(appendJSON(b, answer), '\n')
 	}
 	return appendTaken(b, &answer)

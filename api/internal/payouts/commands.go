@@ -84,7 +84,7 @@ func (s *Handlers) payoutRoutes() {
 	})
 	s.payoutVerb("reject", "Reject a payout that is awaiting approval", "", func(no string, d types.Deed) domain.Command { return domain.RejectPayout{Payout: no, Why: d.Why} })
 	s.payoutVerb("cancel", "Cancel a payout that has not been submitted", "", func(no string, d types.Deed) domain.Command {
-		return domain.CancelPayout{Payout: no, Why: d.Why, StillUnpaid: d.StillUnpaid}
+		return domain.CancelPayout{Payout: no, Why: d.Why, StillUnpaid: d.StillUnpaid, Others: payoutNumbers(domain.Each(d.Others))}
 	})
 }
 

@@ -20,6 +20,7 @@ type limitsInput struct {
 	Reason   string `query:"reason" maxLength:"64" doc:"Reason of the request. Default: any that has no allowance"`
 	Earlier  string `query:"earlier_payout_no" maxLength:"64" doc:"Disputed payout that the request would follow up"`
 	Replaces string `query:"replaces" maxLength:"64" doc:"Payout that the request would replace"`
+	Because  string `query:"because" enum:"mistake,lowered,not_received" doc:"As in the request"`
 }
 
 func (s *Handlers) limitRoutes() {
@@ -38,6 +39,7 @@ func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput
 	}
 	asked := payout.Request{Merchant: c.Merchant, Actor: c.Actor, Automated: c.Automated(), Terms: domain.PayoutTerms{
 		Entry: defaultEntry, OrderNo: in.Order, Reason: in.Reason, Earlier: strings.ToUpper(in.Earlier), Replaces: payoutNumber(in.Replaces),
+		Because: domain.Because(in.Because),
 	}}
 	outlook, err := s.Preparer.Outlook(ctx, asked)
 	if err != nil {

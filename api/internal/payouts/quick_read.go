@@ -13,7 +13,7 @@ import (
 // once and known by its exact name, texts without escapes and within their bounds.
 // It reports false at anything else, also where a more patient reader would go on;
 // q is then of no use. key, if not nil, takes the member that only a row of a batch
-// has. The rare new_account and additional_to are left to that reader. room is empty and
+// has. The rare because, new_account and additional_to are left to that reader. room is empty and
 // takes the facts of the order, to which q points then. The bounds are those of the tags in
 // package types, which a test compares.
 func ReadPayout(body []byte, q *types.PayoutRequest, key *string, room *OrderRoom) bool {

@@ -68,7 +68,7 @@ func (s *Handlers) readRequest(ctx context.Context, c *route.Call, q *types.Payo
 		Terms: domain.PayoutTerms{
 			Reason: q.Reason, Entry: cmp.Or(q.Entry, defaultEntry), OrderNo: q.OrderNo, Earlier: strings.ToUpper(q.Earlier), External: q.External,
 			BuyerNote: q.BuyerNote, RailNote: q.RailNote, InternalNote: q.InternalNote, Session: sessionOf(c),
-			Replaces: payoutNumber(q.Replaces), AdditionalTo: payoutNumbers(domain.Each(q.AdditionalTo)),
+			Replaces: payoutNumber(q.Replaces), Because: domain.Because(q.Because), AdditionalTo: payoutNumbers(domain.Each(q.AdditionalTo)),
 		},
 	}
 	if q.NewAccount {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
@@ -107,7 +108,7 @@ func (s *Handlers) expiredIn(ctx context.Context, r *records.Record) (string, er
 }
 
 // tasksOfDecisions tells the caller which of their payouts somebody else has rejected or cancelled
-// lately, until they are requested again.
+// lately, until they are requested again. If the owner pays less instead, it says how much.
 func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tasks) error {
 	filter := records.DecisionFilter{Merchant: merchant, From: t.now.Add(-decisionShown), Told: t.requesters}
 	page, err := records.FindDecisions(ctx, s.Views, filter, projections.PageOptions{Limit: tasksShown})
@@ -119,16 +120,48 @@ func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tas
 		numbers = append(numbers, d.Payout)
 	}
 	byNumber, err := s.recordsOf(ctx, merchant, numbers)
+	if err != nil {
+		return err
+	}
+	numbers = nil
+	for _, r := range byNumber {
+		if r.ReplacedBy != "" {
+			numbers = append(numbers, r.ReplacedBy)
+		}
+	}
+	replacements, err := s.recordsOf(ctx, merchant, numbers)
 	for _, d := range page.Rows {
 		r := byNumber[d.Payout]
-		if r == nil || r.ReplacedBy != "" || !strings.EqualFold(r.Status, d.Kind) {
+		if r == nil || !strings.EqualFold(r.Status, d.Kind) {
 			continue
 		}
 		task := taskOf(d.Kind, r)
 		task.DecidedBy, task.Detail, task.Since = d.DecidedBy, d.Why, query.OptionalTime(d.DecidedAt)
-		t.addEnded(task)
+		task.LoweredTo = loweredTo(r, replacements[r.ReplacedBy])
+		if r.ReplacedBy == "" || task.LoweredTo != nil {
+			t.addEnded(task)
+		}
 	}
 	return err
+}
+
+// loweredTo returns the amount of a rejected payout's replacement, if the owner asked for less. next may be nil.
+func loweredTo(r, next *records.Record) *types.Money {
+	byOwner := next != nil && strings.HasPrefix(next.RequestedBy, string(domain.RoleOwner)) && next.RequestedBy != r.RequestedBy
+	if !byOwner || r.Status != string(domain.Rejected) || next.Amount >= r.Amount {
+		return nil
+	}
+	return new(route.Money(next.Amount, next.Currency))
+}
+
+// dueInstead is types.Task.Due.
+func dueInstead(m *domain.Merchant, p *domain.Payout) *types.Money {
+	summary := m.PromiseOf(p).Summary(m.At)
+	due := cmp.Or(summary.Due, summary.Promised)
+	if due == p.Money || p.IsOpen() {
+		return nil
+	}
+	return route.WireMoney(due)
 }
 
 // addReplaceable says of the unpaid and ended payouts among the tasks whether they can be paid again, and
@@ -152,7 +185,7 @@ func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []ty
 			if p := m.Payouts[task.PayoutNo]; p != nil {
 				task.Replaceable = replaceable(m, p)
 				if task.Unpaid {
-					task.PaidLater = paidLater(m, p)
+					task.PaidLater, task.Due = paidLater(m, p), dueInstead(m, p)
 				}
 				customers[i] = p.Customer.Pseudonym
 				again[i] = againFromAllowance(p, task.Replaceable)

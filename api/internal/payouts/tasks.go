@@ -35,7 +35,7 @@ func (s *Handlers) taskRoutes() {
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
 		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), " +
 			"the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. " +
-			"A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. " +
+			"A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, and the claimed amount. Agents see only their own payouts, and those that they can approve. " +
 			"At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.",
 	}, s.listTasks)
 }
@@ -255,7 +255,8 @@ func (s *Handlers) describeDisputeTask(ctx context.Context, caller *tasks, r *re
 	return err
 }
 
-// tasksOfUnsettled adds the cases whose follow-up payout came back, until that is replaced or closed.
+// tasksOfUnsettled adds the cases whose follow-up payout came back, until that is replaced or closed, and
+// those whose rest is still owed.
 func (s *Handlers) tasksOfUnsettled(ctx context.Context, merchant string, t *tasks) error {
 	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: merchant, State: records.DisputeUnsettled}, projections.PageOptions{Limit: tasksShown})
 	if err != nil || len(page.Rows) == 0 {
@@ -263,19 +264,22 @@ func (s *Handlers) tasksOfUnsettled(ctx context.Context, merchant string, t *tas
 	}
 	followUps, owed := records.Filter{Merchant: merchant}, map[string]bool{}
 	for _, d := range page.Rows {
-		followUps.Payouts = append(followUps.Payouts, d.FollowUp)
+		followUps.Payouts = append(followUps.Payouts, cmp.Or(d.FollowUp, d.Payout))
 	}
 	_, err = records.Each(ctx, s.Views, followUps, func(r records.Record) error {
 		owed[r.Payout] = r.UnpaidAt != 0
 		return nil
 	})
 	for _, d := range page.Rows {
-		if !owed[d.FollowUp] {
+		detail, amount := records.DisputeUnsettled, d.FollowUpAmount
+		if d.FollowUp == "" {
+			detail, amount = domain.DisputeUnderpaid, d.Claimed
+		} else if !owed[d.FollowUp] {
 			continue
 		}
 		t.all = append(t.all, types.Task{
-			Kind: "dispute", ID: d.ID, Detail: records.DisputeUnsettled, Yours: t.may("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
-			Money: query.OptionalMoney(d.FollowUpAmount, d.Currency), OpenedBy: d.OpenedBy, Since: query.OptionalTime(d.ResolvedAt),
+			Kind: "dispute", ID: d.ID, Detail: detail, Yours: t.may("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
+			Money: query.OptionalMoney(amount, d.Currency), OpenedBy: d.OpenedBy, Since: query.OptionalTime(d.ResolvedAt),
 		})
 	}
 	return err

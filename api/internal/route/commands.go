@@ -126,6 +126,9 @@ func (s *Commands) Refused(ctx context.Context, caller *Call, r ledger.Request, 
 	p.PayoutNo = about.Payout
 	if asked, ok := r.Command.(domain.RequestPayout); ok {
 		p.PayoutNo, about.Order = receipt.Payout(), asked.OrderNo
+		if _, unnumbered := receipt.Events[len(receipt.Events)-1].(domain.CommandRefused); unnumbered { // a correction
+			p.PayoutNo = ""
+		}
 	}
 	for _, f := range failures {
 		p.Failures = append(p.Failures, Failure(c.Lang, f, about))
