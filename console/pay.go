@@ -88,7 +88,7 @@ func (p *payView) submit(v *visit) (to any, err error) {
 	}
 	asked, err := v.merchant.RequestPayout(v.Context(), q, v.key(""))
 	if err != nil {
-		p.askAbout(err)
+		p.askAbout(v, err)
 		return nil, err
 	}
 	address := payoutAddress(asked.Value.PayoutNo)
@@ -270,11 +270,11 @@ func (p *payView) prepare(v *visit) error {
 	if err != nil {
 		return err
 	}
-	p.Room, err = p.roomFor(v, domain.PayoutOfDispute(p.Case), p.Replaced)
+	p.Room, err = p.roomFor(v, domain.PayoutOfDispute(p.Case), p.Replaced, p.Because)
 	if err != nil {
 		return err
 	}
-	if err := p.askAboutUnsettled(v); err != nil {
+	if err := p.askAboutEarlier(v); err != nil {
 		return err
 	}
 	if err := p.findRoomByReplacing(v); err != nil {

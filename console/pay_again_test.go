@@ -135,23 +135,6 @@ func TestPayAsksAboutUnpaidPayouts(t *testing.T) {
 	}
 }
 
-func TestDuplicateTickStaysWithItsPayout(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	first, amy := s.pay("o1", "5.00"), s.as(apitest.Agent)
-	form := amy.act(Root+"/pay", "check", "order", "o1", "amount", "5", "reason", "shipping")
-	second := payoutAt(amy.pressOn(form, "ask", "additional_to", first))
-	refused := amy.pressOn(form, "ask", "additional_to", first, "key", client.NewKey()).hasStatus(t, http.StatusUnprocessableEntity)
-	all, ticked := answers(t, refused, "additional_to")
-	if !slices.Equal(all, []string{first}) || !slices.Equal(ticked, all) {
-		t.Errorf("the ticks are %q, ticked %q; want %s", all, ticked, first)
-	}
-	all, ticked = answers(t, refused, "unpaid")
-	if !slices.Equal(all, []string{additionalPrefix + second}) || ticked != nil {
-		t.Errorf("the answers are %q, ticked %q; want a question about %s", all, ticked, second)
-	}
-}
-
 func TestReplacementAsksForItsAccount(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -250,13 +233,12 @@ func TestPayAsksAboutAnOpenPayout(t *testing.T) {
 	form := amy.act(Root+"/pay", "ask", "order", "o1", "amount", "7", "reason", "quality")
 	form.has(t, english("pay.unpaid.missing"))
 	all, _ := answers(t, form, "unpaid")
-	if !slices.Equal(all, []string{additionalPrefix + waiting}) {
+	if !slices.Equal(all, []string{mistakePrefix + waiting, additionalPrefix + waiting}) {
 		t.Fatalf("the answers are %q", all)
 	}
-	form.has(t, payoutAddress(waiting)+`">To correct ¥5.00`)
 	replacing := amy.act(Root+"/pay", "check", "order", "o1", "amount", "7", "reason", "quality", "unpaid", waiting)
 	replacing.has(t, english("advice.REPLACEMENT_FORBIDDEN/waiting"))
-	if p := s.payout(payoutAt(amy.pressOn(form, "ask", "unpaid", all[0]))); p.Status != "AWAITING_SMS" {
+	if p := s.payout(payoutAt(amy.pressOn(form, "ask", "unpaid", all[1]))); p.Status != "AWAITING_SMS" {
 		t.Errorf("the additional payout is %s", p.Status)
 	}
 }
@@ -310,7 +292,7 @@ func TestPayNamesAClosing(t *testing.T) {
 	s.amy.get(Root+"/pay?order=r1").has(t, "sent a voucher")
 }
 
-func TestPayAgainDoesNotChooseBetweenTwoAmounts(t *testing.T) {
+func TestPayAgainOffersWhatIsOwed(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
 	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
@@ -318,7 +300,8 @@ func TestPayAgainDoesNotChooseBetweenTwoAmounts(t *testing.T) {
 	typo := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("80.00"), Reason: "quality", Replaces: no, PayeeOf: no}, "AWAITING_APPROVAL")
 	s.must(s.owner().Reject(t.Context(), typo, "too much"))
 	s.awaitStatus(typo, 0, "REJECTED")
-	s.amy.payAgain(typo).lacks(t, `value="20.00"`, `value="80.00"`)
+	s.amy.payAgain(typo).has(t, `value="20.00"`)
+	s.amy.get(todoAddress).has(t, "<b>¥20.00</b>")
 	s.amy.get(payAgainAddress("r1", no)).has(t, "too much")
 }
 
@@ -331,6 +314,5 @@ func TestFormOfADismissedCaseIsNoFollowUp(t *testing.T) {
 	form.has(t, `id="follows"`)
 	s.wang.confirmed(s.wang.pressOn(opened, "dismiss", "reason", "it arrived"))
 	checked := s.wang.pressOn(form, "check", "amount", "20", "reason", "quality", "payee", "6200000000000013 林梅")
-	checked.lacks(t, `id="follows"`)
-	checked.has(t, `name="additional_to"`)
+	checked.has(t, `name="unpaid" value="`+no)
 }

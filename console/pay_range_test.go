@@ -150,7 +150,8 @@ func (w *rangeWorld) checkFigures(q types.PayoutRequest, r *room) {
 // replacement of a payout that the page asks about.
 func (w *rangeWorld) anyAccepted(view *payView, q types.PayoutRequest) bool {
 	requests := []types.PayoutRequest{q}
-	for _, row := range view.Unpaid {
+	for _, row := range view.Earlier {
+		q.Because = string(row.because())
 		q.Replaces, q.NewAccount, q.AdditionalTo = row.PayoutNo, true, nil
 		requests = append(requests, q)
 	}

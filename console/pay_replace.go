@@ -12,9 +12,6 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// unpaidAsked is as many payouts as a request's additional_to can name, less room for duplicates.
-const unpaidAsked = 90
-
 // payAgainAddress is the Pay form, filled in from a payout. It replaces that payout, unless that
 // was a refused request.
 func payAgainAddress(orderNo, payoutNo string) string {
@@ -27,35 +24,24 @@ type relation struct {
 	From     string        // the payout whose Pay again opened the form
 	Replaced *types.Payout // the newest payout of the chain that the request joins
 
-	Unpaid   []recordRow   // to ask about, if From is empty: a payout of each promise that is not plainly paid
-	Answer   string        // one of their numbers, or Additional
-	answered *types.Payout // that Answer names
+	Because domain.Because // why, if that payout is waiting or paid
 
-	Closings   map[string]string // who closed which of Unpaid, and why
-	Duplicates []duplicate
+	Earlier  []earlierPayout // to ask about, if From is empty
+	Answer   string          // one of their answers, or Additional
+	answered *types.Payout   // that Answer names
+
+	Suspects  []earlierPayout // further ones, which the ledger has asked about
+	confirmed []string        // those of them that the request comes on top of
 }
 
-// duplicate is a payout that the request may repeat.
-type duplicate struct {
-	PayoutNo string
-	Ticked   bool
-}
-
-const additionalPrefix = "additional "
-
-// Additional is the answer that replaces none of the unpaid payouts.
-func (r *relation) Additional() string {
-	var numbers []string
-	for _, row := range r.Unpaid {
-		numbers = append(numbers, row.PayoutNo)
-	}
-	return additionalPrefix + strings.Join(numbers, " ")
-}
+// Lowers reports whether the owner pays less than From asks for.
+func (r *relation) Lowers() bool { return r.Because == domain.BecauseLowered }
 
 // relate finds the payout that the form replaces, if any.
 func (p *payView) relate(v *visit) error {
-	for _, no := range v.PostForm["additional_to"] {
-		p.Duplicates = append(p.Duplicates, duplicate{PayoutNo: no, Ticked: true})
+	p.confirmed = strings.Fields(strings.Join(v.PostForm["additional_to"], " "))
+	for _, no := range p.confirmed[:min(len(p.confirmed), domain.MaxAdditionalTo)] {
+		p.addSuspect(v, no)
 	}
 	if err := p.dropResolvedCase(v); err != nil {
 		return err
@@ -68,6 +54,9 @@ func (p *payView) relate(v *visit) error {
 		}
 		if p.InPanel && !v.inPanel(was) {
 			return outsidePanel()
+		}
+		if v.FormValue("less") != "" && was.Status != string(domain.Refused) {
+			p.Because = domain.BecauseLowered
 		}
 		if !p.Sent {
 			p.refill(v, was)
@@ -85,10 +74,16 @@ func (p *payView) relate(v *visit) error {
 		}
 	}
 	p.Answer = v.text("unpaid")
-	if !domain.IsPayoutNo(p.Answer) {
+	no, isMistake := strings.CutPrefix(p.Answer, mistakePrefix)
+	switch {
+	case !domain.IsPayoutNo(no):
 		return nil
+	case isMistake:
+		p.Because = domain.BecauseMistake
+	case slices.Contains(v.PostForm["shown_paid"], no): // one that was paid since is no complaint
+		p.Because = domain.BecauseNotReceived
 	}
-	was, err := p.payoutOfOrder(v, p.Answer)
+	was, err := p.payoutOfOrder(v, no)
 	if err != nil {
 		return err
 	}
@@ -96,60 +91,17 @@ func (p *payView) relate(v *visit) error {
 	return p.replace(v, was)
 }
 
-// askAboutUnsettled lists the promises of the purchase that are not plainly paid. It needs p.Room.
-func (p *payView) askAboutUnsettled(v *visit) error {
-	if p.From != "" {
-		return nil
-	}
-	numbers := p.Room.Unsettled
-	numbers = numbers[max(0, len(numbers)-unpaidAsked):]
-	for some := range slices.Chunk(numbers, payoutsPerFilter) {
-		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
-		if err != nil {
-			return err
-		}
-		p.Unpaid = append(p.Unpaid, v.recordRows(page.Payouts)...)
-	}
-	p.Unpaid = slices.DeleteFunc(p.Unpaid, func(row recordRow) bool { // a panel names others' payouts only if they are unpaid or closed
-		return p.InPanel && row.UnpaidSince == nil && row.Payout.Closed == nil && !v.inPanel(&row.Payout)
-	})
-	p.Closings = map[string]string{}
-	for _, row := range p.Unpaid {
-		if c := row.Payout.Closed; c != nil {
-			p.Closings[row.PayoutNo] = v.say("unpaid.closed", "who", v.who(c.By), "why", c.Why)
-		}
-	}
-	if p.answered == nil || slices.ContainsFunc(p.Unpaid, func(row recordRow) bool { return row.PayoutNo == p.answered.PayoutNo }) {
-		return nil
-	}
-	// It has been paid since. The ledger refuses the replacement, and says why.
-	if p.InPanel && !v.inPanel(p.answered) {
-		return outsidePanel()
-	}
-	p.Unpaid = append(p.Unpaid, v.recordRows([]types.Payout{*p.answered})...)
-	return nil
-}
-
-// AwaitsSending reports whether the payout can still be cancelled, and so cannot be replaced.
-func (r recordRow) AwaitsSending() bool {
-	waiting := []domain.PayoutState{domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized}
-	return slices.Contains(waiting, domain.PayoutState(r.Status))
-}
-
-// IsDisputed reports whether an open case doubts the payout's arrival.
-func (r recordRow) IsDisputed() bool { return isDisputed(&r.Payout) }
-
 // findRoomByReplacing offers the form on an order that has no room for a further payout, if replacing one
 // that the form asks about would be accepted. It prefers the newest.
 func (p *payView) findRoomByReplacing(v *visit) error {
 	if p.Replaced != nil {
 		return nil
 	}
-	for _, row := range slices.Backward(p.Unpaid) {
+	for _, row := range slices.Backward(p.Earlier) {
 		if p.Room.Obstacle == nil && p.Room.OnlyReason == "" {
 			return nil
 		}
-		room, err := p.roomFor(v, "", &row.Payout)
+		room, err := p.roomFor(v, "", &row.Payout, row.because())
 		if err != nil {
 			return err
 		}
@@ -169,7 +121,7 @@ func (p *payView) payoutOfOrder(v *visit, no string) (*types.Payout, error) {
 }
 
 // dropResolvedCase makes a form that has outlived its case an ordinary one. Without an open case, naming the
-// disputed payout would declare the request additional to it.
+// disputed payout would declare the request additional to it, which only the rest of an underpayment is.
 func (p *payView) dropResolvedCase(v *visit) error {
 	if p.Case == "" || !v.can("get-dispute") {
 		return nil
@@ -178,7 +130,7 @@ func (p *payView) dropResolvedCase(v *visit) error {
 	if client.IsNotFound(err) {
 		return nil
 	}
-	if err == nil && d.State != "open" {
+	if err == nil && d.State != "open" && !owesRest(&d.Dispute) {
 		p.Case = ""
 	}
 	return err
@@ -197,10 +149,11 @@ func (p *payView) takeDisputedArticle(v *visit) {
 
 func (p *payView) refill(v *visit, was *types.Payout) {
 	p.Amount, p.Reason = was.Money.Amount, was.Reason
-	neverSent := slices.Contains([]domain.PayoutState{domain.Rejected, domain.Cancelled, domain.Expired}, domain.PayoutState(was.Status))
-	corrected := was.Promise != nil && was.Promise.Promised != was.Money
-	if neverSent && corrected && was.UnpaidSince != nil { // either amount may be the mistake
+	switch {
+	case p.Lowers():
 		p.Amount = ""
+	case was.Promise != nil:
+		p.Amount = cmp.Or(was.Promise.Due, &was.Promise.Promised).Amount
 	}
 	p.Article = was.Article
 	p.Failure = v.whyEnded(was)
@@ -214,7 +167,7 @@ func (v *visit) whyEnded(p *types.Payout) string {
 // replace makes the request a replacement in the chain of a payout.
 func (p *payView) replace(v *visit, was *types.Payout) (err error) {
 	p.Replaced = was
-	if no := v.newestOfChain(was); no != was.PayoutNo {
+	if no := v.newestOfChain(was); no != was.PayoutNo && p.Because == "" {
 		p.Replaced, err = p.payoutOfOrder(v, no)
 	}
 	if err != nil {
@@ -284,51 +237,6 @@ func (v *visit) eachEvent(payoutNo string, do func(domain.Event)) error {
 		do(event)
 	}
 	return nil
-}
-
-// complete adds the answers to a request, or reports that one is missing.
-func (r *relation) complete(v *visit, q *types.PayoutRequest) error {
-	var additional []string
-	if shown, ok := strings.CutPrefix(r.Answer, additionalPrefix); ok {
-		additional = strings.Fields(shown)
-	}
-	unanswered := func(row recordRow) bool { return !slices.Contains(additional, row.PayoutNo) && !mayBeOwn(row, q) }
-	switch {
-	case r.Replaced != nil:
-		q.Replaces = r.Replaced.PayoutNo
-	case !slices.ContainsFunc(r.Unpaid, unanswered):
-	case additional != nil:
-		return v.wrongField("unpaid", "pay.unpaid.changed")
-	default:
-		return v.wrongField("unpaid", "pay.unpaid.missing")
-	}
-	for _, d := range r.Duplicates {
-		additional = withThe(d.PayoutNo, additional...)
-	}
-	if additional != nil {
-		q.AdditionalTo = &additional
-	}
-	return nil
-}
-
-// mayBeOwn reports whether this very form may have requested an open payout, and is being sent again. The
-// ledger then repeats its response, and otherwise suspects a duplicate.
-func mayBeOwn(row recordRow, q *types.PayoutRequest) bool {
-	return row.UnpaidSince == nil && !domain.PayoutState(row.Status).GaveBack() && row.Money == q.Money && row.Reason == q.Reason
-}
-
-// askAbout adds the questions that a refusal raises.
-func (p *payView) askAbout(err error) {
-	for _, f := range failuresOf(err, domain.RuleDuplicateSuspected) {
-		listed := slices.ContainsFunc(p.Duplicates, func(d duplicate) bool { return d.PayoutNo == f.Earlier })
-		asked := slices.ContainsFunc(p.Unpaid, func(row recordRow) bool { return row.PayoutNo == f.Earlier })
-		if f.Earlier != "" && !listed && !asked {
-			p.Duplicates = append(p.Duplicates, duplicate{PayoutNo: f.Earlier})
-		}
-	}
-	if p.Replaced != nil && p.Choice == nil && failuresOf(err, domain.RuleReplacementAccount) != nil {
-		p.Choice = p.newAccountChoice()
-	}
 }
 
 // failuresOf returns a refusal's failures of one rule.

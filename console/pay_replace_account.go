@@ -61,6 +61,11 @@ func (p *payView) chooseAccount(v *visit) error {
 	}
 	was, answer := p.Replaced, v.text("account")
 	trial := types.PayoutRequest{OrderNo: p.OrderNo, Customer: p.Customer, Entry: p.Entry, Money: was.Money, Reason: was.Reason, Replaces: was.PayoutNo}
+	if p.Lowers() {
+		trial.Because = string(domain.BecauseMistake) // which takes any amount
+	} else {
+		trial.Because = string(p.Because)
+	}
 	differs := answer != "" || p.Room.NeedsPayee && was.Payee != ""
 	if !differs && !p.Room.NeedsPayee {
 		_, err := v.merchant.CheckPayout(v.Context(), trial)
@@ -83,6 +88,9 @@ func (p *payView) chooseAccount(v *visit) error {
 		p.Choice.Answer = otherAccount
 	}
 	p.Choice.Reusable = !rejectsField(err, "payee_of") && was.Payee != types.PayeeErased && !disputesAccount(&checked, err)
+	if answer == "" && p.Lowers() && p.Choice.Reusable { // the approval has shown it
+		p.Choice.Answer = p.Choice.Same
+	}
 	return nil
 }
 

@@ -40,7 +40,7 @@ func (p *payView) Button() string {
 func (p *payView) judge(v *visit, q types.PayoutRequest) error {
 	answer, err := v.merchant.CheckPayout(v.Context(), q, client.WithRange())
 	if client.IsRefusal(err) {
-		p.askAbout(err)
+		p.askAbout(v, err)
 		p.Judged = &verdict{No: v.problem(err)}
 		p.Room.Most, p.Room.Freely = nil, nil // the order's figures do not hold for this request
 		p.Room.setRange(v.rangeBelow(q, err))

@@ -45,10 +45,10 @@ type limitLeft struct {
 // roomFor reads the limits for the form's order. earlier is the disputed payout to follow up, and replaced
 // the payout to replace, if any. The form's reason changes the figures, but never hides the form: it
 // can be changed there.
-func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout) (*room, error) {
+func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, because domain.Because) (*room, error) {
 	var options []client.Option
 	if replaced != nil {
-		options = append(options, client.Replacing(replaced.PayoutNo))
+		options = append(options, client.Replacing(replaced.PayoutNo), client.Because(string(because)))
 	}
 	limits, err := v.merchant.PayoutLimits(v.Context(), p.OrderNo, earlier, options...)
 	if err != nil {

@@ -55,7 +55,7 @@ const checkWhileTyping = (form) => {
         const asked = document.importNode(next, true);
         asked.querySelector('.error')?.remove(); // nobody could answer yet
         question.replaceWith(asked);
-        form.querySelector('[name=payee]')?.closest('details')?.setAttribute('open', '');
+        if (asked.id === 'account-choice') form.querySelector('[name=payee]')?.closest('details')?.setAttribute('open', '');
       });
       // An invalid field replaces the result for the previous value.
       const error = page.querySelector('.wrong .error');
