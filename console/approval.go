@@ -62,3 +62,12 @@ func (v *visit) otherApprover(w *types.Waiting, own bool) string {
 	}
 	return v.say("payment.approval.who")
 }
+
+// payLessAddress is the Pay form that rejects a payout for a smaller one. It is "" unless the user is the owner.
+func (v *visit) payLessAddress(orderNo, payoutNo string) string {
+	isOwner := v.caller.Role == string(domain.RoleOwner) || v.owner != nil
+	if !isOwner || orderNo == "" || !v.open(&payPage) {
+		return ""
+	}
+	return payAgainAddress(orderNo, payoutNo) + "&less=yes"
+}

@@ -18,7 +18,7 @@ import (
 var casePage = page{
 	name: "case", path: casesPath + "/{case}", needs: []string{"get-dispute", "replay-payout", "list-attachments"},
 	does:    map[string]string{"disputes show": casesPath + "/{1}"},
-	actions: []string{"reply", "attach", "receipt", "uphold", "dismiss"},
+	actions: []string{"reply", "attach", "receipt", "uphold", "dismiss", "close_rest"},
 	get:     showCase,
 	post:    func(v *visit) (any, error) { return v.orShow(showCase)(v.actOnCase()) },
 }
@@ -62,7 +62,7 @@ type caseView struct {
 	Instead   string      // the payout that had replaced the disputed one before the complaint about its arrival
 
 	// What the person may do.
-	Reply, ForCustomer, Recover, Evidence, Print bool
+	Reply, ForCustomer, Recover, Evidence, Print, CloseRest bool
 }
 
 type caseEntry struct {
@@ -100,16 +100,38 @@ func showCase(v *visit) (any, error) {
 	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
 		return nil, err
 	}
+	view.CloseRest = owesRest(&d.Dispute) && v.can("close-unpaid-payouts")
+	settled := slices.ContainsFunc(d.History, func(e types.DisputeEntry) bool { return e.Type == "settled" })
 	mayBeOwed := open || leavesUnderpaid(d.Kind, d.Outcome, d.FollowUp)
 	if mayBeOwed && d.OrderNo != "" {
 		err = view.addFollowUps(v)
 	}
+	if settled {
+		view.PayLater = ""
+	}
 	return view, err
 }
 
-// leavesUnderpaid reports whether an outcome admits a debt that no payout, and so no list, has.
+// leavesUnderpaid reports whether an outcome admits a debt without linking the payout for it.
 func leavesUnderpaid(kind, outcome, followUp string) bool {
 	return kind == domain.DisputeUnderpaid && outcome == domain.DisputeUpheld && followUp == ""
+}
+
+// owesRest reports whether that debt is still to be paid or closed.
+func owesRest(d *types.Dispute) bool { return d.State == "unsettled" && d.FollowUp == "" }
+
+// closeRest records, once it is confirmed, that the rest of an underpaid case will not be paid.
+func (v *visit) closeRest(d *types.Dispute) error {
+	why := v.text("close_why")
+	if why == "" {
+		return v.wrongField("close_why", "unpaid.why.missing")
+	}
+	c := confirmation{Action: "close_rest", NoAmount: true, Danger: true, Facts: []keyValue{{v.say("unpaid.why"), why}}}
+	if err := v.confirmPayout(d.PayoutNo, c); err != nil {
+		return err
+	}
+	_, err := v.merchant.CloseUnpaid(v.Context(), []string{d.Dispute}, why, v.key("close"))
+	return err
 }
 
 func (c *caseView) addFollowUps(v *visit) error {
@@ -132,7 +154,8 @@ func (c *caseView) addFollowUps(v *visit) error {
 			continue
 		}
 		c.Paid = append(c.Paid, row)
-		if isAboutArrival(&c.Dispute) && !row.RequestedAt.After(c.OpenedAt) && sharesPromise(&row.Payout, c.PayoutNo) {
+		resent := row.RequestedAt.Equal(c.OpenedAt) && row.RequestedBy == c.OpenedBy // its request opened the case
+		if isAboutArrival(&c.Dispute) && !resent && !row.RequestedAt.After(c.OpenedAt) && sharesPromise(&row.Payout, c.PayoutNo) {
 			c.Instead = cmp.Or(c.Instead, row.PayoutNo)
 		}
 		if c.Suggested != "" || row.RequestedAt.Before(c.OpenedAt) {
@@ -195,6 +218,8 @@ func (v *visit) actOnCase() (any, error) {
 			speaker = v.owner.Merchant(v.merchant.ID())
 		}
 		_, err = speaker.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
+	case "close_rest":
+		err = v.closeRest(&d.Dispute)
 	case "uphold", "dismiss":
 		_, err = v.resolveCase(&d.Dispute)
 	default:
@@ -246,7 +271,7 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		c.Warning = v.say("case.not_received.help")
 	}
 	if leavesUnderpaid(d.Kind, end.Outcome, end.FollowUp) {
-		c.Warning = v.say("case.underpaid.unlisted")
+		c.Warning = v.say("case.underpaid.stays")
 	}
 	if end.FollowUp == "" && v.text("without_follow_up") != "" {
 		end.FollowUp = domain.NoFollowUp

@@ -83,11 +83,24 @@ func TestFollowUpAsksAboutTheReturnedPayout(t *testing.T) {
 	s.wang.get(form).has(t, `name="unpaid" value="`+no+`"`)
 }
 
-func TestUnderpaymentCanBePaidAfterItIsUpheld(t *testing.T) {
+func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	no := s.sendToCard("", "r1", "10.00", "6200000000000013", "PAID")
-	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "only one of two cups")
-	s.wang.pressOn(opened, "uphold", "reason", "she is right").has(t, english("case.underpaid.unlisted"))
-	s.wang.confirmed(s.wang.act(opened.at, "uphold", "reason", "she is right")).has(t, `id="pay-follow-up"`)
+	uphold := func(order, amount string) (string, shown) {
+		no := s.sendToCard("", order, amount, "6200000000000013", "PAID")
+		opened := s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "only one of two cups", "claimed", "18")
+		upheld := s.wang.confirmed(s.wang.act(opened.at, "uphold", "reason", "she is right"))
+		upheld.has(t, `id="pay-follow-up"`, english("replay.summary.rest.owed", "sentence", "."))
+		s.wang.get(todoAddress).has(t, english("todo.dispute.rest"), "¥18.00")
+		return no, upheld
+	}
+	no, upheld := uphold("r1", "2.00")
+	s.wang.get(Root+"/pay?order=r1&case="+domain.DisputeID(no, 1)).has(t, `id="follows"`)
+	rest := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("18.00"), Reason: "quality", Earlier: no, PayeeOf: no}, "PAID")
+	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
+	s.wang.get(upheld.at).has(t, "CNY 18.00 was sent (payout "+rest)
+
+	_, upheld = uphold("r2", "3.00")
+	s.wang.confirmed(s.wang.pressOn(upheld, "close_rest", "close_why", "a voucher")).lacks(t, `id="close-rest"`, `id="pay-follow-up"`)
+	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
 }

@@ -86,6 +86,12 @@ var ledgerStates = []ledgerState{
 	{"bank row to pair", func(s *formSite) { s.storeBankStatement() }},
 	{"busy", (*formSite).makeBusy},
 	{"case", (*formSite).followUpCase},
+	{"underpaid", func(s *formSite) {
+		s.openShop()
+		no := s.pay("o1", "2.00")
+		s.must(s.owner().Contest(s.t.Context(), no, types.DisputeOpen{Kind: domain.DisputeUnderpaid}))
+		s.must(s.owner().ResolveDispute(s.t.Context(), no, domain.DisputeID(no, 1), types.DisputeResolve{Outcome: domain.DisputeUpheld}))
+	}},
 	{"review", (*formSite).awaitReview},
 	{"unpaid", (*formSite).leaveUnpaid},
 	{"logins", (*formSite).addLogins},

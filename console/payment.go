@@ -42,6 +42,10 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 			return m.ResendAll(ctx, together, key)
 		}
 		return m.Resend(ctx, no, key)
+	case "cancel":
+		if len(together) > 1 {
+			return client.Answer[types.PayoutReceipt]{}, v.cancelTogether(together)
+		}
 	}
 	c := confirmation{Action: v.action(), Facts: []keyValue{v.entered("payment.why", "why")}, Danger: v.action() != "approve"}
 	if err := v.confirmPayout(no, c); err != nil {
@@ -91,8 +95,9 @@ type paymentView struct {
 	Confirm bool // buttons that make sense to the person
 	Approve bool
 	Cancel  bool
-	Several bool // the code is for more than this one
-	Linked  bool // what the customer confirms with is an address
+	Less    string // address of the Pay form for a smaller amount
+	Several bool   // the code is for more than this one
+	Linked  bool   // what the customer confirms with is an address
 
 	Blocked   []ruleBox // why it cannot be confirmed now
 	AfterCode string    // as in types.Clearance
@@ -201,9 +206,12 @@ func (v *visit) payment(no string) (*paymentView, error) {
 			}
 		}
 		view.Linked = strings.HasPrefix(w.Link, "https://")
-		view.Cancel = mine && w.For != "customer" && !view.Approve && !view.Several && v.can("cancel-payout")
+		view.Cancel = mine && w.For != "customer" && !view.Approve && v.can("cancel-payout")
+		if view.Approve {
+			view.Less = v.payLessAddress(p.OrderNo, p.PayoutNo)
+		}
 	}
-	if p.Status == string(domain.Paid) && !p.Misdirected {
+	if p.Status == string(domain.Paid) && !p.Misdirected && !isDisputed(&p) {
 		view.Paid, view.Message = v.at(p.PaidAt), v.customerMessage(&p)
 	}
 	view.PayNext = own && v.open(&payPage) && v.panel == nil

@@ -21,7 +21,7 @@ var recordPage = page{
 	actions: []string{
 		"confirm", "resend", "cancel", "approve", "reject", "show", "revoke", "reissue",
 		"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal", "close_unpaid",
-		"not_returned", "paid_back",
+		"not_returned", "paid_back", "not_received",
 	},
 	forwarded: "ask",
 	get:       showRecord,
@@ -58,6 +58,7 @@ type recordView struct {
 	Cases     []caseRow
 	Opening   *caseOpening // nil unless the person can open a case now
 	Files     *attachmentsView
+	PassOn    bool   // an agent can report that it has not arrived
 	Tell      bool   // somebody may tell what became of it
 	PaidBack  bool   // the person can record that money was paid back
 	Evidence  bool   // the person can download its evidence
@@ -172,7 +173,9 @@ func (r *recordView) offerReveal(v *visit, customer *domain.Subject) {
 
 // addCases lists the payout's cases, and takes a complaint once the payout has ended. It joins an open case.
 func (r *recordView) addCases(v *visit) (err error) {
-	if v.can("open-dispute") && !slices.Contains(openStates(), r.Status) {
+	if v.caller.Role == string(domain.RoleAgent) {
+		r.PassOn = r.State.Paid != nil && !r.MaybePaidBack && r.Dispute == "" && v.can("open-dispute") && v.open(&payPage)
+	} else if v.can("open-dispute") && !slices.Contains(openStates(), r.Status) {
 		if r.Opening, err = v.caseOpening(); err != nil {
 			return err
 		}

@@ -24,6 +24,12 @@ func (v *visit) actOnRecord(no string) (any, error) {
 		return v.changeClaimLink(no)
 	case "dispute":
 		return v.openCase(no)
+	case "not_received":
+		complaint := types.DisputeOpen{Kind: domain.DisputeNotReceived, Why: v.text("why")}
+		if _, err := v.merchant.Contest(v.Context(), no, complaint, v.key("dispute")); err != nil {
+			return nil, err
+		}
+		return v.goTo(v.URL.Path)
 	case "close_unpaid":
 		if err := v.closeUnpaid([]string{strings.ToUpper(no)}); err != nil {
 			return nil, err

@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -73,6 +72,7 @@ type severalView struct {
 
 	NotOnOrder int // good rows whose account is not the order's
 	Approvals  int // good rows that need approval
+	OnPaid     int // good rows whose order has had a payout
 	OnUnpaid   int // good rows that leave a payout of their order unpaid
 }
 
@@ -117,7 +117,9 @@ func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
 // UnpaidPayouts lists the payouts of the row's order that it leaves unpaid.
 func (r judgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Unpaid), ", ") }
 
-func (r judgedRow) hasWarning() bool { return r.Doubtful || r.Unpaid != nil || r.Rejection != "" }
+func (r judgedRow) hasWarning() bool {
+	return r.Doubtful || r.Unpaid != nil || r.Rejection != "" || r.OtherPayouts != nil
+}
 
 func (r judgedRow) notOnOrder() bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
 
@@ -193,6 +195,9 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 		}
 		if row.NeedsApproval {
 			s.Approvals++
+		}
+		if row.OtherPayouts != nil {
+			s.OnPaid++
 		}
 		if row.Unpaid != nil {
 			s.OnUnpaid++
@@ -280,80 +285,4 @@ func (v *visit) confirmExemptRows(rows []types.BatchRequest) error {
 		{v.say("several.exempt"), v.say("several.exempt.sum", "n", len(exempt), "sum", atOnce)},
 		{v.say("several.not_on_order"), strconv.Itoa(len(marked))},
 	}})
-}
-
-// batchPage is where the payouts of a table stand, and takes their code.
-var batchPage = page{
-	name: "batch", path: "/several/{batch}", under: "pay", needs: []string{"get-batch"},
-	actions: []string{"confirm", "resend", "cancel"},
-	get:     showBatch,
-	post: func(v *visit) (any, error) {
-		_, err := v.actOnPayment(v.PostFormValue("payout"))
-		if err == nil {
-			return v.afterPayment(v.address())
-		}
-		view, failed := showBatch(v)
-		if failed != nil {
-			return nil, errors.Join(err, failed)
-		}
-		return view, err
-	},
-}
-
-// batchView is the page.
-type batchView struct {
-	Payouts []types.Payout // on this page
-	Pager   *pager
-	All     int
-	Paid    int
-	Sum     types.Money // of what was paid
-	Next    *paymentView
-
-	Skipped       int // rows of the table that were not requested
-	SkippedOrders []string
-}
-
-func showBatch(v *visit) (any, error) {
-	rows, err := strconv.Atoi(v.URL.Query().Get("rows"))
-	if err != nil || rows < 1 || rows > client.MaxBatch {
-		rows = client.MaxBatch
-	}
-	batch, err := v.merchant.BatchStands(v.Context(), v.PathValue("batch"), rows)
-	if err != nil {
-		return nil, err
-	}
-	from, err := strconv.Atoi(v.URL.Query().Get("cursor"))
-	if err != nil || from < 0 || from > len(batch.Payouts) {
-		from = 0
-	}
-	view := &batchView{Payouts: batch.Payouts[from:], All: len(batch.Payouts)}
-	view.Skipped, _ = strconv.Atoi(v.URL.Query().Get("skipped")) // absent if there are none
-	view.SkippedOrders = v.URL.Query()["order"]
-	next := ""
-	if len(view.Payouts) > rowsShown {
-		view.Payouts, next = view.Payouts[:rowsShown], strconv.Itoa(from+rowsShown)
-	}
-	view.Pager = v.newPager(next)
-	var paid []types.Money
-	waits := ""
-	for i := range view.Payouts {
-		view.Payouts[i].PayeeOrigin = v.unusualOrigin(view.Payouts[i].PayeeOrigin)
-	}
-	for _, p := range batch.Payouts {
-		switch p.Status {
-		case "PAID":
-			paid = append(paid, p.Money)
-		case "AWAITING_SMS", "REQUESTED":
-			if waits == "" {
-				waits = p.PayoutNo
-			}
-		}
-	}
-	view.Paid, view.Sum = len(paid), v.sum(paid)
-	if waits != "" {
-		if view.Next, err = v.payment(waits); err != nil {
-			return nil, err
-		}
-	}
-	return view, nil
 }

@@ -27,7 +27,8 @@ type taskRow struct {
 	MayClose bool   // as not to be paid
 	Close    bool   // the row has the form that ends a finding
 
-	Decide    bool // the row has Approve and Reject
+	Decide    bool   // the row has Approve and Reject
+	Less      string // see payLessAddress
 	Over      []ruleBox
 	Shown     string   // digest of Over
 	Rejection string   // see lastRejection
@@ -40,7 +41,7 @@ type taskRow struct {
 
 // pin makes the row's links name its merchant, which may not be the page's. A payout's number names it already.
 func (r *taskRow) pin(merchant string) {
-	for _, address := range []*string{&r.Href, &r.Again} {
+	for _, address := range []*string{&r.Href, &r.Again, &r.Less} {
 		if *address != "" {
 			*address = withMerchant(*address, merchant)
 		}
@@ -69,6 +70,7 @@ func (r taskRow) Marked() bool {
 func (v *visit) taskRow(t types.Task) taskRow {
 	namesAccount := t.PayeeOrigin != "" && t.PayeeOrigin != string(domain.PayeeOfOrder)
 	t.PayeeOrigin = v.unusualOrigin(t.PayeeOrigin)
+	t.Money = cmp.Or(t.Due, t.Money)
 	row := taskRow{Task: t, What: v.say("todo." + t.Kind), Since: v.at(t.Since), Until: v.at(t.Until), Age: v.age(t.Since), Tone: "wait", namesAccount: namesAccount}
 	if t.By != "" {
 		row.By = v.who(t.By)
@@ -95,6 +97,7 @@ func (r *taskRow) describe(v *visit) {
 	case "approval":
 		over := domain.Each(r.Task.Over)
 		r.Decide, r.Shown = r.Yours && !r.Blocked && v.can("approve-payout"), r.Figures
+		r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
 		if r.Blocked {
 			r.Why = v.say("todo.approval.blocked")
 		}
@@ -120,6 +123,10 @@ func (r *taskRow) describe(v *visit) {
 		r.Why, r.Tone = v.failure(r.Detail, r.ProviderError), "bad"
 	case "rejected", "cancelled":
 		r.Why, r.Tone = v.declinedWhy(&r.Task), "bad"
+		if r.LoweredTo != nil {
+			money, _ := showMoney(r.LoweredTo) // the API wrote it
+			r.What, r.Why, r.Tone = v.say("todo.lowered", "money", money), "", "wait"
+		}
 	case "review":
 		r.Href = todoAddress + "#review"
 		if r.Detail == "paid_back" {
@@ -142,6 +149,9 @@ func (r *taskRow) describe(v *visit) {
 		r.Overdue = r.Task.Until != nil && r.Task.Until.Before(v.c.now())
 		if r.OpenedBy != "" {
 			r.Why = v.say("todo.dispute.by", "who", v.who(r.OpenedBy))
+		}
+		if r.Detail == domain.DisputeUnderpaid {
+			r.What = v.say("todo.dispute.rest")
 		}
 		if r.ID != "" {
 			r.Href = caseAddress(r.ID)

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -34,6 +35,9 @@ func (v *visit) closeUnpaid(numbers []string) error {
 			return err
 		}
 		for _, p := range page.Payouts {
+			if p.Promise != nil && domain.PayoutState(p.Status).GaveBack() { // a declined one may have been mistyped
+				p.Money = *cmp.Or(p.Promise.Due, &p.Promise.Promised)
+			}
 			amounts = append(amounts, p.Money)
 			money, _ := showMoney(p.Money) // the API wrote it
 			c.Facts = append(c.Facts, keyValue{p.PayoutNo, strings.TrimSpace(p.OrderNo + " " + money)})

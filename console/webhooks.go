@@ -49,7 +49,7 @@ var commonEvents = eventtypes.Of(
 	domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.ReturnReversed{},
 	domain.PayoutRejected{}, domain.PayoutReplaced{}, domain.UnpaidClosed{}, domain.DeliveryChanged{}, domain.PayoutReminded{},
 	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReplied{},
-	domain.DisputeReminded{}, domain.DisputeResolved{}, domain.WalletCredited{},
+	domain.DisputeReminded{}, domain.DisputeResolved{}, domain.DisputeSettled{}, domain.WalletCredited{},
 )
 
 var webhookTones = map[string]string{"active": "good", "retrying": "wait", "gone": "bad", "stopped": "bad"}
