@@ -57,7 +57,7 @@ func (h *history) reconcile() (continued bool) {
 	if err := errors.Join(err, freshErr); err != nil {
 		h.t.Fatal(err)
 	}
-	if diff := cmp.Diff(want.result, got.result); diff != "" {
+	if diff := cmp.Diff(reported(want), reported(got)); diff != "" {
 		h.t.Error(diff)
 	}
 	return before != nil && h.cache.sides["CNY"] == before

@@ -79,15 +79,14 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if m.breaks, err = b.allBreaks(ctx, q); err != nil {
 		return nil, err
 	}
-	if err := b.findPayouts(ctx, m); err != nil {
-		return nil, err
-	}
-	if err := b.findUndebited(ctx, m); err != nil {
+	m.suggest()
+	if err := b.judgeRows(ctx, m); err != nil {
 		return nil, err
 	}
 	if err := b.findContests(ctx, m); err != nil {
 		return nil, err
 	}
+	m.report()
 	m.listDifferences()
 	return m, nil
 }
@@ -99,7 +98,6 @@ func (q BankQuery) match(s *sides) *matcher {
 	m.firstDay, m.statedUntil = s.first, map[accountKey]string{}
 	m.findOwners(s)
 	m.result.Accounts = []types.AccountBalance{}
-	var statement, books int64
 	openings := map[accountKey]*openItem{}
 	for _, key := range slices.SortedFunc(maps.Keys(s.accounts), func(a, b accountKey) int {
 		return cmp.Or(cmp.Compare(a.rail, b.rail), cmp.Compare(a.number, b.number))
@@ -108,7 +106,7 @@ func (q BankQuery) match(s *sides) *matcher {
 		a, last := s.accounts[key].connected(), ""
 		if openings[key], last = m.addAccount(key, a); last != "" {
 			m.result.Accounts = append(m.result.Accounts, types.AccountBalance{Rail: key.rail, Account: key.number, Day: last, Balance: q.sum(a[last].closing)})
-			statement += a[last].closing
+			m.statement += a[last].closing
 			if through := m.statementsEnd(s, key, a, last); through != "" {
 				m.result.StatementsEnd = min(cmp.Or(m.result.StatementsEnd, through), through)
 			}
@@ -120,13 +118,10 @@ func (q BankQuery) match(s *sides) *matcher {
 			m.addApart(entryItem(e))
 		}
 	} else {
-		books = m.addBooks(s, openings)
+		m.books = m.addBooks(s, openings)
 	}
 	m.clear(s)
 	m.wordings = m.readWordings(s)
-	m.suggest()
-	m.sortRows(s)
-	m.report(statement, books)
 	return m
 }
 
@@ -173,9 +168,9 @@ func (m *matcher) addBooks(s *sides, openings map[accountKey]*openItem) int64 {
 	return books
 }
 
-func (m *matcher) report(statement, books int64) {
+func (m *matcher) report() {
 	var known, unknown []*openItem
-	explained, unexplained := &openItem{item: item{kind: explainedItems}, explained: true}, statement-books
+	explained, unexplained := &openItem{item: item{kind: explainedItems}, explained: true}, m.statement-m.books
 	for _, it := range m.items {
 		switch {
 		case it.due == 0 || it.cleared != "" && it.cleared <= m.Day:
@@ -194,7 +189,7 @@ func (m *matcher) report(statement, books int64) {
 		}
 	}
 	out.Reconciled = len(out.Accounts) > 0 && out.OpenItems == 0 && out.StatementsEnd == ""
-	out.Statement, out.Books, out.Unexplained = m.sum(statement), m.sum(books), m.sum(unexplained-explained.due)
+	out.Statement, out.Books, out.Unexplained = m.sum(m.statement), m.sum(m.books), m.sum(unexplained-explained.due)
 	if out.Items, out.Unknown = m.list(known), m.list(unknown); explained.count > 0 {
 		out.Items = append(out.Items, m.show(explained))
 	}

@@ -49,7 +49,7 @@ func reconcileMarch(t *testing.T, entries string, files ...string) types.BankRec
 	if err != nil {
 		t.Fatal(err)
 	}
-	return out.result
+	return reported(out)
 }
 
 func TestBankReconciliation(t *testing.T) {
@@ -142,7 +142,7 @@ func TestCacheChangesNoResult(t *testing.T) {
 			got, err := cache.reconcile(t.Context(), files, q, source)
 			whole := newSides()
 			_, wholeErr := whole.update(t.Context(), files, q, source)
-			if diff, err := cmp.Diff(q.match(whole).result, got.result), errors.Join(putErr, err, wholeErr); diff != "" || err != nil {
+			if diff, err := cmp.Diff(reported(q.match(whole)), reported(got)), errors.Join(putErr, err, wholeErr); diff != "" || err != nil {
 				t.Fatalf("seed %d, day %d: %v\n%s", seed, n, err, diff)
 			}
 			if cache.sides["CNY"] != before {
@@ -167,4 +167,15 @@ func TestItemIDsAreStable(t *testing.T) {
 	if diff := cmp.Diff(strings.Fields("fpeqysskkpkw6xq3 lign72a5guulnnlg 5yscpgat3p73tjxk iofmbk5xj355krur"), got); diff != "" {
 		t.Error(diff)
 	}
+}
+
+// reported finishes a reconciliation that has no ledger.
+func reported(m *matcher) types.BankReconciliation {
+	m.suggest()
+	by := m.newSorter()
+	for _, row := range m.stillOpen((*openItem).isRow) {
+		row.verdict = judge(m.factsOf(row, by))
+	}
+	m.report()
+	return m.result
 }

@@ -16,61 +16,73 @@ const candidatesListed = 10
 
 // findPayouts reads what the cache has dropped of settled payouts: the merchants of fees in a shared
 // account, and the payouts that credits may be the return of.
-func (b Books) findPayouts(ctx context.Context, m *matcher) error {
-	rows := m.stillOpen(func(it *openItem) bool {
-		ownerless := it.class == payoutFee && m.owners.sole(it) == ""
-		return ownerless || it.class == possibleReturn || it.isOfferedAReturn()
-	})
-	if len(rows) == 0 {
+func (b Books) findPayouts(ctx context.Context, m *matcher, all []*facts) error {
+	all = filter(all, m.needsTransfers)
+	if len(all) == 0 {
 		return nil
 	}
-	if err := b.readReturnDays(ctx, m, rows); err != nil {
+	earliest, err := b.readReturnDays(ctx, m, all)
+	if err != nil {
 		return err
-	}
-	earliest := rows[0].day
-	for _, row := range rows {
-		for _, merchant := range m.owners.merchants(row) {
-			earliest = min(earliest, m.earliestPayout(row, merchant))
-		}
 	}
 	recent, err := b.readTransfers(ctx, m, addDays(earliest, -1))
 	if err != nil {
 		return err
 	}
-	rivals := m.rivalReturns(addDays(rows[0].day, -suspectDays))
-	uncredited := m.returnsWithoutCredit()
-	for _, row := range rows {
-		if row.class == payoutFee {
-			if t := recent.byNumber[row.charge.payout]; t != nil {
-				row.merchant = t.merchant
-			}
-			continue
-		}
-		found, err := b.transfersFor(ctx, m, row, recent.byAmount[row.minor])
-		if err != nil {
-			return err
-		}
-		offered := row.isOfferedAReturn()
-		if offered && recent.byNumber[row.suggestion.reference].explains(row, found) {
-			continue
-		}
-		if offered {
-			m.retractOffer(row)
-		}
-		for _, t := range found {
-			row.candidates = append(row.candidates, t.candidate(row.day))
-		}
-		alone := !offered && len(found) == 1 && rivals[accountAmount{row.account.rail, row.minor}] == 1
-		plain := alone && m.canReturn(found[0], row.day) && recent.isPlainReturn(row, found[0])
-		row.sure = plain && !slices.ContainsFunc(uncredited, row.mayBeWhatIsLeftOf)
-		if row.sure {
-			row.sure, err = b.othersAreAccountedFor(ctx, m, row, recent.byAmount[row.minor])
+	recent.rivals = m.rivalReturns(addDays(all[0].row.day, -suspectDays))
+	recent.uncredited = m.returnsWithoutCredit()
+	for _, f := range all {
+		if !f.fee {
+			err = b.noteReturns(ctx, m, f, recent)
+		} else if t := recent.byNumber[f.row.charge.payout]; t != nil {
+			f.row.merchant = t.merchant
 		}
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// needsTransfers spares most rows the ledger.
+func (m *matcher) needsTransfers(f *facts) bool {
+	switch row := f.row; {
+	case row.awaits != "":
+		return true
+	case row.offered != nil:
+		return f.sentBack && row.offered.returned && !row.offered.bankHasMore()
+	case f.fee:
+		return m.owners.sole(row) == "" && f.isPayoutFee()
+	case row.minor < 0:
+		return false
+	}
+	return f.sentBack || f.likePayout
+}
+
+// noteReturns adds what the transfers say of a credit.
+func (b Books) noteReturns(ctx context.Context, m *matcher, f *facts, recent transfers) error {
+	row := f.row
+	same := recent.byAmount[row.minor]
+	found, err := b.transfersFor(ctx, m, row, same)
+	if err != nil {
+		return err
+	}
+	if row.offered != nil && row.awaits == "" {
+		f.offerRefuted = !recent.byNumber[row.offered.reference].explains(row, found)
+		row.offered.suggested = !f.offerRefuted
+	}
+	for _, t := range found {
+		f.candidates = append(f.candidates, t.candidate(row.day))
+	}
+	if len(found) != 1 || !row.returned {
+		return nil
+	}
+	t := found[0]
+	f.returnable = t.paid && t.ended <= row.day && t.back == 0 && m.canReturn(t, row.day)
+	f.largerFits = recent.hasLarger(row, t) || slices.ContainsFunc(recent.uncredited, row.mayBeWhatIsLeftOf)
+	accounted, err := b.othersAreAccountedFor(ctx, m, row, same)
+	f.hasRival = !accounted || recent.rivals[accountAmount{row.account.rail, row.minor}] != 1
+	return err
 }
 
 // mayBeWhatIsLeftOf reports whether a credit may be a booked return less the bank's charges.
@@ -94,11 +106,6 @@ func (b Books) othersAreAccountedFor(ctx context.Context, m *matcher, row *openI
 	return true, nil
 }
 
-// isOfferedAReturn reports whether a credit is suggested for a return that the books have.
-func (it *openItem) isOfferedAReturn() bool {
-	return it.class == unnumberedCredit && it.saysSentBack() && it.suggestion.returned && !it.suggestion.bankHasMore()
-}
-
 // explains reports whether a credit can be taken for the transfer's booked return. One that is dated after
 // the credit may be on a later statement, so then nothing else may fit. t is nil if it was paid too long ago.
 func (t *transfer) explains(row *openItem, fitting []*transfer) bool {
@@ -106,17 +113,6 @@ func (t *transfer) explains(row *openItem, fitting []*transfer) bool {
 		return false
 	}
 	return t.returned <= row.day || !slices.ContainsFunc(fitting, func(other *transfer) bool { return other != t })
-}
-
-// retractOffer leaves it to a person which payout a credit belongs to.
-func (m *matcher) retractOffer(row *openItem) {
-	row.suggestion.suggested = false
-	row.suggestion, row.class = nil, possibleReturn
-	for i, shown := range m.result.Items {
-		if shown.ID == row.id {
-			m.result.Items[i].Suggestion = nil
-		}
-	}
 }
 
 // lacksCredit reports whether a transfer's booked return or repayment waits for a row such as this one.
@@ -131,23 +127,24 @@ func (m *matcher) lacksCredit(t *transfer, row *openItem) bool {
 	return booked != nil && !booked[0].suggested
 }
 
-// readReturnDays reads the policies of the merchants whose rows they may be.
-func (b Books) readReturnDays(ctx context.Context, m *matcher, rows []*openItem) error {
-	m.returnDays = map[string]int{}
-	for _, row := range rows {
-		for _, merchant := range m.owners.merchants(row) {
-			if m.returnDays[merchant] > 0 {
-				continue
+// readReturnDays reads the policies of the merchants whose rows they may be, and returns the first day
+// whose payouts the rows may concern.
+func (b Books) readReturnDays(ctx context.Context, m *matcher, all []*facts) (earliest string, err error) {
+	m.returnDays, earliest = map[string]int{}, all[0].row.day
+	for _, f := range all {
+		for _, merchant := range m.owners.merchants(f.row) {
+			if m.returnDays[merchant] == 0 {
+				err = b.Ledger.View(ctx, merchant, func(state *domain.Merchant) {
+					m.returnDays[merchant] = cmp.Or(state.Adopted.Policy.ReturnDays, domain.DefaultReturnDays)
+				})
 			}
-			err := b.Ledger.View(ctx, merchant, func(state *domain.Merchant) {
-				m.returnDays[merchant] = cmp.Or(state.Adopted.Policy.ReturnDays, domain.DefaultReturnDays)
-			})
 			if err != nil {
-				return err
+				return "", err
 			}
+			earliest = min(earliest, m.earliestPayout(f.row, merchant))
 		}
 	}
-	return nil
+	return earliest, nil
 }
 
 // canReturn reports whether the policy lets a return on a day be booked. A later one opens a break.
@@ -188,10 +185,13 @@ type transfers struct {
 	byNumber map[string]*transfer
 	byAmount map[int64][]*transfer // oldest first
 	largest  map[railDay]int64     // payment of an account's day
+
+	rivals     map[accountAmount]int // see rivalReturns
+	uncredited []*openItem           // see returnsWithoutCredit
 }
 
 func (b Books) readTransfers(ctx context.Context, m *matcher, day string) (transfers, error) {
-	all := transfers{map[string]*transfer{}, map[int64][]*transfer{}, map[railDay]int64{}}
+	all := transfers{byNumber: map[string]*transfer{}, byAmount: map[int64][]*transfer{}, largest: map[railDay]int64{}}
 	from, _ := time.Parse(time.DateOnly, day) // checked with its file
 	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), From: from}, func(e wallet.Entry) error {
 		t := all.byNumber[e.Payout]
@@ -229,7 +229,7 @@ func (b Books) readTransfers(ctx context.Context, m *matcher, day string) (trans
 // booked return lacks a credit come first.
 func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same []*transfer) (found []*transfer, _ error) {
 	for _, t := range slices.Backward(same) {
-		offered := row.suggestion != nil && row.suggestion.reference == t.payout
+		offered := row.offered != nil && row.offered.reference == t.payout
 		booked := offered || m.lacksCredit(t, row)
 		surplus := t.back > 0 || len(found) >= candidatesListed
 		if surplus && !booked {
@@ -252,22 +252,18 @@ func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same
 	return found[:min(len(found), candidatesListed)], nil
 }
 
-// isPlainReturn reports whether nothing speaks against a credit being all of a transfer, sent back by the bank.
-func (all transfers) isPlainReturn(row *openItem, t *transfer) bool {
-	paidOnce := t.paid && t.ended <= row.day && t.back == 0
-	notOnePayout := deductionWords.MatchString(row.text) || summedWords.MatchString(row.text)
-	if !row.returned || !paidOnce || notOnePayout || saleRefundWords.MatchString(row.text) {
+// hasLarger reports whether a larger payout is much closer to a credit than t. Most returns come within
+// days, and some less charges.
+func (all transfers) hasLarger(row *openItem, t *transfer) bool {
+	if near(t.ended, row.day) {
 		return false
 	}
-	if near(t.ended, row.day) {
-		return true
-	}
-	for back := range nearDays + 1 { // most returns come within days, and some less charges
+	for back := range nearDays + 1 {
 		if all.largest[railDay{row.account.rail, addDays(row.day, -back)}] > row.minor {
-			return false
+			return true
 		}
 	}
-	return true
+	return false
 }
 
 // rivalReturns counts the credits that the bank calls returns, and what else than a candidate they may be.
@@ -276,10 +272,11 @@ func (m *matcher) rivalReturns(earliest string) map[accountAmount]int {
 	for _, it := range slices.Concat(m.items, m.legs) {
 		otherDebit := it.isRow() && it.minor < 0 && it.counterpart() == nil && it.day >= earliest
 		bookedReturn := it.ofPayout() && it.open() && it.minor < 0 && !it.suggested
+		unpaired := it.offered == nil || it.awaits != ""
 		switch {
 		case otherDebit, bookedReturn:
 			rivals[accountAmount{m.accountName(it.rail), -it.minor}]++
-		case it.class == possibleReturn && it.returned:
+		case it.kind == unbookedCredit && it.returned && it.open() && unpaired:
 			rivals[accountAmount{it.account.rail, it.minor}]++
 		}
 	}

@@ -37,7 +37,8 @@ func (m *matcher) clear(s *sides) {
 	if openings := m.stillOpen(func(it *openItem) bool { return it.isOpening() && it.day <= m.Day }); total(openings) == 0 && !short {
 		cancel(openings...)
 	}
-	m.clearReversals(s)
+	m.notePayoutDays(s)
+	m.clearReversals()
 	byPool := map[string][]*openItem{}
 	for _, it := range m.stillOpen(func(it *openItem) bool { return it.fee }) {
 		pool := m.owners.poolOfItem(it)
@@ -162,7 +163,7 @@ const reversalDays = 7
 
 // clearReversals cancels a bank's reversal against the row whose text it repeats, or else against the
 // only row that it can mean. One that may be a payout's is left to a person.
-func (m *matcher) clearReversals(s *sides) {
+func (m *matcher) clearReversals() {
 	type key struct {
 		account accountKey
 		day     string
@@ -174,7 +175,6 @@ func (m *matcher) clearReversals(s *sides) {
 			rows[k] = append(rows[k], it)
 		}
 	}
-	paidOn := m.payoutDays(s)
 	for _, r := range m.stillOpen(func(it *openItem) bool { return it.isRow() && it.reversal }) {
 		var found []*openItem
 		ofPayout := false
@@ -182,7 +182,7 @@ func (m *matcher) clearReversals(s *sides) {
 		for back := range reversalDays + 1 {
 			day := date.AddDate(0, 0, -back).Format(time.DateOnly)
 			found = append(found, rows[key{r.account, day, -r.minor}]...)
-			ofPayout = ofPayout || slices.Contains(paidOn[accountAmount{r.account.rail, -r.minor}], day)
+			ofPayout = ofPayout || slices.Contains(m.paidOn[accountAmount{r.account.rail, -r.minor}], day)
 		}
 		if i := slices.IndexFunc(found, func(it *openItem) bool {
 			return it.open() && !ofPayout && (len(found) == 1 || it.text != "" && strings.Contains(r.text, it.text))

@@ -91,13 +91,15 @@ func TestWhichRowAReversalCancels(t *testing.T) {
 		"beside a smaller payout": {[]item{rent}, accountDay{items: []item{rent, {kind: payoutDifference, minor: -8}}}, ""},
 	} {
 		m := matcherOf(append(c.rows, reversal)...)
-		m.clearReversals(&sides{accounts: map[accountKey]account{{}: {inMarch(10): c.statement}}})
+		m.notePayoutDays(&sides{accounts: map[accountKey]account{{}: {inMarch(10): c.statement}}})
+		m.clearReversals()
 		if got := openIDs(m); got != c.open {
 			t.Errorf("%s: %q are open, want %q", name, got, c.open)
 		}
 	}
 	m := matcherOf(rent, reversal, reversal)
-	m.clearReversals(newSides())
+	m.notePayoutDays(newSides())
+	m.clearReversals()
 	if got := openIDs(m); got != "reversal" {
 		t.Errorf("after two reversals of one row, %q are open", got)
 	}
@@ -139,8 +141,8 @@ func TestWhichRowsAreOfferedAnEntry(t *testing.T) {
 		m.suggest()
 		var offers []string
 		for _, it := range m.items {
-			if it.suggestion != nil {
-				offers = append(offers, it.id+":"+it.suggestion.id)
+			if it.offered != nil {
+				offers = append(offers, it.id+":"+it.offered.id)
 			}
 		}
 		if got := strings.Join(offers, " "); got != c.want {

@@ -195,3 +195,11 @@ func (m *matcher) openLine(d *difference) {
 	}
 	m.result.Opened = opened
 }
+
+// shared is the value that all items have, or "".
+func shared(items []*openItem, value func(*openItem) string) string {
+	if len(items) == 0 || slices.ContainsFunc(items, func(it *openItem) bool { return value(it) != value(items[0]) }) {
+		return ""
+	}
+	return value(items[0])
+}

@@ -161,9 +161,9 @@ func (m *matcher) headingOf(it *openItem) heading {
 	alike := it.account.rail + " " + it.wording
 	switch h.kind {
 	case unnumberedPayout:
-		h.step, h.suggested, h.group = stepPair, it.sure, it.account.rail
+		h.step, h.suggested, h.group = stepPair, it.sure(), it.account.rail
 	case unnumberedCredit, matchingEntry:
-		h.step, h.suggested, h.merchant, h.payout = stepPair, it.sure, it.suggestion.merchant, it.suggestion.payout()
+		h.step, h.suggested, h.merchant, h.payout = stepPair, it.sure(), it.suggestion.merchant, it.suggestion.payout()
 	case possibleReturn:
 		h.step = stepAssign
 		if it.awaits != "" {
@@ -171,13 +171,13 @@ func (m *matcher) headingOf(it *openItem) heading {
 			if p := m.settledPayoutOf(it); p != nil {
 				h.step, h.merchant, h.payout = stepRecord, p.merchant, p.reference
 			}
-		} else if it.sure {
+		} else if it.sure() {
 			h.step, h.suggested, h.merchant, h.payout = stepReturn, true, it.candidates[0].Merchant, it.candidates[0].PayoutNo
 		}
 	case payoutFee:
 		h.step, h.suggested, h.category, h.group = stepBook, h.merchant != "", feeCategory(it), it.account.rail
 	case unbookedFee:
-		h.step, h.suggested, h.category, h.group = stepBook, h.merchant != "" && it.sure && it.minor < 0, feeCategory(it), alike
+		h.step, h.suggested, h.category, h.group = stepBook, h.merchant != "" && it.sure() && it.minor < 0, feeCategory(it), alike
 	case unbookedTopUp:
 		h.step, h.group = stepTopUp, alike
 	case otherBusiness:

@@ -152,8 +152,8 @@ func TestDebitsAreSuggestedOnlyWithoutAChoice(t *testing.T) {
 		rows, got := on(c.debits), make([]int, len(c.debits))
 		suggestDebits(on(c.payouts), rows, 0)
 		for i, row := range rows {
-			if row.suggestion != nil {
-				got[i] = row.suggestion.count
+			if row.offered != nil {
+				got[i] = row.offered.count
 			}
 		}
 		if !slices.Equal(got, c.want) {

@@ -121,19 +121,19 @@ type openItem struct {
 	whole    *openItem  // of a leg
 	merchant string     // if an entry or a payout says whose money it is
 
-	cleared    string // the day from which both sides have it
-	explained  bool
-	suggestion *openItem
-	named      bool // a row whose text has the reference of an open entry
-	lostRows   bool // an entry that was booked from rows which no file has any more
+	cleared   string // the day from which both sides have it
+	explained bool
+	named     bool // a row whose text has the reference of an open entry
+	lostRows  bool // an entry that was booked from rows which no file has any more
 
 	suggested    bool      // an entry that is some row's suggestion, or a payout that its legs stand for
-	sure         bool      // a row whose step has no likely alternative
+	offered      *openItem // the entry that fits a row best
+	rivalled     bool      // another row or entry fits as well
 	pairedPayout *openItem // of a row
 	awaits       string    // the decision that gave a credit to a payout whose books still lack it
-	class        itemKind  // of an open row: see sortRows
 	wording      string
-	candidates   []types.CandidatePayout
+
+	verdict // of an open row
 }
 
 func (it *openItem) open() bool { return it.cleared == "" && !it.explained }
@@ -180,14 +180,17 @@ type matcher struct {
 	debitPaired map[string]bool      // payouts
 	returnDays  map[string]int       // by merchant; see readReturnDays
 	wordings    debitWordings
+	paidOn      map[accountAmount][]string // the days of payouts, sorted
+	numbered    map[railDay]bool           // days with a debit that has a payout number
 	assignments []assignment
 	contests    []*contest
 	breaks      []merchantBreak
 	differences []*difference
 
-	firstDay       string                // of the statements
-	statedUntil    map[accountKey]string // the last day of each account's statements
-	openingInDoubt bool                  // see shortAtOpening
+	statement, books int64                 // the balances
+	firstDay         string                // of the statements
+	statedUntil      map[accountKey]string // the last day of each account's statements
+	openingInDoubt   bool                  // see shortAtOpening
 }
 
 // itemKey names a payout, or with a merchant one of its top-ups or adjustments.

@@ -188,7 +188,8 @@ func TestWhereAnItemIsReported(t *testing.T) {
 		m := matcherOf(item{id: "id", kind: c.kind, minor: c.due})
 		m.items[0].cleared = c.cleared
 		m.result.Accounts = []types.AccountBalance{{Rail: "bank"}}
-		m.report(c.due, 0)
+		m.statement = c.due
+		m.report()
 		got := m.result
 		if len(got.Items) != c.items || len(got.Unknown) != c.unknown || got.OpenItems != c.open || got.Reconciled != (c.open == 0) {
 			t.Errorf("%+v: got %+v", c, got)

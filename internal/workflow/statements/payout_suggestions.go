@@ -120,9 +120,9 @@ func leaveBatches(payments, debits map[accountAmount][]*openItem) {
 		}
 		rows := debits[accountAmount{key.rail, -total(batch)}]
 		for _, row := range rows[through(rows, addDays(key.day, -1)):through(rows, key.day)] {
-			if row.suggestion != nil {
-				row.suggestion.suggested = false
-				row.suggestion, row.sure = nil, false
+			if row.offered != nil {
+				row.offered.suggested = false
+				row.offered = nil
 			}
 		}
 	}
@@ -136,7 +136,7 @@ func (m *matcher) listLegs(payment *openItem) {
 	whole.suggested = true
 	m.legs = append(m.legs, payment, rest)
 	if row := m.waitingFor[rest.id]; row != nil {
-		offer([]*openItem{row}, []*openItem{rest}, false)
+		offer([]*openItem{row}, []*openItem{rest})
 	}
 }
 
@@ -153,7 +153,7 @@ func (m *matcher) mayBeStated(payment *openItem) bool {
 		if row.minor > 0 {
 			return row.minor == payment.minor
 		}
-		return row.suggestion == nil && -row.minor >= payment.minor && row.day <= lastDebit
+		return row.offered == nil && -row.minor >= payment.minor && row.day <= lastDebit
 	})
 }
 
@@ -162,9 +162,9 @@ func byDayAndReference(a, b *openItem) int {
 }
 
 // offer suggests the nth entry to the nth row.
-func offer(rows, entries []*openItem, sure bool) {
+func offer(rows, entries []*openItem) {
 	for i, row := range rows {
-		row.suggestion, row.sure, entries[i].suggested = entries[i], sure, true
+		row.offered, entries[i].suggested = entries[i], true
 	}
 }
 
@@ -181,7 +181,7 @@ func suggestDebits(payouts, rows []*openItem, lag int) {
 		day := payouts[0].day
 		rows = rows[through(rows, addDays(day, -1)):]
 		n := cmp.Or(balancedRun(payouts, rows, lag), balancedRun(payouts, rows, 0))
-		offer(rows[:n], payouts, true)
+		offer(rows[:n], payouts)
 		payouts, rows = payouts[cmp.Or(n, through(payouts, day)):], rows[n:]
 	}
 }
@@ -261,10 +261,7 @@ func (m *matcher) suggestCredits(credits []*openItem) {
 		if len(fitting) != len(same) {
 			continue
 		}
-		offer(fitting, same, true)
-		for _, row := range fitting { // else the bank's own credit may still come, and pass for another payout's
-			row.sure = row.returned || !row.suggestion.returned
-		}
+		offer(fitting, same)
 	}
 }
 
@@ -287,7 +284,7 @@ func (it *openItem) bankHasMore() bool {
 	return it.parts != nil && len(it.parts.rows) >= len(it.parts.entries)
 }
 
-func filter(items []*openItem, wanted func(*openItem) bool) (found []*openItem) {
+func filter[T any](items []T, wanted func(T) bool) (found []T) {
 	for _, it := range items {
 		if wanted(it) {
 			found = append(found, it)

@@ -7,20 +7,6 @@ import (
 	"unicode"
 )
 
-// What the rows without a payout number are sorted into, besides unbookedFee. Sorting books nothing: it
-// decides which rows a person sees apart, and which step they are offered.
-const (
-	possibleReturn   itemKind = "possible_return"
-	possiblePayout   itemKind = "possible_payout"
-	possibleEntry    itemKind = "possible_entry"
-	unbookedTopUp    itemKind = "unbooked_top_up"
-	unnumberedPayout itemKind = "unnumbered_payout"
-	unnumberedCredit itemKind = "unnumbered_credit"
-	matchingEntry    itemKind = "matching_entry"
-	payoutFee        itemKind = "payout_fee"
-	otherBusiness    itemKind = "other_business"
-)
-
 // suspectDays is how long after a payout a row of its amount is suspected of concerning it.
 const suspectDays = 31
 
@@ -111,10 +97,9 @@ type sorter struct {
 	paysOthers map[string]bool     // accounts with transfers that are no payouts
 }
 
-// sortRows decides for each open row whether it concerns payouts, may do so, or is other business.
-func (m *matcher) sortRows(s *sides) {
+func (m *matcher) newSorter() *sorter {
 	by := sorter{
-		owners: m.owners, paidOn: m.payoutDays(s), awaited: m.awaitedAmounts(),
+		owners: m.owners, paidOn: m.paidOn, awaited: m.awaitedAmounts(),
 		debitsOf: map[dayAmount][]*openItem{}, ordinary: map[rowSort]int{}, payouts: map[rowSort]int{}, credits: map[string]int{}, onSales: map[rowSort]int{},
 	}
 	by.undebited, by.paysOthers = m.undebitedAmounts(), m.accountsPayingOthers()
@@ -138,62 +123,38 @@ func (m *matcher) sortRows(s *sides) {
 	for _, row := range rows {
 		by.noteFeeOwner(row)
 	}
-	quoted := map[railDay]bool{}
-	for _, row := range filter(rows, (*openItem).open) {
-		row.class = by.classOf(row)
-		if row.class == unnumberedPayout {
-			key := railDay{row.account.rail, row.day}
-			if _, known := quoted[key]; !known {
-				quoted[key] = s.accounts[row.account].quotesNumbers(row.day)
-			}
-			row.sure = !quoted[key] && !m.wordings.doubts(row)
-		}
-		byAmount := row.class == matchingEntry || row.class == unnumberedCredit
-		if byAmount && !row.named && !row.saysSentBack() && by.looksOrdinary(row) { // the entry's money may never have arrived
-			row.sure = false
-		}
-	}
-}
-
-// quotesNumbers reports whether payouts around a day have their numbers. A debit without one is then
-// probably something else.
-func (a account) quotesNumbers(day string) bool {
-	for n := -debitDays; n <= debitDays; n++ {
-		d := a[addDays(day, n)]
-		for minor := range d.settled {
-			if minor < 0 {
-				return true
-			}
-		}
-		if slices.ContainsFunc(d.items, func(it item) bool { return it.ofPayout() && it.minor < 0 }) {
-			return true
-		}
-	}
-	return false
+	return &by
 }
 
 // counterpart is the entry that a row is suggested for, or the payout that it was paired with.
 func (it *openItem) counterpart() *openItem {
-	if it.suggestion != nil {
-		return it.suggestion
+	if it.offered != nil {
+		return it.offered
 	}
 	return it.pairedPayout
 }
 
-func (m *matcher) payoutDays(s *sides) map[accountAmount][]string {
+func (m *matcher) notePayoutDays(s *sides) {
+	m.numbered = map[railDay]bool{}
 	days := map[accountAmount][]string{}
 	add := func(account string, minor int64, day string) {
 		key := accountAmount{account, minor}
 		days[key] = append(days[key], day)
 	}
+	addRow := func(account string, minor int64, day string) {
+		add(account, minor, day)
+		if minor < 0 {
+			m.numbered[railDay{account, day}] = true
+		}
+	}
 	for key, a := range s.accounts {
 		for day, d := range a {
 			for minor := range d.settled {
-				add(key.rail, minor, day)
+				addRow(key.rail, minor, day)
 			}
 			for _, it := range d.items {
 				if it.ofPayout() {
-					add(key.rail, it.minor, day)
+					addRow(key.rail, it.minor, day)
 				}
 			}
 		}
@@ -207,7 +168,7 @@ func (m *matcher) payoutDays(s *sides) map[accountAmount][]string {
 	for _, all := range days {
 		slices.Sort(all)
 	}
-	return days
+	m.paidOn = days
 }
 
 // awaitedAmounts has each entry without a sure row, and a few days' sums of such payouts, which a bank
@@ -221,8 +182,8 @@ func (m *matcher) awaitedAmounts() map[poolAmount][]string {
 		}
 	}
 	for _, it := range filter(slices.Concat(m.items, m.legs), (*openItem).open) {
-		if it.suggestion != nil && !it.sure {
-			add(m.owners.amountOfRow(it), it.suggestion.day)
+		if it.offered != nil && it.doubtsOfOffer() != nil {
+			add(m.owners.amountOfRow(it), it.offered.day)
 		}
 		if it.merchant == "" || it.suggested {
 			continue
@@ -261,7 +222,7 @@ func (m *matcher) undebitedAmounts() map[railDay][]int64 {
 func (m *matcher) accountsPayingOthers() map[string]bool {
 	accounts := map[string]bool{}
 	for _, it := range m.items {
-		unpaired := it.kind == unknownDebit && it.cleared == "" && it.suggestion == nil
+		unpaired := it.kind == unknownDebit && it.cleared == "" && it.offered == nil
 		if unpaired && !accounts[it.account.rail] {
 			accounts[it.account.rail] = !it.mayBeFee()
 		}
@@ -320,66 +281,5 @@ func (s *sorter) noteFeeOwner(row *openItem) {
 	}
 }
 
-func (s *sorter) classOf(row *openItem) itemKind {
-	credit, e := row.minor > 0, row.suggestion
-	suspect := s.looksLikePayout(row)
-	awaited := slices.ContainsFunc(s.awaited[s.owners.amountOfRow(row)], func(day string) bool { return near(day, row.day) })
-	switch {
-	case row.awaits != "":
-		return possibleReturn
-	case e != nil && !e.ofPayout():
-		return matchingEntry
-	case e != nil && credit:
-		return unnumberedCredit
-	case e != nil:
-		return unnumberedPayout
-	case row.mayBeFee():
-		return s.classOfFee(row)
-	case credit && row.saysSentBack():
-		return possibleReturn
-	case row.named, awaited:
-		return possibleEntry
-	case credit && topUpWords.MatchString(row.text):
-		return unbookedTopUp
-	case credit && suspect:
-		return possibleReturn
-	case suspect:
-		return possiblePayout
-	case !credit && s.mayIncludeFee(row):
-		return possibleEntry
-	}
-	return otherBusiness
-}
-
 // salesPerFee is how many credits an account may have for each fee beside one, if those are the fees of sales.
 const salesPerFee = 4
-
-// classOfFee also notes whether a fee is sure to be the wallet's.
-func (s *sorter) classOfFee(row *openItem) itemKind {
-	of := row.charge
-	plausible := row.fee || isFeeSized(-row.minor, -of.minor)
-	usual := s.onSales[row.sort()] > max(1, s.credits[row.account.rail]/salesPerFee)
-	switch {
-	case of.quoted:
-		return payoutFee
-	case accountFeeWords.MatchString(row.text):
-		row.sure = row.fee
-	case salesFeeWords.MatchString(row.text):
-		return otherBusiness
-	case of.payout != "" && plausible:
-		return payoutFee
-	case of.minor > 0 && usual:
-		return otherBusiness
-	case of.minor >= 0: // else it is the fee of another transfer
-		row.sure = row.fee && transferFeeWords.MatchString(row.text) && !s.paysOthers[row.account.rail]
-	}
-	return unbookedFee
-}
-
-// shared is the value that all items have, or "".
-func shared(items []*openItem, value func(*openItem) string) string {
-	if len(items) == 0 || slices.ContainsFunc(items, func(it *openItem) bool { return value(it) != value(items[0]) }) {
-		return ""
-	}
-	return value(items[0])
-}

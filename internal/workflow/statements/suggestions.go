@@ -25,7 +25,7 @@ func (m *matcher) suggest() {
 	entries := m.suggestByReference(m.openEntries())
 	m.suggestPayouts()
 	rows, rivals := map[poolAmount][]*openItem{}, map[poolAmount][]*openItem{}
-	for _, it := range m.stillOpen(func(it *openItem) bool { return it.isRow() && !it.named && it.suggestion == nil && it.awaits == "" }) {
+	for _, it := range m.stillOpen(func(it *openItem) bool { return it.isRow() && !it.named && it.offered == nil && it.awaits == "" }) {
 		key := m.owners.amountOfRow(it)
 		rows[key] = append(rows[key], it)
 	}
@@ -38,8 +38,7 @@ func (m *matcher) suggest() {
 	}
 }
 
-// suggestByAmount is sure of a row that is close to its entry, where as many rows as entries are. A top-up's
-// row must also say so, since a buyer may have paid the amount of one that never arrived.
+// suggestByAmount notes a rival unless a row is close to its entry, where as many rows as entries are.
 func suggestByAmount(entries, rows []*openItem) {
 	if entries[0].kind == outstandingTopUp {
 		rows = filter(rows, func(row *openItem) bool { return !row.saysSentBack() })
@@ -54,8 +53,8 @@ func suggestByAmount(entries, rows []*openItem) {
 	for _, e := range entries[:min(len(entries), len(rows))] {
 		i := max(through(free, e.day)-1, 0)
 		alone := near(free[i].day, e.day) && around(rows, e.day) == around(entries, e.day)
-		worded := e.kind != outstandingTopUp || topUpWords.MatchString(free[i].text)
-		offer(free[i:i+1], []*openItem{e}, alone && worded)
+		offer(free[i:i+1], []*openItem{e})
+		free[i].rivalled = !alone
 		free = slices.Delete(free, i, i+1)
 	}
 }
@@ -80,7 +79,7 @@ func (m *matcher) suggestByReference(entries []*openItem) []*openItem {
 		})
 		if i := slices.IndexFunc(naming, func(row *openItem) bool { return row.minor == -e.minor }); i >= 0 {
 			naming[i].named = true
-			offer(naming[i:i+1], []*openItem{e}, true)
+			offer(naming[i:i+1], []*openItem{e})
 			return true
 		}
 		if len(naming) != 1 || len(strings.Join(words, "")) < distinctReference {

@@ -11,38 +11,38 @@ import (
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// findUndebited sets apart the debits that may be payouts which had moved no money by then, according to
+// findUndebited finds for each debit the payouts that had moved no money by then, according to
 // the books: failed ones, open ones, and those that were confirmed late.
-func (b Books) findUndebited(ctx context.Context, m *matcher) error {
-	rows := m.stillOpen(func(it *openItem) bool {
-		refund := it.class == otherBusiness && saleRefundWords.MatchString(it.text)
-		return it.kind == unknownDebit && it.suggestion == nil && it.class != payoutFee && !refund
+func (b Books) findUndebited(ctx context.Context, m *matcher, all []*facts) error {
+	all = filter(all, func(f *facts) bool {
+		refund := !f.likePayout && !f.awaited && saleRefundWords.MatchString(f.row.text)
+		return f.row.kind == unknownDebit && f.row.offered == nil && !refund
 	})
-	if len(rows) == 0 {
+	if len(all) == 0 {
 		return nil
 	}
-	transfers, err := b.undebitedTransfers(ctx, m, addDays(rows[0].day, -nearDays-1))
+	transfers, err := b.undebitedTransfers(ctx, m, addDays(all[0].row.day, -nearDays-1))
 	if err != nil {
 		return err
 	}
-	for _, row := range rows {
-		if err := b.noteUndebited(ctx, m, row, transfers[m.owners.amountOfRow(row)]); err != nil {
+	for _, f := range all {
+		if err := b.noteUndebited(ctx, m, f, transfers[m.owners.amountOfRow(f.row)]); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (b Books) noteUndebited(ctx context.Context, m *matcher, row *openItem, same []*transfer) error {
-	apart := row.class != otherBusiness
+func (b Books) noteUndebited(ctx context.Context, m *matcher, f *facts, same []*transfer) error {
+	row := f.row
 	for _, t := range same {
-		if len(row.candidates) == candidatesListed {
-			break
+		list := &f.candidates
+		if t.paid {
+			list = &f.confirmedLate
 		}
 		nearItsEnd := t.ended != "" && near(row.day, t.ended)
 		over := t.ended != "" && t.ended < row.day && !nearItsEnd
-		listed := t.paid && apart
-		if over || listed {
+		if over || len(*list) == candidatesListed {
 			continue
 		}
 		if err := b.lookUp(ctx, t); err != nil {
@@ -53,8 +53,7 @@ func (b Books) noteUndebited(ctx context.Context, m *matcher, row *openItem, sam
 		if !fits || t.held > addDays(row.day, 1) { // the bank's day may lag
 			continue
 		}
-		row.class = possiblePayout
-		row.candidates = append(row.candidates, types.CandidatePayout{PayoutNo: t.payout, Merchant: t.merchant, Day: t.held})
+		*list = append(*list, types.CandidatePayout{PayoutNo: t.payout, Merchant: t.merchant, Day: t.held})
 	}
 	return nil
 }

@@ -1,0 +1,144 @@
+package statements
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// What the rows without a payout number are sorted into, besides unbookedFee. Sorting books nothing: it
+// decides which rows a person sees apart, and which step they are offered.
+const (
+	possibleReturn   itemKind = "possible_return"
+	possiblePayout   itemKind = "possible_payout"
+	possibleEntry    itemKind = "possible_entry"
+	unbookedTopUp    itemKind = "unbooked_top_up"
+	unnumberedPayout itemKind = "unnumbered_payout"
+	unnumberedCredit itemKind = "unnumbered_credit"
+	matchingEntry    itemKind = "matching_entry"
+	payoutFee        itemKind = "payout_fee"
+	otherBusiness    itemKind = "other_business"
+)
+
+// doubt is a reason why a person must look at a row before its step is taken.
+type doubt int
+
+const (
+	rivalFits        doubt = iota // another row, entry or payout fits as well
+	wordedOtherwise               // the row's words do not say what its step assumes
+	lacksNumber                   // the payouts around it have their numbers
+	noSinglePayout                // none fits, or several do
+	notReturnable                 // the books cannot take the payout's return as it is
+	mayBeLessCharges              // it may be what is left of a larger payout
+	mayBeShopsFee                 // the wallet need not bear it
+	assignedAlready
+)
+
+// doubtsAmong returns those that apply.
+func doubtsAmong(applies map[doubt]bool) []doubt {
+	maps.DeleteFunc(applies, func(_ doubt, yes bool) bool { return !yes })
+	return slices.Sorted(maps.Keys(applies))
+}
+
+// verdict says what an open row is. Only judge makes one.
+type verdict struct {
+	class      itemKind
+	suggestion *openItem // the entry to pair it with
+	candidates []types.CandidatePayout
+	doubts     []doubt
+}
+
+func (v verdict) sure() bool { return len(v.doubts) == 0 }
+
+// judge decides whether a row concerns payouts, may do so, or is other business. The first case that applies wins.
+func judge(f *facts) verdict {
+	row := f.row
+	switch {
+	case row.awaits != "":
+		return verdict{class: possibleReturn, suggestion: row.offered, candidates: f.candidates, doubts: []doubt{assignedAlready}}
+	case row.offered != nil && !f.offerRefuted:
+		return judgeOffer(f)
+	case f.fee && f.isPayoutFee():
+		return verdict{class: payoutFee}
+	case row.minor < 0 && len(f.candidates) > 0:
+		return verdict{class: possiblePayout, candidates: f.candidates}
+	case f.fee:
+		return judgeFee(f)
+	case f.sentBack:
+		return judgeReturn(f)
+	case row.named, f.awaited:
+		return verdict{class: possibleEntry}
+	case row.minor > 0 && topUpWords.MatchString(row.text):
+		return verdict{class: unbookedTopUp}
+	case row.minor > 0 && f.likePayout:
+		return judgeReturn(f)
+	case f.likePayout:
+		return verdict{class: possiblePayout}
+	case f.mayIncludeFee:
+		return verdict{class: possibleEntry}
+	case len(f.confirmedLate) > 0:
+		return verdict{class: possiblePayout, candidates: f.confirmedLate}
+	}
+	return verdict{class: otherBusiness}
+}
+
+func judgeOffer(f *facts) verdict {
+	row := f.row
+	if row.offered.ofPayout() && row.minor < 0 {
+		doubts := doubtsAmong(map[doubt]bool{lacksNumber: f.amongNumbered, wordedOtherwise: f.unlikePayouts})
+		return verdict{class: unnumberedPayout, suggestion: row.offered, doubts: doubts}
+	}
+	v := verdict{class: matchingEntry, suggestion: row.offered, doubts: row.doubtsOfOffer()}
+	if row.offered.ofPayout() {
+		v.class = unnumberedCredit
+	}
+	if f.ordinary && !row.named && !row.saysSentBack() { // the entry's money may never have arrived
+		v.doubts = append(v.doubts, wordedOtherwise)
+	}
+	return v
+}
+
+// doubtsOfOffer expects the row of a top-up or a return to say so. A buyer may have paid the amount of a
+// top-up that never arrived, and the bank's own credit may still come and pass for another payout's.
+func (it *openItem) doubtsOfOffer() []doubt {
+	silentTopUp := it.offered.kind == outstandingTopUp && !it.named && !topUpWords.MatchString(it.text)
+	silentReturn := it.minor > 0 && it.offered.returned && !it.returned
+	return doubtsAmong(map[doubt]bool{rivalFits: it.rivalled, wordedOtherwise: silentTopUp || silentReturn, assignedAlready: it.awaits != ""})
+}
+
+func judgeReturn(f *facts) verdict {
+	text := f.row.text
+	return verdict{class: possibleReturn, candidates: f.candidates, doubts: doubtsAmong(map[doubt]bool{
+		noSinglePayout:   len(f.candidates) != 1 || summedWords.MatchString(text),
+		rivalFits:        f.offerRefuted || f.hasRival,
+		wordedOtherwise:  !f.row.returned || saleRefundWords.MatchString(text),
+		notReturnable:    !f.returnable,
+		mayBeLessCharges: f.largerFits || deductionWords.MatchString(text),
+	})}
+}
+
+func (f *facts) isPayoutFee() bool {
+	row := f.row
+	switch {
+	case row.charge.quoted:
+		return true
+	case row.charge.payout == "", accountFeeWords.MatchString(row.text), salesFeeWords.MatchString(row.text):
+		return false
+	}
+	return row.fee || isFeeSized(-row.minor, -row.charge.minor)
+}
+
+// judgeFee judges a fee that is no payout's.
+func judgeFee(f *facts) verdict {
+	row, ofWallet := f.row, false
+	switch {
+	case accountFeeWords.MatchString(row.text):
+		ofWallet = row.fee
+	case salesFeeWords.MatchString(row.text), f.usualOnSales:
+		return verdict{class: otherBusiness}
+	case row.charge.minor >= 0: // else it is the fee of another transfer
+		ofWallet = row.fee && transferFeeWords.MatchString(row.text) && !f.paysOthers
+	}
+	return verdict{class: unbookedFee, doubts: doubtsAmong(map[doubt]bool{mayBeShopsFee: !ofWallet})}
+}
