@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/bank"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
@@ -72,14 +73,31 @@ func (b *Statement) readAccount() error {
 	}
 	b.totals.prove(b.File)
 	b.totals.unnamed = b.isStandard() && len(b.totals.numbers())+len(b.totals.leftOut) < 2
-	b.Rows = b.withoutCharges(slices.DeleteFunc(lines, func(r StatementRow) bool {
+	b.Rows = b.withoutCharges(b.withoutUnsettled(lines))
+	return nil
+}
+
+// withoutUnsettled drops the rows that moved no money, and those that were taken back by a row which the file lacks.
+func (b *Statement) withoutUnsettled(rows []StatementRow) []StatementRow {
+	debited, credited := map[string]bool{}, map[string]bool{}
+	for _, r := range rows {
+		switch {
+		case !r.step.moved:
+		case r.outcome == domain.LinePaid:
+			debited[r.reference] = true
+		default:
+			credited[r.reference] = true
+		}
+	}
+	return slices.DeleteFunc(rows, func(r StatementRow) bool {
 		rested := !r.step.moved && r.outcome != domain.LineFailed
-		if rested {
+		bothSides := debited[r.reference] && credited[r.reference]
+		alone := r.undone && !bothSides
+		if rested || alone {
 			b.noteSkipped(r.Line, r.reference, asUnsettled)
 		}
-		return rested
-	}))
-	return nil
+		return rested || alone
+	})
 }
 
 // readTransaction accounts for one row. The result has no reference unless it is a payout's line.
@@ -117,7 +135,7 @@ func (b *Statement) readTransaction(r Row, signs signs) StatementRow {
 		r.Fault(m.field, m.err)
 	}
 	amount, _ := r.side()
-	return StatementRow{reference: no, outcome: m.outcome, amount: amount, step: s}
+	return StatementRow{reference: no, outcome: m.outcome, amount: amount, step: s, undone: m.undone}
 }
 
 // withoutCharges sets aside the rows that name a payout, mention a fee and cannot be its payment.
@@ -126,7 +144,7 @@ func (b *Statement) withoutCharges(rows []StatementRow) (rest []StatementRow) {
 	type transfer struct{ payout, outcome string }
 	mentions, plain := make([]bool, len(rows)), map[transfer]bool{}
 	for i, r := range rows {
-		if mentions[i] = feeText.MatchString(r.allText()); !mentions[i] {
+		if mentions[i] = bankwords.FeeMention.In(r.allText()); !mentions[i] {
 			plain[transfer{r.reference, r.outcome}] = true
 		}
 	}

@@ -1,7 +1,6 @@
 package statementfile
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
@@ -23,6 +23,7 @@ type StatementRow struct {
 	outcome   string
 	amount    string // the field that has it
 	step      *step  // in an account statement
+	undone    bool   // see movement
 	account   string // its number, if the file has it
 }
 
@@ -107,13 +108,10 @@ func (r Row) outcome() string {
 	return code
 }
 
-// bankTerm matches what only a bank calls a return. A customer may write 退回, "returned" or "refund" under a
-// repayment, so such words count only as the row's status.
-var bankTerm = regexp.MustCompile(`(?i)退汇|退匯|退票|冲正|沖正|\b(?:R?RTN|reversal|undeliverable)\b`)
-
-// isCalledReturn reports whether the bank says that a credit is a return.
+// isCalledReturn reports whether the bank says that a credit is a return. A customer may write 退回,
+// "returned" or "refund" under a repayment, so such words count only as the row's status.
 func (r StatementRow) isCalledReturn() bool {
-	return bankTerm.MatchString(r.allText()) || sentBack.MatchString(r.Text("status"))
+	return bankwords.Return.In(r.allText()) || sentBack.In(r.Text("status"))
 }
 
 // Parse reads the rest of a row; mistakes are noted.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
@@ -24,6 +25,7 @@ type movement struct {
 	fee       bool        // its transaction type says so
 	reversal  bool        // the bank takes back an earlier row
 	returned  bool        // it was sent back, or is a return
+	undone    bool        // its status says that the row itself was taken back, so alone it proves nothing
 	field     string      // that has the amount, or the error
 	err       error       // why the row cannot be read, which matters only if it is about a payout
 }
@@ -41,14 +43,11 @@ const (
 	stripePayout, stripeReversal = "payout", "payoutreversal"
 )
 
-var (
-	unsettled = regexp.MustCompile(`(?i)^(?:PDNG|INFO|FUTR|CHANGE)$|pending|processing|transit|fail|denied|cancel|closed|unclaimed|removed|expired|held|hold|placed|void|blocked|reversed|returned|refunded|失败|不成功|关闭|撤销|冲正|退还|未|待|中$`)
-	settled   = regexp.MustCompile(`(?i)^(?:BOOK|booked|completed|success|succeeded|paid|posted|processed|cleared|settled|正常)$|成功|已`)
-	reversal  = regexp.MustCompile(`(?i)冲正|冲账|冲销|抹账|沖正|reversal|storno`)
-	sentBack  = regexp.MustCompile(`(?i)revers|return|refund|退[还還款回汇匯]|冲正|沖正`)
-	// memoKind matches PayPal's memo rows in a download without the column Balance Impact.
-	memoKind = regexp.MustCompile(`^(?:Shopping Cart Item|(?:General |Void of )?Authori[sz]ation|(?:Invoice|Request) (?:Sent|Received))$`)
-)
+// sentBack has the words with which a row can offset another one.
+const sentBack = bankwords.CameBack | bankwords.Refund
+
+// memoKind matches PayPal's memo rows in a download without the column Balance Impact.
+var memoKind = regexp.MustCompile(`^(?:Shopping Cart Item|(?:General |Void of )?Authori[sz]ation|(?:Invoice|Request) (?:Sent|Received))$`)
 
 // signs is how a file uses signs, which single rows do not show.
 type signs struct {
@@ -109,7 +108,7 @@ func isZero(a cell.Amount) bool { return strings.Trim(a.Text, "0.") == "" }
 // isReversal reports whether a bank's text marks a row as one. In a provider's bill, such words
 // are an item's name or a note.
 func (r Row) isReversal() bool {
-	return !providerLayout.MatchString(r.Table.Layout.Name) && reversal.MatchString(r.allText())
+	return !providerLayout.MatchString(r.Table.Layout.Name) && bankwords.Reversal.In(r.allText())
 }
 
 // scale is the number of decimals of the row's currency.
@@ -123,7 +122,7 @@ func (r Row) scale() int {
 // movement reads a row.
 func (s signs) movement(r Row) movement {
 	field, direction := r.side()
-	m := movement{field: field, fee: feeKind.MatchString(r.Text("kind"))}
+	m := movement{field: field, fee: bankwords.FeeType.In(r.Text("kind"))}
 	if field == "in" && r.blank(field) {
 		return m
 	}
@@ -146,12 +145,15 @@ func (s signs) movement(r Row) movement {
 		m.field, m.err = "direction", fault.New("statement.direction", "text", strconv.Quote(r.Text("direction")))
 	}
 	m.amount.Negative = debit
-	m.fee = m.fee || !debit && isFeeRefund(r.Text("kind"))
+	feeRefund := !debit && bankwords.FeeRefundType.In(r.Text("kind")) && !bankwords.ReturnedType.In(r.Text("kind"))
+	m.fee = m.fee || feeRefund
 	// A sender can type any remark, so that never marks a debit as a reversal.
-	m.reversal = reversal.MatchString(r.Text("kind")) || debit && slices.Contains(creditWords, direction) ||
+	m.reversal = bankwords.Reversal.In(r.Text("kind")) || debit && slices.Contains(creditWords, direction) ||
 		!debit && (slices.Contains(debitWords, direction) || r.isReversal())
 	if status := r.Text("status"); status != "" && status != "BOOK" {
-		m.returned = !unsettled.MatchString(sentBack.ReplaceAllString(status, "")) && (sentBack.MatchString(status) || !debit && sentBack.MatchString(r.allText()))
+		inRemarks := !debit && sentBack.In(r.allText())
+		said := sentBack.In(status) || inRemarks
+		m.returned = said && !bankwords.Unsettled.In(sentBack.Strip(status))
 	}
 	if m.outcome = domain.LineReturned; debit {
 		m.outcome = domain.LinePaid
@@ -161,9 +163,12 @@ func (s signs) movement(r Row) movement {
 	case direction == stripePayout && (strings.EqualFold(status, "failed") || strings.EqualFold(status, "canceled")):
 		m.outcome, m.unsettled = domain.LineFailed, true
 	case status == "BOOK":
-	case unsettled.MatchString(status):
+	case m.returned && m.err == nil && bankwords.CameBack.In(status):
+		m.undone = debit || bankwords.Undone.In(status)
+		m.unsettled = m.undone && bankwords.Unsettled.In(status)
+	case bankwords.Unsettled.In(status):
 		m.outcome, m.unsettled, m.err = "", true, nil
-	case !settled.MatchString(status):
+	case !bankwords.Settled.In(status):
 		m.unsettled = true
 		m.field, m.err = "status", fault.New("statement.status", "text", strconv.Quote(status))
 	}

@@ -107,7 +107,7 @@ func TestWhatARowDoesToTheAccount(t *testing.T) {
 		"out=1.00,status=failed":                              "unsettled",
 		"out=1.00,status=canceled":                            "unsettled",
 		"out=1.00,status=X9":                                  "!status paid unsettled",
-		"out=1.00,status=returned":                            "back unsettled",
+		"out=1.00,status=returned":                            "back paid unsettled",
 		"out=1.00,status=return pending":                      "unsettled",
 		"in=1.00,status=completed":                            "returned",
 		"in=1.00,reference=refund":                            "returned",

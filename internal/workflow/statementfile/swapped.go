@@ -2,19 +2,15 @@ package statementfile
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strconv"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
-
-// returnText matches what banks write on a return. It leaves out "refund" and 退款, which a payout's own
-// note often has.
-var returnText = regexp.MustCompile(`(?i)退[汇匯票回还還]|r(?:ü|ue)ck(?:buchung|(?:ü|ue)berweisung)|(?:^|[^a-z])(?:return(?:ed)?|rtrn|retoure?|rejected)(?:[^a-z]|$)`)
 
 // manyReturns is how many payouts must come back on the day of their payment, without a word from the
 // bank, to raise doubts that neither the balances nor an earlier statement can settle.
@@ -87,7 +83,7 @@ func (b *Statement) bareCredits() (credits []StatementRow, debits int) {
 			continue
 		}
 		seen[r.number()] = true
-		if r.Text("code") == "" && !r.isReversal() && !returnText.MatchString(r.allText()) {
+		if r.Text("code") == "" && !r.isReversal() && !bankwords.CameBack.In(r.allText()) {
 			credits = append(credits, r)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
@@ -273,7 +274,7 @@ func (b *Statement) unlistedReturns() (n int) {
 			if !s.moved || d == nil || d.payout != "" || d.feeOf != "" {
 				continue
 			}
-			saysSentBack := s.change > 0 && strings.Contains(d.text, "退回")
+			saysSentBack := s.change > 0 && bankwords.SentBack.In(d.text) && !bankwords.ShopsOwn.In(d.text)
 			if d.returned || saysSentBack {
 				n++
 			}

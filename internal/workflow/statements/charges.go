@@ -1,5 +1,7 @@
 package statements
 
+import "github.com/amends-ledger/amends/internal/format/bankwords"
+
 // Where a bank lists a fee's transaction, as an offset from the fee's row.
 const (
 	rowAbove = -1
@@ -52,7 +54,7 @@ func contradictions(rows []item, fees []int, side int) (n int) {
 	for _, i := range fees {
 		of := chargeAt(rows, i+side)
 		switch {
-		case accountFeeWords.MatchString(rows[i].text):
+		case bankwords.OfAccount.In(rows[i].text):
 		case of.minor > 0:
 			onCredits[rows[i].minor] = true
 		case of.minor < 0:

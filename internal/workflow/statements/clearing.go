@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 )
 
 // clear applies people's decisions, and then what the two sides themselves say.
@@ -62,7 +63,7 @@ func (m *matcher) find(d decision, named map[string]bool) (items []*openItem) {
 		if found == nil && d.rows != nil {
 			found = m.byRow[d.rows[i]]
 			if d.ofPayouts { // its row may have a number now, and a sale of that amount is not that row
-				found = filter(found, func(it *openItem) bool { return it.minor < 0 || it.saysSentBack() || !saleWords.MatchString(it.text) })
+				found = filter(found, func(it *openItem) bool { return it.minor < 0 || it.saysSentBack() || !bankwords.Sale.In(it.text) })
 			}
 			if d.Action == domain.ReconcileExplain { // whoever explained it did not know that it came back
 				found = filter(found, func(it *openItem) bool { return it.minor < 0 || !it.saysSentBack() })

@@ -1,6 +1,10 @@
 package statements
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/internal/format/bankwords"
+)
 
 // debitWordings says how each account's bank words the debits of payouts, and its other debits. Settled
 // rows count too, so that settling some rows does not change the verdict on the rest.
@@ -62,7 +66,7 @@ func (w debitWordings) doubts(row *openItem) bool {
 	if w.ofPayouts(row.sort()) {
 		return false
 	}
-	return w.known[row.account.rail] || refundWords.MatchString(row.text)
+	return w.known[row.account.rail] || bankwords.Refund.In(row.text)
 }
 
 // excludes reports whether such a debit is also worded like the account's other business.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -67,7 +68,8 @@ func (it item) payout() string {
 	return ""
 }
 
-func callsReturn(m types.StatementMovement) bool { return m.Return || returnWords.MatchString(m.Text) }
+// callsReturn reads the text too, since the files of earlier releases lack the field.
+func callsReturn(m types.StatementMovement) bool { return m.Return || bankwords.Return.In(m.Text) }
 
 func statementItem(rail string, m types.StatementMovement, minor int64) item {
 	it := item{kind: unknownDebit, day: m.Day, minor: minor, rail: rail, text: m.Text, fee: m.Fee, reversal: m.Reversal}

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 )
 
 const (
@@ -267,7 +269,7 @@ func (m *matcher) suggestCredits(credits []*openItem) {
 
 // mayBeCreditOf compares a row with a payout's item of its amount.
 func (it *openItem) mayBeCreditOf(e *openItem) bool {
-	fromBank := it.returned || bankCauseWords.MatchString(it.text)
+	fromBank := it.returned || bankwords.Cause.In(it.text)
 	switch {
 	case e.bankHasMore():
 		return it.saysSentBack() && it.day >= e.day

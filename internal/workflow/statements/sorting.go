@@ -5,42 +5,23 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 )
 
 // suspectDays is how long after a payout a row of its amount is suspected of concerning it.
 const suspectDays = 31
 
-var (
-	// returnWords stand in for StatementMovement.Return in the files of earlier releases.
-	returnWords     = regexp.MustCompile(`(?i)退[汇匯票]|[冲沖]正|\b(?:R?RTN|reversal|undeliverable)\b`)
-	sentBackWords   = regexp.MustCompile(`(?i)退[回还還款]|[还還][款回]|[返归歸][还還]|有[误誤]|拒[收绝絕]|return|refund|repa[iy]|(?:paid|pay|sent) ?back|reject`)
-	bankCauseWords  = regexp.MustCompile(`(?i)[销銷][户戶]|不符|不存在|[异異]常|[冻凍][结結]|失[败敗]|closed|invalid`)
-	saleWords       = regexp.MustCompile(`(?i)[货貨]款|[销銷]售|在[线線]支付|交易[付收]款|\bsales?\b`)
-	refundWords     = regexp.MustCompile(`(?i)退[款货貨]|refund`)
-	saleRefundWords = regexp.MustCompile(`(?:交易|[订訂][单單])退款`)
-	// shopsOwnWords name money that comes back to a shop from others than its customers.
-	shopsOwnWords = regexp.MustCompile(`退[税稅库庫]|佣金|保[证證]金|押金`)
-	topUpWords    = regexp.MustCompile(`(?i)充值|[储儲]值|[备備][付用]金|top.?up`)
-
-	feeWords         = regexp.MustCompile(`(?i)(?:手[续續]|服[务務]|[汇匯][划劃款]?|[转轉][账帐賬帳]|跨行)[费費]|\b(?:fees?|charges?|commissions?)\b`)
-	deductionWords   = regexp.MustCompile(`(?i)扣|[费費]|\b(?:fees?|charges?|chgs?|less)\b`)
-	summedWords      = regexp.MustCompile(`(?i)批量|[汇匯彙][总總]|\b(?:batch|bulk)\b`)
-	inclusiveWords   = regexp.MustCompile(`(?i)含.{0,6}[费費]|\bincl`)
-	accountFeeWords  = regexp.MustCompile(`(?i)管理|[维維][护護]|[年月][费費]|短信|[简簡][讯訊]|工本|account|maintenance|monthly|annual`)
-	salesFeeWords    = regexp.MustCompile(`(?i)收[款单單钱錢](?:$|[^人方账帐賬帳行户戶])|[货貨]款|佣金|(?:[软軟]件|支付)服[务務]|花[呗唄]|扣除交易|\b(?:sales?|acquiring)\b`)
-	transferFeeWords = regexp.MustCompile(`(?i)[转轉][账帐賬帳]|[付打]款|代[发發付]|[汇匯]|跨行|transfer|payout|wire`)
-)
-
 func (it *openItem) saysSentBack() bool {
 	switch {
 	case it.returned:
 		return true
-	case shopsOwnWords.MatchString(it.text):
+	case bankwords.ShopsOwn.In(it.text):
 		return false
-	case sentBackWords.MatchString(it.text), bankCauseWords.MatchString(it.text):
+	case (bankwords.SentBack | bankwords.Refund | bankwords.Repaid | bankwords.Cause).In(it.text):
 		return true
 	}
-	return strings.Contains(it.text, "退") && !saleWords.MatchString(it.text)
+	return strings.Contains(it.text, "退") && !bankwords.Sale.In(it.text)
 }
 
 // wording is a row's text without its numbers, which rows of one sort have in common.
@@ -66,7 +47,7 @@ func (it item) mayBeFee() bool {
 	case it.kind == unbookedFee, it.charge.quoted:
 		return true
 	}
-	return it.minor < 0 && feeWords.MatchString(it.text) && !inclusiveWords.MatchString(it.text) && !refundWords.MatchString(it.text)
+	return it.minor < 0 && bankwords.Fee.In(it.text) && !bankwords.FeeIncluded.In(it.text) && !bankwords.Refund.In(it.text)
 }
 
 // rowSort is what rows of one sort have in common.
@@ -259,8 +240,8 @@ const ordinaryRows = 3
 
 // looksOrdinary reports whether a row is worded like the account's other business.
 func (s *sorter) looksOrdinary(row *openItem) bool {
-	sale := row.minor > 0 && saleWords.MatchString(row.text)
-	refund := row.minor < 0 && saleRefundWords.MatchString(row.text)
+	sale := row.minor > 0 && bankwords.Sale.In(row.text)
+	refund := row.minor < 0 && bankwords.SaleRefund.In(row.text)
 	return sale || refund || s.ordinary[row.sort()] >= ordinaryRows
 }
 

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 )
 
 // distinctReference is the length from which a reference in a row's text is no coincidence.
@@ -42,7 +44,7 @@ func (m *matcher) suggest() {
 func suggestByAmount(entries, rows []*openItem) {
 	if entries[0].kind == outstandingTopUp {
 		rows = filter(rows, func(row *openItem) bool { return !row.saysSentBack() })
-		if called := filter(rows, func(row *openItem) bool { return topUpWords.MatchString(row.text) }); len(called) >= len(entries) {
+		if called := filter(rows, func(row *openItem) bool { return bankwords.TopUp.In(row.text) }); len(called) >= len(entries) {
 			rows = called
 		}
 	}

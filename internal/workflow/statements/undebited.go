@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -15,7 +16,7 @@ import (
 // the books: failed ones, open ones, and those that were confirmed late.
 func (b Books) findUndebited(ctx context.Context, m *matcher, all []*facts) error {
 	all = filter(all, func(f *facts) bool {
-		refund := !f.likePayout && !f.awaited && saleRefundWords.MatchString(f.row.text)
+		refund := !f.likePayout && !f.awaited && bankwords.SaleRefund.In(f.row.text)
 		return f.row.kind == unknownDebit && f.row.offered == nil && !refund
 	})
 	if len(all) == 0 {

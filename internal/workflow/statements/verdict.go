@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 )
 
 // What the rows without a payout number are sorted into, besides unbookedFee. Sorting books nothing: it
@@ -69,7 +70,7 @@ func judge(f *facts) verdict {
 		return judgeReturn(f)
 	case row.named, f.awaited:
 		return verdict{class: possibleEntry}
-	case row.minor > 0 && topUpWords.MatchString(row.text):
+	case row.minor > 0 && bankwords.TopUp.In(row.text):
 		return verdict{class: unbookedTopUp}
 	case row.minor > 0 && f.likePayout:
 		return judgeReturn(f)
@@ -102,7 +103,7 @@ func judgeOffer(f *facts) verdict {
 // doubtsOfOffer expects the row of a top-up or a return to say so. A buyer may have paid the amount of a
 // top-up that never arrived, and the bank's own credit may still come and pass for another payout's.
 func (it *openItem) doubtsOfOffer() []doubt {
-	silentTopUp := it.offered.kind == outstandingTopUp && !it.named && !topUpWords.MatchString(it.text)
+	silentTopUp := it.offered.kind == outstandingTopUp && !it.named && !bankwords.TopUp.In(it.text)
 	silentReturn := it.minor > 0 && it.offered.returned && !it.returned
 	return doubtsAmong(map[doubt]bool{rivalFits: it.rivalled, wordedOtherwise: silentTopUp || silentReturn, assignedAlready: it.awaits != ""})
 }
@@ -110,11 +111,11 @@ func (it *openItem) doubtsOfOffer() []doubt {
 func judgeReturn(f *facts) verdict {
 	text := f.row.text
 	return verdict{class: possibleReturn, candidates: f.candidates, doubts: doubtsAmong(map[doubt]bool{
-		noSinglePayout:   len(f.candidates) != 1 || summedWords.MatchString(text),
+		noSinglePayout:   len(f.candidates) != 1 || bankwords.Summed.In(text),
 		rivalFits:        f.offerRefuted || f.hasRival,
-		wordedOtherwise:  !f.row.returned || saleRefundWords.MatchString(text),
+		wordedOtherwise:  !f.row.returned || bankwords.SaleRefund.In(text),
 		notReturnable:    !f.returnable,
-		mayBeLessCharges: f.largerFits || deductionWords.MatchString(text),
+		mayBeLessCharges: f.largerFits || bankwords.Deduction.In(text),
 	})}
 }
 
@@ -123,7 +124,7 @@ func (f *facts) isPayoutFee() bool {
 	switch {
 	case row.charge.quoted:
 		return true
-	case row.charge.payout == "", accountFeeWords.MatchString(row.text), salesFeeWords.MatchString(row.text):
+	case row.charge.payout == "", bankwords.OfAccount.In(row.text), bankwords.OfSales.In(row.text):
 		return false
 	}
 	return row.fee || isFeeSized(-row.minor, -row.charge.minor)
@@ -133,12 +134,12 @@ func (f *facts) isPayoutFee() bool {
 func judgeFee(f *facts) verdict {
 	row, ofWallet := f.row, false
 	switch {
-	case accountFeeWords.MatchString(row.text):
+	case bankwords.OfAccount.In(row.text):
 		ofWallet = row.fee
-	case salesFeeWords.MatchString(row.text), f.usualOnSales:
+	case bankwords.OfSales.In(row.text), f.usualOnSales:
 		return verdict{class: otherBusiness}
 	case row.charge.minor >= 0: // else it is the fee of another transfer
-		ofWallet = row.fee && transferFeeWords.MatchString(row.text) && !f.paysOthers
+		ofWallet = row.fee && bankwords.OfTransfers.In(row.text) && !f.paysOthers
 	}
 	return verdict{class: unbookedFee, doubts: doubtsAmong(map[doubt]bool{mayBeShopsFee: !ofWallet})}
 }
