@@ -7,7 +7,7 @@ type Difference struct {
 	Kind string `json:"kind" doc:"A kind of item, or possible_return, contested_credit, possible_payout, possible_entry, unbooked_top_up, unnumbered_payout, unnumbered_credit, matching_entry, payout_fee, other_business or break"`
 	Step string `json:"step,omitempty" doc:"The action accept takes the steps pair, book, explain, return, repayment, assign, reassign and close. The others are taken elsewhere: settle (the break's adjustment), record (on the payout), top_up, upload (a statement), select (the other side) and investigate"`
 
-	Suggested          bool `json:"suggested,omitempty" doc:"Amount, day and account leave no other reading, so the step may be accepted together with others"`
+	Suggested          bool `json:"suggested,omitempty" doc:"Counterparty, amount, day and account leave no other reading, so the step may be accepted together with others"`
 	NeedsAdministrator bool `json:"needs_administrator,omitempty" doc:"Finance staff cannot take the step"`
 
 	Books     *Sum `json:"books,omitempty" doc:"Change of the wallets. Omitted if they have no record"`
@@ -23,7 +23,10 @@ type Difference struct {
 	Merchant  string `json:"merchant,omitempty" doc:"Whose wallet it concerns. Omitted if that may be several"`
 	Category  string `json:"category,omitempty" doc:"Of the entry that the step book makes"`
 
-	Candidates []CandidatePayout `json:"candidates,omitempty" doc:"Paid payouts that a credit may be the return of, or unpaid ones that a debit may be" maxItems:"10"`
+	Counterparty string `json:"counterparty,omitempty" doc:"Masked account and name that a single row has"`
+	Return       bool   `json:"return,omitempty" doc:"The bank calls one of the rows a return"`
+
+	Candidates []CandidatePayout `json:"candidates,omitempty" doc:"Paid payouts that a credit may be the return of, or those that a debit may be" maxItems:"10"`
 	Break      *OpenBreak        `json:"break,omitempty"`
 }
 

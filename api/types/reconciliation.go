@@ -107,6 +107,9 @@ type ReconcilingItem struct {
 	Count      int            `json:"count,omitempty" doc:"Number of items in a sum"`
 	ClearedOn  string         `json:"cleared_on,omitempty" doc:"The later day on which it was booked, or appeared on a statement" example:"2026-04-02"`
 	Suggestion *SuggestedItem `json:"suggestion,omitempty" doc:"An open wallet entry of the same amount, possibly of a later day. One whose reference the row names comes first"`
+
+	Counterparty string `json:"counterparty,omitempty" doc:"Masked account and name that the row has"`
+	Return       bool   `json:"return,omitempty" doc:"The bank calls the row a return"`
 }
 
 // SuggestedItem is a wallet entry that a statement's row may be paired with.

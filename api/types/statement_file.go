@@ -40,6 +40,8 @@ type StatementMovement struct {
 	Text      string `json:"text,omitempty" doc:"The row's type and remarks" maxLength:"60"`
 	FeeOf     string `json:"fee_of,omitempty" doc:"The payout number that a fee's row contains" maxLength:"128"`
 	Return    bool   `json:"return,omitempty" doc:"The bank calls the credit a return"`
+
+	Counterparty string `json:"counterparty,omitempty" doc:"Account and name of the other side, for a row without a payout number. Only a masked form is stored" maxLength:"128" example:"****0152, 孙**"`
 }
 
 // StatementTotals adds up all transactions of an account statement in one currency. Amounts are decimals.
