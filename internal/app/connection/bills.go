@@ -37,6 +37,8 @@ const (
 	billGrace = 3 * time.Hour
 	// uploadGrace leaves half a month to upload the statement of a month's first day.
 	uploadGrace = 45 * 24 * time.Hour
+	// uploadRetry is the delay for a day whose upload is overdue. An import signals Recheck anyway.
+	uploadRetry = 7 * 24 * time.Hour
 	// keptBills is for how many days providers keep statements. For an older day, having none does
 	// not mean that nothing happened.
 	keptBills = 90
@@ -88,15 +90,28 @@ func (f *BillFetcher) Run(ctx context.Context) {
 	}
 }
 
-// retry tries the missing days that are due. None is given up: it may hide a return.
+// retry tries the missing days that are due. None is given up: it may hide a return. Of the days that
+// wait for the month's upload, the oldest stands for the others.
 func (f *BillFetcher) retry(ctx context.Context, now time.Time, recheck bool) {
 	for _, m := range slices.Clone(f.missing) {
 		asked := recheck && m.Overdue
 		due := asked || !now.Before(m.retryAt)
-		if f.Billers[m.Rail] != nil && due {
+		if f.Billers[m.Rail] != nil && due && !f.waitsBehindAnother(m, now) {
 			f.attempt(ctx, m, now)
 		}
 	}
+}
+
+// waitsBehindAnother is false for 24 hours, in which a statement may only be late, and once the day is overdue.
+func (f *BillFetcher) waitsBehindAnother(m MissingBill, now time.Time) bool {
+	awaitsUpload := func(o MissingBill) bool {
+		return o.Rail == m.Rail && o.Reason == ErrUploadsOnly.Error() && !o.Overdue
+	}
+	age := now.Sub(f.Billers[m.Rail].Ready(m.Day))
+	if !awaitsUpload(m) || age < 24*time.Hour || age >= uploadGrace {
+		return false
+	}
+	return slices.ContainsFunc(f.missing, func(o MissingBill) bool { return awaitsUpload(o) && o.Day.Before(m.Day) })
 }
 
 // fetchNew tries each day of a rail that has not been tried yet.
@@ -140,6 +155,9 @@ func (f *BillFetcher) attempt(ctx context.Context, m MissingBill, now time.Time)
 		grace, level = uploadGrace, slog.LevelDebug
 	}
 	m.Overdue = now.Sub(f.Billers[m.Rail].Ready(m.Day)) >= grace
+	if m.Overdue && errors.Is(err, ErrUploadsOnly) {
+		m.retryAt = now.Add(uploadRetry)
+	}
 	f.Log.Log(ctx, level, "statements: day is missing", "rail", m.Rail, "day", m.Date(), "attempts", m.Attempts, "retry_at", m.retryAt, "error", err)
 	return f.record(m, true)
 }

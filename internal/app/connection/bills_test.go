@@ -58,6 +58,7 @@ func (p *provider) serve(t *testing.T, d time.Duration) []string {
 				return rails.ErrNoBill
 			}
 			if p.awaitUpload[day] {
+				p.failedAt = append(p.failedAt, time.Now())
 				return ErrUploadsOnly
 			}
 			if p.broken[day] {
@@ -106,6 +107,31 @@ func TestUploadIsOverdueAfter45Days(t *testing.T) {
 		p.serve(t, 24*time.Hour)
 		if missing := p.stillMissing(t); len(missing) != 1 || !missing[0].Overdue {
 			t.Errorf("half a day after: %+v", missing)
+		}
+	})
+}
+
+func TestOldestDayStandsForThoseThatAwaitAnUpload(t *testing.T) {
+	inProvider(t, func(t *testing.T, p *provider) {
+		const day = 24 * time.Hour
+		p.awaitUpload = map[string]bool{}
+		for n := range 10 {
+			p.awaitUpload[time.Now().UTC().AddDate(0, 0, n).Format(time.DateOnly)] = true
+		}
+		p.serve(t, 20*day)
+		p.serve(t, day)
+		if len(p.failedAt) != 3 {
+			t.Errorf("attempts within a day: %v", p.failedAt)
+		}
+		time.Sleep(40 * day)
+		p.serve(t, 6*day)
+		if len(p.failedAt) != 10 {
+			t.Errorf("%d attempts for 10 overdue days", len(p.failedAt))
+		}
+		p.awaitUpload = nil
+		p.serve(t, 0)
+		if missing := p.stillMissing(t); len(missing) > 0 {
+			t.Errorf("after the upload: %+v", missing)
 		}
 	})
 }

@@ -8,11 +8,14 @@ import (
 	"fmt"
 	"net/http"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -150,19 +153,39 @@ type railDay struct {
 // reconciled reports whether importing the day's statement is unnecessary.
 func (d railDay) reconciled() bool { return d.covered && d.unmatched == 0 }
 
-func readRailDay(ctx context.Context, s *Session, d *Download) (day railDay, err error) {
-	paid := map[string]bool{}
-	err = s.EachEvent(ctx, func(_ string, e domain.Event, of *types.Event) error {
+// paidOn returns the payouts that the rail paid on a day. It reads only that day's part of the log.
+func paidOn(ctx context.Context, s *Session, d *Download) (map[string]bool, error) {
+	var positions []int64
+	err := s.EachPaid(ctx, s.Only, d.rail, d.begin, d.end, func(e *types.Entry) { positions = append(positions, e.Position) })
+	if err != nil || len(positions) == 0 {
+		return nil, err
+	}
+	paid, last := map[string]bool{}, slices.Max(positions)
+	for of, err := range s.events(ctx, client.EventFilter{Types: eventtypes.Of(domain.PayoutPaid{}), After: slices.Min(positions) - 1, Epoch: "current"}) {
+		if err != nil {
+			return nil, err
+		}
+		e, err := domain.Decode(of.Type, of.Version, of.Data)
+		if err != nil {
+			return nil, err
+		}
 		// A lost payout is booked later than the day on which it was paid.
-		if p, ok := e.(domain.PayoutPaid); ok && p.Rail == d.rail && p.After != domain.Requested && within([]time.Time{effectiveAt(of)}, d.begin, d.end) {
+		if p, ok := e.(domain.PayoutPaid); ok && p.Rail == d.rail && p.After != domain.Requested && within([]time.Time{effectiveAt(&of)}, d.begin, d.end) {
 			paid[p.Payout] = true
 		}
-		return nil
-	}, domain.PayoutPaid{})
+		if of.Position >= last {
+			break
+		}
+	}
+	return paid, nil
+}
+
+func readRailDay(ctx context.Context, s *Session, d *Download) (day railDay, err error) {
+	paid, err := paidOn(ctx, s, d)
 	if err != nil {
 		return day, err
 	}
-	// A second pass, because a statement can list a payout before it is paid.
+	// All statements count, because one can list a payout before it is paid.
 	err = s.EachEvent(ctx, func(_ string, e domain.Event, of *types.Event) error {
 		switch e := e.(type) {
 		case domain.StatementImported:

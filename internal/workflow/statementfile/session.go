@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"net/http"
 	"slices"
 	"time"
@@ -150,13 +151,16 @@ func (s *Session) findPayout(ctx context.Context, merchant, no string, fresh cli
 	return nil, err
 }
 
+func (s *Session) events(ctx context.Context, f client.EventFilter) iter.Seq2[types.Event, error] {
+	if s.Only != "" {
+		return s.Merchant(s.Only).Events(ctx, f)
+	}
+	return s.Events(ctx, f)
+}
+
 // EachEvent calls fn with every event of some types, of the session's merchant or of all.
 func (s *Session) EachEvent(ctx context.Context, fn func(merchant string, e domain.Event, of *types.Event) error, kinds ...domain.Event) error {
-	feed := s.Events
-	if s.Only != "" {
-		feed = s.Merchant(s.Only).Events
-	}
-	for e, err := range feed(ctx, client.EventFilter{Types: eventtypes.Of(kinds...)}) {
+	for e, err := range s.events(ctx, client.EventFilter{Types: eventtypes.Of(kinds...)}) {
 		if err != nil {
 			return err
 		}
