@@ -78,6 +78,7 @@ type Filter struct {
 	// and the payouts of SearchCustomers: the pseudonyms of the customer that it names, if any.
 	Search          string   `json:"search,omitempty"`
 	SearchCustomers []string `json:"-"`
+	SearchPayees    []string `json:"-"` // likewise, of the account that it names
 	// After keeps records that changed behind a position, for what comes on top
 	// of an earlier look.
 	After eventstore.Position `json:"after,omitempty"`

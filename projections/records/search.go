@@ -45,7 +45,7 @@ func (f Filter) condition(ctx context.Context, db *projections.DB) (projections.
 	if err != nil {
 		return w, err
 	}
-	var number, order, external, customer, railID projections.Where
+	var number, order, external, customer, payee, railID projections.Where
 	numbers := []string{f.Search, strings.ToUpper(f.Search)}
 	railID.And(hasRailID)
 	railID.Is("rail_id", f.Search)
@@ -55,7 +55,8 @@ func (f Filter) condition(ctx context.Context, db *projections.DB) (projections.
 	external.And(numbered)
 	external.Is("external", f.Search)
 	customer.In("customer", append(customers, f.SearchCustomers...))
-	w.Any(number, order, external, customer, railID)
+	payee.In("payee", f.SearchPayees)
+	w.Any(number, order, external, customer, payee, railID)
 	return w, err
 }
 

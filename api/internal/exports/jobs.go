@@ -163,7 +163,7 @@ func manifestOf(m *export.Manifest) *types.ExportManifest {
 		Columns: m.Columns, Rows: m.Rows, Sum: m.Sum, Paid: m.Paid, Position: int64(m.Position), Bytes: m.Bytes, SHA256: m.SHA256,
 		Ledger: m.Ledger, At: route.OptionalTime(m.CreatedAt), Event: m.Event,
 	}
-	if f, ok := m.Filter.(records.Filter); !ok || len(f.Customers)+len(f.SearchCustomers) == 0 { // whose pseudonyms are not for everybody
+	if f, ok := m.Filter.(records.Filter); !ok || len(f.Customers)+len(f.SearchCustomers)+len(f.SearchPayees) == 0 { // whose pseudonyms are not for everybody
 		out.Filter, _ = json.Marshal(m.Filter) // plain values
 	}
 	for status, share := range m.Statuses {

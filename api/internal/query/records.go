@@ -59,7 +59,7 @@ type RecordFilter struct {
 	Agent      string    `query:"agent" maxLength:"128" doc:"Filter by the requesting agent"`
 	Order      string    `query:"order_no" maxLength:"128"`
 	External   string    `query:"external" maxLength:"128"`
-	Search     string    `query:"search" maxLength:"128" doc:"Search by payout number, order number, customer account, provider reference or your external number"`
+	Search     string    `query:"search" maxLength:"128" doc:"Search by payout number, order number, customer account, provider reference or your external number. Owners, auditors and the platform can also search by the whole account of a payee"`
 	Customer   string    `query:"customer_account" maxLength:"256" doc:"Filter by customer account, in any equivalent format"`
 	Currency   string    `query:"currency" maxLength:"3" doc:"Filter by currency. Required with min_amount and max_amount"`
 	MinAmount  string    `query:"min_amount" maxLength:"17" doc:"Decimal amount, inclusive"`
@@ -125,6 +125,9 @@ func (s *Reader) ResolveFilter(ctx context.Context, c *route.Call, f *RecordFilt
 		if errors.Is(err, vault.ErrInvalid) { // then it is a number of another kind
 			err = nil
 		}
+	}
+	if err == nil && out.Search != "" {
+		out.SearchPayees, err = s.searchedPayees(ctx, c, out.Search)
 	}
 	if err != nil || strings.TrimSpace(f.Customer) == "" {
 		return out, err
