@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/pack"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
@@ -125,9 +124,7 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 	if err != nil {
 		return detected, err
 	}
-	if form.About == columns.Orders {
-		u.recallMapping(v, detected)
-	}
+	u.recallMapping(v, detected)
 	u.Columns, u.Options = v.columnFields(detected), v.optionFields(form.About)
 	if o.Mapping = mappingOf(detected, u.Columns, u.Options); o.Mapping == nil {
 		return detected, nil

@@ -44,7 +44,7 @@ type statementUploadView struct {
 	Summary  statementfile.Summary
 	Lines    []statementLine // that are not plain matches
 	More     int
-	ToPair   int // payouts that a file without payout numbers does not name
+	Open     *openCounts // after the import
 }
 
 type statementLine struct {
@@ -154,15 +154,13 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 		s.Notes = append(s.Notes, v.say("bill.trades"))
 	}
 	s.Imported, s.Summary = !dry, statementfile.Summarize(results)
-	withoutNumbers := b.WithoutNumbers()
+	if s.Imported {
+		s.rememberMapping(v)
+		s.Open = v.countOpen()
+	}
 	for _, r := range results {
 		switch {
 		case r.Result == statementfile.LineAgrees:
-		case withoutNumbers && r.Kind == domain.BreakMissingThere:
-			if !r.Repeated {
-				s.ToPair++
-				s.Summary.Breaks--
-			}
 		case len(s.Lines) == rowsShown:
 			s.More++
 		default:
@@ -171,6 +169,22 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 		}
 	}
 	return nil
+}
+
+// openCounts are the figures at the top of the Finance page.
+type openCounts struct{ Lines, Breaks int }
+
+// countOpen is nil if they cannot be read. The import has succeeded all the same, and Finance reports the cause.
+func (v *visit) countOpen() *openCounts {
+	books, err := v.merchant.Reconciliation(v.Context())
+	if err != nil {
+		return nil
+	}
+	closing, err := v.shownClosing(books)
+	if err != nil || closing.Bank == nil {
+		return nil
+	}
+	return &openCounts{len(closing.Bank.Differences), len(books.Breaks)}
 }
 
 // sendSandboxStatement sends a file that this page accepts.

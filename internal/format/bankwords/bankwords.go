@@ -30,6 +30,7 @@ const (
 
 	Sale
 	TopUp
+	Total        // as a heading
 	Intermediary // as a counterparty: not the person behind the transfer
 
 	FeeType       // as a transaction type

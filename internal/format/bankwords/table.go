@@ -43,6 +43,7 @@ var table = []struct {
 
 	{Sale, `[货貨]款|[销銷]售|在[线線]支付|交易[付收]款|\bsales?\b`, ""},
 	{TopUp, `充值|[储儲]值|[备備][付用]金|top.?up`, ""},
+	{Total, `[笔筆][数數]|[总總].{0,4}[额額]|[总總](?:收入|支出)|[合累总總][计計]|\btotals?\b`, ""},
 	{Intermediary, `[银銀][行联聯]|清算|[过過]渡|[内內]部|[暂暫][收付挂]|[挂掛][账帳]|待[处處]理|[应應][解付]|代[发發付]|批量|[备備]付金|支付|[财財]付通|收入|退[汇匯]|\b(?:bank|clearing|suspense)\b`, ""},
 
 	// The IDs of rows, which decisions store, depend on the three meanings of types.

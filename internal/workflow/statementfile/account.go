@@ -54,6 +54,10 @@ func (b *Statement) readAccount() error {
 	b.totals = &totals{byKey: map[accountKey]*account{}, leftOut: map[string]bool{}, off: ignoresBalances(b.File)}
 	var lines []StatementRow
 	rows, err := b.hold(true, func(r Row) bool { // an account has days without transactions
+		if b.totals.isFooter(r) {
+			b.totals.summaries++
+			return false
+		}
 		if b.totals.leavesOut(r, b.chosen) {
 			b.skip(r, asOther, "")
 			return false

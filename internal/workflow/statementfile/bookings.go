@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/format/redact"
-	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/format/counterparty"
+	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 )
 
 // maxMovements is the API's limit. A longer file is left out of the bank reconciliation.
@@ -25,6 +25,7 @@ const maxRowText = 60
 type rowDetail struct {
 	day, text, payout  string
 	feeOf              string // the payout that a fee's row names
+	party              string // masked
 	reversal, returned bool
 	charges            units // within the row's change
 }
@@ -33,6 +34,7 @@ func detailOf(r Row, m movement, s *step, day string) *rowDetail {
 	words := strings.Fields(strings.Join(append(r.Texts("kind"), r.Texts("reference")...), " "))
 	text := []rune(redact.Personal(strings.Join(words, " ")))
 	d := &rowDetail{day: day, text: string(text[:min(len(text), maxRowText)]), reversal: m.reversal}
+	d.party = counterparty.Parse(r.Text("counterparty_account") + ", " + r.Text("counterparty_name")).String()
 	d.returned = !m.amount.Negative && StatementRow{Row: r}.isCalledReturn()
 	if amount, _ := unitsOf(m.amount); s.fee != 0 {
 		d.charges = s.change - amount
@@ -116,9 +118,9 @@ func (t *totals) movements(implied string) (all []types.StatementMovement) {
 				m.Amount, m.FeeOf = fee.text(0), cmp.Or(d.payout, d.feeOf)
 				all = append(all, m)
 			}
-			m.FeeOf, m.Return = d.feeOf, d.returned
+			m.FeeOf, m.Return, m.Counterparty = d.feeOf, d.returned, d.party
 			if m.Amount, m.Reference, m.Fee, m.Reversal = (s.change - d.charges).text(0), d.payout, s.isFee, d.reversal; d.payout != "" {
-				m.Text = "" // it may name the payee
+				m.Text, m.Counterparty = "", "" // they may name the payee
 			}
 			if s.change != d.charges {
 				all = append(all, m)

@@ -73,7 +73,7 @@ func TestFileWithoutNumbersNeedsNoMerchant(t *testing.T) {
 	b.pay("m2")
 	b.refuses(&upload{text: sides + "2026-11-10,sale,,5.00\n"}, 0, "usage: no_merchant") // without balances, nothing would use it
 	b.expect(&upload{text: quiet}, "")
-	b.expect(&upload{text: balanced + "2026-12-01,transfer,5.00,,0.00\n"}, "m2 $1 BREAK MISSING_THERE")
+	b.expect(&upload{text: balanced + "2026-12-01,transfer,5.00,,0.00\n"}, "")
 	if len(b.periods("m2")) != 2 || b.periods("m1") != nil {
 		t.Errorf("periods: %v and %v", b.periods("m1"), b.periods("m2"))
 	}

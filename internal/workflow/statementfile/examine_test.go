@@ -126,7 +126,7 @@ func TestSeveralAccounts(t *testing.T) {
 	b.expect(&upload{text: mt940("110001", "03", "tea") + mt940("220002", "03", unknown), dry: true}, "m1 "+unknown+" BREAK MISSING_HERE")
 
 	paying := &upload{text: mt940("110001", "01", unknown) + mt940("220002", "01", "$1")}
-	b.expect(paying, "m1 $1 AGREES; m1 $2 BREAK MISSING_THERE")
+	b.expect(paying, "m1 $1 AGREES")
 	stored("[{0002 CNY 22 22}]")
 	if !slices.Contains(paying.Notes(), "bill.other_accounts *0001") {
 		t.Errorf("notes: %q", paying.Notes())

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -95,7 +96,7 @@ func (b *Statement) content() []byte {
 // firstContent is what the first release took the same file for: statements that it imported
 // have their number and their key by it.
 func (b *Statement) firstContent() []byte {
-	names := b.File.Named()
+	names := slices.DeleteFunc(b.File.Named(), func(name string) bool { return strings.HasPrefix(name, "counterparty_") })
 	if b.isStandard() { // these had no such column
 		names = slices.DeleteFunc(names, func(name string) bool { return name == "own_account" })
 	}

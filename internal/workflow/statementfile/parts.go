@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
 
@@ -40,14 +41,15 @@ func statementParts(ctx context.Context, s *Session, b *Statement) ([]Part, erro
 		names = append(names, name)
 	}
 	slices.Sort(names)
-	file := b.fingerprint()
+	file, debits := b.fingerprint(), b.unnumberedDebits()
+	b.ToPair = 0
 	var all []Part
 	for _, name := range names {
 		m, err := s.profile(ctx, name)
 		if err != nil {
 			return nil, err
 		}
-		mine, err := partsOf(ctx, s, m, b, file, byMerchant[name])
+		mine, err := partsOf(ctx, s, m, b, file, debits, byMerchant[name])
 		if err != nil {
 			return nil, err
 		}
@@ -60,7 +62,7 @@ func statementParts(ctx context.Context, s *Session, b *Statement) ([]Part, erro
 }
 
 // partsOf reads the rows of one merchant.
-func partsOf(ctx context.Context, s *Session, m *merchant, b *Statement, file *fingerprint, rows []StatementRow) ([]Part, error) {
+func partsOf(ctx context.Context, s *Session, m *merchant, b *Statement, file *fingerprint, debits *unnumberedDebits, rows []StatementRow) ([]Part, error) {
 	currency := m.currency
 	zone, err := b.File.Zone(m.zone)
 	if err != nil {
@@ -70,6 +72,9 @@ func partsOf(ctx context.Context, s *Session, m *merchant, b *Statement, file *f
 	lines := make([]domain.StatementLine, len(rows))
 	for i, r := range rows {
 		lines[i] = r.Parse(currency, zone)
+		if lines[i].Confirmed { // a code would make a customer's credit pass for the bank's
+			lines[i].Code = cmp.Or(lines[i].Code, bankwords.CauseCode(r.allText()))
+		}
 		if whole.Account || r.outcome == domain.LineReturned {
 			lines[i].BankDate = r.bankDate(zone, m.zone)
 		}
@@ -91,15 +96,23 @@ func partsOf(ctx context.Context, s *Session, m *merchant, b *Statement, file *f
 		}
 	}
 	var expected []string
-	if err := s.EachPaid(ctx, m.ID(), b.Rail, whole.From, whole.To, func(e *types.Entry) { expected = append(expected, e.PayoutNo) }); err != nil {
+	var paid []types.Entry
+	err = s.EachPaid(ctx, m.ID(), b.Rail, whole.From, whole.To, func(e *types.Entry) {
+		expected, paid = append(expected, e.PayoutNo), append(paid, *e)
+	})
+	if err != nil {
 		return nil, err
 	}
+	toPair := debits.mayHold(paid, rows)
+	b.ToPair += len(toPair)
 	slices.Reverse(expected)
 	parts := domain.StatementParts(lines, expected)
 	var all []Part
 	for n, c := range parts {
 		p := Part{ImportStatement: whole, Merchant: m.Merchant, whole: id, zone: m.zone, file: file}
-		p.Statement, p.Expected = id, c.Expected
+		p.Statement = id
+		// Only now, so that a file has the parts that earlier releases gave it.
+		p.Expected = slices.DeleteFunc(slices.Clone(c.Expected), func(no string) bool { return toPair[no] })
 		if len(parts) > 1 {
 			p.Statement += "/" + strconv.Itoa(n+1)
 		}
@@ -184,6 +197,12 @@ func (p *Part) Send(ctx context.Context, s *Session, dry bool) (client.Answer[ty
 	}
 	out, err := send(p.Key)
 	var said *client.Problem
+	if errors.As(err, &said) && said.Code == "IDEMPOTENCY_KEY_REUSED" { // releases up to 0.7.0 read no cause from a row's words
+		for i, r := range p.rows {
+			in.Lines[i].Code = r.Text("code")
+		}
+		out, err = send(p.Key)
+	}
 	if errors.As(err, &said) && len(said.Failures) > 0 && !said.Replayed && s.Own && p.file != nil {
 		then, err := send(statementKey(p.ImportStatement, p.file.first))
 		if err == nil && then.Replayed {

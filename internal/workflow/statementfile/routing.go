@@ -26,7 +26,7 @@ func routed(ctx context.Context, s *Session, b *Statement) (map[string][]Stateme
 			return nil, err
 		}
 	}
-	if len(all) == 0 && !b.fetched() && b.WithoutNumbers() { // a period without payouts
+	if len(all) == 0 && !b.fetched() && b.withoutNumbers() { // a period without payouts
 		used, err := s.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Rail: b.Rail}, client.Page{Limit: 1}, s.Fresh)
 		if err != nil {
 			return nil, err

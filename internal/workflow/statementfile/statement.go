@@ -60,6 +60,8 @@ var Form = importer.Form{
 		{Name: "balance_change", Kind: columns.Amount}, // the signed change of the balance, where it differs from amount
 		{Name: "balance_impact"},                       // "Memo" if the row moves no money
 		{Name: "own_account"},                          // where a file has the balances of several
+		{Name: "counterparty_account", Descriptive: true, Synonyms: []string{"对方账号", "对方账户", "對方帳號"}},
+		{Name: "counterparty_name", Descriptive: true, Synonyms: []string{"对方户名", "对方名称", "對方戶名", "Counterparty"}},
 	},
 }
 
@@ -84,6 +86,9 @@ type Statement struct {
 	Unstored bool           // set by StoreOriginal if the server is too old to store files
 	// Incomplete is set if the import was interrupted after it had begun to record. Another one resumes it.
 	Incomplete bool
+
+	// ToPair counts the payouts of the period that no row names, and that are left to the bank reconciliation.
+	ToPair int
 
 	Question Question // that a refused file raises
 
@@ -117,9 +122,9 @@ const noStatement = "the statement has errors; nothing was imported"
 // as missing.
 func (b *Statement) OnlyTrades() bool { return b.IsTradeBill() && len(b.Rows) == 0 }
 
-// WithoutNumbers reports whether the file names no payout, but counts in the bank reconciliation, which
+// withoutNumbers reports whether the file names no payout, but counts in the bank reconciliation, which
 // pairs its rows with payouts.
-func (b *Statement) WithoutNumbers() bool { return len(b.Rows) == 0 && b.coverage("") != nil }
+func (b *Statement) withoutNumbers() bool { return len(b.Rows) == 0 && b.coverage("") != nil }
 
 // StoreOriginal stores the file. It precedes every booking, so that no statement lacks its evidence.
 func (b *Statement) StoreOriginal(ctx context.Context, s *Session, parts []Part) error {
@@ -145,6 +150,13 @@ func (b *Statement) StoreOriginal(ctx context.Context, s *Session, parts []Part)
 		}
 	}
 	_, err := s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
+	hasParty := slices.ContainsFunc(about.Movements, func(m types.StatementMovement) bool { return m.Counterparty != "" })
+	if hasParty && rejectsMovements(err) { // servers up to 0.7.0 lack this field
+		for i := range about.Movements {
+			about.Movements[i].Counterparty = ""
+		}
+		_, err = s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
+	}
 	if about.Period != nil && rejectsMovements(err) { // servers up to 0.6.0 lack these fields
 		for i := range about.Movements {
 			about.Movements[i].FeeOf, about.Movements[i].Return = "", false

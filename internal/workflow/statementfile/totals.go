@@ -42,6 +42,7 @@ type totals struct {
 
 	unchecked int // rows whose balance is unreadable
 	steps     int
+	inFooter  bool  // the row before had the headings of totals
 	entry     *step // the first transaction of the latest camt entry
 }
 
@@ -97,10 +98,26 @@ func (r Row) isSummary() bool {
 	date := r.Text("settled_at")
 	if !r.Table.Has("settled_at") || strings.ContainsFunc(date, unicode.IsDigit) {
 		return balanceRow.MatchString(r.Text("reference")) && (r.Text("balance") == "" || r.blank("out") == r.blank("in") && r.blank("amount")) ||
-			r.isSubtotal() && !r.blank("out") && !r.blank("in") || strings.ContainsAny(date, "计計")
+			r.isSubtotal() && !r.blank("out") && !r.blank("in") || strings.ContainsAny(date, "计計笔筆")
 	}
 	oneAmount := r.blank("out") != r.blank("in") || !r.blank("amount")
 	return date != "" || r.isSubtotal() || !oneAmount || r.Text("balance") == "" && r.Text("balance_change") == ""
+}
+
+var figure = regexp.MustCompile(`^[-+¥￥]?[0-9,.]*[元笔筆]?$`)
+
+// isFooter recognizes the headings of a table of totals, and the row of figures below them.
+func (t *totals) isFooter(r Row) bool {
+	if text := r.allText(); !strings.ContainsFunc(text, unicode.IsDigit) {
+		t.inFooter = bankwords.Total.In(text)
+		return t.inFooter
+	}
+	below := t.inFooter
+	t.inFooter = false
+	return below && !slices.ContainsFunc(r.Cells, func(c cell.Cell) bool {
+		text, _ := c.Said()
+		return !figure.MatchString(text)
+	})
 }
 
 // add counts a row, and returns its step if it may have moved money. used is true if it is a line of a payout.
@@ -301,6 +318,7 @@ func (b *Statement) Notes() []string {
 		count("bill.summaries", t.summaries)
 		count("bill.unread", t.unread)
 		count("bill.unchecked", t.unchecked)
+		count("bill.to_pair", b.ToPair)
 		count("bill.returns", b.unlistedReturns())
 		if t.off {
 			notes = append(notes, b.File.Say("bill.balances_off"))

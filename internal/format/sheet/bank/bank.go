@@ -20,7 +20,7 @@ import (
 )
 
 // The columns of the rows, by their names in camt.
-var header = []string{"EndToEndId", "Ustrd", "AcctSvcrRef", "Amt", "Ccy", "CdtDbtInd", "Sts", "BookgDt", "Cd", "BkTxCd", "Chrgs", "NtryAmt", AccountColumn}
+var header = []string{"EndToEndId", "Ustrd", "AcctSvcrRef", "Amt", "Ccy", "CdtDbtInd", "Sts", "BookgDt", "Cd", "BkTxCd", "Chrgs", "NtryAmt", AccountColumn, "CtrPtyAcct", "CtrPtyName"}
 
 // AccountColumn has the number of the account that a row belongs to.
 const AccountColumn = "Acct"
@@ -61,11 +61,14 @@ func NewReader(start []byte, r io.Reader) Rows {
 	return nil
 }
 
+type party struct{ account, name string }
+
 // line is one movement of the account.
 type line struct {
 	reference, text, id, amount, currency, direction, status, booked, code, kind string
 
 	account string
+	party   party  // the other side
 	charges string // that the bank states for it, with their currency
 	// change is the signed effect on the balance, with the account's currency. It differs from
 	// amount where charges are included or the currency is converted. The first line of a batch
@@ -75,7 +78,7 @@ type line struct {
 
 func (l *line) row(number int) cell.Row {
 	row := cell.Row{}
-	for i, text := range []string{l.reference, l.text, l.id, l.amount, l.currency, l.direction, l.status, l.booked, l.code, l.kind, l.charges, l.change, l.account} {
+	for i, text := range []string{l.reference, l.text, l.id, l.amount, l.currency, l.direction, l.status, l.booked, l.code, l.kind, l.charges, l.change, l.account, l.party.account, l.party.name} {
 		row = append(row, cell.Cell{Text: text, Kind: cell.Text, Line: number, Col: i + 1})
 	}
 	return row

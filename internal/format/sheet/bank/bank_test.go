@@ -122,12 +122,12 @@ func TestStatements(t *testing.T) {
 					t.Fatal(err)
 				}
 				var cells []string
-				for _, c := range row[:len(row)-1] { // TestAccountOfEachRow has the last
+				for _, c := range row[:slices.Index(header, AccountColumn)] { // the accounts are tested with their statements
 					cells = append(cells, strings.TrimSpace(c.Text))
 				}
 				got = append(got, strings.Join(cells, "|"))
 			}
-			if diff := cmp.Diff(append([]string{strings.Join(header[:len(header)-1], "|")}, test.want...), got); diff != "" {
+			if diff := cmp.Diff(append([]string{strings.Join(header[:slices.Index(header, AccountColumn)], "|")}, test.want...), got); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -67,6 +67,29 @@ type transaction struct {
 	Info       string          `xml:"AddtlTxInf"`
 	Returned   string          `xml:"RtrInf>Rsn>Cd"`
 	ReturnInfo []string        `xml:"RtrInf>AddtlInf"`
+
+	Debtor          holder  `xml:"RltdPties>Dbtr"`
+	DebtorAccount   account `xml:"RltdPties>DbtrAcct"`
+	Creditor        holder  `xml:"RltdPties>Cdtr"`
+	CreditorAccount account `xml:"RltdPties>CdtrAcct"`
+}
+
+type holder struct {
+	Name      string `xml:"Nm"`
+	PartyName string `xml:"Pty>Nm"` // in later versions
+}
+
+// otherSide is the party that is not the account's holder. A return may keep the roles of its payment.
+func (t *transaction) otherSide(l *line, own account) party {
+	debtor := party{t.DebtorAccount.number(), t.Debtor.Name + t.Debtor.PartyName}
+	creditor := party{t.CreditorAccount.number(), t.Creditor.Name + t.Creditor.PartyName}
+	switch {
+	case creditor.account != "" && creditor.account == own.number():
+		return debtor
+	case debtor.account != "" && debtor.account == own.number(), l.direction == debit, t.Returned != "", l.kind == reversalKind:
+		return creditor
+	}
+	return debtor
 }
 
 // transactionCode is BkTxCd.
@@ -209,7 +232,7 @@ func (c *camtRows) element(start xml.StartElement) (err error) {
 		c.at, _ = c.in.At()
 		var e entry
 		err = c.d.DecodeElement(&e, &start)
-		if c.left = e.lines(); c.left[0].isBooked() {
+		if c.left = e.lines(c.account); c.left[0].isBooked() {
 			c.running.add(e.Amount, e.Direction)
 			c.left = append(c.left, e.compareDetails(c.left)...)
 		}
@@ -224,7 +247,7 @@ func (c *camtRows) broken(err error) error {
 
 // lines are the movements of an entry: its transactions, or itself where it names none. The
 // direction of a reversal is that of the reversal itself.
-func (e *entry) lines() []line {
+func (e *entry) lines(own account) []line {
 	if len(e.Details) == 0 {
 		e.Details = transactions{{}}
 	}
@@ -258,6 +281,7 @@ func (e *entry) lines() []line {
 			t.Charges = e.Charges
 		}
 		l.text = strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), "; ")
+		l.party = t.otherSide(&l, own)
 		e.setAmounts(&l, t)
 		all[i] = l
 	}

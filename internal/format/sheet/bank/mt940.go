@@ -25,6 +25,9 @@ var (
 	feeType = regexp.MustCompile(`^[NF]?(CHG|COM)$`)
 	// subfield numbers the parts of field 86, as banks in Germany (?), Poland (~, <) and Austria write it.
 	subfield = regexp.MustCompile(`\n?[?~<>]\n?[0-9]\n?[0-9]\n?`)
+	// The other side in a structured field 86: the subfields ?31 and ?32, or the codes IBAN and NAME.
+	partyAccount = regexp.MustCompile(`(?:\?31|/IBAN/)([0-9A-Z]+)`)
+	partyName    = regexp.MustCompile(`(?:\?32|/NAME/)([^?/]+)`)
 	// statedAmount is the original amount or the charges, within field 61 or 86.
 	statedAmount = regexp.MustCompile(`/(OCMT|CHGS)/([A-Z]{3})([0-9]+,[0-9]*)`)
 	// tag has only the fields that exist, since a wrapped text may continue with ":15:07".
@@ -187,6 +190,7 @@ func (m *mt940Rows) entry(text string, at int) (cell.Row, error) {
 		if err != nil {
 			return nil, err
 		}
+		l.party = cmp.Or(l.party, partyIn(strings.ReplaceAll(info, "\n", "")))
 		if l.text = strings.TrimSpace(l.text + "\n" + subfield.ReplaceAllString(info, "\n")); len(l.text) > cell.MaxText {
 			return nil, long(at)
 		}
@@ -200,6 +204,16 @@ func (m *mt940Rows) entry(text string, at int) (cell.Row, error) {
 	}
 	l.amount = paid.decimal()
 	return l.row(at), nil
+}
+
+func partyIn(info string) (p party) {
+	if found := partyAccount.FindStringSubmatch(info); found != nil {
+		p.account = found[1]
+	}
+	if found := partyName.FindStringSubmatch(info); found != nil {
+		p.name = found[1]
+	}
+	return p
 }
 
 // bookingDate is the entry date (MMDD) in the year nearest to the value date (YYMMDD), or else the

@@ -9,6 +9,7 @@ columns:
   in: 收入金额（+元）
   kind: 业务类型
   balance: 账户余额（元）
+  counterparty_account: 对方账号
   settled_at: 发生时间
 fixed: {currency: CNY}
 zone: Asia/Shanghai

@@ -9,6 +9,8 @@ columns:
   in: 收入（+元）
   kind: 账务类型
   balance: 账户余额（元）
+  counterparty_account: 对方账户
+  counterparty_name: 对方名称
   settled_at: 入账时间
 fixed: {currency: CNY}
 zone: Asia/Shanghai

@@ -9,6 +9,8 @@ columns:
   direction: 收/支
   status: 交易状态
   fee: 服务费（元）
+  counterparty_account: 对方账号
+  counterparty_name: 交易对方
   settled_at: [交易时间, 付款时间, 交易创建时间]
 fixed: {currency: CNY}
 zone: Asia/Shanghai

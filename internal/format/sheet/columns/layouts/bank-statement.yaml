@@ -13,6 +13,8 @@ columns:
   kind: BkTxCd
   fee: Chrgs
   balance_change: NtryAmt
+  counterparty_account: CtrPtyAcct
+  counterparty_name: CtrPtyName
   settled_at: BookgDt
   own_account: Acct
 decimal: point

@@ -7,6 +7,7 @@ columns:
   amount: 交易金额
   currency: 货币
   balance: 联机余额
+  counterparty_name: 对手信息
   settled_at: 记账日期
 fixed: {direction: signed}
 zone: Asia/Shanghai

@@ -12,5 +12,6 @@ columns:
   fee: Fee
   balance: Balance
   balance_impact: Balance Impact
+  counterparty_name: Name
   settled_at: Date
 fixed: {direction: signed}

@@ -8,6 +8,7 @@ columns:
   amount: 金额(元)
   direction: 收/支
   status: 当前状态
+  counterparty_name: 交易对方
   settled_at: 交易时间
 fixed: {currency: CNY}
 zone: Asia/Shanghai
