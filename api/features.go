@@ -104,7 +104,7 @@ func (s *Server) assemble() {
 	booking := books.Register(router, books.Deps{
 		LockLogins: s.logins.LockAll,
 		Commands:   commands, Reader: reader, Originals: originals,
-		Books:  statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock, Signer: signer, Bank: &statements.BankCache{}, Lock: o.Cluster.lock},
+		Books:  statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock, Signer: signer, Bank: &statements.BankCache{}, Lock: o.Cluster.lock, Payees: reader.Payees},
 		Orders: o.Orders, Metrics: o.Metrics, Rail: o.Rail, Rails: o.Rails,
 		DemoRail: upkeep.DemoRail, SameAccount: upkeep.SameAccount, Funds: upkeep.Funds, CheckFunds: upkeep.CheckFunds,
 	})

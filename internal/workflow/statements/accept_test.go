@@ -129,8 +129,8 @@ func TestPersonChoosesAmongEqualPayouts(t *testing.T) {
 
 func TestRepaymentsNeedAnAdministrator(t *testing.T) {
 	t.Parallel()
-	s := openShop(t, bankRow{2, "bank", -20_00})
-	s.upload("bank", 500_00, s.paid[0], bankRow{9, "退还", 4_00}, bankRow{12, "退还", 3_00})
+	s := openShop(t, bankRow{2, "bank" + lin, -20_00})
+	s.upload("bank", 500_00, s.paid[0], bankRow{9, "退还" + lin, 4_00}, bankRow{12, "退还" + lin, 3_00})
 	for range 2 {
 		s.must(s.assign(s.paid[0].text))
 		q := endOfMarch
@@ -251,8 +251,8 @@ func TestOnlyAnAdministratorIsOfferedAnUnlimitedSurplus(t *testing.T) {
 
 func TestSecondEqualInstalmentIsRecordedOnItsPayout(t *testing.T) {
 	t.Parallel()
-	s := openShop(t, bankRow{3, "bank", -20_00})
-	s.upload("bank", 500_00, s.paid[0], bankRow{6, "退还", 5_00}, bankRow{9, "退还", 5_00})
+	s := openShop(t, bankRow{3, "bank" + lin, -20_00})
+	s.upload("bank", 500_00, s.paid[0], bankRow{6, "退还" + lin, 5_00}, bankRow{9, "退还" + lin, 5_00})
 	s.must(s.assign(s.paid[0].text))
 	s.must(s.accept(ledgertest.Platform, s.suggestions()))
 	s.must(s.assign(s.paid[0].text))

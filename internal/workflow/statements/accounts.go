@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/counterparty"
 	"github.com/amends-ledger/amends/internal/storage/archive"
 )
 
@@ -20,7 +21,11 @@ func (r *FileRecord) storeMovements(dir archive.Store) error {
 	if len(r.Movements) == 0 {
 		return nil
 	}
-	content, err := json.Marshal(r.Movements)
+	masked := slices.Clone(r.Movements)
+	for i, m := range masked { // any client may have sent them
+		masked[i].Counterparty = counterparty.Parse(m.Counterparty).String()
+	}
+	content, err := json.Marshal(masked)
 	if err != nil {
 		return err
 	}

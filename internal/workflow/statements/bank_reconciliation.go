@@ -79,6 +79,9 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if m.breaks, err = b.allBreaks(ctx, q); err != nil {
 		return nil, err
 	}
+	if err := b.readPayees(ctx, m); err != nil {
+		return nil, err
+	}
 	m.suggest()
 	if err := b.judgeRows(ctx, m); err != nil {
 		return nil, err
@@ -200,6 +203,9 @@ func (m *matcher) report() {
 func (m *matcher) show(it *openItem) types.ReconcilingItem {
 	out := types.ReconcilingItem{
 		Kind: string(it.kind), Day: it.day, Reference: it.reference, Amount: m.sum(it.due), Rail: it.rail, Text: it.text, Count: it.count, ClearedOn: it.cleared,
+	}
+	if it.isRow() {
+		out.Counterparty, out.Return = it.party.String(), it.returned
 	}
 	if it.open() {
 		out.ID = it.id

@@ -1,21 +1,20 @@
 package statements
 
 import (
-	"cmp"
 	"context"
+	"maps"
 	"slices"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/projections/wallet"
+	"github.com/amends-ledger/amends/internal/format/counterparty"
 )
 
 // candidatesListed is the limit of types.Difference.Candidates.
 const candidatesListed = 10
 
 // findPayouts reads what the cache has dropped of settled payouts: the merchants of fees in a shared
-// account, and the payouts that credits may be the return of.
+// account, and the payouts that rows may return or repeat.
 func (b Books) findPayouts(ctx context.Context, m *matcher, all []*facts) error {
 	all = filter(all, m.needsTransfers)
 	if len(all) == 0 {
@@ -32,10 +31,13 @@ func (b Books) findPayouts(ctx context.Context, m *matcher, all []*facts) error 
 	recent.rivals = m.rivalReturns(addDays(all[0].row.day, -suspectDays))
 	recent.uncredited = m.returnsWithoutCredit()
 	for _, f := range all {
-		if !f.fee {
+		switch {
+		case f.fee:
+			err = b.noteCharged(ctx, f, recent)
+		case f.row.minor < 0:
+			err = b.noteSecondDebit(ctx, m, f, recent)
+		default:
 			err = b.noteReturns(ctx, m, f, recent)
-		} else if t := recent.byNumber[f.row.charge.payout]; t != nil {
-			f.row.merchant = t.merchant
 		}
 		if err != nil {
 			return err
@@ -52,20 +54,105 @@ func (m *matcher) needsTransfers(f *facts) bool {
 	case row.offered != nil:
 		return f.sentBack && row.offered.returned && !row.offered.bankHasMore()
 	case f.fee:
-		return m.owners.sole(row) == "" && f.isPayoutFee()
+		unclear := m.owners.sole(row) == "" || row.party.Name().Known()
+		return unclear && f.isPayoutFee()
+	case f.payoutAmount && row.party.Key() != "":
+		return true
 	case row.minor < 0:
-		return false
+		return f.likePayout && row.party.Known()
 	}
 	return f.sentBack || f.likePayout
+}
+
+// noteCharged compares a fee with the payout before it. A bank's fee names that payee, or nobody.
+func (b Books) noteCharged(ctx context.Context, f *facts, recent transfers) (err error) {
+	t := recent.byNumber[f.row.charge.payout]
+	if t == nil {
+		return nil
+	}
+	if f.row.party.Name().Known() {
+		err = b.index(ctx, recent, t.minor)
+		f.ofOthers = f.row.rulesOut(t.payee)
+	}
+	if f.isPayoutFee() {
+		f.row.merchant = t.merchant
+	}
+	return err
+}
+
+// ofItsAmount returns the transfers of a row's amount to the account that it names. Without any, it returns
+// those that the counterparty does not rule out, if the row's words leave room for a payout.
+func (b Books) ofItsAmount(ctx context.Context, m *matcher, f *facts, recent transfers) ([]*transfer, error) {
+	row, minor := f.row, max(f.row.minor, -f.row.minor)
+	if !row.party.Known() {
+		return recent.byAmount[minor], nil
+	}
+	err := b.index(ctx, recent, minor)
+	own := filter(recent.to(row), func(t *transfer) bool { return t.minor == minor && m.precedes(t, row) })
+	suspect := f.sentBack || f.likePayout
+	if len(own) > 0 || !suspect {
+		return own, err
+	}
+	return filter(recent.byAmount[minor], func(t *transfer) bool { return f.mayConcern(t.payee) && m.precedes(t, row) }), err
+}
+
+// noteSecondDebit looks for paid payouts that a debit with a counterparty may repeat.
+func (b Books) noteSecondDebit(ctx context.Context, m *matcher, f *facts, recent transfers) error {
+	same, err := b.ofItsAmount(ctx, m, f, recent)
+	same = filter(same, func(t *transfer) bool { return t.paid })
+	f.likePayout = len(same) > 0
+	for _, t := range same[:min(len(same), candidatesListed)] {
+		if f.row.names(t.payee) {
+			f.candidates = append(f.candidates, t.candidate(f.row.day))
+		}
+	}
+	return err
+}
+
+// notePart looks for larger transfers, of which a credit that says it came back may be a repayment, or
+// what charges have left. Without the payee's account or name, only most of a recent transfer fits.
+func (b Books) notePart(ctx context.Context, m *matcher, f *facts, recent transfers) (own []*transfer, _ error) {
+	row := f.row
+	larger := filter(slices.Sorted(maps.Keys(recent.byAmount)), func(minor int64) bool { return minor > row.minor })
+	if row.party.Known() {
+		if err := b.index(ctx, recent, larger...); err != nil {
+			return nil, err
+		}
+	}
+	mayHaveIt := func(t *transfer) bool {
+		return t.paid && t.minor > row.minor && t.held <= row.day && m.accountName(t.rail) == row.account.rail
+	}
+	from := addDays(row.day, -suspectDays)
+	for _, minor := range larger {
+		f.fits = f.fits || slices.ContainsFunc(recent.byAmount[minor], func(t *transfer) bool {
+			most := minor <= 2*row.minor && f.mayConcern(t.payee)
+			likely := most || row.party.Compare(t.payee) == counterparty.Namesake
+			return likely && t.ended >= from && mayHaveIt(t)
+		})
+	}
+	own = filter(recent.to(row), func(t *transfer) bool { return mayHaveIt(t) && m.precedes(t, row) })
+	return own[:min(len(own), candidatesListed)], nil
 }
 
 // noteReturns adds what the transfers say of a credit.
 func (b Books) noteReturns(ctx context.Context, m *matcher, f *facts, recent transfers) error {
 	row := f.row
-	same := recent.byAmount[row.minor]
+	same, err := b.ofItsAmount(ctx, m, f, recent)
+	if err != nil {
+		return err
+	}
 	found, err := b.transfersFor(ctx, m, row, same)
 	if err != nil {
 		return err
+	}
+	if f.sentBack && !slices.ContainsFunc(found, func(t *transfer) bool { return row.names(t.payee) }) {
+		own, err := b.notePart(ctx, m, f, recent)
+		if err != nil {
+			return err
+		}
+		if len(own) > 0 {
+			found = own
+		}
 	}
 	if row.offered != nil && row.awaits == "" {
 		f.offerRefuted = !recent.byNumber[row.offered.reference].explains(row, found)
@@ -74,15 +161,35 @@ func (b Books) noteReturns(ctx context.Context, m *matcher, f *facts, recent tra
 	for _, t := range found {
 		f.candidates = append(f.candidates, t.candidate(row.day))
 	}
+	f.fits = f.fits || len(found) > 0
+	if row.party.Known() {
+		f.likePayout = len(found) > 0
+		f.ofOthers = !slices.ContainsFunc(found, func(t *transfer) bool { return row.party.Compare(t.payee) >= counterparty.Unknown })
+	}
 	if len(found) != 1 || !row.returned {
 		return nil
 	}
-	t := found[0]
-	f.returnable = t.paid && t.ended <= row.day && t.back == 0 && m.canReturn(t, row.day)
-	f.largerFits = recent.hasLarger(row, t) || slices.ContainsFunc(recent.uncredited, row.mayBeWhatIsLeftOf)
+	m.weighReturn(f, found[0], recent)
 	accounted, err := b.othersAreAccountedFor(ctx, m, row, same)
-	f.hasRival = !accounted || recent.rivals[accountAmount{row.account.rail, row.minor}] != 1
+	f.hasRival = f.hasRival || !accounted
 	return err
+}
+
+// weighReturn notes what speaks against a credit being all of the only transfer that fits. If the credit
+// names that payee's account, other people's money does not.
+func (m *matcher) weighReturn(f *facts, t *transfer, recent transfers) {
+	row, named := f.row, f.row.names(t.payee)
+	competes := func(it *openItem) bool {
+		if named {
+			return it != row && row.names(it.party)
+		}
+		return it != row && !row.rulesOut(it.party)
+	}
+	whole := t.minor == row.minor && t.back == 0
+	f.returnable = whole && t.paid && t.ended <= row.day && m.canReturn(t, row.day)
+	f.hasRival = slices.ContainsFunc(recent.rivals[accountAmount{row.account.rail, row.minor}], competes)
+	largerPaid := !named && recent.hasLarger(row, t)
+	f.largerFits = largerPaid || slices.ContainsFunc(filter(recent.uncredited, competes), row.mayBeWhatIsLeftOf)
 }
 
 // mayBeWhatIsLeftOf reports whether a credit may be a booked return less the bank's charges.
@@ -112,6 +219,9 @@ func (t *transfer) explains(row *openItem, fitting []*transfer) bool {
 	if t == nil || t.held > row.day {
 		return false
 	}
+	if len(fitting) > 0 && row.names(fitting[0].payee) && !row.names(t.payee) {
+		return false
+	}
 	return t.returned <= row.day || !slices.ContainsFunc(fitting, func(other *transfer) bool { return other != t })
 }
 
@@ -127,103 +237,6 @@ func (m *matcher) lacksCredit(t *transfer, row *openItem) bool {
 	return booked != nil && !booked[0].suggested
 }
 
-// readReturnDays reads the policies of the merchants whose rows they may be, and returns the first day
-// whose payouts the rows may concern.
-func (b Books) readReturnDays(ctx context.Context, m *matcher, all []*facts) (earliest string, err error) {
-	m.returnDays, earliest = map[string]int{}, all[0].row.day
-	for _, f := range all {
-		for _, merchant := range m.owners.merchants(f.row) {
-			if m.returnDays[merchant] == 0 {
-				err = b.Ledger.View(ctx, merchant, func(state *domain.Merchant) {
-					m.returnDays[merchant] = cmp.Or(state.Adopted.Policy.ReturnDays, domain.DefaultReturnDays)
-				})
-			}
-			if err != nil {
-				return "", err
-			}
-			earliest = min(earliest, m.earliestPayout(f.row, merchant))
-		}
-	}
-	return earliest, nil
-}
-
-// canReturn reports whether the policy lets a return on a day be booked. A later one opens a break.
-func (m *matcher) canReturn(t *transfer, day string) bool {
-	return t.ended >= addDays(day, -m.returnDays[t.merchant])
-}
-
-// earliestPayout is the first day whose payouts a row may concern. A credit that says it came back may be of
-// a payout that is months old, so a recent one of its amount is not the only one that fits. A policy can
-// extend that time, but a short one does not bind the bank.
-func (m *matcher) earliestPayout(row *openItem, merchant string) string {
-	if row.saysSentBack() {
-		return addDays(row.day, -max(m.returnDays[merchant], domain.DefaultReturnDays))
-	}
-	return addDays(row.day, -suspectDays)
-}
-
-// transfer is what the wallet's entries say of a payout. Its money left, if at all, between the days on
-// which it was held and ended: a payment may be booked weeks after its debit.
-type transfer struct {
-	payout, merchant, rail string
-	held, ended            string // "" before the entries that were read, and while it is open
-	returned               string // on the bank's date, if that is known
-	paid                   bool
-	back                   int64 // the sum of its later entries
-	looked                 bool  // the ledger was asked for its rail
-}
-
-func (t *transfer) candidate(credited string) types.CandidatePayout {
-	c := types.CandidatePayout{PayoutNo: t.payout, Merchant: t.merchant, Day: t.ended, Unpaid: !t.paid}
-	if t.ended == "" || t.ended > credited {
-		c.Day = cmp.Or(t.held, t.ended)
-	}
-	return c
-}
-
-type transfers struct {
-	byNumber map[string]*transfer
-	byAmount map[int64][]*transfer // oldest first
-	largest  map[railDay]int64     // payment of an account's day
-
-	rivals     map[accountAmount]int // see rivalReturns
-	uncredited []*openItem           // see returnsWithoutCredit
-}
-
-func (b Books) readTransfers(ctx context.Context, m *matcher, day string) (transfers, error) {
-	all := transfers{byNumber: map[string]*transfer{}, byAmount: map[int64][]*transfer{}, largest: map[railDay]int64{}}
-	from, _ := time.Parse(time.DateOnly, day) // checked with its file
-	_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(m.Currency), From: from}, func(e wallet.Entry) error {
-		t := all.byNumber[e.Payout]
-		if e.Kind != wallet.Hold && e.Kind != wallet.Release && e.Category != wallet.CategoryPaid {
-			if t != nil {
-				t.back += e.Change()
-			}
-			if t != nil && e.Category == wallet.CategoryReturned {
-				t.returned = cmp.Or(e.BankDate, e.Day)
-			}
-			return nil
-		}
-		if t == nil {
-			t = &transfer{payout: e.Payout, merchant: e.Merchant}
-			all.byNumber[e.Payout] = t
-			all.byAmount[e.Amount] = append(all.byAmount[e.Amount], t)
-		}
-		switch e.Kind {
-		case wallet.Hold:
-			t.held = e.Day
-		case wallet.Release:
-			t.ended = e.Day
-		default:
-			t.ended, t.rail, t.paid = e.Day, e.Rail, true
-			key := railDay{m.accountName(e.Rail), e.Day}
-			all.largest[key] = max(all.largest[key], e.Amount)
-		}
-		return nil
-	})
-	return all, err
-}
-
 // transfersFor returns the latest transfers of a credit's amount that may have come back as that credit.
 // Failed and open payouts are among them, since the bank may have debited those too. Those whose
 // booked return lacks a credit come first.
@@ -235,7 +248,7 @@ func (b Books) transfersFor(ctx context.Context, m *matcher, row *openItem, same
 		if surplus && !booked {
 			continue
 		}
-		if t.held > row.day || cmp.Or(t.ended, row.day) < m.earliestPayout(row, t.merchant) {
+		if !m.precedes(t, row) {
 			continue
 		}
 		if err := b.lookUp(ctx, t); err != nil {
@@ -266,18 +279,20 @@ func (all transfers) hasLarger(row *openItem, t *transfer) bool {
 	return false
 }
 
-// rivalReturns counts the credits that the bank calls returns, and what else than a candidate they may be.
-func (m *matcher) rivalReturns(earliest string) map[accountAmount]int {
-	rivals := map[accountAmount]int{}
+// rivalReturns has the credits that the bank calls returns, and what else than a candidate they may be.
+func (m *matcher) rivalReturns(earliest string) map[accountAmount][]*openItem {
+	rivals := map[accountAmount][]*openItem{}
 	for _, it := range slices.Concat(m.items, m.legs) {
 		otherDebit := it.isRow() && it.minor < 0 && it.counterpart() == nil && it.day >= earliest
 		bookedReturn := it.ofPayout() && it.open() && it.minor < 0 && !it.suggested
 		unpaired := it.offered == nil || it.awaits != ""
 		switch {
 		case otherDebit, bookedReturn:
-			rivals[accountAmount{m.accountName(it.rail), -it.minor}]++
+			key := accountAmount{m.accountName(it.rail), -it.minor}
+			rivals[key] = append(rivals[key], it)
 		case it.kind == unbookedCredit && it.returned && it.open() && unpaired:
-			rivals[accountAmount{it.account.rail, it.minor}]++
+			key := accountAmount{it.account.rail, it.minor}
+			rivals[key] = append(rivals[key], it)
 		}
 	}
 	return rivals

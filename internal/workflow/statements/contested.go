@@ -55,6 +55,9 @@ func (b Books) findContests(ctx context.Context, m *matcher) error {
 	}
 	for _, a := range m.assignments {
 		for _, rival := range rivals[accountAmount{a.row.account.rail, a.row.minor}] {
+			if a.row.rulesOut(rival.party) {
+				continue
+			}
 			c, err := b.contestOf(ctx, a, rival, m.statedUntil[a.row.account])
 			if err != nil {
 				return err

@@ -124,9 +124,11 @@ func (m *matcher) publish(d *difference) types.Difference {
 		return out
 	}
 	first := d.items[0]
+	out.Return = slices.ContainsFunc(d.items, func(it *openItem) bool { return it.isRow() && it.returned })
 	out.Day, out.Text = first.day, wordings(d.items)
 	if out.Count == 1 {
 		out.Text, out.Reference, out.Candidates = first.text, d.items[len(d.items)-1].reference, first.candidates
+		out.Counterparty = m.show(first).Counterparty
 	}
 	return out
 }

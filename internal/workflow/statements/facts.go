@@ -2,9 +2,9 @@ package statements
 
 import (
 	"context"
-	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 )
 
 // facts are what is known of an open row before it is judged.
@@ -12,19 +12,24 @@ type facts struct {
 	row *openItem
 
 	// From its words and the other rows.
-	fee, sentBack bool
-	ordinary      bool // it is worded like the account's other business
-	likePayout    bool // see looksLikePayout
-	unlikePayouts bool // see debitWordings.doubts
-	amongNumbered bool // the debits around it have payout numbers
-	awaited       bool // an entry of its amount lacks a row
-	mayIncludeFee bool
-	usualOnSales  bool // such a fee follows the account's sales
-	paysOthers    bool // its account makes transfers that are no payouts
+	fee, sentBack  bool
+	ordinary       bool // it is worded like the account's other business
+	wordedAsPayout bool // so are debits that have their payouts
+	buyersRefund   bool
+	payoutAmount   bool // a recent payout has its amount
+	likePayout     bool // and neither words nor counterparty speak against that one
+	unlikePayouts  bool // see debitWordings.doubts
+	amongNumbered  bool // the debits around it have payout numbers
+	awaited        bool // an entry of its amount lacks a row
+	mayIncludeFee  bool
+	usualOnSales   bool // such a fee follows the account's sales
+	paysOthers     bool // its account makes transfers that are no payouts
 
 	// From the ledger.
 	candidates    []types.CandidatePayout
 	confirmedLate []types.CandidatePayout // payouts without a debit that were under way on its day
+	fits          bool                    // a credit may be all or a part of a transfer
+	ofOthers      bool                    // the counterparty differs from the payees of its amount, or of the payout before a fee
 	offerRefuted  bool                    // the booked return that it was offered need not be its own
 	returnable    bool                    // its only candidate was paid once, and recently enough
 	hasRival      bool                    // other money of its amount may have come back
@@ -52,17 +57,21 @@ func (b Books) judgeRows(ctx context.Context, m *matcher) error {
 
 func (m *matcher) factsOf(row *openItem, by *sorter) *facts {
 	account := row.account.rail
-	f := &facts{row: row, fee: row.mayBeFee(), ordinary: by.looksOrdinary(row), likePayout: by.looksLikePayout(row), paysOthers: by.paysOthers[account]}
-	f.awaited = slices.ContainsFunc(by.awaited[m.owners.amountOfRow(row)], func(day string) bool { return near(day, row.day) })
+	f := &facts{row: row, fee: row.mayBeFee(), ordinary: by.looksOrdinary(row), payoutAmount: by.hasPayoutAmount(row), paysOthers: by.paysOthers[account]}
+	f.wordedAsPayout = by.payouts[row.sort()] > 0
+	f.buyersRefund = row.minor < 0 && !f.wordedAsPayout && bankwords.Refund.In(row.text)
+	suspect := f.wordedAsPayout || !f.ordinary
+	f.likePayout = f.payoutAmount && suspect
 	f.usualOnSales = row.charge.minor > 0 && by.onSales[row.sort()] > max(1, by.credits[account]/salesPerFee)
 	switch {
 	case row.minor > 0:
 		f.sentBack = row.saysSentBack()
 	case row.offered != nil:
 		f.amongNumbered, f.unlikePayouts = m.quotesNumbers(row), m.wordings.doubts(row)
-	case !f.fee:
-		f.mayIncludeFee = by.mayIncludeFee(row)
+	case !f.fee && !f.buyersRefund:
+		f.mayIncludeFee = by.mayIncludeFee(f)
 	}
+	f.awaited = row.offered == nil && by.isAwaited(f)
 	return f
 }
 

@@ -24,6 +24,8 @@ type Books struct {
 	Signer Signer // nil: closing a day hashes the whole log
 	Bank   *BankCache
 	Lock   func(ctx context.Context, name string) (release func(), err error) // that all nodes respect
+	// Payees returns the accounts that a merchant's payouts went to, by number, without erased ones.
+	Payees func(ctx context.Context, merchant string, payouts []string) (map[string]string, error)
 }
 
 // Import is a request to import a statement.

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/bankwords"
+	"github.com/amends-ledger/amends/internal/format/counterparty"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -39,9 +40,10 @@ type item struct {
 	booked         bool  // no statement contributes to it
 	id, rail, text string
 	fee, reversal  bool
-	adjustment     bool   // or the reversal of one
-	returned       bool   // the bank or the books call it, or a part of it, a return
-	charge         charge // of a fee
+	adjustment     bool               // or the reversal of one
+	returned       bool               // the bank or the books call it, or a part of it, a return
+	charge         charge             // of a fee
+	party          counterparty.Party // of a row; of a payout, see readPayees
 }
 
 func (it item) isOpening() bool { return it.kind == openingBalance || it.kind == openingBooks }
@@ -73,6 +75,7 @@ func callsReturn(m types.StatementMovement) bool { return m.Return || bankwords.
 
 func statementItem(rail string, m types.StatementMovement, minor int64) item {
 	it := item{kind: unknownDebit, day: m.Day, minor: minor, rail: rail, text: m.Text, fee: m.Fee, reversal: m.Reversal}
+	it.party = counterparty.Parse(m.Counterparty)
 	if minor > 0 {
 		it.returned = callsReturn(m)
 	}

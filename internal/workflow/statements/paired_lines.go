@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -30,9 +31,10 @@ type pairedLine struct {
 }
 
 // isConfirmed reports whether the bank calls a credit a return, and no other payout fits it. A choice
-// among several may be wrong, so paying that customer again needs an approval.
+// among several, or against the counterparty, may be wrong, so paying that customer again needs an approval.
 func (l pairedLine) isConfirmed() bool {
-	return l.row.returned && !slices.ContainsFunc(l.row.candidates, func(c types.CandidatePayout) bool { return c.PayoutNo != l.payout })
+	otherFits := slices.ContainsFunc(l.row.candidates, func(c types.CandidatePayout) bool { return c.PayoutNo != l.payout })
+	return l.row.returned && !otherFits && !slices.Contains(l.row.doubts, otherParty)
 }
 
 // linesOf returns what a pairing tells the ledger: that payouts were debited, or that a debit which
@@ -117,6 +119,9 @@ func statementsByRail(m *domain.Merchant, lines []pairedLine) map[string]*domain
 		line := domain.StatementLine{Reference: p.Reference(), Money: p.Money, Outcome: domain.LinePaid, BankDate: l.row.day}
 		if l.minor > 0 {
 			line.Money.Minor, line.Outcome, line.Confirmed = l.minor, domain.LineReturned, l.isConfirmed()
+		}
+		if line.Confirmed { // a code would confirm it too
+			line.Code = bankwords.CauseCode(l.row.text)
 		}
 		all[rail].To, all[rail].Lines = day.AddDate(0, 0, 1).UTC(), append(all[rail].Lines, line)
 	}

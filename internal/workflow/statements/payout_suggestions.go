@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-
-	"github.com/amends-ledger/amends/internal/format/bankwords"
 )
 
 const (
@@ -71,16 +69,11 @@ func (m *matcher) suggestPayouts() {
 		}
 	}
 	debits := map[accountAmount][]*openItem{}
-	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unknownDebit && !it.named && !m.wordings.excludes(it) }) {
+	for _, row := range m.stillOpen(func(it *openItem) bool { return it.kind == unknownDebit && !it.named }) {
 		key := accountAmount{row.account.rail, row.minor}
 		debits[key] = append(debits[key], row)
 	}
-	lags := usualLags(payments, debits)
-	for key, payouts := range payments {
-		slices.SortFunc(payouts, byDayAndReference)
-		suggestDebits(payouts, debits[key], lags[key.account])
-	}
-	leaveBatches(payments, debits)
+	m.offerDebits(payments, debits)
 	for _, payouts := range payments {
 		for _, payment := range payouts {
 			if payment.whole != nil && payment.suggested {
@@ -103,6 +96,22 @@ func (m *matcher) suggestPayouts() {
 	slices.SortStableFunc(m.legs, byDayAndReference)
 	slices.SortFunc(credits, byDayAndReference)
 	m.suggestCredits(credits)
+}
+
+// offerDebits goes by the counterparty first, and by the day for what remains.
+func (m *matcher) offerDebits(payments, debits map[accountAmount][]*openItem) {
+	left := map[accountAmount][]*openItem{}
+	for key, payouts := range payments {
+		slices.SortFunc(payouts, byDayAndReference)
+		offerToPayees(payouts, debits[key])
+		left[key] = filter(payouts, lacksOffer)
+		debits[key] = filter(debits[key], func(row *openItem) bool { return row.offered == nil && !m.wordings.excludes(row) })
+	}
+	lags := usualLags(left, debits)
+	for key, payouts := range left {
+		offerByDay(payouts, debits[key], lags[key.account])
+	}
+	leaveBatches(payments, debits)
 }
 
 // leaveBatches takes back the suggestion of a debit that is also the sum of its day's payouts, if none of
@@ -153,7 +162,7 @@ func (m *matcher) mayBeStated(payment *openItem) bool {
 			return false
 		}
 		if row.minor > 0 {
-			return row.minor == payment.minor
+			return row.minor == payment.minor && !row.rulesOut(payment.party)
 		}
 		return row.offered == nil && -row.minor >= payment.minor && row.day <= lastDebit
 	})
@@ -163,10 +172,19 @@ func byDayAndReference(a, b *openItem) int {
 	return cmp.Or(cmp.Compare(a.day, b.day), cmp.Compare(a.reference, b.reference))
 }
 
+// mayBeWith is false if a row's counterparty rules an entry out. Anybody can repay a payout, and a
+// person's assignment stands.
+func (it *openItem) mayBeWith(e *openItem) bool {
+	repayment := it.minor > 0 && !e.returned && !e.bankHasMore()
+	return repayment || it.awaits != "" || !it.rulesOut(e.party)
+}
+
 // offer suggests the nth entry to the nth row.
 func offer(rows, entries []*openItem) {
 	for i, row := range rows {
-		row.offered, entries[i].suggested = entries[i], true
+		if row.mayBeWith(entries[i]) {
+			row.offered, entries[i].suggested = entries[i], true
+		}
 	}
 }
 
@@ -255,7 +273,14 @@ func (m *matcher) suggestCredits(credits []*openItem) {
 		}
 	}
 	for key, same := range entries {
-		fitting := filter(rows[key], func(row *openItem) bool { return slices.ContainsFunc(same, row.mayBeCreditOf) })
+		for _, e := range same {
+			own := filter(rows[key], func(row *openItem) bool { return row.offered == nil && row.names(e.party) && row.mayBeCreditOf(e) })
+			if len(own) == 1 {
+				offer(own, []*openItem{e})
+			}
+		}
+		same = filter(same, lacksOffer)
+		fitting := filter(rows[key], func(row *openItem) bool { return row.offered == nil && slices.ContainsFunc(same, row.mayBeCreditOf) })
 		sentBack := filter(fitting, (*openItem).saysSentBack)
 		if len(sentBack) > 0 && !slices.ContainsFunc(same, func(e *openItem) bool { return !e.returned }) {
 			fitting = sentBack
@@ -269,11 +294,12 @@ func (m *matcher) suggestCredits(credits []*openItem) {
 
 // mayBeCreditOf compares a row with a payout's item of its amount.
 func (it *openItem) mayBeCreditOf(e *openItem) bool {
-	fromBank := it.returned || bankwords.Cause.In(it.text)
 	switch {
+	case !it.mayBeWith(e):
+		return false
 	case e.bankHasMore():
 		return it.saysSentBack() && it.day >= e.day
-	case fromBank && !e.returned: // the bank's return is no customer's repayment
+	case !e.returned && it.bankSaysReturn(): // the bank's return is no customer's repayment
 		return false
 	case it.saysSentBack() && e.returned:
 		return it.day >= addDays(e.last, -suspectDays) && it.day <= addDays(e.last, nearDays)

@@ -26,7 +26,7 @@ var (
 )
 
 // bankRow is a transaction of March 2026. The text of a payout's row is its number, and that of a fee
-// begins with 收费.
+// begins with 收费. A counterparty follows a "|".
 type bankRow struct {
 	day   int
 	text  string
@@ -40,11 +40,12 @@ func march(day int) time.Time { return time.Date(2026, 3, day, 4, 0, 0, 0, time.
 // shop is a real ledger with one merchant, which began March with 500.00. Today is April 10.
 type shop struct {
 	*ledgertest.World
-	books Books
-	files Originals
-	ctx   context.Context
-	paid  []bankRow
-	keys  int
+	books  Books
+	files  Originals
+	ctx    context.Context
+	paid   []bankRow
+	keys   int
+	payees map[string]string // by payout
 }
 
 // openShop makes the payouts, each through the rail that its text names.
@@ -55,7 +56,7 @@ func openShop(t *testing.T, payouts ...bankRow) *shop {
 func openShopUnder(t *testing.T, policy domain.Policy, payouts ...bankRow) *shop {
 	policy.SMSExemptMax = new(cny(50_00))
 	codes, err := sms.NewCodes([]byte(ledgertest.Key))
-	s := &shop{World: ledgertest.New(t, codes), files: Originals{Dir: t.TempDir()}, ctx: workflow.WithUnlimitedWait(t.Context())}
+	s := &shop{World: ledgertest.New(t, codes), files: Originals{Dir: t.TempDir()}, payees: map[string]string{}, ctx: workflow.WithUnlimitedWait(t.Context())}
 	s.must(err)
 	views, err := projections.OpenMemory(projections.Options{})
 	s.must(err)
@@ -69,7 +70,8 @@ func openShopUnder(t *testing.T, policy domain.Policy, payouts ...bankRow) *shop
 	})
 	s.books = Books{
 		Ledger: s.Ledger, Reader: workflow.Reader{Store: s.Store, Views: views, Runner: runner}, Clock: s.Clock, Bank: &BankCache{},
-		Lock: func(context.Context, string) (func(), error) { return func() {}, nil },
+		Lock:   func(context.Context, string) (func(), error) { return func() {}, nil },
+		Payees: func(context.Context, string, []string) (map[string]string, error) { return s.payees, nil },
 	}
 	opened := march(-5)
 	if len(payouts) > 0 {
@@ -94,7 +96,9 @@ func openShopUnder(t *testing.T, policy domain.Policy, payouts ...bankRow) *shop
 func (s *shop) submit(p bankRow) (no string) {
 	terms := domain.PayoutTerms{Money: cny(-p.minor), OrderNo: s.key(), Reason: "shipping", Entry: "api"}
 	no = s.give(ledgertest.Owner, march(p.day), domain.RequestPayout{PayoutTerms: terms}).Payout()
-	s.give(domain.Actor{Role: domain.RoleProcessor}, march(p.day), domain.SubmitPayout{Payout: no, Rail: p.text})
+	rail, payee, _ := strings.Cut(p.text, "|")
+	s.payees[no] = "bank:" + payee
+	s.give(domain.Actor{Role: domain.RoleProcessor}, march(p.day), domain.SubmitPayout{Payout: no, Rail: rail})
 	return no
 }
 
@@ -136,7 +140,8 @@ func (s *shop) uploadFor(merchant, lastDay, rail string, balance int64, rows []b
 	info := types.StatementFileInfo{Name: "bank.csv", Rail: rail, Statements: []string{statement.Statement}}
 	for _, r := range rows {
 		balance += r.minor
-		m := types.StatementMovement{Day: march(r.day).Format(time.DateOnly), Amount: cny(r.minor).Amount(), Text: r.text}
+		m := types.StatementMovement{Day: march(r.day).Format(time.DateOnly), Amount: cny(r.minor).Amount()}
+		m.Text, m.Counterparty, _ = strings.Cut(r.text, "|")
 		m.Fee, m.Reversal = strings.HasPrefix(r.text, "收费"), strings.HasPrefix(r.text, "冲正")
 		if no, quoted := strings.CutPrefix(r.text, "收费 P"); quoted {
 			m.FeeOf = "P" + no

@@ -12,6 +12,12 @@ import (
 // suspectDays is how long after a payout a row of its amount is suspected of concerning it.
 const suspectDays = 31
 
+// bankSaysReturn reports whether the bank calls a credit a return, or says why it could not deliver.
+func (it *openItem) bankSaysReturn() bool {
+	cause := it.minor > 0 && bankwords.Cause.In(it.text) && !bankwords.ShopsOwn.In(it.text)
+	return it.returned || cause
+}
+
 func (it *openItem) saysSentBack() bool {
 	switch {
 	case it.returned:
@@ -67,15 +73,15 @@ type dayAmount struct {
 type sorter struct {
 	owners   owners
 	paidOn   map[accountAmount][]string // the days of payouts, sorted
-	awaited  map[poolAmount][]string    // the days of entries that lack a row
+	awaited  map[poolAmount][]*openItem // see awaitedAmounts
 	debitsOf map[dayAmount][]*openItem  // the payouts that unnumbered debits are, or probably are
 	ordinary map[rowSort]int            // rows that have no payout's amount
 	payouts  map[rowSort]int            // rows that are payouts, or probably are
 	credits  map[string]int             // by account
 	onSales  map[rowSort]int            // fees beside a credit
 
-	undebited  map[railDay][]int64 // the payments that lack a row, sorted
-	paysOthers map[string]bool     // accounts with transfers that are no payouts
+	undebited  map[railDay][]item // the payments that lack a row
+	paysOthers map[string]bool    // accounts with transfers that are no payouts
 }
 
 func (m *matcher) newSorter() *sorter {
@@ -91,7 +97,7 @@ func (m *matcher) newSorter() *sorter {
 			key := dayAmount{accountAmount{row.account.rail, row.minor}, row.day}
 			by.debitsOf[key] = append(by.debitsOf[key], p)
 			by.payouts[row.sort()]++
-		} else if p == nil && !by.hasPayoutAmount(row) {
+		} else if p == nil && row.open() && !by.hasPayoutAmount(row) {
 			by.ordinary[row.sort()]++
 		}
 		if row.kind == unbookedCredit {
@@ -154,48 +160,68 @@ func (m *matcher) notePayoutDays(s *sides) {
 
 // awaitedAmounts has each entry without a sure row, and a few days' sums of such payouts, which a bank
 // may debit as one.
-func (m *matcher) awaitedAmounts() map[poolAmount][]string {
+func (m *matcher) awaitedAmounts() map[poolAmount][]*openItem {
 	type poolDay struct{ pool, day string }
-	days, batches := map[poolAmount][]string{}, map[poolDay]int64{}
-	add := func(key poolAmount, day string) {
-		if !slices.Contains(days[key], day) {
-			days[key] = append(days[key], day)
+	all, batches, seen := map[poolAmount][]*openItem{}, map[poolDay][]*openItem{}, map[item]bool{}
+	add := func(key poolAmount, day string, of *openItem) *openItem {
+		e := &openItem{item: item{kind: of.kind, reference: key.pool, day: day, minor: key.minor, party: of.party, returned: of.returned}}
+		if !seen[e.item] {
+			seen[e.item], all[key] = true, append(all[key], e)
 		}
+		return e
 	}
 	for _, it := range filter(slices.Concat(m.items, m.legs), (*openItem).open) {
 		if it.offered != nil && it.doubtsOfOffer() != nil {
-			add(m.owners.amountOfRow(it), it.offered.day)
+			add(m.owners.amountOfRow(it), it.offered.day, it.offered)
 		}
 		if it.merchant == "" || it.suggested {
 			continue
 		}
 		key := m.owners.amountOfEntry(it)
-		add(key, it.last)
+		add(key, it.last, it)
 		if payment, found := it.undebited(); found {
-			add(poolAmount{key.pool, -payment.minor}, payment.day)
-			batches[poolDay{key.pool, payment.day}] -= payment.minor
+			day := poolDay{key.pool, payment.day}
+			batches[day] = append(batches[day], add(poolAmount{key.pool, -payment.minor}, payment.day, it))
 		}
 	}
 	for key := range batches {
-		var minor int64
+		var batch []*openItem
 		for back := range debitDays {
-			minor += batches[poolDay{key.pool, addDays(key.day, -back)}]
-			add(poolAmount{key.pool, minor}, key.day)
+			batch = append(batch, batches[poolDay{key.pool, addDays(key.day, -back)}]...)
+			if len(batch) > 1 {
+				add(poolAmount{key.pool, total(batch)}, key.day, &openItem{item: item{kind: outstandingPayout}})
+			}
 		}
 	}
-	return days
+	return all
 }
 
-func (m *matcher) undebitedAmounts() map[railDay][]int64 {
-	amounts := map[railDay][]int64{}
+// isAwaited reports whether an entry that lacks a row may be this one.
+func (s *sorter) isAwaited(f *facts) bool {
+	row := f.row
+	from, to := addDays(row.day, -nearDays), addDays(row.day, nearDays)
+	return slices.ContainsFunc(s.awaited[s.owners.amountOfRow(row)], func(e *openItem) bool {
+		switch {
+		case e.day < from, e.day > to:
+			return false
+		case !e.ofPayout():
+			return true
+		case row.minor < 0:
+			return !f.buyersRefund && f.mayConcern(e.party)
+		case e.returned:
+			return !f.ordinary && f.mayConcern(e.party)
+		}
+		return true
+	})
+}
+
+func (m *matcher) undebitedAmounts() map[railDay][]item {
+	amounts := map[railDay][]item{}
 	for _, it := range slices.Concat(m.items, m.legs) {
 		if payment, found := it.undebited(); found && it.open() && !it.suggested {
 			key := railDay{m.accountName(it.rail), payment.day}
-			amounts[key] = append(amounts[key], payment.minor)
+			amounts[key] = append(amounts[key], item{minor: payment.minor, party: it.party})
 		}
-	}
-	for _, all := range amounts {
-		slices.Sort(all)
 	}
 	return amounts
 }
@@ -211,16 +237,18 @@ func (m *matcher) accountsPayingOthers() map[string]bool {
 	return accounts
 }
 
-// isFeeSized reports whether an amount is small enough to be taken for the fee of a transfer.
-func isFeeSized(fee, transfer int64) bool { return fee <= transfer/4 }
-
-// mayIncludeFee reports whether a debit is slightly above a payout that lacks one.
-func (s *sorter) mayIncludeFee(row *openItem) bool {
+// mayIncludeFee reports whether a debit is up to a quarter above a payout that lacks one, or by any
+// amount if it went to that payout's payee.
+func (s *sorter) mayIncludeFee(f *facts) bool {
+	row := f.row
 	for back := range debitDays + 1 {
-		amounts := s.undebited[railDay{row.account.rail, addDays(row.day, -back)}]
-		i, _ := slices.BinarySearch(amounts, -row.minor)
-		if i > 0 && isFeeSized(-row.minor-amounts[i-1], amounts[i-1]) {
-			return true
+		for _, p := range s.undebited[railDay{row.account.rail, addDays(row.day, -back)}] {
+			fee := -row.minor - p.minor
+			slightly := fee <= p.minor/4 && f.mayConcern(p.party)
+			fits := slightly || row.names(p.party)
+			if fee > 0 && fits {
+				return true
+			}
 		}
 	}
 	return false
@@ -241,17 +269,8 @@ const ordinaryRows = 3
 // looksOrdinary reports whether a row is worded like the account's other business.
 func (s *sorter) looksOrdinary(row *openItem) bool {
 	sale := row.minor > 0 && bankwords.Sale.In(row.text)
-	refund := row.minor < 0 && bankwords.SaleRefund.In(row.text)
+	refund := row.minor < 0 && bankwords.Refund.In(row.text)
 	return sale || refund || s.ordinary[row.sort()] >= ordinaryRows
-}
-
-// looksLikePayout weighs a row's amount and its wording. Either is enough unless the other speaks against it.
-func (s *sorter) looksLikePayout(row *openItem) bool {
-	payouts := s.payouts[row.sort()]
-	if s.hasPayoutAmount(row) {
-		return payouts > 0 || !s.looksOrdinary(row)
-	}
-	return payouts > s.ordinary[row.sort()]
 }
 
 // noteFeeOwner gives the fee after an unnumbered debit to that debit's payout. Equal debits take turns.

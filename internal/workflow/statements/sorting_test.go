@@ -102,8 +102,8 @@ func TestMoneySentBackKeepsItsLineInALongList(t *testing.T) {
 
 func TestBanksReturnLeadsALongList(t *testing.T) {
 	t.Parallel()
-	s := openShop(t)
-	s.upload("bank", 500_00, append(slices.Repeat([]bankRow{{3, "退回", 7_00}}, linesPerSort+1), bankRow{9, "退汇", 15_00})...)
+	s := openShop(t, bankRow{2, "bank", -7_00})
+	s.upload("bank", 500_00, append(slices.Repeat([]bankRow{{3, "退回", 7_00}}, linesPerSort+1), s.paid[0], bankRow{9, "退汇", 15_00})...)
 	if d := s.line(possibleReturn); d.Text != "退汇" || d.Step != stepAssign {
 		t.Errorf("the first line is %+v", d)
 	}

@@ -1,6 +1,7 @@
 package statements
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
@@ -36,4 +37,19 @@ func TestTopUpThatNeverArrived(t *testing.T) {
 	s.shows("4990.00, outstanding_top_up -4500.00 = 490.00; 1 open")
 	s.give(ledgertest.Platform, s.Clock.Now(), domain.ReverseTopUp{Money: cny(4500_00), Reference: "t2"})
 	s.shows("4990.00, outstanding_top_up -4500.00 later = 490.00; 0 open, reconciled")
+}
+
+func TestEveryTopUpIsSuggested(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	var rows []bankRow
+	for day := 1; day < 30; day += 9 {
+		s.give(ledgertest.Platform, march(day), domain.CreditWallet{Money: cny(70_00), Reference: s.key()})
+		rows = append(rows, bankRow{day, "备用金", 70_00})
+	}
+	for n := range rows {
+		s.upload("bank", 500_00, rows[:n+1]...)
+		s.lists(append(slices.Repeat([]string{"outstanding_top_up 1 upload"}, len(rows)-n-1), "matching_entry 1 pair!")...)
+		s.must(s.accept(finance, s.suggestions()))
+	}
 }

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/bankwords"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -16,8 +14,7 @@ import (
 // the books: failed ones, open ones, and those that were confirmed late.
 func (b Books) findUndebited(ctx context.Context, m *matcher, all []*facts) error {
 	all = filter(all, func(f *facts) bool {
-		refund := !f.likePayout && !f.awaited && bankwords.SaleRefund.In(f.row.text)
-		return f.row.kind == unknownDebit && f.row.offered == nil && !refund
+		return f.row.kind == unknownDebit && f.row.offered == nil
 	})
 	if len(all) == 0 {
 		return nil
@@ -26,8 +23,16 @@ func (b Books) findUndebited(ctx context.Context, m *matcher, all []*facts) erro
 	if err != nil {
 		return err
 	}
+	read := map[poolAmount]bool{}
 	for _, f := range all {
-		if err := b.noteUndebited(ctx, m, f, transfers[m.owners.amountOfRow(f.row)]); err != nil {
+		key := m.owners.amountOfRow(f.row)
+		if f.row.party.Known() && !read[key] {
+			read[key] = true
+			if err := b.readPayeesOf(ctx, transfers[key]); err != nil {
+				return err
+			}
+		}
+		if err := b.noteUndebited(ctx, m, f, transfers[key]); err != nil {
 			return err
 		}
 	}
@@ -41,38 +46,21 @@ func (b Books) noteUndebited(ctx context.Context, m *matcher, f *facts, same []*
 		if t.paid {
 			list = &f.confirmedLate
 		}
-		nearItsEnd := t.ended != "" && near(row.day, t.ended)
-		over := t.ended != "" && t.ended < row.day && !nearItsEnd
-		if over || len(*list) == candidatesListed {
+		over := t.ended != "" && t.ended < row.day && !near(row.day, t.ended)
+		refund := f.buyersRefund && !row.names(t.payee)
+		if over || refund || !f.mayConcern(t.payee) || len(*list) == candidatesListed {
 			continue
 		}
 		if err := b.lookUp(ctx, t); err != nil {
 			return err
 		}
 		sent := t.rail != "" && m.accountName(t.rail) == row.account.rail
-		fits := sent || nearItsEnd
-		if !fits || t.held > addDays(row.day, 1) { // the bank's day may lag
+		if !sent || t.held > addDays(row.day, 1) { // the bank's day may lag
 			continue
 		}
 		*list = append(*list, types.CandidatePayout{PayoutNo: t.payout, Merchant: t.merchant, Day: t.held})
 	}
 	return nil
-}
-
-// lookUp completes a transfer's first day and its rail, which is "" if it was never sent.
-func (b Books) lookUp(ctx context.Context, t *transfer) (err error) {
-	if t.held == "" {
-		t.held, _, err = b.daysOf(ctx, t.payout)
-	}
-	if err != nil || t.paid || t.looked {
-		return err
-	}
-	t.looked = true
-	return b.Ledger.ViewPayouts(ctx, t.merchant, []string{t.payout}, func(m *domain.Merchant) {
-		if p := m.Payouts[t.payout]; p != nil {
-			t.rail = p.Rail
-		}
-	})
 }
 
 // undebitedTransfers leaves out those that failed before a day.

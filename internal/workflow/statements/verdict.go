@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/format/bankwords"
+	"github.com/amends-ledger/amends/internal/format/counterparty"
 )
 
 // What the rows without a payout number are sorted into, besides unbookedFee. Sorting books nothing: it
@@ -33,6 +34,7 @@ const (
 	notReturnable                 // the books cannot take the payout's return as it is
 	mayBeLessCharges              // it may be what is left of a larger payout
 	mayBeShopsFee                 // the wallet need not bear it
+	otherParty                    // the counterparty differs from the payee
 	assignedAlready
 )
 
@@ -66,7 +68,7 @@ func judge(f *facts) verdict {
 		return verdict{class: possiblePayout, candidates: f.candidates}
 	case f.fee:
 		return judgeFee(f)
-	case f.sentBack:
+	case row.bankSaysReturn(), f.sentBack && f.fits, f.offerRefuted:
 		return judgeReturn(f)
 	case row.named, f.awaited:
 		return verdict{class: possibleEntry}
@@ -87,17 +89,26 @@ func judge(f *facts) verdict {
 func judgeOffer(f *facts) verdict {
 	row := f.row
 	if row.offered.ofPayout() && row.minor < 0 {
-		doubts := doubtsAmong(map[doubt]bool{lacksNumber: f.amongNumbered, wordedOtherwise: f.unlikePayouts})
-		return verdict{class: unnumberedPayout, suggestion: row.offered, doubts: doubts}
+		return verdict{class: unnumberedPayout, suggestion: row.offered, doubts: doubtsOfDebit(f)}
 	}
 	v := verdict{class: matchingEntry, suggestion: row.offered, doubts: row.doubtsOfOffer()}
 	if row.offered.ofPayout() {
 		v.class = unnumberedCredit
 	}
-	if f.ordinary && !row.named && !row.saysSentBack() { // the entry's money may never have arrived
+	identified := row.named || row.names(row.offered.party) || row.saysSentBack() || bankwords.TopUp.In(row.text)
+	if f.ordinary && !identified { // the entry's money may never have arrived
 		v.doubts = append(v.doubts, wordedOtherwise)
 	}
 	return v
+}
+
+// doubtsOfDebit trusts the payee's account, unless the row may be the refund of that customer's order.
+func doubtsOfDebit(f *facts) []doubt {
+	likeness := f.row.party.Compare(f.row.offered.party)
+	if likeness == counterparty.Same && !bankwords.Refund.In(f.row.text) {
+		return nil
+	}
+	return doubtsAmong(map[doubt]bool{lacksNumber: f.amongNumbered, wordedOtherwise: f.unlikePayouts, otherParty: likeness == counterparty.Mixed})
 }
 
 // doubtsOfOffer expects the row of a top-up or a return to say so. A buyer may have paid the amount of a
@@ -105,7 +116,12 @@ func judgeOffer(f *facts) verdict {
 func (it *openItem) doubtsOfOffer() []doubt {
 	silentTopUp := it.offered.kind == outstandingTopUp && !it.named && !bankwords.TopUp.In(it.text)
 	silentReturn := it.minor > 0 && it.offered.returned && !it.returned
-	return doubtsAmong(map[doubt]bool{rivalFits: it.rivalled, wordedOtherwise: silentTopUp || silentReturn, assignedAlready: it.awaits != ""})
+	return doubtsAmong(map[doubt]bool{
+		rivalFits:       it.rivalled,
+		wordedOtherwise: silentTopUp || silentReturn,
+		otherParty:      it.party.Compare(it.offered.party) < counterparty.Unknown,
+		assignedAlready: it.awaits != "",
+	})
 }
 
 func judgeReturn(f *facts) verdict {
@@ -114,6 +130,7 @@ func judgeReturn(f *facts) verdict {
 		noSinglePayout:   len(f.candidates) != 1 || bankwords.Summed.In(text),
 		rivalFits:        f.offerRefuted || f.hasRival,
 		wordedOtherwise:  !f.row.returned || bankwords.SaleRefund.In(text),
+		otherParty:       f.ofOthers,
 		notReturnable:    !f.returnable,
 		mayBeLessCharges: f.largerFits || bankwords.Deduction.In(text),
 	})}
@@ -127,7 +144,8 @@ func (f *facts) isPayoutFee() bool {
 	case row.charge.payout == "", bankwords.OfAccount.In(row.text), bankwords.OfSales.In(row.text):
 		return false
 	}
-	return row.fee || isFeeSized(-row.minor, -row.charge.minor)
+	byRemark := bankwords.BankFee.In(row.text) && !f.ofOthers
+	return row.fee || byRemark
 }
 
 // judgeFee judges a fee that is no payout's.
