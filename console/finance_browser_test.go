@@ -115,7 +115,7 @@ func TestMonthClosesInFiveSubmissions(t *testing.T) {
 			}
 			if !numbered { // only a person knows whose the repayment is
 				b.fill("payout_no", m.repaid)
-				submit("li button[value=assign]")
+				submit(".differences button[value=assign]")
 			}
 			b.choose("[name=rest]")
 			b.choose("[name=then_close]")

@@ -49,7 +49,7 @@ func (v *visit) decideItems() error {
 		return v.wrong("finance.select")
 	case d.Action == domain.ReconcileExplain && d.Why == "":
 		return v.wrong("finance.why.missing")
-	case d.Action == domain.ReconcilePair || d.Action == domain.ReconcileExplain:
+	case d.Action == domain.ReconcilePair:
 		return v.decideBank(d)
 	}
 	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency, v.openedLine())
@@ -64,17 +64,40 @@ func (v *visit) decideItems() error {
 	}
 	var items []types.ReconcilingItem
 	for _, line := range bank.Differences {
-		items = append(items, types.ReconcilingItem{ID: line.ID, Amount: line.Amount, Count: line.Count})
+		items = append(items, types.ReconcilingItem{ID: line.ID, Amount: line.Amount, Count: line.Count, Day: line.Day, Text: line.Text, Counterparty: line.Counterparty, Return: line.Return})
 	}
 	if bank.Opened != nil {
 		items = append(items, bank.Opened.Items...)
 	}
 	items = slices.DeleteFunc(items, func(it types.ReconcilingItem) bool { return !slices.Contains(d.Items, it.ID) })
+	if d.Action == domain.ReconcileExplain {
+		return v.explainItems(d, items)
+	}
 	rows := types.BankItems{Day: d.Day, Items: d.Items}
 	if len(items) < len(d.Items) {
 		return v.requireJustBooked(rows)
 	}
 	return v.bookRows(rows, items)
+}
+
+// explainItems asks first if the bank calls one of them a return, since a customer may be unpaid.
+func (v *visit) explainItems(d types.BankDecision, items []types.ReconcilingItem) error {
+	c := confirmation{Action: "explain_return", Everywhere: true, Danger: true}
+	for _, it := range items {
+		amount, err := showMoney(it.Amount)
+		if err != nil {
+			return err
+		}
+		if it.Return {
+			c.Facts = append(c.Facts, keyValue{it.Day, amount + " " + it.Text + " " + it.Counterparty})
+		}
+	}
+	if len(c.Facts) > 0 {
+		if err := v.confirm(c); err != nil {
+			return err
+		}
+	}
+	return v.decideBank(d)
 }
 
 // walletFact names the wallet that an entry goes to.
@@ -106,15 +129,7 @@ func (v *visit) requireJustBooked(rows types.BankItems) error {
 func (v *visit) bookRows(rows types.BankItems, items []types.ReconcilingItem) error {
 	currency, sum, count := domain.Currency(v.about.Profile.Currency), int64(0), 0
 	for _, it := range items {
-		amount, debit := strings.CutPrefix(it.Amount.Amount, "-")
-		m, err := domain.ParseMoney(amount, currency)
-		if err != nil {
-			return err
-		}
-		if debit {
-			m.Minor = -m.Minor
-		}
-		sum, count = sum+m.Minor, count+max(it.Count, 1)
+		sum, count = sum+minorOf(it.Amount), count+max(it.Count, 1)
 	}
 	if sum == 0 {
 		return v.wrong("problem.ITEMS_UNBALANCED")

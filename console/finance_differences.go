@@ -2,12 +2,14 @@ package console
 
 import (
 	"cmp"
+	"maps"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
 
@@ -147,10 +149,15 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 	if len(c.Facts) < len(d.Items) && v.PostFormValue(confirmField) == "" { // else the API knows whether it is a retry
 		return v.wrong("problem.ITEM_NOT_OPEN")
 	}
+	warnings, err := v.overdrafts(d, bank)
+	if err != nil {
+		return err
+	}
 	closing := v.PostFormValue("then_close") != ""
 	if closing {
-		c.Warning = v.say("confirm.accept.close", "day", d.Day, "wallet", v.shopLabel(v.merchant.ID()))
+		warnings = append(warnings, v.say("confirm.accept.close", "day", d.Day, "wallet", v.shopLabel(v.merchant.ID())))
 	}
+	c.Warning = strings.Join(warnings, " ")
 	if err := v.confirm(c); err != nil {
 		return err
 	}
@@ -158,6 +165,40 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 		return err
 	}
 	return v.closeIfReconciled(d)
+}
+
+// overdrafts has a warning for each wallet that cannot cover the entries of the selected lines.
+func (v *visit) overdrafts(d types.BankDecision, bank types.BankReconciliation) (warnings []string, _ error) {
+	changes := map[string]int64{}
+	for _, line := range bank.Differences {
+		if !slices.Contains(d.Items, line.ID) || !slices.Contains([]string{"book", "return", "repayment"}, line.Step) {
+			continue
+		}
+		changes[cmp.Or(line.Merchant, d.Wallet)] += minorOf(line.Amount)
+	}
+	maps.DeleteFunc(changes, func(_ string, change int64) bool { return change >= 0 })
+	for _, merchant := range slices.Sorted(maps.Keys(changes)) {
+		available, err := v.availableTo(merchant)
+		if err != nil {
+			return nil, err
+		}
+		if lacking := -changes[merchant] - available; lacking > 0 {
+			money, err := showMoney(minor(lacking, domain.Currency(d.Currency)))
+			if err != nil {
+				return nil, err
+			}
+			warnings = append(warnings, v.say("confirm.accept.overdraws", "wallet", v.shopLabel(merchant), "money", money))
+		}
+	}
+	return warnings, nil
+}
+
+func (v *visit) availableTo(merchant string) (int64, error) {
+	found, err := v.api.Merchant(merchant).Wallet(v.Context())
+	if err != nil || len(found.Balances) == 0 {
+		return 0, err
+	}
+	return minorOf(types.Sum(found.Balances[0].Available)), nil
 }
 
 func (v *visit) closeIfReconciled(d types.BankDecision) error {

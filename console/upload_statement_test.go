@@ -58,9 +58,9 @@ func TestPreviewOfAStatementWithoutNumbers(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	no := s.pay("o1", "14.10")
-	const file = "交易日期,摘要,借方发生额,贷方发生额,余额\n2020-01-01,货款,,20.00,20.00\n2090-01-01,转账,14.10,,5.90\n"
+	file := "交易日期,摘要,借方发生额,贷方发生额,余额\n2020-01-01,货款,,20.00,20.00\n" + s.today() + ",转账,14.10,,5.90\n"
 	page := s.upToDate(apitest.Finance).upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
-	page.has(t, english("statement_upload.to_pair", "n", 1), english("statement_upload.breaks")+"</dt><dd>0<")
+	page.has(t, english("bill.to_pair", "n", 1), english("statement_upload.breaks")+"</dt><dd>0<")
 	page.lacks(t, no)
 }
 
@@ -83,4 +83,18 @@ func TestCloseDayOfAllMerchants(t *testing.T) {
 	if books, err := other.Reconciliation(t.Context()); err != nil || len(books.ClosedDays) != 1 {
 		t.Errorf("the other merchant has closed %+v, %v", books.ClosedDays, err)
 	}
+}
+
+func TestColumnsOfAStatementAreRemembered(t *testing.T) {
+	t.Parallel()
+	b := newSite(t).upToDate(apitest.Finance)
+	upload := func(row string) shown {
+		return b.upload("/upload/statement", "bank.csv", []byte("哪天,写明,进账,还剩\n"+row), "rail", "sandbox")
+	}
+	page := upload("2020-01-01,货款,20.00,20.00\n")
+	page.lacks(t, `value="import"`)
+	b.pressOn(b.pressOn(page, "preview", "column_settled_at", "h:哪天", "column_reference", "h:写明", "column_in", "h:进账", "column_balance", "h:还剩"), "import")
+	page = upload("2020-02-01,货款,5.00,25.00\n")
+	page.has(t, `id="recalled"`)
+	b.pressOn(page, "import").has(t, `id="uploaded"`)
 }
