@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
@@ -16,16 +15,17 @@ import (
 const (
 	// settleDays is how long a matched payout stays cached, since most returns come within days.
 	settleDays = 7
-	// maxCached limits the items of a currency, of about 200 bytes each.
+	// maxCached limits the items of a currency, of about 500 bytes each.
 	maxCached = 300_000
 )
 
 // BankCache lets a bank reconciliation continue from the one before. The zero value is empty.
 type BankCache struct {
-	mu       sync.Mutex
-	sides    map[domain.Currency]*sides
-	deciding sync.Mutex // held from the check of a decision until it is recorded
-	returns  returnsCache
+	mu        sync.Mutex
+	sides     map[domain.Currency]*sides
+	deciding  sync.Mutex // held from the check of a decision until it is recorded
+	returns   returnsCache
+	decisions decisionLog
 }
 
 // earliestDay is the first that can be reconciled without reading everything again.
@@ -60,13 +60,15 @@ type sides struct {
 	openingOf  map[string]int64 // opening, by merchant
 	paidBefore []item           // shortly before first, so a statement may have their debits or returns
 
-	settled        int64  // the change of the books by payouts that were dropped from both sides
+	settled        int64  // the change of the books by what was dropped from both sides
 	settledThrough string // none of them has a later day
+	shelf          shelf
+	shelvedEntries map[string]bool // by reference
 }
 
 func newSides() *sides {
 	return &sides{
-		uses: map[railUse]bool{}, openingOf: map[string]int64{},
+		uses: map[railUse]bool{}, openingOf: map[string]int64{}, shelf: shelf{}, shelvedEntries: map[string]bool{},
 		accounts: map[accountKey]account{}, numbers: map[string]string{}, covered: map[accountKey][]span{}, quiet: map[railDay]bool{},
 	}
 }
@@ -86,7 +88,7 @@ func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery,
 	defer c.mu.Unlock()
 	s := c.sides[q.Currency]
 	delete(c.sides, q.Currency) // an error leaves it half updated
-	valid := s != nil && q.Day >= s.settledThrough
+	valid := s != nil && q.Day >= s.settledThrough && s.shelf.holds(q.decided)
 	if valid {
 		valid, err = s.update(ctx, files, q, source)
 	}
@@ -97,8 +99,13 @@ func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery,
 	if err != nil {
 		return out, err
 	}
-	day, _ := time.Parse(time.DateOnly, q.Day) // the caller has checked it
-	if s.settle(day.AddDate(0, 0, -settleDays).Format(time.DateOnly)) <= maxCached {
+	through := addDays(q.Day, -settleDays)
+	s.shelve(q, through)
+	cached := s.settle(through)
+	for _, done := range s.shelf {
+		cached += len(done.items)
+	}
+	if cached <= maxCached {
 		if c.sides == nil {
 			c.sides = map[domain.Currency]*sides{}
 		}
@@ -127,6 +134,7 @@ func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source
 	debited, continued := maps.Clone(named), s.position > 0
 	s.position, err = source(s.position, func(e wallet.Entry) error {
 		s.uses[railUse{e.Merchant, e.Rail}] = true
+		valid = valid && !s.shelvedEntries[cmp.Or(e.Payout, e.Reference)]
 		if e.Day < s.first && !debited[e.Payout] { // else it was in transit when the statements began
 			s.opening += e.Change()
 			s.openingOf[e.Merchant] += e.Change()

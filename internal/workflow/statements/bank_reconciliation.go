@@ -79,6 +79,7 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if m.breaks, err = b.allBreaks(ctx, q); err != nil {
 		return nil, err
 	}
+	m.noteShelvedDebits()
 	if err := b.readPayees(ctx, m); err != nil {
 		return nil, err
 	}
@@ -99,6 +100,7 @@ func (q BankQuery) match(s *sides) *matcher {
 	m := &matcher{BankQuery: q, groups: map[itemKey]*openItem{}, byID: map[string][]*openItem{}, byRow: map[string][]*openItem{}}
 	m.debitPaired, m.waitingFor = map[string]bool{}, map[string]*openItem{}
 	m.firstDay, m.statedUntil = s.first, map[accountKey]string{}
+	m.shelf = maps.Clone(s.shelf)
 	m.findOwners(s)
 	m.result.Accounts = []types.AccountBalance{}
 	openings := map[accountKey]*openItem{}
@@ -124,7 +126,7 @@ func (q BankQuery) match(s *sides) *matcher {
 		m.books = m.addBooks(s, openings)
 	}
 	m.clear(s)
-	m.wordings = m.readWordings(s)
+	m.wordings = m.readWordings()
 	return m
 }
 
@@ -174,11 +176,11 @@ func (m *matcher) addBooks(s *sides, openings map[accountKey]*openItem) int64 {
 func (m *matcher) report() {
 	var known, unknown []*openItem
 	explained, unexplained := &openItem{item: item{kind: explainedItems}, explained: true}, m.statement-m.books
-	for _, it := range m.items {
+	for _, it := range slices.Concat(m.sums, m.items) {
 		switch {
-		case it.due == 0 || it.cleared != "" && it.cleared <= m.Day:
+		case it.isNotDue(), it.cleared != "" && it.cleared <= m.Day:
 		case it.explained:
-			explained.due, explained.count = explained.due+it.due, explained.count+1
+			explained.due, explained.count = explained.due+it.due, explained.count+it.size()
 		case it.cleared == "" && (it.kind == unknownDebit || it.kind == statementGap || it.isOpening()):
 			unknown = append(unknown, it)
 		default:

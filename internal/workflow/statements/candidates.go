@@ -282,7 +282,7 @@ func (all transfers) hasLarger(row *openItem, t *transfer) bool {
 // rivalReturns has the credits that the bank calls returns, and what else than a candidate they may be.
 func (m *matcher) rivalReturns(earliest string) map[accountAmount][]*openItem {
 	rivals := map[accountAmount][]*openItem{}
-	for _, it := range slices.Concat(m.items, m.legs) {
+	for _, it := range slices.Concat(m.rows, filter(m.items, (*openItem).ofPayout), m.legs) {
 		otherDebit := it.isRow() && it.minor < 0 && it.counterpart() == nil && it.day >= earliest
 		bookedReturn := it.ofPayout() && it.open() && it.minor < 0 && !it.suggested
 		unpaired := it.offered == nil || it.awaits != ""

@@ -13,14 +13,21 @@ import (
 func (m *matcher) clear(s *sides) {
 	m.identify()
 	named := map[string]bool{}
-	for _, d := range m.decided.inForce {
+	pending := filter(m.decided.inForce, func(d decision) bool { return s.shelf[d.revision] == nil })
+	for _, d := range pending {
 		for _, id := range d.items {
 			named[id] = true
 		}
 	}
 	var waiting []decision
-	for i, d := range m.decided.inForce {
-		m.splitFor(d, named, m.decided.inForce[i+1:])
+	for _, d := range m.decided.inForce {
+		if done := s.shelf[d.revision]; done != nil {
+			m.listDecision(d, len(done.items), done.amount)
+			m.sums = append(m.sums, done.sums...)
+			continue
+		}
+		pending = pending[1:]
+		m.splitFor(d, named, pending)
 		applied := m.apply(d, named)
 		if !applied && d.ofPayouts {
 			waiting = append(waiting, d)
@@ -38,7 +45,7 @@ func (m *matcher) clear(s *sides) {
 	if openings := m.stillOpen(func(it *openItem) bool { return it.isOpening() && it.day <= m.Day }); total(openings) == 0 && !short {
 		cancel(openings...)
 	}
-	m.notePayoutDays(s)
+	m.readRecent(s)
 	m.clearReversals()
 	byPool := map[string][]*openItem{}
 	for _, it := range m.stillOpen(func(it *openItem) bool { return it.fee }) {
@@ -79,38 +86,57 @@ func (m *matcher) find(d decision, named map[string]bool) (items []*openItem) {
 	return items
 }
 
-// apply ignores a pairing that has lost an item, such as a row of a file that was withdrawn.
-func (m *matcher) apply(d decision, named map[string]bool) (applied bool) {
-	items := m.find(d, named)
-	var amount int64
+// settle marks the items that a decision has found, and returns its amount. A pairing does not apply if it
+// has lost an item, such as a row of a file that was withdrawn.
+func (d decision) settle(items []*openItem) (amount int64, applies bool) {
 	switch {
 	case d.Action == domain.ReconcileExplain:
-		amount = total(items)
 		for _, it := range items {
 			it.explained = true
 		}
+		return total(items), true
 	case len(items) == len(d.items) && total(items) == 0:
 		for _, it := range items {
 			amount += max(it.minor, 0)
 		}
 		cancel(items...)
-		if !slices.ContainsFunc(items, func(it *openItem) bool { return it.due != it.minor }) { // later parts cancel each other
-			for _, it := range items {
-				it.cleared = min(it.cleared, m.Day)
-			}
-		}
-		m.notePaired(items)
-		m.noteAssignment(d, items)
-	default:
+		notePaired(items)
+		return amount, true
+	}
+	return 0, false
+}
+
+func (m *matcher) apply(d decision, named map[string]bool) (applied bool) {
+	items := m.find(d, named)
+	amount, applies := d.settle(items)
+	if !applies {
 		for _, it := range items {
 			it.lostRows = it.lostRows || it.adjustment
 		}
 		return false
 	}
+	if d.Action == domain.ReconcilePair {
+		if !slices.ContainsFunc(items, func(it *openItem) bool { return it.due != it.minor }) { // later parts cancel each other
+			for _, it := range items {
+				it.cleared = min(it.cleared, m.Day)
+			}
+		}
+		m.noteDebits(items)
+		m.noteAssignment(d, items)
+	}
 	if slices.ContainsFunc(items, func(it *openItem) bool { return it.day <= m.Day }) {
 		m.listDecision(d, len(items), amount)
 	}
 	return true
+}
+
+// noteDebits remembers the payouts whose payment is among paired items.
+func (m *matcher) noteDebits(items []*openItem) {
+	for _, it := range items {
+		if it.ofPayout() && it.minor > 0 {
+			m.debitPaired[it.reference] = true
+		}
+	}
 }
 
 // listDecision lists the events of one decision as one.
@@ -125,11 +151,10 @@ func (m *matcher) listDecision(d decision, count int, minor int64) {
 }
 
 // notePaired remembers which rows are payouts.
-func (m *matcher) notePaired(items []*openItem) {
+func notePaired(items []*openItem) {
 	payouts := map[int64][]*openItem{}
 	for _, it := range filter(items, (*openItem).ofPayout) {
 		payouts[-it.minor] = append(payouts[-it.minor], it)
-		m.debitPaired[it.reference] = m.debitPaired[it.reference] || it.minor > 0
 	}
 	for _, row := range filter(items, (*openItem).isRow) {
 		if same := payouts[row.minor]; len(same) > 0 {
@@ -171,8 +196,8 @@ func (m *matcher) clearReversals() {
 		minor   int64
 	}
 	rows := map[key][]*openItem{}
-	for _, it := range m.items {
-		if k := (key{it.account, it.day, it.minor}); it.isRow() && !it.reversal {
+	for _, it := range m.rows {
+		if k := (key{it.account, it.day, it.minor}); !it.reversal {
 			rows[k] = append(rows[k], it)
 		}
 	}

@@ -91,14 +91,14 @@ func TestWhichRowAReversalCancels(t *testing.T) {
 		"beside a smaller payout": {[]item{rent}, accountDay{items: []item{rent, {kind: payoutDifference, minor: -8}}}, ""},
 	} {
 		m := matcherOf(append(c.rows, reversal)...)
-		m.notePayoutDays(&sides{accounts: map[accountKey]account{{}: {inMarch(10): c.statement}}})
+		m.readRecent(&sides{accounts: map[accountKey]account{{}: {inMarch(10): c.statement}}})
 		m.clearReversals()
 		if got := openIDs(m); got != c.open {
 			t.Errorf("%s: %q are open, want %q", name, got, c.open)
 		}
 	}
 	m := matcherOf(rent, reversal, reversal)
-	m.notePayoutDays(newSides())
+	m.readRecent(newSides())
 	m.clearReversals()
 	if got := openIDs(m); got != "reversal" {
 		t.Errorf("after two reversals of one row, %q are open", got)

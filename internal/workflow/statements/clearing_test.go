@@ -13,7 +13,7 @@ func TestReversalOfAPayoutCancelsNoOtherRow(t *testing.T) {
 		it.day = "2026-03-02"
 		m.items = append(m.items, &openItem{item: it, last: it.day})
 	}
-	m.notePayoutDays(newSides())
+	m.readRecent(newSides())
 	m.clearReversals()
 	if open := m.stillOpen((*openItem).open); len(open) != 4 {
 		t.Errorf("%d items are open, want all 4", len(open))

@@ -1,10 +1,6 @@
 package statements
 
-import (
-	"slices"
-
-	"github.com/amends-ledger/amends/internal/format/bankwords"
-)
+import "github.com/amends-ledger/amends/internal/format/bankwords"
 
 // debitWordings says how each account's bank words the debits of payouts, and its other debits. Settled
 // rows count too, so that settling some rows does not change the verdict on the rest.
@@ -16,10 +12,10 @@ type debitWordings struct {
 // fittingPerOther allows for a few late or wrong debits in a wording of payouts.
 const fittingPerOther = 4
 
-func (m *matcher) readWordings(s *sides) debitWordings {
+func (m *matcher) readWordings() debitWordings {
 	w := debitWordings{map[rowSort]int{}, map[rowSort]int{}, map[string]bool{}}
 	paid, payouts := map[dayAmount]bool{}, map[string]int{}
-	for _, e := range m.unnumberedPayments(s) {
+	for _, e := range m.unnumbered {
 		account := m.accountName(e.rail)
 		if e.day <= m.Day {
 			payouts[account]++
@@ -28,7 +24,7 @@ func (m *matcher) readWordings(s *sides) debitWordings {
 			paid[dayAmount{accountAmount{account, -e.minor}, addDays(e.day, lag)}] = true
 		}
 	}
-	for _, row := range filter(m.items, func(it *openItem) bool { return it.kind == unknownDebit }) {
+	for _, row := range filter(m.rows, func(it *openItem) bool { return it.kind == unknownDebit }) {
 		row.wording = wording(row.text)
 		if row.mayBeFee() { // it follows each payout, and may have the amount of one
 			continue
@@ -47,14 +43,6 @@ func (m *matcher) readWordings(s *sides) debitWordings {
 		}
 	}
 	return w
-}
-
-// unnumberedPayments are the payments whose debit no row names.
-func (m *matcher) unnumberedPayments(s *sides) []booking {
-	return slices.DeleteFunc(slices.Clone(s.entries), func(e booking) bool {
-		p := m.groups[itemKey{reference: e.reference}]
-		return !e.payment || p == nil || p.debited
-	})
 }
 
 func (w debitWordings) ofPayouts(sort rowSort) bool {

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -38,7 +40,8 @@ type decision struct {
 	items []string
 	rows  []string // see domain.DecideReconciliation; nil in decisions of earlier releases
 
-	ofPayouts bool // a pairing that may have imported statement lines
+	revision  int64 // of its first event
+	ofPayouts bool  // a pairing that may have imported statement lines
 }
 
 // Marks in the idempotency keys of a decision's further events.
@@ -56,50 +59,72 @@ func decisionID(key string) string {
 	return newID(key)
 }
 
+// decisionLog has the decisions up to some revision of their stream.
+type decisionLog struct {
+	mu        sync.Mutex
+	next      int64 // revision
+	all       Decisions
+	requested map[string]bool // by decision
+	at        map[string]int  // index in inForce, by key
+}
+
 // Decisions reads them from the log, so all nodes have the same.
 func (b Books) Decisions(ctx context.Context) (Decisions, error) {
-	all, requested := Decisions{withdrawn: map[string]bool{}}, map[string]bool{}
-	at := map[string]int{} // index in inForce, by key
-	for rec, err := range b.Reader.Store.ReadStream(ctx, domain.ReconciliationStream, 0, eventstore.ReadOptions{}) {
+	l := &b.Bank.decisions
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.at == nil {
+		l.all.withdrawn, l.requested, l.at = map[string]bool{}, map[string]bool{}, map[string]int{}
+	}
+	for rec, err := range b.Reader.Store.ReadStream(ctx, domain.ReconciliationStream, l.next, eventstore.ReadOptions{}) {
 		if err != nil {
-			return all, err
+			return Decisions{}, err
 		}
 		event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
 		meta, _, metaErr := domain.DecodeMeta(rec.Meta)
 		if err := cmp.Or(err, metaErr); err != nil {
-			return all, err
+			return Decisions{}, err
 		}
-		switch e, _ := event.(domain.ReconciliationDecided); e.Action {
-		case domain.ReconcileWithdraw:
-			for _, id := range e.Items {
-				all.withdrawn[id] = true
-			}
-		case domain.ReconcileUndo:
-			clear(at)
-			all.inForce = slices.DeleteFunc(all.inForce, func(d decision) bool { return slices.Contains(e.Items, d.ID) })
-		case domain.ReconcilePair, domain.ReconcileExplain:
-			first, _, _ := strings.Cut(meta.Key, moreMark)
-			if i, continues := at[first]; continues {
-				d := &all.inForce[i]
-				d.items, d.rows = append(d.items, e.Items...), append(d.rows, e.Rows...)
-				continue
-			}
-			if strings.Contains(meta.Key, partMark) {
-				at[meta.Key] = len(all.inForce)
-			}
-			made := types.BankDecisionMade{ID: decisionID(meta.Key), Action: e.Action, Why: e.Why, By: meta.Actor.String(), At: meta.EffectiveAt}
-			requested[made.ID] = requested[made.ID] || !strings.Contains(meta.Key, partMark)
-			ofPayouts, last := strings.Contains(meta.Key, partMark+payoutMark), len(all.inForce)-1
-			if !ofPayouts && last >= 0 && all.inForce[last].ofPayouts && all.inForce[last].ID == made.ID { // its request repeats it
-				continue
-			}
-			all.inForce = append(all.inForce, decision{made, e.Items, e.Rows, ofPayouts})
+		if e, ok := event.(domain.ReconciliationDecided); ok {
+			l.add(e, meta, rec.Revision)
 		}
+		l.next = rec.Revision + 1
 	}
+	all := Decisions{slices.Clone(l.all.inForce), maps.Clone(l.all.withdrawn)}
 	for i, d := range all.inForce { // the request of a booking is in its merchant's stream
-		all.inForce[i].Booked = d.Action == domain.ReconcilePair && !requested[d.ID] && !d.ofPayouts
+		all.inForce[i].Booked = d.Action == domain.ReconcilePair && !l.requested[d.ID] && !d.ofPayouts
 	}
 	return all, nil
+}
+
+func (l *decisionLog) add(e domain.ReconciliationDecided, meta domain.Meta, revision int64) {
+	all := &l.all
+	switch e.Action {
+	case domain.ReconcileWithdraw:
+		for _, id := range e.Items {
+			all.withdrawn[id] = true
+		}
+	case domain.ReconcileUndo:
+		clear(l.at)
+		all.inForce = slices.DeleteFunc(all.inForce, func(d decision) bool { return slices.Contains(e.Items, d.ID) })
+	case domain.ReconcilePair, domain.ReconcileExplain:
+		first, _, _ := strings.Cut(meta.Key, moreMark)
+		if i, continues := l.at[first]; continues {
+			d := &all.inForce[i]
+			d.items, d.rows = append(d.items, e.Items...), append(d.rows, e.Rows...)
+			return
+		}
+		if strings.Contains(meta.Key, partMark) {
+			l.at[meta.Key] = len(all.inForce)
+		}
+		made := types.BankDecisionMade{ID: decisionID(meta.Key), Action: e.Action, Why: e.Why, By: meta.Actor.String(), At: meta.EffectiveAt}
+		l.requested[made.ID] = l.requested[made.ID] || !strings.Contains(meta.Key, partMark)
+		ofPayouts, last := strings.Contains(meta.Key, partMark+payoutMark), len(all.inForce)-1
+		if !ofPayouts && last >= 0 && all.inForce[last].ofPayouts && all.inForce[last].ID == made.ID { // its request repeats it
+			return
+		}
+		all.inForce = append(all.inForce, decision{made, e.Items, e.Rows, revision, ofPayouts})
+	}
 }
 
 // checked issues a request after its check, which may complete it, while no other decision is made on any node. A retry

@@ -40,9 +40,11 @@ func (m *matcher) listDifferences() {
 	}
 	var accounted differences
 	var open int64
-	for _, it := range m.items {
+	items := slices.Concat(m.sums, m.items)
+	sortItems(items)
+	for _, it := range items {
 		switch {
-		case it.due == 0:
+		case it.isNotDue():
 		case it.explained:
 			accounted.add(heading{kind: explainedItems}, it)
 		case it.cleared > m.Day && !it.suggested:
@@ -101,10 +103,14 @@ func (m *matcher) publish(d *difference) types.Difference {
 	}
 	out := types.Difference{
 		ID: d.id, Kind: string(d.kind), Step: d.step, Suggested: d.suggested, Merchant: d.merchant, Category: d.category, PayoutNo: d.payout,
-		Count: len(d.items), Rail: shared(filter(d.items, func(it *openItem) bool { return it.rail != "" }), func(it *openItem) string { return it.rail }),
+		Rail:               shared(filter(d.items, func(it *openItem) bool { return it.rail != "" }), func(it *openItem) string { return it.rail }),
 		NeedsAdministrator: d.step == stepRecord || d.step == stepRepayment || d.step == stepTopUp || d.category == domain.AdjustSurplus,
 	}
-	out.Count -= len(filter(d.items, func(it *openItem) bool { return it.suggested })) // each counts with its row
+	for _, it := range d.items {
+		if !it.suggested { // else it counts with its row
+			out.Count += it.size()
+		}
+	}
 	m.addSides(&out, d.items)
 	switch {
 	case d.step == "", d.step == stepClose:
@@ -124,7 +130,7 @@ func (m *matcher) publish(d *difference) types.Difference {
 		return out
 	}
 	first := d.items[0]
-	out.Return = slices.ContainsFunc(d.items, func(it *openItem) bool { return it.isRow() && it.returned })
+	out.Return = slices.ContainsFunc(d.items, func(it *openItem) bool { return it.isRow() && it.returned && it.open() })
 	out.Day, out.Text = first.day, wordings(d.items)
 	if out.Count == 1 {
 		out.Text, out.Reference, out.Candidates = first.text, d.items[len(d.items)-1].reference, first.candidates
@@ -179,7 +185,16 @@ func wordings(items []*openItem) string {
 
 // openLine lists a page of a line's items. Rare wordings come first, since those are worth a look.
 func (m *matcher) openLine(d *difference) {
-	items := slices.Clone(d.items)
+	var items []*openItem
+	for _, it := range d.items {
+		items = append(items, it.members...)
+		if it.members == nil {
+			items = append(items, it)
+		}
+	}
+	if d.kind == explainedItems {
+		sortItems(items)
+	}
 	if d.kind == otherBusiness {
 		counts := map[rowSort]int{}
 		for _, it := range items {

@@ -39,6 +39,7 @@ type item struct {
 	minor          int64 // statement minus books
 	booked         bool  // no statement contributes to it
 	id, rail, text string
+	storedID       string // of a row in the cache
 	fee, reversal  bool
 	adjustment     bool               // or the reversal of one
 	returned       bool               // the bank or the books call it, or a part of it, a return
@@ -116,15 +117,16 @@ func entryItem(e wallet.Entry) item {
 // openItem is an item during one reconciliation. Its minor includes later days.
 type openItem struct {
 	item
-	account  accountKey // of a row
-	due      int64      // the part of minor up to the reconciliation's day
-	last     string     // day of its latest part
-	stated   bool       // a statement has a part of it
-	debited  bool       // a statement shows money going out
-	count    int        // of the items in a sum
-	parts    *parts     // of a payout
-	whole    *openItem  // of a leg
-	merchant string     // if an entry or a payout says whose money it is
+	account  accountKey  // of a row
+	due      int64       // the part of minor up to the reconciliation's day
+	last     string      // day of its latest part
+	stated   bool        // a statement has a part of it
+	debited  bool        // a statement shows money going out
+	count    int         // of the items in a sum
+	members  []*openItem // of a sum on the shelf
+	parts    *parts      // of a payout
+	whole    *openItem   // of a leg
+	merchant string      // if an entry or a payout says whose money it is
 
 	cleared   string // the day from which both sides have it
 	explained bool
@@ -177,6 +179,11 @@ type matcher struct {
 	byRow   map[string][]*openItem // by rowID
 	earlier map[string]earlierSum  // by ID; nil until a pairing lacks an item
 	result  types.BankReconciliation
+
+	shelf      shelf
+	sums       []*openItem // of its explanations
+	rows       []*openItem // see readRecent
+	unnumbered []item      // the recent payments whose debit no row names
 
 	accounts    map[string]string // by rail
 	owners      owners
@@ -243,8 +250,8 @@ func (m *matcher) addApart(it item) {
 	m.items = append(m.items, to)
 }
 
-func (m *matcher) sortItems() {
-	slices.SortStableFunc(m.items, func(a, b *openItem) int {
+func sortItems(items []*openItem) {
+	slices.SortStableFunc(items, func(a, b *openItem) int {
 		return cmp.Or(cmp.Compare(a.day, b.day), cmp.Compare(a.kind, b.kind), cmp.Compare(a.minor, b.minor), cmp.Compare(a.reference, b.reference), cmp.Compare(a.text, b.text))
 	})
 }
@@ -252,22 +259,31 @@ func (m *matcher) sortItems() {
 // identify sorts the items, oldest first, and gives the open ones their IDs.
 func (m *matcher) identify() {
 	m.items = slices.DeleteFunc(m.items, func(it *openItem) bool { return it.minor == 0 && it.due == 0 })
-	m.sortItems()
+	sortItems(m.items)
 	seen := map[string]int{}
 	for _, it := range m.items {
 		if it.minor == 0 {
 			cancel(it)
 			continue
 		}
-		content := it.content()
-		first := m.itemID(content, it.minor, 0)
-		it.id = m.itemID(content, it.minor, seen[first])
+		if it.storedID == "" {
+			it.id = m.numberedID(it, seen)
+		} else {
+			it.id = it.storedID
+		}
 		m.byID[it.id] = []*openItem{it}
-		seen[first]++
 		if row := m.rowID(it); row != "" {
 			m.byRow[row] = append(m.byRow[row], it)
 		}
 	}
+}
+
+// numberedID is the ID of an item after those that were seen.
+func (q BankQuery) numberedID(it *openItem, seen map[string]int) string {
+	content := it.content()
+	first := q.itemID(content, it.minor, 0)
+	seen[first]++
+	return q.itemID(content, it.minor, seen[first]-1)
 }
 
 func (it *openItem) content() string {

@@ -329,6 +329,7 @@ func TestMistakesCanBeTakenBack(t *testing.T) {
 			m := drawMonth(t, seed)
 			for range steps {
 				m.step()
+				m.agreesWithoutShelf(throughToday)
 				ran.Add(1)
 				if m.look().Reconciled {
 					reconciled.Add(1)

@@ -153,7 +153,7 @@ func (m *matcher) split(id string) {
 		}
 	}
 	m.noteEarlierSums(rest)
-	m.sortItems()
+	sortItems(m.items)
 }
 
 // sumUp makes an item the sum of some parts.

@@ -90,7 +90,7 @@ func (m *matcher) newSorter() *sorter {
 		debitsOf: map[dayAmount][]*openItem{}, ordinary: map[rowSort]int{}, payouts: map[rowSort]int{}, credits: map[string]int{}, onSales: map[rowSort]int{},
 	}
 	by.undebited, by.paysOthers = m.undebitedAmounts(), m.accountsPayingOthers()
-	rows := filter(m.items, func(it *openItem) bool { return it.isRow() && !it.explained })
+	rows := filter(m.rows, func(it *openItem) bool { return !it.explained })
 	for _, row := range rows {
 		row.wording = wording(row.text)
 		if p := row.counterpart(); p != nil && p.ofPayout() && row.minor < 0 {
@@ -121,7 +121,7 @@ func (it *openItem) counterpart() *openItem {
 	return it.pairedPayout
 }
 
-func (m *matcher) notePayoutDays(s *sides) {
+func (m *matcher) notePayoutDays(s *sides, from string) {
 	m.numbered = map[railDay]bool{}
 	days := map[accountAmount][]string{}
 	add := func(account string, minor int64, day string) {
@@ -136,6 +136,9 @@ func (m *matcher) notePayoutDays(s *sides) {
 	}
 	for key, a := range s.accounts {
 		for day, d := range a {
+			if day < from {
+				continue
+			}
 			for minor := range d.settled {
 				addRow(key.rail, minor, day)
 			}
@@ -146,7 +149,7 @@ func (m *matcher) notePayoutDays(s *sides) {
 			}
 		}
 	}
-	for _, e := range m.unnumberedPayments(s) {
+	for _, e := range m.unnumbered {
 		add(m.accountName(e.rail), -e.minor, e.day)
 	}
 	for _, it := range s.paidBefore {
@@ -228,7 +231,7 @@ func (m *matcher) undebitedAmounts() map[railDay][]item {
 
 func (m *matcher) accountsPayingOthers() map[string]bool {
 	accounts := map[string]bool{}
-	for _, it := range m.items {
+	for _, it := range m.rows {
 		unpaired := it.kind == unknownDebit && it.cleared == "" && it.offered == nil
 		if unpaired && !accounts[it.account.rail] {
 			accounts[it.account.rail] = !it.mayBeFee()
