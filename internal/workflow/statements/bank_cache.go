@@ -88,7 +88,7 @@ func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery,
 	defer c.mu.Unlock()
 	s := c.sides[q.Currency]
 	delete(c.sides, q.Currency) // an error leaves it half updated
-	valid := s != nil && q.Day >= s.settledThrough && s.shelf.holds(q.decided)
+	valid := s != nil && q.Day >= s.settledThrough && s.shelfHolds(q.decided)
 	if valid {
 		valid, err = s.update(ctx, files, q, source)
 	}

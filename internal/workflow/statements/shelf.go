@@ -23,15 +23,19 @@ type shelved struct {
 // shelf has decisions by the revision of their first event.
 type shelf map[int64]*shelved
 
-// holds is false if one of its decisions was undone, or has grown by a further event.
-func (s shelf) holds(decided Decisions) bool {
+// shelfHolds is false if a shelved decision was undone, or has grown by a further event, or if a
+// credit was assigned to a shelved payout.
+func (s *sides) shelfHolds(decided Decisions) bool {
 	found := 0
 	for _, d := range decided.inForce {
-		if done := s[d.revision]; done != nil && len(done.items) == len(d.items) {
+		if d.ofPayouts && s.shelvedEntries[d.Why] {
+			return false
+		}
+		if done := s.shelf[d.revision]; done != nil && len(done.items) == len(d.items) {
 			found++
 		}
 	}
-	return found == len(s)
+	return found == len(s.shelf)
 }
 
 // since returns copies of the items from a day on.
@@ -98,6 +102,9 @@ func (s *sides) identifyRows(q BankQuery) {
 func (s *sides) plainItems(q BankQuery, decisions []decision) map[string]*openItem {
 	named, parts, plain := map[string]int{}, map[string]int{}, map[string]*openItem{}
 	for _, d := range decisions {
+		if d.ofPayouts { // an assignment has its payout as the reason, and may still wait for its entry
+			parts[d.Why]++
+		}
 		for _, id := range d.items {
 			named[id]++
 		}

@@ -76,3 +76,13 @@ func TestRowKeepsItsIDWhenAnEqualOneIsShelved(t *testing.T) {
 		t.Errorf("of %v, %v are open", ids, left)
 	}
 }
+
+func TestAssignmentTakesItsPayoutOffTheShelf(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{2, "bank", -15_00})
+	s.upload("bank", 500_00, bankRow{2, "补偿", -15_00}, bankRow{4, "退汇", 13_00})
+	s.must(s.accept(finance, s.suggestions()))
+	s.must(s.assign(s.paid[0].text))
+	s.give(finance, s.Clock.Now(), domain.CloseBreak{Break: s.line(openBreak).Break.Break, Resolution: domain.ResolvedWrittenOff})
+	s.lists("possible_return 1 record")
+}
