@@ -13,7 +13,7 @@ func TestSearchByAPayeesWholeAccount(t *testing.T) {
 	const card = "5105105105105100"
 	w := payeeShop(t, func(*domain.Policy) {})
 	w.orderOf("o1", "bea", "bank:"+card+", Bea Li")
-	w.orderOf("o2", "bea", ownAccount)
+	w.orderOf("o2", "li", ownAccount)
 	first := w.requestTo(asAgent, "k1", types.PayoutRequest{OrderNo: "o1"})
 	w.recordOf(w.requestTo(asAgent, "k2", types.PayoutRequest{OrderNo: "o2"}))
 	finds := func(token, search, want string) {

@@ -40,9 +40,9 @@ func TestSettleAndReconcile(t *testing.T) {
 	t.Parallel()
 	_, b, state := overpaid(t)
 	path := financePath("2099-12-31")
-	// ids are the values of the boxes whose labels contain a text.
+	// ids are the values of the boxes whose titles or bank's sides contain a text.
 	ids := func(texts ...string) (all string) {
-		for _, box := range regexp.MustCompile(`(?s)name="item" value="(\w+)">(.*?)</label>`).FindAllStringSubmatch(b.get(path).html, -1) {
+		for _, box := range regexp.MustCompile(`(?s)name="item" value="(\w+)">(.*?)</td>`).FindAllStringSubmatch(b.get(path).html, -1) {
 			if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(box[2], text) }) {
 				all += " " + box[1]
 			}

@@ -92,7 +92,9 @@ func TestColumnsOfAStatementAreRemembered(t *testing.T) {
 		return b.upload("/upload/statement", "bank.csv", []byte("哪天,写明,进账,还剩\n"+row), "rail", "sandbox")
 	}
 	page := upload("2020-01-01,货款,20.00,20.00\n")
-	page.lacks(t, `value="import"`)
+	if strings.Contains(page.html, `value="import"`) {
+		t.Fatal("the file is recognized")
+	}
 	b.pressOn(b.pressOn(page, "preview", "column_settled_at", "h:哪天", "column_reference", "h:写明", "column_in", "h:进账", "column_balance", "h:还剩"), "import")
 	page = upload("2020-02-01,货款,5.00,25.00\n")
 	page.has(t, `id="recalled"`)

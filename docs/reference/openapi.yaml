@@ -3000,7 +3000,7 @@ components:
         break:
           $ref: "#/components/schemas/OpenBreak"
         candidates:
-          description: Paid payouts that a credit may be the return of, or unpaid ones that a debit may be
+          description: Paid payouts that a credit may be the return of, or those that a debit may be
           items:
             $ref: "#/components/schemas/CandidatePayout"
           maxItems: 10
@@ -3012,6 +3012,9 @@ components:
           description: Number of items, or of pairs. Omitted for a break without an item
           format: int64
           type: integer
+        counterparty:
+          description: Masked account and name that a single row has
+          type: string
         day:
           description: Of the first item
           examples:
@@ -3037,6 +3040,9 @@ components:
         reference:
           description: Payout number, or the reference of a wallet entry
           type: string
+        return:
+          description: The bank calls one of the rows a return
+          type: boolean
         statement:
           $ref: "#/components/schemas/Sum"
           description: Change of the accounts. Omitted if they have no record
@@ -3044,7 +3050,7 @@ components:
           description: "The action accept takes the steps pair, book, explain, return, repayment, assign, reassign and close. The others are taken elsewhere: settle (the break's adjustment), record (on the payout), top_up, upload (a statement), select (the other side) and investigate"
           type: string
         suggested:
-          description: Amount, day and account leave no other reading, so the step may be accepted together with others
+          description: Counterparty, amount, day and account leave no other reading, so the step may be accepted together with others
           type: boolean
         text:
           description: The rows' type and remarks; for many rows, the first few wordings
@@ -10671,6 +10677,9 @@ components:
           description: Number of items in a sum
           format: int64
           type: integer
+        counterparty:
+          description: Masked account and name that the row has
+          type: string
         day:
           description: Omitted for a sum of several items
           examples:
@@ -10699,6 +10708,9 @@ components:
         reference:
           description: Payout number, or the reference of a wallet entry
           type: string
+        return:
+          description: The bank calls the row a return
+          type: boolean
         suggestion:
           $ref: "#/components/schemas/SuggestedItem"
           description: An open wallet entry of the same amount, possibly of a later day. One whose reference the row names comes first
@@ -12834,6 +12846,12 @@ components:
           examples:
             - "-12.30"
           maxLength: 64
+          type: string
+        counterparty:
+          description: Account and name of the other side, for a row without a payout number. Only a masked form is stored
+          examples:
+            - "****0152, 孙**"
+          maxLength: 128
           type: string
         currency:
           description: As in the totals
@@ -21781,12 +21799,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: Search by payout number, order number, customer account, provider reference or your external number
+        - description: Search by payout number, order number, customer account, provider reference or your external number. Owners, auditors and the platform can also search by the whole account of a payee
           explode: false
           in: query
           name: search
           schema:
-            description: Search by payout number, order number, customer account, provider reference or your external number
+            description: Search by payout number, order number, customer account, provider reference or your external number. Owners, auditors and the platform can also search by the whole account of a payee
             maxLength: 128
             type: string
         - description: Filter by customer account, in any equivalent format

@@ -87,7 +87,8 @@ func (a *april) breaks() (all []string) {
 }
 
 // One payout's row is missing and a foreign debit is added. However the month is cut into files and
-// whatever their order, exactly that payout has a break, and the debit is listed.
+// whatever their order, both are listed, and no other payout has a break. That one has a break too, unless
+// a file may be right without its number: the debit fits it, or the file ends on its day.
 func TestStatementProperties(t *testing.T) {
 	remarks := []string{"ATM取现", "咨询服务费", "手续费", "fee", "冲正", "小计", "期末余额", ""}
 	seeds := 6 * len(remarks)
@@ -106,18 +107,32 @@ func TestStatementProperties(t *testing.T) {
 			lost := a.paid[i]
 			foreign := bankRow{2 + random.IntN(25), remarks[seed%len(remarks)], []int64{lost.minor, -1 - random.Int64N(200_00)}[random.IntN(2)]}
 			lines := bankLines(500_00, append(slices.Delete(a.paid, i, i+1), foreign, bankRow{1, "货款", 9_01}, bankRow{30, "货款", 9_01})...)
+			fits := foreign.minor == lost.minor && max(foreign.day-lost.day, lost.day-foreign.day) <= 4
+			mayBeRight := fits
 			for _, file := range overlappingFiles(random, lines) {
 				a.upload("bank", file)
+				mayBeRight = mayBeRight || strings.HasPrefix(file[len(file)-1], fmt.Sprintf("2024-04-%02d", lost.day))
 			}
-			got := a.bank()
-			if open := a.breaks(); !slices.Equal(open, []string{domain.BreakMissingThere + " " + lost.text}) {
+			got, open := a.bank(), a.breaks()
+			leftToFinance := mayBeRight && open == nil
+			if !leftToFinance && !slices.Equal(open, []string{domain.BreakMissingThere + " " + lost.text}) {
 				t.Errorf("the breaks are %v, but %v is missing", open, lost)
+			}
+			if !slices.ContainsFunc(got.Differences, func(d types.Difference) bool { return d.Reference == lost.text && !d.Suggested }) {
+				t.Errorf("nobody is asked about %v: %+v", lost, got.Differences)
 			}
 			if u := got.Unknown; len(u) != 1 || u[0].Text != foreign.text || u[0].Day != fmt.Sprintf("2024-04-%02d", foreign.day) || got.Unexplained.Amount != cny(foreign.minor).Amount() {
 				t.Errorf("%v is not listed: %+v", foreign, got)
 			}
 			a.upload("bank", lines)
-			if diff := cmp.Diff(a.bank(), got); diff != "" || len(a.breaks()) != 1 {
+			whole, breaks := a.bank(), 1
+			if fits {
+				breaks = len(open)
+			}
+			if breaks != len(open) { // its line has a break now
+				whole.Differences = got.Differences
+			}
+			if diff := cmp.Diff(whole, got); diff != "" || len(a.breaks()) != breaks {
 				t.Errorf("the month in one file differs, with breaks %v:\n%s", a.breaks(), diff)
 			}
 		})

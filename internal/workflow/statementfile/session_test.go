@@ -193,7 +193,7 @@ func TestWhatTheLedgerKnowsOfADay(t *testing.T) {
 		"a break outside a statement": {paid, domain.BreakOpened{Payout: ourPayout}, railDay{unmatched: 1}},
 	} {
 		events := []types.Event{event(t, test.paid, 2), event(t, test.later, 5)}
-		entries := types.Entries{Entries: []types.Entry{{Kind: "pay", Category: "paid", Rail: "bank", Position: 1}}}
+		entries := types.Entries{Entries: []types.Entry{{Kind: "pay", Category: "paid", Rail: "bank", Position: 1}, {Kind: "pay", Category: "paid", Rail: "bank", Position: 3}}}
 		got, err := readRailDay(t.Context(), answers{"events": events, "entries": entries}.session(t), &Download{rail: "bank", begin: december(2), end: december(3)})
 		check(t, name, []any{got, got.reconciled(), err}, []any{test.want, false, nil})
 	}

@@ -201,7 +201,7 @@ func closeDay(fay *person, site, payout string) {
 	if day := fay.see("#closed-days tbody tr"); !strings.Contains(day, "¥487.70") {
 		fay.t.Errorf("the day closes with %q, want ¥487.70 available", day)
 	}
-	if open := fay.text("#breaks li"); open != "" {
+	if open := fay.text("#breaks tbody tr"); open != "" {
 		fay.t.Errorf("a break is open: %s", open)
 	}
 }
