@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/failedcall"
 )
 
 // exchange makes the calls of one attempt. The provider is queried before an order is sent, unless
@@ -248,7 +249,10 @@ func (j job) call(ctx context.Context, rail Rail, what string, f func(context.Co
 			err = fmt.Errorf("rail %s: %s %s: panic: %s", rail.Name(), what, j.payout, said)
 		}
 	}()
-	result, err = f(ctx)
+	result, err = f(failedcall.About(ctx, j.reference, func(text string) string {
+		hide, _ := j.withoutPayee(ctx)
+		return hide(text)
+	}))
 	if err != nil {
 		return Result{}, fmt.Errorf("rail %s: %s %s: %w", rail.Name(), what, j.payout, err)
 	}

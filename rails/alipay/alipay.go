@@ -106,7 +106,7 @@ func New(o Options) (*Rail, error) {
 	}
 	// Alipay reads the charset before the body. Its own SDKs put it in the URL; the library has it only
 	// in Content-Type, and one release lost it there.
-	client, err := alipay.New(o.App, o.Key, false, alipay.WithSandboxGateway(o.Address+"?charset=utf-8"), alipay.WithHTTPClient(o.Client), alipay.WithTimeLocation(beijing))
+	client, err := alipay.New(o.App, o.Key, false, alipay.WithSandboxGateway(o.Address+"?charset=utf-8"), alipay.WithHTTPClient(traced(o.Client)), alipay.WithTimeLocation(beijing))
 	if err != nil {
 		return fail("the application's private key is not an RSA key in PKCS #1 or #8 format")
 	}
@@ -242,6 +242,7 @@ func (d *decimal) UnmarshalJSON(b []byte) error {
 
 // Pay implements rails.Rail.
 func (r *Rail) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
+	ctx = provider.About(ctx, p)
 	err := rails.CheckForm(p)
 	if err == nil {
 		err = r.Check(p)
@@ -295,7 +296,7 @@ func (r *Rail) Query(ctx context.Context, reference string) (rails.Result, error
 		return rails.Result{}, fmt.Errorf("query: %w", err)
 	case a.Code == alipay.CodeSuccess:
 		return a.result(reference)
-	case a.SubCode == "ORDER_NOT_EXIST": // or still on its way
+	case a.SubCode == noTransfer: // or still on its way
 		return rails.Result{State: rails.NotFound}, nil
 	}
 	return rails.Result{}, fmt.Errorf("query: %w", a.refused(rails.Account{}))

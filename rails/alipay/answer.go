@@ -3,6 +3,7 @@ package alipay
 import (
 	"cmp"
 	"context"
+	"crypto/rsa"
 	"errors"
 	"fmt"
 	"net/url"
@@ -79,19 +80,35 @@ func refusedOrder(err error, signed bool) error {
 // ask calls Alipay and reads an answer that it has signed. What is not signed is an error,
 // whatever it says, and does not name the payee.
 func (r *Rail) ask(ctx context.Context, what alipay.Param, payee rails.Account) (*answer, error) {
+	ctx, call := startCall(ctx, r.o.Name, what.APIName())
 	var a answer
 	err := r.client.Request(ctx, what, &a)
 	if err == nil {
+		if a.failed() {
+			logError(ctx, call, &alipay.Error{Code: a.Code, SubCode: a.SubCode, SubMsg: a.Message})
+		}
 		return &a, nil
 	}
-	if unsigned, ok := errors.AsType[*alipay.Error](err); ok && unsigned != nil && unsigned.Code != "" && unsigned.IsFailure() {
+	logError(ctx, call, err)
+	if unsigned := refusalIn(err); unsigned != nil {
 		return nil, (&answer{Code: unsigned.Code, SubCode: unsigned.SubCode, Message: unsigned.SubMsg}).refused(payee)
 	}
+	return nil, unusable(ctx, err)
+}
+
+// unusable replaces an error of the library, which may repeat the response.
+func unusable(ctx context.Context, err error) error {
 	if errors.Is(err, alipay.ErrAliPublicKeyNotFound) {
-		return nil, &rails.Trouble{Code: "ALIPAY_CERT_UNKNOWN", Do: "Alipay signs with a new certificate that could not be downloaded and verified: download alipayCertPublicKey_RSA2.crt from its console, set it as alipay_cert and restart", Cause: domain.CauseSettings}
+		return &rails.Trouble{Code: "ALIPAY_CERT_UNKNOWN", Do: "Alipay signs with a new certificate that could not be downloaded and verified: download alipayCertPublicKey_RSA2.crt from its console, set it as alipay_cert and restart", Cause: domain.CauseSettings}
 	}
 	if _, ok := errors.AsType[*url.Error](err); ok || errors.Is(err, callout.ErrTooLong) || ctx.Err() != nil {
-		return nil, fmt.Errorf("no response: %w", callout.Cause(err))
+		return fmt.Errorf("no response: %w", callout.Cause(err))
 	}
-	return nil, errors.New("the response is malformed or not signed by Alipay") // the library's error may repeat it
+	if errors.Is(err, rsa.ErrVerification) {
+		return errors.New("the response's signature is not Alipay's: check alipay_cert or public_key")
+	}
+	if _, unsigned := errors.AsType[*alipay.Error](err); unsigned {
+		return errors.New("the response is not signed")
+	}
+	return errors.New("the response is malformed")
 }

@@ -26,6 +26,7 @@ const downloadPause = 10 * time.Second
 // the response, so that no order has to be sent twice. Alipay's SDK does the same
 // (checkResponseSign in v2/aop/AopCertClient.php of alipay-sdk-php-all).
 type certificates struct {
+	rail   string
 	next   http.RoundTripper
 	client *alipay.Client
 	roots  *x509.CertPool
@@ -40,10 +41,7 @@ type downloading struct{}
 
 // watchCertificates makes client follow changes of Alipay's certificate.
 func watchCertificates(client *alipay.Client, o *Options) *certificates {
-	c := &certificates{next: o.Client.Transport, client: client, roots: x509.NewCertPool(), known: parseCertificates([]byte(o.AlipayCert))[:1]}
-	if c.next == nil {
-		c.next = http.DefaultTransport
-	}
+	c := &certificates{rail: o.Name, next: client.Client.Transport, client: client, roots: x509.NewCertPool(), known: parseCertificates([]byte(o.AlipayCert))[:1]}
 	c.roots.AppendCertsFromPEM([]byte(o.RootCert)) // skips the SM2 root, which signs no RSA certificate
 	watched := *o.Client
 	watched.Transport = c
@@ -93,8 +91,13 @@ func (c *certificates) learn(ctx context.Context, serial string) {
 // download is the certificate with a serial number, or nil if there is none that can be trusted.
 // The same root certifies every developer's application, so the holder must be the same as well.
 func (c *certificates) download(ctx context.Context, serial string) *x509.Certificate {
+	ctx, call := startCall(ctx, c.rail, alipay.CertDownload{}.APIName())
 	response, err := c.client.CertDownload(context.WithValue(ctx, downloading{}, true), alipay.CertDownload{AliPayCertSN: serial})
+	if err == nil && response != nil && response.IsFailure() {
+		err = &response.Error
+	}
 	if err != nil || response == nil {
+		logError(ctx, call, err)
 		return nil
 	}
 	text, err := base64.StdEncoding.DecodeString(response.AliPayCertContent)

@@ -8,12 +8,15 @@ import (
 
 	"github.com/smartwalle/alipay/v3"
 
+	"github.com/amends-ledger/amends/internal/failedcall"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/rails"
 )
 
 // Identify exchanges the auth_code of a web authorization (scope auth_base) for the customer's
 // account, which this rail can pay without a name. A code works once.
 func (r *Rail) Identify(ctx context.Context, code string) (rails.Account, error) {
+	ctx = failedcall.About(ctx, "", func(text string) string { return redact.Hide(text, redact.Text(code, redact.Mask)) })
 	a, err := r.ask(ctx, alipay.SystemOauthToken{GrantType: "authorization_code", Code: code}, rails.Account{})
 	if err == nil && a.Code != "" && a.Code != alipay.CodeSuccess { // a successful response may have no code
 		err = a.refused(rails.Account{})

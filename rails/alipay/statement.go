@@ -38,9 +38,9 @@ func (r *Rail) Bill(ctx context.Context, day time.Time) (string, []byte, error) 
 	switch {
 	case err != nil:
 		return "", nil, fmt.Errorf("statement of %s: %w", date, err)
-	case a.SubCode == "NO_BILL_DATA", a.SubCode == "BILL_DATE_BEFORE_REGISTRATION":
+	case a.emptyDay():
 		return "", nil, rails.ErrNoBill
-	case strings.HasSuffix(strings.ToLower(a.SubCode), "bill_not_exist"): // documented as BILL_NOT_EXIST, returned as isp.bill_not_exist
+	case a.noStatement():
 		if time.Since(r.Ready(day)) < late {
 			return "", nil, fmt.Errorf("statement of %s: not yet available at Alipay, or there were no transactions that day", date)
 		}
@@ -56,7 +56,14 @@ func (r *Rail) Bill(ctx context.Context, day time.Time) (string, []byte, error) 
 }
 
 // download gets a file of at most limit bytes from where Alipay has it, which half a minute later it has not.
-func (r *Rail) download(ctx context.Context, from string, limit int64) ([]byte, error) {
+func (r *Rail) download(ctx context.Context, from string, limit int64) (_ []byte, err error) {
+	ctx, call := startCall(ctx, r.o.Name, "download")
+	defer func() {
+		if err != nil {
+			call.Message = err.Error()
+			call.Log(ctx)
+		}
+	}()
 	ask, err := http.NewRequestWithContext(ctx, http.MethodGet, from, nil)
 	if err != nil {
 		return nil, errors.New("invalid download URL")
@@ -64,7 +71,7 @@ func (r *Rail) download(ctx context.Context, from string, limit int64) ([]byte, 
 	if ask.URL.Scheme == "http" && strings.HasSuffix(ask.URL.Hostname(), ".alipay.com") { // in case secure was ignored
 		ask.URL.Scheme = "https"
 	}
-	answer, err := callout.Larger(r.o.Client, limit).Do(ask)
+	answer, err := traced(callout.Larger(r.o.Client, limit)).Do(ask)
 	if err != nil {
 		return nil, fmt.Errorf("no response: %w", callout.Cause(err))
 	}

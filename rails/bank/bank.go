@@ -144,6 +144,7 @@ type trouble struct {
 
 // Pay implements rails.Rail.
 func (b *Bank) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
+	ctx = provider.About(ctx, p)
 	if rails.CredentialsChanged(b, p.Settings) {
 		return rails.Result{}, fmt.Errorf("pay: %w", rails.ErrOtherCredentials)
 	}
@@ -236,18 +237,20 @@ var errNotFound = errors.New("payment not found")
 
 // call asks the bank and reads its answer.
 func (b *Bank) call(ctx context.Context, method, path, key string, body []byte, into any) (http.Header, error) {
-	text, header, err := b.send(ctx, b.o.Client, method, path, key, body)
-	if err != nil {
-		return nil, err
-	}
-	if err := json.Unmarshal(text, into); err != nil {
-		return nil, errors.New("the response is not the expected JSON")
-	}
-	return header, nil
+	_, header, err := b.send(ctx, b.o.Client, method, path, key, body, into)
+	return header, err
 }
 
-// send asks the bank. Errors repeat nothing that was sent, and of the response only code and detail.
-func (b *Bank) send(ctx context.Context, client *http.Client, method, path, key string, body []byte) ([]byte, http.Header, error) {
+// send asks the bank, and decodes the response unless into is nil. Errors repeat nothing that was
+// sent, and of the response only code and detail.
+func (b *Bank) send(ctx context.Context, client *http.Client, method, path, key string, body []byte, into any) (_ []byte, _ http.Header, err error) {
+	call := rails.FailedCall{Provider: b.o.Name, Operation: method + " " + path}
+	defer func() {
+		if err != nil && !errors.Is(err, errNotFound) && !errors.Is(err, rails.ErrNoBill) {
+			call.Message = cmp.Or(call.Message, err.Error())
+			call.Log(ctx, append([]string{b.o.Token}, b.o.Secrets...)...)
+		}
+	}()
 	r, err := http.NewRequestWithContext(ctx, method, b.o.Address+path, bytes.NewReader(body))
 	if err != nil {
 		return nil, nil, errors.New("the address is none")
@@ -263,12 +266,19 @@ func (b *Bank) send(ctx context.Context, client *http.Client, method, path, key 
 		return nil, nil, fmt.Errorf("no response: %w", callout.Cause(err))
 	}
 	defer answer.Body.Close()
+	call.Status, call.RequestID = answer.StatusCode, answer.Header.Get("X-Request-Id")
 	text, err := io.ReadAll(answer.Body)
 	if err != nil {
 		return nil, nil, fmt.Errorf("read response: %w", callout.Cause(err))
 	}
 	if answer.StatusCode/100 != 2 {
-		return nil, nil, refused(method, answer.StatusCode, text)
+		var t trouble
+		_ = json.Unmarshal(text, &t) // a proxy's page has no code
+		call.Code, call.Message = t.Code, t.Detail
+		return nil, nil, refused(method, answer.StatusCode, t)
+	}
+	if into != nil && json.Unmarshal(text, into) != nil {
+		return nil, nil, errors.New("the response is not the expected JSON")
 	}
 	return text, answer.Header, nil
 }
@@ -276,9 +286,7 @@ func (b *Bank) send(ctx context.Context, client *http.Client, method, path, key 
 // refused is why there is no payment in an answer. A rejected token and a lack of funds show that
 // this order was not taken. No other error says that nothing was or will be paid: a bank that knows
 // that answers with a payment that has failed.
-func refused(method string, status int, text []byte) error {
-	var t trouble
-	_ = json.Unmarshal(text, &t) // a proxy's page has no code
+func refused(method string, status int, t trouble) error {
 	code := rails.CodeText(t.Code)
 	var do string
 	var cause domain.Cause

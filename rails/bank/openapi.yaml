@@ -11,6 +11,7 @@ info:
     - Only a `state` says what became of money. `paid` and `failed` are final. Whoever does not know yet says `pending`,
       or answers with an error: the same order comes again later.
     - Neither `reason` nor `detail` names an account or a person: both are kept for years.
+    - An error may have the header `X-Request-Id`, which the ledger logs with its `code` and `detail`.
     - Members that a reader does not know are ignored.
 servers:
   - url: https://bank.example/api

@@ -144,13 +144,18 @@ func (r *Rail) ask(ctx context.Context, method, path string, body, into any) err
 		return nil
 	}
 	if err := core.UnMarshalResponse(answer.Response, into); err != nil {
-		return errors.New("WeChat's response is not the expected JSON")
+		r.o.logFailure(ctx, method, path, answer, "", errMalformed.Error())
+		return errMalformed
 	}
 	return nil
 }
 
 func (r *Rail) call(ctx context.Context, method, path string, body any) (*core.APIResult, error) {
-	return r.client.Request(ctx, method, r.o.Address+path, nil, nil, body, "application/json")
+	answer, err := r.client.Request(ctx, method, r.o.Address+path, nil, nil, body, "application/json")
+	if err != nil {
+		r.o.logError(ctx, method, path, answer, err)
+	}
+	return answer, err
 }
 
 // signed reports whether a response carries WeChat's signature.
@@ -178,6 +183,8 @@ func unanswered(method string, err error) error {
 	}
 	return errUnsigned
 }
+
+var errMalformed = errors.New("WeChat's response is not the expected JSON")
 
 var errUnsigned = errors.New("the response is not signed with a known WeChat key, or its timestamp has expired")
 

@@ -126,11 +126,13 @@ func (k *keys) fetch(ctx context.Context) bool {
 		return false
 	}
 	k.fetched = time.Now()
-	answer, err := k.fetcher.Request(ctx, http.MethodGet, k.o.Address+"/v3/certificates", nil, nil, nil, "application/json")
+	const path = "/v3/certificates"
+	answer, err := k.fetcher.Request(ctx, http.MethodGet, k.o.Address+path, nil, nil, nil, "application/json")
 	if answer != nil && answer.Response != nil {
 		defer answer.Response.Body.Close()
 	}
 	if err != nil {
+		k.o.logError(ctx, http.MethodGet, path, answer, err)
 		if ctx.Err() != nil { // who gave up is no reason for others to wait
 			k.fetched = time.Time{}
 		}
@@ -147,16 +149,19 @@ func (k *keys) fetch(ctx context.Context) bool {
 		} `json:"data"`
 	}
 	if err := core.UnMarshalResponse(answer.Response, &got); err != nil {
+		k.o.logFailure(ctx, http.MethodGet, path, answer, "", errMalformed.Error())
 		return false
 	}
 	all := map[string]*x509.Certificate{}
 	for _, c := range got.Data {
 		text, err := utils.DecryptAES256GCM(k.o.APIKey, c.Encrypt.Data, c.Encrypt.Nonce, c.Encrypt.Text)
 		if err != nil {
+			k.o.logFailure(ctx, http.MethodGet, path, answer, "", "the certificates were encrypted with a different APIv3 key")
 			return false
 		}
 		cert, err := utils.LoadCertificate(text)
 		if err != nil {
+			k.o.logFailure(ctx, http.MethodGet, path, answer, "", "a platform certificate is invalid")
 			return false
 		}
 		all[c.Serial] = cert

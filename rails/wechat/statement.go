@@ -27,6 +27,11 @@ var _ rails.Biller = (*Rail)(nil)
 // readyAt is when WeChat has a day's statement: from 9 on, it says, and better from 10.
 const readyAt = 10 * time.Hour
 
+const (
+	statements  = "/v3/bill/fundflowbill"
+	noStatement = "NO_STATEMENT_EXIST"
+)
+
 // Ready implements rails.Biller. Its zone is the one that the days of statements begin in.
 func (r *Rail) Ready(day time.Time) time.Time {
 	return time.Date(day.Year(), day.Month(), day.Day()+1, 0, 0, 0, 0, rails.China).Add(readyAt)
@@ -40,17 +45,18 @@ func (r *Rail) Bill(ctx context.Context, day time.Time) (string, []byte, error) 
 		Kind string `json:"hash_type"`
 		Hash string `json:"hash_value"`
 	}
-	answer, err := r.call(ctx, http.MethodGet, "/v3/bill/fundflowbill?account_type=OPERATION&bill_date="+date+"&tar_type=GZIP", nil)
+	answer, err := r.call(ctx, http.MethodGet, statements+"?account_type=OPERATION&bill_date="+date+"&tar_type=GZIP", nil)
 	if answer != nil && answer.Response != nil {
 		defer answer.Response.Body.Close()
 	}
-	if refused, ok := errors.AsType[*core.APIError](err); ok && refused.Code == "NO_STATEMENT_EXIST" {
+	if refused, ok := errors.AsType[*core.APIError](err); ok && refused.Code == noStatement {
 		return "", nil, rails.ErrNoBill
 	}
 	if err != nil {
 		return "", nil, fmt.Errorf("statement of %s: %w", date, unanswered(http.MethodGet, err))
 	}
 	if core.UnMarshalResponse(answer.Response, &where) != nil || !strings.EqualFold(where.Kind, "SHA1") {
+		r.o.logFailure(ctx, http.MethodGet, statements, answer, "", errMalformed.Error())
 		return "", nil, fmt.Errorf("statement of %s: unexpected response from WeChat", date)
 	}
 	packed, err := r.download(ctx, where.URL, rails.MaxBill)
@@ -90,7 +96,12 @@ func (r *Rail) download(ctx context.Context, from string, limit int64) ([]byte, 
 		defer answer.Response.Body.Close()
 	}
 	if err != nil {
+		r.o.logError(ctx, http.MethodGet, at.Path, answer, err)
 		return nil, unanswered(http.MethodGet, err)
 	}
-	return provider.ReadFile(answer.Response.Body, limit)
+	file, err := provider.ReadFile(answer.Response.Body, limit)
+	if err != nil {
+		r.o.logFailure(ctx, http.MethodGet, at.Path, answer, "", err.Error())
+	}
+	return file, err
 }

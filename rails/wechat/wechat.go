@@ -220,6 +220,7 @@ type bill struct {
 
 // Pay implements rails.Rail.
 func (r *Rail) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
+	ctx = provider.About(ctx, p)
 	err := rails.CheckForm(p)
 	if err == nil {
 		err = r.Check(p)

@@ -5,6 +5,7 @@
 package aliyun
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/failedcall"
 	"github.com/amends-ledger/amends/internal/format/smscause"
 	"github.com/amends-ledger/amends/sms"
 )
@@ -80,6 +82,7 @@ func (s *Sender) Name() string { return Name }
 // another text. But it takes one a minute for a number: what it refuses for that may be
 // the repeat of a text whose answer was lost, so it is asked what it has sent.
 func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
+	ctx = failedcall.About(ctx, m.Reference, func(text string) string { return sms.Redact(m, text) })
 	to, err := number(m)
 	if err != nil {
 		return "", err
@@ -175,10 +178,11 @@ func (s *Sender) sentOn(ctx context.Context, day time.Time, to, reference string
 // answer has the members of both answers that are of use. What else comes, such as the
 // text with its code, is not kept.
 type answer struct {
-	Code    string `json:"Code"`
-	Message string `json:"Message"` // may have the number: it is never kept
-	BizID   string `json:"BizId"`
-	Details struct {
+	Code      string `json:"Code"`
+	Message   string `json:"Message"` // may have the number, so no error has it
+	RequestID string `json:"RequestId"`
+	BizID     string `json:"BizId"`
+	Details   struct {
 		All []struct {
 			OutID  string `json:"OutId"`
 			Status int    `json:"SendStatus"`
@@ -192,11 +196,22 @@ func (s *Sender) call(ctx context.Context, action string, query map[string]strin
 	if err != nil {
 		return got, err
 	}
+	call := sms.FailedCall{Provider: Name, Operation: action}
+	defer func() {
+		call.Code, call.RequestID, call.Message = got.Code, got.RequestID, got.Message
+		if err != nil {
+			call.Message = cmp.Or(call.Message, err.Error())
+		}
+		if err != nil || got.Code != "OK" {
+			call.Log(ctx, s.o.KeyID, s.o.KeySecret, s.o.ReceiptKey)
+		}
+	}()
 	resp, err := s.o.Client.Do(r)
 	if err != nil {
 		return got, fmt.Errorf("no response: %w", callout.Cause(err))
 	}
 	defer resp.Body.Close()
+	call.Status = resp.StatusCode
 	text, err := io.ReadAll(resp.Body)
 	if err != nil {
 		return got, fmt.Errorf("read response: %w", callout.Cause(err))

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/failedcall"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -81,19 +82,23 @@ type order struct {
 
 type answer struct {
 	Response struct {
-		Error *struct {
-			Code string `json:"Code"`
+		RequestID string `json:"RequestId"`
+		Error     *struct {
+			Code    string `json:"Code"`
+			Message string `json:"Message"`
 		} `json:"Error"`
 		Sent []struct {
-			ID   string `json:"SerialNo"`
-			Code string `json:"Code"`
+			ID      string `json:"SerialNo"`
+			Code    string `json:"Code"`
+			Message string `json:"Message"`
 		} `json:"SendStatusSet"`
 	} `json:"Response"`
 }
 
 // Send implements sms.Sender. The provider has no key by which it tells a repeat from
 // another text, and takes the same text for a number once in half a minute.
-func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
+func (s *Sender) Send(ctx context.Context, m sms.Message) (_ string, err error) {
+	ctx = failedcall.About(ctx, m.Reference, func(text string) string { return sms.Redact(m, text) })
 	o := order{Numbers: []string{m.Number()}, App: s.o.App, Template: s.o.Template, SignName: s.o.SignName, Reference: m.Reference}
 	for _, v := range s.o.Variables {
 		o.Variables = append(o.Variables, m.Text(v.Value))
@@ -110,11 +115,19 @@ func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
 	r.Header.Set("X-TC-Version", "2021-01-11")
 	r.Header.Set("X-TC-Region", s.o.Region)
 	sign(r, body, s.o.SecretID, s.o.SecretKey, "sms", s.o.Clock.Now())
+	call := sms.FailedCall{Provider: Name, Operation: "SendSms"}
+	defer func() {
+		if err != nil {
+			call.Message = cmp.Or(call.Message, err.Error())
+			call.Log(ctx, s.o.SecretID, s.o.SecretKey, s.o.ReceiptKey)
+		}
+	}()
 	resp, err := s.o.Client.Do(r)
 	if err != nil {
 		return "", fmt.Errorf("no response: %w", callout.Cause(err))
 	}
 	defer resp.Body.Close()
+	call.Status = resp.StatusCode
 	text, err := io.ReadAll(resp.Body)
 	if err != nil {
 		return "", fmt.Errorf("read response: %w", callout.Cause(err))
@@ -123,12 +136,15 @@ func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
 	if err := json.Unmarshal(text, &got); err != nil {
 		return "", fmt.Errorf("the provider returned %d without an error code", resp.StatusCode)
 	}
+	call.RequestID = got.Response.RequestID
 	switch sent := got.Response.Sent; {
 	case got.Response.Error != nil:
+		call.Code, call.Message = got.Response.Error.Code, got.Response.Error.Message
 		return "", refused(got.Response.Error.Code)
 	case len(sent) != 1:
 		return "", errors.New("the provider returned no status for the SMS")
 	case sent[0].Code != "Ok":
+		call.Code, call.Message = sent[0].Code, sent[0].Message
 		return "", refused(sent[0].Code)
 	default:
 		return sent[0].ID, nil

@@ -4,6 +4,7 @@ package webhook
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,12 +12,14 @@ import (
 	"io"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/failedcall"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -94,7 +97,8 @@ type Code struct {
 
 // Send implements sms.Sender. A status of 2xx says that the text was taken, 422 that it
 // never will be; everything else is tried again.
-func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
+func (s *Sender) Send(ctx context.Context, m sms.Message) (_ string, err error) {
+	ctx = failedcall.About(ctx, m.Reference, func(text string) string { return sms.Redact(m, text) })
 	code := Code{
 		Reference: m.Reference, Number: m.Number(), Code: m.Code, Merchant: m.Merchant, Payout: m.Payout, Order: m.Order,
 		Amount: m.Authorized().Amount(), Currency: string(m.Money.Currency), Count: max(1, m.Count), ExpiresAt: m.ExpiresAt.UTC(),
@@ -120,12 +124,26 @@ func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
 	r.Header.Set(standardwebhooks.HeaderWebhookID, m.Reference)
 	r.Header.Set(standardwebhooks.HeaderWebhookTimestamp, strconv.FormatInt(now.Unix(), 10))
 	r.Header.Set(standardwebhooks.HeaderWebhookSignature, signature)
+	call := sms.FailedCall{Provider: Name, Operation: message.Type}
+	defer func() {
+		if err != nil {
+			call.Message = cmp.Or(call.Message, err.Error())
+			call.Log(ctx, strings.TrimPrefix(s.o.Secret, "whsec_"))
+		}
+	}()
 	answer, err := s.o.Client.Do(r)
 	if err != nil {
 		return "", fmt.Errorf("no response: %w", callout.Cause(err))
 	}
 	defer answer.Body.Close()
 	text, err := io.ReadAll(answer.Body)
+	var problem struct {
+		Code   string `json:"code"`
+		Detail string `json:"detail"`
+	}
+	_ = json.Unmarshal(text, &problem) // both are optional
+	call.Status, call.RequestID = answer.StatusCode, answer.Header.Get("X-Request-Id")
+	call.Code, call.Message = problem.Code, problem.Detail
 	switch {
 	case answer.StatusCode == http.StatusUnprocessableEntity:
 		return "", fmt.Errorf("the SMS endpoint returned 422: %w", sms.ErrRejected)

@@ -66,7 +66,7 @@ func (c *Connection) wechatOAuth(v Values, client *http.Client) (*OAuth, error) 
 		}
 		return nil, nil
 	}
-	account, err := weixin.New(weixin.Options{App: strings.TrimSpace(v["appid"]), Secret: v["app_secret"], Address: v["oauth_address"], Client: client})
+	account, err := weixin.New(weixin.Options{Rail: c.Name, App: strings.TrimSpace(v["appid"]), Secret: v["app_secret"], Address: v["oauth_address"], Client: client})
 	if err != nil {
 		return nil, fmt.Errorf("oauth_address: %w", err)
 	}

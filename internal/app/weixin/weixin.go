@@ -12,13 +12,17 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/failedcall"
 )
 
 // Options identify a service account.
 type Options struct {
+	Rail        string // its name, for the records of failed calls
 	App, Secret string
 	// Address replaces all three of WeChat's hosts, for tests.
 	Address string
@@ -77,9 +81,10 @@ func (c *Client) OpenID(ctx context.Context, code string) (string, error) {
 	return r.OpenID, nil
 }
 
-// response has the fields of all calls. It omits errmsg, which may repeat the request.
+// response has the fields of all calls.
 type response struct {
 	Code      apiError `json:"errcode"`
+	Message   string   `json:"errmsg"` // may repeat the request, so no error has it
 	OpenID    string   `json:"openid"`
 	Snapshot  int      `json:"is_snapshotuser"`
 	Token     string   `json:"access_token"`
@@ -96,7 +101,7 @@ var explanations = map[apiError]string{
 	40029: "the code is invalid or has expired",
 	40125: "check app_secret",
 	40163: "the code has been used",
-	40164: "add this machine's IP address to the service account's allowlist",
+	40164: "add this machine's IP address to the service account's allowlist, which is separate from WeChat Pay's",
 	45009: "the service account's daily API quota is used up",
 	48001: "appid must be that of a verified service account",
 }
@@ -110,6 +115,13 @@ func (c *Client) call(ctx context.Context, method, path string, body []byte) (r 
 	if err != nil {
 		return r, errors.New("invalid request URL") // the error would quote it, with the secret
 	}
+	call, query := failedcall.Record{Provider: c.o.Rail, Operation: method + " " + request.URL.Path}, request.URL.Query()
+	defer func() {
+		if err != nil {
+			call.Message = cmp.Or(call.Message, err.Error())
+			call.Log(ctx, c.o.Secret, query.Get("code"), query.Get("access_token"))
+		}
+	}()
 	if body != nil {
 		request.Header.Set("Content-Type", "application/json")
 	}
@@ -118,12 +130,15 @@ func (c *Client) call(ctx context.Context, method, path string, body []byte) (r 
 		return r, fmt.Errorf("no response: %w", callout.Cause(err))
 	}
 	defer answer.Body.Close()
+	call.Status = answer.StatusCode
 	switch {
 	case answer.StatusCode != http.StatusOK:
 		return r, fmt.Errorf("WeChat returned HTTP status %d", answer.StatusCode)
 	case json.NewDecoder(answer.Body).Decode(&r) != nil:
 		return r, errors.New("WeChat's response is not the expected JSON")
 	case r.Code != 0:
+		call.Code = strconv.Itoa(int(r.Code))
+		call.Message, call.RequestID, _ = strings.Cut(r.Message, " rid: ")
 		return r, r.Code
 	}
 	return r, nil

@@ -3,6 +3,7 @@
 package provider
 
 import (
+	"context"
 	"encoding/json"
 	"net/http"
 	"regexp"
@@ -10,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/failedcall"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -33,6 +36,14 @@ func Explain(explanation, message string, payee rails.Account) string {
 		return explanation
 	}
 	return explanation + " (" + message + ")"
+}
+
+// About marks the calls for a payment, so that the record of a failed one has its reference, and
+// neither its payee nor its note.
+func About(ctx context.Context, p rails.Payment) context.Context {
+	return failedcall.About(ctx, p.Reference, func(text string) string {
+		return p.Account.Hide(redact.Hide(text, redact.Text(p.Note, redact.Mask)))
+	})
 }
 
 // Refused reports whether an HTTP status is a client error that waiting does not clear.
