@@ -1,11 +1,14 @@
 package main
 
 import (
+	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"path/filepath"
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
 	"github.com/amends-ledger/amends/rails"
 	client "github.com/amends-ledger/amends/rails/bank"
 	"github.com/amends-ledger/amends/rails/railtest"
@@ -41,6 +44,15 @@ func TestRailOfTheExample(t *testing.T) {
 			r.(*example).stop()
 			return start(t, r.(*example).book)
 		},
+		Refusing: func(t *testing.T, requestID, message string) rails.Rail {
+			address := failedcalltest.Serve(t, http.StatusForbidden, requestID, fmt.Sprintf(`{"code":"forbidden","detail":%q}`, message))
+			rail, err := client.New(client.Options{Address: address, Token: "t0ken"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return rail
+		},
+		Secrets:  []string{"t0ken"},
 		Failing:  &rails.Payment{Money: domain.Money{Minor: 500, Currency: "CNY"}, Account: rails.Account{Kind: rails.KindBank, ID: "0012345"}},
 		Accounts: []rails.Account{{Kind: rails.KindBank, ID: "6222021234567890123", Name: "李四"}, {Kind: rails.KindBank, ID: "6222021234567890999"}},
 	})

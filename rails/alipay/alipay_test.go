@@ -33,6 +33,14 @@ func TestRail(t *testing.T) {
 		Failing:  &rails.Payment{Money: domain.Money{Minor: 500, Currency: "CNY"}, Account: rails.Account{Kind: rails.KindAlipay, ID: closed}},
 		Accounts: []rails.Account{{Kind: rails.KindAlipay, ID: user}, {Kind: rails.KindAlipay, ID: "bea@example.com", Name: "Bea Li"}},
 		Least:    10,
+		Refusing: func(t *testing.T, requestID, message string) rails.Rail {
+			f, r := connect(t)
+			f.TraceID = requestID
+			f.Answer = func(string) (string, bool) {
+				return fmt.Sprintf(`{"code":"40004","sub_code":"INVALID_PARAMETER","sub_msg":%q}`, message), true
+			}
+			return r
+		},
 	})
 }
 

@@ -39,7 +39,7 @@ func TestWhichProblemsRefuseAnOrder(t *testing.T) {
 		{http.MethodPost, 400, "", false},
 		{http.MethodGet, 401, "", false},
 	} {
-		if got := rails.TroubleOf(refused(c.method, c.status, []byte(`{"code":"`+c.code+`"}`))); got.Refused != c.refused {
+		if got := rails.TroubleOf(refused(c.method, c.status, trouble{Code: c.code})); got.Refused != c.refused {
 			t.Errorf("%+v: %#v", c, got)
 		}
 	}

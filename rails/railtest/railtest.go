@@ -37,6 +37,11 @@ type Target struct {
 	Accounts []rails.Account
 	// Least is the smallest amount that it pays, in minor units; default 1.
 	Least int64
+	// Refusing is a rail whose provider refuses every call with an error code, this request ID and
+	// this message. Each call must then leave one rails.FailedCall. nil: it writes no such records.
+	Refusing func(t *testing.T, requestID, message string) rails.Rail
+	// Secrets are its keys, which that message repeats and the record must not.
+	Secrets []string
 }
 
 // callers race for one reference.
@@ -71,6 +76,7 @@ func Run(t *testing.T, target Target) {
 	t.Run("ended context", s.ended)
 	t.Run("failure is final", s.failure)
 	t.Run("book survives a restart", s.restart)
+	t.Run("failed call leaves one record", s.failedCall)
 }
 
 type suite struct {

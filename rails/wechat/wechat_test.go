@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/fakewechat"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/railtest"
 )
@@ -33,6 +34,14 @@ func TestRail(t *testing.T) {
 				Failing:  &rails.Payment{Money: domain.Money{Minor: 500, Currency: "CNY"}, Account: rails.Account{Kind: rails.KindWechat, ID: closed}},
 				Accounts: []rails.Account{{Kind: rails.KindWechat, ID: openid, Name: "李四"}, {Kind: rails.KindWechat, ID: "o-another00000000000000000000"}},
 				Least:    10,
+				Secrets:  []string{fakewechat.APIKey},
+				Refusing: func(t *testing.T, requestID, message string) rails.Rail {
+					f, r := connect(t, certs)
+					r.keys.GetNewestSerial(t.Context()) // fetches the certificates while the fake still serves them
+					f.RequestID = requestID
+					f.Answer = func(*http.Request) (int, string, bool) { return refuse(401, "SIGN_ERROR", message) }
+					return r
+				},
 			})
 		})
 	}

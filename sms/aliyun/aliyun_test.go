@@ -16,6 +16,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
 	"github.com/amends-ledger/amends/internal/format/smscause"
 	"github.com/amends-ledger/amends/sms"
 	"github.com/amends-ledger/amends/sms/smstest"
@@ -158,6 +159,12 @@ func TestSender(t *testing.T) {
 		},
 		Broken:   func(t *testing.T) sms.Sender { return (&fake{t: t, code: "isp.SYSTEM_ERROR"}).sender(t) },
 		Rejected: "+8610",
+		Secrets:  []string{"secret"},
+		Refusing: func(t *testing.T, requestID, message string) sms.Sender {
+			s := f.sender(t)
+			s.o.Address = failedcalltest.Serve(t, http.StatusOK, "", fmt.Sprintf(`{"Code":"isv.INVALID_PARAMETERS","RequestId":%q,"Message":%q}`, requestID, message))
+			return s
+		},
 	})
 }
 

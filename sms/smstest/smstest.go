@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -31,6 +32,11 @@ type Target struct {
 	Rejected string
 	// Number takes messages; default +8613800138000.
 	Number string
+	// Refusing is a sender whose provider refuses every call with an error code, this request ID and
+	// this message. Each call must then leave one sms.FailedCall. nil: it writes no such records.
+	Refusing func(t *testing.T, requestID, message string) sms.Sender
+	// Secrets are its keys, which that message repeats and the record must not.
+	Secrets []string
 }
 
 // senders is how many messages are under way at once.
@@ -49,6 +55,7 @@ func Run(t *testing.T, target Target) {
 	t.Run("ended context", s.ended)
 	t.Run("fault is an error without secrets", s.fault)
 	t.Run("rejected number", s.rejected)
+	t.Run("failed call leaves one record", s.failedCall)
 }
 
 type suite struct {
@@ -183,6 +190,23 @@ func (s *suite) rejected(t *testing.T) {
 		t.Fatalf("send to a number that does not exist: %v", err)
 	}
 	withoutSecrets(t, err, m)
+}
+
+func (s *suite) failedCall(t *testing.T) {
+	if s.Refusing == nil {
+		t.Skip("this sender writes no records of failed calls")
+	}
+	m := s.message()
+	planted := append([]string{m.To, m.Code}, s.Secrets...)
+	refusing := s.Refusing(t, failedcalltest.RequestID, failedcalltest.Message(planted))
+	failedcalltest.Check(t, refusing.Name(), planted, func(ctx context.Context) error {
+		_, err := refusing.Send(ctx, m)
+		return err
+	})
+	failedcalltest.CheckNone(t, func(ctx context.Context) error {
+		_, err := s.New(t).Send(ctx, m)
+		return err
+	})
 }
 
 func withoutSecrets(t *testing.T, err error, m sms.Message) {

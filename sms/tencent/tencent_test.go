@@ -16,6 +16,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
 	"github.com/amends-ledger/amends/internal/format/smscause"
 	"github.com/amends-ledger/amends/sms"
 	"github.com/amends-ledger/amends/sms/smstest"
@@ -134,6 +135,13 @@ func TestSender(t *testing.T) {
 		},
 		Broken:   func(t *testing.T) sms.Sender { return (&fake{t: t, code: "InternalError.Timeout"}).sender(t, "key") },
 		Rejected: "+8610",
+		Secrets:  []string{"planted-key"},
+		Refusing: func(t *testing.T, requestID, message string) sms.Sender {
+			s := f.sender(t, "planted-key")
+			s.o.Address = failedcalltest.Serve(t, http.StatusOK, "",
+				fmt.Sprintf(`{"Response":{"RequestId":%q,"Error":{"Code":"AuthFailure.SignatureFailure","Message":%q}}}`, requestID, message))
+			return s
+		},
 	})
 }
 

@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -13,6 +14,7 @@ import (
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
 	"github.com/amends-ledger/amends/sms"
 	"github.com/amends-ledger/amends/sms/smstest"
 )
@@ -86,6 +88,12 @@ func TestSender(t *testing.T) {
 		},
 		Broken:   func(t *testing.T) sms.Sender { return (&program{t: t, status: http.StatusBadGateway}).sender(t) },
 		Rejected: "+8610",
+		Secrets:  []string{secret},
+		Refusing: func(t *testing.T, requestID, message string) sms.Sender {
+			s := p.sender(t)
+			s.o.Address = failedcalltest.Serve(t, http.StatusBadGateway, requestID, fmt.Sprintf(`{"code":"upstream","detail":%q}`, message))
+			return s
+		},
 	})
 }
 

@@ -54,6 +54,8 @@ type Server struct {
 	AppCert      *x509.Certificate
 	Chain        string // Alipay's current certificate and its issuer, PEM
 	NeedsScene   bool   // some accounts are refused without one
+	// TraceID is the trace_id header of every response (src/alipay.ts of alipay-sdk-nodejs-all).
+	TraceID string
 	// Picky answers a repeat with PAYMENT_INFO_INCONSISTENCY even where nothing differs,
 	// as some report of Alipay.
 	Picky bool
@@ -167,6 +169,7 @@ func (f *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			answer += fmt.Sprintf(`,"alipay_cert_sn":%q`, serialOf(first(f.Chain)))
 		}
 	}
+	w.Header().Set("trace_id", f.TraceID)
 	io.WriteString(w, answer+"}")
 }
 

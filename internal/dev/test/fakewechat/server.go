@@ -66,6 +66,8 @@ type Server struct {
 	*httptest.Server
 	PublicKey string // WeChat's, PEM
 	Certs     bool   // it signs with a platform certificate instead of the public key
+	// RequestID is the Request-ID header of every response (core/consts of wechatpay-go).
+	RequestID string
 	// Answer, if set, answers instead: with a status, a body, and whether it is signed.
 	Answer func(r *http.Request) (status int, body string, signed bool)
 	// Object, if set, may refuse an order with a code. It is called with Mu held.
@@ -149,6 +151,7 @@ func (f *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		f.Sign(w.Header(), text)
 	}
 	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Request-ID", f.RequestID)
 	w.WriteHeader(status)
 	io.WriteString(w, text)
 }

@@ -30,6 +30,9 @@ type ServiceAccount struct {
 	// Reply is what the customer does with the confirmation dialog: "cancel" closes it, and "ok"
 	// reports success without confirming. By default the customer confirms.
 	Reply string
+	// Unlisted is the caller's IP address, if the allowlist lacks it. The message is the one in
+	// github.com/crawlab-team/artipub/issues/112.
+	Unlisted string
 	// StaleTokens is how many of the next access tokens have expired when they are used.
 	StaleTokens int
 	// Requests is everything that WeChat has received on these endpoints.
@@ -112,7 +115,12 @@ func asJSON(respond func(*http.Request) object) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) { _ = json.NewEncoder(w).Encode(respond(r)) }
 }
 
-func failure(code int, message string) object { return object{"errcode": code, "errmsg": message} }
+// RID is the request ID that ends every error message.
+const RID = "5fa26c60-1a0ebdd5-32fd1cd0"
+
+func failure(code int, message string) object {
+	return object{"errcode": code, "errmsg": message + " rid: " + RID}
+}
 
 // credentials is the error for a wrong appid, secret or grant type. It repeats the secret, so that a
 // client that passes messages on is found out.
@@ -159,6 +167,9 @@ func (f *Server) stableToken(r *http.Request) object {
 	}
 	if refused := credentials(request.App, request.Secret, request.Grant == "client_credential"); refused != nil {
 		return refused
+	}
+	if ip := f.Web.Unlisted; ip != "" {
+		return failure(40164, "invalid ip "+ip+" ipv6 ::ffff:"+ip+", not in whitelist")
 	}
 	if request.Force {
 		f.t.Error("force_refresh revokes the access token of the merchant's other programs")
