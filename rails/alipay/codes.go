@@ -77,7 +77,7 @@ const (
 	balanceOff   = "the paying account does not allow payments from its balance: enable them in Alipay"
 	dayUsed      = "the daily transfer limit is used up: raise it in Alipay's console, or payouts resume tomorrow"
 	monthUsed    = "the monthly transfer limit is used up: raise it in Alipay's console"
-	needsCerts   = "Alipay requires certificate mode for transfers: set app_cert, alipay_cert and root_cert instead of public_key"
+	needsCerts   = "Alipay requires certificate mode for transfers: set app_cert, alipay_cert and root_cert. Never switch your checkout's application: create a second one"
 	duplicate    = "Alipay already has an order under this payout number: if the payout stays open, look it up in Alipay's console"
 )
 

@@ -66,9 +66,9 @@ func loadCertificates(client *alipay.Client, o *Options) error {
 		what, text string
 		load       func(string) error
 	}{
-		{"the application's certificate (appCertPublicKey.crt)", o.AppCert, client.LoadAppCertPublicKey},
-		{"Alipay's certificate (alipayCertPublicKey_RSA2.crt)", o.AlipayCert, client.LoadAlipayCertPublicKey},
-		{"Alipay's root certificate (alipayRootCert.crt)", o.RootCert, client.LoadAliPayRootCert},
+		{"app_cert: the application's certificate (appCertPublicKey.crt)", o.AppCert, client.LoadAppCertPublicKey},
+		{"alipay_cert: Alipay's certificate (alipayCertPublicKey_RSA2.crt)", o.AlipayCert, client.LoadAlipayCertPublicKey},
+		{"root_cert: Alipay's root certificate (alipayRootCert.crt)", o.RootCert, client.LoadAliPayRootCert},
 	} {
 		if !strings.Contains(c.text, "BEGIN CERTIFICATE") || c.load(c.text) != nil {
 			return errors.New(c.what + " is missing or invalid")

@@ -44,6 +44,10 @@ const publicKeys = "PUB_KEY_ID_"
 // publishes a new one days before it signs with it.
 const pause = 10 * time.Second
 
+// copyAPIKey is the advice wherever that key is wrong. WeChat's console can only replace it, and the
+// checkout decrypts its callbacks with it.
+const copyAPIKey = "Copy the APIv3 key from your shop's checkout, and never reset it"
+
 func newKeys(o *Options) (*keys, error) {
 	k := &keys{o: o, certs: core.NewCertificateMap(nil)}
 	var err error
@@ -51,11 +55,17 @@ func newKeys(o *Options) (*keys, error) {
 	if k.own, err = utils.LoadPrivateKey(text); err != nil {
 		return nil, errors.New("the merchant's private key is not a PKCS #8 PEM file (apiclient_key.pem): " + instead("PRIVATE KEY", kind))
 	}
-	if len(o.APIKey) != 32 {
-		return nil, fmt.Errorf("the APIv3 key must have 32 characters, not %d", len(o.APIKey))
-	}
-	if (o.PublicKeyID == "") != (o.PublicKey == "") {
-		return nil, errors.New("WeChat's public key and its ID must be set together")
+	const together = "WeChat's public key and its ID must be set together"
+	needsAPIKey := o.PublicKey == "" || o.Notify != ""
+	switch {
+	case o.PublicKeyID == "" && o.PublicKey != "":
+		return nil, errors.New("public_key_id: " + together)
+	case o.PublicKeyID != "" && o.PublicKey == "":
+		return nil, errors.New("public_key: " + together)
+	case o.APIKey == "" && needsAPIKey:
+		return nil, errors.New("api_key: the APIv3 key is needed with notify, or without WeChat's public key. " + copyAPIKey)
+	case o.APIKey != "" && len(o.APIKey) != 32:
+		return nil, fmt.Errorf("api_key: the APIv3 key must have 32 characters, not %d. %s", len(o.APIKey), copyAPIKey)
 	}
 	if o.PublicKey != "" {
 		text, kind := pasted.PEM(o.PublicKey)
@@ -122,7 +132,7 @@ func (k *keys) GetNewestSerial(ctx context.Context) string {
 // fetch gets WeChat's certificates, if that was not done just now. k.mu is held: who else
 // needs one waits for the same answer.
 func (k *keys) fetch(ctx context.Context) bool {
-	if time.Since(k.fetched) < pause {
+	if k.o.APIKey == "" || time.Since(k.fetched) < pause {
 		return false
 	}
 	k.fetched = time.Now()

@@ -41,11 +41,14 @@ const untested = "only a real payout shows whether appid %s is bound to the merc
 // theirKey tells whether answers can be checked. WeChat signs most refusals too.
 func (r *Rail) theirKey(ctx context.Context, answer *http.Response) rails.Finding {
 	const what = "WeChat's key"
+	if r.keys.public == nil && r.keys.GetNewestSerial(ctx) == "" {
+		return rails.Finding{What: what, Tell: "no platform certificate could be fetched: set public_key if your shop uses one, or else check api_key. " + copyAPIKey}
+	}
 	if answer.Header.Get(consts.WechatPaySignature) == "" {
 		return rails.Finding{What: what, OK: true, Tell: "not verified, because this response was unsigned: the first payment will verify it"}
 	}
 	if !r.signed(ctx, answer) {
-		return rails.Finding{What: what, Tell: "the response is signed with a different key: copy the public key and its ID, or the APIv3 key, from WeChat's console"}
+		return rails.Finding{What: what, Tell: "the response is signed with a different key: copy the public key and its ID, or else the APIv3 key, from your shop's checkout, and reset nothing"}
 	}
 	return rails.Finding{What: what, OK: true}
 }
@@ -53,7 +56,7 @@ func (r *Rail) theirKey(ctx context.Context, answer *http.Response) rails.Findin
 func (r *Rail) balance(ctx context.Context) rails.Finding {
 	balances, err := r.Balances(ctx)
 	if err != nil {
-		return rails.Finding{What: "balance", OK: true, Tell: fmt.Sprintf("WeChat reports it only to some merchants (%v): see the 运营账户 in its console", err)}
+		return rails.Finding{What: "balance", OK: true, Tell: "unknown: " + err.Error()}
 	}
 	return rails.Found("balance", balances[0].String(), nil)
 }

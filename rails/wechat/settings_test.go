@@ -1,6 +1,7 @@
 package wechat
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 
@@ -48,6 +49,36 @@ func TestWrongSettings(t *testing.T) {
 		change(&o)
 		if _, err := New(o); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "secret") || strings.Contains(err.Error(), "c2VjcmV0") {
 			t.Errorf("%q is not said: %v", want, err)
+		}
+	}
+}
+
+func TestAPIKeyIsNeededOnlyWhereItIsUsed(t *testing.T) {
+	for _, c := range []struct{ certs, notify, needed bool }{{false, false, false}, {false, true, true}, {true, false, true}} {
+		_, _, o := newFake(t, c.certs)
+		o.APIKey = ""
+		if !c.notify {
+			o.Notify = ""
+		}
+		if _, err := New(o); (err != nil) != c.needed {
+			t.Errorf("%+v: %v", c, err)
+		}
+	}
+}
+
+// An unsigned response to the probe cannot show that the APIv3 key is wrong.
+func TestProbeFetchesPlatformCertificates(t *testing.T) {
+	for _, right := range []bool{true, false} {
+		_, _, o := newFake(t, true)
+		if !right {
+			o.APIKey = strings.Repeat("k", 32)
+		}
+		r, err := New(o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if found := r.theirKey(t.Context(), &http.Response{}); found.OK != right {
+			t.Errorf("the key is right: %t, and the probe found %+v", right, found)
 		}
 	}
 }

@@ -65,7 +65,7 @@ type Options struct {
 	App      string // appid, bound to the merchant: openids are of this app
 	Serial   string // of the merchant's certificate
 	Key      string // its private key, PEM
-	APIKey   string // the APIv3 key, 32 characters
+	APIKey   string // the APIv3 key, 32 characters; needed only with Notify, or without PublicKey
 
 	// PublicKeyID (PUB_KEY_ID_…) and PublicKey (PEM) are WeChat's. Without them the keys are
 	// those of platform certificates, which are fetched with the APIv3 key. Both are
