@@ -11,7 +11,6 @@ import (
 	"context"
 	"crypto/cipher"
 	"errors"
-	"io"
 	"log/slog"
 	"net/http"
 	"path"
@@ -70,26 +69,20 @@ type Options struct {
 	Log        *slog.Logger
 }
 
-// Pages is an http.Handler for claims.PathPrefix and for WeChat's domain verification files.
+// Pages is an http.Handler for claims.PathPrefix.
 type Pages struct {
-	o           Options
-	mux         *http.ServeMux
-	domainFiles map[string]string // content by path
-	cookies     cipher.AEAD
-	limits      limits
+	o       Options
+	mux     *http.ServeMux
+	cookies cipher.AEAD
+	limits  limits
 }
 
 // New makes the pages.
 func New(o Options) (*Pages, error) {
-	p := &Pages{o: o, mux: http.NewServeMux(), domainFiles: map[string]string{}, limits: newLimits(o.WrongLinks)}
+	p := &Pages{o: o, mux: http.NewServeMux(), limits: newLimits(o.WrongLinks)}
 	var err error
 	if p.cookies, err = cookieCipher(o.Secret); err != nil {
 		return nil, err
-	}
-	for _, oauth := range o.OAuth {
-		if oauth.DomainFile != "" {
-			p.domainFiles["/"+oauth.DomainFile] = oauth.DomainText
-		}
 	}
 	for pattern, handler := range map[string]func(*visit) error{
 		"GET " + root + "{token}":           (*visit).show,
@@ -114,13 +107,7 @@ func New(o Options) (*Pages, error) {
 
 // ServeHTTP implements http.Handler.
 func (p *Pages) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	h := w.Header()
-	protect(h)
-	if text, ok := p.domainFiles[r.URL.Path]; ok {
-		h.Set("Content-Type", "text/plain; charset=utf-8")
-		_, _ = io.WriteString(w, text) // the client is gone
-		return
-	}
+	protect(w.Header())
 	p.mux.ServeHTTP(w, r)
 }
 
@@ -135,7 +122,7 @@ func protect(h http.Header) {
 // Before serves the pages, and everything else by next.
 func (p *Pages) Before(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if _, ok := p.domainFiles[r.URL.Path]; ok || isLinkPath(r) {
+		if isLinkPath(r) {
 			p.ServeHTTP(w, r)
 			return
 		}

@@ -172,9 +172,6 @@ func TestHeaders(t *testing.T) {
 			t.Errorf("%s: %v", path, h)
 		}
 	}
-	if got := b.get("/MP_verify_AbCd.txt"); got.status != http.StatusOK || got.body != "AbCd" {
-		t.Errorf("domain file: %d %s", got.status, got.body)
-	}
 }
 
 func TestRateLimits(t *testing.T) {

@@ -10,7 +10,6 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"sync"
@@ -150,10 +149,8 @@ func newSite(t *testing.T) *site {
 			{Name: "http", Kinds: []string{rails.KindBank, rails.KindAlipay, rails.KindWechat}},
 		},
 	}
-	domainFile := filepath.Join(t.TempDir(), "MP_verify_AbCd.txt")
-	check(t, os.WriteFile(domainFile, []byte("AbCd"), 0o600))
 	rail := connection.Connection{Name: "wx", Kind: "wechat", Settings: map[string]string{
-		"mchid": fakewechat.Merchant, "appid": fakewechat.App, "app_secret": fakewechat.AppSecret, "oauth_address": s.wechat.URL, "domain_file": "file:" + domainFile,
+		"mchid": fakewechat.Merchant, "appid": fakewechat.App, "app_secret": fakewechat.AppSecret, "oauth_address": s.wechat.URL,
 	}}
 	var nodes [2]*Pages
 	for i := range nodes {

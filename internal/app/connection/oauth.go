@@ -28,9 +28,8 @@ type OAuth struct {
 	Identify func(ctx context.Context, callback url.Values) (rails.Account, error)
 
 	// For WeChat only.
-	JSSDK                  *weixin.Client
-	Merchant               string // mchid
-	DomainFile, DomainText string // name and content of the domain verification file, if any
+	JSSDK    *weixin.Client
+	Merchant string // mchid
 }
 
 // OpenOAuth is nil for a rail that has none set up. Nobody is called. client is nil but for tests.
@@ -59,12 +58,27 @@ var (
 // maxDomainText keeps a mistaken setting from publishing a key. WeChat's file has 16 bytes.
 const maxDomainText = 64
 
+// DomainFile is the file by which WeChat verifies the claim page's host. Its name is "" if the rail has none.
+func (c *Connection) DomainFile() (name, content string, err error) {
+	setting := c.Settings["domain_file"]
+	if domainToken.MatchString(setting) { // pasted content, which WeChat also puts in the name
+		return "MP_verify_" + setting + ".txt", setting, nil
+	}
+	content, err = c.read(Setting{Name: "domain_file"})
+	if err != nil || content == "" {
+		return "", "", err
+	}
+	path, isFile := strings.CutPrefix(setting, fromFile)
+	name = filepath.Base(path)
+	if !isFile || !domainFileName.MatchString(name) || len(content) > maxDomainText {
+		return "", "", errors.New("domain_file: must be the file that WeChat issued, under its own name, such as file:/etc/amends/MP_verify_AbCd1234.txt, or its content")
+	}
+	return name, content, nil
+}
+
 func (c *Connection) wechatOAuth(v Values, client *http.Client) (*OAuth, error) {
-	if v["app_secret"] == "" {
-		if v["domain_file"] != "" {
-			return nil, errors.New("domain_file needs app_secret")
-		}
-		return nil, nil
+	if _, _, err := c.DomainFile(); err != nil || v["app_secret"] == "" {
+		return nil, err
 	}
 	account, err := weixin.New(weixin.Options{Rail: c.Name, App: strings.TrimSpace(v["appid"]), Secret: v["app_secret"], Address: v["oauth_address"], Client: client})
 	if err != nil {
@@ -76,16 +90,6 @@ func (c *Connection) wechatOAuth(v Values, client *http.Client) (*OAuth, error) 
 			id, err := account.OpenID(ctx, callback.Get("code"))
 			return rails.Account{Kind: rails.KindWechat, ID: id}, err
 		},
-	}
-	if v["domain_file"] != "" {
-		path, isFile := strings.CutPrefix(c.Settings["domain_file"], fromFile)
-		o.DomainFile, o.DomainText = filepath.Base(path), v["domain_file"]
-		if domainToken.MatchString(c.Settings["domain_file"]) { // pasted content, which WeChat also puts in the name
-			isFile, o.DomainFile = true, "MP_verify_"+o.DomainText+".txt"
-		}
-		if !isFile || !domainFileName.MatchString(o.DomainFile) || len(o.DomainText) > maxDomainText {
-			return nil, errors.New("domain_file must be the file that WeChat issued, under its own name, such as file:/etc/amends/MP_verify_AbCd1234.txt, or its content")
-		}
 	}
 	return o, nil
 }

@@ -44,7 +44,7 @@ func TestOpenOAuth(t *testing.T) {
 		{"wechat", Values{"app_secret": "written-out"}, invalid},
 		{"wechat", Values{"app_secret": "env:SECRET", "domain_file": key}, invalid},
 		{"wechat", Values{"app_secret": "env:SECRET", "oauth_address": "http://shop.example"}, invalid},
-		{"wechat", Values{"domain_file": domain}, invalid},
+		{"wechat", Values{"domain_file": domain}, none},
 		{"alipay", nil, none},
 		{"alipay", Values{"oauth": "on"}, "https://openauth.alipay.com/oauth2/publicAppAuthorize.htm?app_id=2021&" + back + "&scope=auth_base&state=S1"},
 		{"alipay", Values{"oauth": "maybe"}, invalid},

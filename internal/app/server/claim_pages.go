@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 
 	"github.com/amends-ledger/amends/internal/app/claimpage"
 	"github.com/amends-ledger/amends/internal/app/connection"
@@ -29,6 +30,7 @@ func (o *Options) checkClaimPages() error {
 // serveClaimPages puts the public pages in front of the main handler, or starts their own server.
 // Either way no link reaches the API's log or traces.
 func (o *Options) serveClaimPages(s *Service, main http.Handler, h *host) (http.Handler, error) {
+	main = s.withDomainFiles(main)
 	if s.Claims == nil {
 		h.claims.open(claimpage.Hide(http.NotFoundHandler()))
 		return s.withLedgerCheck(claimpage.Hide(main)), nil
@@ -41,7 +43,7 @@ func (o *Options) serveClaimPages(s *Service, main http.Handler, h *host) (http.
 	if address == "" {
 		return s.withLedgerCheck(pages.Before(main)), nil
 	}
-	h.claims.open(pages)
+	h.claims.open(s.withDomainFiles(pages))
 	if h.servesClaims {
 		return claimpage.Hide(main), nil
 	}
@@ -53,6 +55,27 @@ func (o *Options) serveClaimPages(s *Service, main http.Handler, h *host) (http.
 	go func() { h.ended <- fmt.Errorf("serve claim pages: %w", o.answer(h.claims.server, listener)) }()
 	slog.Info("claim pages: serving", "address", o.address(listener))
 	return claimpage.Hide(main), nil
+}
+
+// withDomainFiles serves WeChat's domain verification files. A host is registered before going live,
+// so it reads the staged rails too, which are saved without reopening the ledger.
+func (s *Service) withDomainFiles(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !strings.HasPrefix(r.URL.Path, "/MP_verify_") {
+			next.ServeHTTP(w, r)
+			return
+		}
+		all, _ := settings.WithStaged(string(s.Home), connection.GroupNamed(connection.Rails)) // the list of connections reports unreadable ones
+		for _, c := range all {
+			if name, content, err := c.DomainFile(); err == nil && r.URL.Path == "/"+name {
+				w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+				w.Header().Set("X-Content-Type-Options", "nosniff")
+				fmt.Fprint(w, content)
+				return
+			}
+		}
+		http.NotFound(w, r)
+	})
 }
 
 func (o *Options) claimPages(s *Service) (*claimpage.Pages, error) {
