@@ -14,6 +14,8 @@ import (
 // bucketEndpoints resolve to private addresses inside their clouds. They need no guard: the names
 // are the providers' own, and TLS verifies them.
 var bucketEndpoints = map[string]string{
+	"aliyun-s3": "https://s3.oss-%s-internal.aliyuncs.com", // help.aliyun.com/en/oss/developer-reference/use-aws-sdks-to-access-oss
+	// Saved connections keep this one: under another endpoint, their bucket would count as a new destination.
 	"aliyun":  "https://oss-%s-internal.aliyuncs.com",
 	"tencent": "https://cos.%s.myqcloud.com",
 }
@@ -32,7 +34,7 @@ func (c *Connection) OpenBucket() (bucket.Bucket, error) {
 		v["region"] = strings.TrimPrefix(strings.ToLower(v["region"]), "oss-") // as Aliyun's console shows it
 		switch {
 		case bucketEndpoints[provider] == "":
-			return nil, errors.New("provider: expected aliyun or tencent; for any other, enter only the endpoint")
+			return nil, errors.New("provider: expected aliyun-s3 or tencent; for any other, enter only the endpoint")
 		case v["endpoint"] != "":
 			return nil, errors.New("endpoint: leave it empty, because it follows from the provider and region")
 		case !regionID.MatchString(v["region"]):

@@ -15,8 +15,9 @@ import (
 func TestBucketEndpoints(t *testing.T) {
 	// The stubs report where a connection would go. None is made, and no name is looked up.
 	resolves := map[string]string{
-		"shop-1.oss-cn-hangzhou-internal.aliyuncs.com:443": "100.118.28.1",
-		"shop-1.cos.ap-guangzhou.myqcloud.com:443":         "169.254.0.47",
+		"shop-1.oss-cn-hangzhou-internal.aliyuncs.com:443":    "100.118.28.1",
+		"shop-1.s3.oss-cn-hangzhou-internal.aliyuncs.com:443": "the S3 endpoint",
+		"shop-1.cos.ap-guangzhou.myqcloud.com:443":            "169.254.0.47",
 	}
 	transport, resolver := http.DefaultTransport, net.DefaultResolver
 	t.Cleanup(func() { http.DefaultTransport, net.DefaultResolver = transport, resolver })
@@ -28,6 +29,7 @@ func TestBucketEndpoints(t *testing.T) {
 	defer private.Close()
 	for _, c := range []struct{ provider, region, endpoint, want string }{
 		{"aliyun", "oss-cn-hangzhou", "", "dialed 100.118.28.1"},
+		{"aliyun-s3", "cn-hangzhou", "", "dialed the S3 endpoint"},
 		{"tencent", "ap-guangzhou", "", "dialed 169.254.0.47"},
 		{"", "", private.URL, callout.ErrPrivate.Error()},
 		{"tencent", "ap-guangzhou", private.URL, "endpoint:"},

@@ -33,7 +33,7 @@ var claimKinds = []Kind{{
 var bucketKinds = []Kind{{
 	Name: "s3", Short: "an S3-compatible bucket for the continuous backup",
 	Settings: []Setting{
-		{Name: "provider", Meaning: "aliyun or tencent, whose endpoint follows from the region", Usual: true, outgoing: true},
+		{Name: "provider", Meaning: "aliyun-s3 or tencent, whose endpoint follows from the region", Usual: true, outgoing: true},
 		{Name: "bucket", Meaning: "the bucket's name", Required: true},
 		{Name: "region", Meaning: "the bucket's region", Usual: true, outgoing: true}, // it is part of the host name
 		{Name: "endpoint", Meaning: "the URL of any other provider; default: Amazon S3", Usual: true, outgoing: true},
