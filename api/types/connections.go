@@ -43,6 +43,8 @@ type Connection struct {
 	Staged    bool     `json:"staged" doc:"It is used once the ledger goes live"`
 	Removable bool     `json:"removable"`
 	Trouble   string   `json:"trouble,omitempty"`
+
+	Lacks []RailTrial `json:"lacks,omitempty" doc:"Settings that a rail still needs. Only some accounts need those that are ok"`
 }
 
 // AdministratorProof proves that the caller is the administrator in person. A recent login at an

@@ -90,7 +90,7 @@ func TestKeyMode(t *testing.T) {
 	}
 	o.AppCert, o.AlipayCert, o.RootCert, o.PublicKey = "", "", "", base64.StdEncoding.EncodeToString(der)
 	r := open(t, o)
-	if found := r.Probe(t.Context()); !slices.ContainsFunc(found, func(f rails.Finding) bool { return strings.Contains(f.Tell, needsCerts) }) {
+	if found := r.SettingsWarnings(); !slices.ContainsFunc(found, func(text string) bool { return strings.Contains(text, needsCerts) }) {
 		t.Errorf("no warning: %+v", found)
 	}
 	if _, err := r.Pay(t.Context(), payTo(1230, "alipay:"+user)); rails.TroubleOf(err) == nil || !strings.Contains(err.Error(), needsCerts) {

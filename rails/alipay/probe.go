@@ -19,9 +19,7 @@ const expiryNotice = 30 * 24 * time.Hour
 func (r *Rail) Probe(ctx context.Context) []rails.Finding {
 	_, err := r.Query(ctx, "AMENDSPROBE")
 	all := []rails.Finding{rails.Found("keys", "", err), r.clock(ctx), r.balance(ctx), rails.Found("order settings", "", r.CheckSettings())}
-	if r.certs == nil {
-		all = append(all, rails.Finding{What: "certificates", OK: true, Tell: "none are set, and transfers are likely to be refused. " + needsCerts})
-	} else {
+	if r.certs != nil {
 		all = append(all, expiry("app_cert", parseCertificates([]byte(r.o.AppCert))[0]), expiry("alipay_cert", r.certs.newest()))
 	}
 	untested := "only a real payout shows whether 转账到支付宝账户 is signed, the amount is within its limits, and "

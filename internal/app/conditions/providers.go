@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -54,6 +55,17 @@ func (s *Source) smsMissing(ctx context.Context) (all []Finding, _ error) {
 		if m.Rail == "" {
 			all = append(all, Finding{Detail: m.What, Try: m.Fix})
 		}
+	}
+	return all, nil
+}
+
+func (s *Source) railIncomplete(context.Context) (all []Finding, _ error) {
+	for _, lack := range s.Node.IncompleteRails(s.Home) {
+		setting, _, _ := strings.Cut(lack.Tell, " ")
+		all = append(all, Finding{
+			Rail: lack.Rail, Merchants: s.Node.MerchantsOf(lack.Rail), Subject: setting,
+			Detail: "rail " + lack.Rail + " lacks " + setting, Try: lack.Tell,
+		})
 	}
 	return all, nil
 }

@@ -137,6 +137,10 @@ var Table = []*Row{
 		When: "less than 1 GB is free",
 	},
 	{
+		Name: "rail_incomplete", Warning: true, Topic: notices.Rail, Doctor: "providers", find: (*Source).railIncomplete,
+		When: "a rail [lacks a setting](connections.md#what-a-rail-lacks) that its payouts need, also before going live",
+	},
+	{
 		Name: "payout_stuck", Warning: true, Topic: notices.Rail, Doctor: "rails", find: (*Source).payoutStuck, relearn: railRelearn,
 		When: "one payout needs the operator, because the provider refuses it for an unknown cause, its record differs from the order, or it had no answer and may not be sent again",
 	},

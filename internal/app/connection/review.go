@@ -3,12 +3,18 @@ package connection
 import (
 	"context"
 	"fmt"
+	"slices"
 
+	"github.com/amends-ledger/amends/internal/failedcall"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/alipay"
 )
 
 // Warning marks a finding that needs a look, but fails no test.
 const Warning = "warning"
+
+// Response marks a finding that quotes a provider's response to a failed call.
+const Response = "response"
 
 // A rail or a sender may review its settings without calling anybody.
 type (
@@ -33,6 +39,7 @@ func (c *Connection) CheckRail() (warnings []string, err error) {
 
 // ProbeRail tests a rail's keys, clock, permissions and balance. Nothing is paid.
 func (c *Connection) ProbeRail(ctx context.Context) []rails.Finding {
+	ctx, failed := failedcall.Collect(ctx)
 	rail, err := c.Open(nil)
 	found := []rails.Finding{rails.Found("settings", "", err)}
 	if prober, ok := rails.As[rails.Prober](rail); err == nil && ok {
@@ -41,10 +48,24 @@ func (c *Connection) ProbeRail(ctx context.Context) []rails.Finding {
 	if err == nil {
 		found = append(found, c.ProbeOAuth(ctx)...)
 	}
+	passed := !slices.ContainsFunc(found, func(f rails.Finding) bool { return !f.OK })
+	for _, text := range responses(failed) { // they change no verdict: a refused balance is harmless
+		found = append(found, rails.Finding{What: Response, OK: passed, Tell: text})
+	}
 	for _, text := range Warnings(rail) {
 		found = append(found, rails.Finding{What: Warning, OK: true, Tell: text})
 	}
 	return found
+}
+
+// responses describes the failed calls that got a response.
+func responses(failed *failedcall.Collector) (all []string) {
+	for _, r := range failed.Records() {
+		if r.Status != 0 {
+			all = append(all, r.String())
+		}
+	}
+	return all
 }
 
 // CheckSender is CheckRail for an SMS provider.
@@ -67,6 +88,9 @@ func review(provider any, name string) ([]string, error) {
 
 // Warnings lists the settings of an open rail or sender that are probably wrong.
 func Warnings(provider any) []string {
+	if _, ok := provider.(*alipay.Rail); ok { // Lacks has both of its warnings
+		return nil
+	}
 	if warner, ok := provider.(settingsWarner); ok {
 		return warner.SettingsWarnings()
 	}

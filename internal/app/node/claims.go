@@ -18,12 +18,11 @@ import (
 // rail can pay.
 func (m *Node) openClaims(p Place, s datadir.Secrets) {
 	m.hasClaimPage = p.ClaimURL != ""
+	m.PublicClaimPage = PublicClaimURL(p.ClaimURL, p.PublicURL) != ""
 	if p.ClaimURL == "" && len(m.Connected.all) == 0 {
 		p.ClaimURL = p.SandboxClaimURL
 	}
-	if p.ClaimURL == "" && strings.HasPrefix(p.PublicURL, "https://") {
-		p.ClaimURL = p.PublicURL
-	}
+	p.ClaimURL = PublicClaimURL(p.ClaimURL, p.PublicURL)
 	if p.ClaimURL == "" || m.Vault == nil {
 		return
 	}
@@ -36,6 +35,14 @@ func (m *Node) openClaims(p Place, s datadir.Secrets) {
 			return attachment.ReadHistory(ctx, m.DB, m.Store, merchant, payout)
 		},
 	})
+}
+
+// PublicClaimURL is the address of a live ledger's claim page; "" if it has none.
+func PublicClaimURL(claimURL, publicURL string) string {
+	if claimURL == "" && strings.HasPrefix(publicURL, "https://") {
+		return publicURL
+	}
+	return claimURL
 }
 
 // claimHooks answers what the claim pages ask. It reads

@@ -59,28 +59,30 @@ type Node struct {
 	// StatementKey encrypts the originals of statements.
 	StatementKey []byte
 	Claims       *claims.Service // nil: claims are not enabled
-	hasClaimPage bool            // the operator has given it an address
-	shared       *pgsql.Shared   // has the vault and what else nodes share; nil: the folder has it
-	Clock        func() error    // why nothing is decided: the machine's clock jumped
-	inbox        *inbox.Inbox
-	texter       sms.Sender   // nil: the inbox
-	Book         sms.Codebook // of the codes that were texted
-	Sender       *sms.Dispatcher
-	Payer        *rails.Dispatcher // nil: nothing is paid
-	ordersReady  func()            // nil unless late submissions wait for it
-	Bank         *sandbox.Bank     // nil: nobody has one, or all nodes the same
-	Demo         simulated.Bank    // whichever it is
-	Connected    connected
-	Live         *live.State
-	identity     *live.Identity // nil unless the log replaced a sandbox's
-	guard        *history.Guard
-	BackupGate   *backups.Gate
-	ClockWatch   *clockwatch.Watch  // nil: the ledger is in memory
-	Calls        *telemetry.Outages // nil unless it is observed
-	Settings     settings.Watcher
-	Level        level.Gate
-	DB           *projections.DB
-	Runner       *projections.Runner
+	// PublicClaimPage says that the claim page has an address that also works once the ledger is live.
+	PublicClaimPage bool
+	hasClaimPage    bool          // the operator has given it an address
+	shared          *pgsql.Shared // has the vault and what else nodes share; nil: the folder has it
+	Clock           func() error  // why nothing is decided: the machine's clock jumped
+	inbox           *inbox.Inbox
+	texter          sms.Sender   // nil: the inbox
+	Book            sms.Codebook // of the codes that were texted
+	Sender          *sms.Dispatcher
+	Payer           *rails.Dispatcher // nil: nothing is paid
+	ordersReady     func()            // nil unless late submissions wait for it
+	Bank            *sandbox.Bank     // nil: nobody has one, or all nodes the same
+	Demo            simulated.Bank    // whichever it is
+	Connected       connected
+	Live            *live.State
+	identity        *live.Identity // nil unless the log replaced a sandbox's
+	guard           *history.Guard
+	BackupGate      *backups.Gate
+	ClockWatch      *clockwatch.Watch  // nil: the ledger is in memory
+	Calls           *telemetry.Outages // nil unless it is observed
+	Settings        settings.Watcher
+	Level           level.Gate
+	DB              *projections.DB
+	Runner          *projections.Runner
 
 	Unchecked   datadir.Log        // Store as it is, for diagnosis
 	Index       *logindex.Index    // Store, with an index of rare events

@@ -320,6 +320,12 @@ var conditionCases = map[string]conditionCase{
 		w.write("rails/http.yaml", strings.Replace(w.read("rails/http.yaml"), "/bank", "/bank/", 1))
 		w.undo = func() { w.restart() }
 	}},
+	"rail_incomplete": {
+		raise: func(w *watched) { w.write("staged/rails/alipay.yaml", "kind: alipay\napp_id: \"1\"\nkey: env:KEY\n") },
+		clear: func(w *watched) {
+			w.write("staged/rails/alipay.yaml", w.read("staged/rails/alipay.yaml")+"app_cert: env:CERT\n")
+		},
+	},
 	"limit_exceeds": {
 		raise: func(w *watched) {
 			w.write("staged/rails/wechat.yaml", "kind: wechat\nmchid: \"1\"\nappid: wx1\nserial: A\nkey: env:KEY\napi_key: env:KEY\n")

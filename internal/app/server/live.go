@@ -13,6 +13,9 @@ func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err 
 		status.Failure = *failure
 	}
 	status.Obstacle, err = s.Live.Obstacle(ctx, s.Home, s.Shared() != nil)
+	if status.Obstacle == "" && len(s.IncompleteRails(s.Home)) > 0 {
+		status.Obstacle = types.LiveRailIncomplete
+	}
 	return status, err
 }
 
@@ -24,6 +27,8 @@ func (s *connector) GoLive(ctx context.Context, record func(string) error) (out 
 	switch {
 	case err != nil || s.leavesSandbox || status.Obstacle == types.LiveAlready:
 		return out, err
+	case status.Obstacle == types.LiveRailIncomplete:
+		return types.ConnectionResult{Findings: s.IncompleteRails(s.Home)}, nil
 	case status.Obstacle != "":
 		return refusal("", errors.New("the ledger cannot go live ("+status.Obstacle+"): see docs/operating/live.md")), nil
 	}

@@ -2,6 +2,7 @@ package railtext
 
 import (
 	"regexp"
+	"strings"
 	"sync"
 
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -10,6 +11,8 @@ import (
 // connectionErrors match the errors of connection tests. The first match counts, so a specific
 // pattern precedes a general one.
 var connectionErrors = []struct{ message, pattern string }{
+	{"rail.cause.service_account_ip", `error 40164`},
+	{"rail.cause.api_key", `APIv3`},
 	{"rail.cause.settings", `_SCENE|PARAM_|INVALID_(PARAMETER|REQUEST)|PRODUCT_|NO_AUTH|NOT_CONFIGURE|isv-permissions|NOT_CONNECTED`},
 	{"rail.cause.recovery_key", `recovery key`},
 	{"rail.cause.two", `has two rails`},
@@ -34,4 +37,20 @@ func ConnectionError(lang, text string) string {
 		}
 	}
 	return ""
+}
+
+const notSet = " is not set. "
+
+// Lack says in English that a rail needs a setting, and why.
+func Lack(setting string) string {
+	return setting + notSet + texts.In("en").Say("rail.lack."+setting)
+}
+
+// ExplainLack is a text of Lack in a language, and in the terms of the console; "" for any other text.
+func ExplainLack(lang, text string) string {
+	setting, _, _ := strings.Cut(text, notSet)
+	if _, known := texts.In(lang).Text("rail.lack." + setting); !known {
+		return ""
+	}
+	return texts.In(lang).Say("rail.lack." + setting)
 }

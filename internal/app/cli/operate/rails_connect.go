@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // RailsAdd connects a real rail.
@@ -38,11 +39,27 @@ func (a *App) RailsAdd() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return a.connect(cmd.Context(), connection.Connection{Name: name, Kind: args[0], Merchants: merchants, ClaimsOnly: claimsOnly}, settings, connecting{
 			kinds: connection.Kinds, try: "rails test NAME",
-			open:  (*connection.Connection).CheckRail,
+			open:  a.checkRail,
 			after: func(h datadir.Home) { a.railAdded(cmd.Context(), h, cmp.Or(name, args[0]), merchants) },
 		})
 	}
 	return cmd
+}
+
+// checkRail warns about what a rail lacks too.
+func (a *App) checkRail(c *connection.Connection) ([]string, error) {
+	warnings, err := c.CheckRail()
+	for _, lack := range c.Lacks(a.hasClaimPage()) {
+		warnings = append(warnings, lack.Tell)
+	}
+	return warnings, err
+}
+
+// hasClaimPage goes by the stored settings and this command's own.
+func (a *App) hasClaimPage() bool {
+	folder, _ := a.HomeFolder()                                // the caller has found it
+	address, _ := settings.Load(folder).ClaimURL(a.ClaimURL()) // the service reports an invalid one
+	return node.PublicClaimURL(address, a.PublicURL()) != ""
 }
 
 // railAdded warns about a service that needs a restart, and about merchants that are not registered.
@@ -130,7 +147,7 @@ func (a *App) tryRails(ctx context.Context, name string) (all []types.RailTrial,
 	if served || err != nil {
 		return all, err
 	}
-	if all, err = node.TryRails(ctx, h, name, a.unknownMerchants(ctx, h)); err != nil {
+	if all, err = node.TryRails(ctx, h, name, a.unknownMerchants(ctx, h), a.hasClaimPage()); err != nil {
 		return nil, problem.Usage("%v", err)
 	}
 	return all, nil
