@@ -31,6 +31,11 @@ func (c *Client) TestSMS(ctx context.Context, phone string, opts ...Option) (typ
 	return ask[types.TestResult](ctx, c, newCall("test SMS provider", http.MethodPost, "/v1/sms:test", opts).json(types.SMSTest{Phone: phone}).atMostOnce())
 }
 
+// ConfirmTestSMS completes the last test with the code that arrived.
+func (c *Client) ConfirmTestSMS(ctx context.Context, code string, opts ...Option) (types.TestResult, error) {
+	return ask[types.TestResult](ctx, c, newCall("confirm test SMS", http.MethodPost, "/v1/sms:test", opts).json(types.SMSTest{Code: code}))
+}
+
 // NotificationChannels lists the chat groups and mailboxes that receive notifications.
 func (c *Client) NotificationChannels(ctx context.Context, opts ...Option) (types.NotificationChannels, error) {
 	return ask[types.NotificationChannels](ctx, c, newCall("list notification channels", http.MethodGet, "/v1/notifications", opts))

@@ -31,11 +31,19 @@ type SMSProvider struct {
 	Kind      string `json:"kind,omitempty" doc:"Omitted if this server has no provider settings" example:"aliyun"`
 	Simulated bool   `json:"simulated" doc:"Whether codes go to the demo inbox"`
 	Trouble   string `json:"trouble,omitempty" doc:"Action required before the provider can be used as configured"`
+	Test      string `json:"test,omitempty" doc:"State of the last test SMS that the provider accepted: sent, or delivered once its code was entered or the provider reported its delivery"`
 }
 
-// SMSTest names the recipient of a test message.
+// Values of SMSProvider.Test.
+const (
+	SMSTestSent      = "sent"
+	SMSTestDelivered = "delivered"
+)
+
+// SMSTest names the recipient of a test message, or has the code that arrived.
 type SMSTest struct {
-	Phone string `json:"phone" doc:"Phone number, with a country code unless it is in mainland China" minLength:"1" maxLength:"64" example:"+8613800138000"`
+	Phone string `json:"phone,omitempty" doc:"Phone number, with a country code unless it is in mainland China" minLength:"1" maxLength:"64" example:"+8613800138000"`
+	Code  string `json:"code,omitempty" doc:"Instead of phone: the code that arrived, which completes the last test" maxLength:"32"`
 }
 
 // NotificationChannels lists where notifications go.
@@ -55,6 +63,6 @@ type NotificationChannel struct {
 
 // TestResult is the outcome of sending a test message.
 type TestResult struct {
-	OK    bool   `json:"ok" doc:"Whether the provider accepted the message"`
+	OK    bool   `json:"ok" doc:"Whether the provider accepted the message, or the code is right"`
 	Error string `json:"error,omitempty" doc:"Why it did not"`
 }

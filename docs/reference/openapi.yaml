@@ -2481,6 +2481,11 @@ components:
             - wecom
           maxLength: 64
           type: string
+        lacks:
+          description: Settings that a rail still needs. Only some accounts need those that are ok
+          items:
+            $ref: "#/components/schemas/RailTrial"
+          type: array
         merchants:
           description: Of a rail, a notification channel or a shop. Defaults to all
           items:
@@ -5074,6 +5079,7 @@ components:
             - backup_in_use
             - no_rail
             - no_sms
+            - rail_incomplete
           type: string
       type: object
     Health:
@@ -11701,6 +11707,9 @@ components:
         simulated:
           description: Whether codes go to the demo inbox
           type: boolean
+        test:
+          description: "State of the last test SMS that the provider accepted: sent, or delivered once its code was entered or the provider reported its delivery"
+          type: string
         trouble:
           description: Action required before the provider can be used as configured
           type: string
@@ -11806,6 +11815,10 @@ components:
     SMSTest:
       additionalProperties: false
       properties:
+        code:
+          description: "Instead of phone: the code that arrived, which completes the last test"
+          maxLength: 32
+          type: string
         phone:
           description: Phone number, with a country code unless it is in mainland China
           examples:
@@ -11813,8 +11826,6 @@ components:
           maxLength: 64
           minLength: 1
           type: string
-      required:
-        - phone
       type: object
     SMSWentLiveData:
       additionalProperties: true
@@ -14109,7 +14120,7 @@ components:
           description: Why it did not
           type: string
         ok:
-          description: Whether the provider accepted the message
+          description: Whether the provider accepted the message, or the code is right
           type: boolean
       required:
         - ok
@@ -16797,7 +16808,7 @@ paths:
         - platform
   /v1/connections:save:
     post:
-      description: Nothing is saved unless the test passes. Needs the administrator in person, and is recorded as an access change.
+      description: Nothing is saved unless the test passes. A rail that only lacks a setting is saved, with a finding that names it. Needs the administrator in person, and is recorded as an access change.
       operationId: save-connection
       requestBody:
         content:
@@ -31778,7 +31789,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Send a test SMS with a dummy code
+      summary: Send a test SMS with a dummy code, or enter that code
       tags:
         - operations
       x-roles:

@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -105,8 +106,9 @@ func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
 	case "OK":
 		return answer.BizID, nil
 	case rateLimited:
-		if id, ok := s.sent(ctx, to, m.Reference); ok {
-			return id, nil
+		earlier, _ := s.attempts(ctx, to, m.Reference) // without them, the refusal stands
+		if slices.ContainsFunc(earlier, attempt.mayArrive) {
+			return "out:" + m.Reference, nil // the list has no message IDs
 		}
 	}
 	return "", refused(answer.Code, answer.Message)
@@ -142,7 +144,8 @@ const (
 	// searched is how many texts to a number are looked through: it gets 40 a day at most.
 	searched = "50"
 	// statusFailed is that of a text that did not arrive.
-	statusFailed = 2
+	statusFailed    = 2
+	statusDelivered = 3
 )
 
 // china is where the provider's days begin.
@@ -151,29 +154,38 @@ var china = time.FixedZone("CST", 8*60*60)
 // repeats is longer than a text is tried again, which it is not once its code has ended.
 const repeats = time.Hour
 
-// sent tells whether a text was taken before, and its number there.
-func (s *Sender) sent(ctx context.Context, to, reference string) (id string, ok bool) {
+// attempts lists what the provider has recently accepted under a reference.
+func (s *Sender) attempts(ctx context.Context, to, reference string) ([]attempt, error) {
 	now := s.o.Clock.Now().In(china)
-	if id, ok = s.sentOn(ctx, now, to, reference); !ok && now.Add(-repeats).Day() != now.Day() {
-		return s.sentOn(ctx, now.Add(-repeats), to, reference)
+	all, err := s.attemptsOn(ctx, now, to, reference)
+	if slices.ContainsFunc(all, attempt.mayArrive) || now.Add(-repeats).Day() == now.Day() {
+		return all, err
 	}
-	return id, ok
+	earlier, err := s.attemptsOn(ctx, now.Add(-repeats), to, reference)
+	return append(all, earlier...), err
 }
 
-func (s *Sender) sentOn(ctx context.Context, day time.Time, to, reference string) (id string, ok bool) {
+func (s *Sender) attemptsOn(ctx context.Context, day time.Time, to, reference string) ([]attempt, error) {
 	answer, err := s.call(ctx, "QuerySendDetails", map[string]string{
 		"PhoneNumber": to, "SendDate": day.Format("20060102"), "PageSize": searched, "CurrentPage": "1",
 	})
-	if err != nil || answer.Code != "OK" {
-		return "", false
+	if err != nil {
+		return nil, err
 	}
-	for _, one := range answer.Details.All {
-		if one.OutID == reference && one.Status != statusFailed {
-			return "out:" + reference, true // it is told without its number
-		}
+	if answer.Code != "OK" {
+		return nil, refused(answer.Code, answer.Message)
 	}
-	return "", false
+	return slices.DeleteFunc(answer.Details.All, func(a attempt) bool { return a.OutID != reference }), nil
 }
+
+// attempt is an entry of QuerySendDetails.
+type attempt struct {
+	OutID  string `json:"OutId"`
+	Status int    `json:"SendStatus"`
+	Code   string `json:"ErrCode"` // the carrier's
+}
+
+func (a attempt) mayArrive() bool { return a.Status != statusFailed }
 
 // answer has the members of both answers that are of use. What else comes, such as the
 // text with its code, is not kept.
@@ -183,10 +195,7 @@ type answer struct {
 	RequestID string `json:"RequestId"`
 	BizID     string `json:"BizId"`
 	Details   struct {
-		All []struct {
-			OutID  string `json:"OutId"`
-			Status int    `json:"SendStatus"`
-		} `json:"SmsSendDetailDTO"`
+		All []attempt `json:"SmsSendDetailDTO"`
 	} `json:"SmsSendDetailDTOs"`
 }
 

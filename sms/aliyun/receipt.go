@@ -1,11 +1,13 @@
 package aliyun
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"net/http"
 	"net/url"
 
+	"github.com/amends-ledger/amends/internal/failedcall"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -32,14 +34,34 @@ func (s *Sender) Listen(_ http.Header, query url.Values, body []byte) (all []sms
 		if r.Reference == "" || r.Success == nil { // a text that something else sent by this account
 			continue
 		}
-		receipt := sms.Receipt{Reference: r.Reference, Delivered: *r.Success}
-		if !receipt.Delivered {
-			receipt.Why = sms.Reason(r.Code, r.Words)
-			if cause, ok := causes[r.Code]; ok {
-				receipt.Why = cause.Record(r.Code)
-			}
-		}
-		all = append(all, receipt)
+		all = append(all, receipt(r.Reference, *r.Success, r.Code, r.Words))
 	}
 	return all, heard, nil
+}
+
+// QueryReceipt asks whether a message that was just sent has arrived. The receipt is nil until the
+// carrier has reported.
+func (s *Sender) QueryReceipt(ctx context.Context, m sms.Message) (*sms.Receipt, error) {
+	ctx = failedcall.About(ctx, m.Reference, func(text string) string { return sms.Redact(m, text) })
+	to, err := number(m)
+	if err != nil {
+		return nil, err
+	}
+	attempts, err := s.attempts(ctx, to, m.Reference)
+	for _, a := range attempts {
+		if a.Status == statusDelivered || a.Status == statusFailed {
+			return new(receipt(m.Reference, a.Status == statusDelivered, a.Code, "")), nil
+		}
+	}
+	return nil, err
+}
+
+func receipt(reference string, delivered bool, code, words string) sms.Receipt {
+	if delivered {
+		return sms.Receipt{Reference: reference, Delivered: true}
+	}
+	if cause, ok := causes[code]; ok {
+		return sms.Receipt{Reference: reference, Why: cause.Record(code)}
+	}
+	return sms.Receipt{Reference: reference, Why: sms.Reason(code, words)}
 }

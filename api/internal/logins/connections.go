@@ -50,7 +50,7 @@ func (s *Handlers) ConnectionRoutes(all connections) {
 		list, err := all.List(ctx)
 		return route.OK(list), err
 	})
-	route.Add(s.router, op("save-connection", "/v1/connections:save", "Test and save a connection", "Nothing is saved unless the test passes."),
+	route.Add(s.router, op("save-connection", "/v1/connections:save", "Test and save a connection", "Nothing is saved unless the test passes. A rail that only lacks a setting is saved, with a finding that names it."),
 		func(ctx context.Context, c *route.Call, in *struct{ Body types.ConnectionSave }) (*route.Body[types.ConnectionResult], error) {
 			record, err := admit(ctx, c, in.Body.Verification, domain.AccessConnectionSaved)
 			if err != nil {

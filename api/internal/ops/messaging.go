@@ -2,6 +2,7 @@ package ops
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"slices"
 
@@ -21,8 +22,11 @@ func (s *Handlers) messagingRoutes() {
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "test-sms-provider", Method: http.MethodPost, Path: "/v1/sms:test",
-		Summary: "Send a test SMS with a dummy code", Tags: []string{"operations"},
+		Summary: "Send a test SMS with a dummy code, or enter that code", Tags: []string{"operations"},
 	}, func(ctx context.Context, c *route.Call, in *struct{ Body types.SMSTest }) (*route.Body[types.TestResult], error) {
+		if in.Body.Code != "" {
+			return s.confirmTestSMS(in.Body.Code)
+		}
 		if s.smsProvider().Kind == "" {
 			return nil, route.NotFound("no SMS provider is configured")
 		}
@@ -54,6 +58,21 @@ func (s *Handlers) messagingRoutes() {
 		}
 		return testResult(s.Messaging.TestChannel(ctx, in.Channel)), nil
 	})
+}
+
+func (s *Handlers) confirmTestSMS(code string) (*route.Body[types.TestResult], error) {
+	tests, ok := s.Messaging.(interface{ ConfirmTestSMS(string) (bool, error) })
+	if !ok {
+		return nil, route.NotFound("no test SMS waits for its code")
+	}
+	right, err := tests.ConfirmTestSMS(code)
+	if err != nil {
+		return nil, err
+	}
+	if !right {
+		return testResult(errors.New("the code is not that of the last test SMS")), nil
+	}
+	return testResult(nil), nil
 }
 
 func (s *Handlers) smsProvider() types.SMSProvider {

@@ -18,6 +18,8 @@ const (
 	ChartFile = "accounts.yaml"
 	// CertificateCursors begins the names of the cursors that hold the certificate of serve.domain.
 	CertificateCursors = "tls-"
+	// TestSMSCursor stores the last test SMS, whose code may be entered after a reopening or on another node.
+	TestSMSCursor = "test-sms"
 	// SeriesCursor stores the name of the backup series that the ledger writes.
 	SeriesCursor = "backup"
 	// ContinuousBackupFile is LastBackupFile for the continuous backup.
@@ -146,6 +148,7 @@ func (h Home) Parts() []Part {
 		{Name: LastBackupFile, Class: Temporary, Live: Deleted, About: "the last backup, for `amends doctor`"},
 		{Name: ContinuousBackupFile, Class: Temporary, Live: Deleted, About: "the status of the continuous backup, for `amends doctor`"},
 		{Name: rel.cursorFile(SeriesCursor), Class: Temporary, Live: Deleted, About: "the series of the continuous backup; without it, a new one starts"},
+		{Name: rel.cursorFile(TestSMSCursor), Class: Temporary, Live: Kept, About: "the code of the last test SMS, and whether it arrived"},
 		{Name: "cursors/provider-*.cursor", Class: Temporary, Live: Deleted, About: "outages of rails and of the SMS provider, and the evidence of their end"},
 		{Name: rel.cursorFile(CertificateCursors + "*"), Class: Temporary, Live: Kept, About: "the certificate of `--domain`, encrypted with `secrets.json`; without it, a new one is issued"},
 		{Name: settings.SyncDir, Class: Temporary, Live: Kept, About: "the versions of replicated files that this node last synchronized", preserved: true},

@@ -17,19 +17,17 @@ import (
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/settings"
-	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/callout"
-	"github.com/amends-ledger/amends/internal/format/person"
-	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/sms"
 )
 
 // testTimeout leaves time to save before the console stops waiting.
 const testTimeout = 10 * time.Second
 
 // test tries a connection that is not saved yet. Nothing is paid.
-func (s *connector) test(ctx context.Context, c *connection.Connection, phone string, lang explain.Lang) (all []types.RailTrial) {
+func (s *connector) test(ctx context.Context, c *connection.Connection, phone string, lang explain.Lang) (all []types.RailTrial, sent smsTest) {
 	ctx, cancel := context.WithTimeout(ctx, testTimeout)
 	defer cancel()
 	var found []rails.Finding
@@ -40,9 +38,9 @@ func (s *connector) test(ctx context.Context, c *connection.Connection, phone st
 			found = c.ProbeRail(ctx)
 		}
 	case connection.SMS:
-		found, err = testSender(ctx, c, phone, lang)
-		if err == nil {
-			telemetry.NoteSMSTest(s.Home.Cursor(telemetry.SMSTestCursor))
+		var sender sms.Sender
+		if sender, found, err = reviewSender(c); err == nil {
+			sent, err = sendTestSMS(ctx, s.Home, sender, phone, lang)
 		}
 	case connection.Notices:
 		err = c.SendTestNotice(ctx)
@@ -62,29 +60,20 @@ func (s *connector) test(ctx context.Context, c *connection.Connection, phone st
 	for _, f := range found {
 		all = append(all, types.RailTrial{Rail: c.Name, What: f.What, OK: f.OK, Tell: c.Redact(f.Tell)})
 	}
-	return all
+	return all, sent
 }
 
-func testSender(ctx context.Context, c *connection.Connection, phone string, lang explain.Lang) (found []rails.Finding, err error) {
-	number, err := person.Phone(phone, "")
-	if err != nil {
-		return nil, errors.New("phone: enter the number that receives the test message")
-	}
+// reviewSender opens a new SMS provider, and returns the warnings about its settings.
+func reviewSender(c *connection.Connection) (sender sms.Sender, found []rails.Finding, err error) {
 	warnings, err := c.CheckSender()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, text := range warnings {
 		found = append(found, rails.Found(connection.Warning, text, nil))
 	}
-	sender, err := c.OpenSender(nil)
-	if err != nil {
-		return found, err
-	}
-	if _, err := connection.SendTestSMS(ctx, sender, phone, number); err != nil {
-		return found, errors.New(connection.ExplainTestSMS(texts.In(string(lang)), err))
-	}
-	return found, nil
+	sender, err = c.OpenSender(nil)
+	return sender, found, err
 }
 
 // checkRecoveryKey keeps a bucket from being saved while its only key is on the machine that it insures.

@@ -63,7 +63,7 @@ func (s *connector) List(ctx context.Context) (types.Connections, error) {
 			out.Kinds = append(out.Kinds, kind)
 		}
 		for _, c := range all {
-			one := types.Connection{Staged: s.isStaged(&c), Removable: s.removable(&c)}
+			one := types.Connection{Staged: s.isStaged(&c), Removable: s.removable(&c), Lacks: c.Lacks(s.PublicClaimPage)}
 			one.ConnectionSettings = types.ConnectionSettings{Kind: c.Kind, Name: c.Name, Merchants: c.Merchants, ClaimsOnly: c.ClaimsOnly, Closed: c.Closed}
 			one.Settings, one.Secrets = c.Shown()
 			if err := c.Resolve(); err != nil {
@@ -100,13 +100,17 @@ func (s *connector) Save(ctx context.Context, in types.ConnectionSave, lang expl
 		return out, err
 	}
 	c, staged := &connection.Connection{Name: in.Name, Kind: in.Kind}, stages && settings.Named(g.Name).Staged
+	var sent smsTest
 	err = settings.Save(ctx, c, settings.Change{
 		Dir: string(s.Home), Console: true, Staged: staged, Replace: in.Replace || !g.Several, Sync: s.SyncFiles,
 		Prepare: func(old *connection.Connection) error { return s.enter(ctx, c, old, &in) },
 		Test: func() error {
-			if out.Findings = s.test(ctx, c, in.Phone, lang); slices.ContainsFunc(out.Findings, func(f types.RailTrial) bool { return !f.OK }) {
+			out.Findings, sent = s.test(ctx, c, in.Phone, lang)
+			if slices.ContainsFunc(out.Findings, func(f types.RailTrial) bool { return !f.OK }) {
 				return errors.New("the test failed")
 			}
+			// It is saved nevertheless: what it lacks may come later, and WeChat must find its domain file.
+			out.Findings = append(out.Findings, c.Lacks(s.PublicClaimPage)...)
 			return nil
 		},
 		Record: func(id string) (err error) {
@@ -117,6 +121,9 @@ func (s *connector) Save(ctx context.Context, in types.ConnectionSave, lang expl
 			return err
 		},
 	})
+	if err == nil && g.Name == connection.SMS {
+		err = sent.save(s.Node, s.Home)
+	}
 	switch refused := errors.As(err, new(settings.Refused)); {
 	case refused && out.Findings == nil:
 		return refusal(c.Name, err), nil
@@ -182,6 +189,11 @@ func (s *connector) Remove(ctx context.Context, kind, name string, record func(s
 	}
 	if err := record(c.RecordID()); err != nil {
 		return out, err
+	}
+	if g.Name == connection.SMS {
+		if err := (smsTest{}).save(s.Node, s.Home); err != nil {
+			return out, err
+		}
 	}
 	if s.isStaged(c) {
 		return types.ConnectionResult{Changed: true}, os.Remove(c.File)

@@ -12,9 +12,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/settings"
-	"github.com/amends-ledger/amends/internal/app/telemetry"
-	"github.com/amends-ledger/amends/internal/format/person"
-	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // messaging implements api.Messaging. It reads the settings files on each call, so that new
@@ -27,7 +24,7 @@ type messaging struct {
 
 func (m messaging) SMSProvider() types.SMSProvider {
 	unapplied, _ := m.node.Settings.Unapplied() // ReadSender reports an invalid file below
-	status := types.SMSProvider{Simulated: m.node.Live.Sandbox("").SMS}
+	status := types.SMSProvider{Simulated: m.node.Live.Sandbox("").SMS, Test: m.lastSMSTest().State}
 	for _, u := range unapplied {
 		if u.Rail == nil {
 			status.Trouble = u.What + ": " + u.Fix
@@ -49,10 +46,6 @@ func (m messaging) SMSProvider() types.SMSProvider {
 }
 
 func (m messaging) TestSMS(ctx context.Context, phone string, lang explain.Lang) error {
-	number, err := person.Phone(phone, "")
-	if err != nil {
-		return err
-	}
 	c, err := connection.ReadSender(m.home.Texting())
 	if err != nil {
 		return err
@@ -66,11 +59,13 @@ func (m messaging) TestSMS(ctx context.Context, phone string, lang explain.Lang)
 	if sender == nil {
 		return errors.New("no SMS provider is configured")
 	}
-	if _, err := connection.SendTestSMS(ctx, sender, phone, number); err != nil {
-		return errors.New(connection.ExplainTestSMS(texts.In(string(lang)), err))
+	ctx, cancel := context.WithTimeout(ctx, testTimeout)
+	defer cancel()
+	test, err := sendTestSMS(ctx, m.home, sender, phone, lang)
+	if err != nil && m.lastSMSTest().State == types.SMSTestSent { // that code may still arrive
+		return err
 	}
-	telemetry.NoteSMSTest(m.home.Cursor(telemetry.SMSTestCursor))
-	return nil
+	return errors.Join(err, test.save(m.node, m.home))
 }
 
 func (m messaging) Channels() (channels []types.NotificationChannel, err error) {

@@ -112,9 +112,9 @@ func (a *App) smsTest() *cobra.Command {
 			}
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			id, err := connection.SendTestSMS(ctx, sender, args[0], number)
+			id, err := connection.SendTestSMS(ctx, sender, connection.TestSMS(args[0], number, connection.TestCode), a.Words)
 			if err != nil {
-				return &problem.Problem{Exit: problem.ExitFault, Code: "NOT_SENT", Message: strings.TrimSpace(c.Kind + ": " + connection.ExplainTestSMS(a.Words, err))}
+				return &problem.Problem{Exit: problem.ExitFault, Code: "NOT_SENT", Message: strings.TrimSpace(c.Kind + ": " + err.Error())}
 			}
 			a.noteSMSTest()
 			a.Note("%s", a.Words.Say("sms.accepted"))
