@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -47,6 +48,7 @@ func (v *visit) conditionRow(c *types.Condition) conditionRow {
 	if name := "condition." + c.Name; hasText(name) {
 		parts[0], row.Remedy = v.say(name), v.say(name+".fix")
 	}
+	row.Remedy = cmp.Or(railtext.ExplainLack(string(v.lang), c.Fix), row.Remedy)
 	if c.Cause != "" {
 		parts = append(parts, railtext.Cause(string(v.lang), c.Cause))
 	}

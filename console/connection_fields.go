@@ -35,7 +35,7 @@ func (v *visit) wrongSetting(settings []types.ConnectionSetting, findings []type
 	for _, f := range findings {
 		for _, s := range settings {
 			_, why, blamed := strings.Cut(": "+f.Tell, ": "+s.Name+": ")
-			if blamed && !f.OK {
+			if blamed && !f.OK && f.What != "response" {
 				field := settingPrefix + s.Name
 				text := v.invalidValue(field, types.Mistake{Message: why})
 				if v.lang != explain.English {

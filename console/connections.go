@@ -21,24 +21,56 @@ const (
 
 // connectionsPage lists the ledger's providers by purpose.
 var connectionsPage = page{
-	name: "connections", path: connectionsPath, needs: []string{"list-connections"},
-	does: map[string]string{"rails add": connectionsPath, "sms add": connectionsPath, "notices add": connectionsPath},
-	get: func(v *visit) (any, error) {
-		all, err := v.api.Connections(v.Context())
-		var groups []*connectionGroup
-		byKind := map[string]*connectionGroup{}
-		for _, k := range all.Kinds {
-			if len(groups) == 0 || groups[len(groups)-1].Group != k.Group {
-				groups = append(groups, &connectionGroup{ConnectionKind: k})
-			}
-			g := groups[len(groups)-1]
-			g.Kinds, byKind[k.Kind] = append(g.Kinds, k.Kind), g
+	name: "connections", path: connectionsPath, needs: []string{"list-connections", "get-sms-provider"},
+	does:    map[string]string{"rails add": connectionsPath, "sms add": connectionsPath, "notices add": connectionsPath},
+	actions: []string{"confirm_sms"},
+	get:     showConnections,
+	post: func(v *visit) (any, error) {
+		err := v.confirmTestSMS()
+		if err == nil {
+			return v.goOn(Root + connectionsPath)
 		}
-		for _, c := range all.Connections {
-			byKind[c.Kind].Saved = append(byKind[c.Kind].Saved, c)
-		}
-		return groups, err
+		view, failed := showConnections(v)
+		return view, cmp.Or(failed, err)
 	},
+}
+
+type connectionsView struct {
+	Groups []*connectionGroup
+	SMS    types.SMSProvider
+	Form   *form
+}
+
+func showConnections(v *visit) (any, error) {
+	all, err := v.api.Connections(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	var groups []*connectionGroup
+	byKind := map[string]*connectionGroup{}
+	for _, k := range all.Kinds {
+		if len(groups) == 0 || groups[len(groups)-1].Group != k.Group {
+			groups = append(groups, &connectionGroup{ConnectionKind: k})
+		}
+		g := groups[len(groups)-1]
+		g.Kinds, byKind[k.Kind] = append(g.Kinds, k.Kind), g
+	}
+	for _, c := range all.Connections {
+		byKind[c.Kind].Saved = append(byKind[c.Kind].Saved, c)
+	}
+	sms, err := v.api.SMSProvider(v.Context())
+	return &connectionsView{Groups: groups, SMS: sms, Form: v.newForm()}, err
+}
+
+// confirmTestSMS submits the form of the template "sms-test".
+func (v *visit) confirmTestSMS() error {
+	if code := v.text("test_code"); code != "" {
+		result, err := v.api.ConfirmTestSMS(v.Context(), code)
+		if err != nil || result.OK {
+			return err
+		}
+	}
+	return v.wrongField("test_code", "sms.test.wrong")
 }
 
 type connectionGroup struct {
@@ -83,7 +115,7 @@ var connectPage = page{
 			return view, v.passwordError(password, err)
 		case !result.Changed:
 			return view, v.wrong("connect.failed")
-		case slices.ContainsFunc(result.Findings, func(f types.RailTrial) bool { return f.What == "warning" }):
+		case slices.ContainsFunc(result.Findings, func(f types.RailTrial) bool { return f.What == "warning" || !f.OK }):
 			return view, nil
 		}
 		return v.goTo(Root + connectionsPath)
@@ -94,6 +126,7 @@ type connectView struct {
 	types.ConnectionKind
 	Form        *form
 	Saved       types.Connection // zero for a new one
+	Checkout    string           // what must not change, because the shop's checkout uses it
 	Checklist   []string
 	Usual, More []settingField
 	Findings    []types.RailTrial
@@ -132,6 +165,9 @@ func (v *visit) connectForm() (*connectView, error) {
 	if v.administrator != nil {
 		factor, err := v.merchant.SecondFactor(v.Context())
 		view.Factor = err == nil && factor.Enrolled // the password works in any case
+	}
+	if name := "connect.checkout." + view.Kind; hasText(name) {
+		view.Checkout = v.say(name)
 	}
 	for n := 1; hasText(fmt.Sprint("connect.step.", view.Kind, ".", n)); n++ {
 		view.Checklist = append(view.Checklist, v.say(fmt.Sprint("connect.step.", view.Kind, ".", n)))

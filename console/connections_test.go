@@ -16,7 +16,7 @@ type listedConnections struct{ api.Connections }
 func (listedConnections) List(context.Context) (types.Connections, error) {
 	settings := []types.ConnectionSetting{{Name: "bucket", Required: true}, {Name: "key_secret", Required: true, Secret: true}}
 	return types.Connections{
-		Kinds:       []types.ConnectionKind{{Kind: "s3", Group: "backup", Settings: settings}},
+		Kinds:       []types.ConnectionKind{{Kind: "s3", Group: "backup", Settings: settings}, {Kind: "aliyun", Group: "sms"}},
 		Connections: []types.Connection{{ConnectionSettings: types.ConnectionSettings{Kind: "s3", Name: "backup"}, Removable: true}},
 	}, nil
 }

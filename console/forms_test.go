@@ -44,6 +44,7 @@ var (
 		"/platform/people invite", "/platform/people renew", "/platform/people reset", "/platform/tokens issue",
 		"/service open", "/service suspend", "/service resume", "/platform/merchants/{id} profile",
 		"/setup start", "/platform/merchants/{id} owner", "/webhooks add", "/webhooks/{webhook} test", "/webhooks/{webhook} resume", "/webhooks/{webhook} change",
+		"/platform/health confirm_sms", "/platform/connections confirm_sms",
 		"/platform/health test_rails", "/platform/health test_sms", "/platform/notifications test",
 		// The password is the confirmation.
 		"/platform/connections/{kind} save", "/platform/connections/{kind} remove", "/platform/connections/{kind} recovery_key", "/platform/live go_live",

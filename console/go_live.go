@@ -10,7 +10,7 @@ import (
 
 // goLivePage replaces the sandbox with a live ledger, and afterwards says what to do first.
 var goLivePage = page{
-	name: "golive", path: "/platform/live", needs: []string{"list-connections"},
+	name: "golive", path: "/platform/live", needs: []string{"list-connections", "get-sms-provider"},
 	actions: []string{"go_live"},
 	get:     showGoLive,
 	post: func(v *visit) (any, error) {
@@ -29,6 +29,8 @@ type goLiveView struct {
 	Password          bool // the person has one, and not an identity provider
 	Rail, SMS, Backup bool // are connected
 	NoClaimPage       bool // the shop pays by claim link, and no claim page is connected
+	SMSUnconfirmed    bool // nobody has entered the test code
+	Lacks             []types.RailTrial
 }
 
 func showGoLive(v *visit) (any, error) {
@@ -41,10 +43,19 @@ func showGoLive(v *visit) (any, error) {
 		connected[k.Group] = connected[k.Group] || k.Overridden != "" ||
 			slices.ContainsFunc(all.Connections, func(c types.Connection) bool { return c.Kind == k.Kind && !c.Closed })
 	}
+	sms, err := v.api.SMSProvider(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	var lacks []types.RailTrial
+	for _, c := range all.Connections {
+		lacks = append(lacks, c.Lacks...)
+	}
 	policy, err := v.nextPolicy() // there may be no shop yet
 	return &goLiveView{
 		NoClaimPage: err == nil && policy.PayeeSource == domain.PayeeSourceClaim && !connected["claims"],
-		GoingLive:   all.Live, Form: v.newForm(), Password: v.caller.User != "",
+		Lacks:       lacks, SMSUnconfirmed: sms.Test == types.SMSTestSent,
+		GoingLive: all.Live, Form: v.newForm(), Password: v.caller.User != "",
 		Rail: connected["rails"], SMS: connected["sms"], Backup: connected["backup"],
 	}, nil
 }

@@ -14,7 +14,7 @@ import (
 var healthPage = page{
 	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider", "get-health"},
 	does:    map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
-	actions: []string{"test_rails", "test_sms", "check_funds"},
+	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
 	post: func(v *visit) (any, error) {
 		results := &healthView{}
@@ -34,6 +34,9 @@ func (v *visit) testProvider(view *healthView) error {
 		tested, err := v.api.TestRails(v.Context(), "")
 		view.RailTests = tested.Trials
 		return err
+	}
+	if v.action() == "confirm_sms" {
+		return v.confirmTestSMS()
 	}
 	tested, err := v.api.TestSMS(v.Context(), strings.TrimSpace(v.PostFormValue("phone")))
 	if err == nil {
@@ -68,6 +71,9 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	view.TestsRails = v.can("test-rails") && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" })
 	if view.SMS, err = v.api.SMSProvider(ctx); err != nil {
 		return view, err
+	}
+	if view.SMSTest != nil && !view.SMSTest.OK { // the state is that of an earlier test
+		view.SMS.Test = ""
 	}
 	view.Connects = v.can("list-connections")
 	view.TestsSMS = v.can("test-sms-provider") && view.SMS.Kind != ""

@@ -74,6 +74,7 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"rail":       func(name string) string { return railtext.Name(string(lang), name) },
 		"cause":      func(cause string) string { return railtext.Cause(string(lang), cause) },
 		"trouble":    func(text string) string { return troubleText(lang, text) },
+		"lack":       func(text string) string { return railtext.ExplainLack(string(lang), text) },
 		"trialName":  trialName,
 		"split":      strings.Split,
 		"languages":  explain.Langs,

@@ -23,7 +23,11 @@ import (
 // fakeMessaging has an SMS provider, a channel that works and one that does not.
 type fakeMessaging struct{ sentTo sync.Map }
 
-func (*fakeMessaging) SMSProvider() types.SMSProvider { return types.SMSProvider{Kind: "aliyun"} }
+func (*fakeMessaging) SMSProvider() types.SMSProvider {
+	return types.SMSProvider{Kind: "aliyun", Test: types.SMSTestSent}
+}
+
+func (*fakeMessaging) ConfirmTestSMS(string) (bool, error) { return true, nil }
 
 func (f *fakeMessaging) TestSMS(_ context.Context, phone string, _ explain.Lang) error {
 	f.sentTo.Store(phone, true)
@@ -155,7 +159,7 @@ func TestProviderTests(t *testing.T) {
 	if got := b.press(health, "test_sms", "phone", "12"); got.status != http.StatusBadRequest {
 		t.Errorf("an invalid number: %d", got.status)
 	}
-	b.press(health, "test_sms", "phone", "13800138000").has(t, english("test.accepted"))
+	b.press(health, "test_sms", "phone", "13800138000").has(t, english("sms.test.sent"))
 	b.press(notifications, "test", "channel", "support").has(t, english("test.accepted"))
 	b.press(notifications, "test", "channel", "books").has(t, "the mailbox is full")
 	for recipient, want := range map[string]bool{"13800138000": true, "support": true, "12": false} {

@@ -43,11 +43,11 @@ func TestBothProvidersPayTheirOrders(t *testing.T) {
 	}
 	connect("alipay", "set.app_id", fakealipay.App, "set.key", s.alipay.Key, "set.app_cert", s.alipay.AppChain, "set.alipay_cert", s.alipay.Chain,
 		"set.root_cert", s.alipay.Roots, "set.scene", "企业退款", "set.address", s.alipay.URL+"/gateway.do")
+	connect("claims", "set.url", s.service.url)
 	connect("wechat", "set.mchid", fakewechat.Merchant, "set.appid", fakewechat.App, "set.serial", fakewechat.Serial, "set.key", key,
-		"set.api_key", fakewechat.APIKey, "set.public_key_id", fakewechat.KeyID, "set.public_key", s.wechat.PublicKey,
+		"set.domain_file", "AbCd1234EfGh5678", "set.public_key_id", fakewechat.KeyID, "set.public_key", s.wechat.PublicKey,
 		"set.app_secret", fakewechat.AppSecret, "set.address", s.wechat.URL, "set.oauth_address", s.wechat.URL)
 	connect("webhook", "set.address", gateway.URL, "set.secret", "whsec_"+strings.Repeat("abcd", 8), "phone", "+8613800138000")
-	connect("claims", "set.url", s.service.url)
 	boss.open(console + "/platform/live")
 	boss.do("go_live", "password", password)
 	boss.see("#is-live")
