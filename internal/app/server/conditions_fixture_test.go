@@ -238,6 +238,11 @@ func (w *watched) restart(changes ...func()) {
 // openShop starts the service, and pays once. Payouts up to 20.00 need no code.
 func (w *watched) openShop() {
 	w.start()
+	w.registerShop()
+	w.pay()
+}
+
+func (w *watched) registerShop() {
 	ctx := w.t.Context()
 	valueOf(w.api.PublishPolicy(ctx, "standard", types.Policy(`{"sms_exempt_max":{"amount":"20.00","currency":"CNY"}}`)))
 	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
@@ -245,7 +250,6 @@ func (w *watched) openShop() {
 	valueOf(w.m1.Credit(ctx, types.Movement{Money: yuan("500.00"), Reference: "bank-1"}))
 	valueOf(w.m1.OpenService(ctx, "1.1", asOwner))
 	valueOf(w.m1.SetSMSExemption(ctx, yuan("20.00"), asOwner))
-	w.pay()
 }
 
 const (
