@@ -71,7 +71,6 @@ var guideSetups = map[string]func(*guideShell){
 	},
 	"rails.md/From the command line": func(g *guideShell) {
 		g.writeRailKeys()
-		g.env = append(g.env, "WECHAT_API_KEY="+strings.Repeat("k", 32))
 		// The guide's three rails are alternatives, so each replaces the one before.
 		add, provider := `rm -rf "$AMENDS_HOME/rails"; amends rails add `, g.fakeProvider()
 		g.replace("amends rails add wechat", add+"wechat --set address="+provider)
