@@ -64,7 +64,9 @@ func showConnections(v *visit) (any, error) {
 
 // confirmTestSMS submits the form of the template "sms-test".
 func (v *visit) confirmTestSMS() error {
-	if code := v.text("test_code"); code != "" {
+	code := v.text("test_code")
+	v.PostForm.Del("test_code") // no page repeats a code
+	if code != "" {
 		result, err := v.api.ConfirmTestSMS(v.Context(), code)
 		if err != nil || result.OK {
 			return err
