@@ -127,6 +127,8 @@ func (s *connector) Save(ctx context.Context, in types.ConnectionSave, lang expl
 	switch refused := errors.As(err, new(settings.Refused)); {
 	case refused && out.Findings == nil:
 		return refusal(c.Name, err), nil
+	case refused && g.Name == connection.SMS:
+		return out, messaging{node: s.Node, home: s.Home}.forgetPassedSMSTest()
 	case refused:
 		return out, nil
 	case out.Changed && !staged:

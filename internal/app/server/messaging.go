@@ -62,10 +62,10 @@ func (m messaging) TestSMS(ctx context.Context, phone string, lang explain.Lang)
 	ctx, cancel := context.WithTimeout(ctx, testTimeout)
 	defer cancel()
 	test, err := sendTestSMS(ctx, m.home, sender, phone, lang)
-	if err != nil && m.lastSMSTest().State == types.SMSTestSent { // that code may still arrive
-		return err
+	if err != nil {
+		return errors.Join(err, m.forgetPassedSMSTest())
 	}
-	return errors.Join(err, test.save(m.node, m.home))
+	return test.save(m.node, m.home)
 }
 
 func (m messaging) Channels() (channels []types.NotificationChannel, err error) {

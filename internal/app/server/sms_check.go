@@ -62,6 +62,14 @@ func (m messaging) lastSMSTest() (t smsTest) {
 	return t
 }
 
+// forgetPassedSMSTest follows a failed test. A test that still waits stays: its code may arrive.
+func (m messaging) forgetPassedSMSTest() error {
+	if m.lastSMSTest().State != types.SMSTestDelivered {
+		return nil
+	}
+	return smsTest{}.save(m.node, m.home)
+}
+
 // ConfirmTestSMS reports whether a code is that of the last test, which has then passed.
 func (m messaging) ConfirmTestSMS(code string) (bool, error) {
 	test := m.lastSMSTest()

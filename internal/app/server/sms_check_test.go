@@ -72,6 +72,7 @@ func TestSMSTestFollowsAliyunsReport(t *testing.T) {
 		{"isv.SMS_TEMPLATE_ILLEGAL", "OK", 3, "request ID F655A8D5: 该账号下找不到对应模板", 0},
 		{"OK", "OK", 2, "PORT_NOT_REGISTERED", 0},
 		{"OK", "OK", 3, smsDelivered, 1},
+		{"OK", "OK", 2, "PORT_NOT_REGISTERED", 1},
 		{"OK", "isp.RAM_PERMISSION_DENY", 3, asksForCode, 1},
 	} {
 		var reference atomic.Value
@@ -89,6 +90,9 @@ func TestSMSTestFollowsAliyunsReport(t *testing.T) {
 			"set.sign", "灯笼茶业", "set.template", "SMS_1234", "phone", "13800138000")
 		if saved := valueOf(c.api.Connections(t.Context())).Connections; len(saved) != tt.saved {
 			t.Errorf("%+v: saved %v", tt, saved)
+		}
+		if shown := strings.Contains(c.page("/console/platform/connections"), smsDelivered); shown != (tt.want == smsDelivered) {
+			t.Errorf("%+v: the next view says delivered: %t", tt, shown)
 		}
 	}
 }
