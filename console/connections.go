@@ -258,8 +258,27 @@ func (v *visit) downloadRecoveryKey(view *connectView) (any, error) {
 	return answered{}, nil
 }
 
+// unverified reports whether a check got no result. It fails no test, but has not passed either.
+func unverified(f types.RailTrial) bool {
+	starts := func(prefix string) bool { return strings.HasPrefix(f.Tell, prefix) }
+	return f.What == "not tested" || starts("unknown: ") || starts("not verified") || starts("the provider does not report")
+}
+
+// trialNames tell apart the checks of one rail that would otherwise share a name.
+var trialNames = map[string]string{
+	"merchant's key": "test.what.merchant",
+	"WeChat's key":   "test.what.wechat_key",
+	"order settings": "test.what.transfer",
+	"claim page":     "connect.kind.claims",
+	"app_cert":       "connect.set.app_cert",
+	"alipay_cert":    "connect.set.alipay_cert",
+}
+
 // trialName is the message that names a part of a connection's test.
 func trialName(what string) string {
+	if name, ok := trialNames[what]; ok {
+		return name
+	}
 	if strings.Contains(what, "key") || strings.Contains(what, "cert") {
 		what = "keys"
 	}
@@ -271,8 +290,13 @@ func trialName(what string) string {
 
 // troubleText explains a provider's error on a Chinese page.
 func troubleText(lang explain.Lang, text string) string {
-	if first, _ := utf8.DecodeRuneInString(text); unicode.Is(unicode.Han, first) { // an SMS failure is translated already
+	if startsInChinese(text) { // an SMS failure is translated already
 		return text
 	}
 	return cmp.Or(railtext.ConnectionError(string(lang), text), say(lang, "test.unknown"))
+}
+
+func startsInChinese(text string) bool {
+	first, _ := utf8.DecodeRuneInString(text)
+	return unicode.Is(unicode.Han, first)
 }

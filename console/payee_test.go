@@ -53,8 +53,11 @@ func TestWaitsForTheCustomer(t *testing.T) {
 		}
 		for _, at := range []string{"/console/pay/", "/console/records/"} {
 			page := browser.get(at + no)
-			if !strings.Contains(page.html, fragment("step.PayeeAsked")) && !strings.Contains(page.html, english("payment.customer")) {
+			if !strings.Contains(page.html, fragment("step.PayeeAsked")) && !strings.Contains(page.html, english("todo.customer")) {
 				t.Errorf("%s%s does not say that it waits: %s", at, no, page.html)
+			}
+			if named := strings.Contains(page.html, "amends rails cancel"); named == strings.HasPrefix(link, "https://") {
+				t.Errorf("%s with %s names the way out: %t", at, link, named)
 			}
 			if !strings.Contains(page.html, want) {
 				t.Errorf("the page lacks %s: %s", want, page.html)

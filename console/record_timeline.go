@@ -159,10 +159,38 @@ func (v *visit) withoutCodes(facts explain.Facts, event domain.Event, actor doma
 	if facts.Rail != "" && actor.Role == domain.RoleProcessor && needsNoQuote {
 		facts.Why, facts.Link = "", ""
 	}
+	if v.lang != explain.English && actor.Role == domain.RoleProcessor && facts.Why != "" {
+		facts.Why = withoutEnglishAdvice(lang, event, facts.Why)
+	}
 	facts.Code = cmp.Or(meaning, railtext.Code(lang, facts.Code))
 	facts.Provider = railtext.SMSProvider(lang, facts.Provider)
 	facts.Rail, facts.RailID = railtext.Name(lang, facts.Rail), ""
 	return facts
+}
+
+// withoutEnglishAdvice is a rail's reason for a Chinese page: the provider's own sentence if that is
+// Chinese, or else the cause.
+func withoutEnglishAdvice(lang string, event domain.Event, why string) string {
+	var cause domain.Cause
+	switch e := event.(type) {
+	case domain.PayoutFailed:
+		cause = e.Cause
+	case domain.TransferRejected:
+		cause = e.Cause
+	case domain.TransferRefused:
+		cause = e.Cause
+	default:
+		return why
+	}
+	switch sentence := railtext.Sentence(why); {
+	case startsInChinese(why):
+		return why
+	case startsInChinese(sentence):
+		return sentence
+	case cause != "":
+		return railtext.Cause(lang, cause)
+	}
+	return why
 }
 
 // repeatsRefusal reports whether an event belongs to a retry without news. There can be a hundred.

@@ -75,6 +75,8 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"cause":      func(cause string) string { return railtext.Cause(string(lang), cause) },
 		"trouble":    func(text string) string { return troubleText(lang, text) },
 		"lack":       func(text string) string { return railtext.ExplainLack(string(lang), text) },
+		"expiry":     func(text string) string { return railtext.ExplainExpiry(string(lang), text) },
+		"unverified": unverified,
 		"trialName":  trialName,
 		"split":      strings.Split,
 		"languages":  explain.Langs,

@@ -54,7 +54,7 @@ func expiry(setting string, cert *x509.Certificate) rails.Finding {
 func (r *Rail) balance(ctx context.Context) rails.Finding {
 	balances, err := r.Balances(ctx)
 	if err != nil { // some contracts don't have it
-		return rails.Finding{What: "balance", OK: true, Tell: "Alipay does not report it: " + err.Error()}
+		return rails.Finding{What: "balance", OK: true, Tell: "unknown: " + err.Error()}
 	}
 	return rails.Finding{What: "balance", OK: true, Tell: balances[0].String()}
 }

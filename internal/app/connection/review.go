@@ -48,9 +48,10 @@ func (c *Connection) ProbeRail(ctx context.Context) []rails.Finding {
 	if err == nil {
 		found = append(found, c.ProbeOAuth(ctx)...)
 	}
-	passed := !slices.ContainsFunc(found, func(f rails.Finding) bool { return !f.OK })
-	for _, text := range responses(failed) { // they change no verdict: a refused balance is harmless
-		found = append(found, rails.Finding{What: Response, OK: passed, Tell: text})
+	if slices.ContainsFunc(found, func(f rails.Finding) bool { return !f.OK }) { // a refused balance alone is harmless
+		for _, text := range responses(failed) {
+			found = append(found, rails.Finding{What: Response, Tell: text})
+		}
 	}
 	for _, text := range Warnings(rail) {
 		found = append(found, rails.Finding{What: Warning, OK: true, Tell: text})
