@@ -2,7 +2,6 @@ package rails
 
 import (
 	"errors"
-	"regexp"
 	"strings"
 	"unicode"
 
@@ -50,19 +49,12 @@ func CodeText(s string) string {
 }
 
 // PlainText is a provider's reason without what may be an account: words with an @, and those with
-// more digits than a date has, alone or in groups. An IP address stays if the text mentions one: the
-// operator needs it for the allowlist.
+// more digits than a date has, alone or in groups.
 func PlainText(s string) string {
 	const hidden = "****"
 	var words []string
 	digits, groups := 0, 0 // of the number that the last words are
-	aboutIP := mentionsIP.MatchString(s)
 	for word := range strings.FieldsSeq(s) {
-		if aboutIP && ipAddress.MatchString(word) {
-			words = append(words, word)
-			digits, groups = 0, 0
-			continue
-		}
 		n := 0
 		for _, c := range word {
 			if unicode.IsDigit(c) {
@@ -88,8 +80,3 @@ func PlainText(s string) string {
 }
 
 const mostDigits = 8 // of a date
-
-var (
-	mentionsIP = regexp.MustCompile(`(?i)\bip\b`)
-	ipAddress  = regexp.MustCompile(`^[^\pN@]*[12]?\d?\d(\.[12]?\d?\d){3}[^\pN@]*$`)
-)

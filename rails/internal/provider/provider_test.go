@@ -12,9 +12,6 @@ func TestExplain(t *testing.T) {
 	payee := rails.Account{Kind: rails.KindWechat, ID: "oTeaFriendWithoutAnyDigits", Name: "王小茶"}
 	for message, want := range map[string]string{
 		"": "refused",
-		"此IP地址不允许调用该接口 203.0.113.25":                    "refused (此 IP 地址不允许调用该接口 203.0.113.25)",
-		"IP:203.0.113.25，账号139.0000.0077":               "refused (IP:203.0.113.25 ，账号 ****)",
-		"账号139.100.100.77":                              "refused (账号 ****)",
 		"用户姓名与收款微信实名不一致":                                "refused (用户姓名与收款微信实名不一致)",
 		"姓名王小茶不一致":                                      "refused (姓名 **** 不一致)",
 		"账号" + payee.ID:                                 "refused (账号 ****)",
