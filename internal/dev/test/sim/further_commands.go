@@ -32,8 +32,23 @@ func (w *world) furtherCommand(s *shop) deed {
 		w.undo(s, deed{byPlatform, domain.ReinstateMerchant{}})
 	case domain.UpdateMerchantProfile:
 		w.undo(s, deed{byPlatform, domain.UpdateMerchantProfile{Profile: s.profile()}})
+	case domain.OpenDispute:
+		w.upholdLater(s, c)
 	}
 	return d
+}
+
+// upholdLater takes some first cases to ends that single draws rarely reach.
+func (w *world) upholdLater(s *shop, c domain.OpenDispute) {
+	uphold := domain.ResolveDispute{Payout: c.Payout, Dispute: c.Payout + "-D1", Outcome: domain.DisputeUpheld, Reason: "checked"}
+	switch c.Kind {
+	case domain.DisputeOther:
+		uphold.Recovered, uphold.RepaidBy = new(s.money(1)), "provider"
+		w.undo(s, deed{byPlatform, uphold})
+	case domain.DisputeUnderpaid:
+		closeRest := domain.CloseUnpaid{Payouts: &[]string{uphold.Dispute}, Why: "paid in cash"}
+		w.undo(s, deed{byPlatform, uphold}, deed{byOwner, closeRest})
+	}
 }
 
 func (w *world) furtherCommands(s *shop) []deed {
@@ -94,12 +109,7 @@ func (w *world) furtherSteps(s *shop, p *paper) (all []deed) {
 		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeKinds[0], AnswerBy: w.Now().Add(24*time.Hour + 5*time.Minute)}})
 		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeWrongPayee}})
 		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeOther}})
-	}
-	if p.state == domain.Paid && p.dispute != nil && p.recovered == 0 {
-		partlyBack := domain.ResolveDispute{
-			Payout: p.no, Dispute: p.dispute.id, Outcome: domain.DisputeUpheld, Reason: "checked", Recovered: new(s.money(1)), RepaidBy: "provider",
-		}
-		all = append(all, slices.Repeat([]deed{{byPlatform, partlyBack}}, 5)...) // few payouts get that far
+		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeUnderpaid}})
 	}
 	b := w.observer.judge.shops[domain.MerchantStream(s.id)]
 	unconfirmed := p.state == domain.Failed && b.state.Payouts[p.no].Delivery == domain.DeliveryUnconfirmed

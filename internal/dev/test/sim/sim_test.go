@@ -59,6 +59,9 @@ func TestSeeds(t *testing.T) {
 	for seed := from; seed < from+count || len(unreached) > 0 && seed < from+reachSeeds && !t.Failed(); seed++ {
 		// A tenth is compared with a replay from scratch, which costs the most.
 		unreached = withoutReached(unreached, live(t, seed, Options{Replay: seed%10 == 0}, &all))
+		if seed >= from+count {
+			t.Logf("after seed %d, still unreached: %v", seed, unreached)
+		}
 		if all.Seeds%500 == 0 {
 			fmt.Printf("sim: %d seeds in %v: %v\n", all.Seeds, time.Since(began).Round(time.Second), all)
 		}
