@@ -67,6 +67,8 @@ channels:
         $ref: '#/components/messages/io.amends.DisputeReplied.v1'
       io.amends.DisputeResolved.v1:
         $ref: '#/components/messages/io.amends.DisputeResolved.v1'
+      io.amends.DisputeSettled.v1:
+        $ref: '#/components/messages/io.amends.DisputeSettled.v1'
       io.amends.DuplicateSuspected.v1:
         $ref: '#/components/messages/io.amends.DuplicateSuspected.v1'
       io.amends.EpochStarted.v1:
@@ -310,6 +312,8 @@ channels:
         $ref: '#/components/messages/io.amends.DisputeReplied.v1'
       io.amends.DisputeResolved.v1:
         $ref: '#/components/messages/io.amends.DisputeResolved.v1'
+      io.amends.DisputeSettled.v1:
+        $ref: '#/components/messages/io.amends.DisputeSettled.v1'
       io.amends.DuplicateSuspected.v1:
         $ref: '#/components/messages/io.amends.DuplicateSuspected.v1'
       io.amends.EpochStarted.v1:
@@ -966,7 +970,7 @@ components:
             $ref: schemas/events/ClaimOpened.v1.json
     io.amends.CommandRefused.v1:
       name: CommandRefused
-      summary: CommandRefused records the refusal of any command other than RequestPayout.
+      summary: CommandRefused records the refusal of any command other than RequestPayout. A request with because gets it too, if the step about the replaced payout is undone with it.
       payload:
         type: object
         required:
@@ -1207,6 +1211,33 @@ components:
             const: urn:amends:event:DisputeResolved:v1
           data:
             $ref: schemas/events/DisputeResolved.v1.json
+    io.amends.DisputeSettled.v1:
+      name: DisputeSettled
+      summary: DisputeSettled records that nothing more is owed for an underpaid case that was upheld with rest_owed. Either the rest was paid, or a person decided not to pay it, or a later case took its place.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.DisputeSettled.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:DisputeSettled:v1
+          data:
+            $ref: schemas/events/DisputeSettled.v1.json
     io.amends.DuplicateSuspected.v1:
       name: DuplicateSuspected
       summary: DuplicateSuspected warns that the customer has both a refund and payouts for the same order.

@@ -34,7 +34,7 @@ func (s *Story) PlayDisputes() error {
 		do(processor, domain.RecordPaid{Payout: no, RailID: "r-" + no})
 		return no
 	}
-	no := pay(5_00, "")
+	no, followUp := pay(5_00, ""), ""
 	for n := 1; n <= 2; n++ { // the second case takes over from the first, and stays unsettled itself
 		id := domain.DisputeID(no, n)
 		do(owner, domain.OpenDispute{Payout: no, Why: "ours", Claimed: cny(1_00)})
@@ -43,7 +43,7 @@ func (s *Story) PlayDisputes() error {
 		do(owner, domain.ReplyToDispute{Dispute: id, Payout: no, Text: "it was sent", Internal: n == 1})
 		p.now = p.now.Add(domain.DisputeDays * 24 * time.Hour)
 		do(domain.Actor{Role: domain.RoleClock}, domain.RemindDispute{Dispute: id, Payout: no})
-		followUp := pay(2_00, no)
+		followUp = pay(2_00, no)
 		do(platform, domain.ResolveDispute{
 			Dispute: id, Payout: no, Outcome: domain.DisputeUpheld, Reason: "owed", Why: "see the chat", FollowUp: followUp, Recovered: cny(1_00),
 		})
@@ -55,10 +55,9 @@ func (s *Story) PlayDisputes() error {
 			errs = append(errs, errors.New("the follow-up of "+id+" was not linked and returned"))
 		}
 	}
-	short := pay(3_00, no)
 	for n, kind := range []string{domain.DisputeUnderpaid, domain.DisputeUnderpaid, domain.DisputeOther} { // only the second still owes its rest
-		do(owner, domain.OpenDispute{Payout: short, Kind: kind})
-		do(owner, domain.ResolveDispute{Dispute: domain.DisputeID(short, n+1), Payout: short, Outcome: domain.DisputeUpheld})
+		do(owner, domain.OpenDispute{Payout: followUp, Kind: kind})
+		do(owner, domain.ResolveDispute{Dispute: domain.DisputeID(followUp, n+1), Payout: followUp, Outcome: domain.DisputeUpheld})
 	}
 	return errors.Join(errs...)
 }

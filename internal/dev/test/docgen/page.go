@@ -138,6 +138,8 @@ func typeWords(typ string) string {
 		return "`order`, `replaced`, `added` or `claimed`"
 	case "ClaimKind":
 		return "`account` or `receipt`"
+	case "Because":
+		return "`mistake`, `lowered` or `not_received`"
 	case "AccountChoice":
 		return "`confirmed` or `repeated`"
 	case "Delivery":

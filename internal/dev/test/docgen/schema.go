@@ -180,7 +180,7 @@ func (d *definitions) value(typ string, optional bool) (schema, error) {
 		return schema{Type: "string"}, nil
 	case "Rule":
 		return schema{Type: "string", Pattern: "^[A-Z][A-Z_]*$"}, nil
-	case "AccessAction", "PayoutState", "PayeeOrigin", "ProviderState", "EpochCause", "ClaimKind", "AccountChoice", "ReminderKind", "Delivery":
+	case "AccessAction", "PayoutState", "PayeeOrigin", "ProviderState", "EpochCause", "ClaimKind", "AccountChoice", "Because", "ReminderKind", "Delivery":
 		return schema{Type: "string", Enum: d.in.Values(typ)}, nil
 	}
 	name := strings.TrimPrefix(typ, "*")

@@ -211,6 +211,9 @@ func fill(v reflect.Value) {
 	case reflect.TypeOf(domain.ClaimKind("")):
 		v.SetString(string(domain.ClaimReceipt))
 		return
+	case reflect.TypeOf(domain.Because("")):
+		v.SetString(string(domain.BecauseMistake))
+		return
 	case reflect.TypeOf(domain.AccountChoice("")):
 		v.SetString(string(domain.AccountConfirmed))
 		return

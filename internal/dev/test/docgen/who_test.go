@@ -204,7 +204,7 @@ func plausible() map[string]domain.Command {
 		domain.RecordExport{What: "payouts"},
 		domain.DecideReconciliation{Action: domain.ReconcilePair, Items: []string{"a", "b"}},
 		domain.RecordAccess{Action: domain.AccessKeyRotated, Interface: "cli"},
-		domain.OpenDispute{Payout: payout("paid")},
+		domain.OpenDispute{Payout: payout("paid"), Kind: domain.DisputeNotReceived},
 		domain.ResolveDispute{Payout: payout("disputed"), Dispute: domain.DisputeID(payout("disputed"), 1), Outcome: domain.DisputeUpheld, Reason: "justified"},
 		domain.ReplyToDispute{Payout: payout("disputed"), Dispute: domain.DisputeID(payout("disputed"), 1), Text: "it was sent"},
 		domain.RemindDispute{Payout: payout("disputed"), Dispute: domain.DisputeID(payout("disputed"), 1)},
