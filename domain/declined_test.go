@@ -122,3 +122,12 @@ func TestUpheldCaseMakesAWithdrawnPayoutADebt(t *testing.T) {
 	w.advance(second, "cancelled")
 	expect(t, "standing", w.standing(first), StandingUnpaid)
 }
+
+func TestRejectionWithoutAChoiceLeavesADebt(t *testing.T) {
+	w := newChainWorld(t, Policy{AmountMax: yuan(5), ApprovalRules: []Rule{RuleAmountAboveMax}})
+	second := w.payoutIn("approval", replacing(w.payoutIn("overlooked")))
+	w.do(SuspendService{}, byOwner)
+	w.advance(second, "rejected")
+	w.do(ResumeService{}, byOwner)
+	expect(t, "standing", w.standing(w.payoutIn("rejected", replacing(second))), StandingUnpaid)
+}
