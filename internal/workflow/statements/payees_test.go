@@ -154,16 +154,16 @@ func TestOnlyASentTransferCanHaveADebit(t *testing.T) {
 
 func TestReturnHasItsCauseUnlessItIsDoubtful(t *testing.T) {
 	t.Parallel()
-	for party, want := range map[string]string{lin: "account_closed true", stranger: " false"} {
+	for text, want := range map[string]string{"退汇" + lin: "account_closed true", "退汇" + stranger: " false", "退回" + lin: " false"} {
 		s := openShop(t, bankRow{5, "bank" + lin, -15_00})
-		s.upload("bank", 500_00, s.paid[0], bankRow{9, "退汇 账户已销户" + party, 15_00})
+		s.upload("bank", 500_00, s.paid[0], bankRow{9, "账户已销户 " + text, 15_00})
 		s.must(s.assign(s.paid[0].text))
 		got := ""
 		s.must(workflow.EachEventBetween(s.ctx, s.Store, "m1", march(1), march(60), func(e domain.PayoutReturned, _ int64, _ time.Time) {
 			got = fmt.Sprint(e.Code, " ", e.Confirmed)
 		}))
 		if got != want {
-			t.Errorf("from %s: %q, want %q", party, got, want)
+			t.Errorf("%s: %q, want %q", text, got, want)
 		}
 	}
 }

@@ -26,3 +26,15 @@ func TestDebitOfASlowTransferIsNoOtherBusiness(t *testing.T) {
 		})
 	}
 }
+
+func TestCandidatesOfADebitAreLimited(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	for range candidatesListed + 1 {
+		s.submit(bankRow{5, "bank", -1_00})
+	}
+	s.upload("bank", 500_00, bankRow{5, "补偿", -1_00})
+	if n := len(s.line(possiblePayout).Candidates); n != candidatesListed {
+		t.Errorf("%d candidates", n)
+	}
+}
