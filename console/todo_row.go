@@ -126,7 +126,12 @@ func (r *taskRow) describe(v *visit) {
 		if r.LoweredTo != nil {
 			money, _ := showMoney(r.LoweredTo) // the API wrote it
 			r.What, r.Why, r.Tone = v.say("todo.lowered", "money", money), "", "wait"
+			if r.LoweredUnpaid {
+				r.What, r.Tone = v.say("todo.lowered.unpaid", "money", money), "bad"
+			}
 		}
+	case "dismissed":
+		r.Why = r.Detail
 	case "review":
 		r.Href = todoAddress + "#review"
 		if r.Detail == "paid_back" {

@@ -14,7 +14,7 @@ type Tasks struct {
 
 // Task is something that waits for somebody, or that somebody should know.
 type Task struct {
-	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved,bank_return"`
+	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved,bank_return,dismissed"`
 	Yours       bool       `json:"yours" doc:"Whether the caller can act on this task"`
 	ID          string     `json:"id,omitempty" doc:"ID of the break or finding"`
 	PayoutNo    string     `json:"payout_no,omitempty"`
@@ -61,8 +61,9 @@ type Task struct {
 
 	ProviderError *ProviderError `json:"provider_error,omitempty" doc:"For a refused, failed or returned payout, the provider's reason"`
 
-	Due       *Money `json:"due,omitempty" doc:"For an unpaid payout, the amount that is owed, if that is not its own"`
-	LoweredTo *Money `json:"lowered_to,omitempty" doc:"For a rejected payout, the smaller amount that the owner requested in its place"`
+	Due           *Money `json:"due,omitempty" doc:"For an unpaid payout, the amount that is owed, if that is not its own"`
+	LoweredTo     *Money `json:"lowered_to,omitempty" doc:"For a rejected payout, the smaller amount that the owner requested in its place"`
+	LoweredUnpaid bool   `json:"lowered_unpaid,omitempty" doc:"Whether the payout of lowered_to has ended without payment"`
 
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"Same as a payout's allowance_left"`
 

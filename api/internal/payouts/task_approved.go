@@ -2,9 +2,12 @@ package payouts
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -15,6 +18,24 @@ const (
 	approvalsSearched = 14 * 24 * time.Hour
 	approvalsListed   = 20
 )
+
+// tasksOfDismissed tells an agent which of the complaints that they passed on were dismissed lately, with the
+// reason for the customer.
+func (s *Handlers) tasksOfDismissed(ctx context.Context, merchant string, t *tasks) error {
+	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: merchant}, projections.PageOptions{Limit: tasksShown})
+	seen := map[string]bool{} // a payout's newest case counts
+	for _, d := range page.Rows {
+		lately := d.Outcome == domain.DisputeDismissed && t.now.Sub(d.ResolvedAt.Time()) < decisionShown
+		if lately && !seen[d.Payout] && slices.Contains(t.requesters, d.OpenedBy) {
+			t.all = append(t.all, types.Task{
+				Kind: "dismissed", PayoutNo: d.Payout, OrderNo: d.OrderNo, Detail: d.Reason,
+				Money: new(route.Money(d.Amount, d.Currency)), Since: query.OptionalTime(d.ResolvedAt),
+			})
+		}
+		seen[d.Payout] = true
+	}
+	return err
+}
 
 // tasksOfApproved tells an agent which of their payouts were approved lately, so that they can tell the
 // customer. A payout that waits for something else, or has not reached its customer, has that task instead.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
@@ -137,7 +138,9 @@ func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tas
 		}
 		task := taskOf(d.Kind, r)
 		task.DecidedBy, task.Detail, task.Since = d.DecidedBy, d.Why, query.OptionalTime(d.DecidedAt)
-		task.LoweredTo = loweredTo(r, replacements[r.ReplacedBy])
+		next := replacements[r.ReplacedBy]
+		task.LoweredTo = loweredTo(r, next)
+		task.LoweredUnpaid = task.LoweredTo != nil && slices.Contains(ended, next.Status)
 		if r.ReplacedBy == "" || task.LoweredTo != nil {
 			t.addEnded(task)
 		}
@@ -145,10 +148,11 @@ func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tas
 	return err
 }
 
-// loweredTo returns the amount of a rejected payout's replacement, if the owner asked for less. next may be nil.
+// loweredTo returns the amount of a rejected payout's replacement, if the owner asked for less and
+// that has not been replaced in turn. next may be nil.
 func loweredTo(r, next *records.Record) *types.Money {
 	byOwner := next != nil && strings.HasPrefix(next.RequestedBy, string(domain.RoleOwner)) && next.RequestedBy != r.RequestedBy
-	if !byOwner || r.Status != string(domain.Rejected) || next.Amount >= r.Amount {
+	if !byOwner || r.Status != string(domain.Rejected) || next.Amount >= r.Amount || next.ReplacedBy != "" {
 		return nil
 	}
 	return new(route.Money(next.Amount, next.Currency))
