@@ -46,3 +46,17 @@ func TestBatchResultBeginsWithFailures(t *testing.T) {
 		t.Errorf("the rows are %v", got)
 	}
 }
+
+func TestBatchPreviewNamesTheCause(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	facts := types.OrderFacts{State: "completed", Customer: "lily", Payee: "bank:6200000000000021, Lin Mei", Total: apitest.CNY("800.00")}
+	s.must(nil, s.platform().PutOrder(t.Context(), "paid", facts))
+	s.send(types.PayoutRequest{OrderNo: "paid", Money: apitest.CNY("5.00"), Reason: "shipping"}, "PAID")
+	s.addOrderWithoutAccount("known", "noah")
+	for order, want := range map[string]string{
+		"9999": english("several.unknown", "order", "9999"), "known": english("several.account"), "paid": "amy paid ¥5.00",
+	} {
+		s.amy.act(Root+"/several", "judge", "table", order+",5,shipping").has(t, want)
+	}
+}

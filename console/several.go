@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -114,6 +115,20 @@ func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
 	return judgedRow{BatchRow: answer, OrderNo: q.OrderNo, Reason: q.Reason, Money: q.Money, Doubtful: doubtfulCard(q.Payee)}
 }
 
+// addCause looks up what a refusal leaves out. If that fails, the refusal's own words stay.
+func (r *judgedRow) addCause(v *visit, q *types.BatchRequest) {
+	if q.Payee == "" && r.Rules[0].What == v.say("several.account") {
+		if _, err := v.merchant.Order(v.Context(), q.OrderNo); client.IsNotFound(err) {
+			r.Rules = []ruleBox{{What: v.say("several.unknown", "order", q.OrderNo)}}
+		}
+	}
+	for _, f := range failuresOf(r.Problem, domain.RuleDuplicateSuspected) {
+		if earlier, err := v.merchant.Payout(v.Context(), f.Earlier); err == nil {
+			r.Rules = append(r.Rules, ruleBox{What: v.say("several.earlier", "facts", v.earlierPayout(earlier).Facts)})
+		}
+	}
+}
+
 // UnpaidPayouts lists the payouts of the row's order that it leaves unpaid.
 func (r judgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Unpaid), ", ") }
 
@@ -178,6 +193,9 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 			}
 			if len(row.Rules) == 0 {
 				row.Rules = []ruleBox{{What: strings.TrimRight(box.Detail, ".。")}}
+			}
+			if len(refused) < rowsShown && a.RepeatsRow == 0 {
+				row.addCause(v, &t.rows[i])
 			}
 			if allowed, err := v.allowedReasons(); err == nil && !slices.Contains(allowed, t.rows[i].Reason) {
 				row.Rules = append(row.Rules, ruleBox{What: v.say("several.reasons", "reasons", s.Reasons)})
