@@ -256,6 +256,8 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		return answer, v.wrongField("recovered", "record.recovered.dismissed")
 	case end.Recovered == nil && end.RepaidBy+end.BankReference != "":
 		return answer, v.wrongField("recovered", "record.recovered.missing")
+	case dismiss && isAboutArrival(d): // the confirmation says what becomes of a follow-up
+		end.Outcome, end.FollowUp = domain.DisputeDismissed, domain.NoFollowUp
 	case dismiss && end.FollowUp != "":
 		return answer, v.wrongField("follow_up", "case.follow_up.dismissed")
 	case dismiss:
@@ -263,6 +265,9 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 	case end.Recovered != nil:
 		c.Action, c.Amount = "recover", end.Recovered
 		c.Facts = append(c.Facts, keyValue{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", end.RepaidBy)}, v.entered("case.bank_reference", "bank_reference"))
+	}
+	if end.FollowUp == domain.NoFollowUp { // the form may have suggested one
+		c.Facts = slices.DeleteFunc(c.Facts, func(f keyValue) bool { return f == v.entered("case.follow_up", "follow_up") })
 	}
 	findsMissing := isAboutArrival(d) && end.Outcome == domain.DisputeUpheld && end.RepaidBy != domain.SideCustomer
 	if findsMissing && d.PayoutStatus == string(domain.Paid) {
@@ -277,7 +282,7 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		end.FollowUp = domain.NoFollowUp
 	}
 	if d.State == "open" { // otherwise the form was sent twice, or the ledger refuses it
-		if err := cmp.Or(v.checkRecovery(d, end.Recovered), v.checkFollowUp(d, end.FollowUp, &c)); err != nil {
+		if err := cmp.Or(v.checkRecovery(d, end.Recovered), v.checkFollowUp(d, end.FollowUp, &c), v.warnOfResend(d, &end, &c)); err != nil {
 			return answer, err
 		}
 	}
@@ -285,6 +290,36 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		return answer, err
 	}
 	return v.merchant.ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve"))
+}
+
+// warnOfResend says what an outcome means for the payout that was requested in place of the disputed one.
+func (v *visit) warnOfResend(d *types.Dispute, end *types.DisputeResolve, c *confirmation) error {
+	if !isAboutArrival(d) || d.OrderNo == "" || d.PayoutStatus != string(domain.Paid) || end.RepaidBy == domain.SideCustomer {
+		return nil
+	}
+	view := caseView{caseRow: v.caseRow(*d)}
+	if err := view.addFollowUps(v); err != nil {
+		return err
+	}
+	i := slices.IndexFunc(view.Later, func(row recordRow) bool {
+		stands := row.Status == string(domain.Paid) || slices.Contains(openStates(), row.Status)
+		return stands && sharesPromise(&row.Payout, d.PayoutNo)
+	})
+	if i < 0 || view.Instead != "" {
+		return nil
+	}
+	resend := earlierPayout{recordRow: view.Later[i]}
+	money, _ := showMoney(resend.Money) // the API wrote both
+	disputed, _ := showMoney(d.Money)
+	switch dismissed := end.Outcome == domain.DisputeDismissed; {
+	case dismissed && resend.AwaitsSending():
+		c.Warning = v.say("case.resend.rejected", "money", money)
+	case dismissed:
+		c.Warning = v.say("case.resend.sent", "money", money)
+	case lessThan(resend.Money, d.Money, domain.Currency(d.Money.Currency)):
+		c.Warning = v.say("case.resend.less", "money", money, "disputed", disputed)
+	}
+	return nil
 }
 
 // checkRecovery refuses more than can still be recovered, before the person is asked to confirm it.

@@ -89,7 +89,7 @@ func (p *payView) submit(v *visit) (to any, err error) {
 	asked, err := v.merchant.RequestPayout(v.Context(), q, v.key(""))
 	if err != nil {
 		p.askAbout(v, err)
-		return nil, err
+		return nil, p.explainResend(v, err)
 	}
 	address := payoutAddress(asked.Value.PayoutNo)
 	if p.Photos != nil {
@@ -280,13 +280,20 @@ func (p *payView) prepare(v *visit) error {
 	if err := p.findRoomByReplacing(v); err != nil {
 		return err
 	}
+	if err := p.askAboutRest(v); err != nil {
+		return err
+	}
+	if err := p.findResent(v); err != nil {
+		return err
+	}
 	if p.Room.OnlyReason != "" {
 		p.offerOnly(v, p.Room.OnlyReason)
 	}
 	p.MayMark = !p.InPanel && order.Customer != "" && !isErased(order.Customer) && v.open(&marksPage)
 	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim
 	p.Room.ClaimReview = v.claimReview(&order, p.Room)
-	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" {
+	overdrawn := order.Remaining != nil && strings.HasPrefix(order.Remaining.Amount, "-") // by a payout that did not arrive
+	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" || overdrawn {
 		order.Remaining = nil
 	}
 	return p.chooseAccount(v)
@@ -311,6 +318,9 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		return q, err
 	}
 	if err := p.relation.complete(v, &q); err != nil {
+		return q, err
+	}
+	if err := p.completeRest(v, &q); err != nil {
 		return q, err
 	}
 	if err := p.Choice.checkNotBoth(v, &p.Account); err != nil {

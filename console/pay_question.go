@@ -24,6 +24,7 @@ type earlierPayout struct {
 	Facts     string // who paid how much, when and why
 	Closing   string // who closed it, and why
 	MayCancel bool
+	OwesRest  bool
 }
 
 func (v *visit) earlierPayout(p types.Payout) earlierPayout {
@@ -207,6 +208,9 @@ func (v *visit) payoutOfForm() string {
 // askAbout adds the questions that a refusal raises.
 func (p *payView) askAbout(v *visit, err error) {
 	for _, f := range failuresOf(err, domain.RuleDuplicateSuspected) {
+		if p.answered != nil && p.answered.PayoutNo != f.Earlier { // the first question's one answer is taken
+			p.Earlier = slices.DeleteFunc(p.Earlier, func(e earlierPayout) bool { return e.PayoutNo == f.Earlier })
+		}
 		p.addSuspect(v, f.Earlier)
 	}
 	if p.Replaced != nil && p.Choice == nil && failuresOf(err, domain.RuleReplacementAccount) != nil {

@@ -108,4 +108,21 @@ func TestOwnerPaysLess(t *testing.T) {
 		t.Errorf("the request is %s, and the lower payout is %+v", was.Status, lower)
 	}
 	s.amy.get(todoAddress).has(t, english("todo.lowered", "money", "¥60.00"))
+	unpaid := english("todo.lowered.unpaid", "money", "¥60.00")
+	s.amy.get(todoAddress).lacks(t, unpaid)
+	s.wang.confirmed(s.wang.act(payoutAddress(lower.PayoutNo), "cancel"))
+	s.amy.get(todoAddress).has(t, unpaid)
+}
+
+func TestPayCorrectsAMistakeBesideAPaidPayout(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	paid, amy := s.pay("o1", "5.00"), s.as(apitest.Agent)
+	typo := payoutAt(amy.act(Root+"/pay", "ask", "order", "o1", "amount", "15", "reason", "quality"))
+	form := amy.act(Root+"/pay", "ask", "order", "o1", "amount", "5", "reason", "quality", "unpaid", mistakePrefix+typo)
+	form.has(t, `name="additional_to" value="`+paid)
+	made := amy.pressOn(form, "ask", "additional_to", paid)
+	if p := s.payout(typo); p.Status != "CANCELLED" || p.ReplacedBy != payoutAt(made) {
+		t.Errorf("the mistake is %s, replaced by %q; the form led to %s", p.Status, p.ReplacedBy, made.at)
+	}
 }

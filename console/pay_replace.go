@@ -32,6 +32,11 @@ type relation struct {
 
 	Suspects  []earlierPayout // further ones, which the ledger has asked about
 	confirmed []string        // those of them that the request comes on top of
+
+	resent *types.Payout // the paid payout that is said not to have arrived
+
+	Underpaid *earlierPayout // whose rest is owed, unless Earlier has it
+	Rest      string         // the answer: its number, or "other"
 }
 
 // Lowers reports whether the owner pays less than From asks for.

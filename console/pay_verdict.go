@@ -38,10 +38,11 @@ func (p *payView) Button() string {
 
 // judge asks what would become of a request, and records nothing.
 func (p *payView) judge(v *visit, q types.PayoutRequest) error {
+	defer p.hideShortRange()
 	answer, err := v.merchant.CheckPayout(v.Context(), q, client.WithRange())
 	if client.IsRefusal(err) {
 		p.askAbout(v, err)
-		p.Judged = &verdict{No: v.problem(err)}
+		p.Judged = &verdict{No: v.problem(p.explainResend(v, err))}
 		p.Room.Most, p.Room.Freely = nil, nil // the order's figures do not hold for this request
 		p.Room.setRange(v.rangeBelow(q, err))
 		return nil

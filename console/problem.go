@@ -40,6 +40,7 @@ type ruleBox struct {
 type mistake struct {
 	text  string
 	field *fieldError // nil if it is not about one field
+	try   []step      // what to do instead, if that is on another page
 }
 
 func (m *mistake) Error() string { return m.text }
@@ -59,6 +60,9 @@ func (v *visit) problem(err error) *problemBox {
 		return box
 	}
 	if errors.As(err, &typed) {
+		if typed.try != nil {
+			return &problemBox{Title: v.say("problem.refused"), Rules: []ruleBox{{What: typed.text, Try: typed.try}}}
+		}
 		return &problemBox{Title: typed.text}
 	}
 	p, ok := errors.AsType[*types.Problem](err)

@@ -17,6 +17,7 @@ type room struct {
 	From     *types.Money // the figures do not hold for less; nil: they do
 	Limits   []limitLeft
 	Obstacle *problemBox // why no amount is possible
+	usedUp   bool        // an obstacle is one of resendLimits
 
 	// The order lacks these, so the request has to supply them.
 	NeedsCustomer, NeedsPayee bool
@@ -135,6 +136,7 @@ func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 	if len(limits.Obstacles) > 0 {
 		r.Obstacle = &problemBox{Title: v.say("pay.impossible")}
 		for _, f := range limits.Obstacles {
+			r.usedUp = r.usedUp || limitsResend(f)
 			box := v.rule(&f)
 			if limit, used, isAmount := figures(&f, currency); isAmount && f.Asked != "" {
 				box = v.exhausted(&f, minor(max(limit-used, 0), currency))
