@@ -1,6 +1,7 @@
 package console
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
@@ -23,7 +24,9 @@ func TestRefusedResendLeadsToTheFullAmount(t *testing.T) {
 	for _, action := range []string{"check", "ask"} {
 		refused := s.amy.pressOn(form, action, "unpaid", no)
 		refused.has(t, report, uphold)
-		refused.lacks(t, less, most)
+		if strings.Contains(refused.html, less) || strings.Contains(refused.html, most) {
+			t.Errorf("%s suggests paying less: %s", action, refused.html)
+		}
 	}
 
 	s.amy.pressOn(s.amy.get(payoutAddress(no)), "not_received")

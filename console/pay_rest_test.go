@@ -34,7 +34,7 @@ func TestPayAsksAboutARestThatIsOwed(t *testing.T) {
 		poll.Until(t, "it is paid", func() bool { return s.payout(made).Status == "PAID" })
 		if paysRest {
 			owner.get(todoAddress).lacks(t, english("todo.dispute.rest"))
-			send("check", "quality").lacks(t, `name="rest"`)
+			amy.get(Root+"/pay?order=o1").lacks(t, `name="rest"`)
 		} else {
 			owner.get(todoAddress).has(t, english("todo.dispute.rest"))
 		}
