@@ -19,6 +19,7 @@ func (m *matcher) clear(s *sides) {
 			named[id] = true
 		}
 	}
+	m.noteDoubtfulRewordings(s, pending)
 	var waiting []decision
 	for _, d := range m.decided.inForce {
 		if done := s.shelf[d.revision]; done != nil {
@@ -61,6 +62,33 @@ func (m *matcher) stillOpen(wanted func(*openItem) bool) []*openItem {
 	return filter(m.items, func(it *openItem) bool { return it.open() && wanted(it) })
 }
 
+// noteDoubtfulRewordings marks the rows that must not inherit the explanation of a row in other words.
+// That one may have come from another account's file, and would hide a payout's debit or return.
+func (m *matcher) noteDoubtfulRewordings(s *sides, decisions []decision) {
+	reworded := map[string]bool{}
+	for _, d := range decisions {
+		for i, id := range d.items {
+			if d.Action == domain.ReconcileExplain && d.rows != nil && m.byID[id] == nil {
+				reworded[d.rows[i]] = true
+			}
+		}
+	}
+	var rows []*openItem
+	for id := range reworded {
+		rows = append(rows, m.byRow[id]...)
+	}
+	if len(rows) == 0 {
+		return
+	}
+	from := addDays(slices.MinFunc(rows, byDayAndReference).day, -suspectDays)
+	m.readPayments(s, s.shelf.since(from), from)
+	by := sorter{paidOn: m.paidOn}
+	for _, row := range rows {
+		sale := row.minor > 0 && bankwords.Sale.In(row.text)
+		row.judgeAgain = !sale && by.hasPayoutAmount(row)
+	}
+}
+
 // find returns the open items of a decision. A row that a newer file words differently is found by
 // its account, day and amount, unless a decision names that row itself.
 func (m *matcher) find(d decision, named map[string]bool) (items []*openItem) {
@@ -74,6 +102,7 @@ func (m *matcher) find(d decision, named map[string]bool) (items []*openItem) {
 			}
 			if d.Action == domain.ReconcileExplain { // whoever explained it did not know that it came back
 				found = filter(found, func(it *openItem) bool { return it.minor < 0 || !it.saysSentBack() })
+				found = filter(found, func(it *openItem) bool { return !it.judgeAgain })
 			}
 		}
 		for _, it := range found {

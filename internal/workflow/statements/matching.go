@@ -128,10 +128,11 @@ type openItem struct {
 	whole    *openItem   // of a leg
 	merchant string      // if an entry or a payout says whose money it is
 
-	cleared   string // the day from which both sides have it
-	explained bool
-	named     bool // a row whose text has the reference of an open entry
-	lostRows  bool // an entry that was booked from rows which no file has any more
+	cleared    string // the day from which both sides have it
+	explained  bool
+	named      bool // a row whose text has the reference of an open entry
+	lostRows   bool // an entry that was booked from rows which no file has any more
+	judgeAgain bool // see noteDoubtfulRewordings
 
 	suggested    bool      // an entry that is some row's suggestion, or a payout that its legs stand for
 	offered      *openItem // the entry that fits a row best

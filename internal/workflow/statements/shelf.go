@@ -185,6 +185,12 @@ func (m *matcher) readRecent(s *sides) {
 	shelved := s.shelf.since(from)
 	m.rows = filter(slices.Concat(m.items, shelved), func(it *openItem) bool { return it.isRow() && it.day >= from })
 	sortItems(m.rows)
+	m.readPayments(s, shelved, from)
+}
+
+// readPayments collects the payments from a day on. shelved has the shelf's items since then.
+func (m *matcher) readPayments(s *sides, shelved []*openItem, from string) {
+	m.unnumbered = nil
 	for _, it := range filter(shelved, (*openItem).ofPayout) {
 		m.unnumbered = append(m.unnumbered, it.item)
 	}

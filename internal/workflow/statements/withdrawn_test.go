@@ -67,3 +67,44 @@ func TestServerWithoutFilesComparesNothing(t *testing.T) {
 	s.files = Originals{}
 	s.shows("0.00 = 0.00; 0 open")
 }
+
+func TestWrongFilesExplanationHidesNoDoubleDebit(t *testing.T) {
+	t.Parallel()
+	for _, withdraw := range []bool{true, false} {
+		for _, day := range []int{6, 10} {
+			s := openShop(t, bankRow{6, "bank", -10_00})
+			wrong := s.upload("bank", 500_00, bankRow{day, "报销" + stranger, -10_00})
+			s.must(s.decide("explain", s.open(-10_00)...))
+			if withdraw {
+				s.must(s.decide("withdraw", wrong))
+			}
+			s.upload("bank", 500_00, bankRow{6, "补偿", -10_00}, bankRow{10, "补偿", -10_00})
+			s.must(s.accept(finance, s.suggestions()))
+			s.lists("possible_payout 1 select")
+		}
+	}
+}
+
+func TestExplanationOutlivesItsFile(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		text  string
+		minor int64
+		open  int
+	}{
+		"the same file":                 {"往来", -10_00, 0},
+		"no payout's amount":            {"转账", -11_00, 0},
+		"a sale":                        {"货款", 10_00, 0},
+		"a debit that may be a payout":  {"转账", -10_00, 1},
+		"a credit that may be a return": {"转账", 10_00, 1},
+	} {
+		s := openShop(t, bankRow{6, "bank", -10_00})
+		file := s.upload("bank", 500_00, s.paid[0], bankRow{9, "往来", c.minor})
+		s.must(s.decide("explain", s.open(c.minor)...))
+		s.must(s.decide("withdraw", file))
+		s.upload("bank", 500_00, s.paid[0], bankRow{9, c.text, c.minor})
+		if got := s.bank().OpenItems; got != c.open {
+			t.Errorf("%s: %d open items, want %d", name, got, c.open)
+		}
+	}
+}
