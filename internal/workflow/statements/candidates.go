@@ -93,7 +93,12 @@ func (b Books) ofItsAmount(ctx context.Context, m *matcher, f *facts, recent tra
 	if len(own) > 0 || !suspect {
 		return own, err
 	}
-	return filter(recent.byAmount[minor], func(t *transfer) bool { return f.mayConcern(t.payee) && m.precedes(t, row) }), err
+	earlier := filter(recent.byAmount[minor], func(t *transfer) bool { return m.precedes(t, row) })
+	possible := filter(earlier, func(t *transfer) bool { return f.mayConcern(t.payee) })
+	if len(possible) == 0 && row.bankSaysReturn() { // it may name the shop or a clearing account, so a person chooses
+		return earlier, err
+	}
+	return possible, err
 }
 
 // noteSecondDebit looks for paid payouts that a debit with a counterparty may repeat.

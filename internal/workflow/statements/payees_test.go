@@ -35,7 +35,9 @@ func TestCounterpartyDecidesWhatARowIs(t *testing.T) {
 		"a late one with only a name":   {bankRow{21, "退汇|林梅", 15_00}, "possible_return 1 assign", 1},
 		"from a clearing account":       {bankRow{9, "退汇|90010001, 待清算款项", 15_00}, "possible_return 1 assign", 2},
 		"from a namesake":               {bankRow{9, "退汇" + linsOther, 15_00}, "possible_return 1 assign", 1},
-		"a stranger's return":           {bankRow{9, "退汇" + stranger, 15_00}, "possible_return 1 assign", 0},
+		"a stranger's return":           {bankRow{9, "退汇" + stranger, 15_00}, "possible_return 1 assign", 2},
+		"from the shop itself":          {bankRow{9, "退汇|1202****4321, *山茶叶有限公司", 15_00}, "possible_return 1 assign", 2},
+		"a masked clearing account":     {bankRow{9, "退汇|1202****9876, *处理汇划款项", 15_00}, "possible_return 1 assign", 2},
 		"a return less charges":         {bankRow{9, "退汇" + lin, 13_00}, "possible_return 1 assign", 1},
 		"a small repayment":             {bankRow{9, "退你" + lin, 3_00}, "possible_return 1 assign", 1},
 		"a small one with only a name":  {bankRow{9, "退你|林梅", 3_00}, "possible_return 1 assign", 0},
@@ -186,4 +188,11 @@ func TestStoredCounterpartyIsMasked(t *testing.T) {
 	if err := errors.Join(err, r.storeMovements(dir), r.loadMovements(dir)); err != nil || r.Movements[0].Counterparty != "****0152, 林**" {
 		t.Errorf("%+v, %v", r.Movements, err)
 	}
+}
+
+func TestOnlyPayoutIsNotSuggestedForAStrangersReturn(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{5, "bank" + lin, -15_00})
+	s.upload("bank", 500_00, s.paid[0], bankRow{9, "退汇" + stranger, 15_00})
+	s.lists("possible_return 1 assign")
 }
