@@ -59,5 +59,7 @@ func (w debitWordings) doubts(row *openItem) bool {
 
 // excludes reports whether such a debit is also worded like the account's other business.
 func (w debitWordings) excludes(row *openItem) bool {
-	return w.doubts(row) && w.others[row.sort()] >= ordinaryRows
+	buyersRefund := w.known[row.account.rail] && bankwords.Refund.In(row.text)
+	ordinary := buyersRefund || w.others[row.sort()] >= ordinaryRows
+	return ordinary && w.doubts(row)
 }

@@ -42,3 +42,14 @@ func TestFeesAreNotTheWordingOfPayouts(t *testing.T) {
 		t.Errorf("%+v", d)
 	}
 }
+
+func TestBuyersRefundDoesNotCompeteWithAPayoutsDebit(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{3, "bank", -10_00}, bankRow{10, "bank", -10_00}, bankRow{20, "bank", -10_00})
+	rows := []bankRow{{10, "退货退款", -10_00}}
+	for _, p := range s.paid {
+		rows = append(rows, bankRow{p.day, "补偿", p.minor})
+	}
+	s.upload("bank", 500_00, rows...)
+	s.lists("unnumbered_payout 3 pair!", "other_business 1 explain!")
+}
