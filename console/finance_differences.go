@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/counterparty"
 )
 
 // differenceRow is a line of the month's list.
@@ -213,7 +214,8 @@ func (v *visit) closeIfReconciled(d types.BankDecision) error {
 	return err
 }
 
-// assign says which payout a credit belongs to. A part of a payout moves no money yet, so it needs no confirmation.
+// assign says which payout a credit belongs to. A part of a payout moves no money yet, so it needs no confirmation
+// unless somebody else sent it.
 func (v *visit) assign(d types.BankDecision, bank types.BankReconciliation) error {
 	d.Action, d.PayoutNo = "accept", strings.ToUpper(v.text("payout_no"))
 	if d.PayoutNo == "" {
@@ -222,7 +224,9 @@ func (v *visit) assign(d types.BankDecision, bank types.BankReconciliation) erro
 	c := confirmation{Action: "assign", Everywhere: true, Facts: []keyValue{v.fact("payout_no", d.PayoutNo)}}
 	if p, err := v.merchant.Payout(v.Context(), d.PayoutNo); err == nil { // else it may be another shop's, which the API checks
 		isPart := func(line types.Difference) bool { return line.ID == d.Items[0] && line.Amount != types.Sum(p.Money) }
-		if slices.ContainsFunc(bank.Differences, isPart) {
+		if sender := otherSender(bank, d.Items[0], p.Payee); sender != "" {
+			c.Warning, c.Danger = v.say("confirm.assign.other_party", "party", sender), true
+		} else if slices.ContainsFunc(bank.Differences, isPart) {
 			return v.decideBank(d)
 		}
 		c.Payout, c.Facts = &p, append(c.Facts, v.fact("order_no", p.OrderNo), v.walletFact())
@@ -231,4 +235,21 @@ func (v *visit) assign(d types.BankDecision, bank types.BankReconciliation) erro
 		return err
 	}
 	return v.decideBank(d)
+}
+
+// otherSender is the counterparty of a line or an item if it differs from a payee, or else "".
+func otherSender(bank types.BankReconciliation, id, payee string) string {
+	senders := map[string]string{}
+	for _, line := range bank.Differences {
+		senders[line.ID] = line.Counterparty
+	}
+	if bank.Opened != nil {
+		for _, it := range bank.Opened.Items {
+			senders[it.ID] = it.Counterparty
+		}
+	}
+	if counterparty.Parse(senders[id]).Compare(counterparty.OfPayee(payee)) >= counterparty.Unknown {
+		return ""
+	}
+	return senders[id]
 }

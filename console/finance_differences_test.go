@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
 )
 
 func (s *site) today() string {
@@ -69,6 +70,22 @@ func TestAcceptingWarnsOfAnOverdraft(t *testing.T) {
 			asked.has(t, `id="warning"`, "¥0.01")
 		} else {
 			asked.lacks(t, `id="warning"`)
+		}
+	}
+}
+
+func TestAssigningNoticesAnotherSender(t *testing.T) {
+	t.Parallel()
+	const lin = "****0152, 林**"
+	bank := types.BankReconciliation{
+		Differences: []types.Difference{{ID: "line", Counterparty: lin}},
+		Opened:      &types.OpenedDifference{Items: []types.ReconcilingItem{{ID: "item", Counterparty: lin}}},
+	}
+	for payee, want := range map[string]string{"bank:" + lin: "", "bank:****0731, 王**": lin, "bank:****0889, 林**": lin, types.PayeeErased: "", "": ""} {
+		for _, id := range []string{"line", "item"} {
+			if got := otherSender(bank, id, payee); got != want {
+				t.Errorf("%s assigned to %q: got %q, want %q", id, payee, got, want)
+			}
 		}
 	}
 }

@@ -92,7 +92,7 @@ func TestReturnBeforeItsDebitIsPaired(t *testing.T) {
 	s, rows := withoutNumbers(t)
 	s.upload("bank", 500_00, rows...)
 	s.must(s.accept(finance, Acceptance{IDs: []string{s.line(possibleReturn).ID}}))
-	s.rejects(s.assign(s.paid[2].text), ErrNotItsPayout)
+	s.rejects(s.accept(finance, Acceptance{IDs: []string{s.line(unnumberedCredit).ID}, Payout: s.paid[2].text}), ErrNotItsPayout)
 	s.must(s.accept(finance, s.suggestions()))
 	s.lists()
 	s.has(489_70)
@@ -260,4 +260,17 @@ func TestSecondEqualInstalmentIsRecordedOnItsPayout(t *testing.T) {
 	s.give(ledgertest.Platform, s.Clock.Now(), domain.RecordRecovery{Payout: s.line(possibleReturn).PayoutNo, Money: cny(5_00)})
 	s.lists()
 	s.has(490_00)
+}
+
+func TestAssignedReturnOnlyWaitsForItsDebit(t *testing.T) {
+	t.Parallel()
+	s := openShop(t, bankRow{5, "bank", -15_00}, bankRow{6, "bank", -15_00})
+	s.upload("bank", 500_00, bankRow{5, "补偿", -15_00}, bankRow{6, "补偿", -15_00}, bankRow{9, "退汇", 15_00})
+	s.must(s.assign(s.paid[0].text))
+	s.lists("unnumbered_payout 2 pair!", "unnumbered_credit 1 investigate")
+	if d := s.line(unnumberedCredit); d.PayoutNo != s.paid[0].text || len(d.Candidates) > 0 {
+		t.Errorf("%+v", d)
+	}
+	s.must(s.accept(finance, s.suggestions()))
+	s.lists()
 }

@@ -164,6 +164,9 @@ func (m *matcher) headingOf(it *openItem) heading {
 		h.step, h.suggested, h.group = stepPair, it.sure(), it.account.rail
 	case unnumberedCredit, matchingEntry:
 		h.step, h.suggested, h.merchant, h.payout = stepPair, it.sure(), it.suggestion.merchant, it.suggestion.payout()
+		if it.awaits != "" {
+			h.step = stepInvestigate
+		}
 	case possibleReturn:
 		h.step = stepAssign
 		if it.awaits != "" {

@@ -30,7 +30,7 @@ func TestReturnedPayoutIsPairedWithItsBatch(t *testing.T) {
 		s.lists("outstanding_payout 1 upload", "outstanding_payout 1 upload", "possible_entry 1 select", "unnumbered_credit 1 pair!")
 		if creditFirst {
 			s.must(s.accept(finance, s.suggestions()))
-			s.lists("possible_return 1 investigate", "outstanding_payout 1 upload", "outstanding_payout 1 upload", "possible_entry 1 select")
+			s.lists("outstanding_payout 1 upload", "outstanding_payout 1 upload", "possible_entry 1 select", "unnumbered_credit 1 investigate")
 		}
 		s.pairLines(outstandingPayout, possibleEntry, unnumberedCredit)
 		s.lists()

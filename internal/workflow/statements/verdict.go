@@ -58,8 +58,10 @@ func (v verdict) sure() bool { return len(v.doubts) == 0 }
 func judge(f *facts) verdict {
 	row := f.row
 	switch {
+	case row.awaits != "" && row.offered != nil: // it is booked, and only its payout's debit is still to be paired
+		return verdict{class: unnumberedCredit, suggestion: row.offered, doubts: []doubt{assignedAlready}}
 	case row.awaits != "":
-		return verdict{class: possibleReturn, suggestion: row.offered, candidates: f.candidates, doubts: []doubt{assignedAlready}}
+		return verdict{class: possibleReturn, candidates: f.candidates, doubts: []doubt{assignedAlready}}
 	case row.offered != nil && !f.offerRefuted:
 		return judgeOffer(f)
 	case f.fee && f.isPayoutFee():
