@@ -1279,6 +1279,13 @@ components:
           description: Which of the stored order's articles the payout is for. If omitted, they share it in statistics. The name is never logged
           maxLength: 200
           type: string
+        because:
+          description: Lets replaces name a payout that is waiting or paid. mistake cancels it; lowered rejects it, for an owner who pays less; not_received opens a case if it is paid, and the new payout needs an approval. If the request is refused, that payout stays as it is
+          enum:
+            - mistake
+            - lowered
+            - not_received
+          type: string
         buyer_note:
           description: Note shown to the buyer, at most 60 characters
           maxLength: 240
@@ -1362,6 +1369,9 @@ components:
         needs_approval:
           description: Whether the payout would wait for an approval, before or after its code. Dry runs only
           type: boolean
+        order_other_payouts:
+          $ref: "#/components/schemas/Money"
+          description: Total of the paid and open payouts that the order has already, if any. Dry runs only
         payee:
           description: Masked account that would be paid. Dry runs only
           type: string
@@ -2893,6 +2903,12 @@ components:
           description: The payout's waiting.figures as the approver saw it. If it has changed, the approval is refused with APPROVAL_OUTDATED. Used only to approve
           maxLength: 64
           type: string
+        others:
+          description: Further payouts, such as the rest of a batch. If one is refused, none is cancelled. Used only to cancel
+          items:
+            type: string
+          maxItems: 200
+          type: array
         still_unpaid:
           description: Whether the customer is still owed the money, and so counts as unpaid. Used only to cancel
           type: boolean
@@ -3150,7 +3166,7 @@ components:
             - platform
           type: string
         state:
-          description: "unsettled: resolved, but the follow-up payout came back and no case has been opened since"
+          description: "unsettled: resolved, but the follow-up payout came back and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"
           enum:
             - open
             - resolved
@@ -3270,7 +3286,7 @@ components:
             - platform
           type: string
         state:
-          description: "unsettled: resolved, but the follow-up payout came back and no case has been opened since"
+          description: "unsettled: resolved, but the follow-up payout came back and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"
           enum:
             - open
             - resolved
@@ -3337,6 +3353,7 @@ components:
             - replied
             - reminded
             - resolved
+            - settled
             - recovery_corrected
             - follow_up_returned
             - follow_up_paid
@@ -3636,6 +3653,10 @@ components:
           $ref: "#/components/schemas/StoredMoney"
         repaid_by:
           type: string
+        rest_owed:
+          type: boolean
+        rest_paid:
+          $ref: "#/components/schemas/StoredMoney"
         still_unpaid:
           type: boolean
         why:
@@ -3666,6 +3687,49 @@ components:
         type:
           enum:
             - io.amends.DisputeResolved.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeSettledData:
+      additionalProperties: true
+      properties:
+        dispute:
+          type: string
+        follow_up:
+          type: string
+        payout_no:
+          type: string
+        rest_paid:
+          $ref: "#/components/schemas/StoredMoney"
+        why:
+          type: string
+      required:
+        - dispute
+        - payout_no
+      type: object
+    DisputeSettledEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeSettledData"
+        type:
+          enum:
+            - DisputeSettled
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeSettledWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeSettledData"
+        type:
+          enum:
+            - io.amends.DisputeSettled.v1
           type: string
       required:
         - type
@@ -3956,6 +4020,7 @@ components:
           DisputeReminded: "#/components/schemas/DisputeRemindedEvent"
           DisputeReplied: "#/components/schemas/DisputeRepliedEvent"
           DisputeResolved: "#/components/schemas/DisputeResolvedEvent"
+          DisputeSettled: "#/components/schemas/DisputeSettledEvent"
           DuplicateSuspected: "#/components/schemas/DuplicateSuspectedEvent"
           EpochStarted: "#/components/schemas/EpochStartedEvent"
           FileAttached: "#/components/schemas/FileAttachedEvent"
@@ -4076,6 +4141,7 @@ components:
         - $ref: "#/components/schemas/DisputeRemindedEvent"
         - $ref: "#/components/schemas/DisputeRepliedEvent"
         - $ref: "#/components/schemas/DisputeResolvedEvent"
+        - $ref: "#/components/schemas/DisputeSettledEvent"
         - $ref: "#/components/schemas/DuplicateSuspectedEvent"
         - $ref: "#/components/schemas/EpochStartedEvent"
         - $ref: "#/components/schemas/FileAttachedEvent"
@@ -7803,6 +7869,8 @@ components:
         article:
           format: int64
           type: integer
+        because:
+          type: string
         buyer_note:
           type: string
         claim:
@@ -7861,6 +7929,8 @@ components:
           items:
             type: string
           type: array
+        unproven:
+          type: string
       required:
         - payout_no
         - money
@@ -8072,6 +8142,13 @@ components:
           description: Which of the stored order's articles the payout is for. If omitted, they share it in statistics. The name is never logged
           maxLength: 200
           type: string
+        because:
+          description: Lets replaces name a payout that is waiting or paid. mistake cancels it; lowered rejects it, for an owner who pays less; not_received opens a case if it is paid, and the new payout needs an approval. If the request is refused, that payout stays as it is
+          enum:
+            - mistake
+            - lowered
+            - not_received
+          type: string
         buyer_note:
           description: Note shown to the buyer, at most 60 characters
           maxLength: 240
@@ -8156,6 +8233,8 @@ components:
         article:
           format: int64
           type: integer
+        because:
+          type: string
         buyer_note:
           type: string
         claim:
@@ -8221,6 +8300,8 @@ components:
           items:
             type: string
           type: array
+        unproven:
+          type: string
       required:
         - payout_no
         - money
@@ -9556,6 +9637,9 @@ components:
     Promise:
       additionalProperties: false
       properties:
+        due:
+          $ref: "#/components/schemas/Money"
+          description: Amount to pay again, if that is possible and a correction has made it differ from promised
         payouts:
           description: The first payout, its replacements and the follow-ups of a dispute about its arrival, oldest first
           items:
@@ -9711,6 +9795,9 @@ components:
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
           type: string
+        due:
+          $ref: "#/components/schemas/Money"
+          description: For an unpaid payout, the amount that is owed, if that is not its own
         figures:
           description: For an approval, the payout's waiting.figures
           type: string
@@ -9749,7 +9836,14 @@ components:
             - misdirected
             - approved
             - bank_return
+            - dismissed
           type: string
+        lowered_to:
+          $ref: "#/components/schemas/Money"
+          description: For a rejected payout, the smaller amount that the owner requested in its place
+        lowered_unpaid:
+          description: Whether the payout of lowered_to has ended without payment
+          type: boolean
         merchant:
           type: string
         merchant_name:
@@ -13942,6 +14036,9 @@ components:
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
           type: string
+        due:
+          $ref: "#/components/schemas/Money"
+          description: For an unpaid payout, the amount that is owed, if that is not its own
         figures:
           description: For an approval, the payout's waiting.figures
           type: string
@@ -13980,7 +14077,14 @@ components:
             - misdirected
             - approved
             - bank_return
+            - dismissed
           type: string
+        lowered_to:
+          $ref: "#/components/schemas/Money"
+          description: For a rejected payout, the smaller amount that the owner requested in its place
+        lowered_unpaid:
+          description: Whether the payout of lowered_to has ended without payment
+          type: boolean
         money:
           $ref: "#/components/schemas/Money"
           description: Payout amount, total refunded, amount owed or remaining balance, depending on the task
@@ -14494,7 +14598,7 @@ components:
       additionalProperties: false
       properties:
         payouts:
-          description: Payout numbers. Those that are not unpaid are ignored
+          description: Payout numbers, or IDs of upheld underpaid disputes whose rest will not be paid. Those that are not unpaid are ignored
           items:
             type: string
           maxItems: 200
@@ -15207,6 +15311,7 @@ components:
           io.amends.DisputeReminded.v1: "#/components/schemas/DisputeRemindedWebhook"
           io.amends.DisputeReplied.v1: "#/components/schemas/DisputeRepliedWebhook"
           io.amends.DisputeResolved.v1: "#/components/schemas/DisputeResolvedWebhook"
+          io.amends.DisputeSettled.v1: "#/components/schemas/DisputeSettledWebhook"
           io.amends.DuplicateSuspected.v1: "#/components/schemas/DuplicateSuspectedWebhook"
           io.amends.EpochStarted.v1: "#/components/schemas/EpochStartedWebhook"
           io.amends.FileAttached.v1: "#/components/schemas/FileAttachedWebhook"
@@ -15328,6 +15433,7 @@ components:
         - $ref: "#/components/schemas/DisputeRemindedWebhook"
         - $ref: "#/components/schemas/DisputeRepliedWebhook"
         - $ref: "#/components/schemas/DisputeResolvedWebhook"
+        - $ref: "#/components/schemas/DisputeSettledWebhook"
         - $ref: "#/components/schemas/DuplicateSuspectedWebhook"
         - $ref: "#/components/schemas/EpochStartedWebhook"
         - $ref: "#/components/schemas/FileAttachedWebhook"
@@ -19110,12 +19216,12 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "unsettled: resolved, but the follow-up payout came back"
+        - description: "unsettled: resolved, but the follow-up payout came back, or the rest of an underpayment is still owed"
           explode: false
           in: query
           name: state
           schema:
-            description: "unsettled: resolved, but the follow-up payout came back"
+            description: "unsettled: resolved, but the follow-up payout came back, or the rest of an underpayment is still owed"
             enum:
               - open
               - resolved
@@ -20218,6 +20324,17 @@ paths:
           schema:
             description: Payout that the request would replace
             maxLength: 64
+            type: string
+        - description: As in the request
+          explode: false
+          in: query
+          name: because
+          schema:
+            description: As in the request
+            enum:
+              - mistake
+              - lowered
+              - not_received
             type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
@@ -22684,7 +22801,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/payouts/{payout}/disputes:
     post:
-      description: If the payout has an open dispute, the complaint joins it, and the event is DisputeJoined.
+      description: If the payout has an open dispute, the complaint joins it, and the event is DisputeJoined. An agent can only open a not_received dispute about a paid payout.
       operationId: open-dispute
       parameters:
         - description: Merchant ID
@@ -22780,6 +22897,7 @@ paths:
         - disputes
       x-roles:
         - owner
+        - agent
         - platform
         - auditor
   /v1/merchants/{merchant}/payouts/{payout}/disputes/{dispute}/replies:
@@ -28326,7 +28444,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved and complaints that were dismissed in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, and the claimed amount. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID
