@@ -82,8 +82,8 @@ func TestLimitsShownAreDecided(t *testing.T) {
 		freely, most int64 // -1: not shown
 	}{
 		{"new order", func() {}, 90_00, 300_00},
-		{"earlier payout with the form's first reason", func() {
-			s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("12.30"), Reason: "price_difference", OrderNo: "o1"})
+		{"the owner's earlier payout with the form's first reason", func() {
+			s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("12.30"), Reason: "price_difference", OrderNo: "o1"})
 		}, 77_70, 287_70},
 		{"policy that is not adopted yet", func() {
 			s.publish(func(p *domain.Policy) {
@@ -121,6 +121,20 @@ func TestLimitsShownAreDecided(t *testing.T) {
 	}
 	if page := s.as(apitest.Agent).get("/console/pay?order=o1"); strings.Contains(page.html, "999,999") || strings.Contains(page.html, `value="ask"`) {
 		t.Errorf("with an empty wallet: %s", page.html)
+	}
+}
+
+// An agent can correct her waiting payout with the money that it holds.
+func TestCorrectionIsOfferedWithAnEmptyWallet(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("12.30"), Reason: "price_difference", OrderNo: "o1"})
+	rest := types.Movement{Money: apitest.CNY("987.70"), Reference: "rest"}
+	if _, err := s.As(apitest.Platform).Merchant("m1").Debit(t.Context(), rest); err != nil {
+		t.Fatal(err)
+	}
+	if r := s.roomOf("o1"); r.Obstacle != nil || r.Most == nil || r.Most.Amount != "12.30" {
+		t.Errorf("shows at most %v with the obstacle %+v, want 12.30", r.Most, r.Obstacle)
 	}
 }
 

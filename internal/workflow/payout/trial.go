@@ -52,7 +52,11 @@ func (t trial) search(usual int64) Range {
 	if disputed != nil { // a smaller follow-up is counted beside that payout, and not in its place
 		starts = slices.Insert(starts, 0, disputed.Money.Minor)
 	}
-	maximum := largest(starts, t.m.Wallet.Available, func(minor int64) bool { return t.decide(minor).accepted })
+	ceiling := t.m.Wallet.Available
+	if t.terms.Because != "" { // a correction releases the hold of the payout that it replaces
+		ceiling += t.m.Wallet.Held
+	}
+	maximum := largest(starts, ceiling, func(minor int64) bool { return t.decide(minor).accepted })
 	free := largest(starts, maximum, func(minor int64) bool {
 		v := t.decide(minor)
 		return v.accepted && !v.needsApproval
