@@ -112,8 +112,11 @@ func (w *world) example(routes []operation, id string) *exampleRequest {
 	}
 	r := &routes[i]
 	q := &exampleRequest{w: w, routes: routes, route: r, values: map[string]string{"merchant": "m1"}, fields: node{}}
+	beyondAgent := r.permission == "approve" || id == "open-dispute" // an agent opens only one kind of case
 	for _, token := range exampleCallers {
-		if role, _, _ := strings.Cut(token, ":"); slices.Contains(r.roles, role) && (token != asAgent || r.permission != "approve") {
+		role, _, _ := strings.Cut(token, ":")
+		mayNot := token == asAgent && beyondAgent
+		if slices.Contains(r.roles, role) && !mayNot {
 			q.token = token
 			break
 		}

@@ -127,7 +127,7 @@ func readBothWays(t *testing.T, s *Server, body []byte) (taken bool) {
 // declined has the fields that the fast path leaves to the ordinary one, each with a value.
 var declined = map[string]string{
 	"new_account": `true`, "additional_to": `["P1"]`, "articles": `["Mug"]`, "other_numbers": `["A1"]`, "tracking_numbers": `["T1"]`,
-	"customer_namespace": `"taobao"`,
+	"customer_namespace": `"taobao"`, "because": `"mistake"`,
 }
 
 func TestQuickDeclinesRareFields(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -70,6 +71,10 @@ func newService(t *testing.T, log ...types.Event) (*Service, *restoredLedger) {
 			return
 		}
 		w.Header().Set("Content-Type", "application/json")
+		if strings.HasSuffix(r.URL.Path, "/entries") {
+			_ = json.NewEncoder(w).Encode(entriesOf(log)) // the client reports a failure
+			return
+		}
 		_, _ = io.WriteString(w, "{}") // the client reports a failure
 	}))
 	t.Cleanup(empty.Close)
@@ -184,4 +189,15 @@ func TestProvedGapOutlastsARepeatedRun(t *testing.T) {
 	if err != nil || !report.Gap {
 		t.Errorf("report %+v, error %v", report, err)
 	}
+}
+
+// entriesOf returns the wallet entries of a log's payments.
+func entriesOf(log []types.Event) (page types.Entries) {
+	for _, stored := range log {
+		e, _ := domain.Decode(stored.Type, stored.Version, stored.Data) // the recovery reports a bad event
+		if paid, ok := e.(domain.PayoutPaid); ok {
+			page.Entries = append(page.Entries, types.Entry{Position: stored.Position, Kind: "pay", Category: "payout", PayoutNo: paid.Payout, Rail: paid.Rail})
+		}
+	}
+	return page
 }
