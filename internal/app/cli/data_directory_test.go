@@ -91,6 +91,8 @@ func TestDataDirectoryContract(t *testing.T) {
 	unwritten = append(unwritten, "backup.yaml", "claims.yaml", "shops/*.yaml", "staged/rails/*.yaml", "staged/sms.yaml", "staged/backup.yaml", "cursors/tls-*.cursor", "going-live", "archive")
 	// These need the outage of a provider, or a connected shop.
 	unwritten = append(unwritten, "cursors/provider-*.cursor", "cursors/refetch.cursor")
+	// This needs the SMS test of the console or the API: see package server.
+	unwritten = append(unwritten, "cursors/test-sms.cursor")
 	// This needs an embedding program.
 	unwritten = append(unwritten, "program.json")
 	written := slices.Collect(maps.Values(l.files))
