@@ -48,7 +48,7 @@ func TestReconcileAndClose(t *testing.T) {
 		t.Errorf("stored %d originals: %v", len(files.Files), err)
 	}
 	page := b.get(Root + "/finance")
-	if got := wordsAt(t, page, "breaks"); !strings.Contains(got, wrong) || !strings.Contains(got, "¥45.60 ¥46.50") {
+	if got := wordsAt(t, page, "breaks"); !strings.Contains(got, wrong) || !regexp.MustCompile(`¥46.50 .*¥45.60 `).MatchString(got) {
 		t.Errorf("the break shows %q", got)
 	}
 	page = b.confirmed(b.pressOn(page, "break", "resolution", "rail_corrected"))
