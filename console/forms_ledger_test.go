@@ -88,7 +88,7 @@ var ledgerStates = []ledgerState{
 	{"case", (*formSite).followUpCase},
 	{"underpaid", func(s *formSite) {
 		s.openShop()
-		no := s.pay("o1", "2.00")
+		no := s.request("2.00", "PAID")
 		s.must(s.owner().Contest(s.t.Context(), no, types.DisputeOpen{Kind: domain.DisputeUnderpaid}))
 		s.must(s.owner().ResolveDispute(s.t.Context(), no, domain.DisputeID(no, 1), types.DisputeResolve{Outcome: domain.DisputeUpheld}))
 	}},
