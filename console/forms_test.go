@@ -16,7 +16,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
 // The exceptions to the rules that TestForms checks. A button is named by its route and
@@ -76,25 +75,20 @@ var (
 //   - an error, a refusal or going back keeps what was entered, in that form only;
 //   - 0 is not accepted as a limit.
 //
-// It fails if a form in the templates, a POST route or an action was not reached. A person checks a
-// form in the first state that shows it, and under torture in every state.
+// It fails if a form in the templates, a POST route or an action was not reached.
 func TestForms(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
 	t.Parallel()
 	reached, confirmed := map[string]bool{}, map[string]trail{}
-	checked := map[string]bool{}
 	var console *Console
 	for _, state := range ledgerStates {
 		t.Run(state.name, func(t *testing.T) {
 			s := newFormSite(t, state)
 			console = s.consoles[0]
-			if torture.Share > 0 {
-				clear(checked)
-			}
 			for _, as := range append([]client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor, ""}, s.sessions...) {
-				c := &crawler{t: t, s: s, state: state, as: as, reached: reached, confirmed: confirmed, checked: checked}
+				c := &crawler{t: t, s: s, state: state, as: as, reached: reached, confirmed: confirmed, checked: map[string]bool{}}
 				c.crawl()
 			}
 		})
@@ -129,7 +123,7 @@ type crawler struct {
 	state ledgerState
 	as    client.Token
 
-	checked   map[string]bool  // forms, by person, the API's refusal, source and controls
+	checked   map[string]bool  // forms, by source and controls
 	reached   map[string]bool  // form sources, routes and buttons
 	confirmed map[string]trail // buttons that lead to a confirmation
 }
@@ -152,7 +146,7 @@ func (c *crawler) checkPage(page *document, way trail) {
 	for i, f := range page.forms {
 		_, pattern := c.s.consoles[0].mux.Handler(httptest.NewRequest(http.MethodPost, f.to, nil))
 		route := strings.TrimPrefix(pattern, "POST "+Root)
-		shape := fmt.Sprint(c.as, c.s.refusal.Load().Code, f.source, route, len(f.fields), f.actions())
+		shape := f.source + route + fmt.Sprint(len(f.fields), f.actions())
 		if c.checked[shape] || f == page.confirmation() { // checkConfirmation has the latter
 			continue
 		}
