@@ -290,7 +290,7 @@ func (s *formSite) storeBankStatement() types.BankReconciliation {
 func (s *formSite) storeCredit(amount string) string {
 	s.must(s.As(apitest.Platform).StoreStatementFile(s.t.Context(), types.StatementFileInfo{
 		Name: "later.csv", Rail: sandbox.Name, Totals: []types.StatementTotals{{ClosingBalance: amount}},
-		Movements: []types.StatementMovement{{Day: bankDay, Amount: amount, Text: "退回"}},
+		Movements: []types.StatementMovement{{Day: bankDay, Amount: amount, Text: "退汇"}},
 	}, strings.NewReader("later statement")))
 	bank, err := s.As(apitest.Platform).BankReconciliation(s.t.Context(), bankDay, "CNY")
 	s.must(nil, err)
