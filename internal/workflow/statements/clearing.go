@@ -1,6 +1,7 @@
 package statements
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -62,13 +63,14 @@ func (m *matcher) stillOpen(wanted func(*openItem) bool) []*openItem {
 	return filter(m.items, func(it *openItem) bool { return it.open() && wanted(it) })
 }
 
-// noteDoubtfulRewordings marks the rows that must not inherit the explanation of a row in other words.
-// That one may have come from another account's file, and would hide a payout's debit or return.
+// noteDoubtfulRewordings marks the rows that must not inherit the explanation or the booking of a row with
+// other words or another counterparty. That one may have come from another account's file, and would hide a
+// payout's debit or return.
 func (m *matcher) noteDoubtfulRewordings(s *sides, decisions []decision) {
 	reworded := map[string]bool{}
 	for _, d := range decisions {
 		for i, id := range d.items {
-			if d.Action == domain.ReconcileExplain && d.rows != nil && m.byID[id] == nil {
+			if d.rulesOutPayouts() && d.rows != nil && m.byID[id] == nil {
 				reworded[d.rows[i]] = true
 			}
 		}
@@ -85,8 +87,15 @@ func (m *matcher) noteDoubtfulRewordings(s *sides, decisions []decision) {
 	by := sorter{paidOn: m.paidOn}
 	for _, row := range rows {
 		sale := row.minor > 0 && bankwords.Sale.In(row.text)
-		row.judgeAgain = !sale && by.hasPayoutAmount(row)
+		row.judgeAgain = !sale && !row.mayBeFee() && by.hasPayoutAmount(row)
 	}
+}
+
+// rulesOutPayouts reports whether a decision says that its rows concern no payout.
+func (d decision) rulesOutPayouts() bool { return d.Action == domain.ReconcileExplain || d.Booked }
+
+func (it *openItem) isAmong(ids map[string]bool) bool {
+	return ids[it.id] || ids[cmp.Or(it.anyPartyID, it.id)]
 }
 
 // find returns the open items of a decision. A row that a newer file words differently is found by
@@ -102,11 +111,14 @@ func (m *matcher) find(d decision, named map[string]bool) (items []*openItem) {
 			}
 			if d.Action == domain.ReconcileExplain { // whoever explained it did not know that it came back
 				found = filter(found, func(it *openItem) bool { return it.minor < 0 || !it.saysSentBack() })
+			}
+			if d.rulesOutPayouts() {
 				found = filter(found, func(it *openItem) bool { return !it.judgeAgain })
 			}
+			found = filter(found, func(it *openItem) bool { return !it.isAmong(named) })
 		}
 		for _, it := range found {
-			if it.open() && !taken[it] && (it.id == id || !named[it.id]) {
+			if it.open() && !taken[it] {
 				items, taken[it] = append(items, it), true
 				break
 			}

@@ -40,6 +40,7 @@ type item struct {
 	booked         bool  // no statement contributes to it
 	id, rail, text string
 	storedID       string // of a row in the cache
+	anyPartyID     string // its ID in a file without counterparties, if that differs; see identifyRows
 	fee, reversal  bool
 	adjustment     bool               // or the reversal of one
 	returned       bool               // the bank or the books call it, or a part of it, a return
@@ -273,6 +274,9 @@ func (m *matcher) identify() {
 			it.id = it.storedID
 		}
 		m.byID[it.id] = []*openItem{it}
+		if it.anyPartyID != "" {
+			m.byID[it.anyPartyID] = m.byID[it.id]
+		}
 		if row := m.rowID(it); row != "" {
 			m.byRow[row] = append(m.byRow[row], it)
 		}

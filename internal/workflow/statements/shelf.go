@@ -84,15 +84,22 @@ func (s *sides) shelve(q BankQuery, pairedThrough string) {
 	}
 }
 
-// identifyRows gives new rows their IDs while their day is complete, since equal rows are numbered.
+// identifyRows gives new rows their IDs while their day is complete, since equal rows are numbered. A debit's
+// ID includes its counterparty, so that a decision on another account's file cannot hide a payout's debit.
 func (s *sides) identifyRows(q BankQuery) {
 	seen := map[string]int{}
 	for key, a := range s.accounts {
 		for _, d := range a {
 			for i, it := range d.items {
-				if it.isRow() && it.storedID == "" {
-					d.items[i].storedID = q.numberedID(&openItem{item: it, account: key}, seen)
+				if !it.isRow() || it.storedID != "" {
+					continue
 				}
+				it.storedID = q.numberedID(&openItem{item: it, account: key}, seen)
+				if it.kind == unknownDebit && it.party.Known() {
+					it.anyPartyID = it.storedID
+					it.storedID = newID(it.anyPartyID, it.party.String())
+				}
+				d.items[i] = it
 			}
 		}
 	}
@@ -110,7 +117,7 @@ func (s *sides) plainItems(q BankQuery, decisions []decision) map[string]*openIt
 		}
 	}
 	add := func(id string, it item, key accountKey) {
-		if named[id] == 1 {
+		if named[id] == 1 && named[it.anyPartyID] == 0 {
 			it.id = id
 			plain[id] = &openItem{item: it, account: key, due: it.minor, last: it.day}
 		}

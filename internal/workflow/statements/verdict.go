@@ -119,7 +119,7 @@ func (it *openItem) doubtsOfOffer() []doubt {
 	silentTopUp := it.offered.kind == outstandingTopUp && !it.named && !bankwords.TopUp.In(it.text)
 	silentReturn := it.minor > 0 && it.offered.returned && !it.returned
 	return doubtsAmong(map[doubt]bool{
-		rivalFits:       it.rivalled,
+		rivalFits:       it.rivalled || it.judgeAgain,
 		wordedOtherwise: silentTopUp || silentReturn,
 		otherParty:      it.party.Compare(it.offered.party) < counterparty.Unknown,
 		assignedAlready: it.awaits != "",

@@ -108,3 +108,41 @@ func TestExplanationOutlivesItsFile(t *testing.T) {
 		}
 	}
 }
+
+func TestExplanationStaysWithItsCounterparty(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		explained, uploaded string
+		open                int
+	}{
+		"the same file":                 {stranger, stranger, 0},
+		"stored without counterparties": {"", stranger, 0},
+		"a second debit to the payee":   {stranger, lin, 1},
+	} {
+		s := openShop(t, bankRow{6, "bank" + lin, -10_00})
+		file := s.upload("bank", 500_00, s.paid[0], bankRow{9, "转账" + c.explained, -10_00})
+		s.must(s.decide("explain", s.open(-10_00)...))
+		s.must(s.decide("withdraw", file))
+		s.upload("bank", 500_00, s.paid[0], bankRow{9, "转账" + c.uploaded, -10_00})
+		if got := s.bank().OpenItems; got != c.open {
+			t.Errorf("%s: %d open items, want %d", name, got, c.open)
+		}
+	}
+}
+
+func TestWrongFilesBookingHidesNoDoubleDebit(t *testing.T) {
+	t.Parallel()
+	for text, reconciled := range map[string]bool{"收费 年费": true, "补偿" + lin: false} {
+		s := openShop(t, bankRow{6, "bank" + lin, -10_00})
+		file := s.upload("bank", 500_00, s.paid[0], bankRow{9, "收费", -10_00})
+		s.must(s.book(domain.AdjustFee, 10_00, "f1", s.open(-10_00)...))
+		s.must(s.decide("withdraw", file))
+		s.upload("bank", 500_00, s.paid[0], bankRow{9, text, -10_00})
+		if all := s.suggestions(); len(all.IDs) > 0 {
+			s.must(s.accept(finance, all))
+		}
+		if got := s.bank().Reconciled; got != reconciled {
+			t.Errorf("%s: reconciled is %t", text, got)
+		}
+	}
+}
