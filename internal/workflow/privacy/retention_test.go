@@ -95,3 +95,14 @@ func TestRetentionKeepsACustomerWithABreak(t *testing.T) {
 	w.give("m1", platform, domain.CloseBreak{Break: domain.BreakID(no, 1), Resolution: domain.ResolvedOurError})
 	w.expectErased(day(20), 1)
 }
+
+func TestRetentionKeepsACustomerWhoIsOwedARest(t *testing.T) {
+	w := newWorld(t)
+	no := w.closedPayout("m1", w.customer("owed"), domain.PayoutTerms{})
+	w.give("m1", ledgertest.Owner, domain.OpenDispute{Payout: no, Kind: domain.DisputeUnderpaid})
+	w.give("m1", ledgertest.Platform, domain.ResolveDispute{Payout: no, Dispute: no + "-D1", Outcome: domain.DisputeUpheld})
+	w.expectErased(day(20), 0)
+
+	w.give("m1", ledgertest.Owner, domain.CloseUnpaid{Payouts: &[]string{no + "-D1"}, Why: "sent a voucher"})
+	w.expectErased(day(20), 1)
+}

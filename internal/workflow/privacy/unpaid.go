@@ -36,7 +36,8 @@ func (s *Service) isUnsettled(ctx context.Context, merchant string, h *holdings)
 		switch {
 		case err != nil || unsettled:
 		case r.payout != nil:
-			unsettled = inBreak[r.payout.Payout]
+			unsettled, err = s.mayBeOwed(ctx, *r.payout)
+			unsettled = unsettled || inBreak[r.payout.Payout]
 		case r.order != nil:
 			err = s.o.EachPayout(ctx, records.Filter{Merchant: merchant, Order: r.order.ID}, func(p records.Record) error {
 				owed, err := s.mayBeOwed(ctx, p)
@@ -48,7 +49,7 @@ func (s *Service) isUnsettled(ctx context.Context, merchant string, h *holdings)
 	return unsettled, err
 }
 
-// mayBeOwed reports whether a payout is unpaid or disputed.
+// mayBeOwed reports whether a payout is unpaid or disputed, or was found to be too little.
 func (s *Service) mayBeOwed(ctx context.Context, r records.Record) (bool, error) {
 	if r.UnpaidSince(s.o.Clock.Now()) != 0 {
 		return true, nil
@@ -57,6 +58,9 @@ func (s *Service) mayBeOwed(ctx context.Context, r records.Record) (bool, error)
 	err := s.o.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
 		p := m.Payouts[r.Payout]
 		disputed = p != nil && p.Dispute != ""
+		if d := m.Disputes[r.Payout]; d != nil && d.Owed != nil {
+			disputed = true
+		}
 	})
 	return disputed, err
 }
