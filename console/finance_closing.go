@@ -1,7 +1,9 @@
 package console
 
 import (
+	"cmp"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -41,6 +43,22 @@ func (v *visit) shownClosing(books types.Reconciliation) (*closingView, error) {
 		}
 	}
 	return v.closing(books.Today)
+}
+
+// AwaitsMonthsEnd reports whether last month is closed, and all that is open is this month's ordinary
+// business, or waits for its statement.
+func (f *financeView) AwaitsMonthsEnd() bool {
+	if len(f.Months) < 2 || f.Months[1].State != "closed" || f.Closing.Day != f.Today {
+		return false
+	}
+	bank, closed := f.Closing.Bank, f.Months[1].LastDay
+	stated := cmp.Or(bank.StatementsEnd, f.Today)
+	needsAttention := func(d types.Difference) bool {
+		sale := d.Kind == "other_business" && d.Day > closed
+		unstated := d.Statement == nil && d.Break == nil && d.Day > stated
+		return !sale && !unstated
+	}
+	return stated >= closed && !slices.ContainsFunc(bank.Differences, needsAttention)
 }
 
 // openedLine asks for the items that the page's address opens.

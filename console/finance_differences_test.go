@@ -89,3 +89,30 @@ func TestAssigningNoticesAnotherSender(t *testing.T) {
 		}
 	}
 }
+
+func TestNewMonthIsNoAlarm(t *testing.T) {
+	t.Parallel()
+	row := &types.Sum{Amount: "9.00", Currency: "CNY"}
+	sale := types.Difference{Kind: "other_business", Day: "2026-04-01", Statement: row}
+	for name, c := range map[string]struct {
+		march, statementsEnd string
+		open                 types.Difference
+		want                 bool
+	}{
+		"the first sale":        {"closed", "2026-04-01", sale, true},
+		"a later payout":        {"closed", "2026-04-01", types.Difference{Kind: "outstanding_payout", Day: "2026-04-02"}, true},
+		"a missing debit":       {"closed", "2026-04-05", types.Difference{Kind: "outstanding_payout", Day: "2026-04-02"}, false},
+		"a return":              {"closed", "2026-04-01", types.Difference{Kind: "possible_return", Day: "2026-04-01", Statement: row}, false},
+		"last month's sale":     {"closed", "2026-04-01", types.Difference{Kind: "other_business", Day: "2026-03-31", Statement: row}, false},
+		"last month is open":    {"due", "2026-04-01", sale, false},
+		"last month lacks days": {"closed", "2026-03-20", sale, false},
+	} {
+		var f financeView
+		f.Today = "2026-04-10"
+		f.Months = []types.BookMonth{{}, {State: c.march, LastDay: "2026-03-31"}}
+		f.Closing = &closingView{Day: f.Today, Bank: &types.BankReconciliation{StatementsEnd: c.statementsEnd, Differences: []types.Difference{c.open}}}
+		if got := f.AwaitsMonthsEnd(); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}

@@ -95,6 +95,8 @@ func (b *Statement) findNeighbours(ctx context.Context, s *Session) error {
 	}
 	if connected(before, own) {
 		b.after = before.LastDay
+	} else if before != nil && before.LastDay < own.FirstDay {
+		b.gapAfter = before.LastDay
 	}
 	if connected(own, next) {
 		b.until = next.FirstDay

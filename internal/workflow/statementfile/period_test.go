@@ -2,6 +2,7 @@ package statementfile
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -33,6 +34,7 @@ func TestNearestStoredFilesAreTheNeighbours(t *testing.T) {
 		"nearest":     {Statement{}, all, "2026-12-06|2026-12-20"},
 		"stated":      {Statement{From: "2026-12-10", To: "2026-12-11"}, all, "|"},
 		"fetched":     {Statement{End: december(11)}, all, "|"},
+		"unconnected": {Statement{}, []types.StatementFile{stored("01", "09", "0", "8000")}, "|"},
 		"overlapping": {Statement{}, []types.StatementFile{stored("09", "10", "0", "10")}, "|"},
 	} {
 		b := &test.b
@@ -40,6 +42,8 @@ func TestNearestStoredFilesAreTheNeighbours(t *testing.T) {
 		check(t, name, b.Read(), nil)
 		check(t, name, b.findNeighbours(t.Context(), answers{"statement-files": types.StatementFiles{Files: test.files}}.session(t)), nil)
 		check(t, name, b.after+"|"+b.until, test.want)
+		check(t, name+": warned", slices.Contains(b.Notes(), b.File.Say("bill.gap", "day", "2026-12-09")), name == "unconnected")
+		check(t, name+": gap", b.gapAfter != "", name == "unconnected")
 	}
 }
 

@@ -100,6 +100,7 @@ type Statement struct {
 	skipped      map[skipReason][]string // the skipped rows that name a payout, for a message
 	unassigned   []unassignedRow
 	after, until string // see findNeighbours
+	gapAfter     string // the last day of the stored file before, if its balance is not where this one begins
 	day          string // of the provider, where the file was fetched
 }
 

@@ -306,6 +306,9 @@ func (b *Statement) Totals() []types.StatementTotals { return b.totals.list() }
 // Notes describes what was skipped, and the account's totals.
 func (b *Statement) Notes() []string {
 	notes := b.File.Notes()
+	if b.gapAfter != "" {
+		notes = append(notes, b.File.Say("bill.gap", "day", b.gapAfter))
+	}
 	count := func(key string, n int) {
 		if n > 0 {
 			notes = append(notes, b.File.Say(key, "n", n))

@@ -232,7 +232,8 @@ func (c *camtRows) element(start xml.StartElement) (err error) {
 		c.at, _ = c.in.At()
 		var e entry
 		err = c.d.DecodeElement(&e, &start)
-		if c.left = e.lines(c.account); c.left[0].isBooked() {
+		c.left = e.lines(c.account)
+		if c.left[0].isBooked() {
 			c.running.add(e.Amount, e.Direction)
 			c.left = append(c.left, e.compareDetails(c.left)...)
 		}
