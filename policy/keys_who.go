@@ -183,7 +183,7 @@ var limitKeys = []Key{
 	},
 	{
 		Name: "duplicate_minutes", Section: sectionLimits, Unit: minutes, More: Tighter,
-		Meaning: "A request for the same order and reason as an earlier payout, or for the same customer and amount within this many minutes, must refer to that payout to proceed.",
+		Meaning: "Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.",
 		Reason:  "paying a customer twice is a common error",
 		field:   func(p *domain.Policy) any { return &p.DuplicateMinutes },
 	},
