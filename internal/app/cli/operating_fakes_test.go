@@ -80,7 +80,7 @@ var guideSetups = map[string]func(*guideShell){
 		g.write("bank.token", "0123456789abcdef")
 	},
 	"rails.md/Statements": (*guideShell).connectBank,
-	"rails.md/Payout workers": func(g *guideShell) {
+	"workers.md/Start a worker": func(g *guideShell) {
 		g.connectBank()
 		server := natstest.New(g.t).URL
 		g.start("amends serve --nats "+server, g.serving)
