@@ -28,6 +28,7 @@ var guideRunners = map[string]func(*tutorialShell, []string){
 	"docs/books.md":            runGuide,
 	"docs/disputes.md":         runGuide,
 	"docs/events.md":           runGuide,
+	"docs/limits.md":           runGuide,
 	"docs/pay-panel.md":        runPanelGuide,
 	"docs/webhooks.md":         runWebhooksGuide,
 	"docs/reference/client.md": runClientGuide,
@@ -50,17 +51,22 @@ func TestGuides(t *testing.T) {
 			if len(commands) == 0 {
 				t.Fatal("the page has no shell commands")
 			}
-			run(followStartGuide(t), commands)
+			g := followStartGuide(t)
+			run(g, commands)
+			if err := checkOutput(readPage(t, page), g.printed); err != nil {
+				t.Error(err)
+			}
 		})
 	}
 }
 
 // TestGuidesAreCovered fails for a page with shell commands that no test runs.
+// TestChineseCommands covers docs/zh.
 func TestGuidesAreCovered(t *testing.T) {
 	t.Parallel()
 	root := os.DirFS(guidesRoot)
 	pages := []string{"docs/reference/client.md", "docs/reference/files.md", "docs/reference/outcomes.md", "docs/reference/segment-format.md"}
-	for _, pattern := range []string{"README*.md", "C*.md", "docs/*.md", "docs/internals/*.md", "docs/zh/*.md"} {
+	for _, pattern := range []string{"README*.md", "C*.md", "docs/*.md", "docs/internals/*.md"} {
 		found, err := fs.Glob(root, pattern)
 		if err != nil || len(found) == 0 {
 			t.Fatalf("no pages match %s: %v", pattern, err)
@@ -122,6 +128,8 @@ type tutorialShell struct {
 	dir  string
 	env  []string
 	home datadir.Home
+
+	printed string // by all commands so far
 }
 
 func followStartGuide(t *testing.T) *tutorialShell {
@@ -147,6 +155,7 @@ func (g *tutorialShell) run(commands ...string) string {
 	if err != nil {
 		g.t.Fatalf("%v\n%s\n%s", err, out, &trace)
 	}
+	g.printed += string(out) + "\n" + trace.String()
 	return string(out)
 }
 
