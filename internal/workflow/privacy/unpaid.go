@@ -3,9 +3,11 @@ package privacy
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -58,11 +60,14 @@ func (s *Service) mayBeOwed(ctx context.Context, r records.Record) (bool, error)
 	err := s.o.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
 		p := m.Payouts[r.Payout]
 		disputed = p != nil && p.Dispute != ""
-		if d := m.Disputes[r.Payout]; d != nil && d.Owed != nil {
-			disputed = true
-		}
 	})
-	return disputed, err
+	if err != nil || disputed {
+		return disputed, err
+	}
+	unsettled := records.DisputeFilter{Merchant: r.Merchant, Payout: r.Payout, State: records.DisputeUnsettled}
+	cases, err := records.FindDisputes(ctx, s.o.Views, unsettled, projections.PageOptions{})
+	// A follow-up that came back is an unpaid payout of its own.
+	return slices.ContainsFunc(cases.Rows, func(d records.Dispute) bool { return d.FollowUp == "" }), err
 }
 
 // ErasedOnRequest reports whether a customer's payouts can never be paid again, because the merchant
