@@ -38,7 +38,7 @@ var domainBugs = []bug{
 	{
 		name: "an order's later payouts are not counted after a refund",
 		dir:  "domain", test: "TestScripts/later_steps_order", says: inScript,
-		edits: []edit{{"domain/later_steps.go", "\t\tr.shared = others\n", ""}},
+		edits: []edit{{"domain/later_steps.go", "\t\tr.shared = sharing\n", ""}},
 	},
 	{
 		name: "a held-back payout is not evaluated again",

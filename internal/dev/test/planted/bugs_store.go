@@ -45,8 +45,8 @@ var storeBugs = []bug{
 		name: "a sync that failed is tried again",
 		dir:  segmentDir, test: "TestErrorAtEveryCall", says: "the log is not poisoned",
 		edits: []edit{{
-			commitFile, "if err := w.file.Sync(); err != nil {\n\t\tw.dropAdditions()",
-			"err = w.file.Sync()\n\tif err != nil {\n\t\terr = w.file.Sync()\n\t}\n\tif err != nil {\n\t\tw.dropAdditions()",
+			segmentDir + "/handles.go", "h.syncErr = h.File.Sync()",
+			"if h.File.Sync() != nil {\n\t\t\th.syncErr = h.File.Sync()\n\t\t}",
 		}},
 	},
 	{
