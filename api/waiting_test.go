@@ -57,7 +57,7 @@ func TestWaitingForNothing(t *testing.T) {
 		if p.Waiting == nil {
 			t.Fatalf("it waits for nothing: %+v", p)
 		}
-		if u := p.Waiting.Unsent; u == nil || u.Code != code || u.Detail == "" || !strings.Contains(u.Hint, "resend "+no) {
+		if u := p.Waiting.Unsent; u == nil || u.Code != code || u.Detail == "" || !strings.Contains(u.Hint, no+":resend") {
 			t.Errorf("no %s: %+v", code, u)
 		}
 	}
@@ -149,7 +149,7 @@ func TestWaitingForASpentCode(t *testing.T) {
 		if (u == nil) != (code == "") || (p.Waiting.CodeUntil == nil) != (code != "") {
 			t.Fatalf("%q: %+v, until %v", code, u, p.Waiting.CodeUntil)
 		}
-		if u != nil && (u.Code != code || u.Detail == "" || !strings.Contains(u.Hint, "resend "+no)) {
+		if u != nil && (u.Code != code || u.Detail == "" || !strings.Contains(u.Hint, no+":resend")) {
 			t.Errorf("no %s: %+v", code, u)
 		}
 	}

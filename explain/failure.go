@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -21,6 +22,7 @@ type Context struct {
 	Order    string
 	Command  string         // domain.CommandName of what was refused
 	Zone     *time.Location // the merchant's; nil is UTC
+	HTTP     bool           // remedies name requests and fields instead of commands and flags
 }
 
 // Text is one failing rule for people. Each part is one line without a period at
@@ -42,6 +44,9 @@ func Failure(l Lang, f domain.Failure, c Context) Text {
 	}
 	part := func(part string) string {
 		text, _ := t.Text(name + part)
+		if c.HTTP {
+			text = flagAside.ReplaceAllString(text, "")
+		}
 		return t.Fill(text, values)
 	}
 	return Text{Code: string(f.Rule), What: part(".what"), Why: part(".why"), Try: part(".try")}
@@ -173,6 +178,8 @@ func (t speaker) values(f domain.Failure, c Context) func(string) string {
 				return ""
 			}
 			return t.figure(f.Used, f.Unit)
+		case "sum":
+			return t.sum(f)
 		case "asked":
 			return t.figure(f.Asked, f.Unit)
 		case "left":
@@ -192,7 +199,7 @@ func (t speaker) values(f domain.Failure, c Context) func(string) string {
 	}
 }
 
-// command is a command line with the words that are known put in.
+// command is a command line or an HTTP request with the words that are known put in.
 func (t speaker) command(name string, f domain.Failure, c Context) string {
 	line, ok := commands[name]
 	if !ok {
@@ -204,6 +211,12 @@ func (t speaker) command(name string, f domain.Failure, c Context) string {
 	}
 	if f.Rule == domain.RuleAgreementRequired {
 		words["agreement"] = f.Name
+	}
+	if _, isLimit := quotaFlags[f.Name]; isLimit {
+		words["limit field"] = f.Name
+	}
+	if c.HTTP {
+		return in(English).Fill(requests[name], func(place string) string { return url.PathEscape(words[place]) })
 	}
 	return in(English).Fill(line, func(place string) string { return shell(words[place]) })
 }

@@ -56,6 +56,17 @@ func (t speaker) left(f domain.Failure) string {
 	return limit.String()
 }
 
+// sum is the requested amount plus the earlier payouts that count toward a limit per payout.
+func (t speaker) sum(f domain.Failure) string {
+	asked, err := domain.ParseMoney(f.Asked, domain.Currency(f.Unit))
+	earlier, errEarlier := domain.ParseMoney(f.Used, domain.Currency(f.Unit))
+	if err != nil || errEarlier != nil {
+		return t.figure(f.Asked, f.Unit)
+	}
+	asked.Minor += earlier.Minor
+	return asked.String()
+}
+
 // moment is a time in the merchant's zone: "2011-03-28 00:00 (Asia/Shanghai)". It
 // is to the minute, or to the second where it is not a full minute; what is
 // between seconds is rounded up, since before then nothing has changed yet.

@@ -128,6 +128,9 @@ func (s *Handlers) verifyProjection(ctx context.Context, c *route.Call, in *OfPr
 	if is := found[0].State; is == projections.Unbuilt || is == projections.Outdated {
 		p := route.NotFound("view " + v.Name + " is " + string(is))
 		p.Hint = "amends projections rebuild " + v.Name
+		if c.FromProgram() {
+			p.Hint = "POST /v1/projections/" + v.Name + ":rebuild"
+		}
 		return nil, p
 	}
 	return s.start(ctx, c, in.Key, jobData{What: jobVerify, View: in.View})

@@ -162,7 +162,7 @@ func clearanceOf(lang explain.Lang, about explain.Context, c domain.Clearance, a
 func (s *Handlers) clearanceIn(ctx context.Context, call *route.Call, events []domain.Event) *types.Clearance {
 	var c domain.Clearance
 	var excess []domain.Failure
-	about := explain.Context{Merchant: call.Merchant}
+	about := explain.Context{Merchant: call.Merchant, HTTP: call.FromProgram()}
 	for _, e := range events {
 		switch e := e.(type) {
 		case domain.PayoutRequested:

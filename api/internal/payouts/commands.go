@@ -144,7 +144,7 @@ func (s *Handlers) payoutReceipt(ctx context.Context, c *route.Call, no string, 
 		case domain.SMSChallengeIssued:
 			body.Status, body.ExpiresAt, phone = string(domain.AwaitingSMS), route.OptionalTime(e.ExpiresAt), e.Phone
 			if e.First == "" {
-				body.Unsent = s.unsentIn(ctx, c.Lang, receipt, e)
+				body.Unsent = s.unsentIn(ctx, c, receipt, e)
 			}
 			if e.Total != nil {
 				body.Money, body.Payouts = route.WireMoney(*e.Total), append([]string{e.Payout}, domain.Each(e.Others)...)

@@ -75,7 +75,7 @@ func (s *Handlers) serviceLimits(ctx context.Context, c *route.Call) (*route.Bod
 }
 
 func (s *Handlers) aboutRequest(ctx context.Context, c *route.Call, orderNo string) explain.Context {
-	about := explain.Context{Merchant: c.Merchant, Command: domain.CommandName(domain.RequestPayout{}), Order: orderNo, Zone: s.messageZone(ctx, c.Merchant)}
+	about := explain.Context{Merchant: c.Merchant, Command: domain.CommandName(domain.RequestPayout{}), Order: orderNo, Zone: s.messageZone(ctx, c.Merchant), HTTP: c.FromProgram()}
 	if c.Actor.Role == domain.RoleAgent {
 		about.Agent = c.Actor.ID
 	}

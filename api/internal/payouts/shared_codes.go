@@ -58,37 +58,37 @@ func (s *Handlers) payoutsVerb(verb, summary, description string, command func(a
 
 // unsent tells why the code of a challenge will not come; nil if nothing is known to hold
 // it back. The command was accepted, so no look that fails makes it a failure.
-func (s *Handlers) unsent(ctx context.Context, lang explain.Lang, merchant string, issued domain.SMSChallengeIssued) *types.Unsent {
+func (s *Handlers) unsent(ctx context.Context, c *route.Call, merchant string, issued domain.SMSChallengeIssued) *types.Unsent {
 	if s.NextSend == nil {
 		return nil
 	}
 	at, err := s.NextSend(ctx, merchant, issued)
-	return s.unsentUntil(ctx, lang, merchant, at, err)
+	return s.unsentUntil(ctx, c, merchant, at, err)
 }
 
 // unsentIn is unsent for the answer to a command, which a repeat has to get again.
-func (s *Handlers) unsentIn(ctx context.Context, lang explain.Lang, receipt *ledger.Receipt, issued domain.SMSChallengeIssued) *types.Unsent {
+func (s *Handlers) unsentIn(ctx context.Context, c *route.Call, receipt *ledger.Receipt, issued domain.SMSChallengeIssued) *types.Unsent {
 	switch stored := receipt.Position > 0; { // a dry run has no position
 	case stored && s.SendVerdict != nil:
 		at, err := s.SendVerdict(ctx, receipt.Merchant, issued)
-		return s.unsentUntil(ctx, lang, receipt.Merchant, at, err)
+		return s.unsentUntil(ctx, c, receipt.Merchant, at, err)
 	case receipt.Repeated:
 		return nil
 	}
-	return s.unsent(ctx, lang, receipt.Merchant, issued)
+	return s.unsent(ctx, c, receipt.Merchant, issued)
 }
 
 // unsentUntil describes a phone that gets no message before a time; nil if there is no such time.
-func (s *Handlers) unsentUntil(ctx context.Context, lang explain.Lang, merchant string, at time.Time, err error) *types.Unsent {
+func (s *Handlers) unsentUntil(ctx context.Context, c *route.Call, merchant string, at time.Time, err error) *types.Unsent {
 	if err != nil || at.IsZero() {
 		return nil
 	}
-	return s.heldBack(ctx, lang, merchant, domain.Failure{Rule: domain.RuleSMSLimitExceeded, Name: "phone", Unit: domain.UnitSends, Asked: "1", ResetsAt: at})
+	return s.heldBack(ctx, c, merchant, domain.Failure{Rule: domain.RuleSMSLimitExceeded, Name: "phone", Unit: domain.UnitSends, Asked: "1", ResetsAt: at})
 }
 
 // heldBack puts into words why no code is on its way.
-func (s *Handlers) heldBack(ctx context.Context, lang explain.Lang, merchant string, f domain.Failure) *types.Unsent {
-	words := explain.Failure(lang, f, explain.Context{Merchant: merchant, Zone: s.Zone(ctx, merchant)})
+func (s *Handlers) heldBack(ctx context.Context, c *route.Call, merchant string, f domain.Failure) *types.Unsent {
+	words := explain.Failure(c.Lang, f, explain.Context{Merchant: merchant, Zone: s.Zone(ctx, merchant), HTTP: c.FromProgram()})
 	return &types.Unsent{Code: string(f.Rule), Detail: words.What, Hint: words.Try, RetryAt: route.OptionalTime(f.ResetsAt)}
 }
 
@@ -111,7 +111,7 @@ func (s *Handlers) codesOf(ctx context.Context, c *route.Call, results, codes []
 				continue
 			}
 			if e.First == "" { // it comes before those that share its code
-				unsent = s.unsentIn(ctx, c.Lang, receipt, e)
+				unsent = s.unsentIn(ctx, c, receipt, e)
 			}
 			if _, known := out[e.Payout]; !known {
 				out[e.Payout] = codeOf{e.Challenge, unsent, receipt.Position}
@@ -124,7 +124,7 @@ func (s *Handlers) codesOf(ctx context.Context, c *route.Call, results, codes []
 		case codes[i].Err != nil:
 			none.unsent = &types.Unsent{Code: "BUSY", Detail: "the verification code could not be requested", Hint: "resend the batch with the same idempotency keys"}
 		case receipt.Refusal() != nil:
-			none = codeOf{unsent: s.heldBack(ctx, c.Lang, c.Merchant, receipt.Refusal().Failures[0]), position: receipt.Position}
+			none = codeOf{unsent: s.heldBack(ctx, c, c.Merchant, receipt.Refusal().Failures[0]), position: receipt.Position}
 		default:
 			add(receipt)
 		}

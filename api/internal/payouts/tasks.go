@@ -50,7 +50,7 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	}
 	t := tasks{
 		role: c.Actor.Role, id: c.Actor.ID, now: s.Clock.Now(),
-		lang: c.Lang, about: explain.Context{Merchant: c.Merchant, Zone: s.messageZone(ctx, c.Merchant)},
+		lang: c.Lang, about: explain.Context{Merchant: c.Merchant, Zone: s.messageZone(ctx, c.Merchant), HTTP: c.FromProgram()},
 	}
 	var zone string
 	var available types.Money

@@ -25,7 +25,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 	var issued domain.SMSChallengeIssued
 	var lost explain.Facts   // why its text is not on the phone
 	var spent domain.Failure // why its code counts no more
-	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant)}
+	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant), HTTP: c.FromProgram()}
 	mayWait := func(m *domain.Merchant) bool {
 		p := m.Payouts[no]
 		return p != nil && (p.Confirming || p.State != domain.Submitted && p.State != domain.Paid)
@@ -105,7 +105,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 		return nil, err
 	}
 	if issued.Challenge != "" && spent.Rule != domain.RuleSMSVoid {
-		out.Unsent = s.unsent(ctx, c.Lang, c.Merchant, issued) // it says most: when the next one can go out
+		out.Unsent = s.unsent(ctx, c, c.Merchant, issued) // it says most: when the next one can go out
 	}
 	if spent.Rule != "" || out.Unsent != nil {
 		out.CodeUntil = nil
@@ -163,7 +163,7 @@ func requesterRemoved(m *domain.Merchant, p *domain.Payout) bool {
 // obstacles are why a payout that is confirmed is not handed to its rail now.
 func (s *Handlers) obstacles(ctx context.Context, c *route.Call, no string) (*[]types.Failure, error) {
 	var out []types.Failure
-	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant)}
+	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant), HTTP: c.FromProgram()}
 	holdsBack := func(m *domain.Merchant) bool { return len(m.HeldBackBy()) > 0 }
 	err := s.Ledger.ViewIf(ctx, c.Merchant, holdsBack, func(m *domain.Merchant) {
 		if p := m.Payouts[no]; p == nil || p.State != domain.Authorized || p.AwaitsClaim() {
@@ -185,7 +185,7 @@ func (s *Handlers) approvalRefusals(ctx context.Context, c *route.Call, p *types
 		return nil
 	}
 	about := explain.Context{
-		Merchant: c.Merchant, Command: domain.CommandName(domain.ApprovePayout{}), Payout: p.PayoutNo, Order: p.OrderNo, Zone: s.messageZone(ctx, c.Merchant),
+		Merchant: c.Merchant, Command: domain.CommandName(domain.ApprovePayout{}), Payout: p.PayoutNo, Order: p.OrderNo, Zone: s.messageZone(ctx, c.Merchant), HTTP: c.FromProgram(),
 	}
 	refusal := receipt.Refusal()
 	for i, f := range refusal.Failures {

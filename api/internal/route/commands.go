@@ -115,6 +115,7 @@ func (s *Commands) Refused(ctx context.Context, caller *Call, r ledger.Request, 
 	p.At = receipt.EffectiveAt
 	about := explain.Context{
 		Merchant: c.Merchant, Command: domain.CommandName(r.Command), Payout: payoutIn(r.Command), Zone: s.Zone(ctx, c.Merchant),
+		HTTP: c.FromProgram(),
 	}
 	if c.Actor.Role == domain.RoleAgent {
 		about.Agent = c.Actor.ID
@@ -138,6 +139,10 @@ func (s *Commands) Refused(ctx context.Context, caller *Call, r ledger.Request, 
 	}
 	p.Detail = p.Failures[0].What // of the rule that code names
 	p.Hint = p.Failures[0].Try
+	if p.Deciding > 0 { // fixing the first rule would not help
+		f := p.Failures[p.Deciding]
+		p.Hint = texts.In(string(c.Lang)).Say("hint.deciding", "rule", f.Rule, "what", f.What, "try", f.Try)
+	}
 	if _, approves := r.Command.(domain.ApprovePayout); approves && AsksApprovalAgain(receipt) {
 		p.Hint = texts.In(string(c.Lang)).Say("payment.approval.again")
 	}

@@ -32,3 +32,7 @@ func interfaceOf(r *http.Request) string {
 func (c *Call) WithPerson(ctx context.Context) context.Context {
 	return ledger.WithPerson(ctx, c.Principal.Person, c.Principal.Credential)
 }
+
+// FromProgram reports whether hints should name requests and fields. The CLI prints command lines,
+// and the console turns those into links.
+func (c *Call) FromProgram() bool { return c.Interface == fromAPI }
