@@ -3,7 +3,25 @@
 //
 //	c, err := client.New("https://ledger.example", client.Options{Tokens: client.Token(token)})
 //	m := c.Merchant("m_8")
-//	asked, err := m.RequestPayout(ctx, types.PayoutRequest{…})
+//
+// # Start here
+//
+// Most programs need four commands and three views. Each has a runnable example.
+//
+//   - [Merchant.OpenService]: the owner accepts the agreement.
+//   - [Merchant.SetQuota]: the owner limits what an agent may pay.
+//   - [Merchant.RequestPayout]: an agent requests a payout, and gets a code by SMS.
+//   - [Merchant.Confirm]: the agent enters the code. This is the command ConfirmSMS.
+//   - [Merchant.Wallet]: the wallet balance.
+//   - [Merchant.Quota]: an agent's quota usage.
+//   - [Merchant.Payouts]: the payout records.
+//
+// With an agent's token, a payout takes two calls. [Merchant.AwaitPayout] waits for its outcome.
+//
+//	money := types.Money{Amount: "12.30", Currency: "CNY"}
+//	request := types.PayoutRequest{OrderNo: "1001", Reason: "shipping", Money: money}
+//	asked, err := m.RequestPayout(ctx, request, client.WithKey("ticket-1"))
+//	confirmed, err := m.Confirm(ctx, asked.Value.PayoutNo, code)
 //
 // # Money is moved once
 //

@@ -43,7 +43,8 @@ func ForReason(reason string) Option { return func(c *call) { c.set("reason", re
 // WithRange makes CheckPayout also return how large the request could be.
 func WithRange() Option { return func(c *call) { c.set("range", "true") } }
 
-// Confirm hands in the SMS code of a payout. A wrong one counts; after a few the code is
+// Confirm is the command ConfirmSMS: it submits the SMS code of a payout.
+// A wrong one counts; after a few the code is
 // void. A try that broke off is compared once, however often it is sent.
 func (m Merchant) Confirm(ctx context.Context, payoutNo, code string, opts ...Option) (Answer[types.PayoutReceipt], error) {
 	return m.deed(ctx, "confirm", payoutNo, types.Deed{Code: code}, opts)

@@ -20,11 +20,16 @@ var commonOperations = []commonOperation{
 	{"put-merchant", "", `{"profile":{"zone":"Asia/Shanghai","currency":"CNY"},"owner":{"id":"boss","phone":"+8613800138000"}}`},
 	{"open-service", "owner", `{"agreement":"1.1"}`},
 	{"credit-wallet", "", `{"money":{"amount":"500.00","currency":"CNY"},"reference":"bank-1"}`},
+	{"add-agent", "owner", `{"id":"amy","phone":"+8613900139001"}`},
+	{"grant-permissions", "owner", `{"permissions":["view","initiate","export"]}`},
+	{"set-quota", "owner", `{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20}`},
 	{"add-webhook", "", `{"address":"https://shop.example/hooks","types":["PayoutEnded"]}`},
 	{"put-order", "", `{"state":"completed","customer_account":"buyer-1775","total":{"amount":"80.00","currency":"CNY"}}`},
-	{"request-payout", "owner", `{"order_no":"1001","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}`},
-	{"confirm-payout", "owner", `{"code":"123456"}`},
+	{"request-payout", "agent/amy", `{"order_no":"1001","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}`},
+	{"confirm-payout", "agent/amy", `{"code":"123456"}`},
 	{"get-payout", "", ""},
+	{"get-wallet", "", ""},
+	{"get-quota", "", ""},
 	{"list-merchant-events", "", ""},
 }
 
@@ -43,7 +48,7 @@ func describeCommon(method, path string, op *huma.Operation) {
 		return
 	}
 	c := commonOperations[i]
-	path = strings.NewReplacer("{merchant}", "m1", "{order}", "1001", "{payout}", "${PAYOUT}").Replace(path)
+	path = strings.NewReplacer("{merchant}", "m1", "{agent}", "amy", "{order}", "1001", "{payout}", "${PAYOUT}").Replace(path)
 	curl := []string{"curl -X " + method + ` "$URL` + path + `"`, `-H "Authorization: Bearer $TOKEN"`}
 	if c.actor != "" {
 		curl = append(curl, "-H '"+ActorHeader+": "+c.actor+"'")

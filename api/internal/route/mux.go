@@ -81,6 +81,7 @@ func (s *Router) unknownRoute(w http.ResponseWriter, r *http.Request, allowed ..
 		return
 	}
 	p := NotFound("no route for " + r.Method + " " + whole(r.URL.Path))
+	p.Hint = "see /docs, which starts with the common operations: service, agents, quotas, payouts and wallet"
 	if len(allowed) > 0 {
 		w.Header().Set("Allow", strings.Join(append(allowed, http.MethodOptions), ", "))
 		if r.Method == http.MethodOptions {
