@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/console/internal/manual"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
@@ -161,13 +162,19 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c.mux.ServeHTTP(w, r.WithContext(workflow.WithConsole(r.Context())))
 }
 
-// Before serves the console, and everything else by next. Who comes to the root with a
-// browser is led to the console.
+// Before serves the console and its manual, and everything else by next. Who comes to the root
+// with a browser is led to the console.
 func (c *Console) Before(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.URL.Path == Root || strings.HasPrefix(r.URL.Path, Root+"/"):
 			c.ServeHTTP(w, r)
+		case strings.HasPrefix(r.URL.Path, manual.Root):
+			manual.Serve(w, r)
+		case r.URL.Path+"/" == manual.Root:
+			http.Redirect(w, r, manual.Root, http.StatusFound)
+		case strings.HasPrefix(r.URL.Path, "/docs/") && strings.HasSuffix(r.URL.Path, ".md"): // as error messages name a page
+			http.Redirect(w, r, manual.Root+strings.TrimPrefix(r.URL.EscapedPath(), "/docs/"), http.StatusFound)
 		case r.URL.Path == "/" && r.Method == http.MethodGet && strings.Contains(r.Header.Get("Accept"), "text/html"):
 			http.Redirect(w, r, Root, http.StatusFound)
 		default:

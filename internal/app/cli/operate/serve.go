@@ -67,7 +67,8 @@ func (a *App) serving() server.Options {
 			}
 			a.Note("amends serves %s on %s", s.Home, s.Address)
 			a.Note("  web console    %s%s", s.Address, console.Root)
-			a.Note("  documentation  %s/docs", s.Address)
+			a.Note("  manual         %s/manual/", s.Address)
+			a.Note("  API reference  %s/docs", s.Address)
 			if s.Events != "" {
 				a.Note("  events         %s", s.Events)
 			}

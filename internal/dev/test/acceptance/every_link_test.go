@@ -133,6 +133,9 @@ func followLinks(t *testing.T, mode string, people map[string]*tab) {
 				continue
 			}
 			paths[b.at.Path] = true
+			if strings.HasPrefix(b.at.Path, "/manual/") {
+				continue // the same for everyone: the console's TestManualLinks crawls it
+			}
 			for _, a := range elements(b.page, "a") {
 				to, err := b.at.Parse(attribute(a, "href"))
 				b.must(err)
