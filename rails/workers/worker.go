@@ -82,6 +82,8 @@ func (w *worker) do(id string) bool {
 	a := w.call(ctx, &q)
 	if a.Error != "" {
 		w.log.Warn("worker: rail call failed", "rail", w.rail.Name(), "call", q.Call, "payout", q.Reference, "error", q.withoutPayee(a.Error))
+	} else {
+		w.log.Info("worker: rail call made", "rail", w.rail.Name(), "call", q.Call, "payout", q.Reference, "state", a.Result.State.String())
 	}
 	for attempt := 0; ; attempt++ {
 		if _, err = w.say(ctx, said{ID: id, Answer: &a}); err == nil || ctx.Err() != nil {

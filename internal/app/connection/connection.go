@@ -173,8 +173,8 @@ func parse(file string, data []byte, mistakes *yamlnode.Mistakes, kinds []Kind, 
 	limit := func(name string) (n int) {
 		if t := m.Text(name); t.Given() {
 			var err error
-			if n, err = strconv.Atoi(t.Value); err != nil || n < 1 || n > mostCalls {
-				mistakes.Add(t.Place, "%s must be a number from 1 to %d", name, mostCalls)
+			if n, err = parseLimit(name, t.Value); err != nil {
+				mistakes.Add(t.Place, "%v", err)
 			}
 		}
 		return n

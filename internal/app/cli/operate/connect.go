@@ -148,7 +148,9 @@ func given(c *connection.Connection, kinds []connection.Kind, settings []string)
 			}
 			value = "file:" + path
 		}
-		c.Settings[key] = value
+		if err := c.Set(key, value); err != nil {
+			return problem.Usage("%v", err)
+		}
 	}
 	if err := c.Check(); err != nil {
 		return problem.Usage("%v", err)

@@ -25,6 +25,7 @@ func (a *App) RailsAdd() *cobra.Command {
 	const about = "Add a live payment rail. The settings are saved to a file in the data directory; restart a running\n" +
 		"server to apply them. A value of file:PATH or env:NAME is read from that file or environment\n" +
 		"variable. Secrets (*) must use one of these forms.\n\n" +
+		"Every rail also accepts at_once and per_second, which limit the calls of one process.\n\n" +
 		"Run amends rails test before moving money. Once a server starts or a command changes the ledger with\n" +
 		"the rail configured, the ledger is live: the sandbox never pays for that rail's merchants again."
 	cmd := &cobra.Command{

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/rails/workers"
 )
 
@@ -37,6 +38,9 @@ func (a *App) WorkerCommand() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if rail == "" {
 			return problem.Usage("--rail is required")
+		}
+		if rail == sandbox.Name {
+			return problem.NotFound("the sandbox rail has no workers: the server pays it by itself", "add a live rail first: amends rails add --help")
 		}
 		tune.FavorThroughput()
 		folder, err := a.HomeFolder()
@@ -92,6 +96,7 @@ func (a *App) work(ctx context.Context, conn *nats.Conn, c connection.Connection
 	}
 	if connected(ctx, conn) {
 		a.Note("worker started for rail %s", rail.Name())
+		a.Note("it is idle until the server exceeds the rail's at_once or per_second, and logs each call that it makes")
 	}
 	workers.Work(ctx, bench, rail, c.Limits, slog.Default())
 	return nil
