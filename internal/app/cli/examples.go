@@ -7,8 +7,8 @@ var examples = map[string][]string{
 
 	// Payouts
 	"request": {
-		"amends request --order 10001 --amount 12.30 --reason shipping",
 		"amends request --order 10001 --amount 12.30 --reason shipping --as agent/amy --check",
+		"amends request --order 10001 --amount 12.30 --reason shipping",
 	},
 	"inbox": {"amends inbox"},
 	"confirm": {
@@ -71,7 +71,7 @@ var examples = map[string][]string{
 	"merchant suspend":   {"amends merchant suspend shop1 --why 'fake orders'"},
 	"merchant reinstate": {"amends merchant reinstate shop1 --why 'review passed'"},
 	"merchant profile":   {"amends merchant profile shop1 --name 'Tea House'"},
-	"service open":       {"amends service open --agreement 1"},
+	"service open":       {"amends service open --agreement 1.1"},
 	"service status":     {"amends service status"},
 	"service suspend":    {"amends service suspend --why 'suspected fraud'"},
 	"service resume":     {"amends service resume"},
@@ -79,7 +79,7 @@ var examples = map[string][]string{
 	"agent add":          {"amends agent add amy --phone 13900139001"},
 	"agent grant": {
 		"amends agent grant amy",
-		"amends agent grant amy view,export",
+		"amends agent grant amy view,initiate,export",
 	},
 	"agent ls":     {"amends agent ls"},
 	"agent rm":     {"amends agent rm amy"},

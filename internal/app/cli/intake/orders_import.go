@@ -18,10 +18,15 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
-var ordersExample = []call.Example{{Name: "orders.csv", Text: `order_no,customer,total,currency,state,placed_at
-10001,anna@example.com,128.00,CNY,paid,2026-11-01 09:30
-10002,小红,"1,288.50",CNY,已完成,2026-11-02 10:00
-`}}
+// ordersExample has yesterday's orders, because a policy refuses payouts on old ones.
+func ordersExample(now time.Time) []call.Example {
+	const text = `order_no,customer,total,currency,state,placed_at
+10001,anna@example.com,128.00,CNY,paid,%[1]s 09:30
+10002,小红,"1,288.50",CNY,已完成,%[1]s 10:00
+`
+	yesterday := now.AddDate(0, 0, -1).Format(time.DateOnly)
+	return []call.Example{{Name: "orders.csv", Text: fmt.Sprintf(text, yesterday)}}
+}
 
 // maxNextWithin is the API's limit.
 const maxNextWithin = 31 * 24 * time.Hour
@@ -69,7 +74,7 @@ func (a *App) OrdersImport() *cobra.Command {
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if example {
-			return a.WriteExample(ordersExample)
+			return a.WriteExample(ordersExample(a.Now()))
 		}
 		tune.FavorThroughput()
 		if within != 0 && (within < time.Second || within > maxNextWithin) {
