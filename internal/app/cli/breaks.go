@@ -25,13 +25,13 @@ func (a *app) breaksCommand() *cobra.Command {
 // breakFacts is a break as scripts read it.
 type breakFacts struct {
 	Merchant   string `json:"merchant" col:"merchant"`
-	Break      string `json:"break" col:"break"`
+	Break      string `json:"break" col:"break,main"`
 	Kind       string `json:"kind" col:"kind,label=break"`
 	Payout     string `json:"payout_no" col:"payout no."`
 	Reference  string `json:"reference"`
-	Ours       string `json:"ours" col:"ours,right"`
+	Ours       string `json:"ours" col:"ours,right,main"`
 	State      string `json:"our_state" col:"our status,label=state"`
-	Theirs     string `json:"theirs" col:"theirs,right"`
+	Theirs     string `json:"theirs" col:"theirs,right,main"`
 	Outcome    string `json:"their_outcome" col:"their status,label=line"`
 	Rail       string `json:"rail" col:"rail"`
 	RailID     string `json:"rail_id" col:"rail reference,wide"`

@@ -21,16 +21,16 @@ import (
 // disputeFacts is a dispute as scripts read it.
 type disputeFacts struct {
 	Merchant   string `json:"merchant" col:"merchant"`
-	Dispute    string `json:"dispute" col:"dispute"`
+	Dispute    string `json:"dispute" col:"dispute,main"`
 	Payout     string `json:"payout_no" col:"payout no.,wide"`
 	State      string `json:"state" col:"state,kind=outcome"` // open, upheld or dismissed
-	Recovered  string `json:"recovered" col:"recovered,right"`
+	Recovered  string `json:"recovered" col:"recovered,right,main"`
 	OpenedAt   string `json:"opened_at" col:"opened"`
 	DueAt      string `json:"due_at" col:"due,after=why"`
 	ResolvedAt string `json:"resolved_at" col:"resolved,wide"`
 	Why        string `json:"why" col:"reason"` // of the outcome, or else the complaint
 	Kind       string `json:"dispute_kind" col:"kind,kind=dispute_kind"`
-	Claimed    string `json:"claimed" col:"claimed,right"`
+	Claimed    string `json:"claimed" col:"claimed,right,main"`
 	OpenedBy   string `json:"opened_by" col:"opened by,wide"`
 	FollowUp   string `json:"follow_up" col:"follow-up,wide"`
 	Overdue    bool   `json:"overdue" col:"overdue,yesno"`

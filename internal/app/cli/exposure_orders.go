@@ -16,12 +16,12 @@ import (
 // remaining are empty where nobody said what the customer paid.
 type exposed struct {
 	Merchant    string `json:"merchant" col:"merchant"`
-	Order       string `json:"order_no" col:"order no."`
+	Order       string `json:"order_no" col:"order no.,main"`
 	Currency    string `json:"currency" col:""`
-	Total       string `json:"total" col:"order total,right"`
-	Refunded    string `json:"refunded" col:"refunded,right"` // as stated or observed, whichever is more
-	Compensated string `json:"compensated" col:"compensated,right"`
-	Remaining   string `json:"remaining" col:"remaining,right"`
+	Total       string `json:"total" col:"order total,right,main"`
+	Refunded    string `json:"refunded" col:"refunded,right,main"` // as stated or observed, whichever is more
+	Compensated string `json:"compensated" col:"compensated,right,main"`
+	Remaining   string `json:"remaining" col:"remaining,right,main"`
 	Payouts     int64  `json:"payouts" col:"payouts,right"`
 	Warnings    int64  `json:"warnings" col:"warnings,right"` // that a refund and payouts may be for the same thing
 	ChangedAt   string `json:"changed_at" col:"last change"`
@@ -43,7 +43,7 @@ func (a *app) ordersList() *cobra.Command {
 		Use: "ls", Short: "List orders that have payouts or refunds", Args: cobra.NoArgs,
 		Long: "List orders that have payouts or refunds, sorted by merchant and order number, with the amounts\n" +
 			"paid, refunded, compensated and remaining. --over uses the order's details as of its latest payout\n" +
-			"request.",
+			"request. To list all imported orders, use amends orders search.",
 	}
 	cmd.Flags().BoolVar(&f.Over, "over", false, "only orders where refunds and payouts exceed the order total")
 	cmd.Flags().BoolVar(&f.Suspicious, "suspicious", false, "only orders with a double-compensation warning")

@@ -189,9 +189,9 @@ type merchantFacts struct {
 	Owner          string `json:"owner"`
 	Agents         int    `json:"agents" col:"agents,right,after=arrears"`
 	ExemptUpTo     string `json:"sms_exempt_max"`
-	Available      string `json:"available" col:"available,right"`
-	Held           string `json:"held" col:"held,right"`
-	Arrears        string `json:"arrears" col:"arrears,right"`
+	Available      string `json:"available" col:"available,right,main"`
+	Held           string `json:"held" col:"held,right,main"`
+	Arrears        string `json:"arrears" col:"arrears,right,main"`
 	OpenPayouts    int    `json:"open_payouts" col:"open payouts,right"`
 	Revision       int64  `json:"revision"`
 	Owed           string `json:"owed"` // by the wallet

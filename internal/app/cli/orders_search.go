@@ -16,13 +16,13 @@ import (
 // storedOrder is an imported order as scripts read it.
 type storedOrder struct {
 	Merchant    string `json:"merchant" col:"merchant"` // empty if all merchants share the order
-	Order       string `json:"order_no" col:"order no."`
+	Order       string `json:"order_no" col:"order no.,main"`
 	Customer    string `json:"customer_account" col:"customer"` // masked
 	State       string `json:"state" col:"state"`
 	Currency    string `json:"currency" col:""`
-	Total       string `json:"total" col:"order total,right"`
-	Refunded    string `json:"refunded" col:"refunded,right"`
-	Compensated string `json:"compensated" col:"compensated,right"`
+	Total       string `json:"total" col:"order total,right,main"`
+	Refunded    string `json:"refunded" col:"refunded,right,main"`
+	Compensated string `json:"compensated" col:"compensated,right,main"`
 	PlacedAt    string `json:"placed_at" col:"placed"`
 }
 

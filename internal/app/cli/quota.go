@@ -17,23 +17,23 @@ import (
 // left is of today and this month.
 type standing struct {
 	Merchant      string `json:"merchant" col:"merchant"`
-	Agent         string `json:"agent" col:"agent"`
-	State         string `json:"state" col:"state"`
+	Agent         string `json:"agent" col:"agent,main"`
+	State         string `json:"state" col:"state,main"`
 	Currency      string `json:"currency" col:"currency,wide"`
 	PerPayout     string `json:"per_payout" col:"per payout,right"`
-	DailyAmount   string `json:"daily_amount" col:"per day,right"`
+	DailyAmount   string `json:"daily_amount" col:"per day,right,main"`
 	DailyCount    string `json:"daily_count" col:"payouts per day,right"`
 	MonthlyAmount string `json:"monthly_amount" col:"per month,right"`
-	Day           string `json:"day" col:"latest day"`
-	DayUsed       string `json:"day_used" col:"used,right"`
+	Day           string `json:"day" col:"latest day,main"`
+	DayUsed       string `json:"day_used" col:"used,right,main"`
 	DayCount      int64  `json:"day_count" col:"payouts,right,wide"`
-	LeftToday     string `json:"left_today" col:"left today,right"`
+	LeftToday     string `json:"left_today" col:"left today,right,main"`
 	CountLeft     string `json:"payouts_left_today" col:"payouts left,right"`
 	DayResets     string `json:"day_resets_at" col:"resets"`
 	Month         string `json:"month" col:"month"`
 	MonthUsed     string `json:"month_used" col:"used,right"`
 	MonthCount    int64  `json:"month_count" col:"payouts,right,wide"`
-	LeftThisMonth string `json:"left_this_month" col:"left this month,right"`
+	LeftThisMonth string `json:"left_this_month" col:"left this month,right,main"`
 	MonthResets   string `json:"month_resets_at" col:"resets"`
 	Zone          string `json:"zone" col:"zone,wide"`
 }

@@ -19,10 +19,10 @@ type use struct {
 	Merchant string `json:"merchant" col:"merchant"`
 	Account  string `json:"account" col:"account"`
 	Period   string `json:"period" col:"period"` // 2011-03-27 or 2011-03
-	Used     string `json:"used" col:"used,right"`
+	Used     string `json:"used" col:"used,right,main"`
 	Currency string `json:"currency" col:""`
 	Count    int64  `json:"count" col:"payouts,right"`
-	Limit    string `json:"limit" col:"limit,right"`
+	Limit    string `json:"limit" col:"limit,right,main"`
 }
 
 // periods are the flags that choose days and months.

@@ -15,7 +15,7 @@ func articleColumns() []print.Column[outcomeCount] {
 		return print.Number(c.Article.Orders)
 	}
 	return []column{
-		{Key: "payouts", Title: "payouts", Right: true, Value: func(c outcomeCount) string { return print.Number(c.Article.Payouts) }},
+		{Key: "payouts", Title: "payouts", Right: true, Main: true, Value: func(c outcomeCount) string { return print.Number(c.Article.Payouts) }},
 		{Key: "orders", Title: "orders", Right: true, Value: orders},
 		{Key: "payouts_per_100_orders", Title: "per 100 orders", Right: true, Value: func(c outcomeCount) string { return c.Article.Rate }},
 		{Key: "shop_payouts_per_100_orders", Title: "shop's rate", Right: true, Value: func(c outcomeCount) string { return c.ShopRate }},

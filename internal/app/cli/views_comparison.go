@@ -17,12 +17,12 @@ type comparisonRow struct {
 	From          string `json:"from" col:"from"`
 	To            string `json:"to" col:"to"`
 	Payouts       int64  `json:"payouts" col:"payouts,right"`
-	Net           string `json:"net" col:"net,right"`
+	Net           string `json:"net" col:"net,right,main"`
 	BeforeFrom    string `json:"before_from" col:"before from"`
 	BeforeTo      string `json:"before_to" col:"before to"`
 	BeforePayouts int64  `json:"before_payouts" col:"payouts before,right"`
-	BeforeNet     string `json:"before_net" col:"net before,right"`
-	NetChange     string `json:"net_change" col:"change,right"`
+	BeforeNet     string `json:"before_net" col:"net before,right,main"`
+	NetChange     string `json:"net_change" col:"change,right,main"`
 }
 
 // netPaid is in minor units.

@@ -19,20 +19,20 @@ type refusalCount struct {
 	Day      string `json:"day" col:"day"`
 	Command  string `json:"command" col:"command"`
 	Actor    string `json:"actor" col:"by"`
-	Rule     string `json:"rule" col:"rule"`
-	Decided  int64  `json:"decided" col:"decided,right"` // it was the first rule that failed
-	Listed   int64  `json:"listed" col:"failed,right"`   // it was among those that failed
-	Asked    string `json:"asked" col:"requested,right"` // by the requests that it decided
+	Rule     string `json:"rule" col:"rule,main"`
+	Decided  int64  `json:"decided" col:"decided,right"`      // it was the first rule that failed
+	Listed   int64  `json:"listed" col:"failed,right"`        // it was among those that failed
+	Asked    string `json:"asked" col:"requested,right,main"` // by the requests that it decided
 	Currency string `json:"currency" col:""`
 	Position int64  `json:"position" col:"position,right,wide"`
 }
 
 // ruleTotal is how often a rule stood against commands in all, as scripts read it.
 type ruleTotal struct {
-	Rule     string `json:"rule" col:"rule"`
+	Rule     string `json:"rule" col:"rule,main"`
 	Decided  int64  `json:"decided" col:"decided,right"`
 	Listed   int64  `json:"listed" col:"failed,right"`
-	Asked    string `json:"asked" col:"requested,right"`
+	Asked    string `json:"asked" col:"requested,right,main"`
 	Currency string `json:"currency" col:""`
 }
 

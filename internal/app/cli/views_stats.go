@@ -74,9 +74,9 @@ func outcomeColumns(by string, sales bool) []print.Column[outcomeCount] {
 	}
 	add := func(key, title string, shown tallyParts, of func(outcomeCount) tally) {
 		count := column{Key: key + "_count", Title: title, Right: true, Wide: shown == amountOnly, Value: func(c outcomeCount) string { return print.Number(of(c).Count) }}
-		amount := column{Key: key + "_amount", Title: "amount", Right: true, Wide: shown == countOnly, Value: func(c outcomeCount) string { return of(c).Amount }}
+		amount := column{Key: key + "_amount", Title: title + " amount", Right: true, Wide: shown == countOnly, Value: func(c outcomeCount) string { return of(c).Amount }}
 		if shown == amountOnly {
-			amount.Title = title
+			amount.Title, amount.Main = title, true
 		}
 		all = append(all, count, amount)
 	}
@@ -92,7 +92,7 @@ func outcomeColumns(by string, sales bool) []print.Column[outcomeCount] {
 	add("booked_paid", "paid", amountOnly, func(c outcomeCount) tally { return c.Booked.Paid })
 	add("booked_returned", "returned", amountOnly, func(c outcomeCount) tally { return c.Booked.Returned })
 	add("booked_recovered", "recovered", amountOnly, func(c outcomeCount) tally { return c.Booked.Recovered })
-	all = append(all, column{Key: "booked_net", Title: "net", Right: true, Value: func(c outcomeCount) string { return c.Booked.Net }})
+	all = append(all, column{Key: "booked_net", Title: "net", Right: true, Main: true, Value: func(c outcomeCount) string { return c.Booked.Net }})
 	add("automated", "automated", countOnly, func(c outcomeCount) tally { return c.Automated })
 	if sales && by != report.ByItem {
 		add("sales", "sales", amountOnly, func(c outcomeCount) tally { return c.Sales })

@@ -17,12 +17,12 @@ import (
 type balance struct {
 	Merchant    string `json:"merchant" col:"merchant"`
 	Currency    string `json:"currency" col:"currency"`
-	Available   string `json:"available" col:"available,right"`
-	Held        string `json:"held" col:"held,right"`
-	Credited    string `json:"credited" col:"credited,right"`
-	Debited     string `json:"debited" col:"debited,right,wide"`
-	Paid        string `json:"paid" col:"paid,right"`
-	Returned    string `json:"returned" col:"returned,right,wide"`
+	Available   string `json:"available" col:"available,right,main"`
+	Held        string `json:"held" col:"held,right,main"`
+	Credited    string `json:"credited" col:"credited,right,main"`
+	Debited     string `json:"debited" col:"debited,right,main"`
+	Paid        string `json:"paid" col:"paid,right,main"`
+	Returned    string `json:"returned" col:"returned,right,main"`
 	Entries     int64  `json:"entries" col:"entries,right"`
 	Position    int64  `json:"position" col:"position,right,wide"`
 	EffectiveAt string `json:"effective_at" col:"last change"`
@@ -32,7 +32,7 @@ type balance struct {
 	Recovered   string `json:"recovered" col:"recovered,right,wide"`
 	Net         string `json:"net" col:"net,right,wide"`
 	Arrears     string `json:"arrears" col:"arrears,right,wide"`
-	TotalOwed   string `json:"total_owed" col:"total owed,right"`
+	TotalOwed   string `json:"total_owed" col:"total owed,right,main"`
 }
 
 func balanceOf(b *types.Balance) balance {
@@ -49,6 +49,8 @@ func (a *app) walletCommand() *cobra.Command {
 	cmd := &cobra.Command{Use: "wallet", Short: "Manage merchant wallets", RunE: call.NeedsVerb, Args: cobra.ArbitraryArgs}
 	cmd.AddCommand(&cobra.Command{
 		Use: "show", Short: "Show wallet balances: available, held, paid and owed", Args: cobra.NoArgs,
+		Long: "Show wallet balances. Available plus held equals credited minus debited minus paid plus returned.\n" +
+			"If that is negative, the merchant owes the difference. Total owed also includes recorded arrears.",
 		RunE: func(cmd *cobra.Command, _ []string) error { return a.walletShow(cmd.Context()) },
 	})
 	return cmd

@@ -92,8 +92,8 @@ type entry struct {
 	Kind        string `json:"kind"`
 	Amount      string `json:"amount" col:"amount,right"`
 	Currency    string `json:"currency" col:""`
-	Available   string `json:"available" col:"available,right"` // after it
-	Held        string `json:"held" col:"held,right"`
+	Available   string `json:"available" col:"available,right,main"` // after it
+	Held        string `json:"held" col:"held,right,main"`
 	Payout      string `json:"payout_no" col:"payout no."`
 	Reference   string `json:"reference" col:"reference"`
 	Position    int64  `json:"position" col:"position,right,wide"`

@@ -14,18 +14,18 @@ import (
 type periodTotals struct {
 	Merchant  string `json:"merchant" col:"merchant"`
 	Currency  string `json:"currency" col:"currency"`
-	Opening   string `json:"opening" col:"opening,right"`
-	ToppedUp  string `json:"topped_up" col:"topped up,right"`
-	Reversed  string `json:"reversed" col:"reversed,right"`
-	Withdrawn string `json:"withdrawn" col:"withdrawn,right"`
-	Paid      string `json:"paid" col:"paid,right"`
-	Returned  string `json:"returned" col:"returned,right"`
-	Recovered string `json:"recovered" col:"recovered,right"`
-	Net       string `json:"net" col:"net,right"`
-	Closing   string `json:"closing" col:"closing,right"`
+	Opening   string `json:"opening" col:"opening,right,main"`
+	ToppedUp  string `json:"topped_up" col:"topped up,right,main"`
+	Reversed  string `json:"reversed" col:"reversed,right,main"`
+	Withdrawn string `json:"withdrawn" col:"withdrawn,right,main"`
+	Paid      string `json:"paid" col:"paid,right,main"`
+	Returned  string `json:"returned" col:"returned,right,main"`
+	Recovered string `json:"recovered" col:"recovered,right,main"`
+	Net       string `json:"net" col:"net,right,main"`
+	Closing   string `json:"closing" col:"closing,right,main"`
 
-	Fees        string `json:"fees" col:"fees,right"`
-	Differences string `json:"differences" col:"differences,right"`
+	Fees        string `json:"fees" col:"fees,right,main"`
+	Differences string `json:"differences" col:"differences,right,main"`
 }
 
 func (a *app) walletPeriod() *cobra.Command {

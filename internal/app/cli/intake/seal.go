@@ -20,14 +20,14 @@ import (
 // sealFacts is a sealed day as scripts read it.
 type sealFacts struct {
 	Merchant  string        `json:"merchant" col:"merchant"`
-	Day       string        `json:"day" col:"day"`
+	Day       string        `json:"day" col:"day,main"`
 	Revision  int64         `json:"revision" col:"revision,right"` // the last event before the seal; Open and Counts are as of it
-	Available string        `json:"available" col:"available,right"`
-	Held      string        `json:"held" col:"held,right"`
+	Available string        `json:"available" col:"available,right,main"`
+	Held      string        `json:"held" col:"held,right,main"`
 	Credited  string        `json:"credited" col:"credited,right,wide"`
 	Debited   string        `json:"debited" col:"debited,right,wide"`
-	Paid      string        `json:"paid" col:"paid,right"`
-	Returned  string        `json:"returned" col:"returned,right"`
+	Paid      string        `json:"paid" col:"paid,right,main"`
+	Returned  string        `json:"returned" col:"returned,right,main"`
 	Arrears   string        `json:"arrears" col:"arrears,right"`
 	Currency  string        `json:"currency" col:""`
 	Open      int           `json:"open_payouts" col:"open,right,wide"`

@@ -16,13 +16,13 @@ import (
 // statementFacts is an imported statement, or a part of one, as scripts read it.
 type statementFacts struct {
 	Merchant   string `json:"merchant" col:"merchant"`
-	Statement  string `json:"statement" col:"statement"`
+	Statement  string `json:"statement" col:"statement,main"`
 	Rail       string `json:"rail" col:"rail"`
 	From       string `json:"from" col:"from"`
 	To         string `json:"to" col:"to"` // not included
 	Lines      int    `json:"lines" col:"lines,right"`
-	Paid       string `json:"paid" col:"paid,right"`
-	Returned   string `json:"returned" col:"returned,right"`
+	Paid       string `json:"paid" col:"paid,right,main"`
+	Returned   string `json:"returned" col:"returned,right,main"`
 	Currency   string `json:"currency" col:""`
 	Resolved   int    `json:"resolved" col:"outcomes,right"`
 	Breaks     int    `json:"breaks" col:"breaks,right"` // that it opened

@@ -16,7 +16,7 @@ import (
 // A field of R declares a column with the tag col:"TITLE,OPTION,...". Its JSON name is the key and
 // its value the cell, so one line serves tables, CSV and JSON. The options are:
 //
-//	right, wide, width=N, kind=KIND, after=KEY  set the fields of the same names
+//	right, wide, main, width=N, kind=KIND, after=KEY  set the fields of the same names
 //	label=KIND  like kind, but English tables show the label too
 //	yesno       a bool as Printer.YesNo prints it
 //	omitzero    an empty cell for the zero value
@@ -29,6 +29,7 @@ type Column[R any] struct {
 	Title string       // in tables
 	Right bool         // aligned right, like numbers
 	Wide  bool         // left out of tables, where it would push the others off the screen
+	Main  bool         // never hidden to fit a terminal; implied for the first column, "amount" and "currency"
 	Width int          // in terminal cells, for a table that is streamed
 	Kind  explain.Kind // of the codes that tables translate; "" for other values
 	After string       // key of the column that it follows; "" for the order of declaration
@@ -107,6 +108,8 @@ func taggedColumn(p *Printer, field reflect.StructField, tag string) column {
 			c.Right = true
 		case "wide":
 			c.Wide = true
+		case "main":
+			c.Main = true
 		case "width":
 			c.Width, err = strconv.Atoi(arg)
 		case "kind":

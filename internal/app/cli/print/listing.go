@@ -38,7 +38,7 @@ type listing struct {
 func (l Listing[R]) untyped() listing {
 	out := listing{Name: l.Name, Empty: l.Empty, rowType: reflect.TypeFor[R]()}
 	for _, c := range l.Columns {
-		out.Columns = append(out.Columns, column{c.Key, c.Title, c.Right, c.Wide, c.Width, c.Kind, c.After, func(row any) string { return c.Value(row.(R)) }})
+		out.Columns = append(out.Columns, column{c.Key, c.Title, c.Right, c.Wide, c.Main, c.Width, c.Kind, c.After, func(row any) string { return c.Value(row.(R)) }})
 	}
 	out.Rows = func(yield func(any, error) bool) {
 		l.Rows(func(row R, err error) bool { return yield(row, err) })

@@ -67,45 +67,30 @@ func (l listing) table(p *Printer, w io.Writer, columns []column) error {
 		return err
 	}
 	titles := cells(shown, func(c column) string { return c.Heading(p, l.Name) })
-	fit := fitting(append(rows, titles), p.LineWidth())
-	t := NewTable(p.Painter(p.Out))
-	t.AppendHeader(tableRow(titles[:fit]))
-	var configs []table.ColumnConfig
-	for n, c := range shown[:fit] {
-		if c.Right {
-			configs = append(configs, table.ColumnConfig{Number: n + 1, Align: text.AlignRight, AlignHeader: text.AlignRight})
+	parts, hidden := fit(shown, append(rows, titles), p.LineWidth())
+	var tables []string
+	for _, part := range parts {
+		t := NewTable(p.Painter(p.Out))
+		t.AppendHeader(tableRow(pick(titles, part)))
+		var configs []table.ColumnConfig
+		for n, c := range pick(shown, part) {
+			if c.Right {
+				configs = append(configs, table.ColumnConfig{Number: n + 1, Align: text.AlignRight, AlignHeader: text.AlignRight})
+			}
 		}
+		t.SetColumnConfigs(configs)
+		for _, row := range rows {
+			t.AppendRow(tableRow(pick(row, part)))
+		}
+		tables = append(tables, t.Render())
 	}
-	t.SetColumnConfigs(configs)
-	for _, row := range rows {
-		t.AppendRow(tableRow(row[:fit]))
-	}
-	if _, err := fmt.Fprintln(w, t.Render()); err != nil || fit == len(titles) {
+	if _, err := fmt.Fprintln(w, strings.Join(tables, "\n\n")); err != nil || len(hidden) == 0 {
 		return err
 	}
-	left := slices.DeleteFunc(titles[fit:], func(s string) bool { return s == "" })
-	_, err := fmt.Fprintln(w, p.Painter(p.Out).Quiet(p.Words.Say("table.cut", "columns", strings.Join(left, ", "))))
+	left := slices.DeleteFunc(pick(titles, hidden), func(s string) bool { return s == "" })
+	note := p.Words.Say("table.cut", "columns", strings.Join(left, ", "))
+	_, err := fmt.Fprintln(w, p.Painter(p.Out).Quiet(note))
 	return err
-}
-
-// fitting is how many columns, from the left, a line of so many terminal cells takes; a
-// line of 0 takes all.
-func fitting(rows [][]string, width int) int {
-	columns := len(rows[0])
-	if width == 0 {
-		return columns
-	}
-	used := 0
-	for i := range columns {
-		widest := 0
-		for _, cells := range rows {
-			widest = max(widest, text.StringWidth(cells[i]))
-		}
-		if used += widest + len(between); used > width && i > 0 {
-			return i
-		}
-	}
-	return columns
 }
 
 // between stands between the columns of a table.
