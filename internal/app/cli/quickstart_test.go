@@ -119,7 +119,7 @@ func TestQuickstart(t *testing.T) {
 			}
 		}
 	}
-	if common != 9 {
-		t.Errorf("the first tag has %d operations, want 9", common)
+	if common != 14 {
+		t.Errorf("the first tag has %d operations, want 14", common)
 	}
 }

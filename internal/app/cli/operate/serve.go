@@ -27,7 +27,7 @@ func (a *App) ServeCommand() *cobra.Command {
 			"With --domain it serves that name over HTTPS, and obtains and renews the certificate.\n\n" +
 			"On an empty ledger it prints a single-use link that creates the first administrator.\n\n" +
 			"Requests need a token from amends token issue or an identity provider, except for /healthz, /readyz,\n" +
-			"/metrics, /openapi.json and /docs. Without TLS, the server listens only on loopback addresses. Run\n" +
+			"/metrics, /openapi.json, /docs and /manual. Without TLS, the server listens only on loopback addresses. Run\n" +
 			"amends config reference for all settings.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o := a.serving()
