@@ -112,7 +112,11 @@ func (b *book) checkApprover(s *step, p *payout, v domain.PayoutApproved) {
 
 // reviewSuffices reports whether a request may skip the approval of its account.
 func (b *book) reviewSuffices(p *payout, v *domain.PayoutRequested, others int) bool {
-	return !p.exempt && v.Order != nil && v.Account != nil && v.Account.Origin == domain.PayeeAdded && b.reviewable(p, others) &&
+	mayBeExempt := b.typed && b.account(p.account).approver == "" // never an automated agent's
+	if p.exempt && !mayBeExempt {
+		return false
+	}
+	return v.Order != nil && v.Account != nil && v.Account.Origin == domain.PayeeAdded && b.reviewable(p, others) &&
 		(v.Review != "" || v.Confirm == domain.ConfirmByApproval) // an approval for another limit replaces the review
 }
 

@@ -17,6 +17,7 @@ import (
 // can hide an excess, never make one up.
 type limits struct {
 	policy    domain.Policy
+	typed     bool              // the exemption includes typed accounts
 	exemption int64             // owner's limit for payouts without SMS
 	covers    domain.CoverLimit // what the owner lets one code cover
 	owner     string
@@ -121,7 +122,7 @@ func (b *book) set(c *Checker, s *step, body domain.Event) {
 	case domain.TimeCorrected:
 		b.correctTime(s.meta.EffectiveAt, v)
 	case domain.SMSExemptionSet:
-		b.exemption = v.Max.Minor
+		b.exemption, b.typed = v.Max.Minor, v.TypedAccounts
 	case domain.AgentAdded:
 		a := b.account(v.Agent.ID)
 		if a.phone != "" && !v.Agent.Phone.Is(a.phone) {

@@ -273,7 +273,7 @@ func TestEveryKindIsKept(t *testing.T) {
 // Every event that names a payout, an order or a customer affects it, but for
 // those that leave the state as it is.
 func TestAffected(t *testing.T) {
-	nothing := []string{"PayoutRefused", "PhoneSendCounted", "PhoneSendUncounted", "DuplicateSuspected"}
+	nothing := []string{"PayoutRefused", "PhoneSendCounted", "PhoneSendUncounted", "DuplicateSuspected", "RefundReviewed"}
 	for name := range eventTypes {
 		x := readExample(t, exampleFile(name))
 		e, err := Decode(x.Type, x.Version, x.Data)

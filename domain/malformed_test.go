@@ -72,7 +72,7 @@ func wellFormed(t *testing.T) (*world, []given) {
 		{DisableQuota{"amy"}, byOwner},
 		{RemoveQuota{"amy"}, byOwner},
 		{SetQuota{Agent: "amy", DailyAmount: w.limit("1.00")}, byOwner},
-		{SetSMSExemption{w.money("1.00")}, byOwner},
+		{SetSMSExemption{Max: w.money("1.00")}, byOwner},
 		{CreditWallet{w.money("1.00"), "ref"}, byPlatform},
 		{DebitWallet{Money: w.money("1.00"), Reference: "ref"}, byPlatform},
 		{RecordArrears{w.money("1.00"), "ref"}, byPlatform},

@@ -25,6 +25,7 @@ type Merchant struct {
 	Exemption  Money         `json:",omitzero"` // owner's limit for payouts without SMS; zero is off
 	CoverLimit CoverLimit    `json:",omitzero"` // what the owner lets one code cover
 
+	ExemptsTyped bool `json:",omitempty"` // see SetSMSExemption.TypedAccounts
 	OrderUploads bool `json:",omitempty"` // the owner may store orders
 	LinkBase     int  `json:",omitempty"` // see ClaimLinksRenumbered
 

@@ -68,6 +68,7 @@ var eventTypes = map[string]func([]byte) (Event, error){
 	"PayoutPaid/1":             decodeEvent[PayoutPaid],
 	"PayoutFailed/1":           decodeEvent[PayoutFailed],
 	"PayoutOutcomeUnknown/1":   decodeEvent[PayoutOutcomeUnknown],
+	"RefundReviewed/1":         decodeEvent[RefundReviewed],
 	"RefundCorrected/1":        decodeEvent[RefundCorrected],
 	"RefundObserved/1":         decodeEvent[RefundObserved],
 	"MerchantProfileChanged/1": decodeEvent[MerchantProfileChanged],

@@ -55,6 +55,8 @@ func TestNeeds(t *testing.T) {
 			want = append(want, ColdKey{ColdPayout, (*c.Payouts)[0]}, ColdKey{ColdDisputes, (*c.Payouts)[0]})
 		case CancelPayout:
 			want = append(want, ColdKey{ColdPayout, (*c.Others)[0]})
+		case ReviewPayouts:
+			want = append(want, ColdKey{ColdOrder, c.Refund.OrderNo})
 		case CloseUnpaid:
 			want = append(want, ColdKey{ColdPayout, (*c.Payouts)[0]})
 		case WithdrawStatement:

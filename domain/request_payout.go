@@ -244,6 +244,7 @@ func (c *RequestPayout) declareBeside(m *Merchant) {
 
 // chooseNextStep sets how an accepted request is confirmed.
 func (r *request) chooseNextStep(e *PayoutRequested) {
+	accountAllowsExemption := e.Review == "" || r.m.ExemptsTyped
 	switch cover, codeFirst := r.covering(), r.policy.CodeBeforeApproval; {
 	case len(r.failures) > 0:
 		e.Confirm = ConfirmByApproval
@@ -252,7 +253,7 @@ func (r *request) chooseNextStep(e *PayoutRequested) {
 		} else if codeFirst {
 			e.Cover = cover
 		}
-	case e.Review == "" && r.exempt():
+	case accountAllowsExemption && r.exempt():
 		e.Confirm = ConfirmExempt
 	case cover != "":
 		e.Confirm, e.Cover = ConfirmByCover, cover

@@ -10,6 +10,8 @@ const MaxUnreviewed = 200
 // payee_review_max. Payouts that await no review are ignored.
 type ReviewPayouts struct {
 	Payouts *[]string `json:"payouts"` // numbers of the payouts that the owner has looked at
+	// Refund, in place of Payouts, dismisses the reminder of a refund that followed an order's payouts.
+	Refund *RefundReviewed `json:"refund,omitempty"`
 }
 
 // PayoutReviewed records that the owner has looked at a payout that skipped approval.
@@ -21,6 +23,9 @@ type PayoutReviewed struct {
 func (ReviewPayouts) spec() spec { return spec{name: "ReviewPayouts", kind: ordinary} }
 
 func (c ReviewPayouts) decide(m *Merchant, meta Meta) (events []Event, _ error) {
+	if c.Refund != nil {
+		return c.reviewRefund(m, meta)
+	}
 	if n := len(Each(c.Payouts)); n < 1 || n > MaxUnreviewed {
 		return nil, &Invalid{"payouts", "must have 1 to " + itoa(MaxUnreviewed) + " entries"}
 	}

@@ -4,6 +4,9 @@ package domain
 // disables the exemption. Only the owner can set it, up to the policy's sms_exempt_max.
 type SetSMSExemption struct {
 	Max Money `json:"max"`
+	// TypedAccounts extends the exemption to agents' payouts that are reviewed afterwards, under the
+	// policy's payee_review_max.
+	TypedAccounts bool `json:"typed_accounts,omitempty"`
 }
 
 // SMSExemptionSet is the result of SetSMSExemption.
@@ -28,7 +31,8 @@ func (c SetSMSExemption) decide(m *Merchant, meta Meta) ([]Event, error) {
 			Limit: limit.Amount(), Asked: c.Max.Amount(),
 		}), nil
 	}
-	if c.Max.Minor == m.Exemption.Minor {
+	c.TypedAccounts = c.TypedAccounts && c.Max.Minor > 0
+	if c.Max.Minor == m.Exemption.Minor && c.TypedAccounts == m.ExemptsTyped {
 		return nil, nil
 	}
 	return []Event{SMSExemptionSet(c)}, nil
@@ -36,4 +40,7 @@ func (c SetSMSExemption) decide(m *Merchant, meta Meta) ([]Event, error) {
 
 func (SMSExemptionSet) spec() eventSpec { return eventSpec{"SMSExemptionSet", 1, ""} }
 
-func (e SMSExemptionSet) apply(m *Merchant, _ Meta) { m.Exemption = e.Max }
+func (e SMSExemptionSet) apply(m *Merchant, _ Meta) {
+	m.Exemption = e.Max
+	m.ExemptsTyped = e.TypedAccounts
+}

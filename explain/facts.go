@@ -230,6 +230,9 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Money, f.Minutes = e.Total, e.Minutes
 	case domain.SMSExemptionSet:
 		f.Money = e.Max
+		if e.TypedAccounts {
+			f.Outcome = "typed"
+		}
 	default:
 		return factsOfBooks(e)
 	}
@@ -257,6 +260,8 @@ func factsOfBooks(e domain.Event) (f Facts) {
 		f.Money, f.Order, f.Reference = e.Money, e.OrderNo, e.Reference
 	case domain.RefundCorrected:
 		f.Money, f.Refunded, f.Order, f.Reference = e.Money, e.Previous, e.OrderNo, e.Reference
+	case domain.RefundReviewed:
+		f.Money, f.Order = e.Refunded, e.OrderNo
 	case domain.DuplicateSuspected:
 		f.Order, f.Reference = e.OrderNo, e.Reference
 		f.Refunded, f.Compensated, f.Over = e.Refunded, e.Compensated, e.Over

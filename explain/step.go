@@ -109,6 +109,8 @@ func (f Facts) variant() string {
 		return f.Type + "." + f.Kind
 	case (f.is(domain.SMSExemptionSet{}) || f.is(domain.SMSCoverSet{})) && f.Money.Minor == 0:
 		return f.Type + ".off"
+	case f.is(domain.SMSExemptionSet{}) && f.Outcome != "":
+		return f.Type + ".typed"
 	case f.is(domain.PermissionsGranted{}) && len(f.Permissions) == 0:
 		return f.Type + ".none"
 	}

@@ -170,7 +170,11 @@ func TestStepsGolden(t *testing.T) {
 		case "PayoutApproved":
 			f.Outcome = "self"
 			show(f)
-		case "SMSExemptionSet", "SMSCoverSet":
+		case "SMSExemptionSet":
+			f.Outcome = "typed"
+			show(f)
+			fallthrough
+		case "SMSCoverSet":
 			f.Money = domain.Money{}
 			show(f)
 		case "PermissionsGranted":

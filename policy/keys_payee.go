@@ -36,7 +36,7 @@ var payeeKeys = []Key{
 	{
 		Name: "payee_review_max", Section: sectionPayee, More: Looser, AbsentIsTightest: true, Example: `"50.00"`,
 		Meaning: "With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount " +
-			"and the account has received none for another customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it afterwards. " +
+			"and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. " +
 			"Requires payee_customers_max.",
 		field: func(p *domain.Policy) any { return &p.PayeeReviewMax },
 	},

@@ -34,3 +34,24 @@ func TestCorrectionsAreDecidedAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestExemptTypedAccountIsDecidedAgain(t *testing.T) {
+	s := newShop(t, domain.Policy{PayeeNotOnOrder: domain.PayeeRequireApproval, PayeeCustomersMax: 3, PayeeReviewMax: new(cny(20_00)), SMSExemptMax: new(cny(20_00))})
+	s.do(owner, domain.SetSMSExemption{Max: cny(10_00), TypedAccounts: true}, "SMSExemptionSet")
+	s.do(owner, domain.AddAgent{Agent: domain.Operator{ID: "ned", Phone: domain.Subject{Pseudonym: "ph_ned"}}}, "AgentAdded")
+	s.do(owner, domain.GrantPermissions{Agent: "ned", Permissions: []string{"view", "initiate", "export"}}, "PermissionsGranted")
+	s.do(owner, domain.SuggestedQuota("ned", "CNY"), "QuotaSet")
+	terms := domain.PayoutTerms{
+		Money: cny(8_00), Reason: "shipping", Entry: "api", OrderNo: "typed", Order: &domain.OrderFacts{ID: "typed", Total: cny(80_00)},
+		Payee: "pa_1", Account: &domain.PayeeAccount{Pseudonym: "pa_1", ID: "ac_1", Origin: domain.PayeeAdded},
+	}
+	events := s.try(domain.Actor{Role: domain.RoleAgent, ID: "ned"}, domain.RequestPayout{PayoutTerms: terms})
+	if e, _ := events[0].(domain.PayoutRequested); e.Confirm != domain.ConfirmExempt || e.Review == "" {
+		t.Fatalf("not exempt with a review: %+v", events)
+	}
+	p := newProver(t, s.log)
+	_, _, c := p.verified(p.payouts[0], false)
+	if !c.Story.Decision.Again || c.Story.Form != replay.FormCorrection {
+		t.Errorf("decided again %t, form %d", c.Story.Decision.Again, c.Story.Form)
+	}
+}

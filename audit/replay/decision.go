@@ -70,6 +70,9 @@ func (t *Teller) decide(m *domain.Merchant, rec *eventstore.Recorded, e domain.E
 	if terms.Uncounted != nil || adopted.Policy.NameUnsettled || adopted.Policy.ClosedWalletStops {
 		t.story.Form = FormPromise
 	}
+	if m.ExemptsTyped {
+		t.story.Form = FormCorrection
+	}
 	t.story.Decision = Decision{
 		At: meta.EffectiveAt.UTC(), By: meta.Actor.String(), Entry: terms.Entry, Outcome: outcome,
 		Policy: Policy{Name: adopted.Name, Version: adopted.Version, Limits: adopted.Policy},
@@ -100,7 +103,7 @@ func (t *Teller) decideAgain(m *domain.Merchant, rec *eventstore.Recorded, store
 		answer, decision.Checks = domain.ReplayRequest(m, terms, failures, meta)
 		decision.Again = sameDecision(stored, answer)
 		if slices.ContainsFunc(failures, isOfPromise) {
-			t.story.Form = FormPromise
+			t.story.Form = max(t.story.Form, FormPromise)
 		}
 	}
 	switch e := stored.(type) {

@@ -33,7 +33,8 @@ const FormChain = 6
 // FormPromise is the form of a story that has its Promise, or depends on a rule that came with promises.
 const FormPromise = 7
 
-// FormCorrection is the form of a story with a correction, an amount due, or the rest of an underpaid case.
+// FormCorrection is the form of a story with a correction, an amount due, the rest of an underpaid case,
+// or an SMS exemption for typed accounts.
 const FormCorrection = 8
 
 // Story is what happened to a payout, or to a request that was refused. Amounts are

@@ -211,7 +211,7 @@ func (t *Teller) Story() (*Story, error) {
 		t.story.Form = max(t.story.Form, FormChain)
 	}
 	if t.story.hasStep(domain.TypeName(domain.DeliveryChanged{})) {
-		t.story.Form = FormPromise
+		t.story.Form = max(t.story.Form, FormPromise)
 	}
 	corrects := t.terms != nil && (t.terms.Because != "" || t.terms.Unproven != "")
 	if corrects || t.story.hasStep(settledType) {

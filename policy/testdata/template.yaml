@@ -206,8 +206,8 @@ payee_customers_days: 30
 
 # With require_approval, an agent's payout to an account that its order lacks needs no approval
 # while the order's payouts total at most this amount and the account has received none for another
-# customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it
-# afterwards. Requires payee_customers_max.
+# customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed
+# accounts, and the owner reviews it afterwards. Requires payee_customers_max.
 # payee_review_max: "50.00"
 
 # A payout above this amount waits for the platform's approval if its account did not come from the

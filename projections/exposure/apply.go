@@ -69,6 +69,8 @@ func (w *writer) wantOrder(e *projections.Event) {
 		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
 	case domain.RefundCorrected:
 		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
+	case domain.RefundReviewed:
+		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
 	case domain.DuplicateSuspected:
 		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
 	default:
@@ -141,6 +143,9 @@ func (w *writer) apply(e *projections.Event) error {
 		return nil
 	case domain.RefundCorrected:
 		w.refund(e, b.OrderNo, b.Reference, domain.Money{Minor: b.Money.Minor - b.Previous.Minor, Currency: b.Money.Currency})
+		return nil
+	case domain.RefundReviewed:
+		w.order(e, b.OrderNo, b.Refunded.Currency).Reviewed = b.Refunded.Minor
 		return nil
 	case domain.DuplicateSuspected:
 		o := w.order(e, b.OrderNo, b.Refunded.Currency)

@@ -14,7 +14,7 @@ import (
 const Name = "exposure"
 
 // version of the tables; another one is built anew.
-const version = 7
+const version = 8
 
 // View describes the view.
 func View() *projections.View {
@@ -24,6 +24,7 @@ func View() *projections.View {
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
 			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.ReturnReversed{}, domain.LostOrderNamed{},
 			domain.DisputeResolved{}, domain.WalletDebited{}, domain.RefundObserved{}, domain.RefundCorrected{}, domain.DuplicateSuspected{},
+			domain.RefundReviewed{},
 		),
 		Tables: []*projections.Schema{orders, payouts, refunds, suspicions},
 		New:    func() projections.Writer { return newWriter() },
@@ -46,6 +47,7 @@ type Order struct {
 	ChangedAt   projections.Instant
 	Position    int64
 	Allowance   int64 // of Compensated, from the policy's allowance, which is apart from what was paid
+	Reviewed    int64 // refunded, when the owner last dismissed a warning
 }
 
 // Refunded is what the order got back as a refund: what was observed or what the
@@ -73,6 +75,7 @@ var orders = &projections.Schema{
 		{Name: "changed_at", Type: projections.Moment, Nullable: true},
 		{Name: "position", Type: projections.Integer},
 		{Name: "allowance", Type: projections.Amount},
+		{Name: "reviewed", Type: projections.Amount},
 	},
 	Key: []string{"merchant", "order_no"},
 	Partial: []projections.PartialIndex{
@@ -90,7 +93,7 @@ const (
 func (o *Order) fields() []any {
 	return []any{
 		&o.Merchant, &o.OrderNo, &o.Currency, &o.Paid, &o.Stated, &o.Observed, &o.Compensated,
-		&o.Payouts, &o.Suspicions, &o.ChangedAt, &o.Position, &o.Allowance,
+		&o.Payouts, &o.Suspicions, &o.ChangedAt, &o.Position, &o.Allowance, &o.Reviewed,
 	}
 }
 

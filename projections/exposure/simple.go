@@ -34,6 +34,8 @@ func (s *simple) Add(e projections.Event) {
 		k[1] = b.OrderNo
 	case domain.RefundCorrected:
 		k[1] = b.OrderNo
+	case domain.RefundReviewed:
+		k[1] = b.OrderNo
 	case domain.DuplicateSuspected:
 		k[1] = b.OrderNo
 	case domain.PayoutPaid:
@@ -70,7 +72,7 @@ func (s *simple) Rows() map[string][]projections.Row {
 	out := map[string][]projections.Row{}
 	add := func(table string, r projections.Row) { out[table] = append(out[table], r) }
 	for k, events := range s.events {
-		var paid, stated, observed, compensated, suspicions, ended int64
+		var paid, stated, observed, compensated, suspicions, ended, reviewed int64
 		live := map[string]projections.Row{}
 		currency := ""
 		less := func(payout string, minor, ends int64) {
@@ -126,6 +128,8 @@ func (s *simple) Rows() map[string][]projections.Row {
 					"merchant": k[0], "order_no": k[1], "position": position, "currency": currency,
 					"amount": b.Money.Minor - b.Previous.Minor, "reference": b.Reference, "observed_at": at,
 				})
+			case domain.RefundReviewed:
+				currency, reviewed = string(b.Refunded.Currency), b.Refunded.Minor
 			case domain.DuplicateSuspected:
 				suspicions++
 				add("exposure_suspicions", projections.Row{
@@ -145,7 +149,7 @@ func (s *simple) Rows() map[string][]projections.Row {
 		add("exposure_orders", projections.Row{
 			"merchant": k[0], "order_no": k[1], "currency": currency, "paid": paid, "stated": stated, "observed": observed,
 			"compensated": compensated, "payouts": int64(len(live)) - ended, "suspicions": suspicions,
-			"changed_at": last.EffectiveAt.UnixNano(), "position": int64(last.Position), "allowance": allowance,
+			"changed_at": last.EffectiveAt.UnixNano(), "position": int64(last.Position), "allowance": allowance, "reviewed": reviewed,
 		})
 		for _, p := range live {
 			add("exposure_payouts", p)

@@ -93,11 +93,14 @@ func (s *Story) PlayCover() error {
 		return errors.Join(errors.New("the first covered payout was not requested"), err)
 	}
 	no := p.open[0]
+	refund := domain.RefundReviewed{OrderNo: "refunded", Refunded: domain.Money{Minor: 1_00, Currency: "CNY"}}
 	return errors.Join(
 		s.do(p, agent, domain.ConfirmSMS{Payout: no, Code: "000000"}),
 		s.do(p, agent, domain.CompareSMS{Payout: no, Challenge: p.m.Payouts[no].Challenge.ID, Attempt: 1, Matched: true, Session: "s1"}),
 		request("second"),
 		s.do(p, owner, domain.ReviewPayouts{Payouts: domain.Several(p.open)}),
+		s.do(p, platform, domain.ObserveRefund{OrderNo: refund.OrderNo, Money: refund.Refunded, Reference: "reviewed"}),
+		s.do(p, owner, domain.ReviewPayouts{Refund: &refund}),
 	)
 }
 

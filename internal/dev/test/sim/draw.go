@@ -31,7 +31,7 @@ func (w *world) opening(s *shop) []deed {
 		{byPlatform, domain.RegisterMerchant{Profile: s.profile(), Owner: owner}},
 		{byOwner, domain.OpenService{Agreement: "1"}},
 		{byPlatform, domain.CreditWallet{Money: s.money(5_000 + r.Int64N(200_000)), Reference: "first"}},
-		{byOwner, domain.SetSMSExemption{Max: s.money(r.Int64N(2_500))}},
+		{byOwner, s.exemption(r.Int64N(2_500))},
 	}
 	for _, id := range s.agents {
 		out = append(out,
@@ -287,7 +287,7 @@ func (w *world) ofShop(s *shop) deed {
 		w.undo(s, deed{byOwner, domain.OpenService{Agreement: "1"}})
 		return deed{byOwner, pick[domain.Command](r, domain.ResumeService{}, domain.OpenService{Agreement: "1"}, domain.CloseService{Why: "enough"})}
 	case 8:
-		return deed{byOwner, domain.SetSMSExemption{Max: s.money(r.Int64N(3_000))}}
+		return deed{byOwner, s.exemption(r.Int64N(3_000))}
 	case 9:
 		return deed{byAuditor, pick[domain.Command](r,
 			domain.RaiseFinding{Finding: fmt.Sprint("F", r.IntN(3)), About: "wallet", Why: "to be looked into"},

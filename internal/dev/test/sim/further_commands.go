@@ -129,3 +129,8 @@ func (w *world) furtherSteps(s *shop, p *paper) (all []deed) {
 	}
 	return all
 }
+
+// exemption includes typed accounts for half of all amounts.
+func (s *shop) exemption(minor int64) domain.SetSMSExemption {
+	return domain.SetSMSExemption{Max: s.money(minor), TypedAccounts: minor%2 == 0}
+}

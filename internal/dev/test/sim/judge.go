@@ -40,6 +40,7 @@ type books struct {
 	agents            map[string]*clerk
 	phones            map[string]time.Time // of accounts: since when another phone
 	exemption         int64
+	exemptsTyped      bool
 	arrears           int64
 	credited, debited int64
 	marked            []string         // pseudonyms

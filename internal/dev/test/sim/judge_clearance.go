@@ -78,6 +78,9 @@ func (b *books) judgeTypedAccount(e domain.PayoutRequested, meta domain.Meta) {
 	}
 	p := &b.policy
 	reviewed := e.Review != "" && p.PayeeReviewMax != nil && e.Money.Minor <= p.PayeeReviewMax.Minor
+	if reviewed && e.Confirm == domain.ConfirmExempt && !b.exemptsTyped {
+		b.violate("I5", "payout %s goes to a typed account without a code, which the owner has not allowed", e.Payout)
+	}
 	mustWait := p.PayeeNotOnOrder == domain.PayeeRequireApproval && meta.Actor.Role == domain.RoleAgent && !reviewed ||
 		p.PlatformApprovalAbove != nil && e.Money.Minor > p.PlatformApprovalAbove.Minor
 	if p.PayeeNotOnOrder == domain.PayeeForbid || mustWait && !needsApproval(e) {

@@ -165,7 +165,7 @@ func (b *books) apply(e domain.Event, meta domain.Meta) {
 	case domain.CustomerUnmarked:
 		b.marked = slices.DeleteFunc(b.marked, func(pseudonym string) bool { return pseudonym == e.Pseudonym })
 	case domain.SMSExemptionSet:
-		b.exemption = e.Max.Minor
+		b.exemption, b.exemptsTyped = e.Max.Minor, e.TypedAccounts
 	case domain.WalletCredited:
 		b.credited, b.lastTopUp = b.credited+e.Money.Minor, e
 	case domain.TopUpReversed:
