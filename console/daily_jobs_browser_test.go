@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
 // smallPhone counts what a job takes on a screen of 390 by 664 pixels, and fails if it needs scrolling.
@@ -161,4 +162,14 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	owner.sound("job-7-actions")
 	owner.open(Root + settingsPath)
 	owner.sound("job-8-more")
+}
+
+func TestPastedAccountAppearsInItsFields(t *testing.T) {
+	s := newTypingShop(t)
+	s.addOrderWithoutAccount("t1", "lily")
+	amy := newSmallPhone(newChrome(t, s.site), "amy")
+	amy.open(Root + "/pay?order=t1")
+	amy.fill("payee", "卡号：6200000000000013，林梅，谢谢\t")
+	const fields = `[...document.querySelectorAll('.typed-account input')].map((field) => field.value).join()`
+	poll.Until(t, "the account in its fields", func() bool { return ask[string](amy.tab, fields) == "6200000000000013,林梅" })
 }

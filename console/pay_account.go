@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/amends-ledger/amends/internal/format/accountcheck"
 	"github.com/amends-ledger/amends/internal/format/pasted"
@@ -21,9 +20,12 @@ type accountFields struct {
 	// Doubtful is a number that does not fit its kind, and Checked the one that the user vouched for.
 	Doubtful, Checked string
 
-	read string // the kind that the number was read as
+	account rails.Account // what the fields say; its ID is "" if the number cannot be read
+	pasted  pasted.Account
 }
 
+// accountFields reads the submitted account. Number and Holder become what was read, unless that would
+// lose something that the text says.
 func (v *visit) accountFields(kinds []string) accountFields {
 	if len(kinds) == 0 {
 		kinds = []string{rails.KindBank, rails.KindAlipay, rails.KindWechat}
@@ -32,53 +34,65 @@ func (v *visit) accountFields(kinds []string) accountFields {
 	if len(kinds) == 1 {
 		a.Kind = kinds[0]
 	}
+	if own, ok := a.ownKind(); ok {
+		a.account = own
+		return a
+	}
+	a.pasted = pasted.ReadAccount(a.Number)
+	looks := pasted.AccountKind(a.pasted.Number)
+	a.account = rails.Account{Kind: cmp.Or(a.pasted.Kind, a.Kind, looks), ID: a.pasted.Number, Name: cmp.Or(pasted.Visible(a.Holder), a.pasted.Holder)}
+	kindIsEvident := a.account.Kind == looks && looks == cmp.Or(a.Kind, looks)
+	if a.account.ID != "" && kindIsEvident && !a.namesTwoHolders() {
+		a.Number, a.Holder = a.account.ID, a.account.Name
+	}
 	return a
 }
 
-// readMessage returns the account number and holder of a form whose number's field may have a customer's message.
-func readMessage(number, holder string) (string, string) {
-	if !strings.ContainsFunc(number, func(c rune) bool { return unicode.Is(unicode.Han, c) }) {
-		return number, holder
+// ownKind reads an account of a kind that an embedding program has declared, which may have any form.
+func (a *accountFields) ownKind() (rails.Account, bool) {
+	account, err := rails.ReadAccount(a.Number, a.Kinds...)
+	if err != nil {
+		account, err = rails.ReadAccount(a.Kind+":"+a.Number, a.Kinds...)
 	}
-	found, named := pasted.Account(number)
-	return cmp.Or(found, number), cmp.Or(holder, named)
+	account.Name = cmp.Or(pasted.Visible(a.Holder), account.Name)
+	return account, err == nil && !slices.Contains(rails.Kinds, account.Kind)
 }
 
-// payee is the account as the API takes it; "" if none was entered. The number field also
-// accepts an account that is pasted whole, with its kind and holder.
+func (a *accountFields) namesTwoHolders() bool {
+	return a.pasted.Holder != "" && a.pasted.Holder != a.account.Name
+}
+
+// payee is the account as the API takes it; "" if none was entered.
 func (a *accountFields) payee(v *visit) (string, error) {
 	if a.Number == "" && a.Holder == "" {
 		return "", nil
 	}
-	number, holder := readMessage(a.Number, a.Holder)
-	account, err := rails.ReadAccount(number, a.Kinds...)
-	kind := cmp.Or(a.Kind, pasted.AccountKind(number))
-	if err != nil && kind == "" {
-		return "", v.wrongField("payee_kind", "pay.payee.kind.missing")
-	} else if err != nil {
-		account, err = rails.ReadAccount(kind+":"+number, a.Kinds...)
+	looks := pasted.AccountKind(a.pasted.Number)
+	if a.account.Kind == rails.KindWechatAuth { // the merchant chooses these numbers
+		looks = ""
 	}
+	switch kind := cmp.Or(a.pasted.Kind, looks, a.account.Kind); {
+	case kind != "" && !slices.Contains(a.Kinds, kind):
+		return "", a.unpayable(v)
+	case a.account.ID == "":
+		return "", a.unread(v)
+	case a.account.Kind == "":
+		return "", v.wrongField("payee_kind", "pay.payee.kind.missing")
+	case a.namesTwoHolders():
+		return "", v.wrongField("payee_name", "pay.payee.holder.other", "name", a.pasted.Holder)
+	}
+	account, err := rails.ReadAccount(a.account.Kind+":"+a.account.ID, a.Kinds...)
 	if err != nil || strings.Contains(account.ID, ":") {
 		return "", a.rejected(v)
 	}
-	a.read = account.Kind
-	if !accountcheck.SplitNumber(account.ID, account.Name) {
-		account.Name = cmp.Or(pasted.Visible(holder), account.Name)
-	}
+	account.Name = a.account.Name
 	defect, _ := errors.AsType[accountcheck.Defect](accountcheck.Check(account.Kind, account.ID, account.Name))
-	bank, looks := account.Kind == rails.KindBank, pasted.AccountKind(account.ID)
 	switch {
-	case !slices.Contains(a.Kinds, account.Kind):
-		var names []string
-		for _, kind := range a.Kinds {
-			names = append(names, v.say("pay.payee.kind."+kind))
-		}
-		return "", v.wrongField("payee", "pay.payee.kind.other", "kinds", texts.In(string(v.lang)).Join("clauses", names))
 	case defect != "" && defect != accountcheck.MaskedName:
 		return "", v.wrongField("payee", string(defect))
-	case bank && account.Name == "", defect == accountcheck.MaskedName:
+	case account.Kind == rails.KindBank && account.Name == "", defect == accountcheck.MaskedName:
 		return "", v.wrongField("payee_name", "claimpage.field.name.error")
-	case looks != "" && looks != account.Kind && slices.Contains([]string{rails.KindBank, rails.KindAlipay, rails.KindWechat}, account.Kind):
+	case looks != "" && looks != account.Kind:
 		if a.Doubtful = account.ID; a.Checked != a.Doubtful {
 			return "", v.wrongField("payee", "pay.payee.kind.doubt", "kind", v.say("account.kind."+looks))
 		}
@@ -90,21 +104,41 @@ func (a *accountFields) payee(v *visit) (string, error) {
 	return account.Text(), nil
 }
 
+// unpayable names the kinds that the shop can pay.
+func (a *accountFields) unpayable(v *visit) error {
+	var names []string
+	for _, kind := range a.Kinds {
+		names = append(names, v.say("pay.payee.kind."+kind))
+	}
+	return v.wrongField("payee", "pay.payee.kind.other", "kinds", texts.In(string(v.lang)).Join("clauses", names))
+}
+
+// unread asks for the number, with the cause if that is known.
+func (a *accountFields) unread(v *visit) error {
+	if defect, ok := errors.AsType[accountcheck.Defect](accountcheck.Check(rails.KindBank, a.Number, "")); ok {
+		return v.wrongField("payee", string(defect))
+	}
+	if a.pasted.Kind == rails.KindWechat { // customers give their WeChat ID, which cannot be paid
+		return a.rejected(v)
+	}
+	return v.wrongField("payee", "pay.payee.unread")
+}
+
 var fourCharacters = regexp.MustCompile(`.{1,4}`)
 
 // typedAccount is the account in the submitted form, with a bank's number in groups of four.
 func (v *visit) typedAccount() []keyValue {
-	number, holder := readMessage(v.text("payee"), v.text("payee_name"))
-	number = pasted.Number(number)
+	a := v.accountFields(nil)
+	number := a.Number
 	if account, err := rails.ReadAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
 		number = strings.Join(fourCharacters.FindAllString(account.ID, -1), " ")
 	}
-	return []keyValue{{v.say("pay.payee.number"), number}, {v.say("pay.payee.holder"), holder}}
+	return []keyValue{{v.say("pay.payee.number"), number}, {v.say("pay.payee.holder"), a.Holder}}
 }
 
 // rejected says what an account of the chosen kind looks like, and recommends no other kind.
 func (a *accountFields) rejected(v *visit) error {
-	kind := a.Kinds[max(slices.Index(a.Kinds, cmp.Or(a.read, a.Kind)), 0)]
+	kind := a.Kinds[max(slices.Index(a.Kinds, a.account.Kind), 0)]
 	return v.wrongField("payee", "pay.payee.wrong."+strings.TrimSuffix(kind, "-auth"))
 }
 

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -48,5 +49,31 @@ func TestPayWarnsOfAnOrdersDoubtfulAccount(t *testing.T) {
 		if got := strings.Contains(page.html, `id="payee-doubtful"`); got != want {
 			t.Errorf("%s: warned %t", number, got)
 		}
+	}
+}
+
+func TestPastedAccountFillsTheFieldsOrIsAskedFor(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.addOrderWithoutAccount("t1", "lily")
+	form := s.amy.get(Root + "/pay?order=t1")
+	const card = "6200000000000013"
+	for _, c := range []struct{ text, typed, number, holder, question string }{
+		{card + "，张伟，工商银行，13900139123", "", card, "张伟", ""},
+		{card + " 张伟", "张伟", card, "张伟", ""},
+		{card + " 张伟 李娜", "", card, "", "claimpage.field.name.error"},
+		{card + " 张伟", "李娜", "", "李娜", "pay.payee.holder.other"},
+		{card + " 12", "张伟", "", "张伟", "pay.payee.unread"},
+		{"支付宝 13900000000 林梅", "", "", "", "pay.payee.kind.other"},
+		{"微信 lin88", "", "", "", "pay.payee.kind.other"},
+		{"13900000000", "林梅", "", "林梅", "pay.payee.kind.other"},
+		{"bank:13900000000", "林梅", "", "林梅", "pay.payee.kind.doubt"},
+	} {
+		page := s.amy.pressOn(form, "check", "amount", "5", "reason", "shipping", "payee", c.text, "payee_name", c.typed)
+		value := func(name string) string { return attribute(readDocument(t, page).find("name", name), "value") }
+		if value("payee") != cmp.Or(c.number, c.text) || value("payee_name") != c.holder {
+			t.Errorf("%s: the fields have %q and %q", c.text, value("payee"), value("payee_name"))
+		}
+		page.has(t, fragment(cmp.Or(c.question, "pay.judged.code")))
 	}
 }

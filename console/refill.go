@@ -81,6 +81,7 @@ func (s *submission) fill(doc, form *html.Node) {
 			setAttribute(n, "value", s.values.Get(name))
 		case kind == "hidden", kind == "file", kind == "password", attribute(n, "autocomplete") == "one-time-code", attribute(n, "data-secret") != "":
 			// Hidden fields describe the new page, and secrets are never sent back.
+		case isFilled(n):
 		case kind == "checkbox", kind == "radio":
 			setFlag(n, "checked", slices.Contains(s.values[name], attribute(n, "value")))
 		case n.DataAtom == atom.Input:
@@ -98,6 +99,16 @@ func (s *submission) fill(doc, form *html.Node) {
 			}
 		}
 	}
+}
+
+// isFilled reports whether the page has filled a control with what it read from the submitted values.
+func isFilled(control *html.Node) bool {
+	for n := range control.Ancestors() {
+		if slices.ContainsFunc(n.Attr, func(a html.Attribute) bool { return a.Key == "data-filled" }) {
+			return true
+		}
+	}
+	return false
 }
 
 func attribute(n *html.Node, name string) string {

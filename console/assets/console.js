@@ -69,6 +69,23 @@ const checkWhileTyping = (form) => {
   });
 };
 
+// A pasted message gives way to the number and the name that the server reads in it.
+const readAccount = async ({ target: number, type, inputType }) => {
+  const form = number.form, message = number.value;
+  const complete = type === 'change' || inputType === 'insertFromPaste';
+  if (number.name !== 'payee' || !form?.dataset.judge || !complete || /^[\d ]*$/.test(message)) return;
+  const fields = new URLSearchParams(new FormData(form));
+  form.querySelectorAll('[data-bulky]').forEach((field) => fields.delete(field.name));
+  fields.set('do', 'check');
+  const answer = await fetchPage({ method: 'POST', body: fields }).catch(() => {});
+  const read = new DOMParser().parseFromString(await answer?.text() ?? '', 'text/html').querySelector('form[data-judge]')?.elements;
+  if (!read?.payee || number.value !== message) return;
+  number.value = read.payee.value;
+  form.elements.payee_name.value ||= read.payee_name.value;
+};
+document.addEventListener('input', readAccount);
+document.addEventListener('change', readAccount);
+
 // The clipboard API needs HTTPS or localhost, so other addresses copy a selection.
 const copyText = async (text) => {
   if (navigator.clipboard) return navigator.clipboard.writeText(text);
