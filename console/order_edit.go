@@ -125,7 +125,7 @@ func (o *orderEditView) update(v *visit) (put types.OrderPut, err error) {
 	switch {
 	case put.OrderNo == "":
 		return put, v.wrongField("order_no", "order_edit.number")
-	case person.Masked(put.Customer):
+	case put.Customer != "" && !person.Identifies(put.Customer):
 		return put, v.wrongField("customer_account", "pay.customer.missing")
 	case put.Customer == "":
 		put.Merge.Keep = append(put.Merge.Keep, "customer")

@@ -309,7 +309,7 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		q.Article = p.Article
 	}
 	if p.Room.NeedsCustomer {
-		if q.Customer = p.Customer; q.Customer == "" || person.Masked(q.Customer) {
+		if q.Customer = p.Customer; !person.Identifies(q.Customer) {
 			return q, v.wrongField("customer_account", "pay.customer.missing")
 		}
 	}

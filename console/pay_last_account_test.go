@@ -68,7 +68,7 @@ func TestLastGoodAccount(t *testing.T) {
 func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	for no, customer := range map[string]string{"r1": "微信用户", "other": "微信用户"} {
+	for no, customer := range map[string]string{"r1": "阳光", "other": "阳光"} {
 		s.addOrderWithoutAccount(no, customer)
 	}
 	pay := func(order string, fields ...string) shown {

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
@@ -58,7 +59,7 @@ func (in customerInput) verified(ctx context.Context) (string, error) {
 	if stated := httpRequest(ctx).Header.Values(customerHeader); stated != nil { // empty for a visitor who is not verified
 		in.Customer = decodeHeader(stated[0])
 	}
-	if strings.TrimSpace(in.Customer) == "" {
+	if !person.Identifies(strings.TrimSpace(in.Customer)) {
 		return "", refuse(domain.RuleCustomerMissing)
 	}
 	return in.Customer, nil

@@ -109,7 +109,7 @@ func (s *Handlers) orderPatches(ctx context.Context, c *route.Call, all []types.
 	var of []*orders.Patch // of each account
 	for i := range all {
 		err := s.readPatch(ctx, c, &all[i], &patches[i])
-		if account := all[i].Customer; account != "" && !person.Masked(account) {
+		if account := all[i].Customer; person.Identifies(account) {
 			accounts, of = append(accounts, account), append(of, &patches[i])
 		} else if err == nil {
 			err = s.Privacy.KeepErased(ctx, c.Merchant, &patches[i].Facts, erased)
@@ -174,17 +174,17 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 		}
 		p.Refunds[refund.Reference] = m.Minor
 	}
-	if !person.Masked(o.Customer) {
+	if o.Customer == "" || person.Identifies(o.Customer) {
 		return nil
 	}
-	// A masked name leaves a known customer as it is. Earlier releases stored masked names as
+	// A mask or placeholder leaves a known customer as it is. Earlier releases stored such names as
 	// customers: those are dropped.
 	stored, err := s.Orders.Order(ctx, c.Merchant, o.OrderNo)
 	name := ""
 	if err == nil && stored != nil && stored.Customer != "" {
 		name, err = s.Privacy.Value(ctx, c.Merchant, stored.Customer)
 	}
-	if !person.Masked(name) {
+	if name == "" || person.Identifies(name) {
 		p.Keep = append(p.Keep, "customer")
 	}
 	return err

@@ -57,6 +57,13 @@ func (s *Handlers) markCommand(ctx context.Context, c *route.Call, b *types.Cust
 	case err != nil:
 		return nil, err
 	}
+	shared, err := s.Privacy.IsShared(ctx, c.Merchant, pseudonym)
+	if err != nil {
+		return nil, err
+	}
+	if shared && b.Marked {
+		return nil, route.NotFound("the customer's name is masked or a placeholder, so it identifies nobody to mark")
+	}
 	return domain.SetCustomerMark{Customer: customer, Marked: b.Marked, OrderNo: orderNo}, nil
 }
 

@@ -58,7 +58,7 @@ func requestProblem(place string, err error) error {
 
 // readRequest parses a body, and adds who sends it.
 func (s *Handlers) readRequest(ctx context.Context, c *route.Call, q *types.PayoutRequest) (r payout.Request, err error) {
-	namesCustomer := q.Customer != "" && !person.Masked(q.Customer)
+	namesCustomer := person.Identifies(q.Customer)
 	if c.Automated() && !namesCustomer {
 		return r, route.BadRequest("body.customer_account", "an automated agent must name the customer whom it has verified")
 	}

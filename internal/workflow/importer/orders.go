@@ -202,9 +202,9 @@ func (r Row) customer() string {
 	if first == none {
 		return ""
 	}
-	if person.Masked(first) {
+	if first != "" && !person.Identifies(first) {
 		for _, text := range r.Texts("customer") {
-			if !person.Masked(text) && text != none && !strings.ContainsFunc(text, unicode.IsControl) {
+			if person.Identifies(text) && !strings.ContainsFunc(text, unicode.IsControl) {
 				return text
 			}
 		}

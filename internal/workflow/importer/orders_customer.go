@@ -24,9 +24,6 @@ var (
 	idForm = regexp.MustCompile(`^[!-~]*[1-9@][!-~]*$`)
 	// rounded matches what a spreadsheet makes of a long number.
 	rounded = regexp.MustCompile(`^([\d.,]+e\+?\d+|\d{15}0+|\d{6}0{6,})$`)
-	// placeholder matches what shop systems write for all customers whom they do not know.
-	placeholder = regexp.MustCompile(`匿名|[游遊散]客|未知|注销|註銷|保密|[隐隱]藏|^[暂暫]?[无無]$|(用[户戶]|[买買]家|客[户戶]|[顾顧]客|[会會][员員]|先生|女士|小姐)$|` +
-		`^(guest|anonymous|unknown|none|null|n/?a|no-?(reply|e?mail))(@|$)|^[-0\pP]+$|^-1$`)
 )
 
 const customerIDHeadings = "买家ID 会员ID 客户ID 用户ID 買家ID 會員ID 客戶ID 用戶ID"
@@ -61,11 +58,10 @@ func (in *Table) isExportOf(marketplace string) bool {
 }
 
 func (n *namespace) identifies(account string) bool {
-	if n == nil || !n.form.MatchString(account) || person.Masked(account) {
+	if n == nil || !n.form.MatchString(account) || !person.Identifies(account) {
 		return false
 	}
-	folded := person.Fold(account)
-	return !placeholder.MatchString(folded) && !rounded.MatchString(folded)
+	return !rounded.MatchString(person.Fold(account))
 }
 
 // nameFor keeps IDs apart that differ only in case, which the vault takes for one customer.

@@ -80,7 +80,7 @@ func (r *OrderResult) note(o fileOrder, policies []domain.Policy) {
 	if o.State == domain.OrderRefundOpen {
 		r.RefundsOpen++
 	}
-	if person.Masked(o.account) {
+	if o.account != "" && !person.Identifies(o.account) {
 		r.Masked++
 	}
 	if text := cmp.Or(o.numbers.unreadOther, o.numbers.unreadTracking); text != "" {

@@ -76,7 +76,7 @@ func (r *Orders) checkTexts(row Row) {
 		if checked.field == "customer" {
 			text = row.customer()
 		}
-		if checked.field == "customer" && person.Masked(text) { // it is not stored
+		if checked.field == "customer" && !person.Identifies(text) { // it is not stored
 			continue
 		}
 		row.fault(checked.field, row.Damage(text))

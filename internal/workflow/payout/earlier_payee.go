@@ -69,6 +69,10 @@ func (s *preparation) reusableAccount(ctx context.Context, payoutNo string) (str
 		return pseudonym, err
 	}
 	// Equal names prove nothing across orders: many shops name customers by a nickname, which others share.
+	shared, err := s.Privacy.IsShared(ctx, s.Merchant, s.Terms.Customer.Pseudonym)
+	if err != nil || shared {
+		return "", err
+	}
 	theirs, err := s.customerNamespace(ctx, order)
 	if err != nil || theirs == "" {
 		return "", err

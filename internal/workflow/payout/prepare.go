@@ -123,12 +123,12 @@ func (a articleRequest) Remake(events []domain.Event) (domain.Command, bool) {
 	return a.command, a.command.Article != 0
 }
 
-// begin drops masked names, which would make many buyers one customer.
+// begin drops masked names and placeholders, which would make many buyers one customer.
 func (p *Preparer) begin(r Request) *preparation {
-	if person.Masked(r.Customer) {
+	if !person.Identifies(r.Customer) {
 		r.Customer = ""
 	}
-	if r.Order != nil && person.Masked(r.Order.Customer) {
+	if r.Order != nil && !person.Identifies(r.Order.Customer) {
 		r.Order = new(*r.Order)
 		r.Order.Customer = ""
 	}

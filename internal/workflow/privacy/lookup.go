@@ -29,6 +29,9 @@ func (s *Service) lookUpPerson(ctx context.Context, c Caller, q types.PersonQuer
 			return nil, nil, err
 		}
 	}
+	if kind == vault.Customer && q.Account != "" && !person.Identifies(q.Account) { // what is stored under it belongs to many people
+		return &holdings{kind: kind}, nil, nil
+	}
 	var pseudonyms []string
 	var erased *vault.Erasure
 	var err error

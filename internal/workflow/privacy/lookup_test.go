@@ -95,3 +95,16 @@ func TestSpellingsOfAPayeeAccount(t *testing.T) {
 		}
 	}
 }
+
+func TestPlaceholderIsNobodyToErase(t *testing.T) {
+	w := newWorld(t)
+	for name, identifies := range map[string]bool{"guest": false, "bea": true} {
+		customer := w.customer(name)
+		w.order("m1", name, customer, "", day(0))
+		shared, err := w.IsShared(w.ctx, "m1", customer)
+		w.check(err)
+		w.expect(name+" is shared", shared, !identifies)
+		_, _, err = w.Erase(w.ctx, auditorOf("m1"), about("customer", name))
+		w.expect(name+" is erased", err == nil, identifies)
+	}
+}

@@ -36,6 +36,12 @@ func (s *Service) Value(ctx context.Context, merchant, pseudonym string) (string
 	return value, err
 }
 
+// IsShared reports whether a customer's pseudonym stands for a mask or a placeholder, as earlier releases stored them.
+func (s *Service) IsShared(ctx context.Context, merchant, pseudonym string) (bool, error) {
+	name, err := s.Value(ctx, merchant, pseudonym)
+	return name != "" && !person.Identifies(name), err
+}
+
 // Masked shows enough of a personal value for somebody who knows it.
 func (s *Service) Masked(ctx context.Context, merchant string, kind vault.Kind, pseudonym string) (string, error) {
 	if pseudonym == "" {
