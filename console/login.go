@@ -17,6 +17,7 @@ type loginView struct {
 	Name      string // as it was typed
 	Pasted    bool   // the attempt was with a token
 	Demo      []DemoLogin
+	Stay      bool
 	Providers []*gate
 }
 
@@ -30,6 +31,7 @@ var told = []string{"over", "late", "silent", "declined", "stranger", "long", "a
 func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
 	lang := languageOf(r)
 	view := &loginView{To: inside(r.FormValue("to")), Name: r.PostFormValue("name"), Pasted: r.PostForm.Has("token"), Providers: c.gates}
+	view.Stay = r.PostFormValue("stay") != ""
 	if c.demoFor(r) {
 		view.Demo = c.o.Demo.Logins
 	}

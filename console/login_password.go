@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // problemCode is the API's code for an error; "" if it has none.
@@ -20,7 +21,11 @@ func problemCode(err error) string {
 // logInByPassword starts a session.
 func (c *Console) logInByPassword(w http.ResponseWriter, r *http.Request) {
 	api, _ := c.clientFor(r, "")
-	session, err := api.LogIn(r.Context(), types.Login{Name: r.PostFormValue("name"), Password: r.PostFormValue("password"), Device: deviceOf(r)})
+	ctx := r.Context()
+	if r.PostFormValue("stay") != "" {
+		ctx = workflow.WithOwnDevice(ctx)
+	}
+	session, err := api.LogIn(ctx, types.Login{Name: r.PostFormValue("name"), Password: r.PostFormValue("password"), Device: deviceOf(r)})
 	switch code := problemCode(err); {
 	case err == nil:
 		c.keepSession(w, r, session)

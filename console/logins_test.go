@@ -5,6 +5,7 @@ import (
 	"encoding/base32"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -240,4 +241,27 @@ func (s *formSite) addLogins() {
 	s.must(nil, err)
 	s.batches = append(s.batches, link.Path)
 	s.must(market.IssueToken(ctx, types.AccessTokenIssue{Role: "auditor", Account: "reports"}))
+}
+
+func TestOnlyTheTickMakesASessionLong(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.join(s.shownText(s.as(apitest.Owner).post("/console/team/amy", "do", "invite"), "link"), "amy")
+	if hasAttribute(readDocument(t, s.browser().get("/console/login")).find("name", "stay"), "checked") {
+		t.Error("the box is ticked by default")
+	}
+	s.browser().post("/console/login", "name", "amy", "password", testPassword)
+	s.browser().post("/console/login", "name", "amy", "password", testPassword, "stay", "yes")
+	token, err := s.As("").LogIn(t.Context(), types.Login{Name: "amy", Password: testPassword})
+	if err != nil {
+		t.Fatal(err)
+	}
+	list, err := s.As(client.Token(token.Token)).Sessions(t.Context())
+	var hours []float64
+	for _, session := range list.Sessions {
+		hours = append(hours, session.ExpiresAt.Sub(session.StartedAt).Hours())
+	}
+	if want := []float64{12, 14 * 24, 12, 12}; err != nil || !slices.Equal(hours, want) {
+		t.Errorf("sessions last %v hours, want %v: %v", hours, want, err)
+	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
@@ -96,7 +97,9 @@ func (s *Handlers) logIn(ctx context.Context, c *route.Call, d *users.Directory,
 	if b := &in.Body; b.ProviderToken != "" {
 		token, err = s.logInByProvider(ctx, d, b.ProviderToken, origin(c, b.Device))
 	} else {
-		token, err = d.LogIn(ctx, b.Name, b.Password, origin(c, b.Device))
+		from := origin(c, b.Device)
+		from.OwnDevice = workflow.OnOwnDevice(ctx)
+		token, err = d.LogIn(ctx, b.Name, b.Password, from)
 	}
 	if err == nil {
 		s.logSession(ctx, c, token)

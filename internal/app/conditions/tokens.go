@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
 const (
@@ -55,7 +56,7 @@ func (t *Tokens) Verify(ctx context.Context, token string) (identity.Principal, 
 
 func (t *Tokens) note(p *identity.Principal) {
 	life := p.ExpiresAt.Sub(p.IssuedAt)
-	if life < shortLived {
+	if life < shortLived || users.IsSession(*p) { // a person simply logs in again
 		return
 	}
 	now := t.Clock.Now()

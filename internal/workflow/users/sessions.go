@@ -17,6 +17,8 @@ const (
 	// Beyond these limits the oldest session ends.
 	maxSessions     = 10_000
 	maxUserSessions = 10
+	// ownDeviceTTL is how long somebody who asks for it stays signed in.
+	ownDeviceTTL = 14 * 24 * time.Hour
 )
 
 // Errors of sessions.
@@ -29,6 +31,8 @@ var (
 type Origin struct {
 	Address string `json:"address,omitempty"`
 	Device  string `json:"device,omitempty"`
+	// OwnDevice asks for a long session. Only the expiry is stored, so earlier releases read the file.
+	OwnDevice bool `json:"-"`
 }
 
 // Session is one login on one device. Each role of the login can have a token of it.
@@ -95,6 +99,9 @@ func (d *Directory) startSession(ctx context.Context, name, hash string, preferr
 		return Token{}, err
 	}
 	s.Expires = s.Issued.Add(identity.DefaultTTL)
+	if from.OwnDevice {
+		s.Expires = s.Issued.Add(ownDeviceTTL)
+	}
 	err = d.change(ctx, func(c *content) error {
 		if c.Passwords[name] != hash {
 			return ErrCredentials

@@ -326,3 +326,23 @@ func TestDamageIsDetected(t *testing.T) {
 		n.is(err, ErrCorrupt)
 	}
 }
+
+func TestLongSessionEndsLikeAnyOther(t *testing.T) {
+	for name, end := range map[string]func(*node){
+		"password": func(n *node) { n.accept(n.invite(amy, boss), "amy", otherPassword, nil) },
+		"role":     func(n *node) { n.is(n.Revoke(t.Context(), amy), nil) },
+		"removal":  func(n *node) { n.is(n.Remove(t.Context(), amy, false), nil) },
+		"restore":  func(n *node) { n.is(n.LockAll(t.Context()), nil) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNode(t)
+			n.join(amy, "amy")
+			session, err := n.LogIn(t.Context(), "amy", password, Origin{OwnDevice: true})
+			n.is(err, nil)
+			n.time.Advance(13 * 24 * time.Hour)
+			n.valid(session, true)
+			end(n)
+			n.valid(session, false)
+		})
+	}
+}
