@@ -110,7 +110,7 @@ func TestSnapshotKeepsEverything(t *testing.T) {
 	for n := range 200 {
 		at = at.Add(time.Duration(random.IntN(8*60)) * time.Minute)
 		shop := fmt.Sprint("shop", n%3)
-		h := payout(shop, "amy", at, fmt.Sprint(n), "", "", 1000, 0, 0, "")
+		h := payout(shop, "amy", at, fmt.Sprint(n), "", "", 999, 0, 0, "")
 		switch limit := (domain.Money{Minor: 1000, Currency: "CNY"}); n / 3 {
 		case 0:
 			h.e = domain.MerchantRegistered{Profile: domain.Profile{Zone: "Asia/Shanghai", Currency: "CNY"}}

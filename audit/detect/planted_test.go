@@ -218,3 +218,12 @@ func TestBound(t *testing.T) {
 		t.Errorf("memory grew from %d to %d bytes with ten times the events", first, now)
 	}
 }
+
+func TestExactlyTheOwnersLimitIsNotNearIt(t *testing.T) {
+	s := settings{Exemption: 10_00, PerPayout: map[string]int64{"amy": 50_00}, Max: 200_00}
+	for minor, want := range map[int64]int64{10_00: 0, 9_99: 10_00, 50_00: 0, 49_99: 50_00, 200_00: 200_00} {
+		if _, limit := s.near(domain.Actor{Role: domain.RoleAgent, ID: "amy"}, minor, 3); limit != want {
+			t.Errorf("%d is near %d, want %d", minor, limit, want)
+		}
+	}
+}

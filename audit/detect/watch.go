@@ -187,10 +187,12 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 	}
 }
 
-// near names the limit that an amount is just below, or at.
+// near names the limit that an amount is just below.
 func (s *settings) near(by domain.Actor, minor int64, percent int) (name string, limit int64) {
 	of := func(limit int64) bool { return limit > 0 && minor <= limit && minor*100 >= limit*int64(100-percent) }
 	switch {
+	case minor == s.Exemption, by.Role == domain.RoleAgent && minor == s.PerPayout[by.ID]:
+		// Owners set these to the round amounts that their staff usually pay.
 	case of(s.Exemption):
 		return "the SMS exemption", s.Exemption
 	case by.Role == domain.RoleAgent && of(s.PerPayout[by.ID]):
