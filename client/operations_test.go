@@ -274,6 +274,8 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 	equal(t, unknown.Value.Warnings[0], types.WarningRefundOrderUnknown)
 	reversed := took(market.CorrectRefund(ctx, "o9", types.RefundCorrection{Money: cny("0.00"), Reference: "r-9"}))(t)
 	equal(t, reversed.Value.Events[0].Type, "RefundCorrected")
+	reviewed := took(boss.ReviewRefund(ctx, types.RefundReview{OrderNo: "o1", Refunded: cny("1.00")}))(t)
+	equal(t, reviewed.Value.Events[0].Type, "RefundReviewed")
 	must(t, market.PutOrder(ctx, "o9", types.OrderFacts{State: "completed", Total: cny("10.00")}))
 	stored, err := market.PutOrders(ctx, []types.OrderPut{
 		{OrderNo: "o9", OrderFacts: types.OrderFacts{Total: cny("11.00"), Customer: "li"}}, {OrderNo: "o10", OrderFacts: types.OrderFacts{Total: cny("12.00"), Customer: "wu"}},

@@ -82,6 +82,11 @@ func (m Merchant) ApproveFigures(ctx context.Context, payoutNo, figures, why str
 	return m.deed(ctx, "approve", payoutNo, types.Deed{Why: why, Figures: figures}, opts)
 }
 
+// ReviewRefund dismisses the task about a refund that followed an order's payouts.
+func (m Merchant) ReviewRefund(ctx context.Context, refund types.RefundReview, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("review refund", http.MethodPost, opts, fixed("/payouts:review")).json(types.PayoutReview{Refund: &refund}))
+}
+
 // Review marks payouts as reviewed that skipped approval under the policy's payee_review_max.
 func (m Merchant) Review(ctx context.Context, payoutNos []string, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("review payouts", http.MethodPost, opts, fixed("/payouts:review")).json(types.PayoutReview{Payouts: payoutNos}))

@@ -187,6 +187,11 @@ func (v *visit) closeTask() error {
 	c := confirmation{Action: v.action(), Facts: []keyValue{{v.say("todo." + v.action()), id}, v.entered("todo.why", "why")}}
 	switch v.action() {
 	case "review":
+		if order := v.PostFormValue("refund_of"); order != "" {
+			refunded := types.Money{Amount: v.text("refund_shown"), Currency: v.about.Profile.Currency}
+			_, err := v.merchant.ReviewRefund(v.Context(), types.RefundReview{OrderNo: order, Refunded: refunded}, v.key(""))
+			return err
+		}
 		if len(v.PostForm["reviewed"]) == 0 {
 			return v.wrong("todo.review.none")
 		}

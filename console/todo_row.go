@@ -26,6 +26,7 @@ type taskRow struct {
 	Again    string // address of the Pay form that replaces the payout
 	MayClose bool   // as not to be paid
 	Close    bool   // the row has the form that ends a finding
+	Dismiss  bool   // the row has the button that ends a refund's reminder
 
 	Decide    bool   // the row has Approve and Reject
 	Less      string // see payLessAddress
@@ -64,7 +65,9 @@ func (r taskRow) OrderShown() string {
 // Marked reports whether a review has a warning. An account that the order lacks is none, because
 // that is what reviews are for.
 func (r taskRow) Marked() bool {
-	return r.Why != "" || r.Replaces != "" || r.SameAccount+r.SameHolder > 0 || r.PayeeOrigin == string(domain.PayeeReplaced)
+	changed := r.EarlierMoney != nil || r.EarlierPayee != ""
+	recurs := r.SameAccount+r.SameHolder+r.OtherOrders > 0 || r.SameAmount != ""
+	return r.Why != "" || changed || recurs || r.PayeeOrigin == string(domain.PayeeReplaced)
 }
 
 func (v *visit) taskRow(t types.Task) taskRow {
@@ -148,7 +151,10 @@ func (r *taskRow) describe(v *visit) {
 			r.Why = v.say("todo.expired." + r.Detail)
 		}
 	case "refund":
-		r.Href, r.Why = Root+"/orders/"+escape(r.OrderNo), v.say("todo.refund.why")
+		refunded, _ := showMoney(r.Money) // the API wrote both
+		compensated, _ := showMoney(r.Compensated)
+		r.Why = v.say("todo.refund.why", "refunded", refunded, "compensated", compensated)
+		r.Href, r.Dismiss = Root+"/orders/"+escape(r.OrderNo), v.can("review-payouts")
 	case "unknown", "dispute":
 		r.Tone = "bad"
 		r.Overdue = r.Task.Until != nil && r.Task.Until.Before(v.c.now())

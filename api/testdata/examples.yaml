@@ -33,6 +33,7 @@ bodies:
     profile: {name: One, mode: POP-SOP, self_after_sales: true, wallet_open: true, zone: Asia/Shanghai, currency: CNY, policy: standard}
   rail-callback: {rail_id: r-1}
   reject-payout: {why: too much}
+  review-payouts: {payouts: [P2V7K9M4X1QRT8WY6ZJ3N]}
   set-customer-mark: {order_no: o1, marked: true}
   set-order-uploads: {allowed: true}
   set-sms-cover: {total: {amount: "0.00", currency: CNY}} # the template allows no other

@@ -17,5 +17,12 @@ type Clearance struct {
 
 // PayoutReview names the payouts that the owner has looked at.
 type PayoutReview struct {
-	Payouts []string `json:"payouts" doc:"Payout numbers. Those that await no review are ignored" minItems:"1" maxItems:"200"`
+	Payouts []string      `json:"payouts,omitempty" doc:"Payout numbers. Those that await no review are ignored" minItems:"1" maxItems:"200"`
+	Refund  *RefundReview `json:"refund,omitempty" doc:"In place of payouts, the task of the kind refund to dismiss"`
+}
+
+// RefundReview names the refunds that the owner has compared with an order's payouts.
+type RefundReview struct {
+	OrderNo  string `json:"order_no" maxLength:"128"`
+	Refunded Money  `json:"refunded" doc:"The task's money. A higher total of refunds brings the task back"`
 }

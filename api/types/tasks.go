@@ -36,6 +36,13 @@ type Task struct {
 	SameAccount int    `json:"same_account,omitempty" doc:"Number of other customers with a recent payout to this account, if the order does not name it"`
 	SameHolder  int    `json:"same_holder,omitempty" doc:"The same for any account under this holder's name"`
 
+	EarlierMoney *Money `json:"earlier_money,omitempty" doc:"For the review of a replacement, the amount of a replaced payout, if that differs and was not cancelled"`
+	EarlierPayee string `json:"earlier_payee,omitempty" doc:"For the review of a replacement, the masked account of a replaced payout, if that has another holder"`
+	OtherOrders  int    `json:"other_orders,omitempty" doc:"For a review whose customer was only typed, the number of other orders with a recent payout to this account"`
+	SameAmount   string `json:"same_amount_payout_no,omitempty" doc:"For a review, an earlier paid or open payout of the same amount on the order"`
+
+	Compensated *Money `json:"compensated,omitempty" doc:"For a refund, the total of the order's payouts at that time, without those from an allowance"`
+
 	CustomerLabel string `json:"customer_label,omitempty" doc:"For an approval or a review, the payout's customer_label"`
 
 	Status      string     `json:"status,omitempty" doc:"Current status of the payout"`
@@ -52,7 +59,7 @@ type Task struct {
 
 	Attachments int `json:"attachments,omitempty" doc:"For an approval, the number of files attached to the payout"`
 
-	OrderTotal    *Money `json:"order_total,omitempty" doc:"For an approval or a claim, what the customer paid for the order"`
+	OrderTotal    *Money `json:"order_total,omitempty" doc:"For an approval, a claim or a refund, what the customer paid for the order"`
 	OrderRefunded *Money `json:"order_refunded,omitempty" doc:"For an approval or a claim, how much of that has been refunded, if any"`
 	OtherPayouts  *Money `json:"order_other_payouts,omitempty" doc:"For an approval or a claim, the total of the order's other paid and open payouts, if any"`
 

@@ -19,9 +19,15 @@ func (s *Handlers) reviewRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "review-payouts", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:review",
 		Summary: "Mark payouts as reviewed", Tags: []string{"payouts"}, Errors: route.CommandErrors,
-		Description: "Payouts that skipped approval under the policy's payee_review_max are tasks of the kind review until the owner marks them.",
+		Description: "Payouts that skipped approval under the policy's payee_review_max are tasks of the kind review until the owner marks them. A task of the kind refund is dismissed in the same way.",
 	}, route.Command(s.Commands, func(_ context.Context, _ *route.Call, b *types.PayoutReview) (domain.Command, error) {
-		return domain.ReviewPayouts{Payouts: payoutNumbers(b.Payouts)}, nil
+		review := domain.ReviewPayouts{Payouts: payoutNumbers(b.Payouts)}
+		if b.Refund == nil {
+			return review, nil
+		}
+		refunded, err := route.ParseMoney("refund.refunded", b.Refund.Refunded)
+		review.Refund = &domain.RefundReviewed{OrderNo: b.Refund.OrderNo, Refunded: refunded}
+		return review, err
 	}))
 }
 

@@ -106,7 +106,11 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 		}
 	}
 	notJudged := func(r records.Record) bool { return judged[r.Payout] == nil }
-	return s.countRecurrences(ctx, merchant, slices.DeleteFunc(page.Rows, notJudged), judged)
+	rows := slices.DeleteFunc(page.Rows, notJudged)
+	if err := s.addReviewSigns(ctx, merchant, rows, judged); err != nil {
+		return err
+	}
+	return s.countRecurrences(ctx, merchant, rows, judged)
 }
 
 // describeTask says what a task's payout is for, and for whom.
@@ -194,6 +198,7 @@ func (s *Handlers) countRecurrences(ctx context.Context, merchant string, rows [
 		return err
 	}
 	customers, seen, accounts := map[string]int{}, map[[2]string]bool{}, map[string]rails.Account{}
+	orders := map[string][]string{} // by account
 	for _, r := range slices.Concat(rows, slices.DeleteFunc(recent.Rows, fromOrder)) {
 		text, err := s.Privacy.Value(ctx, merchant, r.Payee)
 		if err != nil {
@@ -204,6 +209,9 @@ func (s *Handlers) countRecurrences(ctx context.Context, merchant string, rows [
 			continue
 		}
 		accounts[r.Payout] = account
+		if id := account.Identity(); !slices.Contains(orders[id], r.OrderNo) {
+			orders[id] = append(orders[id], r.OrderNo)
+		}
 		for _, key := range []string{account.Identity(), domain.FoldWord(account.Name)} {
 			if pair := [2]string{key, cmp.Or(r.Customer, r.OrderNo, r.Payout)}; key != "" && !seen[pair] {
 				seen[pair] = true
@@ -213,6 +221,12 @@ func (s *Handlers) countRecurrences(ctx context.Context, merchant string, rows [
 	}
 	for no, t := range judged {
 		t.SameAccount, t.SameHolder = max(customers[accounts[no].Identity()]-1, 0), max(customers[domain.FoldWord(accounts[no].Name)]-1, 0)
+	}
+	for i, r := range rows {
+		others := len(orders[accounts[r.Payout].Identity()]) - 1
+		if err := s.addOtherOrders(ctx, judged[r.Payout], &rows[i], others); err != nil {
+			return err
+		}
 	}
 	return nil
 }

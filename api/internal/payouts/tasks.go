@@ -297,12 +297,21 @@ func (s *Handlers) tasksOfRefunds(ctx context.Context, merchant string, fresh qu
 		return err
 	}
 	page, err := exposure.WarningsSince(ctx, s.Views, merchant, s.Clock.Now().Add(-RefundShown), projections.PageOptions{Limit: tasksShown})
-	for i, w := range page.Rows {
-		if i+1 < len(page.Rows) && page.Rows[i+1].OrderNo == w.OrderNo {
-			continue // the latest has the total
+	if err != nil {
+		return err
+	}
+	slices.Reverse(page.Rows) // an order's latest warning has the total
+	latest := slices.CompactFunc(page.Rows, func(a, b exposure.Suspicion) bool { return a.OrderNo == b.OrderNo })
+	warnings, err := exposure.Unreviewed(ctx, s.Views, merchant, latest)
+	for _, w := range warnings {
+		task := types.Task{
+			Kind: "refund", OrderNo: w.OrderNo, Since: query.OptionalTime(w.SuspectedAt),
+			Money: new(route.Money(w.Refunded, w.Currency)), Compensated: new(route.Money(w.Compensated, w.Currency)),
 		}
-		refunded := route.Money(w.Refunded, w.Currency)
-		t.all = append(t.all, types.Task{Kind: "refund", OrderNo: w.OrderNo, Money: &refunded, Since: query.OptionalTime(w.SuspectedAt)})
+		if w.Paid > 0 {
+			task.OrderTotal = new(route.Money(w.Paid, w.Currency))
+		}
+		t.all = append(t.all, task)
 	}
 	return err
 }

@@ -1,0 +1,115 @@
+package payouts
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections/exposure"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// addReviewSigns compares each payout under review with those that it replaces, and with the others on its order.
+func (s *Handlers) addReviewSigns(ctx context.Context, merchant string, rows []records.Record, tasks map[string]*types.Task) error {
+	rows = slices.DeleteFunc(slices.Clone(rows), func(r records.Record) bool { return tasks[r.Payout].Kind != "review" })
+	if len(rows) == 0 {
+		return nil
+	}
+	var orders []string
+	for _, r := range rows {
+		orders = append(orders, r.OrderNo)
+	}
+	counted, err := exposure.PayoutsOn(ctx, s.Views, merchant, orders)
+	if err != nil {
+		return err
+	}
+	onOrder := map[string][]exposure.Payout{}
+	for _, p := range counted {
+		onOrder[p.OrderNo] = append(onOrder[p.OrderNo], p)
+	}
+	for i, r := range rows {
+		for _, other := range onOrder[r.OrderNo] {
+			if other.Position < r.RequestedPosition && other.Amount == r.Amount {
+				tasks[r.Payout].SameAmount = other.Payout
+			}
+		}
+		if err := s.compareWithReplaced(ctx, tasks[r.Payout], &rows[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// compareWithReplaced follows the whole chain, so that an attempt in between cannot hide a change.
+func (s *Handlers) compareWithReplaced(ctx context.Context, t *types.Task, r *records.Record) error {
+	if r.Replaces == "" {
+		return nil
+	}
+	account, err := s.accountOfRecord(ctx, r)
+	if err != nil {
+		return err
+	}
+	for later := r; later.Replaces != ""; {
+		found, err := s.recordsOf(ctx, r.Merchant, []string{later.Replaces})
+		earlier := found[later.Replaces]
+		if err != nil || earlier == nil || earlier.RequestedPosition >= later.RequestedPosition {
+			return err
+		}
+		mistyped := earlier.Status == string(domain.Cancelled)
+		if earlier.Amount != r.Amount && !mistyped {
+			t.EarlierMoney = new(route.Money(earlier.Amount, earlier.Currency))
+		}
+		before, err := s.accountOfRecord(ctx, earlier)
+		if err == nil && holderChanged(before, account) {
+			t.EarlierPayee, _, err = s.Privacy.MaskedPayee(ctx, r.Merchant, earlier.Payee)
+		}
+		if err != nil {
+			return err
+		}
+		later = earlier
+	}
+	return nil
+}
+
+// accountOfRecord is zero if the payout has no account, or if that was erased.
+func (s *Handlers) accountOfRecord(ctx context.Context, r *records.Record) (rails.Account, error) {
+	if r.Payee == "" {
+		return rails.Account{}, nil
+	}
+	text, err := s.Privacy.Value(ctx, r.Merchant, r.Payee)
+	account, _ := rails.ReadAccount(text, s.Privacy.AccountKinds()...)
+	return account, err
+}
+
+// holderChanged goes by the account itself where a name is missing.
+func holderChanged(before, now rails.Account) bool {
+	switch {
+	case before.ID == "" || now.ID == "":
+		return false
+	case before.Name == "" || now.Name == "":
+		return before.Identity() != now.Identity()
+	}
+	return domain.FoldWord(before.Name) != domain.FoldWord(now.Name)
+}
+
+// addOtherOrders notes an account's other orders if only the requester says whose this order is. It reads
+// the request, because the order may have been given a customer since.
+func (s *Handlers) addOtherOrders(ctx context.Context, t *types.Task, r *records.Record, others int) error {
+	if t.Kind != "review" || others <= 0 {
+		return nil
+	}
+	stored, err := eventstore.EventAt(ctx, s.Store, eventstore.Position(r.RequestedPosition))
+	if err != nil {
+		return err
+	}
+	event, err := domain.Decode(stored.Type, stored.Version, stored.Data)
+	request, _ := event.(domain.PayoutRequested)
+	if request.Order == nil || request.Order.Customer == "" {
+		t.OtherOrders = others
+	}
+	return err
+}
