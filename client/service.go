@@ -70,5 +70,10 @@ func (m Merchant) SetSMSCover(ctx context.Context, cover types.SMSCover, opts ..
 
 // SetSMSExemption lets small payouts go without an SMS, as far as the policy allows.
 func (m Merchant) SetSMSExemption(ctx context.Context, upTo types.Money, opts ...Option) (Answer[types.Changed], error) {
-	return give[types.Changed](ctx, m.c, m.call("set SMS exemption", http.MethodPut, opts, fixed("/sms-exemption")).json(types.Exemption{Max: upTo}))
+	return m.PutSMSExemption(ctx, types.Exemption{Max: upTo}, opts...)
+}
+
+// PutSMSExemption is SetSMSExemption with the choice to include typed accounts.
+func (m Merchant) PutSMSExemption(ctx context.Context, exemption types.Exemption, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("set SMS exemption", http.MethodPut, opts, fixed("/sms-exemption")).json(exemption))
 }

@@ -41,9 +41,30 @@ type teamView struct {
 	Suggested suggestedQuota
 	ExemptMax *types.Money // the policy's ceiling for the exemption
 	Except    []string     // see exemptionLimits
+	Typed     typedExemption
 	Finance   *staffLogins
 	Approvers []string // for a new automated agent
 	Stops     bool
+}
+
+// typedExemption says how the SMS exemption treats accounts that agents type.
+type typedExemption struct {
+	Offered  bool // the policy leaves it to the owner
+	Ticked   bool
+	NeedCode bool
+}
+
+func (v *visit) typedExemption(p *domain.Policy) (typedExemption, error) {
+	if p.PayeeNotOnOrder != domain.PayeeRequireApproval {
+		return typedExemption{}, nil
+	}
+	if p.PayeeReviewMax == nil {
+		return typedExemption{NeedCode: true}, nil
+	}
+	now, err := v.merchant.SMSExemption(v.Context())
+	// Without the tick, a first exemption would do nothing for the agents of a shop that types accounts.
+	suggested := isZero(now.Max) && p.PayeeSource == domain.PayeeSourceTyped
+	return typedExemption{Offered: true, Ticked: now.TypedAccounts || suggested, NeedCode: !now.TypedAccounts}, err
 }
 
 // agentRow is an agent with the quota that it has.
@@ -119,6 +140,9 @@ func showTeam(v *visit) (any, error) {
 		view.Exemption, view.Except = *lower(view.ExemptMax, view.Exemption, p.SMSExemptMax.Currency), v.exemptionLimits(p)
 	} else {
 		view.Exempt = false // the policy allows none
+	}
+	if view.Typed, err = v.typedExemption(p); err != nil {
+		return nil, err
 	}
 	if view.Finance, err = v.staffLogins(domain.RoleFinance, ""); err != nil {
 		return nil, err
@@ -198,7 +222,7 @@ func (v *visit) actOnTeam() (_ any, err error) {
 				return nil, err
 			}
 		}
-		_, err := v.merchant.SetSMSExemption(v.Context(), upTo, v.key(""))
+		_, err := v.merchant.PutSMSExemption(v.Context(), types.Exemption{Max: upTo, TypedAccounts: v.text("typed_accounts") != ""}, v.key(""))
 		if err != nil {
 			return nil, err
 		}

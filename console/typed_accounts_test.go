@@ -1,14 +1,18 @@
 package console
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/vault"
 )
 
 func TestBatchAccountColumns(t *testing.T) {
@@ -118,4 +122,52 @@ func TestRecordsFindTheOwnerByTheNameShown(t *testing.T) {
 func TestPaySaysThatNotesAreMasked(t *testing.T) {
 	t.Parallel()
 	newSite(t).as(apitest.Agent).get(Root+"/pay?order=o1").has(t, `aria-describedby="h-internal_note"`, english("pay.notes.masked"))
+}
+
+func TestOwnerExemptsTypedAccounts(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	exempt := func(typed string) shown {
+		return s.wang.act(Root+"/team", "exempt", "upto", "10", "typed_accounts", typed)
+	}
+	s.wang.get(Root+"/team").has(t, `name="typed_accounts" value="yes" checked`)
+	exempt("").has(t, english("team.exemption.typed.off"), `name="typed_accounts" value="yes">`)
+	s.ask(s.amy, "8.00", "payee", "6200000000000013 林梅").has(t, `name="code"`)
+
+	exempt("yes").has(t, english("team.exemption.typed.on"))
+	paid := s.amy.confirmed(s.ask(s.amy, "8.00", "payee", "6200000000000021 孙丽"))
+	s.awaitStatus(payoutAt(paid), 0, "PAID")
+	if !s.conclusion(paid).NeedsReview {
+		t.Error("the exempt payout needs no review")
+	}
+	s.audited(domain.SMSExemptionSet{}, [2]string{"typed_accounts", "unknown"})
+}
+
+func TestStoredPlaceholderIsNoCustomer(t *testing.T) {
+	t.Parallel()
+	var o api.Options
+	s, ctx := newClearingSite(t, func(given *api.Options) { o = *given }), t.Context()
+	for name, identifies := range map[string]bool{"微信用户": false, "lily": true} {
+		issued, err := o.Vault.At("m1").Issue(ctx, vault.Customer, "", name) // as 0.7.0 did
+		s.must(nil, err)
+		no := fmt.Sprint("old-", identifies)
+		stored := domain.OrderFacts{ID: no, State: "completed", Customer: issued[0].Pseudonym, Total: domain.Money{Minor: 80_00, Currency: "CNY"}}
+		for _, stored.ID = range []string{no, "earlier-" + no} {
+			s.must(o.Orders.(*orders.File).Merge(ctx, "m1", orders.Patch{Facts: stored, CustomerNamespace: "web"}))
+		}
+		paid := s.send(typedRequest("earlier-"+no, "8.00", no, "林梅"), "PAID")
+		_, err = s.owner().CheckPayout(ctx, types.PayoutRequest{OrderNo: no, Money: apitest.CNY("9.00"), Reason: "other", PayeeOf: paid})
+		if rejectsField(err, "payee_of") == identifies {
+			t.Errorf("the last account of %s: %v", name, err)
+		}
+
+		if _, err := s.owner().SetCustomerMark(ctx, types.CustomerMarkChange{OrderNo: no, Marked: true}); (err == nil) != identifies {
+			t.Errorf("marking %s: %v", name, err)
+		}
+		again := types.OrderFacts{State: "completed", Customer: "微信用户", Total: apitest.CNY("80.00")}
+		s.must(s.platform().PutOrders(ctx, []types.OrderPut{{OrderNo: no, OrderFacts: again, Merge: &types.OrderMerge{}}}))
+		if asks := strings.Contains(s.amy.get(Root+"/pay?order="+no).html, `name="customer_account"`); asks == identifies {
+			t.Errorf("%s after an import: Pay asks for the customer: %t", name, asks)
+		}
+	}
 }

@@ -187,4 +187,6 @@ type Quotas struct {
 // Exemption is the amount up to which payouts need no SMS.
 type Exemption struct {
 	Max Money `json:"max" doc:"Largest amount that skips SMS confirmation. Zero disables the exemption"`
+
+	TypedAccounts bool `json:"typed_accounts,omitempty" doc:"Whether it includes agents' payouts to typed accounts that are reviewed afterwards, under the policy's payee_review_max"`
 }

@@ -63,7 +63,9 @@ func (s *Handlers) ruleRoutes() {
 		Summary: "Retrieve the SMS exemption", Tags: []string{"sms-exemption"},
 	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Exemption], error) {
 		var body types.Exemption
-		err := s.View(ctx, c, func(m *domain.Merchant) { body.Max = route.Money(m.Exemption.Minor, string(m.Profile.Currency)) })
+		err := s.View(ctx, c, func(m *domain.Merchant) {
+			body = types.Exemption{Max: route.Money(m.Exemption.Minor, string(m.Profile.Currency)), TypedAccounts: m.ExemptsTyped}
+		})
 		return route.OK(body), err
 	})
 	route.Add(s.router, huma.Operation{
@@ -72,7 +74,7 @@ func (s *Handlers) ruleRoutes() {
 		Description: "Payouts up to this amount skip SMS confirmation, within the limit that the policy sets. Zero disables the exemption. SMS confirmation itself cannot be disabled.",
 	}, route.Command(s.Commands, func(_ context.Context, _ *route.Call, b *types.Exemption) (domain.Command, error) {
 		m, err := route.ParseMoney("max", b.Max)
-		return domain.SetSMSExemption{Max: m}, err
+		return domain.SetSMSExemption{Max: m, TypedAccounts: b.TypedAccounts}, err
 	}))
 	route.Add(s.router, huma.Operation{
 		OperationID: "set-sms-cover", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/sms-cover",
