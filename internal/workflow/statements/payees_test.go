@@ -196,3 +196,12 @@ func TestOnlyPayoutIsNotSuggestedForAStrangersReturn(t *testing.T) {
 	s.upload("bank", 500_00, s.paid[0], bankRow{9, "退汇" + stranger, 15_00})
 	s.lists("possible_return 1 assign")
 }
+
+func TestEqualSaleIsNeitherAReturnNorItsRival(t *testing.T) {
+	t.Parallel()
+	for _, buyer := range []string{"", "|13900000077"} { // a mobile number cannot be compared with a card
+		s := openShop(t, bankRow{5, "bank" + lin, -15_00})
+		s.upload("bank", 500_00, s.paid[0], bankRow{8, "货款" + buyer, 15_00}, bankRow{9, "退汇", 15_00})
+		s.lists("possible_return 1 return!", "other_business 1 explain!")
+	}
+}
