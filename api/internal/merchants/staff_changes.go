@@ -69,7 +69,7 @@ func (s *Handlers) changePhone(ctx context.Context, c *route.Call, in *route.Cha
 		}
 	}
 	command := domain.ChangePhone{Account: g.Account, Phone: phone}
-	return s.Logins.ChangeEndingAccess(ctx, c, in.Key, command, domain.PhoneChanged{}, func(d *users.Directory) error { return d.Revoke(ctx, g) })
+	return s.Logins.ChangeEndingAccess(ctx, c, in.Key, command, domain.PhoneChanged{}, func(d *users.Directory) error { return d.SignOut(ctx, g) })
 }
 
 // phone is the pseudonym of a staff member's phone. An invalid number is refused here, where it was

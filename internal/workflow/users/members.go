@@ -234,3 +234,20 @@ func (d *Directory) Forget(ctx context.Context, g Grant) error {
 func (d *Directory) Revoke(ctx context.Context, g Grant) error {
 	return d.ring.RevokeRole(ctx, g.Role, g.Account, g.Merchant)
 }
+
+// SignOut is Revoke, and also ends the sessions of the role's login in its other roles. A lost phone may
+// have any of them.
+func (d *Directory) SignOut(ctx context.Context, g Grant) error {
+	if err := d.Revoke(ctx, g); err != nil {
+		return err
+	}
+	c, err := d.read(0)
+	if err != nil || c.holder(g) == "" {
+		return err
+	}
+	user := c.holder(g)
+	return d.change(ctx, func(c *content) error {
+		c.Sessions = slices.DeleteFunc(c.Sessions, func(s Session) bool { return s.User == user })
+		return nil
+	})
+}

@@ -346,3 +346,14 @@ func TestLongSessionEndsLikeAnyOther(t *testing.T) {
 		})
 	}
 }
+
+func TestSignOutEndsEveryRoleOfOneLogin(t *testing.T) {
+	n := newNode(t)
+	n.join(boss, "mei")
+	otherRole := n.join(chief, "mei")
+	colleague := n.join(amy, "amy")
+	n.valid(otherRole, true)
+	n.is(n.SignOut(t.Context(), boss), nil)
+	n.valid(otherRole, false)
+	n.valid(colleague, true)
+}
