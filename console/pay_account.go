@@ -90,7 +90,9 @@ func (a *accountFields) payee(v *visit) (string, error) {
 	switch {
 	case defect != "" && defect != accountcheck.MaskedName:
 		return "", v.wrongField("payee", string(defect))
-	case account.Kind == rails.KindBank && account.Name == "", defect == accountcheck.MaskedName:
+	case account.Kind == rails.KindBank && account.Name == "":
+		return "", v.wrongField("payee_name", "pay.payee.holder.missing")
+	case defect == accountcheck.MaskedName:
 		return "", v.wrongField("payee_name", "claimpage.field.name.error")
 	case looks != "" && looks != account.Kind:
 		if a.Doubtful = account.ID; a.Checked != a.Doubtful {

@@ -18,25 +18,34 @@ const (
 var (
 	// labels are what customers write around an account and its holder. Only known words are dropped,
 	// because an unknown one may contain the name.
-	labels = regexp.MustCompile(`(中[国國])?(` + banks + `|中[国國])[银銀]行(卡[号號]?|(` + places + `)[支分]行)?|` +
+	labels = regexp.MustCompile(`(中[国國])?(` + banks + `|` + places + `|中[国國])[银銀]行(卡[号號]?|(` + places + `)[支分]行)?|` +
 		`(我的)?([银銀]行|收款|支付[宝寶])?(卡[号號]|[账帐帳][号號户戶])[是为為]?|支付[宝寶]|([银銀]行|[储儲]蓄)卡|` +
 		`(收款人|持卡人|[开開][户戶]人)?(姓名|名字)[是为為叫]?|我[叫是]|[开開]?[户戶]名[是为為]?|收款人|持卡人|[开開][户戶][人行]|` +
 		`([电電][话話]|手[机機])[号號]?|` + amountLabels + `|[谢謝]{2}|[你您]好|好的|麻[烦煩][你您]?了?`)
 	// extraWord can be part of a name, so it is dropped only where it stands alone.
 	extraWord = regexp.MustCompile(`^([工建农農中招交]行|` + banks + `|(` + places + `)[省市]?|[亲親你您]|[多感][谢謝]|辛苦了)$`)
 	// chineseName needs a common surname, because most other words of its length are not names.
-	chineseName = regexp.MustCompile(`^([` + surnames + `]\p{Han}{1,2}|(欧阳|歐陽|司马|司馬|上官|诸葛|諸葛)\p{Han}{1,2})$`)
-	notAName    = regexp.MustCompile(`(先生|女士|小姐|老[师師板]|[马馬]上|方便|[余餘][额額]|[的收卡总總姐哥了吧啦哈呀啊哦呢亲親谢謝款州省市县縣区區行])$`)
-	latinName   = regexp.MustCompile(`^, *(\p{Latin}[\p{Latin} .'’-]*)$`)
+	chineseName  = regexp.MustCompile(`^([` + surnames + `]\p{Han}{1,2}|(欧阳|歐陽|司马|司馬|上官|诸葛|諸葛)\p{Han}{1,2})$`)
+	notAName     = regexp.MustCompile(`^([马馬]上|方便|[余餘][额額]|周末)|(先生|女士|小姐|老[师師板]|[吗嗎的收卡总總姐哥了吧啦哈呀啊哦呢亲親谢謝款州省市县縣区區行])$`)
+	labelledName = regexp.MustCompile(`(?:[户戶]名|姓名|收款人|持卡人) ?: ?([\pL·*]+)`)
+	latinName    = regexp.MustCompile(`^, *(\p{Latin}[\p{Latin} .'’-]*)$`)
 )
 
-// holderIn returns the only word of a message that is not known to be something else, if it looks like a name.
+func looksLikeName(word string) bool {
+	return chineseName.MatchString(word) && !notAName.MatchString(word)
+}
+
+// holderIn returns the name that a message labels as the holder, or else its only word that is not known to be
+// something else.
 func holderIn(rest string) string {
+	if labelled := labelledName.FindAllStringSubmatch(rest, -1); len(labelled) == 1 && looksLikeName(labelled[0][1]) {
+		return labelled[0][1]
+	}
 	words := strings.FieldsFunc(labels.ReplaceAllString(rest, " "), func(c rune) bool {
 		return !unicode.IsLetter(c) && !strings.ContainsRune("·*", c)
 	})
 	words = slices.DeleteFunc(words, extraWord.MatchString)
-	if len(words) != 1 || !chineseName.MatchString(words[0]) || notAName.MatchString(words[0]) {
+	if len(words) != 1 || !looksLikeName(words[0]) {
 		return ""
 	}
 	return words[0]

@@ -11,7 +11,7 @@ var placeholder = regexp.MustCompile(`^[(\[<【]?(` + strings.Join([]string{
 	`\pL{0,6} ?(用[户戶]|[买買]家|客[户戶]|[顾顧]客|[会會][员員])`,
 	`\p{Han}{0,4}(匿名|[游遊散]客|注销|註銷)\p{Han}{0,2}`,
 	`\p{Han}{0,2}(先生|女士|小姐)`,
-	`未知|保密|已?[隐隱]藏|[暂暫]?[无無]|(微信|默[认認])[昵暱][称稱]`,
+	`未知|保密|已?[隐隱]藏|[暂暫]?[无無]|(微信|默[认認]|未[设設]置)[昵暱][称稱]|momo|小[红紅]薯`,
 	`(guest|anonymous|unknown|none|null|undefined|n/?a|no-?(reply|e?mail))(@.*)?`,
 	`(wechat|weixin|guest|anonymous|deleted) ?(user|customer)`,
 	`[-0\pP]+|-1`,
