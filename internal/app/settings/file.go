@@ -60,6 +60,7 @@ func Read(name string, named bool, c clock.Clock) (File, error) {
 	}
 	root := r.Parse(data)
 	if root != nil {
+		nestDottedKeys(root)
 		r.top(root, named, exposed)
 	}
 	if r.Mistakes.Count() > 0 {
