@@ -67,6 +67,7 @@ func OpenGate(ctx context.Context, store eventstore.Store, o GateOptions) (*Gate
 		g.state.ReplacedBy = ""
 	}
 	g.takeOver = o.TakeOver
+	g.state.TakingOver = g.state.TakingOver || o.TakeOver != ""
 	used := g.state.Folder != "" || g.state.Restored != nil
 	g.ungated = !o.BacksUp
 	if o.PaysUnserved && used {
@@ -90,7 +91,7 @@ func (g *Gate) update(change func()) {
 	defer g.mu.Unlock()
 	change()
 	if g.state.ReplacedBy != "" && g.replaced.Load() == nil {
-		p := replacedProblem(g.state.ReplacedBy)
+		p := replacedProblem(g.state.ReplacedBy, g.state.Behind)
 		err := fmt.Errorf("%w (%w: %w)", p, eventstore.ErrUnavailable, epochs.ErrReplaced)
 		g.replaced.Store(&err)
 		slog.Error("backup: payouts are stopped", "code", p.Code, "error", p.Message, "fix", p.Try)
@@ -206,6 +207,7 @@ func (g *Gate) awaitUpload(ctx context.Context, at eventstore.Position) error {
 // progress records a complete upload. It needs g.mu.
 func (g *Gate) progress(to eventstore.Position) {
 	g.uploaded, g.current, g.lateSince = to, time.Now(), time.Time{}
+	g.state.TakingOver = false
 	// Under load, payments keep passing during an upload; they must wait again once the bucket is back.
 	g.state.Unprotected, g.state.Overdue = 0, to < g.lastUnprotected
 }

@@ -155,3 +155,17 @@ func TestOnlyAStrictBackupHoldsADecision(t *testing.T) {
 		}
 	})
 }
+
+func TestTakeOverPaysOnlyAfterAnUpload(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := testGate(false)
+		g.state.TakingOver = true
+		if err := g.Await(t.Context(), 1); !errors.Is(err, rails.ErrNotBegun) {
+			t.Errorf("before the bucket has answered: %v", err)
+		}
+		g.update(func() { g.progress(1) })
+		if err := g.Await(t.Context(), 2); err != nil {
+			t.Errorf("in a later outage: %v", err)
+		}
+	})
+}

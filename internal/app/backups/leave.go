@@ -113,3 +113,28 @@ func (u Uploader) retryMarkLeft(ctx context.Context, next bucket.Bucket, failure
 }
 
 const leaveWarning = "backup: cannot mark the former destination as outdated; delete it, and download the recovery key again"
+
+// successorAt returns why the backup at an address belongs to another copy, or nil.
+func (u Uploader) successorAt(ctx context.Context, address string) (*offsite.ReplacedError, error) {
+	b, err := OpenBucket(address)
+	if err != nil {
+		return nil, err
+	}
+	archive, err := openArchive(u.Home, b)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, uploadWait)
+	defer cancel()
+	series, err := archive.Writer(ctx)
+	if err != nil || series == "" {
+		return nil, err
+	}
+	own, _ := u.Series.Load() // without it, any writer is another
+	mayWrite := series == string(own) || series == u.Gate.takeOver
+	behind, err := archive.IsAheadOf(ctx, u.Store, series)
+	if mayWrite && !behind {
+		return nil, err
+	}
+	return &offsite.ReplacedError{Series: series, Behind: behind}, nil
+}

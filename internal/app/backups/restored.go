@@ -125,7 +125,7 @@ func TakeOver(ctx context.Context, h datadir.Home, now time.Time) (err error) {
 		return jsonfile.Write(h.Path(datadir.ContinuousBackupFile), state)
 	})
 	if other, ok := errors.AsType[*offsite.ReplacedError](err); ok {
-		return replacedProblem(other.Series)
+		return replacedProblem(other.Series, other.Behind)
 	}
 	return err
 }

@@ -33,6 +33,10 @@ type State struct {
 	// ReplacedBy is the series of the writer that stopped this server. It holds for the log's Epoch.
 	ReplacedBy string `json:"replaced_by,omitempty"`
 	Epoch      string `json:"epoch,omitempty"`
+	// Behind is set with ReplacedBy if the backup has events that this copy lacks.
+	Behind bool `json:"behind,omitempty"`
+	// TakingOver is set from serve --take-over until the first upload, which proves that no event is missing.
+	TakingOver bool `json:"taking_over,omitempty"`
 	// Restored is set from a restore until the first upload.
 	Restored *offsite.Origin `json:"restored,omitempty"`
 
@@ -57,7 +61,7 @@ func RestoredComplete(h datadir.Home) bool {
 
 // holds reports whether payments wait for their upload however long it takes. A restored ledger's
 // first upload is what proves that its predecessor has stopped.
-func (s State) holds() bool { return s.Strict || s.Restored != nil }
+func (s State) holds() bool { return s.Strict || s.Restored != nil || s.TakingOver }
 
 // Alert names what people must know: "overdue", "waiting", "replaced", or "" for nothing.
 func (s State) Alert() string {
@@ -82,7 +86,7 @@ func (s State) Problem() string {
 	}
 	switch s.Alert() {
 	case "replaced":
-		p := replacedProblem(s.ReplacedBy)
+		p := replacedProblem(s.ReplacedBy, s.Behind)
 		return p.Message + ": " + p.Try
 	case "waiting":
 		return "payouts wait for the continuous backup: " + why
@@ -98,10 +102,17 @@ func (s State) Problem() string {
 	return ""
 }
 
-func replacedProblem(series string) *problem.Problem {
+func replacedProblem(series string, behind bool) *problem.Problem {
+	if behind {
+		return &problem.Problem{
+			Exit: problem.ExitConflict, Code: "REPLACED", Message: "this copy of the ledger lacks events of the continuous backup's series " + series,
+			Why: "an older copy would pay customers again",
+			Try: "use the newer copy; or stop it, move this data directory away, and run amends restore",
+		}
+	}
 	return &problem.Problem{
 		Exit: problem.ExitConflict, Code: "REPLACED", Message: (&offsite.ReplacedError{Series: series}).Error(),
 		Why: "two copies of a ledger would spend the same wallets",
-		Try: "use the other copy; or stop it, and restore from the backup again; or, if it has paid nothing that this one lacks, run amends serve --take-over " + series,
+		Try: "use the other copy; or stop it, and restore from the backup again; or, if this one is to replace it, run amends serve --take-over " + series,
 	}
 }

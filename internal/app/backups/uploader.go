@@ -251,7 +251,7 @@ func (u Uploader) backupReporter(to bucket.Bucket) func(offsite.Status) {
 			}
 			g.state.Unconfirmed = errors.Is(s.Err, offsite.ErrUnconfirmed)
 			if replaced, ok := errors.AsType[*offsite.ReplacedError](s.Err); ok {
-				g.state.ReplacedBy = replaced.Series
+				g.state.ReplacedBy, g.state.Behind = replaced.Series, replaced.Behind
 			}
 			if s.Versioned && !g.state.Versioned {
 				g.state.Versioned = true
@@ -291,7 +291,7 @@ func (u Uploader) followBackup(ctx context.Context) error {
 		}
 		g.update(func() {
 			g.state.lastBackup, g.state.Versioned, g.state.ReplacedBy = s.lastBackup, s.Versioned, cmp.Or(g.state.ReplacedBy, s.ReplacedBy)
-			g.state.Holder, g.state.Unconfirmed = s.Holder, s.Unconfirmed
+			g.state.Holder, g.state.Unconfirmed, g.state.Behind = s.Holder, s.Unconfirmed, s.Behind
 			if s.Error == "" {
 				g.state.Restored = nil
 				g.progress(eventstore.Position(s.Position))
@@ -321,10 +321,13 @@ func (u Uploader) TurnOff(ctx context.Context) error {
 	g := u.Gate
 	if last := u.Gate.State(); last.Address != "" && last.ReplacedBy == "" {
 		slog.Warn("backup: turned off, because backup.to is not set", "was", last.Folder)
-		if series, err := u.successorAt(ctx, last.Address); err != nil {
+		if other, err := u.successorAt(ctx, last.Address); err != nil {
+			if last.TakingOver {
+				return fmt.Errorf("check that this copy has all events of the backup in %s: %w", last.Folder, err)
+			}
 			slog.Warn("backup: cannot check whether another server has taken over", "error", err)
-		} else if series != "" {
-			g.update(func() { g.state.ReplacedBy = series })
+		} else if other != nil {
+			g.update(func() { g.state.ReplacedBy, g.state.Behind = other.Series, other.Behind })
 			backupNoter(u.Home)(u.Gate.State())
 		}
 	}
@@ -353,26 +356,6 @@ func (u Uploader) TurnOff(ctx context.Context) error {
 		return err
 	}
 	return stopTrackingChanges(ctx, u.Home)
-}
-
-// successorAt returns the series of another server that writes the backup at an address, or "".
-func (u Uploader) successorAt(ctx context.Context, address string) (string, error) {
-	b, err := OpenBucket(address)
-	if err != nil {
-		return "", err
-	}
-	archive, err := openArchive(u.Home, b)
-	if err != nil {
-		return "", err
-	}
-	ctx, cancel := context.WithTimeout(ctx, uploadWait)
-	defer cancel()
-	series, err := archive.Writer(ctx)
-	own, _ := u.Series.Load() // without it, any writer is another
-	if series == string(own) || series == u.Gate.takeOver {
-		return "", err
-	}
-	return series, err
 }
 
 // NoContinuousBackup removes the traces of a continuous backup that was turned off.

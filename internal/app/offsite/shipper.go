@@ -62,7 +62,7 @@ type Options struct {
 	// IsCopy, if not nil, reports whether an owner is this ledger in another place, without a restore.
 	IsCopy func(owner string) bool
 	// Resumed, if not zero, lets a ledger that was restored and resumed take over from a series that
-	// has not changed since then. TakeOver names a series that it may take over from in any case.
+	// has not changed since then. TakeOver names a series that it may take over from if it has its events.
 	Resumed  time.Time
 	TakeOver string
 	// Reserved and RestoredWriter are Origin.Reserved and Origin.Writer.

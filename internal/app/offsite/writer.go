@@ -31,7 +31,10 @@ type writer struct {
 }
 
 // ReplacedError reports that the backup belongs to another copy of the ledger.
-type ReplacedError struct{ Series string }
+type ReplacedError struct {
+	Series string
+	Behind bool // this copy lacks events of the backup, so only a restore helps
+}
 
 func (e *ReplacedError) Error() string {
 	return "another copy of this ledger writes the continuous backup, as series " + e.Series
@@ -67,7 +70,7 @@ func (a *Archive) Reserve(ctx context.Context, from Origin, now time.Time, save 
 	}
 	last.Series = w.Series
 	if !from.covers(w.Series, last.lastActive()) {
-		return &ReplacedError{w.Series}
+		return &ReplacedError{Series: w.Series, Behind: true}
 	}
 	if later := from.LastActive.Add(time.Second); now.Before(later) { // or another copy of the same point could follow it
 		now = later
@@ -144,7 +147,7 @@ func (s *Shipper) claim(ctx context.Context, marked, ofSandbox, confirmed bool) 
 
 // mayFollow returns a *ReplacedError unless this ledger may take over from a series.
 func (s *Shipper) mayFollow(ctx context.Context, series, owner string) error {
-	if series == "" || series == s.o.TakeOver {
+	if series == "" {
 		return nil
 	}
 	h, err := s.archive.newestHead(ctx, series)
@@ -159,20 +162,57 @@ func (s *Shipper) mayFollow(ctx context.Context, series, owner string) error {
 	case h.LogEnd == 0 && owner == s.o.Owner: // its own, empty or damaged
 		return nil
 	case h.LogEnd > 0 && (s.o.IsCopy == nil || !s.o.IsCopy(h.Owner)):
-		if found, err := s.hasLastEvent(ctx, h); found || err != nil {
+		if found, err := hasLastEvent(ctx, s.o.Store, h); found || err != nil {
 			return err
 		}
 	}
-	return &ReplacedError{series}
+	behind, err := s.archive.IsAheadOf(ctx, s.o.Store, series)
+	if err != nil {
+		return err
+	}
+	if series == s.o.TakeOver && !behind {
+		return nil
+	}
+	return &ReplacedError{Series: series, Behind: behind}
+}
+
+// IsAheadOf reports whether a log lacks the last event of a series. One that has no restore point yet
+// stands for those that a restore would use.
+func (a *Archive) IsAheadOf(ctx context.Context, log eventstore.Store, series string) (bool, error) {
+	h, err := a.newestHead(ctx, series)
+	if err != nil && !unreadable(err) {
+		return false, err
+	}
+	heads := []head{h}
+	if h.Point == nil {
+		all, err := a.List(ctx)
+		if err != nil {
+			return false, err
+		}
+		for _, s := range all {
+			if !s.Replaced && s.Err == nil {
+				heads = append(heads, s.head)
+			}
+		}
+	}
+	for _, h := range heads {
+		if h.LogEnd == 0 {
+			continue
+		}
+		if found, err := hasLastEvent(ctx, log, h); !found {
+			return err == nil, err
+		}
+	}
+	return false, nil
 }
 
 // hasLastEvent scans the log if it must: a move to another store changes positions.
-func (s *Shipper) hasLastEvent(ctx context.Context, h head) (bool, error) {
-	e, err := eventstore.EventAt(ctx, s.o.Store, h.LogEnd)
+func hasLastEvent(ctx context.Context, log eventstore.Store, h head) (bool, error) {
+	e, err := eventstore.EventAt(ctx, log, h.LogEnd)
 	if err == nil && h.endsWith(e) || err != nil && !errors.Is(err, eventstore.ErrPosition) {
 		return err == nil, err
 	}
-	for e, err := range s.o.Store.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
+	for e, err := range log.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
 		if err != nil || h.endsWith(e) {
 			return err == nil, err
 		}

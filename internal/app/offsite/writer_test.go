@@ -57,7 +57,11 @@ func TestCopyDoesNotTakeOverByAccident(t *testing.T) {
 			live.restores("", live.step())
 
 			copied.o.TakeOver = live.series()
-			must(0, copied.Sync(t.Context()))
+			if copied.o.Store == live.o.Store {
+				must(0, copied.Sync(t.Context()))
+			} else {
+				copied.isBehind()
+			}
 		})
 	}
 }
@@ -215,4 +219,27 @@ func TestReservationStopsOtherCopies(t *testing.T) {
 	original.isReplacedBy(successor.o.Reserved)
 	other.isReplacedBy(successor.o.Reserved)
 	successor.restores("", successor.sync())
+}
+
+func (l *testLedger) isBehind() {
+	l.t.Helper()
+	err := l.Sync(l.t.Context())
+	if got, ok := errors.AsType[*ReplacedError](err); !ok || !got.Behind {
+		l.t.Fatalf("upload: %v, want a refusal because of missing events", err)
+	}
+}
+
+func TestOlderCopyCannotTakeOverAReservation(t *testing.T) {
+	b := newBucket()
+	original, older := newLedger(t, b), newLedger(t, b)
+	original.step()
+	older.change(1)
+	now := original.clock.Now()
+	must(0, original.archive.Reserve(t.Context(), Origin{LastActive: now}, now, func(series string) error {
+		older.o.TakeOver, original.o.TakeOver = series, series
+		return nil
+	}))
+	older.isBehind()
+	original.restart()
+	original.restores("", original.step())
 }

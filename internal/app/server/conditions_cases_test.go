@@ -118,7 +118,7 @@ var conditionCases = map[string]conditionCase{
 				other.start()
 				other.await("replaced", true, 0)
 				takeOver(other)
-				other.pay()
+				poll.Until(w.t, "the takeover", func() bool { return !other.service.BackupGate.State().TakingOver })
 				other.stop()
 				// The other server may have notified the same channel before it took over.
 				w.mu.Lock()

@@ -41,7 +41,7 @@ func (a *App) ServeCommand() *cobra.Command {
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&takeOver, "take-over", "", "become the writer of the continuous backup in place of this `series`, whose server then stops paying")
+	f.StringVar(&takeOver, "take-over", "", "become the writer of the continuous backup in place of this `series`, whose server then stops paying; refused if this copy lacks its events")
 	for _, s := range settings.Serving { // their values are in the configuration, with what the others say
 		if s.Flag != "" {
 			f.String(s.Flag[len("--"):], s.Default, s.Meaning)
