@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/railtext"
 )
 
@@ -65,4 +66,22 @@ func (c *Console) backupAlert() string {
 		return alert
 	}
 	return ""
+}
+
+// noteBackupOutage says that a payout waits for the backup, and offers to cancel it meanwhile.
+func (v *visit) noteBackupOutage(view *paymentView) {
+	state := domain.PayoutState(view.Payout.Status)
+	if state != domain.Authorized && state != domain.Submitted {
+		return
+	}
+	if !slices.ContainsFunc(v.conditions(), func(c conditionRow) bool { return c.Name == "backup_waiting" }) {
+		return
+	}
+	if state == domain.Submitted {
+		view.Now = v.say("payment.now.backup.submitted")
+		return
+	}
+	view.Now = v.say("payment.now.backup")
+	mine := v.isCaller(view.Payout.RequestedBy) || v.caller.Role == string(domain.RoleOwner)
+	view.Cancel = mine && v.can("cancel-payout")
 }

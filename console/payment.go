@@ -221,6 +221,9 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	if now := "payment.now." + p.Status; p.Waiting == nil && len(view.Held) == 0 && hasText(now) {
 		view.Now = v.say(now)
 	}
+	if view.Now != "" {
+		v.noteBackupOutage(view)
+	}
 	switch {
 	case p.ProviderError != nil && p.ProviderError.Retrying:
 		view.Now = v.retrying(p.ProviderError)

@@ -22,6 +22,8 @@ const uploadWait = 10 * time.Second
 // from when it was first seen, so a machine that was paused gets the time to upload.
 const lateFor = time.Minute
 
+var errBackupUnavailable = errors.New("the payout waits for the continuous backup, which is unavailable")
+
 var errNoUploads = errors.New("the ledger has a continuous backup, so only its service sends payments: run amends serve")
 
 // Gate holds each payment until the continuous backup has the events that authorize it.
@@ -108,7 +110,24 @@ func (g *Gate) ReplacedErr() error {
 	return nil
 }
 
-// Held is why no payout may be submitted.
+// CheckSubmit is Held, and also refuses during an outage that a payment would have to wait for. The
+// payout then stays authorized, and can be cancelled.
+func (g *Gate) CheckSubmit() error {
+	if err := g.Held(); err != nil {
+		return err
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	lags := !g.lateSince.IsZero() && time.Since(g.lateSince) >= lateFor
+	unavailable := g.state.Error != "" || g.state.Overdue || lags
+	if g.ungated || !g.state.holds() || !unavailable {
+		return nil
+	}
+	g.state.Overdue = true
+	return errBackupUnavailable
+}
+
+// Held is why no payment may be sent.
 func (g *Gate) Held() error {
 	if err := g.ReplacedErr(); err != nil {
 		return err

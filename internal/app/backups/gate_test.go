@@ -169,3 +169,19 @@ func TestTakeOverPaysOnlyAfterAnUpload(t *testing.T) {
 		}
 	})
 }
+
+func TestNothingIsSubmittedDuringAStrictOutage(t *testing.T) {
+	for _, strict := range []bool{true, false} {
+		g := testGate(strict)
+		g.state.Error = "connection refused"
+		err := g.CheckSubmit()
+		if (err != nil) != strict || (g.State().Alert() == "waiting") != strict {
+			t.Errorf("strict %t: %v, %+v", strict, err, g.State())
+		}
+		g.state.Error = ""
+		g.update(func() { g.progress(1) })
+		if err := g.CheckSubmit(); err != nil {
+			t.Errorf("strict %t, after the outage: %v", strict, err)
+		}
+	}
+}

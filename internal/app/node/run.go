@@ -292,7 +292,7 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	texts := sms.Options{
 		Ledger: m.Ledger, Store: m.Store, Keeper: p.Cursor("sms"), Mine: m.Mine(), Sender: m.inbox, Codes: codes, Clock: p.Clock, Log: slog.Default(),
 	}
-	pays := rails.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.Held, m.Members != nil), Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
+	pays := rails.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.CheckSubmit, m.Members != nil), Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
 	if m.texter != nil {
 		texts.Sender = m.texter
 		_, texts.CountAll = m.texter.(sms.Listener)
