@@ -80,6 +80,7 @@ func (s *Server) assemble() {
 		Store: index, Tail: func(ctx context.Context) (eventstore.Position, error) { return o.Store.Tail(ctx) },
 		Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
 	})
+	router.DiskFull = upkeep.DiskFull
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
 	imports.Register(router, imports.Deps{Clock: commands.Clock, Orders: o.Orders})

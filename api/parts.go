@@ -68,6 +68,8 @@ type Upkeep struct {
 	Checkup func(context.Context) types.Checkup
 	// Health reports the backup, certificates and limits that need an administrator.
 	Health func(context.Context) (types.Health, error)
+	// DiskFull is called when a request was refused for lack of space, whichever file needed it.
+	DiskFull func()
 	// TryRails tries the connections of real rails, of all ("") or of one: keys, clock and
 	// balance. Nothing is paid.
 	TryRails func(ctx context.Context, rail string) ([]types.RailTrial, error)

@@ -58,6 +58,7 @@ func Database(db *pgsql.Shared) Reference {
 func (w *Watch) compare(ctx context.Context) (vouched bool) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
+	guard := w.newGuard() // it notices a jump during the comparison
 	references := w.o.References(ctx)
 	skews := make(chan time.Duration, len(references))
 	var asking sync.WaitGroup
@@ -86,6 +87,10 @@ func (w *Watch) compare(ctx context.Context) (vouched bool) {
 		case votes > 0:
 			c.Skew, c.Accepted, c.Unverified = 0, 0, time.Time{}
 			c.Unanswered, vouched = time.Time{}, true
+			if c.Jump != "" && w.caughtUp() { // only a confirmation takes future dates back
+				slog.Info("clock: other clocks agree again; commands resume")
+				c.Jump, w.guard = "", guard
+			}
 			if w.o.Cluster && w.behind != nil {
 				slog.Warn("clock: a node has dated events in the future; correct its clock, then run amends clock confirm")
 				w.behind = nil

@@ -52,7 +52,8 @@ type Watch struct {
 	mu     sync.Mutex
 	guard  *clock.Guard
 	state  datadir.Confirmation
-	behind error // the log, at the start
+	behind error     // the log, at the start
+	latest time.Time // that this node may have recorded since the last confirmation
 }
 
 // New reads what is known of the clock. It makes no request and writes nothing.
@@ -62,7 +63,7 @@ func New(o Options) *Watch {
 	if o.Tail > 0 && w.state.Position != o.Tail {
 		start := clock.NewGuard(clock.GuardOptions{Clock: o.Clock})
 		start.Behind(o.LastRecorded)
-		w.behind = start.Check()
+		w.behind, w.latest = start.Check(), o.LastRecorded
 	}
 	return w
 }
@@ -70,18 +71,34 @@ func New(o Options) *Watch {
 func (w *Watch) trust(c datadir.Confirmation) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.guard, w.state, w.behind = clock.NewGuard(clock.GuardOptions{Clock: w.o.Clock, Elapsed: w.o.Elapsed}), c, nil
+	w.guard, w.state = w.newGuard(), c
+	w.behind, w.latest = nil, time.Time{}
 }
+
+func (w *Watch) newGuard() *clock.Guard {
+	return clock.NewGuard(clock.GuardOptions{Clock: w.o.Clock, Elapsed: w.o.Elapsed})
+}
+
+// caughtUp reports whether nothing that was recorded is in the future. It needs w.mu.
+func (w *Watch) caughtUp() bool { return w.latest.Sub(w.o.Clock.Now()) <= clock.MaxJump }
 
 // Check returns a clock.ErrJumped while nothing may be decided.
 func (w *Watch) Check() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	now := w.o.Clock.Now().Round(0) // before the guard's reading, which thus covers it
 	if err := w.guard.Check(); err != nil && w.state.Jump == "" {
 		w.state.Jump = err.Error()
 		w.save()
 	}
-	return cmp.Or(w.state.Err(), w.behind)
+	if w.behind != nil && w.caughtUp() {
+		w.behind = nil
+	}
+	err := cmp.Or(w.state.Err(), w.behind)
+	if err == nil && now.After(w.latest) {
+		w.latest = now
+	}
+	return err
 }
 
 // Doubtful reports whether irreversible work must wait. An unverified clock holds it up to limit.

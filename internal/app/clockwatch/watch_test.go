@@ -122,3 +122,41 @@ func TestRestartKeepsAnUnansweredStart(t *testing.T) {
 		t.Errorf("once the provider agrees: %v", err)
 	}
 }
+
+func TestCorrectedClockNeedsNoConfirmation(t *testing.T) {
+	for name, c := range map[string]struct {
+		readings []time.Duration // of the machine's clock; the first is at its start
+		right    time.Duration
+		resumes  bool
+	}{
+		"slow, then corrected":     {[]time.Duration{-far, 0}, 0, true},
+		"jumped, then corrected":   {[]time.Duration{0, far, 0}, 0, true},
+		"the machine slept":        {[]time.Duration{0, time.Hour}, time.Hour, true},
+		"jumped":                   {[]time.Duration{0, far}, 0, false},
+		"jumped a little":          {[]time.Duration{0, 3 * time.Minute}, 0, false},
+		"worked while it was fast": {[]time.Duration{time.Hour, 0}, 0, false},
+	} {
+		o, reading := machine(t, 0, c.right), c.readings[0]
+		o.Clock = clock.Movable(func() time.Time { return noon.Add(reading) })
+		w := New(o)
+		var before error
+		for _, reading = range c.readings {
+			before = w.Check()
+		}
+		w.compare(t.Context())
+		if before == nil || (w.Check() == nil) != c.resumes {
+			t.Errorf("%s: before the comparison %v, after it %v", name, before, w.Check())
+		}
+	}
+}
+
+func TestClockCatchesUpWithTheLog(t *testing.T) {
+	o := machine(t, -70*time.Second)
+	o.Elapsed = nil
+	w := start(t, o)
+	before := w.Check()
+	o.Clock.(*clock.Manual).Advance(10 * time.Second)
+	if before == nil || w.Check() != nil {
+		t.Errorf("70 seconds behind: %v; a minute behind: %v", before, w.Check())
+	}
+}

@@ -83,7 +83,7 @@ func (s *Source) diskFull(context.Context) ([]Finding, error) {
 	if !justRefused && !stillRefuses {
 		return nil, nil
 	}
-	return []Finding{{Detail: "the log has no space for new events"}}, nil
+	return []Finding{{Detail: "requests are refused for lack of disk space"}}, nil
 }
 
 func (s *Source) logUnavailable(ctx context.Context) ([]Finding, error) {

@@ -82,7 +82,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "disk_full", Stops: Payouts, Topic: notices.Server, Doctor: "disk", find: (*Source).diskFull, instant: true,
-		When: "the log refuses writes for lack of space",
+		When: "requests are refused for lack of space, in the log or in another data file",
 	},
 	{
 		Name: logUnavailable, Stops: Payouts, Topic: notices.Store, Doctor: "log", find: (*Source).logUnavailable,

@@ -34,7 +34,7 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 	}
 	wall := types.Check{Name: "clock", OK: true}
 	if err := m.Clock(); err != nil {
-		wall = types.Check{Name: "clock", Detail: err.Error() + "; commands are suspended until you run amends clock confirm"}
+		wall = types.Check{Name: "clock", Detail: err.Error() + "; commands are suspended until the clock is right, or you run amends clock confirm"}
 	}
 	checks := []types.Check{log, parts, wall}
 	for _, lack := range m.unresolved {

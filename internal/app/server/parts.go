@@ -152,6 +152,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup {
 		return checkup.Served(ctx, m, h, wall.Now(), s.conditions.Check(ctx))
 	}
+	parts.Upkeep.DiskFull = p.watch.Outages().NoteFull
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
 	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) {
 		return s.health(ctx, hooks, o.Version, wall.Now()), nil

@@ -260,15 +260,20 @@ func (o *Outages) SMS() (why string, failing bool) {
 func (o *Outages) commandEnded(outcome *ledger.Outcome, mayUseReserve bool) {
 	switch {
 	case errors.Is(outcome.Err, eventstore.ErrFull):
-		o.fullAt.Store(new(time.Now()))
-		o.stillFull.Store(true)
+		o.NoteFull()
 	case mayUseReserve:
 	case o.stillFull.Load() && outcome.Err == nil && !outcome.Receipt.Repeated && len(outcome.Receipt.Events) > 0:
 		o.stillFull.Store(false)
 	}
 }
 
-// LogFull returns when the log last refused a command for lack of space, or the zero time.
+// NoteFull notes that a request was refused for lack of space, in the log or in another file.
+func (o *Outages) NoteFull() {
+	o.fullAt.Store(new(time.Now()))
+	o.stillFull.Store(true)
+}
+
+// LogFull returns when a request was last refused for lack of space, or the zero time.
 func (o *Outages) LogFull() (at time.Time, writtenSince bool) {
 	if o == nil || o.fullAt.Load() == nil {
 		return time.Time{}, false
