@@ -52,6 +52,9 @@ var decides = map[string]func(*world, *exampleRequest){
 	"download-recovery-key": func(w *world, q *exampleRequest) {
 		q.token, q.body = w.administrator(), types.AdministratorProof{Password: testPassword}
 	},
+	"decide-recommended-settings": func(_ *world, q *exampleRequest) {
+		q.body = types.SettingsChoice{Accept: []string{"name_unsettled"}, Decline: []string{"backup.strict"}}
+	},
 	"issue-token":          nil,
 	"record-access-change": nil,
 	"enrol-second-factor":  nil,

@@ -138,7 +138,7 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 		o.Upkeep.DemoRail, o.ClaimURL, s.ledger = nil, testClaimURL, o.Ledger
 		withProviders(o, &fakeMessaging{})
 		o.Upkeep.Health = func(context.Context) (types.Health, error) { // the conditions that have a button
-			return types.Health{Conditions: []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}}}, nil
+			return types.Health{Conditions: []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}, {Name: "settings_recommended"}}}, nil
 		}
 	}, func(o *Options) { o.API = s.intercept(o.API) })
 	files, _ := markedTemplates(t)

@@ -13,10 +13,13 @@ import (
 // it can test, how far the lists are behind the log, and what is not ready.
 var healthPage = page{
 	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider", "get-health"},
-	does:    map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
-	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds"},
+	does:    map[string]string{"rails ls": "/platform/health", "config recommended": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
+	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "recommended"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
 	post: func(v *visit) (any, error) {
+		if v.action() == "recommended" {
+			return v.decideRecommended()
+		}
 		results := &healthView{}
 		err := v.testProvider(results)
 		view, failed := showHealth(v, results)
@@ -63,6 +66,9 @@ func showHealth(v *visit, view *healthView) (any, error) {
 		view.Expiries = append(view.Expiries, certificateRow{c, v.at(&c.ExpiresAt)})
 	}
 	// What follows may fail because of a condition, which the page must show nevertheless.
+	if view.Recommended, err = v.recommendedSettings(view.Conditions); err != nil {
+		return view, err
+	}
 	rails, err := v.api.Rails(ctx, view.Book)
 	if err != nil {
 		return view, err
@@ -114,6 +120,7 @@ type healthView struct {
 	SMSTest              *types.TestResult
 
 	// The remedies that the person may use.
+	Recommended                                  []types.RecommendedSetting
 	ChecksFunds, UploadsStatements, SeesChannels bool
 }
 

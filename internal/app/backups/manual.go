@@ -137,8 +137,8 @@ func (w *collector) write(of datadir.Home, store eventstore.Store, snap *segment
 	if made.First, err = setsGone(of, w.dest); err != nil {
 		return err
 	}
-	if state, _ := ReadState(of); state.Address != "" { // doctor reports a damaged file
-		text, err := json.Marshal(State{Inherited: state.Address, Strict: state.Strict})
+	if state, _ := ReadState(of); state.Address != "" || state.Strict { // doctor reports a damaged file
+		text, err := json.Marshal(State{Inherited: state.Address, Strict: state.Strict, WasStrict: state.Strict})
 		if err != nil {
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow/recommended"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/webhooks"
@@ -41,6 +42,11 @@ type Source struct {
 	Ready        func(context.Context) []types.Check
 
 	FreeBytes func(dir string) (int64, error) // default node.FreeBytes
+
+	// StrictBackupSet says that the operator has given backup.strict a value.
+	StrictBackupSet bool
+
+	choices recommended.Choices
 }
 
 // Finding is one occurrence of a condition. Rail and Subject tell it from the others of its row.

@@ -195,6 +195,10 @@ var Table = []*Row{
 		When: "a provider's settings were changed without a restart. An invalid settings file is a failure",
 	},
 	{
+		Name: "settings_recommended", Warning: true, Topic: notices.Server, Doctor: "settings", find: (*Source).settingsRecommended, offline: true,
+		When: "a ledger with a real rail lacks [settings of a new set-up](../operating/upgrade.md#recommended-settings), and nobody has declined them",
+	},
+	{
 		Name: "limit_exceeds", Warning: true, Topic: notices.Rail, Doctor: "providers", find: (*Source).limitExceeds,
 		When: "a policy allows more than WeChat Pay does by default",
 	},

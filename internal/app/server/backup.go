@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -14,7 +15,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
-	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 // backupBucket opens backup.to without a request; nil if it is not set.
@@ -66,11 +67,33 @@ func (o *Options) strictBackup(ctx context.Context, m *node.Node, inherited bool
 	if on || o.Config.Source["backup.strict"] != "" {
 		return on, nil
 	}
-	if inherited && m.BackupGate.State().Strict {
+	state := m.BackupGate.State()
+	inheritsStrict := inherited && state.Strict // restored by an earlier release
+	if state.WasStrict || inheritsStrict {
 		return true, nil
 	}
-	wentLive, err := epochs.ReadSwitch(ctx, m.Store)
-	return wentLive != nil && wentLive.StrictBackup, err
+	return new(recommended.Choices).Strict(ctx, m.Store)
+}
+
+// strictIsSet reports whether the backup is strict, or the operator has set that it is not.
+func (o *Options) strictIsSet(m *node.Node) bool {
+	return o.Config.Source["backup.strict"] != "" || m.BackupGate.State().Strict
+}
+
+// strictPoll is how soon every node applies an accepted backup.strict.
+const strictPoll = time.Second
+
+// reopenWhenStrict applies backup.strict once an administrator has accepted it, on whichever node.
+func (s *Service) reopenWhenStrict(ctx context.Context) error {
+	var choices recommended.Choices
+	for range clock.Ticks(ctx, strictPoll) {
+		if strict, _ := choices.Strict(ctx, s.Store); strict { // a condition reports an unreadable log
+			s.Reopen(nil)
+			break
+		}
+	}
+	<-ctx.Done()
+	return ctx.Err()
 }
 
 // backupMetrics are exported by the node that runs the continuous backup.

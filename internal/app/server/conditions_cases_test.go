@@ -326,6 +326,15 @@ var conditionCases = map[string]conditionCase{
 			w.write("staged/rails/alipay.yaml", w.read("staged/rails/alipay.yaml")+"app_cert: env:CERT\n")
 		},
 	},
+	"settings_recommended": {
+		raise: func(w *watched) {
+			valueOf(w.api.DecideRecommendedSettings(w.t.Context(), types.SettingsChoice{Accept: []string{"name_unsettled"}}))
+			valueOf(w.api.PublishPolicy(w.t.Context(), "second", types.Policy(`{}`)))
+		},
+		clear: func(w *watched) {
+			valueOf(w.api.DecideRecommendedSettings(w.t.Context(), types.SettingsChoice{Accept: []string{"name_unsettled"}}))
+		},
+	},
 	"limit_exceeds": {
 		raise: func(w *watched) {
 			w.write("staged/rails/wechat.yaml", "kind: wechat\nmchid: \"1\"\nappid: wx1\nserial: A\nkey: env:KEY\napi_key: env:KEY\n")

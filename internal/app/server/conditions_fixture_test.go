@@ -31,6 +31,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
+	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 // outside is what all nodes of a watched ledger share: the time, a bank that follows
@@ -244,6 +245,7 @@ func (w *watched) openShop() {
 
 func (w *watched) registerShop() {
 	ctx := w.t.Context()
+	valueOf(w.api.DecideRecommendedSettings(ctx, types.SettingsChoice{Decline: recommended.Names()}))
 	valueOf(w.api.PublishPolicy(ctx, "standard", types.Policy(`{"sms_exempt_max":{"amount":"20.00","currency":"CNY"}}`)))
 	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
 	valueOf(w.m1.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))

@@ -130,7 +130,11 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	if err := o.continuousBackup(ctx, m, h, p.metrics); err != nil {
 		return nil, err
 	}
+	if m.BackupGate.State().Folder != "" && m.BackupGate.ReplacedErr() == nil && !o.strictIsSet(m) {
+		m.Start("backup setting", s.reopenWhenStrict)
+	}
 	parts := partsOf(m, h, wall, &s.channels)
+	parts.Upkeep.StrictBackupSet = o.strictIsSet(m)
 	if parts.Cluster, err = openCluster(ctx, m, h); err != nil {
 		return nil, err
 	}
@@ -180,7 +184,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	m.AtEnd("exports", server.Close)
 	o.feed(s, server)
 	o.watchConditions(s, &conditions.Source{
-		Orders: s.Orders, Calls: p.watch.Outages(), Tokens: expiring, Channels: &s.channels, Ready: parts.Ready,
+		Orders: s.Orders, Calls: p.watch.Outages(), Tokens: expiring, Channels: &s.channels, Ready: parts.Ready, StrictBackupSet: o.strictIsSet(m),
 		Webhooks: func() (*webhooks.Sender, bool) { return hooks, m.Members.Mine(webhooksPart) },
 	}, p.metrics)
 	s.tellPeople(o.Config.PublicURL())

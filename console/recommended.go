@@ -1,0 +1,40 @@
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// recommendedSettings are those of the condition, if the person may decide on them.
+func (v *visit) recommendedSettings(found []types.Condition) ([]types.RecommendedSetting, error) {
+	present := slices.ContainsFunc(found, func(c types.Condition) bool { return c.Name == "settings_recommended" })
+	if !present || !v.can("decide-recommended-settings") {
+		return nil, nil
+	}
+	offered, err := v.api.RecommendedSettings(v.Context())
+	return offered.Settings, err
+}
+
+// decideRecommended accepts the ticked settings, and declines the others that the form showed. Those
+// that were decided meanwhile stay as they are.
+func (v *visit) decideRecommended() (any, error) {
+	offered, err := v.api.RecommendedSettings(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	shown := strings.Fields(v.PostFormValue("offered"))
+	var choice types.SettingsChoice
+	for _, s := range offered.Settings {
+		if slices.Contains(v.PostForm["accept"], s.Name) {
+			choice.Accept = append(choice.Accept, s.Name)
+		} else if slices.Contains(shown, s.Name) {
+			choice.Decline = append(choice.Decline, s.Name)
+		}
+	}
+	if _, err := v.api.DecideRecommendedSettings(v.Context(), choice); err != nil {
+		return nil, err
+	}
+	return v.goTo(Root + "/platform/health")
+}
