@@ -27,6 +27,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/port"
 	"github.com/amends-ledger/amends/ledger"
@@ -48,6 +49,7 @@ var bankedMerchants = []string{"m1", "m2"}
 
 func newBankedLedger(t *testing.T, credit string) *bankedLedger {
 	t.Helper()
+	awaitOneBankDay(t)
 	l := &bankedLedger{t: t, dir: t.TempDir(), merchant: map[string]string{}}
 	l.home = l.path("home")
 	if out, err := exec.Command("go", "build", "-o", l.path("bank"), "../../../deploy/bank").CombinedOutput(); err != nil {
@@ -71,6 +73,15 @@ func newBankedLedger(t *testing.T, credit string) *bankedLedger {
 	l.addMerchants(credit, bankedMerchants...)
 	l.run(0, "rails", "add", "http", "--set", "address="+front.URL, "--set", "token=file:"+token)
 	return l
+}
+
+// awaitOneBankDay keeps a test's payments and its restore on one day. The example bank runs on the
+// machine's clock, and a recovery rightly waits for the statement of a day that has just begun.
+func awaitOneBankDay(t *testing.T) {
+	const day, longestTest = 24 * time.Hour, 2 * time.Minute
+	if left := time.Until(time.Now().Truncate(day).Add(day)); left < longestTest {
+		check(t, clock.Sleep(t.Context(), left))
+	}
 }
 
 // addMerchants opens the service for merchants whose payouts need a code above 20.00.

@@ -92,6 +92,11 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 		day := time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
 		published := !biller.Ready(day).After(now)
 		b, err := r.fetch(ctx, statementfile.FetchRequest{Rail: c.Name, Biller: biller, Day: day, Ledger: ledger})
+		onlyMargin := !statementfile.DayOf(begin, zone, 1).After(*r.state.Since)
+		if errors.Is(err, rails.ErrNoBill) && !published && onlyMargin { // a provider that has the next day's has finished this one
+			_, _, next := biller.Bill(ctx, day.AddDate(0, 0, 1))
+			published = next == nil
+		}
 		if errors.Is(err, rails.ErrNoBill) && published {
 			quiet = append(quiet, day.Format(time.DateOnly))
 			continue

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -171,6 +172,36 @@ func TestFileDoesNotStandInForAnotherDay(t *testing.T) {
 		err = errors.Join(err, r.readStatements(t.Context()), r.closeStatements())
 		if err != nil || len(r.report.Unresolved) != c.unresolved {
 			t.Errorf("%+v: unresolved %q, error %v", c, r.report.Unresolved, err)
+		}
+	}
+}
+
+// oneDayBiller has a statement of one day, before it is due.
+type oneDayBiller struct {
+	silentBiller
+	day time.Time
+}
+
+func (b oneDayBiller) Bill(_ context.Context, day time.Time) (string, []byte, error) {
+	if !day.Equal(b.day) {
+		return "", nil, rails.ErrNoBill
+	}
+	return "day.csv", []byte("reference,outcome,amount,currency\n"), nil
+}
+
+func TestBackupJustAfterMidnight(t *testing.T) {
+	midnight := backedUp.Truncate(24 * time.Hour)
+	since := midnight.Add(clockMargin / 2)
+	for has, needsYesterday := range map[time.Time]bool{midnight: false, {}: true} {
+		s, _ := newService(t)
+		s.o.Biller = func(string) (rails.Biller, error) { return oneDayBiller{silentBiller{delay: 48 * time.Hour}, has}, nil }
+		s.o.OpenDownload = func(d *statementfile.Download) (*statementfile.Statement, error) {
+			return d.Open(importer.Options{Lang: "en", Say: func(key string, _ ...any) string { return key }})
+		}
+		r := &run{o: s.o, session: s.o.Importer, state: types.Recovery{Since: &since, StartedAt: &restored}}
+		err := errors.Join(r.download(t.Context(), connection.Connection{Name: "http"}), r.closeStatements())
+		if err != nil || strings.Contains(strings.Join(r.report.Unresolved, " "), "2026-03-01") != needsYesterday {
+			t.Errorf("with the statement of %v: unresolved %q, error %v", has, r.report.Unresolved, err)
 		}
 	}
 }
