@@ -140,7 +140,7 @@ func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout)
 		o = requesterOf(payout).or(o)
 	}
 	if o.merchant = cmp.Or(o.merchant, p.merchant, r.session.Only, r.onlyMerchant(p.rail)); o.merchant == "" {
-		return "", false, r.leaveOpen(ctx, p, paid, "no merchant is known: name it in --payouts")
+		return "", false, r.leaveOpen(ctx, p, paid, r.say("recover.no_merchant"))
 	}
 	if !inLog && r.showFirst(paid, o.merchant) {
 		return "", false, nil
@@ -202,7 +202,7 @@ func (r *run) bookLost(ctx context.Context, o owner, reference string, lost type
 func (r *run) reportAssumedReplacement(e domain.Event) {
 	replaced, ok := e.(domain.PayoutReplaced)
 	if ok && !slices.Contains(r.replacedBy(replaced.By), replaced.Payout) {
-		r.check("payout %s is booked in place of %s, which it seems to repeat: if it was an additional payout, request the earlier amount again", replaced.By, replaced.Payout)
+		r.check(r.say("recover.assumed", "payout", replaced.By, "other", replaced.Payout))
 	}
 }
 
@@ -221,7 +221,7 @@ func (r *run) originalOf(reference string) string { return cmp.Or(r.replacedBy(r
 
 // leaveOpen makes sure that a payment that was not booked has a break.
 func (r *run) leaveOpen(ctx context.Context, p *payment, paid domain.StatementLine, why string) error {
-	r.unresolved("payment %s of %s on rail %s is not booked: %s", p.number, paid.Money, p.rail, why)
+	r.unresolved(r.say("recover.unbooked", "payout", p.number, "money", paid.Money, "rail", p.rail, "why", why))
 	for _, l := range p.lines {
 		if r.request.DryRun || l.Outcome == domain.LineFailed || slices.ContainsFunc(p.breaks, func(b openBreak) bool { return b.outcome == l.Outcome }) {
 			continue
@@ -261,7 +261,7 @@ func (r *run) reconcile(ctx context.Context, from source, lines []domain.Stateme
 		p.Key = p.Statement
 		out, err := p.Send(ctx, &r.session, false)
 		if why := rejection(err); why != "" {
-			r.unresolved("rail %s: lines of merchant %s were not reconciled: %s", rail, merchant, why)
+			r.unresolved(r.say("recover.unreconciled", "rail", rail, "merchant", merchant, "why", why))
 			continue
 		}
 		if err != nil {

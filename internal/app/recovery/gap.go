@@ -20,22 +20,20 @@ func (r *run) reportGap(ctx context.Context) error {
 	hasOldLog := !r.voids()
 	complete := state.Complete || hasOldLog
 	r.report.Gap = !complete || r.progress.Lacks || r.request.Force
-	const otherwise = "; otherwise resume with --force, so that paying an earlier promise needs an approval"
 	switch {
 	case r.report.Gap:
-		r.check("the log may lack payments and closings: after resuming, nothing is sent for an earlier promise without a new approval")
-		r.check("a pending payout that the backup never knew cannot be seen: look for pending transfers at the provider, " +
-			"and run amends recover again when they have settled")
-		return r.listSubmitted(ctx, "is not sent again: if its provider does not have it, resolve it as failed, and pay it again or close it")
+		r.check(r.say("recover.gap"))
+		r.check(r.say("recover.gap.pending"))
+		return r.listSubmitted(ctx, "recover.submitted.gap")
 	case hasOldLog:
-		r.check("there is no gap, provided that --events was the directory that paid last and no older copy of it" + otherwise)
+		r.check(r.say("recover.no_gap.log"))
 		return nil
 	}
-	r.check("there is no gap, provided that nobody put an older copy of the backup in its place or turned backup.strict off" + otherwise)
-	return r.listSubmitted(ctx, "is sent if its provider does not have it: close it before resuming if its customer was compensated otherwise")
+	r.check(r.say("recover.no_gap"))
+	return r.listSubmitted(ctx, "recover.submitted")
 }
 
-func (r *run) listSubmitted(ctx context.Context, fate string) error {
+func (r *run) listSubmitted(ctx context.Context, message string) error {
 	if err := r.catchUp(ctx); err != nil {
 		return err
 	}
@@ -44,7 +42,7 @@ func (r *run) listSubmitted(ctx context.Context, fate string) error {
 		if err != nil {
 			return err
 		}
-		r.check("%s: payout %s %s", p.Merchant, p.PayoutNo, fate)
+		r.check(r.say(message, "merchant", p.Merchant, "payout", p.PayoutNo))
 	}
 	return nil
 }

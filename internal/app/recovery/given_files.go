@@ -60,9 +60,9 @@ func (r *run) fileMayCover(rail string, day time.Time) bool {
 
 // checkFilesReachRestore is for a rail without downloads, whose exports often end yesterday.
 func (r *run) checkFilesReachRestore(rail string) {
-	r.check("rail %s: make sure that --statement covers every day since %s", rail, r.state.Since.Format(time.DateOnly))
+	r.check(r.say("recover.file.since", "rail", rail, "day", r.state.Since.Format(time.DateOnly)))
 	reachesRestore := func(p period) bool { return p.mayReach(r.state.StartedAt.In(cmp.Or(p.zone, time.UTC))) }
 	if !slices.ContainsFunc(r.periodsOf(rail), reachesRestore) {
-		r.lacksStatement(true, "rail %s: --statement ends before the day of the restore: pass a later file too, if the account has had transactions since", rail)
+		r.lacksStatement(true, r.say("recover.file.short", "rail", rail))
 	}
 }

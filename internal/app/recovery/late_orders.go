@@ -2,7 +2,6 @@ package recovery
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -39,7 +38,7 @@ func (r *run) nameOrders(ctx context.Context) error {
 		}
 		o := r.owners[no]
 		if o.orderNo == "" || o.merchant != p.Merchant {
-			r.report.Check = append(r.report.Check, fmt.Sprintf("payout %s has no order, and blocks payouts of %s %s at %s: supply it with --payouts", no, p.Money.Currency, p.Money.Amount, p.Merchant))
+			r.check(r.say("recover.no_order", "payout", no, "currency", p.Money.Currency, "amount", p.Money.Amount, "merchant", p.Merchant))
 			continue
 		}
 		err = r.repeat(Action{Action: actionOrderNamed, Merchant: p.Merchant, Subject: no, OrderNo: o.orderNo}, func() (client.Answer[types.Changed], error) {

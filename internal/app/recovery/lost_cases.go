@@ -110,14 +110,14 @@ func (c *lostCases) obstacle(ctx context.Context) (string, error) {
 			return "", err
 		}
 		if c.contradicts(known, e) {
-			return "the ledger has another case " + known.Dispute, nil
+			return c.run.say("recover.case.other", "case", known.Dispute), nil
 		}
 	}
 	lost, err := c.lostPayoutOnOrder(ctx)
 	if lost == "" {
 		return "", err
 	}
-	return "the restore lost payout " + lost + " of its order, and so its account and what it replaced", err
+	return c.run.say("recover.case.lost", "payout", lost), err
 }
 
 // known returns an event's case as the log has it now. Its State is "" if the log lacks it.
@@ -179,30 +179,29 @@ func isLost(p *types.Payout) bool { return p == nil || p.ConfirmMethod == domain
 
 // leaveToAPerson names what the events say. Their money is not credited meanwhile, so no wallet has too much.
 func (c *lostCases) leaveToAPerson(obstacle string) {
-	const format = "%s: case %s was not repeated, because %s. Enter it unless the ledger has it: %s"
 	for _, e := range c.events {
 		dispute, _ := caseOf(e.event)
-		c.run.check(format, e.merchant, dispute, obstacle, describe(e.event))
+		c.run.check(c.run.say("recover.case.skipped", "merchant", e.merchant, "case", dispute, "why", obstacle, "what", c.describe(e.event)))
 	}
 }
 
-func describe(e domain.Event) string {
+func (c *lostCases) describe(e domain.Event) string {
 	switch e := e.(type) {
 	case domain.DisputeOpened:
-		return "opened as " + cmp.Or(e.Kind, domain.DisputeOther)
+		return c.run.say("recover.case.opened", "kind", cmp.Or(e.Kind, domain.DisputeOther))
 	case domain.DisputeJoined:
-		return "a further complaint of the kind " + cmp.Or(e.Kind, domain.DisputeOther)
+		return c.run.say("recover.case.joined", "kind", cmp.Or(e.Kind, domain.DisputeOther))
 	case domain.DisputeResolved:
 		text := e.Outcome
 		if e.Recovered != nil {
-			text += ", with " + e.Recovered.String() + " paid back by " + cmp.Or(e.RepaidBy, "somebody")
+			text += c.run.say("recover.case.repaid", "money", e.Recovered, "who", cmp.Or(e.RepaidBy, c.run.say("recover.case.somebody")))
 		}
 		if e.FollowUp != "" {
-			text += ", with the follow-up " + e.FollowUp
+			text += c.run.say("recover.case.follow_up", "payout", e.FollowUp)
 		}
 		return text
 	case domain.WalletDebited:
-		return "its recovered amount was lowered by " + e.Money.String()
+		return c.run.say("recover.case.lowered", "money", e.Money.String())
 	}
 	return ""
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -32,8 +31,7 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			movement := types.Movement{Money: importer.WireMoney(of.Money), Reference: cmp.Or(of.Reference, noReference)}
 			if movement.Reference == noReference { // only the original key and actor make the client's retry a repeat
 				if e.key == "" {
-					r.unresolved("%s: %s of %s (event %s) has no reference and was not applied: repeat it with its original idempotency key, "+
-						"or pass the old data directory or a backup as --events", e.merchant, name, of.Money, e.id)
+					r.unresolved(r.say("recover.no_reference", "merchant", e.merchant, "action", name, "money", of.Money, "event", e.id))
 					return
 				}
 				send = func() (client.Answer[types.Changed], error) {
@@ -112,7 +110,7 @@ func (r *run) repeatEvents(ctx context.Context) error {
 		}
 	}
 	for _, what := range slices.Sorted(maps.Keys(others)) {
-		r.report.Check = append(r.report.Check, "not applied again: "+strconv.Itoa(others[what])+" × "+what)
+		r.check(r.say("recover.not_applied", "n", others[what], "what", what))
 	}
 	return nil
 }
@@ -134,9 +132,10 @@ func (r *run) repeat(action Action, send func() (client.Answer[types.Changed], e
 	}
 	switch why := rejection(err); {
 	case why != "" && action.Money != "":
-		r.unresolved("%s: %s %s of %s was rejected: %s", action.Merchant, action.Action, action.Subject, action.Money, why)
+		r.unresolved(r.say("recover.rejected.money",
+			"merchant", action.Merchant, "action", action.Action, "subject", action.Subject, "money", action.Money, "why", why))
 	case why != "": // such as the removal of an agent whose addition was lost too
-		r.report.Check = append(r.report.Check, action.Merchant+": "+action.Action+" "+action.Subject+" was rejected: "+why)
+		r.check(r.say("recover.rejected", "merchant", action.Merchant, "action", action.Action, "subject", action.Subject, "why", why))
 	case err != nil:
 		return err
 	case !out.Replayed:

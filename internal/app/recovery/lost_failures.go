@@ -22,11 +22,10 @@ func (r *run) reportFailure(p *payment) (merchant string) {
 	o, money := r.ownerOf(p.number), p.lines[0].Money
 	merchant = cmp.Or(o.merchant, p.merchant, r.session.Only, r.onlyMerchant(p.rail))
 	if merchant == "" {
-		r.unresolved("lost payout %s of %s failed on rail %s, and no merchant is known: name it in --payouts", p.number, money, p.rail)
+		r.unresolved(r.say("recover.failed.unowned", "payout", p.number, "money", money, "rail", p.rail))
 		return ""
 	}
-	r.check("%s: lost payout %s of %s%s failed on rail %s: pay the customer again if they are still unpaid, and close its break",
-		merchant, p.number, money, o.forOrder(), p.rail)
+	r.check(r.say("recover.failed", "merchant", merchant, "payout", p.number, "money", money, "order", o.orderNo, "rail", p.rail))
 	return merchant
 }
 
@@ -39,7 +38,7 @@ func (r *run) reportSurvivingFailures(ctx context.Context) error {
 			return err
 		}
 		if payout == nil && !r.booked[no] && !r.bookedLaterTransfer(no) {
-			r.check("lost payout %s of %s%s ended without payment: pay the customer again if they are still unpaid", no, r.failed[no], r.owners[no].forOrder())
+			r.check(r.say("recover.ended", "payout", no, "money", r.failed[no], "order", r.owners[no].orderNo))
 		}
 	}
 	return nil
@@ -65,7 +64,7 @@ func (r *run) reportSurvivingReturns(ctx context.Context) error {
 			return err
 		}
 		if p != nil && p.Status == string(domain.Paid) {
-			r.check("%s: payout %s came back in the gap, and its customer may be unpaid: record that with amends payouts resolve %[2]s returned", p.Merchant, no)
+			r.check(r.say("recover.returned", "merchant", p.Merchant, "payout", no))
 		}
 	}
 	return nil
@@ -90,15 +89,8 @@ func (r *run) reportLostReplacements(ctx context.Context) error {
 			return err
 		}
 		if old != nil && old.UnpaidSince != nil {
-			r.check("%s: payout %s is listed as unpaid, but %s replaced it and is paid: close it", old.Merchant, old.PayoutNo, no)
+			r.check(r.say("recover.replaced", "merchant", old.Merchant, "payout", old.PayoutNo, "other", no))
 		}
 	}
 	return nil
-}
-
-func (o owner) forOrder() string {
-	if o.orderNo == "" {
-		return ""
-	}
-	return " for order " + o.orderNo
 }

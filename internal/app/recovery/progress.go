@@ -87,7 +87,6 @@ func (r *run) showFirst(paid domain.StatementLine, merchant string) bool {
 	if r.request.DryRun || r.request.Force {
 		return false
 	}
-	r.unresolved("payment %s of %s is not booked yet, because its order is unknown: supply it with --payouts or --events, "+
-		"or run amends recover again to book it for %s without one", paid.Reference, paid.Money, merchant)
+	r.unresolved(r.say("recover.shown", "payout", paid.Reference, "money", paid.Money, "merchant", merchant))
 	return true
 }

@@ -23,7 +23,7 @@ func (r *run) askRails(ctx context.Context) error {
 	for _, c := range r.rails {
 		rail, err := c.Open(nil)
 		if err != nil {
-			r.unresolved("rail %s cannot be opened: %v", c.Name, err)
+			r.unresolved(r.say("recover.rail.closed", "rail", c.Name, "why", err))
 			continue
 		}
 		if err := r.askRail(ctx, c, rail, open); err != nil {
@@ -45,11 +45,11 @@ func (r *run) askRail(ctx context.Context, c connection.Connection, rail rails.R
 		reference, is, err := lastTransfer(ctx, rail, &p)
 		switch {
 		case err != nil: // the other queries would wait as long
-			r.unresolved("rail %s: cannot query payout %s: %s", c.Name, p.PayoutNo, rails.PlainText(err.Error()))
+			r.unresolved(r.say("recover.rail.query", "rail", c.Name, "payout", p.PayoutNo, "why", rails.PlainText(err.Error())))
 			return ctx.Err()
 		case is.State == rails.Pending:
 			r.progress.Lacks = true
-			r.unresolved("payout %s is pending on rail %s, but its submission was lost: rerun when it has settled", p.PayoutNo, c.Name)
+			r.unresolved(r.say("recover.pending", "payout", p.PayoutNo, "rail", c.Name))
 		case is.State == rails.Paid && !is.Returned:
 			paid := domain.StatementLine{Reference: reference, Money: is.Money, RailID: is.RailID}
 			if paid.Money == (domain.Money{}) {
@@ -62,7 +62,7 @@ func (r *run) askRail(ctx context.Context, c connection.Connection, rail rails.R
 				return err
 			}
 			if why != "" {
-				r.unresolved("payout %s was paid on rail %s and is not booked: %s", p.PayoutNo, c.Name, why)
+				r.unresolved(r.say("recover.paid", "payout", p.PayoutNo, "rail", c.Name, "why", why))
 			}
 		}
 	}

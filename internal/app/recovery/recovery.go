@@ -6,7 +6,6 @@ package recovery
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -34,6 +33,7 @@ type Options struct {
 	Importer statementfile.Session
 	Home     datadir.Home // has the rails' settings
 	Now      func() time.Time
+	Language string // of the report; "" is English
 	// OpenTable opens an input file. The table is closed even if there is an error.
 	OpenTable func(name string, form importer.Form) (*importer.Table, error)
 	// OpenDownload opens a fetched statement. Its file is closed even if there is an error.
@@ -165,8 +165,4 @@ func (r *run) afterBackup(t time.Time) bool {
 // inGap reports whether a payment that was settled at t may be one that the restore lost.
 func (r *run) inGap(t time.Time) bool {
 	return r.afterBackup(t) && (r.state.StartedAt == nil || t.Before(r.state.StartedAt.Add(settleMargin)))
-}
-
-func (r *run) unresolved(format string, args ...any) {
-	r.report.Unresolved = append(r.report.Unresolved, fmt.Sprintf(format, args...))
 }

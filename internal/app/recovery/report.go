@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // Report is the result of a run. Its JSON form is the output of amends recover.
@@ -81,13 +82,15 @@ func (r *run) didReconcile(merchant string, events []types.Event) {
 }
 
 // unknowable is what no statement shows.
-var unknowable = []string{
-	"requests that were accepted but not yet sent: once top-ups, orders and quotas are back, have staff and programs repeat them with their idempotency keys; --payouts names those that are missing",
-	"top-ups, debits and reversals: compare your bank account and enter them again with their original references or idempotency keys",
-	"erasures, removed agents, changed permissions, phones and quotas: repeat those that --events did not cover",
-	"rejections, cancellations, disputes, money that was paid back and corrections of the books: repeat those that --events did not cover",
-	"orders, refunds, new merchants, policies, logins, webhook endpoints and second factors",
-	"tokens issued before the restore are invalid: issue new ones with amends token issue",
+func (r *run) unknowable() []string {
+	return []string{
+		r.say("recover.check.requests"),
+		r.say("recover.check.wallet"),
+		r.say("recover.check.staff"),
+		r.say("recover.check.decisions"),
+		r.say("recover.check.others"),
+		r.say("recover.check.tokens"),
+	}
 }
 
 // review adds what the operator has to check.
@@ -100,11 +103,19 @@ func (r *run) review(ctx context.Context) error {
 			return err
 		}
 		if m.Owed != nil {
-			r.check("the wallet of %s owes %s %s: a top-up was probably lost", m.Merchant, m.Owed.Amount, m.Owed.Currency)
+			r.check(r.say("recover.owes", "merchant", m.Merchant, "amount", m.Owed.Amount, "currency", m.Owed.Currency))
 		}
 	}
 	if r.state.Active {
-		r.report.Check = append(r.report.Check, unknowable...)
+		r.report.Check = append(r.report.Check, r.unknowable()...)
 	}
 	return nil
 }
+
+func (r *run) say(name string, pairs ...any) string {
+	return texts.In(r.o.Language).Say(name, pairs...)
+}
+
+func (r *run) check(text string) { r.report.Check = append(r.report.Check, text) }
+
+func (r *run) unresolved(text string) { r.report.Unresolved = append(r.report.Unresolved, text) }

@@ -49,7 +49,7 @@ func (r *run) readStatements(ctx context.Context) error {
 	}
 	for _, rail := range slices.Sorted(maps.Keys(r.absent)) {
 		if !r.hasFile(rail) {
-			r.unresolved("rail %s has no settings here: put them back, or pass --statement %s=FILE", rail, rail)
+			r.unresolved(r.say("recover.rail.absent", "rail", rail))
 			continue
 		}
 		r.checkFilesReachRestore(rail)
@@ -80,7 +80,7 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 		return nil
 	}
 	if err != nil {
-		r.lacksStatement(false, "rail %s: cannot download statements (%v): pass --statement %s=FILE", c.Name, err, c.Name)
+		r.lacksStatement(false, r.say("recover.rail.download", "rail", c.Name, "why", err))
 		return nil
 	}
 	now := r.o.Now()
@@ -109,7 +109,7 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 		}
 	}
 	if quiet != nil && !r.state.Complete { // a bank that has no statements at all gives the same answer
-		r.check("rail %s reports no transactions on %s: if the account had some, pass --statement %s=FILE", c.Name, strings.Join(quiet, ", "), c.Name)
+		r.check(r.say("recover.rail.quiet", "rail", c.Name, "days", strings.Join(quiet, ", ")))
 	}
 	return nil
 }
@@ -158,20 +158,20 @@ func (r *run) readRows(b *statementfile.Statement) error {
 // reportUnavailable names a day without its statement. One after the restore only has payments that were
 // pending, and does not keep the ledger from resuming.
 func (r *run) reportUnavailable(rail string, day time.Time, published, afterRestore bool, err error) {
-	const format = "rail %s: the statement of %s is unavailable (%v): retry later, or pass --statement %s=FILE"
 	if unavailable, ok := errors.AsType[*statementfile.UnavailableError](err); ok {
 		err = unavailable.Err // the report names the rail
 	}
 	if errors.Is(err, rails.ErrNoBill) {
-		err = errors.New("the provider has none yet")
+		err = errors.New(r.say("recover.statement.none"))
 	}
+	text := r.say("recover.statement.missing", "rail", rail, "day", day.Format(time.DateOnly), "why", err)
 	switch {
 	case r.fileMayCover(rail, day):
-		r.check("rail %s: make sure that --statement covers %s, which could not be downloaded", rail, day.Format(time.DateOnly))
+		r.check(r.say("recover.file.day", "rail", rail, "day", day.Format(time.DateOnly)))
 	case !afterRestore:
-		r.lacksStatement(!published, format, rail, day.Format(time.DateOnly), err, rail)
+		r.lacksStatement(!published, text)
 	case published:
-		r.check(format, rail, day.Format(time.DateOnly), err, rail)
+		r.check(text)
 	}
 }
 
@@ -179,7 +179,7 @@ func (r *run) reportUnavailable(rail string, day time.Time, published, afterRest
 func (r *run) readOrigin(context.Context) error {
 	state, err := backups.ReadState(r.o.Home)
 	if err != nil {
-		r.check("the origin of the restored log is unknown, so every statement is needed: %v", err)
+		r.check(r.say("recover.origin", "why", err))
 		return nil
 	}
 	// A later loss in the same directory is not covered. Restore points have whole milliseconds.
@@ -191,15 +191,15 @@ func (r *run) readOrigin(context.Context) error {
 
 // lacksStatement leaves the recovery incomplete, unless payments were uploaded first. Without
 // backup.strict that is likely but not proven, so only a statement that cannot exist yet is waived.
-func (r *run) lacksStatement(unpublished bool, format string, args ...any) {
+func (r *run) lacksStatement(unpublished bool, text string) {
 	hasOldLog := r.state.Active && !r.voids()
 	switch {
 	case r.state.Complete, hasOldLog && unpublished, r.uploadedFirst == offsite.Always:
-		r.check("no payment should be missing, but only a statement proves that: "+format, args...)
+		r.check(r.say("recover.statement.proves", "what", text))
 	case r.uploadedFirst == offsite.UnlessOverdue && unpublished:
-		r.check("the log has every payment unless the backup was overdue, so run amends recover again tomorrow: "+format, args...)
+		r.check(r.say("recover.statement.tomorrow", "what", text))
 	default:
-		r.unresolved(format, args...)
+		r.unresolved(text)
 	}
 }
 

@@ -141,7 +141,7 @@ func (r *run) readLog(ctx context.Context, h datadir.Home) (err error) {
 			})
 		}
 		if err != nil { // a damaged log is why one recovers: what precedes the damage is still of use
-			r.report.Check = append(r.report.Check, "the log in "+string(h)+" was read only in part: "+err.Error())
+			r.check(r.say("recover.partial", "folder", h, "why", err))
 			break
 		}
 	}

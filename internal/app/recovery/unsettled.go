@@ -2,7 +2,6 @@ package recovery
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -73,10 +72,9 @@ func (r *run) settleAll(ctx context.Context, all []*askedRail) error {
 		switch {
 		case found, payout != nil, listed[no], failed:
 		case unknown == "":
-			r.check("lost payout %s%s was not paid: request it again if it is still wanted", no, o.forOrder())
+			r.check(r.say("recover.lost.unpaid", "payout", no, "order", o.orderNo))
 		default:
-			r.lacksStatement(false, "lost payout %s%s is in no statement and may be pending (%s): rerun with a later statement, "+
-				"or leave it out if the provider confirms that it will not pay it", no, o.forOrder(), unknown)
+			r.lacksStatement(false, r.say("recover.lost.unknown", "payout", no, "order", o.orderNo, "why", unknown))
 		}
 	}
 	return nil
@@ -86,7 +84,7 @@ func (r *run) settleAll(ctx context.Context, all []*askedRail) error {
 // or returns "" if all deny paying it.
 func (r *run) settle(ctx context.Context, all []*askedRail, no string, o owner) (found bool, unknown string, err error) {
 	if r.hasAbsentRail(o.merchant) {
-		unknown = "its rail has no settings here"
+		unknown = r.say("recover.lost.no_rail")
 	}
 	for _, a := range all {
 		if !serves(a.Connection, o.merchant) {
@@ -99,10 +97,10 @@ func (r *run) settle(ctx context.Context, all []*askedRail, no string, o owner) 
 		}
 		switch {
 		case a.err != nil:
-			unknown = fmt.Sprintf("rail %s cannot be asked: %s", a.Name, rails.PlainText(a.err.Error()))
+			unknown = r.say("recover.rail.silent", "rail", a.Name, "why", rails.PlainText(a.err.Error()))
 		case is.State == rails.Pending:
 			r.progress.Lacks = true
-			r.unresolved("lost payout %s%s is pending on rail %s: rerun when it has settled", no, o.forOrder(), a.Name)
+			r.unresolved(r.say("recover.lost.pending", "payout", no, "order", o.orderNo, "rail", a.Name))
 			return true, "", nil
 		case is.State == rails.Paid && !is.Returned:
 			r.progress.Lacks = true
@@ -113,12 +111,12 @@ func (r *run) settle(ctx context.Context, all []*askedRail, no string, o owner) 
 }
 
 func (r *run) bookQueried(ctx context.Context, rail string, paid domain.StatementLine, o owner) (err error) {
-	why := "the rail states no amount: rerun with the statement that lists it"
+	why := r.say("recover.lost.no_amount")
 	if paid.Money != (domain.Money{}) {
 		why, err = r.book(ctx, rail, "query of rail "+rail, paid, o)
 	}
 	if why != "" {
-		r.unresolved("lost payout %s was paid on rail %s and is not booked: %s", paid.Reference, rail, why)
+		r.unresolved(r.say("recover.lost.paid", "payout", paid.Reference, "rail", rail, "why", why))
 	} else if o.orderNo == "" {
 		r.report.WithoutOrder++
 	}

@@ -2,12 +2,10 @@ package recovery
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // voids reports whether the log may lack withdrawals. What they could concern becomes void on
@@ -43,7 +41,7 @@ func (r *run) voidPayouts(ctx context.Context) error {
 			action.Action = actionLinkRevoked
 			r.did(action)
 		case !r.resumes():
-			r.check("resuming cancels the authorized payout %s of %s (%s %s): request it again if it is still wanted", p.PayoutNo, p.Merchant, p.Money.Currency, p.Money.Amount)
+			r.check(r.say("recover.voids.payout", "payout", p.PayoutNo, "merchant", p.Merchant, "currency", p.Money.Currency, "amount", p.Money.Amount))
 		default:
 			_, err := m.CancelStillUnpaid(ctx, p.PayoutNo, "it may have been cancelled in the period that a restore lost; request it again if it is still wanted", asOwner)
 			if err != nil {
@@ -54,7 +52,7 @@ func (r *run) voidPayouts(ctx context.Context) error {
 		}
 	}
 	if links > 0 {
-		r.check("resuming revokes %s: reissue those that are still wanted", problem.Counted(links, "open claim link"))
+		r.check(r.say("recover.voids.links", "n", links))
 	}
 	return nil
 }
@@ -84,15 +82,11 @@ func (r *run) voidAccess(ctx context.Context) error {
 			}
 		}
 		if waiting > 0 {
-			r.check("resuming disables %s of %s: the owner enables those that are still wanted", problem.Counted(waiting, "quota"), merchant)
+			r.check(r.say("recover.voids.quotas", "n", waiting, "merchant", merchant))
 		}
 	}
-	r.check("resuming locks all console logins and stops all webhook endpoints: confirm each with amends user reset or amends webhooks replay")
+	r.check(r.say("recover.voids.logins"))
 	return nil
 }
 
 var asOwner = client.As(string(domain.RoleOwner))
-
-func (r *run) check(format string, args ...any) {
-	r.report.Check = append(r.report.Check, fmt.Sprintf(format, args...))
-}

@@ -3,6 +3,7 @@ package call
 import (
 	"strings"
 
+	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -19,4 +20,12 @@ func (c *Call) Hint(parts ...string) string {
 		line += " --home " + problem.Quoted(c.Home)
 	}
 	return line
+}
+
+// ReportLanguage is the language of sentences that are also fields of JSON or CSV, where they stay English.
+func (c *Call) ReportLanguage() string {
+	if c.Format != print.AsTable {
+		return "en"
+	}
+	return c.Language
 }

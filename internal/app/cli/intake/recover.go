@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/recovery"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -62,7 +63,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 			}
 			err = backups.TakeOver(cmd.Context(), datadir.Home(folder), a.Now())
 			if err != nil && problem.Of(err).Exit != problem.ExitConflict {
-				a.Note("! the old server is not shut out until amends serve reaches the backup: %v", err)
+				a.Note("! %s", a.Words.Say("recover.not_shut_out", "why", err))
 				return nil
 			}
 			return err
@@ -86,7 +87,7 @@ func (a *App) runRecovery(ctx context.Context, s *call.Session, request recovery
 		return err
 	}
 	report, err := recovery.New(recovery.Options{
-		Ledger: s.Client, Importer: *s.Importer(), Home: datadir.Home(folder), Now: a.Now, Biller: a.biller, OpenDownload: a.openDownload,
+		Ledger: s.Client, Importer: *s.Importer(), Home: datadir.Home(folder), Now: a.Now, Language: a.ReportLanguage(), Biller: a.biller, OpenDownload: a.openDownload,
 		OpenTable: func(name string, form importer.Form) (*importer.Table, error) {
 			if name == request.Payouts {
 				return a.take(name, form, tableFlags{})
@@ -131,47 +132,51 @@ func (a *App) showRecovery(report *recovery.Report, resume bool) error {
 		return a.Object(report)
 	}
 	if report.Since != nil {
-		a.Note("events after %s may be lost", print.Moment(*report.Since))
+		a.Note("%s", a.Words.Say("recover.since", "time", print.Moment(*report.Since)))
 	}
-	if events := problem.Counted(int64(report.Appended), "event"); report.Appended > 0 && report.DryRun {
-		a.Note("%s would be appended from the surviving log; these are the most important:", events)
+	if report.Appended > 0 && report.DryRun {
+		a.Note("%s", a.Words.Say("recover.appends", "n", report.Appended))
 	} else if report.Appended > 0 {
-		a.Note("%s appended from the surviving log", events)
+		a.Note("%s", a.Words.Say("recover.appended", "n", report.Appended))
 	}
 	err := print.Listing[recovery.Action]{
-		Name: "recovery", Rows: print.Each(report.Actions), Empty: "nothing to book",
+		Name: "recovery", Rows: print.Each(report.Actions), Empty: a.Words.Say("recover.nothing"),
 		Columns: []print.Column[recovery.Action]{
-			{Key: "action", Title: "action", Value: func(x recovery.Action) string { return x.Action }},
+			{Key: "action", Title: "action", Value: a.actionName},
 			{Key: "merchant", Title: "merchant", Value: func(x recovery.Action) string { return x.Merchant }},
 			{Key: "subject", Title: "reference", Value: func(x recovery.Action) string { return x.Subject }},
 			{Key: "money", Title: "amount", Right: true, Value: func(x recovery.Action) string { return x.Money }},
 			{Key: "order_no", Title: "order", Value: func(x recovery.Action) string { return x.OrderNo }},
 		},
 	}.Show(&a.Printer)
-	if payouts := problem.Counted(report.WithoutOrder, "payout"); report.WithoutOrder > 0 && report.DryRun {
-		a.Note("! %s would be booked without an order. Each blocks its amount at its merchant: "+
-			"first supply order_no, agent and reason with --payouts or --events", payouts)
+	if report.WithoutOrder > 0 && report.DryRun {
+		a.Note("! %s", a.Words.Say("recover.books_without_order", "n", report.WithoutOrder))
 	} else if report.WithoutOrder > 0 {
-		a.Note("! %s booked without an order. Each blocks its amount at its merchant until --payouts supplies the order", payouts)
+		a.Note("! %s", a.Words.Say("recover.booked_without_order", "n", report.WithoutOrder))
 	}
 	for _, what := range report.Unresolved {
 		a.Note("! %s", problem.OneLine(what))
 	}
 	if len(report.Check) > 0 {
-		a.Note("check what else may be lost:")
+		a.Note("%s", a.Words.Say("recover.check"))
 	}
 	for _, what := range report.Check {
 		a.Note("  - %s", problem.OneLine(what))
 	}
 	switch {
 	case report.DryRun:
-		a.Note("dry run: nothing was recorded")
+		a.Note("%s", a.Words.Say("recover.dry_run"))
 	case report.Resumed:
-		a.Note("the ledger has resumed")
+		a.Note("%s", a.Words.Say("recover.resumed"))
 	case !report.Active:
-		a.Note("the ledger is not in recovery mode")
+		a.Note("%s", a.Words.Say("recover.inactive"))
 	case !resume:
-		a.Note("next: %s", a.Hint("recover --resume"))
+		a.Note("%s", a.Words.Say("recover.next", "command", a.Hint("recover --resume")))
 	}
 	return err
+}
+
+// actionName is an action's code in English, and otherwise its translation.
+func (a *App) actionName(x recovery.Action) string {
+	return texts.In(a.ReportLanguage()).Say("recover.action." + x.Action)
 }
