@@ -66,6 +66,8 @@ type Connections interface {
 type Upkeep struct {
 	// Checkup looks whether the ledger's parts are as they should be.
 	Checkup func(context.Context) types.Checkup
+	// CheckupIn is Checkup in the language of the request, and takes its place.
+	CheckupIn func(ctx context.Context, lang string) types.Checkup
 	// Health reports the backup, certificates and limits that need an administrator.
 	Health func(context.Context) (types.Health, error)
 	// DiskFull is called when a request was refused for lack of space, whichever file needed it.

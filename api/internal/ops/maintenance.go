@@ -21,7 +21,10 @@ func (s *Handlers) upkeepRoutes() {
 		OperationID: "get-checkup", Method: http.MethodGet, Path: "/v1/checkup",
 		Summary: "Run health checks on the ledger's components", Tags: []string{"operations"},
 		Description: "Available only over the Unix socket in the data directory, because the response describes local files.",
-	}, func(ctx context.Context, _ *route.Call, _ *struct{}) (*route.Body[types.Checkup], error) {
+	}, func(ctx context.Context, c *route.Call, _ *struct{}) (*route.Body[types.Checkup], error) {
+		if s.CheckupIn != nil {
+			return route.OK(s.CheckupIn(ctx, string(c.Lang))), nil
+		}
 		if s.Checkup == nil {
 			return nil, route.NotConfigured()
 		}

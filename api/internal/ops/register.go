@@ -29,6 +29,7 @@ type Deps struct {
 	Simulated    func(context.Context) (bool, error)
 	Texted       func(ctx context.Context, merchant string) ([]types.Texted, error)
 	Checkup      func(context.Context) types.Checkup
+	CheckupIn    func(ctx context.Context, lang string) types.Checkup
 	Health       func(context.Context) (types.Health, error)
 	Version      string
 	TryRails     func(ctx context.Context, rail string) ([]types.RailTrial, error)

@@ -19,17 +19,17 @@ import (
 
 // Whole adds to what a service found what whoever asks sees better: a service may have another
 // /tmp, and no people's homes.
-func Whole(h datadir.Home, found types.Checkup) []types.Checked {
-	all := []types.Checked{modes(h)}
+func (in Language) Whole(h datadir.Home, found types.Checkup) []types.Checked {
+	all := []types.Checked{in.modes(h)}
 	if !has(found.Checks, "disk") {
-		all = append(all, room(h))
+		all = append(all, in.room(h))
 	}
 	all = append(all, found.Checks...)
 	at := 1 + slices.IndexFunc(all, func(c types.Checked) bool { return c.Check == "checkpoint" })
 	if at == 0 || has(all, "backup") {
 		return all
 	}
-	return slices.Insert(all, at, lastBackup(h, found.Events))
+	return slices.Insert(all, at, in.lastBackup(h, found.Events))
 }
 
 func has(all []types.Checked, check string) bool {
@@ -37,7 +37,7 @@ func has(all []types.Checked, check string) bool {
 }
 
 // modes: the folder holds personal values and keys.
-func modes(h datadir.Home) types.Checked {
+func (in Language) modes(h datadir.Home) types.Checked {
 	private := []string{string(h)}
 	for _, p := range h.Parts() {
 		if p.Private {
@@ -57,46 +57,46 @@ func modes(h datadir.Home) types.Checked {
 			if info.IsDir() {
 				may = 0o700
 			}
-			return bad("permissions", fmt.Sprintf("%s has mode %o and is accessible to other users", path, info.Mode().Perm()), fmt.Sprintf("chmod %o %s", may, problem.Quoted(path)))
+			return bad("permissions", in.say("doctor.exposed", "file", path, "mode", fmt.Sprintf("%o", info.Mode().Perm())), fmt.Sprintf("chmod %o %s", may, problem.Quoted(path)))
 		}
 	}
-	return good("permissions", "only the owner can read secrets and personal data")
+	return good("permissions", in.say("doctor.private"))
 }
 
-func room(h datadir.Home) types.Checked {
+func (in Language) room(h datadir.Home) types.Checked {
 	free, err := node.FreeBytes(string(h))
 	switch {
 	case errors.Is(err, errors.ErrUnsupported):
-		return good("disk", "free disk space cannot be determined on this system")
+		return good("disk", in.say("doctor.disk.unknown"))
 	case err != nil:
 		return bad("disk", err.Error(), "")
 	}
-	return good("disk", fmt.Sprintf("%d GB are free", free>>30))
+	return good("disk", in.say("doctor.disk", "gb", free>>30))
 }
 
 // lastBackup: how old is it? events are those of the log, 0 if nobody could count them.
-func lastBackup(h datadir.Home, events int64) types.Checked {
+func (in Language) lastBackup(h datadir.Home, events int64) types.Checked {
 	l, ok, err := backups.Last(h)
 	state, _ := backups.ReadState(h) // err covers the same file
 	switch {
 	case err != nil:
 		return bad("backup", err.Error(), "amends backup DEST")
 	case !ok:
-		return types.Checked{Check: "backup", OK: true, Warning: true, What: "no backup yet: run amends backup DEST"}
+		return types.Checked{Check: "backup", OK: true, Warning: true, What: in.say("doctor.backup.none")}
 	}
 	behind := ""
 	if events > 0 {
-		behind = " " + problem.Counted(max(0, events-l.Events), "event") + " behind,"
+		behind = " " + in.say("doctor.backup.behind", "n", max(0, events-l.Events))
 	}
-	what := fmt.Sprintf("last backup at %s,%s in %s", l.MadeAt.UTC().Format(time.RFC3339), behind, l.Folder)
+	what := in.say("doctor.backup", "time", l.MadeAt.UTC().Format(time.RFC3339), "behind", behind, "folder", l.Folder)
 	if l.Folder == state.Folder && events > l.Events {
-		what += " (recorded once a minute, so the bucket may have more)"
+		what += " " + in.say("doctor.backup.noted")
 	}
 	if _, err := os.Stat(l.Folder); errors.Is(err, fs.ErrNotExist) && !bucket.IsURL(l.Folder) {
-		what += ", which is missing: check whether it was moved or its disk is not mounted"
+		what += in.say("doctor.backup.missing")
 	}
 	if state.Versioned {
-		what += "; the bucket keeps old versions, so it needs a lifecycle rule that deletes them"
+		what += in.say("doctor.backup.versioned")
 	}
 	return good("backup", what)
 }

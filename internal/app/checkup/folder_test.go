@@ -16,7 +16,7 @@ func TestContinuousBackupLagIsAnUpperBound(t *testing.T) {
 		t.Fatal(err)
 	}
 	for events, want := range map[int64]bool{10: false, 25: true} {
-		if got := lastBackup(h, events); !got.OK || strings.Contains(got.What, "may have more") != want {
+		if got := Language("en").lastBackup(h, events); !got.OK || strings.Contains(got.What, "may have more") != want {
 			t.Errorf("with %d events in the log: %+v", events, got)
 		}
 	}

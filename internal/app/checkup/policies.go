@@ -13,7 +13,7 @@ import (
 
 // policies warns about each policy whose latest version does not control the payee. It is no
 // failure: policies of earlier releases lack the key, and their ledgers are healthy.
-func policies(ctx context.Context, store eventstore.Store) (all []types.Checked) {
+func (in Language) policies(ctx context.Context, store eventstore.Store) (all []types.Checked) {
 	latest := map[string]domain.Policy{}
 	for rec, err := range store.ReadStream(ctx, domain.PlatformStream, 0, eventstore.ReadOptions{}) {
 		var e domain.Event
@@ -21,7 +21,7 @@ func policies(ctx context.Context, store eventstore.Store) (all []types.Checked)
 			e, err = domain.Decode(rec.Type, rec.Version, rec.Data)
 		}
 		if err != nil {
-			return []types.Checked{wrong("policy", err)}
+			return []types.Checked{in.wrong("policy", err)}
 		}
 		if p, ok := e.(domain.PolicyPublished); ok {
 			latest[p.Name] = p.Policy
@@ -31,8 +31,8 @@ func policies(ctx context.Context, store eventstore.Store) (all []types.Checked)
 		if latest[name].PayeeNotOnOrder == "" {
 			all = append(all, types.Checked{
 				Check: "policy", OK: true, Warning: true,
-				What: "policy " + problem.Quoted(name) + " does not set payee_not_on_order: staff can send a payout to any account without approval",
-				Try:  "add payee_not_on_order: require_approval to the policy file, then: amends policy publish FILE",
+				What: in.say("doctor.policy", "name", problem.Quoted(name)),
+				Try:  in.say("doctor.policy.fix"),
 			})
 		}
 	}

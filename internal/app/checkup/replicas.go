@@ -11,15 +11,15 @@ import (
 
 // JetStream checks each running replica of the ledger's stream. It has no findings for another
 // engine. It reads the whole log, so it is no part of Served, which responds to a request.
-func JetStream(ctx context.Context, h datadir.Home) []types.Checked {
+func (in Language) JetStream(ctx context.Context, h datadir.Home) []types.Checked {
 	health, err := h.CheckJetStream(ctx)
 	if err != nil {
-		return []types.Checked{wrong("replicas", err)}
+		return []types.Checked{in.wrong("replicas", err)}
 	}
-	return replicas(health)
+	return in.replicas(health)
 }
 
-func replicas(health *jetstream.Health) (all []types.Checked) {
+func (in Language) replicas(health *jetstream.Health) (all []types.Checked) {
 	if health == nil || len(health.Replicas) == 0 {
 		return nil
 	}
@@ -27,7 +27,7 @@ func replicas(health *jetstream.Health) (all []types.Checked) {
 		all = append(all, types.Checked{Check: "replicas", What: err.Error(), Damaged: true})
 	}
 	if all == nil {
-		all = append(all, good("replicas", "every message is readable on "+strings.Join(health.Replicas, ", ")))
+		all = append(all, good("replicas", in.say("doctor.replicas", "names", strings.Join(health.Replicas, ", "))))
 	}
 	return all
 }

@@ -10,11 +10,11 @@ import (
 
 func TestReplicas(t *testing.T) {
 	health := &jetstream.Health{Replicas: []string{"n1", "n2"}}
-	if found := replicas(health); len(found) != 1 || !found[0].OK || !strings.Contains(found[0].What, "n1, n2") {
+	if found := Language("en").replicas(health); len(found) != 1 || !found[0].OK || !strings.Contains(found[0].What, "n1, n2") {
 		t.Errorf("healthy: got %+v", found)
 	}
 	health.Damaged = []error{errors.New("n2 is damaged")}
-	if found := replicas(health); len(found) != 1 || found[0].OK || !found[0].Damaged || found[0].What != "n2 is damaged" {
+	if found := Language("en").replicas(health); len(found) != 1 || found[0].OK || !found[0].Damaged || found[0].What != "n2 is damaged" {
 		t.Errorf("damaged: got %+v", found)
 	}
 }

@@ -10,11 +10,11 @@ import (
 func TestPeers(t *testing.T) {
 	with, without := members.Member{ID: "n1", Address: "https://n1"}, members.Member{ID: "n2"}
 	for _, live := range [][]members.Member{nil, {without}, {with, with}} {
-		if found := peers(live); found != nil {
+		if found := Language("en").peers(live); found != nil {
 			t.Errorf("%v: got %v", live, found)
 		}
 	}
-	found := peers([]members.Member{with, without})
+	found := Language("en").peers([]members.Member{with, without})
 	if len(found) != 1 || !found[0].OK || !found[0].Warning || !strings.Contains(found[0].What, "n2") {
 		t.Errorf("got %+v, want a warning that names n2", found)
 	}

@@ -1,8 +1,6 @@
 package checkup
 
 import (
-	"fmt"
-
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -10,11 +8,11 @@ import (
 
 // lateStatements names the daily statements that are only a little late. Overdue ones are a
 // condition. m is nil if the ledger is not served.
-func lateStatements(h datadir.Home, m *node.Node) (found []types.Checked) {
+func (in Language) lateStatements(h datadir.Home, m *node.Node) (found []types.Checked) {
 	missing, _ := node.MissingStatements(h, m) // the condition's check reports it
 	for _, b := range missing {
 		if !b.Overdue {
-			found = append(found, good("statements", fmt.Sprintf("the statement of %s for %s is missing: %s", b.Rail, b.Date(), b.Reason)))
+			found = append(found, good("statements", in.say("doctor.statement", "rail", b.Rail, "day", b.Date(), "why", b.Reason)))
 		}
 	}
 	return found

@@ -44,6 +44,9 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		err = misread(verb, err)
 	}
 	p := a.Located(advised(problemOf(err, verb), verb, parsed)).AtEndOf(topVerb(verb))
+	if slices.Contains([]string{"restore", "recover", "doctor"}, topVerb(verb)) {
+		p = p.In(a.ReportLanguage())
+	}
 	print.Problem(a.Err, p, a.Format == print.AsJSON || a.Format == print.AsJSONL, a.Painter(a.Err))
 	return p.Exit
 }

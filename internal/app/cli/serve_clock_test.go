@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/app/checkup"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // A service whose machine's clock is behind the log says so to whoever watches it, and
@@ -40,7 +40,7 @@ func TestServeClock(t *testing.T) {
 	if status, b := s.ask("agent", "POST", shopPayouts, "early", payoutBody(1, "12.30")); status != http.StatusServiceUnavailable || !bytes.Contains(b, []byte("CLOCK_JUMPED")) {
 		t.Errorf("it decides: %d: %s", status, b)
 	}
-	if out := s.verb(problem.ExitFault, "doctor"); !strings.Contains(out, "try: "+checkup.SetClock) || strings.Contains(out, "projections ls") {
+	if out := s.verb(problem.ExitFault, "doctor"); !strings.Contains(out, "try: "+texts.In("en").Say("doctor.clock.fix")) || strings.Contains(out, "projections ls") {
 		t.Errorf("doctor says\n%s", out)
 	}
 	s.verb(problem.ExitOK, "clock", "confirm")

@@ -95,9 +95,14 @@ func (f Finding) Condition() types.Condition {
 	return c
 }
 
-// Checked is the finding as a line of doctor.
-func (f Finding) Checked() types.Checked {
-	return types.Checked{Check: cmp.Or(f.Doctor, Named(f.Name).Doctor), OK: f.warning(), Warning: f.warning(), What: f.Detail, Try: f.remedy()}
+// Checked is the finding as a line of doctor. Details exist only in English, so they follow a translation.
+func (f Finding) Checked(lang string) types.Checked {
+	c := types.Checked{Check: cmp.Or(f.Doctor, Named(f.Name).Doctor), OK: f.warning(), Warning: f.warning(), What: f.Detail, Try: f.remedy()}
+	if words := texts.In(lang); words != texts.In("en") {
+		c.What = words.Say("operator.details", "text", words.Say("condition."+f.Name), "details", f.Detail)
+		c.Try = words.Say("operator.details", "text", words.Say("condition."+f.Name+".fix"), "details", f.Try)
+	}
+	return c
 }
 
 // checkTimeout limits one check, so that a server that hangs is a finding and delays no other.

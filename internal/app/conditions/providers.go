@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -156,12 +157,12 @@ func (s *Source) FundsResults() ([]types.FundsAccount, error) {
 }
 
 // FundsFigures describes an account whose balance is known.
-func FundsFigures(r *types.FundsAccount) string {
+func FundsFigures(lang string, r *types.FundsAccount) string {
 	if r.Balance == nil {
 		return ""
 	}
-	return fmt.Sprintf("balance %s %s, wallets %s, in flight %s, as of %s",
-		r.Currency, r.Balance.Amount, r.Wallets.Amount, r.InFlight.Amount, r.CheckedAt.Format(time.RFC3339))
+	return texts.In(lang).Say("doctor.funds.figures",
+		"currency", r.Currency, "balance", r.Balance.Amount, "wallets", r.Wallets.Amount, "in_flight", r.InFlight.Amount, "time", r.CheckedAt.Format(time.RFC3339))
 }
 
 func (s *Source) fundsShort(context.Context) (all []Finding, _ error) {
@@ -172,7 +173,7 @@ func (s *Source) fundsShort(context.Context) (all []Finding, _ error) {
 		}
 		f := Finding{
 			Rail: r.Rail, Subject: r.Currency, Value: "-" + r.Shortfall.Amount,
-			Detail: fmt.Sprintf("the account of %s is short by %s %s: %s", r.Rail, r.Currency, r.Shortfall.Amount, FundsFigures(&r)),
+			Detail: fmt.Sprintf("the account of %s is short by %s %s: %s", r.Rail, r.Currency, r.Shortfall.Amount, FundsFigures("en", &r)),
 		}
 		if s.Node != nil {
 			f.Merchants = soleMerchant(s.Node.Funds(s.Home).Accounts, r.Rail)

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/clockwatch"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -28,12 +29,9 @@ const (
 	noticeable = 3 * checkEvery
 )
 
-// SetClock is what to do about a clock that is in doubt.
-const SetClock = "correct the system clock or, if it is right, run amends clock confirm"
-
 func (s *Source) clock(context.Context) ([]Finding, error) {
 	if err := s.Node.Clock(); err != nil {
-		return []Finding{{Detail: err.Error(), Try: SetClock}}, nil
+		return []Finding{{Detail: err.Error(), Try: texts.In("en").Say("doctor.clock.fix")}}, nil
 	}
 	return nil, nil
 }

@@ -153,8 +153,8 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	p.metrics.MustRegister(healthGauges{m: m, home: h, ready: parts.Ready, hooks: hooks})
 	parts.Log, parts.Version, parts.Timeout = slog.Default(), o.Version, o.Config.Duration("serve.request_timeout")
 	parts.ExportFormats, parts.OrderSource, parts.Shop = o.ExportFormats, o.OrderSource, shopsOf(m)
-	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup {
-		return checkup.Served(ctx, m, h, wall.Now(), s.conditions.Check(ctx))
+	parts.Upkeep.CheckupIn = func(ctx context.Context, lang string) types.Checkup {
+		return checkup.Language(lang).Served(ctx, m, h, wall.Now(), s.conditions.Check(ctx))
 	}
 	parts.Upkeep.DiskFull = p.watch.Outages().NoteFull
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // finding is one thing that was looked at.
@@ -57,24 +58,30 @@ func (a *App) DoctorCommand() *cobra.Command {
 
 // examine lets the process that serves the ledger look at what it has open, and else opens it.
 func (a *App) examine(ctx context.Context, h datadir.Home) (all []types.Checked, err error) {
-	served, err := a.DialServed(ctx, h, func(ctx context.Context, s *call.Session) error {
+	asking := *a.Call // the service responds in the language of the call
+	asking.Language = a.ReportLanguage()
+	in, words := checkup.Language(asking.Language), texts.In(asking.Language)
+	served, err := asking.DialServed(ctx, h, func(ctx context.Context, s *call.Session) error {
 		found, err := s.Checkup(ctx)
-		all = checkup.Whole(h, found)
+		all = in.Whole(h, found)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
 	if !served {
-		all = checkup.Closed(ctx, h, checkup.Options{Views: a.Views, Now: a.Now(), ClaimURL: cmp.Or(a.ClaimURL(), a.PublicURL()), BringUp: a.BringUp})
+		all = in.Closed(ctx, h, checkup.Options{
+			Views: a.Views, Now: a.Now(), ClaimURL: cmp.Or(a.ClaimURL(), a.PublicURL()), BringUp: a.BringUp,
+			StrictBackupSet: a.Settings.Source[backupStrict] != "",
+		})
 	}
 	if !slices.ContainsFunc(all, func(c types.Checked) bool { return c.Check == "log" && !c.OK }) {
-		all = append(all, checkup.Kurrent(ctx, h)...)
-		all = append(all, checkup.JetStream(ctx, h)...)
+		all = append(all, in.Kurrent(ctx, h)...)
+		all = append(all, in.JetStream(ctx, h)...)
 	}
 	if a.Settings.File.Empty {
 		all = slices.Insert(all, 2, types.Checked{ // behind what else the folder itself is like
-			Check: "settings", What: a.Settings.File.Name + " is empty: all settings use their defaults", Try: "restore the file's content, or delete the file",
+			Check: "settings", What: words.Say("doctor.settings.empty", "file", a.Settings.File.Name), Try: words.Say("doctor.settings.fix"),
 		})
 	}
 	return all, nil
@@ -101,7 +108,7 @@ func (a *App) tellHealth(found []types.Checked) error {
 			}
 			fmt.Fprintf(a.Out, "%s %-12s %s\n", mark, f.Check, problem.OneLine(f.What))
 			if f.Try != "" {
-				fmt.Fprintf(a.Out, "  %-12s try: %s\n", "", f.Try)
+				fmt.Fprintf(a.Out, "  %-12s %s\n", "", a.Words.Say("doctor.try", "text", f.Try))
 			}
 		}
 	}

@@ -44,5 +44,5 @@ func Open(ctx context.Context, dir string, log datadir.Log, views projections.Op
 // Doctor runs the checks of amends doctor, and discards their results.
 func (n Node) Doctor(ctx context.Context) {
 	source := conditions.Source{Home: n.home, Now: clocktest.Now, Node: n.Node, Store: n.Store, Views: n.DB}
-	checkup.Served(ctx, n.Node, n.home, clocktest.Now(), source.Check(ctx))
+	checkup.Language("en").Served(ctx, n.Node, n.home, clocktest.Now(), source.Check(ctx))
 }
