@@ -47,6 +47,7 @@ type Source struct {
 	StrictBackupSet bool
 
 	choices recommended.Choices
+	quotas  disabledQuotas
 }
 
 // Finding is one occurrence of a condition. Rail and Subject tell it from the others of its row.

@@ -171,6 +171,18 @@ var Table = []*Row{
 		When: "a payment was sent without its upload, or uploads have failed for a minute",
 	},
 	{
+		Name: "restore_unchecked", Warning: true, Topic: notices.Recovery, Doctor: "recovery", Staff: true, find: (*Source).restoreUnchecked,
+		When: "a ledger resumed after a gap, and `amends recover` still lacks a statement or has an unresolved item",
+	},
+	{
+		Name: "restore_quotas", Warning: true, Topic: notices.Recovery, Doctor: "recovery", Staff: true, find: (*Source).restoreQuotas,
+		When: "a quota that a restore disabled was neither enabled nor removed",
+	},
+	{
+		Name: "restore_logins", Warning: true, Topic: notices.Recovery, Doctor: "recovery", find: (*Source).restoreLogins,
+		When: "a login that a restore locked was neither reset nor removed",
+	},
+	{
 		Name: "backup_old", Warning: true, Topic: notices.Backup, Doctor: "backup", find: (*Source).backupOld,
 		When: "a ledger with a real rail has no continuous backup, and no other from the last 26 hours",
 	},

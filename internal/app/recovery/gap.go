@@ -29,7 +29,7 @@ func (r *run) reportGap(ctx context.Context) error {
 		r.check(r.say("recover.no_gap.log"))
 		return nil
 	}
-	r.check(r.say("recover.no_gap"))
+	r.advise(r.say("recover.no_gap"))
 	return r.listSubmitted(ctx, "recover.submitted")
 }
 

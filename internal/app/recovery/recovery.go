@@ -53,6 +53,11 @@ type Request struct {
 	DryRun     bool
 	Resume     bool // end recovery mode if nothing is unresolved
 	Force      bool // with Resume: end it in any case, and assume a gap
+
+	// KeepAccess says that nobody has left or lost a password. Without a gap, logins, quotas and webhooks then stay.
+	KeepAccess bool
+	// Brief leaves out the advice that holds for any restore.
+	Brief bool
 }
 
 // Service recovers one ledger.
@@ -81,6 +86,8 @@ type run struct {
 	progress  progress
 	report    Report
 
+	awaitsStatement bool // one of the gap could not be read
+
 	uploadedFirst offsite.Guarantee // of the restored log
 
 	failed   map[string]domain.Money // payouts that ended unpaid according to surviving events, until they are reported
@@ -107,7 +114,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
 		r.reportSurvivingReturns, r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.reportLostReplacements,
-		r.voidAccess, r.reportGap, r.review, r.saveProgress, r.resume,
+		r.reportGap, r.voidAccess, r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err
@@ -146,7 +153,7 @@ func (r *run) resume(ctx context.Context) error {
 	if !r.resumes() {
 		return nil
 	}
-	resumption := types.Resumption{VoidAccess: r.voids(), Complete: !r.report.Gap}
+	resumption := types.Resumption{VoidAccess: r.voidsAccess(), Complete: !r.report.Gap}
 	if unresolved > 0 {
 		resumption.Note = "forced with " + problem.Counted(unresolved, "unresolved item")
 	}

@@ -201,3 +201,31 @@ func entriesOf(log []types.Event) (page types.Entries) {
 	}
 	return page
 }
+
+// completeLedger was restored from the end of a strict backup.
+type completeLedger struct{ *restoredLedger }
+
+func (completeLedger) Recovery(context.Context, ...client.Option) (types.Recovery, error) {
+	return types.Recovery{Active: true, Complete: true, Since: &backedUp, StartedAt: &restored}, nil
+}
+
+func TestAccessStaysOnlyWithoutAGap(t *testing.T) {
+	for name, test := range map[string]struct {
+		strict, keep, force bool
+		want                types.Resumption
+	}{
+		"nobody left":   {strict: true, keep: true, want: types.Resumption{Complete: true}},
+		"somebody left": {strict: true, want: types.Resumption{Complete: true, VoidAccess: true}},
+		"a gap":         {keep: true, want: types.Resumption{VoidAccess: true}},
+		"forced":        {strict: true, keep: true, force: true, want: types.Resumption{VoidAccess: true}},
+	} {
+		s, l := newService(t)
+		if test.strict {
+			s.o.Ledger = completeLedger{l}
+		}
+		_, err := s.Run(t.Context(), Request{Resume: true, KeepAccess: test.keep, Force: test.force})
+		if err != nil || !slices.Equal(l.resumptions, []types.Resumption{test.want}) {
+			t.Errorf("%s: %+v, error %v", name, l.resumptions, err)
+		}
+	}
+}

@@ -107,7 +107,7 @@ func (r *run) review(ctx context.Context) error {
 		}
 	}
 	if r.state.Active {
-		r.report.Check = append(r.report.Check, r.unknowable()...)
+		r.advise(r.unknowable()...)
 	}
 	return nil
 }
@@ -117,5 +117,12 @@ func (r *run) say(name string, pairs ...any) string {
 }
 
 func (r *run) check(text string) { r.report.Check = append(r.report.Check, text) }
+
+// advise is check for what holds for any restore of its kind.
+func (r *run) advise(all ...string) {
+	if !r.request.Brief {
+		r.report.Check = append(r.report.Check, all...)
+	}
+}
 
 func (r *run) unresolved(text string) { r.report.Unresolved = append(r.report.Unresolved, text) }

@@ -192,10 +192,11 @@ func (r *run) readOrigin(context.Context) error {
 // lacksStatement leaves the recovery incomplete, unless payments were uploaded first. Without
 // backup.strict that is likely but not proven, so only a statement that cannot exist yet is waived.
 func (r *run) lacksStatement(unpublished bool, text string) {
+	r.awaitsStatement = true
 	hasOldLog := r.state.Active && !r.voids()
 	switch {
 	case r.state.Complete, hasOldLog && unpublished, r.uploadedFirst == offsite.Always:
-		r.check(r.say("recover.statement.proves", "what", text))
+		r.advise(r.say("recover.statement.proves", "what", text))
 	case r.uploadedFirst == offsite.UnlessOverdue && unpublished:
 		r.check(r.say("recover.statement.tomorrow", "what", text))
 	default:

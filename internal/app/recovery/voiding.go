@@ -57,9 +57,15 @@ func (r *run) voidPayouts(ctx context.Context) error {
 	return nil
 }
 
+// voidsAccess needs the result of reportGap: after a gap, staff must not pay before the owner has looked.
+func (r *run) voidsAccess() bool {
+	keeps := r.request.KeepAccess && !r.report.Gap
+	return r.voids() && !keeps
+}
+
 // voidAccess disables the agents' quotas, and announces what the resumption does to logins and webhooks.
 func (r *run) voidAccess(ctx context.Context) error {
-	if !r.voids() {
+	if !r.voidsAccess() {
 		return nil
 	}
 	for _, merchant := range r.merchants {

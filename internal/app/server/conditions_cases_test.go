@@ -24,7 +24,6 @@ import (
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/datadir"
-	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/idp"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -136,15 +135,12 @@ var conditionCases = map[string]conditionCase{
 		w.undo = func() { w.kurrent.Restore(later) }
 	}},
 	"recovery": {
-		raise: func(w *watched) {
-			w.restart(func() {
-				log := valueOf(w.home.OpenLog(w.t.Context()))
-				valueOf(rollback.StartRecovery(w.t.Context(), log, domain.StartRecovery{Since: w.now()}, w.now()))
-				w.must(log.Close())
-			})
-		},
+		raise: startRecovery,
 		clear: func(w *watched) { w.must(w.service.Ledger.EndRecovery(w.t.Context(), domain.EndRecovery{})) },
 	},
+	"restore_unchecked": restoreUncheckedCase,
+	"restore_quotas":    restoreQuotasCase,
+	"restore_logins":    restoreLoginsCase,
 	"clock": {
 		raise: func(w *watched) { w.restart(func() { w.skipped.Add(int64(-8 * time.Hour)) }) },
 		clear: func(w *watched) { w.restart(func() { w.skipped.Add(int64(8 * time.Hour)) }) },

@@ -19,3 +19,17 @@ func (d *Directory) LockAll(ctx context.Context) error {
 		return nil
 	})
 }
+
+// Locked counts the logins that LockAll has locked, and that were neither reset nor removed since.
+func (d *Directory) Locked() (n int, _ error) {
+	c, err := d.read(0)
+	if err != nil {
+		return 0, err
+	}
+	for name, hash := range c.Passwords {
+		if hash == lockedPassword && len(c.grantsOf(name)) > 0 {
+			n++
+		}
+	}
+	return n, nil
+}

@@ -1,0 +1,62 @@
+package server
+
+import (
+	"errors"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/recovery"
+	"github.com/amends-ledger/amends/internal/app/rollback"
+	"github.com/amends-ledger/amends/internal/workflow/statementfile"
+	"github.com/amends-ledger/amends/rails"
+)
+
+func startRecovery(w *watched) {
+	w.restart(func() {
+		log := valueOf(w.home.OpenLog(w.t.Context()))
+		valueOf(rollback.StartRecovery(w.t.Context(), log, domain.StartRecovery{Since: w.now()}, w.now()))
+		w.must(log.Close())
+	})
+}
+
+// runRecovery is amends recover --resume --force with a rail that offers no downloads.
+func runRecovery(w *watched) {
+	valueOf(recovery.New(recovery.Options{
+		Ledger: w.api, Importer: statementfile.Session{Client: w.api}, Home: w.home, Now: w.now,
+		Biller: func(string) (rails.Biller, error) { return nil, errors.ErrUnsupported },
+	}).Run(w.t.Context(), recovery.Request{Resume: true, Force: true}))
+}
+
+func forceRecovery(w *watched) {
+	startRecovery(w)
+	runRecovery(w)
+}
+
+func resetOwner(w *watched) {
+	code := valueOf(w.api.ResetPassword(w.t.Context(), "mei")).Code
+	anonymous := valueOf(client.New(w.service.Address, client.Options{}))
+	valueOf(anonymous.AcceptInvitation(w.t.Context(), types.InvitationAccept{Code: code, Name: "mei", Password: adminPassword}))
+}
+
+var restoreLoginsCase = conditionCase{raise: forceRecovery, clear: resetOwner}
+
+var restoreUncheckedCase = conditionCase{
+	raise: func(w *watched) {
+		forceRecovery(w)
+		resetOwner(w)
+	},
+	clear: runRecovery,
+}
+
+var restoreQuotasCase = conditionCase{
+	raise: func(w *watched) {
+		for _, agent := range []string{"amy", "ben"} {
+			ADD
+		}
+		valueOf(w.m1.DisableQuota(w.t.Context(), "ben", asOwner)) // the owner's own decision is no task
+		forceRecovery(w)
+		resetOwner(w)
+	},
+	clear: func(w *watched) { valueOf(w.m1.EnableQuota(w.t.Context(), "amy", asOwner)) },
+}
