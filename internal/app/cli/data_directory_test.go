@@ -86,7 +86,7 @@ func TestDataDirectoryContract(t *testing.T) {
 	must(t, 0, "wallet", "credit", "1", "--reference", "moved", "--store", l.nats, "--home", string(h))
 	l.scan()
 	// These need PostgreSQL, an earlier release, a restore, or a long history.
-	unwritten := []string{"shared.json", "moved", "cluster.yaml", "ledger.yaml", "sync", "cursors/rails.json", "cursors/reader-*.cursor", "cursors/index.cursor", "past", "recovery.json"}
+	unwritten := []string{"backup-credentials", "shared.json", "moved", "cluster.yaml", "ledger.yaml", "sync", "cursors/rails.json", "cursors/reader-*.cursor", "cursors/index.cursor", "past", "recovery.json"}
 	// These need the console or a certificate authority: see TestGoLiveInBrowser in package acceptance.
 	unwritten = append(unwritten, "backup.yaml", "claims.yaml", "shops/*.yaml", "staged/rails/*.yaml", "staged/sms.yaml", "staged/backup.yaml", "cursors/tls-*.cursor", "going-live", "archive")
 	// These need the outage of a provider, or a connected shop.

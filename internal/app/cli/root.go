@@ -99,7 +99,7 @@ func (a *app) root() *cobra.Command {
 	)
 	addGroup(root, "Operations",
 		run.ServeCommand(), run.WorkerCommand(), call.WithVerbs(run.ConfigCommand(), a.configRecommended()), a.contextCommand(), run.DoctorCommand(), run.FsckCommand(),
-		run.BackupCommand(), run.RestoreCommand(), take.RecoverCommand(), run.HistoryCommand(), run.AnewCommand(), run.StoreCommand(), run.ProjectionsCommand(),
+		run.BackupCommand(), run.RestoreCommand(take.GuideRecovery), take.RecoverCommand(), run.HistoryCommand(), run.AnewCommand(), run.StoreCommand(), run.ProjectionsCommand(),
 		run.ClockCommand(), run.BenchCommand(),
 	)
 	addGroup(root, "Demo and historical data", run.DemoCommand(), run.BackfillCommand(), run.SimulateCommand())

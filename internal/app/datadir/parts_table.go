@@ -14,6 +14,8 @@ import (
 )
 
 const (
+	// BucketCredentialsFile has what a guided restore was told, so that the backup can continue.
+	BucketCredentialsFile = "backup-credentials"
 	// ChartFile has the chart of accounts for journals.
 	ChartFile = "accounts.yaml"
 	// CertificateCursors begins the names of the cursors that hold the certificate of serve.domain.
@@ -116,6 +118,7 @@ func (h Home) Parts() []Part {
 		{Name: rel.SecretsFile(), Class: Secret, Live: Replaced, About: "the ledger's keys; neither the ledger nor a backup opens without them", Private: true, Check: "secrets"},
 
 		{Name: "mappings/*.yaml", Class: Configuration, Live: Kept, About: "column mappings for imports", Replicated: true},
+		{Name: BucketCredentialsFile, Class: Configuration, Live: Kept, About: "the bucket's access key, if `amends restore` asked for it", Private: true, Excluded: passwords},
 		{Name: ChartFile, Class: Configuration, Live: Kept, About: "the chart of accounts for journals", Replicated: true},
 		{Name: "agreements/*.md", Class: Configuration, Live: Kept, About: "the platform's own agreements, as `VERSION.LANGUAGE.md`", Replicated: true},
 		{Name: programFile, Class: Configuration, Live: Kept, About: "which providers an embedding program supplies, its rail's kinds of account, and whether it supplies the orders"},

@@ -56,17 +56,18 @@ func (a *App) RecoverCommand() *cobra.Command {
 				if !s.Own {
 					return problem.Usage("recover needs the rails' settings: run it in a data directory, not through a context")
 				}
-				return a.runRecovery(ctx, s, o, columns)
+				report, err := a.recovery(s, datadir.Home(folder), o.Payouts, columns).Run(ctx, o)
+				if report != nil {
+					if err := a.showRecovery(report, o.Resume); err != nil {
+						return err
+					}
+				}
+				return a.recoveryProblem(err)
 			})
 			if err != nil || !o.Resume {
 				return err
 			}
-			err = backups.TakeOver(cmd.Context(), datadir.Home(folder), a.Now())
-			if err != nil && problem.Of(err).Exit != problem.ExitConflict {
-				a.Note("! %s", a.Words.Say("recover.not_shut_out", "why", err))
-				return nil
-			}
-			return err
+			return a.takeOver(cmd.Context(), datadir.Home(folder))
 		},
 	}
 	f := cmd.Flags()
@@ -81,26 +82,26 @@ func (a *App) RecoverCommand() *cobra.Command {
 	return cmd
 }
 
-func (a *App) runRecovery(ctx context.Context, s *call.Session, request recovery.Request, columns string) error {
-	folder, err := a.HomeFolder()
-	if err != nil {
-		return err
+// takeOver shuts out the server that the ledger was restored from.
+func (a *App) takeOver(ctx context.Context, h datadir.Home) error {
+	err := backups.TakeOver(ctx, h, a.Now())
+	if err != nil && problem.Of(err).Exit != problem.ExitConflict {
+		a.Note("! %s", a.Words.Say("recover.not_shut_out", "why", err))
+		return nil
 	}
-	report, err := recovery.New(recovery.Options{
-		Ledger: s.Client, Importer: *s.Importer(), Home: datadir.Home(folder), Now: a.Now, Language: a.ReportLanguage(), Biller: a.biller, OpenDownload: a.openDownload,
+	return err
+}
+
+func (a *App) recovery(s *call.Session, h datadir.Home, payoutsFile, columns string) *recovery.Service {
+	return recovery.New(recovery.Options{
+		Ledger: s.Client, Importer: *s.Importer(), Home: h, Now: a.Now, Language: a.ReportLanguage(), Biller: a.biller, OpenDownload: a.openDownload,
 		OpenTable: func(name string, form importer.Form) (*importer.Table, error) {
-			if name == request.Payouts {
+			if name == payoutsFile {
 				return a.take(name, form, tableFlags{})
 			}
 			return a.take(name, form, tableFlags{columns: columns})
 		},
-	}).Run(ctx, request)
-	if report != nil {
-		if err := a.showRecovery(report, request.Resume); err != nil {
-			return err
-		}
-	}
-	return a.recoveryProblem(err)
+	})
 }
 
 // recoveryProblem gives the errors of a recovery their exit codes and advice.

@@ -29,14 +29,17 @@ type restoreOptions struct {
 	secrets    string // file
 	acceptLoss bool
 	newest     []byte // checkpoint of a continuous backup's newest restore point
+	guided     bool
 }
 
-// RestoreCommand makes a ledger of a backup.
-func (a *App) RestoreCommand() *cobra.Command {
+// RestoreCommand makes a ledger of a backup. A guided restore then calls resume.
+func (a *App) RestoreCommand(resume func(context.Context) error) *cobra.Command {
 	var o restoreOptions
 	cmd := &cobra.Command{
 		Use: "restore [DEST]", Short: "Restore a ledger from a backup", Args: cobra.MaximumNArgs(1),
-		Long: "Restore the newest backup in DEST, or the one named by --at, into the directory --home. Every file\n" +
+		Long: "Without arguments, in a terminal, restore asks for the recovery key and whatever else it needs, restores\n" +
+			"into the data directory, books lost payments and resumes the ledger. Run it again if it was interrupted.\n\n" +
+			"Otherwise it restores the newest backup in DEST, or the one named by --at, into --home. Every file\n" +
 			"is verified against its hash, and the log against its checkpoint. Derived data is rebuilt when the\n" +
 			"ledger is next opened. An existing ledger is never overwritten: the directory may contain only\n" +
 			"checkpoints, configuration, secrets.json, identity.json, totp.json and mappings, which are kept. If\n" +
@@ -51,6 +54,9 @@ func (a *App) RestoreCommand() *cobra.Command {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
 			home := datadir.Home(cmp.Or(a.Home, a.Env("AMENDS_HOME")))
+			if a.guidesRestore(home, args, o) {
+				return a.guideRestore(ctx, args, o, resume)
+			}
 			if home == "" { // the default may be a ledger in use
 				return problem.Usage("--home is required: give the directory to restore into")
 			}
@@ -84,6 +90,8 @@ type restorer struct {
 	public audit.Public
 	key    *audit.Key // only of the public half where there are no secrets
 	bounds []bound
+
+	tokenHolders []string // whose tokens were valid until the restore
 
 	secrets *datadir.Secrets // to install; nil: those in the directory or the backup fit
 }
@@ -169,7 +177,7 @@ func (r *restorer) choose(dest string) error {
 		if !r.o.acceptLoss { // an older one has less, in its other files too
 			return mayLose(newest, r.set, newest.Wrong)
 		}
-		r.a.Note("! skipping the newest backup, which is unusable: %v", newest.Wrong)
+		r.a.Note("! %s", r.say("restore.skips", "why", newest.Wrong))
 	}
 	if r.public, err = audit.ParsePublic(r.set.Key); err != nil {
 		return err

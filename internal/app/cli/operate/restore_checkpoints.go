@@ -174,7 +174,7 @@ func (r *restorer) check(ctx context.Context, h datadir.Home) (made restored, er
 		return made, err
 	}
 	if err := h.BuildSnapshots(ctx, store); err != nil && ctx.Err() == nil {
-		r.a.Note("! cannot build snapshots, so each merchant's first request will: %v", err)
+		r.a.Note("! %s", r.say("restore.no_snapshots", "why", err))
 	}
 	return made, errors.Join(ctx.Err(), c.Tree().Sync())
 }

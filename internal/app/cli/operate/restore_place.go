@@ -7,12 +7,13 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -93,7 +94,7 @@ type restoreFacts struct {
 // knows.
 func (r *restorer) missing() (all []string, err error) {
 	if shares, err := r.home.Shares(); err != nil || shares {
-		return []string{datadir.SharedParts + " are in the shared database: stop its nodes, or copy it for a drill, then run amends history accept --views URL"}, err
+		return []string{r.say("restore.shared", "parts", datadir.SharedParts)}, err
 	}
 	ctx := context.Background()
 	lost, err := r.home.LostFactors(ctx, nil)
@@ -101,27 +102,27 @@ func (r *restorer) missing() (all []string, err error) {
 		return nil, err
 	}
 	if lost {
-		all = append(all, "totp.json is missing enrolled second factors: put the newest copy into "+string(r.home))
+		all = append(all, r.say("restore.no_factors", "folder", r.home))
 	}
 	if p, err := r.home.ReadHad(); err != nil {
 		return nil, err
 	} else if gone, err := datadir.Emptied(r.home.OrdersFile()); err != nil || gone && p.Orders {
-		all = append(all, "orders were imported, but the backup has no orders.db: put the newest copy into "+string(r.home))
+		all = append(all, r.say("restore.no_orders", "folder", r.home))
 	}
 	if gone, err := r.home.LostWebhooks(); err != nil || gone {
-		all = append(all, "webhooks were configured, but the backup has no webhooks.db: put the newest copy into "+string(r.home))
+		all = append(all, r.say("restore.no_webhooks", "folder", r.home))
 	}
 	_, hadErr := os.Stat(r.home.HadPath())
 	_, factorsErr := os.Stat(r.home.FactorsFile())
 	if errors.Is(hadErr, fs.ErrNotExist) && errors.Is(factorsErr, fs.ErrNotExist) {
-		all = append(all, "the backup has no second factors and does not record whether any were enrolled: if so, put totp.json and identity.json into "+string(r.home)+" before starting the server")
+		all = append(all, r.say("restore.factors_unknown", "folder", r.home))
 	}
 	if err := r.home.KeepsIdentity(ctx); errors.Is(err, datadir.ErrIdentityLost) {
-		all = append(all, "owners' second factors are encrypted with identity.json: put that file into "+string(r.home))
+		all = append(all, r.say("restore.factors_key", "folder", r.home))
 	} else if err != nil {
 		return nil, err
 	} else if _, err := os.Stat(r.home.IdentityFile()); errors.Is(err, fs.ErrNotExist) {
-		all = append(all, "identity.json is missing: put it into "+string(r.home)+", or reissue every token")
+		all = append(all, r.say("restore.no_identity", "folder", r.home))
 	}
 	return all, nil
 }
@@ -143,27 +144,45 @@ func (r *restorer) tell(made restored) error {
 		return r.a.Object(facts)
 	}
 	w := r.a.Out
-	fmt.Fprintf(w, "%s restored %s as of %s into %s\n", r.a.Painter(w).Good("✓"), problem.Counted(made.events, "event"), r.set.MadeAt.UTC().Format(time.RFC3339), r.home)
-	if made.fork != nil {
-		fmt.Fprintf(w, "! at least %s lost; every later checkpoint records the loss\n", problem.Counted(made.fork.Lost-min(made.fork.Kept, made.fork.Lost), "event"))
+	fmt.Fprintln(w, r.a.Painter(w).Good("✓"), r.say("restore.done", "n", made.events, "time", r.set.MadeAt.UTC().Format(time.RFC3339), "folder", r.home))
+	for _, warning := range r.warnings(made, facts) {
+		fmt.Fprintln(w, "! "+warning)
 	}
-	if facts.Lacks != "" {
-		fmt.Fprintf(w, "! the ledger cannot be opened yet: put its secrets.json into %s\n", r.home)
-	}
-	for _, what := range missing {
-		fmt.Fprintln(w, "! "+what)
-	}
-	fmt.Fprintln(w, "! "+undoneByRestore)
-	if made.revoked {
-		fmt.Fprintln(w, "! all earlier tokens are invalid: issue new ones with amends token issue")
-	}
-	if made.recovering {
-		fmt.Fprintln(w, "! "+node.RecoveryNotice)
+	if r.o.guided {
+		return nil
 	}
 	next := "fsck"
 	if made.recovering {
 		next = "recover"
 	}
-	_, err = fmt.Fprintf(w, "  next: amends %s --home %s\n", next, problem.Quoted(string(r.home)))
+	_, err = fmt.Fprintln(w, "  "+r.say("recover.next", "command", "amends "+next+" --home "+problem.Quoted(string(r.home))))
 	return err
+}
+
+func (r *restorer) warnings(made restored, facts restoreFacts) (all []string) {
+	if made.fork != nil {
+		all = append(all, r.say("restore.lost", "n", made.fork.Lost-min(made.fork.Kept, made.fork.Lost)))
+	}
+	if facts.Lacks != "" {
+		all = append(all, r.say("restore.no_secrets", "folder", r.home))
+	}
+	all = append(all, facts.Missing...)
+	if r.o.guided { // it goes on, and asks about the rest
+		if len(r.tokenHolders) > 0 {
+			all = append(all, r.say("restore.tokens.of", "names", problem.OneLine(strings.Join(r.tokenHolders, ", "))))
+		}
+		return all
+	}
+	all = append(all, r.say("restore.undone"))
+	if made.revoked {
+		all = append(all, r.say("restore.tokens"))
+	}
+	if made.recovering {
+		all = append(all, r.say("restore.recovering"))
+	}
+	return all
+}
+
+func (r *restorer) say(name string, pairs ...any) string {
+	return texts.In(r.a.ReportLanguage()).Say(name, pairs...)
 }

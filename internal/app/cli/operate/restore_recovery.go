@@ -5,14 +5,12 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 )
-
-// undoneByRestore is what a restore says of the changes that take something away.
-const undoneByRestore = "any erasure, agent removal or token revocation since the backup is undone: repeat it, or pass surviving events to amends recover --events"
 
 // revokeTokens revokes all tokens in the restored directory if revocations may be lost: the ledger is in
 // recovery mode, or events were discarded. It reports whether it did.
@@ -26,6 +24,9 @@ func (r *restorer) revokeTokens(ctx context.Context, made restored, work datadir
 		}
 		ring, err := identity.OpenRing(ctx, identity.RingOptions{Path: h.IdentityFile(), Clock: r.a.WallClock()})
 		if err == nil {
+			err = r.noteTokenHolders(ring)
+		}
+		if err == nil {
 			err = ring.RevokeUpTo(ctx, r.a.Now())
 		}
 		if err != nil {
@@ -36,11 +37,21 @@ func (r *restorer) revokeTokens(ctx context.Context, made restored, work datadir
 	return revoked || made.recovering, nil // a service revokes those of a key ring that arrives later
 }
 
+func (r *restorer) noteTokenHolders(ring *identity.Ring) error {
+	all, err := ring.Tokens()
+	for _, t := range all {
+		if t.State == "live" && !slices.Contains(r.tokenHolders, t.Subject) {
+			r.tokenHolders = append(r.tokenHolders, t.Subject)
+		}
+	}
+	return err
+}
+
 // noteContinuousBackup points from a manual backup to the continuous one, which resuming would replace.
 func (r *restorer) noteContinuousBackup() {
 	state, err := backups.ReadState(r.home)
 	isManual := err == nil && state.Restored == nil
 	if isManual && state.Inherited != "" {
-		r.a.Note("! this ledger also had a continuous backup, which is probably newer: unless it is lost, restore from %s instead", state.Inherited)
+		r.a.Note("! %s", r.say("restore.continuous", "address", state.Inherited))
 	}
 }
