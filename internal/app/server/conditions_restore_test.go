@@ -51,8 +51,9 @@ var restoreUncheckedCase = conditionCase{
 
 var restoreQuotasCase = conditionCase{
 	raise: func(w *watched) {
-		for _, agent := range []string{"amy", "ben"} {
-			ADD
+		for agent, phone := range map[string]string{"amy": "13900139001", "ben": "13900139002"} {
+			valueOf(w.m1.AddAgent(w.t.Context(), types.Operator{ID: agent, Phone: phone}, asOwner))
+			valueOf(w.m1.SetQuota(w.t.Context(), agent, types.QuotaPut{PerPayout: new(yuan("20.00"))}, asOwner))
 		}
 		valueOf(w.m1.DisableQuota(w.t.Context(), "ben", asOwner)) // the owner's own decision is no task
 		forceRecovery(w)

@@ -1,0 +1,239 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
+)
+
+// staffedShop is a live shop with three agents and a continuous backup.
+type staffedShop struct {
+	*bankedLedger
+	bucket  *s3test.Server
+	service *running
+}
+
+var shopAgents = []string{"amy", "ben", "cai"}
+
+const agentPassword = "a long invented phrase"
+
+func newStaffedShop(t *testing.T, strict string) *staffedShop {
+	if testing.Short() {
+		t.Skip("long: runs a bank and several processes")
+	}
+	t.Parallel()
+	s := &staffedShop{bankedLedger: newBankedLedger(t, "100.00"), bucket: s3test.New(t)}
+	s.settings = "backup.strict: " + strict + "\n"
+	s.service = s.serve("--backup-to", s.bucket.Address("shop"))
+	owner := s.client(s.service, s.owners(), "m1")
+	for i, name := range shopAgents {
+		s.run(0, "agent", "add", name, "--phone", fmt.Sprint(13900139001+i), "--merchant", "m1")
+		_, err := owner.GrantPermissions(t.Context(), name, []string{"view", "initiate", "export"})
+		check(t, err)
+		s.run(0, "quota", "set", name, "--per-payout", "20", "--merchant", "m1")
+		invitation, err := owner.InviteMember(t.Context(), types.MemberInvite{Role: "agent", Account: name})
+		check(t, err)
+		_, err = s.as("").AcceptInvitation(t.Context(), types.InvitationAccept{Code: invitation.Code, Name: name, Password: agentPassword})
+		check(t, err)
+	}
+	secrets, err := datadir.Home(s.home).ReadSecrets()
+	check(t, err)
+	b, err := backups.OpenBucket(s.bucket.Address("shop"))
+	check(t, err)
+	key, err := json.Marshal(backups.RecoveryKey{Secrets: secrets, Backup: bucket.Address(b, false)})
+	check(t, err)
+	s.write("key.json", string(key))
+	return s
+}
+
+func (s *staffedShop) as(token string) *client.Client {
+	o := client.Options{Tries: 1, Patience: patience, TryTimeout: patience}
+	if token != "" {
+		o.Tokens = client.Token(token)
+	}
+	c, err := client.New(s.service.url, o)
+	check(s.t, err)
+	return c
+}
+
+func (s *staffedShop) logIn(name string) (token string, _ error) {
+	session, err := s.as("").LogIn(s.t.Context(), types.Login{Name: name, Password: agentPassword})
+	return session.Token, err
+}
+
+func (s *staffedShop) await(m client.Merchant, payout, status string) {
+	s.t.Helper()
+	s.service.until(payout+" is "+status, func() bool {
+		p, err := m.Payout(s.t.Context(), payout)
+		return err == nil && p.Status == status
+	})
+}
+
+func (s *staffedShop) logInAndPay(name, key string) (token string) {
+	s.t.Helper()
+	token, err := s.logIn(name)
+	check(s.t, err)
+	m := s.as(token).Merchant("m1")
+	receipt, err := s.request(m, key, "5.00")
+	check(s.t, err)
+	s.await(m, receipt.PayoutNo, "PAID")
+	return token
+}
+
+func (s *staffedShop) awaitUpload() {
+	s.service.until("the backup has all events", func() bool { return s.metric(s.service, "amends_backup_lag_events") == 0 })
+}
+
+// loseMachine leaves only the recovery key, the bucket and the bank's token.
+func (s *staffedShop) loseMachine() {
+	s.service.stop(syscall.SIGKILL)
+	check(s.t, os.RemoveAll(s.home))
+	s.home, s.settings = s.path("new"), ""
+}
+
+// restore gives the first four answers.
+func (s *staffedShop) restore(flags ...string) *pseudoTerminal {
+	p := inTerminal(s.t, append([]string{"restore", "--home", s.home}, flags...)...)
+	p.answer("y", s.path("key.json"), "test-access-key")
+	p.answerSecret("test-secret-key")
+	return p
+}
+
+func (s *staffedShop) health() (strict bool, tasks []string) {
+	health, err := s.as(s.run(0, "token", "issue", "--role", "platform", "--subject", "ops")).Health(s.t.Context())
+	check(s.t, err)
+	for _, c := range health.Conditions {
+		if task, ok := strings.CutPrefix(c.Name, "restore_"); ok {
+			tasks = append(tasks, task)
+		}
+	}
+	return health.BackupStrict, tasks
+}
+
+func (s *staffedShop) requirePayments(want int) {
+	s.t.Helper()
+	if book := bankBook(s.t, s.path("bank.jsonl")); len(book) != want {
+		s.t.Errorf("the bank has paid %v, want %d payments", book, want)
+	}
+}
+
+func TestGuidedRestore(t *testing.T) {
+	s := newStaffedShop(t, "on")
+	session := s.logInAndPay("amy", "before")
+	s.awaitUpload()
+	inTerminal(t, "restore", "--home", s.home).exits(problem.ExitConflict)
+	s.loseMachine()
+
+	p := inTerminal(t, "restore", "--home", s.home)
+	p.answer("perhaps", "n")
+	p.exits(problem.ExitRefused)
+	if datadir.PathExists(s.home) {
+		t.Error("it restored beside a running machine")
+	}
+	inTerminal(t, "restore", s.bucket.Address("shop"), "--secrets", s.path("key.json"), "--home", s.path("drill")).exits(0)
+
+	p = s.restore()
+	p.answer("n")
+	if screen := p.exits(0); strings.Count(screen, "\n! ") != 1 || strings.Contains(screen, "test-secret-key") {
+		t.Error("want only the warning about the owners' tokens, and no secret")
+	}
+	s.service = s.serve()
+	for _, name := range shopAgents {
+		s.logInAndPay(name, "after-"+name)
+	}
+	s.requirePayments(4)
+	if _, err := s.as(session).Caller(t.Context()); err == nil {
+		t.Error("a session has outlived the restore")
+	}
+	s.service.stop(syscall.SIGTERM)
+	s.service = s.serve("--backup-to", s.bucket.Address("shop"))
+	if strict, tasks := s.health(); !strict || tasks != nil {
+		t.Errorf("strict: %t, tasks: %v", strict, tasks)
+	}
+}
+
+func TestGuidedRestoreInChinese(t *testing.T) {
+	s := newStaffedShop(t, "on")
+	s.logInAndPay("amy", "before")
+	s.awaitUpload()
+	s.loseMachine()
+	p := s.restore("--lang", "zh-Hans")
+	p.answer("有") // somebody has left
+	screen := p.exits(0)
+	s.service = s.serve()
+	if _, err := s.logIn("amy"); err == nil {
+		t.Error("a password is still valid")
+	}
+	if _, tasks := s.health(); !slices.Equal(tasks, []string{"quotas", "logins"}) {
+		t.Errorf("tasks: %v", tasks)
+	}
+
+	chinese := regexp.MustCompile(`\p{Han}`)
+	for line := range strings.Lines(screen + s.run(0, "doctor", "--lang", "zh-Hans")) {
+		if !strings.HasPrefix(line, ">") && len(strings.Fields(line)) > 2 && !chinese.MatchString(line) {
+			t.Errorf("not translated: %s", line)
+		}
+	}
+	for _, command := range []string{"doctor", "recover"} {
+		if out := s.run(0, command, "--lang", "zh-Hans", "-o", "json"); chinese.MatchString(out) {
+			t.Errorf("the JSON of %s is translated: %s", command, out)
+		}
+	}
+}
+
+// A failed payout is paid again while the bucket is down, so the restored ledger takes its customer for unpaid.
+func TestGuidedRestoreWithAGap(t *testing.T) {
+	s := newStaffedShop(t, "off")
+	owner := s.client(s.service, s.owners(), "m1")
+	request := types.PayoutRequest{Money: types.Money{Amount: "7.00", Currency: "CNY"}, Reason: "shipping", OrderNo: "o1", Customer: "c1", Payee: "bank:0022021234567890123"}
+	failed, err := owner.RequestPayout(t.Context(), request)
+	check(t, err)
+	s.await(owner, failed.Value.PayoutNo, "FAILED")
+	s.awaitUpload()
+	s.bucket.SetDown(true)
+	request.Replaces, request.Payee = failed.Value.PayoutNo, "bank:6222021234567890123"
+	lost, err := owner.RequestPayout(t.Context(), request)
+	check(t, err)
+	s.await(owner, lost.Value.PayoutNo, "PAID")
+	s.loseMachine()
+	s.bucket.SetDown(false)
+
+	s.bankDown.Store(true) // so there is no statement
+	p := s.restore()
+	p.answer("n")
+	p.exits(problem.ExitRefused)
+	p = inTerminal(t, "restore", "--home", s.home)
+	p.answer("y", "y")
+	p.exits(0)
+	s.bankDown.Store(false)
+
+	s.service = s.serve()
+	owner = s.client(s.service, s.owners(), "m1")
+	again, err := owner.RequestPayout(t.Context(), request)
+	if err != nil || again.Value.Status != string(domain.AwaitingApproval) {
+		t.Errorf("paying again: %+v, %v", again.Value, err)
+	}
+	if _, tasks := s.health(); !slices.Equal(tasks, []string{"unchecked", "quotas", "logins"}) {
+		t.Errorf("tasks: %v", tasks)
+	}
+	s.run(0, "recover", "--merchant", "m1")
+	s.await(owner, lost.Value.PayoutNo, "PAID")
+	if _, tasks := s.health(); slices.Contains(tasks, "unchecked") {
+		t.Errorf("tasks after the statement: %v", tasks)
+	}
+	s.requirePayments(1)
+}
