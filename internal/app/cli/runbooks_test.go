@@ -28,7 +28,7 @@ import (
 const (
 	runbookPrepare  = "## Before a disaster"
 	runbookNode     = "## Lost node"
-	runbookMachine  = "## Restore"
+	runbookMachine  = "## Restore step by step"
 	runbookDatabase = "## Lost database"
 	runbookCluster  = "## Lost cluster"
 	runbookResume   = "## Resume a restored ledger"
@@ -36,8 +36,8 @@ const (
 
 // runbookPages has the page of each section that TestRunbooks follows.
 var runbookPages = map[string]string{
-	runbookPrepare: "backup.md", runbookNode: "recover.md", runbookMachine: "recover.md",
-	runbookDatabase: "recover.md", runbookCluster: "recover.md", runbookResume: "recover.md",
+	runbookPrepare: "backup.md", runbookNode: "cluster.md", runbookMachine: "recover.md",
+	runbookDatabase: "cluster.md", runbookCluster: "cluster.md", runbookResume: "recover.md",
 }
 
 // Each runbook is followed word for word after its disaster. The ledger then pays again, and its
