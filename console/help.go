@@ -33,7 +33,7 @@ var helpTopics = []struct{ screens, english, chinese string }{
 	{"connections connect golive", "operating/live.md", "zh/live.md"},
 	{"connect/rails", "operating/rails.md", "zh/rails.md"},
 	{"connect/sms", "operating/sms.md", "zh/sms.md"},
-	{"connect/backup", "operating/backup.md", ""},
+	{"connect/backup", "operating/backup.md", "zh/backup.md"},
 	{"connect/claims", "operating/claims.md", ""},
 	{"connect/shops", "order-source.md", ""},
 	{"tokens access", "operating/security.md", ""},

@@ -3,6 +3,9 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
 	"os"
 	"regexp"
 	"slices"
@@ -83,7 +86,7 @@ func (s *staffedShop) await(m client.Merchant, payout, status string) {
 	})
 }
 
-func (s *staffedShop) logInAndPay(name, key string) (token string) {
+func (s *staffedShop) logInAndPay(name, key string) {
 	s.t.Helper()
 	token, err := s.logIn(name)
 	check(s.t, err)
@@ -91,7 +94,22 @@ func (s *staffedShop) logInAndPay(name, key string) (token string) {
 	receipt, err := s.request(m, key, "5.00")
 	check(s.t, err)
 	s.await(m, receipt.PayoutNo, "PAID")
-	return token
+}
+
+// stayLoggedIn starts a 14-day session in a browser, and returns what tests it.
+func (s *staffedShop) stayLoggedIn(name string) func() bool {
+	jar, err := cookiejar.New(nil)
+	check(s.t, err)
+	browser := &http.Client{Jar: jar}
+	response, err := browser.PostForm(s.service.url+"/console/login", url.Values{"name": {name}, "password": {agentPassword}, "stay": {"yes"}})
+	check(s.t, err)
+	check(s.t, response.Body.Close())
+	return func() bool {
+		response, err := browser.Get(s.service.url + "/console/pay")
+		check(s.t, err)
+		check(s.t, response.Body.Close())
+		return response.StatusCode == http.StatusOK && response.Request.URL.Path == "/console/pay"
+	}
 }
 
 func (s *staffedShop) awaitUpload() {
@@ -133,7 +151,11 @@ func (s *staffedShop) requirePayments(want int) {
 
 func TestGuidedRestore(t *testing.T) {
 	s := newStaffedShop(t, "on")
-	session := s.logInAndPay("amy", "before")
+	loggedIn := s.stayLoggedIn("amy")
+	s.logInAndPay("amy", "before")
+	if !loggedIn() {
+		t.Fatal("the browser has no session")
+	}
 	s.awaitUpload()
 	inTerminal(t, "restore", "--home", s.home).exits(problem.ExitConflict)
 	s.loseMachine()
@@ -156,8 +178,8 @@ func TestGuidedRestore(t *testing.T) {
 		s.logInAndPay(name, "after-"+name)
 	}
 	s.requirePayments(4)
-	if _, err := s.as(session).Caller(t.Context()); err == nil {
-		t.Error("a session has outlived the restore")
+	if loggedIn() {
+		t.Error("a 14-day session has outlived the restore")
 	}
 	s.service.stop(syscall.SIGTERM)
 	s.service = s.serve("--backup-to", s.bucket.Address("shop"))

@@ -37,7 +37,8 @@ func (a *App) RestoreCommand(resume func(context.Context) error) *cobra.Command 
 	var o restoreOptions
 	cmd := &cobra.Command{
 		Use: "restore [DEST]", Short: "Restore a ledger from a backup", Args: cobra.MaximumNArgs(1),
-		Long: "Without arguments, in a terminal, restore asks for the recovery key and whatever else it needs, restores\n" +
+		Long: "Restore a ledger from a backup.\n\n" +
+			"Without arguments, in a terminal, restore asks for the recovery key and whatever else it needs, restores\n" +
 			"into the data directory, books lost payments and resumes the ledger. Run it again if it was interrupted.\n\n" +
 			"Otherwise it restores the newest backup in DEST, or the one named by --at, into --home. Every file\n" +
 			"is verified against its hash, and the log against its checkpoint. Derived data is rebuilt when the\n" +
