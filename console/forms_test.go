@@ -29,6 +29,8 @@ var (
 		"/upload/orders import", "/upload/statement import",
 		// Its row is the confirmation: see TestApprovalAcceptsOnlyWhatItsRowShowed.
 		"/todo approve",
+		// The form states the effect of each setting.
+		"/platform/health recommended",
 		// Withdrawing a permission is safe.
 		"/upload/orders forbid",
 		// These move no money and can be undone or repeated.

@@ -17,11 +17,13 @@ var healthPage = page{
 	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "recommended"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
 	post: func(v *visit) (any, error) {
-		if v.action() == "recommended" {
-			return v.decideRecommended()
-		}
 		results := &healthView{}
-		err := v.testProvider(results)
+		var err error
+		if v.action() != "recommended" {
+			err = v.testProvider(results)
+		} else if err = v.decideRecommended(); err == nil {
+			return v.goTo(Root + "/platform/health")
+		}
 		view, failed := showHealth(v, results)
 		return view, cmp.Or(err, failed)
 	},

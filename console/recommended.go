@@ -19,10 +19,10 @@ func (v *visit) recommendedSettings(found []types.Condition) ([]types.Recommende
 
 // decideRecommended accepts the ticked settings, and declines the others that the form showed. Those
 // that were decided meanwhile stay as they are.
-func (v *visit) decideRecommended() (any, error) {
+func (v *visit) decideRecommended() error {
 	offered, err := v.api.RecommendedSettings(v.Context())
 	if err != nil {
-		return nil, err
+		return err
 	}
 	shown := strings.Fields(v.PostFormValue("offered"))
 	var choice types.SettingsChoice
@@ -33,8 +33,6 @@ func (v *visit) decideRecommended() (any, error) {
 			choice.Decline = append(choice.Decline, s.Name)
 		}
 	}
-	if _, err := v.api.DecideRecommendedSettings(v.Context(), choice); err != nil {
-		return nil, err
-	}
-	return v.goTo(Root + "/platform/health")
+	_, err = v.api.DecideRecommendedSettings(v.Context(), choice)
+	return err
 }
