@@ -183,6 +183,8 @@ channels:
         $ref: '#/components/messages/io.amends.RefundCorrected.v1'
       io.amends.RefundObserved.v1:
         $ref: '#/components/messages/io.amends.RefundObserved.v1'
+      io.amends.RefundReviewed.v1:
+        $ref: '#/components/messages/io.amends.RefundReviewed.v1'
       io.amends.ReturnAwaited.v1:
         $ref: '#/components/messages/io.amends.ReturnAwaited.v1'
       io.amends.ReturnNoted.v1:
@@ -428,6 +430,8 @@ channels:
         $ref: '#/components/messages/io.amends.RefundCorrected.v1'
       io.amends.RefundObserved.v1:
         $ref: '#/components/messages/io.amends.RefundObserved.v1'
+      io.amends.RefundReviewed.v1:
+        $ref: '#/components/messages/io.amends.RefundReviewed.v1'
       io.amends.ReturnAwaited.v1:
         $ref: '#/components/messages/io.amends.ReturnAwaited.v1'
       io.amends.ReturnNoted.v1:
@@ -2777,6 +2781,33 @@ components:
             const: urn:amends:event:RefundObserved:v1
           data:
             $ref: schemas/events/RefundObserved.v1.json
+    io.amends.RefundReviewed.v1:
+      name: RefundReviewed
+      summary: RefundReviewed records that the owner has compared an order's refunds with its payouts.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.RefundReviewed.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:RefundReviewed:v1
+          data:
+            $ref: schemas/events/RefundReviewed.v1.json
     io.amends.ReturnAwaited.v1:
       name: ReturnAwaited
       summary: ReturnAwaited records that a statement shows the locked money of a failed payout leaving the account, and none shows its return. If it has not returned by Due, a break opens.

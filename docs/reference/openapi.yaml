@@ -4078,6 +4078,7 @@ components:
           RecoveryStarted: "#/components/schemas/RecoveryStartedEvent"
           RefundCorrected: "#/components/schemas/RefundCorrectedEvent"
           RefundObserved: "#/components/schemas/RefundObservedEvent"
+          RefundReviewed: "#/components/schemas/RefundReviewedEvent"
           ReturnAwaited: "#/components/schemas/ReturnAwaitedEvent"
           ReturnNoted: "#/components/schemas/ReturnNotedEvent"
           ReturnReversed: "#/components/schemas/ReturnReversedEvent"
@@ -4199,6 +4200,7 @@ components:
         - $ref: "#/components/schemas/RecoveryStartedEvent"
         - $ref: "#/components/schemas/RefundCorrectedEvent"
         - $ref: "#/components/schemas/RefundObservedEvent"
+        - $ref: "#/components/schemas/RefundReviewedEvent"
         - $ref: "#/components/schemas/ReturnAwaitedEvent"
         - $ref: "#/components/schemas/ReturnNotedEvent"
         - $ref: "#/components/schemas/ReturnReversedEvent"
@@ -4406,6 +4408,9 @@ components:
         max:
           $ref: "#/components/schemas/Money"
           description: Largest amount that skips SMS confirmation. Zero disables the exemption
+        typed_accounts:
+          description: Whether it includes agents' payouts to typed accounts that are reviewed afterwards, under the policy's payee_review_max
+          type: boolean
       required:
         - max
       type: object
@@ -8409,8 +8414,9 @@ components:
           maxItems: 200
           minItems: 1
           type: array
-      required:
-        - payouts
+        refund:
+          $ref: "#/components/schemas/RefundReview"
+          description: In place of payouts, the task of the kind refund to dismiss
       type: object
     PayoutReviewedData:
       additionalProperties: true
@@ -9297,7 +9303,7 @@ components:
           description: Every request must identify the customer.
           type: boolean
         duplicate_minutes:
-          description: A request for the same order and reason as an earlier payout, or for the same customer and amount within this many minutes, must refer to that payout to proceed.
+          description: Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.
           format: int64
           type: integer
         eligible_entity_types:
@@ -9387,7 +9393,7 @@ components:
           description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account. Defaults to allow, which amends doctor warns about."
           type: string
         payee_review_max:
-          description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it afterwards. Requires payee_customers_max.
+          description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
           type: string
         payee_source:
           description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
@@ -9781,6 +9787,9 @@ components:
         blocked:
           description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
+        compensated:
+          $ref: "#/components/schemas/Money"
+          description: For a refund, the total of the order's payouts at that time, without those from an allowance
         customer_account:
           description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
           type: string
@@ -9798,6 +9807,12 @@ components:
         due:
           $ref: "#/components/schemas/Money"
           description: For an unpaid payout, the amount that is owed, if that is not its own
+        earlier_money:
+          $ref: "#/components/schemas/Money"
+          description: For the review of a replacement, the amount of a replaced payout, if that differs and was not cancelled
+        earlier_payee:
+          description: For the review of a replacement, the masked account of a replaced payout, if that has another holder
+          type: string
         figures:
           description: For an approval, the payout's waiting.figures
           type: string
@@ -9866,7 +9881,11 @@ components:
           description: For an approval or a claim, how much of that has been refunded, if any
         order_total:
           $ref: "#/components/schemas/Money"
-          description: For an approval or a claim, what the customer paid for the order
+          description: For an approval, a claim or a refund, what the customer paid for the order
+        other_orders:
+          description: For a review whose customer was only typed, the number of other orders with a recent payout to this account
+          format: int64
+          type: integer
         other_payout_no:
           description: For a PAID_TWICE break, the other payout
           type: string
@@ -9921,6 +9940,9 @@ components:
           description: Number of other customers with a recent payout to this account, if the order does not name it
           format: int64
           type: integer
+        same_amount_payout_no:
+          description: For a review, an earlier paid or open payout of the same amount on the order
+          type: string
         same_holder:
           description: The same for any account under this holder's name
           format: int64
@@ -10669,6 +10691,31 @@ components:
         - type
         - data
       type: object
+    RecommendedSetting:
+      additionalProperties: false
+      properties:
+        effect:
+          description: What turning it on changes, also for programs
+          type: string
+        name:
+          examples:
+            - name_unsettled
+          type: string
+      required:
+        - name
+        - effect
+      type: object
+    RecommendedSettings:
+      additionalProperties: false
+      properties:
+        settings:
+          items:
+            $ref: "#/components/schemas/RecommendedSetting"
+          maxItems: 100
+          type: array
+      required:
+        - settings
+      type: object
     Reconciliation:
       additionalProperties: false
       properties:
@@ -11061,6 +11108,56 @@ components:
         type:
           enum:
             - io.amends.RefundObserved.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    RefundReview:
+      additionalProperties: false
+      properties:
+        order_no:
+          maxLength: 128
+          type: string
+        refunded:
+          $ref: "#/components/schemas/Money"
+          description: The task's money. A higher total of refunds brings the task back
+      required:
+        - order_no
+        - refunded
+      type: object
+    RefundReviewedData:
+      additionalProperties: true
+      properties:
+        order_no:
+          type: string
+        refunded:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - order_no
+        - refunded
+      type: object
+    RefundReviewedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RefundReviewedData"
+        type:
+          enum:
+            - RefundReviewed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    RefundReviewedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RefundReviewedData"
+        type:
+          enum:
+            - io.amends.RefundReviewed.v1
           type: string
       required:
         - type
@@ -11714,6 +11811,8 @@ components:
       properties:
         max:
           $ref: "#/components/schemas/StoredMoney"
+        typed_accounts:
+          type: boolean
       required:
         - max
       type: object
@@ -12416,6 +12515,22 @@ components:
           type: array
       required:
         - sessions
+      type: object
+    SettingsChoice:
+      additionalProperties: false
+      properties:
+        accept:
+          description: Settings to turn on, even if they were declined earlier
+          items:
+            type: string
+          maxItems: 100
+          type: array
+        decline:
+          description: Settings to stop offering. Nothing is turned off
+          items:
+            type: string
+          maxItems: 100
+          type: array
       type: object
     Settlement:
       additionalProperties: false
@@ -13686,7 +13801,7 @@ components:
           description: Every request must identify the customer.
           type: boolean
         duplicate_minutes:
-          description: A request for the same order and reason as an earlier payout, or for the same customer and amount within this many minutes, must refer to that payout to proceed.
+          description: Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.
           format: int64
           type: integer
         eligible_entity_types:
@@ -13774,7 +13889,7 @@ components:
           type: string
         payee_review_max:
           $ref: "#/components/schemas/StoredMoney"
-          description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it afterwards. Requires payee_customers_max.
+          description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
         payee_source:
           description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
           type: string
@@ -14022,6 +14137,9 @@ components:
         blocked:
           description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
+        compensated:
+          $ref: "#/components/schemas/Money"
+          description: For a refund, the total of the order's payouts at that time, without those from an allowance
         customer_account:
           description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
           type: string
@@ -14039,6 +14157,12 @@ components:
         due:
           $ref: "#/components/schemas/Money"
           description: For an unpaid payout, the amount that is owed, if that is not its own
+        earlier_money:
+          $ref: "#/components/schemas/Money"
+          description: For the review of a replacement, the amount of a replaced payout, if that differs and was not cancelled
+        earlier_payee:
+          description: For the review of a replacement, the masked account of a replaced payout, if that has another holder
+          type: string
         figures:
           description: For an approval, the payout's waiting.figures
           type: string
@@ -14103,7 +14227,11 @@ components:
           description: For an approval or a claim, how much of that has been refunded, if any
         order_total:
           $ref: "#/components/schemas/Money"
-          description: For an approval or a claim, what the customer paid for the order
+          description: For an approval, a claim or a refund, what the customer paid for the order
+        other_orders:
+          description: For a review whose customer was only typed, the number of other orders with a recent payout to this account
+          format: int64
+          type: integer
         other_payout_no:
           description: For a PAID_TWICE break, the other payout
           type: string
@@ -14158,6 +14286,9 @@ components:
           description: Number of other customers with a recent payout to this account, if the order does not name it
           format: int64
           type: integer
+        same_amount_payout_no:
+          description: For a review, an earlier paid or open payout of the same amount on the order
+          type: string
         same_holder:
           description: The same for any account under this holder's name
           format: int64
@@ -15369,6 +15500,7 @@ components:
           io.amends.RecoveryStarted.v1: "#/components/schemas/RecoveryStartedWebhook"
           io.amends.RefundCorrected.v1: "#/components/schemas/RefundCorrectedWebhook"
           io.amends.RefundObserved.v1: "#/components/schemas/RefundObservedWebhook"
+          io.amends.RefundReviewed.v1: "#/components/schemas/RefundReviewedWebhook"
           io.amends.ReturnAwaited.v1: "#/components/schemas/ReturnAwaitedWebhook"
           io.amends.ReturnNoted.v1: "#/components/schemas/ReturnNotedWebhook"
           io.amends.ReturnReversed.v1: "#/components/schemas/ReturnReversedWebhook"
@@ -15491,6 +15623,7 @@ components:
         - $ref: "#/components/schemas/RecoveryStartedWebhook"
         - $ref: "#/components/schemas/RefundCorrectedWebhook"
         - $ref: "#/components/schemas/RefundObservedWebhook"
+        - $ref: "#/components/schemas/RefundReviewedWebhook"
         - $ref: "#/components/schemas/ReturnAwaitedWebhook"
         - $ref: "#/components/schemas/ReturnNotedWebhook"
         - $ref: "#/components/schemas/ReturnReversedWebhook"
@@ -18148,6 +18281,15 @@ paths:
         - auditor
         - finance
     post:
+      description: |-
+        With a platform token:
+
+        ```sh
+        curl -X POST "$URL/v1/merchants/m1/agents" \
+          -H "Authorization: Bearer $TOKEN" \
+          -H 'Amends-Actor: owner' \
+          --json '{"id":"amy","phone":"+8613900139001"}'
+        ```
       operationId: add-agent
       parameters:
         - description: Merchant ID
@@ -18175,6 +18317,9 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              id: amy
+              phone: "+8613900139001"
             schema:
               $ref: "#/components/schemas/Operator"
         required: true
@@ -18226,6 +18371,7 @@ paths:
       summary: Add an agent with no permissions
       tags:
         - agents
+        - common
       x-roles:
         - owner
   /v1/merchants/{merchant}/agents/{agent}:
@@ -18310,7 +18456,17 @@ paths:
       x-roles:
         - owner
     patch:
-      description: An agent needs the view, initiate and export permissions to request a payout. With approve it can approve and reject other agents' payouts.
+      description: |-
+        An agent needs the view, initiate and export permissions to request a payout. With approve it can approve and reject other agents' payouts.
+
+        With a platform token:
+
+        ```sh
+        curl -X PATCH "$URL/v1/merchants/m1/agents/amy" \
+          -H "Authorization: Bearer $TOKEN" \
+          -H 'Amends-Actor: owner' \
+          --json '{"permissions":["view","initiate","export"]}'
+        ```
       operationId: grant-permissions
       parameters:
         - description: Merchant ID
@@ -18348,6 +18504,11 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              permissions:
+                - view
+                - initiate
+                - export
             schema:
               $ref: "#/components/schemas/AgentPatch"
         required: true
@@ -18399,6 +18560,7 @@ paths:
       summary: Set an agent's permissions
       tags:
         - agents
+        - common
       x-roles:
         - owner
   /v1/merchants/{merchant}/automated-agents:
@@ -22158,7 +22320,7 @@ paths:
         ```sh
         curl -X POST "$URL/v1/merchants/m1/payouts" \
           -H "Authorization: Bearer $TOKEN" \
-          -H 'Amends-Actor: owner' \
+          -H 'Amends-Actor: agent/amy' \
           -H 'Idempotency-Key: request-payout-1' \
           --json '{"order_no":"1001","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}'
         ```
@@ -23950,7 +24112,7 @@ paths:
         ```sh
         curl -X POST "$URL/v1/merchants/m1/payouts/${PAYOUT}:confirm" \
           -H "Authorization: Bearer $TOKEN" \
-          -H 'Amends-Actor: owner' \
+          -H 'Amends-Actor: agent/amy' \
           -H 'Idempotency-Key: confirm-payout-1' \
           --json '{"code":"123456"}'
         ```
@@ -25105,7 +25267,7 @@ paths:
         - agent
   /v1/merchants/{merchant}/payouts:review:
     post:
-      description: Payouts that skipped approval under the policy's payee_review_max are tasks of the kind review until the owner marks them.
+      description: Payouts that skipped approval under the policy's payee_review_max are tasks of the kind review until the owner marks them. A task of the kind refund is dismissed in the same way.
       operationId: review-payouts
       parameters:
         - description: Merchant ID
@@ -26063,6 +26225,13 @@ paths:
       x-roles:
         - owner
     get:
+      description: |-
+        With a platform token:
+
+        ```sh
+        curl -X GET "$URL/v1/merchants/m1/quotas/amy" \
+          -H "Authorization: Bearer $TOKEN"
+        ```
       operationId: get-quota
       parameters:
         - description: Merchant ID
@@ -26146,6 +26315,7 @@ paths:
       summary: Retrieve an agent's quota and usage
       tags:
         - quotas
+        - common
       x-abilities:
         - read-records
       x-permission: view
@@ -26254,6 +26424,15 @@ paths:
       x-roles:
         - owner
     put:
+      description: |-
+        With a platform token:
+
+        ```sh
+        curl -X PUT "$URL/v1/merchants/m1/quotas/amy" \
+          -H "Authorization: Bearer $TOKEN" \
+          -H 'Amends-Actor: owner' \
+          --json '{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20}'
+        ```
       operationId: set-quota
       parameters:
         - description: Merchant ID
@@ -26296,6 +26475,11 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              per_payout:
+                amount: "50.00"
+                currency: CNY
+              daily_count: 20
             schema:
               $ref: "#/components/schemas/QuotaPut"
         required: true
@@ -26349,6 +26533,7 @@ paths:
       summary: Replace and enable an agent's quota
       tags:
         - quotas
+        - common
       x-roles:
         - owner
   /v1/merchants/{merchant}/quotas/{agent}:disable:
@@ -28522,6 +28707,13 @@ paths:
         - finance
   /v1/merchants/{merchant}/wallet:
     get:
+      description: |-
+        With a platform token:
+
+        ```sh
+        curl -X GET "$URL/v1/merchants/m1/wallet" \
+          -H "Authorization: Bearer $TOKEN"
+        ```
       operationId: get-wallet
       parameters:
         - description: Merchant ID, or - for all merchants if the token is not restricted to one
@@ -28614,6 +28806,7 @@ paths:
       summary: Retrieve a merchant's balances
       tags:
         - wallet
+        - common
       x-abilities:
         - read-records
       x-permission: view
@@ -31378,6 +31571,104 @@ paths:
         - rails
       x-roles:
         - platform
+  /v1/recommended-settings:
+    get:
+      operationId: list-recommended-settings
+      parameters:
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecommendedSettings"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List the settings that a new set-up has and this ledger lacks
+      tags:
+        - operations
+      x-roles:
+        - platform
+        - auditor
+        - finance
+  /v1/recommended-settings:decide:
+    post:
+      description: Publishes a new version of each policy that lacks an accepted setting, and returns the settings that are still on offer. A request that failed halfway can be repeated.
+      operationId: decide-recommended-settings
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SettingsChoice"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecommendedSettings"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Turn recommended settings on, or decline them
+      tags:
+        - operations
+      x-roles:
+        - platform
   /v1/recovery:
     get:
       operationId: get-recovery
@@ -32424,7 +32715,7 @@ paths:
 servers:
   - url: /
 tags:
-  - description: "Start here. Most integrations need only these, in this order: put-merchant, open-service, credit-wallet, add-webhook, put-order, request-payout, confirm-payout, get-payout, list-merchant-events."
+  - description: "Start here. Most integrations need only these, in this order: put-merchant, open-service, credit-wallet, add-agent, grant-permissions, set-quota, add-webhook, put-order, request-payout, confirm-payout, get-payout, get-wallet, get-quota, list-merchant-events."
     name: common
   - description: Request, confirm, approve and track payouts.
     name: payouts

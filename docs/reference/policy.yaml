@@ -146,8 +146,9 @@ approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 # The record says that no second person approved. Defaults to never.
 # owner_self_approval: sole_merchant
 
-# A request for the same order and reason as an earlier payout, or for the same customer and amount
-# within this many minutes, must refer to that payout to proceed.
+# Two requests look like duplicates if they have the same order and reason, however far apart. So do
+# two for the same customer and amount within this many minutes. To pay both, name the first with
+# --earlier (earlier_payout_no in the API). A later request with another reason passes.
 # A number of minutes, 1 to 1440.
 # Why: paying a customer twice is a common error.
 duplicate_minutes: 10
@@ -205,8 +206,8 @@ payee_customers_days: 30
 
 # With require_approval, an agent's payout to an account that its order lacks needs no approval
 # while the order's payouts total at most this amount and the account has received none for another
-# customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it
-# afterwards. Requires payee_customers_max.
+# customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed
+# accounts, and the owner reviews it afterwards. Requires payee_customers_max.
 # payee_review_max: "50.00"
 
 # A payout above this amount waits for the platform's approval if its account did not come from the
