@@ -14,7 +14,6 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/format/sheet/pack"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 )
 
@@ -110,7 +109,7 @@ func (v *visit) handle() (any, error) {
 			return view, err
 		}
 		if v.ContentLength > maxForm { // no field could be read
-			return view, cmp.Or(err, v.wrong("problem.form.large", "size", pack.Bytes(maxUpload)))
+			return view, cmp.Or(err, v.wrong("problem.form.large", "size", megabytes(maxUpload)))
 		}
 		return view, cmp.Or(err, v.wrong("problem.action"))
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/sheet/pack"
 )
 
 // attachmentPage downloads a file that is attached to a payout or to one of its cases.
@@ -61,13 +60,13 @@ func (v *visit) attachments(no, dispute string, upload bool) (*attachmentsView, 
 		Form: v.newForm(), Receipt: list.Receipt, Line: list.StatementLine,
 		Fetch:  v.can("fetch-receipt") && (list.Receipt.SHA256 == "" || list.StatementLine.SHA256 == ""),
 		Upload: upload && v.can("attach-file"), To: v.URL.Path + "?merchant=" + url.QueryEscape(v.merchant.ID()),
-		MaxBytes: domain.MaxAttachmentBytes, Limits: v.say("attachment.limits", "size", pack.Bytes(domain.MaxAttachmentBytes)),
+		MaxBytes: domain.MaxAttachmentBytes, Limits: v.say("attachment.limits", "size", megabytes(domain.MaxAttachmentBytes)),
 	}
 	for _, a := range list.Attachments {
 		if dispute != "" && a.Dispute != "" && a.Dispute != dispute {
 			continue
 		}
-		row := attachmentRow{Attachment: a, By: v.who(a.AttachedBy), Size: strconv.FormatInt((a.Bytes+1023)/1024, 10) + " KiB", At: v.at(&a.AttachedAt)}
+		row := attachmentRow{Attachment: a, By: v.who(a.AttachedBy), Size: strconv.FormatInt((a.Bytes+1023)/1024, 10) + " KB", At: v.at(&a.AttachedAt)}
 		if a.Readable && !a.Erased {
 			row.Href = Root + "/records/" + escape(no) + "/attachments/" + a.SHA256
 		}

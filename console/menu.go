@@ -30,7 +30,8 @@ var menuSections = []section{
 	{"wallet", []string{"wallet", "finance"}},
 }
 
-// settingsSections are the entries of the Settings page, with the texts settings.NAME and settings.NAME.about.
+// settingsSections are the entries of the Settings page. Each has the title of the page that it opens,
+// and the message settings.NAME.about.
 var settingsSections = []section{
 	{"people", []string{"team", "people", "access"}},
 	{"limits", []string{"limits", "policies", "marks"}},
@@ -83,8 +84,8 @@ var settingsPage = page{
 			if len(pages) == 0 {
 				continue
 			}
-			key := "settings." + s.name
-			view.Sections = append(view.Sections, entry{Name: pages[0].name, Words: v.say(key), About: v.say(key + ".about"), Href: Root + pages[0].path})
+			first := pages[0]
+			view.Sections = append(view.Sections, entry{Name: first.name, Words: v.say(first.name + ".title"), About: v.say("settings." + s.name + ".about"), Href: Root + first.path})
 		}
 		return view, nil
 	},

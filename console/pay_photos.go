@@ -11,7 +11,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/sheet/pack"
 )
 
 // A browser does not send a chosen file twice. So that photos survive an error or a confirmation,
@@ -42,7 +41,7 @@ func (v *visit) photosView() *photosView {
 	if !v.can("attach-file") {
 		return nil
 	}
-	return &photosView{MaxBytes: maxPhotoBytes, Limits: v.say("pay.photos.limits", "size", pack.Bytes(maxPhotoBytes))}
+	return &photosView{MaxBytes: maxPhotoBytes, Limits: v.say("pay.photos.limits", "size", megabytes(maxPhotoBytes))}
 }
 
 // read takes the photos from the submitted form, and keeps those that can be attached.
@@ -68,7 +67,7 @@ func (p *photosView) read(v *visit) error {
 	for _, one := range sent {
 		tooMuch := size+len(one.content) > maxPhotoBytes || len(p.Kept) == domain.MaxAttachments
 		if tooMuch || !slices.Contains(photoTypes, http.DetectContentType(one.content)) {
-			rejected = v.wrongField(photoField, "pay.photos.wrong", "file", one.Name, "size", pack.Bytes(maxPhotoBytes))
+			rejected = v.wrongField(photoField, "pay.photos.wrong", "file", one.Name, "size", megabytes(maxPhotoBytes))
 			continue
 		}
 		size += len(one.content)

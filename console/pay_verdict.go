@@ -79,7 +79,7 @@ func (v *visit) verdictOf(q *types.PayoutRequest, answer *types.PayoutReceipt) *
 	}
 	for _, f := range excess(answer) {
 		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.shopName(), Order: q.OrderNo, Agent: v.caller.Subject, Zone: v.zone})
-		out.Limits = append(out.Limits, ruleBox{What: capital(v.lang, amounts(words.What))})
+		out.Limits = append(out.Limits, ruleBox{What: capital(v.lang, v.local(words.What))})
 	}
 	return out
 }

@@ -163,7 +163,7 @@ func apiMessages(p *types.Problem) (all []string) {
 
 // rule is a rule that stood in the way, as sentences of their own.
 func (v *visit) rule(f *types.Failure) ruleBox {
-	up := func(s string) string { return capital(v.lang, amounts(s)) }
+	up := func(s string) string { return capital(v.lang, v.local(s)) }
 	what := f.What
 	if template, _ := texts.In("en").Text("refusal." + f.Rule + ".what"); v.about.Profile.Name != "" && strings.Contains(template, "{merchant}") && v.page.aboutMerchant() {
 		failed := domain.Failure{Rule: domain.Rule(f.Rule), Name: f.Name, Limit: f.Limit, Used: f.Used, Asked: f.Asked, Unit: f.Unit, ResetsAt: *cmp.Or(f.ResetsAt, &time.Time{})}

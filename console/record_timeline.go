@@ -99,7 +99,10 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
 	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
-	step.What = amounts(explain.Step(v.lang, v.withoutCodes(facts, event, actor), v.zone))
+	if e.Actor == firstAdministrator {
+		facts.Actor.Role = "administrator" // selects the message actor.administrator
+	}
+	step.What = v.local(explain.Step(v.lang, v.withoutCodes(facts, event, actor), v.zone))
 	if requested, ok := event.(domain.PayoutRequested); ok && requested.Confirm != domain.ConfirmRecovered {
 		step.What = v.requestedWords(&requested)
 	}
@@ -131,7 +134,7 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	describe := func(failures []domain.Failure) (rules []ruleBox) {
 		for _, f := range failures {
 			words := explain.Failure(v.lang, f, explain.Context{Merchant: v.shopName(), Payout: about.PayoutNo, Order: about.OrderNo, Agent: actor.ID, Zone: v.zone})
-			rules = append(rules, ruleBox{Title: explain.Title(v.lang, f.Rule), What: amounts(words.What), Why: amounts(words.Why)})
+			rules = append(rules, ruleBox{Title: explain.Title(v.lang, f.Rule), What: capital(v.lang, v.local(words.What)), Why: amounts(words.Why)})
 		}
 		return rules
 	}

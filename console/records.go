@@ -203,14 +203,20 @@ func withThe(one string, all ...string) []string {
 	return all
 }
 
+// firstAdministrator is the account that set-up creates. In a shop that runs its own ledger, it is no platform.
+const firstAdministrator = "platform/admin"
+
 // who is an actor as "role/account" says it: the account, and the role alone where there is
 // none.
 func (v *visit) who(actor string) string {
 	if domain.ParseActor(actor).OnSeenLink() {
-		return v.say("actor.customer.seen")
+		return v.label("role", string(domain.RoleCustomer)) // staff see every link that they send; the history says so
+	}
+	if actor == firstAdministrator {
+		return v.say("people.administrator")
 	}
 	role, id, _ := strings.Cut(v.withOwnerID(actor), "/")
-	if id == "" || id == role || actor == "platform/admin" { // the set-up's own accounts
+	if id == "" || id == role { // the set-up's own accounts
 		return v.label("role", role)
 	}
 	return id

@@ -96,6 +96,7 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 			return reasonLabel(lang, code, label)
 		},
 		"orderTail": func(no string) string { return orderTail(lang, no) },
+		"duration":  func(minutes int) string { return duration(lang, minutes) },
 		"isZero":    isZero,
 		"roomHelp":  func(r *room) string { return r.help(lang) },
 		"states": func() []string {

@@ -184,7 +184,7 @@ var cancellations = map[string]string{
 // declinedWhy is a person's reason, or the rule that ended the payout.
 func (v *visit) declinedWhy(t *types.Task) string {
 	if t.DecidedBy != "" {
-		return v.say("todo.decided", "who", v.who(t.DecidedBy), "why", t.Detail)
+		return v.say("todo."+t.Kind+".by", "who", v.who(t.DecidedBy), "why", t.Detail)
 	}
 	if key := cancellations[t.Detail]; key != "" {
 		return v.say(key)

@@ -3,6 +3,7 @@ package texts
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -37,6 +38,18 @@ func TestTaiwanUsage(t *testing.T) {
 		for pair := range strings.FieldsSeq("賬/帳 短信/簡訊 渠道/通路 導出/匯出 導入/匯入 審批/審核 充值/儲值 批量/批次 網絡/網路 數據/資料 信息/資訊 默認/預設 設置/設定 登錄/登入") {
 			if mainland, taiwan, _ := strings.Cut(pair, "/"); strings.Contains(text, mainland) {
 				t.Errorf("%s: write %s for %s: %s", name, taiwan, mainland, text)
+			}
+		}
+	}
+}
+
+// Fill adds a space beside a Latin name. One in the message would also stand beside a Chinese name.
+func TestNoSpaceBesideAName(t *testing.T) {
+	seam := regexp.MustCompile(`\p{Han} \{(who|shop)\}|\{(who|shop)\} \p{Han}`)
+	for _, l := range []*Language{In("zh-Hans"), In("zh-Hant")} {
+		for _, name := range l.Names() {
+			if text, _ := l.Text(name); seam.MatchString(text) {
+				t.Errorf("%s: remove the space in %q", name, seam.FindString(text))
 			}
 		}
 	}

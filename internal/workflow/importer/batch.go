@@ -89,6 +89,7 @@ func withPayLabels(released []columns.Field) []columns.Field {
 func withConsoleLabels(plain []columns.Field) []columns.Field {
 	fields := append(slices.Clone(plain), columns.Field{Name: "payee_kind"}, columns.Field{Name: "payee_name"})
 	onForm := map[string]string{"order_no": "pay.order", "payee": "pay.payee.number", "payee_kind": "pay.payee.kind", "payee_name": "pay.payee.holder"}
+	onForm["buyer_note"] = "header.buyer_note" // the label up to 0.7.0, which saved tables have
 	alias := map[string]string{"reason": "reason_label", "customer": "customer_account"}
 	for i, f := range fields {
 		headings := slices.Concat(f.Headings, translations(onForm[f.Name]))
