@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -82,14 +81,11 @@ func (r *taskRow) addClosings(v *visit) error {
 func (r *taskRow) addEvidence(v *visit) error {
 	if r.Attachments > 0 {
 		files, err := v.attachments(r.PayoutNo, "", false)
-		switch {
-		case statusOf(err) == http.StatusForbidden: // a supervisor learns only how many there are
-		case err != nil:
+		if err != nil {
 			return err
-		default:
-			r.Pictures = files.Pictures()
-			r.Attachments -= len(r.Pictures)
 		}
+		r.Pictures = files.Pictures()
+		r.Attachments -= len(r.Pictures)
 	}
 	if r.Replaces == "" && !r.namesAccount {
 		return nil

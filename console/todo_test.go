@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -199,7 +200,24 @@ func TestSupervisorSeesARequestWithAPhoto(t *testing.T) {
 	sue, _ := s.join(s.shownText(s.wang.post(Root+"/team/sue", "do", "invite"), "link"), "sue")
 	no := payoutAt(s.enterCode(s.amy, s.ask(s.amy, "150.00")))
 	s.amy.attach(payoutAddress(no), "crack.png", pngFile(1))
-	sue.get(todoAddress).has(t, `value="approve"`, english("todo.attachments", "n", 1))
+	var photo string
+	for _, address := range []string{todoAddress, payoutAddress(no)} {
+		picture := readDocument(t, sue.get(address)).find("alt", "crack.png")
+		if picture == nil {
+			t.Fatalf("%s has no picture", address)
+		}
+		photo = attribute(picture, "src")
+		sue.get(photo).hasStatus(t, http.StatusOK)
+	}
+	sue.attach(payoutAddress(no), "other.png", pngFile(2)).hasStatus(t, http.StatusForbidden)
+
+	s.addOrderWithoutAccount("r1", "lily")
+	owners := s.site.ask(apitest.Owner, types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("5.00"), Reason: "quality"}).PayoutNo
+	s.wang.attach(payoutAddress(owners), "crack.png", pngFile(1))
+	sue.get(strings.Replace(photo, no, owners, 1)).hasStatus(t, http.StatusForbidden)
+
+	s.must(s.owner().GrantPermissions(t.Context(), "sue", []string{"view"}))
+	sue.get(photo).hasStatus(t, http.StatusForbidden)
 }
 
 func TestApprovalStopsIfItsOrderHasChanged(t *testing.T) {

@@ -45,7 +45,7 @@ func (s *Handlers) attachmentRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-attachments", Method: http.MethodGet, Path: attachmentsPath, Tags: tags,
 		Summary:     "List the attachments of a payout and its disputes",
-		Description: "Also reports whether the provider's receipt and the statement line are attached, or why not. An agent can list only those of its own payouts.",
+		Description: "Also reports whether the provider's receipt and the statement line are attached, or why not. An agent can list only those of its own payouts, and a supervisor also those of other agents.",
 	}, func(ctx context.Context, c *route.Call, in *query.PayoutInput) (*query.Result[types.Attachments], error) {
 		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
 			return nil, err
@@ -57,7 +57,7 @@ func (s *Handlers) attachmentRoutes() {
 		Summary: "Download an attachment",
 		Description: "Owners, the platform and auditors can download uploads and statement lines, and finance only statement lines. A file that shows the payee in full, " +
 			"such as a provider's receipt, needs an auditor or a token for all merchants, and its download is recorded. An agent can download the uploads of its own payouts, " +
-			"except those that others attached to a dispute. Returns 410 for a file that was erased.",
+			"and a supervisor also those of other agents, except those that others attached to a dispute. Returns 410 for a file that was erased.",
 		Responses: map[string]*huma.Response{"200": {Description: "The file", Content: binaryContent(append(attachment.UploadTypes(), attachment.JSON))}},
 	}, s.getAttachment)
 	route.Add(s.router, huma.Operation{
@@ -77,7 +77,8 @@ func binaryContent(mediaTypes []string) map[string]*huma.MediaType {
 }
 
 // attachmentHistory is up to date, so that a file can be read on any node once its upload has returned.
-func (s *Handlers) attachmentHistory(ctx context.Context, c *route.Call, payout string) (*attachment.History, error) {
+// supervisor admits an agent to the payouts of other agents.
+func (s *Handlers) attachmentHistory(ctx context.Context, c *route.Call, payout string, supervisor bool) (*attachment.History, error) {
 	if s.Attachments == nil {
 		return nil, route.NotFound("this server does not store attachments")
 	}
@@ -88,6 +89,7 @@ func (s *Handlers) attachmentHistory(ctx context.Context, c *route.Call, payout 
 	switch {
 	case errors.Is(err, records.ErrNotFound):
 		return nil, route.NotFound("payout " + payout + " not found")
+	case err == nil && supervisor && domain.ParseActor(h.Record.RequestedBy).Role == domain.RoleAgent:
 	case err == nil && c.Actor.Role == domain.RoleAgent && c.Actor.String() != h.Record.RequestedBy:
 		return nil, route.NewProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "an agent can access only the attachments of its own payouts", "")
 	}
@@ -95,7 +97,11 @@ func (s *Handlers) attachmentHistory(ctx context.Context, c *route.Call, payout 
 }
 
 func (s *Handlers) listAttachments(ctx context.Context, c *route.Call, payout string) (*query.Result[types.Attachments], error) {
-	h, err := s.attachmentHistory(ctx, c, payout)
+	reader, err := s.readerOf(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	h, err := s.attachmentHistory(ctx, c, payout, reader.Supervisor)
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +116,7 @@ func (s *Handlers) listAttachments(ctx context.Context, c *route.Call, payout st
 	for _, f := range h.Listed() {
 		a := attachmentOf(f)
 		a.Erased = stored[f.SHA256].Erased
-		if a.Readable = !a.Erased && h.MayRead(readerOf(c), f.SHA256); a.Readable {
+		if a.Readable = !a.Erased && h.MayRead(reader, f.SHA256); a.Readable {
 			a.Name = stored[f.SHA256].Name
 		}
 		body.Attachments = append(body.Attachments, a)
@@ -118,8 +124,16 @@ func (s *Handlers) listAttachments(ctx context.Context, c *route.Call, payout st
 	return &query.Result[types.Attachments]{Position: int64(h.AsOf), Body: body}, nil
 }
 
-func readerOf(c *route.Call) attachment.Reader {
-	return attachment.Reader{Actor: c.Actor, AllMerchants: c.Principal.Merchant == ""}
+func (s *Handlers) readerOf(ctx context.Context, c *route.Call) (attachment.Reader, error) {
+	reader := attachment.Reader{Actor: c.Actor, AllMerchants: c.Principal.Merchant == ""}
+	if c.Actor.Role != domain.RoleAgent || !c.May("approve-payout") {
+		return reader, nil
+	}
+	err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
+		agent := m.Agents[c.Actor.ID]
+		reader.Supervisor = agent != nil && slices.Contains(agent.Permissions, domain.PermissionApprove)
+	})
+	return reader, err
 }
 
 func attachmentOf(f attachment.Attached) types.Attachment {
@@ -162,7 +176,11 @@ func (s *Handlers) getAttachment(ctx context.Context, c *route.Call, in *struct 
 	if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
 		return nil, err
 	}
-	h, err := s.attachmentHistory(ctx, c, in.Payout)
+	reader, err := s.readerOf(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	h, err := s.attachmentHistory(ctx, c, in.Payout, reader.Supervisor)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +188,7 @@ func (s *Handlers) getAttachment(ctx context.Context, c *route.Call, in *struct 
 	if len(same) == 0 {
 		return nil, route.NotFound("attachment " + in.SHA256 + " not found")
 	}
-	if !h.MayRead(readerOf(c), same[0].SHA256) {
+	if !h.MayRead(reader, same[0].SHA256) {
 		return nil, route.NewProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "this attachment may contain personal data that your role cannot read", "ask an auditor")
 	}
 	file, err := s.Attachments.Get(ctx, c.Merchant, h.Record.Payout, same[0].SHA256)
@@ -196,7 +214,7 @@ func (s *Handlers) fetchReceipt(ctx context.Context, c *route.Call, in *struct {
 	if s.FetchReceipt == nil {
 		return nil, route.NotFound("this server does not fetch receipts")
 	}
-	h, err := s.attachmentHistory(ctx, c, in.Payout)
+	h, err := s.attachmentHistory(ctx, c, in.Payout, false)
 	if err != nil {
 		return nil, err
 	}
@@ -284,7 +302,7 @@ func (s *Handlers) attachFile(ctx context.Context, c *route.Call, in *uploadInpu
 	if err != nil {
 		return nil, err
 	}
-	h, err := s.attachmentHistory(ctx, c, in.Payout)
+	h, err := s.attachmentHistory(ctx, c, in.Payout, false)
 	if err != nil {
 		return nil, err
 	}

@@ -18,6 +18,7 @@ import (
 type Reader struct {
 	domain.Actor
 	AllMerchants bool // the credential is not bound to that merchant
+	Supervisor   bool // an agent who approves the payouts of the requester
 }
 
 // ShowsPayee reports whether a file from a provider may have the payee's account or name in full: a
@@ -38,7 +39,8 @@ func MayRead(r Reader, e domain.FileAttached, attachedBy, requestedBy domain.Act
 	case domain.RoleFinance:
 		return e.Kind == domain.AttachmentStatementLine && (!ShowsPayee(e) || r.AllMerchants)
 	case domain.RoleAgent:
-		return r.Actor == requestedBy && e.Kind == domain.AttachmentUpload && (e.Dispute == "" || r.Actor == attachedBy)
+		involved := r.Actor == requestedBy || r.Supervisor
+		return involved && e.Kind == domain.AttachmentUpload && (e.Dispute == "" || r.Actor == attachedBy)
 	}
 	return false
 }
