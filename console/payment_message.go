@@ -15,13 +15,15 @@ func (v *visit) customerMessage(p *types.Payout) string {
 	if strings.Contains(p.Payee, ":") { // not erased
 		account = accountText(v.lang, p.Payee)
 	}
-	name, deadline := "payment.message", &moment{}
+	name, at, sentence := "payment.message", v.at(p.PaidAt), ""
 	if p.Waiting != nil {
-		name, deadline = "payment.message.claim", cmp.Or(v.at(p.Waiting.Until), deadline)
+		name, at = "payment.message.claim", v.at(p.Waiting.Until)
+	} else if p.Promise != nil && p.Promise.Received != p.Money { // they have more than this, or paid some back
+		sentence = v.promiseSentence(p, promise.Wording{ToCustomer: true})
 	}
-	sentence := v.promiseSentence(p, promise.Wording{ToCustomer: true, Shop: cmp.Or(v.about.Profile.Name, v.merchant.ID()), Order: p.OrderNo})
-	message := v.say(name, "sentence", sentence,
-		"reason", explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel), "account", account, "time", deadline.Text, "no", p.PayoutNo)
+	money, _ := showMoney(p.Money) // the API wrote it
+	message := v.say(name, "shop", cmp.Or(v.about.Profile.Name, v.merchant.ID()), "money", money, "order", p.OrderNo, "sentence", sentence,
+		"reason", explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel), "account", account, "time", cmp.Or(at, &moment{}).Text, "no", p.PayoutNo)
 	if p.Simulated {
 		return v.say("payment.message.test", "message", message)
 	}

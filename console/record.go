@@ -149,20 +149,39 @@ func (v *visit) recordView(no string) (*recordView, error) {
 	if err := view.addCases(v); err != nil {
 		return nil, err
 	}
-	if v.can("list-attachments") && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(p.RequestedBy)) {
-		if view.Files, err = v.attachments(p.PayoutNo, "", true); err == nil && (p.Waiting != nil || view.Status == string(domain.Refused)) {
-			view.Files.Fetch = false // no provider has heard of it
-		}
-		if err == nil {
-			state.Pictures = view.Files.Pictures()
-		}
-		if err == nil && p.Waiting != nil {
-			var earlier []attachmentRow
-			earlier, err = v.picturesOfReplaced(&p)
-			state.Pictures = append(state.Pictures, earlier...)
-		}
+	return view, view.addFiles(v)
+}
+
+// addFiles gives a supervisor only the photos of what they approve.
+func (r *recordView) addFiles(v *visit) error {
+	manages := v.caller.Role != string(domain.RoleAgent) || v.isCaller(r.RequestedBy)
+	sees := manages || r.State.Approve
+	if !sees || !v.can("list-attachments") {
+		return nil
 	}
-	return view, err
+	files, err := v.attachments(r.PayoutNo, "", true)
+	if err != nil {
+		return err
+	}
+	if manages {
+		r.Files = files
+	}
+	if r.Waiting != nil || r.Status == string(domain.Refused) {
+		files.Fetch = false // no provider has heard of it
+	}
+	r.State.Pictures = files.Pictures()
+	if r.Waiting == nil {
+		return nil
+	}
+	earlier, err := v.picturesOfReplaced(&r.Payout)
+	r.State.Pictures = append(r.State.Pictures, earlier...)
+	return err
+}
+
+// IsPlain reports whether the status tells all, so that the promise's sentence is left to the evidence.
+func (r *recordView) IsPlain() bool {
+	hasCase := r.Dispute != "" || len(r.Cases) > 0
+	return r.Promise != nil && promise.IsPlain(*r.Promise) && !hasCase
 }
 
 func (r *recordView) offerReveal(v *visit, customer *domain.Subject) {

@@ -70,10 +70,14 @@ func (p *page) AccountText() string {
 	return texts.In(string(p.Lang)).Say("claimpage.method."+kind) + " " + strings.TrimPrefix(p.Account, p.AccountKind+":")
 }
 
-// PromiseText says what the customer was promised and has received.
+// PromiseText says what the customer was promised and has received. It is "" for an ordinary payout.
 func (p *page) PromiseText() string {
+	summary := promise.Wire(p.Promise)
+	if promise.IsPlain(summary) && p.Case == nil {
+		return ""
+	}
 	money := func(m types.Money) string { return withSymbol(m.Currency, m.Amount) }
-	return promise.Sentence(promise.Wire(p.Promise), promise.Wording{Lang: string(p.Lang), Zone: p.zone(), ToCustomer: true, Shop: p.Shop, Money: money})
+	return promise.Sentence(summary, promise.Wording{Lang: string(p.Lang), Zone: p.zone(), ToCustomer: true, Shop: p.Shop, Money: money})
 }
 
 // Time is a time in the merchant's zone.

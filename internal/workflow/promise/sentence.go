@@ -1,5 +1,5 @@
-// Package promise says what was requested for a customer and what they have, in one sentence that every
-// account of a payout opens with. It also derives that from the events of the promise alone, for
+// Package promise says what was requested for a customer and what they have, in one sentence that replays
+// and evidence open with. It also derives that from the events of the promise alone, for
 // readers who have no ledger.
 package promise
 
@@ -60,6 +60,15 @@ func Sentence(p types.Promise, w Wording) string {
 		clauses = append(clauses, t.Say("promise.verdict."+verdict))
 	}
 	return t.Say("promise.sentence", "clauses", t.Join("promise.clauses", clauses))
+}
+
+// IsPlain reports whether a payout's own status says everything that the sentence would.
+func IsPlain(p types.Promise) bool {
+	if len(p.Payouts) != 1 || p.Standing == string(domain.StandingPaidTwice) {
+		return false
+	}
+	questioned := has(domain.ResultDisputed, domain.ResultMisdirected, domain.ResultInDoubt, domain.ResultCredited)
+	return p.Payouts[0].Repaid == nil && !questioned(p.Payouts[0])
 }
 
 var (

@@ -66,3 +66,24 @@ func TestSentences(t *testing.T) {
 		t.Errorf("%v (-want +got):\n%s", err, diff)
 	}
 }
+
+func TestIsPlain(t *testing.T) {
+	t.Parallel()
+	type payouts = []domain.PromisePayout
+	paid, failed := domain.PromisePayout{Result: domain.ResultReceived}, domain.PromisePayout{Result: domain.ResultFailed}
+	for want, summaries := range map[bool][]domain.PromiseSummary{
+		true: {{Payouts: payouts{paid}}, {Payouts: payouts{failed}}},
+		false: {
+			{Payouts: payouts{failed, paid}},
+			{Payouts: payouts{paid}, Standing: domain.StandingPaidTwice},
+			{Payouts: payouts{{Result: domain.ResultDisputed}}},
+			{Payouts: payouts{{Result: domain.ResultReceived, Repaid: domain.Money{Minor: 1, Currency: "CNY"}}}},
+		},
+	} {
+		for _, summary := range summaries {
+			if IsPlain(Wire(summary)) != want {
+				t.Errorf("%+v: want %t", summary, want)
+			}
+		}
+	}
+}
