@@ -50,9 +50,15 @@ type caseView struct {
 	caseRow
 	Form     *form
 	Replay   *report.View
-	History  []caseEntry
 	Files    *attachmentsView
 	Resolved *moment
+
+	Complaints     []caseEntry
+	History        []caseEntry // everything else
+	Payout         types.Payout
+	Received       string // the replay's first sentence
+	Requester      string
+	ResolvedByName string
 
 	Later     []recordRow // the order's payouts after the disputed one, newest first
 	Suggested string      // the newest that was paid for the case
@@ -87,16 +93,27 @@ func showCase(v *visit) (any, error) {
 	}
 	open := d.State == "open"
 	view := &caseView{
-		caseRow: v.caseRow(d.Dispute), Form: v.newForm(), Resolved: v.at(d.ResolvedAt),
+		caseRow: v.caseRow(d.Dispute), Form: v.newForm(), Resolved: v.at(d.ResolvedAt), ResolvedByName: v.who(d.ResolvedBy),
 		Reply: open && v.can("reply-to-dispute"), ForCustomer: v.speaksForCustomers(), Evidence: v.open(&evidencePage), Print: v.can("get-dispute-document"),
 		Recover: v.caller.Role == string(domain.RolePlatform) && d.PayoutStatus == string(domain.Paid),
 	}
 	for _, e := range d.History {
-		view.History = append(view.History, caseEntry{e, v.at(&e.At), v.who(e.By)})
+		entry := caseEntry{e, v.at(&e.At), v.who(e.By)}
+		if e.Type == "opened" || e.Type == "joined" {
+			view.Complaints = append(view.Complaints, entry)
+		} else {
+			view.History = append(view.History, entry)
+		}
 	}
+	if view.Payout, err = v.merchant.Payout(v.Context(), d.PayoutNo); err != nil {
+		return nil, err
+	}
+	view.Payout.PayeeOrigin = v.unusualOrigin(view.Payout.PayeeOrigin)
+	view.Requester = v.requester(&view.Payout)
 	if view.Replay, err = v.replay(d.PayoutNo); err != nil {
 		return nil, err
 	}
+	view.Received = amounts(view.Replay.Summary)
 	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
 		return nil, err
 	}
@@ -105,6 +122,7 @@ func showCase(v *visit) (any, error) {
 	mayBeOwed := open || leavesUnderpaid(d.Kind, d.Outcome, d.FollowUp)
 	if mayBeOwed && d.OrderNo != "" {
 		err = view.addFollowUps(v)
+		view.PayLater = view.followUpAddress(v)
 	}
 	if settled {
 		view.PayLater = ""
@@ -134,10 +152,23 @@ func (v *visit) closeRest(d *types.Dispute) error {
 	return err
 }
 
-func (c *caseView) addFollowUps(v *visit) error {
-	if v.open(&payPage) {
-		c.PayLater = Root + payPage.path + "?" + url.Values{"order": {c.OrderNo}, "case": {c.number()}}.Encode()
+// followUpAddress is the Pay form with the disputed payout's reason and, for the first follow-up, what is claimed.
+func (c *caseView) followUpAddress(v *visit) string {
+	if !v.open(&payPage) {
+		return ""
 	}
+	form := url.Values{"order": {c.OrderNo}, "case": {c.number()}, "reason": {c.Payout.Reason}}
+	switch {
+	case c.Unlinked != "":
+	case c.Claimed != nil:
+		form.Set("amount", c.Claimed.Amount)
+	case isAboutArrival(&c.Dispute):
+		form.Set("amount", c.Money.Amount)
+	}
+	return Root + payPage.path + "?" + form.Encode()
+}
+
+func (c *caseView) addFollowUps(v *visit) error {
 	later, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: c.OrderNo}, client.Page{Limit: recordsShown})
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
@@ -98,9 +99,22 @@ func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 	s.wang.get(Root+"/pay?order=r1&case="+domain.DisputeID(no, 1)).has(t, `id="follows"`)
 	rest := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("18.00"), Reason: "quality", Earlier: no, PayeeOf: no}, "PAID")
 	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
-	s.wang.get(upheld.at).has(t, "CNY 18.00 was sent (payout "+rest)
+	s.wang.get(upheld.at).has(t, "¥18.00 was sent (payout "+rest)
 
 	_, upheld = uphold("r2", "3.00")
 	s.wang.confirmed(s.wang.pressOn(upheld, "close_rest", "close_why", "a voucher")).lacks(t, `id="close-rest"`, `id="pay-follow-up"`)
 	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
+}
+
+func TestCaseBeginsWithTheComplaint(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	at := caseAddress(s.addCase(s.pay("o1", "12.30")))
+	owner := s.session(apitest.Owner)
+	page := owner.get(at)
+	if first := wordsAt(t, page, "case"); !strings.Contains(first, "客服答应再补 8 元") {
+		t.Errorf("the case begins with: %s", first)
+	}
+	page.has(t, `<details id="audit-rows">`)
+	owner.get(attribute(readDocument(t, page).find("id", "pay-follow-up"), "href")).has(t, `value="8.00"`, " required checked")
 }

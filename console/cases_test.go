@@ -112,7 +112,7 @@ func TestCase(t *testing.T) {
 	}
 
 	page := boss.act(at, "reply", "text", "we will\r\npay")
-	page.has(t, "promised &lt;8&gt;", "we will\npay", "¥8.00", `id="not-yours"`, `/console/pay?case=`+id)
+	page.has(t, "promised &lt;8&gt;", "we will\npay", "¥8.00", `id="not-yours"`, `/console/pay?amount=8.00&amp;case=`+id)
 	if got := boss.confirmed(boss.act(at, "dismiss", "reason", "no")); strings.Contains(page.html, `value="dismiss"`) || got.status < http.StatusBadRequest {
 		t.Errorf("the owner can close the customer's case: %d", got.status)
 	}
@@ -214,7 +214,7 @@ func TestAttachments(t *testing.T) {
 		"page.png": []byte("<html><script>alert(1)</script>"), "large.png": append(pngFile(2), make([]byte, domain.MaxAttachmentBytes)...),
 	} {
 		got := amy.attach(at, name, content)
-		if message := errorsOn(t, got); got.status < http.StatusBadRequest || !strings.Contains(message, "PDF") && !strings.Contains(message, "MiB") || englishPhrase.MatchString(message) {
+		if message := errorsOn(t, got); got.status < http.StatusBadRequest || !strings.Contains(message, "PDF") && !strings.Contains(message, "MB") || englishPhrase.MatchString(message) {
 			t.Errorf("%s: %d, %q", name, got.status, message)
 		}
 	}

@@ -65,7 +65,7 @@ func (s *disputeShop) neverGotIt() {
 	eve.await("#cases tbody a")
 	eve.picture("cases-open")
 	eve.press("#cases tbody a")
-	eve.contains("#history", "我一直没有收到")
+	eve.contains("#case", "我一直没有收到")
 	eve.contains("#files", "余额明细.png")
 	eve.await(`#receipt[data-status=attached]`)
 	eve.await(`#statement-line[data-status=attached]`)
@@ -100,7 +100,7 @@ func (s *disputeShop) promisedMore() {
 	boss := s.owner
 	boss.open(s.console + "/todo")
 	boss.press(`#todo a[href^="/console/cases/"]`)
-	boss.contains("#history", complaint)
+	boss.contains("#case", complaint)
 	boss.see(`#files [data-kind=upload] a`)
 	boss.do("reply", "text", answer)
 	boss.do("reply", "text", internal, "internal", "yes")
@@ -146,7 +146,7 @@ func (s *disputeShop) agentPaidFriend() {
 	eve.press("#findings .open-case")
 	eve.picture("case-open")
 	eve.do("dispute", "kind", domain.DisputeWrongPayee, "claimed", "15")
-	eve.contains("#history", "F-1")
+	eve.contains("#case", "F-1")
 	eve.contains("#conclusion", "lin")
 	eve.attach("朋友圈.png", proof)
 	if strings.Contains(eve.see("main"), friend) {
@@ -174,6 +174,7 @@ func (s *disputeShop) agentPaidFriend() {
 
 	admin := s.admin
 	admin.open(s.console + "/search?q=" + id)
+	admin.unfold("#resolve-more")
 	admin.do("uphold", "reason", "款项打给了无关账户，已全额追回", "recovered", "15")
 	admin.confirm()
 	admin.contains("#recovered", "¥15.00")
