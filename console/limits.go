@@ -33,8 +33,13 @@ var limitsPage = page{
 			return nil, err
 		}
 		labels := func(line keyValue) bool { return line.Key == "reason_labels" } // the lists of reasons show them
-		return slices.DeleteFunc(v.values(next), labels), nil
+		return &limitsView{v.limitsForm(next).Groups(), slices.DeleteFunc(v.values(next), labels)}, nil
 	},
+}
+
+type limitsView struct {
+	Groups []limitGroup
+	All    []keyValue
 }
 
 // limitsForm edits the main limits of a policy without YAML, in the template "limits".
@@ -46,7 +51,44 @@ type limitsForm struct {
 	Original string // see originalField
 }
 
-type limitField struct{ Name, Label, Help, Value, Prefix, Mode, Placeholder string }
+// limitField is a sentence with a field in it.
+type limitField struct {
+	Name, Value, Prefix, Mode, Placeholder string
+	Before, After, Help                    string
+
+	approval bool // a payout above it waits, and is not refused
+	rare     bool
+}
+
+// limitGroup is the limits with one consequence: "approval" or "refused".
+type limitGroup struct {
+	Name        string
+	Usual, Rare []limitField
+}
+
+// Groups leaves out a group without limits.
+func (f *limitsForm) Groups() []limitGroup {
+	approval, refused := limitGroup{Name: "approval"}, limitGroup{Name: "refused"}
+	for _, field := range f.Fields {
+		group := &refused
+		if field.approval {
+			group = &approval
+		}
+		if field.rare {
+			group.Rare = append(group.Rare, field)
+		} else {
+			group.Usual = append(group.Usual, field)
+		}
+	}
+	return slices.DeleteFunc([]limitGroup{approval, refused}, func(g limitGroup) bool { return g.Usual == nil && g.Rare == nil })
+}
+
+var (
+	// thresholds never refuse.
+	thresholds = []string{reviewKey, platformKey, "approval_percent", "approval_floor"}
+	// rareLimits seldom decide a small shop's payout.
+	rareLimits = []string{reviewKey, platformKey, "payee_customers_max", "customer_daily_amount", "merchant_daily_amount"}
+)
 
 // limitRules are the rules that enforce a policy's limits, by key.
 var limitRules = map[string]domain.Rule{
@@ -59,19 +101,11 @@ func approvable(p *domain.Policy, key string) bool {
 	return slices.Contains(p.ApprovalRules, limitRules[key])
 }
 
-// limitWords are the label and help of a limit, which say what happens above it.
-func (v *visit) limitWords(p *domain.Policy, l limit) (label, help string) {
-	name, above := "limits."+l.key, ""
-	switch {
-	case approvable(p, l.key):
-		above = " " + v.say("limits.approvable")
-		if hasText(name + ".approval") {
-			name += ".approval"
-		}
-	case limitRules[l.key] != "":
-		above = " " + v.say("limits.final")
-	}
-	return v.say(name), v.say(name+".help", "days", l.days) + above
+// aroundField splits a message at its {field}, so that each language has its own word order.
+func (v *visit) aroundField(name string, pairs ...any) (before, after string) {
+	const marker = "\x00"
+	before, after, _ = strings.Cut(v.say(name, append(pairs, "field", marker)...), marker)
+	return before, after
 }
 
 // exemptionLimits lists when a payout within the SMS exemption needs a code all the same.
@@ -142,8 +176,13 @@ func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
 	sign := signOf(&types.Money{Currency: string(currencyOf(p))})
 	for _, l := range mainLimits(p) {
 		field := limitField{Name: l.key, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
-		field.Label, field.Help = v.limitWords(p, l)
-		if l.key == reviewKey { // left empty, it allows less
+		field.Before, field.After = v.aroundField("limits."+l.key, "days", l.days)
+		field.approval = approvable(p, l.key) || slices.Contains(thresholds, l.key)
+		field.rare = slices.Contains(rareLimits, l.key)
+		if help := "limits." + l.key + ".help"; hasText(help) {
+			field.Help = v.say(help)
+		}
+		if l.key == reviewKey || l.key == "approval_floor" { // left empty, it allows less
 			field.Placeholder = v.say("limits.off")
 		}
 		switch {
@@ -171,14 +210,14 @@ const allowanceKey = "allowance_amount"
 func (v *visit) allowanceField(p *domain.Policy, sign string) limitField {
 	reason := cmp.Or(p.AllowanceReason, domain.ReasonReturnShipping)
 	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.say("limits.off")}
-	field.Label = v.say("limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
+	field.Before, field.After = v.aroundField("limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
 	if p.AllowanceAmount == nil {
 		usual := defaults.Policy(currencyOf(p)).AllowanceAmount
 		field.Help = v.say("limits.allowance_amount.off", "amount", strings.TrimSuffix(usual.Amount(), ".00"))
 		return field
 	}
 	field.Value = strings.TrimSuffix(p.AllowanceAmount.Amount(), ".00")
-	field.Help = v.say("limits.allowance_amount.help") + " " + v.say("limits.final")
+	field.Help = v.say("limits.allowance_amount.help")
 	return field
 }
 
@@ -239,7 +278,7 @@ func (v *visit) checkLimits(p *domain.Policy) error {
 		return v.wrongField("approval_floor", "limits.floor.alone")
 	}
 	if p.PayeeReviewMax != nil && p.PayeeCustomersMax == 0 {
-		return v.wrongField("payee_customers_max", "limits.review.alone", "limit", v.say("limits."+reviewKey))
+		return v.wrongField("payee_customers_max", "limits.review.alone")
 	}
 	if invalid, ok := errors.AsType[*domain.Invalid](p.Validate()); ok {
 		return v.wrongField(strings.Replace(invalid.Field, "amount_min", "amount_max", 1), "limits.range")

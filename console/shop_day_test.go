@@ -48,9 +48,12 @@ func TestLimitsSayWhatTheyDo(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
 	form := s.wang.get(standardPolicy)
-	form.lacks(t, english("limits.amount_max"))
-	form.has(t, english("limits.amount_max.approval"))
-	s.wang.confirmed(s.wang.pressOn(form, "limits", "amount_max", "１０", "firm", "yes")).has(t, english("limits.amount_max"))
+	firm := s.wang.confirmed(s.wang.pressOn(form, "limits", "amount_max", "１０", "firm", "yes"))
+	for group, page := range map[string]shown{"limits-approval": form, "limits-refused": firm} {
+		if words := wordsAt(t, page, group); !strings.Contains(words, fragment("limits.amount_max")) {
+			t.Errorf("%s lacks the limit per payout: %s", group, words)
+		}
+	}
 	s.ask(s.wang, "11").hasStatus(t, http.StatusUnprocessableEntity)
 	s.wang.get(Root+"/team").has(t, english("team.exemption.except.typed"))
 }

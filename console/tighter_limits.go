@@ -73,7 +73,11 @@ func (v *visit) tighterForm(p *domain.Policy, limits []tighterLimit) *limitsForm
 		offered[l.key] = true
 	}
 	offered["payee_customers_max"] = offered[reviewKey] && p.PayeeCustomersMax == 0 // a review requires it
+	offered["approval_percent"] = offered["approval_floor"]                         // the two are one sentence
 	form := v.limitsForm(p)
 	form.Fields = slices.DeleteFunc(form.Fields, func(f limitField) bool { return !offered[f.Name] })
+	for i := range form.Fields {
+		form.Fields[i].rare = false
+	}
 	return form
 }
