@@ -127,10 +127,10 @@ func TestUnknownStatementAsksOnlyForWhatItNeeds(t *testing.T) {
 	no := s.pay("o1", "5.00")
 	b := s.upToDate(apitest.Finance)
 	page := b.upload("/upload/statement", "bank.csv", []byte("Date,Description,Amount,Balance\n2026-06-15,"+no+",-5.00,95.00\n"), "rail", "sandbox")
-	if n := strings.Count(page.html, "no column was found"); n != 1 {
+	if n := strings.Count(page.html, "No column was found"); n != 1 {
 		t.Errorf("%d columns are asked for, want only the payout's number", n)
 	}
-	if page = b.pressOn(page, "preview", "column_reference", "h:Description"); !strings.Contains(page.html, `<details open=""><summary>`+english("upload.mapping")) {
+	if page = b.pressOn(page, "preview", "column_1", "reference"); !strings.Contains(page.html, `<details open=""><summary>`+english("upload.mapping")) {
 		t.Error("the mapping is collapsed, although the date has no column yet")
 	}
 }

@@ -53,7 +53,7 @@ func TestUploadAsksAndRemembers(t *testing.T) {
 	if asked := errorsOn(t, page); !strings.Contains(asked, "当前状态") || !strings.Contains(asked, "退款合计") || strings.Contains(page.html, `value="import"`) {
 		t.Fatalf("the upload does not ask: %s", page.html)
 	}
-	b.pressOn(b.pressOn(page, "preview", "column_state", "h:当前状态", "column_refunded", unused), "import").has(t, `id="uploaded"`)
+	b.pressOn(b.pressOn(page, "preview", "column_2", "state", "column_3", unused), "import").has(t, `id="uploaded"`)
 
 	page = b.upload("/upload/orders", "b.csv", []byte(header+"U2,80,已取消,0\n"))
 	page.has(t, `id="recalled"`)

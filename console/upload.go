@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/format/sheet/pack"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -38,15 +37,17 @@ type upload struct {
 	memory        string // name of the cookie with that mapping
 	Ready         bool   // the file has no errors
 
-	Columns, Options []selectField
-	Notes, Mistakes  []string
-	MoreMistakes     string
+	Asks            bool // a required column was not recognized
+	Columns         []columnQuestion
+	Options         []selectField
+	Notes, Mistakes []string
+	MoreMistakes    string
 }
 
 func (v *visit) newUpload() upload {
 	return upload{
 		Form: v.newForm(), To: v.URL.Path + "?merchant=" + url.QueryEscape(v.merchant.ID()), MaxBytes: maxUpload,
-		Limits: v.say("upload.limits", "size", pack.Bytes(maxUpload), "rows", maxUploadRows),
+		Limits: v.say("upload.limits", "size", megabytes(maxUpload), "rows", maxUploadRows),
 	}
 }
 
@@ -57,7 +58,7 @@ func (v *visit) hasUpload() bool {
 
 // receive returns the file that was just chosen, or else the one that the form carries.
 func (u *upload) receive(v *visit) ([]byte, error) {
-	tooLarge := v.wrongField("file", "upload.large", "size", pack.Bytes(maxUpload))
+	tooLarge := v.wrongField("file", "upload.large", "size", megabytes(maxUpload))
 	if v.ContentLength > maxForm {
 		return nil, tooLarge
 	}
@@ -125,14 +126,25 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 		return detected, err
 	}
 	u.recallMapping(v, detected)
-	u.Columns, u.Options = v.columnFields(detected), v.optionFields(form.About)
+	convertEarlierMapping(v.PostForm, detected)
+	u.Digest = settingsDigest(v.PostForm)
+	u.Columns, u.Options = v.columnQuestions(detected), v.optionFields(form.About)
 	if o.Mapping = mappingOf(detected, u.Columns, u.Options); o.Mapping == nil {
+		u.describeColumns(v, detected)
 		return detected, nil
+	}
+	if err := u.checkAnswers(v, detected, o.Mapping); err != nil {
+		u.describeColumns(v, detected)
+		return detected, err
 	}
 	if err := detected.Close(); err != nil {
 		return nil, err
 	}
-	return importer.Open(bytes.NewReader(content), form, o)
+	mapped, err := importer.Open(bytes.NewReader(content), form, o)
+	if err == nil {
+		u.describeColumns(v, mapped)
+	}
+	return mapped, err
 }
 
 // uploadText is the name of the console's own wording of an importer's message, where the CLI's
@@ -166,6 +178,10 @@ func (u *upload) explain(v *visit, err error) error {
 		return err
 	}
 	for _, m := range file.Mistakes {
+		if u.Asks {
+			u.Mistakes = append(u.Mistakes, capital(v.lang, m.What))
+			continue
+		}
 		u.Mistakes = append(u.Mistakes, v.say("upload.mistake", "line", m.Line, "column", m.Column, "what", m.What))
 	}
 	u.Mistakes = slices.Compact(u.Mistakes)
@@ -173,6 +189,9 @@ func (u *upload) explain(v *visit, err error) error {
 		u.MoreMistakes = v.say("upload.stopped", "n", len(file.Mistakes)+file.More)
 	} else if file.More > 0 {
 		u.MoreMistakes = v.say("upload.more", "n", file.More)
+	}
+	if u.Asks {
+		return v.wrong("upload.asks")
 	}
 	return v.wrong("upload.mistakes")
 }

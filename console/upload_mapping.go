@@ -14,8 +14,8 @@ import (
 // The fields of a mapping are named by these prefixes. An empty one leaves the choice to detection.
 const (
 	columnPrefix, optionPrefix = "column_", "option_"
-	// Values of a column field start with one of these, since a heading may be any text.
-	byHeading, byValue, unused = "h:", "v:", "-"
+	// unused is the choice not to read something.
+	unused = "-"
 )
 
 // selectField is a drop-down list.
@@ -31,52 +31,6 @@ func (v *visit) selected(name, label string, choices []keyValue) selectField {
 		f.Value = ""
 	}
 	return f
-}
-
-// headingsOffered is more than the widest known export has.
-const headingsOffered = 150
-
-// columnFields offer the file's headings for each field; none if no row looks like a header.
-func (v *visit) columnFields(in *importer.Table) (all []selectField) {
-	var headings []keyValue
-	for _, c := range in.Header[:min(len(in.Header), headingsOffered)] {
-		text, _ := c.Said()
-		if text = columns.OneLine(text); text != "" {
-			headings = append(headings, keyValue{byHeading + text, text})
-		}
-	}
-	if headings == nil {
-		return nil
-	}
-	for _, f := range in.Form.Fields {
-		choices := []keyValue{{"", v.say("upload.automatic")}}
-		detected := in.Recognized() && in.Heading(f.Name) != ""
-		if detected {
-			choices[0].Value = v.say("upload.detected", "heading", strings.Join(in.Headings(f.Name), ", "))
-		}
-		if !f.Need && (detected || f.Name == statementfile.BalanceCheck || len(likelyHeadings(in, f.Name)) > 0) {
-			choices = append(choices, keyValue{unused, v.say("upload.unused")})
-		}
-		if f.Name == "direction" {
-			choices = append(choices, keyValue{byValue + "out", v.say("upload.direction.out")}, keyValue{byValue + "signed", v.say("upload.direction.signed")})
-		}
-		label := v.say("upload.field." + f.Name)
-		if f.Need && !f.UnlessMapped {
-			label = v.say("upload.required", "field", label)
-		}
-		all = append(all, v.selected(columnPrefix+f.Name, label, append(choices, headings...)))
-	}
-	return all
-}
-
-// likelyHeadings are those that the importer asks about while a field of orders is not read.
-func likelyHeadings(in *importer.Table, field string) (all []string) {
-	for _, c := range in.Header {
-		if in.Form.About == columns.Orders && importer.LikelyField(c.Text) == field {
-			all = append(all, columns.OneLine(c.Text))
-		}
-	}
-	return all
 }
 
 // uploadOptions are what a file cannot always show by itself.
@@ -107,42 +61,41 @@ func (v *visit) optionFields(about string) (all []selectField) {
 		}
 		all = append(all, v.selected(optionPrefix+o.name, v.say("upload.option."+o.name), choices))
 	}
-	return all
+	if about == columns.Orders {
+		return all
+	}
+	automatic := keyValue{"", v.say("upload.automatic")}
+	return append(all,
+		v.selected(optionPrefix+"direction", v.say("upload.field.direction"), []keyValue{automatic, {"out", v.say("upload.direction.out")}, {"signed", v.say("upload.direction.signed")}}),
+		v.selected(optionPrefix+"balance", v.say("upload.field.balance"), []keyValue{automatic, {unused, v.say("upload.unused")}}))
 }
 
 // mappingOf is the detected mapping with the person's changes; nil if there are none.
-func mappingOf(detected *importer.Table, columnFields, options []selectField) *columns.Layout {
-	l, changed := &columns.Layout{}, slices.ContainsFunc(columnFields, func(f selectField) bool { return f.Value != "" })
+func mappingOf(detected *importer.Table, questions []columnQuestion, options []selectField) *columns.Layout {
+	chosen := map[string]string{}
+	for _, f := range options {
+		chosen[strings.TrimPrefix(f.Name, optionPrefix)] = f.Value
+	}
+	answered := slices.ContainsFunc(questions, func(q columnQuestion) bool { return q.Value != "" })
+	l, changed := &columns.Layout{}, answered || chosen["direction"] != "" || chosen["balance"] != ""
 	if changed {
 		l = detected.DetectedMapping()
 	}
-	for _, f := range columnFields {
-		if f.Value == "" {
-			continue
-		}
-		field := strings.TrimPrefix(f.Name, columnPrefix)
-		delete(l.Columns, field)
-		delete(l.Fixed, field)
-		if heading, ok := strings.CutPrefix(f.Value, byHeading); ok {
-			l.Columns[field] = []string{heading}
-		} else if value, ok := strings.CutPrefix(f.Value, byValue); ok {
-			l.Fixed[field] = value
-		} else if field == statementfile.BalanceCheck {
-			l.Ignored = append(l.Ignored, field)
-		} else {
-			l.Ignored = append(l.Ignored, likelyHeadings(detected, field)...)
-		}
-		if field == "total" { // whether refunds are deducted was known of the other column
-			l.Totals = ""
-		}
+	for _, q := range questions {
+		q.apply(l)
 	}
-	for _, read := range l.Columns { // a heading that suggests one field may be chosen for another
-		l.Ignored = slices.DeleteFunc(l.Ignored, func(heading string) bool { return slices.Contains(read, heading) })
+	if chosen["direction"] != "" {
+		delete(l.Columns, "direction")
+		l.Fixed["direction"] = chosen["direction"]
+	}
+	if chosen["balance"] == unused {
+		delete(l.Columns, "balance")
+		l.Ignored = append(slices.Clip(l.Ignored), statementfile.BalanceCheck)
 	}
 	settings := map[string]*string{"rows": &l.Rows, "totals": &l.Totals, "negative": &l.Negative, "dates": &l.Dates, "decimal": &l.Decimal}
-	for _, f := range options {
-		if to := settings[strings.TrimPrefix(f.Name, optionPrefix)]; to != nil && f.Value != "" {
-			*to, changed = f.Value, true
+	for name, to := range settings {
+		if chosen[name] != "" {
+			*to, changed = chosen[name], true
 		}
 	}
 	if !changed {
@@ -169,13 +122,12 @@ func (u *upload) recallMapping(v *visit, in *importer.Table) {
 			u.Recalled = true
 		}
 	}
-	u.Digest = settingsDigest(v.PostForm)
 }
 
 // rememberMapping saves the form's choices, or forgets earlier ones if there are none.
 func (u *upload) rememberMapping(v *visit) {
 	chosen := url.Values{}
-	for _, f := range slices.Concat(u.Columns, u.Options) {
+	for _, f := range slices.Concat(listsOf(u.Columns), u.Options) {
 		if f.Value != "" && f.Name != optionPrefix+"encoding" { // the next file may have another
 			chosen.Set(f.Name, f.Value)
 		}

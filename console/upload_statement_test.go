@@ -95,7 +95,7 @@ func TestColumnsOfAStatementAreRemembered(t *testing.T) {
 	if strings.Contains(page.html, `value="import"`) {
 		t.Fatal("the file is recognized")
 	}
-	b.pressOn(b.pressOn(page, "preview", "column_settled_at", "h:哪天", "column_reference", "h:写明", "column_in", "h:进账", "column_balance", "h:还剩"), "import")
+	b.pressOn(b.pressOn(page, "preview", "column_0", "settled_at", "column_1", "reference", "column_2", "in", "column_3", "balance"), "import")
 	page = upload("2020-02-01,货款,5.00,25.00\n")
 	page.has(t, `id="recalled"`)
 	b.pressOn(page, "import").has(t, `id="uploaded"`)

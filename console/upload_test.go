@@ -108,7 +108,7 @@ func TestUploadOrders(t *testing.T) {
 	}
 
 	unknown := b.upload(ordersPath, "own.csv", []byte("Nr;Summe\nA;1,50\nA;2,00\n"))
-	twice := b.pressOn(unknown, "preview", "column_order_no", "h:Nr", "column_total", "h:Summe")
+	twice := b.pressOn(unknown, "preview", "column_0", "order_no", "column_1", "total")
 	if unknown.status != http.StatusUnprocessableEntity || twice.status != http.StatusUnprocessableEntity {
 		t.Errorf("unknown columns give %d, a repeated order %d", unknown.status, twice.status)
 	}
@@ -137,7 +137,7 @@ func TestUploadsAccountForEveryRow(t *testing.T) {
 	if page.has(t, "7.75"); page.status != http.StatusUnprocessableEntity {
 		t.Errorf("a balance that does not add up gives %d", page.status)
 	}
-	b.pressOn(page, "preview", "column_balance", unused).has(t, english("bill.named", "line", 4, "payout", payout))
+	b.pressOn(page, "preview", "option_balance", unused).has(t, english("bill.named", "line", 4, "payout", payout))
 }
 
 func TestUploadLimitsAndPermission(t *testing.T) {
@@ -148,7 +148,7 @@ func TestUploadLimitsAndPermission(t *testing.T) {
 	s := newSite(t)
 	platform, owner, file := s.as(apitest.Platform), s.as(apitest.Owner), []byte("order_no,total\nU1,1.00\n")
 	for _, size := range []int{maxUpload + 1, maxForm + 1} {
-		if got := platform.upload(ordersPath, "big.csv", make([]byte, size)); got.status != http.StatusUnprocessableEntity || !strings.Contains(errorsOn(t, got), "5 MiB") {
+		if got := platform.upload(ordersPath, "big.csv", make([]byte, size)); got.status != http.StatusUnprocessableEntity || !strings.Contains(errorsOn(t, got), "5 MB") {
 			t.Errorf("%d bytes: %d %s", size, got.status, errorsOn(t, got))
 		}
 	}

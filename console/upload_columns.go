@@ -1,0 +1,172 @@
+package console
+
+import (
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
+)
+
+// headingsOffered is more than the widest known export has.
+const headingsOffered = 150
+
+// columnQuestion asks what a column of the file holds. Its label is the heading, and its value a field.
+type columnQuestion struct {
+	selectField
+	Example string
+	Folded  bool // nothing reads it, and nothing suggests that it matters
+
+	index int
+}
+
+func listsOf(questions []columnQuestion) (all []selectField) {
+	for _, q := range questions {
+		all = append(all, q.selectField)
+	}
+	return all
+}
+
+func headingOf(c cell.Cell) string {
+	text, _ := c.Said() // a cell with an error has no heading
+	return columns.OneLine(text)
+}
+
+// columnQuestions has none if no row looks like a header.
+func (v *visit) columnQuestions(in *importer.Table) (all []columnQuestion) {
+	choices := []keyValue{{"", v.say("upload.unread")}}
+	for _, f := range in.Form.Fields {
+		label := v.say("upload.field." + f.Name)
+		if f.Need && !f.UnlessMapped {
+			label = v.say("upload.required", "field", label)
+		}
+		choices = append(choices, keyValue{f.Name, label})
+	}
+	choices = append(choices, keyValue{unused, v.say("upload.unused")})
+	examples := examplesOf(in)
+	for i, c := range in.Header[:min(len(in.Header), headingsOffered)] {
+		if heading := headingOf(c); heading != "" {
+			list := v.selected(columnPrefix+strconv.Itoa(i), heading, slices.Clone(choices))
+			all = append(all, columnQuestion{selectField: list, Example: examples[i], index: i})
+		}
+	}
+	return all
+}
+
+// examplesOf has the first value of each column. A recognized file has its preview instead.
+func examplesOf(in *importer.Table) map[int]string {
+	const shown = 40 // characters
+	examples := map[int]string{}
+	if in.Recognized() || len(in.Header) == 0 {
+		return examples
+	}
+	_ = in.EachRaw(func(row cell.Row) { // the import reports a damaged file
+		for i, c := range row {
+			if examples[i] == "" && c.Line > in.Header[0].Line {
+				text := []rune(columns.OneLine(c.Text))
+				examples[i] = string(text[:min(len(text), shown)])
+			}
+		}
+	})
+	return examples
+}
+
+// describeColumns says what becomes of each column that has no answer.
+func (u *upload) describeColumns(v *visit, in *importer.Table) {
+	partial, _ := (&columns.Matcher{Fields: in.Form.Fields, Said: in.Mapping}).Find(in.Header)
+	u.Asks = !in.Recognized() && len(u.Columns) > 0
+	for i := range u.Columns {
+		q := &u.Columns[i]
+		read := slices.IndexFunc(in.Form.Fields, func(f columns.Field) bool {
+			if in.Recognized() {
+				return slices.Contains(in.Headings(f.Name), q.Label)
+			}
+			return slices.Contains(partial.Index[f.Name], q.index)
+		})
+		switch {
+		case q.Value != "":
+			q.Choices[0].Value = v.say("upload.automatic")
+		case read >= 0:
+			q.Choices[0].Value = v.say("upload.detected", "field", v.say("upload.field."+in.Form.Fields[read].Name))
+		default:
+			q.Folded = in.Recognized() && in.Form.About == columns.Orders && importer.LikelyField(q.Label) == ""
+		}
+	}
+}
+
+// apply makes the column the only source of its field, and the source of no other.
+func (q columnQuestion) apply(l *columns.Layout) {
+	if q.Value == "" {
+		return
+	}
+	without := func(headings []string) []string { return setMember(slices.Clone(headings), q.Label, false) }
+	if q.Value == "total" && !slices.Contains(l.Columns["total"], q.Label) { // whether refunds are deducted was known of the other column
+		l.Totals = ""
+	}
+	for field, headings := range l.Columns {
+		l.Columns[field] = without(headings)
+		if len(l.Columns[field]) == 0 {
+			delete(l.Columns, field)
+		}
+	}
+	l.Ignored = without(l.Ignored)
+	if q.Value == unused {
+		l.Ignored = append(l.Ignored, q.Label)
+		return
+	}
+	delete(l.Fixed, q.Value)
+	l.Columns[q.Value] = []string{q.Label}
+}
+
+// checkAnswers refuses two columns for one field, and answers that take a required field's column away.
+func (u *upload) checkAnswers(v *visit, detected *importer.Table, l *columns.Layout) error {
+	taken := map[string]string{}
+	for _, q := range u.Columns {
+		if other := taken[q.Value]; other != "" && q.Value != "" && q.Value != unused {
+			return v.wrongField(q.Name, "upload.taken", "heading", other)
+		}
+		taken[q.Value] = q.Label
+	}
+	if !detected.Recognized() || l.Columns == nil { // the importer looks for them itself
+		return nil
+	}
+	for _, f := range detected.Form.Fields {
+		required := f.Need && !f.UnlessMapped
+		if required && detected.Heading(f.Name) != "" && l.Columns[f.Name] == nil {
+			return v.wrong("upload.lacks", "field", v.say("upload.field."+f.Name))
+		}
+	}
+	return nil
+}
+
+// convertEarlierMapping reads what browsers remember from releases up to 0.7.0, which asked for each field's column.
+func convertEarlierMapping(form url.Values, in *importer.Table) {
+	for _, f := range in.Form.Fields {
+		choice := form.Get(columnPrefix + f.Name)
+		form.Del(columnPrefix + f.Name)
+		if fixed, ok := strings.CutPrefix(choice, "v:"); ok {
+			form.Set(optionPrefix+f.Name, fixed)
+		}
+		if choice == unused && f.Name == "balance" {
+			form.Set(optionPrefix+f.Name, unused)
+		}
+		for i, c := range in.Header {
+			name, heading := columnPrefix+strconv.Itoa(i), headingOf(c)
+			if choice == "h:"+heading {
+				form.Set(name, f.Name)
+				break
+			}
+			if choice == unused && form.Get(name) == "" && suggestsField(in, heading, f.Name) {
+				form.Set(name, unused)
+			}
+		}
+	}
+}
+
+func suggestsField(in *importer.Table, heading, field string) bool {
+	detected := in.Recognized() && slices.Contains(in.Headings(field), heading)
+	return detected || importer.LikelyField(heading) == field
+}
