@@ -43,6 +43,35 @@ func (v *visit) conditions() (rows []conditionRow) {
 	return rows
 }
 
+// conditionsOnHome are all that Health lists, for those who can open it, and else those above every page.
+func (v *visit) conditionsOnHome() (rows []attentionRow) {
+	if !v.open(&healthPage) {
+		for _, c := range v.conditions() {
+			rows = append(rows, attentionRow{What: cmp.Or(c.Stops, c.What), Href: "#main", Tone: "bad", Count: 1})
+		}
+		return rows
+	}
+	address := Root + healthPage.path
+	health, err := cmp.Or(v.administrator, v.api).Health(v.Context())
+	if err != nil { // Health says why
+		return []attentionRow{{What: v.say("health.missing"), Href: address, Tone: "bad", Count: 1}}
+	}
+	for _, c := range health.Conditions {
+		c.Subject = "" // a month of missing statements is one row
+		found := v.conditionRow(&c)
+		row := attentionRow{What: cmp.Or(found.Stops, found.What), Href: address, Tone: "wait", Count: 1}
+		if found.Fails {
+			row.Tone = "bad"
+		}
+		if i := slices.IndexFunc(rows, func(r attentionRow) bool { return r.What == row.What }); i >= 0 {
+			rows[i].Count++
+			continue
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
 func (v *visit) conditionRow(c *types.Condition) conditionRow {
 	row := conditionRow{Name: c.Name, Remedy: c.Fix, Detail: c.Detail, Fails: c.Severity == "failure" || c.Stops != ""}
 	parts := []string{c.Summary, railtext.Name(string(v.lang), c.Rail), c.Subject}

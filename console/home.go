@@ -1,7 +1,6 @@
 package console
 
 import (
-	"cmp"
 	"net/url"
 	"slices"
 	"time"
@@ -30,6 +29,7 @@ type homeView struct {
 	Available  *types.Money // of one merchant's wallet
 	Quota      *used        // of an agent, today
 	Latest     *choice      // see latestMonth
+	Past       *dayFigures  // see addPast
 	Pay        bool
 	Stopped    string // why the merchant cannot pay
 	Service    bool   // the person may open the Service page
@@ -71,9 +71,7 @@ func showHome(v *visit) (any, error) {
 	if !view.Allowed {
 		return view, nil
 	}
-	for _, c := range v.conditions() {
-		view.Attention = append(view.Attention, attentionRow{What: cmp.Or(c.Stops, c.What), Href: cmp.Or(c.Health, "#main"), Tone: "bad", Count: 1})
-	}
+	view.Attention = v.conditionsOnHome()
 	scope, everywhere := v.merchant, v.merchant.ID() == ""
 	var err error
 	profile := v.about.Profile
@@ -104,6 +102,9 @@ func showHome(v *visit) (any, error) {
 	}
 	if err == nil && !everywhere && v.open(&reportPage) {
 		view.Latest, err = v.latestMonth(v.c.now().In(v.zone).Format("2006-01"))
+	}
+	if err == nil {
+		err = view.addPast(v)
 	}
 	if err != nil {
 		return nil, err
@@ -186,7 +187,7 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	}
 	slices.Sort(currencies)
 	for _, currency := range currencies {
-		f := h.figuresIn(v, currency, first, days.Groups, today.Groups)
+		f := h.figuresIn(v, currency, first, trendDays, days.Groups, today.Groups)
 		h.linkFigures(v, &f, period{first, end.AddDate(0, 0, 1)}, agent)
 		if i := slices.IndexFunc(reserved, func(t types.Tally) bool { return t.Sum.Currency == currency }); i >= 0 {
 			f.Open = reserved[i]
@@ -198,7 +199,7 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	return nil
 }
 
-func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days, today []types.StatisticsGroup) dayFigures {
+func (h *homeView) figuresIn(v *visit, currency string, first time.Time, count int, days, today []types.StatisticsGroup) dayFigures {
 	var period, day bookedSum
 	var refused int64
 	paid := map[string]int64{}
@@ -221,8 +222,8 @@ func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days, t
 	if !period.booked() {
 		return f
 	}
-	f.Trend = v.dayChart(first, trendDays, currency, paid, func(i int, day time.Time) string {
-		if (trendDays-1-i)%7 != 0 { // weekly, ending with today
+	f.Trend = v.dayChart(first, count, currency, paid, func(i int, day time.Time) string {
+		if (count-1-i)%7 != 0 { // weekly, ending with the last day
 			return ""
 		}
 		return day.Format("01-02")

@@ -130,3 +130,17 @@ func TestApprovalPage(t *testing.T) {
 		t.Errorf("the order has %s paid and %s in progress", paid, open)
 	}
 }
+
+func TestIdleShopSeesItsLastActiveMonth(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	paid, err := s.As(apitest.Owner).Merchant("m1").Payout(t.Context(), s.pay("o1", "12.30"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.upToDate(apitest.Owner).get(Root+"/home").lacks(t, `id="past"`)
+	s.setClock(paid.RequestedAt.AddDate(0, 0, 70))
+	if got := wordsAt(t, s.upToDate(apitest.Owner).get(Root+"/home"), "past"); !strings.Contains(got, "¥12.30") {
+		t.Errorf("Home shows %s", got)
+	}
+}

@@ -53,6 +53,9 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	w.Header().Set("X-Accel-Buffering", "no")
 	ctl := http.NewResponseController(w)
+	if ctl.Flush() != nil { // in a quiet shop, only the headers tell the page that the feed works
+		return
+	}
 	lines := bufio.NewReader(answer.Body)
 	for {
 		line, err := lines.ReadBytes('\n')

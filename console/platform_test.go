@@ -128,4 +128,8 @@ func TestHealthWarnsOfStoppedWebhooks(t *testing.T) {
 		}
 	}, nil)
 	s.as(apitest.Platform).get(Root+"/platform/health").has(t, english("health.warns"), english("condition.webhooks_stopped"), english("condition.webhooks_stopped.fix"), "stopped: 2")
+	home := s.as(apitest.Platform).get(Root + "/home")
+	home.has(t, english("condition.webhooks_stopped"), Root+"/platform/health")
+	home.lacks(t, english("todo.empty"))
+	s.as(apitest.Owner).get(Root+"/home").lacks(t, english("condition.webhooks_stopped"))
 }
