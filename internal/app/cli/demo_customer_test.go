@@ -51,21 +51,25 @@ func (s *running) playCustomer(t *testing.T) {
 	})
 }
 
-// browseRetailYear follows the first link that the demo prints, which logs in and lists real records.
-func (s *running) browseRetailYear(t *testing.T) {
-	jar, err := cookiejar.New(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	response, err := (&http.Client{Jar: jar}).Get(regexp.MustCompile(`http://\S+`).FindString(s.out.String()))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer response.Body.Close()
-	page, err := io.ReadAll(response.Body)
-	for _, want := range []string{"£19,358.57", "£15,587.30", "24.2%", ">1,524<", ">0.39%<", ">REGENCY CAKESTAND 3 TIER<", "£690.90"} {
-		if err != nil || !strings.Contains(string(page), want) {
-			t.Fatalf("the first link lacks %s, %v: %s", want, err, page)
+// browseLinks follows the links that the demo prints, each of which logs in.
+func (s *running) browseLinks(t *testing.T) {
+	for link, wanted := range map[string][]string{
+		`as=owner`:   {`id="sample"`, `class="chart"`},
+		`/cases/\S+`: {`class="complaint"`, "¥7.00"},
+		`/replay`:    {"sample-101"},
+		`/report\S+`: {"£19,358.57", "£15,587.30", "24.2%", ">1,524<", ">0.39%<", ">REGENCY CAKESTAND 3 TIER<", "£690.90"},
+	} {
+		jar, err := cookiejar.New(nil)
+		check(t, err)
+		response, err := (&http.Client{Jar: jar}).Get(regexp.MustCompile(`http://\S+` + link).FindString(s.out.String()))
+		check(t, err)
+		page, err := io.ReadAll(response.Body)
+		check(t, err)
+		check(t, response.Body.Close())
+		for _, want := range wanted {
+			if !strings.Contains(string(page), want) {
+				t.Errorf("the link %s lacks %s: %s", link, want, page)
+			}
 		}
 	}
 }

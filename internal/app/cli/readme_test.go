@@ -106,7 +106,7 @@ func TestReadmePage(t *testing.T) {
 	if out := paste(curl); !strings.Contains(out, `"status":"AWAITING_SMS"`) {
 		t.Errorf("curl requests no payout:\n%s", out)
 	}
-	t.Run("retail year", s.browseRetailYear)
+	t.Run("links", s.browseLinks)
 	t.Run("retail figures", s.compareRetailReport)
 	t.Run("customer", s.playCustomer)
 	t.Run("after-sales", s.openAfterSales)

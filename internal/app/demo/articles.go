@@ -2,43 +2,40 @@ package demo
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/orders"
 )
 
-const (
-	// fragileArticle sells little and often arrives broken, which the report should point out.
-	fragileArticle = "Glass teapot"
-	// plainOrdersPerDay have no payout. They give the articles their rates.
-	plainOrdersPerDay = 12
-)
+// plainOrdersPerDay have no payout. They give the articles their rates.
+const plainOrdersPerDay = 12
 
-// baskets are what the sample shop's customers buy.
-var baskets = []string{
-	"Green tea", "Jasmine tea", "Green tea; Tea cups", "Oolong tea", "Green tea", "Bamboo tray", "Jasmine tea; Oolong tea",
+// nth takes turns among the invented names of a message.
+func nth(list string, n int) string {
+	names := strings.Split(list, " / ")
+	return names[n%len(names)]
 }
 
-// basketOf returns the articles of the nth order with a payout.
-func basketOf(n int, reason string) string {
-	if reason == domain.ReasonQuality {
-		return fragileArticle
+// basketOf returns the articles of the nth order. One article sells little and often arrives broken,
+// which the report should point out.
+func basketOf(words *texts.Language, n int, fragile bool) string {
+	if fragile {
+		return words.Say("demo.sample.fragile")
 	}
-	return baskets[n%len(baskets)]
+	return nth(words.Say("demo.sample.baskets"), n)
 }
 
 // plainOrders returns the orders that needed no payout.
-func plainOrders(now time.Time) []orders.Patch {
+func plainOrders(words *texts.Language, now time.Time) []orders.Patch {
 	all := make([]orders.Patch, historyDays*plainOrdersPerDay)
 	for n := range all {
-		all[n] = orders.Patch{Item: baskets[n%len(baskets)], Facts: domain.OrderFacts{
+		all[n] = orders.Patch{Item: basketOf(words, n, n%20 == 0), Facts: domain.OrderFacts{
 			ID: fmt.Sprintf("sample-%04d", 1001+n), State: "completed", PlacedAt: now.Add(-time.Duration(len(all)-n) * day / plainOrdersPerDay),
 			Total: yuan(99_00 + 10*sampleAmounts[n%len(sampleAmounts)]), Refunded: yuan(0),
 		}}
-		if n%20 == 0 {
-			all[n].Item = fragileArticle
-		}
 	}
 	return all
 }

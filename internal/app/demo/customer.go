@@ -10,7 +10,9 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/sms"
@@ -33,7 +35,8 @@ func WithCustomer(m *node.Node, table *orders.File, next http.Handler) http.Hand
 			http.Error(w, "the demo's customer is available only from localhost, and only in the sandbox", http.StatusForbidden)
 			return
 		}
-		link, err := unclaimedLink(r.Context(), m, table)
+		words := texts.In(string(explain.Match(r.Header.Get("Accept-Language"))))
+		link, err := unclaimedLink(r.Context(), m, table, words.Say("demo.sample.apology"))
 		if err != nil {
 			http.Error(w, "cannot prepare a payout to claim: "+err.Error(), http.StatusServiceUnavailable)
 			return
@@ -43,7 +46,7 @@ func WithCustomer(m *node.Node, table *orders.File, next http.Handler) http.Hand
 }
 
 // unclaimedLink is the link of a payout that waits for its customer. It makes one if there is none.
-func unclaimedLink(ctx context.Context, m *node.Node, table *orders.File) (string, error) {
+func unclaimedLink(ctx context.Context, m *node.Node, table *orders.File, note string) (string, error) {
 	var waiting []string
 	err := m.Ledger.View(ctx, Shop, func(shop *domain.Merchant) {
 		for no, p := range shop.Payouts {
@@ -58,7 +61,7 @@ func unclaimedLink(ctx context.Context, m *node.Node, table *orders.File) (strin
 	if len(waiting) > 0 {
 		return m.Claims.Link(ctx, Shop, slices.Min(waiting))
 	}
-	no, err := payNickname(ctx, m, table)
+	no, err := payNickname(ctx, m, table, note)
 	if err != nil {
 		return "", err
 	}
@@ -66,7 +69,7 @@ func unclaimedLink(ctx context.Context, m *node.Node, table *orders.File) (strin
 }
 
 // payNickname authorizes a payout, as the owner, for a new order that has only a nickname.
-func payNickname(ctx context.Context, m *node.Node, table *orders.File) (no string, err error) {
+func payNickname(ctx context.Context, m *node.Node, table *orders.File, note string) (no string, err error) {
 	id := rand.Text()[:8]
 	customers, err := m.Vault.Issue(ctx, vault.Customer, "tea-lover-"+id)
 	if err != nil {
@@ -88,7 +91,7 @@ func payNickname(ctx context.Context, m *node.Node, table *orders.File) (no stri
 	}
 	terms := domain.PayoutTerms{
 		Money: domain.Money{Minor: 8_00, Currency: currency}, Reason: "shipping", Entry: "api", OrderNo: order.ID, Order: &order,
-		Customer: &customers[0], BuyerNote: "Sorry that your parcel was late!",
+		Customer: &customers[0], BuyerNote: note,
 	}
 	if err := m.PayoutRouter().Route(ctx, Shop, &terms); err != nil {
 		return "", err

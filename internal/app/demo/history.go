@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,8 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/commandid"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -19,9 +22,8 @@ const (
 	// historyDays give this month the whole month before to compare with.
 	historyDays = 63
 	day         = 24 * time.Hour
-	// sampleAgent shares the sample payouts with Agent, so that reports have two requesters.
-	sampleAgent = "sample-ben"
-	sampleNote  = "Sample data"
+	// disputedKey gives the disputed payout a number that a later run can link to.
+	disputedKey = "demo:sample:disputed"
 	// regularEvery so many payouts go to one customer, who stays within the policy's 3 in 30 days.
 	regularEvery = 21
 	// payTimeout limits the wait for the sandbox rail, which normally pays within milliseconds.
@@ -30,17 +32,18 @@ const (
 
 // StockWithHistory is Stock, and gives a new shop nine weeks of sample payouts, a pending
 // approval, a break, a dispute and an unpaid customer. A shop that exists keeps the history that it has.
-func StockWithHistory(ctx context.Context, h datadir.Home, m *node.Node) error {
+// Its invented names and notes are in the language of words.
+func StockWithHistory(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Language) error {
 	exists := false
 	if err := m.Ledger.View(ctx, Shop, func(shop *domain.Merchant) { exists = shop.Registered }); err != nil {
 		return err
 	}
 	if exists {
-		return Stock(ctx, h, m)
+		return stock(ctx, h, m, words, time.Time{})
 	}
-	s := &sampler{m: m, now: m.Time.Now().UTC().Truncate(time.Second)}
+	s := &sampler{m: m, words: words, agent: words.Say("demo.sample.agent"), now: m.Time.Now().UTC().Truncate(time.Second)}
 	opened := s.now.Add(-(historyDays + 2) * day) // a phone needs a day before it is exempt from codes
-	if err := stock(ctx, h, m, opened); err != nil {
+	if err := stock(ctx, h, m, words, opened); err != nil {
 		return err
 	}
 	if err := s.write(ctx, h, opened); err != nil {
@@ -52,15 +55,18 @@ func StockWithHistory(ctx context.Context, h datadir.Home, m *node.Node) error {
 // sample is a made-up payout request.
 type sample struct {
 	at    time.Time // zero: now
+	key   string    // "": the next one
 	agent string
 	terms domain.PayoutTerms
 }
 
 // sampler writes the sample history.
 type sampler struct {
-	m    *node.Node
-	now  time.Time
-	sent int // commands so far, for their keys
+	m     *node.Node
+	words *texts.Language
+	agent string // shares the payouts with Agent, so that reports have two requesters
+	now   time.Time
+	sent  int // commands so far, for their keys
 }
 
 var (
@@ -83,6 +89,8 @@ func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) e
 		return err
 	}
 	paid, pending := all[:len(all)-1], all[len(all)-1]
+	returned, disputed, differing := len(paid)-4, len(paid)-5, len(paid)-8
+	paid[disputed].key = disputedKey
 	numbers := make([]string, len(paid))
 	for i, one := range paid {
 		if numbers[i], err = s.request(ctx, one); err != nil {
@@ -92,68 +100,75 @@ func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) e
 			return err
 		}
 	}
-	returned, disputed, differing := len(paid)-3, len(paid)-5, len(paid)-8
 	at := paid[differing].at
 	for _, step := range []struct {
 		actor   domain.Actor
 		command domain.Command
 	}{
 		{sampleOwner, domain.SetSMSExemption{Max: yuan(0)}}, // what people try themselves needs a code
-		{sampleOwner, domain.OpenDispute{Payout: numbers[disputed], Why: sampleNote + ": the customer expected a larger amount"}},
-		{samplePlatform, domain.RecordReturned{Payout: numbers[returned], Evidence: sampleNote + ": the customer's account is closed"}},
+		{samplePlatform, domain.OpenDispute{
+			Payout: numbers[disputed], Kind: domain.DisputeUnderpaid, Side: domain.SideCustomer, Claimed: new(yuan(7_00)), Why: s.words.Say("demo.sample.complaint"),
+		}},
+		{samplePlatform, domain.RecordReturned{Payout: numbers[returned], Evidence: s.words.Say("demo.sample.returned")}},
 		{samplePlatform, domain.ImportStatement{
 			Statement: "sample-statement", Rail: sandbox.Name, From: at, To: at.Add(time.Minute), Currency: currency,
 			Lines: []domain.StatementLine{{Reference: numbers[differing], Money: yuan(paid[differing].terms.Money.Minor + 1_00), Outcome: domain.LinePaid}},
 		}},
 	} {
-		if _, err := s.do(ctx, step.actor, time.Time{}, step.command); err != nil {
+		if err := s.do(ctx, step.actor, time.Time{}, step.command); err != nil {
 			return err
 		}
 	}
+	pending.at = time.Time{} // after the steps above
 	_, err = s.request(ctx, pending)
 	return err
 }
 
 // placeOrders stores an order for each sample and returns the samples, oldest first. The last
-// one is above the agent's quota, on the order of the one before it.
+// one is above the agent's quota.
 func (s *sampler) placeOrders(ctx context.Context, h datadir.Home) (all []sample, err error) {
 	var accounts []string
 	for ago := historyDays - 1; ago >= 0; ago-- {
 		for left := samplesPerDay[(ago+1)%len(samplesPerDay)]; left > 0; left-- {
 			n := len(all)
-			accounts = append(accounts, fmt.Sprintf("sample-%d@example.com", n+1))
+			accounts = append(accounts, fmt.Sprint(nth(s.words.Say("demo.sample.customers"), n), 100+n*37%900))
+			reason := sampleReasons[n%len(sampleReasons)]
 			all = append(all, sample{
-				at: s.now.Add(-time.Duration(ago)*day - time.Duration(left)*7*time.Minute), agent: []string{sampleAgent, Agent, sampleAgent}[n%3],
+				at: s.now.Add(-time.Duration(ago)*day - time.Duration(left)*7*time.Minute), agent: []string{s.agent, Agent, s.agent}[n%3],
 				terms: domain.PayoutTerms{
-					Money: yuan(sampleAmounts[n%len(sampleAmounts)]), Reason: sampleReasons[n%len(sampleReasons)], Entry: "console",
-					OrderNo: fmt.Sprintf("sample-%03d", n+1), InternalNote: sampleNote,
+					Money: yuan(sampleAmounts[n%len(sampleAmounts)]), Reason: reason, Entry: "console",
+					OrderNo: fmt.Sprintf("sample-%03d", n+1), InternalNote: s.words.Say("demo.sample.note." + reason),
 				},
 			})
 		}
 	}
+	all[len(all)-1].at = s.now // so that Home has a payout today, also just after midnight
+	accounts = append(accounts, nth(s.words.Say("demo.sample.customers"), 0))
+	all = append(all, sample{at: s.now, agent: s.agent, terms: domain.PayoutTerms{
+		Money: yuan(68_00), Reason: domain.ReasonQuality, Entry: "console",
+		OrderNo: fmt.Sprintf("sample-%03d", len(all)+1), InternalNote: s.words.Say("demo.sample.broken"),
+	}})
 	customers, err := s.m.Vault.Issue(ctx, vault.Customer, accounts...)
 	if err != nil {
 		return nil, err
 	}
 	facts := make([]domain.OrderFacts, len(all))
-	patches := plainOrders(s.now)
+	patches := plainOrders(s.words, s.now)
 	for i := range all {
-		if i%regularEvery == 0 {
+		if i%regularEvery == 0 && i < len(all)-1 {
 			customers[i] = customers[0]
 		}
 		t := &all[i].terms
 		facts[i] = domain.OrderFacts{ID: t.OrderNo, State: "completed", Customer: customers[i].Pseudonym, PlacedAt: all[i].at.Add(-day), Total: yuan(99_00 + t.Money.Minor*10), Refunded: yuan(0)}
 		t.Order, t.Customer = &facts[i], &customers[i]
-		patches = append(patches, orders.Patch{Facts: facts[i], Item: basketOf(i, t.Reason)})
+		patches = append(patches, orders.Patch{Facts: facts[i], Item: basketOf(s.words, i, t.Reason == domain.ReasonQuality)})
 	}
-	large := sample{agent: sampleAgent, terms: all[len(all)-1].terms}
-	large.terms.Money, large.terms.Reason, large.terms.InternalNote = yuan(68_00), domain.ReasonGoodsPayment, sampleNote+": one item arrived broken"
 	table, err := h.OpenOrders(ctx, s.m.Store)
 	if err != nil {
 		return nil, err
 	}
 	_, err = table.Merge(ctx, Shop, patches...)
-	return append(all, large), errors.Join(err, table.Close())
+	return all, errors.Join(err, table.Close())
 }
 
 // prepare adds the second agent and the money, and exempts the samples from SMS codes.
@@ -163,27 +178,33 @@ func (s *sampler) prepare(ctx context.Context, at time.Time) error {
 		return err
 	}
 	for _, command := range []domain.Command{
-		domain.AddAgent{Agent: domain.Operator{ID: sampleAgent, Phone: phones[0]}},
-		domain.GrantPermissions{Agent: sampleAgent, Permissions: []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport}},
-		domain.SuggestedQuota(sampleAgent, currency),
+		domain.AddAgent{Agent: domain.Operator{ID: s.agent, Phone: phones[0]}},
+		domain.GrantPermissions{Agent: s.agent, Permissions: []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport}},
+		domain.SuggestedQuota(s.agent, currency),
 		domain.SetSMSExemption{Max: yuan(20_00)},
 	} {
-		if _, err := s.do(ctx, sampleOwner, at, command); err != nil {
+		if err := s.do(ctx, sampleOwner, at, command); err != nil {
 			return err
 		}
 	}
-	_, err = s.do(ctx, samplePlatform, at, domain.CreditWallet{Money: yuan(1_700_00), Reference: "sample-top-up"})
-	return err
+	return s.do(ctx, samplePlatform, at, domain.CreditWallet{Money: yuan(1_700_00), Reference: "sample-top-up"})
 }
 
 func (s *sampler) request(ctx context.Context, one sample) (payout string, err error) {
-	receipt, err := s.do(ctx, domain.Actor{Role: domain.RoleAgent, ID: one.agent}, one.at, domain.RequestPayout{PayoutTerms: one.terms})
+	agent := domain.Actor{Role: domain.RoleAgent, ID: one.agent}
+	receipt, err := s.send(ctx, ledger.Request{Key: one.key, Actor: agent, EffectiveAt: one.at, Command: domain.RequestPayout{PayoutTerms: one.terms}})
 	return receipt.Payout(), err
 }
 
-func (s *sampler) do(ctx context.Context, actor domain.Actor, at time.Time, command domain.Command) (ledger.Receipt, error) {
+func (s *sampler) do(ctx context.Context, actor domain.Actor, at time.Time, command domain.Command) error {
+	_, err := s.send(ctx, ledger.Request{Actor: actor, EffectiveAt: at, Command: command})
+	return err
+}
+
+func (s *sampler) send(ctx context.Context, r ledger.Request) (ledger.Receipt, error) {
 	s.sent++
-	receipt, err := s.m.Ledger.Do(ctx, ledger.Request{Merchant: Shop, Key: fmt.Sprint("demo:sample:", s.sent), Actor: actor, EffectiveAt: at, Command: command})
+	r.Merchant, r.Key = Shop, cmp.Or(r.Key, fmt.Sprint("demo:sample:", s.sent))
+	receipt, err := s.m.Ledger.Do(ctx, r)
 	if err == nil && receipt.Refusal() != nil {
 		err = receipt.Refusal()
 	}
@@ -207,4 +228,16 @@ func (s *sampler) awaitPayment(ctx context.Context) error {
 			return fmt.Errorf("wait for the sandbox rail: %w", ctx.Err())
 		}
 	}
+}
+
+// SampleCase returns the ID of the sample dispute, or "" if an earlier release made the shop.
+func SampleCase(ctx context.Context, m *node.Node) (id string, err error) {
+	command, _ := commandid.Of(nil, domain.MerchantStream(Shop), disputedKey)
+	no := domain.PayoutNo(command)
+	err = m.Ledger.ViewPayouts(ctx, Shop, []string{no}, func(shop *domain.Merchant) {
+		if shop.Payouts[no] != nil {
+			id = domain.DisputeID(no, 1)
+		}
+	})
+	return id, err
 }

@@ -11,7 +11,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -37,11 +39,11 @@ const (
 // Stock makes the demo's shop, or what of it is not there yet, and says again that
 // its orders are of yesterday: an order that is too old gets no payout.
 func Stock(ctx context.Context, h datadir.Home, m *node.Node) error {
-	return stock(ctx, h, m, time.Time{})
+	return stock(ctx, h, m, texts.In("en"), time.Time{})
 }
 
 // stock is Stock for a shop that opened at a time; zero is now.
-func stock(ctx context.Context, h datadir.Home, m *node.Node, opened time.Time) error {
+func stock(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Language, opened time.Time) error {
 	phones, err := m.Vault.Issue(ctx, vault.Phone, "13800138000", "13900139001")
 	if err != nil {
 		return err
@@ -56,7 +58,7 @@ func stock(ctx context.Context, h datadir.Home, m *node.Node, opened time.Time) 
 	}{
 		{"policy", "", platform, domain.PublishPolicy{Name: policy, Policy: p}},
 		{"register", Shop, platform, domain.RegisterMerchant{
-			Profile: domain.Profile{Name: "Corner shop", Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: currency, Policy: policy},
+			Profile: domain.Profile{Name: words.Say("demo.sample.shop"), Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: currency, Policy: policy},
 			Owner:   domain.Operator{ID: Owner, Phone: phones[0]},
 		}},
 		{"open", Shop, owner, domain.OpenService{Agreement: "1"}},
@@ -66,7 +68,7 @@ func stock(ctx context.Context, h datadir.Home, m *node.Node, opened time.Time) 
 		{"credit", Shop, platform, domain.CreditWallet{Money: domain.Money{Minor: 1_000_00, Currency: currency}, Reference: "demo-top-up"}},
 	} {
 		receipt, err := m.Ledger.Do(ctx, ledger.Request{Merchant: step.merchant, Key: "demo:" + step.key, Actor: step.actor, EffectiveAt: opened, Command: step.command})
-		if errors.Is(err, ledger.ErrKeyReused) { // an earlier release's demo made it in its own way
+		if errors.Is(err, ledger.ErrKeyReused) { // an earlier release's demo made it in its own way, or one in another language
 			continue
 		}
 		if err == nil && receipt.Refusal() != nil {
@@ -76,10 +78,10 @@ func stock(ctx context.Context, h datadir.Home, m *node.Node, opened time.Time) 
 			return fmt.Errorf("create the demo shop: %s: %w", step.key, err)
 		}
 	}
-	return placeOrders(ctx, h, m)
+	return placeOrders(ctx, h, m, words)
 }
 
-func placeOrders(ctx context.Context, h datadir.Home, m *node.Node) (err error) {
+func placeOrders(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Language) (err error) {
 	var accounts []string // one each: who gets the same amount twice is asked about
 	for i := range Orders {
 		accounts = append(accounts, fmt.Sprintf("buyer-%d@example.com", i+1))
@@ -102,14 +104,14 @@ func placeOrders(ctx context.Context, h datadir.Home, m *node.Node) (err error) 
 	}
 	defer func() { err = errors.Join(err, table.Close()) }()
 	placed := m.Time.Now().UTC().Add(-24 * time.Hour).Truncate(time.Second)
-	var facts []domain.OrderFacts
+	var patches []orders.Patch
 	for i := range Orders {
-		facts = append(facts, domain.OrderFacts{
+		patches = append(patches, orders.Patch{Item: basketOf(words, i, false), Facts: domain.OrderFacts{
 			ID: Order(i + 1), State: "completed", Customer: customers[i].Pseudonym, Payee: payees[i], PlacedAt: placed,
 			Total: domain.Money{Minor: 80_00, Currency: currency}, Refunded: domain.Money{Currency: currency},
-		})
+		}})
 	}
-	_, err = table.Put(ctx, Shop, facts...)
+	_, err = table.Merge(ctx, Shop, patches...)
 	return err
 }
 

@@ -96,7 +96,7 @@ func (a *App) demo(ctx context.Context, tables bool) error {
 		if err := demo.StoreRetailOrders(ctx, h, m, in); err != nil {
 			return err
 		}
-		return demo.StockWithHistory(ctx, h, m)
+		return demo.StockWithHistory(ctx, h, m, a.Words)
 	})
 	if err != nil {
 		return err

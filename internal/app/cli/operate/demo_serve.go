@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/console"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
@@ -41,7 +42,11 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 		if err != nil {
 			return err
 		}
-		a.tellService(h, s.Address, listen, n)
+		dispute, err := demo.SampleCase(ctx, s.Node)
+		if err != nil {
+			return err
+		}
+		a.tellService(h, s.Address, listen, dispute, n)
 		return nil
 	}
 	return a.serve(ctx, o)
@@ -52,7 +57,7 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 const retailReport = console.Root + "/report?merchant=United%2BKingdom%26from=2011-06-01%26to=2011-11-30%26by=item"
 
 // tellService says where the service is and what to paste.
-func (a *App) tellService(h datadir.Home, address, wanted string, order int) {
+func (a *App) tellService(h datadir.Home, address, wanted, dispute string, order int) {
 	paint := a.Painter(a.Out)
 	say := func(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }
 	login := address + console.Root + "/demo?as="
@@ -61,11 +66,16 @@ func (a *App) tellService(h datadir.Home, address, wanted string, order int) {
 	}
 	const linkColumn, factColumn = 26, 11
 	say("\n%s", paint.Bold(a.Words.Say("demo.open")))
-	row(a.Words.Say("demo.open.retail"), linkColumn, login+"platform&to="+retailReport)
 	row(a.Words.Say("demo.open.owner"), linkColumn, login+"owner")
 	row(a.Words.Say("demo.open.agent"), linkColumn, login+"agent")
 	row(a.Words.Say("demo.open.ticket"), linkColumn, address+demo.AfterSalesPath)
 	row(a.Words.Say("demo.open.customer"), linkColumn, address+demo.CustomerPath)
+	if dispute != "" {
+		pages := login + "platform&to=" + console.Root
+		row(a.Words.Say("demo.open.dispute"), linkColumn, pages+"/cases/"+dispute)
+		row(a.Words.Say("demo.open.replay"), linkColumn, pages+"/records/"+domain.PayoutOfDispute(dispute)+"/replay")
+	}
+	row(a.Words.Say("demo.open.retail"), linkColumn, login+"platform&to="+retailReport)
 	say("\n%s", paint.Bold(a.Words.Say("demo.terminal")))
 	for _, line := range payLines(h, order) {
 		say("%s", line)
