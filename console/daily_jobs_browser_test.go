@@ -42,13 +42,26 @@ func (p *smallPhone) inView(selector string) {
 	p.t.Helper()
 	p.awaitVisible(selector)
 	inView := ask[bool](p.tab, fmt.Sprintf(`{
-		document.querySelector('.sandbox')?.remove(); // a live shop has no such banner
+		document.querySelectorAll('.sandbox, p:has(> #sandbox-code)').forEach((banner) => banner.remove()); // a live shop has none
 		scrollTo(0, 0);
 		const target = document.querySelector(%q), box = target.getBoundingClientRect();
 		[box.top + 4, box.bottom - 4].every((y) => target.contains(document.elementFromPoint(box.x + box.width / 2, y)));
 	}`, selector))
 	if !inView {
 		p.t.Errorf("%s needs scrolling", selector)
+	}
+}
+
+// coversNothing fails if the Pay button's bar lies over the form, or cuts its own text off.
+func (p *smallPhone) coversNothing() {
+	p.t.Helper()
+	free := ask[bool](p.tab, `{
+		scrollTo(0, 0);
+		const bar = document.querySelector('.submit'), verdict = document.querySelector('#judged');
+		bar.previousElementSibling.getBoundingClientRect().bottom <= bar.getBoundingClientRect().top && verdict.scrollHeight <= verdict.clientHeight;
+	}`)
+	if !free {
+		p.t.Error("a part of the form is covered or cut off")
 	}
 }
 
@@ -115,10 +128,28 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	}
 	c := newChrome(t, s.site)
 	amy := newSmallPhone(c, "amy")
-	amy.open(Root + "/pay?order=4123456789012341400&amount=5&reason=shipping")
-	amy.fill("payee", "6200000000000021 孙丽")
-	amy.press(`button[value=ask]`)
-	amy.confirm(amy.payoutNo()) // this code covers the others
+	amy.startPayout("1400", "5", "shipping")
+	amy.enter("payee", "6200000000000021 孙丽")
+	amy.has(`#judged .judged`)
+	amy.follow(`button[value=ask]`)
+	amy.inView(`#typed dd`)
+	amy.sound("job-0-code")
+	code, err := s.Code(t.Context(), amy.payoutNo())
+	if err != nil {
+		t.Fatal(err)
+	}
+	amy.enter("code", code) // it covers the others
+	amy.follow(`button[value=confirm]`)
+	amy.has(`#payment .done`)
+	amy.took("paying with a code", 5, 4)
+
+	amy.startPayout("1400", "5", "shipping")
+	amy.inView(`#earlier-question p`)
+	amy.inView(`[name=unpaid]`)
+	amy.tap(`[name=unpaid][value^=additional]`)
+	amy.coversNothing()
+	amy.sound("job-0-earlier")
+	amy.took("answering about an earlier payout", 3, 2)
 
 	amy.startPayout("1401", "10", "shipping")
 	amy.enter("payee", "卡号：6200 0000 0000 0013 林梅")

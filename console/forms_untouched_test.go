@@ -55,7 +55,7 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 		saveAll(apitest.Owner, path)
 	}
 	saveAll(apitest.Platform, "/platform/merchants/m1")
-	if want := []string{"exempt", "grant", "quota", "profile"}; !slices.Equal(saved, want) {
+	if want := []string{"exempt", "quota", "grant", "profile"}; !slices.Equal(saved, want) {
 		t.Errorf("saved the forms %v, want %v", saved, want)
 	}
 

@@ -163,6 +163,7 @@ type payView struct {
 
 	Failure     string      // why the payout ended that the form was filled in from
 	LostReason  string      // the label of the form's reason, if the order can no longer be paid for it
+	ByLink      bool        // the customer gets a link, whose page shows a note to them
 	NoClaimPage bool        // the shop pays by claim link, but none can be issued
 	Sent        bool        // the form was submitted, so it stays even if no payout is possible now
 	Closed      *problemBox // why the merchant cannot pay at all
@@ -291,6 +292,7 @@ func (p *payView) prepare(v *visit) error {
 	}
 	p.MayMark = !p.InPanel && order.Customer != "" && !isErased(order.Customer) && v.open(&marksPage)
 	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim
+	p.ByLink = v.deciding.PayeeSource == domain.PayeeSourceClaim && !p.NoClaimPage
 	p.Room.ClaimReview = v.claimReview(&order, p.Room)
 	overdrawn := order.Remaining != nil && strings.HasPrefix(order.Remaining.Amount, "-") // by a payout that did not arrive
 	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" || overdrawn {

@@ -13,8 +13,8 @@ import (
 const (
 	// maxDailyTrend is the longest period whose trend has a bar for each day.
 	maxDailyTrend = 62
-	// maxTicks labels fit under a chart on a phone.
-	maxTicks = 5
+	// maxTicks labels fit under a chart. A phone shows every other one.
+	maxTicks = 6
 )
 
 // reportSum adds up groups of one currency, in minor units.

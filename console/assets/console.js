@@ -21,10 +21,38 @@ const unlockForms = () => document.querySelectorAll('form[data-sent]').forEach((
 });
 addEventListener('pageshow', unlockForms);
 
-// Files over the limit are refused before they are sent.
-document.querySelectorAll('input[data-max-bytes]').forEach((input) => input.addEventListener('change', () => {
-  input.setCustomValidity([...input.files].reduce((sum, file) => sum + file.size, 0) > input.dataset.maxBytes ? input.dataset.tooLarge : '');
+// A phone's photo has several megabytes. So many pixels still show a crack or a label, and
+// counting them rather than the longer side keeps a long screenshot of a chat legible.
+const photoPixels = 3e6, smallPhotoBytes = 500e3;
+const shrink = async (file) => {
+  if (file.size <= smallPhotoBytes || !/^image\/(jpeg|png|webp)$/.test(file.type)) return file;
+  const picture = await createImageBitmap(file); // upright, as its EXIF data says
+  const scale = Math.min(1, Math.sqrt(photoPixels / (picture.width * picture.height)));
+  const canvas = Object.assign(document.createElement('canvas'), { width: picture.width * scale, height: picture.height * scale });
+  const context = Object.assign(canvas.getContext('2d'), { fillStyle: '#fff', imageSmoothingQuality: 'high' });
+  context.fillRect(0, 0, canvas.width, canvas.height); // JPEG has no transparency
+  context.drawImage(picture, 0, 0, canvas.width, canvas.height);
+  picture.close();
+  const smaller = await new Promise((done) => canvas.toBlob(done, 'image/jpeg', 0.8));
+  return smaller.size < file.size ? new File([smaller], file.name.replace(/\.\w+$/, '') + '.jpg', { type: smaller.type }) : file;
+};
+
+const isOversized = (input) => [...input.files].reduce((sum, file) => sum + file.size, 0) > input.dataset.maxBytes;
+
+// Files over the limit are refused before they are sent. Photos are shrunk first; with
+// data-shrink="oversized" only if they would not fit, because evidence should be the original.
+document.querySelectorAll('input[data-max-bytes]').forEach((input) => input.addEventListener('change', async () => {
+  const chosen = [...input.files], { shrink: when, shrinking, tooLarge } = input.dataset;
+  if (when === 'always' || (when === 'oversized' && isOversized(input))) {
+    const smaller = new DataTransfer();
+    input.setCustomValidity(shrinking); // holds the form back meanwhile
+    for (const file of chosen) smaller.items.add(await shrink(file).catch(() => file)); // the server names what is no image
+    if (input.files[0] !== chosen[0]) return; // others were chosen meanwhile
+    input.files = smaller.files;
+  }
+  input.setCustomValidity(isOversized(input) ? tooLarge : '');
   input.reportValidity();
+  input.dispatchEvent(new Event('input', { bubbles: true })); // the form can be checked again
 }));
 
 // A slider sends its form when it is let go.
@@ -59,7 +87,7 @@ const checkWhileTyping = (form) => {
       });
       // An invalid field replaces the result for the previous value.
       const error = page.querySelector('.wrong .error');
-      if (error) now.prepend(Object.assign(document.createElement('div'), { className: 'judged no', textContent: error.textContent }));
+      if (error && !error.closest('.question')) now.prepend(Object.assign(document.createElement('div'), { className: 'judged no', textContent: error.textContent }));
       if (!old.isEqualNode(now)) old.replaceWith(now);
       // The limits depend on the reason and the account.
       const limits = page.getElementById('h-amount');
