@@ -88,6 +88,9 @@ def events(url, token, name, subject="amends.events.>", batch=100):
 if __name__ == "__main__":
     if len(sys.argv) < 3:
         sys.exit("usage: events.py nats://HOST:PORT TOKEN")
-    for event, done in events(sys.argv[1], sys.argv[2], name="events-py"):
-        print(json.dumps(event, ensure_ascii=False), flush=True)
-        done()
+    try:
+        for event, done in events(sys.argv[1], sys.argv[2], name="events-py"):
+            print(json.dumps(event, ensure_ascii=False), flush=True)
+            done()
+    except ConnectionError as error:
+        sys.exit(f"events.py: {error}. Run it again to resume.")
