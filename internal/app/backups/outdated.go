@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -78,4 +79,21 @@ func hasNewer(ctx context.Context, b, from bucket.Bucket, h datadir.Home, d offs
 		}
 	}
 	return false, err
+}
+
+// IsBehind reports whether the destination that the service used last has events that the log lacks.
+func IsBehind(ctx context.Context, h datadir.Home, log eventstore.Store) (bool, error) {
+	b, err := LastDestination(h)
+	if err != nil {
+		return false, err
+	}
+	archive, err := openArchive(h, b)
+	if err != nil {
+		return false, err
+	}
+	series, err := archive.Writer(ctx)
+	if err != nil || series == "" {
+		return false, err
+	}
+	return archive.IsAheadOf(ctx, log, series)
 }

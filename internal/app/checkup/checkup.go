@@ -62,6 +62,7 @@ func (in Language) closed(ctx context.Context, h datadir.Home, o Options) (found
 	source := conditions.Source{Home: h, Now: func() time.Time { return o.Now }, StrictBackupSet: o.StrictBackupSet}
 	end := func(last types.Checked) types.Checkup {
 		found.Checks = in.withConditions(append(found.Checks, last), source.Check(ctx))
+		found.Checks = in.withBucket(ctx, found.Checks, h, source.Store)
 		return found
 	}
 	switch {
@@ -118,7 +119,11 @@ func (in Language) Served(ctx context.Context, m *node.Node, h datadir.Home, now
 	all = slices.Concat(all, in.lateStatements(h, m), in.fundsResults(m.Funds(h).Last()), in.policies(ctx, m.Unchecked),
 		unknownMerchants(ctx, h, m.Unchecked), sharedFiles(ctx, m), in.peers(m.Members.Live()))
 	all = append(all, in.wallClock(ctx, h, m.Unchecked, now))
-	return types.Checkup{Position: int64(tail), Events: events, Checks: in.withConditions(all, found)}
+	all = in.withConditions(all, found)
+	if !has(all, "backup") {
+		all = in.withBucket(ctx, all, h, m.Unchecked)
+	}
+	return types.Checkup{Position: int64(tail), Events: events, Checks: all}
 }
 
 // withConditions adds the conditions. One of the clock or the log replaces the line that describes it.

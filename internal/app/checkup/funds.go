@@ -15,6 +15,9 @@ func (in Language) fundsResults(results []types.FundsAccount, _ error) (all []ty
 			all = append(all, good("funds", in.say("doctor.funds", "rail", r.Rail, "figures", conditions.FundsFigures(string(in), &r))))
 		case types.FundsShortfall:
 		default:
+			if r.Reason == funds.NotChecked {
+				r.Detail = in.say("doctor.funds.unchecked")
+			}
 			found := good("funds", in.say("doctor.funds.unknown", "rail", r.Rail, "why", r.Detail))
 			found.Warning, found.Try = true, "amends funds check"
 			if r.Reason == funds.NoBalance {

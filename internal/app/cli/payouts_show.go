@@ -2,10 +2,14 @@ package cli
 
 import (
 	"context"
+	"slices"
 	"strconv"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
+	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/cli/story"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
@@ -46,5 +50,18 @@ func stories(ctx context.Context, s *call.Session, name string) (all []story.Sto
 		}
 		all = append(all, one)
 	}
+	noteBackupWait(ctx, s, page.Payouts)
 	return all, page.Next != "", nil
+}
+
+// noteBackupWait tells a person why an authorized payout is not sent.
+func noteBackupWait(ctx context.Context, s *call.Session, payouts []types.Payout) {
+	unsent := slices.ContainsFunc(payouts, func(p types.Payout) bool { return p.Status == string(domain.Authorized) })
+	if !unsent || s.Call.Format != print.AsTable {
+		return
+	}
+	health, _ := s.Health(ctx) // only a service has it, and not every role may read it
+	if slices.ContainsFunc(health.Conditions, func(c types.Condition) bool { return c.Name == "backup_waiting" }) {
+		s.Call.Note("! %s", s.Call.Words.Say("condition.backup_waiting"))
+	}
 }

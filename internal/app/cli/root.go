@@ -44,10 +44,12 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		err = misread(verb, err)
 	}
 	p := a.Located(advised(problemOf(err, verb), verb, parsed)).AtEndOf(topVerb(verb))
+	lang := "en"
 	if slices.Contains([]string{"restore", "recover", "doctor"}, topVerb(verb)) {
-		p = p.In(a.ReportLanguage())
+		lang = a.ReportLanguage()
+		p = p.In(lang)
 	}
-	print.Problem(a.Err, p, a.Format == print.AsJSON || a.Format == print.AsJSONL, a.Painter(a.Err))
+	print.Problem(a.Err, p, lang, a.Format == print.AsJSON || a.Format == print.AsJSONL, a.Painter(a.Err))
 	return p.Exit
 }
 

@@ -7,10 +7,11 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // Problem writes a problem to people, or as one JSON object to scripts.
-func Problem(w io.Writer, p *problem.Problem, asJSON bool, paint Painter) {
+func Problem(w io.Writer, p *problem.Problem, lang string, asJSON bool, paint Painter) {
 	if asJSON {
 		enc := json.NewEncoder(w)
 		enc.SetEscapeHTML(false)
@@ -35,9 +36,17 @@ func Problem(w io.Writer, p *problem.Problem, asJSON bool, paint Painter) {
 		fmt.Fprintln(w, "  why:  "+p.Why)
 	}
 	if p.Try != "" {
-		fmt.Fprintln(w, "  try:  "+p.Try)
+		fmt.Fprintln(w, "  "+advice(p.Try, lang))
 	}
 	printContext(w, p)
+}
+
+// advice is aligned with "why:" in English.
+func advice(try, lang string) string {
+	if words := texts.In(lang); words != texts.In("en") {
+		return words.Say("doctor.try", "text", try)
+	}
+	return "try:  " + try
 }
 
 // printContext says which server it was.
