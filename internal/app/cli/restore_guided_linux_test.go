@@ -2,11 +2,13 @@ package cli
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
 	"os"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
@@ -231,6 +233,7 @@ func TestGuidedRestoreWithAGap(t *testing.T) {
 	lost, err := owner.RequestPayout(t.Context(), request)
 	check(t, err)
 	s.await(owner, lost.Value.PayoutNo, "PAID")
+	s.logInAndPay("amy", "in-gap")
 	s.loseMachine()
 	s.bucket.SetDown(false)
 
@@ -245,6 +248,14 @@ func TestGuidedRestoreWithAGap(t *testing.T) {
 
 	s.service = s.serve()
 	owner = s.client(s.service, s.owners(), "m1")
+	_, err = owner.RequestPayout(t.Context(), types.PayoutRequest{
+		Money: types.Money{Amount: "5.00", Currency: "CNY"}, Reason: "shipping", OrderNo: "o-in-gap", Customer: "c-in-gap", Payee: request.Payee,
+	})
+	if p, ok := errors.AsType[*types.Problem](err); !ok || p.Code != string(domain.RuleServiceNotOpen) {
+		t.Errorf("a program repeats a payout of the gap: %v", err)
+	}
+	_, err = owner.ResumeService(t.Context())
+	check(t, err)
 	again, err := owner.RequestPayout(t.Context(), request)
 	if err != nil || again.Value.Status != string(domain.AwaitingApproval) {
 		t.Errorf("paying again: %+v, %v", again.Value, err)
@@ -257,5 +268,86 @@ func TestGuidedRestoreWithAGap(t *testing.T) {
 	if _, tasks := s.health(); slices.Contains(tasks, "unchecked") {
 		t.Errorf("tasks after the statement: %v", tasks)
 	}
-	s.requirePayments(1)
+	s.requirePayments(2)
+}
+
+func requireTexts(t *testing.T, screen string, want map[string]bool) {
+	t.Helper()
+	for text, shown := range want {
+		if strings.Contains(screen, text) != shown {
+			t.Errorf("want %q shown: %t, in:\n%s", text, shown, screen)
+		}
+	}
+}
+
+func TestGuidedRestoreFromAManualBackup(t *testing.T) {
+	s := newStaffedShop(t, "on")
+	s.logInAndPay("amy", "before")
+	s.run(0, "backup", s.path("manual"))
+	s.logInAndPay("amy", "after")
+	s.awaitUpload()
+	s.loseMachine()
+
+	p := inTerminal(t, "restore", "--home", s.home, "--lang", "zh-Hans", "--merchant", "m1")
+	p.answer("n")
+	requireTexts(t, p.exits(problem.ExitRefused), map[string]bool{"处理：": true, "try:": false})
+
+	secrets, err := datadir.ReadSecretsFile(s.path("key.json"))
+	check(t, err)
+	withoutAddress, err := json.Marshal(secrets)
+	check(t, err)
+	key := s.write("secrets.json", string(withoutAddress))
+	older := s.path("older")
+	p = inTerminal(t, "restore", "--home", older, "--merchant", "m1")
+	p.answer("y", key, s.path("manual"), "n", "n")
+	requireTexts(t, p.exits(problem.ExitRefused), map[string]bool{
+		"the backup lacks payment": true, "+08:00": true, "to use another backup": true, "--payouts": false, "--force": false, "user reset": false,
+	})
+
+	p = inTerminal(t, "restore", "--home", s.home)
+	p.answer("y", key, s.path("manual"), "y", "n")
+	requireTexts(t, p.exits(0), map[string]bool{"Has anybody left": true, "payout requests": true, "suspended": false})
+
+	s.bucket.SetDown(true)
+	p = inTerminal(t, "restore", "--home", older, "--merchant", "m1")
+	p.answer("y", "y")
+	requireTexts(t, p.exits(0), map[string]bool{"booked without an order": true, "suspended": false})
+}
+
+func TestDoctorAsksTheBucket(t *testing.T) {
+	s := newStaffedShop(t, "on")
+	doctor := func(want string) {
+		t.Helper()
+		requireTexts(t, s.run(0, "doctor", "-o", "table"), map[string]bool{want: true, "! backup": want != "✓ backup"})
+	}
+	s.awaitUpload()
+	doctor("✓ backup")
+	s.service.stop(syscall.SIGTERM)
+	doctor("✓ backup")
+	check(t, exec.Command("cp", "-a", s.home, s.path("snapshot")).Run())
+
+	s.service = s.serve("--backup-to", s.bucket.Address("shop"))
+	s.logInAndPay("amy", "forgotten")
+	s.awaitUpload()
+	s.bucket.SetDown(true)
+	doctor("is unavailable")
+	s.service.until("the service has noticed the outage", func() bool {
+		state, _ := backups.ReadState(datadir.Home(s.home))
+		return state.Error != ""
+	})
+	waiting, err := s.request(s.client(s.service, s.owners(), "m1"), "waits", "6.00")
+	check(t, err)
+	saysWhy := func(payout string) bool {
+		_, _, notes := amends(t, 0, "payouts", "show", payout, "-o", "table", "--home", s.home)
+		return strings.Contains(string(notes), "payouts wait for it")
+	}
+	s.service.until("the payout says why it waits", func() bool { return saysWhy(waiting.PayoutNo) })
+	if saysWhy("o-forgotten") {
+		t.Error("a paid payout waits")
+	}
+	s.loseMachine()
+	s.home = s.path("snapshot")
+	doctor("is unavailable")
+	s.bucket.SetDown(false)
+	doctor("this is an older copy")
 }

@@ -38,7 +38,7 @@ func (r *run) nameOrders(ctx context.Context) error {
 		}
 		o := r.owners[no]
 		if o.orderNo == "" || o.merchant != p.Merchant {
-			r.check(r.say("recover.no_order", "payout", no, "currency", p.Money.Currency, "amount", p.Money.Amount, "merchant", p.Merchant))
+			r.advise(r.say("recover.no_order", "payout", no, "currency", p.Money.Currency, "amount", p.Money.Amount, "merchant", p.Merchant))
 			continue
 		}
 		err = r.repeat(Action{Action: actionOrderNamed, Merchant: p.Merchant, Subject: no, OrderNo: o.orderNo}, func() (client.Answer[types.Changed], error) {

@@ -108,6 +108,10 @@ func (r *run) showFirst(paid domain.StatementLine, merchant string) bool {
 	if r.request.DryRun || r.request.Force {
 		return false
 	}
+	if r.request.Brief {
+		r.unresolved(r.say("recover.found", "payout", paid.Reference, "money", paid.Money))
+		return true
+	}
 	r.unresolved(r.say("recover.shown", "payout", paid.Reference, "money", paid.Money, "merchant", merchant))
 	return true
 }

@@ -56,7 +56,9 @@ type Request struct {
 
 	// KeepAccess says that nobody has left or lost a password. Without a gap, logins, quotas and webhooks then stay.
 	KeepAccess bool
-	// Brief leaves out the advice that holds for any restore.
+	// SuspendInDoubt leaves it to each owner to let payouts start, if a payment of the gap may not be booked.
+	SuspendInDoubt bool
+	// Brief leaves out the advice that holds for any restore, names flags, or is part of the guided restore's question.
 	Brief bool
 }
 
@@ -114,7 +116,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
 		r.reportSurvivingReturns, r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.reportLostReplacements,
-		r.reportGap, r.voidAccess, r.review, r.saveProgress, r.resume,
+		r.reportGap, r.voidAccess, r.review, r.saveProgress, r.suspendInDoubt, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

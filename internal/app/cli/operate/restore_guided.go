@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"os"
 
+	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/connection"
@@ -98,6 +99,11 @@ func (a *App) askAndRestore(ctx context.Context, h datadir.Home, args []string, 
 			return err
 		}
 	}
+	if o.set == "" {
+		if address, err = a.offerContinuous(ctx, address); err != nil {
+			return err
+		}
+	}
 	if address, err = a.withCredentials(ctx, h, address); err != nil {
 		return err
 	}
@@ -105,6 +111,23 @@ func (a *App) askAndRestore(ctx context.Context, h datadir.Home, args []string, 
 		return errors.Join(err, os.RemoveAll(h.Path(datadir.BucketCredentialsFile)))
 	}
 	return nil
+}
+
+// offerContinuous lets the operator switch from a manual backup to the continuous one that it names.
+func (a *App) offerContinuous(ctx context.Context, address string) (string, error) {
+	sets, _ := backup.Sets(address) // the restore reports what is unreadable
+	if len(sets) == 0 {
+		return address, nil
+	}
+	state, _ := backups.ReadState(datadir.Home(sets[len(sets)-1].Dir))
+	if state.Inherited == "" {
+		return address, nil
+	}
+	switches, err := a.AskYesNo(ctx, a.Words.Say("restore.ask.continuous", "address", state.Inherited))
+	if err != nil || !switches {
+		return address, err
+	}
+	return state.Inherited, nil
 }
 
 func (a *App) askRecoveryKey(ctx context.Context) (file string, err error) {
