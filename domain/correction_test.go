@@ -139,3 +139,15 @@ func TestWhatAnAgentCanPassOn(t *testing.T) {
 	expect(t, "paid", w.eventsOf(missing(paid), amy), "DisputeOpened")
 	expect(t, "again", w.eventsOf(missing(paid), amy), "")
 }
+
+func TestOwnersFollowUpOfAnAgentsCaseIsNoResend(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.payoutIn("paid")
+	w.do(OpenDispute{Payout: a, Kind: DisputeNotReceived}, byAgent("amy"))
+	followUp := w.terms("10.00")
+	followUp.Earlier = a
+	w.recallAll()
+	expect(t, "a follow-up", w.m.unprovenBeside(&followUp), "")
+	resend := w.correction("", a, "10.00")
+	expect(t, "a resend", w.m.unprovenBeside(&resend.PayoutTerms), a)
+}

@@ -72,3 +72,15 @@ func TestMarkHoldsWhereOrdersNameNoCustomer(t *testing.T) {
 	w.do(SetCustomerMark{Customer: Subject{Pseudonym: "lin"}, Marked: true, OrderNo: "O4"}, byOwner)
 	w.wantAnswer("ask CUSTOMER_MARKED/order:", nil, typed("O4", "l. mei"), toAccount("a4"))
 }
+
+func TestRequestAfterAFindingIsLeftToItsApprover(t *testing.T) {
+	w := newChainWorld(t, Policy{PayeeNotOnOrder: PayeeAllow})
+	a := w.payoutIn("paid", toAccount("a1"))
+	other := w.payoutIn("paid", toAccount("a1"), onOrderOf("O2", "c1"), ofAmount(2))
+	w.do(OpenDispute{Payout: a, Kind: DisputeWrongPayee}, byPlatform)
+	w.uphold(a, ResolveDispute{})
+	later := w.wantAnswer("ask PAYEE_DISPUTED/upheld:A", []string{a}, toAccount("a1"), onOrderOf("O3", "c1"), ofAmount(3))
+	w.do(OpenDispute{Payout: other}, byPlatform)
+	w.do(ResolveDispute{Payout: other, Dispute: DisputeID(other, 1), Outcome: DisputeDismissed, Reason: "checked"}, byPlatform)
+	expect(t, "state", w.payout(later).State, AwaitingApproval)
+}
