@@ -59,7 +59,8 @@ func (in customerInput) verified(ctx context.Context) (string, error) {
 	if stated := httpRequest(ctx).Header.Values(customerHeader); stated != nil { // empty for a visitor who is not verified
 		in.Customer = decodeHeader(stated[0])
 	}
-	if !person.Identifies(strings.TrimSpace(in.Customer)) {
+	masked := strings.Contains(in.Customer, "*") // refused later, with the code of earlier releases
+	if !masked && !person.Identifies(strings.TrimSpace(in.Customer)) {
 		return "", refuse(domain.RuleCustomerMissing)
 	}
 	return in.Customer, nil

@@ -99,6 +99,7 @@ func TestOtherCustomersStayHidden(t *testing.T) {
 		}
 	}
 	s.refused(s.call("request_payout", request("o3", "5"), "Amends-Customer", ""), "CUSTOMER_MISSING")
+	s.refused(s.call("show_order", args{"customer": "微信用户", "order_no": "o3"}), "CUSTOMER_MISSING")
 	s.refused(s.call("request_payout", request("o3", "5", "customer", "b***3")), "INVALID_REQUEST")
 	s.refused(s.call("request_payout", request("o2", "5", "customer", "buyer-o1")), "PAYOUT_MISSING")
 	s.refused(s.call("payout_status", args{"customer": "buyer-o1", "payout_no": no}), "PAYOUT_MISSING")
