@@ -238,7 +238,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	if rule := v.stoppingRule(p.Rejection); rule != "" {
 		view.Now, view.Why = v.say("payment.now.stopped"), rule
 	} else if p.Rejection != "" {
-		view.Why = v.say("payment.rejection", "why", p.Rejection)
+		view.Why = v.say("payment.rejection", "why", amounts(p.Rejection))
 	}
 	view.Steps = []stepDone{
 		{v.say("payment.asked"), v.at(p.RequestedAt), false},
