@@ -134,7 +134,7 @@ func TestReplayNamesTheAdministrator(t *testing.T) {
 	s.session(apitest.Owner).get(Root+"/records/"+no+"/replay").lacks(t, "wang")
 	eve := s.session(apitest.Auditor)
 	eve.lang = "zh-Hans"
-	eve.get(Root+accessPath).lacks(t, "platform/")
+	eve.get(Root+accessPath).lacks(t, "platform/", "平台 admin")
 }
 
 func TestChangeOfAnOrder(t *testing.T) {
