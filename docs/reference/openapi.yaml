@@ -22520,7 +22520,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/attachments:
     get:
-      description: Also reports whether the provider's receipt and the statement line are attached, or why not. An agent can list only those of its own payouts.
+      description: Also reports whether the provider's receipt and the statement line are attached, or why not. An agent can list only those of its own payouts, and a supervisor also those of other agents.
       operationId: list-attachments
       parameters:
         - description: Merchant ID
@@ -22754,7 +22754,7 @@ paths:
         - auditor
   /v1/merchants/{merchant}/payouts/{payout}/attachments/{attachment}:
     get:
-      description: Owners, the platform and auditors can download uploads and statement lines, and finance only statement lines. A file that shows the payee in full, such as a provider's receipt, needs an auditor or a token for all merchants, and its download is recorded. An agent can download the uploads of its own payouts, except those that others attached to a dispute. Returns 410 for a file that was erased.
+      description: Owners, the platform and auditors can download uploads and statement lines, and finance only statement lines. A file that shows the payee in full, such as a provider's receipt, needs an auditor or a token for all merchants, and its download is recorded. An agent can download the uploads of its own payouts, and a supervisor also those of other agents, except those that others attached to a dispute. Returns 410 for a file that was erased.
       operationId: get-attachment
       parameters:
         - description: Merchant ID
