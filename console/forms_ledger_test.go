@@ -93,6 +93,12 @@ var ledgerStates = []ledgerState{
 		s.must(s.owner().ResolveDispute(s.t.Context(), no, domain.DisputeID(no, 1), types.DisputeResolve{Outcome: domain.DisputeUpheld}))
 	}},
 	{"review", (*formSite).awaitReview},
+	{"refund", func(s *formSite) {
+		s.openShop()
+		s.request("2.00", "PAID")
+		facts := types.OrderFacts{State: "completed", Customer: "buyer-order-0", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("20.00"))}
+		s.must(nil, s.platform().PutOrder(s.t.Context(), "order-0", facts))
+	}},
 	{"unpaid", (*formSite).leaveUnpaid},
 	{"logins", (*formSite).addLogins},
 	{"second factor", func(s *formSite) {
