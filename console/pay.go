@@ -311,7 +311,8 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		q.Article = p.Article
 	}
 	if p.Room.NeedsCustomer {
-		if q.Customer = p.Customer; !person.Identifies(q.Customer) {
+		q.Customer = p.Customer
+		if !person.Identifies(q.Customer) {
 			return q, v.wrongField("customer_account", "pay.customer.missing")
 		}
 	}

@@ -116,7 +116,8 @@ func (s *Handlers) listAttachments(ctx context.Context, c *route.Call, payout st
 	for _, f := range h.Listed() {
 		a := attachmentOf(f)
 		a.Erased = stored[f.SHA256].Erased
-		if a.Readable = !a.Erased && h.MayRead(reader, f.SHA256); a.Readable {
+		a.Readable = !a.Erased && h.MayRead(reader, f.SHA256)
+		if a.Readable {
 			a.Name = stored[f.SHA256].Name
 		}
 		body.Attachments = append(body.Attachments, a)
