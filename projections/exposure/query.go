@@ -136,24 +136,3 @@ func WarningsSince(ctx context.Context, db *projections.DB, merchant string, sin
 	w.During("suspected_at", since, time.Time{})
 	return suspicionList.Page(ctx, db, w, o)
 }
-
-// Unreviewed keeps those of a merchant's warnings whose refunds exceed what the owner has reviewed.
-// They must fit in a page.
-func Unreviewed(ctx context.Context, db *projections.DB, merchant string, warnings []Suspicion) ([]Suspicion, error) {
-	if len(warnings) == 0 {
-		return nil, nil
-	}
-	var numbers []string
-	for _, s := range warnings {
-		numbers = append(numbers, s.OrderNo)
-	}
-	var w projections.Where
-	w.Is("merchant", merchant)
-	w.In("order_no", slices.Compact(numbers))
-	page, err := orderList.Page(ctx, db, w, projections.PageOptions{Limit: len(warnings)})
-	reviewed := map[string]int64{}
-	for _, o := range page.Rows {
-		reviewed[o.OrderNo] = o.Reviewed
-	}
-	return slices.DeleteFunc(slices.Clone(warnings), func(s Suspicion) bool { return s.Refunded <= reviewed[s.OrderNo] }), err
-}

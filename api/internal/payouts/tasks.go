@@ -302,8 +302,14 @@ func (s *Handlers) tasksOfRefunds(ctx context.Context, merchant string, fresh qu
 	}
 	slices.Reverse(page.Rows) // an order's latest warning has the total
 	latest := slices.CompactFunc(page.Rows, func(a, b exposure.Suspicion) bool { return a.OrderNo == b.OrderNo })
-	warnings, err := exposure.Unreviewed(ctx, s.Views, merchant, latest)
-	for _, w := range warnings {
+	for _, w := range latest {
+		order, err := exposure.Orders(ctx, s.Views, exposure.Filter{Merchant: merchant, Order: w.OrderNo}, projections.PageOptions{Limit: 1})
+		if err != nil {
+			return err
+		}
+		if len(order.Rows) > 0 && order.Rows[0].Reviewed >= w.Refunded {
+			continue
+		}
 		task := types.Task{
 			Kind: "refund", OrderNo: w.OrderNo, Since: query.OptionalTime(w.SuspectedAt),
 			Money: new(route.Money(w.Refunded, w.Currency)), Compensated: new(route.Money(w.Compensated, w.Currency)),
@@ -313,5 +319,5 @@ func (s *Handlers) tasksOfRefunds(ctx context.Context, merchant string, fresh qu
 		}
 		t.all = append(t.all, task)
 	}
-	return err
+	return nil
 }
