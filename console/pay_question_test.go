@@ -114,6 +114,18 @@ func TestOwnerPaysLess(t *testing.T) {
 	s.amy.get(todoAddress).has(t, unpaid)
 }
 
+func TestAgentTellsTheCustomerOfALoweredPayout(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "80.00", "6200000000000013", "AWAITING_APPROVAL")
+	asked := s.wang.pressOn(s.wang.get(payAgainAddress("r1", no)+"&less=yes"), "ask", "amount", "20")
+	s.amy.get(todoAddress).lacks(t, english("todo.next.tell"))
+	lower := payoutAt(s.enterCode(s.wang, asked))
+	s.awaitStatus(lower, 0, "PAID")
+	s.amy.get(todoAddress).has(t, english("todo.lowered.paid", "money", "¥20.00"), english("todo.next.tell"), payoutAddress(lower))
+	s.amy.get(payoutAddress(lower)).has(t, `id="message"`)
+}
+
 func TestPayCorrectsAMistakeBesideAPaidPayout(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)

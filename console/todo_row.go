@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -127,11 +128,7 @@ func (r *taskRow) describe(v *visit) {
 	case "rejected", "cancelled":
 		r.Why, r.Tone = v.declinedWhy(&r.Task), "bad"
 		if r.LoweredTo != nil {
-			money, _ := showMoney(r.LoweredTo) // the API wrote it
-			r.What, r.Why, r.Tone = v.say("todo.lowered", "money", money), "", "wait"
-			if r.LoweredUnpaid {
-				r.What, r.Tone = v.say("todo.lowered.unpaid", "money", money), "bad"
-			}
+			r.describeLowered(v)
 		}
 	case "dismissed":
 		r.Why = r.Detail
@@ -171,6 +168,21 @@ func (r *taskRow) describe(v *visit) {
 		r.Href, r.Tone = Root+"/wallet", "bad"
 	case unpaidQueue:
 		r.Tone = "bad"
+	}
+}
+
+// describeLowered says what became of the smaller payout that the owner requested instead.
+func (r *taskRow) describeLowered(v *visit) {
+	money, _ := showMoney(r.LoweredTo) // the API wrote it
+	r.Href, r.Why = payoutAddress(r.LoweredPayout), ""
+	switch {
+	case r.LoweredStatus == string(domain.Paid):
+		r.What, r.Tone = v.say("todo.lowered.paid", "money", money), "good"
+		r.Next = v.say("todo.next.tell")
+	case slices.Contains(openStates(), r.LoweredStatus):
+		r.What, r.Tone = v.say("todo.lowered", "money", money), "wait"
+	default:
+		r.What, r.Tone = v.say("todo.lowered.unpaid", "money", money), "bad"
 	}
 }
 

@@ -70,7 +70,8 @@ type Task struct {
 
 	Due           *Money `json:"due,omitempty" doc:"For an unpaid payout, the amount that is owed, if that is not its own"`
 	LoweredTo     *Money `json:"lowered_to,omitempty" doc:"For a rejected payout, the smaller amount that the owner requested in its place"`
-	LoweredUnpaid bool   `json:"lowered_unpaid,omitempty" doc:"Whether the payout of lowered_to has ended without payment"`
+	LoweredPayout string `json:"lowered_payout_no,omitempty" doc:"Number of the payout of lowered_to"`
+	LoweredStatus string `json:"lowered_status,omitempty" doc:"Status of the payout of lowered_to"`
 
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"Same as a payout's allowance_left"`
 

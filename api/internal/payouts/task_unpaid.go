@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"slices"
 	"strings"
 	"time"
 
@@ -140,7 +139,9 @@ func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tas
 		task.DecidedBy, task.Detail, task.Since = d.DecidedBy, d.Why, query.OptionalTime(d.DecidedAt)
 		next := replacements[r.ReplacedBy]
 		task.LoweredTo = loweredTo(r, next)
-		task.LoweredUnpaid = task.LoweredTo != nil && slices.Contains(ended, next.Status)
+		if task.LoweredTo != nil {
+			task.LoweredPayout, task.LoweredStatus = next.Payout, next.Status
+		}
 		if r.ReplacedBy == "" || task.LoweredTo != nil {
 			t.addEnded(task)
 		}
