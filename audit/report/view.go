@@ -179,10 +179,18 @@ func step(e *promiseStep, s *replay.Story, t words, o Options) Step {
 	move(t.of("paid"), a.Wallet.Paid, b.Wallet.Paid)
 	move(t.of("returned"), a.Wallet.Returned, b.Wallet.Returned)
 	move(t.of("owed"), a.Wallet.Owed, b.Wallet.Owed)
-	move(t.of("day"), a.Account.Day.Amount, b.Account.Day.Amount)
-	move(t.of("month"), a.Account.Month.Amount, b.Account.Month.Amount)
+	move(t.of("day"), usedBefore(a.Account.Day, b.Account.Day, s.Currency), b.Account.Day.Amount)
+	move(t.of("month"), usedBefore(a.Account.Month, b.Account.Month, s.Currency), b.Account.Month.Amount)
 	if a.Order != nil && b.Order != nil {
 		move(t.of("order"), a.Order.Amount, b.Order.Amount)
 	}
 	return out
+}
+
+// usedBefore is what a step found used of a quota. The first payout of a period finds the last period's total.
+func usedBefore(before, after replay.Used, currency domain.Currency) string {
+	if before.Period != after.Period {
+		return domain.Money{Currency: currency}.Amount()
+	}
+	return before.Amount
 }
