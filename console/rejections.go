@@ -1,6 +1,8 @@
 package console
 
 import (
+	"time"
+
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -29,17 +31,31 @@ func (v *visit) lastRejection(orderNo string) (string, error) {
 	return v.say("todo.review.rejected", "money", money, "why", p.Rejection), nil
 }
 
+// rejection is an order's rejected request. Its zero value means that there is none.
+type rejection struct {
+	text        string
+	requestedAt time.Time
+}
+
+// before returns the text, unless the rejected request was made after a time.
+func (r rejection) before(at time.Time) string {
+	if r.requestedAt.After(at) {
+		return ""
+	}
+	return r.text
+}
+
 // rejectionsByOrder describes the shop's newest rejections, if there are rows to compare them with.
-func (v *visit) rejectionsByOrder(rows int) (map[string]string, error) {
+func (v *visit) rejectionsByOrder(rows int) (map[string]rejection, error) {
 	if rows == 0 || !v.can("list-payouts") {
 		return nil, nil
 	}
 	filter := client.PayoutFilter{Statuses: []string{string(domain.Rejected)}}
 	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: rejectionsSearched})
-	byOrder := map[string]string{}
+	byOrder := map[string]rejection{}
 	for _, p := range page.Payouts {
 		money, _ := showMoney(p.Money) // the API wrote it
-		byOrder[p.OrderNo] = v.say("todo.review.rejected", "money", money, "why", "")
+		byOrder[p.OrderNo] = rejection{v.say("todo.review.rejected", "money", money, "why", ""), *p.RequestedAt}
 	}
 	delete(byOrder, "") // payouts without an order have nothing in common
 	return byOrder, err

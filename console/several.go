@@ -205,7 +205,7 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 			refused = append(refused, row)
 			continue
 		}
-		row.Rejection = rejections[row.OrderNo]
+		row.Rejection = rejections[row.OrderNo].text
 		s.Good++
 		good = append(good, row.Money)
 		if row.notOnOrder() {

@@ -134,7 +134,7 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 		row.pin(v.pinnedMerchant())
 		switch {
 		case t.Kind == "review":
-			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, troubles), row.Why, rejections[t.OrderNo])
+			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, troubles), row.Why, rejections[t.OrderNo].before(*t.Since))
 			view.Reviews.add(v, row)
 		case t.Unpaid:
 			view.Unpaid = append(view.Unpaid, row)

@@ -13,7 +13,7 @@ import (
 const approvalsInList = 20
 
 // completeApprovals loads the photos and accounts of the approvals that the user can decide in the list.
-func (v *visit) completeApprovals(rows []taskRow, rejections map[string]string) error {
+func (v *visit) completeApprovals(rows []taskRow, rejections map[string]rejection) error {
 	shown := 0
 	for i := range rows {
 		row := &rows[i]
@@ -31,7 +31,7 @@ func (v *visit) completeApprovals(rows []taskRow, rejections map[string]string) 
 		if err := row.addClosings(v); err != nil {
 			return err
 		}
-		if rejections[row.OrderNo] == "" {
+		if rejections[row.OrderNo].text == "" {
 			continue
 		}
 		rejection, err := v.lastRejection(row.OrderNo) // with its reason

@@ -192,6 +192,15 @@ func TestPayoutAfterARejectionIsNotUsual(t *testing.T) {
 	page.lacks(t, `class="day"`)
 }
 
+func TestPayoutBeforeARejectionIsUsual(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	paid := s.sendToCard("", "r1", "8.00", "6200000000000013", "PAID")
+	s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("70.00"), Reason: "shipping", PayeeOf: paid}, "AWAITING_APPROVAL")
+	s.wang.confirmed(s.wang.pressOn(s.wang.get(todoAddress), "reject", "why", "enough"))
+	s.wang.get(todoAddress).has(t, `class="day"`)
+}
+
 func TestSupervisorSeesARequestWithAPhoto(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
