@@ -55,7 +55,9 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		c.Warning = v.say("case.not_received.help")
 	}
 	if leavesUnderpaid(d.Kind, end.Outcome, end.FollowUp) {
-		c.Warning = v.say("case.underpaid.stays")
+		if c.Warning, err = v.underpaidWarning(d); err != nil {
+			return answer, err
+		}
 	}
 	if end.FollowUp == "" && v.text("without_follow_up") != "" {
 		end.FollowUp = domain.NoFollowUp
@@ -69,6 +71,24 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		return answer, err
 	}
 	return v.merchant.ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve"))
+}
+
+// underpaidWarning points out a payout from before the complaint. The ledger does not count that
+// towards the rest, because only a person knows whether the customer had seen it.
+func (v *visit) underpaidWarning(d *types.Dispute) (string, error) {
+	view := caseView{caseRow: v.caseRow(*d)}
+	if d.OrderNo != "" {
+		if err := view.addFollowUps(v); err != nil {
+			return "", err
+		}
+	}
+	for _, later := range view.Paid {
+		if later.RequestedAt.Before(d.OpenedAt) {
+			money, _ := showMoney(later.Money) // the API wrote it
+			return v.say("case.underpaid.paid", "money", money), nil
+		}
+	}
+	return v.say("case.underpaid.stays"), nil
 }
 
 // warnOfResend says what an outcome means for the payout that was requested in place of the disputed one.

@@ -93,6 +93,7 @@ func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 		upheld := s.wang.confirmed(s.wang.act(opened.at, "uphold", "reason", "she is right"))
 		upheld.has(t, `id="pay-follow-up"`, english("replay.summary.rest.owed", "sentence", "."))
 		s.wang.get(todoAddress).has(t, english("todo.dispute.rest"), "¥18.00")
+		s.wang.get(todoAddress).lacks(t, english("todo.dispute"))
 		return no, upheld
 	}
 	no, upheld := uphold("r1", "2.00")
@@ -104,6 +105,29 @@ func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 	_, upheld = uphold("r2", "3.00")
 	s.wang.confirmed(s.wang.pressOn(upheld, "close_rest", "close_why", "a voucher")).lacks(t, `id="close-rest"`, `id="pay-follow-up"`)
 	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
+}
+
+func TestUpholdingPointsToARestPaidBeforeTheComplaint(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "8.00", "6200000000000013", "PAID")
+	rest := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("7.00"), Reason: "quality", Earlier: no, PayeeOf: no}, "PAID")
+	complain := func(about string) string {
+		return s.wang.act(payoutAddress(about), "dispute", "kind", "underpaid", "why", "too little", "claimed", "7").at
+	}
+	opened := complain(no)
+	s.wang.act(opened, "uphold", "reason", "she is right").has(t, english("case.underpaid.paid", "money", "¥7.00"))
+	s.wang.confirmed(s.wang.act(opened, "uphold", "reason", "she is right", "follow_up", rest))
+	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
+	s.wang.act(complain(rest), "uphold", "reason", "she is right").has(t, english("case.underpaid.stays"))
+}
+
+func TestCaseSaysWhoPaysAFollowUp(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	at := caseAddress(s.addCase(s.pay("o1", "12.30")))
+	s.site.as(apitest.Platform).get(at).has(t, english("case.follow_up.staff"))
+	s.site.as(apitest.Owner).get(at).lacks(t, english("case.follow_up.staff"))
 }
 
 func TestCaseBeginsWithTheComplaint(t *testing.T) {

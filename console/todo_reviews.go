@@ -26,7 +26,7 @@ func (v *visit) troubleWith(payoutNo string, tasks []types.Task) string {
 	for _, t := range tasks {
 		doubts := t.Kind == "dispute" || t.Kind == "misdirected" || t.Kind == "break"
 		if doubts && t.PayoutNo == payoutNo {
-			return v.say("todo." + t.Kind)
+			return v.taskRow(t).What
 		}
 	}
 	return ""
