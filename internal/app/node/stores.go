@@ -103,11 +103,12 @@ func (m *Node) OpenUsers(ctx context.Context, h datadir.Home, ring *identity.Rin
 	return stores, err
 }
 
-// HasRing reports whether the ledger has keys for tokens. Without them nobody has access that could
-// be revoked.
-func (m *Node) HasRing(h datadir.Home) bool {
-	_, err := os.Stat(h.IdentityFile())
-	return m.shared != nil || !errors.Is(err, fs.ErrNotExist)
+// HasAccess reports whether anybody may have access that could be revoked. Passwords work without
+// the keys for tokens, which a manual backup lacks.
+func (m *Node) HasAccess(h datadir.Home) bool {
+	_, keysErr := os.Stat(h.IdentityFile())
+	_, loginsErr := os.Stat(h.Path(datadir.UsersFile))
+	return m.shared != nil || !errors.Is(keysErr, fs.ErrNotExist) || !errors.Is(loginsErr, fs.ErrNotExist)
 }
 
 // OrdersReady reports that the ledger can look orders up, also at their sources. The dispatcher

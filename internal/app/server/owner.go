@@ -33,7 +33,7 @@ func Own(m *node.Node, h datadir.Home, table *orders.File, wall clock.Clock, ver
 		}
 		defer m.OrdersReady()
 	}
-	if m.HasRing(h) {
+	if m.HasAccess(h) {
 		o.Users = func(ctx context.Context) (api.UserStores, error) {
 			ring, err := m.OpenRing(ctx, h, wall)
 			if err != nil {
