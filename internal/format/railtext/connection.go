@@ -11,6 +11,8 @@ import (
 // connectionErrors match the errors of connection tests. The first match counts, so a specific
 // pattern precedes a general one.
 var connectionErrors = []struct{ message, pattern string }{
+	{"rail.cause.other_ledger", `holds ledger "`},
+	{"rail.cause.no_bucket", `the bucket does not exist`},
 	{"rail.cause.service_account_ip", `error 40164`},
 	{"rail.cause.payment_ip", `IP ?地址不允许`},
 	{"rail.cause.app_secret", `check app_secret`},

@@ -16,6 +16,9 @@ func TestFailure(t *testing.T) {
 		{Sentence("correct it (姓名不一致 (1))"), "姓名不一致 (1)"},
 		{Sentence("correct it and request the payout again"), ""},
 		{ConnectionError("en", "isv.app-cert-not-exist"), say("rail.cause.credentials")},
+		{ConnectionError("en", `s3://keys/amends holds ledger "a", not "b"`), say("rail.cause.other_ledger")},
+		{ConnectionError("en", "get s3://keys/amends: the bucket does not exist"), say("rail.cause.no_bucket")},
+		{ConnectionError("en", "get s3://shop/amends: access denied: InvalidAccessKeyId"), say("rail.cause.credentials")},
 		{ConnectionError("en", "E42"), ""},
 	} {
 		if c[0] != c[1] {
