@@ -201,7 +201,9 @@ func (s *Source) backupFailing(context.Context) ([]Finding, error) {
 		return nil, nil
 	case time.Since(state.UnprotectedAt) < noticeable:
 		return []Finding{{Detail: "a payment was sent without its upload at " + state.UnprotectedAt.UTC().Format(time.RFC3339)}}, nil
-	case s.Node == nil && state.Problem() != "" && !state.Unconfirmed: // nobody knows for how long
+	case state.Problem() == "" || state.Unconfirmed:
+		return nil, nil
+	case s.Node == nil || state.MadeAt.IsZero(): // nobody knows for how long, or it has never worked
 		return []Finding{{Detail: state.Problem(), Early: true}}, nil
 	}
 	return nil, nil

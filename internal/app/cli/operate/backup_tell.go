@@ -178,7 +178,7 @@ func (a *App) backupVerify() *cobra.Command {
 				return err
 			}
 			if len(sets) == 0 {
-				return problem.NotFound("no backup found in "+args[0], checkBackupPath)
+				return a.noBackupIn(args[0])
 			}
 			if !all {
 				sets = sets[len(sets)-1:]

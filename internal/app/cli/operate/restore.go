@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // restoring is where a restore puts everything until all of it is there.
@@ -98,6 +99,8 @@ type restorer struct {
 }
 
 func (a *App) restore(ctx context.Context, h datadir.Home, dest string, o restoreOptions) (err error) {
+	dest, named := splitBackupPath(dest)
+	o.set = cmp.Or(o.set, named)
 	r := &restorer{a: a, o: o, home: h}
 	if err := r.choose(dest); err != nil {
 		return err
@@ -153,7 +156,22 @@ func (a *App) restore(ctx context.Context, h datadir.Home, dest string, o restor
 	return r.tell(made)
 }
 
-const checkBackupPath = "check the path: give the directory that was passed to amends backup"
+// splitBackupPath splits the path of one backup, as amends backup prints it. Any other path has no name.
+func splitBackupPath(path string) (dest, name string) {
+	if _, err := backup.Read(path); err != nil {
+		return path, ""
+	}
+	absolute, err := filepath.Abs(path)
+	if err != nil {
+		return path, ""
+	}
+	return filepath.Dir(absolute), filepath.Base(absolute)
+}
+
+func (a *App) noBackupIn(dest string) error {
+	words := texts.In(a.ReportLanguage())
+	return problem.NotFound(words.Say("restore.none", "folder", dest), words.Say("restore.none.fix"))
+}
 
 // choose finds the set.
 func (r *restorer) choose(dest string) error {
@@ -168,7 +186,7 @@ func (r *restorer) choose(dest string) error {
 	}
 	switch {
 	case len(sets) == 0:
-		return problem.NotFound("no backup found in "+dest, checkBackupPath)
+		return r.a.noBackupIn(dest)
 	case r.set == nil:
 		return problem.NotFound("backup "+problem.Quoted(r.o.set)+" not found", "amends backup ls "+problem.Quoted(dest))
 	case r.set.Wrong != nil:

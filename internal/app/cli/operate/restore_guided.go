@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/url"
 	"os"
+	"strings"
 
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/internal/app/backups"
@@ -62,7 +63,7 @@ func (a *App) guideRestore(ctx context.Context, args []string, o restoreOptions,
 	if err := resume(ctx); err != nil {
 		return err
 	}
-	if err := a.settleCredentials(h); err != nil {
+	if err := a.settleCredentials(ctx, h); err != nil {
 		return err
 	}
 	return a.Done("%s", a.Words.Say("restore.start", "command", a.Hint("serve")))
@@ -115,7 +116,8 @@ func (a *App) askAndRestore(ctx context.Context, h datadir.Home, args []string, 
 
 // offerContinuous lets the operator switch from a manual backup to the continuous one that it names.
 func (a *App) offerContinuous(ctx context.Context, address string) (string, error) {
-	sets, _ := backup.Sets(address) // the restore reports what is unreadable
+	dest, _ := splitBackupPath(address)
+	sets, _ := backup.Sets(dest) // the restore reports what is unreadable
 	if len(sets) == 0 {
 		return address, nil
 	}
@@ -174,8 +176,8 @@ func (a *App) withCredentials(ctx context.Context, h datadir.Home, address strin
 	return u.String(), safefile.Write(vfs.OS, file, []byte("AWS_ACCESS_KEY_ID="+id+"\nAWS_SECRET_ACCESS_KEY="+secret+"\n"))
 }
 
-// settleCredentials keeps the typed access key only for a service that has no other.
-func (a *App) settleCredentials(h datadir.Home) error {
+// settleCredentials keeps the typed access key only for a service that has no other that works.
+func (a *App) settleCredentials(ctx context.Context, h datadir.Home) error {
 	file := h.Path(datadir.BucketCredentialsFile)
 	if !datadir.PathExists(file) {
 		return nil
@@ -188,5 +190,42 @@ func (a *App) settleCredentials(h datadir.Home) error {
 	if len(saved) == 0 {
 		return err
 	}
+	if err := renewAccessKey(ctx, h, &saved[0]); err != nil {
+		a.Note("! %s", a.Words.Say("doctor.backup.unavailable", "folder", saved[0].Settings["bucket"], "why", problem.OneLine(err.Error())))
+		a.Note("  %s", a.Words.Say("condition.backup_failing.fix"))
+	}
 	return os.Remove(file)
+}
+
+// renewAccessKey saves the typed access key if the bucket accepts it and denies the saved one.
+func renewAccessKey(ctx context.Context, h datadir.Home, saved *connection.Connection) error {
+	err := testBucket(ctx, h, saved)
+	if !errors.Is(err, bucket.ErrDenied) {
+		return err
+	}
+	typed, err := os.ReadFile(h.Path(datadir.BucketCredentialsFile))
+	if err != nil {
+		return err
+	}
+	idLine, secretLine, _ := strings.Cut(string(typed), "\n") // as withCredentials wrote them
+	settings, _ := saved.Shown()
+	_, settings["key_id"], _ = strings.Cut(idLine, "=")
+	_, settings["key_secret"], _ = strings.Cut(secretLine, "=")
+	renewed := *saved
+	if err := renewed.Enter(connection.Entry{Settings: settings}, saved); err != nil {
+		return err
+	}
+	renewed.Networks = saved.Networks // the address is unchanged
+	if err := testBucket(ctx, h, &renewed); err != nil {
+		return err
+	}
+	return renewed.Replace()
+}
+
+func testBucket(ctx context.Context, h datadir.Home, c *connection.Connection) error {
+	b, err := c.OpenBucket()
+	if err != nil {
+		return err
+	}
+	return backups.TestBucket(ctx, h, b)
 }
