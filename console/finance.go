@@ -77,6 +77,7 @@ type statementRow struct {
 	types.Statement
 	Period   string
 	Imported *moment
+	File     string // its name, if the person may see files
 }
 
 func showFinance(v *visit) (any, error) {
@@ -109,6 +110,7 @@ func showFinance(v *visit) (any, error) {
 
 func (f *financeView) listStatements(v *visit) error {
 	all, err := v.merchant.Statements(v.Context())
+	all.Statements = joinStatementParts(all.Statements)
 	skip, _ := strconv.Atoi(v.URL.Query().Get(cursorParameter)) // anything else is the first page
 	skip = min(max(skip, 0), len(all.Statements))
 	list, next := all.Statements[skip:], ""
@@ -117,10 +119,48 @@ func (f *financeView) listStatements(v *visit) error {
 	}
 	for _, s := range list {
 		days := []string{s.From.In(v.zone).Format(time.DateOnly), s.To.Add(-time.Nanosecond).In(v.zone).Format(time.DateOnly)}
-		f.Statements = append(f.Statements, statementRow{s, strings.Join(slices.Compact(days), " – "), v.at(&s.ImportedAt)})
+		f.Statements = append(f.Statements, statementRow{Statement: s, Period: strings.Join(slices.Compact(days), " – "), Imported: v.at(&s.ImportedAt)})
 	}
 	f.Pager = v.newPager(next)
 	return err
+}
+
+// joinStatementParts adds up a long statement, which is imported as ID/1, ID/2, … Both lists have the latest first.
+func joinStatementParts(parts []types.Statement) (all []types.Statement) {
+	add := func(a, b types.Money) types.Money {
+		return minor(minorOf(types.Sum(a))+minorOf(types.Sum(b)), domain.Currency(a.Currency))
+	}
+	for i := len(parts) - 1; i >= 0; i-- {
+		whole := parts[i]
+		id, isFirst := strings.CutSuffix(whole.Statement, "/1")
+		for n := 2; isFirst && i > 0; n++ {
+			next := parts[i-1]
+			if next.Statement != id+"/"+strconv.Itoa(n) || next.Rail != whole.Rail || !next.From.Equal(whole.From) {
+				break
+			}
+			whole.Statement = id
+			whole.Lines += next.Lines
+			whole.Breaks += next.Breaks
+			whole.Paid = add(whole.Paid, next.Paid)
+			whole.Returned = add(whole.Returned, next.Returned)
+			i--
+		}
+		all = append(all, whole)
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// nameFiles gives each statement the name of its newest file.
+func (f *financeView) nameFiles(files []types.StatementFile) {
+	for i, row := range f.Statements {
+		for _, file := range files {
+			if file.Rail == row.Rail && slices.Contains(file.Statements, row.Statement.Statement) {
+				f.Statements[i].File = file.Name
+				break
+			}
+		}
+	}
 }
 
 // closeDay closes a day, or a month by its last day, after showing what is still open.

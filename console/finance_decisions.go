@@ -35,6 +35,7 @@ func (f *financeView) listFiles(v *visit) error {
 	if client.IsNotFound(err) { // the server stores none
 		return nil
 	}
+	f.nameFiles(all.Files)
 	f.Files = slices.DeleteFunc(all.Files, func(file types.StatementFile) bool { return file.Period != nil && file.Period.FirstDay > f.Closing.Day })
 	f.Files = f.Files[:min(len(f.Files), filesShown)]
 	return err

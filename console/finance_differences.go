@@ -117,15 +117,23 @@ func (v *visit) titleOf(d types.Difference) string {
 
 // adviceOn describes a line's step, in the words for its kind if there are any.
 func (v *visit) adviceOn(d types.Difference) string {
+	return v.say(differenceAdviceKey(d), "payout", d.PayoutNo, "reference", d.Reference, "wallet", v.shopLabel(cmp.Or(d.Merchant, v.merchant.ID())), "category", v.label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
+}
+
+func differenceAdviceKey(d types.Difference) string {
 	key := "finance.step." + cmp.Or(d.Step, "open")
 	elsewhere := d.Step == "investigate" || d.Step == "upload"
 	switch {
+	case d.Step == "assign" && d.Category == domain.AdjustRepayment:
+		return "finance.step.assign.repayment"
+	case d.Step == "select" && d.Category != "": // an open entry keeps it from being booked
+		return "finance.step.select.booked"
 	case hasText(key + "." + d.Kind):
 		key += "." + d.Kind
 	case elsewhere && d.Kind == "break":
-		return v.say("break.advice." + d.Break.Kind)
+		return "break.advice." + d.Break.Kind
 	}
-	return v.say(key, "payout", d.PayoutNo, "reference", d.Reference, "wallet", v.shopLabel(cmp.Or(d.Merchant, v.merchant.ID())), "category", v.label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
+	return key
 }
 
 // accept takes the steps of the selected lines, and closes the books if asked to and nothing remains.

@@ -95,13 +95,56 @@ func (b *Statement) findNeighbours(ctx context.Context, s *Session) error {
 	}
 	if connected(before, own) {
 		b.after = before.LastDay
-	} else if before != nil && before.LastDay < own.FirstDay {
+	} else if before != nil && b.departsFrom(before, own) {
 		b.gapAfter = before.LastDay
 	}
 	if connected(own, next) {
 		b.until = next.FirstDay
 	}
 	return err
+}
+
+// departsFrom reports whether the file fails to continue an earlier one that it is not connected to.
+func (b *Statement) departsFrom(before, own *types.StatementPeriod) bool {
+	switch {
+	case before.LastDay < own.FirstDay:
+		return true
+	case before.LastDay >= own.LastDay: // the earlier file may end after this one
+		return false
+	}
+	for _, balance := range before.Balances {
+		for _, a := range b.totals.accounts {
+			if a.hadBalance(balance.Closing, before.LastDay) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// hadBalance accepts any time of the day, since a file may end within one.
+func (a *account) hadBalance(amount, day string) bool {
+	if a.closing == nil {
+		return false
+	}
+	balance := *a.closing
+	var changes []units // of that day, the latest first
+	for _, s := range slices.Backward(a.rows) {
+		change := s.change + a.feeFactor*s.fee
+		switch {
+		case !s.moved || s.detail == nil:
+		case s.detail.day > day:
+			balance -= change
+		case s.detail.day == day:
+			changes = append(changes, change)
+		}
+	}
+	balances := []string{balance.text(0)}
+	for _, change := range changes {
+		balance -= change
+		balances = append(balances, balance.text(0))
+	}
+	return slices.ContainsFunc(balances, func(had string) bool { return importer.ShortAmount(had) == importer.ShortAmount(amount) })
 }
 
 // storedFiles returns the periods of the rail's files that count, newest first.

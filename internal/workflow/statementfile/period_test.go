@@ -191,3 +191,18 @@ func TestRowsGoToTheirMerchants(t *testing.T) {
 		check(t, moved, got, want)
 	}
 }
+
+func TestOverlappingFileMustHaveTheLastBalance(t *testing.T) {
+	const rows = "settled_at,reference,amount,balance\n2026-12-09,a,-1.00,10.00\n2026-12-10,b,-1.50,8.50\n2026-12-10,c,-1.50,7.00\n2026-12-12,d,-1.00,6.00\n"
+	for end, warned := range map[string]bool{"10 10": false, "10 8.50": false, "10 7": false, "11 7": false, "13 80": false, "10 80": true, "10 6": true, "11 10": true} {
+		day, closing, _ := strings.Cut(end, " ")
+		var f types.StatementFile
+		f.Rail = "bank"
+		f.Period = &types.StatementPeriod{FirstDay: "2026-12-01", LastDay: "2026-12-" + day, Balances: []types.StatementBalance{{Closing: closing}}}
+		b := &Statement{Rail: "bank", File: mapped(t, rows)}
+		check(t, end, b.Read(), nil)
+		s := answers{"statement-files": types.StatementFiles{Files: []types.StatementFile{f}}}.session(t)
+		check(t, end, b.findNeighbours(t.Context(), s), nil)
+		check(t, end, b.gapAfter != "", warned)
+	}
+}

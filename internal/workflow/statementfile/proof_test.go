@@ -140,6 +140,18 @@ func TestSkippedRowsAreReported(t *testing.T) {
 	}
 }
 
+func TestManySkippedRowsAreCounted(t *testing.T) {
+	b, err := readText(t, "记账日期,交易金额,余额,交易类型,交易状态,摘要\n"+strings.Repeat("2026-12-01,-0.10,,手续费,,$P\n", 160))
+	if err != nil {
+		t.Fatal(err)
+	}
+	notes := b.Notes()
+	if want := "bill.named.fee bill.named.many 160 bill.named 2 $P, bill.named 3 $P, bill.named 4 $P"; !slices.Contains(notes, want) {
+		t.Errorf("got %q, want %q", notes, want)
+	}
+	check(t, "full list", strings.Count(b.SkippedPayouts()[0], "bill.named "), 160)
+}
+
 // posting is a generated transaction, in minor units.
 type posting struct{ day, amount, fee, balance int }
 

@@ -71,9 +71,22 @@ func (b *Statement) hold(none bool, about func(Row) bool) ([]Row, error) {
 }
 
 // SkippedPayouts describes the skipped rows that name a payout, by reason.
-func (b *Statement) SkippedPayouts() (notes []string) {
+func (b *Statement) SkippedPayouts() []string { return b.describeSkipped(maxSkipped) }
+
+// skippedExamples is how many rows stand for a list that is too long.
+const skippedExamples = 3
+
+// skippedListed is the longest list in a statement's notes.
+const skippedListed = 10
+
+func (b *Statement) describeSkipped(most int) (notes []string) {
 	for _, reason := range []skipReason{asFee, asCharge, asOther, asUnsettled, asComment} {
-		if rows := b.skipped[reason]; len(rows) > 0 {
+		rows := b.skipped[reason]
+		if len(rows) > most {
+			examples := strings.Join(rows[:skippedExamples], ", ")
+			rows = []string{b.File.Say("bill.named.many", "n", len(rows), "rows", examples)}
+		}
+		if len(rows) > 0 {
 			notes = append(notes, b.File.Say(string(reason), "rows", strings.Join(rows, ", ")))
 		}
 	}

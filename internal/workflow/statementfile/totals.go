@@ -342,5 +342,5 @@ func (b *Statement) Notes() []string {
 	if b.totals != nil && len(b.totals.leftOut) > 0 {
 		notes = append(notes, b.File.Say("bill.other_accounts", "accounts", masked(slices.Sorted(maps.Keys(b.totals.leftOut)))))
 	}
-	return append(notes, b.SkippedPayouts()...)
+	return append(notes, b.describeSkipped(skippedListed)...)
 }

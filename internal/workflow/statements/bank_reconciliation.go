@@ -47,6 +47,9 @@ func (b Books) ReconcileBank(ctx context.Context, files Originals, q BankQuery) 
 	if err != nil {
 		return types.BankReconciliation{}, err
 	}
+	if err := b.noteOverpayments(ctx, m); err != nil {
+		return types.BankReconciliation{}, err
+	}
 	return m.result, b.nameOrders(ctx, m.result.Differences)
 }
 

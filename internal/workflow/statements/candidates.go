@@ -319,3 +319,21 @@ func (b Books) nameOrders(ctx context.Context, list []types.Difference) error {
 	}
 	return nil
 }
+
+// noteOverpayments marks the possible returns that may instead repay an outstanding overpayment.
+func (b Books) noteOverpayments(ctx context.Context, m *matcher) error {
+	for i, d := range m.result.Differences {
+		if d.Step != stepAssign || d.Merchant == "" {
+			continue
+		}
+		err := b.Ledger.ViewPayouts(ctx, d.Merchant, nil, func(merchant *domain.Merchant) {
+			if m.byID[d.ID][0].minor <= merchant.Overpaid {
+				m.result.Differences[i].Category = domain.AdjustRepayment
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

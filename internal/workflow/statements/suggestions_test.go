@@ -53,3 +53,16 @@ func TestEveryTopUpIsSuggested(t *testing.T) {
 		s.must(s.accept(finance, s.suggestions()))
 	}
 }
+
+func TestCreditMayRepayAnOverpayment(t *testing.T) {
+	t.Parallel()
+	for booked, want := range map[string]string{domain.AdjustOverpayment: domain.AdjustRepayment, domain.AdjustLoss: ""} {
+		s := openShop(t, bankRow{2, "bank", -8_00})
+		s.upload("bank", 500_00, s.paid[0], bankRow{3, "转账", -8_00}, bankRow{9, "退回", 8_00})
+		s.must(s.book(booked, 8_00, "second", s.open(-8_00)...))
+		s.lists("possible_return 1 assign")
+		if got := s.bank().Differences[0].Category; got != want {
+			t.Errorf("after a %s: category %q, want %q", booked, got, want)
+		}
+	}
+}
