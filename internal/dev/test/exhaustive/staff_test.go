@@ -261,7 +261,8 @@ func (w *world) repeatedBy(p payout, terms domain.PayoutTerms) (all set) {
 		}
 		sameAmount, sameReason := other.amount == p.amount, other.reason == p.reason
 		repeats := sameAmount && sameReason
-		if w.unnamed && other.closed {
+		paidAnyway := w.bookedAsPaid(i) && w.knownToHold(i) && !other.writtenOff // then its promise is paid, not closed
+		if w.unnamed && other.closed && !paidAnyway {
 			repeats = sameAmount || sameReason
 		}
 		if repeats && other.order == p.order && terms.AdditionalTo == nil && w.some(other.promise, awaits) {
