@@ -181,7 +181,7 @@ func (r *recordView) addFiles(v *visit) error {
 // IsPlain reports whether the status tells all, so that the promise's sentence is left to the evidence.
 func (r *recordView) IsPlain() bool {
 	hasCase := r.Dispute != "" || len(r.Cases) > 0
-	return r.Promise != nil && promise.IsPlain(*r.Promise) && !hasCase
+	return r.Promise != nil && promise.IsPlain(*r.Promise, r.PayoutNo) && !hasCase
 }
 
 func (r *recordView) offerReveal(v *visit, customer *domain.Subject) {

@@ -73,7 +73,7 @@ func (p *page) AccountText() string {
 // PromiseText says what the customer was promised and has received. It is "" for an ordinary payout.
 func (p *page) PromiseText() string {
 	summary := promise.Wire(p.Promise)
-	if promise.IsPlain(summary) && p.Case == nil {
+	if promise.IsPlain(summary, p.Payout) && p.Case == nil {
 		return ""
 	}
 	money := func(m types.Money) string { return withSymbol(m.Currency, m.Amount) }

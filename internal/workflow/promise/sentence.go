@@ -62,8 +62,13 @@ func Sentence(p types.Promise, w Wording) string {
 	return t.Say("promise.sentence", "clauses", t.Join("promise.clauses", clauses))
 }
 
-// IsPlain reports whether a payout's own status says everything that the sentence would.
-func IsPlain(p types.Promise) bool {
+// IsPlain reports whether a payout's own status says everything that the sentence would. Other
+// requests that were never sent, such as a corrected typo, add nothing to tell.
+func IsPlain(p types.Promise, payoutNo string) bool {
+	neverSent := has(domain.ResultNotSent)
+	p.Payouts = slices.DeleteFunc(slices.Clone(p.Payouts), func(other types.PromisePayout) bool {
+		return other.PayoutNo != payoutNo && neverSent(other)
+	})
 	if len(p.Payouts) != 1 || p.Standing == string(domain.StandingPaidTwice) {
 		return false
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
@@ -81,9 +82,20 @@ func TestIsPlain(t *testing.T) {
 		},
 	} {
 		for _, summary := range summaries {
-			if IsPlain(Wire(summary)) != want {
+			if IsPlain(Wire(summary), "") != want {
 				t.Errorf("%+v: want %t", summary, want)
 			}
 		}
+	}
+}
+
+func TestCorrectedPayoutIsPlain(t *testing.T) {
+	t.Parallel()
+	p := types.Promise{Payouts: []types.PromisePayout{{PayoutNo: "typo", Result: "not_sent"}, {PayoutNo: "corrected", Result: "received"}}}
+	if !IsPlain(p, "corrected") {
+		t.Error("the corrected payout has nothing more to tell")
+	}
+	if IsPlain(p, "typo") {
+		t.Error("the cancelled request must say that the customer was paid")
 	}
 }
