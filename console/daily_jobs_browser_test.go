@@ -147,6 +147,10 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	amy.inView(`#earlier-question p`)
 	amy.inView(`[name=unpaid]`)
 	amy.tap(`[name=unpaid][value^=additional]`)
+	buttonInView := ask[bool](amy.tab, `document.querySelector('[value=ask]').getBoundingClientRect().bottom <= document.querySelector('#menu').getBoundingClientRect().top`)
+	if !buttonInView {
+		t.Error("the answer does not bring the button into view")
+	}
 	amy.coversNothing()
 	amy.sound("job-0-earlier")
 	amy.took("answering about an earlier payout", 3, 2)

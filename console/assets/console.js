@@ -64,7 +64,9 @@ const checkWhileTyping = (form) => {
   const button = form.querySelector('.judge');
   let timer, asked = 0;
   button.hidden = true;
-  form.addEventListener('input', () => {
+  form.addEventListener('input', ({ target }) => {
+    // On a phone, a question pushes the main button out of view.
+    if (target.closest('.question')) form.querySelector('.main').scrollIntoView({ block: 'nearest' });
     clearTimeout(timer);
     timer = setTimeout(async () => {
       if (!form.isConnected || form.dataset.sent) return;
