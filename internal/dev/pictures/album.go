@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,11 +33,21 @@ var album = []shot{
 	{name: "records-zh", as: "owner", page: "/console/records", lang: "zh-Hans"},
 }
 
-func takeAll(ctx context.Context, binary, folder string) (err error) {
+func takeAll(ctx context.Context, binary, folder string) error {
 	if err := os.MkdirAll(folder, 0o755); err != nil { //nolint:gosec // for everybody to see
 		return err
 	}
-	d, err := openDemo(ctx, binary)
+	for _, lang := range []string{"en", "zh-Hans"} {
+		if err := takeIn(ctx, binary, folder, lang); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// takeIn starts a demo for one language, because its sample names and articles are stored in it.
+func takeIn(ctx context.Context, binary, folder, lang string) (err error) {
+	d, err := openDemo(ctx, binary, lang)
 	if err != nil {
 		return err
 	}
@@ -47,6 +58,9 @@ func takeAll(ctx context.Context, binary, folder string) (err error) {
 	}
 	defer end()
 	for i := range album {
+		if cmp.Or(album[i].lang, "en") != lang {
+			continue
+		}
 		if err := c.take(&album[i]); err != nil {
 			return err
 		}

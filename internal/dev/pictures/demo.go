@@ -12,6 +12,8 @@ import (
 	"os/exec"
 	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // demo is one that was started for the pictures.
@@ -25,12 +27,12 @@ type demo struct {
 const goodbye = 20 * time.Second
 
 // openDemo fills a ledger in a folder of its own and waits until it is served.
-func openDemo(ctx context.Context, binary string) (*demo, error) {
+func openDemo(ctx context.Context, binary, lang string) (*demo, error) {
 	home, err := os.MkdirTemp("", "amends-pictures")
 	if err != nil {
 		return nil, err
 	}
-	d := &demo{home: home, cmd: exec.CommandContext(ctx, binary, "demo", "--serve", "--home", home, "--listen", "127.0.0.1:0")}
+	d := &demo{home: home, cmd: exec.CommandContext(ctx, binary, "demo", "--serve", "--lang", lang, "--home", home, "--listen", "127.0.0.1:0")}
 	d.cmd.Stderr, d.cmd.WaitDelay = os.Stderr, goodbye
 	d.cmd.Cancel = func() error { return d.cmd.Process.Signal(os.Interrupt) }
 	out, err := d.cmd.StdoutPipe()
@@ -42,7 +44,7 @@ func openDemo(ctx context.Context, binary string) (*demo, error) {
 	}
 	lines := bufio.NewScanner(out)
 	for lines.Scan() {
-		if address, ok := strings.CutPrefix(strings.TrimSpace(lines.Text()), "service "); ok {
+		if address, ok := strings.CutPrefix(strings.TrimSpace(lines.Text()), texts.In(lang).Say("demo.service")+" "); ok {
 			d.address = strings.Fields(address)[0]
 		}
 		if d.address != "" && strings.Contains(lines.Text(), "Ctrl-C") {
