@@ -76,13 +76,13 @@ func (b *Statement) SkippedPayouts() []string { return b.describeSkipped(maxSkip
 // skippedExamples is how many rows stand for a list that is too long.
 const skippedExamples = 3
 
-// skippedListed is the longest list in a statement's notes.
+// skippedListed is the longest list of fees in a statement's notes.
 const skippedListed = 10
 
 func (b *Statement) describeSkipped(most int) (notes []string) {
 	for _, reason := range []skipReason{asFee, asCharge, asOther, asUnsettled, asComment} {
 		rows := b.skipped[reason]
-		if len(rows) > most {
+		if reason == asFee && len(rows) > most { // a person has to check each of the others
 			examples := strings.Join(rows[:skippedExamples], ", ")
 			rows = []string{b.File.Say("bill.named.many", "n", len(rows), "rows", examples)}
 		}
