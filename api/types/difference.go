@@ -21,7 +21,7 @@ type Difference struct {
 	Reference string `json:"reference,omitempty" doc:"Payout number, or the reference of a wallet entry"`
 	PayoutNo  string `json:"payout_no,omitempty" doc:"The payout that the step is about"`
 	Merchant  string `json:"merchant,omitempty" doc:"Whose wallet it concerns. Omitted if that may be several"`
-	Category  string `json:"category,omitempty" doc:"Of the entry that the step book makes"`
+	Category  string `json:"category,omitempty" doc:"Of the entry that the step book makes. With another step, of an entry that may explain the row"`
 
 	Counterparty string `json:"counterparty,omitempty" doc:"Masked account and name that a single row has"`
 	Return       bool   `json:"return,omitempty" doc:"The bank calls one of the rows a return"`

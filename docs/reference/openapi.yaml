@@ -3027,7 +3027,7 @@ components:
           maxItems: 10
           type: array
         category:
-          description: Of the entry that the step book makes
+          description: Of the entry that the step book makes. With another step, of an entry that may explain the row
           type: string
         count:
           description: Number of items, or of pairs. Omitted for a break without an item
@@ -9853,12 +9853,15 @@ components:
             - bank_return
             - dismissed
           type: string
+        lowered_payout_no:
+          description: Number of the payout of lowered_to
+          type: string
+        lowered_status:
+          description: Status of the payout of lowered_to
+          type: string
         lowered_to:
           $ref: "#/components/schemas/Money"
           description: For a rejected payout, the smaller amount that the owner requested in its place
-        lowered_unpaid:
-          description: Whether the payout of lowered_to has ended without payment
-          type: boolean
         merchant:
           type: string
         merchant_name:
@@ -14203,12 +14206,15 @@ components:
             - bank_return
             - dismissed
           type: string
+        lowered_payout_no:
+          description: Number of the payout of lowered_to
+          type: string
+        lowered_status:
+          description: Status of the payout of lowered_to
+          type: string
         lowered_to:
           $ref: "#/components/schemas/Money"
           description: For a rejected payout, the smaller amount that the owner requested in its place
-        lowered_unpaid:
-          description: Whether the payout of lowered_to has ended without payment
-          type: boolean
         money:
           $ref: "#/components/schemas/Money"
           description: Payout amount, total refunded, amount owed or remaining balance, depending on the task
