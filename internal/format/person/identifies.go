@@ -3,22 +3,40 @@ package person
 import (
 	"regexp"
 	"strings"
+	"unicode"
 )
 
-// placeholder matches what shop systems write for all customers whom they do not know. It matches whole
+// These match what shop systems write for all customers whom they do not know. They match whole
 // names only: "微信用户8a3f" and "爱喝茶的兔小姐" are somebody's own.
-var placeholder = regexp.MustCompile(`^[(\[<【]?(` + strings.Join([]string{
-	`\pL{0,6} ?(用[户戶]|[买買]家|客[户戶]|[顾顧]客|[会會][员員])`,
-	`\p{Han}{0,4}(匿名|[游遊散]客|注销|註銷)\p{Han}{0,2}`,
-	`\p{Han}{0,2}(先生|女士|小姐)`,
-	`未知|保密|已?[隐隱]藏|[暂暫]?[无無]|(微信|默[认認]|未[设設]置)[昵暱][称稱]|momo|小[红紅]薯`,
-	`(guest|anonymous|unknown|none|null|undefined|n/?a|no-?(reply|e?mail))(@.*)?`,
-	`(wechat|weixin|guest|anonymous|deleted) ?(user|customer)`,
-	`[-0\pP]+|-1`,
-}, "|") + `)[)\]>】]?$`)
+var (
+	chinesePlaceholder = wholeName(
+		`\pL{0,6} ?(用[户戶]|[买買]家|客[户戶]|[顾顧]客|[会會][员員])`,
+		`\p{Han}{0,4}(匿名|[游遊散]客|注销|註銷)\p{Han}{0,2}`,
+		`\p{Han}{0,2}(先生|女士|小姐)`,
+		`未知|保密|已?[隐隱]藏|[暂暫]?[无無]|(微信|默[认認]|未[设設]置)[昵暱][称稱]|小[红紅]薯`,
+	)
+	otherPlaceholder = wholeName(
+		`(guest|anonymous|unknown|none|null|undefined|n/?a|no-?(reply|e?mail))(@.*)?`,
+		`(wechat|weixin|guest|anonymous|deleted) ?(user|customer)|momo`,
+		`[-0\pP]+|-1`,
+	)
+)
+
+func wholeName(patterns ...string) *regexp.Regexp {
+	return regexp.MustCompile(`^[(\[<【]?(` + strings.Join(patterns, "|") + `)[)\]>】]?$`)
+}
 
 // Identifies reports whether a name stands for one customer. Many people share a masked one, such as
 // "张*三" or "138****8000", and a placeholder, such as "微信用户".
 func Identifies(name string) bool {
-	return name != "" && !strings.ContainsAny(name, "*＊") && !placeholder.MatchString(strings.TrimSpace(Fold(name)))
+	if name == "" || strings.ContainsAny(name, "*＊") {
+		return false
+	}
+	name = strings.TrimSpace(Fold(name))
+	// The Chinese patterns are slow, and an import checks every row.
+	mayBeChinese := strings.ContainsFunc(name, func(c rune) bool { return c > unicode.MaxASCII })
+	if mayBeChinese && chinesePlaceholder.MatchString(name) {
+		return false
+	}
+	return !otherPlaceholder.MatchString(name)
 }
