@@ -90,6 +90,9 @@ func endsInLostDigits(number string) bool {
 	if !long.MatchString(number) || strings.Trim(number[keptDigits:], "0") != "" {
 		return false
 	}
+	if len(number) == keptDigits+1 { // only the check digit can be lost, and the others determine it
+		return !checkdigit.Luhn(number)
+	}
 	example := strings.Trim(number[issuerDigits:], "0") == ""
 	return strings.HasSuffix(number, "0000") && !example || !checkdigit.Luhn(number)
 }

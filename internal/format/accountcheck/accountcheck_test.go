@@ -38,6 +38,8 @@ func TestCheck(t *testing.T) {
 		"bank:6222030000000000000":            accountcheck.Rounded,
 		"bank:622202123456XXXX":               accountcheck.Masked,
 		"bank:6200000000000070":               nil, // it passes the check digit
+		"bank:6222021437570000":               nil, // only its last zero could be rounding
+		"bank:6222021437580000":               accountcheck.Rounded,
 		"bank:6222021234567890123":            nil, // a passbook has no check digit
 		"bank:1001234567890120":               nil, // nor has a company account
 		"bank:0200001234567890000":            nil, // a spreadsheet would have dropped the leading zero
