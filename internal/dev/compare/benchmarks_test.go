@@ -131,7 +131,7 @@ func payAndList(ctx context.Context, m client.Merchant, order string) error {
 	return err
 }
 
-// orderImport imports plain rows, nine in ten of a new customer.
+// orderImport imports plain rows, nine in ten of a new customer with a Chinese nickname.
 func (s *side) orderImport(ctx context.Context) ([]figure, error) {
 	name := filepath.Join(s.dir, "orders.csv")
 	file, err := os.Create(name)
@@ -141,7 +141,7 @@ func (s *side) orderImport(ctx context.Context) ([]figure, error) {
 	w, placed := bufio.NewWriter(file), time.Now().UTC().Add(-time.Hour)
 	fmt.Fprintln(w, "order_no,customer,total,currency,state,placed_at")
 	for i := range s.orders {
-		fmt.Fprintf(w, "2026%010d,buyer%d@example.com,%d.%02d,CNY,paid,%s\n", i, i-i/10, 10+i*7%990, i%100,
+		fmt.Fprintf(w, "2026%010d,爱喝茶的兔子%d,%d.%02d,CNY,paid,%s\n", i, i-i/10, 10+i*7%990, i%100,
 			placed.Add(time.Duration(i-s.orders)*13*time.Second).Format(time.DateTime))
 	}
 	if err := errors.Join(w.Flush(), file.Close()); err != nil {

@@ -202,8 +202,9 @@ func (r Row) customer() string {
 	if first == none {
 		return ""
 	}
-	if first != "" && !person.Identifies(first) {
-		for _, text := range r.Texts("customer") {
+	names := r.Texts("customer")
+	if len(names) > 1 && !person.Identifies(first) {
+		for _, text := range names {
 			if person.Identifies(text) && !strings.ContainsFunc(text, unicode.IsControl) {
 				return text
 			}

@@ -76,11 +76,16 @@ func (r *Orders) checkTexts(row Row) {
 		if checked.field == "customer" {
 			text = row.customer()
 		}
+		damage := row.Damage(text)
+		tooLong := checked.maxChars > 0 && utf8.RuneCountInString(text) > checked.maxChars
+		if damage == nil && !tooLong {
+			continue
+		}
 		if checked.field == "customer" && !person.Identifies(text) { // it is not stored
 			continue
 		}
-		row.fault(checked.field, row.Damage(text))
-		if checked.maxChars > 0 && utf8.RuneCountInString(text) > checked.maxChars {
+		row.fault(checked.field, damage)
+		if tooLong {
 			row.fault(checked.field, fault.New("cell.chars", "field", checked.field, "most", strconv.Itoa(checked.maxChars)))
 		}
 	}
