@@ -364,3 +364,24 @@ func TestCheckpointsBegin(t *testing.T) {
 		t.Errorf("without the key: exit %d: %s", code, errs)
 	}
 }
+
+func TestVerifyOneBackupByItsPath(t *testing.T) {
+	t.Parallel()
+	home, dest := string(shopAt(t)), filepath.Join(t.TempDir(), "backups")
+	must(t, 0, "backup", dest, "--home", home)
+	must(t, 0, "wallet", "credit", "1", "--reference", "later", "--home", home)
+	must(t, 0, "backup", dest, "--home", home)
+	sets, err := backup.Sets(dest)
+	check(t, err)
+	older, newest := sets[0].Dir, sets[1].Dir
+
+	must(t, 0, "backup", "verify", older)
+	for _, lost := range []string{"log", "manifest.sig"} {
+		check(t, os.RemoveAll(filepath.Join(older, lost)))
+		must(t, problem.ExitIntegrity, "backup", "verify", older)
+	}
+	must(t, 0, "backup", "verify", newest)
+	if listed := must(t, 0, "backup", "ls", newest); !strings.Contains(listed, sets[1].Name()) {
+		t.Errorf("the backup is not listed:\n%s", listed)
+	}
+}

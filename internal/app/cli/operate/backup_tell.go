@@ -121,6 +121,18 @@ type setFacts struct {
 	Secrets  bool   `json:"secrets" col:"secrets"`
 }
 
+// backupsAt returns the backups in a directory, or the one whose path amends backup printed.
+func backupsAt(path string) ([]*backup.Set, error) {
+	set, err := backup.Read(path)
+	switch {
+	case err == nil:
+		return []*backup.Set{set}, nil
+	case errors.Is(err, backup.ErrDamaged):
+		return []*backup.Set{{Dir: path, Wrong: err}}, nil
+	}
+	return backup.Sets(path)
+}
+
 func (a *App) backupList() *cobra.Command {
 	var secrets string
 	cmd := &cobra.Command{
@@ -131,7 +143,7 @@ func (a *App) backupList() *cobra.Command {
 			if offsite.IsAt(ctx, args[0]) {
 				return a.listContinuous(ctx, args[0], secrets)
 			}
-			sets, err := backup.Sets(args[0])
+			sets, err := backupsAt(args[0])
 			if err != nil {
 				return err
 			}
@@ -173,7 +185,7 @@ func (a *App) backupVerify() *cobra.Command {
 			case at != "":
 				return problem.Usage("--at applies only to a continuous backup")
 			}
-			sets, err := backup.Sets(args[0])
+			sets, err := backupsAt(args[0])
 			if err != nil {
 				return err
 			}
