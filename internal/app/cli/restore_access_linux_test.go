@@ -1,12 +1,16 @@
 package cli
 
 import (
+	"encoding/base32"
+	"encoding/json"
 	"net/url"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/internal/app/connection"
@@ -32,6 +36,35 @@ func TestManualRestoreLocksLoginsWithoutIdentity(t *testing.T) {
 	if _, tasks := s.health(); !slices.Contains(tasks, "logins") {
 		t.Errorf("tasks: %v", tasks)
 	}
+}
+
+// It follows docs/zh/recover.md.
+func TestGuidedRestoreWithLostSecondFactors(t *testing.T) {
+	s := newStaffedShop(t, "on")
+	s.logInAndPay("amy", "before")
+	var factor struct{ Secret string }
+	check(t, json.Unmarshal([]byte(s.run(0, "totp", "enroll", "--merchant", "m1", "-o", "json")), &factor))
+	secret, err := base32.StdEncoding.DecodeString(factor.Secret)
+	check(t, err)
+	s.run(0, "totp", "confirm", totp.Code(secret, time.Now()), "--merchant", "m1")
+	s.run(0, "backup", s.path("manual"))
+	s.loseMachine()
+
+	s.run(0, "restore", s.path("manual"), "--secrets", s.path("key.json"))
+
+	p := inTerminal(t, "restore", "--home", s.home, "--merchant", "m1")
+	p.answer("y", "y")
+	requireTexts(t, p.exits(problem.ExitIntegrity), map[string]bool{"IDENTITY_LOST": true, "amends anew identity.json": true})
+	s.run(0, "anew", "identity.json")
+	p = inTerminal(t, "restore", "--home", s.home, "--merchant", "m1")
+	p.answer("y", "y")
+	p.exits(0)
+
+	s.service = s.serve()
+	if _, err := s.logIn("amy"); err == nil {
+		t.Error("a password is still valid")
+	}
+	s.run(0, "totp", "enroll", "--merchant", "m1")
 }
 
 // saveBucket saves a connection as the console does, and returns its file.

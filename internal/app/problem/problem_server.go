@@ -85,7 +85,7 @@ func ProblemSaid(said *client.Problem) *Problem {
 	switch {
 	case len(said.Failures) > 0: // a rule said no, whatever its status over HTTP is
 		p.Exit = ExitRefused
-	case said.Code == "LOG_CORRUPT":
+	case said.Code == "LOG_CORRUPT", said.Code == "IDENTITY_LOST":
 		p.Exit = ExitIntegrity
 	case said.Code == "IDEMPOTENCY_KEY_REUSED":
 		p.Exit, p.Why = ExitConflict, "an idempotency key is permanently bound to its first request"

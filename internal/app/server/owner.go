@@ -37,7 +37,7 @@ func Own(m *node.Node, h datadir.Home, table *orders.File, wall clock.Clock, ver
 		o.Users = func(ctx context.Context) (api.UserStores, error) {
 			ring, err := m.OpenRing(ctx, h, wall)
 			if err != nil {
-				return api.UserStores{}, err
+				return api.UserStores{}, problem.Saying(err)
 			}
 			stores, err := m.OpenUsers(ctx, h, ring)
 			if err == nil {
