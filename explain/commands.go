@@ -27,7 +27,7 @@ var commands = map[string]string{
 	"policy show":        "amends policy show --merchant {merchant|MERCHANT}",
 	"quota enable":       "amends quota enable {agent|AGENT} --merchant {merchant|MERCHANT}",
 	"quota set":          "amends quota set {agent|AGENT} {limit flag|--per-payout} {limit value|AMOUNT} --merchant {merchant|MERCHANT}",
-	"request again":      "amends request --order {order|ORDER} --amount AMOUNT --reason REASON --earlier {earlier|PAYOUT} --merchant {merchant|MERCHANT}",
+	"request again":      "amends request --order {order|ORDER} --amount AMOUNT --reason REASON --earlier {earlier|PAYOUT} --as ACTOR --merchant {merchant|MERCHANT}",
 	"resend":             "amends resend {payout|PAYOUT}",
 	"resend all":         "amends resend --all --merchant {merchant|MERCHANT}",
 	"service open":       "amends service open --agreement {agreement|VERSION} --merchant {merchant|MERCHANT}",
