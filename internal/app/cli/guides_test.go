@@ -122,6 +122,17 @@ func dryRunMake(t *testing.T, target string) {
 	}
 }
 
+// shortTempDir omits the test's name, which makes t.TempDir too long for a socket's path.
+func shortTempDir(t *testing.T) string {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "guide")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	return dir
+}
+
 // tutorialShell is a reader's terminal after docs/command-line.md.
 type tutorialShell struct {
 	t    *testing.T
@@ -135,7 +146,7 @@ type tutorialShell struct {
 func followStartGuide(t *testing.T) *tutorialShell {
 	t.Helper()
 	dir := t.TempDir()
-	g := &tutorialShell{t: t, dir: dir, env: append(os.Environ(), "TMPDIR="+dir, "HOME="+dir, "XDG_CONFIG_HOME="+dir, "LC_ALL=C", "LANG=")}
+	g := &tutorialShell{t: t, dir: dir, env: append(os.Environ(), "TMPDIR="+shortTempDir(t), "HOME="+dir, "XDG_CONFIG_HOME="+dir, "LC_ALL=C", "LANG=")}
 	out := g.run(append(guideCommands(t, "docs/command-line.md"), `printf '\n%s\n%s' "$AMENDS_HOME" "$PAYOUT"`)...)
 	lines := strings.Split(out, "\n")
 	home, payout := lines[len(lines)-2], lines[len(lines)-1]

@@ -30,13 +30,8 @@ type guideShell struct {
 func newGuideShell(t *testing.T) *guideShell {
 	g := &guideShell{t: t, dir: t.TempDir(), listen: port.Of(t).Address(), client: &http.Client{Timeout: patience}}
 	g.url = "http://" + g.listen
-	temporary, err := os.MkdirTemp("", "guide") // g.dir has the test's name, which is too long for a socket's path
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = os.RemoveAll(temporary) })
 	g.env = []string{
-		"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir, "TMPDIR=" + temporary, "AMENDS_HOME=" + string(shopHome(t)),
+		"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir, "TMPDIR=" + shortTempDir(t), "AMENDS_HOME=" + string(shopHome(t)),
 		"AMENDS_SERVE_LISTEN=" + g.listen, "AMENDS_NATS_LISTEN=127.0.0.1:0",
 	}
 	g.replace("/etc/amends", g.dir)
