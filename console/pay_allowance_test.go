@@ -80,13 +80,23 @@ func TestToDoOffersNoApprovalOnARefundedOrder(t *testing.T) {
 		return strings.Contains(s.upToDate(apitest.Owner).get(todoAddress).html, `value="approve"`)
 	}
 	put("completed")
-	s.ask(apitest.Agent, types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("50.00"), Reason: "quality"})
+	no := s.ask(apitest.Agent, types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("50.00"), Reason: "quality"}).PayoutNo
 	if !offered() {
 		t.Fatal("the payout cannot be approved")
 	}
 	put("refunded")
 	if offered() {
 		t.Error("Approve is offered after the refund")
+	}
+
+	owner := s.upToDate(apitest.Owner)
+	page := owner.get(todoAddress)
+	page.has(t, `value="reject"`, english("todo.approval.blocked"))
+	page.lacks(t, english("payment.less"))
+	owner.confirmed(owner.post(todoAddress, "key", client.NewKey(), "do", "reject", "payout", no))
+	p, err := s.platform().Payout(t.Context(), no)
+	if err != nil || p.Status != string(domain.Rejected) {
+		t.Errorf("the payout is %s: %v", p.Status, err)
 	}
 }
 

@@ -29,7 +29,7 @@ type taskRow struct {
 	Close    bool   // the row has the form that ends a finding
 	Dismiss  bool   // the row has the button that ends a refund's reminder
 
-	Decide    bool   // the row has Approve and Reject
+	Decide    bool   // the row has Reject, and Approve unless it is blocked
 	Less      string // see payLessAddress
 	Over      []ruleBox
 	Shown     string   // digest of Over
@@ -100,10 +100,11 @@ func (r *taskRow) describe(v *visit) {
 	switch r.Kind {
 	case "approval":
 		over := domain.Each(r.Task.Over)
-		r.Decide, r.Shown = r.Yours && !r.Blocked && v.can("approve-payout"), r.Figures
-		r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
+		r.Decide, r.Shown = r.Yours && v.can("approve-payout"), r.Figures
 		if r.Blocked {
 			r.Why = v.say("todo.approval.blocked")
+		} else {
+			r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
 		}
 		for _, f := range over {
 			r.Over = append(r.Over, v.rule(&f))
