@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // expectReview checks that a payout's row is singled out with a text, or is in the day's line if that is "".
@@ -96,4 +97,43 @@ func TestRefundReminderIsDismissedUntilTheNextRefund(t *testing.T) {
 	s.wang.pressOn(current, "review").lacks(t, `name="refund_of"`)
 	refund("40.00")
 	s.audited(domain.RefundReviewed{})
+}
+
+func TestRefundReminderFollowsTheApproval(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ paid, decision, compensated string }{
+		"rejected":                 {"", "reject", ""},
+		"rejected beside a payout": {"8.00", "reject", "¥8.00"},
+		"approved":                 {"", "approve", "¥100.00"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newClearingSite(t)
+			s.addOrderWithoutAccount("t1", "lily")
+			if c.paid != "" {
+				s.send(typedRequest("t1", c.paid, "lin", "林梅"), "PAID")
+			}
+			s.publish(func(p *domain.Policy) { *p = defaults.Policy("CNY") })
+			request := typedRequest("t1", "100.00", "lin", "林梅")
+			request.Reason = domain.ReasonPriceDifference
+			no := s.site.ask(apitest.Agent, request).PayoutNo
+			facts := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("20.00"))}
+			s.must(nil, s.platform().PutOrder(t.Context(), "t1", facts))
+			page := s.wang.get(todoAddress)
+			page.has(t, `value="approve"`, english("pay.refunded")+" ¥20.00")
+			page.lacks(t, `name="refund_of"`)
+
+			if c.decision == "approve" {
+				s.wang.pressOn(page, "approve")
+			} else {
+				s.must(s.owner().Reject(t.Context(), no, "refunded instead"))
+			}
+			page = s.upToDate(apitest.Owner).get(todoAddress)
+			if c.compensated == "" {
+				page.lacks(t, `name="refund_of"`)
+			} else {
+				page.has(t, english("todo.refund.why", "refunded", "¥20.00", "compensated", c.compensated))
+			}
+		})
+	}
 }

@@ -41,7 +41,7 @@ type Task struct {
 	OtherOrders  int    `json:"other_orders,omitempty" doc:"For a review whose customer was only typed, the number of other orders with a recent payout to this account"`
 	SameAmount   string `json:"same_amount_payout_no,omitempty" doc:"For a review, an earlier paid or open payout of the same amount on the order"`
 
-	Compensated *Money `json:"compensated,omitempty" doc:"For a refund, the total of the order's payouts at that time, without those from an allowance"`
+	Compensated *Money `json:"compensated,omitempty" doc:"For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance"`
 
 	CustomerLabel string `json:"customer_label,omitempty" doc:"For an approval or a review, the payout's customer_label"`
 

@@ -9789,7 +9789,7 @@ components:
           type: boolean
         compensated:
           $ref: "#/components/schemas/Money"
-          description: For a refund, the total of the order's payouts at that time, without those from an allowance
+          description: For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance
         customer_account:
           description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
           type: string
@@ -14142,7 +14142,7 @@ components:
           type: boolean
         compensated:
           $ref: "#/components/schemas/Money"
-          description: For a refund, the total of the order's payouts at that time, without those from an allowance
+          description: For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance
         customer_account:
           description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
           type: string

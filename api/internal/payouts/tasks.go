@@ -303,12 +303,20 @@ func (s *Handlers) tasksOfRefunds(ctx context.Context, merchant string, fresh qu
 	slices.Reverse(page.Rows) // an order's latest warning has the total
 	latest := slices.CompactFunc(page.Rows, func(a, b exposure.Suspicion) bool { return a.OrderNo == b.OrderNo })
 	for _, w := range latest {
+		awaitsApproval := func(task types.Task) bool { return task.Kind == "approval" && task.OrderNo == w.OrderNo }
+		if slices.ContainsFunc(t.all, awaitsApproval) { // that row shows the refund, and its decision changes the total
+			continue
+		}
 		order, err := exposure.Orders(ctx, s.Views, exposure.Filter{Merchant: merchant, Order: w.OrderNo}, projections.PageOptions{Limit: 1})
 		if err != nil {
 			return err
 		}
-		if len(order.Rows) > 0 && order.Rows[0].Reviewed >= w.Refunded {
-			continue
+		if len(order.Rows) > 0 {
+			current := order.Rows[0]
+			w.Compensated = min(w.Compensated, current.Compensated-current.Allowance) // payouts may have ended unpaid
+			if w.Compensated <= 0 || current.Reviewed >= w.Refunded {
+				continue
+			}
 		}
 		task := types.Task{
 			Kind: "refund", OrderNo: w.OrderNo, Since: query.OptionalTime(w.SuspectedAt),
