@@ -2,6 +2,7 @@ package detect
 
 import (
 	"container/list"
+	"slices"
 	"time"
 )
 
@@ -61,6 +62,16 @@ func (m *memory) get(key string) *series {
 	m.last.MoveToFront(el)
 	return el.Value.(*series)
 }
+
+// markUnpaid remembers that a payout ended without paying.
+func (m *memory) markUnpaid(payout string) { m.add(unpaidKey(payout), mark{}, 0) }
+
+// dropUnpaid is for detectors that add up money paid. Others count requests, however they end.
+func (m *memory) dropUnpaid(s *series) {
+	s.Marks = slices.DeleteFunc(s.Marks, func(k mark) bool { return m.get(unpaidKey(k.Payout)) != nil })
+}
+
+func unpaidKey(payout string) string { return key("unpaid", payout) }
 
 func (s *series) drop(before time.Time) {
 	n := 0

@@ -10,7 +10,7 @@ import (
 )
 
 // snapshotVersion must change with what a Watch remembers.
-const snapshotVersion = 1
+const snapshotVersion = 2
 
 // snapshot is a Watch after an event. Replaying only the longest window would not restore it:
 // whether a hit is new depends on the hit before, however far that chain goes back.

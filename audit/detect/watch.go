@@ -29,6 +29,7 @@ func Types() []string {
 		domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.PolicyAdopted{},
 		domain.SMSExemptionSet{}, domain.QuotaSet{}, domain.QuotaRemoved{},
 		domain.PayoutRequested{}, domain.RefundObserved{}, domain.RefundCorrected{},
+		domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutFailed{},
 	)
 }
 
@@ -100,6 +101,14 @@ func (w *Watch) See(rec *eventstore.Recorded) ([]Hit, error) {
 		delete(s.PerPayout, e.Agent)
 	case domain.PayoutRequested:
 		w.payout(merchant, s, &e, meta)
+	case domain.PayoutCancelled:
+		w.memory.markUnpaid(e.Payout)
+	case domain.PayoutRejected:
+		w.memory.markUnpaid(e.Payout)
+	case domain.PayoutExpired:
+		w.memory.markUnpaid(e.Payout)
+	case domain.PayoutFailed:
+		w.memory.markUnpaid(e.Payout)
 	case domain.RefundObserved:
 		w.refund(merchant, &e, meta.EffectiveAt)
 	case domain.RefundCorrected:
@@ -149,6 +158,7 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 				continue
 			}
 			of := w.memory.add(key(Splitting, merchant, to.what, to.id), m, t.SplittingWithin)
+			w.memory.dropUnpaid(of)
 			if len(of.Marks) >= t.SplittingCount && of.sum() > s.Exemption && of.tell(at, t.SplittingWithin) {
 				w.hit(Splitting, merchant, of, at, "%d payouts without SMS to one %s total %s within %s; the SMS exemption limit is %s", len(of.Marks), to.what, money(of.sum()), days(t.SplittingWithin), money(s.Exemption))
 				break
@@ -157,12 +167,14 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 	}
 	if customer != "" {
 		of := w.memory.add(key(Pair, merchant, customer), m, t.PairWithin)
+		w.memory.dropUnpaid(of)
 		if meta.Actor.Role == domain.RoleAgent && len(of.Marks) >= t.PairCount && of.whos() == 1 && of.tell(at, t.PairWithin) {
 			w.hit(Pair, merchant, of, at, "only %s paid this customer: %d payouts within %s, totaling %s", by, len(of.Marks), days(t.PairWithin), money(of.sum()))
 		}
 		shop := m
 		shop.Who = merchant
 		of = w.memory.add(key(ManyShops, customer), shop, t.ManyShopsWithin)
+		w.memory.dropUnpaid(of)
 		if n := of.whos(); n >= t.ManyShopsCount && of.tell(at, t.ManyShopsWithin) {
 			w.hit(ManyShops, merchant, of, at, "%d merchants paid one customer within %s", n, days(t.ManyShopsWithin))
 		}
@@ -210,6 +222,7 @@ func (w *Watch) refund(merchant string, e *domain.RefundObserved, at time.Time) 
 		return
 	}
 	of.drop(at.Add(-w.t.RefundAfterWithin))
+	w.memory.dropUnpaid(of)
 	if len(of.Marks) == 0 {
 		return
 	}
