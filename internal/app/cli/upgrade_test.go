@@ -41,10 +41,11 @@ var releases = map[string]string{
 	"80104b7c": "P4C048CCPY5FW74BCSCC7",
 	"f5abda11": "P4C048CCPY5FW74BCSCC7",
 	"4cea28bf": "P4C048CCPY5FW74BCSCC7",
+	"21a3ef20": "P4C048CCPY5FW74BCSCC7",
 }
 
 // recentReleases also have a login, an attachment and a continuous backup.
-var recentReleases = []string{"5d570760", "47fad20e", "80104b7c", "f5abda11", "4cea28bf"}
+var recentReleases = []string{"5d570760", "47fad20e", "80104b7c", "f5abda11", "4cea28bf", "21a3ef20"}
 
 // released unpacks an archive that a release wrote, and returns the directory.
 func released(t *testing.T, release, name string) string {
