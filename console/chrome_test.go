@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 	"time"
@@ -18,18 +17,13 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/dev/test/chromepath"
 )
 
 func startChromium() {
-	path := ""
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "headless-shell"} {
-		if found, err := exec.LookPath(name); err == nil {
-			path = found
-			break
-		}
-	}
-	if path == "" {
-		chromium.skip = "there is no Chromium: Debian's chromium has one"
+	path, err := chromepath.Find()
+	if err != nil {
+		chromium.skip = err.Error()
 		return
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.Flag("hide-scrollbars", true))

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -21,6 +20,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/audit/bundle"
+	"github.com/amends-ledger/amends/internal/dev/test/chromepath"
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
@@ -33,11 +33,11 @@ type opened struct {
 
 func openPage(t *testing.T) *opened {
 	t.Helper()
-	at := slices.IndexFunc(browsers, func(name string) bool { _, err := exec.LookPath(name); return err == nil })
-	if at < 0 {
-		t.Skip("there is no Chromium: Debian's chromium has one")
+	path, err := chromepath.Find()
+	if err != nil {
+		t.Skip(err)
 	}
-	ctx, stop := chromedp.NewExecAllocator(t.Context(), append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browsers[at]), chromedp.NoSandbox, chromedp.DisableGPU)...)
+	ctx, stop := chromedp.NewExecAllocator(t.Context(), append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU)...)
 	t.Cleanup(stop)
 	ctx, end := chromedp.NewContext(ctx)
 	t.Cleanup(end)
@@ -47,8 +47,6 @@ func openPage(t *testing.T) *opened {
 	p.do(chromedp.Navigate("file://" + p.write("verify.html", bundle.Page())))
 	return p
 }
-
-var browsers = []string{"chromium", "chromium-browser", "google-chrome", "headless-shell"}
 
 func (p *opened) write(name string, content []byte) string {
 	p.t.Helper()

@@ -5,20 +5,20 @@ package main
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"image"
 	"image/draw"
 	"image/png"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"time"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
+
+	"github.com/amends-ledger/amends/internal/dev/test/chromepath"
 )
 
 // camera is a browser without a window.
@@ -33,17 +33,14 @@ const patience = 30 * time.Second
 
 // openCamera starts Chromium. Close it with the function that comes back.
 func openCamera(ctx context.Context, service, folder string) (*camera, func(), error) {
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "headless-shell"} {
-		path, err := exec.LookPath(name)
-		if err != nil {
-			continue
-		}
-		options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.Flag("hide-scrollbars", true))
-		ctx, stop := chromedp.NewExecAllocator(ctx, options...)
-		ctx, end := chromedp.NewContext(ctx)
-		return &camera{ctx, service, folder}, func() { end(); stop() }, chromedp.Do(ctx)
+	path, err := chromepath.Find()
+	if err != nil {
+		return nil, nil, err
 	}
-	return nil, nil, errors.New("there is no Chromium: Debian's chromium has one")
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.Flag("hide-scrollbars", true))
+	ctx, stop := chromedp.NewExecAllocator(ctx, options...)
+	ctx, end := chromedp.NewContext(ctx)
+	return &camera{ctx, service, folder}, func() { end(); stop() }, chromedp.Do(ctx)
 }
 
 // shot is one picture.

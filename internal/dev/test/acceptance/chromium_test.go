@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -17,6 +16,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
+	"github.com/amends-ledger/amends/internal/dev/test/chromepath"
 	"github.com/amends-ledger/amends/internal/dev/test/download"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
@@ -29,25 +29,21 @@ var desk, phone = screen{1280, 900}, screen{390, 844}
 // startChromium runs a browser until the test ends, or skips the test.
 func startChromium(t *testing.T, flags ...chromedp.ExecAllocatorOption) context.Context {
 	t.Helper()
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "headless-shell"} {
-		path, err := exec.LookPath(name)
-		if err != nil {
-			continue
-		}
-		options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.WSURLReadTimeout(hangTimeout),
-			// No page can reach a host but this machine.
-			chromedp.Flag("no-proxy-server", true), chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1"))
-		ctx, stop := chromedp.NewExecAllocator(context.Background(), append(options, flags...)...)
-		t.Cleanup(stop)
-		ctx, end := chromedp.NewContext(ctx)
-		t.Cleanup(end)
-		if err := chromedp.Do(ctx); err != nil {
-			t.Fatal(err)
-		}
-		return ctx
+	path, err := chromepath.Find()
+	if err != nil {
+		t.Skip(err)
 	}
-	t.Skip("Chromium is not installed")
-	return nil
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.WSURLReadTimeout(hangTimeout),
+		// No page can reach a host but this machine.
+		chromedp.Flag("no-proxy-server", true), chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1"))
+	ctx, stop := chromedp.NewExecAllocator(context.Background(), append(options, flags...)...)
+	t.Cleanup(stop)
+	ctx, end := chromedp.NewContext(ctx)
+	t.Cleanup(end)
+	if err := chromedp.Do(ctx); err != nil {
+		t.Fatal(err)
+	}
+	return ctx
 }
 
 // person is a browser window with its own cookies, in Simplified Chinese.
