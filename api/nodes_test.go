@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/dev/test/replica"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
@@ -16,6 +17,7 @@ func TestMain(m *testing.M) {
 	if !roundrobin.Enabled() { // with three servers for each test, memory matters more than CPU time
 		debug.SetGCPercent(400) // each test builds a service and discards it
 	}
+	users.UseMinimalCost()
 	code := m.Run()
 	projtest.StopPostgres()
 	os.Exit(code)

@@ -43,7 +43,7 @@ const (
 
 // TestKillsUnderLoad kills amends serve with SIGKILL at random moments while callers
 // ask it for payouts over HTTP. Whatever it answered must be there in the next life
-// with the same answer; what it did not answer gets one then. AMENDS_KILLS says how
+// with the same answer; what it did not answer gets one then. AMENDS_TEST_KILLS says how
 // often.
 func TestKillsUnderLoad(t *testing.T) {
 	if testing.Short() {
@@ -51,10 +51,10 @@ func TestKillsUnderLoad(t *testing.T) {
 	}
 	t.Parallel()
 	cycles := torture.Of(killsInTest, killsInTorture)
-	if text := os.Getenv("AMENDS_KILLS"); text != "" {
+	if text := os.Getenv("AMENDS_TEST_KILLS"); text != "" {
 		n, err := strconv.Atoi(text)
 		if err != nil {
-			t.Fatalf("AMENDS_KILLS: %v", err)
+			t.Fatalf("AMENDS_TEST_KILLS: %v", err)
 		}
 		cycles = n
 	}

@@ -12,7 +12,9 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/amends-ledger/amends/bus/natstest"
+	"github.com/amends-ledger/amends/internal/dev/test/testenv"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
@@ -24,10 +26,7 @@ const testsAtOnce = 4
 var update = os.Getenv("AMENDS_UPDATE")
 
 func TestMain(m *testing.M) {
-	// The program under test would warn that this is not a setting.
-	if err := os.Unsetenv("AMENDS_UPDATE"); err != nil {
-		panic(err)
-	}
+	users.UseMinimalCost()
 	natstest.Serve()
 	// What go test -parallel says is read later, and counts more.
 	if err := flag.Set("test.parallel", strconv.Itoa(testsAtOnce*runtime.GOMAXPROCS(0))); err != nil {
@@ -42,6 +41,7 @@ type tidied struct{ *testing.M }
 func (t tidied) Run() int {
 	defer projtest.StopPostgres()
 	defer removeShop()
+	testenv.Clear()
 	return t.M.Run()
 }
 

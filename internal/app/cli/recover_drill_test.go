@@ -67,13 +67,13 @@ func (d *drillLoad) count() int {
 
 // TestDisasterDrill kills the service under load, deletes its directory, restores it from the bucket
 // and resumes, with no file from the operator: every payment was uploaded first.
-// AMENDS_DRILL=full runs twenty rounds and limits the loss.
+// AMENDS_TEST_DRILL=full runs twenty rounds and limits the loss.
 func TestDisasterDrill(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: several processes")
 	}
 	t.Parallel()
-	rounds, full := 2, os.Getenv("AMENDS_DRILL") == "full"
+	rounds, full := 2, os.Getenv("AMENDS_TEST_DRILL") == "full"
 	if full {
 		rounds = 20
 	}

@@ -32,13 +32,17 @@ import (
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testenv"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 func TestMain(m *testing.M) {
 	natstest.Serve()
 	kurrentreads.Install()
+	users.UseMinimalCost()
+	testenv.Clear()
 	code := m.Run()
 	projtest.StopPostgres()
 	os.Exit(code)

@@ -47,6 +47,10 @@ type cost struct {
 // defaultCost is the configuration that OWASP's Password Storage Cheat Sheet gives as its minimum.
 var defaultCost = cost{memoryKiB: 19 << 10, passes: 2}
 
+// UseMinimalCost makes the directories that are opened afterwards hash new passwords at no
+// noticeable cost. It is for TestMain only.
+func UseMinimalCost() { defaultCost = cost{memoryKiB: 8, passes: 1} }
+
 // hashFormat is the PHC string format, up to the salt.
 const hashFormat = "$argon2id$v=19$m=%d,t=%d,p=1$"
 

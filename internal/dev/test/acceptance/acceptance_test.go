@@ -4,10 +4,12 @@ import (
 	"os"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 func TestMain(m *testing.M) {
+	users.UseMinimalCost()
 	Dispatch()
 	code := m.Run()
 	projtest.StopPostgres()

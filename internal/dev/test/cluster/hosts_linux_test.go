@@ -23,12 +23,13 @@ import (
 
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/internal/app/cli"
+	"github.com/amends-ledger/amends/internal/dev/test/testenv"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // role says what a process of this test program is, besides the tests: the program is started once
 // more for each.
-const role = "AMENDS_CLUSTER_ROLE"
+const role = "AMENDS_TEST_CLUSTER_ROLE"
 
 const (
 	roleTests  = "tests" // in a network of their own
@@ -47,6 +48,7 @@ func TestMain(m *testing.M) {
 	case roleAmends:
 		os.Exit(cli.Main("test"))
 	default:
+		testenv.Clear()
 		code := m.Run()
 		projtest.StopPostgres()
 		os.Exit(code)
@@ -200,7 +202,7 @@ type natsSpec struct {
 	Peers         []string
 }
 
-const natsVariable = "AMENDS_CLUSTER_NATS"
+const natsVariable = "AMENDS_TEST_CLUSTER_NATS"
 
 // serveNATS is a server, until somebody kills it.
 func serveNATS() {
