@@ -24,8 +24,9 @@ export RAPID_SEED ?= 1
 PROFILE := cmd/amends/service.pgo
 
 # The race detector needs cgo and a C compiler, and makes code 5 to 10 times slower. It runs
-# with -short on the packages that are concurrent.
-RACE := ./api/limit ./audit ./client ./eventstore/... ./ledger/... ./projections ./vault/... ./rails/... ./sms/... ./internal/storage/bloom/... ./internal/clock/... ./internal/storage/fanout ./internal/storage/jobs ./internal/app/notices ./internal/storage/runs ./internal/app/telemetry ./internal/vfs/... ./webhooks
+# with -short on the packages that are concurrent: in CI on the core, and with HEAVY on all of them.
+RACE_CORE := ./ledger ./eventstore/segment ./eventstore/follow ./rails ./sms
+RACE_ALL := ./api/limit ./audit ./client ./eventstore/... ./ledger/... ./projections ./vault/... ./rails/... ./sms/... ./internal/storage/bloom/... ./internal/clock/... ./internal/storage/fanout ./internal/storage/jobs ./internal/app/notices ./internal/storage/runs ./internal/app/telemetry ./internal/vfs/... ./webhooks
 # SQLite keeps its data outside Go's heap, where the detector sees nothing.
 RACEFLAGS := -race '-gcflags=modernc.org/sqlite/lib=-race=false -d=checkptr=0 -dwarf=false'
 HAS_C = printf '%s\n' '\#include <stdlib.h>' 'int main(void) { return 0; }' | $$($(GO) env CC) -x c -o /dev/null - 2>/dev/null
@@ -39,7 +40,8 @@ SEEDS ?= 200
 VERSION ?= $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/amends/main.go)
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
-RELEASE ?= 4cea28bf
+RELEASE ?= 21a3ef20
+HEAVY :=
 ROUNDS ?= 5
 VULNDB ?= https://vuln.go.dev
 
@@ -72,21 +74,21 @@ test:
 	@$(MAKE) --no-print-directory skipped
 
 # -k: report every failing target, not only the first.
-## test-all: run vet, test, test-long, test-race and test-nodes
+## test-all: run vet and every test, the heavy ones included; run it before a release
 test-all:
-	@$(MAKE) --no-print-directory -k vet test test-long test-race test-nodes
+	@$(MAKE) --no-print-directory -k vet test test-long test-race test-nodes HEAVY=all
 
-## test-long: run what make test skips or shrinks: browsers, simulations, crashes, several processes
+## test-long: run what make test skips or shrinks, except heavy tests; HEAVY=pages,serving runs those groups
 test-long:
-	selected=$$($(GO) run ./internal/dev/test/longtests) && $(GO) test $(TESTFLAGS) -tags long $$selected
+	selected=$$($(GO) run ./internal/dev/test/longtests -heavy '$(HEAVY)') && $(GO) test $(TESTFLAGS) -tags long $$selected
 
 ## vet: run go vet
 vet:
 	$(GO) vet $(TOOLEXEC) -tags long ./...
 
-## test-race: run the concurrent packages under the race detector; needs a C compiler
+## test-race: run the core under the race detector, or with HEAVY=all every concurrent package; needs a C compiler
 test-race:
-	@if $(HAS_C); then set -x; CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short $(RACE); \
+	@if $(HAS_C); then set -x; CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short $(if $(HEAVY),$(RACE_ALL),$(RACE_CORE)); \
 	else echo "skipped: the race detector, which needs a C compiler (gcc and libc6-dev, or clang)"; fi
 
 # Without the browser tests: the full suite already takes a browser through three nodes.
@@ -113,8 +115,8 @@ skipped:
 		echo "skipped: the scheduled import from a shop's database, which needs Debian's mariadb-server"
 	@command -v pgbouncer >/dev/null || ls /usr/sbin/pgbouncer >/dev/null 2>&1 || \
 		echo "skipped: the views behind PgBouncer, which need Debian's pgbouncer"
-	@command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null || \
-		echo "skipped: how the web pages look and work in a browser, which needs Debian's chromium"
+	@command -v chromium-headless-shell >/dev/null || command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null || \
+		echo "skipped: how the web pages look and work in a browser, which needs Debian's chromium-headless-shell or chromium"
 	@command -v g++ >/dev/null || echo "skipped: what docs/analysts.md says of DuckDB, which needs g++"
 	@python3 -c 'import pandas, psycopg2' 2>/dev/null || /usr/bin/python3 -c 'import pandas, psycopg2' 2>/dev/null || \
 		echo "skipped: what docs/analysts.md says of pandas, which needs Debian's python3-pandas and python3-psycopg2"

@@ -1,10 +1,12 @@
 // Command longtests prints the arguments of go test that select what go test -short leaves undone:
-// the tests that need the tag long, and those that depend on testing.Short.
+// the tests that need the tag long, and those that depend on testing.Short. Without -heavy, it
+// leaves out the tests that package heavy lists.
 //
 // It follows names, not types, so it may select a test too many, but none too few.
 package main
 
 import (
+	"flag"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -17,6 +19,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/amends-ledger/amends/internal/dev/test/heavy"
 )
 
 var (
@@ -26,16 +30,22 @@ var (
 
 func main() {
 	log.SetFlags(0)
-	args, err := arguments(os.DirFS("."))
+	groups := flag.String("heavy", "", "print only these `groups` of heavy tests, separated by commas; \"all\" prints every long test")
+	flag.Parse()
+	found, err := find(os.DirFS("."))
 	if err != nil {
 		log.Fatal("longtests: ", err)
 	}
-	fmt.Println(strings.Join(args, " "))
+	selected, err := found.choose(heavy.Listed(), *groups)
+	if err != nil {
+		log.Fatal("longtests: ", err)
+	}
+	fmt.Println(strings.Join(selected.arguments(), " "))
 }
 
-// arguments returns a -run flag and the packages of a module that it applies to.
-func arguments(module fs.FS) ([]string, error) {
-	var tests, packages []string
+// find returns the long tests of a module.
+func find(module fs.FS) (selection, error) {
+	found := selection{}
 	err := fs.WalkDir(module, ".", func(dir string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.IsDir() {
 			return err
@@ -47,15 +57,12 @@ func arguments(module fs.FS) ([]string, error) {
 		if err != nil {
 			return err
 		}
-		if found := p.longTests(); len(found) > 0 {
-			tests = append(tests, found...)
-			packages = append(packages, "./"+dir)
+		if tests := p.longTests(); len(tests) > 0 {
+			found[dir] = tests
 		}
 		return nil
 	})
-	slices.Sort(tests)
-	run := "-run=^(" + strings.Join(slices.Compact(tests), "|") + ")$"
-	return append([]string{run}, packages...), err
+	return found, err
 }
 
 // isIgnored reports whether ./... leaves out a directory.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/internal/dev/test/heavy"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
 
@@ -50,6 +51,14 @@ func TestList(t *testing.T) {
 	}
 	if len(names) < least {
 		t.Errorf("%d bugs, want %d at least", len(names), least)
+	}
+}
+
+func TestBugsAreFoundWithoutHeavyTests(t *testing.T) {
+	for _, b := range all() {
+		if entry, listed := heavy.Listed().Find(b.dir, b.test); listed {
+			t.Errorf("%q needs %s, which heavy.txt lists in the group %s", b.name, b.test, entry.Group)
+		}
 	}
 }
 
