@@ -12,7 +12,6 @@ import (
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/cli"
-	"github.com/amends-ledger/amends/internal/dev/test/testenv"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -24,7 +23,6 @@ func TestMain(m *testing.M) {
 	if os.Getenv(asCommand) != "" {
 		os.Exit(cli.Main("test"))
 	}
-	testenv.Clear()
 	m.Run()
 }
 

@@ -117,7 +117,8 @@ func dryRunMake(t *testing.T, target string) {
 		t.Logf("make is not installed: make %s is not checked", target)
 		return
 	}
-	if out, err := exec.Command("make", "-n", "-C", guidesRoot, target).CombinedOutput(); err != nil {
+	args := append([]string{"-n", "-C", guidesRoot}, strings.Fields(target)...)
+	if out, err := exec.Command("make", args...).CombinedOutput(); err != nil {
 		t.Errorf("make %s: %v\n%s", target, err, out)
 	}
 }
