@@ -22,7 +22,6 @@ const maxForm = 8 << 20
 
 // visit answers a request for a page.
 func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *page) {
-	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
 	r = c.watchViews(r.WithContext(shop.WithStep(r.Context())))
 	if r.Header.Get(panelHeader) != "" {
 		c.visitPanel(w, r, p)

@@ -43,7 +43,7 @@ type batchView struct {
 }
 
 func (v *visit) batch() (types.Payouts, error) {
-	rows, err := strconv.Atoi(v.URL.Query().Get("rows"))
+	rows, err := strconv.Atoi(v.FormValue("rows")) // only a hint: a submitted form reads them all
 	if err != nil || rows < 1 || rows > client.MaxBatch {
 		rows = client.MaxBatch
 	}

@@ -147,7 +147,18 @@ type settingField struct {
 
 func (c *connectView) title(v *visit) string { return v.say("connect.kind." + c.Kind) }
 
-// connectForm is about the connection that the query names, or else the one named like its kind.
+// editedConnection is the name that the submitted form or the query gives, or else the kind. It is "" for a new connection.
+func (v *visit) editedConnection(kind string) string {
+	query := v.URL.Query()
+	switch {
+	case v.PostForm.Has("saved"):
+		return v.PostFormValue("saved")
+	case query.Has("new"):
+		return ""
+	}
+	return cmp.Or(query.Get("name"), kind)
+}
+
 func (v *visit) connectForm() (*connectView, error) {
 	all, err := v.api.Connections(v.Context())
 	if err != nil {
@@ -157,9 +168,10 @@ func (v *visit) connectForm() (*connectView, error) {
 	if i < 0 {
 		return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 	}
-	view, query := &connectView{ConnectionKind: all.Kinds[i], Form: v.newForm(), Password: v.caller.User != ""}, v.URL.Query()
+	view := &connectView{ConnectionKind: all.Kinds[i], Form: v.newForm(), Password: v.caller.User != ""}
+	edited := v.editedConnection(view.Kind)
 	for _, c := range all.Connections {
-		if c.Kind == view.Kind && (!view.Several || !query.Has("new") && c.Name == cmp.Or(query.Get("name"), c.Kind)) {
+		if c.Kind == view.Kind && (!view.Several || c.Name == edited) {
 			view.Saved = c
 		}
 		view.NameTaken = view.NameTaken || c.Kind == view.Kind && c.Name == c.Kind

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"maps"
 	"net/http"
 	"strings"
 	"time"
@@ -159,7 +160,19 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		c.refuse(w, r, http.StatusForbidden, "foreign")
 		return
 	}
-	c.mux.ServeHTTP(w, r.WithContext(workflow.WithConsole(r.Context())))
+	r = r.WithContext(workflow.WithConsole(r.Context()))
+	if r.Method == http.MethodPost {
+		readSubmittedForm(w, r)
+	}
+	c.mux.ServeHTTP(w, r)
+}
+
+// readSubmittedForm makes FormValue read the body alone. A form without an action is sent to the address
+// that filled it in, and net/http would prefer that address's values to those of a multipart body.
+func readSubmittedForm(w http.ResponseWriter, r *http.Request) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
+	_ = r.ParseMultipartForm(maxForm) // an unreadable form has no fields, which each page reports
+	r.Form = maps.Clone(r.PostForm)
 }
 
 // Before serves the console and its manual, and everything else by next. Who comes to the root

@@ -31,6 +31,7 @@ type formSite struct {
 	*site
 	ledger   *ledger.Ledger
 	commands atomic.Int64
+	last     atomic.Pointer[string]        // the latest command
 	refusal  atomic.Pointer[types.Problem] // nil lets commands through
 	payouts  []string                      // in the order of their creation
 	batches  []string                      // their addresses, to which no page links
@@ -92,6 +93,11 @@ var ledgerStates = []ledgerState{
 		s.must(s.owner().Contest(s.t.Context(), no, types.DisputeOpen{Kind: domain.DisputeUnderpaid}))
 		s.must(s.owner().ResolveDispute(s.t.Context(), no, domain.DisputeID(no, 1), types.DisputeResolve{Outcome: domain.DisputeUpheld}))
 	}},
+	{"order used up", func(s *formSite) {
+		s.openShop()
+		s.must(nil, s.platform().PutOrder(s.t.Context(), "o1", types.OrderFacts{Customer: "buyer-o1", Total: apitest.CNY("2.00")}))
+		s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("2.00"), Reason: "shipping"}, "PAID")
+	}},
 	{"review", (*formSite).awaitReview},
 	{"refund", func(s *formSite) {
 		s.openShop()
@@ -144,7 +150,7 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 		o.Upkeep.DemoRail, o.ClaimURL, s.ledger = nil, testClaimURL, o.Ledger
 		withProviders(o, &fakeMessaging{})
 		o.Upkeep.Health = func(context.Context) (types.Health, error) { // the conditions that have a button
-			return types.Health{Conditions: []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}, {Name: "settings_recommended"}}}, nil
+			return types.Health{Conditions: []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}, {Name: "settings_recommended"}, {Name: "limits_missing", Subject: "standard"}}}, nil
 		}
 	}, func(o *Options) { o.API = s.intercept(o.API) })
 	files, _ := markedTemplates(t)
@@ -164,6 +170,7 @@ func (s *formSite) intercept(next http.Handler) http.Handler {
 		joins := strings.HasSuffix(r.URL.Path, ":switch")         // every page does, for an owner who is the administrator
 		if r.Method != http.MethodGet && !enrols && !joins && r.URL.Query().Get("dry_run") != "true" && !strings.HasSuffix(r.URL.Path, ":check") && !strings.HasSuffix(r.URL.Path, ":find") {
 			s.commands.Add(1)
+			s.last.Store(new(commandOf(r)))
 			if p := s.refusal.Load(); p != nil {
 				w.Header().Set("Content-Type", "application/problem+json")
 				w.WriteHeader(p.Status)

@@ -1,6 +1,9 @@
 package console
 
 import (
+	"bytes"
+	"mime/multipart"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -220,7 +223,27 @@ func (b *browser) submit(f *htmlForm, values url.Values) *document {
 			pairs = append(pairs, name, strings.ReplaceAll(value, "\n", "\r\n"))
 		}
 	}
+	if attribute(f.node, "enctype") == "multipart/form-data" {
+		return readDocument(b.s.t, b.postMultipart(f.to, pairs...))
+	}
 	return readDocument(b.s.t, b.post(f.to, pairs...))
+}
+
+func (b *browser) postMultipart(path string, pairs ...string) shown {
+	b.s.t.Helper()
+	var body bytes.Buffer
+	parts := multipart.NewWriter(&body)
+	for i := 0; i < len(pairs); i += 2 {
+		_ = parts.WriteField(pairs[i], pairs[i+1]) // a buffer never fails
+	}
+	_ = parts.Close()
+	r, err := http.NewRequestWithContext(b.s.t.Context(), http.MethodPost, b.s.URL+path, &body)
+	if err != nil {
+		b.s.t.Fatal(err)
+	}
+	r.Header.Set("Content-Type", parts.FormDataContentType())
+	r.Header.Set("Sec-Fetch-Site", "same-origin")
+	return b.do(r)
 }
 
 // confirmed presses the first button of a confirmation page.

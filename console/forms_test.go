@@ -2,6 +2,7 @@ package console
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -36,7 +37,7 @@ var (
 		// These move no money and can be undone or repeated.
 		"/records/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
 		"/records/{payout} show", "/records/{payout} revoke", "/records/{payout} reissue",
-		"/marks mark", "/marks unmark", "/records/{payout} not_received",
+		"/marks mark", "/marks unmark", "/records/{payout} not_received", "/pay not_received",
 		"/finance pair", "/finance explain", "/finance undo", "/finance withdraw",
 		"/cases/{case} reply", "/cases/{case} receipt", "/records/{payout} receipt", "/findings raise",
 		"/records/{payout} reveal", "/records/{payout}/evidence reveal", "/records/{payout}/evidence reveal_file", "/privacy export",
@@ -56,13 +57,15 @@ var (
 		"/cases/{case} uphold", "/cases/{case} dismiss", "/findings finding", "/privacy erase", "/finance break", "/finance accept", "/finance assign", "/upload/orders allow",
 		"/team remove", "/team stop_agent", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
-		"/team/{agent} limits", "/cases/{case} close_rest",
+		"/team/{agent} limits", "/platform/health decline_limits", "/cases/{case} close_rest",
 		"/platform/policies/{policy} limits", "/platform/policies/{policy} reasons", "/platform/policies/{policy} payee", "/platform/policies/{policy} eligibility",
 		"/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate", "/platform/merchants/{id} owner", "/platform/merchants/{id} own",
 		"/webhooks/{webhook} rotate", "/webhooks/{webhook} remove", "/webhooks/{webhook} replay",
 	}
 	// previews change nothing, so Enter may pass them over.
 	previews = []string{"/upload/orders preview", "/upload/statement preview", "/pay check"}
+	// formsFromQueries are the pages whose query fills in a form. Elsewhere it only filters lists.
+	formsFromQueries = []string{"/pay", "/edit/order", "/marks"}
 	// zeroIsStrictest are numeric fields that accept 0: it turns the exemption or the cover off, or
 	// says that nothing was refunded.
 	zeroIsStrictest = []string{"upto", "cover_total", "refunded"}
@@ -75,7 +78,8 @@ var (
 //   - a command is sent only after a confirmation that states amount and effect;
 //   - confirming twice acts once;
 //   - an error, a refusal or going back keeps what was entered, in that form only;
-//   - 0 is not accepted as a limit.
+//   - 0 is not accepted as a limit;
+//   - the query of its address cannot change the command.
 //
 // It fails if a form in the templates, a POST route or an action was not reached.
 func TestForms(t *testing.T) {
@@ -132,13 +136,21 @@ type crawler struct {
 
 func (c *crawler) crawl() {
 	queue := append([]string{"/console/login", "/console/settings", "/console/pay?order=o1", financePath(bankDay)}, c.s.batches...)
+	seen := map[string]bool{}
 	for i := 0; i < len(queue); i++ {
 		page := readDocument(c.t, c.s.session(c.as).get(queue[i]))
 		c.checkPage(page, trail{state: c.state, payouts: c.s.payouts, sessions: c.s.sessions, as: c.as, address: queue[i]})
 		for n := range page.root.Descendants() {
-			to, _, _ := strings.Cut(attribute(n, "href"), "?") // queries only filter lists
-			if n.DataAtom == atom.A && strings.HasPrefix(to, Root+"/") && !slices.Contains(queue, to) {
-				queue = append(queue, to)
+			link, err := url.Parse(attribute(n, "href"))
+			if n.DataAtom != atom.A || err != nil || !strings.HasPrefix(link.Path, Root+"/") {
+				continue
+			}
+			link.Fragment = ""
+			if !slices.Contains(formsFromQueries, strings.TrimPrefix(link.Path, Root)) {
+				link.RawQuery = ""
+			}
+			if shape := fmt.Sprint(link.Path, slices.Sorted(maps.Keys(link.Query()))); !seen[shape] {
+				seen[shape], queue = true, append(queue, link.String())
 			}
 		}
 	}
@@ -250,6 +262,7 @@ func (c formCheck) checkButton(button *html.Node, way trail) {
 	if hasAttribute(button, "autofocus") {
 		c.errorf("%q has the focus, so a repeated Enter presses it", name)
 	}
+	c.checkQuery(name, pressing(values, button))
 	result, acted := c.send(c.form, pressing(values, button))
 	switch {
 	case result.confirmation() != nil && !acted:

@@ -52,7 +52,6 @@ func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
 
 // logIn takes a name and password, or a pasted token with or without its header.
 func (c *Console) logIn(w http.ResponseWriter, r *http.Request) {
-	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
 	if r.PostFormValue("name") != "" {
 		c.logInByPassword(w, r)
 		return

@@ -59,7 +59,7 @@ func showOrderEdit(v *visit) (any, error) {
 		return redirect(Root + "/upload/orders"), nil
 	}
 	view := &orderEditView{
-		Form: v.newForm(), OrderNo: v.URL.Query().Get("order"), Sample: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
+		Form: v.newForm(), OrderNo: v.FormValue("order"), Sample: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
 		Was:     map[string]string{"total": "", "refunded": "", "state": domain.OrderCompleted, "placed": v.c.now().In(v.zone).Format(time.DateOnly)},
 		Account: v.accountFields(nil), New: v.URL.Query().Get("new"),
 	}

@@ -34,7 +34,6 @@ func (v *visit) askFactor(err error) {
 
 // stepUp takes the code, and then goes on with what was being done.
 func (c *Console) stepUp(w http.ResponseWriter, r *http.Request) {
-	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
 	to, err := url.Parse(inside(r.PostFormValue(goOnField)))
 	token := tokenOf(r)
 	if err != nil || token == "" {
