@@ -73,6 +73,7 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	}
 	shown := stored
 	stored = shown.unblocked()
+	p = p.keepingOmitted(stored)
 	rival := stored
 	if b.Staff == "" {
 		rival = stored.ofPlatform()

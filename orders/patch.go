@@ -84,6 +84,30 @@ func (f *File) Merge(ctx context.Context, merchant string, patches ...Patch) (Me
 
 func (p *Patch) keeps(fact string) bool { return slices.Contains(p.Keep, fact) }
 
+// keepingOmitted returns p, or a copy that keeps the stored state and dates where p has none. An order
+// without them would pass the checks of its state and age. stored may be nil.
+func (p *Patch) keepingOmitted(stored *record) *Patch {
+	if stored == nil || p.Correction { // a person may have removed a wrong date
+		return p
+	}
+	var omitted []string
+	if p.Facts.State == "" && stored.State != "" {
+		omitted = append(omitted, "state")
+	}
+	if p.Facts.PlacedAt.IsZero() && !stored.PlacedAt.IsZero() {
+		omitted = append(omitted, "placed_at")
+	}
+	if p.Facts.CompletedAt.IsZero() && !stored.CompletedAt.IsZero() {
+		omitted = append(omitted, "completed_at")
+	}
+	if omitted == nil {
+		return p
+	}
+	own := *p
+	own.Keep = slices.Concat(p.Keep, omitted)
+	return &own
+}
+
 // lacksRefunds reports whether the patch has a total after refunds, but not those refunds. The
 // stored ones cannot stand in: the source may be older or newer than they are.
 func (p *Patch) lacksRefunds() bool {

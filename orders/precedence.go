@@ -18,8 +18,10 @@ func Latest(stated, known *domain.OrderFacts, now time.Time, policy *domain.Poli
 	if o.older(stated, known) {
 		return known
 	}
-	next := record{OrderFacts: *stated}
-	o.protect(&next, &record{OrderFacts: *known}, stated)
+	next, stored := record{OrderFacts: *stated}, &record{OrderFacts: *known}
+	patch := Patch{Facts: *stated}
+	patch.keepingOmitted(stored).keepDetails(&next.OrderFacts, known)
+	o.protect(&next, stored, stated)
 	return &next.OrderFacts
 }
 

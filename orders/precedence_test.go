@@ -96,3 +96,32 @@ func TestStopOutlastsALaterRefund(t *testing.T) {
 		}
 	})
 }
+
+func TestUpdateKeepsTheStateAndDatesThatItOmits(t *testing.T) {
+	known := revised("locked", 0, "1", time.Time{})
+	known.CompletedAt = earlier
+	bare, whole := revised("", 0, "2", time.Time{}), revised("completed", 0, "3", time.Time{})
+	bare.PlacedAt = time.Time{}
+	whole.CompletedAt = later
+	check := func(t *testing.T, got *domain.OrderFacts, state string, completed time.Time) {
+		t.Helper()
+		if got.State != state || !got.PlacedAt.Equal(earlier) || !got.CompletedAt.Equal(completed) {
+			t.Errorf("got %+v, want the state %s, placed at %v and completed at %v", got, state, earlier, completed)
+		}
+	}
+	check(t, Latest(&bare, &known, later, nil), "locked", earlier)
+	check(t, Latest(&whole, &known, later, nil), "completed", later)
+	stores(t, func(t *testing.T, put func(string, domain.OrderFacts) bool, s Source) {
+		after := func(update domain.OrderFacts) *domain.OrderFacts {
+			put("m1", update)
+			got, err := s.Order(t.Context(), "m1", "o1")
+			if err != nil {
+				t.Fatal(err)
+			}
+			return got
+		}
+		after(known)
+		check(t, after(bare), "locked", earlier)
+		check(t, after(whole), "completed", later)
+	})
+}

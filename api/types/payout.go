@@ -32,7 +32,7 @@ type PayoutRequest struct {
 
 // OrderFacts is what a trusted source says of an order.
 type OrderFacts struct {
-	State       string     `json:"state,omitempty" doc:"State of the order in the marketplace" maxLength:"64" example:"completed"`
+	State       string     `json:"state,omitempty" doc:"State of the order in the marketplace. If omitted, a stored state stays, and so do placed_at and completed_at" maxLength:"64" example:"completed"`
 	Customer    string     `json:"customer_account,omitempty" doc:"Customer account of the order" maxLength:"256"`
 	Payee       string     `json:"payee,omitempty" doc:"Account to pay, in the same format as in a payout request" maxLength:"240"`
 	Total       Money      `json:"total" doc:"Amount that the customer paid"`
