@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -55,11 +56,31 @@ func (a *app) agentGrant() *cobra.Command {
 				permissions = strings.Split(args[1], ",")
 			}
 		}
-		return d.Give(cmd.Context(), call.Changes(domain.GrantPermissions{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
-			return m.GrantPermissions(ctx, args[0], permissions, o...)
+		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
+			return call.Command{Type: domain.GrantPermissions{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+				lost := a.permissionsBeside(ctx, s, args[0], permissions)
+				out, err := call.Receipt(s.ThisMerchant.GrantPermissions(ctx, args[0], permissions, o...))
+				if len(lost) > 0 && len(permissions) > 0 {
+					out.Warnings = append(out.Warnings, a.Words.Say("warn.permissions", "account", args[0], "permissions", a.Words.Join("clauses", lost)))
+				}
+				return out, err
+			}}, nil
 		}))
 	}
 	return cmd
+}
+
+// permissionsBeside labels the permissions that an agent has now, and that are not among the given ones.
+func (a *app) permissionsBeside(ctx context.Context, s *call.Session, id string, given []string) (labels []string) {
+	all, _ := s.ThisMerchant.Agents(ctx) // a key that cannot list agents may still grant
+	for _, agent := range all.Agents {
+		for _, p := range agent.Permissions {
+			if agent.ID == id && !slices.Contains(given, p) {
+				labels = append(labels, a.Label(explain.Permission, p))
+			}
+		}
+	}
+	return labels
 }
 
 func (a *app) agentRemove() *cobra.Command {

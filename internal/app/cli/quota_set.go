@@ -98,23 +98,33 @@ func (a *app) exemptCommand() *cobra.Command {
 		Long: "Exempt payouts up to AMOUNT from SMS confirmation (小額免密). The policy caps both AMOUNT and each\n" +
 			"account's daily exempt total. SMS confirmation cannot be turned off entirely.",
 	}
-	typed := set.Flags().Bool("typed-accounts", false, "include typed accounts that need no approval")
+	typed := set.Flags().Bool("typed-accounts", false, "include typed accounts that need no approval; if omitted, the current choice stays")
 	d := a.Action(set, domain.RoleOwner)
 	set.RunE = func(cmd *cobra.Command, args []string) error {
-		return d.Give(cmd.Context(), exempt(args[0], *typed))
+		if !cmd.Flags().Changed("typed-accounts") {
+			return d.Give(cmd.Context(), exempt(args[0], nil))
+		}
+		return d.Give(cmd.Context(), exempt(args[0], typed))
 	}
 	off := &cobra.Command{Use: "off", Short: "Require SMS confirmation for every payout", Args: cobra.NoArgs}
 	switchOff := a.Action(off, domain.RoleOwner)
-	off.RunE = func(cmd *cobra.Command, _ []string) error { return switchOff.Give(cmd.Context(), exempt("0", false)) }
+	off.RunE = func(cmd *cobra.Command, _ []string) error {
+		return switchOff.Give(cmd.Context(), exempt("0", new(false)))
+	}
 	return call.Group("sms-exempt", "Manage the SMS exemption for small payouts", set, off)
 }
 
-// exempt lets payouts up to an amount go without an SMS.
-func exempt(upTo string, typed bool) call.Making {
-	return call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
+// exempt lets payouts up to an amount go without an SMS. If typed is nil, the choice for typed accounts stays.
+func exempt(upTo string, typed *bool) call.Making {
+	return call.OfMerchant(func(ctx context.Context, s *call.Session) (call.Command, error) {
 		m, err := s.Amount(upTo)
+		if err == nil && typed == nil {
+			var current types.Exemption
+			current, err = s.ThisMerchant.SMSExemption(ctx)
+			typed = &current.TypedAccounts
+		}
 		return call.Command{Type: domain.SetSMSExemption{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-			return call.Receipt(s.ThisMerchant.PutSMSExemption(ctx, types.Exemption{Max: m, TypedAccounts: typed}, o...))
+			return call.Receipt(s.ThisMerchant.PutSMSExemption(ctx, types.Exemption{Max: m, TypedAccounts: *typed}, o...))
 		}}, err
 	})
 }
