@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
@@ -36,14 +38,40 @@ func (v *visit) shopPolicy(currency domain.Currency, payeeSource string) domain.
 	return p
 }
 
-// publishFirstPolicy publishes the set-up's policy for a merchant if the ledger has none, because
-// its owner could not open the service without one.
+// publishFirstPolicy publishes the set-up's policy for a merchant that names it before it exists,
+// because its owner could not open the service without one.
 func (v *visit) publishFirstPolicy(profile types.MerchantProfile) error {
-	all, err := v.api.Policies(v.Context())
-	if err != nil || len(all.Policies) > 0 {
+	if profile.Policy != firstPolicy {
+		return nil
+	}
+	if _, err := v.api.Policy(v.Context(), firstPolicy); !client.IsNotFound(err) {
 		return err
 	}
 	return v.publishShopPolicy(profile, domain.PayeeSourceOrder)
+}
+
+// startingPolicy is the policy that a new merchant has chosen. If that is the default and has another
+// currency, it is the built-in one of the merchant's currency.
+func (v *visit) startingPolicy(profile types.MerchantProfile) (string, error) {
+	all, err := v.api.Policies(v.Context())
+	if err != nil || profile.Policy != firstPolicy {
+		return profile.Policy, err
+	}
+	published := map[string]domain.PolicyPublished{}
+	for _, version := range all.Policies {
+		p, err := policyIn(&version)
+		if err != nil {
+			return "", err
+		}
+		published[version.Name] = domain.PolicyPublished{Version: version.Version, Policy: p}
+	}
+	currency, standard := domain.Currency(profile.Currency), published[firstPolicy].Policy
+	if cmp.Or(defaults.CurrencyOf(&standard), currency) == currency {
+		return firstPolicy, nil
+	}
+	return defaults.BuiltinFor(currency, func(name string) (domain.PolicyPublished, bool) {
+		return published[name], published[name].Version > 0
+	}), nil
 }
 
 func (v *visit) publishShopPolicy(profile types.MerchantProfile, payeeSource string) error {
@@ -108,7 +136,7 @@ func (v *visit) registerShop(published *types.PolicyVersion) error {
 		if err != nil {
 			return err
 		}
-		profile.Currency, profile.Policy = string(currencyOf(&p)), published.Name
+		profile.Currency, profile.Policy = cmp.Or(string(defaults.CurrencyOf(&p)), profile.Currency, "CNY"), published.Name
 	}
 	if _, known := domain.Currency(profile.Currency).Scale(); !known {
 		return v.wrongField("currency", "limits.currency.wrong")

@@ -26,7 +26,7 @@ var limitsPage = page{
 		case err != nil:
 			return nil, err
 		case v.can("publish-policy"):
-			return redirect(policiesPath + escape(v.about.Profile.Policy)), nil
+			return redirect(policiesPath + escape(v.policyName())), nil
 		}
 		next, err := v.nextPolicy()
 		if err != nil {
@@ -163,9 +163,21 @@ func mainLimits(p *domain.Policy) []limit {
 	)
 }
 
-// currencyOf is the currency of a policy's amounts, or the default if it has none.
-func currencyOf(p *domain.Policy) domain.Currency {
-	return cmp.Or(defaults.CurrencyOf(p), "CNY")
+// currencyOf is the currency of a policy's amounts or, if it has none yet, that of its shops.
+func (v *visit) currencyOf(p *domain.Policy) domain.Currency {
+	return cmp.Or(defaults.CurrencyOf(p), v.shopCurrency(v.PathValue("policy")))
+}
+
+// shopCurrency prefers a shop that names the policy to the page's shop, and that to any other.
+func (v *visit) shopCurrency(policy string) domain.Currency {
+	currency := v.about.Profile.Currency
+	for _, shop := range v.shops {
+		if shop.Policy == policy {
+			return domain.Currency(shop.Available.Currency)
+		}
+		currency = cmp.Or(currency, shop.Available.Currency)
+	}
+	return domain.Currency(cmp.Or(currency, "CNY"))
 }
 
 func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
@@ -173,7 +185,7 @@ func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
 }
 
 func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
-	sign := signOf(&types.Money{Currency: string(currencyOf(p))})
+	sign := signOf(&types.Money{Currency: string(v.currencyOf(p))})
 	for _, l := range mainLimits(p) {
 		field := limitField{Name: l.key, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
 		field.Before, field.After = v.aroundField("limits."+l.key, "days", l.days)
@@ -212,7 +224,7 @@ func (v *visit) allowanceField(p *domain.Policy, sign string) limitField {
 	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.say("limits.off")}
 	field.Before, field.After = v.aroundField("limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
 	if p.AllowanceAmount == nil {
-		usual := defaults.Policy(currencyOf(p)).AllowanceAmount
+		usual := defaults.Policy(v.currencyOf(p)).AllowanceAmount
 		field.Help = v.say("limits.allowance_amount.off", "amount", strings.TrimSuffix(usual.Amount(), ".00"))
 		return field
 	}
@@ -248,7 +260,7 @@ func (l limit) set(text string, currency domain.Currency) (valid bool) {
 // setLimits puts the limits that were entered into p. Those that the form lacks stay as they are.
 func (v *visit) setLimits(p *domain.Policy) error {
 	allowance := p.AllowanceAmount
-	currency := currencyOf(p)
+	currency := v.currencyOf(p)
 	for _, l := range append(mainLimits(p), limit{key: allowanceKey, amount: &allowance}) {
 		if !v.PostForm.Has(l.key) {
 			continue

@@ -90,10 +90,10 @@ func showMerchant(v *visit) (*merchantView, error) {
 			return nil, err
 		}
 	}
-	if view.Uncontrolled, err = v.uncontrolled(m.Profile.Policy); err != nil {
+	if view.Uncontrolled, err = v.uncontrolled(v.policyName()); err != nil {
 		return nil, err
 	}
-	view.Rules, err = v.eligibility(m.Profile.Policy)
+	view.Rules, err = v.eligibility(v.policyName())
 	return view, err
 }
 

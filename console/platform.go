@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/imported"
 )
 
 // platformPage is the merchants of a platform, found by a part of their name or by the state
@@ -87,17 +88,16 @@ func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error)
 		return nil, err
 	}
 	f := &profileForm{MerchantProfile: profile, Modes: distinct([]string{"", profile.Mode}, knownCodes["mode"]), Entities: distinct([]string{"", profile.EntityType}, knownCodes["entity"])}
-	f.Folded = v.runsOwnShops()
+	f.Folded, f.Policies = v.runsOwnShops(), []string{cmp.Or(profile.Policy, firstPolicy)} // it may not be published yet
 	for _, published := range all.Policies {
 		p, err := policyIn(&published)
 		if err != nil {
 			return nil, err
 		}
 		f.Modes, f.Entities = distinct(f.Modes, p.EligibleModes, p.IneligibleModes), distinct(f.Entities, p.EligibleTypes, p.IneligibleTypes)
-		f.Policies = append(f.Policies, published.Name)
-	}
-	if profile.Policy != "" || f.Policies == nil { // a merchant may be registered before its policy is published
-		f.Policies = setMember(f.Policies, cmp.Or(profile.Policy, firstPolicy), true)
+		if !imported.IsPolicy(published.Name) {
+			f.Policies = setMember(f.Policies, published.Name, true)
+		}
 	}
 	return f, nil
 }
@@ -118,8 +118,12 @@ func (v *visit) register() (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if profile.Policy, err = v.startingPolicy(profile); err != nil {
+		return nil, err
+	}
 	if err := v.confirm(confirmation{Action: "register", Warning: warning, Facts: []keyValue{
-		v.entered("platform.id", "id"), v.fact("name", profile.Name), v.fact("currency", profile.Currency), v.entered("platform.phone", "phone"),
+		v.entered("platform.id", "id"), v.fact("name", profile.Name), v.fact("currency", profile.Currency), v.fact("policy", profile.Policy),
+		v.entered("platform.phone", "phone"),
 	}}); err != nil {
 		return nil, err
 	}

@@ -85,7 +85,7 @@ func showService(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if view.Uncontrolled, err = v.uncontrolled(v.about.Profile.Policy); err != nil {
+	if view.Uncontrolled, err = v.uncontrolled(v.policyName()); err != nil {
 		return nil, err
 	}
 	wanted := ""
@@ -134,10 +134,7 @@ func (v *visit) agreementInForce() (string, error) {
 
 // policy is the one that the merchant is under.
 func (v *visit) policy() (p domain.Policy, err error) {
-	in, err := v.merchant.Policy(v.Context())
-	if err == nil && in.Version == 0 { // none was adopted yet
-		in, err = v.api.Policy(v.Context(), v.about.Profile.Policy)
-	}
+	in, err := v.api.Policy(v.Context(), v.policyName())
 	if err == nil {
 		err = json.Unmarshal(in.Policy, &p)
 	}

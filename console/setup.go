@@ -125,7 +125,7 @@ func showSetup(v *visit) (*setupView, error) {
 // policyOfShop is the merchant's policy or, before there is a merchant, the one that it would get.
 func (v *visit) policyOfShop() (*types.PolicyVersion, error) {
 	all, err := v.api.Policies(v.Context())
-	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.about.Profile.Policy, firstPolicy) })
+	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.policyName(), firstPolicy) })
 	if err != nil || len(all.Policies) == 0 || i < 0 && v.merchant.ID() != "" {
 		return nil, err
 	}

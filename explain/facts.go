@@ -161,7 +161,7 @@ func factsOfSMS(e domain.Event) (f Facts) {
 func factsOfMerchant(e domain.Event) (f Facts) {
 	switch e := e.(type) {
 	case domain.MerchantRegistered:
-		f.Name = e.Name
+		f.Name, f.Reference = e.Name, e.Policy
 	case domain.MerchantProfileChanged:
 		f.Name = e.Name
 	case domain.MerchantInvited:

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -41,7 +42,12 @@ func (s *Handlers) merchantRoutes() {
 				return nil, err
 			}
 		}
-		err := s.View(ctx, c, func(m *domain.Merchant) { body, phone = merchantOf(m), m.Owner.Phone.Pseudonym })
+		err := s.View(ctx, c, func(m *domain.Merchant) {
+			body, phone = merchantOf(m), m.Owner.Phone.Pseudonym
+			if _, published := s.Ledger.Policy(m.Profile.Policy); !published {
+				body.DecidingPolicy = m.Adopted.Name
+			}
+		})
 		if err != nil {
 			return nil, err
 		}
@@ -126,7 +132,7 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.Cha
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { was = m.Profile }); err != nil {
 		return nil, err
 	}
-	p.Policy = cmp.Or(p.Policy, was.Policy, s.builtinFor(p.Currency))
+	p.Policy = cmp.Or(p.Policy, was.Policy, defaults.BuiltinFor(p.Currency, s.Ledger.Policy))
 	p.WalletClosed = was.WalletOpen || was.WalletClosed // clients leave out false, and so does get-merchant
 	if open := in.Body.Profile.WalletOpen; open != nil {
 		p.WalletOpen, p.WalletClosed = *open, !*open
@@ -181,7 +187,7 @@ func patchedProfile(p domain.Profile, by *types.MerchantPatch) domain.Profile {
 func merchantOf(m *domain.Merchant) types.Merchant {
 	currency := string(m.Profile.Currency)
 	out := types.Merchant{
-		ID: m.ID, PolicyVersion: m.Adopted.Version, Invited: m.Invited, Owner: m.Owner.ID, OwnerPhoneSince: route.OptionalTime(m.Owner.PhoneSince),
+		ID: m.ID, Invited: m.Invited, Owner: m.Owner.ID, OwnerPhoneSince: route.OptionalTime(m.Owner.PhoneSince),
 		Profile: types.MerchantProfile{
 			Name: m.Profile.Name, Mode: m.Profile.Mode, EntityType: m.Profile.EntityType, SelfAfterSales: m.Profile.SelfAfterSales,
 			WalletOpen: m.Profile.WalletOpen, Zone: m.Profile.Zone, Currency: currency, Policy: m.Profile.Policy,
@@ -189,6 +195,9 @@ func merchantOf(m *domain.Merchant) types.Merchant {
 		Service:   types.Service{State: string(m.Service), Agreement: m.Agreement.Version, AgreedAt: route.OptionalTime(m.Agreement.At)},
 		Exemption: route.Money(m.Exemption.Minor, currency), Available: route.Money(m.Wallet.Available, currency), Held: route.Money(m.Wallet.Held, currency),
 		Arrears: route.Money(m.Arrears, currency), Owed: query.Owed(m.Wallet.Owed, currency), OpenPayouts: m.OpenPayouts, Revision: m.Rev,
+	}
+	if m.Adopted.Name == m.Profile.Policy {
+		out.PolicyVersion = m.Adopted.Version
 	}
 	if c := m.CoverLimit; c.Total.Minor > 0 {
 		out.SMSCover = &types.SMSCover{Total: route.Money(c.Total.Minor, currency), Minutes: c.Minutes}

@@ -59,6 +59,7 @@ func (d *Action) tell(ctx context.Context, s *Session, c Command, actor domain.A
 	if err := s.standing(ctx, &ans, out, held); err != nil && (!Interrupted(err) || len(ans.Open) == 0) {
 		ans.Open = append(ans.Open, s.Call.Words.Say("waits.views", "why", err.Error()))
 	}
+	ans.Warnings = append(ans.Warnings, s.unpublishedPolicy(out.events)...)
 	if out.Also != "" {
 		ans.Words = append(ans.Words, out.Also)
 	}
@@ -69,6 +70,18 @@ func (d *Action) tell(ctx context.Context, s *Session, c Command, actor domain.A
 		return err
 	}
 	return ans.failed()
+}
+
+// unpublishedPolicy warns if the events give a merchant a policy that does not decide.
+func (s *Session) unpublishedPolicy(events []domain.Event) []string {
+	changesProfile := func(e domain.Event) bool {
+		_, is := e.(domain.MerchantProfileChanged)
+		return is
+	}
+	if !slices.ContainsFunc(events, changesProfile) || s.Profile == nil || s.Profile.DecidingPolicy == "" {
+		return nil
+	}
+	return []string{s.Call.Words.Say("policy.unpublished", "name", s.Profile.Profile.Policy, "deciding", s.Profile.DecidingPolicy)}
 }
 
 // steps describes a command that has no other description, such as one that changes a payout but
@@ -120,6 +133,11 @@ func (s *Session) describe(ans *answer, actor domain.Actor, events []domain.Even
 	for _, e := range events {
 		switch e := e.(type) {
 		case domain.PolicyAdopted:
+			continue
+		case domain.PayoutRequested:
+			if e.Outstanding > 0 && e.AdditionalTo == nil {
+				ans.Warnings = append(ans.Warnings, s.Call.Words.Say("warn.outstanding", "order", e.OrderNo))
+			}
 			continue
 		case domain.PayoutCancelled:
 			cancelled++
