@@ -160,13 +160,24 @@ func (c *Client) PolicyVersions(ctx context.Context, name string, opts ...Option
 // policy: a limit that it leaves out never fires.
 // p is a JSON object, or the content of a policy file.
 func (c *Client) PublishPolicy(ctx context.Context, name string, p types.Policy, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, c, c.policyDocument(name, p, opts))
+}
+
+// CheckPolicy is PublishPolicy without publishing. The result's Loosened and Notes say what may be a mistake.
+func (c *Client) CheckPolicy(ctx context.Context, name string, p types.Policy, opts ...Option) (types.Changed, error) {
+	call := c.policyDocument(name, p, opts)
+	call.set("dry_run", "true")
+	return ask[types.Changed](ctx, c, call)
+}
+
+func (c *Client) policyDocument(name string, p types.Policy, opts []Option) *call {
 	call := c.policy("publish policy", http.MethodPut, name, opts)
 	if text := bytes.TrimSpace(p); len(text) == 0 || text[0] == '{' {
 		call.json(p)
 	} else {
 		call.body, call.media = p, "application/yaml"
 	}
-	return give[types.Changed](ctx, c, call)
+	return call
 }
 
 func (c *Client) policy(operation, method, name string, opts []Option) *call {

@@ -68,7 +68,7 @@ type policyView struct {
 }
 
 func (p *policyView) title(v *visit) string {
-	ofThisShop := v.administrator != nil && p.Name == v.about.Profile.Policy
+	ofThisShop := v.administrator != nil && p.Name == v.policyName()
 	if ofThisShop || p.Shops != "" {
 		return v.say("limits.title")
 	}
@@ -124,7 +124,7 @@ func showPolicies(v *visit, d *draft) (any, error) {
 		if len(all.Policies) > 0 {
 			name = ""
 		}
-		template := defaults.Policy("CNY")
+		template := defaults.Policy(v.shopCurrency(""))
 		template.AgreementVersion = defaults.Agreement
 		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(name, template))}
 	}
@@ -273,12 +273,19 @@ func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
 		}
 		c = confirmation{Action: "save_limits", Facts: []keyValue{{v.say("limits.shops"), shops}}, Changes: d.Changes, Everywhere: true}
 	}
-	if err := v.confirm(c); err != nil {
-		return err
-	}
 	written, err := json.Marshal(p)
 	if err != nil {
 		return fmt.Errorf("write policy %s: %w", d.Name, err)
+	}
+	if v.action() == "publish" { // the forms change a policy that is in use, and know its states and currency
+		checked, err := v.api.CheckPolicy(v.Context(), d.Name, written)
+		if err != nil {
+			return err
+		}
+		c.Warning = strings.Join(checked.Notes, " ")
+	}
+	if err := v.confirm(c); err != nil {
+		return err
 	}
 	_, err = v.api.PublishPolicy(v.Context(), d.Name, written, v.key(""))
 	return err

@@ -11,6 +11,8 @@ type Changed struct {
 	EffectiveAt time.Time `json:"effective_at"`
 	Events      []Event   `json:"events" doc:"Events that the command produced" maxItems:"1000"`
 	Warnings    []string  `json:"warnings,omitempty" doc:"For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on the order as it is now, also in a repeated response" maxItems:"10"`
+	Loosened    []string  `json:"loosened,omitempty" doc:"For a published policy, the limits that it removes or loosens, in words" maxItems:"200"`
+	Notes       []string  `json:"notes,omitempty" doc:"For a published policy, what else may be a mistake, in words" maxItems:"200"`
 }
 
 // Values of Changed.Warnings.

@@ -19,12 +19,13 @@ func (s *Handlers) ruleRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "publish-policy", Method: http.MethodPut, Path: "/v1/policies/{policy}",
 		Summary: "Publish a new version of a policy", Tags: []string{"policies"}, Errors: route.CommandErrors,
-		Description: "Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced.",
+		Description: "Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced. The response lists the limits that end or get looser.",
 		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/json": {}, "application/yaml": {}}}, SkipValidateBody: true,
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.Keyed
 		Policy  string `path:"policy" maxLength:"64" example:"standard"`
 		Type    string `header:"Content-Type" hidden:"true"`
+		DryRun  bool   `query:"dry_run" doc:"Return loosened and notes without publishing"`
 		RawBody []byte
 	},
 	) (*route.Written[types.Changed], error) {
@@ -32,7 +33,7 @@ func (s *Handlers) ruleRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		return s.Change(ctx, c, in.Key, domain.PublishPolicy{Name: in.Policy, Policy: p})
+		return s.publish(ctx, c, in.Key, domain.PublishPolicy{Name: in.Policy, Policy: p}, in.DryRun)
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-policy", Method: http.MethodGet, Path: "/v1/policies/{policy}",

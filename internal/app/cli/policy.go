@@ -71,7 +71,10 @@ func (a *app) policyShow() *cobra.Command {
 				if err := s.AtNamed(ctx); err != nil {
 					return err
 				}
-				p, err := s.ThisMerchant.Policy(ctx)
+				p, err := s.Policy(ctx, s.Profile.Profile.Policy)
+				if err != nil { // it is not published, or this key cannot read it
+					p, err = s.ThisMerchant.Policy(ctx)
+				}
 				if err == nil && p.Version == 0 {
 					return problem.NotFound("merchant "+s.ThisMerchant.ID()+" has not made a decision under any policy yet", "amends policy show NAME")
 				}

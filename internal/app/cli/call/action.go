@@ -137,7 +137,7 @@ func PayoutReceipt(a client.Answer[types.PayoutReceipt], err error) (Result, err
 // Receipt reads the answer to any other command.
 func Receipt(a client.Answer[types.Changed], err error) (Result, error) {
 	v := a.Value
-	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", nil}, err
+	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", slices.Concat(v.Loosened, v.Notes)}, err
 }
 
 // DryRun reads the answer to a dry run.
