@@ -12,13 +12,14 @@ import (
 
 // conditionRow is a condition in the user's language.
 type conditionRow struct {
-	Name   string
-	What   string
-	Stops  string // "" if everything still works
-	Remedy string
-	Detail string // in English
-	Fails  bool
-	Health string // address of the Health page, if the user may open it
+	Name    string
+	Subject string
+	What    string
+	Stops   string // "" if everything still works
+	Remedy  string
+	Detail  string // in English
+	Fails   bool
+	Health  string // address of the Health page, if the user may open it
 }
 
 // conditions are those that the user sees above every page.
@@ -73,7 +74,7 @@ func (v *visit) conditionsOnHome() (rows []attentionRow) {
 }
 
 func (v *visit) conditionRow(c *types.Condition) conditionRow {
-	row := conditionRow{Name: c.Name, Remedy: c.Fix, Detail: c.Detail, Fails: c.Severity == "failure" || c.Stops != ""}
+	row := conditionRow{Name: c.Name, Subject: c.Subject, Remedy: c.Fix, Detail: c.Detail, Fails: c.Severity == "failure" || c.Stops != ""}
 	parts := []string{c.Summary, railtext.Name(string(v.lang), c.Rail), c.Subject}
 	if name := "condition." + c.Name; hasText(name) {
 		parts[0], row.Remedy = v.say(name), v.say(name+".fix")

@@ -14,20 +14,23 @@ import (
 var healthPage = page{
 	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider", "get-health"},
 	does:    map[string]string{"rails ls": "/platform/health", "config recommended": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
-	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "recommended"},
+	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "recommended", "decline_limits"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
 	post: func(v *visit) (any, error) {
 		results := &healthView{}
 		var err error
-		if v.action() != "recommended" {
+		if decide := healthDecisions[v.action()]; decide == nil {
 			err = v.testProvider(results)
-		} else if err = v.decideRecommended(); err == nil {
+		} else if err = decide(v); err == nil {
 			return v.goTo(Root + "/platform/health")
 		}
 		view, failed := showHealth(v, results)
 		return view, cmp.Or(err, failed)
 	},
 }
+
+// healthDecisions are the buttons that change something, by action.
+var healthDecisions = map[string]func(*visit) error{"recommended": (*visit).decideRecommended, "decline_limits": (*visit).declineLimits}
 
 // testProvider runs the test of the pressed button, and puts its result into the view.
 func (v *visit) testProvider(view *healthView) error {
@@ -55,6 +58,7 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	view.Form, view.Book = v.newForm(), v.URL.Query().Get("book") != ""
 	view.ChecksFunds, view.SeesChannels = v.can("check-funds"), v.can("list-notification-channels")
 	view.UploadsStatements = v.can("import-statement") && v.can("store-statement-file")
+	view.Declines = v.can("decide-recommended-settings")
 	var err error
 	if view.Health, err = v.api.Health(ctx); err != nil {
 		return nil, err
@@ -107,6 +111,7 @@ type healthView struct {
 	Backup   *moment // nil: there is none
 	Expiries []certificateRow
 	Found    []conditionRow
+	Declines bool // missing limits
 	Fails    bool // one of them is more than a warning
 
 	Rails []types.Rail

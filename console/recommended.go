@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 // recommendedSettings are those of the condition, if the person may decide on them.
@@ -34,5 +35,15 @@ func (v *visit) decideRecommended() error {
 		}
 	}
 	_, err = v.api.DecideRecommendedSettings(v.Context(), choice)
+	return err
+}
+
+// declineLimits ends the warning that a policy lacks limits.
+func (v *visit) declineLimits() error {
+	policy := v.text("policy")
+	if err := v.confirm(confirmation{Action: "decline_limits", Danger: true, Everywhere: true, Facts: []keyValue{v.fact("policy", policy)}}); err != nil {
+		return err
+	}
+	_, err := v.api.DecideRecommendedSettings(v.Context(), types.SettingsChoice{Decline: []string{recommended.MissingLimitsPrefix + policy}})
 	return err
 }

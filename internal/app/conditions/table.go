@@ -137,6 +137,10 @@ var Table = []*Row{
 		When: "less than 1 GB is free",
 	},
 	{
+		Name: "limits_missing", Warning: true, Topic: notices.Server, Doctor: "settings", find: (*Source).limitsMissing, offline: true,
+		When: "a live merchant's policy has no `amount_max` or no `order_states_denied`, is an import's, or is not published, and nobody has [declined](../limits.md#if-limits-are-missing) that",
+	},
+	{
 		Name: "rail_incomplete", Warning: true, Topic: notices.Rail, Doctor: "providers", find: (*Source).railIncomplete,
 		When: "a rail [lacks a setting](connections.md#what-a-rail-lacks) that its payouts need, also before going live",
 	},

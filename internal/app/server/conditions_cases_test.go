@@ -331,12 +331,16 @@ var conditionCases = map[string]conditionCase{
 			valueOf(w.api.DecideRecommendedSettings(w.t.Context(), types.SettingsChoice{Accept: []string{"name_unsettled"}}))
 		},
 	},
+	"limits_missing": {
+		raise: func(w *watched) { valueOf(w.m1.Change(w.t.Context(), types.MerchantPatch{Policy: new("strcit")})) },
+		clear: func(w *watched) { w.declineLimits("strcit") },
+	},
 	"limit_exceeds": {
 		raise: func(w *watched) {
 			w.write("staged/rails/wechat.yaml", "kind: wechat\nmchid: \"1\"\nappid: wx1\nserial: A\nkey: env:KEY\napi_key: env:KEY\n")
 		},
 		clear: func(w *watched) {
-			valueOf(w.api.PublishPolicy(w.t.Context(), "standard", types.Policy(`{"amount_max":{"amount":"200.00","currency":"CNY"}}`)))
+			valueOf(w.api.PublishPolicy(w.t.Context(), "standard", types.Policy(`{"amount_max":{"amount":"200.00","currency":"CNY"},"order_states_denied":["cancelled"]}`)))
 		},
 	},
 }

@@ -27,6 +27,8 @@ type Choices struct {
 	policies map[string]domain.Policy
 	declined map[string]bool
 	strict   bool
+
+	lacksSince map[string]int // by policy: see declinedAs
 }
 
 // catchUp needs c.mu.
@@ -38,6 +40,7 @@ func (c *Choices) catchUp(ctx context.Context, log eventstore.Store, streams ...
 		}
 		c.strict = wentLive != nil && wentLive.StrictBackup
 		c.next, c.policies, c.declined = map[string]int64{}, map[string]domain.Policy{}, map[string]bool{}
+		c.lacksSince = map[string]int{}
 	}
 	for _, stream := range streams {
 		for rec, err := range log.ReadStream(ctx, stream, c.next[stream], eventstore.ReadOptions{}) {
@@ -58,7 +61,7 @@ func (c *Choices) catchUp(ctx context.Context, log eventstore.Store, streams ...
 func (c *Choices) apply(e domain.Event) {
 	switch e := e.(type) {
 	case domain.PolicyPublished:
-		c.policies[e.Name] = e.Policy
+		c.notePublished(&e)
 	case domain.AccessChanged:
 		if e.Action != domain.AccessConnectionSaved {
 			return
@@ -111,7 +114,7 @@ func (c *Choices) Decide(ctx context.Context, log eventstore.Store, accept, decl
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if err := c.catchUp(ctx, log, domain.PlatformStream); err != nil {
+	if err := c.catchUp(ctx, log, domain.AccessStream, domain.PlatformStream); err != nil {
 		return nil, err
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.policies)) {
@@ -121,11 +124,11 @@ func (c *Choices) Decide(ctx context.Context, log eventstore.Store, accept, decl
 	}
 	record := func(prefix string, names []string) {
 		for _, name := range names {
-			all = append(all, domain.RecordAccess{Action: domain.AccessConnectionSaved, Interface: via, ID: prefix + name})
+			all = append(all, domain.RecordAccess{Action: domain.AccessConnectionSaved, Interface: via, ID: prefix + c.declinedAs(name)})
 		}
 	}
 	record(acceptedID, accept)
-	record(declinedID, decline)
+	record(declinedID, slices.DeleteFunc(slices.Clone(decline), func(name string) bool { return c.declined[c.declinedAs(name)] }))
 	return all, nil
 }
 
@@ -135,7 +138,8 @@ func checkChoice(accept, decline []string) error {
 		if slices.Contains(decline, name) {
 			field = "decline"
 		}
-		if !slices.Contains(Names(), name) {
+		isGap := strings.HasPrefix(name, MissingLimitsPrefix) && field == "decline"
+		if !isGap && !slices.Contains(Names(), name) {
 			return &domain.Invalid{Field: field, Why: "must name settings from this list: " + strings.Join(Names(), ", ")}
 		}
 		if field == "decline" && slices.Contains(accept, name) {
