@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/workflow/imported"
 )
 
 // Digest stands for everything that a run sends. Two runs with the same digest
@@ -24,10 +26,10 @@ const digestVersion = "amends backfill 1"
 func (d Digest) short() string { return hex.EncodeToString(d[:16]) }
 
 // Policy is the name that the plan's policy is published under.
-func (d Digest) Policy() string { return "backfill-" + hex.EncodeToString(d[:6]) }
+func (d Digest) Policy() string { return imported.PolicyPrefix + hex.EncodeToString(d[:6]) }
 
 // key is the idempotency key of one command of the run, in its merchant's scope.
-func (d Digest) key(what string) string { return "backfill/" + d.short() + "/" + what }
+func (d Digest) key(what string) string { return imported.KeyPrefix + d.short() + "/" + what }
 
 func (d Digest) rowKey(row int) string { return d.key("row/" + strconv.Itoa(row)) }
 

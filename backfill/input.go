@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/imported"
 )
 
 // Row is one request of the past.
@@ -261,7 +262,7 @@ func (l *loader) warn() {
 
 // agreement is the version of the agreement that a backfilled merchant's owner
 // accepts: nobody ticked a box then, and the record should say so.
-const agreement = "backfill"
+const agreement = imported.Agreement
 
 // add counts a row's amount. It is false where those of a merchant come to more
 // than a wallet may hold, or all together to more than an int64: later sums are

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -14,9 +15,16 @@ var goLivePage = page{
 	actions: []string{"go_live"},
 	get:     showGoLive,
 	post: func(v *visit) (any, error) {
-		_, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")})
+		var opts []client.Option
+		if v.text("drop_imported") != "" {
+			opts = append(opts, client.DropImported())
+		}
+		_, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")}, opts...)
 		if err == nil { // the next request waits for the switch, and the page shows how it ended
 			return v.goOn(Root + "/platform/live")
+		}
+		if rejectsField(err, "query.drop_imported") {
+			err = v.wrongField("drop_imported", "golive.imported.tick")
 		}
 		view, failed := showGoLive(v)
 		return view, cmp.Or(v.passwordError("password", err), failed)

@@ -165,6 +165,10 @@ func (r *taskRow) describe(v *visit) {
 		if r.ID != "" {
 			r.Href = caseAddress(r.ID)
 		}
+	case "agreement":
+		r.Href, r.Why, r.Tone = Root+"/service", v.say("todo.agreement.why"), "bad"
+	case "phone":
+		r.Href, r.Why, r.Tone = Root+"/team#own-phone", v.say("todo.phone.why"), "bad"
 	case "arrears", "owed", "low_balance":
 		r.Href, r.Tone = Root+"/wallet", "bad"
 	case unpaidQueue:

@@ -48,6 +48,9 @@ type ExcessLimit struct {
 type GoingLive struct {
 	Obstacle string `json:"obstacle,omitempty" enum:"live,cluster,demo,backup_in_use,no_rail,no_sms,rail_incomplete" doc:"Omitted if the ledger can go live"`
 	Failure  string `json:"failure,omitempty" doc:"Why the last attempt failed"`
+
+	ImportedPayouts int       `json:"imported_payouts,omitempty" doc:"Number of imported payouts that go-live would drop"`
+	MissingLimits   *[]string `json:"missing_limits,omitempty" doc:"Policies that would raise the condition limits_missing" maxItems:"1000"`
 }
 
 // Values of GoingLive.Obstacle.
@@ -76,5 +79,5 @@ type RecommendedSetting struct {
 // SettingsChoice decides on recommended settings. Those that it does not name stay on offer.
 type SettingsChoice struct {
 	Accept  []string `json:"accept,omitempty" doc:"Settings to turn on, even if they were declined earlier" maxItems:"100"`
-	Decline []string `json:"decline,omitempty" doc:"Settings to stop offering. Nothing is turned off" maxItems:"100"`
+	Decline []string `json:"decline,omitempty" doc:"Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else" maxItems:"100"`
 }

@@ -34,7 +34,7 @@ func (s *Handlers) taskRoutes() {
 		OperationID: "list-tasks", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/tasks",
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
 		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), " +
-			"the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved and complaints that were dismissed in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. " +
+			"the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved and complaints that were dismissed in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance, amounts owed, and the agreement and phone that the owner of an imported shop has yet to give. " +
 			"A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, and the claimed amount. Agents see only their own payouts, and those that they can approve. " +
 			"At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.",
 	}, s.listTasks)
@@ -88,6 +88,9 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	}
 	if err == nil && t.role != domain.RoleAgent {
 		err = s.taskOfBalance(ctx, c.Merchant, zone, minor, available, &t)
+	}
+	if err == nil && t.role != domain.RoleAgent {
+		err = s.tasksOfImport(ctx, c, &t)
 	}
 	if err == nil && t.role != domain.RoleAgent {
 		err = s.tasksOfRefunds(ctx, c.Merchant, in.Fresh, &t)

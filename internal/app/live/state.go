@@ -180,8 +180,8 @@ func (l *State) Record(ctx context.Context, to *ledger.Ledger) error {
 	if err := l.read(ctx); err != nil { // another node may have been first
 		return err
 	}
-	if err := l.cancelSandboxPayouts(ctx, to); err != nil {
-		return fmt.Errorf("cancel the payouts of the sandbox: %w", err)
+	if err := l.leaveSandbox(ctx, to); err != nil {
+		return fmt.Errorf("leave the sandbox: %w", err)
 	}
 	for _, c := range l.commands() {
 		key := fmt.Sprintf("go-live:%d:%x", l.next, sha256.Sum256(fmt.Appendf(nil, "%q", c)))

@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+	"github.com/amends-ledger/amends/internal/workflow/imported"
 )
 
 // Fill sends a plan through the ledger. progress may be nil.
@@ -31,6 +32,11 @@ func (m *Node) Fill(ctx context.Context, in *backfill.Input, progress func(done 
 		err = context.Cause(ctx) // a part that failed is why, not that the rest was told to stop
 	}
 	return result, err
+}
+
+// LimitImport gives the merchants of a finished import the default limits for new payouts.
+func (m *Node) LimitImport(ctx context.Context, in *backfill.Input) error {
+	return imported.Limit(ctx, m.Ledger, in.Digest.Policy(), in.Currency)
 }
 
 // FillFrom is Fill for who has put copies of the plan and its data into the ledger's folder.
@@ -52,6 +58,9 @@ func (m *Node) FillFrom(ctx context.Context, h datadir.Home, p types.Backfill, t
 		return nil, err
 	}
 	result, err := m.Fill(ctx, in, func(done int) { told(done, len(in.Rows)) })
+	if err == nil {
+		err = m.LimitImport(ctx, in)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -3,9 +3,14 @@ package server
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/live"
+	"github.com/amends-ledger/amends/internal/workflow/policyuse"
+	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err error) {
@@ -16,7 +21,42 @@ func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err 
 	if status.Obstacle == "" && len(s.IncompleteRails(s.Home)) > 0 {
 		status.Obstacle = types.LiveRailIncomplete
 	}
+	if err != nil || slices.Contains([]string{types.LiveAlready, types.LiveCluster, types.LiveDemo}, status.Obstacle) {
+		return status, err
+	}
+	status.ImportedPayouts, err = s.countImported(ctx)
+	if err != nil {
+		return status, err
+	}
+	status.MissingLimits, err = s.missingLimits(ctx)
 	return status, err
+}
+
+// countImported reads the log, because a view that is behind would let payouts be dropped unannounced.
+func (s *connector) countImported(ctx context.Context) (n int, err error) {
+	err = datadir.EachEvent(ctx, s.Store, live.Everybody, func(_ string, e domain.Event, _ domain.Meta) error {
+		if e.(domain.PayoutRequested).Entry == domain.EntryBackfill {
+			n++
+		}
+		return nil
+	}, domain.PayoutRequested{})
+	return n, err
+}
+
+// missingLimits leaves out the policies of imports, which going live replaces.
+func (s *connector) missingLimits(ctx context.Context) (*[]string, error) {
+	users, err := policyuse.All(ctx, s.DB)
+	if err != nil { // the view is being rebuilt; the condition follows once the ledger is live
+		return nil, nil
+	}
+	gaps, err := new(recommended.Choices).MissingLimits(ctx, s.Store, users)
+	var policies []string
+	for _, gap := range gaps {
+		if !gap.Imported {
+			policies = append(policies, gap.Policy)
+		}
+	}
+	return domain.Several(policies), err
 }
 
 // GoLive replaces the sandbox once the requests in flight have finished. Later requests wait for it.

@@ -35,7 +35,8 @@ func (a *App) BackfillCommand() *cobra.Command {
 		Long: "Import historical payouts from a plan and its data files. Each row goes through request, SMS\n" +
 			"confirmation and payment at its original time, on the sandbox rail, so no real money moves. All\n" +
 			"input is validated before anything is written. An interrupted run resumes when you rerun it;\n" +
-			"rerunning a finished one changes nothing and prints the same result.",
+			"rerunning a finished one changes nothing and prints the same result.\n\n" +
+			"New payouts get the default limits. See docs/operating/history.md for going live afterwards.",
 		Args: call.ExampleOr(&example, 1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if example {
@@ -117,7 +118,7 @@ func (a *App) backfill(ctx context.Context, files backfill.Files) error {
 		return err
 	})
 	if !served && err == nil {
-		result, err = a.run(ctx, in, a.Open, nil)
+		result, err = a.run(ctx, in, a.Open, func(ctx context.Context, m *node.Node) error { return m.LimitImport(ctx, in) })
 	}
 	if err != nil {
 		return err
