@@ -1,0 +1,262 @@
+//go:build long
+
+package acceptance
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/amends-ledger/amends"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/bus"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/rails/bank"
+	"github.com/amends-ledger/amends/sms/webhook"
+)
+
+const exampleBankToken = "a-token-of-the-example-bank"
+
+var (
+	gatewaySecret = "whsec_" + strings.Repeat("abcd", 8)
+	byOwner       = client.As("owner")
+)
+
+// liveShop is a merchant "shop" with the example bank and an SMS gateway, before it is set up.
+type liveShop struct {
+	*trialShop
+	bank     string
+	merchant client.Merchant // as the platform
+}
+
+func newLiveShop(t *testing.T) *liveShop {
+	s := &liveShop{trialShop: &trialShop{
+		claimShop: &claimShop{installation: install(t)}, live: true, codes: map[string]string{}, delivered: map[string]bus.CloudEvent{},
+	}}
+	gateway := httptest.NewServer(http.HandlerFunc(s.receive))
+	t.Cleanup(gateway.Close)
+	s.env = []string{"AMENDS_WEBHOOKS_NETWORKS=127.0.0.1", "AMENDS_PANEL_ORIGINS=" + trialOrigin}
+	s.write("bank.token", []byte(exampleBankToken))
+	s.receiver, s.bank = gateway.URL, "http://"+s.startBank()
+	return s
+}
+
+func (s *liveShop) ok(_ any, err error) {
+	s.t.Helper()
+	s.must(err)
+}
+
+func (s *liveShop) start() {
+	s.service = s.serve("--nats", "off")
+	s.token = (&shop{installation: s.installation}).token("platform", "desk")
+	api, err := client.New(s.service.url, client.Options{Tokens: client.Token(s.token)})
+	s.must(err)
+	s.merchant = api.Merchant("shop")
+}
+
+func (s *liveShop) addProviders() {
+	s.run("rails", "add", "http", "--set", "address="+s.bank, "--set", "token=file:"+s.dir+"/bank.token")
+	s.run("sms", "add", "webhook", "--set", "address="+s.receiver, "--set", "secret=file:"+s.dir+"/"+s.write("sms.secret", []byte(gatewaySecret)))
+}
+
+// administrator joins by a link, and connects the providers in the console.
+func (s *liveShop) administrator(link string) *tab {
+	boss := newTab(s.t, link).do("", "name", "boss", "password", password)
+	boss.open("/console/platform/connections/http?new=1").do("save", "set.address", s.bank, "set.token", exampleBankToken, "password", password)
+	return boss.open("/console/platform/connections/webhook").do("save", "set.address", s.receiver, "set.secret", gatewaySecret, "phone", "13800138000", "password", password)
+}
+
+func (s *liveShop) invitedAdministrator() *tab {
+	return s.administrator(s.service.url + "/console/join?code=" + s.api(s.token, "POST /v1/members", "", object{"role": "platform", "account": "admin"}).Code)
+}
+
+func (s *liveShop) setUpInConsole() (boss *tab) {
+	s.start()
+	boss = s.administrator(s.service.url + s.service.setUpPath())
+	boss.open("/console/setup").do("start", "name", "Lantern Tea", "phone", "13800138000", "payee_source", "order", "read", "yes", "samples", "yes")
+	return boss.open("/console/platform/live").do("go_live", "password", password)
+}
+
+func (s *liveShop) register() {
+	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}
+	s.ok(s.merchant.Put(s.t.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "owner", Phone: "13800138000"}}))
+	s.ok(s.merchant.OpenService(s.t.Context(), "1.1", byOwner))
+}
+
+func (s *liveShop) addAgent(id, phone string) {
+	ctx := s.t.Context()
+	s.ok(s.merchant.AddAgent(ctx, types.Operator{ID: id, Phone: phone}, byOwner))
+	s.ok(s.merchant.GrantPermissions(ctx, id, []string{"view", "initiate", "export"}, byOwner))
+	s.ok(s.merchant.SetQuota(ctx, id, types.QuotaPut{PerPayout: new(inYuan("50.00"))}, byOwner))
+}
+
+// importHistory imports two payouts by the agent Lan, which total all 80.00 of the order "past".
+func (s *liveShop) importHistory() {
+	day := time.Now().AddDate(0, 0, -20).Format(time.DateOnly)
+	s.write("orders.csv", []byte("no,customer,total,at\npast,buyer-past,80.00,"+day+"\n"))
+	s.write("payouts.csv", fmt.Appendf(nil, "id,at,no,amount,reason\n1,%s,past,50.00,shipping\n2,%[1]s,past,30.00,quality\n", day))
+	s.run("backfill", s.write("plan.yaml", []byte(`orders: {file: orders.csv, id: no, placed_at: at, customer: customer, total: total}
+payouts: {file: payouts.csv, id: id, requested_at: at, order: no, amount: amount, currency: {value: CNY}, reason: reason}
+merchant: {id: shop}
+agent: {id: lan}
+timezone: Asia/Shanghai
+policy: {sms_exempt_max: "20.00"}
+wallet: {initial: "500.00"}
+`)))
+}
+
+// finishImport does what To do asks of an imported shop's owner.
+func (s *liveShop) finishImport() {
+	ctx := s.t.Context()
+	s.wantTasks("agreement", "phone")
+	about, err := s.merchant.Get(ctx)
+	s.must(err)
+	if about.Profile.Policy != "builtin-CNY" || about.Agents != 0 || about.Exemption.Amount != "0.00" || about.Service.State != "closed" {
+		s.t.Errorf("some of the import's set-up is left: %+v", about)
+	}
+	s.ok(s.merchant.OpenService(ctx, "1.1", byOwner))
+	s.ok(s.merchant.ChangePhone(ctx, types.Phone{Account: "owner", Phone: "13800138000"}, byOwner))
+}
+
+func (s *liveShop) wantTasks(want ...string) {
+	s.t.Helper()
+	tasks, err := s.merchant.Tasks(s.t.Context(), byOwner)
+	s.must(err)
+	var kinds []string
+	for _, task := range tasks.Tasks {
+		kinds = append(kinds, task.Kind)
+	}
+	if diff := cmp.Diff(want, kinds); diff != "" {
+		s.t.Errorf("To do (-want +got):\n%s", diff)
+	}
+}
+
+func inYuan(amount string) types.Money { return types.Money{Amount: amount, Currency: "CNY"} }
+
+func (s *liveShop) putOrder(no, state, total string) {
+	s.t.Helper()
+	facts := types.OrderFacts{State: state, Customer: "buyer-" + no, Total: inYuan(total), Payee: "bank:6222021200079197, Lin Yu"}
+	s.must(s.merchant.PutOrder(s.t.Context(), no, facts))
+}
+
+// outcome requests a payout as the owner, and returns the refusal's code or the status at which it rests.
+func (s *liveShop) outcome(order, amount string) string {
+	s.t.Helper()
+	ctx := s.t.Context()
+	receipt, err := s.merchant.RequestPayout(ctx, types.PayoutRequest{OrderNo: order, Money: inYuan(amount), Reason: "activity"}, byOwner)
+	if refusal, refused := errors.AsType[*types.Problem](err); refused {
+		return refusal.Code
+	}
+	no := receipt.Value.PayoutNo
+	if err == nil && receipt.Value.Status == "AWAITING_SMS" {
+		receipt, err = s.merchant.Confirm(ctx, no, s.code("", no), byOwner)
+	}
+	s.must(err)
+	if receipt.Value.Status == "AWAITING_APPROVAL" {
+		return receipt.Value.Status
+	}
+	payout, err := s.merchant.AwaitPayout(ctx, no)
+	s.must(err)
+	return payout.Status
+}
+
+var waysToGoLive = map[string]func(*liveShop){
+	"console": func(s *liveShop) { s.setUpInConsole() },
+	"CLI": func(s *liveShop) {
+		s.run("merchant", "register", "shop", "--phone", "13800138000")
+		s.run("service", "open", "--agreement", "1.1")
+		s.addProviders()
+		s.start()
+	},
+	"HTTP": func(s *liveShop) {
+		s.start()
+		s.register()
+		s.ok(s.merchant.Credit(s.t.Context(), types.Movement{Money: inYuan("900.00"), Reference: "test"}))
+		s.invitedAdministrator()
+		session := s.api("", "POST /v1/sessions", "", object{"name": "boss", "password": password}).Token
+		s.api(session, "POST /v1/connections:go-live", "", object{"password": password})
+	},
+	"amends.Open": func(s *liveShop) {
+		rail, err := bank.New(bank.Options{Address: s.bank, Token: exampleBankToken, Client: http.DefaultClient})
+		s.must(err)
+		sender, err := webhook.New(webhook.Options{Address: s.receiver, Secret: gatewaySecret, Client: http.DefaultClient})
+		s.must(err)
+		ledger, err := amends.Open(s.t.Context(), s.home, amends.Options{Rail: rail, SMS: sender})
+		s.must(err)
+		s.t.Cleanup(func() { s.must(ledger.Close()) })
+		s.merchant = ledger.Client().Merchant("shop")
+		s.register()
+	},
+	"import, then rails add": func(s *liveShop) {
+		s.importHistory()
+		s.addProviders()
+		s.start()
+		s.finishImport()
+		s.wantTasks("low_balance")
+		s.putOrder("past", "completed", "80.00")
+		if got := s.outcome("past", "5.00"); got != "ORDER_AMOUNT_EXCEEDED" {
+			s.t.Errorf("a payout on the fully compensated order is %s", got)
+		}
+		s.run("fsck")
+	},
+	"import, then Go live": func(s *liveShop) {
+		s.importHistory()
+		s.start()
+		boss := s.invitedAdministrator().open("/console/platform/live")
+		if notice := boss.text("#imported"); !strings.Contains(notice, ": 2.") || !strings.Contains(notice, "rails add") {
+			s.t.Errorf("Go live says %q of the imported payouts", notice)
+		}
+		session := s.api("", "POST /v1/sessions", "", object{"name": "boss", "password": password}).Token
+		if status, text := s.try(session, "POST /v1/connections:go-live", "", object{"password": password}); status != http.StatusBadRequest {
+			s.t.Fatalf("going live without consent to drop the import: %d %s", status, text)
+		}
+		boss.do("go_live", "password", password, "drop_imported", "yes")
+		s.finishImport()
+	},
+}
+
+func TestEveryLiveShopHasItsLimits(t *testing.T) {
+	t.Parallel()
+	for name, goLive := range waysToGoLive {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newLiveShop(t)
+			goLive(s)
+			s.putOrder("cancelled", "cancelled", "80.00")
+			s.putOrder("large", "completed", "5000.00")
+			s.putOrder("usual", "completed", "80.00")
+			got := []string{s.outcome("usual", "5.00")}
+			s.ok(s.merchant.Credit(t.Context(), types.Movement{Money: inYuan("3000.00"), Reference: "bank-1"}))
+			got = append(got, s.outcome("cancelled", "5.00"), s.outcome("large", "200.01"), s.outcome("usual", "5.00"))
+			if want := []string{"INSUFFICIENT_BALANCE", "ORDER_STATE_FORBIDDEN", "AWAITING_APPROVAL", "PAID"}; !slices.Equal(got, want) {
+				t.Errorf("unfunded, on a cancelled order, above the maximum, and as usual: %v, want %v", got, want)
+			}
+			if n := s.bankPayments(); n != 1 {
+				t.Errorf("the bank made %d payments, want 1", n)
+			}
+		})
+	}
+}
+
+// A subcommand takes the ledger live only when it ends, so the import's set-up still decides its request.
+func TestFirstCommandAfterAnImportPaysNothing(t *testing.T) {
+	t.Parallel()
+	s := newLiveShop(t)
+	s.importHistory()
+	s.run("orders", "import", s.write("new.csv", []byte("order_no,customer,total,currency,payee\nnew,bo,80.00,CNY,\"bank:6222021200079197, Bo\"\n")), "--merchant", "shop")
+	s.addProviders()
+	_ = s.command(s.waiting(), "request", "--order", "new", "--amount", "5.00", "--reason", "shipping").Run() // the payout is cancelled
+	s.start()
+	about, err := s.merchant.Get(t.Context())
+	s.must(err)
+	if n := s.bankPayments(); n != 0 || about.OpenPayouts != 0 || about.Available.Amount != "0.00" {
+		t.Errorf("the bank made %d payments, and the shop is %+v", n, about)
+	}
+}
