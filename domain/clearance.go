@@ -72,7 +72,7 @@ func (t *PayoutTerms) dropUnusedCaller(m *Merchant, actor Actor) {
 
 // noteClearance folds the part of a request that Clearance keeps.
 func (m *Merchant) noteClearance(p *Payout, e *PayoutRequested) {
-	c := Clearance{Session: e.Session, Cover: e.Cover, Review: e.Review != ""}
+	c := Clearance{Session: e.Session, Cover: e.Cover, Review: e.Review != "" || e.SameAmountAs != ""}
 	if p.Excess = Each(e.Excess); p.Excess != nil {
 		c.Administrator = e.Administrator
 	}

@@ -112,6 +112,9 @@ type PayoutRequested struct {
 	Cover string `json:"cover,omitempty"`
 	// Review is the rule that the owner reviews afterwards instead of approving: PAYEE_NOT_ON_ORDER.
 	Review Rule `json:"review,omitempty"`
+	// SameAmountAs is an earlier payout of the same amount on the order, which this one comes on top of.
+	// The owner reviews the payout afterwards.
+	SameAmountAs string `json:"same_amount_as,omitempty"`
 	// Allowance is the policy's allowance for the payout's reason, if it has one. The payout counts
 	// against that, and not against the order's price.
 	Allowance *Money `json:"allowance,omitempty"`
@@ -213,6 +216,7 @@ func (c RequestPayout) answer(m *Merchant, meta Meta, recorded *[]Failure) ([]Ev
 		return nil, err
 	}
 	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month, Review: r.review()}
+	requested.SameAmountAs = r.sameAmountToReview()
 	requested.Allowance = r.policy.allowanceFor(c.Reason)
 	if c.Replaces == "" {
 		requested.Outstanding = len(m.outstanding(m.findOrder(r.orderNo), no, r.at))

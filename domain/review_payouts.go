@@ -6,8 +6,8 @@ import "slices"
 // so an owner who never reviews does not leave the agent unchecked for good.
 const MaxUnreviewed = 200
 
-// ReviewPayouts marks payouts as reviewed that skipped approval under the policy's
-// payee_review_max. Payouts that await no review are ignored.
+// ReviewPayouts marks payouts as reviewed that skipped approval under the policy's payee_review_max, or
+// that repeat an amount on their order. Payouts that await no review are ignored.
 type ReviewPayouts struct {
 	Payouts *[]string `json:"payouts"` // numbers of the payouts that the owner has looked at
 	// Refund, in place of Payouts, dismisses the reminder of a refund that followed an order's payouts.
@@ -17,7 +17,7 @@ type ReviewPayouts struct {
 // PayoutReviewed records that the owner has looked at a payout that skipped approval.
 type PayoutReviewed struct {
 	Payout string `json:"payout_no"`
-	Agent  string `json:"agent"` // who requested it
+	Agent  string `json:"agent"` // who requested it; empty for the owner
 }
 
 func (ReviewPayouts) spec() spec { return spec{name: "ReviewPayouts", kind: ordinary} }
@@ -38,8 +38,11 @@ func (c ReviewPayouts) decide(m *Merchant, meta Meta) (events []Event, _ error) 
 			agentOf[no] = a.ID
 		}
 	}
+	for _, no := range m.Owner.Unreviewed {
+		agentOf[no] = ""
+	}
 	for _, no := range *c.Payouts {
-		if agent := agentOf[no]; agent != "" {
+		if agent, awaits := agentOf[no]; awaits {
 			events = append(events, PayoutReviewed{Payout: no, Agent: agent})
 			delete(agentOf, no)
 		}
@@ -83,6 +86,28 @@ func (r *request) review() Rule {
 	return ""
 }
 
+// sameAmountToReview returns a payout of another promise that has the request's amount on its purchase, or "".
+// That is how a resend looks if nobody calls it one. An approval replaces the review, and so does a case.
+func (r *request) sameAmountToReview() string {
+	if r.purchase == nil || r.terms.Entry == EntryBackfill || len(r.failures) > 0 || len(r.account.Unreviewed) >= MaxUnreviewed {
+		return ""
+	}
+	for _, counted := range slices.Backward(r.purchase.Payouts) {
+		p := r.m.findPayout(counted.Payout)
+		stands := p != nil && p.share() != shareNone && !r.candidate.others.includes(p.No)
+		if stands && p.Money == r.terms.Money && !r.answersCase() {
+			return p.No
+		}
+	}
+	return ""
+}
+
+// answersCase reports whether the request follows up an open case, or pays toward a rest that is owed.
+func (r *request) answersCase() bool {
+	owesRest := func(no string) bool { return r.m.owedFor(no) != nil }
+	return r.m.followedCase(r.terms) != nil || slices.ContainsFunc(Each(r.terms.declared()), owesRest)
+}
+
 func (m *Merchant) awaitReview(p *Payout) {
 	if a := m.spender(p.By); !slices.Contains(a.Unreviewed, p.No) { // a corrected claim may be listed already
 		a.Unreviewed = append(slices.Clip(a.Unreviewed), p.No)
@@ -115,6 +140,9 @@ func (m *Merchant) resumeReview(p *Payout) {
 func (e PayoutReviewed) spec() eventSpec { return eventSpec{"PayoutReviewed", 1, e.Payout} }
 
 func (e PayoutReviewed) apply(m *Merchant, _ Meta) {
+	if e.Agent == "" {
+		m.Owner.dropReview(e.Payout)
+	}
 	if a := m.Agents[e.Agent]; a != nil {
 		a.dropReview(e.Payout)
 	}

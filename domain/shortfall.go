@@ -12,7 +12,7 @@ import (
 type Shortfall struct {
 	Dispute string
 	Order   string
-	Claimed int64 // minor units; 0 if no complaint names an amount
+	Claimed int64 // what was missing, in minor units; 0 if no complaint names an amount
 	Since   int64 // revision of the complaint
 }
 
@@ -42,7 +42,7 @@ func (m *Merchant) noteShortfall(k *Case, side string, claimed *Money) {
 }
 
 // paidToward adds up what was requested since the complaint and has reached the customer: on top of the
-// disputed payout, or in its place and beyond its amount. A complaint may name the rest or the total.
+// disputed payout, or in its place and beyond its amount.
 func (m *Merchant) paidToward(s *Shortfall) (paid Money, enough bool) {
 	no := PayoutOfDispute(s.Dispute)
 	disputed := cmp.Or(m.findPayout(no), &Payout{No: no}) // a refused request has paid nothing
@@ -57,8 +57,18 @@ func (m *Merchant) paidToward(s *Shortfall) (paid Money, enough bool) {
 			paid.Minor += p.Money.Minor
 		}
 	}
-	covers := paid.Minor >= s.Claimed || paid.Minor+disputed.Money.Minor == s.Claimed
-	return paid, paid.Minor > 0 && covers
+	return paid, paid.Minor > 0 && paid.Minor >= s.Claimed
+}
+
+// RestOwed reports whether an upheld case has left a rest of a payout to pay, and how much of that is still
+// missing. The amount is 0 if no complaint named one. Call it within [Merchant.WithRecords].
+func (m *Merchant) RestOwed(payoutNo string) (missing Money, owed bool) {
+	s := m.owedFor(payoutNo)
+	if s == nil {
+		return Money{}, false
+	}
+	paid, _ := m.paidToward(s)
+	return Money{max(0, s.Claimed-paid.Minor), paid.Currency}, true
 }
 
 // restAfter returns RestOwed and RestPaid of an outcome. Whoever links a follow-up says that it is enough.

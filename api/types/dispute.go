@@ -7,7 +7,7 @@ type DisputeOpen struct {
 	Why      string     `json:"why,omitempty" doc:"Complaint, recorded in the event log. The customer sees it only if side is customer" maxLength:"800"`
 	AnswerBy *time.Time `json:"answer_by,omitempty" doc:"Response deadline. Defaults to 15 days from now"`
 	Kind     string     `json:"kind,omitempty" enum:"not_received,underpaid,wrong_payee,other" doc:"Defaults to other"`
-	Claimed  *Money     `json:"claimed,omitempty" doc:"Amount that the complaint asks for"`
+	Claimed  *Money     `json:"claimed,omitempty" doc:"How much the complaint says is missing, not the total"`
 	Side     string     `json:"side,omitempty" enum:"customer,merchant,platform" doc:"Whose complaint it is. Defaults to the caller's side; the platform and auditors can enter the customer's"`
 }
 
@@ -42,7 +42,7 @@ type Dispute struct {
 	State        string `json:"state" enum:"open,resolved,unsettled" doc:"unsettled: resolved, but the follow-up payout came back and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"`
 
 	Kind    string `json:"kind" enum:"not_received,underpaid,wrong_payee,other"`
-	Claimed *Money `json:"claimed,omitempty" doc:"Amount that the complaint asks for"`
+	Claimed *Money `json:"claimed,omitempty" doc:"How much the complaint says is missing, not the total"`
 	Why     string `json:"why,omitempty" doc:"The first complaint from outside the merchant, or else the merchant's own. Internal"`
 	Side    string `json:"side" enum:"customer,merchant,platform" doc:"Whose complaint that is"`
 

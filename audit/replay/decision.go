@@ -164,7 +164,7 @@ func decisionOf(e domain.Event) domain.Event {
 		e.Remedy = nil
 		return e
 	case domain.PayoutRequested:
-		e.Outstanding = 0
+		e.Outstanding, e.SameAmountAs = 0, ""
 		return e
 	}
 	return e

@@ -19,7 +19,7 @@ func (s *Handlers) reviewRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "review-payouts", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:review",
 		Summary: "Mark payouts as reviewed", Tags: []string{"payouts"}, Errors: route.CommandErrors,
-		Description: "Payouts that skipped approval under the policy's payee_review_max are tasks of the kind review until the owner marks them. A task of the kind refund is dismissed in the same way.",
+		Description: "Payouts that skipped approval under the policy's payee_review_max, or that repeat an amount on their order, are tasks of the kind review until the owner marks them. A task of the kind refund is dismissed in the same way.",
 	}, route.Command(s.Commands, func(_ context.Context, _ *route.Call, b *types.PayoutReview) (domain.Command, error) {
 		review := domain.ReviewPayouts{Payouts: payoutNumbers(b.Payouts)}
 		if b.Refund == nil {

@@ -152,6 +152,7 @@ func (t *tasks) ofState(m *domain.Merchant) {
 		return
 	}
 	if t.may("review-payouts") {
+		t.unreviewed = slices.Clone(m.Owner.Unreviewed)
 		for _, a := range m.Agents {
 			t.unreviewed = append(t.unreviewed, a.Unreviewed...)
 		}
@@ -276,10 +277,18 @@ func (s *Handlers) tasksOfUnsettled(ctx context.Context, merchant string, t *tas
 		owed[r.Payout] = r.UnpaidAt != 0
 		return nil
 	})
+	if err != nil {
+		return err
+	}
 	for _, d := range page.Rows {
 		detail, amount := records.DisputeUnsettled, d.FollowUpAmount
 		if d.FollowUp == "" {
+			missing, err := s.Preparer.MissingOf(ctx, merchant, d.Payout)
+			if err != nil {
+				return err
+			}
 			detail, amount = domain.DisputeUnderpaid, d.Claimed
+			amount.V = missing.Minor
 		} else if !owed[d.FollowUp] {
 			continue
 		}
@@ -288,7 +297,7 @@ func (s *Handlers) tasksOfUnsettled(ctx context.Context, merchant string, t *tas
 			Money: query.OptionalMoney(amount, d.Currency), OpenedBy: d.OpenedBy, Since: query.OptionalTime(d.ResolvedAt),
 		})
 	}
-	return err
+	return nil
 }
 
 // RefundShown is how long a refund after a payout stays among the tasks.

@@ -77,7 +77,7 @@ func (a *app) disputesOpen() *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&open.Why, "why", "", "`complaint` to record in the log")
 	f.StringVar(&open.Kind, "kind", "", "`kind`: not_received, underpaid, wrong_payee or other (default other)")
-	f.StringVar(&claimed, "claimed", "", "`amount` that the complaint asks for")
+	f.StringVar(&claimed, "claimed", "", "`amount` that is missing, not the total")
 	f.StringVar(&open.Side, "side", "", sideUsage)
 	f.StringVar(&answerBy, "answer-by", "", "response deadline as a `time`, such as 2027-01-10T18:00:00+08:00 (default in 15 days)")
 	f.StringVarP(&file, "file", "f", "", "write the payout's evidence bundle, including the dispute, to this `file`")

@@ -6,8 +6,6 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow"
-	"github.com/amends-ledger/amends/ledger"
 )
 
 // Limits are what dry runs of a request say about its amount.
@@ -23,11 +21,14 @@ type Outlook struct {
 	Needs
 	Limits
 	Allowance *Limits // for the reason that has an allowance; nil if none can be paid
+	Earlier   []Earlier
 }
 
 // Outlook returns the limits of a request on an order that has no amount yet. For whatever else the
 // request leaves open, it assumes what a requester would enter: a customer and an account that were
 // never paid, an ordinary reason, and that the payout comes on top of the order's others.
+//
+// An amount in the request only selects the earlier payouts.
 func (p *Preparer) Outlook(ctx context.Context, r Request) (out Outlook, err error) {
 	s, needs, err := p.draft(ctx, r)
 	if err != nil {
@@ -43,6 +44,8 @@ func (p *Preparer) Outlook(ctx context.Context, r Request) (out Outlook, err err
 		if reason := t.policy().AllowanceReason; reason != "" && allowsReason(t.policy(), reason) {
 			out.Allowance = new(t.limitsFor(reason))
 		}
+		t.terms.Replaces, t.terms.Because = "", ""
+		out.Earlier, _ = t.earlierPayouts(r.Terms.Money, nil)
 	})
 	return out, err
 }
@@ -60,11 +63,11 @@ func (p *Preparer) RangeOf(ctx context.Context, r Request) (out Range, err error
 	return out, err
 }
 
-// try calls use with a copy of the merchant's state.
+// try is Preparer.try for the request, with the limits of its rail.
 func (s *preparation) try(ctx context.Context, use func(trial)) error {
-	r := ledger.Request{Merchant: s.Merchant, Key: workflow.DryKey, Actor: s.Actor, Command: domain.RequestPayout{PayoutTerms: s.Terms}}
-	return s.Ledger.Try(ctx, r, func(m *domain.Merchant, meta domain.Meta, latest *domain.PolicyPublished) {
-		use(trial{m: m, meta: meta, latest: latest, terms: s.Terms, railRejects: s.railRejects})
+	return s.Preparer.try(ctx, s.Merchant, s.Actor, s.Terms, func(t trial) {
+		t.railRejects = s.railRejects
+		use(t)
 	})
 }
 

@@ -1,0 +1,249 @@
+package payout
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+// maxEarlier is as many payouts as a request's additional_to can name, less room for suspects.
+const maxEarlier = 90
+
+// AnswerKind is a way in which a request can relate to an earlier payout.
+type AnswerKind string
+
+// The kinds, in the order in which they are offered: what pays both comes last.
+const (
+	Mistake     AnswerKind = "mistake"      // the request corrects it
+	NotReceived AnswerKind = "not_received" // the request sends it again
+	Report      AnswerKind = "report"       // it did not arrive, and the limits count it until a case is upheld
+	Rest        AnswerKind = "rest"         // the request pays toward what is missing of it
+	Unrelated   AnswerKind = "unrelated"    // the request is for something else, and the rest stays owed
+	Additional  AnswerKind = "additional"   // the request comes on top of it
+)
+
+// Answer is one way on, with the terms that the request needs for it.
+type Answer struct {
+	Kind         AnswerKind
+	Replaces     string
+	Because      domain.Because
+	AdditionalTo []string
+}
+
+// Earlier is a payout beside a request, with the answers that fit. It has none if the caller cannot
+// go on without somebody else.
+type Earlier struct {
+	Payout  domain.Payout
+	Missing domain.Money // of its rest; 0 if none is owed, or if the amount is not known
+	Answers []Answer
+}
+
+// Question is a request that may relate to earlier payouts. Its amount and reason may be empty.
+type Question struct {
+	Merchant string
+	Actor    domain.Actor
+	Terms    domain.PayoutTerms // as Prepare has completed them
+	Failures []domain.Failure   // of its refusal, if any
+}
+
+// EarlierPayouts returns the payouts that a request should say something about, and the answers that fit
+// each. Every entrance presents this result. What the request has answered already makes no difference,
+// so that a form can show the choice.
+func (p *Preparer) EarlierPayouts(ctx context.Context, q Question) (all []Earlier, err error) {
+	asked := q.Terms
+	q.Terms.Replaces, q.Terms.Because = "", ""
+	var named []string
+	for _, f := range q.Failures {
+		if AsksAboutEarlier(f.Rule) && f.Earlier != "" && f.Name != "unrelated" {
+			named = append(named, f.Earlier)
+		}
+	}
+	var elsewhere []string
+	err = p.try(ctx, q.Merchant, q.Actor, q.Terms, func(t trial) { all, elsewhere = t.earlierPayouts(asked.Money, named) })
+	if err != nil || elsewhere == nil {
+		return all, err
+	}
+	return p.withSuspects(ctx, q, all, elsewhere)
+}
+
+// AsksAboutEarlier reports whether a rule's failure is resolved by an answer about the payout that it names.
+func AsksAboutEarlier(rule domain.Rule) bool {
+	return rule == domain.RuleDuplicateSuspected || rule == domain.RuleReplacementForbidden
+}
+
+// CountsEarlier reports whether a rule's limit counts a payout that did not arrive, until its case is upheld.
+// The usual advice, to request what is left, would underpay the customer.
+func CountsEarlier(rule domain.Rule) bool {
+	return slices.Contains([]domain.Rule{
+		domain.RuleOrderAmountExceeded, domain.RuleOrderCountExceeded, domain.RuleOrderWindowClosed, domain.RuleCustomerLimitExceeded,
+	}, rule)
+}
+
+// MissingOf returns what is still missing of the rest that is owed for a payout; 0 if that is not known.
+func (p *Preparer) MissingOf(ctx context.Context, merchant, payoutNo string) (missing domain.Money, err error) {
+	err = p.try(ctx, merchant, domain.Actor{Role: domain.RoleOwner}, domain.PayoutTerms{}, func(t trial) { missing, _ = t.m.RestOwed(payoutNo) })
+	return missing, err
+}
+
+// try calls use with a copy of the merchant's state, again if that lacked a record.
+func (p *Preparer) try(ctx context.Context, merchant string, actor domain.Actor, terms domain.PayoutTerms, use func(trial)) error {
+	r := ledger.Request{Merchant: merchant, Key: workflow.DryKey, Actor: actor, Command: domain.RequestPayout{PayoutTerms: terms}}
+	return p.Ledger.Try(ctx, r, func(m *domain.Merchant, meta domain.Meta, latest *domain.PolicyPublished) {
+		use(trial{m: m, meta: meta, latest: latest, terms: terms})
+	})
+}
+
+// withSuspects adds payouts of other orders. A request cannot replace those.
+func (p *Preparer) withSuspects(ctx context.Context, q Question, all []Earlier, numbers []string) ([]Earlier, error) {
+	err := p.Ledger.ViewPayouts(ctx, q.Merchant, numbers, func(m *domain.Merchant) {
+		t := trial{m: m, meta: domain.Meta{Actor: q.Actor}, terms: q.Terms}
+		for _, no := range numbers {
+			if suspect := m.Payouts[no]; suspect != nil && !t.isAutomated() {
+				all = append(all, Earlier{Payout: *suspect, Answers: []Answer{t.onTop(Additional, numbers)}})
+			}
+		}
+	})
+	return all, err
+}
+
+// earlierPayouts is EarlierPayouts for the purchase. It also returns those of named that belong to another.
+func (t trial) earlierPayouts(money domain.Money, named []string) (all []Earlier, elsewhere []string) {
+	unsettled, isFull := t.unsettled()
+	counted := t.countedPayouts()
+	asked := slices.Clone(unsettled)
+	var underpaid []string
+	for _, p := range counted {
+		_, owesRest := t.m.RestOwed(p.No)
+		mayBeMeant := p.Reason == t.terms.Reason || p.Money == money || isFull
+		switch {
+		case slices.Contains(asked, p.No):
+		case slices.Contains(named, p.No):
+			asked = append(asked, p.No)
+		case !p.Reached() || t.terms.Earlier != "": // a follow-up has said what it is for
+		case mayBeMeant:
+			asked = append(asked, p.No)
+		case owesRest:
+			underpaid = append(underpaid, p.No)
+		}
+	}
+	for _, no := range named {
+		if !slices.Contains(asked, no) && !slices.Contains(elsewhere, no) {
+			elsewhere = append(elsewhere, no)
+		}
+	}
+	asked = asked[:min(len(asked), maxEarlier)]
+	for _, no := range asked {
+		p := t.m.Payouts[no]
+		missing, owesRest := t.m.RestOwed(no)
+		answers := t.inPlaceOf(p, money)
+		switch {
+		case isFull || t.isAutomated():
+		case owesRest:
+			answers = append(answers, t.onTop(Rest, slices.Concat(asked, elsewhere)))
+		default:
+			answers = append(answers, t.onTop(Additional, slices.Concat(asked, elsewhere)))
+		}
+		all = append(all, Earlier{*p, missing, answers})
+	}
+	for _, no := range underpaid {
+		if missing, _ := t.m.RestOwed(no); !t.isAutomated() {
+			all = append(all, Earlier{*t.m.Payouts[no], missing, []Answer{t.onTop(Rest, []string{no}), {Kind: Unrelated}}})
+		}
+	}
+	return all, elsewhere
+}
+
+// unsettled returns a payout of each promise that is not plainly paid, and whether the earlier payouts
+// leave no room for another.
+func (t trial) unsettled() (numbers []string, isFull bool) {
+	for _, c := range domain.PayoutLimits(t.m, &t.terms, t.meta, t.latest) {
+		if c.Rule == domain.RuleDuplicateSuspected {
+			numbers = append(numbers, c.Earlier)
+		}
+		usedUp := c.Rule == domain.RuleOrderAmountExceeded || c.Rule == domain.RuleOrderCountExceeded
+		isFull = isFull || usedUp && !c.Holds && !c.Approvable
+	}
+	return numbers, isFull
+}
+
+// countedPayouts returns the payouts that count against the limits of the purchase.
+func (t trial) countedPayouts() (all []*domain.Payout) {
+	orders := []string{t.terms.OrderNo}
+	if t.terms.Order != nil {
+		orders = append(orders, domain.Each(t.terms.Order.Parts)...)
+	}
+	if o := t.m.Orders[t.terms.OrderNo]; o != nil {
+		orders = append(orders, o.Linked...)
+	}
+	slices.Sort(orders)
+	for _, no := range slices.Compact(orders) {
+		o := t.m.Orders[no]
+		if o == nil {
+			continue
+		}
+		for _, counted := range o.Payouts {
+			if p := t.m.Payouts[counted.Payout]; p != nil {
+				all = append(all, p)
+			}
+		}
+	}
+	return all
+}
+
+// inPlaceOf returns the answers by which the request takes the place of a payout.
+func (t trial) inPlaceOf(p *domain.Payout, money domain.Money) []Answer {
+	mistake := Answer{Kind: Mistake, Replaces: p.No, Because: domain.BecauseMistake}
+	resend := Answer{Kind: NotReceived, Replaces: p.No}
+	isWaiting := p.IsOpen() && p.State != domain.Submitted && p.State != domain.Unknown
+	isPaid := p.Reached() && p.Recovered < p.Money.Minor && p.Delivery != domain.DeliveryCredited
+	switch {
+	case t.isAutomated() && (isWaiting || isPaid):
+		return nil
+	case isWaiting && t.mayCancel(p):
+		return []Answer{mistake}
+	case isWaiting:
+		return nil
+	case p.State == domain.Expired && !t.isAutomated():
+		return []Answer{mistake, resend}
+	case !isPaid:
+		return []Answer{resend}
+	}
+	resend.Because = domain.BecauseNotReceived
+	if t.exceedsLimits(resend, p, money) {
+		return []Answer{{Kind: Report}}
+	}
+	return []Answer{resend}
+}
+
+func (t trial) mayCancel(p *domain.Payout) bool {
+	events, _, _ := domain.Decide(t.m, domain.CancelPayout{Payout: p.No}, t.meta, t.latest) // an invalid one has no events
+	return slices.ContainsFunc(events, func(e domain.Event) bool {
+		_, cancelled := e.(domain.PayoutCancelled)
+		return cancelled
+	})
+}
+
+// exceedsLimits reports whether sending a payout again is refused because the limits still count it. A
+// request for more than the payout is judged by the payout's amount, since it could ask for that.
+func (t trial) exceedsLimits(resend Answer, p *domain.Payout, money domain.Money) bool {
+	t.terms.Replaces, t.terms.Because, t.terms.AdditionalTo = resend.Replaces, resend.Because, nil
+	t.terms.Money, t.terms.Reason = p.Money, p.Reason
+	if money.Minor > 0 {
+		t.terms.Money.Minor = min(money.Minor, p.Money.Minor)
+	}
+	return slices.ContainsFunc(t.decideOnce().obstacles, func(f domain.Failure) bool { return CountsEarlier(f.Rule) })
+}
+
+// onTop is an answer that names payouts besides those that the request names already.
+func (t trial) onTop(kind AnswerKind, numbers []string) Answer {
+	all := slices.Clone(domain.Each(t.terms.AdditionalTo))
+	for _, no := range numbers {
+		if !slices.Contains(all, no) {
+			all = append(all, no)
+		}
+	}
+	return Answer{Kind: kind, AdditionalTo: all}
+}
