@@ -118,7 +118,7 @@ func (s *Server) assemble() {
 		Commands: commands, Reader: reader, Attachments: o.Attachments, FetchReceipt: o.FetchReceipt, ReplayPayout: auditing.ReplayPayout,
 	})
 	privacyapi.Register(router, privacyapi.Deps{Commands: commands, Reader: reader})
-	mcp.Register(router, mcp.Deps{Commands: commands, Reader: reader, PublicURL: o.PublicURL, CurrentOrder: ordering.Current, Prepare: paying.Prepare})
+	mcp.Register(router, mcp.Deps{Commands: commands, Reader: reader, PublicURL: o.PublicURL, CurrentOrder: ordering.Current, Payouts: paying})
 	s.feed = feed.Register(router, feed.Deps{Commands: commands, Reader: reader, Webhooks: o.Webhooks})
 	s.exports = exports.Register(router, exports.Deps{
 		Commands: commands, Reader: reader, ExportFormats: o.ExportFormats, Exports: o.Exports, Chart: o.Chart, Shared: cluster.exports,

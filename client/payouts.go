@@ -241,3 +241,6 @@ func (m Merchant) Payout(ctx context.Context, payoutNo string, opts ...Option) (
 func (m Merchant) PayoutEvents(ctx context.Context, payoutNo string, opts ...Option) (types.Events, error) {
 	return ask[types.Events](ctx, m.c, m.payout("list payout events", http.MethodGet, payoutNo, opts, fixed("/events")))
 }
+
+// ForAmount makes PayoutLimits list the earlier payouts that a request of this amount may relate to.
+func ForAmount(amount string) Option { return func(c *call) { c.set("amount", amount) } }

@@ -74,6 +74,8 @@ type PayoutReceipt struct {
 	RefundOpen  bool         `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress. Requests only"`
 	Events      []Event      `json:"events" doc:"Events that the command produced" maxItems:"1000"`
 
+	EarlierPayouts []EarlierPayout `json:"earlier_payouts,omitempty" doc:"Payouts that the request may relate to, and has said nothing about. Dry runs only"`
+
 	OtherCustomers int `json:"other_customers,omitempty" doc:"Number of other customers that count against the account's payee_customers_max. Only in dry runs that ask for the range"`
 }
 

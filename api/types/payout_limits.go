@@ -13,7 +13,8 @@ type PayoutLimits struct {
 	PayeeDoubtful bool          `json:"payee_doubtful,omitempty" doc:"Whether the order's account fails its check digit or looks rounded. It is paid nevertheless"`
 	NoRail        bool          `json:"no_rail,omitempty" doc:"Whether the merchant has no open rail, so that every request is rejected"`
 
-	Unsettled *[]string `json:"unsettled,omitempty" doc:"One payout number for each promise of the purchase that is not plainly paid. A request should name each in replaces or additional_to. The policy key name_unsettled requires that, unless the promise is plainly unpaid"`
+	Unsettled      *[]string       `json:"unsettled,omitempty" doc:"One payout number for each promise of the purchase that is not plainly paid. A request should name each in replaces or additional_to. The policy key name_unsettled requires that, unless the promise is plainly unpaid"`
+	EarlierPayouts []EarlierPayout `json:"earlier_payouts,omitempty" doc:"Payouts that a request with this reason and amount may relate to, whatever replaces says"`
 
 	CustomerMarked bool             `json:"customer_marked,omitempty" doc:"Whether the owner has marked the order's customer"`
 	Allowance      *AllowanceLimits `json:"allowance,omitempty" doc:"What applies instead to the reason that has an allowance per order. Omitted if none has"`

@@ -38,7 +38,15 @@ type Deps struct {
 
 	PublicURL    string
 	CurrentOrder func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-	Prepare      func(ctx context.Context, c *route.Call, key string, q *types.PayoutRequest) (ledger.Request, error)
+	Payouts      payouts
+}
+
+// payouts are the steps that the tools share with the HTTP API.
+type payouts interface {
+	Prepare(ctx context.Context, c *route.Call, key string, q *types.PayoutRequest) (ledger.Request, error)
+	Issue(ctx context.Context, c *route.Call, r ledger.Request) (ledger.Receipt, error)
+	Refusal(ctx context.Context, c *route.Call, r ledger.Request, receipt ledger.Receipt) *route.Problem
+	Unanswered(ctx context.Context, c *route.Call, r ledger.Request, failures []domain.Failure) ([]types.EarlierPayout, error)
 }
 
 type endpoint struct {

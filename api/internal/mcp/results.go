@@ -20,6 +20,7 @@ type result struct {
 	Verdict  string    `json:"verdict,omitempty" jsonschema:"WOULD_PAY or WOULD_WAIT_FOR_PERSON"`
 	Payout   *payout   `json:"payout,omitempty"`
 	Refusals []refusal `json:"refusals,omitempty"`
+	Earlier  []earlier `json:"earlier_payouts,omitempty" jsonschema:"Payouts on the order that this request may repeat"`
 	Next     string    `json:"next" jsonschema:"What to do now"`
 }
 
@@ -42,6 +43,24 @@ type payout struct {
 	Amount   string `json:"amount"`
 	Currency string `json:"currency"`
 	Reason   string `json:"reason"`
+}
+
+type earlier struct {
+	PayoutNo string   `json:"payout_no"`
+	Amount   string   `json:"amount"`
+	Reason   string   `json:"reason"`
+	Answers  []string `json:"answers,omitempty" jsonschema:"not_received: you may name it in replaces, if staff told you to pay it again. If absent, only a person can go on"`
+}
+
+func earlierOf(all []types.EarlierPayout) (out []earlier) {
+	for _, p := range all {
+		e := earlier{PayoutNo: p.PayoutNo, Amount: p.Money.Amount, Reason: p.Reason}
+		for _, a := range p.Answers {
+			e.Answers = append(e.Answers, a.Answer)
+		}
+		out = append(out, e)
+	}
+	return out
 }
 
 type refusal struct {
@@ -136,7 +155,9 @@ func refusalOf(p *route.Problem) result {
 	}
 	switch {
 	case p.Failures != nil:
-		return failedRules(p.Failures)
+		out := failedRules(p.Failures)
+		out.Earlier = earlierOf(p.EarlierPayouts)
+		return out
 	case p.NeedsRetry():
 		return only("temporarily unavailable", "Wait a few seconds, then repeat the call with the same arguments. That never pays twice.")
 	case len(p.Errors) == 0:

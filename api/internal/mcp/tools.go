@@ -158,7 +158,7 @@ func (s *endpoint) prepare(ctx context.Context, c *route.Call, in requestInput) 
 	if m, err := route.ParseMoney("amount", q.Money); err != nil || m.Minor <= 0 { // the parser's message quotes the input
 		return r, route.BadRequest("amount", "must be a positive decimal number without a symbol, with no more decimals than "+q.Money.Currency+" has")
 	}
-	return s.Prepare(ctx, c, workflow.DryKey, &q)
+	return s.Payouts.Prepare(ctx, c, workflow.DryKey, &q)
 }
 
 func (s *endpoint) checkPayout(ctx context.Context, c *route.Call, in checkInput) (result, error) {
@@ -171,11 +171,15 @@ func (s *endpoint) checkPayout(ctx context.Context, c *route.Call, in checkInput
 	case err != nil:
 		return result{}, err
 	case receipt.Refusal() != nil:
-		return result{}, s.Refused(ctx, c, r, receipt)
-	case slices.ContainsFunc(receipt.Events, func(e domain.Event) bool { _, ok := e.(domain.ApprovalRequested); return ok }):
-		return result{Verdict: "WOULD_WAIT_FOR_PERSON", Next: "Nothing was requested yet. If you call request_payout, a person decides, so do not promise the money."}, nil
+		return result{}, s.Payouts.Refusal(ctx, c, r, receipt)
 	}
-	return result{Verdict: "WOULD_PAY", Next: "Nothing was paid yet. Call request_payout to pay."}, nil
+	out := result{Verdict: "WOULD_PAY", Next: "Nothing was paid yet. Call request_payout to pay."}
+	if slices.ContainsFunc(receipt.Events, func(e domain.Event) bool { _, ok := e.(domain.ApprovalRequested); return ok }) {
+		out = result{Verdict: "WOULD_WAIT_FOR_PERSON", Next: "Nothing was requested yet. If you call request_payout, a person decides, so do not promise the money."}
+	}
+	earlier, err := s.Payouts.Unanswered(ctx, c, r, nil)
+	out.Earlier = earlierOf(earlier)
+	return out, err
 }
 
 // requestPayout derives its idempotency keys, because clients and models both invent new IDs when
@@ -197,7 +201,7 @@ func (s *endpoint) requestPayout(ctx context.Context, c *route.Call, in requestI
 	series := sha256.Sum256(route.JSON(identity))
 	for n := range maxRefusals {
 		r.Key = fmt.Sprintf("mcp-%x-%d", series, n)
-		receipt, err := s.decideOnce(ctx, r)
+		receipt, err := s.decideOnce(ctx, c, r)
 		if err != nil {
 			return result{}, err
 		}
@@ -215,14 +219,13 @@ func (s *endpoint) requestPayout(ctx context.Context, c *route.Call, in requestI
 
 // decideOnce returns the stored response to a key, whatever was requested with it, and otherwise
 // issues the command. Only a new refusal is an error.
-func (s *endpoint) decideOnce(ctx context.Context, r ledger.Request) (ledger.Receipt, error) {
+func (s *endpoint) decideOnce(ctx context.Context, c *route.Call, r ledger.Request) (ledger.Receipt, error) {
 	stream := domain.MerchantStream(r.Merchant)
 	receipt, err := s.Ledger.Lookup(ctx, stream, r.Key)
 	if err != nil || receipt.Repeated {
 		return receipt, err
 	}
-	r.BindKey = true
-	receipt, err = workflow.Do(ctx, s.Ledger, r)
+	receipt, err = s.Payouts.Issue(ctx, c, r)
 	if errors.Is(err, ledger.ErrKeyReused) { // a concurrent call came first
 		return s.Ledger.Lookup(ctx, stream, r.Key)
 	}

@@ -38,7 +38,11 @@ func TestRetriesPayOnce(t *testing.T) {
 	}
 	calls.Wait()
 	s.refused(s.call("request_payout", request("o1", "1")), "DUPLICATE_SUSPECTED")
-	s.refused(s.call("request_payout", request("o1", "1", "ticket", "T-2")), "DUPLICATE_SUSPECTED")
+	second := s.call("request_payout", request("o1", "1", "ticket", "T-2"))
+	s.refused(second, "DUPLICATE_SUSPECTED")
+	if !strings.Contains(second.text, numbers[0]) || strings.Contains(second.text, "answers") {
+		t.Errorf("want the earlier payout, and no answer for a program: %s", second.text)
+	}
 	if book := s.book(); len(book) != 1 || book[numbers[0]] != 800 || len(slices.Compact(numbers)) != 1 {
 		t.Fatalf("payouts %v, book %v", numbers, book)
 	}

@@ -33,7 +33,7 @@ func (s *Handlers) payoutRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		receipt, err := s.issue(ctx, r)
+		receipt, err := s.Issue(ctx, c, r)
 		if err != nil {
 			return nil, err
 		}
@@ -42,7 +42,7 @@ func (s *Handlers) payoutRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "check-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:check",
 		Summary: "Check a payout request (dry run)", Tags: []string{"payouts"},
-		Description: "Makes the same decision as request-payout on the current state, without recording anything.",
+		Description: "Makes the same decision as request-payout on the current state, without recording anything. It also lists the earlier payouts that the request may relate to.",
 		Errors:      []int{http.StatusUnprocessableEntity},
 	}, func(ctx context.Context, c *route.Call, in *checkInput) (*route.Written[types.PayoutReceipt], error) {
 		r, err := s.Prepare(ctx, c, workflow.DryKey, &in.Body)
@@ -54,7 +54,7 @@ func (s *Handlers) payoutRoutes() {
 			return nil, err
 		}
 		if receipt.Refusal() != nil {
-			p := s.Refused(ctx, c, r, receipt)
+			p := s.Refusal(ctx, c, r, receipt)
 			p.PayoutNo = "" // there is none
 			return nil, p
 		}
@@ -63,6 +63,12 @@ func (s *Handlers) payoutRoutes() {
 			return nil, err
 		}
 		out.Body.DryRun = true
+		if !c.FromConsole() { // its form has asked
+			out.Body.EarlierPayouts, err = s.Unanswered(ctx, c, r, nil)
+		}
+		if err != nil {
+			return nil, err
+		}
 		out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, r.Command, receipt.Events)
 		if err != nil || !in.Range || !c.May("get-payout-limits") {
 			return out, err

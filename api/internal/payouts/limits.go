@@ -18,6 +18,7 @@ type limitsInput struct {
 	route.OfMerchant
 	Order    string `query:"order_no" maxLength:"128" doc:"Without it, the response has only the obstacles that concern the merchant's service"`
 	Reason   string `query:"reason" maxLength:"64" doc:"Reason of the request. Default: any that has no allowance"`
+	Amount   string `query:"amount" maxLength:"32" doc:"Amount of the request, in the merchant's currency. It affects only earlier_payouts"`
 	Earlier  string `query:"earlier_payout_no" maxLength:"64" doc:"Disputed payout that the request would follow up"`
 	Replaces string `query:"replaces" maxLength:"64" doc:"Payout that the request would replace"`
 	Because  string `query:"because" enum:"mistake,lowered,not_received" doc:"As in the request"`
@@ -41,6 +42,11 @@ func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput
 		Entry: defaultEntry, OrderNo: in.Order, Reason: in.Reason, Earlier: strings.ToUpper(in.Earlier), Replaces: payoutNumber(in.Replaces),
 		Because: domain.Because(in.Because),
 	}}
+	var err error
+	asked.Terms.Money, err = s.amountOfQuery(ctx, c, in.Amount)
+	if err != nil {
+		return nil, err
+	}
 	outlook, err := s.Preparer.Outlook(ctx, asked)
 	if err != nil {
 		return nil, requestProblem("query.", err)
@@ -49,11 +55,27 @@ func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput
 	out := limitsBody(c.Lang, about, &outlook.Limits)
 	out.NeedsCustomer, out.NeedsPayee, out.NoRail = outlook.NeedsCustomer, outlook.NeedsPayee, outlook.NoRail
 	out.PayeeAbsent, out.PayeeDoubtful = outlook.PayeeAbsent, outlook.PayeeDoubtful
+	out.EarlierPayouts = s.earlierBodies(ctx, c, outlook.Earlier)
 	if a := outlook.Allowance; a != nil {
 		own := limitsBody(c.Lang, about, a)
 		out.Allowance = &types.AllowanceLimits{Reason: a.Reason, Obstacles: own.Obstacles, Amounts: own.Amounts, Range: own.Range, NeedsApproval: own.NeedsApproval}
 	}
 	return route.OK(out), nil
+}
+
+// amountOfQuery is zero for an empty amount.
+func (s *Handlers) amountOfQuery(ctx context.Context, c *route.Call, amount string) (money domain.Money, err error) {
+	if amount == "" {
+		return money, nil
+	}
+	if err := s.View(ctx, c, func(m *domain.Merchant) { money.Currency = m.Profile.Currency }); err != nil {
+		return money, err
+	}
+	money, err = domain.ParseMoney(amount, money.Currency)
+	if err != nil {
+		return money, route.BadRequest("query.amount", "must be an amount such as 12.30")
+	}
+	return money, nil
 }
 
 // serviceLimits has only the obstacles to any payout of the merchant.

@@ -95,7 +95,7 @@ func (s *Handlers) payQuick(ctx context.Context, key string, c *route.Call, q *t
 	if err != nil {
 		return receipt, nil, err
 	}
-	receipt, err = s.issue(ctx, r)
+	receipt, err = s.Issue(ctx, c, r)
 	if err != nil {
 		return receipt, nil, err
 	}

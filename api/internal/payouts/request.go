@@ -44,6 +44,15 @@ func (s *Handlers) issue(ctx context.Context, r ledger.Request) (ledger.Receipt,
 	return workflow.Do(ctx, s.Ledger, r)
 }
 
+// Issue is issue for a single request. Its refusal is the problem that Refusal returns.
+func (s *Handlers) Issue(ctx context.Context, c *route.Call, r ledger.Request) (ledger.Receipt, error) {
+	receipt, err := s.issue(ctx, r)
+	if refused, ok := errors.AsType[*workflow.Refused](err); ok {
+		return receipt, s.Refusal(ctx, c, refused.Request, refused.Receipt)
+	}
+	return receipt, err
+}
+
 // requestProblem maps the workflow's own errors. place is where the request has its fields.
 func requestProblem(place string, err error) error {
 	if wrong, ok := errors.AsType[*payout.FieldError](err); ok {

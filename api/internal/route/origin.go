@@ -33,6 +33,9 @@ func (c *Call) WithPerson(ctx context.Context) context.Context {
 	return ledger.WithPerson(ctx, c.Principal.Person, c.Principal.Credential)
 }
 
+// FromConsole reports whether a page of the console or the panel makes the call.
+func (c *Call) FromConsole() bool { return c.Interface == fromConsole }
+
 // FromProgram reports whether hints should name requests and fields. The CLI prints command lines,
 // and the console turns those into links.
 func (c *Call) FromProgram() bool { return c.Interface == fromAPI }
