@@ -18,7 +18,7 @@ var examples = map[string][]string{
 	"resend":  {"amends resend P2V7K9M4X1QRT8WY6ZJ3N"},
 	"approve": {"amends approve P2V7K9M4X1QRT8WY6ZJ3N --why 'checked with the customer'"},
 	"reject":  {"amends reject P2V7K9M4X1QRT8WY6ZJ3N --why 'already refunded'"},
-	"cancel":  {"amends cancel P2V7K9M4X1QRT8WY6ZJ3N --why 'wrong amount'"},
+	"cancel":  {"amends cancel P2V7K9M4X1QRT8WY6ZJ3N --why 'wrong amount'", "amends cancel --all --why 'wrong file'"},
 	"payouts ls": {
 		"amends payouts ls --status PAID --month 2026-12",
 		"amends payouts ls --order 10001 -o json",

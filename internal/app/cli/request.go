@@ -19,6 +19,7 @@ type ask struct {
 
 	article      string
 	replaces     string
+	because      string
 	newAccount   bool
 	additionalTo []string
 }
@@ -41,6 +42,7 @@ func (a *app) requestCommand() *cobra.Command {
 	f.StringVar(&q.entry, "entry", "cli", "entry `point` of the request, such as order_detail")
 	f.StringVar(&q.earlier, "earlier", "", "`number` of an earlier payout that this one intentionally repeats")
 	f.StringVar(&q.replaces, "replaces", "", "`number` of the unpaid payout that this one replaces (default one with the same order, amount and reason)")
+	f.StringVar(&q.because, "because", "", "`why` --replaces names a payout that is waiting or paid: mistake cancels it, lowered rejects it, not_received opens a case")
 	f.BoolVar(&q.newAccount, "new-account", false, "confirm that a replacement goes to the order's account although the replaced payout had another one")
 	f.StringSliceVar(&q.additionalTo, "additional-to", nil, "`numbers` of payouts that this one neither replaces nor duplicates")
 	f.StringVar(&q.external, "external", "", "your external reference `number` for this request")
@@ -71,7 +73,7 @@ func requestOf(s *call.Session, q ask) (types.PayoutRequest, error) {
 	return types.PayoutRequest{
 		Money: m, Reason: q.reason, Entry: q.entry, OrderNo: q.order, Customer: q.customer, Payee: q.payee, Earlier: strings.ToUpper(q.earlier), External: q.external,
 		BuyerNote: q.buyerNote, RailNote: q.railNote, InternalNote: q.internalNote, Article: q.article,
-		Replaces: q.replaces, NewAccount: q.newAccount, AdditionalTo: domain.Several(q.additionalTo),
+		Replaces: q.replaces, Because: q.because, NewAccount: q.newAccount, AdditionalTo: domain.Several(q.additionalTo),
 	}, err
 }
 
@@ -81,18 +83,10 @@ func (a *app) payoutVerb(use, short string, command domain.Command, send func(ct
 	cmd := &cobra.Command{Use: use + " PAYOUT", Short: short, Args: cobra.ExactArgs(1)}
 	cmd.Flags().StringVar(&why, "why", "", "`reason` to record in the log")
 	d := a.Action(cmd, domain.RoleOwner).Watched(cmd)
-	byRequester := call.Is[domain.CancelPayout](command)
-	if byRequester {
-		describeRequesterDefault(cmd)
-	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		make := call.OfPayout(command, args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
+		return d.Give(cmd.Context(), nobodys(call.OfPayout(command, args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
 			return send(ctx, m, no, why, o...)
-		})
-		if !byRequester {
-			make = nobodys(make)
-		}
-		return d.Give(cmd.Context(), make)
+		})))
 	}
 	return cmd
 }
@@ -129,8 +123,6 @@ func (a *app) payoutActs() []*cobra.Command {
 		a.payoutVerb("reject", "Reject a payout that is awaiting approval", domain.RejectPayout{}, func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
 			return call.PayoutReceipt(m.Reject(ctx, no, why, o...))
 		}),
-		a.payoutVerb("cancel", "Cancel a payout that has not been submitted to a rail", domain.CancelPayout{}, func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
-			return call.PayoutReceipt(m.Cancel(ctx, no, why, o...))
-		}),
+		a.cancelCommand(),
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/totp"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/backfill"
 	"github.com/amends-ledger/amends/backup"
@@ -62,6 +63,8 @@ type Problem struct {
 	Key string `json:"idempotency_key,omitempty"` // of a verb that acts: asking again with it is safe
 	Refused
 	Failures []Failure `json:"failures,omitempty"` // of a refusal: every rule that failed
+
+	EarlierPayouts []types.EarlierPayout `json:"earlier_payouts,omitempty"` // as in the API
 
 	Taken bool `json:"-"` // the command was taken all the same
 }

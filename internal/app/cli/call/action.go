@@ -131,7 +131,11 @@ type Result struct {
 // PayoutReceipt reads the answer to a command about a payout.
 func PayoutReceipt(a client.Answer[types.PayoutReceipt], err error) (Result, error) {
 	v := a.Value
-	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, "", nil}, err
+	var hints []string
+	for _, earlier := range v.EarlierPayouts {
+		hints = append(hints, earlier.Hint)
+	}
+	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, "", hints}, err
 }
 
 // Receipt reads the answer to any other command.
@@ -337,6 +341,7 @@ func (s *Session) Refused(c Command, key string, said *client.Problem) *problem.
 	for _, f := range said.Failures {
 		p.Failures = append(p.Failures, s.Failing(f))
 	}
+	p.EarlierPayouts = said.EarlierPayouts
 	if said.Deciding < 0 || said.Deciding >= len(p.Failures) {
 		return p
 	}
@@ -344,6 +349,8 @@ func (s *Session) Refused(c Command, key string, said *client.Problem) *problem.
 	deciding.Deciding = len(p.Failures) > 1 && deciding.LiftedBy != ""
 	if said.Largest != nil {
 		deciding.Largest = said.Largest.Amount
+	}
+	if said.Largest != nil && !slices.ContainsFunc(said.EarlierPayouts, types.EarlierPayout.MayBeMeant) {
 		*deciding = deciding.Line(s.Call.Words.Say("refused.largest", "amount", said.Largest.Amount+" "+said.Largest.Currency))
 	}
 	return p
