@@ -25,18 +25,19 @@ func (v *visit) advice(f *types.Failure) []step {
 		return []step{{Text: v.say("advice.own")}, link}
 	}
 	_, commands, found := strings.Cut(f.Try, commandStart)
-	if !found {
-		if f.Try == "" {
-			return nil
-		}
-		return []step{{Text: capital(v.lang, amounts(f.Try))}}
-	}
 	var all []step
 	for _, name := range []string{"advice." + f.Rule + "/" + f.Name, "advice." + f.Rule} {
 		if hasText(name) {
 			all = append(all, step{Text: v.say(name)})
 			break
 		}
+	}
+	namesField := all != nil && (strings.Contains(f.Try, "--") || strings.Contains(f.Try, "_"))
+	if !found && !namesField {
+		if f.Try == "" {
+			return nil
+		}
+		return []step{{Text: capital(v.lang, amounts(f.Try))}}
 	}
 	for found {
 		args, rest := commandLine(commands)

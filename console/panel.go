@@ -19,7 +19,7 @@ const panelHeader = "Amends-Panel"
 
 // panelActions are the pages of the panel, with the buttons that it accepts on each.
 var panelActions = map[string][]string{
-	"pay":    {"ask", "check"},
+	"pay":    {"ask", "check", "not_received"},
 	"record": {"ask", "confirm", "resend", "cancel", "show"},
 }
 

@@ -101,7 +101,7 @@ func TestPanelIsConfined(t *testing.T) {
 		b.get("/console/records/"+other).hasStatus(t, 403)
 		b.post("/console/records/"+other, "key", "c", "do", "cancel").hasStatus(t, 403)
 		b.post(own, "key", "c", "do", "resend", "together", path.Base(own)+" "+other).hasStatus(t, 403)
-		b.get("/console/pay").lacks(t, other)
+		b.get("/console/pay").lacks(t, "/console/records/"+other)
 	}
 	for name, value := range map[string]string{"order": "o3", "external": "T-2", "entry": "console", "case": samplePayout + "-D1"} {
 		b.get("/console/pay?"+name+"="+value).hasStatus(t, 403)

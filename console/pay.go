@@ -21,7 +21,7 @@ import (
 var payPage = page{
 	name: "pay", path: "/pay", needs: []string{"request-payout", "check-payout", "get-order"},
 	does:    map[string]string{"orders show": "/pay?order={1}"},
-	actions: []string{"ask", "check"},
+	actions: []string{"ask", "check", "not_received"},
 	get: func(v *visit) (any, error) {
 		view := v.payView()
 		if v.wentBack() && view.Photos != nil {
@@ -68,6 +68,9 @@ func (p *payView) submit(v *visit) (to any, err error) {
 	}
 	if p.Order == nil {
 		return nil, errNoOrder
+	}
+	if v.action() == "not_received" {
+		return p.report(v)
 	}
 	if p.Photos != nil {
 		if err := p.Photos.read(v); err != nil {
@@ -155,8 +158,9 @@ type payView struct {
 	Article                                 string   // chosen; "" is the whole order
 	Articles                                []string // of the order, if it has several
 	Reasons                                 []reasonOption
-	Case                                    string      // the dispute case that this payout follows up
-	Photos                                  *photosView // nil if the user cannot attach any
+	Case                                    string       // the dispute case that this payout follows up
+	TotalAfter                              *types.Money // see totalAfter
+	Photos                                  *photosView  // nil if the user cannot attach any
 
 	relation
 	Choice *accountChoice // nil unless a replacement needs one
@@ -281,12 +285,10 @@ func (p *payView) prepare(v *visit) error {
 	if err := p.findRoomByReplacing(v); err != nil {
 		return err
 	}
-	if err := p.askAboutRest(v); err != nil {
-		return err
-	}
 	if err := p.findResent(v); err != nil {
 		return err
 	}
+	p.TotalAfter = p.totalAfter(v)
 	if p.Room.OnlyReason != "" {
 		p.offerOnly(v, p.Room.OnlyReason)
 	}
@@ -322,6 +324,9 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	}
 	if err := p.relation.complete(v, &q); err != nil {
 		return q, err
+	}
+	if p.evadesLimits() {
+		return q, p.wayToResend(v)
 	}
 	if err := p.completeRest(v, &q); err != nil {
 		return q, err

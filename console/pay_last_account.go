@@ -20,7 +20,7 @@ func (p *payView) offerLastAccount(v *visit) error {
 		return nil
 	}
 	chosen, isChosen := strings.CutPrefix(v.text("account"), samePrefix)
-	if len(p.Room.Unsettled) > 0 && !isChosen { // the request may turn out to be a replacement, which asks for itself
+	if p.Room.hasUnsettled && !isChosen { // the request may turn out to be a replacement, which asks for itself
 		return nil
 	}
 	for _, filter := range []client.PayoutFilter{{CustomerOf: p.OrderNo}, {OrderNo: p.OrderNo}} { // the newest may be a namesake's

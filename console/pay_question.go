@@ -10,10 +10,8 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/commandid"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 )
-
-// earlierAsked is as many payouts as a request's additional_to can name, less room for suspects.
-const earlierAsked = 90
 
 // An answer is a payout's number if that did not arrive, or else begins with one of these.
 const mistakePrefix, additionalPrefix = "mistake ", "additional "
@@ -21,10 +19,11 @@ const mistakePrefix, additionalPrefix = "mistake ", "additional "
 // earlierPayout is a payout that Pay asks about.
 type earlierPayout struct {
 	recordRow
-	Facts     string // who paid how much, when and why
-	Closing   string // who closed it, and why
-	MayCancel bool
-	OwesRest  bool
+	Facts   string // who paid how much, when and why
+	Closing string // who closed it, and why
+	Missing string // of its rest, if that is known
+
+	answers []types.EarlierAnswer // none for a payout that the API did not ask about
 }
 
 func (v *visit) earlierPayout(p types.Payout) earlierPayout {
@@ -38,12 +37,17 @@ func (v *visit) earlierPayout(p types.Payout) earlierPayout {
 	if c := p.Closed; c != nil {
 		e.Closing = v.say("unpaid.closed", "who", v.who(c.By), "why", c.Why)
 	}
-	mine := v.isCaller(p.RequestedBy) || v.caller.Role == string(domain.RoleOwner)
 	if v.panel != nil && !v.inPanel(&p) {
-		e.Href, mine = "", false
+		e.Href = ""
 	}
-	e.MayCancel = mine && e.AwaitsSending()
 	return e
+}
+
+// Offers reports whether an answer fits the payout.
+func (e earlierPayout) Offers(kind payout.AnswerKind) bool { return offers(e.answers, kind) }
+
+func offers(answers []types.EarlierAnswer, kind payout.AnswerKind) bool {
+	return slices.ContainsFunc(answers, func(a types.EarlierAnswer) bool { return a.Answer == string(kind) })
 }
 
 // AwaitsSending reports whether the payout can still be cancelled.
@@ -67,10 +71,10 @@ func (e earlierPayout) Mistake() string { return mistakePrefix + e.PayoutNo }
 // because is what a request has to say to replace the payout.
 func (e earlierPayout) because() domain.Because {
 	switch {
-	case e.MayCancel:
-		return domain.BecauseMistake
-	case e.IsPaid():
+	case e.Offers(payout.Report): // the limits then show why
 		return domain.BecauseNotReceived
+	case len(e.answers) > 0:
+		return domain.Because(e.answers[0].Because)
 	}
 	return ""
 }
@@ -97,31 +101,20 @@ func (r *relation) asksAbout(no string) bool {
 	return slices.Contains(numbersOf(slices.Concat(r.Earlier, r.Suspects)), no)
 }
 
-// askAboutEarlier lists a payout of each promise of the purchase that is not plainly paid, and the paid ones with
-// the form's reason or amount. It needs p.Room.
+// askAboutEarlier shows the payouts that the API lists for the form's reason and amount. It needs p.Room.
 func (p *payView) askAboutEarlier(v *visit) error {
 	if p.From != "" {
 		return nil
 	}
-	all, err := p.unsettledPayouts(v)
-	if err != nil {
+	if err := p.listEarlier(v); err != nil {
 		return err
-	}
-	alike, err := p.paidAlike(v)
-	if err != nil {
-		return err
-	}
-	for _, payout := range append(all, alike...) {
-		if len(p.Earlier) < earlierAsked && !p.asksAbout(payout.PayoutNo) {
-			p.Earlier = append(p.Earlier, v.earlierPayout(payout))
-		}
 	}
 	if p.answered == nil {
 		return nil
 	}
 	listed := p.asksAbout(p.answered.PayoutNo)
-	foreign := p.InPanel && !v.inPanel(p.answered)
-	if foreign && (!listed || p.Because == domain.BecauseMistake) {
+	mayCorrect := v.isCaller(p.answered.RequestedBy) || p.Because != domain.BecauseMistake
+	if foreign := p.InPanel && !v.inPanel(p.answered); foreign && !(listed && mayCorrect) {
 		return outsidePanel()
 	}
 	if !listed { // it has changed since, or the form has. The ledger judges the answer
@@ -130,32 +123,46 @@ func (p *payView) askAboutEarlier(v *visit) error {
 	return nil
 }
 
-func (p *payView) unsettledPayouts(v *visit) (all []types.Payout, _ error) {
-	numbers := p.Room.Unsettled
-	for some := range slices.Chunk(numbers[max(0, len(numbers)-earlierAsked):], payoutsPerFilter) {
-		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, page.Payouts...)
-	}
-	return slices.DeleteFunc(all, func(other types.Payout) bool { // a panel names others' payouts only if they are unpaid or closed
-		return p.InPanel && other.UnpaidSince == nil && other.Closed == nil && !v.inPanel(&other)
-	}), nil
-}
-
-// paidAlike is empty for a follow-up, which has said what it is for.
-func (p *payView) paidAlike(v *visit) ([]types.Payout, error) {
-	if p.Case != "" || p.Amount+p.Reason == "" || isZero(p.Order.PaidOut) {
-		return nil, nil
+func (p *payView) listEarlier(v *visit) error {
+	if !p.Room.hasEarlier && isZero(p.Order.PaidOut) { // the ordinary payout needs no further call
+		return nil
 	}
 	amount, _ := v.money(p.Amount) // the request reports a malformed one
-	filter := client.PayoutFilter{OrderNo: p.Order.OrderNo, WholePurchase: true, Statuses: []string{string(domain.Paid)}}
-	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: earlierAsked})
-	return slices.DeleteFunc(page.Payouts, func(other types.Payout) bool {
-		alike := other.Reason == p.Reason || other.Money == amount
-		return !alike || other.Misdirected
-	}), err
+	options := []client.Option{client.ForAmount(amount.Amount)}
+	if p.offersReason() {
+		options = append(options, client.ForReason(p.Reason))
+	}
+	limits, err := v.merchant.PayoutLimits(v.Context(), p.OrderNo, domain.PayoutOfDispute(p.Case), options...)
+	if err != nil {
+		return err
+	}
+	for _, listed := range limits.EarlierPayouts {
+		onlyRest := offers(listed.Answers, payout.Unrelated)
+		if onlyRest && p.Replaced != nil {
+			continue
+		}
+		record, err := v.merchant.Payout(v.Context(), listed.PayoutNo)
+		if onlyRest && isPreparing(err) { // paying does not depend on it, and the debt stays in To do
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		e := v.earlierPayout(record)
+		e.answers = listed.Answers
+		if p.InPanel && !v.isCaller(record.RequestedBy) { // the panel corrects only its user's requests
+			e.answers = slices.DeleteFunc(e.answers, func(a types.EarlierAnswer) bool { return a.Answer == string(payout.Mistake) })
+		}
+		if listed.Missing != nil {
+			e.Missing, _ = showMoney(listed.Missing) // the API wrote it
+		}
+		if onlyRest {
+			p.Underpaid = &e
+		} else {
+			p.Earlier = append(p.Earlier, e)
+		}
+	}
+	return nil
 }
 
 // addSuspect gives only the number of a payout that the user cannot read.

@@ -97,7 +97,7 @@ func (w *rangeWorld) request(view *payView, account string) types.PayoutRequest 
 	if view.Replaced != nil {
 		q.Replaces = view.Replaced.PayoutNo
 	} else {
-		q.AdditionalTo = domain.Several(view.Room.Unsettled)
+		q.AdditionalTo = domain.Several(numbersOf(view.Earlier))
 	}
 	return q
 }

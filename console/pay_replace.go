@@ -78,7 +78,7 @@ func (p *payView) relate(v *visit) error {
 			return err
 		}
 	}
-	p.Answer = v.text("unpaid")
+	p.Answer, p.Rest = v.text("unpaid"), v.text("rest")
 	no, isMistake := strings.CutPrefix(p.Answer, mistakePrefix)
 	switch {
 	case !domain.IsPayoutNo(no):

@@ -2,20 +2,41 @@ package console
 
 import (
 	"errors"
+	"net/url"
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 )
 
-// resendLimits count a payout that did not arrive until its case is upheld. Their usual advice, to request
-// what is left, would underpay the customer.
-var resendLimits = []domain.Rule{
-	domain.RuleOrderAmountExceeded, domain.RuleOrderCountExceeded, domain.RuleOrderWindowClosed,
-	domain.RuleCustomerLimitExceeded,
+func limitsResend(f types.Failure) bool { return payout.CountsEarlier(domain.Rule(f.Rule)) }
+
+// Reportable returns the payouts that cannot be sent again before a case is upheld, and have none yet.
+func (p *payView) Reportable() []earlierPayout {
+	return slices.DeleteFunc(slices.Clone(p.Earlier), func(e earlierPayout) bool { return !e.Offers(payout.Report) || e.IsDisputed() })
 }
 
-func limitsResend(f types.Failure) bool { return slices.Contains(resendLimits, domain.Rule(f.Rule)) }
+// evadesLimits reports whether a resend that has no room would go out under the reason that has an allowance.
+func (p *payView) evadesLimits() bool {
+	if p.resent == nil || p.Reason == p.resent.Reason {
+		return false
+	}
+	return slices.ContainsFunc(p.Earlier, func(e earlierPayout) bool { return e.PayoutNo == p.resent.PayoutNo && e.Offers(payout.Report) })
+}
+
+// report passes on that one of the order's payouts did not arrive.
+func (p *payView) report(v *visit) (any, error) {
+	was, err := p.payoutOfOrder(v, v.text("payout"))
+	if err != nil {
+		return nil, err
+	}
+	complaint := types.DisputeOpen{Kind: domain.DisputeNotReceived, Why: v.text("why")}
+	if _, err := v.merchant.Contest(v.Context(), was.PayoutNo, complaint, v.key("dispute")); err != nil {
+		return nil, err
+	}
+	return v.goTo(Root + "/pay?order=" + url.QueryEscape(p.OrderNo))
+}
 
 // findResent notes the paid payout that the form sends again, if any. It needs p.Room.
 func (p *payView) findResent(v *visit) error {
@@ -55,7 +76,7 @@ func (p *payView) hideShortRange() {
 	}
 }
 
-// explainResend replaces a refusal by one of resendLimits, and returns any other error as it is.
+// explainResend replaces a refusal by a limit that counts the resent payout, and returns any other error as it is.
 func (p *payView) explainResend(v *visit, err error) error {
 	refused, ok := errors.AsType[*types.Problem](err)
 	if !ok || refused.Deciding >= len(refused.Failures) {

@@ -1,51 +1,19 @@
 package console
 
 import (
-	"slices"
-
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
-// askAboutRest asks whether the request pays the rest of an underpaid payout, because the ledger counts only
-// a request that names it. It needs p.Earlier.
-func (p *payView) askAboutRest(v *visit) error {
-	hasPurpose := p.Case != "" || p.Replaced != nil
-	if hasPurpose || p.InPanel || isZero(p.Order.PaidOut) || !v.can("list-payout-events") {
+// totalAfter is what the customer will have for the order after a follow-up or a payout toward a rest. It shows
+// an amount that was meant as the total before it is paid. It is nil for any other payout.
+func (p *payView) totalAfter(v *visit) *types.Money {
+	paysMore := p.Case != "" || domain.IsPayoutNo(p.Rest)
+	amount, err := v.money(p.Amount)
+	if !paysMore || p.resent != nil || err != nil {
 		return nil
 	}
-	p.Rest = v.text("rest")
-	filter := client.PayoutFilter{OrderNo: p.Order.OrderNo, WholePurchase: true, Statuses: []string{string(domain.Paid)}}
-	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: earlierAsked})
-	if isPreparing(err) { // paying does not depend on it, and the debt stays in To do
-		return nil
-	}
-	for _, paid := range page.Payouts {
-		owed, err := v.isRestOwed(paid.PayoutNo)
-		if err != nil {
-			return err
-		}
-		if i := slices.Index(numbersOf(p.Earlier), paid.PayoutNo); i >= 0 {
-			p.Earlier[i].OwesRest = owed
-		} else if owed {
-			p.Underpaid = new(v.earlierPayout(paid))
-		}
-	}
-	return err
-}
-
-// isRestOwed reads the payout's events, because an agent cannot read its cases.
-func (v *visit) isRestOwed(no string) (owed bool, err error) {
-	err = v.eachEvent(no, func(event domain.Event) {
-		switch e := event.(type) {
-		case domain.DisputeResolved:
-			owed = owed || e.RestOwed
-		case domain.DisputeSettled:
-			owed = false
-		}
-	})
-	return owed, err
+	return new(minor(minorOf(types.Sum(p.Order.PaidOut))+minorOf(types.Sum(amount)), domain.Currency(amount.Currency)))
 }
 
 // completeRest keeps the answer once the rest is paid, so that a form that is sent again makes the same request.

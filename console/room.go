@@ -17,7 +17,7 @@ type room struct {
 	From     *types.Money // the figures do not hold for less; nil: they do
 	Limits   []limitLeft
 	Obstacle *problemBox // why no amount is possible
-	usedUp   bool        // an obstacle is one of resendLimits
+	usedUp   bool        // see limitsResend
 
 	// The order lacks these, so the request has to supply them.
 	NeedsCustomer, NeedsPayee bool
@@ -25,7 +25,8 @@ type room struct {
 	PayeeDoubtful             bool // it may have an error
 	NoRail                    bool
 
-	Unsettled []string // a payout of each promise of the purchase that is not plainly paid
+	hasUnsettled bool // a promise of the purchase is not plainly paid
+	hasEarlier   bool // the API asks about earlier payouts, whatever the reason and the amount
 
 	ClaimReview *types.Money // a claim above it needs an approval of its own; nil: none does
 
@@ -56,8 +57,7 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, beca
 		return nil, err
 	}
 	r := v.withAllowance(v.roomWithin(&limits), limits)
-	offered := slices.ContainsFunc(p.Reasons, func(o reasonOption) bool { return o.Code == p.Reason })
-	if r.Obstacle != nil || !offered {
+	if r.Obstacle != nil || !p.offersReason() {
 		return r, nil
 	}
 	limits, err = v.merchant.PayoutLimits(v.Context(), p.OrderNo, earlier, append(options, client.ForReason(p.Reason))...)
@@ -68,6 +68,10 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, beca
 		r.Most, r.Freely, r.From, r.Limits = own.Most, own.Freely, own.From, own.Limits
 	}
 	return r, nil
+}
+
+func (p *payView) offersReason() bool {
+	return slices.ContainsFunc(p.Reasons, func(o reasonOption) bool { return o.Code == p.Reason })
 }
 
 // claimReview returns the limit for typed accounts if it may stop an agent's payout later, and nil otherwise.
@@ -128,7 +132,7 @@ func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 	currency := domain.Currency(v.about.Profile.Currency)
 	r := &room{Marked: limits.CustomerMarked, Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
 	r.PayeeAbsent, r.PayeeDoubtful, r.NoRail = limits.PayeeAbsent, limits.PayeeDoubtful, limits.NoRail
-	r.Unsettled = domain.Each(limits.Unsettled)
+	r.hasUnsettled, r.hasEarlier = limits.Unsettled != nil, len(limits.EarlierPayouts) > 0
 	if r.NoRail && len(limits.Obstacles) == 0 {
 		r.Obstacle = &problemBox{Title: v.say("pay.impossible"), Rules: []ruleBox{{What: v.say("pay.no_rail")}}}
 		return r
