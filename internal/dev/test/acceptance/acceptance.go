@@ -16,11 +16,17 @@ import (
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
+// offsetFile is the variable that names the file of clocktest.OffsetBy.
+const offsetFile = "CLOCKED_OFFSET_FILE"
+
 // Dispatch must be the first call of TestMain. It does not return in a process that a test started.
 func Dispatch() {
 	if os.Getenv(asProgram) != "" {
 		if clocktest.Inherited() {
 			os.Exit(cli.MainWithClock("", clocktest.Clock{}))
+		}
+		if file := os.Getenv(offsetFile); file != "" {
+			os.Exit(cli.MainWithClock("", clocktest.OffsetBy(file)))
 		}
 		os.Exit(cli.Main(""))
 	}

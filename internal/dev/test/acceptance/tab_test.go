@@ -21,6 +21,7 @@ type tab struct {
 	at     *url.URL
 	status int
 	page   *html.Node
+	panel  string // the credential of a pay panel, if the tab shows one
 }
 
 func newTab(t *testing.T, address string) *tab {
@@ -44,6 +45,9 @@ func (b *tab) load(method, address string, form url.Values) {
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	r.Header.Set("Accept-Language", "en")
+	if b.panel != "" {
+		r.Header.Set("Amends-Panel", b.panel)
+	}
 	response, err := b.client.Do(r)
 	b.must(err)
 	defer response.Body.Close()
@@ -70,6 +74,18 @@ func (b *tab) open(address string) *tab {
 // and confirms if the next page asks.
 func (b *tab) do(button string, pairs ...string) *tab {
 	b.t.Helper()
+	b.submit(button, pairs...)
+	for _, next := range elements(b.wantOK().page, "button") {
+		if attribute(next, "name") == "confirmation" {
+			return b.do(attribute(next, "value"))
+		}
+	}
+	return b
+}
+
+// submit is the first step of do, whatever the response.
+func (b *tab) submit(button string, pairs ...string) {
+	b.t.Helper()
 	for _, form := range elements(b.page, "form") {
 		for _, pressed := range elements(form, "button") {
 			if attribute(form, "method") != "post" || attribute(pressed, "value") != button {
@@ -80,16 +96,10 @@ func (b *tab) do(button string, pairs ...string) *tab {
 				values.Set(pair[0], pair[1])
 			}
 			b.load(http.MethodPost, attribute(form, "action"), values)
-			for _, next := range elements(b.wantOK().page, "button") {
-				if attribute(next, "name") == "confirmation" {
-					return b.do(attribute(next, "value"))
-				}
-			}
-			return b
+			return
 		}
 	}
 	b.t.Fatalf("%s has no button %q: %s", b.at, button, b.text("main"))
-	return nil
 }
 
 // text is that of the first element with this tag or #id.
