@@ -8,42 +8,24 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
+
+	"github.com/shopspring/decimal"
 
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 )
 
-// ticketView is a program's own projection: the promises that are paid on each ticket.
+// ticketView is a program's own projection: the net amount paid on each ticket.
 type ticketView struct {
-	Paid     map[string]int
-	Promises map[string]promiseRow // by number
-	// The checkpoint. With the event's ID, the ledger notices a position that it no longer has.
-	Position int64
-	Event    string
+	Net    map[string]decimal.Decimal
+	Cursor string
 }
 
-type promiseRow struct{ Ticket, Standing string }
-
-// note takes the new standing of a promise, which belongs to the ticket of its first payout.
-func (v ticketView) note(p *types.EventPayout) {
-	row, known := v.Promises[p.PromiseNo]
-	if !known {
-		row.Ticket = p.External
-	}
-	if strings.HasPrefix(row.Standing, "paid") { // paid or paid_twice
-		v.Paid[row.Ticket]--
-	}
-	if strings.HasPrefix(p.Standing, "paid") {
-		v.Paid[row.Ticket]++
-	}
-	v.Promises[p.PromiseNo] = promiseRow{row.Ticket, p.Standing}
-}
-
-// followTickets keeps the view in a file up to date, for as long as changed returns true.
-func followTickets(ctx context.Context, c *client.Client, file string, changed func(ticketView) bool) error {
-	view := ticketView{Paid: map[string]int{}, Promises: map[string]promiseRow{}}
+// followTickets keeps the view in a file up to date, until ctx ends or an outage lasts too long. It is always
+// safe to call it again. To rebuild the view, delete the file.
+func followTickets(ctx context.Context, c *client.Client, file string, changed func(ticketView)) error {
+	var view ticketView
 	stored, err := os.ReadFile(file)
 	if err == nil {
 		err = json.Unmarshal(stored, &view)
@@ -51,31 +33,29 @@ func followTickets(ctx context.Context, c *client.Client, file string, changed f
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	filter := client.EventFilter{Follow: true, After: view.Position, AfterEvent: view.Event}
-	for e, err := range c.Events(ctx, filter) {
-		if err != nil {
-			return err // POSITION_LOST follows a restore or going live: delete the file to rebuild the view
+	return c.Subscribe(ctx, view.Cursor, func(batch client.EventBatch) error {
+		if batch.Reset { // the first run, a rebuild, a restore, or going live
+			view.Net = map[string]decimal.Decimal{}
 		}
-		if e.Payout == nil || e.Payout.Standing == "" {
-			continue
+		for _, e := range batch.Events {
+			if p := e.Payout; p != nil && p.NetAmount != "" {
+				view.Net[p.External] = view.Net[p.External].Add(decimal.RequireFromString(p.NetAmount))
+			}
 		}
-		view.note(e.Payout)
-		if e.Payout.Merged != "" {
-			view.note(&types.EventPayout{PromiseNo: e.Payout.Merged, Standing: "merged"})
-		}
-		// Rows and checkpoint are stored together, so no event counts twice. In a database, use one transaction.
-		view.Position, view.Event = e.Position, e.ID
+		// Rows and cursor are stored together, so no event counts twice. In a database, use one transaction.
+		view.Cursor = batch.Cursor
 		if err := os.WriteFile(file+".new", must(json.Marshal(view)), 0o600); err != nil {
 			return err
 		}
-		if err := os.Rename(file+".new", file); err != nil || !changed(view) {
+		if err := os.Rename(file+".new", file); err != nil {
 			return err
 		}
-	}
-	return nil
+		changed(view)
+		return nil
+	})
 }
 
-// A projection beside a running ledger. It stops after each payout, and resumes at its checkpoint.
+// A projection beside a running ledger. It stops after each payout, and resumes at its cursor.
 func Example_projection() {
 	ctx, dir := context.Background(), must(os.MkdirTemp("", "amends"))
 	defer os.RemoveAll(dir)
@@ -87,25 +67,26 @@ func Example_projection() {
 	must(shop.OpenService(ctx, "1.1", owner))
 
 	for i, ticket := range []string{"T-1", "T-2", "T-1"} {
-		stopped := make(chan error)
-		go func() {
-			stopped <- followTickets(ctx, ledger.Client(), filepath.Join(dir, "tickets.json"), func(view ticketView) bool {
-				paid := view.Paid["T-1"]+view.Paid["T-2"] > i
-				if paid {
-					fmt.Println(view.Paid)
-				}
-				return !paid
-			})
-		}()
 		no := must(shop.RequestPayout(ctx, types.PayoutRequest{
 			Money: types.Money{Amount: "5.00", Currency: "CNY"}, Reason: "shipping", External: ticket, OrderNo: fmt.Sprint(1001 + i),
 			Order: &types.OrderFacts{State: "completed", Customer: fmt.Sprint("buyer-", i), Total: types.Money{Amount: "80.00", Currency: "CNY"}},
-		}, owner)).Value.PayoutNo
-		must(shop.Confirm(ctx, no, must(shop.SandboxCode(ctx, no, owner)).Code, owner))
-		must(0, <-stopped)
+		}, owner, client.WithKey(fmt.Sprint("request-", i)))).Value.PayoutNo
+		must(shop.ConfirmSMS(ctx, no, must(shop.SandboxCode(ctx, no, owner)).Code, owner))
+
+		following, stop := context.WithCancel(ctx)
+		err := followTickets(following, ledger.Client(), filepath.Join(dir, "tickets.json"), func(view ticketView) {
+			if view.Net["T-1"].Add(view.Net["T-2"]).IntPart() == int64(5*(i+1)) {
+				fmt.Println(view.Net)
+				stop()
+			}
+		})
+		stop()
+		if !errors.Is(err, context.Canceled) {
+			panic(err)
+		}
 	}
 	// Output:
-	// map[T-1:1]
-	// map[T-1:1 T-2:1]
-	// map[T-1:2 T-2:1]
+	// map[T-1:5]
+	// map[T-1:5 T-2:5]
+	// map[T-1:10 T-2:5]
 }

@@ -1,5 +1,5 @@
-// Package client talks to a ledger over its HTTP API: every operation as a method with
-// the types of package api/types.
+// Package client calls an Amends ledger over its HTTP API. Each operation is a method, with the
+// types of package api/types. amends.Open returns the same client for an embedded ledger.
 //
 //	c, err := client.New("https://ledger.example", client.Options{Tokens: client.Token(token)})
 //	m := c.Merchant("m_8")
@@ -11,7 +11,7 @@
 //   - [Merchant.OpenService]: the owner accepts the agreement.
 //   - [Merchant.SetQuota]: the owner limits what an agent may pay.
 //   - [Merchant.RequestPayout]: an agent requests a payout, and gets a code by SMS.
-//   - [Merchant.Confirm]: the agent enters the code. This is the command ConfirmSMS.
+//   - [Merchant.ConfirmSMS]: the agent enters the code.
 //   - [Merchant.Wallet]: the wallet balance.
 //   - [Merchant.Quota]: an agent's quota usage.
 //   - [Merchant.Payouts]: the payout records.
@@ -21,27 +21,36 @@
 //	money := types.Money{Amount: "12.30", Currency: "CNY"}
 //	request := types.PayoutRequest{OrderNo: "1001", Reason: "shipping", Money: money}
 //	asked, err := m.RequestPayout(ctx, request, client.WithKey("ticket-1"))
-//	confirmed, err := m.Confirm(ctx, asked.Value.PayoutNo, code)
+//	confirmed, err := m.ConfirmSMS(ctx, asked.Value.PayoutNo, code)
 //
-// # Money is moved once
+// # A view of your own
 //
-// Every command carries an Idempotency-Key: the one of WithKey, else one that is drawn
-// for the call and kept over all its tries. What may have been lost on the way is sent
-// again with that key, so it is done once however often it arrives. Store the key
-// before you call (NewKey), and a process that dies in the middle can ask again too.
+// [Client.Subscribe] delivers every event once and in order. Store each batch's cursor with your data:
 //
-// A call is sent again if it gets no response, or one for which Problem.NeedsRetry is true. It waits
-// for Retry-After or a jittered backoff, and after Options.Patience returns one of these:
+//	err := c.Subscribe(ctx, storedCursor, func(b client.EventBatch) error {
+//		// In one transaction: if b.Reset, empty your tables. Apply b.Events. Store b.Cursor.
+//		return nil
+//	})
 //
-//   - *OutcomeUnknown: a try may have been taken and nobody has said what became of it.
-//     Ask again with the same key. A new key could pay a second time.
-//   - *Unavailable: no try was taken. Retry later with the same key.
-//   - *Problem (RFC 9457): the server's answer. Code names it for ever, Failures are all
-//     rules that refused a command; a refusal is stored, and the same key gets it again.
+// [types.EventPayout] has what sums and lists need. [Merchant.Replay] tells why a payout was decided as it was.
+//
+// # Retries
+//
+// Every command has an idempotency key: the one from [WithKey], or else a random one that all attempts
+// of the call share. A command takes effect once per key. Store the key before you call (see [NewKey]),
+// so that your program can also retry after its own crash.
+//
+// The client retries a call that gets no response, or one for which Problem.NeedsRetry is true. It waits
+// for Retry-After or a jittered backoff. A call fails with one of these errors:
+//
+//   - *OutcomeUnknown: Options.Patience has run out, and the command may have taken effect. Retry with the
+//     same key. A new key could pay a second time.
+//   - *Unavailable: Options.Patience has run out, and nothing has happened. Retry later with the same key.
+//   - *Problem (RFC 9457): the server's response. Its Code is stable, and Failures lists every rule that
+//     refused the command. A refusal is stored, so the same key gets it again.
 //
 // [IsFinal] tells a worker whether to give up on a request, or to send it again later.
 //
-// Lists are iterators that fetch page after page; feeds of events go on behind the last
-// event when a connection breaks. Tokens are sent to the server that New names and to
-// nobody else: redirects are not followed.
+// Lists are iterators that fetch page after page. The token is sent only to the server that was given to
+// [New]: redirects are not followed.
 package client

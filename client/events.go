@@ -36,6 +36,8 @@ const (
 	// feedSilence is longer than a server says nothing (20 s): then the connection is
 	// dead, whatever the network thinks.
 	feedSilence = time.Minute
+	// minFeedLife is longer than a proxy takes to break a connection that it cannot serve.
+	minFeedLife = time.Second
 	// maxEvent bounds one event of a feed in bytes.
 	maxEvent = 4 << 20
 	// eventStream is the media type of Server-Sent Events.
@@ -46,13 +48,23 @@ const (
 // are for platforms and auditors. A connection that breaks is made again behind the last
 // event: none is missed and none comes twice. The iterator ends with the first error that
 // does not pass; a feed that follows ends with the context, and its error.
+//
+// To keep a sum or a table, use [Client.Subscribe], which also handles a restore and going live.
 func (c *Client) Events(ctx context.Context, f EventFilter, opts ...Option) iter.Seq2[types.Event, error] {
-	return c.feed(ctx, f, func() *call { return newCall("follow events", http.MethodGet, "/v1/events", opts) })
+	return c.feed(ctx, f, eventsCall(opts))
+}
+
+func eventsCall(opts []Option) func() *call {
+	return func() *call { return newCall("follow events", http.MethodGet, "/v1/events", opts) }
+}
+
+func (m Merchant) eventsCall(opts []Option) func() *call {
+	return func() *call { return m.call("follow events", http.MethodGet, opts, fixed("/events")) }
 }
 
 // Events are the events of the merchant, in order, like those of Client.Events.
 func (m Merchant) Events(ctx context.Context, f EventFilter, opts ...Option) iter.Seq2[types.Event, error] {
-	return m.c.feed(ctx, f, func() *call { return m.call("follow events", http.MethodGet, opts, fixed("/events")) })
+	return m.c.feed(ctx, f, m.eventsCall(opts))
 }
 
 // Changes are the events of the merchant without what they say: the data name the payout,
@@ -61,52 +73,47 @@ func (m Merchant) Changes(ctx context.Context, f EventFilter, opts ...Option) it
 	return m.c.feed(ctx, f, func() *call { return m.call("follow changes", http.MethodGet, opts, fixed("/changes")) })
 }
 
-// feed yields events over as many connections as it takes.
 func (c *Client) feed(ctx context.Context, f EventFilter, newCall func() *call) iter.Seq2[types.Event, error] {
 	return func(yield func(types.Event, error) bool) {
-		f.Follow = f.Follow || f.SSE
-		failed, since := 0, time.Now() // tries without an event, and since when
-		for {
-			call := newCall()
-			if call.err != nil {
-				yield(types.Event{}, fmt.Errorf("%s: %w", call.operation, call.err))
-				return
-			}
-			s := stream{c: c, filter: &f, yield: yield}
-			v := s.run(ctx, call)
-			if s.stopped {
-				return
-			}
-			if s.got > 0 || v.err == nil {
-				failed, since = 0, time.Now()
-			}
-			if v.err == nil && !f.Follow {
-				return
-			}
-			if v.err == nil { // the server ends connections that are old
-				v = verdict{err: io.EOF, again: true}
-			} else {
-				failed++
-			}
-			wait := max(v.after, backOff(max(failed, 1)))
-			switch {
-			case ctx.Err() != nil:
-				yield(types.Event{}, fmt.Errorf("%s: %w", call.operation, ctx.Err()))
-				return
-			case !v.again || failed == c.o.Tries || time.Since(since)+wait > c.o.Patience:
-				err := v.err
-				if v.again {
-					err = &Unavailable{call.operation, "", failed, v.err}
-				} else {
-					err = fmt.Errorf("%s: %w", call.operation, err)
-				}
-				yield(types.Event{}, err)
-				return
-			}
-			if err := c.sleep(ctx, wait); err != nil {
-				yield(types.Event{}, fmt.Errorf("%s: %w", call.operation, err))
-				return
-			}
+		if err := c.follow(ctx, &f, newCall, func(e types.Event) bool { return yield(e, nil) }); err != nil {
+			yield(types.Event{}, err)
+		}
+	}
+}
+
+// follow yields events over as many connections as it takes. f always has the position of the latest.
+func (c *Client) follow(ctx context.Context, f *EventFilter, newCall func() *call, yield func(types.Event) bool) error {
+	f.Follow = f.Follow || f.SSE
+	failed, since := 0, time.Now() // attempts of the current outage, and its start
+	for {
+		call := newCall()
+		if call.err != nil {
+			return fmt.Errorf("%s: %w", call.operation, call.err)
+		}
+		s := stream{c: c, filter: f, yield: yield}
+		v := s.run(ctx, call)
+		if s.stopped || v.err == nil && !f.Follow {
+			return nil
+		}
+		if v.err == nil || s.hasWorked(v.err) {
+			failed, since = 0, time.Now()
+		}
+		if v.err == nil { // the server ends connections that are old
+			v = verdict{err: io.EOF, again: true}
+		} else {
+			failed++
+		}
+		wait := max(v.after, backOff(max(failed, 1)))
+		switch {
+		case ctx.Err() != nil:
+			return fmt.Errorf("%s: %w", call.operation, ctx.Err())
+		case !v.again:
+			return fmt.Errorf("%s: %w", call.operation, v.err)
+		case failed == c.o.Tries || time.Since(since)+wait > c.o.Patience:
+			return &Unavailable{call.operation, "", failed, v.err}
+		}
+		if err := c.sleep(ctx, wait); err != nil {
+			return fmt.Errorf("%s: %w", call.operation, err)
 		}
 	}
 }
@@ -115,9 +122,20 @@ func (c *Client) feed(ctx context.Context, f EventFilter, newCall func() *call) 
 type stream struct {
 	c       *Client
 	filter  *EventFilter
-	yield   func(types.Event, error) bool
+	yield   func(types.Event) bool
+	opened  time.Time // zero unless the server has accepted the request
 	got     int
 	stopped bool // the caller wants no more
+}
+
+// hasWorked reports whether the connection was good before it broke, so that the break starts a new outage.
+// A quiet ledger sends no event to prove that.
+func (s *stream) hasWorked(broke error) bool {
+	alive := time.Since(s.opened)
+	if errors.Is(broke, errSilent) {
+		alive -= feedSilence
+	}
+	return s.got > 0 || !s.opened.IsZero() && alive > minFeedLife
 }
 
 // run reads events until the connection ends. No error: it ended in order.
@@ -159,6 +177,7 @@ func (s *stream) run(ctx context.Context, call *call) verdict {
 	if response.StatusCode != http.StatusOK {
 		return refusedFeed(response)
 	}
+	s.opened = time.Now()
 	s.filter.Epoch = response.Header.Get("Ledger-Epoch")                                         // the server has accepted After as a position of it
 	if after, err := strconv.ParseInt(response.Header.Get("Ledger-After"), 10, 64); err == nil { // the log was moved
 		s.filter.After = after
@@ -229,7 +248,7 @@ func (s *stream) event(line []byte) error {
 	}
 	s.filter.After, s.filter.AfterEvent = e.Position, e.ID
 	s.got++
-	s.stopped = !s.yield(e, nil)
+	s.stopped = !s.yield(e)
 	if s.filter.Limit > 0 {
 		s.filter.Limit--
 		s.stopped = s.stopped || s.filter.Limit == 0

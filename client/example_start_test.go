@@ -59,7 +59,7 @@ func ExampleMerchant_RequestPayout() {
 }
 
 // The code authorizes the payout. The server then pays it in the background.
-func ExampleMerchant_Confirm() {
+func ExampleMerchant_ConfirmSMS() {
 	shop, ctx, end := exampleShop()
 	defer end()
 
@@ -72,7 +72,7 @@ func ExampleMerchant_Confirm() {
 	if err != nil {
 		panic(err)
 	}
-	confirmed, err := m.Confirm(ctx, asked.Value.PayoutNo, code)
+	confirmed, err := m.ConfirmSMS(ctx, asked.Value.PayoutNo, code)
 	if err != nil {
 		panic(err)
 	}

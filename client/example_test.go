@@ -47,7 +47,7 @@ func Example() {
 	if err != nil {
 		panic(err)
 	}
-	confirmed, err := m.Confirm(ctx, asked.Value.PayoutNo, code)
+	confirmed, err := m.ConfirmSMS(ctx, asked.Value.PayoutNo, code)
 	if err != nil {
 		panic(err)
 	}

@@ -23,7 +23,7 @@ func TestHintSuitsTheCaller(t *testing.T) {
 	t.Parallel()
 	w := opened(t)
 	first := took(w.as(agent).Merchant("m1").RequestPayout(t.Context(), shipping("o1", "5.00")))(t).Value.PayoutNo
-	for program, want := range map[string]string{"curl/8.5.0": "earlier_payout_no=" + first, "amends/0.7.0": "--earlier " + first} {
+	for program, want := range map[string]string{"curl/8.5.0": "replaces=" + first + ", because=mistake", "amends/0.7.0": "--replaces " + first + " --because mistake"} {
 		c, err := client.New(w.http.URL, client.Options{Tokens: agent, UserAgent: program})
 		must(t, err)
 		if p := refusalOf(t, c, shipping("o1", "5.00")); !strings.Contains(p.Hint, want) || p.Hint != p.Failures[0].Try {

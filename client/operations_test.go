@@ -171,7 +171,7 @@ func payouts(ctx context.Context, t *testing.T, w *world, boss, amy, market clie
 	}
 	_, err = amy.Confirm(ctx, no, wrong)
 	equal(t, problem(t, err).Code, "SMS_WRONG")
-	confirmed := took(amy.Confirm(ctx, no, code))(t)
+	confirmed := took(amy.ConfirmSMS(ctx, no, code))(t)
 	paid := paidOut(ctx, t, boss, no, confirmed.Position)
 	equal(t, paid.Money, cny("12.30"))
 	events, err := boss.PayoutEvents(ctx, no, client.MinPosition(paid.Position))

@@ -43,11 +43,15 @@ func ForReason(reason string) Option { return func(c *call) { c.set("reason", re
 // WithRange makes CheckPayout also return how large the request could be.
 func WithRange() Option { return func(c *call) { c.set("range", "true") } }
 
-// Confirm is the command ConfirmSMS: it submits the SMS code of a payout.
-// A wrong one counts; after a few the code is
-// void. A try that broke off is compared once, however often it is sent.
-func (m Merchant) Confirm(ctx context.Context, payoutNo, code string, opts ...Option) (Answer[types.PayoutReceipt], error) {
+// ConfirmSMS submits the SMS code of a payout. Each wrong code uses an attempt, and after a few the code
+// is locked. A call that is retried counts once.
+func (m Merchant) ConfirmSMS(ctx context.Context, payoutNo, code string, opts ...Option) (Answer[types.PayoutReceipt], error) {
 	return m.deed(ctx, "confirm", payoutNo, types.Deed{Code: code}, opts)
+}
+
+// Confirm is the same as [Merchant.ConfirmSMS].
+func (m Merchant) Confirm(ctx context.Context, payoutNo, code string, opts ...Option) (Answer[types.PayoutReceipt], error) {
+	return m.ConfirmSMS(ctx, payoutNo, code, opts...)
 }
 
 // Resend asks for a new code; the one before is void.

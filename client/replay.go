@@ -9,8 +9,8 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 )
 
-// Replay tells a payout or a refused request from the log alone: what was known, which rule
-// decided, and the state before and after each event.
+// Replay reconstructs a payout or a refused request from the log alone: what was known, which rule
+// decided, and the state before and after each event. It also accepts the number of a case.
 func (m Merchant) Replay(ctx context.Context, payoutNo string, opts ...Option) (types.PayoutReplay, error) {
 	return ask[types.PayoutReplay](ctx, m.c, m.payout("replay payout", http.MethodGet, payoutNo, opts, fixed("/replay")))
 }

@@ -97,7 +97,7 @@ func (c *Client) Rails(ctx context.Context, book bool, opts ...Option) (types.Ra
 	return ask[types.Rails](ctx, c, out)
 }
 
-// RailCallback is a rail's word on a payout that it was given. It is a processor's.
+// RailCallback reports a payout's outcome. It needs a processor's token whose subject is the rail's name.
 // After an error, report it again unless [IsFinal].
 func (c *Client) RailCallback(ctx context.Context, rail string, word types.RailCallback, opts ...Option) (Answer[types.Changed], error) {
 	s, err := segment("the rail", rail)
