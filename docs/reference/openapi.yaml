@@ -1864,8 +1864,20 @@ components:
             $ref: "#/components/schemas/Event"
           maxItems: 1000
           type: array
+        loosened:
+          description: For a published policy, the limits that it removes or loosens, in words
+          items:
+            type: string
+          maxItems: 200
+          type: array
         merchant:
           type: string
+        notes:
+          description: For a published policy, what else may be a mistake, in words
+          items:
+            type: string
+          maxItems: 200
+          type: array
         position:
           description: Position of the last event; 0 if nothing changed
           format: int64
@@ -3090,7 +3102,7 @@ components:
           type: string
         claimed:
           $ref: "#/components/schemas/Money"
-          description: Amount that the complaint asks for
+          description: How much the complaint says is missing, not the total
         customer_is_party:
           description: Whether the customer has complained, and so sees the case through a claim link
           type: boolean
@@ -3204,7 +3216,7 @@ components:
           type: integer
         claimed:
           $ref: "#/components/schemas/Money"
-          description: Amount that the complaint asks for
+          description: How much the complaint says is missing, not the total
         customer_is_party:
           description: Whether the customer has complained, and so sees the case through a claim link
           type: boolean
@@ -3423,7 +3435,7 @@ components:
           type: string
         claimed:
           $ref: "#/components/schemas/Money"
-          description: Amount that the complaint asks for
+          description: How much the complaint says is missing, not the total
         kind:
           description: Defaults to other
           enum:
@@ -3804,6 +3816,78 @@ components:
       required:
         - type
         - data
+      type: object
+    EarlierAnswer:
+      additionalProperties: false
+      properties:
+        additional_to:
+          items:
+            type: string
+          type: array
+        answer:
+          description: "mistake: the request corrects it. not_received: the request sends it again. report: it did not arrive and the limits still count it, so open a dispute of the kind not_received, and request nothing yet. rest: the request pays toward what is missing. unrelated: the rest stays owed. additional: both are paid"
+          enum:
+            - mistake
+            - not_received
+            - report
+            - rest
+            - unrelated
+            - additional
+          type: string
+        because:
+          enum:
+            - mistake
+            - not_received
+          type: string
+        replaces:
+          type: string
+      required:
+        - answer
+      type: object
+    EarlierPayout:
+      additionalProperties: false
+      properties:
+        answers:
+          description: The ways on that fit, with paying both last. Empty if somebody else has to act first
+          items:
+            $ref: "#/components/schemas/EarlierAnswer"
+          type: array
+        hint:
+          description: These facts and the answers, as text for the caller
+          type: string
+        missing:
+          $ref: "#/components/schemas/Money"
+          description: What is still missing of a rest that is owed, if the complaint named an amount
+        money:
+          $ref: "#/components/schemas/Money"
+        order_no:
+          type: string
+        payout_no:
+          type: string
+        reason:
+          examples:
+            - quality
+          type: string
+        requested_at:
+          format: date-time
+          type: string
+        requested_by:
+          description: Omitted for an automated agent
+          examples:
+            - agent/amy
+          type: string
+        status:
+          examples:
+            - PAID
+          type: string
+      required:
+        - payout_no
+        - status
+        - money
+        - reason
+        - requested_at
+        - hint
+        - answers
       type: object
     Entries:
       additionalProperties: false
@@ -5141,6 +5225,16 @@ components:
         failure:
           description: Why the last attempt failed
           type: string
+        imported_payouts:
+          description: Number of imported payouts that go-live would drop
+          format: int64
+          type: integer
+        missing_limits:
+          description: Policies that would raise the condition limits_missing
+          items:
+            type: string
+          maxItems: 1000
+          type: array
         obstacle:
           description: Omitted if the ledger can go live
           enum:
@@ -5660,6 +5754,9 @@ components:
           $ref: "#/components/schemas/Money"
         available:
           $ref: "#/components/schemas/Money"
+        deciding_policy:
+          description: The policy that goes on deciding because the profile names one that is not published. Omitted otherwise
+          type: string
         held:
           $ref: "#/components/schemas/Money"
         id:
@@ -5683,7 +5780,7 @@ components:
           format: date-time
           type: string
         policy_version:
-          description: Version of the most recently adopted policy; 0 before the first decision under it
+          description: Version of the profile's policy that was adopted last; 0 before the first decision under it
           format: int64
           type: integer
         profile:
@@ -5756,6 +5853,10 @@ components:
           type: array
         moment:
           description: Object with the wallet, accounts with quotas and usage, policy and open payouts. See the audit guide
+        since:
+          description: The moment that since was read as
+          format: date-time
+          type: string
       required:
         - moment
       type: object
@@ -6588,7 +6689,7 @@ components:
         refunded:
           $ref: "#/components/schemas/Money"
         state:
-          description: State of the order in the marketplace
+          description: State of the order in the marketplace. If omitted, a stored state stays, and so do placed_at and completed_at
           examples:
             - completed
           maxLength: 64
@@ -6717,7 +6818,7 @@ components:
         refunded:
           $ref: "#/components/schemas/Money"
         state:
-          description: State of the order in the marketplace
+          description: State of the order in the marketplace. If omitted, a stored state stays, and so do placed_at and completed_at
           examples:
             - completed
           maxLength: 64
@@ -7646,6 +7747,11 @@ components:
         customer_marked:
           description: Whether the owner has marked the order's customer
           type: boolean
+        earlier_payouts:
+          description: Payouts that a request with this reason and amount may relate to, whatever replaces says
+          items:
+            $ref: "#/components/schemas/EarlierPayout"
+          type: array
         minimum:
           $ref: "#/components/schemas/Money"
           description: Smallest amount that the policy allows
@@ -7784,6 +7890,11 @@ components:
         dry_run:
           description: Whether this was a dry run, which records nothing
           type: boolean
+        earlier_payouts:
+          description: Payouts that the request may relate to, and has said nothing about. Dry runs only
+          items:
+            $ref: "#/components/schemas/EarlierPayout"
+          type: array
         effective_at:
           format: date-time
           type: string
@@ -8298,6 +8409,8 @@ components:
         replaces:
           type: string
         review:
+          type: string
+        same_amount_as:
           type: string
         session:
           type: string
@@ -9564,6 +9677,11 @@ components:
         detail:
           description: Human-readable explanation of this occurrence
           type: string
+        earlier_payouts:
+          description: For a refused payout request, the earlier payouts that stand in its way. They and the hints about them are current, also in a repeated response
+          items:
+            $ref: "#/components/schemas/EarlierPayout"
+          type: array
         errors:
           description: Validation errors, by location
           items:
@@ -9790,6 +9908,9 @@ components:
         compensated:
           $ref: "#/components/schemas/Money"
           description: For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance
+        complaint:
+          description: For an open dispute, the complaint's text
+          type: string
         customer_account:
           description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
           type: string
@@ -9803,6 +9924,14 @@ components:
           type: string
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
+          type: string
+        dispute_kind:
+          description: For an open dispute, the kind of complaint
+          enum:
+            - not_received
+            - underpaid
+            - wrong_payee
+            - other
           type: string
         due:
           $ref: "#/components/schemas/Money"
@@ -9852,6 +9981,8 @@ components:
             - approved
             - bank_return
             - dismissed
+            - agreement
+            - phone
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -12529,7 +12660,7 @@ components:
           maxItems: 100
           type: array
         decline:
-          description: Settings to stop offering. Nothing is turned off
+          description: Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else
           items:
             type: string
           maxItems: 100
@@ -14143,6 +14274,9 @@ components:
         compensated:
           $ref: "#/components/schemas/Money"
           description: For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance
+        complaint:
+          description: For an open dispute, the complaint's text
+          type: string
         customer_account:
           description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
           type: string
@@ -14156,6 +14290,14 @@ components:
           type: string
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
+          type: string
+        dispute_kind:
+          description: For an open dispute, the kind of complaint
+          enum:
+            - not_received
+            - underpaid
+            - wrong_payee
+            - other
           type: string
         due:
           $ref: "#/components/schemas/Money"
@@ -14205,6 +14347,8 @@ components:
             - approved
             - bank_return
             - dismissed
+            - agreement
+            - phone
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -16951,6 +17095,14 @@ paths:
     post:
       description: Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. Later requests wait for the switch; list-connections shows its result. Needs the administrator in person, and is recorded as an access change.
       operationId: go-live
+      parameters:
+        - description: Go live although that drops imported payouts. To keep them, connect the rail with amends rails add instead
+          explode: false
+          in: query
+          name: drop_imported
+          schema:
+            description: Go live although that drops imported payouts. To keep them, connect the rail with amends rails add instead
+            type: boolean
       requestBody:
         content:
           application/json:
@@ -20476,6 +20628,14 @@ paths:
           schema:
             description: "Reason of the request. Default: any that has no allowance"
             maxLength: 64
+            type: string
+        - description: Amount of the request, in the merchant's currency. It affects only earlier_payouts
+          explode: false
+          in: query
+          name: amount
+          schema:
+            description: Amount of the request, in the merchant's currency. It affects only earlier_payouts
+            maxLength: 32
             type: string
         - description: Disputed payout that the request would follow up
           explode: false
@@ -24930,7 +25090,7 @@ paths:
         - agent
   /v1/merchants/{merchant}/payouts:check:
     post:
-      description: Makes the same decision as request-payout on the current state, without recording anything.
+      description: Makes the same decision as request-payout on the current state, without recording anything. It also lists the earlier payouts that the request may relate to.
       operationId: check-payout
       parameters:
         - description: Merchant ID
@@ -25273,7 +25433,7 @@ paths:
         - agent
   /v1/merchants/{merchant}/payouts:review:
     post:
-      description: Payouts that skipped approval under the policy's payee_review_max are tasks of the kind review until the owner marks them. A task of the kind refund is dismissed in the same way.
+      description: Payouts that skipped approval under the policy's payee_review_max, or that repeat an amount on their order, are tasks of the kind review until the owner marks them. A task of the kind refund is dismissed in the same way.
       operationId: review-payouts
       parameters:
         - description: Merchant ID
@@ -28635,7 +28795,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved and complaints that were dismissed in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, and the claimed amount. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved and complaints that were dismissed in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance, amounts owed, and the agreement and phone that the owner of an imported shop has yet to give. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, and the amount that is still missing. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID
@@ -30881,7 +31041,7 @@ paths:
         - finance
         - processor
     put:
-      description: Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced.
+      description: Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced. The response lists the limits that end or get looser.
       operationId: publish-policy
       parameters:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
@@ -30899,6 +31059,13 @@ paths:
               - standard
             maxLength: 64
             type: string
+        - description: Return loosened and notes without publishing
+          explode: false
+          in: query
+          name: dry_run
+          schema:
+            description: Return loosened and notes without publishing
+            type: boolean
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
           name: If-Match

@@ -1,5 +1,6 @@
-// Command follow prints each change of the net paid, and where promises stand, from the events of
-// an Amends ledger over NATS JetStream: a consumer to copy.
+// Command follow reacts to each payout that ends, from the events of an Amends ledger over NATS JetStream.
+// It is a consumer to copy. To keep sums or tables, use the client's Subscribe instead: NATS keeps only
+// recent events, and may deliver one twice.
 //
 //	go run ./deploy/consumers/follow nats://127.0.0.1:4222 TOKEN
 package main
@@ -17,14 +18,20 @@ import (
 
 // event has what this consumer needs of a CloudEvent.
 type event struct {
-	Source    string `json:"source"` // /merchants/ID
-	Time      string `json:"time"`
-	Subject   string `json:"subject"` // payouts/NUMBER
-	NetAmount string `json:"netamount"`
-	Currency  string `json:"currency"`
-	Promise   string `json:"promise"`
-	Standing  string `json:"standing"`
-	Merged    string `json:"merged"`
+	ID       string `json:"id"`
+	Type     string `json:"type"`
+	Source   string `json:"source"`   // /merchants/ID
+	Subject  string `json:"subject"`  // payouts/NUMBER
+	External string `json:"external"` // your ticket
+	Livemode bool   `json:"livemode"` // false in the sandbox
+}
+
+var endings = []string{"PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutRejected", "PayoutExpired", "PayoutReturned", "ReturnReversed"}
+
+// react is your own work, such as a note in the ticket. It may get an event again, with the same ID.
+func react(e event) error {
+	_, err := fmt.Println(e.ID, e.Type, e.Source, e.Subject, "live:", e.Livemode, e.External)
+	return err
 }
 
 func main() {
@@ -50,10 +57,17 @@ func follow(ctx context.Context, url, token string) error {
 	if err != nil {
 		return err
 	}
-	// The server remembers how far a durable consumer has come.
-	consumer, err := js.CreateOrUpdateConsumer(ctx, "AMENDS_EVENTS", jetstream.ConsumerConfig{
-		Durable: "follow-go", FilterSubject: "amends.events.>", AckPolicy: jetstream.AckExplicitPolicy,
-	})
+	config := jetstream.ConsumerConfig{
+		Durable:   "follow-go", // the server remembers how far it has come
+		AckPolicy: jetstream.AckExplicitPolicy,
+		// After a crash, JetStream waits 30 seconds before it redelivers. Without this limit, it would send
+		// later events first.
+		MaxAckPending: 1,
+	}
+	for _, name := range endings {
+		config.FilterSubjects = append(config.FilterSubjects, "amends.events.*."+name)
+	}
+	consumer, err := js.CreateOrUpdateConsumer(ctx, "AMENDS_EVENTS", config)
 	if err != nil {
 		return err
 	}
@@ -62,7 +76,6 @@ func follow(ctx context.Context, url, token string) error {
 		return err
 	}
 	defer context.AfterFunc(ctx, messages.Stop)()
-	epoch := ""
 	for {
 		m, err := messages.Next()
 		if ctx.Err() != nil { // it was told to stop
@@ -71,24 +84,14 @@ func follow(ctx context.Context, url, token string) error {
 		if err != nil {
 			return err
 		}
-		if now := m.Headers().Get("Ledger-Epoch"); now != epoch { // store it with your own data, to notice each restore once
-			epoch = now
-			fmt.Fprintln(os.Stderr, "the ledger went live or was restored: discard what earlier epochs published after position", m.Headers().Get("Ledger-Last-Common-Position"))
-		}
 		var e event
 		if err := json.Unmarshal(m.Data(), &e); err != nil {
 			return err
 		}
-		if e.NetAmount != "" {
-			fmt.Println(e.Time, e.Source, e.Subject, e.NetAmount, e.Currency)
+		if err := react(e); err != nil {
+			return err
 		}
-		if e.Standing != "" {
-			fmt.Println(e.Time, e.Source, "promise", e.Promise, e.Standing)
-		}
-		if e.Merged != "" {
-			fmt.Println(e.Time, e.Source, "promise", e.Merged, "merged")
-		}
-		if err := m.Ack(); err != nil { // behind what was done: an event can come twice, and none is left out
+		if err := m.Ack(); err != nil { // only after the work, so that a crash loses no event
 			return err
 		}
 	}

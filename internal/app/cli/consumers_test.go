@@ -2,22 +2,17 @@ package cli
 
 import (
 	"bufio"
-	"database/sql"
-	"fmt"
 	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	_ "github.com/jackc/pgx/v5/stdlib"
-
 	"github.com/amends-ledger/amends/internal/app/problem"
-	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/postgres"
 )
 
 // The consumers that people copy get every payout that was paid, each from a service as
@@ -42,15 +37,11 @@ func TestConsumers(t *testing.T) {
 		t.Skip(err)
 	}
 	t.Run("python", func(t *testing.T) {
-		printed(t, paid, python, filepath.Join(consumers, "events.py"), events, token)
+		printed(t, paid, python, filepath.Join(consumers, "events.py"), s.url, token)
 	})
-	t.Run("python without a scheme", func(t *testing.T) { // with none it would be this machine's port 4222 that gets the token
-		const program = `import runpy, socket, sys
-socket.create_connection = lambda address, **_: sys.exit(f"it calls {address}")
-sys.argv.pop(0)
-runpy.run_path(sys.argv[0], run_name="__main__")`
-		cmd := exec.Command(python, "-c", program, filepath.Join(consumers, "events.py"), "ledger.example:4222", token)
-		if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), "ValueError: invalid NATS URL ledger.example:4222") {
+	t.Run("python with a NATS address", func(t *testing.T) {
+		out, err := exec.Command(python, filepath.Join(consumers, "events.py"), events, token).CombinedOutput()
+		if err == nil || !strings.Contains(string(out), "use the server's HTTP address") {
 			t.Errorf("%v\n%s", err, out)
 		}
 	})
@@ -59,7 +50,10 @@ runpy.run_path(sys.argv[0], run_name="__main__")`
 		if out, err := exec.Command("go", "build", "-o", program, "./"+filepath.Join(consumers, "follow")).CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
-		printed(t, paid, program, events, token)
+		dieAtFirstEvent(t, program, events, token)
+		if got := printed(t, paid, program, events, token); !slices.Equal(got, paid) {
+			t.Errorf("after a crash, the payouts arrive as %v, want %v", got, paid)
+		}
 	})
 	t.Run("nats", func(t *testing.T) {
 		program := filepath.Join(t.TempDir(), "nats")
@@ -69,31 +63,20 @@ runpy.run_path(sys.argv[0], run_name="__main__")`
 		}
 		printed(t, paid, program, "-s", events, "--user", token, "sub", "--stream", "AMENDS_EVENTS", "--all", "amends.events.*.PayoutPaid")
 	})
-	t.Run("table", func(t *testing.T) {
-		if exec.Command(python, "-c", "import psycopg2").Run() != nil {
-			t.Skip("needs python3-psycopg2")
-		}
-		server, err := postgres.Start(t.Context(), t.TempDir())
-		if err != nil {
-			t.Skip(err)
-		}
-		defer server.Close()
-		cmd := exec.Command(python, filepath.Join(consumers, "table.py"), events, token, server.URL)
-		begin(t, cmd)
-		db, err := sql.Open("pgx", server.URL)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer db.Close()
-		poll.For(t, func() error {
-			var rows int
-			const query = "SELECT least((SELECT count(*) FROM net_paid), (SELECT count(*) FROM promises WHERE standing = 'paid'))"
-			if err := db.QueryRowContext(t.Context(), query).Scan(&rows); err != nil || rows != len(paid) {
-				return fmt.Errorf("%d rows of %d: %v", rows, len(paid), err)
-			}
-			return nil
-		})
-	})
+}
+
+// dieAtFirstEvent runs a consumer whose output has no reader, so that SIGPIPE kills it before it acknowledges.
+func dieAtFirstEvent(t *testing.T, program string, args ...string) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), program, args...)
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	out.Close()
+	if err := cmd.Run(); err == nil || !strings.Contains(err.Error(), "broken pipe") {
+		t.Fatalf("the consumer ended with %v", err)
+	}
 }
 
 // events is where a service says that its events are.
@@ -124,8 +107,8 @@ func begin(t *testing.T, cmd *exec.Cmd) {
 	})
 }
 
-// printed waits until a program has printed a line with each of these texts.
-func printed(t *testing.T, texts []string, program string, args ...string) {
+// printed waits until a program has printed a line with each of these texts, and returns them in that order.
+func printed(t *testing.T, texts []string, program string, args ...string) (order []string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), program, args...)
 	out, err := cmd.StdoutPipe()
@@ -134,7 +117,7 @@ func printed(t *testing.T, texts []string, program string, args ...string) {
 	}
 	cmd.Env = append(os.Environ(), "HOME="+t.TempDir())
 	begin(t, cmd)
-	late := time.AfterFunc(patience, func() { _ = cmd.Process.Kill() })
+	late := time.AfterFunc(patience+30*time.Second, func() { _ = cmd.Process.Kill() })
 	defer late.Stop()
 	missing := map[string]bool{}
 	for _, text := range texts {
@@ -146,10 +129,12 @@ func printed(t *testing.T, texts []string, program string, args ...string) {
 		for text := range missing {
 			if strings.Contains(lines.Text(), text) {
 				delete(missing, text)
+				order = append(order, text)
 			}
 		}
 	}
 	if len(missing) > 0 {
 		t.Errorf("%d of %d are missing in what %s prints", len(missing), len(texts), program)
 	}
+	return order
 }
