@@ -24,8 +24,9 @@ type EventFilter struct {
 // eventRow is an event with its metadata decoded.
 type eventRow struct {
 	eventstore.Recorded
-	meta domain.Meta
-	day  string // the merchant's; "" if the metadata cannot be decoded
+	actor string
+	meta  domain.Meta
+	day   string // the merchant's; "" if the metadata cannot be decoded
 }
 
 var eventTable = table[eventRow]{
@@ -57,7 +58,7 @@ var eventTable = table[eventRow]{
 			{Text: e.Type},
 			{Int: int64(e.Version)},
 			instant(projections.InstantOf(e.meta.EffectiveAt)), instant(projections.InstantOf(e.RecordedAt)),
-			{Text: e.meta.Actor.String(), None: e.day == ""},
+			{Text: e.actor, None: e.day == ""},
 			{Text: string(redact.Fields(e.Data))},
 			{Text: e.day},
 			{Text: e.meta.Via, None: e.meta.Via == ""},
@@ -98,6 +99,7 @@ func Events(ctx context.Context, store eventstore.Store, w io.Writer, f EventFil
 			if meta, _, err := domain.DecodeMeta(e.Meta); err == nil {
 				merchant, _ := domain.MerchantOfStream(e.Stream)
 				row.meta, row.day = meta, calendar.Day(merchant, meta.EffectiveAt)
+				row.actor = o.actorName(merchant, meta.Actor.String())
 			}
 			if err := each(row); err != nil {
 				return 0, err

@@ -26,7 +26,7 @@ type Manifest struct {
 	Ledger    string              `json:"ledger,omitempty"` // Options.Ledger
 	Filter    any                 `json:"filter"`
 	Rows      int64               `json:"rows"`
-	Sum       map[string]string   `json:"sum"`                 // of the rows' amounts, by currency
+	Sum       map[string]string   `json:"sum"`                 // of all rows' amounts, by currency: a checksum, since it mixes kinds
 	Paid      map[string]string   `json:"paid,omitempty"`      // of payouts: what of it was paid and not returned
 	Statuses  map[string]Subtotal `json:"statuses,omitempty"`  // the same by status
 	Position  eventstore.Position `json:"position"`            // the rows hold every event up to here
@@ -120,6 +120,9 @@ type Options struct {
 	// Requests returns the requests of the payouts of wallet entries, by payout number; nil leaves
 	// the columns reason and requested_by empty.
 	Requests func([]wallet.Entry) (map[string]statistics.Request, error)
+	// Owner returns the ID of a merchant's owner. The log has some of her commands without it; with Owner,
+	// every export calls her owner/ID. nil leaves the names as they are stored.
+	Owner func(merchant string) string
 	// ReasonLabel is a reason's name for people, for payouts that do not carry the
 	// one that was in force when they were requested; nil is the reason's code.
 	ReasonLabel func(reason string) string

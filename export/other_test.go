@@ -130,7 +130,7 @@ func TestWalletQuotaEvents(t *testing.T) {
 
 // Every column has a name in both languages, and no two of a table have the same.
 func TestHeaders(t *testing.T) {
-	for _, columns := range [][]Column{payoutColumns, walletColumns, quotaTable.columns, eventTable.columns} {
+	for _, columns := range [][]Column{payoutColumns, walletColumns, quotaTable(Options{}).columns, eventTable.columns} {
 		for _, language := range []string{"zh-Hans", "zh-Hant"} {
 			names := map[string]string{}
 			for _, c := range columns {

@@ -150,7 +150,7 @@ func payouts(o Options) *table[records.Record] {
 				{Int: r.Amount, Currency: currency},
 				text(r.Currency),
 				time(r.RequestedAt), time(r.ConfirmedAt), time(r.PaidAt),
-				text(r.RequestedBy), text(r.Entry), text(r.ConfirmMethod), text(r.Rail), text(r.RailRef),
+				text(o.actorName(r.Merchant, r.RequestedBy)), text(r.Entry), text(r.ConfirmMethod), text(r.Rail), text(r.RailRef),
 				money(r.OrderTotal), money(r.OrderRefunded),
 				{Int: r.Revision},
 				text(r.EventID),

@@ -67,7 +67,7 @@ func walletTable(o Options) *table[wallet.Entry] {
 				{Text: e.Rail},
 				{Text: e.BankDate},
 				{Text: requests[e.Payout].Reason},
-				{Text: requests[e.Payout].RequestedBy},
+				{Text: o.actorName(e.Merchant, requests[e.Payout].RequestedBy)},
 			})
 		},
 	}
@@ -81,45 +81,49 @@ func Wallet(ctx context.Context, db *projections.DB, w io.Writer, f wallet.Entry
 	}, f, o)
 }
 
-var quotaTable = table[quota.Use]{
-	name: "quota",
-	columns: []Column{
-		{"merchant", ID},
-		{"account", ID},
-		{"kind", Text},
-		{"period", ID},
-		{"amount", Amount},
-		{"currency", Text},
-		{"count", Integer},
-		{"limit_amount", Amount},
-		{"limit_count", Integer},
-		{"first_at", Time},
-		{"last_at", Time},
-		{"position", Integer},
-	},
-	amount: 4, status: 2,
-	cells: func(u quota.Use, into []Cell) {
-		currency := domain.Currency(u.Currency)
-		copy(into, []Cell{
-			{Text: u.Merchant},
-			{Text: u.Account},
-			{Text: u.Kind},
-			{Text: u.Period},
-			{Int: u.Amount, Currency: currency},
-			{Text: u.Currency},
-			{Int: u.Count},
-			{Int: u.LimitAmount.V, Currency: currency, None: !u.LimitAmount.Valid},
-			{Int: u.LimitCount.V, None: !u.LimitCount.Valid},
-			instant(u.FirstAt), instant(u.LastAt),
-			{Int: u.Position},
-		})
-	},
+func quotaTable(o Options) *table[quota.Use] {
+	return &table[quota.Use]{
+		name: "quota",
+		columns: []Column{
+			{"merchant", ID},
+			{"account", ID},
+			{"kind", Text},
+			{"period", ID},
+			{"amount", Amount},
+			{"currency", Text},
+			{"count", Integer},
+			{"limit_amount", Amount},
+			{"limit_count", Integer},
+			{"first_at", Time},
+			{"last_at", Time},
+			{"position", Integer},
+			{"requested_by", ID},
+		},
+		amount: 4, status: 2,
+		cells: func(u quota.Use, into []Cell) {
+			currency := domain.Currency(u.Currency)
+			copy(into, []Cell{
+				{Text: u.Merchant},
+				{Text: u.Account},
+				{Text: u.Kind},
+				{Text: u.Period},
+				{Int: u.Amount, Currency: currency},
+				{Text: u.Currency},
+				{Int: u.Count},
+				{Int: u.LimitAmount.V, Currency: currency, None: !u.LimitAmount.Valid},
+				{Int: u.LimitCount.V, None: !u.LimitCount.Valid},
+				instant(u.FirstAt), instant(u.LastAt),
+				{Int: u.Position},
+				{Text: o.accountName(u.Merchant, u.Account)},
+			})
+		},
+	}
 }
 
 // Quota writes what accounts used by day and month to w. With Filter.After it
 // writes the periods that changed behind that position.
 func Quota(ctx context.Context, db *projections.DB, w io.Writer, f quota.UseFilter, o Options) (Manifest, error) {
-	return quotaTable.write(w, func(each func(quota.Use) error) (eventstore.Position, error) {
+	return quotaTable(o).write(w, func(each func(quota.Use) error) (eventstore.Position, error) {
 		return quota.EachUse(ctx, db, f, each)
 	}, f, o)
 }

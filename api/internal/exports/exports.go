@@ -298,6 +298,7 @@ func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, ro
 		Format: export.Format{Name: q.Format}, Now: s.Clock.Now().UTC(), Rows: rows,
 		Goods:    func(of []records.Record) ([]export.Goods, error) { return s.Reports.Goods(ctx, of) },
 		Requests: func(of []wallet.Entry) (map[string]statistics.Request, error) { return s.requestsOf(ctx, of) },
+		Owner:    s.ownersOf(ctx, failed),
 		CustomerAt: func(merchant, pseudonym string) string {
 			text, err := s.Privacy.Masked(ctx, merchant, vault.Customer, pseudonym)
 			if err != nil && *failed == nil {

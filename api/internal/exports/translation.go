@@ -66,7 +66,7 @@ func (t *translator) column(name string) func(string) string {
 		return func(rail string) string { return railtext.Name(string(t.lang), rail) }
 	case "payouts.reason_label":
 		return reasonLabels(t.lang)
-	case "payouts.requested_by", "wallet.requested_by", "events.actor":
+	case "payouts.requested_by", "wallet.requested_by", "quota.requested_by", "events.actor":
 		return func(actor string) string {
 			a := domain.ParseActor(actor)
 			return strings.TrimSpace(explain.Label(t.lang, explain.Role, string(a.Role)) + " " + a.ID)

@@ -1,6 +1,7 @@
 package exports
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -33,31 +34,17 @@ func (s *Handlers) requestsOf(ctx context.Context, entries []wallet.Entry) (map[
 		numbers[i] = e.Payout
 	}
 	slices.Sort(numbers)
-	requests, err := statistics.Requests(ctx, s.Views, slices.Compact(numbers))
-	if err != nil {
-		return nil, err
-	}
-	return requests, s.nameOwners(ctx, entries, requests)
+	return statistics.Requests(ctx, s.Views, slices.Compact(numbers))
 }
 
-// nameOwners gives the requests of an unnamed owner to the merchant's current one, as the report does.
-func (s *Handlers) nameOwners(ctx context.Context, entries []wallet.Entry, requests map[string]statistics.Request) error {
-	owners := map[string]string{} // by merchant
-	for _, e := range entries {
-		r := requests[e.Payout]
-		if r.RequestedBy != string(domain.RoleOwner) {
-			continue
+// ownersOf returns export.Options.Owner. It sets failed to its first error.
+func (s *Handlers) ownersOf(ctx context.Context, failed *error) func(merchant string) string {
+	owners := map[string]string{}
+	return func(merchant string) string {
+		if _, known := owners[merchant]; !known && merchant != "" {
+			err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { owners[merchant] = m.Owner.ID })
+			*failed = cmp.Or(*failed, err)
 		}
-		if owners[e.Merchant] == "" {
-			err := s.Ledger.View(ctx, e.Merchant, func(m *domain.Merchant) {
-				owners[e.Merchant] = domain.Actor{Role: domain.RoleOwner, ID: m.Owner.ID}.String()
-			})
-			if err != nil {
-				return err
-			}
-		}
-		r.RequestedBy = owners[e.Merchant]
-		requests[e.Payout] = r
+		return owners[merchant]
 	}
-	return nil
 }

@@ -23,6 +23,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
@@ -287,11 +288,13 @@ func (a *app) tellExport(file string, m export.Manifest) error {
 	if a.Format != print.AsTable {
 		return a.Object(m)
 	}
-	sum, asked := sums(m.Sum), ""
-	if m.Paid != nil {
-		sum, asked = "", sum
+	var byKind []string // holds and payments, or days and months, must not be added up
+	for _, kind := range slices.Sorted(maps.Keys(m.Statuses)) {
+		if sum := sums(m.Statuses[kind].Sum); sum != "" && (m.Paid == nil || kind == string(domain.Paid)) {
+			byKind = append(byKind, kind+": "+sum)
+		}
 	}
-	a.Note("%s", a.Words.Say("export.done", "n", print.Number(m.Rows), "sum", sum, "asked", asked, "paid", sums(m.Paid), "file", file))
+	a.Note("%s", a.Words.Say("export.done", "n", print.Number(m.Rows), "sum", strings.Join(byKind, "; "), "file", file))
 	return nil
 }
 
