@@ -36,7 +36,7 @@ func ExampleLedger_ReportOutcome() {
 	must(shop.Credit(ctx, types.Movement{Money: cny("500.00"), Reference: "bank-1"}))
 	must(shop.OpenService(ctx, "1.1", owner))
 	no := must(shop.RequestPayout(ctx, payoutOn(1), owner)).Value.PayoutNo
-	must(shop.Confirm(ctx, no, <-phone.codes, owner))
+	must(shop.ConfirmSMS(ctx, no, <-phone.codes, owner))
 	payment := <-bank.accepted
 
 	// handle is the worker's step. A message that it does not acknowledge stays in the queue.

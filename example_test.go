@@ -25,9 +25,9 @@ func Example() {
 	must(shop.SetQuota(ctx, "amy", types.QuotaPut{DailyCount: 20}, owner))
 	order := &types.OrderFacts{State: "completed", Customer: "buyer-1", Total: types.Money{Amount: "80.00", Currency: "CNY"}}
 	request := types.PayoutRequest{OrderNo: "1001", Order: order, Money: types.Money{Amount: "12.30", Currency: "CNY"}, Reason: "shipping"}
-	no := must(shop.RequestPayout(ctx, request, amy)).Value.PayoutNo
+	no := must(shop.RequestPayout(ctx, request, amy, client.WithKey("ticket-1"))).Value.PayoutNo
 	code := must(shop.SandboxCode(ctx, no, amy)).Code // on a live ledger, Amy gets it by SMS
-	must(shop.Confirm(ctx, no, code, amy))
+	must(shop.ConfirmSMS(ctx, no, code, amy))
 	record := must(shop.AwaitPayout(ctx, no))
 	fmt.Println("balance:", must(shop.Get(ctx)).Available.Amount)
 	fmt.Println("quota used:", must(shop.Quota(ctx, "amy")).Today.Used.Amount)

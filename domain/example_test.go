@@ -12,7 +12,7 @@ import (
 
 // The four commands of a payout, decided in memory.
 func Example() {
-	m, policy := domain.NewMerchant("m1"), &domain.PolicyPublished{Name: "standard", Version: 1}
+	m, policy := domain.NewMerchant("m1"), &domain.PolicyPublished{Name: "standard", Version: 1, Policy: domain.DefaultPolicy("CNY")}
 	run := func(by domain.Actor, c domain.Command) (names string) {
 		meta := domain.Meta{ID: uuid.New(), Key: fmt.Sprint(m.Rev), Actor: by, EffectiveAt: time.Now()}
 		events, meta, err := domain.Decide(m, c, meta, policy)
@@ -28,16 +28,20 @@ func Example() {
 	platform := domain.Actor{Role: domain.RolePlatform}
 	owner, amy := domain.Actor{Role: domain.RoleOwner, ID: "boss"}, domain.Actor{Role: domain.RoleAgent, ID: "amy"}
 	run(platform, domain.RegisterMerchant{
-		Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "standard"},
+		Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "standard", Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true},
 		Owner:   domain.Operator{ID: "boss", Phone: domain.Subject{Pseudonym: "ph_1"}},
 	})
 	run(platform, domain.CreditWallet{Money: domain.Money{Minor: 500_00, Currency: "CNY"}, Reference: "bank-1"})
 
-	fmt.Println(run(owner, domain.OpenService{Agreement: "1.1"}))
+	fmt.Println(run(owner, domain.OpenService{Agreement: "1"}))
 	run(owner, domain.AddAgent{Agent: domain.Operator{ID: "amy", Phone: domain.Subject{Pseudonym: "ph_2"}}})
 	run(owner, domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export"}})
 	fmt.Println(run(owner, domain.SetQuota{Agent: "amy", DailyCount: 5}))
-	terms := domain.PayoutTerms{Money: domain.Money{Minor: 12_30, Currency: "CNY"}, Reason: "shipping", Entry: "api"}
+	order := &domain.OrderFacts{ID: "1001", State: "completed", Customer: "cu_1", Total: domain.Money{Minor: 80_00, Currency: "CNY"}, PlacedAt: time.Now()}
+	terms := domain.PayoutTerms{
+		Money: domain.Money{Minor: 12_30, Currency: "CNY"}, Reason: "shipping", Entry: "api",
+		OrderNo: order.ID, Order: order, Customer: &domain.Subject{Pseudonym: "cu_1"},
+	}
 	fmt.Println(run(amy, domain.RequestPayout{PayoutTerms: terms}))
 	for no, p := range m.Payouts {
 		fmt.Println(run(amy, domain.ConfirmSMS{Payout: no, Code: "123456"}))

@@ -24,7 +24,8 @@ func Example() {
 		l, err := ledger.Open(ctx, ledger.Options{Store: store})
 		check(err)
 		receipt, err := l.Do(ctx, ledger.Request{
-			Key: "policy-1", Actor: domain.Actor{Role: domain.RolePlatform}, Command: domain.PublishPolicy{Name: "standard"},
+			Key: "policy-1", Actor: domain.Actor{Role: domain.RolePlatform},
+			Command: domain.PublishPolicy{Name: "standard", Policy: domain.DefaultPolicy("CNY")},
 		})
 		check(err)
 		fmt.Printf("%T, repeated: %t\n", receipt.Events[0], receipt.Repeated)

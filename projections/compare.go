@@ -53,8 +53,11 @@ func (r *Reader) rows(v *View, name func(*Schema) string) rowSource {
 }
 
 // Evaluate computes a view's rows with its Evaluator, from all events up to a
-// position, and keeps them in memory.
+// position, and keeps them in memory. It fails for a view without Simple.
 func Evaluate(ctx context.Context, store eventstore.Store, v *View, to eventstore.Position) (map[string][]Row, error) {
+	if v.Simple == nil {
+		return nil, fmt.Errorf("evaluate view %s: it has no Simple evaluator", v.Name)
+	}
 	simple := v.Simple()
 	if err := evaluate(ctx, store, v, to, simple, new(Progress)); err != nil {
 		return nil, err

@@ -5,58 +5,115 @@ import (
 	"fmt"
 	"os"
 	"sync"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/quota"
+	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// Build the wallet view from a log, and query it.
+// testCode makes every code 123456. A real program passes sms.NewCodes, with a secret key, and sends the codes.
+type testCode struct{}
+
+func (testCode) Code(ledger.CodeInput) string { return "123456" }
+
+// Four commands append events to a log, and four views are built from it.
 func Example() {
 	ctx := context.Background()
-	dir, err := os.MkdirTemp("", "amends")
-	check(err)
+	dir := must(os.MkdirTemp("", "amends"))
 	defer os.RemoveAll(dir)
-	store, err := segment.Open(ctx, segment.Options{Dir: dir})
-	check(err)
+	store := must(segment.Open(ctx, segment.Options{Dir: dir}))
 	defer store.Close()
-	l, err := ledger.Open(ctx, ledger.Options{Store: store})
-	check(err)
+	l := must(ledger.Open(ctx, ledger.Options{Store: store, Codes: testCode{}}))
 	defer l.Close()
-	var last ledger.Receipt
-	do := func(merchant string, c domain.Command) {
-		last, err = l.Do(ctx, ledger.Request{Merchant: merchant, Key: fmt.Sprintf("%T", c), Actor: domain.Actor{Role: domain.RolePlatform}, Command: c})
-		check(err)
+	do := func(by domain.Actor, key string, c domain.Command) ledger.Receipt {
+		receipt := must(l.Do(ctx, ledger.Request{Merchant: "m1", Actor: by, Key: key, Command: c}))
+		if refusal := receipt.Refusal(); refusal != nil { // it is stored like any event, and is no error
+			fmt.Println("refused:", refusal.Outcome())
+		}
+		return receipt
 	}
-	do("", domain.PublishPolicy{Name: "standard"})
-	do("m1", domain.RegisterMerchant{
-		Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "standard"},
+	cny := func(fen int64) domain.Money { return domain.Money{Minor: fen, Currency: "CNY"} }
+	platform := domain.Actor{Role: domain.RolePlatform}
+	owner, amy := domain.Actor{Role: domain.RoleOwner, ID: "boss"}, domain.Actor{Role: domain.RoleAgent, ID: "amy"}
+
+	// The platform publishes its rules, and registers a shop with 500.00.
+	policy := domain.PublishPolicy{Name: "standard", Policy: domain.DefaultPolicy("CNY")}
+	must(l.Do(ctx, ledger.Request{Actor: platform, Key: "policy", Command: policy}))
+	do(platform, "shop", domain.RegisterMerchant{
+		Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "standard", Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true},
 		Owner:   domain.Operator{ID: "boss", Phone: domain.Subject{Pseudonym: "ph_1"}},
 	})
-	do("m1", domain.CreditWallet{Money: domain.Money{Minor: 500_00, Currency: "CNY"}, Reference: "bank-1"})
+	do(platform, "top-up", domain.CreditWallet{Money: cny(500_00), Reference: "bank-1"})
 
-	db, err := projections.OpenMemory(projections.Options{})
-	check(err)
+	// The four commands. To pay, a processor then sends SubmitPayout and RecordPaid, as package rails does.
+	opened := do(owner, "open", domain.OpenService{Agreement: "1"})
+	do(owner, "add", domain.AddAgent{Agent: domain.Operator{ID: "amy", Phone: domain.Subject{Pseudonym: "ph_2"}}})
+	do(owner, "grant", domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export"}})
+	limited := do(owner, "quota", domain.SetQuota{Agent: "amy", DailyCount: 5})
+	terms := domain.PayoutTerms{
+		Money: cny(12_30), Reason: "shipping", Entry: "api", OrderNo: "1001", Customer: &domain.Subject{Pseudonym: "cu_1"},
+		Order: &domain.OrderFacts{ID: "1001", State: "completed", Customer: "cu_1", Total: cny(80_00), PlacedAt: time.Now()},
+	}
+	requested := do(amy, "ticket-1", domain.RequestPayout{PayoutTerms: terms})
+	confirmed := do(amy, "code-1", domain.ConfirmSMS{Payout: requested.Payout(), Code: "123456"})
+	for _, r := range []ledger.Receipt{opened, limited, requested, confirmed} {
+		var names []string
+		for _, e := range r.Events {
+			names = append(names, domain.TypeName(e))
+		}
+		fmt.Println(names)
+	}
+	terms.Money = cny(90_00) // more than the order's total
+	do(amy, "ticket-2", domain.RequestPayout{PayoutTerms: terms})
+
+	// The three views. Amounts are in fen.
+	db := must(projections.OpenMemory(projections.Options{}))
 	defer db.Close()
-	runner, err := projections.NewRunner(store, db, []*projections.View{wallet.View()}, projections.RunnerOptions{})
-	check(err)
+	views := []*projections.View{wallet.View(), quota.View(), records.View()}
+	runner := must(projections.NewRunner(store, db, views, projections.RunnerOptions{}))
 	ctx, stop := context.WithCancel(ctx)
 	var running sync.WaitGroup
-	running.Go(func() { _ = runner.Run(ctx) }) // until stop
+	running.Go(func() { _ = runner.Run(ctx) }) // until stop; WaitFor reports a view's errors
 	defer running.Wait()
 	defer stop()
+	must(0, runner.WaitFor(ctx, must(store.Tail(ctx))))
+	page, today := projections.PageOptions{}, requested.EffectiveAt
+	fmt.Println("available:", must(wallet.Balances(ctx, db, "m1", page)).Rows[0].Available)
+	fmt.Println("quota used:", must(quota.Standings(ctx, db, quota.Filter{Merchant: "m1"}, today, page)).Rows[0].Today.Used)
+	for _, r := range must(records.Find(ctx, db, records.Filter{Merchant: "m1"}, page)).Rows {
+		fmt.Println("record:", r.Status)
+	}
 
-	check(runner.WaitFor(ctx, last.Position, wallet.Name))
-	page, err := wallet.Balances(ctx, db, "m1", projections.PageOptions{})
-	check(err)
-	fmt.Println(page.Rows[0].Available, page.Rows[0].Currency)
-	// Output: 50000 CNY
+	// A view of your own is a fold over the log.
+	byReason := map[string]int64{}
+	for stored, err := range store.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
+		if e, ok := must(projections.Decode(must(stored, err))).Body.(domain.PayoutRequested); ok {
+			byReason[e.Reason] += e.Money.Minor
+		}
+	}
+	fmt.Println("requested:", byReason)
+	// Output:
+	// [PolicyAdopted AgreementAccepted ServiceOpened]
+	// [QuotaSet]
+	// [PayoutRequested SMSChallengeIssued]
+	// [SMSAttempted SMSConfirmed PayoutAuthorized]
+	// refused: ORDER_AMOUNT_EXCEEDED
+	// available: 48770
+	// quota used: 1230
+	// record: REFUSED
+	// record: AUTHORIZED
+	// requested: map[shipping:1230]
 }
 
-func check(err error) {
+func must[T any](v T, err error) T {
 	if err != nil {
 		panic(err)
 	}
+	return v
 }

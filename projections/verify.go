@@ -84,6 +84,9 @@ func VerifyWatched(ctx context.Context, store eventstore.Store, db *DB, v *View,
 				}
 				rows = got
 			}
+			if v.Simple == nil {
+				return nil
+			}
 			first, err := d.of(rows)
 			if err == nil {
 				verdict.Evaluator, err = d.differ(rows, evaluated(ctx, store, v, fresh.AsOf, p), first)

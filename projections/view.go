@@ -15,7 +15,8 @@ type View struct {
 	Tables   []*Schema
 	// New makes a writer for one generation of the tables.
 	New func() Writer
-	// Simple makes the evaluator that the tables are checked against.
+	// Simple makes the evaluator that the tables are checked against. It is optional: without it,
+	// Verify compares them only with a replay.
 	Simple func() Evaluator
 }
 
