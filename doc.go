@@ -7,10 +7,13 @@
 //	ledger, err := amends.Open(ctx, "shop-data", amends.Options{})
 //	defer ledger.Close()
 //	shop := ledger.Client().Merchant("m1")
-//	receipt, err := shop.RequestPayout(ctx, request, client.As("agent/amy"))
+//	receipt, err := shop.RequestPayout(ctx, request, client.As("agent/amy"), client.WithKey("ticket-1"))
 //
-// Wait for a payout's end with [client.Merchant.AwaitPayout], and subscribe to events with
-// [client.Client.Events]. A new ledger is a sandbox: no money moves and no SMS is sent until it has
+// The package's example is a whole payout, and docs/library.md compares the three ways to use Amends.
+// Wait for a payout's end with [client.Merchant.AwaitPayout], and build a view of your own with
+// [client.Client.Subscribe].
+//
+// A new ledger is a sandbox: no money moves and no SMS is sent until it has
 // a rail and an SMS sender, from Options or from its data directory.
 //
 // The amends command works on the data directory, whether the ledger is open or not.

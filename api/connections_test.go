@@ -15,6 +15,10 @@ import (
 // recordedConnections only records each change.
 type recordedConnections struct{ Connections }
 
+func (recordedConnections) List(context.Context) (types.Connections, error) {
+	return types.Connections{}, nil
+}
+
 func (recordedConnections) Save(_ context.Context, c types.ConnectionSave, _ explain.Lang, record func(string) error) (types.ConnectionResult, error) {
 	return types.ConnectionResult{Changed: true}, record(c.Kind)
 }

@@ -12,7 +12,11 @@
 //   - [ConfirmSMS]: the agent enters the code. It appends [SMSAttempted]. The ledger then compares
 //     the code, and a match appends [SMSConfirmed] and [PayoutAuthorized].
 //
-// A rail's result follows as [PayoutPaid] or [PayoutFailed].
+// Decide under a real policy, such as [DefaultPolicy]. The zero [Policy] has no limits at all. The package's
+// example runs the four commands in memory.
+//
+// Whoever pays then sends [SubmitPayout] as [RoleProcessor], calls the provider, and reports the result with
+// [RecordPaid] or [RecordFailed]. Package rails does that.
 //
 // [Decide] turns a command into events without changing the state, and [Apply] folds an event into a
 // [Merchant]. A business refusal is an event too. A malformed command is an *[Invalid] error, and

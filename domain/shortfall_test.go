@@ -2,7 +2,7 @@ package domain
 
 import "testing"
 
-// underpaid is a payout of 10.00 with an open complaint that asks for 18.00.
+// underpaid is a payout of 10.00 with an open complaint that 18.00 is missing.
 func (w chainWorld) underpaid() string {
 	no := w.payoutIn("paid")
 	w.payoutIn("paid", onTopOf(no), ofAmount(20), forReason(ReasonOther)) // before the complaint, so not its rest
@@ -25,7 +25,7 @@ func TestRestIsOwedUntilItIsPaid(t *testing.T) {
 	}{
 		"nothing":     {func(chainWorld, string) {}, true},
 		"the rest":    {func(w chainWorld, no string) { w.payoutIn("paid", naming(no), ofAmount(18)) }, false},
-		"up to 18.00": {func(w chainWorld, no string) { w.payoutIn("paid", onTopOf(no), ofAmount(8)) }, false},
+		"up to 18.00": {func(w chainWorld, no string) { w.payoutIn("paid", onTopOf(no), ofAmount(8)) }, true},
 		"a part":      {func(w chainWorld, no string) { w.payoutIn("paid", naming(no), ofAmount(17)) }, true},
 		"not yet":     {func(w chainWorld, no string) { w.payoutIn("sent", naming(no), ofAmount(18)) }, true},
 		"unrelated":   {func(w chainWorld, _ string) { w.payoutIn("paid", forReason(ReasonQuality), ofAmount(18)) }, true},

@@ -629,6 +629,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	if len(v.Review) > 0 {
 		b = appendString(append(b, `,"review":`...), string(v.Review))
 	}
+	if len(v.SameAmountAs) > 0 {
+		b = appendString(append(b, `,"same_amount_as":`...), v.SameAmountAs)
+	}
 	if v.Allowance != nil {
 		b = (*v.Allowance).appendWire(append(b, `,"allowance":`...), odd)
 	}
@@ -838,6 +841,9 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if r.lit(`,"review":`) && !readText(r, &v.Review) {
+		return false
+	}
+	if r.lit(`,"same_amount_as":`) && !readText(r, &v.SameAmountAs) {
 		return false
 	}
 	if r.lit(`,"allowance":`) {
@@ -1663,14 +1669,15 @@ var (
 		Payout string
 		PayoutTerms
 		Labels
-		Day         string
-		Month       string
-		Confirm     string
-		Excess      *[]Failure
-		Cover       string
-		Review      Rule
-		Allowance   *Money
-		Outstanding int
+		Day          string
+		Month        string
+		Confirm      string
+		Excess       *[]Failure
+		Cover        string
+		Review       Rule
+		SameAmountAs string
+		Allowance    *Money
+		Outstanding  int
 	}(PayoutRequested{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string

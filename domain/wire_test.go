@@ -178,7 +178,7 @@ var sampleTexts = map[string]string{
 	"pseudonym": "cu_8d1f03", "commitment": "b3cQb6p0yqkY5vJx2m1VY3c0yXl8GkK0p1v2u3w4x5Y", "customer": "cu_8d1f03",
 	"payee": "cu_8d1f03", "link": "https://pay.shop.example/confirm/1", "phone": "ph_5e77aa", "buyer_note": "with apologies", "rail_note": "shipping", "note": "shipping",
 	"internal_note": "called twice", "label": "小額打款", "reason_label": "補運費", "day": "2026-03-02", "month": "2026-03",
-	"confirm": "sms", "new_account": "confirmed", "delivery": "credited", "by": "sms", "rail": "sandbox", "rail_id": "420000123420260302", "code": "ACCOUNT_CLOSED",
+	"confirm": "sms", "new_account": "confirmed", "because": "mistake", "delivery": "credited", "by": "sms", "rail": "sandbox", "rail_id": "420000123420260302", "code": "ACCOUNT_CLOSED",
 	"provider": "inbox", "message_id": "msg-3001", "why": "the customer asked", "zone": "Asia/Shanghai", "policy": "standard",
 	"mode": "POP-SOP", "entity_type": "jingxi_enterprise", "limit": "500.00", "used": "480.00", "asked": "12.30", "unit": "CNY",
 	"name": "daily_amount", "state": "completed", "outcome": "upheld", "finding": "F-2026-4", "about": "wallet",

@@ -3,7 +3,10 @@
 // Use it to read or follow a log directly, or to implement a storage engine. The engines are the
 // subpackages segment (embedded files), kurrent (KurrentDB) and jetstream (NATS JetStream), and the
 // suite storetest checks each against this contract. A store holds bytes and knows nothing of
-// payouts: append a ledger's events only through package ledger.
+// payouts: append a ledger's events only through package ledger. The package's example appends and
+// reads; to read a whole log:
+//
+//	for event, err := range store.ReadAll(ctx, 0, eventstore.Filter{}, 0) { … }
 //
 // # Streams, revisions, positions
 //

@@ -4,6 +4,14 @@
 // Use it to query wallets, quotas or payout records from a log without running the service, or to
 // add a view of your own. A program that has a running ledger queries it through package client.
 //
+//	db, err := projections.OpenMemory(projections.Options{})
+//	runner, err := projections.NewRunner(store, db, []*projections.View{wallet.View()}, projections.RunnerOptions{})
+//	go runner.Run(ctx)
+//
+// The package's example (example_test.go) is a whole program: four commands, their events, three views, and a
+// view of your own. The simplest such view is a loop over the store's events with [Decode]. For one that is
+// stored, use the client's Subscribe with your own database; package refusals shows a small [View].
+//
 // A [View] declares tables and how each event changes their rows; the subpackages wallet, quota and
 // records each have one, with its queries. A [Runner] follows the store and commits the rows together
 // with their log position, so each event counts exactly once, even after a crash. Views lag behind

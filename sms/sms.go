@@ -1,5 +1,13 @@
-// Package sms is the contract of what texts, the derivation of codes, and the
-// dispatcher that sends a code for each challenge in the log.
+// Package sms sends the verification codes that confirm payouts.
+//
+// To send through a provider of your own, implement [Sender], and pass it to amends.Open. Check it with package
+// smstest. The subpackages aliyun, tencent and webhook are ready to use, and webhook is the shortest to learn from.
+//
+//	ledger, err := amends.Open(ctx, "shop-data", amends.Options{Rail: myBank, SMS: mySender})
+//
+// Codes are never stored: [Codes] derives each from a secret key. A [Dispatcher] sends one for each
+// SMSChallengeIssued in the log. amends.Open runs both for you. With the core packages, pass the result of
+// [NewCodes] as ledger.Options.Codes.
 package sms
 
 import (

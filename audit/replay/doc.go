@@ -1,16 +1,18 @@
-// Package replay tells again what a ledger knew and decided, from the recorded events
-// alone: the story of a payout, with the state before and after each step and the
-// table of rules behind the decision.
+// Package replay reconstructs a payout's [Story] from recorded events alone: the state before and after each
+// step, the rules behind the decision, and whether they decide the same again.
 //
-// It is pure. It reads no clock, file, view or vault, so whoever has the events can
-// tell the same story, byte for byte, and compare it with the one that they were given.
+// With a running ledger, get the story from the client. The root package's Example_replay does that:
+//
+//	r, err := shop.Replay(ctx, payoutNo)
+//	var story replay.Story
+//	err = json.Unmarshal(r.Story, &story)
+//
+// With only a log, call [Tell]. It reads no clock, file, view or vault, so anybody who has the events gets the
+// same story, byte for byte.
 //
 // # Stretches
 //
-// A story is told from stretches of the merchant's stream, each of them without a gap.
-// One that begins with the stream's first event needs nothing else: every figure follows
-// from events. A merchant with millions of events would need all of them for one balance;
-// there a stretch begins with an Opening, the state before its first event as the ledger
-// had it. Then the figures before that event are the ledger's word, and the steps
-// say so (Step.Since).
+// A story is told from [Stretch] values: parts of the merchant's stream without gaps. One that begins with the
+// stream's first event needs nothing else. For a long stream, a stretch can instead begin with an [Opening], the
+// ledger's state before its first event. Earlier figures then rest on the ledger's word, as Step.Since says.
 package replay

@@ -1,17 +1,17 @@
-// Package segment is the embedded event log: append-only files in one
-// directory, one writer, group commit, an fsync before every answer.
+// Package segment is the embedded event store: append-only files in one directory. It needs no server.
 //
-// The bytes on disk, and why a crash at any moment loses nothing that was
-// acknowledged, are described in docs/reference/segment-format.md.
+//	store, err := segment.Open(ctx, segment.Options{Dir: "events"})
+//	defer store.Close()
+//
+// Pass the store to ledger.Open and projections.NewRunner, as the example of package projections does. Only
+// one process can write to a directory. An append returns after its fsync, so a crash loses nothing that was
+// acknowledged; docs/reference/segment-format.md describes the files and the reason.
 //
 // # Goroutines
 //
-// One writer owns the end of the log. Callers hand it requests through a
-// bounded queue; it takes all that are waiting, writes them as one, syncs once,
-// and answers them all. In the background a keeper fills room ahead of the
-// writer with zeros and makes the next file, an indexer finishes full ones, and a
-// packer compresses them.
-// Readers run in their callers' goroutines and see only what is durable.
+// One writer takes all waiting appends from a bounded queue, writes them together and syncs once. Background
+// goroutines preallocate space and the next file, index full files, and compress them. Readers run in their
+// callers' goroutines, and see only durable events.
 package segment
 
 import (

@@ -1,10 +1,13 @@
-// Package quota is the view of what accounts may pay and have paid (打款配額): the
-// quota of each agent with what is used of it now, and the use of each day and
-// month, for ever.
+// Package quota is the view of quotas (打款配额): what each account may pay, and how much of that it has used on
+// each day and in each month.
 //
-// It counts as a decision does: a payout counts in the merchant's local day and
-// month when it is requested, and is given back when it ends without money going
-// out, if that day or month is still the account's latest.
+// Give [View] to a projections.Runner, as the example of package projections does. Then call [Standings] for
+// the current use, or [Uses] for the history. Amounts are in minor units.
+//
+//	page, err := quota.Standings(ctx, db, quota.Filter{Merchant: "m1"}, time.Now(), projections.PageOptions{})
+//
+// It counts as a decision does. A payout counts in the merchant's local day and month of its request. If it ends
+// without payment, it is subtracted again, provided that this is still the account's latest day or month.
 package quota
 
 import (

@@ -1,6 +1,10 @@
-// Package records is the view of payout records (打款記錄): one row for each
-// payout and for each refused request, the history of each, event by event, and
-// their disputes.
+// Package records is the view of payout records (打款记录). It has one row for each payout and each refused
+// request, with its history and its disputes.
+//
+// Give [View] to a projections.Runner, as the example of package projections does. Then call [Find] for a page
+// of records, [Each] for all of them, or [Show] for the history of one. Amounts are in minor units.
+//
+//	page, err := records.Find(ctx, db, records.Filter{Merchant: "m1"}, projections.PageOptions{})
 package records
 
 import (

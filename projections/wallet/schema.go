@@ -1,9 +1,12 @@
-// Package wallet is the view of merchants' money: a balance for each merchant
-// and currency, an entry for each movement of it, the holds of open payouts, and
-// arrears; what lists of merchants say of each; and open breaks.
+// Package wallet is the view of the merchants' money: balances, the entries behind them, the holds of open
+// payouts, and arrears. It also lists merchants and open breaks.
 //
-// For every balance, at every position: credited − debited = available + held +
-// paid − returned − owed, and the entries add up to it.
+// Give [View] to a projections.Runner, as the example of package projections does. Then call [Balances] or
+// [Entries]. Amounts are in minor units.
+//
+//	page, err := wallet.Balances(ctx, db, "m1", projections.PageOptions{})
+//
+// For every balance, credited − debited = available + held + paid − returned − owed, and its entries add up to it.
 package wallet
 
 import (
