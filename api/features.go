@@ -32,6 +32,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/published"
 	reports "github.com/amends-ledger/amends/internal/workflow/report"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
+	"github.com/amends-ledger/amends/internal/workflow/todo"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -97,6 +98,7 @@ func (s *Server) assemble() {
 		StoredItem: reader.Reports.StoredItem, OtherShops: s.logins.OtherShops, Router: o.PayoutRouter,
 	}
 	paying := payouts.Register(router, payouts.Deps{
+		ToDo:     &todo.Lister{Preparer: preparer, Reader: reader.Reader, Reports: reader.Reports, Log: commands.Log},
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
 		Administrator: s.logins.Administrator, Preparer: preparer, Sources: ordering,
 	})

@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/todo"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -29,7 +30,7 @@ func (s *Handlers) findHistories(ctx context.Context, c *route.Call, results []l
 	slices.Sort(numbers)
 	h.totals = map[string]int64{}
 	for some := range slices.Chunk(slices.Compact(numbers), ordersPerQuery) {
-		filter := records.Filter{Merchant: c.Merchant, Order: some[0], Parts: map[string][]string{c.Merchant: some}, Statuses: standing}
+		filter := records.Filter{Merchant: c.Merchant, Order: some[0], Parts: map[string][]string{c.Merchant: some}, Statuses: todo.Standing}
 		_, err := records.Each(ctx, s.Views, filter, func(r records.Record) error {
 			h.totals[r.OrderNo] += r.Amount - r.Recovered
 			return nil

@@ -11,6 +11,8 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
+	"github.com/amends-ledger/amends/internal/workflow/todo"
 )
 
 func (s *Handlers) closeRoutes() {
@@ -36,32 +38,9 @@ func payoutNumbers(typed []string) *[]string {
 	return domain.Several(all)
 }
 
-// replaceable is types.Payout.Replaceable for a payout that has ended or is unpaid.
-func replaceable(m *domain.Merchant, p *domain.Payout) string {
-	switch allowed, atRisk := m.Replaceable(p); {
-	case !allowed, atRisk && requestedAnew(m, p):
-		return ""
-	case atRisk:
-		return types.ReplaceableAtRisk
-	}
-	return types.Replaceable
-}
-
-// unlessErased returns replaceable, or "" if the customer was erased on request.
-func (s *Handlers) unlessErased(ctx context.Context, merchant, customer, replaceable string) (string, error) {
-	if replaceable == "" || s.Vault == nil {
-		return replaceable, nil
-	}
-	erased, err := s.Privacy.ErasedOnRequest(ctx, merchant, customer)
-	if erased {
-		return "", err
-	}
-	return replaceable, err
-}
-
 // addChain adds a payout's chain, and what can be done about its customer.
 func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
-	hasEnded := slices.Contains(ended, body.Status)
+	hasEnded := slices.Contains(todo.Ended, body.Status)
 	withoutPayment := hasEnded || body.UnpaidSince != nil
 	if !withoutPayment && body.Replaces == "" && body.ReplacedBy == "" && body.Recovered == nil {
 		return nil // reading the state would hold up the merchant's commands
@@ -78,31 +57,20 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 			body.PaidAgain = current.No
 		}
 		if withoutPayment || p.Misdirected {
-			body.Replaceable = replaceable(m, p)
-			again = againFromAllowance(p, body.Replaceable)
+			body.Replaceable = payout.Replaceable(m, p)
+			again = payout.AgainFromAllowance(p, body.Replaceable)
 		}
 		if body.Replaceable != "" {
-			body.PaidLater = paidLater(m, p)
+			body.PaidLater = payout.PaidLater(m, p)
 		}
 	})
 	if err == nil {
-		body.Replaceable, err = s.unlessErased(ctx, body.Merchant, customer, body.Replaceable)
+		body.Replaceable, err = s.Preparer.UnlessErased(ctx, body.Merchant, customer, body.Replaceable)
 	}
 	if err == nil {
-		body.AllowanceLeft = s.allowanceShortOf(ctx, body.Merchant, again)
+		body.AllowanceLeft = s.Preparer.AllowanceShortOf(ctx, body.Merchant, again)
 	}
 	return err
-}
-
-// paidLater returns the number of a paid payout that may have made up for the first of p's chain, or "".
-func paidLater(m *domain.Merchant, p *domain.Payout) string {
-	if p.Chain != nil {
-		p = m.Payouts[p.Chain.Payouts[0]]
-	}
-	if later := m.PaidAfter(p); later != nil {
-		return later.No
-	}
-	return ""
 }
 
 func chainOf(m *domain.Merchant, p *domain.Payout) *[]types.ChainPayout {
@@ -115,17 +83,4 @@ func chainOf(m *domain.Merchant, p *domain.Payout) *[]types.ChainPayout {
 		all = append(all, types.ChainPayout{PayoutNo: no, Status: string(member.State), Money: *route.WireMoney(member.Money)})
 	}
 	return &all
-}
-
-// requestedAnew reports whether a payout was withdrawn, and a later one has its reason or amount.
-func requestedAnew(m *domain.Merchant, p *domain.Payout) bool {
-	o := m.Orders[p.Order]
-	if o == nil || !domain.Withdrawn(p.State, p.UnpaidAt) {
-		return false
-	}
-	return slices.ContainsFunc(o.Payouts, func(standing domain.OrderPayout) bool {
-		other := m.Payouts[standing.Payout]
-		alike := standing.Reason == p.Reason || standing.Amount == p.Money.Minor
-		return alike && other != nil && other.Began > p.Began && other.State != domain.Returned
-	})
 }

@@ -10,7 +10,7 @@ import (
 func (s *Handlers) refundOpen(ctx context.Context, merchant string, events []domain.Event) bool {
 	for _, e := range events {
 		if requested, ok := e.(domain.PayoutRequested); ok {
-			return s.hasOpenRefund(ctx, merchant, requested.Order)
+			return s.Preparer.HasOpenRefund(ctx, merchant, requested.Order)
 		}
 	}
 	return false
@@ -23,20 +23,5 @@ func (s *Handlers) refundOpenNow(ctx context.Context, merchant, orderNo string) 
 		return false
 	}
 	order, err := s.Orders.Order(ctx, merchant, orderNo)
-	return err == nil && s.hasOpenRefund(ctx, merchant, order) // the next step reports an unreadable order
-}
-
-func (s *Handlers) hasOpenRefund(ctx context.Context, merchant string, order *domain.OrderFacts) bool {
-	if order == nil {
-		return false
-	}
-	switch domain.OrderState(order.State) {
-	case "", domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted: // most requests need no policy
-		return false
-	}
-	var name string
-	_ = s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { name = m.Profile.Policy }) // the built-in words remain
-	published, _ := s.Ledger.Policy(name)
-	state, _ := published.Policy.ReadOrderState(order.State)
-	return state == domain.OrderRefundOpen
+	return err == nil && s.Preparer.HasOpenRefund(ctx, merchant, order) // the next step reports an unreadable order
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
+	"github.com/amends-ledger/amends/internal/workflow/todo"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -20,6 +21,7 @@ type Deps struct {
 
 	Orders                workflow.Orders
 	Preparer              *payout.Preparer
+	ToDo                  *todo.Lister
 	Sources               orderSources
 	ClaimURL              func(merchant, payout string, number int) string
 	NextSend, SendVerdict func(ctx context.Context, merchant string, issued domain.SMSChallengeIssued) (time.Time, error)

@@ -3,16 +3,12 @@ package payouts
 import (
 	"context"
 	"net/http"
-	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/records"
 )
 
 func (s *Handlers) reviewRoutes() {
@@ -29,31 +25,4 @@ func (s *Handlers) reviewRoutes() {
 		review.Refund = &domain.RefundReviewed{OrderNo: b.Refund.OrderNo, Refunded: refunded}
 		return review, err
 	}))
-}
-
-// taskOf is the task about a record.
-func taskOf(kind string, r *records.Record) types.Task {
-	amount := route.Money(r.Amount, r.Currency)
-	return types.Task{Kind: kind, PayoutNo: r.Payout, OrderNo: r.OrderNo, Money: &amount, By: r.RequestedBy, Status: r.Status, Since: query.OptionalTime(r.ChangedAt)}
-}
-
-// tasksOfReviews lists the payouts that await the owner's review.
-func (s *Handlers) tasksOfReviews(ctx context.Context, merchant string, t *tasks) error {
-	if len(t.unreviewed) == 0 {
-		return nil
-	}
-	t.out.Reviews = len(t.unreviewed)
-	slices.Sort(t.unreviewed)
-	shown := t.unreviewed[:min(len(t.unreviewed), tasksShown)]
-	t.countUnlisted(len(t.unreviewed)-len(shown), true)
-	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Payouts: shown}, projections.PageOptions{Limit: tasksShown})
-	for i := range page.Rows {
-		task := taskOf("review", &page.Rows[i])
-		task.Yours, task.Since = true, query.OptionalTime(page.Rows[i].RequestedAt)
-		if page.Rows[i].Recovered > 0 {
-			task.Detail = "paid_back"
-		}
-		t.all = append(t.all, task)
-	}
-	return err
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/smscause"
 	messages "github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -151,13 +152,7 @@ func noteBlocked(w *types.Waiting, m *domain.Merchant, p *domain.Payout, lang ex
 	for _, f := range m.HeldBackBy() {
 		w.BlockedBy = append(w.BlockedBy, route.Failure(lang, f, about))
 	}
-	w.RequesterRemoved = requesterRemoved(m, p)
-}
-
-func requesterRemoved(m *domain.Merchant, p *domain.Payout) bool {
-	agent := m.Agents[p.By.ID]
-	claimed := p.Claim != nil && p.Claim.Rail != "" // a claim outlasts its requester
-	return p.By.Role == domain.RoleAgent && agent != nil && agent.Removed && !claimed
+	w.RequesterRemoved = payout.RequesterRemoved(m, p)
 }
 
 // obstacles are why a payout that is confirmed is not handed to its rail now.

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
@@ -169,7 +170,7 @@ func (s *Reader) payout(ctx context.Context, r *records.Record) (types.Payout, e
 		RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef, External: r.External,
 		OrderTotal: OptionalMoney(r.OrderTotal, r.Currency), OrderRefunded: OptionalMoney(r.OrderRefunded, r.Currency),
 		Replaces: r.Replaces, ReplacedBy: r.ReplacedBy, UnpaidSince: OptionalTime(r.UnpaidSince(s.Now())),
-		Revision: r.Revision, EventID: r.EventID, Position: r.Position, ProviderError: ProviderErrorOf(r), Recovered: Owed(r.Recovered, r.Currency),
+		Revision: r.Revision, EventID: r.EventID, Position: r.Position, ProviderError: payout.ProviderErrorOf(r), Recovered: Owed(r.Recovered, r.Currency),
 		DecidingRule: deciding, Article: article,
 		BuyerNote: redact.Evident(r.BuyerNote, r.OrderNo), RailNote: redact.Evident(r.RailNote, r.OrderNo), InternalNote: redact.Evident(r.InternalNote, r.OrderNo),
 	}, err

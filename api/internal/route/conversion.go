@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -119,18 +120,10 @@ func ImpersonalFacts(orderNo string, f *types.OrderFacts) (*domain.OrderFacts, e
 }
 
 // WireMoney is an amount as the API shows it.
-func WireMoney(m domain.Money) *types.Money {
-	return &types.Money{Amount: m.Amount(), Currency: string(m.Currency)}
-}
+func WireMoney(m domain.Money) *types.Money { return workflow.WireMoney(m) }
 
 // OptionalTime is a time that may not be there.
-func OptionalTime(t time.Time) *time.Time {
-	if t.IsZero() {
-		return nil
-	}
-	t = t.UTC()
-	return &t
-}
+func OptionalTime(t time.Time) *time.Time { return workflow.OptionalTime(t) }
 
 // ParseQuota reads the limits of an agent's quota.
 func ParseQuota(agent string, q *types.QuotaPut) (domain.SetQuota, error) {

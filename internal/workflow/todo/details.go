@@ -1,16 +1,17 @@
-package payouts
+package todo
 
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
@@ -20,31 +21,14 @@ import (
 // recentPayouts is how many of the newest payouts are searched for accounts and holders that recur.
 const recentPayouts = 200
 
-// standing are the statuses of payouts that reached their customer, or still can.
-var standing = []string{
+// Standing are the statuses of payouts that reached their customer, or still can.
+var Standing = []string{
 	string(domain.Requested), string(domain.AwaitingSMS), string(domain.AwaitingApproval), string(domain.Authorized),
 	string(domain.Submitted), string(domain.Unknown), string(domain.Paid),
 }
 
-// addStatuses gives every task about a payout that payout's status.
-func (s *Handlers) addStatuses(ctx context.Context, merchant string, all []types.Task) error {
-	var numbers []string
-	for _, t := range all {
-		if t.PayoutNo != "" && t.Status == "" {
-			numbers = append(numbers, t.PayoutNo)
-		}
-	}
-	byNumber, err := s.recordsOf(ctx, merchant, numbers)
-	for i, t := range all {
-		if r := byNumber[t.PayoutNo]; r != nil && t.Status == "" {
-			all[i].Status = r.Status
-		}
-	}
-	return err
-}
-
 // recordsOf returns records by their numbers, of which there are at most projections.MaxPage.
-func (s *Handlers) recordsOf(ctx context.Context, merchant string, numbers []string) (map[string]*records.Record, error) {
+func (s *Lister) recordsOf(ctx context.Context, merchant string, numbers []string) (map[string]*records.Record, error) {
 	if len(numbers) == 0 {
 		return nil, nil
 	}
@@ -56,65 +40,88 @@ func (s *Handlers) recordsOf(ctx context.Context, merchant string, numbers []str
 	return byNumber, err
 }
 
-// isJudged reports whether somebody has to look at the account of a task's payout.
-func isJudged(t *types.Task) bool { return t.Kind == "approval" || t.Kind == "review" }
-
-// addDetails says what the tasks' payouts are for, and adds what is needed to judge approvals and reviews.
-func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.Task) error {
-	var described []*types.Task
+// addDetails gives each task what the table says that it needs.
+func (s *Lister) addDetails(ctx context.Context, caller *tasks, all []types.Task) error {
 	var numbers []string
+	for _, t := range all {
+		if t.PayoutNo != "" && (t.Status == "" || needsOf(&t) != none) {
+			numbers = append(numbers, t.PayoutNo)
+		}
+	}
+	byNumber, err := s.recordsOf(ctx, caller.Merchant, numbers)
+	if err != nil {
+		return err
+	}
+	var described, judged []records.Record
+	var purposes, decisions, offers []*types.Task
+	judgedTasks := map[string]*types.Task{}
 	for i := range all {
 		t := &all[i]
-		if isJudged(t) || t.Unpaid || t.DecidedBy != "" || t.Kind == "approved" || t.Kind == "claim" {
-			described, numbers = append(described, t), append(numbers, t.PayoutNo)
+		needs, r := needsOf(t), byNumber[t.PayoutNo]
+		if needs&decision != 0 && !t.Blocked {
+			decisions = append(decisions, t)
 		}
-	}
-	if len(described) == 0 {
-		return nil
-	}
-	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Payouts: numbers}, projections.PageOptions{Limit: len(numbers)})
-	if err != nil {
-		return err
-	}
-	items, err := s.Reports.Items(ctx, page.Rows)
-	if err != nil {
-		return err
-	}
-	rowOf := map[string]int{}
-	for i, r := range page.Rows {
-		rowOf[r.Payout] = i
-	}
-	judged := map[string]*types.Task{}
-	for _, t := range described {
-		i, found := rowOf[t.PayoutNo]
-		if !found { // the view is behind
+		if needs&again != 0 {
+			offers = append(offers, t)
+		}
+		if r == nil { // it is about no payout, or the view is behind
 			continue
 		}
-		r := &page.Rows[i]
-		if err := s.describeTask(ctx, t, r, items[i]); err != nil {
-			return err
+		t.Status = cmp.Or(t.Status, r.Status)
+		if needs&purpose != 0 {
+			purposes, described = append(purposes, t), append(described, *r)
 		}
-		switch {
-		case isJudged(t):
-			judged[t.PayoutNo] = t
-			err = s.addEvidence(ctx, t, r)
-		case t.Kind == "claim": // a colleague may have paid the customer in another way
-			err = s.addOrder(ctx, t, r)
+		if needs&account != 0 {
+			judgedTasks[t.PayoutNo], judged = t, append(judged, *r)
 		}
-		if err != nil {
+		if err := s.addEvidence(ctx, t, r, needs); err != nil {
 			return err
 		}
 	}
-	notJudged := func(r records.Record) bool { return judged[r.Payout] == nil }
-	rows := slices.DeleteFunc(page.Rows, notJudged)
-	if err := s.addReviewSigns(ctx, merchant, rows, judged); err != nil {
-		return err
+	return errors.Join(
+		s.addPurposes(ctx, purposes, described),
+		s.addReviewSigns(ctx, caller.Merchant, judged, judgedTasks),
+		s.countRecurrences(ctx, caller.Merchant, judged, judgedTasks),
+		s.addBlocked(ctx, caller, decisions),
+		s.addReplaceable(ctx, caller.Merchant, offers),
+	)
+}
+
+// addPurposes takes each task's record at its own index.
+func (s *Lister) addPurposes(ctx context.Context, all []*types.Task, rows []records.Record) error {
+	if len(all) == 0 {
+		return nil
 	}
-	return s.countRecurrences(ctx, merchant, rows, judged)
+	items, err := s.Reports.Items(ctx, rows)
+	for i := 0; err == nil && i < len(all); i++ {
+		err = s.describeTask(ctx, all[i], &rows[i], items[i])
+	}
+	return err
+}
+
+// addBlocked marks the approvals that the rules would refuse.
+func (s *Lister) addBlocked(ctx context.Context, caller *tasks, approvals []*types.Task) error {
+	if len(approvals) == 0 {
+		return nil
+	}
+	var numbers []string
+	orders := map[*types.Task]*domain.OrderFacts{}
+	for _, t := range approvals {
+		numbers = append(numbers, t.PayoutNo)
+		orders[t] = s.StoredOrder(ctx, caller.Merchant, t.OrderNo)
+	}
+	meta := domain.Meta{EffectiveAt: caller.now.UTC(), Zone: caller.Zone}
+	return s.Ledger.ViewPayouts(ctx, caller.Merchant, numbers, func(m *domain.Merchant) {
+		for t, facts := range orders {
+			if p := m.Payouts[t.PayoutNo]; p != nil && p.State == domain.AwaitingApproval {
+				t.Blocked = m.RefusesApproval(p, meta, facts, caller.Policy)
+			}
+		}
+	})
 }
 
 // describeTask says what a task's payout is for, and for whom.
-func (s *Handlers) describeTask(ctx context.Context, t *types.Task, r *records.Record, item string) error {
+func (s *Lister) describeTask(ctx context.Context, t *types.Task, r *records.Record, item string) error {
 	article, err := s.Reports.Article(ctx, r)
 	if err != nil {
 		return err
@@ -126,22 +133,29 @@ func (s *Handlers) describeTask(ctx context.Context, t *types.Task, r *records.R
 }
 
 // addEvidence adds what an approver or a reviewer judges by.
-func (s *Handlers) addEvidence(ctx context.Context, t *types.Task, r *records.Record) (err error) {
-	t.PayeeOrigin, t.CustomerLabel, t.Replaces = r.PayeeOrigin, person.Label(r.Customer), r.Replaces
-	t.Payee, _, err = s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
-	if err != nil || t.Kind != "approval" {
-		return err
+func (s *Lister) addEvidence(ctx context.Context, t *types.Task, r *records.Record, needs details) (err error) {
+	if needs&account != 0 {
+		t.PayeeOrigin, t.CustomerLabel, t.Replaces = r.PayeeOrigin, person.Label(r.Customer), r.Replaces
+		t.Payee, _, err = s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
+		if err != nil {
+			return err
+		}
 	}
-	files, err := attachment.ReadHistory(ctx, s.Views, s.Store, r.Merchant, r.Payout)
-	if err != nil {
-		return err
+	if needs&decision != 0 {
+		files, err := attachment.ReadHistory(ctx, s.Views, s.Store, r.Merchant, r.Payout)
+		if err != nil {
+			return err
+		}
+		t.Attachments = len(files.Distinct())
 	}
-	t.Attachments = len(files.Distinct())
-	return s.addOrder(ctx, t, r)
+	if needs&order != 0 {
+		return s.addOrder(ctx, t, r)
+	}
+	return nil
 }
 
 // addOrder adds an order's figures as they are now: a refund or another payout may have come since the request.
-func (s *Handlers) addOrder(ctx context.Context, t *types.Task, r *records.Record) error {
+func (s *Lister) addOrder(ctx context.Context, t *types.Task, r *records.Record) error {
 	var total, refunded, others int64
 	err := s.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
 		o, p := m.Orders[r.OrderNo], m.Payouts[r.Payout]
@@ -154,22 +168,22 @@ func (s *Handlers) addOrder(ctx context.Context, t *types.Task, r *records.Recor
 			others += amountBeside(m.Orders[part], p.No)
 		}
 		if r.Replaces != "" {
-			t.PaidLater = paidLater(m, p)
+			t.PaidLater = payout.PaidLater(m, p)
 		}
 	})
-	stored := s.storedOrder(ctx, r.Merchant, r.OrderNo)
+	stored := s.StoredOrder(ctx, r.Merchant, r.OrderNo)
 	if stored != nil && string(stored.Total.Currency) == r.Currency {
 		total, refunded = stored.Total.Minor, max(refunded, stored.Refunded.Minor)
 	}
-	t.RefundOpen = s.hasOpenRefund(ctx, r.Merchant, stored)
+	t.RefundOpen = s.HasOpenRefund(ctx, r.Merchant, stored)
 	if total > 0 {
-		t.OrderTotal = new(route.Money(total, r.Currency))
+		t.OrderTotal = money(total, r.Currency)
 	}
 	if refunded > 0 {
-		t.OrderRefunded = new(route.Money(refunded, r.Currency))
+		t.OrderRefunded = money(refunded, r.Currency)
 	}
 	if others > 0 {
-		t.OtherPayouts = new(route.Money(others, r.Currency))
+		t.OtherPayouts = money(others, r.Currency)
 	}
 	return err
 }
@@ -188,12 +202,12 @@ func amountBeside(o *domain.Order, payoutNo string) (minor int64) {
 }
 
 // countRecurrences counts the customers of each account and holder that orders do not name.
-func (s *Handlers) countRecurrences(ctx context.Context, merchant string, rows []records.Record, judged map[string]*types.Task) error {
+func (s *Lister) countRecurrences(ctx context.Context, merchant string, rows []records.Record, judged map[string]*types.Task) error {
 	fromOrder := func(r records.Record) bool { return r.Payee == "" || r.PayeeOrigin == string(domain.PayeeOfOrder) }
 	if rows = slices.DeleteFunc(rows, fromOrder); len(rows) == 0 {
 		return nil
 	}
-	recent, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Statuses: standing}, projections.PageOptions{Limit: recentPayouts})
+	recent, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Statuses: Standing}, projections.PageOptions{Limit: recentPayouts})
 	if err != nil {
 		return err
 	}

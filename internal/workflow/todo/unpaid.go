@@ -1,4 +1,4 @@
-package payouts
+package todo
 
 import (
 	"cmp"
@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/api/internal/query"
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -18,18 +18,18 @@ import (
 // decisionShown is how long a requester is told that somebody approved, rejected or cancelled their payout.
 const decisionShown = 7 * 24 * time.Hour
 
-// ended are the statuses of payouts that are over without a payment.
-var ended = []string{string(domain.Failed), string(domain.Returned), string(domain.Expired), string(domain.Rejected), string(domain.Cancelled)}
+// Ended are the statuses of payouts that are over without a payment.
+var Ended = []string{string(domain.Failed), string(domain.Returned), string(domain.Expired), string(domain.Rejected), string(domain.Cancelled)}
 
 // answersFor returns the requesters whose payouts are the caller's, as records name them: the caller,
 // and the automated agents whose approver they are.
 func (t *tasks) answersFor(m *domain.Merchant) []string {
-	caller := domain.Actor{Role: t.role, ID: t.id}
-	if t.role == domain.RoleOwner {
+	caller := domain.Actor{Role: t.Actor.Role, ID: t.Actor.ID}
+	if t.isOwner() {
 		caller.ID = m.Owner.ID
 	}
 	all := []string{caller.String()}
-	if t.role == domain.RoleOwner {
+	if t.isOwner() {
 		all = append(all, string(domain.RoleOwner))
 	}
 	for id, a := range m.Agents {
@@ -41,17 +41,17 @@ func (t *tasks) answersFor(m *domain.Merchant) []string {
 }
 
 // tasksOfUnpaid adds the payouts that ended with their customer unpaid. The open ones come from the state.
-func (s *Handlers) tasksOfUnpaid(ctx context.Context, merchant string, t *tasks) error {
-	statuses := append([]string{string(domain.Paid)}, ended...) // a paid one may have reached somebody else
-	filter := records.Filter{Merchant: merchant, Statuses: statuses, Unpaid: true, Now: t.now}
-	if t.role == domain.RoleAgent {
+func (s *Lister) tasksOfUnpaid(ctx context.Context, t *tasks) error {
+	statuses := append([]string{string(domain.Paid)}, Ended...) // a paid one may have reached somebody else
+	filter := records.Filter{Merchant: t.Merchant, Statuses: statuses, Unpaid: true, Now: t.now}
+	if t.isAgent() {
 		filter.Requesters = t.requesters
 	}
 	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: tasksShown})
 	if err != nil {
 		return err
 	}
-	yours := t.may("request-payout")
+	yours := t.May("request-payout")
 	for i := range page.Rows {
 		task, err := s.unpaidTask(ctx, &page.Rows[i])
 		if err != nil {
@@ -78,17 +78,17 @@ func (t *tasks) addEnded(task types.Task) {
 }
 
 // unpaidTask is the task of a payout whose customer is unpaid. Its kind is the payout's status.
-func (s *Handlers) unpaidTask(ctx context.Context, r *records.Record) (task types.Task, err error) {
+func (s *Lister) unpaidTask(ctx context.Context, r *records.Record) (task types.Task, err error) {
 	task = taskOf(strings.ToLower(r.Status), r)
-	task.Unpaid, task.Since = true, query.OptionalTime(r.UnpaidAt)
-	task.Detail, task.ProviderError = cmp.Or(r.FailureCode, r.FailureWhy), query.ProviderErrorOf(r)
+	task.Unpaid, task.Since = true, instant(r.UnpaidAt)
+	task.Detail, task.ProviderError = cmp.Or(r.FailureCode, r.FailureWhy), payout.ProviderErrorOf(r)
 	switch domain.PayoutState(r.Status) {
 	case domain.Submitted:
-		task.Kind, task.Since = "pending", query.OptionalTime(r.RequestedAt)
+		task.Kind, task.Since = Pending, instant(r.RequestedAt)
 	case domain.Unknown:
-		task.Since = query.OptionalTime(r.RequestedAt)
+		task.Since = instant(r.RequestedAt)
 	case domain.Paid:
-		task.Kind = "misdirected"
+		task.Kind = Misdirected
 	case domain.Expired:
 		task.Detail, err = s.expiredIn(ctx, r)
 	}
@@ -96,7 +96,7 @@ func (s *Handlers) unpaidTask(ctx context.Context, r *records.Record) (task type
 }
 
 // expiredIn is the status in which a payout expired.
-func (s *Handlers) expiredIn(ctx context.Context, r *records.Record) (string, error) {
+func (s *Lister) expiredIn(ctx context.Context, r *records.Record) (string, error) {
 	story, err := records.Show(ctx, s.Views, r.Merchant, r.Payout)
 	var details records.Details
 	for _, step := range story.Steps {
@@ -109,8 +109,8 @@ func (s *Handlers) expiredIn(ctx context.Context, r *records.Record) (string, er
 
 // tasksOfDecisions tells the caller which of their payouts somebody else has rejected or cancelled
 // lately, until they are requested again. If the owner pays less instead, it says how much.
-func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tasks) error {
-	filter := records.DecisionFilter{Merchant: merchant, From: t.now.Add(-decisionShown), Told: t.requesters}
+func (s *Lister) tasksOfDecisions(ctx context.Context, t *tasks) error {
+	filter := records.DecisionFilter{Merchant: t.Merchant, From: t.now.Add(-decisionShown), Told: t.requesters}
 	page, err := records.FindDecisions(ctx, s.Views, filter, projections.PageOptions{Limit: tasksShown})
 	if err != nil {
 		return err
@@ -119,7 +119,7 @@ func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tas
 	for _, d := range page.Rows {
 		numbers = append(numbers, d.Payout)
 	}
-	byNumber, err := s.recordsOf(ctx, merchant, numbers)
+	byNumber, err := s.recordsOf(ctx, t.Merchant, numbers)
 	if err != nil {
 		return err
 	}
@@ -129,14 +129,14 @@ func (s *Handlers) tasksOfDecisions(ctx context.Context, merchant string, t *tas
 			numbers = append(numbers, r.ReplacedBy)
 		}
 	}
-	replacements, err := s.recordsOf(ctx, merchant, numbers)
+	replacements, err := s.recordsOf(ctx, t.Merchant, numbers)
 	for _, d := range page.Rows {
 		r := byNumber[d.Payout]
 		if r == nil || !strings.EqualFold(r.Status, d.Kind) {
 			continue
 		}
 		task := taskOf(d.Kind, r)
-		task.DecidedBy, task.Detail, task.Since = d.DecidedBy, d.Why, query.OptionalTime(d.DecidedAt)
+		task.DecidedBy, task.Detail, task.Since = d.DecidedBy, d.Why, instant(d.DecidedAt)
 		next := replacements[r.ReplacedBy]
 		task.LoweredTo = loweredTo(r, next)
 		if task.LoweredTo != nil {
@@ -156,7 +156,7 @@ func loweredTo(r, next *records.Record) *types.Money {
 	if !byOwner || r.Status != string(domain.Rejected) || next.Amount >= r.Amount || next.ReplacedBy != "" {
 		return nil
 	}
-	return new(route.Money(next.Amount, next.Currency))
+	return money(next.Amount, next.Currency)
 }
 
 // dueInstead is types.Task.Due.
@@ -166,34 +166,30 @@ func dueInstead(m *domain.Merchant, p *domain.Payout) *types.Money {
 	if due == p.Money || p.IsOpen() {
 		return nil
 	}
-	return route.WireMoney(due)
+	return workflow.WireMoney(due)
 }
 
-// addReplaceable says of the unpaid and ended payouts among the tasks whether they can be paid again, and
-// whether a later payout has paid their customer.
-func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []types.Task) error {
-	var numbers []string
-	var concerned []*types.Task
-	for i, task := range all {
-		if task.Unpaid || task.DecidedBy != "" {
-			numbers = append(numbers, task.PayoutNo)
-			concerned = append(concerned, &all[i])
-		}
-	}
-	if len(numbers) == 0 {
+// addReplaceable says of unpaid and ended payouts whether they can be paid again, and whether a later payout
+// has paid their customer.
+func (s *Lister) addReplaceable(ctx context.Context, merchant string, concerned []*types.Task) error {
+	if len(concerned) == 0 {
 		return nil
 	}
-	again := make([]*domain.PayoutTerms, len(concerned))
+	var numbers []string
+	for _, task := range concerned {
+		numbers = append(numbers, task.PayoutNo)
+	}
+	terms := make([]*domain.PayoutTerms, len(concerned))
 	customers := make([]string, len(concerned))
 	err := s.Ledger.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
 		for i, task := range concerned {
 			if p := m.Payouts[task.PayoutNo]; p != nil {
-				task.Replaceable = replaceable(m, p)
+				task.Replaceable = payout.Replaceable(m, p)
 				if task.Unpaid {
-					task.PaidLater, task.Due = paidLater(m, p), dueInstead(m, p)
+					task.PaidLater, task.Due = payout.PaidLater(m, p), dueInstead(m, p)
 				}
 				customers[i] = p.Customer.Pseudonym
-				again[i] = againFromAllowance(p, task.Replaceable)
+				terms[i] = payout.AgainFromAllowance(p, task.Replaceable)
 			}
 		}
 	})
@@ -201,11 +197,11 @@ func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []ty
 		return err
 	}
 	for i, task := range concerned {
-		task.Replaceable, err = s.unlessErased(ctx, merchant, customers[i], task.Replaceable)
+		task.Replaceable, err = s.UnlessErased(ctx, merchant, customers[i], task.Replaceable)
 		if err != nil {
 			return err
 		}
-		task.AllowanceLeft = s.allowanceShortOf(ctx, merchant, again[i])
+		task.AllowanceLeft = s.AllowanceShortOf(ctx, merchant, terms[i])
 	}
 	return nil
 }

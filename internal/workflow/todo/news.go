@@ -1,12 +1,10 @@
-package payouts
+package todo
 
 import (
 	"context"
 	"slices"
 	"time"
 
-	"github.com/amends-ledger/amends/api/internal/query"
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
@@ -21,15 +19,15 @@ const (
 
 // tasksOfDismissed tells an agent which of the complaints that they passed on were dismissed lately, with the
 // reason for the customer.
-func (s *Handlers) tasksOfDismissed(ctx context.Context, merchant string, t *tasks) error {
-	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: merchant}, projections.PageOptions{Limit: tasksShown})
+func (s *Lister) tasksOfDismissed(ctx context.Context, t *tasks) error {
+	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: t.Merchant}, projections.PageOptions{Limit: tasksShown})
 	seen := map[string]bool{} // a payout's newest case counts
 	for _, d := range page.Rows {
 		lately := d.Outcome == domain.DisputeDismissed && t.now.Sub(d.ResolvedAt.Time()) < decisionShown
 		if lately && !seen[d.Payout] && slices.Contains(t.requesters, d.OpenedBy) {
 			t.all = append(t.all, types.Task{
-				Kind: "dismissed", PayoutNo: d.Payout, OrderNo: d.OrderNo, Detail: d.Reason,
-				Money: new(route.Money(d.Amount, d.Currency)), Since: query.OptionalTime(d.ResolvedAt),
+				Kind: Dismissed, PayoutNo: d.Payout, OrderNo: d.OrderNo, Detail: d.Reason,
+				Money: money(d.Amount, d.Currency), Since: instant(d.ResolvedAt),
 			})
 		}
 		seen[d.Payout] = true
@@ -39,8 +37,8 @@ func (s *Handlers) tasksOfDismissed(ctx context.Context, merchant string, t *tas
 
 // tasksOfApproved tells an agent which of their payouts were approved lately, so that they can tell the
 // customer. A payout that waits for something else, or has not reached its customer, has that task instead.
-func (s *Handlers) tasksOfApproved(ctx context.Context, merchant string, t *tasks) error {
-	filter := records.Filter{Merchant: merchant, Requesters: t.requesters, From: t.now.Add(-approvalsSearched), ApprovedFrom: t.now.Add(-decisionShown)}
+func (s *Lister) tasksOfApproved(ctx context.Context, t *tasks) error {
+	filter := records.Filter{Merchant: t.Merchant, Requesters: t.requesters, From: t.now.Add(-approvalsSearched), ApprovedFrom: t.now.Add(-decisionShown)}
 	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: approvalsListed})
 	listed := map[string]bool{}
 	for _, task := range t.all {
@@ -51,8 +49,8 @@ func (s *Handlers) tasksOfApproved(ctx context.Context, merchant string, t *task
 		state := domain.PayoutState(r.Status)
 		goingOut := state == domain.Authorized || state == domain.Submitted || state == domain.Paid
 		if goingOut && !listed[r.Payout] {
-			task := taskOf("approved", r)
-			task.Since = query.OptionalTime(r.ApprovedAt)
+			task := taskOf(Approved, r)
+			task.Since = instant(r.ApprovedAt)
 			t.all = append(t.all, task)
 		}
 	}

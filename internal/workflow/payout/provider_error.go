@@ -1,11 +1,11 @@
-package query
+package payout
 
 import (
 	"encoding/json"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -19,7 +19,7 @@ var fixers = map[domain.Cause]string{
 func ProviderError(e records.ProviderError, state domain.PayoutState) *types.ProviderError {
 	return &types.ProviderError{
 		Cause: string(e.Cause), FixedBy: fixers[e.Cause], Code: e.Code, Why: e.Why,
-		Retrying: state == domain.Submitted, RetryUntil: route.OptionalTime(e.Until),
+		Retrying: state == domain.Submitted, RetryUntil: workflow.OptionalTime(e.Until),
 	}
 }
 

@@ -1,21 +1,21 @@
-package payouts
+package todo
 
 import (
 	"context"
 	"slices"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
 )
 
 // addReviewSigns compares each payout under review with those that it replaces, and with the others on its order.
-func (s *Handlers) addReviewSigns(ctx context.Context, merchant string, rows []records.Record, tasks map[string]*types.Task) error {
-	rows = slices.DeleteFunc(slices.Clone(rows), func(r records.Record) bool { return tasks[r.Payout].Kind != "review" })
+func (s *Lister) addReviewSigns(ctx context.Context, merchant string, rows []records.Record, tasks map[string]*types.Task) error {
+	rows = slices.DeleteFunc(slices.Clone(rows), func(r records.Record) bool { return tasks[r.Payout].Kind != Review })
 	if len(rows) == 0 {
 		return nil
 	}
@@ -45,7 +45,7 @@ func (s *Handlers) addReviewSigns(ctx context.Context, merchant string, rows []r
 }
 
 // compareWithReplaced follows the whole chain, so that an attempt in between cannot hide a change.
-func (s *Handlers) compareWithReplaced(ctx context.Context, t *types.Task, r *records.Record) error {
+func (s *Lister) compareWithReplaced(ctx context.Context, t *types.Task, r *records.Record) error {
 	if r.Replaces == "" {
 		return nil
 	}
@@ -61,7 +61,7 @@ func (s *Handlers) compareWithReplaced(ctx context.Context, t *types.Task, r *re
 		}
 		mistyped := earlier.Status == string(domain.Cancelled)
 		if earlier.Amount != r.Amount && !mistyped {
-			t.EarlierMoney = new(route.Money(earlier.Amount, earlier.Currency))
+			t.EarlierMoney = money(earlier.Amount, earlier.Currency)
 		}
 		before, err := s.accountOfRecord(ctx, earlier)
 		if err == nil && holderChanged(before, account) {
@@ -76,7 +76,7 @@ func (s *Handlers) compareWithReplaced(ctx context.Context, t *types.Task, r *re
 }
 
 // accountOfRecord is zero if the payout has no account, or if that was erased.
-func (s *Handlers) accountOfRecord(ctx context.Context, r *records.Record) (rails.Account, error) {
+func (s *Lister) accountOfRecord(ctx context.Context, r *records.Record) (rails.Account, error) {
 	if r.Payee == "" {
 		return rails.Account{}, nil
 	}
@@ -98,8 +98,8 @@ func holderChanged(before, now rails.Account) bool {
 
 // addOtherOrders notes an account's other orders if only the requester says whose this order is. It reads
 // the request, because the order may have been given a customer since.
-func (s *Handlers) addOtherOrders(ctx context.Context, t *types.Task, r *records.Record, others int) error {
-	if t.Kind != "review" || others <= 0 {
+func (s *Lister) addOtherOrders(ctx context.Context, t *types.Task, r *records.Record, others int) error {
+	if t.Kind != Review || others <= 0 {
 		return nil
 	}
 	stored, err := eventstore.EventAt(ctx, s.Store, eventstore.Position(r.RequestedPosition))
@@ -110,6 +110,34 @@ func (s *Handlers) addOtherOrders(ctx context.Context, t *types.Task, r *records
 	request, _ := event.(domain.PayoutRequested)
 	if request.Order == nil || request.Order.Customer == "" {
 		t.OtherOrders = others
+	}
+	return err
+}
+
+func (t *tasks) noteUnreviewed(m *domain.Merchant) {
+	t.unreviewed = slices.Clone(m.Owner.Unreviewed)
+	for _, a := range m.Agents {
+		t.unreviewed = append(t.unreviewed, a.Unreviewed...)
+	}
+}
+
+// tasksOfReviews lists the payouts that await the owner's review.
+func (s *Lister) tasksOfReviews(ctx context.Context, t *tasks) error {
+	if len(t.unreviewed) == 0 {
+		return nil
+	}
+	t.out.Reviews = len(t.unreviewed)
+	slices.Sort(t.unreviewed)
+	shown := t.unreviewed[:min(len(t.unreviewed), tasksShown)]
+	t.countUnlisted(len(t.unreviewed)-len(shown), true)
+	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: t.Merchant, Payouts: shown}, projections.PageOptions{Limit: tasksShown})
+	for i := range page.Rows {
+		task := taskOf(Review, &page.Rows[i])
+		task.Yours, task.Since = true, instant(page.Rows[i].RequestedAt)
+		if page.Rows[i].Recovered > 0 {
+			task.Detail = "paid_back"
+		}
+		t.all = append(t.all, task)
 	}
 	return err
 }

@@ -1,0 +1,69 @@
+package todo
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+// tasksOfDisputes adds the open disputes.
+func (s *Lister) tasksOfDisputes(ctx context.Context, t *tasks) error {
+	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: t.Merchant, Disputed: true}, projections.PageOptions{Limit: tasksShown})
+	for i := 0; err == nil && i < len(page.Rows); i++ {
+		task := taskOf(Dispute, &page.Rows[i])
+		task.Detail = page.Rows[i].FailureCode
+		err = s.describeDisputeTask(ctx, t, &page.Rows[i], &task)
+		t.all = append(t.all, task)
+	}
+	return err
+}
+
+// describeDisputeTask completes the task of a payout's open dispute.
+func (s *Lister) describeDisputeTask(ctx context.Context, caller *tasks, r *records.Record, task *types.Task) error {
+	d, err := records.ShowDispute(ctx, s.Views, r.Merchant, r.Dispute)
+	task.ID, task.Until, task.OpenedBy, task.Yours = d.ID, instant(d.AnswerBy), d.OpenedBy, caller.May("reply-to-dispute")
+	task.Since = instant(d.OpenedAt)
+	return err
+}
+
+// tasksOfUnsettled adds the cases whose follow-up payout came back, until that is replaced or closed, and
+// those whose rest is still owed.
+func (s *Lister) tasksOfUnsettled(ctx context.Context, t *tasks) error {
+	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: t.Merchant, State: records.DisputeUnsettled}, projections.PageOptions{Limit: tasksShown})
+	if err != nil || len(page.Rows) == 0 {
+		return err
+	}
+	followUps, owed := records.Filter{Merchant: t.Merchant}, map[string]bool{}
+	for _, d := range page.Rows {
+		followUps.Payouts = append(followUps.Payouts, cmp.Or(d.FollowUp, d.Payout))
+	}
+	_, err = records.Each(ctx, s.Views, followUps, func(r records.Record) error {
+		owed[r.Payout] = r.UnpaidAt != 0
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	for _, d := range page.Rows {
+		detail, amount := records.DisputeUnsettled, d.FollowUpAmount
+		if d.FollowUp == "" {
+			missing, err := s.MissingOf(ctx, t.Merchant, d.Payout)
+			if err != nil {
+				return err
+			}
+			detail, amount = domain.DisputeUnderpaid, d.Claimed
+			amount.V = missing.Minor
+		} else if !owed[d.FollowUp] {
+			continue
+		}
+		t.all = append(t.all, types.Task{
+			Kind: Dispute, ID: d.ID, Detail: detail, Yours: t.May("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
+			Money: optionalMoney(amount, d.Currency), OpenedBy: d.OpenedBy, Since: instant(d.ResolvedAt),
+		})
+	}
+	return nil
+}
