@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/workflow/todo"
 )
 
 // taskRow is something that waits.
@@ -52,7 +53,7 @@ func (r *taskRow) pin(merchant string) {
 
 // Page is where the row's title leads.
 func (r taskRow) Page() string {
-	if r.Kind == "review" {
+	if r.Kind == todo.Review {
 		return payoutAddress(r.PayoutNo)
 	}
 	return r.Href
@@ -98,7 +99,7 @@ func (v *visit) taskRow(t types.Task) taskRow {
 // describe adds what depends on the kind of task.
 func (r *taskRow) describe(v *visit) {
 	switch r.Kind {
-	case "approval":
+	case todo.Approval:
 		over := domain.Each(r.Task.Over)
 		r.Decide, r.Shown = r.Yours && v.can("approve-payout"), r.Figures
 		if r.Blocked {
@@ -109,55 +110,62 @@ func (r *taskRow) describe(v *visit) {
 		for _, f := range over {
 			r.Over = append(r.Over, v.rule(&f))
 		}
-	case "claim", "customer":
+	case todo.Claim, todo.Customer:
 		if r.Detail == "revoked" {
 			r.What, r.Why = v.say("todo.claim.revoked"), v.say("todo.claim.revoked.why")
 		} else if r.Yours {
 			r.What = v.say("todo." + r.Kind + ".send")
 		}
-	case "break":
+	case todo.Break:
 		r.Href = Root + "/finance?open=" + url.QueryEscape(r.ID) + "#opened"
 		r.Why, r.Tone = v.label(explain.BreakKind, r.Detail), "bad"
-	case "bank_return":
+		r.Next = cmp.Or(r.Next, v.say("todo.next.view"))
+	case todo.BankReturn:
 		r.Href = financePath(v.c.now().In(v.zone).Format(time.DateOnly))
 		r.Why, r.Tone = v.say("todo.bank_return.why"), "bad"
-	case "finding":
+	case todo.Finding:
 		r.Href, r.Why, r.Tone = Root+findingsPath, r.Detail, "bad"
 		r.Close = r.Yours
-	case "failed", "returned", "refused":
+	case todo.Failed, todo.Returned, todo.Refused:
 		r.Why, r.Tone = v.failure(r.Detail, r.ProviderError), "bad"
-	case "rejected", "cancelled":
+	case todo.Rejected, todo.Cancelled:
 		r.Why, r.Tone = v.declinedWhy(&r.Task), "bad"
 		if r.LoweredTo != nil {
 			r.describeLowered(v)
 		}
-	case "dismissed":
+	case todo.Dismissed:
 		r.Why = r.Detail
-	case "review":
+	case todo.Review:
 		r.Href = todoAddress + "#review"
 		if r.Detail == "paid_back" {
 			r.Why = v.say("todo.review.paid_back")
 		}
-	case "approved":
+	case todo.Approved:
 		r.Tone = "good"
 		if r.Status == string(domain.Paid) {
 			r.What, r.Next = v.say("todo.approved.paid"), v.say("todo.next.tell")
 		}
-	case "expired":
+	case todo.Expired:
 		r.Tone = "bad"
 		if hasText("todo.expired." + r.Detail) {
 			r.Why = v.say("todo.expired." + r.Detail)
 		}
-	case "refund":
+	case todo.Refund:
 		refunded, _ := showMoney(r.Money) // the API wrote both
 		compensated, _ := showMoney(r.Compensated)
 		r.Why = v.say("todo.refund.why", "refunded", refunded, "compensated", compensated)
 		r.Href, r.Dismiss = Root+"/orders/"+escape(r.OrderNo), v.can("review-payouts")
-	case "unknown", "dispute":
+	case todo.Unknown, todo.Dispute:
 		r.Tone = "bad"
 		r.Overdue = r.Task.Until != nil && r.Task.Until.Before(v.c.now())
 		if r.OpenedBy != "" {
 			r.Why = v.say("todo.dispute.by", "who", v.who(r.OpenedBy))
+		}
+		if r.DisputeKind != "" {
+			r.What = v.say("todo.dispute.kind", "kind", v.label(explain.DisputeKind, r.DisputeKind))
+		}
+		if r.Complaint != "" {
+			r.Why = v.say("todo.note", "who", v.who(r.OpenedBy), "note", r.Complaint)
 		}
 		if r.Detail == domain.DisputeUnderpaid {
 			r.What = v.say("todo.dispute.rest")
@@ -165,11 +173,11 @@ func (r *taskRow) describe(v *visit) {
 		if r.ID != "" {
 			r.Href = caseAddress(r.ID)
 		}
-	case "agreement":
+	case todo.Agreement:
 		r.Href, r.Why, r.Tone = Root+"/service", v.say("todo.agreement.why"), "bad"
-	case "phone":
+	case todo.Phone:
 		r.Href, r.Why, r.Tone = Root+"/team#own-phone", v.say("todo.phone.why"), "bad"
-	case "arrears", "owed", "low_balance":
+	case todo.Arrears, todo.Owed, todo.LowBalance:
 		r.Href, r.Tone = Root+"/wallet", "bad"
 	case unpaidQueue:
 		r.Tone = "bad"
@@ -179,7 +187,7 @@ func (r *taskRow) describe(v *visit) {
 // describeLowered says what became of the smaller payout that the owner requested instead.
 func (r *taskRow) describeLowered(v *visit) {
 	money, _ := showMoney(r.LoweredTo) // the API wrote it
-	r.Href, r.Why = payoutAddress(r.LoweredPayout), ""
+	r.Href, r.Why, r.Money = payoutAddress(r.LoweredPayout), "", r.LoweredTo
 	switch {
 	case r.LoweredStatus == string(domain.Paid):
 		r.What, r.Tone = v.say("todo.lowered.paid", "money", money), "good"

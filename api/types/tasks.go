@@ -36,6 +36,9 @@ type Task struct {
 	SameAccount int    `json:"same_account,omitempty" doc:"Number of other customers with a recent payout to this account, if the order does not name it"`
 	SameHolder  int    `json:"same_holder,omitempty" doc:"The same for any account under this holder's name"`
 
+	DisputeKind string `json:"dispute_kind,omitempty" enum:"not_received,underpaid,wrong_payee,other" doc:"For an open dispute, the kind of complaint"`
+	Complaint   string `json:"complaint,omitempty" doc:"For an open dispute, the complaint's text"`
+
 	EarlierMoney *Money `json:"earlier_money,omitempty" doc:"For the review of a replacement, the amount of a replaced payout, if that differs and was not cancelled"`
 	EarlierPayee string `json:"earlier_payee,omitempty" doc:"For the review of a replacement, the masked account of a replaced payout, if that has another holder"`
 	OtherOrders  int    `json:"other_orders,omitempty" doc:"For a review whose customer was only typed, the number of other orders with a recent payout to this account"`

@@ -68,6 +68,9 @@ func (s *Lister) addDetails(ctx context.Context, caller *tasks, all []types.Task
 			continue
 		}
 		t.Status = cmp.Or(t.Status, r.Status)
+		if needs&amount != 0 {
+			t.Money = cmp.Or(t.Money, money(r.Amount, r.Currency))
+		}
 		if needs&purpose != 0 {
 			purposes, described = append(purposes, t), append(described, *r)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -26,7 +27,7 @@ func (s *Lister) tasksOfDisputes(ctx context.Context, t *tasks) error {
 func (s *Lister) describeDisputeTask(ctx context.Context, caller *tasks, r *records.Record, task *types.Task) error {
 	d, err := records.ShowDispute(ctx, s.Views, r.Merchant, r.Dispute)
 	task.ID, task.Until, task.OpenedBy, task.Yours = d.ID, instant(d.AnswerBy), d.OpenedBy, caller.May("reply-to-dispute")
-	task.Since = instant(d.OpenedAt)
+	task.Since, task.DisputeKind, task.Complaint = instant(d.OpenedAt), d.Kind, redact.Evident(d.Why, d.OrderNo)
 	return err
 }
 

@@ -52,6 +52,7 @@ const (
 	account                      // its account, and whether that recurs
 	order                        // the order's figures as they are now
 	decision                     // its attachments, and whether an approval would be refused
+	amount                       // the payout's, unless the task has one
 	again                        // whether it can be paid again
 
 	ofUnpaid = purpose | again // also for an open payout whose customer is unpaid
@@ -81,7 +82,7 @@ var sources = []source{
 	{seenBy: allowedTo("request-payout"), inViews: (*Lister).tasksOfDecisions, kinds: map[Kind]details{Rejected: ofUnpaid, Cancelled: ofUnpaid}},
 	{seenBy: (*tasks).isAgent, inViews: (*Lister).tasksOfApproved, kinds: map[Kind]details{Approved: purpose}},
 	{seenBy: (*tasks).isAgent, inViews: (*Lister).tasksOfDismissed, kinds: map[Kind]details{Dismissed: none}},
-	{seenBy: allButAgents, inState: (*tasks).ofBooks, kinds: map[Kind]details{Break: none, Finding: none, Arrears: none, Owed: none}},
+	{seenBy: allButAgents, inState: (*tasks).ofBooks, kinds: map[Kind]details{Break: amount, Finding: none, Arrears: none, Owed: none}},
 	{seenBy: allButAgents, inViews: (*Lister).taskOfBalance, kinds: map[Kind]details{LowBalance: none}},
 	{seenBy: allButAgents, inViews: (*Lister).tasksOfImport, kinds: map[Kind]details{Agreement: none, Phone: none}},
 	{seenBy: allButAgents, inViews: (*Lister).tasksOfRefunds, kinds: map[Kind]details{Refund: none}},

@@ -123,6 +123,11 @@ func (t *tasks) noteUnreviewed(m *domain.Merchant) {
 
 // tasksOfReviews lists the payouts that await the owner's review.
 func (s *Lister) tasksOfReviews(ctx context.Context, t *tasks) error {
+	for _, task := range t.all {
+		if task.DisputeKind != "" { // its review waits for the outcome
+			t.unreviewed = slices.DeleteFunc(t.unreviewed, func(no string) bool { return no == task.PayoutNo })
+		}
+	}
 	if len(t.unreviewed) == 0 {
 		return nil
 	}

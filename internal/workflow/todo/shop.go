@@ -19,7 +19,11 @@ const paceDays, lowDays = 7, 3
 // ofBooks adds the breaks, the findings and what the merchant owes.
 func (t *tasks) ofBooks(m *domain.Merchant) {
 	for id, b := range m.Breaks {
-		t.all = append(t.all, types.Task{Kind: Break, ID: id, PayoutNo: b.Payout, OtherPayout: b.Other, Detail: b.Kind, Yours: t.May("close-break")})
+		task := types.Task{Kind: Break, ID: id, PayoutNo: b.Payout, OtherPayout: b.Other, Detail: b.Kind, Yours: t.May("close-break")}
+		if b.Moved != 0 {
+			task.Money = money(max(b.Moved, -b.Moved), string(m.Profile.Currency))
+		}
+		t.all = append(t.all, task)
 	}
 	for id, f := range m.Findings {
 		t.all = append(t.all, types.Task{Kind: Finding, ID: id, Detail: f.Why, Yours: t.May("close-finding")})
