@@ -2,6 +2,7 @@ package console
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -66,6 +67,14 @@ type caseView struct {
 	PayLater  string      // address of the form for a follow-up
 	Instead   string      // the payout that had replaced the disputed one before the complaint about its arrival
 
+	Resend    *earlierPayout // Unlinked, if that takes the place of the disputed payout
+	Missing   *types.Money   // of a rest that is owed, after what was paid toward it
+	Question  caseQuestion
+	Requested *moment
+	NoteBy    string
+
+	CustomerReads bool // replies reach the customer, on their claim page
+
 	// What the person may do.
 	Reply, ForCustomer, Recover, Evidence, Print, CloseRest bool
 }
@@ -120,12 +129,14 @@ func showCase(v *visit) (any, error) {
 	settled := slices.ContainsFunc(d.History, func(e types.DisputeEntry) bool { return e.Type == "settled" })
 	mayBeOwed := open || leavesUnderpaid(d.Kind, d.Outcome, d.FollowUp)
 	if mayBeOwed && d.OrderNo != "" {
-		err = view.addFollowUps(v)
+		err = errors.Join(view.addFollowUps(v), view.addMissing(v))
 		view.PayLater = view.followUpAddress(v)
 	}
 	if settled {
 		view.PayLater = ""
 	}
+	view.Question, view.Requested, view.NoteBy = view.question(v), v.at(view.Payout.RequestedAt), v.noteAuthor(&view.Payout)
+	view.CustomerReads = d.CustomerIsParty && view.Payout.Claim != ""
 	return view, err
 }
 
@@ -151,13 +162,16 @@ func (v *visit) closeRest(d *types.Dispute) error {
 	return err
 }
 
-// followUpAddress is the Pay form with the disputed payout's reason and, for the first follow-up, what is claimed.
+// followUpAddress is the Pay form with the disputed payout's reason and what is missing, unless a payout for that is under way.
 func (c *caseView) followUpAddress(v *visit) string {
 	if !v.open(&payPage) {
 		return ""
 	}
 	form := url.Values{"order": {c.OrderNo}, "case": {c.number()}, "reason": {c.Payout.Reason}}
+	isOpen := func(row recordRow) bool { return slices.Contains(openStates(), row.Status) }
 	switch {
+	case c.Missing != nil && !slices.ContainsFunc(c.Later, isOpen):
+		form.Set("amount", c.Missing.Amount)
 	case c.Unlinked != "":
 	case c.Claimed != nil:
 		form.Set("amount", c.Claimed.Amount)
@@ -165,6 +179,22 @@ func (c *caseView) followUpAddress(v *visit) string {
 		form.Set("amount", c.Money.Amount)
 	}
 	return Root + payPage.path + "?" + form.Encode()
+}
+
+func (c *caseView) addMissing(v *visit) error {
+	if !owesRest(&c.Dispute) || !v.can("get-payout-limits") {
+		return nil
+	}
+	limits, err := v.merchant.PayoutLimits(v.Context(), c.OrderNo, "")
+	for _, earlier := range limits.EarlierPayouts {
+		if earlier.PayoutNo == c.PayoutNo {
+			c.Missing = earlier.Missing
+		}
+	}
+	if client.IsFinal(err) { // the order can no longer be paid, and the case stays readable
+		return nil
+	}
+	return err
 }
 
 func (c *caseView) addFollowUps(v *visit) error {
@@ -179,6 +209,9 @@ func (c *caseView) addFollowUps(v *visit) error {
 		state := domain.PayoutState(row.Status)
 		if c.Unlinked == "" && !row.RequestedAt.Before(c.OpenedAt) && state != domain.Refused && state != domain.Returned && !state.GaveBack() {
 			c.Unlinked = row.PayoutNo
+			if isAboutArrival(&c.Dispute) && sharesPromise(&row.Payout, c.PayoutNo) {
+				c.Resend = &earlierPayout{recordRow: row}
+			}
 		}
 		if c.Later = append(c.Later, row); row.Status != string(domain.Paid) {
 			continue
@@ -243,6 +276,8 @@ func (v *visit) actOnCase() (any, error) {
 		if reply.Internal && reply.Side == domain.SideCustomer {
 			return nil, v.wrongField("internal", "case.reply.internal.customer")
 		}
+		isNote := v.text("note") != "" && reply.Side != domain.SideCustomer
+		reply.Internal = reply.Internal || isNote
 		speaker := v.merchant
 		if v.owner != nil && reply.Side != domain.SideCustomer { // her customers know the shop, and no platform
 			speaker = v.owner.Merchant(v.merchant.ID())

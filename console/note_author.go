@@ -1,0 +1,25 @@
+package console
+
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// noteAuthor names who wrote a payout's internal note. A replacement takes the note over, whoever requests it.
+func (v *visit) noteAuthor(p *types.Payout) string {
+	author, chain := v.requester(p), domain.Each(p.Chain)
+	own := slices.IndexFunc(chain, func(member types.ChainPayout) bool { return member.PayoutNo == p.PayoutNo })
+	if p.InternalNote == "" || own < 0 {
+		return author
+	}
+	for _, member := range slices.Backward(chain[:own]) {
+		earlier, err := v.merchant.Payout(v.Context(), member.PayoutNo)
+		if err != nil || earlier.InternalNote != p.InternalNote { // the page can do without the earlier payout
+			break
+		}
+		author = v.requester(&earlier)
+	}
+	return author
+}
