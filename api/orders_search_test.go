@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/api/internal/payouts"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/workflow/todo"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -121,7 +121,7 @@ func TestRefundAfterPayoutIsATask(t *testing.T) {
 	if got := tasks(asAgent); got != nil {
 		t.Errorf("an agent has %q", got)
 	}
-	clock.by.Store(int64(payouts.RefundShown + time.Hour))
+	clock.by.Store(int64(todo.RefundShown + time.Hour))
 	if got := tasks(asOwner); got != nil {
 		t.Errorf("after a week the owner has %q", got)
 	}

@@ -20,6 +20,7 @@ type PayoutReplay struct {
 // MerchantPast is a merchant as of an instant, and what changed since another one.
 type MerchantPast struct {
 	Moment  json.RawMessage `json:"moment" doc:"Object with the wallet, accounts with quotas and usage, policy and open payouts. See the audit guide"`
+	Since   *time.Time      `json:"since,omitempty" doc:"The moment that since was read as"`
 	Changes []PastChange    `json:"changes,omitempty" doc:"Changes after the time given in since" maxItems:"100000"`
 }
 

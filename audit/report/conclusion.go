@@ -27,6 +27,9 @@ func (c *concluder) wasLost() bool { return c.story.Decision.Outcome == domain.C
 // conclusion answers who asked, who approved, which account and from where, what proves or
 // contradicts the payment, and which rule decided.
 func (c *concluder) conclusion() (all facts) {
+	if isImported(c.story) {
+		return c.importedConclusion()
+	}
 	all = c.payouts()
 	if !c.ForCustomer {
 		all.add(c.of("requested_by"), c.act(&c.Requested)+" · "+c.label(explain.Entry, c.story.Decision.Entry))
@@ -176,6 +179,10 @@ func (c *concluder) account() string {
 		return c.Say("replay.account.claimed", "customer", cmp.Or(c.Options.Customer, c.Conclusion.Customer))
 	case c.AwaitsAccount:
 		return c.of("account.awaited")
+	case c.isStrangers() && p == nil:
+		return c.Say("replay.account.stranger", "account", cmp.Or(c.Options.Customer, c.Conclusion.Customer))
+	case c.isStrangers():
+		return c.Say("replay.account.stranger", "account", p.Masked)
 	case p != nil && p.Masked != "" && c.Source == replay.SourceClaimSeen: // the origin would credit the customer
 		return p.Masked
 	case p != nil && c.ForCustomer: // a pseudonym means nothing to a customer
@@ -186,6 +193,11 @@ func (c *concluder) account() string {
 		return c.Say("replay.account.customer", "account", cmp.Or(c.Options.Customer, c.Conclusion.Customer))
 	}
 	return c.of("account.none")
+}
+
+// isStrangers reports whether an upheld case found that the payout's account is somebody else's.
+func (c *concluder) isStrangers() bool {
+	return slices.ContainsFunc(upheldCases(c.story), func(k upheldCase) bool { return k.payout == c.story.Payout && k.kind == domain.DisputeWrongPayee })
 }
 
 func (c *concluder) proofs() (all []string) {

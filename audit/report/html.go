@@ -41,6 +41,8 @@ var page = template.Must(template.New("report").Parse(`
 <style>` + Style + `</style></head><body>
 <h1>{{.Title}}</h1>
 <p class="summary">{{.Summary}}</p>
+{{with .Decided}}<p>{{.}}</p>
+{{end -}}
 {{template "facts" .Conclusion}}{{with .Disputes}}{{template "facts" .}}{{end}}
 <h2>{{.T "request"}}</h2>
 {{template "facts" .Facts}}
@@ -51,8 +53,7 @@ var page = template.Must(template.New("report").Parse(`
 {{end}}{{with .Passed}}<details{{if $.AllChecks}} open{{end}}><summary>{{$.Say "replay.passed" "n" (len .)}}</summary><table>{{template "head" $}}<tbody>
 {{range .}}<tr>{{template "check" .}}<td>{{$.T "holds"}}</td></tr>
 {{end}}</tbody></table></details>
-{{end}}<p>{{.Decided}}</p>
-{{end}}{{with .Steps}}<h2>{{$.T "steps"}}</h2>
+{{end}}{{end}}{{with .Steps}}<h2>{{$.T "steps"}}</h2>
 <ol>{{range .}}<li>{{.What}}<br>
 {{range .Moved}}<small>{{.Name}}: {{.Before}} → {{.After}}</small> · {{end}}<small>{{.State}}</small><br>
 <small>{{.At.Format "2006-01-02 15:04:05 -07:00"}} · {{.By}} · {{$.T "event"}} {{.Revision}} {{.Event}} · {{$.T "recorded"}} {{.Recorded.Format "2006-01-02 15:04:05 -07:00"}}</small></li>

@@ -13,12 +13,16 @@ import (
 // summary is the sentence about the customer. Without a promise, only the payout's status is known.
 func (c *concluder) summary() string {
 	var sentence string
-	if c.Promise != nil {
+	onlyImported := isImported(c.story) && (c.Promise == nil || len(c.Promise.Payouts) == 1)
+	if c.Promise != nil && !onlyImported { // that sentence says when the payment was recorded
 		sentence = promise.Sentence(promise.Wire(*c.Promise), promise.Wording{
 			Lang: string(c.Lang), Zone: c.Zone, ToCustomer: c.ForCustomer, Shop: c.Options.Merchant, Order: c.Order,
 		})
 	} else {
 		sentence = c.Say("replay.summary", "money", string(c.Currency)+" "+c.Amount, "order", c.Order, "state", c.label(explain.State, string(c.State)))
+	}
+	if isImported(c.story) {
+		sentence = c.Say("replay.summary.imported", "sentence", sentence, "at", c.importedAt())
 	}
 	for _, k := range upheldCases(c.story) {
 		kind := c.label(explain.DisputeKind, k.kind)

@@ -60,9 +60,12 @@ func (v *View) Passed() []Check {
 	return slices.DeleteFunc(slices.Clone(v.Checks), func(c Check) bool { return !c.Holds })
 }
 
-// Lines returns the summary and the conclusion as plain text.
+// Lines returns the result and the conclusion as plain text.
 func (v *View) Lines() []string {
 	lines := []string{v.Summary}
+	if v.Decided != "" {
+		lines = append(lines, v.Decided)
+	}
 	for _, f := range slices.Concat(v.Conclusion, v.Disputes) {
 		lines = append(lines, texts.In(string(v.Lang)).Say("replay.line", "name", f.Name, "value", f.Value))
 	}
@@ -125,7 +128,15 @@ func Of(s *replay.Story, o Options) *View {
 		v.Checks = append(v.Checks, row)
 	}
 	for _, e := range stepsOfPromise(s) {
-		v.Steps = append(v.Steps, step(&e, s, t, o))
+		imported := isImported(s) && e.payout.No == ""
+		if imported && isSimulatedStep(e.Type) {
+			continue
+		}
+		told := step(&e, s, t, o)
+		if imported && isSimulatedOutcome(e.Type) {
+			told.What = t.Say("replay.imported.outcome", "state", told.State)
+		}
+		v.Steps = append(v.Steps, told)
 	}
 	return v
 }

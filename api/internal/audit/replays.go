@@ -9,6 +9,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -60,7 +61,11 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 	if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
 		return nil, err
 	}
-	story, at, err := s.story(ctx, c.Merchant, in.Payout)
+	no := in.Payout
+	if ofCase := domain.PayoutOfDispute(strings.ToUpper(no)); domain.IsPayoutNo(ofCase) {
+		no = ofCase
+	}
+	story, at, err := s.story(ctx, c.Merchant, no)
 	if err != nil {
 		return nil, err
 	}
@@ -211,6 +216,7 @@ func (s *Handlers) getPast(ctx context.Context, c *route.Call, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	body.Since = route.OptionalTime(since.At)
 	changes, err := replay.Changes(since, at)
 	body.Changes = make([]types.PastChange, len(changes))
 	for i, change := range changes {

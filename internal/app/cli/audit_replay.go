@@ -36,12 +36,12 @@ func (a *app) auditReplay() *cobra.Command {
 			"  --payout NO        show who requested and approved a payout, which account was paid, what\n" +
 			"                     proves it and which rule decided, then its history\n" +
 			"  --at TIME          show the merchant's state at that time\n" +
-			"  --diff TIME TIME   show what changed between two times\n" +
+			"  --diff TIME TIME   show what changed between two times; a date means its start\n" +
 			"  --policy FILE      show what another policy would have decided for one --payout, for one\n" +
 			"                     --month, or for all of the merchant's requests",
 	}
 	fl := cmd.Flags()
-	fl.StringVar(&f.payout, "payout", "", "payout `number`")
+	fl.StringVar(&f.payout, "payout", "", "`number` of the payout, or of a case about it")
 	fl.StringVar(&f.at, "at", "", "show the merchant as of this `time`: 2011-03-27, 2011-03-27T09:41 or 2011-03-27T09:41:00Z")
 	fl.StringVar(&f.diff, "diff", "", "show changes between this `time` and a second time, given as an argument")
 	fl.StringVar(&f.policy, "policy", "", "evaluate requests against the policy in this `file`")
@@ -146,6 +146,9 @@ func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
 // printConclusion prints the summary, the conclusion and the facts of the request.
 func printConclusion(w io.Writer, v *report.View) {
 	fmt.Fprintln(w, problem.OneLine(v.Summary))
+	if v.Decided != "" {
+		fmt.Fprintln(w, v.Decided)
+	}
 	for _, facts := range [][]report.Fact{slices.Concat(v.Conclusion, v.Disputes), v.Facts} {
 		for _, fact := range facts {
 			fmt.Fprintf(w, "  %s: %s\n", fact.Name, problem.OneLine(fact.Value))
@@ -171,7 +174,7 @@ func tellReplay(a *call.Call, v *report.View, allChecks bool) error {
 	if !allChecks && len(passed) > 0 {
 		fmt.Fprintln(p.Out, a.Words.Say("replay.passed_folded", "n", len(passed)))
 	}
-	fmt.Fprintf(p.Out, "%s\n\n", v.Decided)
+	fmt.Fprintln(p.Out)
 	for _, e := range v.Steps {
 		fmt.Fprintf(p.Out, "  %s  %s\n", e.At.Format(time.DateTime), problem.OneLine(e.What))
 		moved := []string{e.State}
@@ -219,6 +222,7 @@ func past(ctx context.Context, s *call.Session, at string) error {
 	if err := json.Unmarshal(got.Moment, &m); err != nil {
 		return err
 	}
+	s.Call.Note("%s", s.Call.Words.Say("past.moment", "time", s.Local(m.At)))
 	var none replay.Moment
 	rows, err := replay.Changes(&none, &m)
 	if err != nil {
@@ -240,6 +244,13 @@ func pastChanges(ctx context.Context, s *call.Session, from, to string) error {
 	got, err := s.ThisMerchant.Past(ctx, to, from)
 	if err != nil {
 		return err
+	}
+	var until replay.Moment
+	if err := json.Unmarshal(got.Moment, &until); err != nil {
+		return err
+	}
+	if got.Since != nil && s.Call.Format == print.AsTable { // an earlier release's server does not say
+		s.Call.Note("%s", s.Call.Words.Say("past.moments", "from", s.Local(*got.Since), "to", s.Local(until.At)))
 	}
 	return print.Listing[types.PastChange]{
 		Rows: print.Each(got.Changes), Empty: s.Call.Words.Say("none.changes"),

@@ -18,7 +18,7 @@ var examples = map[string][]string{
 	"resend":  {"amends resend P2V7K9M4X1QRT8WY6ZJ3N"},
 	"approve": {"amends approve P2V7K9M4X1QRT8WY6ZJ3N --why 'checked with the customer'"},
 	"reject":  {"amends reject P2V7K9M4X1QRT8WY6ZJ3N --why 'already refunded'"},
-	"cancel":  {"amends cancel P2V7K9M4X1QRT8WY6ZJ3N --why 'wrong amount'", "amends cancel --all --why 'wrong file'"},
+	"cancel":  {"amends cancel P2V7K9M4X1QRT8WY6ZJ3N --why 'wrong amount'", "amends cancel P2V7K9M4X1QRT8WY6ZJ3N --batch --why 'wrong file'"},
 	"payouts ls": {
 		"amends payouts ls --status PAID --month 2026-12",
 		"amends payouts ls --order 10001 -o json",
@@ -153,7 +153,7 @@ var examples = map[string][]string{
 	// Audit
 	"audit replay": {
 		"amends audit replay --payout P2V7K9M4X1QRT8WY6ZJ3N",
-		"amends audit replay --diff 2026-12-01 2026-12-31",
+		"amends audit replay --diff 2026-12-01 2027-01-01",
 		"amends audit replay --policy policy.yaml --month 2026-12",
 	},
 	"audit bundle":    {"amends audit bundle --payout P2V7K9M4X1QRT8WY6ZJ3N -f evidence.txt"},

@@ -1,0 +1,48 @@
+package report
+
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/audit/replay"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// An import drives each past payout through the ordinary steps, with a made-up code and the sandbox rail.
+
+func isImported(s *replay.Story) bool { return s.Decision.Entry == domain.EntryBackfill }
+
+// importedAt is when the ledger stored the payout. Its events take effect at the times that the file gave.
+func (c *concluder) importedAt() string { return c.time(c.story.Steps[0].RecordedAt) }
+
+// importedConclusion is conclusion without what the import only simulated.
+func (c *concluder) importedConclusion() (all facts) {
+	all = c.payouts()
+	if !c.ForCustomer {
+		all.add(c.of("requested_by"), c.act(&c.Requested))
+	}
+	all.add(c.of("imported"), c.Say("replay.imported.value", "at", c.importedAt()))
+	all = append(all, c.closings()...)
+	if c.ForCustomer {
+		return all
+	}
+	all = append(all, c.recoveries()...)
+	if len(c.Refusals)+len(c.Excess) > 0 {
+		for _, rule := range c.rules() {
+			all.add(c.of("deciding_rule"), rule)
+		}
+	}
+	return all
+}
+
+func isOneOf(eventType string, events ...domain.Event) bool {
+	return slices.ContainsFunc(events, func(e domain.Event) bool { return domain.TypeName(e) == eventType })
+}
+
+func isSimulatedStep(eventType string) bool {
+	return isOneOf(eventType, domain.SMSChallengeIssued{}, domain.SMSSent{}, domain.SMSAttempted{}, domain.SMSConfirmed{},
+		domain.PayoutApproved{}, domain.PayoutAuthorized{}, domain.PayoutSubmitted{})
+}
+
+func isSimulatedOutcome(eventType string) bool {
+	return isOneOf(eventType, domain.PayoutPaid{}, domain.PayoutFailed{})
+}
