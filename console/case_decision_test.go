@@ -18,7 +18,7 @@ func TestAdditionalPayoutIsNotSuggestedAsTheFollowUp(t *testing.T) {
 	additional := s.send(q, "PAID")
 	page := s.wang.get(opened.at)
 	page.has(t, `<option value="`+additional+`">`)
-	page.lacks(t, english("case.not_received.help"))
+	page.lacks(t, english("case.ask.not_received.uphold.next"))
 }
 
 func TestOwnerAndAdministratorEntersAComplaint(t *testing.T) {
@@ -28,7 +28,7 @@ func TestOwnerAndAdministratorEntersAComplaint(t *testing.T) {
 	s.as(apitest.Owner).get(payoutAddress(no)).lacks(t, `name="side"`)
 	page := s.wang.get(payoutAddress(no))
 	page.has(t, `name="side"`)
-	s.wang.pressOn(page, "dispute", "kind", "not_received", "why", "nothing came", "side", "customer").has(t, english("case.not_received.help"))
+	s.wang.pressOn(page, "dispute", "kind", "not_received", "why", "nothing came", "side", "customer").has(t, english("case.ask.not_received.uphold.next"))
 	joined := s.wang.pressOn(s.wang.get(page.at), "dispute", "kind", "wrong_payee", "why", "a mistyped card")
 	joined.has(t, "nothing came", "a mistyped card")
 	d, err := s.owner().Dispute(t.Context(), domain.DisputeID(no, 1))
@@ -70,7 +70,7 @@ func TestComplaintAboutAReplacedPayoutLeadsToItsReplacement(t *testing.T) {
 	again := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("20.00"), Reason: "quality", Replaces: no, PayeeOf: no}, "PAID")
 	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
 	opened.has(t, english("case.instead", "payout", again))
-	opened.lacks(t, english("case.not_received.help"))
+	opened.lacks(t, english("case.ask.not_received.uphold.next"))
 }
 
 func TestFollowUpAsksAboutTheReturnedPayout(t *testing.T) {

@@ -37,12 +37,13 @@ func toPayout(w http.ResponseWriter, r *http.Request) {
 
 type recordView struct {
 	types.Payout
-	State *paymentView
-	Link  claimLinkView
-	Task  types.Task // of its approval or review, if it awaits one
-	Goods string
-	Story string // the sentence about its promise
-	Form  *form
+	State  *paymentView
+	Link   claimLinkView
+	Task   types.Task // of its approval or review, if it awaits one
+	Goods  string
+	Story  string // the sentence about its promise
+	NoteBy string
+	Form   *form
 
 	Unpaid       unpaidView
 	PhotosFailed bool // the Pay form could not attach its photos
@@ -89,7 +90,7 @@ func (v *visit) recordView(no string) (*recordView, error) {
 	}
 	p := state.Payout
 	view := &recordView{Payout: p, State: state, Link: v.claimLink(&p), Form: v.newForm(), Unpaid: v.unpaidView(&p)}
-	view.Story = v.promiseSentence(&p, promise.Wording{})
+	view.Story, view.NoteBy = v.shopSentence(&p), v.noteAuthor(&p)
 	view.PhotosFailed = v.URL.Query().Get("photos") == "failed"
 	state.SendsLink = view.Link.Show
 	if v.isForwarded() && p.Waiting != nil && v.isCaller(p.RequestedBy) {
@@ -182,6 +183,19 @@ func (r *recordView) addFiles(v *visit) error {
 func (r *recordView) IsPlain() bool {
 	hasCase := r.Dispute != "" || len(r.Cases) > 0
 	return r.Promise != nil && promise.IsPlain(*r.Promise, r.PayoutNo) && !hasCase
+}
+
+// shopSentence is the promise's sentence, or a shop's words if a failed transfer was simply paid again.
+func (v *visit) shopSentence(p *types.Payout) string {
+	arrived := promise.ArrivedAfterFailure(p.Promise)
+	if arrived == "" {
+		return v.promiseSentence(p, promise.Wording{})
+	}
+	money, _ := showMoney(p.Promise.Received) // the API wrote it
+	if arrived == p.PayoutNo {
+		return v.say("record.resent.arrived", "money", money)
+	}
+	return v.say("record.resent.failed", "money", money)
 }
 
 func (r *recordView) offerReveal(v *visit, customer *domain.Subject) {

@@ -33,6 +33,11 @@ func (v *visit) warnings(p *types.Payout) *warnings {
 	if err == nil {
 		usual := p.Payee != "" && p.PayeeOrigin == "" // see unusualOrigin
 		w.Facts = slices.DeleteFunc(view.Warnings, func(f report.Fact) bool { return usual && f.Name == v.say("replay.source") })
+		if len(view.Disputes) == 0 { // a password that was reset once would otherwise mark every later payout
+			w.Facts = slices.DeleteFunc(w.Facts, func(f report.Fact) bool {
+				return f.Name == v.say("replay.access") || f.Value == v.say("replay.separation.granted")
+			})
+		}
 		err = w.addOwnerLogin(v, p)
 	}
 	if err != nil {

@@ -49,7 +49,7 @@ func TestFirstMerchantForSomebodyElse(t *testing.T) {
 	}
 }
 
-func TestRecordWarnsOfAResetPassword(t *testing.T) {
+func TestRecordWarnsOfAResetPasswordOnlyInADispute(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: hashes passwords")
 	}
@@ -66,7 +66,12 @@ func TestRecordWarnsOfAResetPassword(t *testing.T) {
 	asked, err := s.As(client.Token(session.Token)).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "shipping", OrderNo: "o1"})
 	s.must(nil, err)
 	s.awaitStatus(asked.Value.PayoutNo, asked.Position, "PAID")
-	warns(t, s.session(apitest.Auditor).get(Root+"/records/"+asked.Value.PayoutNo), "agent amy, as login amy-li", "by the owner (boss)")
+	auditor, at := s.session(apitest.Auditor), payoutAddress(asked.Value.PayoutNo)
+	fact := []string{"agent amy, as login amy-li", "by the owner (boss)"}
+	auditor.get(at).lacks(t, `id="warnings"`)
+	auditor.get(at+"/replay").has(t, fact...)
+	s.must(s.owner().Contest(t.Context(), asked.Value.PayoutNo, types.DisputeOpen{Why: "not mine"}))
+	warns(t, auditor.get(at), fact...)
 }
 
 func TestOnlyThePlatformIsOfferedItsApproval(t *testing.T) {

@@ -106,6 +106,8 @@ func TestQuickstart(t *testing.T) {
 	defer response.Body.Close()
 	check(json.NewDecoder(response.Body).Decode(&doc))
 	local := strings.NewReplacer("https://shop.example", "http://127.0.0.1:8080", "123456", `'"$CODE"'`)
+	// A fixed example cannot have today's date.
+	undated := strings.Replace(string(page), "\n  "+`"placed_at":"'"$(date -u +%FT%TZ)"'",`, "", 1)
 	common := 0
 	for _, path := range doc.Paths {
 		for _, op := range path {
@@ -114,7 +116,7 @@ func TestQuickstart(t *testing.T) {
 			}
 			common++
 			body := regexp.MustCompile(`--json '.*'`).FindString(op.Description)
-			if !strings.Contains(op.Description, "curl ") || !strings.Contains(string(page), local.Replace(body)) {
+			if !strings.Contains(op.Description, "curl ") || !strings.Contains(undated, local.Replace(body)) {
 				t.Errorf("%s differs from the quickstart: %s", op.OperationID, op.Description)
 			}
 		}

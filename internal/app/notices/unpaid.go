@@ -32,10 +32,22 @@ func (t *Teller) readUnpaid(ctx context.Context, merchant, payout string, rec *e
 		case m.IsUnpaid(p, t.o.Clock.Now()):
 			kind, line = Failed, start+" · "+t.cause(event)
 		case declinedByAnother(event, meta.Actor, p.By):
-			kind, line = Declined, start+" · "+t.cause(event)
+			kind, line = Declined, start+" · "+cmp.Or(t.lowering(m, p), t.cause(event))
 		}
 	})
 	return kind, of, line, err
+}
+
+// lowering says what the owner pays in place of a rejected payout, or "" if she has not lowered it.
+func (t *Teller) lowering(m *domain.Merchant, rejected *domain.Payout) string {
+	instead := m.PromiseOf(rejected).Current()
+	if instead == nil || instead.By.Role != domain.RoleOwner || instead.Money.Minor >= rejected.Money.Minor {
+		return ""
+	}
+	if instead.State == domain.Paid {
+		return t.say("todo.lowered.paid", "money", instead.Money.String())
+	}
+	return t.say("todo.lowered", "money", instead.Money.String())
 }
 
 // declinedByAnother reports whether somebody other than its requester rejected or cancelled a payout.

@@ -26,9 +26,11 @@ var (
 	extraWord = regexp.MustCompile(`^([工建农農中招交]行|` + banks + `|(` + places + `)[省市]?|[亲親你您]|[多感][谢謝]|辛苦了)$`)
 	// chineseName needs a common surname, because most other words of its length are not names.
 	chineseName  = regexp.MustCompile(`^([` + surnames + `]\p{Han}{1,2}|(欧阳|歐陽|司马|司馬|上官|诸葛|諸葛)\p{Han}{1,2})$`)
-	notAName     = regexp.MustCompile(`^([马馬]上|方便|[余餘][额額]|周末)|(先生|女士|小姐|老[师師板]|[吗嗎的收卡总總姐哥了吧啦哈呀啊哦呢亲親谢謝款州省市县縣区區行])$`)
-	labelledName = regexp.MustCompile(`(?:[户戶]名|姓名|收款人|持卡人) ?: ?([\pL·*]+)`)
-	latinName    = regexp.MustCompile(`^, *(\p{Latin}[\p{Latin} .'’-]*)$`)
+	notAName     = regexp.MustCompile(`^([马馬]上|方便|[余餘][额額]|周末|同上|本人|我|不|[没沒]有)|(先生|女士|小姐|老[师師板]|[吗嗎的收卡总總姐哥了吧啦哈呀啊哦呢亲親谢謝款州省市县縣区區行])$`)
+	labelledName = regexp.MustCompile(`(?:[户戶]名|姓名|收款人|持卡人)(?: ?: ?| )([\pL·*]+)`)
+	// anyName needs a label before it, and then no known surname. A fourth character may begin a place.
+	anyName   = regexp.MustCompile(`^(\p{Han}{2,3}|\p{Han}+(·\p{Han}+)+)$`)
+	latinName = regexp.MustCompile(`^, *(\p{Latin}[\p{Latin} .'’-]*)$`)
 )
 
 func looksLikeName(word string) bool {
@@ -38,8 +40,12 @@ func looksLikeName(word string) bool {
 // holderIn returns the name that a message labels as the holder, or else its only word that is not known to be
 // something else.
 func holderIn(rest string) string {
-	if labelled := labelledName.FindAllStringSubmatch(rest, -1); len(labelled) == 1 && looksLikeName(labelled[0][1]) {
-		return labelled[0][1]
+	if labelled := labelledName.FindAllStringSubmatch(rest, -1); len(labelled) == 1 {
+		name, _, _ := strings.Cut(labels.ReplaceAllString(labelled[0][1], " "), " ") // the next label may follow without a space
+		isOther := notAName.MatchString(name) || extraWord.MatchString(name)
+		if looksLikeName(name) || anyName.MatchString(name) && !isOther {
+			return name
+		}
 	}
 	words := strings.FieldsFunc(labels.ReplaceAllString(rest, " "), func(c rune) bool {
 		return !unicode.IsLetter(c) && !strings.ContainsRune("·*", c)

@@ -76,6 +76,24 @@ func IsPlain(p types.Promise, payoutNo string) bool {
 	return p.Payouts[0].Repaid == nil && !questioned(p.Payouts[0])
 }
 
+// ArrivedAfterFailure returns the payout that has paid a promise in full, if a transfer before it did not reach
+// the customer and nothing else has happened. Otherwise, and for nil, it returns "".
+func ArrivedAfterFailure(p *types.Promise) (payoutNo string) {
+	if p == nil || p.Standing != string(domain.StandingPaid) || p.Received != p.Promised {
+		return ""
+	}
+	failed := has(domain.ResultFailed, domain.ResultReturned, domain.ResultMisdirected)
+	others := slices.DeleteFunc(slices.Clone(p.Payouts), failed)
+	if len(others) == len(p.Payouts) {
+		return ""
+	}
+	others = slices.DeleteFunc(others, has(domain.ResultNotSent))
+	if len(others) != 1 || others[0].Repaid != nil {
+		return ""
+	}
+	return others[0].PayoutNo
+}
+
 var (
 	// withoutConsequence are left to the history: the customer neither has that money nor may get it.
 	withoutConsequence = []domain.Result{domain.ResultFailed, domain.ResultReturned, domain.ResultNotSent}
