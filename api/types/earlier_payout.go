@@ -2,7 +2,7 @@ package types
 
 import "time"
 
-// EarlierPayout is a payout that a request may relate to, as it stands when the response is written.
+// EarlierPayout is a payout that a request may relate to.
 type EarlierPayout struct {
 	PayoutNo    string    `json:"payout_no"`
 	OrderNo     string    `json:"order_no,omitempty"`

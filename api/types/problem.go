@@ -28,7 +28,7 @@ type Problem struct {
 	Deciding int    `json:"deciding,omitempty" doc:"Index in failures of the rule that decided the refusal; 0 if omitted. Of those that no approval lifts, it is the first that fails at any amount, or else the tightest limit"`
 	Largest  *Money `json:"largest,omitempty" doc:"Largest amount at which the request would not be refused, though it may need approval. Omitted unless a lower amount is all that the request needs"`
 
-	EarlierPayouts []EarlierPayout `json:"earlier_payouts,omitempty" doc:"For a refused payout request, the earlier payouts that stand in its way. They and the hints about them are current, also in a repeated response"`
+	EarlierPayouts []EarlierPayout `json:"earlier_payouts,omitempty" doc:"For a refused payout request, the earlier payouts that stand in its way, as they stood then. A dry run may list more"`
 
 	Errors []Mistake `json:"errors,omitempty" doc:"Validation errors, by location" maxItems:"200"`
 	Lag    *Lag      `json:"lag,omitempty" doc:"The lagging view and its position"`

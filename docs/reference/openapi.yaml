@@ -9678,7 +9678,7 @@ components:
           description: Human-readable explanation of this occurrence
           type: string
         earlier_payouts:
-          description: For a refused payout request, the earlier payouts that stand in its way. They and the hints about them are current, also in a repeated response
+          description: For a refused payout request, the earlier payouts that stand in its way, as they stood then. A dry run may list more
           items:
             $ref: "#/components/schemas/EarlierPayout"
           type: array

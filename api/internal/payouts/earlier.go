@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -22,7 +23,13 @@ func (s *Handlers) Refusal(ctx context.Context, c *route.Call, r ledger.Request,
 	if len(p.Failures) < len(failures) || !slices.ContainsFunc(failures, concernsEarlier) { // the caller may not see them all
 		return p
 	}
-	earlier, err := s.Unanswered(ctx, c, r, failures)
+	var earlier []types.EarlierPayout
+	var err error
+	if r.Key == workflow.DryKey {
+		earlier, err = s.Unanswered(ctx, c, r, failures)
+	} else {
+		earlier, err = s.earlierAtRefusal(ctx, c, r, receipt)
+	}
 	if err != nil { // the refusal is stored, and its own advice holds
 		s.Log.WarnContext(ctx, "api: a refusal lacks its earlier payouts", "request_id", c.RequestID, "error", route.SafeDetail(err.Error()))
 		return p
@@ -32,6 +39,13 @@ func (s *Handlers) Refusal(ctx context.Context, c *route.Call, r ledger.Request,
 		adviseOnEarlier(p)
 	}
 	return p
+}
+
+func (s *Handlers) earlierAtRefusal(ctx context.Context, c *route.Call, r ledger.Request, receipt ledger.Receipt) ([]types.EarlierPayout, error) {
+	terms := r.Command.(domain.RequestPayout).PayoutTerms
+	q := payout.Question{Merchant: c.Merchant, Actor: c.Actor, Terms: terms, Failures: receipt.Refusal().Failures}
+	all, err := payout.EarlierAtRefusal(ctx, &s.Reader.Reader, q, c.Automated(), receipt)
+	return s.earlierBodies(ctx, c, all), err
 }
 
 // adviseOnEarlier puts the ways on in place of a failure's general advice.

@@ -55,18 +55,22 @@ type Question struct {
 func (p *Preparer) EarlierPayouts(ctx context.Context, q Question) (all []Earlier, err error) {
 	asked := q.Terms
 	q.Terms.Replaces, q.Terms.Because = "", ""
-	var named []string
-	for _, f := range q.Failures {
-		if AsksAboutEarlier(f.Rule) && f.Earlier != "" && f.Name != "unrelated" {
-			named = append(named, f.Earlier)
-		}
-	}
+	named := namedBy(q.Failures)
 	var elsewhere []string
 	err = p.try(ctx, q.Merchant, q.Actor, q.Terms, func(t trial) { all, elsewhere = t.earlierPayouts(asked.Money, named) })
 	if err != nil || elsewhere == nil {
 		return all, err
 	}
 	return p.withSuspects(ctx, q, all, elsewhere)
+}
+
+func namedBy(failures []domain.Failure) (numbers []string) {
+	for _, f := range failures {
+		if AsksAboutEarlier(f.Rule) && f.Earlier != "" && f.Name != "unrelated" && !slices.Contains(numbers, f.Earlier) {
+			numbers = append(numbers, f.Earlier)
+		}
+	}
+	return numbers
 }
 
 // AsksAboutEarlier reports whether a rule's failure is resolved by an answer about the payout that it names.
@@ -138,7 +142,7 @@ func (t trial) earlierPayouts(money domain.Money, named []string) (all []Earlier
 	for _, no := range asked {
 		p := t.m.Payouts[no]
 		missing, owesRest := t.m.RestOwed(no)
-		answers := t.inPlaceOf(p, money)
+		answers := t.situationOf(p, money).inPlaceOf(no)
 		switch {
 		case isFull || t.isAutomated():
 		case owesRest:
@@ -193,29 +197,46 @@ func (t trial) countedPayouts() (all []*domain.Payout) {
 	return all
 }
 
+// situation is what decides whether a request can take the place of a payout.
+type situation struct {
+	state         domain.PayoutState
+	isPaid        bool // the customer has the money, as far as anything is proved
+	isAutomated   bool // the caller is a program that talks to the customer
+	mayCancel     func() bool
+	exceedsLimits func(resend Answer) bool
+}
+
 // inPlaceOf returns the answers by which the request takes the place of a payout.
-func (t trial) inPlaceOf(p *domain.Payout, money domain.Money) []Answer {
-	mistake := Answer{Kind: Mistake, Replaces: p.No, Because: domain.BecauseMistake}
-	resend := Answer{Kind: NotReceived, Replaces: p.No}
-	isWaiting := p.IsOpen() && p.State != domain.Submitted && p.State != domain.Unknown
-	isPaid := p.Reached() && p.Recovered < p.Money.Minor && p.Delivery != domain.DeliveryCredited
+func (s situation) inPlaceOf(payoutNo string) []Answer {
+	mistake := Answer{Kind: Mistake, Replaces: payoutNo, Because: domain.BecauseMistake}
+	resend := Answer{Kind: NotReceived, Replaces: payoutNo}
+	isWaiting := slices.Contains([]domain.PayoutState{domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized}, s.state)
 	switch {
-	case t.isAutomated() && (isWaiting || isPaid):
+	case s.isAutomated && (isWaiting || s.isPaid):
 		return nil
-	case isWaiting && t.mayCancel(p):
+	case isWaiting && s.mayCancel():
 		return []Answer{mistake}
 	case isWaiting:
 		return nil
-	case p.State == domain.Expired && !t.isAutomated():
+	case s.state == domain.Expired && !s.isAutomated:
 		return []Answer{mistake, resend}
-	case !isPaid:
+	case !s.isPaid:
 		return []Answer{resend}
 	}
 	resend.Because = domain.BecauseNotReceived
-	if t.exceedsLimits(resend, p, money) {
+	if s.exceedsLimits(resend) {
 		return []Answer{{Kind: Report}}
 	}
 	return []Answer{resend}
+}
+
+func (t trial) situationOf(p *domain.Payout, money domain.Money) situation {
+	return situation{
+		state: p.State, isAutomated: t.isAutomated(),
+		isPaid:        p.Reached() && p.Recovered < p.Money.Minor && p.Delivery != domain.DeliveryCredited,
+		mayCancel:     func() bool { return t.mayCancel(p) },
+		exceedsLimits: func(resend Answer) bool { return t.exceedsLimits(resend, p, money) },
+	}
 }
 
 func (t trial) mayCancel(p *domain.Payout) bool {

@@ -51,7 +51,7 @@ func (s *askedShop) underpaid() string {
 	return no
 }
 
-// answers makes a dry run as the agent, and writes each earlier payout as "A: answer(payouts it names) …".
+// answers makes a dry run as the agent.
 func (s *askedShop) answers(q types.PayoutRequest) string {
 	receipt, err := s.As(apitest.Agent).Merchant("m1").CheckPayout(s.t.Context(), q)
 	earlier := receipt.EarlierPayouts
@@ -62,6 +62,11 @@ func (s *askedShop) answers(q types.PayoutRequest) string {
 		}
 	}
 	check(s.t, err)
+	return s.describe(earlier)
+}
+
+// describe writes each payout as "A: answer(payouts it names) …".
+func (s *askedShop) describe(earlier []types.EarlierPayout) string {
 	var words []string
 	for _, p := range earlier {
 		words = append(words, p.PayoutNo+":")
@@ -119,6 +124,40 @@ func TestWhichAnswersFit(t *testing.T) {
 			c.before(s, &q)
 			if got := s.answers(q); got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
+	}
+}
+
+func TestStoredRefusalKeepsItsAnswers(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		total  string
+		before func(s *askedShop) (replaces string)
+		want   string
+	}{
+		"her own waits":       {"300.00", func(s *askedShop) string { s.request(apitest.Agent, "20.00", "quality", false); return "" }, "A: mistake(A mistake) additional(A)"},
+		"a colleague's waits": {"300.00", func(s *askedShop) string { s.request(apitest.Owner, "20.00", "quality", false); return "" }, "A: additional(A)"},
+		"paid":                {"300.00", func(s *askedShop) string { s.paid("20.00"); return "" }, "A: not_received(A not_received) additional(A)"},
+		"no room":             {"30.00", func(s *askedShop) string { s.paid("20.00"); return "" }, "A: report() additional(A)"},
+		"a refused resend":    {"30.00", func(s *askedShop) string { return s.paid("20.00") }, "A: report() additional(A)"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s, ctx := &askedShop{World: openShopWith(t, sandboxOnly{}, false), t: t}, t.Context()
+			facts := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY(c.total)}
+			check(t, s.As(apitest.Platform).Merchant("m1").PutOrder(ctx, "r1", facts))
+			q := types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("20.00"), Reason: "quality", Replaces: c.before(s)}
+			if q.Replaces != "" {
+				q.Because = "not_received"
+			}
+			for attempt := range 2 {
+				_, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(ctx, q, client.WithKey("again"))
+				refusal, refused := errors.AsType[*types.Problem](err)
+				if !refused || s.describe(refusal.EarlierPayouts) != c.want {
+					t.Fatalf("attempt %d: got %+v, want %q", attempt, refusal, c.want)
+				}
+				_, _ = s.As(apitest.Owner).Merchant("m1").Cancel(ctx, s.names[0], "") // a paid one stays
 			}
 		})
 	}
