@@ -286,7 +286,7 @@ func TestLostReplacementIsLinked(t *testing.T) {
 	}{
 		"with its order": {func(w chainWorld) { book(w, 10, "O1") }, "-", "no REPLACEMENT_FORBIDDEN/paid:lost"},
 		"order later":    {func(w chainWorld) { book(w, 10, ""); book(w, 10, "O1") }, "-", "no REPLACEMENT_FORBIDDEN/paid:lost"},
-		"no order":       {func(w chainWorld) { book(w, 10, "") }, "A", "no DUPLICATE_SUSPECTED/lost_payout:lost"},
+		"no order":       {func(w chainWorld) { book(w, 10, "") }, "A", "ask REPLACEMENT_AT_RISK/lost:lost"},
 		"another amount": {func(w chainWorld) { book(w, 12, "O1") }, "A", "ask REPLACEMENT_AT_RISK/lost:lost"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 // A restore may have lost the newest events. In that gap, a promise may have been paid again or closed,
 // even one that the backup shows as paid: its money may have come back first. So one rule covers whatever
 // was lost: nothing is sent for a promise from before the gap, unless an approver accepts that risk.
+// gap_requests.go covers the promises that were lost whole.
 
 // riskRestored is the name of that REPLACEMENT_AT_RISK failure.
 const riskRestored = "restored"
@@ -16,6 +17,9 @@ const riskRestored = "restored"
 // restore that may have lost events.
 type RecordGap struct {
 	Since time.Time `json:"since"` // time of the last event that survived
+	// RestoredAt is the time of the restore. Until GapChecked, a request for an order that may be older needs an
+	// approval. Releases up to 0.8.0 omit it.
+	RestoredAt time.Time `json:"restored_at,omitzero"`
 }
 
 // GapRecorded records that the stream may lack events. From now on, a payout for an earlier promise is
@@ -28,12 +32,17 @@ func (c RecordGap) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures := m.only(meta, RolePlatform); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
-	return []Event{GapRecorded{Since: c.Since.UTC()}}, nil
+	return []Event{GapRecorded{Since: c.Since.UTC(), RestoredAt: c.RestoredAt.UTC()}}, nil
 }
 
 func (GapRecorded) spec() eventSpec { return eventSpec{"GapRecorded", 1, ""} }
 
-func (GapRecorded) apply(m *Merchant, _ Meta) { m.Gap = m.Rev }
+func (e GapRecorded) apply(m *Merchant, _ Meta) {
+	m.Gap = m.Rev
+	if !e.RestoredAt.IsZero() {
+		m.awaitStatements(e)
+	}
+}
 
 // predatesGap reports whether the log may lack a part of the promise's history. That of a follow-up
 // begins with the disputed payout.

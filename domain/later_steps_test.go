@@ -61,6 +61,7 @@ var changingFacts = []changingFact{
 	{"-   ask -   ask ask ask ask end  end ", RuleReplacementAtRisk, "provider", (*waiting).replaceFailed, (*waiting).doubtFailure},
 	{"-   ask -   ask ask ask ask end  end ", RuleReplacementAtRisk, riskLost, (*waiting).replaceFailed, (*waiting).findLostPayout},
 	{rule: RuleReplacementAtRisk, change: func(*waiting) {}, outcomes: "- - - - - - - - -"}, // no later fact changes it; see allowance_test.go
+	{rule: RuleReplacementAtRisk}, // a later gap stops the payout by rule 2; see gap_requests_test.go
 	{"-   ask -   ask ask ask ask end  end ", RulePayeeDisputed, strangerDisputed, (*waiting).payAccountEarlier, (*waiting).disputeAccount},
 	{"-   ask -   ask ask ask ask -    end ", RuleCustomerMarked, "", nil, does(SetCustomerMark{Customer: Subject{Pseudonym: "c1"}, Marked: true}, byOwner)},
 	{"-   ask -   ask ask ask ask -    end ", RuleOrderAmountExceeded, "approval_percent", nil, func(w *waiting) { w.order.Refunded = *yuan(50) }},

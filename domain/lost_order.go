@@ -8,7 +8,7 @@ import (
 )
 
 // LostOrderAwaited records that a lost payout was booked without its order. Until LostOrderNamed,
-// any request for its amount may repeat it, and is a suspected duplicate.
+// a request for its amount may repeat it, and needs an approval unless its order is newer.
 type LostOrderAwaited struct {
 	Payout string `json:"payout_no"`
 	Money  Money  `json:"money"`
@@ -29,6 +29,8 @@ type Orderless struct {
 	Amount   int64     // minor units
 	Customer string    // pseudonym; "" if unknown
 	BookedAt time.Time `json:",omitzero"`
+	LostAt   time.Time `json:",omitzero"`  // of the restore, or else of the booking; its order is no newer
+	Checked  bool      `json:",omitempty"` // see CheckGap.Manual
 }
 
 // nameOrder decides BookLostPayout for a payout that awaits its order.
@@ -79,23 +81,31 @@ func (m *Merchant) waitingInPlaceOf(lost *PayoutTerms) *Payout {
 	return nil
 }
 
-// checkOrderless applies whatever the policy says of duplicates: no limit of an order can see these
-// payouts. As with any duplicate, a request that references one of them passes.
-func checkOrderless(r *request) {
-	earlier := ""
-	for no, lost := range r.m.Orderless {
-		if lost.Amount != r.terms.Money.Minor || lost.Customer != "" && r.hasCustomer() && !r.terms.Customer.knownAs(lost.Customer) {
-			continue
-		}
-		if r.terms.confirms(no) {
-			return
-		}
-		if earlier == "" || no < earlier {
-			earlier = no
+// requestedWithoutKnowing returns the payouts of a lost one's purchase that were requested while it had no
+// order. Even a request that named it could not know what it was for.
+func (m *Merchant) requestedWithoutKnowing(lost *Payout) (all []rival) {
+	for _, promise := range m.promisesOn(m.linkedPurchase(lost.Order)) {
+		for _, p := range promise.payouts {
+			if p.requestedAfter(lost) {
+				all = append(all, rival{p, riskLost})
+			}
 		}
 	}
-	if earlier != "" {
-		r.fail(Failure{Rule: RuleDuplicateSuspected, Name: "lost_payout", Earlier: earlier})
+	return all
+}
+
+// requestedAfter is false for a lost payout, because the order of bookings is not that of the requests.
+func (p *Payout) requestedAfter(booked *Payout) bool { return p.Began > booked.Began && !p.WasLost() }
+
+// lostPayoutName is the DUPLICATE_SUSPECTED failure that releases up to 0.8.0 had for checkLostRequest.
+const lostPayoutName = "lost_payout"
+
+// replayOrderless repeats that failure in a replay.
+func replayOrderless(r *request) {
+	for _, f := range Each(r.recorded) {
+		if f.Name == lostPayoutName && f.Rule == RuleDuplicateSuspected {
+			r.failDuplicate(lostPayoutName, f.Earlier)
+		}
 	}
 }
 
@@ -116,7 +126,10 @@ func (e LostOrderAwaited) apply(m *Merchant, meta Meta) {
 	if m.Orderless == nil {
 		m.Orderless = map[string]Orderless{}
 	}
-	m.Orderless[e.Payout] = Orderless{e.Money.Minor, m.findPayout(e.Payout).Customer.Pseudonym, meta.EffectiveAt}
+	m.Orderless[e.Payout] = Orderless{
+		Amount: e.Money.Minor, Customer: m.findPayout(e.Payout).Customer.Pseudonym,
+		BookedAt: meta.EffectiveAt, LostAt: cmp.Or(m.UnreadGap.RestoredAt, meta.EffectiveAt),
+	}
 }
 
 func (e LostOrderNamed) apply(m *Merchant, _ Meta) {

@@ -29,7 +29,8 @@ type Merchant struct {
 	OrderUploads bool `json:",omitempty"` // the owner may store orders
 	LinkBase     int  `json:",omitempty"` // see ClaimLinksRenumbered
 
-	Gap int64 `json:",omitempty"` // revision of the latest GapRecorded
+	Gap       int64       `json:",omitempty"` // revision of the latest GapRecorded
+	UnreadGap GapRecorded `json:",omitzero"`  // until GapChecked
 
 	MarkedCustomers map[string]CustomerMark `json:",omitempty"` // by pseudonym
 	Strangers       map[string][]Stranger   `json:",omitempty"` // by PayeeAccount.ID, or else by the account's pseudonym

@@ -82,6 +82,7 @@ var payoutRules = [...]rule{
 	{RuleReplacementAtRisk, checkDoubts, ofPayout, byApprover},
 	{RuleReplacementAtRisk, checkRivals, ofPayout, byApprover},
 	{RuleReplacementAtRisk, checkEnteredAllowance, ofPayout, byApprover},
+	{RuleReplacementAtRisk, checkLostRequest, atRequest, byApprover},
 	{RulePayeeDisputed, checkStranger, ofPayout, byApprover},
 	{RuleCustomerMarked, checkCustomerMark, ofPayout, byApprover},
 	{RuleOrderAmountExceeded, checkApprovalShare, ofPayout, byApprover},

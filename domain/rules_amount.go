@@ -36,6 +36,7 @@ func checkDuplicate(r *request) {
 	}
 	checkInDoubt(r)
 	checkSimilar(r)
+	replayOrderless(r)
 	checkUnsettled(r)
 }
 
@@ -95,7 +96,6 @@ func (r *request) isNoDuplicate(no string) bool {
 func checkSimilar(r *request) {
 	t, minutes := r.terms, r.policy.DuplicateMinutes
 	if minutes == 0 && !r.account.Automated() { // a program may retry under a new key
-		checkOrderless(r)
 		return
 	}
 	sameOrder := cmp.Or(r.purchase.latest(t.Reason, r.isNoDuplicate), r.purchase.latest("", r.isNoDuplicate)) // see LostOrderNamed.Reason
@@ -124,7 +124,6 @@ func checkSimilar(r *request) {
 	if sameAmount != "" && sameAmount != sameOrder && !t.confirms(sameAmount) {
 		r.fail(Failure{Rule: RuleDuplicateSuspected, Name: "customer_and_amount", Earlier: sameAmount})
 	}
-	checkOrderless(r)
 }
 
 // confirms reports whether the request says that it comes on top of a payout.

@@ -274,9 +274,10 @@ func (s *settlement) unweighedRivals(p *Payout) []rival {
 	if hadEnded {
 		return rivals
 	}
+	rivals = append(rivals, s.after.requestedWithoutKnowing(p)...)
 	return slices.DeleteFunc(rivals, func(other rival) bool {
 		resembles := other.Money == p.Money || other.Reason == p.Reason || p.Reason == reasonUnknown
-		unweighed := other.isClosed() || s.after.decidedAfterGap(other.Payout)
+		unweighed := other.isClosed() || other.requestedAfter(p) || s.after.decidedAfterGap(other.Payout)
 		return !resembles || !unweighed
 	})
 }

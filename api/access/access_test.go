@@ -236,6 +236,7 @@ var without = map[string]string{
 	"StartRecovery":  "a restore gives it", "EndRecovery": "the ledger gives it for resume-ledger",
 	"AssignLostPayout": "the ledger gives it for book-lost-payout", "BookLostPayout": "the ledger gives it for book-lost-payout",
 	"RenumberClaimLinks":  "the ledger gives it for resume-ledger",
+	"CheckGap":            "the ledger gives it for resume-ledger",
 	"RecordGap":           "the ledger gives it for resume-ledger",
 	"CorrectTime":         "the ledger gives it after amends clock confirm",
 	"OpenUnassignedBreak": "the ledger gives it for open-unassigned-break", "CloseUnassignedBreak": "the ledger gives it for close-unassigned-break",

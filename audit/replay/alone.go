@@ -69,6 +69,7 @@ func OpenAlone(m *domain.Merchant, payout string, next []eventstore.Recorded) (*
 	}
 	if terms, meta, ok := requestIn(next); ok {
 		keepChecked(alone, few, terms, meta, placeholders(next))
+		alone.Orderless = suspectedLost(few, next)
 	} else {
 		keepOwn(alone, few, payout)
 	}
@@ -171,13 +172,26 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 	}
 	_, checks := domain.ReplayRequest(few, terms, nil, meta)
 	for _, check := range checks {
-		if lost, awaited := few.Orderless[check.Earlier]; awaited { // the request's own events name it
-			alone.Orderless = map[string]domain.Orderless{check.Earlier: {Amount: lost.Amount, BookedAt: lost.BookedAt}}
-		}
 		if check.Rule == domain.RulePayeeLimitExceeded && check.Used != "" {
 			alone.Customers[terms.Account.ID] = accountWindow(check, meta.EffectiveAt, &few.Adopted.Policy)
 		}
 	}
+}
+
+// suspectedLost returns the lost payout that a release up to 0.8.0 suspected a request to repeat. Such a
+// release needs it to replay that decision.
+func suspectedLost(m *domain.Merchant, events []eventstore.Recorded) map[string]domain.Orderless {
+	for _, rec := range events {
+		var e struct{ Failures, Excess []domain.Failure }
+		_ = json.Unmarshal(rec.Data, &e) // subset has decoded it
+		for _, f := range append(e.Failures, e.Excess...) {
+			lost, awaited := m.Orderless[f.Earlier]
+			if awaited && f.Rule == domain.RuleDuplicateSuspected {
+				return map[string]domain.Orderless{f.Earlier: {Amount: lost.Amount, BookedAt: lost.BookedAt}}
+			}
+		}
+	}
+	return nil
 }
 
 // accountWindow stands in for the payouts that an account collected for other customers. It gives

@@ -42,7 +42,7 @@ func carriesOver(e domain.Event) (bool, error) {
 		return false, nil // the history of the sandbox's log
 	case domain.SMSChallengeIssued, domain.SMSSent, domain.SMSSendFailed, domain.SMSAttempted, domain.SMSCoverOpened, domain.SMSConfirmed,
 		domain.SMSChallengeLocked, domain.PhoneSendCounted, domain.PhoneSendUncounted, domain.ClaimOpened, domain.PayoutClaimed, domain.ClaimAccepted,
-		domain.ClaimLinkIssued, domain.ClaimLinksRenumbered, domain.GapRecorded, domain.ClaimLinkRevoked, domain.ClaimLinkOpened, domain.ClaimLinkShown, domain.SMSDelivered,
+		domain.ClaimLinkIssued, domain.ClaimLinksRenumbered, domain.GapRecorded, domain.GapChecked, domain.ClaimLinkRevoked, domain.ClaimLinkOpened, domain.ClaimLinkShown, domain.SMSDelivered,
 		domain.SMSNotDelivered:
 		return false, nil // codes and links
 	case domain.WalletCredited, domain.WalletDebited, domain.TopUpReversed, domain.WalletAdjusted, domain.ArrearsRecorded, domain.ArrearsCleared,

@@ -202,6 +202,7 @@ var who = []struct {
 		{domain.EndRecovery{}, "platform", "It applies to the recovery stream."},
 		{domain.RenumberClaimLinks{}, "platform", "The ledger issues it for every merchant when it resumes."},
 		{domain.RecordGap{}, "platform", ""},
+		{domain.CheckGap{}, "platform", ""},
 		{domain.CorrectTime{}, "platform", "The ledger issues it after `amends clock confirm`."},
 		{domain.OpenUnassignedBreak{}, "processor platform", "It applies to the recovery stream."},
 		{domain.CloseUnassignedBreak{}, "platform", "It applies to the recovery stream."},

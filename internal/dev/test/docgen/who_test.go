@@ -216,6 +216,7 @@ func plausible() map[string]domain.Command {
 		domain.EndRecovery{},
 		domain.RenumberClaimLinks{},
 		domain.RecordGap{},
+		domain.CheckGap{},
 		domain.CorrectTime{},
 		domain.OpenUnassignedBreak{Rail: "http", Line: domain.StatementLine{Reference: "r", Outcome: domain.LinePaid}},
 		domain.CloseUnassignedBreak{Break: "U-1", Resolution: "our_error"},

@@ -15,7 +15,7 @@ var notSimulated = map[string]string{
 	"the simulated rail is the sandbox; the swarm goes live": "GoLive RailWentLive SMSWentLive SandboxReplaced",
 	"the judged log never loses events; rollback.go and the swarm restore ledgers": "EpochStarted StartRecovery RecoveryStarted EndRecovery RecoveryEnded " +
 		"BookLostPayout AssignLostPayout LostPayoutAssigned LostOrderAwaited LostOrderNamed OpenUnassignedBreak CloseUnassignedBreak " +
-		"RenumberClaimLinks ClaimLinksRenumbered RecordGap GapRecorded",
+		"RenumberClaimLinks ClaimLinksRenumbered RecordGap GapRecorded CheckGap GapChecked",
 	"only the API gives them, and the simulation calls the ledger":    "RecordAccess AccessChanged NothingChanged",
 	"erasure is a workflow on the vault, which no fault here touches": "ErasePersonalData PersonalDataErased",
 	"only one release runs here; the swarm upgrades":                  "NewerReleaseRequired",
