@@ -110,11 +110,7 @@ func (w *world) reportPaid(i int) bool {
 	if w.record(i) != nil && !lostSubmission {
 		return w.tell(processor, w.recordPaid(i))
 	}
-	p := w.payouts[i]
-	return w.tell(platform, domain.BookLostPayout{
-		Payout: numbers[i], Money: yuan(p.amount), Rail: "bank", RailID: "r" + numbers[i], Evidence: "the statement",
-		OrderNo: orders[p.order], Order: w.orderOf(i), Customer: &domain.Subject{Pseudonym: "c1", Commitment: "x"},
-	})
+	return w.bookWithOrder(i)
 }
 
 func (w *world) reportFailed(i int) bool {

@@ -98,6 +98,10 @@ var configurations = []*configuration{
 		actions: slices.Concat(only(everyday, "request", "replace", "approve", "send", "paid", "failed", "returned", "close"), restoring),
 	},
 	{
+		name: "restore-unread", maxPayouts: 3, afterRestore: 1, maxRare: 1, withoutCodes: true,
+		actions: slices.Concat(only(everyday, "request", "replace", "approve", "send", "reject", "paid", "failed"), only(restoring, "backup"), lateStatement),
+	},
+	{
 		name: "restore-retries", maxPayouts: 2, afterRestore: 1, maxRare: 2, ciStates: 5_000, withoutCodes: true,
 		actions: slices.Concat(everyday, only(surprises, "refused", "retry"), restoring),
 	},

@@ -128,7 +128,7 @@ func (w *world) booksAgree() bool {
 		if w.status(i) == domain.Paid {
 			spent += p.amount - p.repaid
 		}
-		toldTheTruth := p.bank != pending && !p.falseReturn
+		toldTheTruth := p.bank != pending && !p.falseReturn && !p.unbooked
 		if toldTheTruth && w.bookedAsPaid(i) != (p.bank == paid) && !w.hasBreak(i) {
 			return false
 		}

@@ -38,6 +38,8 @@ type payout struct {
 	caseOpen    bool
 	writtenOff  bool // staff upheld, rightly or not, that it did not arrive
 	sentInGap   bool // a restore has lost that it reached the bank
+	unbooked    bool // a restore has lost it, and its statement is not out yet
+	unplaced    bool // it was booked without its order
 
 	silent bool // its request named no payout that it replaces or follows up
 	closed bool // a person closed it
@@ -76,6 +78,8 @@ const (
 
 // model is the truth about the shop. It is a value, so copying it starts another story.
 type model struct {
+	statementRead bool // of a restore's gap
+
 	count    int
 	payouts  [slots]payout
 	promises [2]promise

@@ -18,14 +18,21 @@ var restoring = []action{
 		w.backup = &backup{last: w.last, truth: w.model, key: w.keys.keyOf(w)}
 		return true
 	}).like(noCause),
-	once("restore", common, (*world).restore),
+	once("restore", common, func(w *world) bool { return w.restore(true) && w.checkGap() }),
+}
+
+// lateStatement resumes before the bank has published the gap's statement, which names no orders.
+var lateStatement = []action{
+	once("restore-without-statement", common, func(w *world) bool { return w.restore(false) }),
+	once("read-statement", common, (*world).readStatement).like(noCause),
+	each("name-order", common, (*world).nameOrder).like(noCause),
 }
 
 func (w *world) wasRestored() bool { return w.backup != nil && w.backup.restored }
 
 // restore loses the events since the backup. Recovery then tells the ledger what the bank has settled, and
 // resumes even beside a pending transfer. The bank, the customer and the vouchers stay as they are.
-func (w *world) restore() bool {
+func (w *world) restore(hasStatement bool) bool {
 	if w.backup == nil || w.backup.restored || w.backup.last == w.last {
 		return false
 	}
@@ -33,6 +40,10 @@ func (w *world) restore() bool {
 	w.noteLosses(w.backup.truth)
 	w.backup = &backup{restored: true}
 	for i, p := range w.payouts[:w.count] {
+		if p.bank == paid && w.record(i) == nil && !hasStatement {
+			w.payouts[i].unbooked = true
+			continue
+		}
 		switch p.bank {
 		case paid:
 			w.reportPaid(i)
@@ -43,7 +54,51 @@ func (w *world) restore() bool {
 			w.reportFailed(i)
 		}
 	}
-	return w.do(platform, domain.RecordGap{Since: opening})
+	return w.do(platform, domain.RecordGap{Since: opening, RestoredAt: w.now})
+}
+
+func (w *world) checkGap() bool {
+	w.statementRead = true
+	return w.do(platform, domain.CheckGap{Since: opening})
+}
+
+func (w *world) readStatement() bool {
+	if !w.wasRestored() || w.statementRead {
+		return false
+	}
+	for i := range w.count {
+		p := &w.payouts[i]
+		if p.unbooked {
+			p.unbooked, p.unplaced = false, true
+			w.do(platform, w.statementLineOf(i))
+		}
+	}
+	return w.checkGap()
+}
+
+// nameOrder must open a break if the payout was repeated, even though an approver accepted that risk.
+func (w *world) nameOrder(i int) bool {
+	if !w.payouts[i].unplaced {
+		return false
+	}
+	w.payouts[i].unplaced = false
+	w.bookWithOrder(i)
+	unnoticed := func(j int) bool { return j > i && !w.payouts[j].sentInGap && w.bookedAsPaid(j) && !w.hasBreak(i, j) }
+	if w.another(i, unnoticed) {
+		w.violation = paidTwice
+	}
+	return true
+}
+
+func (w *world) statementLineOf(i int) domain.BookLostPayout {
+	return domain.BookLostPayout{Payout: numbers[i], Money: yuan(w.payouts[i].amount), Rail: "bank", RailID: "r" + numbers[i], Evidence: "the statement"}
+}
+
+func (w *world) bookWithOrder(i int) bool {
+	lost := w.statementLineOf(i)
+	lost.OrderNo, lost.Order = orders[w.payouts[i].order], w.orderOf(i)
+	lost.Customer = &domain.Subject{Pseudonym: "c1", Commitment: "x"}
+	return w.tell(platform, lost)
 }
 
 // noteLosses marks what no ledger can know after the restore. That excuses it from listing and reporting
@@ -78,6 +133,8 @@ func (w *world) acceptGap(i int) {
 	}
 }
 
-// invisible reports whether the ledger has no trace of a payout or of its promise. Its payment must still
-// open a break beside a second one.
-func (w *world) invisible(i int) bool { return w.record(i) == nil && w.promiseOf(i).unseen }
+// invisible reports whether neither the ledger nor the statement has a trace of a payout or of its promise.
+// Its payment must still open a break beside a second one.
+func (w *world) invisible(i int) bool {
+	return w.statementRead && w.record(i) == nil && w.promiseOf(i).unseen
+}

@@ -171,6 +171,8 @@ func (w *world) noteAnswer(i int) {
 func (w *world) acceptRisk(i int, risk domain.Failure) {
 	other := indexOf(risk.Earlier)
 	switch {
+	case risk.Name == "gap_unread":
+		w.acceptGap(i)
 	case other < 0:
 	case risk.Rule == domain.RulePayeeDisputed:
 		w.payouts[i].vouchedFor, w.payouts[i].rightAccount = true, risk.Name == "upheld"
