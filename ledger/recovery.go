@@ -132,7 +132,7 @@ func (l *Ledger) checkResumed(ctx context.Context) error {
 	return err
 }
 
-// Resume ends recovery mode, if the ledger is in it. It assumes that the restore left a gap.
+// Resume ends recovery mode, if the ledger is in it. It assumes that the restore left a gap: see CheckGap.
 func (l *Ledger) Resume(ctx context.Context, note string) error {
 	return l.EndRecovery(ctx, domain.EndRecovery{Note: note})
 }
@@ -161,20 +161,23 @@ func (l *Ledger) EndRecovery(ctx context.Context, c domain.EndRecovery) error {
 	return err
 }
 
-func (l *Ledger) recordGap(ctx context.Context, of Recovery) error {
-	return l.tellMerchants(ctx, "gap", of, domain.RecordGap{Since: of.Since})
-}
-
-// tellMerchants gives every merchant a command, once for each name and recovery.
-func (l *Ledger) tellMerchants(ctx context.Context, name string, of Recovery, c domain.Command) error {
-	var merchants []string
+func (l *Ledger) registeredMerchants(ctx context.Context) (merchants []string, _ error) {
 	for rec, err := range l.o.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 0) {
 		if err != nil {
-			return fmt.Errorf("list the merchants: %w", err)
+			return nil, fmt.Errorf("list the merchants: %w", err)
 		}
 		if merchant, ok := domain.MerchantOfStream(rec.Stream); ok {
 			merchants = append(merchants, merchant)
 		}
+	}
+	return merchants, nil
+}
+
+// tellMerchants gives every merchant a command, once for each name and recovery.
+func (l *Ledger) tellMerchants(ctx context.Context, name string, of Recovery, c domain.Command) error {
+	merchants, err := l.registeredMerchants(ctx)
+	if err != nil {
+		return err
 	}
 	key := name + ":" + strconv.FormatInt(of.StartedAt.UnixNano(), 10)
 	for _, merchant := range merchants {

@@ -119,12 +119,12 @@ func TestRetryClaimsAnUnassignedPayment(t *testing.T) {
 	}
 }
 
-// afterGap is a ledger that has resumed after a restore with a gap.
+// afterGap is a ledger that has resumed after a restore with a gap, and has read its statements.
 func afterGap(t *testing.T, credit int64) *harness {
 	h := newHarness(t)
 	h.merchant("m", credit, 50_00)
 	h.startRecovery()
-	if err := h.Resume(t.Context(), ""); err != nil {
+	if err := errors.Join(h.Resume(t.Context(), ""), h.CheckGap(t.Context(), domain.CheckGap{})); err != nil {
 		t.Fatal(err)
 	}
 	return h

@@ -18,7 +18,7 @@ func (l *Ledger) asksRails(state Recovery) bool {
 	return recentGap && !state.Active && l.o.FindPayment != nil
 }
 
-// unlistedPayment finds the payment of a request that would be turned down.
+// unlistedPayment finds the payment of a request that would be turned down, or wait for an approval.
 func (l *Ledger) unlistedPayment(ctx context.Context, r *Request, state Recovery) (none domain.AssignLostPayout, _ error) {
 	if !l.asksRails(state) {
 		return none, nil
@@ -26,10 +26,20 @@ func (l *Ledger) unlistedPayment(ctx context.Context, r *Request, state Recovery
 	dryRun, err := l.Check(ctx, *r)
 	turnedDown := err != nil || dryRun.Refusal() != nil
 	answered := dryRun.Repeated || errors.Is(err, ErrKeyReused)
-	if !turnedDown || answered {
+	stopped := turnedDown || slices.ContainsFunc(dryRun.Events, needsApproval)
+	if !stopped || answered {
 		return none, nil
 	}
-	return l.o.FindPayment(ctx, r.Merchant, PayoutOfKey(r.Merchant, r.Key))
+	paid, err := l.o.FindPayment(ctx, r.Merchant, PayoutOfKey(r.Merchant, r.Key))
+	if err != nil && !turnedDown { // it keeps its number, and the rails are asked again before it ends unsent
+		return none, ctx.Err()
+	}
+	return paid, err
+}
+
+func needsApproval(e domain.Event) bool {
+	requested, ok := e.(domain.PayoutRequested)
+	return ok && requested.Confirm == domain.ConfirmByApproval
 }
 
 // mayEndPayout reports whether a request would end a payout unsent, or that cannot be known.

@@ -26,11 +26,14 @@ type UnassignedBreakOpened struct {
 	Money     *Money `json:"money,omitempty" doc:"Omitted if the rail reported no amount"`
 }
 
-// Resumption ends recovery mode.
+// Resumption ends recovery mode. StatementsRead and Checked also apply to a ledger that has resumed.
 type Resumption struct {
 	Note       string `json:"note,omitempty" doc:"What was left unresolved; recorded in the log" maxLength:"200"`
 	VoidAccess bool   `json:"void_access,omitempty" doc:"Lock every login until its password is reset, and stop every restored webhook endpoint until it is replayed"`
 	Complete   bool   `json:"complete,omitempty" doc:"The restore left no gap. Otherwise paying an earlier promise needs an approval"`
+
+	StatementsRead bool `json:"statements_read,omitempty" doc:"Every payment in the gap's statements is booked. Until then, a request for an order from before the restore needs an approval"`
+	Checked        bool `json:"checked,omitempty" doc:"An administrator has checked the gap's payments at the provider. This ends that approval, also for the amounts of lost payouts without an order"`
 }
 
 // LostPayout is a payment that a rail made and that the log lost.

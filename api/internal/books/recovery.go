@@ -31,7 +31,7 @@ func (s *Handlers) recoveryRoutes() {
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "resume-ledger", Method: http.MethodPost, Path: "/v1/recovery:resume", Summary: "End recovery mode", Tags: tags,
-		Description: "Checks nothing: book the lost payouts first. Has no effect outside recovery mode.",
+		Description: "Checks nothing: book the lost payouts first. Outside recovery mode, only statements_read and checked have an effect.",
 	}, func(ctx context.Context, c *route.Call, in *struct{ Body types.Resumption }) (*route.Body[types.Recovery], error) {
 		if err := s.resume(c.WithPerson(ctx), in.Body); err != nil {
 			return nil, err
@@ -95,7 +95,13 @@ func (s *Handlers) resume(ctx context.Context, r types.Resumption) error {
 	if err != nil {
 		return err
 	}
-	return s.Ledger.EndRecovery(ctx, domain.EndRecovery{Note: r.Note, VoidAccess: r.VoidAccess, Complete: r.Complete})
+	if err := s.Ledger.EndRecovery(ctx, domain.EndRecovery{Note: r.Note, VoidAccess: r.VoidAccess, Complete: r.Complete}); err != nil {
+		return err
+	}
+	if !r.StatementsRead && !r.Checked {
+		return nil
+	}
+	return s.Ledger.CheckGap(ctx, domain.CheckGap{Since: state.Since, Manual: r.Checked})
 }
 
 func (s *Handlers) recovery(ctx context.Context) (*route.Body[types.Recovery], error) {

@@ -306,12 +306,12 @@ func TestGuidedRestoreFromAManualBackup(t *testing.T) {
 
 	p = inTerminal(t, "restore", "--home", s.home)
 	p.answer("y", key, s.path("manual"), "y", "n")
-	requireTexts(t, p.exits(0), map[string]bool{"Has anybody left": true, "payout requests": true, "suspended": false})
+	requireTexts(t, p.exits(0), map[string]bool{"Has anybody left": true, "payout requests": true, "an approval": false})
 
 	s.bucket.SetDown(true)
 	p = inTerminal(t, "restore", "--home", older, "--merchant", "m1")
 	p.answer("y", "y")
-	requireTexts(t, p.exits(0), map[string]bool{"booked without an order": true, "suspended": false})
+	requireTexts(t, p.exits(0), map[string]bool{"booked without an order": true, "statements are read": true})
 }
 
 func TestDoctorAsksTheBucket(t *testing.T) {

@@ -48,6 +48,7 @@ type Source struct {
 
 	choices recommended.Choices
 	quotas  disabledQuotas
+	gap     uncheckedGap
 }
 
 // Finding is one occurrence of a condition. Rail and Subject tell it from the others of its row.

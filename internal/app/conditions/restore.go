@@ -12,7 +12,6 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	recoveryrun "github.com/amends-ledger/amends/internal/app/recovery"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
@@ -24,17 +23,6 @@ func (s *Source) resumedFrom(ctx context.Context) (time.Time, error) {
 		return time.Time{}, err
 	}
 	return state.StartedAt, nil
-}
-
-func (s *Source) restoreUnchecked(ctx context.Context) ([]Finding, error) {
-	restored, err := s.resumedFrom(ctx)
-	if restored.IsZero() {
-		return nil, err
-	}
-	if unfinished, err := recoveryrun.Unfinished(s.Home, restored); !unfinished {
-		return nil, err
-	}
-	return []Finding{{Detail: "payments from before the restore may not be booked: a statement was missing, or an item is unresolved"}}, nil
 }
 
 func (s *Source) restoreLogins(ctx context.Context) ([]Finding, error) {

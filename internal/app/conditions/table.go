@@ -176,7 +176,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "restore_unchecked", Warning: true, Topic: notices.Recovery, Doctor: "recovery", Staff: true, find: (*Source).restoreUnchecked,
-		When: "a ledger resumed after a gap, and `amends recover` still lacks a statement or has an unresolved item",
+		When: "after a gap, requests for older orders need an approval: a statement is unread, or a lost payout has no order",
 	},
 	{
 		Name: "restore_quotas", Warning: true, Topic: notices.Recovery, Doctor: "recovery", Staff: true, find: (*Source).restoreQuotas,

@@ -3,6 +3,7 @@ package recovery
 import (
 	"context"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -31,6 +32,26 @@ func (r *run) reportGap(ctx context.Context) error {
 	}
 	r.advise(r.say("recover.no_gap"))
 	return r.listSubmitted(ctx, "recover.submitted")
+}
+
+// checkGap tells a resumed ledger that the gap's payments are accounted for, or else the operator what
+// their absence means.
+func (r *run) checkGap(ctx context.Context) error {
+	if r.report.Active || r.request.DryRun {
+		return nil
+	}
+	read := r.state.Since != nil && !r.awaitsStatement && len(r.report.Unresolved) == 0
+	if !read && !r.request.Checked {
+		if r.report.Gap {
+			r.check(r.say("recover.gap.unread"))
+		}
+		return nil
+	}
+	if _, err := r.o.Ledger.ResumeLedger(ctx, types.Resumption{StatementsRead: read, Checked: r.request.Checked}); err != nil {
+		return err
+	}
+	r.report.GapChecked = r.report.Gap || r.request.Checked
+	return nil
 }
 
 func (r *run) listSubmitted(ctx context.Context, message string) error {

@@ -20,20 +20,6 @@ type progress struct {
 	Shown     map[string]bool `json:"shown"` // references of the payments that only a rail knows of
 	Whole     bool            `json:"whole"` // the old log was appended
 	Lacks     bool            `json:"lacks"` // a rail knows of a payment that the log lacked
-
-	// Unfinished is set while a payment of the gap may not be booked.
-	Unfinished bool `json:"unfinished,omitempty"`
-}
-
-// Unfinished reports whether the recovery that started at a time needs another run.
-func Unfinished(h datadir.Home, startedAt time.Time) (bool, error) {
-	stored, err := h.RecoveryProgress().Load()
-	if stored == nil {
-		return false, err
-	}
-	var p progress
-	err = json.Unmarshal(stored, &p)
-	return p.Unfinished && p.StartedAt.Equal(startedAt), err
 }
 
 // Appended is the result of AppendTails.
@@ -80,16 +66,9 @@ func (r *run) loadProgress(context.Context) error {
 }
 
 func (r *run) saveProgress(context.Context) error {
-	resumedEarlier := !r.state.Active
-	if r.state.StartedAt == nil {
+	if !r.state.Active {
 		return nil
 	}
-	if resumedEarlier && r.request.DryRun {
-		return nil
-	}
-	open := r.awaitsStatement || len(r.report.Unresolved) > 0
-	givenUp := resumedEarlier && r.request.Force
-	r.progress.StartedAt, r.progress.Unfinished = *r.state.StartedAt, r.report.Gap && open && !givenUp
 	stored, err := json.Marshal(r.progress)
 	if err != nil {
 		return err

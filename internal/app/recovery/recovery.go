@@ -53,11 +53,10 @@ type Request struct {
 	DryRun     bool
 	Resume     bool // end recovery mode if nothing is unresolved
 	Force      bool // with Resume: end it in any case, and assume a gap
+	Checked    bool // the operator has checked the gap's payments at the provider
 
 	// KeepAccess says that nobody has left or lost a password. Without a gap, logins, quotas and webhooks then stay.
 	KeepAccess bool
-	// SuspendInDoubt leaves it to each owner to let payouts start, if a payment of the gap may not be booked.
-	SuspendInDoubt bool
 	// Brief leaves out the advice that holds for any restore, names flags, or is part of the guided restore's question.
 	Brief bool
 }
@@ -116,7 +115,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
 		r.reportSurvivingReturns, r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.reportLostReplacements,
-		r.reportGap, r.voidAccess, r.review, r.saveProgress, r.suspendInDoubt, r.resume,
+		r.reportGap, r.voidAccess, r.review, r.saveProgress, r.resume, r.checkGap,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err
@@ -131,6 +130,9 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 func (r *run) readLedger(ctx context.Context) (err error) {
 	if r.state, err = r.o.Ledger.Recovery(ctx); err != nil {
 		return err
+	}
+	if r.request.Checked && r.state.Active && !r.request.Resume {
+		return inputError("--checked requires --resume while the ledger is in recovery mode")
 	}
 	r.report = Report{Active: r.state.Active, Since: r.state.Since, DryRun: r.request.DryRun, Actions: []Action{}, Unresolved: []string{}, Check: []string{}}
 	if r.rails, err = connection.Read(r.o.Home.Connections()); err != nil {

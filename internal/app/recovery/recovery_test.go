@@ -35,6 +35,7 @@ type restoredLedger struct {
 	*client.Client
 	log         []types.Event
 	resumptions []types.Resumption
+	checks      []types.Resumption
 }
 
 func (*restoredLedger) Recovery(context.Context, ...client.Option) (types.Recovery, error) {
@@ -42,7 +43,11 @@ func (*restoredLedger) Recovery(context.Context, ...client.Option) (types.Recove
 }
 
 func (l *restoredLedger) ResumeLedger(_ context.Context, r types.Resumption, _ ...client.Option) (types.Recovery, error) {
-	l.resumptions = append(l.resumptions, r)
+	if r.StatementsRead || r.Checked {
+		l.checks = append(l.checks, r)
+	} else {
+		l.resumptions = append(l.resumptions, r)
+	}
 	return types.Recovery{}, nil
 }
 

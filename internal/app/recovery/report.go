@@ -18,6 +18,8 @@ type Report struct {
 	// Gap is set if the log may lack payments or closings, which puts the earlier promises in doubt.
 	Gap     bool     `json:"gap"`
 	Actions []Action `json:"actions"`
+	// GapChecked is set if the run recorded that the gap's statements are read, or the operator's own check.
+	GapChecked bool `json:"gap_checked,omitempty"`
 	// Appended counts the events that were taken whole from surviving logs.
 	Appended int `json:"appended_events,omitempty"`
 	// WithoutOrder counts the lost payouts that this run books without an order.

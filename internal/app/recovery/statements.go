@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/bank"
 )
 
 // readStatements reads the files of --statement, and downloads the gap's statements too: a file may have
@@ -110,6 +111,10 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 	}
 	if quiet != nil && !r.state.Complete { // a bank that has no statements at all gives the same answer
 		r.check(r.say("recover.rail.quiet", "rail", c.Name, "days", strings.Join(quiet, ", ")))
+		hasStatements := slices.ContainsFunc(r.statements, func(b *statementfile.Statement) bool { return b.Rail == c.Name })
+		if c.Kind == bank.Name && !hasStatements {
+			r.awaitsStatement = true
+		}
 	}
 	return nil
 }

@@ -111,6 +111,18 @@ func TestMissingStatementIsNoEmptyDay(t *testing.T) {
 	}
 }
 
+func TestBankWithoutAnyStatementLeavesTheGapUnread(t *testing.T) {
+	for kind, want := range map[string]bool{"http": true, "alipay": false} {
+		s, _ := newService(t)
+		s.o.Biller = func(string) (rails.Biller, error) { return emptyBiller{}, nil }
+		r := &run{o: s.o, session: s.o.Importer}
+		err := errors.Join(r.readLedger(t.Context()), r.download(t.Context(), connection.Connection{Name: kind, Kind: kind}))
+		if err != nil || r.awaitsStatement != want {
+			t.Errorf("%s: unread %t, error %v", kind, r.awaitsStatement, err)
+		}
+	}
+}
+
 func TestFileOfOneDayHidesNoOther(t *testing.T) {
 	const (
 		header   = "reference,outcome,amount,currency,rail_id\n"

@@ -98,27 +98,4 @@ func (r *run) voidAccess(ctx context.Context) error {
 	return nil
 }
 
-// suspendInDoubt also stops those who need no quota, such as a program with the owner's role. No rule can
-// recognize the repetition of a payment that is in neither the log nor a statement.
-func (r *run) suspendInDoubt(ctx context.Context) error {
-	if !r.request.SuspendInDoubt || !r.progress.Unfinished || !r.resumes() {
-		return nil
-	}
-	for _, merchant := range r.merchants {
-		m := r.o.Ledger.Merchant(merchant)
-		service, err := m.Service(ctx)
-		if err != nil {
-			return err
-		}
-		if service.State != string(domain.ServiceIsOpen) {
-			continue
-		}
-		if _, err := m.SuspendService(ctx, r.say("condition.restore_unchecked"), asOwner); err != nil {
-			return err
-		}
-		r.check(r.say("recover.suspended", "merchant", merchant))
-	}
-	return nil
-}
-
 var asOwner = client.As(string(domain.RoleOwner))

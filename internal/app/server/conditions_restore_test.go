@@ -20,17 +20,17 @@ func startRecovery(w *watched) {
 	})
 }
 
-// runRecovery is amends recover --resume --force with a rail that offers no downloads.
-func runRecovery(w *watched) {
+// runRecovery is amends recover with a rail that offers no downloads.
+func runRecovery(w *watched, request recovery.Request) {
 	valueOf(recovery.New(recovery.Options{
 		Ledger: w.api, Importer: statementfile.Session{Client: w.api}, Home: w.home, Now: w.now,
 		Biller: func(string) (rails.Biller, error) { return nil, errors.ErrUnsupported },
-	}).Run(w.t.Context(), recovery.Request{Resume: true, Force: true}))
+	}).Run(w.t.Context(), request))
 }
 
 func forceRecovery(w *watched) {
 	startRecovery(w)
-	runRecovery(w)
+	runRecovery(w, recovery.Request{Resume: true, Force: true})
 }
 
 func resetOwner(w *watched) {
@@ -46,7 +46,7 @@ var restoreUncheckedCase = conditionCase{
 		forceRecovery(w)
 		resetOwner(w)
 	},
-	clear: runRecovery,
+	clear: func(w *watched) { runRecovery(w, recovery.Request{Checked: true}) },
 }
 
 var restoreQuotasCase = conditionCase{

@@ -19,5 +19,6 @@ func Rare() []string {
 		domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.PhoneChanged{},
 		domain.StatementImported{}, domain.StatementWithdrawn{}, domain.StatementSealed{}, domain.BreakOpened{}, domain.BreakClosed{},
 		domain.FindingRaised{}, domain.FindingClosed{}, domain.FileAttached{}, domain.TimeCorrected{},
+		domain.GapRecorded{}, domain.GapChecked{}, domain.LostOrderAwaited{}, domain.LostOrderNamed{},
 	)
 }

@@ -30,18 +30,22 @@ func (a *App) RecoverCommand() *cobra.Command {
 			"A payment belongs to the merchant named by --payouts, --events or the statement, or else to --merchant\n" +
 			"or the rail's only merchant. Any other payment opens a break.\n\n" +
 			"If the old data directory survives, stop the service and pass it as --events: its log is appended whole.\n" +
-			"A payment that no input names is only shown by the first run, and booked by the next: a payout that is\n" +
-			"booked without its order blocks that amount at its merchant until --payouts supplies the order.\n\n" +
+			"A payment that no input names is only shown by the first run, and booked by the next.\n\n" +
 			"--resume then ends recovery mode, and voids what may have been withdrawn, unless the old log was appended:\n" +
 			"open claim links, authorized payouts, quotas, console passwords and webhook endpoints. If a\n" +
 			"statement is unavailable or a payment is not booked, the exit code is 3 and the ledger stays in recovery\n" +
-			"mode, unless you add --force.",
+			"mode, unless you add --force.\n\n" +
+			"After a gap, a request for an order from before the restore needs an approval until a run has read every\n" +
+			"statement. The amount of a payout that was booked without its order needs one until --payouts supplies\n" +
+			"the order. --checked ends both.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			switch {
 			case o.Force && !o.Resume:
 				return problem.Usage("--force requires --resume")
 			case o.DryRun && o.Resume:
 				return problem.Usage("--dry-run cannot be combined with --resume")
+			case o.DryRun && o.Checked:
+				return problem.Usage("--dry-run cannot be combined with --checked")
 			}
 			folder, err := a.HomeFolder()
 			if err != nil {
@@ -58,7 +62,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 				}
 				report, err := a.recovery(s, datadir.Home(folder), o.Payouts, columns).Run(ctx, o)
 				if report != nil {
-					if err := a.showRecovery(report, o.Resume); err != nil {
+					if err := a.showRecovery(report, o); err != nil {
 						return err
 					}
 				}
@@ -79,6 +83,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 	f.BoolVar(&o.DryRun, "dry-run", false, "report without recording anything")
 	f.BoolVar(&o.Resume, "resume", false, "end recovery mode afterwards")
 	f.BoolVar(&o.Force, "force", false, "resume even if the recovery is incomplete, and assume that the restore left a gap")
+	f.BoolVar(&o.Checked, "checked", false, "record that you have checked the gap's payments at the provider, so that older orders need no approval")
 	return cmd
 }
 
@@ -128,7 +133,7 @@ func (a *App) recoveryProblem(err error) error {
 	return asProblem(err)
 }
 
-func (a *App) showRecovery(report *recovery.Report, resume bool) error {
+func (a *App) showRecovery(report *recovery.Report, request recovery.Request) error {
 	if a.Format == print.AsJSON || a.Format == print.AsJSONL {
 		return a.Object(report)
 	}
@@ -164,6 +169,11 @@ func (a *App) showRecovery(report *recovery.Report, resume bool) error {
 	for _, what := range report.Check {
 		a.Note("  - %s", problem.OneLine(what))
 	}
+	if report.GapChecked && request.Checked {
+		a.Note("%s", a.Words.Say("recover.gap.checked"))
+	} else if report.GapChecked {
+		a.Note("%s", a.Words.Say("recover.gap.read"))
+	}
 	switch {
 	case report.DryRun:
 		a.Note("%s", a.Words.Say("recover.dry_run"))
@@ -171,7 +181,7 @@ func (a *App) showRecovery(report *recovery.Report, resume bool) error {
 		a.Note("%s", a.Words.Say("recover.resumed"))
 	case !report.Active:
 		a.Note("%s", a.Words.Say("recover.inactive"))
-	case !resume:
+	case !request.Resume:
 		a.Note("%s", a.Words.Say("recover.next", "command", a.Hint("recover --resume")))
 	}
 	return err

@@ -48,7 +48,7 @@ func (a *App) askAndResume(ctx context.Context, service *recovery.Service, zone 
 	last.WithoutOrder += first.WithoutOrder
 	last.Actions = append(first.Actions, last.Actions...)
 	last.Unresolved, last.Check = notYetShown(last.Unresolved, first.Unresolved), notYetShown(last.Check, first.Check)
-	if err := a.showRecovery(last, true); err != nil {
+	if err := a.showRecovery(last, request); err != nil {
 		return err
 	}
 	a.Note("%s", a.Words.Say("restore.repeat", "time", since))
@@ -57,7 +57,7 @@ func (a *App) askAndResume(ctx context.Context, service *recovery.Service, zone 
 
 // askHowToResume does not ask about staff after a gap, which locks every login in any case.
 func (a *App) askHowToResume(ctx context.Context, found *recovery.Report, since string) (recovery.Request, error) {
-	request := recovery.Request{Brief: true, Resume: true, SuspendInDoubt: true, Force: len(found.Unresolved) > 0}
+	request := recovery.Request{Brief: true, Resume: true, Force: len(found.Unresolved) > 0}
 	if !found.Gap && !request.Force {
 		left, err := a.AskYesNo(ctx, a.Words.Say("restore.ask.left", "time", since))
 		request.KeepAccess = !left
