@@ -49,6 +49,19 @@ func (v *visit) advice(f *types.Failure) []step {
 	return all
 }
 
+// restoreRisks are the risks that no page can help to judge, because the ledger has lost their facts.
+var restoreRisks = []string{"restored", "gap_unread", "gap_amount"}
+
+// approversCheck is what an approver should find out first, or "".
+func (v *visit) approversCheck(over []types.Failure) string {
+	for _, f := range over {
+		if f.Rule == string(domain.RuleReplacementAtRisk) && slices.Contains(restoreRisks, f.Name) {
+			return v.say("advice." + f.Rule + "/" + f.Name)
+		}
+	}
+	return ""
+}
+
 // isHere reports whether an address is that of the Pay form that is shown.
 func (v *visit) isHere(address string) bool {
 	return v.Request != nil && v.page.name == "pay" && address == Root+"/pay?order="+escape(v.FormValue("order"))

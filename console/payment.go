@@ -84,6 +84,7 @@ type paymentView struct {
 	Until  *moment     // its code counts
 	Ends   *moment     // it expires
 	Over   []ruleBox
+	Check  string    // see approversCheck
 	Held   []ruleBox // what holds it back
 	Retry  *moment   // from when on a code can be asked for, where none is on its way
 	Steps  []stepDone
@@ -179,6 +180,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		if w.Unsent != nil {
 			view.Retry = v.at(w.Unsent.RetryAt)
 		}
+		view.Check = v.approversCheck(w.Over)
 		for _, f := range w.Over {
 			view.Over = append(view.Over, v.rule(&f))
 		}

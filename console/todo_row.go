@@ -33,6 +33,7 @@ type taskRow struct {
 	Decide    bool   // the row has Reject, and Approve unless it is blocked
 	Less      string // see payLessAddress
 	Over      []ruleBox
+	Check     string   // see approversCheck
 	Shown     string   // digest of Over
 	Rejection string   // see lastRejection
 	Closings  []string // see addClosings
@@ -107,6 +108,7 @@ func (r *taskRow) describe(v *visit) {
 		} else {
 			r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
 		}
+		r.Check = v.approversCheck(over)
 		for _, f := range over {
 			r.Over = append(r.Over, v.rule(&f))
 		}
