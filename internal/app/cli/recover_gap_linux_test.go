@@ -1,0 +1,139 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+// gapShop has lost its machine, and with it a payout of 10.00 on the order "repeated".
+type gapShop struct {
+	*staffedShop
+	owner     client.Merchant
+	key, lost string
+}
+
+func newGapShop(t *testing.T) *gapShop {
+	s := &gapShop{staffedShop: &staffedShop{bankedLedger: newBankedLedger(t, "100.00")}}
+	s.addOrder("repeated", time.Now().Add(-time.Hour))
+	s.addOrder("older", time.Now().Add(-time.Hour))
+	s.run(0, "backup", s.path("nightly"))
+	s.start()
+	s.lost = s.ask("lost", "repeated", "10.00", domain.Paid)
+	s.service.stop(syscall.SIGKILL)
+	s.key, s.home, s.service = datadir.Home(s.home).SecretsFile(), s.path("new"), nil
+	return s
+}
+
+func (s *gapShop) addOrder(no string, placed time.Time) {
+	const columns = "order_no,customer,total,currency,placed_at,payee\n"
+	row := fmt.Sprintf("%s,buyer-%[1]s,300.00,CNY,%s,bank:6222021234567890123\n", no, placed.Format(time.RFC3339Nano))
+	s.run(0, "orders", "import", s.write("orders.csv", columns+row), "--merchant", "m1")
+}
+
+func (s *gapShop) start() {
+	if s.service == nil {
+		s.service = s.serve()
+		s.owner = s.client(s.service, s.owners(), "m1")
+	}
+}
+
+func (s *gapShop) ask(key, order, amount string, want domain.PayoutState) string {
+	s.t.Helper()
+	request := types.PayoutRequest{Money: types.Money{Amount: amount, Currency: "CNY"}, Reason: "shipping", OrderNo: order}
+	_, err := s.owner.RequestPayout(s.t.Context(), request, client.WithKey(key))
+	check(s.t, err)
+	no := ledger.PayoutOfKey("m1", key)
+	s.await(s.owner, no, string(want))
+	return no
+}
+
+func (s *gapShop) restoreOnly() { s.run(0, "restore", s.path("nightly"), "--secrets", s.key) }
+
+func (s *gapShop) awaitUnchecked(want bool) {
+	s.t.Helper()
+	poll.Until(s.t, fmt.Sprint("restore_unchecked is ", want), func() bool {
+		return want == (s.metric(s.service, `amends_condition{condition="restore_unchecked",severity="warning",stops=""}`) == 1)
+	})
+}
+
+func TestNobodyIsPaidTwiceAfterAGap(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: runs a bank and several processes")
+	}
+	t.Parallel()
+	stepByStep := func(s *gapShop) {
+		s.restoreOnly()
+		s.run(0, "recover", "--merchant", "m1")
+		s.run(0, "recover", "--resume", "--merchant", "m1")
+	}
+	forcedTwice := func(s *gapShop) {
+		s.restoreOnly()
+		for range 2 {
+			s.run(0, "recover", "--resume", "--force", "--merchant", "m1")
+		}
+	}
+	guided := func(s *gapShop) {
+		p := inTerminal(s.t, "restore", "--home", s.home, "--merchant", "m1")
+		p.answer("y", s.key, s.path("nightly"), "y")
+		p.exits(0)
+	}
+	overHTTP := func(s *gapShop) {
+		s.restoreOnly()
+		s.start()
+		_, err := s.as(s.run(0, "token", "issue", "--role", "platform", "--subject", "ops")).ResumeLedger(s.t.Context(), types.Resumption{})
+		check(s.t, err)
+	}
+	for name, way := range map[string]struct {
+		resume    func(*gapShop)
+		statement bool
+	}{
+		"resume":        {stepByStep, true},
+		"force":         {forcedTwice, true},
+		"force-unread":  {forcedTwice, false},
+		"guided":        {guided, true},
+		"guided-unread": {guided, false},
+		"http-unread":   {overHTTP, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newGapShop(t)
+			s.bankDown.Store(!way.statement)
+			way.resume(s)
+			s.bankDown.Store(false)
+			s.start()
+
+			s.ask("repeat", "repeated", "10.00", domain.AwaitingApproval)
+			s.addOrder("newer", time.Now())
+			s.ask("newer", "newer", "10.00", domain.Paid)
+			s.requirePayments(2)
+			s.awaitUnchecked(true)
+
+			if !way.statement {
+				s.ask("too-early", "older", "6.00", domain.AwaitingApproval)
+				s.run(0, "recover", "--merchant", "m1")
+			}
+			s.ask("other-amount", "older", "7.00", domain.Paid)
+			s.run(0, "recover", "--payouts", s.write("payouts.csv", "merchant,payout_no,order_no\nm1,"+s.lost+",repeated\n"))
+			s.ask("same-amount", "older", "10.00", domain.Paid)
+			s.requirePayments(4)
+			s.awaitUnchecked(false)
+
+			s.service.stop(syscall.SIGTERM)
+			s.run(0, "fsck")
+			replay := s.run(0, "audit", "replay", "--payout", ledger.PayoutOfKey("m1", "repeat"), "-o", "json")
+			if !strings.Contains(replay, `"gap_`) {
+				t.Errorf("the replay lacks the reason for the approval: %s", replay)
+			}
+		})
+	}
+}
