@@ -9,6 +9,9 @@ import (
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
+	"golang.org/x/mod/semver"
+
+	"github.com/amends-ledger/amends/eventstore"
 )
 
 // format is what the stream's metadata has under formatKey.
@@ -73,8 +76,27 @@ func (s *Store) unfit(i *info) (why []string) {
 // ErrUnfit says that there is a stream of that name which can't keep this ledger.
 var ErrUnfit = errors.New("the stream's configuration is unsuitable for a ledger")
 
+// minVersion is the first series of nats-server with atomic batches.
+const minVersion = "2.12"
+
+// checkVersion refuses a server that would silently drop the stream settings that it does not know.
+// It accepts a version that it cannot parse, and a server without JetStream, which only relays.
+func (s *Store) checkVersion() error {
+	version := s.link.conn.ConnectedServerVersion()
+	series := semver.MajorMinor("v" + version)
+	stores, _ := s.link.conn.ConnectedServerJetStream()
+	if !stores || series == "" || semver.Compare(series, "v"+minVersion) >= 0 {
+		return nil
+	}
+	return fmt.Errorf("the server %s has version %s; upgrade it to nats-server %s or later: %w",
+		s.link.conn.ConnectedAddr(), version, minVersion, eventstore.ErrInvalid)
+}
+
 // ensure finds the stream, or makes it.
 func (s *Store) ensure(ctx context.Context) error {
+	if err := s.checkVersion(); err != nil {
+		return err
+	}
 	if most := s.link.conn.MaxPayload(); most < leastPayload {
 		return fmt.Errorf("%w: the server's max_payload is %d bytes, the largest event needs %d", ErrUnfit, most, leastPayload)
 	}
