@@ -85,6 +85,8 @@ type Group struct {
 	live    []Member  // in order of their ids; this one is among them
 	renewed time.Time // when this node's entry was, last
 
+	allStalled bool // the last renewal failed, and the board shows no node that does better
+
 	joined time.Time
 	left   map[Member]time.Time // when each was first missing from the board; see Recent
 
@@ -113,6 +115,7 @@ func (g *Group) Run(ctx context.Context) error {
 	for range clock.Ticks(ctx, g.o.Every) {
 		if err := g.renew(ctx); err != nil && ctx.Err() == nil {
 			g.o.Log.Debug("cluster: cannot renew this node's membership", "error", err)
+			g.compareWithPeers(ctx)
 		}
 	}
 	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), g.o.Every)
@@ -183,6 +186,7 @@ func (g *Group) look(all []Entry, now time.Time) (old []Entry) {
 	}
 	g.noteLeft(seen, now)
 	g.seen, g.live, g.renewed = seen, live, now
+	g.allStalled = false
 	return old
 }
 

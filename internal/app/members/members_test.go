@@ -26,7 +26,9 @@ func (b *board) Renew(_ context.Context, me Member) (all []Entry, err error) {
 	if b.away[me.ID] {
 		return nil, errAway
 	}
-	b.all[me.ID] = Entry{me, b.all[me.ID].Beat + 1}
+	if !me.Observer {
+		b.all[me.ID] = Entry{me, b.all[me.ID].Beat + 1}
+	}
 	for _, e := range b.all {
 		all = append(all, e)
 	}

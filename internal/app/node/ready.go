@@ -49,7 +49,7 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 	if changed, _ := m.Settings.LedgerChanged(); changed { // doctor reports an invalid file
 		checks = append(checks, types.Check{Name: "settings", Detail: "this node does not apply the current " + settings.LedgerFile + " yet"})
 	}
-	if m.Members.Lost() { // the rest would wait for the same
+	if m.Members.CutOff() { // the rest would wait for the same
 		return append(checks, types.Check{Name: "nodes", Detail: "the log or the shared database is unreachable: other nodes take over this node's work"})
 	}
 	if m.Members.Relieved() && len(m.Missing()) > 0 { // a node that is alone stays ready: nobody else could answer
@@ -57,7 +57,7 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 			Name: ProvidersCheck, Detail: "this node lacks working settings for a rail or the SMS provider, so other nodes take over its work: run amends doctor on it",
 		})
 	}
-	all, err := m.Runner.Status(ctx)
+	all, err := m.status.read(ctx, m.Runner.Status)
 	if err != nil {
 		return append(checks, types.Check{Name: "views", Detail: err.Error()})
 	}

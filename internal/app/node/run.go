@@ -102,6 +102,7 @@ type Node struct {
 	receiptsOnce sync.Once
 
 	backlog backlog
+	status  recentStatus
 
 	serves, idle bool                // see Options
 	startTail    eventstore.Position // the log's tail when the node was opened

@@ -147,6 +147,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		return api.UserStores(stores), err
 	}
 	parts.Limits, parts.Gate, parts.Metrics, parts.Behind, parts.Webhooks = limit.New(o.rates()), gate, p.metrics, m.Behind, hooks
+	m.TolerateElections()
 	parts.Ready = func(ctx context.Context) []types.Check {
 		return slices.Concat(m.Ready(ctx), s.feedReady(), providersReady(ctx, providers))
 	}
