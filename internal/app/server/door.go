@@ -18,13 +18,13 @@ import (
 // door answers before the ledger is open and while it closes: alive, and not ready.
 // Opening takes longer after a crash or when views are built anew, and whoever starts
 // processes should neither send requests meanwhile nor kill it.
-// While the ledger is reopened, requests wait here.
+// While the ledger is opened or reopened, requests wait here for a limited time.
 type door struct {
 	leaving atomic.Bool
 
 	mu     sync.Mutex
 	behind *opening      // nil unless the ledger is served
-	held   chan struct{} // closed when a reopening ends; nil outside of one
+	held   chan struct{} // closed when the ledger is open; nil while it is served
 	last   *opening      // what was behind the door before the reopening
 }
 
@@ -34,10 +34,15 @@ type opening struct {
 	active  sync.WaitGroup
 }
 
-// maxHold is how long a request waits for a reopening before it is told to retry.
-const maxHold = time.Minute
+const (
+	// maxHold is how long a request waits for a reopening before it is told to retry.
+	maxHold = time.Minute
+	// startHold is the same for the first opening. It covers an ordinary restart, but not a rebuild
+	// of the indexes, which can take minutes.
+	startHold = 5 * time.Second
+)
 
-func newDoor() *door { return &door{} }
+func newDoor() *door { return &door{held: make(chan struct{})} }
 
 // open lets requests through.
 func (d *door) open(h http.Handler) {
@@ -83,6 +88,10 @@ func (d *door) enter(r *http.Request) *opening {
 	for {
 		d.mu.Lock()
 		behind, held := d.behind, d.held
+		limit := maxHold
+		if d.last == nil {
+			limit = startHold
+		}
 		if behind != nil {
 			behind.active.Add(1)
 		}
@@ -91,7 +100,7 @@ func (d *door) enter(r *http.Request) *opening {
 			return behind
 		}
 		if timeout == nil {
-			timeout = time.After(maxHold)
+			timeout = time.After(limit)
 		}
 		select {
 		case <-held:
@@ -112,6 +121,9 @@ func (d *door) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := d.enter(r)
 	if h != nil {
 		defer h.active.Done()
+	}
+	if d.leaving.Load() { // a connection that is closed while idle can lose the next request
+		w.Header().Set("Connection", "close")
 	}
 	switch {
 	case h == nil && r.URL.Path == "/healthz":

@@ -44,6 +44,8 @@ type parts struct {
 	watch   *telemetry.Telemetry
 	conns   *limit.Connections
 	owned   http.Handler // the API for who has the folder
+
+	accepting context.Context // ends when new requests are no longer accepted
 }
 
 // observe sets up metrics and traces.
@@ -198,7 +200,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		m.StartOne("funds check", m.AfterRecovery(func(ctx context.Context) error { return m.Funds(h).Run(ctx, began, recheck) }))
 	}
 	m.Start("event index", m.Index.Run)
-	context.AfterFunc(ctx, server.Drain) // feeds last for minutes; an orderly end does not wait for them
+	context.AfterFunc(p.accepting, server.Drain) // feeds last for minutes; an orderly end does not wait for them
 	door := forwarding(m.Members, tokens, peerPatience, p.watch.HTTP(server))
 	if o.Front == nil {
 		return door, nil

@@ -150,7 +150,12 @@ func Run(ctx context.Context, o Options) (err error) {
 // It works on a copy of the options, so that every opening starts from the same ones.
 func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 	process := ctx
-	ctx, stop := context.WithCancel(ctx)
+	ctx, endOpening := context.WithCancel(ctx)
+	accepting, endFeeds := context.WithCancel(context.WithoutCancel(ctx)) // outlasts a signal: see leaveBalancer
+	stop := func() {
+		endOpening()
+		endFeeds()
+	}
 	defer stop()
 	parts, err := o.observe(ctx)
 	if err != nil {
@@ -164,7 +169,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		}
 	}()
 	listener := h.listener
-	parts.conns = h.conns
+	parts.conns, parts.accepting = h.conns, accepting
 	o.Open.Watch, o.Open.Me = parts.watch, o.me(listener)
 	o.Open.BacksUp = true // until continuousBackup has read the settings
 	address := cmp.Or(o.Config.PublicURL(), o.address(listener))
@@ -227,6 +232,9 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		err = context.Cause(bound)
 	case <-h.reopen:
 		err = errReopen
+	}
+	if errors.Is(err, context.Canceled) && !o.embedded() { // an embedding program stops its own listener
+		h.main.leaveBalancer(context.WithoutCancel(ctx), m.Members)
 	}
 	// Accepted requests are answered; then the ledger is closed.
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), o.Config.Duration("serve.request_timeout")+drainExtra)

@@ -5,6 +5,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"testing/synctest"
 )
 
 // The port of the demo is the next one that is free.
@@ -17,7 +18,9 @@ func TestNextPort(t *testing.T) {
 }
 
 // Until the ledger is open the service lives and is not ready.
-func TestDoor(t *testing.T) {
+func TestDoor(t *testing.T) { synctest.Test(t, testDoor) }
+
+func testDoor(t *testing.T) {
 	const payouts = "/v1/merchants/m1/payouts"
 	f := newDoor()
 	get := func(path string) (int, string) {

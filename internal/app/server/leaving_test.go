@@ -1,0 +1,62 @@
+package server
+
+import (
+	"context"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/amends-ledger/amends/internal/app/members"
+)
+
+// listedNodes is a board whose entries never change.
+type listedNodes []members.Entry
+
+func (l listedNodes) Renew(context.Context, members.Member) ([]members.Entry, error) {
+	return slices.Clone(l), nil
+}
+
+func (listedNodes) Remove(context.Context, ...members.Entry) error { return nil }
+
+func knock(d *door, path string) *httptest.ResponseRecorder {
+	w := httptest.NewRecorder()
+	d.ServeHTTP(w, httptest.NewRequest(http.MethodGet, path, nil))
+	return w
+}
+
+func teapot(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) }
+
+func TestOnlyANodeWithPeersWaitsForTheBalancer(t *testing.T) {
+	all := listedNodes{{Member: members.Member{ID: "a"}}, {Member: members.Member{ID: "b"}}}
+	for count, want := range []time.Duration{0, 0, leaveNotice} {
+		synctest.Test(t, func(t *testing.T) {
+			var nodes *members.Group
+			if count > 0 {
+				var err error
+				nodes, err = members.Join(t.Context(), members.Options{Board: all[:count], Me: all[0].Member})
+				if err != nil {
+					t.Fatal(err)
+				}
+			}
+			d, began, waited := newDoor(), time.Now(), make(chan time.Duration)
+			d.open(http.HandlerFunc(teapot))
+			go func() {
+				d.leaveBalancer(t.Context(), nodes)
+				waited <- time.Since(began)
+			}()
+			synctest.Wait()
+			if w := knock(d, "/readyz"); w.Code != http.StatusServiceUnavailable {
+				t.Errorf("%d nodes: /readyz returns %d", count, w.Code)
+			}
+			if w := knock(d, "/v1/caller"); w.Code != http.StatusTeapot || w.Header().Get("Connection") != "close" {
+				t.Errorf("%d nodes: a request gets %d %v", count, w.Code, w.Header())
+			}
+			if got := <-waited; got != want {
+				t.Errorf("%d nodes: waited %v, want %v", count, got, want)
+			}
+		})
+	}
+}
