@@ -28,7 +28,7 @@ type statusSource func(context.Context) ([]projections.Status, error)
 // recentStatus remembers the status of the views, so that a node stays as ready as it was while a
 // remote store elects a leader. Requests wait for that, on this node as on any other.
 type recentStatus struct {
-	last atomic.Pointer[datedStatus]
+	last atomic.Pointer[datedStatus] // nil: nothing is remembered, because the store has no elections
 }
 
 type datedStatus struct {
@@ -39,6 +39,7 @@ type datedStatus struct {
 // TolerateElections makes Ready accept a remote store that is silent for less than members.ElectionGrace.
 func (m *Node) TolerateElections() {
 	if m.Store.Caps().Shared {
+		m.status.last.Store(&datedStatus{})
 		m.Start("readiness", func(ctx context.Context) error { return m.status.refresh(ctx, m.Runner.Status) })
 	}
 }
@@ -66,8 +67,11 @@ func (r *recentStatus) fetch(ctx context.Context, source statusSource) ([]projec
 // read returns the current status, or a recent one if the store is silent.
 func (r *recentStatus) read(ctx context.Context, source statusSource) ([]projections.Status, error) {
 	last := r.last.Load()
-	if last == nil || time.Since(last.at) >= members.ElectionGrace {
+	if last == nil {
 		return source(ctx)
+	}
+	if time.Since(last.at) >= members.ElectionGrace {
+		return r.fetch(ctx, source)
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeWait)
 	defer cancel()

@@ -39,6 +39,7 @@ func TestStatusOutlastsAnElection(t *testing.T) {
 					return nil, c.failure
 				}
 				var status recentStatus
+				status.last.Store(&datedStatus{})
 				go func() { _ = status.refresh(t.Context(), source) }()
 				time.Sleep(c.healthy + c.outage)
 

@@ -45,3 +45,20 @@ func TestDeletedStreamIsReported(t *testing.T) {
 	s.refuses("LOG_CORRUPT", "was deleted")(s.m1.RequestPayout(t.Context(), payoutOn("1"), asOwner))
 	valueOf(s.m2.Credit(t.Context(), types.Movement{Money: yuan("1.00"), Reference: "bank-2"}))
 }
+
+func TestReadyDuringAShortOutageButNotWithAnOlderLog(t *testing.T) {
+	s, fake := shoppingOnKurrent(t)
+	earlier := fake.Copy()
+	valueOf(s.m2.Credit(t.Context(), types.Movement{Money: yuan("1.00"), Reference: "bank-2"}))
+	poll.Until(t, "the node to be ready", func() bool { return valueOf(s.api.Ready(t.Context())).Ready })
+	fake.Stop()
+	if got := valueOf(s.api.Ready(t.Context())); !got.Ready {
+		t.Errorf("without a leader: %+v", got.Checks)
+	}
+	fake.Restore(earlier)
+	fake.Start()
+	poll.Until(t, "the node to notice the older log", func() bool { return s.service.Load().HistoryErr() != nil })
+	if valueOf(s.api.Ready(t.Context())).Ready {
+		t.Error("the node is ready although its log is behind")
+	}
+}

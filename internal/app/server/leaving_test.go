@@ -31,7 +31,7 @@ func teapot(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusT
 
 func TestOnlyANodeWithPeersWaitsForTheBalancer(t *testing.T) {
 	all := listedNodes{{Member: members.Member{ID: "a"}}, {Member: members.Member{ID: "b"}}}
-	for count, want := range []time.Duration{0, 0, leaveNotice} {
+	for count, want := range []time.Duration{0, 0, leaveNotice + lastRequests} {
 		synctest.Test(t, func(t *testing.T) {
 			var nodes *members.Group
 			if count > 0 {
@@ -43,8 +43,9 @@ func TestOnlyANodeWithPeersWaitsForTheBalancer(t *testing.T) {
 			}
 			d, began, waited := newDoor(), time.Now(), make(chan time.Duration)
 			d.open(http.HandlerFunc(teapot))
+			listener := newIdleListener()
 			go func() {
-				d.leaveBalancer(t.Context(), nodes)
+				d.leaveBalancer(t.Context(), nodes, listener)
 				waited <- time.Since(began)
 			}()
 			synctest.Wait()
@@ -53,6 +54,12 @@ func TestOnlyANodeWithPeersWaitsForTheBalancer(t *testing.T) {
 			}
 			if w := knock(d, "/v1/caller"); w.Code != http.StatusTeapot || w.Header().Get("Connection") != "close" {
 				t.Errorf("%d nodes: a request gets %d %v", count, w.Code, w.Header())
+			}
+			if want > 0 {
+				<-listener.open.Done()
+				if after := time.Since(began); after != leaveNotice {
+					t.Errorf("the port was closed after %v, want %v", after, leaveNotice)
+				}
 			}
 			if got := <-waited; got != want {
 				t.Errorf("%d nodes: waited %v, want %v", count, got, want)

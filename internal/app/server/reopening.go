@@ -160,7 +160,10 @@ func (h *host) shutDown(ctx context.Context, stop func()) (err error) {
 		err = errors.Join(err, server.Shutdown(ctx))
 	}
 	for _, e := range h.entrances() {
-		err = errors.Join(err, e.server.Shutdown(ctx))
+		failed := e.server.Shutdown(ctx)
+		if !errors.Is(failed, net.ErrClosed) { // leaveBalancer may have closed the listener
+			err = errors.Join(err, failed)
+		}
 	}
 	h.main.hold() // an embedding program's requests come through no server of ours
 	err = errors.Join(err, h.main.drain(ctx))

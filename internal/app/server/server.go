@@ -234,7 +234,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		err = errReopen
 	}
 	if errors.Is(err, context.Canceled) && !o.embedded() { // an embedding program stops its own listener
-		h.main.leaveBalancer(context.WithoutCancel(ctx), m.Members)
+		h.main.leaveBalancer(context.WithoutCancel(ctx), m.Members, listener)
 	}
 	// Accepted requests are answered; then the ledger is closed.
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), o.Config.Duration("serve.request_timeout")+drainExtra)
