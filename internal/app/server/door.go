@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net"
 	"net/http"
 	"strings"
 	"sync"
@@ -21,6 +22,7 @@ import (
 // While the ledger is opened or reopened, requests wait here for a limited time.
 type door struct {
 	leaving atomic.Bool
+	unread  unreadConns
 
 	mu     sync.Mutex
 	behind *opening      // nil unless the ledger is served
@@ -42,7 +44,9 @@ const (
 	startHold = 5 * time.Second
 )
 
-func newDoor() *door { return &door{held: make(chan struct{})} }
+func newDoor() *door {
+	return &door{held: make(chan struct{}), unread: unreadConns{all: map[net.Conn]bool{}}}
+}
 
 // open lets requests through.
 func (d *door) open(h http.Handler) {

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -31,7 +32,7 @@ func teapot(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusT
 
 func TestOnlyANodeWithPeersWaitsForTheBalancer(t *testing.T) {
 	all := listedNodes{{Member: members.Member{ID: "a"}}, {Member: members.Member{ID: "b"}}}
-	for count, want := range []time.Duration{0, 0, leaveNotice + lastRequests} {
+	for count, want := range []time.Duration{0, 0, leaveNotice + unreadPoll} {
 		synctest.Test(t, func(t *testing.T) {
 			var nodes *members.Group
 			if count > 0 {
@@ -63,6 +64,20 @@ func TestOnlyANodeWithPeersWaitsForTheBalancer(t *testing.T) {
 			}
 			if got := <-waited; got != want {
 				t.Errorf("%d nodes: waited %v, want %v", count, got, want)
+			}
+		})
+	}
+}
+
+func TestAcceptedConnectionsMaySendTheirRequest(t *testing.T) {
+	for sendsAfter, want := range map[time.Duration]time.Duration{2 * time.Second: 2 * time.Second, time.Hour: lastRequests} {
+		synctest.Test(t, func(t *testing.T) {
+			d, conn, began := newDoor(), new(net.TCPConn), time.Now()
+			d.unread.track(conn, http.StateNew)
+			time.AfterFunc(sendsAfter, func() { d.unread.track(conn, http.StateActive) })
+			d.unread.wait()
+			if waited := time.Since(began); waited < want || waited > want+2*unreadPoll {
+				t.Errorf("waited %v for a request after %v, want %v", waited, sendsAfter, want)
 			}
 		})
 	}

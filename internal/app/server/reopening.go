@@ -82,7 +82,10 @@ func (o *Options) newHost(listener net.Listener) *host {
 	for _, e := range []*entrance{&h.main, &h.claims} {
 		e.door = newDoor()
 		e.server = o.httpServer(o.fromOutside(e.door))
-		e.server.ConnState = h.conns.State
+		e.server.ConnState = func(conn net.Conn, state http.ConnState) {
+			h.conns.State(conn, state)
+			e.unread.track(conn, state)
+		}
 	}
 	if o.Cert != "" {
 		h.ownCert = &renewedCert{cert: o.Cert, key: o.Key}
