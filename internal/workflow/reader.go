@@ -25,6 +25,10 @@ type Reader struct {
 // cause that waiting does not fix.
 const MaxWait = 5 * time.Second
 
+// failoverWait replaces MaxWait on a remote store. There the views stand still while the store
+// elects a leader, for up to 15 seconds, and while another node takes them over.
+const failoverWait = 20 * time.Second
+
 type (
 	limitKey     struct{}
 	unlimitedKey struct{}
@@ -36,9 +40,12 @@ func WithWaitLimit(ctx context.Context, limit time.Duration) context.Context {
 }
 
 // WaitLimit is how long a request waits for a view.
-func WaitLimit(ctx context.Context) time.Duration {
+func (r Reader) WaitLimit(ctx context.Context) time.Duration {
 	if limit, ok := ctx.Value(limitKey{}).(time.Duration); ok {
 		return limit
+	}
+	if r.Store.Caps().Shared && !r.Runner.Rebuilding() {
+		return failoverWait
 	}
 	return MaxWait
 }
@@ -52,7 +59,7 @@ func WithUnlimitedWait(ctx context.Context) context.Context {
 func (r Reader) WaitFor(ctx context.Context, position eventstore.Position, views ...string) error {
 	if ctx.Value(unlimitedKey{}) == nil {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, WaitLimit(ctx))
+		ctx, cancel = context.WithTimeout(ctx, r.WaitLimit(ctx))
 		defer cancel()
 	}
 	return r.Runner.WaitFor(ctx, position, views...)

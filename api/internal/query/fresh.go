@@ -4,8 +4,6 @@ import (
 	"context"
 
 	"github.com/danielgtaylor/huma/v2"
-
-	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // Fresh is the part of every request that reads a view.
@@ -37,7 +35,7 @@ func (s *Reader) Wait(ctx context.Context, f Fresh, views ...string) error {
 	if err != nil {
 		return err
 	}
-	waiting, cancel := context.WithTimeout(ctx, workflow.WaitLimit(ctx))
+	waiting, cancel := context.WithTimeout(ctx, s.WaitLimit(ctx))
 	defer cancel()
 	return s.Runner.WaitFor(waiting, tail, views...)
 }
