@@ -21,6 +21,7 @@ contents:
   - {src: "${SOURCE}/deploy/grafana-dashboard.json", dst: /usr/share/amends/grafana-dashboard.json, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/nginx.conf", dst: /usr/share/amends/nginx.conf, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/Caddyfile", dst: /usr/share/amends/Caddyfile, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/haproxy.cfg", dst: /usr/share/amends/haproxy.cfg, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/shops/amends-orders@.service", dst: /usr/share/amends/shops/amends-orders@.service, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/shops/amends-orders@.timer", dst: /usr/share/amends/shops/amends-orders@.timer, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/shops/crmeb.grants.sql", dst: /usr/share/amends/shops/crmeb.grants.sql, expand: true, file_info: {mode: 0644}}

@@ -49,7 +49,7 @@ func (r *release) archive(t *target) error {
 	top := fmt.Sprintf("amends-%s-%s-%s", r.version, t.system, t.processor)
 	items := []item{{name: top + "/amends", source: t.binary, mode: 0o755}}
 	for _, name := range []string{
-		"LICENSE", "CHANGELOG.md", "deploy/amends.service", "deploy/amends.yaml", "deploy/nginx.conf", "deploy/Caddyfile", "deploy/grafana-dashboard.json", "deploy/prometheus-rules.yml",
+		"LICENSE", "CHANGELOG.md", "deploy/amends.service", "deploy/amends.yaml", "deploy/nginx.conf", "deploy/Caddyfile", "deploy/haproxy.cfg", "deploy/grafana-dashboard.json", "deploy/prometheus-rules.yml",
 	} {
 		items = append(items, item{name: top + "/" + name, source: filepath.Join(r.source, name), mode: 0o644})
 	}

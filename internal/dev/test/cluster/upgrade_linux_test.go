@@ -45,7 +45,7 @@ func TestRollingUpgrade(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	u := newUpgrade(t)
+	u := newUpgrade(t, natstest.New(t).URL, 2)
 	u.seed(old, stored)
 	u.run(0, old, "store", "copy", "--to", u.store)
 	for i := range u.nodes {
@@ -81,7 +81,7 @@ type upgrade struct {
 	dir                 string
 	store, views, token string
 	trust               *tls.Config
-	nodes               [2]*upgradedNode
+	nodes               []*upgradedNode
 	paid, retries       atomic.Int64
 }
 
@@ -91,8 +91,8 @@ type upgradedNode struct {
 	stops         atomic.Int64 // odd from a stop until the next start
 }
 
-func newUpgrade(t *testing.T) *upgrade {
-	u := &upgrade{t: t, dir: t.TempDir(), store: natstest.New(t).URL, views: projtest.PostgresURL(t)}
+func newUpgrade(t *testing.T, store string, nodes int) *upgrade {
+	u := &upgrade{t: t, dir: t.TempDir(), store: store, views: projtest.PostgresURL(t), nodes: make([]*upgradedNode, nodes)}
 	u.trust = &tls.Config{RootCAs: selfsigned.Write(t, u.path("cert.pem"), u.path("key.pem"), net.IPv4(127, 0, 0, 1))}
 	for i := range u.nodes {
 		n := &upgradedNode{home: u.path(fmt.Sprint("node", i)), address: port.Of(t).Address()}
