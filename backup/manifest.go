@@ -129,7 +129,7 @@ func Sets(dest string) (all []*Set, err error) {
 // setName is how Write names a set: when it was made, and the position.
 var setName = regexp.MustCompile(`^\d{8}T\d{6}\.\d{3}Z-\d+(-\d+)?$`)
 
-// wasSet tells whether a folder without a manifest is a set that lost it: to pass it over
+// wasSet tells whether a folder without a valid manifest is a set that lost it: to pass it over
 // would make an older one the newest.
 func wasSet(dir string) bool {
 	if setName.MatchString(filepath.Base(dir)) {
@@ -139,11 +139,22 @@ func wasSet(dir string) bool {
 	return err == nil
 }
 
-// Read reads the manifest of a set. A folder without one is fs.ErrNotExist.
+// isManifest tells a backup's manifest, of any version, from another program's file of that name.
+func isManifest(text []byte) bool {
+	var fields map[string]json.RawMessage
+	err := json.Unmarshal(text, &fields)
+	return err == nil && fields["ledger"] != nil && fields["made_at"] != nil
+}
+
+// Read reads the manifest of a set. A folder without one is fs.ErrNotExist, and so is a folder
+// with another program's manifest.json.
 func Read(dir string) (*Set, error) {
 	text, err := readSmall(filepath.Join(dir, manifestFile))
 	if err != nil {
 		return nil, fmt.Errorf("read backup: %w", err)
+	}
+	if !wasSet(dir) && !isManifest(text) {
+		return nil, fmt.Errorf("read backup: %s has no backup manifest: %w", dir, fs.ErrNotExist)
 	}
 	s := &Set{Dir: dir, stated: statement(text)}
 	damaged := func(err error) error {
