@@ -2,14 +2,20 @@ package api_test
 
 import (
 	"context"
+	"io"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/export"
 )
 
 func TestRefusalForLackOfSpaceIsReported(t *testing.T) {
@@ -30,4 +36,73 @@ func TestRefusalForLackOfSpaceIsReported(t *testing.T) {
 			t.Errorf("%v: reported %t, error %v", failure, reported, err)
 		}
 	}
+}
+
+// fullOrders fails a request for the order "full" before it reaches the log, as a vault without space does.
+type fullOrders struct{ api.Orders }
+
+func (o fullOrders) Order(ctx context.Context, merchant, no string) (*domain.OrderFacts, error) {
+	if no == "full" {
+		return nil, syscall.ENOSPC
+	}
+	return o.Orders.Order(ctx, merchant, no)
+}
+
+func TestPayoutWithoutSpaceIsReportedFromFastPathAndBatch(t *testing.T) {
+	t.Parallel()
+	var reported atomic.Bool
+	w := openShopWith(t, func(o *api.Options) {
+		o.Orders = fullOrders{o.Orders}
+		o.Upkeep.DiskFull = func() { reported.Store(true) }
+	})
+	const body = `{"order_no":"full","reason":"shipping","money":{"amount":"1.00","currency":"CNY"}}`
+	for route, content := range map[string]string{"payouts": "application/json", "payouts:batch": "application/x-ndjson"} {
+		request := httptest.NewRequest(http.MethodPost, "/v1/merchants/m1/"+route, strings.NewReader(body))
+		request.Header = http.Header{"Authorization": {"Bearer " + string(apitest.Owner)}, "Content-Type": {content}, "Idempotency-Key": {route}}
+		response := httptest.NewRecorder()
+		w.Server.ServeHTTP(response, request)
+		if !reported.Swap(false) {
+			t.Errorf("%s is not reported: %s", route, response.Body)
+		}
+	}
+}
+
+type failingWriter struct{ err error }
+
+func (w failingWriter) Write([]byte) (int, error) { return 0, w.err }
+
+func TestExportWithoutSpace(t *testing.T) {
+	t.Parallel()
+	for failure, want := range map[error]string{syscall.ENOSPC: "DISK_FULL", syscall.EIO: ""} {
+		w := openShopWith(t, func(o *api.Options) {
+			o.Upkeep.DiskFull = func() { t.Error("a failed export stops no payout") }
+			o.ExportFormats = map[string]func(bool) export.Format{"csv": func(bom bool) export.Format {
+				csv := api.ExportFormats()["csv"](bom)
+				return export.Format{Name: "csv", Open: func(io.Writer) export.Writer {
+					return csv.Open(failingWriter{&os.PathError{Op: "write", Path: "private", Err: failure}})
+				}}
+			}}
+		})
+		m := w.As(apitest.Owner).Merchant("m1")
+		e, err := m.CreateExport(t.Context(), types.ExportRequest{What: "events"})
+		if err == nil {
+			e, err = m.AwaitExport(t.Context(), e.ID)
+		}
+		if err != nil || e.State != "failed" || e.Code != want || strings.Contains(e.Why, "private") {
+			t.Errorf("%v: %+v, %v", failure, e, err)
+		}
+	}
+}
+
+func openShopWith(t *testing.T, change func(*api.Options)) *apitest.World {
+	t.Helper()
+	w, err := apitest.Open(t.Context(), change)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { w.Close() })
+	if err := w.Shop(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	return w
 }

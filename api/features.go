@@ -52,7 +52,7 @@ func (s *Server) assemble() {
 		AccountKinds: accountKinds, LastErasure: o.LastErasure, Clock: o.Clock, Log: o.Log,
 		DropExports: func(ctx context.Context, erased []ledger.Receipt) error { return s.exports.DropExports(ctx, erased) },
 	})
-	commands := &route.Commands{Ledger: o.Ledger, Clock: o.Clock, Log: o.Log}
+	commands := &route.Commands{Ledger: o.Ledger, Clock: o.Clock, Log: o.Log, DiskFull: o.Upkeep.DiskFull}
 	reader := &query.Reader{
 		Reader: views, Vault: o.Vault, Privacy: s.privacy, Moves: o.Moves, Sandbox: o.Sandbox, Restores: query.NewRestores(o.Store, o.Readers, o.Log),
 	}
@@ -81,7 +81,6 @@ func (s *Server) assemble() {
 		Store: index, Tail: func(ctx context.Context) (eventstore.Position, error) { return o.Store.Tail(ctx) },
 		Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
 	})
-	router.DiskFull = upkeep.DiskFull
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
 	imports.Register(router, imports.Deps{Clock: commands.Clock, Orders: o.Orders})

@@ -29,6 +29,9 @@ var exportsPage = page{
 			if e.State == "done" {
 				row.Href = v.inScope(exportsPath + "/" + escape(e.ID))
 			}
+			if hasText("problem." + e.Code) {
+				row.Why = v.say("problem." + e.Code)
+			}
 			view.Exports = append(view.Exports, row)
 			view.Working = view.Working || e.State == "waiting" || e.State == "running"
 		}

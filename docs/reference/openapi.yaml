@@ -4501,6 +4501,9 @@ components:
     Export:
       additionalProperties: false
       properties:
+        code:
+          description: DISK_FULL if the export failed for lack of space on the server
+          type: string
         created_at:
           format: date-time
           type: string

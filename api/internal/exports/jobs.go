@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -58,6 +59,7 @@ type exportData struct {
 
 	Manifest *types.ExportManifest `json:"manifest,omitempty"`
 	Why      string                `json:"why,omitempty"`
+	Code     string                `json:"code,omitempty"`
 }
 
 type exportJob = jobs.Job[exportData]
@@ -112,6 +114,12 @@ func (s *Handlers) runExport(ctx context.Context, run *jobs.Run, e exportData) (
 	switch {
 	case err == nil:
 		e.Manifest = manifestOf(&manifest)
+	case projections.IsFull(err):
+		e.Code, e.Why = "DISK_FULL", "the server's disk has no space for the export"
+		if e.Owned { // the path says which disk
+			e.Why = err.Error()
+		}
+		s.Log.Error("export: disk full", "merchant", e.Merchant, "what", e.What, "error", route.SafeDetail(err.Error()))
 	case e.Owned, errors.Is(err, journal.ErrAccountClash):
 		e.Why = err.Error()
 	case errors.Is(err, errExportTooLong):
@@ -149,7 +157,7 @@ func exportOf(j *exportJob) types.Export {
 	e := &j.Data
 	out := types.Export{
 		ID: j.ID, What: e.What, Format: e.Format, State: string(j.State), Rows: j.Done, CreatedAt: j.CreatedAt, EndedAt: route.OptionalTime(j.EndedAt),
-		By: e.By, Why: e.Why, Manifest: e.Manifest,
+		By: e.By, Why: e.Why, Code: e.Code, Manifest: e.Manifest,
 	}
 	if j.State == jobs.Done {
 		out.ExpiresAt = route.OptionalTime(j.EndedAt.Add(exportLife))

@@ -25,6 +25,8 @@ type Commands struct {
 	Ledger *ledger.Ledger
 	Clock  clock.Clock
 	Log    *slog.Logger
+	// DiskFull, unless nil, is called for each failure with the status 507, also of one row or tool call.
+	DiskFull func()
 }
 
 // Written is the answer to a command.
@@ -259,6 +261,9 @@ func (s *Commands) Failed(ctx context.Context, c *Call, err error) *Problem {
 	p := problemOf(err)
 	if p.RequestID = c.RequestID; c.Owned {
 		frankly(p, err)
+	}
+	if p.Status == http.StatusInsufficientStorage && s.DiskFull != nil {
+		s.DiskFull()
 	}
 	if p.Status >= http.StatusInternalServerError && !slices.Contains(passing, p.Code) {
 		s.Log.ErrorContext(ctx, "api: request failed", "request_id", c.RequestID, "status", p.Status, "error", SafeDetail(err.Error()))

@@ -56,9 +56,6 @@ type Options struct {
 
 // Router admits requests and passes them to the routes.
 type Router struct {
-	// DiskFull, unless nil, is called after each response with the status 507.
-	DiskFull func()
-
 	Options
 	BodyTimeout time.Duration // in which a body has to arrive
 
@@ -133,9 +130,6 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 	op.Middlewares = append(op.Middlewares, func(hc huma.Context, next func(huma.Context)) {
 		began := time.Now()
 		defer func() {
-			if hc.Status() == http.StatusInsufficientStorage && s.DiskFull != nil {
-				s.DiskFull()
-			}
 			s.Latency(entry.Operation, hc.Status()).Observe(time.Since(began).Seconds())
 		}()
 		r, w := humago.Unwrap(hc)

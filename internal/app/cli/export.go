@@ -225,7 +225,7 @@ func exported(ctx context.Context, s *call.Session, m client.Merchant, q types.E
 	defer over()
 	for wait := firstWait; err == nil && e.State != "done"; wait = min(2*wait, longestWait) {
 		if e.State == "failed" {
-			return e, fmt.Errorf("export %s: %s", q.What, e.Why)
+			return e, exportFailure(&e)
 		}
 		select {
 		case <-time.After(wait):
@@ -236,6 +236,18 @@ func exported(ctx context.Context, s *call.Session, m client.Merchant, q types.E
 		rows.Store(e.Rows)
 	}
 	return e, err
+}
+
+// exportFailure is the error of an export that failed on the server.
+func exportFailure(e *types.Export) error {
+	err := fmt.Errorf("export %s: %s", e.What, e.Why)
+	if e.Code != "DISK_FULL" {
+		return err
+	}
+	return &problem.Problem{
+		Exit: problem.ExitUnavailable, Code: e.Code, Message: err.Error(),
+		Why: "an export is first written on the ledger's machine", Try: "free disk space there or export fewer rows, then rerun the command",
+	}
 }
 
 // manifestOf is what stands beside an export's file.

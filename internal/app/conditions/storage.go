@@ -23,6 +23,8 @@ import (
 const (
 	// leastFree is how much room the next segments of the log, the views and a day's growth need.
 	leastFree = 1 << 30
+	// noneFree is too little for a database to grow.
+	noneFree = 1 << 20
 	// backupOldAfter allows for a nightly backup that runs late.
 	backupOldAfter = 26 * time.Hour
 	// noticeable is how long something momentary stays a finding, so that a round sees it.
@@ -69,16 +71,21 @@ func (s *Source) diskLow(context.Context) ([]Finding, error) {
 }
 
 // diskFull believes a refused write until the next one succeeds, or until there is plenty of space. Free
-// space alone proves nothing, because the log allocates its files ahead.
+// space alone proves nothing, because the log allocates its files ahead. For the same reason, a
+// write to the log does not show that the other files have space again.
 func (s *Source) diskFull(context.Context) ([]Finding, error) {
 	free, err := s.free()
 	if err != nil {
 		return nil, err
 	}
 	refusedAt, writtenSince := s.Calls.LogFull()
+	if refusedAt.IsZero() {
+		return nil, nil
+	}
 	justRefused := time.Since(refusedAt) < noticeable
-	stillRefuses := !refusedAt.IsZero() && !writtenSince && (free < leastFree || s.Store.Caps().Shared)
-	if !justRefused && !stillRefuses {
+	mayBeFull := free < leastFree || s.Store.Caps().Shared
+	stillRefuses := mayBeFull && !writtenSince
+	if !justRefused && !stillRefuses && free >= noneFree {
 		return nil, nil
 	}
 	return []Finding{{Detail: "requests are refused for lack of disk space"}}, nil
