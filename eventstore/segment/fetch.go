@@ -60,7 +60,11 @@ func (r *streamReader) span(off int64, i int) (low, high int64) {
 	if r.backwards {
 		step = -1
 	}
-	for i += step; i >= 0 && i < len(r.run.entries); i += step {
+	first, end := 0, len(r.run.entries)
+	if r.limit > 0 && r.limit < end { // a dispatcher reads single events, thousands a second
+		first, end = max(first, i-r.limit+1), min(end, i+r.limit)
+	}
+	for i += step; i >= first && i < end; i += step {
 		next := entryOffset(r.run.entries[i])
 		if next > high+readGap || next < low-readGap || next > off+readSpan || next < off-readSpan {
 			break

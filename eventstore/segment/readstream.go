@@ -54,7 +54,7 @@ func (l *Log) readStream(ctx context.Context, name string, from int64, o eventst
 				high = low + int64(o.Limit) - 1
 			}
 		}
-		rd := streamReader{log: l, name: name, names: interner{}, backwards: o.Backwards}
+		rd := streamReader{log: l, name: name, names: interner{}, backwards: o.Backwards, limit: o.Limit}
 		defer rd.release()
 		for n := int64(0); n <= high-low; n++ {
 			rev := low + n
@@ -79,6 +79,7 @@ type streamReader struct {
 	name      string
 	names     interner
 	backwards bool
+	limit     int // of the events to read; 0: none
 	run       run
 	seg       *segment
 	file      *handle
