@@ -196,7 +196,7 @@ func waitFor(l Ledger) func(context.Context, ledger.Request, func(ledger.Receipt
 // Run dispatches until ctx ends or the store closes; see follow.Follower.Run.
 func (d *Dispatcher) Run(ctx context.Context) error { return d.follower.Run(ctx) }
 
-// Stats tells how far the dispatcher is. Parked payouts are held back.
+// Stats tells how far the dispatcher is. Parked payouts are held back, and polled ones wait at their provider.
 func (d *Dispatcher) Stats() follow.Stats { return d.follower.Stats() }
 
 // Confirming is how many of the active payouts wait for their payees to confirm.

@@ -43,6 +43,9 @@ func (d *Dispatcher) Read(e *eventstore.Recorded) (follow.Change, error) {
 	case typeAsked, typeUnknown:
 		payout, err := domain.PayoutOf(e.Data)
 		d.confirming.set(payout, e.Type == typeAsked)
+		if e.Type == typeAsked { // it stays so after a failed query, or an outage would turn all of them into work
+			d.follower.MarkPolled(payout)
+		}
 		return follow.Change{}, err
 	case typeHeldBack:
 		op = follow.Park

@@ -164,6 +164,10 @@ func (j job) words(ctx context.Context, code, why string) (string, string) {
 	return cmp.Or(clean(hide(code), maxCodeBytes), noCode), clean(hide(why), maxWhyBytes)
 }
 
+// slowAfterAttempts is about a minute by default. A transfer that is still pending then may stay so for
+// hours, as at a bank that is closed for the night.
+const slowAfterAttempts = 6
+
 // pending records that a payee has to confirm, where that is what the transfer waits for.
 func (j job) pending(rail Rail, result Result, w follow.Work) outcome {
 	out := outcome{then: j.askAgain(w.Attempt)}
@@ -176,6 +180,10 @@ func (j job) pending(rail Rail, result Result, w follow.Work) outcome {
 	if utf8.RuneCountInString(link) > domain.MaxConfirmLinkChars {         // a link that was cut would not work
 		j.tell(rail, Trouble{Code: codeLongLink, Do: "the customer's confirmation link is too long to store: shorten the address in the rail's settings", Cause: domain.CauseSettings}, false)
 		link = ""
+	}
+	slow := w.Attempt >= slowAfterAttempts && !result.Repeat
+	if confirming || slow { // a reader that has paused would never get to PayeeAsked
+		j.d.follower.MarkPolled(j.payout)
 	}
 	if confirming {
 		out.name, out.command = j.daily(keyOf("asked", link), w), domain.RecordPayeeAsked{Payout: j.payout, Transfer: j.transfer, Link: link}

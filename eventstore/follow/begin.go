@@ -28,7 +28,7 @@ func (f *Follower) begin(ctx context.Context, b Beginner) {
 			defer f.done.Done()
 			f.mu.Lock()
 			defer f.mu.Unlock()
-			f.end(ctx, it, answer)
+			f.end(ctx, it, p, answer)
 			f.freeSlot()
 		})
 		f.mu.Lock()
@@ -39,7 +39,7 @@ func (f *Follower) begin(ctx context.Context, b Beginner) {
 func (f *Follower) freeSlot() {
 	f.begun--
 	f.slot.Signal()
-	if len(f.set.queue) > 0 && f.begun+f.resuming < f.o.Workers {
+	if f.set.queue.size > 0 && f.begun+f.resuming < f.o.Workers {
 		f.work.Signal()
 	}
 }

@@ -129,7 +129,8 @@ type Options struct {
 	Workers int
 	// MaxOpen is how much work may be open, under way or waiting to be tried
 	// again, before reading pauses; default DefaultMaxOpen. Parked work does not
-	// count: it is a pointer, and only a later event can bring it back.
+	// count: it is a pointer, and only a later event can bring it back. Neither does
+	// the work of another process, nor polled work up to ten times MaxOpen: see Follower.MarkPolled.
 	MaxOpen int
 	// SaveEvery is how old a checkpoint may get while events come; default
 	// DefaultSaveEvery.

@@ -2,6 +2,7 @@ package follow
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -13,10 +14,11 @@ import (
 type state uint8
 
 const (
-	ready   state = iota // in the queue of the workers, or about to be
-	running              // a worker has it
-	waiting              // among openSet.waits, until it is due
-	parked               // waits for a Release
+	ready    state = iota // in the queue of the workers, or about to be
+	running               // a worker has it
+	waiting               // among openSet.waits, until it is due
+	parked                // waits for a Release
+	deferred              // a poll that is due, among openSet.polls
 )
 
 // item is the work under one key.
@@ -30,6 +32,9 @@ type item struct {
 	memo     any
 	fresh    bool
 	attempt  int
+
+	class   class
+	hasTurn bool // counted in openSet.turns
 
 	state state
 	due   time.Time // while waiting
@@ -52,12 +57,16 @@ type openSet struct {
 	items map[string]*item
 	idle  int // items that are parked
 	early int // items whose answer waits for the reader
-	queue []*item
+	queue queue
 	waits waits
 	live  bool // the log was read to its end once: work may be done
+
+	classes [classCount]int // active items of each class but the ordinary one
+	polls   []*item         // due, and waiting for a turn in the queue
+	turns   int             // polls that are queued or running
 }
 
-// active counts the work that MaxOpen bounds.
+// active counts the work that is queued, under way, or to be tried again.
 func (s *openSet) active() int { return len(s.items) - s.idle - s.early }
 
 // apply folds one event.
@@ -86,6 +95,7 @@ func (s *openSet) open(e *eventstore.Recorded, c Change) {
 	it.tag, it.next, it.attempt, it.fresh = c.Tag, 0, 0, s.live
 	it.callFor(e)
 	it.closed, it.parkNext = false, false
+	s.classify(it, ordinary)
 	if s.live && c.After > 0 && it.state != running {
 		it.dueByClock = e.RecordedAt.Add(c.After)
 		s.later(it, c.After)
@@ -129,7 +139,7 @@ func (s *openSet) start(it *item) {
 	}
 	it.state = ready
 	if s.live {
-		s.queue = append(s.queue, it)
+		s.queue.push(it)
 	}
 }
 
@@ -159,6 +169,7 @@ func (s *openSet) aside(it *item) {
 		s.idle++
 	}
 	it.state, it.event, it.memo, it.attempt = parked, nil, nil, 0
+	s.classify(it, ordinary)
 }
 
 func (s *openSet) close(it *item) {
@@ -173,8 +184,7 @@ func (s *openSet) close(it *item) {
 	case waiting:
 		s.stopWaiting(it)
 	}
-	it.closed = true // should it be in the queue, a worker passes over it
-	delete(s.items, it.key)
+	s.drop(it)
 }
 
 // release opens parked work of e's stream. Work of that stream that is not parked
@@ -200,11 +210,10 @@ func (s *openSet) release(e *eventstore.Recorded) {
 
 // begin takes the next piece of work, or nil.
 func (s *openSet) begin() *item {
-	for len(s.queue) > 0 {
-		it := s.queue[0]
-		s.queue[0] = nil
-		s.queue = s.queue[1:]
+	for s.queue.size > 0 {
+		it := s.queue.pop()
 		if it.closed || it.state != ready {
+			s.endTurn(it)
 			continue // ended or put aside by the log while it waited for a worker
 		}
 		it.state, it.changed = running, false
@@ -224,9 +233,11 @@ func (s *openSet) take(it *item) {
 
 // end puts away an item after a worker's answer.
 func (s *openSet) end(it *item, a Answer, now time.Time) {
+	s.endTurn(it)
 	if a.Also > it.revision && !it.closed && !it.parkNext {
 		it.answer, it.ended = &a, now
 		it.event, it.memo = nil, nil // the reader may take its time
+		s.classify(it, ordinary)
 		s.early++
 		return
 	}
@@ -256,24 +267,30 @@ func (s *openSet) end(it *item, a Answer, now time.Time) {
 }
 
 func (s *openSet) drop(it *item) {
-	it.closed = true
+	it.closed = true // should it be in the queue, a worker passes over it
+	s.classify(it, ordinary)
 	delete(s.items, it.key)
 }
 
 func (s *openSet) again(it *item) {
+	if it.class&polled != 0 {
+		it.state = deferred
+		s.polls = append(s.polls, it)
+		s.queuePolls()
+		return
+	}
 	it.state = ready
-	s.queue = append(s.queue, it)
+	s.queue.push(it)
 }
 
 // goLive queues what the fold left open, oldest first.
 func (s *openSet) goLive() {
 	s.live = true
-	for _, it := range s.items {
+	for _, it := range slices.SortedFunc(maps.Values(s.items), byPosition) {
 		if it.state == ready {
-			s.queue = append(s.queue, it)
+			s.again(it)
 		}
 	}
-	slices.SortFunc(s.queue, byPosition)
 }
 
 func byPosition(a, b *item) int {
@@ -296,6 +313,7 @@ type pointer struct {
 	Position eventstore.Position `json:"position"`
 	Next     int64               `json:"next,omitempty"`
 	Parked   bool                `json:"parked,omitempty"`
+	Polled   bool                `json:"polled,omitempty"`
 }
 
 // lastEvent names the last event that was folded, so that a checkpoint is not
@@ -312,7 +330,7 @@ func (s *openSet) pointers() []pointer {
 	for _, it := range s.items {
 		ps = append(ps, pointer{
 			Key: it.key, Tag: it.tag, Stream: it.stream, Revision: it.revision, Position: it.position,
-			Next: it.next, Parked: it.state == parked || it.parkNext,
+			Next: it.next, Parked: it.state == parked || it.parkNext, Polled: it.class&polled != 0,
 		})
 	}
 	return ps
@@ -325,6 +343,8 @@ func newOpenSet(ps []pointer) *openSet {
 		if p.Parked {
 			it.state = parked
 			s.idle++
+		} else if p.Polled {
+			s.classify(it, polled)
 		}
 		s.items[p.Key] = it
 	}

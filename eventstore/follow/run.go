@@ -29,11 +29,12 @@ type Follower struct {
 	last     lastEvent
 	event    eventstore.Recorded // what the handler reads, of the reader alone
 	stopping bool
-	workers  int // goroutines
-	resting  int // of them, those that wait
-	begun    int // pieces of work that a Beginner has in its slots
-	yielded  int // those that have given up their slot
-	resuming int // of these, those that wait for one
+	paused   bool // the reader waits for room
+	workers  int  // goroutines
+	resting  int  // of them, those that wait
+	begun    int  // pieces of work that a Beginner has in its slots
+	yielded  int  // those that have given up their slot
+	resuming int  // of these, those that wait for one
 	done     sync.WaitGroup
 	alarm    *time.Timer // for what waits to be tried again; nil before there is any
 	rang     time.Time   // when the alarm last rang, or Run began
@@ -164,9 +165,11 @@ func (f *Follower) notice(ctx, workCtx context.Context, n eventstore.Notice) err
 // waitForRoom blocks while too much is open for one more key. Work ends by
 // itself, without the reader, so this can't wait for ever.
 func (f *Follower) waitForRoom(key string) bool {
-	for f.set.live && !f.stopping && f.set.items[key] == nil && f.set.active() >= f.o.MaxOpen {
+	for f.set.live && !f.stopping && f.set.items[key] == nil && f.full() {
+		f.paused = true
 		f.room.Wait()
 	}
+	f.paused = false
 	return !f.stopping
 }
 
@@ -175,7 +178,7 @@ func (f *Follower) rouse(ctx context.Context) {
 	if !f.set.live || f.stopping {
 		return
 	}
-	need, most := len(f.set.queue), f.o.Workers
+	need, most := f.set.queue.size, f.o.Workers
 	beginner, begins := f.h.(Beginner)
 	if begins {
 		most = 1
@@ -210,7 +213,7 @@ func (f *Follower) serve(ctx context.Context) {
 		f.mu.Unlock()
 		answer := f.handle(ctx, p)
 		f.mu.Lock()
-		f.end(ctx, it, answer)
+		f.end(ctx, it, p, answer)
 	}
 }
 
@@ -222,7 +225,8 @@ func (f *Follower) rest() {
 }
 
 // end puts away what a worker has answered. It needs the lock.
-func (f *Follower) end(ctx context.Context, it *item, answer Answer) {
+func (f *Follower) end(ctx context.Context, it *item, p *piece, answer Answer) {
+	f.set.setForeign(it, p.foreign)
 	f.set.end(it, answer, time.Now())
 	f.arm(ctx)
 	f.room.Signal()
@@ -235,6 +239,7 @@ type piece struct {
 	event    *eventstore.Recorded // nil: it has to be read back
 	stream   string
 	revision int64
+	foreign  bool // another process does it
 }
 
 // pieceOf starts a try. It needs the lock.
@@ -244,13 +249,14 @@ func (f *Follower) pieceOf(it *item) *piece {
 	}
 	return &piece{
 		Work{Key: it.key, Memo: it.memo, Fresh: it.fresh, Attempt: it.attempt, GoOn: f.set.early < f.o.MaxOpen},
-		it.event, it.stream, it.revision,
+		it.event, it.stream, it.revision, false,
 	}
 }
 
 // othersWork tells whether another process does the piece. Somebody looks again later.
 func (f *Follower) othersWork(p *piece) (Answer, bool) {
-	return Answer{Outcome: Again, After: othersLook}, f.o.Mine != nil && !f.o.Mine(p.stream)
+	p.foreign = f.o.Mine != nil && !f.o.Mine(p.stream)
+	return Answer{Outcome: Again, After: othersLook}, p.foreign
 }
 
 // read sees to it that the piece has its event.
@@ -344,11 +350,15 @@ type Stats struct {
 	Position eventstore.Position // folded up to here
 	Active   int                 // open work: queued, under way, or to be tried again
 	Parked   int                 // open work that waits for a later event
+	Polled   int                 // of Active, what MarkPolled has exempted from MaxOpen
+	// WaitingFor is the zero Limit unless work waits for one at this moment.
+	WaitingFor Limit
 }
 
 // Stats may be called at any time.
 func (f *Follower) Stats() Stats {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return Stats{Position: f.position, Active: f.set.active(), Parked: f.set.idle}
+	exempt := min(f.set.classes[polled]+f.set.classes[foreign|polled], f.maxPolled())
+	return Stats{Position: f.position, Active: f.set.active(), Parked: f.set.idle, Polled: exempt, WaitingFor: f.waitingFor()}
 }

@@ -4,13 +4,15 @@ import (
 	"context"
 	"sync/atomic"
 	"time"
+
+	"github.com/amends-ledger/amends/eventstore"
 )
 
 const (
-	// mostUnderWay is how many payouts may be on their way to a rail while more are asked
+	// MaxBacklog is how many payouts may be on their way to a rail while more are asked
 	// for: some ten seconds of a rail's work, and 80 MB. Whoever asks faster than rails pay
 	// would else fill the memory with payouts that wait.
-	mostUnderWay = 20_000
+	MaxBacklog = 20_000
 	// backlogLook is how often they are counted.
 	backlogLook = 50 * time.Millisecond
 )
@@ -43,7 +45,13 @@ func (m *Node) farBehind() bool {
 			return false
 		}
 	}
+	return m.BacklogFull(tail)
+}
+
+// BacklogFull reports whether MaxBacklog is exceeded while the log ends at tail. Transfers that
+// wait at their provider have a limit of their own.
+func (m *Node) BacklogFull(tail eventstore.Position) bool {
 	s := m.Payer.Stats()
 	const each = 3 // events of a payout that its dispatcher has not read yet
-	return s.Active+int(m.Store.Caps().Between(s.Position, tail))/each > mostUnderWay
+	return s.Active-s.Polled+int(m.Store.Caps().Between(s.Position, tail))/each > MaxBacklog
 }
