@@ -88,10 +88,14 @@ func (q *question) withoutPayee(text string) string {
 	return q.payment().Account.Hide(text)
 }
 
-// said is what a worker says of a call: that it takes it, or what came of it.
+// said is what a worker says of a call: that it takes it, or what came of it. Without an ID, it is a heartbeat.
 type said struct {
 	ID     string  `json:"id"`
 	Answer *answer `json:"answer,omitempty"`
+	// Worker is its name; an older worker has none.
+	Worker string `json:"worker,omitempty"`
+	// Leaves marks the last heartbeat.
+	Leaves bool `json:"leaves,omitempty"`
 }
 
 // answer is what came of a call. An older worker states no cause, and marks no Trouble as Refused: the
@@ -101,6 +105,8 @@ type answer struct {
 	Error     string           `json:"error,omitempty"`
 	Trouble   *rails.Trouble   `json:"trouble,omitempty"`
 	Rejection *rails.Rejection `json:"rejection,omitempty"`
+
+	worker string // set by the service
 }
 
 func answerOf(result rails.Result, err error) answer {

@@ -2,6 +2,7 @@ package workers
 
 import (
 	"context"
+	"sync/atomic"
 
 	"golang.org/x/sync/semaphore"
 	"golang.org/x/time/rate"
@@ -19,15 +20,18 @@ const DefaultAtOnce = 32
 
 // gate keeps to the limits.
 type gate struct {
-	slots *semaphore.Weighted
-	pace  *rate.Limiter
+	slots   *semaphore.Weighted
+	pace    *rate.Limiter
+	limits  Limits
+	waiting atomic.Int64 // calls in enter
+	paced   atomic.Int64 // of them, those that have a slot
 }
 
-func newGate(l Limits) gate {
+func newGate(l Limits) *gate {
 	if l.AtOnce <= 0 {
 		l.AtOnce = DefaultAtOnce
 	}
-	g := gate{slots: semaphore.NewWeighted(int64(l.AtOnce)), pace: rate.NewLimiter(rate.Inf, 0)}
+	g := &gate{limits: l, slots: semaphore.NewWeighted(int64(l.AtOnce)), pace: rate.NewLimiter(rate.Inf, 0)}
 	if l.PerSecond > 0 {
 		g.pace = rate.NewLimiter(rate.Limit(l.PerSecond), l.PerSecond)
 	}
@@ -35,7 +39,7 @@ func newGate(l Limits) gate {
 }
 
 // try takes a place if one is free now.
-func (g gate) try() bool {
+func (g *gate) try() bool {
 	if !g.slots.TryAcquire(1) {
 		return false
 	}
@@ -47,10 +51,14 @@ func (g gate) try() bool {
 }
 
 // enter waits for a place.
-func (g gate) enter(ctx context.Context) error {
+func (g *gate) enter(ctx context.Context) error {
+	g.waiting.Add(1)
+	defer g.waiting.Add(-1)
 	if err := g.slots.Acquire(ctx, 1); err != nil {
 		return err
 	}
+	g.paced.Add(1)
+	defer g.paced.Add(-1)
 	if err := g.pace.Wait(ctx); err != nil {
 		g.leave()
 		return err
@@ -58,4 +66,16 @@ func (g gate) enter(ctx context.Context) error {
 	return nil
 }
 
-func (g gate) leave() { g.slots.Release(1) }
+func (g *gate) leave() { g.slots.Release(1) }
+
+// WaitingFor returns the one limit that calls wait for at this moment, or the zero Limits.
+func (s *Shared) WaitingFor() Limits {
+	g := s.gate
+	switch {
+	case g.limits.PerSecond > 0 && g.paced.Load() > 0: // those calls also fill the slots
+		return Limits{PerSecond: g.limits.PerSecond}
+	case g.waiting.Load() > 0:
+		return Limits{AtOnce: g.limits.AtOnce}
+	}
+	return Limits{}
+}

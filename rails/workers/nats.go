@@ -143,7 +143,11 @@ func (n *NATS) Offer(rail, id string) {
 // Hear implements Queue.
 func (n *NATS) Hear(rail string, f func([]byte) []byte) error {
 	_, err := n.conn.Subscribe(CallsPrefix+rail, func(m *nats.Msg) {
-		if err := m.Respond(f(m.Data)); err != nil { // it asks again
+		answer := f(m.Data)
+		if m.Reply == "" { // a heartbeat
+			return
+		}
+		if err := m.Respond(answer); err != nil { // it asks again
 			n.log.Debug("workers: cannot reply to a worker", "rail", rail, "error", err)
 		}
 	})
@@ -222,4 +226,8 @@ func (n *NATS) Say(ctx context.Context, rail string, said []byte) ([]byte, error
 		return nil, err
 	}
 	return m.Data, nil
+}
+
+func (n *NATS) broadcast(rail string, said []byte) error {
+	return n.conn.Publish(CallsPrefix+rail, said)
 }

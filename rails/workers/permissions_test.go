@@ -80,6 +80,7 @@ func TestDocumentedPermissions(t *testing.T) {
 	if there.calls.Load() == 0 {
 		t.Error("no worker had the call")
 	}
+	poll.Until(t, "its heartbeat", func() bool { return len(shared.Workers()) == 1 })
 	close(here.hold)
 	if err := <-first; err != nil {
 		t.Error(err)

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log/slog"
 	"strings"
 	"sync"
 	"time"
@@ -17,13 +18,14 @@ import (
 // beyond them. Where no worker takes one, it waits here for a place.
 type Shared struct {
 	rails.Rail
-	gate gate
+	gate *gate
 	life string // tells its calls from those of the process before it
 
 	mu      sync.Mutex
 	queue   Queue
 	waiting map[string]*waiting
 	calls   int
+	heard   map[string]time.Time // the last heartbeat of each worker
 }
 
 // waiting is a call that has no place yet, or that a worker has.
@@ -31,13 +33,14 @@ type waiting struct {
 	question question
 	until    time.Time
 	takes    int    // by workers
+	worker   string // the last of them
 	taken    func() // ends the wait for a place here
 	answered chan answer
 }
 
 // Share puts limits around a rail. Workers hear of its calls from With on.
 func Share(r rails.Rail, l Limits) *Shared {
-	return &Shared{Rail: r, gate: newGate(l), life: rand.Text(), waiting: map[string]*waiting{}}
+	return &Shared{Rail: r, gate: newGate(l), life: rand.Text(), waiting: map[string]*waiting{}, heard: map[string]time.Time{}}
 }
 
 // With says by which queue workers hear of calls.
@@ -94,10 +97,24 @@ func (s *Shared) call(ctx context.Context, q question, here func() (rails.Result
 	}
 	select {
 	case a := <-w.answered:
-		return a.result()
+		result, err := a.result()
+		return result, s.atWorker(ctx, a.worker, &q, err)
 	case <-ctx.Done(): // the outcome is unknown: it may have called the rail
-		return rails.Result{}, fmt.Errorf("a worker took the call but did not respond: %w", ctx.Err())
+		s.mu.Lock()
+		worker := w.worker
+		s.mu.Unlock()
+		return rails.Result{}, s.atWorker(ctx, worker, &q, fmt.Errorf("a worker took the call but did not respond: %w", ctx.Err()))
 	}
+}
+
+// atWorker names the worker of a failed call in its error, and also in the log, because the dispatcher
+// keeps only the provider's words of a refusal. The log omits those, which may name the payee.
+func (s *Shared) atWorker(ctx context.Context, worker string, q *question, err error) error {
+	if err == nil || worker == "" {
+		return err
+	}
+	slog.WarnContext(ctx, "workers: call failed", "rail", s.Name(), "worker", worker, "call", q.Call, "payout", q.Reference)
+	return fmt.Errorf("worker %s: %w", worker, err)
 }
 
 // patience is how long a call waits for a place or a worker: half of the time that is left,
@@ -150,13 +167,18 @@ func (s *Shared) hear(text []byte) []byte {
 	if err := json.Unmarshal(text, &word); err != nil {
 		return nil
 	}
+	word.Worker = cleanName(word.Worker)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if word.ID == "" {
+		s.noteHeartbeat(&word)
+	}
 	w := s.waiting[word.ID]
 	if w == nil {
 		return []byte("{}")
 	}
 	if word.Answer != nil {
+		word.Answer.worker = word.Worker
 		if w.takes > 1 { // the order of the worker before may still arrive
 			word.Answer.unverify()
 		}
@@ -170,6 +192,7 @@ func (s *Shared) hear(text []byte) []byte {
 	q.Source = rails.SourceFrom(s.Rail)
 	q.Again, q.Within = w.takes > 0, time.Until(w.until)
 	w.takes++
+	w.worker = word.Worker
 	w.taken()
 	out, err := json.Marshal(q)
 	if err != nil {

@@ -31,6 +31,13 @@ const (
 // them, and none takes more than its limits let it begin.
 func Work(ctx context.Context, bench Bench, r rails.Rail, l Limits, log *slog.Logger) {
 	w := &worker{bench: bench, rail: r, log: log}
+	if b, ok := bench.(broadcaster); ok {
+		w.name = newName()
+		log = log.With("worker", w.name)
+		w.log = log
+		stop := w.startHeartbeat(b)
+		defer stop()
+	}
 	places, faults, told := newGate(l), 0, map[string]bool{}
 	var calls sync.WaitGroup
 	for places.enter(ctx) == nil {
@@ -60,6 +67,7 @@ func Work(ctx context.Context, bench Bench, r rails.Rail, l Limits, log *slog.Lo
 }
 
 type worker struct {
+	name  string // "" unless the bench is a broadcaster
 	bench Bench
 	rail  rails.Rail
 	log   *slog.Logger
@@ -115,6 +123,7 @@ func (w *worker) take(id string) (q question, err error) {
 }
 
 func (w *worker) say(ctx context.Context, word said) ([]byte, error) {
+	word.Worker = w.name
 	text, err := json.Marshal(word)
 	if err != nil {
 		return nil, err

@@ -280,8 +280,10 @@ func TestTroubleAtWorker(t *testing.T) {
 	if _, err := shared.Pay(t.Context(), payment("P2")); rails.TroubleOf(err) == nil || rails.TroubleOf(err).Code != "NO_AUTH" {
 		t.Errorf("pay: %v", err)
 	}
-	if got, err := shared.Query(t.Context(), "P1"); err == nil {
-		t.Errorf("query: %+v", got)
+	var names []string
+	poll.Until(t, "its heartbeat", func() bool { names = shared.Workers(); return len(names) == 1 })
+	if got, err := shared.Query(t.Context(), "P1"); err == nil || !strings.Contains(err.Error(), names[0]) {
+		t.Errorf("query at %s: %+v, %v", names, got, err)
 	}
 }
 
@@ -302,6 +304,7 @@ func TestTwoServices(t *testing.T) {
 			t.Fatalf("payment %d: %+v, %v; %d calls at the worker", n, got, err, there.calls.Load())
 		}
 	}
+	poll.Until(t, "both count the worker", func() bool { return len(shared.Workers()) == 1 && len(other.Workers()) == 1 })
 	if got, err := other.Query(t.Context(), "Q1"); err != nil || got.State != rails.Paid {
 		t.Errorf("the other service: %+v, %v", got, err)
 	}
