@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"github.com/nats-io/nats.go"
+	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/identity"
@@ -19,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/bus/embedded"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/feedlag"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/rails/workers"
@@ -26,11 +28,12 @@ import (
 
 // feed starts what hands the events to other programs. Payouts need none of it: a server
 // that is away is a line in the log and a figure that grows. A feed that has stopped fails readiness.
-func (o *Options) feed(s *Service, door *api.Server) {
+func (o *Options) feed(s *Service, door *api.Server, metrics prometheus.Registerer) {
 	feed := bus.Options{
 		Store: s.Store, Views: s.DB, Keeper: follow.File(filepath.Join(s.Home.Cursors(), "feed.cursor")), Moves: s.Home.Moves(s.Store), Log: slog.Default(),
 		Keep: o.Config.Duration("nats.keep"), Bytes: int64(o.Config.Count("nats.megabytes")) << 20, Clock: s.Time,
 	}
+	var connect func(...nats.Option) (*nats.Conn, error)
 	switch where := o.Config.Text("nats.url"); where {
 	case settings.NATSOff:
 		return
@@ -46,17 +49,18 @@ func (o *Options) feed(s *Service, door *api.Server) {
 		s.AtEnd("NATS", server.Close)
 		s.Events, feed.Dial = server.URL(), server.Dial
 		feed.Demand, feed.CaughtUp = server.Demand(), server.Release
-		o.share(s, server.Connect)
+		connect = server.Connect
 	default:
 		cluster := o.cluster()
 		s.Events, feed.Dial, feed.Keeper = settings.NATSShown(where), cluster.Dial, s.Cursor(s.Home, "feed")
-		o.share(s, cluster.Stay)
 		f := bus.New(feed)
+		s.joinNATS(cluster.Stay, f, metrics)
 		s.feedStopped = f.Stopped
 		s.FollowOne("feed", s.AfterRecovery(s.BackupGate.UnlessReplaced(f.Run)), f.Stats)
 		return
 	}
 	f := bus.New(feed)
+	s.joinNATS(connect, f, metrics)
 	s.feedStopped = f.Stopped
 	s.Follow("feed", f.Run, func() follow.Stats {
 		if f.Idle() { // nobody waits for the events, so it must not count as lag
@@ -76,14 +80,15 @@ func (s *Service) feedReady() []types.Check {
 	return nil
 }
 
-// share lets workers make calls of real rails.
-func (o *Options) share(s *Service, connect func(...nats.Option) (*nats.Conn, error)) {
+// joinNATS lets workers make calls of real rails, and reports the lag of the feed's consumers.
+func (s *Service) joinNATS(connect func(...nats.Option) (*nats.Conn, error), feed *bus.Feed, metrics prometheus.Registerer) {
 	conn, err := connect()
 	if err != nil {
 		slog.Error("job queue disabled until restart", "error", err)
 		return
 	}
 	s.AtEnd("calls of workers", func() error { conn.Close(); return nil })
+	metrics.MustRegister(feedlag.Meter{Conn: conn, Feed: feed, Store: s.Unchecked, Now: s.Time.Now, Timeout: scrapeTimeout})
 	queue, err := workers.OverNATS(conn, slog.Default())
 	if err == nil {
 		var rails []string

@@ -185,7 +185,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	s.SetUpPath = server.SetUpPath
 	p.owned = p.watch.HTTP(server.Owned())
 	m.AtEnd("exports", server.Close)
-	o.feed(s, server)
+	o.feed(s, server, p.metrics)
 	o.watchConditions(s, &conditions.Source{
 		Orders: s.Orders, Calls: p.watch.Outages(), Tokens: expiring, Channels: &s.channels, Ready: parts.Ready, StrictBackupSet: o.strictIsSet(m),
 		Webhooks: func() (*webhooks.Sender, bool) { return hooks, m.Members.Mine(webhooksPart) },

@@ -19,7 +19,7 @@ type layerRule struct {
 const adapters = "eventstore/segment eventstore/jetstream eventstore/kurrent " +
 	"rails/sandbox rails/alipay rails/bank rails/wechat sms/aliyun sms/tencent sms/webhook sms/inbox"
 
-const components = "internal/app/backups internal/app/claims internal/app/clockwatch internal/app/datadir internal/app/history internal/app/level internal/app/live " +
+const components = "internal/app/backups internal/app/claims internal/app/clockwatch internal/app/datadir internal/app/feedlag internal/app/history internal/app/level internal/app/live " +
 	"internal/app/logcopy internal/app/replication internal/app/rollback internal/app/settings"
 
 // layerRules are the layers of docs/internals/architecture.md. The first rule that an import breaks is reported.
