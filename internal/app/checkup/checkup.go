@@ -117,7 +117,7 @@ func (in Language) Served(ctx context.Context, m *node.Node, h datadir.Home, now
 	whole, events := in.signed(ctx, h, m.Unchecked)
 	all = append(append(all, in.parts(ctx, h, "", m.Index)...), whole)
 	all = slices.Concat(all, in.lateStatements(h, m), in.fundsResults(m.Funds(h).Last()), in.policies(ctx, m.Unchecked),
-		unknownMerchants(ctx, h, m.Unchecked), sharedFiles(ctx, m), in.peers(m.Members.Live()))
+		unknownMerchants(ctx, h, m.Unchecked), sharedFiles(ctx, m), in.peers(m.Members.Live()), in.workers(m))
 	all = append(all, in.wallClock(ctx, h, m.Unchecked, now))
 	all = in.withConditions(all, found)
 	if !has(all, "backup") {

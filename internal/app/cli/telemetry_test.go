@@ -70,7 +70,7 @@ func TestTelemetry(t *testing.T) {
 	countersigned(t, h)
 	fundedBank(t, h)
 	runInHome(t, h, problem.ExitOK, "funds", "check")
-	s := serveHome(t, h, "--log-level", "debug", "--log-format", "json", "--trace-exporter", "stdout", "--backup-to", t.TempDir())
+	s := serveHome(t, h, "--log-level", "debug", "--log-format", "json", "--trace-exporter", "stdout", "--backup-to", t.TempDir(), "--nats-listen", "127.0.0.1:0")
 	s.metricMatches("amends_backup_lag_events 0$")
 	const trace = "4bf92f3577b34da6a3ce929d0e0e4736"
 	asked := s.request(1, "traceparent", "00-"+trace+"-00f067aa0ba902b7-01")
@@ -89,10 +89,11 @@ func TestTelemetry(t *testing.T) {
 	s.ask("agent", "POST", shopPayouts, "too much", payoutBody(2, "900.00"))
 	s.ask("", "GET", shopPayouts, "", "", "Authorization", "Bearer canary.token.value")
 	s.verb(problem.ExitOK, "backup", filepath.Join(t.TempDir(), "backup"))
+	s.addIdleConsumer()
 	var metrics []byte
 	s.until("a witness countersigns", func() bool {
 		_, metrics = s.ask("", "GET", "/metrics", "", "")
-		return bytes.Contains(metrics, []byte("amends_witness_age_seconds{"))
+		return bytes.Contains(metrics, []byte("amends_witness_age_seconds{")) && bytes.Contains(metrics, []byte("amends_consumer_lag_events{"))
 	})
 	if exit := s.stop(syscall.SIGTERM); exit != problem.ExitOK {
 		t.Errorf("it exits with %d: %s", exit, s.errs.String())

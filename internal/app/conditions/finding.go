@@ -49,6 +49,7 @@ type Source struct {
 	choices recommended.Choices
 	quotas  disabledQuotas
 	gap     uncheckedGap
+	waits   lastingWaits
 }
 
 // Finding is one occurrence of a condition. Rail and Subject tell it from the others of its row.

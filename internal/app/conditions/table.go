@@ -149,6 +149,10 @@ var Table = []*Row{
 		When: "one payout needs the operator, because the provider refuses it for an unknown cause, its record differs from the order, or it had no answer and may not be sent again",
 	},
 	{
+		Name: "payouts_waiting", Warning: true, Topic: notices.Server, Doctor: "capacity", find: (*Source).payoutsWaiting, relearn: time.Minute,
+		When: "payouts or their SMS codes keep waiting for a [limit](../operating/capacity.md#when-payouts-wait), which the details name. A limit that holds up all new payouts is a failure",
+	},
+	{
 		Name: FundsShort, Topic: notices.Funds, Doctor: "funds", find: (*Source).fundsShort, offline: true,
 		fixedBy: eventtypes.Of(domain.TopUpReversed{}, domain.WalletDebited{}, domain.WalletAdjusted{}),
 		When:    "the last funds check found a shortfall",

@@ -9,10 +9,22 @@ import (
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/workers"
 )
 
 // HasRealRail reports whether a rail other than the sandbox is connected.
 func (m *Node) HasRealRail() bool { return len(m.Connected.all) > 0 }
+
+// SharedRails returns the rails that have limits, and that workers can serve.
+func (m *Node) SharedRails() (all []*workers.Shared) {
+	for _, l := range m.Connected.all {
+		if shared, ok := rails.As[*workers.Shared](l.rail); ok {
+			all = append(all, shared)
+		}
+	}
+	return all
+}
 
 // MerchantsOf returns the merchants whose own rail this is; none for a default rail.
 func (m *Node) MerchantsOf(rail string) []string {

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"crypto/tls"
 	"database/sql"
 	"errors"
@@ -218,6 +219,23 @@ var conditionCases = map[string]conditionCase{
 		w.fail("/bank/payments", http.StatusConflict, `{"code":"other_content"}`)
 		w.request("5.00", somePayee)
 	}},
+	"payouts_waiting": {
+		prepare: func(w *watched) { w.write("rails/http.yaml", w.read("rails/http.yaml")+"at_once: 1\n") },
+		raise: func(w *watched) { // calls without a deadline, so that they wait however slow the test is
+			held, release := context.WithCancel(w.t.Context())
+			w.fault.Store(new(func(_ http.ResponseWriter, r *http.Request) bool {
+				if path.Base(r.URL.Path) == "slow" {
+					<-held.Done()
+				}
+				return false
+			}))
+			for range 20 {
+				go w.service.SharedRails()[0].Query(held, "slow")
+			}
+			w.undo = release
+		},
+		step: time.Second,
+	},
 	"sms_missing": missingFileCase("sms.yaml"),
 	"sms_failing": {
 		raise: func(w *watched) {

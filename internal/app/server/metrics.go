@@ -54,6 +54,7 @@ var (
 	unpaidPayouts = prometheus.NewDesc("amends_unpaid_payouts", "Payouts whose customer is still unpaid, at all merchants. Every node reports the whole ledger.", nil, nil)
 	unpaidAge     = prometheus.NewDesc("amends_unpaid_oldest_seconds", "Time since the oldest unpaid payout became unpaid; 0 if there is none.", nil, nil)
 	railTrouble   = prometheus.NewDesc("amends_rail_trouble", "1 if a rail needs operator action, such as funds, a key or a contract. See the log or amends rails ls.", []string{"rail"}, nil)
+	railWorkers   = prometheus.NewDesc("amends_rail_workers", "Payout workers that serve a rail. Every node reports all that share its NATS server.", []string{"rail"}, nil)
 	inFlight      = prometheus.NewDesc("amends_http_in_flight", "Requests in flight, excluding event feeds.", nil, nil)
 	waiting       = prometheus.NewDesc("amends_http_waiting", "Requests waiting in the queue.", nil, nil)
 	connections   = prometheus.NewDesc("amends_http_connections", "Open connections.", nil, nil)
@@ -65,7 +66,7 @@ var (
 func (g *gauges) Describe(out chan<- *prometheus.Desc) {
 	for _, d := range []*prometheus.Desc{
 		buildInfo, appendedTotal, nodes, queued, tailPosition, logPoisoned, clockJumped, recoveryMode, logBytes, diskFree, viewPosition, viewLag, viewLagTime, viewStopped,
-		workLag, workOpen, openPayouts, awaitingPayee, unpaidPayouts, unpaidAge, railTrouble, inFlight, waiting, shed, connections, connsClosed,
+		workLag, workOpen, openPayouts, awaitingPayee, unpaidPayouts, unpaidAge, railTrouble, railWorkers, inFlight, waiting, shed, connections, connsClosed,
 	} {
 		out <- d
 	}
@@ -114,6 +115,9 @@ func (g *gauges) Collect(out chan<- prometheus.Metric) {
 	}
 	for rail, trouble := range g.m.Troubles() {
 		gauge(railTrouble, one(trouble != ""), rail)
+	}
+	for _, rail := range g.m.SharedRails() {
+		gauge(railWorkers, float64(len(rail.Workers())), rail.Name())
 	}
 	views := workflow.Reader{Store: g.m.Store, Views: g.m.DB, Runner: g.m.Runner}
 	defer g.unpaid(ctx, views, gauge) // last, so that a slow query cannot cost the state of the views
