@@ -10,6 +10,19 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is down"
+      # The three conditions that this leaves out have alerts of their own below.
+      - alert: AmendsPayoutsStopped
+        expr: max without (severity, stops) (amends_condition{stops="payouts", condition!~"clock|recovery|database_unavailable"}) == 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "payouts are stopped on {{ $labels.instance }}: {{ $labels.condition }}"
+      - alert: AmendsNeedsAttention
+        expr: max without (instance, severity, stops) (amends_condition{stops!="payouts"}) == 1
+        for: 15m
+        labels: {severity: warn}
+        annotations:
+          summary: "condition {{ $labels.condition }} needs attention: run amends doctor"
       - alert: AmendsNodeNotReady
         expr: amends_ready == 0
         for: 5m
@@ -83,6 +96,12 @@ groups:
         labels: {severity: warn}
         annotations:
           summary: "dispatcher {{ $labels.dispatcher }} on {{ $labels.instance }} lags by {{ $value }} events"
+      - alert: AmendsConsumerBehind
+        expr: max without (instance) (amends_consumer_retention_used_ratio) > 0.5
+        for: 15m
+        labels: {severity: warn}
+        annotations:
+          summary: "NATS consumer {{ $labels.consumer }} is behind by {{ $value | humanizePercentage }} of what the stream keeps"
       - alert: AmendsRailUnknown
         expr: sum by (instance, rail) (rate(amends_rail_results_total{result="unknown"}[5m])) > 0
         for: 5m

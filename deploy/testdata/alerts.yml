@@ -631,3 +631,45 @@ tests:
       - {series: 'amends_backup_age_seconds{job="amends", instance="a"}', values: '100+60x90'}
     alert_rule_test:
       - {eval_time: 70m, alertname: AmendsNoBackup, exp_alerts: []}
+  - name: AmendsPayoutsStopped
+    interval: 1m
+    input_series:
+      - {series: 'amends_condition{job="amends", instance="a", condition="disk_full", severity="failure", stops="payouts"}', values: '0 0 0 1 1'}
+      - {series: 'amends_condition{job="amends", instance="a", condition="log_unavailable", severity="failure", stops="payouts"}', values: '0 0 1 0 0'}
+      - {series: 'amends_condition{job="amends", instance="a", condition="clock", severity="failure", stops="payouts"}', values: '1x4'}
+      - {series: 'amends_condition{job="amends", instance="a", condition="disk_low", severity="failure", stops=""}', values: '1x4'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: AmendsPayoutsStopped, exp_alerts: []}
+      - eval_time: 4m
+        alertname: AmendsPayoutsStopped
+        exp_alerts:
+          - exp_labels: {severity: page, job: amends, instance: a, condition: disk_full}
+            exp_annotations: {summary: "payouts are stopped on a: disk_full"}
+  - name: AmendsNeedsAttention
+    interval: 1m
+    input_series:
+      - {series: 'amends_condition{job="amends", instance="a", condition="payouts_waiting", severity="warning", stops=""}', values: '1x20'}
+      - {series: 'amends_condition{job="amends", instance="b", condition="payouts_waiting", severity="warning", stops=""}', values: '1x20'}
+      - {series: 'amends_condition{job="amends", instance="a", condition="disk_full", severity="failure", stops="payouts"}', values: '1x20'}
+      - {series: 'amends_condition{job="amends", instance="a", condition="disk_low", severity="failure", stops=""}', values: '0x20'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: AmendsNeedsAttention, exp_alerts: []}
+      - eval_time: 20m
+        alertname: AmendsNeedsAttention
+        exp_alerts:
+          - exp_labels: {severity: warn, job: amends, condition: payouts_waiting}
+            exp_annotations: {summary: "condition payouts_waiting needs attention: run amends doctor"}
+  - name: AmendsConsumerBehind
+    interval: 1m
+    input_series:
+      - {series: 'amends_consumer_retention_used_ratio{job="amends", instance="a", consumer="tickets"}', values: '0.6x20'}
+      - {series: 'amends_consumer_retention_used_ratio{job="amends", instance="b", consumer="tickets"}', values: '0.6x20'}
+      - {series: 'amends_consumer_retention_used_ratio{job="amends", instance="a", consumer="nightly"}', values: '0.15x20'}
+      - {series: 'amends_consumer_retention_used_ratio{job="amends", instance="a", consumer="new"}', values: '1x10 0x10'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: AmendsConsumerBehind, exp_alerts: []}
+      - eval_time: 20m
+        alertname: AmendsConsumerBehind
+        exp_alerts:
+          - exp_labels: {severity: warn, job: amends, consumer: tickets}
+            exp_annotations: {summary: "NATS consumer tickets is behind by 60% of what the stream keeps"}
