@@ -47,7 +47,7 @@ func TestOperatorSeesWorkersAndConsumers(t *testing.T) {
 	s.metricMatches(`amends_rail_workers\{rail="http"\} 1$`)
 	s.until("doctor names the worker", func() bool {
 		_, out, _ := amends(t, 0, "doctor", "--home", string(h))
-		return strings.Contains(out, fmt.Sprintf(":%d:", worker.Process.Pid))
+		return strings.Contains(string(out), fmt.Sprintf(":%d:", worker.Process.Pid))
 	})
 	check(t, worker.Process.Signal(syscall.SIGTERM))
 	s.metricMatches(`amends_rail_workers\{rail="http"\} 0$`)
