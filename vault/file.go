@@ -20,6 +20,8 @@ import (
 type file struct {
 	write, read  *sql.DB   // one connection; several, or the same one in memory
 	find, insert *sql.Stmt // prepared on write's connection, whose end closes them
+	readOne      *sql.Stmt // prepared on read
+	readMany     *sql.Stmt // likewise
 	key          []byte
 	random       io.Reader // used by the writer alone
 	keyed        hash.Hash // HMAC with key; likewise
@@ -98,17 +100,21 @@ func (v *file) issue(ctx context.Context, kind Kind, values []typed) ([]domain.S
 	return subjects, nil
 }
 
+// inMemory returns a row that is cached or not yet indexed, or nil. It needs the lock.
+func (v *file) inMemory(pseudonym string) *entry {
+	e, cached := v.byName.get(pseudonym)
+	if cached {
+		return e
+	}
+	return v.name(pseudonym)
+}
+
 // named is the row of a pseudonym.
 func (v *file) named(ctx context.Context, pseudonym string) (*entry, error) {
 	v.mu.Lock()
-	e, ok := v.byName.get(pseudonym)
-	if !ok {
-		e = v.name(pseudonym)
-		ok = e != nil
-	}
-	erasures := v.erasures
+	e, erasures := v.inMemory(pseudonym), v.erasures
 	v.mu.Unlock()
-	if ok {
+	if e != nil {
 		return e, nil
 	}
 	e, err := v.readRow(ctx, pseudonym)

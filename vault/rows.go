@@ -260,7 +260,7 @@ func rowsOf(tx *sql.Tx, lookup string) (ids []int64, names []string, err error) 
 func (v *file) readRow(ctx context.Context, pseudonym string) (*entry, error) {
 	var kind string
 	var value, salt, form sql.NullString
-	row := v.read.QueryRowContext(ctx, `SELECT kind, value, salt, coalesce(form, value) `+byName, pseudonym)
+	row := v.readOne.QueryRowContext(ctx, pseudonym)
 	switch err := row.Scan(&kind, &value, &salt, &form); {
 	case errors.Is(err, sql.ErrNoRows):
 		return nil, ErrUnknown

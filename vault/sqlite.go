@@ -45,6 +45,9 @@ const (
 	addRow  = `INSERT OR FAIL INTO persons (pseudonym, kind, lookup, value, salt, form) VALUES (?1, ?2, ?3, ?4, ?5, nullif(?6, ?4))`
 	byName  = `FROM places CROSS JOIN persons USING (id) WHERE key = substr(?1, -10) AND pseudonym = ?1`
 	byKeys  = `SELECT r.id, pseudonym, lookup, r.value, salt FROM json_each(?) AS j CROSS JOIN places AS p ON p.key = j.value CROSS JOIN persons AS r ON r.id = p.id`
+	byNames = `SELECT j.key, kind, r.value, coalesce(form, r.value) FROM json_each(?) AS j
+		CROSS JOIN places AS p ON p.key = substr(j.value, -10) CROSS JOIN persons AS r ON r.id = p.id
+		WHERE pseudonym = j.value AND r.value IS NOT NULL`
 )
 
 // upgrades bring a vault of an older version to this one, but for the forms. Version 1 had
@@ -128,6 +131,14 @@ func (v *file) prepare() error {
 		return err
 	}
 	if v.insert, err = v.write.Prepare(addRow); err != nil {
+		return err
+	}
+	v.readOne, err = v.read.Prepare(`SELECT kind, value, salt, coalesce(form, value) ` + byName)
+	if err != nil {
+		return err
+	}
+	v.readMany, err = v.read.Prepare(byNames)
+	if err != nil {
 		return err
 	}
 	if _, err := v.write.Exec(`CREATE TEMP TABLE turn (nr INTEGER PRIMARY KEY, key TEXT NOT NULL, id INTEGER NOT NULL)`); err != nil {

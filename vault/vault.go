@@ -82,6 +82,8 @@ type rows interface {
 	issue(ctx context.Context, kind Kind, values []typed) ([]domain.Subject, error)
 	// named is the row of a pseudonym.
 	named(ctx context.Context, pseudonym string) (*entry, error)
+	// values has those of the pseudonyms that are known and not erased.
+	values(ctx context.Context, pseudonyms []string) (map[string]storedValue, error)
 	// namesOf are the pseudonyms of a person.
 	namesOf(ctx context.Context, p whom) ([]string, error)
 	// erase forgets all rows of the person who has a pseudonym.
