@@ -113,6 +113,9 @@ type Options struct {
 	// Payee returns what stands for the pseudonym of an account, such as the masked account,
 	// and its ID within the merchant; nil leaves the pseudonym and no ID.
 	Payee func(merchant, pseudonym string) (account, id string)
+	// Prefetch, if set, gets each batch of payouts before CustomerAt and Payee are called for them, on
+	// the same goroutine, so that it can look their values up together. Its error ends the export.
+	Prefetch func([]records.Record) error
 	// Items returns the item of each payout's order; nil leaves the column empty.
 	Items func([]records.Record) ([]string, error)
 	// Goods overrides Items, and also fills the columns of articles and tracking numbers.

@@ -118,6 +118,11 @@ func payouts(o Options) *table[records.Record] {
 	return &table[records.Record]{
 		name: "payouts", columns: payoutColumns, amount: 7, status: 5, paid: string(domain.Paid),
 		prepare: func(batch []records.Record) error {
+			if o.Prefetch != nil {
+				if err := o.Prefetch(batch); err != nil {
+					return err
+				}
+			}
 			clear(goods)
 			found, err := o.Goods(batch)
 			for i, g := range found {

@@ -28,6 +28,7 @@ import (
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/deadline"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
 	"github.com/amends-ledger/amends/projections/records"
@@ -186,7 +187,7 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 	}
 	payouts.After, movements.After, uses.After, events.After = after, after, after, after
 	return func(ctx context.Context, w io.Writer, rows *atomic.Int64) (export.Manifest, error) {
-		o, masking := s.exportOptions(ctx, q, rows)
+		o, failed := s.exportOptions(ctx, q, rows)
 		o.Ledger = origin
 		var m export.Manifest
 		var err error
@@ -211,7 +212,7 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 		if err == nil {
 			err = s.NoteReturned(ctx, who.Name, m.Position, m.Position)
 		}
-		return m, errors.Join(err, *masking)
+		return m, errors.Join(err, *failed)
 	}, nil
 }
 
@@ -290,29 +291,22 @@ func exportSpan(q *types.ExportRequest) (projections.Span, error) {
 	return span, nil
 }
 
-// exportOptions masks customers and accounts. An export can't stop at one that can't be looked
-// up; failed keeps why, and the export must not be called good.
+// exportOptions masks customers and accounts. An export can't stop at an owner who can't be
+// looked up; failed keeps why, and the export must not be called good.
 func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, rows *atomic.Int64) (o export.Options, failed *error) {
 	failed = new(error)
+	var people privacy.Batch
 	o = export.Options{
 		Format: export.Format{Name: q.Format}, Now: s.Clock.Now().UTC(), Rows: rows,
 		Goods:    func(of []records.Record) ([]export.Goods, error) { return s.Reports.Goods(ctx, of) },
 		Requests: func(of []wallet.Entry) (map[string]statistics.Request, error) { return s.requestsOf(ctx, of) },
 		Owner:    s.ownersOf(ctx, failed),
-		CustomerAt: func(merchant, pseudonym string) string {
-			text, err := s.Privacy.Masked(ctx, merchant, vault.Customer, pseudonym)
-			if err != nil && *failed == nil {
-				*failed = err
-			}
-			return text
+		Prefetch: func(of []records.Record) (err error) {
+			people, err = s.Privacy.ReadPayouts(ctx, of)
+			return err
 		},
-		Payee: func(merchant, pseudonym string) (account, id string) {
-			account, id, err := s.Privacy.MaskedPayee(ctx, merchant, pseudonym)
-			if err != nil && *failed == nil {
-				*failed = err
-			}
-			return account, id
-		},
+		CustomerAt: func(merchant, pseudonym string) string { return people.Masked(merchant, vault.Customer, pseudonym) },
+		Payee:      func(merchant, pseudonym string) (account, id string) { return people.MaskedPayee(merchant, pseudonym) },
 	}
 	if format := s.ExportFormats[q.Format]; format != nil { // hledger text is not a table
 		o.Format = format(q.BOM)

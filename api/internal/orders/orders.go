@@ -244,7 +244,7 @@ func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSea
 		return nil, err
 	}
 	found = slices.DeleteFunc(found, func(o orders.Found) bool { return o.PlacedAt.Before(from) })
-	out := types.StoredOrders{Orders: make([]types.StoredOrder, min(len(found), in.Limit)), Partial: partial, Paging: types.Paging{Position: in.MinPosition}}
+	out := types.StoredOrders{Partial: partial, Paging: types.Paging{Position: in.MinPosition}}
 	if s.PayeeKinds != nil && c.Merchant != "" {
 		out.PayeeKinds = s.PayeeKinds(c.Merchant)
 	}
@@ -255,10 +255,9 @@ func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSea
 	if len(found) > in.Limit {
 		out.Next = base64.RawURLEncoding.EncodeToString([]byte(found[in.Limit-1].Key))
 	}
-	for i := range out.Orders {
-		if out.Orders[i], err = s.Order(ctx, c, &found[i]); err != nil {
-			return nil, err
-		}
+	out.Orders, err = s.StoredOrders(ctx, c, found[:min(len(found), in.Limit)])
+	if err != nil {
+		return nil, err
 	}
 	return &query.Result[types.StoredOrders]{Position: out.Position, Body: out}, nil
 }

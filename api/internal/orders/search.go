@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/vault"
 )
 
 // search returns the orders of the first reading of a text that finds any. partial reports that
@@ -53,7 +54,7 @@ func (s *Handlers) search(ctx context.Context, store privacy.OrderSearcher, q or
 }
 
 // recentOrders is how many of a merchant's newest orders are searched for what the vault has no
-// index of. Each takes a read of the vault.
+// index of. Each one's value is read from the vault.
 const recentOrders = 2_000
 
 // searchRecent finds orders by their whole payee account, or by part of a nickname. Part of a phone
@@ -69,19 +70,23 @@ func (s *Handlers) searchRecent(ctx context.Context, store privacy.OrderSearcher
 		return nil, false, err
 	}
 	recent = recent[slices.IndexFunc(recent, func(o orders.Found) bool { return o.Key == page.After })+1:]
-	for i := 0; i < len(recent) && len(found) < page.Limit; i++ {
-		pseudonym, matches := recent[i].Customer, s.inNickname
+	matches := s.inNickname
+	if byPayee {
+		matches = s.isAccount
+	}
+	refs := make([]vault.Ref, len(recent))
+	for i := range recent {
+		refs[i] = vault.Ref{Merchant: page.Merchant, Pseudonym: recent[i].Customer}
 		if byPayee {
-			pseudonym, matches = recent[i].Payee, s.isAccount
+			refs[i].Pseudonym = recent[i].Payee
 		}
-		if pseudonym == "" {
-			continue
-		}
-		value, err := s.Privacy.Value(ctx, page.Merchant, pseudonym)
-		if err != nil {
-			return nil, false, err
-		}
-		if matches(value, text) {
+	}
+	values, err := s.Vault.Values(ctx, refs)
+	if err != nil {
+		return nil, false, err
+	}
+	for i := 0; i < len(recent) && len(found) < page.Limit; i++ {
+		if values[i] != "" && matches(values[i], text) {
 			found = append(found, recent[i])
 		}
 	}

@@ -121,14 +121,17 @@ func (s *Handlers) listMarks(ctx context.Context, c *route.Call, in *marksInput)
 		out.Marks = out.Marks[:limit]
 		out.Next = markCursor(out.Marks[limit-1])
 	}
-	for i := range out.Marks {
-		mark := &out.Marks[i]
-		account, err := s.Privacy.Value(ctx, c.Merchant, mark.Pseudonym)
-		if err != nil {
-			return nil, err
-		}
+	customers := make([]vault.Ref, len(out.Marks))
+	for i, mark := range out.Marks {
+		customers[i] = vault.Ref{Merchant: c.Merchant, Pseudonym: mark.Pseudonym}
+	}
+	accounts, err := s.Vault.Values(ctx, customers)
+	if err != nil {
+		return nil, err
+	}
+	for i, account := range accounts {
 		if account != "" {
-			mark.Customer = vault.Mask(vault.Customer, account)
+			out.Marks[i].Customer = vault.Mask(vault.Customer, account)
 		}
 	}
 	return route.OK(out), nil

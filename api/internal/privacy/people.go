@@ -70,10 +70,7 @@ func (s *Handlers) exportPerson(ctx context.Context, c *route.Call, in *route.Bo
 	if err != nil {
 		return nil, accountProblem(err, in.Body.PersonQuery)
 	}
-	out.Orders = make([]types.StoredOrder, len(out.OrderRows))
-	for i := 0; err == nil && i < len(out.Orders); i++ {
-		out.Orders[i], err = s.Order(ctx, c, &out.OrderRows[i])
-	}
+	out.Orders, err = s.StoredOrders(ctx, c, out.OrderRows)
 	if err == nil {
 		out.Payouts, err = s.Payouts(ctx, out.PayoutRows)
 	}

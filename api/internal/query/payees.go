@@ -21,14 +21,19 @@ func (s *Reader) Payees(ctx context.Context, merchant string, payouts []string) 
 	accounts := map[string]string{}
 	for some := range slices.Chunk(payouts, perQuery) {
 		page, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Payouts: some}, projections.PageOptions{Limit: perQuery})
-		for i := 0; err == nil && i < len(page.Rows); i++ {
-			r := &page.Rows[i]
-			if paid := cmp.Or(r.Payee, r.Customer); paid != "" {
-				accounts[r.Payout], err = s.Privacy.Value(ctx, merchant, paid)
-			}
-		}
 		if err != nil {
 			return nil, err
+		}
+		people, err := s.Privacy.ReadPayouts(ctx, page.Rows)
+		if err != nil {
+			return nil, err
+		}
+		for i := range page.Rows {
+			r := &page.Rows[i]
+			paid := cmp.Or(r.Payee, r.Customer)
+			if paid != "" {
+				accounts[r.Payout] = people.Value(r.Merchant, paid)
+			}
 		}
 	}
 	return accounts, nil

@@ -13,12 +13,16 @@ import (
 
 // Payouts returns records as the API shows them, each with its promise.
 func (s *Reader) Payouts(ctx context.Context, rows []records.Record) ([]types.Payout, error) {
+	people, err := s.Privacy.ReadPayouts(ctx, rows)
+	if err != nil {
+		return nil, err
+	}
 	all := make([]types.Payout, len(rows))
 	irregular := map[string][]*types.Payout{} // by merchant
 	for i := range rows {
 		r := &rows[i]
-		var err error
-		if all[i], err = s.payout(ctx, r); err != nil {
+		all[i], err = s.payout(ctx, r, people)
+		if err != nil {
 			return nil, err
 		}
 		switch {

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
@@ -22,22 +23,36 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
-func (s *Reader) Order(ctx context.Context, c *route.Call, o *orders.Found) (types.StoredOrder, error) {
+// StoredOrders returns orders as the API shows them.
+func (s *Reader) StoredOrders(ctx context.Context, c *route.Call, found []orders.Found) ([]types.StoredOrder, error) {
+	customers := make([]vault.Ref, len(found))
+	for i := range found {
+		customers[i] = vault.Ref{Merchant: cmp.Or(found[i].Merchant, c.Merchant), Pseudonym: found[i].Customer}
+	}
+	people, err := s.Privacy.Read(ctx, customers)
+	all := make([]types.StoredOrder, len(found))
+	for i := 0; err == nil && i < len(found); i++ {
+		all[i], err = s.storedOrder(ctx, customers[i].Merchant, &found[i], people)
+	}
+	return all, err
+}
+
+func (s *Reader) storedOrder(ctx context.Context, merchant string, o *orders.Found, people privacy.Batch) (types.StoredOrder, error) {
 	currency := string(o.Total.Currency)
 	out := types.StoredOrder{
 		Merchant: o.Merchant, OrderNo: o.ID, State: o.State, PlacedAt: route.OptionalTime(o.PlacedAt),
 		Total: route.Money(o.Total.Minor, currency), Refunded: route.Money(o.Refunded.Minor, currency), Compensated: route.Money(0, currency),
 	}
 	var err error
-	merchant := cmp.Or(o.Merchant, c.Merchant)
 	if out.Item, out.Articles, err = s.Privacy.Item(ctx, merchant, o); err != nil {
 		return out, err
 	}
 	if out.OtherNumbers, out.TrackingNumbers, err = s.Privacy.Numbers(ctx, merchant, o); err != nil {
 		return out, err
 	}
-	if out.Customer, err = s.Privacy.Masked(ctx, merchant, vault.Customer, o.Customer); err != nil || merchant == "" {
-		return out, err
+	out.Customer = people.Masked(merchant, vault.Customer, o.Customer)
+	if merchant == "" {
+		return out, nil
 	}
 	page, err := exposure.Orders(ctx, s.Views, exposure.Filter{Merchant: merchant, Order: o.ID}, projections.PageOptions{Limit: 1})
 	for _, cost := range page.Rows {
@@ -144,11 +159,7 @@ func (s *Reader) ResolveFilter(ctx context.Context, c *route.Call, f *RecordFilt
 }
 
 // payout is a row of the view as the API shows it.
-func (s *Reader) payout(ctx context.Context, r *records.Record) (types.Payout, error) {
-	customer, err := s.Privacy.Masked(ctx, r.Merchant, vault.Customer, r.Customer)
-	if err != nil {
-		return types.Payout{}, err
-	}
+func (s *Reader) payout(ctx context.Context, r *records.Record, people privacy.Batch) (types.Payout, error) {
 	article, err := s.Reports.Article(ctx, r)
 	if err != nil {
 		return types.Payout{}, err
@@ -157,7 +168,8 @@ func (s *Reader) payout(ctx context.Context, r *records.Record) (types.Payout, e
 	if err != nil {
 		return types.Payout{}, err
 	}
-	payee, payeeID, err := s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
+	customer := people.Masked(r.Merchant, vault.Customer, r.Customer)
+	payee, payeeID := people.MaskedPayee(r.Merchant, r.Payee)
 	deciding := ""
 	if r.Status == string(domain.Refused) { // a refused retry may turn out to be a payout that a restore lost
 		deciding = r.DecidingRule
@@ -173,7 +185,7 @@ func (s *Reader) payout(ctx context.Context, r *records.Record) (types.Payout, e
 		Revision: r.Revision, EventID: r.EventID, Position: r.Position, ProviderError: payout.ProviderErrorOf(r), Recovered: Owed(r.Recovered, r.Currency),
 		DecidingRule: deciding, Article: article,
 		BuyerNote: redact.Evident(r.BuyerNote, r.OrderNo), RailNote: redact.Evident(r.RailNote, r.OrderNo), InternalNote: redact.Evident(r.InternalNote, r.OrderNo),
-	}, err
+	}, nil
 }
 
 // BalanceOf is a wallet as the API shows it.

@@ -48,10 +48,15 @@ func (s *Service) Masked(ctx context.Context, merchant string, kind vault.Kind, 
 		return "", nil
 	}
 	value, err := s.Value(ctx, merchant, pseudonym)
-	if err != nil || value == "" {
-		return pseudonym, err
+	return maskValue(kind, pseudonym, value), err
+}
+
+// maskValue shows the pseudonym in place of an erased value.
+func maskValue(kind vault.Kind, pseudonym, value string) string {
+	if value == "" {
+		return pseudonym
 	}
-	return vault.Mask(kind, value), nil
+	return vault.Mask(kind, value)
 }
 
 // MaskedPayee is the masked account behind a record's payee, and its ID within the merchant.
@@ -60,11 +65,16 @@ func (s *Service) MaskedPayee(ctx context.Context, merchant, pseudonym string) (
 		return "", "", nil
 	}
 	text, err := s.Value(ctx, merchant, pseudonym)
+	masked, id = s.maskPayee(merchant, text)
+	return masked, id, err
+}
+
+func (s *Service) maskPayee(merchant, text string) (masked, id string) {
 	if text == "" {
-		return types.PayeeErased, "", err
+		return types.PayeeErased, ""
 	}
 	kind, _, _ := strings.Cut(text, ":") // it was valid when stored, and this process may lack its rail
-	return vault.Mask(vault.Payee, text), s.o.Vault.AccountID(merchant, AccountIdentity(text, kind)), nil
+	return vault.Mask(vault.Payee, text), s.o.Vault.AccountID(merchant, AccountIdentity(text, kind))
 }
 
 // AccountKinds are the kinds of account that this ledger accepts besides the built-in ones.

@@ -95,8 +95,13 @@ func (s *Lister) addPurposes(ctx context.Context, all []*types.Task, rows []reco
 	if len(all) == 0 {
 		return nil
 	}
+	people, err := s.Privacy.ReadPayouts(ctx, rows)
+	if err != nil {
+		return err
+	}
 	items, err := s.Reports.Items(ctx, rows)
 	for i := 0; err == nil && i < len(all); i++ {
+		all[i].Customer = people.Masked(rows[i].Merchant, vault.Customer, rows[i].Customer)
 		err = s.describeTask(ctx, all[i], &rows[i], items[i])
 	}
 	return err
@@ -123,7 +128,7 @@ func (s *Lister) addBlocked(ctx context.Context, caller *tasks, approvals []*typ
 	})
 }
 
-// describeTask says what a task's payout is for, and for whom.
+// describeTask says what a task's payout is for.
 func (s *Lister) describeTask(ctx context.Context, t *types.Task, r *records.Record, item string) error {
 	article, err := s.Reports.Article(ctx, r)
 	if err != nil {
@@ -131,8 +136,7 @@ func (s *Lister) describeTask(ctx context.Context, t *types.Task, r *records.Rec
 	}
 	t.Item, t.Reason, t.ReasonLabel = cmp.Or(article, item), r.Reason, r.ReasonLabel
 	t.InternalNote = redact.Evident(r.InternalNote, r.OrderNo)
-	t.Customer, err = s.Privacy.Masked(ctx, r.Merchant, vault.Customer, r.Customer)
-	return err
+	return nil
 }
 
 // addEvidence adds what an approver or a reviewer judges by.
@@ -216,12 +220,13 @@ func (s *Lister) countRecurrences(ctx context.Context, merchant string, rows []r
 	}
 	customers, seen, accounts := map[string]int{}, map[[2]string]bool{}, map[string]rails.Account{}
 	orders := map[string][]string{} // by account
-	for _, r := range slices.Concat(rows, slices.DeleteFunc(recent.Rows, fromOrder)) {
-		text, err := s.Privacy.Value(ctx, merchant, r.Payee)
-		if err != nil {
-			return err
-		}
-		account, err := rails.ReadAccount(text, s.Privacy.AccountKinds()...)
+	compared := slices.Concat(rows, slices.DeleteFunc(recent.Rows, fromOrder))
+	people, err := s.Privacy.ReadPayouts(ctx, compared)
+	if err != nil {
+		return err
+	}
+	for _, r := range compared {
+		account, err := rails.ReadAccount(people.Value(r.Merchant, r.Payee), s.Privacy.AccountKinds()...)
 		if err != nil { // erased
 			continue
 		}
