@@ -148,20 +148,27 @@ func (g *Guard) Client(timeout time.Duration) *http.Client {
 	return client(timeout, g.Control, g.controlPlain)
 }
 
+// Transport is the transport of Client for a single provider, to which it keeps all its connections.
+func (g *Guard) Transport() http.RoundTripper {
+	return guarded{secure: keepConnections(controlled(g.Control)), plain: keepConnections(controlled(g.controlPlain))}
+}
+
 // control is asked before a connection is made; see net.Dialer.
 type control func(network, address string, c syscall.RawConn) error
 
-func client(timeout time.Duration, secure, plain control) *http.Client {
-	through := func(control control) *http.Transport {
-		dialer := &net.Dialer{Timeout: connectTimeout, KeepAlive: 30 * time.Second, Control: control}
-		return &http.Transport{
-			DialContext: dialer.DialContext, ForceAttemptHTTP2: true, TLSHandshakeTimeout: connectTimeout, MaxResponseHeaderBytes: answerHeader,
-			MaxIdleConns: 256, MaxIdleConnsPerHost: 4, IdleConnTimeout: 90 * time.Second,
-		}
+// controlled keeps few connections to each host, since webhooks go to many.
+func controlled(control control) *http.Transport {
+	dialer := &net.Dialer{Timeout: connectTimeout, KeepAlive: 30 * time.Second, Control: control}
+	return &http.Transport{
+		DialContext: dialer.DialContext, ForceAttemptHTTP2: true, TLSHandshakeTimeout: connectTimeout, MaxResponseHeaderBytes: answerHeader,
+		MaxIdleConns: 256, MaxIdleConnsPerHost: 4, IdleConnTimeout: 90 * time.Second,
 	}
+}
+
+func client(timeout time.Duration, secure, plain control) *http.Client {
 	return &http.Client{
 		Timeout:       timeout,
-		Transport:     guarded{secure: through(secure), plain: through(plain)},
+		Transport:     guarded{secure: controlled(secure), plain: controlled(plain)},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }

@@ -6,9 +6,23 @@ import (
 	"time"
 )
 
-// NewTransport returns a transport with the settings of http.DefaultTransport and connections of its
-// own. If an embedding program has wrapped that one, it has the standard library's initial settings.
-func NewTransport() *http.Transport {
+// MaxCalls is the most calls that a process may be set to make to one provider at once.
+const MaxCalls = 10_000
+
+// NewTransport returns a transport for one provider, with the settings of http.DefaultTransport and
+// connections of its own.
+func NewTransport() *http.Transport { return keepConnections(standardTransport()) }
+
+// keepConnections lets t keep every connection until its idle timeout, so it holds about as many as there
+// were calls at once. With net/http's two, most calls of a burst over HTTP/1.1 need a TLS handshake.
+func keepConnections(t *http.Transport) *http.Transport {
+	t.MaxIdleConns, t.MaxIdleConnsPerHost = MaxCalls, MaxCalls
+	return t
+}
+
+// standardTransport has the standard library's initial settings if an embedding program has
+// wrapped http.DefaultTransport.
+func standardTransport() *http.Transport {
 	if standard, ok := http.DefaultTransport.(*http.Transport); ok {
 		return standard.Clone()
 	}
@@ -16,7 +30,6 @@ func NewTransport() *http.Transport {
 		Proxy:                 http.ProxyFromEnvironment,
 		DialContext:           (&net.Dialer{Timeout: 30 * time.Second, KeepAlive: 30 * time.Second}).DialContext,
 		ForceAttemptHTTP2:     true,
-		MaxIdleConns:          100,
 		IdleConnTimeout:       90 * time.Second,
 		TLSHandshakeTimeout:   10 * time.Second,
 		ExpectContinueTimeout: time.Second,

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/yamlnode"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -66,7 +67,7 @@ const (
 )
 
 const (
-	mostCalls = 10_000 // at once, or in a second, of one process
+	mostCalls = callout.MaxCalls // at once, or in a second, of one process
 	suffix    = ".yaml"
 	maxFile   = 64 << 10 // of a connection, and of what it names: keys and certificates have some KB
 	fromFile  = "file:"

@@ -151,5 +151,5 @@ func (c *Connection) client(given *http.Client) *http.Client {
 	if given != nil || guard == nil {
 		return given
 	}
-	return callout.New(callout.Options{Transport: guard.Client(0).Transport})
+	return callout.New(callout.Options{Transport: guard.Transport()})
 }
