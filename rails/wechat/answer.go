@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"sync"
 
 	"github.com/wechatpay-apiv3/wechatpay-go/core"
 	"github.com/wechatpay-apiv3/wechatpay-go/core/auth/validators"
@@ -66,12 +65,34 @@ func (r *Rail) record(b *bill) rails.Record {
 	if b.Merchant != "" && b.Merchant != r.o.Merchant {
 		record.Payer = b.Merchant + "/" + b.App // never equal to an appid
 	}
-	if b.Name != "" { // one that was encrypted for a replaced certificate cannot be compared
-		if name, err := utils.DecryptOAEP(b.Name, r.keys.own); err == nil && !provider.Masked(name) {
-			record.Name = name
-		}
+	name := r.payeeName(b)
+	if !provider.Masked(name) {
+		record.Name = name
 	}
 	return record
+}
+
+// payeeName decrypts a transfer's name once, which costs as much as signing a call. A waiting
+// transfer is queried hundreds of times, and each response encrypts the same name differently.
+// Names are personal data, so they are kept only for open transfers.
+func (r *Rail) payeeName(b *bill) string {
+	transfer := b.No + " " + b.ID
+	name := r.names.get(transfer)
+	ended := b.State == "SUCCESS" || b.State == "FAIL" || b.State == "CANCELLED"
+	if ended {
+		r.names.remove(transfer)
+	}
+	if name != "" || b.Name == "" {
+		return name
+	}
+	name, err := utils.DecryptOAEP(b.Name, r.keys.own)
+	if err != nil { // one that was encrypted for a replaced certificate cannot be compared
+		return ""
+	}
+	if !ended && b.ID != "" {
+		r.names.put(transfer, name)
+	}
+	return name
 }
 
 // reasons explain fail_reason (pay.weixin.qq.com/doc/v3/merchant/4013774966). The page's other
@@ -199,29 +220,4 @@ func (r *Rail) otherKey(answer *core.APIResult) bool {
 	}
 	named := answer.Response.Header.Get(consts.WechatPaySerial)
 	return strings.HasPrefix(named, publicKeys) && named != r.o.PublicKeyID
-}
-
-// packages remembers what payees confirm with: a query does not tell it.
-type packages struct {
-	mu         sync.Mutex
-	young, old map[string]string
-}
-
-// maxPackages is how many are kept at least: more than a day's that wait for their payees.
-const maxPackages = 10_000
-
-func (p *packages) put(reference, link string) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.young == nil || len(p.young) >= maxPackages {
-		p.young, p.old = map[string]string{}, p.young
-	}
-	p.young[reference] = link
-}
-
-// get is "" for a transfer whose order this process has not sent.
-func (p *packages) get(reference string) string {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return cmp.Or(p.young[reference], p.old[reference])
 }

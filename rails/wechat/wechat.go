@@ -99,7 +99,8 @@ type Rail struct {
 	o      Options
 	client *core.Client
 	keys   *keys
-	asked  packages
+	asked  transferCache // what payees confirm with, which a query does not report
+	names  transferCache // see payeeName
 }
 
 var (
