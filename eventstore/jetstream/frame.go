@@ -3,6 +3,7 @@ package jetstream
 import (
 	"encoding/binary"
 	"fmt"
+	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 )
@@ -23,6 +24,8 @@ type frame struct {
 	stream string
 	first  int64 // revision
 	events []eventstore.Envelope
+
+	storedAt time.Time // by the server; zero if unknown
 }
 
 func (f *frame) last() int64 { return f.first + int64(len(f.events)) - 1 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/nats-io/nats.go"
 
@@ -33,6 +34,7 @@ type stored struct {
 	subject string
 	says    string // headerRevisions
 	data    []byte
+	at      time.Time
 }
 
 func (s *Store) frame(m *stored) (*frame, error) {
@@ -40,17 +42,23 @@ func (s *Store) frame(m *stored) (*frame, error) {
 	if !ours {
 		return nil, fmt.Errorf("message %d has subject %s: %w", m.seq, m.subject, eventstore.ErrCorrupt)
 	}
-	return parse(m.seq, stream, m.says, m.data)
+	f, err := parse(m.seq, stream, m.says, m.data)
+	if err != nil {
+		return nil, err
+	}
+	f.storedAt = m.at
+	return f, nil
 }
 
 // fromLeader reads one message from the stream's leader; nil if there is none.
 func (l *lane) fromLeader(ctx context.Context, q getQuestion) (*stored, error) {
 	var a struct {
 		Message struct {
-			Subject string `json:"subject"`
-			Seq     uint64 `json:"seq"`
-			Header  []byte `json:"hdrs"`
-			Data    []byte `json:"data"`
+			Subject string    `json:"subject"`
+			Seq     uint64    `json:"seq"`
+			Header  []byte    `json:"hdrs"`
+			Data    []byte    `json:"data"`
+			Time    time.Time `json:"time"`
 		} `json:"message"`
 	}
 	err := l.store.patiently(ctx, func(ctx context.Context) error { return l.api(ctx, "STREAM.MSG.GET", q, &a) })
@@ -66,7 +74,7 @@ func (l *lane) fromLeader(ctx context.Context, q getQuestion) (*stored, error) {
 			return nil, fmt.Errorf("headers of message %d: %w: %w", a.Message.Seq, eventstore.ErrCorrupt, err)
 		}
 	}
-	return &stored{a.Message.Seq, a.Message.Subject, h.Get(headerRevisions), a.Message.Data}, nil
+	return &stored{a.Message.Seq, a.Message.Subject, h.Get(headerRevisions), a.Message.Data, a.Message.Time}, nil
 }
 
 // askMany sends one question and takes its answer, or those of a batch up to the empty one that
@@ -99,7 +107,8 @@ func (l *link) askMany(ctx context.Context, m *nats.Msg, batch bool) (got []*sto
 			if err != nil {
 				return nil, fmt.Errorf("NATS response has no sequence number: %w", eventstore.ErrUnavailable)
 			}
-			got = append(got, &stored{seq, a.Header.Get("Nats-Subject"), a.Header.Get(headerRevisions), a.Data})
+			at, _ := time.Parse(time.RFC3339Nano, a.Header.Get("Nats-Time-Stamp")) // without it, the message is not cached
+			got = append(got, &stored{seq, a.Header.Get("Nats-Subject"), a.Header.Get(headerRevisions), a.Data, at})
 			if !batch {
 				return got, nil
 			}

@@ -74,7 +74,7 @@ func TestWritesDoNotWaitForReads(t *testing.T) {
 	defer close(j.clear)
 	for range 256 {
 		readers.Go(func() {
-			if err := s.readAll(t.Context(), 0, 1, func(eventstore.Recorded) bool { return true }); err != nil {
+			if err := s.readAll(t.Context(), 0, 1, batchMessages, func(eventstore.Recorded) bool { return true }); err != nil {
 				t.Error(err)
 			}
 		})

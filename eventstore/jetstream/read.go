@@ -1,6 +1,7 @@
 package jetstream
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"iter"
@@ -134,12 +135,16 @@ func (s *Store) ReadAll(ctx context.Context, after eventstore.Position, f events
 		if err != nil {
 			return err
 		}
-		return s.readAll(ctx, after, last, yield)
+		batch := batchMessages
+		if limit > 0 { // a message has at least one event; if a filter needs more, the batches grow
+			batch = min(limit, batchMessages)
+		}
+		return s.readAll(ctx, after, last, batch, yield)
 	})
 }
 
-// readAll yields everything behind after, up to a message that the leader has.
-func (s *Store) readAll(ctx context.Context, after eventstore.Position, last uint64, yield func(eventstore.Recorded) bool) error {
+// readAll yields everything behind after, up to a message that the leader has. batch is scan.batch.
+func (s *Store) readAll(ctx context.Context, after eventstore.Position, last uint64, batch int, yield func(eventstore.Recorded) bool) error {
 	if after > endOf(last) {
 		return fmt.Errorf("position %d is past the end of the log, %d: %w", after, endOf(last), eventstore.ErrCorrupt)
 	}
@@ -147,7 +152,7 @@ func (s *Store) readAll(ctx context.Context, after eventstore.Position, last uin
 	if after >= endOf(from) { // also a number below the first message
 		from++
 	}
-	return s.log.frames(ctx, scan{from: from, upTo: last, batch: batchMessages}, func(f *frame) bool {
+	return s.log.frames(ctx, scan{from: from, upTo: last, batch: batch}, func(f *frame) bool {
 		s.tails.advance(f)
 		for i := range f.events {
 			if position(f.seq, i, len(f.events)) > after && !yield(f.recorded(i)) {
@@ -172,19 +177,39 @@ func (s *Store) EventAt(ctx context.Context, at eventstore.Position) (eventstore
 
 // Span reads the events from one position to another, both included. It is for positions that
 // are close together.
+//
+// A node checks the log's last event every second, and its message may be large. So that message
+// is not downloaded again while the leader reports the same sequence and storage time for it.
 func (s *Store) Span(ctx context.Context, from, to eventstore.Position) (events []eventstore.Recorded, err error) {
-	last, err := s.lastSequence(ctx)
-	first, last := max(sequence(from), 1), min(sequence(to), last)
+	end, storedAt, err := s.lastMessage(ctx)
+	first, last := max(sequence(from), 1), min(sequence(to), end)
 	if err != nil || first > last {
 		return nil, err
 	}
+	isEnd := func(f *frame) bool { return f.seq == end && !storedAt.IsZero() && f.storedAt.Equal(storedAt) }
+	known := s.lastFrame.Load()
+	if first == end && known != nil && isEnd(known) {
+		return known.between(from, to), nil
+	}
 	err = s.streams.frames(ctx, scan{from: first, upTo: last, batch: int(min(last-first+1, batchMessages))}, func(f *frame) bool {
-		for i := range f.events {
-			if at := position(f.seq, i, len(f.events)); from <= at && at <= to {
-				events = append(events, f.recorded(i))
-			}
+		if isEnd(f) {
+			s.lastFrame.Store(f)
 		}
+		events = append(events, f.between(from, to)...)
 		return true
 	})
 	return events, err
+}
+
+// between returns copies of the frame's events from one position to another, both included.
+func (f *frame) between(from, to eventstore.Position) (events []eventstore.Recorded) {
+	for i := range f.events {
+		at := position(f.seq, i, len(f.events))
+		if from <= at && at <= to {
+			e := f.recorded(i)
+			e.Data, e.Meta = bytes.Clone(e.Data), bytes.Clone(e.Meta)
+			events = append(events, e)
+		}
+	}
+	return events
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/distant"
@@ -29,6 +30,8 @@ type Store struct {
 	leaderHasGaps atomic.Bool // as of its last answer
 	gaps          atomic.Pointer[gaps]
 	suspects      chan uint64 // sequences that a replica did not return
+
+	lastFrame atomic.Pointer[frame] // see Span
 
 	life     *distant.Life
 	watching sync.WaitGroup
@@ -64,30 +67,39 @@ func (s *Store) Tail(ctx context.Context) (eventstore.Position, error) {
 	return endOf(seq), nil
 }
 
-// lastSequence asks the leader for the last message. One that was just deposed and does not
-// know it may not have what was acknowledged to this process: it is asked again.
 func (s *Store) lastSequence(ctx context.Context) (uint64, error) {
+	seq, _, err := s.lastMessage(ctx)
+	return seq, err
+}
+
+// lastMessage asks the leader for the last message. One that was just deposed and does not
+// know it may not have what was acknowledged to this process: it is asked again. storedAt is zero
+// if the leader lacks messages.
+func (s *Store) lastMessage(ctx context.Context) (seq uint64, storedAt time.Time, _ error) {
 	known := s.grown.level()
 	d := distant.LastPause / 8
 	for try := 0; ; try++ {
 		i, err := s.streams.look(ctx, infoQuestion{})
 		if err != nil {
-			return 0, err
+			return 0, time.Time{}, err
 		}
 		if i.State.LastSeq >= known {
 			s.grown.raise(i.State.LastSeq)
-			return i.State.LastSeq, nil
+			if i.missing() == 0 {
+				storedAt = i.State.LastTime
+			}
+			return i.State.LastSeq, storedAt, nil
 		}
 		if try == behindTries {
 			m, err := s.streams.search(ctx, getQuestion{Seq: known}, func(*stored, bool) (bool, error) { return true, nil })
 			if m == nil {
-				return i.State.LastSeq, err
+				return i.State.LastSeq, time.Time{}, err
 			}
 			s.suspect(known)
-			return known, nil
+			return known, time.Time{}, nil
 		}
 		if !s.life.Pause(ctx, &d) {
-			return 0, s.life.Open(ctx)
+			return 0, time.Time{}, s.life.Open(ctx)
 		}
 	}
 }

@@ -68,7 +68,7 @@ func (u *subscription) follow(ctx context.Context) error {
 
 func (u *subscription) advance(ctx context.Context, last uint64) error {
 	var failed error
-	err := u.store.readAll(ctx, u.At, last, func(r eventstore.Recorded) bool {
+	err := u.store.readAll(ctx, u.At, last, batchMessages, func(r eventstore.Recorded) bool {
 		failed = u.Deliver(ctx, r)
 		return failed == nil
 	})

@@ -71,8 +71,8 @@ func markOf(e *eventstore.Recorded) EventMark {
 	return EventMark{moves.Mark(e), e.RecordedAt.UnixNano()}
 }
 
-// Find returns the mark with the event's current position, or ErrLogBehind. Neither read is
-// served from a cache.
+// Find returns the mark with the event's current position, or ErrLogBehind. Both reads ask
+// the store, never just a cache.
 func (m EventMark) Find(ctx context.Context, store eventstore.Store) (EventMark, error) {
 	if m.Stream == "" {
 		return m, nil
@@ -97,7 +97,7 @@ func (m EventMark) Find(ctx context.Context, store eventstore.Store) (EventMark,
 		ErrLogBehind, m.ID, time.Unix(0, m.RecordedAt).UTC().Format(time.RFC3339), m.Position)
 }
 
-// spanReader is a remote store that reads neighbouring events together, and from no cache.
+// spanReader is a remote store that reads neighbouring events together, and always asks its server.
 type spanReader interface {
 	Span(ctx context.Context, from, to eventstore.Position) ([]eventstore.Recorded, error)
 }
