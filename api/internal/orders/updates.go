@@ -108,13 +108,18 @@ func (s *Handlers) orderPatches(ctx context.Context, c *route.Call, all []types.
 	var accounts []string
 	var of []*orders.Patch // of each account
 	for i := range all {
-		err := s.readPatch(ctx, c, &all[i], &patches[i])
-		if account := all[i].Customer; person.Identifies(account) {
-			accounts, of = append(accounts, account), append(of, &patches[i])
-		} else if err == nil {
-			err = s.Privacy.KeepErased(ctx, c.Merchant, &patches[i].Facts, erased)
-		}
+		err := readPatch(&all[i], &patches[i])
 		if err != nil {
+			return nil, nil, err
+		}
+		if person.Identifies(all[i].Customer) {
+			accounts, of = append(accounts, all[i].Customer), append(of, &patches[i])
+			continue
+		}
+		if err := s.keepKnownCustomer(ctx, c, &all[i], &patches[i]); err != nil {
+			return nil, nil, err
+		}
+		if err := s.Privacy.KeepErased(ctx, c.Merchant, &patches[i].Facts, erased); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -145,7 +150,7 @@ func (s *Handlers) orderPatches(ctx context.Context, c *route.Call, all []types.
 }
 
 // readPatch reads an order, except for its customer and payee.
-func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderPut, p *orders.Patch) error {
+func readPatch(o *types.OrderPut, p *orders.Patch) error {
 	facts, err := route.ImpersonalFacts(o.OrderNo, &o.OrderFacts)
 	if err == nil && o.Merge == nil { // a merge is checked against the stored order
 		err = checkPayable(facts)
@@ -174,11 +179,15 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 		}
 		p.Refunds[refund.Reference] = m.Minor
 	}
-	if o.Customer == "" || person.Identifies(o.Customer) {
+	return nil
+}
+
+// keepKnownCustomer lets a merge with a mask or placeholder leave a known customer as it is. Earlier
+// releases stored such names as customers: those are dropped.
+func (s *Handlers) keepKnownCustomer(ctx context.Context, c *route.Call, o *types.OrderPut, p *orders.Patch) error {
+	if o.Merge == nil || o.Customer == "" {
 		return nil
 	}
-	// A mask or placeholder leaves a known customer as it is. Earlier releases stored such names as
-	// customers: those are dropped.
 	stored, err := s.Orders.Order(ctx, c.Merchant, o.OrderNo)
 	name := ""
 	if err == nil && stored != nil && stored.Customer != "" {

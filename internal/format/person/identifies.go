@@ -3,7 +3,7 @@ package person
 import (
 	"regexp"
 	"strings"
-	"unicode"
+	"unicode/utf8"
 )
 
 // These match what shop systems write for all customers whom they do not know. They match whole
@@ -33,10 +33,15 @@ func Identifies(name string) bool {
 		return false
 	}
 	name = strings.TrimSpace(Fold(name))
-	// The Chinese patterns are slow, and an import checks every row.
-	mayBeChinese := strings.ContainsFunc(name, func(c rune) bool { return c > unicode.MaxASCII })
-	if mayBeChinese && chinesePlaceholder.MatchString(name) {
+	// The patterns are slow and an import checks every row, so they run only where they can match.
+	if strings.ContainsFunc(name, inChinesePattern) && chinesePlaceholder.MatchString(name) {
 		return false
 	}
-	return !otherPlaceholder.MatchString(name)
+	first, _ := utf8.DecodeRuneInString(name)
+	return commonHan(first) || !otherPlaceholder.MatchString(name)
+}
+
+// inChinesePattern reports whether chinesePlaceholder spells out c. Each of its matches has such a character.
+func inChinesePattern(c rune) bool {
+	return commonHan(c) && strings.ContainsRune(chinesePlaceholder.String(), c)
 }

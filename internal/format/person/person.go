@@ -77,11 +77,13 @@ const between = "+-.()/"
 // plainASCII tells whether a character stays as it is: no capital, blank or control.
 func plainASCII(c rune) bool { return c > ' ' && c < 0x7f && (c < 'A' || c > 'Z') }
 
+// commonHan reports whether c is a Chinese character with one case, one width, and one way to be composed.
+func commonHan(c rune) bool { return c >= 0x4e00 && c <= 0x9fff }
+
 func kindOfRunes(s string) kind {
 	phone, same := true, true
 	for _, c := range s {
-		// Chinese characters have one case, one width, and one way to be composed.
-		same = same && (plainASCII(c) || c >= 0x4e00 && c <= 0x9fff)
+		same = same && (plainASCII(c) || commonHan(c))
 		phone = phone && (c >= '0' && c <= '9' || c >= '０' && c <= '９' || unicode.IsSpace(c) || unicode.Is(unicode.Cf, c) ||
 			strings.ContainsRune(between+"＋－．（）／‐‑‒–—−", c))
 		if !same && !phone {
@@ -104,15 +106,17 @@ func kindOfRunes(s string) kind {
 // Width is folded and not all that looks alike (NFC, not NFKC), as RFC 8265 has it for
 // names of users: "user²" and "user2" may be two.
 func Fold(s string) string {
-	ascii, plain := true, true
-	for i := 0; i < len(s); i++ {
-		ascii = ascii && s[i] < utf8.RuneSelf
-		plain = plain && plainASCII(rune(s[i]))
+	simple, plain := true, true
+	for _, c := range s {
+		if !commonHan(c) {
+			simple = simple && c < utf8.RuneSelf
+			plain = plain && plainASCII(c)
+		}
 	}
 	switch {
 	case plain:
 		return s
-	case !ascii:
+	case !simple:
 		s = strings.Map(func(c rune) rune {
 			if unicode.Is(unicode.Cf, c) { // marks of direction, zero-width blanks: they come along when people copy
 				return -1

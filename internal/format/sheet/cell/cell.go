@@ -74,11 +74,16 @@ func unseen(r rune) bool {
 // that a guard was there, or the cell is a text: then each digit is as its source wrote it.
 // Letters are composed (NFC), and blanks of other widths are blanks.
 func (c Cell) Said() (text string, meant bool) {
+	if plain(c.Text) {
+		return c.Text, c.Kind == Text
+	}
+	return c.normalized()
+}
+
+// normalized is Said for any text.
+func (c Cell) normalized() (text string, meant bool) {
 	meant = c.Kind == Text
 	s := c.Text
-	if plain(s) {
-		return s, meant
-	}
 	trimmed := strings.TrimFunc(s, unseen)
 	if strings.ContainsRune(s[:strings.Index(s, trimmed)], '\t') || strings.HasSuffix(s, "\t") {
 		meant = true
@@ -131,7 +136,7 @@ func Tidied(s []byte) bool {
 	return norm.NFC.IsNormal(s) && !bytes.ContainsFunc(s, func(r rune) bool { return r != ' ' && unicode.Is(unicode.Zs, r) })
 }
 
-// plain is what most cells are: printable ASCII without a guard.
+// plain reports whether a text needs no normalizing, as most do: it is visible, composed and has no guard.
 func plain(s string) bool {
 	if s == "" {
 		return true
@@ -141,10 +146,25 @@ func plain(s string) bool {
 	}
 	for i := range len(s) {
 		if s[i] < ' ' || s[i] >= 0x7f {
-			return false
+			return plainUnicode(s)
 		}
 	}
 	return true
+}
+
+func plainUnicode(s string) bool {
+	mayCompose := false
+	for _, r := range s {
+		switch {
+		case r >= ' ' && r <= '~':
+		case r >= 0x4e00 && r <= 0x9fff: // the common Chinese characters
+		case r == utf8.RuneError || r == '＝' || unseen(r):
+			return false
+		default:
+			mayCompose = true
+		}
+	}
+	return !mayCompose || norm.NFC.QuickSpanString(s) == len(s)
 }
 
 // formulaText takes the text out of ="…", the formula that keeps a long number whole.
