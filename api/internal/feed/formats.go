@@ -4,11 +4,9 @@ import (
 	"encoding/json"
 
 	"github.com/amends-ledger/amends/api/internal/route"
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/workflow/promise"
 	"github.com/amends-ledger/amends/internal/workflow/published"
 )
 
@@ -37,30 +35,12 @@ func (f *feed) encode(rec *eventstore.Recorded) ([]byte, error) {
 	if f.bare {
 		e.Data, err = aboutPayout(rec.Data)
 	} else if !f.call.Owned { // the local CLI scans whole logs, and would not use it
-		e.Payout, err = f.payoutOf(rec)
+		e.Payout, err = f.server.payouts.Payout(f.request.Context(), rec)
 	}
 	if err != nil {
 		return nil, err
 	}
 	return json.Marshal(e)
-}
-
-// payoutOf returns the attributes of an event's CloudEvent, or nil if it is about no payout.
-func (f *feed) payoutOf(rec *eventstore.Recorded) (*types.EventPayout, error) {
-	attributes, err := f.server.payouts.Attributes(f.request.Context(), rec)
-	if err != nil {
-		return nil, err
-	}
-	var a bus.CloudEvent
-	if err := json.Unmarshal(published.Extend([]byte("{}"), attributes[len(","):]), &a); err != nil || a.BookingDay == "" {
-		return nil, err
-	}
-	merchant, _ := domain.MerchantOfStream(rec.Stream)
-	return &types.EventPayout{
-		PayoutNo: promise.PayoutOf(rec), Merchant: merchant, OrderNo: a.OrderNo, External: a.External, Entry: a.Entry,
-		Money: types.Money{Amount: a.Amount, Currency: a.Currency}, Reason: a.Reason, Requester: a.Requester, BookingDay: a.BookingDay,
-		Replaces: a.Replaces, NetAmount: a.NetAmount, PromiseNo: a.Promise, Standing: a.Standing, Merged: a.Merged,
-	}, nil
 }
 
 // aboutPayout is what remains of an event's data where only the payout is told.

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow/promise"
@@ -55,45 +56,86 @@ func (d *Describer) Attributes(ctx context.Context, rec *eventstore.Recorded) ([
 	if err != nil {
 		return nil, err
 	}
-	members, err := d.payoutAttributes(ctx, rec)
-	return strconv.AppendBool(append(members, `,"livemode":`...), live), err
+	about, err := d.description(ctx, rec)
+	return strconv.AppendBool(append(about.members(), `,"livemode":`...), live), err
 }
 
-// payoutAttributes returns nothing if the event is not about a payout.
-func (d *Describer) payoutAttributes(ctx context.Context, rec *eventstore.Recorded) (members []byte, err error) {
+// Payout returns the attributes as the feed's default format has them, or nil if the event is about no payout.
+func (d *Describer) Payout(ctx context.Context, rec *eventstore.Recorded) (*types.EventPayout, error) {
+	about, err := d.description(ctx, rec)
+	if err != nil || about.payout == "" {
+		return nil, err
+	}
+	r := about.request.attributes
+	return &types.EventPayout{
+		PayoutNo: about.payout, Merchant: about.merchant, OrderNo: r.OrderNo, External: r.External, Entry: r.Entry,
+		Money: types.Money{Amount: r.Amount, Currency: r.Currency}, Reason: r.Reason, Requester: r.Requester, BookingDay: about.day,
+		Replaces: r.Replaces, NetAmount: about.net, PromiseNo: about.promise.no, Standing: string(about.promise.standing), Merged: about.promise.merged,
+	}, nil
+}
+
+// description has an event's attributes. It is zero if the event is about no payout.
+type description struct {
+	payoutKey
+	request  request
+	day, net string
+	promise  promiseState
+}
+
+// members returns the attributes as JSON. Only those of the request can need escaping.
+func (d *description) members() []byte {
+	const others = 160 // bytes that the further attributes usually take at most
+	text := append(make([]byte, 0, len(d.request.members)+others), d.request.members...)
+	add := func(prefix, value string) {
+		if value != "" {
+			text = append(text, prefix...)
+			text = append(text, value...)
+			text = append(text, '"')
+		}
+	}
+	add(`,"bookingday":"`, d.day)
+	add(`,"netamount":"`, d.net)
+	add(`,"promise":"`, d.promise.no)
+	add(`,"standing":"`, string(d.promise.standing))
+	add(`,"merged":"`, d.promise.merged)
+	return text
+}
+
+func (d *Describer) description(ctx context.Context, rec *eventstore.Recorded) (description, error) {
 	id, ok := domain.MerchantOfStream(rec.Stream)
 	if !ok {
-		return nil, nil
+		return description{}, nil
 	}
 	m := d.merchant(id)
 	if err := m.noteReread(rec); err != nil {
-		return nil, fmt.Errorf("describe event %d: %w", rec.Position, err)
+		return description{}, fmt.Errorf("describe event %d: %w", rec.Position, err)
 	}
 	payout := promise.PayoutOf(rec)
 	if payout == "" {
-		return nil, nil
+		return description{}, nil
 	}
-	if members, err = d.describe(ctx, m, payout, rec); err != nil {
-		return nil, fmt.Errorf("describe event %d of payout %s: %w", rec.Position, payout, err)
+	about, err := d.describe(ctx, m, payout, rec)
+	if err != nil {
+		return description{}, fmt.Errorf("describe event %d of payout %s: %w", rec.Position, payout, err)
 	}
-	return members, nil
+	return about, nil
 }
 
-func (d *Describer) describe(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded) ([]byte, error) {
+func (d *Describer) describe(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded) (description, error) {
 	meta, ofCommand, err := domain.DecodeMeta(rec.Meta)
 	if err != nil {
-		return nil, err
+		return description{}, err
 	}
 	requested, day, err := d.requestAndDay(ctx, m, payout, rec, meta.EffectiveAt)
 	if err != nil || requested.members == "" {
-		return nil, err
+		return description{}, err
 	}
 	net, err := netAmount(rec)
 	if err != nil {
-		return nil, err
+		return description{}, err
 	}
-	standing, err := d.standing(ctx, m, payout, requested, rec, ofCommand)
-	return []byte(requested.members + `,"bookingday":"` + day + `"` + net + standing), err
+	state, err := d.standing(ctx, m, payout, requested, rec, ofCommand)
+	return description{payoutKey{m.id, payout}, requested, day, net, state}, err
 }
 
 func (d *Describer) requestAndDay(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded, at time.Time) (request, string, error) {
@@ -130,7 +172,8 @@ func (m *merchant) requestOf(rec *eventstore.Recorded) (request, error) {
 	if meta.Actor == (domain.Actor{Role: domain.RoleOwner}) { // as the statistics name the owner
 		meta.Actor.ID = m.owner
 	}
-	object, err := json.Marshal(attributes{orderOf(&t), t.External, t.Entry, t.Money.Amount(), string(t.Money.Currency), t.Reason, meta.Actor.String(), t.Replaces})
+	r.attributes = &attributes{orderOf(&t), t.External, t.Entry, t.Money.Amount(), string(t.Money.Currency), t.Reason, meta.Actor.String(), t.Replaces}
+	object, err := json.Marshal(r.attributes)
 	if err != nil {
 		return request{}, err
 	}

@@ -29,43 +29,44 @@ var (
 // joinPromises are the events that may make one promise of two.
 var joinPromises = eventtypes.Of(domain.PayoutRequested{}, domain.PayoutReplaced{}, domain.DisputeResolved{})
 
-// standing returns the attributes promise, standing and merged, or "". They are as of the end of the event's
+// promiseState has the attributes promise, standing and merged.
+type promiseState struct {
+	no       string
+	standing domain.Standing
+	merged   string
+}
+
+// standing is zero for an event that cannot change its promise. It is as of the end of the event's
 // command, so that a consumer never acts on a step in between.
-func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r request, rec *eventstore.Recorded, ofCommand int) (string, error) {
-	members := func(no string, s domain.Standing) string {
-		return `,"promise":"` + no + `","standing":"` + string(s) + `"`
-	}
+func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r request, rec *eventstore.Recorded, ofCommand int) (promiseState, error) {
 	// A payment that is late, or meets a closing or a stranger's account, is not alone in its command.
 	plainPayment := rec.Type == paidType && ofCommand == 1 && !bytes.Contains(rec.Data, []byte(`"after":`))
 	switch {
 	case !slices.Contains(changeStanding, rec.Type):
-		return "", nil
+		return promiseState{}, nil
 	case r.first && rec.Type == requestedType:
-		return members(payout, domain.StandingUnderWay), nil
+		return promiseState{no: payout, standing: domain.StandingUnderWay}, nil
 	case r.first && plainPayment && d.wasNeverReplaced(ctx, m, payout, r, rec):
-		return members(payout, domain.StandingPaid), nil
+		return promiseState{no: payout, standing: domain.StandingPaid}, nil
 	}
 	first, last, err := d.commandOf(ctx, rec)
 	if err != nil {
-		return "", err
+		return promiseState{}, err
 	}
 	events, err := d.related(ctx, m.id, payout, last)
 	if err != nil {
-		return "", err
+		return promiseState{}, err
 	}
 	after, err := promise.Fold(payout, events)
 	if err != nil { // the request was refused; or no ledger wrote these events, which must not stop a feed for good
-		return "", nil
+		return promiseState{}, nil
 	}
-	attributes := members(after.No, after.Standing)
-	if !slices.Contains(joinPromises, rec.Type) {
-		return attributes, nil
+	state := promiseState{no: after.No, standing: after.Standing}
+	if slices.Contains(joinPromises, rec.Type) {
+		earlier := slices.DeleteFunc(events, func(e eventstore.Recorded) bool { return e.Revision >= first })
+		state.merged = mergedInto(after, earlier)
 	}
-	earlier := slices.DeleteFunc(events, func(e eventstore.Recorded) bool { return e.Revision >= first })
-	if no := mergedInto(after, earlier); no != "" {
-		attributes += `,"merged":"` + no + `"`
-	}
-	return attributes, nil
+	return state, nil
 }
 
 // mergedInto returns the promise that a command made part of another, or "". The command may have no
@@ -131,21 +132,18 @@ func netAmount(rec *eventstore.Recorded) (string, error) {
 		return "", nil
 	}
 	event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-	member := func(sign string, m domain.Money) (string, error) {
-		return `,"netamount":"` + sign + m.Amount() + `"`, nil
-	}
 	switch e := event.(type) {
 	case domain.PayoutPaid:
-		return member("", e.Money)
+		return e.Money.Amount(), nil
 	case domain.PayoutReturned:
-		return member("-", e.Money)
+		return "-" + e.Money.Amount(), nil
 	case domain.ReturnReversed:
-		return member("", e.Money)
+		return e.Money.Amount(), nil
 	case domain.WalletDebited:
-		return member("", e.Money)
+		return e.Money.Amount(), nil
 	case domain.DisputeResolved:
 		if e.Recovered != nil {
-			return member("-", *e.Recovered)
+			return "-" + e.Recovered.Amount(), nil
 		}
 	}
 	return "", err

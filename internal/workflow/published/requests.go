@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/projections/records"
 )
 
-// maxRecent limits each of the two generations of cached requests, of about 300 bytes each. Most
+// maxRecent limits each of the two generations of cached requests, of about 500 bytes each. Most
 // payouts end within minutes of their request.
 const maxRecent = 8192
 
@@ -22,9 +22,10 @@ var (
 type payoutKey struct{ merchant, payout string }
 
 type request struct {
-	revision int64
-	members  string
-	first    bool // it surely begins a promise
+	revision   int64
+	attributes *attributes
+	members    string // the attributes as JSON
+	first      bool   // it surely begins a promise
 }
 
 // request returns the request that rec is about. It is zero if there was none: a
