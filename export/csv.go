@@ -86,6 +86,9 @@ func appendCell(b []byte, kind Kind, c *Cell) []byte {
 }
 
 func appendText(b []byte, s string) []byte {
+	if s == "" { // half of a payout's texts are
+		return append(b, `""`...)
+	}
 	b = append(b, '"')
 	if guarded(s) {
 		b = append(b, '\'')

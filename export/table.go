@@ -70,10 +70,10 @@ func (t *table[R]) write(w io.Writer, from source[R], filter any, o Options) (Ma
 
 // A worker formats rows while the next ones are read: reading a row takes longer
 // than writing it, and neither should wait for the other. handOver rows go at a
-// time, and inFlight such batches wait at most.
+// time, enough to share the fixed cost of their look-ups, and inFlight such batches wait at most.
 const (
-	handOver = 128
-	inFlight = 4
+	handOver = 512
+	inFlight = 1
 )
 
 type worker[R any] struct {
