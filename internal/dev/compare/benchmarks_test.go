@@ -32,6 +32,7 @@ var benchmarks = []benchmark{
 	costOf("backup", load{backup: true}),
 	costOf("alipay", load{alipay: true}),
 	costOf("alipay_backup", load{alipay: true, backup: true}),
+	{name: "bank", measure: (*side).bank},
 	{name: "idle", measure: (*side).idle, alone: true},
 	{name: "throughput", measure: (*side).throughput, alone: true},
 	{name: "read_back", measure: (*side).readBack, alone: true},
@@ -40,6 +41,9 @@ var benchmarks = []benchmark{
 	{name: "disk", measure: (*side).disk, once: true},
 	{name: "memory", measure: (*side).memory, once: true},
 	{name: "large", measure: (*side).large, once: true},
+	{name: "export", measure: (*side).export, once: true},
+	{name: "rebuild", measure: (*side).rebuild, once: true},
+	{name: "feed", measure: (*side).feed, once: true},
 	{name: "demo", measure: (*side).demo, once: true},
 }
 

@@ -20,12 +20,13 @@ import (
 )
 
 type options struct {
-	release, tree string
-	dir           string
-	rounds        int
-	only          string
-	largePayouts  int
-	largeDir      string
+	release, tree  string
+	dir            string
+	rounds         int
+	only           string
+	largePayouts   int
+	largeMerchants int
+	largeDir       string
 	sizes
 }
 
@@ -50,7 +51,8 @@ func init() {
 	flag.IntVar(&o.merchants, "merchants", 1_000, "merchants of service_many")
 	flag.IntVar(&o.orders, "orders", 60_000, "rows of the order import")
 	flag.Int64Var(&o.payouts, "payouts", 90_000, "payouts of the disk benchmark; the memory benchmark has a third")
-	flag.IntVar(&o.largePayouts, "large-payouts", 100_000, "payouts of the large ledger, which has 5,000 merchants")
+	flag.IntVar(&o.largePayouts, "large-payouts", 100_000, "payouts of the large ledger")
+	flag.IntVar(&o.largeMerchants, "large-merchants", 5_000, "merchants of the large ledger")
 	flag.StringVar(&o.largeDir, "large-dir", "", "`directory` that keeps the large ledger for later runs")
 	flag.StringVar(&o.plans, "plans", "testdata/plans", "`directory` of the backfill plans")
 }
@@ -69,8 +71,8 @@ func run(ctx context.Context, tb testing.TB, out, progress io.Writer) (err error
 	if err != nil {
 		return err
 	}
-	if o.rounds < 1 || o.merchants < 1 || o.orders < 1 || o.load <= 0 {
-		return errors.New("-rounds, -merchants, -orders and -load must be positive")
+	if o.rounds < 1 || o.merchants < 1 || o.largeMerchants < 1 || o.orders < 1 || o.load <= 0 {
+		return errors.New("-rounds, -merchants, -large-merchants, -orders and -load must be positive")
 	}
 	dir, err := os.MkdirTemp(o.dir, "amends-compare-")
 	if err != nil {
@@ -91,7 +93,7 @@ func run(ctx context.Context, tb testing.TB, out, progress io.Writer) (err error
 		sides[i] = s
 	}
 	filled := sync.OnceValues(func() (string, error) {
-		return sides[release].largeLedger(ctx, cmp.Or(o.largeDir, dir), o.largePayouts)
+		return sides[release].largeLedger(ctx, cmp.Or(o.largeDir, dir))
 	})
 	sides[release].filled, sides[tree].filled = filled, filled
 	var results table

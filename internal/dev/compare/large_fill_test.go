@@ -16,7 +16,6 @@ import (
 )
 
 const (
-	largeMerchants = 5_000
 	// largeBatch is small enough that the merchants take turns, as they do on a platform.
 	largeBatch   = 20
 	largeCallers = 16
@@ -24,10 +23,14 @@ const (
 	largeStep = 500
 )
 
-// largeLedger returns the directory of a ledger that this side has filled with so many payouts.
+func largeHome(dir string) string {
+	return filepath.Join(dir, fmt.Sprintf("large-%d-%d", o.largePayouts, o.largeMerchants))
+}
+
+// largeLedger returns the directory of a ledger that this side has filled.
 // One that an earlier run left in dir is used again.
-func (s *side) largeLedger(ctx context.Context, dir string, payouts int) (string, error) {
-	home := filepath.Join(dir, fmt.Sprint("large-", payouts))
+func (s *side) largeLedger(ctx context.Context, dir string) (string, error) {
+	home := largeHome(dir)
 	if _, err := os.Stat(home); err == nil {
 		return home, nil
 	}
@@ -36,10 +39,10 @@ func (s *side) largeLedger(ctx context.Context, dir string, payouts int) (string
 		return "", err
 	}
 	filler := *s // the new ledger has its own token
-	if err := filler.createLedger(ctx, unfinished, largeMerchants); err != nil {
+	if err := filler.createLedger(ctx, unfinished, o.largeMerchants); err != nil {
 		return "", err
 	}
-	if err := filler.fill(ctx, unfinished, payouts/largeBatch); err != nil {
+	if err := filler.fill(ctx, unfinished, o.largePayouts/largeBatch); err != nil {
 		return "", err
 	}
 	return home, os.Rename(unfinished, home)
@@ -57,7 +60,7 @@ func (s *side) fill(ctx context.Context, home string, batches int) (err error) {
 		group, requesting := errgroup.WithContext(ctx)
 		group.SetLimit(largeCallers)
 		for n := first; n < min(first+largeStep, batches); n++ {
-			group.Go(func() error { return requestBatch(requesting, c, n) })
+			group.Go(func() error { return requestBatch(requesting, c, n%o.largeMerchants, batchRows(n, largeBatch)) })
 		}
 		if err := group.Wait(); err != nil {
 			return err
@@ -69,13 +72,13 @@ func (s *side) fill(ctx context.Context, home string, batches int) (err error) {
 	return nil
 }
 
-// requestBatch requests the n-th batch. Each payout has a new order and a new customer, which
+// batchRows returns the n-th batch. Each payout has a new order and a new customer, which
 // is the most that the checks have to remember.
-func requestBatch(ctx context.Context, c *client.Client, n int) error {
+func batchRows(n, size int) []types.BatchRequest {
 	placed := time.Now().Add(-time.Hour)
-	rows := make([]types.BatchRequest, largeBatch)
+	rows := make([]types.BatchRequest, size)
 	for i := range rows {
-		number := n*largeBatch + i
+		number := n*size + i
 		rows[i].PayoutRequest = types.PayoutRequest{
 			Money: types.Money{Amount: "1.00", Currency: "CNY"}, Reason: "shipping", OrderNo: fmt.Sprintf("2026%010d", number),
 			Order: &types.OrderFacts{
@@ -83,13 +86,17 @@ func requestBatch(ctx context.Context, c *client.Client, n int) error {
 			},
 		}
 	}
-	answers, err := c.Merchant(bench.MerchantName(n%largeMerchants)).Batch(ctx, rows, client.As("agent/"+bench.AgentName(0)))
+	return rows
+}
+
+func requestBatch(ctx context.Context, c *client.Client, merchant int, rows []types.BatchRequest) error {
+	answers, err := c.Merchant(bench.MerchantName(merchant)).Batch(ctx, rows, client.As("agent/"+bench.AgentName(0)))
 	if err != nil {
 		return err
 	}
 	for _, a := range answers.Value {
 		if a.Problem != nil {
-			return fmt.Errorf("row %d of batch %d: %s", a.Row, n, a.Problem.Detail)
+			return fmt.Errorf("row %d of the batch from order %s: %s", a.Row, rows[0].OrderNo, a.Problem.Detail)
 		}
 	}
 	return nil

@@ -12,17 +12,25 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
 
-// large measures the work that reads a whole log, on a copy of a platform's ledger that the release has filled.
-func (s *side) large(ctx context.Context) ([]figure, error) {
+// copyLarge replaces the side's ledger with a copy of the large one, which the release has filled.
+func (s *side) copyLarge(ctx context.Context) error {
 	ledger, err := s.filled()
 	if err != nil {
-		return nil, fmt.Errorf("fill the large ledger: %w", err)
+		return fmt.Errorf("fill the large ledger: %w", err)
 	}
 	if err := os.RemoveAll(s.home()); err != nil {
-		return nil, err
+		return err
 	}
 	if out, err := exec.CommandContext(ctx, "cp", "-Rp", ledger, s.home()).CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("copy the large ledger: %w\n%s", err, out)
+		return fmt.Errorf("copy the large ledger: %w\n%s", err, out)
+	}
+	return nil
+}
+
+// large measures the maintenance that reads a whole log.
+func (s *side) large(ctx context.Context) ([]figure, error) {
+	if err := s.copyLarge(ctx); err != nil {
+		return nil, err
 	}
 	upgrade, err := s.upgrade(ctx)
 	if err != nil {

@@ -24,9 +24,11 @@ type side struct {
 	tb        testing.TB // owns the fake providers
 	name, dir string
 	binary    string
-	token     string // of the platform role, in the template and its copies
-	alipay    bool   // payouts go to Alipay accounts
-	meet      func() // waits for the other side
+	token     string   // of the platform role, in the template and its copies
+	alipay    bool     // payouts go to Alipay accounts
+	bankRail  bool     // payouts go to bank accounts
+	env       []string // of the service
+	meet      func()   // waits for the other side
 	sizes
 
 	filled func() (string, error) // the large ledger, which both sides copy
@@ -109,12 +111,11 @@ func (s *side) createLedger(ctx context.Context, home string, merchants int, set
 			return err
 		}
 	}
-	issued, err := s.command(ctx, home, "token", "issue", "--role", "platform", "--subject", "market", "--ttl", "240h")
+	s.token, err = s.issueToken(ctx, home)
 	if err != nil {
 		return err
 	}
-	s.token = strings.TrimSpace(issued.out)
-	service := &bench.Service{Home: home, Token: s.token}
+	service := &bench.Service{Home: home, Token: s.token, Env: s.env}
 	defer func() { err = errors.Join(err, service.Stop()) }()
 	c, err := s.start(ctx, service)
 	if err != nil {
@@ -128,9 +129,17 @@ func (s *side) createLedger(ctx context.Context, home string, merchants int, set
 	if err := group.Wait(); err != nil {
 		return err
 	}
+	if s.bankRail { // the load below names no bank account
+		return service.CatchUp(ctx)
+	}
 	// One payout of the first merchant: Run returns when the views and dispatchers have caught up.
 	_, err = service.Run(ctx, bench.Load{For: time.Nanosecond, Merchants: 1, Callers: 1, Alipay: s.alipay})
 	return err
+}
+
+func (s *side) issueToken(ctx context.Context, home string) (string, error) {
+	issued, err := s.command(ctx, home, "token", "issue", "--role", "platform", "--subject", "market", "--ttl", "240h")
+	return strings.TrimSpace(issued.out), err
 }
 
 // register creates a merchant whose agent may pay without SMS.
