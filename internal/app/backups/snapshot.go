@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/logcopy"
+	"github.com/amends-ledger/amends/internal/storage/spool"
 )
 
 // FreezeWithin freezes the ledger into a folder within its own, and tells the folder's name.
@@ -89,7 +90,8 @@ func fetchLog(ctx context.Context, from eventstore.Store, to datadir.Home) (posi
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, files.Close()) }()
-	if _, err = logcopy.Copy(ctx, from, files, func(int64) {}); err != nil {
+	// fsck checks this copy, so it must have what the servers have now.
+	if _, err = logcopy.Copy(spool.Bypass(ctx), from, files, func(int64) {}); err != nil {
 		return 0, err
 	}
 	return logcopy.LastCopied(ctx, from, files)

@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/storage/fanout"
 	"github.com/amends-ledger/amends/internal/storage/jsonfile"
+	"github.com/amends-ledger/amends/internal/storage/spool"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -121,14 +122,15 @@ func asStore[S eventstore.Store](s S, err error) (eventstore.Store, error) {
 // elsewhere is a log that servers keep. It never fails for good.
 type elsewhere struct {
 	*fanout.Store
-	lock io.Closer
+	remote eventstore.Store
+	lock   io.Closer
 }
 
 func (*elsewhere) Err() error              { return nil }
 func (*elsewhere) Failed() <-chan struct{} { return nil }
 
-// Remote is the adapter behind the shared subscription.
-func (l *elsewhere) Remote() eventstore.Store { return l.Store.Store }
+// Remote is the adapter behind the shared subscription and download.
+func (l *elsewhere) Remote() eventstore.Store { return l.remote }
 
 // Close lets the next process in.
 func (l *elsewhere) Close() error { return errors.Join(l.Store.Close(), l.lock.Close()) }
@@ -151,7 +153,7 @@ func (h Home) openElsewhere(ctx context.Context, e Engine, mustExist bool) (Log,
 	if err != nil {
 		return nil, errors.Join(err, lock.Close())
 	}
-	return &elsewhere{fanout.New(s), lock}, nil
+	return &elsewhere{fanout.New(spool.New(s, string(h))), s, lock}, nil
 }
 
 // OpenOrCreateLog opens the log for a node. The first event may be anywhere: a folder that is new joins

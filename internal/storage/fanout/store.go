@@ -6,7 +6,7 @@
 // has caught up. Reads of recent events (ReadAll, and parts of a stream) use the window too.
 //
 // The window only ever supplies events. Where the log or a stream ends is always asked of the
-// store, and so is every read from the start, which is how a log is verified.
+// wrapped store, and so is every read from the start. Package spool shares those reads.
 package fanout
 
 import (

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/logcopy"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/storage/spool"
 )
 
 // StoreCommand moves the log to another engine.
@@ -61,7 +62,9 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 		return e
 	}
 	var source eventstore.Store
+	scratch := os.TempDir()
 	if from == "" {
+		scratch = folder
 		source, err = datadir.Home(folder).OpenLog(ctx)
 	} else {
 		source, err = datadir.OpenAnywhere(ctx, at(from), true)
@@ -82,6 +85,9 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 	told, over := a.eventProgress(2 * int64(source.Caps().Between(0, tail))) // copied, and compared
 	added, err := logcopy.Copy(ctx, source, target, told)
 	if err == nil {
+		if target.Caps().Shared { // the steps below read it several times
+			target = spool.New(target, scratch)
+		}
 		var same logcopy.SameLog
 		if same, err = logcopy.Compare(ctx, source, target, told); err == nil {
 			if to != datadir.OwnFolder && settings.CheckStore(to) != nil { // the ledger goes on in that folder
