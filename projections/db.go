@@ -70,7 +70,7 @@ type engine interface {
 
 	// patience makes the transaction give up soon where readers hold what it needs;
 	// busy tells such an error.
-	patience(ctx context.Context) error
+	patience(ctx context.Context, limit time.Duration) error
 	busy(err error) bool
 	// taken tells the error of a row whose key, or another unique value, is there
 	// already.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -205,8 +206,8 @@ func (e *postgresEngine) lookup(ctx context.Context, table string, s *Schema, by
 // patience: to put other tables behind a name, PostgreSQL waits for everybody who
 // reads it, and lets nobody else read meanwhile. A long export must not stop the
 // rest, so the wait is short and is tried again.
-func (e *postgresEngine) patience(ctx context.Context) error {
-	return e.plain(ctx, "SET LOCAL lock_timeout = '500ms'")
+func (e *postgresEngine) patience(ctx context.Context, limit time.Duration) error {
+	return e.plain(ctx, fmt.Sprintf("SET LOCAL lock_timeout = '%dms'", limit.Milliseconds()))
 }
 
 func (e *postgresEngine) busy(err error) bool {

@@ -4,19 +4,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
-// How many batches of the tail are taken at a time where nobody waits for the next rows. A row
+// historyBatches is how many batches are taken at a time where nobody waits for the next rows. A row
 // that several of their events change is then written once. Memory bounds it: with their rows,
 // events take some 2 KB each.
-const (
-	rebuildBatches = 4 // of one view
-	historyBatches = 2 // of all views together
-)
+const historyBatches = 2
 
 // checkedEvents is after how many events a rebuild is compared with the evaluator, which keeps
 // all their rows in memory beside those of the running views.
@@ -31,6 +30,13 @@ func (r *Runner) eventsIn(batches int) int {
 // takeOverPause is between two tries to take over from a view that is being read:
 // new readers get their turn.
 const takeOverPause = time.Second
+
+// How long PostgreSQL may wait for other users of a table, while no view is updated. Readers queue
+// behind a swap; a drop must outlast the second after which autovacuum gives way.
+const (
+	swapLockWait = 500 * time.Millisecond
+	dropLockWait = 5 * time.Second
+)
 
 // ErrNotRunning says that the runner is not at work on a view right now.
 var ErrNotRunning = errors.New("the view is not running")
@@ -47,91 +53,66 @@ var ErrRebuilding = errors.New("a rebuild is in progress")
 //
 // Rebuild needs a Run under way, and one rebuild of a view at a time.
 func (r *Runner) Rebuild(ctx context.Context, view string) error {
-	i := slices.IndexFunc(r.views, func(v *View) bool { return v.Name == view })
-	if i < 0 {
-		return fmt.Errorf("rebuild view %s: unknown view", view)
-	}
-	if err := r.rebuild(ctx, r.views[i]); err != nil {
-		return fmt.Errorf("rebuild view %s: %w", view, err)
+	return r.RebuildTogether(ctx, view)
+}
+
+// RebuildTogether is Rebuild for several views, in one pass through the log. No view is replaced
+// until all are filled and checked. Then each takes over in its own transaction.
+func (r *Runner) RebuildTogether(ctx context.Context, views ...string) error {
+	if err := r.rebuild(ctx, views); err != nil {
+		return fmt.Errorf("rebuild view %s: %w", strings.Join(views, ", "), err)
 	}
 	return nil
 }
 
-func (r *Runner) rebuild(ctx context.Context, v *View) (err error) {
-	old, fresh, err := r.beginBuild(ctx, v)
-	if err != nil {
-		return err
+// build is the rebuild of one view.
+type build struct {
+	old, fresh *track
+	began      time.Time
+}
+
+func (r *Runner) rebuild(ctx context.Context, views []string) (err error) {
+	if len(views) == 0 {
+		return errors.New("no view is named")
 	}
-	began := time.Now()
-	r.o.Log.Info(rebuildStarted, "view", v.Name, "reason", reasonRequested)
+	var builds []build
 	defer func() {
-		r.mu.Lock()
-		delete(r.builds, v.Name)
-		reached := r.positionOf(v.Name)
-		r.mu.Unlock()
-		if err != nil {
-			err = errors.Join(err, r.drop(fresh.generation))
-			r.o.Log.Warn("views: rebuild failed; the previous rows stay", "view", v.Name, "error", err)
-			return
+		for _, b := range builds {
+			r.endBuild(ctx, b, err)
 		}
-		r.logFinished(v.Name, reached, began)
 	}()
-	checked := false
-	for filled, more := 0, true; more; {
-		if more, err = r.fill(ctx, fresh); err != nil {
+	var group []*track
+	for _, name := range views {
+		b, err := r.beginBuild(ctx, name)
+		if err != nil {
 			return err
 		}
-		filled += r.eventsIn(rebuildBatches)
-		if !checked && (!more || filled >= checkedEvents) {
-			fresh.release()
-			if err := r.checkBuild(ctx, fresh); err != nil {
-				return err
-			}
-			checked = true
-		}
+		builds, group = append(builds, b), append(group, b.fresh)
 	}
-	if err := r.db.write(ctx, func(tx *Tx) error { return tx.index(v, fresh.generation.number, r.db.dialect) }); err != nil {
+	if err := r.fillAndCheck(ctx, group); err != nil {
 		return err
 	}
-	for {
-		over, err := r.takeOver(ctx, old, fresh)
-		if err != nil && !r.db.busy(err) {
-			return err
-		}
-		if over {
-			break
-		}
-		if err != nil { // somebody reads; the tail goes on meanwhile
-			if err := clock.Sleep(ctx, takeOverPause); err != nil {
-				return err
-			}
-		}
-		if _, err := r.fill(ctx, fresh); err != nil {
+	for _, t := range group {
+		if err := r.db.write(ctx, func(tx *Tx) error { return tx.index(t.view, t.generation.number, r.db.dialect) }); err != nil {
 			return err
 		}
 	}
-	if err := r.drop(old.generation); err != nil {
-		r.o.Log.Warn("views: cleanup of old rows deferred until restart", "view", v.Name, "reason", err)
+	if err := r.fill(ctx, group, math.MaxInt); err != nil { // what was written meanwhile
+		return err
+	}
+	for _, b := range builds {
+		if err := r.swap(ctx, b); err != nil {
+			return err
+		}
 	}
 	return nil
 }
 
-// beginBuild makes the empty generation.
-func (r *Runner) beginBuild(ctx context.Context, v *View) (old, fresh *track, err error) {
-	r.mu.Lock()
-	if !r.StandsBy() {
-		old = r.tracks[v.Name]
-	}
-	busy := r.builds[v.Name] != nil
-	if old != nil && !busy {
-		r.builds[v.Name] = &track{view: v, generation: &generation{view: v.Name}} // keeps others off
-	}
-	r.mu.Unlock()
-	switch {
-	case old == nil:
-		return nil, nil, ErrNotRunning
-	case busy:
-		return nil, nil, ErrRebuilding
+// beginBuild creates the empty generation.
+func (r *Runner) beginBuild(ctx context.Context, view string) (build, error) {
+	old, err := r.reserve(view)
+	if err != nil {
+		return build{}, err
 	}
 	var g *generation
 	err = r.db.write(ctx, func(tx *Tx) error {
@@ -141,51 +122,126 @@ func (r *Runner) beginBuild(ctx context.Context, v *View) (old, fresh *track, er
 		}
 		last := int64(0)
 		for _, other := range all {
-			if other.view == v.Name {
+			if other.view == view {
 				last = max(last, other.number)
 			}
 		}
-		g, err = tx.begin(v, last+1, r.db.dialect)
+		g, err = tx.begin(old.view, last+1, r.db.dialect)
 		return err
 	})
-	if err == nil {
-		fresh = newTrack(v, g, r.kinds)
-	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if err != nil {
-		delete(r.builds, v.Name)
-		return nil, nil, err
+		delete(r.builds, view)
+		return build{}, err
 	}
-	r.builds[v.Name] = fresh
-	return old, fresh, nil
+	r.builds[view] = newTrack(old.view, g, r.kinds)
+	r.o.Log.Info(rebuildStarted, "view", view, "reason", reasonRequested)
+	return build{old: old, fresh: r.builds[view], began: time.Now()}, nil
 }
 
-// fill applies the next events up to the tail's mark; more tells whether there
-// were as many as it takes at a time.
-func (r *Runner) fill(ctx context.Context, t *track) (more bool, err error) {
-	r.applying.Lock()
-	end := r.end
-	r.applying.Unlock()
-	limit := r.eventsIn(rebuildBatches)
-	batch, err := r.readBatch(ctx, end.position, limit, t)
-	if err != nil {
-		return false, err
+// reserve excludes other rebuilds of a view, and returns its current track.
+func (r *Runner) reserve(view string) (*track, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	current := r.tracks[view]
+	switch {
+	case !slices.ContainsFunc(r.views, func(v *View) bool { return v.Name == view }):
+		return nil, fmt.Errorf("unknown view %s", view)
+	case current == nil || r.StandsBy():
+		return nil, ErrNotRunning
+	case r.builds[view] != nil:
+		return nil, ErrRebuilding
 	}
-	if more = len(batch) == limit; more {
-		end = markOf(&batch[len(batch)-1])
+	r.builds[view] = &track{view: current.view, generation: &generation{view: view}}
+	return current, nil
+}
+
+// endBuild drops the generation that is not in use, and logs the result.
+func (r *Runner) endBuild(ctx context.Context, b build, failure error) {
+	view, swapped := b.fresh.view.Name, b.fresh.generation.current
+	unused := b.fresh
+	if swapped {
+		unused = b.old
 	}
-	if err := r.applyBatch(ctx, []*track{t}, batch, end); err != nil {
-		return false, err
+	if err := r.drop(ctx, unused.generation); err != nil {
+		r.o.Log.Warn("views: cleanup of old rows deferred until restart", "view", view, "reason", err)
 	}
-	if why := r.stopped(t); why != "" {
-		return false, fmt.Errorf("%w: %s", ErrStopped, why)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	delete(r.builds, view)
+	if swapped {
+		r.logFinished(view, r.positionOf(view), b.began)
+	} else {
+		r.o.Log.Warn("views: rebuild failed; the previous rows stay", "view", view, "error", failure)
 	}
-	return more, nil
+}
+
+// fillAndCheck applies the log to empty generations, and checks them after its first events.
+func (r *Runner) fillAndCheck(ctx context.Context, group []*track) error {
+	if err := r.fill(ctx, group, checkedEvents); err != nil {
+		return err
+	}
+	for _, t := range group {
+		if err := r.checkBuild(ctx, t); err != nil {
+			return err
+		}
+	}
+	return r.fill(ctx, group, math.MaxInt)
+}
+
+// fill applies events up to the tail's mark, or about so many, to generations at the same position.
+// It then frees their memory for the next step.
+func (r *Runner) fill(ctx context.Context, group []*track, events int) error {
+	limit := r.eventsIn(historyBatches)
+	for more := true; more && events > 0; events -= limit {
+		r.applying.Lock()
+		end := r.end
+		r.applying.Unlock()
+		batch, err := r.readBatch(ctx, end.position, limit, group...)
+		if err != nil {
+			return err
+		}
+		more = len(batch) == limit
+		if more {
+			end = markOf(&batch[len(batch)-1])
+		}
+		if err := r.applyBatch(ctx, group, batch, end); err != nil {
+			return err
+		}
+		for _, t := range group {
+			if why := r.stopped(t); why != "" {
+				return fmt.Errorf("%s: %w: %s", t.view.Name, ErrStopped, why)
+			}
+		}
+	}
+	for _, t := range group {
+		t.release()
+	}
+	return nil
+}
+
+// swap tries to take over until the new generation has caught up and no reader is in the way.
+func (r *Runner) swap(ctx context.Context, b build) error {
+	for {
+		over, err := r.takeOver(ctx, b.old, b.fresh)
+		if err != nil && r.db.busy(err) { // the tail continues meanwhile
+			err = clock.Sleep(ctx, takeOverPause)
+		}
+		if over || err != nil {
+			return err
+		}
+		if err := r.fill(ctx, []*track{b.fresh}, math.MaxInt); err != nil {
+			return err
+		}
+	}
 }
 
 // checkBuild compares the generation with the evaluator.
 func (r *Runner) checkBuild(ctx context.Context, t *track) error {
+	if t.view.Simple == nil {
+		return nil
+	}
 	return r.db.look(ctx, func(rd *Reader) error {
 		got := rd.rows(t.view, func(s *Schema) string { return "(" + s.query(t.generation.number, rd.d) + ") AS built" })
 		d := newDigester(t.view)
@@ -230,7 +286,7 @@ func (r *Runner) takeOver(ctx context.Context, old, fresh *track) (bool, error) 
 		return false, errors.New("the view runner was restarted during the rebuild")
 	}
 	err = r.db.write(ctx, func(tx *Tx) error {
-		if err := tx.engine.patience(ctx); err != nil {
+		if err := tx.engine.patience(ctx, swapLockWait); err != nil {
 			return err
 		}
 		return tx.publish(fresh.view, fresh.generation.number, r.db.dialect, true)
@@ -248,12 +304,14 @@ func (r *Runner) takeOver(ctx context.Context, old, fresh *track) (bool, error) 
 	return true, nil
 }
 
-// drop clears away a generation that is not, or no more, the one in use. It must
-// not hang on the caller's context, which may be why.
-func (r *Runner) drop(g *generation) error {
-	ctx, cancel := context.WithTimeout(context.Background(), rollbackTimeout)
-	defer cancel()
+// drop removes a generation that is not in use, even if ctx has ended. It has no deadline: it may
+// wait for another rebuild's indexes, which take longer as the log grows.
+func (r *Runner) drop(ctx context.Context, g *generation) error {
+	ctx = context.WithoutCancel(ctx)
 	return r.db.write(ctx, func(tx *Tx) error {
+		if err := tx.engine.patience(ctx, dropLockWait); err != nil {
+			return err
+		}
 		all, err := tx.generations(r.db.dialect)
 		if err != nil {
 			return err

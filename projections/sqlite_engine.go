@@ -293,8 +293,8 @@ func (e *sqliteEngine) one(stmt *lite.Stmt, s *Schema, key []any, dest func() []
 }
 
 // Readers of a WAL database hold nothing that a writer needs.
-func (e *sqliteEngine) patience(context.Context) error { return nil }
-func (e *sqliteEngine) busy(error) bool                { return false }
+func (e *sqliteEngine) patience(context.Context, time.Duration) error { return nil }
+func (e *sqliteEngine) busy(error) bool                               { return false }
 
 func (e *sqliteEngine) taken(err error) bool {
 	var refused *lite.Error

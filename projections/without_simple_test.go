@@ -31,6 +31,7 @@ func TestViewWithoutSimple(t *testing.T) {
 	if verdict, err := projections.Verify(ctx, store, db, view); err != nil || verdict.Replay != nil || verdict.Evaluator != nil {
 		t.Errorf("Verify returns %+v, %v", verdict, err)
 	}
+	must(0, runner.Rebuild(ctx, view.Name))
 	if _, err := projections.Evaluate(ctx, store, view, 0); err == nil {
 		t.Error("Evaluate returns no error")
 	}
