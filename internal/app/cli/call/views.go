@@ -93,7 +93,8 @@ func (c *Call) waitForViews(ctx context.Context, runner *projections.Runner, sto
 			}
 		}
 		told(int(caps.Between(0, least)))
-		if sum != before {
+		// A rebuild ends by creating indexes, which takes longer as the log grows. A failure ends Rebuilding.
+		if sum != before || runner.Rebuilding() {
 			before, moved = sum, time.Now()
 		} else if time.Since(moved) > viewsPatience {
 			return fmt.Errorf("update views: no progress for %v: %w", viewsPatience, err)
