@@ -17,6 +17,7 @@ func (c *Client) Projections(ctx context.Context, opts ...Option) (types.Project
 }
 
 // RebuildProjection makes a view anew from the log, beside the one in use: see AwaitJob.
+// Several views, separated by commas, are rebuilt in one pass.
 func (c *Client) RebuildProjection(ctx context.Context, view string, opts ...Option) (types.Job, error) {
 	return c.begin(ctx, "rebuild projection", "/v1/projections/", "the view", view, ":rebuild", opts)
 }

@@ -15,10 +15,12 @@ type Job struct {
 	CreatedAt time.Time  `json:"created_at"`
 	EndedAt   *time.Time `json:"ended_at,omitempty"`
 	Problem   *Problem   `json:"problem,omitempty" doc:"Error, if the job failed"`
-	Rebuilt   *Rebuilt   `json:"rebuilt,omitempty" doc:"Result of a rebuild"`
+	Rebuilt   *Rebuilt   `json:"rebuilt,omitempty" doc:"Result of a rebuild, for its first view"`
 	Verified  *Verified  `json:"verified,omitempty" doc:"Result of a verification"`
 	// Backfilled is what amends backfill prints with -o json.
 	Backfilled json.RawMessage `json:"backfilled,omitempty" doc:"Result of a backfill"`
+
+	RebuiltViews []Rebuilt `json:"rebuilt_views,omitempty" doc:"Results of a rebuild, one for each view"`
 }
 
 // Rebuilt is a view that was made anew from the log.

@@ -87,7 +87,7 @@ func (s *Handlers) runJob(ctx context.Context, run *jobs.Run, j jobData) (_ jobD
 	}
 	switch j.What {
 	case jobRebuild:
-		j.Result.Rebuilt, err = s.rebuildView(ctx, j.View, progress)
+		j.Result, err = s.rebuildViews(ctx, j.View, progress)
 	case jobVerify:
 		j.Result.Verified, err = s.verifyView(ctx, j.View, progress)
 	case jobBackfill:

@@ -24,7 +24,8 @@ func (s *Handlers) projectionRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "rebuild-projection", Method: http.MethodPost, Path: path + "/{view}:rebuild", DefaultStatus: http.StatusAccepted,
 		Summary: "Rebuild a view from the log without downtime", Tags: []string{"operations"},
-		Description: "Returns a job to poll. The new rows are checked against an independent evaluator and then replace the old ones atomically. A failed rebuild changes nothing.",
+		Description: "Returns a job to poll. The new rows are checked against an independent evaluator and then replace the old ones atomically. A failed rebuild changes nothing. " +
+			"To rebuild several views in one pass through the log, separate their names with commas.",
 	}, s.rebuildProjection)
 	route.Add(s.router, huma.Operation{
 		OperationID: "verify-projection", Method: http.MethodPost, Path: path + "/{view}:verify", DefaultStatus: http.StatusAccepted,
@@ -70,6 +71,20 @@ func (s *Handlers) view(name string) (*projections.View, error) {
 	return nil, route.NotFound("view " + name + " not found; use one of: " + strings.Join(known, ", "))
 }
 
+// viewList finds the views of a comma-separated list, each once.
+func (s *Handlers) viewList(list string) (views []*projections.View, _ error) {
+	for name := range strings.SplitSeq(list, ",") {
+		v, err := s.view(name)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.Contains(views, v) {
+			views = append(views, v)
+		}
+	}
+	return views, nil
+}
+
 // standsAt is where a view stands now.
 func (s *Handlers) standsAt(ctx context.Context, v *projections.View) (out projections.Status) {
 	all, err := s.Runner.Status(ctx)
@@ -80,30 +95,47 @@ func (s *Handlers) standsAt(ctx context.Context, v *projections.View) (out proje
 }
 
 func (s *Handlers) rebuildProjection(ctx context.Context, c *route.Call, in *OfProjection) (*route.Body[types.Job], error) {
-	if _, err := s.view(in.View); err != nil {
+	if _, err := s.viewList(in.View); err != nil {
 		return nil, err
 	}
 	return s.start(ctx, c, in.Key, jobData{What: jobRebuild, View: in.View})
 }
 
-// rebuildView is the work of a rebuild job.
-func (s *Handlers) rebuildView(ctx context.Context, name string, progress func(done, of int64)) (*types.Rebuilt, error) {
-	v, err := s.view(name)
+// rebuildViews is the work of a rebuild job.
+func (s *Handlers) rebuildViews(ctx context.Context, list string, progress func(done, of int64)) (result types.Job, _ error) {
+	views, err := s.viewList(list)
 	if err != nil {
-		return nil, err
+		return result, err
+	}
+	var names []string
+	for _, v := range views {
+		names = append(names, v.Name)
 	}
 	began, caps := time.Now(), s.Store.Caps()
-	err = watched(func() error { return s.Runner.Rebuild(ctx, v.Name) }, func() {
-		at := s.standsAt(ctx, v)
+	err = watched(func() error { return s.Runner.RebuildTogether(ctx, names...) }, func() {
+		at := s.standsAt(ctx, views[len(views)-1]) // it finishes last
 		progress(int64(caps.Between(0, at.Rebuilt)), int64(caps.Between(0, at.Tail)))
 	})
 	if err != nil {
-		return nil, err
+		return result, err
 	}
+	took := time.Since(began)
+	for _, v := range views {
+		rebuilt, err := s.describeRebuilt(ctx, v, took)
+		if err != nil {
+			return result, err
+		}
+		result.RebuiltViews = append(result.RebuiltViews, rebuilt)
+	}
+	result.Rebuilt = &result.RebuiltViews[0]
+	return result, nil
+}
+
+func (s *Handlers) describeRebuilt(ctx context.Context, v *projections.View, took time.Duration) (types.Rebuilt, error) {
 	at := s.standsAt(ctx, v)
-	out := &types.Rebuilt{View: v.Name, Generation: at.Generation, Position: int64(at.Position), Seconds: time.Since(began).Seconds()}
-	out.Events = int64(caps.Between(0, at.Position))
-	err = s.Views.Read(ctx, v.Name, func(r *projections.Reader) error {
+	out := types.Rebuilt{View: v.Name, Generation: at.Generation, Position: int64(at.Position), Seconds: took.Seconds()}
+	out.Events = int64(s.Store.Caps().Between(0, at.Position))
+	err := s.Views.Read(ctx, v.Name, func(r *projections.Reader) error {
 		for _, t := range v.Tables {
 			n, err := r.Count(t.Name)
 			if err != nil {
