@@ -11,7 +11,7 @@ import (
 )
 
 // decide takes each task against the state in memory, as if all before it were
-// already stored. Where a task is answered at once, batch is nil afterwards.
+// already stored. Where a task is answered at once or parked, batch is nil afterwards.
 func (lp *loop) decide(r *round, batch []*task) {
 	ctx, cancel := context.WithTimeout(context.Background(), appendTimeout)
 	defer cancel()
@@ -25,7 +25,7 @@ func (lp *loop) decide(r *round, batch []*task) {
 	}
 }
 
-// decideOne either answers t, or puts it on one of the round's lists.
+// decideOne answers t, parks it, or puts it on one of the round's lists.
 func (lp *loop) decideOne(ctx context.Context, r *round, t *task) (answered bool) {
 	if t.told != nil {
 		t.times.DecideBegan = time.Now()
@@ -35,6 +35,10 @@ func (lp *loop) decideOne(ctx context.Context, r *round, t *task) (answered bool
 		return false
 	}
 	st, err := lp.state(ctx, t.stream)
+	if errors.Is(err, errUnfinished) {
+		lp.park(t)
+		return true
+	}
 	if err != nil {
 		t.finish(Result{Err: notDone(ctx, err)})
 		return true
@@ -104,8 +108,12 @@ func (lp *loop) look(ctx context.Context, r *round, t *task) (answered bool) {
 		t.answer(0)
 		return true
 	}
-	if _, err := lp.confirm(ctx, st); err != nil {
+	moved, err := lp.confirm(ctx, st)
+	if err != nil {
 		return lp.putOff(r, t, notDone(ctx, err))
+	}
+	if moved {
+		return lp.decideOne(ctx, r, t)
 	}
 	if err := lp.recallReads(st, t); err != nil {
 		t.finish(Result{Err: err})

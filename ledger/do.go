@@ -11,7 +11,8 @@ import (
 
 // Do carries out one command. When it returns a receipt, the events in it are
 // durable. When ctx ends first, the outcome is unknown (ErrUnknownOutcome): call
-// again with the same key and get the answer.
+// again with the same key and get the answer. If it ends while the merchant is being
+// loaded, the error is ErrLoading instead.
 func (l *Ledger) Do(ctx context.Context, r Request) (Receipt, error) {
 	t, err := l.hand(ctx, r, nil)
 	if err != nil {
@@ -243,6 +244,7 @@ func (l *Ledger) loopOf(stream string) *loop {
 }
 
 func (l *Ledger) enqueue(ctx context.Context, t *task) error {
+	t.ctx = ctx
 	return l.loopOf(t.stream).queue.put(ctx, t)
 }
 
@@ -257,6 +259,9 @@ func (l *Ledger) await(ctx context.Context, t *task) Result {
 		return t.result
 	case <-ctx.Done():
 		t.left = true
+		if p := t.parked.Load(); p != nil && p.claim() {
+			return Result{Err: fmt.Errorf("%w: %w", p.load.rejection(), ctx.Err())}
+		}
 		return Result{Err: fmt.Errorf("%s: %w: %w", t.name(), eventstore.ErrUnknownOutcome, ctx.Err())}
 	}
 }

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,8 +29,12 @@ type state struct {
 	born          eventstore.Position // its keys may have been refused before; 0: all of those are known
 }
 
-// state is the cached fold of stream, or a new one from snapshot and log.
+// state is the cached fold of stream, or a new one from snapshot and log. With errUnfinished, the
+// stream is being loaded.
 func (lp *loop) state(ctx context.Context, stream string) (*state, error) {
+	if lp.loads[stream] != nil {
+		return nil, errUnfinished
+	}
 	if err := lp.ascertain(ctx, stream); err != nil {
 		return nil, err
 	}
@@ -43,21 +48,26 @@ func (lp *loop) state(ctx context.Context, stream string) (*state, error) {
 	}
 	st, err := lp.folded[stream], error(nil)
 	if delete(lp.folded, stream); st == nil {
-		st, err = lp.l.fold(ctx, stream)
+		st, err = lp.l.foldInline(ctx, stream)
 	}
-	if err == nil && lp.l.several != nil && st.tail() >= foldedLong && lp.l.keep(st) != nil {
-		st, err = lp.l.fold(ctx, stream) // without a new snapshot
+	if errors.Is(err, errUnfinished) {
+		lp.startLoad(st)
 	}
 	if err != nil {
 		return nil, lp.noteAway(err)
 	}
 	st.looked = lp.looks
+	return st, lp.cache(st)
+}
+
+// cache gives the loop a state that it does not have.
+func (lp *loop) cache(st *state) error {
 	if err := lp.setZone(st); err != nil {
-		return nil, err
+		return err
 	}
-	lp.states[stream] = lp.used.PushFront(st)
+	lp.states[st.stream] = lp.used.PushFront(st)
 	lp.changed(st)
-	return st, nil
+	return nil
 }
 
 // setZone resolves the calendar as soon as the merchant has one.
@@ -108,23 +118,45 @@ func (lp *loop) trim() {
 // fold makes a stream's state from its snapshot and the events behind it, or from
 // its first event if there is no snapshot that can be used.
 func (l *Ledger) fold(ctx context.Context, stream string) (*state, error) {
-	st, err := l.fromSnapshot(ctx, stream)
+	return l.foldFrom(ctx, stream, nil, foldOptions{})
+}
+
+type foldOptions struct {
+	limit  int                  // of events, after which the error is errUnfinished; 0: none
+	folded func(revision int64) // called after each event; may be nil
+}
+
+// errUnfinished means that a stream has too many events to fold on a loop.
+var errUnfinished = errors.New("the stream is not folded to its end")
+
+// readError is a failure of the store, which leaves the state intact.
+type readError struct{ error }
+
+func (e readError) Unwrap() error { return e.error }
+
+// foldFrom is fold that continues with st, unless that is nil. If it returns a state with its error,
+// another call can continue with that.
+func (l *Ledger) foldFrom(ctx context.Context, stream string, st *state, o foldOptions) (_ *state, err error) {
+	if st == nil {
+		st, err = l.fromSnapshot(ctx, stream)
+	}
 	if err == nil {
-		err = l.foldTail(ctx, st)
+		err = l.foldTail(ctx, st, o)
 	}
 	for try := 1; errors.Is(err, snapshot.ErrDamaged) && try < maxTries; try++ {
 		if err = l.o.Snapshots.Drop(stream); err == nil {
 			st = newState(stream)
-			err = l.foldTail(ctx, st)
+			err = l.foldTail(ctx, st, o)
 		}
 	}
-	if errors.Is(err, snapshot.ErrDamaged) {
+	_, interrupted := errors.AsType[readError](err)
+	switch {
+	case err == nil, interrupted, errors.Is(err, errUnfinished):
+		return st, err
+	case errors.Is(err, snapshot.ErrDamaged):
 		return nil, fmt.Errorf("%w: %w", ErrBusy, err) // nothing was done
 	}
-	if err != nil {
-		return nil, err
-	}
-	return st, nil
+	return nil, err
 }
 
 func newState(stream string) *state {
@@ -162,14 +194,23 @@ func (l *Ledger) fromSnapshot(ctx context.Context, stream string) (*state, error
 // that revision, if there is one: a snapshot is this log's only if the log has that
 // very event there. ErrDamaged says that it is not, or that a record that an event
 // changes can't be recalled.
-func (l *Ledger) foldTail(ctx context.Context, st *state) error {
+func (l *Ledger) foldTail(ctx context.Context, st *state, o foldOptions) (err error) {
 	f := folders.Get().(*folder)
 	defer folders.Put(f)
 	checked := st.m.Rev < 0
 	keys := keyBatch{l: l}
-	for rec, err := range l.o.Store.ReadStream(ctx, st.stream, max(st.m.Rev, 0), eventstore.ReadOptions{}) {
+	defer func() { err = cmp.Or(keys.end(0), err) }() // a fold that continues does not see these events again
+	var read eventstore.ReadOptions
+	if checked { // else the store itself must show the snapshot's event, and a limited read may come from a cache
+		read.Limit = o.limit
+	}
+	start := st.m.Rev
+	for rec, err := range l.o.Store.ReadStream(ctx, st.stream, max(start, 0), read) {
+		if err == nil {
+			err = ctx.Err()
+		}
 		if err != nil {
-			return err
+			return readError{err}
 		}
 		if !checked {
 			if rec.ID != st.kept.event || !rec.RecordedAt.Equal(st.kept.recordedAt) {
@@ -187,11 +228,17 @@ func (l *Ledger) foldTail(ctx context.Context, st *state) error {
 		if err := keys.add(&rec); err != nil {
 			return err
 		}
+		if o.folded != nil {
+			o.folded(rec.Revision)
+		}
+		if rec.Revision-start == int64(o.limit) {
+			return errUnfinished
+		}
 	}
 	if !checked {
 		return fmt.Errorf("snapshot is at revision %d, past the end of the stream: %w", st.m.Rev, snapshot.ErrDamaged)
 	}
-	return keys.end(0)
+	return nil
 }
 
 // foldEvent folds one event, with the records in memory that it changes.

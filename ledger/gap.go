@@ -18,7 +18,7 @@ func (l *Ledger) CheckGap(ctx context.Context, c domain.CheckGap) error {
 	if err := l.checkResumed(ctx); err != nil {
 		return err
 	}
-	merchants, err := l.registeredMerchants(ctx)
+	merchants, err := l.recovery.merchants.list(ctx, l.o.Store)
 	if err != nil {
 		return err
 	}

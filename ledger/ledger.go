@@ -175,6 +175,7 @@ type Ledger struct {
 
 	several *several // nil: nobody else writes to the store
 
+	loader   *loader
 	recovery recoveryState
 
 	stampers sync.Pool // of *stamper
@@ -265,6 +266,7 @@ func Open(ctx context.Context, o Options) (_ *Ledger, err error) {
 		l.several.stop = stop
 		l.drained.Go(func() { l.keyReader(reading) })
 	}
+	l.loader = newLoader()
 	for range o.Loops {
 		lp := newLoop(l)
 		l.loops = append(l.loops, lp)
@@ -279,9 +281,10 @@ func Open(ctx context.Context, o Options) (_ *Ledger, err error) {
 
 // Close answers what was accepted, takes snapshots of what has changed, and stops
 // the loops. It closes neither the store nor the key index nor the snapshots: who
-// opened them closes them, after the ledger.
+// opened them closes them, after the ledger. Commands that wait for a load get ErrClosed.
 func (l *Ledger) Close() error {
 	l.closed.Do(func() {
+		l.loader.stop()
 		if l.several != nil {
 			l.several.stop()
 		}

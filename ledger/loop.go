@@ -20,6 +20,7 @@ type loop struct {
 	states map[string]*list.Element // stream → *state, in order of use
 	used   *list.List
 	doubts map[string]*doubt // by stream: what was appended without an answer
+	loads  map[string]*load  // by stream; none of these is among states
 
 	records int      // in the states, see weigh
 	due     []*state // for a snapshot
@@ -47,19 +48,21 @@ func newLoop(l *Ledger) *loop {
 		states: make(map[string]*list.Element),
 		used:   list.New(),
 		doubts: make(map[string]*doubt),
+		loads:  make(map[string]*load),
 		folded: make(map[string]*state),
 		free:   []*round{newRound(), newRound()},
 		launch: make(chan *round),
 	}
 }
 
-// run works until the queue is closed and empty.
+// run works until the queue is closed and empty, and no load runs.
 func (lp *loop) run() {
 	defer close(lp.launch)
 	for {
 		if lp.calm {
 			lp.settleDown()
 		}
+		lp.finishLoads()
 		lp.gather()
 		batch, open := lp.queue.take(lp.batch[:0], lp.l.o.batch)
 		lp.batch = batch[:0]
@@ -73,7 +76,7 @@ func (lp *loop) run() {
 				lp.flying.stored <- struct{}{}
 				lp.settleDown()
 			}
-		case open:
+		case open || len(lp.loads) > 0:
 			<-lp.queue.filled
 		default:
 			return

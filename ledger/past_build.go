@@ -155,6 +155,9 @@ func newFolding(store eventstore.Store, snapshots *snapshot.Store) *Ledger {
 // snapshotOf brings a stream's snapshot up to date.
 func (l *Ledger) snapshotOf(ctx context.Context, stream string) (*state, error) {
 	st, err := l.fold(ctx, stream)
+	if err != nil && st != nil { // the next request continues where this one ran out of time
+		return nil, errors.Join(err, l.saveProgress(st))
+	}
 	if err != nil || st.tail() == 0 {
 		return st, err
 	}

@@ -3,6 +3,7 @@ package ledger
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 )
@@ -11,7 +12,7 @@ import (
 // one lock for a batch instead of one for each task.
 type queue struct {
 	limit  int
-	filled chan struct{} // holds one: something waits, or the queue was closed
+	filled chan struct{} // holds one: something waits, a load has ended, or the queue was closed
 
 	mu      sync.Mutex
 	waiting []*task
@@ -94,6 +95,13 @@ func (q *queue) take(batch []*task, limit int) (_ []*task, open bool) {
 		q.room = nil
 	}
 	return batch, !q.closed || n > 0
+}
+
+// putBack returns tasks to the front, even of a queue that is full or closed.
+func (q *queue) putBack(tasks []*task) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.waiting = slices.Insert(q.waiting, 0, tasks...)
 }
 
 // len is how many tasks wait.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 )
 
 // ErrRecovering is the error of a payout request or an expiry in recovery mode: the wallet may still hold
@@ -40,6 +41,8 @@ type recoveryState struct {
 	stale   atomic.Bool // the stream may have events that are not folded
 	matters atomic.Bool // a payout request has to be checked against the state
 	reading sync.Mutex  // held while the stream is read
+
+	merchants merchantList
 
 	mu       sync.RWMutex
 	next     int64 // the first revision that is not folded
@@ -161,21 +164,30 @@ func (l *Ledger) EndRecovery(ctx context.Context, c domain.EndRecovery) error {
 	return err
 }
 
-func (l *Ledger) registeredMerchants(ctx context.Context) (merchants []string, _ error) {
-	for rec, err := range l.o.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 0) {
+// merchantList finds the merchants in the log. A call that runs out of time leaves its progress to the next.
+type merchantList struct {
+	mu   sync.Mutex
+	read eventstore.Position
+	ids  []string
+}
+
+func (m *merchantList) list(ctx context.Context, store eventstore.Store) ([]string, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for rec, err := range logindex.Continue(ctx, store, &m.read, []string{registered}) {
 		if err != nil {
 			return nil, fmt.Errorf("list the merchants: %w", err)
 		}
 		if merchant, ok := domain.MerchantOfStream(rec.Stream); ok {
-			merchants = append(merchants, merchant)
+			m.ids = append(m.ids, merchant)
 		}
 	}
-	return merchants, nil
+	return m.ids, nil
 }
 
 // tellMerchants gives every merchant a command, once for each name and recovery.
 func (l *Ledger) tellMerchants(ctx context.Context, name string, of Recovery, c domain.Command) error {
-	merchants, err := l.registeredMerchants(ctx)
+	merchants, err := l.recovery.merchants.list(ctx, l.o.Store)
 	if err != nil {
 		return err
 	}

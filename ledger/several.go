@@ -51,9 +51,9 @@ const (
 	readKeysEvery = 10 * time.Second
 	// keysAtOnce is how many keys are put into the index together.
 	keysAtOnce = 4_096
-	// foldedLong is how many events are worth a snapshot at once: a state that was lost to
-	// another writer may soon be lost again.
-	foldedLong = 1_024
+	// inlineCatchUp is how many events of other ledgers a loop adds to a cached state itself. It is more
+	// than a busy merchant gains while a load ends, so that one load does not lead to the next.
+	inlineCatchUp = 1_024
 )
 
 // highest is the position that the key index may take for read: appends of others lie between
@@ -144,7 +144,8 @@ func (l *Ledger) readKeys(ctx context.Context) error {
 }
 
 // confirm makes sure that a state, all of which is durable, has what others wrote to its stream
-// before the loop took its present tasks. moved says that it had not.
+// before the loop took its present tasks. moved says that it had not. A state that is far behind
+// leaves the cache instead, to be loaded.
 func (lp *loop) confirm(ctx context.Context, st *state) (moved bool, err error) {
 	if lp.l.several == nil || st.looked == lp.looks {
 		return false, nil
@@ -153,9 +154,13 @@ func (lp *loop) confirm(ctx context.Context, st *state) (moved bool, err error) 
 		return false, lp.away
 	}
 	head, err := lp.l.o.Store.Head(ctx, st.stream)
+	if err == nil && head-st.m.Rev > inlineCatchUp {
+		lp.leave(st)
+		return true, nil
+	}
 	if err == nil && head != st.m.Rev {
 		if moved = true; head > st.m.Rev {
-			err = lp.l.foldTail(ctx, st)
+			err = lp.l.foldTail(ctx, st, foldOptions{})
 		} else {
 			err = fmt.Errorf("%s ends at revision %d, before the revision already read: %w", st.stream, head, eventstore.ErrUnavailable)
 		}
@@ -221,12 +226,12 @@ func (lp *loop) confirmAll(ctx context.Context, batch []*task) {
 // foldAhead makes the states that these tasks need and that are not in memory, all at once: one by
 // one each would wait for the store. After another node has gone there are many.
 func (lp *loop) foldAhead(ctx context.Context, batch []*task) {
-	if lp.l.several == nil || len(batch) < 2 {
+	if lp.l.several == nil {
 		return
 	}
 	clear(lp.folded)
 	for _, t := range batch {
-		if t != nil && lp.states[t.stream] == nil && lp.doubts[t.stream] == nil {
+		if t != nil && lp.states[t.stream] == nil && lp.doubts[t.stream] == nil && lp.loads[t.stream] == nil {
 			lp.folded[t.stream] = nil
 		}
 	}
@@ -240,10 +245,14 @@ func (lp *loop) foldAhead(ctx context.Context, batch []*task) {
 		free <- struct{}{}
 		folding.Go(func() {
 			defer func() { <-free }()
-			if st, err := lp.l.fold(ctx, stream); err == nil { // else whoever needs it tries again, and is told
-				mu.Lock()
+			st, err := lp.l.foldInline(ctx, stream)
+			mu.Lock()
+			defer mu.Unlock()
+			switch { // after another error, whoever needs the state tries again
+			case err == nil:
 				lp.folded[stream] = st
-				mu.Unlock()
+			case errors.Is(err, errUnfinished):
+				lp.startLoad(st)
 			}
 		})
 	}

@@ -1,6 +1,9 @@
 package ledger
 
 import (
+	"context"
+	"sync/atomic"
+
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 )
@@ -25,6 +28,9 @@ type task struct {
 	needed   func(*domain.Merchant) bool // see ViewIf
 	reads    []domain.Command            // of a look: what they read is in memory for it
 	records  []domain.ColdKey            // of a look: these are too
+
+	ctx    context.Context        // the caller's, only for its values
+	parked atomic.Pointer[parked] // its latest wait for a load, if the caller may end that
 
 	decided decision
 	result  Result

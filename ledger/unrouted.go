@@ -49,12 +49,14 @@ func (l *Ledger) readUnrouted(ctx context.Context) error {
 	defer s.unrouted.Unlock()
 	keys := keyBatch{l: l}
 	next := s.next
+	var interrupted error // the next call continues
 	for rec, err := range l.o.Store.ReadStream(ctx, domain.UnroutedStream, next, eventstore.ReadOptions{}) {
-		if err == nil {
-			err = keys.add(&rec)
-		}
 		if err != nil {
-			return fmt.Errorf("read refusals of unknown merchants: %w", err)
+			interrupted = fmt.Errorf("read refusals of unknown merchants: %w", err)
+			break
+		}
+		if err := keys.add(&rec); err != nil {
+			return err
 		}
 		next = rec.Revision + 1
 	}
@@ -62,7 +64,7 @@ func (l *Ledger) readUnrouted(ctx context.Context) error {
 		return err
 	}
 	s.next = next
-	return nil
+	return interrupted
 }
 
 // refusedBefore answers t with the refusal that its key got before its merchant was registered,

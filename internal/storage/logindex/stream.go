@@ -33,6 +33,23 @@ func Read(ctx context.Context, store eventstore.Store, stream string, after even
 	return scan
 }
 
+// Continue yields the events of some types after *read, and advances it past every event that is
+// skipped or handled. A scan that runs out of time between two rare events thus keeps its progress.
+func Continue(ctx context.Context, store eventstore.Store, read *eventstore.Position, types []string) iter.Seq2[eventstore.Recorded, error] {
+	return func(yield func(eventstore.Recorded, error) bool) {
+		for e, err := range store.ReadAll(ctx, *read, eventstore.Filter{}, 0) {
+			if err != nil {
+				yield(e, err)
+				return
+			}
+			if slices.Contains(types, e.Type) && !yield(e, nil) {
+				return
+			}
+			*read = e.Position
+		}
+	}
+}
+
 func revisionAfter(ctx context.Context, store eventstore.Store, stream string, after eventstore.Position) (int64, error) {
 	if after == 0 {
 		return 0, nil
