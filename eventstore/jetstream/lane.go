@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"time"
 
 	"github.com/nats-io/nats.go"
 )
@@ -22,6 +23,7 @@ type lane struct {
 	store *Store
 	link  *link
 	slots chan struct{}
+	size  batchSize
 }
 
 func (s *Store) newLane(l *link, reads int) *lane {
@@ -32,13 +34,6 @@ func (s *Store) newLane(l *link, reads int) *lane {
 // over messages that it cannot read, so the caller must check what it gets.
 func (l *lane) fromAny(ctx context.Context, q getQuestion, h nats.Header) (got []*stored, err error) {
 	s := l.store
-	if q.Batch > 0 {
-		q.MaxBytes = batchBytes
-	}
-	body, err := json.Marshal(q)
-	if err != nil {
-		return nil, err
-	}
 	tries := 0
 	err = s.life.Patiently(ctx, s.o.Patience, passing, func(ctx context.Context) error {
 		select {
@@ -47,8 +42,17 @@ func (l *lane) fromAny(ctx context.Context, q getQuestion, h nats.Header) (got [
 		case <-ctx.Done():
 			return fmt.Errorf("%w: earlier reads are still waiting", errNoAnswer)
 		}
-		return briefly(ctx, &tries, func(ctx context.Context) (err error) {
+		return briefly(ctx, &tries, func(ctx context.Context) error {
+			if q.Batch > 0 {
+				q.MaxBytes = l.size.limit()
+			}
+			body, err := json.Marshal(q)
+			if err != nil {
+				return err
+			}
+			began := time.Now()
 			got, err = l.link.askMany(ctx, &nats.Msg{Subject: "$JS.API.DIRECT.GET." + s.o.Stream, Header: h, Data: body}, q.Batch > 0)
+			l.size.adapt(q.MaxBytes, got, time.Since(began))
 			return err
 		})
 	})
