@@ -116,7 +116,7 @@ func (s *Store) ensure(ctx context.Context) error {
 			return fmt.Errorf("stream not found: %w", fs.ErrNotExist)
 		}
 		i = &info{}
-		err = s.patiently(ctx, func(ctx context.Context) error {
+		err = s.patiently(ctx, s.link, func(ctx context.Context) error {
 			return s.writes.api(ctx, "STREAM.CREATE", s.wanted(s.link.conn.ConnectedClusterName() != ""), i)
 		})
 		switch {

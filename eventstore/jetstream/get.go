@@ -61,7 +61,7 @@ func (l *lane) fromLeader(ctx context.Context, q getQuestion) (*stored, error) {
 			Time    time.Time `json:"time"`
 		} `json:"message"`
 	}
-	err := l.store.patiently(ctx, func(ctx context.Context) error { return l.api(ctx, "STREAM.MSG.GET", q, &a) })
+	err := l.store.patiently(ctx, l.link, func(ctx context.Context) error { return l.api(ctx, "STREAM.MSG.GET", q, &a) })
 	if isAnswer(err, codeNoMessage) {
 		return nil, nil
 	}
@@ -95,9 +95,7 @@ func (l *link) askMany(ctx context.Context, m *nats.Msg, batch bool) (got []*sto
 		return nil, l.why(ctx, err)
 	}
 	for {
-		limited, cancel := context.WithTimeout(ctx, cutPatience)
-		a, err := answers.NextMsgWithContext(limited)
-		cancel()
+		a, err := answers.NextMsgWithContext(ctx)
 		if err != nil {
 			return nil, l.why(ctx, err)
 		}

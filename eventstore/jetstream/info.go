@@ -67,7 +67,7 @@ func (l *lane) askInfo(ctx context.Context, q infoQuestion) (*info, error) {
 
 // look is askInfo that waits for a leader.
 func (l *lane) look(ctx context.Context, q infoQuestion) (i *info, err error) {
-	err = l.store.patiently(ctx, func(ctx context.Context) (err error) {
+	err = l.store.patiently(ctx, l.link, func(ctx context.Context) (err error) {
 		i, err = l.askInfo(ctx, q)
 		return err
 	})

@@ -42,7 +42,7 @@ func (l *lane) fromAny(ctx context.Context, q getQuestion, h nats.Header) (got [
 		case <-ctx.Done():
 			return fmt.Errorf("%w: earlier reads are still waiting", errNoAnswer)
 		}
-		return briefly(ctx, &tries, func(ctx context.Context) error {
+		return l.link.briefly(ctx, &tries, func(ctx context.Context) error {
 			if q.Batch > 0 {
 				q.MaxBytes = l.size.limit()
 			}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // passing tells whether an error may be over soon: a connection that is cut, a stream that
@@ -27,6 +28,8 @@ const (
 	againPatience = 2 * time.Second
 	// soonTries is for how many tries that goes on. Then a server that is only slow has cutPatience.
 	soonTries = 6
+	// deliveryTime lets a response that has arrived reach its caller.
+	deliveryTime = 50 * time.Millisecond
 	// absentTries is how often, over about three seconds, the stream must be reported as absent.
 	absentTries = 20
 )
@@ -45,9 +48,26 @@ func briefly(ctx context.Context, tries *int, try func(context.Context) error) e
 	return try(ctx)
 }
 
+// briefly also waits for the responses that are queued on the connection when the time is over. Asking
+// again for one of them would only slow the connection further. ctx must have a deadline.
+func (l *link) briefly(ctx context.Context, tries *int, try func(context.Context) error) error {
+	return briefly(ctx, tries, func(limited context.Context) error {
+		drained, cancel := context.WithCancelCause(ctx)
+		defer cancel(nil)
+		stop := context.AfterFunc(limited, func() {
+			if l.conn.FlushWithContext(drained) == nil { // the pong follows all that the server had queued
+				_ = clock.Sleep(drained, deliveryTime)
+			}
+			cancel(errNoAnswer)
+		})
+		defer stop()
+		return try(drained)
+	})
+}
+
 // patiently asks a question that changes nothing until it is answered, at most as long as
 // the store's patience.
-func (s *Store) patiently(ctx context.Context, ask func(context.Context) error) error {
+func (s *Store) patiently(ctx context.Context, on *link, ask func(context.Context) error) error {
 	tries := 0
 	// A cluster that is starting may not know the stream yet; one that keeps saying so has lost it.
 	absent := 0
@@ -58,5 +78,5 @@ func (s *Store) patiently(ctx context.Context, ask func(context.Context) error) 
 		}
 		return passing(err)
 	}
-	return s.life.Patiently(ctx, s.o.Patience, again, func(ctx context.Context) error { return briefly(ctx, &tries, ask) })
+	return s.life.Patiently(ctx, s.o.Patience, again, func(ctx context.Context) error { return on.briefly(ctx, &tries, ask) })
 }
