@@ -2,26 +2,42 @@ package backfill
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections"
 )
 
 // maxDisagreements bounds what a Disagreement lists: one that goes through all
 // payouts is one fault.
 const maxDisagreements = 10
 
+// awaitViews waits for as long as the views advance.
+func awaitViews(ctx context.Context, books Books, tail eventstore.Position) error {
+	reached := map[string]eventstore.Position{} // by view
+	for {
+		limited, cancel := context.WithTimeout(ctx, catchUpTimeout)
+		err := books.CaughtUp(limited, tail)
+		cancel()
+		lag, behind := errors.AsType[*projections.Lag](err)
+		if !behind || lag.Position <= reached[lag.View] {
+			return err
+		}
+		reached[lag.View] = lag.Position
+	}
+}
+
 // conclude adds up the answers and compares them with the three books: the
 // wallets, the records, and the rail's own. Nothing of a result is shown if they
 // do not agree to the cent.
 func (r *run) conclude(ctx context.Context) (*Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, catchUpTimeout)
-	defer cancel()
 	tail, err := r.Store.Tail(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read the log's tail: %w", err)
 	}
-	if err := r.Books.CaughtUp(ctx, tail); err != nil {
+	if err := awaitViews(ctx, r.Books, tail); err != nil {
 		return nil, err
 	}
 	result := r.tally()

@@ -63,7 +63,7 @@ const (
 	// DefaultRowTimeout is long: thousands of rows may be ahead of one in a
 	// sender's queue.
 	DefaultRowTimeout = 2 * time.Minute
-	// catchUpTimeout bounds the wait for the views after the last row.
+	// catchUpTimeout is how long a view may stand still after the last row.
 	catchUpTimeout = 5 * time.Minute
 	// maxInFlight bounds the merchants that are worked on at once: enough to
 	// share every sync of the log, few enough for a rail.

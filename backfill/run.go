@@ -33,6 +33,9 @@ func Run(ctx context.Context, in *Input, parts Parts) (*Result, error) {
 	if err := r.refuseOtherPlan(ctx); err != nil {
 		return nil, err
 	}
+	if err := r.loadMerchants(ctx); err != nil {
+		return nil, err
+	}
 	if err := r.issueSubjects(ctx); err != nil {
 		return nil, err
 	}
@@ -65,12 +68,23 @@ func Run(ctx context.Context, in *Input, parts Parts) (*Result, error) {
 	return result, nil
 }
 
+// loadMerchants loads those of a resumed run, which may take longer than a row may wait.
+func (r *run) loadMerchants(ctx context.Context) error {
+	for _, merchant := range r.resumed {
+		if err := r.Ledger.View(ctx, merchant, func(*domain.Merchant) {}); err != nil {
+			return fmt.Errorf("load merchant %s: %w", merchant, err)
+		}
+	}
+	return nil
+}
+
 // run is one run under way.
 type run struct {
 	in *Input
 	Parts
 	queues    []*queue
-	owner     string // account id of every owner
+	resumed   []string // merchants that are in the log already
+	owner     string   // account id of every owner
 	customers map[string]domain.Subject
 	phones    map[string]domain.Subject
 	orders    orders.Table
@@ -143,6 +157,7 @@ func (r *run) refuseOtherPlan(ctx context.Context) error {
 			if err != nil {
 				return fmt.Errorf("look up merchant %s: %w", m, err)
 			}
+			r.resumed = append(r.resumed, m)
 			if meta.Key != key {
 				others = append(others, m)
 			}

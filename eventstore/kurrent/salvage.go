@@ -2,6 +2,7 @@ package kurrent
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/amends-ledger/amends/eventstore"
@@ -56,7 +57,7 @@ func (s *Store) salvagePage(ctx context.Context, name string, from int64, backwa
 
 // locate lists the positions of the ledger's events in a stream. Only its first call for a stream
 // searches all of $all.
-func (s *Store) locate(ctx context.Context, name string) ([]uint64, error) {
+func (s *Store) locate(ctx context.Context, name string) (_ []uint64, err error) {
 	select {
 	case s.salvage.turn <- struct{}{}:
 		defer func() { <-s.salvage.turn }()
@@ -64,7 +65,12 @@ func (s *Store) locate(ctx context.Context, name string) ([]uint64, error) {
 		return nil, ctx.Err()
 	}
 	known := s.salvage.streams[name]
-	delete(s.salvage.streams, name) // after an error the search starts again
+	defer func() {
+		interrupted := ctx.Err() != nil || errors.Is(err, eventstore.ErrUnavailable)
+		if err != nil && !interrupted { // the log may be another one now
+			delete(s.salvage.streams, name)
+		}
+	}()
 	end, _, err := s.recordAt(ctx, endOfAll)
 	if err != nil {
 		return nil, err
@@ -91,6 +97,8 @@ func (s *Store) locate(ctx context.Context, name string) ([]uint64, error) {
 				known.positions = append(known.positions, w.position)
 			}
 		}
+		known.through = min(c.at, end.position) // a caller that runs out of time leaves its progress to the next
+		s.salvage.streams[name] = known
 	}
 	known.through = end.position
 	s.salvage.streams[name] = known

@@ -120,11 +120,14 @@ func (r Reader) Merchants(ctx context.Context, merchant string) (all []string, e
 
 // CountMerchants counts the merchants in the log, up to a limit. It needs no view.
 func (r Reader) CountMerchants(ctx context.Context, limit int) (n int, err error) {
-	for _, err := range r.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, limit) {
+	for _, err := range r.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 0) {
 		if err != nil {
 			return 0, err
 		}
 		n++
+		if n == limit { // a limit on the read would bypass the index, and scan the log for each request
+			break
+		}
 	}
 	return n, nil
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/patience"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
@@ -32,8 +33,8 @@ const (
 	// exportsKept limits the files that can be fetched, and exportsKeptEach those of one
 	// merchant, whose oldest is dropped for a new one.
 	exportsKept, ExportsKeptEach = 64, 8
-	// exportTime limits the writing of one file: ten million rows take minutes.
-	exportTime = 15 * time.Minute
+	// exportStall ends an export that writes nothing for so long. Otherwise only its size limits it.
+	exportStall = 15 * time.Minute
 	// exportLife is how long a file can be fetched.
 	exportLife = 24 * time.Hour
 	// maxExportBytes limits one file, and with exportsKept the disk space of all.
@@ -96,17 +97,18 @@ func (s *Handlers) exportQueue(c *route.Call) *jobs.Queue[exportData] {
 // runExport writes the file of an export.
 func (s *Handlers) runExport(ctx context.Context, run *jobs.Run, e exportData) (exportData, error) {
 	limit := int64(math.MaxInt64)
+	progressed := func() {}
 	if !e.Owned {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, exportTime)
-		defer cancel()
+		var stop func()
+		ctx, progressed, stop = patience.UntilStalled(ctx, exportStall)
+		defer stop()
 		limit = maxExportBytes
 	}
 	var manifest export.Manifest
 	write, err := s.exporter(ctx, &route.Call{Merchant: e.Merchant, Owned: e.Owned, Actor: domain.ParseActor(e.By)}, e.Request, query.Resumer{Name: e.Reader, Epoch: e.Epoch})
 	if err == nil {
 		err = run.WriteFile(ctx, func(w io.Writer) (err error) {
-			manifest, err = write(ctx, &boundedWriter{w, limit}, &run.Done)
+			manifest, err = write(ctx, &boundedWriter{patience.Writer{To: w, Progressed: progressed}, limit}, &run.Done)
 			return err
 		})
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
@@ -107,7 +108,7 @@ func (q *disabledQuotas) catchUp(ctx context.Context, log eventstore.Store) erro
 	if err != nil {
 		return err
 	}
-	for rec, err := range log.ReadAll(ctx, q.read, quotaEvents, 0) {
+	for rec, err := range logindex.Continue(ctx, log, &q.read, quotaEvents.Types) {
 		if err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 )
 
 // erasureCauses tells requested erasures from those of the retention period. It follows the log,
@@ -60,8 +61,8 @@ func (c *erasureCauses) catchUp(ctx context.Context, log eventstore.Store) error
 	if c.byPseudonym == nil {
 		c.byPseudonym = map[string][]recordedErasure{}
 	}
-	filter := eventstore.Filter{Types: []string{domain.TypeName(domain.PersonalDataErased{})}}
-	for rec, err := range log.ReadAll(ctx, c.read, filter, 0) {
+	types := []string{domain.TypeName(domain.PersonalDataErased{})}
+	for rec, err := range logindex.Continue(ctx, log, &c.read, types) {
 		if err != nil {
 			return err
 		}
@@ -82,9 +83,7 @@ func (c *erasureCauses) catchUp(ctx context.Context, log eventstore.Store) error
 		for _, pseudonym := range e.pseudonyms {
 			c.byPseudonym[pseudonym] = append(c.byPseudonym[pseudonym], recorded)
 		}
-		c.read = rec.Position
 	}
-	c.read = max(c.read, tail)
 	return nil
 }
 
