@@ -22,10 +22,10 @@ const (
 	reloadSeconds = "3"
 )
 
-// isPreparing reports whether a read failed because a view has not caught up with the log.
+// isPreparing reports whether a read failed because a view or a merchant has not caught up with the log.
 func isPreparing(err error) bool {
 	p, ok := errors.AsType[*types.Problem](err)
-	return ok && (p.Code == "VIEW_BEHIND" || p.Code == "VIEW_NOT_READY")
+	return ok && (p.Code == "VIEW_BEHIND" || p.Code == "VIEW_NOT_READY" || p.Code == "MERCHANT_LOADING")
 }
 
 // viewWatch sees every read of one visit. Handlers leave out what they fail to read, and a page

@@ -88,7 +88,7 @@ func (p *Problem) Unprocessed() bool {
 }
 
 var unprocessedCodes = []string{
-	"BUSY", "DISK_FULL", "OPENING", "ORDER_SOURCE_UNAVAILABLE", "OVERLOADED", "RATE_LIMITED", "TOKENS_UNAVAILABLE", "UPGRADE_PENDING",
+	"BUSY", "DISK_FULL", "MERCHANT_LOADING", "OPENING", "ORDER_SOURCE_UNAVAILABLE", "OVERLOADED", "RATE_LIMITED", "TOKENS_UNAVAILABLE", "UPGRADE_PENDING",
 }
 
 // Error has the code and the detail, then each invalid field and failed rule, the fix, and the

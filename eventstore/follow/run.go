@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/patience"
 	"github.com/amends-ledger/amends/internal/storage/consumer"
 )
 
@@ -75,7 +76,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	if err := f.restore(ctx); err != nil {
 		return fmt.Errorf("follow events for %s: %w", f.o.Name, err)
 	}
-	workCtx, endWork := context.WithCancel(context.WithoutCancel(ctx))
+	workCtx, endWork := context.WithCancel(patience.Short(context.WithoutCancel(ctx)))
 	defer endWork()
 	defer f.stopWith(ctx)() // the reader may be waiting for room
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/patience"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
@@ -45,7 +46,7 @@ const linksTimeout = 20 * time.Second
 // endLinks replaces the claim links that removed logins, or the accounts of revoked tokens, have seen.
 // The caller must learn of a failure, because the links still work.
 func (s *Handlers) endLinks(ctx context.Context, changes []domain.RecordAccess) (failed error) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), linksTimeout)
+	ctx, cancel := context.WithTimeout(patience.Full(context.WithoutCancel(ctx)), linksTimeout)
 	defer cancel()
 	for _, change := range changes {
 		revoked := change.Action == domain.AccessTokenRevoked || change.Action == domain.AccessAllRevoked

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/patience"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -187,7 +188,8 @@ func Failure(lang explain.Lang, f domain.Failure, about explain.Context) types.F
 func (s *Commands) Zone(ctx context.Context, merchant string) *time.Location {
 	name := ""
 	if merchant != "" {
-		if err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { name = m.Profile.Zone }); err != nil {
+		// It waits for a load, because days in UTC would pass for the merchant's.
+		if err := s.Ledger.View(patience.Full(ctx), merchant, func(m *domain.Merchant) { name = m.Profile.Zone }); err != nil {
 			return time.UTC // the words lose their local times, the answer keeps its figures
 		}
 	}
@@ -273,7 +275,7 @@ func (s *Commands) Failed(ctx context.Context, c *Call, err error) *Problem {
 
 // passing are codes of faults that mend themselves and may come in numbers: metrics
 // count them.
-var passing = []string{"BUSY", "CLOSING", "OVERLOADED", "TIMEOUT", "VIEW_BEHIND", "NOT_CONFIGURED", "ORDER_SOURCE_UNAVAILABLE"}
+var passing = []string{"BUSY", "CLOSING", "MERCHANT_LOADING", "OVERLOADED", "TIMEOUT", "VIEW_BEHIND", "NOT_CONFIGURED", "ORDER_SOURCE_UNAVAILABLE"}
 
 // RecordExport stores who receives personal data in bulk. Call it before sending the data, and send
 // nothing if it fails. A call about no merchant is recorded as covering all of them.

@@ -14,6 +14,7 @@ import (
 	"github.com/klauspost/compress/gzhttp"
 
 	"github.com/amends-ledger/amends/internal/deadline"
+	"github.com/amends-ledger/amends/internal/patience"
 )
 
 // RequestHeader carries the id by which a request is found in the log.
@@ -81,6 +82,7 @@ func (s *Router) logged(next http.Handler) http.Handler {
 		// which may last, set deadlines of their own. Where there is no connection
 		// there is nothing to wait for.
 		if !owned(r.Context()) {
+			r = r.WithContext(patience.Short(r.Context()))
 			ctl, body := http.NewResponseController(w), s.bodyTime(r)
 			_ = ctl.SetWriteDeadline(began.Add(body - s.BodyTimeout + s.Timeout + answerTime))
 			if r.ContentLength != 0 {

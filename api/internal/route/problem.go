@@ -148,6 +148,7 @@ var faults = []struct {
 	{epochs.ErrDiverged, http.StatusServiceUnavailable, "LOG_UNAVAILABLE", "ask the operator to run amends doctor; after the repair, retry with the same Idempotency-Key", 5},
 	{eventstore.ErrUnknownOutcome, http.StatusConflict, "IN_FLIGHT", "retry with the same Idempotency-Key to get the result; the request is applied at most once", 1},
 	{eventstore.ErrFull, http.StatusInsufficientStorage, "DISK_FULL", "the request had no effect; retry with the same Idempotency-Key", 30},
+	{ledger.ErrLoading, http.StatusServiceUnavailable, "MERCHANT_LOADING", "retry with the same Idempotency-Key; the operator sees the progress in Health", 2},
 	{ledger.ErrBusy, http.StatusServiceUnavailable, "BUSY", "the request had no effect; retry with the same Idempotency-Key", 1},
 	{safefile.ErrBusy, http.StatusServiceUnavailable, "BUSY", "retry with the same Idempotency-Key", 1},
 	{ledger.ErrClosed, http.StatusServiceUnavailable, "CLOSING", "the request had no effect; retry with the same Idempotency-Key", 5},

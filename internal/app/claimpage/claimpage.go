@@ -23,8 +23,10 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/patience"
 	"github.com/amends-ledger/amends/internal/storage/readfloor"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -182,15 +184,16 @@ func (p *Pages) serve(w http.ResponseWriter, r *http.Request, handler func(*visi
 	if r.Pattern == uploadRoute {
 		timeout += uploadTimeout
 	}
-	ctx, cancel := context.WithTimeout(readfloor.With(r.Context()), timeout)
+	ctx, cancel := context.WithTimeout(patience.Short(readfloor.With(r.Context())), timeout)
 	defer cancel()
 	v := &visit{Pages: p, w: w, r: r.WithContext(ctx), now: p.o.Clock.Now(), token: r.PathValue("token")}
 	err := handler(v)
 	limited, isLimited := errors.AsType[rateLimited](err)
 	_, viewBehind := errors.AsType[*projections.Lag](err)
+	preparing := viewBehind || errors.Is(err, ledger.ErrLoading)
 	switch {
 	case err == nil:
-	case viewBehind && r.Method == http.MethodGet && !errors.Is(err, projections.ErrStopped):
+	case preparing && r.Method == http.MethodGet && !errors.Is(err, projections.ErrStopped):
 		w.Header().Set("Refresh", reloadSeconds)
 		w.Header().Set("Retry-After", reloadSeconds)
 		v.message(http.StatusServiceUnavailable, "preparing")

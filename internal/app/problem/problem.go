@@ -183,6 +183,7 @@ var kinds = []struct {
 	{safefile.ErrBusy, ExitUnavailable, "BUSY", "", "rerun the command"},
 	{safefile.ErrExposed, ExitNotAllowed, "EXPOSED", "", "chmod 600 the file; then run amends token keys rotate, and amends token keys revoke with the old key"},
 	{safefile.ErrOwner, ExitNotAllowed, "NOT_ALLOWED", "", "run the command as the user that the server runs as"},
+	{ledger.ErrLoading, ExitUnavailable, "MERCHANT_LOADING", "this node has no current snapshot of the merchant", "rerun the command; what was loaded is kept"},
 	{ledger.ErrBusy, ExitUnavailable, "BUSY", "", "rerun the command"},
 	{ledger.ErrUpgradePending, ExitUnavailable, "UPGRADE_PENDING", "all nodes must apply the same rules", "upgrade or stop that node, then repeat the command"},
 	{ledger.ErrReleaseTooOld, ExitConflict, "RELEASE_TOO_OLD", "this release would ignore some of the ledger's rules", "install the release that last served the ledger"},
