@@ -55,6 +55,8 @@ type Fake struct {
 	lag     int // the number of stream reads that still miss the newest record
 
 	reads, metadataReads int
+
+	stall atomic.Pointer[stall]
 }
 
 // Counts is the work that a fake has done since it started.

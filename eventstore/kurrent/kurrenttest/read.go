@@ -27,6 +27,9 @@ func (n *Node) Read(q *streams.ReadReq, call streams.Streams_ReadServer) error {
 	if err := n.requireLeader(ctx); err != nil {
 		return err
 	}
+	if err := n.fake.awaitResume(ctx, stream, o); err != nil {
+		return err
+	}
 	var responses []*streams.ReadResp
 	var err error
 	n.fake.mu.Lock()

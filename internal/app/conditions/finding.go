@@ -3,6 +3,7 @@ package conditions
 import (
 	"cmp"
 	"context"
+	"errors"
 	"sync"
 	"time"
 
@@ -13,7 +14,9 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/patience"
 	"github.com/amends-ledger/amends/internal/workflow/recommended"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/webhooks"
@@ -121,7 +124,7 @@ func (s *Source) check(ctx context.Context, r *Row) result {
 	if s.Node == nil && !r.offline {
 		return result{}
 	}
-	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	ctx, cancel := context.WithTimeout(patience.Short(ctx), checkTimeout)
 	defer cancel()
 	found, err := r.find(s, ctx)
 	for i := range found {
@@ -149,7 +152,7 @@ func findings(results []result) (all []Finding) {
 		all = append(all, r.found...)
 	}
 	for i, r := range results {
-		if r.err != nil {
+		if r.err != nil && !errors.Is(r.err, ledger.ErrLoading) { // merchantLoading reports that
 			all = append(all, Finding{Name: componentFailed, Subject: Table[i].Name, Doctor: Table[i].Doctor, Detail: r.err.Error()})
 		}
 	}

@@ -117,7 +117,7 @@ func (s *Source) settingsUnapplied(context.Context) (all []Finding, _ error) {
 }
 
 // ownRows are the checks of /readyz whose causes have rows of their own.
-var ownRows = []string{"log", "clock", "history", "nodes", "views", node.ProvidersCheck}
+var ownRows = []string{"log", "clock", "history", "nodes", "views", node.ProvidersCheck, node.MerchantsCheck}
 
 func (s *Source) componentFailed(ctx context.Context) (all []Finding, _ error) {
 	ready := s.Ready

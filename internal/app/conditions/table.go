@@ -195,6 +195,10 @@ var Table = []*Row{
 		When: "a ledger with a real rail has no continuous backup, and no other from the last 26 hours",
 	},
 	{
+		Name: "merchant_loading", Warning: true, Topic: notices.Server, Doctor: "components", find: (*Source).merchantLoading, instant: true,
+		When: "a node [reads a large merchant's events](../operating/capacity.md#loading-a-merchant), because it has no current snapshot",
+	},
+	{
 		Name: "clock_unverified", Warning: true, Topic: notices.Server, Doctor: "clock", find: (*Source).clockUnverified, instant: true,
 		When: "a ledger with a real rail started after a pause, and no other clock has agreed since",
 	},

@@ -155,7 +155,7 @@ func (m *Node) join(ctx context.Context, me members.Member) error {
 	}
 	standby := func() bool {
 		m.Live.ReportMissing()
-		return len(m.Missing()) > 0 || m.otherViews.Load()
+		return len(m.Missing()) > 0 || m.otherViews.Load() || m.preloading.Load()
 	}
 	m.Members, err = members.Join(ctx, members.Options{Board: board{m.shared}, Me: me, Log: slog.Default(), Fit: fit, Standby: standby})
 	if err != nil {

@@ -37,6 +37,7 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 		wall = types.Check{Name: "clock", Detail: err.Error() + "; commands are suspended until the clock is right, or you run amends clock confirm"}
 	}
 	checks := []types.Check{log, parts, wall}
+	checks = append(checks, m.preloadChecks()...)
 	for _, lack := range m.unresolved {
 		checks = append(checks, types.Check{Name: SecretsCheck, Detail: "this node takes no work, because it cannot resolve a secret of " + lack})
 	}

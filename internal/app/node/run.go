@@ -108,6 +108,7 @@ type Node struct {
 	startTail    eventstore.Position // the log's tail when the node was opened
 	otherViews   atomic.Bool         // the shared views may be those of another release
 	viewsStarted atomic.Bool         // see viewsStarting
+	preloading   atomic.Bool         // see startPreload
 
 	Closing Closers
 	failed  chan struct{} // closed when a part has ended by itself
@@ -222,6 +223,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		m.otherViews.Store(m.DB != nil && p.Options.Views != "")
 		if p.Serves {
 			m.findUnresolved()
+			m.planPreload()
 		}
 		if err := m.join(ctx, p.Me); err != nil {
 			return nil, err
@@ -254,6 +256,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	default:
 		m.Start("views", m.Runner.Run)
 	}
+	m.startPreload()
 	if m.Checkpoints != nil {
 		m.Start("checkpoint signer", m.Checkpoints.Run)
 	}

@@ -135,6 +135,7 @@ var conditionCases = map[string]conditionCase{
 		w.kurrent.Restore(earlier)
 		w.undo = func() { w.kurrent.Restore(later) }
 	}},
+	"merchant_loading": {prepare: onKurrent, raise: startSlowLoad},
 	"recovery": {
 		raise: startRecovery,
 		clear: func(w *watched) { w.must(w.service.Ledger.EndRecovery(w.t.Context(), domain.EndRecovery{})) },
