@@ -32,6 +32,7 @@ contents:
   - {src: "${SOURCE}/deploy/shops/shopxo.grants.sql", dst: /usr/share/amends/shops/shopxo.grants.sql, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/shops/shopxo.sql", dst: /usr/share/amends/shops/shopxo.sql, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/LICENSE", dst: /usr/share/doc/amends/copyright, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/CHANGELOG.md", dst: /usr/share/doc/amends/CHANGELOG.md, expand: true, file_info: {mode: 0644}}
 scripts:
   postinstall: deploy/package/postinstall.sh
   preremove: deploy/package/preremove.sh
