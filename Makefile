@@ -146,7 +146,7 @@ vuln: build
 # The codecs come first, because every later step compiles them.
 ## generate: rewrite generated code, reference pages and expected output; review the diff
 generate:
-	$(GO) generate ./domain
+	$(GO) generate ./domain ./console/internal/manual
 	$(GO) test -vet=off -count=1 ./domain -run 'StoredEvents|Scripts' -write-examples -rewrite
 	$(GO) test -vet=off -count=1 ./explain -run Golden -update
 	$(GO) run ./internal/dev/test/docgen

@@ -4,57 +4,82 @@ import (
 	"io/fs"
 	"path"
 	"slices"
+	"strings"
 )
 
-type section struct {
-	Title string
-	Links []link
+// readingOrder groups the pages by task. A page belongs to the first pattern that it matches,
+// so a new page is listed without an entry here.
+var readingOrder = []struct{ title, patterns string }{
+	{"manual.guides", "start.md console.md limits.md disputes.md books.md audit.md troubleshooting.md faq.md concepts.md"},
+	{"manual.integration", "quickstart.md command-line.md pay-panel.md order-source.md webhooks.md events.md library.md analysts.md automated-agents.md"},
+	{"manual.operating", `operating/README.md operating/install.md operating/configure.md operating/security.md operating/history.md
+		operating/live.md operating/rails.md operating/sms.md operating/claims.md operating/first-day.md operating/backup.md
+		operating/monitor.md operating/notices.md operating/recover.md operating/upgrade.md changelog.md operating/*`},
+	{"manual.reference", "reference/README.md reference/* *.md"},
+	{"manual.internals", "internals/*"},
+	{chineseGroup, "zh/start.md zh/guide.md zh/faq.md zh/books.md zh/install.md zh/live.md zh/rails.md zh/sms.md zh/backup.md zh/recover.md zh/*"},
 }
 
-// firstPages lead their folder's list, in reading order. The others follow by name.
-var firstPages = []string{"README.md", "start.md", "console.md", "guide.md", "faq.md", "concepts.md", "install.md", "first-day.md", "live.md"}
+const (
+	chineseGroup = "manual.chinese"
+	// previewHeadings fill about three lines below a title in the list of pages.
+	previewHeadings = 5
+)
 
-func rank(p page) int {
-	if i := slices.Index(firstPages, path.Base(p.Name)); i >= 0 {
-		return i
-	}
-	return len(firstPages)
+type group struct {
+	Title string // a message key
+	Pages []*page
 }
 
-// contents lists all pages by folder, starting with the list's own.
-func contents(name string, pages []page) page {
-	list := page{Name: name}
-	list.Title = list.Say("manual.title")
-	pages = slices.Clone(pages)
-	slices.SortStableFunc(pages, func(a, b page) int { return rank(a) - rank(b) })
-	for _, folder := range []struct{ name, title string }{
-		{"", "manual.guides"},
-		{"operating/", "manual.operating"},
-		{"reference/", "manual.reference"},
-		{"internals/", "manual.internals"},
-		{chinese, "manual.chinese"},
-	} {
-		s := section{Title: list.Say(folder.title)}
-		for _, p := range pages {
-			if dir, _ := path.Split(p.Name); dir == folder.name {
-				s.Links = append(s.Links, link{p.Title, Root + p.Name})
+// Has reports whether the named page is in the group.
+func (g group) Has(name string) bool {
+	return slices.ContainsFunc(g.Pages, func(p *page) bool { return p.Name == name })
+}
+
+func groupPages(pages []*page) (groups []group) {
+	listed := map[*page]bool{}
+	for _, row := range readingOrder {
+		g := group{Title: row.title}
+		for pattern := range strings.FieldsSeq(row.patterns) {
+			for _, p := range pages {
+				matches, _ := path.Match(pattern, p.Name) // the patterns are constant and valid
+				if matches && !listed[p] {
+					listed[p] = true
+					g.Pages = append(g.Pages, p)
+				}
 			}
 		}
-		at := len(list.Sections)
-		if folder.name == name {
-			at = 0
-		}
-		list.Sections = slices.Insert(list.Sections, at, s)
+		groups = append(groups, g)
 	}
-	return list
+	return groups
+}
+
+// groupsFor puts the pages in the reader's language first.
+func (b *book) groupsFor(p *page) []group {
+	if !p.inChinese() {
+		return b.groups
+	}
+	i := slices.IndexFunc(b.groups, func(g group) bool { return g.Title == chineseGroup })
+	return slices.Concat(b.groups[i:i+1], b.groups[:i], b.groups[i+1:])
+}
+
+// Preview returns the headings that describe the page in the list of pages.
+func (p *page) Preview() []link { return p.Outline[:min(len(p.Outline), previewHeadings)] }
+
+// Opening describes a page that has no headings.
+func (p *page) Opening() string {
+	if len(p.sections) == 0 {
+		return ""
+	}
+	return excerpt(p.sections[0].text, 0)
 }
 
 // listFolder is the target of a link to a folder, such as that of the schemas.
-func listFolder(files fs.FS, name string) (page, error) {
+func listFolder(files fs.FS, name string) (*page, error) {
 	entries, err := fs.ReadDir(files, name)
-	var s section
+	p := &page{Name: name, Title: name}
 	for _, entry := range entries {
-		s.Links = append(s.Links, link{entry.Name(), path.Join(Root, name, entry.Name())})
+		p.Files = append(p.Files, link{entry.Name(), path.Join(Root, name, entry.Name())})
 	}
-	return page{Name: name, Title: name, Sections: []section{s}}, err
+	return p, err
 }

@@ -15,18 +15,44 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
-// readPage renders a Markdown file. Raw HTML is left out.
-func readPage(files fs.FS, name string) (page, error) {
-	p := page{Name: name}
+func readPage(files fs.FS, name string) (*page, error) {
 	source, err := fs.ReadFile(files, name)
 	if err != nil {
-		return p, err
+		return nil, err
 	}
+	return parsePage("docs/"+name, source)
+}
+
+// pageName returns the address below Root of a file in the repository, if the manual has that file.
+func pageName(file string) (string, bool) {
+	if file == changelogFile {
+		return changelogPage, true
+	}
+	return strings.CutPrefix(file, "docs/")
+}
+
+// parsePage renders a Markdown file, named by its path in the repository. Raw HTML is left out.
+func parsePage(file string, source []byte) (*page, error) {
+	name, _ := pageName(file)
+	p := &page{Name: name}
 	// The content policy forbids the style attributes that align cells by default.
 	tables := extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
 	markdown := goldmark.New(goldmark.WithExtensions(tables, extension.TaskList))
 	document := markdown.Parser().Parse(text.NewReader(source))
+	p.readSections(document, source)
+	for _, l := range descendants[*ast.Link](document) {
+		resolve(l, file, source)
+	}
+	var body strings.Builder
+	err := markdown.Renderer().Render(&body, source, document)
+	p.Body = template.HTML(body.String()) //nolint:gosec // goldmark escapes it
+	return p, err
+}
+
+// readSections gives each heading its ID, and the page its title, outline and searchable text.
+func (p *page) readSections(document ast.Node, source []byte) {
 	taken := anchors{}
+	var above []string
 	for _, heading := range descendants[*ast.Heading](document) {
 		title := plainText(heading, source)
 		id := taken.add(title)
@@ -37,27 +63,31 @@ func readPage(files fs.FS, name string) (page, error) {
 		case 2:
 			p.Outline = append(p.Outline, link{title, "#" + id})
 		}
+		var blocks []string
+		for n := heading.NextSibling(); n != nil && n.Kind() != ast.KindHeading; n = n.NextSibling() {
+			blocks = append(blocks, plainText(n, source))
+		}
+		above = above[:min(len(above), heading.Level-1)]
+		s := section{heading: link{title, p.Href() + "#" + id}, trail: strings.Join(above, " › "), text: strings.Join(blocks, " ")}
+		s.foldedHeading, s.foldedTrail, s.foldedText = fold(title), fold(s.trail), fold(s.text)
+		p.sections = append(p.sections, s)
+		above = append(above, title)
 	}
-	for _, l := range descendants[*ast.Link](document) {
-		p.resolve(l, source)
-	}
-	var body strings.Builder
-	err = markdown.Renderer().Render(&body, source, document)
-	p.Body = template.HTML(body.String()) //nolint:gosec // goldmark escapes it
-	return p, err
 }
 
-// resolve adapts a link that only works in the source tree. The list of pages stands in for the
-// README, and any other file outside docs/ is named instead of linked.
-func (p page) resolve(l *ast.Link, source []byte) {
+// resolve turns a link between files into one between pages. The list of pages stands in for the
+// README, and any other file that the manual lacks is named instead of linked.
+func resolve(l *ast.Link, from string, source []byte) {
 	to, err := url.Parse(string(l.Destination))
-	if err != nil || to.IsAbs() {
+	if err != nil || to.IsAbs() || to.Path == "" {
 		return
 	}
-	file, outside := strings.CutPrefix(path.Join(path.Dir(p.Name), to.Path), "../")
+	file := path.Join(path.Dir(from), to.Path)
+	name, inManual := pageName(file)
 	switch {
-	case !outside:
-		l.Destination = []byte(strings.TrimSuffix(string(l.Destination), "/"))
+	case inManual:
+		to.Path = Root + name
+		l.Destination = []byte(to.String())
 	case file == "README.md":
 		l.Destination = []byte(Root)
 	case file == "README.zh-CN.md":
@@ -80,15 +110,24 @@ func descendants[T ast.Node](parent ast.Node) (found []T) {
 	return found
 }
 
+// plainText returns a node's words and code, separated by single spaces.
 func plainText(node ast.Node, source []byte) string {
 	var b strings.Builder
-	for _, part := range descendants[*ast.Text](node) {
-		b.Write(part.Value(source))
-		if part.SoftLineBreak() {
+	for _, part := range append(descendants[ast.Node](node), node) {
+		if part.Type() == ast.TypeBlock {
 			b.WriteByte(' ')
 		}
+		switch part := part.(type) {
+		case *ast.Text:
+			b.Write(part.Value(source))
+			if part.SoftLineBreak() {
+				b.WriteByte(' ')
+			}
+		case *ast.FencedCodeBlock, *ast.CodeBlock:
+			b.Write(part.Lines().Value(source))
+		}
 	}
-	return b.String()
+	return strings.Join(strings.Fields(b.String()), " ")
 }
 
 // anchors are the IDs of a page's headings. They follow GitHub, because goldmark's own drop Chinese.
