@@ -12,6 +12,7 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/extension"
+	tableast "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/text"
 )
 
@@ -123,6 +124,8 @@ func plainText(node ast.Node, source []byte) string {
 			if part.SoftLineBreak() {
 				b.WriteByte(' ')
 			}
+		case *tableast.TableCell:
+			b.WriteString("· ")
 		case *ast.FencedCodeBlock, *ast.CodeBlock:
 			b.Write(part.Lines().Value(source))
 		}

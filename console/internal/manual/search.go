@@ -41,35 +41,39 @@ func fold(s string) string {
 
 func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }
 
-// query holds a search's terms. A section must have every word. Chinese has no spaces between
-// words, so it is split into overlapping pairs of characters. Every other pair spans two words,
-// so half of them are enough.
+// query holds a search's terms. A section must have every required one, and half of the optional ones.
 type query struct {
-	phrase       string
-	words, pairs []string
+	phrase             string
+	required, optional []string
 }
 
+// questionWords say nothing about the subject, but would match every heading that is a question.
+var questionWords = strings.NewReplacer("怎么办", " ", "怎么", " ", "怎样", " ", "如何", " ", "为什么", " ")
+
+// parseQuery requires each word. Chinese has no spaces between words, so it is split into overlapping
+// pairs of characters. These are optional, because every other pair spans two words.
 func parseQuery(typed string) query {
 	q := query{phrase: fold(typed)}
+	subject := cmp.Or(strings.TrimSpace(questionWords.Replace(q.phrase)), q.phrase)
 	separatesWords := func(r rune) bool { return isHan(r) || unicode.IsSpace(r) }
-	for field := range strings.FieldsFuncSeq(q.phrase, separatesWords) {
+	for field := range strings.FieldsFuncSeq(subject, separatesWords) {
 		word := strings.TrimFunc(field, unicode.IsPunct)
 		if word != "" {
-			q.words = append(q.words, word)
+			q.required = append(q.required, word)
 		}
 	}
-	for field := range strings.FieldsFuncSeq(q.phrase, func(r rune) bool { return !isHan(r) }) {
+	for field := range strings.FieldsFuncSeq(subject, func(r rune) bool { return !isHan(r) }) {
 		run := []rune(field)
 		if len(run) <= 2 {
-			q.words = append(q.words, field)
+			q.required = append(q.required, field)
 			continue
 		}
 		for i := range len(run) - 1 {
-			q.pairs = append(q.pairs, string(run[i:i+2]))
+			q.optional = append(q.optional, string(run[i:i+2]))
 		}
 	}
-	q.words = q.words[:min(len(q.words), maxTerms)]
-	q.pairs = q.pairs[:min(len(q.pairs), maxTerms-len(q.words))]
+	q.required = q.required[:min(len(q.required), maxTerms)]
+	q.optional = q.optional[:min(len(q.optional), maxTerms-len(q.required))]
 	return q
 }
 
@@ -87,20 +91,20 @@ func (s *section) weight(term string) int {
 
 // score is 0 for a section that does not match.
 func (q query) score(s *section) (score int) {
-	for _, word := range q.words {
+	for _, word := range q.required {
 		weight := s.weight(word)
 		if weight == 0 {
 			return 0
 		}
 		score += weight
 	}
-	pairsFound := 0
-	for _, pair := range q.pairs {
-		weight := s.weight(pair)
+	found := 0
+	for _, term := range q.optional {
+		weight := s.weight(term)
 		score += weight
-		pairsFound += min(weight, 1)
+		found += min(weight, 1)
 	}
-	if score == 0 || 2*pairsFound < len(q.pairs) {
+	if score == 0 || 2*found < len(q.optional) {
 		return 0
 	}
 	if s.foldedHeading == q.phrase {
@@ -138,11 +142,26 @@ func (b *book) search(home *page, typed string) *results {
 	}
 	typed = string(characters[:min(len(characters), maxQuery)])
 	q := parseQuery(typed)
-	type match struct {
-		page    *page
-		section *section
-		score   int
+	matches := b.find(home, q)
+	if len(matches) == 0 { // the manual may have another word for one of them
+		q = query{phrase: q.phrase, optional: slices.Concat(q.required, q.optional)}
+		matches = b.find(home, q)
 	}
+	found := &results{Query: typed, Total: len(matches)}
+	for _, m := range matches[:min(len(matches), maxResults)] {
+		found.Best = append(found.Best, result{m.section.heading, m.section.trail, m.page.Lang(), q.quote(m.section)})
+	}
+	return found
+}
+
+type match struct {
+	page    *page
+	section *section
+	score   int
+}
+
+// find returns the matching sections, best first.
+func (b *book) find(home *page, q query) []match {
 	var matches []match
 	for _, g := range b.groupsFor(home) {
 		for _, p := range g.Pages {
@@ -155,11 +174,7 @@ func (b *book) search(home *page, typed string) *results {
 		}
 	}
 	slices.SortStableFunc(matches, func(a, b match) int { return cmp.Compare(b.score, a.score) })
-	found := &results{Query: typed, Total: len(matches)}
-	for _, m := range matches[:min(len(matches), maxResults)] {
-		found.Best = append(found.Best, result{m.section.heading, m.section.trail, m.page.Lang(), q.quote(m.section)})
-	}
-	return found
+	return matches
 }
 
 // relevance prefers the reader's language, and guides to the pages for look-up.
@@ -176,7 +191,7 @@ func (p *page) relevance(home *page) int {
 
 // quote returns the text around the phrase, or else around a term, with the terms marked.
 func (q query) quote(s *section) []span {
-	terms := slices.Concat([]string{q.phrase}, q.words, q.pairs)
+	terms := slices.Concat([]string{q.phrase}, q.required, q.optional)
 	for _, term := range terms {
 		at := strings.Index(s.foldedText, term)
 		if at >= 0 {

@@ -40,6 +40,9 @@ func TestSearch(t *testing.T) {
 		{chinese, "sms", "zh/a.md#登录 z.md#pay"},
 		{chinese, "忘记密码", "zh/a.md#登录"},
 		{chinese, "密码　修改", "zh/a.md#账号"},
+		{chinese, "怎么修改？", "zh/a.md#账号"},
+		{"", "daily allowance", "z.md#pay"},
+		{"", "daily bread roll", ""},
 		{chinese, "sms验证", "zh/a.md#登录"},
 	} {
 		var found []string
