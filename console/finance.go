@@ -11,9 +11,10 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/workflow/statements"
 )
 
-// financePage is a merchant's reconciliation: the month's differences, statements, and closed days and months.
+// financePage closes a merchant's month in three steps: upload the statement, settle its differences, close the books.
 var financePage = page{
 	name: "finance", path: "/finance", needs: []string{"get-reconciliation", "list-statements"},
 	does:    map[string]string{"statement ls": "/finance"},
@@ -54,12 +55,13 @@ type financeView struct {
 	Form                   *form
 	Differences, Accounted []differenceRow
 	Suggestions            suggestions
-	Closable               bool // the day that is shown has begun, and is not closed
+	Closable               []closableDay
 	MoreBreaks             int
 	Days                   []closedDayRow
 	Statements             []statementRow
 	Files                  []types.StatementFile
 	Pager                  *pager
+	Paging                 bool // the person is browsing the statements
 	Closing                *closingView
 	Categories             []string // of adjustments; none if the person may book none
 	CloseAll               bool     // the person may close the days of several merchants
@@ -75,7 +77,7 @@ type closedDayRow struct {
 
 type statementRow struct {
 	types.Statement
-	Period   string
+	Name     string
 	Imported *moment
 	File     string // its name, if the person may see files
 }
@@ -102,8 +104,7 @@ func showFinance(v *visit) (any, error) {
 	if view.Closing, err = v.shownClosing(books); err != nil {
 		return nil, err
 	}
-	closed := len(books.ClosedDays) > 0 && books.ClosedDays[0].Day >= view.Closing.Day
-	view.Closable = view.CloseDays && !closed && view.Closing.Day <= books.Today
+	view.Closable = closableDays(books, view.Closing.Day)
 	view.listDifferences(v)
 	return view, cmp.Or(view.listStatements(v), view.listFiles(v))
 }
@@ -118,11 +119,25 @@ func (f *financeView) listStatements(v *visit) error {
 		list, next = list[:statementsShown], strconv.Itoa(skip+statementsShown)
 	}
 	for _, s := range list {
-		days := []string{s.From.In(v.zone).Format(time.DateOnly), s.To.Add(-time.Nanosecond).In(v.zone).Format(time.DateOnly)}
-		f.Statements = append(f.Statements, statementRow{Statement: s, Period: strings.Join(slices.Compact(days), " – "), Imported: v.at(&s.ImportedAt)})
+		f.Statements = append(f.Statements, statementRow{Statement: s, Name: statementName(v.lang, v.zone, s), Imported: v.at(&s.ImportedAt)})
 	}
-	f.Pager = v.newPager(next)
+	f.Pager, f.Paging = v.newPager(next), skip > 0
 	return err
+}
+
+// statementName names a statement by its period, since its ID is mostly a hash.
+func statementName(lang explain.Lang, zone *time.Location, s types.Statement) string {
+	first, last := s.From.In(zone), s.To.Add(-time.Nanosecond).In(zone)
+	days := []string{first.Format(time.DateOnly), last.Format(time.DateOnly)}
+	month := monthsUpTo(first, 1)
+	if days[0] == month.From() && days[1] == month.To() {
+		days = []string{month.Month()}
+	}
+	span := strings.Join(slices.Compact(days), " – ")
+	if statements.IsPaired(s.Statement) {
+		return say(lang, "finance.statement.paired", "period", span)
+	}
+	return say(lang, "finance.statement.name", "period", span)
 }
 
 // joinStatementParts adds up a long statement, which is imported as ID/1, ID/2, … Both lists have the latest first.
@@ -165,7 +180,8 @@ func (f *financeView) nameFiles(files []types.StatementFile) {
 
 // closeDay closes a day, or a month by its last day, after showing what is still open.
 func (v *visit) closeDay() error {
-	day := types.DayClose{Day: v.PostFormValue("day"), Early: v.PostFormValue("early") != ""}
+	day := types.DayClose{Day: v.PostFormValue("day")}
+	day.Early = day.Day == v.c.now().In(v.zone).Format(time.DateOnly)
 	breaks, err := v.merchant.Breaks(v.Context())
 	if err != nil {
 		return err
@@ -181,11 +197,11 @@ func (v *visit) closeDay() error {
 	}
 	c := confirmation{Action: "close_day", Amount: &available, Facts: []keyValue{
 		{v.say("finance.through"), day.Day},
-		{v.say("finance.breaks"), strconv.Itoa(open)},
+		{v.say("finance.lines"), strconv.Itoa(open)},
 		v.fact("open_payouts", strconv.Itoa(v.about.OpenPayouts)),
 	}}
 	if bank := closing.Bank; bank != nil && bank.OpenItems > 0 {
-		c.Warning = v.say("finance.bank.unmatched", "n", strconv.Itoa(bank.OpenItems))
+		c.Warning = v.say("finance.close.unreconciled")
 	} else if bank != nil && bank.StatementsEnd != "" {
 		c.Warning = v.say("finance.bank.stale", "day", bank.StatementsEnd)
 	} else if bank != nil && !bank.Reconciled {

@@ -71,7 +71,7 @@ func TestSettleAndReconcile(t *testing.T) {
 		t.Errorf("the reconciliation has %v", got)
 	}
 	page.has(t, english("finance.bank.agrees"), english("finance.breaks.none"))
-	b.confirmed(b.pressOn(page, "close", "day", state.Today, "early", "yes")).has(t, `id="closed-days"`)
+	b.confirmed(b.pressOn(page, "close", "day", state.Today)).has(t, `id="closed-days"`)
 	b.pressOn(page, "withdraw", "withdraw", newest("withdraw"), "withdraw_why", "another account").has(t, english("finance.bank.none"))
 }
 

@@ -86,7 +86,7 @@ func newTradingMonth(t *testing.T, numbered bool) *tradingMonth {
 }
 
 // Every form counts, from the upload to the last confirmation.
-func TestMonthClosesInFiveSubmissions(t *testing.T) {
+func TestMonthClosesInSevenSubmissions(t *testing.T) {
 	roundrobin.Skip(t, "the number of steps does not depend on the node, and 600 payouts take long")
 	for name, numbered := range map[string]bool{"with numbers": true, "without numbers": false} {
 		t.Run(name, func(t *testing.T) {
@@ -118,17 +118,18 @@ func TestMonthClosesInFiveSubmissions(t *testing.T) {
 				submit(".differences button[value=assign]")
 			}
 			b.choose("[name=rest]")
-			b.choose("[name=then_close]")
 			submit("#suggestions button")
 			b.sound("finance-accept")
 			submit("button[name=confirmation]")
 			b.has("#verdict .good")
 			b.sees(english("finance.breaks.none"))
+			submit("#close .main")
+			submit("button[name=confirmation]")
 
 			books, err := m.platform().Reconciliation(t.Context())
 			m.must(nil, err)
 			t.Logf("%d submissions", submissions)
-			if submissions > 5 || books.Months[1].State != "closed" || len(books.Breaks) > 0 {
+			if submissions > 7 || books.Months[1].State != "closed" || len(books.Breaks) > 0 {
 				t.Errorf("after %d submissions the month is %s, with %d breaks", submissions, books.Months[1].State, len(books.Breaks))
 			}
 			bank, err := m.As(apitest.Platform).BankReconciliation(t.Context(), books.Today, "CNY")

@@ -80,7 +80,7 @@ func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 		t.Helper()
 		page := b.get(path)
 		page.has(t, english(verdict), no)
-		b.pressOn(page, "close", "day", "2099-12-31").has(t, english("finance.bank.unmatched", "n", n))
+		b.pressOn(page, "close", "day", "2099-12-31").has(t, english("finance.close.unreconciled"), english("finance.lines")+"</dt><dd>"+n+"<")
 	}
 	pairTopUp := func() {
 		bank, err := books.BankReconciliation(ctx, "2099-12-31", "CNY")
@@ -94,7 +94,7 @@ func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 		}
 	}
 	upload("2020-01-02,充值,,1000.00,1000.00\n") // it ends before the payout
-	unmatched("3", "finance.bank.differs")     // with the top-up and its credit
+	unmatched("2", "finance.bank.differs")     // with the top-up and its credit
 	pairTopUp()
 	unmatched("1", "finance.bank.differs")
 

@@ -28,7 +28,6 @@ type differenceRow struct {
 // suggestions are the lines that one form accepts, as IDs between spaces.
 type suggestions struct {
 	IDs, Rest string // Rest needs a tick of its own
-	Count     int    // of IDs
 }
 
 // listDifferences shows only the merchant's breaks to a person who may not see the accounts.
@@ -45,7 +44,7 @@ func (f *financeView) listDifferences(v *visit) {
 		case d.Step == "explain":
 			s.Rest += " " + d.ID
 		default:
-			s.IDs, s.Count = s.IDs+" "+d.ID, s.Count+1
+			s.IDs += " " + d.ID
 		}
 	}
 	for _, d := range bank.Accounted {
@@ -136,7 +135,7 @@ func differenceAdviceKey(d types.Difference) string {
 	return key
 }
 
-// accept takes the steps of the selected lines, and closes the books if asked to and nothing remains.
+// accept takes the steps of the selected lines.
 func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) error {
 	d.Why, d.Wallet = v.say("finance.item.other_business"), v.merchant.ID()
 	c := confirmation{Action: "accept", Everywhere: true}
@@ -162,18 +161,11 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 	if err != nil {
 		return err
 	}
-	closing := v.PostFormValue("then_close") != ""
-	if closing {
-		warnings = append(warnings, v.say("confirm.accept.close", "day", d.Day, "wallet", v.shopLabel(v.merchant.ID())))
-	}
 	c.Warning = strings.Join(warnings, " ")
 	if err := v.confirm(c); err != nil {
 		return err
 	}
-	if err := v.decideBank(d); err != nil || !closing {
-		return err
-	}
-	return v.closeIfReconciled(d)
+	return v.decideBank(d)
 }
 
 // overdrafts has a warning for each wallet that cannot cover the entries of the selected lines.
@@ -208,18 +200,6 @@ func (v *visit) availableTo(merchant string) (int64, error) {
 		return 0, err
 	}
 	return minorOf(types.Sum(found.Balances[0].Available)), nil
-}
-
-func (v *visit) closeIfReconciled(d types.BankDecision) error {
-	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency)
-	if err != nil {
-		return err
-	}
-	if !bank.Reconciled {
-		return v.wrong("finance.not_closed")
-	}
-	_, err = v.merchant.CloseDay(v.Context(), types.DayClose{Day: d.Day, Early: true}, v.key(d.Day))
-	return err
 }
 
 // assign says which payout a credit belongs to. A part of a payout moves no money yet, so it needs no confirmation

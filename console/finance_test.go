@@ -53,7 +53,7 @@ func TestReconcileAndClose(t *testing.T) {
 	}
 	page = b.confirmed(b.pressOn(page, "break", "resolution", "rail_corrected"))
 	today := state().Today
-	page = b.confirmed(b.pressOn(page, "close", "day", today, "early", "yes"))
+	page = b.confirmed(b.pressOn(page, "close", "day", today))
 	if got := state(); len(got.Breaks) > 0 || len(got.ClosedDays) != 1 || got.ClosedDays[0].ClosedBy != "finance/fay" || got.ClosedDays[0].Available.Amount != "929.80" {
 		t.Errorf("%+v", got)
 	}

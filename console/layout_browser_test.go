@@ -94,7 +94,7 @@ func TestLookOfUploads(t *testing.T) {
 	check("statement-preview")
 	b.press("button[value=import]")
 	b.open(Root + "/finance")
-	b.press("#close-today")
+	b.press("#close button")
 	b.press("button[name=confirmation]")
 	check("finance-busy")
 	b.as("owner")

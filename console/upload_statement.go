@@ -44,7 +44,7 @@ type statementUploadView struct {
 	Summary  statementfile.Summary
 	Lines    []statementLine // that are not plain matches
 	More     int
-	Open     *openCounts // after the import
+	Open     *int // after the import
 }
 
 type statementLine struct {
@@ -171,11 +171,9 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 	return nil
 }
 
-// openCounts are the figures at the top of the Finance page.
-type openCounts struct{ Lines, Breaks int }
-
-// countOpen is nil if they cannot be read. The import has succeeded all the same, and Finance reports the cause.
-func (v *visit) countOpen() *openCounts {
+// countOpen is the count on the Finance page, or nil if it cannot be read.
+// The import has succeeded all the same, and Finance reports the cause.
+func (v *visit) countOpen() *int {
 	books, err := v.merchant.Reconciliation(v.Context())
 	if err != nil {
 		return nil
@@ -184,7 +182,7 @@ func (v *visit) countOpen() *openCounts {
 	if err != nil || closing.Bank == nil {
 		return nil
 	}
-	return &openCounts{len(closing.Bank.Differences), len(books.Breaks)}
+	return new(len(closing.Bank.Differences))
 }
 
 // sendSandboxStatement sends a file that this page accepts.

@@ -23,6 +23,9 @@ import (
 // pairedStatement is the ID of the statement with a decision's lines.
 func pairedStatement(decision string) string { return "paired-" + decision }
 
+// IsPaired reports whether a statement holds the lines of a decision, not those of a file.
+func IsPaired(statement string) bool { return strings.HasPrefix(statement, pairedStatement("")) }
+
 // pairedLine is a row, or its share, under the number of a payout.
 type pairedLine struct {
 	merchant, payout string
@@ -176,7 +179,7 @@ func closings(r ledger.Request, breaks []merchantBreak) (requests []ledger.Reque
 
 // pairedImports returns the statements of decisions that are not withdrawn, by decision.
 func (b Books) pairedImports(ctx context.Context) (map[string][]*storedImport, error) {
-	imports, err := b.findImports(ctx, func(k statementKey) bool { return strings.HasPrefix(k.id, pairedStatement("")) })
+	imports, err := b.findImports(ctx, func(k statementKey) bool { return IsPaired(k.id) })
 	all := map[string][]*storedImport{}
 	for _, in := range imports {
 		if id, _, _ := strings.Cut(strings.TrimPrefix(in.Statement, pairedStatement("")), "/"); !in.withdrawn {

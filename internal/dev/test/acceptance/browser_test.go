@@ -196,7 +196,9 @@ func closeDay(fay *person, site, payout string) {
 		fay.t.Errorf("%s lines agree with the ledger, want 1", agreeing)
 	}
 	fay.press(`.page a.main[href="/console/finance"]`)
-	fay.press("#close-today")
+	fay.see("#close")
+	fay.call(`() => (document.querySelector("#f-day option:last-child").selected = true, "")`) // today
+	fay.press("#close button")
 	fay.confirm()
 	if day := fay.see("#closed-days tbody tr"); !strings.Contains(day, "¥487.70") {
 		fay.t.Errorf("the day closes with %q, want ¥487.70 available", day)
