@@ -29,6 +29,15 @@ type accessRow struct {
 	Given domain.Credential
 }
 
+// ByLink reports whether the ID is a link's, which no other page shows. That of a token or a key identifies it.
+func (r accessRow) ByLink() bool {
+	switch domain.AccessAction(r.Action) {
+	case domain.AccessInvited, domain.AccessAccepted, domain.AccessLoginCreated, domain.AccessResetCreated, domain.AccessPasswordReset:
+		return true
+	}
+	return false
+}
+
 func showAccess(v *visit) (any, error) {
 	show := v.URL.Query().Get("show")
 	tab := func(name, title string) choice {
@@ -50,7 +59,9 @@ func showAccess(v *visit) (any, error) {
 		return nil, err
 	}
 	for _, m := range list.Members {
-		view.Names[m.Person] = m.User
+		if m.Person != "" {
+			view.Names[m.Person] = m.User
+		}
 	}
 	switch show {
 	case "logins":

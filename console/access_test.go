@@ -23,8 +23,27 @@ func TestAuditorSeesAccess(t *testing.T) {
 		t.Fatal(err)
 	}
 	auditor := s.upToDate(apitest.Auditor)
-	auditor.get("/console/access").has(t, "fay-li · login:", link.Grants.Account, token.ID)
+	changes := auditor.get("/console/access")
+	changes.has(t, ">fay-li<", `title="login:`, `title="l_`, link.Grants.Account, ">"+token.ID)
+	changes.lacks(t, ">login:", ">l_")
 	auditor.get("/console/access?show=logins").has(t, "fay-li", "login:")
 	auditor.get("/console/access?show=tokens").has(t, token.ID, "Platform market")
 	s.upToDate(apitest.Owner).get("/console/access").has(t, "fay-li")
+}
+
+func TestOwnerWhoAdministersHasOneName(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ account, owns, want string }{
+		{"admin", "m1", "boss"},
+		{"admin", "m2", english("people.administrator")},
+		{"second", "m1", english("people.administrator")},
+	} {
+		v := &visit{lang: "en"}
+		v.about = types.Merchant{ID: "m1", Owner: "boss"}
+		v.caller.Roles = []types.Membership{{Role: "platform", Account: c.account}, {Role: "owner", Merchant: c.owns}}
+		got := v.who(firstAdministrator)
+		if got != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
 }

@@ -26,7 +26,7 @@ type confirmation struct {
 	// confirm.ACTION.effect says what will happen.
 	Action  string
 	Amount  *types.Money    // nil if the action is not about money
-	Payout  *types.Payout   // whose masked account is shown
+	Payout  *types.Payout   // whose account is shown
 	Facts   []keyValue      // those without a value are not shown
 	Rows    []judgedRow     // of a batch: those whose account is not the order's
 	Changes []policy.Change // of a policy

@@ -122,15 +122,18 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 		return err
 	}
 	payee := &types.Payout{Payee: answer.Payee, PayeeOrigin: answer.PayeeOrigin}
+	if q.Payee != "" && v.text("payee") != "" { // whoever typed it must be able to check every digit
+		payee.Payee = groupedAccount(q.Payee)
+	}
 	action := "pay"
 	if opensClaim(&answer) {
 		action = "pay_claim"
 	}
-	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Figures: hashOf(answer.Payee), Facts: slices.Concat(v.typedAccount(), []keyValue{
+	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Figures: hashOf(answer.Payee), Facts: []keyValue{
 		v.fact("order_no", q.OrderNo),
 		{v.say("upload.field.item"), cmp.Or(q.Article, p.Order.Item)},
 		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", v.reason(q.Reason)), v.fact("replaces", q.Replaces),
-	})})
+	}})
 }
 
 // payView is the page, and what was typed into it.

@@ -128,12 +128,25 @@ func (a *accountFields) unread(v *visit) error {
 
 var fourCharacters = regexp.MustCompile(`.{1,4}`)
 
+func inFours(number string) string {
+	return strings.Join(fourCharacters.FindAllString(number, -1), " ")
+}
+
+// groupedAccount is a payee with a bank's number in groups of four.
+func groupedAccount(payee string) string {
+	account, err := rails.ReadAccount(payee)
+	if err != nil || account.Kind != rails.KindBank {
+		return payee
+	}
+	return strings.Replace(payee, account.ID, inFours(account.ID), 1)
+}
+
 // typedAccount is the account in the submitted form, with a bank's number in groups of four.
 func (v *visit) typedAccount() []keyValue {
 	a := v.accountFields(nil)
 	number := a.Number
 	if account, err := rails.ReadAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
-		number = strings.Join(fourCharacters.FindAllString(account.ID, -1), " ")
+		number = inFours(account.ID)
 	}
 	return []keyValue{{v.say("pay.payee.number"), number}, {v.say("pay.payee.holder"), a.Holder}}
 }

@@ -99,7 +99,9 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
 	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
-	if e.Actor == firstAdministrator {
+	if v.isOwnerAsAdministrator(e.Actor) {
+		facts.Actor.Role = domain.RoleOwner
+	} else if e.Actor == firstAdministrator {
 		facts.Actor.Role = "administrator" // selects the message actor.administrator
 	}
 	step.What = v.local(explain.Step(v.lang, v.withoutCodes(facts, event, actor), v.zone))

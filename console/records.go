@@ -212,6 +212,9 @@ func (v *visit) who(actor string) string {
 	if domain.ParseActor(actor).OnSeenLink() {
 		return v.label("role", string(domain.RoleCustomer)) // staff see every link that they send; the history says so
 	}
+	if v.isOwnerAsAdministrator(actor) {
+		return v.ownerName()
+	}
 	if actor == firstAdministrator {
 		return v.say("people.administrator")
 	}
@@ -220,6 +223,13 @@ func (v *visit) who(actor string) string {
 		return v.label("role", role)
 	}
 	return id
+}
+
+// isOwnerAsAdministrator reports whether an actor is the user, who owns this shop, in their other role.
+// The console chooses the role for each action, so the two should not look like two people.
+func (v *visit) isOwnerAsAdministrator(actor string) bool {
+	isActor := func(m types.Membership) bool { return m.Role+"/"+m.Account == actor }
+	return actor == firstAdministrator && slices.ContainsFunc(v.caller.Roles, isActor) && v.ownerRole(v.about.ID).Role != ""
 }
 
 // ownerName is what lists call the merchant's owner.
