@@ -83,7 +83,7 @@ func showHome(v *visit) (any, error) {
 			err = view.addTasksOfAll(v)
 		}
 	} else {
-		view.Available, view.Sample = &v.about.Available, v.c.o.Demo != nil && v.c.o.Demo.Sample == v.merchant.ID()
+		view.Available, view.Sample = &v.about.Available, v.isSampleShop()
 		view.addStopped(v)
 		err = view.addTasks(v)
 		if err == nil {
@@ -366,4 +366,9 @@ func (h *homeView) addQueues(v *visit) error {
 		}
 	}
 	return nil
+}
+
+// isSampleShop reports whether the merchant is the demo's.
+func (v *visit) isSampleShop() bool {
+	return v.c.o.Demo != nil && v.about.ID != "" && v.c.o.Demo.Sample == v.about.ID
 }

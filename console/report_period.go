@@ -13,6 +13,8 @@ const (
 	monthLayout = "2006-01"
 	// maxReportYears keeps a report by day within the API's limit of groups.
 	maxReportYears = 25
+	// sampleReportDays fill the report of the demo's shop, also on a month's first day.
+	sampleReportDays = 30
 )
 
 // period is a range of the merchant's days, as midnights in UTC. It excludes end.
@@ -28,6 +30,9 @@ func monthsUpTo(day time.Time, n int) period {
 func (v *visit) reportPeriod() (p period, err error) {
 	now := v.c.now().In(v.zone)
 	from, to := strings.TrimSpace(v.FormValue("from")), strings.TrimSpace(v.FormValue("to"))
+	if from+to+v.FormValue("month") == "" && v.isSampleShop() {
+		return periodOf(report.LastDays(now, sampleReportDays)), nil
+	}
 	if from+to == "" {
 		month, err := time.Parse(monthLayout, cmp.Or(strings.TrimSpace(v.FormValue("month")), now.Format(monthLayout)))
 		if err != nil {

@@ -5,9 +5,9 @@ package testdata
 import "embed"
 
 // DemoPlan is the plan that the demo runs, a name in Demo.
-const DemoPlan = "plans/retail-c.yaml"
+const DemoPlan = "plans/retail-demo.yaml"
 
-// Demo has both plans, the files that they name, and the items of the orders.
+// Demo has that plan and those of earlier demos, the files that they name, and the items of the orders.
 //
-//go:embed plans/retail-c.yaml plans/retail-d.yaml online-retail/items.csv.gz online-retail/orders.csv.gz online-retail/compensations.csv.gz NOTICE.md
+//go:embed plans/retail-demo.yaml plans/retail-c.yaml plans/retail-d.yaml online-retail/items.csv.gz online-retail/orders.csv.gz online-retail/compensations.csv.gz NOTICE.md
 var Demo embed.FS

@@ -70,7 +70,7 @@ type sampler struct {
 }
 
 var (
-	samplePlatform = domain.Actor{Role: domain.RolePlatform, ID: "demo"}
+	samplePlatform = domain.Actor{Role: domain.RolePlatform, ID: "admin"}
 	sampleOwner    = domain.Actor{Role: domain.RoleOwner, ID: Owner}
 	// The lengths have no common factor, so that days and payouts differ without randomness.
 	samplesPerDay = []int{1, 2, 1, 3, 2, 0, 1, 2, 3}
@@ -111,7 +111,7 @@ func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) e
 		}},
 		{samplePlatform, domain.RecordReturned{Payout: numbers[returned], Evidence: s.words.Say("demo.sample.returned")}},
 		{samplePlatform, domain.ImportStatement{
-			Statement: "sample-statement", Rail: sandbox.Name, From: at, To: at.Add(time.Minute), Currency: currency,
+			Statement: "ST" + at.Format("20060102"), Rail: sandbox.Name, From: at, To: at.Add(time.Minute), Currency: currency,
 			Lines: []domain.StatementLine{{Reference: numbers[differing], Money: yuan(paid[differing].terms.Money.Minor + 1_00), Outcome: domain.LinePaid}},
 		}},
 	} {
@@ -137,7 +137,7 @@ func (s *sampler) placeOrders(ctx context.Context, h datadir.Home) (all []sample
 				at: s.now.Add(-time.Duration(ago)*day - time.Duration(left)*7*time.Minute), agent: []string{s.agent, Agent, s.agent}[n%3],
 				terms: domain.PayoutTerms{
 					Money: yuan(sampleAmounts[n%len(sampleAmounts)]), Reason: reason, Entry: "console",
-					OrderNo: fmt.Sprintf("sample-%03d", n+1), InternalNote: s.words.Say("demo.sample.note." + reason),
+					OrderNo: orderNumber(n + 1), InternalNote: s.words.Say("demo.sample.note." + reason),
 				},
 			})
 		}
@@ -146,7 +146,7 @@ func (s *sampler) placeOrders(ctx context.Context, h datadir.Home) (all []sample
 	accounts = append(accounts, nth(s.words.Say("demo.sample.customers"), 0))
 	all = append(all, sample{at: s.now, agent: s.agent, terms: domain.PayoutTerms{
 		Money: yuan(68_00), Reason: domain.ReasonQuality, Entry: "console",
-		OrderNo: fmt.Sprintf("sample-%03d", len(all)+1), InternalNote: s.words.Say("demo.sample.broken"),
+		OrderNo: orderNumber(len(all) + 1), InternalNote: s.words.Say("demo.sample.broken"),
 	}})
 	customers, err := s.m.Vault.Issue(ctx, vault.Customer, accounts...)
 	if err != nil {
@@ -187,7 +187,7 @@ func (s *sampler) prepare(ctx context.Context, at time.Time) error {
 			return err
 		}
 	}
-	return s.do(ctx, samplePlatform, at, domain.CreditWallet{Money: yuan(1_700_00), Reference: "sample-top-up"})
+	return s.do(ctx, samplePlatform, at, domain.CreditWallet{Money: yuan(1_700_00), Reference: "TR" + at.Format("20060102")})
 }
 
 func (s *sampler) request(ctx context.Context, one sample) (payout string, err error) {

@@ -31,8 +31,8 @@ import (
 	"github.com/amends-ledger/amends/testdata"
 )
 
-// earlierDemoPlan is the plan in the demo directories of earlier releases.
-const earlierDemoPlan = "plans/retail-d.yaml"
+// earlierDemoPlans are the plans in the demo directories of earlier releases, newest first.
+var earlierDemoPlans = []string{"plans/retail-c.yaml", "plans/retail-d.yaml"}
 
 // demoMerchant is whose payouts the demo tells about: enough of them, and few
 // enough to read.
@@ -121,17 +121,30 @@ func (a *App) demoOpener(in *backfill.Input) node.Opener {
 		}
 		filled := false
 		err = m.Ledger.View(ctx, demoMerchant, func(shop *domain.Merchant) { filled = shop.Registered })
-		if _, current := m.Ledger.Policy(in.Digest.Policy()); err == nil && filled && !current {
-			var earlier *backfill.Input
-			if earlier, err = a.load(backfill.Files{Open: openCarried, Plan: earlierDemoPlan}); err == nil {
-				*in = *earlier
-			}
+		if err == nil && filled {
+			err = a.adoptDemoPlan(m, in)
 		}
 		if err != nil {
 			return nil, errors.Join(err, m.Close())
 		}
 		return m, nil
 	}
+}
+
+// adoptDemoPlan replaces in by earlier plans until it is the one that filled the ledger.
+func (a *App) adoptDemoPlan(m *node.Node, in *backfill.Input) error {
+	for _, plan := range earlierDemoPlans {
+		_, found := m.Ledger.Policy(in.Digest.Policy())
+		if found {
+			return nil
+		}
+		earlier, err := a.load(backfill.Files{Open: openCarried, Plan: plan})
+		if err != nil {
+			return err
+		}
+		*in = *earlier
+	}
+	return nil
 }
 
 // openCarried opens a file that the program carries.
