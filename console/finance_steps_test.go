@@ -30,7 +30,7 @@ func TestFinanceLeadsThroughThreeSteps(t *testing.T) {
 	afterSteps(0)
 	s.importRows("D,充值,,1000.00,1000.00,\n")
 	b, page := afterSteps(1)
-	want := []string{`id="upload"`, `id="open-lines"`, `id="suggestions"`, `id="items"`, `value="close"`}
+	want := []string{`id="upload"`, `id="open-lines"`, `id="suggestions"`, `id="items"`, `name="do" value="close"`}
 	got := regexp.MustCompile(strings.Join(want, "|")).FindAllString(page.html, -1)
 	if !slices.Equal(got, want) {
 		t.Errorf("the page has %v, want %v", got, want)
@@ -42,7 +42,7 @@ func TestFinanceLeadsThroughThreeSteps(t *testing.T) {
 	asked.lacks(t, `id="warning"`)
 	b.confirmed(asked)
 	_, page = afterSteps(3)
-	page.lacks(t, `value="close"`)
+	page.lacks(t, `name="do" value="close"`)
 }
 
 func TestClosableDays(t *testing.T) {
