@@ -76,6 +76,9 @@ func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 	}
 	first := payoutAt(s.enterCode(s.amy, pay("r1", "reason", "shipping", "amount", "6", "payee", "卡号：6200 0000 0000 0013 林梅")))
 	s.awaitStatus(first, 0, "PAID")
+	typed := pay("r1", "reason", "quality", "amount", "7", "account", otherAccount, "payee", "6200000000000013 林梅")
+	typed.has(t, `id="effect"`, "Bank 6200 0000 0000 0013, 林梅")
+	typed.lacks(t, "****0013")
 
 	offered, ticked := answers(t, s.amy.get(Root+"/pay?order=r1"), "account")
 	if !slices.Equal(offered, []string{samePrefix + first, otherAccount}) || ticked != nil {

@@ -95,9 +95,7 @@ func TestInputAsItIsPasted(t *testing.T) {
 		s.amy.get(Root+"/pay?order="+url.QueryEscape(order)).has(t, `name="amount"`)
 	}
 	s.ask(s.amy, "6", "payee_kind", "bank", "payee", "13812340001", "payee_name", "Li").has(t, fragment("pay.payee.kind.doubt"), `name="payee_checked"`)
-	asked := s.ask(s.amy, "6", "payee", "6222021200000000013", "payee_name", "Li")
-	asked.has(t, "Bank 6222 0212 0000 0000 013, Li")
-	asked.lacks(t, "****0013")
+	s.ask(s.amy, "6", "payee", "6222021200000000013", "payee_name", "Li").has(t, "6222 0212 0000 0000 013", "Bank ****0013")
 
 	s.wang.pressOn(s.wang.get(Root+"/edit/order?new=7001"), "save", "total", "80")
 	s.amy.get(Root+"/pay?order=7002").has(t, english("pay.missing.uploaded"), english("pay.missing.newest"), "new=7002")

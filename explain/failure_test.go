@@ -221,7 +221,7 @@ func TestFailure(t *testing.T) {
 			Simplified,
 			domain.Failure{Rule: domain.RuleMerchantMissing},
 			Context{Merchant: "店1"},
-			" 店1 ", "register '店1'",
+			"商家店1 ", "register '店1'",
 		},
 		"a limit that is not known by name": {
 			English,
