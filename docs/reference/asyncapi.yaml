@@ -79,6 +79,8 @@ channels:
         $ref: '#/components/messages/io.amends.FindingClosed.v1'
       io.amends.FindingRaised.v1:
         $ref: '#/components/messages/io.amends.FindingRaised.v1'
+      io.amends.GapChecked.v1:
+        $ref: '#/components/messages/io.amends.GapChecked.v1'
       io.amends.GapRecorded.v1:
         $ref: '#/components/messages/io.amends.GapRecorded.v1'
       io.amends.LostOrderAwaited.v1:
@@ -326,6 +328,8 @@ channels:
         $ref: '#/components/messages/io.amends.FindingClosed.v1'
       io.amends.FindingRaised.v1:
         $ref: '#/components/messages/io.amends.FindingRaised.v1'
+      io.amends.GapChecked.v1:
+        $ref: '#/components/messages/io.amends.GapChecked.v1'
       io.amends.GapRecorded.v1:
         $ref: '#/components/messages/io.amends.GapRecorded.v1'
       io.amends.LostOrderAwaited.v1:
@@ -1377,6 +1381,33 @@ components:
             const: urn:amends:event:FindingRaised:v1
           data:
             $ref: schemas/events/FindingRaised.v1.json
+    io.amends.GapChecked.v1:
+      name: GapChecked
+      summary: GapChecked records that requests for orders from before a restore are decided as usual again. Unless the check was manual, the amounts of lost payouts without an order still need an approval. CheckGap reports that a gap's payments were checked. The ledger issues it for every merchant.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.GapChecked.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:GapChecked:v1
+          data:
+            $ref: schemas/events/GapChecked.v1.json
     io.amends.GapRecorded.v1:
       name: GapRecorded
       summary: GapRecorded records that the stream may lack events. From now on, a payout for an earlier promise is sent only with a new approval. RecordGap puts a merchant's earlier promises in doubt. The ledger issues it when it resumes after a restore that may have lost events.
@@ -1406,7 +1437,7 @@ components:
             $ref: schemas/events/GapRecorded.v1.json
     io.amends.LostOrderAwaited.v1:
       name: LostOrderAwaited
-      summary: LostOrderAwaited records that a lost payout was booked without its order. Until LostOrderNamed, any request for its amount may repeat it, and is a suspected duplicate.
+      summary: LostOrderAwaited records that a lost payout was booked without its order. Until LostOrderNamed, a request for its amount may repeat it, and needs an approval unless its order is newer.
       payload:
         type: object
         required:
