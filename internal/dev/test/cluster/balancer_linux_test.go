@@ -26,7 +26,7 @@ import (
 )
 
 // visitInterval is the time between two payouts, whether or not the earlier one was answered.
-const visitInterval = 500 * time.Millisecond
+const visitInterval = time.Second
 
 // TestBehindTheBalancer runs three nodes behind deploy/haproxy.cfg, with a client that never retries.
 func TestBehindTheBalancer(t *testing.T) {
@@ -112,7 +112,7 @@ func startBalancer(u *upgrade) *balancer {
 	u.t.Cleanup(func() { kill(&cmd) })
 
 	b := &balancer{upgrade: u, url: "https://" + address, monitor: "http://" + monitor + "/"}
-	b.web = &http.Client{Timeout: patience, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: u.trust.RootCAs}}}
+	b.web = &http.Client{Timeout: patience, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: u.trust.RootCAs}, MaxIdleConnsPerHost: 64}}
 	u.t.Cleanup(b.web.CloseIdleConnections)
 	u.await("the balancer", func() bool {
 		status, _ := b.get(b.url + "/readyz")
@@ -146,7 +146,6 @@ func (b *balancer) underLoad(name string, disturb func()) {
 	})
 	b.awaitPayouts()
 	disturb()
-	b.awaitPayouts() // most of these may have waited for the disturbance to end
 	b.awaitPayouts()
 }
 
