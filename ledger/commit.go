@@ -128,7 +128,7 @@ func (lp *loop) settle(r *round) (again []*task) {
 		// Unless the state that it saw did not become durable.
 		if el, ok := lp.states[t.stream]; ok && el.Value.(*state) == t.decided.st {
 			t.answer(0)
-		} else if t.tries++; t.tries < maxTries {
+		} else if t.tries++; t.tries < lp.l.conflictLimit() {
 			again = append(again, t)
 		} else {
 			t.finish(Result{Err: fmt.Errorf("%s: %w", t.name(), eventstore.ErrUnavailable)})
@@ -169,7 +169,7 @@ func (lp *loop) settleFailed(r *round) (again []*task) {
 			t.finish(Result{Err: fmt.Errorf("index key of %s: %w: %w", t.stream, eventstore.ErrUnknownOutcome, r.keysErr)})
 		case err == nil:
 			t.answer(r.results[i].Position)
-		case lp.l.wasBeaten(err) && t.tries < maxTries:
+		case lp.l.wasBeaten(err) && t.tries < lp.l.conflictLimit():
 			t.tries++
 			again = append(again, t)
 		case lp.l.wasBeaten(err): // with others, or with tasks before it that a full disk did not take
@@ -179,6 +179,18 @@ func (lp *loop) settleFailed(r *round) (again []*task) {
 		}
 	}
 	return again
+}
+
+// maxSharedTries replaces maxTries on a store that several nodes write to. After an election they
+// all append the commands that waited, so one can lose many times before that backlog is gone.
+const maxSharedTries = 64
+
+// conflictLimit is how often a command is decided again after another writer was first.
+func (l *Ledger) conflictLimit() int {
+	if l.several != nil {
+		return maxSharedTries
+	}
+	return maxTries
 }
 
 func outcomeUnknown(err error) bool { return errors.Is(err, eventstore.ErrUnknownOutcome) }
