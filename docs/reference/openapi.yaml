@@ -5425,7 +5425,12 @@ components:
           description: Error, if the job failed
         rebuilt:
           $ref: "#/components/schemas/Rebuilt"
-          description: Result of a rebuild
+          description: Result of a rebuild, for its first view
+        rebuilt_views:
+          description: Results of a rebuild, one for each view
+          items:
+            $ref: "#/components/schemas/Rebuilt"
+          type: array
         state:
           enum:
             - running
@@ -31244,7 +31249,7 @@ paths:
         - finance
   /v1/projections/{view}:rebuild:
     post:
-      description: Returns a job to poll. The new rows are checked against an independent evaluator and then replace the old ones atomically. A failed rebuild changes nothing.
+      description: Returns a job to poll. The new rows are checked against an independent evaluator and then replace the old ones atomically. A failed rebuild changes nothing. To rebuild several views in one pass through the log, separate their names with commas.
       operationId: rebuild-projection
       parameters:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
