@@ -97,6 +97,13 @@ func evaluated(ctx context.Context, store eventstore.Store, v *View, to eventsto
 		if err := evaluate(ctx, store, v, to, simple, p); err != nil {
 			return err
 		}
+		return evaluatorRows(v, simple)(each)
+	}
+}
+
+// evaluatorRows are the rows that an evaluator has computed so far.
+func evaluatorRows(v *View, simple Evaluator) rowSource {
+	return func(each func(s *Schema, values []any) error) error {
 		rows := simple.Rows()
 		for _, s := range v.Tables {
 			values := make([]any, len(s.Columns))

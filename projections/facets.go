@@ -57,15 +57,25 @@ func (e *entries) addFacets(s *Schema, rows [][]any, updated bool) {
 	}
 	key, owner := s.index(s.Key[0]), s.index(facetOwner)
 	facets := slices.DeleteFunc(s.places(s.Facets), func(p int) bool { return updated && s.Columns[p].Fixed })
-	var suffix []byte
+	type facet struct {
+		column       int
+		value, owner string
+	}
+	words := map[facet][]byte{} // many rows share a value, so each is hashed once
 	for _, row := range rows {
 		to := e.under(integerIn(row[key]))
-		suffix = append(appendHash(suffix[:0], facetOwner, textIn(row[owner]), ownerLetters), ' ')
+		merchant := textIn(row[owner])
 		for _, p := range facets {
 			if c := &s.Columns[p]; c.Type.number() {
 				to.words = append(appendNumber(to.words, uint64(integerIn(row[p]))), ' ')
 			} else if text := textIn(row[p]); text != "" {
-				to.words = append(appendHash(to.words, c.Name, text, valueLetters), suffix...)
+				f := facet{p, text, merchant}
+				word, known := words[f]
+				if !known {
+					word = appendHash(appendHash(nil, c.Name, text, valueLetters), facetOwner, merchant, ownerLetters)
+					words[f] = word
+				}
+				to.words = append(append(to.words, word...), ' ')
 			}
 		}
 	}

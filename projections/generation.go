@@ -109,6 +109,11 @@ func (tx *Tx) generations(d dialect) ([]*generation, error) {
 // them before publish.
 func (tx *Tx) begin(v *View, number int64, d dialect) (*generation, error) {
 	g := &generation{view: v.Name, number: number, version: int64(v.Version)}
+	if d.words {
+		if _, err := tx.exec(sizeWordRuns); err != nil {
+			return nil, err
+		}
+	}
 	for _, s := range v.Tables {
 		g.tables = append(g.tables, s.Name)
 		for _, sql := range s.create(number, d) {

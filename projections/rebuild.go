@@ -12,10 +12,13 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
-// historyBatches is how many batches are taken at a time where nobody waits for the next rows. A row
+// How many batches of the tail are taken at a time where nobody waits for the next rows. A row
 // that several of their events change is then written once. Memory bounds it: with their rows,
 // events take some 2 KB each.
-const historyBatches = 2
+const (
+	rebuildBatches = 4 // in a requested rebuild
+	historyBatches = 2 // while the views in use catch up
+)
 
 // checkedEvents is after how many events a rebuild is compared with the evaluator, which keeps
 // all their rows in memory beside those of the running views.
@@ -182,10 +185,8 @@ func (r *Runner) fillAndCheck(ctx context.Context, group []*track) error {
 	if err := r.fill(ctx, group, checkedEvents); err != nil {
 		return err
 	}
-	for _, t := range group {
-		if err := r.checkBuild(ctx, t); err != nil {
-			return err
-		}
+	if err := r.checkBuilds(ctx, group); err != nil {
+		return err
 	}
 	return r.fill(ctx, group, math.MaxInt)
 }
@@ -193,7 +194,7 @@ func (r *Runner) fillAndCheck(ctx context.Context, group []*track) error {
 // fill applies events up to the tail's mark, or about so many, to generations at the same position.
 // It then frees their memory for the next step.
 func (r *Runner) fill(ctx context.Context, group []*track, events int) error {
-	limit := r.eventsIn(historyBatches)
+	limit := r.eventsIn(rebuildBatches)
 	for more := true; more && events > 0; events -= limit {
 		r.applying.Lock()
 		end := r.end
@@ -235,29 +236,6 @@ func (r *Runner) swap(ctx context.Context, b build) error {
 			return err
 		}
 	}
-}
-
-// checkBuild compares the generation with the evaluator.
-func (r *Runner) checkBuild(ctx context.Context, t *track) error {
-	if t.view.Simple == nil {
-		return nil
-	}
-	return r.db.look(ctx, func(rd *Reader) error {
-		got := rd.rows(t.view, func(s *Schema) string { return "(" + s.query(t.generation.number, rd.d) + ") AS built" })
-		d := newDigester(t.view)
-		was, err := d.of(got)
-		if err != nil {
-			return fmt.Errorf("read the new rows back: %w", err)
-		}
-		differences, err := d.differ(got, evaluated(ctx, r.store, t.view, t.generation.position, new(Progress)), was)
-		if err != nil {
-			return err
-		}
-		if len(differences) > 0 {
-			return fmt.Errorf("the rebuilt rows failed verification; first difference: %s", differences[0])
-		}
-		return nil
-	})
 }
 
 // takeOver applies what is between the new generation and the tail, if that is

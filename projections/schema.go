@@ -143,6 +143,21 @@ func (s *Schema) create(generation int64, d dialect) []string {
 			out = append(out, fmt.Sprintf("CREATE UNIQUE INDEX %s_u%d ON %s (%s)", table, i+1, table, strings.Join(columns, ", ")))
 		}
 	}
+	// Without those that words replace, partial indexes hold few rows. It is cheaper to maintain them
+	// from the start than to scan the full table for each.
+	if d.words {
+		out = append(out, s.createPartial(table, d)...)
+	}
+	return out
+}
+
+// createPartial lists the statements that create the partial indexes.
+func (s *Schema) createPartial(table string, d dialect) (out []string) {
+	for i, p := range s.Partial {
+		if !d.words || !s.worded(p.Columns) {
+			out = append(out, fmt.Sprintf("CREATE INDEX IF NOT EXISTS %s_p%d ON %s (%s) WHERE %s", table, i+1, table, strings.Join(p.Columns, ", "), p.Where))
+		}
+	}
 	return out
 }
 
@@ -157,11 +172,7 @@ func (s *Schema) createIndexes(generation int64, d dialect) []string {
 			out = append(out, fmt.Sprintf("CREATE INDEX IF NOT EXISTS %s_i%d ON %s (%s)", table, i+1, table, strings.Join(columns, ", ")))
 		}
 	}
-	for i, p := range s.Partial {
-		if !d.words || !s.worded(p.Columns) {
-			out = append(out, fmt.Sprintf("CREATE INDEX IF NOT EXISTS %s_p%d ON %s (%s) WHERE %s", table, i+1, table, strings.Join(p.Columns, ", "), p.Where))
-		}
-	}
+	out = append(out, s.createPartial(table, d)...)
 	for _, column := range s.Facets {
 		if !d.words {
 			out = append(out, fmt.Sprintf("CREATE INDEX IF NOT EXISTS %s_%s ON %s %s", table, column, table, s.facetIndex(column)))

@@ -1,7 +1,6 @@
 package projections
 
 import (
-	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
@@ -20,6 +19,10 @@ import (
 // Keys are positions in the log. Rows of several tables that come from one event share an
 // entry. A table that is made anew adds its words again, which mends what is missing.
 const createWords = "CREATE VIRTUAL TABLE IF NOT EXISTS projection_words USING fts5(words, content='', columnsize=0, detail=none, tokenize='ascii')"
+
+// sizeWordRuns lets the words of a large batch form one run, of up to 8 MiB in memory. With the
+// default of 1 MiB, a rebuild spends more time merging runs than writing them.
+const sizeWordRuns = "INSERT INTO projection_words (projection_words, rank) VALUES ('hashsize', 8388608)"
 
 // addWords adds an entry. Its keys must ascend within a transaction, or it is slow.
 const addWords = "INSERT INTO projection_words (rowid, words) VALUES (?, ?)"
@@ -70,9 +73,12 @@ type entries struct {
 }
 
 type entry struct {
-	key   int64
-	words []byte
+	key    int64
+	words  []byte
+	values []columnValue // of Schema.Found that words has
 }
+
+type columnValue struct{ column, value string }
 
 // add notes the words of a table's new or updated rows.
 func (e *entries) add(s *Schema, rows [][]any, updated bool) {
@@ -92,10 +98,10 @@ func (e *entries) add(s *Schema, rows [][]any, updated bool) {
 			if to == nil {
 				to = e.under(integerIn(row[key]))
 			}
-			before := len(to.words)
-			to.words = appendWord(to.words, s.Columns[p].Name, text)
-			if bytes.Contains(to.words[:before], to.words[before:]) { // of another table's row
-				to.words = to.words[:before]
+			value := columnValue{s.Columns[p].Name, text}
+			if !slices.Contains(to.values, value) { // another table's row may have it too
+				to.values = append(to.values, value)
+				to.words = appendWord(to.words, value.column, text)
 			}
 		}
 	}
@@ -113,7 +119,7 @@ func (e *entries) under(key int64) *entry {
 	e.of[key] = at
 	if at < cap(e.list) { // with the memory of an earlier one
 		e.list = e.list[:at+1]
-		e.list[at] = entry{key, e.list[at].words[:0]}
+		e.list[at] = entry{key, e.list[at].words[:0], e.list[at].values[:0]}
 	} else {
 		e.list = append(e.list, entry{key: key})
 	}
