@@ -4110,6 +4110,7 @@ components:
           FileAttached: "#/components/schemas/FileAttachedEvent"
           FindingClosed: "#/components/schemas/FindingClosedEvent"
           FindingRaised: "#/components/schemas/FindingRaisedEvent"
+          GapChecked: "#/components/schemas/GapCheckedEvent"
           GapRecorded: "#/components/schemas/GapRecordedEvent"
           LostOrderAwaited: "#/components/schemas/LostOrderAwaitedEvent"
           LostOrderNamed: "#/components/schemas/LostOrderNamedEvent"
@@ -4232,6 +4233,7 @@ components:
         - $ref: "#/components/schemas/FileAttachedEvent"
         - $ref: "#/components/schemas/FindingClosedEvent"
         - $ref: "#/components/schemas/FindingRaisedEvent"
+        - $ref: "#/components/schemas/GapCheckedEvent"
         - $ref: "#/components/schemas/GapRecordedEvent"
         - $ref: "#/components/schemas/LostOrderAwaitedEvent"
         - $ref: "#/components/schemas/LostOrderNamedEvent"
@@ -5187,9 +5189,47 @@ components:
           maxLength: 64
           type: string
       type: object
+    GapCheckedData:
+      additionalProperties: true
+      properties:
+        manual:
+          type: boolean
+        since:
+          format: date-time
+          type: string
+      type: object
+    GapCheckedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/GapCheckedData"
+        type:
+          enum:
+            - GapChecked
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    GapCheckedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/GapCheckedData"
+        type:
+          enum:
+            - io.amends.GapChecked.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     GapRecordedData:
       additionalProperties: true
       properties:
+        restored_at:
+          format: date-time
+          type: string
         since:
           format: date-time
           type: string
@@ -11397,6 +11437,9 @@ components:
     Resumption:
       additionalProperties: false
       properties:
+        checked:
+          description: An administrator has checked the gap's payments at the provider. This ends that approval, also for the amounts of lost payouts without an order
+          type: boolean
         complete:
           description: The restore left no gap. Otherwise paying an earlier promise needs an approval
           type: boolean
@@ -11404,6 +11447,9 @@ components:
           description: What was left unresolved; recorded in the log
           maxLength: 200
           type: string
+        statements_read:
+          description: Every payment in the gap's statements is booked. Until then, a request for an order from before the restore needs an approval
+          type: boolean
         void_access:
           description: Lock every login until its password is reset, and stop every restored webhook endpoint until it is replayed
           type: boolean
@@ -15606,6 +15652,7 @@ components:
           io.amends.FileAttached.v1: "#/components/schemas/FileAttachedWebhook"
           io.amends.FindingClosed.v1: "#/components/schemas/FindingClosedWebhook"
           io.amends.FindingRaised.v1: "#/components/schemas/FindingRaisedWebhook"
+          io.amends.GapChecked.v1: "#/components/schemas/GapCheckedWebhook"
           io.amends.GapRecorded.v1: "#/components/schemas/GapRecordedWebhook"
           io.amends.LostOrderAwaited.v1: "#/components/schemas/LostOrderAwaitedWebhook"
           io.amends.LostOrderNamed.v1: "#/components/schemas/LostOrderNamedWebhook"
@@ -15729,6 +15776,7 @@ components:
         - $ref: "#/components/schemas/FileAttachedWebhook"
         - $ref: "#/components/schemas/FindingClosedWebhook"
         - $ref: "#/components/schemas/FindingRaisedWebhook"
+        - $ref: "#/components/schemas/GapCheckedWebhook"
         - $ref: "#/components/schemas/GapRecordedWebhook"
         - $ref: "#/components/schemas/LostOrderAwaitedWebhook"
         - $ref: "#/components/schemas/LostOrderNamedWebhook"
@@ -31952,7 +32000,7 @@ paths:
         - platform
   /v1/recovery:resume:
     post:
-      description: "Checks nothing: book the lost payouts first. Has no effect outside recovery mode."
+      description: "Checks nothing: book the lost payouts first. Outside recovery mode, only statements_read and checked have an effect."
       operationId: resume-ledger
       requestBody:
         content:
