@@ -10,8 +10,6 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 	"golang.org/x/mod/semver"
-
-	"github.com/amends-ledger/amends/eventstore"
 )
 
 // format is what the stream's metadata has under formatKey.
@@ -74,7 +72,7 @@ func (s *Store) unfit(i *info) (why []string) {
 }
 
 // ErrUnfit says that there is a stream of that name which can't keep this ledger.
-var ErrUnfit = errors.New("the stream's configuration is unsuitable for a ledger")
+var ErrUnfit = errors.New("the server or its stream is unsuitable for a ledger")
 
 // minVersion is the first series of nats-server with atomic batches.
 const minVersion = "2.12"
@@ -88,8 +86,8 @@ func (s *Store) checkVersion() error {
 	if !stores || series == "" || semver.Compare(series, "v"+minVersion) >= 0 {
 		return nil
 	}
-	return fmt.Errorf("the server %s has version %s; upgrade it to nats-server %s or later: %w",
-		s.link.conn.ConnectedAddr(), version, minVersion, eventstore.ErrInvalid)
+	return fmt.Errorf("%w: the server %s has version %s; upgrade it to nats-server %s or later: %w",
+		ErrUnfit, s.link.conn.ConnectedAddr(), version, minVersion, errors.ErrUnsupported)
 }
 
 // ensure finds the stream, or makes it.

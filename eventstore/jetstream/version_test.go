@@ -10,8 +10,6 @@ import (
 	"testing"
 
 	"github.com/nats-io/nats-server/v2/server"
-
-	"github.com/amends-ledger/amends/eventstore"
 )
 
 // announcing is a proxy that changes the version in a server's greetings.
@@ -60,7 +58,7 @@ func TestOldServerIsNamedBeforeAStreamIsCreated(t *testing.T) {
 	url := listening(t, server.Options{})
 	for _, version := range []string{"2.9.10", "2.11.17"} {
 		_, err := Open(t.Context(), Options{Address: announcing(t, url, version)})
-		if !errors.Is(err, eventstore.ErrInvalid) || !strings.Contains(err.Error(), version) {
+		if !errors.Is(err, ErrUnfit) || !errors.Is(err, errors.ErrUnsupported) || !strings.Contains(err.Error(), version) {
 			t.Fatalf("%s: got %v, want an error that names the version", version, err)
 		}
 	}

@@ -99,6 +99,8 @@ func OpenEngine(ctx context.Context, e Engine, mustExist bool) (eventstore.Store
 	switch {
 	case err == nil || errors.Is(err, fs.ErrNotExist):
 		return s, err
+	case errors.Is(err, jetstream.ErrUnfit) && errors.Is(err, errors.ErrUnsupported): // no other stream would help
+		return nil, &problem.Problem{Exit: problem.ExitConflict, Code: "STORE_UNFIT", Message: err.Error(), Try: "install the newest release of nats-server"}
 	case errors.Is(err, jetstream.ErrUnfit):
 		return nil, &problem.Problem{Exit: problem.ExitConflict, Code: "STORE_UNFIT", Message: err.Error(), Try: "name a stream that does not exist yet; Amends creates it with the right configuration"}
 	case errors.Is(err, eventstore.ErrDenied):
