@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 )
 
 // step is a part of what to try: words, and where they lead.
@@ -49,17 +50,13 @@ func (v *visit) advice(f *types.Failure) []step {
 	return all
 }
 
-// restoreRisks are the risks that no page can help to judge, because the ledger has lost their facts.
-var restoreRisks = []string{"restored", "gap_unread", "gap_amount"}
-
 // approversCheck is what an approver should find out first, or "".
 func (v *visit) approversCheck(over []types.Failure) string {
-	for _, f := range over {
-		if f.Rule == string(domain.RuleReplacementAtRisk) && slices.Contains(restoreRisks, f.Name) {
-			return v.say("advice." + f.Rule + "/" + f.Name)
-		}
+	risk := promise.RestoreRisk(over)
+	if risk == nil {
+		return ""
 	}
-	return ""
+	return v.say("advice." + risk.Rule + "/" + risk.Name)
 }
 
 // isHere reports whether an address is that of the Pay form that is shown.

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 )
 
 // answer is what an accepted command came to, as scripts read it.
@@ -164,7 +165,7 @@ func (s *Session) describe(ans *answer, actor domain.Actor, events []domain.Even
 func flows(events []domain.Event) bool {
 	return slices.ContainsFunc(events, func(e domain.Event) bool {
 		switch e.(type) {
-		case domain.PayoutRequested, domain.SMSChallengeIssued, domain.PayoutAuthorized, domain.PayoutApproved,
+		case domain.ApprovalRequested, domain.PayoutRequested, domain.SMSChallengeIssued, domain.PayoutAuthorized, domain.PayoutApproved,
 			domain.PayoutRejected, domain.PayoutCancelled, domain.PayoutPaid, domain.PayoutFailed, domain.PayoutReturned:
 			return true
 		}
@@ -282,6 +283,9 @@ func (s *Session) stands(ans *answer, p *Progress) {
 		var over []string
 		for _, f := range p.over {
 			over = append(over, f.What)
+		}
+		if risk := promise.RestoreRisk(p.over); risk != nil {
+			over = append(over, risk.Try)
 		}
 		why = strings.Join(over, "; ")
 	}
