@@ -98,13 +98,17 @@ func (c *Console) backupAlert() string {
 	return ""
 }
 
+func (v *visit) hasCondition(name string) bool {
+	return slices.ContainsFunc(v.conditions(), func(c conditionRow) bool { return c.Name == name })
+}
+
 // noteBackupOutage says that a payout waits for the backup, and offers to cancel it meanwhile.
 func (v *visit) noteBackupOutage(view *paymentView) {
 	state := domain.PayoutState(view.Payout.Status)
 	if state != domain.Authorized && state != domain.Submitted {
 		return
 	}
-	if !slices.ContainsFunc(v.conditions(), func(c conditionRow) bool { return c.Name == "backup_waiting" }) {
+	if !v.hasCondition("backup_waiting") {
 		return
 	}
 	if state == domain.Submitted {

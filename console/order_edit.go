@@ -63,6 +63,9 @@ func showOrderEdit(v *visit) (any, error) {
 		Was:     map[string]string{"total": "", "refunded": "", "state": domain.OrderCompleted, "placed": v.c.now().In(v.zone).Format(time.DateOnly)},
 		Account: v.accountFields(nil), New: v.URL.Query().Get("new"),
 	}
+	if v.hasCondition("restore_unchecked") { // with today's date, a lost order would pass for a new one
+		view.Was["placed"] = ""
+	}
 	if view.OrderNo != "" {
 		o, err := v.merchant.Order(v.Context(), view.OrderNo)
 		if err != nil {

@@ -21,9 +21,13 @@ func (v *visit) customerMessage(p *types.Payout) string {
 	} else if p.Promise != nil && p.Promise.Received != p.Money { // they have more than this, or paid some back
 		sentence = v.promiseSentence(p, promise.Wording{ToCustomer: true})
 	}
+	reason := explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel)
+	if p.Entry == "recovery" { // its time is that of the booking, and its reason may be unknown
+		at, reason = nil, ""
+	}
 	money, _ := showMoney(p.Money) // the API wrote it
 	message := v.say(name, "shop", cmp.Or(v.about.Profile.Name, v.merchant.ID()), "money", money, "order", p.OrderNo, "sentence", sentence,
-		"reason", explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel), "account", account, "time", cmp.Or(at, &moment{}).Text, "no", p.PayoutNo)
+		"reason", reason, "account", account, "time", cmp.Or(at, &moment{}).Text, "no", p.PayoutNo)
 	if p.Simulated {
 		return v.say("payment.message.test", "message", message)
 	}

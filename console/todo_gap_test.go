@@ -1,6 +1,8 @@
 package console
 
 import (
+	"context"
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
@@ -24,4 +26,20 @@ func TestApproverReadsWhatToCheckAfterAGap(t *testing.T) {
 	requesters := s.amy.get(payoutAddress(no))
 	requesters.has(t, why)
 	requesters.lacks(t, check)
+}
+
+func TestNewOrderHasNoDefaultDateAfterAGap(t *testing.T) {
+	t.Parallel()
+	for condition, prefilled := range map[string]bool{"restore_quotas": true, "restore_unchecked": false} {
+		s := &formSite{site: newSiteWith(t, nil, func(o *Options) {
+			o.Conditions = func(context.Context, string) []types.Condition { return []types.Condition{{Name: condition}} }
+		})}
+		s.must(nil, s.Shop(t.Context()))
+		s.must(s.As(apitest.Platform).Merchant("m1").SetOrderUploads(t.Context(), true))
+		_, field, found := strings.Cut(s.session(apitest.Owner).get(Root+"/edit/order").html, `name="placed"`)
+		field, _, _ = strings.Cut(field, ">")
+		if !found || strings.Contains(field, `value="2`) != prefilled {
+			t.Errorf("%s: the date field is %q", condition, field)
+		}
+	}
 }

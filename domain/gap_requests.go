@@ -97,7 +97,7 @@ func checkLostRequest(r *request) {
 		return
 	}
 	if r.m.hasUnreadGap() && r.terms.Order.mayPredate(r.m.UnreadGap.RestoredAt) {
-		r.fail(atRisk(riskGapUnread, ""))
+		r.fail(Failure{Rule: RuleReplacementAtRisk, Name: riskGapUnread})
 		return
 	}
 	_, unplaced := r.m.GapDoubts()

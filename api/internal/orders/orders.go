@@ -188,16 +188,13 @@ func (s *Handlers) paidOut(ctx context.Context, merchant string, story *exposure
 	paid := map[string]bool{}
 	filter := records.Filter{Merchant: merchant, Statuses: []string{string(domain.Paid)}}
 	for _, p := range story.PayoutList {
-		if p.OrderNo == filter.Order { // the list has the payouts of each number together
-			continue
-		}
-		filter.Order = p.OrderNo
-		if _, err := records.EachBrief(ctx, s.Views, filter, func(r records.Record) error {
-			paid[r.Payout] = true
-			return nil
-		}); err != nil {
-			return 0, err
-		}
+		filter.Payouts = append(filter.Payouts, p.Payout) // the record of a lost payout may lack its order
+	}
+	if _, err := records.EachBrief(ctx, s.Views, filter, func(r records.Record) error {
+		paid[r.Payout] = true
+		return nil
+	}); err != nil {
+		return 0, err
 	}
 	for _, p := range story.PayoutList {
 		if paid[p.Payout] {

@@ -66,6 +66,25 @@ func (s *gapShop) awaitUnchecked(want bool) {
 	})
 }
 
+// supplyOrder names the lost payout's order, with a typo before and a change of mind afterwards.
+func (s *gapShop) supplyOrder() {
+	supply := func(order string, flags ...string) string {
+		table := s.write("payouts.csv", "merchant,payout_no,order_no\nm1,"+s.lost+","+order+"\n")
+		return s.run(0, append([]string{"recover", "--payouts", table, "-o", "json"}, flags...)...)
+	}
+	const unknown, final = "check its number", "cannot be changed"
+	requireTexts(s.t, supply(""), map[string]bool{ledger.PayoutOfKey("m1", "newer"): true, ledger.PayoutOfKey("m1", "other-amount"): false})
+	requireTexts(s.t, supply("repaeted", "--dry-run"), map[string]bool{unknown: true})
+	for range 2 {
+		requireTexts(s.t, supply("repeated"), map[string]bool{unknown: false, final: false})
+	}
+	requireTexts(s.t, supply("older"), map[string]bool{final: true})
+	order, err := s.owner.Order(s.t.Context(), "repeated", client.MinPosition(s.position(s.service)))
+	if err != nil || order.PaidOut.Amount != "10.00" {
+		s.t.Errorf("the order has paid out %v, error %v", order.PaidOut, err)
+	}
+}
+
 func TestNobodyIsPaidTwiceAfterAGap(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: runs a bank and several processes")
@@ -119,11 +138,12 @@ func TestNobodyIsPaidTwiceAfterAGap(t *testing.T) {
 			s.awaitUnchecked(true)
 
 			if !way.statement {
-				s.ask("too-early", "older", "6.00", domain.AwaitingApproval)
+				said := s.run(0, "request", "--merchant", "m1", "--order", "older", "--amount", "6", "--reason", "other", "-o", "table")
+				requireTexts(t, said, map[string]bool{"awaiting approval": true, "approve only if there is none": true})
 				s.run(0, "recover", "--merchant", "m1")
 			}
 			s.ask("other-amount", "older", "7.00", domain.Paid)
-			s.run(0, "recover", "--payouts", s.write("payouts.csv", "merchant,payout_no,order_no\nm1,"+s.lost+",repeated\n"))
+			s.supplyOrder()
 			s.ask("same-amount", "older", "10.00", domain.Paid)
 			s.requirePayments(4)
 			s.awaitUnchecked(false)

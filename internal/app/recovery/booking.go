@@ -122,6 +122,9 @@ func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout)
 	inLog := payout != nil && payout.Status != string(domain.Refused)
 	switch {
 	case inLog:
+		if payout.Entry == entryRecovery {
+			r.compareOrder(payout.PayoutNo, payout.OrderNo)
+		}
 		same := i >= 0 && payout.Money == importer.WireMoney(paid.Money)
 		if payout.RailRef != "" && (payout.RailRef != p.number || slices.Contains(unsubmitted, payout.Status)) {
 			return payout.Merchant, false, nil // it has several transfers, which reconciliation tells apart

@@ -4,11 +4,15 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
+
+// entryRecovery is the entry point of a payout that was booked after a restore had lost it.
+const entryRecovery = "recovery"
 
 // nameOrders gives the payouts that were booked without an order the one that the input names, and
 // lists the others. It needs no statement, so it works long after the recovery.
@@ -20,6 +24,7 @@ func (r *run) nameOrders(ctx context.Context) error {
 			awaited[e.Payout] = true
 		case domain.LostOrderNamed:
 			delete(awaited, e.Payout)
+			r.compareOrder(e.Payout, e.OrderNo)
 		}
 	}, domain.TypeName(domain.LostOrderAwaited{}), domain.TypeName(domain.LostOrderNamed{}))
 	if err != nil || len(awaited) == 0 {
@@ -39,7 +44,13 @@ func (r *run) nameOrders(ctx context.Context) error {
 		o := r.owners[no]
 		if o.orderNo == "" || o.merchant != p.Merchant {
 			r.advise(r.say("recover.no_order", "payout", no, "currency", p.Money.Currency, "amount", p.Money.Amount, "merchant", p.Merchant))
+			if err := r.listPossibleRepeats(ctx, p); err != nil {
+				return err
+			}
 			continue
+		}
+		if _, err := r.o.Ledger.Merchant(o.merchant).Order(ctx, o.orderNo); client.IsNotFound(err) { // it may have been lost too
+			r.check(r.say("recover.order.unknown", "payout", no, "order", o.orderNo))
 		}
 		err = r.repeat(Action{Action: actionOrderNamed, Merchant: p.Merchant, Subject: no, OrderNo: o.orderNo}, func() (client.Answer[types.Changed], error) {
 			return r.bookLost(ctx, o, no, types.LostPayout{
@@ -49,6 +60,46 @@ func (r *run) nameOrders(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// compareOrder reports an input that corrects a lost payout's order. A booking is final, so the rules do
+// not protect the right order.
+func (r *run) compareOrder(no, booked string) {
+	given := r.owners[no].orderNo
+	if given != "" && booked != "" && given != booked {
+		r.check(r.say("recover.order.differs", "payout", no, "booked", booked, "order", given))
+	}
+}
+
+// maxRepeatsListed keeps a line of the report readable.
+const maxRepeatsListed = 20
+
+// listPossibleRepeats names the payouts of a lost one's amount that were paid since the restore. Without
+// its order, no break would show that one of them repeats it.
+func (r *run) listPossibleRepeats(ctx context.Context, lost *types.Payout) error {
+	if r.state.Active || r.state.StartedAt == nil {
+		return nil
+	}
+	sameAmount := client.PayoutFilter{
+		From: *r.state.StartedAt, Statuses: []string{string(domain.Paid)},
+		Currency: lost.Money.Currency, MinAmount: lost.Money.Amount, MaxAmount: lost.Money.Amount,
+	}
+	var numbers []string
+	for p, err := range r.o.Ledger.Merchant(lost.Merchant).Payouts(ctx, sameAmount, r.session.Fresh) {
+		if err != nil {
+			return err
+		}
+		if p.Entry != entryRecovery {
+			numbers = append(numbers, p.PayoutNo)
+		}
+	}
+	if len(numbers) > maxRepeatsListed {
+		numbers = append(numbers[:maxRepeatsListed], "…")
+	}
+	if numbers != nil {
+		r.check(r.say("recover.same_amount", "payout", lost.PayoutNo, "others", strings.Join(numbers, ", ")))
 	}
 	return nil
 }

@@ -39,7 +39,7 @@ var varying = map[domain.Rule][]string{
 	domain.RuleClaimLinkInCase:       {"P0BQ7ZK3M5N8R2T4V6X9A-D1"},
 	domain.RuleDisputeNotYours:       {"P0BQ7ZK3M5N8R2T4V6X9A-D1"},
 	domain.RuleFollowUpInvalid:       {"missing", "not_later", "unrelated", "not_paid", "used"},
-	domain.RuleReplacementAtRisk:     {"allowance", "closed", "disputed", "follow_up", "gap_amount", "gap_unread", "lost", "misdirected", "paid_back", "provider", "restored", "unrecorded"},
+	domain.RuleReplacementAtRisk:     {"allowance", "closed", "disputed", "follow_up", "gap_amount", "lost", "misdirected", "paid_back", "provider", "restored", "unrecorded"},
 	domain.RuleCustomerMarked:        {"order", "account"},
 	domain.RulePayeeDisputed:         {"open", "upheld"},
 	domain.RuleFindingMissing:        {"F-7"},
