@@ -2,6 +2,7 @@ package swarm
 
 import (
 	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -139,12 +140,25 @@ func (w *world) payAgainAfter(gap *outage) {
 	for _, old := range gap.settled {
 		w.expectStopped(w.intendReplacement(old, ordinaryAccount), "a promise from before a gap is paid again without an approval")
 	}
+	lost := gap.pending[len(gap.pending)-1]
+	w.expectStopped(w.intend(lost.by, lost.order, w.unusedAmount(lost.amount)), "an order of a gap is paid before its statement without an approval")
 	for _, r := range gap.pending {
 		if bankDelays(r) {
 			w.moveTransfer(r, statePaid)
 		}
 	}
 	w.withholdStatements(false)
-	w.mustCLI("recover", "--payouts", knownPayouts)
+	w.mustCLI("recover", "--payouts", knownPayouts, "-o", "json")
 	w.reread()
 }
+
+// finishRecovery is what the manual asks of an operator who cannot get a statement. These shops' orders
+// have no dates, so each would need an approval until then.
+func (w *world) finishRecovery() {
+	hadGap := gapReported.MatchString(w.recoveryReports)
+	if hadGap && !strings.Contains(w.recoveryReports, `"gap_checked"`) {
+		w.mustCLI("recover", "--checked", "--payouts", knownPayouts)
+	}
+}
+
+var gapReported = regexp.MustCompile(`"gap": ?true`)

@@ -224,6 +224,7 @@ func (w *world) restore() {
 	if gap != nil {
 		w.payAgainAfter(gap)
 	}
+	w.finishRecovery()
 }
 
 // uploaded reports whether the bucket must have a restore point: payments wait for their upload.
