@@ -30,7 +30,7 @@ import (
 // of them. Their secrets are throwaway test values.
 
 // afterReleases is later than every event in testdata/released.
-const afterReleases = "2026-12-31T21:00:00Z"
+const afterReleases = "2027-01-01T15:00:00Z"
 
 // releases has the number of a paid payout for each release in testdata/released.
 var releases = map[string]string{
@@ -155,7 +155,11 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 			})
 		}
 		first("projections verify", func(t *testing.T, home string) { // which never builds a view, and says so
-			must(t, problem.ExitNotFound, "projections", "verify", "--home", home)
+			want := problem.ExitNotFound
+			if release == "21a3ef20" { // no view has changed since
+				want = 0
+			}
+			must(t, want, "projections", "verify", "--home", home)
 		})
 		first("backup", func(t *testing.T, home string) {
 			backups, restored := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "restored")
