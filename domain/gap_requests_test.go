@@ -89,7 +89,7 @@ func TestApprovalNamesSeveralLostPayouts(t *testing.T) {
 func TestManualCheckCoversOnlyWhatWasKnown(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	w.loseAnHour()
-	w.do(CheckGap{Manual: true}, byPlatform)
+	w.do(CheckGap{Since: w.now, Manual: true}, byPlatform) // no statement covers the gap
 	w.wantFirstAnswer("yes", "")
 
 	lost := w.bookLost("")
