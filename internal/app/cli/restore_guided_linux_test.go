@@ -2,7 +2,6 @@ package cli
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/http/cookiejar"
@@ -248,14 +247,12 @@ func TestGuidedRestoreWithAGap(t *testing.T) {
 
 	s.service = s.serve()
 	owner = s.client(s.service, s.owners(), "m1")
-	_, err = owner.RequestPayout(t.Context(), types.PayoutRequest{
+	repeated, err := owner.RequestPayout(t.Context(), types.PayoutRequest{
 		Money: types.Money{Amount: "5.00", Currency: "CNY"}, Reason: "shipping", OrderNo: "o-in-gap", Customer: "c-in-gap", Payee: request.Payee,
 	})
-	if p, ok := errors.AsType[*types.Problem](err); !ok || p.Code != string(domain.RuleServiceNotOpen) {
-		t.Errorf("a program repeats a payout of the gap: %v", err)
+	if err != nil || repeated.Value.Status != string(domain.AwaitingApproval) {
+		t.Errorf("a program repeats a payout of the gap: %+v, %v", repeated.Value, err)
 	}
-	_, err = owner.ResumeService(t.Context())
-	check(t, err)
 	again, err := owner.RequestPayout(t.Context(), request)
 	if err != nil || again.Value.Status != string(domain.AwaitingApproval) {
 		t.Errorf("paying again: %+v, %v", again.Value, err)
@@ -265,8 +262,12 @@ func TestGuidedRestoreWithAGap(t *testing.T) {
 	}
 	s.run(0, "recover", "--merchant", "m1")
 	s.await(owner, lost.Value.PayoutNo, "PAID")
+	if _, tasks := s.health(); !slices.Contains(tasks, "unchecked") {
+		t.Errorf("tasks while the lost payouts have no orders: %v", tasks)
+	}
+	s.run(0, "recover", "--checked", "--merchant", "m1")
 	if _, tasks := s.health(); slices.Contains(tasks, "unchecked") {
-		t.Errorf("tasks after the statement: %v", tasks)
+		t.Errorf("tasks after the check: %v", tasks)
 	}
 	s.requirePayments(2)
 }
