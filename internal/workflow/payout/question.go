@@ -211,8 +211,10 @@ func (s situation) inPlaceOf(payoutNo string) []Answer {
 	mistake := Answer{Kind: Mistake, Replaces: payoutNo, Because: domain.BecauseMistake}
 	resend := Answer{Kind: NotReceived, Replaces: payoutNo}
 	isWaiting := slices.Contains([]domain.PayoutState{domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized}, s.state)
+	isAtProvider := s.state == domain.Submitted || s.state == domain.Unknown
+	mayReachCustomer := isWaiting || isAtProvider || s.isPaid
 	switch {
-	case s.isAutomated && (isWaiting || s.isPaid):
+	case s.isAutomated && mayReachCustomer:
 		return nil
 	case isWaiting && s.mayCancel():
 		return []Answer{mistake}
