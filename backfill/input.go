@@ -247,7 +247,7 @@ func (l *loader) warn() {
 	in, p := l.in, l.plan
 	if in.Late > 0 {
 		in.Warnings = append(in.Warnings, fmt.Sprintf(
-			"%d of %d rows are dated before their merchant's previous row and are processed at that row's time", in.Late, len(in.Rows)))
+			"%d of %d rows are dated before their merchant's previous row and are processed at that row's time: sort the file, oldest first", in.Late, len(in.Rows)))
 	}
 	if p.orders != nil && !p.payouts.order.Given() {
 		in.Warnings = append(in.Warnings, "payouts.order is not in the plan: every row is ORDER_MISSING")

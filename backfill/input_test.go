@@ -152,7 +152,7 @@ func TestLoad(t *testing.T) {
 	if want := utc("2011-03-01T00:00:00Z"); !in.Start.Equal(want) {
 		t.Errorf("start %v, want %v", in.Start, want)
 	}
-	want := []string{"1 of 4 rows are dated before their merchant's previous row and are processed at that row's time"}
+	want := []string{"1 of 4 rows are dated before their merchant's previous row and are processed at that row's time: sort the file, oldest first"}
 	if diff := cmp.Diff(want, in.Warnings); diff != "" {
 		t.Errorf("warnings (-want +got):\n%s", diff)
 	}

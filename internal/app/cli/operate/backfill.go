@@ -69,7 +69,7 @@ func (a *App) SimulateCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.printResult(in, result)
+			return a.reportImport(in, result)
 		},
 	}
 	planFlags(cmd, &data, &encoding)
@@ -123,7 +123,7 @@ func (a *App) backfill(ctx context.Context, files backfill.Files) error {
 	if err != nil {
 		return err
 	}
-	return a.printResult(in, result)
+	return a.reportImport(in, result)
 }
 
 // backfillServed hands a plan to the service. It may not see the files, which may be larger than a
@@ -217,17 +217,21 @@ var backfillExample = []call.Example{
 	{Name: "plan.yaml", Text: `# Historical payouts to import. Try it with: amends simulate plan.yaml
 orders: {file: past-orders.csv, id: order_no, placed_at: placed_at, customer: customer, total: total}
 payouts:
-  file: past-payouts.csv
+  file: past-payouts.csv # oldest first
   id: id
   requested_at: requested_at
   order: order_no
+  customer: customer
   amount: amount
   currency: {value: CNY}
   reason: reason
 merchant: {id: my-shop}
 timezone: Asia/Shanghai
-wallet: {initial: "500.00"}
+wallet: {initial: "1000000.00"} # must cover all payouts; the rest is withdrawn when you go live
 `},
 	{Name: "past-orders.csv", Text: "order_no,customer,total,placed_at\n10001,anna@example.com,128.00,2026-11-01 09:30\n10002,小红,1288.50,2026-11-02 10:00\n"},
-	{Name: "past-payouts.csv", Text: "id,requested_at,order_no,amount,reason\n1,2026-11-05 10:00,10001,5.00,shipping\n2,2026-11-06 11:00,10002,12.30,price_difference\n"},
+	{Name: "past-payouts.csv", Text: `id,requested_at,order_no,customer,amount,reason
+1,2026-11-05 10:00,10001,anna@example.com,5.00,shipping
+2,2026-11-06 11:00,10002,小红,12.30,price_difference
+`},
 }
