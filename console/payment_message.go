@@ -28,7 +28,7 @@ func (v *visit) customerMessage(p *types.Payout) string {
 	money, _ := showMoney(p.Money) // the API wrote it
 	message := v.say(name, "shop", cmp.Or(v.about.Profile.Name, v.merchant.ID()), "money", money, "order", p.OrderNo, "sentence", sentence,
 		"reason", reason, "account", account, "time", cmp.Or(at, &moment{}).Text, "no", p.PayoutNo)
-	if p.Simulated {
+	if isTestPayout(p) {
 		return v.say("payment.message.test", "message", message)
 	}
 	return message

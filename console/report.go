@@ -221,10 +221,11 @@ func (v *visit) latestMonth(before string) (*choice, error) {
 }
 
 // hasSimulated reports whether the sandbox paid a payout of the period on a ledger that is live now.
+// It looks at the newest, since test payouts come after imported history.
 func (v *visit) hasSimulated(days client.Days) (bool, error) {
 	filter := client.PayoutFilter{On: days, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
 	page, err := v.covered().PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
-	return len(page.Payouts) > 0 && page.Payouts[0].Simulated, err
+	return len(page.Payouts) > 0 && isTestPayout(&page.Payouts[0]), err
 }
 
 // outcomes adds up what became of all requests.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/livemode"
 )
 
@@ -76,3 +77,7 @@ func (v *visit) formIsFromSandbox() bool {
 func (c *Console) fromSandbox(merchant string, mode livemode.Mode, issued time.Time) bool {
 	return c.o.Sandbox != nil && mode.Ended(c.o.Sandbox(merchant), issued)
 }
+
+// isTestPayout reports whether a live ledger's payout moved no money. Imported history also passed
+// through the sandbox, but its customers were really paid.
+func isTestPayout(p *types.Payout) bool { return p.Simulated && p.Entry != domain.EntryBackfill }

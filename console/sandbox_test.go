@@ -143,3 +143,41 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 		t.Errorf("payouts of another rail: %v, %v", other.Payouts, err)
 	}
 }
+
+// Staff who read that the customer received nothing would pay again.
+func TestImportedPayoutIsNoTestPayout(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSiteWith(t, func(o *api.Options) {
+		o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: types.SandboxNone} }
+	}, func(*Options) {})}
+	s.openShop()
+	ctx := t.Context()
+	s.must(nil, s.Orders(ctx, "past"))
+	request := types.PayoutRequest{OrderNo: "past", Money: apitest.CNY("1.23"), Reason: "shipping", Entry: "backfill"}
+	receipt, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(ctx, request)
+	s.must(nil, err)
+	no := receipt.Value.PayoutNo
+	s.awaitStatus(no, receipt.Position, "PAID")
+	p, err := s.owner().Payout(ctx, no)
+	s.must(nil, err)
+	zone, err := time.LoadLocation("Asia/Shanghai")
+	s.must(nil, err)
+
+	report := "/report?month=" + p.RequestedAt.In(zone).Format("2006-01")
+	mark := ">" + english("record.imported.mark") + "</span>"
+	denials := []string{
+		">" + english("sandbox.mark") + "</span>", english("sandbox.payout"), english("report.simulated"),
+		english("payment.message.test", "message", ""),
+	}
+	for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: english("record.imported"), report: "1.23"} {
+		page := s.session(apitest.Owner).get(Root + path).html
+		if !strings.Contains(page, want) {
+			t.Errorf("%s lacks %q", path, want)
+		}
+		for _, denial := range denials {
+			if strings.Contains(page, denial) {
+				t.Errorf("%s says %q", path, denial)
+			}
+		}
+	}
+}

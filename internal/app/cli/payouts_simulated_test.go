@@ -37,12 +37,16 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 	}
 	run("sms-exempt", "set", "20")
 	run("request", "--order", "o1", "--amount", "5.00", "--reason", "shipping")
+	run("request", "--order", "o2", "--amount", "6.00", "--reason", "shipping", "--entry", "backfill")
 	check(false, "payouts", "ls")
 
 	run("rails", "add", "http", "--set", "address="+bank.URL, "--set", "token=file:"+token)
 	run("wallet", "credit", "1.00", "--reference", "first-real")
 	check(true, "payouts", "ls")
 	check(true, "payouts", "show", "o1")
+	if out := run("payouts", "show", "o2"); !strings.Contains(out, "PAID (imported)") {
+		t.Errorf("imported history is shown as\n%s", out)
+	}
 	check(false, "payouts", "ls", "-o", "csv")
 	check(false, "payouts", "ls", "-o", "json")
 }

@@ -109,6 +109,14 @@ func TestReceiptOutcomes(t *testing.T) {
 	s.Give("m1", "again", ledgertest.Owner, time.Time{}, domain.RequestReceipt{Payout: again})
 	fetch(again, refuses, domain.NoReceiptProviderFailed)
 
+	past := s.Give("m1", "past", ledgertest.Owner, time.Time{}, domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
+		Money: ledgertest.CNY(500), Reason: "shipping", Entry: domain.EntryBackfill,
+	}}).Payout()
+	s.Give("m1", "submit past", processor, time.Time{}, domain.SubmitPayout{Payout: past, Rail: "sandbox"})
+	s.Give("m1", "paid past", processor, time.Time{}, domain.RecordPaid{Payout: past})
+	s.Give("m1", "receipt past", ledgertest.Owner, time.Time{}, domain.RequestReceipt{Payout: past})
+	fetch(past, refuses, domain.NoReceiptRailHasNone)
+
 	manual, _ := s.requestFor(t, "Dai")
 	pay(manual, domain.Actor{Role: domain.RolePlatform}, "ticket 7")
 	fetch(manual, refuses, domain.NoReceiptManualOutcome)

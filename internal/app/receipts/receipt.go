@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
 const (
@@ -34,12 +35,14 @@ func (j *job) attachReceipt(ctx context.Context) (pause time.Duration, err error
 		return 0, nil
 	}
 	rail, issues := rails.As[rails.Receipter](j.Rail(h.Record.Rail))
+	// The sandbox's receipt would deny a payment that was really made.
+	isImported := h.Record.Entry == domain.EntryBackfill && h.Record.Rail == sandbox.Name
 	switch {
 	case j.erased:
 		return 0, j.unavailable(ctx, kind, rails.NoReceipt{Reason: domain.NoReceiptErased})
 	case h.Paid == nil:
 		return 0, j.unavailable(ctx, kind, rails.NoReceipt{Reason: domain.NoReceiptNotPaid})
-	case !issues:
+	case !issues, isImported:
 		return 0, j.unavailable(ctx, kind, rails.NoReceipt{Reason: domain.NoReceiptRailHasNone})
 	}
 	pdf, waited, err := j.ask(ctx, rail)

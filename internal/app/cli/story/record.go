@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
@@ -59,7 +60,11 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 	}
 	simulated := ""
 	if r.Simulated && c.Format == print.AsTable {
-		simulated = c.Words.Say("named.simulated", "status", c.Label(explain.State, r.Status))
+		mark := "named.simulated"
+		if r.Entry == domain.EntryBackfill {
+			mark = "named.imported"
+		}
+		simulated = c.Words.Say(mark, "status", c.Label(explain.State, r.Status))
 	}
 	ownLabel := ""
 	if c.Format == print.AsTable && explain.ReasonLabel(c.Lang(), r.Reason, r.ReasonLabel) != explain.Label(c.Lang(), explain.Reason, r.Reason) {
