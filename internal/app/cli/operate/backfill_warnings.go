@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/backfill"
+	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -15,6 +16,9 @@ const maxNamedReasons = 5
 func (a *App) reportImport(in *backfill.Input, r *backfill.Result) error {
 	if err := a.printResult(in, r); err != nil {
 		return err
+	}
+	if a.Format != print.AsTable { // a script reads the outcomes, and may take other output for a failure
+		return nil
 	}
 	if refused := len(in.Rows) - r.Outcomes[backfill.Accepted].Count; refused > 0 {
 		a.Note("! %s", a.Words.Say("backfill.refused", "n", refused))
