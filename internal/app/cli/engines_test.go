@@ -77,7 +77,8 @@ func onServers(t *testing.T, name, address string, sets bool) {
 	}
 	before, _ := run("wallet", "show")
 	if sets {
-		backedUp(t, run, home, counted.Events, before)
+		const afterPlan = 2 // the default limits, and the ledger level that they need
+		backedUp(t, run, home, counted.Events+afterPlan, before)
 	}
 	if _, said := run("store", "copy", "--to", "folder"); !strings.Contains(said, "fold to the same") {
 		t.Errorf("the copy was not compared: %s", said)
