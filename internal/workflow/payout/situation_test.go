@@ -30,6 +30,7 @@ func TestWhoIsOfferedAResend(t *testing.T) {
 			t.Errorf("%s: a person is offered %v", state, got)
 		}
 		s.isAutomated = true
+		s.mayCancel = func() bool { return true } // not even for its own request
 		if got := s.inPlaceOf("A"); (got != nil) != want.program {
 			t.Errorf("%s: a program is offered %v", state, got)
 		}
