@@ -30,7 +30,7 @@ import (
 // of them. Their secrets are throwaway test values.
 
 // afterReleases is later than every event in testdata/released.
-const afterReleases = "2027-01-01T15:00:00Z"
+const afterReleases = "2027-01-02T06:00:00Z"
 
 // releases has the number of a paid payout for each release in testdata/released.
 var releases = map[string]string{
@@ -42,10 +42,11 @@ var releases = map[string]string{
 	"f5abda11": "P4C048CCPY5FW74BCSCC7",
 	"4cea28bf": "P4C048CCPY5FW74BCSCC7",
 	"21a3ef20": "P4C048CCPY5FW74BCSCC7",
+	"22b49cb7": "P4C048CCPY5FW74BCSCC7",
 }
 
 // recentReleases also have a login, an attachment and a continuous backup.
-var recentReleases = []string{"5d570760", "47fad20e", "80104b7c", "f5abda11", "4cea28bf", "21a3ef20"}
+var recentReleases = []string{"5d570760", "47fad20e", "80104b7c", "f5abda11", "4cea28bf", "21a3ef20", "22b49cb7"}
 
 // released unpacks an archive that a release wrote, and returns the directory.
 func released(t *testing.T, release, name string) string {
@@ -156,7 +157,7 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 		}
 		first("projections verify", func(t *testing.T, home string) { // which never builds a view, and says so
 			want := problem.ExitNotFound
-			if release == "21a3ef20" { // no view has changed since
+			if release == "21a3ef20" || release == "22b49cb7" { // no view has changed since
 				want = 0
 			}
 			must(t, want, "projections", "verify", "--home", home)
