@@ -10,7 +10,7 @@ type Because string
 
 // Why a request replaces a payout that is waiting or paid.
 const (
-	BecauseMistake     Because = "mistake"      // it is cancelled
+	BecauseMistake     Because = "mistake"      // it is cancelled if it waits, and is never owed
 	BecauseLowered     Because = "lowered"      // the owner rejects it, and pays less
 	BecauseNotReceived Because = "not_received" // if it is paid, a case opens
 )
@@ -71,6 +71,20 @@ func (t *PayoutTerms) lower(m *Merchant, p *Payout, meta Meta) ([]Event, error) 
 		return nil, &Invalid{"money", "must be less than the " + p.Money.String() + " that was requested"}
 	}
 	return RejectPayout{Payout: p.No, Why: p.Money.String() + " → " + t.Money.String()}.decide(m, meta)
+}
+
+// noteMistake folds that a payout is a mistake. If its correction has another amount, so are the earlier
+// attempts to pay the wrong one.
+func (m *Merchant) noteMistake(wrong, correction *Payout) {
+	wrong.Mistaken = true
+	if wrong.Money == correction.Money {
+		return
+	}
+	for _, no := range wrong.chain().Payouts {
+		if p := m.findPayout(no); p != nil && p.Money == wrong.Money {
+			p.Mistaken = true
+		}
+	}
 }
 
 // after returns a preview with events applied.

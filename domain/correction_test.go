@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 )
@@ -150,4 +151,46 @@ func TestOwnersFollowUpOfAnAgentsCaseIsNoResend(t *testing.T) {
 	expect(t, "a follow-up", w.m.unprovenBeside(&followUp), "")
 	resend := w.correction("", a, "10.00")
 	expect(t, "a resend", w.m.unprovenBeside(&resend.PayoutTerms), a)
+}
+
+func TestMistakeIsNeverOwed(t *testing.T) {
+	corrected := func(w chainWorld, typo, end string) string {
+		return w.payoutIn(end, because(BecauseMistake, typo), ofAmount(4))
+	}
+	for name, c := range map[string]struct {
+		story          func(w chainWorld) (last string)
+		promised, owed int64
+	}{
+		"it waited":      {func(w chainWorld) string { return corrected(w, w.payoutIn("code"), "cancelled") }, 4, 0},
+		"it had expired": {func(w chainWorld) string { return corrected(w, w.payoutIn("expired"), "cancelled") }, 4, 0},
+		"both expired":   {func(w chainWorld) string { return corrected(w, w.payoutIn("expired"), "expired") }, 4, 4},
+		"it had failed":  {func(w chainWorld) string { return corrected(w, w.payoutIn("failed"), "cancelled") }, 4, 4},
+		"it was repeated": {func(w chainWorld) string {
+			return corrected(w, w.payoutIn("expired", replacing(w.payoutIn("expired"))), "cancelled")
+		}, 4, 0},
+		"it stood in for a debt": {func(w chainWorld) string {
+			return corrected(w, w.payoutIn("expired", replacing(w.payoutIn("expired", ofAmount(7)))), "cancelled")
+		}, 7, 7},
+		"only its reason was wrong": {func(w chainWorld) string {
+			wrong := w.payoutIn("expired", replacing(w.payoutIn("expired")), forReason(ReasonOther))
+			return w.payoutIn("cancelled", because(BecauseMistake, wrong))
+		}, 10, 10},
+		"it is named again": {func(w chainWorld) string {
+			typo := w.payoutIn("expired")
+			corrected(w, typo, "expired")
+			return corrected(w, typo, "cancelled")
+		}, 4, 4},
+		"nobody called it one": {func(w chainWorld) string {
+			return w.payoutIn("cancelled", replacing(w.payoutIn("expired")), ofAmount(4))
+		}, 10, 10},
+	} {
+		w := newChainWorld(t, Policy{})
+		summary := w.m.PromiseOf(w.payout(c.story(w))).Summary(w.now)
+		owed := *yuan(0)
+		if summary.Standing == StandingUnpaid {
+			owed = cmp.Or(summary.Due, summary.Promised)
+		}
+		expect(t, name+", promised", summary.Promised, *yuan(c.promised))
+		expect(t, name+", owed", owed, *yuan(c.owed))
+	}
 }

@@ -20,7 +20,10 @@ func (pr Promise) owesAfter(end PayoutState) bool {
 	}
 	answered := end == Rejected
 	for _, p := range slices.Backward(pr.payouts) {
+		neverSent := p.State.GaveBack() && p.State != Failed
 		switch {
+		case p.Mistaken && neverSent: // it neither makes a debt, nor answers an earlier request
+			continue
 		case p.Unsent == "", !p.State.GaveBack():
 			return true
 		case p.Unsent == unsentUnanswered && !answered:
@@ -43,14 +46,16 @@ func (m *Merchant) noteDeclined(p *Payout) {
 	}
 }
 
-// due is the amount to pay again: that of the newest payout, except for a declined attempt to pay an earlier one.
+// due is the amount to pay again: that of the newest payout, except for a mistake, and for a declined attempt
+// to pay an earlier one.
 func (pr Promise) due() Money {
-	amount := pr.first().Money
+	amount := pr.firstMeant().Money
 	for i, p := range pr.payouts {
 		earlier := Promise{pr.m, pr.payouts[:i]}
 		declined := p.State == Cancelled || p.State == Rejected
 		stoodIn := earlier.owesAfter(p.State) || earlier.has((*Payout).isHeld)
-		if !declined || !stoodIn {
+		wasAttempt := declined && stoodIn
+		if !p.Mistaken && !wasAttempt {
 			amount = p.Money
 		}
 	}

@@ -274,6 +274,8 @@ type Payout struct {
 
 	// Unsent is withdrawn or unanswered if it ended before the merchant had agreed to pay it.
 	Unsent string `json:",omitempty"`
+	// Mistaken: a later request has called it, or its amount, a mistake.
+	Mistaken bool `json:",omitempty"`
 	// UnpaidAt is from when its customer counts as unpaid, or zero: see IsUnpaid.
 	UnpaidAt time.Time `json:",omitzero"`
 	// ConfirmBy is until when the provider waits for the payee's confirmation.

@@ -1,12 +1,15 @@
 package domain
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // PromiseSummary says what a customer was promised, and what they have.
 type PromiseSummary struct {
 	No       string          `json:"promise_no"` // that of its first payout
 	Standing Standing        `json:"standing"`
-	Promised Money           `json:"promised"` // the amount of its first payout that was not rejected or cancelled, if any
+	Promised Money           `json:"promised"` // the amount of its first payout that was not rejected, cancelled or a mistake, if any
 	Received Money           `json:"received"` // less what was paid back, and without money that is in doubt
 	Payouts  []PromisePayout `json:"payouts"`  // oldest first
 	// Due is the amount to pay again, if that is possible and differs from Promised.
@@ -65,14 +68,20 @@ func (pr Promise) Summary(now time.Time) PromiseSummary {
 	return s
 }
 
-// amount passes over a request that was rejected or cancelled, and then made again with another amount.
+// amount passes over a mistake, and over a request that was rejected or cancelled and then made again.
 func (pr Promise) amount() Money {
 	for _, p := range pr.payouts {
-		if p.State != Rejected && p.State != Cancelled {
+		if p.State != Rejected && p.State != Cancelled && !p.Mistaken {
 			return p.Money
 		}
 	}
-	return pr.first().Money
+	return pr.firstMeant().Money
+}
+
+// firstMeant returns the oldest payout that is no mistake, unless the promise is known only in part.
+func (pr Promise) firstMeant() *Payout {
+	i := slices.IndexFunc(pr.payouts, func(p *Payout) bool { return !p.Mistaken })
+	return pr.payouts[max(i, 0)]
 }
 
 func (p *Payout) result() Result {

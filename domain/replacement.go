@@ -32,6 +32,8 @@ type PayoutReplaced struct {
 	Payout string      `json:"payout_no"`
 	By     string      `json:"replaced_by"` // number of the replacement
 	State  PayoutState `json:"state"`       // of the replaced payout
+	// Mistake is set if the replacement's request calls the payout a mistake. Its amount is then never owed.
+	Mistake bool `json:"mistake,omitempty"`
 }
 
 // chain returns the payout's chain. A payout that has no replacement is a chain of its own.
@@ -157,7 +159,7 @@ func (t *PayoutTerms) link(m *Merchant, at time.Time) error {
 }
 
 // replacedBy is the event by which the payout next takes the place of p.
-func (p *Payout) replacedBy(next string) Event {
+func (p *Payout) replacedBy(next string) PayoutReplaced {
 	return PayoutReplaced{Payout: p.No, By: next, State: p.State}
 }
 
@@ -208,6 +210,9 @@ func (e PayoutReplaced) apply(m *Merchant, meta Meta) {
 		return
 	}
 	m.join(p, next)
+	if e.Mistake {
+		m.noteMistake(p, next)
+	}
 	m.noteAbandonedAccount(p, next)
 	next.Follows, next.FollowsSince = cmp.Or(next.Follows, p.Follows), cmp.Or(next.FollowsSince, p.FollowsSince)
 	before := p.chain()

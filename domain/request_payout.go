@@ -196,6 +196,7 @@ func (c RequestPayout) answer(m *Merchant, meta Meta, recorded *[]Failure) ([]Ev
 		return nil, nil // this very command, again
 	}
 	c.dropUnusedCaller(m, meta.Actor)
+	named := c.Replaces
 	if !c.Recorded {
 		if err := c.link(m, meta.EffectiveAt); err != nil {
 			return nil, err
@@ -227,7 +228,11 @@ func (c RequestPayout) answer(m *Merchant, meta Meta, recorded *[]Failure) ([]Ev
 	r.chooseNextStep(&requested)
 	events := r.emit(&requested, c.Together)
 	if c.Replaces != "" {
-		events = append(events, m.findPayout(c.Replaces).replacedBy(no))
+		last := m.findPayout(c.Replaces)
+		replaced := last.replacedBy(no)
+		// The named payout may have been corrected already, and that correction is no mistake.
+		replaced.Mistake = c.Because == BecauseMistake && m.findPayout(named).Money == last.Money
+		events = append(events, replaced)
 	}
 	return events, nil
 }

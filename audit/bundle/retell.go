@@ -36,7 +36,7 @@ func (b *Bundle) retell(c *Checked) error {
 	if json.Unmarshal(b.Story, &said) != nil {
 		return wrong("the payout history cannot be parsed")
 	}
-	if said.Form > replay.FormCorrection || errors.Is(err, replay.ErrOpening) {
+	if said.Form > replay.FormPurchase || errors.Is(err, replay.ErrOpening) {
 		c.Story.Why = fmt.Errorf("the payout history was written by release %s, and this release cannot reproduce it", b.Release)
 		return nil
 	}

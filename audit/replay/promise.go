@@ -35,7 +35,15 @@ type PromiseEvent struct {
 	Said        json.RawMessage `json:"said"`
 }
 
-var settledType = domain.TypeName(domain.DisputeSettled{})
+var (
+	settledType  = domain.TypeName(domain.DisputeSettled{})
+	replacedType = domain.TypeName(domain.PayoutReplaced{})
+)
+
+func callsMistake(rec eventstore.Recorded) bool {
+	var e domain.PayoutReplaced
+	return rec.Type == replacedType && json.Unmarshal(rec.Data, &e) == nil && e.Mistake
+}
 
 // AddPromise derives the story's promise from the events of all its payouts, in order. They need no
 // opening state, and may have gaps. A refused request has no promise.
@@ -50,7 +58,10 @@ func (s *Story) AddPromise(events []eventstore.Recorded) error {
 	s.Promise, s.Form = &Promise{PromiseSummary: summary}, max(s.Form, FormPromise)
 	settles := func(rec eventstore.Recorded) bool { return rec.Type == settledType }
 	if summary.Due.Minor > 0 || slices.ContainsFunc(events, settles) {
-		s.Form = FormCorrection
+		s.Form = max(s.Form, FormCorrection)
+	}
+	if slices.ContainsFunc(events, callsMistake) {
+		s.Form = FormPurchase
 	}
 	for i := range events {
 		if err := s.Promise.add(&events[i], s.Payout); err != nil {

@@ -37,6 +37,9 @@ const FormPromise = 7
 // or an SMS exemption for typed accounts.
 const FormCorrection = 8
 
+// FormPurchase is the form of a story with a payout that was called a mistake.
+const FormPurchase = 9
+
 // Story is what happened to a payout, or to a request that was refused. Amounts are
 // decimal strings of Currency; people are pseudonyms.
 type Story struct {

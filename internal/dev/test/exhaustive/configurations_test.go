@@ -82,6 +82,10 @@ var configurations = []*configuration{
 		),
 	},
 	{
+		name: "expired-typos", maxPayouts: 3, maxRare: 1, ciStates: 5_000, quick: true,
+		actions: slices.Concat(only(everyday, "request", "send", "cancel", "days-pass", "failed"), typos, only(answers, "was-a-mistake")),
+	},
+	{
 		name: "resends", maxPayouts: 3, maxRare: 2, ciRare: 1,
 		actions: slices.Concat(
 			oneRequest, only(everyday, "replace", "approve", "send", "reject", "days-pass", "paid", "returned"), answers, only(complaints, "uphold", "dismiss"),

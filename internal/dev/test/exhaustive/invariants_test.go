@@ -36,6 +36,7 @@ const (
 	// The customer is listed, but is owed nothing.
 	falseDebt        violation = "false-debt"
 	listedThoughPaid violation = "listed-though-paid"
+	mistakeOwed      violation = "mistake-owed"
 
 	// unasked is no fault of the ledger, but ends the story: the policy lets a first request say nothing.
 	unasked violation = "unasked"
@@ -108,6 +109,9 @@ func (w *world) check() violation {
 	for i := range w.count {
 		if v := cmp.Or(w.checkHeld(i), w.checkListed(i)); v != "" {
 			return v
+		}
+		if w.payouts[i].wrong && w.owesMistake(i) {
+			return mistakeOwed
 		}
 	}
 	for promise := range w.promises {

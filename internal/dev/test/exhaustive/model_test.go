@@ -43,6 +43,7 @@ type payout struct {
 
 	silent bool // its request named no payout that it replaces or follows up
 	closed bool // a person closed it
+	wrong  bool // staff have called it, or its amount, a mistake
 	// vouchedFor is set once an approver has accepted its disputed account. One who overrules an upheld case
 	// knows better than that: the account is the customer's after all.
 	vouchedFor, rightAccount bool
