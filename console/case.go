@@ -125,9 +125,9 @@ func showCase(v *visit) (any, error) {
 	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
 		return nil, err
 	}
-	view.CloseRest = owesRest(&d.Dispute) && v.can("close-unpaid-payouts")
+	view.CloseRest = d.RestOwed && v.can("close-unpaid-payouts")
 	settled := slices.ContainsFunc(d.History, func(e types.DisputeEntry) bool { return e.Type == "settled" })
-	mayBeOwed := open || leavesUnderpaid(d.Kind, d.Outcome, d.FollowUp)
+	mayBeOwed := open || d.RestOwed || leavesUnderpaid(d.Kind, d.Outcome, d.FollowUp)
 	if mayBeOwed && d.OrderNo != "" {
 		err = errors.Join(view.addFollowUps(v), view.addMissing(v))
 		view.PayLater = view.followUpAddress(v)
@@ -144,9 +144,6 @@ func showCase(v *visit) (any, error) {
 func leavesUnderpaid(kind, outcome, followUp string) bool {
 	return kind == domain.DisputeUnderpaid && outcome == domain.DisputeUpheld && followUp == ""
 }
-
-// owesRest reports whether that debt is still to be paid or closed.
-func owesRest(d *types.Dispute) bool { return d.State == "unsettled" && d.FollowUp == "" }
 
 // closeRest records, once it is confirmed, that the rest of an underpaid case will not be paid.
 func (v *visit) closeRest(d *types.Dispute) error {
@@ -182,7 +179,7 @@ func (c *caseView) followUpAddress(v *visit) string {
 }
 
 func (c *caseView) addMissing(v *visit) error {
-	if !owesRest(&c.Dispute) || !v.can("get-payout-limits") {
+	if !c.RestOwed || !v.can("get-payout-limits") {
 		return nil
 	}
 	limits, err := v.merchant.PayoutLimits(v.Context(), c.OrderNo, "")

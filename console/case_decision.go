@@ -59,7 +59,6 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 			return answer, err
 		}
 	}
-	c.Warning = cmp.Or(c.Warning, v.shortFollowUp(d, &end))
 	if end.FollowUp == "" && v.text("without_follow_up") != "" {
 		end.FollowUp = domain.NoFollowUp
 	}
@@ -72,20 +71,6 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		return answer, err
 	}
 	return v.merchant.ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve"))
-}
-
-// shortFollowUp warns if linking a payout would end a debt that it covers only in part.
-func (v *visit) shortFollowUp(d *types.Dispute, end *types.DisputeResolve) string {
-	if d.Kind != domain.DisputeUnderpaid || d.Claimed == nil || !domain.IsPayoutNo(end.FollowUp) {
-		return ""
-	}
-	linked, err := v.merchant.Payout(v.Context(), end.FollowUp)
-	if err != nil || !lessThan(linked.Money, *d.Claimed, domain.Currency(d.Money.Currency)) { // the ledger reports an unknown one
-		return ""
-	}
-	money, _ := showMoney(linked.Money) // the API wrote both
-	claimed, _ := showMoney(d.Claimed)
-	return v.say("case.underpaid.short", "money", money, "claimed", claimed)
 }
 
 // underpaidWarning points out a payout from before the complaint. The ledger does not count that

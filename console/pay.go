@@ -328,9 +328,6 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	if err := p.relation.complete(v, &q); err != nil {
 		return q, err
 	}
-	if p.evadesLimits() {
-		return q, p.wayToResend(v)
-	}
 	if err := p.completeRest(v, &q); err != nil {
 		return q, err
 	}

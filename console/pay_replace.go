@@ -135,7 +135,7 @@ func (p *payView) dropResolvedCase(v *visit) error {
 	if client.IsNotFound(err) {
 		return nil
 	}
-	if err == nil && d.State != "open" && !owesRest(&d.Dispute) {
+	if err == nil && d.State != "open" && !d.RestOwed {
 		p.Case = ""
 	}
 	return err

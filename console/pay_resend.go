@@ -17,14 +17,6 @@ func (p *payView) Reportable() []earlierPayout {
 	return slices.DeleteFunc(slices.Clone(p.Earlier), func(e earlierPayout) bool { return !e.Offers(payout.Report) || e.IsDisputed() })
 }
 
-// evadesLimits reports whether a resend that has no room would go out under the reason that has an allowance.
-func (p *payView) evadesLimits() bool {
-	if p.resent == nil || p.Reason == p.resent.Reason {
-		return false
-	}
-	return slices.ContainsFunc(p.Earlier, func(e earlierPayout) bool { return e.PayoutNo == p.resent.PayoutNo && e.Offers(payout.Report) })
-}
-
 // report passes on that one of the order's payouts did not arrive.
 func (p *payView) report(v *visit) (any, error) {
 	was, err := p.payoutOfOrder(v, v.text("payout"))

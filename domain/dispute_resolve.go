@@ -42,8 +42,8 @@ type ResolveDispute struct {
 	// StillUnpaid is set if the customer does not have the payout's money, and nothing else pays or
 	// lists them. The ledger sets it; it is not part of the request.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
-	// RestOwed is set if an underpaid case is upheld before the rest is paid. DisputeSettled ends that. The
-	// ledger sets it.
+	// RestOwed is set if an underpaid case is upheld before all of the rest is paid, by FollowUp or other
+	// payouts. DisputeSettled ends that. The ledger sets it.
 	RestOwed bool `json:"rest_owed,omitempty"`
 	// RestPaid is what has been sent to make up for an underpaid case that is upheld. The ledger sets it.
 	RestPaid *Money `json:"rest_paid,omitempty"`
@@ -192,8 +192,8 @@ func (e DisputeResolved) apply(m *Merchant, meta Meta) {
 	d := m.changeDisputes(e.Payout)
 	k := d.Open
 	d.Open = nil
-	if e.RestOwed && k != nil { // the opening state of an evidence bundle may lack the case
-		d.Owed = k.Shortfall
+	if e.RestOwed && k != nil && k.Shortfall != nil { // the opening state of an evidence bundle may lack the case
+		d.Owed = k.Shortfall.linking(e.FollowUp)
 	}
 	if e.Recovered != nil && e.BankReference != "" {
 		d.Repayments = Several(append(slices.Clip(Each(d.Repayments)), e.repayment()))

@@ -146,7 +146,7 @@ func (c RequestPayout) needs() []ColdKey { return c.PayoutTerms.needs() }
 
 func (c RequestPayout) needsMore(m *Merchant) []ColdKey {
 	keys := m.appendPromiseOf(m.appendPromiseOf(nil, c.Replaces), c.Earlier)
-	keys = m.appendPayoutsOn(keys, c.orderNo())
+	keys = m.appendRests(m.appendPayoutsOn(keys, c.orderNo()), &c.PayoutTerms)
 	if p := m.findPayout(c.Replaces); p != nil && c.Because != "" {
 		keys = m.AppendAffected(keys, DisputeOpened{Payout: p.No})
 	}

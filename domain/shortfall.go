@@ -14,6 +14,8 @@ type Shortfall struct {
 	Order   string
 	Claimed int64 // what was missing, in minor units; 0 if no complaint names an amount
 	Since   int64 // revision of the complaint
+	// FollowUp is the payout that the outcome links. It counts even if it is older than the complaint.
+	FollowUp string `json:",omitempty"`
 }
 
 // DisputeSettled records that nothing more is owed for an underpaid case that was upheld with rest_owed.
@@ -41,19 +43,43 @@ func (m *Merchant) noteShortfall(k *Case, side string, claimed *Money) {
 	k.Shortfall = &s
 }
 
-// paidToward adds up what was requested since the complaint and has reached the customer: on top of the
-// disputed payout, or in its place and beyond its amount.
-func (m *Merchant) paidToward(s *Shortfall) (paid Money, enough bool) {
+// linking returns the shortfall with the follow-up of its case's outcome.
+func (s Shortfall) linking(followUp string) *Shortfall {
+	s.FollowUp = followUp
+	return &s
+}
+
+// disputedPromise is the promise that a shortfall is about. That of a refused request has paid nothing.
+func (m *Merchant) disputedPromise(s *Shortfall) (*Payout, Promise) {
 	no := PayoutOfDispute(s.Dispute)
-	disputed := cmp.Or(m.findPayout(no), &Payout{No: no}) // a refused request has paid nothing
+	disputed := cmp.Or(m.findPayout(no), &Payout{No: no})
+	return disputed, m.PromiseOf(disputed)
+}
+
+// isPaidBy reports whether a payout of another promise than the disputed one is known to be for the rest.
+func (s *Shortfall) isPaidBy(p *Payout, promise, disputed Promise) bool {
+	return promise.includes(s.FollowUp) || p.Began >= s.Since && promise.names(disputed)
+}
+
+// paidToward adds up what has reached the customer for the rest: on top of the disputed payout, or in its
+// place and beyond its amount.
+func (m *Merchant) paidToward(s *Shortfall) (paid Money, enough bool) {
+	disputed, own := m.disputedPromise(s)
+	promises := m.promisesOn(m.linkedPurchase(s.Order))
+	isLinked := func(pr Promise) bool { return pr.includes(s.FollowUp) }
+	if linked := m.findPayout(s.FollowUp); linked != nil && !slices.ContainsFunc(promises, isLinked) {
+		promises = append(promises, m.PromiseOf(linked)) // a refused request may have had the wrong order
+	}
 	paid.Currency = m.Profile.Currency
-	for _, promise := range m.promisesOn(m.linkedPurchase(s.Order)) {
+	for _, promise := range promises {
 		p := promise.newest((*Payout).isHeld)
 		switch {
-		case p == nil || p.Began < s.Since:
-		case promise.includes(no):
-			paid.Minor += max(0, p.Money.Minor-disputed.Money.Minor)
-		case promise.names(m.PromiseOf(disputed)):
+		case p == nil:
+		case promise.includes(disputed.No):
+			if p.Began >= s.Since || isLinked(promise) {
+				paid.Minor += max(0, p.Money.Minor-disputed.Money.Minor)
+			}
+		case s.isPaidBy(p, promise, own):
 			paid.Minor += p.Money.Minor
 		}
 	}
@@ -71,16 +97,12 @@ func (m *Merchant) RestOwed(payoutNo string) (missing Money, owed bool) {
 	return Money{max(0, s.Claimed-paid.Minor), paid.Currency}, true
 }
 
-// restAfter returns RestOwed and RestPaid of an outcome. Whoever links a follow-up says that it is enough.
-// k may be nil.
+// restAfter returns RestOwed and RestPaid of an outcome. k may be nil.
 func (m *Merchant) restAfter(k *Case, e *DisputeResolved) (owed bool, paid *Money) {
 	if !e.upholdsShortfall(k) {
 		return false, nil
 	}
-	if linked := m.findPayout(e.FollowUp); linked != nil {
-		return false, new(linked.Money)
-	}
-	sum, enough := m.paidToward(k.Shortfall)
+	sum, enough := m.paidToward(k.Shortfall.linking(e.FollowUp))
 	if sum.Minor > 0 {
 		paid = &sum
 	}
@@ -117,6 +139,15 @@ func (m *Merchant) closeShortfall(id, why string) []Event {
 	return []Event{DisputeSettled{Dispute: id, Payout: no, Why: why}}
 }
 
+// restsOf returns the payouts whose rest a payout may pay.
+func (m *Merchant) restsOf(p *Payout) []string {
+	numbers := append(slices.Clone(Each(p.AdditionalTo)), p.No)
+	if d := m.findDisputes(p.No); d != nil && d.Settles != "" {
+		numbers = append(numbers, PayoutOfDispute(d.Settles))
+	}
+	return numbers
+}
+
 // settleShortfalls ends the debts that a payment of the promise completes.
 func (s *settlement) settleShortfalls(promise Promise) {
 	paid := promise.newest((*Payout).isHeld)
@@ -124,7 +155,7 @@ func (s *settlement) settleShortfalls(promise Promise) {
 		return
 	}
 	for _, p := range promise.payouts {
-		for _, no := range append(slices.Clone(Each(p.AdditionalTo)), p.No) {
+		for _, no := range s.after.restsOf(p) {
 			owed := s.after.owedFor(no)
 			if owed == nil {
 				continue

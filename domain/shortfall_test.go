@@ -1,6 +1,9 @@
 package domain
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+)
 
 // underpaid is a payout of 10.00 with an open complaint that 18.00 is missing.
 func (w chainWorld) underpaid() string {
@@ -54,14 +57,116 @@ func TestRestIsOwedUntilItIsPaid(t *testing.T) {
 	}
 }
 
-func TestOutcomesThatLeaveNoRest(t *testing.T) {
+func TestDismissalLeavesNoRest(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	no := w.underpaid()
-	w.uphold(no, ResolveDispute{FollowUp: w.payoutIn("paid", naming(no), ofAmount(5))})
-	expect(t, "linked to a smaller follow-up", w.owesRest(no), false)
-	w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid}, byOwner)
-	w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 2), Outcome: DisputeDismissed}, byOwner)
-	expect(t, "dismissed", w.owesRest(no), false)
+	w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 1), Outcome: DisputeDismissed}, byPlatform)
+	expect(t, "owed", w.owesRest(no), false)
+}
+
+func (w chainWorld) missing(no string) int64 {
+	w.recallAll()
+	missing, _ := w.m.RestOwed(no)
+	return missing.Minor / 100
+}
+
+func TestLinkedFollowUpCountsForItsAmount(t *testing.T) {
+	unnamed := forReason(ReasonQuality)
+	for name, c := range map[string]struct {
+		linked  func(w chainWorld, no string) string
+		missing int64
+	}{
+		"all of it":    {func(w chainWorld, no string) string { return w.payoutIn("paid", naming(no), ofAmount(18)) }, 0},
+		"a part":       {func(w chainWorld, no string) string { return w.payoutIn("paid", naming(no), ofAmount(5)) }, 13},
+		"unnamed":      {func(w chainWorld, _ string) string { return w.payoutIn("paid", unnamed, ofAmount(18)) }, 0},
+		"unnamed part": {func(w chainWorld, _ string) string { return w.payoutIn("paid", unnamed, ofAmount(5)) }, 13},
+		"the second of two": {func(w chainWorld, no string) string {
+			return w.payoutIn("paid", onTopOf(no, w.payoutIn("paid", naming(no), ofAmount(5))), ofAmount(6))
+		}, 7},
+		"in its place": {func(w chainWorld, no string) string {
+			w.report(no, "returned")
+			return w.payoutIn("paid", replacing(no), ofAmount(18))
+		}, 10},
+	} {
+		w := newChainWorld(t, Policy{})
+		no := w.underpaid()
+		linked := c.linked(w, no)
+		w.uphold(no, ResolveDispute{FollowUp: linked})
+		expect(t, name, w.missing(no), c.missing)
+		if c.missing > 0 {
+			w.payoutIn("paid", onTopOf(no, linked), ofAmount(c.missing), forReason(ReasonActivity))
+		}
+		expect(t, name+", owed in the end", w.owesRest(no), false)
+	}
+}
+
+func TestLinkedFollowUpFromBeforeTheComplaint(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	no := w.payoutIn("paid")
+	earlier := w.payoutIn("paid", forReason(ReasonOther), ofAmount(4))
+	w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(6)}, byPlatform)
+	w.uphold(no, ResolveDispute{FollowUp: earlier})
+	expect(t, "missing", w.missing(no), 2)
+	w.report(earlier, "returned")
+	expect(t, "missing after its return", w.missing(no), 6)
+	w.payoutIn("paid", replacing(earlier), forReason(ReasonOther), ofAmount(6))
+	expect(t, "owed after its replacement", w.owesRest(no), false)
+}
+
+func TestPayoutTowardARestBesideAnother(t *testing.T) {
+	const asks = "ask REPLACEMENT_AT_RISK/unrecorded:A"
+	other := func(state string) func(chainWorld, string) string {
+		return func(w chainWorld, _ string) string { return w.payoutIn(state, forReason(ReasonQuality), ofAmount(7)) }
+	}
+	for name, c := range map[string]struct {
+		since func(w chainWorld, no string) string
+		want  string
+	}{
+		"nothing":      {func(chainWorld, string) string { return "" }, "yes"},
+		"paid":         {other("paid"), asks},
+		"sent":         {other("sent"), asks},
+		"waiting":      {other("code"), asks},
+		"failed":       {other("failed"), "yes"},
+		"a named part": {func(w chainWorld, no string) string { return w.payoutIn("paid", onTopOf(no), ofAmount(7)) }, "yes"},
+	} {
+		for _, upheld := range []bool{false, true} {
+			t.Run(fmt.Sprint(name, "/", upheld), func(t *testing.T) {
+				w := newChainWorld(t, Policy{})
+				no := w.underpaid()
+				if upheld {
+					w.uphold(no, ResolveDispute{})
+				}
+				since := []string{c.since(w, no)}
+				w.wantAnswer(c.want, since, naming(no), ofAmount(11), forReason(ReasonActivity))
+			})
+		}
+	}
+}
+
+func TestAnotherPayoutWhileTheRestWaits(t *testing.T) {
+	for named, want := range map[bool]PayoutState{false: AwaitingApproval, true: Authorized} {
+		w := newChainWorld(t, Policy{})
+		no := w.underpaid()
+		w.uphold(no, ResolveDispute{})
+		rest := w.payoutIn("code", onTopOf(no), ofAmount(18))
+		terms := []func(*PayoutTerms){forReason(ReasonQuality), ofAmount(7)}
+		if named {
+			terms = append(terms, onTopOf(rest))
+		}
+		w.payoutIn("paid", terms...)
+		w.do(ConfirmSMS{Payout: rest, Code: "123456"}, byAgent("amy"))
+		w.do(CompareSMS{Payout: rest, Challenge: w.payout(rest).Challenge.ID, Attempt: 1, Matched: true}, byAgent("amy"))
+		expect(t, "after its code", w.payout(rest).State, want)
+	}
+}
+
+func TestReplacementOfARestBesideAnother(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	no := w.underpaid()
+	w.uphold(no, ResolveDispute{})
+	other := w.payoutIn("paid", forReason(ReasonQuality), ofAmount(7))
+	rest := w.payoutIn("failed", onTopOf(no), ofAmount(18))
+	w.wantAnswer("ask REPLACEMENT_AT_RISK/unrecorded:A", []string{other}, replacing(rest), ofAmount(18))
 }
 
 func TestClosingTheRest(t *testing.T) {

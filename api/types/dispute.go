@@ -24,7 +24,7 @@ type DisputeResolve struct {
 	Recovered *Money `json:"recovered,omitempty" doc:"Amount recovered from the payee. Allowed only with upheld"`
 	Why       string `json:"why,omitempty" maxLength:"800" doc:"Internal note, never shown to the customer"`
 	Reason    string `json:"reason,omitempty" maxLength:"500" doc:"Reason for the outcome, shown to the customer. This or why is required with follow_up and from auditors"`
-	FollowUp  string `json:"follow_up,omitempty" maxLength:"64" doc:"Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld. If a follow-up was requested for the case and is paid or in progress, name it, or send none to resolve without it"`
+	FollowUp  string `json:"follow_up,omitempty" maxLength:"64" doc:"Number of a later, paid payout for the same order and customer that settles the case. In an underpaid case it counts for its amount, and any remainder stays owed. Allowed only with upheld. If a follow-up was requested for the case and is paid or in progress, name it, or send none to resolve without it"`
 
 	RepaidBy      string `json:"repaid_by,omitempty" maxLength:"64" doc:"Who repaid the recovered amount: customer, account_holder (someone else who received the payout), staff or provider"`
 	BankReference string `json:"bank_reference,omitempty" maxLength:"128" doc:"The bank's reference of the repayment. Allowed only with recovered"`
@@ -60,8 +60,9 @@ type Dispute struct {
 	ResolvedBy    string     `json:"resolved_by,omitempty"`
 	ResolvedAt    *time.Time `json:"resolved_at,omitempty"`
 	Recovered     *Money     `json:"recovered,omitempty" doc:"Amount recovered, less corrections"`
-	FollowUp      string     `json:"follow_up,omitempty" doc:"Number of the payout that settled the case"`
+	FollowUp      string     `json:"follow_up,omitempty" doc:"Number of the payout that the outcome links. It settled the case unless rest_owed is set"`
 	FollowUpMoney *Money     `json:"follow_up_money,omitempty"`
+	RestOwed      bool       `json:"rest_owed,omitempty" doc:"Whether an upheld underpaid case still has a rest to pay, after any follow-up"`
 }
 
 // Disputes is a page of cases.

@@ -14,7 +14,7 @@ const (
 	DisputeOpen     = "open"
 	DisputeResolved = "resolved"
 	// DisputeUnsettled is a resolved case whose follow-up payout came back, until the next case
-	// about its payout is opened. Without a follow-up, it is an underpaid case whose rest is still owed.
+	// about its payout is opened, or an underpaid case whose rest is still owed.
 	DisputeUnsettled = "unsettled"
 )
 
@@ -50,6 +50,7 @@ type Dispute struct {
 	Recovered      projections.Null // less corrections
 	FollowUp       string
 	FollowUpAmount projections.Null
+	RestOwed       int64 // 1 until the rest of an upheld underpaid case is paid or closed
 }
 
 const isOpenDispute = "state = 'open'"
@@ -83,6 +84,7 @@ var disputes = &projections.Schema{
 		{Name: "recovered", Type: projections.Amount, Nullable: true},
 		{Name: "follow_up", Type: projections.Text},
 		{Name: "follow_up_amount", Type: projections.Amount, Nullable: true},
+		{Name: "rest_owed", Type: projections.Integer},
 	},
 	Key:    []string{"position"},
 	Unique: [][]string{{"dispute"}},
@@ -104,7 +106,7 @@ func (d *Dispute) fields() []any {
 	return []any{
 		&d.Position, &d.ID, &d.Merchant, &d.Payout, &d.OrderNo, &d.Customer, &d.Currency, &d.Amount, &d.State,
 		&d.Kind, &d.Claimed, &d.Why, &d.Side, &d.OpenedBy, &d.OpenedAt, &d.AnswerBy, &d.RemindedAt, &d.CustomerIsParty,
-		&d.Outcome, &d.Reason, &d.Note, &d.ResolvedBy, &d.ResolvedAt, &d.Recovered, &d.FollowUp, &d.FollowUpAmount,
+		&d.Outcome, &d.Reason, &d.Note, &d.ResolvedBy, &d.ResolvedAt, &d.Recovered, &d.FollowUp, &d.FollowUpAmount, &d.RestOwed,
 	}
 }
 

@@ -112,15 +112,19 @@ func (w *disputeWriter) apply(e *projections.Event, r *Record) error {
 		d.Recovered = projections.Null{V: d.Recovered.V - b.Money.Minor, Valid: true}
 	case domain.PayoutReturned:
 		d.State = DisputeUnsettled
-	case domain.ReturnReversed, domain.DisputeSettled:
-		d.State = DisputeResolved
+	case domain.ReturnReversed:
+		if d.RestOwed == 0 {
+			d.State = DisputeResolved
+		}
+	case domain.DisputeSettled:
+		d.State, d.RestOwed = DisputeResolved, 0
 	}
 	return nil
 }
 
 func (w *disputeWriter) open(e *projections.Event, b *domain.DisputeOpened, r *Record) error {
 	for _, id := range earlierCases(b.Dispute, b.Payout) {
-		if d := w.cases.Get(id); d != nil && d.State == DisputeUnsettled && d.FollowUp != "" {
+		if d := w.cases.Get(id); d != nil && d.State == DisputeUnsettled && d.RestOwed == 0 {
 			w.cases.Change(id).State = DisputeResolved
 		}
 	}
@@ -157,7 +161,7 @@ func (w *disputeWriter) resolve(d *Dispute, b *domain.DisputeResolved, entry *Di
 		d.Recovered = projections.Null{V: d.Recovered.V + b.Recovered.Minor, Valid: true}
 	}
 	if b.RestOwed {
-		d.State = DisputeUnsettled
+		d.State, d.RestOwed = DisputeUnsettled, 1
 	}
 	if b.FollowUp == "" {
 		return nil

@@ -25,9 +25,17 @@ func (s *simple) disputeRows(out map[string][]projections.Row, record projection
 		row := s.disputeRow(id, record, cases[id])
 		if no := row["follow_up"].(string); no != "" {
 			out[followUps.Name] = append(out[followUps.Name], projections.Row{"payout_no": no, "dispute": id})
+			// While a rest is owed, what becomes of the follow-up does not change the state.
+			restEnded := slices.IndexFunc(cases[id], func(e projections.Event) bool { return e.Type == domain.TypeName(domain.DisputeSettled{}) })
+			follow := func(e projections.Event, state string) {
+				if row["rest_owed"] == int64(0) && (restEnded < 0 || cases[id][restEnded].Position < e.Position) {
+					row["state"] = state
+				}
+			}
 			for _, e := range s.events[no] {
 				if _, reversed := e.Body.(domain.ReturnReversed); reversed && e.Position > settledAt(cases[id]) {
-					cases[id], row["state"] = append(cases[id], e), DisputeResolved
+					cases[id] = append(cases[id], e)
+					follow(e, DisputeResolved)
 				}
 				if _, returned := e.Body.(domain.PayoutReturned); !returned || e.Position < settledAt(cases[id]) {
 					continue
@@ -35,7 +43,7 @@ func (s *simple) disputeRows(out map[string][]projections.Row, record projection
 				cases[id] = append(cases[id], e)
 				later := ids[i+1 : min(i+1+maxEarlierCases, len(ids))]
 				if !slices.ContainsFunc(later, func(next string) bool { return cases[next][0].Position > e.Position }) {
-					row["state"] = DisputeUnsettled
+					follow(e, DisputeUnsettled)
 				}
 			}
 		}
@@ -56,6 +64,7 @@ func (s *simple) disputeRow(id string, record projections.Row, events []projecti
 		"position": int64(first.Position), "dispute": id, "state": DisputeOpen,
 		"opened_by": first.Actor.String(), "opened_at": first.EffectiveAt.UnixNano(), "reminded_at": nil, "customer_is_party": int64(0),
 		"outcome": "", "reason": "", "note": "", "resolved_by": "", "resolved_at": nil, "follow_up": "", "follow_up_amount": nil,
+		"rest_owed": int64(0),
 	}
 	for _, column := range []string{"merchant", "payout_no", "order_no", "customer", "currency", "amount"} {
 		row[column] = record[column]
@@ -73,7 +82,7 @@ func (s *simple) disputeRow(id string, record projections.Row, events []projecti
 		case domain.DisputeReminded:
 			row["reminded_at"] = e.EffectiveAt.UnixNano()
 		case domain.DisputeSettled:
-			row["state"] = DisputeResolved
+			row["state"], row["rest_owed"] = DisputeResolved, int64(0)
 		case domain.WalletDebited:
 			recovered = projections.Null{V: recovered.V - b.Money.Minor, Valid: true}
 		case domain.DisputeResolved:
@@ -83,7 +92,7 @@ func (s *simple) disputeRow(id string, record projections.Row, events []projecti
 				recovered = projections.Null{V: recovered.V + b.Recovered.Minor, Valid: true}
 			}
 			if b.RestOwed {
-				row["state"] = DisputeUnsettled
+				row["state"], row["rest_owed"] = DisputeUnsettled, int64(1)
 			}
 			if b.FollowUp != "" {
 				paid, _ := story(s.events[b.FollowUp])

@@ -21,7 +21,7 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 21
+const version = 22
 
 // View describes the view.
 func View() *projections.View {

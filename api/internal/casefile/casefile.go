@@ -125,7 +125,7 @@ func (b builder) outcome() []report.Fact {
 	all := []report.Fact{b.fact("case.outcome", b.label("outcome", c.Outcome)), b.fact("case.reason", c.Reason), b.fact("case.entry.resolved", b.time(c.ResolvedAt))}
 	if c.FollowUp != "" {
 		paid := b.Say("casefile.follow_up", "money", money(c.FollowUpMoney), "no", c.FollowUp)
-		if c.State == "unsettled" {
+		if c.State == "unsettled" && !c.RestOwed {
 			paid += " · " + b.Say("case.entry.follow_up_returned")
 		}
 		all = append(all, b.fact("case.follow_up", paid))

@@ -258,6 +258,7 @@ func (s *Handlers) describeDisputes(ctx context.Context, caller domain.Actor, ro
 			RemindedAt: query.OptionalTime(d.RemindedAt), CustomerIsParty: d.CustomerIsParty != 0, MayResolve: open && mayResolve,
 			Outcome: d.Outcome, Reason: d.Reason, Note: redact.Evident(d.Note, d.OrderNo), ResolvedBy: d.ResolvedBy, ResolvedAt: query.OptionalTime(d.ResolvedAt),
 			Recovered: query.OptionalMoney(d.Recovered, d.Currency), FollowUp: d.FollowUp, FollowUpMoney: query.OptionalMoney(d.FollowUpAmount, d.Currency),
+			RestOwed: d.RestOwed == 1,
 		})
 	}
 	return out, nil

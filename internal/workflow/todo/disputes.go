@@ -51,7 +51,7 @@ func (s *Lister) tasksOfUnsettled(ctx context.Context, t *tasks) error {
 	}
 	for _, d := range page.Rows {
 		detail, amount := records.DisputeUnsettled, d.FollowUpAmount
-		if d.FollowUp == "" {
+		if d.RestOwed == 1 {
 			missing, err := s.MissingOf(ctx, t.Merchant, d.Payout)
 			if err != nil {
 				return err

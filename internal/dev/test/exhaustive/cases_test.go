@@ -61,6 +61,33 @@ var underpayments = []action{
 	}),
 }
 
+// rests pay the other half after its case, or without a word about it, as a shop's own program does.
+var rests = []action{
+	once("rest", common, func(w *world) bool {
+		p := w.firstPromise()
+		p.promise, p.silent = 1, false
+		return w.mayPayRest() && w.request(p, domain.PayoutTerms{Earlier: numbers[0]})
+	}),
+	once("unnamed-rest", common, func(w *world) bool {
+		p := w.firstPromise()
+		p.promise, p.reason = 1, domain.ReasonPriceDifference
+		return w.mayPayRest() && !w.some(1, func(int) bool { return true }) && w.request(p, domain.PayoutTerms{})
+	}),
+	once("admit-rest", common, func(w *world) bool {
+		open := w.payouts[0].caseOpen
+		w.payouts[0].caseOpen = false
+		return open && w.do(platform, domain.ResolveDispute{
+			Dispute: domain.DisputeID(numbers[0], 1), Payout: numbers[0], Outcome: domain.DisputeUpheld, FollowUp: domain.NoFollowUp, Reason: "owed",
+		})
+	}),
+}
+
+// mayPayRest reports whether the customer has complained, and staff know of no payout for the rest.
+func (w *world) mayPayRest() bool {
+	named := func(i int) bool { return !w.payouts[i].silent && w.standing(i) }
+	return w.hasRoom() && w.payouts[0].complaint == domain.DisputeUnderpaid && !w.some(1, named)
+}
+
 // answerIfAsked follows up the first payout's case, and adds links only if the ledger refuses that.
 func (w *world) answerIfAsked(p payout, links domain.PayoutTerms) bool {
 	if !w.payouts[0].caseOpen {

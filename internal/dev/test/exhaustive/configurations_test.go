@@ -72,6 +72,10 @@ var configurations = []*configuration{
 		actions: slices.Concat(oneRequest, only(everyday, "replace", "approve", "send", "paid", "returned"), underpayments),
 	},
 	{
+		name: "unnamed-rest", maxPayouts: 3, maxRare: 1, quick: true,
+		actions: slices.Concat(oneRequest, only(everyday, "approve", "send", "paid", "failed"), only(underpayments, "underpaid"), rests),
+	},
+	{
 		name: "second-order", maxPayouts: 3, maxRare: 2, ciStates: 4_000, twoOrders: true,
 		actions: slices.Concat(only(everyday, "request", "approve", "send", "cancel", "paid", "failed"), only(declared, "extra"), complaints),
 	},
