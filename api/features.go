@@ -30,6 +30,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/published"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	reports "github.com/amends-ledger/amends/internal/workflow/report"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/internal/workflow/todo"
@@ -84,22 +85,23 @@ func (s *Server) assemble() {
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
 	imports.Register(router, imports.Deps{Clock: commands.Clock, Orders: o.Orders})
-	ordering := ordersapi.Register(router, ordersapi.Deps{
-		Commands: commands, Reader: reader, Orders: o.Orders, OrderSource: o.OrderSource, Shop: o.Shop, PayeeKinds: o.PayeeKinds,
-		RequireUpgrade: o.RequireUpgrade,
-	})
-	s.orders = ordering
+	sources := &ordersapi.Sources{OrderSource: o.OrderSource, Shop: o.Shop}
+	s.purchases = &purchase.Registry{
+		Finder: purchase.Finder{Orders: o.Orders, Ledger: o.Ledger}, Reader: views, Vault: o.Vault, Privacy: s.privacy, Clock: o.Clock, Log: o.Log,
+		SourceOf: sources.Of, RequireUpgrade: o.RequireUpgrade,
+	}
+	ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Purchases: s.purchases, Sources: sources, PayeeKinds: o.PayeeKinds})
 	if o.OrderSource != nil || o.Shop != nil {
-		o.Ledger.LookAgain(ordering.Recheck)
+		o.Ledger.LookAgain(s.purchases.Recheck)
 	}
 	preparer := &payout.Preparer{
-		Ledger: o.Ledger, Vault: o.Vault, Privacy: s.privacy, Clock: o.Clock, Orders: o.Orders, Sources: ordering,
+		Ledger: o.Ledger, Vault: o.Vault, Privacy: s.privacy, Clock: o.Clock, Orders: o.Orders, Purchases: s.purchases,
 		StoredItem: reader.Reports.StoredItem, OtherShops: s.logins.OtherShops, Router: o.PayoutRouter,
 	}
 	paying := payouts.Register(router, payouts.Deps{
 		ToDo:     &todo.Lister{Preparer: preparer, Reader: reader.Reader, Reports: reader.Reports, Log: commands.Log},
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
-		Administrator: s.logins.Administrator, Preparer: preparer, Sources: ordering,
+		Administrator: s.logins.Administrator, Preparer: preparer,
 	})
 	s.logins.ReplaceSeenLinks = paying.ReplaceSeenLinks
 	signer, _ := o.Checkpoints.(statements.Signer)
@@ -119,7 +121,7 @@ func (s *Server) assemble() {
 		Commands: commands, Reader: reader, Attachments: o.Attachments, FetchReceipt: o.FetchReceipt, ReplayPayout: auditing.ReplayPayout,
 	})
 	privacyapi.Register(router, privacyapi.Deps{Commands: commands, Reader: reader})
-	mcp.Register(router, mcp.Deps{Commands: commands, Reader: reader, PublicURL: o.PublicURL, CurrentOrder: ordering.Current, Payouts: paying})
+	mcp.Register(router, mcp.Deps{Commands: commands, Reader: reader, PublicURL: o.PublicURL, Purchases: s.purchases, Payouts: paying})
 	s.feed = feed.Register(router, feed.Deps{Commands: commands, Reader: reader, Webhooks: o.Webhooks})
 	s.exports = exports.Register(router, exports.Deps{
 		Commands: commands, Reader: reader, ExportFormats: o.ExportFormats, Exports: o.Exports, Chart: o.Chart, Shared: cluster.exports,

@@ -16,10 +16,10 @@ import (
 // refund raises a warning. Call it every few minutes on one server. cursors stores its progress.
 func (s *Server) RefetchOrders(ctx context.Context, cursors follow.Keeper) error {
 	views := workflow.Reader{Store: s.o.Store, Views: s.o.Views, Runner: s.o.Runner}
-	job := refetch.Job{Fetch: s.orders.Refetch, Cursors: cursors, Clock: s.o.Clock, Log: s.o.Log}
+	job := refetch.Job{Fetch: s.purchases.Refetch, Cursors: cursors, Clock: s.o.Clock, Log: s.o.Log}
 	job.Merchants = func(ctx context.Context) ([]string, error) {
 		all, err := views.Merchants(ctx, "")
-		return slices.DeleteFunc(all, func(merchant string) bool { return !s.orders.HasSource(merchant) }), err
+		return slices.DeleteFunc(all, func(merchant string) bool { return !s.purchases.HasSource(merchant) }), err
 	}
 	job.EachPayment = func(ctx context.Context, merchant string, from time.Time, visit func(string, time.Time)) error {
 		if err := views.WaitForTail(ctx, records.Name); err != nil {

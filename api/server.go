@@ -16,7 +16,6 @@ import (
 	"github.com/amends-ledger/amends/api/internal/feed"
 	"github.com/amends-ledger/amends/api/internal/logins"
 	"github.com/amends-ledger/amends/api/internal/ops"
-	ordersapi "github.com/amends-ledger/amends/api/internal/orders"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/totp"
@@ -33,6 +32,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
@@ -224,15 +224,15 @@ const DefaultTimeout = 30 * time.Second
 
 // Server answers requests. It is an http.Handler that may be called concurrently.
 type Server struct {
-	o       Options
-	handler http.Handler
-	router  *route.Router
-	privacy *privacy.Service
-	logins  *logins.Handlers
-	feed    *feed.Handlers
-	exports *exports.Handlers
-	ops     *ops.Handlers
-	orders  *ordersapi.Handlers
+	o         Options
+	handler   http.Handler
+	router    *route.Router
+	privacy   *privacy.Service
+	logins    *logins.Handlers
+	feed      *feed.Handlers
+	exports   *exports.Handlers
+	ops       *ops.Handlers
+	purchases *purchase.Registry
 }
 
 // New makes a server of its parts. It starts nothing, except that with a Cluster it takes on

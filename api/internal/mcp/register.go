@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -36,9 +37,9 @@ type Deps struct {
 	*route.Commands
 	*query.Reader
 
-	PublicURL    string
-	CurrentOrder func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-	Payouts      payouts
+	PublicURL string
+	Purchases *purchase.Registry
+	Payouts   payouts
 }
 
 // payouts are the steps that the tools share with the HTTP API.

@@ -101,7 +101,7 @@ func (s *endpoint) showOrder(ctx context.Context, c *route.Call, in orderInput) 
 	if err := checkID("order_no", in.OrderNo); err != nil {
 		return result{}, err
 	}
-	facts, err := s.CurrentOrder(ctx, c.Merchant, in.OrderNo) // first, since it may introduce the customer
+	facts, err := s.Purchases.Current(ctx, c.Merchant, in.OrderNo) // first, since it may introduce the customer
 	if err != nil {
 		return result{}, err
 	}

@@ -47,7 +47,8 @@ func (s *Handlers) orderRoutes() {
 		Body types.OrderFacts
 	},
 	) (*orderStored, error) {
-		return s.put(ctx, c, in.Order, &in.Body, time.Time{})
+		done, err := s.Purchases.Put(ctx, callerOf(c), in.Order, &in.Body)
+		return resultOf(&done), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "put-orders", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/orders", MaxBodyBytes: maxOrdersBytes,
@@ -71,7 +72,7 @@ func (s *Handlers) orderRoutes() {
 		page, err := exposure.Orders(ctx, s.Views, exposure.Filter{Merchant: c.Merchant, Order: in.Order, Over: in.Over, Suspicious: in.Suspicious}, in.Page())
 		for i := 0; err == nil && i < len(page.Rows); i++ {
 			var stored *domain.OrderFacts
-			stored, err = s.Orders.Order(ctx, page.Rows[i].Merchant, page.Rows[i].OrderNo)
+			stored, err = s.Purchases.Orders.Order(ctx, page.Rows[i].Merchant, page.Rows[i].OrderNo)
 			applyFacts(&page.Rows[i], stored)
 		}
 		return page, err
@@ -102,7 +103,7 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	if err := s.Wait(ctx, in.Fresh, exposure.Name, records.Name); err != nil {
 		return nil, err
 	}
-	facts, err := s.lookUp(ctx, c.Merchant, in.Order)
+	facts, err := s.Purchases.LookUp(ctx, c.Merchant, in.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +111,7 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	if facts != nil {
 		orderNo = facts.ID
 	}
-	story, untouched, err := s.story(ctx, c.Merchant, orderNo, facts)
+	story, untouched, err := s.Purchases.Story(ctx, c.Merchant, orderNo, facts)
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +127,7 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 		return out, err
 	}
 	b := &out.Body
-	b.Parts = partsOf(facts)
+	b.Parts = domain.Each(facts.Parts)
 	if s.PayeeKinds != nil {
 		b.PayeeKinds = s.PayeeKinds(c.Merchant)
 	}
@@ -144,6 +145,26 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	}
 	b.Customer, err = s.Privacy.Masked(ctx, c.Merchant, vault.Customer, facts.Customer)
 	return out, err
+}
+
+// describe adds what is stored beside an order's facts. text is what it was asked for by.
+func (s *Handlers) describe(ctx context.Context, merchant, text string, o *types.Order) error {
+	store, ok := s.Purchases.Orders.(privacy.OrderSearcher)
+	if !ok {
+		return nil
+	}
+	found, err := store.Search(ctx, orders.Query{Merchant: merchant, Number: o.OrderNo, Limit: 1})
+	if err != nil || len(found) == 0 {
+		return err
+	}
+	if o.Item, o.Articles, err = s.Privacy.Item(ctx, merchant, &found[0]); err != nil {
+		return err
+	}
+	if o.OtherNumbers, o.TrackingNumbers, err = s.Privacy.Numbers(ctx, merchant, &found[0]); err != nil {
+		return err
+	}
+	o.AlsoFits, err = s.Purchases.AlsoFits(ctx, merchant, text, o.OrderNo)
+	return err
 }
 
 // exposed is an order's exposure. facts may be nil.
@@ -220,7 +241,7 @@ func (s *Handlers) orderSearchRoute() {
 }
 
 func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSearch) (*query.Result[types.StoredOrders], error) {
-	store, ok := s.Orders.(privacy.OrderSearcher)
+	store, ok := s.Purchases.Orders.(privacy.OrderSearcher)
 	if !ok {
 		return nil, route.NotConfigured()
 	}
@@ -236,7 +257,7 @@ func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSea
 		return nil, err
 	}
 	q.PlacedBefore = before
-	found, partial, err := s.search(ctx, store, q)
+	found, partial, err := s.Purchases.Search(ctx, store, q)
 	if err != nil {
 		return nil, err
 	}
@@ -297,4 +318,23 @@ func costOf(o *exposure.Order) types.OrderCost {
 		out.Paid, out.Remaining = &paid, &remaining
 	}
 	return out
+}
+
+// uploadSearch limits the events that lastUpload reads: some days of a shop that uploads its orders.
+const uploadSearch = 5000
+
+// lastUpload is when a change to a merchant's orders was last recorded. It is only a hint, so it is
+// nil if that was long ago or the log cannot be read.
+func (s *Handlers) lastUpload(ctx context.Context, merchant string) *time.Time {
+	stream := domain.MerchantStream(merchant)
+	head, err := s.Store.Head(ctx, stream)
+	if err != nil || head < 0 {
+		return nil
+	}
+	for e, err := range s.Store.ReadStream(ctx, stream, head, eventstore.ReadOptions{Backwards: true, Limit: uploadSearch}) {
+		if err == nil && e.Type == domain.TypeName(domain.OrdersChanged{}) {
+			return route.OptionalTime(e.RecordedAt)
+		}
+	}
+	return nil
 }

@@ -75,7 +75,7 @@ func (s *Handlers) customerToMark(ctx context.Context, c *route.Call, b *types.C
 	case b.Pseudonym != "", (b.OrderNo == "") == (b.PayoutNo == ""):
 		return "", "", route.BadRequest("body", "specify exactly one of order_no, payout_no and pseudonym")
 	case b.OrderNo != "":
-		order, err := s.Preparer.Sources.Current(ctx, c.Merchant, b.OrderNo)
+		order, err := s.Preparer.Purchases.Current(ctx, c.Merchant, b.OrderNo)
 		if err != nil {
 			return "", "", err
 		}

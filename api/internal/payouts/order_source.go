@@ -8,17 +8,10 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// orderSources is implemented by the handlers of orders.
-type orderSources interface {
-	PurchaseNumbers(ctx context.Context, merchant, text string) (map[string][]string, error)
-	HasSource(merchant string) bool
-	Prefetch(ctx context.Context, merchant string, orderNos []string) context.Context
-}
-
 // prefetchOrders skips the rows that are decided already, so that each retry of a batch that was
 // too large for its source gets further.
 func (s *Handlers) prefetchOrders(ctx context.Context, c *route.Call, key string, rows []batchRow) context.Context {
-	if !s.Sources.HasSource(c.Merchant) {
+	if !s.Preparer.Purchases.HasSource(c.Merchant) {
 		return ctx
 	}
 	var orderNos []string
@@ -32,5 +25,5 @@ func (s *Handlers) prefetchOrders(ctx context.Context, c *route.Call, key string
 			orderNos = append(orderNos, row.OrderNo)
 		}
 	}
-	return s.Sources.Prefetch(ctx, c.Merchant, orderNos)
+	return s.Preparer.Purchases.Prefetch(ctx, c.Merchant, orderNos)
 }

@@ -37,7 +37,7 @@ func (s *Handlers) recordRoutes() {
 			return nil, err
 		}
 		if in.WholePurchase && filter.Order != "" {
-			filter.Parts, err = s.Sources.PurchaseNumbers(ctx, c.Merchant, filter.Order)
+			filter.Parts, err = s.Preparer.Purchases.PurchaseNumbers(ctx, c.Merchant, filter.Order)
 			if err != nil {
 				return nil, err
 			}

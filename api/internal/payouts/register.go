@@ -22,7 +22,6 @@ type Deps struct {
 	Orders                workflow.Orders
 	Preparer              *payout.Preparer
 	ToDo                  *todo.Lister
-	Sources               orderSources
 	ClaimURL              func(merchant, payout string, number int) string
 	NextSend, SendVerdict func(ctx context.Context, merchant string, issued domain.SMSChallengeIssued) (time.Time, error)
 	Administrator         func(ctx context.Context, c *route.Call, ofOwner bool, count func(context.Context, int) (int, error)) (string, error)

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -103,14 +104,14 @@ func (s *Handlers) readStatedOrder(c *route.Call, q *types.PayoutRequest) (*payo
 		return nil, nil
 	case c.Principal.Role != domain.RolePlatform:
 		return nil, route.NewProblem(http.StatusForbidden, "ORDER_FACTS_NOT_ALLOWED", "only the platform role can supply order details", "omit the order field")
-	case q.OrderNo != "" && s.Sources.HasSource(c.Merchant):
+	case q.OrderNo != "" && s.Preparer.Purchases.HasSource(c.Merchant):
 		return nil, nil
 	case !c.Principal.Abilities.Has(access.WriteOrders):
 		return nil, route.Denied(access.NeedsAbility(c.Principal, "the order field", access.WriteOrders))
 	case q.OrderNo == "":
 		return nil, route.BadRequest("body.order_no", "required when order is given")
 	}
-	facts, err := route.ImpersonalFacts(q.OrderNo, q.Order)
+	facts, err := purchase.ImpersonalFacts(q.OrderNo, q.Order)
 	if err != nil {
 		return nil, err
 	}

@@ -94,31 +94,6 @@ func StoredEvent(rec *eventstore.Recorded) (types.Event, error) {
 	}, nil
 }
 
-// ImpersonalFacts are the order facts of a body, except for its customer and payee.
-func ImpersonalFacts(orderNo string, f *types.OrderFacts) (*domain.OrderFacts, error) {
-	out := &domain.OrderFacts{ID: orderNo, State: f.State, Version: f.Version}
-	var err error
-	if out.Total, err = ParseMoney("order.total", f.Total); err != nil {
-		return nil, err
-	}
-	out.Refunded.Currency = out.Total.Currency
-	if f.Refunded != nil {
-		if out.Refunded, err = ParseMoney("order.refunded", *f.Refunded); err != nil {
-			return nil, err
-		}
-	}
-	if f.PlacedAt != nil {
-		out.PlacedAt = f.PlacedAt.UTC()
-	}
-	if f.CompletedAt != nil {
-		out.CompletedAt = f.CompletedAt.UTC()
-	}
-	if f.ChangedAt != nil {
-		out.ChangedAt = f.ChangedAt.UTC()
-	}
-	return out, nil
-}
-
 // WireMoney is an amount as the API shows it.
 func WireMoney(m domain.Money) *types.Money { return workflow.WireMoney(m) }
 

@@ -183,6 +183,9 @@ func problemOf(err error) *Problem {
 	if told, ok := errors.AsType[*types.Problem](err); ok { // a part of the server has put it into words
 		return &Problem{Problem: *told}
 	}
+	if p := purchaseProblem(err); p != nil {
+		return p
+	}
 	if missing, ok := errors.AsType[*workflow.NotFound](err); ok {
 		return NewProblem(http.StatusNotFound, "NOT_FOUND", missing.Message, missing.Hint)
 	}

@@ -8,14 +8,6 @@ import (
 	"github.com/amends-ledger/amends/internal/format/article"
 )
 
-// Sources finds orders at a merchant's order source, or else among the stored ones.
-type Sources interface {
-	// Current returns an order as it is now, or nil.
-	Current(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-	// Stated returns what is known of an order that a request states, with its other numbers.
-	Stated(ctx context.Context, merchant, orderNo string, listed []string) (known *domain.OrderFacts, parts *[]string, err error)
-}
-
 // findOrder sets the order's facts and the number under which the payout is counted.
 func (s *preparation) findOrder(ctx context.Context) (err error) {
 	switch {
@@ -37,7 +29,7 @@ func (s *preparation) findOrder(ctx context.Context) (err error) {
 }
 
 func (s *preparation) takeCurrentOrder(ctx context.Context) (err error) {
-	s.Terms.Order, err = s.Sources.Current(ctx, s.Merchant, s.Terms.OrderNo)
+	s.Terms.Order, err = s.Purchases.Current(ctx, s.Merchant, s.Terms.OrderNo)
 	if err != nil {
 		return err
 	}

@@ -12,18 +12,19 @@ import (
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
 )
 
 // Preparer has what preparing a request reads.
 type Preparer struct {
-	Ledger  *ledger.Ledger
-	Vault   *vault.Vault
-	Privacy *privacy.Service
-	Clock   clock.Clock
-	Orders  workflow.Orders // the stored ones
-	Sources Sources
+	Ledger    *ledger.Ledger
+	Vault     *vault.Vault
+	Privacy   *privacy.Service
+	Clock     clock.Clock
+	Orders    workflow.Orders // the stored ones
+	Purchases *purchase.Registry
 	// StoredItem returns the articles of a stored order, as one string.
 	StoredItem func(ctx context.Context, merchant, orderNo string) (string, error)
 	// OtherShops returns the merchants that share an owner with one. It may be nil.

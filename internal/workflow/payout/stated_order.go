@@ -19,7 +19,7 @@ type StatedOrder struct {
 // takeStatedOrder sets the order, and the customer if the order names them. What a platform states
 // may be late, so newer facts that are known override it.
 func (s *preparation) takeStatedOrder(ctx context.Context) error {
-	known, parts, err := s.Sources.Stated(ctx, s.Merchant, s.Terms.OrderNo, s.Order.OtherNumbers)
+	known, parts, err := s.Purchases.Stated(ctx, s.Merchant, s.Terms.OrderNo, s.Order.OtherNumbers)
 	if err != nil {
 		return err
 	}

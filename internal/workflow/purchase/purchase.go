@@ -1,5 +1,7 @@
-// Package purchase gives a decision the facts of a whole purchase: its main order, and the other
-// numbers under which payouts and refunds count against it.
+// Package purchase answers two questions about an order with its parts: what are its facts, and what has it cost?
+//
+// [Registry.Current] returns the facts to decide a request on, from the merchant's order source or the stored
+// orders, and [Registry.Put] stores them. [Finder] reads only what is stored.
 package purchase
 
 import (

@@ -1,10 +1,9 @@
-package orders
+package purchase
 
 import (
 	"context"
 	"errors"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
@@ -20,7 +19,7 @@ const (
 // learnOfSplit fetches the customer's larger orders with payouts again, before a first payout on an
 // order that no other lists. It may have been split off one of them, and a source that answers with
 // the part alone says so only in the main order. If one cannot be read, the part's limit is unknown.
-func (s *Handlers) learnOfSplit(ctx context.Context, from source, merchant string, part *domain.OrderFacts) error {
+func (s *Registry) learnOfSplit(ctx context.Context, from Source, merchant string, part *domain.OrderFacts) error {
 	store, ok := s.Orders.(privacy.OrderSearcher)
 	if !ok || part.Customer == "" {
 		return nil
@@ -47,7 +46,7 @@ func (s *Handlers) learnOfSplit(ctx context.Context, from source, merchant strin
 		}
 		fetches++
 		_, err = s.fetchOnce(ctx, from, merchant, whole.ID)
-		if p, ok := errors.AsType[*route.Problem](err); ok && p.Code == "ORDER_SOURCE_INVALID" {
+		if failed, ok := errors.AsType[*SourceError](err); ok && failed.Kind == SourceInvalid {
 			return invalidAtSource("the response for order " + whole.ID + ", of which this one may be a part, is invalid")
 		}
 		if err != nil {
@@ -57,7 +56,7 @@ func (s *Handlers) learnOfSplit(ctx context.Context, from source, merchant strin
 	return nil
 }
 
-func (s *Handlers) hasPayouts(ctx context.Context, merchant, orderNo string) (some bool, err error) {
+func (s *Registry) hasPayouts(ctx context.Context, merchant, orderNo string) (some bool, err error) {
 	err = s.Ledger.ViewOrder(ctx, merchant, orderNo, func(m *domain.Merchant) {
 		some = m.Orders[orderNo] != nil && m.Orders[orderNo].Amount > 0
 	})

@@ -1,4 +1,4 @@
-package orders
+package purchase
 
 import (
 	"context"
@@ -10,7 +10,7 @@ import (
 
 func TestSlowSourceDelaysOnlyItsMerchant(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		calls := newSourceCalls()
+		calls := new(sourceCalls)
 		hangs := func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() }
 		responds := func(context.Context) error { return nil }
 		expect := func(ctx context.Context, merchant string, call func(context.Context) error, want error, after time.Duration) {

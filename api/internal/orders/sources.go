@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -10,12 +11,54 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 )
 
+// Sources gives package purchase each merchant's order source. A shop's response is checked against the
+// API's own schema. The fields named like those of api.Options have their meaning, and may be nil.
+type Sources struct {
+	OrderSource func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
+	Shop        func(merchant string) (*shop.Shop, error)
+
+	schemas huma.Registry
+	schema  *huma.Schema
+}
+
+// Of is purchase.Registry.SourceOf. A connected shop overrides the embedding program.
+func (s *Sources) Of(merchant string) (purchase.Source, error) {
+	if s.Shop == nil {
+		return s.embedded(), nil
+	}
+	connected, err := s.Shop(merchant)
+	if connected == nil {
+		return s.embedded(), err
+	}
+	return purchase.Source{MaxAge: connected.MaxAge, Host: connected.Host(), Order: func(ctx context.Context, merchant, orderNo string) (*types.OrderPut, error) {
+		body, err := connected.Fetch(ctx, merchant, orderNo)
+		if body == nil {
+			return nil, err
+		}
+		return s.readResponse(body, orderNo)
+	}}, nil
+}
+
+func (s *Sources) embedded() purchase.Source {
+	if s.OrderSource == nil {
+		return purchase.Source{}
+	}
+	return purchase.Source{Order: func(ctx context.Context, merchant, orderNo string) (*types.OrderPut, error) {
+		facts, err := s.OrderSource(ctx, merchant, orderNo)
+		if facts == nil {
+			return nil, err
+		}
+		return &types.OrderPut{OrderNo: orderNo, OrderFacts: *facts}, err
+	}}
+}
+
 // readResponse reads a shop's order as strictly as one of put-orders: a misspelt field could be
 // the refund.
-func (s *Handlers) readResponse(body []byte, orderNo string) (*types.OrderPut, error) {
+func (s *Sources) readResponse(body []byte, orderNo string) (*types.OrderPut, error) {
 	var untyped any
 	if err := route.StrictJSON(body, &untyped); err != nil {
 		return nil, &shop.Error{Cause: "invalid JSON: " + err.Error()}
@@ -24,7 +67,7 @@ func (s *Handlers) readResponse(body []byte, orderNo string) (*types.OrderPut, e
 	var checked huma.ValidateResult
 	path := huma.NewPathBuffer(nil, 0)
 	path.Push("body")
-	huma.Validate(s.router.OpenAPI().Components.Schemas, s.orderSchema, path, huma.ModeWriteToServer, untyped, &checked)
+	huma.Validate(s.schemas, s.schema, path, huma.ModeWriteToServer, untyped, &checked)
 	if len(checked.Errors) > 0 {
 		return nil, &shop.Error{Cause: mistakeIn(route.FromHuma(http.StatusBadRequest, route.InvalidRequest, checked.Errors...))}
 	}

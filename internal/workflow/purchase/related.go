@@ -1,4 +1,4 @@
-package orders
+package purchase
 
 import (
 	"context"
@@ -10,7 +10,7 @@ import (
 
 // purchasesByMerchant returns the stored purchases that have exactly this number. The merchant ""
 // asks for every merchant's; in the result it has those that all share.
-func (s *Handlers) purchasesByMerchant(ctx context.Context, merchant, number string) (found map[string][]orders.Purchase, err error) {
+func (s *Registry) purchasesByMerchant(ctx context.Context, merchant, number string) (found map[string][]orders.Purchase, err error) {
 	merchants := []string{merchant}
 	if file, ok := s.Orders.(*orders.File); ok && merchant == "" {
 		merchants, err = file.MerchantsWith(ctx, number)
@@ -33,7 +33,7 @@ func (s *Handlers) purchasesByMerchant(ctx context.Context, merchant, number str
 
 // PurchaseNumbers returns, by merchant, the numbers under which the purchases of a typed number can
 // have payouts. It asks no order source.
-func (s *Handlers) PurchaseNumbers(ctx context.Context, merchant, text string) (map[string][]string, error) {
+func (s *Registry) PurchaseNumbers(ctx context.Context, merchant, text string) (map[string][]string, error) {
 	spellings := pasted.OrderNumbers(text)
 	if merchant != "" {
 		stored, err := s.inAnyCase(ctx, merchant, pasted.OrderNumber(text))
@@ -55,4 +55,15 @@ func (s *Handlers) PurchaseNumbers(ctx context.Context, merchant, text string) (
 		}
 	}
 	return numbers, nil
+}
+
+// AlsoFits returns the main numbers of the other purchases that a typed number finds.
+func (s *Registry) AlsoFits(ctx context.Context, merchant, text, orderNo string) ([]string, error) {
+	for _, number := range pasted.OrderNumbers(text) {
+		all, _, err := s.purchases(ctx, merchant, number)
+		if err != nil || len(all) > 0 {
+			return slices.DeleteFunc(mainNumbers(all), func(no string) bool { return no == orderNo }), err
+		}
+	}
+	return nil, nil
 }

@@ -1,27 +1,20 @@
-package orders
+package purchase
 
 import (
 	"context"
 	"errors"
-	"net/http"
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
-	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/orders"
 )
 
-func (s *Handlers) finder() purchase.Finder {
-	return purchase.Finder{Orders: s.Orders, Ledger: s.Ledger}
-}
-
-// lookUp returns the main order of the purchase that a typed number means, or nil. This is the one
+// LookUp returns the main order of the purchase that a typed number means, or nil. This is the one
 // place that cleans such a number, for stored and fetched orders alike.
-func (s *Handlers) lookUp(ctx context.Context, merchant, text string) (*domain.OrderFacts, error) {
+func (s *Registry) LookUp(ctx context.Context, merchant, text string) (*domain.OrderFacts, error) {
 	if batch, ok := ctx.Value(prefetchKey{}).(prefetched); ok {
 		return s.prefetchedOrder(ctx, batch, merchant, text)
 	}
@@ -40,13 +33,13 @@ func (s *Handlers) lookUp(ctx context.Context, merchant, text string) (*domain.O
 	case err != nil || len(found) == 0 || slices.Contains(spellings, found[0]):
 		return nil, err
 	case len(found) > 1:
-		return nil, ambiguous(found)
+		return nil, &Ambiguous{found}
 	}
 	return s.lookUpExact(ctx, merchant, found[0])
 }
 
 // inAnyCase returns the stored main numbers that differ from a number at most in case.
-func (s *Handlers) inAnyCase(ctx context.Context, merchant, number string) (all []string, err error) {
+func (s *Registry) inAnyCase(ctx context.Context, merchant, number string) (all []string, err error) {
 	const enough = 10
 	store, ok := s.Orders.(privacy.OrderSearcher)
 	if !ok || strings.ToUpper(number) == strings.ToLower(number) {
@@ -60,24 +53,24 @@ func (s *Handlers) inAnyCase(ctx context.Context, merchant, number string) (all 
 }
 
 // lookUpExact asks the merchant's source, if there is one, and otherwise returns the stored order.
-func (s *Handlers) lookUpExact(ctx context.Context, merchant, number string) (*domain.OrderFacts, error) {
-	from, err := s.sourceOf(merchant)
+func (s *Registry) lookUpExact(ctx context.Context, merchant, number string) (*domain.OrderFacts, error) {
+	from, err := s.SourceOf(merchant)
 	if err != nil {
 		s.logFailure(ctx, merchant, err)
 		return nil, invalidAtSource("the connection's settings cannot be read; see Settings > Connections")
 	}
-	if from.order == nil {
+	if from.Order == nil {
 		return s.stored(ctx, merchant, number)
 	}
 	facts, err := s.fetchPurchase(ctx, from, merchant, number)
 	if facts != nil {
-		facts.Source = from.host
+		facts.Source = from.Host
 	}
 	return facts, err
 }
 
 // fetchPurchase returns a main order only if the source has just supplied it.
-func (s *Handlers) fetchPurchase(ctx context.Context, from source, merchant, number string) (*domain.OrderFacts, error) {
+func (s *Registry) fetchPurchase(ctx context.Context, from Source, merchant, number string) (*domain.OrderFacts, error) {
 	fetched, err := s.fetchOnce(ctx, from, merchant, number)
 	if err != nil {
 		return nil, err
@@ -118,24 +111,24 @@ func (s *Handlers) fetchPurchase(ctx context.Context, from source, merchant, num
 }
 
 // stored returns the main order of the stored purchase that has exactly this number, or nil.
-func (s *Handlers) stored(ctx context.Context, merchant, number string) (*domain.OrderFacts, error) {
+func (s *Registry) stored(ctx context.Context, merchant, number string) (*domain.OrderFacts, error) {
 	all, exact, err := s.purchases(ctx, merchant, number)
 	switch {
 	case err != nil || len(all) == 0:
 		return nil, err
 	case len(all) > 1 && !exact:
-		return nil, ambiguous(mainNumbers(all))
+		return nil, &Ambiguous{mainNumbers(all)}
 	}
 	if err := s.linkSpellings(ctx, merchant, &all[0]); err != nil {
 		return nil, err
 	}
-	return s.finder().Facts(ctx, merchant, &all[0])
+	return s.Facts(ctx, merchant, &all[0])
 }
 
 // purchases hides what only a number of an erased customer finds: an order that all merchants share
 // keeps its numbers until the last has erased them.
-func (s *Handlers) purchases(ctx context.Context, merchant, number string) (visible []orders.Purchase, exact bool, err error) {
-	all, exact, err := s.finder().Find(ctx, merchant, number)
+func (s *Registry) purchases(ctx context.Context, merchant, number string) (visible []orders.Purchase, exact bool, err error) {
+	all, exact, err := s.Find(ctx, merchant, number)
 	for i := range all {
 		if i > 0 || !exact {
 			err = s.Privacy.CheckNotErased(ctx, merchant, all[i].Customer)
@@ -157,14 +150,9 @@ func mainNumbers(all []orders.Purchase) (numbers []string) {
 	return numbers
 }
 
-func ambiguous(numbers []string) error {
-	return route.NewProblem(http.StatusUnprocessableEntity, "ORDER_AMBIGUOUS", "the number fits several orders: "+strings.Join(numbers, ", "),
-		"use the main number of the order that you mean")
-}
-
 // Stated returns the stored purchase of an order that a payout request states, with the parts that
 // the request lists. A program's number is not cleaned. If nothing is stored, only the parts are set.
-func (s *Handlers) Stated(ctx context.Context, merchant, number string, listed []string) (known *domain.OrderFacts, parts *[]string, err error) {
+func (s *Registry) Stated(ctx context.Context, merchant, number string, listed []string) (known *domain.OrderFacts, parts *[]string, err error) {
 	known, err = s.stored(ctx, merchant, number)
 	if err != nil {
 		return nil, nil, err
@@ -173,7 +161,7 @@ func (s *Handlers) Stated(ctx context.Context, merchant, number string, listed [
 	if known != nil {
 		p.ID, p.Stored = known.ID, domain.Each(known.Parts)
 	}
-	facts, err := s.finder().Facts(ctx, merchant, &p)
+	facts, err := s.Facts(ctx, merchant, &p)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -1,4 +1,4 @@
-package orders
+package purchase
 
 import (
 	"context"
@@ -23,7 +23,7 @@ func spellingKey(number string) string {
 }
 
 // otherSpellings returns the other numbers under which an order is stored, sorted.
-func (s *Handlers) otherSpellings(ctx context.Context, merchant string, o *domain.OrderFacts) (numbers []string, _ error) {
+func (s *Registry) otherSpellings(ctx context.Context, merchant string, o *domain.OrderFacts) (numbers []string, _ error) {
 	store, ok := s.Orders.(privacy.OrderSearcher)
 	if !ok {
 		return nil, nil
@@ -52,7 +52,7 @@ func (s *Handlers) otherSpellings(ctx context.Context, merchant string, o *domai
 }
 
 // useStoredSpelling gives a fetched order the number that it is stored under, with its corrections.
-func (s *Handlers) useStoredSpelling(ctx context.Context, merchant string, fetched *domain.OrderFacts) error {
+func (s *Registry) useStoredSpelling(ctx context.Context, merchant string, fetched *domain.OrderFacts) error {
 	stored, err := s.Orders.Order(ctx, merchant, fetched.ID)
 	if err != nil || stored != nil {
 		return err
@@ -66,7 +66,7 @@ func (s *Handlers) useStoredSpelling(ctx context.Context, merchant string, fetch
 
 // linkSpellings counts the spellings of a fetched order together, where several are stored: by an
 // earlier release, or by simultaneous first lookups.
-func (s *Handlers) linkSpellings(ctx context.Context, merchant string, p *orders.Purchase) error {
+func (s *Registry) linkSpellings(ctx context.Context, merchant string, p *orders.Purchase) error {
 	if p.FetchedAt.IsZero() {
 		return nil
 	}

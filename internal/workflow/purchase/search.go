@@ -1,4 +1,4 @@
-package orders
+package purchase
 
 import (
 	"context"
@@ -14,9 +14,9 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
-// search returns the orders of the first reading of a text that finds any. partial reports that
+// Search returns the orders of the first reading of a text that finds any. partial reports that
 // they only resemble it.
-func (s *Handlers) search(ctx context.Context, store privacy.OrderSearcher, q orders.Query) (found []orders.Found, partial bool, err error) {
+func (s *Registry) Search(ctx context.Context, store privacy.OrderSearcher, q orders.Query) (found []orders.Found, partial bool, err error) {
 	if q.Number == "" {
 		found, err = store.Search(ctx, q)
 		return found, false, err
@@ -59,7 +59,7 @@ const recentOrders = 2_000
 
 // searchRecent finds orders by their whole payee account, or by part of a nickname. Part of a phone
 // number or an address finds nothing, or staff could spell out what is masked for them.
-func (s *Handlers) searchRecent(ctx context.Context, store privacy.OrderSearcher, page orders.Query, text string) (found []orders.Found, partial bool, err error) {
+func (s *Registry) searchRecent(ctx context.Context, store privacy.OrderSearcher, page orders.Query, text string) (found []orders.Found, partial bool, err error) {
 	text = strings.ToLower(pasted.Number(text))
 	byPayee := pasted.AccountKind(text) != ""
 	if !byPayee && (utf8.RuneCountInString(text) < 2 || !strings.ContainsFunc(text, unicode.IsLetter)) {
@@ -93,13 +93,13 @@ func (s *Handlers) searchRecent(ctx context.Context, store privacy.OrderSearcher
 	return found, !byPayee && len(found) > 0, nil
 }
 
-func (s *Handlers) inNickname(customer, text string) bool {
+func (s *Registry) inNickname(customer, text string) bool {
 	_, err := rails.ReadAccount(customer, s.Privacy.AccountKinds()...)
 	isNickname := err != nil && pasted.AccountKind(customer) == ""
 	return isNickname && strings.Contains(strings.ToLower(pasted.Number(customer)), text)
 }
 
-func (s *Handlers) isAccount(payee, text string) bool {
+func (s *Registry) isAccount(payee, text string) bool {
 	account, err := rails.ReadAccount(payee, s.Privacy.AccountKinds()...)
 	return err == nil && strings.EqualFold(account.ID, strings.Join(strings.Fields(text), ""))
 }

@@ -1,4 +1,4 @@
-package orders
+package purchase
 
 import (
 	"context"
@@ -25,15 +25,11 @@ var (
 	errSourceTimeout = &shop.Error{Cause: "no response within " + sourceTimeout.String(), Temporary: true}
 )
 
-// sourceCalls confines the cost of a slow source to its merchant.
+// sourceCalls confines the cost of a slow source to its merchant. The zero value is ready for use.
 type sourceCalls struct {
 	mu      sync.Mutex
 	running map[string]int
 	paused  map[string]time.Time // until
-}
-
-func newSourceCalls() *sourceCalls {
-	return &sourceCalls{running: map[string]int{}, paused: map[string]time.Time{}}
 }
 
 // do makes a call within the limits, and never queues.
@@ -58,6 +54,9 @@ func (c *sourceCalls) enter(merchant string) error {
 		return errSourceTimeout
 	case c.running[merchant] >= maxSourceCalls:
 		return errSourceBusy
+	}
+	if c.running == nil {
+		c.running, c.paused = map[string]int{}, map[string]time.Time{}
 	}
 	delete(c.paused, merchant)
 	c.running[merchant]++

@@ -1,4 +1,4 @@
-package orders
+package purchase
 
 import (
 	"context"
@@ -27,7 +27,7 @@ type lookup struct {
 	err   error
 }
 
-func (s *Handlers) prefetchedOrder(ctx context.Context, batch prefetched, merchant, orderNo string) (*domain.OrderFacts, error) {
+func (s *Registry) prefetchedOrder(ctx context.Context, batch prefetched, merchant, orderNo string) (*domain.OrderFacts, error) {
 	found := batch[orderNo]
 	if found == nil {
 		return nil, sourceUnavailable("it is too slow for a batch of this size")
@@ -45,7 +45,7 @@ func (s *Handlers) prefetchedOrder(ctx context.Context, batch prefetched, mercha
 
 // Prefetch fetches a batch's orders concurrently, each once. Under the returned context, Current
 // uses these results and does not call the source.
-func (s *Handlers) Prefetch(ctx context.Context, merchant string, orderNos []string) context.Context {
+func (s *Registry) Prefetch(ctx context.Context, merchant string, orderNos []string) context.Context {
 	all, end := prefetched{}, time.Now().Add(prefetchTime)
 	var lookups errgroup.Group
 	lookups.SetLimit(prefetchAtOnce)
@@ -56,7 +56,7 @@ func (s *Handlers) Prefetch(ctx context.Context, merchant string, orderNos []str
 		found := &lookup{}
 		all[no] = found
 		lookups.Go(func() error {
-			found.facts, found.err = s.lookUp(ctx, merchant, no)
+			found.facts, found.err = s.LookUp(ctx, merchant, no)
 			return nil
 		})
 	}

@@ -1,0 +1,30 @@
+package route
+
+import (
+	"errors"
+	"net/http"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
+)
+
+// purchaseProblem maps the errors of package purchase. It returns nil for any other.
+func purchaseProblem(err error) *Problem {
+	if e, ok := errors.AsType[*purchase.Ambiguous](err); ok {
+		return NewProblem(http.StatusUnprocessableEntity, "ORDER_AMBIGUOUS", e.Error(), "use the main number of the order that you mean")
+	}
+	if e, ok := errors.AsType[*purchase.Unsupported](err); ok {
+		return NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", e.Message, "")
+	}
+	e, ok := errors.AsType[*purchase.SourceError](err)
+	switch {
+	case !ok:
+		return nil
+	case e.Kind == purchase.SourceUnavailable:
+		return NewProblem(http.StatusServiceUnavailable, "ORDER_SOURCE_UNAVAILABLE", e.Message, e.Hint).Retry(int(e.RetryAfter / time.Second))
+	case e.Kind == purchase.SourceInvalid:
+		return NewProblem(http.StatusUnprocessableEntity, "ORDER_SOURCE_INVALID", e.Message, e.Hint)
+	}
+	return NewProblem(http.StatusUnprocessableEntity, string(domain.RuleOrderMissing), e.Message, e.Hint)
+}
