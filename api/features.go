@@ -95,7 +95,7 @@ func (s *Server) assemble() {
 		o.Ledger.LookAgain(s.purchases.Recheck)
 	}
 	preparer := &payout.Preparer{
-		Ledger: o.Ledger, Vault: o.Vault, Privacy: s.privacy, Clock: o.Clock, Orders: o.Orders, Purchases: s.purchases,
+		Ledger: o.Ledger, Vault: o.Vault, Privacy: s.privacy, Clock: o.Clock, Purchases: s.purchases,
 		StoredItem: reader.Reports.StoredItem, OtherShops: s.logins.OtherShops, Router: o.PayoutRouter,
 	}
 	paying := payouts.Register(router, payouts.Deps{

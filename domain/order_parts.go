@@ -64,8 +64,14 @@ func (m *Merchant) withParts(no string, parts []string) *Order {
 	if len(parts) == 0 {
 		return m.findOrder(no)
 	}
-	all := &Order{}
-	for _, no := range append(slices.Clone(parts), no) {
+	all := m.Purchase(append(slices.Clone(parts), no))
+	return &all
+}
+
+// Purchase adds up the payouts and recorded refunds under the numbers of one purchase, as the rules do. The
+// orders must be in memory. Total and Stated are not set, because they belong to each order's facts.
+func (m *Merchant) Purchase(numbers []string) (all Order) {
+	for _, no := range numbers {
 		o := m.findOrder(no)
 		if o == nil {
 			continue

@@ -149,6 +149,15 @@ func (l *Ledger) ViewOrder(ctx context.Context, merchant, order string, look fun
 	return l.view(ctx, merchant, look, domain.ObserveRefund{OrderNo: order})
 }
 
+// ViewOrders is ViewOrder for several orders at once.
+func (l *Ledger) ViewOrders(ctx context.Context, merchant string, orders []string, look func(*domain.Merchant)) error {
+	reads := make([]domain.Command, len(orders))
+	for i, no := range orders {
+		reads[i] = domain.ObserveRefund{OrderNo: no}
+	}
+	return l.view(ctx, merchant, look, reads...)
+}
+
 // view is View with what some commands read brought back to memory.
 func (l *Ledger) view(ctx context.Context, merchant string, look func(*domain.Merchant), reads ...domain.Command) error {
 	t := l.newTask()

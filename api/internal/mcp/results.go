@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
 // result is all that a model reads. It has no field for an account, a code, a link or a note, and
@@ -72,13 +73,13 @@ type refusal struct {
 	ResetsAt *time.Time `json:"resets_at,omitempty"`
 }
 
-func orderOf(facts *domain.OrderFacts, used *domain.Order, policy *domain.Policy) *order {
+func orderOf(facts *domain.OrderFacts, cost *purchase.Cost, policy *domain.Policy) *order {
 	currency := string(facts.Total.Currency)
 	state, _ := policy.ReadOrderState(facts.State)
 	return &order{
 		OrderNo: facts.ID, State: state, PlacedAt: route.OptionalTime(facts.PlacedAt), Currency: currency, Total: facts.Total.Amount(),
-		Refunded:    route.Money(max(facts.Refunded.Minor, used.Refunded), currency).Amount,
-		Compensated: route.Money(used.Amount, currency).Amount,
+		Refunded:    route.Money(cost.Refunded, currency).Amount,
+		Compensated: route.Money(cost.Compensated, currency).Amount,
 		Reasons:     slices.DeleteFunc(slices.Clone(policy.ReasonsAllowed), func(r string) bool { return slices.Contains(policy.ReasonsDenied, r) }),
 	}
 }

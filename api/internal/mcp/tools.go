@@ -1,6 +1,7 @@
 package mcp
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -112,25 +113,19 @@ func (s *endpoint) showOrder(ctx context.Context, c *route.Call, in orderInput) 
 	if facts == nil || !slices.Contains(customer, facts.Customer) {
 		return result{}, refuse(domain.RuleOrderMissing)
 	}
-	var policyName string
-	var used domain.Order
-	var earlier []string
-	for _, no := range append([]string{facts.ID}, domain.Each(facts.Parts)...) {
-		if err := s.Ledger.ViewOrder(ctx, c.Merchant, no, func(m *domain.Merchant) {
-			policyName = m.Profile.Policy
-			if o := m.Orders[no]; o != nil {
-				used.Amount += o.Amount
-				used.Refunded += o.Refunded
-				for _, p := range o.Payouts {
-					earlier = append(earlier, p.Payout)
-				}
-			}
-		}); err != nil {
-			return result{}, err
-		}
+	cost, err := s.Purchases.Cost(ctx, c.Merchant, facts.ID, facts)
+	if err != nil {
+		return result{}, err
 	}
-	published, _ := s.Ledger.Policy(policyName)
-	out := orderOf(facts, &used, &published.Policy)
+	policy, err := s.OrderPolicy(ctx, c)
+	if err != nil {
+		return result{}, err
+	}
+	var earlier []string
+	for _, p := range cost.Payouts {
+		earlier = append(earlier, p.Payout)
+	}
+	out := orderOf(facts, &cost, cmp.Or(policy, &domain.Policy{}))
 	err = s.Ledger.ViewPayouts(ctx, c.Merchant, earlier, func(m *domain.Merchant) {
 		for _, no := range earlier {
 			if p := m.Payouts[no]; p != nil {

@@ -1,15 +1,9 @@
 package orders
 
 import (
-	"bytes"
 	"context"
-	"encoding/base64"
 	"errors"
 	"net/http"
-	"slices"
-	"strings"
-	"time"
-	"unicode/utf8"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -17,12 +11,11 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
-	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -100,7 +93,7 @@ func applyFacts(o *exposure.Order, facts *domain.OrderFacts) {
 }
 
 func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (*query.Result[types.Order], error) {
-	if err := s.Wait(ctx, in.Fresh, exposure.Name, records.Name); err != nil {
+	if err := s.Wait(ctx, in.Fresh, exposure.Name); err != nil {
 		return nil, err
 	}
 	facts, err := s.Purchases.LookUp(ctx, c.Merchant, in.Order)
@@ -111,18 +104,17 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	if facts != nil {
 		orderNo = facts.ID
 	}
-	story, untouched, err := s.Purchases.Story(ctx, c.Merchant, orderNo, facts)
+	cost, err := s.Purchases.Cost(ctx, c.Merchant, orderNo, facts)
 	if err != nil {
 		return nil, err
 	}
-	if untouched {
-		story.AsOf = eventstore.Position(in.MinPosition)
-	}
-	applyFacts(&story.Order, facts)
-	if untouched && facts == nil {
+	if !cost.Used && facts == nil {
 		return nil, route.NotFound("order " + in.Order + " not found")
 	}
-	out, err := s.exposed(ctx, &story, facts)
+	out := &query.Result[types.Order]{Body: orderOf(&cost, facts)}
+	out.Body.Position = in.MinPosition
+	err = s.addHistory(ctx, c.Merchant, &cost, &out.Body)
+	out.Position = out.Body.Position
 	if err != nil || facts == nil {
 		return out, err
 	}
@@ -167,136 +159,47 @@ func (s *Handlers) describe(ctx context.Context, merchant, text string, o *types
 	return err
 }
 
-// exposed is an order's exposure. facts may be nil.
-func (s *Handlers) exposed(ctx context.Context, story *exposure.Story, facts *domain.OrderFacts) (*query.Result[types.Order], error) {
-	of := func(minor int64) types.Money { return route.Money(minor, story.Currency) }
+// orderOf is an order's cost. facts may be nil.
+func orderOf(cost *purchase.Cost, facts *domain.OrderFacts) types.Order {
+	of := func(minor int64) types.Money { return route.Money(minor, string(cost.Currency)) }
 	out := types.Order{
-		OrderNo: story.OrderNo, Refunded: of(story.Refunded()), Compensated: of(story.Compensated), Position: int64(story.AsOf),
-		Payouts: []string{}, Suspicions: []types.Suspicion{},
+		OrderNo: cost.Numbers[0], Refunded: of(cost.Refunded), Compensated: of(cost.Compensated),
+		PaidOut: of(cost.PaidOut), AskedFor: of(cost.Compensated - cost.PaidOut), Payouts: []string{}, Suspicions: []types.Suspicion{},
 	}
-	if facts != nil && string(facts.Total.Currency) != story.Currency { // the ledger's amounts cannot be deducted from it
-		paid := route.Money(facts.Total.Minor, string(facts.Total.Currency))
-		out.Paid = &paid
-	} else if remaining, known := story.Remaining(); known || facts != nil {
-		paid, left := of(story.Paid), types.Sum(of(remaining))
-		out.Paid, out.Remaining = &paid, &left
+	if facts != nil && facts.Total.Currency != cost.Currency {
+		out.Paid = route.WireMoney(facts.Total)
+	} else if cost.Paid > 0 || facts != nil {
+		out.Paid, out.Remaining = new(of(cost.Paid)), new(types.Sum(of(cost.Remaining())))
 	}
-	paid, err := s.paidOut(ctx, story.Merchant, story)
-	if err != nil {
-		return nil, err
-	}
-	out.PaidOut, out.AskedFor = of(paid), of(story.Compensated-paid)
-	for _, p := range story.PayoutList {
+	for _, p := range cost.Payouts {
 		out.Payouts = append(out.Payouts, p.Payout)
 	}
-	for _, r := range story.Refunds {
-		out.Refunds = append(out.Refunds, types.OrderRefund{Reference: r.Reference, Money: types.Sum(of(r.Amount)), At: query.OptionalTime(r.ObservedAt)})
-	}
-	for _, w := range story.Warnings {
-		out.Suspicions = append(out.Suspicions, types.Suspicion{
-			Reference: w.Reference, Refunded: of(w.Refunded), Compensated: of(w.Compensated), Over: of(w.Over),
-			At: query.OptionalTime(w.SuspectedAt), Position: w.Position,
-		})
-	}
-	return &query.Result[types.Order]{Position: int64(story.AsOf), Body: out}, nil
+	return out
 }
 
-// paidOut is what has gone out of an order's payouts that count.
-func (s *Handlers) paidOut(ctx context.Context, merchant string, story *exposure.Story) (minor int64, err error) {
-	if len(story.PayoutList) == 0 {
-		return 0, nil
-	}
-	paid := map[string]bool{}
-	filter := records.Filter{Merchant: merchant, Statuses: []string{string(domain.Paid)}}
-	for _, p := range story.PayoutList {
-		filter.Payouts = append(filter.Payouts, p.Payout) // the record of a lost payout may lack its order
-	}
-	if _, err := records.EachBrief(ctx, s.Views, filter, func(r records.Record) error {
-		paid[r.Payout] = true
-		return nil
-	}); err != nil {
-		return 0, err
-	}
-	for _, p := range story.PayoutList {
-		if paid[p.Payout] {
-			minor += p.Amount
+// addHistory lists a purchase's recorded refunds and its warnings.
+func (s *Handlers) addHistory(ctx context.Context, merchant string, cost *purchase.Cost, out *types.Order) error {
+	of := func(minor int64) types.Money { return route.Money(minor, string(cost.Currency)) }
+	for _, no := range cost.Numbers {
+		part, err := exposure.Show(ctx, s.Views, merchant, no)
+		if errors.Is(err, exposure.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		out.Position = int64(part.AsOf)
+		for _, r := range part.Refunds {
+			out.Refunds = append(out.Refunds, types.OrderRefund{Reference: r.Reference, Money: types.Sum(of(r.Amount)), At: query.OptionalTime(r.ObservedAt)})
+		}
+		for _, w := range part.Warnings {
+			out.Suspicions = append(out.Suspicions, types.Suspicion{
+				Reference: w.Reference, Refunded: of(w.Refunded), Compensated: of(w.Compensated), Over: of(w.Over),
+				At: query.OptionalTime(w.SuspectedAt), Position: w.Position,
+			})
 		}
 	}
-	return minor, nil
-}
-
-type orderSearch struct {
-	route.OfMerchant
-	query.Paged
-	Text string `query:"q" maxLength:"256" doc:"Any number of an order, or a customer account in any equivalent format. If neither matches, the last four or more characters of a main number, and then, among the newest 2,000 orders, a payee account or part of a nickname. Required with - as the merchant"`
-	query.Days
-}
-
-func (s *Handlers) orderSearchRoute() {
-	route.Add(s.router, huma.Operation{
-		OperationID: "search-orders", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/orders:search",
-		Summary: "List or search stored orders, newest first", Tags: []string{"orders"},
-		Description: "Includes orders without payouts, and orders that are available to all merchants.",
-	}, s.searchOrders)
-}
-
-func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSearch) (*query.Result[types.StoredOrders], error) {
-	store, ok := s.Purchases.Orders.(privacy.OrderSearcher)
-	if !ok {
-		return nil, route.NotConfigured()
-	}
-	q, err := s.orderQuery(ctx, c, in)
-	if err == nil {
-		err = s.Wait(ctx, in.Fresh, exposure.Name)
-	}
-	if err != nil {
-		return nil, err
-	}
-	from, before, err := s.placedBetween(ctx, c, in)
-	if err != nil {
-		return nil, err
-	}
-	q.PlacedBefore = before
-	found, partial, err := s.Purchases.Search(ctx, store, q)
-	if err != nil {
-		return nil, err
-	}
-	found = slices.DeleteFunc(found, func(o orders.Found) bool { return o.PlacedAt.Before(from) })
-	out := types.StoredOrders{Partial: partial, Paging: types.Paging{Position: in.MinPosition}}
-	if s.PayeeKinds != nil && c.Merchant != "" {
-		out.PayeeKinds = s.PayeeKinds(c.Merchant)
-	}
-	byDays := !from.IsZero() || !before.IsZero()
-	if len(found) == 0 && c.Merchant != "" && !byDays {
-		out.UploadedAt = s.lastUpload(ctx, c.Merchant)
-	}
-	if len(found) > in.Limit {
-		out.Next = base64.RawURLEncoding.EncodeToString([]byte(found[in.Limit-1].Key))
-	}
-	out.Orders, err = s.StoredOrders(ctx, c, found[:min(len(found), in.Limit)])
-	if err != nil {
-		return nil, err
-	}
-	return &query.Result[types.StoredOrders]{Position: out.Position, Body: out}, nil
-}
-
-// orderQuery asks for one order more than the page holds, to learn whether there is a next page.
-func (s *Handlers) orderQuery(ctx context.Context, c *route.Call, in *orderSearch) (orders.Query, error) {
-	after, err := base64.RawURLEncoding.DecodeString(in.Cursor)
-	q := orders.Query{Merchant: c.Merchant, Number: strings.TrimSpace(in.Text), After: string(after), Limit: in.Limit + 1}
-	switch {
-	case err != nil || !utf8.Valid(after) || bytes.IndexByte(after, 0) >= 0:
-		return q, projections.ErrCursor
-	case q.Number == "" && c.Merchant == "":
-		return q, route.BadRequest("query.q", "required when searching all merchants")
-	case q.Number == "":
-		return q, nil
-	}
-	q.Customers, _, err = s.Vault.At(c.Merchant).Known(ctx, vault.Customer, s.Privacy.Country(ctx, c.Merchant, q.Number), q.Number)
-	if errors.Is(err, vault.ErrInvalid) {
-		return q, route.BadRequest("query.q", "invalid order number or customer account")
-	}
-	return q, err
+	return nil
 }
 
 // OrdersInput chooses orders.
@@ -318,23 +221,4 @@ func costOf(o *exposure.Order) types.OrderCost {
 		out.Paid, out.Remaining = &paid, &remaining
 	}
 	return out
-}
-
-// uploadSearch limits the events that lastUpload reads: some days of a shop that uploads its orders.
-const uploadSearch = 5000
-
-// lastUpload is when a change to a merchant's orders was last recorded. It is only a hint, so it is
-// nil if that was long ago or the log cannot be read.
-func (s *Handlers) lastUpload(ctx context.Context, merchant string) *time.Time {
-	stream := domain.MerchantStream(merchant)
-	head, err := s.Store.Head(ctx, stream)
-	if err != nil || head < 0 {
-		return nil
-	}
-	for e, err := range s.Store.ReadStream(ctx, stream, head, eventstore.ReadOptions{Backwards: true, Limit: uploadSearch}) {
-		if err == nil && e.Type == domain.TypeName(domain.OrdersChanged{}) {
-			return route.OptionalTime(e.RecordedAt)
-		}
-	}
-	return nil
 }

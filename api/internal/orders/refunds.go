@@ -82,23 +82,16 @@ func (s *Handlers) refundResponse(ctx context.Context, c *route.Call, status int
 	if err != nil {
 		return nil, err
 	}
-	var known domain.Order
-	if err := s.Ledger.ViewOrder(ctx, c.Merchant, order, func(m *domain.Merchant) {
-		if o := m.Orders[order]; o != nil {
-			known = domain.Order{Total: o.Total, Refunded: o.Refunded}
-		}
-	}); err != nil {
+	cost, err := s.Purchases.Cost(ctx, c.Merchant, order, facts)
+	if err != nil {
 		return nil, err
 	}
-	if facts != nil {
-		known.Total = facts.Total.Minor
-	}
 	body := route.Changed(receipt)
-	switch refunded := known.Refunded + unrecorded; {
+	switch refunded := cost.Recorded + unrecorded; {
 	case refunded == 0:
-	case facts == nil && known.Total == 0:
+	case facts == nil && cost.Paid == 0:
 		body.Warnings = []string{types.WarningRefundOrderUnknown}
-	case refunded > known.Total:
+	case refunded > cost.Paid:
 		body.Warnings = []string{types.WarningRefundExceedsTotal}
 	}
 	return route.Respond(status, receipt, body), nil

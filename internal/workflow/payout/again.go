@@ -9,13 +9,13 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow"
 )
 
-// StoredOrder is nil for an order that is unknown or unreadable, which the next command reports.
-// Lists read it instead of asking the order source for each row.
+// StoredOrder returns the stored facts of a payout's purchase. They are nil for an order that is unknown or
+// unreadable, which the next command reports. Lists read them instead of asking the order source for each row.
 func (p *Preparer) StoredOrder(ctx context.Context, merchant, orderNo string) *domain.OrderFacts {
-	if p.Orders == nil || orderNo == "" {
+	if p.Purchases.Orders == nil || orderNo == "" {
 		return nil
 	}
-	order, err := p.Orders.Order(ctx, merchant, orderNo)
+	order, err := p.Purchases.OfPayout(ctx, merchant, orderNo)
 	if err != nil {
 		return nil
 	}

@@ -86,7 +86,7 @@ func (s *preparation) reusableAccount(ctx context.Context, payoutNo string) (str
 
 // customerNamespace returns the namespace in which a stored order names the request's customer, or "".
 func (s *preparation) customerNamespace(ctx context.Context, orderNo string) (string, error) {
-	store, ok := s.Orders.(privacy.OrderSearcher)
+	store, ok := s.Purchases.Orders.(privacy.OrderSearcher)
 	if !ok || orderNo == "" {
 		return "", nil
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/format/article"
 	"github.com/amends-ledger/amends/internal/format/person"
-	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/ledger"
@@ -23,7 +22,6 @@ type Preparer struct {
 	Vault     *vault.Vault
 	Privacy   *privacy.Service
 	Clock     clock.Clock
-	Orders    workflow.Orders // the stored ones
 	Purchases *purchase.Registry
 	// StoredItem returns the articles of a stored order, as one string.
 	StoredItem func(ctx context.Context, merchant, orderNo string) (string, error)

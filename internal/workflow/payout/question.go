@@ -183,15 +183,9 @@ func (t trial) countedPayouts() (all []*domain.Payout) {
 		orders = append(orders, o.Linked...)
 	}
 	slices.Sort(orders)
-	for _, no := range slices.Compact(orders) {
-		o := t.m.Orders[no]
-		if o == nil {
-			continue
-		}
-		for _, counted := range o.Payouts {
-			if p := t.m.Payouts[counted.Payout]; p != nil {
-				all = append(all, p)
-			}
+	for _, counted := range t.m.Purchase(slices.Compact(orders)).Payouts {
+		if p := t.m.Payouts[counted.Payout]; p != nil {
+			all = append(all, p)
 		}
 	}
 	return all

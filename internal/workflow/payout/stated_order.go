@@ -94,7 +94,7 @@ func (s *preparation) latestFacts(ctx context.Context, stated, known *domain.Ord
 			return nil, err
 		}
 	}
-	store, ok := s.Orders.(platformOrders)
+	store, ok := s.Purchases.Orders.(platformOrders)
 	if ok {
 		if stated, err = store.WithCorrections(ctx, s.Merchant, stated, s.Clock.Now(), policy); err != nil {
 			return nil, err

@@ -1,7 +1,8 @@
 // Package purchase answers two questions about an order with its parts: what are its facts, and what has it cost?
 //
 // [Registry.Current] returns the facts to decide a request on, from the merchant's order source or the stored
-// orders, and [Registry.Put] stores them. [Finder] reads only what is stored.
+// orders, and [Registry.Put] stores them. [Finder] reads only what is stored, and [Finder.Cost] adds up
+// a purchase's payouts and refunds.
 package purchase
 
 import (

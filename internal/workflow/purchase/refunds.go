@@ -115,16 +115,16 @@ func (s *Registry) checkRefundedOrder(ctx context.Context, c Caller, merchant, n
 		return err
 	}
 	facts.Refunded = domain.Money{Minor: orders.RefundOf(facts, policy).Minor, Currency: facts.Total.Currency}
+	cost, err := s.Cost(ctx, merchant, no, facts)
+	if err != nil {
+		return err
+	}
 	if facts.Parts != nil {
-		whole, _, err := s.Story(ctx, merchant, no, facts)
-		if err != nil {
-			return err
-		}
-		facts.Refunded.Minor = max(facts.Refunded.Minor, whole.Observed)
+		facts.Refunded.Minor = cost.Refunded
 	}
 	// What has left the total was refunded or split off. It matters once the rest is less than the payouts.
 	lost := story.Paid - facts.Total.Minor
-	if lost > 0 && story.Compensated-story.Allowance > facts.Total.Minor-facts.Refunded.Minor {
+	if lost > 0 && cost.Remaining() < 0 {
 		facts.Total.Minor += lost
 		facts.Refunded.Minor += lost
 	}

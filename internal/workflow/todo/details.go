@@ -163,49 +163,27 @@ func (s *Lister) addEvidence(ctx context.Context, t *types.Task, r *records.Reco
 
 // addOrder adds an order's figures as they are now: a refund or another payout may have come since the request.
 func (s *Lister) addOrder(ctx context.Context, t *types.Task, r *records.Record) error {
-	var total, refunded, others int64
-	err := s.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
-		o, p := m.Orders[r.OrderNo], m.Payouts[r.Payout]
-		if o == nil || p == nil {
-			return
+	stored := s.StoredOrder(ctx, r.Merchant, r.OrderNo)
+	cost, err := s.Purchases.Cost(ctx, r.Merchant, r.OrderNo, stored)
+	if err != nil {
+		return err
+	}
+	unlessZero := func(minor int64) *types.Money {
+		if minor == 0 {
+			return nil
 		}
-		total, refunded = o.Total, max(o.Refunded, o.Stated)
-		others = amountBeside(o, p.No)
-		for _, part := range o.Linked {
-			others += amountBeside(m.Orders[part], p.No)
-		}
-		if r.Replaces != "" {
+		return money(minor, r.Currency)
+	}
+	t.OrderTotal, t.OrderRefunded, t.OtherPayouts = unlessZero(cost.Paid), unlessZero(cost.Refunded), unlessZero(cost.Beside(r.Payout))
+	t.RefundOpen = s.HasOpenRefund(ctx, r.Merchant, stored)
+	if r.Replaces == "" {
+		return nil
+	}
+	return s.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
+		if p := m.Payouts[r.Payout]; p != nil {
 			t.PaidLater = payout.PaidLater(m, p)
 		}
 	})
-	stored := s.StoredOrder(ctx, r.Merchant, r.OrderNo)
-	if stored != nil && string(stored.Total.Currency) == r.Currency {
-		total, refunded = stored.Total.Minor, max(refunded, stored.Refunded.Minor)
-	}
-	t.RefundOpen = s.HasOpenRefund(ctx, r.Merchant, stored)
-	if total > 0 {
-		t.OrderTotal = money(total, r.Currency)
-	}
-	if refunded > 0 {
-		t.OrderRefunded = money(refunded, r.Currency)
-	}
-	if others > 0 {
-		t.OtherPayouts = money(others, r.Currency)
-	}
-	return err
-}
-
-// amountBeside adds up an order's paid and open payouts, except for one. o may be nil.
-func amountBeside(o *domain.Order, payoutNo string) (minor int64) {
-	if o == nil {
-		return 0
-	}
-	for _, p := range o.Payouts {
-		if p.Payout != payoutNo {
-			minor += p.Amount
-		}
-	}
-	return minor
 }
 
 // countRecurrences counts the customers of each account and holder that orders do not name.

@@ -1,0 +1,165 @@
+package orders
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/base64"
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/orders"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/exposure"
+	"github.com/amends-ledger/amends/vault"
+)
+
+type orderSearch struct {
+	route.OfMerchant
+	query.Paged
+	Text string `query:"q" maxLength:"256" doc:"Any number of an order, or a customer account in any equivalent format. If neither matches, the last four or more characters of a main number, and then, among the newest 2,000 orders, a payee account or part of a nickname. Required with - as the merchant"`
+	query.Days
+}
+
+func (s *Handlers) orderSearchRoute() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "search-orders", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/orders:search",
+		Summary: "List or search stored orders, newest first", Tags: []string{"orders"},
+		Description: "Includes orders without payouts, and orders that are available to all merchants.",
+	}, s.searchOrders)
+}
+
+func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSearch) (*query.Result[types.StoredOrders], error) {
+	store, ok := s.Purchases.Orders.(privacy.OrderSearcher)
+	if !ok {
+		return nil, route.NotConfigured()
+	}
+	q, err := s.orderQuery(ctx, c, in)
+	if err == nil {
+		err = s.Wait(ctx, in.Fresh, exposure.Name)
+	}
+	if err != nil {
+		return nil, err
+	}
+	from, before, err := s.placedBetween(ctx, c, in)
+	if err != nil {
+		return nil, err
+	}
+	q.PlacedBefore = before
+	found, partial, err := s.Purchases.Search(ctx, store, q)
+	if err != nil {
+		return nil, err
+	}
+	found = slices.DeleteFunc(found, func(o orders.Found) bool { return o.PlacedAt.Before(from) })
+	out := types.StoredOrders{Partial: partial, Paging: types.Paging{Position: in.MinPosition}}
+	if s.PayeeKinds != nil && c.Merchant != "" {
+		out.PayeeKinds = s.PayeeKinds(c.Merchant)
+	}
+	byDays := !from.IsZero() || !before.IsZero()
+	if len(found) == 0 && c.Merchant != "" && !byDays {
+		out.UploadedAt = s.lastUpload(ctx, c.Merchant)
+	}
+	if len(found) > in.Limit {
+		out.Next = base64.RawURLEncoding.EncodeToString([]byte(found[in.Limit-1].Key))
+	}
+	out.Orders, err = s.StoredOrders(ctx, c, found[:min(len(found), in.Limit)])
+	if err == nil {
+		err = s.countParts(ctx, c.Merchant, out.Orders)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &query.Result[types.StoredOrders]{Position: out.Position, Body: out}, nil
+}
+
+// countParts gives each listed order that has parts the totals of its purchase.
+func (s *Handlers) countParts(ctx context.Context, merchant string, listed []types.StoredOrder) error {
+	for i := range listed {
+		o := &listed[i]
+		owner := cmp.Or(o.Merchant, merchant)
+		if o.OtherNumbers == nil || owner == "" {
+			continue
+		}
+		facts, err := s.Purchases.OfPayout(ctx, owner, o.OrderNo)
+		if err != nil {
+			return err
+		}
+		cost, err := s.Purchases.Cost(ctx, owner, o.OrderNo, facts)
+		if err != nil {
+			return err
+		}
+		if currency := string(cost.Currency); currency == o.Total.Currency {
+			o.Refunded, o.Compensated = route.Money(cost.Refunded, currency), route.Money(cost.Compensated, currency)
+		}
+	}
+	return nil
+}
+
+// orderQuery asks for one order more than the page holds, to learn whether there is a next page.
+func (s *Handlers) orderQuery(ctx context.Context, c *route.Call, in *orderSearch) (orders.Query, error) {
+	after, err := base64.RawURLEncoding.DecodeString(in.Cursor)
+	q := orders.Query{Merchant: c.Merchant, Number: strings.TrimSpace(in.Text), After: string(after), Limit: in.Limit + 1}
+	switch {
+	case err != nil || !utf8.Valid(after) || bytes.IndexByte(after, 0) >= 0:
+		return q, projections.ErrCursor
+	case q.Number == "" && c.Merchant == "":
+		return q, route.BadRequest("query.q", "required when searching all merchants")
+	case q.Number == "":
+		return q, nil
+	}
+	q.Customers, _, err = s.Vault.At(c.Merchant).Known(ctx, vault.Customer, s.Privacy.Country(ctx, c.Merchant, q.Number), q.Number)
+	if errors.Is(err, vault.ErrInvalid) {
+		return q, route.BadRequest("query.q", "invalid order number or customer account")
+	}
+	return q, err
+}
+
+// placedBetween returns the times that a list's days start and end at. An open end is zero.
+func (s *Handlers) placedBetween(ctx context.Context, c *route.Call, in *orderSearch) (from, before time.Time, err error) {
+	first, last, err := in.Bounds()
+	if err != nil || first+last == "" {
+		return from, before, err
+	}
+	if in.Text != "" {
+		return from, before, route.BadRequest("query.q", "cannot be combined with days: a search covers all orders")
+	}
+	zone := s.Zone(ctx, c.Merchant)
+	if day, err := time.ParseInLocation(time.DateOnly, first, zone); err == nil {
+		from = day
+	}
+	if day, err := time.ParseInLocation(time.DateOnly, last, zone); err == nil {
+		before = day.AddDate(0, 0, 1)
+	}
+	return from, before, nil
+}
+
+// uploadSearch limits the events that lastUpload reads: some days of a shop that uploads its orders.
+const uploadSearch = 5000
+
+// lastUpload is when a change to a merchant's orders was last recorded. It is only a hint, so it is
+// nil if that was long ago or the log cannot be read.
+func (s *Handlers) lastUpload(ctx context.Context, merchant string) *time.Time {
+	stream := domain.MerchantStream(merchant)
+	head, err := s.Store.Head(ctx, stream)
+	if err != nil || head < 0 {
+		return nil
+	}
+	for e, err := range s.Store.ReadStream(ctx, stream, head, eventstore.ReadOptions{Backwards: true, Limit: uploadSearch}) {
+		if err == nil && e.Type == domain.TypeName(domain.OrdersChanged{}) {
+			return route.OptionalTime(e.RecordedAt)
+		}
+	}
+	return nil
+}
