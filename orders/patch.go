@@ -20,6 +20,9 @@ type Patch struct {
 	// domain.OrderFacts, or "currency". A patch that keeps "total" adds no order.
 	// With "other_numbers" or "tracking_numbers", the given numbers join the stored ones.
 	Keep []string
+	// OmitsRefund means that the source says nothing of refunds, whatever Facts.Refunded is. A stored refund then
+	// stays. So it does if Facts.Refunded has no currency.
+	OmitsRefund bool
 	// TotalAfterRefunds means that the order's refunds are already deducted from Facts.Total.
 	// A patch that does not state those refunds cannot change a stored total.
 	TotalAfterRefunds bool
@@ -84,13 +87,29 @@ func (f *File) Merge(ctx context.Context, merchant string, patches ...Patch) (Me
 
 func (p *Patch) keeps(fact string) bool { return slices.Contains(p.Keep, fact) }
 
-// keepingOmitted returns p, or a copy that keeps the stored state and dates where p has none. An order
-// without them would pass the checks of its state and age. stored may be nil.
+// keepingOmitted returns p, or a copy that keeps the stored refund, state and dates where p has none. An order
+// without them would pass the checks of its amount, state and age. stored may be nil.
 func (p *Patch) keepingOmitted(stored *record) *Patch {
-	if stored == nil || p.Correction { // a person may have removed a wrong date
+	if stored == nil {
 		return p
 	}
 	var omitted []string
+	omitsRefund := p.OmitsRefund || p.Facts.Refunded == domain.Money{}
+	if omitsRefund && stored.Refunded.Minor > 0 {
+		omitted = append(omitted, "refunded")
+	}
+	if !p.Correction { // a person may have removed a wrong date
+		omitted = p.appendOmittedDetails(omitted, stored)
+	}
+	if omitted == nil {
+		return p
+	}
+	own := *p
+	own.Keep = slices.Concat(p.Keep, omitted)
+	return &own
+}
+
+func (p *Patch) appendOmittedDetails(omitted []string, stored *record) []string {
 	if p.Facts.State == "" && stored.State != "" {
 		omitted = append(omitted, "state")
 	}
@@ -100,12 +119,7 @@ func (p *Patch) keepingOmitted(stored *record) *Patch {
 	if p.Facts.CompletedAt.IsZero() && !stored.CompletedAt.IsZero() {
 		omitted = append(omitted, "completed_at")
 	}
-	if omitted == nil {
-		return p
-	}
-	own := *p
-	own.Keep = slices.Concat(p.Keep, omitted)
-	return &own
+	return omitted
 }
 
 // lacksRefunds reports whether the patch has a total after refunds, but not those refunds. The

@@ -20,7 +20,11 @@ func Latest(stated, known *domain.OrderFacts, now time.Time, policy *domain.Poli
 	}
 	next, stored := record{OrderFacts: *stated}, &record{OrderFacts: *known}
 	patch := Patch{Facts: *stated}
-	patch.keepingOmitted(stored).keepDetails(&next.OrderFacts, known)
+	kept := patch.keepingOmitted(stored)
+	kept.keepDetails(&next.OrderFacts, known)
+	if kept.keeps("refunded") && known.Total.Currency == stated.Total.Currency {
+		next.Refunded = known.Refunded
+	}
 	o.protect(&next, stored, stated)
 	return &next.OrderFacts
 }

@@ -27,7 +27,7 @@ type PayoutRequest struct {
 	AdditionalTo *[]string `json:"additional_to,omitempty" doc:"Numbers of payouts that this one knowingly comes on top of. It does not replace them and is not their duplicate. Any other payout is still checked" maxItems:"100"`
 
 	// Order may be given by a platform only: facts never come from who asks.
-	Order *OrderFacts `json:"order,omitempty" doc:"Current order details. Only the platform role can set this field"`
+	Order *OrderFacts `json:"order,omitempty" doc:"Current order details. Only the platform role can set this field. A refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order"`
 }
 
 // OrderFacts is what a trusted source says of an order.
@@ -36,7 +36,7 @@ type OrderFacts struct {
 	Customer    string     `json:"customer_account,omitempty" doc:"Customer account of the order" maxLength:"256"`
 	Payee       string     `json:"payee,omitempty" doc:"Account to pay, in the same format as in a payout request" maxLength:"240"`
 	Total       Money      `json:"total" doc:"Amount that the customer paid"`
-	Refunded    *Money     `json:"refunded,omitempty"`
+	Refunded    *Money     `json:"refunded,omitempty" doc:"Total refunded so far. If omitted, a stored refund stays; send 0.00 with a newer version or changed_at to correct it"`
 	PlacedAt    *time.Time `json:"placed_at,omitempty"`
 	CompletedAt *time.Time `json:"completed_at,omitempty"`
 	Version     string     `json:"version,omitempty" doc:"Version of these details in the source system" maxLength:"64"`
@@ -44,7 +44,7 @@ type OrderFacts struct {
 	Item        string     `json:"item,omitempty" doc:"What was bought; a semicolon and a space separate articles. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it" maxLength:"200"`
 
 	Articles        *[]string `json:"articles,omitempty" doc:"Names of the articles, without quantities, in place of item. Each is cut to 200 characters" maxItems:"100"`
-	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. A payout request stores none" maxItems:"200"`
+	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. Those of a payout request join them" maxItems:"200"`
 	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" doc:"Numbers of the order's parcels. Each finds the order. If omitted, the stored ones stay. A payout request ignores them" maxItems:"200"`
 
 	CustomerNamespace string `json:"customer_namespace,omitempty" doc:"Name of the system in which customer_account belongs to one person only, such as taobao. Omit it for a nickname. payee_of works across stored orders that have the same customer in the same namespace. A payout request ignores it" maxLength:"32"`

@@ -33,14 +33,14 @@ func (s *Handlers) orderRoutes() {
 		Summary: "Create or update an order", Tags: []string{"orders"}, DefaultStatus: http.StatusNoContent,
 		Description: "Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. " +
 			"Order numbers are scoped to the merchant. " +
-			"An update that is older than the stored order, by version or change time, is ignored. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. " +
+			"An update that is older than the stored order, by version or change time, is ignored. An omitted refund, state or date keeps its stored value. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. " +
 			"An order from before its customer's erasure is stored without their accounts.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		OfOrder
 		Body types.OrderFacts
 	},
 	) (*orderStored, error) {
-		done, err := s.Purchases.Put(ctx, callerOf(c), in.Order, &in.Body)
+		done, err := s.Purchases.Put(ctx, c.OrderSupplier(), in.Order, &in.Body)
 		return resultOf(&done), err
 	})
 	route.Add(s.router, huma.Operation{

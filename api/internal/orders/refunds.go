@@ -42,7 +42,7 @@ func (s *Handlers) refundRoutes(path string) {
 			return nil, err
 		}
 		if !in.DryRun {
-			s.Purchases.WarnOfRefund(ctx, callerOf(c), in.Order)
+			s.Purchases.WarnOfRefund(ctx, c.OrderSupplier(), in.Order)
 		}
 		var unrecorded int64
 		if in.DryRun && !receipt.Repeated && len(receipt.Events) > 0 {

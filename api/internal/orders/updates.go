@@ -9,21 +9,11 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/purchase"
-	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/orders"
 )
 
 // maxOrdersBytes leaves each of the most orders some 1,600 bytes.
 const maxOrdersBytes = 8 << 20
-
-// callerOf describes a call to the workflow.
-func callerOf(c *route.Call) purchase.Caller {
-	return purchase.Caller{
-		Merchant: c.Merchant, Actor: c.Actor, Via: c.Via, Person: c.Principal.Person, Credential: c.Principal.Credential,
-		RequestID: c.RequestID, IsProgram: !c.Owned && !users.IsSession(c.Principal),
-	}
-}
 
 // orderStored is the response to put-order.
 type orderStored struct {
@@ -41,7 +31,7 @@ func resultOf(done *orders.Merged) *orderStored {
 }
 
 func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyInput[types.OrdersPut]) (*route.Body[types.OrdersStored], error) {
-	done, err := s.Purchases.PutAll(ctx, callerOf(c), in.Body.Orders)
+	done, err := s.Purchases.PutAll(ctx, c.OrderSupplier(), in.Body.Orders)
 	if err != nil {
 		return nil, err
 	}

@@ -128,7 +128,7 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, b
 		return p
 	}
 	b.rows = slices.Grow(b.rows, n)[:n]
-	s.readBatch(ctx, c, key, body, b)
+	s.readBatch(ctx, c, key, body, dry, b)
 	var results, codes []ledger.Result
 	var orders orderHistories
 	if dry {
@@ -174,7 +174,7 @@ type batchRow struct {
 }
 
 // readBatch reads the rows and makes requests of them.
-func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, body []byte, b *batch) {
+func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, body []byte, dry bool, b *batch) {
 	rows := b.rows
 	for i := range rows {
 		line, rest, _ := bytes.Cut(body, []byte("\n"))
@@ -199,7 +199,7 @@ func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, bod
 			row.Key = rowKey(key, i+1)
 		}
 		asked.Customers = customers
-		b.requests = append(b.requests, s.prepare(ctx, c, row.Key, asked))
+		b.requests = append(b.requests, s.prepare(ctx, c, row.Key, asked, dry))
 	}
 }
 

@@ -29,10 +29,13 @@ func (s *Handlers) Prepare(ctx context.Context, c *route.Call, key string, q *ty
 	if err != nil {
 		return ledger.Request{}, err
 	}
-	return s.prepare(ctx, c, key, asked), nil
+	return s.prepare(ctx, c, key, asked, key == workflow.DryKey), nil
 }
 
-func (s *Handlers) prepare(ctx context.Context, c *route.Call, key string, asked payout.Request) ledger.Request {
+func (s *Handlers) prepare(ctx context.Context, c *route.Call, key string, asked payout.Request, dry bool) ledger.Request {
+	if asked.Order != nil && !dry {
+		asked.Order.Key = key
+	}
 	prepared := s.Preparer.Prepare(ctx, asked)
 	r := c.Request(key, prepared.Command)
 	r.Said, r.Again, r.Veto = prepared.Said, prepared.Again, requestProblem("body.", prepared.Veto)
@@ -111,9 +114,11 @@ func (s *Handlers) readStatedOrder(c *route.Call, q *types.PayoutRequest) (*payo
 	case q.OrderNo == "":
 		return nil, route.BadRequest("body.order_no", "required when order is given")
 	}
-	facts, err := purchase.ImpersonalFacts(q.OrderNo, q.Order)
+	statement, err := purchase.ReadStatement(q.OrderNo, q.Order)
 	if err != nil {
 		return nil, err
 	}
-	return &payout.StatedOrder{Facts: facts, Customer: q.Order.Customer, Payee: q.Order.Payee, OtherNumbers: domain.Each(q.Order.OtherNumbers)}, nil
+	from := c.OrderSupplier()
+	from.Actor, from.Via = c.Principal.Actor(), "" // whoever it requests the payout for
+	return &payout.StatedOrder{Statement: statement, From: from}, nil
 }

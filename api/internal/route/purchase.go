@@ -7,7 +7,16 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 )
+
+// OrderSupplier describes the caller as a source of orders and refunds.
+func (c *Call) OrderSupplier() purchase.Caller {
+	return purchase.Caller{
+		Merchant: c.Merchant, Actor: c.Actor, Via: c.Via, Person: c.Principal.Person, Credential: c.Principal.Credential,
+		RequestID: c.RequestID, IsProgram: !c.Owned && !users.IsSession(c.Principal),
+	}
+}
 
 // purchaseProblem maps the errors of package purchase. It returns nil for any other.
 func purchaseProblem(err error) *Problem {

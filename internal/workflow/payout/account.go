@@ -174,8 +174,8 @@ func (s *preparation) orderedAccount(ctx context.Context, order *domain.OrderFac
 	switch {
 	case order.Payee != "":
 		text, err = s.Privacy.Value(ctx, s.Merchant, order.Payee)
-	case s.Order != nil && s.Order.Customer != "": // the vault may know them with other capitals
-		text = s.Order.Customer
+	case s.Order.customer() != "": // the vault may know them with other capitals
+		text = s.Order.customer()
 	case order.Customer != "":
 		text, err = s.Privacy.Value(ctx, s.Merchant, order.Customer)
 	}

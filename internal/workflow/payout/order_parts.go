@@ -52,13 +52,3 @@ func (s *preparation) numberPayout(ctx context.Context) error {
 		}
 	})
 }
-
-// statedAsWhole turns what a request states of a part into facts of its main order, which is stored.
-// They can only narrow what may be paid.
-func statedAsWhole(part, main *domain.OrderFacts) {
-	part.ID, part.Total, part.PlacedAt, part.CompletedAt = main.ID, main.Total, main.PlacedAt, main.CompletedAt
-	part.Version, part.ChangedAt = main.Version, main.ChangedAt
-	if main.Refunded.Minor >= part.Refunded.Minor {
-		part.Refunded = main.Refunded
-	}
-}

@@ -127,15 +127,7 @@ func (p *Preparer) begin(r Request) *preparation {
 	if !person.Identifies(r.Customer) {
 		r.Customer = ""
 	}
-	if r.Order != nil && !person.Identifies(r.Order.Customer) {
-		r.Order = new(*r.Order)
-		r.Order.Customer = ""
-	}
-	s := &preparation{Preparer: p, Request: r, askedOrderNo: r.Terms.OrderNo, customerName: r.Customer}
-	if r.Order != nil {
-		s.customerName = cmp.Or(r.Customer, r.Order.Customer)
-	}
-	return s
+	return &preparation{Preparer: p, Request: r, askedOrderNo: r.Terms.OrderNo, customerName: cmp.Or(r.Customer, r.Order.customer())}
 }
 
 func (s *preparation) run(ctx context.Context, steps []step) error {

@@ -2,58 +2,70 @@ package payout
 
 import (
 	"context"
-	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow"
-	"github.com/amends-ledger/amends/orders"
+	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
 // StatedOrder is an order as a platform states it in a request.
 type StatedOrder struct {
-	Facts           *domain.OrderFacts // without customer and payee; preparing completes them
-	Customer, Payee string
-	OtherNumbers    []string
+	purchase.Statement
+	From purchase.Caller // the platform
+	Key  string          // the request's idempotency key; "" for a dry run, whose order is not remembered
 }
 
-// takeStatedOrder sets the order, and the customer if the order names them. What a platform states
-// may be late, so newer facts that are known override it.
+// customer is "" for a masked name or a placeholder. o may be nil.
+func (o *StatedOrder) customer() string {
+	if o == nil || !person.Identifies(o.Body.Customer) {
+		return ""
+	}
+	return o.Body.Customer
+}
+
+// takeStatedOrder sets the order, and the customer if the order names them.
 func (s *preparation) takeStatedOrder(ctx context.Context) error {
-	known, parts, err := s.Purchases.Stated(ctx, s.Merchant, s.Terms.OrderNo, s.Order.OtherNumbers)
+	stated, listed := s.Order, domain.Each(s.Order.Body.OtherNumbers)
+	known, parts, err := s.Purchases.Stated(ctx, s.Merchant, s.Terms.OrderNo, listed)
 	if err != nil {
 		return err
 	}
 	if err := s.checkNotErased(ctx, known); err != nil {
 		return err
 	}
-	stated := s.Order.Facts
-	if known != nil && known.ID != stated.ID {
-		statedAsWhole(stated, known)
-	}
-	customer, err := s.addStatedParties(ctx, stated)
+	whole := stated.AsWhole(known)
+	customer, err := s.addStatedParties(ctx, whole)
 	if err != nil {
 		return err
 	}
-	if known != nil {
-		stated, err = s.latestFacts(ctx, stated, known)
-		if err != nil {
-			return err
-		}
-		stated.Supersede(known)
+	stated.Facts.Customer, stated.Facts.Payee = whole.Customer, whole.Payee
+	changed := false
+	if stated.Key != "" {
+		changed, err = s.Purchases.Remember(ctx, stated.From, stated.Key, stated.Statement, known)
 	}
-	if customer != nil && stated.Customer != "" && stated.Customer != customer.Pseudonym {
+	if changed { // later steps compare the request's facts with what is stored from now on
+		known, parts, err = s.Purchases.Stated(ctx, s.Merchant, s.Terms.OrderNo, listed)
+	}
+	if err != nil {
+		return err
+	}
+	facts, err := s.Purchases.Latest(ctx, s.Merchant, stated.Statement, known)
+	if err != nil {
+		return err
+	}
+	if customer != nil && facts.Customer != "" && facts.Customer != customer.Pseudonym {
 		customer = nil // the stored order's overrides it
 	}
-	stated.Parts = parts
-	s.Terms.Order, s.Terms.Customer = stated, customer
+	facts.Parts = parts
+	s.Terms.Order, s.Terms.Customer = facts, customer
 	return nil
 }
 
 // addStatedParties adds the customer and the payee to the facts. It returns that customer, or nil if
 // the order names none.
 func (s *preparation) addStatedParties(ctx context.Context, order *domain.OrderFacts) (customer *domain.Subject, err error) {
-	if s.Order.Customer != "" {
-		issued, err := s.issueCustomer(ctx, "order.customer_account", s.Order.Customer)
+	if name := s.Order.customer(); name != "" {
+		issued, err := s.issueCustomer(ctx, "order.customer_account", name)
 		if err != nil {
 			return nil, err
 		}
@@ -63,7 +75,7 @@ func (s *preparation) addStatedParties(ctx context.Context, order *domain.OrderF
 		}
 		customer, order.Customer = &subject, subject.Pseudonym
 	}
-	if s.Order.Payee == "" {
+	if s.Order.Body.Payee == "" {
 		return customer, nil
 	}
 	owner := customer
@@ -73,41 +85,6 @@ func (s *preparation) addStatedParties(ctx context.Context, order *domain.OrderF
 			return nil, err
 		}
 	}
-	order.Payee, err = s.issueAccount(ctx, "order.payee", s.Order.Payee, owner, order)
+	order.Payee, err = s.issueAccount(ctx, "order.payee", s.Order.Body.Payee, owner, order)
 	return customer, err
-}
-
-// platformOrders is an Orders that keeps the platform's facts beneath those from staff, and
-// corrections by hand above both.
-type platformOrders interface {
-	PlatformOrder(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-	WithCorrections(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time, policy *domain.Policy) (*domain.OrderFacts, error)
-}
-
-// latestFacts weighs facts that the platform states in a request against those that are stored.
-func (s *preparation) latestFacts(ctx context.Context, stated, known *domain.OrderFacts) (_ *domain.OrderFacts, err error) {
-	fromStaff := known.Supplied != domain.OrderSupply{}
-	var policy *domain.Policy
-	if fromStaff || stated.State != known.State {
-		policy, err = workflow.Policy(ctx, s.Ledger, s.Merchant)
-		if err != nil {
-			return nil, err
-		}
-	}
-	store, ok := s.Purchases.Orders.(platformOrders)
-	if ok {
-		if stated, err = store.WithCorrections(ctx, s.Merchant, stated, s.Clock.Now(), policy); err != nil {
-			return nil, err
-		}
-	}
-	if fromStaff {
-		known = nil
-		if ok {
-			known, err = store.PlatformOrder(ctx, s.Merchant, stated.ID)
-		}
-	}
-	if known == nil || !stated.SameOrder(known) {
-		return stated, err
-	}
-	return orders.Latest(stated, known, s.Clock.Now(), policy), nil
 }

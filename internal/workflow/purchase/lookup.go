@@ -149,21 +149,3 @@ func mainNumbers(all []orders.Purchase) (numbers []string) {
 	}
 	return numbers
 }
-
-// Stated returns the stored purchase of an order that a payout request states, with the parts that
-// the request lists. A program's number is not cleaned. If nothing is stored, only the parts are set.
-func (s *Registry) Stated(ctx context.Context, merchant, number string, listed []string) (known *domain.OrderFacts, parts *[]string, err error) {
-	known, err = s.stored(ctx, merchant, number)
-	if err != nil {
-		return nil, nil, err
-	}
-	p := orders.Purchase{OrderFacts: domain.OrderFacts{ID: number}, Listed: listed}
-	if known != nil {
-		p.ID, p.Stored = known.ID, domain.Each(known.Parts)
-	}
-	facts, err := s.Facts(ctx, merchant, &p)
-	if err != nil {
-		return nil, nil, err
-	}
-	return known, facts.Parts, nil
-}

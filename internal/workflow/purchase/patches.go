@@ -20,8 +20,8 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
-// ImpersonalFacts are the order facts of a body, except for its customer and payee.
-func ImpersonalFacts(orderNo string, f *types.OrderFacts) (*domain.OrderFacts, error) {
+// impersonalFacts are the order facts of a body, except for its customer and payee.
+func impersonalFacts(orderNo string, f *types.OrderFacts) (*domain.OrderFacts, error) {
 	out := &domain.OrderFacts{ID: orderNo, State: f.State, Version: f.Version}
 	var err error
 	if out.Total, err = parseMoney("order.total", f.Total); err != nil {
@@ -117,7 +117,7 @@ func (s *Registry) orderPatches(ctx context.Context, c Caller, all []types.Order
 
 // readPatch reads an order, except for its customer and payee.
 func readPatch(o *types.OrderPut, p *orders.Patch) error {
-	facts, err := ImpersonalFacts(o.OrderNo, &o.OrderFacts)
+	facts, err := impersonalFacts(o.OrderNo, &o.OrderFacts)
 	if err == nil && o.Merge == nil { // a merge is checked against the stored order
 		err = checkPayable(facts)
 	}
@@ -129,7 +129,7 @@ func readPatch(o *types.OrderPut, p *orders.Patch) error {
 	}
 	item := cmp.Or(article.Join(domain.Each(o.Articles)), article.OnOneLine(o.Item))
 	p.Item, p.Digest = redact.Personal(item, o.OrderNo), o.Digest
-	p.CustomerNamespace = o.CustomerNamespace
+	p.CustomerNamespace, p.OmitsRefund = o.CustomerNamespace, o.Refunded == nil
 	if p.Facts = *facts; o.Merge == nil {
 		return nil
 	}

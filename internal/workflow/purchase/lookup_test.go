@@ -1,0 +1,58 @@
+package purchase_test
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+func TestLookUpFindsTheMainOrder(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	parcel := func(o *types.OrderFacts) { o.TrackingNumbers = &[]string{"SF1"} }
+	w.put("Main-1", sale("a", listing("part-1"), parcel))
+	w.put("Main-2", sale("b", parcel))
+	for typed, want := range map[string]string{
+		"Main-1": "Main-1", " Main-1 ": "Main-1", "MAIN-2": "Main-2", "part-1": "Main-1", "SF1": "ORDER_AMBIGUOUS", "Main-3": "NOT_FOUND",
+	} {
+		o, err := w.agent.Order(w.ctx, typed)
+		got := o.OrderNo
+		if p, ok := errors.AsType[*types.Problem](err); ok {
+			got = p.Code
+		}
+		if got != want {
+			t.Errorf("%q finds %q, want %q: %v", typed, got, want, err)
+		}
+	}
+}
+
+func TestFailuresOfASource(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.atSource.Store(&types.OrderPut{OrderNo: "euro", OrderFacts: types.OrderFacts{Total: types.Money{Amount: "80.00", Currency: "EUR"}}})
+	_, err := w.agent.Order(w.ctx, "euro")
+	if p, _ := errors.AsType[*types.Problem](err); p == nil || p.Code != "ORDER_SOURCE_INVALID" {
+		t.Errorf("an order in another currency: %v", err)
+	}
+	if got := w.verdict("o1"); got != "ORDER_MISSING" {
+		t.Errorf("a stored order that the source lacks: %q", got)
+	}
+}
+
+func TestLowerTotalIsARefundOfTheWholePurchase(t *testing.T) {
+	t.Parallel()
+	for total, want := range map[int]int{21: 1, 20: 61} {
+		w := open(t)
+		for no, amount := range map[string]int{"main": 11, "part": 9} {
+			w.put(no, sale("main"))
+			w.must(w.agent.RequestPayout(w.ctx, types.PayoutRequest{OrderNo: no, Money: yuan(amount), Reason: "quality"}))
+		}
+		w.put("main", sale("main", listing("part"), refunded(1), func(o *types.OrderFacts) { o.Total = yuan(total) }))
+		o, err := w.agent.Order(w.ctx, "main")
+		w.check(err)
+		if len(o.Suspicions) == 0 || o.Suspicions[0].Refunded != yuan(want) {
+			t.Errorf("a total of %d with payouts of 20: got %+v, want a refund of %d", total, o.Suspicions, want)
+		}
+	}
+}

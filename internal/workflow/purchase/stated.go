@@ -1,0 +1,132 @@
+package purchase
+
+import (
+	"context"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/orders"
+)
+
+// Statement is an order as a platform states it in a payout request.
+type Statement struct {
+	Body  *types.OrderFacts
+	Facts *domain.OrderFacts // of Body; the caller adds the pseudonyms of its customer and payee
+}
+
+// ReadStatement checks the order of a request.
+func ReadStatement(orderNo string, body *types.OrderFacts) (Statement, error) {
+	facts, err := impersonalFacts(orderNo, body)
+	return Statement{body, facts}, err
+}
+
+// Stated returns the stored purchase of an order that a payout request states, with the parts that
+// the request lists. A program's number is not cleaned. If nothing is stored, only the parts are set.
+func (s *Registry) Stated(ctx context.Context, merchant, number string, listed []string) (known *domain.OrderFacts, parts *[]string, err error) {
+	known, err = s.stored(ctx, merchant, number)
+	if err != nil {
+		return nil, nil, err
+	}
+	p := orders.Purchase{OrderFacts: domain.OrderFacts{ID: number}, Listed: listed}
+	if known != nil {
+		p.ID, p.Stored = known.ID, domain.Each(known.Parts)
+	}
+	facts, err := s.Facts(ctx, merchant, &p)
+	if err != nil {
+		return nil, nil, err
+	}
+	return known, facts.Parts, nil
+}
+
+// AsWhole returns the stated facts as those of their stored purchase, which may be nil. What is stated of a
+// part can only narrow what may be paid.
+func (st Statement) AsWhole(known *domain.OrderFacts) *domain.OrderFacts {
+	if known == nil || known.ID == st.Facts.ID {
+		return st.Facts
+	}
+	whole := *st.Facts
+	whole.ID, whole.Total, whole.PlacedAt, whole.CompletedAt = known.ID, known.Total, known.PlacedAt, known.CompletedAt
+	whole.Version, whole.ChangedAt = known.Version, known.ChangedAt
+	if known.Refunded.Minor >= whole.Refunded.Minor {
+		whole.Refunded = known.Refunded
+	}
+	return &whole
+}
+
+// platformOrders is an Orders that keeps the platform's facts beneath those from staff, and
+// corrections by hand above both.
+type platformOrders interface {
+	PlatformOrder(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+	WithCorrections(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time, policy *domain.Policy) (*domain.OrderFacts, error)
+}
+
+// Latest returns the facts to decide a request on. What a platform states may be late or incomplete, so it is
+// weighed against the stored purchase, which may be nil.
+func (s *Registry) Latest(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts) (*domain.OrderFacts, error) {
+	stated := st.AsWhole(known)
+	if known == nil {
+		return stated, nil
+	}
+	same, err := s.isSameOrder(ctx, stated, known)
+	if err == nil && same {
+		stated, err = s.weigh(ctx, merchant, st.completed(stated, known), known)
+	}
+	if err != nil {
+		return nil, err
+	}
+	stated.Supersede(known)
+	return stated, nil
+}
+
+// completed adds the refund and the state that the statement omits, whoever has stored them.
+func (st Statement) completed(stated, known *domain.OrderFacts) *domain.OrderFacts {
+	if st.Body.Refunded == nil && known.Refunded.Currency == stated.Total.Currency {
+		stated.Refunded = known.Refunded
+	}
+	if stated.State == "" && known.State != domain.OrderUnreadable { // the store weighs a block itself
+		stated.State = known.State
+	}
+	return stated
+}
+
+// weigh applies the rules of an update, without storing it.
+func (s *Registry) weigh(ctx context.Context, merchant string, stated, known *domain.OrderFacts) (_ *domain.OrderFacts, err error) {
+	fromStaff := known.Supplied != domain.OrderSupply{}
+	var policy *domain.Policy
+	if fromStaff || stated.State != known.State {
+		policy, err = s.policy(ctx, merchant)
+		if err != nil {
+			return nil, err
+		}
+	}
+	store, ok := s.Orders.(platformOrders)
+	if ok {
+		if stated, err = store.WithCorrections(ctx, merchant, stated, s.Clock.Now(), policy); err != nil {
+			return nil, err
+		}
+	}
+	if fromStaff {
+		known = nil
+		if ok {
+			known, err = store.PlatformOrder(ctx, merchant, stated.ID)
+		}
+	}
+	if known == nil {
+		return stated, err
+	}
+	return orders.Latest(stated, known, s.Clock.Now(), policy), nil
+}
+
+// isSameOrder reports whether stated facts are of the order that is stored under their number. A merchant's own
+// number always is. Shops count their orders alike, so an order that all merchants share must fit too.
+func (s *Registry) isSameOrder(ctx context.Context, stated, known *domain.OrderFacts) (bool, error) {
+	sameSale := stated.Customer != "" && stated.Customer == known.Customer && stated.Total == known.Total
+	_, mayShare := s.Orders.(platformOrders)
+	if sameSale || !mayShare || stated.SameOrder(known) {
+		return true, nil
+	}
+	shared, err := s.Orders.Order(ctx, "", known.ID)
+	isShared := shared != nil && shared.SameOrder(known)
+	return !isShared, err
+}
