@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // coverView is the owner's setting of how much one SMS code covers.
@@ -28,18 +29,18 @@ func (v *visit) cover() (*coverView, error) {
 	return &coverView{Now: v.about.SMSCover, Most: most, Sets: v.can("set-sms-cover")}, nil
 }
 
-// startCover gives a new shop half a shift, and a quarter of what the policy allows: under the
-// set-up's policy, an agent's suggested daily quota.
+// startCover gives a new shop the default cover.
 func (v *visit) startCover(owner client.Merchant) error {
-	const minutes = 4 * 60
 	p, err := v.nextPolicy()
-	if err != nil || p.SMSCoverMax == nil {
+	if err != nil {
 		return err
 	}
-	total := domain.Money{Minor: p.SMSCoverMax.Minor / 4, Currency: p.SMSCoverMax.Currency}
-	_, err = owner.SetSMSCover(v.Context(), types.SMSCover{
-		Total: types.Money{Amount: total.Amount(), Currency: string(total.Currency)}, Minutes: min(minutes, cmp.Or(p.SMSCoverMinutesMax, minutes)),
-	}, v.key("cover"))
+	total, minutes, allowed := defaults.Cover(p)
+	if !allowed {
+		return nil
+	}
+	cover := types.SMSCover{Total: types.Money{Amount: total.Amount(), Currency: string(total.Currency)}, Minutes: minutes}
+	_, err = owner.SetSMSCover(v.Context(), cover, v.key("cover"))
 	return err
 }
 

@@ -22,15 +22,12 @@ const (
 	firstOwner  = "owner"
 )
 
-// shopPolicy is the policy that the set-up publishes: the default for a shop, fitted to an owner
-// who works alone and with labels in the person's language.
+// shopPolicy is the policy that the set-up publishes: the default, with the set-up's answers, and
+// with labels in the person's language.
 func (v *visit) shopPolicy(currency domain.Currency, payeeSource string) domain.Policy {
-	p := defaults.ShopPolicy(currency)
+	p := defaults.OwnerPolicy(currency)
 	p.PayeeSource = payeeSource
 	p.ClaimLinksToStaff = v.page.name == "setup" // no platform delivers a single shop's links, which WeChat needs too
-	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
-	p.SMSCoverMax = &domain.Money{Minor: 10 * p.AmountMax.Minor, Currency: currency}
-	p.PayeeReviewMax = new(*p.AmountMax) // so an agent's quota governs typed accounts too
 	p.Label = v.say("setup.policy.label")
 	for reason := range p.ReasonLabels {
 		p.ReasonLabels[reason] = v.label(explain.Reason, reason) // unchanged, so that other languages still translate it

@@ -95,6 +95,7 @@ var limitRules = map[string]domain.Rule{
 	"amount_max": domain.RuleAmountAboveMax, "order_count_max": domain.RuleOrderCountExceeded, "order_percent_max": domain.RuleOrderAmountExceeded,
 	"customer_daily_amount": domain.RuleCustomerLimitExceeded, "merchant_daily_amount": domain.RuleMerchantLimitExceeded,
 	"customer_count_max": domain.RuleCustomerLimitExceeded, "payee_customers_max": domain.RulePayeeLimitExceeded,
+	"order_window_days": domain.RuleOrderWindowClosed,
 }
 
 func approvable(p *domain.Policy, key string) bool {

@@ -70,6 +70,29 @@ func ShopPolicy(c domain.Currency) domain.Policy {
 	return p
 }
 
+// OwnerPolicy is ShopPolicy for an owner who administers the ledger alone. The console's set-up publishes it.
+func OwnerPolicy(c domain.Currency) domain.Policy {
+	p := ShopPolicy(c)
+	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
+	p.SMSCoverMax = &domain.Money{Minor: 10 * p.AmountMax.Minor, Currency: c}
+	SetReviewLimit(&p)
+	return p
+}
+
+// SetReviewLimit lets an agent's quota govern typed accounts too. The policy must have an AmountMax.
+func SetReviewLimit(p *domain.Policy) { p.PayeeReviewMax = new(*p.AmountMax) }
+
+// Cover is how much one SMS code covers in a new shop: half a shift, and a quarter of what the policy allows.
+// Under OwnerPolicy, that is an agent's suggested daily quota. ok is false if the policy allows no cover.
+func Cover(p *domain.Policy) (total domain.Money, minutes int, ok bool) {
+	const halfShift = 4 * 60
+	if p.SMSCoverMax == nil {
+		return total, 0, false
+	}
+	total = domain.Money{Minor: p.SMSCoverMax.Minor / 4, Currency: p.SMSCoverMax.Currency}
+	return total, min(halfShift, cmp.Or(p.SMSCoverMinutesMax, halfShift)), true
+}
+
 // Quota is what an owner is offered for a new agent.
 func Quota(agent string, c domain.Currency) domain.SetQuota {
 	q := domain.SuggestedQuota(agent, c)

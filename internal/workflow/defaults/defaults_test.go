@@ -59,3 +59,20 @@ func TestSetAllowance(t *testing.T) {
 		}
 	}
 }
+
+func TestNewShopsCoverIsAnAgentsDailyQuota(t *testing.T) {
+	for _, currency := range []domain.Currency{"CNY", "JPY"} {
+		p := OwnerPolicy(currency)
+		total, minutes, ok := Cover(&p)
+		if want := *Quota("amy", currency).DailyAmount; total != want || minutes != 240 || !ok || *p.PayeeReviewMax != *p.AmountMax {
+			t.Errorf("the cover is %s for %d minutes, and the review limit %s; want %s", total, minutes, p.PayeeReviewMax, want)
+		}
+		p.SMSCoverMinutesMax = 60
+		if _, minutes, _ := Cover(&p); minutes != 60 {
+			t.Errorf("the cover lasts %d minutes, and the policy allows 60", minutes)
+		}
+	}
+	if _, _, ok := Cover(new(ShopPolicy("CNY"))); ok {
+		t.Error("a policy without covers gets one")
+	}
+}

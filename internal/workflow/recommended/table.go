@@ -39,7 +39,7 @@ var policySettings = []policySetting{
 	{
 		name:  "payee_review_max",
 		lacks: hasEarlierReviewLimit,
-		apply: func(p *domain.Policy) { p.PayeeReviewMax = new(*p.AmountMax) },
+		apply: defaults.SetReviewLimit,
 	},
 	{
 		name: "expire_approval_hours",
