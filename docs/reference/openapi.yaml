@@ -1325,7 +1325,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. Only the platform role can set this field
+          description: Current order details. Only the platform role can set this field. A refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order
         order_no:
           examples:
             - "2026030100017"
@@ -3110,7 +3110,7 @@ components:
           description: "ID: the payout number and a sequence number"
           type: string
         follow_up:
-          description: Number of the payout that settled the case
+          description: Number of the payout that the outcome links. It settled the case unless rest_owed is set
           type: string
         follow_up_money:
           $ref: "#/components/schemas/Money"
@@ -3170,6 +3170,9 @@ components:
           type: string
         resolved_by:
           type: string
+        rest_owed:
+          description: Whether an upheld underpaid case still has a rest to pay, after any follow-up
+          type: boolean
         side:
           description: Whose complaint that is
           enum:
@@ -3224,7 +3227,7 @@ components:
           description: "ID: the payout number and a sequence number"
           type: string
         follow_up:
-          description: Number of the payout that settled the case
+          description: Number of the payout that the outcome links. It settled the case unless rest_owed is set
           type: string
         follow_up_money:
           $ref: "#/components/schemas/Money"
@@ -3290,6 +3293,9 @@ components:
           type: string
         resolved_by:
           type: string
+        rest_owed:
+          description: Whether an upheld underpaid case still has a rest to pay, after any follow-up
+          type: boolean
         side:
           description: Whose complaint that is
           enum:
@@ -3619,7 +3625,7 @@ components:
           maxLength: 128
           type: string
         follow_up:
-          description: Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld. If a follow-up was requested for the case and is paid or in progress, name it, or send none to resolve without it
+          description: Number of a later, paid payout for the same order and customer that settles the case. In an underpaid case it counts for its amount, and any remainder stays owed. Allowed only with upheld. If a follow-up was requested for the case and is paid or in progress, name it, or send none to resolve without it
           maxLength: 64
           type: string
         outcome:
@@ -6722,7 +6728,7 @@ components:
           maxLength: 200
           type: string
         other_numbers:
-          description: Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. A payout request stores none
+          description: Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. Those of a payout request join them
           items:
             type: string
           maxItems: 200
@@ -6736,6 +6742,7 @@ components:
           type: string
         refunded:
           $ref: "#/components/schemas/Money"
+          description: Total refunded so far. If omitted, a stored refund stays; send 0.00 with a newer version or changed_at to correct it
         state:
           description: State of the order in the marketplace. If omitted, a stored state stays, and so do placed_at and completed_at
           examples:
@@ -6851,7 +6858,7 @@ components:
           minLength: 1
           type: string
         other_numbers:
-          description: Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. A payout request stores none
+          description: Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. Those of a payout request join them
           items:
             type: string
           maxItems: 200
@@ -6865,6 +6872,7 @@ components:
           type: string
         refunded:
           $ref: "#/components/schemas/Money"
+          description: Total refunded so far. If omitted, a stored refund stays; send 0.00 with a newer version or changed_at to correct it
         state:
           description: State of the order in the marketplace. If omitted, a stored state stays, and so do placed_at and completed_at
           examples:
@@ -8221,6 +8229,8 @@ components:
     PayoutReplacedData:
       additionalProperties: true
       properties:
+        mistake:
+          type: boolean
         payout_no:
           type: string
         replaced_by:
@@ -8348,7 +8358,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. Only the platform role can set this field
+          description: Current order details. Only the platform role can set this field. A refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order
         order_no:
           examples:
             - "2026030100017"
@@ -21467,7 +21477,7 @@ paths:
         - finance
     put:
       description: |-
-        Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. An order from before its customer's erasure is stored without their accounts.
+        Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored. An omitted refund, state or date keeps its stored value. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. An order from before its customer's erasure is stored without their accounts.
 
         With a platform token:
 
