@@ -100,6 +100,9 @@ func (c CloseUnpaid) decide(m *Merchant, meta Meta) (events []Event, _ error) {
 			if failures := m.ownerOnly(meta); failures != nil && meta.Actor.Role != RolePlatform {
 				return refuse(c, "", failures...), nil
 			}
+			if failures := m.waitingToward(no); failures != nil {
+				return refuse(c, "", failures...), nil
+			}
 			if !slices.Contains((*c.Payouts)[:i], no) {
 				events = append(events, m.closeShortfall(no, c.Why)...)
 			}

@@ -202,6 +202,7 @@ func (c RequestPayout) answer(m *Merchant, meta Meta, recorded *[]Failure) ([]Ev
 			return nil, err
 		}
 		c.declareBeside(m)
+		c.declarePartsPaid(m)
 		c.Unproven = m.unprovenBeside(&c.PayoutTerms)
 		c.InDoubt = m.inDoubtBeside(&c.PayoutTerms)
 	}

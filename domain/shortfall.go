@@ -64,6 +64,12 @@ func (s *Shortfall) isPaidBy(p *Payout, promise, disputed Promise) bool {
 // paidToward adds up what has reached the customer for the rest: on top of the disputed payout, or in its
 // place and beyond its amount.
 func (m *Merchant) paidToward(s *Shortfall) (paid Money, enough bool) {
+	paid, _ = m.partsPaid(s)
+	return paid, paid.Minor > 0 && paid.Minor >= s.Claimed
+}
+
+// partsPaid returns the sum of paidToward, and those of its payouts that came on top.
+func (m *Merchant) partsPaid(s *Shortfall) (paid Money, onTop []string) {
 	disputed, own := m.disputedPromise(s)
 	promises := m.promisesOn(m.linkedPurchase(s.Order))
 	isLinked := func(pr Promise) bool { return pr.includes(s.FollowUp) }
@@ -81,9 +87,27 @@ func (m *Merchant) paidToward(s *Shortfall) (paid Money, enough bool) {
 			}
 		case s.isPaidBy(p, promise, own):
 			paid.Minor += p.Money.Minor
+			onTop = append(onTop, p.No)
 		}
 	}
-	return paid, paid.Minor > 0 && paid.Minor >= s.Claimed
+	return paid, onTop
+}
+
+// declarePartsPaid adds to AdditionalTo what was paid toward a rest that the request pays more of. Within what
+// is still missing, it cannot be a duplicate of those.
+func (t *PayoutTerms) declarePartsPaid(m *Merchant) {
+	for _, named := range Each(t.declared()) {
+		s := m.owedFor(named)
+		if s == nil || t.Entry == EntryAutomated {
+			continue
+		}
+		paid, parts := m.partsPaid(s)
+		for _, no := range parts {
+			if t.Money.Minor <= s.Claimed-paid.Minor && !t.confirms(no) && len(Each(t.AdditionalTo)) < MaxAdditionalTo {
+				t.AdditionalTo = Several(append(slices.Clone(Each(t.AdditionalTo)), no))
+			}
+		}
+	}
 }
 
 // RestOwed reports whether an upheld case has left a rest of a payout to pay, and how much of that is still
@@ -137,6 +161,21 @@ func (m *Merchant) closeShortfall(id, why string) []Event {
 		return nil
 	}
 	return []Event{DisputeSettled{Dispute: id, Payout: no, Why: why}}
+}
+
+// waitingToward names a payout toward a case's rest that can still be cancelled. Closing the rest would not stop it.
+func (m *Merchant) waitingToward(id string) []Failure {
+	s := m.owedFor(PayoutOfDispute(id))
+	if s == nil || s.Dispute != id {
+		return nil
+	}
+	_, disputed := m.disputedPromise(s)
+	for _, promise := range m.promisesOn(m.linkedPurchase(s.Order)) {
+		if p := promise.newest((*Payout).isAhead); p != nil && s.isPaidBy(p, promise, disputed) {
+			return []Failure{forbidden("waiting", p.No)}
+		}
+	}
+	return nil
 }
 
 // restsOf returns the payouts whose rest a payout may pay.

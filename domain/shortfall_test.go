@@ -187,3 +187,32 @@ func TestClosingTheRest(t *testing.T) {
 	expect(t, "by the owner", w.eventsOf(closing(3), byOwner), "DisputeSettled")
 	expect(t, "owed afterwards", w.owesRest(no), false)
 }
+
+func TestRestCannotBeClosedWhileItsPayoutWaits(t *testing.T) {
+	for name, c := range map[string]struct {
+		state string
+		terms func(no string) func(*PayoutTerms)
+		want  string
+	}{
+		"waiting":   {"code", naming, "CommandRefused REPLACEMENT_FORBIDDEN"},
+		"failed":    {"failed", naming, "DisputeSettled"},
+		"unrelated": {"code", func(string) func(*PayoutTerms) { return forReason(ReasonQuality) }, "DisputeSettled"},
+	} {
+		w := newChainWorld(t, Policy{})
+		no := w.underpaid()
+		w.uphold(no, ResolveDispute{})
+		w.payoutIn(c.state, c.terms(no), ofAmount(18))
+		expect(t, name, w.eventsOf(CloseUnpaid{Payouts: &[]string{DisputeID(no, 1)}, Why: "a voucher"}, byOwner), c.want)
+	}
+}
+
+func TestSecondPartOfARestIsNoDuplicate(t *testing.T) {
+	for amount, want := range map[int64]string{12: "yes", 13: "no DUPLICATE_SUSPECTED/order_and_reason:A"} {
+		w := newChainWorld(t, Policy{DuplicateMinutes: 10})
+		no := w.payoutIn("paid")
+		w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(18)}, byPlatform)
+		part := w.payoutIn("paid", naming(no), ofAmount(6))
+		w.uphold(no, ResolveDispute{FollowUp: part})
+		w.wantAnswer(want, []string{part}, onTopOf(no), ofAmount(amount))
+	}
+}

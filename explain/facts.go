@@ -114,6 +114,9 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		if e.Recovered != nil {
 			f.Recovered = *e.Recovered
 		}
+		if e.RestOwed && e.FollowUp != "" {
+			f.Kind = restOwed
+		}
 	default:
 		f = factsOfSMS(e)
 	}
@@ -121,6 +124,9 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 	f.Actor = actor
 	return f
 }
+
+// restOwed is the Kind of an outcome whose follow-up has paid only a part.
+const restOwed = "rest_owed"
 
 func orderOf(t domain.PayoutTerms) string {
 	if t.OrderNo == "" && t.Order != nil {

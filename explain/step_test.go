@@ -154,6 +154,8 @@ func TestStepsGolden(t *testing.T) {
 			f.First = ""
 			show(f)
 		case "DisputeResolved":
+			f.Kind = ""
+			show(f)
 			for _, f.Outcome = range []string{domain.DisputeUpheld, domain.DisputeDismissed} {
 				show(f)
 			}

@@ -209,7 +209,7 @@ func TestStoryOfAnotherRelease(t *testing.T) {
 	of := w.payouts()[0]
 	for with, good := range map[string]string{
 		`{"form":1,"payout_no":"` + of[1] + `"}`: "yes", `{"form":1,"payout_no":"` + of[1] + `","more":1}`: "no",
-		`{"form":9,"anything":true}`: "later", `[]`: "no",
+		`{"form":99,"anything":true}`: "later", `[]`: "no",
 	} {
 		b := w.bundle(t, of[0], of[1])
 		b.Story = []byte(with)

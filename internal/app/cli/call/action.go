@@ -192,7 +192,7 @@ func OfPayout(command domain.Command, no string, send func(ctx context.Context, 
 func (s *Session) AtPayout(ctx context.Context, no string) (string, domain.Actor, error) {
 	no = strings.ToUpper(strings.TrimSpace(no)) // as it was pasted
 	if s.Call.Merchant == "" && s.Own {
-		p, err := s.Importer().FindPayout(ctx, no)
+		p, err := s.Importer().FindPayout(ctx, cmp.Or(domain.PayoutOfDispute(no), no))
 		if p == nil {
 			return "", domain.Actor{}, cmp.Or(err, noPayout(no))
 		}
