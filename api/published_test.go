@@ -150,7 +150,8 @@ func TestOrderUpdateReportsItsResult(t *testing.T) {
 	}{
 		{types.OrderFacts{Total: cny("50.00"), Version: "2", Refunded: &refund}, "applied"},
 		{types.OrderFacts{Total: cny("60.00"), Version: "1"}, "ignored"},
-		{types.OrderFacts{Total: cny("50.00"), Version: "2"}, "protected"},
+		{types.OrderFacts{Total: cny("50.00"), Version: "2"}, "applied"},
+		{types.OrderFacts{Total: cny("50.00"), Version: "2", Refunded: new(cny("0.00"))}, "protected"},
 	} {
 		if got := w.want(w.send(asPlatform, "PUT", m1+"/orders/o9", c.facts), 204, nil).Header.Get("Order-Result"); got != c.want {
 			t.Errorf("%+v: got %q, want %q", c.facts, got, c.want)

@@ -205,6 +205,7 @@ func (b *batch) advance(p *Patch, known *record) (next *record, kept bool, err e
 		}
 	}
 	next.Version, next.ChangedAt = revision.Version, revision.ChangedAt
+	next.Reported = b.reported(next, cmp.Or(known, &record{}), &p.Facts)
 	return next, kept, nil
 }
 

@@ -20,6 +20,9 @@ type Origin struct {
 	Record func(domain.RecordOrderChange) error
 	// OnlyRedirects limits Record to updates that change the payee or customer of a stored order.
 	OnlyRedirects bool
+	// InRequest marks facts that a payout request states. If they have no date, a refund or stop among them
+	// outlasts updates that are dated before Now.
+	InRequest bool
 }
 
 // MergeFrom is Merge for an update with an origin. Facts from staff are marked as theirs, cannot

@@ -67,6 +67,8 @@ type record struct {
 	Block *block `json:"block,omitempty"`
 
 	CustomerNamespace string `json:"customer_namespace,omitempty"` // see Patch
+	// Reported is when a request without a date last raised the refund or stopped the order.
+	Reported time.Time `json:"reported,omitzero"`
 }
 
 // Merged is the result of Merge.

@@ -72,7 +72,8 @@ func (o *Origin) newer(update, known *domain.OrderFacts) bool {
 // newer. It reports whether it changed next.
 func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept bool) {
 	o.followShipment(next, known)
-	if o.newer(update, &known.OrderFacts) {
+	predatesReport := !update.ChangedAt.IsZero() && update.ChangedAt.Add(maxClockSkew).Before(known.Reported)
+	if o.newer(update, &known.OrderFacts) && !predatesReport {
 		return false
 	}
 	if kept = next.Refunded.Minor < known.Refunded.Minor; kept {
@@ -93,6 +94,17 @@ func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept b
 		next.Shipped = known.Shipped
 	}
 	return kept
+}
+
+// reported returns record.Reported after an update.
+func (o *Origin) reported(next, known *record, update *domain.OrderFacts) time.Time {
+	if !o.InRequest || dated(update) {
+		return known.Reported
+	}
+	if next.Refunded.Minor > known.Refunded.Minor || o.stage(next.State) > max(unclear, o.stage(known.State)) {
+		return o.Now.UTC()
+	}
+	return known.Reported
 }
 
 // followShipment reads "closed" as refunded if the order was shipped or refunded before.

@@ -31,6 +31,17 @@ func (p *Purchase) CountRefunds(policy *domain.Policy) {
 	}
 }
 
+// RefundsOfParts returns what CountRefunds adds up, by order number. It has only parts with a refund.
+func (p *Purchase) RefundsOfParts(policy *domain.Policy) map[string]int64 {
+	refunds := map[string]int64{}
+	for i := range p.parts {
+		if refund := RefundOf(&p.parts[i], policy).Minor; refund > 0 {
+			refunds[p.parts[i].ID] = refund
+		}
+	}
+	return refunds
+}
+
 // RefundOf is an order's refunded amount, or its total if only its state says that it is refunded.
 // policy reads the state, and may be nil.
 func RefundOf(o *domain.OrderFacts, policy *domain.Policy) domain.Money {

@@ -59,7 +59,8 @@ type rareFacts struct {
 	Shipped     bool         `json:"shipped,omitempty"`
 	Block       *block       `json:"block,omitempty"`
 
-	CustomerNamespace string `json:"customer_namespace,omitempty"`
+	CustomerNamespace string    `json:"customer_namespace,omitempty"`
+	Reported          time.Time `json:"reported,omitzero"`
 }
 
 func newRow(merchant string, o *record) (row, error) {
@@ -78,8 +79,8 @@ func newRow(merchant string, o *record) (row, error) {
 		}
 		r.times[i] = string(text)
 	}
-	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil || o.Shipped || o.Block != nil || o.CustomerNamespace != "" {
-		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected, o.Shipped, o.Block, o.CustomerNamespace})
+	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil || o.Shipped || o.Block != nil || o.CustomerNamespace != "" || !o.Reported.IsZero() {
+		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected, o.Shipped, o.Block, o.CustomerNamespace, o.Reported})
 		if err != nil {
 			return r, err
 		}
@@ -122,7 +123,7 @@ func (r *row) record() (*record, error) {
 	}}
 	o.Digest, o.Uncorrected = rare.Digest, rare.Uncorrected
 	o.Shipped, o.Block = rare.Shipped, rare.Block
-	o.CustomerNamespace = rare.CustomerNamespace
+	o.CustomerNamespace, o.Reported = rare.CustomerNamespace, rare.Reported
 	for i, t := range o.times() {
 		if r.times[i] == "" {
 			continue

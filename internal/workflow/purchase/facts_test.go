@@ -93,13 +93,61 @@ func TestUndatedRequestOnlyNarrows(t *testing.T) {
 	for kind, r := range restrictions {
 		w.put(kind, sale(kind, inState("completed"), atVersion("5")))
 		w.state(kind, sale(kind, r.begin, func(o *types.OrderFacts) { o.Total, o.Customer = yuan(900), "" }))
-		w.state(kind, sale(kind, r.end))
 		o, err := w.agent.Order(w.ctx, kind)
 		w.check(err)
 		if got := w.verdict(kind); got != r.code || *o.Paid != yuan(80) || o.Customer == "" {
 			t.Errorf("after a %s, a request gets %q, and the order is %+v", kind, got, o)
 		}
+		w.state(kind, sale(kind, r.end))
+		if ended := w.verdict(kind) == ""; ended != (kind == "lock") {
+			t.Errorf("an undated request ends a %s: %t", kind, ended)
+		}
 	}
+}
+
+func TestUndatedRequestOutlastsUpdatesFromBeforeIt(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	changed := func(ago time.Duration) func(*types.OrderFacts) {
+		return func(o *types.OrderFacts) { o.ChangedAt = new(time.Now().Add(-ago)) }
+	}
+	for kind, r := range restrictions {
+		w.put(kind, sale(kind, inState("completed"), changed(3*time.Hour)))
+		w.state(kind, sale(kind, r.begin))
+		for _, c := range []struct {
+			ago  time.Duration
+			want string
+		}{{2 * time.Hour, r.code}, {time.Hour, r.code}, {time.Second, ""}} {
+			w.put(kind, sale(kind, r.end, changed(c.ago)))
+			if got := w.verdict(kind); got != c.want {
+				t.Errorf("a %s, ended %s before the request: got %q, want %q", kind, c.ago, got, c.want)
+			}
+		}
+	}
+}
+
+func TestUndatedOrderFollowsItsRequests(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.state("a", sale("a", refunded(5), func(o *types.OrderFacts) { o.Payee = "alipay:13812340001, Li Lei" }))
+	w.state("a", sale("a", func(o *types.OrderFacts) { o.Payee, o.Total = "alipay:13912349999, Li Lei", yuan(130) }))
+	o, err := w.agent.Order(w.ctx, "a")
+	w.check(err)
+	if !strings.Contains(o.Payee, "9999") || *o.Paid != yuan(130) || o.Refunded != yuan(5) {
+		t.Errorf("the order is %+v", o)
+	}
+}
+
+func TestRememberedOrderKeepsTheAccountOfAWaitingPayout(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	facts := sale("a", func(o *types.OrderFacts) { o.Payee = "alipay:13812340001, Li Lei" })
+	asked, err := w.platform.RequestPayout(w.ctx, types.PayoutRequest{OrderNo: "a", Order: &facts, Money: yuan(5), Reason: "quality"}, client.As("agent/amy"))
+	w.check(err)
+	w.state("a", sale("a", refunded(5)))
+	code, err := w.Code(w.ctx, asked.Value.PayoutNo)
+	w.check(err)
+	w.must(w.agent.Confirm(w.ctx, asked.Value.PayoutNo, code))
 }
 
 func TestWhatTheOwnerUploadedOutlastsAnOmission(t *testing.T) {
@@ -227,6 +275,23 @@ func TestSameNumberOfAnotherSale(t *testing.T) {
 		q := types.PayoutRequest{OrderNo: no, Order: &c.facts, Money: yuan(20), Reason: "quality"}
 		if got := w.request(q); got != c.want {
 			t.Errorf("%s: got %q, want %q", no, got, c.want)
+		}
+	}
+}
+
+func TestRefundsOfPartsAddUpAcrossWays(t *testing.T) {
+	t.Parallel()
+	half := func(o *types.OrderFacts) { o.Total = yuan(40) }
+	for recordedFor, want := range map[string]int{"p2": 35, "p1": 65} {
+		w := open(t)
+		w.put("p1", sale("main", half))
+		w.put("p2", sale("main", half, refunded(35)))
+		w.must(w.platform.ObserveRefund(w.ctx, recordedFor, types.Refund{Money: yuan(30), Reference: "r1"}))
+		w.put("main", sale("main", listing("p1", "p2")))
+		o, err := w.agent.Order(w.ctx, "main")
+		w.check(err)
+		if o.Refunded != yuan(want) {
+			t.Errorf("with a recorded refund of %s, %s is refunded", recordedFor, o.Refunded.Amount)
 		}
 	}
 }

@@ -44,7 +44,9 @@ func (f Finder) Facts(ctx context.Context, merchant string, p *orders.Purchase) 
 			return nil, err
 		}
 		published, _ := f.Ledger.Policy(name)
-		p.CountRefunds(&published.Policy)
+		if err := f.countRefunds(ctx, merchant, p, &published.Policy); err != nil {
+			return nil, err
+		}
 	}
 	parts := slices.Clone(p.Stored)
 	for _, no := range p.Listed {
@@ -61,6 +63,25 @@ func (f Finder) Facts(ctx context.Context, merchant string, p *orders.Purchase) 
 	facts := p.OrderFacts
 	facts.Parts = domain.Several(parts)
 	return &facts, nil
+}
+
+// countRefunds adds up the refunds of a purchase's parts. What one part states and what is recorded for another
+// are two refunds, although the rules take only the larger of the two sums.
+func (f Finder) countRefunds(ctx context.Context, merchant string, p *orders.Purchase, policy *domain.Policy) error {
+	p.CountRefunds(policy)
+	stated := p.RefundsOfParts(policy)
+	if len(stated) == 0 {
+		return nil
+	}
+	parts := slices.Concat(p.Stored, p.Listed)
+	var sum int64
+	err := f.Ledger.ViewOrders(ctx, merchant, parts, func(m *domain.Merchant) {
+		for _, no := range parts {
+			sum += max(stated[no], m.Purchase([]string{no}).Refunded)
+		}
+	})
+	p.Refunded.Minor = max(p.Refunded.Minor, min(sum, p.Total.Minor))
+	return err
 }
 
 // Under returns the facts of a purchase for a payout that has another of its numbers.

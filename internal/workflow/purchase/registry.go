@@ -42,6 +42,8 @@ type Caller struct {
 	Via, Person, Credential string
 	RequestID               string
 	IsProgram               bool // it is neither a person in the console nor the operator
+
+	inRequest bool // see orders.Origin
 }
 
 func (c Caller) request(key string, command domain.Command) ledger.Request {

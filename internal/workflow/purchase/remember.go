@@ -1,6 +1,7 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -14,8 +15,8 @@ import (
 // for every later request. It reports whether the stored orders may have changed. The usual statement adds
 // nothing, and writes nothing.
 //
-// Facts that are provably newer are stored like an update. Of any others, only a higher refund and a state that
-// stops payouts are, because they may be a late copy.
+// Facts that are newer are stored like an update, and so are undated ones of an undated order. Of any others, only
+// a higher refund and the beginning or end of a stop are, because they may be a late copy.
 func (s *Registry) Remember(ctx context.Context, c Caller, key string, st Statement, known *domain.OrderFacts) (bool, error) {
 	if _, merges := s.Orders.(merger); !merges { // an embedding program's own store would drop what the request omits
 		return false, nil
@@ -28,11 +29,35 @@ func (s *Registry) Remember(ctx context.Context, c Caller, key string, st Statem
 	if before, err := s.Ledger.Lookup(ctx, domain.MerchantStream(c.Merchant), key); err == nil && before.Repeated {
 		return false, nil
 	}
+	if known == nil && update.Payee == "" {
+		if update.Payee, err = s.awaitedAccount(ctx, c.Merchant, st.Facts); err != nil {
+			return false, err
+		}
+	}
+	c.inRequest = true
 	_, _, err = s.put(ctx, c, *update, time.Time{})
 	if _, malformed := errors.AsType[*domain.Invalid](err); malformed { // the request's own checks name the field
 		return false, nil
 	}
 	return err == nil, err
+}
+
+// awaitedAccount returns the account that an open payout's request stated for an order that is not stored, or "".
+// Storing the order without it would stop that payout.
+func (s *Registry) awaitedAccount(ctx context.Context, merchant string, order *domain.OrderFacts) (string, error) {
+	payee := ""
+	err := s.Ledger.ViewOrder(ctx, merchant, order.ID, func(m *domain.Merchant) {
+		for _, counted := range m.Purchase([]string{order.ID}).Payouts {
+			p := m.Payouts[counted.Payout]
+			if p != nil && p.Basis != nil && (order.Customer == "" || order.Customer == p.Basis.Order.Customer) {
+				payee = cmp.Or(p.Basis.Order.Payee, payee)
+			}
+		}
+	})
+	if err != nil || payee == "" {
+		return "", err
+	}
+	return s.Privacy.Value(ctx, merchant, payee)
 }
 
 // updateBy returns the update that a statement amounts to, or nil.
@@ -79,11 +104,16 @@ func (s *Registry) updateOf(ctx context.Context, merchant string, st Statement, 
 	if isNewer(stated, stored) && (addsParts || st.changes(stored)) {
 		return st.update(st.omitted()...), nil
 	}
-	newStop, higherRefund := stops && stated.State != stored.State, stated.Refunded.Minor > stored.Refunded.Minor
-	if !newStop && !higherRefund && !addsParts {
+	stopped, err := s.stopsPayouts(ctx, merchant, stored.State) // the store decides whether that can end
+	if err != nil {
+		return nil, err
+	}
+	newState := (stops || stopped) && stated.State != "" && stated.State != stored.State
+	higherRefund := stated.Refunded.Minor > stored.Refunded.Minor
+	if !newState && !higherRefund && !addsParts {
 		return nil, nil
 	}
-	return st.narrowing(newStop, higherRefund), nil
+	return st.narrowing(newState, higherRefund), nil
 }
 
 // updateOfPart stores a part that its purchase only lists. Under any other of the purchase's numbers, such as a
@@ -135,8 +165,8 @@ func (s *Registry) addsParts(ctx context.Context, merchant string, st Statement)
 }
 
 func isNewer(stated, stored *domain.OrderFacts) bool {
-	dated := func(o *domain.OrderFacts) bool { return o.Version != "" || !o.ChangedAt.IsZero() }
-	return stored.OlderThan(stated) || dated(stated) && !dated(stored)
+	undated := stored.Version == "" && stored.ChangedAt.IsZero()
+	return undated || stored.OlderThan(stated)
 }
 
 // changes reports whether the statement gives another value to a fact that limits or directs a payout.
