@@ -92,6 +92,7 @@ func wellFormed(t *testing.T) (*world, []given) {
 		{RecordPayeeAsked{sent, "link", 0}, byProcessor},
 		{RecordReturned{paid, "r", "c", "why", "e", "", "", 0, CausePayee}, byProcessor},
 		{ObserveRefund{"O-paid", w.money("1.00"), "ref"}, byPlatform},
+		{RecordPaidElsewhere{OrderNo: "O-paid", Money: w.money("1.00"), Reason: "shipping", External: "ref", Note: "note"}, byPlatform},
 		{OpenDispute{Payout: paid, Why: "why", Kind: DisputeUnderpaid, Claimed: w.limit("1.00"), Side: SideCustomer}, byPlatform},
 		{ReplyToDispute{Dispute: dispute, Payout: contested, Side: SidePlatform, Text: "text"}, byPlatform},
 		{RemindDispute{Dispute: dispute, Payout: contested}, Actor{Role: RoleClock}},

@@ -134,8 +134,9 @@ type Account struct {
 	// ExemptDay is what was asked for without SMS. It is not given back when
 	// such a payout fails: it bounds what can be tried without a second factor.
 	ExemptDay  Use
-	Cover      *Cover   `json:",omitempty"` // nil: none, or it was ended
-	Unreviewed []string `json:",omitempty"` // payouts that await the owner's review, oldest first
+	Cover      *Cover       `json:",omitempty"` // nil: none, or it was ended
+	Unreviewed []string     `json:",omitempty"` // payouts that await the owner's review, oldest first
+	Typed      []TypedOrder `json:",omitempty"` // the orders that the agent typed for some of those
 	// Removed accounts can do nothing but stay: what they used is not forgotten
 	// when the same id is added again.
 	Removed bool

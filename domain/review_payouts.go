@@ -111,6 +111,7 @@ func (r *request) answersCase() bool {
 func (m *Merchant) awaitReview(p *Payout) {
 	if a := m.spender(p.By); !slices.Contains(a.Unreviewed, p.No) { // a corrected claim may be listed already
 		a.Unreviewed = append(slices.Clip(a.Unreviewed), p.No)
+		a.noteTyped(p)
 	}
 }
 
@@ -151,4 +152,5 @@ func (e PayoutReviewed) apply(m *Merchant, _ Meta) {
 func (a *Account) dropReview(payout string) {
 	rest := slices.DeleteFunc(slices.Clone(a.Unreviewed), func(no string) bool { return no == payout })
 	a.Unreviewed = Each(Several(rest)) // nil when empty, as a snapshot restores it
+	a.Typed = Each(Several(slices.DeleteFunc(slices.Clone(a.Typed), func(o TypedOrder) bool { return o.Payout == payout })))
 }

@@ -55,6 +55,9 @@ func (m *Merchant) rivalsOfRest(s *Shortfall, own Promise, purchase *Order) (all
 			all = append(all, p)
 		}
 	}
+	for _, no := range purchase.elsewhereAfter(s.Since) {
+		all = append(all, &Payout{No: no})
+	}
 	return all
 }
 

@@ -266,6 +266,10 @@ func factsOfBooks(e domain.Event) (f Facts) {
 		f.Money, f.Order, f.Reference = e.Money, e.OrderNo, e.Reference
 	case domain.RefundCorrected:
 		f.Money, f.Refunded, f.Order, f.Reference = e.Money, e.Previous, e.OrderNo, e.Reference
+	case domain.PaidElsewhereRecorded:
+		f.Money, f.Order, f.Reference, f.Why = e.Money, e.OrderNo, e.Number, e.Note
+	case domain.PaidElsewhereWithdrawn:
+		f.Money, f.Order, f.Reference = e.Money, e.OrderNo, e.Number
 	case domain.RefundReviewed:
 		f.Money, f.Order = e.Refunded, e.OrderNo
 	case domain.DuplicateSuspected:

@@ -42,6 +42,9 @@ func Failure(l Lang, f domain.Failure, c Context) Text {
 	if f.Rule == domain.RuleReferenceBooked && c.Command == domain.CommandName(domain.ObserveRefund{}) {
 		name = "refusal.REFERENCE_BOOKED/refund"
 	}
+	if f.Rule == domain.RuleReferenceBooked && c.Command == domain.CommandName(domain.RecordPaidElsewhere{}) {
+		name = "refusal.REFERENCE_BOOKED/elsewhere"
+	}
 	part := func(part string) string {
 		text, _ := t.Text(name + part)
 		if c.HTTP {
@@ -97,6 +100,12 @@ func (t speaker) variant(f domain.Failure) string {
 		}
 	case domain.RuleReferenceBooked:
 		return base // its name is the user's reference, which selects no text
+	case domain.RuleDuplicateSuspected, domain.RuleReplacementAtRisk:
+		if domain.IsElsewhereNo(f.Earlier) && name == "order_and_reason" {
+			name = "elsewhere"
+		} else if domain.IsElsewhereNo(f.Earlier) {
+			return string(domain.RuleReplacementAtRisk) + "/elsewhere" // an approver decides
+		}
 	case domain.RuleLimitAbovePolicy:
 		if strings.Trim(f.Limit, "0.") == "" && name != "sms_cover_max" {
 			name = "none"
@@ -140,7 +149,7 @@ func (t speaker) values(f domain.Failure, c Context) func(string) string {
 		switch f.Rule {
 		case domain.RuleQuotaMissing, domain.RuleQuotaDisabled, domain.RuleAgentMissing, domain.RuleAgentExists:
 			c.Agent = f.Name
-		case domain.RuleOrderMissing, domain.RuleOrderCustomerMismatch:
+		case domain.RuleOrderMissing, domain.RuleOrderCustomerMismatch, domain.RuleOrderTyped:
 			c.Order = f.Name
 		case domain.RuleMerchantExists:
 			c.Merchant = f.Name

@@ -82,6 +82,12 @@ var orderKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.OrderRequired },
 	},
 	{
+		Name: "typed_orders", Section: sectionOrder, More: Looser, Example: "true",
+		Meaning: "An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.",
+		Reason:  "a shop that uploads its orders lacks the newest ones",
+		field:   func(p *domain.Policy) any { return &p.TypedOrders },
+	},
+	{
 		Name: "order_states_denied", Section: sectionOrder, More: Tighter,
 		Meaning: "Order states that block payouts: " + strings.Join(domain.OrderStates(), ", ") + ", or a status specific to the order source. " +
 			"Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked.",

@@ -107,6 +107,10 @@ channels:
         $ref: '#/components/messages/io.amends.OrderUploadsSet.v1'
       io.amends.OrdersChanged.v1:
         $ref: '#/components/messages/io.amends.OrdersChanged.v1'
+      io.amends.PaidElsewhereRecorded.v1:
+        $ref: '#/components/messages/io.amends.PaidElsewhereRecorded.v1'
+      io.amends.PaidElsewhereWithdrawn.v1:
+        $ref: '#/components/messages/io.amends.PaidElsewhereWithdrawn.v1'
       io.amends.PayeeAsked.v1:
         $ref: '#/components/messages/io.amends.PayeeAsked.v1'
       io.amends.PayoutApproved.v1:
@@ -356,6 +360,10 @@ channels:
         $ref: '#/components/messages/io.amends.OrderUploadsSet.v1'
       io.amends.OrdersChanged.v1:
         $ref: '#/components/messages/io.amends.OrdersChanged.v1'
+      io.amends.PaidElsewhereRecorded.v1:
+        $ref: '#/components/messages/io.amends.PaidElsewhereRecorded.v1'
+      io.amends.PaidElsewhereWithdrawn.v1:
+        $ref: '#/components/messages/io.amends.PaidElsewhereWithdrawn.v1'
       io.amends.PayeeAsked.v1:
         $ref: '#/components/messages/io.amends.PayeeAsked.v1'
       io.amends.PayoutApproved.v1:
@@ -1759,6 +1767,60 @@ components:
             const: urn:amends:event:OrdersChanged:v1
           data:
             $ref: schemas/events/OrdersChanged.v1.json
+    io.amends.PaidElsewhereRecorded.v1:
+      name: PaidElsewhereRecorded
+      summary: PaidElsewhereRecorded is the result of RecordPaidElsewhere. RecordPaidElsewhere records a compensation that the ledger did not pay, such as a red packet. No limit refuses it, since the customer has it.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.PaidElsewhereRecorded.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:PaidElsewhereRecorded:v1
+          data:
+            $ref: schemas/events/PaidElsewhereRecorded.v1.json
+    io.amends.PaidElsewhereWithdrawn.v1:
+      name: PaidElsewhereWithdrawn
+      summary: PaidElsewhereWithdrawn repeats the record's figures, so that its readers need no state.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.PaidElsewhereWithdrawn.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:PaidElsewhereWithdrawn:v1
+          data:
+            $ref: schemas/events/PaidElsewhereWithdrawn.v1.json
     io.amends.PayeeAsked.v1:
       name: PayeeAsked
       summary: PayeeAsked records that the payee must confirm. The money stays on hold until the provider reports the outcome.

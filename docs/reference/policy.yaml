@@ -64,6 +64,11 @@ customer_required: true
 # Why: a payout compensates for a purchase.
 order_required: true
 
+# An agent can request a payout on an order that is not stored yet, by typing its total and
+# customer. It always needs approval.
+# Default: omitted. Why: a shop that uploads its orders lacks the newest ones.
+# typed_orders: true
+
 # Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid,
 # shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses
 # also block payouts: see order_states. If omitted, order states are not checked.

@@ -35,6 +35,10 @@ func carriesOver(e domain.Event) (bool, error) {
 		return len(listed) != e.Added || e.Replaced > 0 || slices.ContainsFunc(listed, func(no string) bool { return !isSampleOrder(no) }), nil
 	case domain.RefundObserved: // a real order's refund limits its payouts
 		return !isSampleOrder(e.OrderNo), nil
+	case domain.PaidElsewhereRecorded: // it was paid, whether the ledger is a sandbox or not
+		return !isSampleOrder(e.OrderNo), nil
+	case domain.PaidElsewhereWithdrawn:
+		return !isSampleOrder(e.OrderNo), nil
 	case domain.RefundCorrected:
 		return !isSampleOrder(e.OrderNo), nil
 	case domain.EpochStarted, domain.RailWentLive, domain.RecoveryStarted, domain.RecoveryEnded, domain.LostPayoutAssigned, domain.LostOrderAwaited,

@@ -19,6 +19,7 @@ var varying = map[domain.Rule][]string{
 	domain.RuleOwnerOnly:             {"agent/amy"},
 	domain.RulePermissionMissing:     {"view,export", "agent/amy"},
 	domain.RuleOrderMissing:          {"O-1001"},
+	domain.RuleOrderTyped:            {"O-1001"},
 	domain.RuleOrderCustomerMismatch: {"O-1001"},
 	domain.RulePayeeNotOnOrder:       {string(domain.PayeeAdded), string(domain.PayeeReplaced)},
 	domain.RuleOrderStateForbidden:   {domain.OrderLocked},

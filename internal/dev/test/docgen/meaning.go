@@ -284,6 +284,8 @@ var who = []struct {
 		{domain.ReverseReturn{}, "platform", ""},
 		{domain.ObserveRefund{}, "platform", ""},
 		{domain.CorrectRefund{}, "platform", ""},
+		{domain.RecordPaidElsewhere{}, "owner agent platform", "An agent must be allowed to pay."},
+		{domain.WithdrawPaidElsewhere{}, "owner platform", "An owner cannot withdraw the platform's record."},
 		{domain.CheckRefunded{}, "owner platform", "The API issues it when stored orders have new refunds."},
 	}},
 	{"Statements", []asked{

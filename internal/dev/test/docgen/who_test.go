@@ -192,6 +192,8 @@ func plausible() map[string]domain.Command {
 		domain.RecordReturned{Payout: payout("paid"), Evidence: "e"},
 		domain.ObserveRefund{OrderNo: "O", Money: cny(1), Reference: "r"},
 		domain.CorrectRefund{OrderNo: "refunded", Money: cny(2), Reference: "r"},
+		domain.RecordPaidElsewhere{OrderNo: "O", Money: cny(1), External: "r"},
+		domain.WithdrawPaidElsewhere{OrderNo: "O", Number: domain.ElsewhereNo("r")},
 		domain.CheckRefunded{OrderNo: "O", Total: cny(2), Refunded: cny(1)},
 		domain.SetOrderUploads{Allowed: true},
 		domain.SetCustomerMark{Customer: domain.Subject{Pseudonym: "x"}, Marked: true},

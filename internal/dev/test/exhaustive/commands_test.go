@@ -24,6 +24,7 @@ var notActions = map[string]string{
 	"stops or releases waiting payouts, as suspend, resume and remove-agent do": `ClearArrears DisableQuota EnableQuota GrantPermissions
 		RecordArrears ReinstateMerchant RemoveQuota SetQuota SuspendMerchant UpdateMerchantProfile`,
 	"changes what the order is worth, as refund does":                                 `CorrectRefund ObserveRefund`,
+	"is money that the bank of these stories never sees, and only adds a question":    `RecordPaidElsewhere WithdrawPaidElsewhere`,
 	"only adds an approval, and the approver of these stories accepts everything":     `SetCustomerMark`,
 	"is an accountant's decision, with which an open break has served its purpose":    `AdjustWallet CloseBreak CreditWallet DebitWallet ReverseAdjustment ReverseTopUp`,
 	"needs a bank that pays another amount than it was told, and only opens a break":  `RecordMismatch`,
