@@ -162,7 +162,7 @@ func (c *Checker) bookOf(stream string) *book {
 // stamped tells whether it counts who did it, or when.
 func stamped(body domain.Event) bool {
 	switch body.(type) {
-	case domain.TimeCorrected, domain.UnpaidClosed:
+	case domain.TimeCorrected, domain.UnpaidClosed, domain.PaidElsewhereWithdrawn:
 		return true
 	case domain.PayoutRequested, domain.AgentAdded, domain.PhoneChanged, domain.PayoutApproved, domain.SMSCoverOpened, domain.PayoutClaimed, domain.ClaimLinkShown:
 		return true

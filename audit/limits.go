@@ -151,6 +151,13 @@ func (b *book) set(c *Checker, s *step, body domain.Event) {
 		b.enable(v.Agent, false)
 	case domain.QuotaRemoved:
 		b.account(v.Agent).quota = nil
+	case domain.PaidElsewhereRecorded:
+		b.countElsewhere(c, v.OrderNo, v.Reason, 1, v.Money.Minor, v.Allowance)
+	case domain.PaidElsewhereWithdrawn:
+		if role := s.meta.Actor.Role; role != domain.RoleOwner && role != domain.RolePlatform {
+			s.fail(I4, "%s withdraws record %s, which lifts a limit of its order", s.meta.Actor, v.Number)
+		}
+		b.countElsewhere(c, v.OrderNo, v.Reason, -1, v.Money.Minor, v.Allowance)
 	case domain.RefundCorrected:
 		key := c.key(v.OrderNo)
 		o, _ := b.orders.get(key)
@@ -229,6 +236,7 @@ func (b *book) ask(c *Checker, s *step, p *payout, v *domain.PayoutRequested) {
 	b.askAllowance(s, p, v)
 	b.askCustomer(c, p, v.Customer, over)
 	over(domain.RuleCustomerMarked, anyLimit, b.isMarked(*cmp.Or(v.Customer, &domain.Subject{}), v.Order))
+	over(domain.RuleOrderTyped, anyLimit, v.Order.Typed())
 	b.askPayee(c, s, p, v, over)
 	b.noteFacts(c, s, p, v, over)
 	b.askAutomated(s, p, a, v)

@@ -142,7 +142,8 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 		order.Guesses, order.Withdrawn, order.Linked = nil, nil, nil
 		for i, p := range order.Payouts {
 			order.Payouts[i] = domain.OrderPayout{Payout: rename(p.Payout), Reason: p.Reason, Chain: otherReasons(p)}
-			if slices.Contains(domain.Each(terms.Uncounted), p.Payout) { // the limits take it off the totals
+			ofAllowance := p.Allowance || p.Reason == few.Adopted.Policy.AllowanceReason
+			if ofAllowance || slices.Contains(domain.Each(terms.Uncounted), p.Payout) { // the limits count it apart
 				order.Payouts[i].Amount, order.Payouts[i].Allowance = p.Amount, p.Allowance
 			}
 		}

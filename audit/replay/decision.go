@@ -73,6 +73,9 @@ func (t *Teller) decide(m *domain.Merchant, rec *eventstore.Recorded, e domain.E
 	if m.ExemptsTyped {
 		t.story.Form = FormCorrection
 	}
+	if adopted.Policy.TypedOrders || slices.ContainsFunc(domain.Each(terms.AdditionalTo), domain.IsElsewhereNo) {
+		t.story.Form = FormPurchase
+	}
 	t.story.Decision = Decision{
 		At: meta.EffectiveAt.UTC(), By: meta.Actor.String(), Entry: terms.Entry, Outcome: outcome,
 		Policy: Policy{Name: adopted.Name, Version: adopted.Version, Limits: adopted.Policy},
@@ -104,6 +107,9 @@ func (t *Teller) decideAgain(m *domain.Merchant, rec *eventstore.Recorded, store
 		decision.Again = sameDecision(stored, answer)
 		if slices.ContainsFunc(failures, isOfPromise) {
 			t.story.Form = max(t.story.Form, FormPromise)
+		}
+		if slices.ContainsFunc(failures, func(f domain.Failure) bool { return domain.IsElsewhereNo(f.Earlier) }) {
+			t.story.Form = max(t.story.Form, FormPurchase)
 		}
 	}
 	switch e := stored.(type) {

@@ -71,6 +71,10 @@ func (w *writer) wantOrder(e *projections.Event) {
 		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
 	case domain.RefundReviewed:
 		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
+	case domain.PaidElsewhereRecorded:
+		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
+	case domain.PaidElsewhereWithdrawn:
+		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
 	case domain.DuplicateSuspected:
 		w.orders.Want(orderKey{e.Merchant, b.OrderNo})
 	default:
@@ -147,6 +151,12 @@ func (w *writer) apply(e *projections.Event) error {
 	case domain.RefundReviewed:
 		w.order(e, b.OrderNo, b.Refunded.Currency).Reviewed = b.Refunded.Minor
 		return nil
+	case domain.PaidElsewhereRecorded:
+		w.order(e, b.OrderNo, b.Money.Currency).compensate(b.Money.Minor, b.Allowance)
+		return nil
+	case domain.PaidElsewhereWithdrawn:
+		w.order(e, b.OrderNo, b.Money.Currency).compensate(-b.Money.Minor, b.Allowance)
+		return nil
 	case domain.DuplicateSuspected:
 		o := w.order(e, b.OrderNo, b.Refunded.Currency)
 		o.Suspicions++
@@ -161,6 +171,14 @@ func (w *writer) apply(e *projections.Event) error {
 		return w.take(e, c)
 	}
 	return nil
+}
+
+// compensate adds an amount that no payout has.
+func (o *Order) compensate(minor int64, fromAllowance bool) {
+	o.Compensated += minor
+	if fromAllowance {
+		o.Allowance += minor
+	}
 }
 
 // refund adds m, which a correction can make negative, to the order's reported refunds.

@@ -38,6 +38,11 @@ func TestExposureEqualsTheDomain(t *testing.T) {
 			for _, p := range got.PayoutList {
 				compensated += p.Amount
 			}
+			for _, p := range m.Orders[no].Payouts {
+				if p.Elsewhere != nil {
+					compensated += p.Amount
+				}
+			}
 			for _, r := range got.Refunds {
 				refunded += r.Amount
 			}

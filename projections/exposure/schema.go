@@ -24,7 +24,7 @@ func View() *projections.View {
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
 			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.ReturnReversed{}, domain.LostOrderNamed{},
 			domain.DisputeResolved{}, domain.WalletDebited{}, domain.RefundObserved{}, domain.RefundCorrected{}, domain.DuplicateSuspected{},
-			domain.RefundReviewed{},
+			domain.RefundReviewed{}, domain.PaidElsewhereRecorded{}, domain.PaidElsewhereWithdrawn{},
 		),
 		Tables: []*projections.Schema{orders, payouts, refunds, suspicions},
 		New:    func() projections.Writer { return newWriter() },
@@ -41,7 +41,7 @@ type Order struct {
 	Paid        int64 // by the customer; 0: not known
 	Stated      int64 // refunded, by the facts
 	Observed    int64 // refunded, as reported to the ledger
-	Compensated int64 // by payouts, reserved ones included, returned and recovered money not
+	Compensated int64 // by payouts and elsewhere, reserved ones included, returned and recovered money not
 	Payouts     int64 // that count against the order's limit
 	Suspicions  int64 // warnings that refund and payouts may be for the same thing
 	ChangedAt   projections.Instant

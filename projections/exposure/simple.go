@@ -36,6 +36,10 @@ func (s *simple) Add(e projections.Event) {
 		k[1] = b.OrderNo
 	case domain.RefundReviewed:
 		k[1] = b.OrderNo
+	case domain.PaidElsewhereRecorded:
+		k[1] = b.OrderNo
+	case domain.PaidElsewhereWithdrawn:
+		k[1] = b.OrderNo
 	case domain.DuplicateSuspected:
 		k[1] = b.OrderNo
 	case domain.PayoutPaid:
@@ -75,6 +79,7 @@ func (s *simple) Rows() map[string][]projections.Row {
 		var paid, stated, observed, compensated, suspicions, ended, reviewed int64
 		live := map[string]projections.Row{}
 		currency := ""
+		elsewhere := map[string]domain.PaidElsewhereRecorded{}
 		less := func(payout string, minor, ends int64) {
 			compensated -= minor
 			live[payout]["amount"] = live[payout]["amount"].(int64) - minor
@@ -130,6 +135,10 @@ func (s *simple) Rows() map[string][]projections.Row {
 				})
 			case domain.RefundReviewed:
 				currency, reviewed = string(b.Refunded.Currency), b.Refunded.Minor
+			case domain.PaidElsewhereRecorded:
+				currency, elsewhere[b.Number] = string(b.Money.Currency), b
+			case domain.PaidElsewhereWithdrawn:
+				delete(elsewhere, b.Number)
 			case domain.DuplicateSuspected:
 				suspicions++
 				add("exposure_suspicions", projections.Row{
@@ -143,6 +152,12 @@ func (s *simple) Rows() map[string][]projections.Row {
 		for _, p := range live {
 			if p["allowance"] == int64(1) {
 				allowance += p["amount"].(int64)
+			}
+		}
+		for _, record := range elsewhere {
+			compensated += record.Money.Minor
+			if record.Allowance {
+				allowance += record.Money.Minor
 			}
 		}
 		last := events[len(events)-1]

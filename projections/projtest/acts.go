@@ -184,6 +184,9 @@ func (s *Story) after(p *player, no string) error {
 		refund := domain.ObserveRefund{
 			OrderNo: payout.Order, Money: domain.Money{Minor: 1 + s.rand.Int64N(20_00), Currency: "CNY"}, Reference: fmt.Sprintf("rf-%d", s.n),
 		}
+		if refund.Money.Minor%5 == 0 {
+			return s.payElsewhere(p, refund)
+		}
 		if err := s.do(p, platform, refund); err != nil || refund.Money.Minor%3 != 0 {
 			return err
 		}
@@ -335,4 +338,13 @@ func (s *Story) tryUnrouted() error {
 	refused.Merchant = "no such shop"
 	events[0] = refused
 	return s.add(domain.UnroutedStream, nobody, events, meta)
+}
+
+// payElsewhere records an amount as paid elsewhere, and withdraws some of these records again.
+func (s *Story) payElsewhere(p *player, of domain.ObserveRefund) error {
+	record := domain.RecordPaidElsewhere{OrderNo: of.OrderNo, Money: of.Money, External: of.Reference}
+	if err := s.do(p, platform, record); err != nil || of.Money.Minor%2 != 0 {
+		return err
+	}
+	return s.do(p, platform, domain.WithdrawPaidElsewhere{OrderNo: of.OrderNo, Number: domain.ElsewhereNo(of.Reference)})
 }
