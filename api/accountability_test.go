@@ -58,6 +58,10 @@ var decides = map[string]func(*world, *exampleRequest){
 	"issue-token":          nil,
 	"record-access-change": nil,
 	"enrol-second-factor":  nil,
+	"batch-paid-elsewhere": func(w *world, q *exampleRequest) {
+		w.newPayout("o1", "5.00")
+		q.body = types.PaidElsewhereBatch{Rows: []types.PaidElsewhereRow{{OrderNo: "o1", PaidElsewhereRequest: types.PaidElsewhereRequest{Money: cny("1.00"), External: "p1"}}}}
+	},
 	"put-orders": func(w *world, _ *exampleRequest) {
 		w.must(asPlatform, "PUT", m1+"/order-uploads", node{"allowed": true})
 	},

@@ -173,3 +173,25 @@ func TestOrderUpdateReportsItsResult(t *testing.T) {
 		t.Errorf("the payout's error: %s", r.body)
 	}
 }
+
+func TestPaidElsewhereHasNoAmountInTheFeed(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	w.newPayout("o1", "5.00")
+	w.want(w.send(asPlatform, "POST", m1+"/orders/o1/paid-elsewhere", types.PaidElsewhereRequest{Money: cny("8.00"), External: "p1"}), 200, nil)
+	w.want(w.send(asPlatform, "POST", m1+"/orders/o1/paid-elsewhere:withdraw", types.PaidElsewhereWithdrawal{Number: domain.ElsewhereNo("p1")}), 200, nil)
+	describer, records := published.New(w.store, w.views), 0
+	for rec, err := range w.store.ReadAll(t.Context(), 0, eventstore.Filter{}, 0) {
+		attributes, failed := describer.Attributes(t.Context(), &rec)
+		if err != nil || failed != nil {
+			t.Fatal(err, failed)
+		}
+		if isRecord := bytes.HasPrefix([]byte(rec.Type), []byte("PaidElsewhere")); isRecord && !bytes.Contains(attributes, []byte("amount")) {
+			records++
+		}
+	}
+	if records != 2 {
+		t.Errorf("%d of the two events have no amount", records)
+	}
+}

@@ -83,6 +83,20 @@ var repeatCases = map[string]repeatCase{
 		q.other("observe-refund").do()
 		return q.with(node{"money": cny("0.70")}).do
 	},
+	"record-paid-elsewhere": func(w *world, q *exampleRequest) func() {
+		q.values["order"] = "o1"
+		w.newPayout("o1", "5.00")
+		return nil
+	},
+	"withdraw-paid-elsewhere": func(w *world, q *exampleRequest) func() {
+		q.values["order"], q.fields["number"] = "o1", domain.ElsewhereNo("p1")
+		w.newPayout("o1", "5.00")
+		record := func() {
+			w.must(asOwner, "POST", m1+"/orders/o1/paid-elsewhere", node{"money": cny("1.00"), "external": "p1"})
+		}
+		record()
+		return record
+	},
 	"observe-refund": func(w *world, q *exampleRequest) func() {
 		q.values["order"] = "o1"
 		w.newPayout("o1", "5.00")

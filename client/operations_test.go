@@ -274,6 +274,16 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 	equal(t, unknown.Value.Warnings[0], types.WarningRefundOrderUnknown)
 	reversed := took(market.CorrectRefund(ctx, "o9", types.RefundCorrection{Money: cny("0.00"), Reference: "r-9"}))(t)
 	equal(t, reversed.Value.Events[0].Type, "RefundCorrected")
+	packet := types.PaidElsewhereRequest{Money: cny("1.00"), External: "packet"}
+	equal(t, took(market.RecordPaidElsewhere(ctx, "o9", packet))(t).Value.Events[0].Type, "PaidElsewhereRecorded")
+	withdrawn := took(market.WithdrawPaidElsewhere(ctx, "o9", domain.ElsewhereNo("packet")))(t)
+	equal(t, withdrawn.Value.Events[0].Type, "PaidElsewhereWithdrawn")
+	past := types.PaidElsewhereBatch{Rows: []types.PaidElsewhereRow{{OrderNo: "o9", PaidElsewhereRequest: packet}}}
+	wouldBe, err := market.CheckPaidElsewhere(ctx, past)
+	must(t, err)
+	imported, err := market.BatchPaidElsewhere(ctx, past)
+	must(t, err)
+	equal(t, wouldBe.Rows[0].Changed && imported.Rows[0].Changed, true)
 	reviewed := took(boss.ReviewRefund(ctx, types.RefundReview{OrderNo: "o1", Refunded: cny("1.00")}))(t)
 	equal(t, reviewed.Value.Events[0].Type, "RefundReviewed")
 	must(t, market.PutOrder(ctx, "o9", types.OrderFacts{State: "completed", Total: cny("10.00")}))

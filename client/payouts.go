@@ -248,3 +248,6 @@ func (m Merchant) PayoutEvents(ctx context.Context, payoutNo string, opts ...Opt
 
 // ForAmount makes PayoutLimits list the earlier payouts that a request of this amount may relate to.
 func ForAmount(amount string) Option { return func(c *call) { c.set("amount", amount) } }
+
+// ForOrderTotal makes PayoutLimits assume that the request types an unknown order with this total.
+func ForOrderTotal(amount string) Option { return func(c *call) { c.set("order_total", amount) } }

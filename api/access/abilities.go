@@ -38,7 +38,10 @@ type Ability struct {
 var automatedOperations = []string{"request-payout", "check-payout", "batch-payouts", "get-payout"}
 
 var abilities = []Ability{
-	{Name: WriteOrders, Operations: []string{putOrders, "put-order", "put-order-schedule", "compare-orders", "get-order", "observe-refund", "get-merchant"}},
+	{Name: WriteOrders, Operations: []string{
+		putOrders, "put-order", "put-order-schedule", "compare-orders", "get-order", "observe-refund", "get-merchant",
+		"record-paid-elsewhere", "withdraw-paid-elsewhere", "batch-paid-elsewhere",
+	}},
 	{Name: RequestPayouts, ActsForOthers: true, Operations: []string{
 		"request-payout", "check-payout", "batch-payouts", "confirm-payout", "confirm-payouts", "resend-payout", "resend-payouts",
 		"cancel-payout", "show-claim-link", "get-payout", "get-batch", "list-changes", "get-sandbox-code", "get-merchant", "get-merchant-policy",

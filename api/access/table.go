@@ -61,6 +61,9 @@ var linkManagers = []domain.Role{domain.RolePlatform, domain.RoleOwner, domain.R
 // unpaidClosers can close unpaid payouts. The domain limits an agent to their own.
 var unpaidClosers = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform}
 
+// compensators can record what was paid elsewhere. The domain limits agents to those who may pay.
+var compensators = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform}
+
 // attachers can attach files, and receiptReaders can have the customer's name that a receipt shows.
 var (
 	attachers      = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor}
@@ -245,6 +248,9 @@ var entries = []Entry{
 	command("set-order-uploads", Merchant, platform, domain.SetOrderUploads{}, not),
 	command("observe-refund", Merchant, platform, domain.ObserveRefund{}, not),
 	command("correct-refund", Merchant, platform, domain.CorrectRefund{}, not),
+	command("record-paid-elsewhere", Merchant, compensators, domain.RecordPaidElsewhere{}, not),
+	command("withdraw-paid-elsewhere", Merchant, both, domain.WithdrawPaidElsewhere{}, not),
+	plain("batch-paid-elsewhere", Merchant, both, noRight),
 
 	// Records and what leaves the house.
 	plain("list-payouts", Merchant, readers, view),

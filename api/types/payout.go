@@ -27,7 +27,7 @@ type PayoutRequest struct {
 	AdditionalTo *[]string `json:"additional_to,omitempty" doc:"Numbers of payouts that this one knowingly comes on top of. It does not replace them and is not their duplicate. Any other payout is still checked" maxItems:"100"`
 
 	// Order may be given by a platform only: facts never come from who asks.
-	Order *OrderFacts `json:"order,omitempty" doc:"Current order details. Only the platform role can set this field. A refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order"`
+	Order *OrderFacts `json:"order,omitempty" doc:"Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order"`
 }
 
 // OrderFacts is what a trusted source says of an order.

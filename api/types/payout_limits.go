@@ -16,6 +16,8 @@ type PayoutLimits struct {
 	Unsettled      *[]string       `json:"unsettled,omitempty" doc:"One payout number for each promise of the purchase that is not plainly paid. A request should name each in replaces or additional_to. The policy key name_unsettled requires that, unless the promise is plainly unpaid"`
 	EarlierPayouts []EarlierPayout `json:"earlier_payouts,omitempty" doc:"Payouts that a request with this reason and amount may relate to, whatever replaces says"`
 
+	TypedOrderNo string `json:"typed_order_no,omitempty" doc:"Set if the order is unknown and the caller may type it: the number that its payout would get"`
+
 	CustomerMarked bool             `json:"customer_marked,omitempty" doc:"Whether the owner has marked the order's customer"`
 	Allowance      *AllowanceLimits `json:"allowance,omitempty" doc:"What applies instead to the reason that has an allowance per order. Omitted if none has"`
 }

@@ -24,7 +24,7 @@ type Task struct {
 	Payee       string     `json:"payee,omitempty" doc:"For an approval or a review, the masked payee account"`
 	PayeeOrigin string     `json:"payee_origin,omitempty" enum:"order,replaced,added,claimed" doc:"For an approval or a review, the payout's payee_origin"`
 	OpenedBy    string     `json:"opened_by,omitempty" doc:"For a dispute, who opened it" example:"customer"`
-	Detail      string     `json:"detail,omitempty" doc:"Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired"`
+	Detail      string     `json:"detail,omitempty" doc:"Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired. For the review of a typed order, how the real one differs: order_missing, order_customer, order_stopped or order_total"`
 	Since       *time.Time `json:"since,omitempty"`
 	Until       *time.Time `json:"until,omitempty" doc:"Expiry time, the time by which the customer must use a link, or the response deadline of a dispute"`
 
@@ -65,6 +65,8 @@ type Task struct {
 	OrderTotal    *Money `json:"order_total,omitempty" doc:"For an approval, a claim or a refund, what the customer paid for the order"`
 	OrderRefunded *Money `json:"order_refunded,omitempty" doc:"For an approval or a claim, how much of that has been refunded, if any"`
 	OtherPayouts  *Money `json:"order_other_payouts,omitempty" doc:"For an approval or a claim, the total of the order's other paid and open payouts, if any"`
+
+	PaidElsewhere *[]PaidElsewhere `json:"paid_elsewhere,omitempty" doc:"The part of order_other_payouts that the ledger did not pay" maxItems:"1000"`
 
 	InternalNote string `json:"internal_note,omitempty" doc:"The requester's note, wherever the task has reason"`
 	ApprovalPays bool   `json:"approval_pays,omitempty" doc:"For an approval, whether approving pays without a further code"`

@@ -177,7 +177,7 @@ type Order struct {
 	OrderNo     string        `json:"order_no"`
 	Paid        *Money        `json:"paid,omitempty" doc:"Amount that the customer paid, if known"`
 	Refunded    Money         `json:"refunded"`
-	Compensated Money         `json:"compensated" doc:"Total of payouts, including those on hold"`
+	Compensated Money         `json:"compensated" doc:"Total of payouts, including those on hold, and of paid_elsewhere"`
 	PaidOut     Money         `json:"paid_out" doc:"Part of compensated that has been paid"`
 	AskedFor    Money         `json:"asked_for" doc:"Part of compensated that is requested but not yet paid"`
 	Remaining   *Sum          `json:"remaining,omitempty" doc:"Paid minus refunded and compensated, if paid is known. Negative if the customer received more than they paid"`
@@ -199,6 +199,8 @@ type Order struct {
 	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" maxItems:"200"`
 	Parts           []string  `json:"parts,omitempty" doc:"Other numbers of the purchase that were orders of their own, and so may have payouts" maxItems:"500"`
 	AlsoFits        []string  `json:"also_fits,omitempty" doc:"Further orders that have the requested number as an other or tracking number" maxItems:"20"`
+
+	PaidElsewhere []PaidElsewhere `json:"paid_elsewhere,omitempty" doc:"Compensations that the ledger did not pay" maxItems:"1000"`
 }
 
 // Suspicion is a warning that a refund and payouts may be for the same thing.

@@ -1325,7 +1325,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. Only the platform role can set this field. A refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order
+          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order
         order_no:
           examples:
             - "2026030100017"
@@ -4130,6 +4130,8 @@ components:
           NothingChanged: "#/components/schemas/NothingChangedEvent"
           OrderUploadsSet: "#/components/schemas/OrderUploadsSetEvent"
           OrdersChanged: "#/components/schemas/OrdersChangedEvent"
+          PaidElsewhereRecorded: "#/components/schemas/PaidElsewhereRecordedEvent"
+          PaidElsewhereWithdrawn: "#/components/schemas/PaidElsewhereWithdrawnEvent"
           PayeeAsked: "#/components/schemas/PayeeAskedEvent"
           PayoutApproved: "#/components/schemas/PayoutApprovedEvent"
           PayoutAuthorized: "#/components/schemas/PayoutAuthorizedEvent"
@@ -4253,6 +4255,8 @@ components:
         - $ref: "#/components/schemas/NothingChangedEvent"
         - $ref: "#/components/schemas/OrderUploadsSetEvent"
         - $ref: "#/components/schemas/OrdersChangedEvent"
+        - $ref: "#/components/schemas/PaidElsewhereRecordedEvent"
+        - $ref: "#/components/schemas/PaidElsewhereWithdrawnEvent"
         - $ref: "#/components/schemas/PayeeAskedEvent"
         - $ref: "#/components/schemas/PayoutApprovedEvent"
         - $ref: "#/components/schemas/PayoutAuthorizedEvent"
@@ -6543,7 +6547,7 @@ components:
           description: Part of compensated that is requested but not yet paid
         compensated:
           $ref: "#/components/schemas/Money"
-          description: Total of payouts, including those on hold
+          description: Total of payouts, including those on hold, and of paid_elsewhere
         completed_at:
           format: date-time
           type: string
@@ -6564,6 +6568,12 @@ components:
         paid:
           $ref: "#/components/schemas/Money"
           description: Amount that the customer paid, if known
+        paid_elsewhere:
+          description: Compensations that the ledger did not pay
+          items:
+            $ref: "#/components/schemas/PaidElsewhere"
+          maxItems: 1000
+          type: array
         paid_out:
           $ref: "#/components/schemas/Money"
           description: Part of compensated that has been paid
@@ -7155,6 +7165,259 @@ components:
       required:
         - outcome
         - evidence
+      type: object
+    PaidElsewhere:
+      additionalProperties: false
+      properties:
+        external:
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+        note:
+          description: Where it was paid
+          type: string
+        number:
+          description: A request that comes on top of it has this in additional_to
+          examples:
+            - E0BQ7ZK3M5N8R2T4V6X9A
+          type: string
+        order_no:
+          description: The order, or the part of it that has the record
+          type: string
+        paid_at:
+          format: date-time
+          type: string
+        reason:
+          type: string
+        recorded_at:
+          format: date-time
+          type: string
+        recorded_by:
+          examples:
+            - agent/amy
+          type: string
+      required:
+        - number
+        - order_no
+        - money
+        - external
+        - recorded_by
+        - recorded_at
+      type: object
+    PaidElsewhereBatch:
+      additionalProperties: false
+      properties:
+        rows:
+          items:
+            $ref: "#/components/schemas/PaidElsewhereRow"
+          maxItems: 500
+          minItems: 1
+          type: array
+        withdraw:
+          description: Withdraw the records that have these external numbers
+          type: boolean
+      required:
+        - rows
+      type: object
+    PaidElsewhereRecordedData:
+      additionalProperties: true
+      properties:
+        allowance:
+          type: boolean
+        external:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        note:
+          type: string
+        number:
+          type: string
+        order_no:
+          type: string
+        paid_at:
+          format: date-time
+          type: string
+        reason:
+          type: string
+      required:
+        - number
+        - order_no
+        - money
+        - external
+      type: object
+    PaidElsewhereRecordedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PaidElsewhereRecordedData"
+        type:
+          enum:
+            - PaidElsewhereRecorded
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PaidElsewhereRecordedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PaidElsewhereRecordedData"
+        type:
+          enum:
+            - io.amends.PaidElsewhereRecorded.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PaidElsewhereRequest:
+      additionalProperties: false
+      properties:
+        external:
+          description: Your own number for it. Each is recorded once on an order
+          examples:
+            - packet-31
+          maxLength: 128
+          minLength: 1
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+        note:
+          description: "Where it was paid, such as: red packet. Personal numbers are masked"
+          maxLength: 200
+          type: string
+        paid_at:
+          description: When it was paid. It cannot be in the future
+          format: date-time
+          type: string
+        reason:
+          description: One of the policy's reasons. Without one, any further payout on the order is a suspected duplicate
+          maxLength: 64
+          type: string
+      required:
+        - money
+        - external
+      type: object
+    PaidElsewhereResult:
+      additionalProperties: false
+      properties:
+        changed:
+          description: Whether the row was recorded or withdrawn. False without a problem means that it already was
+          type: boolean
+        order_no:
+          description: Main number of its order, if that was found
+          type: string
+        problem:
+          $ref: "#/components/schemas/Problem"
+        same_amount:
+          description: Whether the order has a payout or a refund total of the same amount, which may be the same money
+          type: boolean
+      required:
+        - changed
+      type: object
+    PaidElsewhereResults:
+      additionalProperties: false
+      properties:
+        rows:
+          description: In the order of the request's rows
+          items:
+            $ref: "#/components/schemas/PaidElsewhereResult"
+          maxItems: 500
+          type: array
+      required:
+        - rows
+      type: object
+    PaidElsewhereRow:
+      additionalProperties: false
+      properties:
+        external:
+          description: Your own number for it. Each is recorded once on an order
+          examples:
+            - packet-31
+          maxLength: 128
+          minLength: 1
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+        note:
+          description: "Where it was paid, such as: red packet. Personal numbers are masked"
+          maxLength: 200
+          type: string
+        order_no:
+          examples:
+            - "2026030100017"
+          maxLength: 128
+          minLength: 1
+          type: string
+        paid_at:
+          description: When it was paid. It cannot be in the future
+          format: date-time
+          type: string
+        reason:
+          description: One of the policy's reasons. Without one, any further payout on the order is a suspected duplicate
+          maxLength: 64
+          type: string
+      required:
+        - order_no
+        - money
+        - external
+      type: object
+    PaidElsewhereWithdrawal:
+      additionalProperties: false
+      properties:
+        number:
+          examples:
+            - E0BQ7ZK3M5N8R2T4V6X9A
+          maxLength: 64
+          minLength: 1
+          type: string
+      required:
+        - number
+      type: object
+    PaidElsewhereWithdrawnData:
+      additionalProperties: true
+      properties:
+        allowance:
+          type: boolean
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        number:
+          type: string
+        order_no:
+          type: string
+        reason:
+          type: string
+      required:
+        - number
+        - order_no
+        - money
+      type: object
+    PaidElsewhereWithdrawnEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PaidElsewhereWithdrawnData"
+        type:
+          enum:
+            - PaidElsewhereWithdrawn
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PaidElsewhereWithdrawnWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PaidElsewhereWithdrawnData"
+        type:
+          enum:
+            - io.amends.PaidElsewhereWithdrawn.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     PanelLink:
       additionalProperties: false
@@ -7837,6 +8100,9 @@ components:
         range:
           $ref: "#/components/schemas/AmountRange"
           description: How large the request can be. Omitted if no amount is accepted
+        typed_order_no:
+          description: "Set if the order is unknown and the caller may type it: the number that its payout would get"
+          type: string
         unsettled:
           description: One payout number for each promise of the purchase that is not plainly paid. A request should name each in replaces or additional_to. The policy key name_unsettled requires that, unless the promise is plainly unpaid
           items:
@@ -8358,7 +8624,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. Only the platform role can set this field. A refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order
+          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order
         order_no:
           examples:
             - "2026030100017"
@@ -9650,6 +9916,9 @@ components:
           description: Incorrect attempts after which the payout is locked until a new code is requested.
           format: int64
           type: integer
+        typed_orders:
+          description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
+          type: boolean
         wallet_required:
           description: The merchant's enterprise wallet must be open.
           type: boolean
@@ -9981,7 +10250,7 @@ components:
             - owner/boss
           type: string
         detail:
-          description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
+          description: "Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired. For the review of a typed order, how the real one differs: order_missing, order_customer, order_stopped or order_total"
           type: string
         dispute_kind:
           description: For an open dispute, the kind of complaint
@@ -10086,6 +10355,12 @@ components:
           items:
             $ref: "#/components/schemas/Failure"
           maxItems: 100
+          type: array
+        paid_elsewhere:
+          description: The part of order_other_payouts that the ledger did not pay
+          items:
+            $ref: "#/components/schemas/PaidElsewhere"
+          maxItems: 1000
           type: array
         paid_later_payout_no:
           description: For an unpaid payout, a paid one on the same order that was requested after it and does not replace it. Likewise for the approval of its replacement
@@ -14172,6 +14447,9 @@ components:
           description: Incorrect attempts after which the payout is locked until a new code is requested.
           format: int64
           type: integer
+        typed_orders:
+          description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
+          type: boolean
         wallet_required:
           description: The merchant's enterprise wallet must be open.
           type: boolean
@@ -14353,7 +14631,7 @@ components:
             - owner/boss
           type: string
         detail:
-          description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
+          description: "Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired. For the review of a typed order, how the real one differs: order_missing, order_customer, order_stopped or order_total"
           type: string
         dispute_kind:
           description: For an open dispute, the kind of complaint
@@ -14454,6 +14732,12 @@ components:
           items:
             $ref: "#/components/schemas/Failure"
           maxItems: 100
+          type: array
+        paid_elsewhere:
+          description: The part of order_other_payouts that the ledger did not pay
+          items:
+            $ref: "#/components/schemas/PaidElsewhere"
+          maxItems: 1000
           type: array
         paid_later_payout_no:
           description: For an unpaid payout, a paid one on the same order that was requested after it and does not replace it. Likewise for the approval of its replacement
@@ -15676,6 +15960,8 @@ components:
           io.amends.NothingChanged.v1: "#/components/schemas/NothingChangedWebhook"
           io.amends.OrderUploadsSet.v1: "#/components/schemas/OrderUploadsSetWebhook"
           io.amends.OrdersChanged.v1: "#/components/schemas/OrdersChangedWebhook"
+          io.amends.PaidElsewhereRecorded.v1: "#/components/schemas/PaidElsewhereRecordedWebhook"
+          io.amends.PaidElsewhereWithdrawn.v1: "#/components/schemas/PaidElsewhereWithdrawnWebhook"
           io.amends.PayeeAsked.v1: "#/components/schemas/PayeeAskedWebhook"
           io.amends.PayoutApproved.v1: "#/components/schemas/PayoutApprovedWebhook"
           io.amends.PayoutAuthorized.v1: "#/components/schemas/PayoutAuthorizedWebhook"
@@ -15800,6 +16086,8 @@ components:
         - $ref: "#/components/schemas/NothingChangedWebhook"
         - $ref: "#/components/schemas/OrderUploadsSetWebhook"
         - $ref: "#/components/schemas/OrdersChangedWebhook"
+        - $ref: "#/components/schemas/PaidElsewhereRecordedWebhook"
+        - $ref: "#/components/schemas/PaidElsewhereWithdrawnWebhook"
         - $ref: "#/components/schemas/PayeeAskedWebhook"
         - $ref: "#/components/schemas/PayoutApprovedWebhook"
         - $ref: "#/components/schemas/PayoutAuthorizedWebhook"
@@ -20730,6 +21018,14 @@ paths:
               - lowered
               - not_received
             type: string
+        - description: Total of the order, if the response has typed_order_no and the request would type it
+          explode: false
+          in: query
+          name: order_total
+          schema:
+            description: Total of the order, if the response has typed_order_no and the request would type it
+            maxLength: 32
+            type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
@@ -21566,6 +21862,199 @@ paths:
         - write-orders
       x-roles:
         - platform
+  /v1/merchants/{merchant}/orders/{order}/paid-elsewhere:
+    post:
+      description: It counts toward the order's limits, and a further payout for its reason is a suspected duplicate. It moves no money, and is in no report. The order must be known. Repeating an external number records nothing.
+      operationId: record-paid-elsewhere
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Order number
+          in: path
+          name: order
+          required: true
+          schema:
+            description: Order number
+            examples:
+              - "2026030100017"
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaidElsewhereRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Record a compensation that was paid elsewhere
+      tags:
+        - orders
+      x-abilities:
+        - write-orders
+      x-roles:
+        - owner
+        - agent
+        - platform
+  /v1/merchants/{merchant}/orders/{order}/paid-elsewhere:withdraw:
+    post:
+      description: An owner cannot withdraw what the platform has recorded. Withdrawing a record that the order does not have records nothing.
+      operationId: withdraw-paid-elsewhere
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Order number
+          in: path
+          name: order
+          required: true
+          schema:
+            description: Order number
+            examples:
+              - "2026030100017"
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaidElsewhereWithdrawal"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Withdraw the record of a compensation that was paid elsewhere
+      tags:
+        - orders
+      x-abilities:
+        - write-orders
+      x-roles:
+        - owner
+        - platform
   /v1/merchants/{merchant}/orders/{order}/refunds:
     post:
       description: Refunds are made outside the ledger and ignore payouts. The response warns if this refund and a payout may compensate for the same problem, if the order is unknown, or if its refunds exceed its total.
@@ -22018,6 +22507,80 @@ paths:
       tags:
         - users
       x-roles:
+        - platform
+  /v1/merchants/{merchant}/paid-elsewhere:batch:
+    post:
+      description: Each row succeeds or fails on its own. Sending the rows again changes nothing.
+      operationId: batch-paid-elsewhere
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Return the results without recording anything
+          explode: false
+          in: query
+          name: dry_run
+          schema:
+            description: Return the results without recording anything
+            type: boolean
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaidElsewhereBatch"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaidElsewhereResults"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Record or withdraw multiple compensations that were paid elsewhere
+      tags:
+        - orders
+      x-abilities:
+        - write-orders
+      x-roles:
+        - owner
         - platform
   /v1/merchants/{merchant}/panel-links:
     post:

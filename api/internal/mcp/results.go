@@ -32,7 +32,8 @@ type order struct {
 	Currency    string     `json:"currency"`
 	Total       string     `json:"total"`
 	Refunded    string     `json:"refunded"`
-	Compensated string     `json:"compensated" jsonschema:"Total of the payouts that are paid or under way"`
+	Compensated string     `json:"compensated" jsonschema:"Total of the payouts that are paid or under way, and of what was paid elsewhere"`
+	Elsewhere   string     `json:"paid_elsewhere,omitempty" jsonschema:"The part of compensated that the shop paid in another way. A person must decide on any further payout for the same reason"`
 	Payouts     []payout   `json:"payouts,omitempty"`
 	Reasons     []string   `json:"reasons,omitempty" jsonschema:"Valid reasons for a payout. If absent, use a short word such as shipping"`
 }
@@ -76,12 +77,20 @@ type refusal struct {
 func orderOf(facts *domain.OrderFacts, cost *purchase.Cost, policy *domain.Policy) *order {
 	currency := string(facts.Total.Currency)
 	state, _ := policy.ReadOrderState(facts.State)
-	return &order{
+	var elsewhere int64
+	for _, record := range cost.Elsewhere {
+		elsewhere += record.Amount
+	}
+	o := &order{
 		OrderNo: facts.ID, State: state, PlacedAt: route.OptionalTime(facts.PlacedAt), Currency: currency, Total: facts.Total.Amount(),
 		Refunded:    route.Money(cost.Refunded, currency).Amount,
 		Compensated: route.Money(cost.Compensated, currency).Amount,
 		Reasons:     slices.DeleteFunc(slices.Clone(policy.ReasonsAllowed), func(r string) bool { return slices.Contains(policy.ReasonsDenied, r) }),
 	}
+	if elsewhere > 0 {
+		o.Elsewhere = route.Money(elsewhere, currency).Amount
+	}
+	return o
 }
 
 // payoutOf describes a payout, and says what to do about it. Its promise must be in memory.

@@ -58,6 +58,7 @@ func (s *Handlers) orderRoutes() {
 	s.orderSearchRoute()
 	s.orderUploadRoutes()
 	s.refundRoutes(path + "/refunds")
+	s.paidElsewhereRoutes(path + "/paid-elsewhere")
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-orders", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/orders",
 		Summary: "List orders with their payout and refund totals", Tags: []string{"orders"},
@@ -96,20 +97,9 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	if err := s.Wait(ctx, in.Fresh, exposure.Name); err != nil {
 		return nil, err
 	}
-	facts, err := s.Purchases.LookUp(ctx, c.Merchant, in.Order)
+	cost, facts, err := s.Purchases.CostOfTyped(ctx, c.Merchant, in.Order)
 	if err != nil {
 		return nil, err
-	}
-	orderNo := in.Order
-	if facts != nil {
-		orderNo = facts.ID
-	}
-	cost, err := s.Purchases.Cost(ctx, c.Merchant, orderNo, facts)
-	if err != nil {
-		return nil, err
-	}
-	if !cost.Used && facts == nil {
-		return nil, route.NotFound("order " + in.Order + " not found")
 	}
 	out := &query.Result[types.Order]{Body: orderOf(&cost, facts)}
 	out.Body.Position = in.MinPosition
@@ -165,6 +155,7 @@ func orderOf(cost *purchase.Cost, facts *domain.OrderFacts) types.Order {
 	out := types.Order{
 		OrderNo: cost.Numbers[0], Refunded: of(cost.Refunded), Compensated: of(cost.Compensated),
 		PaidOut: of(cost.PaidOut), AskedFor: of(cost.Compensated - cost.PaidOut), Payouts: []string{}, Suspicions: []types.Suspicion{},
+		PaidElsewhere: cost.PaidElsewhere(),
 	}
 	if facts != nil && facts.Total.Currency != cost.Currency {
 		out.Paid = route.WireMoney(facts.Total)

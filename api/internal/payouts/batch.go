@@ -191,6 +191,9 @@ func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, bod
 			continue
 		}
 		asked, err := s.readRequest(ctx, c, &row.PayoutRequest)
+		if asked.Order != nil && asked.Order.Typed { // an approver cannot check many at once
+			err = route.NewProblem(http.StatusForbidden, "ORDER_FACTS_NOT_ALLOWED", "an agent cannot type an order in a batch", "request this payout alone")
+		}
 		if err != nil {
 			row.problem = s.Failed(ctx, c, err)
 			continue

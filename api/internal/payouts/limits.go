@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
 type limitsInput struct {
@@ -22,6 +23,7 @@ type limitsInput struct {
 	Earlier  string `query:"earlier_payout_no" maxLength:"64" doc:"Disputed payout that the request would follow up"`
 	Replaces string `query:"replaces" maxLength:"64" doc:"Payout that the request would replace"`
 	Because  string `query:"because" enum:"mistake,lowered,not_received" doc:"As in the request"`
+	Total    string `query:"order_total" maxLength:"32" doc:"Total of the order, if the response has typed_order_no and the request would type it"`
 }
 
 func (s *Handlers) limitRoutes() {
@@ -43,7 +45,11 @@ func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput
 		Because: domain.Because(in.Because),
 	}}
 	var err error
-	asked.Terms.Money, err = s.amountOfQuery(ctx, c, in.Amount)
+	asked.Terms.Money, err = s.amountOfQuery(ctx, c, "amount", in.Amount)
+	if err != nil {
+		return nil, err
+	}
+	typedOrderNo, err := s.assumeTypedOrder(ctx, c, in, &asked)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +61,7 @@ func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput
 	out := limitsBody(c.Lang, about, &outlook.Limits)
 	out.NeedsCustomer, out.NeedsPayee, out.NoRail = outlook.NeedsCustomer, outlook.NeedsPayee, outlook.NoRail
 	out.PayeeAbsent, out.PayeeDoubtful = outlook.PayeeAbsent, outlook.PayeeDoubtful
-	out.EarlierPayouts = s.earlierBodies(ctx, c, outlook.Earlier)
+	out.EarlierPayouts, out.TypedOrderNo = s.earlierBodies(ctx, c, outlook.Earlier), typedOrderNo
 	if a := outlook.Allowance; a != nil {
 		own := limitsBody(c.Lang, about, a)
 		out.Allowance = &types.AllowanceLimits{Reason: a.Reason, Obstacles: own.Obstacles, Amounts: own.Amounts, Range: own.Range, NeedsApproval: own.NeedsApproval}
@@ -63,8 +69,22 @@ func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput
 	return route.OK(out), nil
 }
 
+// assumeTypedOrder returns types.PayoutLimits.TypedOrderNo, and adds that order to the request if the query has its total.
+func (s *Handlers) assumeTypedOrder(ctx context.Context, c *route.Call, in *limitsInput, asked *payout.Request) (string, error) {
+	if c.Automated() || c.Principal.Role != domain.RoleAgent {
+		return "", nil
+	}
+	number, err := s.Preparer.TypedOrderNo(ctx, c.Merchant, c.Actor, in.Order)
+	if err != nil || number == "" || in.Total == "" {
+		return number, err
+	}
+	total, err := s.amountOfQuery(ctx, c, "order_total", in.Total)
+	asked.Order = &payout.StatedOrder{Typed: true, Statement: purchase.Statement{Body: &types.OrderFacts{}, Facts: &domain.OrderFacts{Total: total}}}
+	return number, err
+}
+
 // amountOfQuery is zero for an empty amount.
-func (s *Handlers) amountOfQuery(ctx context.Context, c *route.Call, amount string) (money domain.Money, err error) {
+func (s *Handlers) amountOfQuery(ctx context.Context, c *route.Call, name, amount string) (money domain.Money, err error) {
 	if amount == "" {
 		return money, nil
 	}
@@ -73,7 +93,7 @@ func (s *Handlers) amountOfQuery(ctx context.Context, c *route.Call, amount stri
 	}
 	money, err = domain.ParseMoney(amount, money.Currency)
 	if err != nil {
-		return money, route.BadRequest("query.amount", "must be an amount such as 12.30")
+		return money, route.BadRequest("query."+name, "must be an amount such as 12.30")
 	}
 	return money, nil
 }

@@ -62,6 +62,9 @@ func requestProblem(place string, err error) error {
 	if wrong, ok := errors.AsType[*payout.FieldError](err); ok {
 		return route.BadRequest(place+wrong.Field, wrong.Why)
 	}
+	if errors.Is(err, payout.ErrCannotType) {
+		return route.NewProblem(http.StatusForbidden, "ORDER_FACTS_NOT_ALLOWED", err.Error(), "omit the order field")
+	}
 	if errors.Is(err, privacy.ErrErased) {
 		return route.NewProblem(http.StatusConflict, "PERSON_ERASED", "the customer's personal data was erased, so this order cannot be paid",
 			"only an order placed after the erasure can be paid; if the retention period erased a customer who is still unpaid, store the order again first")
@@ -84,6 +87,9 @@ func (s *Handlers) readRequest(ctx context.Context, c *route.Call, q *types.Payo
 			Replaces: payoutNumber(q.Replaces), Because: domain.Because(q.Because), AdditionalTo: payoutNumbers(domain.Each(q.AdditionalTo)),
 		},
 	}
+	if domain.IsElsewhereNo(r.Terms.Earlier) { // readers take an earlier payout's number for a payout
+		r.Terms.Earlier, r.Terms.AdditionalTo = "", new(append(domain.Each(r.Terms.AdditionalTo), r.Terms.Earlier))
+	}
 	if q.NewAccount {
 		r.Terms.NewAccount = domain.AccountConfirmed
 	}
@@ -105,6 +111,8 @@ func (s *Handlers) readStatedOrder(c *route.Call, q *types.PayoutRequest) (*payo
 	switch {
 	case q.Order == nil:
 		return nil, nil
+	case c.Principal.Role == domain.RoleAgent && !c.Automated():
+		return readTypedOrder(q)
 	case c.Principal.Role != domain.RolePlatform:
 		return nil, route.NewProblem(http.StatusForbidden, "ORDER_FACTS_NOT_ALLOWED", "only the platform role can supply order details", "omit the order field")
 	case q.OrderNo != "" && s.Preparer.Purchases.HasSource(c.Merchant):
@@ -121,4 +129,17 @@ func (s *Handlers) readStatedOrder(c *route.Call, q *types.PayoutRequest) (*payo
 	from := c.OrderSupplier()
 	from.Actor, from.Via = c.Principal.Actor(), "" // whoever it requests the payout for
 	return &payout.StatedOrder{Statement: statement, From: from}, nil
+}
+
+// readTypedOrder returns the order of an agent's request.
+func readTypedOrder(q *types.PayoutRequest) (*payout.StatedOrder, error) {
+	bare := types.OrderFacts{Total: q.Order.Total, Customer: q.Order.Customer}
+	if *q.Order != bare || !person.Identifies(bare.Customer) || q.OrderNo == "" {
+		return nil, requestProblem("body.", payout.ErrCannotType)
+	}
+	statement, err := purchase.ReadStatement(q.OrderNo, q.Order)
+	if err == nil && statement.Facts.Total.Minor <= 0 {
+		err = route.BadRequest("body.order.total", "must be above zero")
+	}
+	return &payout.StatedOrder{Statement: statement, Typed: true}, err
 }

@@ -75,6 +75,7 @@ func OwnerPolicy(c domain.Currency) domain.Policy {
 	p := ShopPolicy(c)
 	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
 	p.SMSCoverMax = &domain.Money{Minor: 10 * p.AmountMax.Minor, Currency: c}
+	p.TypedOrders = true // such a shop uploads its orders
 	SetReviewLimit(&p)
 	return p
 }

@@ -36,7 +36,7 @@ func (p *Preparer) Outlook(ctx context.Context, r Request) (out Outlook, err err
 	}
 	err = s.try(ctx, func(t trial) {
 		out = Outlook{Needs: needs}
-		out.NeedsCustomer = t.policy().CustomerRequired && t.terms.Customer == nil
+		out.NeedsCustomer = (t.policy().CustomerRequired || t.terms.Order.Typed()) && t.terms.Customer == nil
 		if out.NeedsCustomer {
 			t.terms.Customer = &domain.Subject{Pseudonym: unnamed}
 		}

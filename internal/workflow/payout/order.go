@@ -11,6 +11,8 @@ import (
 // findOrder sets the order's facts and the number under which the payout is counted.
 func (s *preparation) findOrder(ctx context.Context) (err error) {
 	switch {
+	case s.Order != nil && s.Order.Typed:
+		err = s.takeTypedOrder(ctx)
 	case s.Order != nil:
 		err = s.takeStatedOrder(ctx)
 	case s.Terms.OrderNo != "":

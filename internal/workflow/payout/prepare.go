@@ -42,7 +42,7 @@ type Request struct {
 	Payee    string
 	PayeeOf  string // a payout whose account takes the place of Payee
 	Article  string
-	Order    *StatedOrder // nil unless a platform states the order
+	Order    *StatedOrder // nil unless the request has the order's details
 
 	Customers Customers // of the request's batch, if any
 }

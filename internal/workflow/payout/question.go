@@ -66,7 +66,8 @@ func (p *Preparer) EarlierPayouts(ctx context.Context, q Question) (all []Earlie
 
 func namedBy(failures []domain.Failure) (numbers []string) {
 	for _, f := range failures {
-		if AsksAboutEarlier(f.Rule) && f.Earlier != "" && f.Name != "unrelated" && !slices.Contains(numbers, f.Earlier) {
+		isPayout := f.Earlier != "" && !domain.IsElsewhereNo(f.Earlier)
+		if AsksAboutEarlier(f.Rule) && isPayout && f.Name != "unrelated" && !slices.Contains(numbers, f.Earlier) {
 			numbers = append(numbers, f.Earlier)
 		}
 	}

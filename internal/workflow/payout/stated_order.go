@@ -8,11 +8,12 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
-// StatedOrder is an order as a platform states it in a request.
+// StatedOrder is an order as a platform states it in a request, or as an agent types it.
 type StatedOrder struct {
 	purchase.Statement
-	From purchase.Caller // the platform
-	Key  string          // the request's idempotency key; "" for a dry run, whose order is not remembered
+	Typed bool
+	From  purchase.Caller // the platform
+	Key   string          // the request's idempotency key; "" for a dry run, whose order is not remembered
 }
 
 // customer is "" for a masked name or a placeholder. o may be nil.

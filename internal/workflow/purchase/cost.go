@@ -18,11 +18,12 @@ type Cost struct {
 	Paid        int64 // by the customer; 0 if that is not known
 	Refunded    int64 // the larger of Recorded and what its facts state
 	Recorded    int64 // refunds that were reported one by one
-	Compensated int64 // by open and paid payouts, less what came back
+	Compensated int64 // by open and paid payouts, less what came back, and elsewhere
 	Allowance   int64 // the part of Compensated that does not count against the price
 	PaidOut     int64 // the part of Compensated that is no longer on hold
 
-	Payouts []domain.OrderPayout // those in Compensated
+	Payouts   []domain.OrderPayout // those in Compensated
+	Elsewhere []Elsewhere          // the rest of Compensated
 }
 
 // Remaining is what is left of the price. It is negative if the customer has got back more than they paid.
@@ -81,15 +82,19 @@ func (f Finder) Costs(ctx context.Context, merchant string, all []*domain.OrderF
 
 func costIn(m *domain.Merchant, numbers []string, facts *domain.OrderFacts) Cost {
 	sum := m.Purchase(numbers)
-	c := Cost{Currency: m.Profile.Currency, Numbers: numbers, Recorded: sum.Refunded, Compensated: sum.Amount, Payouts: sum.Payouts}
+	c := Cost{Currency: m.Profile.Currency, Numbers: numbers, Recorded: sum.Refunded, Compensated: sum.Amount}
 	for _, no := range numbers {
 		exposure, used := m.Exposure(no)
 		c.PaidOut += exposure.PaidOut.Minor
 		c.Used = c.Used || used
+		c.Elsewhere = appendElsewhere(c.Elsewhere, no, m.Orders[no])
 	}
 	for _, p := range sum.Payouts {
 		if p.Allowance {
 			c.Allowance += p.Amount
+		}
+		if p.Elsewhere == nil {
+			c.Payouts = append(c.Payouts, p)
 		}
 	}
 	if own := m.Orders[numbers[0]]; own != nil {

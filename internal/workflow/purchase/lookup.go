@@ -28,7 +28,7 @@ func (s *Registry) LookUp(ctx context.Context, merchant, text string) (*domain.O
 			return facts, err
 		}
 	}
-	found, err := s.inAnyCase(ctx, merchant, pasted.OrderNumber(text))
+	found, err := s.spelledOtherwise(ctx, merchant, pasted.OrderNumber(text))
 	switch {
 	case err != nil || len(found) == 0 || slices.Contains(spellings, found[0]):
 		return nil, err
@@ -38,18 +38,44 @@ func (s *Registry) LookUp(ctx context.Context, merchant, text string) (*domain.O
 	return s.lookUpExact(ctx, merchant, found[0])
 }
 
-// inAnyCase returns the stored main numbers that differ from a number at most in case.
-func (s *Registry) inAnyCase(ctx context.Context, merchant, number string) (all []string, err error) {
-	const enough = 10
+// spelledOtherwise returns the stored main numbers that differ from a number at most in case, a leading # and
+// leading zeros. People leave those out, and spreadsheets drop zeros.
+func (s *Registry) spelledOtherwise(ctx context.Context, merchant, number string) (all []string, err error) {
+	const enough, mostZeros = 10, 8
 	store, ok := s.Orders.(privacy.OrderSearcher)
-	if !ok || strings.ToUpper(number) == strings.ToLower(number) {
+	if !ok || number == "" {
 		return nil, nil
 	}
-	found, err := store.Search(ctx, orders.Query{Merchant: merchant, AnyCase: number, Limit: enough})
+	q := orders.Query{Merchant: merchant, AnyCase: number, Limit: enough}
+	for zeros, key := 0, spellingKey(number); zeros <= mostZeros && key != ""; zeros, key = zeros+1, "0"+key {
+		q.Numbers = append(q.Numbers, key, "#"+key)
+		if lower := strings.ToLower(key); lower != key {
+			q.Numbers = append(q.Numbers, lower, "#"+lower)
+		}
+	}
+	found, err := store.Search(ctx, q)
 	for i := range found {
 		all = append(all, found[i].ID)
 	}
 	return all, err
+}
+
+// AsShopSpells returns the number that an order which is not stored yet will most likely arrive under.
+func (s *Registry) AsShopSpells(ctx context.Context, merchant, text string) (string, error) {
+	number := pasted.OrderNumber(text)
+	store, ok := s.Orders.(privacy.OrderSearcher)
+	if !ok {
+		return number, nil
+	}
+	newest, err := store.Search(ctx, orders.Query{Merchant: merchant, Limit: 1})
+	if err != nil || len(newest) == 0 {
+		return number, err
+	}
+	number = strings.TrimPrefix(number, "#")
+	if strings.HasPrefix(newest[0].ID, "#") {
+		number = "#" + number
+	}
+	return number, nil
 }
 
 // lookUpExact asks the merchant's source, if there is one, and otherwise returns the stored order.

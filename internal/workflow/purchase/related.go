@@ -36,7 +36,7 @@ func (s *Registry) purchasesByMerchant(ctx context.Context, merchant, number str
 func (s *Registry) PurchaseNumbers(ctx context.Context, merchant, text string) (map[string][]string, error) {
 	spellings := pasted.OrderNumbers(text)
 	if merchant != "" {
-		stored, err := s.inAnyCase(ctx, merchant, pasted.OrderNumber(text))
+		stored, err := s.spelledOtherwise(ctx, merchant, pasted.OrderNumber(text))
 		if err != nil {
 			return nil, err
 		}

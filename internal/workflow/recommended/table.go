@@ -42,6 +42,11 @@ var policySettings = []policySetting{
 		apply: defaults.SetReviewLimit,
 	},
 	{
+		name:  "typed_orders",
+		lacks: func(p *domain.Policy) bool { return !p.TypedOrders && p.OwnerSelfApproval == domain.SelfApprovalSole }, // as in defaults.OwnerPolicy
+		apply: func(p *domain.Policy) { p.TypedOrders = true },
+	},
+	{
 		name: "expire_approval_hours",
 		lacks: func(p *domain.Policy) bool {
 			return isDefault(p.ExpireApprovalHours, domain.DefaultExpireApprovalHours)

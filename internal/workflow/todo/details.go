@@ -175,6 +175,7 @@ func (s *Lister) addOrder(ctx context.Context, t *types.Task, r *records.Record)
 		return money(minor, r.Currency)
 	}
 	t.OrderTotal, t.OrderRefunded, t.OtherPayouts = unlessZero(cost.Paid), unlessZero(cost.Refunded), unlessZero(cost.Beside(r.Payout))
+	t.PaidElsewhere = domain.Several(cost.PaidElsewhere())
 	t.RefundOpen = s.HasOpenRefund(ctx, r.Merchant, stored)
 	if r.Replaces == "" {
 		return nil

@@ -51,9 +51,10 @@ type tasks struct {
 	all  []types.Task
 	out  types.Tasks
 
-	requesters []string        // see answersFor
-	open       map[string]bool // the open payouts that have a task
-	unreviewed []string        // payout numbers
+	requesters []string            // see answersFor
+	open       map[string]bool     // the open payouts that have a task
+	unreviewed []string            // payout numbers
+	typed      []domain.TypedOrder // of some of those
 }
 
 // shopFacts are what the sources in views need of the merchant's state.

@@ -1,6 +1,7 @@
 package todo
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -118,7 +119,20 @@ func (t *tasks) noteUnreviewed(m *domain.Merchant) {
 	t.unreviewed = slices.Clone(m.Owner.Unreviewed)
 	for _, a := range m.Agents {
 		t.unreviewed = append(t.unreviewed, a.Unreviewed...)
+		t.typed = append(t.typed, a.Typed...)
 	}
+}
+
+// compareTypedOrders returns how the real orders differ from typed ones, by payout. It holds back the review of one
+// whose order may yet arrive. No hook in an upload could notice that an order never does.
+func (s *Lister) compareTypedOrders(ctx context.Context, t *tasks) map[string]domain.TypedVerdict {
+	verdicts := map[string]domain.TypedVerdict{}
+	policy := &cmp.Or(t.Policy, &domain.PolicyPublished{}).Policy
+	for _, typed := range t.typed {
+		verdicts[typed.Payout] = typed.Compare(s.StoredOrder(ctx, t.Merchant, typed.Order), policy, t.now)
+	}
+	t.unreviewed = slices.DeleteFunc(t.unreviewed, func(no string) bool { return verdicts[no] == domain.TypedAwaited })
+	return verdicts
 }
 
 // tasksOfReviews lists the payouts that await the owner's review.
@@ -128,17 +142,19 @@ func (s *Lister) tasksOfReviews(ctx context.Context, t *tasks) error {
 			t.unreviewed = slices.DeleteFunc(t.unreviewed, func(no string) bool { return no == task.PayoutNo })
 		}
 	}
+	verdicts := s.compareTypedOrders(ctx, t)
 	if len(t.unreviewed) == 0 {
 		return nil
 	}
 	t.out.Reviews = len(t.unreviewed)
-	slices.Sort(t.unreviewed)
+	slices.SortFunc(t.unreviewed, func(a, b string) int { return cmp.Or(cmp.Compare(verdicts[b], verdicts[a]), cmp.Compare(a, b)) }) // contradicted ones first
 	shown := t.unreviewed[:min(len(t.unreviewed), tasksShown)]
 	t.countUnlisted(len(t.unreviewed)-len(shown), true)
 	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: t.Merchant, Payouts: shown}, projections.PageOptions{Limit: tasksShown})
 	for i := range page.Rows {
 		task := taskOf(Review, &page.Rows[i])
 		task.Yours, task.Since = true, instant(page.Rows[i].RequestedAt)
+		task.Detail = string(verdicts[task.PayoutNo])
 		if page.Rows[i].Recovered > 0 {
 			task.Detail = "paid_back"
 		}

@@ -78,6 +78,7 @@ func actions() []action {
 		{name: "import and withdraw a wrong file", weight: 8, do: (*world).importWrongFile, recent: true, limit: 2},
 		{name: "repay return postage", weight: 10, do: (*world).repayPostage, recent: true, limit: 5},
 		{name: "mark or unmark a customer", weight: 8, do: (*world).toggleMark, recent: true, limit: 4},
+		{name: "pay after a red packet", weight: 8, do: (*world).payAfterRedPacket, recent: true, limit: 1},
 		{name: "read the report", weight: 10, do: (*world).readReport, recent: true},
 
 		{name: "pass a night", weight: 5, do: (*world).passNight, always: true, limit: 2},

@@ -1,0 +1,48 @@
+package payout
+
+import (
+	"context"
+	"errors"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+)
+
+// ErrCannotType is the error for an order that an agent may not type.
+var ErrCannotType = errors.New("an agent can supply only the total and customer of an unknown order, under the policy key typed_orders")
+
+// TypedOrderNo returns the number under which an actor may type an order, or "". The ledger judges the policy
+// too, but cannot know that the order is unknown.
+func (p *Preparer) TypedOrderNo(ctx context.Context, merchant string, actor domain.Actor, text string) (string, error) {
+	if actor.Role != domain.RoleAgent || p.Purchases.HasSource(merchant) {
+		return "", nil
+	}
+	policy, err := workflow.Policy(ctx, p.Ledger, merchant)
+	if err != nil || policy == nil || !policy.TypedOrders {
+		return "", err
+	}
+	known, err := p.Purchases.LookUp(ctx, merchant, text)
+	if err != nil || known != nil {
+		return "", err
+	}
+	return p.Purchases.AsShopSpells(ctx, merchant, text)
+}
+
+// takeTypedOrder sets the order and its customer. It stores no order: one with a customer that is spelled
+// otherwise would stay apart from the purchase that later lists it, which could then be paid again.
+func (s *preparation) takeTypedOrder(ctx context.Context) error {
+	number, err := s.TypedOrderNo(ctx, s.Merchant, s.Actor, s.Terms.OrderNo)
+	if err != nil {
+		return err
+	}
+	if number == "" {
+		return ErrCannotType
+	}
+	total := s.Order.Facts.Total
+	s.Terms.Order = &domain.OrderFacts{
+		ID: number, Total: total, Refunded: domain.Money{Currency: total.Currency},
+		Supplied: domain.OrderSupply{By: s.Actor.String(), Account: domain.PayeeAdded, Customer: domain.PayeeAdded},
+	}
+	s.Terms.Customer, err = s.addStatedParties(ctx, s.Terms.Order)
+	return err
+}

@@ -1,0 +1,77 @@
+package purchase
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+)
+
+// Elsewhere is the record of a compensation that was paid elsewhere.
+type Elsewhere struct {
+	domain.OrderPayout
+	OrderNo string // the number of the purchase that it is recorded under
+}
+
+// appendElsewhere appends the records of an order, which may be nil.
+func appendElsewhere(all []Elsewhere, orderNo string, o *domain.Order) []Elsewhere {
+	if o == nil {
+		return all
+	}
+	for _, p := range o.Payouts {
+		if p.Elsewhere != nil {
+			all = append(all, Elsewhere{p, orderNo})
+		}
+	}
+	return all
+}
+
+// PaidElsewhere lists the records as the API shows them.
+func (c *Cost) PaidElsewhere() (all []types.PaidElsewhere) {
+	for _, record := range c.Elsewhere {
+		e := record.Elsewhere
+		all = append(all, types.PaidElsewhere{
+			Number: record.Payout, OrderNo: record.OrderNo, Money: *workflow.WireMoney(domain.Money{Minor: record.Amount, Currency: c.Currency}),
+			Reason: record.Reason, External: e.External, PaidAt: workflow.OptionalTime(e.PaidAt), Note: e.Note,
+			RecordedBy: e.By.String(), RecordedAt: e.RecordedAt,
+		})
+	}
+	return all
+}
+
+// OrderOfRecord returns the number under which the purchase has a record, so that it counts once, or else its
+// main number.
+func (c *Cost) OrderOfRecord(number string) string {
+	for _, record := range c.Elsewhere {
+		if record.Payout == number {
+			return record.OrderNo
+		}
+	}
+	return c.Numbers[0]
+}
+
+// HasAmount reports whether the purchase's refunds, or one of its payouts, come to exactly this much. A record of
+// that amount may be the same money.
+func (c *Cost) HasAmount(minor int64) bool {
+	return c.Refunded == minor || slices.ContainsFunc(c.Payouts, func(p domain.OrderPayout) bool { return p.Amount == minor })
+}
+
+// CostOfTyped returns the cost of the purchase that a typed number means, and its facts. Those are nil if only
+// the ledger knows the order. If nothing does, the error is a workflow.NotFound.
+func (s *Registry) CostOfTyped(ctx context.Context, merchant, text string) (Cost, *domain.OrderFacts, error) {
+	facts, err := s.LookUp(ctx, merchant, text)
+	if err != nil {
+		return Cost{}, nil, err
+	}
+	orderNo := text
+	if facts != nil {
+		orderNo = facts.ID
+	}
+	cost, err := s.Cost(ctx, merchant, orderNo, facts)
+	if err == nil && facts == nil && !cost.Used {
+		err = &workflow.NotFound{Message: "order " + text + " not found"}
+	}
+	return cost, facts, err
+}
