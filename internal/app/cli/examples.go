@@ -45,13 +45,16 @@ var examples = map[string][]string{
 		"amends orders import --example",
 		"amends orders import orders.csv --merchant shop1",
 	},
-	"orders ls":      {"amends orders ls --suspicious"},
-	"orders search":  {"amends orders search", "amends orders search anna@example.com"},
-	"orders uploads": {"amends orders uploads allow --merchant shop1"},
-	"orders show":    {"amends orders show 10001"},
-	"refusals ls":    {"amends refusals ls --rule QUOTA_EXCEEDED --month 2026-12"},
-	"refusals rules": {"amends refusals rules --month 2026-12"},
-	"stats":          {"amends stats --by reason --month 2026-12"},
+	"orders paid-elsewhere add":      {"amends orders paid-elsewhere add --order 10001 --amount 8.00 --reason shipping --note 'red packet'"},
+	"orders paid-elsewhere import":   {"amends orders paid-elsewhere import past.csv --dry-run", "amends orders paid-elsewhere import past.csv"},
+	"orders paid-elsewhere withdraw": {"amends orders paid-elsewhere withdraw E0BQ7ZK3M5N8R2T4V6X9A --order 10001"},
+	"orders ls":                      {"amends orders ls --suspicious"},
+	"orders search":                  {"amends orders search", "amends orders search anna@example.com"},
+	"orders uploads":                 {"amends orders uploads allow --merchant shop1"},
+	"orders show":                    {"amends orders show 10001"},
+	"refusals ls":                    {"amends refusals ls --rule QUOTA_EXCEEDED --month 2026-12"},
+	"refusals rules":                 {"amends refusals rules --month 2026-12"},
+	"stats":                          {"amends stats --by reason --month 2026-12"},
 
 	// Merchants and staff
 	"policy show": {

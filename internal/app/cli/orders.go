@@ -39,6 +39,8 @@ type orderFacts struct {
 	Payouts     []string `json:"payouts"`
 	Warnings    []string `json:"warnings"`        // that a refund and payouts may be for the same thing
 	Payee       string   `json:"payee,omitempty"` // masked
+
+	PaidElsewhere []string `json:"paid_elsewhere,omitempty"` // number, amount, reason, day and note of each record
 }
 
 func (a *app) ordersShow() *cobra.Command {
@@ -76,6 +78,10 @@ func orderOf(ctx context.Context, s *call.Session, no string) (orderFacts, error
 	out.Total, out.Remaining = call.AmountAt(o.Paid), call.AmountAt((*types.Money)(o.Remaining))
 	out.Payouts = append(out.Payouts, o.Payouts...)
 	slices.Sort(out.Payouts)
+	for _, e := range o.PaidElsewhere {
+		day, _, _ := strings.Cut(s.Local(call.TimeOf(e.PaidAt)), "T")
+		out.PaidElsewhere = append(out.PaidElsewhere, strings.Join(strings.Fields(strings.Join([]string{e.Number, e.Money.Amount, e.Reason, day, e.Note}, " ")), " "))
+	}
 	for _, w := range o.Suspicions {
 		over := w.Over.Amount
 		if strings.Trim(over, "0.") == "" {

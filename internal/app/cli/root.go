@@ -81,7 +81,8 @@ func (a *app) root() *cobra.Command {
 	addGroup(root, "Payouts", append(a.payoutActs(),
 		a.requestCommand(), a.confirmCommand(), a.inboxCommand(),
 		call.WithVerbs(a.payoutsCommand(), a.payoutsWatch(), take.PayoutsImport(), a.payoutsResolve()),
-		call.WithVerbs(a.ordersCommand(), take.OrdersImport()), a.refusalsCommand(), a.statsCommand(),
+		call.WithVerbs(a.ordersCommand(), take.OrdersImport(), call.WithVerbs(a.paidElsewhereCommand(), take.ElsewhereImport())),
+		a.refusalsCommand(), a.statsCommand(),
 	)...)
 	addGroup(root, "Merchants and staff",
 		a.policyCommand(), a.merchantCommand(), a.serviceCommand(), a.agentCommand(), a.userCommand(), a.phoneCommand(), a.exemptCommand(), a.customersCommand(),

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -85,6 +86,14 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			send = func() (client.Answer[types.Changed], error) {
 				return m.SetCustomerMark(ctx, types.CustomerMarkChange{Pseudonym: event.Pseudonym}, key, asOwner)
 			}
+		case domain.PaidElsewhereRecorded:
+			action.Action, action.Subject, action.Money = actionPaidElsewhere, event.OrderNo, event.Money.String()
+			send = func() (client.Answer[types.Changed], error) { return repeatPaidElsewhere(ctx, m, event, e.actor, key) }
+		case domain.PaidElsewhereWithdrawn:
+			action.Action, action.Subject = actionWithdrawnElsewhere, event.OrderNo
+			send = func() (client.Answer[types.Changed], error) {
+				return m.WithdrawPaidElsewhere(ctx, event.OrderNo, event.Number, key)
+			}
 		case domain.AgentRemoved:
 			action.Action, action.Subject = actionRemoved, event.Agent
 			send = func() (client.Answer[types.Changed], error) { return m.RemoveAgent(ctx, event.Agent, key, asOwner) }
@@ -123,6 +132,15 @@ func repeatMark(ctx context.Context, m client.Merchant, e domain.CustomerMarked,
 		return m.SetCustomerMark(ctx, types.CustomerMarkChange{Marked: true, OrderNo: e.OrderNo}, client.WithKey("recover:"+id+":order"), asOwner)
 	}
 	return answer, err
+}
+
+// repeatPaidElsewhere acts as the owner for staff, so that the owner can still withdraw the record.
+func repeatPaidElsewhere(ctx context.Context, m client.Merchant, e domain.PaidElsewhereRecorded, actor string, options ...client.Option) (client.Answer[types.Changed], error) {
+	if domain.ParseActor(actor).Role != domain.RolePlatform {
+		options = append(options, asOwner)
+	}
+	paid := types.PaidElsewhereRequest{Money: importer.WireMoney(e.Money), External: e.External, Reason: e.Reason, PaidAt: workflow.OptionalTime(e.PaidAt), Note: e.Note}
+	return m.RecordPaidElsewhere(ctx, e.OrderNo, paid, options...)
 }
 
 func (r *run) repeat(action Action, send func() (client.Answer[types.Changed], error)) (err error) {

@@ -21,7 +21,7 @@ import (
 
 // Form describes a kind of table.
 type Form struct {
-	About  string // columns.Orders, columns.Payouts or columns.Statement
+	About  string // as in columns.Layout.For
 	Fields []columns.Field
 	Most   int // rows
 	Among  int // rows of a file that may be about other things too; 0: there are none

@@ -24,13 +24,14 @@ const (
 	Orders    = "orders"
 	Payouts   = "payouts"
 	Statement = "statement"
+	Elsewhere = "paid_elsewhere"
 )
 
 // Layout is how the files of one source are read.
 type Layout struct {
 	Name  string
 	Title string // for people
-	For   string // Orders, Payouts or Statement
+	For   string // Orders, Payouts, Statement or Elsewhere
 
 	Marks    []string            // headings that tell these files from all others; "a|b" is either
 	Columns  map[string][]string // headings by field; of several the first that says something counts

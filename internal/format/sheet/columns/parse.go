@@ -13,7 +13,7 @@ var keys = []string{"name", "title", "for", "marks", "columns", "fixed", "ignore
 
 // choices of the keys that take one of a few words.
 var choices = map[string][]string{
-	"for":      {Orders, Payouts, Statement},
+	"for":      {Orders, Payouts, Statement, Elsewhere},
 	"rows":     {Add, Same},
 	"totals":   {BeforeRefunds, AfterRefunds},
 	"negative": {Refund},

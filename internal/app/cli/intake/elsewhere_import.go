@@ -1,0 +1,84 @@
+package intake
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/amends-ledger/amends/internal/app/cli/call"
+	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
+)
+
+// ElsewhereImport records the compensations of a table as paid elsewhere.
+func (a *App) ElsewhereImport() *cobra.Command {
+	var said tableFlags
+	var action importer.ElsewhereAction
+	cmd := &cobra.Command{
+		Use: "import FILE", Short: "Record past compensations from a CSV or spreadsheet file", Args: cobra.ExactArgs(1),
+		Long: "Record each row of a file as paid elsewhere. Import the orders first. FILE has these columns:\n\n" +
+			"  " + importer.ElsewhereForm.Names() + "\n\n" +
+			"Rows may come in any order. Importing the same or a longer file adds only the new rows. A row with an\n" +
+			"unknown order, an unknown reason or a future date is listed, the others are recorded, and the command\n" +
+			"exits with 2.",
+	}
+	said.flags(cmd)
+	cmd.Flags().BoolVar(&action.DryRun, "dry-run", false, "preview the first rows and the result, without recording anything")
+	cmd.Flags().BoolVar(&action.Withdraw, "undo", false, "withdraw the records of all rows of the file, whichever import added them")
+	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		in, err := a.take(args[0], importer.ElsewhereForm, said)
+		defer func() { err = errors.Join(asProblem(err), in.Close()) }()
+		if err != nil {
+			return err
+		}
+		return a.Dial(cmd.Context(), call.Needs{Acts: true, Orders: true}, func(ctx context.Context, s *call.Session) error {
+			if err := s.AtNamed(ctx); err != nil {
+				return err
+			}
+			return importElsewhere(ctx, s, in, action)
+		})
+	}
+	return cmd
+}
+
+func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, action importer.ElsewhereAction) error {
+	table, err := importer.ReadElsewhere(ctx, s.Client, s.ThisMerchant, in)
+	if err != nil {
+		return err
+	}
+	printNotes(s.Call, in.Notes())
+	if action.DryRun {
+		if err := previewBeside(s.Call, in, table.Zone); err != nil {
+			return err
+		}
+	}
+	result, err := table.Send(ctx, s.ThisMerchant, action)
+	if err != nil {
+		return err
+	}
+	for _, doubt := range result.SameAmount {
+		s.Call.Note("%s", doubt)
+	}
+	if err := printElsewhereResult(s.Call, &result, action); err != nil || result.Failed == 0 {
+		return err
+	}
+	return &importer.FileError{Message: s.Call.Words.Say("elsewhere.failed", "n", result.Failed), Mistakes: result.Failures}
+}
+
+func printElsewhereResult(c *call.Call, r *importer.ElsewhereResult, action importer.ElsewhereAction) error {
+	if c.Format != print.AsTable {
+		return c.Object(*r)
+	}
+	message := "elsewhere.imported"
+	if action.Withdraw {
+		message = "elsewhere.undone"
+	}
+	text := c.Words.Say(message, "n", fmt.Sprint(r.Changed), "known", print.Count(r.Unchanged), "orders", fmt.Sprint(r.Orders), "unpaid", print.Count(r.Unpaid))
+	if !action.DryRun {
+		text = c.Painter(c.Out).Good("✓") + " " + text
+	}
+	_, err := fmt.Fprintln(c.Out, text)
+	return err
+}

@@ -1,0 +1,110 @@
+package importer_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
+)
+
+// pastShop has the orders o1 to o3, and records files as its owner.
+type pastShop struct {
+	*apitest.World
+	t     *testing.T
+	owner client.Merchant
+}
+
+func openPastShop(t *testing.T) *pastShop {
+	w, err := apitest.Open(t.Context(), nil)
+	s := &pastShop{World: w, t: t}
+	s.check(err)
+	t.Cleanup(func() { s.check(w.Close()) })
+	s.check(w.Shop(t.Context()))
+	s.owner = w.As(apitest.Owner).Merchant("m1")
+	return s
+}
+
+func (s *pastShop) check(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s *pastShop) send(file string, action importer.ElsewhereAction) importer.ElsewhereResult {
+	s.t.Helper()
+	in, err := importer.Open(strings.NewReader(file), importer.ElsewhereForm, importer.Options{Say: texts.In("en").Say})
+	s.check(err)
+	defer in.Close()
+	table, err := importer.ReadElsewhere(s.t.Context(), s.As(apitest.Owner), s.owner, in)
+	s.check(err)
+	result, err := table.Send(s.t.Context(), s.owner, action)
+	s.check(err)
+	return result
+}
+
+func (s *pastShop) wantCompensated(orderNo, want string) {
+	s.t.Helper()
+	o, err := s.owner.Order(s.t.Context(), orderNo)
+	s.check(err)
+	if o.Compensated.Amount != want || len(o.Payouts) > 0 {
+		s.t.Errorf("%s has had %s with the payouts %v, want %s", orderNo, o.Compensated.Amount, o.Payouts, want)
+	}
+}
+
+func TestElsewhereRowsFailAlone(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const file = `order_no,amount,reason,paid_at,external,currency
+o1,1.00,shipping,2020-01-01,a,
+,1.00,,,,
+o1,0,,,,
+o1,-1.00,,,,
+o1,much,,,,
+o1,1.00,,never,,
+o1,1.00,,,,USD
+o9,1.00,,,,
+o1,1.00,mood,,,
+o1,1.00,,2999-01-01,,
+o1,2.00,shipping,2020-01-01,a,
+o1,1.00,shipping,2020-01-02,a,
+`
+	for _, c := range []struct {
+		dryRun bool
+		want   string
+	}{{true, "0.00"}, {false, "1.00"}} {
+		r := s.send(file, importer.ElsewhereAction{DryRun: c.dryRun})
+		var got []string
+		for _, m := range r.Failures {
+			got = append(got, fmt.Sprint(m.Line, m.Column))
+		}
+		const want = "3order_no 4amount 5amount 6amount 7paid_at 8currency 9order_no 10reason 11paid_at 12order_no"
+		if strings.Join(got, " ") != want || r.Rows != 12 || r.Changed != 1 || r.Unchanged != 1 || r.Orders != 1 {
+			t.Errorf("dry run %t: %+v", c.dryRun, r)
+		}
+		s.wantCompensated("o1", c.want)
+	}
+}
+
+func TestElsewhereOfAPartCountsOnce(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	platform := s.As(apitest.Platform).Merchant("m1")
+	facts := types.OrderFacts{Customer: "lily", Total: apitest.CNY("80.00"), Refunded: new(apitest.CNY("8.00"))}
+	s.check(platform.PutOrder(t.Context(), "part", facts))
+	const file = "order_no,amount\npart,8.00\n"
+	if r := s.send(file, importer.ElsewhereAction{}); len(r.SameAmount) != 1 {
+		t.Errorf("the refund of the same amount is not pointed out: %+v", r)
+	}
+	facts.OtherNumbers = &[]string{"part"}
+	s.check(platform.PutOrder(t.Context(), "main", facts))
+	s.send(file, importer.ElsewhereAction{})
+	s.wantCompensated("main", "8.00")
+	s.send(file, importer.ElsewhereAction{Withdraw: true})
+	s.wantCompensated("main", "0.00")
+}
