@@ -26,8 +26,12 @@ func (v *visit) advice(f *types.Failure) []step {
 		return []step{{Text: v.say("advice.own")}, link}
 	}
 	_, commands, found := strings.Cut(f.Try, commandStart)
+	variant := f.Name
+	if domain.IsElsewhereNo(f.Earlier) && variant != "paid_meanwhile" {
+		variant = "elsewhere"
+	}
 	var all []step
-	for _, name := range []string{"advice." + f.Rule + "/" + f.Name, "advice." + f.Rule} {
+	for _, name := range []string{"advice." + f.Rule + "/" + variant, "advice." + f.Rule} {
 		if hasText(name) {
 			all = append(all, step{Text: v.say(name)})
 			break
@@ -53,10 +57,17 @@ func (v *visit) advice(f *types.Failure) []step {
 // approversCheck is what an approver should find out first, or "".
 func (v *visit) approversCheck(over []types.Failure) string {
 	risk := promise.RestoreRisk(over)
+	if risk == nil && hasTypedOrder(over) {
+		return v.say("advice.ORDER_TYPED")
+	}
 	if risk == nil {
 		return ""
 	}
 	return v.say("advice." + risk.Rule + "/" + risk.Name)
+}
+
+func hasTypedOrder(over []types.Failure) bool {
+	return slices.ContainsFunc(over, func(f types.Failure) bool { return f.Rule == string(domain.RuleOrderTyped) })
 }
 
 // isHere reports whether an address is that of the Pay form that is shown.

@@ -68,6 +68,7 @@ var ledgerStates = []ledgerState{
 		s.must(s.owner().DisableQuota(s.t.Context(), "amy"))
 		s.must(s.owner().SetCustomerMark(s.t.Context(), types.CustomerMarkChange{Marked: true, OrderNo: "o3"}))
 		s.must(s.platform().SetOrderUploads(s.t.Context(), true))
+		s.must(s.owner().RecordPaidElsewhere(s.t.Context(), "o1", types.PaidElsewhereRequest{Money: apitest.CNY("1.00"), Reason: "quality", External: "packet"}))
 		s.addAdministrator()
 		s.must(s.platform().RecordArrears(s.t.Context(), types.Movement{Money: apitest.CNY("5.00"), Reference: "bill-1"}))
 	}},

@@ -27,7 +27,7 @@ var (
 		// Entering a code is the confirmation.
 		"/records/{payout} confirm", "/several/{batch} confirm", "/step-up ",
 		// The preview is the confirmation.
-		"/upload/orders import", "/upload/statement import",
+		"/upload/orders import", "/upload/statement import", "/upload/paid-elsewhere import", "/upload/paid-elsewhere undo",
 		// Its row is the confirmation: see TestApprovalAcceptsOnlyWhatItsRowShowed.
 		"/todo approve",
 		// The form states the effect of each setting.
@@ -37,7 +37,7 @@ var (
 		// These move no money and can be undone or repeated.
 		"/records/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
 		"/records/{payout} show", "/records/{payout} revoke", "/records/{payout} reissue",
-		"/marks mark", "/marks unmark", "/records/{payout} not_received", "/pay not_received",
+		"/marks mark", "/marks unmark", "/paid-elsewhere record", "/paid-elsewhere withdraw", "/records/{payout} not_received", "/pay not_received",
 		"/finance pair", "/finance explain", "/finance undo", "/finance withdraw",
 		"/cases/{case} reply", "/cases/{case} receipt", "/records/{payout} receipt", "/findings raise",
 		"/records/{payout} reveal", "/records/{payout}/evidence reveal", "/records/{payout}/evidence reveal_file", "/privacy export",
@@ -63,7 +63,7 @@ var (
 		"/webhooks/{webhook} rotate", "/webhooks/{webhook} remove", "/webhooks/{webhook} replay",
 	}
 	// previews change nothing, so Enter may pass them over.
-	previews = []string{"/upload/orders preview", "/upload/statement preview", "/pay check"}
+	previews = []string{"/upload/orders preview", "/upload/statement preview", "/upload/paid-elsewhere preview", "/pay check"}
 	// formsFromQueries are the pages whose query fills in a form. Elsewhere it only filters lists.
 	formsFromQueries = []string{"/pay", "/edit/order", "/marks"}
 	// zeroIsStrictest are numeric fields that accept 0: it turns the exemption or the cover off, or

@@ -24,6 +24,8 @@ var helpTopics = []struct{ screens, english, chinese string }{
 	{"several batch", "console.md#pay-many-customers-at-once", "zh/guide.md#客服批量打款"},
 	{"todo", "console.md#to-do", "zh/guide.md#主账号审批"},
 	{"orders order order_changes order_edit", "console.md#orders", "zh/guide.md#上传和查询订单"},
+	{"paid_elsewhere", "console.md#paid-elsewhere", "zh/guide.md#登记其他赔付"},
+	{"elsewhere_upload", "operating/history.md", "zh/history.md"},
 	{"order_upload", "console.md#upload-orders", "zh/guide.md#上传和查询订单"},
 	{"records record attachment report exports export", "console.md#records-and-reports", "zh/guide.md#打款记录和状态"},
 	{"cases case casedocument", "disputes.md", "zh/guide.md#主账号处理争议"},

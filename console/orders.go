@@ -16,7 +16,7 @@ var ordersPage = page{
 	name: "orders", path: "/orders", needs: []string{"search-orders"},
 	get: func(v *visit) (any, error) {
 		q := v.URL.Query()
-		view := &ordersView{Text: pasted.Number(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders")}
+		view := &ordersView{Text: pasted.Number(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders"), Past: v.open(&elsewhereUploadPage)}
 		if err := view.readPeriod(v); err != nil {
 			return view, err
 		}
@@ -43,6 +43,7 @@ type ordersView struct {
 	Rows        []orderRow
 	Pager       *pager
 	Upload, Add bool // the person may
+	Past        bool // they may upload past compensations
 }
 
 type orderRow struct {
@@ -100,6 +101,7 @@ var orderPage = page{
 		}
 		view := &orderView{Order: o, Status: v.orderState(cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage), Edit: v.can("put-orders")}
 		view.Changes, view.Pay = v.open(&orderChangesPage), view.Pay && !v.stateDenied(cmp.Or(o.StateRead, o.State))
+		view.Elsewhere, view.MayRecord = v.elsewhereRows(o.PaidElsewhere), v.open(&paidElsewherePage)
 		unlisted := minorOf(types.Sum(o.Refunded))
 		for _, r := range o.Refunds {
 			view.Refunds = append(view.Refunds, refundRow{r.Reference, r.Money, v.at(r.At)})
@@ -143,6 +145,8 @@ type orderView struct {
 	Pager             *pager
 	Pay, Edit         bool // the person may
 	Changes           bool // the person may read who changed it
+	Elsewhere         []elsewhereRow
+	MayRecord         bool // what was paid elsewhere
 }
 
 type refundRow struct {

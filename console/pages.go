@@ -50,6 +50,8 @@ func table() []page {
 		orderChangesPage,
 		orderUploadPage,
 		orderEditPage,
+		paidElsewherePage,
+		elsewhereUploadPage,
 		recordsPage,
 		replayPage,
 		evidencePage,

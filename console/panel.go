@@ -21,11 +21,14 @@ const panelHeader = "Amends-Panel"
 var panelActions = map[string][]string{
 	"pay":    {"ask", "check", "not_received"},
 	"record": {"ask", "confirm", "resend", "cancel", "show"},
+
+	"paid_elsewhere": {"record"},
 }
 
 // panelOperations are those for which the panel's pages offer anything: see visit.can.
 var panelOperations = []string{
 	"get-order", "get-payout", "get-payout-limits", "check-payout", "request-payout", "confirm-payout", "resend-payout", "cancel-payout", "show-claim-link",
+	"record-paid-elsewhere",
 }
 
 // panelFrame serves the only page that other sites may frame.

@@ -154,6 +154,7 @@ type payView struct {
 	Elsewhere   []orderElsewhere
 	MayAdd      bool // an order by hand
 	Missing     *missingOrder
+	typing
 
 	Unit                                    *types.Money // has the currency of the amount
 	Account                                 accountFields
@@ -181,8 +182,10 @@ type payView struct {
 	Try         string         // an order to try with, in a demo
 
 	Compensated *choice
-	Awaited     *types.Payout // see awaitedOnOtherOrder
-	MayMark     bool          // the order's customer
+	Awaited     *types.Payout  // see awaitedOnOtherOrder
+	MayMark     bool           // the order's customer
+	Records     []elsewhereRow // of what was paid elsewhere
+	MayRecord   bool           // a further one
 
 	InPanel bool
 	History []recordRow // of the order, in the panel
@@ -246,7 +249,7 @@ func (p *payView) prepare(v *visit) error {
 		p.Lately = lately.Payouts
 		return err
 	}
-	order, err := p.order(v)
+	order, err := p.orderOrTyped(v)
 	if err != nil {
 		return err
 	}
@@ -260,6 +263,7 @@ func (p *payView) prepare(v *visit) error {
 	if articles := domain.Each(order.Articles); len(articles) > 1 {
 		p.Articles = articles
 	}
+	p.Records, p.MayRecord = v.elsewhereRows(order.PaidElsewhere), p.Typed == nil && v.open(&paidElsewherePage)
 	p.Compensated = v.compensated(p.OrderNo)
 	p.Awaited = v.awaitedOnOtherOrder(&order)
 	reasons, err := v.allowedReasons()
@@ -320,6 +324,9 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		if !person.Identifies(q.Customer) {
 			return q, v.wrongField("customer_account", "pay.customer.missing")
 		}
+	}
+	if p.Typed != nil {
+		q.Order, q.Customer = &types.OrderFacts{Total: *p.Typed, Customer: q.Customer}, ""
 	}
 	var err error
 	if q.Money, err = v.money(p.Amount); err != nil {

@@ -38,6 +38,9 @@ func (p *payView) find(v *visit) (only string, err error) {
 	case len(found.Orders) == 0 && len(p.Elsewhere) > 0:
 		return "", nil
 	case len(found.Orders) == 0:
+		if shown, err := p.showOffer(v); shown {
+			return "", err
+		}
 		p.Missing = v.missingOrder(p.OrderNo, found.UploadedAt)
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	case !p.Ambiguous && slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):

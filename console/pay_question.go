@@ -94,6 +94,9 @@ func (r *relation) Additional() string {
 // OnTop is the answer about the suspects.
 func (r *relation) OnTop() string { return strings.Join(numbersOf(r.Suspects), " ") }
 
+// SuspectsElsewhere reports whether the question begins with what was paid elsewhere.
+func (r *relation) SuspectsElsewhere() bool { return domain.IsElsewhereNo(r.Suspects[0].PayoutNo) }
+
 // IsOnTop reports whether that answer was given for all of them.
 func (r *relation) IsOnTop() bool { return slices.Equal(r.confirmed, numbersOf(r.Suspects)) }
 
@@ -132,7 +135,7 @@ func (p *payView) listEarlier(v *visit) error {
 	if p.offersReason() {
 		options = append(options, client.ForReason(p.Reason))
 	}
-	limits, err := v.merchant.PayoutLimits(v.Context(), p.OrderNo, domain.PayoutOfDispute(p.Case), options...)
+	limits, err := p.limits(v, domain.PayoutOfDispute(p.Case), options...)
 	if err != nil {
 		return err
 	}
@@ -172,6 +175,9 @@ func (p *payView) addSuspect(v *visit, no string) {
 	}
 	suspect := earlierPayout{Facts: no}
 	suspect.PayoutNo = no
+	if i := slices.IndexFunc(p.Records, func(r elsewhereRow) bool { return r.Number == no }); i >= 0 {
+		suspect.Facts = p.Records[i].Facts
+	}
 	found, err := v.merchant.Payout(v.Context(), no)
 	if err == nil && (!p.InPanel || v.panelCovers(found.OrderNo)) {
 		suspect = v.earlierPayout(found)

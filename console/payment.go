@@ -209,7 +209,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		}
 		view.Linked = strings.HasPrefix(w.Link, "https://")
 		view.Cancel = mine && w.For != "customer" && !view.Approve && v.can("cancel-payout")
-		if view.Approve {
+		if view.Approve && !hasTypedOrder(w.Over) { // the owner cannot request a payout on such an order
 			view.Less = v.payLessAddress(p.OrderNo, p.PayoutNo)
 		}
 	}

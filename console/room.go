@@ -52,7 +52,7 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, beca
 	if replaced != nil {
 		options = append(options, client.Replacing(replaced.PayoutNo), client.Because(string(because)))
 	}
-	limits, err := v.merchant.PayoutLimits(v.Context(), p.OrderNo, earlier, options...)
+	limits, err := p.limits(v, earlier, options...)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, beca
 	if r.Obstacle != nil || !p.offersReason() {
 		return r, nil
 	}
-	limits, err = v.merchant.PayoutLimits(v.Context(), p.OrderNo, earlier, append(options, client.ForReason(p.Reason))...)
+	limits, err = p.limits(v, earlier, append(options, client.ForReason(p.Reason))...)
 	if err != nil {
 		return nil, err
 	}

@@ -37,6 +37,7 @@ type taskRow struct {
 	Shown     string   // digest of Over
 	Rejection string   // see lastRejection
 	Closings  []string // see addClosings
+	Elsewhere []elsewhereRow
 	Pictures  []attachmentRow
 	Payout    *types.Payout // for what its approver should know about the account
 
@@ -90,6 +91,7 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	if t.Replaceable != "" && t.AllowanceLeft == nil && t.OrderNo != "" && v.open(&payPage) {
 		row.Again = payAgainAddress(t.OrderNo, t.PayoutNo)
 	}
+	row.Elsewhere = v.elsewhereRows(domain.Each(t.PaidElsewhere))
 	row.describe(v)
 	if t.Unpaid {
 		row.Tone, row.MayClose = "bad", v.mayClose(t.By)
@@ -105,7 +107,7 @@ func (r *taskRow) describe(v *visit) {
 		r.Decide, r.Shown = r.Yours && v.can("approve-payout"), r.Figures
 		if r.Blocked {
 			r.Why = v.say("todo.approval.blocked")
-		} else {
+		} else if !hasTypedOrder(over) { // the owner cannot request a payout on it
 			r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
 		}
 		r.Check = v.approversCheck(over)
@@ -139,8 +141,8 @@ func (r *taskRow) describe(v *visit) {
 		r.Why = r.Detail
 	case todo.Review:
 		r.Href = todoAddress + "#review"
-		if r.Detail == "paid_back" {
-			r.Why = v.say("todo.review.paid_back")
+		if r.Detail != "" {
+			r.Why = v.say("todo.review." + r.Detail)
 		}
 	case todo.Approved:
 		r.Tone = "good"

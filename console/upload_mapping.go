@@ -61,7 +61,7 @@ func (v *visit) optionFields(about string) (all []selectField) {
 		}
 		all = append(all, v.selected(optionPrefix+o.name, v.say("upload.option."+o.name), choices))
 	}
-	if about == columns.Orders {
+	if about != columns.Statement {
 		return all
 	}
 	automatic := keyValue{"", v.say("upload.automatic")}

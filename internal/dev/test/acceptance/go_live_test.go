@@ -90,6 +90,12 @@ func TestGoLiveInBrowser(t *testing.T) {
 	paid(simulated)
 	boss.open(console + "/edit/order")
 	boss.do("save", "order_no", "T1", "total", "300", "customer_account", "爱喝茶的猫")
+	boss.open(console + "/upload/paid-elsewhere")
+	boss.choose("历史赔付.csv", "订单号,金额,原因,方式\nt1,8,补差价,微信红包\n")
+	boss.do("preview")
+	boss.picture("past-payouts")
+	boss.do("import")
+	boss.see("#uploaded")
 
 	boss.open(console + "/platform/live")
 	boss.see("#obstacle")
@@ -134,6 +140,7 @@ func TestGoLiveInBrowser(t *testing.T) {
 	}
 	code.Store("")
 	boss.open(console + "/pay?order=T1")
+	boss.contains("#order", "微信红包")
 	boss.do("ask", "amount", "12.30", "reason", "shipping")
 	payout := boss.see("h1 small")
 	poll.Until(t, "the SMS arrives", func() bool { return code.Load() != "" })
@@ -158,6 +165,10 @@ func TestGoLiveInBrowser(t *testing.T) {
 	in.run("fsck")
 	in.run("backup", "sets")
 	in.run("restore", "sets", "--home", "restored", "--secrets", in.write("key.json", []byte(recoveryKey)))
+	var restored struct{ Compensated string }
+	if in.decode(&restored, "orders", "show", "T1", "--merchant", "shop", "--home", "restored"); restored.Compensated != "20.30" {
+		t.Errorf("the restored order has had %s", restored.Compensated)
+	}
 	in.must(filepath.WalkDir(in.home, func(name string, d fs.DirEntry, err error) error {
 		if err != nil || !d.Type().IsRegular() {
 			return nil // the service renames files meanwhile
