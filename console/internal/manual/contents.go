@@ -17,7 +17,7 @@ var readingOrder = []struct{ title, patterns string }{
 		operating/monitor.md operating/notices.md operating/recover.md operating/upgrade.md changelog.md operating/*`},
 	{"manual.reference", "reference/README.md reference/* *.md"},
 	{"manual.internals", "internals/*"},
-	{chineseGroup, "zh/start.md zh/guide.md zh/faq.md zh/books.md zh/install.md zh/live.md zh/rails.md zh/sms.md zh/backup.md zh/recover.md zh/*"},
+	{chineseGroup, "zh/start.md zh/guide.md zh/faq.md zh/books.md zh/install.md zh/history.md zh/live.md zh/rails.md zh/sms.md zh/backup.md zh/recover.md zh/*"},
 }
 
 const (

@@ -30,8 +30,8 @@ import (
 
 // guideSetups prepare what the commands in a section of docs/operating assume.
 var guideSetups = map[string]func(*guideShell){
-	"capacity.md/Throughput":         func(*guideShell) {},
-	"history.md/Import past payouts": (*guideShell).newLedger,
+	"capacity.md/Throughput":             func(*guideShell) {},
+	"history.md/Try limits on past data": (*guideShell).newLedger,
 	"backup.md/Continuous backup": func(g *guideShell) {
 		address := "'" + s3test.New(g.t).Address("amends") + "'"
 		g.replace("'s3://backups/amends?region=us-east-1'", address)
