@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
@@ -36,46 +35,6 @@ func (s *Registry) LookUp(ctx context.Context, merchant, text string) (*domain.O
 		return nil, &Ambiguous{found}
 	}
 	return s.lookUpExact(ctx, merchant, found[0])
-}
-
-// spelledOtherwise returns the stored main numbers that differ from a number at most in case, a leading # and
-// leading zeros. People leave those out, and spreadsheets drop zeros.
-func (s *Registry) spelledOtherwise(ctx context.Context, merchant, number string) (all []string, err error) {
-	const enough, mostZeros = 10, 8
-	store, ok := s.Orders.(privacy.OrderSearcher)
-	if !ok || number == "" {
-		return nil, nil
-	}
-	q := orders.Query{Merchant: merchant, AnyCase: number, Limit: enough}
-	for zeros, key := 0, spellingKey(number); zeros <= mostZeros && key != ""; zeros, key = zeros+1, "0"+key {
-		q.Numbers = append(q.Numbers, key, "#"+key)
-		if lower := strings.ToLower(key); lower != key {
-			q.Numbers = append(q.Numbers, lower, "#"+lower)
-		}
-	}
-	found, err := store.Search(ctx, q)
-	for i := range found {
-		all = append(all, found[i].ID)
-	}
-	return all, err
-}
-
-// AsShopSpells returns the number that an order which is not stored yet will most likely arrive under.
-func (s *Registry) AsShopSpells(ctx context.Context, merchant, text string) (string, error) {
-	number := pasted.OrderNumber(text)
-	store, ok := s.Orders.(privacy.OrderSearcher)
-	if !ok {
-		return number, nil
-	}
-	newest, err := store.Search(ctx, orders.Query{Merchant: merchant, Limit: 1})
-	if err != nil || len(newest) == 0 {
-		return number, err
-	}
-	number = strings.TrimPrefix(number, "#")
-	if strings.HasPrefix(newest[0].ID, "#") {
-		number = "#" + number
-	}
-	return number, nil
 }
 
 // lookUpExact asks the merchant's source, if there is one, and otherwise returns the stored order.

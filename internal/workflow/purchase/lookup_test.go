@@ -60,10 +60,10 @@ func TestLowerTotalIsARefundOfTheWholePurchase(t *testing.T) {
 func TestNumbersAsStaffSpellThem(t *testing.T) {
 	t.Parallel()
 	w := open(t)
-	for _, no := range []string{"#1002", "001003", "1004", "#1005", "01005"} {
+	for _, no := range []string{"#1002", "001003", "1004", "#1005", "01005", "01006", "001006", "#Ab7"} {
 		w.put(no, sale(no))
 	}
-	for typed, want := range map[string]string{"1002": "#1002", "1003": "001003", "#01004": "1004", "#1005": "#1005", "1005": "", "100": ""} {
+	for typed, want := range map[string]string{"1002": "#1002", "1003": "001003", "#01004": "1004", "1005": "#1005", "1006": "", "100": "", "aB7": "#Ab7"} {
 		if o, _ := w.agent.Order(w.ctx, typed); o.OrderNo != want {
 			t.Errorf("%s finds %q, want %q", typed, o.OrderNo, want)
 		}
