@@ -133,14 +133,19 @@ type BatchTerms struct {
 
 // TermsOf looks up a merchant's terms. Without a readable policy, the built-in reasons are known.
 func TermsOf(ctx context.Context, api *client.Client, m client.Merchant, profile types.MerchantProfile) (BatchTerms, error) {
-	var policy domain.Policy
+	policy, err := policyOf(ctx, api, profile)
+	return BatchTerms{domain.Currency(profile.Currency), policy.ReasonLabels, sync.OnceValue(func() []string { return PayeeKinds(ctx, m) })}, err
+}
+
+// policyOf is empty if the merchant's policy is not published, or the caller may not read it.
+func policyOf(ctx context.Context, api *client.Client, profile types.MerchantProfile) (policy domain.Policy, _ error) {
 	published, err := api.Policy(ctx, profile.Policy)
 	if err == nil {
 		err = json.Unmarshal(published.Policy, &policy)
 	} else if profile.Policy == "" || hasStatus(err, http.StatusNotFound, http.StatusForbidden) {
 		err = nil
 	}
-	return BatchTerms{domain.Currency(profile.Currency), policy.ReasonLabels, sync.OnceValue(func() []string { return PayeeKinds(ctx, m) })}, err
+	return policy, err
 }
 
 // PayeeKinds are the kinds of account that a merchant's rails pay; none if that is not known. An older

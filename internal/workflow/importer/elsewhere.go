@@ -60,6 +60,9 @@ type Elsewhere struct {
 
 	unread []yamlnode.Mistake // one for each other row
 	unpaid int                // rows whose status says that nothing was paid
+
+	policy  domain.Policy
+	reasons map[string]string // by cell: a file has few, and each takes a search through every language
 }
 
 // ElsewhereRow is a row that could be read.
@@ -74,7 +77,7 @@ func ReadElsewhere(ctx context.Context, api *client.Client, m client.Merchant, i
 	if err != nil {
 		return nil, err
 	}
-	terms, err := TermsOf(ctx, api, m, about.Profile)
+	policy, err := policyOf(ctx, api, about.Profile)
 	if err != nil {
 		return nil, err
 	}
@@ -86,16 +89,15 @@ func ReadElsewhere(ctx context.Context, api *client.Client, m client.Merchant, i
 	if err != nil {
 		return nil, zoneError(err)
 	}
-	e := &Elsewhere{Currency: terms.Currency}
+	e := &Elsewhere{Currency: domain.Currency(about.Profile.Currency), policy: policy, reasons: map[string]string{}}
 	if e.Zone, err = in.Zone(own); err != nil {
 		return nil, zoneError(err)
 	}
-	e.add(rows, terms, own)
+	e.add(rows, own)
 	return e, nil
 }
 
-func (e *Elsewhere) add(rows []Row, terms BatchTerms, merchantZone *time.Location) {
-	reasons := map[string]string{} // by cell: a file has few, and each takes a search through every language
+func (e *Elsewhere) add(rows []Row, merchantZone *time.Location) {
 	alike := map[[2]string]int{}
 	for _, r := range rows {
 		if status := strings.ToLower(r.Text("status")); slices.ContainsFunc(unpaidWords, func(word string) bool { return strings.Contains(status, word) }) {
@@ -109,10 +111,6 @@ func (e *Elsewhere) add(rows []Row, terms BatchTerms, merchantZone *time.Locatio
 			e.unread = append(e.unread, flaws[0].Mistake)
 			continue
 		}
-		if _, known := reasons[row.Reason]; !known && row.Reason != "" {
-			reasons[row.Reason] = terms.reason(row.Reason)
-		}
-		row.Reason = reasons[row.Reason]
 		if row.External == "" {
 			row.External = numbered(alike, row.OrderNo, ElsewhereReference(cmp.Or(row.PaidAt, &time.Time{}).In(merchantZone), row.Money, row.Reason))
 		}
@@ -130,14 +128,10 @@ func numbered(seen map[[2]string]int, orderNo, reference string) string {
 	return reference + " #" + strconv.Itoa(seen[key])
 }
 
-// read leaves the reason as it is written.
 func (e *Elsewhere) read(r Row) (row types.PaidElsewhereRow) {
-	row.OrderNo, row.Reason, row.External = r.ID("order_no"), r.OneLine("reason"), r.ID("external")
+	row.OrderNo, row.Reason, row.External = r.ID("order_no"), e.reason(r), r.ID("external")
 	if row.OrderNo == "" {
 		r.fault("order_no", fault.New("cell.empty", "field", "order_no"))
-	}
-	if len(row.Reason) > domain.MaxReasonBytes {
-		r.Errorf("reason", "%s", r.Say("elsewhere.row.reason", "text", row.Reason))
 	}
 	if said := r.Currency(e.Currency, "amount"); said != e.Currency {
 		r.fault("currency", fault.New("batch.currency", "said", string(said), "currency", string(e.Currency)))
@@ -153,4 +147,20 @@ func (e *Elsewhere) read(r Row) (row types.PaidElsewhereRow) {
 	note := []rune(columns.OneLine(r.Note("note")))
 	row.Note = string(note[:min(len(note), domain.MaxWhyChars)])
 	return row
+}
+
+// reason returns the code of a row's reason. A policy that lists no reasons would accept any word, but no request
+// would then match it.
+func (e *Elsewhere) reason(r Row) string {
+	text := r.OneLine("reason")
+	code, found := e.reasons[text]
+	if !found && text != "" {
+		code = BatchTerms{ReasonLabels: e.policy.ReasonLabels}.reason(text)
+		e.reasons[text] = code
+	}
+	_, labelled := e.policy.ReasonLabels[code]
+	if text != "" && !labelled && !slices.Contains(Reasons, code) && !slices.Contains(e.policy.ReasonsAllowed, code) {
+		r.Errorf("reason", "%s", r.Say("elsewhere.row.reason", "text", text))
+	}
+	return code
 }

@@ -108,3 +108,15 @@ func TestElsewhereOfAPartCountsOnce(t *testing.T) {
 	s.send(file, importer.ElsewhereAction{Withdraw: true})
 	s.wantCompensated("main", "0.00")
 }
+
+func TestElsewhereReasonUnderAPolicyWithoutAList(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	_, err := s.As(apitest.Platform).PublishPolicy(t.Context(), "standard", types.Policy(`{"reason_labels":{"late":"晚到"}}`))
+	s.check(err)
+	r := s.send("order_no,amount,reason\no1,1,补差价\no1,2,晚到\no1,4,心情好\n", importer.ElsewhereAction{})
+	if len(r.Failures) != 1 || r.Failures[0].Line != 4 {
+		t.Errorf("%+v", r)
+	}
+	s.wantCompensated("o1", "3.00")
+}
