@@ -1,6 +1,8 @@
 package orders
 
 import (
+	"errors"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -124,4 +126,37 @@ func TestUpdateKeepsTheStateAndDatesThatItOmits(t *testing.T) {
 		check(t, after(bare), "locked", earlier)
 		check(t, after(whole), "completed", later)
 	})
+}
+
+func TestOmittedRefundStaysInItsCurrency(t *testing.T) {
+	known := revised("paid", 75, "1", time.Time{})
+	for currency, want := range map[domain.Currency]domain.Money{known.Total.Currency: known.Refunded, "JPY": {}} {
+		stated := domain.OrderFacts{Version: "2", Total: domain.Money{Minor: 80, Currency: currency}}
+		if got := Latest(&stated, &known, later, nil); got.Refunded != want {
+			t.Errorf("%s: got %v, want %v", currency, got.Refunded, want)
+		}
+	}
+}
+
+func TestWhatAnUndatedRequestReportsOutlastsEarlierUpdates(t *testing.T) {
+	var never time.Time
+	for name, c := range map[string]struct {
+		reported  domain.OrderFacts
+		inRequest bool
+		kept      bool
+	}{
+		"a refund":        {revised("paid", 75, "", never), true, true},
+		"a cancellation":  {revised("cancelled", 0, "", never), true, true},
+		"an undated file": {revised("cancelled", 75, "", never), false, false},
+	} {
+		f, err := OpenFile(filepath.Join(t.TempDir(), "orders.db"))
+		succeed(t, err)
+		_, err = f.MergeFrom(t.Context(), "m", Origin{Now: later, InRequest: c.inRequest}, Patch{Facts: c.reported})
+		succeed(t, err)
+		done, err := f.MergeFrom(t.Context(), "m", Origin{Now: later}, Patch{Facts: revised("paid", 0, "", later.Add(-time.Hour))})
+		succeed(t, errors.Join(err, f.Close()))
+		if kept := len(done.Protected) > 0; kept != c.kept {
+			t.Errorf("%s: kept %t", name, kept)
+		}
+	}
 }

@@ -4,7 +4,10 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
 func TestLookUpFindsTheMainOrder(t *testing.T) {
@@ -67,5 +70,49 @@ func TestNumbersAsStaffSpellThem(t *testing.T) {
 		if o, _ := w.agent.Order(w.ctx, typed); o.OrderNo != want {
 			t.Errorf("%s finds %q, want %q", typed, o.OrderNo, want)
 		}
+	}
+}
+
+func TestOrderThatOnlyTheLedgerKnows(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	paid := types.PaidElsewhereRequest{Money: yuan(8), External: "packet"}
+	if _, err := w.platform.RecordPaidElsewhere(w.ctx, "a", paid); !client.IsNotFound(err) {
+		t.Errorf("before its refund: %v", err)
+	}
+	w.must(w.platform.ObserveRefund(w.ctx, "a", types.Refund{Money: yuan(5), Reference: "r1"}))
+	w.must(w.platform.RecordPaidElsewhere(w.ctx, "a", paid))
+}
+
+func TestBatchDoesNotFetchWhatItHadNoTimeFor(t *testing.T) {
+	t.Parallel()
+	var registry purchase.Registry
+	_, err := registry.LookUp(registry.Prefetch(t.Context(), "m1", nil), "m1", "a")
+	if failure, _ := errors.AsType[*purchase.SourceError](err); failure == nil || failure.Kind != purchase.SourceUnavailable {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestParcelOfAnErasedCustomerFindsNothing(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	shared := types.OrderPut{OrderNo: "a", OrderFacts: sale("a", func(o *types.OrderFacts) { o.TrackingNumbers = &[]string{"SF1"} })}
+	w.must(w.As(apitest.Platform).Merchant("-").PutOrders(w.ctx, []types.OrderPut{shared}))
+	other := types.MerchantPut{Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "other", Phone: "+8613600136000"}}
+	w.must(w.As(apitest.Platform).Merchant("m2").Put(w.ctx, other))
+	w.must(w.agent.Order(w.ctx, "SF1"))
+	w.must(w.As(apitest.Auditor).Merchant("m1").ErasePerson(w.ctx, types.PersonRequest{PersonQuery: types.PersonQuery{Account: "buyer-a"}, Why: "asked"}))
+	if _, err := w.agent.Order(w.ctx, "SF1"); !client.IsNotFound(err) {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestPartIsNotPayableWithoutItsMainOrderAtTheSource(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.put("main", sale("a", listing("part")))
+	w.atSource.Store(&types.OrderPut{OrderNo: "part", OrderFacts: sale("a")})
+	if o, err := w.agent.Order(w.ctx, "part"); !client.IsNotFound(err) {
+		t.Errorf("got %s, %v", o.OrderNo, err)
 	}
 }
