@@ -107,7 +107,7 @@ func (p *paidElsewhereView) record(v *visit) error {
 	if err != nil {
 		return v.wrongField("day", "paid_elsewhere.day.wrong")
 	}
-	paid.PaidAt, paid.External = &day, importer.ElsewhereReference(day, money, paid.Reason)
+	paid.PaidAt, paid.External = &day, importer.ElsewhereReference(p.OrderNo, p.Day, money, paid.Reason)
 	answer, err := v.merchant.RecordPaidElsewhere(v.Context(), p.OrderNo, paid, v.key(""))
 	if rejectsField(err, "paid_at") {
 		return v.wrongField("day", "paid_elsewhere.day.wrong")

@@ -7310,8 +7310,8 @@ components:
           type: string
         problem:
           $ref: "#/components/schemas/Problem"
-        same_amount:
-          description: Whether the order has a payout or a refund total of the same amount, which may be the same money
+        similar:
+          description: Whether the order has a payout or a refund total of the same amount, or a record of the same amount or time, which may be the same money
           type: boolean
       required:
         - changed
@@ -10357,7 +10357,7 @@ components:
           maxItems: 100
           type: array
         paid_elsewhere:
-          description: The part of order_other_payouts that the ledger did not pay
+          description: For an approval, a claim, an unpaid payout or a rest, the order's compensations that the ledger did not pay
           items:
             $ref: "#/components/schemas/PaidElsewhere"
           maxItems: 1000
@@ -14734,7 +14734,7 @@ components:
           maxItems: 100
           type: array
         paid_elsewhere:
-          description: The part of order_other_payouts that the ledger did not pay
+          description: For an approval, a claim, an unpaid payout or a rest, the order's compensations that the ledger did not pay
           items:
             $ref: "#/components/schemas/PaidElsewhere"
           maxItems: 1000

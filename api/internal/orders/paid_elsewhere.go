@@ -148,7 +148,7 @@ func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.Pa
 		return withdrawalOf(&cost, domain.ElsewhereNo(row.External)), nil
 	}
 	command, err := recordOf(&cost, &row.PaidElsewhereRequest)
-	result.SameAmount = cost.HasAmount(command.Money.Minor)
+	result.Similar = cost.Resembles(command.Money.Minor, command.PaidAt)
 	return command, err
 }
 

@@ -40,7 +40,7 @@ func (a *app) paidElsewhereAdd() *cobra.Command {
 			return err
 		}
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
-			err := completePaidElsewhere(s, &paid, amount, day)
+			err := completePaidElsewhere(s, &paid, order, amount, day)
 			return call.Command{Type: domain.RecordPaidElsewhere{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.Receipt(s.ThisMerchant.RecordPaidElsewhere(ctx, order, paid, o...))
 			}}, err
@@ -50,20 +50,19 @@ func (a *app) paidElsewhereAdd() *cobra.Command {
 }
 
 // completePaidElsewhere adds what depends on the merchant's currency and zone.
-func completePaidElsewhere(s *call.Session, paid *types.PaidElsewhereRequest, amount, day string) (err error) {
+func completePaidElsewhere(s *call.Session, paid *types.PaidElsewhereRequest, order, amount, day string) (err error) {
 	paid.Money, err = s.Amount(amount)
 	if err != nil {
 		return err
 	}
-	var at time.Time
 	if day != "" {
-		at, err = time.ParseInLocation(time.DateOnly, day, s.Zone)
+		at, err := time.ParseInLocation(time.DateOnly, day, s.Zone)
 		if err != nil {
 			return problem.Usage("invalid --paid-on %s: use a day such as 2026-03-01", day)
 		}
 		paid.PaidAt = &at
 	}
-	paid.External = cmp.Or(paid.External, importer.ElsewhereReference(at, paid.Money, paid.Reason))
+	paid.External = cmp.Or(paid.External, importer.ElsewhereReference(order, day, paid.Money, paid.Reason))
 	return nil
 }
 

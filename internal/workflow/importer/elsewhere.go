@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 	"github.com/amends-ledger/amends/internal/yamlnode"
@@ -22,8 +24,9 @@ const maxElsewhereRows = 200_000
 // ElsewhereForm describes a table of compensations that the ledger did not pay.
 var ElsewhereForm = Form{About: columns.Elsewhere, Most: maxElsewhereRows, Fields: []columns.Field{
 	withSynonyms(Field("order_no", columns.Reference, true), "订单编号", "訂單編號", "主订单编号", "order number", "order id", "order", "订单", "訂單", "单号", "單號"),
-	withSynonyms(Field("amount", columns.Amount, true),
-		"打款金额", "打款金額", "赔付金额", "賠付金額", "补偿金额", "補償金額", "红包金额", "紅包金額", "退款金额", "退款金額", "compensation", "refund amount", "amount paid"),
+	withSynonyms(Field("amount", columns.Amount, true), append(
+		inYuan("打款金额", "打款金額", "赔付金额", "賠付金額", "补偿金额", "補償金額", "红包金额", "紅包金額", "金额", "金額", "退款金额", "退款金額"),
+		"compensation", "refund amount", "amount paid")...),
 	withSynonyms(Field("reason", columns.Text, false, "reason_label"), "原因", "赔付原因", "賠付原因", "补偿原因", "補償原因", "退款原因", "赔付类型", "賠付類型", "打款类型", "打款類型", "refund reason"),
 	withSynonyms(Field("paid_at", columns.Time, false),
 		"打款时间", "打款時間", "打款日期", "赔付时间", "賠付時間", "赔付日期", "賠付日期", "日期", "时间", "時間", "申请时间", "申請時間", "date", "paid on", "refund date", "requested_at", "at"),
@@ -34,22 +37,24 @@ var ElsewhereForm = Form{About: columns.Elsewhere, Most: maxElsewhereRows, Field
 }}
 
 func withSynonyms(f columns.Field, headings ...string) columns.Field {
-	f.Synonyms = headings
+	f.Synonyms = slices.Concat(headings, translations("upload.field."+f.Name))
 	return f
 }
 
-// unpaidWords are in the status of a payment that the customer does not have.
-var unpaidWords = strings.Fields(`fail cancel reject refus declin expir return unpaid void
-	失败 失敗 取消 拒绝 拒絕 驳回 駁回 过期 過期 退回 关闭 關閉 撤销 撤銷 作废 作廢 未打款 未付`)
+// inYuan adds each heading with its unit.
+func inYuan(headings ...string) (all []string) {
+	for _, heading := range headings {
+		all = append(all, heading, heading+"(元)")
+	}
+	return all
+}
 
 // ElsewhereReference stands in for the number of a compensation that has none, so that every entrance recognizes
-// the same one. paidAt is in the merchant's zone, and may be zero.
-func ElsewhereReference(paidAt time.Time, money types.Money, reason string) string {
-	day := ""
-	if !paidAt.IsZero() {
-		day = paidAt.Format(time.DateOnly)
-	}
-	return strings.TrimSpace(day + " " + money.Amount + " " + reason)
+// the same one. day may be empty.
+func ElsewhereReference(orderNo, day string, money types.Money, reason string) string {
+	const orderRunes = 32 // of its end, so that the whole fits a reference
+	order := []rune(strings.ToUpper(strings.TrimLeft(pasted.OrderNumber(orderNo), "#0")))
+	return strings.Join(strings.Fields(string(order[max(0, len(order)-orderRunes):])+" "+day+" "+money.Amount+" "+reason), " ")
 }
 
 // Elsewhere is a table of compensations that the ledger did not pay.
@@ -98,37 +103,43 @@ func ReadElsewhere(ctx context.Context, api *client.Client, m client.Merchant, i
 }
 
 func (e *Elsewhere) add(rows []Row, merchantZone *time.Location) {
-	alike := map[[2]string]int{}
+	alike := map[string]int{}
 	for _, r := range rows {
-		if status := strings.ToLower(r.Text("status")); slices.ContainsFunc(unpaidWords, func(word string) bool { return strings.Contains(status, word) }) {
+		if isUnpaid(r.Text("status")) {
 			e.unpaid++
 			continue
 		}
 		var flaws []flaw
 		r.flaws = &flaws
-		row := e.read(r)
+		row, day := e.read(r, merchantZone)
 		if len(flaws) > 0 {
 			e.unread = append(e.unread, flaws[0].Mistake)
 			continue
 		}
 		if row.External == "" {
-			row.External = numbered(alike, row.OrderNo, ElsewhereReference(cmp.Or(row.PaidAt, &time.Time{}).In(merchantZone), row.Money, row.Reason))
+			row.External = numbered(alike, ElsewhereReference(row.OrderNo, day, row.Money, row.Reason))
 		}
 		e.Rows = append(e.Rows, ElsewhereRow{row, r})
 	}
 }
 
-// numbered tells equal rows of an order apart. Each is a payment, and a longer file numbers them alike.
-func numbered(seen map[[2]string]int, orderNo, reference string) string {
-	key := [2]string{strings.ToUpper(strings.TrimLeft(orderNo, "#0")), reference}
-	seen[key]++
-	if seen[key] == 1 {
+// numbered tells equal rows apart. Each is a payment, and a longer file numbers them alike.
+func numbered(seen map[string]int, reference string) string {
+	seen[reference]++
+	if seen[reference] == 1 {
 		return reference
 	}
-	return reference + " #" + strconv.Itoa(seen[key])
+	return reference + " #" + strconv.Itoa(seen[reference])
 }
 
-func (e *Elsewhere) read(r Row) (row types.PaidElsewhereRow) {
+// dayWithoutYear is a date such as 12月22日. No year is guessed: the text goes into the note.
+var dayWithoutYear = regexp.MustCompile(`^\d{1,2}[月/-]\d{1,2}[日号號]?$`)
+
+// read also returns the row's day, for its reference.
+func (e *Elsewhere) read(r Row, merchantZone *time.Location) (row types.PaidElsewhereRow, day string) {
+	if status := r.Text("status"); status != "" && !isPaid(status) {
+		r.Errorf("status", "%s", r.Say("elsewhere.row.status", "text", status))
+	}
 	row.OrderNo, row.Reason, row.External = r.ID("order_no"), e.reason(r), r.ID("external")
 	if row.OrderNo == "" {
 		r.fault("order_no", fault.New("cell.empty", "field", "order_no"))
@@ -141,12 +152,14 @@ func (e *Elsewhere) read(r Row) (row types.PaidElsewhereRow) {
 		r.fault("amount", fault.New("amount.zero", "text", strconv.Quote(r.Text("amount"))))
 	}
 	row.Money = WireMoney(money)
-	if at := r.moment("paid_at", e.Zone); !at.IsZero() {
-		row.PaidAt = &at
-	}
 	note := []rune(columns.OneLine(r.Note("note")))
+	if text := r.Text("paid_at"); dayWithoutYear.MatchString(text) {
+		day, note = text, []rune(strings.TrimSpace(string(note)+" "+text))
+	} else if at := r.moment("paid_at", e.Zone); !at.IsZero() {
+		row.PaidAt, day = &at, at.In(merchantZone).Format(time.DateOnly)
+	}
 	row.Note = string(note[:min(len(note), domain.MaxWhyChars)])
-	return row
+	return row, day
 }
 
 // reason returns the code of a row's reason. A policy that lists no reasons would accept any word, but no request

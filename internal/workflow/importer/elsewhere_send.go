@@ -30,9 +30,9 @@ type ElsewhereResult struct {
 	Unpaid    int `json:"unpaid"`    // skipped for their status
 	Failed    int `json:"failed"`
 
-	Failures   []yamlnode.Mistake `json:"-"` // by line
-	SameAmount []yamlnode.Mistake `json:"-"` // changed rows that may be a known payout or refund
-	Indexes    []int              `json:"-"` // of the changed rows
+	Failures []yamlnode.Mistake `json:"-"` // by line
+	Similar  []yamlnode.Mistake `json:"-"` // changed rows that may be a known payout, refund or record
+	Indexes  []int              `json:"-"` // of the changed rows
 }
 
 // Send records or withdraws the rows. After an error, the result has what was done until then.
@@ -82,8 +82,8 @@ func (r *ElsewhereResult) count(index int, row *ElsewhereRow, result *types.Paid
 	default:
 		r.Unchanged++
 	}
-	if result.Changed && result.SameAmount {
-		r.SameAmount = append(r.SameAmount, row.at("amount", row.row.Say("elsewhere.row.same_amount", "order", result.OrderNo)))
+	if result.Changed && result.Similar {
+		r.Similar = append(r.Similar, row.at("amount", row.row.Say("elsewhere.row.similar", "order", result.OrderNo)))
 	}
 }
 

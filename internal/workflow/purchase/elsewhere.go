@@ -3,6 +3,7 @@ package purchase
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -52,10 +53,14 @@ func (c *Cost) OrderOfRecord(number string) string {
 	return c.Numbers[0]
 }
 
-// HasAmount reports whether the purchase's refunds, or one of its payouts, come to exactly this much. A record of
-// that amount may be the same money.
-func (c *Cost) HasAmount(minor int64) bool {
-	return c.Refunded == minor || slices.ContainsFunc(c.Payouts, func(p domain.OrderPayout) bool { return p.Amount == minor })
+// Resembles reports whether a compensation may be money that the purchase counts already: its refunds, a payout,
+// or the record of a row that was edited since. paidAt may be zero.
+func (c *Cost) Resembles(minor int64, paidAt time.Time) bool {
+	sameAmount := func(p domain.OrderPayout) bool { return p.Amount == minor }
+	sameRow := func(e Elsewhere) bool {
+		return e.Amount == minor || !paidAt.IsZero() && e.Elsewhere.PaidAt.Equal(paidAt)
+	}
+	return c.Refunded == minor || slices.ContainsFunc(c.Payouts, sameAmount) || slices.ContainsFunc(c.Elsewhere, sameRow)
 }
 
 // CostOfTyped returns the cost of the purchase that a typed number means, and its facts. Those are nil if only

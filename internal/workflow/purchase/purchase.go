@@ -108,6 +108,16 @@ func (f Finder) OfPayout(ctx context.Context, merchant, number string) (*domain.
 	return Under(number, facts), err
 }
 
+// Counting returns the facts of the stored purchase that counts the payouts under a number. They are nil if none
+// does, as for a parcel's number, or if it cannot be read.
+func (f Finder) Counting(ctx context.Context, merchant, number string) *domain.OrderFacts {
+	all, exact, err := f.Find(ctx, merchant, number)
+	if err != nil || len(all) == 0 || !exact && !slices.Contains(all[0].Listed, number) {
+		return nil
+	}
+	return &all[0].OrderFacts
+}
+
 // WithParts adds to some numbers all others under which their purchases may have payouts.
 func (f Finder) WithParts(ctx context.Context, merchant string, numbers []string) ([]string, error) {
 	file, ok := f.Orders.(*orders.File)
