@@ -205,7 +205,11 @@ func TestAgentPaysAnOrderThatSheTypes(t *testing.T) {
 		return payoutAt(asked)
 	}
 	confirmed, contradicted := pay("7001", "6200000000000013"), pay("7002", "6200000000000021")
-	s.wang.get(todoAddress).lacks(t, confirmed, contradicted)
+	parcel := pay("SF7003", "6200000000000039")
+	s.must(nil, s.platform().PutOrder(t.Context(), "7003", types.OrderFacts{Customer: "buyer-SF7003", Total: apitest.CNY("128.00"), TrackingNumbers: &[]string{"SF7003"}}))
+	s.wang.get(todoAddress).lacks(t, confirmed, contradicted, parcel)
+	s.amy.act(Root+"/pay", "check", "order", "7003", "amount", "9", "reason", "shipping", "payee", "6200000000000039 林梅").has(t, `name="additional_to" value="`+parcel)
+	s.wang.get(payAgainAddress("7001", confirmed)).lacks(t, fragment("refusal.REPLACEMENT_FORBIDDEN/unrelated.what"))
 	s.amy.get(Root+"/pay?order=7001").has(t, `id="type-order"`, `value="128.00"`)
 
 	s.addOrderWithoutAccount("7001", "buyer-7001")
@@ -216,4 +220,13 @@ func TestAgentPaysAnOrderThatSheTypes(t *testing.T) {
 		t.Errorf("%d rows say that the customer differs", n)
 	}
 	s.amy.act(Root+"/pay", "check", "order", "7001", "amount", "8", "reason", "shipping").has(t, english("pay.unpaid"))
+}
+
+func TestUnpaidRowShowsTheRecord(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "8.00", "6200000000000013", "PAID")
+	s.must(s.platform().ResolvePayout(t.Context(), no, types.Outcome{Outcome: "returned", Code: "account_closed", Evidence: "a letter from the bank"}))
+	s.must(s.owner().RecordPaidElsewhere(t.Context(), "r1", types.PaidElsewhereRequest{Money: apitest.CNY("8.00"), External: "p1", Note: "red packet"}))
+	s.wang.get(todoAddress).has(t, english("todo.at_risk"), "¥8.00 · red packet")
 }

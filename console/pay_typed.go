@@ -34,8 +34,7 @@ func (p *payView) orderOrTyped(v *visit) (types.Order, error) {
 		return order, err
 	}
 	limits, _ := v.merchant.PayoutLimits(v.Context(), p.OrderNo, "") // without them, the order stays as it was found
-	isMissing := slices.ContainsFunc(limits.Obstacles, func(f types.Failure) bool { return f.Rule == string(domain.RuleOrderMissing) })
-	if limits.TypedOrderNo == "" || knownByPayouts && !isMissing {
+	if limits.TypedOrderNo == "" || knownByPayouts && !slices.ContainsFunc(limits.Obstacles, isOrderMissing) {
 		return order, err
 	}
 	total, wrong := v.money(v.FormValue("order_total"))
@@ -46,6 +45,8 @@ func (p *payView) orderOrTyped(v *visit) (types.Order, error) {
 	p.Typed, p.OrderNo = &total, limits.TypedOrderNo
 	return p.typedOrder(v)
 }
+
+func isOrderMissing(f types.Failure) bool { return f.Rule == string(domain.RuleOrderMissing) }
 
 // offerTyping suggests the total of an earlier request, which may be nil.
 func (p *payView) offerTyping(v *visit, earlier *types.Money) {

@@ -139,7 +139,11 @@ func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 	}
 	if len(limits.Obstacles) > 0 {
 		r.Obstacle = &problemBox{Title: v.say("pay.impossible")}
-		for _, f := range limits.Obstacles {
+		obstacles := limits.Obstacles
+		if i := slices.IndexFunc(obstacles, isOrderMissing); i >= 0 { // the others may only follow from that
+			obstacles = obstacles[i : i+1]
+		}
+		for _, f := range obstacles {
 			r.usedUp = r.usedUp || limitsResend(f)
 			box := v.rule(&f)
 			if limit, used, isAmount := figures(&f, currency); isAmount && f.Asked != "" {

@@ -101,10 +101,11 @@ func (t speaker) variant(f domain.Failure) string {
 	case domain.RuleReferenceBooked:
 		return base // its name is the user's reference, which selects no text
 	case domain.RuleDuplicateSuspected, domain.RuleReplacementAtRisk:
-		if domain.IsElsewhereNo(f.Earlier) && name == "order_and_reason" {
+		if domain.IsElsewhereNo(f.Earlier) && name == "paid_meanwhile" { // an approver decides
+			base = string(domain.RuleReplacementAtRisk)
+		}
+		if domain.IsElsewhereNo(f.Earlier) {
 			name = "elsewhere"
-		} else if domain.IsElsewhereNo(f.Earlier) {
-			return string(domain.RuleReplacementAtRisk) + "/elsewhere" // an approver decides
 		}
 	case domain.RuleLimitAbovePolicy:
 		if strings.Trim(f.Limit, "0.") == "" && name != "sms_cover_max" {

@@ -26,6 +26,7 @@ func TestRequestsBesidePostageAndRecordsAreDecidedAgain(t *testing.T) {
 	s.refuse(terms(postage, 3_00, first), domain.RuleOrderAmountExceeded)
 	s.do(owner, domain.RecordPaidElsewhere{OrderNo: "o1", Money: cny(5_00), Reason: "quality", External: "packet"}, "PaidElsewhereRecorded")
 	s.refuse(terms("quality", 4_00), domain.RuleDuplicateSuspected)
+	s.refuse(terms("other", 5_00), domain.RuleDuplicateSuspected)
 	s.refuse(terms("other", 15_01), domain.RuleOrderAmountExceeded)
 	s.pay(terms("quality", 15_00, domain.ElsewhereNo("packet")))
 

@@ -80,6 +80,7 @@ func OpenAlone(m *domain.Merchant, payout string, next []eventstore.Recorded) (*
 // await review only how many there are.
 func withoutOtherPayouts(a *domain.Account, events []eventstore.Recorded) *domain.Account {
 	own := *a
+	own.Typed = nil
 	if a.Cover != nil && placeholders(events)(a.Cover.Challenge) != a.Cover.Challenge {
 		own.Cover = nil
 	}

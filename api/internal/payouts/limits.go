@@ -74,7 +74,7 @@ func (s *Handlers) assumeTypedOrder(ctx context.Context, c *route.Call, in *limi
 	if c.Automated() || c.Principal.Role != domain.RoleAgent {
 		return "", nil
 	}
-	number, err := s.Preparer.TypedOrderNo(ctx, c.Merchant, c.Actor, in.Order)
+	number, err := s.Preparer.TypedOrderNo(ctx, c.Merchant, in.Order)
 	if err != nil || number == "" || in.Total == "" {
 		return number, err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 )
 
 func checkCode(t *testing.T, err error, want string) {
@@ -31,4 +32,30 @@ func TestCustomerWhoIsNotTheOrdersIsRefused(t *testing.T) {
 	q := types.PayoutRequest{OrderNo: "r1", Customer: "rose", Reason: "quality", Money: apitest.CNY("5.00")}
 	_, err := w.As(apitest.Agent).Merchant("m1").RequestPayout(t.Context(), q)
 	checkCode(t, err, "ORDER_CUSTOMER_MISMATCH")
+}
+
+func TestRefusalListsEachEarlierPayoutOnceAndNoRecord(t *testing.T) {
+	t.Parallel()
+	w, ctx := openShopWith(t, sandboxOnly{}, false), t.Context()
+	putOrder(t, w, "lily", "")
+	owner, q := w.As(apitest.Owner).Merchant("m1"), types.PayoutRequest{OrderNo: "r1", Reason: "quality", Money: apitest.CNY("5.00")}
+	first, err := owner.RequestPayout(ctx, q)
+	check(t, err)
+	_, err = owner.RecordPaidElsewhere(ctx, "r1", types.PaidElsewhereRequest{Money: q.Money, Reason: "other", External: "packet"})
+	check(t, err)
+	for _, q.Replaces = range []string{"", first.Value.PayoutNo} {
+		_, err = owner.RequestPayout(ctx, q)
+		p, _ := errors.AsType[*types.Problem](err)
+		if p == nil || len(p.EarlierPayouts) != 1 || p.EarlierPayouts[0].PayoutNo != first.Value.PayoutNo {
+			t.Errorf("replacing %q: %+v", q.Replaces, p)
+		}
+	}
+}
+
+func TestMaskedCustomerOfAStatedOrderIsNobody(t *testing.T) {
+	t.Parallel()
+	w := openShopWith(t, sandboxOnly{}, false)
+	q := types.PayoutRequest{OrderNo: "r1", Order: &types.OrderFacts{Customer: "l**", Total: apitest.CNY("80.00")}, Reason: "quality", Money: apitest.CNY("5.00")}
+	_, err := w.As(apitest.Platform).Merchant("m1").RequestPayout(t.Context(), q, client.As("agent/amy"))
+	checkCode(t, err, "CUSTOMER_MISSING")
 }

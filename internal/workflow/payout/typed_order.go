@@ -11,10 +11,10 @@ import (
 // ErrCannotType is the error for an order that an agent may not type.
 var ErrCannotType = errors.New("an agent can supply only the total and customer of an unknown order, under the policy key typed_orders")
 
-// TypedOrderNo returns the number under which an actor may type an order, or "". The ledger judges the policy
+// TypedOrderNo returns the number under which an agent may type an order, or "". The ledger judges the policy
 // too, but cannot know that the order is unknown.
-func (p *Preparer) TypedOrderNo(ctx context.Context, merchant string, actor domain.Actor, text string) (string, error) {
-	if actor.Role != domain.RoleAgent || p.Purchases.HasSource(merchant) {
+func (p *Preparer) TypedOrderNo(ctx context.Context, merchant, text string) (string, error) {
+	if p.Purchases.HasSource(merchant) {
 		return "", nil
 	}
 	policy, err := workflow.Policy(ctx, p.Ledger, merchant)
@@ -31,7 +31,7 @@ func (p *Preparer) TypedOrderNo(ctx context.Context, merchant string, actor doma
 // takeTypedOrder sets the order and its customer. It stores no order: one with a customer that is spelled
 // otherwise would stay apart from the purchase that later lists it, which could then be paid again.
 func (s *preparation) takeTypedOrder(ctx context.Context) error {
-	number, err := s.TypedOrderNo(ctx, s.Merchant, s.Actor, s.Terms.OrderNo)
+	number, err := s.TypedOrderNo(ctx, s.Merchant, s.Terms.OrderNo)
 	if err != nil {
 		return err
 	}

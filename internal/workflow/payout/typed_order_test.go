@@ -4,10 +4,13 @@ import (
 	"encoding/json"
 	"testing"
 
+	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
 func TestOnlyAnAgentTypesAnUnknownOrder(t *testing.T) {
@@ -54,5 +57,17 @@ func TestOnlyAnAgentTypesAnUnknownOrder(t *testing.T) {
 	}
 	if again, err := agent.RequestPayout(ctx, typing(" #7001"), client.WithKey("typed")); err != nil || again.Value.PayoutNo != asked.Value.PayoutNo {
 		t.Errorf("a retry after the upload gets %+v, %v", again.Value, err)
+	}
+}
+
+func TestNobodyTypesForAnUnknownMerchant(t *testing.T) {
+	t.Parallel()
+	var preparer payout.Preparer
+	w, err := apitest.Open(t.Context(), func(o *api.Options) { preparer.Ledger = o.Ledger })
+	check(t, err)
+	t.Cleanup(func() { check(t, w.Close()) })
+	preparer.Purchases = &purchase.Registry{SourceOf: func(string) (purchase.Source, error) { return purchase.Source{}, nil }}
+	if number, err := preparer.TypedOrderNo(t.Context(), "nobody", "7001"); number != "" || err != nil {
+		t.Errorf("got %q, %v", number, err)
 	}
 }

@@ -64,6 +64,9 @@ func (s *Lister) addDetails(ctx context.Context, caller *tasks, all []types.Task
 		if needs&again != 0 {
 			offers = append(offers, t)
 		}
+		if err := s.addPaidElsewhere(ctx, caller.Merchant, t); err != nil {
+			return err
+		}
 		if r == nil { // it is about no payout, or the view is behind
 			continue
 		}
@@ -88,6 +91,17 @@ func (s *Lister) addDetails(ctx context.Context, caller *tasks, all []types.Task
 		s.addBlocked(ctx, caller, decisions),
 		s.addReplaceable(ctx, caller.Merchant, offers),
 	)
+}
+
+// addPaidElsewhere shows beside a debt what may have settled it.
+func (s *Lister) addPaidElsewhere(ctx context.Context, merchant string, t *types.Task) error {
+	isDebt := t.Unpaid || t.Kind == Dispute && t.Detail == domain.DisputeUnderpaid
+	if !isDebt || t.OrderNo == "" {
+		return nil
+	}
+	cost, err := s.Purchases.Cost(ctx, merchant, t.OrderNo, s.StoredOrder(ctx, merchant, t.OrderNo))
+	t.PaidElsewhere = domain.Several(cost.PaidElsewhere())
+	return err
 }
 
 // addPurposes takes each task's record at its own index.

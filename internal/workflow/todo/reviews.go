@@ -129,7 +129,7 @@ func (s *Lister) compareTypedOrders(ctx context.Context, t *tasks) map[string]do
 	verdicts := map[string]domain.TypedVerdict{}
 	policy := &cmp.Or(t.Policy, &domain.PolicyPublished{}).Policy
 	for _, typed := range t.typed {
-		verdicts[typed.Payout] = typed.Compare(s.StoredOrder(ctx, t.Merchant, typed.Order), policy, t.now)
+		verdicts[typed.Payout] = typed.Compare(s.Purchases.Counting(ctx, t.Merchant, typed.Order), policy, t.now)
 	}
 	t.unreviewed = slices.DeleteFunc(t.unreviewed, func(no string) bool { return verdicts[no] == domain.TypedAwaited })
 	return verdicts
