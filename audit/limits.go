@@ -154,10 +154,7 @@ func (b *book) set(c *Checker, s *step, body domain.Event) {
 	case domain.PaidElsewhereRecorded:
 		b.countElsewhere(c, v.OrderNo, v.Reason, 1, v.Money.Minor, v.Allowance)
 	case domain.PaidElsewhereWithdrawn:
-		if role := s.meta.Actor.Role; role != domain.RoleOwner && role != domain.RolePlatform {
-			s.fail(I4, "%s withdraws record %s, which lifts a limit of its order", s.meta.Actor, v.Number)
-		}
-		b.countElsewhere(c, v.OrderNo, v.Reason, -1, v.Money.Minor, v.Allowance)
+		b.withdrawElsewhere(c, s, v)
 	case domain.RefundCorrected:
 		key := c.key(v.OrderNo)
 		o, _ := b.orders.get(key)

@@ -122,7 +122,8 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	}
 	p, _ := s.Ledger.Policy(b.StateRead)
 	b.StateRead, _ = p.Policy.ReadOrderState(facts.State)
-	if b.Payee, _, err = s.Privacy.MaskedPayee(ctx, c.Merchant, facts.Payee); err != nil {
+	b.Payee, _, err = s.Privacy.MaskedPayee(ctx, c.Merchant, facts.Payee)
+	if err != nil {
 		return nil, err
 	}
 	b.Customer, err = s.Privacy.Masked(ctx, c.Merchant, vault.Customer, facts.Customer)
@@ -139,10 +140,12 @@ func (s *Handlers) describe(ctx context.Context, merchant, text string, o *types
 	if err != nil || len(found) == 0 {
 		return err
 	}
-	if o.Item, o.Articles, err = s.Privacy.Item(ctx, merchant, &found[0]); err != nil {
+	o.Item, o.Articles, err = s.Privacy.Item(ctx, merchant, &found[0])
+	if err != nil {
 		return err
 	}
-	if o.OtherNumbers, o.TrackingNumbers, err = s.Privacy.Numbers(ctx, merchant, &found[0]); err != nil {
+	o.OtherNumbers, o.TrackingNumbers, err = s.Privacy.Numbers(ctx, merchant, &found[0])
+	if err != nil {
 		return err
 	}
 	o.AlsoFits, err = s.Purchases.AlsoFits(ctx, merchant, text, o.OrderNo)

@@ -30,7 +30,8 @@ func (s *Handlers) refundRoutes(path string) {
 		if err != nil {
 			return nil, err
 		}
-		if in.Order, err = s.Purchases.RefundedOrder(ctx, c.Merchant, in.Order, in.Body.Reference); err != nil {
+		in.Order, err = s.Purchases.RefundedOrder(ctx, c.Merchant, in.Order, in.Body.Reference)
+		if err != nil {
 			return nil, err
 		}
 		decide := s.Do
@@ -64,7 +65,8 @@ func (s *Handlers) refundRoutes(path string) {
 		if err != nil {
 			return nil, err
 		}
-		if in.Order, err = s.Purchases.RefundedOrder(ctx, c.Merchant, in.Order, in.Body.Reference); err != nil {
+		in.Order, err = s.Purchases.RefundedOrder(ctx, c.Merchant, in.Order, in.Body.Reference)
+		if err != nil {
 			return nil, err
 		}
 		receipt, err := s.Do(ctx, c, in.Key, domain.CorrectRefund{OrderNo: in.Order, Money: m, Reference: in.Body.Reference})

@@ -23,7 +23,8 @@ func (s *Handlers) findHistories(ctx context.Context, c *route.Call, results []l
 			accepted = append(accepted, facts)
 		}
 	}
-	if h.costs, err = s.Preparer.Purchases.Costs(ctx, c.Merchant, accepted); err != nil {
+	h.costs, err = s.Preparer.Purchases.Costs(ctx, c.Merchant, accepted)
+	if err != nil {
 		return h, err
 	}
 	h.unpaid, err = s.findUnpaid(ctx, c.Merchant)

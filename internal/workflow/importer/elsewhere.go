@@ -95,7 +95,8 @@ func ReadElsewhere(ctx context.Context, api *client.Client, m client.Merchant, i
 		return nil, zoneError(err)
 	}
 	e := &Elsewhere{Currency: domain.Currency(about.Profile.Currency), policy: policy, reasons: map[string]string{}}
-	if e.Zone, err = in.Zone(own); err != nil {
+	e.Zone, err = in.Zone(own)
+	if err != nil {
 		return nil, zoneError(err)
 	}
 	e.add(rows, own)

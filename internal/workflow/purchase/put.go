@@ -77,7 +77,8 @@ func (s *Registry) PutAll(ctx context.Context, c Caller, all []types.OrderPut) (
 	if err != nil {
 		return done, err
 	}
-	if done.Merged, err = s.store(ctx, c, patches); err != nil {
+	done.Merged, err = s.store(ctx, c, patches)
+	if err != nil {
 		return done, err
 	}
 	s.warnOfRefunds(ctx, c, patches)

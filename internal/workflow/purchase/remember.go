@@ -30,7 +30,8 @@ func (s *Registry) Remember(ctx context.Context, c Caller, key string, st Statem
 		return false, nil
 	}
 	if known == nil && update.Payee == "" {
-		if update.Payee, err = s.awaitedAccount(ctx, c.Merchant, st.Facts); err != nil {
+		update.Payee, err = s.awaitedAccount(ctx, c.Merchant, st.Facts)
+		if err != nil {
 			return false, err
 		}
 	}

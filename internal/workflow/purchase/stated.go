@@ -102,7 +102,8 @@ func (s *Registry) weigh(ctx context.Context, merchant string, stated, known *do
 	}
 	store, ok := s.Orders.(platformOrders)
 	if ok {
-		if stated, err = store.WithCorrections(ctx, merchant, stated, s.Clock.Now(), policy); err != nil {
+		stated, err = store.WithCorrections(ctx, merchant, stated, s.Clock.Now(), policy)
+		if err != nil {
 			return nil, err
 		}
 	}
