@@ -45,6 +45,7 @@ var notRepeatable = map[string]string{
 	"store-statement-file":        "a file is identified by its content",
 	"put-order":                   "order facts are outside the log; the newest version wins",
 	"put-orders":                  "order facts are outside the log; the newest version wins",
+	"batch-paid-elsewhere":        "each row counts once, by its external number",
 	"compare-orders":              "it only reads",
 	"put-order-schedule":          "the schedule is outside the log; the latest call wins",
 	"enrol-second-factor":         "its secret is shown once and is not in the log",

@@ -41,7 +41,7 @@ func TestRules(t *testing.T) {
 	if diff := cmp.Diff(domain.Rules(), codes); diff != "" {
 		t.Errorf("(-domain.Rules +read):\n%s", diff)
 	}
-	if request != 37 || d.Rules[36].Code != string(domain.RulePersonRequired) {
+	if request != 38 || d.Rules[37].Code != string(domain.RulePersonRequired) {
 		t.Errorf("%d rules of RequestPayout, the last is %s", request, d.Rules[request-1].Code)
 	}
 }
@@ -68,10 +68,12 @@ func TestFailures(t *testing.T) {
 		"ORDER_COUNT_EXCEEDED": {{Name: "order_count_max", Limit: true, Used: true, Asked: true, Unit: "payouts"}}, // never resets
 		"DUPLICATE_SUSPECTED": {
 			{Name: "customer_and_amount", Earlier: true},
+			{Name: "elsewhere", Earlier: true},
 			{Name: "in_doubt", Earlier: true},
 			{Name: "lost_payout", Earlier: true},
 			{Name: "order_and_reason", Earlier: true},
 			{Name: "paid_meanwhile", Earlier: true},
+			{Name: "typed_order", Earlier: true},
 			{Name: "unsettled", Earlier: true},
 		},
 		"SMS_RESEND_TOO_SOON": {{Name: "sms_resend_seconds", Resets: true}},
