@@ -94,7 +94,7 @@ func (b *books) retryWaits(p *paper) bool {
 }
 
 // isNotSentAgain reports whether a payout rightly stays at a provider that does not have it: its retry
-// waits, its merchant cannot pay, or a person has closed or replaced it.
+// waits, its merchant cannot pay, a person has closed or replaced it, or the maximum has been lowered below it.
 func (w *world) isNotSentAgain(b *books, p *paper) bool {
 	atProvider := p.state == domain.Submitted || p.state == domain.Unknown
 	neverArrived := atProvider && w.bank.entries()[p.reference()].State == ""
@@ -106,6 +106,8 @@ func (w *world) isNotSentAgain(b *books, p *paper) bool {
 		return other.listed > p.listed && stands
 	})
 	closed := b.state.Payouts[p.no].Closing != ""
-	stopped := neverArrived && (closed || paused || replaced)
+	aboveMax := p.state == domain.Unknown && b.policy.AmountMax != nil && p.minor > b.policy.AmountMax.Minor &&
+		!slices.ContainsFunc(p.excess, func(f domain.Failure) bool { return f.Rule == domain.RuleAmountAboveMax })
+	stopped := neverArrived && (closed || paused || replaced || aboveMax)
 	return stopped || b.retryWaits(p)
 }

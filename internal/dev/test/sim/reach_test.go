@@ -22,6 +22,8 @@ var notSimulated = map[string]string{
 	"the clock watch needs a data directory":                          "CorrectTime TimeCorrected",
 	"the judge's books have no reversals; the swarm and TestMistakesCanBeTakenBack make them": "WithdrawStatement StatementWithdrawn " +
 		"ReverseReturn ReturnReversed ReverseAdjustment",
+	"the judge counts only payouts; the swarm records and withdraws money paid elsewhere": "RecordPaidElsewhere PaidElsewhereRecorded " +
+		"WithdrawPaidElsewhere PaidElsewhereWithdrawn",
 	"it changes no state, and only a view reads it":                        "RefundReviewed",
 	"it only combines OpenDispute and ResolveDispute, which are simulated": "RecordRecovery",
 }
