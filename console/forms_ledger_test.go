@@ -36,6 +36,7 @@ type formSite struct {
 	payouts  []string                      // in the order of their creation
 	batches  []string                      // their addresses, to which no page links
 	sessions []client.Token                // of logins, to crawl as besides the usual callers
+	results  map[client.Token]*document    // pages to which only an accepted command leads
 }
 
 // refusal has the shape of a problem that names no rule, such as a provider's veto.
@@ -106,6 +107,7 @@ var ledgerStates = []ledgerState{
 		facts := types.OrderFacts{State: "completed", Customer: "buyer-order-0", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("20.00"))}
 		s.must(nil, s.platform().PutOrder(s.t.Context(), "order-0", facts))
 	}},
+	{"past payouts", (*formSite).uploadPastPayouts},
 	{"unpaid", (*formSite).leaveUnpaid},
 	{"logins", (*formSite).addLogins},
 	{"second factor", func(s *formSite) {
@@ -284,6 +286,15 @@ func (s *formSite) awaitReview() {
 	s.must(agent.Confirm(ctx, no, code))
 	s.payouts = append(s.payouts, no)
 	s.awaitStatus(no, asked.Position, "PAID")
+}
+
+// uploadPastPayouts keeps the result of an upload, which offers to undo it.
+func (s *formSite) uploadPastPayouts() {
+	s.openShop()
+	defer s.refusal.Store(s.refusal.Swap(nil))
+	b := s.session(apitest.Owner)
+	preview := b.upload(pastPayoutsPath, "past.csv", []byte("order_no,amount,reason\no1,1.00,quality\n"))
+	s.results = map[client.Token]*document{apitest.Owner: readDocument(s.t, b.pressOn(preview, "import"))}
 }
 
 const bankDay = "2099-12-31"

@@ -65,7 +65,7 @@ var (
 	// previews change nothing, so Enter may pass them over.
 	previews = []string{"/upload/orders preview", "/upload/statement preview", "/upload/paid-elsewhere preview", "/pay check"}
 	// formsFromQueries are the pages whose query fills in a form. Elsewhere it only filters lists.
-	formsFromQueries = []string{"/pay", "/edit/order", "/marks"}
+	formsFromQueries = []string{"/pay", "/edit/order", "/marks", "/paid-elsewhere"}
 	// zeroIsStrictest are numeric fields that accept 0: it turns the exemption or the cover off, or
 	// says that nothing was refunded.
 	zeroIsStrictest = []string{"upto", "cover_total", "refunded"}
@@ -96,6 +96,9 @@ func TestForms(t *testing.T) {
 			for _, as := range append([]client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor, ""}, s.sessions...) {
 				c := &crawler{t: t, s: s, state: state, as: as, reached: reached, confirmed: confirmed, checked: map[string]bool{}}
 				c.crawl()
+				if result := s.results[as]; result != nil {
+					c.checkPage(result, trail{state: state, as: as})
+				}
 			}
 		})
 	}
