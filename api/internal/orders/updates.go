@@ -43,17 +43,20 @@ func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyI
 	if out.OverRefunded > 0 {
 		out.FirstOverRefunded = done.OverRefunded[0]
 	}
-	if out.TotalKept = len(done.TotalKept); out.TotalKept > 0 {
+	out.TotalKept = len(done.TotalKept)
+	if out.TotalKept > 0 {
 		out.FirstTotalKept = done.TotalKept[0]
 	}
 	out.Hidden = len(done.Hidden)
 	if out.Hidden > 0 {
 		out.FirstHidden = done.Hidden[0]
 	}
-	if out.Protected = len(done.Protected); out.Protected > 0 {
+	out.Protected = len(done.Protected)
+	if out.Protected > 0 {
 		out.FirstProtected = done.Protected[0]
 	}
-	if out.OtherCurrency = len(done.OtherCurrency); out.OtherCurrency > 0 {
+	out.OtherCurrency = len(done.OtherCurrency)
+	if out.OtherCurrency > 0 {
 		out.FirstOtherCurrency = done.OtherCurrency[0]
 	}
 	return route.OK(out), nil

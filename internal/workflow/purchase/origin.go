@@ -37,7 +37,8 @@ func (s *Registry) origin(ctx context.Context, c Caller) (orders.Origin, error) 
 	from.OnlyRedirects = from.Staff == "" && c.IsProgram
 	from.Record = func(change domain.RecordOrderChange) error {
 		call := c
-		if change.AllMerchants = c.Merchant == ""; policy == nil && from.Staff == "" {
+		change.AllMerchants = c.Merchant == ""
+		if policy == nil && from.Staff == "" {
 			change.Unregistered, call.Merchant = c.Merchant, ""
 		}
 		r := call.request(workflow.KeyOrNew(""), change)

@@ -130,7 +130,8 @@ func readPatch(o *types.OrderPut, p *orders.Patch) error {
 	item := cmp.Or(article.Join(domain.Each(o.Articles)), article.OnOneLine(o.Item))
 	p.Item, p.Digest = redact.Personal(item, o.OrderNo), o.Digest
 	p.CustomerNamespace, p.OmitsRefund = o.CustomerNamespace, o.Refunded == nil
-	if p.Facts = *facts; o.Merge == nil {
+	p.Facts = *facts
+	if o.Merge == nil {
 		return nil
 	}
 	p.Keep, p.TotalAfterRefunds, p.Refunds = o.Merge.Keep, o.Merge.TotalAfterRefunds, map[string]int64{}
