@@ -88,7 +88,7 @@ func (o *Order) noteGuessed(p *Payout, e Event) {
 
 // guessUndeclared folds a request that replaces nothing. o may be nil.
 func (m *Merchant) guessUndeclared(o *Order, e *PayoutRequested, at time.Time) {
-	if o == nil || e.Entry == EntryBackfill {
+	if o == nil || e.isImport() {
 		return
 	}
 	candidates := slices.Clone(o.Withdrawn)

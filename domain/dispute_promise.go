@@ -132,7 +132,7 @@ func (m *Merchant) resolution(c ResolveDispute) DisputeResolved {
 	// Only the event says this, so that what releases up to 0.6.0 upheld keeps its meaning.
 	neverArrived := k.aboutArrival() && e.Outcome == DisputeUpheld && e.RepaidBy != SideCustomer
 	switch {
-	case p == nil || p.Backfilled:
+	case p == nil:
 		e.StillUnpaid = false
 	case p.Reached():
 		missed := neverArrived || m.deliveryAfter(p, k, &e) != ""

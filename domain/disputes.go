@@ -88,7 +88,7 @@ func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	switch {
 	case failures != nil:
 		return refuse(c, c.Payout, failures...), nil
-	case p != nil && p.IsOpen():
+	case p != nil && (p.IsOpen() || p.Voided):
 		return refuse(c, c.Payout, p.wrongState()), nil
 	case byLink && p.Claim.Disputed:
 		return nil, nil

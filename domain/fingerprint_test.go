@@ -31,10 +31,11 @@ var unfingerprinted = []string{
 	".OrderMissing",                                                                                     // likewise
 	"RequestPayout.PayoutTerms.InDoubt",                                                                 // the ledger sets it
 	"RequestPayout.PayoutTerms.Uncounted", "RequestPayout.PayoutTerms.Unproven", "RequestPayout.Beside", // likewise
-	"ImportStatement.Lines.Confirmed", // as BankDate
-	"RequestPayout.Recorded",          // only a replay sets it
-	"DecideReconciliation.Rows",       // the API adds them
-	"DebitWallet.Payout",              // must be empty
+	"ImportStatement.Lines.Confirmed",                          // as BankDate
+	"RequestPayout.PayoutTerms.Mode", "SubmitPayout.FirstLive", // the node knows whether the merchant is live
+	"RequestPayout.Recorded",    // only a replay sets it
+	"DecideReconciliation.Rows", // the API adds them
+	"DebitWallet.Payout",        // must be empty
 }
 
 // fillWithoutAlias fills a command, but for AskedOrderNo, which would stand for OrderNo.

@@ -13,6 +13,8 @@ type GoLive struct {
 type RailWentLive struct {
 	Rail     string `json:"rail"`
 	Merchant string `json:"merchant,omitempty"` // omitted if it applies to all merchants
+	// EndsSandbox says that their earlier payouts were tests, or imported. Releases up to 0.9.0 omit it.
+	EndsSandbox bool `json:"ends_sandbox,omitempty"`
 }
 
 // SMSWentLive records that a live provider sends verification codes. They never go to the
@@ -52,7 +54,7 @@ func (c GoLive) decide(_ *Merchant, meta Meta) ([]Event, error) {
 		if err := checkID("rail", r.Rail, MaxReferenceBytes); err != nil {
 			return nil, err
 		}
-		events = append(events, RailWentLive{Rail: r.Rail, Merchant: r.Merchant})
+		events = append(events, RailWentLive{Rail: r.Rail, Merchant: r.Merchant, EndsSandbox: r.EndsSandbox})
 	}
 	if meta.Actor.Role != RolePlatform {
 		return refuse(c, "", Failure{Rule: RuleRoleForbidden, Name: meta.Actor.String()}), nil

@@ -291,6 +291,8 @@ type Payout struct {
 	Redirected bool `json:",omitempty"`
 	// Backfilled: it is imported history.
 	Backfilled bool `json:",omitempty"`
+	// Voided: it was a test, and counts for nothing. See PayoutVoided.
+	Voided bool `json:",omitempty"`
 	// Allowance: it counts against the order's allowance, and not against its price.
 	Allowance bool `json:",omitempty"`
 

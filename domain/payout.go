@@ -135,6 +135,9 @@ func (m *Merchant) payout(no string) (*Payout, []Failure) {
 
 // wrongState is why a command is refused that the payout's state forbids.
 func (p *Payout) wrongState() Failure {
+	if p.Voided {
+		return Failure{Rule: RulePayoutStateForbidden, Name: stateVoided}
+	}
 	return Failure{Rule: RulePayoutStateForbidden, Name: string(p.State)}
 }
 

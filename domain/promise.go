@@ -175,7 +175,7 @@ func (m *Merchant) join(a, b *Payout) {
 }
 
 // promisesOn returns the promises of an order, or of all parts of a purchase, oldest first. A promise
-// that was withdrawn is not among them, and neither is imported history. o may be nil.
+// that was withdrawn is not among them, and neither is plain imported history. o may be nil.
 func (m *Merchant) promisesOn(o *Order) (all []Promise) {
 	seen := map[string]bool{}
 	for no := range o.numbers() {
@@ -183,7 +183,7 @@ func (m *Merchant) promisesOn(o *Order) (all []Promise) {
 			continue
 		}
 		p := m.findPayout(no)
-		if p == nil || p.Backfilled {
+		if p == nil || p.isPlainHistory() {
 			continue
 		}
 		promise := m.PromiseOf(p)

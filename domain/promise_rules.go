@@ -68,6 +68,9 @@ func checkOneStanding(r *request) {
 		r.fail(forbidden("unrelated", r.terms.Replaces))
 		return
 	}
+	if r.candidate.others.isVoid() {
+		r.fail(forbidden(stateVoided, r.candidate.others.representative().No))
+	}
 	for _, other := range r.candidate.others.payouts {
 		switch {
 		case other.isAhead():
@@ -130,7 +133,7 @@ func (p *Payout) followsPaid(disputed *Payout) bool {
 // paying it again would need an approver to accept a risk. The payouts of its order must be in memory.
 func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 	promise := m.PromiseOf(p)
-	if promise.has((*Payout).blocksReplacement) {
+	if promise.has((*Payout).blocksReplacement) || promise.isVoid() {
 		return false, false
 	}
 	again := candidate{&Payout{State: Requested, Money: p.Money, Began: m.Rev + 1, Follows: p.Follows, FollowsSince: p.FollowsSince}, promise}
@@ -159,7 +162,7 @@ func checkUnsettled(r *request) {
 		r.repeatRecorded(func(f Failure) bool { return f.Rule == RuleDuplicateSuspected && f.Name == unsettledName })
 		return
 	}
-	if !r.policy.NameUnsettled || r.candidate.Payout != nil || r.terms.Entry == EntryBackfill {
+	if !r.policy.NameUnsettled || r.candidate.Payout != nil || r.terms.isImport() {
 		return
 	}
 	for _, promise := range r.unsettled() {

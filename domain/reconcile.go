@@ -150,7 +150,10 @@ func (r *reconciliation) compareAll(references []string, of map[string][]numbere
 func (r *reconciliation) payout(reference string) (p *Payout, other int) {
 	no, n := ParseReference(reference)
 	p = r.m.findPayout(no)
-	if p == nil || n > 1 && p.Claim == nil {
+	if p == nil || p.Voided {
+		return nil, 0
+	}
+	if n > 1 && p.Claim == nil {
 		return nil, 0
 	}
 	rail := p.Rail

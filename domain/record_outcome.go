@@ -268,7 +268,11 @@ func (m *Merchant) outcomeOf(no string, meta Meta) (*Payout, []Failure) {
 	if failures := m.only(meta, RoleProcessor, RolePlatform); failures != nil {
 		return nil, failures
 	}
-	return m.payout(no)
+	p, failures := m.payout(no)
+	if p != nil && p.Voided {
+		return nil, []Failure{p.wrongState()}
+	}
+	return p, failures
 }
 
 func (e PayoutPaid) spec() eventSpec           { return eventSpec{"PayoutPaid", 1, e.Payout} }

@@ -37,6 +37,9 @@ func (t *PayoutTerms) check(m *Merchant, automated bool) error {
 	if err := checkOptionalID("session", t.Session, MaxReferenceBytes); err != nil {
 		return err
 	}
+	if err := checkOptionalID("mode", t.Mode, MaxIDBytes); err != nil {
+		return err
+	}
 	if a := t.Administrator; a != "" && a != AdministratorSole && a != AdministratorShared {
 		return &Invalid{"administrator", "must be sole or shared"}
 	}

@@ -82,6 +82,9 @@ type PayoutTerms struct {
 	// merchants, otherwise shared. It is recorded only where owner_self_approval applies. The edge
 	// sets it; it is not part of the request.
 	Administrator string `json:"administrator,omitempty"`
+	// Mode is live if the entry is backfill although a real rail is to pay. The edge sets it; it is not
+	// part of the request.
+	Mode string `json:"mode,omitempty"`
 }
 
 // Entries are the places where a payout can be asked for.
@@ -333,7 +336,7 @@ func (e *PayoutRequested) payout() *Payout {
 		No: e.Payout, State: Requested,
 		Order: e.orderNo(), Reason: e.Reason, Money: e.Money, Note: e.NoteOnRail(),
 		Day: e.Day, Month: e.Month, Exempt: e.Confirm == ConfirmExempt, Challenge: noChallenge,
-		Redirected: e.Payee != "" && e.PayeeOrigin() == PayeeReplaced, Backfilled: e.Entry == EntryBackfill, Allowance: e.Allowance != nil,
+		Redirected: e.Payee != "" && e.PayeeOrigin() == PayeeReplaced, Backfilled: e.isImport(), Allowance: e.Allowance != nil,
 	}
 	if e.Customer != nil {
 		p.Customer.Pseudonym = e.Customer.Pseudonym // the commitment is for those who read the event

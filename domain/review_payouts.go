@@ -89,7 +89,7 @@ func (r *request) review() Rule {
 // sameAmountToReview returns a payout of another promise that has the request's amount on its purchase, or "".
 // That is how a resend looks if nobody calls it one. An approval replaces the review, and so does a case.
 func (r *request) sameAmountToReview() string {
-	if r.purchase == nil || r.terms.Entry == EntryBackfill || len(r.failures) > 0 || len(r.account.Unreviewed) >= MaxUnreviewed {
+	if r.purchase == nil || r.terms.isImport() || len(r.failures) > 0 || len(r.account.Unreviewed) >= MaxUnreviewed {
 		return ""
 	}
 	for _, counted := range slices.Backward(r.purchase.Payouts) {

@@ -208,7 +208,7 @@ func (s *script) set(v reflect.Value, name, text string, args *arguments) {
 	case *[]RailWentLive: // wechat:m1 is a rail and its merchant
 		for item := range strings.SplitSeq(text, ",") {
 			rail, merchant, _ := strings.Cut(item, ":")
-			v.Set(reflect.Append(v, reflect.ValueOf(RailWentLive{rail, merchant})))
+			v.Set(reflect.Append(v, reflect.ValueOf(RailWentLive{Rail: rail, Merchant: merchant})))
 		}
 		return
 	case *[]StatementLine:
@@ -223,6 +223,15 @@ func (s *script) set(v reflect.Value, name, text string, args *arguments) {
 		return
 	case *Operator:
 		v.Set(reflect.ValueOf(Operator{ID: text, Phone: Subject{Pseudonym: "ph-" + text}}))
+		return
+	case *[]VoidedBooking: // paid:10.00:2026-03-02
+		var all []VoidedBooking
+		for item := range strings.SplitSeq(text, ",") {
+			f := strings.Split(item, ":")
+			all = append(all, VoidedBooking{Category: f[0], Day: f[2]})
+			s.set(reflect.ValueOf(&all[len(all)-1].Money).Elem(), "money", f[1], args)
+		}
+		v.Set(reflect.ValueOf(all))
 		return
 	case *time.Time:
 		at, err := time.ParseInLocation("2006-01-02T15:04:05", text, s.zone)

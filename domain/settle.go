@@ -45,7 +45,7 @@ func promisePayout(e Event) string {
 	case PayoutRequested:
 		return e.Payout
 	case PayoutReplaced, PayoutSubmitted, PayoutPaid, PayoutFailed, PayoutReturned, ReturnReversed, ReturnNoted, PayoutExpired,
-		PayoutRejected, PayoutCancelled, TransferRejected, DeliveryChanged, UnpaidClosed, LostOrderNamed,
+		PayoutRejected, PayoutCancelled, TransferRejected, DeliveryChanged, UnpaidClosed, LostOrderNamed, PayoutVoided,
 		DisputeOpened, DisputeResolved, DisputeSettled, WalletDebited, BreakOpened, BreakClosed:
 		return e.spec().payout
 	}

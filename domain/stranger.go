@@ -72,10 +72,12 @@ func (m *Merchant) noteStranger(p *Payout, finding string) {
 }
 
 // forgetStranger ends the doubt that an open case has cast on a payout's account.
-func (m *Merchant) forgetStranger(p *Payout) {
+func (m *Merchant) forgetStranger(p *Payout) { m.forgetStrangers(p, strangerDisputed) }
+
+func (m *Merchant) forgetStrangers(p *Payout, findings ...string) {
 	key := p.account().key()
 	rest := slices.DeleteFunc(slices.Clone(m.Strangers[key]), func(s Stranger) bool {
-		return s.Payout == p.No && s.Finding == strangerDisputed
+		return s.Payout == p.No && slices.Contains(findings, s.Finding)
 	})
 	if len(rest) > 0 {
 		m.Strangers[key] = rest

@@ -20,6 +20,10 @@ type SubmitPayout struct {
 	Late         bool        `json:"-"`
 	Order        *OrderFacts `json:"-"` // as it is now
 	OrderMissing bool        `json:"-"` // its source no longer has it
+
+	// FirstLive is the first revision after the merchant went live, or 0. A payout that was requested
+	// earlier is a test, and is voided instead.
+	FirstLive int64 `json:"-"`
 }
 
 // PayoutSubmitted is stored durably before the rail is called. Reference is the payout
@@ -86,6 +90,9 @@ func (c SubmitPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if (p.State == Submitted || p.State == Unknown) && p.Rail == c.Rail {
 		return nil, nil
 	}
+	if p.Began < c.FirstLive && p.isAhead() && !p.wasAtRealRail() {
+		return VoidPayout{MaybeMeant: true}.void(m, p), nil // another node accepted it during the switch
+	}
 	if p.needsAccount() && p.isAhead() && (p.State != Authorized || p.Claim.Rail != c.Rail) {
 		return nil, nil // ClaimAccepted will name the rail
 	}
@@ -132,6 +139,7 @@ func (e PayoutHeldBack) spec() eventSpec  { return eventSpec{"PayoutHeldBack", 1
 func (e PayoutSubmitted) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
 	p.Rail, p.HeldBack, p.Locked = e.Rail, false, e.Debit == debitOnOrder
+	p.Backfilled = ImportedAfter(e, p.Backfilled)
 	p.change(Submitted, meta.EffectiveAt)
 	m.setDeadline(p, time.Time{})
 	p.Reminded = ""

@@ -21,11 +21,8 @@ const (
 	maxOrderUnpaid = 100
 )
 
-// EntryBackfill is the entry point of imported history, which leaves no customer unpaid.
-const EntryBackfill = "backfill"
-
 // UnpaidAfter returns Payout.UnpaidAt after an event about the payout that took effect at a time.
-// It does not apply to backfilled payouts.
+// For imported history, see ImportedUnpaidAfter.
 func UnpaidAfter(e Event, at, before time.Time) time.Time {
 	switch e := e.(type) {
 	case PayoutSubmitted:
@@ -38,6 +35,13 @@ func UnpaidAfter(e Event, at, before time.Time) time.Time {
 		}
 	case PayoutCancelled:
 		if e.LeavesUnpaid() {
+			return at
+		}
+	case PayoutVoided:
+		if e.State == "" {
+			return before
+		}
+		if e.StillUnpaid {
 			return at
 		}
 	case DisputeResolved:
@@ -109,7 +113,7 @@ type UnpaidPayout struct {
 
 // noteUnpaid folds an event into Payout.UnpaidAt and Order.Unpaid, after the payout's state.
 func (m *Merchant) noteUnpaid(p *Payout, e Event, at time.Time) {
-	if p.Backfilled {
+	if p.Backfilled && !p.hasRow() && ImportedUnpaidAfter(e, at, p.UnpaidAt).IsZero() {
 		return
 	}
 	p.UnpaidAt = UnpaidAfter(e, at, p.UnpaidAt)

@@ -271,6 +271,9 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 	if len(v.PayoutTerms.Administrator) > 0 {
 		b = appendString(append(b, `,"administrator":`...), v.PayoutTerms.Administrator)
 	}
+	if len(v.PayoutTerms.Mode) > 0 {
+		b = appendString(append(b, `,"mode":`...), v.PayoutTerms.Mode)
+	}
 	if len(v.Labels.Label) > 0 {
 		b = appendString(append(b, `,"label":`...), v.Labels.Label)
 	}
@@ -456,6 +459,9 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 	if r.lit(`,"administrator":`) && !readText(r, &v.PayoutTerms.Administrator) {
 		return false
 	}
+	if r.lit(`,"mode":`) && !readText(r, &v.PayoutTerms.Mode) {
+		return false
+	}
 	if r.lit(`,"label":`) && !readText(r, &v.Labels.Label) {
 		return false
 	}
@@ -598,6 +604,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	}
 	if len(v.PayoutTerms.Administrator) > 0 {
 		b = appendString(append(b, `,"administrator":`...), v.PayoutTerms.Administrator)
+	}
+	if len(v.PayoutTerms.Mode) > 0 {
+		b = appendString(append(b, `,"mode":`...), v.PayoutTerms.Mode)
 	}
 	if len(v.Labels.Label) > 0 {
 		b = appendString(append(b, `,"label":`...), v.Labels.Label)
@@ -796,6 +805,9 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if r.lit(`,"administrator":`) && !readText(r, &v.PayoutTerms.Administrator) {
+		return false
+	}
+	if r.lit(`,"mode":`) && !readText(r, &v.PayoutTerms.Mode) {
 		return false
 	}
 	if r.lit(`,"label":`) && !readText(r, &v.Labels.Label) {
@@ -1717,6 +1729,7 @@ var (
 		Claim         ClaimKind
 		Session       string
 		Administrator string
+		Mode          string
 	}(PayoutTerms{}) // changed? run: go generate ./domain
 	_ = struct {
 		LiftedBy []string
