@@ -54,6 +54,15 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		f.Confirm, f.Reference = e.By, e.Cover
 	case domain.PayoutCancelled:
 		f.Money, f.Why = e.Money, e.Why
+	case domain.PayoutVoided:
+		if e.State == "" {
+			f.Outcome = "booking"
+		} else if e.StillUnpaid {
+			f.Outcome = "unpaid"
+		}
+		if e.Booking != nil {
+			f.Money = e.Booking.Money
+		}
 	case domain.PayoutExpired:
 		f.Money, f.State = e.Money, e.State
 	case domain.PayoutSubmitted:

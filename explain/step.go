@@ -105,7 +105,7 @@ func (f Facts) variant() string {
 		return f.Type + ".shared"
 	case f.is(domain.DisputeResolved{}) && f.Kind == restOwed:
 		return f.Type + "." + restOwed
-	case (f.is(domain.DisputeResolved{}) || f.is(domain.OrderUploadsSet{}) || f.is(domain.PayoutApproved{})) && f.Outcome != "":
+	case (f.is(domain.DisputeResolved{}) || f.is(domain.PayoutVoided{}) || f.is(domain.OrderUploadsSet{}) || f.is(domain.PayoutApproved{})) && f.Outcome != "":
 		return f.Type + "." + f.Outcome
 	case f.is(domain.FileAttached{}) && f.Kind == domain.AttachmentReceipt, f.Kind == domain.AttachmentStatementLine:
 		return f.Type + "." + f.Kind

@@ -166,6 +166,10 @@ func TestStepsGolden(t *testing.T) {
 		case "ReceiptUnavailable":
 			f.Kind, f.Outcome = domain.AttachmentStatementLine, domain.NoReceiptNoStatement
 			show(f)
+		case "PayoutVoided":
+			for _, f.Outcome = range []string{"booking", "unpaid"} {
+				show(f)
+			}
 		case "OrderUploadsSet":
 			f.Outcome = "off"
 			show(f)

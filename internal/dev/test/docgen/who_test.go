@@ -182,6 +182,7 @@ func plausible() map[string]domain.Command {
 		domain.RecordSMSFailed{Payout: sms, Challenge: challenge},
 		domain.RecordSMSReceipt{Payout: sms, Challenge: challenge, Delivered: true},
 		domain.SubmitPayout{Payout: payout("authorized"), Rail: "sandbox"},
+		domain.VoidPayout{Payout: payout("authorized")},
 		domain.RecordPaid{Payout: payout("submitted"), Evidence: "e"},
 		domain.RecordFailed{Payout: payout("submitted"), Code: "c", Evidence: "e"},
 		domain.RecordUnknown{Payout: payout("submitted")},

@@ -28,6 +28,7 @@ var notActions = map[string]string{
 	"only adds an approval, and the approver of these stories accepts everything":     `SetCustomerMark`,
 	"is an accountant's decision, with which an open break has served its purpose":    `AdjustWallet CloseBreak CreditWallet DebitWallet ReverseAdjustment ReverseTopUp`,
 	"needs a bank that pays another amount than it was told, and only opens a break":  `RecordMismatch`,
+	"is refused for a payout that a real rail has had":                                `VoidPayout`,
 	"needs a clock that goes back, and moves deadlines without changing what is paid": `CorrectTime`,
 }
 

@@ -31,6 +31,11 @@ var domainBugs = []bug{
 		edits: []edit{{"domain/decide.go", "if meta.EffectiveAt.Before(m.At) {", "if false {"}},
 	},
 	{
+		name: "a payout of a real rail is voided",
+		dir:  "domain", test: "TestScripts/void_payout", says: inScript,
+		edits: []edit{{"domain/void_payout.go", "case p.wasAtRealRail(), ", "case "}},
+	},
+	{
 		name: "who asks approves",
 		dir:  "domain", test: "TestScripts/story_approval", says: inScript,
 		edits: []edit{{"domain/approve_payout.go", "if same && !m.MayApproveOwn(p, meta.Actor, c.Administrator) {", "if false {"}},

@@ -12,7 +12,7 @@ import (
 
 // notSimulated lists the policy keys, commands and events that no seed has to reach, by reason.
 var notSimulated = map[string]string{
-	"the simulated rail is the sandbox; the swarm goes live": "GoLive RailWentLive SMSWentLive SandboxReplaced",
+	"the simulated rail is the sandbox; the swarm goes live": "GoLive RailWentLive SMSWentLive SandboxReplaced VoidPayout PayoutVoided",
 	"the judged log never loses events; rollback.go and the swarm restore ledgers": "EpochStarted StartRecovery RecoveryStarted EndRecovery RecoveryEnded " +
 		"BookLostPayout AssignLostPayout LostPayoutAssigned LostOrderAwaited LostOrderNamed OpenUnassignedBreak CloseUnassignedBreak " +
 		"RenumberClaimLinks ClaimLinksRenumbered RecordGap GapRecorded CheckGap GapChecked",
