@@ -46,7 +46,7 @@ func (w *writer) accrue(e *projections.Event, category string, m domain.Money, r
 		return err
 	}
 	w.accruals.Add(row)
-	w.unsummed = append(w.unsummed, daySum{dayKey{row.Merchant, row.Day, row.Currency, category, ""}, row.Amount})
+	w.unsummed = append(w.unsummed, daySum{dayKey{row.Merchant, row.Day, row.Currency, category, ""}, row.Amount, row.EffectiveAt})
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package wallet
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/amends-ledger/amends/domain"
@@ -24,6 +25,9 @@ type writer struct {
 	accruals   *projections.Log[Entry]
 	allBreaks  *projections.Table[breakKey, knownBreak]
 	days       *projections.Table[dayKey, daySum]
+	simulated  *projections.Table[string, simulatedSum]
+	live       *projections.Table[string, string]
+	voided     *projections.Log[voidedPayout]
 	unsummed   []daySum // what the batch adds to days
 }
 
@@ -44,15 +48,21 @@ func newWriter() *writer {
 		books:    projections.NewLog(books, (*bookRow).fields),
 		rails: projections.NewTable(usedRails, (*usedRail).fields, usedRails.Key,
 			func(k usedRail) []any { return []any{k.merchant, k.rail} }),
-		days:     projections.NewTable(days, (*daySum).fields, days.Key, dayKey.args),
-		accruals: projections.NewLog(accruals, accrualFields),
+		days:      projections.NewTable(days, (*daySum).fields, days.Key, dayKey.args),
+		accruals:  projections.NewLog(accruals, accrualFields),
+		simulated: projections.NewTable(simulatedSums, (*simulatedSum).fields, simulatedSums.Key, byText),
+		live:      projections.NewTable(liveMerchants, oneText, liveMerchants.Key, byText),
+		voided:    projections.NewLog(voidedPayouts, (*voidedPayout).fields),
 		allBreaks: projections.NewTable(allBreaks, (*knownBreak).fields, allBreaks.Key,
 			func(k breakKey) []any { return []any{k.merchant, k.id} }),
 	}
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.breakLog, w.books, w.rails, w.accruals, w.allBreaks, w.days}
+	return []projections.Cache{
+		w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.breakLog, w.books, w.rails, w.accruals, w.allBreaks, w.days,
+		w.simulated, w.live, w.voided,
+	}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
@@ -84,6 +94,9 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 	if err := w.recoveries.Load(tx); err != nil {
 		return err
 	}
+	if err := w.live.Load(tx); err != nil {
+		return err
+	}
 	// ArrearsCleared names no currency, so its balance is known only once the arrears are loaded.
 	for i := range events {
 		if _, ok := events[i].Body.(domain.ArrearsCleared); ok {
@@ -99,6 +112,9 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 		if err := w.apply(&events[i]); err != nil {
 			return err
 		}
+	}
+	if err := w.sumSimulated(tx); err != nil {
+		return err
 	}
 	return w.sumDays(tx)
 }
@@ -142,6 +158,10 @@ func (w *writer) want(e *projections.Event) {
 	case domain.PayoutRequested:
 		balance(b.Money)
 		w.holds.New(b.Payout)
+	case domain.RailWentLive:
+		w.live.Want(b.Merchant)
+	case domain.PayoutVoided:
+		balance(b.Money)
 	case domain.PayoutReturned:
 		balance(b.Money)
 	case domain.ReturnReversed:
@@ -159,7 +179,8 @@ type movement struct {
 	category                          string
 	money                             domain.Money
 	payout, reference, rail, bankDate string
-	retake                            bool // a payment whose hold was released earlier
+	retake                            bool   // a payment whose hold was released earlier
+	day                               string // if it is not the event's
 }
 
 // endOf is the movement that ends a payout's hold.
@@ -198,7 +219,7 @@ func (w *writer) apply(e *projections.Event) error {
 			*w.recoveries.Ensure(e.Merchant, recovery{}) = recovery{e.Merchant, b.Payout, e.Revision}
 		}
 	case domain.WalletCredited:
-		credit := movement{category: CategoryTopUp, money: b.Money, reference: b.Reference}
+		credit := movement{category: CategoryTopUp, money: b.Money, reference: b.Reference, rail: railOfBooking(e)}
 		if r := w.recoveries.Get(e.Merchant); r != nil && r.Revision+1 == e.Revision {
 			credit.category, credit.payout = CategoryRecovered, r.Payout
 		}
@@ -208,7 +229,7 @@ func (w *writer) apply(e *projections.Event) error {
 			return w.book(e, movement{category: CategoryReversal, money: b.Money, reference: b.Reference})
 		}
 	case domain.WalletDebited:
-		debit := movement{category: CategoryWithdrawal, money: b.Money, payout: b.Payout, reference: b.Reference}
+		debit := movement{category: CategoryWithdrawal, money: b.Money, payout: b.Payout, reference: b.Reference, rail: railOfBooking(e)}
 		if b.Payout != "" {
 			debit.category = CategoryRecoveryReversal
 		}
@@ -236,6 +257,10 @@ func (w *writer) apply(e *projections.Event) error {
 		}
 	case domain.PayoutRequested:
 		return w.reserve(e, b.Payout, b.Money)
+	case domain.RailWentLive:
+		w.live.Insert(b.Merchant, b.Merchant)
+	case domain.PayoutVoided:
+		return w.void(e, &b)
 	case domain.PayoutReturned:
 		return w.move(e, movement{category: CategoryReturned, money: b.Money, payout: b.Payout, reference: b.RailID, rail: b.Rail, bankDate: b.BankDate})
 	case domain.ReturnReversed:
@@ -339,11 +364,12 @@ func (w *writer) move(e *projections.Event, of movement) error {
 	if err != nil {
 		return err
 	}
+	day = cmp.Or(of.day, day)
 	b.Available, b.Owed = max(left, 0), max(-left, 0)
 	b.Entries++
 	b.Revision, b.Position, b.EffectiveAt = e.Revision, int64(e.Position), projections.InstantOf(e.EffectiveAt)
 	if kind != Hold && kind != Release {
-		w.unsummed = append(w.unsummed, daySum{dayKey{k.merchant, day, k.currency, of.category, of.rail}, m.Minor})
+		w.unsummed = append(w.unsummed, daySum{dayKey{k.merchant, day, k.currency, of.category, of.rail}, m.Minor, b.EffectiveAt})
 	}
 	w.entries.Add(Entry{
 		Position: b.Position, Merchant: k.merchant, Currency: k.currency, Kind: kind, Amount: m.Minor,

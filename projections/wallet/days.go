@@ -23,6 +23,7 @@ func (k dayKey) args() []any { return []any{k.merchant, k.day, k.currency, k.cat
 type daySum struct {
 	dayKey
 	amount int64
+	at     projections.Instant // of the booking; it is not stored
 }
 
 func (d *daySum) fields() []any {

@@ -43,7 +43,8 @@ func (s Stand) Total() int64 { return s.Available + s.Held - s.Owed }
 const rare = "kind IN ('credit', 'debit', 'return', 'retake')"
 
 // During is a merchant's wallet in a time. It reads the movements that are rare, and what was
-// paid from what is missing then, so that a busy month takes no longer than a quiet one.
+// paid from what is missing then, so that a busy month takes no longer than a quiet one. A live merchant's
+// sums leave out what is [Simulated].
 func During(ctx context.Context, db *projections.DB, merchant string, s projections.Span) (p Period, asOf eventstore.Position, err error) {
 	err = db.Read(ctx, Name, func(r *projections.Reader) error {
 		asOf = r.AsOf
@@ -71,11 +72,19 @@ func During(ctx context.Context, db *projections.DB, merchant string, s projecti
 				return err
 			}
 			of[row.category] = row.amount
-			switch kinds[row.category] {
+		}
+		before, through, err := simulatedBefore(r, merchant, s)
+		if err != nil {
+			return err
+		}
+		p.Opening, p.Closing = p.Opening.without(before), p.Closing.without(through)
+		for category := range of {
+			of[category] -= through[category] - before[category]
+			switch kinds[category] {
 			case Credit:
-				p.Credited += row.amount
+				p.Credited += of[category]
 			case Debit:
-				p.Debited += row.amount
+				p.Debited += of[category]
 			}
 		}
 		of[CategoryReturned] -= of[CategoryReturnReversal]

@@ -3,6 +3,8 @@ package wallet
 import (
 	"context"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
@@ -50,6 +52,10 @@ type EntryFilter struct {
 
 	After eventstore.Position `json:"after,omitempty"`          // only entries behind it
 	AsOf  eventstore.Position `json:"as_of_position,omitempty"` // and up to it
+
+	// Voided includes the entries of voided tests. So do Payout, and After, whose reader may have the
+	// entries that voiding takes back.
+	Voided bool `json:"voided,omitempty"`
 }
 
 // During sets what the filter says of the time.
@@ -99,9 +105,23 @@ func (f EntryFilter) where() projections.Where {
 	return w
 }
 
+// listed is where for wallet_entries, without voided tests.
+func (f EntryFilter) listed() projections.Where {
+	w := f.where()
+	if f.Voided || f.Payout != "" || f.After > 0 {
+		return w
+	}
+	voided := "SELECT 1 FROM " + voidedPayouts.Name + " v WHERE voided_no = payout_no"
+	if f.AsOf > 0 {
+		voided += " AND v.position <= " + strconv.FormatInt(int64(f.AsOf), 10)
+	}
+	w.And("(NOT EXISTS (" + voided + ") OR category NOT IN ('" + strings.Join(payoutCategories, "', '") + "'))")
+	return w
+}
+
 // latestWhere is where for latestEntries, whose indexes all start with the merchant.
 func (f EntryFilter) latestWhere() projections.Where {
-	w := f.where()
+	w := f.listed()
 	if f.Merchant == "" && f.Payout == "" && (!f.From.IsZero() || !f.To.IsZero() || f.LocalFrom != "" || f.LocalTo != "") {
 		w.EveryMerchant()
 	}
@@ -121,7 +141,7 @@ func Amounts(ctx context.Context, db *projections.DB, f EntryFilter, limit int, 
 // EachEntry calls each for every movement in the order of the log, all from one look
 // at the view, and tells the position that it was taken at.
 func EachEntry(ctx context.Context, db *projections.DB, f EntryFilter, each func(Entry) error) (eventstore.Position, error) {
-	return entryList.Each(ctx, db, f.where(), each)
+	return entryList.Each(ctx, db, f.listed(), each)
 }
 
 // Holds lists what open payouts reserve, the oldest first; merchant "" lists all.

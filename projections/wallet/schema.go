@@ -20,7 +20,7 @@ import (
 const Name = "wallet"
 
 // version of the tables; another one is built anew.
-const version = 16
+const version = 17
 
 // View describes the view.
 func View() *projections.View {
@@ -34,8 +34,12 @@ func View() *projections.View {
 			domain.DisputeResolved{}, domain.ServiceOpened{}, domain.ServiceSuspended{}, domain.ServiceResumed{},
 			domain.ServiceClosed{}, domain.BreakOpened{}, domain.BreakClosed{},
 			domain.PayoutSubmitted{}, domain.StatementImported{}, domain.StatementWithdrawn{}, domain.StatementSealed{},
+			domain.PayoutVoided{}, domain.RailWentLive{},
 		),
-		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, breakEvents, books, usedRails, accruals, allBreaks, days},
+		Tables: []*projections.Schema{
+			balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, breakEvents, books, usedRails, accruals, allBreaks, days,
+			simulatedSums, liveMerchants, voidedPayouts,
+		},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}
@@ -112,7 +116,7 @@ type Entry struct {
 	Position    int64
 	Currency    string
 	Kind        string
-	Amount      int64 // positive, in minor units
+	Amount      int64 // in minor units; negative only where voiding a test takes an entry back, on that entry's Day
 	Available   int64
 	Held        int64
 	Payout      string
@@ -125,7 +129,7 @@ type Entry struct {
 
 	Day      string // the merchant's day on which it was booked: see projections.Calendar
 	Category string
-	Rail     string // of a payment or a return
+	Rail     string // of a payment or a return; sandbox for the money that an import made up
 	BankDate string // of a return, as the bank reported it; empty if unknown
 }
 

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/localday"
@@ -26,6 +27,8 @@ type simple struct {
 	rails     map[[2]string]bool
 	breakIDs  map[[2]string]string // the payout of each break, closed ones included
 	accruals  []projections.Row
+	live      map[string]bool
+	voided    []projections.Row
 }
 
 type simpleMove struct {
@@ -42,7 +45,7 @@ type simpleMove struct {
 func newSimple() *simple {
 	return &simple{
 		wallets: map[[2]string]projections.Event{}, shops: map[string]projections.Row{}, recovered: map[string]projections.Event{},
-		breaks: map[[2]string]projections.Row{}, rails: map[[2]string]bool{}, breakIDs: map[[2]string]string{},
+		breaks: map[[2]string]projections.Row{}, rails: map[[2]string]bool{}, breakIDs: map[[2]string]string{}, live: map[string]bool{},
 	}
 }
 
@@ -104,14 +107,14 @@ func (s *simple) Add(e projections.Event) {
 			add(simpleMove{kind: "credit", category: "recovered", payout: payout, ref: b.Reference, money: b.Money, toAvailable: n, credited: n, recovered: n})
 			return
 		}
-		add(simpleMove{kind: "credit", category: "top_up", ref: b.Reference, money: b.Money, toAvailable: n, credited: n, toppedUp: n})
+		add(simpleMove{kind: "credit", category: "top_up", rail: railOfBooking(&e), ref: b.Reference, money: b.Money, toAvailable: n, credited: n, toppedUp: n})
 	case domain.WalletDebited:
 		n := b.Money.Minor
 		if b.Payout != "" {
 			add(simpleMove{kind: "debit", category: "recovery_reversal", payout: b.Payout, ref: b.Reference, money: b.Money, toAvailable: -n, debited: n, recovered: -n})
 			return
 		}
-		add(simpleMove{kind: "debit", category: "withdrawal", ref: b.Reference, money: b.Money, toAvailable: -n, debited: n})
+		add(simpleMove{kind: "debit", category: "withdrawal", rail: railOfBooking(&e), ref: b.Reference, money: b.Money, toAvailable: -n, debited: n})
 	case domain.PayoutRequested:
 		n := b.Money.Minor
 		add(simpleMove{kind: "hold", payout: b.Payout, money: b.Money, toAvailable: -n, toHeld: n})
@@ -134,6 +137,10 @@ func (s *simple) Add(e projections.Event) {
 	case domain.PayoutExpired:
 		n := b.Money.Minor
 		add(simpleMove{kind: "release", payout: b.Payout, money: b.Money, toAvailable: n, toHeld: -n})
+	case domain.RailWentLive:
+		s.live[b.Merchant] = true
+	case domain.PayoutVoided:
+		s.void(e, b)
 	case domain.PayoutReturned:
 		n := b.Money.Minor
 		add(simpleMove{kind: "return", category: "returned", rail: b.Rail, bankDate: b.BankDate, payout: b.Payout, ref: b.RailID, money: b.Money, toAvailable: n, cameIn: n})
@@ -162,6 +169,54 @@ func (s *simple) Add(e projections.Event) {
 		}
 		s.debts = append(s.debts, e)
 	}
+}
+
+// void repeats the movement that an event takes back, with the opposite signs. It is the payout's newest
+// that is left.
+func (s *simple) void(e projections.Event, b domain.PayoutVoided) {
+	if b.State != "" {
+		s.voided = append(s.voided, projections.Row{"voided_no": b.Payout, "merchant": e.Merchant, "position": int64(e.Position)})
+	}
+	takenBack := 0
+	for _, m := range slices.Backward(s.moves) {
+		switch {
+		case m.payout != b.Payout || m.kind == "hold" || m.kind == "release" || !slices.Contains(payoutCategories, m.category):
+		case m.money.Minor < 0:
+			takenBack++
+		case takenBack > 0:
+			takenBack--
+		default:
+			s.moves = append(s.moves, simpleMove{
+				at: e, utcOffset: s.calendar.Offset(e.Merchant, e.EffectiveAt), day: m.day, category: m.category, rail: m.rail,
+				kind: strings.Replace(m.kind, "pay", "retake", 1), payout: m.payout, money: domain.Money{Minor: -m.money.Minor, Currency: m.money.Currency},
+				toAvailable: -m.toAvailable - m.toHeld, credited: -m.credited, debited: -m.debited, paid: -m.paid, cameIn: -m.cameIn, recovered: -m.recovered,
+			})
+			return
+		}
+	}
+}
+
+// simulatedRows sums the movements of the sandbox rail.
+func (s *simple) simulatedRows() []projections.Row {
+	sums := map[string]projections.Row{}
+	for _, m := range s.moves {
+		if m.rail != "sandbox" && m.at.Type != domain.TypeName(domain.PayoutVoided{}) {
+			continue
+		}
+		amount, _ := sums[m.at.Merchant]["amount"].(int64)
+		if m.rail == "sandbox" {
+			amount += m.toAvailable + m.toHeld
+		}
+		latest, _ := sums[m.at.Merchant]["latest_at"].(int64)
+		withdrawn, _ := sums[m.at.Merchant]["withdrawn"].(int64)
+		if m.category == "withdrawal" {
+			withdrawn = 1
+		}
+		sums[m.at.Merchant] = projections.Row{
+			"merchant": m.at.Merchant, "withdrawn": withdrawn, "amount": amount, "latest_at": max(latest, m.at.EffectiveAt.UnixNano()),
+		}
+	}
+	return slices.Collect(maps.Values(sums))
 }
 
 func (s *simple) accrue(e projections.Event, category, reference, currency string, minor int64) {
@@ -285,6 +340,10 @@ func (s *simple) Rows() map[string][]projections.Row {
 	for merchant, e := range s.recovered {
 		add("wallet_last_recovery", projections.Row{"merchant": merchant, "payout_no": e.Body.(domain.DisputeResolved).Payout, "revision": e.Revision})
 	}
+	for merchant := range s.live {
+		add("wallet_live", projections.Row{"merchant": merchant})
+	}
+	out["wallet_voided"], out["wallet_simulated"] = s.voided, s.simulatedRows()
 	out["wallet_days"] = sumsByDay(slices.Concat(out["wallet_entries"], s.accruals))
 	return out
 }
