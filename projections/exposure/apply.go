@@ -124,6 +124,8 @@ func changeOf(body domain.Event) (change, bool) {
 		return change{payout: b.Payout, minor: b.Money.Minor, ends: true}, true
 	case domain.PayoutExpired:
 		return change{payout: b.Payout, minor: b.Money.Minor, ends: true}, true
+	case domain.PayoutVoided:
+		return change{payout: b.Payout, minor: b.Booking.Net(), ends: b.State != ""}, b.Booking != nil
 	case domain.PayoutReturned:
 		return change{payout: b.Payout, minor: b.Money.Minor}, true
 	case domain.ReturnReversed:

@@ -22,7 +22,7 @@ func View() *projections.View {
 		Name: Name, Version: version,
 		Types: eventtypes.Of(
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
-			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.ReturnReversed{}, domain.LostOrderNamed{},
+			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.PayoutVoided{}, domain.ReturnReversed{}, domain.LostOrderNamed{},
 			domain.DisputeResolved{}, domain.WalletDebited{}, domain.RefundObserved{}, domain.RefundCorrected{}, domain.DuplicateSuspected{},
 			domain.RefundReviewed{}, domain.PaidElsewhereRecorded{}, domain.PaidElsewhereWithdrawn{},
 		),

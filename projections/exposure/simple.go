@@ -55,6 +55,11 @@ func (s *simple) Add(e projections.Event) {
 		k = s.orderOf[b.Payout]
 	case domain.PayoutExpired:
 		k = s.orderOf[b.Payout]
+	case domain.PayoutVoided:
+		if b.Booking == nil {
+			return
+		}
+		k = s.orderOf[b.Payout]
 	case domain.PayoutReturned:
 		k = s.orderOf[b.Payout]
 	case domain.ReturnReversed:
@@ -112,6 +117,12 @@ func (s *simple) Rows() map[string][]projections.Row {
 				less(b.Payout, b.Money.Minor, 1)
 			case domain.PayoutExpired:
 				less(b.Payout, b.Money.Minor, 1)
+			case domain.PayoutVoided:
+				if b.State == "" {
+					less(b.Payout, b.Booking.Net(), 0)
+				} else {
+					less(b.Payout, live[b.Payout]["amount"].(int64), 1)
+				}
 			case domain.PayoutReturned:
 				less(b.Payout, b.Money.Minor, 0)
 			case domain.ReturnReversed:

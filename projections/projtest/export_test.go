@@ -176,3 +176,30 @@ func (s *Story) PlayUnpaid() error {
 	p.now = p.now.AddDate(0, 0, domain.DefaultReturnDays+1)
 	return errors.Join(paid, s.do(p, processor, domain.RecordReturned{Payout: no, RailID: "back-" + no}))
 }
+
+// PlayVoiding adds a merchant that goes live with a paid test, part of which was paid back.
+func (s *Story) PlayVoiding() error {
+	if err := s.enter(len(s.cast), 1); err != nil {
+		return err
+	}
+	p := s.cast[len(s.cast)-1]
+	amount, part := domain.Money{Minor: 3_00, Currency: "CNY"}, domain.Money{Minor: 1_00, Currency: "CNY"}
+	terms := domain.PayoutTerms{Money: amount, Reason: reasons[0], Entry: "api"}
+	if err := s.do(p, owner, domain.RequestPayout{PayoutTerms: terms}); err != nil || len(p.open) == 0 {
+		return errors.Join(errors.New("the test was not requested"), err)
+	}
+	no, day := p.open[0], p.now.In(p.zone).Format(time.DateOnly)
+	bookings := []domain.VoidedBooking{{Category: "paid", Money: amount, Day: day, Rail: "sandbox"}, {Category: "recovered", Money: part, Day: day}}
+	used := errors.Join(
+		s.do(p, processor, domain.SubmitPayout{Payout: no, Rail: "sandbox"}),
+		s.do(p, processor, domain.RecordPaid{Payout: no}),
+		s.do(p, platform, domain.RecordRecovery{Payout: no, Money: part}),
+	)
+	p.now = p.now.Add(40 * 24 * time.Hour)
+	live := &player{m: domain.NewMerchant(""), now: p.now}
+	return errors.Join(
+		used,
+		s.do(p, platform, domain.VoidPayout{Payout: no, Bookings: &bookings, MaybeMeant: true}),
+		s.add(domain.LiveStream, live, []domain.Event{domain.RailWentLive{Rail: "bank", Merchant: p.m.ID, EndsSandbox: true}}, s.meta(live, platform)),
+	)
+}

@@ -105,6 +105,9 @@ func (w *writer) wantOpen(e *projections.Event) {
 			w.open.Want(payout)
 		}
 	}
+	if b, ok := e.Body.(domain.PayoutVoided); ok {
+		w.open.Want(b.Payout)
+	}
 	if payout, _, ok := ends(e); ok {
 		w.open.Want(payout)
 	}
@@ -137,6 +140,10 @@ func (w *writer) wantAccount(e *projections.Event) {
 		w.accounts.Want(accountKey{e.Merchant, b.Owner.ID})
 	case domain.TimeCorrected:
 		w.wantCorrected(e, &b)
+	case domain.PayoutVoided:
+		k := w.accountOf(e.Merchant, b.Agent)
+		w.accounts.Want(k)
+		w.wantPeriods(k.merchant, k.account, b.Day, b.Month)
 	case domain.PayoutRequested:
 		w.accounts.Want(accountKey{e.Merchant, w.spender(e)})
 	default:
@@ -204,6 +211,9 @@ func (w *writer) apply(e *projections.Event) error {
 		return w.correctTime(e, &b)
 	case domain.PayoutRequested:
 		return w.count(e, &b)
+	case domain.PayoutVoided:
+		w.void(e, &b)
+		return nil
 	}
 	if payout, how, ok := ends(e); ok {
 		return w.end(e, payout, how)

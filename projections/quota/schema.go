@@ -30,7 +30,7 @@ func View() *projections.View {
 			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.AgentRemoved{},
 			domain.QuotaSet{}, domain.QuotaEnabled{}, domain.QuotaDisabled{}, domain.QuotaRemoved{},
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{},
-			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.TimeCorrected{},
+			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.TimeCorrected{}, domain.PayoutVoided{},
 		),
 		Tables: []*projections.Schema{merchants, accounts, uses, open},
 		New:    func() projections.Writer { return newWriter() },

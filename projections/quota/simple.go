@@ -88,6 +88,8 @@ func (s *simple) Add(e projections.Event) {
 		for _, k := range p.given { // back, when it failed
 			s.correct(e, k, p.body.Money.Minor, 1)
 		}
+	case domain.PayoutVoided:
+		s.void(e, b)
 	case domain.PayoutFailed:
 		s.undo(e, b.Payout)
 	case domain.PayoutCancelled:
@@ -152,6 +154,25 @@ func (s *simple) undo(e projections.Event, payout string) {
 		}
 	}
 	s.open[payout] = p
+}
+
+func (s *simple) void(e projections.Event, b domain.PayoutVoided) {
+	if b.State == "" {
+		return
+	}
+	given := s.open[b.Payout].given
+	delete(s.open, b.Payout)
+	for kind, period := range map[string]string{"day": b.Day, "month": b.Month} {
+		use := [4]string{e.Merchant, cmp.Or(b.Agent, s.merchants[e.Merchant].Owner.ID), kind, period}
+		r := s.uses[use]
+		if r == nil || slices.Contains(given, use) {
+			continue
+		}
+		s.correct(e, use, -b.Money.Minor, -1)
+		if r["count"].(int64) <= 0 || r["amount"].(int64) < 0 {
+			r["amount"], r["count"] = int64(0), int64(0)
+		}
+	}
 }
 
 func (s *simple) correct(e projections.Event, use [4]string, minor, n int64) {

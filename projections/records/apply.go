@@ -241,6 +241,7 @@ func (r *Record) setRequest(e *projections.Event, no string, t *domain.PayoutTer
 	r.External, r.Earlier, r.Claim = t.External, t.Earlier, claimsAtFirst[t.Claim]
 	r.BuyerNote, r.RailNote, r.InternalNote = t.BuyerNote, t.RailNote, t.InternalNote
 	r.Article = int64(t.Article)
+	r.foldImported(e.Body)
 	r.from(e)
 }
 
@@ -280,6 +281,7 @@ func changes(body domain.Event) bool {
 
 func (r *Record) change(e *projections.Event) error {
 	at := projections.InstantOf(e.EffectiveAt)
+	r.foldImported(e.Body)
 	r.foldUnpaid(e)
 	if err := r.foldProviderError(e.Body); err != nil {
 		return err
@@ -338,6 +340,8 @@ func (r *Record) change(e *projections.Event) error {
 	case domain.ReturnReversed:
 		r.end(domain.Paid, "", "")
 		r.ReturnedAt, r.ReturnedDay, r.BankDate = 0, "", ""
+	case domain.PayoutVoided:
+		r.void(&b)
 	case domain.UnpaidClosed, domain.DeliveryChanged:
 		r.Irregular = 1
 	case domain.DisputeOpened:
@@ -353,6 +357,18 @@ func (r *Record) change(e *projections.Event) error {
 		r.changeClaim(b)
 	}
 	return nil
+}
+
+// void leaves nothing in the record that a sum of money would find.
+func (r *Record) void(b *domain.PayoutVoided) {
+	if b.State == "" {
+		return
+	}
+	r.Voided, r.Irregular = 1, 1
+	if b.Booking != nil {
+		r.end(domain.Cancelled, "", "")
+		r.PaidAt, r.PaidDay, r.ReturnedAt, r.ReturnedDay, r.BankDate, r.Recovered = 0, "", 0, "", "", 0
+	}
 }
 
 // end notes the state in which a payout has ended, and why.

@@ -102,6 +102,8 @@ func DetailsOf(body domain.Event) Details {
 		return Details{Failures: b.Excess, Why: b.Why}
 	case domain.PayoutRejected:
 		return Details{Why: b.Why, Failures: domain.Each(b.Failures)}
+	case domain.PayoutVoided:
+		return Details{State: string(b.State)}
 	case domain.PayoutExpired:
 		return Details{State: string(b.State)}
 	case domain.PayoutReturned:

@@ -58,6 +58,7 @@ var payoutEvents = []domain.Event{
 	domain.ReceiptUnavailable{},
 	domain.PayoutReplaced{},
 	domain.UnpaidClosed{},
+	domain.PayoutVoided{},
 	domain.DeliveryChanged{},
 	domain.PayoutReminded{},
 	domain.TransferRefused{},

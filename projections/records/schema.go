@@ -21,7 +21,7 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 22
+const version = 23
 
 // View describes the view.
 func View() *projections.View {
@@ -111,6 +111,9 @@ type Record struct {
 	// Irregular is 1 once it was disputed, closed or named as a follow-up, or there was news about its money.
 	// Its row then no longer shows where its promise stands.
 	Irregular int64
+
+	Imported int64 // 1 for imported history: see domain.ImportedAfter
+	Voided   int64 // 1 for a test that counts for nothing: see domain.PayoutVoided
 }
 
 // Conditions as the partial indexes have them.
@@ -185,6 +188,8 @@ var payouts = &projections.Schema{
 		{Name: "deciding_rule", Type: projections.Text, Fixed: true},
 		{Name: "article", Type: projections.Integer, Fixed: true},
 		{Name: "irregular", Type: projections.Integer},
+		{Name: "imported", Type: projections.Integer},
+		{Name: "voided", Type: projections.Integer},
 	},
 	Private: originColumns(),
 	Packed: packed.Columns{
@@ -246,7 +251,7 @@ func (r *Record) appendFields(fields []any) []any {
 		&r.External, &r.Earlier, &r.BuyerNote, &r.RailNote, &r.InternalNote,
 		&r.Revision, &r.EventID, &r.Position, &r.RecordedAt, &r.UTCOffset, &r.Payee, &r.PayeeOrigin, &r.Claim,
 		&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate, &r.Replaces, &r.ReplacedBy, &r.UnpaidAt, &r.ProviderError,
-		&r.DecidingRule, &r.Article, &r.Irregular,
+		&r.DecidingRule, &r.Article, &r.Irregular, &r.Imported, &r.Voided,
 	)
 }
 

@@ -77,6 +77,10 @@ func (s *simple) Add(e projections.Event) {
 		s.days[no]["paid_day"] = s.calendar.Day(e.Merchant, e.EffectiveAt)
 	case domain.PayoutReturned:
 		s.days[no]["returned_day"], s.days[no]["bank_date"] = s.calendar.Day(e.Merchant, e.EffectiveAt), b.BankDate
+	case domain.PayoutVoided:
+		if b.State != "" {
+			s.days[no]["paid_day"], s.days[no]["returned_day"], s.days[no]["bank_date"] = "", "", ""
+		}
 	case domain.ReturnReversed:
 		s.days[no]["returned_day"], s.days[no]["bank_date"] = "", ""
 	case domain.WalletDebited:
@@ -154,7 +158,7 @@ func story(events []projections.Event) (row projections.Row, steps []projections
 		"approved_at": nil, "returned_at": nil, "dispute": "", "recovered": int64(0),
 		"requested_by": first.Actor.String(), "entry": terms.Entry, "confirm_method": "",
 		"rail": "", "rail_ref": "", "rail_id": "", "external": terms.External, "earlier": terms.Earlier,
-		"buyer_note": terms.BuyerNote, "rail_note": terms.RailNote, "internal_note": terms.InternalNote, "article": int64(terms.Article), "irregular": int64(0),
+		"buyer_note": terms.BuyerNote, "rail_note": terms.RailNote, "internal_note": terms.InternalNote, "article": int64(terms.Article), "irregular": int64(0), "voided": int64(0),
 		"payee": "", "payee_origin": string(terms.PayeeOrigin()), "claim": claimsAtFirst[terms.Claim],
 	}
 	if terms.PayeeOrigin() != "" {
@@ -190,6 +194,9 @@ func story(events []projections.Event) (row projections.Row, steps []projections
 			"status": row["status"], "actor": e.Actor.String(), "effective_at": e.EffectiveAt.UnixNano(),
 			"recorded_at": e.RecordedAt.UnixNano(), "revision": e.Revision, "details": string(details), "rail_id": DetailsOf(e.Body).RailID,
 		})
+	}
+	if row["voided"] == int64(1) {
+		recovered = 0
 	}
 	row["recovered"], row["provider_error"] = recovered, lastProviderError(events)
 	return row, steps
@@ -276,6 +283,15 @@ func effect(e projections.Event) projections.Row {
 		return projections.Row{"status": "RETURNED", "returned_at": at, "failure_code": b.Code, "failure_why": b.Why, "held_back": ""}
 	case domain.ReturnReversed:
 		return projections.Row{"status": "PAID", "returned_at": nil, "failure_code": "", "failure_why": ""}
+	case domain.PayoutVoided:
+		row := projections.Row{}
+		if b.State != "" {
+			row["voided"], row["irregular"] = int64(1), int64(1)
+		}
+		if b.State == domain.Paid || b.State == domain.Returned {
+			maps.Copy(row, projections.Row{"status": "CANCELLED", "paid_at": nil, "returned_at": nil, "failure_code": "", "failure_why": ""})
+		}
+		return row
 	case domain.DisputeOpened:
 		return projections.Row{"dispute": b.Dispute, "irregular": int64(1)}
 	case domain.DisputeResolved:

@@ -12,8 +12,21 @@ import (
 const unpaidAsOf = "(status IN ('FAILED', 'RETURNED', 'EXPIRED', 'REJECTED', 'CANCELLED', 'PAID') OR status IN ('SUBMITTED', 'UNKNOWN') AND unpaid_at <= ?)"
 
 func (r *Record) foldUnpaid(e *projections.Event) {
-	if r.Entry != domain.EntryBackfill {
-		r.UnpaidAt = projections.InstantOf(domain.UnpaidAfter(e.Body, e.EffectiveAt, r.UnpaidAt.Time()))
+	r.UnpaidAt = projections.InstantOf(unpaidAfter(e, r.UnpaidAt.Time(), r.Imported == 1))
+}
+
+func unpaidAfter(e *projections.Event, before time.Time, imported bool) time.Time {
+	if imported {
+		return domain.ImportedUnpaidAfter(e.Body, e.EffectiveAt, before)
+	}
+	return domain.UnpaidAfter(e.Body, e.EffectiveAt, before)
+}
+
+func (r *Record) foldImported(e domain.Event) {
+	imported := domain.ImportedAfter(e, r.Imported == 1)
+	r.Imported = 0
+	if imported {
+		r.Imported = 1
 	}
 }
 

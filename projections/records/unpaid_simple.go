@@ -58,11 +58,10 @@ func (s *simple) setUnpaid(row projections.Row, ofOrder []projections.Row) {
 	slices.SortFunc(events, func(a, b projections.Event) int { return cmp.Compare(a.Position, b.Position) })
 	var unpaidAt time.Time
 	var status any
-	replacedBy := ""
+	replacedBy, imported := "", false
 	for _, e := range events {
-		if row["entry"] != domain.EntryBackfill {
-			unpaidAt = domain.UnpaidAfter(e.Body, e.EffectiveAt, unpaidAt)
-		}
+		imported = domain.ImportedAfter(e.Body, imported)
+		unpaidAt = unpaidAfter(&e, unpaidAt, imported)
 		if set := effect(e); set != nil {
 			status = cmp.Or(set["status"], status)
 		}
@@ -82,7 +81,7 @@ func (s *simple) setUnpaid(row projections.Row, ofOrder []projections.Row) {
 	}
 	request, _ := s.events[no][0].Body.(domain.PayoutRequested)
 	row["replaces"] = cmp.Or(s.replaces[no], request.Replaces)
-	row["replaced_by"], row["unpaid_at"] = replacedBy, nil
+	row["replaced_by"], row["unpaid_at"], row["imported"] = replacedBy, nil, map[bool]int64{true: 1}[imported]
 	if !unpaidAt.IsZero() {
 		row["unpaid_at"] = unpaidAt.UnixNano()
 	}
@@ -100,13 +99,13 @@ func (s *simple) atUpgrade(row projections.Row) (end olderEnd) {
 	no := row["payout_no"].(string)
 	events := slices.Concat(s.events[no], s.corrected[no])
 	slices.SortFunc(events, func(a, b projections.Event) int { return cmp.Compare(a.Position, b.Position) })
+	imported := false
 	for _, e := range events {
 		if e.Position > s.upgrade.Position {
 			break
 		}
-		if row["entry"] != domain.EntryBackfill {
-			end.unpaidAt = domain.UnpaidAfter(e.Body, e.EffectiveAt, end.unpaidAt)
-		}
+		imported = domain.ImportedAfter(e.Body, imported)
+		end.unpaidAt = unpaidAfter(&e, end.unpaidAt, imported)
 		if set := effect(e); set != nil {
 			status, _ := set["status"].(string)
 			end.position, end.state = int64(e.Position), cmp.Or(domain.PayoutState(status), end.state)

@@ -55,7 +55,7 @@ func outcomeOf(body domain.Event) (outcome, bool) {
 	return outcome{}, false
 }
 
-// tallyOf is where a payout counted that was taken for something before it was paid.
+// tallyOf is where a payout in a state counts.
 func tallyOf(state domain.PayoutState) func(d *Day) *Tally {
 	return func(d *Day) *Tally {
 		switch state {
@@ -67,6 +67,10 @@ func tallyOf(state domain.PayoutState) func(d *Day) *Tally {
 			return &d.Rejected
 		case domain.Expired:
 			return &d.Expired
+		case domain.Paid:
+			return &d.Paid
+		case domain.Returned:
+			return &d.Returned
 		}
 		return &d.Open
 	}
@@ -78,6 +82,8 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 		w.calendar.Want(events[i].Merchant)
 		if b, ok := events[i].Body.(domain.PayoutRequested); ok {
 			projections.WantRequest(w.payouts, &events[i], b.Payout)
+		} else if b, ok := events[i].Body.(domain.PayoutVoided); ok {
+			w.payouts.Want(b.Payout)
 		} else if o, ok := outcomeOf(events[i].Body); ok {
 			w.payouts.Want(o.payout)
 		} else if b, ok := bookingOf(events[i].Body); ok {
@@ -143,12 +149,18 @@ func (w *writer) wantDays(e *projections.Event) (day string, err error) {
 	switch b := e.Body.(type) {
 	case domain.PayoutRequested:
 		k := keyOf(e, day, &b.PayoutTerms)
-		if !w.payouts.Insert(b.Payout, counted{int64(e.Position), b.Payout, k.merchant, k.day, k.reason, k.requestedBy, k.currency, b.Money.Minor}) {
+		c := counted{int64(e.Position), b.Payout, k.merchant, k.day, k.reason, k.requestedBy, k.currency, b.Money.Minor, 0}
+		if b.Entry == domain.EntryAutomated {
+			c.Automated = 1
+		}
+		if !w.payouts.Insert(b.Payout, c) {
 			return "", fmt.Errorf("payout %s is already counted", b.Payout)
 		}
 		w.days.Want(k)
 	case domain.PayoutRefused:
 		w.days.Want(keyOf(e, day, &b.PayoutTerms))
+	case domain.PayoutVoided:
+		w.wantVoided(&b)
 	}
 	if o, ok := outcomeOf(e.Body); ok {
 		if c := w.payouts.Get(o.payout); c != nil {
@@ -202,6 +214,8 @@ func (w *writer) apply(e *projections.Event, day string) error {
 		}
 	case domain.PayoutRefused:
 		w.day(e, keyOf(e, day, &b.PayoutTerms)).Refused.add(b.Money.Minor)
+	case domain.PayoutVoided:
+		return w.void(e, &b)
 	case domain.PayoutReturned:
 		return w.end(e, func(d *Day) *Tally { return &d.Paid })
 	case domain.ReturnReversed:

@@ -2,7 +2,7 @@
 // merchant, local day of the request, reason, requester and currency the number
 // and amount of requests and of each outcome. An outcome counts on the day of its
 // request, so that a day's outcomes add up to its requests. Money that moved is also
-// counted on the day on which it was booked, as in the wallet.
+// counted on the day on which it was booked, as in the wallet. A voided test counts nowhere.
 package statistics
 
 import (
@@ -18,7 +18,7 @@ import (
 const Name = "statistics"
 
 // version of the tables; another one is built anew.
-const version = 9
+const version = 10
 
 // View describes the view.
 func View() *projections.View {
@@ -27,6 +27,7 @@ func View() *projections.View {
 		Types: slices.Concat(projections.CalendarTypes, eventtypes.Of(
 			domain.PayoutRequested{}, domain.PayoutRefused{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
 			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.ReturnReversed{}, domain.DisputeResolved{}, domain.WalletDebited{},
+			domain.PayoutVoided{},
 		)),
 		Tables: []*projections.Schema{days, payouts, merchants},
 		New:    func() projections.Writer { return newWriter() },
@@ -61,8 +62,8 @@ type Day struct {
 
 	Position int64 // of the last change
 
-	// What was booked on this day, whenever it was requested. These never change once the day
-	// is over, and equal the wallet's entries of the same category.
+	// What was booked on this day, whenever it was requested. They equal the wallet's entries of the
+	// same category. Once the day is over, only voiding a test changes them.
 	BookedPaid, BookedReturned, BookedRecovered Tally
 
 	Automated Tally // the part of Accepted that automated agents requested
@@ -131,6 +132,7 @@ type counted struct {
 	Position                                             int64 // of the request
 	Payout, Merchant, Day, Reason, RequestedBy, Currency string
 	Amount                                               int64
+	Automated                                            int64 // 1 or 0
 }
 
 // payouts keeps every accepted request: a paid one may come back, and one that ended unpaid may turn
@@ -146,6 +148,7 @@ var payouts = &projections.Schema{
 		{Name: "requested_by", Type: projections.Text},
 		{Name: "currency", Type: projections.Text},
 		{Name: "amount", Type: projections.Integer},
+		{Name: "automated", Type: projections.Integer},
 	},
 	Key:    []string{"position"},
 	Unique: [][]string{{"payout_no"}},
@@ -154,7 +157,7 @@ var payouts = &projections.Schema{
 }
 
 func (c *counted) fields() []any {
-	return []any{&c.Position, &c.Payout, &c.Merchant, &c.Day, &c.Reason, &c.RequestedBy, &c.Currency, &c.Amount}
+	return []any{&c.Position, &c.Payout, &c.Merchant, &c.Day, &c.Reason, &c.RequestedBy, &c.Currency, &c.Amount, &c.Automated}
 }
 
 var merchants = projections.CalendarSchema("statistics_merchants")

@@ -1,6 +1,8 @@
 package statistics
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/projections"
@@ -12,6 +14,7 @@ type simple struct {
 	calendar localday.Calendar
 	requests map[string]*request
 	order    []string
+	touched  []request // the rows that voiding has changed
 	booked   []request // outcome is the tally; day and position are the booking's
 }
 
@@ -19,6 +22,7 @@ type request struct {
 	merchant, day, reason, by, currency, outcome string
 	minor, asked, position                       int64 // asked: position of the request
 	automated                                    bool
+	payout                                       string
 }
 
 func newSimple() *simple {
@@ -43,7 +47,7 @@ func (s *simple) Add(e projections.Event) {
 		s.order = append(s.order, key)
 		s.requests[key] = &request{
 			e.Merchant, day, t.Reason, e.Actor.String(), string(t.Money.Currency), outcome, t.Money.Minor, int64(e.Position), int64(e.Position),
-			t.Entry == domain.EntryAutomated,
+			t.Entry == domain.EntryAutomated, payout,
 		}
 	}
 	switch b := e.Body.(type) {
@@ -69,6 +73,8 @@ func (s *simple) Add(e projections.Event) {
 	case domain.PayoutReturned:
 		ended(b.Payout, "returned")
 		book(b.Payout, "booked_returned", b.Money.Minor)
+	case domain.PayoutVoided:
+		s.void(b, int64(e.Position))
 	case domain.ReturnReversed:
 		ended(b.Payout, "paid")
 		book(b.Payout, "booked_returned", -b.Money.Minor)
@@ -80,6 +86,25 @@ func (s *simple) Add(e projections.Event) {
 		if b.Recovered != nil {
 			book(b.Payout, "booked_recovered", b.Recovered.Minor)
 		}
+	}
+}
+
+// void forgets the payout's newest booking, and with the last one the payout.
+func (s *simple) void(b domain.PayoutVoided, position int64) {
+	touch := func(r request) {
+		r.position = position
+		s.touched = append(s.touched, r)
+	}
+	for i, booked := range slices.Backward(s.booked) {
+		if booked.payout == b.Payout {
+			touch(booked)
+			s.booked = slices.Delete(s.booked, i, i+1)
+			break
+		}
+	}
+	if b.State != "" {
+		touch(*s.requests[b.Payout])
+		s.requests[b.Payout].outcome = "voided"
 	}
 }
 
@@ -113,18 +138,26 @@ func (s *simple) Rows() map[string][]projections.Row {
 	}
 	for _, payout := range s.order {
 		q := s.requests[payout]
-		count(q, q.outcome)
-		if q.outcome != "refused" {
+		accepted := q.outcome != "refused" && q.outcome != "voided"
+		if q.outcome != "voided" {
+			count(q, q.outcome)
+		}
+		if accepted {
 			count(q, "accepted")
 		}
-		if q.outcome != "refused" && q.automated {
+		if accepted && q.automated {
 			count(q, "automated")
 		}
 		if q.outcome != "refused" {
 			out["statistics_payouts"] = append(out["statistics_payouts"], projections.Row{
 				"position": q.asked, "payout_no": payout, "merchant": q.merchant, "day": q.day, "reason": q.reason,
-				"requested_by": q.by, "currency": q.currency, "amount": q.minor,
+				"requested_by": q.by, "currency": q.currency, "amount": q.minor, "automated": map[bool]int64{true: 1}[q.automated],
 			})
+		}
+	}
+	for _, q := range s.touched {
+		if r := rows[[5]string{q.merchant, q.day, q.reason, q.by, q.currency}]; r != nil {
+			r["position"] = max(r["position"].(int64), q.position)
 		}
 	}
 	return out
