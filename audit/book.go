@@ -87,6 +87,7 @@ type settled struct {
 	minor, returned int64
 	order           uint64
 	apart           bool
+	test            *payout // nil if a real rail paid it
 	terms
 }
 
@@ -173,6 +174,8 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 		b.giveUp(c, s, v.Payout, v.Money)
 	case domain.PayoutRejected:
 		b.giveUp(c, s, v.Payout, v.Money)
+	case domain.PayoutVoided:
+		b.void(c, s, v)
 	case domain.PayoutReturned:
 		b.giveBack(c, s, v)
 	case domain.ReturnReversed:

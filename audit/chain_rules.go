@@ -22,7 +22,7 @@ type replaced struct {
 func (b *book) requestInChain(c *Checker, s *step, p *payout, v *domain.PayoutRequested) replaced {
 	b.chains.sweep(p.at, b.returnable())
 	m := &member{
-		no: v.Payout, state: domain.Requested, order: p.order, changed: true, backfilled: v.Entry == domain.EntryBackfill,
+		no: v.Payout, state: domain.Requested, order: p.order, changed: true, backfilled: domain.ImportedAfter(*v, false),
 		needsApproval: v.Excess != nil,
 		terms:         terms{requestedAt: p.at.UnixNano(), to: destinationOf(c, &v.PayoutTerms)},
 	}

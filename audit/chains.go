@@ -198,7 +198,7 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		m := of(v.Payout)
 		m.checkSubmission(s)
 		m.set(domain.Submitted, true)
-		m.agreed = true
+		m.agreed, m.backfilled = true, domain.ImportedAfter(v, m.backfilled)
 	case domain.TransferRejected:
 		m := of(v.Payout)
 		m.set(domain.Requested, false)
@@ -216,6 +216,12 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		m := of(v.Payout)
 		m.set(domain.Failed, true)
 		m.inDoubt = v.Provider != "" && v.Provider != domain.ProviderFailed && v.Provider != domain.ProviderNotFound && v.Provider != domain.ProviderRefused
+	case domain.PayoutVoided:
+		if v.State != "" {
+			m := b.member(c, s.silent(), v.Payout)
+			m.set(domain.Cancelled, v.StillUnpaid)
+			m.agreed, m.missed, m.waived, m.wasWaived = v.StillUnpaid, false, false, false
+		}
 	case domain.PayoutReturned:
 		b.member(c, s.silent(), v.Payout).set(domain.Returned, true)
 	case domain.ReturnReversed:
@@ -283,7 +289,7 @@ func (b *book) takeOutcome(c *Checker, v domain.DisputeResolved) {
 	if m == nil {
 		return
 	}
-	m.disputed = false
+	m.disputed, m.backfilled = false, m.backfilled && !v.StillUnpaid
 	m.unpaid, m.waived = m.unpaid || v.StillUnpaid, m.waived && !v.StillUnpaid
 	paid := m.state == domain.Paid || m.missed
 	if !paid || v.Outcome != domain.DisputeUpheld {

@@ -102,6 +102,7 @@ type entry struct {
 	place     eventstore.Recorded // of the last event about it, without its bytes
 	outcome   string              // in the log: paid, failed, or "" for none
 	evidence  bool
+	closed    bool         // it failed because the sandbox was closed
 	unsent    domain.Money // of a payment that the log has, though it did not submit it
 	theirs    *Payment
 }
@@ -123,7 +124,7 @@ func (c *closer) entry(reference string) *entry {
 
 var railTypes = []string{
 	domain.TypeName(domain.PayoutSubmitted{}), domain.TypeName(domain.PayoutPaid{}), domain.TypeName(domain.PayoutFailed{}),
-	domain.TypeName(domain.TransferRejected{}),
+	domain.TypeName(domain.TransferRejected{}), domain.TypeName(domain.PayoutVoided{}),
 }
 
 // add takes an event of railTypes.
@@ -164,7 +165,14 @@ func (c *closer) add(e *eventstore.Recorded) error {
 	case domain.TransferRejected:
 		x.outcome = outcomeFailed
 	case domain.PayoutFailed:
-		x.outcome, x.evidence = outcomeFailed, v.Evidence != ""
+		x.outcome, x.evidence, x.closed = outcomeFailed, v.Evidence != "", v.Code == "SANDBOX_CLOSED"
+	case domain.PayoutVoided:
+		if x.closed { // the ledger did not wait for the sandbox, which may have settled the test since
+			x.outcome = ""
+		}
+		if x.submitted != nil || x.unsent != (domain.Money{}) {
+			return nil
+		}
 	}
 	if x.submitted == nil { // another rail's
 		delete(c.entries, no)

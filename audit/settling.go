@@ -30,7 +30,16 @@ func (b *book) pay(c *Checker, s *step, v domain.PayoutPaid) {
 	b.settle(c, p, &v)
 	b.end(s, v.Payout, p, v.Money)
 	b.paid += v.Money.Minor
-	b.settled.put(c.key(v.Payout), settled{minor: p.minor, order: p.order, apart: p.apart, terms: b.chains.retire(v.Payout)})
+	b.settled.put(c.key(v.Payout), b.settledAs(p, &v))
+}
+
+func (b *book) settledAs(p *payout, v *domain.PayoutPaid) settled {
+	was := settled{minor: p.minor, order: p.order, apart: p.apart, terms: b.chains.retire(v.Payout)}
+	if v.Rail == sandboxRail || v.Rail == "" {
+		p.over, p.facts, p.challenge = nil, nil, ""
+		was.test = p
+	}
+	return was
 }
 
 // settle hands a payment to the comparison with the rail's book.
@@ -71,7 +80,7 @@ func (b *book) payAfterAll(c *Checker, s *step, v domain.PayoutPaid) {
 	}
 	b.settle(c, p, &v)
 	b.reask(p)
-	b.settled.put(key, settled{minor: p.minor, order: p.order, apart: p.apart, terms: b.chains.retire(v.Payout)})
+	b.settled.put(key, b.settledAs(p, &v))
 }
 
 func (b *book) fail(c *Checker, s *step, v domain.PayoutFailed) {

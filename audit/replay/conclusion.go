@@ -71,6 +71,8 @@ type Conclusion struct {
 	PaidBy  string `json:"paid_by,omitempty"` // as in Story
 	// Closed is a person's decision, since its latest outcome, that the customer will not be paid.
 	Closed *Act `json:"closed,omitempty"`
+	// Voided is set if the payout was a test, which counts for nothing.
+	Voided *Act `json:"voided,omitempty"`
 
 	Disputes []Dispute `json:"disputes,omitempty"` // oldest first
 	Breaks   []Break   `json:"breaks,omitempty"`   // likewise
@@ -174,7 +176,7 @@ func Conclude(s *Story) Conclusion {
 	c.notePromise(s.Promise)
 	c.Decisions = decisions.all
 	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
-	if s.Statement != "" {
+	if s.Statement != "" && c.Voided == nil {
 		c.Proofs = append(c.Proofs, Proof{Kind: ProofStatement, Outcome: domain.Paid, Statement: s.Statement})
 	}
 	return c
@@ -254,6 +256,8 @@ func (c *Conclusion) noteProof(e domain.Event, step *Step, reference string) {
 		outcome(Proof{Outcome: domain.Failed, Rail: e.Rail, Reference: e.Reference, Code: e.Code, Evidence: e.Evidence})
 	case domain.PayoutReturned:
 		outcome(Proof{Outcome: domain.Returned, Rail: e.Rail, RailID: e.RailID, Code: e.Code, Evidence: e.Evidence})
+	case domain.PayoutVoided: // the sandbox's word proves nothing
+		c.Proofs, c.Voided = []Proof{}, new(step.act(""))
 	case domain.ReturnReversed:
 		c.Proofs = slices.DeleteFunc(c.Proofs, func(p Proof) bool { return p.Outcome == domain.Returned })
 	case domain.FileAttached:

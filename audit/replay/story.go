@@ -37,7 +37,7 @@ const FormPromise = 7
 // or an SMS exemption for typed accounts.
 const FormCorrection = 8
 
-// FormPurchase is the form of a story with a payout that was called a mistake, a record of what was paid
+// FormPurchase is the form of a story with a payout that was voided or called a mistake, a record of what was paid
 // elsewhere, or a policy that allows typed orders.
 const FormPurchase = 9
 

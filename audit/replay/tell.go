@@ -215,7 +215,10 @@ func (t *Teller) Story() (*Story, error) {
 	}
 	corrects := t.terms != nil && (t.terms.Because != "" || t.terms.Unproven != "")
 	if corrects || t.story.hasStep(settledType) {
-		t.story.Form = FormCorrection
+		t.story.Form = max(t.story.Form, FormCorrection)
+	}
+	if t.story.hasStep(domain.TypeName(domain.PayoutVoided{})) {
+		t.story.Form = FormPurchase
 	}
 	return &t.story, nil
 }

@@ -27,10 +27,13 @@ func (c *concluder) wasLost() bool { return c.story.Decision.Outcome == domain.C
 // conclusion answers who asked, who approved, which account and from where, what proves or
 // contradicts the payment, and which rule decided.
 func (c *concluder) conclusion() (all facts) {
-	if isImported(c.story) {
+	if isImported(c.story) && c.Voided == nil {
 		return c.importedConclusion()
 	}
 	all = c.payouts()
+	if c.Voided != nil {
+		all.add(c.of("voided"), c.Say("replay.voided.value", "at", c.time(c.Voided.At)))
+	}
 	if !c.ForCustomer {
 		all.add(c.of("requested_by"), c.act(&c.Requested)+" · "+c.label(explain.Entry, c.story.Decision.Entry))
 		all.add(c.of("ticket"), c.Ticket)

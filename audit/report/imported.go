@@ -9,7 +9,18 @@ import (
 
 // An import drives each past payout through the ordinary steps, with a made-up code and the sandbox rail.
 
-func isImported(s *replay.Story) bool { return s.Decision.Entry == domain.EntryBackfill }
+func isImported(s *replay.Story) (imported bool) {
+	if s.Decision.Entry != domain.EntryBackfill {
+		return false
+	}
+	imported = true // a story for the customer may lack the request
+	for _, step := range s.Steps {
+		if e, err := domain.Decode(step.Type, step.Version, step.Said); err == nil {
+			imported = domain.ImportedAfter(e, imported)
+		}
+	}
+	return imported
+}
 
 // importedAt is when the ledger stored the payout. Its events take effect at the times that the file gave.
 func (c *concluder) importedAt() string { return c.time(c.story.Steps[0].RecordedAt) }

@@ -29,6 +29,13 @@ func TestImportedPayoutClaimsNoCodeAndNoProof(t *testing.T) {
 		}
 	}
 	s.Decision.Entry, s.Steps[0].RecordedAt = domain.EntryBackfill, time.Date(2027, 1, 5, 8, 0, 0, 0, time.UTC)
+	terms := terms
+	terms.Entry = domain.EntryBackfill
+	s.Steps[0].Said = story(t, domain.Paid, "", act{event: domain.PayoutRequested{PayoutTerms: terms}}).Steps[0].Said
+	if text := allText(s); strings.Contains(text, "imported") || !strings.Contains(text, "Proof:") {
+		t.Errorf("a payout of a real rail is described as imported:\n%s", text)
+	}
+	s.Steps[4].Said = story(t, domain.Paid, "", act{event: domain.PayoutSubmitted{Rail: "sandbox"}}).Steps[0].Said
 	text := allText(s)
 	if summary, _, _ := strings.Cut(text, "\n"); !strings.Contains(summary, "imported at 2027-01-05") {
 		t.Errorf("the summary is %q", summary)
