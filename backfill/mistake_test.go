@@ -77,6 +77,7 @@ func TestMistakes(t *testing.T) {
 		{"sum too large", rows, "0.00,GBP,goods,paid,D", "9999999999999.99,GBP,goods,paid,A", `d/rows.csv:5:21: amount: the total up to this row exceeds the maximum amount`},
 		{"characters count", rows, "c1,1.00,GBP", "çé,x,GBP", `d/rows.csv:2:36: amount: "x"…12.30`},
 		{"bad date", rows, "r2,2011-03-28", "r2,2011-02-30", `d/rows.csv:3:4: at: "2011-02-30"…2026-11-01…`},
+		{"future", rows, "r2,2011-03-28", "r2,2111-03-28", `d/rows.csv:3:4: at: 2111-03-28 00:00:00 is in the future…`},
 		{"year", rows, "r2,2011-03-28", "r2,0001-01-01", `d/rows.csv:3:4: at: …"0001-01-01"…1900…`},
 		{"unknown currency", rows, "GBP", "GBX", `d/rows.csv:2:41: currency: "GBX" is not an ISO 4217 code, such as CNY`},
 		{"second currency", rows, "2.50,GBP", "2.50,EUR", `d/rows.csv:3:24: currency: EUR, but the rows before are in GBP; a plan has one currency`},

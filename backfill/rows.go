@@ -73,7 +73,7 @@ func (l *loader) readRow(t *table) {
 	r.ID, named = t.reference("id")
 	r.Order, known = t.reference("order")
 	ok := l.readAmount(t, &r)
-	at, month, timed := t.when("requested", p.zone)
+	at, month, timed := t.pastTime("requested", p.zone)
 	r.At, r.Month = at, l.intern(month)
 	if !named || !known || !l.checkNames(t, &r) || !ok || !timed {
 		return

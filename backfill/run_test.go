@@ -241,17 +241,17 @@ func TestRailOutcomes(t *testing.T) {
 		"silent":       {sandbox.Hold, ErrStuck},
 	} {
 		t.Run(name, func(t *testing.T) {
+			in, err := plain().load() // the simulated clock is earlier than its rows
+			if err != nil {
+				t.Fatal(err)
+			}
 			synctest.Test(t, func(t *testing.T) {
 				h := newHarness(t)
 				h.bank.Script("", sandbox.Fault{Kind: c.fault})
 				if c.want == ErrStuck {
 					h.RowTimeout = 100 * time.Millisecond
 				}
-				in, err := plain().load()
-				if err != nil {
-					t.Fatal(err)
-				}
-				_, err = Run(within(t, time.Minute), in, h.Parts)
+				_, err := Run(within(t, time.Minute), in, h.Parts)
 				if !errors.Is(err, c.want) {
 					t.Fatalf("error %v, want %v", err, c.want)
 				}

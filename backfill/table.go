@@ -167,5 +167,18 @@ func (t *table) when(role string, zone *time.Location) (at time.Time, month stri
 	return at, wall.Format("2006-01"), true
 }
 
+// futureMargin allows for a file whose clock is a little ahead.
+const futureMargin = 5 * time.Minute
+
+// pastTime is when for what has happened. A later time would move the merchant's clock there for good.
+func (t *table) pastTime(role string, zone *time.Location) (at time.Time, month string, ok bool) {
+	at, month, ok = t.when(role, zone)
+	if ok && time.Until(at) > futureMargin {
+		t.mistakes.Add(t.at(role), "%s is in the future; check its year, and the plan's timezone", at.In(zone).Format(time.DateTime))
+		return at, "", false
+	}
+	return at, month, ok
+}
+
 // whereRole is the role of a column that the plan's where looks at.
 func whereRole(column string) string { return "where " + strings.TrimSpace(column) }

@@ -12,12 +12,13 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/internal/workflow/madeup"
 	"github.com/amends-ledger/amends/ledger"
 )
 
 // The marks that every release's import leaves in the log.
 const (
-	KeyPrefix    = "backfill/" // of its commands' idempotency keys
+	KeyPrefix    = madeup.KeyPrefix // of its commands' idempotency keys
 	PolicyPrefix = "backfill-"
 	Agreement    = "backfill"
 )

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/internal/workflow/madeup"
 )
 
 const importPolicy = PolicyPrefix + "0123456789ab"
@@ -33,7 +34,15 @@ func removalAfter(published map[string]domain.Policy, since ...domain.Event) (co
 	}
 	for i, e := range append(madeUp, since...) {
 		domain.Apply(m, e, domain.Meta{}, int64(i))
-		s.note(e, i < len(madeUp))
+		key := ""
+		if i < len(madeUp) {
+			key = KeyPrefix
+		}
+		s.note(e, key != "")
+		s.noteMoney(e, key)
+	}
+	if _, edited := published[importPolicy]; edited {
+		s.progress = map[string]Progress{importPolicy: Edited}
 	}
 	latest := func(name string) (domain.PolicyPublished, bool) {
 		p, found := published[name]
@@ -49,7 +58,7 @@ func TestRemoval(t *testing.T) {
 	var (
 		publish     = domain.PublishPolicy{Name: "builtin-CNY", Policy: defaults.BuiltinPolicy("CNY"), IfAbsent: true}
 		toBuiltin   = domain.UpdateMerchantProfile{Profile: profile("builtin-CNY")}
-		debit       = domain.DebitWallet{Money: yuan(500), Reference: balanceReference}
+		debit       = domain.DebitWallet{Money: yuan(500), Reference: madeup.BalanceReference}
 		noExemption = domain.SetSMSExemption{Max: yuan(0)}
 		noAgent     = domain.RemoveAgent{Agent: "lan"}
 		closing     = domain.CloseService{Why: whyClosed}
@@ -74,6 +83,14 @@ func TestRemoval(t *testing.T) {
 			published: map[string]domain.Policy{"standard": defaults.Policy("USD"), "builtin-CNY": {}},
 			want:      []domain.Command{toBuiltin, debit, noExemption, noAgent, closing},
 		},
+		"limits that a person has set": {
+			published: map[string]domain.Policy{importPolicy: {AgreementVersion: Agreement, OrderCountMax: 1}, "standard": defaults.Policy("CNY")},
+			want: []domain.Command{
+				domain.PublishPolicy{Name: "limits-0123456789ab", Policy: domain.Policy{AgreementVersion: publish.Policy.AgreementVersion, OrderCountMax: 1}, IfAbsent: true},
+				domain.UpdateMerchantProfile{Profile: profile("limits-0123456789ab")},
+				debit, noExemption, noAgent, closing,
+			},
+		},
 		"an unpublished policy, and a real phone with a made-up quota": {
 			since: []domain.Event{domain.MerchantProfileChanged{Profile: profile("strcit")}, realPhone},
 			want:  []domain.Command{publish, toBuiltin, debit, noExemption, domain.RemoveQuota{Agent: "lan"}, closing},
@@ -94,14 +111,41 @@ func TestRemoval(t *testing.T) {
 	}
 }
 
-func TestBalanceCountsHeldMoney(t *testing.T) {
-	s := &SetUp{credited: 500}
-	for want, w := range map[int64]domain.Wallet{
-		420: {Credited: 600, Paid: 80, Available: 510, Held: 10},
-		410: {Credited: 500, Paid: 80, Available: 410, Held: 10},
+func TestWithdrawal(t *testing.T) {
+	var (
+		paid      = domain.PayoutPaid{Money: yuan(80), Rail: "sandbox"}
+		topUp     = domain.WalletCredited{Money: yuan(100), Reference: "bank-1"}
+		withdrawn = domain.WalletDebited{Money: yuan(420), Reference: madeup.BalanceReference}
+		voided    = domain.PayoutVoided{Booking: &domain.VoidedBooking{Category: "paid", Money: yuan(80), Rail: "sandbox"}}
+	)
+	for name, c := range map[string]struct {
+		since           []domain.Event
+		available, held int64
+		want            int64
+		suffix          string
+	}{
+		"after a payout":               {since: []domain.Event{paid, topUp}, available: 510, held: 10, want: 420},
+		"some of it is held":           {since: []domain.Event{paid}, available: 410, held: 10, want: 410},
+		"after a return":               {since: []domain.Event{paid, topUp, domain.PayoutReturned{Money: yuan(80), Rail: "sandbox"}}, available: 600, want: 500},
+		"a test is voided later":       {since: []domain.Event{paid, withdrawn, topUp, voided}, available: 150, want: 80, suffix: " (2)"},
+		"it is withdrawn":              {since: []domain.Event{paid, withdrawn, topUp}, available: 100},
+		"a real payout spends no part": {since: []domain.Event{topUp, domain.PayoutPaid{Money: yuan(80), Rail: "http"}, withdrawn}, available: 100, want: 80, suffix: " (2)"},
 	} {
-		if got := s.balance(w); got != want {
-			t.Errorf("%+v: %d is made up, want %d", w, got, want)
+		s, m := &SetUp{}, domain.NewMerchant("shop")
+		m.Profile, m.Wallet = profile(importPolicy), domain.Wallet{Available: c.available * 100, Held: c.held * 100}
+		s.noteMoney(domain.WalletCredited{Money: yuan(500)}, KeyPrefix)
+		for _, e := range c.since {
+			s.noteMoney(e, "")
+		}
+		var got, want domain.Command
+		if c.want > 0 {
+			want = domain.DebitWallet{Money: yuan(c.want), Reference: madeup.BalanceReference + c.suffix}
+		}
+		for _, r := range s.withdrawal(m) {
+			got = r.Command
+		}
+		if got != want {
+			t.Errorf("%s: got %+v, want %+v", name, got, want)
 		}
 	}
 }
