@@ -60,6 +60,7 @@ type ConnectionSave struct {
 	Replace      bool               `json:"replace,omitempty" doc:"Change the rail or channel of this name, instead of adding one"`
 	Clear        []string           `json:"clear,omitempty" maxItems:"32" doc:"Names of secrets to delete"`
 	Phone        string             `json:"phone,omitempty" maxLength:"64" doc:"Receives the test message of an SMS provider"`
+	KeepTopUps   bool               `json:"keep_top_ups,omitempty" doc:"For a rail that takes merchants live: the top-ups that they recorded in the sandbox are real money"`
 	Verification AdministratorProof `json:"verification,omitzero" required:"false"`
 }
 
@@ -72,8 +73,9 @@ type ConnectionRemove struct {
 
 // ConnectionResult says whether a connection was changed, and what its test found.
 type ConnectionResult struct {
-	Changed  bool        `json:"changed"`
-	Findings []RailTrial `json:"findings,omitempty"`
+	TopUps   []SandboxTopUp `json:"top_ups,omitempty" doc:"Nothing was changed, because these top-ups need keep_top_ups" maxItems:"100000"`
+	Changed  bool           `json:"changed"`
+	Findings []RailTrial    `json:"findings,omitempty"`
 }
 
 // RecoveryKey is the file without which no backup can be read.

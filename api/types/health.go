@@ -46,21 +46,35 @@ type ExcessLimit struct {
 
 // GoingLive says whether a sandbox can go live.
 type GoingLive struct {
-	Obstacle string `json:"obstacle,omitempty" enum:"live,cluster,demo,backup_in_use,no_rail,no_sms,rail_incomplete" doc:"Omitted if the ledger can go live"`
+	Obstacle string `json:"obstacle,omitempty" enum:"live,cluster,demo,backup_in_use,no_rail,no_sms,rail_incomplete,import_unfinished" doc:"Omitted if the ledger can go live"`
 	Failure  string `json:"failure,omitempty" doc:"Why the last attempt failed"`
 
-	ImportedPayouts int       `json:"imported_payouts,omitempty" doc:"Number of imported payouts that go-live would drop"`
-	MissingLimits   *[]string `json:"missing_limits,omitempty" doc:"Policies that would raise the condition limits_missing" maxItems:"1000"`
+	ImportedPayouts int             `json:"imported_payouts,omitempty" doc:"Number of imported payouts. With any, go-live keeps the log, and voids its tests"`
+	MissingLimits   *[]string       `json:"missing_limits,omitempty" doc:"Policies that would raise the condition limits_missing" maxItems:"1000"`
+	TopUps          *[]SandboxTopUp `json:"top_ups,omitempty" doc:"Top-ups that would stay, which needs keep_top_ups" maxItems:"100000"`
+}
+
+// SandboxTopUp is what people have topped a wallet up with in the sandbox, and not taken out again.
+type SandboxTopUp struct {
+	Merchant string `json:"merchant"`
+	Money    Money  `json:"money"`
+}
+
+// GoLiveChoice is what an administrator has agreed to.
+type GoLiveChoice struct {
+	DropImported bool `query:"drop_imported" doc:"Start a new log although that drops imported payouts"`
+	KeepTopUps   bool `query:"keep_top_ups" doc:"With imported payouts: the top-ups that were recorded in the sandbox are real money"`
 }
 
 // Values of GoingLive.Obstacle.
 const (
-	LiveAlready     = "live"
-	LiveCluster     = "cluster" // the log or the database is on other servers
-	LiveDemo        = "demo"
-	LiveBackupInUse = "backup_in_use" // only from servers of earlier releases
-	LiveNoRail      = "no_rail"
-	LiveNoSMS       = "no_sms"
+	LiveAlready          = "live"
+	LiveCluster          = "cluster" // the log or the database is on other servers
+	LiveDemo             = "demo"
+	LiveImportUnfinished = "import_unfinished"
+	LiveBackupInUse      = "backup_in_use" // only from servers of earlier releases
+	LiveNoRail           = "no_rail"
+	LiveNoSMS            = "no_sms"
 
 	LiveRailIncomplete = "rail_incomplete" // see Connection.Lacks
 )
@@ -79,5 +93,5 @@ type RecommendedSetting struct {
 // SettingsChoice decides on recommended settings. Those that it does not name stay on offer.
 type SettingsChoice struct {
 	Accept  []string `json:"accept,omitempty" doc:"Settings to turn on, even if they were declined earlier" maxItems:"100"`
-	Decline []string `json:"decline,omitempty" doc:"Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else" maxItems:"100"`
+	Decline []string `json:"decline,omitempty" doc:"Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant" maxItems:"100"`
 }

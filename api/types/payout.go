@@ -63,6 +63,7 @@ type PayoutReceipt struct {
 	EffectiveAt time.Time    `json:"effective_at"`
 	Position    int64        `json:"position" doc:"Position of the last event; 0 for a dry run"`
 	Revision    int64        `json:"revision" doc:"Revision of the merchant's stream"`
+	Livemode    *bool        `json:"livemode,omitempty" doc:"Whether the payout moves real money; false in the sandbox, and for a merchant without a rail"`
 	DryRun      bool         `json:"dry_run,omitempty" doc:"Whether this was a dry run, which records nothing"`
 	Payee       string       `json:"payee,omitempty" doc:"Masked account that would be paid. Dry runs only"`
 	PayeeOrigin string       `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Same as a payout's payee_origin. Dry runs only"`
@@ -142,6 +143,8 @@ type Payout struct {
 	Rail          string          `json:"rail,omitempty"`
 	RailRef       string          `json:"rail_ref,omitempty"`
 	Livemode      bool            `json:"livemode" required:"false" doc:"Whether the payout moves real money; false in the sandbox"`
+	Imported      bool            `json:"imported,omitempty" doc:"Whether it is a past payout that was imported"`
+	Voided        bool            `json:"voided,omitempty" doc:"Whether it was a test, which going live has voided. It counts for nothing"`
 	Simulated     bool            `json:"simulated,omitempty" doc:"Whether the payout went to the sandbox rail, so no money moved. Omitted while the whole ledger is a sandbox"`
 	External      string          `json:"external,omitempty"`
 	OrderTotal    *Money          `json:"order_total,omitempty"`
@@ -248,8 +251,9 @@ type BatchRow struct {
 	Challenge string  `json:"challenge,omitempty" doc:"ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all"`
 	Unsent    *Unsent `json:"unsent,omitempty" doc:"Why no verification code was sent"`
 
-	NeedsApproval bool `json:"needs_approval,omitempty" doc:"Whether the payout would wait for an approval, before or after its code. Dry runs only"`
-	RefundOpen    bool `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress"`
+	NeedsApproval bool  `json:"needs_approval,omitempty" doc:"Whether the payout would wait for an approval, before or after its code. Dry runs only"`
+	RefundOpen    bool  `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress"`
+	Livemode      *bool `json:"livemode,omitempty" doc:"For an accepted row, whether its payout moves real money"`
 
 	OtherPayouts *Money `json:"order_other_payouts,omitempty" doc:"Total of the paid and open payouts that the order has already, if any. Dry runs only"`
 
@@ -273,4 +277,9 @@ type Deed struct {
 // Why gives a reason for the record.
 type Why struct {
 	Why string `json:"why,omitempty" doc:"Reason, recorded in the event log" maxLength:"800"`
+}
+
+// VoidedTests is the result of voiding a merchant's tests.
+type VoidedTests struct {
+	Voided int `json:"voided" doc:"Number of tests that this call has voided"`
 }

@@ -34,10 +34,30 @@ const (
 // Write streams the export to w. A journal is as of a position that the wallet and records views
 // have reached; a trial balance is as of the wallet view's own position.
 func (q Request) Write(ctx context.Context, db *projections.DB, asOf eventstore.Position, w io.Writer) (export.Manifest, error) {
-	if q.What == TrialBalance {
-		return q.write(w, q.sums(ctx, db))
+	simulated, err := wallet.ReadSimulated(ctx, db, q.Filter.Merchant)
+	if err != nil {
+		return export.Manifest{}, err
 	}
-	return q.write(w, q.entries(ctx, db, asOf))
+	from := q.entries(ctx, db, asOf)
+	if q.What == TrialBalance {
+		from = q.sums(ctx, db)
+	}
+	return q.write(w, from.without(simulated))
+}
+
+// without leaves simulated money out of the bookings, and out of the balances after the others.
+func (from source) without(simulated wallet.Simulated) source {
+	return func(each func(booking) error) (eventstore.Position, error) {
+		inWallet := map[string]int64{} // by merchant
+		return from(func(b booking) error {
+			if simulated.Has(b.Entry) {
+				inWallet[b.Merchant] += b.Change()
+				return nil
+			}
+			b.Available -= inWallet[b.Merchant]
+			return each(b)
+		})
+	}
 }
 
 // where selects rows of the wallet view from the first day to the end of the period.
@@ -54,7 +74,7 @@ func (f Filter) where() (w projections.Where) {
 func (q Request) sums(ctx context.Context, db *projections.DB) source {
 	w := q.Filter.where()
 	query := "SELECT merchant, currency, category, rail, min(day), CAST(sum(amount) AS BIGINT) FROM wallet_days" + w.String() +
-		" GROUP BY merchant, currency, category, rail, day < ?"
+		" GROUP BY merchant, currency, category, rail, day < ? HAVING sum(amount) <> 0"
 	fields := func(b *booking) []any {
 		return []any{&b.Merchant, &b.Currency, &b.Category, &b.Rail, &b.Day, &b.Amount}
 	}
@@ -94,7 +114,7 @@ func (q Request) accruals(ctx context.Context, db *projections.DB, asOf eventsto
 // voucher numbers.
 func (q Request) entries(ctx context.Context, db *projections.DB, asOf eventstore.Position) source {
 	f := wallet.EntryFilter{
-		Merchant: q.Filter.Merchant, Currency: q.Filter.Currency, AsOf: asOf,
+		Merchant: q.Filter.Merchant, Currency: q.Filter.Currency, AsOf: asOf, Voided: true,
 		Kinds: []string{wallet.Credit, wallet.Debit, wallet.Pay, wallet.Retake, wallet.Return},
 	}
 	if q.Filter.To != "" {

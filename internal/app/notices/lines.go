@@ -39,6 +39,10 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 			return "", about{}, "", err
 		}
 		return t.readUnpaid(ctx, merchant, payout, e, event)
+	case domain.PayoutVoided:
+		if event.StillUnpaid {
+			return t.readUnpaid(ctx, merchant, event.Payout, e, event)
+		}
 	case domain.DisputeResolved:
 		if event.StillUnpaid {
 			return t.readUnpaid(ctx, merchant, event.Payout, e, event)

@@ -151,7 +151,7 @@ func (t *Teller) run(ctx context.Context) error {
 	types := eventtypes.Of(
 		domain.ApprovalRequested{}, domain.BreakOpened{},
 		domain.PayoutFailed{}, domain.PayoutReturned{}, domain.PayoutExpired{}, domain.PayoutRejected{}, domain.PayoutCancelled{}, domain.PayoutReminded{},
-		domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReminded{}, domain.DisputeResolved{}, domain.DeliveryChanged{},
+		domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReminded{}, domain.DisputeResolved{}, domain.DeliveryChanged{}, domain.PayoutVoided{},
 	)
 	if slices.Contains(t.o.About, Unknown) {
 		types = append(types, domain.TypeName(domain.PayoutOutcomeUnknown{}))

@@ -20,7 +20,12 @@ func (t *Teller) readUnpaid(ctx context.Context, merchant, payout string, rec *e
 	kind, of = Balance, about{Merchant: merchant, Payout: payout} // at least the wallet has changed
 	err = t.o.View(ctx, merchant, []string{payout}, func(m *domain.Merchant) {
 		p := m.Payouts[payout]
-		if p == nil || p.Backfilled {
+		if p == nil {
+			return
+		}
+		_, voids := event.(domain.PayoutVoided)
+		isHistory := p.Backfilled && p.UnpaidAt.IsZero()
+		if isHistory || p.Voided != voids { // a test's other events are no news
 			return
 		}
 		start := lineOf(payout, p.Money.String(), explain.Actor(t.o.Language, p.By))
@@ -29,6 +34,8 @@ func (t *Teller) readUnpaid(ctx context.Context, merchant, payout string, rec *e
 		case reminds && reminder.For != domain.RemindProvider:
 			of.Wait = reminder.For
 			kind, line = Expiring, start+" · "+t.say("notice.expiring."+string(reminder.For), "until", localTime(reminder.Until, m))
+		case voids && m.IsUnpaid(p, t.o.Clock.Now()):
+			kind, line = Failed, start+" · "+t.say("todo.simulated")
 		case m.IsUnpaid(p, t.o.Clock.Now()):
 			kind, line = Failed, start+" · "+t.cause(event)
 		case declinedByAnother(event, meta.Actor, p.By):

@@ -11,7 +11,6 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/rails"
-	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
 const (
@@ -36,7 +35,7 @@ func (j *job) attachReceipt(ctx context.Context) (pause time.Duration, err error
 	}
 	rail, issues := rails.As[rails.Receipter](j.Rail(h.Record.Rail))
 	// The sandbox's receipt would deny a payment that was really made.
-	isImported := h.Record.Entry == domain.EntryBackfill && h.Record.Rail == sandbox.Name
+	isImported := h.Record.Imported == 1
 	switch {
 	case j.erased:
 		return 0, j.unavailable(ctx, kind, rails.NoReceipt{Reason: domain.NoReceiptErased})

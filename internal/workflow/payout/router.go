@@ -19,6 +19,9 @@ type Router struct {
 	// ReadAccount returns the account behind a pseudonym, or what is wrong with it. Both are zero
 	// for a value that is no account at all.
 	ReadAccount func(ctx context.Context, pseudonym string) (account rails.Account, wrong, err error)
+	// GoLive records the node's rails, unless the log has them. A request from before that would be voided as
+	// a test. It may be nil.
+	GoLive      func(context.Context) error
 	SandboxName string
 	Claims      bool // claim links can be issued
 	ClaimPage   bool // the operator has given the claim page an address, so every payout can have a link
@@ -67,7 +70,15 @@ func (r *Router) Route(ctx context.Context, merchant string, t *domain.PayoutTer
 // counts as absent, so the customer may be asked for another.
 func (r *Router) chooseClaim(ctx context.Context, merchant string, t *domain.PayoutTerms) (p payment, err error) {
 	p = payment{Router: r, merchant: merchant, terms: t, rails: r.RailsOf(merchant), source: domain.PayeeSourceNone}
-	history := t.Entry == domain.EntryBackfill // it was paid long ago
+	if r.GoLive != nil && !p.rails.InSandbox() {
+		if err := r.GoLive(ctx); err != nil {
+			return p, err
+		}
+	}
+	history := t.Entry == domain.EntryBackfill && p.rails.InSandbox() // it was paid long ago
+	if t.Entry == domain.EntryBackfill && !history {
+		t.Mode = "live"
+	}
 	if !history {
 		p.source, err = r.Ledger.PayeeSource(ctx, merchant)
 		if err != nil {

@@ -16,7 +16,7 @@ import (
 var folded = eventtypes.Of(
 	domain.PayoutRequested{}, domain.PayoutApproved{}, domain.PayoutClaimed{}, domain.PayoutSubmitted{}, domain.TransferRejected{},
 	domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{},
-	domain.PayoutReturned{}, domain.ReturnNoted{}, domain.ReturnReversed{}, domain.DeliveryChanged{},
+	domain.PayoutReturned{}, domain.PayoutVoided{}, domain.ReturnNoted{}, domain.ReturnReversed{}, domain.DeliveryChanged{},
 	domain.PayoutReplaced{}, domain.UnpaidClosed{}, domain.PayoutReminded{}, domain.LostOrderNamed{},
 	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeResolved{}, domain.DisputeSettled{}, domain.WalletDebited{},
 	domain.BreakOpened{}, domain.BreakClosed{},

@@ -4,6 +4,7 @@
 package published
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -130,12 +131,12 @@ func (d *Describer) describe(ctx context.Context, m *merchant, payout string, re
 	if err != nil || requested.members == "" {
 		return description{}, err
 	}
-	net, err := netAmount(rec)
+	net, bookedOn, err := netAmount(rec)
 	if err != nil {
 		return description{}, err
 	}
 	state, err := d.standing(ctx, m, payout, requested, rec, ofCommand)
-	return description{payoutKey{m.id, payout}, requested, day, net, state}, err
+	return description{payoutKey{m.id, payout}, requested, cmp.Or(bookedOn, day), net, state}, err
 }
 
 func (d *Describer) requestAndDay(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded, at time.Time) (request, string, error) {

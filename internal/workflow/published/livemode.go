@@ -47,16 +47,21 @@ func (d *Describer) liveAt(ctx context.Context, stream string, at eventstore.Pos
 	m := &d.modes
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.all == 0 && at > m.through {
+	if m.liveFrom(stream) == 0 && at > m.through {
 		if err := m.read(ctx, d.store); err != nil {
 			return false, fmt.Errorf("read whether the ledger is live: %w", err)
 		}
 	}
-	from := m.some
-	if merchant, ok := domain.MerchantOfStream(stream); ok {
-		from = cmp.Or(m.merchants[merchant], m.all)
-	}
+	from := m.liveFrom(stream)
 	return from > 0 && at >= from, nil
+}
+
+// liveFrom never changes once it is not 0.
+func (m *modes) liveFrom(stream string) eventstore.Position {
+	if merchant, ok := domain.MerchantOfStream(stream); ok {
+		return cmp.Or(m.merchants[merchant], m.all)
+	}
+	return m.some
 }
 
 // adoptedType is a policy's copy, whose maps have keys that users choose.

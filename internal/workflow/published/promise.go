@@ -17,7 +17,7 @@ import (
 var changeStanding = eventtypes.Of(
 	domain.PayoutRequested{}, domain.PayoutApproved{}, domain.TransferRejected{}, domain.PayoutReminded{},
 	domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{},
-	domain.PayoutReturned{}, domain.ReturnReversed{}, domain.DeliveryChanged{}, domain.PayoutReplaced{}, domain.UnpaidClosed{},
+	domain.PayoutReturned{}, domain.PayoutVoided{}, domain.ReturnReversed{}, domain.DeliveryChanged{}, domain.PayoutReplaced{}, domain.UnpaidClosed{},
 	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeResolved{}, domain.WalletDebited{}, domain.BreakClosed{},
 )
 
@@ -126,27 +126,34 @@ func (d *Describer) commandOf(ctx context.Context, rec *eventstore.Recorded) (fi
 	return rec.Revision, rec.Revision, nil
 }
 
-// netAmount returns the attribute netamount, or "" if the event does not change the net paid.
-func netAmount(rec *eventstore.Recorded) (string, error) {
+// netAmount returns the attribute netamount, or "" if the event does not change the net paid. day is
+// set if that change belongs to another day than the event's own.
+func netAmount(rec *eventstore.Recorded) (net, day string, _ error) {
 	if !slices.Contains(moveNet, rec.Type) {
-		return "", nil
+		return "", "", nil
 	}
 	event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
 	switch e := event.(type) {
 	case domain.PayoutPaid:
-		return e.Money.Amount(), nil
+		net = e.Money.Amount()
 	case domain.PayoutReturned:
-		return "-" + e.Money.Amount(), nil
+		net = "-" + e.Money.Amount()
 	case domain.ReturnReversed:
-		return e.Money.Amount(), nil
+		net = e.Money.Amount()
 	case domain.WalletDebited:
-		return e.Money.Amount(), nil
+		net = e.Money.Amount()
 	case domain.DisputeResolved:
 		if e.Recovered != nil {
-			return "-" + e.Recovered.Amount(), nil
+			net = "-" + e.Recovered.Amount()
+		}
+	case domain.PayoutVoided:
+		if e.Booking != nil {
+			net, day = domain.Money{Minor: -e.Booking.Net(), Currency: e.Money.Currency}.Amount(), e.Booking.Day
 		}
 	}
-	return "", err
+	return net, day, err
 }
 
-var moveNet = eventtypes.Of(domain.PayoutPaid{}, domain.PayoutReturned{}, domain.ReturnReversed{}, domain.DisputeResolved{}, domain.WalletDebited{})
+var moveNet = eventtypes.Of(
+	domain.PayoutPaid{}, domain.PayoutReturned{}, domain.ReturnReversed{}, domain.DisputeResolved{}, domain.WalletDebited{}, domain.PayoutVoided{},
+)

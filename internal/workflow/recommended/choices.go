@@ -15,7 +15,7 @@ import (
 // A choice is recorded like a saved connection, under one of these prefixes and the setting's name.
 // It is in the log, so it holds on every node and after a restore.
 const (
-	acceptedID = "recommended/accepted/"
+	AcceptedID = "recommended/accepted/"
 	declinedID = "recommended/declined/"
 )
 
@@ -69,7 +69,7 @@ func (c *Choices) apply(e domain.Event) {
 		if name, ok := strings.CutPrefix(e.ID, declinedID); ok {
 			c.declined[name] = true
 		}
-		if name, ok := strings.CutPrefix(e.ID, acceptedID); ok {
+		if name, ok := strings.CutPrefix(e.ID, AcceptedID); ok {
 			delete(c.declined, name)
 			c.strict = c.strict || name == StrictBackup
 		}
@@ -82,6 +82,17 @@ func (c *Choices) Strict(ctx context.Context, log eventstore.Store) (bool, error
 	defer c.mu.Unlock()
 	err := c.catchUp(ctx, log, domain.AccessStream)
 	return c.strict, err
+}
+
+// WithoutRailPrefix, followed by a merchant's ID, is what an administrator declines to leave it in the sandbox.
+const WithoutRailPrefix = "merchant_without_rail:"
+
+// Declined returns the names that an administrator has declined.
+func (c *Choices) Declined(ctx context.Context, log eventstore.Store) (map[string]bool, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	err := c.catchUp(ctx, log, domain.AccessStream)
+	return maps.Clone(c.declined), err
 }
 
 // Offered lists the settings that the ledger lacks and that nobody has declined. strictIsSet says
@@ -127,7 +138,7 @@ func (c *Choices) Decide(ctx context.Context, log eventstore.Store, accept, decl
 			all = append(all, domain.RecordAccess{Action: domain.AccessConnectionSaved, Interface: via, ID: prefix + c.declinedAs(name)})
 		}
 	}
-	record(acceptedID, accept)
+	record(AcceptedID, accept)
 	record(declinedID, slices.DeleteFunc(slices.Clone(decline), func(name string) bool { return c.declined[c.declinedAs(name)] }))
 	return all, nil
 }
@@ -138,8 +149,9 @@ func checkChoice(accept, decline []string) error {
 		if slices.Contains(decline, name) {
 			field = "decline"
 		}
-		isGap := strings.HasPrefix(name, MissingLimitsPrefix) && field == "decline"
-		if !isGap && !slices.Contains(Names(), name) {
+		isWarning := strings.HasPrefix(name, MissingLimitsPrefix) || strings.HasPrefix(name, WithoutRailPrefix)
+		declinesWarning := isWarning && field == "decline"
+		if !declinesWarning && !slices.Contains(Names(), name) {
 			return &domain.Invalid{Field: field, Why: "must name settings from this list: " + strings.Join(Names(), ", ")}
 		}
 		if field == "decline" && slices.Contains(accept, name) {

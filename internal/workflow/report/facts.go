@@ -54,6 +54,7 @@ type kind struct {
 type outcome struct {
 	status string
 	late   bool // its payment is another fact
+	voided bool // it is no fact
 }
 
 // addTo counts a fact as the statistics view does.
@@ -126,7 +127,9 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 			}
 		}
 		c.row, c.unusual = kind{}, nil
-		return c.read("category", "records_bookings b JOIN records_payouts p ON p.requested_position = b.requested_position", bookingsOn("day", f), &c.row.category)
+		booked := bookingsOn("day", f)
+		booked.And("p.voided = 0")
+		return c.read("category", "records_bookings b JOIN records_payouts p ON p.requested_position = b.requested_position", booked, &c.row.category)
 	})
 	return all, asOf, err
 }
@@ -199,6 +202,9 @@ func (c *collector) read(column, from string, w projections.Where, into *string)
 			c.row.outcome = c.unusual[one.position]
 			c.row.status = cmp.Or(c.row.status, string(domain.Paid))
 		}
+		if c.row.voided {
+			continue
+		}
 		if c.row != last {
 			last, one.kind = c.row, c.kind()
 		}
@@ -227,18 +233,18 @@ func (c *collector) kind() *kind {
 // is a booking of its own. They have indexes of their own, so no record is read for its status.
 func unusualOutcomes(r *projections.Reader, f statistics.Filter, span projections.Span) (map[int64]outcome, error) {
 	const notPaid = "status <> 'PAID'"
-	all, status := map[int64]outcome{}, ""
+	all, status, voided := map[int64]outcome{}, "", int64(0)
 	requested := requestedIn(f.Merchant, span)
 	requested.And(notPaid + " AND " + eachValue("status", notPaid))
-	query := "SELECT requested_position, status FROM records_payouts" + requested.String()
-	for position, err := range projections.Select(r, func(p *int64) []any { return []any{p, &status} }, query, requested.Args...) {
+	query := "SELECT requested_position, status, voided FROM records_payouts" + requested.String()
+	for position, err := range projections.Select(r, func(p *int64) []any { return []any{p, &status, &voided} }, query, requested.Args...) {
 		if err != nil {
 			return nil, err
 		}
 		if len(all) == maxFacts {
 			return nil, ErrTooLarge
 		}
-		all[position] = outcome{status: status}
+		all[position] = outcome{status: status, voided: voided == 1}
 	}
 	late := bookingsOn("requested_day", f)
 	late.Is("category", wallet.CategoryPaid)
@@ -246,7 +252,9 @@ func unusualOutcomes(r *projections.Reader, f statistics.Filter, span projection
 		if err != nil {
 			return nil, err
 		}
-		all[position] = outcome{status: all[position].status, late: true}
+		known := all[position]
+		known.late = true
+		all[position] = known
 	}
 	return all, nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/counterparty"
 	"github.com/amends-ledger/amends/internal/storage/archive"
+	"github.com/amends-ledger/amends/internal/workflow/madeup"
 )
 
 // storeMovements moves the record's movements into chunks.
@@ -193,7 +194,10 @@ func (s *sides) addFiles(ctx context.Context, o Originals, q BankQuery) (payouts
 	if err != nil {
 		return nil, false, err
 	}
-	records = slices.DeleteFunc(records, func(r archive.Record) bool { return q.decided.withdrawn[fileID(r.Content)] })
+	records = slices.DeleteFunc(records, func(r archive.Record) bool {
+		practice := q.simulated.Live && isOfSandbox(r)
+		return practice || q.decided.withdrawn[fileID(r.Content)]
+	})
 	slices.Reverse(records)
 	known := len(s.files)
 	for i, stored := range records {
@@ -219,6 +223,12 @@ func (s *sides) addFiles(ctx context.Context, o Originals, q BankQuery) (payouts
 		}
 	}
 	return payouts, len(records) >= known, nil
+}
+
+// isOfSandbox reports whether a file was imported for practice.
+func isOfSandbox(stored archive.Record) bool {
+	var r struct{ Rail string }
+	return json.Unmarshal(stored.Content, &r) == nil && r.Rail == madeup.Rail
 }
 
 func (s *sides) addFile(rail string, r *FileRecord, stored time.Time, currency domain.Currency, payouts map[string]bool) (overlaps bool) {

@@ -52,10 +52,11 @@ type sides struct {
 
 	eachRow func(accountKey, item) // also sees those that a newer file replaces; may be nil
 
-	position eventstore.Position
-	opening  int64     // the books before first
-	entries  []booking // from first on
-	uses     map[railUse]bool
+	position  eventstore.Position
+	opening   int64     // the books before first
+	entries   []booking // from first on
+	uses      map[railUse]bool
+	simulated wallet.Simulated // what entries lacks
 
 	openingOf  map[string]int64 // opening, by merchant
 	paidBefore []item           // shortly before first, so a statement may have their debits or returns
@@ -88,12 +89,13 @@ func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery,
 	defer c.mu.Unlock()
 	s := c.sides[q.Currency]
 	delete(c.sides, q.Currency) // an error leaves it half updated
-	valid := s != nil && q.Day >= s.settledThrough && s.shelfHolds(q.decided)
+	valid := s != nil && q.Day >= s.settledThrough && s.shelfHolds(q.decided) && s.simulated.Equal(q.simulated)
 	if valid {
 		valid, err = s.update(ctx, files, q, source)
 	}
 	if !valid && err == nil {
 		s = newSides()
+		s.simulated = q.simulated
 		_, err = s.update(ctx, files, q, source)
 	}
 	if err != nil {

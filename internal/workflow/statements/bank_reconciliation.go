@@ -26,6 +26,7 @@ type BankQuery struct {
 	yesterday string // no statement can cover a later day yet
 	decided   Decisions
 	withdrawn []wallet.Entry // booked from files that no longer count
+	simulated wallet.Simulated
 }
 
 // accountOf returns the same name for all rails of an account.
@@ -70,11 +71,21 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if q.withdrawn, err = b.withdrawnOutcomes(ctx, files, q); err != nil {
 		return nil, err
 	}
+	if err := b.Reader.WaitForTail(ctx, wallet.Name); err != nil {
+		return nil, err
+	}
+	if q.simulated, err = wallet.ReadSimulated(ctx, b.Reader.Views, ""); err != nil {
+		return nil, err
+	}
+	q.withdrawn = slices.DeleteFunc(q.withdrawn, q.simulated.Has)
 	m, err := b.Bank.reconcile(ctx, files, q, func(after eventstore.Position, each func(wallet.Entry) error) (eventstore.Position, error) {
-		if err := b.Reader.WaitForTail(ctx, wallet.Name); err != nil {
-			return 0, err
-		}
-		return wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(q.Currency), Kinds: movingKinds, After: after}, each)
+		filter := wallet.EntryFilter{Currency: string(q.Currency), Kinds: movingKinds, After: after}
+		return wallet.EachEntry(ctx, b.Reader.Views, filter, func(e wallet.Entry) error {
+			if q.simulated.Has(e) {
+				return nil
+			}
+			return each(e)
+		})
 	})
 	if err != nil {
 		return nil, err

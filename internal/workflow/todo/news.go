@@ -21,16 +21,28 @@ const (
 // reason for the customer.
 func (s *Lister) tasksOfDismissed(ctx context.Context, t *tasks) error {
 	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: t.Merchant}, projections.PageOptions{Limit: tasksShown})
+	if err != nil {
+		return err
+	}
+	var dismissed []types.Task
+	var numbers []string
 	seen := map[string]bool{} // a payout's newest case counts
 	for _, d := range page.Rows {
 		lately := d.Outcome == domain.DisputeDismissed && t.now.Sub(d.ResolvedAt.Time()) < decisionShown
 		if lately && !seen[d.Payout] && slices.Contains(t.requesters, d.OpenedBy) {
-			t.all = append(t.all, types.Task{
+			numbers = append(numbers, d.Payout)
+			dismissed = append(dismissed, types.Task{
 				Kind: Dismissed, PayoutNo: d.Payout, OrderNo: d.OrderNo, Detail: d.Reason,
 				Money: money(d.Amount, d.Currency), Since: instant(d.ResolvedAt),
 			})
 		}
 		seen[d.Payout] = true
+	}
+	byNumber, err := s.recordsOf(ctx, t.Merchant, numbers)
+	for _, task := range dismissed {
+		if r := byNumber[task.PayoutNo]; r == nil || r.Voided == 0 {
+			t.all = append(t.all, task)
+		}
 	}
 	return err
 }

@@ -80,7 +80,7 @@ func (t *tasks) addEnded(task types.Task) {
 // unpaidTask is the task of a payout whose customer is unpaid. Its kind is the payout's status.
 func (s *Lister) unpaidTask(ctx context.Context, r *records.Record) (task types.Task, err error) {
 	task = taskOf(strings.ToLower(r.Status), r)
-	task.Unpaid, task.Since = true, instant(r.UnpaidAt)
+	task.Unpaid, task.Since, task.Simulated = true, instant(r.UnpaidAt), r.Voided == 1
 	task.Detail, task.ProviderError = cmp.Or(r.FailureCode, r.FailureWhy), payout.ProviderErrorOf(r)
 	switch domain.PayoutState(r.Status) {
 	case domain.Submitted:
@@ -132,7 +132,7 @@ func (s *Lister) tasksOfDecisions(ctx context.Context, t *tasks) error {
 	replacements, err := s.recordsOf(ctx, t.Merchant, numbers)
 	for _, d := range page.Rows {
 		r := byNumber[d.Payout]
-		if r == nil || !strings.EqualFold(r.Status, d.Kind) {
+		if r == nil || r.Voided == 1 || !strings.EqualFold(r.Status, d.Kind) {
 			continue
 		}
 		task := taskOf(d.Kind, r)
