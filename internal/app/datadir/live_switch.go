@@ -169,20 +169,39 @@ func (h Home) rewindWebhooksTo(ctx context.Context, next Home) (err error) {
 	return webhooks.Rewind(ctx, h.Webhooks(), ends)
 }
 
-// applyStaged moves the staged connections into place.
+// UseStaged takes a sandbox live in place at its next start. No node may have it open.
+func (h Home) UseStaged(ctx context.Context) error {
+	if err := h.removeSampleOrders(ctx); err != nil {
+		return err
+	}
+	return h.applyStaged()
+}
+
+// applyStaged moves the staged connections into place. The rails come last, so that a crash leaves none
+// without its SMS provider or its backup.
 func (h Home) applyStaged() error {
 	staged := string(h.Staged())
 	if !PathExists(staged) {
 		return nil
 	}
+	var others, rails []string
 	err := filepath.WalkDir(staged, func(path string, _ fs.DirEntry, err error) error {
-		if err != nil || filepath.Ext(path) != ".yaml" {
-			return err
+		switch {
+		case err != nil || filepath.Ext(path) != ".yaml":
+		case filepath.Dir(path) == h.Staged().Connections():
+			rails = append(rails, path)
+		default:
+			others = append(others, path)
 		}
-		return MoveDurably(path, h.Path(strings.TrimPrefix(path, staged)))
+		return err
 	})
 	if err != nil {
 		return err
+	}
+	for _, path := range append(others, rails...) {
+		if err := MoveDurably(path, h.Path(strings.TrimPrefix(path, staged))); err != nil {
+			return err
+		}
 	}
 	return os.RemoveAll(staged)
 }

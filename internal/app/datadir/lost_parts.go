@@ -185,7 +185,7 @@ func (h Home) LostOrders(ctx context.Context, store eventstore.Store) (bool, err
 	}
 	return anyEvent(ctx, store, func(e domain.Event) bool {
 		requested, ok := e.(domain.PayoutRequested)
-		return ok && requested.Order != nil && requested.Entry != "backfill"
+		return ok && requested.Order != nil && !domain.ImportedAfter(requested, false)
 	}, domain.PayoutRequested{})
 }
 

@@ -59,7 +59,7 @@ func carriesOver(e domain.Event) (bool, error) {
 		domain.DisputeJoined, domain.DisputeOpened, domain.DisputeReminded, domain.DisputeReplied, domain.DisputeResolved, domain.DisputeSettled, domain.FindingRaised,
 		domain.FindingClosed, domain.PersonalDataRevealed, domain.PayeeAsked, domain.TransferRejected, domain.FileAttached, domain.ReceiptRequested,
 		domain.ReceiptUnavailable, domain.PayoutReplaced, domain.UnpaidClosed, domain.PayoutReminded, domain.TransferRefused, domain.TransferRetried,
-		domain.DeliveryChanged:
+		domain.DeliveryChanged, domain.PayoutVoided:
 		return false, nil // simulated payouts, and what was done about them
 	}
 	return false, fmt.Errorf("event %s does not state whether it carries over on going live", domain.TypeName(e))

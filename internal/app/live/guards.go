@@ -10,9 +10,10 @@ import (
 	"github.com/amends-ledger/amends/sms"
 )
 
-// The guards stand between the dispatchers and what they call. They keep two promises: the log
-// says that the ledger is live before a real provider is used, and from then on no node uses the
-// sandbox or the demo inbox in its place. They read the log each time, since another node may go
+// The guards stand between the dispatchers and what they call. They keep three promises: the log
+// says that the ledger is live before a real provider is used, no real rail gets a payout from before
+// that, and from then on no node uses the sandbox or the demo inbox instead.
+// They read the log each time, since another node may go
 // live at any moment. A provider that is connected while the service runs bars them as well: see
 // State.Await.
 
@@ -38,6 +39,10 @@ func (l *State) GuardSubmit(to *ledger.Ledger, held func() error, clustered bool
 			} else if clustered {
 				err = l.Refresh(ctx)
 			}
+			if !toSandbox && clustered && err == nil {
+				c.FirstLive, err = l.firstLive(ctx, r.Merchant)
+				r.Command = c
+			}
 			if toSandbox && err == nil {
 				err = l.SandboxBarred(r.Merchant)
 			}
@@ -47,7 +52,12 @@ func (l *State) GuardSubmit(to *ledger.Ledger, held func() error, clustered bool
 			}
 			to.DoLater(ctx, r, then)
 		}
-		if toSandbox && clustered || !toSandbox && l.unrecorded.Load() {
+		readsLog := !toSandbox && l.unrecorded.Load()
+		if clustered {
+			_, searched := l.firstRevisions.Load(r.Merchant)
+			readsLog = readsLog || toSandbox || !searched
+		}
+		if readsLog {
 			go submit() // it waits for the store, and the caller must not
 			return
 		}

@@ -27,6 +27,10 @@ type providers struct {
 	has    map[domain.RailWentLive]bool
 	railOf map[string]string // the latest rail, by merchant or everybody
 	sms    string
+
+	// Only those that the log records have these.
+	boundaries map[string]boundary // by merchant or everybody
+	first      eventstore.Position // the earliest of them
 }
 
 // addRail adds a rail for some merchants; without any, for everybody.
@@ -48,6 +52,9 @@ func (p *providers) addRail(name string, merchants ...string) {
 func (p *providers) add(other *providers) {
 	for _, r := range other.rails {
 		p.addRail(r.Rail, r.Merchant)
+	}
+	for merchant, b := range other.boundaries {
+		p.noteBoundary(merchant, b)
 	}
 	p.sms = cmp.Or(other.sms, p.sms)
 }
@@ -86,6 +93,7 @@ func (p *providers) readRecorded(ctx context.Context, store eventstore.Store, fr
 		switch e := e.(type) {
 		case domain.RailWentLive:
 			p.addRail(e.Rail, e.Merchant)
+			p.noteBoundary(e.Merchant, boundary{rec.Position, e.EndsSandbox})
 		case domain.SMSWentLive:
 			p.sms = e.Provider
 		}

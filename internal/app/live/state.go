@@ -32,10 +32,9 @@ type State struct {
 	Program datadir.Program
 
 	store    eventstore.Store
-	settings *providers          // of this node; they never change
-	legacy   string              // the file in which earlier releases listed the rails; "" for none
-	inferred providers           // that earlier releases used without recording them
-	opened   eventstore.Position // the end of the log when the node opened
+	settings *providers // of this node; they never change
+	legacy   string     // the file in which earlier releases listed the rails; "" for none
+	inferred providers  // that earlier releases used without recording them
 
 	mu    sync.RWMutex
 	known providers // recorded, inferred, or in the settings
@@ -46,7 +45,8 @@ type State struct {
 		sms   bool
 	}
 
-	reported sync.Map // the missing providers that were logged
+	reported       sync.Map // the missing providers that were logged
+	firstRevisions sync.Map // by merchant: see firstLive
 
 	unrecorded atomic.Bool   // known has, or the legacy file may have, more than the log
 	turn       chan struct{} // held by the one caller who reads or appends to the stream
@@ -71,10 +71,6 @@ func Read(ctx context.Context, store eventstore.Store, rails []connection.Connec
 	if err := l.read(ctx); err != nil {
 		return nil, err
 	}
-	var err error
-	if l.opened, err = store.Tail(ctx); err != nil {
-		return nil, err
-	}
 	inferred := &l.inferred
 	if legacy != "" {
 		if err := inferred.readLegacy(legacy); err != nil {
@@ -96,9 +92,6 @@ func Read(ctx context.Context, store eventstore.Store, rails []connection.Connec
 	l.unrecorded.Store(!inferred.empty() || len(l.commands()) > 0)
 	return l, nil
 }
-
-// Unrecorded reports whether the log may lack a provider that is known.
-func (l *State) Unrecorded() bool { return l.unrecorded.Load() }
 
 // Await bars the sandbox and the demo inbox for the providers whose files are in the data directory now.
 func (l *State) Await(rails []connection.Connection, sms bool) {
@@ -155,6 +148,9 @@ func (l *State) commands() (all []domain.GoLive) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	fresh := slices.DeleteFunc(slices.Clone(l.known.rails), func(r domain.RailWentLive) bool { return l.recorded.has[r] })
+	for i := range fresh {
+		fresh[i].EndsSandbox = !l.wasLive(fresh[i].Merchant)
+	}
 	for some := range slices.Chunk(fresh, railsPerCommand) {
 		all = append(all, domain.GoLive{Rails: some})
 	}
@@ -177,17 +173,28 @@ func (l *State) Record(ctx context.Context, to *ledger.Ledger) error {
 		return err
 	}
 	defer release()
-	if err := l.read(ctx); err != nil { // another node may have been first
+	end, err := l.store.Tail(ctx) // first, so that it precedes whatever another node records unnoticed
+	if err != nil {
 		return err
 	}
-	if err := l.leaveSandbox(ctx, to); err != nil {
+	if err := l.read(ctx); err != nil {
+		return err
+	}
+	leaving, err := l.leaveSandbox(ctx, to, end)
+	if err != nil {
 		return fmt.Errorf("leave the sandbox: %w", err)
 	}
 	for _, c := range l.commands() {
-		key := fmt.Sprintf("go-live:%d:%x", l.next, sha256.Sum256(fmt.Appendf(nil, "%q", c)))
+		key := fmt.Sprintf("go-live:%d:%x", l.next, sha256.Sum256(fmt.Appendf(nil, "%#v", c)))
 		if _, err := to.Do(ctx, ledger.Request{Key: key, Actor: domain.Actor{Role: domain.RolePlatform}, Command: c}); err != nil {
 			return fmt.Errorf("record that the ledger is live: %w", err)
 		}
+	}
+	if l.store.Caps().Shared {
+		if err := l.read(ctx); err != nil {
+			return err
+		}
+		l.voidStragglers(ctx, to, leaving)
 	}
 	l.unrecorded.Store(false)
 	if err := os.Remove(l.legacy); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -3,12 +3,9 @@ package live
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"log/slog"
-	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
@@ -70,21 +67,6 @@ func (l *State) Sandbox(merchant string) types.Sandbox {
 	return s
 }
 
-// CheckNoSandboxMoney keeps a program's rail from paying out what was credited in the sandbox. It
-// reads the log only until a default rail is recorded.
-func (l *State) CheckNoSandboxMoney(ctx context.Context) error {
-	recorded := &l.recorded
-	if recorded.rail(Everybody) != "" {
-		return nil
-	}
-	return datadir.EachEvent(ctx, l.store, Everybody, func(merchant string, _ domain.Event, _ domain.Meta) error {
-		if recorded.rail(merchant) != "" {
-			return nil
-		}
-		return fmt.Errorf("the program's rail must not pay with the money that merchant %s was credited in the sandbox: use a new data directory", merchant)
-	}, domain.WalletCredited{})
-}
-
 // DemoOnly is an error on a ledger that has or had a real rail or SMS provider: history must
 // neither be paid nor texted again.
 func (l *State) DemoOnly() error {
@@ -95,20 +77,6 @@ func (l *State) DemoOnly() error {
 		Exit: problem.ExitConflict, Code: "RAIL_CONNECTED", Message: "this ledger has a real rail or SMS provider, which would pay or send codes again for past payouts",
 		Try: "use a ledger without them, before running amends rails add and amends sms add",
 	}
-}
-
-// CheckTakeover reports why a real rail must not start to pay for some merchants, or without any
-// for all: the sandbox pays one of them today, and its wallet has held the sandbox's money.
-func (l *State) CheckTakeover(ctx context.Context, merchants []string) error {
-	if err := l.Refresh(ctx); err != nil || l.Sandbox(Everybody).Payouts == types.SandboxNone {
-		return err
-	}
-	return datadir.EachEvent(ctx, l.store, "", func(merchant string, _ domain.Event, _ domain.Meta) error {
-		if len(merchants) > 0 && !slices.Contains(merchants, merchant) || l.Sandbox(merchant).Payouts == types.SandboxNone {
-			return nil
-		}
-		return fmt.Errorf("merchant %s was credited in the sandbox, and a real rail must not pay with that money: connect the rail for other merchants, or use a new ledger", merchant)
-	}, domain.WalletCredited{})
 }
 
 // HasProviders reports whether the log, or one of the directories, names a real provider.

@@ -27,6 +27,9 @@ func (m *Node) Fill(ctx context.Context, in *backfill.Input, progress func(done 
 	}
 	ctx, cancel := m.Bound(ctx)
 	defer cancel()
+	if err := m.Level.Require(ctx, "an import"); err != nil { // so that the log shows if it is left unfinished
+		return nil, err
+	}
 	result, err := backfill.Run(ctx, in, m.Parts(progress))
 	if errors.Is(err, context.Canceled) && !errors.Is(context.Cause(ctx), context.Canceled) {
 		err = context.Cause(ctx) // a part that failed is why, not that the rest was told to stop
@@ -65,4 +68,11 @@ func (m *Node) FillFrom(ctx context.Context, h datadir.Home, p types.Backfill, t
 		return nil, err
 	}
 	return json.Marshal(result)
+}
+
+// Parts are what a backfill needs of the machine.
+func (m *Node) Parts(progress func(int)) backfill.Parts {
+	return backfill.Parts{
+		Store: m.Store, Ledger: m.Ledger, Subjects: m.Vault, Inbox: m.inbox, Books: books{m}, Progress: progress,
+	}
 }

@@ -5,11 +5,11 @@ import (
 	"log/slog"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/live"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 // openLive finds out for whom the ledger is live.
@@ -34,34 +34,24 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 		}
 	}
 	if err == nil && p.Rail != nil {
-		err = m.Live.CheckNoSandboxMoney(ctx)
+		err = live.CheckTakeover(ctx, m.Store, nil)
 	}
 	return err
 }
 
-// goLive records the node's providers: a service at once, a subcommand when it has changed the log,
-// so that looking at a ledger never takes it live. Either way the guards record them before the
-// first use of one, which is why a failure here stops nothing.
-func (m *Node) goLive(ctx context.Context, p Place, tail eventstore.Position) {
-	record := func(ctx context.Context) {
-		if err := m.Live.Record(ctx, m.Ledger); err != nil {
-			slog.Warn("going live is postponed until a provider is first used", "error", err)
-		}
-	}
-	switch {
-	case p.Serves:
-		record(ctx)
-	case m.Live.Unrecorded() && !m.Store.Caps().Shared: // on a shared store, others change the log as well
-		m.Closing.Add("live state", func() error {
-			ctx := context.WithoutCancel(ctx)
-			now, err := m.Store.Tail(ctx)
-			if err == nil && now != tail {
-				record(ctx)
-			}
-			return err
-		})
+// goLive records the node's providers before it accepts a command. A command that only looks at the ledger
+// does not call it. The guards try again before the first use of a provider, which is why a failure here
+// stops nothing.
+func (m *Node) goLive(ctx context.Context) {
+	if err := m.Live.Record(ctx, m.Ledger); err != nil {
+		slog.Warn("going live is postponed until a provider is first used", "error", err)
 	}
 	m.Live.ReportMissing()
+}
+
+// VoidTests is live.VoidTests.
+func (m *Node) VoidTests(ctx context.Context, by ledger.Request) (int, error) {
+	return live.VoidTests(ctx, m.Store, m.Ledger, by)
 }
 
 // Missing lists the providers that the ledger is live with and that this node cannot use: their

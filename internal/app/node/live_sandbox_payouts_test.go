@@ -38,7 +38,7 @@ func TestAddedRailPaysNoSandboxPayout(t *testing.T) {
 }
 
 // submitClaim leaves a claimed payout on its way to the sandbox, and connects a real rail.
-func submitClaim(t *testing.T) (h datadir.Home, no, token string) {
+func submitClaim(t *testing.T, then ...domain.Command) (h datadir.Home, no, token string) {
 	h = datadir.Home(t.TempDir())
 	s := open(t, h, node.Options{Serves: true, ClaimURL: claimURL, NoRail: true})
 	s.openShop()
@@ -46,25 +46,28 @@ func submitClaim(t *testing.T) (h datadir.Home, no, token string) {
 	_, err := s.Claims.Claim(t.Context(), token, "sandbox", card("62229999"))
 	check(t, err)
 	s.Give("m1", "submit", domain.Actor{Role: domain.RoleProcessor}, time.Time{}, domain.SubmitPayout{Payout: no, Rail: "sandbox"})
+	for _, c := range then {
+		s.Give("", "then", domain.Actor{Role: domain.RolePlatform}, time.Time{}, c)
+	}
 	check(t, s.Node.Close())
 	connectClaimBank(t, h, "http", "")
 	return h, no, token
 }
 
-// A claim that is on its way to the sandbox is not cancelled, and must not reopen its link when it fails there.
+// A claim that is on its way to the sandbox fails, which must not reopen its link.
 func TestAddedRailReopensNoSandboxLink(t *testing.T) {
 	h, no, token := submitClaim(t)
 	s := serveClaims(t, h)
-	s.Wait("m1", no, "PayoutFailed")
+	s.Wait("m1", no, "PayoutVoided")
 	if _, err := s.Claims.Claim(t.Context(), token, "http", card("62228888")); err == nil {
 		t.Error("the sandbox's link was claimed on a real rail")
 	}
 	s.settled(0)
 }
 
-// The rejection can come from a callback, or from a node that does not know yet that the ledger is live.
+// Releases up to 0.9.0 left such a claim with the sandbox.
 func TestLinkRejectedBySandboxTakesNoRealAccount(t *testing.T) {
-	h, no, token := submitClaim(t)
+	h, no, token := submitClaim(t, domain.GoLive{Rails: []domain.RailWentLive{{Rail: "http"}}})
 	s := open(t, h, node.Options{Serves: true, ClaimURL: claimURL, NoRail: true})
 	s.Give("m1", "reject", domain.Actor{Role: domain.RoleProcessor}, time.Time{}, domain.RecordFailed{Payout: no, Transfer: 1, Code: "ACCOUNT_CLOSED", Correctable: true})
 	check(t, s.Node.Close())

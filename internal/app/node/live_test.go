@@ -196,7 +196,7 @@ func TestLiveWithoutSMSSettings(t *testing.T) {
 	}
 }
 
-// Looking at a ledger does not take it live. Changing it does.
+// Looking at a ledger does not take it live. A command that may change it does.
 func TestSubcommandsGoLive(t *testing.T) {
 	h := datadir.Home(t.TempDir())
 	s := serve(t, h)
@@ -204,16 +204,14 @@ func TestSubcommandsGoLive(t *testing.T) {
 	check(t, s.Node.Close())
 	connectBank(t, h, "")
 	connectSMS(t, h)
-	for _, o := range []node.Options{{Idle: true}, {}, {Idle: true}} {
-		s = open(t, h, o)
+	for range 2 {
+		s = open(t, h, node.Options{Idle: true})
 		if n := s.recorded(t); n != 0 {
 			t.Fatalf("%d records after looking", n)
 		}
 		check(t, s.Node.Close())
 	}
-	s = open(t, h, node.Options{})
-	s.shops("m2")
-	check(t, s.Node.Close())
+	check(t, open(t, h, node.Options{}).Node.Close())
 	lose(t, h)
 	open(t, h, node.Options{Idle: true}).wantSandbox(t, "", types.SandboxNone, false)
 }

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"context"
+
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -10,6 +12,12 @@ import (
 func (m *Node) PayoutRouter() *payout.Router {
 	return &payout.Router{
 		Ledger: m.Ledger, ReadAccount: m.payees().read, SandboxName: sandbox.Name, Claims: m.Claims != nil, ClaimPage: m.hasClaimPage,
+		GoLive: func(ctx context.Context) error {
+			if m.idle { // a dry run records nothing
+				return nil
+			}
+			return m.Live.Record(ctx, m.Ledger)
+		},
 		RailsOf: func(merchant string) payout.Rails { return &merchantRails{m, merchant, m.route(merchant)} },
 	}
 }

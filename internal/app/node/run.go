@@ -14,7 +14,6 @@ import (
 	"sync/atomic"
 
 	"github.com/amends-ledger/amends/audit"
-	"github.com/amends-ledger/amends/backfill"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
@@ -211,9 +210,6 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if err := m.openLive(ctx, p); err != nil {
 		return nil, err
 	}
-	if !p.Idle {
-		m.goLive(ctx, p, tail)
-	}
 	if p.Views != nil {
 		if err := m.openViews(p); err != nil {
 			return nil, err
@@ -232,6 +228,9 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if watchesClock { // after joining: a correction must not shut out a running node of an older release
 		m.ClockWatch.Correct(ctx)
 		m.Start("clock watch", m.ClockWatch.Run)
+	}
+	if !p.Idle { // after joining too: voiding needs this release on every node
+		m.goLive(ctx)
 	}
 	if m.identity != nil {
 		m.Live.ReplacedAt = m.identity.ReplacedAt
@@ -383,13 +382,6 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	m.Past.Follow(m.Ledger)
 	m.Closing.Add("past", m.Past.Close)
 	return nil
-}
-
-// Parts are what a backfill needs of the machine.
-func (m *Node) Parts(progress func(int)) backfill.Parts {
-	return backfill.Parts{
-		Store: m.Store, Ledger: m.Ledger, Subjects: m.Vault, Inbox: m.inbox, Books: books{m}, Progress: progress,
-	}
 }
 
 // What the service keeps of the ledger's records in memory: a quarter of what the package does

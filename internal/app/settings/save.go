@@ -17,6 +17,8 @@ import (
 // Refused is why a connection is not saved, as opposed to a failure to save it.
 type Refused struct{ error }
 
+func (r Refused) Unwrap() error { return r.error }
+
 // Change says how Save stores a connection.
 type Change struct {
 	Dir     string

@@ -1,0 +1,98 @@
+package live
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+// leftToVoid returns the commands that VoidTests would issue, and what the condition counts.
+func leftToVoid(t *testing.T, log *writtenLog, merchant string) (commands []domain.Command, counted int) {
+	t.Helper()
+	recorded := must(ReadRecorded(t.Context(), log))
+	past := sandboxPast{merchant: merchant, before: recorded.boundaryOf(merchant), tests: map[string]*test{}, breaks: map[string]bool{}}
+	must(0, past.read(t.Context(), log))
+	for _, r := range past.requests(byPlatform(merchant), recorded.first) {
+		commands = append(commands, r.Command)
+	}
+	db := must(projections.OpenMemory(projections.Options{}))
+	defer db.Close()
+	projtest.Run(t, log.Log, db, []*projections.View{records.View()}, projections.RunnerOptions{})
+	counted, final, err := recorded.CountTests(t.Context(), db, merchant)
+	if err != nil || !final {
+		t.Fatalf("counting: final is %t, %v", final, err)
+	}
+	return commands, counted
+}
+
+// Releases up to 0.9.0 could record going live after the first real payout.
+func TestOnlySureTestsOfAnEarlierReleaseAreVoided(t *testing.T) {
+	t.Parallel()
+	log := newWrittenLog("shop")
+	log.add("shop", requested("imported", domain.EntryBackfill), submitted("imported", "sandbox"), paid("imported", "sandbox"))
+	log.add("shop", requested("paid", "api"), submitted("paid", "sandbox"), requested("expired", "api"), expired("expired"))
+	log.at = log.at.Add(2 * time.Hour)
+	log.add("shop", paid("paid", "sandbox"), requested("waiting", "api"))
+	log.add("shop", requested("real", "api"), submitted("real", "http"), requested("maybe real", "api"), expired("maybe real"))
+	log.add(Everybody, domain.RailWentLive{Rail: "http"})
+	log.add("shop", requested("later", "api"), expired("later"))
+
+	got, counted := leftToVoid(t, log, "shop")
+	want := []domain.Command{
+		domain.VoidPayout{Payout: payoutNo("paid"), Bookings: &[]domain.VoidedBooking{{Category: "paid", Money: yuan(5), Day: "2026-03-03", Rail: "sandbox"}}},
+		domain.VoidPayout{Payout: payoutNo("expired")},
+	}
+	if diff := cmp.Diff(want, got); diff != "" || counted != len(want) {
+		t.Errorf("counted %d (-want +got):\n%s", counted, diff)
+	}
+}
+
+func TestTestsOnALiveLedgerMayHaveBeenMeant(t *testing.T) {
+	t.Parallel()
+	log := newWrittenLog("first", "shop")
+	log.add("shop", requested("practice", "api"))
+	if must(ReadRecorded(t.Context(), log)).LacksRail("shop") {
+		t.Error("a merchant of a sandbox lacks a rail")
+	}
+	log.add(Everybody, domain.RailWentLive{Rail: "http", Merchant: "first", EndsSandbox: true})
+	log.add("shop", requested("meant", "api"))
+	if r := must(ReadRecorded(t.Context(), log)); !r.LacksRail("shop") || r.LacksRail("first") {
+		t.Error("only the second merchant lacks a rail")
+	}
+	if _, err := VoidTests(t.Context(), log, nil, byPlatform("shop")); !errors.As(err, new(*domain.Invalid)) {
+		t.Errorf("voiding in the sandbox: %v", err)
+	}
+	log.add(Everybody, domain.RailWentLive{Rail: "http", EndsSandbox: true})
+	log.add("shop", requested("real", "api"))
+	log.add(Everybody, domain.RailWentLive{Rail: "own", Merchant: "shop", EndsSandbox: true})
+
+	got, counted := leftToVoid(t, log, "shop")
+	want := []domain.Command{domain.VoidPayout{Payout: payoutNo("practice")}, domain.VoidPayout{Payout: payoutNo("meant"), MaybeMeant: true}}
+	if diff := cmp.Diff(want, got); diff != "" || counted != len(want) {
+		t.Errorf("counted %d (-want +got):\n%s", counted, diff)
+	}
+}
+
+func TestFirstLiveRevision(t *testing.T) {
+	t.Parallel()
+	for endsSandbox, want := range map[bool]int64{true: 3, false: 0} {
+		log := newWrittenLog("shop")
+		log.add("shop", requested("a", "api"), requested("b", "api"))
+		log.add(Everybody, domain.RailWentLive{Rail: "http", EndsSandbox: endsSandbox})
+		for range 2 { // with and without a later event
+			state := &State{store: log}
+			must(state.known.readRecorded(t.Context(), log, 0))
+			if got := must(state.firstLive(t.Context(), "shop")); got != want {
+				t.Errorf("ends_sandbox %t: revision %d, want %d", endsSandbox, got, want)
+			}
+			log.add("shop", requested("c", "api"))
+		}
+	}
+}

@@ -1,0 +1,90 @@
+package live
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/imported"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+// wasLive needs the turn.
+func (l *State) wasLive(merchant string) bool {
+	return l.recorded.rail(merchant) != "" || l.inferred.rail(merchant) != ""
+}
+
+// leaveSandbox prepares the merchants that a real rail is about to pay for, and returns them. It runs before
+// the rail is recorded, so a crash repeats it. Up to end, the log has no real payout of theirs. It needs the turn.
+func (l *State) leaveSandbox(ctx context.Context, to *ledger.Ledger, end eventstore.Position) ([]string, error) {
+	if !slices.ContainsFunc(l.settings.rails, func(r domain.RailWentLive) bool { return !l.wasLive(r.Merchant) }) {
+		return nil, nil
+	}
+	leaving, err := registered(ctx, l.store, func(merchant string) bool { return l.settings.rail(merchant) != "" && !l.wasLive(merchant) })
+	if err != nil {
+		return nil, err
+	}
+	if err := checkImports(ctx, l.store, leaving); err != nil {
+		return nil, err
+	}
+	var merchants []string
+	for _, m := range leaving {
+		merchants = append(merchants, m.id)
+		if _, err := voidTests(ctx, l.store, to, byPlatform(m.id), boundary{position: end + 1, endsSandbox: true}, l.recorded.first); err != nil {
+			return nil, err
+		}
+		madeUp, err := imported.FindSetUp(ctx, l.store, m.id)
+		if err == nil && madeUp != nil {
+			err = madeUp.Remove(ctx, to)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return merchants, nil
+}
+
+// voidStragglers voids the tests that other nodes accepted while the merchants went live. If it fails,
+// GuardSubmit still pays none of them, and a condition reports them. It needs the turn.
+func (l *State) voidStragglers(ctx context.Context, to *ledger.Ledger, merchants []string) {
+	for _, merchant := range merchants {
+		if _, err := voidRemaining(ctx, l.store, to, byPlatform(merchant), &l.recorded); err != nil {
+			slog.Warn("going live: tests may be left to void", "merchant", merchant, "error", err)
+		}
+	}
+}
+
+func byPlatform(merchant string) ledger.Request {
+	return ledger.Request{Merchant: merchant, Actor: domain.Actor{Role: domain.RolePlatform}}
+}
+
+// VoidTests voids the tests that a live merchant still has, and counts them. by names the merchant, and
+// who is recorded.
+func VoidTests(ctx context.Context, store eventstore.Store, to *ledger.Ledger, by ledger.Request) (int, error) {
+	var recorded providers
+	if _, err := recorded.readRecorded(ctx, store, 0); err != nil {
+		return 0, err
+	}
+	if recorded.rail(by.Merchant) == "" {
+		return 0, &domain.Invalid{Field: "merchant", Why: "is still in the sandbox: its tests are voided when it goes live"}
+	}
+	return voidRemaining(ctx, store, to, by, &recorded)
+}
+
+func voidRemaining(ctx context.Context, store eventstore.Store, to *ledger.Ledger, by ledger.Request, recorded *providers) (int, error) {
+	n, err := voidTests(ctx, store, to, by, recorded.boundaryOf(by.Merchant), recorded.first)
+	if err != nil {
+		return n, err
+	}
+	madeUp, err := imported.FindSetUp(ctx, store, by.Merchant)
+	if err == nil && madeUp != nil {
+		err = madeUp.WithdrawRest(ctx, to)
+	}
+	if err != nil {
+		return n, fmt.Errorf("withdraw the made-up money: %w", err)
+	}
+	return n, nil
+}
