@@ -55,6 +55,7 @@ var decides = map[string]func(*world, *exampleRequest){
 	"decide-recommended-settings": func(_ *world, q *exampleRequest) {
 		q.body = types.SettingsChoice{Accept: []string{"name_unsettled"}, Decline: []string{"backup.strict"}}
 	},
+	"void-tests":           nil,
 	"issue-token":          nil,
 	"record-access-change": nil,
 	"enrol-second-factor":  nil,

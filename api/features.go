@@ -130,7 +130,7 @@ func (s *Server) assemble() {
 		Commands: commands, Reader: reader, Shared: cluster.jobs, Metrics: o.Metrics, Ready: o.Ready, Projections: o.Projections, Rails: o.Rails,
 		Simulated: o.Simulated, Texted: o.Texted, Checkup: upkeep.Checkup, Health: upkeep.Health, Version: o.Version, TryRails: upkeep.TryRails, CancelAtRail: upkeep.CancelAtRail,
 		Copy: upkeep.Copy, Backfill: upkeep.Backfill, DemoRail: upkeep.DemoRail, Messaging: upkeep.Messaging,
-		CheckupIn: upkeep.CheckupIn, StrictBackupSet: upkeep.StrictBackupSet, RequireUpgrade: o.RequireUpgrade,
+		CheckupIn: upkeep.CheckupIn, StrictBackupSet: upkeep.StrictBackupSet, RequireUpgrade: o.RequireUpgrade, VoidTests: upkeep.VoidTests,
 	})
 
 	if !o.Brief {

@@ -37,7 +37,7 @@ var fromStoredState = allowance{ownOnly: true, why: "it folds from a stored stat
 // exports, and the others work on the whole log. The rest need what this world does not have.
 var unmeasured = strings.Fields(`create-export rebuild-projection verify-projection
 	get-attachment get-batch get-checkup get-claim-link get-export get-export-file get-job get-sandbox-code
-	get-statement-chunk get-webhook list-codes list-webhook-deliveries`)
+	get-statement-chunk get-webhook list-codes list-webhook-deliveries void-tests`)
 
 // TestCostFollowsTheResult sends the example of every route, and runs growthJobs, on two ledgers.
 // One has ten times the history, of another merchant and of the merchant's own earlier days.

@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/totp"
@@ -206,6 +208,11 @@ func openMetered(t testing.TB, several bool, change func(*Options), m *meter) *w
 		ClaimURL:    testClaimURL,
 		Attachments: attachment.Open(filepath.Join(t.TempDir(), "attachments.db")), FetchReceipt: func(context.Context, string, string) error { return nil },
 		Timeout: poll.Timeout, Version: "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
+	}
+	o.Upkeep.VoidTests = func(ctx context.Context, by ledger.Request) (int, error) { // a node would look for the tests
+		by.Key, by.Command = uuid.NewString(), domain.VoidPayout{Payout: domain.PayoutNo(uuid.Nil)}
+		_, err := w.ledger.Do(ctx, by)
+		return 0, err
 	}
 	w.addUsers(&o)
 	w.options = o

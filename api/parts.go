@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/workflow/users"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -57,7 +58,8 @@ type Connections interface {
 	Save(ctx context.Context, c types.ConnectionSave, lang explain.Lang, record func(id string) error) (types.ConnectionResult, error)
 	Remove(ctx context.Context, kind, name string, record func(id string) error) (types.ConnectionResult, error)
 	RecoveryKey(ctx context.Context, record func(id string) error) (types.RecoveryKey, error)
-	// GoLive replaces a sandbox with a live ledger that has its set-up and the staged connections.
+	// GoLive takes a sandbox live with the staged connections. If the implementation also has the method
+	// GoLiveWith(ctx, types.GoLiveChoice, record), with the same results, that is called instead.
 	GoLive(ctx context.Context, record func(id string) error) (types.ConnectionResult, error)
 }
 
@@ -84,9 +86,11 @@ type Upkeep struct {
 	CheckFunds func(ctx context.Context, rail string, entered *domain.Money, by string) ([]types.FundsAccount, error)
 	// CancelAtRail asks a rail to take a payment back that its customer has not confirmed.
 	CancelAtRail func(ctx context.Context, payout string) error
-	DemoRail     DemoRail
-	Messaging    Messaging
-	Connections  Connections
+	// VoidTests voids the tests that a live merchant still has, and counts them. by names the merchant and the caller.
+	VoidTests   func(ctx context.Context, by ledger.Request) (int, error)
+	DemoRail    DemoRail
+	Messaging   Messaging
+	Connections Connections
 	// SameAccount lists the other rails that pay from the account of a rail.
 	SameAccount func(rail string) []string
 	// Copy makes a copy of the ledger as of one moment, in the ledger's own folder, and tells

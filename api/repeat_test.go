@@ -29,6 +29,7 @@ var notRepeatable = map[string]string{
 	"remove-connection":           "connections are outside the log",
 	"decide-recommended-settings": "it compares the present policies, and every choice is recorded",
 	"go-live":                     "it happens once, and replaces the log",
+	"void-tests":                  "it voids what is left, and counts that",
 	"download-recovery-key":       "every download is recorded",
 	"reveal-personal-data":        "a used key shows nothing (409): every look is recorded",
 	"reveal-evidence":             "a used key shows nothing (409): every look is recorded",

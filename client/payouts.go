@@ -102,6 +102,11 @@ func (m Merchant) CloseUnpaid(ctx context.Context, payoutNos []string, why strin
 	return give[types.Changed](ctx, m.c, m.call("close unpaid payouts", http.MethodPost, opts, fixed("/payouts:close")).json(body))
 }
 
+// VoidTests voids the tests that the merchant kept when an earlier release took it live.
+func (m Merchant) VoidTests(ctx context.Context, opts ...Option) (types.VoidedTests, error) {
+	return ask[types.VoidedTests](ctx, m.c, m.call("void tests", http.MethodPost, opts, fixed("/payouts:void-tests")))
+}
+
 // Reject ends a payout that waits for approval.
 func (m Merchant) Reject(ctx context.Context, payoutNo, why string, opts ...Option) (Answer[types.PayoutReceipt], error) {
 	return m.deed(ctx, "reject", payoutNo, types.Deed{Why: why}, opts)

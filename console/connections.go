@@ -112,9 +112,14 @@ var connectPage = page{
 			return view, wrong
 		}
 		view.Findings, view.Changed = result.Findings, result.Changed
+		if len(result.TopUps) > 0 { // the form asks about them instead
+			view.Findings, view.TopUps = nil, result.TopUps
+		}
 		switch {
 		case err != nil:
 			return view, v.passwordError(password, err)
+		case view.TopUps != nil:
+			return view, v.wrongField("keep_top_ups", "golive.top_ups.tick")
 		case !result.Changed:
 			return view, v.wrong("connect.failed")
 		case slices.ContainsFunc(result.Findings, func(f types.RailTrial) bool { return f.What == "warning" || !f.OK }):
@@ -132,6 +137,7 @@ type connectView struct {
 	Checklist   []string
 	Usual, More []settingField
 	Findings    []types.RailTrial
+	TopUps      []types.SandboxTopUp
 	NameTaken   bool // a new connection of this kind cannot have the default name
 	Changed     bool // it was saved, with warnings
 	Password    bool // the person has one, and not an identity provider
@@ -231,7 +237,7 @@ func (v *visit) saveConnection(view *connectView) (types.ConnectionResult, error
 
 // enteredConnection takes the secrets out of the form, so that no page can repeat them.
 func (v *visit) enteredConnection(view *connectView) types.ConnectionSave {
-	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.text("phone"), Verification: v.proof("")}
+	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.text("phone"), Verification: v.proof(""), KeepTopUps: v.text("keep_top_ups") != ""}
 	save.ConnectionSettings = types.ConnectionSettings{
 		Kind: view.Kind, Name: cmp.Or(view.Saved.Name, v.text("name")), Settings: map[string]string{},
 		ClaimsOnly: v.text("claims_only") != "", Closed: v.text("closed") != "",

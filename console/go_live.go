@@ -9,22 +9,22 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// goLivePage replaces the sandbox with a live ledger, and afterwards says what to do first.
+// goLivePage takes the sandbox live, and afterwards says what to do first.
 var goLivePage = page{
 	name: "golive", path: "/platform/live", needs: []string{"list-connections", "get-sms-provider"},
 	actions: []string{"go_live"},
 	get:     showGoLive,
 	post: func(v *visit) (any, error) {
 		var opts []client.Option
-		if v.text("drop_imported") != "" {
-			opts = append(opts, client.DropImported())
+		if v.text("keep_top_ups") != "" {
+			opts = append(opts, client.KeepTopUps())
 		}
-		_, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")}, opts...)
+		result, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")}, opts...)
+		if len(result.TopUps) > 0 {
+			err = v.wrongField("keep_top_ups", "golive.top_ups.tick")
+		}
 		if err == nil { // the next request waits for the switch, and the page shows how it ended
 			return v.goOn(Root + "/platform/live")
-		}
-		if rejectsField(err, "query.drop_imported") {
-			err = v.wrongField("drop_imported", "golive.imported.tick")
 		}
 		view, failed := showGoLive(v)
 		return view, cmp.Or(v.passwordError("password", err), failed)

@@ -47,3 +47,23 @@ func (v *visit) declineLimits() error {
 	_, err := v.api.DecideRecommendedSettings(v.Context(), types.SettingsChoice{Decline: []string{recommended.MissingLimitsPrefix + policy}})
 	return err
 }
+
+// declineRail ends the warning that a merchant has no rail.
+func (v *visit) declineRail() error {
+	merchant := v.text("subject")
+	if err := v.confirm(confirmation{Action: "decline_rail", Danger: true, Everywhere: true, Facts: []keyValue{v.fact("merchant", merchant)}}); err != nil {
+		return err
+	}
+	_, err := v.api.DecideRecommendedSettings(v.Context(), types.SettingsChoice{Decline: []string{recommended.WithoutRailPrefix + merchant}})
+	return err
+}
+
+// voidTests voids the tests of a merchant that is live already.
+func (v *visit) voidTests() error {
+	merchant := v.text("subject")
+	if err := v.confirm(confirmation{Action: "void_tests", Danger: true, Everywhere: true, Facts: []keyValue{v.fact("merchant", merchant)}}); err != nil {
+		return err
+	}
+	_, err := v.api.Merchant(merchant).VoidTests(v.Context())
+	return err
+}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/livemode"
 )
 
@@ -80,4 +79,4 @@ func (c *Console) fromSandbox(merchant string, mode livemode.Mode, issued time.T
 
 // isTestPayout reports whether a live ledger's payout moved no money. Imported history also passed
 // through the sandbox, but its customers were really paid.
-func isTestPayout(p *types.Payout) bool { return p.Simulated && p.Entry != domain.EntryBackfill }
+func isTestPayout(p *types.Payout) bool { return p.Simulated && !p.Imported }

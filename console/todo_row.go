@@ -93,6 +93,9 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	}
 	row.Elsewhere = v.elsewhereRows(domain.Each(t.PaidElsewhere))
 	row.describe(v)
+	if t.Simulated {
+		row.What, row.Why = v.say("record.voided.mark"), v.say("todo.simulated")
+	}
 	if t.Unpaid {
 		row.Tone, row.MayClose = "bad", v.mayClose(t.By)
 	}

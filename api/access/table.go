@@ -296,6 +296,7 @@ var entries = []Entry{
 	plain("get-health", Whole, watchers, noRight),
 	plain("list-recommended-settings", Whole, watchers, noRight),
 	plain("decide-recommended-settings", Whole, platform, noRight),
+	plain("void-tests", Merchant, platform, noRight),
 	plain("make-copy", Whole, nobody, noRight),
 	plain("create-backfill", Whole, nobody, noRight),
 	plain("list-rails", Whole, watchers, noRight),

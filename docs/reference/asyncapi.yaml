@@ -147,6 +147,8 @@ channels:
         $ref: '#/components/messages/io.amends.PayoutReviewed.v1'
       io.amends.PayoutSubmitted.v1:
         $ref: '#/components/messages/io.amends.PayoutSubmitted.v1'
+      io.amends.PayoutVoided.v1:
+        $ref: '#/components/messages/io.amends.PayoutVoided.v1'
       io.amends.PermissionsGranted.v1:
         $ref: '#/components/messages/io.amends.PermissionsGranted.v1'
       io.amends.PersonalDataErased.v1:
@@ -400,6 +402,8 @@ channels:
         $ref: '#/components/messages/io.amends.PayoutReviewed.v1'
       io.amends.PayoutSubmitted.v1:
         $ref: '#/components/messages/io.amends.PayoutSubmitted.v1'
+      io.amends.PayoutVoided.v1:
+        $ref: '#/components/messages/io.amends.PayoutVoided.v1'
       io.amends.PermissionsGranted.v1:
         $ref: '#/components/messages/io.amends.PermissionsGranted.v1'
       io.amends.PersonalDataErased.v1:
@@ -2307,6 +2311,33 @@ components:
             const: urn:amends:event:PayoutSubmitted:v1
           data:
             $ref: schemas/events/PayoutSubmitted.v1.json
+    io.amends.PayoutVoided.v1:
+      name: PayoutVoided
+      summary: PayoutVoided records that a payout was a test, and counts for nothing. A paid or returned one becomes CANCELLED. If its money has moved more than once, each movement has an event of its own, the newest first, and only the last of them has a state.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.PayoutVoided.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:PayoutVoided:v1
+          data:
+            $ref: schemas/events/PayoutVoided.v1.json
     io.amends.PermissionsGranted.v1:
       name: PermissionsGranted
       summary: PermissionsGranted is the result of GrantPermissions. GrantPermissions replaces an agent's permissions.

@@ -1366,6 +1366,9 @@ components:
         challenge:
           description: ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all
           type: string
+        livemode:
+          description: For an accepted row, whether its payout moves real money
+          type: boolean
         needs_approval:
           description: Whether the payout would wait for an approval, before or after its code. Dry runs only
           type: boolean
@@ -1887,7 +1890,7 @@ components:
           format: int64
           type: integer
         warnings:
-          description: "For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on the order as it is now, also in a repeated response"
+          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on the order as it is now, also in a repeated response"
           items:
             type: string
           maxItems: 10
@@ -2601,6 +2604,12 @@ components:
           items:
             $ref: "#/components/schemas/RailTrial"
           type: array
+        top_ups:
+          description: Nothing was changed, because these top-ups need keep_top_ups
+          items:
+            $ref: "#/components/schemas/SandboxTopUp"
+          maxItems: 100000
+          type: array
       required:
         - changed
       type: object
@@ -2618,6 +2627,9 @@ components:
           type: array
         closed:
           description: The rail takes no new payouts, the channel gets no notifications, or the shop is not asked
+          type: boolean
+        keep_top_ups:
+          description: "For a rail that takes merchants live: the top-ups that they recorded in the sandbox are real money"
           type: boolean
         kind:
           examples:
@@ -4150,6 +4162,7 @@ components:
           PayoutReturned: "#/components/schemas/PayoutReturnedEvent"
           PayoutReviewed: "#/components/schemas/PayoutReviewedEvent"
           PayoutSubmitted: "#/components/schemas/PayoutSubmittedEvent"
+          PayoutVoided: "#/components/schemas/PayoutVoidedEvent"
           PermissionsGranted: "#/components/schemas/PermissionsGrantedEvent"
           PersonalDataErased: "#/components/schemas/PersonalDataErasedEvent"
           PersonalDataExported: "#/components/schemas/PersonalDataExportedEvent"
@@ -4275,6 +4288,7 @@ components:
         - $ref: "#/components/schemas/PayoutReturnedEvent"
         - $ref: "#/components/schemas/PayoutReviewedEvent"
         - $ref: "#/components/schemas/PayoutSubmittedEvent"
+        - $ref: "#/components/schemas/PayoutVoidedEvent"
         - $ref: "#/components/schemas/PermissionsGrantedEvent"
         - $ref: "#/components/schemas/PersonalDataErasedEvent"
         - $ref: "#/components/schemas/PersonalDataExportedEvent"
@@ -5279,7 +5293,7 @@ components:
           description: Why the last attempt failed
           type: string
         imported_payouts:
-          description: Number of imported payouts that go-live would drop
+          description: Number of imported payouts. With any, go-live keeps the log, and voids its tests
           format: int64
           type: integer
         missing_limits:
@@ -5298,7 +5312,14 @@ components:
             - no_rail
             - no_sms
             - rail_incomplete
+            - import_unfinished
           type: string
+        top_ups:
+          description: Top-ups that would stay, which needs keep_top_ups
+          items:
+            $ref: "#/components/schemas/SandboxTopUp"
+          maxItems: 100000
+          type: array
       type: object
     Health:
       additionalProperties: false
@@ -7606,6 +7627,9 @@ components:
             $ref: "#/components/schemas/Failure"
           maxItems: 10
           type: array
+        imported:
+          description: Whether it is a past payout that was imported
+          type: boolean
         in_doubt:
           description: "Whether its provider may still pay it: a person ended the payout, or the statement that showed its failure was withdrawn"
           type: boolean
@@ -7726,6 +7750,9 @@ components:
           description: "Present while the customer is still unpaid: the payout failed, was returned, expired, was rejected automatically, did not reach the customer or has been at its provider for over a day, and nobody has replaced or closed it"
           format: date-time
           type: string
+        voided:
+          description: Whether it was a test, which going live has voided. It counts for nothing
+          type: boolean
         waits_for:
           $ref: "#/components/schemas/Waiting"
           description: Action required before the payout can be paid. Returned only by get-payout
@@ -8230,6 +8257,9 @@ components:
           description: Time at which the verification code or approval request expires
           format: date-time
           type: string
+        livemode:
+          description: Whether the payout moves real money; false in the sandbox, and for a merchant without a rail
+          type: boolean
         money:
           $ref: "#/components/schemas/Money"
         order_no:
@@ -8336,6 +8366,8 @@ components:
         label:
           type: string
         merchant:
+          type: string
+        mode:
           type: string
         money:
           $ref: "#/components/schemas/StoredMoney"
@@ -8705,6 +8737,8 @@ components:
           type: string
         label:
           type: string
+        mode:
+          type: string
         money:
           $ref: "#/components/schemas/StoredMoney"
         month:
@@ -8961,6 +8995,58 @@ components:
         type:
           enum:
             - io.amends.PayoutSubmitted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutVoidedData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+        booking:
+          $ref: "#/components/schemas/StoredVoidedBooking"
+        day:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        month:
+          type: string
+        payout_no:
+          type: string
+        rail:
+          type: string
+        state:
+          type: string
+        still_unpaid:
+          type: boolean
+      required:
+        - payout_no
+        - money
+        - rail
+      type: object
+    PayoutVoidedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutVoidedData"
+        type:
+          enum:
+            - PayoutVoided
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutVoidedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutVoidedData"
+        type:
+          enum:
+            - io.amends.PayoutVoided.v1
           type: string
       required:
         - type
@@ -10414,6 +10500,9 @@ components:
           description: The same for any account under this holder's name
           format: int64
           type: integer
+        simulated:
+          description: For an unpaid payout, whether it was only simulated. Pay it again only if a real customer was meant
+          type: boolean
         since:
           format: date-time
           type: string
@@ -10956,6 +11045,8 @@ components:
     RailWentLiveData:
       additionalProperties: true
       properties:
+        ends_sandbox:
+          type: boolean
         merchant:
           type: string
         rail:
@@ -12678,6 +12769,17 @@ components:
       required:
         - lines
       type: object
+    SandboxTopUp:
+      additionalProperties: false
+      properties:
+        merchant:
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+      required:
+        - merchant
+        - money
+      type: object
     Seals:
       additionalProperties: false
       properties:
@@ -12999,7 +13101,7 @@ components:
           maxItems: 100
           type: array
         decline:
-          description: Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else
+          description: Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant
           items:
             type: string
           maxItems: 100
@@ -14517,6 +14619,22 @@ components:
         - money
         - count
       type: object
+    StoredVoidedBooking:
+      additionalProperties: true
+      properties:
+        category:
+          type: string
+        day:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        rail:
+          type: string
+      required:
+        - category
+        - money
+        - day
+      type: object
     SuggestedItem:
       additionalProperties: false
       properties:
@@ -14791,6 +14909,9 @@ components:
           description: The same for any account under this holder's name
           format: int64
           type: integer
+        simulated:
+          description: For an unpaid payout, whether it was only simulated. Pay it again only if a real customer was meant
+          type: boolean
         since:
           format: date-time
           type: string
@@ -15486,6 +15607,16 @@ components:
         - generation
         - version
       type: object
+    VoidedTests:
+      additionalProperties: false
+      properties:
+        voided:
+          description: Number of tests that this call has voided
+          format: int64
+          type: integer
+      required:
+        - voided
+      type: object
     Waiting:
       additionalProperties: false
       properties:
@@ -15980,6 +16111,7 @@ components:
           io.amends.PayoutReturned.v1: "#/components/schemas/PayoutReturnedWebhook"
           io.amends.PayoutReviewed.v1: "#/components/schemas/PayoutReviewedWebhook"
           io.amends.PayoutSubmitted.v1: "#/components/schemas/PayoutSubmittedWebhook"
+          io.amends.PayoutVoided.v1: "#/components/schemas/PayoutVoidedWebhook"
           io.amends.PermissionsGranted.v1: "#/components/schemas/PermissionsGrantedWebhook"
           io.amends.PersonalDataErased.v1: "#/components/schemas/PersonalDataErasedWebhook"
           io.amends.PersonalDataExported.v1: "#/components/schemas/PersonalDataExportedWebhook"
@@ -16106,6 +16238,7 @@ components:
         - $ref: "#/components/schemas/PayoutReturnedWebhook"
         - $ref: "#/components/schemas/PayoutReviewedWebhook"
         - $ref: "#/components/schemas/PayoutSubmittedWebhook"
+        - $ref: "#/components/schemas/PayoutVoidedWebhook"
         - $ref: "#/components/schemas/PermissionsGrantedWebhook"
         - $ref: "#/components/schemas/PersonalDataErasedWebhook"
         - $ref: "#/components/schemas/PersonalDataExportedWebhook"
@@ -17447,15 +17580,22 @@ paths:
         - platform
   /v1/connections:go-live:
     post:
-      description: Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. Later requests wait for the switch; list-connections shows its result. Needs the administrator in person, and is recorded as an access change.
+      description: Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. A ledger with imported payouts keeps its log instead, and its tests are voided. Later requests wait for the switch; list-connections shows its result. Needs the administrator in person, and is recorded as an access change.
       operationId: go-live
       parameters:
-        - description: Go live although that drops imported payouts. To keep them, connect the rail with amends rails add instead
+        - description: Start a new log although that drops imported payouts
           explode: false
           in: query
           name: drop_imported
           schema:
-            description: Go live although that drops imported payouts. To keep them, connect the rail with amends rails add instead
+            description: Start a new log although that drops imported payouts
+            type: boolean
+        - description: "With imported payouts: the top-ups that were recorded in the sandbox are real money"
+          explode: false
+          in: query
+          name: keep_top_ups
+          schema:
+            description: "With imported payouts: the top-ups that were recorded in the sandbox are real money"
             type: boolean
       requestBody:
         content:
@@ -26143,6 +26283,55 @@ paths:
         - payouts
       x-roles:
         - owner
+  /v1/merchants/{merchant}/payouts:void-tests:
+    post:
+      description: Going live voids a merchant's tests, but releases up to 0.9.0 kept them. Real and imported payouts stay. A call that failed halfway can be repeated.
+      operationId: void-tests
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoidedTests"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Void the tests of a merchant that is live already
+      tags:
+        - operations
+      x-roles:
+        - platform
   /v1/merchants/{merchant}/people:erase:
     post:
       description: Affects this merchant only. Refused with ERASURE_HELD while the person has an open case or payout. Limits still apply if the person returns. If the request is interrupted, retry with the same Idempotency-Key to complete it.

@@ -2,7 +2,6 @@ package logins
 
 import (
 	"context"
-	"fmt"
 	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -22,6 +21,11 @@ type connections interface {
 	Remove(ctx context.Context, kind, name string, record func(id string) error) (types.ConnectionResult, error)
 	RecoveryKey(ctx context.Context, record func(id string) error) (types.RecoveryKey, error)
 	GoLive(ctx context.Context, record func(id string) error) (types.ConnectionResult, error)
+}
+
+// liveChooser is the optional method of api.Connections.
+type liveChooser interface {
+	GoLiveWith(ctx context.Context, choice types.GoLiveChoice, record func(id string) error) (types.ConnectionResult, error)
 }
 
 // ConnectionRoutes adds the routes that change the providers' credentials. all may be nil.
@@ -70,18 +74,20 @@ func (s *Handlers) ConnectionRoutes(all connections) {
 			return route.OK(result), err
 		})
 	route.Add(s.router, op("go-live", "/v1/connections:go-live", "Go live with the staged connections",
-		"Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. Later requests wait for the switch; list-connections shows its result."),
+		"Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. "+
+			"A ledger with imported payouts keeps its log instead, and its tests are voided. Later requests wait for the switch; list-connections shows its result."),
 		func(ctx context.Context, c *route.Call, in *struct {
-			DropImported bool `query:"drop_imported" doc:"Go live although that drops imported payouts. To keep them, connect the rail with amends rails add instead"`
-			Body         types.AdministratorProof
+			types.GoLiveChoice
+			Body types.AdministratorProof
 		},
 		) (*route.Body[types.ConnectionResult], error) {
 			record, err := admit(ctx, c, in.Body, domain.AccessConnectionSaved)
-			if err == nil && !in.DropImported {
-				err = keepImported(ctx, all)
-			}
 			if err != nil {
 				return nil, err
+			}
+			if chooser, ok := all.(liveChooser); ok {
+				result, err := chooser.GoLiveWith(ctx, in.GoLiveChoice, record)
+				return route.OK(result), err
 			}
 			result, err := all.GoLive(ctx, record)
 			return route.OK(result), err
@@ -95,15 +101,6 @@ func (s *Handlers) ConnectionRoutes(all connections) {
 			key, err := all.RecoveryKey(ctx, record)
 			return route.OK(key), err
 		})
-}
-
-// keepImported refuses to go live if that would drop imported payouts, whose orders could then be compensated again.
-func keepImported(ctx context.Context, all connections) error {
-	listed, err := all.List(ctx)
-	if n := listed.Live.ImportedPayouts; err == nil && n > 0 {
-		return route.BadRequest("query.drop_imported", fmt.Sprintf("going live here would drop %d imported payouts; amends rails add keeps them: see docs/operating/history.md", n))
-	}
-	return err
 }
 
 // verifyAdministrator admits the operator, who has the data directory anyway, and a person who

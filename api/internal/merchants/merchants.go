@@ -144,7 +144,11 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.Cha
 	if err != nil {
 		return nil, err
 	}
-	return s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: domain.Operator{ID: in.Body.Owner.ID, Phone: phone}})
+	out, err := s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: domain.Operator{ID: in.Body.Owner.ID, Phone: phone}})
+	if err == nil && s.SandboxOf("").Payouts == types.SandboxSome && s.SandboxOf(c.Merchant).Payouts == types.SandboxAll {
+		out.Body.Warnings = append(out.Body.Warnings, types.WarningMerchantWithoutRail)
+	}
+	return out, err
 }
 
 // changeMerchant changes what is named and keeps the rest: a profile is stored whole, but who

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
 	"github.com/amends-ledger/amends/internal/workflow/recommended"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -34,6 +35,7 @@ type Deps struct {
 	Version      string
 	TryRails     func(ctx context.Context, rail string) ([]types.RailTrial, error)
 	CancelAtRail func(ctx context.Context, payout string) error
+	VoidTests    func(ctx context.Context, by ledger.Request) (int, error)
 	Copy         func(ctx context.Context, views bool) (string, error)
 	Backfill     func(ctx context.Context, plan types.Backfill, told func(done, of int)) (json.RawMessage, error)
 	DemoRail     demoRail
@@ -62,6 +64,7 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s.railRoutes()
 	s.messagingRoutes()
 	s.sandboxRoutes()
+	s.voidRoute()
 	s.upkeepRoutes()
 	s.healthRoutes()
 	s.recommendedRoutes()

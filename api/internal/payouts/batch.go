@@ -259,6 +259,10 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 		answer.RepeatsRow = dryRows[suspectedOriginal(answer.Problem)]
 		return append(appendJSON(b, answer), '\n')
 	}
+	live, err := s.livemode(ctx, c.Merchant, receipt)
+	if err == nil { // the row is accepted either way
+		answer.Livemode = &live
+	}
 	answer.Status = statusOf(receipt.Events)
 	answer.NeedsApproval = dry && needsApproval(receipt.Events)
 	answer.RefundOpen = s.refundOpen(ctx, c.Merchant, receipt.Events)
@@ -301,6 +305,9 @@ func appendTaken(b []byte, row *types.BatchRow) []byte {
 	}
 	if row.RefundOpen {
 		b = append(b, `,"refund_open":true`...)
+	}
+	if row.Livemode != nil {
+		b = strconv.AppendBool(append(b, `,"livemode":`...), *row.Livemode)
 	}
 	return append(b, '}', '\n')
 }

@@ -135,12 +135,25 @@ func (s *Handlers) payoutAnswer(ctx context.Context, status int, no string, rece
 	return route.Respond(status, receipt, body), nil
 }
 
+// livemode goes by the position of the response, so that a test's stored response stays that of a test.
+func (s *Handlers) livemode(ctx context.Context, merchant string, receipt *ledger.Receipt) (bool, error) {
+	if receipt.Position == 0 { // a dry run, or nothing has changed
+		return s.SandboxOf(merchant).Payouts == types.SandboxNone, nil
+	}
+	return s.Modes.PayoutLive(ctx, merchant, "", receipt.Position)
+}
+
 // payoutReceipt is the body of that answer, but for the events themselves.
 func (s *Handlers) payoutReceipt(ctx context.Context, c *route.Call, no string, receipt *ledger.Receipt) (types.PayoutReceipt, error) {
 	body := types.PayoutReceipt{
 		PayoutNo: no, EffectiveAt: receipt.EffectiveAt, Position: int64(receipt.Position), Revision: receipt.Last,
 		Clearance: s.clearanceIn(ctx, c, receipt.Events), RefundOpen: s.refundOpen(ctx, c.Merchant, receipt.Events),
 	}
+	live, err := s.livemode(ctx, c.Merchant, receipt)
+	if err != nil {
+		return body, err
+	}
+	body.Livemode = &live
 	var phone string
 	var confirmed []string
 	for _, e := range receipt.Events {
@@ -181,7 +194,6 @@ func (s *Handlers) payoutReceipt(ctx context.Context, c *route.Call, no string, 
 	if len(confirmed) > 1 {
 		body.Payouts = confirmed
 	}
-	var err error
 	body.Phone, err = s.Privacy.Masked(ctx, receipt.Merchant, vault.Phone, phone)
 	return body, err
 }

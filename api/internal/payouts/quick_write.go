@@ -31,6 +31,9 @@ func appendReceipt(b []byte, body *types.PayoutReceipt, receipt *ledger.Receipt)
 	b = appendInstant(append(b, `,"effective_at":`...), body.EffectiveAt)
 	b = strconv.AppendInt(append(b, `,"position":`...), body.Position, 10)
 	b = strconv.AppendInt(append(b, `,"revision":`...), body.Revision, 10)
+	if body.Livemode != nil {
+		b = strconv.AppendBool(append(b, `,"livemode":`...), *body.Livemode)
+	}
 	if body.Unsent != nil {
 		b = appendJSON(append(b, `,"unsent":`...), body.Unsent)
 	}

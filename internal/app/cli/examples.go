@@ -34,8 +34,9 @@ var examples = map[string][]string{
 	"attachments get":     {"amends attachments get P2V7K9M4X1QRT8WY6ZJ3N 9f86d081884c", "amends attachments get P2V7K9M4X1QRT8WY6ZJ3N receipt -f receipt.pdf"},
 	"attachments receipt": {"amends attachments receipt P2V7K9M4X1QRT8WY6ZJ3N"},
 
-	"payouts close": {"amends payouts close P2V7K9M4X1QRT8WY6ZJ3N --why 'refunded on the marketplace instead'"},
-	"payouts watch": {"amends payouts watch P2V7K9M4X1QRT8WY6ZJ3N --timeout 2m"},
+	"payouts close":      {"amends payouts close P2V7K9M4X1QRT8WY6ZJ3N --why 'refunded on the marketplace instead'"},
+	"payouts void-tests": {"amends payouts void-tests --merchant m1"},
+	"payouts watch":      {"amends payouts watch P2V7K9M4X1QRT8WY6ZJ3N --timeout 2m"},
 	"payouts import": {
 		"amends payouts import payouts.csv --dry-run",
 		"amends payouts import payouts.csv",

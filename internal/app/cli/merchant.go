@@ -73,8 +73,10 @@ func (a *app) merchantRegister() *cobra.Command {
 		if err := call.Required(cmd, "phone"); err != nil {
 			return err
 		}
-		register := call.Changes(domain.RegisterMerchant{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
-			return m.Put(ctx, types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}}, o...)
+		register := call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
+			return call.Command{Type: domain.RegisterMerchant{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+				return a.withWarnings(s.ThisMerchant.Put(ctx, types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}}, o...))
+			}}, nil
 		})
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
 			a.noteSoleOwner(ctx, s)

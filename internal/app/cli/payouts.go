@@ -148,6 +148,6 @@ func (a *app) payoutsCommand() *cobra.Command {
 		}
 		return a.Dial(cmd.Context(), call.Needs{Views: []string{records.Name}}, func(ctx context.Context, s *call.Session) error { return showPayouts(ctx, s, *payout) })
 	}
-	cmd.AddCommand(ls, show, a.claimLinkCommand(), a.payoutsClose())
+	cmd.AddCommand(ls, show, a.claimLinkCommand(), a.payoutsClose(), a.payoutsVoidTests())
 	return cmd
 }

@@ -38,10 +38,10 @@ func (a *app) refundObserve() *cobra.Command {
 			m, err := s.Amount(amount)
 			refund := types.Refund{Money: m, Reference: reference}
 			return call.Command{Type: domain.ObserveRefund{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return a.refundResult(s.ThisMerchant.ObserveRefund(ctx, order, refund, o...))
+				return a.withWarnings(s.ThisMerchant.ObserveRefund(ctx, order, refund, o...))
 			}, Dry: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				checked, err := s.ThisMerchant.CheckRefund(ctx, order, refund, o...)
-				return a.refundResult(client.Answer[types.Changed]{Value: checked}, err)
+				return a.withWarnings(client.Answer[types.Changed]{Value: checked}, err)
 			}}, err
 		}))
 	}
@@ -85,24 +85,9 @@ func (a *app) refundCorrection(cmd *cobra.Command, amount *string) *cobra.Comman
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			m, err := s.Amount(*amount)
 			return call.Command{Type: domain.CorrectRefund{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return a.refundResult(s.ThisMerchant.CorrectRefund(ctx, order, types.RefundCorrection{Money: m, Reference: reference}, o...))
+				return a.withWarnings(s.ThisMerchant.CorrectRefund(ctx, order, types.RefundCorrection{Money: m, Reference: reference}, o...))
 			}}, err
 		}))
 	}
 	return cmd
-}
-
-// refundResult is call.Receipt with the response's warnings.
-func (a *app) refundResult(response client.Answer[types.Changed], err error) (call.Result, error) {
-	result, err := call.Receipt(response, err)
-	for _, code := range response.Value.Warnings {
-		switch code {
-		case types.WarningRefundOrderUnknown:
-			code += "  " + a.Words.Say("warn.refund.unknown")
-		case types.WarningRefundExceedsTotal:
-			code += "  " + a.Words.Say("warn.refund.over")
-		}
-		result.Warnings = append(result.Warnings, code)
-	}
-	return result, err
 }

@@ -53,6 +53,8 @@ type Source struct {
 	quotas  disabledQuotas
 	gap     uncheckedGap
 	waits   lastingWaits
+
+	withoutTests sync.Map // the live merchants that are known to have none
 }
 
 // Finding is one occurrence of a condition. Rail and Subject tell it from the others of its row.

@@ -137,6 +137,15 @@ var Table = []*Row{
 		When: "less than 1 GB is free",
 	},
 	{
+		Name: "merchant_without_rail", Warning: true, Topic: notices.Rail, Doctor: "rails", find: (*Source).merchantWithoutRail, offline: true,
+		When: "the ledger is live, but a merchant [has no rail](../operating/live.md#a-merchant-without-a-rail), and nobody has declined the warning",
+	},
+	{
+		Name: "tests_not_voided", Warning: true, Topic: notices.Server, Doctor: "rails", find: (*Source).testsNotVoided, offline: true,
+		fixedBy: eventtypes.Of(domain.PayoutVoided{}),
+		When:    "a live merchant [still has tests](earlier-releases.md#if-you-went-live-with-090-or-earlier) from the sandbox",
+	},
+	{
 		Name: "limits_missing", Warning: true, Topic: notices.Server, Doctor: "settings", find: (*Source).limitsMissing, offline: true,
 		When: "a live merchant's policy has no `amount_max` or no `order_states_denied`, is an import's, or is not published, and nobody has [declined](../limits.md#if-limits-are-missing) that",
 	},

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/replication"
 	"github.com/amends-ledger/amends/internal/app/settings"
@@ -78,14 +79,14 @@ func (s *connector) List(ctx context.Context) (types.Connections, error) {
 			out.Connections = append(out.Connections, one)
 		}
 	}
-	live, err := s.goingLive(ctx)
-	out.Live = live
+	out.Live, err = s.goingLive(ctx, true)
 	return out, err
 }
 
 // refusal is the result of a change that was not made.
 func refusal(name string, why error) types.ConnectionResult {
-	return types.ConnectionResult{Findings: []types.RailTrial{{Rail: name, What: "settings", Tell: why.Error()}}}
+	topUps, _ := errors.AsType[live.TopUpsLeft](why)
+	return types.ConnectionResult{Findings: []types.RailTrial{{Rail: name, What: "settings", Tell: why.Error()}}, TopUps: topUps}
 }
 
 func (s *connector) Save(ctx context.Context, in types.ConnectionSave, lang explain.Lang, record func(string) error) (out types.ConnectionResult, err error) {
@@ -170,7 +171,11 @@ func (s *connector) enter(ctx context.Context, c, old *connection.Connection, in
 	}
 	switch {
 	case g.Name == connection.Rails && !s.isStaged(c):
-		return s.Live.CheckTakeover(ctx, c.Merchants)
+		err := live.CheckTakeover(ctx, s.Store, c.Merchants)
+		if _, topUps := errors.AsType[live.TopUpsLeft](err); topUps && in.KeepTopUps {
+			return nil
+		}
+		return err
 	case g.Name == connection.Backup:
 		return s.checkRecoveryKey(ctx)
 	}

@@ -330,13 +330,14 @@ func TestConnectOnCluster(t *testing.T) {
 
 	provider, _ := newProvider(t, "token-1")
 	bank := []string{"set.address", provider + "/bank", "set.token", "token-1"}
-	a.submit("http", "credited in the sandbox", bank...)
+	a.submit("http", "was topped up with", bank...)
 	a.submit("http", "no merchant has the id", append(bank, "merchants", "nwe")...)
 	a.submit("http", connected, append(bank, "merchants", "new")...)
 	poll.Until(t, "the other node has the rail", func() bool { return b.service.Load().Connected.Rail("http") != nil })
 	if trouble := b.service.Load().Troubles()["http"]; trouble != "" {
 		t.Errorf("the other node cannot use the rail: %s", trouble)
 	}
+	a.submit("http", connected, append(bank, "name", "second", "merchants", "tried", "keep_top_ups", "yes")...)
 }
 
 // Without the operator's leave, the console reaches neither this machine's servers nor its files.

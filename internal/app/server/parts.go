@@ -241,7 +241,7 @@ func partsOf(m *node.Node, h datadir.Home, wall clock.Clock, channels *condition
 		o.Texts = texts
 	}
 	o.Simulated, o.PayeeKinds, o.PayoutRouter = m.Simulated, m.PayeeKinds, m.PayoutRouter()
-	o.Upkeep = api.Upkeep{CancelAtRail: m.CancelAtRail, Messaging: messaging{m, h, channels}}
+	o.Upkeep = api.Upkeep{CancelAtRail: m.CancelAtRail, VoidTests: m.VoidTests, Messaging: messaging{m, h, channels}}
 	o.Upkeep.TryRails = func(ctx context.Context, rail string) ([]types.RailTrial, error) { return m.TryRails(ctx, h, rail) }
 	o.Upkeep.Funds, o.Upkeep.CheckFunds = m.Funds(h).Last, m.Funds(h).Check
 	o.Upkeep.SameAccount = func(rail string) []string { return node.SameAccount(h, rail) }

@@ -126,6 +126,7 @@ type Result struct {
 
 	Also     string   // what else there is to say: the verb's own
 	Warnings []string // besides those that its events give
+	livemode *bool    // nil unless it is about a payout
 }
 
 // PayoutReceipt reads the answer to a command about a payout.
@@ -135,13 +136,13 @@ func PayoutReceipt(a client.Answer[types.PayoutReceipt], err error) (Result, err
 	for _, earlier := range v.EarlierPayouts {
 		hints = append(hints, earlier.Hint)
 	}
-	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, "", hints}, err
+	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, "", hints, v.Livemode}, err
 }
 
 // Receipt reads the answer to any other command.
 func Receipt(a client.Answer[types.Changed], err error) (Result, error) {
 	v := a.Value
-	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", slices.Concat(v.Loosened, v.Notes)}, err
+	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", slices.Concat(v.Loosened, v.Notes), nil}, err
 }
 
 // DryRun reads the answer to a dry run.

@@ -29,6 +29,7 @@ type answer struct {
 	EffectiveAt string     `json:"effective_at,omitempty"`
 	Payout      string     `json:"payout_no,omitempty" col:"payout no."`
 	Status      string     `json:"status,omitempty" col:"status"` // of the payout, when what can go on by itself has
+	Livemode    *bool      `json:"livemode,omitempty"`            // of the payout
 	Words       []string   `json:"words" col:"description,join=; "`
 	Warnings    []string   `json:"warnings,omitempty"`
 	Next        []string   `json:"next,omitempty"` // what to type next
@@ -101,7 +102,7 @@ func (s *Session) steps(actor domain.Actor, events []domain.Event) (words []stri
 
 // answer puts the events of a command into words.
 func (s *Session) answer(c Command, actor domain.Actor, out Result) answer {
-	ans := answer{Command: domain.CommandName(c.Type), Merchant: s.ThisMerchant.ID(), EffectiveAt: out.at, Payout: cmp.Or(c.Payout, out.payout), Events: []told{}}
+	ans := answer{Command: domain.CommandName(c.Type), Merchant: s.ThisMerchant.ID(), EffectiveAt: out.at, Payout: cmp.Or(c.Payout, out.payout), Events: []told{}, Livemode: out.livemode}
 	for _, e := range out.events {
 		name, _ := domain.EventName(e)
 		ans.Events = append(ans.Events, told{name, e})

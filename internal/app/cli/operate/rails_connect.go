@@ -3,6 +3,7 @@ package operate
 import (
 	"cmp"
 	"context"
+	"errors"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -12,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
@@ -27,7 +29,8 @@ func (a *App) RailsAdd() *cobra.Command {
 		"variable. Secrets (*) must use one of these forms.\n\n" +
 		"Every rail also accepts at_once and per_second, which limit the calls of one process.\n\n" +
 		"Run amends rails test before moving money. Once a server starts or a command changes the ledger with\n" +
-		"the rail configured, the ledger is live: the sandbox never pays for that rail's merchants again."
+		"the rail configured, the ledger is live: the tests of that rail's merchants are voided, and the\n" +
+		"sandbox never pays for them again."
 	cmd := &cobra.Command{
 		Use: "add " + kindsOf(connection.Kinds), Short: "Add a live payment rail: a bank, WeChat Pay or Alipay", Args: cobra.ExactArgs(1),
 		Long: about + settingsOf(connection.Kinds),
@@ -40,7 +43,7 @@ func (a *App) RailsAdd() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return a.connect(cmd.Context(), connection.Connection{Name: name, Kind: args[0], Merchants: merchants, ClaimsOnly: claimsOnly}, settings, connecting{
 			kinds: connection.Kinds, try: "rails test NAME",
-			open:  a.checkRail,
+			open:  func(c *connection.Connection) ([]string, error) { return a.checkRail(cmd.Context(), c) },
 			after: func(h datadir.Home) { a.railAdded(cmd.Context(), h, cmp.Or(name, args[0]), merchants) },
 		})
 	}
@@ -48,12 +51,43 @@ func (a *App) RailsAdd() *cobra.Command {
 }
 
 // checkRail warns about what a rail lacks too.
-func (a *App) checkRail(c *connection.Connection) ([]string, error) {
+func (a *App) checkRail(ctx context.Context, c *connection.Connection) ([]string, error) {
 	warnings, err := c.CheckRail()
+	if err != nil {
+		return nil, err
+	}
 	for _, lack := range c.Lacks(a.hasClaimPage()) {
 		warnings = append(warnings, lack.Tell)
 	}
-	return warnings, err
+	return warnings, a.checkImports(ctx, c.Merchants)
+}
+
+// checkImports refuses to take half an import live. If the log cannot be read now, the node refuses that later.
+func (a *App) checkImports(ctx context.Context, merchants []string) error {
+	ctx, cancel := a.Bounded(ctx)
+	defer cancel()
+	folder, _ := a.HomeFolder() // the caller has found it
+	h := datadir.Home(folder)
+	var listed types.Connections
+	served, _ := a.DialServed(ctx, h, func(ctx context.Context, s *call.Session) (err error) {
+		listed, err = s.Connections(ctx)
+		return err
+	})
+	if listed.Live.Obstacle == types.LiveImportUnfinished {
+		return live.UnfinishedImport{}
+	}
+	if served {
+		return nil
+	}
+	store, err := h.OpenLog(ctx)
+	if err != nil {
+		return nil
+	}
+	defer store.Close()
+	if unfinished, is := errors.AsType[live.UnfinishedImport](live.CheckTakeover(ctx, store, merchants)); is {
+		return unfinished
+	}
+	return nil
 }
 
 // hasClaimPage goes by the stored settings and this command's own.

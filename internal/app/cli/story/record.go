@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
@@ -59,9 +58,9 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 		label = print.Reason(c.Words, r.Reason)
 	}
 	simulated := ""
-	if r.Simulated && c.Format == print.AsTable {
+	if (r.Simulated || r.Voided) && c.Format == print.AsTable {
 		mark := "named.simulated"
-		if r.Entry == domain.EntryBackfill {
+		if r.Imported && !r.Voided {
 			mark = "named.imported"
 		}
 		simulated = c.Words.Say(mark, "status", c.Label(explain.State, r.Status))
