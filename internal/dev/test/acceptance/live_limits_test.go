@@ -125,6 +125,13 @@ func (s *liveShop) finishImport() {
 	s.ok(s.merchant.ChangePhone(ctx, types.Phone{Account: "owner", Phone: "13800138000"}, byOwner))
 }
 
+func (s *liveShop) wantHistoryCounts() {
+	s.putOrder("past", "completed", "80.00")
+	if got := s.outcome("past", "5.00"); got != "ORDER_AMOUNT_EXCEEDED" {
+		s.t.Errorf("a payout on the fully compensated order is %s", got)
+	}
+}
+
 func (s *liveShop) wantTasks(want ...string) {
 	s.t.Helper()
 	tasks, err := s.merchant.Tasks(s.t.Context(), byOwner)
@@ -200,24 +207,30 @@ var waysToGoLive = map[string]func(*liveShop){
 		s.start()
 		s.finishImport()
 		s.wantTasks("low_balance")
-		s.putOrder("past", "completed", "80.00")
-		if got := s.outcome("past", "5.00"); got != "ORDER_AMOUNT_EXCEEDED" {
-			s.t.Errorf("a payout on the fully compensated order is %s", got)
-		}
+		s.wantHistoryCounts()
 		s.run("fsck")
 	},
 	"import, then Go live": func(s *liveShop) {
 		s.importHistory()
 		s.start()
 		boss := s.invitedAdministrator().open("/console/platform/live")
-		if notice := boss.text("#imported"); !strings.Contains(notice, ": 2.") || !strings.Contains(notice, "rails add") {
+		if notice := boss.text("#imported"); !strings.Contains(notice, ": 2.") {
 			s.t.Errorf("Go live says %q of the imported payouts", notice)
 		}
+		boss.do("go_live", "password", password)
+		s.finishImport()
+		s.wantHistoryCounts()
+	},
+	"import, then go-live with drop_imported": func(s *liveShop) {
+		s.importHistory()
+		s.start()
+		s.invitedAdministrator()
 		session := s.api("", "POST /v1/sessions", "", object{"name": "boss", "password": password}).Token
-		if status, text := s.try(session, "POST /v1/connections:go-live", "", object{"password": password}); status != http.StatusBadRequest {
-			s.t.Fatalf("going live without consent to drop the import: %d %s", status, text)
+		s.api(session, "POST /v1/connections:go-live?drop_imported=true", "", object{"password": password})
+		page, err := s.merchant.PayoutsPage(s.t.Context(), client.PayoutFilter{}, client.Page{})
+		if s.must(err); len(page.Payouts) > 0 {
+			s.t.Errorf("imported payouts are left: %+v", page.Payouts)
 		}
-		boss.do("go_live", "password", password, "drop_imported", "yes")
 		s.finishImport()
 	},
 }
@@ -245,14 +258,14 @@ func TestEveryLiveShopHasItsLimits(t *testing.T) {
 	}
 }
 
-// A subcommand takes the ledger live only when it ends, so the import's set-up still decides its request.
+// The import's set-up does not decide the first request.
 func TestFirstCommandAfterAnImportPaysNothing(t *testing.T) {
 	t.Parallel()
 	s := newLiveShop(t)
 	s.importHistory()
 	s.run("orders", "import", s.write("new.csv", []byte("order_no,customer,total,currency,payee\nnew,bo,80.00,CNY,\"bank:6222021200079197, Bo\"\n")), "--merchant", "shop")
 	s.addProviders()
-	_ = s.command(s.waiting(), "request", "--order", "new", "--amount", "5.00", "--reason", "shipping").Run() // the payout is cancelled
+	_ = s.command(s.waiting(), "request", "--order", "new", "--amount", "5.00", "--reason", "shipping").Run() // it is refused
 	s.start()
 	about, err := s.merchant.Get(t.Context())
 	s.must(err)
