@@ -206,6 +206,7 @@ func (e PayoutVoided) apply(m *Merchant, meta Meta) {
 	p.Recovered, p.Repayments, p.Transfers, p.FailedIn, p.NotReceived = 0, nil, nil, "", false
 	m.forgetStrangers(p, strangerDisputed, strangerFound)
 	m.noteDelivery(p, "")
+	p.PlainlyPaid = Span{} // a payout that was requested meanwhile may have been meant in its place
 	m.noteAccount(p, false)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 	m.uncompensate(p, 0) // lets the payout and its order leave memory again
