@@ -71,6 +71,16 @@ func (m *memory) dropUnpaid(s *series) {
 	s.Marks = slices.DeleteFunc(s.Marks, func(k mark) bool { return m.get(unpaidKey(k.Payout)) != nil })
 }
 
+// markVoided remembers that a payout was a test, which no detector counts.
+func (m *memory) markVoided(payout string) {
+	m.markUnpaid(payout)
+	m.add(key("voided", payout), mark{}, 0)
+}
+
+func (m *memory) dropVoided(s *series) {
+	s.Marks = slices.DeleteFunc(s.Marks, func(k mark) bool { return m.get(key("voided", k.Payout)) != nil })
+}
+
 func unpaidKey(payout string) string { return key("unpaid", payout) }
 
 func (s *series) drop(before time.Time) {

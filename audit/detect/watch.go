@@ -29,7 +29,7 @@ func Types() []string {
 		domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.PolicyAdopted{},
 		domain.SMSExemptionSet{}, domain.QuotaSet{}, domain.QuotaRemoved{},
 		domain.PayoutRequested{}, domain.RefundObserved{}, domain.RefundCorrected{},
-		domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutFailed{},
+		domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutFailed{}, domain.PayoutVoided{},
 	)
 }
 
@@ -109,6 +109,8 @@ func (w *Watch) See(rec *eventstore.Recorded) ([]Hit, error) {
 		w.memory.markUnpaid(e.Payout)
 	case domain.PayoutFailed:
 		w.memory.markUnpaid(e.Payout)
+	case domain.PayoutVoided:
+		w.memory.markVoided(e.Payout)
 	case domain.RefundObserved:
 		w.refund(merchant, &e, meta.EffectiveAt)
 	case domain.RefundCorrected:
@@ -148,6 +150,7 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 
 	if name, limit := s.near(meta.Actor, e.Money.Minor, t.NearLimitPercent); name != "" {
 		of := w.memory.add(key(NearLimit, merchant, by, name), m, t.NearLimitWithin)
+		w.memory.dropVoided(of)
 		if len(of.Marks) >= t.NearLimitCount && of.tell(at, t.NearLimitWithin) {
 			w.hit(NearLimit, merchant, of, at, "%s requested %d payouts just below %s of %s within %s", by, len(of.Marks), name, money(limit), days(t.NearLimitWithin))
 		}
@@ -183,12 +186,14 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 		collected := m
 		collected.Who = cmp.Or(customer, order, e.Payout)
 		of := w.memory.add(key(SharedAccount, merchant, e.Account.ID), collected, t.SharedAccountWithin)
+		w.memory.dropVoided(of)
 		if n := of.whos(); n >= t.SharedAccountCount && of.tell(at, t.SharedAccountWithin) {
 			w.hit(SharedAccount, merchant, of, at, "payouts for %d customers were requested to account %s within %s, totaling %s", n, e.Account.ID, days(t.SharedAccountWithin), money(of.sum()))
 		}
 	}
 	if hour := at.In(s.zone).Hour(); hour >= t.AfterHoursFrom || hour < t.AfterHoursTo {
 		of := w.memory.add(key(AfterHours, merchant, by), m, t.AfterHoursWithin)
+		w.memory.dropVoided(of)
 		if len(of.Marks) >= t.AfterHoursCount && of.tell(at, t.AfterHoursWithin) {
 			w.hit(AfterHours, merchant, of, at, "%s requested %d payouts between %02d:00 and %02d:00 within %s", by, len(of.Marks), t.AfterHoursFrom, t.AfterHoursTo, days(t.AfterHoursWithin))
 		}

@@ -27,6 +27,7 @@ func TestUnpaidRequestsAreNotMoneyPaid(t *testing.T) {
 		domain.PayoutRejected{Payout: "P0", Money: money},
 		domain.PayoutExpired{Payout: "P0", Money: money, State: domain.AwaitingSMS},
 		domain.PayoutFailed{Payout: "P0", Money: money, Rail: "bank", Code: "ACCOUNT_CLOSED"},
+		domain.PayoutVoided{Payout: "P0", Money: money, Rail: "sandbox", State: domain.Paid},
 	}
 	for detector, log := range map[string][]happened{ // each just reaches its threshold
 		Pair:        requests(0, "a", "a", "a", "a", "a"),

@@ -3,6 +3,7 @@ package audit
 import (
 	"context"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -14,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/audit/detect"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/storage/logindex"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -85,7 +87,7 @@ func (s *Handlers) drawSample(ctx context.Context, _ *route.Call, in *struct {
 		Head: types.SampleHead{Origin: head.Origin, Size: head.Size, Root: head.Root.String(), Note: string(head.Signed)},
 	}
 	if _, err := records.EachBrief(ctx, s.Views, filter, func(r records.Record) error {
-		if r.Status != string(domain.Refused) {
+		if r.Status != string(domain.Refused) && r.Voided == 0 {
 			body.Population++
 			draw.Add(r.Payout)
 		}
@@ -113,6 +115,8 @@ func (s *Handlers) drawSample(ctx context.Context, _ *route.Call, in *struct {
 // maxDetections bounds an answer.
 const maxDetections = 10_000
 
+var voidedType = domain.TypeName(domain.PayoutVoided{})
+
 func (s *Handlers) listDetections(ctx context.Context, c *route.Call, in *struct {
 	route.OfMerchant
 	Since time.Time `query:"since" doc:"Return only patterns completed at or after this time"`
@@ -136,6 +140,10 @@ func (s *Handlers) listDetections(ctx context.Context, c *route.Call, in *struct
 		hits, err := watch.See(&e)
 		if err != nil {
 			return nil, err
+		}
+		if e.Type == voidedType { // a pattern that a test completed is no pattern
+			test := promise.PayoutOf(&e)
+			body.Hits = slices.DeleteFunc(body.Hits, func(h types.Detection) bool { return h.Payouts[len(h.Payouts)-1] == test })
 		}
 		for _, h := range hits {
 			switch {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -187,6 +189,13 @@ func (s *Handlers) addHistory(ctx context.Context, merchant string, cost *purcha
 			out.Refunds = append(out.Refunds, types.OrderRefund{Reference: r.Reference, Money: types.Sum(of(r.Amount)), At: query.OptionalTime(r.ObservedAt)})
 		}
 		for _, w := range part.Warnings {
+			aboutTests, err := s.areVoided(ctx, merchant, strings.Fields(w.Payouts))
+			if err != nil {
+				return err
+			}
+			if aboutTests {
+				continue
+			}
 			out.Suspicions = append(out.Suspicions, types.Suspicion{
 				Reference: w.Reference, Refunded: of(w.Refunded), Compensated: of(w.Compensated), Over: of(w.Over),
 				At: query.OptionalTime(w.SuspectedAt), Position: w.Position,
@@ -194,6 +203,15 @@ func (s *Handlers) addHistory(ctx context.Context, merchant string, cost *purcha
 		}
 	}
 	return nil
+}
+
+// areVoided reports whether there are payouts, and all were tests.
+func (s *Handlers) areVoided(ctx context.Context, merchant string, payouts []string) (all bool, err error) {
+	err = s.Ledger.ViewPayouts(ctx, merchant, payouts, func(m *domain.Merchant) {
+		counts := func(no string) bool { return m.Payouts[no] == nil || !m.Payouts[no].Voided }
+		all = len(payouts) > 0 && !slices.ContainsFunc(payouts, counts)
+	})
+	return all, err
 }
 
 // OrdersInput chooses orders.

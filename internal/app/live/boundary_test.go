@@ -2,6 +2,7 @@ package live
 
 import (
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -17,7 +18,7 @@ import (
 func leftToVoid(t *testing.T, log *writtenLog, merchant string) (commands []domain.Command, counted int) {
 	t.Helper()
 	recorded := must(ReadRecorded(t.Context(), log))
-	past := sandboxPast{merchant: merchant, before: recorded.boundaryOf(merchant), tests: map[string]*test{}, breaks: map[string]bool{}}
+	past := newSandboxPast(merchant, recorded.boundaryOf(merchant))
 	must(0, past.read(t.Context(), log))
 	for _, r := range past.requests(byPlatform(merchant), recorded.first) {
 		commands = append(commands, r.Command)
@@ -77,6 +78,36 @@ func TestTestsOnALiveLedgerMayHaveBeenMeant(t *testing.T) {
 	want := []domain.Command{domain.VoidPayout{Payout: payoutNo("practice")}, domain.VoidPayout{Payout: payoutNo("meant"), MaybeMeant: true}}
 	if diff := cmp.Diff(want, got); diff != "" || counted != len(want) {
 		t.Errorf("counted %d (-want +got):\n%s", counted, diff)
+	}
+}
+
+func TestDifferencesAndFindingsEndWithTheirTests(t *testing.T) {
+	t.Parallel()
+	log := newWrittenLog("shop")
+	overpaid := domain.WalletAdjusted{Category: domain.AdjustOverpayment, Money: yuan(1), Reference: "s-B1"}
+	log.add("shop", requested("a", "api"), domain.BreakOpened{Break: "s-B1", Rail: "sandbox"}, overpaid, domain.BreakClosed{Break: "s-B1"})
+	log.add("shop", domain.WalletAdjusted{Category: domain.AdjustFee, Money: yuan(1), Reference: "bank-9"}, domain.FindingRaised{Finding: "by hand", About: payoutNo("a")})
+	log.by = detectors
+	log.add("shop", domain.FindingRaised{Finding: "pair", About: payoutNo("a")}, domain.FindingRaised{Finding: "other", About: payoutNo("b")})
+	log.add(Everybody, domain.RailWentLive{Rail: "http", EndsSandbox: true})
+	wantDifferences := func(want ...domain.ReverseAdjustment) {
+		past := newSandboxPast("shop", must(ReadRecorded(t.Context(), log)).boundaryOf("shop"))
+		must(0, past.read(t.Context(), log))
+		if !slices.Equal(past.differences, want) {
+			t.Errorf("the differences are %v, want %v", past.differences, want)
+		}
+	}
+	wantDifferences(domain.ReverseAdjustment{Category: domain.AdjustOverpayment, Money: yuan(1), Reference: "s-B1"})
+	reversed := domain.WalletAdjusted{Category: domain.AdjustRepayment, Money: yuan(1), Reference: "s-B1", Reverses: domain.AdjustOverpayment}
+	log.add("shop", reversed, domain.BreakOpened{Break: "s-B2", Rail: "sandbox"})
+	wantDifferences()
+	want := []domain.Command{
+		domain.CloseBreak{Break: "s-B2", Resolution: resolvedSandbox},
+		domain.CloseFinding{Finding: "pair", Why: "it was about tests in the sandbox"},
+		domain.VoidPayout{Payout: payoutNo("a")},
+	}
+	if got, _ := leftToVoid(t, log, "shop"); !cmp.Equal(want, got) {
+		t.Errorf("(-want +got):\n%s", cmp.Diff(want, got))
 	}
 }
 

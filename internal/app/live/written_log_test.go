@@ -15,13 +15,14 @@ import (
 type writtenLog struct {
 	*projtest.Log
 	at time.Time
+	by domain.Actor
 }
 
 func yuan(n int64) domain.Money { return domain.Money{Minor: n * 100, Currency: "CNY"} }
 
 // newWrittenLog starts at 23:00 on 2 March in the zone of its merchants.
 func newWrittenLog(merchants ...string) *writtenLog {
-	l := &writtenLog{projtest.NewLog(), time.Date(2026, 3, 2, 15, 0, 0, 0, time.UTC)}
+	l := &writtenLog{projtest.NewLog(), time.Date(2026, 3, 2, 15, 0, 0, 0, time.UTC), domain.Actor{Role: domain.RolePlatform}}
 	for _, id := range merchants {
 		l.add(id, domain.MerchantRegistered{Merchant: id, Profile: domain.Profile{Zone: "Asia/Shanghai", Currency: "CNY"}})
 	}
@@ -42,7 +43,7 @@ func (l *writtenLog) addWithKey(merchant, key string, events ...domain.Event) {
 		} else if merchant == Everybody {
 			stream = domain.PlatformStream
 		}
-		meta := domain.Meta{ID: uuid.New(), Key: key, Actor: domain.Actor{Role: domain.RolePlatform}, EffectiveAt: l.at, RecordedAt: l.at}
+		meta := domain.Meta{ID: uuid.New(), Key: key, Actor: l.by, EffectiveAt: l.at, RecordedAt: l.at}
 		s := must(domain.Encode(e, meta, 0, 1))
 		stored := eventstore.Event{ID: meta.EventID(0), Type: s.Type, Version: s.Version, RecordedAt: l.at, Data: s.Data, Meta: s.Meta}
 		must(l.Append(ctx, eventstore.Write{Stream: stream, Expect: eventstore.At(must(l.Head(ctx, stream))), Events: []eventstore.Event{stored}}))

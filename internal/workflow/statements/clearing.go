@@ -44,7 +44,12 @@ func (m *matcher) clear(s *sides) {
 	}
 	short, unstated := m.shortAtOpening(s)
 	m.openingInDoubt = short || unstated
-	if openings := m.stillOpen(func(it *openItem) bool { return it.isOpening() && it.day <= m.Day }); total(openings) == 0 && !short {
+	openings := m.stillOpen(func(it *openItem) bool { return it.isOpening() && it.day <= m.Day })
+	if total(openings) != 0 { // the books may have begun with top-ups that never were real, and were reversed later
+		reversals := m.stillOpen(func(it *openItem) bool { return it.kind == outstandingTopUp && it.minor > 0 && it.last <= m.Day })
+		openings = append(openings, reversals...)
+	}
+	if total(openings) == 0 && !short {
 		cancel(openings...)
 	}
 	m.readRecent(s)

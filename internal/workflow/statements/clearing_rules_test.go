@@ -30,6 +30,17 @@ func TestOpeningBalancesCancelWhenEqual(t *testing.T) {
 	}
 }
 
+func TestReversedTopUpExplainsTheOpeningBalance(t *testing.T) {
+	for reversed, open := range map[int64]int{5: 0, 4: 3, -5: 3} {
+		m := matcherOf(item{id: "bank", kind: openingBalance, minor: 9}, item{id: "books", kind: openingBooks, minor: -14},
+			item{id: "test", kind: outstandingTopUp, minor: reversed, booked: true, reference: "test"})
+		m.clear(newSides())
+		if got := m.stillOpen((*openItem).open); len(got) != open {
+			t.Errorf("after a reversal of %d, %d items are open, want %d", reversed, len(got), open)
+		}
+	}
+}
+
 func TestDecisionFindsRewordedRows(t *testing.T) {
 	for name, c := range map[string]struct {
 		items, rows      string

@@ -11,7 +11,8 @@ import (
 )
 
 // rowKeys returns the key of each row's latest request. With again, a row whose latest request was
-// refused gets the next key, and so a new decision. A row that was accepted never does.
+// refused gets the next key, and so a new decision. A row that was accepted never does, unless that was
+// a test.
 func rowKeys(ctx context.Context, s *call.Session, key string, rows []importer.BatchRow, again bool) ([]string, error) {
 	sent, err := keyUsed(ctx, s, key, rows, func(types.Payout) bool { return true })
 	keys := make([]string, len(rows))
@@ -33,9 +34,14 @@ func latestKey(ctx context.Context, s *call.Session, first string, again bool) (
 			return "", err
 		case !there && !again:
 			return refused, nil
-		case !there || was.Status != string(domain.Refused):
+		case !there:
+			return key, nil
+		case was.Status != string(domain.Refused) && !was.Voided:
 			return key, nil
 		}
 		refused, key = key, fmt.Sprintf("%s:%d", first, attempt)
+		if was.Voided {
+			refused = key // nothing real was asked yet
+		}
 	}
 }
