@@ -82,6 +82,12 @@ func Step(l Lang, f Facts, zone *time.Location) string {
 // is reports whether f describes an event of e's type.
 func (f Facts) is(e domain.Event) bool { return f.Type == domain.TypeName(e) }
 
+// isRecordedOutcome reports whether somebody entered an outcome, instead of the provider reporting it.
+func (f Facts) isRecordedOutcome() bool {
+	isOutcome := f.is(domain.PayoutPaid{}) || f.is(domain.PayoutFailed{}) || f.is(domain.PayoutReturned{})
+	return isOutcome && f.Evidence != ""
+}
+
 // variant is the text for an event: some say one of two things.
 func (f Facts) variant() string {
 	switch {
@@ -97,6 +103,8 @@ func (f Facts) variant() string {
 		return f.Type + "." + f.Outcome
 	case f.is(domain.BreakOpened{}) && f.Kind == domain.BreakPaidTwice:
 		return f.Type + "." + f.Kind
+	case f.isRecordedOutcome():
+		return f.Type + ".recorded"
 	case f.is(domain.PayoutPaid{}) && f.State != "":
 		return f.Type + ".after"
 	case f.is(domain.SMSChallengeIssued{}) && f.Together > 0:

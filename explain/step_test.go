@@ -146,7 +146,12 @@ func TestStepsGolden(t *testing.T) {
 			f.Kind = domain.BreakPaidTwice
 			show(f)
 		case "PayoutPaid":
+			f.Evidence = ""
+			show(f)
 			f.State = domain.Cancelled
+			show(f)
+		case "PayoutFailed", "PayoutReturned":
+			f.Evidence = ""
 			show(f)
 		case "SMSChallengeIssued":
 			f.Together = 0
