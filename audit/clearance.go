@@ -95,6 +95,11 @@ func (b *book) checkApprover(s *step, p *payout, v domain.PayoutApproved) {
 		if v.Self || p.account == "" || p.account == by.ID || named != by.ID || !slices.Contains(b.account(by.ID).permissions, domain.PermissionApprove) {
 			s.fail(I4, "agent %s approves payout %s without the right to", by.ID, v.Payout)
 		}
+		ceiling, quota := b.policy.SupervisorApprovalMax, b.account(by.ID).quota
+		disabled := ceiling != nil && quota != nil && !quota.Enabled
+		if disabled || above(p.minor, ceiling) {
+			s.fail(I4, "agent %s approves payout %s, which supervisor_approval_max leaves to the owner", by.ID, v.Payout)
+		}
 	case v.Self:
 		sole := p.administrator == domain.AdministratorSole || p.phase == awaitingApproval // up to 0.5.0, only a request records it
 		if v.Administrator != "" {

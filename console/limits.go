@@ -85,9 +85,9 @@ func (f *limitsForm) Groups() []limitGroup {
 
 var (
 	// thresholds never refuse.
-	thresholds = []string{reviewKey, platformKey, "approval_percent", "approval_floor"}
+	thresholds = []string{reviewKey, platformKey, supervisorKey, "approval_percent", "approval_floor"}
 	// rareLimits seldom decide a small shop's payout.
-	rareLimits = []string{reviewKey, platformKey, "payee_customers_max", "customer_daily_amount", "merchant_daily_amount"}
+	rareLimits = []string{reviewKey, platformKey, supervisorKey, "payee_customers_max", "customer_daily_amount", "merchant_daily_amount"}
 )
 
 // limitRules are the rules that enforce a policy's limits, by key.
@@ -136,8 +136,9 @@ type limit struct {
 }
 
 const (
-	reviewKey   = "payee_review_max"
-	platformKey = "platform_approval_above"
+	reviewKey     = "payee_review_max"
+	platformKey   = "platform_approval_above"
+	supervisorKey = "supervisor_approval_max"
 	// customerDays is the period of customer_count_max in a policy that had no such limit.
 	customerDays = 30
 )
@@ -150,6 +151,9 @@ func mainLimits(p *domain.Policy) []limit {
 	}
 	if p.PlatformApprovalAbove != nil {
 		all = append(all, limit{key: platformKey, amount: &p.PlatformApprovalAbove})
+	}
+	if p.SupervisorApprovalMax != nil {
+		all = append(all, limit{key: supervisorKey, amount: &p.SupervisorApprovalMax})
 	}
 	return append(all,
 		limit{key: "approval_percent", percent: &p.ApprovalPercent},

@@ -165,20 +165,13 @@ func (m *Merchant) approvalOf(payout string, meta Meta) (*Payout, []Failure) {
 	if failures != nil {
 		return nil, failures
 	}
-	if meta.Actor.Role == RolePlatform || m.Supervises(meta.Actor, p) {
+	if meta.Actor.Role == RolePlatform {
 		return p, nil
 	}
-	return p, m.ownerOnly(meta)
-}
-
-// Supervises reports whether the actor is an agent who may decide on the payout. The owner's payouts
-// are excluded, or an owner could approve them through an agent of their own making.
-func (m *Merchant) Supervises(actor Actor, p *Payout) bool {
-	if requester := m.spender(p.By); requester.Automated() && actor != m.ApproverOf(requester) {
-		return false
+	if m.isSupervisorOf(meta.Actor, p) {
+		return p, m.beyondSupervisor(meta.Actor, p)
 	}
-	a := m.account(actor)
-	return actor.Role == RoleAgent && p.By.Role == RoleAgent && a != nil && a.holds(PermissionApprove)
+	return p, m.ownerOnly(meta)
 }
 
 func (e ApprovalRequested) spec() eventSpec { return eventSpec{"ApprovalRequested", 1, e.Payout} }

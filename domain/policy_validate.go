@@ -26,7 +26,7 @@ type amountField struct {
 	money *Money
 }
 
-func (p *Policy) amounts() [11]amountField {
+func (p *Policy) amounts() [12]amountField {
 	return [...]amountField{
 		{"amount_min", p.AmountMin},
 		{"amount_max", p.AmountMax},
@@ -35,6 +35,7 @@ func (p *Policy) amounts() [11]amountField {
 		{"merchant_daily_amount", p.MerchantDailyAmount},
 		{"customer_daily_amount", p.CustomerDailyAmount},
 		{"platform_approval_above", p.PlatformApprovalAbove},
+		{supervisorApprovalKey, p.SupervisorApprovalMax},
 		{"payee_review_max", p.PayeeReviewMax},
 		{"sms_cover_max", p.SMSCoverMax},
 		{"sms_exempt_max", p.SMSExemptMax},

@@ -182,6 +182,13 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.CodeBeforeApproval },
 	},
 	{
+		Name: "supervisor_approval_max", Section: sectionLimits, More: Looser, Example: `"500.00"`,
+		Meaning: "A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. " +
+			"With this key, a supervisor whose quota is disabled cannot approve either.",
+		Reason: "a supervisor is an agent, and could otherwise approve any amount unseen",
+		field:  func(p *domain.Policy) any { return &p.SupervisorApprovalMax },
+	},
+	{
 		Name: "owner_self_approval", Section: sectionLimits, More: Looser, Example: "sole_merchant", choices: domain.SelfApprovalModes,
 		Meaning: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: " +
 			"never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never.",

@@ -34,7 +34,7 @@ func TestRecommendedSettingsInTheCLI(t *testing.T) {
 	protects := func() bool {
 		return strings.Contains(succeeds(t, home, "policy", "show", "standard"), "name_unsettled: true")
 	}
-	if left := offeredSettings(t, home, "--decline", "name_unsettled"); !slices.Equal(left, []string{"backup.strict"}) {
+	if left := offeredSettings(t, home, "--decline", "name_unsettled"); !slices.Equal(left, []string{"backup.strict", "supervisor_approval_max"}) {
 		t.Errorf("after declining one: %v", left)
 	}
 	if left := offeredSettings(t, home, "--accept"); left != nil || protects() {

@@ -60,6 +60,12 @@ func Policy(c domain.Currency) domain.Policy {
 	return p
 }
 
+// SetSupervisorLimit leaves to the owner what is far above the largest ordinary payout. The policy must have
+// an AmountMax.
+func SetSupervisorLimit(p *domain.Policy) {
+	p.SupervisorApprovalMax = &domain.Money{Minor: p.AmountMax.Minor * 5 / 2, Currency: p.AmountMax.Currency}
+}
+
 // ShopPolicy is Policy without a marketplace's eligibility rules, which would refuse a shop that
 // runs its own ledger.
 func ShopPolicy(c domain.Currency) domain.Policy {
@@ -67,6 +73,7 @@ func ShopPolicy(c domain.Currency) domain.Policy {
 	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
 	p.SelfAfterSales = false
 	p.AgreementVersion = Agreement
+	SetSupervisorLimit(&p)
 	return p
 }
 
@@ -125,6 +132,6 @@ func SetAllowance(p *domain.Policy, amount *domain.Money) {
 func CurrencyOf(p *domain.Policy) domain.Currency {
 	return cmp.Or(
 		p.AmountMin, p.AmountMax, p.ApprovalFloor, p.AllowanceAmount, p.MerchantDailyAmount, p.CustomerDailyAmount,
-		p.PlatformApprovalAbove, p.PayeeReviewMax, p.SMSCoverMax, p.SMSExemptMax, p.SMSExemptDailyAmount, &domain.Money{},
+		p.PlatformApprovalAbove, p.SupervisorApprovalMax, p.PayeeReviewMax, p.SMSCoverMax, p.SMSExemptMax, p.SMSExemptDailyAmount, &domain.Money{},
 	).Currency
 }

@@ -32,6 +32,11 @@ var policySettings = []policySetting{
 		apply: func(p *domain.Policy) { p.PayeeNotOnOrder = domain.PayeeRequireApproval },
 	},
 	{
+		name:  "supervisor_approval_max",
+		lacks: func(p *domain.Policy) bool { return p.SupervisorApprovalMax == nil && p.AmountMax != nil },
+		apply: defaults.SetSupervisorLimit,
+	},
+	{
 		name:  "closed_wallet_stops",
 		lacks: func(p *domain.Policy) bool { return !p.WalletRequired && !p.ClosedWalletStops },
 		apply: func(p *domain.Policy) { p.ClosedWalletStops = true },

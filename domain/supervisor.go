@@ -1,0 +1,41 @@
+package domain
+
+const supervisorApprovalKey = "supervisor_approval_max"
+
+// Supervises reports whether the actor is an agent who may decide on the payout.
+func (m *Merchant) Supervises(actor Actor, p *Payout) bool {
+	return m.isSupervisorOf(actor, p) && m.beyondSupervisor(actor, p) == nil
+}
+
+// isSupervisorOf excludes the owner's payouts, or an owner could approve them through an agent of their
+// own making.
+func (m *Merchant) isSupervisorOf(actor Actor, p *Payout) bool {
+	if requester := m.spender(p.By); requester.Automated() && actor != m.ApproverOf(requester) {
+		return false
+	}
+	a := m.account(actor)
+	return actor.Role == RoleAgent && p.By.Role == RoleAgent && a != nil && a.holds(PermissionApprove)
+}
+
+// beyondSupervisor returns why the policy leaves a payout to the owner, or nil. The order's other payouts
+// count, or a split would pass any ceiling.
+func (m *Merchant) beyondSupervisor(supervisor Actor, p *Payout) []Failure {
+	ceiling := m.Adopted.Policy.SupervisorApprovalMax
+	if ceiling == nil {
+		return nil
+	}
+	if q := m.account(supervisor).Quota; q != nil && !q.Enabled {
+		return []Failure{{Rule: RuleOwnerOnly, Name: supervisorDisabled}}
+	}
+	total := p.Money
+	if o := m.findOrder(p.Order); o != nil {
+		total.Minor = max(total.Minor, o.Amount)
+	}
+	if total.Minor <= ceiling.Minor {
+		return nil
+	}
+	return []Failure{{Rule: RuleOwnerOnly, Name: supervisorApprovalKey, Unit: string(total.Currency), Limit: ceiling.Amount(), Asked: total.Amount()}}
+}
+
+// supervisorDisabled names the OWNER_ONLY failure of a supervisor whose quota is disabled.
+const supervisorDisabled = "supervisor_disabled"
