@@ -30,6 +30,7 @@ var callers = []caller{
 	{"agent", "m1", "who"}, // whom the merchant does not have
 	{"auditor", "", "eve"},
 	{"auditor", "m1", "bob"},
+	{"viewer", "", "kim"},
 	{"finance", "", "fay"},
 	{"finance", "m1", "fred"},
 	{"processor", "", "sandbox"},

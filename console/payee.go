@@ -45,7 +45,7 @@ func accountText(lang explain.Lang, payee string) string {
 // isUsual reports whether an account's origin follows from the shop's way of paying. Auditors
 // judge that for themselves.
 func (v *visit) isUsual(origin string) bool {
-	if origin != string(domain.PayeeAdded) && origin != string(domain.PayeeClaimed) || v.caller.Role == string(domain.RoleAuditor) {
+	if origin != string(domain.PayeeAdded) && origin != string(domain.PayeeClaimed) || v.isAuditor() {
 		return false
 	}
 	p, err := v.nextPolicy()

@@ -78,7 +78,7 @@ func showPeople(v *visit) (any, error) {
 	}
 	view := &peopleView{
 		Form: v.newForm(), Search: strings.TrimSpace(v.URL.Query().Get("find")),
-		Roles: []string{string(domain.RoleOwner), string(domain.RoleFinance), string(domain.RoleAuditor), string(domain.RolePlatform)},
+		Roles: []string{string(domain.RoleOwner), string(domain.RoleFinance), string(domain.RoleAuditor), string(domain.RoleViewer), string(domain.RolePlatform)},
 	}
 	admins := 0
 	for _, m := range list.Members {

@@ -50,8 +50,13 @@ func (v *visit) replayWithin(ctx context.Context, no string) (*report.View, erro
 		return nil, err
 	}
 	o := report.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins}
-	if v.caller.Role != string(domain.RoleAuditor) { // auditors need what the log says, to the letter
+	if !v.isAuditor() { // auditors need what the log says, to the letter
 		o.Names, o.Merchant = true, v.shopName()
 	}
 	return report.Of(&story, o), nil
+}
+
+// isAuditor includes a read-only one.
+func (v *visit) isAuditor() bool {
+	return v.caller.Role == string(domain.RoleAuditor) || v.caller.Role == string(domain.RoleViewer)
 }

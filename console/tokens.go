@@ -63,7 +63,7 @@ func showTokens(v *visit) (any, error) {
 		return nil, err
 	}
 	view := &tokensView{Form: v.newForm(), Tokens: rows, Pager: pager, Days: []int{1, 7, 30, 90}, Abilities: access.AbilityNames()}
-	for _, r := range []domain.Role{domain.RolePlatform, domain.RoleFinance, domain.RoleAuditor, domain.RoleOwner, domain.RoleAgent, domain.RoleProcessor} {
+	for _, r := range []domain.Role{domain.RolePlatform, domain.RoleFinance, domain.RoleAuditor, domain.RoleViewer, domain.RoleOwner, domain.RoleAgent, domain.RoleProcessor} {
 		view.Roles = append(view.Roles, string(r))
 	}
 	return view, nil

@@ -20,6 +20,7 @@ const (
 	RoleSender    Role = "sender"    // the dispatcher that sends SMS
 	RoleClock     Role = "clock"     // expiry and daily statements
 	RoleAuditor   Role = "auditor"
+	RoleViewer    Role = "viewer"   // a read-only auditor
 	RoleFinance   Role = "finance"  // 財務: reads, exports and reconciles, but never pays
 	RoleCustomer  Role = "customer" // whoever holds a payout's claim link
 )
@@ -59,7 +60,7 @@ type Meta struct {
 	// writes it; "" if Actor sent it. It is recorded, and no decision reads it.
 	Via string
 	// Person is the stable ID of the human or credential behind Actor, or behind Via if that is set:
-	// "login:ID", "idp:ID", "token:ID" or "operator" (see PersonLogin). It is "" for the product's
+	// "login:ID", "idp:ID", "token:ID", "job:NAME" or "operator" (see PersonLogin). It is "" for the product's
 	// own components and in events of earlier releases.
 	Person string
 	// Credential is "", or says that somebody else gave Person this access: "KIND PERSON ACTOR",

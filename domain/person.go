@@ -8,6 +8,7 @@ const (
 	PersonLogin    = "login:"   // a keyed hash of the login's name
 	PersonProvider = "idp:"     // a keyed hash of an identity provider's subject
 	PersonToken    = "token:"   // the ID of an API token
+	PersonJob      = "job:"     // the name of a scheduled job that acts as the platform
 )
 
 // individual returns person if it stands for one human, and "" otherwise. The operator and a

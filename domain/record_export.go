@@ -42,10 +42,10 @@ func (c RecordExport) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	switch role := meta.Actor.Role; {
 	case !c.AllMerchants:
-		if failures := m.only(meta, RoleOwner, RoleAgent, RolePlatform, RoleAuditor, RoleFinance); failures != nil {
+		if failures := m.only(meta, RoleOwner, RoleAgent, RolePlatform, RoleAuditor, RoleViewer, RoleFinance); failures != nil {
 			return refuse(c, "", failures...), nil
 		}
-	case role != RolePlatform && role != RoleAuditor && role != RoleFinance:
+	case role != RolePlatform && role != RoleAuditor && role != RoleViewer && role != RoleFinance:
 		return refuse(c, "", Failure{Rule: RuleRoleForbidden, Name: meta.Actor.String()}), nil
 	}
 	return []Event{PersonalDataExported(c)}, nil

@@ -15,6 +15,7 @@ const (
 	RequestPayouts = "request-payouts"
 	ReadRecords    = "read-records"
 	ReadEvents     = "read-events"
+	ReadEvidence   = "read-evidence"
 	ManageWebhooks = "manage-webhooks"
 	// RecordTopUps excludes every other ability, so that no key both funds a wallet and spends it.
 	RecordTopUps = "record-top-ups"
@@ -54,6 +55,10 @@ var abilities = []Ability{
 		"create-export", "list-exports", "get-export", "get-export-file",
 	}},
 	{Name: ReadEvents, Operations: []string{"list-merchant-events", "list-events", "list-payout-events", "list-changes"}},
+	{Name: ReadEvidence, Operations: []string{
+		"get-evidence", "replay-payout", "get-past", "ask-what-if", "draw-sample", "list-checkpoints", "prove-consistency", "get-merchant",
+		"list-disputes", "get-dispute", "get-dispute-document", "list-breaks", "list-findings", "list-access-changes", "list-all-access-changes",
+	}},
 	{Name: ManageWebhooks, Operations: []string{
 		"add-webhook", "list-webhooks", "get-webhook", "change-webhook", "remove-webhook", "renew-webhook", "replay-webhook", "test-webhook", "list-webhook-deliveries",
 	}},

@@ -218,6 +218,7 @@ var inDocs = filepath.Join("..", "..", "docs", "reference", "commands.md")
 // without are commands that no operation gives, and why.
 var without = map[string]string{
 	"ReverseReturn":     "resolve-payout, with the outcome not_returned",
+	"VoidPayout":        "going live and void-tests give it",
 	"ReverseAdjustment": "adjust-wallet, with reverse",
 	"WithdrawStatement": "decide-reconciliation, for each statement of a withdrawn file",
 	"ExpirePayout":      "the clock gives it", "CheckRefunded": "put-order and put-orders give it", "CompareSMS": "the ledger gives it, after ConfirmSMS",

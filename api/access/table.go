@@ -9,10 +9,10 @@ var (
 	auditor  = []domain.Role{domain.RoleAuditor}
 	both     = []domain.Role{domain.RoleOwner, domain.RolePlatform} // who decides about a merchant
 	spenders = []domain.Role{domain.RoleOwner, domain.RoleAgent}    // who pays
-	readers  = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor, domain.RoleFinance}
-	keepers  = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor, domain.RoleFinance} // who sees all of a merchant
-	watchers = []domain.Role{domain.RolePlatform, domain.RoleAuditor, domain.RoleFinance}                   // who sees all merchants
-	anybody  = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor, domain.RoleFinance, domain.RoleProcessor}
+	readers  = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor, domain.RoleViewer, domain.RoleFinance}
+	keepers  = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor, domain.RoleViewer, domain.RoleFinance} // who sees all of a merchant
+	watchers = []domain.Role{domain.RolePlatform, domain.RoleAuditor, domain.RoleViewer, domain.RoleFinance}                   // who sees all merchants
+	anybody  = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor, domain.RoleViewer, domain.RoleFinance, domain.RoleProcessor}
 	closers  = []domain.Role{domain.RolePlatform, domain.RoleFinance} // who closes the books
 	workers  = []domain.Role{domain.RoleProcessor}
 	nobody   = []domain.Role{} // who has the ledger's folder needs no token
@@ -72,8 +72,8 @@ var (
 
 // overseers see who has access to a merchant, and inspectors who has any access.
 var (
-	overseers  = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor}
-	inspectors = []domain.Role{domain.RolePlatform, domain.RoleAuditor}
+	overseers  = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor, domain.RoleViewer}
+	inspectors = []domain.Role{domain.RolePlatform, domain.RoleAuditor, domain.RoleViewer}
 )
 
 // managing is an entry that changes who can log in at a merchant. A platform token for one merchant

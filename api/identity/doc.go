@@ -50,7 +50,7 @@ type Principal struct {
 	// name of the platform's choice for the other roles. It is written into events,
 	// so it must not be a personal value.
 	Subject string
-	// Role is platform, owner, agent, auditor, finance or processor.
+	// Role is platform, owner, agent, auditor, viewer, finance or processor.
 	Role domain.Role
 	// Merchant is the only merchant that the principal may name; empty for one of
 	// the platform that is not bound to any. Owners and agents always have one.
@@ -75,7 +75,7 @@ func (p Principal) Actor() domain.Actor { return domain.Actor{Role: p.Role, ID: 
 
 // roles that a token can give. The others are parts of the product itself, which
 // need no token.
-var roles = []domain.Role{domain.RolePlatform, domain.RoleOwner, domain.RoleAgent, domain.RoleAuditor, domain.RoleFinance, domain.RoleProcessor}
+var roles = []domain.Role{domain.RolePlatform, domain.RoleOwner, domain.RoleAgent, domain.RoleAuditor, domain.RoleViewer, domain.RoleFinance, domain.RoleProcessor}
 
 // bound roles exist within a merchant only.
 func bound(r domain.Role) bool { return r == domain.RoleOwner || r == domain.RoleAgent }

@@ -4,7 +4,7 @@ import "time"
 
 // Caller is who a token speaks for, and what they may do right now.
 type Caller struct {
-	Role           string     `json:"role" enum:"owner,agent,platform,auditor,finance,processor"`
+	Role           string     `json:"role" enum:"owner,agent,platform,auditor,viewer,finance,processor"`
 	Subject        string     `json:"subject" doc:"Account ID, as given by the token's issuer" example:"amy"`
 	Merchant       string     `json:"merchant,omitempty" doc:"Merchant that the token is restricted to. Omitted if it is valid for all merchants"`
 	Permissions    []string   `json:"permissions,omitempty" doc:"An agent's permissions: view, initiate, export, approve" maxItems:"16"`

@@ -26,7 +26,7 @@ type Members struct {
 
 // MemberInvite asks for an invitation link.
 type MemberInvite struct {
-	Role    string `json:"role" enum:"finance,agent,owner,auditor,platform"`
+	Role    string `json:"role" enum:"finance,agent,owner,auditor,viewer,platform"`
 	Account string `json:"account,omitempty" doc:"The agent's ID, or any ID for other roles. It appears in events, so it must not be personal data. Optional for an owner" maxLength:"128" example:"accounting"`
 }
 
@@ -108,7 +108,7 @@ type Verification struct {
 
 // AccessTokenIssue asks for an API token.
 type AccessTokenIssue struct {
-	Role     string `json:"role" enum:"auditor,finance,platform,owner,agent,processor"`
+	Role     string `json:"role" enum:"auditor,viewer,finance,platform,owner,agent,processor"`
 	Merchant string `json:"merchant,omitempty" doc:"Required for owners and agents. Restricts other roles to one merchant" maxLength:"128"`
 	Account  string `json:"account" doc:"The owner's or agent's ID, or any ID for other roles" minLength:"1" maxLength:"128" example:"back-office"`
 	Seconds  int64  `json:"ttl_seconds,omitempty" doc:"Lifetime. Defaults to 12 hours, or for an API key to no limit" minimum:"1" maximum:"7776000"`

@@ -89,7 +89,8 @@ func (a *app) linkCommand(cmd *cobra.Command, create func(context.Context, *call
 func (a *app) userInvite() *cobra.Command {
 	return a.linkCommand(&cobra.Command{
 		Use: "invite ROLE [ACCOUNT]", Short: "Create an invitation link for a role", Args: cobra.RangeArgs(1, 2),
-		Long: "Create a single-use link for a role: platform (an administrator), owner, agent, finance or auditor.\n" +
+		Long: "Create a single-use link for a role: platform (an administrator), owner, agent, finance, auditor or\n" +
+			"viewer (a read-only auditor).\n" +
 			"Whoever opens it chooses a login name and password. ACCOUNT is the agent's ID, or any ID for other\n" +
 			"roles; an owner needs none. Finance and auditors cover all merchants unless you pass --merchant.",
 	}, func(ctx context.Context, s *call.Session, args []string) (types.Invitation, error) {

@@ -32,7 +32,7 @@ func MayRead(r Reader, e domain.FileAttached, attachedBy, requestedBy domain.Act
 	switch r.Role {
 	case domain.RoleAuditor:
 		return true
-	case domain.RoleOwner:
+	case domain.RoleOwner, domain.RoleViewer:
 		return !ShowsPayee(e)
 	case domain.RolePlatform:
 		return !ShowsPayee(e) || r.AllMerchants

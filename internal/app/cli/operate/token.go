@@ -90,7 +90,7 @@ func (a *App) tokenIssue() *cobra.Command {
 			"The ability record-top-ups cannot be combined with another.",
 	}
 	f := cmd.Flags()
-	f.StringVar(&role, "role", "", "`role`: platform, owner, agent, auditor, finance or processor")
+	f.StringVar(&role, "role", "", "`role`: platform, owner, agent, auditor, viewer (a read-only auditor), finance or processor")
 	f.StringVar(&g.Subject, "subject", "", "account `id`: the owner's or agent's ID, or any name for other roles")
 	f.StringVar(&can, "can", "", "comma-separated `abilities` of an API key: "+strings.Join(access.AbilityNames(), ", "))
 	f.DurationVar(&g.TTL, "ttl", identity.DefaultTTL, "token lifetime as a `duration`, at most "+shortDuration(identity.MaxTTL))

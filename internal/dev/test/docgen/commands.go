@@ -61,4 +61,4 @@ func (p *page) command(t domaindoc.Type, a asked) {
 }
 
 // everybody are all roles: of a command that nobody gives from outside.
-const everybody = "owner agent platform processor sender clock auditor finance customer"
+const everybody = "owner agent platform processor sender clock auditor viewer finance customer"
