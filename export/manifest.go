@@ -34,6 +34,11 @@ type Manifest struct {
 	SHA256    string              `json:"sha256"`              // of the file
 	CreatedAt time.Time           `json:"created_at,omitzero"` // Options.Now
 	Event     string              `json:"event,omitempty"`     // the ID of the event at Position, which outlasts a move of the log; set by the API
+
+	// FirstDay and LastDay are the local days that the rows cover, both included. The API sets those that
+	// the request has.
+	FirstDay string `json:"first_day,omitempty"`
+	LastDay  string `json:"last_day,omitempty"`
 }
 
 // Subtotal is part of a manifest's rows.

@@ -96,6 +96,9 @@ type ExportManifest struct {
 	Statuses map[string]ExportShare `json:"statuses,omitempty" doc:"Payout totals by status"`
 	At       *time.Time             `json:"created_at,omitempty"`
 	Event    string                 `json:"event,omitempty" doc:"ID of the event at position. Pass it as after_event in the next export"`
+
+	FirstDay string `json:"first_day,omitempty" doc:"First local day that the rows cover, if the request has a start" example:"2026-03-01"`
+	LastDay  string `json:"last_day,omitempty" doc:"Last local day that the rows cover, if the request has an end" example:"2026-03-31"`
 }
 
 // ExportShare is part of an export's rows.

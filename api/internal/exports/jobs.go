@@ -112,9 +112,12 @@ func (s *Handlers) runExport(ctx context.Context, run *jobs.Run, e exportData) (
 			return err
 		})
 	}
+	request := e.Request
 	e.Request = nil
 	switch {
 	case err == nil:
+		days := s.daysOf(ctx, e.Merchant, request)
+		manifest.FirstDay, manifest.LastDay = days.First, days.Last
 		e.Manifest = manifestOf(&manifest)
 	case projections.IsFull(err):
 		e.Code, e.Why = "DISK_FULL", "the server's disk has no space for the export"
@@ -171,7 +174,7 @@ func exportOf(j *exportJob) types.Export {
 func manifestOf(m *export.Manifest) *types.ExportManifest {
 	out := &types.ExportManifest{
 		Columns: m.Columns, Rows: m.Rows, Sum: m.Sum, Paid: m.Paid, Position: int64(m.Position), Bytes: m.Bytes, SHA256: m.SHA256,
-		Ledger: m.Ledger, At: route.OptionalTime(m.CreatedAt), Event: m.Event,
+		Ledger: m.Ledger, At: route.OptionalTime(m.CreatedAt), Event: m.Event, FirstDay: m.FirstDay, LastDay: m.LastDay,
 	}
 	if f, ok := m.Filter.(records.Filter); !ok || len(f.Customers)+len(f.SearchCustomers)+len(f.SearchPayees) == 0 { // whose pseudonyms are not for everybody
 		out.Filter, _ = json.Marshal(m.Filter) // plain values

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/server"
+	"github.com/amends-ledger/amends/internal/workflow/period"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
@@ -156,6 +157,10 @@ func (a *app) export(cmd *cobra.Command, view, leaves string, x *exportFlags, co
 		if err != nil {
 			return x.wrong(err, &q)
 		}
+		a.noteDays(period.Days{First: e.Manifest.FirstDay, Last: e.Manifest.LastDay})
+		if q.What != "quota" { // its --to is inclusive
+			a.warnOfMonthEnd(cmd)
+		}
 		write := func(w io.Writer) (export.Manifest, error) {
 			_, err := m.ExportFile(ctx, e, w)
 			return manifestOf(&e), err
@@ -255,7 +260,7 @@ func manifestOf(e *types.Export) export.Manifest {
 	m := e.Manifest
 	out := export.Manifest{
 		Export: e.What, Format: e.Format, Columns: m.Columns, Ledger: m.Ledger, Filter: m.Filter, Rows: m.Rows, Sum: m.Sum, Paid: m.Paid,
-		Position: eventstore.Position(m.Position), Bytes: m.Bytes, SHA256: m.SHA256, Event: m.Event,
+		Position: eventstore.Position(m.Position), Bytes: m.Bytes, SHA256: m.SHA256, Event: m.Event, FirstDay: m.FirstDay, LastDay: m.LastDay,
 	}
 	if m.At != nil {
 		out.CreatedAt = *m.At

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/workflow/period"
 	"github.com/amends-ledger/amends/internal/workflow/report"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/statistics"
@@ -127,7 +128,8 @@ func (a *app) statsCommand() *cobra.Command {
 			"outcome is counted on the day of its request, so each day's outcomes (open, paid, failed, cancelled,\n" +
 			"rejected, expired and returned) add up to its accepted requests.\n\n" +
 			"The amounts paid, returned, recovered and net (booked_* in CSV) count on the day they were booked. They\n" +
-			"equal those of amends wallet period, and never change once the day is over.\n\n" +
+			"never change once the day is over, and equal those of amends wallet period for the same days. Here --to\n" +
+			"is the last day, but there and in exports it is the day after: --month means the same everywhere.\n\n" +
 			"Items, customers and rules are sorted by net amount, then by refusals. An empty group has the requests\n" +
 			"without one. Groups beyond --limit share a last row, so that the rows always add up.\n\n" +
 			"By item, each article has a row. A payout that names none is shared equally among its order's articles.\n" +
@@ -172,6 +174,7 @@ func (a *app) statsCommand() *cobra.Command {
 			if f.Compare {
 				return problem.Usage("--compare needs a newer service: upgrade it, or run stats once for each period")
 			}
+			a.noteDays(period.Days{First: found.From, Last: found.To})
 			var all []outcomeCount
 			for _, g := range found.Groups {
 				if a.Format == print.AsTable && g.Group == "" {

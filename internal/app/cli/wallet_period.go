@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/workflow/period"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -38,7 +39,8 @@ func (a *app) walletPeriod() *cobra.Command {
 	}
 	when.Flags(cmd, "booked ")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if _, err := when.Span(); err != nil {
+		span, err := when.Span()
+		if err != nil {
 			return err
 		}
 		return a.Dial(cmd.Context(), call.Needs{Views: []string{wallet.Name}}, func(ctx context.Context, s *call.Session) error {
@@ -49,6 +51,8 @@ func (a *app) walletPeriod() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			a.noteDays(period.Of(span, a.Zones.Of(s.ThisMerchant.ID())))
+			a.warnOfMonthEnd(cmd)
 			return print.Listing[periodTotals]{
 				Name: "period", Rows: print.Only(periodTotals{
 					Merchant: s.ThisMerchant.ID(), Currency: p.Paid.Currency, Opening: p.Opening.Total.Amount, Closing: p.Closing.Total.Amount,
