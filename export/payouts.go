@@ -59,6 +59,10 @@ var payoutColumns = []Column{
 	{"article", Text},
 	{"articles", Text},
 	{"tracking_numbers", ID},
+	{"voided", Integer},
+	{"requested_person", ID},
+	{"approved_by", ID},
+	{"approved_person", ID},
 }
 
 // Goods is what a payout's order says about it.
@@ -168,6 +172,8 @@ func payouts(o Options) *table[records.Record] {
 				text(r.RailID), text(g.Item), text(person.Label(r.Customer)),
 				text(r.Replaces), text(r.ReplacedBy), time(r.UnpaidSince(o.Now)),
 				text(g.Article), text(strings.Join(g.Articles, listSeparator)), text(strings.Join(g.TrackingNumbers, listSeparator)),
+				{Int: r.Voided},
+				text(r.RequestedPerson), text(o.actorName(r.Merchant, r.ApprovedBy)), text(r.ApprovedPerson),
 			})
 		},
 	}

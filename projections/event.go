@@ -19,6 +19,7 @@ type Event struct {
 	ID       uuid.UUID
 	Type     string
 	Actor    domain.Actor
+	Person   string // behind the actor, as in domain.Meta
 	Key      string // the idempotency key, in the first event of a command
 
 	EffectiveAt, RecordedAt time.Time
@@ -53,7 +54,7 @@ func decode(r eventstore.Recorded, body bool) Event {
 		e.fault = err
 		return e
 	}
-	e.Actor, e.Key, e.EffectiveAt = meta.Actor, meta.Key, meta.EffectiveAt
+	e.Actor, e.Person, e.Key, e.EffectiveAt = meta.Actor, meta.Person, meta.Key, meta.EffectiveAt
 	e.Body, e.fault = domain.Decode(r.Type, r.Version, r.Data)
 	return e
 }

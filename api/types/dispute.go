@@ -39,7 +39,7 @@ type Dispute struct {
 	OrderNo      string `json:"order_no,omitempty"`
 	PayoutStatus string `json:"payout_status" doc:"Current status of the payout"`
 	Money        Money  `json:"money" doc:"Amount of the payout"`
-	State        string `json:"state" enum:"open,resolved,unsettled" doc:"unsettled: resolved, but the follow-up payout came back and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"`
+	State        string `json:"state" enum:"open,resolved,unsettled" doc:"unsettled: resolved, but the follow-up payout came back, has been neither replaced nor closed, and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"`
 
 	Kind    string `json:"kind" enum:"not_received,underpaid,wrong_payee,other"`
 	Claimed *Money `json:"claimed,omitempty" doc:"How much the complaint says is missing, not the total"`

@@ -238,6 +238,7 @@ func (r *Record) setRequest(e *projections.Event, no string, t *domain.PayoutTer
 		r.Payee, r.PayeeOrigin = t.PaidTo(), string(origin)
 	}
 	r.RequestedAt, r.RequestedBy, r.Entry = projections.InstantOf(e.EffectiveAt), e.Actor.String(), t.Entry
+	r.RequestedPerson = e.Person
 	r.External, r.Earlier, r.Claim = t.External, t.Earlier, claimsAtFirst[t.Claim]
 	r.BuyerNote, r.RailNote, r.InternalNote = t.BuyerNote, t.RailNote, t.InternalNote
 	r.Article = int64(t.Article)
@@ -298,7 +299,7 @@ func (r *Record) change(e *projections.Event) error {
 		r.Status = string(domain.AwaitingApproval)
 		return marshal(&r.Excess, b.Excess)
 	case domain.PayoutApproved:
-		r.ApprovedAt = at
+		r.ApprovedAt, r.ApprovedBy, r.ApprovedPerson = at, e.Actor.String(), e.Person
 	case domain.PayoutAuthorized:
 		r.Status, r.ConfirmedAt, r.ConfirmMethod = string(domain.Authorized), at, b.By
 	case domain.PayoutHeldBack:

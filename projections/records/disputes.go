@@ -13,7 +13,7 @@ import (
 const (
 	DisputeOpen     = "open"
 	DisputeResolved = "resolved"
-	// DisputeUnsettled is a resolved case whose follow-up payout came back, until the next case
+	// DisputeUnsettled is a resolved case whose follow-up payout came back, until that is replaced or closed or the next case
 	// about its payout is opened, or an underpaid case whose rest is still owed.
 	DisputeUnsettled = "unsettled"
 )

@@ -26,11 +26,11 @@ func newDisputeWriter(payouts *projections.Table[string, storedRecord]) disputeW
 	}
 }
 
-// mayConcernCase reports whether an event can be part of a case's history.
+// mayConcernCase reports whether an event can be part of a case's history, or change its state.
 func mayConcernCase(body domain.Event) bool {
 	switch b := body.(type) {
 	case domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeReminded, domain.DisputeResolved,
-		domain.DisputeSettled, domain.PayoutReturned, domain.ReturnReversed:
+		domain.DisputeSettled, domain.PayoutReturned, domain.ReturnReversed, domain.PayoutReplaced, domain.UnpaidClosed:
 		return true
 	case domain.WalletDebited:
 		return b.Payout != ""
@@ -46,7 +46,7 @@ func (w *disputeWriter) load(tx *projections.Tx, events []projections.Event) err
 			continue
 		}
 		switch b := events[i].Body.(type) {
-		case domain.PayoutReturned, domain.ReturnReversed:
+		case domain.PayoutReturned, domain.ReturnReversed, domain.PayoutReplaced, domain.UnpaidClosed:
 			w.followUps.Want(payoutOf(b))
 			returned = append(returned, payoutOf(b))
 			continue
@@ -76,6 +76,10 @@ func (w *disputeWriter) load(tx *projections.Tx, events []projections.Event) err
 // apply takes an event of the record r.
 func (w *disputeWriter) apply(e *projections.Event, r *Record) error {
 	if !mayConcernCase(e.Body) {
+		return nil
+	}
+	if endsReturn(e.Body) {
+		w.settleReturn(r.Payout)
 		return nil
 	}
 	entry := disputeEntry(e)
@@ -120,6 +124,26 @@ func (w *disputeWriter) apply(e *projections.Event, r *Record) error {
 		d.State, d.RestOwed = DisputeResolved, 0
 	}
 	return nil
+}
+
+// endsReturn reports whether somebody has dealt with a payout that did not pay. If its replacement fails too,
+// the customer is listed as unpaid.
+func endsReturn(body domain.Event) bool {
+	switch body.(type) {
+	case domain.PayoutReplaced, domain.UnpaidClosed:
+		return true
+	}
+	return false
+}
+
+func (w *disputeWriter) settleReturn(followUp string) {
+	f := w.followUps.Get(followUp)
+	if f == nil {
+		return
+	}
+	if d := w.cases.Get(f.dispute); d != nil && d.RestOwed == 0 {
+		w.cases.Change(f.dispute).State = DisputeResolved
+	}
 }
 
 func (w *disputeWriter) open(e *projections.Event, b *domain.DisputeOpened, r *Record) error {

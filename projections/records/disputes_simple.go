@@ -37,6 +37,9 @@ func (s *simple) disputeRows(out map[string][]projections.Row, record projection
 					cases[id] = append(cases[id], e)
 					follow(e, DisputeResolved)
 				}
+				if endsReturn(e.Body) {
+					follow(e, DisputeResolved)
+				}
 				if _, returned := e.Body.(domain.PayoutReturned); !returned || e.Position < settledAt(cases[id]) {
 					continue
 				}

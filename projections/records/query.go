@@ -30,7 +30,7 @@ var (
 			"confirm_method", "rail", "rail_ref", "rail_id", "external", "revision", "event_id", "position",
 			"buyer_note", "rail_note", "internal_note", "payee", "payee_origin", "claim",
 			"requested_day", "paid_day", "returned_day", "bank_date", "recovered", "replaces", "replaced_by", "unpaid_at", "provider_error",
-			"article",
+			"article", "requested_person", "approved_by", "approved_person", "voided",
 		},
 		Fields: func(r *Record) []any {
 			return []any{
@@ -39,7 +39,7 @@ var (
 				&r.ConfirmMethod, &r.Rail, &r.RailRef, &r.RailID, &r.External, &r.Revision, &r.EventID, &r.Position,
 				&r.BuyerNote, &r.RailNote, &r.InternalNote, &r.Payee, &r.PayeeOrigin, &r.Claim,
 				&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate, &r.Recovered, &r.Replaces, &r.ReplacedBy, &r.UnpaidAt, &r.ProviderError,
-				&r.Article,
+				&r.Article, &r.RequestedPerson, &r.ApprovedBy, &r.ApprovedPerson, &r.Voided,
 			}
 		},
 	}

@@ -114,6 +114,10 @@ type Record struct {
 
 	Imported int64 // 1 for imported history: see domain.ImportedAfter
 	Voided   int64 // 1 for a test that counts for nothing: see domain.PayoutVoided
+
+	RequestedPerson string // behind RequestedBy, as domain.Meta.Person
+	ApprovedBy      string // "role/account" of the latest approval
+	ApprovedPerson  string // behind ApprovedBy
 }
 
 // Conditions as the partial indexes have them.
@@ -190,6 +194,9 @@ var payouts = &projections.Schema{
 		{Name: "irregular", Type: projections.Integer},
 		{Name: "imported", Type: projections.Integer},
 		{Name: "voided", Type: projections.Integer},
+		{Name: "requested_person", Type: projections.Text},
+		{Name: "approved_by", Type: projections.Text},
+		{Name: "approved_person", Type: projections.Text},
 	},
 	Private: originColumns(),
 	Packed: packed.Columns{
@@ -251,7 +258,7 @@ func (r *Record) appendFields(fields []any) []any {
 		&r.External, &r.Earlier, &r.BuyerNote, &r.RailNote, &r.InternalNote,
 		&r.Revision, &r.EventID, &r.Position, &r.RecordedAt, &r.UTCOffset, &r.Payee, &r.PayeeOrigin, &r.Claim,
 		&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate, &r.Replaces, &r.ReplacedBy, &r.UnpaidAt, &r.ProviderError,
-		&r.DecidingRule, &r.Article, &r.Irregular, &r.Imported, &r.Voided,
+		&r.DecidingRule, &r.Article, &r.Irregular, &r.Imported, &r.Voided, &r.RequestedPerson, &r.ApprovedBy, &r.ApprovedPerson,
 	)
 }
 

@@ -156,6 +156,7 @@ func story(events []projections.Event) (row projections.Row, steps []projections
 		"amount": terms.Money.Minor, "order_total": nil, "order_refunded": nil,
 		"requested_at": first.EffectiveAt.UnixNano(), "confirmed_at": nil, "submitted_at": nil, "paid_at": nil,
 		"approved_at": nil, "returned_at": nil, "dispute": "", "recovered": int64(0),
+		"requested_person": first.Person, "approved_by": "", "approved_person": "",
 		"requested_by": first.Actor.String(), "entry": terms.Entry, "confirm_method": "",
 		"rail": "", "rail_ref": "", "rail_id": "", "external": terms.External, "earlier": terms.Earlier,
 		"buyer_note": terms.BuyerNote, "rail_note": terms.RailNote, "internal_note": terms.InternalNote, "article": int64(terms.Article), "irregular": int64(0), "voided": int64(0),
@@ -274,7 +275,7 @@ func effect(e projections.Event) projections.Row {
 	case domain.ApprovalRequested:
 		return projections.Row{"status": "AWAITING_APPROVAL", "excess": text(b.Excess)}
 	case domain.PayoutApproved:
-		return projections.Row{"approved_at": at}
+		return projections.Row{"approved_at": at, "approved_by": e.Actor.String(), "approved_person": e.Person}
 	case domain.PayoutRejected:
 		return projections.Row{"status": "REJECTED", "failure_why": b.Why, "held_back": ""}
 	case domain.PayoutExpired:

@@ -81,7 +81,7 @@ func isAccount(text string) bool {
 
 // isExportColumn reports whether a column of Amends' own export names a login, a hash or a parcel.
 func (in *Table) isExportColumn(heading string) bool {
-	own := Field("account", columns.Text, false, "agent", "via", "payee_id", "payee_origin", "tracking_numbers")
+	own := Field("account", columns.Text, false, "agent", "via", "requested_person", "approved_by", "approved_person", "payee_id", "payee_origin", "tracking_numbers")
 	isHeading := func(text string) bool { return columns.Fold(text) == columns.Fold(heading) }
 	return in.Has("payout_no") && (isHeading(own.Name) || slices.ContainsFunc(own.Headings, isHeading))
 }

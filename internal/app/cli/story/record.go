@@ -46,6 +46,7 @@ type Record struct {
 	Replaces      string `json:"replaces" col:"replaces,wide"`
 	ReplacedBy    string `json:"replaced_by" col:"replaced by,wide"`
 	UnpaidSince   string `json:"unpaid_since" col:"unpaid since,wide"`
+	Voided        bool   `json:"voided" col:"voided,wide"`
 
 	simulated string // in tables: the status, marked as simulated; "" for any other payout
 	ownLabel  string // in tables: the reason's label, if the policy has its own wording
@@ -76,7 +77,7 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 		External: r.External, OrderTotal: call.AmountAt(r.OrderTotal), OrderRefunded: call.AmountAt(r.OrderRefunded),
 		Revision: r.Revision, EventID: r.EventID, Position: r.Position,
 		BuyerNote: r.BuyerNote, RailNote: r.RailNote, InternalNote: r.InternalNote,
-		Payee: r.Payee, PayeeOrigin: r.PayeeOrigin, PayeeID: r.PayeeID, simulated: simulated, ownLabel: ownLabel,
+		Payee: r.Payee, PayeeOrigin: r.PayeeOrigin, PayeeID: r.PayeeID, Voided: r.Voided, simulated: simulated, ownLabel: ownLabel,
 		Replaces: r.Replaces, ReplacedBy: r.ReplacedBy, UnpaidSince: print.MomentAt(r.UnpaidSince),
 	}
 }
