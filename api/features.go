@@ -78,7 +78,7 @@ func (s *Server) assemble() {
 	})
 
 	s.logins = logins.Register(router, logins.Deps{
-		Commands: commands, PublicURL: o.PublicURL, ListenURL: o.ListenURL, Sandbox: reader.SandboxOf,
+		Commands: commands, Reader: reader.Reader, PublicURL: o.PublicURL, ListenURL: o.ListenURL, Sandbox: reader.SandboxOf,
 		Store: index, Tail: func(ctx context.Context) (eventstore.Position, error) { return o.Store.Tail(ctx) },
 		Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
 	})

@@ -24,3 +24,8 @@ func (m Merchant) AccessChanges(ctx context.Context, p Page, opts ...Option) (ty
 func (c *Client) RecordAccessChange(ctx context.Context, change types.AccessRecord, opts ...Option) error {
 	return c.sendOnly(ctx, newCall("record access change", http.MethodPost, "/v1/access-changes", opts).json(change).atMostOnce())
 }
+
+// OfAuthority makes AccessChanges list the changes of agents, permissions, quotas, SMS exemptions and policies.
+func OfAuthority() Option {
+	return func(c *call) { c.set("of", "authority") }
+}

@@ -8,7 +8,7 @@ import (
 
 const accessPath = "/access"
 
-// accessPage shows auditors who can act in which role, and who changed that.
+// accessPage shows auditors who can act in which role and pay how much, and who changed that.
 var accessPage = page{
 	name: "access", path: accessPath, everywhere: true, needs: []string{"list-access-changes", "list-members"},
 	get: showAccess,
@@ -43,10 +43,10 @@ func showAccess(v *visit) (any, error) {
 	tab := func(name, title string) choice {
 		return choice{Name: v.say(title), Href: Root + accessPath + "?show=" + name, Here: show == name}
 	}
-	if show != "logins" && show != "tokens" {
+	if show != "authority" && show != "logins" && show != "tokens" {
 		show = "changes"
 	}
-	view := &accessView{Tabs: []choice{tab("changes", "access.changes"), tab("logins", "access.logins")}, Names: map[string]string{}}
+	view := &accessView{Tabs: []choice{tab("changes", "access.changes"), tab("authority", "access.authority"), tab("logins", "access.logins")}, Names: map[string]string{}}
 	listMembers, listChanges := v.api.Members, v.api.AccessChanges
 	if m := v.caller.Merchant; m != "" {
 		listMembers, listChanges = v.api.Merchant(m).Members, v.api.Merchant(m).AccessChanges
@@ -74,7 +74,11 @@ func showAccess(v *visit) (any, error) {
 		view.Tokens, view.Pager, err = v.tokenRows()
 		return view, err
 	}
-	page, err := listChanges(v.Context(), client.Page{Cursor: v.URL.Query().Get(cursorParameter), Limit: credentialsShown})
+	var opts []client.Option
+	if show == "authority" {
+		opts = append(opts, client.OfAuthority())
+	}
+	page, err := listChanges(v.Context(), client.Page{Cursor: v.URL.Query().Get(cursorParameter), Limit: credentialsShown}, opts...)
 	if err != nil {
 		return nil, err
 	}

@@ -203,3 +203,9 @@ func (s *Story) PlayVoiding() error {
 		s.add(domain.LiveStream, live, []domain.Event{domain.RailWentLive{Rail: "bank", Merchant: p.m.ID, EndsSandbox: true}}, s.meta(live, platform)),
 	)
 }
+
+// PlayAutomatedAgent adds one to the latest merchant.
+func (s *Story) PlayAutomatedAgent() error {
+	p := s.cast[len(s.cast)-1]
+	return s.do(p, owner, domain.AddAutomatedAgent{Agent: "bot", DailyAmount: &domain.Money{Minor: 9_00, Currency: p.m.Profile.Currency}})
+}

@@ -43,7 +43,7 @@ func TestIncremental(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range uint64(3) {
 		log, played := story(t, seed, 3, 1000)
-		if err := errors.Join(played.CloseBreaks(), played.CloseDays(), played.PlayClaim(), played.PlayDisputes(), played.PlayCover(), played.PlayLostOrder(), played.PlayWrongClock(), played.PlayUnpaid(), played.PlayVoiding()); err != nil {
+		if err := errors.Join(played.CloseBreaks(), played.CloseDays(), played.PlayClaim(), played.PlayDisputes(), played.PlayCover(), played.PlayLostOrder(), played.PlayWrongClock(), played.PlayUnpaid(), played.PlayVoiding(), played.PlayAutomatedAgent()); err != nil {
 			t.Fatal(err)
 		}
 		t.Logf("seed %d: %d events", seed, log.Len())

@@ -2,6 +2,7 @@ package quota
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
@@ -16,6 +17,7 @@ type writer struct {
 	accounts  *projections.Table[accountKey, Account]
 	uses      *projections.Table[useKey, Use]
 	open      *projections.Table[string, counted]
+	changes   *projections.Log[Change]
 }
 
 func newWriter() *writer {
@@ -26,12 +28,13 @@ func newWriter() *writer {
 			func(k accountKey) []any { return []any{k.merchant, k.account} }),
 		uses: projections.NewTable(uses, (*Use).fields, uses.Key,
 			func(k useKey) []any { return []any{k.merchant, k.account, k.kind, k.period} }),
-		open: projections.NewTable(open, (*counted).fields, open.Key, byText),
+		open:    projections.NewTable(open, (*counted).fields, open.Key, byText),
+		changes: projections.NewLog(changes, (*Change).fields),
 	}
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.merchants, w.accounts, w.uses, w.open}
+	return []projections.Cache{w.merchants, w.accounts, w.uses, w.open, w.changes}
 }
 
 // Apply loads in three steps: an owner's account is named by its merchant, and
@@ -60,6 +63,10 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 		return err
 	}
 	for i := range events {
+		w.noteChange(&events[i])
+		if slices.Contains(grantTypes, events[i].Type) {
+			continue
+		}
 		if err := w.apply(&events[i]); err != nil {
 			return err
 		}
@@ -136,7 +143,7 @@ func (w *writer) wantAccount(e *projections.Event) {
 	switch b := e.Body.(type) {
 	case domain.MerchantRegistered:
 		// Later events of the batch may be the owner's.
-		w.merchants.Insert(e.Merchant, calendar{e.Merchant, b.Zone, string(b.Currency), b.Owner.ID})
+		w.merchants.Insert(e.Merchant, calendar{e.Merchant, b.Zone, string(b.Currency), b.Owner.ID, b.Policy})
 		w.accounts.Want(accountKey{e.Merchant, b.Owner.ID})
 	case domain.TimeCorrected:
 		w.wantCorrected(e, &b)

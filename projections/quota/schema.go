@@ -20,19 +20,19 @@ import (
 const Name = "quota"
 
 // version of the tables; another one is built anew.
-const version = 3
+const version = 4
 
 // View describes the view.
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: eventtypes.Of(
+		Types: append(eventtypes.Of(
 			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.AgentRemoved{},
 			domain.QuotaSet{}, domain.QuotaEnabled{}, domain.QuotaDisabled{}, domain.QuotaRemoved{},
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{},
 			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.TimeCorrected{}, domain.PayoutVoided{},
-		),
-		Tables: []*projections.Schema{merchants, accounts, uses, open},
+		), grantTypes...),
+		Tables: []*projections.Schema{merchants, accounts, uses, open, changes},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}
@@ -41,7 +41,7 @@ func View() *projections.View {
 // calendar is where a merchant's days and months are counted, and whose account
 // its owner's is.
 type calendar struct {
-	Merchant, Zone, Currency, Owner string
+	Merchant, Zone, Currency, Owner, Policy string
 }
 
 var merchants = &projections.Schema{
@@ -51,11 +51,14 @@ var merchants = &projections.Schema{
 		{Name: "zone", Type: projections.Text},
 		{Name: "currency", Type: projections.Text},
 		{Name: "owner", Type: projections.Text},
+		{Name: "policy", Type: projections.Text},
 	},
 	Key: []string{"merchant"},
 }
 
-func (c *calendar) fields() []any { return []any{&c.Merchant, &c.Zone, &c.Currency, &c.Owner} }
+func (c *calendar) fields() []any {
+	return []any{&c.Merchant, &c.Zone, &c.Currency, &c.Owner, &c.Policy}
+}
 
 // States of an account's quota. Without an enabled quota an agent cannot pay;
 // the owner needs none.

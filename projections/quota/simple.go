@@ -16,6 +16,7 @@ type simple struct {
 	latest    map[[3]string]string // merchant, account, kind → latest period
 	uses      map[[4]string]projections.Row
 	open      map[string]simplePayout
+	changes   []projections.Row
 }
 
 type simplePayout struct {
@@ -32,14 +33,35 @@ func newSimple() *simple {
 	}
 }
 
+func (s *simple) addChange(e projections.Event) {
+	row := projections.Row{"position": int64(e.Position), "merchant": e.Merchant, "revision": e.Revision, "policy": ""}
+	switch b := e.Body.(type) {
+	case domain.MerchantRegistered:
+		row["policy"] = b.Policy
+	case domain.MerchantProfileChanged:
+		if s.merchants[e.Merchant].Policy == b.Policy {
+			return
+		}
+		row["policy"] = b.Policy
+	case domain.PolicyPublished:
+		row["policy"] = b.Name
+	case domain.AgentAdded, domain.AgentAutomated, domain.AgentRemoved, domain.PermissionsGranted, domain.SMSExemptionSet, domain.SMSCoverSet,
+		domain.QuotaSet, domain.QuotaEnabled, domain.QuotaDisabled, domain.QuotaRemoved:
+	default:
+		return
+	}
+	s.changes = append(s.changes, row)
+}
+
 func (s *simple) Add(e projections.Event) {
+	s.addChange(e)
 	switch b := e.Body.(type) {
 	case domain.MerchantRegistered:
 		s.merchants[e.Merchant] = b
 		s.accounts[[2]string{e.Merchant, b.Owner.ID}] = s.account(e, b.Owner.ID, "owner")
 	case domain.MerchantProfileChanged:
 		m := s.merchants[e.Merchant]
-		m.Zone = b.Zone
+		m.Zone, m.Policy = b.Zone, b.Policy
 		s.merchants[e.Merchant] = m
 	case domain.AgentAdded:
 		k := [2]string{e.Merchant, b.Agent.ID}
@@ -204,10 +226,10 @@ func (s *simple) correctTime(e projections.Event, b domain.TimeCorrected) {
 }
 
 func (s *simple) Rows() map[string][]projections.Row {
-	out := map[string][]projections.Row{}
+	out := map[string][]projections.Row{"quota_changes": s.changes}
 	add := func(table string, r projections.Row) { out[table] = append(out[table], r) }
 	for id, m := range s.merchants {
-		add("quota_merchants", projections.Row{"merchant": id, "zone": m.Zone, "currency": string(m.Currency), "owner": m.Owner.ID})
+		add("quota_merchants", projections.Row{"merchant": id, "zone": m.Zone, "currency": string(m.Currency), "owner": m.Owner.ID, "policy": m.Policy})
 	}
 	for k, a := range s.accounts {
 		r := projections.Row{}

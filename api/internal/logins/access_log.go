@@ -62,10 +62,11 @@ func (s *Handlers) recordDone(ctx context.Context, c *route.Call, changes ...dom
 type AccessPage struct {
 	Cursor string `query:"cursor" maxLength:"18" pattern:"^[0-9]*$" doc:"The next value of the previous page"`
 	Limit  int    `query:"limit" minimum:"1" maximum:"200" default:"50"`
+	Of     string `query:"of" enum:"logins,authority" default:"logins" doc:"authority lists the changes of agents, permissions, quotas, SMS exemptions and policies instead"`
 }
 
 func (s *Handlers) accessLogRoutes() {
-	const path, about = "/v1/access-changes", "Changes of logins, roles, tokens and second factors, newest first."
+	const path, about = "/v1/access-changes", "Changes of logins, roles, tokens and second factors, or of who may pay how much. Newest first."
 	tags := []string{"users"}
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-all-access-changes", Method: http.MethodGet, Path: path, Summary: "List all access changes", Description: about, Tags: tags,
@@ -93,6 +94,9 @@ func (s *Handlers) accessLogRoutes() {
 }
 
 func (s *Handlers) listAccessChanges(ctx context.Context, c *route.Call, in *AccessPage) (*route.Body[types.AccessChanges], error) {
+	if in.Of == "authority" {
+		return s.listAuthorityChanges(ctx, c, in)
+	}
 	from := int64(latest)
 	if in.Cursor != "" {
 		from, _ = strconv.ParseInt(in.Cursor, 10, 64) // the pattern has checked it

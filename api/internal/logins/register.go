@@ -11,12 +11,14 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
 // Deps is what the routes need. A field named like one of api.Options has its meaning.
 type Deps struct {
 	*route.Commands
+	Reader    workflow.Reader
 	Store     eventstore.Store
 	Users     func(context.Context) (users.Stores, error)
 	Factors   *totp.Guard

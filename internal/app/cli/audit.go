@@ -7,5 +7,5 @@ import (
 )
 
 func (a *app) auditCommand() *cobra.Command {
-	return call.WithVerbs(call.Group("audit", "Replay decisions and produce audit evidence", a.auditReplay(), a.auditDetect(), a.auditSample()), a.evidenceVerbs()...)
+	return call.WithVerbs(call.Group("audit", "Replay decisions and produce audit evidence", a.auditReplay(), a.auditAuthority(), a.auditDetect(), a.auditSample()), a.evidenceVerbs()...)
 }

@@ -155,6 +155,7 @@ var examples = map[string][]string{
 	"export trial-balance": {"amends export trial-balance --month 2026-12 -f trial-balance.csv"},
 
 	// Audit
+	"audit authority": {"amends audit authority --merchant m1"},
 	"audit replay": {
 		"amends audit replay --payout P2V7K9M4X1QRT8WY6ZJ3N",
 		"amends audit replay --diff 2026-12-01 2027-01-01",

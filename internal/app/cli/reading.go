@@ -22,7 +22,7 @@ var reading = map[string][]string{
 	"wallet arrears show": nil, "wallet entries": nil, "wallet holds": nil, "wallet period": nil, "wallet show": nil,
 
 	"audit bundle": {"reveal", "attachments"}, "audit detect": {"raise"}, "audit extends": nil, "audit key": nil, "audit page": nil,
-	"audit replay": nil, "audit sample": nil, "audit witnesses": nil, "events ls": nil, "events tail": nil, "findings ls": nil, "verify": nil,
+	"audit authority": nil, "audit replay": nil, "audit sample": nil, "audit witnesses": nil, "events ls": nil, "events tail": nil, "findings ls": nil, "verify": nil,
 
 	"mappings ls": nil, "mappings show": nil, "notices ls": nil, "rails ls": nil, "rails sandbox ls": nil, "sms show": nil,
 	"token check": nil, "token keys ls": nil, "token ls": nil, "webhooks deliveries": nil, "webhooks ls": nil,
