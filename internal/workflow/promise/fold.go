@@ -1,6 +1,7 @@
 package promise
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -45,10 +46,21 @@ var ErrNoPromise = errors.New("the events do not include an accepted request for
 
 // Fold derives the summary of a payout's promise as of the last event. The events are of one merchant and
 // in order. They must include those of the promise's payouts, and need no state before them.
-func Fold(payout string, events []eventstore.Recorded) (_ domain.PromiseSummary, err error) {
+func Fold(payout string, events []eventstore.Recorded) (summary domain.PromiseSummary, _ error) {
+	missing := ErrNoPromise
+	err := replay(events, func(m *domain.Merchant) {
+		if p := m.Payouts[payout]; p != nil {
+			summary, missing = m.PromiseOf(p).Summary(m.At), nil
+		}
+	})
+	return summary, cmp.Or(err, missing)
+}
+
+// replay folds the events that concern promises, and lets read look at the result.
+func replay(events []eventstore.Recorded, read func(*domain.Merchant)) (err error) {
 	defer func() { // an event that no ledger wrote must not end the program
 		if p := recover(); p != nil {
-			err = fmt.Errorf("the events of payout %s are inconsistent: %v", payout, p)
+			err = fmt.Errorf("the events of the promise are inconsistent: %v", p)
 		}
 	}()
 	m := domain.NewMerchant("")
@@ -56,14 +68,11 @@ func Fold(payout string, events []eventstore.Recorded) (_ domain.PromiseSummary,
 	m.Agents = map[string]*domain.Account{}
 	for i := range events {
 		if err := apply(m, &events[i]); err != nil {
-			return domain.PromiseSummary{}, fmt.Errorf("revision %d: %w", events[i].Revision, err)
+			return fmt.Errorf("revision %d: %w", events[i].Revision, err)
 		}
 	}
-	p := m.Payouts[payout]
-	if p == nil {
-		return domain.PromiseSummary{}, ErrNoPromise
-	}
-	return m.PromiseOf(p).Summary(m.At), nil
+	read(m)
+	return nil
 }
 
 func apply(m *domain.Merchant, rec *eventstore.Recorded) error {
