@@ -28,6 +28,9 @@ type Checked struct {
 	// with the same result.
 	Replayed    bool
 	Attachments []CheckedAttachment
+
+	// Whole says that the file has all earlier events of the merchant, so the rules could be applied again.
+	Whole bool
 }
 
 // Countersigned is a witness's signature on the checkpoint.

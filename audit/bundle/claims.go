@@ -26,7 +26,7 @@ func (b *Bundle) Claims(c *Checked, lang string) (proven, not []string) {
 		proven = append(proven, say("evidence.told", "payout", b.Payout))
 	default:
 		proven = append(proven, say("evidence.steps", "payout", b.Payout))
-		if !c.Story.Decision.Again {
+		if whole && !c.Story.Decision.Again {
 			not = append(not, say("evidence.not.again"))
 		}
 	}

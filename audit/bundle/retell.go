@@ -28,6 +28,8 @@ func (b *Bundle) retell(c *Checked) error {
 		State     *domain.PayoutState `json:"state"`
 		Statement string              `json:"statement"`
 		Promise   json.RawMessage     `json:"promise"`
+		FollowUps json.RawMessage     `json:"follow_ups"`
+		Rests     json.RawMessage     `json:"rests_owed"`
 		Decision  struct {
 			Checks []domain.Check `json:"checks"`
 			Again  bool           `json:"decided_again"`
@@ -42,6 +44,10 @@ func (b *Bundle) retell(c *Checked) error {
 	}
 	if err == nil && said.Promise != nil { // a file without it may lack the promise's other payouts
 		err = story.AddPromise(b.merchantEvents())
+	}
+	coversCases := said.FollowUps != nil || said.Rests != nil // likewise
+	if err == nil && coversCases {
+		err = story.AddFollowUps(b.merchantEvents())
 	}
 	if err != nil {
 		return wrong("cannot derive the payout history from the events: %w", err)
@@ -72,6 +78,7 @@ func (b *Bundle) retell(c *Checked) error {
 		return wrong("the payout history does not match the events")
 	}
 	_, whole := b.whole()
+	c.Whole = whole
 	c.Story.Story, c.Replayed = story, whole && story.Decision.Again
 	for _, s := range story.Steps {
 		c.Since = max(c.Since, s.Since)

@@ -69,6 +69,8 @@ type Payout struct {
 	// Promise has the revisions of the events of all payouts of its promise, ascending. Without them, the
 	// file does not say what the customer received.
 	Promise []int64
+	// FollowUps has those of the promises that its cases have led to.
+	FollowUps []int64
 }
 
 // Bundle gathers all but personal values and attachments. It is not sealed yet.
@@ -112,7 +114,7 @@ func (s *Source) Bundle(ctx context.Context, p Payout) (*bundle.Bundle, error) {
 // payout's own events with an opening before each run of them.
 func (s *Source) stretches(ctx context.Context, p Payout) (log []replay.Stretch, withheld []bundle.Withheld, err error) {
 	if p.Whole {
-		last := slices.Max(slices.Concat(p.Revisions, p.Promise))
+		last := slices.Max(slices.Concat(p.Revisions, p.Promise, p.FollowUps))
 		if last >= WholeAtMost {
 			return nil, nil, ErrTooMany
 		}
@@ -138,10 +140,10 @@ func (s *Source) stretches(ctx context.Context, p Payout) (log []replay.Stretch,
 
 // addPromise completes the story. It returns the log with the events that this took.
 func (s *Source) addPromise(ctx context.Context, p Payout, story *replay.Story, log []replay.Stretch) ([]replay.Stretch, error) {
-	if p.Promise == nil {
+	if p.Promise == nil && p.FollowUps == nil {
 		return log, nil
 	}
-	for _, revision := range p.Promise {
+	for _, revision := range slices.Concat(p.Promise, p.FollowUps) {
 		if p.Whole || slices.Contains(p.Revisions, revision) {
 			continue
 		}
@@ -158,7 +160,10 @@ func (s *Source) addPromise(ctx context.Context, p Payout, story *replay.Story, 
 	for _, stretch := range log {
 		events = append(events, stretch.Events...)
 	}
-	return log, story.AddPromise(events)
+	if err := story.AddPromise(events); err != nil {
+		return nil, err
+	}
+	return log, story.AddFollowUps(events)
 }
 
 // own groups a payout's events into runs without a gap, leaving out those that name other payouts.

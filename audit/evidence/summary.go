@@ -20,7 +20,7 @@ func summary(story *replay.Story, whole bool) (all []bundle.Line, err error) {
 		return nil, err
 	}
 	for _, lang := range explain.Langs() {
-		lines := report.Of(story, report.Options{Lang: lang, Zone: zone}).Lines()
+		lines := report.Of(story, report.Options{Lang: lang, Zone: zone, Partial: !whole}).Lines()
 		if !whole {
 			lines = append(lines, texts.In(string(lang)).Say("evidence.scope"))
 		}

@@ -68,7 +68,9 @@ func OpenAlone(m *domain.Merchant, payout string, next []eventstore.Recorded) (*
 		alone.Payouts[payout] = withoutOthers(p)
 	}
 	if terms, meta, ok := requestIn(next); ok {
-		keepChecked(alone, few, terms, meta, placeholders(next))
+		keepChecked(alone, few, terms, placeholders(next))
+		keepAccountWindow(alone, few, terms, meta, refusalIn(next))
+		keepMarks(alone, few, terms)
 		alone.Orderless = suspectedLost(few, next)
 	} else {
 		keepOwn(alone, few, payout)
@@ -134,8 +136,8 @@ func placeholders(events []eventstore.Recorded) func(string) string {
 	}
 }
 
-// keepChecked copies what the rules read of the request's chain, order, customer and account.
-func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta domain.Meta, rename func(string) string) {
+// keepChecked copies what the rules read of the request's chain, order and customer.
+func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, rename func(string) string) {
 	keepChain(alone, few, terms, rename)
 	for no, o := range few.Orders { // at most one, so the placeholders do not depend on map order
 		order := *o
@@ -144,7 +146,8 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 		for i, p := range order.Payouts {
 			order.Payouts[i] = domain.OrderPayout{Payout: rename(p.Payout), Reason: p.Reason, Chain: otherReasons(p)}
 			ofAllowance := p.Allowance || p.Reason == few.Adopted.Policy.AllowanceReason
-			if ofAllowance || slices.Contains(domain.Each(terms.Uncounted), p.Payout) { // the limits count it apart
+			order.Payouts[i].Lost = p.Lost                                                        // it may have been for the allowance
+			if ofAllowance || p.Lost || slices.Contains(domain.Each(terms.Uncounted), p.Payout) { // the limits count it apart
 				order.Payouts[i].Amount, order.Payouts[i].Allowance = p.Amount, p.Allowance
 			}
 		}
@@ -172,10 +175,37 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 			alone.Customers[id] = &customer
 		}
 	}
-	_, checks := domain.ReplayRequest(few, terms, nil, meta)
+}
+
+// keepAccountWindow takes the failures that refused the request, if any did.
+func keepAccountWindow(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta domain.Meta, refusal []domain.Failure) {
+	_, checks := domain.ReplayRequest(few, terms, refusal, meta)
 	for _, check := range checks {
 		if check.Rule == domain.RulePayeeLimitExceeded && check.Used != "" {
 			alone.Customers[terms.Account.ID] = accountWindow(check, meta.EffectiveAt, &few.Adopted.Policy)
+		}
+	}
+}
+
+func refusalIn(events []eventstore.Recorded) []domain.Failure {
+	for _, rec := range events {
+		e, _ := domain.Decode(rec.Type, rec.Version, rec.Data) // subset has decoded it
+		if refused, is := e.(domain.PayoutRefused); is {
+			return refused.Failures
+		}
+	}
+	return nil
+}
+
+// keepMarks copies that the request's customer is marked, but not for which order.
+func keepMarks(alone, few *domain.Merchant, terms *domain.PayoutTerms) {
+	names := []string{cmp.Or(terms.Order, &domain.OrderFacts{}).Customer}
+	if terms.Customer != nil {
+		names = append(names, few.MarksOf(*terms.Customer)...)
+	}
+	for _, name := range names {
+		if mark, marked := few.MarkedCustomers[name]; marked {
+			alone.MarkedCustomers = map[string]domain.CustomerMark{name: {At: mark.At}}
 		}
 	}
 }

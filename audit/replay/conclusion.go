@@ -12,7 +12,9 @@ import (
 // needs no other state, apart from Payee.Masked, Promise, PaidBy and a Proof of the kind ProofStatement, which the
 // story has from its caller.
 type Conclusion struct {
-	Promise *domain.PromiseSummary `json:"promise,omitempty"` // as in Story
+	Promise   *domain.PromiseSummary  `json:"promise,omitempty"`    // as in Story
+	FollowUps []domain.PromiseSummary `json:"follow_ups,omitempty"` // likewise
+	Rests     []Rest                  `json:"rests_owed,omitempty"` // likewise
 
 	State        domain.PayoutState `json:"state"`
 	Currency     domain.Currency    `json:"currency,omitempty"`
@@ -63,6 +65,8 @@ type Conclusion struct {
 	// that made it need approval. With neither, every check passed.
 	Refusals []domain.Failure `json:"refusals,omitempty"`
 	Excess   []domain.Failure `json:"excess,omitempty"`
+	// StoppedBy are the rules that kept an expired payout from going on.
+	StoppedBy []domain.Failure `json:"stopped_by,omitempty"`
 
 	Replaces   string `json:"replaces,omitempty"`
 	ReplacedBy string `json:"replaced_by,omitempty"`
@@ -81,7 +85,9 @@ type Conclusion struct {
 // Dispute is a case about the payout.
 type Dispute struct {
 	ID         string      `json:"dispute"`
-	Complaints []Complaint `json:"complaints"`
+	Complaints []Complaint `json:"complaints"` // none if the case only records a repayment
+	// State is open, resolved or unsettled. It is absent if the story does not cover the case's follow-up.
+	State string `json:"state,omitempty"`
 
 	// The others are set once the case is resolved.
 	Outcome   string        `json:"outcome,omitempty"`
@@ -93,6 +99,10 @@ type Dispute struct {
 
 	RepaidBy      string `json:"repaid_by,omitempty"` // one of domain.Repayers
 	BankReference string `json:"bank_reference,omitempty"`
+
+	openedAt        time.Time
+	opened, changed int64 // revisions
+	restOwed        bool
 }
 
 // Complaint opened or joined a case.
@@ -174,7 +184,11 @@ func Conclude(s *Story) Conclusion {
 		c.dropAssumptions()
 	}
 	c.notePromise(s.Promise)
+	c.noteFollowUps(s)
 	c.Decisions = decisions.all
+	if c.State == domain.Expired {
+		c.StoppedBy = decisions.obstacles()
+	}
 	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
 	if s.Statement != "" && c.Voided == nil {
 		c.Proofs = append(c.Proofs, Proof{Kind: ProofStatement, Outcome: domain.Paid, Statement: s.Statement})
@@ -282,6 +296,7 @@ func (c *Conclusion) noteDispute(e domain.Event, step *Step) {
 	switch e := e.(type) {
 	case domain.DisputeOpened:
 		of(e.Dispute).Complaints = []Complaint{{cmp.Or(e.Side, domain.SideOf(domain.ParseActor(step.By))), e.Kind, e.Claimed, e.Why}}
+		of(e.Dispute).openedAt, of(e.Dispute).opened = step.EffectiveAt, step.Revision
 	case domain.DisputeJoined:
 		d := of(e.Dispute)
 		d.Complaints = append(d.Complaints, Complaint{e.Side, e.Kind, e.Claimed, e.Why})
@@ -289,5 +304,14 @@ func (c *Conclusion) noteDispute(e domain.Event, step *Step) {
 		d := of(e.Dispute)
 		d.Outcome, d.Reason, d.FollowUp, d.Recovered = e.Outcome, e.Reason, e.FollowUp, e.Recovered
 		d.RepaidBy, d.BankReference, d.Resolved = e.RepaidBy, e.BankReference, new(step.act(e.Why))
+		d.changed, d.restOwed = step.Revision, e.RestOwed
+		saysNothing := slices.Equal(d.Complaints, []Complaint{{Side: domain.SidePlatform}})
+		if saysNothing && e.Recovered != nil && d.openedAt.Equal(step.EffectiveAt) { // see domain.RecordRecovery
+			d.Complaints = []Complaint{}
+		}
+	case domain.DisputeSettled:
+		if i := slices.IndexFunc(c.Disputes, func(d Dispute) bool { return d.ID == e.Dispute }); i >= 0 {
+			c.Disputes[i].changed, c.Disputes[i].restOwed = step.Revision, false
+		}
 	}
 }

@@ -73,7 +73,7 @@ func (t *Teller) decide(m *domain.Merchant, rec *eventstore.Recorded, e domain.E
 	if m.ExemptsTyped {
 		t.story.Form = FormCorrection
 	}
-	if terms.Mode != "" || adopted.Policy.TypedOrders || slices.ContainsFunc(domain.Each(terms.AdditionalTo), domain.IsElsewhereNo) {
+	if terms.Mode != "" || adopted.Policy.TypedOrders || adopted.Policy.SupervisorApprovalMax != nil || slices.ContainsFunc(domain.Each(terms.AdditionalTo), domain.IsElsewhereNo) {
 		t.story.Form = FormPurchase
 	}
 	t.story.Decision = Decision{

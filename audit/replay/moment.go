@@ -20,10 +20,10 @@ type Moment struct {
 	Revision  int64             `json:"revision"` // of the last event until then; -1: there was none
 	Service   string            `json:"service"`
 	Profile   domain.Profile    `json:"profile"`
-	Policy    string            `json:"policy,omitempty"` // name and version that was adopted
+	Policy    string            `json:"policy,omitempty"` // name and version
 	Limits    *domain.Policy    `json:"limits,omitempty"`
 	Agreement string            `json:"agreement,omitempty"`
-	Exemption string            `json:"sms_exemption,omitempty"` // up to here the owner asks for no SMS
+	Exemption string            `json:"sms_exemption,omitempty"` // the owner's, as far as the policy allows it
 	Wallet    Wallet            `json:"wallet"`
 	Day       Used              `json:"day"` // all accounts
 	Accounts  []MomentAccount   `json:"accounts"`
@@ -53,7 +53,7 @@ type MomentPayout struct {
 }
 
 // MomentOf describes a state at an instant that is not before its last event. zone is the
-// merchant's.
+// merchant's. The limits are those of m.Adopted, which a newer version replaces only at the next command.
 func MomentOf(m *domain.Merchant, at time.Time, zone *time.Location) Moment {
 	c := m.Profile.Currency
 	money := func(minor int64) string { return domain.Money{Minor: minor, Currency: c}.Amount() }
@@ -73,8 +73,8 @@ func MomentOf(m *domain.Merchant, at time.Time, zone *time.Location) Moment {
 	if m.Adopted.Version > 0 {
 		out.Policy, out.Limits = m.Adopted.Name+" "+strconv.Itoa(m.Adopted.Version), &m.Adopted.Policy
 	}
-	if m.Exemption.Minor > 0 {
-		out.Exemption = m.Exemption.Amount()
+	if allowed := m.Adopted.Policy.SMSExemptMax; allowed != nil && min(m.Exemption.Minor, allowed.Minor) > 0 {
+		out.Exemption = money(min(m.Exemption.Minor, allowed.Minor))
 	}
 	account := func(a *domain.Account, owner bool) {
 		if a.ID != "" && !a.Removed {

@@ -3,8 +3,10 @@ package replay
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 )
 
 // Ruling is one decision about a payout.
@@ -77,6 +79,19 @@ var stepOfCommand = map[string]string{
 	domain.CommandName(domain.ConfirmSMS{}):    "code",
 	domain.CommandName(domain.ApprovePayout{}): "approval",
 	domain.CommandName(domain.ClaimPayout{}):   "claim",
+}
+
+// obstacles returns the rules that stopped the latest attempt to go on.
+func (r *rulings) obstacles() []domain.Failure {
+	for _, d := range slices.Backward(r.all) {
+		if d.Outcome != "refused" && d.Outcome != "held_back" {
+			break
+		}
+		if rules := promise.Obstacles(d.Rules); len(rules) > 0 {
+			return rules
+		}
+	}
+	return nil
 }
 
 func (r *rulings) last() *Ruling { return &r.all[len(r.all)-1] }

@@ -38,7 +38,7 @@ const FormPromise = 7
 const FormCorrection = 8
 
 // FormPurchase is the form of a story with a payout that was voided or called a mistake, a record of what was paid
-// elsewhere, or a policy that allows typed orders.
+// elsewhere, follow-ups or rests, or a policy with typed_orders or supervisor_approval_max.
 const FormPurchase = 9
 
 // Story is what happened to a payout, or to a request that was refused. Amounts are
@@ -62,6 +62,10 @@ type Story struct {
 	PaidBy string `json:"paid_by,omitempty"`
 	// Promise is nil for a refused request, and in evidence of release 0.6.0 and earlier. See AddPromise.
 	Promise *Promise `json:"promise,omitempty"`
+	// FollowUps are the promises that cases about Promise have led to, and Rests what those cases still owe.
+	// Evidence of release 0.9.0 and earlier has neither. See AddFollowUps.
+	FollowUps []Promise `json:"follow_ups,omitempty"`
+	Rests     []Rest    `json:"rests_owed,omitempty"`
 }
 
 func (s *Story) hasProvenance() bool {

@@ -86,6 +86,9 @@ func (c *concluder) disputes() (all facts) {
 		return m.String()
 	}
 	for _, d := range c.Disputes {
+		if c.isRepayment(d.ID) { // see recoveries
+			continue
+		}
 		for _, k := range d.Complaints {
 			kind := ""
 			if k.Kind != "" {
@@ -98,8 +101,12 @@ func (c *concluder) disputes() (all facts) {
 		if d.Resolved != nil {
 			who = c.staff(d.Resolved)
 		}
+		state := ""
+		if d.State == "unsettled" {
+			state = c.of("dispute_outcome.unsettled")
+		}
 		all.add(c.of("dispute_outcome"), c.Say("replay.dispute_outcome.value", "dispute", d.ID, "outcome", c.label(explain.Outcome, cmp.Or(d.Outcome, "open")),
-			"who", who, "follow_up", d.FollowUp, "money", amount(d.Recovered), "corrected", amount(d.Corrected), "reason", d.Reason))
+			"who", who, "follow_up", d.FollowUp, "money", amount(d.Recovered), "corrected", amount(d.Corrected), "reason", d.Reason, "state", state))
 	}
 	return all
 }
@@ -269,6 +276,9 @@ func (c *concluder) explained(failures []domain.Failure) []explain.Text {
 func (c *concluder) rules() (all []string) {
 	for _, f := range c.explained(c.Refusals) {
 		all = append(all, c.Say("replay.rule.refused", "what", f.What, "code", f.Code))
+	}
+	for _, f := range c.explained(c.StoppedBy) {
+		all = append(all, c.Say("replay.rule.stopped", "what", f.What, "code", f.Code))
 	}
 	for _, f := range c.explained(c.Excess) {
 		all = append(all, c.Say("replay.rule.approval", "what", f.What, "code", f.Code))

@@ -24,22 +24,52 @@ func (c *concluder) summary() string {
 	if isImported(c.story) {
 		sentence = c.Say("replay.summary.imported", "sentence", sentence, "at", c.importedAt())
 	}
-	for _, k := range upheldCases(c.story) {
-		kind := c.label(explain.DisputeKind, k.kind)
-		switch {
-		case k.restPaid != nil:
-			sentence = c.Say("replay.summary.rest", "sentence", sentence, "kind", kind, "money", k.restPaid.String(), "no", k.followUp)
-		case k.restOwed || c.promiseOmits(k):
-			sentence = c.Say("replay.summary.upheld", "sentence", sentence, "kind", kind, "no", k.followUp)
-		}
-		if k.restOwed {
-			sentence = c.Say("replay.summary.rest.owed", "sentence", sentence)
-		}
-	}
+	sentence = c.withCases(sentence)
 	if slices.ContainsFunc(c.Breaks, c.contradicts) {
 		return c.Say("replay.summary.contradicted", "sentence", sentence)
 	}
 	return sentence
+}
+
+// withCases adds to the summary what complaints have led to.
+func (c *concluder) withCases(sentence string) string {
+	cases := upheldCases(c.story)
+	for _, k := range cases {
+		kind, followUp := c.label(explain.DisputeKind, k.kind), k.followUp
+		isOwn := c.Promise != nil && includes(followUp)(*c.Promise)
+		if isOwn || slices.ContainsFunc(c.FollowUps, includes(followUp)) { // else the sentence says that it is not covered
+			followUp = ""
+		}
+		if k.restPaid != nil || k.restOwed || c.promiseOmits(k) {
+			sentence = c.Say("replay.summary.upheld", "sentence", sentence, "kind", kind, "no", followUp)
+		}
+	}
+	for _, p := range c.FollowUps {
+		about := promise.Sentence(promise.Wire(p), promise.Wording{Lang: string(c.Lang), Zone: c.Zone, ToCustomer: c.ForCustomer})
+		sentence = c.Say("replay.summary.follow_up", "sentence", sentence, "no", p.No, "about", about)
+	}
+	for _, k := range cases {
+		if k.restOwed {
+			sentence = c.Say("replay.summary.rest.owed", "sentence", sentence, "money", c.missing(k.payout))
+		}
+	}
+	return sentence
+}
+
+func includes(no string) func(domain.PromiseSummary) bool {
+	return func(s domain.PromiseSummary) bool {
+		return slices.ContainsFunc(s.Payouts, func(p domain.PromisePayout) bool { return p.No == no })
+	}
+}
+
+// missing is the amount of a payout's rest, or "" if the story does not have it.
+func (c *concluder) missing(payout string) string {
+	for _, rest := range c.Rests {
+		if rest.Payout == payout && rest.Missing != nil {
+			return rest.Missing.String()
+		}
+	}
+	return ""
 }
 
 // contradicts reports whether a break shows the reader that the provider still disagrees with the ledger.
@@ -54,7 +84,7 @@ func (c *concluder) contradicts(b replay.Break) bool {
 	return !agreesNow
 }
 
-// upheldCase names its follow-up without an outcome: the story lacks the events of another promise.
+// upheldCase is a case as its own events have it.
 type upheldCase struct {
 	id, payout, kind, followUp string
 	restPaid                   *domain.Money
@@ -93,7 +123,7 @@ func (c *concluder) promiseOmits(k upheldCase) bool {
 		return false
 	}
 	if k.followUp != "" {
-		return !slices.ContainsFunc(c.Promise.Payouts, func(p domain.PromisePayout) bool { return p.No == k.followUp })
+		return !includes(k.followUp)(*c.Promise)
 	}
 	stillReceived := func(p domain.PromisePayout) bool { return p.No == k.payout && p.Result == domain.ResultReceived }
 	return k.kind != domain.DisputeOther && slices.ContainsFunc(c.Promise.Payouts, stillReceived)
@@ -111,17 +141,21 @@ func (c *concluder) misdirection() string {
 	return ""
 }
 
-// payouts lists the payouts of the promise, if there are several.
+// payouts lists the payouts of the promise and its follow-ups, if there are several.
 func (c *concluder) payouts() (all facts) {
 	if c.Promise == nil {
 		all.add(c.of("replaces"), c.Replaces)
 		all.add(c.of("replaced_by"), c.ReplacedBy)
 		return all
 	}
-	if len(c.Promise.Payouts) == 1 {
+	payouts := slices.Clone(c.Promise.Payouts)
+	for _, followUp := range c.FollowUps {
+		payouts = append(payouts, followUp.Payouts...)
+	}
+	if len(payouts) == 1 {
 		return nil
 	}
-	for _, p := range c.Promise.Payouts {
+	for _, p := range payouts {
 		name := c.Say("replay.payout.other", "no", p.No)
 		if p.No == c.story.Payout {
 			name = c.Say("replay.payout.this", "no", p.No)
@@ -154,22 +188,27 @@ type promiseStep struct {
 }
 
 // stepsOfPromise returns the story's steps with the promise's further events, in order.
-func stepsOfPromise(s *replay.Story) (all []promiseStep) {
+func stepsOfPromise(s *replay.Story) []promiseStep {
+	return stepsOf(s, []replay.Promise{*cmp.Or(s.Promise, &replay.Promise{})})
+}
+
+func stepsOf(s *replay.Story, promises []replay.Promise) (all []promiseStep) {
 	for _, step := range s.Steps {
 		all = append(all, promiseStep{Step: step})
 	}
-	whole := cmp.Or(s.Promise, &replay.Promise{})
-	for _, e := range whole.Events {
-		step := promiseStep{Step: replay.Step{
-			Revision: e.Revision, Event: e.Event, Type: e.Type, Version: e.Version, By: e.By, Via: e.Via, Person: e.Person,
-			EffectiveAt: e.EffectiveAt, RecordedAt: e.RecordedAt, Said: e.Said,
-		}}
-		for _, p := range whole.Payouts {
-			if p.No == e.Payout && p.No != s.Payout {
-				step.payout = p
+	for _, whole := range promises {
+		for _, e := range whole.Events {
+			step := promiseStep{Step: replay.Step{
+				Revision: e.Revision, Event: e.Event, Type: e.Type, Version: e.Version, By: e.By, Via: e.Via, Person: e.Person,
+				EffectiveAt: e.EffectiveAt, RecordedAt: e.RecordedAt, Said: e.Said,
+			}}
+			for _, p := range whole.Payouts {
+				if p.No == e.Payout && p.No != s.Payout {
+					step.payout = p
+				}
 			}
+			all = append(all, step)
 		}
-		all = append(all, step)
 	}
 	slices.SortStableFunc(all, func(a, b promiseStep) int { return cmp.Compare(a.Revision, b.Revision) })
 	return all

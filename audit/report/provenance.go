@@ -125,7 +125,7 @@ func (c *concluder) recoveries() (all facts) {
 			corrected = d.Corrected.String()
 		}
 		all.add(c.of("recovery"), c.Say("replay.recovery.value", "money", d.Recovered.String(), "dispute", d.ID, "corrected", corrected,
-			"who", repayer, "reference", cmp.Or(d.BankReference, c.of("unrecorded"))))
+			"who", repayer, "reference", cmp.Or(d.BankReference, c.of("unrecorded")), "by", c.staff(d.Resolved)))
 	}
 	return all
 }

@@ -3,14 +3,11 @@
 package report
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/audit/replay"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/format/railtext"
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
@@ -28,6 +25,8 @@ type Options struct {
 	// Names shows the names of rails, providers and logins, and leaves out their IDs and the digests of files.
 	Names    bool
 	Merchant string // as it is shown; "" is its ID
+	// Partial says that the story comes from evidence without the merchant's other events. Nothing was replayed then.
+	Partial bool
 }
 
 // View is a story in words.
@@ -114,7 +113,11 @@ func Of(s *replay.Story, o Options) *View {
 		return v
 	}
 	v.Disputes, v.Warnings = lead.disputes(), lead.warnings()
-	if v.Decided = t.of("again"); !d.Again {
+	switch {
+	case o.Partial:
+	case d.Again:
+		v.Decided = t.of("again")
+	default:
 		v.Decided = t.of("otherwise")
 	}
 	for _, c := range d.Checks {
@@ -127,17 +130,7 @@ func Of(s *replay.Story, o Options) *View {
 		}
 		v.Checks = append(v.Checks, row)
 	}
-	for _, e := range stepsOfPromise(s) {
-		imported := isImported(s) && e.payout.No == ""
-		if imported && isSimulatedStep(e.Type) {
-			continue
-		}
-		told := step(&e, s, t, o)
-		if imported && isSimulatedOutcome(e.Type) {
-			told.What = t.Say("replay.imported.outcome", "state", told.State)
-		}
-		v.Steps = append(v.Steps, told)
-	}
+	v.Steps = lead.history()
 	return v
 }
 
@@ -147,61 +140,3 @@ type words struct{ *texts.Language }
 func (w words) of(name string) string { return w.Say("replay." + name) }
 
 const clock = "2006-01-02 15:04:05 -07:00"
-
-func step(e *promiseStep, s *replay.Story, t words, o Options) Step {
-	by := domain.ParseActor(e.By)
-	facts := explain.Facts{Type: e.Type, Actor: by}
-	if event, err := domain.Decode(e.Type, e.Version, e.Said); err == nil { // a later release's event has its name alone
-		facts = explain.FactsOf(event, by)
-		if c := e.After.Code; c != nil {
-			facts.Phone = c.Phone
-			if o.Phones[c.Phone] != "" {
-				facts.Phone = o.Phones[c.Phone]
-			}
-		}
-		facts.Money = cmp.Or(facts.Money, e.payout.Money)
-		if facts.Money.Currency == "" {
-			facts.Money, _ = domain.ParseMoney(s.Amount, s.Currency) // the ledger wrote it
-		}
-	}
-	if o.Names {
-		facts.Rail = railtext.Name(string(o.Lang), facts.Rail)
-		facts.Provider = railtext.SMSProvider(string(o.Lang), facts.Provider)
-		facts.Code = railtext.Code(string(o.Lang), facts.Code)
-		if attached, _ := domain.EventName(domain.FileAttached{}); e.Type == attached {
-			facts.Reference = ""
-		}
-	}
-	out := Step{
-		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), By: t.actor(&o, &replay.Act{By: e.By, Via: e.Via, Person: e.Person}), What: explain.Step(o.Lang, facts, o.Zone),
-		State: explain.Label(o.Lang, explain.State, string(e.After.State)), Revision: e.Revision, Type: e.Type, Event: e.Event,
-	}
-	if e.payout.No != "" {
-		out.What = t.Say("replay.line", "name", t.Say("replay.payout.other", "no", e.payout.No), "value", out.What)
-	}
-	move := func(name, before, after string) {
-		if before != after {
-			out.Moved = append(out.Moved, Move{name, before, after})
-		}
-	}
-	a, b := &e.Before, &e.After
-	move(t.of("available"), a.Wallet.Available, b.Wallet.Available)
-	move(t.of("held"), a.Wallet.Held, b.Wallet.Held)
-	move(t.of("paid"), a.Wallet.Paid, b.Wallet.Paid)
-	move(t.of("returned"), a.Wallet.Returned, b.Wallet.Returned)
-	move(t.of("owed"), a.Wallet.Owed, b.Wallet.Owed)
-	move(t.of("day"), usedBefore(a.Account.Day, b.Account.Day, s.Currency), b.Account.Day.Amount)
-	move(t.of("month"), usedBefore(a.Account.Month, b.Account.Month, s.Currency), b.Account.Month.Amount)
-	if a.Order != nil && b.Order != nil {
-		move(t.of("order"), a.Order.Amount, b.Order.Amount)
-	}
-	return out
-}
-
-// usedBefore is what a step found used of a quota. The first payout of a period finds the last period's total.
-func usedBefore(before, after replay.Used, currency domain.Currency) string {
-	if before.Period != after.Period {
-		return domain.Money{Currency: currency}.Amount()
-	}
-	return before.Amount
-}
