@@ -91,7 +91,7 @@ func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 		no := s.sendToCard("", order, amount, "6200000000000013", "PAID")
 		opened := s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "only one of two cups", "claimed", "18")
 		upheld := s.wang.confirmed(s.wang.act(opened.at, "uphold", "reason", "she is right"))
-		upheld.has(t, `id="pay-follow-up"`, english("replay.summary.rest.owed", "sentence", "."))
+		upheld.has(t, `id="pay-follow-up"`, english("replay.summary.rest.owed", "sentence", ".", "money", "¥18.00"))
 		s.wang.get(todoAddress).has(t, english("todo.dispute.rest"), "¥18.00")
 		s.wang.get(todoAddress).lacks(t, english("todo.dispute"))
 		return no, upheld

@@ -157,6 +157,9 @@ func (r *taskRow) describe(v *visit) {
 		if hasText("todo.expired." + r.Detail) {
 			r.Why = v.say("todo.expired." + r.Detail)
 		}
+		if rule := v.stoppingRule(r.StoppedBy); rule != "" {
+			r.Why = v.say("todo.stopped", "rule", rule)
+		}
 	case todo.Refund:
 		refunded, _ := showMoney(r.Money) // the API wrote both
 		compensated, _ := showMoney(r.Compensated)
@@ -176,6 +179,9 @@ func (r *taskRow) describe(v *visit) {
 		}
 		if r.Detail == domain.DisputeUnderpaid {
 			r.What = v.say("todo.dispute.rest")
+		}
+		if r.Detail == "unsettled" {
+			r.What = v.say("todo.dispute.unsettled")
 		}
 		if r.ID != "" {
 			r.Href = caseAddress(r.ID)

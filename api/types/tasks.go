@@ -50,6 +50,7 @@ type Task struct {
 
 	Status      string     `json:"status,omitempty" doc:"Current status of the payout"`
 	Unpaid      bool       `json:"unpaid,omitempty" doc:"Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed"`
+	StoppedBy   string     `json:"stopped_by,omitempty" doc:"For an expired payout, the rule that kept it from going on, if one did"`
 	Simulated   bool       `json:"simulated,omitempty" doc:"For an unpaid payout, whether it was only simulated. Pay it again only if a real customer was meant"`
 	Replaceable string     `json:"replaceable,omitempty" enum:"yes,at_risk" doc:"Same as a payout's replaceable"`
 	Replaces    string     `json:"replaces,omitempty" doc:"For an approval or a review, the payout that this one replaces"`

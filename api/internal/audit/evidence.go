@@ -134,9 +134,11 @@ func (s *Handlers) evidenceOf(ctx context.Context, merchant, payout string, whol
 	if of.Revisions, err = s.revisionsOf(ctx, &record); err != nil {
 		return nil, err
 	}
-	if of.Promise, err = s.promiseRevisions(ctx, &record); err != nil {
+	others, err := s.relatedTo(ctx, of.Stream, &record, of.Revisions)
+	if err != nil {
 		return nil, err
 	}
+	of.Promise, of.FollowUps = others.promise, others.followUps
 	from := evidence.Source{Store: s.Store, Past: s.Past, Signed: signed, Countersigned: s.Countersigned, Witnesses: s.Witnesses, Log: s.Log}
 	b, err := from.Bundle(ctx, of)
 	if errors.Is(err, evidence.ErrTooMany) {

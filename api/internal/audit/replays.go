@@ -126,12 +126,20 @@ func hideFrom(c *route.Call, story *replay.Story) error {
 	for i, step := range story.Steps {
 		story.Steps[i].Said = visible(step.Type, step.Said)
 	}
-	others := cmp.Or(story.Promise, &replay.Promise{})
-	for i, e := range others.Events {
-		others.Events[i].Said = visible(e.Type, e.Said)
+	hideIn := func(p *replay.Promise) {
+		for i, e := range p.Events {
+			p.Events[i].Said = visible(e.Type, e.Said)
+		}
+		if !c.May("list-breaks") {
+			p.Breaks = nil
+		}
+	}
+	hideIn(cmp.Or(story.Promise, &replay.Promise{}))
+	for i := range story.FollowUps {
+		hideIn(&story.FollowUps[i])
 	}
 	if !c.May("list-breaks") {
-		story.Breaks, others.Breaks = nil, nil
+		story.Breaks = nil
 	}
 	return errors.Join(errs...)
 }
@@ -174,11 +182,14 @@ func (s *Handlers) story(ctx context.Context, merchant, payout string) (*replay.
 	if err != nil {
 		return nil, record, err
 	}
-	events, err := s.promiseEvents(ctx, stream, &record)
+	others, err := s.relatedTo(ctx, stream, &record, revisions)
+	if err == nil {
+		err = story.AddPromise(others.events)
+	}
 	if err != nil {
 		return nil, record, err
 	}
-	return story, record, story.AddPromise(events)
+	return story, record, story.AddFollowUps(others.events)
 }
 
 // revisionsOf lists the events of a payout and of its breaks, ascending.
@@ -238,11 +249,32 @@ func (s *Handlers) moment(ctx context.Context, c *route.Call, name, text string,
 	if err != nil {
 		return nil, err
 	}
+	if err := s.adoptPolicyAt(ctx, m, at); err != nil {
+		return nil, err
+	}
 	moment := replay.MomentOf(m, at, zone)
 	if !c.May("list-findings") {
 		moment.Findings = nil
 	}
 	return &moment, nil
+}
+
+// adoptPolicyAt gives a past state the policy that would have decided a request at that time. A merchant's
+// stream learns of a new version only with its next command.
+func (s *Handlers) adoptPolicyAt(ctx context.Context, m *domain.Merchant, at time.Time) error {
+	for rec, err := range s.Store.ReadStream(ctx, domain.PlatformStream, 0, eventstore.ReadOptions{}) {
+		if err != nil {
+			return err
+		}
+		e, err := projections.Decode(rec)
+		if err != nil {
+			return err
+		}
+		if p, is := e.Body.(domain.PolicyPublished); is && p.Name == m.Profile.Policy && !e.EffectiveAt.After(at) {
+			m.Adopted = domain.PolicyAdopted(p)
+		}
+	}
+	return nil
 }
 
 func (s *Handlers) askWhatIf(ctx context.Context, c *route.Call, in *struct {

@@ -29,7 +29,7 @@ func (s *Router) admitOwner(r *http.Request, entry access.Entry, merchant string
 	}
 	platform := domain.Actor{Role: domain.RolePlatform}
 	c := &Call{
-		Principal: identity.Principal{Role: platform.Role, Person: domain.PersonOperator}, Actor: platform, Merchant: merchant, Owned: true, Interface: fromCLI,
+		Principal: identity.Principal{Role: platform.Role, Person: workflow.LocalPerson(r.Context())}, Actor: platform, Merchant: merchant, Owned: true, Interface: fromCLI,
 		Lang: language(r.Header.Get("Accept-Language")), RequestID: r.Header.Get(RequestHeader),
 	}
 	if text := r.Header.Get(ActorHeader); text != "" {

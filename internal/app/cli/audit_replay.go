@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -177,7 +178,10 @@ func tellReplay(a *call.Call, v *report.View, allChecks bool) error {
 	fmt.Fprintln(p.Out)
 	for _, e := range v.Steps {
 		fmt.Fprintf(p.Out, "  %s  %s\n", e.At.Format(time.DateTime), problem.OneLine(e.What))
-		moved := []string{e.State}
+		moved := []string{problem.OneLine(e.By)}
+		if e.State != "" { // another payout's step has none
+			moved = append(moved, e.State)
+		}
 		for _, m := range e.Moved {
 			moved = append(moved, m.Name+" "+m.Before+" → "+m.After)
 		}
@@ -228,6 +232,7 @@ func past(ctx context.Context, s *call.Session, at string) error {
 	if err != nil {
 		return err
 	}
+	slices.SortStableFunc(rows, func(a, b replay.Change) int { return cmp.Compare(authorityRank(a.What), authorityRank(b.What)) })
 	return print.Listing[replay.Change]{
 		Rows: print.Each(rows),
 		Columns: []print.Column[replay.Change]{
@@ -235,6 +240,22 @@ func past(ctx context.Context, s *call.Session, at string) error {
 			{Key: "value", Title: "value", Value: func(c replay.Change) string { return c.After }},
 		},
 	}.Show(&s.Call.Printer)
+}
+
+// authorityRank puts first what says who could pay how much.
+func authorityRank(what string) int {
+	isAccount := strings.HasPrefix(what, "accounts.") && !strings.Contains(what, ".used.")
+	switch {
+	case isAccount:
+		return 0
+	case what == "sms_exemption", what == "policy":
+		return 1
+	case strings.HasPrefix(what, "limits.reason_labels"):
+		return 4
+	case strings.HasPrefix(what, "limits."):
+		return 2
+	}
+	return 3
 }
 
 func pastChanges(ctx context.Context, s *call.Session, from, to string) error {

@@ -127,7 +127,7 @@ func (a *app) showVerdict(b *bundle.Bundle, c *bundle.Checked) error {
 	fmt.Fprintf(&w, "✓ %s\n\n", a.Words.Say("evidence.good"))
 	if s := c.Story.Story; s != nil {
 		zone, _ := time.LoadLocation(s.Zone) // it was loaded to derive the history
-		printConclusion(&w, report.Of(s, report.Options{Lang: a.Lang(), Zone: zone}))
+		printConclusion(&w, report.Of(s, report.Options{Lang: a.Lang(), Zone: zone, Partial: !c.Whole}))
 	}
 	fmt.Fprintln(&w, a.Words.Say("evidence.proven"))
 	for _, line := range proven {

@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/inprocess"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 	"github.com/amends-ledger/amends/rails"
@@ -33,8 +34,11 @@ func (o *Options) fetchStatements(s *Service, api http.Handler) error {
 	if len(billers) == 0 {
 		return nil
 	}
+	asJob := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		api.ServeHTTP(w, r.WithContext(workflow.WithJob(r.Context(), "statements")))
+	})
 	c, err := client.New("http://localhost", client.Options{
-		Transport: &inprocess.Transport{Handler: api, Log: slog.Default()}, Patience: importTimeout, TryTimeout: importTimeout, Tries: 1, MaxAnswer: 1 << 30,
+		Transport: &inprocess.Transport{Handler: asJob, Log: slog.Default()}, Patience: importTimeout, TryTimeout: importTimeout, Tries: 1, MaxAnswer: 1 << 30,
 	})
 	if err != nil {
 		return err

@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -90,22 +93,41 @@ func (s *Lister) unpaidTask(ctx context.Context, r *records.Record) (task types.
 	case domain.Paid:
 		task.Kind = Misdirected
 	case domain.Expired:
-		task.Detail, err = s.expiredIn(ctx, r)
+		task.Detail, task.StoppedBy, err = s.expiredIn(ctx, r)
 	}
 	return task, err
 }
 
-// expiredIn is the status in which a payout expired.
-func (s *Lister) expiredIn(ctx context.Context, r *records.Record) (string, error) {
+// expiredIn returns the status in which a payout expired, and the rule that had kept it there, if any.
+func (s *Lister) expiredIn(ctx context.Context, r *records.Record) (status, stoppedBy string, err error) {
 	story, err := records.Show(ctx, s.Views, r.Merchant, r.Payout)
-	var details records.Details
+	if err != nil {
+		return "", "", err
+	}
 	for _, step := range story.Steps {
-		if step.Type == domain.TypeName(domain.PayoutExpired{}) {
-			err = json.Unmarshal([]byte(step.Details), &details)
+		var details records.Details
+		if err := json.Unmarshal([]byte(cmp.Or(step.Details, "{}")), &details); err != nil {
+			return "", "", err
+		}
+		obstacles := promise.Obstacles(details.Failures)
+		isAttempt := step.Type == heldBackType || slices.Contains(stepsToGoOn, details.Command)
+		switch {
+		case step.Type == domain.TypeName(domain.PayoutExpired{}):
+			return details.State, stoppedBy, nil
+		case isAttempt && len(obstacles) > 0:
+			stoppedBy = string(obstacles[0].Rule)
+		case slices.Contains(progressTypes, step.Type):
+			stoppedBy = ""
 		}
 	}
-	return details.State, err
+	return "", "", nil
 }
+
+var (
+	heldBackType  = domain.TypeName(domain.PayoutHeldBack{})
+	progressTypes = eventtypes.Of(domain.SMSConfirmed{}, domain.PayoutApproved{}, domain.PayoutAuthorized{}, domain.PayoutClaimed{})
+	stepsToGoOn   = []string{domain.CommandName(domain.ConfirmSMS{}), domain.CommandName(domain.ApprovePayout{}), domain.CommandName(domain.ClaimPayout{})}
+)
 
 // tasksOfDecisions tells the caller which of their payouts somebody else has rejected or cancelled
 // lately, until they are requested again. If the owner pays less instead, it says how much.
