@@ -34,6 +34,7 @@ const (
 	typeRequested = "io.amends.PayoutRequested.v1"
 	typePaid      = "io.amends.PayoutPaid.v1"
 	typeReturned  = "io.amends.PayoutReturned.v1"
+	typeVoided    = "io.amends.PayoutVoided.v1"
 	typeReversed  = "io.amends.ReturnReversed.v1"
 	typeFailed    = "io.amends.PayoutFailed.v1"
 	typeCancelled = "io.amends.PayoutCancelled.v1"

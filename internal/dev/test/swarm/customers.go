@@ -152,7 +152,7 @@ func (w *world) checkCustomers(s *shop) {
 
 // checkCustomer judges one promise by what the customer holds according to the banks.
 func (w *world) checkCustomer(attempts []*request, shown inbox) {
-	accepted := slices.DeleteFunc(slices.Clone(attempts), func(r *request) bool { return r.No == "" })
+	accepted := slices.DeleteFunc(slices.Clone(attempts), func(r *request) bool { return r.No == "" || r.voided })
 	held := slices.DeleteFunc(slices.Clone(accepted), func(r *request) bool { return !bankPaid(r) })
 	listed, listedUnpaid := shown.lists(accepted)
 	some := func(is func(*request) bool) bool { return slices.ContainsFunc(attempts, is) }

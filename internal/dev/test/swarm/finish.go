@@ -37,6 +37,7 @@ func (w *world) finish() {
 	}
 	w.tryCredits(w.shops[0])
 	w.reconcileBank(w.shops[0].bank)
+	w.checkReplays()
 	if report, ok := w.cli("fsck"); !ok {
 		w.broke(booksAgree, nil, "fsck fails", "%s", report)
 	}

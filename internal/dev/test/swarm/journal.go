@@ -29,9 +29,6 @@ func (w *world) postingsOf(s *shop) map[posting]int {
 		if r.order.shop != s || mayBeUnbooked(r) && r.Status != "RETURNED" {
 			continue
 		}
-		if r.Status == "PAID" && r.Rail == "sandbox" { // kept by going live in place
-			all[posting{paidAccount, r.Rail, -r.amount}]++
-		}
 		for _, p := range r.payments {
 			all[posting{paidAccount, p.from.bank.rail, -p.Amount}]++
 		}

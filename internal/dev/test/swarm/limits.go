@@ -62,6 +62,7 @@ type usage struct {
 	at          time.Time // when the ledger accepted it
 	reserved    bool
 	cameBack    bool
+	voided      bool // as a test
 	misdirected bool // a case found that it went to a stranger
 	exceeds     []excess
 }
@@ -88,6 +89,8 @@ func (w *world) count(r *request, e event) {
 		}
 	case typeFailed, typeCancelled, typeRejected, typeExpired:
 		r.reserved = false
+	case typeVoided:
+		r.reserved, r.voided = false, true
 	case typeReturned:
 		r.cameBack = true
 	case typeReversed:

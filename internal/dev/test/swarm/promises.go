@@ -20,6 +20,7 @@ const (
 	voidStaysVoid   promise = "nothing withdrawn or simulated moves money"
 	consumersAgree  promise = "a consumer that follows the manual has the bank's sums"
 	readsAreCurrent promise = "reads show acknowledged writes"
+	replaysAreTrue  promise = "replays and evidence say what the ledger knows"
 	pagesOpen       promise = "no page that is offered is an error"
 	causeIsNamed    promise = "whenever a valid payout cannot be paid for long, Health names a cause"
 	keepsWorking    promise = "documented steps work, and a valid payout is paid"

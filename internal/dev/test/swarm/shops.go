@@ -67,6 +67,7 @@ func (w *world) changeExemption() {
 	s := w.someShop(isRunning)
 	w.setExemption(s, pick[cents](w.dice, 0, 8_00, 20_00))
 	w.note("%s", s.exemption)
+	w.sampleLimits(s)
 }
 
 // stoppage is a way to stop a shop's payouts, and to undo that.
@@ -179,9 +180,11 @@ func (w *world) publish(p *policy) {
 }
 
 func (w *world) changePolicy() {
-	p := pick(w.dice, w.shops...).policy
-	w.drawKey(p, pick(w.dice, slices.Sorted(maps.Keys(policyChoices))...))
-	w.publish(p)
+	s := pick(w.dice, w.shops...)
+	w.sampleLimits(s)
+	w.drawKey(s.policy, pick(w.dice, slices.Sorted(maps.Keys(policyChoices))...))
+	w.publish(s.policy)
+	w.sampleLimits(s)
 }
 
 func (w *world) changePayeeSource() {

@@ -30,6 +30,7 @@ type world struct {
 	used     map[*action]int
 
 	server, replaced *server
+	moments          []sampled
 	calendar         calendar
 	banks            []*bank // the first is behind the first default rail
 	bucket           *bucket
