@@ -119,7 +119,7 @@ components:
           maxLength: 256
           type: string
         action:
-          description: See the event AccessChanged
+          description: See the event AccessChanged. For a change of authority, the type of its event
           examples:
             - token_revoked
           maxLength: 64
@@ -139,7 +139,7 @@ components:
           maxLength: 256
           type: string
         interface:
-          description: console, api or cli
+          description: console, api or cli; empty for a change of authority
           type: string
         login:
           description: Person ID of the login that is affected
@@ -152,11 +152,14 @@ components:
           description: Stable ID of the human or credential behind the actor
           type: string
         revision:
-          description: Revision of the event in the stream access
+          description: Revision of the event in its stream
           format: int64
           type: integer
         role:
           maxLength: 64
+          type: string
+        summary:
+          description: For a change of authority, what changed, in the language of the request
           type: string
         via:
           description: Platform account that acted on behalf of the actor
@@ -236,7 +239,7 @@ components:
           maxLength: 256
           type: string
         action:
-          description: See the event AccessChanged
+          description: See the event AccessChanged. For a change of authority, the type of its event
           examples:
             - token_revoked
           maxLength: 64
@@ -321,6 +324,7 @@ components:
         role:
           enum:
             - auditor
+            - viewer
             - finance
             - platform
             - owner
@@ -1693,6 +1697,7 @@ components:
             - agent
             - platform
             - auditor
+            - viewer
             - finance
             - processor
           type: string
@@ -3193,7 +3198,7 @@ components:
             - platform
           type: string
         state:
-          description: "unsettled: resolved, but the follow-up payout came back and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"
+          description: "unsettled: resolved, but the follow-up payout came back, has been neither replaced nor closed, and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"
           enum:
             - open
             - resolved
@@ -3316,7 +3321,7 @@ components:
             - platform
           type: string
         state:
-          description: "unsettled: resolved, but the follow-up payout came back and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"
+          description: "unsettled: resolved, but the follow-up payout came back, has been neither replaced nor closed, and no case has been opened since; or, without follow_up, the rest of an underpayment is still owed"
           enum:
             - open
             - resolved
@@ -4624,6 +4629,16 @@ components:
           type: string
         filter:
           description: Filters of the export request. Omitted if they identify a customer
+        first_day:
+          description: First local day that the rows cover, if the request has a start
+          examples:
+            - "2026-03-01"
+          type: string
+        last_day:
+          description: Last local day that the rows cover, if the request has an end
+          examples:
+            - "2026-03-31"
+          type: string
         ledger:
           description: Identifies the ledger that produced the export
           type: string
@@ -5785,6 +5800,7 @@ components:
             - agent
             - owner
             - auditor
+            - viewer
             - platform
           type: string
       required:
@@ -10002,6 +10018,9 @@ components:
           description: Incorrect attempts after which the payout is locked until a new code is requested.
           format: int64
           type: integer
+        supervisor_approval_max:
+          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. With this key, a supervisor whose quota is disabled cannot approve either.
+          type: string
         typed_orders:
           description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
           type: boolean
@@ -10508,6 +10527,9 @@ components:
           type: string
         status:
           description: Current status of the payout
+          type: string
+        stopped_by:
+          description: For an expired payout, the rule that kept it from going on, if one did
           type: string
         unpaid:
           description: Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed
@@ -14549,6 +14571,9 @@ components:
           description: Incorrect attempts after which the payout is locked until a new code is requested.
           format: int64
           type: integer
+        supervisor_approval_max:
+          $ref: "#/components/schemas/StoredMoney"
+          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. With this key, a supervisor whose quota is disabled cannot approve either.
         typed_orders:
           description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
           type: boolean
@@ -14917,6 +14942,9 @@ components:
           type: string
         status:
           description: Current status of the payout
+          type: string
+        stopped_by:
+          description: For an expired payout, the rule that kept it from going on, if one did
           type: string
         unpaid:
           description: Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed
@@ -16662,7 +16690,7 @@ paths:
       x-roles: []
   /v1/access-changes:
     get:
-      description: Changes of logins, roles, tokens and second factors, newest first.
+      description: Changes of logins, roles, tokens and second factors, or of who may pay how much. Newest first.
       operationId: list-all-access-changes
       parameters:
         - description: The next value of the previous page
@@ -16683,6 +16711,17 @@ paths:
             maximum: 200
             minimum: 1
             type: integer
+        - description: authority lists the changes of agents, permissions, quotas, SMS exemptions and policies instead
+          explode: false
+          in: query
+          name: of
+          schema:
+            default: logins
+            description: authority lists the changes of agents, permissions, quotas, SMS exemptions and policies instead
+            enum:
+              - logins
+              - authority
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -16723,9 +16762,12 @@ paths:
       summary: List all access changes
       tags:
         - users
+      x-abilities:
+        - read-evidence
       x-roles:
         - platform
         - auditor
+        - viewer
     post:
       description: Used by amends token and amends totp, which change the stores themselves.
       operationId: record-access-change
@@ -16828,6 +16870,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
   /v1/audit/checkpoints:
@@ -16875,11 +16918,14 @@ paths:
       summary: Retrieve the latest signed checkpoint
       tags:
         - audit
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
   /v1/audit/consistency:
@@ -16939,11 +16985,14 @@ paths:
       summary: Retrieve a consistency proof from an earlier checkpoint
       tags:
         - audit
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
   /v1/audit/sample:
@@ -17035,9 +17084,12 @@ paths:
       summary: Select a verifiable random sample of payouts
       tags:
         - audit
+      x-abilities:
+        - read-evidence
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/backfills:
     post:
@@ -17182,6 +17234,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/bank-reconciliation/decisions:
     post:
@@ -17430,6 +17483,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
   /v1/checkup:
@@ -17916,6 +17970,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/funds:
     get:
@@ -17964,6 +18019,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/funds:check:
     post:
@@ -18060,6 +18116,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/invitations:accept:
     post:
@@ -18261,6 +18318,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/members:
     get:
@@ -18313,6 +18371,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
     post:
       description: The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. So a new link also replaces a forgotten password.
       operationId: invite-platform-member
@@ -18528,6 +18587,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}:
     get:
@@ -18593,12 +18653,14 @@ paths:
         - write-orders
         - request-payouts
         - read-records
+        - read-evidence
       x-permission: view
       x-roles:
         - owner
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     patch:
       operationId: change-merchant
@@ -18784,7 +18846,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/access-changes:
     get:
-      description: Changes of logins, roles, tokens and second factors, newest first.
+      description: Changes of logins, roles, tokens and second factors, or of who may pay how much. Newest first.
       operationId: list-access-changes
       parameters:
         - description: Merchant ID
@@ -18815,6 +18877,17 @@ paths:
             maximum: 200
             minimum: 1
             type: integer
+        - description: authority lists the changes of agents, permissions, quotas, SMS exemptions and policies instead
+          explode: false
+          in: query
+          name: of
+          schema:
+            default: logins
+            description: authority lists the changes of agents, permissions, quotas, SMS exemptions and policies instead
+            enum:
+              - logins
+              - authority
+            type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
@@ -18860,10 +18933,13 @@ paths:
       summary: List a merchant's access changes
       tags:
         - users
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - platform
         - auditor
+        - viewer
   /v1/merchants/{merchant}/agents:
     get:
       operationId: list-agents
@@ -18931,6 +19007,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: |-
@@ -19389,6 +19466,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/breaks:
     get:
@@ -19449,10 +19527,13 @@ paths:
       summary: List open reconciliation breaks
       tags:
         - statements
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/breaks/{break}:close:
     post:
@@ -19667,6 +19748,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/customer-marks:
     get:
@@ -19752,6 +19834,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: Each payout to a marked customer needs approval, including those that are not yet authorized. The log records the customer's pseudonym and the order number. The mark also holds if the customer is erased and orders again.
@@ -19986,6 +20069,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/disputes:
     get:
@@ -20118,10 +20202,13 @@ paths:
       summary: List disputes
       tags:
         - disputes
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/disputes/{dispute}:
     get:
@@ -20206,10 +20293,13 @@ paths:
       summary: Get a dispute with its history
       tags:
         - disputes
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/disputes/{dispute}/document:
     get:
@@ -20303,10 +20393,13 @@ paths:
       summary: Get a dispute's printable case file, or the customer's copy
       tags:
         - disputes
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/events:
     get:
@@ -20453,6 +20546,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/exports:
     get:
@@ -20521,6 +20615,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: "Poll the export until it is done; the file is then available for 24 hours. For incremental exports, pass the manifest's position as after: no change is skipped or duplicated. The nodes of a cluster share exports; a single server loses them on restart."
@@ -20593,6 +20688,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/exports/{export}:
     get:
@@ -20669,6 +20765,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/exports/{export}/file:
     get:
@@ -20792,6 +20889,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/findings:
     get:
@@ -20852,10 +20950,13 @@ paths:
       summary: List open audit findings
       tags:
         - audit
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
     post:
       operationId: raise-finding
@@ -21286,6 +21387,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
     post:
       description: An owner can invite agents and finance staff. The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. So a new link also replaces a forgotten password.
       operationId: invite-member
@@ -21748,6 +21850,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: "Applies put-order to each order atomically, or merges it with the stored order. With - as the merchant, the orders are available to every merchant. An owner needs the platform's permission: see set-order-uploads. A higher refunded amount on an order that has payouts raises a warning."
@@ -21910,6 +22013,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     put:
       description: |-
@@ -22596,6 +22700,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/owner-login:
     post:
@@ -22870,12 +22975,15 @@ paths:
       summary: Retrieve a merchant's state at a point in time
       tags:
         - audit
+      x-abilities:
+        - read-evidence
       x-permission: view
       x-roles:
         - owner
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/payouts:
     get:
@@ -23245,6 +23353,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: |-
@@ -23452,6 +23561,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/attachments:
     get:
@@ -23545,6 +23655,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: The body is a PNG, JPEG, GIF or WebP image or a PDF of at most 5 MiB; its type is detected from the content. The merchant's staff can attach 20 files and 16 MiB to a payout, and so can the platform and auditors. An agent can attach only to its own payouts. Attaching the same file again adds no second copy; the latest upload decides whether the customer may see it.
@@ -23823,6 +23934,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/claim-link:
     get:
@@ -24298,6 +24410,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/evidence:
     get:
@@ -24406,10 +24519,13 @@ paths:
       summary: Download a payout's evidence file
       tags:
         - audit
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/evidence:reveal:
     post:
@@ -24682,12 +24798,15 @@ paths:
       summary: Replay a payout's decisions step by step
       tags:
         - audit
+      x-abilities:
+        - read-evidence
       x-permission: view
       x-roles:
         - owner
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/sandbox-code:
     get:
@@ -26860,6 +26979,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/quota-uses:
     get:
@@ -27017,6 +27137,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/quotas:
     get:
@@ -27120,6 +27241,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/quotas/{agent}:
     delete:
@@ -27308,6 +27430,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     patch:
       operationId: change-quota
@@ -27743,6 +27866,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/refusals:
     get:
@@ -27916,6 +28040,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/reinstatement:
     post:
@@ -28059,6 +28184,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/sandbox/statement:
     get:
@@ -28124,6 +28250,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/seals:
     post:
@@ -28659,6 +28786,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     put:
       description: |-
@@ -29072,6 +29200,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     put:
       description: Payouts up to this amount skip SMS confirmation, within the limit that the policy sets. Zero disables the exemption. SMS confirmation itself cannot be disabled.
@@ -29225,6 +29354,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: All lines for a payout are evaluated together. If they show that the money was sent, the payout becomes paid, even if it was recorded as failed. Each discrepancy opens one break, however many statements contain the line. A payout that was paid in the period but has no line also opens a break.
@@ -29533,6 +29663,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/suspension:
     post:
@@ -29688,6 +29819,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/wallet:
     get:
@@ -29799,6 +29931,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/wallet/adjustments:
     post:
@@ -30063,6 +30196,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
     post:
       operationId: record-arrears
@@ -30523,6 +30657,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/wallet/holds:
     get:
@@ -30626,6 +30761,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/wallet/period:
     get:
@@ -30748,6 +30884,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/wallet/reversals:
     post:
@@ -30896,6 +31033,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: |-
@@ -31126,6 +31264,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
     put:
       description: Pending events are sent immediately.
@@ -31289,6 +31428,7 @@ paths:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/merchants/{merchant}/webhooks/{webhook}:renew:
     post:
@@ -31603,10 +31743,13 @@ paths:
       summary: Simulate decisions under a different policy
       tags:
         - audit
+      x-abilities:
+        - read-evidence
       x-roles:
         - owner
         - platform
         - auditor
+        - viewer
         - finance
   /v1/notifications:
     get:
@@ -31749,6 +31892,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
   /v1/policies:
@@ -31798,6 +31942,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/policies/{policy}:
     get:
@@ -31856,6 +32001,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
     put:
@@ -32008,6 +32154,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/projections:
     get:
@@ -32056,6 +32203,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/projections/{view}:rebuild:
     post:
@@ -32162,6 +32310,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/rails:
     get:
@@ -32217,6 +32366,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/rails/payments/{payout}:cancel:
     post:
@@ -32342,6 +32492,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
     post:
       operationId: order-rail-fault
@@ -32609,6 +32760,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/recommended-settings:decide:
     post:
@@ -32707,6 +32859,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/recovery-key:
     post:
@@ -32877,6 +33030,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
     post:
@@ -32973,6 +33127,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
   /v1/sessions:switch:
@@ -33030,6 +33185,7 @@ paths:
         - agent
         - platform
         - auditor
+        - viewer
         - finance
         - processor
   /v1/setup:
@@ -33146,6 +33302,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/sms:test:
     post:
@@ -33299,6 +33456,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/statement-files:
     get:
@@ -33347,6 +33505,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
     post:
       description: Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing. If the file gives an assigned credit the number of another payout, the assignment is undone.
@@ -33491,6 +33650,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
         - finance
   /v1/tokens:
     get:
@@ -33543,6 +33703,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - viewer
     post:
       description: The token is returned only once. The merchant, owner or agent that it names must exist.
       operationId: issue-token

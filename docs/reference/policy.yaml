@@ -146,6 +146,11 @@ approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 # the code is sent after the approval.
 # code_before_approval: true
 
+# A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the
+# owner decides. With this key, a supervisor whose quota is disabled cannot approve either.
+# Default: omitted. Why: a supervisor is an agent, and could otherwise approve any amount unseen.
+# supervisor_approval_max: "500.00"
+
 # When an owner whose login also administers the ledger confirms their own request with an SMS code
 # in place of an approval: never, sole_merchant (while that login owns every merchant) or always.
 # The record says that no second person approved. Defaults to never.
