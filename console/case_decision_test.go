@@ -100,7 +100,7 @@ func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 	s.wang.get(Root+"/pay?order=r1&case="+domain.DisputeID(no, 1)).has(t, `id="follows"`)
 	rest := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("18.00"), Reason: "quality", Earlier: no, PayeeOf: no}, "PAID")
 	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
-	s.wang.get(upheld.at).has(t, "¥18.00 was sent (payout "+rest)
+	s.wang.get(upheld.at).has(t, "Follow-up "+rest, "the customer received ¥18.00")
 
 	_, upheld = uphold("r2", "3.00")
 	s.wang.confirmed(s.wang.pressOn(upheld, "close_rest", "close_why", "a voucher")).lacks(t, `id="close-rest"`, `id="pay-follow-up"`)

@@ -57,7 +57,7 @@ func OpenAlone(m *domain.Merchant, payout string, next []eventstore.Recorded) (*
 		ID: m.ID, Rev: m.Rev, At: m.At, Registered: m.Registered, Profile: m.Profile, Invited: m.Invited, Agreement: m.Agreement,
 		Service: m.Service, Suspension: m.Suspension, Adopted: m.Adopted, Exemption: m.Exemption, CoverLimit: m.CoverLimit,
 		ExemptsTyped: m.ExemptsTyped, Owner: *withoutOtherPayouts(&m.Owner, next), Agents: maps.Clone(few.Agents),
-		Wallet: m.Wallet, Arrears: m.Arrears, MerchantDay: m.MerchantDay, OpenPayouts: m.OpenPayouts, Corrected: m.Corrected,
+		Wallet: m.Wallet, Arrears: m.Arrears, MerchantDay: m.MerchantDay, OpenPayouts: m.OpenPayouts, Corrected: m.Corrected, Gap: m.Gap,
 		Payouts: map[string]*domain.Payout{}, Orders: map[string]*domain.Order{}, Customers: map[string]*domain.Customer{},
 		Disputes: map[string]*domain.PayoutDisputes{},
 	}
