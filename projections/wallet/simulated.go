@@ -207,7 +207,8 @@ func simulatedBefore(r *projections.Reader, merchant string, span projections.Sp
 		start = maps.Clone(end)
 		err = subtractLater(start, EntryFilter{From: span.From, LocalFrom: span.LocalFrom})
 	}
-	if hasEnd := !span.To.IsZero() || span.LocalTo != ""; hasEnd && err == nil {
+	hasEnd := !span.To.IsZero() || span.LocalTo != ""
+	if hasEnd && err == nil {
 		err = subtractLater(end, EntryFilter{From: span.To, LocalFrom: span.LocalTo})
 	}
 	return start, end, err

@@ -14,7 +14,7 @@ import (
 func TestSettingsLeadFromTheFirstDefaultsToTheCurrent(t *testing.T) {
 	got, _ := withSettings(domain.DefaultPolicy("CNY"), Names())
 	want := defaults.Policy("CNY")
-	defaults.SetSupervisorLimit(&want) // a new shop has it, but not the released template
+	defaults.SetSupervisorLimit(&want)              // a new shop has it, but not the released template
 	delete(want.ReasonLabels, want.AllowanceReason) // a reason without a label is translated
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-new set-up +upgraded):\n%s", diff)

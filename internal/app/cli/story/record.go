@@ -59,7 +59,8 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 		label = print.Reason(c.Words, r.Reason)
 	}
 	simulated := ""
-	if (r.Simulated || r.Voided) && c.Format == print.AsTable {
+	movedNothing := r.Simulated || r.Voided
+	if movedNothing && c.Format == print.AsTable {
 		mark := "named.simulated"
 		if r.Imported && !r.Voided {
 			mark = "named.imported"
