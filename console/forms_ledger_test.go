@@ -14,6 +14,8 @@ import (
 	"testing/fstest"
 	"time"
 
+	"github.com/google/uuid"
+
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
@@ -21,6 +23,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -152,8 +155,18 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 	s.site = newSiteWith(t, func(o *api.Options) {
 		o.Upkeep.DemoRail, o.ClaimURL, s.ledger = nil, testClaimURL, o.Ledger
 		withProviders(o, &fakeMessaging{})
-		o.Upkeep.Health = func(context.Context) (types.Health, error) { // the conditions that have a button
-			return types.Health{Conditions: []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}, {Name: "settings_recommended"}, {Name: "limits_missing", Subject: "standard"}}}, nil
+		o.Upkeep.Health = func(ctx context.Context) (types.Health, error) { // the conditions that have a button
+			all := []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}, {Name: "settings_recommended"}, {Name: "limits_missing", Subject: "standard"}}
+			registered, err := workflow.Registered(ctx, s.ledger, "m1")
+			if registered {
+				all = append(all, types.Condition{Name: "merchant_without_rail", Subject: "m1"}, types.Condition{Name: "tests_not_voided", Subject: "m1"})
+			}
+			return types.Health{Conditions: all}, err
+		}
+		o.Upkeep.VoidTests = func(ctx context.Context, by ledger.Request) (int, error) { // like a node, it records something only once
+			by.Key, by.Command = "void", domain.VoidPayout{Payout: domain.PayoutNo(uuid.Nil)}
+			_, err := s.ledger.Do(ctx, by)
+			return 0, err
 		}
 	}, func(o *Options) { o.API = s.intercept(o.API) })
 	files, _ := markedTemplates(t)

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/projections/records"
@@ -125,5 +126,25 @@ func TestFirstLiveRevision(t *testing.T) {
 			}
 			log.add("shop", requested("c", "api"))
 		}
+	}
+}
+
+func TestEarliestBoundaryIsFirst(t *testing.T) {
+	t.Parallel()
+	var p providers
+	p.noteBoundary("later", boundary{position: 9})
+	p.noteBoundary("earlier", boundary{position: 4})
+	if p.first != 4 {
+		t.Errorf("the first boundary is at %d", p.first)
+	}
+}
+
+func TestRefusedReversalDoesNotStopGoingLive(t *testing.T) {
+	t.Parallel()
+	l := must(ledger.Open(t.Context(), ledger.Options{Store: newWrittenLog("shop"), Codes: noCodes{}}))
+	defer l.Close()
+	neverBooked := []domain.ReverseAdjustment{{Category: domain.AdjustOverpayment, Money: yuan(1), Reference: "s-B1"}}
+	if err := reverse(t.Context(), l, byPlatform("shop"), neverBooked); err != nil {
+		t.Error(err)
 	}
 }

@@ -58,7 +58,9 @@ func reverse(ctx context.Context, to *ledger.Ledger, by ledger.Request, differen
 	for _, c := range slices.Backward(differences) {
 		by.Key, by.Command = workflow.KeyOrNew(""), c
 		_, err := workflow.Do(ctx, to, by)
-		if _, refused := errors.AsType[*workflow.Refused](err); refused {
+		_, refused := errors.AsType[*workflow.Refused](err)
+		_, invalid := errors.AsType[*domain.Invalid](err)
+		if refused || invalid {
 			slog.Warn("going live: a difference of the sandbox stays booked", "merchant", by.Merchant, "break", c.Reference, "error", err)
 		} else if err != nil {
 			return fmt.Errorf("reverse the difference of break %s: %w", c.Reference, err)
