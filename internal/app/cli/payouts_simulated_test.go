@@ -13,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
-// Tables mark what the sandbox paid once the ledger is live. Output for scripts stays as it is.
+// Tables mark a voided test once the ledger is live. Output for scripts stays as it is.
 func TestSimulatedPayoutIsMarked(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: opens a ledger many times")
@@ -31,7 +31,7 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 	}
 	check := func(marked bool, args ...string) {
 		t.Helper()
-		if out := run(args...); !strings.Contains(out, "PAID") || strings.Contains(out, "PAID (simulated)") != marked {
+		if out := run(args...); !strings.Contains(out, "5.00") || strings.Contains(out, "CANCELLED (simulated)") != marked {
 			t.Errorf("%v: want marked = %t, got\n%s", args, marked, out)
 		}
 	}
