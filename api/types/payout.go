@@ -106,7 +106,7 @@ type Event struct {
 	RecordedAt  *time.Time      `json:"recorded_at,omitempty"`
 	Actor       string          `json:"actor,omitempty" example:"agent/amy"`
 	Via         string          `json:"via,omitempty" example:"platform/back-office" doc:"Platform account that sent the command on behalf of the actor, with Amends-Actor"`
-	Person      string          `json:"person,omitempty" example:"login:k3v7q2m5x4c6b2n7d5f3h6j2" doc:"Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"`
+	Person      string          `json:"person,omitempty" example:"login:k3v7q2m5x4c6b2n7d5f3h6j2" doc:"Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID, job:NAME or operator"`
 	Credential  string          `json:"credential,omitempty" example:"token operator platform" doc:"Present if somebody else gave the actor this access: the kind (reset, reinvited or token), their person ID and their actor, separated by spaces"`
 	Data        json.RawMessage `json:"data" doc:"Event payload, as stored"`
 	Payout      *EventPayout    `json:"payout,omitempty" doc:"The payout that the event is about. Present in event feeds"`

@@ -1821,7 +1821,7 @@ components:
           $ref: "#/components/schemas/EventPayout"
           description: The payout that the event is about. Present in event feeds
         person:
-          description: "Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"
+          description: "Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID, job:NAME or operator"
           examples:
             - login:k3v7q2m5x4c6b2n7d5f3h6j2
           type: string
@@ -4378,7 +4378,7 @@ components:
           $ref: "#/components/schemas/EventPayout"
           description: The payout that the event is about. Present in event feeds
         person:
-          description: "Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"
+          description: "Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID, job:NAME or operator"
           examples:
             - login:k3v7q2m5x4c6b2n7d5f3h6j2
           type: string

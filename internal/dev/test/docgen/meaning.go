@@ -134,7 +134,7 @@ var special = map[string]string{
 	"wireMeta.effective_at":              "business time, used for windows, quota days and expiry; never decreases within a merchant",
 	"wireMeta.actor":                     "who issued the command: `role` or `role/account`",
 	"wireMeta.via":                       "the platform account that sent the command on behalf of the actor, with `Amends-Actor`",
-	"wireMeta.person":                    "stable ID of the human or credential behind the actor: `login:ID`, `idp:ID`, `token:ID` or `operator`",
+	"wireMeta.person":                    "stable ID of the human or credential behind the actor: `login:ID`, `idp:ID`, `token:ID`, `job:NAME` or `operator`",
 	"wireMeta.credential":                "present if somebody else gave the actor this access: the kind (`reset`, `reinvited` or `token`), their person ID and their actor, separated by spaces",
 	"wireMeta.key":                       "the command's idempotency key; only on its first event",
 	"wireMeta.fingerprint":               "keyed hash of the command without its SMS code; only on its first event",
