@@ -16,7 +16,7 @@ type ApprovalRights struct {
 // for Decide.
 func (m *Merchant) ApprovalRights(p *Payout, meta Meta, administrator string, policy *PolicyPublished) ApprovalRights {
 	m = m.underPolicy(policy)
-	_, failures := m.approvalOf(p.No, meta)
+	_, failures := m.approvalOf(p.No, meta, nil)
 	if failures != nil || p.State != AwaitingApproval {
 		return ApprovalRights{}
 	}

@@ -87,7 +87,7 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
 		return nil, err
 	}
-	p, failures := m.approvalOf(c.Payout, meta)
+	p, failures := m.approvalOf(c.Payout, meta, c.Order)
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
@@ -146,7 +146,7 @@ func (c RejectPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
 		return nil, err
 	}
-	p, failures := m.approvalOf(c.Payout, meta)
+	p, failures := m.approvalOf(c.Payout, meta, c.Order)
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
@@ -160,7 +160,7 @@ func (c RejectPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 }
 
 // approvalOf is the payout to be approved, or why the command is refused.
-func (m *Merchant) approvalOf(payout string, meta Meta) (*Payout, []Failure) {
+func (m *Merchant) approvalOf(payout string, meta Meta, order *OrderFacts) (*Payout, []Failure) {
 	p, failures := m.payout(payout)
 	if failures != nil {
 		return nil, failures
@@ -169,7 +169,7 @@ func (m *Merchant) approvalOf(payout string, meta Meta) (*Payout, []Failure) {
 		return p, nil
 	}
 	if m.isSupervisorOf(meta.Actor, p) {
-		return p, m.beyondSupervisor(meta.Actor, p)
+		return p, m.beyondSupervisor(meta.Actor, p, order)
 	}
 	return p, m.ownerOnly(meta)
 }

@@ -36,6 +36,37 @@ func TestPartsCountTogether(t *testing.T) {
 	expect(t, "a third payout", rulesOf(events), []Rule{RuleOrderCountExceeded})
 }
 
+func TestSupervisorsCeilingCoversTheWholePurchase(t *testing.T) {
+	for _, c := range []struct {
+		name              string
+		amount            int64
+		atRequest, atLast []string // the parts that the order is known to have
+		want              []Rule
+	}{
+		{"at the ceiling", 30, []string{"part"}, []string{"part"}, nil},
+		{"known at the request", 31, []string{"part"}, nil, []Rule{RuleOwnerOnly}},
+		{"known at the approval", 31, nil, []string{"part"}, []Rule{RuleOwnerOnly}},
+		{"another purchase", 31, nil, nil, nil},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newChainWorld(t, Policy{AmountMax: yuan(20), ApprovalRules: []Rule{RuleAmountAboveMax}, SupervisorApprovalMax: yuan(50)})
+			w.agent("sue", SetQuota{PerPayout: yuan(10)})
+			w.do(GrantPermissions{Agent: "sue", Permissions: []string{PermissionApprove}}, byOwner)
+			order := func(no string, parts []string) *OrderFacts {
+				return &OrderFacts{ID: no, Total: *yuan(500), Parts: Several(parts)}
+			}
+			paid, _ := w.ask(ofAmount(20), func(t *PayoutTerms) { t.OrderNo, t.Order = "part", order("part", nil) })
+			w.pay(paid)
+			no, _ := w.ask(ofAmount(c.amount), forReason("quality"), func(t *PayoutTerms) { t.OrderNo, t.Order = "main", order("main", c.atRequest) })
+			approve := ApprovePayout{Payout: no}
+			if c.atLast != nil {
+				approve.Order = order("main", c.atLast)
+			}
+			expect(t, "rules", rulesOf(w.tryApproval(approve, byAgent("sue"))), c.want)
+		})
+	}
+}
+
 func TestWaitingPayoutMeetsAPaidPart(t *testing.T) {
 	w, on := partsWorld(t)
 	paid, _ := w.ask(on("part", 30))

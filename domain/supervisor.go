@@ -4,7 +4,7 @@ const supervisorApprovalKey = "supervisor_approval_max"
 
 // Supervises reports whether the actor is an agent who may decide on the payout.
 func (m *Merchant) Supervises(actor Actor, p *Payout) bool {
-	return m.isSupervisorOf(actor, p) && m.beyondSupervisor(actor, p) == nil
+	return m.isSupervisorOf(actor, p) && m.beyondSupervisor(actor, p, nil) == nil
 }
 
 // isSupervisorOf excludes the owner's payouts, or an owner could approve them through an agent of their
@@ -17,9 +17,9 @@ func (m *Merchant) isSupervisorOf(actor Actor, p *Payout) bool {
 	return actor.Role == RoleAgent && p.By.Role == RoleAgent && a != nil && a.holds(PermissionApprove)
 }
 
-// beyondSupervisor returns why the policy leaves a payout to the owner, or nil. The order's other payouts
-// count, or a split would pass any ceiling.
-func (m *Merchant) beyondSupervisor(supervisor Actor, p *Payout) []Failure {
+// beyondSupervisor returns why the policy leaves a payout to the owner, or nil. The other payouts of the
+// purchase count, or a split would pass any ceiling. order is the payout's order as it is now, or nil.
+func (m *Merchant) beyondSupervisor(supervisor Actor, p *Payout, order *OrderFacts) []Failure {
 	ceiling := m.Adopted.Policy.SupervisorApprovalMax
 	if ceiling == nil {
 		return nil
@@ -28,8 +28,10 @@ func (m *Merchant) beyondSupervisor(supervisor Actor, p *Payout) []Failure {
 		return []Failure{{Rule: RuleOwnerOnly, Name: supervisorDisabled}}
 	}
 	total := p.Money
-	if o := m.findOrder(p.Order); o != nil {
-		total.Minor = max(total.Minor, o.Amount)
+	for _, o := range []*Order{m.linkedPurchase(p.Order), m.purchase(p.Order, order)} {
+		if o != nil {
+			total.Minor = max(total.Minor, o.Amount)
+		}
 	}
 	if total.Minor <= ceiling.Minor {
 		return nil
