@@ -107,8 +107,10 @@ func (m Merchant) Get(ctx context.Context, opts ...Option) (types.Merchant, erro
 	return ask[types.Merchant](ctx, m.c, m.call("get merchant", http.MethodGet, opts))
 }
 
-// Put registers the merchant, or replaces its profile where no owner is named. It is a
-// platform's.
+// RegisterOnly makes Put fail with MERCHANT_EXISTS instead of replacing a registered merchant's profile.
+func RegisterOnly() Option { return func(c *call) { c.set("register_only", "true") } }
+
+// Put registers the merchant, or replaces its profile. It needs the platform role.
 func (m Merchant) Put(ctx context.Context, put types.MerchantPut, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("put merchant", http.MethodPut, opts).json(put))
 }

@@ -139,7 +139,7 @@ func (v *visit) registerShop(published *types.PolicyVersion) error {
 		return v.wrongField("currency", "limits.currency.wrong")
 	}
 	shop := v.api.Merchant(firstShop)
-	if _, err := shop.Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: firstOwner, Phone: v.text("phone")}}, v.key("shop")); err != nil {
+	if _, err := shop.Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: firstOwner, Phone: v.text("phone")}}, v.key("shop"), client.RegisterOnly()); err != nil {
 		return err
 	}
 	about, err := shop.Get(v.Context())

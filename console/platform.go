@@ -130,7 +130,8 @@ func (v *visit) register() (any, error) {
 	}}); err != nil {
 		return nil, err
 	}
-	_, err = v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: v.text("owner"), Phone: v.text("phone")}}, v.key(""))
+	owner := &types.Operator{ID: v.text("owner"), Phone: v.text("phone")}
+	_, err = v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: owner}, v.key(""), client.RegisterOnly())
 	if err != nil {
 		return nil, err
 	}

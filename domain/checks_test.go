@@ -126,8 +126,8 @@ func TestInputAndRoleChecks(t *testing.T) {
 		{PublishPolicy{Name: "q", Policy: Policy{PayeeReviewMax: yuan(1)}}, byPlatform, "invalid payee_review_max"},
 		{PublishPolicy{Name: "q", Policy: Policy{SMSPhoneHourMax: 5}}, byPlatform, "PolicyPublished"},
 		{PublishPolicy{Name: "q", Policy: Policy{PayeeSource: PayeeSourceClaim}}, byPlatform, "PolicyPublished"},
-		{RegisterMerchant{w.profile(), Operator{"boss", Subject{Pseudonym: "other"}}}, byPlatform, "MERCHANT_EXISTS"},
-		{RegisterMerchant{w.profile(), Operator{"other", Subject{Pseudonym: "ph-boss"}}}, byPlatform, "MERCHANT_EXISTS"},
+		{RegisterMerchant{Profile: w.profile(), Owner: Operator{"boss", Subject{Pseudonym: "other"}}}, byPlatform, "MERCHANT_EXISTS"},
+		{RegisterMerchant{Profile: w.profile(), Owner: Operator{"other", Subject{Pseudonym: "ph-boss"}}}, byPlatform, "MERCHANT_EXISTS"},
 	} {
 		expect(t, itoa(i)+" "+CommandName(c.command), w.answer(c.command, c.by), c.want)
 	}

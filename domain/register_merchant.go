@@ -6,6 +6,9 @@ import "strings"
 type RegisterMerchant struct {
 	Profile
 	Owner Operator `json:"owner"`
+	// OrUpdate replaces the profile of a merchant that is registered with this owner. The phone stays, because
+	// the owner may have changed it since.
+	OrUpdate bool `json:"-"`
 }
 
 // Operator is an account and the phone that receives its verification codes.
@@ -38,6 +41,9 @@ func (c RegisterMerchant) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", Failure{Rule: RuleRoleForbidden, Name: meta.Actor.String()}), nil
 	}
 	if m.Registered {
+		if c.OrUpdate && m.Owner.ID == c.Owner.ID {
+			return UpdateMerchantProfile{c.Profile}.decide(m, meta)
+		}
 		if m.Profile == c.Profile && m.Owner.ID == c.Owner.ID && c.Owner.Phone.Is(m.Owner.Phone.Pseudonym) {
 			return nil, nil
 		}

@@ -19,7 +19,7 @@ type MerchantProfile struct {
 // MerchantPut registers a merchant, or replaces its profile.
 type MerchantPut struct {
 	Profile MerchantProfile `json:"profile"`
-	Owner   *Operator       `json:"owner,omitempty" doc:"Owner account. Used only when registering a new merchant"`
+	Owner   *Operator       `json:"owner,omitempty" doc:"Owner account. Required for a new merchant. For a registered one, the ID must be its owner's, and the phone is ignored"`
 }
 
 // Operator is an account and the phone that its codes go to.

@@ -25,6 +25,7 @@ func (s *Handlers) merchantRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "put-merchant", Method: http.MethodPut, Path: "/v1/merchants/{merchant}",
 		Summary: "Register a merchant or replace its profile", Tags: []string{"merchants"}, Errors: route.CommandErrors,
+		Description: "Can be repeated with every change of the merchant. An owner with another ID is refused with MERCHANT_EXISTS: use change-owner first.",
 	}, s.putMerchant)
 	route.Add(s.router, huma.Operation{
 		OperationID: "change-merchant", Method: http.MethodPatch, Path: "/v1/merchants/{merchant}",
@@ -122,7 +123,11 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 	return out, s.publishBuiltin(ctx, c.Merchant, false)
 }
 
-func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.ChangeInput[merchantPut]) (*route.Written[types.Changed], error) {
+func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
+	route.ChangeInput[merchantPut]
+	RegisterOnly bool `query:"register_only" doc:"Respond with MERCHANT_EXISTS instead of replacing the profile of a registered merchant"`
+},
+) (*route.Written[types.Changed], error) {
 	p := domain.Profile{
 		Name: in.Body.Profile.Name, Mode: in.Body.Profile.Mode, EntityType: in.Body.Profile.EntityType,
 		SelfAfterSales: in.Body.Profile.SelfAfterSales, Zone: in.Body.Profile.Zone,
@@ -137,14 +142,17 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.Cha
 	if open := in.Body.Profile.WalletOpen; open != nil {
 		p.WalletOpen, p.WalletClosed = *open, !*open
 	}
-	if in.Body.Owner == nil {
+	if in.Body.Owner == nil && in.RegisterOnly {
+		return nil, route.BadRequest("body.owner", "is required with register_only")
+	} else if in.Body.Owner == nil {
 		return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p})
 	}
 	phone, err := s.phone(ctx, c, "owner.phone", &in.Body.Owner.Phone, p.Zone)
 	if err != nil {
 		return nil, err
 	}
-	out, err := s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: domain.Operator{ID: in.Body.Owner.ID, Phone: phone}})
+	owner := domain.Operator{ID: in.Body.Owner.ID, Phone: phone}
+	out, err := s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: owner, OrUpdate: !in.RegisterOnly})
 	if err == nil && s.SandboxOf("").Payouts == types.SandboxSome && s.SandboxOf(c.Merchant).Payouts == types.SandboxAll {
 		out.Body.Warnings = append(out.Body.Warnings, types.WarningMerchantWithoutRail)
 	}

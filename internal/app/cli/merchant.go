@@ -75,7 +75,8 @@ func (a *app) merchantRegister() *cobra.Command {
 		}
 		register := call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			return call.Command{Type: domain.RegisterMerchant{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return a.withWarnings(s.ThisMerchant.Put(ctx, types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}}, o...))
+				put := types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}}
+				return a.withWarnings(s.ThisMerchant.Put(ctx, put, append(o, client.RegisterOnly())...))
 			}}, nil
 		})
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
