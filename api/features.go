@@ -83,7 +83,10 @@ func (s *Server) assemble() {
 		Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
 	})
 	s.logins.ConnectionRoutes(upkeep.Connections)
-	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
+	merchants.Register(router, merchants.Deps{
+		Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due,
+		RemoveOwnersWebhooks: func(ctx context.Context, c *route.Call) error { return s.feed.RemoveOwnersWebhooks(ctx, c) }, // feed is registered below
+	})
 	imports.Register(router, imports.Deps{Clock: commands.Clock, Orders: o.Orders})
 	sources := &ordersapi.Sources{OrderSource: o.OrderSource, Shop: o.Shop}
 	s.purchases = &purchase.Registry{

@@ -68,7 +68,7 @@ func TestForeignValidator(t *testing.T) {
 		"+policy=standard", "+currency=CNY", "+reason=shipping,other", "+rail=sandbox", "+finding=f1,f2", "+phone=+8613800138000", "+cursor="+events.Next,
 		"+zone=Asia/Shanghai", "+what=payouts,wallet,quota,events", "+format=csv,jsonl", "+permissions=view,initiate,export", "+account=amy",
 		"+amount=1.00,2.00,0.50", "+entry=order_detail,api", "+status=PAID,REFUSED", "+external=e1,e2", "+customer_account=c1,c2", "+earlier_payout_no="+paid.PayoutNo,
-		"rarely=close-service,remove-agent,suspend-service,suspend-merchant,disable-quota,remove-quota,record-arrears,debit-wallet,put-merchant,publish-policy,change-phone")
+		"rarely=close-service,remove-agent,suspend-service,suspend-merchant,disable-quota,remove-quota,record-arrears,debit-wallet,put-merchant,publish-policy,change-phone,change-owner")
 	var errs bytes.Buffer
 	run.Stderr = &errs
 	out, err := run.Output()

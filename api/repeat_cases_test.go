@@ -63,6 +63,7 @@ var repeatCases = map[string]repeatCase{
 	},
 	"grant-permissions": followedBy("grant-permissions", node{"permissions": []string{"export"}}),
 	"remove-agent":      followedBy("add-agent", node{"id": "amy"}),
+	"change-owner":      followedBy("change-owner", node{"id": "boss"}),
 	"change-phone": func(_ *world, q *exampleRequest) func() {
 		q.token = asOwner
 		return q.with(node{"phone": "+8613600136000"}).do

@@ -112,6 +112,8 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 	case domain.MerchantRegistered:
 		b.currency, b.owner = v.Currency, v.Owner.ID
 		b.account("").phone = v.Owner.Phone.Pseudonym
+	case domain.OwnerChanged:
+		b.owner, b.account("").exemptDay = v.Owner, b.account(v.Owner).exemptDay
 	case domain.WalletCredited:
 		b.same(s, v.Money)
 		b.credited, b.available = b.credited+v.Money.Minor, b.available+v.Money.Minor

@@ -120,6 +120,11 @@ func (m Merchant) Change(ctx context.Context, patch types.MerchantPatch, opts ..
 	return give[types.Changed](ctx, m.c, m.call("change merchant", http.MethodPatch, opts).json(patch))
 }
 
+// ChangeOwner gives the merchant another owner, and ends the former one's access. It needs the platform role.
+func (m Merchant) ChangeOwner(ctx context.Context, owner types.Operator, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("change owner", http.MethodPut, opts, fixed("/owner")).json(owner))
+}
+
 // Invite lets the merchant open the service while the rollout is on.
 func (m Merchant) Invite(ctx context.Context, why string, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("invite merchant", http.MethodPut, opts, fixed("/invitation")).json(types.Why{Why: why}))

@@ -67,6 +67,9 @@ func house(ctx context.Context, t *testing.T, boss client.Merchant, market *clie
 	// A platform acts for whom it has identified, and the log says who it was.
 	as := took(market.Merchant("m1").SuspendService(ctx, "asked by phone", client.As("owner/boss")))(t)
 	equal(t, as.Value.Events[0].Type, "ServiceSuspended")
+	for _, owner := range []types.Operator{{ID: "li", Phone: "+8613700137000"}, {ID: "boss", Phone: "+8613800138001"}} {
+		took(market.Merchant("m2").ChangeOwner(ctx, owner))(t)
+	}
 	must(t, market.Healthy(ctx))
 	ready, err := market.Ready(ctx)
 	must(t, err)

@@ -233,14 +233,20 @@ func (v *visit) isOwnerAsAdministrator(actor string) bool {
 }
 
 // ownerName is what lists call the merchant's owner.
-func (v *visit) ownerName() string { return v.who(string(domain.RoleOwner)) }
+func (v *visit) ownerName() string {
+	return v.who(domain.Actor{Role: domain.RoleOwner, ID: v.about.Owner}.String())
+}
 
 // withOwnerID completes an actor that names the merchant's owner by role alone, as the CLI does.
 func (v *visit) withOwnerID(actor string) string {
-	if actor == string(domain.RoleOwner) {
-		return domain.Actor{Role: domain.RoleOwner, ID: v.about.Owner}.String()
+	if actor != string(domain.RoleOwner) {
+		return actor
 	}
-	return actor
+	first := v.about.Owner
+	if len(v.about.FormerOwners) > 0 {
+		first = v.about.FormerOwners[0]
+	}
+	return domain.Actor{Role: domain.RoleOwner, ID: first}.String()
 }
 
 // isCaller reports whether an actor is the user.

@@ -17,9 +17,11 @@ func (m *Merchant) account(a Actor) *Account {
 }
 
 // spender is the account that a payout was counted for, also if it was removed
-// since. PayoutRequested names an existing account, so there is always one.
+// or has changed its role since. PayoutRequested names an existing account, so there is always one.
 func (m *Merchant) spender(a Actor) *Account {
-	if a.Role == RoleAgent {
+	isAgent := a.Role == RoleAgent && a.ID != m.Owner.ID
+	wasOwner := a.Role == RoleOwner && m.Agents[a.ID] != nil
+	if isAgent || wasOwner {
 		return m.Agents[a.ID]
 	}
 	return &m.Owner
@@ -53,7 +55,7 @@ func (m *Merchant) only(meta Meta, roles ...Role) []Failure {
 		return []Failure{{Rule: RuleMerchantMissing}}
 	}
 	for _, r := range roles {
-		if meta.Actor.Role == r {
+		if meta.Actor.Role == r && !m.isFormerOwner(meta.Actor) {
 			return nil
 		}
 	}

@@ -56,7 +56,7 @@ func (c AddAgent) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	var events []Event
 	if old != nil && !c.Agent.Phone.Is(old.Phone.Pseudonym) {
-		events = m.cancelUnconfirmed(old)
+		events = m.cancelUnconfirmed(whyAgentRemoved, old)
 	}
 	if len(events) > maxCloseCancels {
 		return nil, &Invalid{"agent", "has more than " + itoa(maxCloseCancels) + " unconfirmed payouts from before its removal; cancel them or choose another ID"}
@@ -68,12 +68,14 @@ func tooManyAgents() error {
 	return &Invalid{"agent", "exceeds the limit of " + itoa(MaxAgents) + " agents per merchant, including removed ones"}
 }
 
-// cancelUnconfirmed cancels an agent's payouts that are not authorized yet. Otherwise a successor with
-// the same ID could confirm what the agent requested before the removal.
-func (m *Merchant) cancelUnconfirmed(a *Account) (events []Event) {
+const whyAgentRemoved = "agent removed"
+
+// cancelUnconfirmed cancels the accounts' payouts that are not authorized yet. Otherwise a successor
+// could confirm what was requested before the removal.
+func (m *Merchant) cancelUnconfirmed(why string, accounts ...*Account) (events []Event) {
 	for _, p := range inOrderOfRequest(m.openPayouts()) {
-		if p.isAhead() && p.State != Authorized && !p.claimed() && m.spender(p.By) == a {
-			events = append(events, PayoutCancelled{Payout: p.No, Money: p.Money, Why: "agent removed", Automatic: true})
+		if p.isAhead() && p.State != Authorized && !p.claimed() && slices.Contains(accounts, m.spender(p.By)) {
+			events = append(events, PayoutCancelled{Payout: p.No, Money: p.Money, Why: why, Automatic: true})
 		}
 	}
 	return events
@@ -114,10 +116,10 @@ func (c RemoveAgent) decide(m *Merchant, meta Meta) ([]Event, error) {
 	case a.Removed:
 		return nil, nil
 	case a.Automated(): // stopping it must not fail, so what does not fit into one write is left to expire
-		cancelled := m.cancelUnconfirmed(a)
+		cancelled := m.cancelUnconfirmed(whyAgentRemoved, a)
 		return append(cancelled[:min(len(cancelled), maxCloseCancels)], AgentRemoved(c)), nil
 	}
-	return append(m.replaceSeenLinks(Actor{RoleAgent, c.Agent}), AgentRemoved(c)), nil
+	return append(m.replaceSeenLinks(whyAgentRemoved, Actor{RoleAgent, c.Agent}), AgentRemoved(c)), nil
 }
 
 func (AgentAdded) spec() eventSpec         { return eventSpec{"AgentAdded", 1, ""} }

@@ -143,21 +143,22 @@ func (m *Merchant) nextLink(p *Payout, by Actor, why string) (Event, error) {
 	return ClaimLinkIssued{Payout: p.No, Link: m.LinkBase + issued + 1, Why: why}, nil
 }
 
-// replaceSeenLinks replaces the unclaimed links that an agent has seen. Removing an agent must not
+// replaceSeenLinks replaces the unclaimed links that any of the viewers has seen. Removing a person must not
 // fail, so it skips what it cannot replace; see checkLinkHolder.
-func (m *Merchant) replaceSeenLinks(agent Actor) (events []Event) {
-	for _, no := range m.linksSeenBy(agent) {
-		if issued, err := m.nextLink(m.findPayout(no), Actor{Role: RolePlatform}, "agent removed"); err == nil && len(events) < maxCloseCancels {
+func (m *Merchant) replaceSeenLinks(why string, viewers ...Actor) (events []Event) {
+	for _, no := range m.linksSeenBy(viewers...) {
+		if issued, err := m.nextLink(m.findPayout(no), Actor{Role: RolePlatform}, why); err == nil && len(events) < maxCloseCancels {
 			events = append(events, issued)
 		}
 	}
 	return events
 }
 
-// linksSeenBy returns the payouts that can be claimed with a link that the actor has seen.
-func (m *Merchant) linksSeenBy(actor Actor) (payouts []string) {
+// linksSeenBy returns the payouts that can be claimed with a link that any of the actors has seen.
+func (m *Merchant) linksSeenBy(actors ...Actor) (payouts []string) {
 	for p := range m.openPayouts() {
-		if p.AwaitsClaim() && !p.Claim.Revoked && slices.Contains(p.Claim.Viewers, actor.String()) {
+		hasSeen := func(a Actor) bool { return slices.Contains(p.Claim.Viewers, a.String()) }
+		if p.AwaitsClaim() && !p.Claim.Revoked && slices.ContainsFunc(actors, hasSeen) {
 			payouts = append(payouts, p.No)
 		}
 	}

@@ -25,6 +25,9 @@ func Decide(m *Merchant, cmd Command, meta Meta, policy *PolicyPublished) ([]Eve
 			meta.EffectiveAt = m.At
 		}
 	}
+	if m.FormerOwners != nil && meta.Actor == (Actor{Role: RoleOwner}) { // see FirstOwner
+		meta.Actor.ID = m.Owner.ID
+	}
 	cmd, err := withKnownProfile(cmd, m, policy)
 	if err != nil {
 		return nil, meta, err

@@ -42,7 +42,7 @@ func AppendFingerprint(dst []byte, c Command) ([]byte, error) {
 // nothing. That is
 //
 //   - the customer of RequestPayout, and the account that they are paid to;
-//   - the phone of RegisterMerchant, AddAgent and ChangePhone;
+//   - the phone of RegisterMerchant, ChangeOwner, AddAgent and ChangePhone;
 //   - all of the profile in UpdateMerchantProfile, all limits in SetQuota;
 //   - the dispute of ReplyToDispute and ResolveDispute.
 func AppendSaid(dst []byte, c Command, said string) ([]byte, error) {

@@ -35,6 +35,7 @@ var unfingerprinted = []string{
 	"RequestPayout.PayoutTerms.Mode", "SubmitPayout.FirstLive", // the node knows whether the merchant is live
 	"RequestPayout.Recorded",    // only a replay sets it
 	"DecideReconciliation.Rows", // the API adds them
+	"RegisterMerchant.OrUpdate", // a key of an earlier release must still match
 	"DebitWallet.Payout",        // must be empty
 }
 
@@ -133,7 +134,7 @@ func forEachField(v reflect.Value, path string, f func(path string, change func(
 // lookedUp are the fields that AppendSaid leaves out for what the caller wrote.
 var lookedUp = []string{
 	"RequestPayout.PayoutTerms.Customer.Pseudonym", "RequestPayout.PayoutTerms.Payee", "RegisterMerchant.Owner.Phone.Pseudonym", "AddAgent.Agent.Phone.Pseudonym",
-	"ChangePhone.Phone.Pseudonym", "ReplyToDispute.Dispute", "ResolveDispute.Dispute", "UpdateMerchantProfile.", "SetQuota.PerPayout", "SetQuota.Daily", "SetQuota.Monthly",
+	"ChangeOwner.Owner.Phone.Pseudonym", "ChangePhone.Phone.Pseudonym", "ReplyToDispute.Dispute", "ResolveDispute.Dispute", "UpdateMerchantProfile.", "SetQuota.PerPayout", "SetQuota.Daily", "SetQuota.Monthly",
 	"BookLostPayout.Customer.Pseudonym", "SetCustomerMark.Customer.Pseudonym", "ErasePersonalData.Pseudonym",
 }
 

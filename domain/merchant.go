@@ -38,6 +38,8 @@ type Merchant struct {
 	Owner  Account
 	Agents map[string]*Account
 
+	FormerOwners []string `json:",omitempty"` // their IDs, oldest first
+
 	Wallet  Wallet
 	Arrears int64 // minor units
 

@@ -68,7 +68,7 @@ type PayoutVoided struct {
 	Rail    string         `json:"rail"`              // always sandbox
 	Booking *VoidedBooking `json:"booking,omitempty"` // the movement that is taken back
 	State   PayoutState    `json:"state,omitempty"`   // the status in which the test had ended
-	Agent   string         `json:"agent,omitempty"`   // who requested it; absent for the owner
+	Agent   string         `json:"agent,omitempty"`   // who requested it; absent for the current owner
 	Day     string         `json:"day,omitempty"`     // the day of the quota that it was counted in
 	Month   string         `json:"month,omitempty"`   // the month of that quota
 	// StillUnpaid lists its customer as unpaid, for a person to decide whether a real one was meant.
@@ -147,7 +147,7 @@ func (c VoidPayout) void(m *Merchant, p *Payout) (events []Event) {
 		Payout: p.No, Money: p.Money, Rail: sandboxRail, State: p.State, Day: p.Day, Month: p.Month,
 		StillUnpaid: c.MaybeMeant && p.looksAfterCustomer(),
 	}
-	if p.By.Role == RoleAgent {
+	if m.spender(p.By) != &m.Owner {
 		last.Agent = p.By.ID
 	}
 	switch {

@@ -228,6 +228,8 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Account = e.Agent
 	case domain.PermissionsGranted:
 		f.Account, f.Permissions = e.Agent, e.Permissions
+	case domain.OwnerChanged:
+		f.Account, f.Name = e.Owner, e.Former
 	case domain.PhoneChanged:
 		f.Account = e.Account
 	case domain.QuotaSet:

@@ -1,6 +1,10 @@
 package export
 
-import "github.com/amends-ledger/amends/domain"
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+)
 
 // actorName gives a merchant's owner one name, whether or not the command named her.
 func (o Options) actorName(merchant, actor string) string {
@@ -15,7 +19,7 @@ func (o Options) accountName(merchant, id string) string {
 	switch {
 	case o.Owner == nil:
 		return ""
-	case o.Owner(merchant) == id:
+	case o.Owner(merchant) == id, o.LaterOwners != nil && slices.Contains(o.LaterOwners(merchant), id):
 		return domain.Actor{Role: domain.RoleOwner, ID: id}.String()
 	}
 	return domain.Actor{Role: domain.RoleAgent, ID: id}.String()

@@ -128,9 +128,11 @@ type Options struct {
 	// Requests returns the requests of the payouts of wallet entries, by payout number; nil leaves
 	// the columns reason and requested_by empty.
 	Requests func([]wallet.Entry) (map[string]statistics.Request, error)
-	// Owner returns the ID of a merchant's owner. The log has some of her commands without it; with Owner,
+	// Owner returns the ID of a merchant's first owner. The log has some of her commands without it; with Owner,
 	// every export calls her owner/ID. nil leaves the names as they are stored.
 	Owner func(merchant string) string
+	// LaterOwners returns the IDs of those who have succeeded that owner. It may be nil.
+	LaterOwners func(merchant string) []string
 	// ReasonLabel is a reason's name for people, for payouts that do not carry the
 	// one that was in force when they were requested; nil is the reason's code.
 	ReasonLabel func(reason string) string

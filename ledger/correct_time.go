@@ -93,6 +93,15 @@ func (l *Ledger) payoutsSince(ctx context.Context, stream, month string) (map[st
 			if _, paid := e.(domain.PayoutPaid); all[no] != nil {
 				all[no].unpaid = !paid
 			}
+		case domain.OwnerChanged:
+			for _, p := range all {
+				switch p.agent {
+				case "":
+					p.agent = e.Former
+				case e.Owner:
+					p.agent = ""
+				}
+			}
 		case domain.TimeCorrected:
 			for _, p := range all {
 				p.day, p.month = min(p.day, e.Day), min(p.month, e.Month)

@@ -43,6 +43,12 @@ func reconciling(e Entry) Entry {
 	return e
 }
 
+// platformWide keeps a platform token for one merchant from making its holder that merchant's owner.
+func platformWide(e Entry) Entry {
+	e.PlatformWide = platform
+	return e
+}
+
 // supervising opens an entry to agents who have the approve permission.
 func supervising(e Entry) Entry {
 	e.Roles, e.Permission = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform}, domain.PermissionApprove
@@ -104,6 +110,7 @@ var entries = []Entry{
 	plain("get-merchant-sandbox", Merchant, readers, view),
 	command("put-merchant", Merchant, platform, domain.RegisterMerchant{}, not),
 	command("change-merchant", Merchant, platform, domain.UpdateMerchantProfile{}, not),
+	platformWide(command("change-owner", Merchant, platform, domain.ChangeOwner{}, not)),
 	command("invite-merchant", Merchant, platform, domain.InviteMerchant{}, not),
 	command("suspend-merchant", Merchant, platform, domain.SuspendMerchant{}, not),
 	command("reinstate-merchant", Merchant, platform, domain.ReinstateMerchant{}, not),

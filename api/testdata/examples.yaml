@@ -24,6 +24,7 @@ bodies:
   add-automated-agent: {quota: {daily_amount: {amount: "100.00", currency: CNY}}}
   attach-file: "%PDF-1.4\n%%EOF\n"
   change-merchant: {name: One}
+  change-owner: {id: li, phone: "+8613700137000"}
   change-phone: {phone: "+8613700137000"}
   change-quota: {daily_count: 5}
   correct-refund: {money: {amount: "0.50", currency: CNY}}

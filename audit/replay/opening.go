@@ -69,7 +69,7 @@ func subset(m *domain.Merchant, next []eventstore.Recorded) (*domain.Merchant, e
 			if k.Kind != domain.ColdPayout || p == nil || own != "" && p.No != own {
 				continue
 			}
-			if a := m.Agents[p.By.ID]; a != nil && p.By.Role == domain.RoleAgent { // the payout is counted for it
+			if a := m.Agents[p.By.ID]; a != nil { // the payout is counted for it
 				accounts[a.ID] = a
 			}
 		}

@@ -107,6 +107,8 @@ channels:
         $ref: '#/components/messages/io.amends.OrderUploadsSet.v1'
       io.amends.OrdersChanged.v1:
         $ref: '#/components/messages/io.amends.OrdersChanged.v1'
+      io.amends.OwnerChanged.v1:
+        $ref: '#/components/messages/io.amends.OwnerChanged.v1'
       io.amends.PaidElsewhereRecorded.v1:
         $ref: '#/components/messages/io.amends.PaidElsewhereRecorded.v1'
       io.amends.PaidElsewhereWithdrawn.v1:
@@ -362,6 +364,8 @@ channels:
         $ref: '#/components/messages/io.amends.OrderUploadsSet.v1'
       io.amends.OrdersChanged.v1:
         $ref: '#/components/messages/io.amends.OrdersChanged.v1'
+      io.amends.OwnerChanged.v1:
+        $ref: '#/components/messages/io.amends.OwnerChanged.v1'
       io.amends.PaidElsewhereRecorded.v1:
         $ref: '#/components/messages/io.amends.PaidElsewhereRecorded.v1'
       io.amends.PaidElsewhereWithdrawn.v1:
@@ -1771,6 +1775,33 @@ components:
             const: urn:amends:event:OrdersChanged:v1
           data:
             $ref: schemas/events/OrdersChanged.v1.json
+    io.amends.OwnerChanged.v1:
+      name: OwnerChanged
+      summary: OwnerChanged records a merchant's new owner. PhoneChanged follows it.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.OwnerChanged.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:OwnerChanged:v1
+          data:
+            $ref: schemas/events/OwnerChanged.v1.json
     io.amends.PaidElsewhereRecorded.v1:
       name: PaidElsewhereRecorded
       summary: PaidElsewhereRecorded is the result of RecordPaidElsewhere. RecordPaidElsewhere records a compensation that the ledger did not pay, such as a red packet. No limit refuses it, since the customer has it.

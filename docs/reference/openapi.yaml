@@ -4147,6 +4147,7 @@ components:
           NothingChanged: "#/components/schemas/NothingChangedEvent"
           OrderUploadsSet: "#/components/schemas/OrderUploadsSetEvent"
           OrdersChanged: "#/components/schemas/OrdersChangedEvent"
+          OwnerChanged: "#/components/schemas/OwnerChangedEvent"
           PaidElsewhereRecorded: "#/components/schemas/PaidElsewhereRecordedEvent"
           PaidElsewhereWithdrawn: "#/components/schemas/PaidElsewhereWithdrawnEvent"
           PayeeAsked: "#/components/schemas/PayeeAskedEvent"
@@ -4273,6 +4274,7 @@ components:
         - $ref: "#/components/schemas/NothingChangedEvent"
         - $ref: "#/components/schemas/OrderUploadsSetEvent"
         - $ref: "#/components/schemas/OrdersChangedEvent"
+        - $ref: "#/components/schemas/OwnerChangedEvent"
         - $ref: "#/components/schemas/PaidElsewhereRecordedEvent"
         - $ref: "#/components/schemas/PaidElsewhereWithdrawnEvent"
         - $ref: "#/components/schemas/PayeeAskedEvent"
@@ -5852,6 +5854,12 @@ components:
         deciding_policy:
           description: The policy that goes on deciding because the profile names one that is not published. Omitted otherwise
           type: string
+        former_owners:
+          description: Account IDs of earlier owners, oldest first. An actor that is owner without an ID is the first of them
+          items:
+            type: string
+          maxItems: 10000
+          type: array
         held:
           $ref: "#/components/schemas/Money"
         id:
@@ -6150,7 +6158,7 @@ components:
       properties:
         owner:
           $ref: "#/components/schemas/Operator"
-          description: Owner account. Used only when registering a new merchant
+          description: Owner account. Required for a new merchant. For a registered one, the ID must be its owner's, and the phone is ignored
         profile:
           $ref: "#/components/schemas/MerchantProfilePut"
       required:
@@ -7202,6 +7210,43 @@ components:
       required:
         - outcome
         - evidence
+      type: object
+    OwnerChangedData:
+      additionalProperties: true
+      properties:
+        former:
+          type: string
+        owner:
+          type: string
+      required:
+        - owner
+        - former
+      type: object
+    OwnerChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/OwnerChangedData"
+        type:
+          enum:
+            - OwnerChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    OwnerChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/OwnerChangedData"
+        type:
+          enum:
+            - io.amends.OwnerChanged.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     PaidElsewhere:
       additionalProperties: false
@@ -16119,6 +16164,7 @@ components:
           io.amends.NothingChanged.v1: "#/components/schemas/NothingChangedWebhook"
           io.amends.OrderUploadsSet.v1: "#/components/schemas/OrderUploadsSetWebhook"
           io.amends.OrdersChanged.v1: "#/components/schemas/OrdersChangedWebhook"
+          io.amends.OwnerChanged.v1: "#/components/schemas/OwnerChangedWebhook"
           io.amends.PaidElsewhereRecorded.v1: "#/components/schemas/PaidElsewhereRecordedWebhook"
           io.amends.PaidElsewhereWithdrawn.v1: "#/components/schemas/PaidElsewhereWithdrawnWebhook"
           io.amends.PayeeAsked.v1: "#/components/schemas/PayeeAskedWebhook"
@@ -16246,6 +16292,7 @@ components:
         - $ref: "#/components/schemas/NothingChangedWebhook"
         - $ref: "#/components/schemas/OrderUploadsSetWebhook"
         - $ref: "#/components/schemas/OrdersChangedWebhook"
+        - $ref: "#/components/schemas/OwnerChangedWebhook"
         - $ref: "#/components/schemas/PaidElsewhereRecordedWebhook"
         - $ref: "#/components/schemas/PaidElsewhereWithdrawnWebhook"
         - $ref: "#/components/schemas/PayeeAskedWebhook"
@@ -16865,6 +16912,8 @@ paths:
       summary: Retrieve the text of an agreement
       tags:
         - service
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
         - agent
@@ -18584,6 +18633,7 @@ paths:
         - merchants
       x-abilities:
         - read-records
+        - manage-merchants
       x-roles:
         - platform
         - auditor
@@ -18654,6 +18704,8 @@ paths:
         - request-payouts
         - read-records
         - read-evidence
+        - manage-merchants
+        - handle-tasks
       x-permission: view
       x-roles:
         - owner
@@ -18743,10 +18795,14 @@ paths:
       summary: Update a merchant's profile
       tags:
         - merchants
+      x-abilities:
+        - manage-merchants
       x-roles:
         - platform
     put:
       description: |-
+        Can be repeated with every change of the merchant. An owner with another ID is refused with MERCHANT_EXISTS: use change-owner first.
+
         With a platform token:
 
         ```sh
@@ -18773,6 +18829,13 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: Respond with MERCHANT_EXISTS instead of replacing the profile of a registered merchant
+          explode: false
+          in: query
+          name: register_only
+          schema:
+            description: Respond with MERCHANT_EXISTS instead of replacing the profile of a registered merchant
+            type: boolean
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
           name: If-Match
@@ -18842,6 +18905,8 @@ paths:
       tags:
         - merchants
         - common
+      x-abilities:
+        - manage-merchants
       x-roles:
         - platform
   /v1/merchants/{merchant}/access-changes:
@@ -19001,6 +19066,7 @@ paths:
         - agents
       x-abilities:
         - read-records
+        - manage-merchants
       x-permission: view
       x-roles:
         - owner
@@ -19101,6 +19167,8 @@ paths:
       tags:
         - agents
         - common
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/agents/{agent}:
@@ -19182,6 +19250,8 @@ paths:
       summary: Remove an agent
       tags:
         - agents
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
     patch:
@@ -19290,6 +19360,8 @@ paths:
       tags:
         - agents
         - common
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/automated-agents:
@@ -20204,6 +20276,7 @@ paths:
         - disputes
       x-abilities:
         - read-evidence
+        - handle-tasks
       x-roles:
         - owner
         - platform
@@ -20295,6 +20368,7 @@ paths:
         - disputes
       x-abilities:
         - read-evidence
+        - handle-tasks
       x-roles:
         - owner
         - platform
@@ -21191,6 +21265,8 @@ paths:
       summary: Invite a merchant to open the service during rollout
       tags:
         - merchants
+      x-abilities:
+        - manage-merchants
       x-roles:
         - platform
   /v1/merchants/{merchant}/limits:
@@ -21383,6 +21459,8 @@ paths:
       summary: List a merchant's logins and pending invitations
       tags:
         - users
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
         - platform
@@ -21453,6 +21531,8 @@ paths:
       summary: Create an invitation link for a role at a merchant
       tags:
         - users
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
         - platform
@@ -21522,6 +21602,8 @@ paths:
       summary: Remove a role at a merchant from its login
       tags:
         - users
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
         - platform
@@ -22702,6 +22784,86 @@ paths:
         - auditor
         - viewer
         - finance
+  /v1/merchants/{merchant}/owner:
+    put:
+      description: Ends the former owner's login, tokens, second factor, webhooks and automated agents, and cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent.
+      operationId: change-owner
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Operator"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Change a merchant's owner
+      tags:
+        - merchants
+      x-abilities:
+        - manage-merchants
+      x-roles:
+        - platform
   /v1/merchants/{merchant}/owner-login:
     post:
       description: For an administrator who also runs the shop. Needs a session that was started with a password.
@@ -23555,6 +23717,7 @@ paths:
       x-abilities:
         - request-payouts
         - read-records
+        - handle-tasks
       x-permission: view
       x-roles:
         - owner
@@ -23649,6 +23812,8 @@ paths:
       summary: List the attachments of a payout and its disputes
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-permission: view
       x-roles:
         - owner
@@ -23793,6 +23958,8 @@ paths:
       summary: Attach a file to a payout or one of its disputes
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-roles:
         - owner
         - agent
@@ -23928,6 +24095,8 @@ paths:
       summary: Download an attachment
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-permission: view
       x-roles:
         - owner
@@ -24104,6 +24273,8 @@ paths:
       summary: Open a dispute on a payout that has ended, or on a refused request
       tags:
         - disputes
+      x-abilities:
+        - handle-tasks
       x-roles:
         - owner
         - agent
@@ -24208,6 +24379,8 @@ paths:
       summary: Reply to an open dispute
       tags:
         - disputes
+      x-abilities:
+        - handle-tasks
       x-roles:
         - owner
         - platform
@@ -24312,6 +24485,8 @@ paths:
       summary: Resolve a dispute, with a follow-up payout or an amount recovered
       tags:
         - disputes
+      x-abilities:
+        - handle-tasks
       x-roles:
         - owner
         - platform
@@ -24975,6 +25150,8 @@ paths:
       summary: Approve a payout that exceeds its limits
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-permission: approve
       x-roles:
         - owner
@@ -25530,6 +25707,8 @@ paths:
       summary: Reject a payout that is awaiting approval
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-permission: approve
       x-roles:
         - owner
@@ -26141,6 +26320,8 @@ paths:
       summary: Close unpaid payouts
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-roles:
         - owner
         - agent
@@ -26400,6 +26581,8 @@ paths:
       summary: Mark payouts as reviewed
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-roles:
         - owner
   /v1/merchants/{merchant}/payouts:void-tests:
@@ -26908,6 +27091,8 @@ paths:
       summary: Change an account's phone number
       tags:
         - agents
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
         - agent
@@ -26973,6 +27158,7 @@ paths:
       x-abilities:
         - request-payouts
         - read-records
+        - manage-merchants
       x-permission: view
       x-roles:
         - owner
@@ -27235,6 +27421,7 @@ paths:
         - quotas
       x-abilities:
         - read-records
+        - manage-merchants
       x-permission: view
       x-roles:
         - owner
@@ -27328,6 +27515,8 @@ paths:
       summary: Delete an agent's quota
       tags:
         - quotas
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
     get:
@@ -27424,6 +27613,7 @@ paths:
         - common
       x-abilities:
         - read-records
+        - manage-merchants
       x-permission: view
       x-roles:
         - owner
@@ -27528,6 +27718,8 @@ paths:
       summary: Update the given limits and enable the quota
       tags:
         - quotas
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
     put:
@@ -27641,6 +27833,8 @@ paths:
       tags:
         - quotas
         - common
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/quotas/{agent}:disable:
@@ -27721,6 +27915,8 @@ paths:
       summary: Disable an agent's quota, keeping its limits
       tags:
         - quotas
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/quotas/{agent}:enable:
@@ -27801,6 +27997,8 @@ paths:
       summary: Enable an agent's quota
       tags:
         - quotas
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/reconciliation:
@@ -28117,6 +28315,8 @@ paths:
       summary: Lift the platform's suspension of a merchant
       tags:
         - merchants
+      x-abilities:
+        - manage-merchants
       x-roles:
         - platform
   /v1/merchants/{merchant}/sandbox:
@@ -28178,6 +28378,8 @@ paths:
       summary: Check whether a merchant's payouts and SMS are simulated
       tags:
         - operations
+      x-abilities:
+        - manage-merchants
       x-permission: view
       x-roles:
         - owner
@@ -28718,6 +28920,8 @@ paths:
       summary: Close the service
       tags:
         - service
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
     get:
@@ -28780,6 +28984,7 @@ paths:
         - service
       x-abilities:
         - read-records
+        - manage-merchants
       x-permission: view
       x-roles:
         - owner
@@ -28888,6 +29093,8 @@ paths:
       tags:
         - service
         - common
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/service:resume:
@@ -28969,6 +29176,8 @@ paths:
       summary: Resume the service and release held-back payouts
       tags:
         - service
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/service:suspend:
@@ -29050,6 +29259,8 @@ paths:
       summary: Suspend new payouts and submissions to rails
       tags:
         - service
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/sms-cover:
@@ -29133,6 +29344,8 @@ paths:
       summary: Set how much one verification code covers
       tags:
         - sms-exemption
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/sms-exemption:
@@ -29194,6 +29407,8 @@ paths:
       summary: Retrieve the SMS exemption
       tags:
         - sms-exemption
+      x-abilities:
+        - manage-merchants
       x-permission: view
       x-roles:
         - owner
@@ -29289,6 +29504,8 @@ paths:
       summary: Set the SMS exemption
       tags:
         - sms-exemption
+      x-abilities:
+        - manage-merchants
       x-roles:
         - owner
   /v1/merchants/{merchant}/statements:
@@ -29740,6 +29957,8 @@ paths:
       summary: Suspend a merchant
       tags:
         - merchants
+      x-abilities:
+        - manage-merchants
       x-roles:
         - platform
   /v1/merchants/{merchant}/tasks:
@@ -29813,6 +30032,8 @@ paths:
       summary: List tasks that need attention
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-permission: view
       x-roles:
         - owner
@@ -33647,6 +33868,8 @@ paths:
       summary: List one kind of task across all merchants, newest first
       tags:
         - payouts
+      x-abilities:
+        - handle-tasks
       x-roles:
         - platform
         - auditor

@@ -270,9 +270,28 @@ func (s *Story) manage(p *player) error {
 			return err
 		}
 		return s.do(p, owner, domain.OpenService{Agreement: "2024-01"})
+	case 12:
+		if s.n%3 == 0 {
+			return s.swapOwner(p)
+		}
 	}
 	p.now = p.now.Add(time.Duration(s.rand.IntN(20*24)) * time.Hour)
 	return nil
+}
+
+// swapOwner lets an agent own the merchant for one payout, with the owner as an agent. Then they change back.
+func (s *Story) swapOwner(p *player) error {
+	change := func(id string) error {
+		return s.do(p, platform, domain.ChangeOwner{Owner: domain.Operator{ID: id, Phone: domain.Subject{Pseudonym: "ph-" + id, Commitment: "c"}}})
+	}
+	successor := domain.Actor{Role: domain.RoleOwner}
+	return errors.Join(
+		change("=bob"),
+		s.do(p, successor, domain.AddAgent{Agent: domain.Operator{ID: owner.ID, Phone: domain.Subject{Pseudonym: "ph-2", Commitment: "c"}}}),
+		s.request(p),
+		change(owner.ID),
+		s.hire(p, "=bob"),
+	)
 }
 
 func (s *Story) hire(p *player, agent string) error {

@@ -37,9 +37,23 @@ func (w *writer) Caches() []projections.Cache {
 	return []projections.Cache{w.merchants, w.accounts, w.uses, w.open, w.changes}
 }
 
-// Apply loads in three steps: an owner's account is named by its merchant, and
-// the periods that a payout touches by its account and by itself.
+// Apply splits a batch after each change of owner, because the owner decides which rows are loaded.
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
+	from := 0
+	for i := range events {
+		if _, changed := events[i].Body.(domain.OwnerChanged); changed || i == len(events)-1 {
+			if err := w.applyAll(tx, events[from:i+1]); err != nil {
+				return err
+			}
+			from = i + 1
+		}
+	}
+	return nil
+}
+
+// applyAll loads in three steps: an owner's account is named by its merchant, and
+// the periods that a payout touches by its account and by itself.
+func (w *writer) applyAll(tx *projections.Tx, events []projections.Event) error {
 	for i := range events {
 		w.merchants.Want(events[i].Merchant)
 		w.wantOpen(&events[i])
@@ -127,6 +141,8 @@ func agent(e *projections.Event) string {
 		return b.Agent.ID
 	case domain.AgentRemoved:
 		return b.Agent
+	case domain.OwnerChanged:
+		return b.Owner
 	case domain.QuotaSet:
 		return b.Agent
 	case domain.QuotaEnabled:
@@ -145,6 +161,9 @@ func (w *writer) wantAccount(e *projections.Event) {
 		// Later events of the batch may be the owner's.
 		w.merchants.Insert(e.Merchant, calendar{e.Merchant, b.Zone, string(b.Currency), b.Owner.ID, b.Policy})
 		w.accounts.Want(accountKey{e.Merchant, b.Owner.ID})
+	case domain.OwnerChanged:
+		w.accounts.Want(accountKey{e.Merchant, b.Owner})
+		w.accounts.Want(accountKey{e.Merchant, b.Former})
 	case domain.TimeCorrected:
 		w.wantCorrected(e, &b)
 	case domain.PayoutVoided:
@@ -214,6 +233,8 @@ func (w *writer) apply(e *projections.Event) error {
 		}
 		m.Zone = b.Zone
 		return nil
+	case domain.OwnerChanged:
+		return w.changeOwner(e, &b)
 	case domain.TimeCorrected:
 		return w.correctTime(e, &b)
 	case domain.PayoutRequested:

@@ -28,6 +28,7 @@ func View() *projections.View {
 		Name: Name, Version: version,
 		Types: append(eventtypes.Of(
 			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.AgentRemoved{},
+			domain.OwnerChanged{},
 			domain.QuotaSet{}, domain.QuotaEnabled{}, domain.QuotaDisabled{}, domain.QuotaRemoved{},
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{},
 			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.TimeCorrected{}, domain.PayoutVoided{},
@@ -81,7 +82,7 @@ type Account struct {
 	Account  string
 	Role     string
 	State    string
-	Removed  int64 // 1 if the agent was removed
+	Removed  int64 // 1 if the agent was removed; a former owner counts as one
 	Currency string
 
 	PerPayout, DailyAmount, DailyCount, MonthlyAmount projections.Null
@@ -102,7 +103,7 @@ var accounts = &projections.Schema{
 	Columns: []projections.Column{
 		{Name: "merchant", Type: projections.Text},
 		{Name: "account", Type: projections.Text},
-		{Name: "role", Type: projections.Text, Fixed: true},
+		{Name: "role", Type: projections.Text},
 		{Name: "state", Type: projections.Text},
 		{Name: "removed", Type: projections.Integer},
 		{Name: "currency", Type: projections.Text, Fixed: true},

@@ -46,7 +46,7 @@ func (s *simple) addChange(e projections.Event) {
 	case domain.PolicyPublished:
 		row["policy"] = b.Name
 	case domain.AgentAdded, domain.AgentAutomated, domain.AgentRemoved, domain.PermissionsGranted, domain.SMSExemptionSet, domain.SMSCoverSet,
-		domain.QuotaSet, domain.QuotaEnabled, domain.QuotaDisabled, domain.QuotaRemoved:
+		domain.QuotaSet, domain.QuotaEnabled, domain.QuotaDisabled, domain.QuotaRemoved, domain.OwnerChanged:
 	default:
 		return
 	}
@@ -69,6 +69,15 @@ func (s *simple) Add(e projections.Event) {
 			s.accounts[k] = s.account(e, b.Agent.ID, "agent")
 		}
 		s.set(e, b.Agent.ID, projections.Row{"removed": int64(0)})
+	case domain.OwnerChanged:
+		m := s.merchants[e.Merchant]
+		m.Owner.ID = b.Owner
+		s.merchants[e.Merchant] = m
+		if k := [2]string{e.Merchant, b.Owner}; s.accounts[k] == nil {
+			s.accounts[k] = s.account(e, b.Owner, "owner")
+		}
+		s.set(e, b.Owner, projections.Row{"removed": int64(0), "role": "owner"})
+		s.set(e, b.Former, projections.Row{"removed": int64(1), "role": "agent"})
 	case domain.AgentRemoved:
 		s.set(e, b.Agent, projections.Row{
 			"removed": int64(1), "state": "none", "per_payout": nil, "daily_amount": nil, "daily_count": nil, "monthly_amount": nil,

@@ -231,7 +231,7 @@ func (s *Handlers) mergeOwner(ctx context.Context, f statistics.Filter, rows []s
 	for _, d := range unnamed {
 		owner := domain.Actor{Role: domain.RoleOwner}
 		if d.Merchant != "" {
-			if err := s.Ledger.View(ctx, d.Merchant, func(m *domain.Merchant) { owner.ID = m.Owner.ID }); err != nil {
+			if err := s.Ledger.View(ctx, d.Merchant, func(m *domain.Merchant) { owner.ID = m.FirstOwner() }); err != nil {
 				return nil, err
 			}
 		}

@@ -300,7 +300,6 @@ func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, ro
 		Format: export.Format{Name: q.Format}, Now: s.Clock.Now().UTC(), Rows: rows,
 		Goods:    func(of []records.Record) ([]export.Goods, error) { return s.Reports.Goods(ctx, of) },
 		Requests: func(of []wallet.Entry) (map[string]statistics.Request, error) { return s.requestsOf(ctx, of) },
-		Owner:    s.ownersOf(ctx, failed),
 		Prefetch: func(of []records.Record) (err error) {
 			people, err = s.Privacy.ReadPayouts(ctx, of)
 			return err
@@ -308,6 +307,7 @@ func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, ro
 		CustomerAt: func(merchant, pseudonym string) string { return people.Masked(merchant, vault.Customer, pseudonym) },
 		Payee:      func(merchant, pseudonym string) (account, id string) { return people.MaskedPayee(merchant, pseudonym) },
 	}
+	s.nameOwners(ctx, &o, failed)
 	if format := s.ExportFormats[q.Format]; format != nil { // hledger text is not a table
 		o.Format = format(q.BOM)
 	}

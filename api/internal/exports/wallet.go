@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/projections/statistics"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -37,14 +38,19 @@ func (s *Handlers) requestsOf(ctx context.Context, entries []wallet.Entry) (map[
 	return statistics.Requests(ctx, s.Views, slices.Compact(numbers))
 }
 
-// ownersOf returns export.Options.Owner. It sets failed to its first error.
-func (s *Handlers) ownersOf(ctx context.Context, failed *error) func(merchant string) string {
-	owners := map[string]string{}
-	return func(merchant string) string {
-		if _, known := owners[merchant]; !known && merchant != "" {
-			err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { owners[merchant] = m.Owner.ID })
-			*failed = cmp.Or(*failed, err)
+// nameOwners sets the options that name a merchant's owners. They set failed to their first error.
+func (s *Handlers) nameOwners(ctx context.Context, o *export.Options, failed *error) {
+	known := map[string][]string{} // oldest first, and never empty
+	owners := func(merchant string) []string {
+		if known[merchant] == nil {
+			known[merchant] = []string{""}
+			if merchant != "" {
+				err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { known[merchant] = append(slices.Clone(m.FormerOwners), m.Owner.ID) })
+				*failed = cmp.Or(*failed, err)
+			}
 		}
-		return owners[merchant]
+		return known[merchant]
 	}
+	o.Owner = func(merchant string) string { return owners(merchant)[0] }
+	o.LaterOwners = func(merchant string) []string { return owners(merchant)[1:] }
 }

@@ -71,13 +71,10 @@ func (s *Handlers) webhookRoutes() {
 			return nil, err
 		}
 		w, err := s.Webhooks.Get(c.Merchant, in.Webhook)
-		if err == nil {
-			err = s.Webhooks.Remove(ctx, c.Merchant, w.ID) // first, so that a failing log cannot keep data flowing
+		if err != nil {
+			return nil, err
 		}
-		if err == nil {
-			err = s.recordWebhook(ctx, c, w.ID, w.Address, "")
-		}
-		return nil, err
+		return nil, s.removeWebhook(ctx, c, w)
 	})
 	addWebhookRoute(s, op("renew-webhook", http.MethodPost, "/{webhook}:renew", "Rotate a webhook endpoint's signing secret", "The new secret is returned only in this response. Both secrets sign deliveries for 24 hours."),
 		func(ctx context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.Webhook], error) {
@@ -128,6 +125,13 @@ func (s *Handlers) webhookRoutes() {
 			}
 			return route.OK(body), err
 		})
+}
+
+func (s *Handlers) removeWebhook(ctx context.Context, c *route.Call, w webhooks.Webhook) error {
+	if err := s.Webhooks.Remove(ctx, c.Merchant, w.ID); err != nil { // first, so that a failing log cannot keep data flowing
+		return err
+	}
+	return s.recordWebhook(ctx, c, w.ID, w.Address, "")
 }
 
 // addWebhookRoute adds a route that needs the sender, and maps the sender's errors.

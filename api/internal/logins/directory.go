@@ -153,36 +153,3 @@ func (s *Handlers) checkGrant(ctx context.Context, g *users.Grant) error {
 	}
 	return nil
 }
-
-// ChangeEndingAccess is change for a command that must end somebody's access if it records an event
-// like the given one.
-//
-// Access ends before the command, once a dry run has accepted it. The log and the revocations cannot
-// be written together, and a crash between them must leave somebody logged out, not a removed person
-// logged in. A retry that gets a stored response ends nothing.
-func (s *Handlers) ChangeEndingAccess(
-	ctx context.Context, c *route.Call, key string, command domain.Command, like domain.Event, end func(*users.Directory) error,
-) (*route.Written[types.Changed], error) {
-	if s.Users == nil {
-		return s.Change(ctx, c, key, command)
-	}
-	d, err := s.users(ctx)
-	if err != nil {
-		return nil, err
-	}
-	records := func(all []types.Event) bool {
-		return slices.ContainsFunc(all, func(e types.Event) bool { return e.Type == domain.TypeName(like) })
-	}
-	dry, err := s.DryRun(ctx, c, key, command)
-	ended := err == nil && !dry.Repeated && records(route.Events(dry))
-	if ended {
-		if err := end(d); err != nil {
-			return nil, s.userProblem(err)
-		}
-	}
-	out, err := s.Change(ctx, c, key, command)
-	if err == nil && !ended && out.Replayed == "" && records(out.Body.Events) { // the state changed after the dry run
-		err = s.userProblem(end(d))
-	}
-	return out, err
-}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/internal/route"
-	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
@@ -82,8 +81,11 @@ func (s *Handlers) listAllMembers(ctx context.Context, c *route.Call, d *users.D
 	return out, err
 }
 
-// mayManage limits an owner to the roles of their own staff.
+// mayManage limits an owner to the roles of their own staff, and an API key to roles that cannot fund a wallet.
 func mayManage(c *route.Call, role domain.Role) error {
+	if c.Principal.Abilities != "" && role != domain.RoleOwner && role != domain.RoleAgent {
+		return route.Denied(&access.Denial{Status: http.StatusForbidden, Code: string(domain.RuleRoleForbidden), Why: "an API key can manage only owners and agents"})
+	}
 	if c.Actor.Role == domain.RoleOwner && role != domain.RoleAgent && role != domain.RoleFinance {
 		return route.Denied(&access.Denial{Status: http.StatusForbidden, Code: string(domain.RuleRoleForbidden), Why: "an owner can manage only agents and finance staff"})
 	}
@@ -144,18 +146,10 @@ func (s *Handlers) removeMember(ctx context.Context, c *route.Call, d *users.Dir
 	}
 	s.recordDone(ctx, c, changes...)
 	defer func() { err = cmp.Or(s.endLinks(ctx, changes), err) }() // the removal stands either way
-	hadLogin := len(changes) > 0 && changes[0].Login != ""
-	if g.Role != domain.RoleOwner || !hadLogin || s.directory.factors == nil {
+	if hadLogin := len(changes) > 0 && changes[0].Login != ""; !hadLogin {
 		return nil
 	}
-	// The authenticator app leaves with the person, and would lock the next owner out.
-	err = s.directory.factors.Remove(ctx, totp.Account{Merchant: g.Merchant, Owner: g.Account})
-	if err == nil {
-		s.recordDone(ctx, c, accessChange(domain.AccessFactorRemoved, g, "", ""))
-	} else if errors.Is(err, totp.ErrNotEnrolled) {
-		return nil
-	}
-	return err
+	return s.removeFactor(ctx, c, g)
 }
 
 func (s *Handlers) assumeOwnership(ctx context.Context, c *route.Call, d *users.Directory, _ *route.OfMerchant) (*route.Body[types.Member], error) {

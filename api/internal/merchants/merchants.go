@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -70,6 +71,7 @@ func (s *Handlers) merchantRoutes() {
 		Summary: "Lift the platform's suspension of a merchant", Tags: []string{"merchants"}, Errors: route.CommandErrors,
 		Description: "The service resumes unless the owner has also suspended or closed it.",
 	}, route.CommandWithReason(s.Commands, func(why string) domain.Command { return domain.ReinstateMerchant{Why: why} }))
+	s.ownerRoutes()
 	s.serviceRoutes()
 }
 
@@ -199,7 +201,7 @@ func patchedProfile(p domain.Profile, by *types.MerchantPatch) domain.Profile {
 func merchantOf(m *domain.Merchant) types.Merchant {
 	currency := string(m.Profile.Currency)
 	out := types.Merchant{
-		ID: m.ID, Invited: m.Invited, Owner: m.Owner.ID, OwnerPhoneSince: route.OptionalTime(m.Owner.PhoneSince),
+		ID: m.ID, Invited: m.Invited, Owner: m.Owner.ID, FormerOwners: slices.Clone(m.FormerOwners), OwnerPhoneSince: route.OptionalTime(m.Owner.PhoneSince),
 		Profile: types.MerchantProfile{
 			Name: m.Profile.Name, Mode: m.Profile.Mode, EntityType: m.Profile.EntityType, SelfAfterSales: m.Profile.SelfAfterSales,
 			WalletOpen: m.Profile.WalletOpen, Zone: m.Profile.Zone, Currency: currency, Policy: m.Profile.Policy,

@@ -20,6 +20,8 @@ type Deps struct {
 	Orders     workflow.Orders
 	Agreements *agreement.Library
 	Due        func(ctx context.Context, merchant string) error
+
+	RemoveOwnersWebhooks func(context.Context, *route.Call) error
 }
 
 // Handlers serves the routes.

@@ -141,7 +141,7 @@ func (s *Reader) narrowToRequester(ctx context.Context, f *records.Filter, reque
 	}
 	addIfOwned := func(merchant string) error {
 		return s.ViewMerchant(ctx, merchant, func(m *domain.Merchant) {
-			if m.Owner.ID == actor.ID {
+			if m.FirstOwner() == actor.ID {
 				f.OwnerOf = append(f.OwnerOf, merchant)
 			}
 		})

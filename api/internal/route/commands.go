@@ -93,8 +93,17 @@ func (s *Commands) Commit(ctx context.Context, c *Call, status int, key string, 
 // Change is do for commands that move no money: without a key they get one, since a
 // second time does no harm.
 func (s *Commands) Change(ctx context.Context, c *Call, key string, command domain.Command) (*Written[types.Changed], error) {
+	receipt, err := s.DoChange(ctx, c, key, command)
+	if err != nil {
+		return nil, err
+	}
+	return Respond(http.StatusOK, receipt, Changed(receipt)), nil
+}
+
+// DoChange is Change without the response.
+func (s *Commands) DoChange(ctx context.Context, c *Call, key string, command domain.Command) (ledger.Receipt, error) {
 	c.unkeyed = key == ""
-	return s.Commit(ctx, c, http.StatusOK, workflow.KeyOrNew(key), command)
+	return s.Do(ctx, c, workflow.KeyOrNew(key), command)
 }
 
 // Changed is the body of most answers.

@@ -74,6 +74,7 @@ var examples = map[string][]string{
 	"merchant invite":    {"amends merchant invite shop1 --why 'pilot group'"},
 	"merchant suspend":   {"amends merchant suspend shop1 --why 'fake orders'"},
 	"merchant reinstate": {"amends merchant reinstate shop1 --why 'review passed'"},
+	"merchant owner":     {"amends merchant owner shop1 --owner li --phone 13700137000"},
 	"merchant profile":   {"amends merchant profile shop1 --name 'Tea House'"},
 	"service open":       {"amends service open --agreement 1.1"},
 	"service status":     {"amends service status"},

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/spf13/cobra"
@@ -14,7 +15,7 @@ import (
 
 func (a *app) merchantCommand() *cobra.Command {
 	return call.Group("merchant", "Manage merchants",
-		a.merchantRegister(), a.merchantList(), a.merchantShow(), a.merchantInvite(), a.merchantProfile(), a.merchantSuspend(), a.merchantReinstate())
+		a.merchantRegister(), a.merchantList(), a.merchantShow(), a.merchantInvite(), a.merchantProfile(), a.merchantOwner(), a.merchantSuspend(), a.merchantReinstate())
 }
 
 // nameMerchant lets a verb about a merchant take its id as its argument too.
@@ -83,6 +84,26 @@ func (a *app) merchantRegister() *cobra.Command {
 			a.noteSoleOwner(ctx, s)
 			return register(ctx, s)
 		})
+	}
+	return cmd
+}
+
+func (a *app) merchantOwner() *cobra.Command {
+	var owner types.Operator
+	cmd := &cobra.Command{
+		Use: "owner [ID]", Short: "Change a merchant's owner", Args: cobra.MaximumNArgs(1),
+		Long: "Change a merchant's owner. The former owner's login, tokens, second factor, webhooks and automated agents end, and their unconfirmed payouts are cancelled.",
+	}
+	cmd.Flags().StringVar(&owner.ID, "owner", "", "`id` of the new owner's account")
+	cmd.Flags().StringVar(&owner.Phone, "phone", "", "phone `number` that receives the new owner's SMS codes")
+	d := a.Action(cmd, domain.RolePlatform)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := cmp.Or(a.nameMerchant(args), call.Required(cmd, "owner"), call.Required(cmd, "phone")); err != nil {
+			return err
+		}
+		return d.Give(cmd.Context(), call.Changes(domain.ChangeOwner{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+			return m.ChangeOwner(ctx, owner, o...)
+		}))
 	}
 	return cmd
 }

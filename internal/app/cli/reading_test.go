@@ -26,7 +26,7 @@ import (
 // writing lists the commands that are not in reading, so that a new command has to be put into one of them.
 var writing = strings.Split(`orders paid-elsewhere add,orders paid-elsewhere import,orders paid-elsewhere withdraw,`+
 	`approve,cancel,confirm,reject,request,resend,orders import,orders uploads,payouts close,payouts import,payouts link,`+
-	`payouts resolve,payouts void-tests,payouts watch,agent add,agent grant,agent rm,customers mark,customers unmark,merchant invite,merchant profile,merchant register,`+
+	`payouts resolve,payouts void-tests,payouts watch,agent add,agent grant,agent rm,customers mark,customers unmark,merchant invite,merchant owner,merchant profile,merchant register,`+
 	`merchant reinstate,merchant suspend,phone change,policy allowance,policy publish,quota disable,quota enable,quota rm,quota set,service close,`+
 	`service open,service resume,service suspend,sms-exempt off,sms-exempt set,totp confirm,totp enroll,totp rm,totp verify,user invite,user reset,`+
 	`user rm,attachments add,attachments get,attachments receipt,breaks close,disputes open,disputes reply,disputes resolve,funds check,refund correct,`+

@@ -25,7 +25,7 @@ func carriesOver(e domain.Event) (bool, error) {
 	case domain.PolicyPublished, domain.PolicyAdopted, domain.NewerReleaseRequired,
 		domain.MerchantRegistered, domain.MerchantProfileChanged, domain.MerchantInvited, domain.MerchantSuspended, domain.MerchantReinstated,
 		domain.AgreementAccepted, domain.ServiceOpened, domain.ServiceSuspended, domain.ServiceResumed, domain.ServiceClosed,
-		domain.AgentAdded, domain.AgentAutomated, domain.PermissionsGranted, domain.AgentRemoved, domain.PhoneChanged, domain.AccessChanged,
+		domain.AgentAdded, domain.AgentAutomated, domain.PermissionsGranted, domain.AgentRemoved, domain.PhoneChanged, domain.OwnerChanged, domain.AccessChanged,
 		domain.QuotaSet, domain.QuotaEnabled, domain.QuotaDisabled, domain.QuotaRemoved, domain.SMSExemptionSet, domain.SMSCoverSet,
 		domain.WebhookAdded, domain.WebhookChanged, domain.WebhookRemoved, domain.OrderUploadsSet, domain.SMSWentLive, domain.PersonalDataErased,
 		domain.CustomerMarked, domain.CustomerUnmarked:

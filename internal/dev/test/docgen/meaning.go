@@ -185,6 +185,7 @@ var who = []struct {
 	{"Merchants and policies", []asked{
 		{domain.RegisterMerchant{}, "platform", ""},
 		{domain.UpdateMerchantProfile{}, "platform", ""},
+		{domain.ChangeOwner{}, "platform", ""},
 		{domain.InviteMerchant{}, "platform", ""},
 		{domain.SetOrderUploads{}, "platform", ""},
 		{domain.SetCustomerMark{}, "owner", ""},

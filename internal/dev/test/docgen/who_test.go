@@ -143,6 +143,7 @@ func plausible() map[string]domain.Command {
 		domain.AddAutomatedAgent{Agent: "bot", DailyAmount: &domain.Money{Minor: 100, Currency: "CNY"}},
 		domain.GrantPermissions{Agent: "amy"},
 		domain.RemoveAgent{Agent: "amy"},
+		domain.ChangeOwner{Owner: domain.Operator{ID: "li", Phone: domain.Subject{Pseudonym: "ph-3"}}},
 		domain.ChangePhone{Account: "amy", Phone: domain.Subject{Pseudonym: "ph-2"}},
 		domain.SetQuota{Agent: "amy", DailyCount: 1},
 		domain.EnableQuota{Agent: "amy"},

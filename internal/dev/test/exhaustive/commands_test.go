@@ -21,7 +21,7 @@ var notActions = map[string]string{
 		RequestReceipt RevealPersonalData ReviewPayouts SealStatement SetOrderUploads SetSMSCover SetSMSExemption`,
 	"only delivers a code or a link, or notes that the provider waits for the customer": `OpenClaimLink RecordPayeeAsked RecordSMSFailed
 		RecordSMSReceipt RecordSMSSent ReissueClaimLink RenumberClaimLinks ResendSMS RevokeClaimLink ShowClaimLink`,
-	"stops or releases waiting payouts, as suspend, resume and remove-agent do": `ClearArrears DisableQuota EnableQuota GrantPermissions
+	"stops or releases waiting payouts, as suspend, resume and remove-agent do": `ChangeOwner ClearArrears DisableQuota EnableQuota GrantPermissions
 		RecordArrears ReinstateMerchant RemoveQuota SetQuota SuspendMerchant UpdateMerchantProfile`,
 	"changes what the order is worth, as refund does":                                 `CorrectRefund ObserveRefund`,
 	"is money that the bank of these stories never sees, and only adds a question":    `RecordPaidElsewhere WithdrawPaidElsewhere`,
