@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"sync"
 	"time"
@@ -27,10 +28,11 @@ type order struct {
 
 type payment struct {
 	order
-	State  string `json:"state"`
-	ID     string `json:"id"`
-	Code   string `json:"code,omitempty"`
-	Reason string `json:"reason,omitempty"`
+	Merchant string `json:"merchant,omitempty"` // who paid; a bank with an account for each would debit that one
+	State    string `json:"state"`
+	ID       string `json:"id"`
+	Code     string `json:"code,omitempty"`
+	Reason   string `json:"reason,omitempty"`
 	// SettledAt is when it was paid, or failed.
 	SettledAt time.Time `json:"settled_at,omitzero"`
 }
@@ -89,6 +91,10 @@ func (b *bank) pay(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	p := b.decide(o)
+	if p.Merchant, err = url.PathUnescape(r.Header.Get("Amends-Merchant")); err != nil {
+		problem(w, http.StatusBadRequest, "bad_request", "Amends-Merchant is not percent-encoded")
+		return
+	}
 	if err := b.book.write(p); err != nil {
 		problem(w, http.StatusInternalServerError, "internal", "the book can't be written")
 		return

@@ -21,7 +21,7 @@ func (b *Bank) balances(ctx context.Context) (http.Header, []domain.Money, error
 			Currency  string `json:"currency"`
 		} `json:"balances"`
 	}
-	header, err := b.call(ctx, http.MethodGet, "/balances", "", nil, &got)
+	header, err := b.call(ctx, http.MethodGet, "/balances", nil, nil, &got)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -14,6 +14,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -163,7 +164,11 @@ func (b *Bank) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
 		return rails.Result{}, err
 	}
 	var got payment
-	if _, err := b.call(ctx, http.MethodPost, "/payments", p.Reference, body, &got); err != nil {
+	header := http.Header{"Idempotency-Key": {p.Reference}, "Content-Type": {"application/json"}}
+	if p.Merchant != "" { // not in the body: a bank would take a resend after an upgrade for other content
+		header.Set("Amends-Merchant", url.PathEscape(p.Merchant))
+	}
+	if _, err := b.call(ctx, http.MethodPost, "/payments", header, body, &got); err != nil {
 		return rails.Result{}, fmt.Errorf("pay: %w", err)
 	}
 	result, err := got.result(p.Reference)
@@ -183,7 +188,7 @@ func (b *Bank) Query(ctx context.Context, reference string) (rails.Result, error
 		return rails.Result{}, errors.New("query: no reference")
 	}
 	var got payment
-	_, err := b.call(ctx, http.MethodGet, "/payments/"+url.PathEscape(reference), "", nil, &got)
+	_, err := b.call(ctx, http.MethodGet, "/payments/"+url.PathEscape(reference), nil, nil, &got)
 	if errors.Is(err, errNotFound) {
 		return rails.Result{State: rails.NotFound}, nil
 	}
@@ -236,14 +241,14 @@ func (p *payment) cause() domain.Cause {
 var errNotFound = errors.New("payment not found")
 
 // call asks the bank and reads its answer.
-func (b *Bank) call(ctx context.Context, method, path, key string, body []byte, into any) (http.Header, error) {
-	_, header, err := b.send(ctx, b.o.Client, method, path, key, body, into)
+func (b *Bank) call(ctx context.Context, method, path string, sent http.Header, body []byte, into any) (http.Header, error) {
+	_, header, err := b.send(ctx, b.o.Client, method, path, sent, body, into)
 	return header, err
 }
 
 // send asks the bank, and decodes the response unless into is nil. Errors repeat nothing that was
 // sent, and of the response only code and detail.
-func (b *Bank) send(ctx context.Context, client *http.Client, method, path, key string, body []byte, into any) (_ []byte, _ http.Header, err error) {
+func (b *Bank) send(ctx context.Context, client *http.Client, method, path string, sent http.Header, body []byte, into any) (_ []byte, _ http.Header, err error) {
 	call := rails.FailedCall{Provider: b.o.Name, Operation: method + " " + path}
 	defer func() {
 		if err != nil && !errors.Is(err, errNotFound) && !errors.Is(err, rails.ErrNoBill) {
@@ -257,10 +262,7 @@ func (b *Bank) send(ctx context.Context, client *http.Client, method, path, key 
 	}
 	r.Header.Set("Authorization", "Bearer "+b.o.Token)
 	r.Header.Set("Accept", "application/json, text/csv")
-	if key != "" {
-		r.Header.Set("Idempotency-Key", key)
-		r.Header.Set("Content-Type", "application/json")
-	}
+	maps.Copy(r.Header, sent)
 	answer, err := client.Do(r)
 	if err != nil {
 		return nil, nil, fmt.Errorf("no response: %w", callout.Cause(err))

@@ -160,9 +160,14 @@ func TestOrder(t *testing.T) {
 		if r.Method != http.MethodPost || r.URL.Path != "/payments" || r.Header.Get("Idempotency-Key") != reference || string(body) != want {
 			t.Errorf("%s %s %s: %s", r.Method, r.URL, r.Header, body)
 		}
+		if merchant := r.Header.Get("Amends-Merchant"); merchant != "%E8%8C%B6%201" {
+			t.Errorf("Amends-Merchant: %q", merchant)
+		}
 		panic(http.ErrAbortHandler)
 	})
-	got, err := b.Pay(t.Context(), order12)
+	payment := order12
+	payment.Merchant = "茶 1"
+	got, err := b.Pay(t.Context(), payment)
 	if err == nil || got != (rails.Result{}) || strings.Contains(err.Error(), account.ID) {
 		t.Errorf("%+v, %v", got, err)
 	}

@@ -30,6 +30,12 @@ paths:
           required: true
           description: The same as `reference`.
           schema: {$ref: "#/components/schemas/Reference"}
+        - name: Amends-Merchant
+          in: header
+          description: |
+            The ID of the merchant who pays, percent-encoded. Use it to debit that merchant's own account.
+            Releases before 0.10.0 do not send it. Queries, balances and statements cover all merchants of the rail.
+          schema: {type: string}
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/Order"}}}

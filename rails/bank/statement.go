@@ -25,7 +25,7 @@ func (b *Bank) Ready(day time.Time) time.Time {
 // Bill implements rails.Biller, where the bank offers statements.
 func (b *Bank) Bill(ctx context.Context, day time.Time) (string, []byte, error) {
 	date := day.Format(time.DateOnly)
-	text, _, err := b.send(ctx, callout.Larger(b.o.Client, rails.MaxBill), http.MethodGet, "/statements/"+date, "", nil, nil)
+	text, _, err := b.send(ctx, callout.Larger(b.o.Client, rails.MaxBill), http.MethodGet, "/statements/"+date, nil, nil, nil)
 	if errors.Is(err, rails.ErrNoBill) {
 		return "", nil, rails.ErrNoBill
 	}
