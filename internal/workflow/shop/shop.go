@@ -2,6 +2,7 @@
 package shop
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/base64"
@@ -94,8 +95,10 @@ func (s *Shop) Fetch(ctx context.Context, merchant, orderNo string) ([]byte, err
 }
 
 // Probe asks for an invented order. A mistyped address would not find it either, so the shop must
-// also reject a signature that was made for another order.
+// also reject a signature that was made for another order. For a source of all merchants, merchant is "",
+// and one is invented too: no real request lacks it.
 func (s *Shop) Probe(ctx context.Context, merchant string) error {
+	merchant = cmp.Or(merchant, "amends-test")
 	orderNo := "amends-test-" + rand.Text()
 	if body, err := s.Fetch(ctx, merchant, orderNo); err != nil {
 		return err
