@@ -35,6 +35,8 @@ type State struct {
 	settings *providers // of this node; they never change
 	legacy   string     // the file in which earlier releases listed the rails; "" for none
 	inferred providers  // that earlier releases used without recording them
+	// typos are IDs that a rail's file once named, and that no merchant had when the node started.
+	typos map[string]bool
 
 	mu    sync.RWMutex
 	known providers // recorded, inferred, or in the settings
@@ -88,9 +90,28 @@ func Read(ctx context.Context, store eventstore.Store, rails []connection.Connec
 		}
 	}
 	l.known.add(inferred)
+	if err := l.findTypos(ctx); err != nil {
+		return nil, err
+	}
 	l.known.add(settings)
 	l.unrecorded.Store(!inferred.empty() || len(l.commands()) > 0)
 	return l, nil
+}
+
+// findTypos looks only at merchants that have been taken off a rail's list, which are few.
+func (l *State) findTypos(ctx context.Context) error {
+	l.typos = map[string]bool{}
+	for _, r := range l.known.rails {
+		if r.Merchant == Everybody || l.settings.rail(r.Merchant) != "" {
+			continue
+		}
+		head, err := l.store.Head(ctx, domain.MerchantStream(r.Merchant))
+		if err != nil {
+			return fmt.Errorf("look for merchant %q: %w", r.Merchant, err)
+		}
+		l.typos[r.Merchant] = head < 0
+	}
+	return nil
 }
 
 // Await bars the sandbox and the demo inbox for the providers whose files are in the data directory now.
@@ -296,7 +317,7 @@ func (l *State) Missing() (all []Missing) {
 			continue
 		}
 		hasFile := slices.ContainsFunc(l.settings.rails, func(s domain.RailWentLive) bool { return s.Rail == r.Rail })
-		if hasFile && l.settings.rail(r.Merchant) != "" { // the merchant was taken off its list
+		if waitsForNothing := l.settings.rail(r.Merchant) != "" || l.typos[r.Merchant]; hasFile && waitsForNothing { // it was taken off the list
 			continue
 		}
 		switch i, listed := at[r.Rail]; {
