@@ -70,7 +70,7 @@ func (r taskRow) OrderShown() string {
 // that is what reviews are for.
 func (r taskRow) Marked() bool {
 	changed := r.EarlierMoney != nil || r.EarlierPayee != ""
-	recurs := r.SameAccount+r.SameHolder+r.OtherOrders > 0 || r.SameAmount != ""
+	recurs := r.SameAccount+r.SameHolder+r.OtherOrders > 0 || r.SameAmount != "" || r.SameExternal != ""
 	return r.Why != "" || changed || recurs || r.PayeeOrigin == string(domain.PayeeReplaced)
 }
 

@@ -208,6 +208,8 @@ type Payout struct {
 	ClosedAt    time.Time // effective time of the outcome
 	Deadline    time.Time // when it expires, or its locked money is due back; zero: neither
 
+	External string `json:",omitempty"` // the requester's own number
+
 	// Statement is the rail's that shows the money going out; "" for none so far.
 	Statement string `json:",omitempty"`
 	// EarlierStatements show it too, and take its place if it is withdrawn.

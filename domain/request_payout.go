@@ -118,6 +118,9 @@ type PayoutRequested struct {
 	// SameAmountAs is an earlier payout of the same amount on the order, which this one comes on top of.
 	// The owner reviews the payout afterwards.
 	SameAmountAs string `json:"same_amount_as,omitempty"`
+	// SameExternalAs is an earlier payout on the order with the same external number, such as a ticket's.
+	// The owner reviews the payout afterwards.
+	SameExternalAs string `json:"same_external_as,omitempty"`
 	// Allowance is the policy's allowance for the payout's reason, if it has one. The payout counts
 	// against that, and not against the order's price.
 	Allowance *Money `json:"allowance,omitempty"`
@@ -221,7 +224,10 @@ func (c RequestPayout) answer(m *Merchant, meta Meta, recorded *[]Failure) ([]Ev
 		return nil, err
 	}
 	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month, Review: r.review()}
-	requested.SameAmountAs = r.sameAmountToReview()
+	requested.SameAmountAs = r.repeatToReview(func(p *Payout) bool { return p.Money == r.terms.Money })
+	if r.terms.External != "" {
+		requested.SameExternalAs = r.repeatToReview(func(p *Payout) bool { return p.External == r.terms.External })
+	}
 	requested.Allowance = r.policy.allowanceFor(c.Reason)
 	if c.Replaces == "" {
 		requested.Outstanding = len(m.outstanding(m.findOrder(r.orderNo), no, r.at))
@@ -334,7 +340,7 @@ func (e PayoutRequested) AwaitsCode() bool { return e.Confirm == ConfirmBySMS ||
 func (e *PayoutRequested) payout() *Payout {
 	p := &Payout{
 		No: e.Payout, State: Requested,
-		Order: e.orderNo(), Reason: e.Reason, Money: e.Money, Note: e.NoteOnRail(),
+		Order: e.orderNo(), Reason: e.Reason, Money: e.Money, Note: e.NoteOnRail(), External: e.External,
 		Day: e.Day, Month: e.Month, Exempt: e.Confirm == ConfirmExempt, Challenge: noChallenge,
 		Redirected: e.Payee != "" && e.PayeeOrigin() == PayeeReplaced, Backfilled: e.isImport(), Allowance: e.Allowance != nil,
 	}

@@ -7,7 +7,7 @@ import "slices"
 const MaxUnreviewed = 200
 
 // ReviewPayouts marks payouts as reviewed that skipped approval under the policy's payee_review_max, or
-// that repeat an amount on their order. Payouts that await no review are ignored.
+// that repeat an amount or an external number on their order. Payouts that await no review are ignored.
 type ReviewPayouts struct {
 	Payouts *[]string `json:"payouts"` // numbers of the payouts that the owner has looked at
 	// Refund, in place of Payouts, dismisses the reminder of a refund that followed an order's payouts.
@@ -86,16 +86,16 @@ func (r *request) review() Rule {
 	return ""
 }
 
-// sameAmountToReview returns a payout of another promise that has the request's amount on its purchase, or "".
+// repeatToReview returns a payout of another promise on the purchase that the request repeats, or "".
 // That is how a resend looks if nobody calls it one. An approval replaces the review, and so does a case.
-func (r *request) sameAmountToReview() string {
+func (r *request) repeatToReview(repeats func(*Payout) bool) string {
 	if r.purchase == nil || r.terms.isImport() || len(r.failures) > 0 || len(r.account.Unreviewed) >= MaxUnreviewed {
 		return ""
 	}
 	for _, counted := range slices.Backward(r.purchase.Payouts) {
 		p := r.m.findPayout(counted.Payout)
 		stands := p != nil && p.share() != shareNone && !r.candidate.others.includes(p.No)
-		if stands && p.Money == r.terms.Money && !r.answersCase() {
+		if stands && repeats(p) && !r.answersCase() {
 			return p.No
 		}
 	}

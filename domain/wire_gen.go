@@ -641,6 +641,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	if len(v.SameAmountAs) > 0 {
 		b = appendString(append(b, `,"same_amount_as":`...), v.SameAmountAs)
 	}
+	if len(v.SameExternalAs) > 0 {
+		b = appendString(append(b, `,"same_external_as":`...), v.SameExternalAs)
+	}
 	if v.Allowance != nil {
 		b = (*v.Allowance).appendWire(append(b, `,"allowance":`...), odd)
 	}
@@ -856,6 +859,9 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if r.lit(`,"same_amount_as":`) && !readText(r, &v.SameAmountAs) {
+		return false
+	}
+	if r.lit(`,"same_external_as":`) && !readText(r, &v.SameExternalAs) {
 		return false
 	}
 	if r.lit(`,"allowance":`) {
@@ -1681,15 +1687,16 @@ var (
 		Payout string
 		PayoutTerms
 		Labels
-		Day          string
-		Month        string
-		Confirm      string
-		Excess       *[]Failure
-		Cover        string
-		Review       Rule
-		SameAmountAs string
-		Allowance    *Money
-		Outstanding  int
+		Day            string
+		Month          string
+		Confirm        string
+		Excess         *[]Failure
+		Cover          string
+		Review         Rule
+		SameAmountAs   string
+		SameExternalAs string
+		Allowance      *Money
+		Outstanding    int
 	}(PayoutRequested{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string

@@ -43,6 +43,7 @@ type Task struct {
 	EarlierPayee string `json:"earlier_payee,omitempty" doc:"For the review of a replacement, the masked account of a replaced payout, if that has another holder"`
 	OtherOrders  int    `json:"other_orders,omitempty" doc:"For a review whose customer was only typed, the number of other orders with a recent payout to this account"`
 	SameAmount   string `json:"same_amount_payout_no,omitempty" doc:"For a review, an earlier paid or open payout of the same amount on the order"`
+	SameExternal string `json:"same_external_payout_no,omitempty" doc:"For a review, an earlier payout on the order with the same external number"`
 
 	Compensated *Money `json:"compensated,omitempty" doc:"For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance"`
 

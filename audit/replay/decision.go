@@ -170,7 +170,7 @@ func decisionOf(e domain.Event) domain.Event {
 		e.Remedy = nil
 		return e
 	case domain.PayoutRequested:
-		e.Outstanding, e.SameAmountAs = 0, ""
+		e.Outstanding, e.SameAmountAs, e.SameExternalAs = 0, "", ""
 		return e
 	}
 	return e

@@ -166,7 +166,7 @@ func (s *Handlers) clearanceIn(ctx context.Context, call *route.Call, events []d
 	for _, e := range events {
 		switch e := e.(type) {
 		case domain.PayoutRequested:
-			c = domain.Clearance{Cover: e.Cover, Review: e.Review != "" || e.SameAmountAs != "", Administrator: e.Administrator}
+			c = domain.Clearance{Cover: e.Cover, Review: e.Review != "" || e.SameAmountAs != "" || e.SameExternalAs != "", Administrator: e.Administrator}
 			if excess = domain.Each(e.Excess); excess != nil {
 				about.Order, about.Zone = e.OrderNo, s.Zone(ctx, call.Merchant)
 			}

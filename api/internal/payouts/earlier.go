@@ -1,10 +1,12 @@
 package payouts
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -48,20 +50,51 @@ func (s *Handlers) earlierAtRefusal(ctx context.Context, c *route.Call, r ledger
 	return s.earlierBodies(ctx, c, all), err
 }
 
-// adviseOnEarlier puts the ways on in place of a failure's general advice.
-func adviseOnEarlier(p *route.Problem) {
+// keyReused is the problem of a request whose key another one has used. Programs derive the key from a ticket,
+// so a new key alone would pay that ticket twice. reused is the ledger's error.
+func (s *Handlers) keyReused(ctx context.Context, c *route.Call, r ledger.Request, reused error) error {
+	first, err := s.Ledger.Lookup(ctx, domain.MerchantStream(c.Merchant), r.Key)
+	if err != nil {
+		return err
+	}
+	q := payout.Question{Merchant: c.Merchant, Actor: c.Actor, Terms: r.Command.(domain.RequestPayout).PayoutTerms}
+	readsRecords := false
+	err = s.Ledger.ViewPayouts(ctx, c.Merchant, []string{first.Payout()}, func(m *domain.Merchant) {
+		readsRecords = access.Of("list-payouts").Standing(m, c.Actor) == nil
+		if p := m.Payouts[first.Payout()]; p != nil && (p.IsOpen() || p.State == domain.Paid) {
+			q.KeyOf = p.No
+		}
+	})
+	if err != nil || !readsRecords {
+		return cmp.Or(err, reused)
+	}
+	earlier, err := s.unanswered(ctx, c, q)
+	if err != nil || earlier == nil {
+		return cmp.Or(err, reused)
+	}
+	p := s.Failed(ctx, c, reused)
+	p.EarlierPayouts, p.Hint = earlier, joinedHints(earlier)
+	return p
+}
+
+func joinedHints(earlier []types.EarlierPayout) string {
 	var hints []string
-	for _, e := range p.EarlierPayouts {
+	for _, e := range earlier {
 		hints = append(hints, e.Hint)
 	}
+	return strings.Join(hints, " | ")
+}
+
+// adviseOnEarlier puts the ways on in place of a failure's general advice.
+func adviseOnEarlier(p *route.Problem) {
 	for i := range p.Failures {
 		f := &p.Failures[i]
 		named := slices.IndexFunc(p.EarlierPayouts, func(e types.EarlierPayout) bool { return e.PayoutNo == f.Earlier })
 		switch rule := domain.Rule(f.Rule); {
 		case payout.AsksAboutEarlier(rule) && named >= 0:
-			f.Try = hints[named]
+			f.Try = p.EarlierPayouts[named].Hint
 		case payout.CountsEarlier(rule) && slices.ContainsFunc(p.EarlierPayouts, types.EarlierPayout.MayBeMeant):
-			f.Try = strings.Join(hints, " | ")
+			f.Try = joinedHints(p.EarlierPayouts)
 		default:
 			continue
 		}
@@ -74,7 +107,12 @@ func adviseOnEarlier(p *route.Problem) {
 // Unanswered returns the earlier payouts that a request has said nothing about, or not enough.
 func (s *Handlers) Unanswered(ctx context.Context, c *route.Call, r ledger.Request, failures []domain.Failure) ([]types.EarlierPayout, error) {
 	terms := r.Command.(domain.RequestPayout).PayoutTerms
-	all, err := s.Preparer.EarlierPayouts(ctx, payout.Question{Merchant: c.Merchant, Actor: c.Actor, Terms: terms, Failures: failures})
+	return s.unanswered(ctx, c, payout.Question{Merchant: c.Merchant, Actor: c.Actor, Terms: terms, Failures: failures})
+}
+
+func (s *Handlers) unanswered(ctx context.Context, c *route.Call, q payout.Question) ([]types.EarlierPayout, error) {
+	terms, failures := q.Terms, q.Failures
+	all, err := s.Preparer.EarlierPayouts(ctx, q)
 	return s.earlierBodies(ctx, c, slices.DeleteFunc(all, func(e payout.Earlier) bool {
 		no := e.Payout.No
 		isNamed := slices.ContainsFunc(failures, func(f domain.Failure) bool { return f.Earlier == no && payout.AsksAboutEarlier(f.Rule) })

@@ -54,6 +54,9 @@ func (s *Handlers) Issue(ctx context.Context, c *route.Call, r ledger.Request) (
 	if refused, ok := errors.AsType[*workflow.Refused](err); ok {
 		return receipt, s.Refusal(ctx, c, refused.Request, refused.Receipt)
 	}
+	if errors.Is(err, ledger.ErrKeyReused) && !c.Automated() { // its tool derives the key, and has its own answer
+		return receipt, s.keyReused(ctx, c, r, err)
+	}
 	return receipt, err
 }
 

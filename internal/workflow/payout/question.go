@@ -47,6 +47,7 @@ type Question struct {
 	Actor    domain.Actor
 	Terms    domain.PayoutTerms // as Prepare has completed them
 	Failures []domain.Failure   // of its refusal, if any
+	KeyOf    string             // the payout that its idempotency key was used for, if that was another request
 }
 
 // EarlierPayouts returns the payouts that a request should say something about, and the answers that fit
@@ -56,6 +57,9 @@ func (p *Preparer) EarlierPayouts(ctx context.Context, q Question) (all []Earlie
 	asked := q.Terms
 	q.Terms.Replaces, q.Terms.Because = "", ""
 	named := namedBy(q.Failures)
+	if q.KeyOf != "" {
+		named = append(named, q.KeyOf)
+	}
 	var elsewhere []string
 	err = p.try(ctx, q.Merchant, q.Actor, q.Terms, func(t trial) { all, elsewhere = t.earlierPayouts(asked.Money, named) })
 	if err != nil || elsewhere == nil {
@@ -123,9 +127,10 @@ func (t trial) earlierPayouts(money domain.Money, named []string) (all []Earlier
 	for _, p := range counted {
 		_, owesRest := t.m.RestOwed(p.No)
 		mayBeMeant := p.Reason == t.terms.Reason || p.Money == money || isFull
+		sameTicket := p.External != "" && p.External == t.terms.External
 		switch {
 		case slices.Contains(asked, p.No):
-		case slices.Contains(named, p.No):
+		case slices.Contains(named, p.No), sameTicket && t.terms.Earlier == "":
 			asked = append(asked, p.No)
 		case !p.Reached() || t.terms.Earlier != "": // a follow-up has said what it is for
 		case mayBeMeant:

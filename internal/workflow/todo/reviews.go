@@ -38,6 +38,13 @@ func (s *Lister) addReviewSigns(ctx context.Context, merchant string, rows []rec
 				tasks[r.Payout].SameAmount = other.Payout
 			}
 		}
+		if r.External != "" {
+			request, err := s.requestOf(ctx, &r)
+			if err != nil {
+				return err
+			}
+			tasks[r.Payout].SameExternal = request.SameExternalAs
+		}
 		if err := s.compareWithReplaced(ctx, tasks[r.Payout], &rows[i]); err != nil {
 			return err
 		}
@@ -103,16 +110,24 @@ func (s *Lister) addOtherOrders(ctx context.Context, t *types.Task, r *records.R
 	if t.Kind != Review || others <= 0 {
 		return nil
 	}
-	stored, err := eventstore.EventAt(ctx, s.Store, eventstore.Position(r.RequestedPosition))
+	request, err := s.requestOf(ctx, r)
 	if err != nil {
 		return err
 	}
-	event, err := domain.Decode(stored.Type, stored.Version, stored.Data)
-	request, _ := event.(domain.PayoutRequested)
 	if request.Order == nil || request.Order.Customer == "" {
 		t.OtherOrders = others
 	}
-	return err
+	return nil
+}
+
+func (s *Lister) requestOf(ctx context.Context, r *records.Record) (domain.PayoutRequested, error) {
+	stored, err := eventstore.EventAt(ctx, s.Store, eventstore.Position(r.RequestedPosition))
+	if err != nil {
+		return domain.PayoutRequested{}, err
+	}
+	event, err := domain.Decode(stored.Type, stored.Version, stored.Data)
+	request, _ := event.(domain.PayoutRequested)
+	return request, err
 }
 
 func (t *tasks) noteUnreviewed(m *domain.Merchant) {
