@@ -83,10 +83,7 @@ func (s *Server) assemble() {
 		Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
 	})
 	s.logins.ConnectionRoutes(upkeep.Connections)
-	merchants.Register(router, merchants.Deps{
-		Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due,
-		RemoveOwnersWebhooks: func(ctx context.Context, c *route.Call) error { return s.feed.RemoveOwnersWebhooks(ctx, c) }, // feed is registered below
-	})
+	merchant := merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
 	imports.Register(router, imports.Deps{Clock: commands.Clock, Orders: o.Orders})
 	sources := &ordersapi.Sources{OrderSource: o.OrderSource, Shop: o.Shop}
 	s.purchases = &purchase.Registry{
@@ -106,11 +103,11 @@ func (s *Server) assemble() {
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
 		Administrator: s.logins.Administrator, Preparer: preparer,
 	})
-	s.logins.ReplaceSeenLinks = paying.ReplaceSeenLinks
+	s.logins.ReplaceSeenLinks, merchant.WarnOfOutstanding = paying.ReplaceSeenLinks, paying.WarnOfOutstanding
 	signer, _ := o.Checkpoints.(statements.Signer)
 	booking := books.Register(router, books.Deps{
-		LockLogins: s.logins.LockAll,
-		Commands:   commands, Reader: reader, Originals: originals,
+		LockLogins: s.logins.LockAll, WarnOfOutstanding: paying.WarnOfOutstanding,
+		Commands: commands, Reader: reader, Originals: originals,
 		Books:  statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock, Signer: signer, Bank: &statements.BankCache{}, Lock: o.Cluster.lock, Payees: reader.Payees},
 		Orders: o.Orders, Metrics: o.Metrics, Rail: o.Rail, Rails: o.Rails,
 		DemoRail: upkeep.DemoRail, SameAccount: upkeep.SameAccount, Funds: upkeep.Funds, CheckFunds: upkeep.CheckFunds,
@@ -126,6 +123,7 @@ func (s *Server) assemble() {
 	privacyapi.Register(router, privacyapi.Deps{Commands: commands, Reader: reader})
 	mcp.Register(router, mcp.Deps{Commands: commands, Reader: reader, PublicURL: o.PublicURL, Purchases: s.purchases, Payouts: paying})
 	s.feed = feed.Register(router, feed.Deps{Commands: commands, Reader: reader, Webhooks: o.Webhooks})
+	merchant.RemoveOwnersWebhooks = s.feed.RemoveOwnersWebhooks
 	s.exports = exports.Register(router, exports.Deps{
 		Commands: commands, Reader: reader, ExportFormats: o.ExportFormats, Exports: o.Exports, Chart: o.Chart, Shared: cluster.exports,
 	})

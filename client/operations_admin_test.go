@@ -62,7 +62,10 @@ func house(ctx context.Context, t *testing.T, boss client.Merchant, market *clie
 	would, err := boss.CheckCloseService(ctx, "moved")
 	must(t, err)
 	equal(t, would.Events[len(would.Events)-1].Type, "ServiceClosed")
-	took(boss.CloseService(ctx, "moved"))(t)
+	closed := took(boss.CloseService(ctx, "moved"))(t)
+	left, err := boss.Outstanding(ctx)
+	must(t, err)
+	equal(t, left.Any(), closed.Value.Outstanding != nil)
 	took(boss.OpenService(ctx, "1"))(t)
 	// A platform acts for whom it has identified, and the log says who it was.
 	as := took(market.Merchant("m1").SuspendService(ctx, "asked by phone", client.As("owner/boss")))(t)

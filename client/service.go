@@ -48,6 +48,11 @@ func (m Merchant) CheckCloseService(ctx context.Context, why string, opts ...Opt
 	return ask[types.Changed](ctx, m.c, c)
 }
 
+// Outstanding adds up the open payouts, unpaid customers and open cases that the merchant would leave behind.
+func (m Merchant) Outstanding(ctx context.Context, opts ...Option) (types.Outstanding, error) {
+	return ask[types.Outstanding](ctx, m.c, m.call("get outstanding", http.MethodGet, opts, fixed("/outstanding")))
+}
+
 // SuspendService stops new payouts and submissions.
 func (m Merchant) SuspendService(ctx context.Context, why string, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("suspend service", http.MethodPost, opts, fixed("/service:suspend")).json(types.Why{Why: why}))

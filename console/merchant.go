@@ -17,9 +17,9 @@ var merchantPage = page{
 	name: "merchant", path: "/platform/merchants/{id}", needs: []string{"list-merchants"},
 	does: map[string]string{
 		"merchant show": "/platform/merchants/{1}", "merchant invite": "/platform/merchants/{1}", "merchant profile": "/platform/merchants/{1}",
-		"merchant reinstate": "/platform/merchants/{1}",
+		"merchant reinstate": "/platform/merchants/{1}", "merchant owner": "/platform/merchants/{1}",
 	},
-	actions: []string{"invite", "profile", "suspend", "reinstate", "owner", "own"},
+	actions: []string{"invite", "profile", "suspend", "reinstate", "owner", "own", "change_owner"},
 	get:     func(v *visit) (any, error) { return showMerchant(v) },
 	post: func(v *visit) (any, error) {
 		again := v.orShow(func(v *visit) (any, error) { return showMerchant(v) })
@@ -49,6 +49,7 @@ type merchantView struct {
 	InvitesOwner bool
 	MayOwn       bool // its owner has no login
 	Suspends     bool
+	ChangesOwner bool
 	Edit         *profileForm // nil for who cannot change the profile
 	Links        []choice
 }
@@ -72,6 +73,7 @@ func showMerchant(v *visit) (*merchantView, error) {
 	view := &merchantView{
 		Merchant: m, Form: v.newForm(), State: strings.TrimPrefix(m.Service.State, "none"), Owes: !isZero(m.Arrears), AgreedAt: v.at(m.Service.AgreedAt),
 		Invites: v.can("invite-merchant") && !m.Invited, InvitesOwner: v.can("invite-member") && v.administrator == nil, Suspends: v.can("suspend-merchant"),
+		ChangesOwner: v.can("change-owner") && !v.runsOwnShops(),
 	}
 	for _, p := range []*page{&walletPage, &recordsPage, &teamPage, &reportPage, &todoPage, &webhooksPage} {
 		if v.open(p) {
@@ -149,6 +151,13 @@ func (v *visit) actOnMerchant() error {
 			return err
 		}
 		_, err := send(v.Context(), strings.TrimSpace(v.PostFormValue("why")), v.key(""))
+		return err
+	case "change_owner":
+		facts := []keyValue{v.fact("merchant", m.ID()), v.entered("platform.owner", "id"), v.entered("platform.phone", "phone")}
+		if err := v.confirm(confirmation{Action: "change_owner", Facts: facts, Danger: true}); err != nil {
+			return err
+		}
+		_, err := m.ChangeOwner(v.Context(), types.Operator{ID: v.text("id"), Phone: v.text("phone")}, v.key(""))
 		return err
 	case "profile":
 		_, err := m.Put(v.Context(), types.MerchantPut{Profile: v.profileTyped()}, v.key(""))

@@ -8,14 +8,15 @@ import (
 	"html/template"
 	"net/http"
 	"slices"
-	"strconv"
 
 	"github.com/yuin/goldmark"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/internal/workflow/outstanding"
 )
 
 // servicePage opens the service: the owner reads the agreement, ticks it, and pays from then
@@ -53,8 +54,8 @@ func (v *visit) actOnService() (err error) {
 	case "resume":
 		_, err = m.ResumeService(ctx, key)
 	case "close":
-		err = v.confirm(confirmation{Action: "close", Amount: &v.about.Held, Danger: true, Facts: []keyValue{
-			v.fact("open_payouts", strconv.Itoa(v.about.OpenPayouts)), v.entered("payment.why", "why"),
+		err = v.confirm(confirmation{Action: "close", Amount: &v.about.Held, Danger: true, Warning: v.leavingWarning(), Facts: []keyValue{
+			v.entered("payment.why", "why"),
 		}})
 		if err != nil && v.about.Service.State != "closed" { // a repetition finds it closed
 			return err
@@ -64,6 +65,19 @@ func (v *visit) actOnService() (err error) {
 		err = v.wrong("problem.action")
 	}
 	return err
+}
+
+// leavingWarning says what the merchant's customers still wait for; "" if nothing.
+func (v *visit) leavingWarning() string {
+	left, err := v.merchant.Outstanding(v.Context())
+	if err != nil {
+		v.c.o.Log.InfoContext(v.Context(), "console: cannot add up outstanding work", "error", err)
+		return outstanding.Warning(texts.In(string(v.lang)), nil, nil)
+	}
+	return outstanding.Warning(texts.In(string(v.lang)), &left, func(m types.Money) string {
+		text, _ := showMoney(m) // it fails only for other types
+		return text
+	})
 }
 
 // serviceView is the page.

@@ -62,6 +62,8 @@ type unpaidView struct {
 	Since    *moment // nil unless the customer is still unpaid
 	Again    string  // address of the Pay form, filled in from this payout
 	MayClose bool
+	// Reopen is the merchant's page, if its service is closed and the platform must see to the payment.
+	Reopen string
 
 	ClosedBy string
 	ClosedAt *moment
@@ -78,6 +80,9 @@ func (v *visit) unpaidView(p *types.Payout) unpaidView {
 	offered := fits || p.Status == string(domain.Refused)
 	if offered && p.OrderNo != "" && v.can("request-payout") {
 		view.Again = payAgainAddress(p.OrderNo, p.PayoutNo)
+	}
+	if p.UnpaidSince != nil && v.about.Service.State == "closed" && v.can("change-owner") && !v.runsOwnShops() {
+		view.Reopen = shopsPath + escape(v.about.ID)
 	}
 	if p.Closed != nil {
 		view.ClosedBy, view.ClosedAt = v.who(p.Closed.By), v.at(&p.Closed.At)

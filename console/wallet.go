@@ -154,6 +154,9 @@ func (v *visit) bookMoney() error {
 		return err
 	}
 	c.Amount = &amount
+	if v.action() == "debit" && amount == v.about.Available {
+		c.Warning = v.leavingWarning()
+	}
 	if err := v.confirm(c); err != nil {
 		return err
 	}

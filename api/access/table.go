@@ -269,6 +269,7 @@ var entries = []Entry{
 	plain("get-attachment", Merchant, readers, view), // each file has its own readers: see attachment.MayRead
 	plain("fetch-receipt", Merchant, receiptReaders, noRight),
 	plain("list-tasks", Merchant, readers, view),
+	plain("get-outstanding", Merchant, keepers, noRight),
 	plain("list-queue", Whole, watchers, noRight),
 	plain("get-statistics", Merchant, readers, view),
 	plain("list-refusals", Merchant, readers, view),

@@ -10,14 +10,33 @@ type Changed struct {
 	Revision    int64     `json:"revision" doc:"Revision of the merchant's stream; -1 if nothing changed"`
 	EffectiveAt time.Time `json:"effective_at"`
 	Events      []Event   `json:"events" doc:"Events that the command produced" maxItems:"1000"`
-	Warnings    []string  `json:"warnings,omitempty" doc:"For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on the order as it is now, also in a repeated response" maxItems:"10"`
+	Warnings    []string  `json:"warnings,omitempty" doc:"For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on how things stand now, also in a repeated response" maxItems:"10"`
 	Loosened    []string  `json:"loosened,omitempty" doc:"For a published policy, the limits that it removes or loosens, in words" maxItems:"200"`
 	Notes       []string  `json:"notes,omitempty" doc:"For a published policy, what else may be a mistake, in words" maxItems:"200"`
+
+	Outstanding *Outstanding `json:"outstanding,omitempty" doc:"With the warning WORK_OUTSTANDING, what remains. Omitted if that could not be determined"`
 }
+
+// Outstanding is what a merchant's customers are still waiting for.
+type Outstanding struct {
+	OpenPayouts OutstandingTotal `json:"open_payouts"`
+	Unpaid      OutstandingTotal `json:"unpaid" doc:"Payouts that have ended with their customer unpaid"`
+	OpenCases   OutstandingTotal `json:"open_cases" doc:"Disputes that are open or unsettled, with the amounts of their payouts or of the rest that is owed"`
+}
+
+// OutstandingTotal counts one kind of outstanding work.
+type OutstandingTotal struct {
+	Count int   `json:"count"`
+	Money Money `json:"money"`
+}
+
+// Any reports whether anything is outstanding.
+func (o Outstanding) Any() bool { return o.OpenPayouts.Count+o.Unpaid.Count+o.OpenCases.Count > 0 }
 
 // Values of Changed.Warnings.
 const (
 	WarningRefundOrderUnknown  = "REFUND_ORDER_UNKNOWN"
 	WarningRefundExceedsTotal  = "REFUND_EXCEEDS_TOTAL"
 	WarningMerchantWithoutRail = "MERCHANT_WITHOUT_RAIL"
+	WarningWorkOutstanding     = "WORK_OUTSTANDING"
 )

@@ -21,8 +21,9 @@ type Queue struct {
 
 // QueuedTask is a task with its merchant.
 type QueuedTask struct {
-	Merchant     string `json:"merchant"`
-	MerchantName string `json:"merchant_name,omitempty"`
+	Merchant      string `json:"merchant"`
+	MerchantName  string `json:"merchant_name,omitempty"`
+	ServiceClosed bool   `json:"service_closed,omitempty" doc:"The merchant has closed the service, so the task is the platform's"`
 	Task
 }
 

@@ -21,17 +21,18 @@ type Deps struct {
 	*route.Commands
 	*query.Reader
 
-	Books       statements.Books
-	Originals   statements.Originals
-	Orders      workflow.Orders
-	Metrics     prometheus.Registerer
-	Rail        func(name string) rails.Rail
-	Rails       func(ctx context.Context, book bool) ([]types.Rail, error)
-	DemoRail    any // only its optional interfaces are used
-	SameAccount func(rail string) []string
-	LockLogins  func(context.Context) error
-	Funds       func() ([]types.FundsAccount, error)
-	CheckFunds  func(ctx context.Context, rail string, entered *domain.Money, by string) ([]types.FundsAccount, error)
+	Books             statements.Books
+	Originals         statements.Originals
+	Orders            workflow.Orders
+	Metrics           prometheus.Registerer
+	Rail              func(name string) rails.Rail
+	Rails             func(ctx context.Context, book bool) ([]types.Rail, error)
+	DemoRail          any // only its optional interfaces are used
+	SameAccount       func(rail string) []string
+	LockLogins        func(context.Context) error
+	WarnOfOutstanding func(context.Context, *route.Call, *types.Changed)
+	Funds             func() ([]types.FundsAccount, error)
+	CheckFunds        func(ctx context.Context, rail string, entered *domain.Money, by string) ([]types.FundsAccount, error)
 }
 
 // Handlers serves the routes.

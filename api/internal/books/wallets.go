@@ -92,8 +92,19 @@ func (s *Handlers) movement(id, path, summary string, command func(domain.Money,
 		if err != nil {
 			return nil, err
 		}
-		return s.Commit(ctx, c, http.StatusCreated, in.Key, command(m, c.Reference(in.Body.Reference)))
+		moves := command(m, c.Reference(in.Body.Reference))
+		out, err := s.Commit(ctx, c, http.StatusCreated, in.Key, moves)
+		if _, debits := moves.(domain.DebitWallet); debits && err == nil && !s.hasMoneyLeft(ctx, c) {
+			s.WarnOfOutstanding(ctx, c, &out.Body)
+		}
+		return out, err
 	})
+}
+
+// hasMoneyLeft is false if that is not known.
+func (s *Handlers) hasMoneyLeft(ctx context.Context, c *route.Call) (has bool) {
+	err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { has = m.Wallet.Available > 0 })
+	return has && err == nil
 }
 
 func (s *Handlers) reverseTopUp(ctx context.Context, c *route.Call, in *route.ChangeInput[types.Reversal]) (*route.Written[types.Changed], error) {

@@ -248,7 +248,8 @@ func (s *Handlers) serviceRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "close-service", Method: http.MethodDelete, Path: path,
 		Summary: "Close the service", Tags: []string{"service"}, Errors: route.CommandErrors,
-		Description: "Cancels payouts that have not been submitted. Refused while a payout is at a rail or has an unknown outcome.",
+		Description: "Cancels payouts that have not been submitted. Refused while a payout is at a rail or has an unknown outcome. " +
+			"Warns of what is outstanding.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.OfMerchant
 		route.Keyed
@@ -256,14 +257,11 @@ func (s *Handlers) serviceRoutes() {
 		Why    string `query:"why" maxLength:"800" doc:"Reason, recorded in the event log"`
 	},
 	) (*route.Written[types.Changed], error) {
-		if in.DryRun {
-			receipt, err := s.DryRun(ctx, c, in.Key, domain.CloseService{Why: in.Why})
-			if err != nil {
-				return nil, err
-			}
-			return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), nil
+		out, err := s.changeOrTry(ctx, c, in.Key, domain.CloseService{Why: in.Why}, in.DryRun)
+		if err == nil {
+			s.WarnOfOutstanding(ctx, c, &out.Body)
 		}
-		return s.Change(ctx, c, in.Key, domain.CloseService{Why: in.Why})
+		return out, err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "suspend-service", Method: http.MethodPost, Path: path + ":suspend",
@@ -273,4 +271,16 @@ func (s *Handlers) serviceRoutes() {
 		OperationID: "resume-service", Method: http.MethodPost, Path: path + ":resume",
 		Summary: "Resume the service and release held-back payouts", Tags: []string{"service"}, Errors: route.CommandErrors,
 	}, route.CommandWithReason(s.Commands, func(string) domain.Command { return domain.ResumeService{} }))
+}
+
+// changeOrTry issues a command, or its dry run.
+func (s *Handlers) changeOrTry(ctx context.Context, c *route.Call, key string, command domain.Command, dry bool) (*route.Written[types.Changed], error) {
+	if !dry {
+		return s.Change(ctx, c, key, command)
+	}
+	receipt, err := s.DryRun(ctx, c, key, command)
+	if err != nil {
+		return nil, err
+	}
+	return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), nil
 }

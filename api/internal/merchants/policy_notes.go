@@ -3,7 +3,6 @@ package merchants
 import (
 	"context"
 	"encoding/json"
-	"net/http"
 	"slices"
 
 	"github.com/amends-ledger/amends/api/internal/query"
@@ -13,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/internal/workflow/policyuse"
-	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/internal/workflow/recommended"
 	"github.com/amends-ledger/amends/policy"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -22,14 +21,8 @@ import (
 const maxNotes = 200
 
 // publish issues the command or its dry run, and says what may be a mistake in it.
-func (s *Handlers) publish(ctx context.Context, c *route.Call, key string, command domain.PublishPolicy, dry bool) (out *route.Written[types.Changed], err error) {
-	if dry {
-		var receipt ledger.Receipt
-		receipt, err = s.DryRun(ctx, c, key, command)
-		out = route.Respond(http.StatusOK, receipt, route.Changed(receipt))
-	} else {
-		out, err = s.Change(ctx, c, key, command)
-	}
+func (s *Handlers) publish(ctx context.Context, c *route.Call, key string, command domain.PublishPolicy, dry bool) (*route.Written[types.Changed], error) {
+	out, err := s.changeOrTry(ctx, c, key, command, dry)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +30,12 @@ func (s *Handlers) publish(ctx context.Context, c *route.Call, key string, comma
 	if was != nil {
 		out.Body.Loosened = loosened(string(c.Lang), was, &command.Policy)
 	}
-	out.Body.Notes = s.policyNotes(ctx, texts.In(string(c.Lang)), command.Name, &command.Policy)
+	words := texts.In(string(c.Lang))
+	if len(out.Body.Events) > 0 {
+		out.Body.Notes = newlyLacking(words, was, &command.Policy)
+	}
+	out.Body.Notes = append(out.Body.Notes, s.policyNotes(ctx, words, command.Name, &command.Policy)...)
+	out.Body.Notes = out.Body.Notes[:min(len(out.Body.Notes), maxNotes)]
 	return out, err
 }
 
@@ -72,6 +70,21 @@ func loosened(lang string, was, p *domain.Policy) (lines []string) {
 	return lines
 }
 
+// newlyLacking says what a policy lacks of today's recommendations, unless the version before it, which
+// may be nil, lacked that too. The template lacks some, because its output is released.
+func newlyLacking(words *texts.Language, was, p *domain.Policy) (notes []string) {
+	for _, name := range recommended.Lacking(p) {
+		if was == nil || !slices.Contains(recommended.Lacking(was), name) {
+			notes = append(notes, words.Say("published.lacks", "key", name, "effect", words.Say("recommended."+name)))
+		}
+	}
+	const outdated = "1"
+	if isNew := was == nil || was.AgreementVersion != outdated; isNew && p.AgreementVersion == outdated {
+		notes = append(notes, words.Say("published.agreement", "version", defaults.Agreement))
+	}
+	return notes
+}
+
 // policyNotes says what else may be a mistake in a policy.
 func (s *Handlers) policyNotes(ctx context.Context, words *texts.Language, name string, p *domain.Policy) []string {
 	notes := s.notesOnUse(ctx, words, name, p)
@@ -80,7 +93,7 @@ func (s *Handlers) policyNotes(ctx context.Context, words *texts.Language, name 
 			notes = append(notes, words.Say("published.state", "state", state))
 		}
 	}
-	return notes[:min(len(notes), maxNotes)]
+	return notes
 }
 
 // notesOnUse says nothing while the view is unavailable, because publishing does not depend on it.

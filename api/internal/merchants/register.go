@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/logins"
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/workflow"
 )
 
@@ -20,22 +21,25 @@ type Deps struct {
 	Orders     workflow.Orders
 	Agreements *agreement.Library
 	Due        func(ctx context.Context, merchant string) error
-
-	RemoveOwnersWebhooks func(context.Context, *route.Call) error
 }
 
 // Handlers serves the routes.
 type Handlers struct {
 	Deps
 	router *route.Router
+
+	// Features that are registered later set these.
+	RemoveOwnersWebhooks func(context.Context, *route.Call) error
+	WarnOfOutstanding    func(context.Context, *route.Call, *types.Changed)
 }
 
 // Register adds the routes.
-func Register(router *route.Router, deps Deps) {
+func Register(router *route.Router, deps Deps) *Handlers {
 	s := &Handlers{Deps: deps, router: router}
 	s.merchantRoutes()
 	s.setupRoutes()
 	s.agreementRoutes()
 	s.agentRoutes()
 	s.ruleRoutes()
+	return s
 }

@@ -28,6 +28,7 @@ func (s *Handlers) taskRoutes() {
 			"A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, and the amount that is still missing. Agents see only their own payouts, and those that they can approve. " +
 			"At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.",
 	}, s.listTasks)
+	s.outstandingRoutes()
 }
 
 func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {

@@ -78,7 +78,7 @@ func (a *app) serviceClose() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		return d.Give(cmd.Context(), call.OfMerchant(func(ctx context.Context, s *call.Session) (call.Command, error) {
 			c := call.Command{Type: domain.CloseService{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return call.Receipt(s.ThisMerchant.CloseService(ctx, why, o...))
+				return a.withWarnings(s.ThisMerchant.CloseService(ctx, why, o...))
 			}}
 			if sure {
 				return c, nil

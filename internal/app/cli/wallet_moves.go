@@ -53,7 +53,7 @@ func (a *app) walletMove(
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			m, err := call.AmountIn(args[0], cmp.Or(domain.Currency(currency), s.Currency()))
 			return call.Command{Type: command, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return call.Receipt(send(ctx, s.ThisMerchant, types.Movement{Money: m, Reference: cmp.Or(reference, noReference)}, o...))
+				return a.withWarnings(send(ctx, s.ThisMerchant, types.Movement{Money: m, Reference: cmp.Or(reference, noReference)}, o...))
 			}}, err
 		}))
 	}

@@ -4,6 +4,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
+	"github.com/amends-ledger/amends/internal/workflow/outstanding"
 )
 
 // withWarnings is call.Receipt with the response's warnings.
@@ -17,6 +18,8 @@ func (a *app) withWarnings(response client.Answer[types.Changed], err error) (ca
 			code += "  " + a.Words.Say("warn.refund.over")
 		case types.WarningMerchantWithoutRail:
 			code += "  " + a.Words.Say("warn.without_rail")
+		case types.WarningWorkOutstanding:
+			code += "  " + outstanding.Warning(a.Words, response.Value.Outstanding, func(m types.Money) string { return m.Amount + " " + m.Currency })
 		}
 		result.Warnings = append(result.Warnings, code)
 	}

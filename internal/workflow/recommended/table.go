@@ -81,6 +81,16 @@ func Names() []string {
 	return names
 }
 
+// Lacking names the recommended settings that a policy lacks.
+func Lacking(p *domain.Policy) (names []string) {
+	for _, s := range policySettings {
+		if s.lacks(p) {
+			names = append(names, s.name)
+		}
+	}
+	return names
+}
+
 func newPolicy(like *domain.Policy) domain.Policy {
 	return defaults.Policy(cmp.Or(defaults.CurrencyOf(like), "CNY"))
 }

@@ -31,14 +31,23 @@ func (s *Lister) describeDisputeTask(ctx context.Context, caller *tasks, r *reco
 	return err
 }
 
-// tasksOfUnsettled adds the cases whose follow-up payout came back, until that is replaced or closed, and
-// those whose rest is still owed.
 func (s *Lister) tasksOfUnsettled(ctx context.Context, t *tasks) error {
-	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: t.Merchant, State: records.DisputeUnsettled}, projections.PageOptions{Limit: tasksShown})
+	return s.eachUnsettled(ctx, t.Merchant, func(d *records.Dispute, detail string, owed projections.Null) {
+		t.all = append(t.all, types.Task{
+			Kind: Dispute, ID: d.ID, Detail: detail, Yours: t.May("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
+			Money: optionalMoney(owed, d.Currency), OpenedBy: d.OpenedBy, Since: instant(d.ResolvedAt),
+		})
+	})
+}
+
+// eachUnsettled visits the cases whose follow-up payout came back, until that is replaced or closed, and
+// those whose rest is still owed.
+func (s *Lister) eachUnsettled(ctx context.Context, merchant string, visit func(d *records.Dispute, detail string, owed projections.Null)) error {
+	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: merchant, State: records.DisputeUnsettled}, projections.PageOptions{Limit: tasksShown})
 	if err != nil || len(page.Rows) == 0 {
 		return err
 	}
-	followUps, owed := records.Filter{Merchant: t.Merchant}, map[string]bool{}
+	followUps, owed := records.Filter{Merchant: merchant}, map[string]bool{}
 	for _, d := range page.Rows {
 		followUps.Payouts = append(followUps.Payouts, cmp.Or(d.FollowUp, d.Payout))
 	}
@@ -52,7 +61,7 @@ func (s *Lister) tasksOfUnsettled(ctx context.Context, t *tasks) error {
 	for _, d := range page.Rows {
 		detail, amount := records.DisputeUnsettled, d.FollowUpAmount
 		if d.RestOwed == 1 {
-			missing, err := s.MissingOf(ctx, t.Merchant, d.Payout)
+			missing, err := s.MissingOf(ctx, merchant, d.Payout)
 			if err != nil {
 				return err
 			}
@@ -61,10 +70,7 @@ func (s *Lister) tasksOfUnsettled(ctx context.Context, t *tasks) error {
 		} else if !owed[d.FollowUp] {
 			continue
 		}
-		t.all = append(t.all, types.Task{
-			Kind: Dispute, ID: d.ID, Detail: detail, Yours: t.May("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
-			Money: optionalMoney(amount, d.Currency), OpenedBy: d.OpenedBy, Since: instant(d.ResolvedAt),
-		})
+		visit(&d, detail, amount)
 	}
 	return nil
 }

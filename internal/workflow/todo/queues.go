@@ -35,7 +35,8 @@ func (s *Lister) Queue(ctx context.Context, c Caller, kind Kind, o projections.P
 	for i := 0; err == nil && i < len(queue.Tasks); i++ {
 		t := &queue.Tasks[i]
 		err = s.Ledger.View(ctx, t.Merchant, func(m *domain.Merchant) {
-			if t.MerchantName = m.Profile.Name; kind == Approval && m.Payouts[t.PayoutNo] != nil {
+			t.MerchantName, t.ServiceClosed = m.Profile.Name, m.Service == domain.ServiceIsClosed
+			if kind == Approval && m.Payouts[t.PayoutNo] != nil {
 				t.Until = workflow.OptionalTime(m.Payouts[t.PayoutNo].Deadline)
 			}
 		})

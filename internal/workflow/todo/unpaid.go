@@ -24,6 +24,9 @@ const decisionShown = 7 * 24 * time.Hour
 // Ended are the statuses of payouts that are over without a payment.
 var Ended = []string{string(domain.Failed), string(domain.Returned), string(domain.Expired), string(domain.Rejected), string(domain.Cancelled)}
 
+// mayBeUnpaid adds PAID, because a payment may have reached somebody else.
+var mayBeUnpaid = append([]string{string(domain.Paid)}, Ended...)
+
 // answersFor returns the requesters whose payouts are the caller's, as records name them: the caller,
 // and the automated agents whose approver they are.
 func (t *tasks) answersFor(m *domain.Merchant) []string {
@@ -45,8 +48,7 @@ func (t *tasks) answersFor(m *domain.Merchant) []string {
 
 // tasksOfUnpaid adds the payouts that ended with their customer unpaid. The open ones come from the state.
 func (s *Lister) tasksOfUnpaid(ctx context.Context, t *tasks) error {
-	statuses := append([]string{string(domain.Paid)}, Ended...) // a paid one may have reached somebody else
-	filter := records.Filter{Merchant: t.Merchant, Statuses: statuses, Unpaid: true, Now: t.now}
+	filter := records.Filter{Merchant: t.Merchant, Statuses: mayBeUnpaid, Unpaid: true, Now: t.now}
 	if t.isAgent() {
 		filter.Requesters = t.requesters
 	}

@@ -1,0 +1,29 @@
+// Package outstanding words what a merchant would leave behind, for the console and the command line.
+package outstanding
+
+import (
+	"strconv"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/format/texts"
+)
+
+// Warning returns "" if nothing is outstanding. left is nil if that could not be determined.
+func Warning(words *texts.Language, left *types.Outstanding, money func(types.Money) string) string {
+	if left == nil {
+		return words.Say("leaving.unknown")
+	}
+	var parts []string
+	for _, kind := range []struct {
+		message string
+		types.OutstandingTotal
+	}{{"leaving.open_payouts", left.OpenPayouts}, {"leaving.unpaid", left.Unpaid}, {"leaving.open_cases", left.OpenCases}} {
+		if kind.Count > 0 {
+			parts = append(parts, words.Say(kind.message, "n", strconv.Itoa(kind.Count), "money", money(kind.Money)))
+		}
+	}
+	if parts == nil {
+		return ""
+	}
+	return words.Say("leaving.warning", "what", words.Join("earlier.join", parts))
+}
