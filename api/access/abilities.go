@@ -17,6 +17,10 @@ const (
 	ReadEvents     = "read-events"
 	ReadEvidence   = "read-evidence"
 	ManageWebhooks = "manage-webhooks"
+	// ManageMerchants covers a merchant's life and its staff, from joining to leaving.
+	ManageMerchants = "manage-merchants"
+	// HandleTasks covers approvals, To do and disputes, always for an owner or agent.
+	HandleTasks = "handle-tasks"
 	// RecordTopUps excludes every other ability, so that no key both funds a wallet and spends it.
 	RecordTopUps = "record-top-ups"
 	// AutomatedAgent is the only ability of an automated agent's key, and no other key can have it.
@@ -62,6 +66,17 @@ var abilities = []Ability{
 	{Name: ManageWebhooks, Operations: []string{
 		"add-webhook", "list-webhooks", "get-webhook", "change-webhook", "remove-webhook", "renew-webhook", "replay-webhook", "test-webhook", "list-webhook-deliveries",
 	}},
+	{Name: ManageMerchants, ActsForOthers: true, Operations: []string{
+		"put-merchant", "change-merchant", "change-owner", "invite-merchant", "suspend-merchant", "reinstate-merchant",
+		"list-merchants", "get-merchant", "get-merchant-policy", "get-merchant-sandbox", "get-agreement", "get-outstanding",
+		"get-service", "open-service", "close-service", "suspend-service", "resume-service", "get-sms-exemption", "set-sms-exemption", "set-sms-cover",
+		"list-agents", "add-agent", "grant-permissions", "remove-agent", "change-phone", "list-members", "invite-member", "remove-member",
+		"list-quotas", "get-quota", "set-quota", "change-quota", "enable-quota", "disable-quota", "remove-quota",
+	}},
+	{Name: HandleTasks, ActsForOthers: true, Operations: []string{
+		"list-tasks", "list-queue", "get-payout", "get-merchant", "approve-payout", "reject-payout", "review-payouts", "close-unpaid-payouts",
+		"list-disputes", "get-dispute", "open-dispute", "reply-to-dispute", "resolve-dispute", "attach-file", "list-attachments", "get-attachment",
+	}},
 	{Name: RecordTopUps, Operations: []string{"credit-wallet"}},
 }
 
@@ -92,6 +107,16 @@ func (e Entry) CheckAbilities(p identity.Principal) *Denial {
 		return e.checkAutomated()
 	}
 	return needsAbility(p, "this operation", e.Abilities())
+}
+
+// checkDecider keeps a key from deciding as the platform or an auditor. They can approve the owner's own
+// payouts and book recovered money into a wallet, which needs a person.
+func (e Entry) checkDecider(p identity.Principal, role domain.Role) *Denial {
+	decides := e.Command != "" && slices.Contains(e.Abilities(), HandleTasks)
+	if p.Abilities == "" || !decides || role == domain.RoleOwner || role == domain.RoleAgent {
+		return nil
+	}
+	return forbidden(CodeActorForbidden, "an API key can use this operation only on behalf of an owner or agent")
 }
 
 func (e Entry) checkAutomated() *Denial {

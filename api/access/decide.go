@@ -74,6 +74,9 @@ func (e Entry) Decide(p identity.Principal, as domain.Actor, merchant string) *D
 	if !slices.Contains(e.Roles, role) {
 		return forbidden(string(domain.RuleRoleForbidden), "role "+string(role)+" is not allowed to use this operation"+e.allowedRoles())
 	}
+	if denial := e.checkDecider(p, role); denial != nil {
+		return denial
+	}
 	if e.Scope == Whole && p.Merchant != "" {
 		return forbidden(string(domain.RuleRoleForbidden), "this operation covers all merchants, but the token is restricted to one")
 	}

@@ -1886,6 +1886,9 @@ components:
             type: string
           maxItems: 200
           type: array
+        outstanding:
+          $ref: "#/components/schemas/Outstanding"
+          description: With the warning WORK_OUTSTANDING, what remains. Omitted if that could not be determined
         position:
           description: Position of the last event; 0 if nothing changed
           format: int64
@@ -1895,7 +1898,7 @@ components:
           format: int64
           type: integer
         warnings:
-          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on the order as it is now, also in a repeated response"
+          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on how things stand now, also in a repeated response"
           items:
             type: string
           maxItems: 10
@@ -7211,6 +7214,34 @@ components:
         - outcome
         - evidence
       type: object
+    Outstanding:
+      additionalProperties: false
+      properties:
+        open_cases:
+          $ref: "#/components/schemas/OutstandingTotal"
+          description: Disputes that are open or unsettled, with the amounts of their payouts or of the rest that is owed
+        open_payouts:
+          $ref: "#/components/schemas/OutstandingTotal"
+        unpaid:
+          $ref: "#/components/schemas/OutstandingTotal"
+          description: Payouts that have ended with their customer unpaid
+      required:
+        - open_payouts
+        - unpaid
+        - open_cases
+      type: object
+    OutstandingTotal:
+      additionalProperties: false
+      properties:
+        count:
+          format: int64
+          type: integer
+        money:
+          $ref: "#/components/schemas/Money"
+      required:
+        - count
+        - money
+      type: object
     OwnerChangedData:
       additionalProperties: true
       properties:
@@ -8830,6 +8861,8 @@ components:
         review:
           type: string
         same_amount_as:
+          type: string
+        same_external_as:
           type: string
         session:
           type: string
@@ -10560,10 +10593,16 @@ components:
         same_amount_payout_no:
           description: For a review, an earlier paid or open payout of the same amount on the order
           type: string
+        same_external_payout_no:
+          description: For a review, an earlier payout on the order with the same external number
+          type: string
         same_holder:
           description: The same for any account under this holder's name
           format: int64
           type: integer
+        service_closed:
+          description: The merchant has closed the service, so the task is the platform's
+          type: boolean
         simulated:
           description: For an unpaid payout, whether it was only simulated. Pay it again only if a real customer was meant
           type: boolean
@@ -14974,6 +15013,9 @@ components:
           type: integer
         same_amount_payout_no:
           description: For a review, an earlier paid or open payout of the same amount on the order
+          type: string
+        same_external_payout_no:
+          description: For a review, an earlier payout on the order with the same external number
           type: string
         same_holder:
           description: The same for any account under this holder's name
@@ -22784,6 +22826,85 @@ paths:
         - auditor
         - viewer
         - finance
+  /v1/merchants/{merchant}/outstanding:
+    get:
+      description: Check it before a merchant leaves. list-tasks names each item.
+      operationId: get-outstanding
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
+            format: int64
+            minimum: 0
+            type: integer
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Outstanding"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Add up open payouts, unpaid customers and open cases
+      tags:
+        - payouts
+      x-abilities:
+        - manage-merchants
+      x-roles:
+        - owner
+        - platform
+        - auditor
+        - viewer
+        - finance
   /v1/merchants/{merchant}/owner:
     put:
       description: Ends the former owner's login, tokens, second factor, webhooks and automated agents, and cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent.
@@ -23528,7 +23649,7 @@ paths:
           -H "Authorization: Bearer $TOKEN" \
           -H 'Amends-Actor: agent/amy' \
           -H 'Idempotency-Key: request-payout-1' \
-          --json '{"order_no":"1001","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}'
+          --json '{"order_no":"1001","external":"ticket-1","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}'
         ```
       operationId: request-payout
       parameters:
@@ -23560,6 +23681,7 @@ paths:
           application/json:
             example:
               order_no: "1001"
+              external: ticket-1
               reason: shipping
               money:
                 amount: "12.30"
@@ -28831,7 +28953,7 @@ paths:
         - owner
   /v1/merchants/{merchant}/service:
     delete:
-      description: Cancels payouts that have not been submitted. Refused while a payout is at a rail or has an unknown outcome.
+      description: Cancels payouts that have not been submitted. Refused while a payout is at a rail or has an unknown outcome. Warns of what is outstanding.
       operationId: close-service
       parameters:
         - description: Merchant ID
