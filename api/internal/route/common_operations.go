@@ -25,7 +25,7 @@ var commonOperations = []commonOperation{
 	{"set-quota", "owner", `{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20}`},
 	{"add-webhook", "", `{"address":"https://shop.example/hooks","types":["PayoutEnded"]}`},
 	{"put-order", "", `{"state":"completed","customer_account":"buyer-1775","total":{"amount":"80.00","currency":"CNY"}}`},
-	{"request-payout", "agent/amy", `{"order_no":"1001","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}`},
+	{"request-payout", "agent/amy", `{"order_no":"1001","external":"ticket-1","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}`},
 	{"confirm-payout", "agent/amy", `{"code":"123456"}`},
 	{"get-payout", "", ""},
 	{"get-wallet", "", ""},

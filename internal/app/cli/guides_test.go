@@ -38,6 +38,9 @@ var guideRunners = map[string]func(*tutorialShell, []string){
 // readmePages are run against the demo by TestReadmePage.
 var readmePages = []string{"README.md", "README.zh-CN.md"}
 
+// acceptancePages are run by internal/dev/test/acceptance.
+var acceptancePages = []string{"docs/marketplace.md"}
+
 // TestGuides runs every shell command of the guides, in order, as a reader would paste it.
 func TestGuides(t *testing.T) {
 	if testing.Short() {
@@ -74,7 +77,7 @@ func TestGuidesAreCovered(t *testing.T) {
 		pages = append(pages, found...)
 	}
 	for _, page := range pages {
-		if commands := guideCommands(t, page); len(commands) > 0 && guideRunners[page] == nil && !slices.Contains(slices.Concat(readmePages, quickstartPages), page) {
+		if commands := guideCommands(t, page); len(commands) > 0 && guideRunners[page] == nil && !slices.Contains(slices.Concat(readmePages, quickstartPages, acceptancePages), page) {
 			t.Errorf("%s: no test runs %q; add the page to guideRunners", page, commands)
 		}
 	}
