@@ -284,6 +284,8 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 	imported, err := market.BatchPaidElsewhere(ctx, past)
 	must(t, err)
 	equal(t, wouldBe.Rows[0].Changed && imported.Rows[0].Changed, true)
+	_, err = boss.InformCustomer(ctx, "PNOSUCHPAYOUT")
+	equal(t, err != nil, true)
 	reviewed := took(boss.ReviewRefund(ctx, types.RefundReview{OrderNo: "o1", Refunded: cny("1.00")}))(t)
 	equal(t, reviewed.Value.Events[0].Type, "RefundReviewed")
 	must(t, market.PutOrder(ctx, "o9", types.OrderFacts{State: "completed", Total: cny("10.00")}))

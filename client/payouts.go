@@ -96,6 +96,11 @@ func (m Merchant) Review(ctx context.Context, payoutNos []string, opts ...Option
 	return give[types.Changed](ctx, m.c, m.call("review payouts", http.MethodPost, opts, fixed("/payouts:review")).json(types.PayoutReview{Payouts: payoutNos}))
 }
 
+// InformCustomer notes that staff have told the customer of a paid payout, which ends its task. It sends nothing.
+func (m Merchant) InformCustomer(ctx context.Context, payoutNo string, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.payout("note that the customer was told", http.MethodPost, payoutNo, opts, fixed("/informed")))
+}
+
 // CloseUnpaid records that the customers of unpaid payouts will not be paid, and why.
 func (m Merchant) CloseUnpaid(ctx context.Context, payoutNos []string, why string, opts ...Option) (Answer[types.Changed], error) {
 	body := types.UnpaidClose{Payouts: payoutNos, Why: why}

@@ -84,3 +84,11 @@ func TestEachOwnerKeepsWhatTheyHaveUsed(t *testing.T) {
 	w.report(agents, "failed")
 	expect(t, "the former agent's fails", used(), [2]int64{0, 0})
 }
+
+// An owner's payout counts for the agent of the same ID only if that is a former owner.
+func TestSpenderOfOtherRolesIsTheOwner(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	if w.m.spender(Actor{RolePlatform, "amy"}) != &w.m.Owner || w.m.spender(Actor{RoleOwner, "amy"}) != w.m.Agents["amy"] {
+		t.Error("a payout counts for the wrong account")
+	}
+}

@@ -131,7 +131,8 @@ func TestWhatAnAgentCanPassOn(t *testing.T) {
 	paid := w.payoutIn("paid", onTopOf(disputed))
 	failed := w.payoutIn("failed", onTopOf(paid))
 	missing := func(no string) OpenDispute { return OpenDispute{Payout: no, Kind: DisputeNotReceived} }
-	expect(t, "another kind", w.eventsOf(OpenDispute{Payout: paid, Kind: DisputeWrongPayee}, amy), ownerOnly)
+	expect(t, "another kind", w.eventsOf(OpenDispute{Payout: paid, Kind: DisputeUnderpaid}, amy), ownerOnly)
+	expect(t, "no kind", w.eventsOf(OpenDispute{Payout: paid}, amy), ownerOnly)
 	expect(t, "as the customer", w.eventsOf(OpenDispute{Payout: paid, Kind: DisputeNotReceived, Side: SideCustomer}, amy), ownerOnly)
 	expect(t, "without the right to pay", w.eventsOf(missing(paid), byAgent("ben")), ownerOnly)
 	expect(t, "in another case", w.eventsOf(missing(disputed), amy), ownerOnly)

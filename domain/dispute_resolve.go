@@ -89,10 +89,15 @@ func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if c.FollowUp == NoFollowUp {
 		c.FollowUp = ""
 	}
+	p := m.findPayout(c.Payout)
 	if c.Recovered == nil {
-		return m.superseding(m.resolution(c)), nil
+		return append(m.superseding(m.resolution(c)), m.reviewByRuling(p)...), nil
 	}
-	return c.recover(m, m.findPayout(c.Payout))
+	events, err := c.recover(m, p)
+	if err != nil {
+		return nil, err
+	}
+	return append(events, m.reviewByRuling(p)...), nil
 }
 
 // recover resolves the case, and credits the recovered amount.

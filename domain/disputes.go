@@ -9,7 +9,7 @@ import (
 
 // OpenDispute opens a case about a payout that has ended, or about a refused request. If a case is
 // already open, the complaint joins it. An agent who may pay can only pass on that a paid payout has not
-// arrived: the kind is not_received, without a deadline or an amount.
+// reached its customer: the kind is not_received or wrong_payee, without a deadline or an amount.
 type OpenDispute struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
@@ -99,12 +99,13 @@ func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return c.open(m, meta), nil
 }
 
-// isPassedOn reports whether the command is the one complaint that an agent can enter. p may be nil.
+// isPassedOn reports whether the command is a complaint that an agent can enter. p may be nil.
 func (c OpenDispute) isPassedOn(m *Merchant, p *Payout, by Actor) bool {
 	a := m.account(by)
 	mayPay := by.Role == RoleAgent && a != nil && !a.Automated() && PermitsPaying(a.Permissions)
 	c.Side = cmp.Or(c.Side, SideMerchant)
-	return mayPay && p != nil && c == OpenDispute{Payout: c.Payout, Why: c.Why, Kind: DisputeNotReceived, Side: SideMerchant}
+	isBare := c == OpenDispute{Payout: c.Payout, Why: c.Why, Kind: c.Kind, Side: SideMerchant}
+	return mayPay && p != nil && isBare && (&Case{Kind: c.Kind}).aboutArrival()
 }
 
 // passOn joins no case: in one from outside, an agent's word would lift limits.

@@ -161,7 +161,9 @@ func (r *request) seen(row *rule, f Failure) bool {
 	case !r.overridable(row) && (!r.byClaim() || row.override == ifPayeeMode):
 		return false // the policy has changed; only the approver of a claim decides on other rules too
 	}
-	covers := func(shown Failure) bool { return shown.sameLimit(f) && shown.overrun() >= f.overrun() }
+	covers := func(shown Failure) bool {
+		return shown.sameLimit(f) && shown.overrun() >= f.overrun() || f.upholds(shown)
+	}
 	return slices.ContainsFunc(r.payout.Excess, covers) || slices.ContainsFunc(Each(r.payout.clearance().Granted), covers)
 }
 

@@ -124,6 +124,12 @@ func (c candidate) doubts() (all []Failure) {
 	return all
 }
 
+// upholds reports whether f is what a doubt about a payout's arrival becomes when its case is upheld. That is no
+// new risk: the customer is now less likely to be paid twice, and rule 4 guards a stranger's account.
+func (f Failure) upholds(doubt Failure) bool {
+	return f == atRisk(riskMisdirected, f.Earlier) && doubt == atRisk(doubtDisputed, f.Earlier)
+}
+
 // followsPaid reports whether p follows up a payout that its requester knew to be paid.
 func (p *Payout) followsPaid(disputed *Payout) bool {
 	return p.Follows == disputed.No && disputed.State == Paid && disputed.PaidSince < p.FollowsSince

@@ -14,7 +14,8 @@ type ReviewPayouts struct {
 	Refund *RefundReviewed `json:"refund,omitempty"`
 }
 
-// PayoutReviewed records that the owner has looked at a payout that skipped approval.
+// PayoutReviewed records that the owner has looked at a payout that skipped approval, or that somebody has
+// ruled on a dispute about it.
 type PayoutReviewed struct {
 	Payout string `json:"payout_no"`
 	Agent  string `json:"agent"` // who requested it; empty for the owner
@@ -48,6 +49,23 @@ func (c ReviewPayouts) decide(m *Merchant, meta Meta) (events []Event, _ error) 
 		}
 	}
 	return events, nil
+}
+
+// reviewByRuling ends the review of a payout whose dispute is resolved. That of a typed order stays, because
+// the real order may yet contradict it. p may be nil.
+func (m *Merchant) reviewByRuling(p *Payout) []Event {
+	if p == nil {
+		return nil
+	}
+	a := m.spender(p.By)
+	isTyped := slices.ContainsFunc(a.Typed, func(o TypedOrder) bool { return o.Payout == p.No })
+	if isTyped || !slices.Contains(a.Unreviewed, p.No) {
+		return nil
+	}
+	if a == &m.Owner {
+		return []Event{PayoutReviewed{Payout: p.No}}
+	}
+	return []Event{PayoutReviewed{Payout: p.No, Agent: a.ID}}
 }
 
 // reviewSuffices reports whether an account that an agent added to an order can be reviewed afterwards

@@ -28,7 +28,7 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		if f.Why = e.Why; e.Self {
 			f.Outcome = "self"
 		}
-	case domain.PayoutReviewed:
+	case domain.PayoutReviewed, domain.CustomerInformed:
 	case domain.LostOrderNamed:
 		f.Reference = e.OrderNo
 	case domain.PayoutRejected:

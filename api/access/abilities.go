@@ -74,7 +74,7 @@ var abilities = []Ability{
 		"list-quotas", "get-quota", "set-quota", "change-quota", "enable-quota", "disable-quota", "remove-quota",
 	}},
 	{Name: HandleTasks, ActsForOthers: true, Operations: []string{
-		"list-tasks", "list-queue", "get-payout", "get-merchant", "approve-payout", "reject-payout", "review-payouts", "close-unpaid-payouts",
+		"list-tasks", "list-queue", "get-payout", "get-merchant", "approve-payout", "reject-payout", "review-payouts", "inform-customer", "close-unpaid-payouts",
 		"list-disputes", "get-dispute", "open-dispute", "reply-to-dispute", "resolve-dispute", "attach-file", "list-attachments", "get-attachment",
 	}},
 	{Name: RecordTopUps, Operations: []string{"credit-wallet"}},

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -35,6 +36,11 @@ func TestNoBackendKeyFundsAWallet(t *testing.T) {
 	for _, operation := range []string{"resolve-dispute", "approve-payout"} {
 		if e := Of(operation); e.Decide(backendKey(""), domain.Actor{}, "m1") == nil || e.Decide(backendKey(""), actingAs[1], "m1") != nil {
 			t.Errorf("a key must use %s for the owner, and not as the platform", operation)
+		}
+	}
+	for operation, as := range map[string]domain.Actor{"approve-payout": {Role: domain.RoleAgent, ID: "amy"}, "list-tasks": {}, "add-agent": {}} {
+		if denial := Of(operation).checkDecider(backendKey(""), cmp.Or(as.Role, domain.RolePlatform)); denial != nil {
+			t.Errorf("a key cannot use %s as %q: %v", operation, as, denial)
 		}
 	}
 }

@@ -209,6 +209,7 @@ var entries = []Entry{
 	command("reissue-claim-link", Merchant, linkManagers, domain.ReissueClaimLink{}, not),
 	supervising(command("approve-payout", Merchant, both, domain.ApprovePayout{}, yes)),
 	supervising(command("reject-payout", Merchant, both, domain.RejectPayout{}, not)),
+	command("inform-customer", Merchant, spenders, domain.InformCustomer{}, not),
 	command("review-payouts", Merchant, owner, domain.ReviewPayouts{}, not),
 	command("close-unpaid-payouts", Merchant, unpaidClosers, domain.CloseUnpaid{}, not),
 	command("open-dispute", Merchant, complainants, domain.OpenDispute{}, not),

@@ -14,7 +14,7 @@ type Tasks struct {
 
 // Task is something that waits for somebody, or that somebody should know.
 type Task struct {
-	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved,bank_return,dismissed,agreement,phone"`
+	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved,bank_return,dismissed,agreement,phone,upheld"`
 	Yours       bool       `json:"yours" doc:"Whether the caller can act on this task"`
 	ID          string     `json:"id,omitempty" doc:"ID of the break or finding"`
 	PayoutNo    string     `json:"payout_no,omitempty"`
@@ -28,7 +28,7 @@ type Task struct {
 	Since       *time.Time `json:"since,omitempty"`
 	Until       *time.Time `json:"until,omitempty" doc:"Expiry time, the time by which the customer must use a link, or the response deadline of a dispute"`
 
-	Customer    string `json:"customer_account,omitempty" doc:"For an approval, a review, a claim, or an unpaid or decided payout, the masked customer"`
+	Customer    string `json:"customer_account,omitempty" doc:"For an approval, a review, a claim, a dispute, or an unpaid or decided payout, the masked customer"`
 	Item        string `json:"item,omitempty" doc:"Likewise, the chosen article, or else what the order was for"`
 	RefundOpen  bool   `json:"refund_open,omitempty" doc:"For an approval or a claim, whether a refund of the order is in progress"`
 	Reason      string `json:"reason,omitempty" doc:"The payout's reason, wherever the task has customer_account"`
@@ -38,6 +38,11 @@ type Task struct {
 
 	DisputeKind string `json:"dispute_kind,omitempty" enum:"not_received,underpaid,wrong_payee,other" doc:"For an open dispute, the kind of complaint"`
 	Complaint   string `json:"complaint,omitempty" doc:"For an open dispute, the complaint's text"`
+	Resend      string `json:"resend_payout_no,omitempty" doc:"For an open dispute, the payout that awaits approval in place of the disputed one. It has no task of its own until the dispute is resolved"`
+	ResendMoney *Money `json:"resend_money,omitempty" doc:"Amount of resend_payout_no"`
+
+	Batch    string `json:"batch,omitempty" doc:"For an approval, the key of the batch that requested the payout with the entry batch"`
+	BatchRow int    `json:"batch_row,omitempty" doc:"Its row in that batch, from 1"`
 
 	EarlierMoney *Money `json:"earlier_money,omitempty" doc:"For the review of a replacement, the amount of a replaced payout, if that differs and was not cancelled"`
 	EarlierPayee string `json:"earlier_payee,omitempty" doc:"For the review of a replacement, the masked account of a replaced payout, if that has another holder"`

@@ -51,6 +51,8 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
         $ref: '#/components/messages/io.amends.CommandRefused.v1'
+      io.amends.CustomerInformed.v1:
+        $ref: '#/components/messages/io.amends.CustomerInformed.v1'
       io.amends.CustomerMarked.v1:
         $ref: '#/components/messages/io.amends.CustomerMarked.v1'
       io.amends.CustomerUnmarked.v1:
@@ -308,6 +310,8 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
         $ref: '#/components/messages/io.amends.CommandRefused.v1'
+      io.amends.CustomerInformed.v1:
+        $ref: '#/components/messages/io.amends.CustomerInformed.v1'
       io.amends.CustomerMarked.v1:
         $ref: '#/components/messages/io.amends.CustomerMarked.v1'
       io.amends.CustomerUnmarked.v1:
@@ -1019,6 +1023,33 @@ components:
             const: urn:amends:event:CommandRefused:v1
           data:
             $ref: schemas/events/CommandRefused.v1.json
+    io.amends.CustomerInformed.v1:
+      name: CustomerInformed
+      summary: CustomerInformed records that staff have told a customer of their payout, which ends the requester's reminder to do so. No rule reads it. InformCustomer notes that staff have told the customer of a paid payout. It sends nothing.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.CustomerInformed.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:CustomerInformed:v1
+          data:
+            $ref: schemas/events/CustomerInformed.v1.json
     io.amends.CustomerMarked.v1:
       name: CustomerMarked
       summary: CustomerMarked records that each payout to a customer needs approval, including those that are not yet authorized. It also holds if the customer is erased and orders again. A repeated one adds an order.
@@ -2290,7 +2321,7 @@ components:
             $ref: schemas/events/PayoutReturned.v1.json
     io.amends.PayoutReviewed.v1:
       name: PayoutReviewed
-      summary: PayoutReviewed records that the owner has looked at a payout that skipped approval.
+      summary: PayoutReviewed records that the owner has looked at a payout that skipped approval, or that somebody has ruled on a dispute about it.
       payload:
         type: object
         required:

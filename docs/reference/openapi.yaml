@@ -2743,6 +2743,40 @@ components:
           description: Also copy the views, if they are stored in the data directory
           type: boolean
       type: object
+    CustomerInformedData:
+      additionalProperties: true
+      properties:
+        payout_no:
+          type: string
+      required:
+        - payout_no
+      type: object
+    CustomerInformedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/CustomerInformedData"
+        type:
+          enum:
+            - CustomerInformed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    CustomerInformedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/CustomerInformedData"
+        type:
+          enum:
+            - io.amends.CustomerInformed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     CustomerMark:
       additionalProperties: false
       properties:
@@ -4122,6 +4156,7 @@ components:
           ClaimLinksRenumbered: "#/components/schemas/ClaimLinksRenumberedEvent"
           ClaimOpened: "#/components/schemas/ClaimOpenedEvent"
           CommandRefused: "#/components/schemas/CommandRefusedEvent"
+          CustomerInformed: "#/components/schemas/CustomerInformedEvent"
           CustomerMarked: "#/components/schemas/CustomerMarkedEvent"
           CustomerUnmarked: "#/components/schemas/CustomerUnmarkedEvent"
           DeliveryChanged: "#/components/schemas/DeliveryChangedEvent"
@@ -4249,6 +4284,7 @@ components:
         - $ref: "#/components/schemas/ClaimLinksRenumberedEvent"
         - $ref: "#/components/schemas/ClaimOpenedEvent"
         - $ref: "#/components/schemas/CommandRefusedEvent"
+        - $ref: "#/components/schemas/CustomerInformedEvent"
         - $ref: "#/components/schemas/CustomerMarkedEvent"
         - $ref: "#/components/schemas/CustomerUnmarkedEvent"
         - $ref: "#/components/schemas/DeliveryChangedEvent"
@@ -10412,6 +10448,13 @@ components:
           description: For an approval, the number of files attached to the payout
           format: int64
           type: integer
+        batch:
+          description: For an approval, the key of the batch that requested the payout with the entry batch
+          type: string
+        batch_row:
+          description: Its row in that batch, from 1
+          format: int64
+          type: integer
         blocked:
           description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
@@ -10422,7 +10465,7 @@ components:
           description: For an open dispute, the complaint's text
           type: string
         customer_account:
-          description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
+          description: For an approval, a review, a claim, a dispute, or an unpaid or decided payout, the masked customer
           type: string
         customer_label:
           description: For an approval or a review, the payout's customer_label
@@ -10493,6 +10536,7 @@ components:
             - dismissed
             - agreement
             - phone
+            - upheld
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -10585,6 +10629,12 @@ components:
           description: Requester of the payout
           examples:
             - agent/amy
+          type: string
+        resend_money:
+          $ref: "#/components/schemas/Money"
+          description: Amount of resend_payout_no
+        resend_payout_no:
+          description: For an open dispute, the payout that awaits approval in place of the disputed one. It has no task of its own until the dispute is resolved
           type: string
         same_account:
           description: Number of other customers with a recent payout to this account, if the order does not name it
@@ -14837,6 +14887,13 @@ components:
           description: For an approval, the number of files attached to the payout
           format: int64
           type: integer
+        batch:
+          description: For an approval, the key of the batch that requested the payout with the entry batch
+          type: string
+        batch_row:
+          description: Its row in that batch, from 1
+          format: int64
+          type: integer
         blocked:
           description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
@@ -14847,7 +14904,7 @@ components:
           description: For an open dispute, the complaint's text
           type: string
         customer_account:
-          description: For an approval, a review, a claim, or an unpaid or decided payout, the masked customer
+          description: For an approval, a review, a claim, a dispute, or an unpaid or decided payout, the masked customer
           type: string
         customer_label:
           description: For an approval or a review, the payout's customer_label
@@ -14918,6 +14975,7 @@ components:
             - dismissed
             - agreement
             - phone
+            - upheld
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -15006,6 +15064,12 @@ components:
           description: Requester of the payout
           examples:
             - agent/amy
+          type: string
+        resend_money:
+          $ref: "#/components/schemas/Money"
+          description: Amount of resend_payout_no
+        resend_payout_no:
+          description: For an open dispute, the payout that awaits approval in place of the disputed one. It has no task of its own until the dispute is resolved
           type: string
         same_account:
           description: Number of other customers with a recent payout to this account, if the order does not name it
@@ -16178,6 +16242,7 @@ components:
           io.amends.ClaimLinksRenumbered.v1: "#/components/schemas/ClaimLinksRenumberedWebhook"
           io.amends.ClaimOpened.v1: "#/components/schemas/ClaimOpenedWebhook"
           io.amends.CommandRefused.v1: "#/components/schemas/CommandRefusedWebhook"
+          io.amends.CustomerInformed.v1: "#/components/schemas/CustomerInformedWebhook"
           io.amends.CustomerMarked.v1: "#/components/schemas/CustomerMarkedWebhook"
           io.amends.CustomerUnmarked.v1: "#/components/schemas/CustomerUnmarkedWebhook"
           io.amends.DeliveryChanged.v1: "#/components/schemas/DeliveryChangedWebhook"
@@ -16306,6 +16371,7 @@ components:
         - $ref: "#/components/schemas/ClaimLinksRenumberedWebhook"
         - $ref: "#/components/schemas/ClaimOpenedWebhook"
         - $ref: "#/components/schemas/CommandRefusedWebhook"
+        - $ref: "#/components/schemas/CustomerInformedWebhook"
         - $ref: "#/components/schemas/CustomerMarkedWebhook"
         - $ref: "#/components/schemas/CustomerUnmarkedWebhook"
         - $ref: "#/components/schemas/DeliveryChangedWebhook"
@@ -24920,6 +24986,90 @@ paths:
         - audit
       x-roles:
         - auditor
+  /v1/merchants/{merchant}/payouts/{payout}/informed:
+    post:
+      description: Ends the requester's task about a payout that was approved or lowered, and is paid. It sends nothing to the customer.
+      operationId: inform-customer
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Note that the customer was told of a payout
+      tags:
+        - payouts
+      x-abilities:
+        - handle-tasks
+      x-roles:
+        - owner
+        - agent
   /v1/merchants/{merchant}/payouts/{payout}/recoveries:
     post:
       description: Credits the wallet, and records a dispute that is upheld at once. If a dispute is open, resolve that with the amount instead. If the payout has an overpayment, the money is booked as its repayment.

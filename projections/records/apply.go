@@ -272,7 +272,7 @@ func (r *Record) from(e *projections.Event) {
 func changes(body domain.Event) bool {
 	switch body.(type) {
 	case domain.SMSSent, domain.SMSSendFailed, domain.SMSDelivered, domain.SMSNotDelivered, domain.SMSAttempted, domain.SMSConfirmed, domain.SMSChallengeLocked,
-		domain.SMSCoverOpened, domain.PayoutReviewed, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeReminded, domain.PayoutReminded,
+		domain.SMSCoverOpened, domain.PayoutReviewed, domain.CustomerInformed, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeReminded, domain.PayoutReminded,
 		domain.DisputeSettled, domain.CommandRefused, domain.FileAttached, domain.ReceiptRequested, domain.ReceiptUnavailable,
 		domain.LostOrderNamed: // a record's order is fixed, for the sake of its indexes
 		return false

@@ -22,6 +22,7 @@ var payoutEvents = []domain.Event{
 	domain.SMSConfirmed{},
 	domain.SMSCoverOpened{},
 	domain.PayoutReviewed{},
+	domain.CustomerInformed{},
 	domain.LostOrderNamed{},
 	domain.SMSChallengeLocked{},
 	domain.ApprovalRequested{},

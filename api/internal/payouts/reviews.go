@@ -3,6 +3,7 @@ package payouts
 import (
 	"context"
 	"net/http"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -25,4 +26,15 @@ func (s *Handlers) reviewRoutes() {
 		review.Refund = &domain.RefundReviewed{OrderNo: b.Refund.OrderNo, Refunded: refunded}
 		return review, err
 	}))
+	route.Add(s.router, huma.Operation{
+		OperationID: "inform-customer", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}/informed",
+		Summary: "Note that the customer was told of a payout", Tags: []string{"payouts"}, Errors: route.CommandErrors,
+		Description: "Ends the requester's task about a payout that was approved or lowered, and is paid. It sends nothing to the customer.",
+	}, func(ctx context.Context, c *route.Call, in *struct {
+		route.OfPayout
+		route.Keyed
+	},
+	) (*route.Written[types.Changed], error) {
+		return s.Commit(ctx, c, http.StatusOK, in.Key, domain.InformCustomer{Payout: strings.ToUpper(in.Payout)})
+	})
 }

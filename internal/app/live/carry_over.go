@@ -55,7 +55,7 @@ func carriesOver(e domain.Event) (bool, error) {
 		return false, nil // simulated money and its reconciliation
 	case domain.ReconciliationDecided, domain.PersonalDataExported, domain.PayoutRefused, domain.NothingChanged, domain.CommandRefused, domain.PayoutRequested, domain.PayoutAuthorized,
 		domain.PayoutCancelled, domain.PayoutHeldBack, domain.PayoutSubmitted, domain.PayoutPaid, domain.PayoutFailed, domain.PayoutOutcomeUnknown,
-		domain.ApprovalRequested, domain.PayoutReviewed, domain.PayoutApproved, domain.PayoutRejected, domain.PayoutExpired, domain.DuplicateSuspected, domain.RefundReviewed,
+		domain.ApprovalRequested, domain.PayoutReviewed, domain.CustomerInformed, domain.PayoutApproved, domain.PayoutRejected, domain.PayoutExpired, domain.DuplicateSuspected, domain.RefundReviewed,
 		domain.DisputeJoined, domain.DisputeOpened, domain.DisputeReminded, domain.DisputeReplied, domain.DisputeResolved, domain.DisputeSettled, domain.FindingRaised,
 		domain.FindingClosed, domain.PersonalDataRevealed, domain.PayeeAsked, domain.TransferRejected, domain.FileAttached, domain.ReceiptRequested,
 		domain.ReceiptUnavailable, domain.PayoutReplaced, domain.UnpaidClosed, domain.PayoutReminded, domain.TransferRefused, domain.TransferRetried,

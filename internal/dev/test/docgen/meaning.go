@@ -245,6 +245,7 @@ var who = []struct {
 		{domain.ApprovePayout{}, "owner agent platform", "An agent with the approve permission can approve other agents' payouts. The requester cannot approve, except under owner_self_approval."},
 		{domain.RejectPayout{}, "owner agent platform", "An agent with the approve permission can reject agents' payouts."},
 		{domain.ReviewPayouts{}, "owner", ""},
+		{domain.InformCustomer{}, "owner agent", ""},
 		{domain.CancelPayout{}, "owner agent", "An agent can cancel only its own payouts."},
 		{domain.CloseUnpaid{}, "owner agent platform", "An agent can close only its own payouts."},
 		{domain.RemindPayout{}, "clock", ""},

@@ -201,6 +201,7 @@ func plausible() map[string]domain.Command {
 		domain.SetCustomerMark{Customer: domain.Subject{Pseudonym: "x"}, Marked: true},
 		domain.SetSMSCover{CoverLimit: domain.CoverLimit{Total: cny(0)}},
 		domain.ReviewPayouts{Payouts: &[]string{payout("paid")}},
+		domain.InformCustomer{Payout: payout("paid")},
 		domain.CloseUnpaid{Payouts: &[]string{payout("paid")}, Why: "w"},
 		domain.RemindPayout{Payout: payout("submitted")},
 		domain.RecordOrderChange{Upload: "u1", SHA256: "ab"},

@@ -18,7 +18,7 @@ var notActions = map[string]string{
 		OpenUnassignedBreak PublishPolicy RecordExport StartRecovery UncountPhoneSend`,
 	"changes no payout": `AddAgent AddAutomatedAgent AttachFile ChangePhone CheckRefunded CloseFinding ErasePersonalData InviteMerchant
 		RaiseFinding RecordAccess RecordNoReceipt RecordOrderChange RecordWebhook RegisterMerchant RemindDispute RemindPayout ReplyToDispute
-		RequestReceipt RevealPersonalData ReviewPayouts SealStatement SetOrderUploads SetSMSCover SetSMSExemption`,
+		InformCustomer RequestReceipt RevealPersonalData ReviewPayouts SealStatement SetOrderUploads SetSMSCover SetSMSExemption`,
 	"only delivers a code or a link, or notes that the provider waits for the customer": `OpenClaimLink RecordPayeeAsked RecordSMSFailed
 		RecordSMSReceipt RecordSMSSent ReissueClaimLink RenumberClaimLinks ResendSMS RevokeClaimLink ShowClaimLink`,
 	"stops or releases waiting payouts, as suspend, resume and remove-agent do": `ChangeOwner ClearArrears DisableQuota EnableQuota GrantPermissions
