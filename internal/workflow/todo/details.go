@@ -168,6 +168,9 @@ func (s *Lister) addEvidence(ctx context.Context, t *types.Task, r *records.Reco
 			return err
 		}
 		t.Attachments = len(files.Distinct())
+		if t.Batch, t.BatchRow, err = s.batchOf(ctx, r); err != nil {
+			return err
+		}
 	}
 	if needs&order != 0 {
 		return s.addOrder(ctx, t, r)

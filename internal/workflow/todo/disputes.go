@@ -3,6 +3,7 @@ package todo
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -18,9 +19,26 @@ func (s *Lister) tasksOfDisputes(ctx context.Context, t *tasks) error {
 		task := taskOf(Dispute, &page.Rows[i])
 		task.Detail = page.Rows[i].FailureCode
 		err = s.describeDisputeTask(ctx, t, &page.Rows[i], &task)
+		t.takeOverResend(&task)
 		t.all = append(t.all, task)
 	}
 	return err
+}
+
+// takeOverResend lets a dispute about a payment's arrival stand for the approval of its resend. Approving that
+// without the dispute's evidence may pay twice.
+func (t *tasks) takeOverResend(dispute *types.Task) {
+	aboutArrival := dispute.DisputeKind == domain.DisputeNotReceived || dispute.DisputeKind == domain.DisputeWrongPayee
+	if !aboutArrival || dispute.Status != string(domain.Paid) {
+		return
+	}
+	i := slices.IndexFunc(t.all, func(task types.Task) bool {
+		return task.Kind == Approval && task.PayoutNo == t.resends[dispute.PayoutNo]
+	})
+	if i >= 0 && !t.all[i].Unpaid {
+		dispute.Resend, dispute.ResendMoney = t.all[i].PayoutNo, t.all[i].Money
+		t.all = slices.Delete(t.all, i, i+1)
+	}
 }
 
 // describeDisputeTask completes the task of a payout's open dispute.

@@ -32,6 +32,7 @@ const (
 	Review      Kind = "review"
 	Approved    Kind = "approved"
 	Dismissed   Kind = "dismissed"
+	Upheld      Kind = "upheld"
 	Refund      Kind = "refund"
 	Break       Kind = "break"
 	Finding     Kind = "finding"
@@ -51,7 +52,7 @@ const (
 	purpose  details = 1 << iota // the payout's reason, item, note and customer
 	account                      // its account, and whether that recurs
 	order                        // the order's figures as they are now
-	decision                     // its attachments, and whether an approval would be refused
+	decision                     // its attachments and batch, and whether an approval would be refused
 	amount                       // the payout's, unless the task has one
 	again                        // whether it can be paid again
 
@@ -76,12 +77,12 @@ var sources = []source{
 	{seenBy: everybody, inViews: (*Lister).tasksOfUnpaid, kinds: map[Kind]details{
 		Failed: ofUnpaid, Returned: ofUnpaid, Expired: ofUnpaid, Rejected: ofUnpaid, Cancelled: ofUnpaid, Misdirected: ofUnpaid,
 	}},
-	{seenBy: allowedTo("list-disputes"), inViews: (*Lister).tasksOfDisputes, kinds: map[Kind]details{Dispute: none}},
+	{seenBy: allowedTo("list-disputes"), inViews: (*Lister).tasksOfDisputes, kinds: map[Kind]details{Dispute: purpose}},
 	{seenBy: allowedTo("list-disputes"), inViews: (*Lister).tasksOfUnsettled, kinds: map[Kind]details{Dispute: none}},
 	{seenBy: allowedTo("review-payouts"), inState: (*tasks).noteUnreviewed, inViews: (*Lister).tasksOfReviews, kinds: map[Kind]details{Review: purpose | account}},
 	{seenBy: allowedTo("request-payout"), inViews: (*Lister).tasksOfDecisions, kinds: map[Kind]details{Rejected: ofUnpaid, Cancelled: ofUnpaid}},
 	{seenBy: (*tasks).isAgent, inViews: (*Lister).tasksOfApproved, kinds: map[Kind]details{Approved: purpose}},
-	{seenBy: (*tasks).isAgent, inViews: (*Lister).tasksOfDismissed, kinds: map[Kind]details{Dismissed: none}},
+	{seenBy: (*tasks).isAgent, inViews: (*Lister).tasksOfRulings, kinds: map[Kind]details{Dismissed: purpose, Upheld: purpose}},
 	{seenBy: allButAgents, inState: (*tasks).ofBooks, kinds: map[Kind]details{Break: amount, Finding: none, Arrears: none, Owed: none}},
 	{seenBy: allButAgents, inViews: (*Lister).taskOfBalance, kinds: map[Kind]details{LowBalance: none}},
 	{seenBy: allButAgents, inViews: (*Lister).tasksOfImport, kinds: map[Kind]details{Agreement: none, Phone: none}},

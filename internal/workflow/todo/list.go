@@ -53,6 +53,7 @@ type tasks struct {
 
 	requesters []string            // see answersFor
 	open       map[string]bool     // the open payouts that have a task
+	resends    map[string]string   // the payout that awaits approval, by each other payout of its promise
 	unreviewed []string            // payout numbers
 	typed      []domain.TypedOrder // of some of those
 }

@@ -1,6 +1,7 @@
 package todo
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -11,51 +12,78 @@ import (
 	"github.com/amends-ledger/amends/projections/records"
 )
 
-const (
-	// approvalsSearched bounds the search by the time of the request, which has an index.
-	approvalsSearched = 14 * 24 * time.Hour
-	approvalsListed   = 20
-)
+// approvalsSearched bounds the search by the time of the request, which has an index.
+const approvalsSearched = 14 * 24 * time.Hour
 
-// tasksOfDismissed tells an agent which of the complaints that they passed on were dismissed lately, with the
-// reason for the customer.
-func (s *Lister) tasksOfDismissed(ctx context.Context, t *tasks) error {
+// tasksOfRulings tells an agent how the complaints that they passed on have ended lately, with the reason for
+// the customer. An upheld one is left out if another task says what follows from it.
+func (s *Lister) tasksOfRulings(ctx context.Context, t *tasks) error {
 	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: t.Merchant}, projections.PageOptions{Limit: tasksShown})
 	if err != nil {
 		return err
 	}
-	var dismissed []types.Task
+	var rulings []types.Task
 	var numbers []string
 	seen := map[string]bool{} // a payout's newest case counts
 	for _, d := range page.Rows {
-		lately := d.Outcome == domain.DisputeDismissed && t.now.Sub(d.ResolvedAt.Time()) < decisionShown
+		lately := d.Outcome != "" && t.now.Sub(d.ResolvedAt.Time()) < decisionShown
 		if lately && !seen[d.Payout] && slices.Contains(t.requesters, d.OpenedBy) {
 			numbers = append(numbers, d.Payout)
-			dismissed = append(dismissed, types.Task{
-				Kind: Dismissed, PayoutNo: d.Payout, OrderNo: d.OrderNo, Detail: d.Reason,
+			rulings = append(rulings, types.Task{
+				Kind: d.Outcome, PayoutNo: d.Payout, OrderNo: d.OrderNo, Detail: d.Reason,
 				Money: money(d.Amount, d.Currency), Since: instant(d.ResolvedAt),
 			})
 		}
 		seen[d.Payout] = true
 	}
 	byNumber, err := s.recordsOf(ctx, t.Merchant, numbers)
-	for _, task := range dismissed {
-		if r := byNumber[task.PayoutNo]; r == nil || r.Voided == 0 {
+	if err != nil {
+		return err
+	}
+	resends, err := s.replacementsOf(ctx, t.Merchant, byNumber)
+	listed := t.listedPayouts()
+	for _, task := range rulings {
+		r := cmp.Or(byNumber[task.PayoutNo], &records.Record{})
+		resend := cmp.Or(resends[r.ReplacedBy], &records.Record{})
+		followed := listed[task.PayoutNo] || slices.Contains(t.requesters, resend.RequestedBy)
+		if r.Voided == 0 && (task.Kind == Dismissed || !followed) {
 			t.all = append(t.all, task)
 		}
 	}
 	return err
 }
 
-// tasksOfApproved tells an agent which of their payouts were approved lately, so that they can tell the
-// customer. A payout that waits for something else, or has not reached its customer, has that task instead.
-func (s *Lister) tasksOfApproved(ctx context.Context, t *tasks) error {
-	filter := records.Filter{Merchant: t.Merchant, Requesters: t.requesters, From: t.now.Add(-approvalsSearched), ApprovedFrom: t.now.Add(-decisionShown)}
-	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: approvalsListed})
+// replacementsOf returns the records that replace those given, by their own numbers.
+func (s *Lister) replacementsOf(ctx context.Context, merchant string, replaced map[string]*records.Record) (map[string]*records.Record, error) {
+	var numbers []string
+	for _, r := range replaced {
+		if r.ReplacedBy != "" {
+			numbers = append(numbers, r.ReplacedBy)
+		}
+	}
+	return s.recordsOf(ctx, merchant, numbers)
+}
+
+// isInformed reports whether staff have told the customer of a payout.
+func (s *Lister) isInformed(ctx context.Context, r *records.Record) (bool, error) {
+	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: r.Merchant, Payouts: []string{r.Payout}, Uninformed: true}, projections.PageOptions{Limit: 1})
+	return len(page.Rows) == 0, err
+}
+
+func (t *tasks) listedPayouts() map[string]bool {
 	listed := map[string]bool{}
 	for _, task := range t.all {
 		listed[task.PayoutNo] = true
 	}
+	return listed
+}
+
+// tasksOfApproved tells an agent which of their payouts were approved lately, until they have told the
+// customer. A payout that waits for something else, or has not reached its customer, has that task instead.
+func (s *Lister) tasksOfApproved(ctx context.Context, t *tasks) error {
+	filter := records.Filter{Merchant: t.Merchant, Requesters: t.requesters, From: t.now.Add(-approvalsSearched), ApprovedFrom: t.now.Add(-decisionShown), Uninformed: true}
+	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: tasksShown})
+	listed := t.listedPayouts()
 	for i := range page.Rows {
 		r := &page.Rows[i]
 		state := domain.PayoutState(r.Status)

@@ -12,7 +12,7 @@ import (
 
 // ofOpenPayouts adds one task for each open payout that waits for somebody or whose customer is unpaid.
 func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
-	t.open = map[string]bool{}
+	t.open, t.resends = map[string]bool{}, map[string]string{}
 	held := len(m.HeldBackBy()) > 0
 	for _, p := range m.Payouts { // what is open never leaves memory
 		if !p.IsOpen() {
@@ -36,6 +36,9 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 			one.ApprovalPays = m.ApprovalPays(p) || claimed
 			one.Over, one.Figures = domain.Several(t.Excess(p)), p.Figures()
 			one.AdditionalTo = p.AdditionalTo
+			for _, other := range domain.Each(p.Promise) {
+				t.resends[other] = p.No
+			}
 		case p.State == domain.AwaitingSMS, p.State == domain.Requested:
 			one.Kind, one.Yours = Code, responsible
 		case p.AwaitsClaim() && p.Claim.Revoked:

@@ -147,13 +147,10 @@ func (s *Lister) tasksOfDecisions(ctx context.Context, t *tasks) error {
 	if err != nil {
 		return err
 	}
-	numbers = nil
-	for _, r := range byNumber {
-		if r.ReplacedBy != "" {
-			numbers = append(numbers, r.ReplacedBy)
-		}
+	replacements, err := s.replacementsOf(ctx, t.Merchant, byNumber)
+	if err != nil {
+		return err
 	}
-	replacements, err := s.recordsOf(ctx, t.Merchant, numbers)
 	for _, d := range page.Rows {
 		r := byNumber[d.Payout]
 		if r == nil || r.Voided == 1 || !strings.EqualFold(r.Status, d.Kind) {
@@ -166,11 +163,17 @@ func (s *Lister) tasksOfDecisions(ctx context.Context, t *tasks) error {
 		if task.LoweredTo != nil {
 			task.LoweredPayout, task.LoweredStatus = next.Payout, next.Status
 		}
-		if r.ReplacedBy == "" || task.LoweredTo != nil {
+		done := r.ReplacedBy != ""
+		if task.LoweredTo != nil {
+			if done, err = s.isInformed(ctx, next); err != nil {
+				return err
+			}
+		}
+		if !done {
 			t.addEnded(task)
 		}
 	}
-	return err
+	return nil
 }
 
 // loweredTo returns the amount of a rejected payout's replacement, if the owner asked for less and
