@@ -3,6 +3,7 @@ package console
 import (
 	"net/url"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -48,6 +49,19 @@ func (v *visit) approvalRights(p *types.Payout) (approve, reject bool, err error
 	}
 	other, err := v.administrator.Merchant(p.Merchant).Payout(v.Context(), p.PayoutNo)
 	return other.Waiting != nil && other.Waiting.MayApprove, w.MayReject, err
+}
+
+// decider is the API in the role that approves or rejects a payout. The administrator decides what the owner cannot.
+func (v *visit) decider(no string) client.Merchant {
+	if v.administrator == nil {
+		return v.merchant
+	}
+	owner := v.owner.Merchant(v.merchant.ID())
+	p, err := owner.Payout(v.Context(), no)
+	if err == nil && (strings.HasPrefix(p.RequestedBy, string(domain.RoleOwner)) || p.Waiting != nil && p.Waiting.MayReject && !p.Waiting.MayApprove) {
+		return v.administrator.Merchant(owner.ID())
+	}
+	return owner
 }
 
 // otherApprover says who approves a payout that the person cannot.

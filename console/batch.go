@@ -30,13 +30,14 @@ var batchPage = page{
 
 // batchView is the page.
 type batchView struct {
-	Payouts []types.Payout // on this page
-	Pager   *pager
-	All     int
-	Paid    int
-	Sum     types.Money // of what was paid
-	Next    *paymentView
-	Cancel  *form // nil unless the user can cancel the rows that wait
+	Payouts   []types.Payout // on this page
+	Pager     *pager
+	All       int
+	Paid      int
+	Approvals int         // rows that await approval
+	Sum       types.Money // of what was paid
+	Next      *paymentView
+	Cancel    *form // nil unless the user can cancel the rows that wait
 
 	Skipped       int // rows of the table that were not requested
 	SkippedOrders []string
@@ -76,6 +77,8 @@ func showBatch(v *visit) (any, error) {
 		switch p.Status {
 		case "PAID":
 			paid = append(paid, p.Money)
+		case "AWAITING_APPROVAL":
+			view.Approvals++
 		case "AWAITING_SMS", "REQUESTED":
 			if waits == "" {
 				waits = p.PayoutNo

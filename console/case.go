@@ -18,7 +18,7 @@ import (
 var casePage = page{
 	name: "case", path: casesPath + "/{case}", needs: []string{"get-dispute", "replay-payout", "list-attachments"},
 	does:    map[string]string{"disputes show": casesPath + "/{1}"},
-	actions: []string{"reply", "attach", "receipt", "uphold", "dismiss", "close_rest"},
+	actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest"},
 	get:     showCase,
 	post:    func(v *visit) (any, error) { return v.orShow(showCase)(v.actOnCase()) },
 }
@@ -68,7 +68,9 @@ type caseView struct {
 	Instead   string      // the payout that had replaced the disputed one before the complaint about its arrival
 
 	Resend    *earlierPayout // Unlinked, if that takes the place of the disputed payout
-	Missing   *types.Money   // of a rest that is owed, after what was paid toward it
+	Waiting   *waitingResend
+	Goods     string
+	Missing   *types.Money // of a rest that is owed, after what was paid toward it
 	Question  caseQuestion
 	Requested *moment
 	NoteBy    string
@@ -117,7 +119,7 @@ func showCase(v *visit) (any, error) {
 		return nil, err
 	}
 	view.Payout.PayeeOrigin = v.unusualOrigin(view.Payout.PayeeOrigin)
-	view.Requester = v.requester(&view.Payout)
+	view.Requester, view.Goods = v.requester(&view.Payout), v.goodsOf(&view.Payout)
 	if view.Replay, err = v.replay(d.PayoutNo); err != nil {
 		return nil, err
 	}
@@ -131,6 +133,9 @@ func showCase(v *visit) (any, error) {
 	if mayBeOwed && d.OrderNo != "" {
 		err = errors.Join(view.addFollowUps(v), view.addMissing(v))
 		view.PayLater = view.followUpAddress(v)
+	}
+	if open && err == nil {
+		err = view.addWaitingResend(v)
 	}
 	if settled {
 		view.PayLater = ""
@@ -276,14 +281,14 @@ func (v *visit) actOnCase() (any, error) {
 		isNote := v.text("note") != "" && reply.Side != domain.SideCustomer
 		reply.Internal = reply.Internal || isNote
 		speaker := v.merchant
-		if v.owner != nil && reply.Side != domain.SideCustomer { // her customers know the shop, and no platform
-			speaker = v.owner.Merchant(v.merchant.ID())
+		if reply.Side != domain.SideCustomer {
+			speaker = v.asShop()
 		}
 		_, err = speaker.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
 	case "close_rest":
 		err = v.closeRest(&d.Dispute)
-	case "uphold", "dismiss":
-		_, err = v.resolveCase(&d.Dispute)
+	case answerUphold, answerDismiss, answerStranger:
+		return v.answerCase(&d.Dispute)
 	default:
 		return v.actOnAttachments(d.PayoutNo, id)
 	}
@@ -291,4 +296,12 @@ func (v *visit) actOnCase() (any, error) {
 		return nil, err
 	}
 	return v.goTo(v.URL.Path)
+}
+
+// asShop is the API as the owner, if the person is that too. Customers know the shop, and no platform.
+func (v *visit) asShop() client.Merchant {
+	if v.owner == nil {
+		return v.merchant
+	}
+	return v.owner.Merchant(v.merchant.ID())
 }

@@ -59,7 +59,7 @@ func TestUpholdingSaysThatTheMoneyIsStillOwed(t *testing.T) {
 	s.wang.get(Root+"/pay?order=r1").has(t, english("todo.dispute"))
 	finding := english("promise.payout.misdirected", "money", "¥10.00", "who", english("promise.customer"))
 	s.wang.pressOn(opened, "dismiss", "reason", "it arrived").lacks(t, finding)
-	s.wang.pressOn(opened, "uphold", "reason", "it did not").has(t, finding, english("case.not_received.help"))
+	s.wang.pressOn(opened, "uphold", "reason", "it did not").has(t, finding)
 }
 
 func TestComplaintAboutAReplacedPayoutLeadsToItsReplacement(t *testing.T) {

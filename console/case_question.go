@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -8,35 +9,93 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
+// The actions of the buttons that answer a case's question.
+const (
+	answerUphold   = "uphold"
+	answerDismiss  = "dismiss"
+	answerStranger = "stranger" // it did not arrive, because the account is somebody else's
+)
+
 // caseQuestion is what a kind of complaint asks of whoever decides it.
 type caseQuestion struct {
-	Text            string
-	Evidence        []report.Fact // from the replay
-	Uphold, Dismiss caseOutcome
+	Text     string
+	Evidence []report.Fact // from the replay
+	Answers  []caseAnswer
 }
 
-// caseOutcome is an answer to the question, and what happens next.
-type caseOutcome struct{ Answer, Next string }
+// caseAnswer is a button, and what happens next.
+type caseAnswer struct {
+	Action, Label, Next string
+	Pays                bool
+}
+
+// questionKey names the texts of the question.
+func (c *caseView) questionKey() string {
+	key := "case.ask." + c.Kind
+	if c.PayoutStatus != string(domain.Paid) || !hasText(key) { // no money is with anybody
+		return "case.ask." + domain.DisputeOther
+	}
+	return key
+}
+
+// answerKey names the texts of an answer.
+func (c *caseView) answerKey(action string) string {
+	if action == answerStranger {
+		return "case.ask." + domain.DisputeWrongPayee + "." + answerUphold
+	}
+	return c.questionKey() + "." + action
+}
+
+// mayBeStranger reports whether the question has the answer that the account is somebody else's, as a third one.
+func (c *caseView) mayBeStranger() bool {
+	return c.questionKey() == "case.ask."+domain.DisputeNotReceived && c.Instead == ""
+}
+
+func (c *caseView) answer(v *visit, action string) caseAnswer {
+	key := c.answerKey(action)
+	a := caseAnswer{Action: action, Label: v.say(key), Next: v.say("case.ask.dismiss.next"), Pays: c.approves(action)}
+	if action != answerDismiss {
+		a.Next = v.say(key + ".next")
+	}
+	resend := c.Resend
+	if c.Waiting != nil {
+		resend = &earlierPayout{recordRow: recordRow{Payout: c.Waiting.Payout}}
+	}
+	if resend == nil {
+		return a
+	}
+	money, _ := showMoney(resend.Money) // the API wrote both
+	disputed, _ := showMoney(c.Money)
+	switch waits := resend.AwaitsSending(); {
+	case a.Pays:
+		a.Label = v.say("case.resend.approve", "answer", a.Label, "money", money, "account", accountText(v.lang, cmp.Or(resend.Payee, resend.Customer)))
+		a.Next = v.say("case.resend.approved")
+		if !c.Waiting.Waiting.ApprovalPays {
+			a.Next = v.say("case.resend.code")
+		}
+	case action == answerDismiss && waits:
+		a.Label, a.Next = v.say("case.resend.reject", "answer", a.Label, "money", money), v.say("case.ask.dismiss.next")
+	case action == answerDismiss:
+		a.Next = v.say("case.resend.sent", "money", money)
+	case waits && c.findsStranger(action) && resend.Payee == c.Payout.Payee:
+		a.Next = v.say("case.resend.stranger", "money", money)
+	case waits:
+		a.Next = v.say("case.resend.waits", "money", money)
+	default:
+		a.Next = v.say("case.resend.done", "money", money)
+	}
+	if action != answerDismiss && lessThan(resend.Money, c.Money, domain.Currency(c.Money.Currency)) {
+		a.Next += " " + v.say("case.resend.less", "money", money, "disputed", disputed)
+	}
+	return a
+}
 
 // question needs the replay and the follow-ups.
 func (c *caseView) question(v *visit) caseQuestion {
-	key := "case.ask." + c.Kind
-	if c.PayoutStatus != string(domain.Paid) || !hasText(key) { // no money is with anybody
-		key = "case.ask." + domain.DisputeOther
-	}
 	money, _ := showMoney(c.Money) // the API wrote it
-	q := caseQuestion{
-		Text:    v.say(key, "money", money),
-		Uphold:  caseOutcome{v.say(key + ".uphold"), v.say(key + ".uphold.next")},
-		Dismiss: caseOutcome{v.say(key + ".dismiss"), v.say("case.ask.dismiss.next")},
-	}
-	if c.Resend != nil {
-		resent, _ := showMoney(c.Resend.Money)
-		upheld, dismissed := "case.resend.done", "case.resend.sent"
-		if c.Resend.AwaitsSending() {
-			upheld, dismissed = "case.resend.waits", "case.resend.rejected"
-		}
-		q.Uphold.Next, q.Dismiss.Next = v.say(upheld, "money", resent), v.say(dismissed, "money", resent)
+	q := caseQuestion{Text: v.say(c.questionKey(), "money", money), Answers: []caseAnswer{c.answer(v, answerUphold), c.answer(v, answerDismiss)}}
+	if c.mayBeStranger() {
+		q.Answers = append(q.Answers, c.answer(v, answerStranger))
 	}
 	facts := c.Replay.Conclusion
 	indexOf := func(name string) int {

@@ -39,21 +39,6 @@ func TestCaseShowsTheEvidenceForItsQuestion(t *testing.T) {
 	owner.get(todoAddress).has(t, "客户说查了两遍")
 }
 
-func TestUpholdingBesideAResendNeedsNoTick(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	no, amy, owner := s.pay("o1", "5.00"), s.as(apitest.Agent), s.as(apitest.Owner)
-	form := amy.act(Root+"/pay", "check", "order", "o1", "amount", "5", "reason", "shipping")
-	resend := payoutAt(amy.pressOn(form, "ask", "unpaid", no))
-	page := owner.get(caseAddress(no + "-D1"))
-	page.has(t, english("case.resend.waits", "money", "¥5.00"))
-	page.lacks(t, english("case.follow_up.without"))
-	owner.confirmed(owner.pressOn(page, "uphold", "reason", "it did not arrive"))
-	if first, second := s.payout(no), s.payout(resend); !first.Misdirected || second.Status != "AWAITING_APPROVAL" {
-		t.Errorf("the payout is misdirected: %t, and its resend is %s", first.Misdirected, second.Status)
-	}
-}
-
 func TestCaseCountsWhatWasPaidTowardTheRest(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)

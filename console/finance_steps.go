@@ -59,3 +59,20 @@ func closableDays(books types.Reconciliation, shown string) (days []closableDay)
 	}
 	return days
 }
+
+// dueMonth is a row for To do and Home while last month is not closed, and the person can close it. It is nil
+// otherwise, and if the books cannot be read: Finance reports that.
+func (v *visit) dueMonth() *taskRow {
+	if v.merchant.ID() == "" || !v.open(&financePage) || !v.can("close-day") {
+		return nil
+	}
+	books, err := v.merchant.Reconciliation(v.Context())
+	if err != nil || len(books.Months) < 2 || books.Months[1].State != "due" {
+		return nil
+	}
+	month := books.Months[1]
+	row := &taskRow{What: v.say("todo.month", "month", month.Month), Href: financePath(month.LastDay), Next: v.say("todo.next.break"), Tone: "wait"}
+	row.Detail = month.Month // see shopTasks.Version
+	row.pin(v.pinnedMerchant())
+	return row
+}

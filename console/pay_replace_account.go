@@ -15,6 +15,7 @@ import (
 type accountChoice struct {
 	Previous, Ordered string // masked; empty if a restore lost the first, or the order has none
 	Reusable          bool   // the user may name Previous without entering it again
+	Missed            bool   // a case says that Previous does not reach the customer
 	Refused           bool   // by the provider of the replaced payout
 	// The answers for the two accounts. They are void once either account has changed.
 	Same, Order string
@@ -87,7 +88,9 @@ func (p *payView) chooseAccount(v *visit) error {
 	if answer == "" && p.Choice.Refused && p.Choice.Ordered == "" {
 		p.Choice.Answer = otherAccount
 	}
-	p.Choice.Reusable = !rejectsField(err, "payee_of") && was.Payee != types.PayeeErased && !disputesAccount(&checked, err)
+	disputed := disputesAccount(&checked, err)
+	p.Choice.Missed = disputed || was.Misdirected
+	p.Choice.Reusable = !rejectsField(err, "payee_of") && was.Payee != types.PayeeErased && !disputed
 	if answer == "" && p.Lowers() && p.Choice.Reusable { // the approval has shown it
 		p.Choice.Answer = p.Choice.Same
 	}

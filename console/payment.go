@@ -56,20 +56,14 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 
 // decidePayment approves, rejects or cancels a payout, as the pressed button says.
 func (v *visit) decidePayment(no string) (client.Answer[types.PayoutReceipt], error) {
-	m, ctx, key, why := v.merchant, v.Context(), v.key(""), v.text("why")
-	if v.administrator != nil && v.action() != "cancel" { // the administrator decides what the owner cannot
-		p, err := m.Payout(ctx, no)
-		if err == nil && (v.isCaller(p.RequestedBy) || p.Waiting != nil && p.Waiting.MayReject && !p.Waiting.MayApprove) {
-			m = v.administrator.Merchant(m.ID())
-		}
-	}
+	ctx, key, why := v.Context(), v.key(""), v.text("why")
 	switch v.action() {
 	case "cancel":
-		return m.Cancel(ctx, no, why, key)
+		return v.merchant.Cancel(ctx, no, why, key)
 	case "approve":
-		return m.ApproveFigures(ctx, no, v.PostFormValue("shown"), why, key)
+		return v.decider(no).ApproveFigures(ctx, no, v.PostFormValue("shown"), why, key)
 	case "reject":
-		return m.Reject(ctx, no, why, key)
+		return v.decider(no).Reject(ctx, no, why, key)
 	}
 	return client.Answer[types.PayoutReceipt]{}, v.wrong("problem.action")
 }

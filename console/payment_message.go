@@ -44,5 +44,5 @@ func (v *visit) promiseSentence(p *types.Payout, w promise.Wording) string {
 		text, _ := showMoney(m) // the API wrote it
 		return text
 	}
-	return promise.Sentence(*p.Promise, w)
+	return promise.Brief(*p.Promise, w)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/promise"
+	"github.com/amends-ledger/amends/internal/workflow/todo"
 )
 
 // recordPage is the one page of a payout or refused request: its state, the next action, and its history.
@@ -21,7 +22,7 @@ var recordPage = page{
 	actions: []string{
 		"confirm", "resend", "cancel", "approve", "reject", "show", "revoke", "reissue",
 		"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal", "close_unpaid",
-		"not_returned", "paid_back", "not_received",
+		"not_returned", "paid_back", "not_received", "wrong_payee", "informed",
 	},
 	forwarded: "ask",
 	get:       showRecord,
@@ -59,7 +60,8 @@ type recordView struct {
 	Cases     []caseRow
 	Opening   *caseOpening // nil unless the person can open a case now
 	Files     *attachmentsView
-	PassOn    bool   // an agent can report that it has not arrived
+	PassOn    bool   // an agent can report that it has not reached the customer
+	Inform    bool   // the person's To do asks them to tell the customer
 	Tell      bool   // somebody may tell what became of it
 	PaidBack  bool   // the person can record that money was paid back
 	Evidence  bool   // the person can download its evidence
@@ -133,16 +135,15 @@ func (v *visit) recordView(no string) (*recordView, error) {
 		return nil, err
 	}
 	view.Warnings = v.warnings(&p)
-	if p.OrderNo != "" { // a stored order: opening a payout must not depend on the shop's server
-		if found, _ := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: 1}); len(found.Orders) > 0 && found.Orders[0].OrderNo == p.OrderNo {
-			view.Goods = cmp.Or(p.Article, found.Orders[0].Item)
-		}
-	}
+	view.Goods = v.goodsOf(&p)
 	tasks, _ := v.whatWaits() // the menu reports a failure
 	if i := slices.IndexFunc(tasks.Tasks, func(t types.Task) bool { return t.PayoutNo == p.PayoutNo && t.Payee != "" }); i >= 0 {
 		view.Task = tasks.Tasks[i]
 	}
 	for _, t := range tasks.Tasks {
+		if t.Kind == todo.Approved && t.PayoutNo == p.PayoutNo || t.LoweredPayout == p.PayoutNo {
+			view.Inform = state.Message != ""
+		}
 		if t.OtherPayout != "" && (t.PayoutNo == p.PayoutNo || t.OtherPayout == p.PayoutNo) {
 			view.Unpaid.PaidTwice = append(view.Unpaid.PaidTwice, t)
 		}
@@ -151,6 +152,18 @@ func (v *visit) recordView(no string) (*recordView, error) {
 		return nil, err
 	}
 	return view, view.addFiles(v)
+}
+
+// goodsOf reads only a stored order: opening a payout must not depend on the shop's server.
+func (v *visit) goodsOf(p *types.Payout) string {
+	if p.OrderNo == "" {
+		return ""
+	}
+	found, _ := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: 1})
+	if len(found.Orders) == 0 || found.Orders[0].OrderNo != p.OrderNo {
+		return ""
+	}
+	return cmp.Or(p.Article, found.Orders[0].Item)
 }
 
 // addFiles gives a supervisor only the photos of what they approve.

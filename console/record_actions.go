@@ -24,8 +24,13 @@ func (v *visit) actOnRecord(no string) (any, error) {
 		return v.changeClaimLink(no)
 	case "dispute":
 		return v.openCase(no)
-	case "not_received":
-		complaint := types.DisputeOpen{Kind: domain.DisputeNotReceived, Why: v.text("why")}
+	case "informed":
+		if _, err := v.merchant.InformCustomer(v.Context(), no, v.key("informed")); err != nil {
+			return nil, err
+		}
+		return v.goOn(todoAddress)
+	case domain.DisputeNotReceived, domain.DisputeWrongPayee:
+		complaint := types.DisputeOpen{Kind: v.action(), Why: v.text("why")}
 		if _, err := v.merchant.Contest(v.Context(), no, complaint, v.key("dispute")); err != nil {
 			return nil, err
 		}

@@ -16,7 +16,7 @@ const todoAddress = Root + "/todo"
 var todoPage = page{
 	name: "todo", path: "/todo", anyOwnShop: true, needs: []string{"list-tasks"},
 	does:    map[string]string{"breaks ls": "/todo"},
-	actions: []string{"finding", "review", "approve", "reject", "close_unpaid"},
+	actions: []string{"finding", "review", "approve", "approve_batch", "reject", "close_unpaid"},
 	get:     showTodo,
 	post: func(v *visit) (any, error) {
 		next, err := v.actOnTask()
@@ -43,6 +43,7 @@ type shopTasks struct {
 	Suffix  string // of its IDs in the page; "" for the page's own merchant
 	Form    *form
 	Yours   []taskRow
+	Batches []batchRow // of approvals, which are not in Yours
 	Unpaid  []taskRow
 	Decided []taskRow // the person's payouts that somebody approved, rejected or cancelled
 	Reviews reviews   // of payouts that skipped approval
@@ -52,7 +53,16 @@ type shopTasks struct {
 
 // Idle reports whether nothing needs the person's attention.
 func (t *shopTasks) Idle() bool {
-	return len(t.Yours)+len(t.Unpaid)+len(t.Decided)+len(t.Reviews.Unusual)+len(t.Reviews.Days) == 0
+	return len(t.Yours)+len(t.Batches)+len(t.Unpaid)+len(t.Decided)+len(t.Reviews.Unusual)+len(t.Reviews.Days) == 0
+}
+
+// Decisions are the rows of Yours and of the batches.
+func (t *shopTasks) Decisions() []taskRow {
+	all := slices.Clone(t.Yours)
+	for _, b := range t.Batches {
+		all = append(all, b.Rows...)
+	}
+	return all
 }
 
 // Closable are the unpaid payouts that the person may decide not to pay.
@@ -119,22 +129,17 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 	if err != nil {
 		return nil, err
 	}
-	misdirected, err := v.misdirectedReviews(tasks.Tasks)
-	if err != nil {
-		return nil, err
-	}
 	rejections, err := v.rejectionsByOrder(len(tasks.Tasks))
 	if err != nil {
 		return nil, err
 	}
-	troubles := slices.Concat(tasks.Tasks, misdirected)
 	view := &shopTasks{Name: v.shopName(), Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
 	for _, t := range tasks.Tasks {
 		row := v.taskRow(t)
 		row.pin(v.pinnedMerchant())
 		switch {
 		case t.Kind == "review":
-			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, troubles), row.Why, rejections[t.OrderNo].before(*t.Since))
+			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, tasks.Tasks), row.Why, rejections[t.OrderNo].before(*t.Since))
 			view.Reviews.add(v, row)
 		case t.Unpaid:
 			view.Unpaid = append(view.Unpaid, row)
@@ -149,6 +154,10 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 	view.Yours, view.Others = v.foldBreaks(view.Yours), v.foldBreaks(view.Others)
 	if err := v.completeApprovals(view.Yours, rejections); err != nil {
 		return nil, err
+	}
+	view.Yours, view.Batches = v.foldBatches(view.Yours)
+	if due := v.dueMonth(); due != nil {
+		view.Yours = append(view.Yours, *due)
 	}
 	v.noteAnswersShown(tasks.Tasks)
 	return view, nil
@@ -175,6 +184,8 @@ func (v *visit) actOnTask() (next string, err error) {
 	switch v.action() {
 	case "approve", "reject":
 		return v.decideInList()
+	case "approve_batch":
+		return v.approveBatch()
 	case "close_unpaid":
 		return todoAddress, v.closeUnpaid(v.PostForm["unpaid"])
 	}

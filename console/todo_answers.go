@@ -16,7 +16,7 @@ const answersKept = 7 * 24 * time.Hour
 
 // isAnswer reports whether a task only says what somebody decided about the person's request.
 func isAnswer(t *types.Task) bool {
-	decided := t.Kind == "approved" || t.Kind == "rejected" || t.Kind == "cancelled" || t.Kind == "dismissed"
+	decided := t.Kind == "approved" || t.Kind == "rejected" || t.Kind == "cancelled" || t.Kind == "dismissed" || t.Kind == "upheld"
 	return decided && !t.Unpaid
 }
 

@@ -10,6 +10,7 @@ import (
 )
 
 // approvalsInList limits the size, queries and downloads of one page. Later rows link to their payout.
+// A batch has no photos, and is always listed whole.
 const approvalsInList = 20
 
 // completeApprovals loads the photos and accounts of the approvals that the user can decide in the list.
@@ -17,11 +18,13 @@ func (v *visit) completeApprovals(rows []taskRow, rejections map[string]rejectio
 	shown := 0
 	for i := range rows {
 		row := &rows[i]
-		row.Decide = row.Decide && shown < approvalsInList
+		row.Decide = row.Decide && (row.Batch != "" || shown < approvalsInList)
 		if !row.Decide {
 			continue
 		}
-		shown++
+		if row.Batch == "" {
+			shown++
+		}
 		if err := row.addEvidence(v); err != nil {
 			return err
 		}
@@ -116,14 +119,22 @@ func (v *visit) decideInList() (next string, err error) {
 			return "", changed
 		}
 	}
-	if err != nil || answer.Value.Status != string(domain.AwaitingSMS) {
-		return todoAddress, err
+	if err != nil {
+		return "", err
+	}
+	return v.afterApproval(no, answer.Value.Status), nil
+}
+
+// afterApproval is the payout's page if its code comes to this user, and otherwise To do.
+func (v *visit) afterApproval(no, status string) string {
+	if status != string(domain.AwaitingSMS) {
+		return todoAddress
 	}
 	p, err := v.merchant.Payout(v.Context(), no)
 	if err == nil && p.Waiting != nil && (v.isCaller(p.RequestedBy) || v.isApprover(p.Waiting)) {
-		return payoutAddress(no), nil // the code comes to this user
+		return payoutAddress(no)
 	}
-	return todoAddress, nil // it is approved, whatever the query did
+	return todoAddress // it is approved, whatever the query did
 }
 
 // checkRowIsCurrent refuses an approval whose limits or order are no longer as its row showed them.

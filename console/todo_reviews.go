@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 )
 
 // reviews sorts the payouts that skipped approval by how much attention they need.
@@ -30,29 +29,6 @@ func (v *visit) troubleWith(payoutNo string, tasks []types.Task) string {
 		}
 	}
 	return ""
-}
-
-// misdirectedReviews returns a task for each payout under review that did not reach its customer. The API
-// lists none once the payout is replaced or closed.
-func (v *visit) misdirectedReviews(tasks []types.Task) (found []types.Task, _ error) {
-	var numbers []string
-	for _, t := range tasks {
-		if t.Kind == "review" {
-			numbers = append(numbers, t.PayoutNo)
-		}
-	}
-	for some := range slices.Chunk(numbers, payoutsPerFilter) {
-		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
-		if err != nil {
-			return nil, err
-		}
-		for _, p := range page.Payouts {
-			if p.Misdirected {
-				found = append(found, types.Task{Kind: "misdirected", PayoutNo: p.PayoutNo})
-			}
-		}
-	}
-	return found, nil
 }
 
 func (r *reviews) add(v *visit, row taskRow) {

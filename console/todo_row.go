@@ -108,6 +108,9 @@ func (r *taskRow) describe(v *visit) {
 	case todo.Approval:
 		over := domain.Each(r.Task.Over)
 		r.Decide, r.Shown = r.Yours && v.can("approve-payout"), r.Figures
+		if r.Decide && slices.ContainsFunc(over, isAboutDispute) { // one tap must not pay twice
+			r.Decide, r.Next = false, v.say("todo.next.view")
+		}
 		if r.Blocked {
 			r.Why = v.say("todo.approval.blocked")
 		} else if !hasTypedOrder(over) { // the owner cannot request a payout on it
@@ -140,7 +143,7 @@ func (r *taskRow) describe(v *visit) {
 		if r.LoweredTo != nil {
 			r.describeLowered(v)
 		}
-	case todo.Dismissed:
+	case todo.Dismissed, todo.Upheld:
 		r.Why = r.Detail
 	case todo.Review:
 		r.Href = todoAddress + "#review"
@@ -175,7 +178,7 @@ func (r *taskRow) describe(v *visit) {
 			r.What = v.say("todo.dispute.kind", "kind", v.label(explain.DisputeKind, r.DisputeKind))
 		}
 		if r.Complaint != "" {
-			r.Why = v.say("todo.note", "who", v.who(r.OpenedBy), "note", r.Complaint)
+			r.Why = v.say("todo.dispute.complaint", "text", r.Complaint)
 		}
 		if r.Detail == domain.DisputeUnderpaid {
 			r.What = v.say("todo.dispute.rest")

@@ -260,16 +260,14 @@ func TestCaseIsOverdueAfterItsDeadline(t *testing.T) {
 	}
 }
 
-func TestMisdirectedPayoutStaysUnusual(t *testing.T) {
+func TestRuledPayoutNeedsNoReview(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
 	no := s.sendToCard("", "r1", "15.00", "6200000000000013", "PAID")
 	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "wrong_payee", "why", "not her card")
 	s.wang.confirmed(s.wang.pressOn(opened, "uphold", "reason", "a stranger's card"))
 	s.amy.pressOn(s.amy.payAgain(no), "ask", "payee", "6200000000000021 林梅")
-	list := s.wang.get(todoAddress)
-	list.has(t, english("todo.misdirected"))
-	list.lacks(t, "from="+no, `class="day"`)
+	s.wang.get(todoAddress).lacks(t, "from="+no, `name="reviewed"`)
 }
 
 func TestApprovalGivesTheReasonOfAClosing(t *testing.T) {

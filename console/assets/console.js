@@ -127,6 +127,15 @@ const copyText = async (text) => {
   if (!copied) throw new Error('copy refused');
 };
 
+// Copying the message to the customer ends the task to tell them. If that fails, its button stays.
+const noteInformed = async () => {
+  const form = document.getElementById('informed');
+  if (!form) return;
+  const body = new URLSearchParams([...new FormData(form), ['do', 'informed']]);
+  const answer = await fetch(form.action, { method: 'POST', body, redirect: 'manual', keepalive: true }).catch(() => null);
+  if (answer?.type === 'opaqueredirect') form.remove();
+};
+
 const addCopyButton = (place) => {
   const { copyLabel, copiedLabel } = document.body.dataset;
   place.innerHTML = '<button type="button"><svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path d="M7 7h9v10H7zM4 13V3h9"/></svg><span aria-live="polite"></span></button>';
@@ -135,7 +144,7 @@ const addCopyButton = (place) => {
   button.addEventListener('click', () => copyText(place.dataset.copy).then(() => {
     document.querySelectorAll('.copy [aria-live]').forEach((other) => { other.textContent = ''; });
     button.lastChild.textContent = copiedLabel;
-  }, () => prompt(copyLabel, place.dataset.copy)));
+  }, () => prompt(copyLabel, place.dataset.copy)).then(() => place.closest('#message') && noteInformed()));
 };
 
 // A button with data-wait is disabled for that many seconds, and shows how many are left.

@@ -77,7 +77,7 @@ func (p *page) PromiseText() string {
 		return ""
 	}
 	money := func(m types.Money) string { return withSymbol(m.Currency, m.Amount) }
-	return promise.Sentence(summary, promise.Wording{Lang: string(p.Lang), Zone: p.zone(), ToCustomer: true, Shop: p.Shop, Money: money})
+	return promise.Brief(summary, promise.Wording{Lang: string(p.Lang), Zone: p.zone(), ToCustomer: true, Shop: p.Shop, Money: money})
 }
 
 // Time is a time in the merchant's zone.

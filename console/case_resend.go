@@ -1,0 +1,63 @@
+package console
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// waitingResend is a payout that awaits approval in place of a disputed one. The answer to the dispute decides it.
+type waitingResend struct {
+	types.Payout
+	By         string
+	MayApprove bool
+	Over       []ruleBox // why it needs approval, apart from the dispute
+}
+
+// Shown is a digest of what the case's page says about the resend.
+func (r *waitingResend) Shown() string {
+	return hashOf(fmt.Sprintln(r.PayoutNo, r.Waiting.Figures, r.Waiting.RefundOpen, r.MayApprove))
+}
+
+func isAboutDispute(f types.Failure) bool {
+	return f.Rule == string(domain.RuleReplacementAtRisk) && f.Name == "disputed"
+}
+
+// addWaitingResend needs the follow-ups.
+func (c *caseView) addWaitingResend(v *visit) error {
+	i := slices.IndexFunc(c.Later, func(row recordRow) bool {
+		return row.Status == string(domain.AwaitingApproval) && sharesPromise(&row.Payout, c.PayoutNo)
+	})
+	if i < 0 || !isAboutArrival(&c.Dispute) || c.PayoutStatus != string(domain.Paid) {
+		return nil
+	}
+	p, err := v.merchant.Payout(v.Context(), c.Later[i].PayoutNo)
+	if err != nil || p.Waiting == nil || p.Waiting.For != "approval" {
+		return err
+	}
+	p.PayeeOrigin = v.unusualOrigin(p.PayeeOrigin)
+	c.Waiting = &waitingResend{Payout: p, By: v.requester(&p)}
+	for _, f := range slices.DeleteFunc(slices.Clone(p.Waiting.Over), isAboutDispute) {
+		c.Waiting.Over = append(c.Waiting.Over, v.rule(&f))
+	}
+	asDecider, err := v.decider(p.PayoutNo).Payout(v.Context(), p.PayoutNo)
+	blocked := p.Waiting.RequesterRemoved || len(p.Waiting.BlockedBy) > 0
+	c.Waiting.MayApprove = !blocked && asDecider.Waiting != nil && asDecider.Waiting.MayApprove
+	return err
+}
+
+// findsStranger reports whether an answer says that the disputed payout's account is somebody else's.
+func (c *caseView) findsStranger(action string) bool {
+	return action == answerStranger || action == answerUphold && c.Kind == domain.DisputeWrongPayee
+}
+
+// approves reports whether an answer approves the waiting resend. One that looks like a stranger's account is
+// left to the ledger, which cancels it if it is. It needs c.Payout.
+func (c *caseView) approves(action string) bool {
+	if c.Waiting == nil || !c.Waiting.MayApprove || action == answerDismiss {
+		return false
+	}
+	return !c.findsStranger(action) || c.Waiting.Payee != c.Payout.Payee
+}

@@ -1,0 +1,55 @@
+//go:build long
+
+package console
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+)
+
+func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
+	s := newTypingShop(t)
+	c := newChrome(t, s.site)
+	owner := newSmallPhone(c, "wang")
+	isPaid := func(no string) { poll.Until(t, no+" is paid", func() bool { return s.payout(no).Status == "PAID" }) }
+
+	_, resend := s.resendTo(firstCard)
+	owner.open(todoAddress)
+	owner.sound("todo-dispute")
+	owner.follow(`.task-rows .next a`)
+	owner.sound("case-resend")
+	owner.taps++ // below the evidence, which is to be read first
+	owner.press(`#outcomes [value=uphold]`)
+	owner.took("a complaint with its resend", 2, 0)
+	isPaid(resend)
+
+	batch := s.requestBatch(11)
+	owner.open(todoAddress)
+	owner.sound("todo-batch")
+	owner.follow(`[value=approve_batch]`)
+	owner.took("a batch of 11", 1, 0)
+	for _, no := range batch {
+		isPaid(no)
+	}
+
+	owner.open(Root + settingsPath)
+	owner.choose(`#developers summary`)
+	owner.sound("settings-single-shop")
+
+	agent := newSmallPhone(c, "amy")
+	agent.open(payoutAddress(batch[0]))
+	agent.choose(`#message .copy button`)
+	poll.Until(t, "the row has ended on another device", func() bool {
+		return !strings.Contains(s.upToDate(apitest.Agent).get(todoAddress).html, batch[0])
+	})
+	s.upToDate(apitest.Agent).get(todoAddress).has(t, batch[1])
+
+	agent.open(payoutAddress(batch[1]))
+	agent.choose(`#not-received summary`)
+	agent.sound("report-wrong-card")
+	agent.press(`[value=wrong_payee]`)
+	s.wang.get(caseAddress(batch[1]+"-D1")).has(t, english("case.ask.wrong_payee", "money", "¥60.00"))
+}
