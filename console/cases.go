@@ -49,10 +49,16 @@ func (v *visit) caseTabs(here string) (tabs []choice) {
 	for _, state := range caseStates {
 		tabs = append(tabs, choice{v.say("cases.state." + state), Root + casesPath + "?state=" + state, state == here})
 	}
-	if v.can("list-findings") {
+	if v.can("list-findings") && (here == findingsPath || !v.isSingleShop() || v.hasFindings()) {
 		tabs = append(tabs, choice{v.say("findings.title"), Root + findingsPath, here == findingsPath})
 	}
 	return tabs
+}
+
+// hasFindings is also true if that is unknown.
+func (v *visit) hasFindings() bool {
+	list, err := v.merchant.Findings(v.Context())
+	return err != nil || len(list.Findings) > 0
 }
 
 func showCases(v *visit) (any, error) {

@@ -65,6 +65,7 @@ type financeView struct {
 	Closing                *closingView
 	Categories             []string // of adjustments; none if the person may book none
 	CloseAll               bool     // the person may close the days of several merchants
+	SingleShop             bool
 
 	Upload, CloseBreaks, CloseDays, Decide, Export, Report bool // the person may
 }
@@ -91,7 +92,7 @@ func showFinance(v *visit) (any, error) {
 	view := &financeView{
 		Reconciliation: books, Form: v.newForm(), Upload: v.open(&statementUploadPage), CloseBreaks: v.can("close-break"), CloseDays: v.can("close-day"),
 		Decide: v.can("decide-reconciliation"), Export: v.can("create-export"), Report: v.open(&reportPage),
-		CloseAll: len(v.shops) > 1,
+		CloseAll: len(v.shops) > 1, SingleShop: v.isSingleShop(),
 	}
 	for _, d := range books.ClosedDays[:min(len(books.ClosedDays), closedDaysShown)] {
 		view.Days = append(view.Days, closedDayRow{d, v.at(&d.ClosedAt), v.who(d.ClosedBy)})

@@ -66,8 +66,8 @@ func TestSettleAndReconcile(t *testing.T) {
 	}
 	b.pressOn(page, "undo", "undo", newest("undo")).has(t, english("finance.bank.differs"))
 	b.confirmed(b.pressOn(b.get(path), "adjust", "category", "loss", "amount", "8", "reference", "cash"))
-	page = b.confirmed(b.pressOn(b.get(path), "accept", "item", ids("取现")))
-	if got := regexp.MustCompile(`\d+\.\d\d`).FindAllString(wordsAt(t, page, "closing")+" "+wordsAt(t, page, "uploading"), -1); strings.Join(got[4:8], " ") != "950.40 0.00 950.40 950.40" {
+	page = b.pressOn(b.get(path), "accept", "item", ids("取现"))
+	if got := regexp.MustCompile(`\d+\.\d\d`).FindAllString(wordsAt(t, page, "closing")+" "+wordsAt(t, page, "uploading"), -1); strings.Join(got[2:6], " ") != "950.40 0.00 950.40 950.40" {
 		t.Errorf("the reconciliation has %v", got)
 	}
 	page.has(t, english("finance.bank.agrees"), english("finance.breaks.none"))

@@ -76,11 +76,12 @@ func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 		}
 		b.pressOn(b.get(path), "withdraw", "withdraw", stored.Files[nth].ID, "withdraw_why", "wrong file")
 	}
-	unmatched := func(n, verdict string) {
+	awaitsStatement := func() {
 		t.Helper()
 		page := b.get(path)
-		page.has(t, english(verdict), no)
-		b.pressOn(page, "close", "day", "2099-12-31").has(t, english("finance.close.unreconciled"), english("finance.lines")+"</dt><dd>"+n+"<")
+		page.has(t, english("finance.bank.awaited", "day", "2020-01-02"))
+		page.lacks(t, `class="badge bad"`, no)
+		b.pressOn(page, "close", "day", "2099-12-31").has(t, english("finance.close.unreconciled"), english("finance.lines")+"</dt><dd>1<")
 	}
 	pairTopUp := func() {
 		bank, err := books.BankReconciliation(ctx, "2099-12-31", "CNY")
@@ -89,21 +90,24 @@ func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 		}
 		for _, it := range bank.Differences {
 			if it.Step == "pair" {
-				b.confirmed(b.pressOn(b.get(path), "accept", "item", it.ID))
+				b.pressOn(b.get(path), "accept", "item", it.ID)
 			}
 		}
 	}
 	upload("2020-01-02,充值,,1000.00,1000.00\n") // it ends before the payout
-	unmatched("2", "finance.bank.differs")     // with the top-up and its credit
 	pairTopUp()
-	unmatched("1", "finance.bank.differs")
+	awaitsStatement()
+
+	upload("2020-01-02,充值,,1000.00,1000.00\nD,货款,,5.00,1005.00\n") // it covers the payout's day, and lacks its row
+	b.get(path).has(t, english("finance.bank.differs"), no)
+	withdraw(0)
 
 	const returned = "D,#,14.10,,985.90\nD,退汇 #,,14.10,1000.00\n"
 	upload(returned)
 	b.get(path).has(t, english("finance.bank.agrees"))
 	withdraw(0)
-	unmatched("1", "finance.bank.differs") // the payment: its return is reversed
-	withdraw(1)
+	awaitsStatement() // the payment: its return is reversed
+	withdraw(2)
 	b.get(path).has(t, english("finance.bank.none"))
 
 	upload("D,充值,,1000.00,1000.00\n" + returned)

@@ -27,7 +27,13 @@ type differenceRow struct {
 
 // suggestions are the lines that one form accepts, as IDs between spaces.
 type suggestions struct {
-	IDs, Rest string // Rest needs a tick of its own
+	IDs, Rest string          // Rest needs a tick of its own
+	Fees      []differenceRow // that may be the shop's own, so each needs a tick too
+}
+
+// awaitsStatement reports whether a line is open only because the statement of its day is not uploaded yet.
+func awaitsStatement(bank *types.BankReconciliation, d types.Difference) bool {
+	return bank.StatementsEnd != "" && d.Day > bank.StatementsEnd && d.Statement == nil && d.Break == nil
 }
 
 // listDifferences shows only the merchant's breaks to a person who may not see the accounts.
@@ -38,8 +44,14 @@ func (f *financeView) listDifferences(v *visit) {
 		return
 	}
 	for _, d := range bank.Differences {
-		f.Differences = append(f.Differences, f.newRow(v, d, bank.Opened))
+		if awaitsStatement(bank, d) {
+			continue
+		}
+		row := f.newRow(v, d, bank.Opened)
+		f.Differences = append(f.Differences, row)
 		switch s := &f.Suggestions; {
+		case !d.Suggested && d.Kind == "unbooked_fee" && d.Step == "book" && row.Allowed:
+			s.Fees = append(s.Fees, row)
 		case !d.Suggested:
 		case d.Step == "explain":
 			s.Rest += " " + d.ID
@@ -135,14 +147,15 @@ func differenceAdviceKey(d types.Difference) string {
 	return key
 }
 
-// accept takes the steps of the selected lines.
+// accept takes the steps of the selected lines. It asks first unless each can be undone, and concerns no customer.
 func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) error {
 	d.Why, d.Wallet = v.say("finance.item.other_business"), v.merchant.ID()
-	c := confirmation{Action: "accept", Everywhere: true}
+	c, routine := confirmation{Action: "accept", Everywhere: true}, true
 	for _, line := range bank.Differences {
 		if !slices.Contains(d.Items, line.ID) {
 			continue
 		}
+		routine = routine && line.Break == nil && slices.Contains([]string{"pair", "book", "explain"}, line.Step)
 		amount, err := showMoney(line.Amount)
 		if line.Step == "pair" || line.Step == "reassign" {
 			amount, err = showMoney(line.Statement)
@@ -154,14 +167,19 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 		}
 		c.Facts = append(c.Facts, keyValue{v.titleOf(line), amount + " " + line.Text + " · " + v.adviceOn(line)})
 	}
-	if len(c.Facts) < len(d.Items) && v.PostFormValue(confirmField) == "" { // else the API knows whether it is a retry
+	if len(c.Facts) == 0 { // the API knows whether it is a retry
+		return v.decideBank(d)
+	}
+	if len(c.Facts) < len(d.Items) && v.PostFormValue(confirmField) == "" {
 		return v.wrong("problem.ITEM_NOT_OPEN")
 	}
 	warnings, err := v.overdrafts(d, bank)
 	if err != nil {
 		return err
 	}
-	c.Warning = strings.Join(warnings, " ")
+	if c.Warning = strings.Join(warnings, " "); routine && c.Warning == "" {
+		return v.decideBank(d)
+	}
 	if err := v.confirm(c); err != nil {
 		return err
 	}

@@ -64,11 +64,10 @@ func TestAcceptingWarnsOfAnOverdraft(t *testing.T) {
 		_, lines := s.importRows("D,手续费," + fee + ",,0.00,\n")
 		b := s.upToDate(apitest.Finance)
 		asked := b.pressOn(b.get(financePath(s.today())+"&merchant=m1"), "accept", "item", lines["unbooked_fee"])
-		asked.has(t, english("confirm.accept.effect"))
 		if warns {
-			asked.has(t, `id="warning"`, "¥0.01")
+			asked.has(t, english("confirm.accept.effect"), `id="warning"`, "¥0.01")
 		} else {
-			asked.lacks(t, `id="warning"`)
+			asked.has(t, english("finance.decided.book", "money", "¥1,000.00"))
 		}
 	}
 }

@@ -4,12 +4,15 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 func TestFinanceLeadsThroughThreeSteps(t *testing.T) {
@@ -35,7 +38,7 @@ func TestFinanceLeadsThroughThreeSteps(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("the page has %v, want %v", got, want)
 	}
-	b.confirmed(b.pressOn(page, "accept"))
+	b.pressOn(page, "accept")
 	b, page = afterSteps(2)
 	asked := b.pressOn(page, "close")
 	asked.has(t, english("confirm.close_today"))
@@ -91,4 +94,41 @@ func TestStatementIsNamedByItsPeriod(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
+}
+
+func TestOrdinaryMonthClosesInFiveSubmissions(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.pay("o1", "14.10")
+	b, day := s.upToDate(apitest.Finance), s.today()
+	file := strings.ReplaceAll("交易日期,摘要,借方发生额,贷方发生额,余额\nD,充值,,1000.00,1000.00\nD,转账,14.10,,985.90\nD,货款,,50.00,1035.90\nD,服务费,3.00,,1032.90\n", "D", day)
+	preview := b.upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
+	b.pressOn(preview, "import")
+	page := b.get(financePath(day) + "&merchant=m1")
+	page.has(t, english("finance.suggestions.fee", "money", "−¥3.00"))
+	ticked := []string{"day", day}
+	for _, box := range regexp.MustCompile(`(?:<input|"checkbox") name="(item|rest)" value="([^"]+)"`).FindAllStringSubmatch(page.html, -1) {
+		ticked = append(ticked, box[1], box[2])
+	}
+	settled := b.act(page.at, "accept", ticked...)
+	settled.has(t, english("finance.bank.agrees"), english("finance.breaks.none"))
+	b.confirmed(b.pressOn(settled, "close")).has(t, english("finance.closed_through"))
+}
+
+// skippingClock is ahead of the tests' clock by a number of days.
+type skippingClock struct{ days atomic.Int64 }
+
+func (c *skippingClock) Now() time.Time { return clocktest.Now().AddDate(0, 0, int(c.days.Load())) }
+
+func TestToDoSaysWhenAMonthIsDue(t *testing.T) {
+	t.Parallel()
+	now := new(skippingClock)
+	s := newClearingSite(t, func(o *api.Options) { o.Clock = now })
+	due := english("todo.month", "month", s.today()[:len("2006-01")])
+	s.wang.get(todoAddress).lacks(t, due)
+	now.days.Store(20)
+	owner := s.session(apitest.Platform)
+	owner.get(todoAddress).has(t, due)
+	owner.get(Root+"/home").has(t, due)
+	s.session(apitest.Agent).get(todoAddress).lacks(t, due)
 }

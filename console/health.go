@@ -82,6 +82,11 @@ func showHealth(v *visit, view *healthView) (any, error) {
 		return view, err
 	}
 	view.Rails = rails.Rails
+	isSandbox := func(r types.Rail) bool { return r.Rail == types.SandboxRail }
+	if real := slices.DeleteFunc(slices.Clone(view.Rails), isSandbox); v.isSingleShop() && len(real) > 0 {
+		real[0].Open, real[0].HeldBack, real[0].Lag = view.Rails[0].Open, view.Rails[0].HeldBack, view.Rails[0].Lag // of all rails
+		view.Rails = real
+	}
 	view.TestsRails = v.can("test-rails") && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" })
 	if view.SMS, err = v.api.SMSProvider(ctx); err != nil {
 		return view, err
@@ -104,6 +109,9 @@ func showHealth(v *visit, view *healthView) (any, error) {
 			row.Tone = "bad"
 		}
 		view.Views = append(view.Views, row)
+	}
+	if !v.showsDeveloperParts() && !slices.ContainsFunc(view.Views, func(row viewRow) bool { return row.Tone == "bad" }) {
+		view.Views = nil
 	}
 	return view, err
 }

@@ -273,6 +273,9 @@ func (h *homeView) addTasks(v *visit) error {
 		}
 		h.Attention = append(h.Attention, attentionRow{What: task.What, Href: task.Href, Tone: task.Tone, Money: t.Money, Count: 1})
 	}
+	if due := v.dueMonth(); due != nil {
+		h.Attention = append(h.Attention, attentionRow{What: due.What, Href: due.Href, Tone: due.Tone, Count: 1})
+	}
 	if err != nil || !v.oneShop() {
 		return err
 	}

@@ -54,7 +54,7 @@ func (v *visit) pagesOf(s section) []*page {
 	if v.hasMarketplace() {
 		other = "limits"
 	}
-	return slices.DeleteFunc(v.openPages(s.pages...), func(p *page) bool { return p.name == other && v.page.name != other })
+	return slices.DeleteFunc(v.openPages(s.pages...), func(p *page) bool { return p.name == other && v.page.name != other || v.hasNoTab(p) })
 }
 
 // sectionPage is the page whose tab is current. Limits lead an administrator to their policy.
@@ -78,7 +78,7 @@ const settingsPath = "/settings"
 var settingsPage = page{
 	name: "settings", path: settingsPath, needs: []string{"get-caller"},
 	get: func(v *visit) (any, error) {
-		view := &settingsView{More: slices.DeleteFunc(v.menu(), func(e entry) bool { return !e.UnderMore })}
+		view := &settingsView{More: slices.DeleteFunc(v.menu(), func(e entry) bool { return !e.UnderMore }), Developer: v.developerEntries()}
 		for _, s := range settingsSections {
 			pages := v.pagesOf(s)
 			if len(pages) == 0 {
@@ -92,8 +92,9 @@ var settingsPage = page{
 }
 
 type settingsView struct {
-	More     []entry // of the menu, for a phone
-	Sections []entry
+	More      []entry // of the menu, for a phone
+	Sections  []entry
+	Developer []entry
 }
 
 // entry is a page in the menu or on the Settings page.

@@ -144,5 +144,4 @@ func TestPhoneHasFiveTabsAndSettingsSevenEntries(t *testing.T) {
 			t.Errorf("%s links to %q, want %q", id, got, want)
 		}
 	}
-	b.get(Root+"/team").has(t, `href="/console/platform/people"`, `href="/console/access"`)
 }

@@ -31,7 +31,7 @@ func TestPayeeIsShown(t *testing.T) {
 			t.Errorf("%s does not show the masked and marked account:\n%s", path, page)
 		}
 	}
-	const marked = "bank:****9876, F** (not on the order)"
+	const marked = "Bank ****9876, F** (not on the order)"
 	if page := owner.get(Root + "/records/" + no + "/replay").html; !strings.Contains(page, marked) {
 		t.Errorf("the replay does not show the account:\n%s", page)
 	} else if lead, folded, _ := strings.Cut(page, "<details><summary>"); !strings.Contains(lead, say("en", "requires.PAYEE_NOT_ON_ORDER")) || !strings.Contains(folded, say("en", "requires.INSUFFICIENT_BALANCE")) {

@@ -53,6 +53,7 @@ type policiesView struct {
 }
 
 type policyView struct {
+	SingleShop   bool   // who may open the service is no question
 	OwnShops     bool   // the administrator sets limits for themselves, so the rest is folded
 	Shops        string // see ownShopsUnder
 	Name         string
@@ -136,7 +137,7 @@ func showPolicy(v *visit, d *draft) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &policyView{Name: all.Policies[0].Name, OwnShops: v.runsOwnShops(), Draft: d}
+	view := &policyView{Name: all.Policies[0].Name, OwnShops: v.runsOwnShops(), SingleShop: v.isSingleShop(), Draft: d}
 	if view.Uncontrolled, err = uncontrolled(&all.Policies[0]); err != nil {
 		return nil, err
 	}

@@ -3,12 +3,14 @@ package console
 import (
 	"context"
 	"encoding/json"
+	"regexp"
 	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/audit/report"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/rails"
 )
 
 // replayPage is what was known of a payout and which rule decided, to read and to print.
@@ -50,10 +52,44 @@ func (v *visit) replayWithin(ctx context.Context, no string) (*report.View, erro
 		return nil, err
 	}
 	o := report.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins}
-	if !v.isAuditor() { // auditors need what the log says, to the letter
-		o.Names, o.Merchant = true, v.shopName()
+	if v.isAuditor() { // auditors need what the log says, to the letter
+		return report.Of(&story, o), nil
 	}
-	return report.Of(&story, o), nil
+	o.Names, o.Merchant = true, v.shopName()
+	if v.isOwnerAsAdministrator(firstAdministrator) {
+		o.OwnerAlso = firstAdministrator
+	}
+	view := report.Of(&story, o)
+	v.inShopsWords(view)
+	return view, nil
+}
+
+// writtenAccount is a masked account as the log has it, such as bank:****0013.
+var writtenAccount = regexp.MustCompile(`\b(` + strings.Join(rails.Kinds, "|") + `):[^\s/]`)
+
+// inShopsWords writes a replay's amounts and accounts as the other pages do.
+func (v *visit) inShopsWords(view *report.View) {
+	plain := func(texts ...*string) {
+		for _, text := range texts {
+			*text = writtenAccount.ReplaceAllStringFunc(amounts(*text), func(account string) string { return accountText(v.lang, account) })
+		}
+	}
+	plain(&view.Summary)
+	for _, facts := range [][]report.Fact{view.Facts, view.Conclusion, view.Disputes, view.Warnings} {
+		for i := range facts {
+			plain(&facts[i].Value)
+		}
+	}
+	for i := range view.Checks {
+		plain(&view.Checks[i].Limit, &view.Checks[i].Used, &view.Checks[i].Asked)
+	}
+	for i := range view.Steps {
+		step := &view.Steps[i]
+		plain(&step.What)
+		for j := range step.Moved {
+			plain(&step.Moved[j].Before, &step.Moved[j].After)
+		}
+	}
 }
 
 // isAuditor includes a read-only one.

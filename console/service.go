@@ -85,6 +85,7 @@ type serviceView struct {
 	Form         *form
 	Service      types.Service
 	Since        *moment
+	SingleShop   bool        // the page of merchants has no tab
 	Uncontrolled string      // see uncontrolled
 	Obstacle     *problemBox // what is to be done before the service can be opened
 	// Agreement is the text to accept; nil where the one in force was accepted.
@@ -94,7 +95,7 @@ type serviceView struct {
 }
 
 func showService(v *visit) (any, error) {
-	view := &serviceView{Form: v.newForm(), Service: v.about.Service, Since: v.at(v.about.Service.AgreedAt)}
+	view := &serviceView{Form: v.newForm(), SingleShop: v.isSingleShop(), Service: v.about.Service, Since: v.at(v.about.Service.AgreedAt)}
 	obstacles, err := v.obstacles()
 	if err != nil {
 		return nil, err

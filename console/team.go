@@ -26,25 +26,26 @@ var teamPage = page{
 const agentsShown = 50
 
 type teamView struct {
-	Form      *form
-	Agents    []agentRow
-	Pager     *pager
-	Owner     string
-	Phone     string
-	Exemption types.Money
-	Exempt    bool       // some payouts need no code
-	Cover     *coverView // nil if the policy allows none
-	Add       bool       // buttons for who may
-	Exempts   bool
-	Rings     bool
-	Password  bool // the owner's phone is changed with the password
-	Suggested suggestedQuota
-	ExemptMax *types.Money // the policy's ceiling for the exemption
-	Except    []string     // see exemptionLimits
-	Typed     typedExemption
-	Finance   *staffLogins
-	Approvers []string // for a new automated agent
-	Stops     bool
+	Form       *form
+	Agents     []agentRow
+	Pager      *pager
+	Owner      string
+	Phone      string
+	Exemption  types.Money
+	Exempt     bool       // some payouts need no code
+	Cover      *coverView // nil if the policy allows none
+	Add        bool       // buttons for who may
+	Exempts    bool
+	Rings      bool
+	Password   bool // the owner's phone is changed with the password
+	Suggested  suggestedQuota
+	ExemptMax  *types.Money // the policy's ceiling for the exemption
+	Except     []string     // see exemptionLimits
+	Typed      typedExemption
+	Finance    *staffLogins
+	Approvers  []string // for a new automated agent
+	SingleShop bool     // the page of users has no tab
+	Stops      bool
 }
 
 // typedExemption says how the SMS exemption treats accounts that agents type.
@@ -129,7 +130,10 @@ func showTeam(v *visit) (any, error) {
 	view := &teamView{
 		Form: v.newForm(), Owner: v.about.Owner, Phone: v.about.OwnerPhone, Exemption: v.about.Exemption, Exempt: !isZero(v.about.Exemption),
 		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
-		Suggested: v.suggestedQuota(), Approvers: v.approvers(list.Agents), Stops: v.can("remove-agent"),
+		Suggested: v.suggestedQuota(), SingleShop: v.isSingleShop(), Stops: v.can("remove-agent"),
+	}
+	if v.showsDeveloperParts() {
+		view.Approvers = v.approvers(list.Agents)
 	}
 	p, err := v.nextPolicy()
 	if err != nil {

@@ -14,7 +14,7 @@ func TestAutomatedAgent(t *testing.T) {
 	t.Parallel()
 	s, ctx := newClearingSite(t), t.Context()
 	s.must(s.owner().GrantPermissions(ctx, "amy", []string{"view", "approve"}))
-	s.wang.expect(s.wang.get("/console/team"), "/console/team", `<option value="amy">`)
+	s.wang.get("/console/team?developer=yes").has(t, `<option value="amy">`)
 	added := s.wang.post("/console/team", "key", client.NewKey(), "do", "add_automated", "program", "bot", "program_daily", "100", "approver", "amy")
 	s.wang.expect(added, "/console/team", "/v1/merchants/m1/mcp")
 	bot := s.As(client.Token(s.shownText(added, "link"))).Merchant("m1")

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"context"
 	"encoding/csv"
 	"errors"
@@ -41,10 +42,30 @@ type statementUploadView struct {
 	AsIs, AskAccount, AskAsIs bool
 
 	Imported bool
+	FileRows int
+	Totals   []fileTotal
+	HasLines bool // that name payouts
 	Summary  statementfile.Summary
 	Lines    []statementLine // that are not plain matches
 	More     int
 	Open     *int // after the import
+}
+
+// fileTotal is one of the totals of an account's statement.
+type fileTotal struct {
+	Name string
+	Sum  types.Sum
+}
+
+// fileTotals leaves out fees of zero: a bank's file has its fees among the debits, without marking them.
+func (v *visit) fileTotals(t types.StatementTotals) (all []fileTotal) {
+	for _, total := range [][2]string{{"debits", t.Debits}, {"credits", t.Credits}, {"fees", t.Fees}, {"balance", t.ClosingBalance}} {
+		name, sum := total[0], types.Sum{Amount: total[1], Currency: cmp.Or(t.Currency, v.about.Profile.Currency)}
+		if sum.Amount != "" && (name != "fees" || minorOf(sum) != 0) {
+			all = append(all, fileTotal{v.say("statement_upload.total." + name), sum})
+		}
+	}
+	return all
 }
 
 type statementLine struct {
@@ -62,6 +83,7 @@ func showStatementUpload(v *visit) (_ any, err error) {
 	}
 	view := &statementUploadView{upload: v.newUpload(), From: v.PostFormValue("from"), Last: v.PostFormValue("to"), Choice: v.caller.Merchant == ""}
 	view.Only = !view.Choice || v.PostFormValue("only") != ""
+	view.Choice = view.Choice && !v.oneShop()
 	view.Account, view.AsIs = v.PostFormValue(optionPrefix+"account"), v.PostFormValue(optionPrefix+"as_is") != ""
 	b := view.statement(v, books.Rails)
 	if view.Sandbox {
@@ -149,7 +171,10 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 	if len(results) > 0 && results[0].Result == statementfile.LineRefused { // then all are
 		return &types.Problem{Status: http.StatusUnprocessableEntity, Failures: results[0].Failures}
 	}
-	s.Ready, s.Notes = true, b.Notes()
+	s.Ready, s.Notes, s.FileRows, s.HasLines = true, b.Remarks(), b.File.Rows, len(results) > 0
+	for _, t := range b.Totals() {
+		s.Totals = append(s.Totals, v.fileTotals(t)...)
+	}
 	if b.OnlyTrades() {
 		s.Notes = append(s.Notes, v.say("bill.trades"))
 	}

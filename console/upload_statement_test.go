@@ -60,8 +60,8 @@ func TestPreviewOfAStatementWithoutNumbers(t *testing.T) {
 	no := s.pay("o1", "14.10")
 	file := "交易日期,摘要,借方发生额,贷方发生额,余额\n2020-01-01,货款,,20.00,20.00\n" + s.today() + ",转账,14.10,,5.90\n"
 	page := s.upToDate(apitest.Finance).upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
-	page.has(t, english("bill.to_pair", "n", 1), english("statement_upload.breaks")+"</dt><dd>0<")
-	page.lacks(t, no)
+	page.has(t, english("bill.to_pair", "n", 1), english("statement_upload.total.debits")+"</dt><dd>¥14.10<", english("statement_upload.total.balance")+"</dt><dd>¥5.90<")
+	page.lacks(t, no, english("statement_upload.breaks"), english("statement_upload.total.fees"))
 }
 
 func TestCloseDayOfAllMerchants(t *testing.T) {

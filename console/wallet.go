@@ -33,6 +33,7 @@ type walletView struct {
 	Form                     *form
 	Available, Held, Arrears types.Money
 	Owed                     *types.Money
+	SingleShop               bool // it owes no platform
 	Owes                     bool // arrears block payouts
 	OpenPayouts              int
 	Kinds                    []choice
@@ -73,7 +74,8 @@ var entryKinds = []struct {
 func showWallet(v *visit) (any, error) {
 	about := v.about
 	view := &walletView{
-		Form: v.newForm(), Available: about.Available, Held: about.Held, Arrears: about.Arrears, Owed: about.Owed, Owes: !isZero(about.Arrears), OpenPayouts: about.OpenPayouts,
+		SingleShop: v.isSingleShop(),
+		Form:       v.newForm(), Available: about.Available, Held: about.Held, Arrears: about.Arrears, Owed: about.Owed, Owes: !isZero(about.Arrears), OpenPayouts: about.OpenPayouts,
 		Kind: v.URL.Query().Get("kind"), Month: strings.TrimSpace(v.URL.Query().Get("month")), Past: v.can("get-past"), Books: v.can("credit-wallet"),
 		Booking: v.URL.Query().Has("book"), TopUp: v.URL.Query().Get("book") == "credit",
 	}

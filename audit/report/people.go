@@ -13,6 +13,9 @@ import (
 // behind it.
 func (w words) actor(o *Options, a *replay.Act) string {
 	actor := domain.ParseActor(a.By)
+	if o.Names && a.By == o.OwnerAlso {
+		actor = domain.Actor{Role: domain.RoleOwner}
+	}
 	name, account := explain.Actor(o.Lang, actor), actor.ID
 	if actor.Role == domain.RoleAgent || actor.OnSeenLink() || name == a.By || o.Names && account == string(actor.Role) {
 		account = ""

@@ -25,6 +25,8 @@ type Options struct {
 	// Names shows the names of rails, providers and logins, and leaves out their IDs and the digests of files.
 	Names    bool
 	Merchant string // as it is shown; "" is its ID
+	// OwnerAlso is an actor, as "role/account", that is the owner in another role. With Names, it is called the owner.
+	OwnerAlso string
 	// Partial says that the story comes from evidence without the merchant's other events. Nothing was replayed then.
 	Partial bool
 }

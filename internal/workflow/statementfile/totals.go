@@ -304,7 +304,12 @@ func (b *Statement) unlistedReturns() (n int) {
 func (b *Statement) Totals() []types.StatementTotals { return b.totals.list() }
 
 // Notes describes what was skipped, and the account's totals.
-func (b *Statement) Notes() []string {
+func (b *Statement) Notes() []string { return b.notes(b.Totals()) }
+
+// Remarks is Notes without the totals, for a caller that shows them itself.
+func (b *Statement) Remarks() []string { return b.notes(nil) }
+
+func (b *Statement) notes(totals []types.StatementTotals) []string {
 	notes := b.File.Notes()
 	if b.gapAfter != "" {
 		notes = append(notes, b.File.Say("bill.gap", "day", b.gapAfter))
@@ -329,7 +334,7 @@ func (b *Statement) Notes() []string {
 			notes = append(notes, b.File.Say("bill.no_balance"))
 		}
 	}
-	for _, t := range b.totals.list() {
+	for _, t := range totals {
 		money := func(amount string) string {
 			return strings.TrimSpace(t.Currency + " " + amount)
 		}
