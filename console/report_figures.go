@@ -22,6 +22,7 @@ type reportSum struct {
 	bookedSum
 	requests, refused, refusedAmount int64
 	sales, orders, netOfSales        int64 // of the groups whose sales are known
+	payoutsOfSales                   int64 // likewise
 	salesFailed                      bool
 }
 
@@ -34,6 +35,7 @@ func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
 		s.requests, s.refused, s.refusedAmount = s.requests+g.Accepted.Count+g.Refused.Count, s.refused+g.Refused.Count, s.refusedAmount+minorOf(g.Refused.Sum)
 		if g.Sales != nil {
 			s.sales, s.orders, s.netOfSales = s.sales+minorOf(g.Sales.Sum), s.orders+g.Sales.Count, s.netOfSales+minorOf(g.Booked.Net)
+			s.payoutsOfSales += g.Booked.Paid.Count
 		}
 	}
 	return s
@@ -41,7 +43,15 @@ func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
 
 func (s reportSum) active() bool { return s.requests > 0 || s.booked() }
 
-func (s reportSum) shareOfSales() string { return percent(s.netOfSales, s.sales, 2) }
+// lacksOrders reports whether too few of the period's orders are stored for a share of sales to mean anything.
+func (s reportSum) lacksOrders() bool { return s.orders < s.payoutsOfSales || s.sales < s.netOfSales }
+
+func (s reportSum) shareOfSales() string {
+	if s.lacksOrders() {
+		return "–"
+	}
+	return percent(s.netOfSales, s.sales, 2)
+}
 
 // percent is a dash if there is no whole.
 func percent(part, whole int64, decimals int) string {
@@ -152,6 +162,8 @@ func (r *reportView) headlines(v *visit, s reportSum) []headline {
 		sales = v.say("report.sales.failed")
 	case s.sales == 0:
 		sales = v.say("report.sales.unknown")
+	case s.lacksOrders():
+		sales = v.say("report.sales.few", "count", showCount(s.orders))
 	case s.netOfSales != s.net:
 		sales = v.say("report.sales.part", "money", shownIn(s.sales, r.Currency))
 	}

@@ -67,7 +67,7 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 			return "", about{}, "", nil
 		}
 		line = lineOf(event.Payout, event.Money.String(), railtext.Name(string(t.o.Language), event.Rail))
-		return Retrying, about{Merchant: merchant, Payout: event.Payout}, line + " · " + railtext.Failure(string(t.o.Language), event.Cause, event.Code, event.Why), nil
+		return Retrying, about{Merchant: merchant, Payout: event.Payout}, line + " · " + t.providerCause(event.Cause, event.Code, event.Why), nil
 	case domain.PayeeAsked: // the provider tells the customer nothing, who has long left the page
 		wasUnknown := event.After == domain.Unknown
 		err := t.o.View(ctx, merchant, []string{event.Payout}, func(m *domain.Merchant) {

@@ -23,7 +23,7 @@ import (
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
-var wrongName = texts.In("en").Say("rail.cause.payee") + ". Details: the name is not the account holder's · NAME_MISMATCH"
+var wrongName = texts.In("en").Say("rail.cause.payee") + ". Details: the name is not the account holder's"
 
 // shop is a ledger as a teller sees it, and a channel that keeps what it is told.
 type shop struct {

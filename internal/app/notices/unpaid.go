@@ -76,7 +76,7 @@ func (t *Teller) cause(event domain.Event) string {
 	switch e := event.(type) {
 	case domain.PayoutFailed:
 		if e.Evidence == "" {
-			return railtext.Failure(string(t.o.Language), e.Cause, e.Code, e.Why)
+			return t.providerCause(e.Cause, e.Code, e.Why)
 		}
 		state = domain.Failed
 	case domain.DisputeResolved:
@@ -91,7 +91,7 @@ func (t *Teller) cause(event domain.Event) string {
 	case domain.PayoutReturned:
 		state = domain.Returned
 		if e.Cause != "" {
-			return explain.Label(t.o.Language, explain.State, string(state)) + " · " + railtext.Failure(string(t.o.Language), e.Cause, e.Code, e.Why)
+			return explain.Label(t.o.Language, explain.State, string(state)) + " · " + t.providerCause(e.Cause, e.Code, e.Why)
 		}
 	case domain.PayoutExpired:
 		state = domain.Expired
@@ -116,4 +116,13 @@ func stillWaits(p *domain.Payout, wait domain.ReminderKind) bool {
 		return p.AwaitsClaim()
 	}
 	return p.Confirming
+}
+
+// providerCause quotes the provider, whose words may be in another language, only if its code has no known meaning.
+func (t *Teller) providerCause(cause domain.Cause, code, why string) string {
+	lang := string(t.o.Language)
+	if meaning := railtext.Meaning(lang, code); meaning != "" {
+		code, why = "", meaning
+	}
+	return railtext.Failure(lang, cause, code, why)
 }
