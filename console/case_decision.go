@@ -44,7 +44,7 @@ func (v *visit) answerCase(d *types.Dispute) (_ any, err error) {
 			return nil, err
 		}
 	}
-	if _, err := v.merchant.ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve")); err != nil {
+	if _, err := v.resolver(d, &end).ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve")); err != nil {
 		return nil, err
 	}
 	if !asShown || !view.approves(action) || end.RepaidBy == domain.SideCustomer {
@@ -55,6 +55,15 @@ func (v *visit) answerCase(d *types.Dispute) (_ any, err error) {
 		return nil, err
 	}
 	return v.goTo(payoutAddress(resend.PayoutNo))
+}
+
+// resolver is the owner, if the person is that too and need not be the administrator.
+func (v *visit) resolver(d *types.Dispute, end *types.DisputeResolve) client.Merchant {
+	outside := d.CustomerIsParty || d.Side != domain.SideMerchant
+	if outside || end.Recovered != nil {
+		return v.merchant
+	}
+	return v.asShop()
 }
 
 // resolution reads the outcome from the form, and describes it. It needs the follow-ups.

@@ -29,10 +29,23 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 	batch := s.requestBatch(11)
 	owner.open(todoAddress)
 	owner.sound("todo-batch")
+	owner.choose(`.batch summary`)
+	owner.choose(`[data-payout=` + batch[10] + `] input`)
+	owner.sound("todo-batch-open")
+	owner.choose(`h1`)
+	s.must(s.owner().Approve(t.Context(), batch[0], "")) // the list is refreshed, and must not tick the box again
+	poll.Until(t, "the refresh", func() bool { return ask[int](owner.tab, `document.querySelectorAll('[name=ticked]').length`) == 10 })
+	if ask[int](owner.tab, `document.querySelectorAll('[name=ticked]:checked').length`) != 9 {
+		t.Error("the refresh has ticked the box again")
+	}
+	owner.open(todoAddress)
 	owner.follow(`[value=approve_batch]`)
-	owner.took("a batch of 11", 1, 0)
-	for _, no := range batch {
+	owner.took("a batch", 1, 0)
+	for _, no := range batch[:10] {
 		isPaid(no)
+	}
+	if got := s.payout(batch[10]).Status; got != "AWAITING_APPROVAL" {
+		t.Errorf("the payout that was left out is %s", got)
 	}
 
 	owner.open(Root + settingsPath)

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow/todo"
 )
 
@@ -108,9 +109,6 @@ func (r *taskRow) describe(v *visit) {
 	case todo.Approval:
 		over := domain.Each(r.Task.Over)
 		r.Decide, r.Shown = r.Yours && v.can("approve-payout"), r.Figures
-		if r.Decide && slices.ContainsFunc(over, isAboutDispute) { // one tap must not pay twice
-			r.Decide, r.Next = false, v.say("todo.next.view")
-		}
 		if r.Blocked {
 			r.Why = v.say("todo.approval.blocked")
 		} else if !hasTypedOrder(over) { // the owner cannot request a payout on it
@@ -215,19 +213,12 @@ func (r *taskRow) describeLowered(v *visit) {
 	}
 }
 
-// cancellations are the messages for the reasons that the ledger records in English.
-var cancellations = map[string]string{
-	"its account is somebody else's": "todo.cancelled.stranger",
-	"agent removed":                  "todo.cancelled.removed",
-	"service closed":                 "todo.cancelled.closed",
-}
-
 // declinedWhy is a person's reason, or the rule that ended the payout.
 func (v *visit) declinedWhy(t *types.Task) string {
 	if t.DecidedBy != "" {
 		return v.say("todo."+t.Kind+".by", "who", v.who(t.DecidedBy), "why", t.Detail)
 	}
-	if key := cancellations[t.Detail]; key != "" {
+	if key := texts.Cancellation(t.Detail); key != "" {
 		return v.say(key)
 	}
 	return cmp.Or(v.stoppingRule(t.Detail), t.Detail)

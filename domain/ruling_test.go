@@ -80,3 +80,15 @@ func TestWhoCanNoteThatACustomerWasTold(t *testing.T) {
 	expect(t, "not paid", w.eventsOf(InformCustomer{waiting}, byOwner), "CommandRefused PAYOUT_STATE_FORBIDDEN")
 	expect(t, "unknown", w.eventsOf(InformCustomer{"P0"}, byOwner), "CommandRefused PAYOUT_MISSING")
 }
+
+func TestSupervisorCannotDecideADisputedResend(t *testing.T) {
+	w, hua := newChainWorld(t, Policy{}), byAgent("hua")
+	w.agent("hua", SetQuota{DailyAmount: yuan(900)})
+	w.do(GrantPermissions{Agent: "hua", Permissions: []string{PermissionView, PermissionApprove}}, byOwner)
+	_, resend := w.resent(DisputeNotReceived)
+	expect(t, "approving", w.eventsOf(ApprovePayout{Payout: resend}, hua), "CommandRefused OWNER_ONLY")
+	w.m.Payouts[resend].Excess = []Failure{atRisk(doubtProvider, "A")}
+	if !w.m.Supervises(hua, w.m.Payouts[resend]) {
+		t.Error("she cannot decide on another risk either")
+	}
+}

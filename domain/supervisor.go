@@ -1,5 +1,7 @@
 package domain
 
+import "slices"
+
 const supervisorApprovalKey = "supervisor_approval_max"
 
 // Supervises reports whether the actor is an agent who may decide on the payout.
@@ -17,9 +19,12 @@ func (m *Merchant) isSupervisorOf(actor Actor, p *Payout) bool {
 	return actor.Role == RoleAgent && p.By.Role == RoleAgent && a != nil && a.holds(PermissionApprove)
 }
 
-// beyondSupervisor returns why the policy leaves a payout to the owner, or nil. The other payouts of the
+// beyondSupervisor returns why a payout is left to the owner, or nil. The other payouts of the
 // purchase count, or a split would pass any ceiling. order is the payout's order as it is now, or nil.
 func (m *Merchant) beyondSupervisor(supervisor Actor, p *Payout, order *OrderFacts) []Failure {
+	if slices.ContainsFunc(p.Excess, func(f Failure) bool { return f == atRisk(doubtDisputed, f.Earlier) }) {
+		return []Failure{{Rule: RuleOwnerOnly, Name: supervisorResend}} // she cannot read the dispute's evidence
+	}
 	ceiling := m.Adopted.Policy.SupervisorApprovalMax
 	if ceiling == nil {
 		return nil
@@ -41,3 +46,6 @@ func (m *Merchant) beyondSupervisor(supervisor Actor, p *Payout, order *OrderFac
 
 // supervisorDisabled names the OWNER_ONLY failure of a supervisor whose quota is disabled.
 const supervisorDisabled = "supervisor_disabled"
+
+// supervisorResend names the OWNER_ONLY failure of a supervisor who decides on the resend of a disputed payout.
+const supervisorResend = "disputed_resend"

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/smscause"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // Facts is what an event says, as far as its sentence needs it. Fill in what there
@@ -142,6 +143,9 @@ func (t speaker) fact(f Facts, place string, zone *time.Location) string {
 	case "why":
 		if f.is(domain.SMSSendFailed{}) || f.is(domain.SMSNotDelivered{}) {
 			return smscause.Explain(t.Language, f.Why)
+		}
+		if key := texts.Cancellation(f.Why); key != "" && f.is(domain.PayoutCancelled{}) && t.Language != texts.In(string(English)) {
+			return t.Say(key)
 		}
 		return f.Why
 	case "state":

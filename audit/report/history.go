@@ -72,6 +72,9 @@ func step(e *promiseStep, s *replay.Story, t words, o Options) Step {
 			facts.Money, _ = domain.ParseMoney(s.Amount, s.Currency) // the ledger wrote it
 		}
 	}
+	if o.Names && e.By == o.OwnerAlso {
+		facts.Actor.Role = domain.RoleOwner
+	}
 	if o.Names {
 		facts.Rail = railtext.Name(string(o.Lang), facts.Rail)
 		facts.Provider = railtext.SMSProvider(string(o.Lang), facts.Provider)

@@ -35,6 +35,6 @@ func (s *Handlers) reviewRoutes() {
 		route.Keyed
 	},
 	) (*route.Written[types.Changed], error) {
-		return s.Commit(ctx, c, http.StatusOK, in.Key, domain.InformCustomer{Payout: strings.ToUpper(in.Payout)})
+		return s.Change(ctx, c, in.Key, domain.InformCustomer{Payout: strings.ToUpper(in.Payout)})
 	})
 }

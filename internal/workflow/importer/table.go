@@ -298,7 +298,11 @@ func (in *Table) Notes() (notes []string) {
 		add("passed.columns", len(p.Unused), "names", names)
 	}
 	if in.Layout != nil && in.Layout.Title != "" {
-		notes = append(notes, say("passed.layout", "title", in.Layout.Title))
+		title := in.Layout.Title
+		if in.Lang != explain.English && in.Lang != "" { // a Chinese title has its translation in parentheses
+			title, _, _ = strings.Cut(title, " (")
+		}
+		notes = append(notes, say("passed.layout", "title", title))
 	}
 	if p.Hidden > 0 {
 		notes = append(notes, say("passed.hidden", "n", fmt.Sprint(p.Hidden)))
