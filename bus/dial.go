@@ -15,7 +15,8 @@ import (
 
 // Cluster is a NATS server, or several, that somebody else runs.
 type Cluster struct {
-	// URLs are addresses such as tls://nats1.example.com:4222, with commas between them.
+	// URLs are addresses such as tls://nats1.example.com:4222, with commas between them. The user and password of
+	// the first hold for those that have none.
 	URLs string
 	// Credentials is a file with a user's JWT and key, as `nsc` writes it; "" for none.
 	Credentials string
@@ -47,7 +48,7 @@ func (c Cluster) Check() error {
 
 // Dial connects once: whoever holds the connection notices its end, and dials again.
 func (c Cluster) Dial(context.Context) (*nats.Conn, error) {
-	return nats.Connect(c.URLs, append(c.options(), nats.NoReconnect())...)
+	return nats.Connect(c.servers(), append(c.options(), nats.NoReconnect())...)
 }
 
 // Stay is a connection that comes back by itself whenever it ends, and that need not be there
@@ -56,7 +57,23 @@ func (c Cluster) Dial(context.Context) (*nats.Conn, error) {
 func (c Cluster) Stay(options ...nats.Option) (*nats.Conn, error) {
 	stays := append(c.options(), nats.MaxReconnects(-1), nats.RetryOnFailedConnect(true), nats.ReconnectBufSize(-1), nats.IgnoreAuthErrorAbort(),
 		nats.CustomReconnectDelay(func(attempts int) time.Duration { return backoff.Keyed("NATS", attempts-1, retryFirst, retryMax) }))
-	return nats.Connect(c.URLs, append(stays, options...)...)
+	return nats.Connect(c.servers(), append(stays, options...)...)
+}
+
+// servers repeats the first server's credentials, which the client would use for that server alone.
+func (c Cluster) servers() string {
+	all := strings.Split(c.URLs, ",")
+	first, err := url.Parse(strings.TrimSpace(all[0]))
+	if err != nil || first.User == nil {
+		return c.URLs
+	}
+	for i, one := range all {
+		if u, err := url.Parse(strings.TrimSpace(one)); err == nil && u.Host != "" && u.User == nil {
+			u.User = first.User
+			all[i] = u.String()
+		}
+	}
+	return strings.Join(all, ",")
 }
 
 func (c Cluster) options() []nats.Option {

@@ -81,6 +81,9 @@ func split(address string) (servers []*url.URL, stream string, err error) {
 		if name := strings.Trim(u.Path, "/"); name != "" {
 			stream = name
 		}
+		if u.User == nil && len(servers) > 0 { // the client would use them for the first server alone
+			u.User = servers[0].User
+		}
 		u.Path = ""
 		servers = append(servers, u)
 	}

@@ -49,6 +49,9 @@ func split(address string) (rest, name string, err error) {
 		return "", "", fmt.Errorf("invalid store URL; write a slash in a password as %%2F: %w", eventstore.ErrInvalid)
 	}
 	if strings.Trim(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_") != "" || len(name) > maxName {
+		if strings.Contains(query, "@") { // then the name may be a part of the password
+			return "", "", fmt.Errorf("invalid store URL; write a slash in a password as %%2F: %w", eventstore.ErrInvalid)
+		}
 		return "", "", fmt.Errorf("invalid ledger name %q: use at most %d letters, digits and underscores: %w", name, maxName, eventstore.ErrInvalid)
 	}
 	if asks {

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
 
@@ -42,6 +43,12 @@ type Engine struct {
 	Credentials string `json:"credentials,omitempty"` // a file, of NATS
 	CA          string `json:"ca,omitempty"`          // a file with the authorities that count
 }
+
+// credentials matches the user and password before a server's name.
+var credentials = regexp.MustCompile(`(://|,)[^/?@,]*@`)
+
+// servers is the address without credentials. A new password does not make it another log.
+func (e Engine) servers() string { return credentials.ReplaceAllString(e.Address, "$1") }
 
 // OwnFolder is the address of the log in a ledger's folder.
 const OwnFolder = "folder"
@@ -183,7 +190,8 @@ func (h Home) OpenOrCreateLog(ctx context.Context, asked Engine, had bool) (Log,
 
 // settle remembers where the log is, and forgets what was derived from another copy of it.
 func (h Home) settle(ctx context.Context, l Log, is Engine, was engineNote) error {
-	renumbered := is != was.Engine
+	moved := is.servers() != was.servers()
+	renumbered := moved
 	if was.Event != uuid.Nil {
 		e, err := eventstore.EventAt(ctx, l, was.Position)
 		if err != nil && !errors.Is(err, eventstore.ErrPosition) {
@@ -191,14 +199,14 @@ func (h Home) settle(ctx context.Context, l Log, is Engine, was engineNote) erro
 		}
 		renumbered = err != nil || e.ID != was.Event
 	}
-	if renumbered || is != was.Engine {
+	if renumbered || moved {
 		if err := h.IsSigned(ctx, l); err != nil { // nothing is forgotten for a log that is another
 			return h.explainMismatch(ctx, l, err)
 		}
 		if err := h.compareWithMark(ctx, l); err != nil { // nor for one that has lost events since the last signature
 			return err
 		}
-		if renumbered && is != was.Engine {
+		if renumbered && moved {
 			h.recordMoveFrom(ctx, was.Engine, l)
 		}
 		if err := h.ForgetPositions(); err != nil {

@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
@@ -18,12 +19,13 @@ func CheckStore(address string) error {
 	if address == "" || address == "folder" {
 		return nil
 	}
-	for _, scheme := range storeSchemes {
-		if strings.HasPrefix(address, scheme) {
-			return nil
-		}
+	if !slices.ContainsFunc(storeSchemes, func(scheme string) bool { return strings.HasPrefix(address, scheme) }) {
+		return problem.Usage("--store: must be nats://HOST:PORT, kurrentdb://USER:PASSWORD@HOST:2113, or folder for the data directory")
 	}
-	return problem.Usage("--store: must be nats://HOST:PORT, kurrentdb://USER:PASSWORD@HOST:2113, or folder for the data directory")
+	if err := checkEscaped(address); err != nil {
+		return problem.Usage("--store: %v", err)
+	}
+	return nil
 }
 
 // StoreShown is an address as it may be shown: without its password.
@@ -45,16 +47,19 @@ var viewsSchemes = []string{"postgres://", "postgresql://"}
 // out when the views are opened.
 func CheckViewsAddress(address string) error {
 	known := func(scheme string) bool { return strings.HasPrefix(address, scheme) }
-	if address == "" || slices.ContainsFunc(viewsSchemes, known) {
-		return nil
+	if address != "" && !slices.ContainsFunc(viewsSchemes, known) {
+		return problem.Usage("--views: must be postgres://USER@HOST/DATABASE, or empty for a file in the data directory")
 	}
-	return problem.Usage("--views: must be postgres://USER@HOST/DATABASE, or empty for a file in the data directory")
+	if err := checkEscaped(address); err != nil {
+		return problem.Usage("--views: %v", err)
+	}
+	return nil
 }
 
 // ViewsShown is an address as it may be shown: without its password.
 func ViewsShown(address string) string {
 	u, err := url.Parse(address)
-	if err != nil {
+	if err != nil || checkEscaped(address) != nil {
 		return "(invalid URL)"
 	}
 	q := u.Query()
@@ -77,7 +82,7 @@ func checkNATS(text string) error {
 	if text == NATSEmbedded || text == NATSOff {
 		return nil
 	}
-	return bus.Cluster{URLs: text}.Check()
+	return cmp.Or(checkEscaped(text), bus.Cluster{URLs: text}.Check())
 }
 
 // NATSShown are addresses as they may be shown: without their passwords.
@@ -85,7 +90,7 @@ func NATSShown(urls string) string {
 	var shown []string
 	for one := range strings.SplitSeq(urls, ",") {
 		u, err := url.Parse(strings.TrimSpace(one))
-		if err != nil {
+		if err != nil || checkEscaped(urls) != nil {
 			return "(invalid URL)"
 		}
 		if u.User != nil { // a token stands where a name does

@@ -50,7 +50,7 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 		return problem.Usage("--to is required: use nats://HOST:PORT, esdb://USER:PASSWORD@HOST:2113 or a directory")
 	}
 	if isMistypedAddress(to) {
-		return problem.Usage("--to is not a valid server address: use nats://HOST:PORT or kurrentdb://HOST:PORT, or ./NAME for a directory")
+		return problem.Usage("--to is not a valid server address: use nats://HOST:PORT or kurrentdb://HOST:PORT, or ./NAME for a directory. In a password, write / as %%2F, ? as %%3F and # as %%23")
 	}
 	at := func(where string) datadir.Engine {
 		e := a.Engine()

@@ -32,10 +32,11 @@ import (
 const role = "AMENDS_TEST_CLUSTER_ROLE"
 
 const (
-	roleTests  = "tests" // in a network of their own
-	roleHost   = "host"  // has a host's network for as long as somebody holds its standard input
-	roleNATS   = "nats"
-	roleAmends = "amends"
+	roleTests        = "tests" // in a network of their own
+	roleHost         = "host"  // has a host's network for as long as somebody holds its standard input
+	roleNATS         = "nats"
+	roleNATSFromFile = "nats-from-file" // its argument is the configuration
+	roleAmends       = "amends"
 )
 
 func TestMain(m *testing.M) {
@@ -45,6 +46,8 @@ func TestMain(m *testing.M) {
 		_, _ = io.Copy(io.Discard, os.Stdin)
 	case roleNATS:
 		serveNATS()
+	case roleNATSFromFile:
+		serveNATSFromFile(os.Args[1])
 	case roleAmends:
 		os.Exit(cli.Main("test"))
 	default:
@@ -204,6 +207,8 @@ type natsSpec struct {
 
 const natsVariable = "AMENDS_TEST_CLUSTER_NATS"
 
+const natsUser, natsPassword = "amends", "for-tests"
+
 // serveNATS is a server, until somebody kills it.
 func serveNATS() {
 	var spec natsSpec
@@ -211,6 +216,7 @@ func serveNATS() {
 	if err == nil {
 		o := &server.Options{
 			ServerName: spec.Name, Host: spec.IP, Port: 4222, JetStream: true, StoreDir: spec.Dir, SyncAlways: true, NoLog: true,
+			Username: natsUser, Password: natsPassword,
 			Cluster: server.ClusterOpts{Name: "ledger", Host: spec.IP, Port: 6222, PingInterval: time.Second, MaxPingsOut: 3},
 		}
 		for _, peer := range spec.Peers {

@@ -56,7 +56,7 @@ func newLedger(t testing.TB, hosts int, merchants []string) *ledger {
 		ips, servers = append(ips, net.ParseIP(h.ip)), append(servers, h.ip+":4222")
 		t.Cleanup(func() { kill(&h.amends); kill(&h.nats) })
 	}
-	l.store = "nats://" + strings.Join(servers, ",")
+	l.store = "nats://" + natsUser + ":" + natsPassword + "@" + strings.Join(servers, ",")
 	l.trust = &tls.Config{RootCAs: selfsigned.Write(t, l.cert(), l.key(), ips...)}
 	for i := range l.hosts {
 		l.startNATS(i)
@@ -224,7 +224,7 @@ func (l *ledger) await(what string, ok func() error) {
 func (l *ledger) answers() {
 	l.t.Helper()
 	l.await("a server to answer", func() error {
-		conn, err := nats.Connect(l.store, nats.Timeout(time.Second))
+		conn, err := nats.Connect(l.store, nats.Timeout(time.Second), nats.UserInfo(natsUser, natsPassword))
 		if err == nil {
 			conn.Close()
 		}
@@ -237,7 +237,7 @@ func (l *ledger) answers() {
 func (l *ledger) current() (leader int) {
 	l.t.Helper()
 	l.await("all servers to have the log", func() error {
-		conn, err := nats.Connect(l.store, nats.Timeout(time.Second))
+		conn, err := nats.Connect(l.store, nats.Timeout(time.Second), nats.UserInfo(natsUser, natsPassword))
 		if err != nil {
 			return err
 		}
