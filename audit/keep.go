@@ -284,7 +284,7 @@ func (c *Checkpoints) forksWith(other Checkpoint) []Fork {
 // that vouches for it.
 func (c *Checkpoints) signTo(ctx context.Context, size int64, forks []Fork) (Checkpoint, error) {
 	if size == c.latest.Size && c.latest.Signed != nil && len(forks) == len(c.latest.Forks) {
-		return c.latest, nil
+		return c.latest, c.tree.Sync() // Open may have hashed the whole log
 	}
 	next, err := c.signed(ctx, size, forks)
 	if err != nil || size < c.latest.Size {

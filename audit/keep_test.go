@@ -377,3 +377,23 @@ func TestCloseWithoutRoom(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// A new node, or one after a migration, has the checkpoint but no tree.
+func TestTreeIsStoredWithoutANewCheckpoint(t *testing.T) {
+	s, all := newShop(t), synthetic(1_000)
+	if err := s.mustOpen(t, all).Close(); err != nil {
+		t.Fatal(err)
+	}
+	options := audit.Options{Store: all, FS: s.fs, Dir: "/checkpoints", Tree: "/empty", Key: s.key}
+	c, err := audit.Open(t.Context(), options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := c.Close(); err != nil {
+		t.Fatal(err)
+	}
+	tree, err := audit.OpenTree(s.fs, options.Tree, all, 1_000)
+	if err != nil || tree.Size() == 0 {
+		t.Errorf("the next start hashes the whole log again: %v", err)
+	}
+}

@@ -27,6 +27,9 @@ const (
 // means that the log is no longer the one that was signed. What keeps a checkpoint
 // from being stored, such as a full disk, is logged and tried again.
 func (c *Checkpoints) Run(ctx context.Context) error {
+	if err := c.tree.Sync(); err != nil { // else a crash before the next event would lose what Open has hashed
+		c.o.Log.Warn("audit: cannot store the Merkle tree", "error", err)
+	}
 	signed := time.Now()
 	for range clock.Ticks(ctx, lookEvery) {
 		tail, err := c.o.Store.Tail(ctx)

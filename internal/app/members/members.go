@@ -107,8 +107,11 @@ func Join(ctx context.Context, o Options) (*Group, error) {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
 	g := &Group{o: o, seen: map[string]sight{}, live: []Member{o.Me}, preferred: map[string]string{}, joined: time.Now(), left: map[Member]time.Time{}}
-	return g, g.renew(ctx)
+	return g, g.renewWithin(ctx, joinTimeout)
 }
+
+// joinTimeout is far longer than a renewal's, because a failure ends the start, and a starting machine is busy.
+const joinTimeout = 30 * time.Second
 
 // Run renews the entry until ctx ends, and takes it away then.
 func (g *Group) Run(ctx context.Context) error {
@@ -127,8 +130,10 @@ func (g *Group) Run(ctx context.Context) error {
 	return ctx.Err()
 }
 
-func (g *Group) renew(ctx context.Context) error {
-	limited, cancel := context.WithTimeout(ctx, beatsLost*g.o.Every/2)
+func (g *Group) renew(ctx context.Context) error { return g.renewWithin(ctx, beatsLost*g.o.Every/2) }
+
+func (g *Group) renewWithin(ctx context.Context, timeout time.Duration) error {
+	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if g.o.Fit != nil {
 		if err := g.o.Fit(limited); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -18,7 +19,8 @@ import (
 )
 
 // A node that joins running nodes loads the large merchants first. Until then it is not ready, and on
-// standby, so the others keep those merchants' requests and payouts.
+// standby, so the others keep those merchants' requests and payouts. Every node then keeps them current,
+// because it may have to take them over.
 
 // MerchantsCheck names the check that a node of a cluster has loaded the large merchants.
 const MerchantsCheck = "merchants"
@@ -29,37 +31,65 @@ const (
 	largeMerchant = 5_000
 	// preloadsAtOnce leaves the store capacity for the nodes that are serving.
 	preloadsAtOnce = 4
+	// catchUpAfter is how many of a large merchant's events a node may lack when it takes over.
+	catchUpAfter = 200
+	// catchUpEvery is short enough for the new events to be still in memory; see package fanout.
+	catchUpEvery = time.Second
 )
 
 // planPreload must precede joining, or the node would be given work at once.
 func (m *Node) planPreload() {
-	// Between only estimates, and is too low for small events or large commands.
-	mayHaveLarge := m.Store.Caps().Between(0, m.startTail) >= largeMerchant/4
-	m.preloading.Store(mayHaveLarge && m.Runner != nil)
+	m.preloading.Store(m.Runner != nil)
 }
 
 func (m *Node) startPreload() {
-	if len(m.Members.Live()) < 2 {
-		m.preloading.Store(false)
-	}
 	if !m.preloading.Load() {
 		return
 	}
+	m.preloading.Store(len(m.Members.Live()) > 1)
 	m.Start("merchant loader", func(ctx context.Context) error {
-		reported := ""
-		for err := m.preload(ctx); err != nil; err = m.preload(ctx) {
-			if clock.Sleep(ctx, restartPause) != nil {
-				return nil
-			}
-			if err.Error() != reported && !errors.Is(err, projections.ErrNotRunning) {
-				reported = err.Error()
-				slog.Warn("cluster: cannot load the large merchants yet; retrying", "error", err)
-			}
+		if m.preloading.Load() {
+			m.preloadUntilDone(ctx)
 		}
 		m.preloading.Store(false)
-		<-ctx.Done()
+		m.keepLoaded(ctx)
 		return nil
 	})
+}
+
+func (m *Node) preloadUntilDone(ctx context.Context) {
+	reported := ""
+	for err := m.preload(ctx); err != nil; err = m.preload(ctx) {
+		if clock.Sleep(ctx, restartPause) != nil {
+			return
+		}
+		if err.Error() != reported && !errors.Is(err, projections.ErrNotRunning) {
+			reported = err.Error()
+			slog.Warn("cluster: cannot load the large merchants yet; retrying", "error", err)
+		}
+	}
+}
+
+// keepLoaded follows the log until ctx ends, and folds a large merchant's new events whenever enough have come.
+// A failure is tried again with the next tick.
+func (m *Node) keepLoaded(ctx context.Context) {
+	after, unfolded := m.startTail, map[string]int{}
+	for range clock.Ticks(ctx, catchUpEvery) {
+		for e, err := range m.Store.ReadAll(ctx, after, eventstore.Filter{}, 0) {
+			if err != nil {
+				break
+			}
+			after = e.Position
+			if merchant, ok := domain.MerchantOfStream(e.Stream); ok && e.Revision >= largeMerchant {
+				unfolded[merchant]++
+			}
+		}
+		for merchant, n := range unfolded {
+			if n >= catchUpAfter && m.preloadMerchant(ctx, merchant) == nil {
+				delete(unfolded, merchant)
+			}
+		}
+	}
 }
 
 // preload reads only the events after each large merchant's snapshot.

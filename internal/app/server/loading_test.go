@@ -122,3 +122,30 @@ func TestNewNodeLoadsLargeMerchantsBeforeItIsReady(t *testing.T) {
 	a.kurrent.StallReads("amends-merchant-m1", 200, 5_000) // it must not need them again
 	b.pay()
 }
+
+func TestNodeKeepsALargeMerchantCurrent(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
+	t.Parallel()
+	defer failOnPanic(t)
+	a := newWatched(t)
+	onKurrent(a)
+	a.options.Open.Views = newDatabase(t).url
+	a.openShop()
+	b := a.node(t, a.env)
+	b.options = a.options
+	b.write("secrets.json", a.read("secrets.json"))
+	b.start()
+	poll.Until(t, "the second node to be ready", b.ready)
+
+	undo := a.kurrent.StallReads("amends-merchant-m1", 200, 300)
+	a.growAndStall(5_500)
+	poll.Until(t, "the second node to load m1 unasked", func() bool { return len(b.service.Ledger.Loads()) == 1 })
+	undo()
+	a.undo()
+	poll.Until(t, "the load to end", func() bool { return len(b.service.Ledger.Loads()) == 0 })
+	a.kurrent.StallReads("amends-merchant-m1", 200, 5_000) // it must not need them again
+	a.stop()
+	b.pay()
+}

@@ -33,9 +33,9 @@ type Index struct {
 	cursor consumer.Cursor
 	types  []string
 
-	turn  chan struct{} // guards the rest
-	state *state        // nil until it is loaded
-	saved eventstore.Position
+	turn    chan struct{} // guards the rest
+	state   *state        // nil until it is loaded
+	unsaved int           // events that were read since the index was stored
 }
 
 type state struct {
@@ -118,6 +118,7 @@ func (x *Index) update(ctx context.Context, types []string) (_ []entry, complete
 		if err != nil {
 			return nil, false, err
 		}
+		x.unsaved++
 		if s.Through = moves.Mark(&e); !slices.Contains(x.types, e.Type) {
 			continue
 		}
@@ -126,8 +127,8 @@ func (x *Index) update(ctx context.Context, types []string) (_ []entry, complete
 		}
 	}
 	// Saving an entry costs about as much as reading an event again, which is all that a failure costs.
-	if x.Caps().Between(x.saved, s.Through.Position) >= uint64(max(minUnsaved, len(s.Entries))) && x.cursor.Save(s) == nil {
-		x.saved = s.Through.Position
+	if x.unsaved >= max(minUnsaved, len(s.Entries)) && x.cursor.Save(s) == nil {
+		x.unsaved = 0
 	}
 	return s.Entries, !slices.ContainsFunc(types, func(t string) bool { return s.Counts[t] > maxPerType }), nil
 }
@@ -145,6 +146,6 @@ func (x *Index) load(ctx context.Context) (err error) {
 	} else if err != nil {
 		return fmt.Errorf("load the event index: %w", err)
 	}
-	x.state, x.saved = s, s.Through.Position
+	x.state = s
 	return nil
 }

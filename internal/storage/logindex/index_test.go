@@ -43,8 +43,8 @@ func TestReadsEqualAScan(t *testing.T) {
 	ctx, keeper := t.Context(), &follow.Memory{}
 	check := func(name string, store eventstore.Store, reused bool, indexed ...string) {
 		x := New(store, keeper, indexed)
-		if err := x.load(ctx); err != nil || x.saved > 0 != reused {
-			t.Errorf("%s: starts at position %d: %v", name, x.saved, err)
+		if err := x.load(ctx); err != nil || x.state.Through.Position > 0 != reused {
+			t.Errorf("%s: starts at position %d: %v", name, x.state.Through.Position, err)
 		}
 		all := positions(t, store.ReadAll(ctx, 0, eventstore.Filter{}, 0), "")
 		for _, after := range []eventstore.Position{0, all[0], all[333], all[len(all)-2], all[len(all)-1]} {
