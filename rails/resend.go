@@ -33,6 +33,9 @@ func (j job) checkResend(ctx context.Context) error {
 	if err != nil { // not as ErrNotBegun, which is retried without back-off
 		return err
 	}
+	if rule == domain.RulePayoutStateForbidden { // another node has just ended it, which the next try reads
+		return errNotRecorded
+	}
 	if rule != "" {
 		return notResent("fails the rule " + string(rule))
 	}

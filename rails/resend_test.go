@@ -45,3 +45,19 @@ func TestUnansweredTransferIsResentOnlyWhileItsOrderStands(t *testing.T) {
 		})
 	}
 }
+
+// paidMeanwhile is a ledger on which another node records the payment just before a resend is checked.
+type paidMeanwhile struct{ *logged }
+
+func (l paidMeanwhile) RuleAgainstRetry(ctx context.Context, merchant, payout string) (domain.Rule, error) {
+	l.w.Give("m1", "the other node", processor, time.Time{}, domain.RecordPaid{Payout: payout, RailID: "bank-1"})
+	return l.logged.RuleAgainstRetry(ctx, merchant, payout)
+}
+
+func TestPayoutThatAnotherNodeHasPaidNeedsNoOperator(t *testing.T) {
+	l := newLogged(t)
+	l.try(0, "pay RecordUnknown again", errDown)
+	l.d.o.Ledger = paidMeanwhile{l}
+	l.try(1, "query again", isMissing) // no order, and no trouble, which the trace would show with a "!"
+	l.is(domain.Paid, false)
+}

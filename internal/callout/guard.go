@@ -159,10 +159,10 @@ type control func(network, address string, c syscall.RawConn) error
 // controlled keeps few connections to each host, since webhooks go to many.
 func controlled(control control) *http.Transport {
 	dialer := &net.Dialer{Timeout: connectTimeout, KeepAlive: 30 * time.Second, Control: control}
-	return &http.Transport{
+	return pinging(&http.Transport{
 		DialContext: dialer.DialContext, ForceAttemptHTTP2: true, TLSHandshakeTimeout: connectTimeout, MaxResponseHeaderBytes: answerHeader,
 		MaxIdleConns: 256, MaxIdleConnsPerHost: 4, IdleConnTimeout: 90 * time.Second,
-	}
+	})
 }
 
 func client(timeout time.Duration, secure, plain control) *http.Client {

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 )
 
 // Tracing libraries tell programs to wrap http.DefaultTransport.
@@ -85,6 +86,19 @@ func TestProviderTransportIsGuarded(t *testing.T) {
 		_, err := client.Get(scheme + server.Listener.Addr().String())
 		if !errors.Is(err, want) {
 			t.Errorf("%s: got %v, want %v", scheme, err, want)
+		}
+	}
+}
+
+func TestConnectionsAreNotTrustedForLong(t *testing.T) {
+	t.Parallel()
+	provider, webhooks := NewTransport(), controlled(nil)
+	if provider.IdleConnTimeout >= 8*time.Second {
+		t.Errorf("an idle connection is kept for %s, but WeChat Pay closes it after 8s", provider.IdleConnTimeout)
+	}
+	for _, transport := range []*http.Transport{provider, webhooks} {
+		if transport.HTTP2 == nil || transport.HTTP2.SendPingTimeout == 0 {
+			t.Error("a dead HTTP/2 connection would stay in use")
 		}
 	}
 }

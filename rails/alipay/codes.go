@@ -17,6 +17,7 @@ const (
 // if a query finds no earlier transfer; see Pay.
 var reasons = map[string]string{
 	"PAYEE_NOT_EXIST":                   "the account does not exist, or the name is not its holder's: correct them and request the payout again",
+	"isv.openid-error":                  "this application does not know the open ID: ask the customer for their Alipay account",
 	"USER_NOT_EXIST":                    "the account does not exist",
 	"PAYEE_USERINFO_ERROR":              wrongName,
 	"PAYEE_USER_INFO_ERROR":             wrongName,
@@ -111,6 +112,7 @@ var payerFixes = map[string]string{
 	"isv.invalid-signature":            "the private key does not match the certificate that Alipay has",
 	"isv.invalid-app-id":               "Alipay does not know this app_id, or the application is not released",
 	"isv.insufficient-isv-permissions": "the application lacks this permission: see its permissions in Alipay's console",
+	"isv.illegal-client-ip":            "this server's IP address is not on the application's allowlist: add it under 服务器IP白名单 in Alipay's console",
 	"isv.invalid-timestamp":            "this machine's clock is wrong",
 	"isv.missing-app-cert-sn":          needsCerts,
 	"isv.missing-alipay-root-cert-sn":  needsCerts,
