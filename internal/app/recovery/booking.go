@@ -186,9 +186,21 @@ func (r *run) book(ctx context.Context, rail, evidence string, paid domain.State
 	}
 	if err == nil {
 		r.progress.Lacks = true
-		r.did(Action{Action: actionBooked, Merchant: o.merchant, Subject: paid.Reference, Money: paid.Money.String(), OrderNo: o.orderNo})
+		r.did(Action{
+			Action: actionBooked, Merchant: o.merchant, Subject: paid.Reference, Money: paid.Money.String(), OrderNo: o.orderNo,
+			RailID: paid.RailID, OrderPayee: r.payeeOfOrder(ctx, o),
+		})
 	}
 	return "", err
+}
+
+// payeeOfOrder is "" unless the order is stored and the run is dry: only then is there still time to compare.
+func (r *run) payeeOfOrder(ctx context.Context, o owner) string {
+	if o.orderNo == "" || !r.request.DryRun {
+		return ""
+	}
+	order, _ := r.o.Ledger.Merchant(o.merchant).Order(ctx, o.orderNo)
+	return cmp.Or(order.Payee, order.Customer)
 }
 
 // bookLost books a payout with the links of its request, if that has survived.

@@ -52,7 +52,11 @@ func (r *run) nameOrders(ctx context.Context) error {
 		if _, err := r.o.Ledger.Merchant(o.merchant).Order(ctx, o.orderNo); client.IsNotFound(err) { // it may have been lost too
 			r.check(r.say("recover.order.unknown", "payout", no, "order", o.orderNo))
 		}
-		err = r.repeat(Action{Action: actionOrderNamed, Merchant: p.Merchant, Subject: no, OrderNo: o.orderNo}, func() (client.Answer[types.Changed], error) {
+		named := Action{
+			Action: actionOrderNamed, Merchant: p.Merchant, Subject: no, Money: p.Money.Currency + " " + p.Money.Amount, OrderNo: o.orderNo,
+			OrderPayee: r.payeeOfOrder(ctx, o),
+		}
+		err = r.repeat(named, func() (client.Answer[types.Changed], error) {
 			return r.bookLost(ctx, o, no, types.LostPayout{
 				Money: p.Money, Rail: p.Rail, Evidence: "the operator's records", OrderNo: o.orderNo, Reason: o.reason,
 			})

@@ -31,9 +31,12 @@ type Options struct {
 	Ledger Ledger
 	// Importer imports statement lines into the same ledger. Its Only is the default owner of lost payouts.
 	Importer statementfile.Session
-	Home     datadir.Home // has the rails' settings
-	Now      func() time.Time
-	Language string // of the report; "" is English
+	// OnlyIsDefault says that Importer.Only comes from a setting, and not from this command. Among several
+	// merchants it then names no owner.
+	OnlyIsDefault bool
+	Home          datadir.Home // has the rails' settings
+	Now           func() time.Time
+	Language      string // of the report; "" is English
 	// OpenTable opens an input file. The table is closed even if there is an error.
 	OpenTable func(name string, form importer.Form) (*importer.Table, error)
 	// OpenDownload opens a fetched statement. Its file is closed even if there is an error.
@@ -143,6 +146,9 @@ func (r *run) readLedger(ctx context.Context) (err error) {
 			return err
 		}
 		r.merchants = append(r.merchants, m.Merchant)
+	}
+	if r.o.OnlyIsDefault && len(r.merchants) > 1 {
+		r.session.Only = ""
 	}
 	return nil
 }

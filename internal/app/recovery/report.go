@@ -36,6 +36,15 @@ type Action struct {
 	Subject  string `json:"subject"` // a payout number, reference, agent, pseudonym or break
 	Money    string `json:"money,omitempty"`
 	OrderNo  string `json:"order_no,omitempty"`
+	// For a lost payout that is given an order: the rail's ID of the transfer, which leads to its payee at the
+	// provider, and the masked account or customer of the order, which should be the same.
+	RailID     string `json:"rail_id,omitempty"`
+	OrderPayee string `json:"order_payee,omitempty"`
+}
+
+// GivesOrder reports whether the action gives a lost payout its order, which cannot be changed afterwards.
+func (a Action) GivesOrder() bool {
+	return a.OrderNo != "" && (a.Action == actionBooked || a.Action == actionOrderNamed)
 }
 
 const (

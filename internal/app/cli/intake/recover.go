@@ -3,6 +3,7 @@ package intake
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -28,7 +29,8 @@ func (a *App) RecoverCommand() *cobra.Command {
 			"unsubmitted payouts, books the payments that the log lost, and lists what else may be lost. It pays\n" +
 			"nothing and can be repeated.\n\n" +
 			"A payment belongs to the merchant named by --payouts, --events or the statement, or else to --merchant\n" +
-			"or the rail's only merchant. Any other payment opens a break.\n\n" +
+			"or the rail's only merchant. Any other payment opens a break. AMENDS_MERCHANT does not count if the ledger\n" +
+			"has several merchants. In a terminal, --payouts shows each payout with its order, and asks before it books.\n\n" +
 			"If the old data directory survives, stop the service and pass it as --events: its log is appended whole.\n" +
 			"A payment that no input names is only shown by the first run, and booked by the next.\n\n" +
 			"--resume then ends recovery mode, and voids what may have been withdrawn, unless the old log was appended:\n" +
@@ -60,7 +62,11 @@ func (a *App) RecoverCommand() *cobra.Command {
 				if !s.Own {
 					return problem.Usage("recover needs the rails' settings: run it in a data directory, not through a context")
 				}
-				report, err := a.recovery(s, datadir.Home(folder), o.Payouts, columns).Run(ctx, o)
+				service := a.recovery(s, datadir.Home(folder), o.Payouts, columns)
+				if err := a.confirmOrders(ctx, service, o); err != nil {
+					return err
+				}
+				report, err := service.Run(ctx, o)
 				if report != nil {
 					if err := a.showRecovery(report, o); err != nil {
 						return err
@@ -87,6 +93,31 @@ func (a *App) RecoverCommand() *cobra.Command {
 	return cmd
 }
 
+// confirmOrders shows the orders that --payouts gives to lost payouts, and asks before they are booked.
+// A script cannot be asked, and has --dry-run.
+func (a *App) confirmOrders(ctx context.Context, service *recovery.Service, o recovery.Request) error {
+	if o.Payouts == "" || o.DryRun || !a.CanAsk() {
+		return nil
+	}
+	o.DryRun, o.Resume, o.Force, o.Checked = true, false, false, false
+	report, err := service.Run(ctx, o)
+	if err != nil {
+		return a.recoveryProblem(err)
+	}
+	given := slices.DeleteFunc(report.Actions, func(x recovery.Action) bool { return !x.GivesOrder() })
+	if len(given) == 0 {
+		return nil
+	}
+	if err := a.listActions(given, true); err != nil {
+		return err
+	}
+	books, err := a.AskYesNo(ctx, a.Words.Say("recover.ask.orders"))
+	if err == nil && !books {
+		return problem.Usage("nothing was booked: correct the file of --payouts, and run the command again")
+	}
+	return err
+}
+
 // takeOver shuts out the server that the ledger was restored from.
 func (a *App) takeOver(ctx context.Context, h datadir.Home) error {
 	err := backups.TakeOver(ctx, h, a.Now())
@@ -99,7 +130,8 @@ func (a *App) takeOver(ctx context.Context, h datadir.Home) error {
 
 func (a *App) recovery(s *call.Session, h datadir.Home, payoutsFile, columns string) *recovery.Service {
 	return recovery.New(recovery.Options{
-		Ledger: s.Client, Importer: *s.Importer(), Home: h, Now: a.Now, Language: a.ReportLanguage(), Biller: a.biller, OpenDownload: a.openDownload,
+		Ledger: s.Client, Importer: *s.Importer(), OnlyIsDefault: a.Settings.Source["merchant"] != "flag",
+		Home: h, Now: a.Now, Language: a.ReportLanguage(), Biller: a.biller, OpenDownload: a.openDownload,
 		OpenTable: func(name string, form importer.Form) (*importer.Table, error) {
 			if name == payoutsFile {
 				return a.take(name, form, tableFlags{})
@@ -145,16 +177,7 @@ func (a *App) showRecovery(report *recovery.Report, request recovery.Request) er
 	} else if report.Appended > 0 {
 		a.Note("%s", a.Words.Say("recover.appended", "n", report.Appended))
 	}
-	err := print.Listing[recovery.Action]{
-		Name: "recovery", Rows: print.Each(report.Actions), Empty: a.Words.Say("recover.nothing"),
-		Columns: []print.Column[recovery.Action]{
-			{Key: "action", Title: "action", Value: a.actionName},
-			{Key: "merchant", Title: "merchant", Value: func(x recovery.Action) string { return x.Merchant }},
-			{Key: "subject", Title: "reference", Value: func(x recovery.Action) string { return x.Subject }},
-			{Key: "money", Title: "amount", Right: true, Value: func(x recovery.Action) string { return x.Money }},
-			{Key: "order_no", Title: "order", Value: func(x recovery.Action) string { return x.OrderNo }},
-		},
-	}.Show(&a.Printer)
+	err := a.listActions(report.Actions, report.DryRun && slices.ContainsFunc(report.Actions, recovery.Action.GivesOrder))
 	if report.WithoutOrder > 0 && report.DryRun {
 		a.Note("! %s", a.Words.Say("recover.books_without_order", "n", report.WithoutOrder))
 	} else if report.WithoutOrder > 0 {
@@ -185,6 +208,24 @@ func (a *App) showRecovery(report *recovery.Report, request recovery.Request) er
 		a.Note("%s", a.Words.Say("recover.next", "command", a.Hint("recover --resume")))
 	}
 	return err
+}
+
+// listActions adds to a table, if compares is set, what a person needs to check the orders of lost payouts.
+func (a *App) listActions(actions []recovery.Action, compares bool) error {
+	columns := []print.Column[recovery.Action]{
+		{Key: "action", Title: "action", Value: a.actionName},
+		{Key: "merchant", Title: "merchant", Value: func(x recovery.Action) string { return x.Merchant }},
+		{Key: "subject", Title: "reference", Value: func(x recovery.Action) string { return x.Subject }},
+		{Key: "money", Title: "amount", Right: true, Value: func(x recovery.Action) string { return x.Money }},
+		{Key: "order_no", Title: "order", Value: func(x recovery.Action) string { return x.OrderNo }},
+	}
+	if compares && a.Format == print.AsTable {
+		columns = append(columns,
+			print.Column[recovery.Action]{Key: "order_payee", Title: "payee of the order", Value: func(x recovery.Action) string { return x.OrderPayee }},
+			print.Column[recovery.Action]{Key: "rail_id", Title: "transaction", Value: func(x recovery.Action) string { return x.RailID }},
+		)
+	}
+	return print.Listing[recovery.Action]{Name: "recovery", Rows: print.Each(actions), Empty: a.Words.Say("recover.nothing"), Columns: columns}.Show(&a.Printer)
 }
 
 // actionName is an action's code in English, and otherwise its translation.
