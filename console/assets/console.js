@@ -159,6 +159,21 @@ const countDown = (button) => {
   tick();
 };
 
+// A payout that was left out of a batch stays out when its list is refreshed or loaded again.
+const keepLeftOut = (form) => {
+  const boxes = [...form.querySelectorAll('[name=ticked]')], keyOf = (box) => 'left-out ' + box.parentElement.dataset.payout;
+  const count = () => {
+    const n = boxes.filter((box) => !box.checked).length;
+    form.querySelector('[role=status]').textContent = n ? form.dataset.leftOut.replace('#', n) : '';
+  };
+  boxes.forEach((box) => { box.checked = !sessionStorage.getItem(keyOf(box)); });
+  count();
+  form.addEventListener('change', ({ target }) => {
+    sessionStorage.setItem(keyOf(target), target.checked ? '' : 'yes');
+    count();
+  });
+};
+
 // A part with forms names its version, so that other changes leave what was entered in them.
 const versionOf = (part) => part.dataset.live || part.outerHTML;
 // served is the version of each live part as the server sent it, before enhance changed it.
@@ -167,6 +182,7 @@ document.querySelectorAll('[data-live]').forEach((part) => served.set(part.id, v
 const enhance = (root) => {
   root.querySelectorAll('form[data-judge]').forEach(checkWhileTyping);
   root.querySelectorAll('[data-copy]').forEach(addCopyButton);
+  root.querySelectorAll('form[data-left-out]').forEach(keepLeftOut);
   root.querySelectorAll('button[data-wait]').forEach(countDown);
 };
 enhance(document);
@@ -237,7 +253,11 @@ if (position && 'EventSource' in window) {
     if (feed) return;
     feed = new EventSource('/console/live?merchant=' + encodeURIComponent(merchant) + '&after=' + last);
     feed.onopen = heard;
-    feed.onerror = unheard; // it ends now and then, and comes back, unless another tab has changed the role
+    // The browser reconnects by itself after a broken connection, but never after an error response.
+    feed.onerror = ({ target }) => {
+      unheard();
+      if (target.readyState === EventSource.CLOSED) setTimeout(() => { if (feed === target) { feed = undefined; follow(); } }, afterFailure);
+    };
     feed.onmessage = (e) => { last = e.lastEventId; catchUp(); };
   };
   document.addEventListener('visibilitychange', follow);
