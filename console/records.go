@@ -243,8 +243,8 @@ func (v *visit) withOwnerID(actor string) string {
 		return actor
 	}
 	first := v.about.Owner
-	if len(v.about.FormerOwners) > 0 {
-		first = v.about.FormerOwners[0]
+	if former := domain.Each(v.about.FormerOwners); len(former) > 0 {
+		first = former[0]
 	}
 	return domain.Actor{Role: domain.RoleOwner, ID: first}.String()
 }

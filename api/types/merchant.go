@@ -37,7 +37,7 @@ type Merchant struct {
 	Invited         bool            `json:"invited,omitempty"`
 	Service         Service         `json:"service"`
 	Owner           string          `json:"owner" doc:"Owner's account ID"`
-	FormerOwners    []string        `json:"former_owners,omitempty" doc:"Account IDs of earlier owners, oldest first. An actor that is owner without an ID is the first of them" maxItems:"10000"`
+	FormerOwners    *[]string       `json:"former_owners,omitempty" doc:"Account IDs of earlier owners, oldest first. An actor that is owner without an ID is the first of them" maxItems:"10000"`
 	OwnerPhone      string          `json:"owner_phone,omitempty" doc:"Masked phone number"`
 	OwnerPhoneSince *time.Time      `json:"owner_phone_since,omitempty" doc:"Time of the last phone number change. Omitted if it never changed"`
 	Agents          int             `json:"agents"`

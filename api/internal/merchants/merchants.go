@@ -201,7 +201,7 @@ func patchedProfile(p domain.Profile, by *types.MerchantPatch) domain.Profile {
 func merchantOf(m *domain.Merchant) types.Merchant {
 	currency := string(m.Profile.Currency)
 	out := types.Merchant{
-		ID: m.ID, Invited: m.Invited, Owner: m.Owner.ID, FormerOwners: slices.Clone(m.FormerOwners), OwnerPhoneSince: route.OptionalTime(m.Owner.PhoneSince),
+		ID: m.ID, Invited: m.Invited, Owner: m.Owner.ID, FormerOwners: domain.Several(slices.Clone(m.FormerOwners)), OwnerPhoneSince: route.OptionalTime(m.Owner.PhoneSince),
 		Profile: types.MerchantProfile{
 			Name: m.Profile.Name, Mode: m.Profile.Mode, EntityType: m.Profile.EntityType, SelfAfterSales: m.Profile.SelfAfterSales,
 			WalletOpen: m.Profile.WalletOpen, Zone: m.Profile.Zone, Currency: currency, Policy: m.Profile.Policy,
