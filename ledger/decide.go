@@ -78,6 +78,7 @@ func (lp *loop) decideOne(ctx context.Context, r *round, t *task) (answered bool
 	if err := r.add(lp.l, t); err != nil {
 		return lp.decline(ctx, r, t, err)
 	}
+	st.kept.followed = false
 	lp.changed(st)
 	if t.stream == domain.PlatformStream {
 		r.policies, lp.calm = true, true

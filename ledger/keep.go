@@ -29,6 +29,9 @@ const (
 	// keepTail is how many events are worth a snapshot where a state leaves
 	// memory: fewer are folded as fast as a snapshot is read.
 	keepTail = 64
+	// followedSnapshotEvery is for a stream that another ledger writes. Taking it over often begins with a lost
+	// race, which drops the state, and all events since the snapshot must then come from the remote store again.
+	followedSnapshotEvery = 200
 	// keepFolding is how many changed records a long fold collects before it
 	// takes a snapshot on the way, so that it needs no more memory than a state
 	// in use. It is at most the idle records that a merchant may have.
@@ -51,8 +54,10 @@ type kept struct {
 	core       int  // bytes
 	retire     int  // idle records beyond the bound when it was taken
 
-	next *keeping // that is being written; nil: none
-	due  bool     // among those that a snapshot is taken of
+	next     *keeping // that is being written; nil: none
+	followed bool     // its latest events were another ledger's
+
+	due bool // among those that a snapshot is taken of
 
 	event      uuid.UUID // at the state's revision
 	recordedAt time.Time
@@ -68,7 +73,11 @@ func (st *state) tail() int64 { return st.m.Rev - st.kept.revision }
 
 // isDue tells whether a snapshot is worth the while.
 func (st *state) isDue(l *Ledger) bool {
-	return st.tail() >= int64(l.o.SnapshotEvery+st.kept.core/keepBytes) ||
+	every := l.o.SnapshotEvery
+	if st.kept.followed {
+		every = min(every, followedSnapshotEvery)
+	}
+	return st.tail() >= int64(every+st.kept.core/keepBytes) ||
 		st.m.Idle() > l.o.IdleRecords+l.o.IdleRecords/8 && st.m.Marked() > l.o.IdleRecords/8
 }
 

@@ -172,6 +172,7 @@ func (lp *loop) confirm(ctx context.Context, st *state) (moved bool, err error) 
 	st.looked = lp.looks
 	if moved {
 		err = lp.setZone(st)
+		st.kept.followed = true
 		lp.changed(st)
 	}
 	return moved, err

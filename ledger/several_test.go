@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/ledger/snapshot"
@@ -225,4 +226,27 @@ func TestRegisteredElsewhere(t *testing.T) {
 	if found, err := audit.Check(t.Context(), h.store, audit.CheckOptions{}); err != nil || len(found.First) > 0 {
 		t.Errorf("the log breaks a rule: %+v, %v", found.First, err)
 	}
+}
+
+func TestFollowerKeepsItsSnapshotCurrent(t *testing.T) {
+	h := newShared(t)
+	other := h.beside("other")
+	h.merchant("m", 1_000_00, 100_00)
+	look := func() {
+		if err := other.View(t.Context(), "m", func(*domain.Merchant) {}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	look()
+	for n := range 2 * followedSnapshotEvery {
+		key := fmt.Sprint("top-up-", n)
+		if _, err := h.Do(t.Context(), Request{Merchant: "m", Key: key, Actor: platform, Command: domain.CreditWallet{Money: cny(1), Reference: key}}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	poll.Until(t, "the follower's snapshot", func() bool {
+		look()
+		stored, _, found, err := other.o.Snapshots.Load(domain.MerchantStream("m"))
+		return err == nil && found && stored.Revision > followedSnapshotEvery
+	})
 }

@@ -162,7 +162,7 @@ func TestAddresses(t *testing.T) {
 	t.Parallel()
 	for address, want := range map[string]string{
 		"nats://a:4222":                         "nats://a:4222/AMENDS",
-		"nats://me:secret@a:4222,b:4222/LEDGER": "nats://me:xxxxx@a:4222,nats://b:4222/LEDGER",
+		"nats://me:secret@a:4222,b:4222/LEDGER": "nats://me:xxxxx@a:4222,nats://me:xxxxx@b:4222/LEDGER",
 		"tls://a, tls://b/X":                    "tls://a,tls://b/X",
 		"http://a":                              "an invalid URL",
 		"nats://":                               "an invalid URL",

@@ -14,6 +14,9 @@ import (
 // backWindow is how many events are read at once by who reads backwards.
 const backWindow = 256
 
+// maxBackWindow is the largest limit that is read backwards in one piece.
+const maxBackWindow = 1024
+
 // ReadStream implements eventstore.Store.
 func (s *Store) ReadStream(ctx context.Context, stream string, from int64, o eventstore.ReadOptions) iter.Seq2[eventstore.Recorded, error] {
 	return remotelog.ReadStream(ctx, s.life, stream, func(yield func(eventstore.Recorded) bool) error {
@@ -41,9 +44,13 @@ func (s *Store) readStream(ctx context.Context, stream string, from int64, o eve
 	if o.Limit > 0 {
 		end = max(0, high-int64(o.Limit)+1)
 	}
+	size := int64(backWindow)
+	if o.Limit > 0 && o.Limit <= maxBackWindow { // each window may download the same large message again
+		size = int64(o.Limit)
+	}
 	var window []eventstore.Recorded
 	for high >= end {
-		low := max(end, high-backWindow+1)
+		low := max(end, high-size+1)
 		window = window[:0]
 		if err := s.streams.span(ctx, stream, t, low, high, func(r eventstore.Recorded) bool {
 			window = append(window, r)
