@@ -32,8 +32,8 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 	owner.choose(`.batch summary`)
 	owner.choose(`[data-payout=` + batch[10] + `] input`)
 	owner.sound("todo-batch-open")
-	owner.choose(`h1`)
-	s.must(s.owner().Approve(t.Context(), batch[0], "")) // the list is refreshed, and must not tick the box again
+	ask[bool](owner.tab, `document.activeElement.blur(), true`) // a part that has the focus is not refreshed
+	s.must(s.owner().Approve(t.Context(), batch[0], ""))        // the list is refreshed, and must not tick the box again
 	poll.Until(t, "the refresh", func() bool { return ask[int](owner.tab, `document.querySelectorAll('[name=ticked]').length`) == 10 })
 	if ask[int](owner.tab, `document.querySelectorAll('[name=ticked]:checked').length`) != 9 {
 		t.Error("the refresh has ticked the box again")
