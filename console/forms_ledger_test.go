@@ -104,6 +104,7 @@ var ledgerStates = []ledgerState{
 		s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("2.00"), Reason: "shipping"}, "PAID")
 	}},
 	{"review", (*formSite).awaitReview},
+	{"batch and complaint", (*formSite).awaitDecisions},
 	{"refund", func(s *formSite) {
 		s.openShop()
 		s.request("2.00", "PAID")
@@ -279,6 +280,28 @@ func (s *formSite) followUpCase() {
 	s.must(nil, err)
 	s.payouts = append(s.payouts, asked.Value.PayoutNo)
 	s.awaitStatus(asked.Value.PayoutNo, asked.Position, "PAID")
+}
+
+// awaitDecisions has a complaint about a payout's arrival, and a batch of which one payout is approved and paid.
+func (s *formSite) awaitDecisions() {
+	ctx, agent := s.t.Context(), s.As(apitest.Agent).Merchant("m1")
+	s.openShop()
+	s.must(s.owner().Contest(ctx, s.request("2.00", "PAID"), types.DisputeOpen{Kind: domain.DisputeNotReceived}))
+	var rows []types.BatchRequest
+	for _, order := range []string{"b1", "b2", "b3"} {
+		s.must(nil, s.platform().PutOrder(ctx, order, types.OrderFacts{State: "completed", Customer: "buyer-" + order, Total: apitest.CNY("3000.00")}))
+		rows = append(rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{OrderNo: order, Money: apitest.CNY("150.00"), Reason: "shipping", Entry: "batch"}})
+	}
+	asked, err := agent.Batch(ctx, rows)
+	s.must(nil, err)
+	first := asked.Value[0].PayoutNo
+	s.payouts = append(s.payouts, first)
+	s.must(s.owner().Approve(ctx, first, ""))
+	code, err := s.Code(ctx, first)
+	s.must(nil, err)
+	confirmed, err := agent.Confirm(ctx, first, code)
+	s.must(nil, err)
+	s.awaitStatus(first, confirmed.Position, "PAID")
 }
 
 // awaitReview publishes a policy with covers and reviews, and pays a small amount to a typed account.

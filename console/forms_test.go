@@ -29,7 +29,7 @@ var (
 		// The preview is the confirmation.
 		"/upload/orders import", "/upload/statement import", "/upload/paid-elsewhere import", "/upload/paid-elsewhere undo",
 		// Its row is the confirmation: see TestApprovalAcceptsOnlyWhatItsRowShowed.
-		"/todo approve",
+		"/todo approve", "/todo approve_batch",
 		// The form states the effect of each setting.
 		"/platform/health recommended",
 		// Withdrawing a permission is safe.
@@ -38,6 +38,10 @@ var (
 		"/records/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
 		"/records/{payout} show", "/records/{payout} revoke", "/records/{payout} reissue",
 		"/marks mark", "/marks unmark", "/paid-elsewhere record", "/paid-elsewhere withdraw", "/records/{payout} not_received", "/pay not_received",
+		"/records/{payout} wrong_payee", "/records/{payout} informed",
+		// It asks unless every step can be undone: see TestAcceptingWarnsOfAnOverdraft.
+		"/finance accept",
+		// These can be undone under Decisions.
 		"/finance pair", "/finance explain", "/finance undo", "/finance withdraw",
 		"/cases/{case} reply", "/cases/{case} receipt", "/records/{payout} receipt", "/findings raise",
 		"/records/{payout} reveal", "/records/{payout}/evidence reveal", "/records/{payout}/evidence reveal_file", "/privacy export",
@@ -54,7 +58,7 @@ var (
 	// withoutAmount buttons are confirmed, but are not about an amount.
 	withoutAmount = []string{
 		"/todo finding", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
-		"/cases/{case} uphold", "/cases/{case} dismiss", "/findings finding", "/privacy erase", "/finance break", "/finance accept", "/finance assign", "/upload/orders allow",
+		"/cases/{case} uphold", "/cases/{case} dismiss", "/cases/{case} stranger", "/platform/merchants/{id} change_owner", "/findings finding", "/privacy erase", "/finance break", "/finance accept", "/finance assign", "/upload/orders allow",
 		"/team remove", "/team stop_agent", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
 		"/team/{agent} limits", "/platform/health decline_limits", "/platform/health decline_rail", "/platform/health void_tests", "/cases/{case} close_rest",
