@@ -135,6 +135,10 @@ var repeatCases = map[string]repeatCase{
 	"cancel-payout":      onPayout(func(w *world) string { return w.newPayout("o1", "1.00") }),
 	"approve-payout":     onPayout(func(w *world) string { return w.newPayout("o1", "250.00") }),
 	"reject-payout":      onPayout(func(w *world) string { return w.newPayout("o1", "250.00") }),
+	"inform-customer": func(w *world, q *exampleRequest) func() {
+		q.values["payout"] = w.paid("o1")
+		return nil
+	},
 	"close-unpaid-payouts": func(w *world, q *exampleRequest) func() {
 		q.fields["payouts"] = []string{w.failed("o1")}
 		return nil

@@ -104,13 +104,13 @@ func (s *Story) PlayCover() error {
 	)
 }
 
-// PlayLostOrder books a lost payout without its order, and names the order afterwards.
+// PlayLostOrder books a lost payout without its order. Afterwards the order is named, and the customer is told.
 func (s *Story) PlayLostOrder() error {
 	lost := domain.BookLostPayout{Payout: "P0123456789ABCDEFGHJK", Money: domain.Money{Minor: 3_00, Currency: "CNY"}, Rail: "bank", Evidence: "statement"}
 	named := lost
 	named.OrderNo = "lost"
 	p := s.cast[len(s.cast)-1]
-	return errors.Join(s.do(p, platform, lost), s.do(p, platform, named))
+	return errors.Join(s.do(p, platform, lost), s.do(p, platform, named), s.do(p, owner, domain.InformCustomer{Payout: lost.Payout}))
 }
 
 // PlayWrongClock adds a merchant that requests a payout on a fast clock, and cancels it after the correction.
