@@ -104,7 +104,6 @@ type Filter struct {
 	Requesters []string `json:"requesters,omitempty"` // any of these, as RequestedBy
 
 	ApprovedFrom time.Time `json:"approved_from,omitzero"` // keeps the payouts that were approved since
-	Uninformed   bool      `json:"uninformed,omitempty"`   // keeps the payouts without domain.CustomerInformed
 
 	// Parts are further order numbers that count as Order, by merchant; those of "" at every merchant.
 	Parts map[string][]string `json:"-"`
@@ -161,9 +160,6 @@ func (f Filter) where() projections.Where {
 	w.In("requested_by", f.Requesters)
 	f.requester(&w)
 	w.During("approved_at", f.ApprovedFrom, time.Time{})
-	if f.Uninformed {
-		w.And("NOT EXISTS (SELECT 1 FROM " + history.Name + " h WHERE h.requested_position = " + payouts.Name + ".requested_position AND h.type = 'CustomerInformed')")
-	}
 	if f.DecidingRule != "" {
 		w.And("status = 'REFUSED' AND "+notPaid+" AND deciding_rule = ?", f.DecidingRule)
 	}

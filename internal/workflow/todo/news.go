@@ -66,8 +66,12 @@ func (s *Lister) replacementsOf(ctx context.Context, merchant string, replaced m
 
 // isInformed reports whether staff have told the customer of a payout.
 func (s *Lister) isInformed(ctx context.Context, r *records.Record) (bool, error) {
-	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: r.Merchant, Payouts: []string{r.Payout}, Uninformed: true}, projections.PageOptions{Limit: 1})
-	return len(page.Rows) == 0, err
+	story, err := records.Show(ctx, s.Views, r.Merchant, r.Payout)
+	if err != nil {
+		return false, err
+	}
+	informed := domain.TypeName(domain.CustomerInformed{})
+	return slices.ContainsFunc(story.Steps, func(step records.Step) bool { return step.Type == informed }), nil
 }
 
 func (t *tasks) listedPayouts() map[string]bool {
@@ -81,14 +85,21 @@ func (t *tasks) listedPayouts() map[string]bool {
 // tasksOfApproved tells an agent which of their payouts were approved lately, until they have told the
 // customer. A payout that waits for something else, or has not reached its customer, has that task instead.
 func (s *Lister) tasksOfApproved(ctx context.Context, t *tasks) error {
-	filter := records.Filter{Merchant: t.Merchant, Requesters: t.requesters, From: t.now.Add(-approvalsSearched), ApprovedFrom: t.now.Add(-decisionShown), Uninformed: true}
+	filter := records.Filter{Merchant: t.Merchant, Requesters: t.requesters, From: t.now.Add(-approvalsSearched), ApprovedFrom: t.now.Add(-decisionShown)}
 	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: tasksShown})
 	listed := t.listedPayouts()
 	for i := range page.Rows {
 		r := &page.Rows[i]
 		state := domain.PayoutState(r.Status)
 		goingOut := state == domain.Authorized || state == domain.Submitted || state == domain.Paid
-		if goingOut && !listed[r.Payout] {
+		if !goingOut || listed[r.Payout] {
+			continue
+		}
+		informed, err := s.isInformed(ctx, r)
+		if err != nil {
+			return err
+		}
+		if !informed {
 			task := taskOf(Approved, r)
 			task.Since = instant(r.ApprovedAt)
 			t.all = append(t.all, task)
