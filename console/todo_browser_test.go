@@ -54,6 +54,7 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 
 	agent := newSmallPhone(c, "amy")
 	agent.open(payoutAddress(batch[0]))
+	ask[bool](agent.tab, `!!(navigator.clipboard.writeText = async () => {})`) // a headless browser has no clipboard
 	agent.choose(`#message .copy button`)
 	poll.Until(t, "the row has ended on another device", func() bool {
 		return !strings.Contains(s.upToDate(apitest.Agent).get(todoAddress).html, batch[0])

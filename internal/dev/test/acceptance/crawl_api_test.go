@@ -234,6 +234,8 @@ func (c *crawl) bodies(op *operation, shop *plantedShop) func(func(string, strin
 		chosen = []any{object{"account": shop.customer}, object{"account": sharedCustomer}}
 	case "export-person":
 		chosen = []any{object{"account": shop.customer, "why": "a request"}, object{"account": sharedCustomer, "why": "a request"}}
+	case "change-owner": // a new owner would end the access of the readers who come later
+		chosen = []any{object{"id": "boss", "phone": "+8613700137000"}}
 	case "change-phone":
 		chosen = []any{object{"account": "spare", "phone": "+8613700137000"}}
 	}

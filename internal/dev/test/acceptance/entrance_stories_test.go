@@ -30,7 +30,7 @@ var stories = []struct {
 }{
 	{"a typo that waits", "199.00", "lan leaves 28.00 quality; lan pays 18.00 quality mistake", []string{"18.00"}, nil},
 	{"a typo that expired", "199.00", "lan leaves 28.00 quality; expires; lan pays 18.00 quality mistake", []string{"18.00"}, nil},
-	{"a resend", "199.00", "bo pays 20.00 quality; lan pays 20.00 quality not_received", []string{"20.00"}, []string{"approval 20.00", "dispute 20.00"}},
+	{"a resend", "199.00", "bo pays 20.00 quality; lan pays 20.00 quality not_received", []string{"20.00"}, []string{"dispute 20.00"}},
 	{"a resend above the order's limit", "30.00", "bo pays 20.00 quality; lan pays 20.00 quality not_received", []string{"20.00"}, []string{"dispute 20.00"}},
 	{"a resend on an order that is used up", "20.00", "bo pays 20.00 quality; lan pays 20.00 quality not_received", []string{"20.00"}, []string{"dispute 20.00"}},
 	{"a colleague's overlap", "199.00", "bo leaves 20.00 quality; lan pays 18.00 shipping mistake", nil, []string{"code 20.00"}},

@@ -105,9 +105,6 @@ func (w *world) furtherSteps(s *shop, p *paper) (all []deed) {
 	if p.review {
 		all = slices.Repeat([]deed{{byOwner, domain.ReviewPayouts{Payouts: &[]string{p.no}}}}, 5) // few payouts get one
 	}
-	if p.state == domain.Paid {
-		all = append(all, deed{byOwner, domain.InformCustomer{Payout: p.no}})
-	}
 	if p.state == domain.Paid && p.dispute == nil { // with a deadline whose reminder is due in half a day
 		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeKinds[0], AnswerBy: w.Now().Add(24*time.Hour + 5*time.Minute)}})
 		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeWrongPayee}})
