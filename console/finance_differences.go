@@ -177,7 +177,8 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 	if err != nil {
 		return err
 	}
-	if c.Warning = strings.Join(warnings, " "); routine && c.Warning == "" {
+	c.Warning = strings.Join(warnings, " ")
+	if routine && c.Warning == "" {
 		return v.decideBank(d)
 	}
 	if err := v.confirm(c); err != nil {
