@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/authority"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -17,7 +18,7 @@ type writer struct {
 	accounts  *projections.Table[accountKey, Account]
 	uses      *projections.Table[useKey, Use]
 	open      *projections.Table[string, counted]
-	changes   *projections.Log[Change]
+	changes   *projections.Log[authority.Change]
 }
 
 func newWriter() *writer {
@@ -29,7 +30,7 @@ func newWriter() *writer {
 		uses: projections.NewTable(uses, (*Use).fields, uses.Key,
 			func(k useKey) []any { return []any{k.merchant, k.account, k.kind, k.period} }),
 		open:    projections.NewTable(open, (*counted).fields, open.Key, byText),
-		changes: projections.NewLog(changes, (*Change).fields),
+		changes: projections.NewLog(authority.Table, (*authority.Change).Fields),
 	}
 }
 

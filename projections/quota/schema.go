@@ -12,6 +12,7 @@ package quota
 
 import (
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/authority"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 )
@@ -33,7 +34,7 @@ func View() *projections.View {
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{},
 			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.TimeCorrected{}, domain.PayoutVoided{},
 		), grantTypes...),
-		Tables: []*projections.Schema{merchants, accounts, uses, open, changes},
+		Tables: []*projections.Schema{merchants, accounts, uses, open, authority.Table},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}

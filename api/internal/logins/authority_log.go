@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow/authority"
 	"github.com/amends-ledger/amends/policy"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
@@ -23,7 +24,7 @@ func (s *Handlers) listAuthorityChanges(ctx context.Context, c *route.Call, in *
 		return nil, err
 	}
 	from, _ := strconv.ParseUint(in.Cursor, 10, 64) // the pattern has checked it
-	found, err := quota.Changes(ctx, s.Reader.Views, c.Merchant, eventstore.Position(from), in.Limit+1)
+	found, err := authority.Changes(ctx, s.Reader.Views, c.Merchant, eventstore.Position(from), in.Limit+1)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +42,7 @@ func (s *Handlers) listAuthorityChanges(ctx context.Context, c *route.Call, in *
 	return route.OK(out), nil
 }
 
-func (s *Handlers) authorityChange(ctx context.Context, lang explain.Lang, at quota.Change) (types.AccessChange, error) {
+func (s *Handlers) authorityChange(ctx context.Context, lang explain.Lang, at authority.Change) (types.AccessChange, error) {
 	stream := domain.PlatformStream
 	if at.Merchant != "" {
 		stream = domain.MerchantStream(at.Merchant)
