@@ -14,7 +14,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/railtext"
-	"github.com/amends-ledger/amends/internal/workflow/importer"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 )
 
@@ -190,7 +190,7 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 			s.More++
 		default:
 			r.Words = capital(v.lang, amounts(r.Words))
-			s.Lines = append(s.Lines, statementLine{r, importer.WireMoney(r.Money)})
+			s.Lines = append(s.Lines, statementLine{r, *workflow.WireMoney(r.Money)})
 		}
 	}
 	return nil

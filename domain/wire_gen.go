@@ -1222,30 +1222,6 @@ func (r *wireReader) readPayoutPaid(v *PayoutPaid) bool {
 	return r.lit(`}`)
 }
 
-func appendWireMeta(b []byte, v *wireMeta, odd *bool) []byte {
-	b = appendTime(append(b, `{"effective_at":`...), v.EffectiveAt, odd)
-	b = appendString(append(b, `,"actor":`...), v.Actor)
-	if len(v.Via) > 0 {
-		b = appendString(append(b, `,"via":`...), v.Via)
-	}
-	if len(v.Person) > 0 {
-		b = appendString(append(b, `,"person":`...), v.Person)
-	}
-	if len(v.Credential) > 0 {
-		b = appendString(append(b, `,"credential":`...), v.Credential)
-	}
-	if len(v.Key) > 0 {
-		b = appendString(append(b, `,"key":`...), v.Key)
-	}
-	if len(v.Fingerprint) > 0 {
-		b = appendString(append(b, `,"fingerprint":`...), v.Fingerprint)
-	}
-	if v.Events != 0 {
-		b = strconv.AppendInt(append(b, `,"events":`...), int64(v.Events), 10)
-	}
-	return append(b, '}')
-}
-
 func (r *wireReader) readWireMeta(v *wireMeta) bool {
 	if !r.lit(`{"effective_at":`) || !r.time(&v.EffectiveAt) {
 		return false

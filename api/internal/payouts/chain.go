@@ -12,7 +12,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
-	"github.com/amends-ledger/amends/internal/workflow/todo"
 )
 
 func (s *Handlers) closeRoutes() {
@@ -40,7 +39,7 @@ func payoutNumbers(typed []string) *[]string {
 
 // addChain adds a payout's chain, and what can be done about its customer.
 func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
-	hasEnded := slices.Contains(todo.Ended, body.Status)
+	hasEnded := slices.Contains(payout.Ended, body.Status)
 	withoutPayment := hasEnded || body.UnpaidSince != nil
 	if !withoutPayment && body.Replaces == "" && body.ReplacedBy == "" && body.Recovered == nil {
 		return nil // reading the state would hold up the merchant's commands

@@ -27,6 +27,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // patience bounds what a test waits for: minutes on a machine that is busy.
@@ -43,7 +44,7 @@ var liveShop = sync.OnceValues(func() (folder string, err error) {
 	if err != nil {
 		return folder, err
 	}
-	err = demo.Stock(ctx, h, m)
+	err = demo.Stock(ctx, h, m, texts.In("en"), time.Time{})
 	return folder, errors.Join(err, m.Close(), demo.WriteLogins(ctx, h, nil))
 })
 

@@ -39,11 +39,11 @@ func StockWithHistory(ctx context.Context, h datadir.Home, m *node.Node, words *
 		return err
 	}
 	if exists {
-		return stock(ctx, h, m, words, time.Time{})
+		return Stock(ctx, h, m, words, time.Time{})
 	}
 	s := &sampler{m: m, words: words, agent: words.Say("demo.sample.agent"), now: m.Time.Now().UTC().Truncate(time.Second)}
 	opened := s.now.Add(-(historyDays + 2) * day) // a phone needs a day before it is exempt from codes
-	if err := stock(ctx, h, m, words, opened); err != nil {
+	if err := Stock(ctx, h, m, words, opened); err != nil {
 		return err
 	}
 	if err := s.write(ctx, h, opened); err != nil {

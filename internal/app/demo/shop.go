@@ -36,14 +36,9 @@ const (
 	currency = domain.Currency("CNY")
 )
 
-// Stock makes the demo's shop, or what of it is not there yet, and says again that
-// its orders are of yesterday: an order that is too old gets no payout.
-func Stock(ctx context.Context, h datadir.Home, m *node.Node) error {
-	return stock(ctx, h, m, texts.In("en"), time.Time{})
-}
-
-// stock is Stock for a shop that opened at a time; zero is now.
-func stock(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Language, opened time.Time) error {
+// Stock creates whatever the demo's shop lacks, and dates its orders yesterday, because an order that
+// is too old gets no payout. opened is when the shop opened; zero is now.
+func Stock(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Language, opened time.Time) error {
 	phones, err := m.Vault.Issue(ctx, vault.Phone, "13800138000", "13900139001")
 	if err != nil {
 		return err

@@ -13,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/importer"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 )
 
@@ -125,7 +125,7 @@ func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout)
 		if payout.Entry == entryRecovery {
 			r.compareOrder(payout.PayoutNo, payout.OrderNo)
 		}
-		same := i >= 0 && payout.Money == importer.WireMoney(paid.Money)
+		same := i >= 0 && payout.Money == *workflow.WireMoney(paid.Money)
 		if payout.RailRef != "" && (payout.RailRef != p.number || slices.Contains(unsubmitted, payout.Status)) {
 			return payout.Merchant, false, nil // it has several transfers, which reconciliation tells apart
 		}
@@ -178,7 +178,7 @@ func (r *run) onlyMerchant(rail string) string {
 func (r *run) book(ctx context.Context, rail, evidence string, paid domain.StatementLine, o owner) (why string, err error) {
 	if !r.request.DryRun {
 		_, err = r.bookLost(ctx, o, paid.Reference, types.LostPayout{
-			Money: importer.WireMoney(paid.Money), Rail: rail, RailID: paid.RailID, Evidence: evidence, OrderNo: o.orderNo, Reason: o.reason, RequestedBy: o.requestedBy,
+			Money: *workflow.WireMoney(paid.Money), Rail: rail, RailID: paid.RailID, Evidence: evidence, OrderNo: o.orderNo, Reason: o.reason, RequestedBy: o.requestedBy,
 		})
 	}
 	if why = rejection(err); why != "" {

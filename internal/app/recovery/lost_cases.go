@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/importer"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // A case decides whether a customer has a payout's money, and whose account it went to. So a recovery
@@ -258,7 +258,7 @@ func (c *lostCases) send(ctx context.Context, e survivor, known types.Dispute, o
 		// Without the recovered amount, the debit would be a withdrawal. A person may have entered it corrected.
 		lost, wasLost := c.run.repaid[caseID{e.merchant, event.Reference}]
 		if known.Recovered != nil && (!wasLost || amountOf(known) == lost.Minor) {
-			return c.merchant.Debit(ctx, types.Movement{Money: importer.WireMoney(event.Money), Reference: event.Reference}, opts...)
+			return c.merchant.Debit(ctx, types.Movement{Money: *workflow.WireMoney(event.Money), Reference: event.Reference}, opts...)
 		}
 	}
 	return doneBefore, nil
@@ -277,7 +277,7 @@ func (c *lostCases) complain(ctx context.Context, e domain.DisputeJoined, opts [
 
 func (c *lostCases) resolve(ctx context.Context, e domain.DisputeResolved, known types.Dispute, opts []client.Option) (change, error) {
 	if known.State == "" && e.Recovered != nil {
-		repayment := types.Recovered{Money: importer.WireMoney(*e.Recovered), RepaidBy: e.RepaidBy, BankReference: e.BankReference, Why: e.Why}
+		repayment := types.Recovered{Money: *workflow.WireMoney(*e.Recovered), RepaidBy: e.RepaidBy, BankReference: e.BankReference, Why: e.Why}
 		return c.merchant.RecordRecovery(ctx, c.payout, repayment, opts...)
 	}
 	if e.FollowUp == "" && e.Reason+e.Why != "" { // the event does not keep that a follow-up was set aside, which needs a reason
@@ -309,5 +309,5 @@ func optionalMoney(m *domain.Money) *types.Money {
 	if m == nil {
 		return nil
 	}
-	return new(importer.WireMoney(*m))
+	return workflow.WireMoney(*m)
 }

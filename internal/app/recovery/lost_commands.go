@@ -11,7 +11,6 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
-	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // noReference is how a request says that a top-up or debit has no reference.
@@ -29,7 +28,7 @@ func (r *run) repeatEvents(ctx context.Context) error {
 		var send func() (client.Answer[types.Changed], error)
 		move := func(name string, of domain.CreditWallet, do func(context.Context, types.Movement, ...client.Option) (client.Answer[types.Changed], error)) {
 			action.Action, action.Subject, action.Money = name, of.Reference, of.Money.String()
-			movement := types.Movement{Money: importer.WireMoney(of.Money), Reference: cmp.Or(of.Reference, noReference)}
+			movement := types.Movement{Money: *workflow.WireMoney(of.Money), Reference: cmp.Or(of.Reference, noReference)}
 			if movement.Reference == noReference { // only the original key and actor make the client's retry a repeat
 				if e.key == "" {
 					r.unresolved(r.say("recover.no_reference", "merchant", e.merchant, "action", name, "money", of.Money, "event", e.id))
@@ -58,13 +57,13 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			action.Action, action.Subject, action.Money = actionAdjusted, event.Reference, event.Money.String()
 			send = func() (client.Answer[types.Changed], error) {
 				return m.Adjust(ctx, types.Adjustment{
-					Category: cmp.Or(event.Reverses, event.Category), Money: importer.WireMoney(event.Money), Reference: event.Reference, Reverse: event.Reverses != "",
+					Category: cmp.Or(event.Reverses, event.Category), Money: *workflow.WireMoney(event.Money), Reference: event.Reference, Reverse: event.Reverses != "",
 				})
 			}
 		case domain.TopUpReversed:
 			action.Action, action.Subject, action.Money = actionReversed, event.Reference, event.TopUp.String()
 			send = func() (client.Answer[types.Changed], error) {
-				return m.ReverseTopUp(ctx, types.Reversal{Money: importer.WireMoney(event.TopUp), Reference: event.Reference, Why: event.Why})
+				return m.ReverseTopUp(ctx, types.Reversal{Money: *workflow.WireMoney(event.TopUp), Reference: event.Reference, Why: event.Why})
 			}
 		case domain.PersonalDataErased:
 			action.Action, action.Subject = actionErased, event.Pseudonym
@@ -139,7 +138,7 @@ func repeatPaidElsewhere(ctx context.Context, m client.Merchant, e domain.PaidEl
 	if domain.ParseActor(actor).Role != domain.RolePlatform {
 		options = append(options, asOwner)
 	}
-	paid := types.PaidElsewhereRequest{Money: importer.WireMoney(e.Money), External: e.External, Reason: e.Reason, PaidAt: workflow.OptionalTime(e.PaidAt), Note: e.Note}
+	paid := types.PaidElsewhereRequest{Money: *workflow.WireMoney(e.Money), External: e.External, Reason: e.Reason, PaidAt: workflow.OptionalTime(e.PaidAt), Note: e.Note}
 	return m.RecordPaidElsewhere(ctx, e.OrderNo, paid, options...)
 }
 

@@ -60,7 +60,9 @@ func generate(dir string, events []string) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		w.appender(o)
+		if name != metaType { // the metadata has a hand-written appender
+			w.appender(o)
+		}
 		w.reader(o)
 	}
 	w.guards()

@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -216,7 +217,7 @@ func (t BatchTerms) request(r Row) types.PayoutRequest {
 	if m, ok := r.Money("amount", t.Currency); ok && m.Minor == 0 {
 		r.fault("amount", fault.New("amount.zero", "text", strconv.Quote(r.Text("amount"))))
 	} else if ok {
-		q.Money = WireMoney(m)
+		q.Money = *workflow.WireMoney(m)
 	}
 	q.BuyerNote, q.RailNote = note("buyer_note", domain.MaxBuyerNoteChars), note("rail_note", domain.MaxRailNoteChars)
 	q.InternalNote = note("internal_note", domain.MaxInternalNoteChars)

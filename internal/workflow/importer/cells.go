@@ -3,7 +3,6 @@ package importer
 import (
 	"time"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 )
@@ -24,8 +23,3 @@ func (r Row) Signed(field string, c domain.Currency) (m domain.Money, negative, 
 
 // Moment reads a time, which is zero if the row has none.
 func (r Row) Moment(field string, zone *time.Location) time.Time { return r.moment(field, zone) }
-
-// WireMoney converts an amount for the API.
-func WireMoney(m domain.Money) types.Money {
-	return types.Money{Amount: m.Amount(), Currency: string(m.Currency)}
-}

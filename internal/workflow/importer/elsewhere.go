@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/yamlnode"
 )
 
@@ -152,7 +153,7 @@ func (e *Elsewhere) read(r Row, merchantZone *time.Location) (row types.PaidElse
 	if ok && money.Minor == 0 {
 		r.fault("amount", fault.New("amount.zero", "text", strconv.Quote(r.Text("amount"))))
 	}
-	row.Money = WireMoney(money)
+	row.Money = *workflow.WireMoney(money)
 	note := []rune(columns.OneLine(r.Note("note")))
 	if text := r.Text("paid_at"); dayWithoutYear.MatchString(text) {
 		day, note = text, []rune(strings.TrimSpace(string(note)+" "+text))

@@ -123,3 +123,6 @@ func (p *Preparer) HasOpenRefund(ctx context.Context, merchant string, order *do
 	state, _ := published.Policy.ReadOrderState(order.State)
 	return state == domain.OrderRefundOpen
 }
+
+// Ended are the statuses of payouts that are over without a payment.
+var Ended = []string{string(domain.Failed), string(domain.Returned), string(domain.Expired), string(domain.Rejected), string(domain.Cancelled)}

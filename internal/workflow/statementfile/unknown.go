@@ -8,7 +8,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/workflow/importer"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // unassignedRow is a statement row whose reference no merchant has.
@@ -95,7 +95,7 @@ func (b *Statement) openUnassigned(ctx context.Context, s *Session, dry bool) (a
 // WireLine converts a line for the API.
 func WireLine(l domain.StatementLine) types.StatementLine {
 	wire := types.StatementLine{
-		Reference: l.Reference, Money: importer.WireMoney(l.Money), Outcome: l.Outcome, RailID: l.RailID, Code: l.Code,
+		Reference: l.Reference, Money: *workflow.WireMoney(l.Money), Outcome: l.Outcome, RailID: l.RailID, Code: l.Code,
 		BankDate: l.BankDate, Confirmed: l.Confirmed,
 	}
 	if !l.SettledAt.IsZero() {

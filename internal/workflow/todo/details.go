@@ -21,8 +21,8 @@ import (
 // recentPayouts is how many of the newest payouts are searched for accounts and holders that recur.
 const recentPayouts = 200
 
-// Standing are the statuses of payouts that reached their customer, or still can.
-var Standing = []string{
+// paidOrOpen are the statuses of payouts that reached their customer, or still can.
+var paidOrOpen = []string{
 	string(domain.Requested), string(domain.AwaitingSMS), string(domain.AwaitingApproval), string(domain.Authorized),
 	string(domain.Submitted), string(domain.Unknown), string(domain.Paid),
 }
@@ -210,7 +210,7 @@ func (s *Lister) countRecurrences(ctx context.Context, merchant string, rows []r
 	if rows = slices.DeleteFunc(rows, fromOrder); len(rows) == 0 {
 		return nil
 	}
-	recent, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Statuses: Standing}, projections.PageOptions{Limit: recentPayouts})
+	recent, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Statuses: paidOrOpen}, projections.PageOptions{Limit: recentPayouts})
 	if err != nil {
 		return err
 	}

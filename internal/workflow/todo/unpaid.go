@@ -21,11 +21,8 @@ import (
 // decisionShown is how long a requester is told that somebody approved, rejected or cancelled their payout.
 const decisionShown = 7 * 24 * time.Hour
 
-// Ended are the statuses of payouts that are over without a payment.
-var Ended = []string{string(domain.Failed), string(domain.Returned), string(domain.Expired), string(domain.Rejected), string(domain.Cancelled)}
-
 // mayBeUnpaid adds PAID, because a payment may have reached somebody else.
-var mayBeUnpaid = append([]string{string(domain.Paid)}, Ended...)
+var mayBeUnpaid = append([]string{string(domain.Paid)}, payout.Ended...)
 
 // answersFor returns the requesters whose payouts are the caller's, as records name them: the caller,
 // and the automated agents whose approver they are.
