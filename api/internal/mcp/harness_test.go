@@ -28,10 +28,15 @@ type shop struct {
 	calls   atomic.Int64
 }
 
-func newShop(t *testing.T, dailyQuota string) *shop {
+func newShop(t *testing.T, dailyQuota string, changes ...func(*api.Options)) *shop {
 	s := &shop{t: t}
 	var err error
-	s.World, err = apitest.OpenWithClock(t.Context(), clocktest.Clock{}, 1, nil, func(o *api.Options) { s.options = *o })
+	s.World, err = apitest.OpenWithClock(t.Context(), clocktest.Clock{}, 1, nil, func(o *api.Options) {
+		for _, change := range changes {
+			change(o)
+		}
+		s.options = *o
+	})
 	s.must(nil, err)
 	t.Cleanup(func() { s.must(nil, s.Close()) })
 	s.must(nil, s.Shop(t.Context()))

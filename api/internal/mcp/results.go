@@ -20,6 +20,7 @@ type result struct {
 	Order    *order    `json:"order,omitempty"`
 	Verdict  string    `json:"verdict,omitempty" jsonschema:"WOULD_PAY or WOULD_WAIT_FOR_PERSON"`
 	Payout   *payout   `json:"payout,omitempty"`
+	Livemode *bool     `json:"livemode,omitempty" jsonschema:"With a payout. If false, it is only simulated, and the customer gets no money"`
 	Refusals []refusal `json:"refusals,omitempty"`
 	Earlier  []earlier `json:"earlier_payouts,omitempty" jsonschema:"Payouts on the order that this request may repeat"`
 	Next     string    `json:"next" jsonschema:"What to do now"`

@@ -237,10 +237,12 @@ func (s *endpoint) payoutStatus(ctx context.Context, c *route.Call, in statusInp
 		return out, err
 	}
 	no := strings.ToUpper(in.PayoutNo)
+	hasRail := s.SandboxOf(c.Merchant).Payouts == types.SandboxNone
 	err = s.Ledger.ViewPayouts(ctx, c.Merchant, []string{no}, func(m *domain.Merchant) {
 		if p := m.Payouts[no]; p != nil && p.By == c.Actor && slices.Contains(customer, p.Customer.Pseudonym) {
 			described, next := payoutOf(m, p, s.Now())
 			out.Payout, out.Next = &described, next
+			out.Livemode = new(hasRail && !p.Voided)
 		}
 	})
 	if err == nil && out.Payout == nil {

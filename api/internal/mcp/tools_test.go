@@ -9,6 +9,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
@@ -16,6 +17,16 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
 )
+
+func TestPayoutSaysWhetherItIsSimulated(t *testing.T) {
+	t.Parallel()
+	for simulated, want := range map[types.Sandbox]string{{Payouts: types.SandboxAll}: `"livemode":false`, {Payouts: types.SandboxNone}: `"livemode":true`} {
+		s := newShop(t, "50.00", func(o *api.Options) { o.Sandbox = func(string) types.Sandbox { return simulated } })
+		if got := s.call("request_payout", request("o1", "8")); !strings.Contains(got.text, want) {
+			t.Errorf("no %s in %s", want, got.text)
+		}
+	}
+}
 
 func TestRetriesPayOnce(t *testing.T) {
 	t.Parallel()
