@@ -42,6 +42,19 @@ func TestMerchantSyncCanBeRepeated(t *testing.T) {
 	}
 }
 
+func TestMerchantSyncNamesAnUnpublishedPolicy(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	for name, notes := range map[string]int{"standard": 0, "standrad": 1} {
+		var changed types.Changed
+		w.want(w.send(asPlatform, "PATCH", m1, types.MerchantPatch{Policy: &name}), 200, &changed)
+		if len(changed.Notes) != notes {
+			t.Errorf("the policy %s gets the notes %q", name, changed.Notes)
+		}
+	}
+}
+
 func TestNothingOfAFormerOwnerReadsOrPays(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

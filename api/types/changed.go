@@ -12,7 +12,7 @@ type Changed struct {
 	Events      []Event   `json:"events" doc:"Events that the command produced" maxItems:"1000"`
 	Warnings    []string  `json:"warnings,omitempty" doc:"For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on how things stand now, also in a repeated response" maxItems:"10"`
 	Loosened    []string  `json:"loosened,omitempty" doc:"For a published policy, the limits that it removes or loosens, in words" maxItems:"200"`
-	Notes       []string  `json:"notes,omitempty" doc:"For a published policy, what else may be a mistake, in words" maxItems:"200"`
+	Notes       []string  `json:"notes,omitempty" doc:"For a published policy or a merchant's profile, what else may be a mistake, in words" maxItems:"200"`
 
 	Outstanding *Outstanding `json:"outstanding,omitempty" doc:"With the warning WORK_OUTSTANDING, what remains. Omitted if that could not be determined"`
 }

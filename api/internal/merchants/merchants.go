@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/vault"
@@ -122,7 +123,15 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 	if err != nil {
 		return nil, err
 	}
-	return out, s.publishBuiltin(ctx, c.Merchant, false)
+	if err := s.publishBuiltin(ctx, c.Merchant, false); err != nil {
+		return nil, err
+	}
+	var named, deciding string
+	err = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { named, deciding = m.Profile.Policy, m.Adopted.Name })
+	if _, published := s.Ledger.Policy(named); !published && deciding != "" { // the name may be a typo
+		out.Body.Notes = []string{texts.In(string(c.Lang)).Say("policy.unpublished", "name", named, "deciding", deciding)}
+	}
+	return out, err
 }
 
 func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
