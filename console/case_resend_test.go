@@ -51,7 +51,14 @@ func TestAnswerSettlesTheResend(t *testing.T) {
 				t.Errorf("the first payout is misdirected: %t", got)
 			}
 			s.wang.get(todoAddress).lacks(t, `name="reviewed"`, `value="approve"`, at)
-			s.upToDate(apitest.Agent).get(todoAddress).has(t, english(c.agentReads))
+			news := s.upToDate(apitest.Agent).get(todoAddress)
+			news.has(t, english(c.agentReads))
+			if c.answer == answerDismiss {
+				news.lacks(t, resend)
+				s.wang.get(at).lacks(t, english("case.trace"))
+			} else {
+				s.wang.get(at).has(t, english("case.trace"))
+			}
 		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/amends-ledger/amends/internal/format/accountcheck"
 	"github.com/amends-ledger/amends/internal/format/pasted"
@@ -42,7 +43,8 @@ func (v *visit) accountFields(kinds []string) accountFields {
 	looks := pasted.AccountKind(a.pasted.Number)
 	a.account = rails.Account{Kind: cmp.Or(a.pasted.Kind, a.Kind, looks), ID: a.pasted.Number, Name: cmp.Or(pasted.Visible(a.Holder), a.pasted.Holder)}
 	kindIsEvident := a.account.Kind == looks && looks == cmp.Or(a.Kind, looks)
-	if a.account.ID != "" && kindIsEvident && !a.namesTwoHolders() {
+	holderIsUnread := looks == rails.KindBank && a.account.Name == "" && strings.ContainsFunc(a.Number, unicode.IsLetter)
+	if a.account.ID != "" && kindIsEvident && !a.namesTwoHolders() && !holderIsUnread {
 		a.Number, a.Holder = a.account.ID, a.account.Name
 	}
 	return a

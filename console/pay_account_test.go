@@ -61,7 +61,8 @@ func TestPastedAccountFillsTheFieldsOrIsAskedFor(t *testing.T) {
 	for _, c := range []struct{ text, typed, number, holder, question string }{
 		{card + "，张伟，工商银行，13900139123", "", card, "张伟", ""},
 		{card + " 张伟", "张伟", card, "张伟", ""},
-		{card + " 张伟 李娜", "", card, "", "pay.payee.holder.missing"},
+		{card + " 张伟 李娜", "", "", "", "pay.payee.holder.missing"},
+		{card + " 张伟 李娜", "李娜", card, "李娜", ""},
 		{card + " 张伟", "李娜", "", "李娜", "pay.payee.holder.other"},
 		{card + " 12", "张伟", "", "张伟", "pay.payee.unread"},
 		{"支付宝 13900000000 林梅", "", "", "", "pay.payee.kind.other"},

@@ -49,6 +49,11 @@ func (s *Lister) tasksOfRulings(ctx context.Context, t *tasks) error {
 		if r.Voided == 0 && (task.Kind == Dismissed || !followed) {
 			t.all = append(t.all, task)
 		}
+		if task.Kind == Dismissed { // it explains the rejection of the resend too
+			t.all = slices.DeleteFunc(t.all, func(other types.Task) bool {
+				return other.Kind == Rejected && other.PayoutNo == resend.Payout && !other.Unpaid && other.LoweredTo == nil
+			})
+		}
 	}
 	return err
 }
