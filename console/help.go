@@ -19,7 +19,7 @@ var helpTopics = []struct{ screens, english, chinese string }{
 	{"service", "console.md#set-up-a-shop", "zh/guide.md#主账号开通服务"},
 	{"team agent", "limits.md#give-an-agent-a-quota", "zh/guide.md#主账号添加客服并设置配额"},
 	{"limits policies policy", "limits.md#the-shops-limits", "zh/guide.md#管理员限额收款方式和多家店铺"},
-	{"marks", "console.md#returning-customers", "zh/guide.md#主账号标记客户"},
+	{"marks", "reference/rules.md#marked-customers", "zh/guide.md#主账号标记客户"},
 	{"pay", "console.md#pay-a-customer", "zh/guide.md#客服给客户打款"},
 	{"several batch", "console.md#pay-many-customers-at-once", "zh/guide.md#客服批量打款"},
 	{"todo", "console.md#to-do", "zh/guide.md#主账号审批"},
