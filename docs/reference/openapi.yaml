@@ -1881,7 +1881,7 @@ components:
         merchant:
           type: string
         notes:
-          description: For a published policy, what else may be a mistake, in words
+          description: For a published policy or a merchant's profile, what else may be a mistake, in words
           items:
             type: string
           maxItems: 200
