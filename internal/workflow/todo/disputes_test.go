@@ -1,0 +1,98 @@
+package todo
+
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+func TestOpenDisputeIsNotForAgents(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no := s.dispute(s.pay(s.request(amy, exempt)), amy, domain.DisputeNotReceived)
+	s.request(amy, needsApproval)
+	task := s.sees(owner, no, "your dispute")
+	s.equal("case", []string{task.ID, task.DisputeKind, task.OpenedBy}, []string{domain.DisputeID(no, 1), domain.DisputeNotReceived, "agent/amy"})
+	s.equal("complaint", task.Complaint, "a complaint")
+	s.equal("resend", task.Resend, "")
+	s.sees(domain.Actor{Role: domain.RoleViewer}, no, "dispute")
+	s.sees(amy, no)
+
+	resend := s.request(amy, exempt, s.replacing(no))
+	task = s.sees(owner, no, "your dispute")
+	s.equal("resend", []string{task.Resend, figure(task.ResendMoney)}, []string{resend, "20.00"})
+	s.sees(owner, resend)
+	s.sees(amy, resend, "approval")
+}
+
+func TestOnlyADisputeAboutArrivalStandsForItsResend(t *testing.T) {
+	t.Parallel()
+	approval := types.Task{Kind: Approval, PayoutNo: "resend"}
+	for name, c := range map[string]struct {
+		payout, kind string
+		status       domain.PayoutState
+		listed       types.Task
+		takesOver    bool
+	}{
+		"not received":         {"resent", domain.DisputeNotReceived, domain.Paid, approval, true},
+		"wrong payee":          {"resent", domain.DisputeWrongPayee, domain.Paid, approval, true},
+		"underpaid":            {"resent", domain.DisputeUnderpaid, domain.Paid, approval, false},
+		"returned since":       {"resent", domain.DisputeNotReceived, domain.Returned, approval, false},
+		"another payout":       {"other", domain.DisputeNotReceived, domain.Paid, approval, false},
+		"resend's own dispute": {"resent", domain.DisputeNotReceived, domain.Paid, types.Task{Kind: Dispute, PayoutNo: "resend"}, false},
+	} {
+		found := tasks{all: []types.Task{c.listed}, resends: map[string]string{"resent": "resend"}}
+		dispute := types.Task{Kind: Dispute, PayoutNo: c.payout, DisputeKind: c.kind, Status: string(c.status)}
+		found.takeOverResend(&dispute)
+		if named, removed := dispute.Resend != "", len(found.all) == 0; named != c.takesOver || removed != c.takesOver {
+			t.Errorf("%s: resend named %v and removed %v, want %v", name, named, removed, c.takesOver)
+		}
+	}
+}
+
+func TestUpheldCaseStaysWhileItsRestIsOwed(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no := s.owingRest()
+	task := s.sees(owner, no, "your dispute")
+	s.equal("debt", []string{task.Detail, figure(task.Money), task.Status}, []string{domain.DisputeUnderpaid, "5.00", "PAID"})
+	s.pay(s.request(owner, 2, s.onTopOf(no)))
+	s.equal("after a part", figure(s.sees(owner, no, "your dispute").Money), "3.00")
+	s.pay(s.request(owner, 3, s.onTopOf(no)))
+	s.sees(owner, no)
+
+	unstated := s.resolve(s.dispute(s.pay(s.request(amy, exempt)), platform, domain.DisputeUnderpaid), domain.DisputeUpheld)
+	s.equal("without a claimed amount", figure(s.sees(owner, unstated, "your dispute").Money), "")
+}
+
+func (s *shop) settledCase() (no, followUp string) {
+	s.T.Helper()
+	no = s.dispute(s.pay(s.request(amy, exempt)), platform, domain.DisputeOther)
+	followUp = s.pay(s.request(owner, 7, s.onTopOf(no)))
+	s.do(platform, domain.ResolveDispute{Payout: no, Dispute: domain.DisputeID(no, 1), Outcome: domain.DisputeUpheld, Reason: "owed", FollowUp: followUp})
+	return no, followUp
+}
+
+func TestCaseComesBackWithItsFollowUp(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no, followUp := s.settledCase()
+	s.sees(owner, no)
+
+	s.do(processor, domain.RecordReturned{Payout: followUp, Code: "CLOSED"})
+	task := s.sees(owner, no, "your dispute")
+	s.equal("debt", []string{task.Detail, figure(task.Money)}, []string{records.DisputeUnsettled, "7.00"})
+	s.do(owner, domain.CloseUnpaid{Payouts: &[]string{followUp}, Why: "paid in cash"})
+	s.sees(owner, no)
+}
+
+func TestCaseStaysSettledIfItsFollowUpWasResentBeforeItsReturn(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no, followUp := s.settledCase()
+	s.pay(s.request(amy, 7, s.replacing(followUp), because(domain.BecauseNotReceived)))
+	s.do(processor, domain.RecordReturned{Payout: followUp, Code: "CLOSED"})
+	s.sees(owner, no)
+}
