@@ -67,3 +67,14 @@ func TestVoidedPayoutsAreNoNews(t *testing.T) {
 	s.do(platform, domain.VoidPayout{Payout: rejected})
 	s.sees(amy, rejected)
 }
+
+func TestDismissalStandsForTheRejectionOfItsResend(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	unrelated, no := s.reject(s.request(amy, needsApproval)), s.pay(s.request(amy, exempt))
+	resend := s.reject(s.request(amy, exempt, s.replacing(no), because(domain.BecauseNotReceived)))
+	s.sees(amy, resend, "rejected")
+	s.sees(amy, s.resolve(no, domain.DisputeDismissed), "dismissed")
+	s.sees(amy, resend)
+	s.sees(amy, unrelated, "rejected")
+}
