@@ -143,7 +143,7 @@ var faults = []struct {
 	code, hint string
 	retryAfter int // seconds; 0: not to be tried again as it is
 }{
-	{ledger.ErrKeyReused, http.StatusUnprocessableEntity, "IDEMPOTENCY_KEY_REUSED", "this key was used for a different request and keys never expire; check what that request did, and use a new Idempotency-Key only for something else", 0},
+	{ledger.ErrKeyReused, http.StatusUnprocessableEntity, "IDEMPOTENCY_KEY_REUSED", "this key was used for a different request and keys never expire; check what that request did, and use a new Idempotency-Key only if it was refused, or for something else", 0},
 	{ledger.ErrKeyMissing, http.StatusBadRequest, "IDEMPOTENCY_KEY_MISSING", "send an Idempotency-Key header with a unique string of at most 128 bytes", 0},
 	{epochs.ErrDiverged, http.StatusServiceUnavailable, "LOG_UNAVAILABLE", "ask the operator to run amends doctor; after the repair, retry with the same Idempotency-Key", 5},
 	{eventstore.ErrUnknownOutcome, http.StatusConflict, "IN_FLIGHT", "retry with the same Idempotency-Key to get the result; the request is applied at most once", 1},
