@@ -83,7 +83,7 @@ func (u *elsewhereUploadView) send(v *visit, table *importer.Elsewhere) (err err
 		u.rememberMapping(v)
 	}
 	u.Done, u.Undone, u.Added = done, action.Withdraw, rangesOf(u.Result.Indexes)
-	u.Failures, u.Doubts = v.rowMessages(u.Result.Failures), v.rowMessages(u.Result.Similar)
+	u.Failures, u.Doubts = v.rowMessages(u.Result.Failures), v.rowMessages(u.Result.Doubts)
 	return nil
 }
 

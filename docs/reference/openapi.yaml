@@ -7451,6 +7451,9 @@ components:
     PaidElsewhereResult:
       additionalProperties: false
       properties:
+        above_total:
+          description: Whether the amount exceeds the order's total, which may be a typo
+          type: boolean
         changed:
           description: Whether the row was recorded or withdrawn. False without a problem means that it already was
           type: boolean

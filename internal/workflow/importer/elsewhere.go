@@ -175,7 +175,24 @@ func (e *Elsewhere) reason(r Row) string {
 	}
 	_, labelled := e.policy.ReasonLabels[code]
 	if text != "" && !labelled && !slices.Contains(Reasons, code) && !slices.Contains(e.policy.ReasonsAllowed, code) {
-		r.Errorf("reason", "%s", r.Say("elsewhere.row.reason", "text", text))
+		r.Errorf("reason", "%s", e.unknownReason(r))
 	}
 	return code
+}
+
+// unknownReason lists the reasons that the row could have.
+func (e *Elsewhere) unknownReason(r Row) string {
+	codes := e.policy.ReasonsAllowed
+	if len(codes) == 0 {
+		codes = Reasons
+	}
+	var labels []string
+	for _, code := range codes {
+		label := cmp.Or(e.policy.ReasonLabels[code], code)
+		if slices.Contains(Reasons, code) {
+			label = r.Say("label.reason." + code)
+		}
+		labels = append(labels, label)
+	}
+	return r.Say("elsewhere.row.reason", "text", r.OneLine("reason"), "reasons", strings.Join(labels, " / "))
 }

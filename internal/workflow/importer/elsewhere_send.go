@@ -26,12 +26,12 @@ type ElsewhereResult struct {
 	Rows      int `json:"rows"`
 	Changed   int `json:"changed"`   // recorded, or withdrawn
 	Unchanged int `json:"unchanged"` // they were already
-	Orders    int `json:"orders"`    // of the changed and unchanged rows
+	Orders    int `json:"orders"`    // that have a row's record, or had one withdrawn
 	Unpaid    int `json:"unpaid"`    // skipped for their status
 	Failed    int `json:"failed"`
 
 	Failures []yamlnode.Mistake `json:"-"` // by line
-	Similar  []yamlnode.Mistake `json:"-"` // changed rows that may be a known payout, refund or record
+	Doubts   []yamlnode.Mistake `json:"-"` // changed rows that may be a typo, or a known payout, refund or record
 	Indexes  []int              `json:"-"` // of the changed rows
 }
 
@@ -62,8 +62,9 @@ func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action Elsewher
 			return r, err
 		}
 		for n, result := range results.Rows {
-			r.count(some[n], &e.Rows[some[n]], &result)
-			if result.Problem == nil {
+			r.count(e, some[n], &result)
+			isProtected := result.Problem == nil && !action.Withdraw
+			if isProtected || result.Changed {
 				orders[result.OrderNo] = true
 			}
 		}
@@ -73,22 +74,26 @@ func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action Elsewher
 	return r, nil
 }
 
-func (r *ElsewhereResult) count(index int, row *ElsewhereRow, result *types.PaidElsewhereResult) {
+func (r *ElsewhereResult) count(e *Elsewhere, index int, result *types.PaidElsewhereResult) {
+	row := &e.Rows[index]
 	switch {
 	case result.Problem != nil:
-		r.Failures = append(r.Failures, row.explain(result.Problem))
+		r.Failures = append(r.Failures, e.explain(row, result.Problem))
 	case result.Changed:
 		r.Changed, r.Indexes = r.Changed+1, append(r.Indexes, index)
 	default:
 		r.Unchanged++
 	}
+	if result.Changed && result.AboveTotal {
+		r.Doubts = append(r.Doubts, row.at("amount", row.row.Say("elsewhere.row.above", "text", row.Money.Amount, "order", result.OrderNo)))
+	}
 	if result.Changed && result.Similar {
-		r.Similar = append(r.Similar, row.at("amount", row.row.Say("elsewhere.row.similar", "order", result.OrderNo)))
+		r.Doubts = append(r.Doubts, row.at("amount", row.row.Say("elsewhere.row.similar", "order", result.OrderNo)))
 	}
 }
 
 // explain puts the API's problem at the cell that causes it, in the words of the file.
-func (r *ElsewhereRow) explain(p *types.Problem) yamlnode.Mistake {
+func (e *Elsewhere) explain(r *ElsewhereRow, p *types.Problem) yamlnode.Mistake {
 	names := func(field string) bool {
 		return slices.ContainsFunc(p.Errors, func(e types.Mistake) bool { return strings.HasSuffix(e.Location, field) })
 	}
@@ -101,7 +106,7 @@ func (r *ElsewhereRow) explain(p *types.Problem) yamlnode.Mistake {
 	case p.Code == "ORDER_AMBIGUOUS":
 		return of("order_no", "elsewhere.row.ambiguous")
 	case names("reason"):
-		return of("reason", "elsewhere.row.reason")
+		return r.at("reason", e.unknownReason(r.row))
 	case names("paid_at"):
 		return of("paid_at", "elsewhere.row.future")
 	}

@@ -98,7 +98,7 @@ func TestElsewhereOfAPartCountsOnce(t *testing.T) {
 	facts := types.OrderFacts{Customer: "lily", Total: apitest.CNY("80.00"), Refunded: new(apitest.CNY("8.00"))}
 	s.check(platform.PutOrder(t.Context(), "part", facts))
 	const file = "order_no,amount\npart,8.00\n"
-	if r := s.send(file, importer.ElsewhereAction{}); len(r.Similar) != 1 {
+	if r := s.send(file, importer.ElsewhereAction{}); len(r.Doubts) != 1 {
 		t.Errorf("the refund of the same amount is not pointed out: %+v", r)
 	}
 	facts.OtherNumbers = &[]string{"part"}
@@ -128,14 +128,41 @@ func TestElsewhereAsShopsWriteIt(t *testing.T) {
 	s.check(s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "main", facts))
 	const header = "订单编号,赔付金额（元）,赔付日期,状态\n"
 	r := s.send(header+"a,5,12月22日,已打款\nb,5,12月22日,打款成功\no1,1,,待审核\no1,1,,not paid\no1,1,,处理中\no2,3,2020-01-01,Paid\n", importer.ElsewhereAction{})
-	if r.Changed != 3 || r.Unpaid != 2 || len(r.Failures) != 1 || r.Failures[0].Line != 6 || r.Similar != nil {
+	if r.Changed != 3 || r.Unpaid != 2 || len(r.Failures) != 1 || r.Failures[0].Line != 6 || r.Doubts != nil {
 		t.Errorf("%+v", r)
 	}
 	s.wantCompensated("main", "10.00")
 	s.wantCompensated("o1", "0.00")
 	for row, similar := range map[string]int{"o2,3,2020-01-01,": 0, "o2,4,2020-01-01,": 1, "o2,3,,": 1, "o2,4,2020-01-02,": 0} {
-		if r := s.send(header+row+"\n", importer.ElsewhereAction{DryRun: true}); len(r.Similar) != similar {
+		if r := s.send(header+row+"\n", importer.ElsewhereAction{DryRun: true}); len(r.Doubts) != similar {
 			t.Errorf("%s: %+v", row, r)
+		}
+	}
+}
+
+func TestElsewhereAboveTheOrdersTotalIsDoubted(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	s.check(s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "small", types.OrderFacts{Customer: "lily", Total: apitest.CNY("80.00")}))
+	for amount, doubts := range map[string]int{"80.00": 0, "80.01": 1} {
+		if r := s.send("order_no,amount\nsmall,"+amount+"\n", importer.ElsewhereAction{DryRun: true}); len(r.Doubts) != doubts {
+			t.Errorf("%s: %+v", amount, r)
+		}
+	}
+}
+
+func TestElsewhereListsReasonsThatItAccepts(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const file = "order_no,amount,reason\no1,1,"
+	_, listed, _ := strings.Cut(s.send(file+"mood", importer.ElsewhereAction{}).Failures[0].What, "(")
+	listed, _, _ = strings.Cut(listed, ")")
+	if listed == "" {
+		t.Fatal("no reason is listed")
+	}
+	for reason := range strings.SplitSeq(listed, " / ") {
+		if r := s.send(file+reason, importer.ElsewhereAction{DryRun: true}); r.Changed != 1 {
+			t.Errorf("%s: %+v", reason, r)
 		}
 	}
 }

@@ -58,7 +58,7 @@ func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, a
 	if err != nil {
 		return err
 	}
-	for _, doubt := range result.Similar {
+	for _, doubt := range result.Doubts {
 		s.Call.Note("%s", doubt)
 	}
 	if err := printElsewhereResult(s.Call, &result, action); err != nil || result.Failed == 0 {
