@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -155,5 +156,34 @@ func TestNobodyIsPaidTwiceAfterAGap(t *testing.T) {
 				t.Errorf("the replay lacks the reason for the approval: %s", replay)
 			}
 		})
+	}
+}
+
+func TestWrongRowOfALostPayoutIsNoticed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: runs a bank and several processes")
+	}
+	t.Parallel()
+	s := newGapShop(t)
+	s.restoreOnly()
+	table := func(rows string) string {
+		return s.write("payouts.csv", "merchant,payout_no,order_no\n"+strings.ReplaceAll(rows, "NO", s.lost)+"\n")
+	}
+	confirm := func(rows, answer string, exit int) (question string) {
+		p := inTerminal(t, "recover", "--home", s.home, "--payouts", table(rows))
+		p.answer(answer)
+		question, _, _ = strings.Cut(p.exits(exit), promptMark)
+		return question
+	}
+	const unknown = "check its number"
+	requireTexts(t, confirm("m1,NO,", "n", problem.ExitUsage), map[string]bool{s.lost: true})
+	requireTexts(t, confirm("m1,NO,repeated", "n", problem.ExitUsage), map[string]bool{"0123": true, unknown: false})
+	s.run(problem.ExitUsage, "recover", "--payouts", table("m1,NO,repeated\nm1,NO,older"))
+	requireTexts(t, confirm("m1,NO,repaeted", "y", 0), map[string]bool{unknown: true})
+
+	s.run(0, "recover", "--resume")
+	for row, differs := range map[string]string{"m1,NO,repaeted": "", "m1,NO,repeated": "order", "m2,NO,repaeted": "merchant"} {
+		report := s.run(0, "recover", "--payouts", table(row), "-o", "json")
+		requireTexts(t, report, map[string]bool{"booked for order": differs == "order", "booked for merchant": differs == "merchant"})
 	}
 }

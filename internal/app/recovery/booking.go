@@ -122,9 +122,6 @@ func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout)
 	inLog := payout != nil && payout.Status != string(domain.Refused)
 	switch {
 	case inLog:
-		if payout.Entry == entryRecovery {
-			r.compareOrder(payout.PayoutNo, payout.OrderNo)
-		}
 		same := i >= 0 && payout.Money == *workflow.WireMoney(paid.Money)
 		if payout.RailRef != "" && (payout.RailRef != p.number || slices.Contains(unsubmitted, payout.Status)) {
 			return payout.Merchant, false, nil // it has several transfers, which reconciliation tells apart
@@ -176,6 +173,9 @@ func (r *run) onlyMerchant(rail string) string {
 
 // book returns the ledger's reason if it rejects the booking.
 func (r *run) book(ctx context.Context, rail, evidence string, paid domain.StatementLine, o owner) (why string, err error) {
+	booking := r.withOrder(ctx, Action{
+		Action: actionBooked, Merchant: o.merchant, Subject: paid.Reference, Money: paid.Money.String(), OrderNo: o.orderNo, RailID: paid.RailID,
+	})
 	if !r.request.DryRun {
 		_, err = r.bookLost(ctx, o, paid.Reference, types.LostPayout{
 			Money: *workflow.WireMoney(paid.Money), Rail: rail, RailID: paid.RailID, Evidence: evidence, OrderNo: o.orderNo, Reason: o.reason, RequestedBy: o.requestedBy,
@@ -186,21 +186,27 @@ func (r *run) book(ctx context.Context, rail, evidence string, paid domain.State
 	}
 	if err == nil {
 		r.progress.Lacks = true
-		r.did(Action{
-			Action: actionBooked, Merchant: o.merchant, Subject: paid.Reference, Money: paid.Money.String(), OrderNo: o.orderNo,
-			RailID: paid.RailID, OrderPayee: r.payeeOfOrder(ctx, o),
-		})
+		r.did(booking)
 	}
 	return "", err
 }
 
-// payeeOfOrder is "" unless the order is stored and the run is dry: only then is there still time to compare.
-func (r *run) payeeOfOrder(ctx context.Context, o owner) string {
-	if o.orderNo == "" || !r.request.DryRun {
-		return ""
+// withOrder reports a mistyped order, and adds an order's payee while there is still time to compare it.
+// An unknown order is booked all the same, because it may have been lost too. Call it first: a booking makes its order known.
+func (r *run) withOrder(ctx context.Context, a Action) Action {
+	if a.OrderNo == "" {
+		return a
 	}
-	order, _ := r.o.Ledger.Merchant(o.merchant).Order(ctx, o.orderNo)
-	return cmp.Or(order.Payee, order.Customer)
+	no, _ := domain.ParseReference(a.Subject)
+	order, err := r.o.Ledger.Merchant(a.Merchant).Order(ctx, a.OrderNo)
+	a.OrderIsUnknown = client.IsNotFound(err) && r.typed[no].orderNo != ""
+	if a.OrderIsUnknown {
+		r.check(r.say("recover.order.unknown", "payout", no, "order", a.OrderNo))
+	}
+	if r.request.DryRun {
+		a.OrderPayee = cmp.Or(order.Payee, order.Customer)
+	}
+	return a
 }
 
 // bookLost books a payout with the links of its request, if that has survived.

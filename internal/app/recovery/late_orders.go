@@ -24,7 +24,7 @@ func (r *run) nameOrders(ctx context.Context) error {
 			awaited[e.Payout] = true
 		case domain.LostOrderNamed:
 			delete(awaited, e.Payout)
-			r.compareOrder(e.Payout, e.OrderNo)
+			r.compareOrder(e.Payout, e.OrderNo) // its record has no order
 		}
 	}, domain.TypeName(domain.LostOrderAwaited{}), domain.TypeName(domain.LostOrderNamed{}))
 	if err != nil || len(awaited) == 0 {
@@ -49,13 +49,7 @@ func (r *run) nameOrders(ctx context.Context) error {
 			}
 			continue
 		}
-		if _, err := r.o.Ledger.Merchant(o.merchant).Order(ctx, o.orderNo); client.IsNotFound(err) { // it may have been lost too
-			r.check(r.say("recover.order.unknown", "payout", no, "order", o.orderNo))
-		}
-		named := Action{
-			Action: actionOrderNamed, Merchant: p.Merchant, Subject: no, Money: p.Money.Currency + " " + p.Money.Amount, OrderNo: o.orderNo,
-			OrderPayee: r.payeeOfOrder(ctx, o),
-		}
+		named := r.withOrder(ctx, Action{Action: actionOrderNamed, Merchant: p.Merchant, Subject: no, Money: p.Money.Currency + " " + p.Money.Amount, OrderNo: o.orderNo})
 		err = r.repeat(named, func() (client.Answer[types.Changed], error) {
 			return r.bookLost(ctx, o, no, types.LostPayout{
 				Money: p.Money, Rail: p.Rail, Evidence: "the operator's records", OrderNo: o.orderNo, Reason: o.reason,
@@ -66,15 +60,6 @@ func (r *run) nameOrders(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// compareOrder reports an input that corrects a lost payout's order. A booking is final, so the rules do
-// not protect the right order.
-func (r *run) compareOrder(no, booked string) {
-	given := r.owners[no].orderNo
-	if given != "" && booked != "" && given != booked {
-		r.check(r.say("recover.order.differs", "payout", no, "booked", booked, "order", given))
-	}
 }
 
 // maxRepeatsListed keeps a line of the report readable.

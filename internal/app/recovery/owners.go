@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -55,6 +56,7 @@ func (r *run) readOwners(context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	r.typed = map[string]owner{}
 	for _, row := range rows {
 		o := owner{merchant: row.Text("merchant"), orderNo: row.ID("order_no"), reason: row.Text("reason")}
 		if agent := row.Text("agent"); agent != "" {
@@ -64,6 +66,7 @@ func (r *run) readOwners(context.Context) (err error) {
 		if key := row.Text("idempotency_key"); key != "" && number == "" {
 			number = ledger.PayoutOfKey(o.merchant, key)
 		}
+		earlierOrder := r.typed[number].orderNo
 		switch earlier := r.owners[number].merchant; {
 		case !slices.Contains(r.merchants, o.merchant):
 			row.Errorf("merchant", "merchant %q is not registered", o.merchant)
@@ -71,11 +74,40 @@ func (r *run) readOwners(context.Context) (err error) {
 			row.Errorf("merchant", "the row needs a valid payout_no or an idempotency_key")
 		case earlier != "" && earlier != o.merchant:
 			row.Errorf("merchant", "payout %s belongs to merchant %s", number, earlier)
+		case earlierOrder != "" && o.orderNo != "" && earlierOrder != o.orderNo:
+			row.Errorf("order_no", "an earlier row gives payout %s the order %s", number, earlierOrder)
 		}
+		r.typed[number] = o.or(r.typed[number])
 		r.owners[number] = o.or(r.owners[number])
 		r.noteMaybeSent(number, o.merchant)
 	}
 	return file.Err("the file has errors; nothing was recovered")
+}
+
+// compareWithBooked reports an input that corrects a lost payout's merchant or order. A booking is final, so the
+// rules do not protect the right order.
+func (r *run) compareWithBooked(ctx context.Context) error {
+	for _, no := range slices.Sorted(maps.Keys(r.owners)) {
+		booked, err := r.session.FindPayout(ctx, no)
+		if err != nil {
+			return err
+		}
+		switch given := r.owners[no]; {
+		case booked == nil || booked.Entry != entryRecovery:
+		case given.merchant != booked.Merchant:
+			r.check(r.say("recover.merchant.differs", "payout", no, "booked", booked.Merchant, "merchant", given.merchant))
+		default:
+			r.compareOrder(no, booked.OrderNo)
+		}
+	}
+	return nil
+}
+
+func (r *run) compareOrder(no, booked string) {
+	given := r.owners[no].orderNo
+	if given != "" && booked != "" && given != booked {
+		r.check(r.say("recover.order.differs", "payout", no, "booked", booked, "order", given))
+	}
 }
 
 // ownerOf is what the operator's files say of the payout that a reference belongs to.

@@ -1,6 +1,6 @@
 // Package recovery books what a restore lost, and resumes the ledger. It compares the log with the
-// rails' statements and with events that survived elsewhere. It changes the ledger only through the
-// API and pays nothing, and a run can be repeated.
+// rails' statements and with events that survived elsewhere. Apart from AppendTails, it changes the ledger
+// only through the API. It pays nothing, and a run can be repeated.
 package recovery
 
 import (
@@ -83,6 +83,7 @@ type run struct {
 	absent    map[string][]string // whom each live rail without settings pays for; "" is everybody
 	merchants []string
 	owners    map[string]owner      // by payout number
+	typed     map[string]owner      // the rows of --payouts alone
 	lost      []survivor            // events that the log lacks
 	keys      map[string]commandKey // by stream, while a source of events is read
 	payments  []*payment
@@ -115,7 +116,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	}
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
-		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
+		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.compareWithBooked, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
 		r.reportSurvivingReturns, r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.reportLostReplacements,
 		r.reportGap, r.voidAccess, r.review, r.saveProgress, r.resume, r.checkGap,

@@ -40,12 +40,12 @@ type Action struct {
 	// provider, and the masked account or customer of the order, which should be the same.
 	RailID     string `json:"rail_id,omitempty"`
 	OrderPayee string `json:"order_payee,omitempty"`
+
+	OrderIsUnknown bool `json:"-"` // Report.Check says so too
 }
 
-// GivesOrder reports whether the action gives a lost payout its order, which cannot be changed afterwards.
-func (a Action) GivesOrder() bool {
-	return a.OrderNo != "" && (a.Action == actionBooked || a.Action == actionOrderNamed)
-}
+// Assigns reports whether the action gives a lost payout its merchant or order, which cannot be changed afterwards.
+func (a Action) Assigns() bool { return a.Action == actionBooked || a.Action == actionOrderNamed }
 
 const (
 	actionBooked      = "book"

@@ -93,7 +93,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 	return cmd
 }
 
-// confirmOrders shows the orders that --payouts gives to lost payouts, and asks before they are booked.
+// confirmOrders shows every lost payout that a run with --payouts would book, and asks first.
 // A script cannot be asked, and has --dry-run.
 func (a *App) confirmOrders(ctx context.Context, service *recovery.Service, o recovery.Request) error {
 	if o.Payouts == "" || o.DryRun || !a.CanAsk() {
@@ -104,16 +104,21 @@ func (a *App) confirmOrders(ctx context.Context, service *recovery.Service, o re
 	if err != nil {
 		return a.recoveryProblem(err)
 	}
-	given := slices.DeleteFunc(report.Actions, func(x recovery.Action) bool { return !x.GivesOrder() })
+	given := slices.DeleteFunc(report.Actions, func(x recovery.Action) bool { return !x.Assigns() })
 	if len(given) == 0 {
 		return nil
 	}
 	if err := a.listActions(given, true); err != nil {
 		return err
 	}
+	for _, x := range given {
+		if x.OrderIsUnknown {
+			a.Note("! %s", problem.OneLine(a.Words.Say("recover.order.unknown", "payout", x.Subject, "order", x.OrderNo)))
+		}
+	}
 	books, err := a.AskYesNo(ctx, a.Words.Say("recover.ask.orders"))
 	if err == nil && !books {
-		return problem.Usage("nothing was booked: correct the file of --payouts, and run the command again")
+		return problem.Usage("%s", a.Words.Say("recover.declined"))
 	}
 	return err
 }
@@ -177,7 +182,7 @@ func (a *App) showRecovery(report *recovery.Report, request recovery.Request) er
 	} else if report.Appended > 0 {
 		a.Note("%s", a.Words.Say("recover.appended", "n", report.Appended))
 	}
-	err := a.listActions(report.Actions, report.DryRun && slices.ContainsFunc(report.Actions, recovery.Action.GivesOrder))
+	err := a.listActions(report.Actions, report.DryRun && request.Payouts != "")
 	if report.WithoutOrder > 0 && report.DryRun {
 		a.Note("! %s", a.Words.Say("recover.books_without_order", "n", report.WithoutOrder))
 	} else if report.WithoutOrder > 0 {
@@ -224,6 +229,10 @@ func (a *App) listActions(actions []recovery.Action, compares bool) error {
 			print.Column[recovery.Action]{Key: "order_payee", Title: "payee of the order", Value: func(x recovery.Action) string { return x.OrderPayee }},
 			print.Column[recovery.Action]{Key: "rail_id", Title: "transaction", Value: func(x recovery.Action) string { return x.RailID }},
 		)
+		columns[0], columns[2] = columns[2], columns[0] // a table that is split repeats its first column
+		for i := range columns {                        // a narrow terminal must not hide what the person vouches for
+			columns[i].Main = true
+		}
 	}
 	return print.Listing[recovery.Action]{Name: "recovery", Rows: print.Each(actions), Empty: a.Words.Say("recover.nothing"), Columns: columns}.Show(&a.Printer)
 }
