@@ -3,19 +3,18 @@ package bus
 import (
 	"context"
 	"errors"
-	"net/url"
-	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
 
 	"github.com/amends-ledger/amends/internal/namedfile"
+	"github.com/amends-ledger/amends/internal/natsurl"
 	"github.com/amends-ledger/amends/internal/storage/backoff"
 )
 
 // Cluster is a NATS server, or several, that somebody else runs.
 type Cluster struct {
-	// URLs are addresses such as tls://nats1.example.com:4222, with commas between them. The user and password of
+	// URLs are addresses such as tls://nats1.example.com:4222, with commas between them. The scheme, user and password of
 	// the first hold for those that have none.
 	URLs string
 	// Credentials is a file with a user's JWT and key, as `nsc` writes it; "" for none.
@@ -29,11 +28,8 @@ const dialPatience = 5 * time.Second
 
 // Check is what is wrong with the settings, without asking any server.
 func (c Cluster) Check() error {
-	for one := range strings.SplitSeq(c.URLs, ",") {
-		u, err := url.Parse(strings.TrimSpace(one))
-		if err != nil || u.Host == "" || u.Scheme != "nats" && u.Scheme != "tls" && u.Scheme != "ws" && u.Scheme != "wss" {
-			return errors.New("invalid NATS URL; use nats://HOST:PORT or tls://HOST:PORT") // it may hold a password or a token, anywhere
-		}
+	if _, ok := natsurl.Split(c.URLs); !ok {
+		return errors.New("invalid NATS URL; use nats://HOST:PORT or tls://HOST:PORT") // it may hold a password or a token, anywhere
 	}
 	for _, file := range []string{c.Credentials, c.CA} {
 		if file == "" {
@@ -60,20 +56,11 @@ func (c Cluster) Stay(options ...nats.Option) (*nats.Conn, error) {
 	return nats.Connect(c.servers(), append(stays, options...)...)
 }
 
-// servers repeats the first server's credentials, which the client would use for that server alone.
 func (c Cluster) servers() string {
-	all := strings.Split(c.URLs, ",")
-	first, err := url.Parse(strings.TrimSpace(all[0]))
-	if err != nil || first.User == nil {
-		return c.URLs
+	if servers, ok := natsurl.Split(c.URLs); ok {
+		return natsurl.Join(servers)
 	}
-	for i, one := range all {
-		if u, err := url.Parse(strings.TrimSpace(one)); err == nil && u.Host != "" && u.User == nil {
-			u.User = first.User
-			all[i] = u.String()
-		}
-	}
-	return strings.Join(all, ",")
+	return c.URLs // the client accepts more forms than Check
 }
 
 func (c Cluster) options() []nats.Option {

@@ -127,6 +127,9 @@ func New(address string, o Options) (*Client, error) {
 // serverURL reads the address of a server.
 func serverURL(address string, plain bool) (*url.URL, error) {
 	u, err := url.Parse(strings.TrimRight(address, "/"))
+	if at := strings.LastIndexByte(address, '@'); at >= 0 { // the errors must not quote a password
+		address = "xxxxx" + address[at:]
+	}
 	switch {
 	case err != nil || u.Host == "" || u.Hostname() == "":
 		return nil, fmt.Errorf("invalid server address %q: use https://HOST[:PORT]", address)

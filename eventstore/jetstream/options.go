@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/distant"
 	"github.com/amends-ledger/amends/internal/namedfile"
+	"github.com/amends-ledger/amends/internal/natsurl"
 )
 
 const (
@@ -68,24 +70,16 @@ func Shown(address string) string {
 func split(address string) (servers []*url.URL, stream string, err error) {
 	const form = "use nats://HOST:PORT or tls://HOST:PORT, with commas between several servers, and /STREAM for a stream other than " + DefaultStream
 	stream = DefaultStream
-	for one := range strings.SplitSeq(address, ",") {
-		one = strings.TrimSpace(one)
-		if !strings.Contains(one, "://") && len(servers) > 0 {
-			one = servers[0].Scheme + "://" + one
-		}
-		u, err := url.Parse(one)
-		// It may hold a password or a token, anywhere: behind a slash in a password comes what looks like a stream.
-		if err != nil || u.Host == "" || u.Scheme != "nats" && u.Scheme != "tls" && u.Scheme != "ws" && u.Scheme != "wss" || u.RawQuery != "" || strings.Contains(u.Path, "@") {
-			return nil, "", fmt.Errorf("invalid store URL; %s: %w", form, eventstore.ErrInvalid)
-		}
+	servers, ok := natsurl.Split(address)
+	// It may hold a password or a token, anywhere: behind a slash in a password comes what looks like a stream.
+	if !ok || slices.ContainsFunc(servers, func(u *url.URL) bool { return u.RawQuery != "" || strings.Contains(u.Path, "@") }) {
+		return nil, "", fmt.Errorf("invalid store URL; %s: %w", form, eventstore.ErrInvalid)
+	}
+	for _, u := range servers {
 		if name := strings.Trim(u.Path, "/"); name != "" {
 			stream = name
 		}
-		if u.User == nil && len(servers) > 0 { // the client would use them for the first server alone
-			u.User = servers[0].User
-		}
 		u.Path = ""
-		servers = append(servers, u)
 	}
 	if strings.ContainsAny(stream, " .*>/\\\t") {
 		return nil, "", fmt.Errorf("invalid stream name %q; %s: %w", stream, form, eventstore.ErrInvalid)
@@ -110,10 +104,6 @@ func (o Options) withDefaults() (Options, error) {
 	if o.Stream == "" {
 		o.Stream = stream
 	}
-	urls := make([]string, len(servers))
-	for i, u := range servers {
-		urls[i] = u.String()
-	}
 	o.Connect = func(options ...nats.Option) (*nats.Conn, error) {
 		for _, file := range []string{o.Credentials, o.CA} { // the client reads them without a limit
 			if _, err := namedfile.Read(file, namedfile.Small); errors.Is(err, namedfile.ErrTooLarge) || errors.Is(err, namedfile.ErrDirectory) {
@@ -126,7 +116,7 @@ func (o Options) withDefaults() (Options, error) {
 		if o.CA != "" {
 			options = append(options, nats.RootCAs(o.CA))
 		}
-		return nats.Connect(strings.Join(urls, ","), options...)
+		return nats.Connect(natsurl.Join(servers), options...)
 	}
 	return o, nil
 }

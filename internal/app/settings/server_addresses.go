@@ -2,12 +2,14 @@ package settings
 
 import (
 	"cmp"
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/natsurl"
 )
 
 // storeSchemes are how an address of --store may begin.
@@ -66,7 +68,9 @@ func ViewsShown(address string) string {
 	for _, key := range []string{"password", "sslpassword"} {
 		if q.Has(key) {
 			q.Set(key, "xxxxx")
-			u.RawQuery = q.Encode()
+			// The rest of a password with # or & looks like a fragment, or like a parameter without a value.
+			maps.DeleteFunc(q, func(_ string, values []string) bool { return values[0] == "" })
+			u.RawQuery, u.Fragment = q.Encode(), ""
 		}
 	}
 	return u.Redacted()
@@ -87,16 +91,17 @@ func checkNATS(text string) error {
 
 // NATSShown are addresses as they may be shown: without their passwords.
 func NATSShown(urls string) string {
-	var shown []string
-	for one := range strings.SplitSeq(urls, ",") {
-		u, err := url.Parse(strings.TrimSpace(one))
-		if err != nil || checkEscaped(urls) != nil {
-			return "(invalid URL)"
-		}
+	if urls == NATSEmbedded || urls == NATSOff || urls == "" {
+		return urls
+	}
+	servers, ok := natsurl.Split(urls)
+	if !ok || checkEscaped(urls) != nil {
+		return "(invalid URL)"
+	}
+	for _, u := range servers {
 		if u.User != nil { // a token stands where a name does
 			u.User = url.User("xxxxx")
 		}
-		shown = append(shown, u.String())
 	}
-	return strings.Join(shown, ",")
+	return natsurl.Join(servers)
 }

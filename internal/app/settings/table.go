@@ -75,6 +75,12 @@ func (r Rule) secret(redact func(string) string) Rule {
 	return r
 }
 
+// address marks a URL that takes no password, but is accepted with one.
+func (r Rule) address() Rule {
+	r.Redact = StoreShown
+	return r
+}
+
 // Table has every setting.
 var Table = slices.Concat(All, FileOnly, Connections)
 
@@ -120,7 +126,7 @@ var Serving = []Setting{
 	{"serve.trusted_proxies", ofNode, "", "AMENDS_SERVE_TRUSTED_PROXIES", "127.0.0.0/8,::1", "comma-separated addresses or networks of proxies whose X-Forwarded-For gives the client address for rate limits and logs, or none", parses(parseProxies)},
 	{"serve.https_listen", ofNode, "", "AMENDS_SERVE_HTTPS_LISTEN", ":443", "address on which serve.domain is served", checkHostPort},
 	{"serve.http_listen", ofNode, "", "AMENDS_SERVE_HTTP_LISTEN", ":80", "address on which HTTP for serve.domain is redirected", checkHostPort},
-	{"serve.acme_url", ofNode, "", "AMENDS_SERVE_ACME_URL", "https://acme-v02.api.letsencrypt.org/directory", "ACME directory of the certificate authority for serve.domain", checkEndpoint},
+	{"serve.acme_url", ofNode.address(), "", "AMENDS_SERVE_ACME_URL", "https://acme-v02.api.letsencrypt.org/directory", "ACME directory of the certificate authority for serve.domain", checkEndpoint},
 	{"serve.tls_cert", ofNode, "--tls-cert", "AMENDS_SERVE_TLS_CERT", "", "PEM file with the TLS certificate and its chain", nil},
 	{"serve.tls_key", ofNode, "--tls-key", "AMENDS_SERVE_TLS_KEY", "", "PEM file with the TLS private key", nil},
 	{"serve.peer", ofNode, "", "AMENDS_SERVE_PEER", "", "URL that other nodes use to forward requests to this node, such as https://n1.example:8787. If unset, each node handles the requests it receives", checkPeer},
@@ -146,7 +152,7 @@ var Serving = []Setting{
 	{"panel.origins", ofCluster, "", "AMENDS_PANEL_ORIGINS", "", "comma-separated origins of the sites that may frame the pay panel, such as https://desk.shop.example", parses(panel.ParseOrigins)},
 	{"claims.url", ofLedger, "", "AMENDS_CLAIMS_URL", "", "public base URL of the claim pages, such as https://pay.shop.example; the same on all nodes. If set, every new payout gets a claim link, and one without an account waits for the customer's", CheckClaimURL},
 	{"claims.listen", ofNode, "", "AMENDS_CLAIMS_LISTEN", "", "address of a separate listener that serves only the claim pages; must be a loopback address without TLS. By default serve.listen serves them", checkHostPort},
-	{"claims.webhook", ofLedger, "", "AMENDS_CLAIMS_WEBHOOK", "", "URL of the platform's webhook endpoint that delivers claim links. Only endpoints with this URL receive them, as the attribute claimurl of ClaimLinkIssued", nil},
+	{"claims.webhook", ofLedger.address(), "", "AMENDS_CLAIMS_WEBHOOK", "", "URL of the platform's webhook endpoint that delivers claim links. Only endpoints with this URL receive them, as the attribute claimurl of ClaimLinkIssued", nil},
 	{"privacy.retention_days", ofLedger, "", "AMENDS_PRIVACY_RETENTION_DAYS", "0", "erase a customer at a merchant after this many days without a change to their orders or payouts there, once their orders are past the policy's order window; 0 never erases", checkRetention},
 	{"webhooks.networks", ofCluster, "", "AMENDS_WEBHOOKS_NETWORKS", "", "comma-separated private networks that webhooks and addresses entered in the console may also call, including over plain HTTP, such as 10.1.0.0/16. By default only public addresses are allowed", parses(callout.NewGuard)},
 	{"backup.to", ofCluster, "--backup-to", "AMENDS_BACKUP_TO", "", "destination of the continuous backup: a directory, or s3://BUCKET/PREFIX?endpoint=URL&region=REGION&credentials=FILE. The options default to the usual AWS environment variables", bucket.CheckAddress},
@@ -158,7 +164,7 @@ var Serving = []Setting{
 	{"log.level", ofNode, "--log-level", "AMENDS_LOG_LEVEL", "info", "log level: debug (logs every request), info, warn or error", oneOf("debug", "info", "warn", "error")},
 	{"log.format", ofNode, "--log-format", "AMENDS_LOG_FORMAT", "text", "log format: text or json", oneOf("text", "json")},
 	{"trace.exporter", ofNode, "--trace-exporter", "AMENDS_TRACE_EXPORTER", telemetry.None, "trace exporter: none, otlp (OTLP over HTTP) or stdout", oneOf(telemetry.Exporters()...)},
-	{"trace.endpoint", ofNode, "--trace-endpoint", "AMENDS_TRACE_ENDPOINT", "", "OTLP collector URL; defaults to OTEL_EXPORTER_OTLP_ENDPOINT, then to localhost. Headers come from OTEL_EXPORTER_OTLP_HEADERS", checkEndpoint},
+	{"trace.endpoint", ofNode.address(), "--trace-endpoint", "AMENDS_TRACE_ENDPOINT", "", "OTLP collector URL; defaults to OTEL_EXPORTER_OTLP_ENDPOINT, then to localhost. Headers come from OTEL_EXPORTER_OTLP_HEADERS", checkEndpoint},
 	{"trace.sample", ofNode, "--trace-sample", "AMENDS_TRACE_SAMPLE", "1", "fraction of requests to trace, from 0 to 1, unless the caller's traceparent decides", checkShare},
 }
 

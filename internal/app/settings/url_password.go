@@ -19,10 +19,13 @@ var (
 // checkEscaped refuses a URL whose password would be taken apart. A parser then reads some of it as a
 // host, a port or a name, and errors quote those.
 func checkEscaped(address string) error {
-	_, rest, _ := strings.Cut(address, "://")
+	scheme, rest, _ := strings.Cut(address, "://")
 	for _, server := range nextServer.Split(parameterWithAt.ReplaceAllString(rest, ""), -1) {
 		credentials := server[:max(strings.LastIndexByte(server, '@'), 0)]
 		if _, err := url.PathUnescape(credentials); err != nil || strings.ContainsAny(strings.ReplaceAll(credentials, ", ", ","), "/?# ") {
+			return errUnescaped
+		}
+		if strings.HasPrefix(scheme, "postgres") && strings.Contains(credentials, "@") { // its driver splits at the first
 			return errUnescaped
 		}
 	}

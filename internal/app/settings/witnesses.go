@@ -15,11 +15,11 @@ func ParseWitnesses(text string) (all []*witness.Asker, err error) {
 			continue
 		}
 		if len(words) != 2 {
-			return nil, fmt.Errorf("invalid witness %q; use a URL followed by a public key", strings.TrimSpace(one))
+			return nil, fmt.Errorf("witness %d is invalid; use a URL followed by a public key", len(all)+1) // the URL may have a password
 		}
 		key, err := witness.ParseKey(words[1])
 		if err != nil {
-			return nil, fmt.Errorf("%q: %w", words[1], err)
+			return nil, fmt.Errorf("witness %d: %w", len(all)+1, err)
 		}
 		for _, other := range all {
 			if other.Key.Name() == key.Name() {

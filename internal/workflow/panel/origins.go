@@ -1,6 +1,7 @@
 package panel
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -12,6 +13,9 @@ var originSyntax = regexp.MustCompile(`^https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[1-9
 // ParseOrigin returns an origin as browsers write it: in lower case and without the default port.
 func ParseOrigin(text string) (string, error) {
 	origin := strings.ToLower(strings.TrimSuffix(strings.TrimSpace(text), "/"))
+	if strings.Contains(origin, "@") {
+		return "", errors.New("an origin must not contain a user name or password")
+	}
 	if !originSyntax.MatchString(origin) {
 		return "", fmt.Errorf("%q must be a scheme and an ASCII host name without a path or wildcard, such as https://desk.shop.example", text)
 	}

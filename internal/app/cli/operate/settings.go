@@ -23,7 +23,7 @@ func (a *App) valueOf(s settings.Setting) (value, source string) {
 	if source == "" {
 		source = "default"
 	}
-	if s.Secret {
+	if s.Redact != nil {
 		value = s.Redact(value)
 	}
 	switch s.Name {

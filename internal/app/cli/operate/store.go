@@ -99,6 +99,9 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 			over()
 			a.Note("copied %s, %d in total; both logs have the Merkle root %s and fold to the same %d states", problem.Counted(added, "event"), same.Events, same.Root, same.Streams)
 			a.Note("to switch to the copy, run: %s", a.Hint("serve", "--store", settings.StoreShown(to)))
+			if settings.StoreShown(to) != to {
+				a.Note("replace xxxxx with the store's user and password")
+			}
 			return nil
 		}
 	}
