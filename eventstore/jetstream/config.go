@@ -136,7 +136,7 @@ func (s *Store) ensure(ctx context.Context) error {
 	if why := s.unfit(i); len(why) > 0 {
 		return fmt.Errorf("%w: %s", ErrUnfit, strings.Join(why, "; "))
 	}
-	s.replicated = i.Config.Replicas > 1
+	s.replicas = i.Config.Replicas
 	s.grown.raise(i.State.LastSeq)
 	return nil
 }

@@ -23,7 +23,7 @@ func (l *lane) search(ctx context.Context, q getQuestion, accept func(m *stored,
 	var pause time.Duration
 	for try := range searchRounds * (1 + searchTries) {
 		leader := try%(1+searchTries) == 0
-		if try > 0 && (!s.replicated || leader && !s.life.Pause(ctx, &pause)) {
+		if try > 0 && (s.replicas <= 1 || leader && !s.life.Pause(ctx, &pause)) {
 			break
 		}
 		m, err := l.one(ctx, q, leader)

@@ -241,10 +241,14 @@ func TestOneDamagedReplica(t *testing.T) {
 	if err := os.RemoveAll(streamDir(c.Servers[2])); err != nil {
 		t.Fatal(err)
 	}
+	poll.Until(t, "Check to miss the stopped replica", func() bool {
+		h, err := s.Check(t.Context())
+		return err == nil && h.Missing == 1
+	})
 	c.Servers[2].Start()
 	poll.Until(t, "three healthy replicas", func() bool {
 		h, err := s.Check(t.Context())
-		return err == nil && len(h.Replicas) == 3 && len(h.Damaged) == 0
+		return err == nil && len(h.Replicas) == 3 && len(h.Damaged)+h.Missing == 0
 	})
 }
 

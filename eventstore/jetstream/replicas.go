@@ -30,6 +30,8 @@ type Health struct {
 	Replicas []string
 	// Damaged has an ErrCorrupt for each of them that lacks a message.
 	Damaged []error
+	// Missing counts the replicas that are down or lag.
+	Missing int
 }
 
 // Check reads the whole log from every running replica. Ordinary reads cannot replace it: they
@@ -41,6 +43,9 @@ func (s *Store) Check(ctx context.Context) (h Health, err error) {
 		return h, fmt.Errorf("check the replicas of stream %s: %w", s.o.Stream, err)
 	}
 	h.Replicas = slices.Sorted(maps.Keys(found))
+	if len(found) > 0 { // an empty log is not read
+		h.Missing = max(0, s.replicas-len(found))
+	}
 	for _, server := range h.Replicas {
 		if seq := found[server]; seq > 0 {
 			h.Damaged = append(h.Damaged, fmt.Errorf("NATS server %s cannot read message %d of stream %s; %s: %w",
@@ -52,7 +57,7 @@ func (s *Store) Check(ctx context.Context) (h Health, err error) {
 
 // repair is the advice for a damaged replica.
 func (s *Store) repair() string {
-	if !s.replicated {
+	if s.replicas <= 1 {
 		return "restore a backup"
 	}
 	return fmt.Sprintf("if the other replicas are healthy, stop that server, move its directory streams/%s away and start it again", s.o.Stream)

@@ -13,10 +13,10 @@ import (
 
 // Store is a ledger's log in a stream of JetStream.
 type Store struct {
-	o          Options
-	replicated bool
-	link       *link // for writes
-	readLink   *link
+	o        Options
+	replicas int
+	link     *link // for writes
+	readLink *link
 
 	writes, streams, log *lane // for the reads of appends, of one stream, and of the whole log
 

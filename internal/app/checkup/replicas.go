@@ -29,5 +29,8 @@ func (in Language) replicas(health *jetstream.Health) (all []types.Checked) {
 	if all == nil {
 		all = append(all, good("replicas", in.say("doctor.replicas", "names", strings.Join(health.Replicas, ", "))))
 	}
+	if health.Missing > 0 {
+		all = append(all, types.Checked{Check: "replicas", OK: true, Warning: true, What: in.say("doctor.replicas.missing", "count", health.Missing)})
+	}
 	return all
 }
