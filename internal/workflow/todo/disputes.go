@@ -35,7 +35,7 @@ func (t *tasks) takeOverResend(dispute *types.Task) {
 	i := slices.IndexFunc(t.all, func(task types.Task) bool {
 		return task.Kind == Approval && task.PayoutNo == t.resends[dispute.PayoutNo]
 	})
-	if i >= 0 && !t.all[i].Unpaid {
+	if i >= 0 {
 		dispute.Resend, dispute.ResendMoney = t.all[i].PayoutNo, t.all[i].Money
 		t.all = slices.Delete(t.all, i, i+1)
 	}

@@ -52,7 +52,7 @@ type tasks struct {
 	out  types.Tasks
 
 	requesters []string            // see answersFor
-	open       map[string]bool     // the open payouts that have a task
+	listed     map[string]bool     // the payouts that have a task about their status
 	resends    map[string]string   // the payout that awaits approval, by each other payout of its promise
 	unreviewed []string            // payout numbers
 	typed      []domain.TypedOrder // of some of those

@@ -26,7 +26,7 @@ func (s *Lister) tasksOfRulings(ctx context.Context, t *tasks) error {
 	var numbers []string
 	seen := map[string]bool{} // a payout's newest case counts
 	for _, d := range page.Rows {
-		lately := d.Outcome != "" && t.now.Sub(d.ResolvedAt.Time()) < decisionShown
+		lately := t.now.Sub(d.ResolvedAt.Time()) < decisionShown
 		if lately && !seen[d.Payout] && slices.Contains(t.requesters, d.OpenedBy) {
 			numbers = append(numbers, d.Payout)
 			rulings = append(rulings, types.Task{

@@ -12,7 +12,7 @@ import (
 
 // ofOpenPayouts adds one task for each open payout that waits for somebody or whose customer is unpaid.
 func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
-	t.open, t.resends = map[string]bool{}, map[string]string{}
+	t.listed, t.resends = map[string]bool{}, map[string]string{}
 	held := len(m.HeldBackBy()) > 0
 	for _, p := range m.Payouts { // what is open never leaves memory
 		if !p.IsOpen() {
@@ -67,7 +67,7 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 		}
 		one.Money = workflow.WireMoney(p.Money)
 		t.all = append(t.all, one)
-		t.open[p.No] = true
+		t.listed[p.No] = true
 	}
 }
 

@@ -72,9 +72,10 @@ func (s *Lister) tasksOfUnpaid(ctx context.Context, t *tasks) error {
 	return err
 }
 
-// addEnded adds the task of a payout that has ended, unless the state still had it as an open one.
+// addEnded adds the task of a payout that has ended, unless it has one: as unpaid, or because the state still had it as open.
 func (t *tasks) addEnded(task types.Task) {
-	if !t.open[task.PayoutNo] {
+	if !t.listed[task.PayoutNo] {
+		t.listed[task.PayoutNo] = true
 		t.all = append(t.all, task)
 	}
 }

@@ -32,6 +32,7 @@ func TestEndedResendShowsWhatIsStillDue(t *testing.T) {
 	s := openShop(t)
 	resend := s.reject(s.request(amy, needsApproval, s.replacing(s.fail(s.request(amy, exempt)))))
 	s.equal("due", figure(s.sees(owner, resend, "your rejected").Due), "20.00")
+	s.sees(amy, resend, "your rejected")
 
 	open := s.submit(s.request(amy, 10, s.replacing(resend)))
 	s.Clock.Advance(day)
@@ -40,7 +41,7 @@ func TestEndedResendShowsWhatIsStillDue(t *testing.T) {
 
 func TestPayoutThatEndsDuringTheListingIsListedOnce(t *testing.T) {
 	t.Parallel()
-	found := tasks{open: map[string]bool{"listed": true}}
+	found := tasks{listed: map[string]bool{"listed": true}}
 	found.addEnded(types.Task{PayoutNo: "listed"})
 	found.addEnded(types.Task{PayoutNo: "other"})
 	if diff := cmp.Diff([]types.Task{{PayoutNo: "other"}}, found.all); diff != "" {
