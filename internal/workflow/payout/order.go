@@ -21,13 +21,17 @@ func (s *preparation) findOrder(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	mainNo := s.Terms.OrderNo // the payout may be numbered by a part, but the articles are stored under this
+	if s.Terms.Order != nil {
+		mainNo = s.Terms.Order.ID
+	}
 	if err := s.numberPayout(ctx); err != nil {
 		return err
 	}
 	if err := s.checkCurrency(); err != nil {
 		return err
 	}
-	return s.checkArticle(ctx)
+	return s.checkArticle(ctx, mainNo)
 }
 
 func (s *preparation) takeCurrentOrder(ctx context.Context) (err error) {
@@ -55,14 +59,10 @@ func (s *preparation) checkCurrency() error {
 	return &FieldError{"order_no", "the order is in " + string(order.Total.Currency) + ", but the payout is in " + string(currency) + "; both must be in the merchant's currency"}
 }
 
-func (s *preparation) checkArticle(ctx context.Context) error {
+func (s *preparation) checkArticle(ctx context.Context, orderNo string) error {
 	name := article.Name(s.Article)
 	if name == "" {
 		return nil
-	}
-	orderNo := s.Terms.OrderNo
-	if s.Terms.Order != nil { // the payout may be numbered by one of its parts
-		orderNo = s.Terms.Order.ID
 	}
 	item, err := s.StoredItem(ctx, s.Merchant, orderNo)
 	if err != nil {

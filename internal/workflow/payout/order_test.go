@@ -29,13 +29,16 @@ func TestErasedCustomersOrderPaysNobodyElse(t *testing.T) {
 
 func TestArticleMustBeOnTheOrder(t *testing.T) {
 	s := newShop(t)
-	s.put("o1", sale("lily", ""))
+	s.put("part", sale("lily", ""))
+	s.failed(asking("part", 5_00, "quality")) // its resend keeps that number
+	s.put("o1", sale("lily", ""), "part")
 	s.StoredItem = func(_ context.Context, _, orderNo string) (string, error) {
 		return map[string]string{"o1": article.Join([]string{"Tea", "Cups"})}[orderNo], nil
 	}
 	for _, c := range []struct{ order, article, veto string }{
 		{"o1", "", ""},
 		{"o1", "Cups", ""},
+		{"part", "Cups", ""},
 		{"o1", "Pot", "article"},
 		{"unknown", "Cups", "article"},
 	} {
