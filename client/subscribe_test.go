@@ -1,6 +1,7 @@
 package client
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -49,6 +50,47 @@ func TestSubscribeStartsOverWhenItsPositionIsGone(t *testing.T) {
 		if !errors.Is(err, errEnough) || !slices.Equal(view, []string{"new1", "new2"}) {
 			t.Errorf("%s: the view has %v, and the error is %v", code, view, err)
 		}
+	}
+}
+
+func TestSlowHandlerGetsNoEventsOfALostHistory(t *testing.T) {
+	t.Parallel()
+	handling, startHandling := context.WithCancel(t.Context())
+	defer startHandling()
+	readAhead, endReadAhead := context.WithCancel(t.Context())
+	defer endReadAhead()
+	c, _ := stub(t, Options{}, func(w http.ResponseWriter, r *http.Request) {
+		switch r.Header.Get("Ledger-After-Event") {
+		case "old7":
+			writeEvents(w, "old", 8)
+		case "old8":
+			<-handling.Done()
+			writeEvents(w, "old", 9)
+		case "old9":
+			answerProblem(w, http.StatusConflict, "POSITION_LOST", "")
+		case "":
+			writeEvents(w, "new", 1, 2)
+		default: // the events of both histories now wait for the handler
+			endReadAhead()
+			<-r.Context().Done()
+		}
+	})
+	var last EventBatch
+	err := c.Subscribe(t.Context(), "7 old7 old", func(b EventBatch) error {
+		if b.Cursor == "8 old8 old" {
+			startHandling()
+			<-readAhead.Done()
+			return nil
+		}
+		last = b
+		return errEnough
+	})
+	var ids []string
+	for _, e := range last.Events {
+		ids = append(ids, e.ID)
+	}
+	if !errors.Is(err, errEnough) || !last.Reset || !slices.Equal(ids, []string{"new1", "new2"}) {
+		t.Errorf("the batch has %v, Reset is %t, and the error is %v", ids, last.Reset, err)
 	}
 }
 
