@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/internal/workflow/madeup"
+	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
 const importPolicy = PolicyPrefix + "0123456789ab"
@@ -153,5 +154,38 @@ func TestWithdrawal(t *testing.T) {
 func TestIsPolicy(t *testing.T) {
 	if !IsPolicy(importPolicy) || IsPolicy("backfill-strict") || IsPolicy("standard") {
 		t.Error("only the names that an import gives are an import's")
+	}
+}
+
+func TestOnlyAMerchantThatAnImportRegisteredHasASetUpToRemove(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		registrationKey string
+		found           bool
+		left            domain.Money
+	}{
+		"by an import": {KeyPrefix + "register", true, yuan(30)},
+		"by a person":  {"register", false, yuan(530)},
+	} {
+		w := ledgertest.New(t, nil)
+		give := func(key string, command domain.Command) { w.Give("shop", key, platform, ledgertest.Day(0), command) }
+		w.Give("", "policy", platform, ledgertest.Day(0), domain.PublishPolicy{Name: "standard", Policy: defaults.Policy("CNY")})
+		give(c.registrationKey, domain.RegisterMerchant{
+			Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: operator("owner", "p1"),
+		})
+		give(KeyPrefix+"credit", domain.CreditWallet{Money: yuan(500), Reference: "initial"})
+		give("top-up", domain.CreditWallet{Money: yuan(30), Reference: "bank-1"})
+
+		setUp, err := FindSetUp(t.Context(), w.Store, "shop")
+		if err == nil && setUp != nil {
+			err = setUp.Remove(t.Context(), w.Ledger)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		found, left := setUp != nil, w.State("shop").Wallet.Available
+		if found != c.found || left != c.left.Minor {
+			t.Errorf("%s: found %t and left %d, want %t and %d", name, found, left, c.found, c.left.Minor)
+		}
 	}
 }
