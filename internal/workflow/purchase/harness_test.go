@@ -27,6 +27,8 @@ type world struct {
 	t                      *testing.T
 	ctx                    context.Context
 	platform, owner, agent client.Merchant
+	options                api.Options
+	sellers                int
 	atSource               atomic.Pointer[types.OrderPut] // nil while no source is connected
 }
 
@@ -45,6 +47,7 @@ func open(t *testing.T) *world {
 	source, err := shop.New(endpoint.URL, "whsec_"+strings.Repeat("bGFudGVy", 6), endpoint.Client())
 	w.check(err)
 	w.World, err = apitest.Open(w.ctx, func(o *api.Options) {
+		w.options = *o
 		o.Shop = func(string) (*shop.Shop, error) {
 			if w.atSource.Load() == nil {
 				return nil, nil

@@ -116,3 +116,37 @@ func TestPartIsNotPayableWithoutItsMainOrderAtTheSource(t *testing.T) {
 		t.Errorf("got %s, %v", o.OrderNo, err)
 	}
 }
+
+func TestOnlyWhatTheSourceSuppliesNowIsFound(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	whole, part := order("M", listing("P")), order("P")
+	parted := order("M", listing([]string{}...))
+	for name, c := range map[string]struct {
+		stored             puts
+		source             responses
+		typed, want, calls string
+	}{
+		"an order":                     {nil, responses{"P": part}, "P", "P", "P"},
+		"a pasted number":              {nil, responses{"P": part}, "#P", "P", "#P P"},
+		"an unknown number":            {nil, nil, "P", "", "P"},
+		"an alias":                     {nil, responses{"X": part}, "X", "P", "X"},
+		"a dropped order":              {puts{order("1001")}, nil, "1001", "", "1001"},
+		"a part":                       {puts{whole}, responses{"M": whole, "P": part}, "P", "M+P", "P M"},
+		"an alias of a part":           {puts{whole}, responses{"M": whole, "X": part}, "X", "M+P", "X M"},
+		"a listed number":              {puts{whole}, responses{"M": whole}, "P", "M", "P M"},
+		"a number no longer listed":    {puts{whole}, responses{"M": parted}, "P", "", "P M"},
+		"a former part":                {puts{whole}, responses{"M": parted, "P": part}, "P", "P", "P M"},
+		"a dropped former part":        {puts{whole, part}, responses{"M": parted}, "P", "", "P M"},
+		"a part of an unfetched order": {puts{whole, order("N", listing("P"))}, responses{"M": parted, "P": part}, "P", "", "P M"},
+	} {
+		s := w.newSeller(c.stored...)
+		s.connect(c.source)
+		facts, err := s.LookUp(w.ctx, s.merchant, c.typed)
+		expect(t, name, outcome(facts, err), c.want)
+		expect(t, name+", calls", s.calls(), c.calls)
+		if facts != nil {
+			expect(t, name+", source", facts.Source, sourceHost)
+		}
+	}
+}
