@@ -1,0 +1,122 @@
+package purchase_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
+	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// statement reads the order of a request, and returns it with its stored purchase.
+func (s *seller) statement(o types.OrderPut) (purchase.Statement, *domain.OrderFacts) {
+	s.w.t.Helper()
+	st, err := purchase.ReadStatement(o.OrderNo, &o.OrderFacts)
+	s.w.check(err)
+	if o.Customer != "" {
+		st.Facts.Customer = s.pseudonym(o.Customer)
+	}
+	if o.Payee != "" {
+		payee, err := rails.ReadAccount(o.Payee)
+		s.w.check(err)
+		issued, err := s.Vault.At(s.merchant).IssuePayees(s.w.ctx, vault.Paid{Customer: st.Facts.Customer, Account: payee.Text()})
+		s.w.check(err)
+		st.Facts.Payee = issued[0].Subject.Pseudonym
+	}
+	known, _, err := s.Stated(s.w.ctx, s.merchant, o.OrderNo, nil)
+	s.w.check(err)
+	return st, known
+}
+
+// summary is an order's number, its total less its refund, and its state, such as "A 80-5 locked".
+func summary(o *domain.OrderFacts) string {
+	if o == nil {
+		return ""
+	}
+	return strings.TrimSpace(fmt.Sprintf("%s %d-%d %s", o.ID, o.Total.Minor/100, o.Refunded.Minor/100, o.State))
+}
+
+func (s *seller) latest(o types.OrderPut) string {
+	s.w.t.Helper()
+	st, known := s.statement(o)
+	facts, err := s.Latest(s.w.ctx, s.merchant, st, known)
+	s.w.check(err)
+	return summary(facts)
+}
+
+func TestStatementOfAPartOnlyNarrowsTheWhole(t *testing.T) {
+	t.Parallel()
+	facts := func(no string, total, refund int64) *domain.OrderFacts {
+		return &domain.OrderFacts{ID: no, Total: domain.Money{Minor: total * 100}, Refunded: domain.Money{Minor: refund * 100}}
+	}
+	for want, stated := range map[string]*domain.OrderFacts{
+		"M 90-5": facts("M", 90, 5), "M 80-10": facts("P", 90, 5), "M 80-20": facts("P", 30, 20),
+	} {
+		expect(t, summary(stated), summary(purchase.Statement{Facts: stated}.AsWhole(facts("M", 80, 10))), want)
+	}
+}
+
+func TestStatementIsWeighedAgainstWhoeverStoredTheOrder(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.must(w.platform.SetOrderUploads(w.ctx, true))
+	w.publish(domain.Policy{OrderStates: map[string]string{"C9": domain.OrderCancelled}})
+	s := w.seller("m1")
+	for name, c := range map[string]struct {
+		platform, staff puts
+		stated          types.OrderPut
+		want            string
+	}{
+		"a stop in the policy's own word stays":          {platform: puts{order("A", inState("C9"))}, stated: order("A", inState("paid")), want: "A 80-0 C9"},
+		"a refund in another currency is not taken over": {platform: puts{order("B", refunded(5), inDollars)}, stated: order("B", atVersion("2")), want: "B 80-0"},
+		"an upload yields":                               {staff: puts{order("C", refunded(5), inState("cancelled"))}, stated: order("C", refunded(0), inState("paid")), want: "C 80-0 paid"},
+		"the platform's refund beneath an upload stays": {
+			platform: puts{order("D", refunded(5))}, staff: puts{order("D", refunded(9))}, stated: order("D", refunded(0)), want: "D 80-5",
+		},
+		"a correction outlasts a repeat": {
+			platform: puts{order("E"), merging(order("E", costing(60)), types.OrderMerge{Correction: true})}, stated: order("E"), want: "E 60-0",
+		},
+		"an unreadable upload blocks no statement": {
+			staff: puts{order("F"), merging(order("F"), types.OrderMerge{Unreadable: []string{"refunded"}})}, stated: order("F"), want: "F 80-0",
+		},
+	} {
+		for _, o := range c.platform {
+			s.store(o)
+		}
+		for _, o := range c.staff {
+			w.must(s.PutAll(w.ctx, purchase.Caller{Merchant: "m1", Actor: boss}, puts{o}))
+		}
+		expect(t, name, s.latest(c.stated), c.want)
+	}
+}
+
+func TestSharedOrderCountsOnlyForTheSameSale(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.seller("").store(order("A", refunded(5)), order("NAMELESS", soldTo(""), refunded(5)), order("OWN", soldTo("cai")))
+	s := w.newSeller(order("OWN", refunded(5)))
+	for name, c := range map[string]struct {
+		stated types.OrderPut
+		want   string
+	}{
+		"another time":                 {order("A", secondsLater), "A 80-5"},
+		"another total":                {order("A", costing(90)), "A 90-5"},
+		"another time and total":       {order("A", secondsLater, costing(90)), "A 90-0"},
+		"another customer":             {order("A", soldTo("bea")), "A 80-0"},
+		"another time and no customer": {order("NAMELESS", soldTo(""), secondsLater), "NAMELESS 80-0"},
+		"an own order that hides it":   {order("OWN", soldTo("bea")), "OWN 80-5"},
+	} {
+		expect(t, name, s.latest(c.stated), c.want)
+	}
+	expect(t, "another sale is remembered", s.remember(order("A", soldTo("bea"))), false)
+	expect(t, "another sale's lock is remembered", s.remember(order("A", soldTo("bea"), inState("locked"))), true)
+	expect(t, "the other sale", summary(s.stored("A")), "A 80-0 locked")
+
+	s = w.newSeller()
+	s.usePlainStore()
+	expect(t, "in a store that shares no orders", s.latest(order("A", soldTo("bea"))), "A 80-5")
+}
