@@ -38,5 +38,8 @@ func TestSlowSourceDelaysOnlyItsMerchant(t *testing.T) {
 
 		time.Sleep(sourcePause - time.Second)
 		expect(ctx, "slow", responds, nil, 0)
+		if len(calls.running)+len(calls.paused) > 0 {
+			t.Errorf("idle merchants stay in memory: running %v, paused %v", calls.running, calls.paused)
+		}
 	})
 }
