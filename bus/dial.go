@@ -3,6 +3,7 @@ package bus
 import (
 	"context"
 	"errors"
+	"regexp"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -26,9 +27,12 @@ type Cluster struct {
 // dialPatience bounds the wait for a server that doesn't answer.
 const dialPatience = 5 * time.Second
 
+// splitPassword matches credentials without a scheme, which may be the rest of a password with a comma.
+var splitPassword = regexp.MustCompile(`,[^/,]*@`)
+
 // Check is what is wrong with the settings, without asking any server.
 func (c Cluster) Check() error {
-	if _, ok := natsurl.Split(c.URLs); !ok {
+	if _, ok := natsurl.Split(c.URLs); !ok || splitPassword.MatchString(c.URLs) {
 		return errors.New("invalid NATS URL; use nats://HOST:PORT or tls://HOST:PORT") // it may hold a password or a token, anywhere
 	}
 	for _, file := range []string{c.Credentials, c.CA} {

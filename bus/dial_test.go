@@ -15,3 +15,9 @@ func TestCheckTellsNoPassword(t *testing.T) {
 		}
 	}
 }
+
+func TestFurtherServersNeedNoScheme(t *testing.T) {
+	if err := (bus.Cluster{URLs: "nats://me:a%2Cb@n1:4222,n2:4222,tls://you:c@n3"}).Check(); err != nil {
+		t.Error(err)
+	}
+}
