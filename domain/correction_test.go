@@ -195,3 +195,11 @@ func TestMistakeIsNeverOwed(t *testing.T) {
 		expect(t, name+", owed", owed, *yuan(c.owed))
 	}
 }
+
+func TestReturnedPayoutIsNoLongerUnproven(t *testing.T) {
+	for state, want := range map[PayoutState]bool{Paid: true, Returned: false} {
+		p := &Payout{State: state, Money: *yuan(10), DoubtedBy: doubtedByAgent}
+		expect(t, string(state)+": passed on", p.isPassedOn(), want)
+		expect(t, string(state)+": doubted by staff", p.isDoubtedByStaff(), want)
+	}
+}

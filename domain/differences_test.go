@@ -190,3 +190,22 @@ func TestFinanceBooksASurplusOnlyBySettlingItsBreak(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheWholeAmountMayBeTheSecondPayment(t *testing.T) {
+	p := &Payout{No: "P", Money: *yuan(10)}
+	m := &Merchant{Breaks: map[string]Break{"B": {Kind: BreakDuplicateLine, Payout: p.No}}}
+	expect(t, "all is rejected", m.checkNotBooked(p, "recovered", *yuan(10)) != nil, true)
+	expect(t, "a part is rejected", m.checkNotBooked(p, "recovered", *yuan(4)) != nil, false)
+}
+
+func TestRepaymentsOfOneDayAreNumberedByAmount(t *testing.T) {
+	p := &Payout{Money: *yuan(10), Recovered: 7_00}
+	for _, amount := range []int64{2, 3, 2} {
+		p.matchRecovery(Break{Kind: BreakAmountDiffers, Opened: &BreakOpened{Outcome: LineReturned, Theirs: *yuan(amount), Entry: "2026-03-01/1"}})
+	}
+	var entries []string
+	for _, credit := range Each(p.Transfers) {
+		entries = append(entries, credit.Entry)
+	}
+	expect(t, "entries", strings.Join(entries, " "), "2026-03-01/1 2026-03-01/1 2026-03-01/2")
+}
