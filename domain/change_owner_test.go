@@ -92,3 +92,13 @@ func TestSpenderOfOtherRolesIsTheOwner(t *testing.T) {
 		t.Error("a payout counts for the wrong account")
 	}
 }
+
+func TestReplacedLinksFitIntoOneWrite(t *testing.T) {
+	m := NewMerchant("m1")
+	m.Payouts = map[string]*Payout{}
+	for i := range maxCloseCancels + 1 {
+		m.Payouts[itoa(i)] = &Payout{No: itoa(i), State: Authorized, Claim: &Claim{Kind: ClaimAccount, Link: 1, Viewers: []string{byOwner.String()}}}
+	}
+	m.OpenPayouts = len(m.Payouts)
+	expect(t, "links", len(m.replaceSeenLinks("", byOwner)), maxCloseCancels)
+}
