@@ -54,7 +54,7 @@ func (l *State) firstLive(ctx context.Context, merchant string) (int64, error) {
 	if b.endsSandbox {
 		head, err = l.store.Head(ctx, stream)
 	}
-	revision := sort.Search(int(head+1), func(revision int) bool {
+	isLive := func(revision int) bool {
 		for rec, failed := range l.store.ReadStream(ctx, stream, int64(revision), eventstore.ReadOptions{Limit: 1}) {
 			if failed != nil {
 				err = failed
@@ -62,7 +62,13 @@ func (l *State) firstLive(ctx context.Context, merchant string) (int64, error) {
 			return rec.Position > b.position
 		}
 		return true
-	})
+	}
+	// Tests are few and come first, so the search widens from the start instead of reading across a long history.
+	end := 1
+	for end <= int(head) && !isLive(end) {
+		end *= 2
+	}
+	revision := sort.Search(min(end, int(head+1)), isLive)
 	if err != nil {
 		return 0, fmt.Errorf("find where merchant %s went live: %w", merchant, err)
 	}

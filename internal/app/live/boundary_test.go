@@ -129,6 +129,27 @@ func TestFirstLiveRevision(t *testing.T) {
 	}
 }
 
+func TestFirstLiveRevisionAtAnyPlace(t *testing.T) {
+	t.Parallel()
+	for tests := range 10 {
+		for later := range 10 {
+			log := newWrittenLog("shop")
+			for range tests {
+				log.add("shop", requested("test", "api"))
+			}
+			log.add(Everybody, domain.RailWentLive{Rail: "http", EndsSandbox: true})
+			for range later {
+				log.add("shop", requested("real", "api"))
+			}
+			state := &State{store: log}
+			must(state.known.readRecorded(t.Context(), log, 0))
+			if got := must(state.firstLive(t.Context(), "shop")); got != int64(tests+1) {
+				t.Errorf("%d tests and %d later payouts: revision %d", tests, later, got)
+			}
+		}
+	}
+}
+
 func TestEarliestBoundaryIsFirst(t *testing.T) {
 	t.Parallel()
 	var p providers
