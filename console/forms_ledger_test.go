@@ -289,13 +289,17 @@ func (s *formSite) awaitDecisions() {
 	s.must(s.owner().Contest(ctx, s.request("2.00", "PAID"), types.DisputeOpen{Kind: domain.DisputeNotReceived}))
 	var rows []types.BatchRequest
 	for _, order := range []string{"b1", "b2", "b3"} {
-		s.must(nil, s.platform().PutOrder(ctx, order, types.OrderFacts{State: "completed", Customer: "buyer-" + order, Total: apitest.CNY("3000.00")}))
-		rows = append(rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{OrderNo: order, Money: apitest.CNY("150.00"), Reason: "shipping", Entry: "batch"}})
+		s.must(nil, s.Orders(ctx, order))
+		// The account needs the approval. With a large amount, the crawl's payout on this order would need a code.
+		request := types.PayoutRequest{OrderNo: order, Money: apitest.CNY("1.00"), Reason: "shipping", Entry: "batch", Payee: "alipay:" + order + "@example.com"}
+		rows = append(rows, types.BatchRequest{PayoutRequest: request})
 	}
 	asked, err := agent.Batch(ctx, rows)
 	s.must(nil, err)
 	first := asked.Value[0].PayoutNo
-	s.payouts = append(s.payouts, first)
+	for _, row := range asked.Value {
+		s.payouts = append(s.payouts, row.PayoutNo)
+	}
 	s.must(s.owner().Approve(ctx, first, ""))
 	code, err := s.Code(ctx, first)
 	s.must(nil, err)
