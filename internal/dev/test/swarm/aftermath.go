@@ -55,6 +55,9 @@ func (w *world) closeAfterADay(r *request) {
 	w.close(r)
 }
 
+// refusalWait outlasts a call to the bank on a busy machine. A payout that is in doubt uses all of it.
+const refusalWait = 15 * time.Second
+
 func (w *world) closeRefused() {
 	w.need(w.clockMoves())
 	r := w.startStory(ordinaryAccount)
@@ -70,6 +73,11 @@ func (w *world) closeRefused() {
 	}
 	if r.closed {
 		r.void = "a payout that was closed while its bank refused it"
+		// No closing can recall an order that is on its way, so the bank refuses that one too.
+		within(refusalWait, func() bool {
+			w.observe()
+			return !atBank(r)
+		})
 	}
 }
 
