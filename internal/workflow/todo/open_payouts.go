@@ -44,7 +44,7 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 		case p.AwaitsClaim() && p.Claim.Revoked:
 			one.Kind, one.Detail, one.Yours = Claim, "revoked", t.May("reissue-claim-link")
 		case p.AwaitsClaim():
-			one.Kind, one.Yours = Claim, responsible && t.seesClaimLink(p)
+			one.Kind, one.Yours = Claim, t.seesClaimLink(p)
 		case p.State == domain.Authorized && held:
 			one.Kind = HeldBack
 		case p.State == domain.Submitted && p.Confirming && !overdue:
