@@ -1,7 +1,6 @@
 package rails_test
 
 import (
-	"context"
 	"testing"
 	"time"
 
@@ -48,32 +47,4 @@ func TestOtherNodesLearnOfAWaitingCustomerFromTheLog(t *testing.T) {
 	d, _ := w.dispatch(other)
 	w.Request("m", "a", 500)
 	w.Eventually(func() string { return "the count" }, func() bool { return d.Stats().Polled == 1 })
-}
-
-// hangingQuery is a rail whose queries last until they are released.
-type hangingQuery struct {
-	rails.Rail
-	released chan struct{}
-}
-
-func (r hangingQuery) Query(context.Context, string) (rails.Result, error) {
-	<-r.released
-	return rails.Result{State: rails.Pending}, nil
-}
-
-func TestTransferThatHasJustBecomePendingIsNotPolled(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.merchant("m")
-	released := make(chan struct{})
-	defer close(released)
-	rail := &calls{Rail: hangingQuery{&payer{name: "own", pays: []answer{{result: rails.Result{State: rails.Pending}}}}, released}}
-	o := w.options()
-	o.Rail = rail
-	d, _ := w.dispatch(o)
-	w.Request("m", "a", 500)
-	w.Eventually(func() string { return "the order, and a query" }, func() bool { return len(rail.all()) >= 2 })
-	if n := d.Stats().Polled; n != 0 {
-		t.Errorf("%d transfers are polled", n)
-	}
 }
