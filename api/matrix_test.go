@@ -75,6 +75,9 @@ func TestAuthorizationMatrix(t *testing.T) {
 					t.Errorf("%s by %s about %s: %s: %d %.300s", r.id, c.token(), merchant, problem, got.StatusCode, got.body)
 				}
 				cells[wanted]++
+				if got.StatusCode == http.StatusAccepted {
+					w.finishJob(c.token(), r.at(merchant), got)
+				}
 			}
 			if !strings.Contains(r.path, "{merchant}") {
 				break
@@ -85,6 +88,17 @@ func TestAuthorizationMatrix(t *testing.T) {
 	if cells[401] < 300 || cells[404] < 500 || cells[403] < 200 || cells[200] < 200 {
 		t.Errorf("too few cells: %v", cells)
 	}
+}
+
+// finishJob waits for the job that a request to path has started. More callers may start one than a queue holds.
+func (w *world) finishJob(token, path string, accepted reply) {
+	w.t.Helper()
+	var job struct{ ID string }
+	w.want(accepted, http.StatusAccepted, &job)
+	if !strings.HasSuffix(path, "/exports") {
+		path = "/v1/jobs"
+	}
+	w.awaitJob(w.server, token, path+"/"+job.ID, nil)
 }
 
 // want is 200 where the table lets the caller through, whatever then comes of it.
