@@ -102,7 +102,6 @@ func TestNothingOfAFormerOwnerReadsOrPays(t *testing.T) {
 	}
 
 	asOwnerByRole("after")
-	w.want(w.send(asPlatform, "GET", m1+"/payouts?min_position="+w.tail(), nil), 200, nil) // an export does not wait for its view
 	export := string(w.want(w.send(asPlatform, "GET", m1+"/exports/"+w.exported(asPlatform, "m1", "payouts").ID+"/file", nil), 200, nil).body)
 	for order, owner := range map[string]string{"before": "owner/boss", "after": "owner/li"} {
 		isTheirs := func(row string) bool {

@@ -19,7 +19,7 @@ func (w *world) stuckServer(t *testing.T, batch int) *Server {
 	stuck := make(chan struct{})
 	arrive := sync.OnceFunc(func() { close(stuck) })
 	o := w.options
-	o.Metrics, o.Exports = nil, ""
+	o.Metrics, o.Exports = nil, t.TempDir()
 	lazyRoutes(&o)
 	o.Views = projtest.SQLite(t)(t, projections.Options{Statement: func(sql string) error {
 		if strings.HasPrefix(sql, "UPDATE projection_generations SET position") {
@@ -69,6 +69,21 @@ func TestReadsWhileViewsAreBehind(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestExportWaitsForItsView(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	rebuilding := w.stuckServer(t, 2)
+	t.Cleanup(func() { rebuilding.Close() })
+	var refused types.Problem
+	w.want(w.at(rebuilding, asOwner, "POST", exportsOfM1, `{"what":"payouts"}`), 503, &refused)
+	if refused.Code != "VIEW_BEHIND" || !refused.Retryable {
+		t.Errorf("problem %+v, want a retryable VIEW_BEHIND", refused)
+	}
+	w.want(w.at(rebuilding, asOwner, "POST", exportsOfM1+"?min_position=0", `{"what":"payouts"}`), 202, nil)
+	w.want(w.at(rebuilding, asOwner, "POST", exportsOfM1, `{"what":"events"}`), 202, nil)
 }
 
 func TestNewPayoutIsReadWithoutTheView(t *testing.T) {

@@ -20816,6 +20816,15 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
+            format: int64
+            minimum: 0
+            type: integer
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor

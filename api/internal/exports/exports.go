@@ -106,7 +106,13 @@ func (s *Handlers) mayExport(c *route.Call, what string) error {
 	return nil
 }
 
-func (s *Handlers) createExport(ctx context.Context, c *route.Call, in *route.BodyInput[types.ExportRequest]) (*route.Body[types.Export], error) {
+type createInput struct {
+	route.OfMerchant
+	query.Fresh
+	Body types.ExportRequest
+}
+
+func (s *Handlers) createExport(ctx context.Context, c *route.Call, in *createInput) (*route.Body[types.Export], error) {
 	q := in.Body
 	if q.Format == "" {
 		q.Format = "csv"
@@ -117,10 +123,8 @@ func (s *Handlers) createExport(ctx context.Context, c *route.Call, in *route.Bo
 	if err := s.mayExport(c, q.What); err != nil {
 		return nil, err
 	}
-	if c.Owned && q.What != "events" { // who is asked for nothing else has what happened until now
-		if err := s.WaitForTail(ctx, exportViews[q.What]); err != nil {
-			return nil, err
-		}
+	if err := s.awaitView(ctx, c, in); err != nil {
+		return nil, err
 	}
 	who := query.ResumerOf(c, "export "+q.What)
 	if _, err := s.exporter(ctx, c, &q, who); err != nil { // the node that runs the job makes its own
@@ -143,6 +147,18 @@ func (s *Handlers) createExport(ctx context.Context, c *route.Call, in *route.Bo
 // exportViews are those that an export reads; events come from the log.
 var exportViews = map[string]string{
 	"payouts": records.Name, "wallet": wallet.Name, "quota": quota.Name, journal.Journal: wallet.Name, journal.TrialBalance: wallet.Name,
+}
+
+// awaitView keeps an export from silently lacking rows, as it would during a rebuild.
+func (s *Handlers) awaitView(ctx context.Context, c *route.Call, in *createInput) error {
+	view, readsView := exportViews[in.Body.What]
+	switch {
+	case !readsView:
+		return nil
+	case c.Owned: // the operator's command waits for as long as it takes
+		return s.WaitForTail(ctx, view)
+	}
+	return s.Wait(ctx, in.Fresh, view)
 }
 
 // exporter makes what writes the rows of an export.
