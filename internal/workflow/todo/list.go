@@ -64,6 +64,7 @@ type shopFacts struct {
 	available             int64
 	isEmptied             bool // the shop is open, has paid, and has nothing left
 	agreement, ownerPhone string
+	paidTwice             map[string]bool // both payouts of each open PAID_TWICE break
 }
 
 // List returns a caller's tasks. The views of records and statistics must be current.
@@ -98,6 +99,12 @@ func (t *tasks) noteShop(m *domain.Merchant) {
 	t.shop = shopFacts{
 		currency: m.Profile.Currency, available: m.Wallet.Available, agreement: m.Agreement.Version, ownerPhone: m.Owner.Phone.Pseudonym,
 		isEmptied: m.Service == domain.ServiceIsOpen && m.Wallet.Paid > 0 && m.Wallet.Available == 0,
+		paidTwice: map[string]bool{},
+	}
+	for _, b := range m.Breaks {
+		if b.Kind == domain.BreakPaidTwice {
+			t.shop.paidTwice[b.Payout], t.shop.paidTwice[b.Other] = true, true
+		}
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -69,14 +70,20 @@ func (s *Lister) replacementsOf(ctx context.Context, merchant string, replaced m
 	return s.recordsOf(ctx, merchant, numbers)
 }
 
-// isInformed reports whether staff have told the customer of a payout.
-func (s *Lister) isInformed(ctx context.Context, r *records.Record) (bool, error) {
+// endsGoodNews are the events after which the customer knows of a payout, or its case has the news.
+var endsGoodNews = eventtypes.Of(domain.CustomerInformed{}, domain.DisputeOpened{})
+
+// isOldNews reports whether staff need no longer tell the customer of a payout. What to say about a
+// double payment is for the owner to decide.
+func (s *Lister) isOldNews(ctx context.Context, t *tasks, r *records.Record) (bool, error) {
+	if t.shop.paidTwice[r.Payout] {
+		return true, nil
+	}
 	story, err := records.Show(ctx, s.Views, r.Merchant, r.Payout)
 	if err != nil {
 		return false, err
 	}
-	informed := domain.TypeName(domain.CustomerInformed{})
-	return slices.ContainsFunc(story.Steps, func(step records.Step) bool { return step.Type == informed }), nil
+	return slices.ContainsFunc(story.Steps, func(step records.Step) bool { return slices.Contains(endsGoodNews, step.Type) }), nil
 }
 
 func (t *tasks) listedPayouts() map[string]bool {
@@ -100,11 +107,11 @@ func (s *Lister) tasksOfApproved(ctx context.Context, t *tasks) error {
 		if !goingOut || listed[r.Payout] {
 			continue
 		}
-		informed, err := s.isInformed(ctx, r)
+		done, err := s.isOldNews(ctx, t, r)
 		if err != nil {
 			return err
 		}
-		if !informed {
+		if !done {
 			task := taskOf(Approved, r)
 			task.Since = instant(r.ApprovedAt)
 			t.all = append(t.all, task)

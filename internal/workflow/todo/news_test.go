@@ -28,6 +28,34 @@ func TestAgentSeesAnApprovalUntilTheCustomerIsInformed(t *testing.T) {
 	s.sees(amy, old)
 }
 
+func TestComplaintEndsTheNewsOfAnApproval(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no := s.pay(s.request(amy, needsApproval))
+	s.sees(amy, s.dispute(no, amy, domain.DisputeNotReceived))
+	s.sees(amy, s.resolve(no, domain.DisputeDismissed), "dismissed")
+
+	rejected := s.request(amy, needsApproval)
+	lower := s.pay(s.request(owner, exempt, s.replacing(rejected), because(domain.BecauseLowered)))
+	s.dispute(lower, amy, domain.DisputeNotReceived)
+	s.sees(amy, rejected)
+}
+
+func TestDoublePaymentIsNoGoodNews(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	first := s.fail(s.request(amy, needsApproval))
+	second := s.pay(s.request(amy, needsApproval, s.replacing(first), s.paying("ann", "another card")))
+	s.sees(amy, second, "approved")
+	s.do(processor, domain.RecordPaid{Payout: first})
+	s.sees(amy, first)
+	s.sees(amy, second)
+
+	late := s.fail(s.request(amy, needsApproval))
+	s.do(processor, domain.RecordPaid{Payout: late}) // a break of another kind
+	s.sees(amy, late, "approved")
+}
+
 func TestAgentSeesTheLatestRulingForAWeek(t *testing.T) {
 	t.Parallel()
 	s := openShop(t)

@@ -163,7 +163,7 @@ func (s *Lister) tasksOfDecisions(ctx context.Context, t *tasks) error {
 		}
 		done := r.ReplacedBy != ""
 		if task.LoweredTo != nil {
-			if done, err = s.isInformed(ctx, next); err != nil {
+			if done, err = s.isOldNews(ctx, t, next); err != nil {
 				return err
 			}
 		}
