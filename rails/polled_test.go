@@ -1,6 +1,8 @@
 package rails_test
 
 import (
+	"context"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -47,4 +49,37 @@ func TestOtherNodesLearnOfAWaitingCustomerFromTheLog(t *testing.T) {
 	d, _ := w.dispatch(other)
 	w.Request("m", "a", 500)
 	w.Eventually(func() string { return "the count" }, func() bool { return d.Stats().Polled == 1 })
+}
+
+// watchedQueries is a rail that calls before at each query.
+type watchedQueries struct {
+	rails.Rail
+	before func()
+}
+
+func (r watchedQueries) Query(ctx context.Context, reference string) (rails.Result, error) {
+	r.before()
+	return r.Rail.Query(ctx, reference)
+}
+
+func TestTransferIsPolledOnlyAfterSeveralQueries(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.merchant("m")
+	var dispatcher atomic.Pointer[rails.Dispatcher]
+	var before atomic.Int64
+	pending := []answer{{result: rails.Result{State: rails.Pending}}}
+	o := w.options()
+	o.Rail = watchedQueries{&payer{name: "own", pays: pending, asks: pending}, func() {
+		if dispatcher.Load().Stats().Polled == 0 {
+			before.Add(1)
+		}
+	}}
+	d, _ := w.dispatch(o)
+	dispatcher.Store(d)
+	w.Request("m", "a", 500)
+	w.Eventually(func() string { return "the count" }, func() bool { return d.Stats().Polled == 1 })
+	if n := before.Load(); n < 6 {
+		t.Errorf("the transfer is polled after %d queries, want at least 6", n)
+	}
 }

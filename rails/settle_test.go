@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore/follow"
 )
 
 func TestTransferThatIsFoundAfterARefusalIsRecordedOnce(t *testing.T) {
@@ -26,5 +27,23 @@ func TestOnlyThePayeesCausesAllowAnotherAccount(t *testing.T) {
 		domain.CauseFunds: false, domain.CauseSettings: false, domain.CauseStopped: false,
 	} {
 		equal(t, string(cause), Result{State: Failed, Cause: cause}.Correctable(), want)
+	}
+}
+
+func TestPendingTransferEndsOnlyAProvedRefusal(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		attempts domain.Attempts
+		want     domain.Command
+	}{
+		"never refused":    {domain.Attempts{Last: 1}, nil},
+		"refused":          {domain.Attempts{Last: 1, Code: "NO_FUNDS"}, domain.RetryTransfer{Payout: "P1", Attempt: 2, Found: true}},
+		"in doubt already": {domain.Attempts{Last: 1, Code: "NO_FUNDS", InDoubt: true}, nil},
+	} {
+		d := &Dispatcher{o: Options{AskFirst: DefaultAskFirst, AskMax: DefaultAskMax}}
+		j := job{d: d, payout: "P1", standing: &standing{Attempts: c.attempts}}
+		if got := j.pending(nil, Result{State: Pending}, follow.Work{}).command; got != c.want {
+			t.Errorf("%s: it records %+v, want %+v", name, got, c.want)
+		}
 	}
 }
