@@ -52,7 +52,7 @@ func (pr Promise) predatesGap() bool {
 
 // checkGap is the part of rule 2 for a follow-up that starts a promise. Its case may have had one in the gap.
 func checkGap(r *request) {
-	if r.m.Gap == 0 || r.candidate.Payout != nil || r.m.caseNamedBy(r.terms) == nil {
+	if r.candidate.Payout != nil || r.m.caseNamedBy(r.terms) == nil {
 		return
 	}
 	disputed := r.m.findPayout(r.terms.Earlier)
