@@ -1898,7 +1898,7 @@ components:
           format: int64
           type: integer
         warnings:
-          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. Based on how things stand now, also in a repeated response"
+          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. Based on how things stand now, also in a repeated response"
           items:
             type: string
           maxItems: 10

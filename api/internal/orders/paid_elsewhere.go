@@ -47,7 +47,7 @@ type recordInput struct {
 }
 
 func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *recordInput) (*route.Written[types.Changed], error) {
-	cost, _, err := s.Purchases.CostOfTyped(ctx, c.Merchant, in.Order)
+	cost, facts, err := s.Purchases.CostOfTyped(ctx, c.Merchant, in.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +55,16 @@ func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *r
 	if err != nil {
 		return nil, err
 	}
-	return s.Change(ctx, c, in.Key, command)
+	out, err := s.Change(ctx, c, in.Key, command)
+	if err == nil && exceedsTotal(command.Money, facts) {
+		out.Body.Warnings = append(out.Body.Warnings, types.WarningRecordExceedsTotal)
+	}
+	return out, err
+}
+
+// exceedsTotal is no reason to refuse a record: the money may really have been paid.
+func exceedsTotal(paid domain.Money, order *domain.OrderFacts) bool {
+	return order != nil && paid.Minor > order.Total.Minor
 }
 
 func recordOf(cost *purchase.Cost, q *types.PaidElsewhereRequest) (c domain.RecordPaidElsewhere, err error) {
@@ -149,7 +158,7 @@ func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.Pa
 	}
 	command, err := recordOf(&cost, &row.PaidElsewhereRequest)
 	result.Similar = cost.Resembles(command.Money.Minor, command.PaidAt)
-	result.AboveTotal = facts != nil && command.Money.Minor > facts.Total.Minor
+	result.AboveTotal = exceedsTotal(command.Money, facts)
 	return command, err
 }
 

@@ -42,7 +42,7 @@ func (a *app) paidElsewhereAdd() *cobra.Command {
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			err := completePaidElsewhere(s, &paid, order, amount, day)
 			return call.Command{Type: domain.RecordPaidElsewhere{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return call.Receipt(s.ThisMerchant.RecordPaidElsewhere(ctx, order, paid, o...))
+				return a.withWarnings(s.ThisMerchant.RecordPaidElsewhere(ctx, order, paid, o...))
 			}}, err
 		}))
 	}

@@ -16,6 +16,8 @@ func (a *app) withWarnings(response client.Answer[types.Changed], err error) (ca
 			code += "  " + a.Words.Say("warn.refund.unknown")
 		case types.WarningRefundExceedsTotal:
 			code += "  " + a.Words.Say("warn.refund.over")
+		case types.WarningRecordExceedsTotal:
+			code += "  " + a.Words.Say("warn.elsewhere.over")
 		case types.WarningMerchantWithoutRail:
 			code += "  " + a.Words.Say("warn.without_rail")
 		case types.WarningWorkOutstanding:

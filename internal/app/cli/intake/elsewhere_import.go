@@ -76,7 +76,9 @@ func printElsewhereResult(c *call.Call, r *importer.ElsewhereResult, action impo
 		message = "elsewhere.undone"
 	}
 	text := c.Words.Say(message, "n", fmt.Sprint(r.Changed), "known", print.Count(r.Unchanged), "orders", fmt.Sprint(r.Orders), "unpaid", print.Count(r.Unpaid))
-	if !action.DryRun {
+	if action.DryRun {
+		text = c.Words.Say("elsewhere.dry_run") + "\n" + text
+	} else {
 		text = c.Painter(c.Out).Good("✓") + " " + text
 	}
 	_, err := fmt.Fprintln(c.Out, text)
