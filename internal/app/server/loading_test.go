@@ -21,16 +21,22 @@ import (
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
-// growAndStall gives m1 so many events, and makes a load of it hang until w.undo is called.
-func (w *watched) growAndStall(events int) {
+// grow gives m1 so many events, whose keys begin with prefix.
+func (w *watched) grow(prefix string, events int) {
 	batch := make([]ledger.Request, events)
 	for i := range batch {
-		key := fmt.Sprint("top-up-", i)
+		key := fmt.Sprint(prefix, i)
 		batch[i] = ledger.Request{Merchant: "m1", Key: key, Actor: ledgertest.Platform, Command: domain.CreditWallet{Money: ledgertest.CNY(1), Reference: key}}
 	}
 	for _, res := range w.service.Ledger.DoBatch(w.t.Context(), batch) {
 		w.must(res.Err)
 	}
+}
+
+// growAndStall gives m1 so many events, and makes a load of it hang until w.undo is called.
+// The stall comes second, because a writer may read its own events back.
+func (w *watched) growAndStall(events int) {
+	w.grow("top-up-", events)
 	w.undo = w.kurrent.StallReads("amends-merchant-m1", 200, 300) // where it leaves the loop
 }
 
@@ -139,10 +145,9 @@ func TestNodeKeepsALargeMerchantCurrent(t *testing.T) {
 	b.start()
 	poll.Until(t, "the second node to be ready", b.ready)
 
-	undo := a.kurrent.StallReads("amends-merchant-m1", 200, 300)
-	a.growAndStall(5_500)
+	a.growAndStall(600) // it is not large yet
+	a.grow("later-", 4_900)
 	poll.Until(t, "the second node to load m1 unasked", func() bool { return len(b.service.Ledger.Loads()) == 1 })
-	undo()
 	a.undo()
 	poll.Until(t, "the load to end", func() bool { return len(b.service.Ledger.Loads()) == 0 })
 	a.kurrent.StallReads("amends-merchant-m1", 200, 5_000) // it must not need them again
