@@ -101,6 +101,7 @@ func (s *shop) startViews() *workflow.Reader {
 		s.check(views.Close())
 	})
 	s.readFrom(workflow.Reader{Store: s.world.Store, Views: views, Runner: runner})
+	s.check(s.Purchases.Reader.WaitForTail(workflow.WithUnlimitedWait(s.ctx), records.Name)) // until then, it cannot be read
 	return &s.Purchases.Reader
 }
 
