@@ -64,6 +64,9 @@ func (v *visit) elsewhereRows(all []types.PaidElsewhere) (rows []elsewhereRow) {
 			reason = v.reason(e.Reason)
 		}
 		facts := v.say("paid_elsewhere.facts", "money", money, "note", e.Note, "reason", reason, "day", day, "who", v.who(e.RecordedBy))
+		if e.AboveTotal {
+			facts += " · " + v.say("warn.elsewhere.over")
+		}
 		rows = append(rows, elsewhereRow{e.Number, facts})
 	}
 	return rows

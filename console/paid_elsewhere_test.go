@@ -123,6 +123,21 @@ func TestPaidElsewhereForm(t *testing.T) {
 	}
 }
 
+func TestRecordAboveTheTotalShowsItsWarning(t *testing.T) {
+	t.Parallel()
+	s, warning := newPanelSite(t, deskOrigin), english("warn.elsewhere.over")
+	amy, panel := s.session(apitest.Agent), s.frame(credentialFor(s.link("o1")))
+	record := func(amount string) shown {
+		return amy.pressOn(amy.get(elsewherePath+"?order=o1"), "record", "amount", amount)
+	}
+	plain := record("8")
+	plain.has(t, "¥8.00")
+	plain.lacks(t, warning)
+	record("8000").has(t, warning)
+	panel.get(Root+"/pay?order=o1").has(t, warning)
+	s.session(apitest.Owner).get(elsewherePath+"?order=o1").has(t, warning, `value="withdraw"`)
+}
+
 func TestUploadPastPayouts(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)

@@ -22,6 +22,7 @@ type PaidElsewhere struct {
 	Note       string     `json:"note,omitempty" doc:"Where it was paid"`
 	RecordedBy string     `json:"recorded_by" example:"agent/amy"`
 	RecordedAt time.Time  `json:"recorded_at"`
+	AboveTotal bool       `json:"above_total,omitempty" doc:"Whether the amount exceeds the order's total, which may be a typo"`
 }
 
 // PaidElsewhereWithdrawal names a record to take back.

@@ -7318,6 +7318,9 @@ components:
     PaidElsewhere:
       additionalProperties: false
       properties:
+        above_total:
+          description: Whether the amount exceeds the order's total, which may be a typo
+          type: boolean
         external:
           type: string
         money:

@@ -47,7 +47,7 @@ type recordInput struct {
 }
 
 func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *recordInput) (*route.Written[types.Changed], error) {
-	cost, facts, err := s.Purchases.CostOfTyped(ctx, c.Merchant, in.Order)
+	cost, _, err := s.Purchases.CostOfTyped(ctx, c.Merchant, in.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -56,15 +56,10 @@ func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *r
 		return nil, err
 	}
 	out, err := s.Change(ctx, c, in.Key, command)
-	if err == nil && exceedsTotal(command.Money, facts) {
+	if err == nil && cost.ExceedsTotal(command.Money.Minor) {
 		out.Body.Warnings = append(out.Body.Warnings, types.WarningRecordExceedsTotal)
 	}
 	return out, err
-}
-
-// exceedsTotal is no reason to refuse a record: the money may really have been paid.
-func exceedsTotal(paid domain.Money, order *domain.OrderFacts) bool {
-	return order != nil && paid.Minor > order.Total.Minor
 }
 
 func recordOf(cost *purchase.Cost, q *types.PaidElsewhereRequest) (c domain.RecordPaidElsewhere, err error) {
@@ -148,7 +143,7 @@ func (s *Handlers) requestsOf(ctx context.Context, c *route.Call, batch *types.P
 
 // commandOf also notes in the result what it finds out about the row's order.
 func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.PaidElsewhereRow, withdraw bool, result *types.PaidElsewhereResult) (domain.Command, error) {
-	cost, facts, err := s.Purchases.CostOfTyped(ctx, merchant, row.OrderNo)
+	cost, _, err := s.Purchases.CostOfTyped(ctx, merchant, row.OrderNo)
 	if err != nil {
 		return nil, err
 	}
@@ -158,7 +153,7 @@ func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.Pa
 	}
 	command, err := recordOf(&cost, &row.PaidElsewhereRequest)
 	result.Similar = cost.Resembles(command.Money.Minor, command.PaidAt)
-	result.AboveTotal = exceedsTotal(command.Money, facts)
+	result.AboveTotal = cost.ExceedsTotal(command.Money.Minor)
 	return command, err
 }
 

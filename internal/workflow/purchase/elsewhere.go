@@ -36,11 +36,15 @@ func (c *Cost) PaidElsewhere() (all []types.PaidElsewhere) {
 		all = append(all, types.PaidElsewhere{
 			Number: record.Payout, OrderNo: record.OrderNo, Money: *workflow.WireMoney(domain.Money{Minor: record.Amount, Currency: c.Currency}),
 			Reason: record.Reason, External: e.External, PaidAt: workflow.OptionalTime(e.PaidAt), Note: e.Note,
-			RecordedBy: e.By.String(), RecordedAt: e.RecordedAt,
+			RecordedBy: e.By.String(), RecordedAt: e.RecordedAt, AboveTotal: c.ExceedsTotal(record.Amount),
 		})
 	}
 	return all
 }
+
+// ExceedsTotal reports whether an amount is more than the customer is known to have paid. That suggests a typo,
+// but is no reason to refuse a record: the money may really have been paid.
+func (c *Cost) ExceedsTotal(minor int64) bool { return c.Paid > 0 && minor > c.Paid }
 
 // OrderOfRecord returns the number under which the purchase has a record, so that it counts once, or else its
 // main number.

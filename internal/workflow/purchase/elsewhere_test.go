@@ -38,6 +38,22 @@ func TestCompensationResemblesWhatIsCounted(t *testing.T) {
 	}
 }
 
+func TestRecordAboveAKnownTotalIsMarked(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		total int64
+		want  bool
+	}{
+		"a smaller total":  {29, true},
+		"an equal total":   {30, false},
+		"an unknown total": {0, false},
+	} {
+		cost := costWithRecords()
+		cost.Currency, cost.Paid = "CNY", c.total
+		expect(t, name, cost.PaidElsewhere()[0].AboveTotal, c.want)
+	}
+}
+
 func TestRecordStaysUnderItsOrder(t *testing.T) {
 	t.Parallel()
 	cost := costWithRecords()
