@@ -109,7 +109,7 @@ func Address(text string) (string, error) {
 	u, err := url.Parse(strings.TrimSpace(text))
 	switch {
 	case err != nil || u.Host == "": // the error would repeat what was typed, which may hold a secret
-		return "", errors.New("invalid URL: expected one such as https://bank.example/api")
+		return "", errors.New("invalid URL: expected one such as https://api.example.com")
 	case u.User != nil:
 		return "", errors.New("the URL must not contain a user name or password")
 	case u.RawQuery != "" || u.Fragment != "":

@@ -146,3 +146,15 @@ func TestProviderResponses(t *testing.T) {
 		t.Errorf("in another region: %v", err)
 	}
 }
+
+func TestEndpointErrorSuggestsAValidEndpoint(t *testing.T) {
+	t.Parallel()
+	err := bucket.CheckAddress("s3://backups?endpoint=s3.example")
+	if err == nil {
+		t.Fatal("an endpoint without a scheme is accepted")
+	}
+	_, example, found := strings.Cut(err.Error(), "such as ")
+	if refusal := bucket.CheckAddress("s3://backups?endpoint=" + example); !found || refusal != nil {
+		t.Errorf("following %q gives %v", err, refusal)
+	}
+}
