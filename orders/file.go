@@ -102,8 +102,10 @@ func (f *sqliteTable) ready() (err error) {
 	if err != nil {
 		return err
 	}
-	f.find, err = f.db.Prepare(`SELECT * FROM orders
-		WHERE order_no = ? AND merchant IN ('', ?) ORDER BY merchant DESC LIMIT 1`)
+	// For merchant IN ('', ?), SQLite would build a temporary table on every lookup.
+	f.find, err = f.db.Prepare(`SELECT * FROM orders WHERE order_no = ?1 AND merchant = ?2
+		UNION ALL SELECT * FROM orders WHERE order_no = ?1 AND merchant = ''
+		ORDER BY merchant DESC LIMIT 1`)
 	return err
 }
 
