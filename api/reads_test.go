@@ -2,13 +2,17 @@ package api
 
 import (
 	"bytes"
+	"net/http"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/projections/records"
@@ -84,6 +88,27 @@ func TestExportWaitsForItsView(t *testing.T) {
 	}
 	w.want(w.at(rebuilding, asOwner, "POST", exportsOfM1+"?min_position=0", `{"what":"payouts"}`), 202, nil)
 	w.want(w.at(rebuilding, asOwner, "POST", exportsOfM1, `{"what":"events"}`), 202, nil)
+}
+
+// A view that is behind may not know yet that an order's payout has come back.
+func TestBatchPreviewOfACompensatedOrderWaitsForItsView(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	w.order("new")
+	w.process(domain.RecordReturned{Payout: w.paid("returned"), Code: "account_closed"}, "return")
+	behind := w.stuckServer(t, 1000)
+	t.Cleanup(func() { behind.Close() })
+	impatient := http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+		behind.ServeHTTP(out, r.WithContext(workflow.WithWaitLimit(r.Context(), time.Millisecond)))
+	})
+	for order, want := range map[string]string{"returned": "VIEW_BEHIND", "new": "AWAITING_SMS"} {
+		row := `{"order_no":"` + order + `","money":{"amount":"3.21","currency":"CNY"},"reason":"quality"}`
+		got := w.at(impatient, asOwner, "POST", m1+"/payouts:batch?dry_run=true", row, "Content-Type", "application/x-ndjson")
+		if !bytes.Contains(got.body, []byte(want)) {
+			t.Errorf("order %s: %s, want %s", order, got.body, want)
+		}
+	}
 }
 
 func TestNewPayoutIsReadWithoutTheView(t *testing.T) {

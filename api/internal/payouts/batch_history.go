@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections/records"
 )
 
 // orderHistories is what the orders of a dry run have had already. It is zero for a real batch.
@@ -27,8 +28,22 @@ func (s *Handlers) findHistories(ctx context.Context, c *route.Call, results []l
 	if err != nil {
 		return h, err
 	}
+	if h.hasUsedOrder() { // only such an order can have an unpaid payout, so other batches need not wait
+		if err := s.WaitForTail(ctx, records.Name); err != nil {
+			return h, err
+		}
+	}
 	h.unpaid, err = s.findUnpaid(ctx, c.Merchant)
 	return h, err
+}
+
+func (h orderHistories) hasUsedOrder() bool {
+	for _, cost := range h.costs {
+		if cost.Used {
+			return true
+		}
+	}
+	return false
 }
 
 // acceptedOrder returns the order of an accepted request, or nil.
