@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 // stuckServer is a second server on the world's log, whose view hangs in its first batch.
@@ -37,6 +38,35 @@ func (w *world) stuckServer(t *testing.T, batch int) *Server {
 	t.Cleanup(stop)
 	<-stuck
 	return New(o)
+}
+
+// stalledServer is a second server on the world's log, whose views have the events so far and take no more.
+func (w *world) stalledServer(t *testing.T) *Server {
+	var hangs atomic.Bool
+	o := w.options
+	o.Metrics, o.Exports = nil, ""
+	o.Views = projtest.SQLite(t)(t, projections.Options{Statement: func(string) error {
+		if hangs.Load() {
+			<-t.Context().Done()
+		}
+		return nil
+	}})
+	var stop func()
+	o.Runner, stop = projtest.Start(t, o.Store, o.Views, []*projections.View{records.View(), wallet.View()}, projections.RunnerOptions{})
+	t.Cleanup(stop)
+	views := workflow.Reader{Store: o.Store, Runner: o.Runner}
+	if err := views.WaitForTail(workflow.WithUnlimitedWait(t.Context())); err != nil {
+		t.Fatal(err)
+	}
+	hangs.Store(true)
+	return New(o)
+}
+
+// impatient gives up at once on a view that is behind.
+func impatient(s *Server) http.Handler {
+	return http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+		s.ServeHTTP(out, r.WithContext(workflow.WithWaitLimit(r.Context(), time.Millisecond)))
+	})
 }
 
 // Views that lack a payout must not answer 404, unless the caller chose not to wait.
@@ -99,14 +129,47 @@ func TestBatchPreviewOfACompensatedOrderWaitsForItsView(t *testing.T) {
 	w.process(domain.RecordReturned{Payout: w.paid("returned"), Code: "account_closed"}, "return")
 	behind := w.stuckServer(t, 1000)
 	t.Cleanup(func() { behind.Close() })
-	impatient := http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
-		behind.ServeHTTP(out, r.WithContext(workflow.WithWaitLimit(r.Context(), time.Millisecond)))
-	})
-	for order, want := range map[string]string{"returned": "VIEW_BEHIND", "new": "AWAITING_SMS"} {
-		row := `{"order_no":"` + order + `","money":{"amount":"3.21","currency":"CNY"},"reason":"quality"}`
-		got := w.at(impatient, asOwner, "POST", m1+"/payouts:batch?dry_run=true", row, "Content-Type", "application/x-ndjson")
-		if !bytes.Contains(got.body, []byte(want)) {
-			t.Errorf("order %s: %s, want %s", order, got.body, want)
+	for _, c := range []struct{ order, query, want string }{
+		{"returned", "", "VIEW_BEHIND"},
+		{"returned", "&min_position=0", "AWAITING_SMS"},
+		{"new", "", "AWAITING_SMS"},
+	} {
+		row := `{"order_no":"` + c.order + `","money":{"amount":"3.21","currency":"CNY"},"reason":"quality"}`
+		got := w.at(impatient(behind), asOwner, "POST", m1+"/payouts:batch?dry_run=true"+c.query, row, "Content-Type", "application/x-ndjson")
+		if !bytes.Contains(got.body, []byte(c.want)) {
+			t.Errorf("order %s%s: %s, want %s", c.order, c.query, got.body, c.want)
+		}
+	}
+}
+
+func TestDisputeIsReplayedWithoutWaiting(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	path := m1 + "/payouts/" + w.paid("o1")
+	w.must(asPlatform, "POST", path+"/disputes", types.DisputeOpen{})
+	behind := impatient(w.stalledServer(t))
+	w.paid("o2")
+	w.want(w.at(behind, asOwner, "GET", path+"/replay", ""), 503, nil)
+	w.want(w.at(behind, asOwner, "GET", path+"/replay?min_position=0", ""), 200, nil)
+}
+
+func TestHintOffersNotToWaitOnlyWhereThatHelps(t *testing.T) {
+	t.Parallel()
+	w := unpaidWorld(t)
+	replaced := w.failed("o1")
+	w.replacement(replaced, "o1", "12.30")
+	behind := impatient(w.stalledServer(t))
+	w.paid("o2")
+	for path, want := range map[string]bool{
+		"/payouts": true,
+		"/payouts/" + replaced + "/replay?min_position=0": false, // it waits for the replacement
+		"/statements": false, // it has no such parameter
+	} {
+		var got types.Problem
+		w.want(w.at(behind, asOwner, "GET", m1+path, ""), 503, &got)
+		if got.Code != "VIEW_BEHIND" || strings.Contains(got.Hint, "min_position=0") != want {
+			t.Errorf("%s: %s with the hint %q", path, got.Code, got.Hint)
 		}
 	}
 }
@@ -115,23 +178,7 @@ func TestNewPayoutIsReadWithoutTheView(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.open()
-	var hangs atomic.Bool
-	o := w.options
-	o.Metrics, o.Exports = nil, ""
-	o.Views = projtest.SQLite(t)(t, projections.Options{Statement: func(string) error {
-		if hangs.Load() {
-			<-t.Context().Done()
-		}
-		return nil
-	}})
-	var stop func()
-	o.Runner, stop = projtest.Start(t, o.Store, o.Views, []*projections.View{records.View()}, projections.RunnerOptions{})
-	t.Cleanup(stop)
-	if err := o.Runner.WaitFor(t.Context(), 1); err != nil {
-		t.Fatal(err)
-	}
-	hangs.Store(true)
-	behind := New(o)
+	behind := w.stalledServer(t)
 
 	var asked types.PayoutReceipt
 	w.want(w.send(asOwner, "POST", m1+"/payouts", w.payoutOf("o1", "1.00"), "Idempotency-Key", "k"), 201, &asked)

@@ -26383,6 +26383,15 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
+            format: int64
+            minimum: 0
+            type: integer
         - description: Evaluate each row as if the earlier rows had been applied, without recording anything
           explode: false
           in: query
@@ -26418,6 +26427,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "408":
           $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
         "413":
           $ref: "#/components/responses/RequestEntityTooLarge"
         "415":

@@ -53,9 +53,6 @@ func (s *Handlers) followUpRevisions(ctx context.Context, stream string, record 
 	if !slices.ContainsFunc(own, func(e eventstore.Recorded) bool { return e.Type == disputeOpened }) {
 		return nil, nil
 	}
-	if err := s.WaitForTail(ctx, records.Name); err != nil {
-		return nil, err
-	}
 	var disputed []string
 	for i := range own {
 		disputed = append(disputed, promise.PayoutOf(&own[i]))

@@ -43,19 +43,12 @@ func (s *Handlers) batchRoutes() {
 			Description: "One result per row", Content: map[string]*huma.MediaType{route.NDJSON: {Schema: s.router.Schema(types.BatchRow{})}},
 		}},
 		SkipValidateBody: true,
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		route.Keyed
-		DryRun  bool   `query:"dry_run" doc:"Evaluate each row as if the earlier rows had been applied, without recording anything"`
-		Type    string `header:"Content-Type" hidden:"true"`
-		RawBody []byte
-	},
-	) (*huma.StreamResponse, error) {
+	}, func(ctx context.Context, c *route.Call, in *batchInput) (*huma.StreamResponse, error) {
 		if kind, _, err := mime.ParseMediaType(in.Type); err != nil || kind != route.NDJSON {
 			return nil, route.NewProblem(http.StatusUnsupportedMediaType, "UNSUPPORTED_MEDIA_TYPE", "the body of a batch must be "+route.NDJSON, "send Content-Type: "+route.NDJSON)
 		}
 		b := batches.Get().(*batch)
-		if err := s.batchAnswer(ctx, c, in.Key, in.RawBody, in.DryRun, b); err != nil {
+		if err := s.batchAnswer(ctx, c, in, b); err != nil {
 			return nil, err
 		}
 		return &huma.StreamResponse{Body: func(hc huma.Context) {
@@ -94,6 +87,15 @@ func (s *Handlers) batchRoutes() {
 	})
 }
 
+type batchInput struct {
+	route.OfMerchant
+	route.Keyed
+	query.Fresh        // only a dry run waits for a view
+	DryRun      bool   `query:"dry_run" doc:"Evaluate each row as if the earlier rows had been applied, without recording anything"`
+	Type        string `header:"Content-Type" hidden:"true"`
+	RawBody     []byte
+}
+
 // batch is the memory of one: a megabyte, for the next when it is answered.
 type batch struct {
 	rows     []batchRow
@@ -111,14 +113,15 @@ func (b *batch) recycle() {
 }
 
 // batchAnswer decides all rows of a batch and answers each, a line for a line.
-func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, body []byte, dry bool, b *batch) error {
+func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, in *batchInput, b *batch) error {
+	key, dry := in.Key, in.DryRun
 	if dry && key == "" {
 		key = workflow.DryKey
 	}
 	if key == "" || len(key) > ledger.MaxKeyBytes {
 		return ledger.ErrKeyMissing
 	}
-	body = bytes.TrimRight(body, "\r\n")
+	body := bytes.TrimRight(in.RawBody, "\r\n")
 	n := 1 + bytes.Count(body, []byte("\n"))
 	if n > maxBatchRows {
 		return route.NewProblem(http.StatusRequestEntityTooLarge, "BATCH_TOO_LARGE", "the batch is too large: "+strconv.Itoa(n)+" rows",
@@ -136,7 +139,7 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, b
 		if results, err = s.Ledger.CheckBatch(ctx, c.Merchant, b.requests); err != nil {
 			return err
 		}
-		if orders, err = s.findHistories(ctx, c, results); err != nil {
+		if orders, err = s.findHistories(ctx, c, in.Fresh, results); err != nil {
 			return err
 		}
 	} else {

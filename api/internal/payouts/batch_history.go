@@ -3,6 +3,7 @@ package payouts
 import (
 	"context"
 
+	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -17,7 +18,7 @@ type orderHistories struct {
 	costs  map[string]purchase.Cost
 }
 
-func (s *Handlers) findHistories(ctx context.Context, c *route.Call, results []ledger.Result) (h orderHistories, err error) {
+func (s *Handlers) findHistories(ctx context.Context, c *route.Call, fresh query.Fresh, results []ledger.Result) (h orderHistories, err error) {
 	var accepted []*domain.OrderFacts
 	for i := range results {
 		if facts := acceptedOrder(results[i].Receipt.Events); facts != nil {
@@ -29,7 +30,7 @@ func (s *Handlers) findHistories(ctx context.Context, c *route.Call, results []l
 		return h, err
 	}
 	if h.hasUsedOrder() { // only such an order can have an unpaid payout, so other batches need not wait
-		if err := s.WaitForTail(ctx, records.Name); err != nil {
+		if err := s.Wait(ctx, fresh, records.Name); err != nil {
 			return h, err
 		}
 	}

@@ -42,6 +42,8 @@ type Call struct {
 	Epoch     string // of the positions that the caller sends; "" if it does not say
 	Owned     bool   // the caller has the ledger's folder
 	Remote    string // address of a caller without a token; "" for one on this machine
+
+	maySkipWait bool // min_position=0 is open to the caller, and was not passed
 }
 
 type callKey struct{}

@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/internal/patience"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections"
 )
 
 // Commands issues commands for calls, and turns errors and refusals into problems.
@@ -270,6 +271,9 @@ func (s *Commands) Failed(ctx context.Context, c *Call, err error) *Problem {
 	}
 	err = withCause(ctx, err)
 	p := problemOf(err)
+	if _, waited := errors.AsType[*projections.Lag](err); waited && c.maySkipWait {
+		p.Hint += noWaitHint
+	}
 	if p.RequestID = c.RequestID; c.Owned {
 		frankly(p, err)
 	}

@@ -167,8 +167,8 @@ var faults = []struct {
 	{projections.ErrNoView, http.StatusServiceUnavailable, "VIEW_NOT_READY", "the view is being built; retry later", 5},
 	{projections.ErrNotRunning, http.StatusServiceUnavailable, "VIEW_NOT_READY", "the view is starting; retry later", 5},
 	{projections.ErrRebuilding, http.StatusConflict, "REBUILDING", "wait for the rebuild to finish; the view's rebuilding_at shows its progress", 0},
-	{projections.ErrFull, http.StatusInsufficientStorage, "DISK_FULL", "ask the operator to free disk space; pass min_position=0 to read possibly stale data", 30},
-	{projections.ErrStopped, http.StatusServiceUnavailable, "VIEW_STOPPED", "ask the operator to check the view: amends projections ls; pass min_position=0 to read stale data", 60},
+	{projections.ErrFull, http.StatusInsufficientStorage, "DISK_FULL", "ask the operator to free disk space", 30},
+	{projections.ErrStopped, http.StatusServiceUnavailable, "VIEW_STOPPED", "ask the operator to check the view: amends projections ls", 60},
 	{vault.ErrInvalid, http.StatusBadRequest, "INVALID_REQUEST", "", 0},
 	{context.DeadlineExceeded, http.StatusServiceUnavailable, "TIMEOUT", "retry with the same Idempotency-Key", 1},
 	{context.Canceled, http.StatusServiceUnavailable, "CLOSING", "retry with the same Idempotency-Key", 1},
@@ -193,7 +193,7 @@ func problemOf(err error) *Problem {
 		return BadRequest("body."+invalid.Field, invalid.Why)
 	}
 	if lag, ok := errors.AsType[*projections.Lag](err); ok && !errors.Is(err, projections.ErrStopped) && !errors.Is(err, projections.ErrFull) {
-		p := NewProblem(http.StatusServiceUnavailable, "VIEW_BEHIND", lag.Error(), "retry, or pass min_position=0 to read possibly stale data").Retry(1)
+		p := NewProblem(http.StatusServiceUnavailable, "VIEW_BEHIND", lag.Error(), "retry later").Retry(1)
 		p.Lag = &types.Lag{View: lag.View, Position: int64(lag.Position), Wanted: int64(lag.Wanted)}
 		return p
 	}

@@ -155,6 +155,7 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 		}
 		defer c.Leave()
 		c.Epoch = hc.Header(epochs.Header)
+		c.maySkipWait = takesMinPosition(hc.Operation()) && hc.Query(minPosition) != "0"
 		called := context.WithValue(hc.Context(), callKey{}, c)
 		next(huma.WithContext(hc, readfloor.With(called)))
 	})
