@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strconv"
 	"sync/atomic"
 
 	"github.com/amends-ledger/amends/domain"
@@ -98,11 +99,14 @@ func (f *sqliteTable) ready() (err error) {
 	}
 	f.some.Store(some)
 	f.numbered.Store(numbered)
-	f.list, err = f.db.Prepare(`SELECT DISTINCT order_no FROM order_numbers WHERE number = ? AND merchant IN ('', ?) ORDER BY order_no LIMIT ?`)
+	// On every lookup, SQLite would build a temporary table for merchant IN ('', ?), and compile
+	// the statement again for LIMIT ?.
+	f.list, err = f.db.Prepare(`SELECT order_no FROM order_numbers WHERE number = ?1 AND merchant = ?2
+		UNION SELECT order_no FROM order_numbers WHERE number = ?1 AND merchant = ''
+		ORDER BY order_no LIMIT ` + strconv.Itoa(maxListing))
 	if err != nil {
 		return err
 	}
-	// For merchant IN ('', ?), SQLite would build a temporary table on every lookup.
 	f.find, err = f.db.Prepare(`SELECT * FROM orders WHERE order_no = ?1 AND merchant = ?2
 		UNION ALL SELECT * FROM orders WHERE order_no = ?1 AND merchant = ''
 		ORDER BY merchant DESC LIMIT 1`)

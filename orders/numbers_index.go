@@ -69,7 +69,7 @@ func (f *sqliteTable) listing(ctx context.Context, merchant, key string) (all []
 	if !f.numbered.Load() {
 		return nil, nil
 	}
-	rows, err := f.list.QueryContext(ctx, key, merchant, maxListing)
+	rows, err := f.list.QueryContext(ctx, key, merchant)
 	if err != nil {
 		return nil, err
 	}
