@@ -143,3 +143,32 @@ func TestAuthorityHasAHistory(t *testing.T) {
 		t.Errorf("the changes are %+v", got)
 	}
 }
+
+func TestReplayTellsOfAnArrivalAfterAll(t *testing.T) {
+	t.Parallel()
+	w := signingWorld(t)
+	no := w.paid("o1")
+	path := m1 + "/payouts/" + no
+	w.must(asPlatform, "POST", path+"/disputes", types.DisputeOpen{Kind: "wrong_payee"})
+	w.must(asPlatform, "POST", path+"/disputes/-:resolve", types.DisputeResolve{Outcome: "upheld", Reason: "another card"})
+	want := func(arrived bool) {
+		t.Helper()
+		p := w.payout(no)
+		if p.Misdirected == arrived || (p.UnpaidSince == nil) != arrived || (p.Promise.Standing == "paid") != arrived {
+			t.Errorf("arrived %t: the payout is %+v", arrived, p)
+		}
+		_, text := w.conclusionOf(no)
+		for phrase, ifArrived := range map[string]bool{"received none": false, "somebody else": false, "it was her card": true} {
+			if strings.Contains(text, phrase) != (arrived == ifArrived) {
+				t.Errorf("arrived %t, %q:\n%s", arrived, phrase, text)
+			}
+		}
+		w.evidence(asAuditor, "GET", no, "", nil)
+	}
+	want(false)
+	w.must(asPlatform, "POST", path+":resolve", types.Outcome{Outcome: "arrived", Evidence: "it was her card"})
+	want(true)
+	if _, story := w.replayOf(asAuditor, no); story.Form != replay.FormPurchase {
+		t.Errorf("the story has form %d, which earlier releases would tell differently", story.Form)
+	}
+}

@@ -176,6 +176,22 @@ func (b *book) closeUnpaid(c *Checker, s *step, v domain.UnpaidClosed) {
 	}
 }
 
+// takeArrival checks that the payout had not reached its customer, and that a person gave evidence.
+func (b *book) takeArrival(c *Checker, s *step, v domain.UnpaidClosed) {
+	m := b.member(c, s, v.Payout)
+	switch {
+	case m.state != "" && !m.missed:
+		s.fail(I3, "payout %s is recorded as arrived, but no case had found that it did not", v.Payout)
+	case v.Why == "":
+		s.fail(I3, "payout %s is recorded as arrived without evidence", v.Payout)
+	}
+	m.set(domain.Paid, false)
+	m.missed = false
+	if m.chain != nil {
+		b.chains.justPaid = append(b.chains.justPaid, m)
+	}
+}
+
 // standsInFor is false if a payout is known neither to pay the customer of another, nor to keep them listed.
 func (m *member) standsInFor(other *member) bool {
 	forgotten := m.all()[0].requestedAt == 0 || other.all()[0].requestedAt == 0

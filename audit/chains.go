@@ -264,7 +264,11 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 			m.miss(true)
 		}
 	case domain.UnpaidClosed:
-		b.closeUnpaid(c, s, v)
+		if v.Arrived {
+			b.takeArrival(c, s, v)
+		} else {
+			b.closeUnpaid(c, s, v)
+		}
 	case domain.BreakOpened:
 		of(v.Payout).noteBreak(v)
 	case domain.BreakClosed:

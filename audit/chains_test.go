@@ -73,6 +73,25 @@ func (w *tale) closeUnpaid(no, more string) {
 	w.say(boss, "UnpaidClosed", `{"payout_no":"`+no+`"`+more+`}`)
 }
 
+// notReceived pays P1, and upholds that it did not arrive.
+func (w *tale) notReceived() {
+	w.paid(boss, "P1", "5.00", promise)
+	w.say(boss, "DisputeOpened", `{"payout_no":"P1","dispute":"P1-D1","kind":"not_received"}`)
+	w.say(boss, "DisputeResolved", `{"payout_no":"P1","dispute":"P1-D1","outcome":"upheld","still_unpaid":true}`)
+}
+
+func (w *tale) arrives(why string) {
+	w.say("platform", "UnpaidClosed", `{"payout_no":"P1","instead_payout_no":"P1","arrived":true,"why":"`+why+`"}`)
+}
+
+func (w *tale) arrivesAfterItsReplacement() {
+	w.notReceived()
+	w.replace("P1", "P2", promise)
+	w.submit("P2", "5.00")
+	w.outcome("PayoutPaid", "P2", "5.00", "")
+	w.arrives("a call")
+}
+
 // paidTwice pays the replacement P2, and then the failed P1.
 func (w *tale) paidTwice() {
 	w.failed("P1", promise)
@@ -111,6 +130,15 @@ func TestChainsAreAllowed(t *testing.T) {
 			w.outcome("PayoutReturned", "P1", "5.00", "")
 			w.replace("P1", "P2", promise)
 			w.submit("P2", "5.00")
+		},
+		"the money turns up": func(w *tale) {
+			w.notReceived()
+			w.arrives("a call")
+		},
+		"the money turns up after its replacement": func(w *tale) {
+			w.arrivesAfterItsReplacement()
+			w.breakBetween("P1", "P2")
+			w.oneCommand(2)
 		},
 		"as old as its original": func(w *tale) {
 			w.failed("P1", promise)
@@ -191,6 +219,14 @@ func TestForgedChainsAreFound(t *testing.T) {
 		tell      func(*tale)
 	}{
 		{audit.I3, "P9 was never requested", func(w *tale) { w.replace("P9", "P2", promise) }},
+		{audit.I3, "no case had found", func(w *tale) { w.paid(boss, "P1", "5.00", promise); w.arrives("a call") }},
+		{audit.I3, "without evidence", func(w *tale) { w.notReceived(); w.arrives("") }},
+		{audit.I3, "no break names them", (*tale).arrivesAfterItsReplacement},
+		{audit.I3, "is requested while payout P1 of its chain is paid", func(w *tale) {
+			w.notReceived()
+			w.arrives("a call")
+			w.replace("P1", "P2", promise)
+		}},
 		{audit.I3, "of another order", func(w *tale) { w.failed("P1", customer); w.replace("P1", "P2", promise) }},
 		{audit.I3, "requested while payout P1 of its chain is paid", func(w *tale) { w.paid(boss, "P1", "5.00", promise); w.replace("P1", "P2", promise) }},
 		{audit.I3, "requested while payout P2 of its chain is waiting", func(w *tale) {

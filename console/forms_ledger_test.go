@@ -98,6 +98,12 @@ var ledgerStates = []ledgerState{
 		s.must(s.owner().Contest(s.t.Context(), no, types.DisputeOpen{Kind: domain.DisputeUnderpaid}))
 		s.must(s.owner().ResolveDispute(s.t.Context(), no, domain.DisputeID(no, 1), types.DisputeResolve{Outcome: domain.DisputeUpheld}))
 	}},
+	{"not received", func(s *formSite) {
+		s.openShop()
+		no := s.request("2.00", "PAID")
+		s.must(s.owner().Contest(s.t.Context(), no, types.DisputeOpen{Kind: domain.DisputeNotReceived}))
+		s.must(s.owner().ResolveDispute(s.t.Context(), no, domain.DisputeID(no, 1), types.DisputeResolve{Outcome: domain.DisputeUpheld}))
+	}},
 	{"order used up", func(s *formSite) {
 		s.openShop()
 		s.must(nil, s.platform().PutOrder(s.t.Context(), "o1", types.OrderFacts{Customer: "buyer-o1", Total: apitest.CNY("2.00")}))

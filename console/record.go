@@ -22,7 +22,7 @@ var recordPage = page{
 	actions: []string{
 		"confirm", "resend", "cancel", "approve", "reject", "show", "revoke", "reissue",
 		"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal", "close_unpaid",
-		"not_returned", "paid_back", "not_received", "wrong_payee", "informed",
+		"not_returned", "arrived", "paid_back", "not_received", "wrong_payee", "informed",
 	},
 	forwarded: "ask",
 	get:       showRecord,
@@ -245,6 +245,9 @@ func (r *recordView) OpensActions() bool {
 	disputing := r.Opening != nil && r.Opening.Why != ""
 	return unresolved || disputing || r.PhotosFailed
 }
+
+// MayHaveArrived reports whether a case has found that the money went astray, and none of it is back.
+func (r *recordView) MayHaveArrived() bool { return r.Misdirected && r.Recovered == nil }
 
 // Repayers are the answers to who sent money back.
 func (*recordView) Repayers() []string { return domain.Repayers() }

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 )
 
 func TestMoneyPaidBackIsRecordedInOneStep(t *testing.T) {
@@ -26,6 +28,24 @@ func TestReturnIsTakenBackOnItsPage(t *testing.T) {
 	admin.confirmed(admin.act(payoutAddress(no), "returned", "evidence", "a letter"))
 	admin.confirmed(admin.act(payoutAddress(no), "not_returned", "evidence", "it was about another payout"))
 	if p, err := s.As(apitest.Owner).Merchant("m1").Payout(t.Context(), no); err != nil || p.Status != "PAID" || p.UnpaidSince != nil {
+		t.Errorf("%+v, %v", p, err)
+	}
+}
+
+func TestArrivalIsRecordedOnItsPage(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	no, admin, platform := s.pay("o1", "12.30"), s.as(apitest.Platform), s.As(apitest.Platform).Merchant("m1")
+	const button = `value="arrived"`
+	admin.get(payoutAddress(no)).lacks(t, button)
+	if _, err := platform.Contest(t.Context(), no, types.DisputeOpen{Kind: domain.DisputeNotReceived}); err != nil {
+		t.Fatal(err)
+	}
+	admin.confirmed(admin.act(caseAddress(domain.DisputeID(no, 1)), answerUphold, "reason", "not on her statement"))
+	admin.get(payoutAddress(no)).has(t, button)
+	admin.confirmed(admin.act(payoutAddress(no), "arrived", "evidence", "she found it")).lacks(t, button)
+	admin.get(payoutAddress(no)).has(t, "she found it")
+	if p, err := platform.Payout(t.Context(), no); err != nil || p.Misdirected || p.UnpaidSince != nil {
 		t.Errorf("%+v, %v", p, err)
 	}
 }

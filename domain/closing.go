@@ -67,6 +67,9 @@ type UnpaidClosed struct {
 	Instead string `json:"instead_payout_no,omitempty"`
 	// Kept is set if an earlier closing of the promise still stands, which has the reason.
 	Kept bool `json:"kept,omitempty"`
+	// Arrived is set if a person has taken back a case's finding that the payout did not reach its customer.
+	// Instead is then the payout itself, and Why the evidence. The customer need not have been listed.
+	Arrived bool `json:"arrived,omitempty"`
 }
 
 func (CloseUnpaid) spec() spec { return spec{name: "CloseUnpaid", kind: ordinary} }
@@ -161,6 +164,9 @@ func (e UnpaidClosed) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
 	if e.Instead == "" && !e.Kept {
 		m.noteClosing(p)
+	}
+	if e.Arrived {
+		m.noteArrival(p)
 	}
 	p.mirrorClosing(e)
 	m.noteUnpaid(p, e, meta.EffectiveAt)

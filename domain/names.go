@@ -184,6 +184,7 @@ var commandTypes = byName(
 	command[DecideReconciliation](),
 	command[WithdrawStatement](),
 	command[ReverseReturn](),
+	command[RecordArrival](),
 	command[VoidPayout](),
 	command[ReverseAdjustment](),
 	command[RecordRecovery](),

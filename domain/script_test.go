@@ -82,7 +82,7 @@ func defaultActor(c Command) Actor {
 	case RegisterMerchant, UpdateMerchantProfile, InviteMerchant, SuspendMerchant, ReinstateMerchant, PublishPolicy, GoLive,
 		StartRecovery, EndRecovery, OpenUnassignedBreak, CloseUnassignedBreak, AssignLostPayout, BookLostPayout,
 		CreditWallet, DebitWallet, ReverseTopUp, AdjustWallet, RecordArrears, ClearArrears, ObserveRefund, CorrectRefund, CheckRefunded, RecordPaidElsewhere, WithdrawPaidElsewhere, SetOrderUploads, ImportStatement, CloseBreak,
-		WithdrawStatement, ReverseReturn, ReverseAdjustment, RecordRecovery:
+		WithdrawStatement, ReverseReturn, RecordArrival, ReverseAdjustment, RecordRecovery:
 		return byPlatform
 	case SubmitPayout, RecordPaid, RecordFailed, RecordUnknown, RecordRefused, RetryTransfer, RecordPayeeAsked, RecordMismatch, RecordReturned:
 		return byProcessor

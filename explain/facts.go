@@ -46,6 +46,9 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		if e.Instead == e.Payout && e.Instead != "" {
 			f.Reference, f.Outcome = "", "arrived"
 		}
+		if e.Arrived {
+			f.Outcome = "recorded"
+		}
 	case domain.DeliveryChanged:
 		f.Money, f.Outcome = e.Money, string(e.Delivery)
 	case domain.PayoutReminded:

@@ -135,7 +135,7 @@ func TestStepsGolden(t *testing.T) {
 		case "UnpaidClosed":
 			f.Reference, f.Outcome = "", ""
 			show(f)
-			for _, f.Outcome = range []string{"kept", "arrived"} {
+			for _, f.Outcome = range []string{"kept", "arrived", "recorded"} {
 				show(f)
 			}
 		case "DeliveryChanged":

@@ -218,6 +218,7 @@ var inDocs = filepath.Join("..", "..", "docs", "reference", "commands.md")
 // without are commands that no operation gives, and why.
 var without = map[string]string{
 	"ReverseReturn":     "resolve-payout, with the outcome not_returned",
+	"RecordArrival":     "resolve-payout, with the outcome arrived",
 	"VoidPayout":        "going live and void-tests give it",
 	"ReverseAdjustment": "adjust-wallet, with reverse",
 	"WithdrawStatement": "decide-reconciliation, for each statement of a withdrawn file",

@@ -101,7 +101,7 @@ type BreakClose struct {
 
 // Outcome tells what became of a payout whose rail has not told.
 type Outcome struct {
-	Outcome  string `json:"outcome" enum:"paid,failed,returned,not_returned" doc:"not_returned takes back a return, so that the payout is paid again"`
+	Outcome  string `json:"outcome" enum:"paid,failed,returned,not_returned,arrived" doc:"not_returned takes back a return, so that the payout is paid again. arrived takes back a dispute's finding that a paid payout did not reach its customer"`
 	Evidence string `json:"evidence" doc:"Supporting evidence, such as a letter, ticket or bank statement line" minLength:"1" maxLength:"512" example:"letter of the bank, 2026-03-09"`
 	Code     string `json:"code,omitempty" doc:"The rail's code for a failure or return. Defaults to BY_HAND" maxLength:"128"`
 	RailID   string `json:"rail_id,omitempty" doc:"The rail's transaction ID for a payment or return" maxLength:"128"`

@@ -50,6 +50,9 @@ func (c *Conclusion) noteChain(e domain.Event, step *Step, closing *Act) {
 	case domain.UnpaidClosed:
 		if e.Instead != "" && e.Instead == e.Payout { // it did arrive
 			c.Instead = ""
+			if e.Arrived {
+				c.Closed = nil
+			}
 			return
 		}
 		c.Instead = e.Instead

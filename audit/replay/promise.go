@@ -45,6 +45,11 @@ func callsMistake(rec eventstore.Recorded) bool {
 	return rec.Type == replacedType && json.Unmarshal(rec.Data, &e) == nil && e.Mistake
 }
 
+func recordsArrival(rec eventstore.Recorded) bool {
+	var e domain.UnpaidClosed
+	return rec.Type == closedType && json.Unmarshal(rec.Data, &e) == nil && e.Arrived
+}
+
 // AddPromise derives the story's promise from the events of all its payouts, in order. They need no
 // opening state, and may have gaps. A refused request has no promise.
 func (s *Story) AddPromise(events []eventstore.Recorded) error {
@@ -60,7 +65,7 @@ func (s *Story) AddPromise(events []eventstore.Recorded) error {
 	if summary.Due.Minor > 0 || slices.ContainsFunc(events, settles) {
 		s.Form = max(s.Form, FormCorrection)
 	}
-	if slices.ContainsFunc(events, callsMistake) {
+	if slices.ContainsFunc(events, callsMistake) || slices.ContainsFunc(events, recordsArrival) {
 		s.Form = FormPurchase
 	}
 	for i := range events {

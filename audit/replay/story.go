@@ -37,8 +37,8 @@ const FormPromise = 7
 // or an SMS exemption for typed accounts.
 const FormCorrection = 8
 
-// FormPurchase is the form of a story with a payout that was voided or called a mistake, a record of what was paid
-// elsewhere, follow-ups or rests, or a policy with typed_orders or supervisor_approval_max.
+// FormPurchase is the form of a story with a payout that was voided, called a mistake or recorded as arrived, a record
+// of what was paid elsewhere, follow-ups or rests, or a policy with typed_orders or supervisor_approval_max.
 const FormPurchase = 9
 
 // Story is what happened to a payout, or to a request that was refused. Amounts are

@@ -51,7 +51,7 @@ func (c *concluder) conclusion() (all facts) {
 	for _, proof := range c.proofs() {
 		all.add(c.of("proof"), proof)
 	}
-	all.add(c.of("proof"), c.misdirection())
+	all.add(c.of("proof"), c.arrival())
 	all = append(all, c.closings()...)
 	all = append(all, c.breaks()...)
 	if !c.ForCustomer {

@@ -91,7 +91,12 @@ type upheldCase struct {
 	restOwed                   bool
 }
 
-// upheldCases returns those of all payouts of the promise, in the order of their decisions.
+func (k upheldCase) isAboutArrival() bool {
+	return k.kind == domain.DisputeNotReceived || k.kind == domain.DisputeWrongPayee
+}
+
+// upheldCases returns those of all payouts of the promise, in the order of their decisions. It omits the
+// findings that a recorded arrival has taken back.
 func upheldCases(s *replay.Story) (all []upheldCase) {
 	kinds := map[string]string{}
 	for _, step := range stepsOfPromise(s) {
@@ -106,6 +111,8 @@ func upheldCases(s *replay.Story) (all []upheldCase) {
 			if complained && e.Outcome == domain.DisputeUpheld {
 				all = append(all, upheldCase{e.Dispute, cmp.Or(step.payout.No, s.Payout), cmp.Or(kind, domain.DisputeOther), e.FollowUp, e.RestPaid, e.RestOwed})
 			}
+		case domain.UnpaidClosed:
+			all = slices.DeleteFunc(all, func(k upheldCase) bool { return e.Arrived && k.payout == e.Payout && k.isAboutArrival() })
 		case domain.DisputeSettled:
 			if i := slices.IndexFunc(all, func(k upheldCase) bool { return k.id == e.Dispute }); i >= 0 {
 				k := &all[i]
@@ -129,16 +136,23 @@ func (c *concluder) promiseOmits(k upheldCase) bool {
 	return k.kind != domain.DisputeOther && slices.ContainsFunc(c.Promise.Payouts, stillReceived)
 }
 
-// misdirection gives the ground on which a payout without a case of its own did not reach the customer, or "".
-func (c *concluder) misdirection() string {
+// arrival gives the ground on which a payout without a case of its own did not reach the customer, or
+// on which a payout did after all, or "".
+func (c *concluder) arrival() (ground string) {
 	for _, s := range c.story.Steps {
-		e, _ := domain.Decode(s.Type, s.Version, s.Said) // nil for an event of a later release
-		changed, _ := e.(domain.DeliveryChanged)
-		if changed.Delivery == domain.DeliveryMisdirected {
-			return c.Say("step.DeliveryChanged.misdirected") + " · " + c.time(s.EffectiveAt)
+		event, _ := domain.Decode(s.Type, s.Version, s.Said) // nil for an event of a later release
+		changed, _ := event.(domain.DeliveryChanged)
+		closed, _ := event.(domain.UnpaidClosed)
+		switch {
+		case changed.Delivery == domain.DeliveryMisdirected:
+			ground = c.Say("step.DeliveryChanged.misdirected") + " · " + c.time(s.EffectiveAt)
+		case closed.Arrived && c.ForCustomer: // the staff and their evidence are internal
+			ground = c.Say("step.UnpaidClosed.arrived") + " · " + c.time(s.EffectiveAt)
+		case closed.Arrived:
+			ground = c.Say("step.UnpaidClosed.arrived") + " · " + c.act(&replay.Act{By: s.By, Via: s.Via, Person: s.Person, At: s.EffectiveAt, Why: closed.Why})
 		}
 	}
-	return ""
+	return ground
 }
 
 // payouts lists the payouts of the promise and its follow-ups, if there are several.

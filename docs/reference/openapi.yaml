@@ -7235,12 +7235,13 @@ components:
           minLength: 1
           type: string
         outcome:
-          description: not_returned takes back a return, so that the payout is paid again
+          description: not_returned takes back a return, so that the payout is paid again. arrived takes back a dispute's finding that a paid payout did not reach its customer
           enum:
             - paid
             - failed
             - returned
             - not_returned
+            - arrived
           type: string
         rail_id:
           description: The rail's transaction ID for a payment or return
@@ -15553,6 +15554,8 @@ components:
     UnpaidClosedData:
       additionalProperties: true
       properties:
+        arrived:
+          type: boolean
         instead_payout_no:
           type: string
         kept:

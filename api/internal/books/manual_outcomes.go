@@ -18,6 +18,8 @@ import (
 const (
 	// notReturned is the outcome that takes back a return.
 	notReturned = "not_returned"
+	// arrived is the outcome that takes back a case's finding that the customer lacks the money.
+	arrived = "arrived"
 	// byHandCode is the code of a failure that somebody recorded without one.
 	byHandCode = "BY_HAND"
 	// providerTimeout limits the calls to the provider for one manual outcome: a person is waiting.
@@ -34,6 +36,9 @@ func (s *Handlers) resolvePayout(ctx context.Context, c *route.Call, in *route.P
 	no, b := strings.ToUpper(in.Payout), in.Body
 	if b.BankDate != "" && b.Outcome != domain.LineReturned {
 		return nil, route.BadRequest("body.bank_date", "applies only to the outcome returned")
+	}
+	if b.Outcome == arrived { // the provider has said all along that it is paid
+		return s.Commit(ctx, c, http.StatusOK, in.Key, domain.RecordArrival{Payout: no, Evidence: b.Evidence})
 	}
 	if b.Outcome == notReturned {
 		provider, err := s.askAboutEnded(ctx, c, no, domain.Returned)

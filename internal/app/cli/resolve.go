@@ -20,13 +20,14 @@ const byHandCode = "BY_HAND"
 func (a *app) payoutsResolve() *cobra.Command {
 	var evidence, code, railID, bankDate string
 	cmd := &cobra.Command{
-		Use: "resolve PAYOUT paid|failed|returned|not_returned", Short: "Record a payout's outcome manually", Args: cobra.ExactArgs(2),
+		Use: "resolve PAYOUT paid|failed|returned|not_returned|arrived", Short: "Record a payout's outcome manually", Args: cobra.ExactArgs(2),
 		Long: "Record a payout's outcome with its evidence: paid, failed, or returned if the money went out and came back.\n" +
 			"The provider is queried first, and an outcome that it disproves is refused. Failed cancels a transfer that\n" +
 			"the customer could still confirm, and returns the money to the wallet. Paid after failed, cancelled or\n" +
 			"expired debits the wallet again and opens a break; failed after paid is refused. Paid for a number that\n" +
 			"only an open break knows books the payment as a payout that a restore lost.\n" +
 			"not_returned takes back a return that never happened, so that the payout counts as paid; no money is sent.\n" +
+			"arrived takes back a dispute's finding that a paid payout did not reach its customer.\n" +
 			"A statement resolves many payouts at once: amends statement import.",
 	}
 	f := cmd.Flags()
@@ -42,9 +43,10 @@ func (a *app) payoutsResolve() *cobra.Command {
 		told := types.Outcome{Outcome: strings.ToLower(args[1]), RailID: railID, Code: code, Evidence: evidence, BankDate: bankDate}
 		commands := map[string]domain.Command{
 			"paid": domain.RecordPaid{}, "failed": domain.RecordFailed{}, "returned": domain.RecordReturned{}, "not_returned": domain.ReverseReturn{},
+			"arrived": domain.RecordArrival{},
 		}
 		if commands[told.Outcome] == nil {
-			return problem.Usage("invalid outcome %q: use paid, failed, returned or not_returned", args[1])
+			return problem.Usage("invalid outcome %q: use paid, failed, returned, not_returned or arrived", args[1])
 		}
 		resolve := nobodys(call.OfPayout(commands[told.Outcome], args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
 			return call.Receipt(m.ResolvePayout(ctx, no, told, o...))

@@ -26,7 +26,7 @@ func (m *Node) awaitBackup(ctx context.Context, c domain.Command) error {
 // settlesCustomer reports whether a person can take a customer off the unpaid list with the command.
 func settlesCustomer(c domain.Command) bool {
 	switch c := c.(type) {
-	case domain.CloseUnpaid, domain.ReverseReturn, domain.WithdrawStatement:
+	case domain.CloseUnpaid, domain.ReverseReturn, domain.RecordArrival, domain.WithdrawStatement:
 		return true
 	case domain.RecordPaid:
 		return c.Evidence != ""

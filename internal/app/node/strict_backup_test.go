@@ -19,7 +19,7 @@ func TestStrictBackupHoldsDecisionsThatSettleACustomer(t *testing.T) {
 		strict := backups.Continuous{To: openBucket(t, t.TempDir()), Interval: time.Hour, Keep: time.Hour, Clock: clock.Real{}, Strict: true}
 		_, _, err := m.Uploader(h).Prepare(t.Context(), strict)
 		noError(t, err, publish(m, "one"), m.BackupGate.Close()) // nothing is uploaded
-		for _, c := range []domain.Command{domain.CloseUnpaid{}, domain.ReverseReturn{}, domain.WithdrawStatement{}, domain.RecordPaid{Evidence: "a call"}} {
+		for _, c := range []domain.Command{domain.CloseUnpaid{}, domain.ReverseReturn{}, domain.RecordArrival{}, domain.WithdrawStatement{}, domain.RecordPaid{Evidence: "a call"}} {
 			if err := m.awaitBackup(t.Context(), c); !errors.Is(err, epochs.ErrNotBackedUp) {
 				t.Errorf("%s: %v", domain.CommandName(c), err)
 			}

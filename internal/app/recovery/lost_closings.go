@@ -32,7 +32,7 @@ func (r *run) closeAfterOutcomes(ctx context.Context) error { return r.repeatClo
 func (r *run) repeatClosings(ctx context.Context, afterOutcomes bool) error {
 	for _, e := range r.lost {
 		closed, ok := e.event.(domain.UnpaidClosed)
-		if !ok {
+		if !ok || closed.Arrived {
 			continue
 		}
 		endedAt, ended := r.endedAt[closed.Payout]

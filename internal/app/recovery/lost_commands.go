@@ -101,7 +101,12 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			send = func() (client.Answer[types.Changed], error) {
 				return m.GrantPermissions(ctx, event.Agent, event.Permissions, key, asOwner)
 			}
-		case domain.PayoutCancelled, domain.UnpaidClosed, domain.PayoutReturned: // they have steps of their own
+		case domain.PayoutCancelled, domain.PayoutReturned: // they have steps of their own
+			continue
+		case domain.UnpaidClosed: // so has a closing
+			if event.Arrived {
+				others[domain.CommandName(domain.RecordArrival{})+" of "+e.merchant+", payout "+event.Payout]++
+			}
 			continue
 		case domain.ReturnReversed:
 			others["ReturnReversed of "+e.merchant+", payout "+event.Payout]++

@@ -277,7 +277,8 @@ func (r *run) survived(e exportedEvent) error {
 	case domain.DisputeSettled: // listed, because the rest may count as owed again
 	case domain.FileAttached: // listed, so that somebody attaches the file again
 	case domain.UnpaidClosed: // only a person's decision needs repeating
-		if event.Instead != "" || event.Kept {
+		followsOthers := event.Instead != "" || event.Kept
+		if followsOthers && !event.Arrived {
 			return nil
 		}
 	default:

@@ -284,6 +284,7 @@ var who = []struct {
 		{domain.RecordMismatch{}, "processor platform", ""},
 		{domain.RecordReturned{}, "processor platform", "The platform must provide evidence."},
 		{domain.ReverseReturn{}, "platform", ""},
+		{domain.RecordArrival{}, "platform", ""},
 		{domain.VoidPayout{}, "platform", "The ledger issues it when a merchant goes live."},
 		{domain.ObserveRefund{}, "platform", ""},
 		{domain.CorrectRefund{}, "platform", ""},

@@ -157,6 +157,7 @@ func plausible() map[string]domain.Command {
 		domain.ReverseAdjustment{Category: domain.AdjustLoss, Money: cny(1), Reference: "loss-1"},
 		domain.WithdrawStatement{Statement: "S", Why: "w"},
 		domain.ReverseReturn{Payout: payout("paid"), Evidence: "e"},
+		domain.RecordArrival{Payout: payout("paid"), Evidence: "e"},
 		domain.RecordRecovery{Payout: payout("paid"), Money: cny(1)},
 		domain.RecordArrears{Money: cny(1)},
 		domain.ClearArrears{},

@@ -29,6 +29,16 @@ var complaints = []action{
 	each("repays", common, func(w *world, i int) bool { return w.paidTwice(i) && w.payBack(i, w.left(i), "customer") }),
 }
 
+// arrivals take back a finding that was wrong.
+var arrivals = []action{
+	each("turns-up", common, func(w *world, i int) bool {
+		p := &w.payouts[i]
+		wronglyUpheld := p.writtenOff && w.holds(i)
+		p.writtenOff = false
+		return wronglyUpheld && w.do(platform, domain.RecordArrival{Payout: numbers[i], Evidence: "the customer"})
+	}),
+}
+
 // lookalikes are second promises that a case could be confused with.
 var lookalikes = []action{
 	once("extra-alike", common, func(w *world) bool {

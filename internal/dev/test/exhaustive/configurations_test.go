@@ -95,6 +95,10 @@ var configurations = []*configuration{
 			oneRequest, only(everyday, "replace", "approve", "send", "reject", "days-pass", "paid", "returned"), answers, only(complaints, "uphold", "dismiss"),
 		),
 	},
+	{
+		name: "arrivals", maxPayouts: 3, maxRare: 2, ciRare: 1,
+		actions: slices.Concat(everyday, undeclared, only(complaints, "not-received", "follow-up", "uphold"), arrivals),
+	},
 	{name: "late-cases", maxPayouts: 2, maxRare: 2, ciRare: 1, lateCases: true, actions: slices.Concat(everyday, complaints)},
 	{
 		name: "outage", maxPayouts: 2, maxRare: 3, ciRare: 2,
