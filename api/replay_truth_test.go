@@ -172,3 +172,15 @@ func TestReplayTellsOfAnArrivalAfterAll(t *testing.T) {
 		t.Errorf("the story has form %d, which earlier releases would tell differently", story.Form)
 	}
 }
+
+func TestHintSaysThatAnEarlierPayoutDidNotArrive(t *testing.T) {
+	t.Parallel()
+	w := unpaidWorld(t)
+	path := m1 + "/payouts/" + w.paid("o1")
+	w.must(asPlatform, "POST", path+"/disputes", types.DisputeOpen{Kind: "not_received"})
+	w.must(asPlatform, "POST", path+"/disputes/-:resolve", types.DisputeResolve{Outcome: "upheld"})
+	check := w.must(asAgent, "POST", m1+"/payouts:check", types.PayoutRequest{Money: cny("3.00"), Reason: "quality", OrderNo: "o1"})
+	if !strings.Contains(string(check.body), "did not reach the customer") {
+		t.Errorf("%s", check.body)
+	}
+}

@@ -154,9 +154,13 @@ func (s *Handlers) earlierHint(ctx context.Context, c *route.Call, e *payout.Ear
 	if e.Missing.Minor > 0 {
 		missing = e.Missing.String()
 	}
+	state := explain.Label(c.Lang, explain.State, string(p.State))
+	if p.Delivery == domain.DeliveryMisdirected {
+		state = words.Say("replay.result.misdirected")
+	}
 	when := p.RequestedAt.In(s.Zone(ctx, c.Merchant)).Format("2006-01-02 15:04")
 	parts := []string{words.Say("earlier.facts", "payout", p.No, "money", p.Money.String(), "reason", explain.ReasonLabel(c.Lang, p.Reason, ""),
-		"time", when, "who", who, "state", explain.Label(c.Lang, explain.State, string(p.State)))}
+		"time", when, "who", who, "state", state)}
 	if p.IsOpen() && (len(e.Answers) == 0 || e.Answers[0].Replaces == "") {
 		parts = append(parts, words.Say("earlier.not_yours"))
 	}
