@@ -49,9 +49,10 @@ type PaidElsewhereResults struct {
 
 // PaidElsewhereResult is what became of one row.
 type PaidElsewhereResult struct {
-	OrderNo    string   `json:"order_no,omitempty" doc:"Main number of its order, if that was found"`
-	Changed    bool     `json:"changed" doc:"Whether the row was recorded or withdrawn. False without a problem means that it already was"`
-	Similar    bool     `json:"similar,omitempty" doc:"Whether the order has a payout or a refund total of the same amount, or a record of the same amount or time, which may be the same money"`
-	AboveTotal bool     `json:"above_total,omitempty" doc:"Whether the amount exceeds the order's total, which may be a typo"`
-	Problem    *Problem `json:"problem,omitempty"`
+	OrderNo     string   `json:"order_no,omitempty" doc:"Main number of its order, if that was found"`
+	Changed     bool     `json:"changed" doc:"Whether the row was recorded or withdrawn. False without a problem means that it already was"`
+	Similar     bool     `json:"similar,omitempty" doc:"Whether the order has a payout or a refund total of the same amount, or a record of the same amount or time, which may be the same money"`
+	AboveTotal  bool     `json:"above_total,omitempty" doc:"Whether the amount exceeds the order's total, which may be a typo"`
+	BeforeOrder bool     `json:"before_order,omitempty" doc:"Whether it was paid before the day on which the order was placed, which suggests a wrong order number"`
+	Problem     *Problem `json:"problem,omitempty"`
 }

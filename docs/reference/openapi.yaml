@@ -7458,6 +7458,9 @@ components:
         above_total:
           description: Whether the amount exceeds the order's total, which may be a typo
           type: boolean
+        before_order:
+          description: Whether it was paid before the day on which the order was placed, which suggests a wrong order number
+          type: boolean
         changed:
           description: Whether the row was recorded or withdrawn. False without a problem means that it already was
           type: boolean

@@ -143,7 +143,7 @@ func (s *Handlers) requestsOf(ctx context.Context, c *route.Call, batch *types.P
 
 // commandOf also notes in the result what it finds out about the row's order.
 func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.PaidElsewhereRow, withdraw bool, result *types.PaidElsewhereResult) (domain.Command, error) {
-	cost, _, err := s.Purchases.CostOfTyped(ctx, merchant, row.OrderNo)
+	cost, facts, err := s.Purchases.CostOfTyped(ctx, merchant, row.OrderNo)
 	if err != nil {
 		return nil, err
 	}
@@ -154,6 +154,7 @@ func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.Pa
 	command, err := recordOf(&cost, &row.PaidElsewhereRequest)
 	result.Similar = cost.Resembles(command.Money.Minor, command.PaidAt)
 	result.AboveTotal = cost.ExceedsTotal(command.Money.Minor)
+	result.BeforeOrder = purchase.PaidBeforeOrder(command.PaidAt, facts)
 	return command, err
 }
 

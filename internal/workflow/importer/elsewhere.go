@@ -174,10 +174,20 @@ func (e *Elsewhere) reason(r Row) string {
 		e.reasons[text] = code
 	}
 	_, labelled := e.policy.ReasonLabels[code]
-	if text != "" && !labelled && !slices.Contains(Reasons, code) && !slices.Contains(e.policy.ReasonsAllowed, code) {
+	if text == "" || labelled || slices.Contains(Reasons, code) || slices.Contains(e.policy.ReasonsAllowed, code) {
+		return code
+	}
+	if everydayReasons[text] == "" {
 		r.Errorf("reason", "%s", e.unknownReason(r))
 	}
-	return code
+	return everydayReasons[text]
+}
+
+// everydayReasons are what staff write in place of a reason's label.
+var everydayReasons = map[string]string{
+	"差价": domain.ReasonPriceDifference, "差價": domain.ReasonPriceDifference, "退差价": domain.ReasonPriceDifference, "退差價": domain.ReasonPriceDifference,
+	"运费": domain.ReasonShipping, "運費": domain.ReasonShipping, "邮费": domain.ReasonShipping, "郵費": domain.ReasonShipping,
+	"质量": domain.ReasonQuality, "质量问题": domain.ReasonQuality, "品質": domain.ReasonQuality, "品質問題": domain.ReasonQuality,
 }
 
 // unknownReason lists the reasons that the row could have.

@@ -87,6 +87,9 @@ func (r *ElsewhereResult) count(e *Elsewhere, index int, result *types.PaidElsew
 	if result.Changed && result.AboveTotal {
 		r.Doubts = append(r.Doubts, row.at("amount", row.row.Say("elsewhere.row.above", "text", row.Money.Amount, "order", result.OrderNo)))
 	}
+	if result.Changed && result.BeforeOrder {
+		r.Doubts = append(r.Doubts, row.at("paid_at", row.row.Say("elsewhere.row.early", "text", row.row.Text("paid_at"), "order", result.OrderNo)))
+	}
 	if result.Changed && result.Similar {
 		r.Doubts = append(r.Doubts, row.at("amount", row.row.Say("elsewhere.row.similar", "order", result.OrderNo)))
 	}

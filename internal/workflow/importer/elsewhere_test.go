@@ -126,17 +126,41 @@ func TestElsewhereAsShopsWriteIt(t *testing.T) {
 	s := openPastShop(t)
 	facts := types.OrderFacts{Customer: "lily", Total: apitest.CNY("80.00"), OtherNumbers: &[]string{"a", "b"}}
 	s.check(s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "main", facts))
+	s.check(s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "undated", types.OrderFacts{Customer: "lily", Total: facts.Total}))
 	const header = "订单编号,赔付金额（元）,赔付日期,状态\n"
-	r := s.send(header+"a,5,12月22日,已打款\nb,5,12月22日,打款成功\no1,1,,待审核\no1,1,,not paid\no1,1,,处理中\no2,3,2020-01-01,Paid\n", importer.ElsewhereAction{})
+	r := s.send(header+"a,5,12月22日,已打款\nb,5,12月22日,打款成功\no1,1,,待审核\no1,1,,not paid\no1,1,,处理中\nundated,3,2020-01-01,Paid\n", importer.ElsewhereAction{})
 	if r.Changed != 3 || r.Unpaid != 2 || len(r.Failures) != 1 || r.Failures[0].Line != 6 || r.Doubts != nil {
 		t.Errorf("%+v", r)
 	}
 	s.wantCompensated("main", "10.00")
 	s.wantCompensated("o1", "0.00")
-	for row, similar := range map[string]int{"o2,3,2020-01-01,": 0, "o2,4,2020-01-01,": 1, "o2,3,,": 1, "o2,4,2020-01-02,": 0} {
+	for row, similar := range map[string]int{"undated,3,2020-01-01,": 0, "undated,4,2020-01-01,": 1, "undated,3,,": 1, "undated,4,2020-01-02,": 0} {
 		if r := s.send(header+row+"\n", importer.ElsewhereAction{DryRun: true}); len(r.Doubts) != similar {
 			t.Errorf("%s: %+v", row, r)
 		}
+	}
+}
+
+func TestElsewhereTakesEverydayReasons(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	s.send("订单号,金额,原因\no1,1,运费\no1,2,差价\no1,3,质量问题\n", importer.ElsewhereAction{})
+	order, err := s.owner.Order(t.Context(), "o1")
+	s.check(err)
+	var got []string
+	for _, record := range order.PaidElsewhere {
+		got = append(got, record.Reason)
+	}
+	if want := "shipping price_difference quality"; strings.Join(got, " ") != want {
+		t.Errorf("the reasons are %v, want %s", got, want)
+	}
+}
+
+func TestElsewhereBeforeItsOrderIsDoubted(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	if r := s.send("order_no,amount,paid_at\no1,1,2020-01-01\no2,1,\n", importer.ElsewhereAction{}); r.Changed != 2 || len(r.Doubts) != 1 || r.Doubts[0].Line != 2 {
+		t.Errorf("%+v", r)
 	}
 }
 

@@ -46,6 +46,12 @@ func (c *Cost) PaidElsewhere() (all []types.PaidElsewhere) {
 // but is no reason to refuse a record: the money may really have been paid.
 func (c *Cost) ExceedsTotal(minor int64) bool { return c.Paid > 0 && minor > c.Paid }
 
+// PaidBeforeOrder reports whether a compensation is older than its order, which may be nil. A table often has
+// only the day, so less than a day does not count.
+func PaidBeforeOrder(paidAt time.Time, order *domain.OrderFacts) bool {
+	return order != nil && !paidAt.IsZero() && order.PlacedAt.Sub(paidAt) >= 24*time.Hour
+}
+
 // OrderOfRecord returns the number under which the purchase has a record, so that it counts once, or else its
 // main number.
 func (c *Cost) OrderOfRecord(number string) string {

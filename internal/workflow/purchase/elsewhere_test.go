@@ -82,3 +82,14 @@ func TestCostIsThatOfTheWholePurchase(t *testing.T) {
 		expect(t, "without facts at "+merchant, cost.Compensated, want)
 	}
 }
+
+func TestPaymentBeforeItsOrder(t *testing.T) {
+	t.Parallel()
+	day := time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC)
+	placed := func(at time.Time) *domain.OrderFacts { return &domain.OrderFacts{PlacedAt: at} }
+	expect(t, "the next day's order", purchase.PaidBeforeOrder(day, placed(day.AddDate(0, 0, 1))), true)
+	expect(t, "that evening's order", purchase.PaidBeforeOrder(day, placed(day.Add(23*time.Hour))), false)
+	expect(t, "an order without a date", purchase.PaidBeforeOrder(day, placed(time.Time{})), false)
+	expect(t, "a payment without a date", purchase.PaidBeforeOrder(time.Time{}, placed(day)), false)
+	expect(t, "an unknown order", purchase.PaidBeforeOrder(day, nil), false)
+}
