@@ -103,6 +103,7 @@ var ledgerStates = []ledgerState{
 		no := s.request("2.00", "PAID")
 		s.must(s.owner().Contest(s.t.Context(), no, types.DisputeOpen{Kind: domain.DisputeNotReceived}))
 		s.must(s.owner().ResolveDispute(s.t.Context(), no, domain.DisputeID(no, 1), types.DisputeResolve{Outcome: domain.DisputeUpheld}))
+		s.must(s.owner().SuspendService(s.t.Context(), "holiday")) // Pay again would wait for an approval, and so show no confirmation
 	}},
 	{"order used up", func(s *formSite) {
 		s.openShop()
