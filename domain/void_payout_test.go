@@ -24,3 +24,21 @@ func TestAVoidedTestCountsAsCancelled(t *testing.T) {
 		}
 	}
 }
+
+func TestVoidingDropsAFinding(t *testing.T) {
+	for _, kind := range []string{DisputeNotReceived, DisputeWrongPayee} {
+		t.Run(kind, func(t *testing.T) {
+			w := newChainWorld(t, Policy{})
+			no := w.upheldAs(kind)
+			hasFinding := func() bool {
+				p := w.m.Payouts[no]
+				return p.NotReceived || p.Delivery == DeliveryMisdirected || w.m.strangerOf(p).Finding != ""
+			}
+			expect(t, "a finding before", hasFinding(), true)
+			paid := VoidedBooking{Category: movedPaid, Money: w.m.Payouts[no].Money, Day: w.m.Payouts[no].Day}
+			w.do(VoidPayout{Payout: no, Bookings: &[]VoidedBooking{paid}}, byPlatform)
+			w.recallAll()
+			expect(t, "a finding afterwards", hasFinding(), false)
+		})
+	}
+}
