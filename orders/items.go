@@ -58,7 +58,9 @@ func (f *sqliteTable) salesOf(ctx context.Context, merchant string, numbers []st
 					break
 				}
 				if string(at) == no {
-					if owner := s.Bytes(1); len(owner) == 0 || string(owner) == merchant { // its own follows a shared one
+					owner := s.Bytes(1)
+					visible := len(owner) == 0 || string(owner) == merchant
+					if visible && s.Int(4) != placedNever { // its own follows a shared one
 						into[i] = Sale{Orders: 1, Item: string(s.Bytes(2)), State: string(s.Bytes(3)), PlacedAt: time.UnixMicro(s.Int(4))}
 					}
 				} else if steps++; steps > maxSteps {

@@ -77,7 +77,7 @@ func (d dialect) notHidden(merchant string) string {
 	if merchant != "" {
 		return ""
 	}
-	return ` AND NOT EXISTS (SELECT 1 FROM ` + d.table + ` own WHERE own.order_no = o.order_no AND own.merchant > '')`
+	return ` AND NOT EXISTS (SELECT 1 FROM ` + d.table + ` own WHERE own.order_no = o.order_no AND own.merchant > '' AND ` + d.isOrder + `)`
 }
 
 // longPeriod is from when reading all of a file's orders is faster than seeking each of the

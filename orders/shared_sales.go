@@ -167,7 +167,7 @@ func (s *shared) salesOf(ctx context.Context, merchant string, numbers []string,
 				}
 				return nil
 			}, `SELECT order_no, merchant <> '', coalesce(placed, $3), coalesce(state, ''), coalesce(item, '') FROM ~orders
-				WHERE order_no = ANY ($1) AND merchant || '' IN ('', $2)`, wanted, merchant, time.Time{}.UnixMicro())
+				WHERE order_no = ANY ($1) AND merchant || '' IN ('', $2) AND `+postgres.isOrder, wanted, merchant, time.Time{}.UnixMicro())
 		})
 		if err != nil {
 			return err

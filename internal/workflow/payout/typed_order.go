@@ -3,6 +3,7 @@ package payout
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
@@ -44,5 +45,14 @@ func (s *preparation) takeTypedOrder(ctx context.Context) error {
 		Supplied: domain.OrderSupply{By: s.Actor.String(), Account: domain.PayeeAdded, Customer: domain.PayeeAdded},
 	}
 	s.Terms.Customer, err = s.addStatedParties(ctx, s.Terms.Order)
+	if err != nil {
+		return err
+	}
+	report, err := s.Purchases.Reported(ctx, s.Merchant, number, strings.TrimLeft(number, "#0"))
+	if report != nil { // the platform outranks what an agent types
+		order := s.Terms.Order
+		order.State, order.Refunded, order.Total.Minor = report.State, report.Refunded, min(total.Minor, report.Total.Minor)
+		order.Supersede(report)
+	}
 	return err
 }

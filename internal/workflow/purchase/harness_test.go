@@ -34,8 +34,8 @@ type world struct {
 
 var yesterday = time.Now().UTC().Add(-24 * time.Hour).Truncate(time.Minute)
 
-func open(t *testing.T) *world {
-	w := &world{t: t, ctx: t.Context()}
+// openSource starts a shop that knows only the order in atSource.
+func (w *world) openSource() *shop.Shop {
 	endpoint := httptest.NewServer(http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 		if o := w.atSource.Load(); o != nil && o.OrderNo == r.FormValue("order_no") {
 			_ = json.NewEncoder(out).Encode(o) // the lookup reports a broken response
@@ -43,9 +43,16 @@ func open(t *testing.T) *world {
 		}
 		http.NotFound(out, r)
 	}))
-	t.Cleanup(endpoint.Close)
+	w.t.Cleanup(endpoint.Close)
 	source, err := shop.New(endpoint.URL, "whsec_"+strings.Repeat("bGFudGVy", 6), endpoint.Client())
 	w.check(err)
+	return source
+}
+
+func open(t *testing.T) *world {
+	w := &world{t: t, ctx: t.Context()}
+	source := w.openSource()
+	var err error
 	w.World, err = apitest.Open(w.ctx, func(o *api.Options) {
 		w.options = *o
 		o.Shop = func(string) (*shop.Shop, error) {

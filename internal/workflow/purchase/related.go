@@ -24,7 +24,7 @@ func (s *Registry) purchasesByMerchant(ctx context.Context, merchant, number str
 		if err != nil {
 			return nil, err
 		}
-		if len(all) > 0 {
+		if len(all) > 0 && !all[0].OnlyReported {
 			found[m] = all
 		}
 	}
@@ -61,8 +61,11 @@ func (s *Registry) PurchaseNumbers(ctx context.Context, merchant, text string) (
 func (s *Registry) AlsoFits(ctx context.Context, merchant, text, orderNo string) ([]string, error) {
 	for _, number := range pasted.OrderNumbers(text) {
 		all, _, err := s.purchases(ctx, merchant, number)
-		if err != nil || len(all) > 0 {
-			return slices.DeleteFunc(mainNumbers(all), func(no string) bool { return no == orderNo }), err
+		if err != nil {
+			return nil, err
+		}
+		if len(all) > 0 && !all[0].OnlyReported {
+			return slices.DeleteFunc(mainNumbers(all), func(no string) bool { return no == orderNo }), nil
 		}
 	}
 	return nil, nil

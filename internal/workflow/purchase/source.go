@@ -39,8 +39,11 @@ func (s *Registry) HasSource(merchant string) bool {
 // Current returns the facts to decide a request on, or nil if there is no such order.
 func (s *Registry) Current(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
 	facts, err := s.LookUp(ctx, merchant, orderNo)
-	if err != nil || facts != nil || !s.HasSource(merchant) {
+	if err != nil || facts != nil {
 		return facts, err
+	}
+	if !s.HasSource(merchant) {
+		return s.inPlaceOfOrder(ctx, merchant, orderNo)
 	}
 	// A policy that needs no order would accept the request, and Recheck would then refuse its code.
 	policy, err := s.policy(ctx, merchant)
