@@ -27,7 +27,7 @@ type PayoutRequest struct {
 	AdditionalTo *[]string `json:"additional_to,omitempty" doc:"Numbers of payouts that this one knowingly comes on top of. It does not replace them and is not their duplicate. Any other payout is still checked" maxItems:"100"`
 
 	// Order may be given by a platform only: facts never come from who asks.
-	Order *OrderFacts `json:"order,omitempty" doc:"Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order"`
+	Order *OrderFacts `json:"order,omitempty" doc:"Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts also counts for later requests. The rest decides only this payout, unless it has the stored order's customer and a higher version or a later changed_at that is over a minute old; then it updates that order"`
 }
 
 // OrderFacts is what a trusted source says of an order.
@@ -68,7 +68,7 @@ type PayoutReceipt struct {
 	Payee       string       `json:"payee,omitempty" doc:"Masked account that would be paid. Dry runs only"`
 	PayeeOrigin string       `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Same as a payout's payee_origin. Dry runs only"`
 	Range       *AmountRange `json:"range,omitempty" doc:"How large this request could be. Only in dry runs that ask for it"`
-	Warnings    []string     `json:"warnings,omitempty" maxItems:"100"`
+	Warnings    []string     `json:"warnings,omitempty" doc:"ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names" maxItems:"100"`
 	Payouts     []string     `json:"payouts,omitempty" doc:"All payouts that share the verification code. If present, money is their total" maxItems:"200"`
 	Unsent      *Unsent      `json:"unsent,omitempty" doc:"Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code"`
 	Clearance   *Clearance   `json:"clearance,omitempty" doc:"Present if a cover, a code before the approval or a review applies"`
@@ -79,6 +79,9 @@ type PayoutReceipt struct {
 
 	OtherCustomers int `json:"other_customers,omitempty" doc:"Number of other customers that count against the account's payee_customers_max. Only in dry runs that ask for the range"`
 }
+
+// WarningOrderNumberRespelled is a value of PayoutReceipt.Warnings.
+const WarningOrderNumberRespelled = "ORDER_NUMBER_RESPELLED"
 
 // Unsent says why a code can't go out now, and what to do.
 type Unsent struct {
@@ -256,6 +259,8 @@ type BatchRow struct {
 	Livemode      *bool `json:"livemode,omitempty" doc:"For an accepted row, whether its payout moves real money"`
 
 	OtherPayouts *Money `json:"order_other_payouts,omitempty" doc:"Total of the paid and open payouts that the order has already, if any. Dry runs only"`
+
+	RespelledOrderNo string `json:"respelled_order_no,omitempty" doc:"The stored number of the row's order, if the row lacks its # or its leading zeros"`
 
 	RepeatsRow int `json:"repeats_row,omitempty" doc:"The earlier row that this one is suspected to repeat, if that decides its refusal. The payout number in the failure is not stored. Dry runs only"`
 

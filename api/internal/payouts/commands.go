@@ -37,7 +37,12 @@ func (s *Handlers) payoutRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		return s.payoutAnswer(ctx, http.StatusCreated, receipt.Payout(), receipt)
+		out, err := s.payoutAnswer(ctx, http.StatusCreated, receipt.Payout(), receipt)
+		if err != nil {
+			return nil, err
+		}
+		out.Body.Warnings = requestWarnings(&r, receipt.Events)
+		return out, nil
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "check-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:check",
@@ -62,7 +67,7 @@ func (s *Handlers) payoutRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		out.Body.DryRun = true
+		out.Body.DryRun, out.Body.Warnings = true, requestWarnings(&r, receipt.Events)
 		if !c.FromConsole() { // its form has asked
 			out.Body.EarlierPayouts, err = s.Unanswered(ctx, c, r, nil)
 		}

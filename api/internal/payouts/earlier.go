@@ -19,7 +19,7 @@ import (
 
 // Refusal is the problem of a refused payout request, with the earlier payouts that stand in its way.
 func (s *Handlers) Refusal(ctx context.Context, c *route.Call, r ledger.Request, receipt ledger.Receipt) *route.Problem {
-	p := s.Refused(ctx, c, r, receipt)
+	p := s.refusedRequest(ctx, c, r, receipt)
 	failures := receipt.Refusal().Failures
 	concernsEarlier := func(f domain.Failure) bool { return payout.AsksAboutEarlier(f.Rule) || payout.CountsEarlier(f.Rule) }
 	if len(p.Failures) < len(failures) || !slices.ContainsFunc(failures, concernsEarlier) { // the caller may not see them all

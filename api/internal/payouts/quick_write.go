@@ -34,6 +34,9 @@ func appendReceipt(b []byte, body *types.PayoutReceipt, receipt *ledger.Receipt)
 	if body.Livemode != nil {
 		b = strconv.AppendBool(append(b, `,"livemode":`...), *body.Livemode)
 	}
+	if len(body.Warnings) > 0 {
+		b = appendJSON(append(b, `,"warnings":`...), body.Warnings)
+	}
 	if body.Unsent != nil {
 		b = appendJSON(append(b, `,"unsent":`...), body.Unsent)
 	}

@@ -124,6 +124,8 @@ type Result struct {
 	events   []domain.Event
 	refund   bool // a refund of the order is in progress
 
+	respelled string // the order's number, if the request lacked its # or zeros
+
 	Also     string   // what else there is to say: the verb's own
 	Warnings []string // besides those that its events give
 	livemode *bool    // nil unless it is about a payout
@@ -136,13 +138,17 @@ func PayoutReceipt(a client.Answer[types.PayoutReceipt], err error) (Result, err
 	for _, earlier := range v.EarlierPayouts {
 		hints = append(hints, earlier.Hint)
 	}
-	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, "", hints, v.Livemode}, err
+	respelled := ""
+	if slices.Contains(v.Warnings, types.WarningOrderNumberRespelled) {
+		respelled = v.OrderNo
+	}
+	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, respelled, "", hints, v.Livemode}, err
 }
 
 // Receipt reads the answer to any other command.
 func Receipt(a client.Answer[types.Changed], err error) (Result, error) {
 	v := a.Value
-	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", slices.Concat(v.Loosened, v.Notes), nil}, err
+	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", "", slices.Concat(v.Loosened, v.Notes), nil}, err
 }
 
 // DryRun reads the answer to a dry run.
