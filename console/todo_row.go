@@ -71,7 +71,7 @@ func (r taskRow) OrderShown() string {
 // that is what reviews are for.
 func (r taskRow) Marked() bool {
 	changed := r.EarlierMoney != nil || r.EarlierPayee != ""
-	recurs := r.SameAccount+r.SameHolder+r.OtherOrders > 0 || r.SameAmount != "" || r.SameExternal != ""
+	recurs := r.SameAccount+r.SameHolder+r.OtherOrders > 0 || r.SameAmount != "" || r.SameExternal != "" || len(r.Elsewhere) > 0
 	return r.Why != "" || changed || recurs || r.PayeeOrigin == string(domain.PayeeReplaced)
 }
 

@@ -64,6 +64,7 @@ func (p *Payout) told(b *BreakOpened) bool {
 // memory (NeedsMore).
 func (m *Merchant) wentOut(p *Payout, rail, railID, evidence string) (PayoutPaid, error) {
 	paid := PayoutPaid{Payout: p.No, Money: p.Money, Rail: cmp.Or(p.Rail, rail), RailID: railID, Evidence: evidence, Reference: p.laterReference()}
+	paid.PaidElsewhere = m.elsewhereToReview(p)
 	if !p.atRail() {
 		paid.After = p.State
 	}

@@ -1188,6 +1188,9 @@ func appendPayoutPaid(b []byte, v *PayoutPaid, odd *bool) []byte {
 	if len(v.Payee) > 0 {
 		b = appendString(append(b, `,"payee":`...), v.Payee)
 	}
+	if len(v.PaidElsewhere) > 0 {
+		b = appendString(append(b, `,"paid_elsewhere":`...), v.PaidElsewhere)
+	}
 	return append(b, '}')
 }
 
@@ -1217,6 +1220,9 @@ func (r *wireReader) readPayoutPaid(v *PayoutPaid) bool {
 		return false
 	}
 	if r.lit(`,"payee":`) && !readText(r, &v.Payee) {
+		return false
+	}
+	if r.lit(`,"paid_elsewhere":`) && !readText(r, &v.PaidElsewhere) {
 		return false
 	}
 	return r.lit(`}`)
@@ -1641,15 +1647,16 @@ var (
 		Cover  string
 	}(PayoutAuthorized{}) // changed? run: go generate ./domain
 	_ = struct {
-		Payout    string
-		Money     Money
-		Rail      string
-		RailID    string
-		Evidence  string
-		After     PayoutState
-		FundID    string
-		Reference string
-		Payee     string
+		Payout        string
+		Money         Money
+		Rail          string
+		RailID        string
+		Evidence      string
+		After         PayoutState
+		FundID        string
+		Reference     string
+		Payee         string
+		PaidElsewhere string
 	}(PayoutPaid{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout   string

@@ -74,7 +74,7 @@ type Task struct {
 	OrderRefunded *Money `json:"order_refunded,omitempty" doc:"For an approval or a claim, how much of that has been refunded, if any"`
 	OtherPayouts  *Money `json:"order_other_payouts,omitempty" doc:"For an approval or a claim, the total of the order's other paid and open payouts, if any"`
 
-	PaidElsewhere *[]PaidElsewhere `json:"paid_elsewhere,omitempty" doc:"For an approval, a claim, an unpaid payout or a rest, the order's compensations that the ledger did not pay" maxItems:"1000"`
+	PaidElsewhere *[]PaidElsewhere `json:"paid_elsewhere,omitempty" doc:"For an approval, a claim, a review, an unpaid payout or a rest, the order's compensations that the ledger did not pay" maxItems:"1000"`
 
 	InternalNote string `json:"internal_note,omitempty" doc:"The requester's note, wherever the task has reason"`
 	ApprovalPays bool   `json:"approval_pays,omitempty" doc:"For an approval, whether approving pays without a further code"`

@@ -73,6 +73,7 @@ func TestDebtShowsWhatMayHaveSettledIt(t *testing.T) {
 		"rest owed":     {owner, s.owingRest(), "your dispute", 1},
 		"open dispute":  {owner, s.dispute(s.pay(s.request(amy, exempt)), platform, domain.DisputeOther), "your dispute", 0},
 		"rejection":     {amy, declined, "rejected", 0},
+		"review":        {owner, s.pay(s.request(amy, exempt, s.paying("li", accountOfLi), withFacts)), "your review", 1},
 	} {
 		s.do(platform, domain.RecordPaidElsewhere{OrderNo: s.payout(c.no).Order, Money: yuan(1), External: s.unique()})
 		s.equal(name, len(domain.Each(s.sees(c.who, c.no, c.kind).PaidElsewhere)), c.want)
