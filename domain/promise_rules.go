@@ -68,7 +68,7 @@ func checkOneStanding(r *request) {
 		r.fail(forbidden("unrelated", r.terms.Replaces))
 		return
 	}
-	if r.candidate.others.isVoid() {
+	if r.step == atRequest && r.candidate.others.isVoid() { // one that already waits was not voided, so it is real
 		r.fail(forbidden(stateVoided, r.candidate.others.representative().No))
 	}
 	for _, other := range r.candidate.others.payouts {

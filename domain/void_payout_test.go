@@ -42,3 +42,55 @@ func TestVoidingDropsAFinding(t *testing.T) {
 		})
 	}
 }
+
+func (w chainWorld) voidTest(no string, maybeMeant bool) {
+	w.t.Helper()
+	c := VoidPayout{Payout: no, MaybeMeant: maybeMeant}
+	if p := w.payout(no); p.State == Paid {
+		c.Bookings = &[]VoidedBooking{{Category: movedPaid, Money: p.Money, Day: p.Day}}
+	}
+	w.do(c, byPlatform)
+}
+
+func TestRealResendOutlastsItsVoidedTest(t *testing.T) {
+	for _, maybeMeant := range []bool{false, true} { // 0.10.0 voided such a test as not meant
+		w := newChainWorld(t, Policy{})
+		test := w.disputed(DisputeNotReceived)
+		resend := w.payoutIn("approval", replacing(test))
+		w.voidTest(test, maybeMeant)
+		expect(t, "listed beside its resend", w.payout(test).hasRow(), false)
+		w.advance(resend, "paid")
+		expect(t, "standing", w.standing(test), StandingPaid)
+	}
+	w := newChainWorld(t, Policy{})
+	test := w.payoutIn("paid")
+	w.voidTest(test, false)
+	w.wantAnswer("no REPLACEMENT_FORBIDDEN/voided:A", []string{test}, replacing(test))
+}
+
+func TestDecliningTheResendOfAVoidedTestKeepsItsDebt(t *testing.T) {
+	for name, c := range map[string]struct {
+		test func(chainWorld) string
+		want Standing
+	}{
+		"disputed":  {func(w chainWorld) string { return w.disputed(DisputeNotReceived) }, StandingUnpaid},
+		"upheld":    {func(w chainWorld) string { return w.upheldAs(DisputeNotReceived) }, StandingUnpaid},
+		"failed":    {func(w chainWorld) string { return w.payoutIn("failed") }, StandingUnpaid},
+		"withdrawn": {func(w chainWorld) string { return w.payoutIn("cancelled") }, StandingClosed},
+	} {
+		w := newChainWorld(t, Policy{})
+		test := c.test(w)
+		resend := w.payoutIn("approval", replacing(test), func(t *PayoutTerms) { t.NewAccount = AccountConfirmed })
+		w.voidTest(test, true)
+		w.do(CancelPayout{Payout: resend}, byOwner)
+		expect(t, name, w.standing(test), c.want)
+	}
+}
+
+func TestVoidingListsNobodyWhoseResendWasClosed(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	test := w.payoutIn("failed")
+	w.payoutIn("closed", replacing(test))
+	expect(t, "events", w.eventsOf(VoidPayout{Payout: test, MaybeMeant: true}, byPlatform), "PayoutVoided")
+	expect(t, "standing", w.standing(test), StandingClosed)
+}

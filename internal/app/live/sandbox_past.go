@@ -20,6 +20,8 @@ import (
 type test struct {
 	no        string
 	requested eventstore.Position
+	pursued   eventstore.Position // the latest event that asks for its money again; 0 if none does
+	resend    string              // the payout that replaced it
 	imported  bool
 	submitted bool // to the sandbox
 	ended     bool
@@ -32,6 +34,7 @@ type sandboxPast struct {
 	before      boundary
 	calendar    localday.Calendar
 	tests       map[string]*test
+	voided      map[string]bool            // the tests of an earlier attempt
 	breaks      map[string]bool            // of the sandbox: whether each is open
 	differences []domain.ReverseAdjustment // that were booked for those
 	findings    map[string]string          // the open ones of the detectors, with their payouts
@@ -39,7 +42,7 @@ type sandboxPast struct {
 }
 
 func newSandboxPast(merchant string, before boundary) *sandboxPast {
-	return &sandboxPast{merchant: merchant, before: before, tests: map[string]*test{}, breaks: map[string]bool{}, findings: map[string]string{}}
+	return &sandboxPast{merchant: merchant, before: before, tests: map[string]*test{}, voided: map[string]bool{}, breaks: map[string]bool{}, findings: map[string]string{}}
 }
 
 func (s *sandboxPast) read(ctx context.Context, store eventstore.Store) error {
@@ -60,6 +63,9 @@ func (s *sandboxPast) read(ctx context.Context, store eventstore.Store) error {
 			return err
 		}
 		t := s.tests[promise.PayoutOf(&rec)]
+		if t != nil && asksAgain(e) {
+			t.pursued = rec.Position
+		}
 		switch e := e.(type) {
 		case domain.MerchantRegistered:
 			s.calendar.SetZone(s.merchant, e.Zone, meta.EffectiveAt)
@@ -94,6 +100,17 @@ func (s *sandboxPast) read(ctx context.Context, store eventstore.Store) error {
 	return nil
 }
 
+// asksAgain reports whether an event says that its payout's customer still wants money.
+func asksAgain(e domain.Event) bool {
+	switch e := e.(type) {
+	case domain.DisputeOpened, domain.DisputeJoined:
+		return true
+	case domain.DisputeResolved:
+		return e.Outcome == domain.DisputeUpheld
+	}
+	return false
+}
+
 func (s *sandboxPast) noteAdjustment(e domain.WalletAdjusted) {
 	if _, ofSandbox := s.breaks[e.Reference]; !ofSandbox {
 		return
@@ -122,6 +139,8 @@ func (s *sandboxPast) follow(t *test, e domain.Event, day string) {
 		}
 	case domain.PayoutCancelled, domain.PayoutRejected, domain.PayoutExpired:
 		t.ended = true
+	case domain.PayoutReplaced:
+		t.resend = e.By
 	case domain.PayoutReturned:
 		book(wallet.CategoryReturned, e.Money, e.Rail)
 	case domain.ReturnReversed:
@@ -133,6 +152,7 @@ func (s *sandboxPast) follow(t *test, e domain.Event, day string) {
 	case domain.WalletDebited:
 		book(wallet.CategoryRecoveryReversal, e.Money, "")
 	case domain.PayoutVoided:
+		s.voided[t.no] = true
 		delete(s.tests, t.no)
 	}
 }
@@ -156,6 +176,21 @@ func (s *sandboxPast) isTest(t *test) bool {
 	return t.submitted || s.before.endsSandbox || endedEarly
 }
 
+// maybeMeant reports whether a real customer may be waiting for a test's money. Earlier releases let a test
+// block a real request as its duplicate, and staff then complained of the test, or replaced it.
+func (s *sandboxPast) maybeMeant(t *test, liveSince eventstore.Position) bool {
+	onLiveLedger := liveSince > 0 && liveSince < max(t.requested, t.pursued)
+	afterRealPayout := s.firstReal > 0 && s.firstReal < t.pursued
+	return onLiveLedger || afterRealPayout || s.hasRealResend(t)
+}
+
+func (s *sandboxPast) hasRealResend(t *test) bool {
+	if resend := s.tests[t.resend]; resend != nil {
+		return !s.isTest(resend)
+	}
+	return t.resend != "" && !s.voided[t.resend]
+}
+
 // requests voids the tests last, since only a test that is left shows that there is work left.
 func (s *sandboxPast) requests(by ledger.Request, liveSince eventstore.Position) (all []ledger.Request) {
 	add := func(c domain.Command) {
@@ -175,7 +210,7 @@ func (s *sandboxPast) requests(by ledger.Request, liveSince eventstore.Position)
 	}
 	for _, t := range slices.SortedFunc(maps.Values(s.tests), func(a, b *test) int { return cmp.Compare(a.requested, b.requested) }) {
 		if s.isTest(t) {
-			add(domain.VoidPayout{Payout: t.no, Bookings: domain.Several(t.bookings), MaybeMeant: liveSince > 0 && liveSince < t.requested})
+			add(domain.VoidPayout{Payout: t.no, Bookings: domain.Several(t.bookings), MaybeMeant: s.maybeMeant(t, liveSince)})
 		}
 	}
 	return all

@@ -1,0 +1,46 @@
+package live
+
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+func TestATestThatARealCustomerPursuesMayHaveBeenMeant(t *testing.T) {
+	t.Parallel()
+	type events = []domain.Event
+	no := payoutNo("test")
+	var (
+		live      = domain.RailWentLive{Rail: "http"}
+		complaint = domain.DisputeOpened{Payout: no, Kind: domain.DisputeNotReceived}
+		next      = requested("next", "api")
+		replaced  = domain.PayoutReplaced{Payout: no, By: payoutNo("next")}
+	)
+	for name, c := range map[string]struct {
+		then events
+		want bool
+	}{
+		"left alone":                {events{live}, false},
+		"practice complaint":        {events{complaint, next, submitted("next", "http"), live}, false},
+		"dismissed since":           {events{complaint, live, domain.DisputeResolved{Payout: no, Outcome: domain.DisputeDismissed}}, false},
+		"upheld since":              {events{complaint, live, domain.DisputeResolved{Payout: no, Outcome: domain.DisputeUpheld}}, true},
+		"joined since":              {events{complaint, live, domain.DisputeJoined{Payout: no}}, true},
+		"real complaint":            {events{live, complaint}, true},
+		"live, but recorded late":   {events{next, submitted("next", "http"), complaint, live}, true},
+		"practice resend":           {events{next, replaced, submitted("next", "sandbox"), live}, false},
+		"voided resend":             {events{next, replaced, live, domain.PayoutVoided{Payout: replaced.By}}, false},
+		"real resend":               {events{live, next, replaced}, true},
+		"resend that is not voided": {events{next, replaced, live}, true},
+	} {
+		log := newWrittenLog("shop")
+		log.add("shop", requested("test", "api"), submitted("test", "sandbox"), paid("test", "sandbox"))
+		log.add("shop", c.then...)
+		recorded := must(ReadRecorded(t.Context(), log))
+		past := newSandboxPast("shop", recorded.boundaryOf("shop"))
+		must(0, past.read(t.Context(), log))
+		got := past.requests(byPlatform("shop"), recorded.first)[0].Command.(domain.VoidPayout)
+		if got.Payout != no || got.MaybeMeant != c.want {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
