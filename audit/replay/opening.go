@@ -38,7 +38,7 @@ func subset(m *domain.Merchant, next []eventstore.Recorded) (*domain.Merchant, e
 	few.Payouts, few.Orders, few.Customers = map[string]*domain.Payout{}, map[string]*domain.Order{}, map[string]*domain.Customer{}
 	few.Statements, few.Bookings, few.Breaks, few.Findings = nil, nil, nil, nil
 	few.Disputes = map[string]*domain.PayoutDisputes{}
-	few.PhoneFailures.Tries, few.PhoneSends, few.Strangers = nil, nil, nil
+	few.PhoneFailures.Tries, few.PhoneSends, few.Strangers, few.TypedNumbers = nil, nil, nil, nil
 	accounts, all := map[string]*domain.Account{}, false
 	for i := range next {
 		e, err := domain.Decode(next[i].Type, next[i].Version, next[i].Data)

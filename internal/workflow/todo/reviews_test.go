@@ -98,4 +98,7 @@ func TestReviewOfATypedOrderWaitsForTheRealOne(t *testing.T) {
 	s.equal("verdict", s.sees(owner, no, "your review").Detail, string(domain.TypedMissing))
 	s.store(domain.OrderFacts{ID: "o1", Total: yuan(30)})
 	s.equal("verdict", s.sees(owner, no, "your review").Detail, string(domain.TypedLowerTotal))
+	s.do(platform, domain.ChangeOwner{Owner: domain.Operator{ID: amy.ID, Phone: domain.Subject{Pseudonym: "ph_new"}}})
+	promoted := domain.Actor{Role: domain.RoleOwner, ID: amy.ID}
+	s.equal("once its agent is the owner", s.sees(promoted, no, "your review").Detail, string(domain.TypedLowerTotal))
 }
