@@ -3,7 +3,10 @@ package live
 import (
 	"testing"
 
+	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 func TestATestThatARealCustomerPursuesMayHaveBeenMeant(t *testing.T) {
@@ -28,7 +31,7 @@ func TestATestThatARealCustomerPursuesMayHaveBeenMeant(t *testing.T) {
 		"real complaint":            {events{live, complaint}, true},
 		"live, but recorded late":   {events{next, submitted("next", "http"), complaint, live}, true},
 		"practice resend":           {events{next, replaced, submitted("next", "sandbox"), live}, false},
-		"voided resend":             {events{next, replaced, live, domain.PayoutVoided{Payout: replaced.By}}, false},
+		"voided resend":             {events{next, replaced, live, domain.PayoutVoided{Payout: replaced.By, Money: yuan(5)}}, false},
 		"real resend":               {events{live, next, replaced}, true},
 		"resend that is not voided": {events{next, replaced, live}, true},
 	} {
@@ -41,6 +44,26 @@ func TestATestThatARealCustomerPursuesMayHaveBeenMeant(t *testing.T) {
 		got := past.requests(byPlatform("shop"), recorded.first)[0].Command.(domain.VoidPayout)
 		if got.Payout != no || got.MaybeMeant != c.want {
 			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
+
+// The story's later half is left as it is, with its complaints and resends.
+func TestVoidingBesideLaterPayoutsPassesTheAudit(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(5) {
+		ctx, log := t.Context(), projtest.NewLog()
+		story := must(projtest.NewStory(seed, log, 1))
+		must(0, story.Play(400))
+		end := boundary{position: must(log.Tail(ctx)) + 1}
+		must(0, story.Play(400))
+		l := must(ledger.Open(ctx, ledger.Options{Store: log, Codes: noCodes{}}))
+		for _, m := range story.Merchants() {
+			must(voidTests(ctx, log, l, byPlatform(m.ID), end, end.position))
+		}
+		must(0, l.Close())
+		if found := must(audit.Check(ctx, log, audit.CheckOptions{})); !found.Good() {
+			t.Errorf("seed %d: the audit found %v", seed, found.First)
 		}
 	}
 }
