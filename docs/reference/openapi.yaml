@@ -8327,6 +8327,8 @@ components:
           type: string
         money:
           $ref: "#/components/schemas/StoredMoney"
+        paid_elsewhere:
+          type: string
         payee:
           type: string
         payout_no:
@@ -10594,7 +10596,7 @@ components:
           maxItems: 100
           type: array
         paid_elsewhere:
-          description: For an approval, a claim, an unpaid payout or a rest, the order's compensations that the ledger did not pay
+          description: For an approval, a claim, a review, an unpaid payout or a rest, the order's compensations that the ledger did not pay
           items:
             $ref: "#/components/schemas/PaidElsewhere"
           maxItems: 1000
@@ -15029,7 +15031,7 @@ components:
           maxItems: 100
           type: array
         paid_elsewhere:
-          description: For an approval, a claim, an unpaid payout or a rest, the order's compensations that the ledger did not pay
+          description: For an approval, a claim, a review, an unpaid payout or a rest, the order's compensations that the ledger did not pay
           items:
             $ref: "#/components/schemas/PaidElsewhere"
           maxItems: 1000
