@@ -93,5 +93,5 @@ type RecommendedSetting struct {
 // SettingsChoice decides on recommended settings. Those that it does not name stay on offer.
 type SettingsChoice struct {
 	Accept  []string `json:"accept,omitempty" doc:"Settings to turn on, even if they were declined earlier" maxItems:"100"`
-	Decline []string `json:"decline,omitempty" doc:"Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant" maxItems:"100"`
+	Decline []string `json:"decline,omitempty" doc:"Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant. orders_redirected ends the search for orders that 0.10.0 may have redirected" maxItems:"100"`
 }

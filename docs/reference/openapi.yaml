@@ -13269,7 +13269,7 @@ components:
           maxItems: 100
           type: array
         decline:
-          description: Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant
+          description: Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant. orders_redirected ends the search for orders that 0.10.0 may have redirected
           items:
             type: string
           maxItems: 100

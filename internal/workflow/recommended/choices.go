@@ -87,6 +87,9 @@ func (c *Choices) Strict(ctx context.Context, log eventstore.Store) (bool, error
 // WithoutRailPrefix, followed by a merchant's ID, is what an administrator declines to leave it in the sandbox.
 const WithoutRailPrefix = "merchant_without_rail:"
 
+// RedirectedOrders is what an administrator declines after checking the orders that 0.10.0 may have redirected.
+const RedirectedOrders = "orders_redirected"
+
 // Declined returns the names that an administrator has declined.
 func (c *Choices) Declined(ctx context.Context, log eventstore.Store) (map[string]bool, error) {
 	c.mu.Lock()
@@ -149,7 +152,7 @@ func checkChoice(accept, decline []string) error {
 		if slices.Contains(decline, name) {
 			field = "decline"
 		}
-		isWarning := strings.HasPrefix(name, MissingLimitsPrefix) || strings.HasPrefix(name, WithoutRailPrefix)
+		isWarning := strings.HasPrefix(name, MissingLimitsPrefix) || strings.HasPrefix(name, WithoutRailPrefix) || name == RedirectedOrders
 		declinesWarning := isWarning && field == "decline"
 		if !declinesWarning && !slices.Contains(Names(), name) {
 			return &domain.Invalid{Field: field, Why: "must name settings from this list: " + strings.Join(Names(), ", ")}
