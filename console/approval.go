@@ -25,19 +25,26 @@ func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
 	if p.OrderNo == "" {
 		return nil, nil
 	}
-	h := &orderHistory{}
-	order, err := v.merchant.Order(v.Context(), p.OrderNo)
-	if err == nil {
-		h.Order = &order
-	} else if !client.IsNotFound(err) && !fromOrderSource(err) { // rejecting needs no shop
+	order, err := v.orderNow(p.OrderNo)
+	if err != nil {
 		return nil, err
 	}
+	h := &orderHistory{Order: order}
 	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: historyShown + 1})
 	if page.Next != "" {
 		h.All = Root + "/records?search=" + url.QueryEscape(p.OrderNo)
 	}
 	h.Others = v.recordRows(slices.DeleteFunc(page.Payouts, func(other types.Payout) bool { return other.PayoutNo == p.PayoutNo }))
 	return h, err
+}
+
+// orderNow is nil if the order's details are not stored, or if its source fails: rejecting needs no shop.
+func (v *visit) orderNow(orderNo string) (*types.Order, error) {
+	order, err := v.merchant.Order(v.Context(), orderNo)
+	if client.IsNotFound(err) || fromOrderSource(err) {
+		return nil, nil
+	}
+	return &order, err
 }
 
 // approvalRights returns what the person may do about a payout that awaits approval, in any role that

@@ -14,11 +14,32 @@ type waitingResend struct {
 	By         string
 	MayApprove bool
 	Over       []ruleBox // why it needs approval, apart from the dispute
+
+	Order     *types.Order // see orderNow
+	Elsewhere []elsewhereRow
+	Rejected  string // see lastRejection
 }
 
 // Shown is a digest of what the case's page says about the resend.
 func (r *waitingResend) Shown() string {
-	return hashOf(fmt.Sprintln(r.PayoutNo, r.Waiting.Figures, r.Waiting.RefundOpen, r.MayApprove))
+	var order []string
+	if o := r.Order; o != nil {
+		paid, _ := showMoney(o.Paid) // the API wrote it
+		order = []string{paid, o.Refunded.Amount, o.Compensated.Amount}
+	}
+	return hashOf(fmt.Sprintln(r.PayoutNo, r.Waiting.Figures, r.Waiting.RefundOpen, r.MayApprove, order))
+}
+
+// addOrder adds what any approver is told about the order.
+func (r *waitingResend) addOrder(v *visit) (err error) {
+	if r.Order, err = v.orderNow(r.OrderNo); err != nil {
+		return err
+	}
+	if r.Order != nil {
+		r.Elsewhere = v.elsewhereRows(r.Order.PaidElsewhere)
+	}
+	r.Rejected, err = v.lastRejection(r.OrderNo)
+	return err
 }
 
 func isAboutDispute(f types.Failure) bool {
@@ -41,6 +62,9 @@ func (c *caseView) addWaitingResend(v *visit) error {
 	c.Waiting = &waitingResend{Payout: p, By: v.requester(&p)}
 	for _, f := range slices.DeleteFunc(slices.Clone(p.Waiting.Over), isAboutDispute) {
 		c.Waiting.Over = append(c.Waiting.Over, v.rule(&f))
+	}
+	if err := c.Waiting.addOrder(v); err != nil {
+		return err
 	}
 	asDecider, err := v.decider(p.PayoutNo).Payout(v.Context(), p.PayoutNo)
 	blocked := p.Waiting.RequesterRemoved || len(p.Waiting.BlockedBy) > 0

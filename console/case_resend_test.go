@@ -76,6 +76,29 @@ func TestAnswerApprovesOnlyTheResendThatItShowed(t *testing.T) {
 	}
 }
 
+func TestAnswerPaysOnlyAfterShowingTheOrdersRefund(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	first, resend := s.resendTo(firstCard)
+	outdated := s.wang.get(caseAddress(domain.DisputeID(first, 1)))
+	s.must(s.platform().ObserveRefund(t.Context(), "r1", types.Refund{Money: apitest.CNY("7.00"), Reference: "refund-1"}))
+	page := s.wang.pressOn(outdated, answerUphold)
+	page.has(t, english("case.resend.changed"), english("pay.refunded")+"</dt><dd>¥7.00")
+	if s.payout(resend).Status != "AWAITING_APPROVAL" || s.payout(first).Misdirected {
+		t.Fatal("a page without the refund decided something")
+	}
+	s.wang.pressOn(page, answerUphold)
+	poll.Until(t, "the resend is paid", func() bool { return s.payout(resend).Status == "PAID" })
+}
+
+func TestResendShowsWhatWasPaidElsewhere(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	first, _ := s.resendTo(firstCard)
+	s.must(s.owner().RecordPaidElsewhere(t.Context(), "r1", types.PaidElsewhereRequest{Money: apitest.CNY("2.00"), Reason: "shipping", External: "p1", Note: "red packet"}))
+	s.wang.get(caseAddress(domain.DisputeID(first, 1))).has(t, "red packet")
+}
+
 func TestAuditorsAnswerLeavesTheResendWaiting(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
