@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/published"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/internal/workflow/report"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/vault"
@@ -27,6 +28,7 @@ type Reader struct {
 	workflow.Reader
 	Vault    *vault.Vault
 	Privacy  *privacy.Service
+	Finder   purchase.Finder
 	Reports  report.Source
 	Moves    *moves.Table
 	Sandbox  func(merchant string) types.Sandbox

@@ -17,7 +17,6 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/vault"
@@ -54,14 +53,21 @@ func (s *Reader) storedOrder(ctx context.Context, merchant string, o *orders.Fou
 	if merchant == "" {
 		return out, nil
 	}
-	page, err := exposure.Orders(ctx, s.Views, exposure.Filter{Merchant: merchant, Order: o.ID}, projections.PageOptions{Limit: 1})
-	for _, cost := range page.Rows {
-		out.Compensated = route.Money(cost.Compensated, cost.Currency)
-		if cost.Currency == currency {
-			out.Refunded = route.Money(max(o.Refunded.Minor, cost.Observed), currency)
+	facts := &o.OrderFacts
+	if out.OtherNumbers != nil { // a part keeps its own figures, beside its own total
+		if facts, err = s.Finder.OfPayout(ctx, merchant, o.ID); err != nil {
+			return out, err
 		}
 	}
-	return out, err
+	cost, err := s.Finder.Cost(ctx, merchant, o.ID, facts)
+	if err != nil {
+		return out, err
+	}
+	out.Compensated = route.Money(cost.Compensated, string(cost.Currency))
+	if cost.Currency == o.Total.Currency {
+		out.Refunded = route.Money(cost.Refunded, currency)
+	}
+	return out, nil
 }
 
 // RecordFilter chooses payout records.

@@ -122,11 +122,15 @@ func (s *story) shown(bot types.AutomatedAgentKey) map[string]totals {
 	s.check(err)
 	task := tasks.Tasks[slices.IndexFunc(tasks.Tasks, func(t types.Task) bool { return t.PayoutNo == waiting.Value.PayoutNo })]
 	s.must(s.agent.Cancel(s.ctx, waiting.Value.PayoutNo, "only a look"))
+	person, err := s.As(apitest.Auditor).Merchant("m1").ExportPerson(s.ctx, types.PersonRequest{PersonQuery: types.PersonQuery{Account: "buyer-" + s.main}, Why: "asked"})
+	s.check(err)
+	exported := person.Orders[slices.IndexFunc(person.Orders, func(o types.StoredOrder) bool { return o.OrderNo == s.main })]
 	remaining := minor((*types.Money)(page.Remaining))
 	return map[string]totals{
 		"order":          {minor(&page.Refunded), minor(&page.Compensated)},
 		"order, derived": {900_00 - remaining - minor(&page.Compensated), minor(&page.PaidOut) + minor(&page.AskedFor)},
 		"search":         {minor(&found.Orders[0].Refunded), minor(&found.Orders[0].Compensated)},
+		"export":         {minor(&exported.Refunded), minor(&exported.Compensated)},
 		"batch":          {minor(&page.Refunded), minor(rows[0].OtherPayouts)}, // it shows no refund
 		"to do":          {minor(task.OrderRefunded), minor(task.OtherPayouts)},
 		"mcp":            s.showOrder(bot),

@@ -38,6 +38,28 @@ func TestReviewNamesThePayoutThatItRepeats(t *testing.T) {
 	s.equal("same amount", []string{task.SameExternal, task.SameAmount}, []string{"", first})
 }
 
+func TestReviewNamesARepeatOnAPartWhileThatCounts(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	first := s.request(amy, exempt, onOrder("part"), withFacts)
+	listsPart := func(t *domain.PayoutTerms) { t.Order.Parts = &[]string{"part"} }
+	second := s.pay(s.request(owner, exempt, s.onTopOf(first), onOrder("main"), withFacts, listsPart))
+	s.equal("same amount", s.sees(owner, second, "your review").SameAmount, first)
+	s.fail(first)
+	s.equal("after it failed", s.sees(owner, second, "your review").SameAmount, "")
+}
+
+// The rules record no repeat for a case's follow-up.
+func TestReviewOfAFollowUpNamesTheRepeat(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	first := s.pay(s.request(amy, exempt, s.paying("li", accountOfLi), withFacts))
+	s.dispute(first, platform, domain.DisputeUnderpaid)
+	follows := func(t *domain.PayoutTerms) { t.Earlier = first }
+	second := s.request(amy, exempt, s.onTopOf(first), follows, s.paying("li", accountOfLi), withFacts)
+	s.equal("same amount", s.sees(owner, s.pay(second), "your review").SameAmount, first)
+}
+
 func TestReviewComparesAResendWithAllEarlierAttempts(t *testing.T) {
 	t.Parallel()
 	s := openShop(t)
