@@ -24,7 +24,7 @@ func (s *Registry) purchasesByMerchant(ctx context.Context, merchant, number str
 		if err != nil {
 			return nil, err
 		}
-		if len(all) > 0 && !all[0].OnlyReported {
+		if hasOrder(all) {
 			found[m] = all
 		}
 	}
@@ -64,7 +64,7 @@ func (s *Registry) AlsoFits(ctx context.Context, merchant, text, orderNo string)
 		if err != nil {
 			return nil, err
 		}
-		if len(all) > 0 && !all[0].OnlyReported {
+		if hasOrder(all) {
 			return slices.DeleteFunc(mainNumbers(all), func(no string) bool { return no == orderNo }), nil
 		}
 	}

@@ -60,7 +60,7 @@ func (f Finder) paidAsShort(ctx context.Context, merchant string, p *orders.Purc
 		return "", err
 	}
 	others, _, err := f.Find(ctx, merchant, short)
-	if len(others) > 0 && !others[0].OnlyReported {
+	if hasOrder(others) {
 		return "", nil
 	}
 	return short, err

@@ -29,7 +29,7 @@ func (f Finder) withTypedSpellings(ctx context.Context, merchant string, p *orde
 		if err != nil {
 			return nil, err
 		}
-		if len(others) == 0 { // else it has arrived as it was typed
+		if !hasOrder(others) { // else it has arrived as it was typed
 			parts = append(parts, no)
 		}
 	}
@@ -39,20 +39,22 @@ func (f Finder) withTypedSpellings(ctx context.Context, merchant string, p *orde
 // findForPayout is Find for the number of a payout, which may be a typed spelling.
 func (f Finder) findForPayout(ctx context.Context, merchant, number string) (all []orders.Purchase, exact bool, err error) {
 	all, exact, err = f.Find(ctx, merchant, number)
-	if err != nil || len(all) > 0 || merchant == "" {
+	if err != nil || hasOrder(all) || merchant == "" {
 		return all, exact, err
 	}
 	typed, err := f.Ledger.TypedNumbers(ctx, merchant)
 	if !slices.Contains(typed, number) {
-		return nil, false, err
+		return all, exact, err
 	}
 	search := Registry{Finder: f}
 	found, err := search.spelledOtherwise(ctx, merchant, number)
 	if err != nil || len(found) > 1 {
-		return nil, false, err
+		return all, exact, err
 	}
-	if len(found) == 0 { // that search leaves out the bare number, which LookUp tries before it
-		return f.Find(ctx, merchant, strings.TrimPrefix(number, "#"))
+	found = append(found, strings.TrimPrefix(number, "#")) // that search leaves out the bare number, which LookUp tries before it
+	spelled, stored, err := f.Find(ctx, merchant, found[0])
+	if len(spelled) == 0 {
+		return all, exact, err
 	}
-	return f.Find(ctx, merchant, found[0])
+	return spelled, stored, err
 }
