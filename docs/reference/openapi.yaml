@@ -1329,7 +1329,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order
+          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts also counts for later requests. The rest decides only this payout, unless it has the stored order's customer and a higher version or a later changed_at that is over a minute old; then it updates that order
         order_no:
           examples:
             - "2026030100017"
@@ -1407,6 +1407,9 @@ components:
         replayed:
           description: Whether this is the stored response to an earlier request with the same key
           type: boolean
+        respelled_order_no:
+          description: "The stored number of the row's order, if the row lacks its # or its leading zeros"
+          type: string
         row:
           description: Row number, starting at 1
           format: int64
@@ -8454,6 +8457,7 @@ components:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code
         warnings:
+          description: "ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names"
           items:
             type: string
           maxItems: 100
@@ -8796,7 +8800,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts is remembered for later requests, and so are details that are newer than the stored order
+          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts also counts for later requests. The rest decides only this payout, unless it has the stored order's customer and a higher version or a later changed_at that is over a minute old; then it updates that order
         order_no:
           examples:
             - "2026030100017"
