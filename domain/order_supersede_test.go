@@ -31,3 +31,14 @@ func TestStatedPartiesStandUntilTheStoredOnesChange(t *testing.T) {
 		expect(t, name+", state", news.State, OrderLocked)
 	}
 }
+
+func TestStatedDetailsStandUntilTheStoredOnesChange(t *testing.T) {
+	t.Parallel()
+	stored, stated := &OrderFacts{State: OrderLocked}, &OrderFacts{State: OrderPaid}
+	stated.Supersede(stored)
+	basis := newBasis(&PayoutTerms{Order: stated}, nil)
+	expect(t, "the same lock is news", basis.news(stored) != nil, false)
+	stored.Version = "2"
+	expect(t, "a newer lock is news", basis.news(stored) != nil, true)
+	expect(t, "an order that the request lacked is news", newBasis(&PayoutTerms{}, nil).news(&OrderFacts{}) != nil, true)
+}
