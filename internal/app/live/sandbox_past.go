@@ -22,6 +22,7 @@ type test struct {
 	requested eventstore.Position
 	pursued   eventstore.Position // the latest event that asks for its money again; 0 if none does
 	resend    string              // the payout that replaced it
+	money     domain.Money
 	imported  bool
 	submitted bool // to the sandbox
 	ended     bool
@@ -73,7 +74,9 @@ func (s *sandboxPast) read(ctx context.Context, store eventstore.Store) error {
 			s.calendar.SetZone(s.merchant, e.Zone, meta.EffectiveAt)
 		case domain.PayoutRequested:
 			if isEarlier {
-				s.tests[e.Payout] = &test{no: e.Payout, requested: rec.Position, imported: domain.ImportedAfter(e, false)}
+				s.tests[e.Payout] = &test{no: e.Payout, requested: rec.Position, money: e.Money, imported: domain.ImportedAfter(e, false)}
+			} else {
+				s.noteRealRequest(&e)
 			}
 		case domain.BreakOpened:
 			if e.Rail == sandbox.Name {
@@ -98,6 +101,15 @@ func (s *sandboxPast) read(ctx context.Context, store eventstore.Store) error {
 		}
 	}
 	return nil
+}
+
+// noteRealRequest ends the pursuit of a test whose amount is requested in addition to it. If that payout fails, it is listed itself.
+func (s *sandboxPast) noteRealRequest(e *domain.PayoutRequested) {
+	for _, no := range append([]string{e.Earlier}, domain.Each(e.AdditionalTo)...) {
+		if t := s.tests[no]; t != nil && t.money == e.Money {
+			t.pursued = 0
+		}
+	}
 }
 
 // asksAgain reports whether an event says that its payout's customer still wants money.

@@ -19,21 +19,28 @@ func TestATestThatARealCustomerPursuesMayHaveBeenMeant(t *testing.T) {
 		next      = requested("next", "api")
 		replaced  = domain.PayoutReplaced{Payout: no, By: payoutNo("next")}
 	)
+	inAddition := func(more int64) domain.Event {
+		e := next.(domain.PayoutRequested)
+		e.AdditionalTo, e.Money.Minor = &[]string{no}, e.Money.Minor+more
+		return e
+	}
 	for name, c := range map[string]struct {
 		then events
 		want bool
 	}{
-		"left alone":                {events{live}, false},
-		"practice complaint":        {events{complaint, next, submitted("next", "http"), live}, false},
-		"dismissed since":           {events{complaint, live, domain.DisputeResolved{Payout: no, Outcome: domain.DisputeDismissed}}, false},
-		"upheld since":              {events{complaint, live, domain.DisputeResolved{Payout: no, Outcome: domain.DisputeUpheld}}, true},
-		"joined since":              {events{complaint, live, domain.DisputeJoined{Payout: no}}, true},
-		"real complaint":            {events{live, complaint}, true},
-		"live, but recorded late":   {events{next, submitted("next", "http"), complaint, live}, true},
-		"practice resend":           {events{next, replaced, submitted("next", "sandbox"), live}, false},
-		"voided resend":             {events{next, replaced, live, domain.PayoutVoided{Payout: replaced.By, Money: yuan(5)}}, false},
-		"real resend":               {events{live, next, replaced}, true},
-		"resend that is not voided": {events{next, replaced, live}, true},
+		"left alone":                 {events{live}, false},
+		"practice complaint":         {events{complaint, next, submitted("next", "http"), live}, false},
+		"dismissed since":            {events{complaint, live, domain.DisputeResolved{Payout: no, Outcome: domain.DisputeDismissed}}, false},
+		"upheld since":               {events{complaint, live, domain.DisputeResolved{Payout: no, Outcome: domain.DisputeUpheld}}, true},
+		"joined since":               {events{complaint, live, domain.DisputeJoined{Payout: no}}, true},
+		"real complaint":             {events{live, complaint}, true},
+		"live, but recorded late":    {events{next, submitted("next", "http"), complaint, live}, true},
+		"paid in addition":           {events{live, complaint, inAddition(0)}, false},
+		"another amount in addition": {events{live, complaint, inAddition(1)}, true},
+		"practice resend":            {events{next, replaced, submitted("next", "sandbox"), live}, false},
+		"voided resend":              {events{next, replaced, live, domain.PayoutVoided{Payout: replaced.By, Money: yuan(5)}}, false},
+		"real resend":                {events{live, next, replaced}, true},
+		"resend that is not voided":  {events{next, replaced, live}, true},
 	} {
 		log := newWrittenLog("shop")
 		log.add("shop", requested("test", "api"), submitted("test", "sandbox"), paid("test", "sandbox"))
