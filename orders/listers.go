@@ -2,6 +2,7 @@ package orders
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -16,7 +17,7 @@ func (f *File) MerchantsWith(ctx context.Context, number string) (all []string, 
 	}
 	switch t := f.kept.(type) {
 	case *sqliteTable:
-		all, err = t.texts(ctx, statement(""), number, numberKey(number))
+		all, err = readStrings(t.db.QueryContext(ctx, statement(""), number, numberKey(number)))
 	case *shared:
 		err = t.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
 			all = nil // the function is called again after a lost connection
@@ -33,8 +34,7 @@ func (f *File) MerchantsWith(ctx context.Context, number string) (all []string, 
 	return all, nil
 }
 
-func (f *sqliteTable) texts(ctx context.Context, statement string, args ...any) (all []string, err error) {
-	rows, err := f.db.QueryContext(ctx, statement, args...)
+func readStrings(rows *sql.Rows, err error) (all []string, _ error) {
 	if err != nil {
 		return nil, err
 	}

@@ -2,44 +2,48 @@ package orders
 
 import (
 	"context"
-	"database/sql"
-	"errors"
+	"encoding/json"
 	"fmt"
 
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
-// Spelling returns the number of a customer's order that differs from a number at most in a leading #, leading
-// zeros or case. It is "" if there is none. customer is a pseudonym.
-func (f *File) Spelling(ctx context.Context, merchant, customer, number string) (string, error) {
-	stored, err := f.kept.spelling(ctx, merchant, customer, shortNumber(number))
+// LongNumbers returns the numbers of a merchant's purchases that become this one without their # or their leading zeros.
+func (f *File) LongNumbers(ctx context.Context, merchant, short string) ([]string, error) {
+	found, err := f.kept.longNumbers(ctx, merchant, short)
 	if err != nil {
-		return "", fmt.Errorf("look up the spelling of order %s: %w", number, err)
+		return nil, fmt.Errorf("look up the spellings of order %s: %w", short, err)
 	}
-	return stored, nil
+	return found, nil
 }
 
-// spellingQuery reads the index by customer. Appending to the merchant rules out that by merchant.
-func (d dialect) spellingQuery() string {
-	return fmt.Sprintf(`SELECT order_no FROM %s WHERE %s = %[3]s2 AND (merchant || '' = %[3]s1 OR merchant || '' = '')
-		AND upper(ltrim(order_no, '#0')) = upper(%[3]s3) LIMIT 1`, d.table, d.customer, d.marker)
+const (
+	anyLongNumber = `EXISTS (SELECT 1 FROM orders WHERE order_no >= '#' AND order_no < '$')
+		OR EXISTS (SELECT 1 FROM orders WHERE order_no >= '0' AND order_no < '1')`
+	numbersAmong = `SELECT value FROM json_each(?1) WHERE EXISTS
+		(SELECT 1 FROM orders WHERE order_no = value AND (+merchant = ?2 OR +merchant = ''))`
+)
+
+func (f *sqliteTable) longNumbers(ctx context.Context, merchant, short string) ([]string, error) {
+	if !f.long.Load() {
+		return nil, nil
+	}
+	candidates, err := json.Marshal(pasted.LongNumbers(short))
+	if err != nil {
+		return nil, err
+	}
+	return readStrings(f.among.QueryContext(ctx, string(candidates), merchant))
 }
 
-func (f *sqliteTable) spelling(ctx context.Context, merchant, customer, short string) (stored string, err error) {
-	if !f.some.Load() {
-		return "", nil
-	}
-	err = f.spell.QueryRowContext(ctx, merchant, customer, short).Scan(&stored)
-	if errors.Is(err, sql.ErrNoRows) {
-		return "", nil
-	}
-	return stored, err
-}
-
-func (s *shared) spelling(ctx context.Context, merchant, customer, short string) (stored string, err error) {
+func (s *shared) longNumbers(ctx context.Context, merchant, short string) (all []string, err error) {
 	err = s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
-		_, err := l.One(ctx, []any{&stored}, postgres.spellingQuery(), merchant, customer, short)
-		return err
+		all = nil // the function is called again after a lost connection
+		var no string
+		return l.Each(ctx, []any{&no}, func() error {
+			all = append(all, no)
+			return nil
+		}, `SELECT DISTINCT order_no FROM ~orders WHERE order_no = ANY ($1) AND merchant || '' IN ('', $2) ORDER BY 1`, pasted.LongNumbers(short), merchant)
 	})
-	return stored, err
+	return all, err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 // Updated is what became of orders whose facts came.
@@ -42,7 +43,9 @@ func (f *sqliteTable) update(ctx context.Context, merchant string, from Origin, 
 	for i := range patches {
 		if len(domain.Each(patches[i].OtherNumbers))+len(domain.Each(patches[i].TrackingNumbers)) > 0 {
 			f.numbered.Store(true)
-			break
+		}
+		if pasted.ShortNumbers(patches[i].Facts.ID) != nil {
+			f.long.Store(true)
 		}
 	}
 	return f.writer.update(ctx, merchant, from, patches)

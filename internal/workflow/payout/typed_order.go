@@ -3,7 +3,6 @@ package payout
 import (
 	"context"
 	"errors"
-	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
@@ -26,7 +25,14 @@ func (p *Preparer) TypedOrderNo(ctx context.Context, merchant, text string) (str
 	if err != nil || known != nil {
 		return "", err
 	}
-	return p.Purchases.AsShopSpells(ctx, merchant, text)
+	number, err := p.Purchases.AsShopSpells(ctx, merchant, text)
+	if err == nil { // a report under the text may have kept it from finding this
+		known, err = p.Purchases.Orders.Order(ctx, merchant, number)
+	}
+	if err != nil || known != nil {
+		return "", err
+	}
+	return number, nil
 }
 
 // takeTypedOrder sets the order and its customer. It stores no order: one with a customer that is spelled
@@ -48,11 +54,5 @@ func (s *preparation) takeTypedOrder(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	report, err := s.Purchases.Reported(ctx, s.Merchant, number, strings.TrimLeft(number, "#0"))
-	if report != nil { // the platform outranks what an agent types
-		order := s.Terms.Order
-		order.State, order.Refunded, order.Total.Minor = report.State, report.Refunded, min(total.Minor, report.Total.Minor)
-		order.Supersede(report)
-	}
-	return err
+	return s.Purchases.AddToTyped(ctx, s.Merchant, s.Terms.OrderNo, s.Terms.Order)
 }

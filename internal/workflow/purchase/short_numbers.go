@@ -10,58 +10,114 @@ import (
 	"github.com/amends-ledger/amends/orders"
 )
 
-// A short number is an order's number without its # and its leading zeros. It may also be the whole number of another sale.
+// A short number is an order's number without its # or its leading zeros. It may also be the whole number of another
+// sale, so the customer or the total has to match. One that is an order of its own is never another's.
 
-// speller is an Orders that finds a customer's order under another spelling of its number.
+// speller is an Orders that finds the long forms of a number.
 type speller interface {
-	Spelling(ctx context.Context, merchant, customer, number string) (string, error)
+	LongNumbers(ctx context.Context, merchant, short string) ([]string, error)
 }
 
-// SameSale returns the other spelling of a stated number under which that customer's order is stored, or "".
-// known is what Stated has returned for the number.
-func (s *Registry) SameSale(ctx context.Context, merchant, number, customer string, known *domain.OrderFacts) (string, error) {
-	store, ok := s.Orders.(speller)
-	if !ok || customer == "" {
-		return "", nil
+func (f Finder) longNumbers(ctx context.Context, merchant, short string) ([]string, error) {
+	if store, ok := f.Orders.(speller); ok {
+		return store.LongNumbers(ctx, merchant, short)
 	}
-	if known != nil && known.Customer != "" {
-		return "", nil
+	return nil, nil
+}
+
+// LongOrders returns the stored orders that a stated number may be short for. known is what Stated has returned for it.
+func (s *Registry) LongOrders(ctx context.Context, merchant, short string, known *domain.OrderFacts) (all []*domain.OrderFacts, _ error) {
+	if known != nil && known.Customer != "" { // the usual stored order
+		return nil, nil
 	}
-	spelled, err := store.Spelling(ctx, merchant, customer, number)
-	if spelled == "" || known == nil {
-		return spelled, err
+	numbers, err := s.longNumbers(ctx, merchant, short)
+	if numbers == nil {
+		return nil, err
 	}
-	own, err := s.Orders.Order(ctx, merchant, known.ID) // nil if known is only a report
-	if own != nil {
-		return "", nil
+	if own, _, err := s.Find(ctx, merchant, short); err != nil || hasOrder(own) {
+		return nil, err
 	}
-	return spelled, err
+	for _, no := range numbers {
+		long, err := s.Orders.Order(ctx, merchant, no)
+		if err != nil {
+			return nil, err
+		}
+		if long != nil {
+			all = append(all, long)
+		}
+	}
+	return all, nil
+}
+
+// IsSameSale reports whether a copy under a short number is of a stored order. A customer can have two names, so the
+// same total at the same time suffices too.
+func IsSameSale(stated, long *domain.OrderFacts) bool {
+	sameCustomer := stated.Customer != "" && stated.Customer == long.Customer
+	sameTime := !stated.PlacedAt.IsZero() && stated.PlacedAt.Equal(long.PlacedAt)
+	fits := sameTime || stated.SameOrder(long)
+	return sameCustomer || fits && stated.Total == long.Total
 }
 
 // IsRespelled reports whether a number has found an order only by gaining a # or by a change of its leading zeros.
 func IsRespelled(asked, found string) bool {
-	if asked == found || spellingKey(asked) != spellingKey(found) {
+	if spellingKey(asked) != spellingKey(found) {
 		return false
 	}
 	return !slices.ContainsFunc(pasted.OrderNumbers(asked), func(cleaned string) bool { return strings.EqualFold(cleaned, found) })
 }
 
-// paidAsShort returns a purchase's short number, if that has payouts on the same total and
-// is no order of its own. Otherwise it returns "".
-func (f Finder) paidAsShort(ctx context.Context, merchant string, p *orders.Purchase) (string, error) {
-	short, used := strings.TrimLeft(p.ID, "#0"), false
-	if short == p.ID || merchant == "" || p.Total.Minor == 0 {
-		return "", nil
+// fitsTotal reports whether what the log has under a short number, which may be nil, can be of an order. A recorded
+// refund has no total.
+func fitsTotal(used *domain.Order, long *orders.Purchase) bool {
+	return used != nil && (used.Total == 0 || used.Total == long.Total.Minor)
+}
+
+// usedShortNumbers returns the short numbers whose payouts and refunds count for a purchase.
+func (f Finder) usedShortNumbers(ctx context.Context, merchant string, p *orders.Purchase) (used []string, _ error) {
+	if merchant == "" || p.Total.Minor == 0 {
+		return nil, nil
 	}
-	err := f.Ledger.ViewOrder(ctx, merchant, short, func(m *domain.Merchant) {
-		used = m.Orders[short] != nil && m.Orders[short].Total == p.Total.Minor
-	})
-	if err != nil || !used {
-		return "", err
+	for _, short := range pasted.ShortNumbers(p.ID) {
+		fits := false
+		err := f.Ledger.ViewOrder(ctx, merchant, short, func(m *domain.Merchant) { fits = fitsTotal(m.Orders[short], p) })
+		var own []orders.Purchase
+		if fits {
+			own, _, err = f.Find(ctx, merchant, short)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if fits && !hasOrder(own) {
+			used = append(used, short)
+		}
 	}
-	others, _, err := f.Find(ctx, merchant, short)
-	if hasOrder(others) {
-		return "", nil
+	return used, nil
+}
+
+// longPurchase returns the one stored purchase of the payouts and refunds under a short number, or nil. The customer of
+// a waiting payout decides, and otherwise the total.
+func (f Finder) longPurchase(ctx context.Context, merchant, short string) (found *orders.Purchase, _ error) {
+	numbers, err := f.longNumbers(ctx, merchant, short)
+	for _, no := range numbers {
+		all, _, err := f.Find(ctx, merchant, no)
+		fits := false
+		if hasOrder(all) {
+			err = f.Ledger.ViewOrder(ctx, merchant, short, func(m *domain.Merchant) {
+				fits = fitsTotal(m.Orders[short], &all[0])
+				if waiting := openPayouts(m, short); waiting != nil && all[0].Customer != "" {
+					fits = slices.ContainsFunc(waiting, func(p *domain.Payout) bool { return p.Customer.Is(all[0].Customer) })
+				}
+			})
+		}
+		if err != nil {
+			return nil, err
+		}
+		if fits && found != nil {
+			return nil, nil
+		}
+		if fits {
+			found = &all[0]
+		}
 	}
-	return short, err
+	return found, err
 }

@@ -25,7 +25,10 @@ func TestShortNumberIsTheStoredOrderOnlyOfItsCustomer(t *testing.T) {
 		"bare, for another customer":  {types.PayoutRequest{OrderNo: "5003", Customer: "bea"}, "ORDER_CUSTOMER_MISMATCH"},
 		"stated":                      {types.PayoutRequest{OrderNo: "5003", Order: new(sale("a"))}, respelled},
 		"stated beside its customer":  {types.PayoutRequest{OrderNo: "5003", Customer: "buyer-a", Order: new(sale("a", soldTo("")))}, respelled},
-		"stated for another customer": {types.PayoutRequest{OrderNo: "5003", Order: new(sale("b"))}, "5003"},
+		"stated for another customer": {types.PayoutRequest{OrderNo: "5003", Order: new(sale("b", secondsLater))}, "5003"},
+		"stated under another name":   {types.PayoutRequest{OrderNo: "5003", Order: new(sale("b"))}, respelled},
+		"stated for nobody":           {types.PayoutRequest{OrderNo: "5003", Order: &types.OrderFacts{Total: yuan(80)}}, respelled},
+		"another total, for nobody":   {types.PayoutRequest{OrderNo: "5003", Order: new(sale("a", soldTo(""), costing(70)))}, "5003"},
 		"an order of its own":         {types.PayoutRequest{OrderNo: "6", Order: new(sale("a"))}, "6"},
 	} {
 		c.q.Money, c.q.Reason = yuan(1), "quality"
@@ -50,6 +53,9 @@ func TestPayoutUnderAShortNumberCountsIfItsTotalMatches(t *testing.T) {
 	for no, want := range map[string]string{"#01": "#01+1", "#2": "#2", "#3": "#3", "#4": "#4+4"} {
 		expect(t, no, s.lookUp(no), want)
 	}
+	_, parts, err := s.Stated(w.ctx, "m1", "#01", []string{"1"})
+	w.check(err)
+	expect(t, "if a request lists it too", strings.Join(domain.Each(parts), " "), "1")
 }
 
 func TestTypedNumberGetsTheShopsZeros(t *testing.T) {
@@ -62,5 +68,62 @@ func TestTypedNumberGetsTheShopsZeros(t *testing.T) {
 		got, err := s.AsShopSpells(w.ctx, s.merchant, c.typed)
 		w.check(err)
 		expect(t, c.typed+" beside "+c.newest, got, c.want)
+	}
+}
+
+// Each story ends with 75.00 of 80.00 refunded, or with another sale, and then tries to pay 20.00.
+func TestRefundCountsUnderEverySpelling(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{OrderRequired: true, OrderPercentMax: domain.DefaultPolicy("CNY").OrderPercentMax, TypedOrders: true})
+	const exceeded = "ORDER_AMOUNT_EXCEEDED"
+	plain, refund := sale("a"), sale("a", refunded(75))
+	asking := func(no string, order types.OrderFacts) types.PayoutRequest {
+		return types.PayoutRequest{OrderNo: no, Order: &order, Money: yuan(20), Reason: "quality"}
+	}
+	record := func(no string) {
+		w.must(w.platform.ObserveRefund(w.ctx, no, types.Refund{Money: yuan(75), Reference: "r"}))
+	}
+	atCode := func(no string, meanwhile func()) string {
+		waiting, err := w.platform.RequestPayout(w.ctx, asking(no, plain), asOwner)
+		w.check(err)
+		meanwhile()
+		code, err := w.Code(w.ctx, waiting.Value.PayoutNo)
+		w.check(err)
+		return w.codeOf(w.owner.Confirm(w.ctx, waiting.Value.PayoutNo, code))
+	}
+	w.put("#1", plain)
+	expect(t, "recorded under the short number", atCode("1", func() { record("1") }), exceeded)
+	expect(t, "the long order arrives", atCode("2", func() { w.put("#2", refund) }), exceeded)
+	expect(t, "it names nobody", atCode("3", func() { w.put("#3", sale("a", soldTo(""), refunded(75))) }), exceeded)
+	expect(t, "it is somebody else's", atCode("4", func() { w.put("#4", sale("b", refunded(75))) }), "")
+	expect(t, "it has another total than the report", atCode("5", func() {
+		w.state("5", refund)
+		w.put("#5", sale("a", costing(81)))
+	}), exceeded)
+	expect(t, "stated again", w.request(asking("5", plain)), exceeded)
+	expect(t, "bare", w.verdict("5"), "ORDER_MISSING")
+
+	w.state("006", refund)
+	w.put("#006", plain)
+	expect(t, "taken over", w.verdict("006"), exceeded)
+	w.put("#006", sale("a", refunded(0), atVersion("2")))
+	expect(t, "ended there", w.request(asking("006", plain)), "")
+	for no, report := range map[string]change{"7": refunded(5), "8": inState("locked")} {
+		w.put("#"+no, plain)
+		w.state(no, sale("b", secondsLater, report))
+		expect(t, "a bare number that is another sale's too", w.verdict(no), "ORDER_MISSING")
+	}
+
+	w.put("0100", sale("newest", func(o *types.OrderFacts) { o.PlacedAt = &today }))
+	typed := types.OrderFacts{Total: yuan(80), Customer: "bea"}
+	record("9")
+	expect(t, "typed, and given zeros", w.codeOf(w.agent.CheckPayout(w.ctx, asking("9", typed))), exceeded)
+	for no, meanwhile := range map[string]func(string){"10": record, "11": func(no string) { w.state(no, refund) }} {
+		typed.Customer = "buyer-" + no
+		waiting, err := w.agent.RequestPayout(w.ctx, asking(no, typed))
+		w.check(err)
+		meanwhile(no)
+		expect(t, "typed before the refund", w.codeOf(w.owner.Approve(w.ctx, waiting.Value.PayoutNo, "")), exceeded)
 	}
 }

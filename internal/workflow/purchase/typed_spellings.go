@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/orders"
 )
 
@@ -36,25 +38,50 @@ func (f Finder) withTypedSpellings(ctx context.Context, merchant string, p *orde
 	return parts, err
 }
 
-// findForPayout is Find for the number of a payout, which may be a typed spelling.
-func (f Finder) findForPayout(ctx context.Context, merchant, number string) (all []orders.Purchase, exact bool, err error) {
-	all, exact, err = f.Find(ctx, merchant, number)
-	if err != nil || hasOrder(all) || merchant == "" {
-		return all, exact, err
-	}
+// typedPurchase returns what has arrived of a typed order under another spelling, or nil. It may be only a report.
+func (f Finder) typedPurchase(ctx context.Context, merchant, number string) (*orders.Purchase, error) {
 	typed, err := f.Ledger.TypedNumbers(ctx, merchant)
 	if !slices.Contains(typed, number) {
-		return all, exact, err
+		return nil, err
 	}
 	search := Registry{Finder: f}
 	found, err := search.spelledOtherwise(ctx, merchant, number)
 	if err != nil || len(found) > 1 {
-		return all, exact, err
+		return nil, err
 	}
-	found = append(found, strings.TrimPrefix(number, "#")) // that search leaves out the bare number, which LookUp tries before it
-	spelled, stored, err := f.Find(ctx, merchant, found[0])
-	if len(spelled) == 0 {
-		return all, exact, err
+	for _, no := range append(found, pasted.ShortNumbers(number)...) {
+		all, exact, err := f.Find(ctx, merchant, no)
+		if err != nil {
+			return nil, err
+		}
+		isPart := len(all) == 1 && slices.Contains(all[0].Listed, no)
+		if exact || isPart {
+			return &all[0], nil
+		}
 	}
-	return spelled, stored, err
+	return nil, nil
+}
+
+// AddToTyped gives a typed order the payouts, refunds and stop that are known under the spellings of its number.
+// text is what the agent has typed.
+func (s *Registry) AddToTyped(ctx context.Context, merchant, text string, order *domain.OrderFacts) error {
+	typed := pasted.OrderNumber(text)
+	p := orders.Purchase{OrderFacts: *order, Listed: append(pasted.ShortNumbers(order.ID), typed)}
+	if strings.TrimPrefix(typed, "#") != strings.TrimPrefix(order.ID, "#") { // its zeros are a guess, so a refund may yet come without them
+		p.Stored = []string{typed}
+	}
+	report, err := s.reported(ctx, merchant, append([]string{order.ID}, p.Listed...))
+	if err != nil {
+		return err
+	}
+	if report != nil { // the platform outranks what an agent types
+		p.State, p.Refunded, p.Total.Minor = report.State, report.Refunded, min(p.Total.Minor, report.Total.Minor)
+		p.Listed = append(p.Listed, numbersOf(report.ID, report)...)
+		p.Supersede(report)
+	}
+	facts, err := s.Facts(ctx, merchant, &p)
+	if err == nil {
+		*order = *facts
+	}
+	return err
 }
