@@ -87,14 +87,14 @@ func costIn(m *domain.Merchant, numbers []string, facts *domain.OrderFacts) Cost
 		exposure, used := m.Exposure(no)
 		c.PaidOut += exposure.PaidOut.Minor
 		c.Used = c.Used || used
-		c.Elsewhere = appendElsewhere(c.Elsewhere, no, m.Orders[no])
+		for record := range m.Orders[no].PaidElsewhere() {
+			c.Elsewhere = append(c.Elsewhere, Elsewhere{record, no})
+		}
 	}
+	c.Payouts = slices.Collect(sum.OwnPayouts())
 	for _, p := range sum.Payouts {
 		if p.Allowance {
 			c.Allowance += p.Amount
-		}
-		if p.Elsewhere == nil {
-			c.Payouts = append(c.Payouts, p)
 		}
 	}
 	if own := m.Orders[numbers[0]]; own != nil {

@@ -16,19 +16,6 @@ type Elsewhere struct {
 	OrderNo string // the number of the purchase that it is recorded under
 }
 
-// appendElsewhere appends the records of an order, which may be nil.
-func appendElsewhere(all []Elsewhere, orderNo string, o *domain.Order) []Elsewhere {
-	if o == nil {
-		return all
-	}
-	for _, p := range o.Payouts {
-		if p.Elsewhere != nil {
-			all = append(all, Elsewhere{p, orderNo})
-		}
-	}
-	return all
-}
-
 // PaidElsewhere lists the records as the API shows them.
 func (c *Cost) PaidElsewhere() (all []types.PaidElsewhere) {
 	for _, record := range c.Elsewhere {
