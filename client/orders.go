@@ -42,6 +42,11 @@ func (m Merchant) SearchOrders(ctx context.Context, text string, p Page, opts ..
 	return ask[types.StoredOrders](ctx, m.c, c)
 }
 
+// CustomerOf limits a list of SearchOrders to the customer of a stored order, and adds what was paid elsewhere.
+func CustomerOf(orderNo string) Option {
+	return func(c *call) { c.set("customer_of", orderNo) }
+}
+
 // PlacedOn limits a list of SearchOrders to local days such as 2026-03-02, both included. "" is an open end.
 func PlacedOn(first, last string) Option {
 	return func(c *call) {

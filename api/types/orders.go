@@ -17,6 +17,8 @@ type StoredOrder struct {
 	Articles        *[]string `json:"articles,omitempty" doc:"Names of all its articles. item has as many as fit" maxItems:"100"`
 	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of its sub-orders and of the parts of a split" maxItems:"400"`
 	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" maxItems:"200"`
+
+	PaidElsewhere *[]PaidElsewhere `json:"paid_elsewhere,omitempty" doc:"With customer_of, its compensations that the ledger did not pay" maxItems:"1000"`
 }
 
 // StoredOrders is a page of orders, the most recently placed first.

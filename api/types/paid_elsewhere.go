@@ -40,6 +40,8 @@ type PaidElsewhereRow struct {
 type PaidElsewhereBatch struct {
 	Rows     []PaidElsewhereRow `json:"rows" minItems:"1" maxItems:"500"`
 	Withdraw bool               `json:"withdraw,omitempty" doc:"Withdraw the records that have these external numbers"`
+
+	SkipAlike bool `json:"skip_alike,omitempty" doc:"Skip each row whose order had a record of the same amount before this request, and return those records"`
 }
 
 // PaidElsewhereResults say what became of each row of a PaidElsewhereBatch.
@@ -50,9 +52,12 @@ type PaidElsewhereResults struct {
 // PaidElsewhereResult is what became of one row.
 type PaidElsewhereResult struct {
 	OrderNo     string   `json:"order_no,omitempty" doc:"Main number of its order, if that was found"`
-	Changed     bool     `json:"changed" doc:"Whether the row was recorded or withdrawn. False without a problem means that it already was"`
+	Changed     bool     `json:"changed" doc:"Whether the row was recorded or withdrawn. False without a problem means that it already was, or was skipped"`
 	Similar     bool     `json:"similar,omitempty" doc:"Whether the order has a payout or a refund total of the same amount, or a record of the same amount or time, which may be the same money"`
 	AboveTotal  bool     `json:"above_total,omitempty" doc:"Whether the amount exceeds the order's total, which may be a typo"`
 	BeforeOrder bool     `json:"before_order,omitempty" doc:"Whether it was paid before the day on which the order was placed, which suggests a wrong order number"`
 	Problem     *Problem `json:"problem,omitempty"`
+
+	Skipped bool             `json:"skipped,omitempty" doc:"Whether skip_alike left the row out"`
+	Alike   *[]PaidElsewhere `json:"alike,omitempty" doc:"For the first skipped row of an order and an amount, the records that have both" maxItems:"1000"`
 }

@@ -130,10 +130,19 @@ func (s *Handlers) requestsOf(ctx context.Context, c *route.Call, batch *types.P
 		}
 		ctx = s.Purchases.Prefetch(ctx, c.Merchant, numbers)
 	}
+	listed := map[[2]string]bool{} // or equal rows would multiply the response
 	for i := range batch.Rows {
-		command, err := s.commandOf(ctx, c.Merchant, &batch.Rows[i], batch.Withdraw, &results[i])
+		command, err := s.commandOf(ctx, c.Merchant, &batch.Rows[i], batch, &results[i])
 		if err != nil {
 			results[i].Problem = &s.Failed(ctx, c, err).Problem
+			continue
+		}
+		if results[i].Skipped {
+			key := [2]string{results[i].OrderNo, batch.Rows[i].Money.Amount}
+			if listed[key] {
+				results[i].Alike = nil
+			}
+			listed[key] = true
 			continue
 		}
 		requests, of = append(requests, c.Request(workflow.KeyOrNew(""), command)), append(of, &results[i])
@@ -141,14 +150,26 @@ func (s *Handlers) requestsOf(ctx context.Context, c *route.Call, batch *types.P
 	return requests, of
 }
 
-// commandOf also notes in the result what it finds out about the row's order.
-func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.PaidElsewhereRow, withdraw bool, result *types.PaidElsewhereResult) (domain.Command, error) {
+// commandOf also notes in the result what it finds out about the row's order. A skipped row has no command.
+func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.PaidElsewhereRow, batch *types.PaidElsewhereBatch, result *types.PaidElsewhereResult) (domain.Command, error) {
 	cost, facts, err := s.Purchases.CostOfTyped(ctx, merchant, row.OrderNo)
 	if err != nil {
 		return nil, err
 	}
 	result.OrderNo = cost.Numbers[0]
-	if withdraw {
+	if batch.SkipAlike && len(cost.Elsewhere) > 0 {
+		money, err := route.ParseMoney("money", row.Money)
+		if err != nil {
+			return nil, err
+		}
+		amount := *workflow.WireMoney(money)
+		alike := slices.DeleteFunc(cost.PaidElsewhere(), func(e types.PaidElsewhere) bool { return e.Money != amount })
+		if len(alike) > 0 {
+			result.Skipped, result.Alike = true, &alike
+			return nil, nil
+		}
+	}
+	if batch.Withdraw {
 		return withdrawalOf(&cost, domain.ElsewhereNo(row.External)), nil
 	}
 	command, err := recordOf(&cost, &row.PaidElsewhereRequest)

@@ -40,7 +40,7 @@ func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter)
 		return nil, err
 	}
 	if by.CustomerOf != "" {
-		customers, err := s.customersOf(ctx, f.Merchant, by.CustomerOf)
+		customers, err := s.CustomersOf(ctx, f.Merchant, by.CustomerOf)
 		if err != nil {
 			return nil, err
 		}
@@ -105,8 +105,8 @@ func daysOf(f *records.Filter) (days statistics.Filter, whole bool) {
 	return days, whole
 }
 
-// customersOf returns the pseudonyms of a stored order's customer.
-func (s *Reader) customersOf(ctx context.Context, merchant, orderNo string) ([]string, error) {
+// CustomersOf returns the pseudonyms of a stored order's customer.
+func (s *Reader) CustomersOf(ctx context.Context, merchant, orderNo string) ([]string, error) {
 	if s.Reports.Orders == nil {
 		return nil, nil
 	}
