@@ -59,8 +59,8 @@ type severalView struct {
 	Form     *form
 	Table    string
 	Mistakes []string
-	Unread   string // names the columns that are not read
-	Reasons  string // that the policy allows
+	Unread   []string // names the columns, sheets and rows that are left out
+	Reasons  string   // that the policy allows
 
 	Judged  string // hash of the table that the rows are of: another one is judged anew
 	Rows    []judgedRow

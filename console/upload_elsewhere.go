@@ -3,10 +3,10 @@ package console
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/workflow/importer"
-	"github.com/amends-ledger/amends/internal/yamlnode"
 )
 
 // elsewhereUploadPage records a table of past compensations as paid elsewhere, and undoes that.
@@ -17,15 +17,16 @@ var elsewhereUploadPage = page{
 }
 
 // Limits of the lists on that page.
-const elsewherePreviewed, elsewhereListed = 5, 200
+const elsewherePreviewed, elsewhereExamples, elsewhereListed = 5, 3, 200
 
 type elsewhereUploadView struct {
 	upload
 	Preview      [][]string
 	Result       importer.ElsewhereResult
 	Done, Undone bool
-	Failures     []string
-	Doubts       []string
+	Unread       []string // names the sheets that are not read
+	Failures     []findingGroup
+	Doubts       []findingGroup
 	Added        string // the rows that Undo withdraws: see rangesOf
 }
 
@@ -46,11 +47,26 @@ func showElsewhereUpload(v *visit) (_ any, err error) {
 	}
 	table, err := importer.ReadElsewhere(v.Context(), v.api, v.merchant, in)
 	if err != nil {
+		view.ask(in.Asked)
 		return view, view.explain(v, err)
 	}
-	view.Ready, view.Notes = true, in.Notes()
+	view.Ready, view.Unread = true, in.Unread()
+	view.Notes = slices.DeleteFunc(in.Notes(), func(note string) bool { return slices.Contains(view.Unread, note) })
 	view.preview(v, table)
 	return view, view.send(v, table)
+}
+
+// ask presents the importer's doubts about columns as a question, with those columns first.
+func (u *elsewhereUploadView) ask(headings []string) {
+	var asked, others []columnQuestion
+	for _, q := range u.Columns {
+		if slices.Contains(headings, q.Label) {
+			asked, u.Asks = append(asked, q), true
+		} else {
+			others = append(others, q)
+		}
+	}
+	u.Columns = append(asked, others...)
 }
 
 func (u *elsewhereUploadView) preview(v *visit, table *importer.Elsewhere) {
@@ -77,24 +93,50 @@ func (u *elsewhereUploadView) send(v *visit, table *importer.Elsewhere) (err err
 	}
 	u.Result, err = table.Send(v.Context(), v.merchant, action)
 	if err != nil {
+		if !action.DryRun {
+			u.Mistakes = []string{v.say("elsewhere.stopped", "n", u.Result.Changed)}
+		}
 		return err
 	}
 	if done {
 		u.rememberMapping(v)
 	}
 	u.Done, u.Undone, u.Added = done, action.Withdraw, rangesOf(u.Result.Indexes)
-	u.Failures, u.Doubts = v.rowMessages(u.Result.Failures), v.rowMessages(u.Result.Doubts)
+	u.Failures, u.Doubts = v.findingGroups(u.Result.Failures), v.findingGroups(u.Result.Doubts)
 	return nil
 }
 
-func (v *visit) rowMessages(all []yamlnode.Mistake) (lines []string) {
-	for _, m := range all[:min(len(all), elsewhereListed)] {
-		lines = append(lines, v.say("upload.mistake", "line", m.Line, "column", m.Column, "what", m.What))
+// findingGroup has the rows of one cause.
+type findingGroup struct {
+	Cause          string
+	Count          int
+	Examples, Rest []string
+	Unlisted       int
+}
+
+func (v *visit) findingGroups(all []importer.Finding) (groups []findingGroup) {
+	for _, f := range all {
+		i := slices.IndexFunc(groups, func(g findingGroup) bool { return g.Cause == f.Cause })
+		if i < 0 {
+			i, groups = len(groups), append(groups, findingGroup{Cause: f.Cause})
+		}
+		g := &groups[i]
+		g.Count++
+		if g.Count > elsewhereListed {
+			g.Unlisted++
+			continue
+		}
+		line := v.say("upload.mistake", "line", f.Line, "column", f.Column, "what", f.What)
+		if f.Sheet != "" {
+			line = f.Sheet + " · " + line
+		}
+		if g.Count > elsewhereExamples {
+			g.Rest = append(g.Rest, line)
+		} else {
+			g.Examples = append(g.Examples, line)
+		}
 	}
-	if len(all) > elsewhereListed {
-		lines = append(lines, v.say("upload.more", "n", len(all)-elsewhereListed))
-	}
-	return lines
+	return groups
 }
 
 // rangesOf writes ascending indexes as "0-99 120-120". Undoing a longer file must leave the rows of the shorter one.

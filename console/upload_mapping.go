@@ -81,8 +81,16 @@ func mappingOf(detected *importer.Table, questions []columnQuestion, options []s
 	if changed {
 		l = detected.DetectedMapping()
 	}
+	answers := map[string][]string{} // by field: each sheet may have its own heading for it
 	for _, q := range questions {
 		q.apply(l)
+		answers[q.Value] = append(answers[q.Value], q.Label)
+		if q.further && l.Columns[q.Value] != nil {
+			l.Columns[q.Value] = answers[q.Value]
+		}
+	}
+	if len(detected.Further) > 0 { // their other columns are still detected
+		l.Marks = nil
 	}
 	if chosen["direction"] != "" {
 		delete(l.Columns, "direction")

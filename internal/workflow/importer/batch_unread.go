@@ -3,6 +3,7 @@ package importer
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/explain"
@@ -94,10 +95,25 @@ func (in *Table) nameIsNoHolder() bool {
 	return !hasNumber && slices.ContainsFunc(batchSynonyms["payee_name"], isHeading)
 }
 
-// Unread names the columns that ReadBatch did not read, in a sentence; "" if there are none.
-func (in *Table) Unread() string {
-	if len(in.unread) == 0 {
-		return ""
+// Unread names the sheets that were not read, and the columns and rows that ReadBatch left out.
+func (in *Table) Unread() (sentences []string) {
+	list := texts.In(string(in.Lang)).Join
+	if len(in.unread) > 0 {
+		sentences = append(sentences, in.Say("batch.unread", "names", list("clauses", in.unread)))
 	}
-	return in.Say("batch.unread", "names", texts.In(string(in.Lang)).Join("clauses", in.unread))
+	if len(in.Passed.Sheets) > 0 {
+		sentences = append(sentences, in.Say("passed.sheets", "names", list("clauses", in.Passed.Sheets)))
+	}
+	if len(in.Paid) > 0 {
+		sentences = append(sentences, in.sayPaid())
+	}
+	return sentences
+}
+
+func (in *Table) sayPaid() string {
+	var lines []string
+	for _, r := range in.Paid {
+		lines = append(lines, strconv.Itoa(r.Line))
+	}
+	return in.Say("batch.marked_paid", "lines", strings.Join(lines, ", "))
 }

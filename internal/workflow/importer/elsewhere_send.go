@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -29,96 +30,155 @@ type ElsewhereResult struct {
 	Orders    int `json:"orders"`    // that have a row's record, or had one withdrawn
 	Unpaid    int `json:"unpaid"`    // skipped for their status
 	Failed    int `json:"failed"`
+	Partial   int `json:"partial,omitempty"` // recorded without an optional cell, or with a note that was cut
 
-	Failures []yamlnode.Mistake `json:"-"` // by line
-	Doubts   []yamlnode.Mistake `json:"-"` // changed rows that may be a typo, or a known payout, refund or record
-	Indexes  []int              `json:"-"` // of the changed rows
+	Failures []Finding `json:"-"` // by sheet and line
+	Doubts   []Finding `json:"-"` // changed rows that may be a typo or known money, and unpaid rows that have a record
+	Indexes  []int     `json:"-"` // of the changed rows
 }
 
-// Send records or withdraws the rows. After an error, the result has what was done until then.
+// Finding is what a person should know about a row.
+type Finding struct {
+	yamlnode.Mistake
+	Sheet string // if several are read
+	Cause string // the field at fault, or copy, other, unpaid or doubt
+}
+
+// Send records the rows that have no record yet, or withdraws the records of the rows. After an error, the
+// result has what was done until then.
 func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action ElsewhereAction) (ElsewhereResult, error) {
-	var chosen []int
-	for i := range e.Rows {
-		if action.Only == nil || action.Only(i) {
-			chosen = append(chosen, i)
+	paid, unpaid := attemptsOf(e.Rows), attemptsOf(e.denied)
+	if action.Withdraw {
+		unpaid = nil
+	}
+	chosen := func(i int) bool { return action.Only == nil || action.Only(i) }
+	// Most rows are the first of their order and amount, and are recorded by the request that finds that out.
+	onlyLooks := action.Withdraw || action.Only != nil
+	look := types.PaidElsewhereBatch{SkipAlike: true, Withdraw: action.Withdraw}
+	err := submit(ctx, m, paid, look, action.DryRun || onlyLooks)
+	if err == nil {
+		err = submit(ctx, m, unpaid, look, true)
+	}
+	pairAll(paid, unpaid, e.merchantZone)
+	var rest []*attempt
+	for i, a := range paid {
+		isOpen := a.result.Skipped || onlyLooks
+		if !isOpen || a.result.Problem != nil {
+			continue
+		}
+		a.result.Changed = false
+		needsCommand := action.Withdraw || a.record == nil
+		if needsCommand && chosen(i) {
+			rest = append(rest, a)
 		}
 	}
-	var r ElsewhereResult
-	if action.Only == nil {
-		r.Unpaid, r.Failures = e.unpaid, slices.Clone(e.unread)
+	if err == nil {
+		err = submit(ctx, m, rest, types.PaidElsewhereBatch{Withdraw: action.Withdraw}, action.DryRun)
 	}
-	r.Rows = len(chosen) + r.Unpaid + len(r.Failures)
-	send, orders := m.BatchPaidElsewhere, map[string]bool{}
-	if action.DryRun {
+	return e.resultOf(paid, unpaid, action), err
+}
+
+func attemptsOf(rows []ElsewhereRow) (all []*attempt) {
+	for i := range rows {
+		all = append(all, &attempt{ElsewhereRow: &rows[i]})
+	}
+	return all
+}
+
+// submit sends rows with a batch's options, and notes their results.
+func submit(ctx context.Context, m client.Merchant, all []*attempt, batch types.PaidElsewhereBatch, dryRun bool) error {
+	send := m.BatchPaidElsewhere
+	if dryRun {
 		send = m.CheckPaidElsewhere
 	}
-	for some := range slices.Chunk(chosen, elsewhereAtOnce) {
-		batch := types.PaidElsewhereBatch{Withdraw: action.Withdraw}
-		for _, i := range some {
-			batch.Rows = append(batch.Rows, e.Rows[i].PaidElsewhereRow)
+	for some := range slices.Chunk(all, elsewhereAtOnce) {
+		batch.Rows = make([]types.PaidElsewhereRow, len(some))
+		for i, a := range some {
+			batch.Rows[i] = a.PaidElsewhereRow
+			if a.record != nil {
+				batch.Rows[i].External = a.record.reference
+			}
 		}
 		results, err := send(ctx, batch)
 		if err != nil {
-			return r, err
+			return err
 		}
-		for n, result := range results.Rows {
-			r.count(e, some[n], &result)
-			isProtected := result.Problem == nil && !action.Withdraw
-			if isProtected || result.Changed {
-				orders[result.OrderNo] = true
+		for i, result := range results.Rows {
+			some[i].result = result
+		}
+	}
+	return nil
+}
+
+func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r ElsewhereResult) {
+	if action.Only == nil {
+		r.Unpaid, r.Failures = e.unpaid, slices.Clone(e.unread)
+	}
+	r.Rows = r.Unpaid + len(r.Failures)
+	for _, a := range unpaid {
+		if a.record != nil {
+			r.Doubts = append(r.Doubts, a.finding("unpaid", "status", a.row.Say("elsewhere.row.unpaid", "text", a.row.Text("status"), "order", a.result.OrderNo)))
+		}
+	}
+	orders := map[string]bool{}
+	for i, a := range paid {
+		if action.Only != nil && !action.Only(i) {
+			continue
+		}
+		r.Rows++
+		switch {
+		case a.result.Problem != nil:
+			r.Failures = append(r.Failures, a.explain(a.result.Problem))
+		case a.result.Changed:
+			r.Changed, r.Indexes, r.Doubts = r.Changed+1, append(r.Indexes, i), append(r.Doubts, a.doubts()...)
+			orders[a.result.OrderNo] = true
+			if a.partial && !action.Withdraw {
+				r.Partial++
+			}
+		case a.result.OrderNo != "": // or else the import stopped before it
+			r.Unchanged++
+			if !action.Withdraw {
+				orders[a.result.OrderNo] = true
 			}
 		}
 	}
-	slices.SortStableFunc(r.Failures, func(a, b yamlnode.Mistake) int { return cmp.Compare(a.Line, b.Line) })
+	slices.SortStableFunc(r.Failures, func(a, b Finding) int { return cmp.Or(cmp.Compare(a.Sheet, b.Sheet), cmp.Compare(a.Line, b.Line)) })
 	r.Orders, r.Failed = len(orders), len(r.Failures)
-	return r, nil
+	return r
 }
 
-func (r *ElsewhereResult) count(e *Elsewhere, index int, result *types.PaidElsewhereResult) {
-	row := &e.Rows[index]
-	switch {
-	case result.Problem != nil:
-		r.Failures = append(r.Failures, e.explain(row, result.Problem))
-	case result.Changed:
-		r.Changed, r.Indexes = r.Changed+1, append(r.Indexes, index)
-	default:
-		r.Unchanged++
+func (a *attempt) doubts() (all []Finding) {
+	say, order := a.row.Say, a.result.OrderNo
+	if a.result.AboveTotal {
+		all = append(all, a.finding("doubt", "amount", say("elsewhere.row.above", "text", a.Money.Amount, "order", order)))
 	}
-	if result.Changed && result.AboveTotal {
-		r.Doubts = append(r.Doubts, row.at("amount", row.row.Say("elsewhere.row.above", "text", row.Money.Amount, "order", result.OrderNo)))
+	if a.result.BeforeOrder {
+		all = append(all, a.finding("doubt", "paid_at", say("elsewhere.row.early", "text", a.row.Text("paid_at"), "order", order)))
 	}
-	if result.Changed && result.BeforeOrder {
-		r.Doubts = append(r.Doubts, row.at("paid_at", row.row.Say("elsewhere.row.early", "text", row.row.Text("paid_at"), "order", result.OrderNo)))
+	if a.result.Similar {
+		all = append(all, a.finding("doubt", "amount", say("elsewhere.row.similar", "order", order)))
 	}
-	if result.Changed && result.Similar {
-		r.Doubts = append(r.Doubts, row.at("amount", row.row.Say("elsewhere.row.similar", "order", result.OrderNo)))
-	}
+	return all
 }
 
 // explain puts the API's problem at the cell that causes it, in the words of the file.
-func (e *Elsewhere) explain(r *ElsewhereRow, p *types.Problem) yamlnode.Mistake {
-	names := func(field string) bool {
-		return slices.ContainsFunc(p.Errors, func(e types.Mistake) bool { return strings.HasSuffix(e.Location, field) })
-	}
-	of := func(field, message string) yamlnode.Mistake {
-		return r.at(field, r.row.Say(message, "text", r.row.Text(field)))
-	}
+func (r *ElsewhereRow) explain(p *types.Problem) Finding {
 	switch {
 	case p.Code == "NOT_FOUND":
-		return of("order_no", "elsewhere.row.order")
+		return r.cell("order_no", "elsewhere.row.order")
 	case p.Code == "ORDER_AMBIGUOUS":
-		return of("order_no", "elsewhere.row.ambiguous")
-	case names("reason"):
-		return r.at("reason", e.unknownReason(r.row))
-	case names("paid_at"):
-		return of("paid_at", "elsewhere.row.future")
+		return r.cell("order_no", "elsewhere.row.ambiguous")
+	case slices.ContainsFunc(p.Errors, func(e types.Mistake) bool { return strings.HasSuffix(e.Location, "paid_at") }):
+		return r.cell("paid_at", "elsewhere.row.future")
 	}
-	return r.at("order_no", p.Detail)
+	return r.finding("other", "order_no", p.Detail)
 }
 
-func (r *ElsewhereRow) at(field, what string) yamlnode.Mistake {
-	var flaws []flaw
-	r.row.flaws = &flaws
-	r.row.Errorf(field, "%s", what)
-	return flaws[0].Mistake
+// cell is a finding whose message quotes the cell at fault.
+func (r *ElsewhereRow) cell(field, message string) Finding {
+	return r.finding(field, field, r.row.Say(message, "text", r.row.Text(field)))
+}
+
+func (r *ElsewhereRow) finding(cause, field, what string) Finding {
+	return Finding{r.row.of.describe(r.row.Wrong(field, errors.New(what))), r.row.of.label, cause}
 }

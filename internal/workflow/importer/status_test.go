@@ -5,21 +5,22 @@ import "testing"
 func TestOnlyAWholeStatusSkipsARow(t *testing.T) {
 	t.Parallel()
 	for want, statuses := range map[string][]string{
-		"paid":    {"PAID", "已打款", "打款成功"},
-		"skipped": {"Failed", "AWAITING_SMS", "not paid", "打款失败", "已取消", "待打款", "未到帳"},
-		"listed":  {"不退货退款成功", "Returnless refund paid", "credit note sent", "已打款(待确认)", "撤销成功", "未成功"},
+		"paid":    {"PAID", "已打款", "打款成功", "已转", "转好了", "✔️", "Ｙ"},
+		"skipped": {"Failed", "AWAITING_SMS", "not paid", "打款失败", "已取消", "待打款", "未到帳", "还没转", "否"},
+		"listed":  {"不退货退款成功", "Returnless refund paid", "credit note sent", "已打款(待确认)", "撤销成功", "未成功", "approved", "审核成功", "申请成功", "已补发", "x"},
 	} {
 		for _, status := range statuses {
-			got := "listed"
-			switch {
-			case isUnpaid(status):
-				got = "skipped"
-			case isPaid(status):
-				got = "paid"
-			}
+			got := [...]string{statusUnclear: "listed", statusPaid: "paid", statusUnpaid: "skipped"}[statusOf("状态", status)]
 			if got != want {
 				t.Errorf("a row with the status %q is %s, want %s", status, got, want)
 			}
 		}
+	}
+}
+
+func TestYesUnderAnotherQuestionIsUnclear(t *testing.T) {
+	t.Parallel()
+	if statusOf("是否审核", "是") != statusUnclear || statusOf("Unpaid", "yes") != statusUnclear || statusOf("审核", "已打款") != statusPaid {
+		t.Error("the heading is misjudged")
 	}
 }

@@ -21,8 +21,9 @@ func (a *App) ElsewhereImport() *cobra.Command {
 		Long: "Record each row of a file as paid elsewhere. Import the orders first. FILE has these columns:\n\n" +
 			"  " + importer.ElsewhereForm.Names() + "\n\n" +
 			"Rows may come in any order. Importing the same or a longer file adds only the new rows. A row with an\n" +
-			"unknown order, an unknown reason or a future date is listed, the others are recorded, and the command\n" +
-			"exits with 2.",
+			"unknown order, an unclear status or a future date is listed, the others are recorded, and the command\n" +
+			"exits with 2. If an unread column may hold a status or the amount, nothing is recorded until --columns\n" +
+			"maps or ignores it. The column that is read as note cannot be erased later.",
 	}
 	said.flags(cmd)
 	cmd.Flags().BoolVar(&action.DryRun, "dry-run", false, "preview the first rows and the result, without recording anything")
@@ -56,7 +57,13 @@ func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, a
 	}
 	result, err := table.Send(ctx, s.ThisMerchant, action)
 	if err != nil {
+		if !action.DryRun {
+			s.Call.Note("%s", s.Call.Words.Say("elsewhere.stopped", "n", result.Changed))
+		}
 		return err
+	}
+	if result.Partial > 0 {
+		s.Call.Note("%s", s.Call.Words.Say("elsewhere.partial", "n", result.Partial))
 	}
 	for _, doubt := range result.Doubts {
 		s.Call.Note("%s", doubt)
@@ -64,7 +71,11 @@ func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, a
 	if err := printElsewhereResult(s.Call, &result, action); err != nil || result.Failed == 0 {
 		return err
 	}
-	return &importer.FileError{Message: s.Call.Words.Say("elsewhere.failed", "n", result.Failed), Mistakes: result.Failures}
+	failed := &importer.FileError{Message: s.Call.Words.Say("elsewhere.failed", "n", result.Failed)}
+	for _, f := range result.Failures {
+		failed.Mistakes = append(failed.Mistakes, f.Mistake)
+	}
+	return failed
 }
 
 func printElsewhereResult(c *call.Call, r *importer.ElsewhereResult, action importer.ElsewhereAction) error {

@@ -1,0 +1,136 @@
+package importer
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// traits tell payments of one order and amount apart. Each may be unknown.
+type traits struct{ day, reason, external string }
+
+func (a traits) fit(b traits) bool {
+	agree := func(x, y string) bool { return x == "" || y == "" || x == y }
+	return agree(a.day, b.day) && agree(a.reason, b.reason) && agree(a.external, b.external)
+}
+
+func traitsOf(reason, external string, paidAt *time.Time, zone *time.Location) traits {
+	t := traits{reason: reason, external: strings.TrimLeft(external, "0")} // a spreadsheet drops them
+	if paidAt != nil {
+		t.day = paidAt.In(zone).Format(time.DateOnly)
+	}
+	return t
+}
+
+// ownExternal is "" for a record whose number is an ElsewhereReference.
+func ownExternal(record *types.PaidElsewhere) string {
+	if words := strings.Fields(record.External); len(words) > 1 && slices.Contains(words[1:], record.Money.Amount) {
+		return ""
+	}
+	return record.External
+}
+
+// alike are the rows and the records of one order and amount.
+type alike struct {
+	rows    []*attempt
+	records []pairedRecord
+}
+
+type pairedRecord struct {
+	reference string
+	traits
+	row    *attempt
+	pinned bool // the shop's own number says that it is this row
+}
+
+// attempt is a row on its way to the ledger.
+type attempt struct {
+	*ElsewhereRow
+	result types.PaidElsewhereResult
+	record *pairedRecord
+}
+
+// pair matches as many rows as possible with a record each, so the order of the rows does not matter. A row whose
+// number a record has is always matched, which leaves the numbers of the others free.
+func (g *alike) pair() {
+	for i := range g.records {
+		record := &g.records[i]
+		if at := slices.IndexFunc(g.rows, func(a *attempt) bool { return a.record == nil && a.External == record.reference }); at >= 0 {
+			row := g.rows[at]
+			record.row, record.pinned, row.record = row, row.traits.external != "" || row.result.Changed, record
+		}
+	}
+	first, tried := map[string]*attempt{}, make([]bool, len(g.records))
+	for _, row := range g.rows {
+		if first[row.External] != nil {
+			continue
+		}
+		first[row.External] = row
+		if row.record == nil && g.place(row, tried) {
+			clear(tried) // after a failure, the same records would fail again
+		}
+	}
+	for _, row := range g.rows { // rows with one number are one payment
+		row.record = first[row.External].record
+	}
+}
+
+// place finds a record for a row, and moves other rows only if none is free.
+func (g *alike) place(row *attempt, tried []bool) bool {
+	if g.takeFree(row) {
+		return true
+	}
+	for i := range g.records {
+		record := &g.records[i]
+		if tried[i] || record.pinned || !record.fit(row.traits) {
+			continue
+		}
+		tried[i] = true
+		if g.place(record.row, tried) {
+			record.row, row.record = row, record
+			return true
+		}
+	}
+	return false
+}
+
+func (g *alike) takeFree(row *attempt) bool {
+	for i := range g.records {
+		if record := &g.records[i]; record.row == nil && record.fit(row.traits) {
+			record.row, row.record = row, record
+			return true
+		}
+	}
+	return false
+}
+
+// pairAll gives each row its record, if it has one. Unpaid rows get those that no paid row explains.
+func pairAll(paid, unpaid []*attempt, zone *time.Location) {
+	keyOf := func(a *attempt) [2]string { return [2]string{a.result.OrderNo, a.Money.Amount} }
+	groups := map[[2]string]*alike{}
+	for _, a := range slices.Concat(paid, unpaid) {
+		if a.result.Alike == nil {
+			continue
+		}
+		g := &alike{}
+		for _, r := range *a.result.Alike {
+			g.records = append(g.records, pairedRecord{reference: r.External, traits: traitsOf(r.Reason, ownExternal(&r), r.PaidAt, zone)})
+		}
+		groups[keyOf(a)] = g
+	}
+	for _, a := range paid {
+		if g := groups[keyOf(a)]; g != nil && a.result.Problem == nil {
+			g.rows = append(g.rows, a)
+		}
+	}
+	for _, g := range groups {
+		g.pair()
+	}
+	for _, a := range unpaid {
+		if g := groups[keyOf(a)]; g != nil {
+			g.takeFree(a)
+		}
+	}
+}
