@@ -1,0 +1,109 @@
+package importer_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
+)
+
+func TestUploadingAgainNeverChangesASum(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	for seed := range uint64(40) {
+		random, order := rand.New(rand.NewPCG(seed, 1)), fmt.Sprint("order-", seed)
+		s.check(s.Orders(t.Context(), order))
+		type payment struct{ amount, day, reason, number int }
+		payments, sum := make([]payment, 1+random.IntN(8)), 0
+		for i := range payments {
+			payments[i] = payment{1 + random.IntN(2), 1 + random.IntN(3), random.IntN(2), i + 1}
+			sum += payments[i].amount
+		}
+		oneOf := func(n int, forms ...string) string {
+			return strings.ReplaceAll(forms[random.IntN(len(forms))], "N", fmt.Sprint(n))
+		}
+		write := func() string {
+			random.Shuffle(len(payments), func(i, j int) { payments[i], payments[j] = payments[j], payments[i] })
+			rows := [][]string{{"order_no", "amount", "paid_at", "reason", "external"}}
+			for _, p := range payments {
+				reasons := [][]string{{"shipping", "运费", "寄回的钱", ""}, {"quality", "质量问题", "破损", ""}}[p.reason]
+				rows = append(rows, []string{
+					order, oneOf(p.amount, "N", "N.00", "N元"), oneOf(p.day, "2020-01-0N", "2020/1/N 09:30", "1月N日", "1.N号", ""),
+					oneOf(0, reasons...), oneOf(p.number, "N", "00N", ""),
+				})
+			}
+			file, kept := "", random.Perm(3)[:random.IntN(4)]
+			for _, row := range rows {
+				file += row[0] + "," + row[1]
+				for _, i := range kept {
+					file += "," + row[2+i]
+				}
+				file += "\n"
+			}
+			return file
+		}
+		for range 5 {
+			s.send(write(), importer.ElsewhereAction{})
+			s.wantCompensated(order, fmt.Sprint(sum, ".00"))
+		}
+		s.send(write(), importer.ElsewhereAction{Withdraw: true})
+		s.wantCompensated(order, "0.00")
+	}
+}
+
+func TestWhatTellsPaymentsApart(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const header = "order_no,amount,paid_at,reason,external,status\n"
+	s.send(header+"o1,5,2020-01-01,shipping,a,\n", importer.ElsewhereAction{})
+	_, err := s.owner.RecordPaidElsewhere(t.Context(), "o2", types.PaidElsewhereRequest{Money: apitest.CNY("5.00"), External: "O2 12月8日 5.00 #2"}) // as 0.10.0 did
+	s.check(err)
+	for rows, added := range map[string]int{
+		"o1,5,,,,": 0, "o1,6,,,,": 1, "o1,5,2020-01-02,,,": 1, "o1,5,,quality,,": 1, "o1,5,,,b,": 1, "o1,5,2020-01-02,,a,": 0,
+		"o1,5,,,,\no1,5,,,,": 1, "o2,5,2020-12-08,quality,b,": 0, "o2,5,,,b,\no2,5,,,b,": 0,
+	} {
+		if r := s.send(header+rows, importer.ElsewhereAction{DryRun: true}); r.Changed != added || r.Failed > 0 {
+			t.Errorf("%q: %+v", rows, r)
+		}
+	}
+	for rows, listed := range map[string]int{"o1,5,,,,未打款": 1, "o1,6,,,,未打款": 0, "o1,5,,,,未打款\no1,5,,,,已打款": 0} {
+		if r := s.send(header+rows, importer.ElsewhereAction{}); len(r.Doubts) != listed || r.Unpaid != 1 {
+			t.Errorf("%q: %+v", rows, r)
+		}
+	}
+	s.wantCompensated("o1", "5.00")
+}
+
+func TestStoppedImportCountsItsRowsAndResumes(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	file := "order_no,amount\n" + strings.Repeat("o1,1\no2,1\no3,1\n", 170)
+	var requests atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if requests.Add(1) > 1 {
+			w.WriteHeader(http.StatusForbidden)
+			return
+		}
+		s.Server.ServeHTTP(w, r)
+	}))
+	defer server.Close()
+	failing, err := client.New(server.URL, client.Options{Tokens: apitest.Owner})
+	s.check(err)
+	_, table, err := s.read(file, nil)
+	s.check(err)
+	if r, err := table.Send(t.Context(), failing.Merchant("m1"), importer.ElsewhereAction{}); err == nil || r.Changed != 500 || r.Unchanged != 0 {
+		t.Errorf("%d rows recorded, %d known, error %v", r.Changed, r.Unchanged, err)
+	}
+	for _, withdraw := range []bool{false, true, false} {
+		s.send(file, importer.ElsewhereAction{Withdraw: withdraw})
+		s.wantCompensated("o3", map[bool]string{false: "170.00", true: "0.00"}[withdraw])
+	}
+}

@@ -1,0 +1,124 @@
+package importer
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+)
+
+func TestUnreadColumnsAreJudgedByTheirCells(t *testing.T) {
+	t.Parallel()
+	const small, totals = "5,8,12,6", "128,128,128,128"
+	for _, c := range []struct{ amounts, heading, cells, past, batch string }{
+		{small, "甲", "已打款,未打款,已打款,已打款", "status", "status"},
+		{small, "甲", "已打款,已打款,已打款,已打款", "", "status"},
+		{small, "甲", "未打款,未打款,,未打款", "status", ""},
+		{small, "甲", "已打款,,已打款,已打款", "status", "status"},
+		{small, "甲", "搞定,回头再说,搞定,欠着", "status", "status"},
+		{small, "甲", "出账,挂账,出账,出账", "status", "status"},
+		{small, "甲", "●,○,●,●", "status", "status"},
+		{small, "甲", "1,0,1,1", "status", "status"},
+		{small, "甲", "齐,,齐,齐", "status", "status"},
+		{small, "Finance", "wired,outstanding,wired,wired", "status", "status"},
+		{small, "客服", "Y,N,Y,Y", "status", "status"},
+		{small, "进度", "甲,乙,丙,丁", "status", "status"},
+		{small, "转账日期", "12.1,,12.3,12.3", "status", "status"},
+		{small, "留言", "老客户,杯盖有划痕,客户没给账号所以还没转,急", "status", ""},
+		{small, "", "√,,√,√", "unnamed", "unnamed"},
+		{small, "甲", "1,2,3,4", "", ""},
+		{small, "甲", "1,1,1,1", "", ""},
+		{small, "甲", "1,2,1,1", "", ""},
+		{small, "数量", "1,12,4,1", "", ""},
+		{small, "甲", "小兰,王芳,小兰,小兰", "", ""},
+		{small, "甲", "Amy,Ned,Amy,Amy", "", ""},
+		{small, "甲", "茶杯,桌布,抱枕,茶杯", "", ""},
+		{small, "平台", "淘宝,京东,淘宝,淘宝", "", ""},
+		{small, "问题描述", "压坏了,没收到,不喜欢,发错了", "", ""},
+		{small, "备注", "退货了,,,", "", ""},
+		{small, "订单状态", "已付款,已发货,已发货,已发货", "", ""},
+		{small, "甲", "13812340001,13812340002,,", "", ""},
+		{small, "甲", small, "", ""},
+		{small, "甲", totals, "", ""},
+		{small, "订单金额", "5,9,12,7", "", ""},
+		{small, "甲", "5,9,12,7", "amount", "amount"},
+		{small, "实赔", "15,20,30,16", "amount", "amount"},
+		{small, "已退", "5,4,12,6", "amount", "amount"},
+		{totals, "甲", "5元,8块,,6", "amount", "amount"},
+		{totals, "甲", "1,2,1,1", "amount", "amount"},
+		{totals, "序号", "1,2,3,4", "", ""},
+	} {
+		file := "订单号,金额," + c.heading + ",原因\n"
+		for i, text := range strings.Split(c.cells, ",") {
+			file += fmt.Sprintf("o%d,%s,%s,补差价\n", i, strings.Split(c.amounts, ",")[i], text)
+		}
+		if past, batch := questionsOf(t, file, ElsewhereForm, nil), questionsOf(t, file, BatchForm, nil); past != c.past || batch != c.batch {
+			t.Errorf("%+v: asks %q and %q", c, past, batch)
+		}
+		if c.past == "" || c.heading == "" {
+			continue
+		}
+		for _, answer := range []*columns.Layout{{Ignored: []string{c.heading}}, {Columns: map[string][]string{c.past: {c.heading}}}} {
+			if got := questionsOf(t, file, ElsewhereForm, answer); got != "" {
+				t.Errorf("%+v: still asks %q after %+v", c, got, answer)
+			}
+		}
+	}
+}
+
+func TestUnreadColumnBesideAStatus(t *testing.T) {
+	t.Parallel()
+	for rows, want := range map[string]string{
+		"o1,5,已完成,是\no2,5,已完成,否\n":   "status",
+		"o1,5,已完成,妥\no2,5,已完成,欠着\n":  "status",
+		"o1,5,已完成,是\no2,5,未打款,否\n":   "",
+		"o1,5,已完成,满意\no2,5,已完成,好了\n": "",
+	} {
+		if got := questionsOf(t, "订单号,金额,状态,结果\n"+rows, ElsewhereForm, nil); got != want {
+			t.Errorf("%q asks %q, want %q", rows, got, want)
+		}
+	}
+}
+
+// questionsOf reads a file of a shop whose orders all cost 128.00.
+func questionsOf(t *testing.T, file string, form Form, answer *columns.Layout) (asked string) {
+	t.Helper()
+	in, err := Open(strings.NewReader(file), form, Options{Mapping: answer, Say: func(key string, _ ...any) string { return key }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	total := func(string) (domain.Money, bool) { return domain.Money{Minor: 12800, Currency: "CNY"}, true }
+	if form.About == columns.Payouts {
+		_, _, err = ReadBatch(in, BatchTerms{Currency: "CNY", total: total})
+	} else {
+		_, err = in.holdSheets(total)
+	}
+	if err != nil && in.Mistakes.Count() == 0 {
+		t.Fatal(err)
+	}
+	for _, m := range in.Mistakes.First {
+		asked += strings.TrimPrefix(m.What, "fault.column.")
+	}
+	return asked
+}
+
+func TestBatchRequestsNoRowMarkedAsPaid(t *testing.T) {
+	t.Parallel()
+	for rows, want := range map[string]string{
+		"o1,much,,已打款,\no2,3,shipping,未打款,\no3,3,shipping,,ok\no4,3,shipping,审核通过,": "o2 o3 o4",
+		"o1,3,shipping,,已转账\no2,3,shipping,,":                                       "o2",
+		"o1,3,shipping,搞定,\no2,3,shipping,,":                                        "batch.status",
+		"o1,3,shipping,√,":                                                          "batch.marked_paid",
+	} {
+		asked, _, got := batchOf(t, "订单号,金额,原因,状态,internal_note\n"+rows, nil)
+		for _, q := range asked {
+			got = append(got, q.OrderNo)
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%q gives %q, want %s", rows, got, want)
+		}
+	}
+}
