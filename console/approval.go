@@ -15,6 +15,8 @@ type orderHistory struct {
 	Order  *types.Order // nil if its details are not stored
 	Others []recordRow  // its other payouts and refused requests, newest first
 	All    string       // address of the full list, if Others is not all of it
+
+	Elsewhere []elsewhereRow
 }
 
 // historyShown keeps the payout's page short on a phone.
@@ -30,6 +32,9 @@ func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
 		return nil, err
 	}
 	h := &orderHistory{Order: order}
+	if order != nil {
+		h.Elsewhere = v.elsewhereRows(order.PaidElsewhere)
+	}
 	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: historyShown + 1})
 	if page.Next != "" {
 		h.All = Root + "/records?search=" + url.QueryEscape(p.OrderNo)

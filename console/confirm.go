@@ -38,6 +38,8 @@ type confirmation struct {
 	NoAmount bool
 	// Everywhere is set if the action affects all merchants, not the selected one.
 	Everywhere bool
+	// Elsewhere is what the payout's order was paid in other ways.
+	Elsewhere []elsewhereRow
 }
 
 func (c *confirmation) Error() string { return "action " + c.Action + " is not confirmed" }
@@ -154,5 +156,13 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 	c.Facts = append([]keyValue{
 		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", customerText(v.lang, p.Customer)), v.fact("requested_by", v.requester(&p)),
 	}, c.Facts...)
-	return v.confirm(c)
+	if v.confirm(c) == nil {
+		return nil
+	}
+	if p.OrderNo != "" && v.can("get-order") {
+		if order, err := v.merchant.Order(v.Context(), p.OrderNo); err == nil { // rejecting needs no order
+			c.Elsewhere = v.elsewhereRows(order.PaidElsewhere)
+		}
+	}
+	return &c
 }

@@ -133,3 +133,18 @@ func (p *paidElsewhereView) withdraw(v *visit) error {
 	_, err := merchant.WithdrawPaidElsewhere(v.Context(), p.OrderNo, number, v.key(number))
 	return err
 }
+
+// OtherPayoutsShown is nil if the listed records are all that the order has had, so that To do does not repeat them.
+func (r taskRow) OtherPayoutsShown() *types.Money {
+	if r.OtherPayouts != nil && *r.OtherPayouts == r.elsewhereSum {
+		return nil
+	}
+	return r.OtherPayouts
+}
+
+func amountsOf(records *[]types.PaidElsewhere) (all []types.Money) {
+	for _, record := range domain.Each(records) {
+		all = append(all, record.Money)
+	}
+	return all
+}

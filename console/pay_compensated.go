@@ -12,8 +12,8 @@ import (
 // compensationsCounted is how many of a customer's newest payouts are counted.
 const compensationsCounted = 100
 
-// compensated says how many promises an order's customer has received, and links to those payouts. It is
-// nil if never, and for anyone who may not see them: the pay panel is limited to its one order.
+// compensated says how many promises an order's customer has received, also elsewhere, and links to those
+// payouts. It is nil if never, and for anyone who may not see them: the pay panel is limited to its one order.
 func (v *visit) compensated(orderNo string) *choice {
 	if v.panel != nil || !v.can("list-payouts") {
 		return nil
@@ -30,12 +30,37 @@ func (v *visit) compensated(orderNo string) *choice {
 			received[p.Promise.PromiseNo] = p.Promise.Received
 		}
 	}
-	if len(received) == 0 {
+	amounts := slices.AppendSeq(v.paidElsewhereToCustomerOf(orderNo), maps.Values(received))
+	if len(amounts) == 0 {
 		return nil
 	}
-	money, _ := showMoney(v.sum(slices.Collect(maps.Values(received)))) // the API wrote them
-	filter := recordFilter{CustomerOf: orderNo, Status: paid}
-	return &choice{Name: v.say("records.compensated", "n", len(received), "money", money), Href: Root + "/records" + filter.query()}
+	money, _ := showMoney(v.sum(amounts)) // the API wrote them
+	c := &choice{Name: v.say("records.compensated", "n", len(amounts), "money", money)}
+	if len(received) > 0 {
+		filter := recordFilter{CustomerOf: orderNo, Status: paid}
+		c.Href = Root + "/records" + filter.query()
+	}
+	return c
+}
+
+// paidElsewhereToCustomerOf returns the amounts that are recorded on the customer's newest orders.
+func (v *visit) paidElsewhereToCustomerOf(orderNo string) (amounts []types.Money) {
+	if !v.can("search-orders") {
+		return nil
+	}
+	found, err := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: compensationsCounted}, client.CustomerOf(orderNo))
+	if err != nil { // paying does not depend on it
+		v.c.o.Log.WarnContext(v.Context(), "console: cannot list a customer's orders", "error", err)
+	}
+	seen := map[[2]string]bool{} // a part's record is also its main order's
+	for _, order := range found.Orders {
+		for _, record := range domain.Each(order.PaidElsewhere) {
+			if key := [2]string{record.OrderNo, record.Number}; !seen[key] {
+				seen[key], amounts = true, append(amounts, record.Money)
+			}
+		}
+	}
+	return amounts
 }
 
 // awaitedOnOtherOrder returns an unpaid or open payout for another purchase of an order's customer, or nil.

@@ -39,8 +39,11 @@ type taskRow struct {
 	Rejection string   // see lastRejection
 	Closings  []string // see addClosings
 	Elsewhere []elsewhereRow
-	Pictures  []attachmentRow
-	Payout    *types.Payout // for what its approver should know about the account
+
+	elsewhereSum types.Money
+
+	Pictures []attachmentRow
+	Payout   *types.Payout // for what its approver should know about the account
 
 	namesAccount bool // its account is not the order's
 }
@@ -93,6 +96,9 @@ func (v *visit) taskRow(t types.Task) taskRow {
 		row.Again = payAgainAddress(t.OrderNo, t.PayoutNo)
 	}
 	row.Elsewhere = v.elsewhereRows(domain.Each(t.PaidElsewhere))
+	if t.PaidElsewhere != nil {
+		row.elsewhereSum = v.sum(amountsOf(t.PaidElsewhere))
+	}
 	row.describe(v)
 	if t.Simulated {
 		row.What, row.Why = v.say("record.voided.mark"), v.say("todo.simulated")

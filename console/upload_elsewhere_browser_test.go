@@ -1,0 +1,74 @@
+//go:build long
+
+package console
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/xuri/excelize/v2"
+)
+
+// shopsWorkbook writes an invented register with a sheet for each month, and returns its path.
+func (s *clearingSite) shopsWorkbook() string {
+	const header = "序号,登记日期,旺旺号,订单编号,宝贝,买家实付,问题,返款金额,返款方式,财务处理,经手客服,备注"
+	book := excelize.NewFile()
+	defer book.Close()
+	for _, sheet := range [][]string{{
+		"11月", "小满家居 11月售后返款登记", header,
+		"1,,tb_晴天,4100000000000000001,陶瓷杯,59,杯口磕了一点,8,支付宝,转好了,小周,王芳 杭州市文三路12号",
+		"2,11.5,阿木木,4100000000000000002,桌布,128,色差,15元,微信红包,转好了,小周,",
+		"3,双十一当天,lily88,4100000000000000003,抱枕,89,快递太慢,5,微信红包,,阿玲,和上一单一起转",
+		"4,11月18日,老K,4100000000000000004,地垫,45,少发,10,支付宝,等客户给账号,阿玲,",
+		"合计,,,,,,,38",
+	}, {
+		"12月", "小满家居 12月售后返款登记", header,
+		"1,2026/12/2,momo,4100000000000000005,花瓶,168,破损,30,支付宝,转好了,小周,",
+		"2,2026/12/9,橙子,4100000000000000006,香薰,79,味道不喜欢,6.6,微信红包,还没转,小周,",
+		"3,2026/12/20,大海,4100000000000000007,收纳盒,39,保价,4,支付宝,,阿玲,",
+		"4,2026/12/21,七七,4100000000000000008,挂钟,139,划痕,20,支付宝,店长已同意,阿玲,",
+	}, {"填表说明", "20元以上先问店长"}} {
+		s.must(book.NewSheet(sheet[0]))
+		for i, line := range sheet[1:] {
+			s.must(nil, book.SetSheetRow(sheet[0], fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
+		}
+	}
+	s.must(nil, book.SetCellValue("11月", "B3", time.Date(2026, 11, 3, 0, 0, 0, 0, time.UTC)))
+	s.must(nil, book.MergeCell("11月", "J4", "J5"))
+	path := filepath.Join(s.t.TempDir(), "售后返款登记.xlsx")
+	s.must(nil, book.SaveAs(path))
+	return path
+}
+
+func TestShopsOwnWorkbookInBrowser(t *testing.T) {
+	s := newClearingSite(t)
+	records := []int{1, 1, 1, 0, 1, 0, 0, 0}
+	order := func(i int) string { return fmt.Sprint("410000000000000000", i+1) }
+	for i := range records {
+		s.addOrderWithoutAccount(order(i), fmt.Sprint("buyer", i))
+	}
+	wang := newSmallPhone(newChrome(t, s.site), "wang")
+	wang.open(Root + pastPayoutsPath)
+	wang.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{s.shopsWorkbook()}))
+	wang.press("button[value=preview]")
+	wang.run(chromedp.SetValue(chromedp.CSS("#f-column_7"), "amount"))
+	wang.press("button[value=preview]")
+	wang.sees("“财务处理”列可能表示哪些行已打款")
+	wang.sound("past-question")
+	wang.run(chromedp.SetValue(chromedp.CSS("#f-column_9"), "status"))
+	wang.press("button[value=preview]")
+	wang.sees("无法判断是否已打款（3 行）")
+	wang.sees("未读取的工作表：填表说明")
+	wang.sound("past-preview")
+	wang.press("button[value=import]")
+	wang.sound("past-done")
+	for i, want := range records {
+		if got := s.recordsOf(order(i)); len(got) != want || strings.Contains(fmt.Sprint(got), "王芳") {
+			t.Errorf("order %d has %+v", i+1, got)
+		}
+	}
+}
