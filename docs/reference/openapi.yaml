@@ -7369,6 +7369,9 @@ components:
           maxItems: 500
           minItems: 1
           type: array
+        skip_alike:
+          description: Skip each row whose order had a record of the same amount before this request, and return those records
+          type: boolean
         withdraw:
           description: Withdraw the records that have these external numbers
           type: boolean
@@ -7461,11 +7464,17 @@ components:
         above_total:
           description: Whether the amount exceeds the order's total, which may be a typo
           type: boolean
+        alike:
+          description: For the first skipped row of an order and an amount, the records that have both
+          items:
+            $ref: "#/components/schemas/PaidElsewhere"
+          maxItems: 1000
+          type: array
         before_order:
           description: Whether it was paid before the day on which the order was placed, which suggests a wrong order number
           type: boolean
         changed:
-          description: Whether the row was recorded or withdrawn. False without a problem means that it already was
+          description: Whether the row was recorded or withdrawn. False without a problem means that it already was, or was skipped
           type: boolean
         order_no:
           description: Main number of its order, if that was found
@@ -7474,6 +7483,9 @@ components:
           $ref: "#/components/schemas/Problem"
         similar:
           description: Whether the order has a payout or a refund total of the same amount, or a record of the same amount or time, which may be the same money
+          type: boolean
+        skipped:
+          description: Whether skip_alike left the row out
           type: boolean
       required:
         - changed
@@ -14350,6 +14362,12 @@ components:
           items:
             type: string
           maxItems: 400
+          type: array
+        paid_elsewhere:
+          description: With customer_of, its compensations that the ledger did not pay
+          items:
+            $ref: "#/components/schemas/PaidElsewhere"
+          maxItems: 1000
           type: array
         placed_at:
           format: date-time
@@ -22856,6 +22874,14 @@ paths:
               - "2026-12-19"
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+            type: string
+        - description: "In place of q: list the stored order with this number and the other orders of its customer, with what was paid elsewhere"
+          explode: false
+          in: query
+          name: customer_of
+          schema:
+            description: "In place of q: list the stored order with this number and the other orders of its customer, with what was paid elsewhere"
+            maxLength: 128
             type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
