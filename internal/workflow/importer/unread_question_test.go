@@ -44,6 +44,9 @@ func TestUnreadColumnsAreJudgedByTheirCells(t *testing.T) {
 		{small, "甲", totals, "", ""},
 		{small, "订单金额", "5,9,12,7", "", ""},
 		{small, "甲", "5,9,12,7", "amount", "amount"},
+		{small, "订单金额", "4,9,12,7", "amount", "amount"},
+		{small, "甲", "4,90,120,70", "amount", "amount"},
+		{small, "登记日期", "12.1,,12.3,12.3", "", ""},
 		{small, "实赔", "15,20,30,16", "amount", "amount"},
 		{small, "已退", "5,4,12,6", "amount", "amount"},
 		{totals, "甲", "5元,8块,,6", "amount", "amount"},
@@ -109,7 +112,7 @@ func TestBatchRequestsNoRowMarkedAsPaid(t *testing.T) {
 	t.Parallel()
 	for rows, want := range map[string]string{
 		"o1,much,,已打款,\no2,3,shipping,未打款,\no3,3,shipping,,ok\no4,3,shipping,审核通过,": "o2 o3 o4",
-		"o1,3,shipping,,已转账\no2,3,shipping,,":                                       "o2",
+		"o1,3,shipping,,已转账\no2,3,shipping,,货款已退款另补运费":                              "o2",
 		"o1,3,shipping,搞定,\no2,3,shipping,,":                                        "batch.status",
 		"o1,3,shipping,√,":                                                          "batch.marked_paid",
 	} {
