@@ -52,6 +52,15 @@ func (r *request) followUpMayExceed(rule Rule) bool {
 	return k != nil && k.External
 }
 
+// CaseSettledBy returns the case that was resolved with a payout as its follow-up, or "". Call it within
+// [Merchant.WithRecords].
+func (m *Merchant) CaseSettledBy(payoutNo string) string {
+	if d := m.findDisputes(payoutNo); d != nil {
+		return d.Settles
+	}
+	return ""
+}
+
 // followUpFlaw names the reason why a payout cannot settle a case, or returns "". disputed is nil
 // for a refused request. The follow-up must be paid, since the merchant could cancel an open one
 // after the case is closed.

@@ -70,27 +70,43 @@ func (m *Merchant) paidToward(s *Shortfall) (paid Money, enough bool) {
 
 // partsPaid returns the sum of paidToward, and those of its payouts that came on top.
 func (m *Merchant) partsPaid(s *Shortfall) (paid Money, onTop []string) {
-	disputed, own := m.disputedPromise(s)
+	paid.Currency = m.Profile.Currency
+	for _, promise := range m.promisesNear(s) {
+		p := promise.newest((*Payout).isHeld)
+		if p == nil {
+			continue
+		}
+		part, isOnTop := m.partOfRest(s, p, promise)
+		paid.Minor += part
+		if isOnTop {
+			onTop = append(onTop, p.No)
+		}
+	}
+	return paid, onTop
+}
+
+// promisesNear returns the promises that may pay a rest.
+func (m *Merchant) promisesNear(s *Shortfall) []Promise {
 	promises := m.promisesOn(m.linkedPurchase(s.Order))
 	isLinked := func(pr Promise) bool { return pr.includes(s.FollowUp) }
 	if linked := m.findPayout(s.FollowUp); linked != nil && !slices.ContainsFunc(promises, isLinked) {
 		promises = append(promises, m.PromiseOf(linked)) // a refused request may have had the wrong order
 	}
-	paid.Currency = m.Profile.Currency
-	for _, promise := range promises {
-		p := promise.newest((*Payout).isHeld)
-		switch {
-		case p == nil:
-		case promise.includes(disputed.No):
-			if p.Began >= s.Since || isLinked(promise) {
-				paid.Minor += max(0, p.Money.Minor-disputed.Money.Minor)
-			}
-		case s.isPaidBy(p, promise, own):
-			paid.Minor += p.Money.Minor
-			onTop = append(onTop, p.No)
+	return promises
+}
+
+// partOfRest returns how much of a promise's payout is for a rest.
+func (m *Merchant) partOfRest(s *Shortfall, p *Payout, promise Promise) (minor int64, onTop bool) {
+	disputed, own := m.disputedPromise(s)
+	switch {
+	case promise.includes(disputed.No):
+		if p.Began >= s.Since || promise.includes(s.FollowUp) {
+			return max(0, p.Money.Minor-disputed.Money.Minor), false
 		}
+	case s.isPaidBy(p, promise, own):
+		return p.Money.Minor, true
 	}
-	return paid, onTop
+	return 0, false
 }
 
 // declarePartsPaid adds to AdditionalTo what was paid toward a rest that the request pays more of. Within what
@@ -119,6 +135,24 @@ func (m *Merchant) RestOwed(payoutNo string) (missing Money, owed bool) {
 	}
 	paid, _ := m.paidToward(s)
 	return Money{max(0, s.Claimed-paid.Minor), paid.Currency}, true
+}
+
+// PayoutsTowardRest returns the payouts that would lower what [Merchant.RestOwed] reports if they were paid, and
+// by how many minor units. Call it within [Merchant.WithRecords].
+func (m *Merchant) PayoutsTowardRest(payoutNo string) map[string]int64 {
+	s := m.owedFor(payoutNo)
+	if s == nil {
+		return nil
+	}
+	parts := map[string]int64{}
+	for _, promise := range m.promisesNear(s) {
+		for _, p := range promise.payouts {
+			if part, _ := m.partOfRest(s, p, promise); part > 0 && !promise.has((*Payout).isHeld) {
+				parts[p.No] = part
+			}
+		}
+	}
+	return parts
 }
 
 // restAfter returns RestOwed and RestPaid of an outcome. k may be nil.

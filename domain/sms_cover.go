@@ -85,6 +85,9 @@ func (m *Merchant) coverLimit() CoverLimit {
 	return m.CoverLimit.within(m.Adopted.Policy.coverMax(m.Profile.Currency))
 }
 
+// SMSCover is how much one code may cover: the owner's setting, as far as the policy allows it.
+func (m *Merchant) SMSCover() CoverLimit { return m.coverLimit() }
+
 // coverOffer is what the code for a payout of this amount covers, or nil. The SMS states it, so a
 // cover never exceeds it. A new phone gets none for as long as it gets no exemption.
 func (m *Merchant) coverOffer(a *Account, session string, amount Money, at time.Time) *CoverLimit {

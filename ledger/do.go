@@ -144,6 +144,11 @@ func (l *Ledger) ViewPayouts(ctx context.Context, merchant string, payouts []str
 	return l.view(ctx, merchant, look, reads...)
 }
 
+// ViewDisputes is ViewPayouts for one payout, with the record of its cases.
+func (l *Ledger) ViewDisputes(ctx context.Context, merchant, payout string, look func(*domain.Merchant)) error {
+	return l.view(ctx, merchant, look, domain.RecordRecovery{Payout: payout})
+}
+
 // ViewOrder is View with an order loaded into memory, if the merchant has it.
 func (l *Ledger) ViewOrder(ctx context.Context, merchant, order string, look func(*domain.Merchant)) error {
 	return l.view(ctx, merchant, look, domain.ObserveRefund{OrderNo: order})
