@@ -30,6 +30,8 @@ type Moment struct {
 	Open      int               `json:"open_payouts"`
 	Payouts   []MomentPayout    `json:"payouts"` // that were open; MaxMomentPayouts at the most
 	Findings  map[string]string `json:"findings,omitempty"`
+
+	Cover *domain.CoverLimit `json:"sms_cover,omitempty"` // what one code covers, as far as the policy allows it
 }
 
 // MaxMomentPayouts bounds the open payouts that a Moment names, the latest first.
@@ -75,6 +77,9 @@ func MomentOf(m *domain.Merchant, at time.Time, zone *time.Location) Moment {
 	}
 	if allowed := m.Adopted.Policy.SMSExemptMax; allowed != nil && min(m.Exemption.Minor, allowed.Minor) > 0 {
 		out.Exemption = money(min(m.Exemption.Minor, allowed.Minor))
+	}
+	if cover := m.SMSCover(); cover.Total.Minor > 0 {
+		out.Cover = &cover
 	}
 	account := func(a *domain.Account, owner bool) {
 		if a.ID != "" && !a.Removed {

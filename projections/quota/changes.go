@@ -12,6 +12,7 @@ import (
 // grantTypes concern only changes.
 var grantTypes = eventtypes.Of(
 	domain.PermissionsGranted{}, domain.AgentAutomated{}, domain.SMSExemptionSet{}, domain.SMSCoverSet{}, domain.PolicyPublished{},
+	domain.PhoneChanged{},
 )
 
 // noteChange runs before the event is applied.

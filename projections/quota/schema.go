@@ -21,7 +21,7 @@ import (
 const Name = "quota"
 
 // version of the tables; another one is built anew.
-const version = 4
+const version = 5
 
 // View describes the view.
 func View() *projections.View {

@@ -46,7 +46,7 @@ func (s *simple) addChange(e projections.Event) {
 	case domain.PolicyPublished:
 		row["policy"] = b.Name
 	case domain.AgentAdded, domain.AgentAutomated, domain.AgentRemoved, domain.PermissionsGranted, domain.SMSExemptionSet, domain.SMSCoverSet,
-		domain.QuotaSet, domain.QuotaEnabled, domain.QuotaDisabled, domain.QuotaRemoved, domain.OwnerChanged:
+		domain.QuotaSet, domain.QuotaEnabled, domain.QuotaDisabled, domain.QuotaRemoved, domain.OwnerChanged, domain.PhoneChanged:
 	default:
 		return
 	}

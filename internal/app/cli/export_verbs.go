@@ -80,7 +80,9 @@ func (a *app) exportQuota() *cobra.Command {
 	var x exportFlags
 	cmd := &cobra.Command{
 		Use: "quota", Short: "Export quota usage by day and month", Args: cobra.NoArgs,
-		Long: "Export quota usage, one row per account and day or month.\n" + exportHelp,
+		Long: "Export quota usage, one row per account and day or month. A payout that fails, expires or is\n" +
+			"cancelled frees its quota only in the account's latest day and month. An earlier day keeps it, so\n" +
+			"days can add up to more than their month. For what was paid, export the payouts.\n" + exportHelp,
 	}
 	chosen.flags(cmd)
 	x.flags(cmd)
