@@ -12,6 +12,8 @@ type PayoutReplay struct {
 	Phones   map[string]string `json:"phones,omitempty" doc:"Masked phone numbers, keyed by the pseudonyms in story"`
 	Logins   map[string]string `json:"logins,omitempty" doc:"Names of the current logins that the caller may list, keyed by the person IDs in story"`
 
+	Compensation *Compensation `json:"compensation,omitempty" doc:"What the payout's customer got on its order"`
+
 	Conclusion json.RawMessage `json:"conclusion,omitempty" doc:"Object with who requested, approved and confirmed the payout, its account, the proofs of its outcome and the deciding rules. See the audit guide"`
 	Summary    []string        `json:"summary,omitempty" doc:"The conclusion as lines of text, in the language of Accept-Language" maxItems:"1000"`
 	CheckNames []string        `json:"check_names,omitempty" doc:"What each check in story.decision.checks requires, in the same order and the language of Accept-Language" maxItems:"1000"`

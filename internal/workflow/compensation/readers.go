@@ -1,0 +1,127 @@
+package compensation
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// link notes that two rows are about one debt.
+func (s *summarizer) link(no, with string) {
+	from, to := s.row(no).group, s.row(with).group
+	for _, r := range s.rows {
+		if r.group == from {
+			r.group = to
+		}
+	}
+}
+
+// markOtherCustomers keeps the rows of one debt together, under the customer whom the newest names: a correction or an
+// erasure may have changed the pseudonym. A row that names nobody belongs to the order's customer.
+func (s *summarizer) markOtherCustomers(own *row) {
+	var buyer, accepted *domain.Subject
+	if s.buyer != "" {
+		buyer = &domain.Subject{Pseudonym: s.buyer}
+	}
+	named := map[string]*domain.Subject{}
+	for _, r := range s.rows {
+		named[r.group] = cmp.Or(r.customer, named[r.group])
+		buyer = cmp.Or(buyer, r.customer)
+		if r.Result != ResultRefused {
+			accepted = cmp.Or(r.customer, accepted)
+		}
+	}
+	if buyer == nil {
+		return
+	}
+	customer := cmp.Or(named[own.group], accepted, buyer)
+	for _, r := range s.rows {
+		its := cmp.Or(named[r.group], accepted, buyer)
+		r.OtherCustomer = !customer.Is(its.Pseudonym) && !its.Is(customer.Pseudonym)
+	}
+}
+
+// NamePayees replaces pseudonyms with masked accounts.
+func NamePayees(c *types.Compensation, masked map[string]string) {
+	for i := range c.Rows {
+		c.Rows[i].Payee = masked[c.Rows[i].Payee]
+	}
+}
+
+// DropTotals is for a summary of only some of an order's payouts.
+func DropTotals(c *types.Compensation) {
+	c.Totals = nil
+	for i := range c.Rows {
+		c.Rows[i].Total, c.Rows[i].Counted = "", nil
+	}
+}
+
+// HideCaseTexts is for readers who may not read what was said in cases.
+func HideCaseTexts(c *types.Compensation) {
+	for _, k := range c.Cases {
+		for i := range k.Complaints {
+			k.Complaints[i].Why = ""
+		}
+		if k.Ruling != nil {
+			k.Ruling.Why = ""
+		}
+	}
+	for _, r := range c.Rows {
+		for i := range r.Repayments {
+			r.Repayments[i].By = ""
+		}
+		if r.Result == ResultRest && r.Closed != nil {
+			r.Closed.Why = ""
+		}
+	}
+}
+
+// HideBreaks is for readers who may not list breaks.
+func HideBreaks(c *types.Compensation) {
+	for i := range c.Rows {
+		r := &c.Rows[i]
+		r.BankAmounts, r.Warnings = nil, slices.DeleteFunc(r.Warnings, func(w string) bool { return w == BankDiffers })
+	}
+}
+
+var unsent = []string{ResultRefused, ResultVoided, string(domain.ResultNotSent), string(domain.ResultWaiting)}
+
+// ForCustomer copies what the customer of a disputed payout may read. A new field stays out until it is listed here.
+func ForCustomer(c *types.Compensation, disputed string) *types.Compensation {
+	out := &types.Compensation{AsOf: c.AsOf, Orders: c.Orders}
+	shown := map[string]string{}
+	for _, r := range c.Rows {
+		isNewOffer := r.Total == Pending && r.Replaces == "" && r.FollowsUp == ""
+		standsForDebt := r.Total != "" && !isNewOffer
+		internal := slices.Contains(unsent, r.Result) && r.Number != disputed && !standsForDebt
+		if r.OtherCustomer || internal {
+			continue
+		}
+		copied := types.CompensationRow{
+			Money: r.Money, Result: r.Result, Total: r.Total, Counted: r.Counted, Warnings: r.Warnings, BankAmounts: r.BankAmounts,
+			Replaces: shown[r.Replaces], Created: types.CompensationAct{At: r.Created.At}, RailID: r.RailID, Imported: r.Imported,
+		}
+		if r.Result != ResultRest { // its number may be another case's
+			copied.Number, shown[r.Number] = r.Number, r.Number
+		}
+		if r.Closed != nil {
+			copied.Closed = &types.CompensationAct{At: r.Closed.At}
+		}
+		isStrangers := func(other types.CompensationRow) bool {
+			return other.Payee == r.Payee && other.Result == string(domain.ResultMisdirected)
+		}
+		if r.Total == Received || !slices.ContainsFunc(c.Rows, isStrangers) {
+			copied.Payee = r.Payee
+		}
+		if r.Total == Received && *r.Counted != r.Money { // only what has lowered their total
+			copied.Repayments = []types.CompensationRepayment{{Money: money(Minor(r.Money)-Minor(*r.Counted), r.Money.Currency)}}
+		}
+		out.Rows = append(out.Rows, copied)
+	}
+	if c.Totals != nil {
+		out.Totals = totals(out.Rows, c.Totals.Received.Currency)
+	}
+	return out
+}
