@@ -47,7 +47,7 @@ func TestReplayFollowsTheFollowUp(t *testing.T) {
 		}
 		file := w.must(asAuditor, "GET", m1+"/payouts/"+first+"/evidence", nil).body
 		for _, text := range []string{text, string(file)} {
-			if strings.Contains(text, "still owed") != (standing == domain.StandingUnpaid) {
+			if strings.Contains(text, "Still owed CNY 5.00") != (standing == domain.StandingUnpaid) {
 				t.Errorf("%s:\n%s", when, text)
 			}
 		}
@@ -158,7 +158,7 @@ func TestReplayTellsOfAnArrivalAfterAll(t *testing.T) {
 			t.Errorf("arrived %t: the payout is %+v", arrived, p)
 		}
 		_, text := w.conclusionOf(no)
-		for phrase, ifArrived := range map[string]bool{"received none": false, "somebody else": false, "it was her card": true} {
+		for phrase, ifArrived := range map[string]bool{"Still owed CNY 12.30": false, "somebody else": false, "it was her card": true} {
 			if strings.Contains(text, phrase) != (arrived == ifArrived) {
 				t.Errorf("arrived %t, %q:\n%s", arrived, phrase, text)
 			}

@@ -56,7 +56,6 @@ type caseView struct {
 	Complaints     []caseEntry
 	History        []caseEntry // everything else
 	Payout         types.Payout
-	Received       string // the replay's first sentence
 	Requester      string
 	ResolvedByName string
 
@@ -123,7 +122,6 @@ func showCase(v *visit) (any, error) {
 	if view.Replay, err = v.replay(d.PayoutNo); err != nil {
 		return nil, err
 	}
-	view.Received = amounts(view.Replay.Summary)
 	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
 		return nil, err
 	}

@@ -91,7 +91,7 @@ func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 		no := s.sendToCard("", order, amount, "6200000000000013", "PAID")
 		opened := s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "only one of two cups", "claimed", "18")
 		upheld := s.wang.confirmed(s.wang.act(opened.at, "uphold", "reason", "she is right"))
-		upheld.has(t, `id="pay-follow-up"`, english("replay.summary.rest.owed", "sentence", ".", "money", "¥18.00"))
+		upheld.has(t, `id="pay-follow-up"`, `class="due">¥18.00`)
 		s.wang.get(todoAddress).has(t, english("todo.dispute.rest"), "¥18.00")
 		s.wang.get(todoAddress).lacks(t, english("todo.dispute"))
 		return no, upheld
@@ -100,7 +100,7 @@ func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 	s.wang.get(Root+"/pay?order=r1&case="+domain.DisputeID(no, 1)).has(t, `id="follows"`)
 	rest := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("18.00"), Reason: "quality", Earlier: no, PayeeOf: no}, "PAID")
 	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
-	s.wang.get(upheld.at).has(t, "Follow-up "+rest, "the customer received ¥18.00")
+	s.wang.get(upheld.at).has(t, rest, english("overview.follow_up"), "<dd>¥20.00</dd>")
 
 	_, upheld = uphold("r2", "3.00")
 	s.wang.confirmed(s.wang.pressOn(upheld, "close_rest", "close_why", "a voucher")).lacks(t, `id="close-rest"`, `id="pay-follow-up"`)

@@ -157,7 +157,7 @@ func TestConclusionStatesBreaksAndRecoveries(t *testing.T) {
 		}
 	}
 	amounts := []string{"CNY 8.10", "CNY 4.10"}
-	everywhere("", append(amounts, "differ, and that is not resolved yet"), []string{"s1-B1"})
+	everywhere("", append(amounts, "records differ: they have an entry of"), []string{"s1-B1"})
 	warns(t, eve.get(Root+"/records/"+no), amounts...)
 
 	closed, err := s.platform().CloseBreak(ctx, "s1-B1", types.BreakClose{Resolution: domain.ResolvedWrittenOff, Note: "note-mark"})

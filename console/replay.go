@@ -23,9 +23,7 @@ type replayView struct {
 	No string
 }
 
-func (r *replayView) title(v *visit) string { return v.say("replay.page", "no", r.No) }
-
-func (r *replayView) number() string { return r.No }
+func (r *replayView) title(*visit) string { return r.Overview.Title }
 
 func showReplay(v *visit) (any, error) {
 	no := strings.ToUpper(v.PathValue("payout"))
@@ -51,9 +49,9 @@ func (v *visit) replayWithin(ctx context.Context, no string) (*report.View, erro
 	if err != nil {
 		return nil, err
 	}
-	o := report.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins}
+	o := report.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, Compensation: got.Compensation}
 	if v.isAuditor() { // auditors need what the log says, to the letter
-		return report.Of(&story, o), nil
+		return v.withOverview(report.Of(&story, o)), nil
 	}
 	o.Names, o.Merchant = true, v.shopName()
 	if v.isOwnerAsAdministrator(firstAdministrator) {
@@ -61,7 +59,20 @@ func (v *visit) replayWithin(ctx context.Context, no string) (*report.View, erro
 	}
 	view := report.Of(&story, o)
 	v.inShopsWords(view)
-	return view, nil
+	return v.withOverview(view), nil
+}
+
+// withOverview writes the order's summary as the other pages would, for every reader.
+func (v *visit) withOverview(view *report.View) *report.View {
+	view.Overview.Links = Root + "/records/"
+	v.plainFigures(view.Overview.Figures()...)
+	return view
+}
+
+func (v *visit) plainFigures(texts ...*string) {
+	for _, text := range texts {
+		*text = writtenAccount.ReplaceAllStringFunc(amounts(*text), func(account string) string { return accountText(v.lang, account) })
+	}
 }
 
 // writtenAccount is a masked account as the log has it, such as bank:****0013.
@@ -69,13 +80,8 @@ var writtenAccount = regexp.MustCompile(`\b(` + strings.Join(rails.Kinds, "|") +
 
 // inShopsWords writes a replay's amounts and accounts as the other pages do.
 func (v *visit) inShopsWords(view *report.View) {
-	plain := func(texts ...*string) {
-		for _, text := range texts {
-			*text = writtenAccount.ReplaceAllStringFunc(amounts(*text), func(account string) string { return accountText(v.lang, account) })
-		}
-	}
-	plain(&view.Summary)
-	for _, facts := range [][]report.Fact{view.Facts, view.Conclusion, view.Disputes, view.Warnings} {
+	plain := v.plainFigures
+	for _, facts := range [][]report.Fact{view.Facts, view.Conclusion, view.Warnings, view.People.Facts, view.Proof.Facts, view.Rules.Facts} {
 		for i := range facts {
 			plain(&facts[i].Value)
 		}

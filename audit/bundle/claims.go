@@ -33,6 +33,9 @@ func (b *Bundle) Claims(c *Checked, lang string) (proven, not []string) {
 	if !whole {
 		not = append(not, say("evidence.not.gaps"), say("evidence.not.complete"))
 	}
+	if c.Story.Story != nil && c.Story.Scope != nil {
+		not = append(not, say("evidence.not.order"))
+	}
 	for _, e := range b.Withheld {
 		not = append(not, say("evidence.not.withheld", "revision", e.Revision, "type", e.Type))
 	}

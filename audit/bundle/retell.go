@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
@@ -16,6 +17,8 @@ import (
 type Retold struct {
 	*replay.Story // nil: this release can't tell it
 	Why           error
+	// Compensation is the order's summary as of the file's date. That of an older file has no totals, or is nil.
+	Compensation *types.Compensation
 }
 
 // retell tells the story from the events, and compares it with the one in the file. That
@@ -30,6 +33,7 @@ func (b *Bundle) retell(c *Checked) error {
 		Promise   json.RawMessage     `json:"promise"`
 		FollowUps json.RawMessage     `json:"follow_ups"`
 		Rests     json.RawMessage     `json:"rests_owed"`
+		Scope     *replay.Scope       `json:"scope"`
 		Decision  struct {
 			Checks []domain.Check `json:"checks"`
 			Again  bool           `json:"decided_again"`
@@ -38,7 +42,7 @@ func (b *Bundle) retell(c *Checked) error {
 	if json.Unmarshal(b.Story, &said) != nil {
 		return wrong("the payout history cannot be parsed")
 	}
-	if said.Form > replay.FormPurchase || errors.Is(err, replay.ErrOpening) {
+	if said.Form > replay.FormOrder || errors.Is(err, replay.ErrOpening) {
 		c.Story.Why = fmt.Errorf("the payout history was written by release %s, and this release cannot reproduce it", b.Release)
 		return nil
 	}
@@ -54,6 +58,9 @@ func (b *Bundle) retell(c *Checked) error {
 	}
 	if story.Payee != nil {
 		story.Payee.Masked = said.Payee.Masked // the ledger's word; Claims prefers a proved value
+	}
+	if said.Scope != nil {
+		story.Scope, story.Form = said.Scope, replay.FormOrder // the ledger's word, as Claims says
 	}
 	earlierRules := story.Form == replay.FormOrderHistory && said.Form < story.Form
 	if said.Form >= replay.Form { // an earlier release told less about the same events
@@ -76,6 +83,10 @@ func (b *Bundle) retell(c *Checked) error {
 	}
 	if !says(again, b.Story) {
 		return wrong("the payout history does not match the events")
+	}
+	c.Story.Compensation, err = story.Summarize(b.merchantEvents(), b.MadeAt)
+	if err != nil && story.Scope != nil { // an older file may lack a payout that its own refers to
+		return wrong("cannot derive the order's summary from the events: %w", err)
 	}
 	_, whole := b.whole()
 	c.Whole = whole

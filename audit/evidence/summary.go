@@ -5,6 +5,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/bundle"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/audit/report"
@@ -14,13 +15,16 @@ import (
 
 // summary is the story's conclusion in every language, for a reader who opens the file as text or
 // in the verifier page.
-func summary(story *replay.Story, whole bool) (all []bundle.Line, err error) {
+func summary(story *replay.Story, order *types.Compensation, whole bool) (all []bundle.Line, err error) {
 	zone, err := time.LoadLocation(story.Zone)
 	if err != nil {
 		return nil, err
 	}
 	for _, lang := range explain.Langs() {
-		lines := report.Of(story, report.Options{Lang: lang, Zone: zone, Partial: !whole}).Lines()
+		lines := report.Of(story, report.Options{Lang: lang, Zone: zone, Partial: !whole, Compensation: order}).Lines()
+		if story.Scope != nil {
+			lines = append(lines, texts.In(string(lang)).Say("evidence.order"))
+		}
 		if !whole {
 			lines = append(lines, texts.In(string(lang)).Say("evidence.scope"))
 		}

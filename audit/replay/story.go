@@ -66,6 +66,8 @@ type Story struct {
 	// Evidence of release 0.9.0 and earlier has neither. See AddFollowUps.
 	FollowUps []Promise `json:"follow_ups,omitempty"`
 	Rests     []Rest    `json:"rests_owed,omitempty"`
+	// Scope is set only in evidence of FormOrder.
+	Scope *Scope `json:"scope,omitempty"`
 }
 
 func (s *Story) hasProvenance() bool {

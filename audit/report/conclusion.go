@@ -17,6 +17,7 @@ type concluder struct {
 	words
 	Options
 	story *replay.Story
+	named map[[2]string]bool // actors and persons that have appeared in full; nil to name all in full
 }
 
 func (c *concluder) label(k explain.Kind, code string) string { return explain.Label(c.Lang, k, code) }
@@ -26,11 +27,11 @@ func (c *concluder) wasLost() bool { return c.story.Decision.Outcome == domain.C
 
 // conclusion answers who asked, who approved, which account and from where, what proves or
 // contradicts the payment, and which rule decided.
-func (c *concluder) conclusion() (all facts) {
+func (c *concluder) conclusion() (people, proof, rules facts) {
 	if isImported(c.story) && c.Voided == nil {
 		return c.importedConclusion()
 	}
-	all = c.payouts()
+	var all facts
 	if c.Voided != nil {
 		all.add(c.of("voided"), c.Say("replay.voided.value", "at", c.time(c.Voided.At)))
 	}
@@ -42,32 +43,32 @@ func (c *concluder) conclusion() (all facts) {
 		all.add(c.of("confirmed_by"), c.confirmation())
 		all = append(all, c.people()...)
 	}
+	people, all = all, nil
 	all.add(c.of("payee"), c.account())
 	all.add(c.of("source"), c.source())
 	if s := c.Supplied; s.By != "" && !c.ForCustomer {
 		all.add(c.of("order_source"), c.Say("replay.order_source.value", "who", c.staff(&replay.Act{By: s.By}), "upload", s.Upload))
 	}
 	all = append(all, c.links()...)
-	for _, proof := range c.proofs() {
-		all.add(c.of("proof"), proof)
+	for _, line := range c.proofs() {
+		all.add(c.of("proof"), line)
 	}
 	all.add(c.of("proof"), c.arrival())
-	all = append(all, c.closings()...)
 	all = append(all, c.breaks()...)
 	if !c.ForCustomer {
 		all = append(all, c.recoveries()...)
 		for _, rule := range c.rules() {
-			all.add(c.of("deciding_rule"), rule)
+			rules.add(c.of("deciding_rule"), rule)
 		}
-		all = append(all, c.decisions()...)
+		rules = append(rules, c.decisions()...)
 	}
-	return all
+	return people, all, rules
 }
 
 // warnings are the lines of the conclusion that put the payout in doubt.
 func (c *concluder) warnings() facts {
 	c = new(*c)
-	c.Names = true
+	c.Names, c.named = true, nil
 	all := c.people()
 	if c.Source == replay.SourceTyped || c.Source == replay.SourceUpload || c.Source == replay.SourceClaimSeen {
 		all.add(c.of("source"), c.source())
@@ -79,6 +80,8 @@ func (c *concluder) warnings() facts {
 
 // disputes states the complaints and the outcome of each case.
 func (c *concluder) disputes() (all facts) {
+	c = new(*c)
+	c.named = nil // pages show the overview in place of these lines
 	amount := func(m *domain.Money) string {
 		if m == nil {
 			return ""
@@ -214,9 +217,8 @@ func (c *concluder) proofs() (all []string) {
 	for i := range c.Proofs {
 		all = append(all, c.proof(&c.Proofs[i]))
 	}
-	confirmed := slices.ContainsFunc(c.Proofs, func(p replay.Proof) bool { return p.Outcome == domain.Paid && p.Kind != replay.ProofRecorded })
 	switch {
-	case c.State == domain.Paid && !confirmed && !c.wasLost(): // the booking of a lost payout cites its own proof
+	case c.isUnconfirmed():
 		all = append(all, c.of("proof.unconfirmed"))
 	case len(all) > 0:
 	case c.State == domain.Submitted || c.State == domain.Unknown:

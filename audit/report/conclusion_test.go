@@ -234,8 +234,9 @@ func html(t *testing.T, s *replay.Story, o report.Options) string {
 func TestPageLeadsWithTheConclusion(t *testing.T) {
 	rest := html(t, approved(t), report.Options{})
 	for _, want := range []string{
-		"order-4471", "secret-amy", "secret-desk", "secret-boss", "bank:****9876", "2026030122", "ab12", "S-0301", "PAYEE_NOT_ON_ORDER",
-		"shipping", "as &lt;b&gt;promised", "secret note", "PAYEE_NOT_ON_ORDER", "<details>", "SERVICE_NOT_OPEN", "</details>",
+		"order-4471", "secret-amy", "secret-desk", "secret-boss", "shipping", "as &lt;b&gt;promised", "secret note",
+		"bank:****9876", "2026030122", "ab12", "S-0301", "PAYEE_NOT_ON_ORDER",
+		"PAYEE_NOT_ON_ORDER", "<details>", "SERVICE_NOT_OPEN", "</details>",
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {

@@ -38,6 +38,7 @@ func (c *concluder) history() (all []Step) {
 		if imported && isSimulatedOutcome(e.Type) {
 			told.What = c.Say("replay.imported.outcome", "state", told.State)
 		}
+		told.By = c.staff(&replay.Act{By: e.By, Via: e.Via, Person: e.Person})
 		all = append(all, told)
 	}
 	return all
@@ -84,7 +85,7 @@ func step(e *promiseStep, s *replay.Story, t words, o Options) Step {
 		}
 	}
 	out := Step{
-		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), By: t.actor(&o, &replay.Act{By: e.By, Via: e.Via, Person: e.Person}), What: explain.Step(o.Lang, facts, o.Zone),
+		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), What: explain.Step(o.Lang, facts, o.Zone),
 		State: explain.Label(o.Lang, explain.State, string(e.After.State)), Revision: e.Revision, Type: e.Type, Event: e.Event,
 	}
 	if e.payout.No != "" {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow/overview"
 )
 
 // HTML writes a story as one page that needs nothing else: to read, to print, and to send.
@@ -38,16 +39,17 @@ var page = template.Must(template.New("report").Parse(`
 {{- define "check"}}<td>{{.Title}}<br><small>{{.Rule}}</small></td><td class="n">{{.Limit}}</td><td class="n">{{.Used}}</td><td class="n">{{.Asked}}</td>{{end -}}
 <!DOCTYPE html>
 <html lang="{{.Lang}}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>{{.Title}}</title>
-<style>` + Style + `</style></head><body>
-<h1>{{.Title}}</h1>
-<p class="summary">{{.Summary}}</p>
-{{with .Decided}}<p>{{.}}</p>
-{{end -}}
-{{template "facts" .Conclusion}}{{with .Disputes}}{{template "facts" .}}{{end}}
-<h2>{{.T "request"}}</h2>
-{{template "facts" .Facts}}
-{{if .Checks}}<h2>{{.T "checks"}}</h2>
-{{with .Failed}}<table>{{template "head" $}}<tbody>
+<style>` + Style + overview.PrintStyle + `</style></head><body>
+<h1>{{.Overview.Title}}</h1>
+{{.Overview.HTML "print"}}
+<h2>{{.Title}}</h2>
+{{if .People.Facts}}{{template "facts" .People.Facts}}
+<h2>{{.Proof.Title}}</h2>
+{{template "facts" .Proof.Facts}}
+<h2>{{.Rules.Title}}</h2>
+{{with .Decided}}<p>{{.}}</p>{{end}}{{template "facts" .Rules.Facts}}
+{{else}}{{template "facts" .Conclusion}}{{template "facts" .Facts}}
+{{end}}{{if .Checks}}{{with .Failed}}<table>{{template "head" $}}<tbody>
 {{range .}}<tr class="bad">{{template "check" .}}<td>{{$.T "fails"}}</td></tr>
 {{end}}</tbody></table>
 {{end}}{{with .Passed}}<details{{if $.AllChecks}} open{{end}}><summary>{{$.Say "replay.passed" "n" (len .)}}</summary><table>{{template "head" $}}<tbody>

@@ -26,23 +26,19 @@ func isImported(s *replay.Story) (imported bool) {
 func (c *concluder) importedAt() string { return c.time(c.story.Steps[0].RecordedAt) }
 
 // importedConclusion is conclusion without what the import only simulated.
-func (c *concluder) importedConclusion() (all facts) {
-	all = c.payouts()
-	if !c.ForCustomer {
-		all.add(c.of("requested_by"), c.act(&c.Requested))
-	}
-	all.add(c.of("imported"), c.Say("replay.imported.value", "at", c.importedAt()))
-	all = append(all, c.closings()...)
+func (c *concluder) importedConclusion() (people, proof, rules facts) {
+	proof.add(c.of("imported"), c.Say("replay.imported.value", "at", c.importedAt()))
 	if c.ForCustomer {
-		return all
+		return nil, proof, nil
 	}
-	all = append(all, c.recoveries()...)
+	people.add(c.of("requested_by"), c.act(&c.Requested))
+	proof = append(proof, c.recoveries()...)
 	if len(c.Refusals)+len(c.Excess) > 0 {
 		for _, rule := range c.rules() {
-			all.add(c.of("deciding_rule"), rule)
+			rules.add(c.of("deciding_rule"), rule)
 		}
 	}
-	return all
+	return people, proof, rules
 }
 
 func isOneOf(eventType string, events ...domain.Event) bool {

@@ -37,8 +37,8 @@ func TestImportedPayoutClaimsNoCodeAndNoProof(t *testing.T) {
 	}
 	s.Steps[4].Said = story(t, domain.Paid, "", act{event: domain.PayoutSubmitted{Rail: "sandbox"}}).Steps[0].Said
 	text := allText(s)
-	if summary, _, _ := strings.Cut(text, "\n"); !strings.Contains(summary, "imported at 2027-01-05") {
-		t.Errorf("the summary is %q", summary)
+	if !strings.Contains(text, "Imported: from a file, at 2027-01-05") {
+		t.Errorf("the time of the import is missing:\n%s", text)
 	}
 	for _, claim := range claims {
 		if strings.Contains(text, claim) {

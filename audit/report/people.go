@@ -38,12 +38,29 @@ func (w words) person(o *Options, id string) string {
 	return w.Say("replay.person."+kind, "id", rest, "name", o.Logins[id])
 }
 
-// staff names who acted, except to a customer.
+// staff names who acted, except to a customer: once in full, and then by name.
 func (c *concluder) staff(a *replay.Act) string {
 	if c.ForCustomer {
 		return ""
 	}
+	key := [2]string{a.By, a.Person}
+	if c.named[key] && a.Via == "" && a.Person != "" && c.isKnownByName(a) {
+		return c.name(a.By, a.Person)
+	}
+	if c.named != nil {
+		c.named[key] = true
+	}
 	return c.actor(&c.Options, a)
+}
+
+// isKnownByName is false if only an ID tells apart the people who have used one account.
+func (c *concluder) isKnownByName(a *replay.Act) bool {
+	for other := range c.named {
+		if other[0] == a.By && other[1] != a.Person && other[1] != "" {
+			return c.Logins[a.Person] != ""
+		}
+	}
+	return true
 }
 
 // people states what weakens the separation of duties, and whose credentials somebody else has seen.

@@ -6,9 +6,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow/overview"
 )
 
 // Options say for whom a story is told.
@@ -29,6 +31,8 @@ type Options struct {
 	OwnerAlso string
 	// Partial says that the story comes from evidence without the merchant's other events. Nothing was replayed then.
 	Partial bool
+	// Compensation comes with a replay or with verified evidence. Without it, a view has no totals.
+	Compensation *types.Compensation
 }
 
 // View is a story in words.
@@ -40,7 +44,7 @@ type View struct {
 	Steps   []Step
 	Decided string // whether the rules decide the same again
 
-	Summary string // what the customer was promised and has received, in one sentence
+	Summary string // the order's totals and warnings, on one line
 	// Conclusion says who asked, who approved, which account was paid, what proves it and which
 	// rule decided.
 	Conclusion []Fact
@@ -49,6 +53,11 @@ type View struct {
 	// Warnings repeats the lines of Conclusion about weakened separation of duties, access from
 	// somebody else, an account from staff and open breaks.
 	Warnings []Fact
+
+	// Overview is the order's summary, for this module's pages. Programs read Options.Compensation.
+	Overview *overview.View
+	// The sections have Conclusion and Facts by subject. They are empty for a customer.
+	People, Proof, Rules, History Section
 }
 
 // Failed returns the checks that the request did not pass.
@@ -66,6 +75,9 @@ func (v *View) Lines() []string {
 	lines := []string{v.Summary}
 	if v.Decided != "" {
 		lines = append(lines, v.Decided)
+	}
+	if v.Overview != nil {
+		lines = append(lines, v.Overview.Beside()...)
 	}
 	for _, f := range slices.Concat(v.Conclusion, v.Disputes) {
 		lines = append(lines, texts.In(string(v.Lang)).Say("replay.line", "name", f.Name, "value", f.Value))
@@ -108,9 +120,11 @@ func Of(s *replay.Story, o Options) *View {
 	}
 	t := words{texts.In(string(o.Lang))}
 	d := &s.Decision
-	lead := &concluder{replay.Conclude(s), t, o, s}
+	lead := &concluder{replay.Conclude(s), t, o, s, map[[2]string]bool{}}
 	lead.Breaks = breaksOfPromise(s)
-	v := &View{Lang: o.Lang, Title: t.of("title") + " " + s.Payout, Summary: lead.summary(), Conclusion: lead.conclusion(), Facts: lead.details()}
+	people, proof, rules := lead.conclusion()
+	v := &View{Lang: o.Lang, Title: t.of("title") + " " + s.Payout, Overview: lead.overview(), Conclusion: slices.Concat(people, proof, rules), Facts: lead.details()}
+	v.Summary = v.Overview.Headline()
 	if o.ForCustomer {
 		return v
 	}
@@ -133,6 +147,7 @@ func Of(s *replay.Story, o Options) *View {
 		v.Checks = append(v.Checks, row)
 	}
 	v.Steps = lead.history()
+	lead.sections(v, people, proof, rules)
 	return v
 }
 

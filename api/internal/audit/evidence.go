@@ -41,7 +41,7 @@ func (s *Handlers) evidenceRoutes() {
 	}}
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-evidence", Method: http.MethodGet, Path: path, Summary: "Download a payout's evidence file", Tags: []string{"audit"}, Responses: file, Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity},
-		Description: "Contains the conclusion, the events of the payout, its cases and the other payouts of its promise with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. " +
+		Description: "Contains the conclusion, the events of the payout, its cases and the customer's other compensations on the order with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. " +
 			"It has nothing about other customers unless whole is set. People appear as pseudonyms and the payee account is masked.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.OfPayout
@@ -51,6 +51,9 @@ func (s *Handlers) evidenceRoutes() {
 	},
 	) (*evidenceFile, error) {
 		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
+			return nil, err
+		}
+		if err := s.WaitForTail(ctx, records.Name); err != nil { // the signature vouches that the order has no other events
 			return nil, err
 		}
 		e, err := s.evidenceOf(ctx, c.Merchant, in.Payout, in.Whole)
@@ -134,11 +137,17 @@ func (s *Handlers) evidenceOf(ctx context.Context, merchant, payout string, whol
 	if of.Revisions, err = s.revisionsOf(ctx, &record); err != nil {
 		return nil, err
 	}
-	others, err := s.relatedTo(ctx, of.Stream, &record, of.Revisions)
+	order, err := s.orderOf(ctx, of.Stream, &record)
 	if err != nil {
 		return nil, err
 	}
-	of.Promise, of.FollowUps = others.promise, others.followUps
+	of.Scope = &order.scope
+	for _, e := range order.events {
+		of.Promise = append(of.Promise, e.Revision)
+		if replay.IsStep(&e, of.No) && e.Revision > slices.Max(of.Revisions) { // the payout has moved on since its record was read
+			return s.evidenceOf(ctx, merchant, payout, whole)
+		}
+	}
 	from := evidence.Source{Store: s.Store, Past: s.Past, Signed: signed, Countersigned: s.Countersigned, Witnesses: s.Witnesses, Log: s.Log}
 	b, err := from.Bundle(ctx, of)
 	if errors.Is(err, evidence.ErrTooMany) {

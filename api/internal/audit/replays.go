@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/workflow/compensation"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -65,11 +66,12 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 	if ofCase := domain.PayoutOfDispute(strings.ToUpper(no)); domain.IsPayoutNo(ofCase) {
 		no = ofCase
 	}
-	story, at, err := s.story(ctx, c.Merchant, no)
+	told, at, err := s.story(ctx, c.Merchant, no)
 	if err != nil {
 		return nil, err
 	}
-	if err := hideFrom(c, story); err != nil {
+	story := told.story
+	if err := hideFrom(c, story, told.summary); err != nil {
 		return nil, err
 	}
 	if story.Payee != nil {
@@ -93,10 +95,11 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 	if body.Customer, err = s.Privacy.Masked(ctx, at.Merchant, vault.Customer, at.Customer); err != nil {
 		return nil, err
 	}
-	if body.Logins, err = s.loginsIn(ctx, c, at.Merchant, body.Story); err != nil {
+	body.Compensation = told.summary
+	if body.Logins, err = s.loginsIn(ctx, c, at.Merchant, slices.Concat(body.Story, route.JSON(told.summary))); err != nil {
 		return nil, err
 	}
-	view := auditreport.Of(story, auditreport.Options{Lang: c.Lang, Zone: s.Zone(ctx, at.Merchant), Customer: body.Customer, Logins: body.Logins})
+	view := auditreport.Of(story, auditreport.Options{Lang: c.Lang, Zone: s.Zone(ctx, at.Merchant), Customer: body.Customer, Logins: body.Logins, Compensation: told.summary})
 	body.Summary = view.Lines()
 	for _, check := range view.Checks {
 		body.CheckNames = append(body.CheckNames, check.Title)
@@ -116,7 +119,10 @@ func (s *Handlers) loginsIn(ctx context.Context, c *route.Call, merchant string,
 }
 
 // hideFrom takes out of a story what the caller may not read.
-func hideFrom(c *route.Call, story *replay.Story) error {
+func hideFrom(c *route.Call, story *replay.Story, summary *types.Compensation) error {
+	if !c.May("list-merchant-events") { // as in VisibleData
+		compensation.HideCaseTexts(summary)
+	}
 	var errs []error
 	visible := func(eventType string, data json.RawMessage) json.RawMessage {
 		data, err := c.VisibleData(eventType, data)
@@ -140,6 +146,7 @@ func hideFrom(c *route.Call, story *replay.Story) error {
 	}
 	if !c.May("list-breaks") {
 		story.Breaks = nil
+		compensation.HideBreaks(summary)
 	}
 	return errors.Join(errs...)
 }
@@ -158,7 +165,7 @@ func (s *Handlers) statementOf(ctx context.Context, merchant, payout string) (st
 }
 
 // story tells a payout of a merchant; "" is any merchant's.
-func (s *Handlers) story(ctx context.Context, merchant, payout string) (*replay.Story, records.Story, error) {
+func (s *Handlers) story(ctx context.Context, merchant, payout string) (*told, records.Story, error) {
 	if err := s.noPast(); err != nil {
 		return nil, records.Story{}, err
 	}
@@ -182,14 +189,20 @@ func (s *Handlers) story(ctx context.Context, merchant, payout string) (*replay.
 	if err != nil {
 		return nil, record, err
 	}
-	others, err := s.relatedTo(ctx, stream, &record, revisions)
+	order, err := s.orderOf(ctx, stream, &record)
 	if err == nil {
-		err = story.AddPromise(others.events)
+		err = story.AddPromise(order.events)
 	}
 	if err != nil {
 		return nil, record, err
 	}
-	return story, record, story.AddFollowUps(others.events)
+	return &told{story, order.summary}, record, story.AddFollowUps(order.events)
+}
+
+// told is a payout's story with the summary of its order.
+type told struct {
+	story   *replay.Story
+	summary *types.Compensation
 }
 
 // revisionsOf lists the events of a payout and of its breaks, ascending.

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow/overview"
 )
 
 // Case is what the documents are made from.
@@ -36,7 +37,7 @@ const maxPictureBytes = 32 << 20
 //go:embed page.html
 var source string
 
-var page = template.Must(template.New("case").Funcs(template.FuncMap{"style": func() template.CSS { return report.Style }}).Parse(source))
+var page = template.Must(template.New("case").Funcs(template.FuncMap{"style": func() template.CSS { return report.Style + overview.PrintStyle }}).Parse(source))
 
 // document is all that the template can see, so what is left out here cannot be printed.
 type document struct {

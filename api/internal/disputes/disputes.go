@@ -323,7 +323,7 @@ func (s *Handlers) getDisputeDocument(ctx context.Context, c *route.Call, in *st
 	var page bytes.Buffer
 	err = casefile.Write(&page, &file, auditreport.Options{
 		Lang: c.Lang, Zone: s.Zone(ctx, file.Merchant), Customer: replayed.Body.Customer, Phones: replayed.Body.Phones, Logins: replayed.Body.Logins,
-		ForCustomer: in.ForCustomer, Names: in.ForCustomer, Merchant: name,
+		ForCustomer: in.ForCustomer, Names: in.ForCustomer, Merchant: name, Compensation: replayed.Body.Compensation,
 	})
 	return &htmlDocument{"text/html; charset=utf-8", "default-src 'none'; style-src 'unsafe-inline'; img-src data:", page.Bytes()}, err
 }

@@ -17,7 +17,7 @@ func (a *app) disputesPrint() *cobra.Command {
 			"the payout's latest dispute. The customer's copy is of the latest one in which the customer has\n" +
 			"complained, or else of the latest complaint by the platform or an auditor.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return a.Dial(cmd.Context(), call.Needs{Views: []string{records.Name}}, func(ctx context.Context, s *call.Session) error {
+			return a.Dial(cmd.Context(), call.Needs{Views: []string{records.Name}, Items: true}, func(ctx context.Context, s *call.Session) error {
 				c, err := findDispute(ctx, s, args[0], forCustomer)
 				if err != nil {
 					return err

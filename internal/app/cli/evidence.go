@@ -60,7 +60,7 @@ func (a *app) auditBundle() *cobra.Command {
 			if attachments {
 				options = append(options, client.WithAttachments())
 			}
-			return a.Dial(cmd.Context(), call.Needs{Acts: true, Views: []string{records.Name}}, func(ctx context.Context, s *call.Session) error {
+			return a.Dial(cmd.Context(), call.Needs{Acts: true, Views: []string{records.Name}, Items: true}, func(ctx context.Context, s *call.Session) error {
 				return writeEvidence(ctx, s, payout, file, whole, options...)
 			})
 		}

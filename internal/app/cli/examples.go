@@ -158,7 +158,7 @@ var examples = map[string][]string{
 	// Audit
 	"audit authority": {"amends audit authority --merchant m1"},
 	"audit replay": {
-		"amends audit replay --payout P2V7K9M4X1QRT8WY6ZJ3N",
+		"amends audit replay P2V7K9M4X1QRT8WY6ZJ3N",
 		"amends audit replay --diff 2026-12-01 2027-01-01",
 		"amends audit replay --policy policy.yaml --month 2026-12",
 	},

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/bundle"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/audit/report"
@@ -37,6 +38,8 @@ type verdictFacts struct {
 	Conclusion  *replay.Conclusion `json:"conclusion,omitempty"`
 	Replayed    bool               `json:"decision_replayed"`
 	Attachments []attachmentFacts  `json:"attachments"`
+
+	Compensation *types.Compensation `json:"compensation,omitempty"`
 }
 
 // attachmentFacts is an attachment of a verified bundle.
@@ -113,7 +116,7 @@ func (a *app) showVerdict(b *bundle.Bundle, c *bundle.Checked) error {
 		v := verdictFacts{
 			Verdict: "genuine", Ledger: b.Ledger, Merchant: b.Merchant(), Payout: b.Payout, MadeAt: b.MadeAt.Format(time.RFC3339), Events: c.Events, Size: c.Size,
 			Proven: proven, NotProven: not, Witnesses: append([]bundle.Countersigned{}, c.Witnesses...),
-			Replayed: c.Replayed, Attachments: []attachmentFacts{},
+			Replayed: c.Replayed, Attachments: []attachmentFacts{}, Compensation: c.Story.Compensation,
 		}
 		for _, file := range c.Attachments {
 			v.Attachments = append(v.Attachments, attachmentFacts{file.SHA256, file.Event.Kind, file.Event.MediaType, file.Status})
@@ -127,7 +130,11 @@ func (a *app) showVerdict(b *bundle.Bundle, c *bundle.Checked) error {
 	fmt.Fprintf(&w, "✓ %s\n\n", a.Words.Say("evidence.good"))
 	if s := c.Story.Story; s != nil {
 		zone, _ := time.LoadLocation(s.Zone) // it was loaded to derive the history
-		printConclusion(&w, report.Of(s, report.Options{Lang: a.Lang(), Zone: zone, Partial: !c.Whole}))
+		v := report.Of(s, report.Options{Lang: a.Lang(), Zone: zone, Partial: !c.Whole, Compensation: c.Story.Compensation})
+		if s.Scope != nil {
+			v.Overview.Notes = append(v.Overview.Notes, a.Words.Say("evidence.order"))
+		}
+		printConclusion(&w, v)
 	}
 	fmt.Fprintln(&w, a.Words.Say("evidence.proven"))
 	for _, line := range proven {

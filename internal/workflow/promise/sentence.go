@@ -19,7 +19,6 @@ type Wording struct {
 	Zone       *time.Location
 	ToCustomer bool                     // address the customer as "you"
 	Shop       string                   // the merchant's name, if it is known
-	Order      string                   // the order's number, if there is one
 	Money      func(types.Money) string // nil writes CNY 12.00
 }
 
@@ -35,7 +34,7 @@ func Sentence(p types.Promise, w Wording) string {
 	if p.Due != nil && p.Standing != string(domain.StandingUnderWay) {
 		amount = p.Due
 	}
-	clauses := []string{t.Say("promise.requested", "shop", w.Shop, "who", who, "money", w.money(amount), "order", w.Order)}
+	clauses := []string{t.Say("promise.requested", "shop", w.Shop, "who", who, "money", w.money(amount))}
 	if receivedNothing(p) {
 		clauses = append(clauses, t.Say("promise.nothing", "who", who))
 	}

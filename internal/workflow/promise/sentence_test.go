@@ -51,7 +51,7 @@ func TestSentences(t *testing.T) {
 	} {
 		fmt.Fprintln(&got, Sentence(Wire(summary), Wording{}))
 		for _, lang := range explain.Langs() {
-			wording := Wording{Lang: string(lang), Zone: time.FixedZone("", 8*3600), ToCustomer: true, Shop: "Corner Shop", Order: "7001"}
+			wording := Wording{Lang: string(lang), Zone: time.FixedZone("", 8*3600), ToCustomer: true, Shop: "Corner Shop"}
 			fmt.Fprintln(&got, Sentence(Wire(summary), wording))
 		}
 		fmt.Fprintln(&got)

@@ -1,0 +1,40 @@
+//go:build long
+
+package console
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
+)
+
+// endOfRows measures without the sandbox's banner, which a live ledger does not have.
+const endOfRows = `document.querySelectorAll("main > :not(.page)").forEach(banner => banner.remove());
+	document.querySelector(".compensations").getBoundingClientRect().bottom + scrollY`
+
+func TestSummaryFitsTheScreen(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: drives a browser")
+	}
+	roundrobin.Skip(t, "layout does not depend on the node")
+	s := newTypingShop(t)
+	no := s.lowerAndDispute()
+	b := newChrome(t, s.site).tab(look{desk, "en", false, true})
+	b.as("platform")
+	const phoneMenu = 58
+	for width, height := range map[int64]float64{desk: 800, phone: 664 - phoneMenu} {
+		for _, lang := range []string{"en", "zh-Hans", "zh-Hant"} {
+			b.turn(look{width, lang, lang == "zh-Hant", true})
+			b.open(payoutAddress(no) + "/replay?merchant=m1")
+			b.sound("replay-" + lang)
+			bottom, err := chromedp.Run(b, chromedp.Evaluate[float64](endOfRows))
+			if t.Log(width, lang, bottom); err != nil || bottom > height {
+				t.Errorf("at %d in %s: the rows end at %.0f px, want at most %.0f: %v", width, lang, bottom, height, err)
+			}
+		}
+		b.open(caseAddress(no+"-D1") + "?merchant=m1")
+		b.sound("case-with-rows")
+	}
+}
