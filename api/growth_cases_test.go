@@ -184,6 +184,11 @@ var growthJobs = map[string]func(w *agedWorld) func(){
 	"export journal":       exportJob("journal", thisMonth),
 	"export trial balance": exportJob("trial-balance", thisMonth),
 	"first replay":         func(w *agedWorld) func() { return w.prepare(routesOf(w.served()), "replay-payout") },
+	"replay the oldest order": func(w *agedWorld) func() { // no history precedes it, so nothing excuses a read
+		replay := func() { w.must(asAuditor, "GET", m1+"/payouts/"+w.old[0].Reference+"/replay", nil) }
+		replay()
+		return replay
+	},
 	"find a phone": func(w *agedWorld) func() {
 		return func() {
 			w.must(asAuditor, "POST", m1+"/people:find", types.PersonQuery{Account: "+8613900139000", Kind: "phone"})

@@ -3,7 +3,6 @@ package replaycheck
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/replay"
@@ -30,9 +29,6 @@ func (s *shop) compare(t *telling, events []types.Event, report Report) {
 		differs("the standing", string(said.Standing), known.Standing)
 		differs("the amount received", wire(said.Received), known.Received)
 	}
-	if !p.Imported { // its sentence has only the status
-		differs("whether money is still owed", strings.Contains(t.lines[0], "still owed"), s.owes(p, t.conclusion.FollowUps))
-	}
 	for _, rest := range t.conclusion.Rests {
 		if listed := s.rests[rest.Payout]; listed != nil && rest.Missing != nil {
 			differs("the rest that is owed", wire(*rest.Missing), *listed)
@@ -55,27 +51,6 @@ func (s *shop) compare(t *telling, events []types.Event, report Report) {
 		}
 	}
 	differs("the approver", approverIn(&t.conclusion), approverOf(events))
-}
-
-// owes reports whether the ledger has the customer as unpaid for a payout's promise, for the rest of one of
-// its cases, or for a follow-up. told are the follow-ups that no outcome needs to have named.
-func (s *shop) owes(p types.Payout, told []domain.PromiseSummary) bool {
-	isUnpaid := func(no string) bool {
-		promise := s.payouts[no].Promise
-		return promise != nil && promise.Standing == string(domain.StandingUnpaid)
-	}
-	members := []string{p.PayoutNo}
-	if p.Promise != nil {
-		for _, member := range p.Promise.Payouts {
-			members = append(members, member.PayoutNo)
-		}
-	}
-	for _, no := range members {
-		if slices.ContainsFunc(s.cases[no], func(d types.Dispute) bool { return d.RestOwed || isUnpaid(d.FollowUp) }) {
-			return true
-		}
-	}
-	return isUnpaid(p.PayoutNo) || slices.ContainsFunc(told, func(f domain.PromiseSummary) bool { return isUnpaid(f.No) })
 }
 
 func approverIn(c *replay.Conclusion) (by string) {

@@ -29,15 +29,21 @@ type shop struct {
 	payouts map[string]types.Payout
 	cases   map[string][]types.Dispute
 	rests   map[string]*types.Money // what To do says is missing
+	unpaid  map[string]types.Task
+
+	book      Book
+	summaries map[string]types.Compensation // of the payouts that were checked
 }
 
 // Payouts checks the replay and the evidence of every payout and refused request of a merchant, and counts them.
-func Payouts(ctx context.Context, c *client.Client, merchant string, report Report) (int, error) {
+// book may be nil.
+func Payouts(ctx context.Context, c *client.Client, merchant string, book Book, report Report) (int, error) {
 	s, err := readShop(ctx, c, merchant)
 	if err != nil {
 		return 0, err
 	}
 	for {
+		s.book, s.summaries = book, map[string]types.Compensation{}
 		var found [][2]string
 		for no := range s.payouts {
 			about := func(kind, detail string) { found = append(found, [2]string{kind, "payout " + no + ": " + detail}) }
@@ -84,9 +90,12 @@ func readShop(ctx context.Context, c *client.Client, merchant string) (*shop, er
 		s.cases[d.PayoutNo] = append(s.cases[d.PayoutNo], d)
 	}
 	todo, err := s.Tasks(ctx, client.As("owner"))
+	s.unpaid = map[string]types.Task{}
 	for _, t := range todo.Tasks {
 		if t.Detail == domain.DisputeUnderpaid {
 			s.rests[t.PayoutNo] = t.Money
+		} else if t.Unpaid {
+			s.unpaid[t.PayoutNo] = t
 		}
 	}
 	return s, err
@@ -98,6 +107,7 @@ type telling struct {
 	story      replay.Story
 	conclusion replay.Conclusion
 	lines      []string // in English
+	summary    *types.Compensation
 }
 
 func (s *shop) check(ctx context.Context, no string, report Report) error {
@@ -128,6 +138,7 @@ func (s *shop) check(ctx context.Context, no string, report Report) error {
 		return nil
 	}
 	s.compare(partial, events.Events, report)
+	s.compareTotals(no, got.Compensation, partial.summary, report)
 	if strings.Contains(strings.Join(partial.lines, "\n"), "on the same state") {
 		report("evidence claims a replay that it cannot have", partial.lines[1])
 	}
@@ -160,7 +171,7 @@ func (s *shop) verify(file []byte) (*telling, error) {
 	if checked.Story.Story == nil {
 		return nil, checked.Story.Why
 	}
-	t := &telling{source: "evidence", story: *checked.Story.Story, conclusion: replay.Conclude(checked.Story.Story)}
+	t := &telling{source: "evidence", summary: checked.Story.Compensation, story: *checked.Story.Story, conclusion: replay.Conclude(checked.Story.Story)}
 	for _, line := range b.Summary {
 		if line.Lang == "en" {
 			t.lines = append(t.lines, line.Text)

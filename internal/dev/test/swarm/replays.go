@@ -1,6 +1,8 @@
 package swarm
 
 import (
+	"strings"
+
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/dev/test/replaycheck"
 )
@@ -40,8 +42,26 @@ func (w *world) checkReplays() {
 		}
 	}
 	for _, s := range w.shops {
-		if _, err := replaycheck.Payouts(w.t.Context(), c, s.id, w.reportReplay); err != nil {
+		if _, err := replaycheck.Payouts(w.t.Context(), c, s.id, w.paidByBank, w.reportReplay); err != nil {
 			w.reportReplay("a replay or its evidence fails", err.Error()+w.server.logTail())
 		}
 	}
+}
+
+// paidByBank is a replaycheck.Book. A return is left out: the ledger may not have been told of it.
+func (w *world) paidByBank(payout string) (minor int64, known bool) {
+	for _, b := range w.banks {
+		b.update(func() {
+			for _, p := range b.book {
+				if !strings.HasPrefix(p.Reference, payout) {
+					continue
+				}
+				known = true
+				if p.State == statePaid {
+					minor = int64(p.Amount)
+				}
+			}
+		})
+	}
+	return minor, known
 }
