@@ -2465,6 +2465,233 @@ components:
         - to
         - groups
       type: object
+    Compensation:
+      additionalProperties: false
+      properties:
+        as_of:
+          format: date-time
+          type: string
+        cases:
+          description: Oldest first
+          items:
+            $ref: "#/components/schemas/CompensationCase"
+          maxItems: 10000
+          type: array
+        order_nos:
+          description: The order's numbers. Without an order, the rows are the payout, its replacements and its follow-ups
+          items:
+            type: string
+          maxItems: 10000
+          type: array
+        others_omitted:
+          description: In evidence, the number of other customers' rows that were left out
+          format: int64
+          type: integer
+        refused_omitted:
+          description: Number of older refused requests that were left out
+          format: int64
+          type: integer
+        rows:
+          description: Each request, record of a payment elsewhere and unpaid rest, oldest first
+          items:
+            $ref: "#/components/schemas/CompensationRow"
+          maxItems: 10000
+          type: array
+        totals:
+          $ref: "#/components/schemas/CompensationTotals"
+          description: Absent for evidence that does not cover the whole order
+      required:
+        - as_of
+        - rows
+      type: object
+    CompensationAct:
+      additionalProperties: false
+      properties:
+        at:
+          format: date-time
+          type: string
+        by:
+          examples:
+            - agent/amy
+          type: string
+        person:
+          type: string
+        why:
+          type: string
+      required:
+        - at
+      type: object
+    CompensationCase:
+      additionalProperties: false
+      properties:
+        arrived:
+          $ref: "#/components/schemas/CompensationAct"
+          description: Takes back the finding that the money did not arrive
+        complaints:
+          items:
+            $ref: "#/components/schemas/CompensationComplaint"
+          maxItems: 10000
+          type: array
+        dispute:
+          type: string
+        outcome:
+          enum:
+            - upheld
+            - dismissed
+          type: string
+        payout_no:
+          type: string
+        ruling:
+          $ref: "#/components/schemas/CompensationAct"
+      required:
+        - dispute
+        - payout_no
+        - complaints
+      type: object
+    CompensationComplaint:
+      additionalProperties: false
+      properties:
+        at:
+          format: date-time
+          type: string
+        by:
+          examples:
+            - agent/amy
+          type: string
+        claimed:
+          $ref: "#/components/schemas/Money"
+        kind:
+          type: string
+        person:
+          type: string
+        side:
+          type: string
+        why:
+          type: string
+      required:
+        - side
+        - kind
+        - at
+      type: object
+    CompensationRepayment:
+      additionalProperties: false
+      properties:
+        money:
+          $ref: "#/components/schemas/Money"
+        repaid_by:
+          type: string
+      required:
+        - money
+      type: object
+    CompensationRow:
+      additionalProperties: false
+      properties:
+        approved:
+          $ref: "#/components/schemas/CompensationAct"
+        bank_amounts:
+          description: With bank_differs, the amounts in the provider's records
+          items:
+            $ref: "#/components/schemas/Money"
+          maxItems: 10000
+          type: array
+        closed:
+          $ref: "#/components/schemas/CompensationAct"
+          description: The decision not to pay
+        counted:
+          $ref: "#/components/schemas/Money"
+          description: What it adds to that total
+        created:
+          $ref: "#/components/schemas/CompensationAct"
+          description: The request, the recording, or the ruling that left the rest
+        follows_up:
+          description: The case that led to the payout
+          type: string
+        imported:
+          type: boolean
+        money:
+          $ref: "#/components/schemas/Money"
+          description: Zero for a rest whose amount nobody named
+        number:
+          description: Of the payout, the record or the case
+          type: string
+        other_customer:
+          description: Such a row counts in no total
+          type: boolean
+        payee:
+          description: Masked account
+          type: string
+        payee_from_staff:
+          description: Whether staff supplied the account, or could have
+          type: boolean
+        rail_id:
+          description: The provider's transaction
+          type: string
+        reason:
+          type: string
+        reason_label:
+          type: string
+        repayments:
+          items:
+            $ref: "#/components/schemas/CompensationRepayment"
+          maxItems: 10000
+          type: array
+        replaces:
+          type: string
+        result:
+          description: The result of a promise's payout, or refused, voided, elsewhere or rest
+          type: string
+        status:
+          description: Of a payout
+          type: string
+        stopped:
+          $ref: "#/components/schemas/CompensationAct"
+          description: The rejection or cancellation
+        total:
+          description: The total that the row counts in, if any
+          enum:
+            - received
+            - owed
+            - pending
+            - closed
+            - elsewhere
+          type: string
+        warnings:
+          description: Any of bank_differs, paid_twice, may_have_arrived, no_amount and unlinked_payment
+          items:
+            type: string
+          maxItems: 5
+          type: array
+      required:
+        - number
+        - money
+        - result
+        - created
+      type: object
+    CompensationTotals:
+      additionalProperties: false
+      properties:
+        closed:
+          $ref: "#/components/schemas/Money"
+          description: It was owed, and a person decided not to pay it
+        elsewhere:
+          $ref: "#/components/schemas/Money"
+          description: Recorded by staff as paid outside the ledger
+        owed:
+          $ref: "#/components/schemas/Money"
+          description: More is owed if a row has the warning no_amount
+        pending:
+          $ref: "#/components/schemas/Money"
+          description: Under way or disputed
+        received:
+          $ref: "#/components/schemas/Money"
+          description: Through the ledger, less what the customer paid back
+      required:
+        - received
+        - owed
+        - pending
+        - closed
+        - elsewhere
+      type: object
     Condition:
       additionalProperties: false
       properties:
@@ -8731,6 +8958,9 @@ components:
             type: string
           maxItems: 1000
           type: array
+        compensation:
+          $ref: "#/components/schemas/Compensation"
+          description: What the payout's customer got on its order
         conclusion:
           description: Object with who requested, approved and confirmed the payout, its account, the proofs of its outcome and the deciding rules. See the audit guide
         customer_account:
@@ -24830,7 +25060,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/evidence:
     get:
-      description: Contains the conclusion, the events of the payout, its cases and the other payouts of its promise with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. It has nothing about other customers unless whole is set. People appear as pseudonyms and the payee account is masked.
+      description: Contains the conclusion, the events of the payout, its cases and the customer's other compensations on the order with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. It has nothing about other customers unless whole is set. People appear as pseudonyms and the payee account is masked.
       operationId: get-evidence
       parameters:
         - description: Merchant ID
