@@ -24,28 +24,29 @@ func TestRows(t *testing.T) {
 		steps []events
 		want  string
 	}{
-		"paid":                   {[]events{paid("P1", 40)}, "P1 received 40"},
-		"waiting":                {[]events{asked("P1", 40)}, "P1 pending 40"},
-		"refused":                {[]events{refused("P1", 40)}, "P1"},
-		"voided":                 {[]events{short(10), {domain.PayoutVoided{Payout: "P1", State: domain.Paid, Money: yuan(40)}}}, "P1"},
-		"voided, but meant":      {[]events{paid("P1", 40), {domain.PayoutVoided{Payout: "P1", State: domain.Paid, Money: yuan(40), StillUnpaid: true}}}, "P1 owed 40"},
-		"failed twice":           {[]events{failed("P1", 40), failed("P2", 40, replacing("P1"))}, "P1, P2 owed 40"},
-		"resending":              {[]events{failed("P1", 40), sent("P2", 40, replacing("P1"))}, "P1, P2 pending 40"},
-		"closed":                 {[]events{failed("P1", 40), failed("P2", 40, replacing("P1")), closed("P2")}, "P1, P2 closed 40"},
-		"paid despite a closing": {[]events{failed("P1", 40), closed("P1"), paidLate("P1", 40)}, "P1 received 40 paid_twice"},
-		"paid twice":             {[]events{failed("P1", 40), paid("P2", 40, replacing("P1")), paidLate("P1", 40)}, "P1 received 40 paid_twice, P2 received 40 paid_twice"},
-		"disputed":               {[]events{paid("P1", 40), complaint("P1", domain.DisputeNotReceived, 0)}, "P1 pending 40"},
-		"repaid":                 {[]events{paid("P1", 40), repaid("P1-D1", "customer", 5), repaid("P1-D2", "staff", 7)}, "P1 received 35"},
-		"claim undecided":        {[]events{paid("P1", 40), complaint("P1", domain.DisputeUnderpaid, 9)}, "P1 received 40"},
-		"rest":                   {[]events{short(30)}, "P1 received 40, P1-D1 owed 30"},
-		"rest without an amount": {[]events{short(0)}, "P1 received 40, P1-D1 owed 0 no_amount"},
-		"such a rest closed":     {[]events{short(0), restClosed}, "P1 received 40, P1-D1 closed 0"},
-		"rest partly paid":       {[]events{short(30), paid("P2", 25, toward)}, "P1 received 40, P1-D1 owed 5, P2 received 25"},
-		"rest under way":         {[]events{short(30), sent("P2", 30, toward)}, "P1 received 40, P2 pending 30"},
-		"rest failed":            {[]events{short(30), failed("P2", 25, toward)}, "P1 received 40, P1-D1 owed 5, P2 owed 25"},
-		"only its payout closed": {[]events{short(30), failed("P2", 25, toward), closed("P2")}, "P1 received 40, P1-D1 owed 30, P2"},
-		"rest closed":            {[]events{short(40), paid("P2", 25, toward), restClosed}, "P1 received 40, P2 received 25, P1-D1 closed 15"},
-		"rest settled":           {[]events{short(30), paid("P2", 30, toward), {domain.DisputeSettled{Payout: "P1", Dispute: "P1-D1", FollowUp: "P2"}}}, "P1 received 40, P2 received 30"},
+		"paid":                       {[]events{paid("P1", 40)}, "P1 received 40"},
+		"waiting":                    {[]events{asked("P1", 40)}, "P1 pending 40"},
+		"refused":                    {[]events{refused("P1", 40)}, "P1"},
+		"voided":                     {[]events{short(10), {domain.PayoutVoided{Payout: "P1", State: domain.Paid, Money: yuan(40)}}}, "P1"},
+		"voided, but meant":          {[]events{paid("P1", 40), {domain.PayoutVoided{Payout: "P1", State: domain.Paid, Money: yuan(40), StillUnpaid: true}}}, "P1 owed 40"},
+		"failed twice":               {[]events{failed("P1", 40), failed("P2", 40, replacing("P1"))}, "P1, P2 owed 40"},
+		"paid while a resend is out": {[]events{failed("P1", 40), sent("P2", 40, replacing("P1")), paidLate("P1", 40)}, "P1 received 40, P2 may_have_arrived"},
+		"resending":                  {[]events{failed("P1", 40), sent("P2", 40, replacing("P1"))}, "P1, P2 pending 40"},
+		"closed":                     {[]events{failed("P1", 40), failed("P2", 40, replacing("P1")), closed("P2")}, "P1, P2 closed 40"},
+		"paid despite a closing":     {[]events{failed("P1", 40), closed("P1"), paidLate("P1", 40)}, "P1 received 40 paid_twice"},
+		"paid twice":                 {[]events{failed("P1", 40), paid("P2", 40, replacing("P1")), paidLate("P1", 40)}, "P1 received 40 paid_twice, P2 received 40 paid_twice"},
+		"disputed":                   {[]events{paid("P1", 40), complaint("P1", domain.DisputeNotReceived, 0)}, "P1 pending 40"},
+		"repaid":                     {[]events{paid("P1", 40), repaid("P1-D1", "customer", 5), repaid("P1-D2", "staff", 7)}, "P1 received 35"},
+		"claim undecided":            {[]events{paid("P1", 40), complaint("P1", domain.DisputeUnderpaid, 9)}, "P1 received 40"},
+		"rest":                       {[]events{short(30)}, "P1 received 40, P1-D1 owed 30"},
+		"rest without an amount":     {[]events{short(0)}, "P1 received 40, P1-D1 owed 0 no_amount"},
+		"such a rest closed":         {[]events{short(0), restClosed}, "P1 received 40, P1-D1 closed 0"},
+		"rest partly paid":           {[]events{short(30), paid("P2", 25, toward)}, "P1 received 40, P1-D1 owed 5, P2 received 25"},
+		"rest under way":             {[]events{short(30), sent("P2", 30, toward)}, "P1 received 40, P2 pending 30"},
+		"rest failed":                {[]events{short(30), failed("P2", 25, toward)}, "P1 received 40, P1-D1 owed 5, P2 owed 25"},
+		"only its payout closed":     {[]events{short(30), failed("P2", 25, toward), closed("P2")}, "P1 received 40, P1-D1 owed 30, P2"},
+		"rest closed":                {[]events{short(40), paid("P2", 25, toward), restClosed}, "P1 received 40, P2 received 25, P1-D1 closed 15"},
+		"rest settled":               {[]events{short(30), paid("P2", 30, toward), {domain.DisputeSettled{Payout: "P1", Dispute: "P1-D1", FollowUp: "P2"}}}, "P1 received 40, P2 received 30"},
 		"part resent after the closing": {
 			[]events{short(30), failed("P2", 25, toward), restClosed, paid("P3", 25, replacing("P2"))}, "P1 received 40, P2, P1-D1 closed 5, P3 received 25",
 		},
@@ -150,6 +151,17 @@ func TestCases(t *testing.T) {
 	want(t, "the other case's arrival", c.Cases[1].Arrived, nil)
 	want(t, "an arrival as a closing", c.Rows[0].Closed, nil)
 	lacks(t, c, "13800138000")
+}
+
+func TestDismissedCaseLeadsToNothing(t *testing.T) {
+	t.Parallel()
+	c := summary(t, "P1",
+		paid("P1", 40), complaint("P1", domain.DisputeNotReceived, 0),
+		events{domain.DisputeResolved{Payout: "P1", Dispute: "P1-D1", Outcome: domain.DisputeDismissed}},
+		paid("P2", 5, onTopOf("P1")), events{domain.UnpaidClosed{Payout: "P1", Instead: "P1", Arrived: true}},
+	)
+	want(t, "the later payout's case", c.Rows[1].FollowsUp, "")
+	want(t, "the finding that was taken back", c.Cases[0].Arrived, nil)
 }
 
 func TestAccountsAndPeople(t *testing.T) {

@@ -94,6 +94,10 @@ func (s *shop) compareLedger(c *types.Compensation, report Report) {
 		}
 		first := promise.Payouts[0].PayoutNo
 		received[first] = minor(&promise.Received)
+		// To do also lists a second transfer that hangs at its provider. Its debt counts once, as received.
+		if minor(&promise.Received) > 0 && r.Result == "sent" && slices.Contains(r.Warnings, "may_have_arrived") {
+			continue
+		}
 		if task, listed := s.unpaid[r.Number]; listed {
 			unpaid[first] = minor(cmp.Or(task.Due, task.Money))
 		} else if s.payouts[r.Number].UnpaidSince != nil { // To do lists only so many
