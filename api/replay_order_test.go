@@ -90,7 +90,7 @@ func TestSummaryOutlastsAnErasure(t *testing.T) {
 	w.nextDays(400)
 	w.must(asAuditor, "POST", m1+"/personal-data/"+c.Customer+":erase", types.Reason{Why: "on request"})
 	replayed, _ := w.replayOf(asAuditor, first)
-	if c := replayed.Compensation; c.Totals.Received.Amount != "17.30" || c.Rows[1].Payee != "erased" {
+	if c := replayed.Compensation; c.Totals.Received.Amount != "17.30" || strings.Contains(replayed.Customer, "*") {
 		t.Errorf("got %+v", c)
 	}
 	w.checkReplays()
@@ -112,4 +112,22 @@ func TestPastHasTheCoverAndPhones(t *testing.T) {
 			t.Errorf("%s lacks %s: %s", path, want, got)
 		}
 	}
+}
+
+func TestSummaryCoversPartsThatNoRequestNamed(t *testing.T) {
+	t.Parallel()
+	w := signingWorld(t)
+	no := w.paid("o1")
+	w.order("o2")
+	w.give(domain.Actor{Role: domain.RoleOwner, ID: "boss"}, "packet", domain.RecordPaidElsewhere{OrderNo: "o2", Money: domain.Money{Minor: 3_00, Currency: "CNY"}, External: "r1"})
+	want := func(amount string) {
+		t.Helper()
+		if replayed, _ := w.replayOf(asAuditor, no); replayed.Compensation.Totals.Elsewhere.Amount != amount {
+			t.Errorf("want %s elsewhere: %+v", amount, replayed.Compensation)
+		}
+	}
+	want("0.00")
+	w.must(asPlatform, "PUT", m1+"/orders/o2", types.OrderFacts{State: "completed", Customer: "buyer-o1", Total: cny("600.00"), OtherNumbers: &[]string{"o1"}})
+	want("3.00")
+	w.checkReplays()
 }

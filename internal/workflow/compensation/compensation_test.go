@@ -150,7 +150,7 @@ func TestCases(t *testing.T) {
 	want(t, "the case", fmt.Sprintln(k.Complaints[0].Kind, k.Complaints[1].Claimed.Amount, k.Outcome, k.Ruling.Why, k.Ruling.By, k.Arrived.Why), "other 4.00 upheld no receipt agent/amy found it\n")
 	want(t, "the other case's arrival", c.Cases[1].Arrived, nil)
 	want(t, "an arrival as a closing", c.Rows[0].Closed, nil)
-	lacks(t, c, "13800138000")
+	lacks(t, c, "13800138000", "cu_1")
 }
 
 func TestDismissedCaseLeadsToNothing(t *testing.T) {

@@ -58,6 +58,9 @@ func (r *row) describe(p *domain.Payout, result domain.Result) {
 	if r.Imported { // the import only simulated them
 		r.RailID, r.Approved = "", nil
 	}
+	if r.Payee == p.Customer.Pseudonym { // a second mask would show more of their name
+		r.Payee = ""
+	}
 	if r.Imported || r.lost || result == domain.ResultNotSent { // no money is known to have gone there
 		r.Payee, r.StaffPayee = "", false
 	}
