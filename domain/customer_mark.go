@@ -105,20 +105,22 @@ func checkCustomerMark(r *request) {
 		r.fail(Failure{Rule: RuleCustomerMarked})
 	case r.recorded != nil:
 		r.repeatRecorded(func(f Failure) bool { return f.Rule == RuleCustomerMarked && f.Name != "" })
-	case r.terms.Order == nil || r.terms.Order.Customer == "":
+	default:
 		checkMarkedOtherwise(r)
 	}
 }
 
 // checkMarkedOtherwise recognizes a marked customer whose name staff type, and may spell in any way.
+// A mark stays on its orders even if they name a customer later: an update must not lift it.
 func checkMarkedOtherwise(r *request) {
 	name := ""
+	unnamed := r.terms.Order == nil || r.terms.Order.Customer == ""
 	for _, mark := range r.m.MarkedCustomers {
 		if mark.covers(r.orderNo) || slices.ContainsFunc(r.terms.Order.parts(), mark.covers) {
 			name = "order"
 			break
 		}
-		if slices.Contains(Each(mark.Accounts), r.payee.account.id) {
+		if unnamed && slices.Contains(Each(mark.Accounts), r.payee.account.id) {
 			name = "account"
 		}
 	}

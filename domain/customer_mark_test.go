@@ -4,7 +4,7 @@ import "testing"
 
 func TestCustomerMark(t *testing.T) {
 	w := newChainWorld(t, Policy{})
-	mark := SetCustomerMark{Customer: Subject{Pseudonym: "c1"}, Marked: true, OrderNo: "O1"}
+	mark := SetCustomerMark{Customer: Subject{Pseudonym: "c1"}, Marked: true, OrderNo: "O0"}
 	for _, by := range []Actor{byAgent("amy"), byPlatform} {
 		events, err := w.try(mark, by, w.nextName())
 		if failures := failuresOf(events); err != nil || len(failures) != 1 || failures[0].Rule != RuleOwnerOnly {

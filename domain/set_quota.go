@@ -7,13 +7,26 @@ type SetQuota struct {
 	DailyAmount   *Money `json:"daily_amount,omitempty"`
 	DailyCount    int    `json:"daily_count,omitempty"`
 	MonthlyAmount *Money `json:"monthly_amount,omitempty"`
+	// KeepDisabled leaves a disabled quota disabled.
+	KeepDisabled bool `json:"keep_disabled,omitempty"`
 }
 
-// QuotaSet records an agent's new quota. Existing usage is kept.
-type QuotaSet SetQuota
+// QuotaSet records an agent's new quota. Existing usage is kept. If the quota was disabled,
+// QuotaEnabled or QuotaDisabled follows.
+type QuotaSet struct {
+	Agent         string `json:"agent"`
+	PerPayout     *Money `json:"per_payout,omitempty"`
+	DailyAmount   *Money `json:"daily_amount,omitempty"`
+	DailyCount    int    `json:"daily_count,omitempty"`
+	MonthlyAmount *Money `json:"monthly_amount,omitempty"`
+	// KeepDisabled is never set. It lets programs convert between the event and SetQuota.
+	KeepDisabled bool `json:"-"`
+}
 
-func (SetQuota) spec() spec                   { return spec{name: "SetQuota", kind: ordinary} }
-func (c SetQuota) withLookup(Subject) Command { return SetQuota{Agent: c.Agent} }
+func (SetQuota) spec() spec { return spec{name: "SetQuota", kind: ordinary} }
+func (c SetQuota) withLookup(Subject) Command {
+	return SetQuota{Agent: c.Agent, KeepDisabled: c.KeepDisabled}
+}
 
 func (c SetQuota) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := c.check(m.Profile.Currency); err != nil {
@@ -28,7 +41,15 @@ func (c SetQuota) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := c.checkCumulative(); err != nil && m.Agents[c.Agent].Automated() {
 		return nil, err
 	}
-	return []Event{QuotaSet(c)}, nil
+	set := QuotaSet(c)
+	set.KeepDisabled = false
+	switch was := m.Agents[c.Agent].Quota; {
+	case was == nil || was.Enabled:
+		return []Event{set}, nil
+	case c.KeepDisabled: // QuotaSet has always folded to an enabled quota
+		return []Event{set, QuotaDisabled{Agent: c.Agent}}, nil
+	}
+	return []Event{set, QuotaEnabled{Agent: c.Agent}}, nil
 }
 
 func (c SetQuota) check(currency Currency) error {

@@ -71,6 +71,8 @@ func TestMarkHoldsWhereOrdersNameNoCustomer(t *testing.T) {
 	w.wantAnswer("yes", nil, typed("O3", "wang"), toAccount("a3"))
 	w.do(SetCustomerMark{Customer: Subject{Pseudonym: "lin"}, Marked: true, OrderNo: "O4"}, byOwner)
 	w.wantAnswer("ask CUSTOMER_MARKED/order:", nil, typed("O4", "l. mei"), toAccount("a4"))
+	w.wantAnswer("ask CUSTOMER_MARKED/order:", nil, onOrderOf("O4", "buyer-1"), toAccount("a4"), forReason(ReasonOther), ofAmount(3))
+	w.wantAnswer("yes", nil, onOrderOf("O5", "buyer-2"), toAccount("a1"), ofAmount(4))
 }
 
 func TestRequestAfterAFindingIsLeftToItsApprover(t *testing.T) {

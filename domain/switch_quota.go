@@ -1,5 +1,7 @@
 package domain
 
+import "slices"
+
 // EnableQuota enables an agent's quota with its existing limits.
 type EnableQuota struct {
 	Agent string `json:"agent"`
@@ -10,7 +12,8 @@ type DisableQuota struct {
 	Agent string `json:"agent"`
 }
 
-// RemoveQuota deletes an agent's quota. An agent without a quota cannot make payouts.
+// RemoveQuota deletes an agent's quota. An agent without a quota cannot make payouts. Deleting a disabled
+// quota also withdraws the approve permission, because a supervisor needs no quota to approve.
 type RemoveQuota struct {
 	Agent string `json:"agent"`
 }
@@ -59,6 +62,10 @@ func (c RemoveQuota) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", failures...), nil
 	case q == nil:
 		return nil, nil
+	}
+	if a := m.Agents[c.Agent]; !q.Enabled && a.holds(PermissionApprove) {
+		rest := slices.DeleteFunc(slices.Clone(a.Permissions), func(p string) bool { return p == PermissionApprove })
+		return []Event{PermissionsGranted{Agent: c.Agent, Permissions: rest}, QuotaRemoved(c)}, nil
 	}
 	return []Event{QuotaRemoved(c)}, nil
 }
