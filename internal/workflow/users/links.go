@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
@@ -67,7 +68,7 @@ func hashCode(code string) string {
 }
 
 // dependsOn lists the roles whose revocation ends the link.
-func (c *content) dependsOn(l Link) []Grant {
+func (c *content) dependsOn(l Link, relayedFor Grant) []Grant {
 	all := []Grant{l.Grant}
 	if l.User != "" {
 		all = c.grantsOf(l.User)
@@ -75,13 +76,16 @@ func (c *content) dependsOn(l Link) []Grant {
 	if l.By.Account != "" {
 		all = append(all, l.By)
 	}
+	if relayedFor.Account != "" {
+		all = append(all, relayedFor)
+	}
 	return all
 }
 
 // Invite returns the code of a new link for a role. It replaces any earlier one. A login that has
 // the role keeps it until the link is accepted.
 func (d *Directory) Invite(ctx context.Context, g Grant, by Issuer) (string, Link, error) {
-	return d.addLink(ctx, Link{Grant: g, By: by.Grant}, by.Person, invitationTTL, func(c *content) error {
+	return d.addLink(ctx, Link{Grant: g, By: by.Grant}, by, invitationTTL, func(c *content) error {
 		c.Links = slices.DeleteFunc(c.Links, func(l Link) bool { return l.Grant == g })
 		return c.checkLimits(g)
 	})
@@ -93,7 +97,7 @@ func (d *Directory) Reset(ctx context.Context, name string, by Issuer) (string, 
 	if name == "" {
 		return "", Link{}, ErrNoUser
 	}
-	return d.addLink(ctx, Link{User: name, By: by.Grant}, by.Person, resetTTL, func(c *content) error {
+	return d.addLink(ctx, Link{User: name, By: by.Grant}, by, resetTTL, func(c *content) error {
 		if c.Passwords[name] == "" {
 			return ErrNoUser
 		}
@@ -105,7 +109,7 @@ func (d *Directory) Reset(ctx context.Context, name string, by Issuer) (string, 
 // SetUp returns the code of a link that creates the first administrator. Each node makes its own,
 // and accepting one ends all.
 func (d *Directory) SetUp(ctx context.Context) (string, Link, error) {
-	return d.addLink(ctx, Link{Grant: firstAdmin, SetUp: true}, domain.PersonOperator, resetTTL, func(c *content) error {
+	return d.addLink(ctx, Link{Grant: firstAdmin, SetUp: true}, Issuer{Person: domain.PersonOperator}, resetTTL, func(c *content) error {
 		if c.admins() > 0 {
 			return ErrSetUpDone
 		}
@@ -116,12 +120,12 @@ func (d *Directory) SetUp(ctx context.Context) (string, Link, error) {
 	})
 }
 
-func (d *Directory) addLink(ctx context.Context, l Link, issuer string, ttl time.Duration, prepare func(*content) error) (string, Link, error) {
+func (d *Directory) addLink(ctx context.Context, l Link, by Issuer, ttl time.Duration, prepare func(*content) error) (string, Link, error) {
 	c, err := d.read(0)
 	if err != nil {
 		return "", Link{}, err
 	}
-	if l.Issued, err = d.issueTime(c.dependsOn(l)...); err != nil {
+	if l.Issued, err = d.issueTime(c.dependsOn(l, by.For)...); err != nil {
 		return "", Link{}, err
 	}
 	code := rand.Text()
@@ -131,7 +135,10 @@ func (d *Directory) addLink(ctx context.Context, l Link, issuer string, ttl time
 			return err
 		}
 		c.Links = append(c.Links, l)
-		set(&c.Provenance.Links, l.Hash, issuer)
+		set(&c.Provenance.Links, l.Hash, by.Person)
+		if by.For.Account != "" {
+			set(&c.Provenance.Relayed, l.Hash, by.For)
+		}
 		return nil
 	})
 	if err != nil {
@@ -144,8 +151,13 @@ func (d *Directory) checkLink(c *content, l Link) error {
 	if !d.clock.Now().Before(l.Expires) || l.SetUp && c.admins() > 0 {
 		return ErrLink
 	}
-	for _, g := range c.dependsOn(l) {
-		if err := d.ring.CheckRevoked(g.principal(l.Issued)); identity.KindOf(err) == identity.Revoked {
+	token, byToken := strings.CutPrefix(c.Provenance.Links[l.Hash], domain.PersonToken)
+	for _, g := range c.dependsOn(l, c.Provenance.Relayed[l.Hash]) {
+		p := g.principal(l.Issued)
+		if byToken { // a link ends with the token that created it
+			p.TokenID = token
+		}
+		if err := d.ring.CheckRevoked(p); identity.KindOf(err) == identity.Revoked {
 			return ErrLink
 		} else if err != nil {
 			return err
@@ -223,7 +235,7 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 	if err != nil {
 		return Token{}, err
 	}
-	err = d.change(ctx, func(c *content) error { // the state may have changed during the hashing
+	admit := func(c *content) error { // the state may have changed during the hashing
 		switch {
 		case !slices.ContainsFunc(c.Links, func(stored Link) bool { return stored.Hash == l.Hash }), l.SetUp && c.admins() > 0:
 			return ErrLink
@@ -231,13 +243,20 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 			return ErrNameTaken
 		case sets:
 			c.setPassword(name, hash, "")
+			// Whoever knew the old password may have created these.
+			c.Links = slices.DeleteFunc(c.Links, func(issued Link) bool { return c.Provenance.Links[issued.Hash] == use.Person })
 		}
 		if l.User == "" {
 			c.assign(l.Grant, name)
 		}
 		c.noteUse(name, use)
 		return nil
-	})
+	}
+	if use.Replaces {
+		err = d.vacate(ctx, l.Grant, admit)
+	} else {
+		err = d.change(ctx, admit)
+	}
 	if err != nil {
 		return Token{}, err
 	}

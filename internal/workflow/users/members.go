@@ -205,17 +205,31 @@ func (d *Directory) Remove(ctx context.Context, g Grant, force bool) error {
 	case isLast(c):
 		return ErrLastAdmin
 	}
-	// Tokens go first: once the role is deleted, a retry after a failure would find nothing to do.
-	if err := d.Revoke(ctx, g); err != nil {
-		return err
-	}
-	return d.change(ctx, func(c *content) error {
+	return d.vacate(ctx, g, func(c *content) error {
 		if isLast(c) {
 			return ErrLastAdmin
 		}
 		c.assign(g, "")
 		return nil
 	})
+}
+
+// End is Remove for an account that leaves its merchant, which may have tokens but no login.
+func (d *Directory) End(ctx context.Context, g Grant) error {
+	return d.vacate(ctx, g, func(c *content) error {
+		c.assign(g, "")
+		return nil
+	})
+}
+
+// vacate is how anybody loses a role, whether removed or replaced. It ends the role's tokens, sessions,
+// panels and links, and then lets reassign give the role to a successor or to nobody.
+func (d *Directory) vacate(ctx context.Context, g Grant, reassign func(*content) error) error {
+	// Tokens go first: once the role is deleted, a retry after a failure would find nothing to do.
+	if err := d.Revoke(ctx, g); err != nil {
+		return err
+	}
+	return d.change(ctx, reassign)
 }
 
 // Forget takes a role from its login, if any has it, and deletes the invitations for it.

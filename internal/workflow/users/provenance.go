@@ -13,6 +13,7 @@ import (
 type Issuer struct {
 	Grant
 	Person string // see domain.Meta
+	For    Grant  // on whose behalf a platform acts; zero if on its own
 }
 
 // provenance remembers who else has had the means to act as a login. Values of Logins and Roles have
@@ -24,13 +25,15 @@ type provenance struct {
 	// Roles has an entry for every role that lost its login, so that removing the role first does not
 	// make a second invitation look like the first.
 	Roles map[string]string `json:"roles,omitempty"`
+	// Relayed has Issuer.For, by the link's hash.
+	Relayed map[string]Grant `json:"relayed,omitempty"`
 }
 
 func (g Grant) key() string { return string(g.Role) + "\n" + g.Merchant + "\n" + g.Account }
 
-func set(m *map[string]string, key, value string) {
+func set[V any](m *map[string]V, key string, value V) {
 	if *m == nil {
-		*m = map[string]string{}
+		*m = map[string]V{}
 	}
 	(*m)[key] = value
 }
@@ -39,6 +42,10 @@ func (c *content) pruneProvenance() {
 	maps.DeleteFunc(c.Provenance.Logins, func(name, _ string) bool { return c.Passwords[name] == "" })
 	maps.DeleteFunc(c.Provenance.Links, func(hash, _ string) bool {
 		return !slices.ContainsFunc(c.Links, func(l Link) bool { return l.Hash == hash })
+	})
+	maps.DeleteFunc(c.Provenance.Relayed, func(hash string, _ Grant) bool {
+		_, pending := c.Provenance.Links[hash]
+		return !pending
 	})
 }
 
