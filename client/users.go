@@ -118,3 +118,7 @@ func (c *Client) sendOnly(ctx context.Context, call *call) error {
 	_, err := c.send(ctx, call, func(*answer) error { return nil })
 	return err
 }
+
+// Leaving makes Members report what would outlast a role, given as ROLE/ACCOUNT, and AccessTokens what
+// would outlast some tokens, given as comma-separated IDs.
+func Leaving(who string) Option { return func(c *call) { c.set("leaving", who) } }

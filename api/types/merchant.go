@@ -136,6 +136,8 @@ type QuotaPut struct {
 	DailyAmount   *Money `json:"daily_amount,omitempty"`
 	DailyCount    int    `json:"daily_count,omitempty" minimum:"0" maximum:"1000000000" doc:"Maximum number of payouts per day; 0 for no limit"`
 	MonthlyAmount *Money `json:"monthly_amount,omitempty"`
+
+	KeepDisabled bool `json:"keep_disabled,omitempty" doc:"Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED"`
 }
 
 // QuotaPatch sets some limits of an agent's quota, and enables it; the others stay as they are.
@@ -146,6 +148,8 @@ type QuotaPatch struct {
 	DailyCount    *int     `json:"daily_count,omitempty" minimum:"0" maximum:"1000000000" doc:"Maximum number of payouts per day; 0 for no limit"`
 	MonthlyAmount *Money   `json:"monthly_amount,omitempty"`
 	Without       []string `json:"without,omitempty" doc:"Limits to remove" maxItems:"3" enum:"per_payout,daily_amount,monthly_amount"`
+
+	KeepDisabled bool `json:"keep_disabled,omitempty" doc:"Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED"`
 }
 
 // Quota is an agent's quota and what is used of it.

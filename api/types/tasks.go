@@ -89,4 +89,6 @@ type Task struct {
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"Same as a payout's allowance_left"`
 
 	PaidLater string `json:"paid_later_payout_no,omitempty" doc:"For an unpaid payout, a paid one on the same order that was requested after it and does not replace it. Likewise for the approval of its replacement"`
+
+	RequesterRemoved bool `json:"requester_removed,omitempty" doc:"For an approval or a code, whether its agent was removed. To take it over, cancel the payout and replace it"`
 }

@@ -22,6 +22,8 @@ type Member struct {
 type Members struct {
 	Members   []Member `json:"members" maxItems:"5000"`
 	SoleOwner string   `json:"sole_owner,omitempty" doc:"In the list of all logins, the administrator who owns every merchant, if there is one. Self-approval under sole_merchant and the wider rights of finance staff depend on it"`
+
+	Remaining []Remaining `json:"remaining,omitempty" doc:"With the parameter leaving, what outlasts that removal" maxItems:"200"`
 }
 
 // MemberInvite asks for an invitation link.
@@ -41,6 +43,8 @@ type Invitation struct {
 	ExpiresAt time.Time   `json:"expires_at"`
 
 	MerchantName string `json:"merchant_name,omitempty" doc:"Name of the merchant in grants. Returned only when the link is checked"`
+
+	Notes *[]string `json:"notes,omitempty" doc:"For a new link to a role that a login has, what would remain of that person, and how to end it" maxItems:"200"`
 }
 
 // InvitationCode identifies an invitation.
@@ -134,4 +138,16 @@ func (t AccessToken) LastsUntilRevoked() bool { return t.ExpiresAt.Year() == 999
 // AccessTokens lists the valid tokens, newest first.
 type AccessTokens struct {
 	Tokens []AccessToken `json:"tokens" maxItems:"10000"`
+
+	Remaining []Remaining `json:"remaining,omitempty" doc:"With the parameter leaving, what outlasts that removal" maxItems:"200"`
+}
+
+// Remaining is something that outlasts a person's role or a token, because a program may need it.
+type Remaining struct {
+	Kind     string `json:"kind" enum:"role,token,webhook,automated_agent,phone,connection,recovery_key,unknown" doc:"unknown: the list is incomplete"`
+	ID       string `json:"id,omitempty"`
+	Merchant string `json:"merchant,omitempty"`
+	Note     string `json:"note" doc:"What it is and how to end it, in words"`
+
+	EndsWithOwner bool `json:"ends_with_owner,omitempty" doc:"Whether change-owner ends it"`
 }

@@ -3,6 +3,7 @@ package outstanding
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -22,8 +23,12 @@ func Warning(words *texts.Language, left *types.Outstanding, money func(types.Mo
 			parts = append(parts, words.Say(kind.message, "n", strconv.Itoa(kind.Count), "money", money(kind.Money)))
 		}
 	}
-	if parts == nil {
-		return ""
+	var sentences []string
+	if parts != nil {
+		sentences = append(sentences, words.Say("leaving.warning", "what", words.Join("earlier.join", parts)))
 	}
-	return words.Say("leaving.warning", "what", words.Join("earlier.join", parts))
+	if s := left.Simulated; s.Count > 0 {
+		sentences = append(sentences, words.Say("leaving.simulated", "n", strconv.Itoa(s.Count), "money", money(s.Money)))
+	}
+	return strings.Join(sentences, " ")
 }

@@ -62,6 +62,9 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 		default:
 			continue
 		}
+		if one.Kind == Approval || one.Kind == Code {
+			one.RequesterRemoved = payout.RequesterRemoved(m, p)
+		}
 		if one.Unpaid && responsible {
 			one.Yours = true
 		}

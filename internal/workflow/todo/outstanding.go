@@ -51,3 +51,16 @@ func (s *Lister) Outstanding(ctx context.Context, merchant string) (types.Outsta
 	}
 	return types.Outstanding{OpenPayouts: total(open), Unpaid: total(unpaid), OpenCases: total(cases)}, err
 }
+
+// Simulated adds up the payouts that only the sandbox has paid. It is zero if there are none.
+func (s *Lister) Simulated(ctx context.Context, merchant string) (total types.OutstandingTotal, err error) {
+	var paid tally
+	_, err = records.Each(ctx, s.Views, records.Filter{Merchant: merchant, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}, func(r records.Record) error {
+		if r.Imported == 0 {
+			paid.add(r.Amount)
+			total = types.OutstandingTotal{Count: paid.count, Money: *money(paid.minor, r.Currency)}
+		}
+		return nil
+	})
+	return total, err
+}
