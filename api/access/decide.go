@@ -83,6 +83,9 @@ func (e Entry) Decide(p identity.Principal, as domain.Actor, merchant string) *D
 	if p.Merchant != "" && slices.Contains(e.PlatformWide, role) {
 		return forbidden(string(domain.RuleRoleForbidden), "role "+string(role)+" needs a token for all merchants to use this operation")
 	}
+	if e.Operation == reinstateMerchant && p.Merchant != "" && p.Abilities != "" {
+		return forbidden(string(domain.RuleRoleForbidden), "an API key for one merchant cannot lift the platform's suspension; use a key for all merchants")
+	}
 	return nil
 }
 

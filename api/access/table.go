@@ -91,6 +91,9 @@ func managing(operation string, roles []domain.Role, factor bool) Entry {
 // putOrders is open to an owner only with the platform's permission: see Standing.
 const putOrders = "put-orders"
 
+// reinstateMerchant is closed to an API key for one merchant, which that merchant may hold.
+const reinstateMerchant = "reinstate-merchant"
+
 var entries = []Entry{
 	// What machines ask before they know anything.
 	{Operation: "healthz", Scope: Open},
@@ -113,7 +116,7 @@ var entries = []Entry{
 	platformWide(command("change-owner", Merchant, platform, domain.ChangeOwner{}, not)),
 	command("invite-merchant", Merchant, platform, domain.InviteMerchant{}, not),
 	command("suspend-merchant", Merchant, platform, domain.SuspendMerchant{}, not),
-	command("reinstate-merchant", Merchant, platform, domain.ReinstateMerchant{}, not),
+	command(reinstateMerchant, Merchant, platform, domain.ReinstateMerchant{}, not),
 	plain("get-policy", Shared, anybody, noRight),
 	plain("list-policies", Whole, watchers, noRight),
 	plain("list-policy-versions", Whole, watchers, noRight),

@@ -30,6 +30,7 @@ type liveChooser interface {
 
 // ConnectionRoutes adds the routes that change the providers' credentials. all may be nil.
 func (s *Handlers) ConnectionRoutes(all connections) {
+	s.connections = all
 	op := func(id, path, summary, description string) huma.Operation {
 		return huma.Operation{
 			OperationID: id, Method: http.MethodPost, Path: path, Summary: summary, Tags: []string{"operations"}, Errors: userErrors(),

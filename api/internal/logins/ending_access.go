@@ -76,12 +76,14 @@ func (s *Handlers) EndRoles(ctx context.Context, c *route.Call, roles []users.Gr
 		return err
 	}
 	for _, g := range roles {
-		if err := d.Revoke(ctx, g); err != nil {
+		changes, err := removalOf(d, g)
+		if err != nil {
 			return err
 		}
-		if err := s.Forget(ctx, c, d, g); err != nil {
+		if err := d.End(ctx, g); err != nil {
 			return err
 		}
+		s.recordDone(ctx, c, changes...)
 		if err := s.removeFactor(ctx, c, g); err != nil {
 			return err
 		}

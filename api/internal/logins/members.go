@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/remaining"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
@@ -24,15 +26,23 @@ type inviteInput struct{ Body types.MemberInvite }
 // memberRoutes manage who can log in with a password, and in which roles.
 func (s *Handlers) memberRoutes() {
 	const ofMerchant, ofPlatform = "/v1/merchants/{merchant}/members", "/v1/members"
-	const inviting = "The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. " +
+	const inviting = "The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it, with the role's tokens and links. " +
 		"So a new link also replaces a forgotten password."
-	const removing = "Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor."
+	const removing = "Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor. " +
+		"To see what remains, list the members with the parameter leaving."
 	op := func(id, method, path string, status int, summary, description string) huma.Operation {
 		return huma.Operation{
 			OperationID: id, Method: method, Path: path, DefaultStatus: status, Summary: summary, Description: description, Tags: []string{"users"}, Errors: userErrors(),
 		}
 	}
-	route.Add(s.router, op("list-members", http.MethodGet, ofMerchant, http.StatusOK, "List a merchant's logins and pending invitations", ""), withUsers(s, listMembers[route.OfMerchant]))
+	route.Add(s.router, op("list-members", http.MethodGet, ofMerchant, http.StatusOK, "List a merchant's logins and pending invitations", ""),
+		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *struct {
+			route.OfMerchant
+			LeavingRole
+		},
+		) (*route.Body[types.Members], error) {
+			return s.listMembers(ctx, c, d, &in.LeavingRole)
+		}))
 	route.Add(s.router, op("list-all-members", http.MethodGet, ofPlatform, http.StatusOK, "List all logins and pending invitations", ""), withUsers(s, s.listAllMembers))
 	route.Add(s.router, op("invite-member", http.MethodPost, ofMerchant, http.StatusCreated, "Create an invitation link for a role at a merchant", "An owner can invite agents and finance staff. "+inviting),
 		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *route.BodyInput[types.MemberInvite]) (*route.Body[types.Invitation], error) {
@@ -63,17 +73,29 @@ func (s *Handlers) memberRoutes() {
 		"The login keeps all its roles. The link is returned only once and is valid for 24 hours; using it ends the login's sessions."), withUsers(s, s.resetPassword))
 }
 
-func listMembers[I any](_ context.Context, c *route.Call, d *users.Directory, _ *I) (*route.Body[types.Members], error) {
+// LeavingRole asks what outlasts a role.
+type LeavingRole struct {
+	Leaving string `query:"leaving" maxLength:"161" doc:"A role, as ROLE/ACCOUNT. Adds what remains of its holder once it is removed"`
+}
+
+func (s *Handlers) listMembers(ctx context.Context, c *route.Call, d *users.Directory, in *LeavingRole) (*route.Body[types.Members], error) {
 	all, err := d.Members(c.Merchant)
 	body := types.Members{Members: make([]types.Member, len(all))}
 	for i, m := range all {
 		body.Members[i] = types.Member{Membership: membership(m.Grant), User: m.User, Person: m.Person, Credential: m.Credential, InvitedUntil: route.OptionalTime(m.InvitedUntil)}
 	}
+	if in.Leaving != "" {
+		who := domain.ParseActor(in.Leaving)
+		if who.ID == "" {
+			return nil, route.BadRequest("query.leaving", "must be ROLE/ACCOUNT, such as owner/boss")
+		}
+		body.Remaining = s.remainingOf(ctx, c, remaining.Leaver{Role: users.Grant{Role: who.Role, Merchant: c.Merchant, Account: who.ID}})
+	}
 	return route.OK(body), err
 }
 
-func (s *Handlers) listAllMembers(ctx context.Context, c *route.Call, d *users.Directory, in *struct{}) (*route.Body[types.Members], error) {
-	out, err := listMembers(ctx, c, d, in)
+func (s *Handlers) listAllMembers(ctx context.Context, c *route.Call, d *users.Directory, in *LeavingRole) (*route.Body[types.Members], error) {
+	out, err := s.listMembers(ctx, c, d, in)
 	if err != nil {
 		return nil, err
 	}
@@ -103,14 +125,29 @@ func (s *Handlers) invite(ctx context.Context, c *route.Call, d *users.Directory
 	if err := s.checkGrant(ctx, &g); err != nil {
 		return nil, err
 	}
-	code, link, err := d.Invite(ctx, g, issuerOf(c))
+	by := issuerOf(c)
+	if c.Via != "" {
+		by.For = users.Grant{Role: c.Actor.Role, Merchant: c.Merchant, Account: c.Actor.ID}
+		if err := s.checkGrant(ctx, &by.For); err != nil {
+			return nil, err
+		}
+	}
+	members, err := d.Members(g.Merchant)
+	if err != nil {
+		return nil, err
+	}
+	code, link, err := d.Invite(ctx, g, by)
 	if err != nil {
 		return nil, err
 	}
 	if err := s.record(ctx, c, accessChange(domain.AccessInvited, g, "", link.ID())); err != nil {
 		return nil, err // nobody learns the code
 	}
-	return route.OK(s.invitation(c, link, code)), nil
+	out := s.invitation(c, link, code)
+	if slices.ContainsFunc(members, func(m users.Member) bool { return m.Grant == g && m.User != "" }) {
+		out.Notes = domain.Several(remaining.Notes(s.remainingOf(ctx, c, remaining.Leaver{Role: g})))
+	}
+	return route.OK(out), nil
 }
 
 func issuerOf(c *route.Call) users.Issuer {

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/remaining"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
@@ -33,13 +34,16 @@ type Deps struct {
 	// ReplaceSeenLinks is called when a login has lost a role, or a token is revoked.
 	ReplaceSeenLinks func(context.Context, domain.RecordAccess) error
 	Sandbox          func(merchant string) types.Sandbox
+	// Endpoints lists the webhooks of a merchant, or of each merchant ("").
+	Endpoints func(ctx context.Context, merchant string) ([]remaining.Endpoint, error)
 }
 
 // Handlers serves the routes.
 type Handlers struct {
 	Deps
-	router    *route.Router
-	directory lazyUsers
+	router      *route.Router
+	directory   lazyUsers
+	connections connections // may be nil
 }
 
 // Register adds the routes.

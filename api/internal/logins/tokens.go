@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -14,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/remaining"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
@@ -30,11 +32,14 @@ func (s *Handlers) accessTokenRoutes() {
 	}, withUsers(s, s.issueToken))
 	route.Add(s.router, huma.Operation{
 		OperationID: "revoke-token", Method: http.MethodDelete, Path: path + "/{token}", DefaultStatus: http.StatusNoContent, Summary: "Revoke an API token", Tags: tags, Errors: userErrors(),
-		Description: "Takes effect on all nodes within a second, also for open event feeds.",
+		Description: "Takes effect on all nodes within a second, also for open event feeds and the invitations that the token created. To see what remains, list the tokens with the parameter leaving.",
 	}, withUsers(s, s.revokeToken))
 }
 
-func (s *Handlers) listTokens(ctx context.Context, _ *route.Call, d *users.Directory, _ *struct{}) (*route.Body[types.AccessTokens], error) {
+func (s *Handlers) listTokens(ctx context.Context, c *route.Call, d *users.Directory, in *struct {
+	Leaving string `query:"leaving" maxLength:"4096" doc:"Comma-separated token IDs. Adds what remains of them once they are revoked"`
+},
+) (*route.Body[types.AccessTokens], error) {
 	all, err := d.Ring().Tokens()
 	if err != nil {
 		return nil, err
@@ -57,6 +62,9 @@ func (s *Handlers) listTokens(ctx context.Context, _ *route.Call, d *users.Direc
 			body.Tokens[i].IssuedBy, body.Tokens[i].IssuedByPerson = change.Actor, change.Person
 			delete(unattributed, change.ID)
 		}
+	}
+	if in.Leaving != "" {
+		body.Remaining = s.remainingOf(ctx, c, remaining.Leaver{Tokens: strings.Split(in.Leaving, ",")})
 	}
 	return route.OK(body), nil
 }

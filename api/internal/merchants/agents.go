@@ -167,7 +167,8 @@ func (s *Handlers) setQuota(ctx context.Context, c *route.Call, in *agentChange[
 	if err != nil {
 		return nil, err
 	}
-	return s.Change(ctx, c, in.Key, command)
+	command.KeepDisabled = in.Body.KeepDisabled
+	return s.saveQuota(ctx, c, in.Key, command)
 }
 
 // changeQuota sets the limits that are named; who changes one must not have to know the
@@ -194,7 +195,7 @@ func (s *Handlers) changeQuota(ctx context.Context, c *route.Call, in *agentChan
 	// Of what is not named, the quota may be another by the next try. Once, it was taken away.
 	said := fmt.Sprint(in.Body.Suggested, in.Body.Without, in.Body.DailyCount != nil) + string(route.JSON(alone))
 	c.Said, c.Again = &said, ledger.RemakerFunc(func([]domain.Event) (domain.Command, bool) { return alone, true })
-	return s.Change(ctx, c, in.Key, command)
+	return s.saveQuota(ctx, c, in.Key, command)
 }
 
 func patchedQuota(c domain.SetQuota, p *types.QuotaPatch, currency domain.Currency) (domain.SetQuota, error) {
@@ -220,6 +221,7 @@ func patchedQuota(c domain.SetQuota, p *types.QuotaPatch, currency domain.Curren
 	if p.DailyCount != nil {
 		c.DailyCount = *p.DailyCount
 	}
+	c.KeepDisabled = p.KeepDisabled
 	return c, nil
 }
 

@@ -119,6 +119,10 @@ type merchantProfilePut struct {
 
 // setProfile issues a command that may assign the built-in policy.
 func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, command domain.Command) (*route.Written[types.Changed], error) {
+	var was domain.Profile
+	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { was = m.Profile }); err != nil {
+		return nil, err
+	}
 	out, err := s.Change(ctx, c, key, command)
 	if err != nil {
 		return nil, err
@@ -131,6 +135,7 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 	if _, published := s.Ledger.Policy(named); !published && deciding != "" { // the name may be a typo
 		out.Body.Notes = []string{texts.In(string(c.Lang)).Say("policy.unpublished", "name", named, "deciding", deciding)}
 	}
+	warnOfProfile(c, out, command, was)
 	return out, err
 }
 
@@ -164,7 +169,7 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	}
 	owner := domain.Operator{ID: in.Body.Owner.ID, Phone: phone}
 	out, err := s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: owner, OrUpdate: !in.RegisterOnly})
-	if err == nil && s.SandboxOf("").Payouts == types.SandboxSome && s.SandboxOf(c.Merchant).Payouts == types.SandboxAll {
+	if err == nil && s.LacksRail(c.Merchant) {
 		out.Body.Warnings = append(out.Body.Warnings, types.WarningMerchantWithoutRail)
 	}
 	return out, err
@@ -246,7 +251,7 @@ func (s *Handlers) serviceRoutes() {
 		OperationID: "open-service", Method: http.MethodPut, Path: path,
 		Summary: "Accept the agreement and open the service", Tags: []string{"service"}, Errors: route.CommandErrors,
 		Description: "Records the accepted version, who accepted it and when.",
-	}, route.Command(s.Commands, s.openService))
+	}, s.putService)
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-service", Method: http.MethodGet, Path: path, Summary: "Retrieve the service state", Tags: []string{"service"},
 	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Service], error) {

@@ -17,7 +17,7 @@ func (s *Handlers) ownerRoutes() {
 		OperationID: "change-owner", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/owner",
 		Summary: "Change a merchant's owner", Tags: []string{"merchants"}, Errors: route.CommandErrors,
 		Description: "Ends the former owner's login, tokens, second factor, webhooks and automated agents, and cancels their unconfirmed payouts. " +
-			"An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent.",
+			"An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains, such as the shop's keys.",
 	}, s.changeOwner)
 }
 
@@ -27,7 +27,7 @@ func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *route.Cha
 		return nil, err
 	}
 	command := domain.ChangeOwner{Owner: domain.Operator{ID: in.Body.ID, Phone: phone}}
-	return s.Logins.ChangeEnding(ctx, c, in.Key, command, func(events []domain.Event) (ends func() error) {
+	out, err := s.Logins.ChangeEnding(ctx, c, in.Key, command, func(events []domain.Event) (ends func() error) {
 		var leaving []users.Grant
 		for _, e := range events {
 			switch e := e.(type) {
@@ -47,4 +47,11 @@ func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *route.Cha
 			return s.Logins.EndRoles(ctx, c, leaving)
 		}
 	})
+	if err != nil {
+		return nil, err
+	}
+	if changed, ok := eventIn[domain.OwnerChanged](&out.Body); ok {
+		out.Body.Notes = s.Logins.NotesOnLeaving(ctx, c, users.Grant{Role: domain.RoleOwner, Merchant: c.Merchant, Account: changed.Former})
+	}
+	return out, nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -25,14 +26,16 @@ func (s *Handlers) addAgent(ctx context.Context, c *route.Call, in *route.Change
 		return nil, err
 	}
 	command := domain.AddAgent{Agent: domain.Operator{ID: g.Account, Phone: phone}}
-	return s.Logins.ChangeEndingAccess(ctx, c, in.Key, command, domain.AgentAdded{}, func(d *users.Directory) error {
+	out, err := s.Logins.ChangeEndingAccess(ctx, c, in.Key, command, domain.AgentAdded{}, func(d *users.Directory) error {
 		if reused { // earlier releases removed agents without revoking their tokens
-			if err := d.Revoke(ctx, g); err != nil {
-				return err
-			}
+			return s.Logins.EndRoles(ctx, c, []users.Grant{g})
 		}
 		return s.Logins.Forget(ctx, c, d, g)
 	})
+	if err == nil && reused && out.Replayed == "" {
+		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.agent", "agent", g.Account))
+	}
+	return out, err
 }
 
 func (s *Handlers) removeAgent(ctx context.Context, c *route.Call, in *struct {
@@ -41,12 +44,13 @@ func (s *Handlers) removeAgent(ctx context.Context, c *route.Call, in *struct {
 },
 ) (*route.Written[types.Changed], error) {
 	g := users.Grant{Role: domain.RoleAgent, Merchant: c.Merchant, Account: in.Agent}
-	return s.Logins.ChangeEndingAccess(ctx, c, in.Key, domain.RemoveAgent{Agent: in.Agent}, domain.AgentRemoved{}, func(d *users.Directory) error {
-		if err := d.Revoke(ctx, g); err != nil {
-			return err
-		}
-		return s.Logins.Forget(ctx, c, d, g)
+	out, err := s.Logins.ChangeEndingAccess(ctx, c, in.Key, domain.RemoveAgent{Agent: in.Agent}, domain.AgentRemoved{}, func(*users.Directory) error {
+		return s.Logins.EndRoles(ctx, c, []users.Grant{g})
 	})
+	if err == nil {
+		out.Body.Notes = s.Logins.NotesOnLeaving(ctx, c, g)
+	}
+	return out, err
 }
 
 func (s *Handlers) changePhone(ctx context.Context, c *route.Call, in *route.ChangeInput[types.Phone]) (*route.Written[types.Changed], error) {

@@ -31,7 +31,11 @@ func (s *Handlers) outstanding(ctx context.Context, c *route.Call, fresh query.F
 	if err := s.Wait(ctx, fresh, records.Name); err != nil {
 		return types.Outstanding{}, err
 	}
-	return s.ToDo.Outstanding(ctx, c.Merchant)
+	left, err := s.ToDo.Outstanding(ctx, c.Merchant)
+	if err == nil && s.LacksRail(c.Merchant) {
+		left.Simulated, err = s.ToDo.Simulated(ctx, c.Merchant)
+	}
+	return left, err
 }
 
 // WarnOfOutstanding adds what is outstanding to the response of a command with which a merchant leaves.

@@ -149,6 +149,11 @@ func (s *Reader) SandboxOf(merchant string) types.Sandbox {
 	return s.Sandbox(merchant)
 }
 
+// LacksRail reports whether the ledger is live, but simulates this merchant's payouts.
+func (s *Reader) LacksRail(merchant string) bool {
+	return s.SandboxOf("").Payouts == types.SandboxSome && s.SandboxOf(merchant).Payouts == types.SandboxAll
+}
+
 // simulated reports whether a payout on that rail could be mistaken for a real one: it went to
 // the sandbox, and the ledger has gone live.
 func (s *Reader) simulated(rail string) bool {

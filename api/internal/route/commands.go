@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/patience"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 )
@@ -159,7 +160,20 @@ func (s *Commands) Refused(ctx context.Context, caller *Call, r ledger.Request, 
 	if _, approves := r.Command.(domain.ApprovePayout); approves && AsksApprovalAgain(receipt) {
 		p.Hint = texts.In(string(c.Lang)).Say("payment.approval.again")
 	}
+	if approval, ok := r.Command.(domain.ApprovePayout); ok && no.Outcome() == domain.RulePermissionMissing {
+		s.adviseTakeOver(ctx, c, approval.Payout, p)
+	}
 	return p
+}
+
+// adviseTakeOver replaces the advice to ask the owner, who cannot approve a removed agent's request either.
+func (s *Commands) adviseTakeOver(ctx context.Context, c *Call, no string, p *Problem) {
+	_ = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { // the refusal stands without it
+		if waiting := m.Payouts[no]; waiting != nil && payout.RequesterRemoved(m, waiting) {
+			p.Hint = texts.In(string(c.Lang)).Say("payment.removed", "who", waiting.By.ID)
+			p.Failures[0].Try = p.Hint
+		}
+	})
 }
 
 func addRemedy(p *Problem, no *domain.Refusal) {
