@@ -48,6 +48,8 @@ type agentView struct {
 	Records   string
 	Login     *staffLogins
 	Limits    *limitsForm // see tighterForm
+
+	OriginalMay, OriginalQuota string // see originalField
 }
 
 // tick is a box that can be ticked.
@@ -60,15 +62,10 @@ func (a *agentView) title(v *visit) string { return v.say("agent.title", "id", a
 
 func showAgent(v *visit) (any, error) {
 	id := v.PathValue("agent")
-	list, err := v.merchant.Agents(v.Context())
+	a, err := v.agent(id)
 	if err != nil {
 		return nil, err
 	}
-	i, found := slices.BinarySearchFunc(list.Agents, id, func(a types.Agent, id string) int { return strings.Compare(a.ID, id) })
-	if !found {
-		return nil, &types.Problem{Status: 404, Code: "NOT_FOUND"}
-	}
-	a := list.Agents[i]
 	view := &agentView{
 		agentRow: agentRow{Agent: a}, Form: v.newForm(), Since: v.at(a.PhoneSince), Suggested: v.suggestedQuota(), Grants: v.can("grant-permissions"), Sets: v.can("set-quota"),
 		Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner), Removes: v.can("remove-agent"),
@@ -80,6 +77,7 @@ func showAgent(v *visit) (any, error) {
 	for _, p := range append(slices.Clip(allPermissions), domain.PermissionApprove) {
 		view.May = append(view.May, tick{p, slices.Contains(a.Permissions, p)})
 	}
+	view.OriginalMay = v.originalOf("grant", permissionFields(a))
 	if a.Quota == "none" {
 		return view, nil
 	}
@@ -88,10 +86,9 @@ func showAgent(v *visit) (any, error) {
 		return nil, err
 	}
 	view.Quota, view.DayEnds = &q, v.at(q.Today.ResetsAt)
-	view.Suggested = suggestedQuota{amountOf(q.PerPayout), amountOf(q.DailyAmount), "", amountOf(q.MonthlyAmount)}
-	if q.DailyCount != nil {
-		view.Suggested.Count = strconv.FormatInt(*q.DailyCount, 10)
-	}
+	fields := quotaFields(&q)
+	view.Suggested = suggestedQuota{fields.Get("per_payout"), fields.Get("daily"), fields.Get("count"), fields.Get("monthly")}
+	view.OriginalQuota = v.originalOf("quota", fields)
 	p, err := v.nextPolicy()
 	if err != nil {
 		return nil, err
@@ -152,15 +149,9 @@ func (v *visit) actOnAgent(id string) (to string, err error) {
 	deletion := confirmation{Action: v.action(), Facts: []keyValue{{v.say("team.id"), id}}, Danger: true}
 	switch v.action() {
 	case "grant":
-		_, err := m.GrantPermissions(ctx, id, append([]string{}, v.PostForm["may"]...), key)
-		return to, err
+		return to, v.savePermissions(id)
 	case "quota":
-		quota, err := v.quotaTyped()
-		if err != nil {
-			return to, err
-		}
-		_, err = m.SetQuota(ctx, id, quota, key)
-		return to, err
+		return to, v.saveQuota(id)
 	case "enable":
 		_, err := m.EnableQuota(ctx, id, key)
 		return to, err
@@ -185,6 +176,7 @@ func (v *visit) actOnAgent(id string) (to string, err error) {
 		for _, shop := range v.otherShops() { // the person may have another account there
 			deletion.Warning += " " + v.say("confirm.remove.elsewhere", "shop", shop.shopName())
 		}
+		deletion.Remaining = v.remainingOf(types.Membership{Role: string(domain.RoleAgent), Merchant: m.ID(), Account: id})
 		if err := v.confirm(deletion); err != nil {
 			return to, err
 		}

@@ -34,6 +34,8 @@ type confirmation struct {
 	Figures string          // digest of what may change meanwhile: Excess, or the order's account
 	Warning string          // a further effect
 	Danger  bool            // the action stops a payout or takes something away
+	// Remaining outlasts the role or token that the action ends.
+	Remaining []types.Remaining
 	// NoAmount is set if an action on a payout is not about the payout's amount.
 	NoAmount bool
 	// Everywhere is set if the action affects all merchants, not the selected one.

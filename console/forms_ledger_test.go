@@ -82,6 +82,11 @@ var ledgerStates = []ledgerState{
 		s.must(s.owner().AddAutomatedAgent(s.t.Context(), types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(apitest.CNY("50.00"))}}))
 		s.addSecondShop()
 	}},
+	{"removed agent", func(s *formSite) {
+		s.openShop()
+		s.site.ask(apitest.Agent, types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality"})
+		s.must(s.owner().RemoveAgent(s.t.Context(), "amy"))
+	}},
 	{"claim", (*formSite).awaitClaim},
 	{"bank row to book", func(s *formSite) {
 		topUp := s.storeBankStatement().Items[1]

@@ -30,6 +30,8 @@ var (
 		"/upload/orders import", "/upload/statement import", "/upload/paid-elsewhere import", "/upload/paid-elsewhere undo",
 		// Its row is the confirmation: see TestApprovalAcceptsOnlyWhatItsRowShowed.
 		"/todo approve", "/todo approve_batch",
+		// The request cannot be paid any more, and its customer stays listed.
+		"/todo take_over",
 		// The form states the effect of each setting.
 		"/platform/health recommended",
 		// Withdrawing a permission is safe.

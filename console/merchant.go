@@ -2,12 +2,14 @@ package console
 
 import (
 	"encoding/json"
+	"net/url"
 	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/remaining"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -51,6 +53,7 @@ type merchantView struct {
 	Suspends     bool
 	ChangesOwner bool
 	Edit         *profileForm // nil for who cannot change the profile
+	Original     string       // see originalField
 	Links        []choice
 }
 
@@ -88,6 +91,7 @@ func showMerchant(v *visit) (*merchantView, error) {
 		view.MayOwn = !slices.ContainsFunc(members.Members, func(m types.Member) bool { return m.Role == string(domain.RoleOwner) })
 	}
 	if v.can("put-merchant") {
+		view.Original = v.originalOf("profile", profileFields(m.Profile))
 		if view.Edit, err = v.profileForm(m.Profile); err != nil {
 			return nil, err
 		}
@@ -154,14 +158,36 @@ func (v *visit) actOnMerchant() error {
 		return err
 	case "change_owner":
 		facts := []keyValue{v.fact("merchant", m.ID()), v.entered("platform.owner", "id"), v.entered("platform.phone", "phone")}
-		if err := v.confirm(confirmation{Action: "change_owner", Facts: facts, Danger: true}); err != nil {
+		now, err := m.Get(v.Context())
+		if err != nil {
 			return err
 		}
-		_, err := m.ChangeOwner(v.Context(), types.Operator{ID: v.text("id"), Phone: v.text("phone")}, v.key(""))
+		left := remaining.AfterOwnerChange(v.remainingOf(types.Membership{Role: string(domain.RoleOwner), Merchant: m.ID(), Account: now.Owner}))
+		if err := v.confirm(confirmation{Action: "change_owner", Facts: facts, Remaining: left, Danger: true}); err != nil {
+			return err
+		}
+		_, err = m.ChangeOwner(v.Context(), types.Operator{ID: v.text("id"), Phone: v.text("phone")}, v.key(""))
 		return err
 	case "profile":
-		_, err := m.Put(v.Context(), types.MerchantPut{Profile: v.profileTyped()}, v.key(""))
+		now, err := m.Get(v.Context())
+		if err != nil {
+			return err
+		}
+		form := v.withUntouched(profileFields(now.Profile), "self_after_sales", "wallet_open")
+		_, err = m.Put(v.Context(), types.MerchantPut{Profile: form.profileTyped()}, v.key(""))
 		return err
 	}
 	return v.wrong("problem.action")
+}
+
+// profileFields returns what the profile's form submits if nobody touches it.
+func profileFields(p types.MerchantProfile) url.Values {
+	fields := url.Values{"name": {p.Name}, "mode": {p.Mode}, "entity_type": {p.EntityType}, "zone": {p.Zone}, "currency": {p.Currency}, "policy": {p.Policy}}
+	if p.SelfAfterSales {
+		fields.Set("self_after_sales", "yes")
+	}
+	if p.WalletOpen {
+		fields.Set("wallet_open", "yes")
+	}
+	return fields
 }

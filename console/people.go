@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"html/template"
 	"net/http"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/qr"
 )
@@ -162,7 +164,7 @@ func (v *visit) invite(m types.Membership, back string) (any, error) {
 }
 
 func (v *visit) removeMember(m types.Membership, back string) (any, error) {
-	if err := v.confirm(confirmation{Action: "remove_login", Facts: v.factsOf(m), Danger: true}); err != nil {
+	if err := v.confirm(confirmation{Action: "remove_login", Facts: v.factsOf(m), Remaining: v.remainingOf(m), Danger: true}); err != nil {
 		return nil, err
 	}
 	remove := v.api.RemoveMember
@@ -173,6 +175,28 @@ func (v *visit) removeMember(m types.Membership, back string) (any, error) {
 		return nil, err
 	}
 	return v.goTo(back)
+}
+
+// remainingOf lists what would outlast a role.
+func (v *visit) remainingOf(m types.Membership) []types.Remaining {
+	if !v.can("list-members") { // the server stores no logins
+		return nil
+	}
+	api := cmp.Or(v.administrator, v.api)
+	list := api.Members
+	if m.Merchant != "" {
+		list = api.Merchant(m.Merchant).Members
+	}
+	all, err := list(v.Context(), client.Leaving(m.Role+"/"+m.Account))
+	return v.orUnknown(all.Remaining, err)
+}
+
+// orUnknown lets a removal go on if what remains cannot be listed.
+func (v *visit) orUnknown(left []types.Remaining, err error) []types.Remaining {
+	if err != nil {
+		return []types.Remaining{{Note: v.say("remaining.unknown")}}
+	}
+	return left
 }
 
 func (v *visit) factsOf(m types.Membership) []keyValue {
@@ -192,6 +216,7 @@ type secretView struct {
 	Facts   []keyValue
 	Expires *moment
 	Back    string
+	Notes   []string
 }
 
 func (s *secretView) title(v *visit) string { return v.say("secret." + s.Kind + ".title") }
@@ -200,6 +225,7 @@ func (v *visit) showLink(link types.Invitation, back string) (_ any, err error) 
 	view := &secretView{Kind: "reset", Secret: originOf(v.Request) + link.Path, Facts: []keyValue{{v.say("login.name"), link.User}}, Expires: v.at(&link.ExpiresAt), Back: back}
 	if link.Grants != nil {
 		view.Kind, view.Facts = "invitation", v.factsOf(*link.Grants)
+		view.Notes = domain.Each(link.Notes)
 	}
 	if view.QR, err = qr.DataURL(view.Secret); err != nil {
 		return nil, err

@@ -8,7 +8,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// originalField has the values that a policy's form was shown with. They tell what the person changed
+// originalField has the values that a form was shown with. They tell what the person changed
 // from what somebody else has changed since.
 const originalField = "original"
 
@@ -42,17 +42,30 @@ func (v *visit) policyFields(p *domain.Policy) url.Values {
 
 // withCurrentFields returns the visit with the policy's current value in each field that the person left alone.
 func (v *visit) withCurrentFields(p *domain.Policy) *visit {
+	return v.withUntouched(v.policyFields(p), policyCheckboxes...)
+}
+
+// originalOf is the originalField of an action's form. A rejected form is shown as it was sent, so it keeps its own.
+func (v *visit) originalOf(action string, current url.Values) string {
+	if sent := v.PostFormValue(originalField); sent != "" && v.action() == action {
+		return sent
+	}
+	return current.Encode()
+}
+
+// withUntouched is withCurrentFields for any form.
+func (v *visit) withUntouched(current url.Values, checkboxes ...string) *visit {
 	original, err := url.ParseQuery(v.PostFormValue(originalField))
 	if err != nil || len(original) == 0 {
 		return v
 	}
-	current, merged := v.policyFields(p), maps.Clone(v.PostForm)
+	merged := maps.Clone(v.PostForm)
 	for name, sent := range v.PostForm {
 		if slices.Equal(sent, original[name]) {
 			merged[name] = current[name]
 		}
 	}
-	for _, name := range policyCheckboxes {
+	for _, name := range checkboxes {
 		ticked := slices.Clone(current[name])
 		for _, value := range slices.Concat(original[name], v.PostForm[name]) {
 			was, is := slices.Contains(original[name], value), slices.Contains(v.PostForm[name], value)

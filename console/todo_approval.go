@@ -125,6 +125,21 @@ func (v *visit) decideInList() (next string, err error) {
 	return v.afterApproval(no, answer.Value.Status), nil
 }
 
+// takeOver cancels a removed agent's request, and returns the Pay form that replaces it. Its customer is
+// listed as unpaid until that form is sent.
+func (v *visit) takeOver(no string) (next string, err error) {
+	p, err := v.merchant.Payout(v.Context(), no)
+	if err != nil {
+		return "", err
+	}
+	orphaned := p.Waiting != nil && p.Waiting.RequesterRemoved
+	if !orphaned && p.Status != string(domain.Cancelled) { // the row is out of date
+		return payoutAddress(no), nil
+	}
+	_, err = v.merchant.CancelStillUnpaid(v.Context(), no, "", v.key("take-over-"+no))
+	return withMerchant(payAgainAddress(p.OrderNo, no), v.merchant.ID()), err
+}
+
 // afterApproval is the payout's page if its code comes to this user, and otherwise To do.
 func (v *visit) afterApproval(no, status string) string {
 	if status != string(domain.AwaitingSMS) {
@@ -145,6 +160,9 @@ func (v *visit) checkRowIsCurrent(no string) error {
 	p, err := v.merchant.Payout(v.Context(), no)
 	if err != nil || p.Waiting == nil || p.Waiting.For != "approval" { // then the ledger answers
 		return err
+	}
+	if p.Waiting.RequesterRemoved {
+		return v.wrong("todo.removed")
 	}
 	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
 	if err != nil {

@@ -30,6 +30,8 @@ type taskRow struct {
 	MayClose bool   // as not to be paid
 	Close    bool   // the row has the form that ends a finding
 	Dismiss  bool   // the row has the button that ends a refund's reminder
+	Cancel   bool   // the row has the button that ends a removed agent's request
+	TakeOver bool   // and the one that requests it again
 
 	Decide    bool   // the row has Reject, and Approve unless it is blocked
 	Less      string // see payLessAddress
@@ -100,6 +102,11 @@ func (v *visit) taskRow(t types.Task) taskRow {
 		row.elsewhereSum = v.sum(amountsOf(t.PaidElsewhere))
 	}
 	row.describe(v)
+	if t.RequesterRemoved {
+		row.Why, row.Next = v.say("todo.removed"), ""
+		row.Cancel = v.caller.Role == string(domain.RoleOwner) || v.owner != nil
+		row.TakeOver = row.Cancel && t.OrderNo != "" && v.open(&payPage)
+	}
 	if t.Simulated {
 		row.What, row.Why = v.say("record.voided.mark"), v.say("todo.simulated")
 	}

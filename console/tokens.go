@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -74,7 +75,8 @@ func (v *visit) actOnTokens() (any, error) {
 	if v.action() == "revoke" {
 		id := v.PostFormValue("id")
 		facts := append([]keyValue{{v.say("tokens.id"), id}}, v.factsOf(roleIn(v.PostFormValue("member")))...)
-		if err := v.confirm(confirmation{Action: "revoke_token", Facts: facts, Danger: true}); err != nil {
+		list, err := v.api.AccessTokens(v.Context(), client.Leaving(id))
+		if err := v.confirm(confirmation{Action: "revoke_token", Facts: facts, Remaining: v.orUnknown(list.Remaining, err), Danger: true}); err != nil {
 			return nil, err
 		}
 		if err := v.api.RevokeToken(v.Context(), id); err != nil {

@@ -1,0 +1,68 @@
+package console
+
+import (
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// An agent may be stopped while their page is open elsewhere, so its forms change only what was edited.
+
+func (v *visit) agent(id string) (types.Agent, error) {
+	list, err := v.merchant.Agents(v.Context())
+	if err != nil {
+		return types.Agent{}, err
+	}
+	i, found := slices.BinarySearchFunc(list.Agents, id, func(a types.Agent, id string) int { return strings.Compare(a.ID, id) })
+	if !found {
+		return types.Agent{}, &types.Problem{Status: 404, Code: "NOT_FOUND"}
+	}
+	return list.Agents[i], nil
+}
+
+// permissionFields has the ID so that it is never empty, which would mean a form without an original.
+func permissionFields(a types.Agent) url.Values {
+	return url.Values{"agent": {a.ID}, "may": a.Permissions}
+}
+
+func quotaFields(q *types.Quota) url.Values {
+	fields := url.Values{"per_payout": {amountOf(q.PerPayout)}, "daily": {amountOf(q.DailyAmount)}, "count": {""}, "monthly": {amountOf(q.MonthlyAmount)}}
+	if q.DailyCount != nil {
+		fields.Set("count", strconv.FormatInt(*q.DailyCount, 10))
+	}
+	return fields
+}
+
+func (v *visit) savePermissions(id string) error {
+	a, err := v.agent(id)
+	if err != nil {
+		return err
+	}
+	may := v.withUntouched(permissionFields(a), "may").PostForm["may"]
+	_, err = v.merchant.GrantPermissions(v.Context(), id, append([]string{}, may...), v.key(""))
+	return err
+}
+
+func (v *visit) saveQuota(id string) error {
+	form := v
+	if v.PostFormValue(originalField) != "" {
+		now, err := v.merchant.Quota(v.Context(), id)
+		if err != nil {
+			return err
+		}
+		if now.State == "none" {
+			return v.wrong("agent.quota.deleted")
+		}
+		form = v.withUntouched(quotaFields(&now))
+	}
+	quota, err := form.quotaTyped()
+	if err != nil {
+		return err
+	}
+	quota.KeepDisabled = true
+	_, err = v.merchant.SetQuota(v.Context(), id, quota, v.key(""))
+	return err
+}

@@ -1,0 +1,67 @@
+package console
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+)
+
+func TestStaleFormsKeepAStop(t *testing.T) {
+	t.Parallel()
+	s, ctx := &formSite{site: newSite(t)}, t.Context()
+	boss, admin := s.upToDate(apitest.Owner), s.upToDate(apitest.Platform)
+	quota, permissions, deleted := boss.get("/console/team/amy"), boss.get("/console/team/amy"), boss.get("/console/team/amy")
+	profile := admin.get("/console/platform/merchants/m1")
+	s.must(s.owner().ChangeQuota(ctx, "amy", types.QuotaPatch{DailyCount: new(1)}))
+	s.must(s.owner().DisableQuota(ctx, "amy"))
+	s.must(s.owner().GrantPermissions(ctx, "amy", []string{"view"}))
+	s.must(s.platform().Change(ctx, types.MerchantPatch{WalletOpen: new(false)}))
+
+	boss.pressOn(quota, "quota", "daily", "100")
+	if q, err := s.owner().Quota(ctx, "amy"); err != nil || q.State != "disabled" || *q.DailyCount != 1 || q.DailyAmount.Amount != "100.00" {
+		t.Errorf("quota: %+v, %v", q, err)
+	}
+	boss.pressOn(permissions, "grant")
+	s.must(s.owner().RemoveQuota(ctx, "amy"))
+	boss.pressOn(deleted, "quota").has(t, english("agent.quota.deleted"))
+	if all, err := s.owner().Agents(ctx); err != nil || !slices.Equal(all.Agents[0].Permissions, []string{"view"}) || all.Agents[0].Quota != "none" {
+		t.Errorf("agents: %+v, %v", all, err)
+	}
+	admin.pressOn(profile, "profile", "name", "Tea")
+	if m, err := s.platform().Get(ctx); err != nil || m.Profile.WalletOpen || m.Profile.Name != "Tea" {
+		t.Errorf("profile: %+v, %v", m.Profile, err)
+	}
+}
+
+func TestChangeOfOwnerListsTheShopsKey(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	key, err := s.As(apitest.Platform).IssueToken(t.Context(), types.AccessTokenIssue{Role: "platform", Merchant: "m1", Account: "shop", Abilities: "request-payouts"})
+	s.must(key, err)
+	asked := s.upToDate(apitest.Platform).act("/console/platform/merchants/m1", "change_owner", "id", "li", "phone", "+8613700137000")
+	asked.has(t, "amends token revoke "+key.ID)
+	asked.lacks(t, "NEW_ID")
+}
+
+func TestRemovedAgentsRequestsAreSettledFromTheirRows(t *testing.T) {
+	t.Parallel()
+	for _, amount := range []string{"20.00", "150.00"} { // awaits its code, and approval
+		for _, action := range []string{"take_over", "cancel"} {
+			s := &formSite{site: newSite(t)}
+			no := s.site.ask(apitest.Agent, types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY(amount), Reason: "quality"}).PayoutNo
+			s.upToDate(apitest.Owner).get(todoAddress).lacks(t, `value="take_over"`)
+			s.must(s.owner().RemoveAgent(t.Context(), "amy"))
+			boss, replacement := s.upToDate(apitest.Owner), ""
+			if next := boss.pressOn(boss.get(todoAddress), action); action == "cancel" {
+				boss.confirmed(next)
+			} else {
+				replacement = payoutAt(boss.pressOn(next, "ask"))
+			}
+			if p := s.payout(no); p.Status != "CANCELLED" || p.ReplacedBy != replacement {
+				t.Errorf("%s of %s: %s, replaced by %q, want %q", action, amount, p.Status, p.ReplacedBy, replacement)
+			}
+		}
+	}
+}
