@@ -19,7 +19,7 @@ const noLimit = "none"
 func (a *app) quotaSet() *cobra.Command {
 	var perPayout, daily, monthly string
 	var count int
-	var suggested bool
+	var suggested, keepDisabled bool
 	cmd := &cobra.Command{
 		Use: "set AGENT", Short: "Set and enable an agent's quota", Args: cobra.ExactArgs(1),
 		Long: "Set and enable an agent's quota. Only the limits that you pass change, and \"none\" removes a limit.\n" +
@@ -31,6 +31,7 @@ func (a *app) quotaSet() *cobra.Command {
 	f.IntVar(&count, "daily-count", 0, "maximum number of `payouts` per day, 0 for unlimited")
 	f.StringVar(&monthly, "monthly", "", "maximum `amount` per month, or none")
 	f.BoolVar(&suggested, "suggested", false, "start from the suggested limits; other flags override them")
+	f.BoolVar(&keepDisabled, "keep-disabled", false, "leave a disabled quota disabled")
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		counted := cmd.Flags().Changed("daily-count")
@@ -38,7 +39,7 @@ func (a *app) quotaSet() *cobra.Command {
 			return problem.Usage("no limit given: pass --per-payout, --daily, --daily-count, --monthly or --suggested")
 		}
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
-			patch := types.QuotaPatch{Suggested: suggested}
+			patch := types.QuotaPatch{Suggested: suggested, KeepDisabled: keepDisabled}
 			if counted {
 				patch.DailyCount = &count
 			}

@@ -26,6 +26,7 @@ func TestRecoveryErrsOnTheSafeSide(t *testing.T) {
 	}
 	settings()
 	claim := regexp.MustCompile(`P[0-9A-Z]{20}`).FindString(l.run(0, "request", "--merchant", "m1", "--amount", "1.00", "--reason", "shipping"))
+	l.run(0, "user", "invite", "auditor", "eve")
 	l.run(0, "backup", l.path("sets"), "--with-secrets")
 	check(t, copyFolder(l.path("older"), filepath.Join(old, "log")))
 	tokens, s := l.owners(), l.serve()
@@ -36,6 +37,7 @@ func TestRecoveryErrsOnTheSafeSide(t *testing.T) {
 	check(t, os.Remove(filepath.Join(old, "serve.sock")))
 	check(t, copyFolder(l.path("crashed"), old))
 	l.run(0, "service", "suspend", "--merchant", "m2")
+	l.run(0, "user", "rm", "auditor", "eve")
 	restore := func(name string) {
 		l.home = l.path(name)
 		l.run(0, "restore", l.path("sets"))
@@ -44,8 +46,8 @@ func TestRecoveryErrsOnTheSafeSide(t *testing.T) {
 
 	// The old log is appended whole, once, and its links stay valid.
 	restore("whole")
-	if out := l.run(0, "recover", "--events", old, "-o", "jsonl"); !strings.Contains(out, `"appended_events"`) {
-		t.Errorf("nothing was appended: %s", out)
+	if out := l.run(0, "recover", "--events", old, "-o", "jsonl"); !strings.Contains(out, `"appended_events"`) || !strings.Contains(out, "auditor/eve") {
+		t.Errorf("nothing was appended, or the removed role is not named: %s", out)
 	}
 	if out := l.run(0, "recover", "--events", old, "--resume", "-o", "jsonl"); strings.Contains(out, `"appended_events"`) || strings.Contains(out, "revoke_link") {
 		t.Errorf("the second run changed something: %s", out)

@@ -8,11 +8,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/workflow/remaining"
 )
 
 func (a *app) userCommand() *cobra.Command {
@@ -73,6 +75,9 @@ func (a *app) linkCommand(cmd *cobra.Command, create func(context.Context, *call
 				origin = "https://" + a.Settings.Text("serve.listen")
 			default:
 				origin = "http://" + a.Settings.Text("serve.listen")
+			}
+			if invitation.Notes != nil {
+				defer a.noteRemaining(append([]string{a.Words.Say("remaining.replaced")}, *invitation.Notes...))
 			}
 			facts := linkFacts{strings.TrimRight(origin, "/") + invitation.Path, print.Moment(invitation.ExpiresAt)}
 			if a.Format != print.AsTable {
@@ -162,15 +167,26 @@ func (a *app) userRemove() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				remove := s.RemoveMember
+				remove, list := s.RemoveMember, s.Members
 				if merchant != "" {
-					remove = s.Merchant(merchant).RemoveMember
+					remove, list = s.Merchant(merchant).RemoveMember, s.Merchant(merchant).Members
 				}
 				if err := remove(ctx, args[0], args[1]); err != nil {
 					return err
 				}
+				left, err := list(ctx, client.Leaving(args[0]+"/"+args[1]))
+				defer a.noteRemaining(remaining.Notes(left.Remaining))
+				if err != nil { // the removal stands, and may have ended the caller's own token
+					defer a.noteRemaining([]string{a.Words.Say("remaining.unknown")})
+				}
 				return a.Done("removed %s/%s", problem.OneLine(args[0]), problem.OneLine(args[1]))
 			})
 		},
+	}
+}
+
+func (a *app) noteRemaining(notes []string) {
+	for _, note := range notes {
+		fmt.Fprintln(a.Err, "!", problem.OneLine(note))
 	}
 }

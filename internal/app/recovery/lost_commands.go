@@ -101,7 +101,7 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			send = func() (client.Answer[types.Changed], error) {
 				return m.GrantPermissions(ctx, event.Agent, event.Permissions, key, asOwner)
 			}
-		case domain.PayoutCancelled, domain.PayoutReturned: // they have steps of their own
+		case domain.PayoutCancelled, domain.PayoutReturned, domain.MerchantSuspended, domain.ServiceSuspended: // they have steps of their own
 			continue
 		case domain.UnpaidClosed: // so has a closing
 			if event.Arrived {

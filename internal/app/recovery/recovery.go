@@ -119,7 +119,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.compareWithBooked, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
 		r.reportSurvivingReturns, r.repeatCancellations, r.repeatCases, r.voidPayouts, r.closeAfterOutcomes, r.reportLostReplacements,
-		r.reportGap, r.voidAccess, r.review, r.saveProgress, r.resume, r.checkGap,
+		r.repeatSuspensions, r.reportLostStops, r.reportGap, r.voidAccess, r.review, r.saveProgress, r.resume, r.checkGap,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

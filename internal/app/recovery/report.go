@@ -69,6 +69,8 @@ const (
 	actionPaidElsewhere      = "record_paid_elsewhere"
 	actionWithdrawnElsewhere = "withdraw_paid_elsewhere"
 	actionRemoved            = "remove_agent"
+	actionMerchantSuspended  = "suspend_merchant"
+	actionServiceSuspended   = "suspend_service"
 	actionQuotaDisabled      = "disable_quota"
 	actionPermissions        = "set_permissions"
 )

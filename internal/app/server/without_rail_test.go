@@ -58,6 +58,10 @@ func TestCustomersOfAMerchantWithoutARailAreListed(t *testing.T) {
 	if *receipt.Livemode {
 		t.Error("the response says livemode: true")
 	}
+	closed := valueOf(w.api.Merchant("m2").CheckCloseService(t.Context(), "", asOwner))
+	if left := closed.Outstanding; left == nil || left.Simulated != (types.OutstandingTotal{Count: 1, Money: yuan("5.00")}) {
+		t.Errorf("the merchant would leave %+v", left)
+	}
 
 	w.restart(w.railForAll)
 	ctx, m2 := t.Context(), w.api.Merchant("m2")

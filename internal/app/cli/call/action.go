@@ -148,7 +148,11 @@ func PayoutReceipt(a client.Answer[types.PayoutReceipt], err error) (Result, err
 // Receipt reads the answer to any other command.
 func Receipt(a client.Answer[types.Changed], err error) (Result, error) {
 	v := a.Value
-	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", "", slices.Concat(v.Loosened, v.Notes), nil}, err
+	notes := slices.Clone(v.Notes)
+	if slices.Contains(v.Warnings, types.WarningStopLifted) && len(notes) > 0 {
+		notes[0] = types.WarningStopLifted + "  " + notes[0]
+	}
+	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", "", slices.Concat(v.Loosened, notes), nil}, err
 }
 
 // DryRun reads the answer to a dry run.

@@ -282,6 +282,11 @@ func (a *App) tokenRevoke() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		before, err := ring.Tokens()
+		if err != nil {
+			return err
+		}
+		defer a.noteRemaining(ctx, ring, before)
 		if len(ids) == 0 {
 			if err := ring.RevokeAll(ctx, subject, merchant); err != nil {
 				return err
@@ -293,16 +298,12 @@ func (a *App) tokenRevoke() *cobra.Command {
 			}
 			return a.Done("revoked %s%s issued so far", what, inMerchant(merchant))
 		}
-		return a.revokeEach(ctx, ring, ids)
+		return a.revokeEach(ctx, ring, before, ids)
 	}
 	return cmd
 }
 
-func (a *App) revokeEach(ctx context.Context, ring *identity.Ring, ids []string) error {
-	known, err := ring.Tokens()
-	if err != nil {
-		return err
-	}
+func (a *App) revokeEach(ctx context.Context, ring *identity.Ring, known []identity.Listed, ids []string) error {
 	var changes []types.AccessRecord
 	defer func() { a.recordDone(ctx, changes...) }() // after all revocations, which must not wait for the log
 	for _, id := range ids {
@@ -324,4 +325,41 @@ func (a *App) revokeEach(ctx context.Context, ring *identity.Ring, ids []string)
 		}
 	}
 	return nil
+}
+
+// tokensPerQuery keeps a list of IDs within the limit of its parameter.
+const tokensPerQuery = 60
+
+// noteRemaining lists what outlasts the tokens that have just been revoked.
+func (a *App) noteRemaining(ctx context.Context, ring *identity.Ring, before []identity.Listed) {
+	was := map[string]string{}
+	for _, t := range before {
+		was[t.ID] = t.State
+	}
+	var revoked []string
+	after, err := ring.Tokens()
+	for _, t := range after {
+		if t.State == "revoked" && was[t.ID] != t.State {
+			revoked = append(revoked, t.ID)
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, recordTimeout)
+	defer cancel()
+	if revoked != nil {
+		err = a.DialHome(ctx, call.Needs{}, func(ctx context.Context, s *call.Session) error {
+			for ids := range slices.Chunk(revoked, tokensPerQuery) {
+				list, err := s.AccessTokens(ctx, client.Leaving(strings.Join(ids, ",")))
+				if err != nil {
+					return err
+				}
+				for _, r := range list.Remaining {
+					fmt.Fprintln(a.Err, "!", problem.OneLine(r.Note))
+				}
+			}
+			return nil
+		})
+	}
+	if err != nil {
+		fmt.Fprintln(a.Err, "!", a.Words.Say("remaining.unknown"))
+	}
 }
