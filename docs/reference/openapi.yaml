@@ -344,6 +344,12 @@ components:
     AccessTokens:
       additionalProperties: false
       properties:
+        remaining:
+          description: With the parameter leaving, what outlasts that removal
+          items:
+            $ref: "#/components/schemas/Remaining"
+          maxItems: 200
+          type: array
         tokens:
           items:
             $ref: "#/components/schemas/AccessToken"
@@ -1884,7 +1890,7 @@ components:
         merchant:
           type: string
         notes:
-          description: For a published policy or a merchant's profile, what else may be a mistake, in words
+          description: For a published policy or a merchant's profile, what else may be a mistake, in words. For a change of owner or a removed agent, what remains of that person, and how to end it
           items:
             type: string
           maxItems: 200
@@ -1901,7 +1907,7 @@ components:
           format: int64
           type: integer
         warnings:
-          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. Based on how things stand now, also in a repeated response"
+          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. STOP_LIFTED if an edit has enabled a quota, added a removed agent, reopened a service or wallet, or changed the policy by registering again; the first note says which. Based on how things stand now, also in a repeated response"
           items:
             type: string
           maxItems: 10
@@ -5708,6 +5714,12 @@ components:
         merchant_name:
           description: Name of the merchant in grants. Returned only when the link is checked
           type: string
+        notes:
+          description: For a new link to a role that a login has, what would remain of that person, and how to end it
+          items:
+            type: string
+          maxItems: 200
+          type: array
         origin:
           description: The server's public address, if it has one. Returned with path
           type: string
@@ -6084,6 +6096,12 @@ components:
           items:
             $ref: "#/components/schemas/Member"
           maxItems: 5000
+          type: array
+        remaining:
+          description: With the parameter leaving, what outlasts that removal
+          items:
+            $ref: "#/components/schemas/Remaining"
+          maxItems: 200
           type: array
         sole_owner:
           description: In the list of all logins, the administrator who owns every merchant, if there is one. Self-approval under sole_merchant and the wider rights of finance staff depend on it
@@ -7489,6 +7507,9 @@ components:
           description: Disputes that are open or unsettled, with the amounts of their payouts or of the rest that is owed
         open_payouts:
           $ref: "#/components/schemas/OutstandingTotal"
+        simulated:
+          $ref: "#/components/schemas/OutstandingTotal"
+          description: For a merchant without a rail on a live ledger, the payouts that only the sandbox has paid. Omitted if there are none
         unpaid:
           $ref: "#/components/schemas/OutstandingTotal"
           description: Payouts that have ended with their customer unpaid
@@ -10888,6 +10909,9 @@ components:
           examples:
             - agent/amy
           type: string
+        requester_removed:
+          description: For an approval or a code, whether its agent was removed. To take it over, cancel the payout and replace it
+          type: boolean
         resend_money:
           $ref: "#/components/schemas/Money"
           description: Amount of resend_payout_no
@@ -11062,6 +11086,9 @@ components:
           maximum: 1000000000
           minimum: 0
           type: integer
+        keep_disabled:
+          description: Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED
+          type: boolean
         monthly_amount:
           $ref: "#/components/schemas/Money"
         per_payout:
@@ -11092,6 +11119,9 @@ components:
           maximum: 1000000000
           minimum: 0
           type: integer
+        keep_disabled:
+          description: Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED
+          type: boolean
         monthly_amount:
           $ref: "#/components/schemas/Money"
         per_payout:
@@ -12223,6 +12253,35 @@ components:
       required:
         - refusals
         - as_of_position
+      type: object
+    Remaining:
+      additionalProperties: false
+      properties:
+        ends_with_owner:
+          description: Whether change-owner ends it
+          type: boolean
+        id:
+          type: string
+        kind:
+          description: "unknown: the list is incomplete"
+          enum:
+            - role
+            - token
+            - webhook
+            - automated_agent
+            - phone
+            - connection
+            - recovery_key
+            - unknown
+          type: string
+        merchant:
+          type: string
+        note:
+          description: What it is and how to end it, in words
+          type: string
+      required:
+        - kind
+        - note
       type: object
     Resumption:
       additionalProperties: false
@@ -15329,6 +15388,9 @@ components:
           examples:
             - agent/amy
           type: string
+        requester_removed:
+          description: For an approval or a code, whether its agent was removed. To take it over, cancel the payout and replace it
+          type: boolean
         resend_money:
           $ref: "#/components/schemas/Money"
           description: Amount of resend_payout_no
@@ -18747,6 +18809,14 @@ paths:
     get:
       operationId: list-all-members
       parameters:
+        - description: A role, as ROLE/ACCOUNT. Adds what remains of its holder once it is removed
+          explode: false
+          in: query
+          name: leaving
+          schema:
+            description: A role, as ROLE/ACCOUNT. Adds what remains of its holder once it is removed
+            maxLength: 161
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -18796,7 +18866,7 @@ paths:
         - auditor
         - viewer
     post:
-      description: The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. So a new link also replaces a forgotten password.
+      description: The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it, with the role's tokens and links. So a new link also replaces a forgotten password.
       operationId: invite-platform-member
       requestBody:
         content:
@@ -18848,7 +18918,7 @@ paths:
         - platform
   /v1/members/{role}/{account}:
     delete:
-      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor.
+      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor. To see what remains, list the members with the parameter leaving.
       operationId: remove-platform-member
       parameters:
         - in: path
@@ -21793,6 +21863,14 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: A role, as ROLE/ACCOUNT. Adds what remains of its holder once it is removed
+          explode: false
+          in: query
+          name: leaving
+          schema:
+            description: A role, as ROLE/ACCOUNT. Adds what remains of its holder once it is removed
+            maxLength: 161
+            type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
@@ -21850,7 +21928,7 @@ paths:
         - auditor
         - viewer
     post:
-      description: An owner can invite agents and finance staff. The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. So a new link also replaces a forgotten password.
+      description: An owner can invite agents and finance staff. The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it, with the role's tokens and links. So a new link also replaces a forgotten password.
       operationId: invite-member
       parameters:
         - description: Merchant ID
@@ -21921,7 +21999,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/members/{role}/{account}:
     delete:
-      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor.
+      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor. To see what remains, list the members with the parameter leaving.
       operationId: remove-member
       parameters:
         - description: Merchant ID
@@ -23256,7 +23334,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/owner:
     put:
-      description: Ends the former owner's login, tokens, second factor, webhooks and automated agents, and cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent.
+      description: Ends the former owner's login, tokens, second factor, webhooks and automated agents, and cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains, such as the shop's keys.
       operationId: change-owner
       parameters:
         - description: Merchant ID
@@ -34445,6 +34523,14 @@ paths:
     get:
       operationId: list-tokens
       parameters:
+        - description: Comma-separated token IDs. Adds what remains of them once they are revoked
+          explode: false
+          in: query
+          name: leaving
+          schema:
+            description: Comma-separated token IDs. Adds what remains of them once they are revoked
+            maxLength: 4096
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -34546,7 +34632,7 @@ paths:
         - platform
   /v1/tokens/{token}:
     delete:
-      description: Takes effect on all nodes within a second, also for open event feeds.
+      description: Takes effect on all nodes within a second, also for open event feeds and the invitations that the token created. To see what remains, list the tokens with the parameter leaving.
       operationId: revoke-token
       parameters:
         - description: Token ID

@@ -157,6 +157,36 @@ func (m *marketplace) wantUnpaid(want ...string) {
 	}
 }
 
+// stopsOutlast repeats the guide's sync calls after each stop. By now, tea has changed its owner.
+func (m *marketplace) stopsOutlast(syncs string) {
+	sh := func(script string) string {
+		m.blocks = []string{script}
+		return m.paste("")
+	}
+	const state = `api /merchants/tea | jq -c '[.profile, .service, .owner]'; api /merchants/tea/agents | jq -c .agents`
+	const owner = " -H 'Amends-Actor: owner'"
+	for _, stop := range []string{
+		`/owner -X PUT --json '{"id":"wang","phone":"+8613800138001"}'`, // in whose name the guide syncs
+		"/quotas/amy:disable -X POST" + owner,
+		`/agents/amy -X PATCH --json '{"permissions":[]}'` + owner,
+		"/quotas/amy -X DELETE" + owner,
+		"/agents/amy -X DELETE" + owner,
+		"/service:suspend -X POST" + owner,
+		"/service -X DELETE" + owner,
+		` -X PATCH --json '{"wallet_open":false}'`,
+		` -X PATCH --json '{"policy":"strict"}'`,
+		"/suspension -X POST",
+		`/owner -X PUT --json '{"id":"li","phone":"+8613700137000"}'`,
+	} {
+		sh("api /merchants/tea" + stop)
+		before := sh(state)
+		sh("set +e; exec 2> /dev/null\n" + syncs + "true") // a refusal must not spare the later calls
+		if after := sh(state); after != before {
+			m.t.Errorf("after %s, a sync changed\n%s to\n%s", stop, before, after)
+		}
+	}
+}
+
 // TestMarketplaceGuide pastes the guide. Between its blocks, staff work through the guide's API key.
 func TestMarketplaceGuide(t *testing.T) {
 	t.Parallel()
@@ -182,13 +212,15 @@ func TestMarketplaceGuide(t *testing.T) {
 	}
 	m.paste("token issue")
 	m.functions, m.blocks = m.blocks[0], m.blocks[1:]
-	m.paste("sync_merchant tea")
-	m.paste("/quotas/amy")
-	m.paste("/orders/1001")
 	m.paste("rails add")
 	m.service.stop()
 	m.service = m.serve("--nats", "off")
 	m.backend = m.clientWith(string(m.read("backend.key")))
+	syncs := strings.Join(m.blocks[:4], "")
+	m.paste("register_merchant tea")
+	m.paste("/quotas/amy")
+	m.paste("sync_limits")
+	m.paste("/orders/1001")
 	m.paste("wallet/credits")
 
 	out := m.paste(":approve")
@@ -253,6 +285,7 @@ func TestMarketplaceGuide(t *testing.T) {
 			t.Errorf("%s: the bank paid %s, and the wallet has %s with %s held; want %+v", merchant, got, about.Available.Amount, about.Held.Amount, want)
 		}
 	}
+	m.stopsOutlast(syncs)
 	m.run("fsck")
 	m.run("projections", "verify")
 }
