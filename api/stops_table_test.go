@@ -23,6 +23,7 @@ var keptBecause = map[string]string{
 	".": "it is somebody else's",
 	"r": "the stop ends paying, which the domain checks on each request, and leaves reading",
 	"p": "the person stays, and only a secret is replaced",
+	"s": "it now opens only the login's second role, which is listed",
 	"f": "it grants nothing alone, and an invitation must not get around it",
 }
 
@@ -36,7 +37,7 @@ var outlasting = []struct{ cells, name, from string }{
 	{". . . . E E p E E . L r r r", "owner's token", ""},
 	{". . . . E E E E E . . r r r", "owner's invitation", "invite-member check-invitation"},
 	{". . . . E E p E E E . r r r", "relayed invitation", ""},
-	{". . . . E E E E E . E r r r", "owner's reset link", "reset-password"},
+	{". . . . s s E E s . E r r r", "owner's reset link", "reset-password"},
 	{". . . . E E E E E . . r r r", "owner's open feed", ""},
 	{". . . . E E p p E . . r r E", "seen claim link", "show-claim-link"},
 	{". . . . E f p p E . . r r r", "second factor", "enrol-second-factor"},
@@ -236,6 +237,9 @@ func TestEveryStopAgainstEveryCredential(t *testing.T) {
 	for column, stop := range stops {
 		t.Run(stop.name, func(t *testing.T) {
 			t.Parallel()
+			if testing.Short() && stop.name == "reset password" {
+				t.Skip("long: an idle feed takes 20 seconds to notice that its session has ended")
+			}
 			s := newStaffedShop(t)
 			s.through(s.servers[1])
 			for _, row := range outlasting {

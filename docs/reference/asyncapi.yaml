@@ -2699,7 +2699,7 @@ components:
             $ref: schemas/events/QuotaEnabled.v1.json
     io.amends.QuotaRemoved.v1:
       name: QuotaRemoved
-      summary: QuotaRemoved is the result of RemoveQuota. RemoveQuota deletes an agent's quota. An agent without a quota cannot make payouts.
+      summary: QuotaRemoved is the result of RemoveQuota. RemoveQuota deletes an agent's quota. An agent without a quota cannot make payouts. Deleting a disabled quota also withdraws the approve permission, because a supervisor needs no quota to approve.
       payload:
         type: object
         required:
@@ -2726,7 +2726,7 @@ components:
             $ref: schemas/events/QuotaRemoved.v1.json
     io.amends.QuotaSet.v1:
       name: QuotaSet
-      summary: QuotaSet records an agent's new quota. Existing usage is kept. SetQuota creates or replaces an agent's quota (打款配額) and enables it.
+      summary: QuotaSet records an agent's new quota. Existing usage is kept. If the quota was disabled, QuotaEnabled or QuotaDisabled follows.
       payload:
         type: object
         required:
