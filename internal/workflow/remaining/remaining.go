@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -178,7 +177,7 @@ func (l *listing) addTokens() {
 	for _, t := range l.Tokens {
 		g := users.Grant{Role: t.Role, Merchant: t.Merchant, Account: t.Subject}
 		ends := t.State != "live" || g == l.who.Role || slices.Contains(l.who.Tokens, t.ID)
-		listedAsAgent := l.owns(t.Merchant) && t.Abilities() == access.AutomatedAgent
+		listedAsAgent := l.owns(t.Merchant) && t.Role == domain.RoleAgent && slices.Contains(l.AutomatedAgents, t.Subject)
 		if ends || listedAsAgent {
 			continue
 		}
