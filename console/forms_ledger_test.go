@@ -82,11 +82,6 @@ var ledgerStates = []ledgerState{
 		s.must(s.owner().AddAutomatedAgent(s.t.Context(), types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(apitest.CNY("50.00"))}}))
 		s.addSecondShop()
 	}},
-	{"removed agent", func(s *formSite) {
-		s.openShop()
-		s.site.ask(apitest.Agent, types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality"})
-		s.must(s.owner().RemoveAgent(s.t.Context(), "amy"))
-	}},
 	{"claim", (*formSite).awaitClaim},
 	{"bank row to book", func(s *formSite) {
 		topUp := s.storeBankStatement().Items[1]
@@ -97,6 +92,12 @@ var ledgerStates = []ledgerState{
 	{"bank row to pair", func(s *formSite) { s.storeBankStatement() }},
 	{"busy", (*formSite).makeBusy},
 	{"case", (*formSite).followUpCase},
+	{"removed agent", func(s *formSite) {
+		s.must(nil, s.Shop(s.t.Context()))
+		s.request("2.00", "AWAITING_SMS")
+		s.must(s.owner().SetSMSExemption(s.t.Context(), apitest.CNY("9.00")))
+		s.must(s.owner().RemoveAgent(s.t.Context(), "amy"))
+	}},
 	{"underpaid", func(s *formSite) {
 		s.openShop()
 		no := s.request("2.00", "PAID")
