@@ -157,11 +157,7 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 			})
 		}
 		first("projections verify", func(t *testing.T, home string) { // which never builds a view, and says so
-			want := problem.ExitNotFound
-			if release == "2a629c15" { // no view has changed since
-				want = 0
-			}
-			must(t, want, "projections", "verify", "--home", home)
+			must(t, problem.ExitNotFound, "projections", "verify", "--home", home)
 		})
 		first("backup", func(t *testing.T, home string) {
 			backups, restored := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "restored")
