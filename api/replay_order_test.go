@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/replaycheck"
 	"github.com/amends-ledger/amends/ledger"
@@ -46,6 +47,28 @@ func TestEvidenceLeavesOutOtherCustomers(t *testing.T) {
 	file := string(w.must(asAuditor, "GET", m1+"/payouts/"+own+"/evidence", nil).body)
 	if strings.Contains(file, other) || strings.Contains(file, "cu_stranger") || !strings.Contains(file, `"others_omitted":1`) {
 		t.Errorf("the evidence is\n%s", file)
+	}
+	w.checkReplays()
+}
+
+func TestEvidenceOfACorrectedCustomerHasOneAccount(t *testing.T) {
+	t.Parallel()
+	w := signingWorld(t)
+	send := func(customer, card, replaces string) string {
+		w.must(asPlatform, "PUT", m1+"/orders/o1", types.OrderFacts{State: "completed", Customer: customer, Payee: "bank:" + card + ", Li Si", Total: cny("300.00"), PlacedAt: new(clocktest.Now())})
+		var got types.PayoutReceipt
+		w.want(w.must(asAgent, "POST", m1+"/payouts", types.PayoutRequest{Money: cny("5.00"), Reason: "shipping", OrderNo: "o1", Replaces: replaces, NewAccount: replaces != ""}), 201, &got)
+		w.sendOn(asAgent, got.PayoutNo)
+		return got.PayoutNo
+	}
+	first := send("karl", "6222021234567892108", "")
+	w.process(domain.RecordFailed{Payout: first, Code: "ACCOUNT_CLOSED"}, "failed")
+	second := send("walter", "6222021234567899996", first)
+	for _, c := range []struct{ payout, own, other string }{{first, "*2108", "*9996"}, {second, "*9996", "*2108"}} {
+		file := string(w.must(asAuditor, "GET", m1+"/payouts/"+c.payout+"/evidence", nil).body)
+		if !strings.Contains(file, c.own) || strings.Contains(file, c.other) {
+			t.Errorf("want %s without %s in\n%s", c.own, c.other, file)
+		}
 	}
 	w.checkReplays()
 }

@@ -42,6 +42,7 @@ type CompensationRow struct {
 	Approved *CompensationAct `json:"approved,omitempty"`
 	Stopped  *CompensationAct `json:"stopped,omitempty" doc:"The rejection or cancellation"`
 	Closed   *CompensationAct `json:"closed,omitempty" doc:"The decision not to pay"`
+	PaidAt   *time.Time       `json:"paid_at,omitempty" doc:"Of a payment elsewhere, if staff stated it"`
 
 	Payee       string                  `json:"payee,omitempty" doc:"Masked account"`
 	StaffPayee  bool                    `json:"payee_from_staff,omitempty" doc:"Whether staff supplied the account, or could have"`
@@ -49,8 +50,9 @@ type CompensationRow struct {
 	BankAmounts []Money                 `json:"bank_amounts,omitempty" doc:"With bank_differs, the amounts in the provider's records" maxItems:"10000"`
 	Repayments  []CompensationRepayment `json:"repayments,omitempty" maxItems:"10000"`
 
-	Imported      bool `json:"imported,omitempty"`
-	OtherCustomer bool `json:"other_customer,omitempty" doc:"Such a row counts in no total"`
+	Imported       bool `json:"imported,omitempty"`
+	OtherCustomer  bool `json:"other_customer,omitempty" doc:"Such a row counts in no total"`
+	FormerCustomer bool `json:"former_customer,omitempty" doc:"The request names a customer whom its replacement or follow-up has corrected"`
 }
 
 // CompensationRepayment is money of a payout that somebody paid back.

@@ -30,6 +30,7 @@ func (s *Story) Summarize(events []eventstore.Recorded, asOf time.Time) (*types.
 		return nil, err
 	}
 	c.Orders, c.OthersOmitted, c.RefusedOmitted = scope.Orders, scope.OthersOmitted, scope.RefusedOmitted
+	c.Rows = compensation.WithOwnAccounts(c, s.Payout)
 	compensation.NamePayees(c, scope.Accounts)
 	if s.Scope == nil {
 		compensation.DropTotals(c)

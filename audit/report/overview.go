@@ -75,7 +75,11 @@ func (c *concluder) sections(v *View, people, proof, rules facts) {
 	}
 	for _, f := range v.Facts {
 		switch f.Name {
-		case c.of("amount"), c.of("customer"), c.of("order_no"): // the overview has them
+		case c.of("amount"), c.of("order_no"): // the overview has them
+		case c.of("customer"): // and this, unless it was corrected
+			if c.Compensation != nil && compensation.IsFormerCustomers(c.Compensation, c.story.Payout) {
+				people = append(people, f)
+			}
 		case c.of("policy"):
 			rules = append(rules, f)
 		default:

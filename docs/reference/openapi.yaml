@@ -2612,6 +2612,9 @@ components:
         follows_up:
           description: The case that led to the payout
           type: string
+        former_customer:
+          description: The request names a customer whom its replacement or follow-up has corrected
+          type: boolean
         imported:
           type: boolean
         money:
@@ -2623,6 +2626,10 @@ components:
         other_customer:
           description: Such a row counts in no total
           type: boolean
+        paid_at:
+          description: Of a payment elsewhere, if staff stated it
+          format: date-time
+          type: string
         payee:
           description: Masked account
           type: string

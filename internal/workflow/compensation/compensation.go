@@ -81,6 +81,7 @@ type row struct {
 	revision  int64
 	counted   int64
 	customer  *domain.Subject
+	account   string               // its ID; the pseudonym differs by customer
 	breaks    []domain.BreakOpened // that are open, or whose other amount was accepted
 	paidTwice bool
 	lost      bool   // it was booked after a restore, with its order's account
@@ -91,6 +92,7 @@ type dispute struct {
 	types.CompensationCase
 	kind    string
 	pending bool  // it is open, or its rest is owed
+	opened  int64 // revision
 	ruled   int64 // revision
 	rest    *rest // as it was when a person closed it
 }

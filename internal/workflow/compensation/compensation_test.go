@@ -20,6 +20,15 @@ func TestRows(t *testing.T) {
 	stated := func(t *domain.PayoutTerms) {
 		t.Order = &domain.OrderFacts{ID: "o1", Customer: "cu_2", Total: yuan(99), Refunded: yuan(0)}
 	}
+	account := func(pseudonym, id string) change {
+		return func(t *domain.PayoutTerms) { t.Account = &domain.PayeeAccount{Pseudonym: pseudonym, ID: id} }
+	}
+	card, sameCard, otherCard := account("pa_1", "a"), account("pa_2", "a"), account("pa_2", "b")
+	misdirected := events{domain.DeliveryChanged{Payout: "P1", Money: yuan(4), Delivery: domain.DeliveryMisdirected}}
+	packetOf := func(hours time.Duration) events {
+		return events{domain.PaidElsewhereRecorded{Number: "E1", OrderNo: "o1", Money: yuan(3), PaidAt: start.Add(hours * time.Hour)}}
+	}
+	claim := upheld("P1", domain.DisputeUnderpaid, 5)
 	for name, c := range map[string]struct {
 		steps []events
 		want  string
@@ -58,6 +67,10 @@ func TestRows(t *testing.T) {
 		},
 		"later packet":                   {[]events{short(10), packet(10)}, "P1 received 40, P1-D1 owed 10 unlinked_payment, E1 elsewhere 10"},
 		"earlier packet":                 {[]events{packet(10), short(10)}, "E1 elsewhere 10, P1 received 40, P1-D1 owed 10"},
+		"packet before the complaint":    {[]events{paid("P1", 4), packet(3), claim}, "P1 received 4, E1 elsewhere 3, P1-D1 owed 5"},
+		"packet before the ruling":       {[]events{paid("P1", 4), claim[:1], packet(3), claim[1:]}, "P1 received 4, E1 elsewhere 3, P1-D1 owed 5 unlinked_payment"},
+		"old packet recorded late":       {[]events{failed("P1", 4), packetOf(-33)}, "P1 owed 4, E1 elsewhere 3"},
+		"packet of the same day":         {[]events{failed("P1", 4), packetOf(-9)}, "P1 owed 4 unlinked_payment, E1 elsewhere 3"},
 		"withdrawn packet":               {[]events{failed("P1", 9), packet(9), {domain.PaidElsewhereWithdrawn{Number: "E1", OrderNo: "o1", Money: yuan(9)}}}, "P1 owed 9"},
 		"later payout":                   {[]events{short(10), paid("P2", 7)}, "P1 received 40, P1-D1 owed 10 unlinked_payment, P2 received 7"},
 		"later payout repaid":            {[]events{short(10), paid("P2", 7), repaid("P2-D1", "customer", 7)}, "P1 received 40, P1-D1 owed 10, P2 received 0"},
@@ -67,6 +80,11 @@ func TestRows(t *testing.T) {
 		"only the order names the buyer": {[]events{packet(3), refused("P1", 5, stated)}, "E1 other, P1"},
 		"another spelling":               {[]events{paid("P1", 4), paid("P2", 7, alias)}, "P1 received 4, P2 received 7"},
 		"a new pseudonym":                {[]events{failed("P1", 4), paid("P2", 4, replacing("P1"), of("cu_2"))}, "P1, P2 received 4"},
+		"a new nickname":                 {[]events{paid("P1", 4, card), paid("P2", 7, sameCard, of("cu_2"))}, "P1 received 4, P2 received 7"},
+		"a new name and account":         {[]events{paid("P1", 4, card), paid("P2", 7, otherCard, of("cu_2"))}, "P1 received 4, P2 other"},
+		"the account's real holder":      {[]events{paid("P1", 4, card), misdirected, paid("P2", 7, sameCard, of("cu_2"))}, "P1 owed 4, P2 other"},
+		"the first customer's packet":    {[]events{paid("P1", 4), packet(3), paid("P2", 7, of("cu_2"))}, "P1 received 4, E1 elsewhere 3, P2 other"},
+		"the second customer's packet":   {[]events{paid("P1", 4), paid("P2", 7, of("cu_2")), packet(3)}, "P1 received 4, P2 other, E1 other"},
 		"nobody named":                   {[]events{paid("P1", 4, nameless), packet(3)}, "P1 received 4, E1 elsewhere 3"},
 		"nameless among two":             {[]events{paid("P1", 4, nameless), paid("P2", 7), refused("P3", 1, of("cu_2"))}, "P1 received 4, P2 received 7, P3 other"},
 	} {
@@ -202,7 +220,7 @@ func TestReaders(t *testing.T) {
 	stranger := to("pa_stranger", domain.PayeeAdded)
 	c := summary(t, "P1",
 		short(30), asked("P2", 5, onTopOf("P1"), to("pa_own", domain.PayeeAdded)), restClosed, repaid("P1-D2", "customer", 2), repaid("P1-D3", "staff", 7),
-		refused("P3", 3), asked("P4", 4), paid("P5", 50, of("cu_2")), packet(1), failed("P6", 6, stranger), closed("P6"),
+		refused("P3", 3), asked("P4", 4), packet(1), paid("P5", 50, of("cu_2")), failed("P6", 6, stranger), closed("P6"),
 		paid("P7", 8, stranger), events{domain.DeliveryChanged{Payout: "P7", Money: yuan(8), Delivery: domain.DeliveryMisdirected}},
 	)
 	copied := ForCustomer(c, "P1")
@@ -217,6 +235,18 @@ func TestReaders(t *testing.T) {
 	HideCaseTexts(c)
 	lacks(t, c, "secret", "repaid_by")
 	want(t, "a payout's closing", strings.Contains(asJSON(c), "in cash"), true)
+}
+
+func TestCorrectedCustomersSeeOnlyTheirAccounts(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ second, reader, accounts string }{{"cu_1", "P1", "pa_1 pa_2"}, {"cu_2", "P1", "pa_1 "}, {"cu_2", "P2", " pa_2"}} {
+		all := summary(t, c.reader,
+			failed("P1", 4, to("pa_1", domain.PayeeOfOrder)), paid("P2", 4, replacing("P1"), of(c.second), to("pa_2", domain.PayeeOfOrder)),
+		)
+		rows := ForCustomer(all, c.reader).Rows
+		want(t, fmt.Sprint(c), rows[0].Payee+" "+rows[1].Payee, c.accounts)
+		want(t, "for staff", all.Rows[0].Payee+all.Rows[1].Payee, "pa_1pa_2")
+	}
 }
 
 func TestSelect(t *testing.T) {

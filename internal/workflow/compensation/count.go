@@ -150,11 +150,21 @@ func (s *summarizer) warn(r *row) {
 	add(PaidTwice, r.paidTwice)
 	add(MayHaveArrived, slices.Contains(uncertain, domain.Result(r.Result)) && r.Total != Pending)
 	add(NoAmount, r.Total == Owed && r.counted == 0)
-	debt := s.row(cmp.Or(domain.PayoutOfDispute(r.Number), r.Number))
-	add(UnlinkedPayment, r.Total == Owed && slices.ContainsFunc(s.rows, func(other *row) bool {
-		isPayment := other.Total == Received || other.Total == Elsewhere
-		return isPayment && other.counted > 0 && !other.OtherCustomer && other.group != debt.group && other.revision > debt.revision
-	}))
+	add(UnlinkedPayment, r.Total == Owed && s.hasUnlinkedPayment(r))
+}
+
+// hasUnlinkedPayment looks for a payment since a debt's request or, for a rest, since the complaint that claimed it.
+func (s *summarizer) hasUnlinkedPayment(debt *row) bool {
+	since, at := debt.revision, debt.Created.At
+	if debt.Result == ResultRest {
+		k := find(s.cases, func(k *dispute) bool { return k.Dispute == debt.Number })
+		since, at = k.opened, k.Complaints[0].At
+	}
+	return slices.ContainsFunc(s.rows, func(r *row) bool {
+		isPayment := r.Total == Received || r.Total == Elsewhere
+		paidEarlier := r.PaidAt != nil && r.PaidAt.AddDate(0, 0, 1).Before(at) // staff may have stated only the day
+		return isPayment && r.counted > 0 && !r.OtherCustomer && r.group != debt.group && r.revision > since && !paidEarlier
+	})
 }
 
 // contradicts reports whether a break shows that the provider disagrees with the row. It agrees about a second

@@ -88,6 +88,9 @@ func (s *summarizer) noteRow(event domain.Event, from origin) {
 	case domain.PaidElsewhereRecorded:
 		r := s.add(e.Number, ResultElsewhere, e.Money, from.act(e.Note), from.revision)
 		r.count(Elsewhere, e.Money.Minor)
+		if !e.PaidAt.IsZero() {
+			r.PaidAt = &e.PaidAt
+		}
 	case domain.PaidElsewhereWithdrawn:
 		s.rows = slices.DeleteFunc(s.rows, func(r *row) bool { return r.Number == e.Number })
 	}
@@ -95,7 +98,7 @@ func (s *summarizer) noteRow(event domain.Event, from origin) {
 
 func (r *row) noteAccount(a *domain.PayeeAccount) {
 	if a != nil {
-		r.Payee, r.StaffPayee = a.Pseudonym, a.Origin.NotOnOrder()
+		r.Payee, r.StaffPayee, r.account = a.Pseudonym, a.Origin.NotOnOrder(), a.ID
 	}
 }
 
@@ -160,7 +163,7 @@ func (s *summarizer) noteCase(event domain.Event, from origin) {
 	caseOf := func(id string) *dispute { return find(s.cases, func(k *dispute) bool { return k.Dispute == id }) }
 	switch e := event.(type) {
 	case domain.DisputeOpened:
-		k := &dispute{CompensationCase: types.CompensationCase{Dispute: e.Dispute, PayoutNo: e.Payout}, kind: e.Kind, pending: true}
+		k := &dispute{CompensationCase: types.CompensationCase{Dispute: e.Dispute, PayoutNo: e.Payout}, kind: e.Kind, pending: true, opened: from.revision}
 		k.complain(from.act(e.Why), cmp.Or(e.Side, domain.SideOf(from.Actor)), e.Kind, e.Claimed)
 		s.cases = append(s.cases, k)
 	case domain.DisputeJoined:

@@ -3,6 +3,7 @@ package compensation
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -19,28 +20,73 @@ func (s *summarizer) link(no, with string) {
 }
 
 // markOtherCustomers keeps the rows of one debt together, under the customer whom the newest names: a correction or an
-// erasure may have changed the pseudonym. A row that names nobody belongs to the order's customer.
+// erasure may have changed the pseudonym. A row that names nobody belongs to the order's customer of its time.
 func (s *summarizer) markOtherCustomers(own *row) {
-	var buyer, accepted *domain.Subject
-	if s.buyer != "" {
-		buyer = &domain.Subject{Pseudonym: s.buyer}
-	}
-	named := map[string]*domain.Subject{}
+	person := s.people()
+	named := map[string]string{} // by group
 	for _, r := range s.rows {
-		named[r.group] = cmp.Or(r.customer, named[r.group])
-		buyer = cmp.Or(buyer, r.customer)
-		if r.Result != ResultRefused {
-			accepted = cmp.Or(r.customer, accepted)
+		if r.customer != nil {
+			named[r.group] = person(r.customer.Pseudonym)
 		}
 	}
-	if buyer == nil {
-		return
-	}
-	customer := cmp.Or(named[own.group], accepted, buyer)
+	names := func(r *row) bool { return r.customer != nil }
+	accepted := func(r *row) bool { return names(r) && r.Result != ResultRefused }
+	buyer := cmp.Or(named[find(s.rows, accepted).group], person(s.buyer), named[find(s.rows, names).group])
 	for _, r := range s.rows {
-		its := cmp.Or(named[r.group], accepted, buyer)
-		r.OtherCustomer = !customer.Is(its.Pseudonym) && !its.Is(customer.Pseudonym)
+		if accepted(r) {
+			buyer = named[r.group]
+		}
+		named[r.group] = cmp.Or(named[r.group], buyer)
 	}
+	for _, r := range s.rows {
+		r.OtherCustomer = named[r.group] != named[own.group]
+		r.FormerCustomer = names(r) && person(r.customer.Pseudonym) != named[r.group]
+	}
+}
+
+// people returns a function that maps all pseudonyms of a person to one. On one order, two names with the same
+// account are one person, as after a change of nickname, unless a case found the account to be somebody else's.
+func (s *summarizer) people() func(pseudonym string) string {
+	alias := map[string]string{}
+	person := func(pseudonym string) string {
+		for alias[pseudonym] != "" {
+			pseudonym = alias[pseudonym]
+		}
+		return pseudonym
+	}
+	for _, r := range s.rows {
+		if r.customer == nil {
+			continue
+		}
+		same := strings.Fields(r.customer.Also)
+		if r.account != "" && r.Payee != "" && r.Result != string(domain.ResultMisdirected) {
+			same = append(same, r.account)
+		}
+		for _, other := range same {
+			if from, to := person(other), person(r.customer.Pseudonym); from != to {
+				alias[from] = to
+			}
+		}
+	}
+	return person
+}
+
+// IsFormerCustomers reports whether a payout names a customer who was corrected since. The summary is then not about them.
+func IsFormerCustomers(c *types.Compensation, payout string) bool {
+	return slices.ContainsFunc(c.Rows, func(r types.CompensationRow) bool { return r.Number == payout && r.FormerCustomer })
+}
+
+// WithOwnAccounts returns the rows with only the accounts of the customer whom a payout names, for readers outside
+// the shop. A debt whose customer was corrected has rows of two people.
+func WithOwnAccounts(c *types.Compensation, payout string) []types.CompensationRow {
+	rows, corrected := slices.Clone(c.Rows), IsFormerCustomers(c, payout)
+	for i, r := range rows {
+		mayBeAnothers := corrected || r.FormerCustomer || r.OtherCustomer
+		if mayBeAnothers && r.Number != payout {
+			rows[i].Payee = ""
+		}
+	}
+	return rows
 }
 
 // NamePayees replaces pseudonyms with masked accounts.
@@ -92,7 +138,7 @@ var unsent = []string{ResultRefused, ResultVoided, string(domain.ResultNotSent),
 func ForCustomer(c *types.Compensation, disputed string) *types.Compensation {
 	out := &types.Compensation{AsOf: c.AsOf, Orders: c.Orders}
 	shown := map[string]string{}
-	for _, r := range c.Rows {
+	for _, r := range WithOwnAccounts(c, disputed) {
 		isNewOffer := r.Total == Pending && r.Replaces == "" && r.FollowsUp == ""
 		standsForDebt := r.Total != "" && !isNewOffer
 		internal := slices.Contains(unsent, r.Result) && r.Number != disputed && !standsForDebt
@@ -102,6 +148,7 @@ func ForCustomer(c *types.Compensation, disputed string) *types.Compensation {
 		copied := types.CompensationRow{
 			Money: r.Money, Result: r.Result, Total: r.Total, Counted: r.Counted, Warnings: r.Warnings, BankAmounts: r.BankAmounts,
 			Replaces: shown[r.Replaces], Created: types.CompensationAct{At: r.Created.At}, RailID: r.RailID, Imported: r.Imported,
+			PaidAt: r.PaidAt, FormerCustomer: r.FormerCustomer,
 		}
 		if r.Result != ResultRest { // its number may be another case's
 			copied.Number, shown[r.Number] = r.Number, r.Number

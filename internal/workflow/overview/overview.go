@@ -66,6 +66,9 @@ type writer struct {
 
 // Of words a summary.
 func Of(c *types.Compensation, o Options) *View {
+	if compensation.IsFormerCustomers(c, o.Payout) {
+		o.Customer = ""
+	}
 	w := writer{texts.In(string(o.Lang)), o, c}
 	v := &View{Language: w.Language, Totals: w.totals(), Notes: w.notes()}
 	v.Title = w.Say("overview.title", "order", o.Order)
@@ -182,12 +185,16 @@ func (w writer) row(n int, r *types.CompensationRow) Row {
 	if r.Payee != "" {
 		out.Payee = explain.Payee(w.Lang, r.Payee, domain.PayeeOfOrder)
 	}
+	if r.OtherCustomer {
+		out.Detail = join(out.Detail, w.Say("overview.other_customer"))
+	}
 	if r.StaffPayee {
 		out.Payee = join(out.Payee, w.Say("overview.typed"))
 	}
 	switch {
 	case r.Result == compensation.ResultElsewhere:
-		out.Payout, out.What, out.By = "", w.Say("overview.elsewhere"), join(w.day(&r.Created), w.by("overview.recorded_by", &r.Created))
+		paid := types.CompensationAct{At: *cmp.Or(r.PaidAt, &r.Created.At)}
+		out.Payout, out.What, out.By = "", w.Say("overview.elsewhere"), join(w.day(&paid), w.by("overview.recorded_by", &r.Created))
 	case r.Result == compensation.ResultRest:
 		act := cmp.Or(r.Closed, &r.Created)
 		out.Payout, out.What, out.By = "", w.Say("overview.rest"), join(w.day(act), w.by("overview.decided_by", act))
@@ -245,9 +252,6 @@ func (w writer) detail(r *types.CompensationRow) string {
 	}
 	if r.Imported {
 		parts = append(parts, w.Say("overview.imported"))
-	}
-	if r.OtherCustomer {
-		parts = append(parts, w.Say("overview.other_customer"))
 	}
 	return join(parts...)
 }

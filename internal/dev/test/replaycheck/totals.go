@@ -30,6 +30,18 @@ func ownPart(c types.Compensation) types.Compensation {
 	return c
 }
 
+// withoutOthersAccounts removes the accounts that a payout's evidence must lack after a correction of the customer.
+func withoutOthersAccounts(c types.Compensation, no string) types.Compensation {
+	corrected := slices.ContainsFunc(c.Rows, func(r types.CompensationRow) bool { return r.Number == no && r.FormerCustomer })
+	c.Rows = slices.Clone(c.Rows)
+	for i, r := range c.Rows {
+		if anothers := corrected || r.FormerCustomer; anothers && r.Number != no {
+			c.Rows[i].Payee = ""
+		}
+	}
+	return c
+}
+
 // compareTotals takes the summaries of a payout's replay and of its evidence.
 func (s *shop) compareTotals(no string, online, offline *types.Compensation, report Report) {
 	if online == nil || offline == nil {
@@ -38,7 +50,7 @@ func (s *shop) compareTotals(no string, online, offline *types.Compensation, rep
 	}
 	c := ownPart(*online)
 	offline.AsOf = time.Time{}
-	if diff := gocmp.Diff(c, *offline); diff != "" {
+	if diff := gocmp.Diff(withoutOthersAccounts(c, no), *offline); diff != "" {
 		report("evidence has another summary", diff)
 	}
 	sums := map[string]int64{}
