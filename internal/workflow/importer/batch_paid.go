@@ -8,6 +8,27 @@ import (
 // toBePaid matches further statuses that ask for a payment.
 var toBePaid = regexp.MustCompile(`^(` + notYet + `([处處]理|完成|提交|申[请請]|[退发發结結补補给給])|已?([审審][核批])?(通[过過]|同意|批准)|已[审審][核批]|新建|[-—/]|approved|new|open|ready|to ?do|to pay|due|fault)$`)
 
+var (
+	// shipment matches the states of an order that no payment has.
+	shipment = regexp.MustCompile(`^(([卖賣]家)?(已|未|待|部分)([发發][货貨]|[签簽]收|收[货貨]|[评評][价價])|[运運][输輸]中|(un)?shipped|delivered|(un)?fulfilled|in transit)$`)
+	// calledOff matches a status that is unpaid because somebody has decided so.
+	calledOff = regexp.MustCompile(`^(cancell?ed|rejected|declined|void|voided|已?(取消|拒[绝絕]|[驳駁]回|关闭|關閉|撤[销銷]|作[废廢])|[审審][核批]失[败敗])$`)
+)
+
+// batchStatus is statusUnpaid for a row that is to be requested. ofOrders says that the column has states of orders.
+func (r Row) batchStatus(ofOrders bool) status {
+	text := foldCell(r.Text("status"))
+	switch {
+	case text == "", toBePaid.MatchString(text), shipment.MatchString(text), ofOrders && text == "交易成功":
+		return statusUnpaid
+	case calledOff.MatchString(text), text == "ok": // which may be an approval
+		return statusUnclear
+	case ofOrders && r.status() == statusPaid && !saysPaid.MatchString(text): // the order may be what is completed
+		return statusUnclear
+	}
+	return r.status()
+}
+
 // paidLines returns the lines of a batch that are marked as paid, and asks about whatever else may be such a mark.
 func (in *Table) paidLines(held []Row, total orderTotal) map[int]bool {
 	rows := make([]Row, len(held))
@@ -17,15 +38,16 @@ func (in *Table) paidLines(held []Row, total orderTotal) map[int]bool {
 		rows[i] = in.RowOf(&own)
 	}
 	in.fillMerged(rows)
+	ofOrders := slices.ContainsFunc(rows, func(r Row) bool { return shipment.MatchString(foldCell(r.Text("status"))) })
 	paid := map[int]bool{}
 	for _, r := range rows {
 		text, note := r.Text("status"), r.Text("internal_note")
 		notedAsPaid := statusOf("", note) == statusPaid && saysPaid.MatchString(foldCell(note))
 		switch {
 		case r.Text("payout_no") != "": // the ledger's own status, which request judges
-		case r.status() == statusPaid || notedAsPaid:
+		case r.batchStatus(ofOrders) == statusPaid || notedAsPaid:
 			paid[r.Line] = true
-		case r.status() == statusUnclear && !toBePaid.MatchString(foldCell(text)):
+		case r.batchStatus(ofOrders) == statusUnclear:
 			r.Errorf("status", "%s", r.Say("batch.status", "text", text))
 		}
 	}

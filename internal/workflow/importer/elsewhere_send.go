@@ -48,7 +48,7 @@ type Finding struct {
 // result has what was done until then.
 func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action ElsewhereAction) (ElsewhereResult, error) {
 	paid, unpaid := attemptsOf(e.Rows), attemptsOf(e.denied)
-	if action.Withdraw {
+	if action.Only != nil {
 		unpaid = nil
 	}
 	chosen := func(i int) bool { return action.Only == nil || action.Only(i) }
@@ -116,8 +116,12 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 	}
 	r.Rows = r.Unpaid + len(r.Failures)
 	for _, a := range unpaid {
-		if a.record != nil {
-			r.Doubts = append(r.Doubts, a.finding("unpaid", "status", a.row.Say("elsewhere.row.unpaid", "text", a.row.Text("status"), "order", a.result.OrderNo)))
+		switch {
+		case a.record == nil:
+		case a.misread:
+			r.Doubts = append(r.Doubts, a.finding("doubt", "amount", a.row.Say("elsewhere.row.similar", "order", a.result.OrderNo)))
+		default:
+			r.Doubts = append(r.Doubts, a.finding("unpaid", "status", a.row.Say("elsewhere.row.unpaid", "text", cmp.Or(a.row.Text("status"), "—"), "order", a.result.OrderNo)))
 		}
 	}
 	orders := map[string]bool{}

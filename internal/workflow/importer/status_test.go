@@ -18,6 +18,16 @@ func TestOnlyAWholeStatusSkipsARow(t *testing.T) {
 	}
 }
 
+func TestOneAndZeroAnswerOnlyAQuestion(t *testing.T) {
+	t.Parallel()
+	answers, codes := [2]status{statusPaid, statusUnpaid}, [2]status{statusUnclear, statusUnclear}
+	for heading, want := range map[string][2]status{"是否打款": answers, "返了": answers, "Paid?": answers, "打款状态": codes, "是否审核": codes, "Unpaid": codes} {
+		if got := [2]status{statusOf(heading, "1"), statusOf(heading, "0")}; got != want {
+			t.Errorf("under %s, 1 and 0 are %v, want %v", heading, got, want)
+		}
+	}
+}
+
 func TestYesUnderAnotherQuestionIsUnclear(t *testing.T) {
 	t.Parallel()
 	if statusOf("是否审核", "是") != statusUnclear || statusOf("Unpaid", "yes") != statusUnclear || statusOf("审核", "已打款") != statusPaid {

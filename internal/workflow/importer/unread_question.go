@@ -6,11 +6,13 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // orderTotal returns what the customer paid for an order, if that is known.
@@ -51,7 +53,7 @@ func (in *Table) askAboutColumns(rows []Row, assumed status, total orderTotal) {
 		switch c := newUnreadColumn(heading, i, rows); {
 		case c.filled == 0:
 			continue
-		case !in.isChosen("status") && c.mayBeStatus(assumed, hasStatus):
+		case c.contradicts(assumed), !in.isChosen("status") && c.mayBeStatus(assumed, hasStatus):
 			question = fault.New("column.status", "heading", heading)
 		case !in.isChosen("amount") && c.mayBeAmount(readsTotals):
 			question = fault.New("column.amount", "heading", heading, "other", in.Heading("amount"))
@@ -77,6 +79,28 @@ func (in *Table) isChosen(field string) bool {
 	}
 	isRead := func(heading string) bool { return columns.Fold(heading) == columns.Fold(in.Heading(field)) }
 	return in.Mapping.Fixed[field] != "" || slices.ContainsFunc(in.Mapping.Columns[field], isRead)
+}
+
+// ReplacedAmount returns the row's amount in the column that is read unless a mapping names another, as it
+// does here. An earlier import of the file may have used that amount.
+func (r Row) ReplacedAmount(currency domain.Currency) (types.Money, bool) {
+	in := r.of
+	if in.replaced == nil {
+		amount := slices.DeleteFunc(slices.Clone(in.Form.Fields), func(f columns.Field) bool { return f.Name != "amount" })
+		found, _ := (&columns.Matcher{Fields: amount}).Find(in.Header)
+		isRead := func(i int) bool { return slices.Contains(in.Headings("amount"), columns.OneLine(in.Header[i].Text)) }
+		in.replaced = new(slices.DeleteFunc(found.Index["amount"], isRead))
+	}
+	for _, i := range *in.replaced {
+		amount, err := in.AmountIn(r.Cells[i].Text)
+		if err != nil {
+			continue
+		}
+		if money, err := domain.ParseMoney(amount.Text, currency); err == nil && money.Minor > 0 {
+			return *workflow.WireMoney(money), true
+		}
+	}
+	return types.Money{}, false
 }
 
 // isOwnListing reports whether the table is one of Amends' lists of payouts, whose columns leave no doubt.

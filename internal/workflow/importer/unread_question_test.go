@@ -27,6 +27,16 @@ func TestUnreadColumnsAreJudgedByTheirCells(t *testing.T) {
 		{small, "进度", "甲,乙,丙,丁", "status", "status"},
 		{small, "转账日期", "12.1,,12.3,12.3", "status", "status"},
 		{small, "留言", "老客户,杯盖有划痕,客户没给账号所以还没转,急", "status", ""},
+		{small, "甲", "出账,挂账,冲销,出账", "status", "status"},
+		{small, "Finance", "through,stuck,limbo,through", "status", "status"},
+		{small, "处理", "给付,搁置,放弃,给付", "status", "status"},
+		{small, "Payout type", "paid,pending,failed,paid", "status", "status"},
+		{small, "处理方式", "打款,补发,拒绝,打款", "status", ""},
+		{small, "处理方式", "打款,红包,转账,打款", "", ""},
+		{small, "财务", "小兰,王芳,婷婷,小兰", "", ""},
+		{small, "甲", "佳佳,婷婷,佳佳,佳佳", "", ""},
+		{small, "承运", "中通,圆通,中通,中通", "", ""},
+		{small, "Financial Status", "paid,paid,pending,paid", "", ""},
 		{small, "", "√,,√,√", "unnamed", "unnamed"},
 		{small, "甲", "1,2,3,4", "", ""},
 		{small, "甲", "1,1,1,1", "", ""},
@@ -85,6 +95,19 @@ func TestUnreadColumnBesideAStatus(t *testing.T) {
 	}
 }
 
+func TestChosenStatusHidesNoContradiction(t *testing.T) {
+	t.Parallel()
+	answer := &columns.Layout{Columns: map[string][]string{"status": {"登记"}}}
+	for _, c := range []struct {
+		form        Form
+		cells, want string
+	}{{BatchForm, "通过,已打款", "status"}, {BatchForm, "通过,是", ""}, {ElsewhereForm, "√,未打款", "status"}, {ElsewhereForm, "√,否", ""}} {
+		if got := questionsOf(t, "订单号,金额,原因,登记,甲\no1,5,补差价,"+c.cells, c.form, answer); got != c.want {
+			t.Errorf("%s asks %q, want %q", c.cells, got, c.want)
+		}
+	}
+}
+
 // questionsOf reads a file of a shop whose orders all cost 128.00.
 func questionsOf(t *testing.T, file string, form Form, answer *columns.Layout) (asked string) {
 	t.Helper()
@@ -114,6 +137,11 @@ func TestBatchRequestsNoRowMarkedAsPaid(t *testing.T) {
 		"o1,much,,已打款,\no2,3,shipping,未打款,\no3,3,shipping,,ok\no4,3,shipping,审核通过,": "o2 o3 o4",
 		"o1,3,shipping,,已转账\no2,3,shipping,,货款已退款另补运费":                              "o2",
 		"o1,3,shipping,搞定,\no2,3,shipping,,":                                        "batch.status",
+		"o1,3,shipping,已发货,\no2,3,shipping,交易成功,\no3,3,shipping,已打款,":               "o1 o2",
+		"o1,3,shipping,交易成功,\no2,3,shipping,打款失败,":                                  "o2",
+		"o1,3,shipping,shipped,\no2,3,shipping,completed,":                          "batch.status",
+		"o1,3,shipping,已驳回,\no2,3,shipping,待打款,":                                    "batch.status",
+		"o1,3,shipping,OK,\no2,3,shipping,,":                                        "batch.status",
 		"o1,3,shipping,√,":                                                          "batch.marked_paid",
 	} {
 		asked, _, got := batchOf(t, "订单号,金额,原因,状态,internal_note\n"+rows, nil)

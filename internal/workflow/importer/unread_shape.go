@@ -23,15 +23,18 @@ var (
 	// tick is a symbol, or one of the characters that stand in for one.
 	tick       = regexp.MustCompile(`^([\p{S}*?]{1,2}|[01xvo有无無对對])$`)
 	shortWord  = regexp.MustCompile(`^(\p{Han}{1,3}|[a-z])$`)
+	moneyWord  = regexp.MustCompile(`^[^转轉][账帳賬]$|^[钱錢款]\p{Han}{1,3}$`)
+	payment    = regexp.MustCompile(`^(已?` + payVerb + `|paid)$`)
 	personName = regexp.MustCompile(`^[小阿老王李张張刘劉陈陳杨楊黄黃赵趙吴吳周徐孙孫马馬朱胡郭何林罗羅郑鄭梁谢謝宋唐].|[姐哥总總]$`)
 
-	remarkHeading  = regexp.MustCompile(`[备備][注註]|[说說]明|留言|note|remark|comment`)
-	statusHeading  = regexp.MustCompile(`是否|[状狀][态態]|[结結]果|[进進][度展]|情[况況]|[吗嗎没沒否?]$|^已|status|result|outcome|progress|done`)
-	paymentHeading = regexp.MustCompile(`打款|[转轉][账帳賬]|返[款现現]|[赔賠]|[补補][偿償差]|退款|[实實应應][退补補返]|[红紅]包|到[账帳賬]|refund|compens|payout|transfer|^paid|date paid`)
-	priceHeading   = regexp.MustCompile(`[订訂][单單]|商品|[货貨]款|[买買]家|成交|[单單售原总總][价價]|order|price`)
+	remarkHeading   = regexp.MustCompile(`[备備][注註]|[说說]明|留言|note|remark|comment`)
+	statusHeading   = regexp.MustCompile(`是否|[状狀][态態]|[结結]果|[进進][度展]|情[况況]|[吗嗎没沒否?]$|^已|status|result|outcome|progress|done`)
+	handlingHeading = regexp.MustCompile(`^([财財][务務]|出[纳納]|[处處办辦]理|跟[进進]|[结結][算论論]|核[销銷对對]|[标標][记記]|[阶階]段|finance|accounts|accounting|action|stage|state|settlement|resolution|follow.?up)$`)
+	paymentHeading  = regexp.MustCompile(`打款|[转轉][账帳賬]|返[款现現]|[赔賠]|[补補][偿償差]|退款|[实實应應][退补補返]|[红紅]包|到[账帳賬]|refund|compens|payout|transfer|^paid|date paid`)
+	priceHeading    = regexp.MustCompile(`[订訂][单單]|商品|[货貨]款|[买買]家|成交|[单單售原总總][价價]|order|price|financial`)
 	// textHeading and numberHeading explain cells that only resemble a status or money.
-	textHeading = regexp.MustCompile(`原因|[问問][题題]|描述|物流|快[递遞]|[发發][货貨]|[订訂][单單]|[商货貨产產物]品|[经經][办辦手]|接待|值班|平[台臺]|渠道|[来來]源|方式|[类類色仓倉]|款式|[规規]格|尺[码碼寸]|size|地[区區址]|[宝寶][贝貝]|品名|[昵暱][称稱]|旺旺|店[铺鋪]|(客服|[人员員名]|[买買]家|客[户戶])$|` +
-		`reason|issue|problem|type|category|ship|deliver|order|item|product|name|staff|agent|customer|by$`)
+	textHeading = regexp.MustCompile(`原因|[问問][题題]|描述|物流|承[运運]|快[递遞]|[发發][货貨]|[订訂][单單]|[商货貨产產物]品|[经經][办辦手]|接待|值班|平[台臺]|渠道|[来來]源|方式|[类類色仓倉]|款式|[规規]格|尺[码碼寸]|size|地[区區址]|[宝寶][贝貝]|品名|[昵暱][称稱]|旺旺|店[铺鋪]|(客服|[人员員名]|[买買]家|客[户戶])$|` +
+		`reason|issue|problem|type|category|ship|deliver|financial|order|item|product|name|staff|agent|customer|by$`)
 	numberHeading = regexp.MustCompile(`[数數]量|[件个個次天][数數]|[号號码碼#]$|^[序行]|日期|[时時][间間]|[年月]份?$|[规規]格|尺寸|重量|[评評]分|(客服|[人员員])$|` +
 		`qty|quantity|size|weight|rating|date|staff|agent|(\b|_)(no|nr|number|id|row|line|count|sku|day|month|year|age)\b`)
 )
@@ -77,9 +80,6 @@ func (c *unreadColumn) share(test func(folded string) bool) (n int) {
 // mayBeStatus reports whether the column may contradict what the import assumes of every row. Beside a
 // status column, it takes plainer words.
 func (c *unreadColumn) mayBeStatus(assumed status, besideStatus bool) bool {
-	if c.contradicts(assumed) {
-		return true
-	}
 	hasGaps := c.filled < len(c.rows)
 	isSparse := hasGaps && !besideStatus
 	if isSparse && paymentHeading.MatchString(c.heading) && numberHeading.MatchString(c.heading) {
@@ -109,7 +109,7 @@ func (c *unreadColumn) mayBeStatus(assumed status, besideStatus bool) bool {
 	if remarkHeading.MatchString(c.heading) { // most remarks say that something has happened
 		return c.share(unfinished.MatchString) > 0 && c.mostlyHasAspect()
 	}
-	return statusHeading.MatchString(c.heading) || c.isTwoValued() || c.mostlyHasAspect()
+	return statusHeading.MatchString(c.heading) || c.isTwoValued() || c.isAboutSettling() || c.mostlyHasAspect()
 }
 
 func (c *unreadColumn) agreesWith(s status) bool {
@@ -123,7 +123,29 @@ func (c *unreadColumn) isTwoValued() bool {
 		values++
 	}
 	repeats := c.filled > len(c.counts)
-	return values == 2 && repeats && c.share(shortWord.MatchString) == c.filled && c.share(personName.MatchString) == 0
+	return values == 2 && repeats && c.share(shortWord.MatchString) == c.filled && c.share(isPersonName) == 0
+}
+
+// isAboutSettling reports whether the column sorts the rows by any words under a heading for what was done
+// about them, or by several words for money.
+func (c *unreadColumn) isAboutSettling() bool {
+	if handlingHeading.MatchString(c.heading) {
+		varies := len(c.counts) > 1 || c.filled < len(c.rows)
+		return varies && 2*c.share(isPersonName) < c.filled
+	}
+	words := 0
+	for text := range c.counts {
+		if moneyWord.MatchString(text) {
+			words++
+		}
+	}
+	return words > 1
+}
+
+func isPersonName(text string) bool {
+	first, size := utf8.DecodeRuneInString(text)
+	isDoubled := text[size:] == string(first) // as in 婷婷
+	return isDoubled || personName.MatchString(text)
 }
 
 func (c *unreadColumn) holdsMoney() bool {
@@ -133,9 +155,12 @@ func (c *unreadColumn) holdsMoney() bool {
 
 // contradicts reports whether a cell says the opposite in so many words.
 func (c *unreadColumn) contradicts(assumed status) bool {
+	aboutOrder := priceHeading.MatchString(c.heading) && statusHeading.MatchString(c.heading) // which the customer has paid
 	if assumed == statusUnpaid {
-		aboutOrder := priceHeading.MatchString(c.heading) && statusHeading.MatchString(c.heading) // which the customer has paid
 		return !aboutOrder && c.share(saysPaid.MatchString) > 0
+	}
+	if !aboutOrder && len(c.counts) <= maxStatuses && c.share(payment.MatchString) > 0 && c.share(unpaidStatus.MatchString) > 0 {
+		return true
 	}
 	return c.share(func(text string) bool {
 		mayMatch := strings.ContainsAny(text, "未没沒待不失") || strings.Contains(text, "paid") || strings.Contains(text, "not ") // spares a long file the pattern
