@@ -39,13 +39,13 @@ func (in *Table) paidLines(held []Row, total orderTotal) map[int]bool {
 	}
 	in.fillMerged(rows)
 	ofOrders := slices.ContainsFunc(rows, func(r Row) bool { return shipment.MatchString(foldCell(r.Text("status"))) })
-	paid := map[int]bool{}
+	paid, sheetIsPaid := map[int]bool{}, saysPaid.MatchString(foldCell(in.Sheet))
 	for _, r := range rows {
 		text, note := r.Text("status"), r.Text("internal_note")
 		notedAsPaid := statusOf("", note) == statusPaid && saysPaid.MatchString(foldCell(note))
 		switch {
 		case r.Text("payout_no") != "": // the ledger's own status, which request judges
-		case r.batchStatus(ofOrders) == statusPaid || notedAsPaid:
+		case r.batchStatus(ofOrders) == statusPaid, notedAsPaid, sheetIsPaid && text == "":
 			paid[r.Line] = true
 		case r.batchStatus(ofOrders) == statusUnclear:
 			r.Errorf("status", "%s", r.Say("batch.status", "text", text))
