@@ -1,7 +1,6 @@
 package bus
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -9,7 +8,6 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -65,7 +63,7 @@ func (f *Feed) skipExpired(ctx context.Context, js jetstream.JetStream, after ev
 func (f *Feed) lastExpired(ctx context.Context, after eventstore.Position) (eventstore.Position, error) {
 	var oldest time.Time
 	if f.o.Keep > 0 {
-		oldest = cmp.Or[clock.Clock](f.o.Clock, clock.Real{}).Now().Add(-f.o.Keep)
+		oldest = f.o.Clock.Now().Add(-f.o.Keep)
 	}
 	after, err := f.seekRetained(ctx, after, oldest)
 	if err != nil {

@@ -91,6 +91,10 @@ type Feed struct {
 	stream time.Time // when the stream that the place is in was made
 	seq    uint64    // in it, of the last message that it has taken
 
+	// Unlike fault, these outlast a new connection on which publishing fails again.
+	failingSince time.Time
+	lastFault    error
+
 	backlogRead bool                // the subscription has reached the end of the log,
 	backlogEnd  eventstore.Position // which was here
 	caughtUp    func()              // nil once it was called
@@ -100,6 +104,9 @@ type Feed struct {
 func New(o Options) *Feed {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
+	}
+	if o.Clock == nil {
+		o.Clock = clock.Real{}
 	}
 	return &Feed{o: o, cursor: consumer.Cursor{Store: o.Store, Keeper: o.Keeper, Moves: o.Moves}, caughtUp: o.CaughtUp}
 }
@@ -127,6 +134,17 @@ func (f *Feed) Stopped() error {
 	return f.halt
 }
 
+// Failing returns since when every attempt to publish has failed, and the latest cause. The cause is
+// nil while the feed works.
+func (f *Feed) Failing() (since time.Time, cause error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.failingSince, f.lastFault
+}
+
+// forgetFaults needs f.mu.
+func (f *Feed) forgetFaults() { f.halt, f.lastFault, f.failingSince = nil, nil, time.Time{} }
+
 // isPermanent reports whether a fault lasts until an operator acts.
 func isPermanent(err error) bool {
 	return slices.ContainsFunc([]error{ErrForeign, errNoAck, nats.ErrPermissionViolation, nats.ErrMaxPayload, eventstore.ErrCorrupt, eventstore.ErrPosition},
@@ -138,7 +156,7 @@ func (f *Feed) Run(ctx context.Context) error {
 	defer func() { // another node may take the feed over
 		f.mu.Lock()
 		defer f.mu.Unlock()
-		f.halt = nil
+		f.forgetFaults()
 	}()
 	return consumer.Runner{Name: Stream, First: retryFirst, Max: retryMax, ResetAfter: retryMax, Failed: f.stumbled}.Run(ctx, f.publish)
 }
@@ -147,7 +165,10 @@ func (f *Feed) Run(ctx context.Context) error {
 func (f *Feed) stumbled(err error) {
 	f.mu.Lock()
 	before := f.fault
-	f.fault = err
+	if f.lastFault == nil {
+		f.failingSince = f.o.Clock.Now()
+	}
+	f.fault, f.lastFault = err, err
 	if isPermanent(err) {
 		f.halt = err
 	}
@@ -320,7 +341,8 @@ func (f *Feed) acknowledge(ctx context.Context, sent <-chan sending) error {
 			return ctx.Err()
 		}
 		f.mu.Lock()
-		f.stats.Position, f.stats.Active, f.seq, f.halt = s.position, len(sent), s.seq, nil
+		f.stats.Position, f.stats.Active, f.seq = s.position, len(sent), s.seq
+		f.forgetFaults()
 		f.reached()
 		f.mu.Unlock()
 		if time.Since(saved) > saveEvery {

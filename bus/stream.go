@@ -68,7 +68,7 @@ func (f *Feed) attach(ctx context.Context, conn *nats.Conn, js jetstream.JetStre
 	}
 	f.mu.Lock()
 	if after == tail || f.Idle() { // otherwise the first acknowledgement shows that the feed works
-		f.halt = nil
+		f.forgetFaults()
 	}
 	f.stats, f.stream, f.seq, f.fault = follow.Stats{Position: after}, info.Created, info.State.LastSeq, nil
 	f.mu.Unlock()
@@ -77,14 +77,15 @@ func (f *Feed) attach(ctx context.Context, conn *nats.Conn, js jetstream.JetStre
 }
 
 // ensureStream makes the stream, or finds it. Limits that the settings changed are
-// changed in it; everything else is left as its operator has it.
+// changed in it, and compression is switched off: with it, nats-server up to 2.15.3 can damage its
+// last block after a crash. Everything else is left as its operator has it.
 func (f *Feed) ensureStream(ctx context.Context, conn *nats.Conn, js jetstream.JetStream) (*jetstream.StreamInfo, error) {
 	s, err := js.Stream(ctx, Stream)
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
 		c := jetstream.StreamConfig{
 			Name: Stream, Description: "Every event of an Amends ledger, as CloudEvents", Subjects: []string{merchantSubjects + "*.*", platformSubjects + "*"},
 			Retention: jetstream.LimitsPolicy, Discard: jetstream.DiscardOld, Storage: jetstream.FileStorage, Replicas: 1,
-			MaxAge: f.o.Keep, MaxBytes: limit(f.o.Bytes), Compression: jetstream.S2Compression, AllowDirect: true,
+			MaxAge: f.o.Keep, MaxBytes: limit(f.o.Bytes), AllowDirect: true,
 			// Each message says which one is before it, so there is nothing to find in a list of ids.
 			Duplicates: shortestDuplicates,
 			// What a server had not written yet when it died comes again, from the log.
@@ -111,10 +112,10 @@ func (f *Feed) ensureStream(ctx context.Context, conn *nats.Conn, js jetstream.J
 	if info.Config.NoAck {
 		return nil, errNoAck
 	}
-	if c := info.Config; c.MaxAge != f.o.Keep || c.MaxBytes != limit(f.o.Bytes) {
-		c.MaxAge, c.MaxBytes = f.o.Keep, limit(f.o.Bytes)
+	if c := info.Config; c.MaxAge != f.o.Keep || c.MaxBytes != limit(f.o.Bytes) || c.Compression != jetstream.NoCompression {
+		c.MaxAge, c.MaxBytes, c.Compression = f.o.Keep, limit(f.o.Bytes), jetstream.NoCompression
 		if _, err := js.UpdateStream(ctx, c); err != nil {
-			return nil, fmt.Errorf("update the limits of stream %s: %w", Stream, err)
+			return nil, fmt.Errorf("update the settings of stream %s: %w", Stream, err)
 		}
 	}
 	return info, nil
