@@ -41,6 +41,7 @@ type Source struct {
 	Channels     *Channels
 	Webhooks     func() (*webhooks.Sender, bool) // whether this node delivers them; nil if they are disabled
 	Certificates func(time.Time) []types.Certificate
+	Feed         Feed
 	Damaged      func() map[string]time.Time // streams of the event store
 	Ready        func(context.Context) []types.Check
 

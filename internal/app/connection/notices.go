@@ -33,7 +33,7 @@ func robot(kind, short string, settings ...Setting) Kind {
 
 // NoticeKinds are what tells people of what waits for them. A setting's name never changes.
 var NoticeKinds = []Kind{
-	robot(notices.WeCom, "a group bot in WeCom, 企业微信"),
+	robot(notices.WeCom, "a group bot in WeCom, 企业微信消息推送"),
 	robot(notices.DingTalk, "a group bot in DingTalk, 钉钉", Setting{Name: "secret", Meaning: "signing secret, SEC…, if the bot requires signatures, 加签", Secret: true, Usual: true}),
 	robot(notices.Feishu, "a group bot in Feishu, 飞书, or Lark", Setting{Name: "secret", Meaning: "signing secret, if the bot requires signatures, 签名校验", Secret: true, Usual: true}),
 	{

@@ -61,10 +61,11 @@ func (c *renewedCert) read() error {
 
 // Certificate is the status of a TLS certificate that the service presents.
 type Certificate struct {
-	Name     string    // the domain, or the file
-	NotAfter time.Time // zero until it is issued
-	Renews   bool      // the service renews it
-	Err      error     // why the last attempt to obtain or renew it failed
+	Name      string // the domain, or the file
+	NotBefore time.Time
+	NotAfter  time.Time // zero until it is issued
+	Renews    bool      // the service renews it
+	Err       error     // why the last attempt to obtain or renew it failed
 }
 
 // Certificates returns those of serve.domain and serve.tls_cert.
@@ -74,14 +75,14 @@ func (s *Service) Certificates() (all []Certificate) {
 		status := Certificate{Name: c.name, Renews: true, Err: refusal}
 		if issued {
 			if cert, err := c.current(); err == nil {
-				status.NotAfter = cert.Leaf.NotAfter
+				status.NotBefore, status.NotAfter = cert.Leaf.NotBefore, cert.Leaf.NotAfter
 			}
 		}
 		all = append(all, status)
 	}
 	if c := s.host.ownCert; c != nil {
 		if cert, _ := c.get(nil); cert != nil {
-			all = append(all, Certificate{Name: c.cert, NotAfter: cert.Leaf.NotAfter})
+			all = append(all, Certificate{Name: c.cert, NotBefore: cert.Leaf.NotBefore, NotAfter: cert.Leaf.NotAfter})
 		}
 	}
 	return all

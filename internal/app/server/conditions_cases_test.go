@@ -299,6 +299,13 @@ var conditionCases = map[string]conditionCase{
 		},
 	},
 	"imports_stopped": {raise: scheduleImport(time.Minute), clear: scheduleImport(24 * time.Hour), step: time.Minute},
+	"feed_failing": {step: time.Second, raise: func(w *watched) {
+		server := natstest.New(w.t)
+		w.restart(func() { w.env["AMENDS_NATS"] = server.URL })
+		server.Kill()
+		w.await("feed_failing", true, time.Minute)
+		w.undo = server.Start
+	}},
 	"component_failed": {step: time.Minute, raise: func(w *watched) {
 		provider := idp.New(w.t, nil)
 		network := &cutOff{next: provider.Client().Transport}
@@ -320,6 +327,7 @@ var conditionCases = map[string]conditionCase{
 		trusted := selfsigned.Write(w.t, w.options.Cert, w.options.Key) // valid for an hour
 		w.browser.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: trusted}}
 		w.restart()
+		w.skipped.Add(int64(45 * time.Minute))
 		w.undo = func() { w.restart(func() { w.options.Cert, w.options.Key = "", "" }) }
 	}},
 	"token_expiring": {raise: func(w *watched) {

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/bus/embedded"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/feedlag"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
@@ -27,8 +28,8 @@ import (
 )
 
 // feed starts what hands the events to other programs. Payouts need none of it: a server
-// that is away is a line in the log and a figure that grows. A feed that has stopped fails readiness.
-func (o *Options) feed(s *Service, door *api.Server, metrics prometheus.Registerer) {
+// that stays away raises a condition. A feed that has stopped fails readiness. Without a feed, it returns nil.
+func (o *Options) feed(s *Service, door *api.Server, metrics prometheus.Registerer) conditions.Feed {
 	feed := bus.Options{
 		Store: s.Store, Views: s.DB, Keeper: follow.File(filepath.Join(s.Home.Cursors(), "feed.cursor")), Moves: s.Home.Moves(s.Store), Log: slog.Default(),
 		Keep: o.Config.Duration("nats.keep"), Bytes: int64(o.Config.Count("nats.megabytes")) << 20, Clock: s.Time,
@@ -36,7 +37,7 @@ func (o *Options) feed(s *Service, door *api.Server, metrics prometheus.Register
 	var connect func(...nats.Option) (*nats.Conn, error)
 	switch where := o.Config.Text("nats.url"); where {
 	case settings.NATSOff:
-		return
+		return nil
 	case settings.NATSEmbedded:
 		server, err := o.embedNATS(s, door)
 		if err != nil {
@@ -44,7 +45,7 @@ func (o *Options) feed(s *Service, door *api.Server, metrics prometheus.Register
 			s.feedStopped = func() error {
 				return fmt.Errorf("the embedded NATS server did not start; fix the cause and restart: %w", err)
 			}
-			return
+			return nil
 		}
 		s.AtEnd("NATS", server.Close)
 		s.Events, feed.Dial = server.URL(), server.Dial
@@ -57,7 +58,7 @@ func (o *Options) feed(s *Service, door *api.Server, metrics prometheus.Register
 		s.joinNATS(cluster.Stay, f, metrics)
 		s.feedStopped = f.Stopped
 		s.FollowOne("feed", s.AfterRecovery(s.BackupGate.UnlessReplaced(f.Run)), f.Stats)
-		return
+		return f
 	}
 	f := bus.New(feed)
 	s.joinNATS(connect, f, metrics)
@@ -68,6 +69,7 @@ func (o *Options) feed(s *Service, door *api.Server, metrics prometheus.Register
 		}
 		return f.Stats()
 	})
+	return f
 }
 
 // feedReady is the readiness check of a feed that has stopped; otherwise there is none.

@@ -49,15 +49,24 @@ func (s *Service) health(ctx context.Context, hooks *webhooks.Sender, version st
 	return out
 }
 
-// allCertificates lists those of TLS and of the rails. One that renews itself needs attention only if that fails.
+// allCertificates lists those of TLS and of the rails.
 func (s *Service) allCertificates(now time.Time) (all []types.Certificate) {
 	for _, c := range s.Certificates() {
 		one := types.Certificate{Name: filepath.Base(c.Name), ExpiresAt: c.NotAfter}
 		if c.Err != nil {
 			one.Error = c.Err.Error()
 		}
-		one.Expiring = c.NotAfter.Sub(now) < node.CertificateNotice && (!c.Renews || c.Err != nil)
+		one.Expiring = c.isExpiring(now)
 		all = append(all, one)
 	}
 	return append(all, s.Connected.Certificates(now)...)
+}
+
+// isExpiring waits for the last quarter of a short life, because certbot renews with a third left. A certificate
+// that the service renews needs attention only if that fails.
+func (c Certificate) isExpiring(now time.Time) bool {
+	if c.Renews && c.Err == nil {
+		return false
+	}
+	return c.NotAfter.Sub(now) < min(node.CertificateNotice, c.NotAfter.Sub(c.NotBefore)/4)
 }
