@@ -52,6 +52,32 @@ func TestFeed(t *testing.T) {
 	w.refusedWith(w.send(asForeign, "GET", "/v1/merchants/m1/events", nil), 404, "NOT_FOUND")
 }
 
+// A reader takes the orderly end of a feed for the end of the log.
+func TestStoppingServerEndsNoFeedEarly(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	const path = "/v1/merchants/m1/events"
+	whole := w.want(w.send(asOwner, "GET", path, nil), 200, nil).body
+	w.server.Drain()
+	for range 200 { // the interruption races with the reading
+		r, err := http.NewRequestWithContext(t.Context(), "GET", w.http.URL+path, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Header.Set("Authorization", "Bearer "+asOwner)
+		res, err := w.http.Client().Do(r)
+		if err != nil {
+			continue
+		}
+		body, err := io.ReadAll(res.Body)
+		res.Body.Close()
+		if err == nil && !bytes.Equal(body, whole) {
+			t.Fatalf("status %d with %d of %d bytes", res.StatusCode, len(body), len(whole))
+		}
+	}
+}
+
 // sse reads n messages of a feed and hangs up; it gives their ids.
 func (w *world) sse(t *testing.T, path, last string, n int) (ids []string) {
 	t.Helper()

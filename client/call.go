@@ -79,11 +79,12 @@ type call struct {
 	effect     effect
 	maxAnswer  int64 // replaces DefaultMaxAnswer for a response that may be larger
 
-	key         string
-	as          string
-	minPosition *int64
-	asOf        int64
-	err         error // what is wrong with the arguments
+	key           string
+	as            string
+	minPosition   *int64
+	asOf          int64
+	untilCaughtUp bool
+	err           error // what is wrong with the arguments
 }
 
 // newCall makes a call; parts of the path are escaped with segment.

@@ -111,6 +111,8 @@ func New(address string, o Options) (*Client, error) {
 			// more than a payout.
 			MaxIdleConns: 256, MaxIdleConnsPerHost: 256, IdleConnTimeout: time.Minute,
 			TLSHandshakeTimeout: 10 * time.Second, MaxResponseHeaderBytes: maxHeaders,
+			// A dead HTTP/2 connection outlives a try's timeout, and would get every retry.
+			HTTP2: &http.HTTP2Config{SendPingTimeout: 10 * time.Second, PingTimeout: 5 * time.Second},
 		}
 		transport = t
 	}

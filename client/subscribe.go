@@ -25,11 +25,15 @@ type EventBatch struct {
 
 const maxBatchEvents = 500
 
+// UntilCaughtUp makes Subscribe return nil instead of waiting for new events, as a nightly job needs. By then,
+// it has handled every event that the ledger had when it was called.
+func UntilCaughtUp() Option { return func(c *call) { c.untilCaughtUp = true } }
+
 // Subscribe passes every event of the ledger to handle, once and in order, and then waits for new ones. It
 // needs a platform, auditor or finance token. cursor is that of the last batch that was stored. Pass "" on
 // the first run, or to rebuild.
 //
-// It reconnects by itself, and always returns an error: that of ctx or handle, the server's refusal, or
+// It reconnects by itself. Without [UntilCaughtUp], it always returns an error: that of ctx or handle, a refusal, or
 // *Unavailable after an outage longer than Options.Patience. Calling it again with the stored cursor is always
 // safe. Run only one subscription per cursor. Resuming a restored ledger revokes tokens, so the consumer
 // then needs a new one.
@@ -56,6 +60,7 @@ func (c *Client) subscribe(ctx context.Context, cursor string, newCall func() *c
 	if err != nil {
 		return err
 	}
+	filter.Follow = !newCall().untilCaughtUp
 	ctx, stop := context.WithCancel(ctx)
 	ahead := make(chan subscribed, maxBatchEvents)
 	var readErr error
@@ -107,7 +112,7 @@ func (c *Client) readAhead(ctx context.Context, f EventFilter, newCall func() *c
 		if isFirst || !isPositionGone(err) {
 			return err
 		}
-		f = EventFilter{Follow: true}
+		f = EventFilter{Follow: f.Follow}
 	}
 }
 
@@ -118,7 +123,7 @@ func isPositionGone(err error) bool {
 
 // parseCursor reads a position, an event's ID and an epoch, which may be empty.
 func parseCursor(cursor string) (EventFilter, error) {
-	f := EventFilter{Follow: true}
+	var f EventFilter
 	if cursor == "" {
 		return f, nil
 	}

@@ -126,3 +126,29 @@ func TestQuietFeedHasItsPatienceFromTheBreak(t *testing.T) {
 		}
 	}
 }
+
+func TestSubscribeUntilCaughtUp(t *testing.T) {
+	t.Parallel()
+	c, _ := stub(t, Options{}, func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.RawQuery {
+		case "after=7":
+			answerProblem(w, http.StatusConflict, "POSITION_LOST", "")
+		case "after=0": // a broken response is not the end
+			writeEvents(w, "new", 1)
+			w.(http.Flusher).Flush()
+			panic(http.ErrAbortHandler)
+		case "after=1":
+			writeEvents(w, "new", 2)
+		case "after=2":
+		default:
+			answerProblem(w, http.StatusBadRequest, "INVALID_REQUEST", "")
+		}
+	})
+	cursor := "7 old7 old"
+	for night := range 2 {
+		err := c.Subscribe(t.Context(), cursor, func(b EventBatch) error { cursor = b.Cursor; return nil }, UntilCaughtUp())
+		if err != nil || cursor != "2 new2 new" {
+			t.Errorf("night %d ends at %q with %v", night, cursor, err)
+		}
+	}
+}
