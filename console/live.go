@@ -19,15 +19,19 @@ const liveWrite = 10 * time.Second
 // lets this person have it. The page then asks for itself again.
 func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 	token := tokenOf(r)
+	if token == "" {
+		w.WriteHeader(http.StatusUnauthorized)
+		return
+	}
 	after, err := strconv.ParseInt(r.URL.Query().Get("after"), 10, 64)
-	if token == "" || err != nil || after < 0 {
-		w.WriteHeader(http.StatusNoContent) // which tells a browser not to come back
+	if err != nil || after < 0 {
+		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
 	feed := "http://localhost/v1/merchants/" + url.PathEscape(r.URL.Query().Get("merchant")) + "/changes?after=" + strconv.FormatInt(after, 10)
 	ask, err := http.NewRequestWithContext(r.Context(), http.MethodGet, feed, nil)
 	if err != nil {
-		w.WriteHeader(http.StatusNoContent)
+		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
 	ask.Header.Set("Authorization", "Bearer "+token)
@@ -43,11 +47,7 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		status := answer.StatusCode
-		if status < http.StatusInternalServerError && status != http.StatusTooManyRequests {
-			status = http.StatusNoContent
-		}
-		w.WriteHeader(status)
+		w.WriteHeader(answer.StatusCode)
 		return
 	}
 	w.Header().Set("Content-Type", "text/event-stream")

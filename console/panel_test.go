@@ -115,7 +115,7 @@ func TestPanelIsConfined(t *testing.T) {
 			b.get(Root+sample.Replace(p.path)).hasStatus(t, 403).has(t, english("problem.OUTSIDE_PANEL"))
 		}
 	}
-	b.get("/console/live?merchant=m1&after=0").hasStatus(t, 204)
+	b.get("/console/live?merchant=m1&after=0").hasStatus(t, 401)
 	b.get("/v1/merchants/m1/orders/o1").hasStatus(t, 401)
 	if _, err := s.As(client.Token(k)).Caller(t.Context()); statusOf(err) != 401 {
 		t.Errorf("as a bearer token: %v", err)

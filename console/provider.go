@@ -18,6 +18,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/callout"
 )
 
 // Provider is an identity provider whose people log in with a click, by OpenID Connect's
@@ -71,6 +72,9 @@ func newGates(all []Provider, now func() time.Time) (gates []*gate, err error) {
 		client := http.Client{}
 		if p.Client != nil {
 			client = *p.Client
+		}
+		if client.Transport == nil {
+			client.Transport = callout.NewTransport() // it notices a dead HTTP/2 connection
 		}
 		client.Timeout = providerPatience
 		client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // it could lead anywhere
