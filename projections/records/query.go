@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -107,6 +108,9 @@ type Filter struct {
 
 	// Parts are further order numbers that count as Order, by merchant; those of "" at every merchant.
 	Parts map[string][]string `json:"-"`
+
+	// Repeat are records that After keeps although they have no later event, by RequestedPosition.
+	Repeat []int64 `json:"-"`
 }
 
 // labelColumn is person.Label in SQL.
@@ -184,13 +188,28 @@ func (f Filter) where() projections.Where {
 		w.Is("external", f.External)
 	}
 	if f.After > 0 {
-		w.And("position > ?", int64(f.After))
-		w.Among("SELECT requested_position FROM "+payouts.Name+" WHERE position > ? ORDER BY position", int64(f.After))
+		f.changed(&w)
 	}
 	if f.AsOf > 0 {
 		w.And("requested_position <= ?", int64(f.AsOf))
 	}
 	return w
+}
+
+func (f Filter) changed(w *projections.Where) {
+	keys := "SELECT requested_position FROM " + payouts.Name + " WHERE "
+	term, among := "position > ?", keys+"position > ? ORDER BY position"
+	if len(f.Repeat) > 0 {
+		numbers := make([]string, len(f.Repeat)) // there may be more than a query can have parameters
+		for i, key := range f.Repeat {
+			numbers[i] = strconv.FormatInt(key, 10)
+		}
+		repeated := "requested_position IN (" + strings.Join(numbers, ",") + ")"
+		term = "(" + term + " OR " + repeated + ")"
+		among = keys + repeated + " UNION ALL SELECT requested_position FROM (" + among + ") AS changed"
+	}
+	w.And(term, int64(f.After))
+	w.Among(among, int64(f.After))
 }
 
 func (f Filter) order(w *projections.Where) {

@@ -77,6 +77,9 @@ func TestFilters(t *testing.T) {
 		{"search for a payout", records.Filter{Search: mid.Payout}, func(r records.Record) bool { return r.Payout == mid.Payout }},
 		{"search for a claim", records.Filter{Search: "+CLAIM-7"}, func(r records.Record) bool { return r.External == "+CLAIM-7" }},
 		{"behind a position", records.Filter{After: 900}, func(r records.Record) bool { return r.Position > 900 }},
+		{"behind a position, or repeated", records.Filter{After: 900, Repeat: []int64{all[0].RequestedPosition, mid.RequestedPosition}}, func(r records.Record) bool {
+			return r.Position > 900 || r.Payout == all[0].Payout || r.Payout == mid.Payout
+		}},
 		{"several", records.Filter{Merchant: mid.Merchant, Statuses: []string{"PAID"}, MaxAmount: 30_00}, func(r records.Record) bool {
 			return r.Merchant == mid.Merchant && r.Status == "PAID" && r.Amount <= 30_00
 		}},

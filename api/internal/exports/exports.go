@@ -57,7 +57,7 @@ func (s *Handlers) exportRoutes() {
 		OperationID: "create-export", Method: http.MethodPost, Path: path, DefaultStatus: http.StatusAccepted,
 		Summary: "Start an export", Tags: tags, Errors: []int{http.StatusConflict},
 		Description: "Poll the export until it is done; the file is then available for 24 hours. For incremental exports, pass the manifest's position as after: " +
-			"no change is skipped or duplicated. The nodes of a cluster share exports; a single server loses them on restart.",
+			"the export has each row that an event or an erasure has changed since. The nodes of a cluster share exports; a single server loses them on restart.",
 	}, s.createExport)
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-exports", Method: http.MethodGet, Path: path, Summary: "List exports, newest first", Tags: tags,
@@ -209,7 +209,7 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 		var err error
 		switch q.What {
 		case "payouts":
-			m, err = export.Payouts(ctx, s.Views, w, payouts, o)
+			m, err = s.writePayouts(ctx, w, payouts, o)
 		case "wallet":
 			m, err = export.Wallet(ctx, s.Views, w, movements, o)
 		case "quota":

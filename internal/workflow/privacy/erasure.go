@@ -33,6 +33,8 @@ func erasureOf(merchant string, e domain.Event, at time.Time) (erasure, bool) {
 // erase records and carries out the erasure of h, at the caller's merchant or at all that hold it.
 // command is the request, for recognizing a retry. There are no receipts if nothing is stored.
 func (s *Service) erase(ctx context.Context, c Caller, command domain.ErasePersonalData, h *holdings) ([]ledger.Receipt, error) {
+	s.unfinished.RLock()
+	defer s.unfinished.RUnlock()
 	receipts, err := s.recallErasures(ctx, c, command)
 	if err != nil {
 		return nil, err

@@ -42,6 +42,7 @@ type Options struct {
 // Service has the personal data of a ledger. Its methods may be called concurrently.
 type Service struct {
 	o                   Options
+	unfinished          sync.RWMutex // each erasure holds a read lock from before its event until it is carried out
 	erasing             sync.RWMutex
 	statementsEncrypted bool // guarded by erasing
 	causes              erasureCauses
