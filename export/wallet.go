@@ -74,10 +74,11 @@ func walletTable(o Options) *table[wallet.Entry] {
 }
 
 // Wallet writes the movements of wallets to w, in the order of the log. The
-// position of one export's manifest is the Filter.After of the next.
+// position of one export's manifest is the Filter.After of the next. It includes voided tests,
+// with the entries that take them back.
 func Wallet(ctx context.Context, db *projections.DB, w io.Writer, f wallet.EntryFilter, o Options) (Manifest, error) {
 	return walletTable(o).write(w, func(each func(wallet.Entry) error) (eventstore.Position, error) {
-		return wallet.EachEntry(ctx, db, f, each)
+		return wallet.EachForCopy(ctx, db, f, each)
 	}, f, o)
 }
 

@@ -47,6 +47,8 @@ func TestLiveBooksOmitSimulatedMoney(t *testing.T) {
 	projtest.Run(t, log, db, views, projections.RunnerOptions{})
 	inSandbox := must(wallet.ReadSimulated(ctx, db, ""))
 
+	loaded := must(log.Tail(ctx))
+	at = at.AddDate(0, 1, 0)
 	booking := &domain.VoidedBooking{Category: wallet.CategoryPaid, Money: yuan(20), Day: "2026-03-02", Rail: "sandbox"}
 	add(shop, "k", domain.PayoutVoided{Payout: test, Money: yuan(20), Rail: "sandbox", State: domain.Paid, Booking: booking})
 	add(shop, "k", domain.WalletDebited{Money: yuan(490), Reference: "made-up balance of the import"})
@@ -74,7 +76,21 @@ func TestLiveBooksOmitSimulatedMoney(t *testing.T) {
 		}))
 		return all
 	}
+	copied := func(f wallet.EntryFilter) (all []int64) {
+		must(wallet.EachForCopy(ctx, db, f, func(e wallet.Entry) error {
+			if e.Net() != 0 {
+				all = append(all, e.Net()/100)
+			}
+			return nil
+		}))
+		return all
+	}
 	for name, c := range map[string]struct{ got, want []int64 }{
+		"a copy":                {copied(wallet.EntryFilter{}), []int64{10, 20, -20, 30}},
+		"a copy of payments":    {copied(wallet.EntryFilter{Kinds: []string{wallet.Pay}}), []int64{10, 20, -20, 30}},
+		"a copy of March":       {copied(wallet.EntryFilter{To: at}), []int64{10, 20, -20}},
+		"an increment of March": {copied(wallet.EntryFilter{To: at, After: loaded}), []int64{-20}},
+		"a copy of April":       {copied(wallet.EntryFilter{From: at}), []int64{30}},
 		"the books":             {amounts(wallet.EntryFilter{Voided: true}, simulated), []int64{100, 30}},
 		"a list":                {amounts(wallet.EntryFilter{}, inSandbox), []int64{500, 10, 100, 30}},
 		"the test's own list":   {amounts(wallet.EntryFilter{Payout: test}, inSandbox), []int64{20, -20}},
