@@ -36,7 +36,7 @@ type StatisticsGroup struct {
 	Returned  Tally  `json:"returned"`
 	Automated Tally  `json:"automated" doc:"Part of accepted that automated agents requested"`
 
-	Booked Booked `json:"booked" doc:"Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and never changes once a day is over. The other fields are the current status of the requests made on those days"`
+	Booked Booked `json:"booked" doc:"Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and changes for a past day only if tests are voided, history is imported or a restore loses events. The other fields are the current status of the requests made on those days"`
 
 	Others int    `json:"others,omitempty" doc:"Number of groups beyond the limit that this row adds up. Its group is empty"`
 	Sales  *Tally `json:"sales,omitempty" doc:"With sales=true, the stored orders that were placed then, except those that never became sales. Omitted where they are no measure of sales"`

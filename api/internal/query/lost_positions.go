@@ -238,7 +238,8 @@ func positionLost(at eventstore.Position, loss epochs.Epoch) *route.Problem {
 	p := route.NewProblem(http.StatusConflict, "POSITION_LOST",
 		fmt.Sprintf("the ledger was restored at %s, and position %d may belong to an event that was lost; the last common position is %d",
 			loss.StartedAt.UTC().Format(time.RFC3339), at, loss.Common),
-		fmt.Sprintf("discard what you received after position %d and resume from there; if you read the position since then, send its event's ID with it", loss.Common))
+		// Going back to the common position is not enough for a table: a lost event may have overwritten an older row.
+		"empty your copy and start again, with a full export or from position 0; if you read the position since then, send its event's ID with it")
 	if loss.WentLive() {
 		p.Detail = fmt.Sprintf("the ledger went live at %s, and position %d may be from the sandbox; the last common position is %d",
 			loss.StartedAt.UTC().Format(time.RFC3339), at, loss.Common)

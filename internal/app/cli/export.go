@@ -67,7 +67,9 @@ type exportFlags struct {
 const exportHelp = "\n" +
 	"A manifest, FILE.manifest.json, records the filter, row count, total, SHA-256 and log position.\n" +
 	"For an incremental export, pass --since-manifest FILE.manifest.json, or --after with that position:\n" +
-	"no change is missed or repeated. Column names are English; --lang translates CSV and XLSX headings.\n" +
+	"it has each row that an event has changed since, which replaces your copy of that row. If the\n" +
+	"manifest is refused, as after a restore, discard your copy and start again with a full export.\n" +
+	"Column names are English; --lang translates CSV and XLSX headings.\n" +
 	"Values that a spreadsheet would read as formulas are escaped. With -f -, the export goes to\n" +
 	"standard output and has no manifest."
 
@@ -210,13 +212,20 @@ func (x *exportFlags) wrong(err error, q *types.ExportRequest) error {
 	case !ok:
 		return err
 	case len(said.Errors) == 1 && said.Errors[0].Location == "body.since":
-		return problem.Usage("--since-manifest %s: %s", x.since, said.Errors[0].Message)
+		return x.cannotContinue(said.Errors[0].Message)
 	case said.Code == "POSITION_AHEAD" && q.Since != nil:
-		return problem.Usage("--since-manifest %s: the manifest is at position %d, but %s: this ledger is an older copy", x.since, q.Since.Position, said.Detail)
+		return x.cannotContinue(fmt.Sprintf("the manifest is at position %d, but %s: this ledger is an older copy", q.Since.Position, said.Detail))
 	case said.Code == "POSITION_AHEAD":
 		return problem.Usage("--after %d: %s", x.after, said.Detail)
 	}
 	return err
+}
+
+func (x *exportFlags) cannotContinue(why string) error {
+	return &problem.Problem{
+		Exit: problem.ExitUsage, Code: "USAGE", Message: "--since-manifest " + x.since + ": " + why,
+		Try: "use the manifest's ledger and filter, or empty your copy and start again with a full export",
+	}
 }
 
 // A small export is written at once; nobody is in a hurry for the end of a large one.

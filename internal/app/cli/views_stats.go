@@ -128,8 +128,9 @@ func (a *app) statsCommand() *cobra.Command {
 			"outcome is counted on the day of its request, so each day's outcomes (open, paid, failed, cancelled,\n" +
 			"rejected, expired and returned) add up to its accepted requests.\n\n" +
 			"The amounts paid, returned, recovered and net (booked_* in CSV) count on the day they were booked. They\n" +
-			"never change once the day is over, and equal those of amends wallet period for the same days. Here --to\n" +
-			"is the last day, but there and in exports it is the day after: --month means the same everywhere.\n\n" +
+			"equal those of amends wallet period for the same days. A past day changes only if tests are voided,\n" +
+			"history is imported or a restore loses events. Here --to is the last day, but in wallet period and in\n" +
+			"exports it is the day after: --month means the same everywhere.\n\n" +
 			"Items, customers and rules are sorted by net amount, then by refusals. An empty group has the requests\n" +
 			"without one. Groups beyond --limit share a last row, so that the rows always add up.\n\n" +
 			"By item, each article has a row. A payout that names none is shared equally among its order's articles.\n" +
