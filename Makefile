@@ -151,7 +151,7 @@ generate:
 	$(GO) test -vet=off -count=1 ./explain -run Golden -update
 	$(GO) run ./internal/dev/test/docgen
 	AMENDS_UPDATE=1 $(GO) test -vet=off -count=1 -run '^Test(Page|OpenAPI|CLIPage|Reference|ConfigurationPage|DataDirectoryPage)$$' \
-		./api/access ./api ./internal/app/cli ./internal/app/conditions ./internal/app/settings ./internal/app/datadir
+		./api/access ./api ./api/internal/journal ./internal/app/cli ./internal/app/conditions ./internal/app/settings ./internal/app/datadir
 
 ## compat: check that programs written against the releases still work
 compat:
