@@ -29,11 +29,13 @@ def fetch(url, token, cursor):
         return [json.loads(line) for line in lines if line], response.headers.get("Ledger-Epoch", "")
 
 
-def batches(url, token, cursor=""):
+def batches(url, token, cursor="", follow=True):
     """Yield (reset, events, cursor) for ever. Store the cursor in the transaction that applies the events.
 
     If reset is true, first delete all that you have built: the events start from the beginning of history.
     That happens for an empty cursor, after a restore, and after the ledger has gone live.
+
+    With follow=False, it ends when it has caught up, and raises an error instead of waiting for the server.
     """
     if urllib.parse.urlsplit(url).scheme not in ("http", "https"):
         sys.exit(f"invalid URL {url}: use the server's HTTP address, such as http://127.0.0.1:8787")
@@ -41,13 +43,19 @@ def batches(url, token, cursor=""):
         events = []
         try:
             events, epoch = fetch(url, token, cursor)
+            if not events and not follow:
+                return
         except urllib.error.HTTPError as error:
             problem = json.load(error) if "json" in error.headers.get("Content-Type", "") else {}
             if problem.get("code") in POSITION_GONE:
                 cursor = ""
+            elif not follow:
+                raise
             elif error.code < 500 and error.code not in (408, 429):  # such as a token that a restore has revoked
                 sys.exit(f"{error}: {problem.get('detail', '')}")
         except (OSError, http.client.HTTPException) as error:
+            if not follow:
+                raise
             print(f"{url}: {error}; trying again", file=sys.stderr)
         if not events:
             time.sleep(1)

@@ -35,9 +35,14 @@ func allViews() []*projections.View {
 }
 
 // blocks are the pieces of docs/analysts.md in one language, in order.
-func blocks(t *testing.T, language string) (all []string) {
+func blocks(t *testing.T, language string) []string {
 	t.Helper()
-	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "analysts.md"))
+	return blocksOf(t, "analysts.md", language)
+}
+
+func blocksOf(t *testing.T, name, language string) (all []string) {
+	t.Helper()
+	page, err := os.ReadFile(filepath.Join("..", "..", "docs", name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,14 +132,22 @@ func TestAnalystsDuckDB(t *testing.T) {
 	first := s.files(t)
 	queries := blocks(t, "duckdb")
 	empty(t, queries, duck(t, s.dir, queries...))
+	for _, table := range []string{"payouts", "wallet"} { // as the daily job names its files
+		folder := filepath.Join(s.dir, table)
+		if err := errors.Join(os.Mkdir(folder, 0o700), os.Rename(folder+".parquet", filepath.Join(folder, "000000.parquet"))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	queries = blocksOf(t, "warehouse.md", "duckdb")
+	empty(t, queries, duck(t, s.dir, queries...))
 	s.play(t, 400)
-	more := s.export(t, "payouts-2.parquet", parquet.Format(), s.payouts(t, first.Position))
+	more := s.export(t, "payouts/000001.parquet", parquet.Format(), s.payouts(t, first.Position))
 	var whole sheet
 	full, err := s.payouts(t, 0)(io.Discard, export.Options{Format: plain(&whole)})
 	if err != nil || more.Rows < 20 || more.Rows >= full.Rows {
 		t.Fatalf("%d rows on top of %d, %d in all: %v", more.Rows, first.Rows, full.Rows, err)
 	}
-	i := slices.IndexFunc(queries, func(q string) bool { return strings.Contains(q, "payouts*.parquet") })
+	i := slices.IndexFunc(queries, func(q string) bool { return strings.Contains(q, "payouts/*.parquet") })
 	got := map[string]export.Subtotal{}
 	for _, row := range duck(t, s.dir, queries[i])[0].Rows {
 		rows, err := decimal.NewFromString(row[1])

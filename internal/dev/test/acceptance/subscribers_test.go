@@ -141,6 +141,15 @@ func (p *tableSubscriber) figures() (string, error) {
 	return figuresOf(net, unpaid), err
 }
 
+func (p *tableSubscriber) expectTests(want int) {
+	p.t.Helper()
+	var got int
+	p.must(p.db.QueryRowContext(p.t.Context(), "SELECT count(*) FROM net_paid WHERE is_test").Scan(&got))
+	if got != want {
+		p.t.Errorf("%d payments are marked as tests, want %d", got, want)
+	}
+}
+
 type followedShop struct {
 	*liveShop
 	listen      string
@@ -224,7 +233,8 @@ func (s *followedShop) expect(after, want string) {
 func TestSubscribersAgreeWithTheLedger(t *testing.T) {
 	t.Parallel()
 	s := &followedShop{liveShop: newLiveShop(t), listen: port.Of(t).Address()}
-	s.subscribers, s.live = []subscriber{&goSubscriber{t: t}, newTableSubscriber(s.installation)}, false
+	table := newTableSubscriber(s.installation)
+	s.subscribers, s.live = []subscriber{&goSubscriber{t: t}, table}, false
 	topUp := func(reference string) {
 		s.ok(s.merchant.Credit(t.Context(), types.Movement{Money: inYuan("900.00"), Reference: reference}))
 	}
@@ -253,12 +263,14 @@ func TestSubscribersAgreeWithTheLedger(t *testing.T) {
 	}
 	s.subscribe()
 	s.expect("a rebuild", "net paid 7.00, unpaid 3")
+	table.expectTests(3)
 
 	s.invitedAdministrator().open("/console/platform/live").do("go_live", "password", password)
 	s.live = true
 	topUp("bank-1")
 	s.trade("8.00")
 	s.expect("going live", "net paid 8.00, unpaid 1")
+	table.expectTests(0)
 
 	s.run("backup", "sets")
 	s.trade("16.00")
