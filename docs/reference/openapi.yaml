@@ -14453,7 +14453,7 @@ components:
           description: Part of accepted that automated agents requested
         booked:
           $ref: "#/components/schemas/Booked"
-          description: Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and never changes once a day is over. The other fields are the current status of the requests made on those days
+          description: Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and changes for a past day only if tests are voided, history is imported or a restore loses events. The other fields are the current status of the requests made on those days
         cancelled:
           $ref: "#/components/schemas/Tally"
         compensations:
@@ -21143,7 +21143,7 @@ paths:
         - viewer
         - finance
     post:
-      description: "Poll the export until it is done; the file is then available for 24 hours. For incremental exports, pass the manifest's position as after: no change is skipped or duplicated. The nodes of a cluster share exports; a single server loses them on restart."
+      description: "Poll the export until it is done; the file is then available for 24 hours. For incremental exports, pass the manifest's position as after: the export has each row that an event or an erasure has changed since. The nodes of a cluster share exports; a single server loses them on restart."
       operationId: create-export
       parameters:
         - description: Merchant ID, or - for all merchants if the token is not restricted to one
