@@ -18873,7 +18873,7 @@ paths:
         - auditor
         - viewer
     post:
-      description: The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it, with the role's tokens and links. So a new link also replaces a forgotten password.
+      description: The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it, with the role's tokens and links. So a new link also replaces a forgotten password, which ends an owner's or administrator's tokens too.
       operationId: invite-platform-member
       requestBody:
         content:
@@ -21935,7 +21935,7 @@ paths:
         - auditor
         - viewer
     post:
-      description: An owner can invite agents and finance staff. The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it, with the role's tokens and links. So a new link also replaces a forgotten password.
+      description: An owner can invite agents and finance staff. The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it, with the role's tokens and links. So a new link also replaces a forgotten password, which ends an owner's or administrator's tokens too.
       operationId: invite-member
       parameters:
         - description: Merchant ID

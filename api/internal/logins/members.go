@@ -27,7 +27,7 @@ type inviteInput struct{ Body types.MemberInvite }
 func (s *Handlers) memberRoutes() {
 	const ofMerchant, ofPlatform = "/v1/merchants/{merchant}/members", "/v1/members"
 	const inviting = "The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it, with the role's tokens and links. " +
-		"So a new link also replaces a forgotten password."
+		"So a new link also replaces a forgotten password, which ends an owner's or administrator's tokens too."
 	const removing = "Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor. " +
 		"To see what remains, list the members with the parameter leaving."
 	op := func(id, method, path string, status int, summary, description string) huma.Operation {

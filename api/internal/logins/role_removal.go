@@ -72,6 +72,9 @@ func (s *Handlers) recordUse(ctx context.Context, c *route.Call, d *users.Direct
 				return err
 			}
 		}
+		if u.MayReplace {
+			changes = append(changes, accessChange(domain.AccessAllRevoked, g, u.Person, ""))
+		}
 		if u.NewLogin {
 			changes = append(changes, accessChange(domain.AccessLoginCreated, g, u.Person, u.Link.ID()))
 		} else if u.SetsPassword {

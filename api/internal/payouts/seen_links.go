@@ -62,14 +62,14 @@ func (s *Handlers) replaceSeenLinksAt(ctx context.Context, merchant string, remo
 }
 
 // lostAccess reports whether a change concerns one of domain.Claim.Viewers. A revocation of all tokens
-// has no role, and one for a whole merchant has no account either.
+// of a subject has no role, and one for a whole merchant has no account either.
 func lostAccess(viewer, owner string, change domain.RecordAccess) bool {
 	actor := domain.ParseActor(viewer)
 	if actor.Role == domain.RoleOwner {
 		actor.ID = owner
 	}
 	switch {
-	case change.Action != domain.AccessAllRevoked:
+	case change.Action != domain.AccessAllRevoked, change.Role != "":
 		return viewer == change.Login || actor == domain.Actor{Role: change.Role, ID: change.Account}
 	case change.Account == "":
 		return actor.Role == domain.RoleOwner || actor.Role == domain.RoleAgent

@@ -59,6 +59,7 @@ type Use struct {
 
 	NewLogin, SetsPassword bool
 	Replaces               bool // another login loses the role
+	MayReplace             bool // the login stays, but may be a successor's now
 }
 
 // hashCode needs no salt or stretching, since a code has 128 random bits.
@@ -136,7 +137,7 @@ func (d *Directory) addLink(ctx context.Context, l Link, by Issuer, ttl time.Dur
 		}
 		c.Links = append(c.Links, l)
 		set(&c.Provenance.Links, l.Hash, by.Person)
-		if by.For.Account != "" {
+		if by.Role == domain.RolePlatform {
 			set(&c.Provenance.Relayed, l.Hash, by.For)
 		}
 		return nil
@@ -252,7 +253,7 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 		c.noteUse(name, use)
 		return nil
 	}
-	if use.Replaces {
+	if use.Replaces || use.MayReplace {
 		err = d.vacate(ctx, l.Grant, admit)
 	} else {
 		err = d.change(ctx, admit)
@@ -275,6 +276,10 @@ func (d *Directory) useOf(c *content, l Link, name string) (Use, error) {
 	if l.User == "" {
 		holder := c.holder(l.Grant)
 		u.Roles, u.Replaces = []Grant{l.Grant}, holder != "" && holder != name
+		// A successor may keep the login name, which the form suggests. Staff are spared, because an
+		// invitation is the owner's only way to reset their passwords.
+		changesHands := l.Grant.Role == domain.RoleOwner || l.Grant.isAdmin()
+		u.MayReplace = changesHands && holder == name && u.SetsPassword
 	}
 	return u, err
 }

@@ -229,7 +229,15 @@ func (d *Directory) vacate(ctx context.Context, g Grant, reassign func(*content)
 	if err := d.Revoke(ctx, g); err != nil {
 		return err
 	}
-	return d.change(ctx, reassign)
+	return d.change(ctx, func(c *content) error {
+		if err := reassign(c); err != nil {
+			return err
+		}
+		if g.Role == domain.RoleOwner {
+			c.Links = slices.DeleteFunc(c.Links, func(l Link) bool { return l.Grant.Merchant == g.Merchant && c.mayBeRelayed(l) })
+		}
+		return nil
+	})
 }
 
 // Forget takes a role from its login, if any has it, and deletes the invitations for it.

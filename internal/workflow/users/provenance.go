@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
@@ -25,7 +26,7 @@ type provenance struct {
 	// Roles has an entry for every role that lost its login, so that removing the role first does not
 	// make a second invitation look like the first.
 	Roles map[string]string `json:"roles,omitempty"`
-	// Relayed has Issuer.For, by the link's hash.
+	// Relayed has Issuer.For, by the hash of each link of the platform's.
 	Relayed map[string]Grant `json:"relayed,omitempty"`
 }
 
@@ -47,6 +48,13 @@ func (c *content) pruneProvenance() {
 		_, pending := c.Provenance.Links[hash]
 		return !pending
 	})
+}
+
+// mayBeRelayed reports whether a backend may have created a link for an owner. Releases up to 0.10.0 did not store that.
+func (c *content) mayBeRelayed(l Link) bool {
+	_, known := c.Provenance.Relayed[l.Hash]
+	byBackend := l.By.Role == domain.RolePlatform && strings.HasPrefix(c.Provenance.Links[l.Hash], domain.PersonToken)
+	return byBackend && !known
 }
 
 // credentialOf says who else gave a login its access to a role; "" if nobody did.

@@ -26,7 +26,7 @@ func TestLinkEndsWithItsIssuer(t *testing.T) {
 		"the owner leaves":     {func(n *node) { n.is(n.End(n.t.Context(), boss), nil); n.logIn("seller", password, ErrCredentials) }, ErrLink},
 		"another owner leaves": {func(n *node) { n.is(n.End(n.t.Context(), chief), nil) }, nil},
 		"a successor":          {func(n *node) { n.valid(n.join(boss, "buyer"), true) }, ErrLink},
-		"the same login again": {func(n *node) { n.join(boss, "seller") }, nil},
+		"the same login name":  {func(n *node) { n.valid(n.join(boss, "seller"), true) }, ErrLink},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := newNode(t)
@@ -58,4 +58,57 @@ func TestResetEndsTheLinksOfThatLogin(t *testing.T) {
 	n.accept(reset, "", otherPassword, nil)
 	n.accept(own, "amy", password, ErrLink)
 	n.accept(other, "chief", password, nil)
+}
+
+func TestInvitationUnderTheSameName(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		roles []Grant
+		ends  bool
+	}{
+		"owner":                        {[]Grant{boss}, true},
+		"administrator":                {[]Grant{firstAdmin}, true},
+		"agent":                        {[]Grant{amy}, false},
+		"owner who knows the password": {[]Grant{boss, chief}, false},
+	} {
+		n, g := newNode(t), c.roles[0]
+		issued, err := n.issueTime(g)
+		n.is(err, nil)
+		for _, role := range c.roles {
+			n.join(role, "wang")
+		}
+		n.is(n.ring.CheckRevoked(g.principal(issued)), nil)
+		n.valid(n.join(g, "wang"), true)
+		if err := n.ring.CheckRevoked(g.principal(issued)); (err != nil) != c.ends {
+			t.Errorf("%s: an earlier token gets %v", name, err)
+		}
+	}
+}
+
+func TestBackendsLinkFromAnEarlierReleaseEndsWithTheOwner(t *testing.T) {
+	t.Parallel()
+	const key = domain.PersonToken + "k1"
+	for name, c := range map[string]struct {
+		person  string
+		earlier bool
+		leaver  Grant
+		want    error
+	}{
+		"earlier release":      {key, true, boss, ErrLink},
+		"known as its own":     {key, false, boss, nil},
+		"an administrator's":   {domain.PersonLogin + "a", true, boss, nil},
+		"another owner leaves": {key, true, chief, nil},
+		"a colleague leaves":   {key, true, Grant{Role: domain.RoleAgent, Merchant: amy.Merchant, Account: "dan"}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNode(t)
+			code, _, err := n.Invite(t.Context(), amy, Issuer{Grant: firstAdmin, Person: c.person})
+			n.is(err, nil)
+			if c.earlier {
+				n.is(n.change(t.Context(), func(c *content) error { c.Provenance.Relayed = nil; return nil }), nil)
+			}
+			n.is(n.End(t.Context(), c.leaver), nil)
+			n.accept(code, "amy", password, c.want)
+		})
+	}
 }
