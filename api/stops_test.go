@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
+	messages "github.com/amends-ledger/amends/internal/format/texts"
 )
 
 func TestLiftedStopsAreReported(t *testing.T) {
@@ -29,6 +30,10 @@ func TestLiftedStopsAreReported(t *testing.T) {
 		{asOwner, "POST", "/quotas/amy:disable", nil, false},
 		{asOwner, "PATCH", "/quotas/amy", `{"daily_count":2}`, true},
 		{asOwner, "POST", "/agents", `{"id":"dan","phone":"+8613900139002"}`, false},
+		{asOwner, "DELETE", "/quotas/amy", nil, false},
+		{asOwner, "PUT", "/quotas/dan", `{"daily_count":2}`, false},
+		{asOwner, "PATCH", "/quotas/amy", `{"daily_count":2,"keep_disabled":true}`, true},
+		{asOwner, "PATCH", "/quotas/amy", `{"daily_count":1}`, false},
 		{asOwner, "DELETE", "/agents/dan", nil, false},
 		{asOwner, "POST", "/agents", `{"id":"dan","phone":"+8613900139002"}`, true},
 		{asOwner, "PUT", "/service", `{"agreement":"1"}`, false},
@@ -103,4 +108,23 @@ func TestStopsSpareOtherShops(t *testing.T) {
 	request("b", next.Token, "Amends-Actor", "agent/amy")
 	request("c", own.Token, "Amends-Actor", "agent/amy")
 	request("d", session)
+}
+
+func TestApprovingARemovedAgentsRequestSaysWhatToDo(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	approval := m1 + "/payouts/" + w.newPayout("o1", "150.00") + ":approve"
+	advice := messages.In("en").Say("payment.removed", "who", "amy")
+	refusal := func(key string) types.Problem {
+		return w.refusedWith(w.send(asOwner, "POST", approval, `{}`, "Idempotency-Key", key), 403, "PERMISSION_MISSING")
+	}
+	w.must(asOwner, "PATCH", m1+"/agents/amy", `{"permissions":[]}`)
+	if p := refusal("revoked"); p.Hint == advice {
+		t.Errorf("an agent who stays is called removed: %+v", p)
+	}
+	w.must(asOwner, "DELETE", m1+"/agents/amy", nil)
+	if p := refusal("removed"); p.Hint != advice || p.Failures[0].Try != advice {
+		t.Errorf("got %+v, want the hint %q", p, advice)
+	}
 }

@@ -3,11 +3,14 @@ package merchants
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // Released programs rely on these edits lifting a stop, so they still do, but say so.
@@ -31,6 +34,13 @@ func eventIn[E domain.Event](body *types.Changed) (none E, _ bool) {
 }
 
 func (s *Handlers) saveQuota(ctx context.Context, c *route.Call, key string, command domain.SetQuota) (*route.Written[types.Changed], error) {
+	var missing bool
+	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
+		a := m.Agents[command.Agent]
+		missing = a != nil && a.Quota == nil
+	}); err != nil {
+		return nil, err
+	}
 	out, err := s.Change(ctx, c, key, command)
 	if err != nil {
 		return nil, err
@@ -38,7 +48,33 @@ func (s *Handlers) saveQuota(ctx context.Context, c *route.Call, key string, com
 	if _, lifted := eventIn[domain.QuotaEnabled](&out.Body); lifted {
 		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.quota", "agent", command.Agent))
 	}
+	if missing && out.Replayed == "" && s.quotaWasDeleted(ctx, c, command.Agent) {
+		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.deleted_quota", "agent", command.Agent))
+	}
 	return out, nil
+}
+
+// deletionsTimeout keeps an index that is being rebuilt from holding up a new agent's first quota.
+const deletionsTimeout = 10 * time.Second
+
+// quotaWasDeleted reads the log, because the state does not tell a deleted quota from one that was never set.
+func (s *Handlers) quotaWasDeleted(ctx context.Context, c *route.Call, agent string) bool {
+	ctx, cancel := context.WithTimeout(ctx, deletionsTimeout)
+	defer cancel()
+	for rec, err := range logindex.Read(ctx, s.Store, domain.MerchantStream(c.Merchant), 0, eventtypes.Of(domain.QuotaRemoved{})) {
+		var event domain.Event
+		if err == nil {
+			event, err = domain.Decode(rec.Type, rec.Version, rec.Data)
+		}
+		if err != nil { // the quota is set either way
+			s.Log.WarnContext(ctx, "api: deleted quotas not read", "request_id", c.RequestID, "error", route.SafeDetail(err.Error()))
+			return false
+		}
+		if event == (domain.QuotaRemoved{Agent: agent}) {
+			return true
+		}
+	}
+	return false
 }
 
 func (s *Handlers) putService(ctx context.Context, c *route.Call, in *route.ChangeInput[types.ServiceOpen]) (*route.Written[types.Changed], error) {
