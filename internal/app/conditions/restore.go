@@ -117,6 +117,13 @@ func (q *disabledQuotas) catchUp(ctx context.Context, log eventstore.Store) erro
 			return err
 		}
 		merchant, _ := domain.MerchantOfStream(rec.Stream)
+		if set, ok := e.(domain.QuotaSet); ok && slices.Contains(q.agents[merchant], set.Agent) {
+			if kept, err := keptDisabled(ctx, log, &rec, set.Agent); err != nil {
+				return err
+			} else if kept {
+				continue
+			}
+		}
 		q.apply(merchant, e)
 		q.read = rec.Position
 		if q.done() {
@@ -127,6 +134,21 @@ func (q *disabledQuotas) catchUp(ctx context.Context, log eventstore.Store) erro
 	return nil
 }
 
+// keptDisabled reports whether a QuotaSet changed only the limits, as a sync does. That decides nothing.
+func keptDisabled(ctx context.Context, log eventstore.Store, set *eventstore.Recorded, agent string) (kept bool, _ error) {
+	for next, err := range log.ReadStream(ctx, set.Stream, set.Revision+1, eventstore.ReadOptions{Limit: 1}) {
+		if err != nil {
+			return false, err
+		}
+		e, err := domain.Decode(next.Type, next.Version, next.Data)
+		if err != nil {
+			return false, err
+		}
+		kept = e == domain.QuotaDisabled{Agent: agent}
+	}
+	return kept, nil
+}
+
 func (q *disabledQuotas) apply(merchant string, e domain.Event) {
 	switch e := e.(type) {
 	case domain.RecoveryStarted:
@@ -134,7 +156,7 @@ func (q *disabledQuotas) apply(merchant string, e domain.Event) {
 	case domain.RecoveryEnded:
 		q.recovering = false
 	case domain.QuotaDisabled:
-		if q.recovering {
+		if q.recovering && !slices.Contains(q.agents[merchant], e.Agent) {
 			q.agents[merchant] = append(q.agents[merchant], e.Agent)
 		}
 	case domain.QuotaEnabled:
