@@ -1,6 +1,8 @@
 package server
 
 import (
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -73,5 +75,23 @@ func TestCustomersOfAMerchantWithoutARailAreListed(t *testing.T) {
 	poll.Until(t, "the bank to pay", func() bool { return valueOf(m2.Payout(ctx, again.PayoutNo)).Status == "PAID" })
 	if wallet := valueOf(m2.Wallet(ctx)).Balances[0]; !*again.Livemode || wallet.Available.Amount != "495.00" {
 		t.Errorf("paying again gave %+v, and left %+v", again, wallet)
+	}
+}
+
+func TestRehearsalsAreNotOutstanding(t *testing.T) {
+	t.Parallel()
+	w := newWatched(t)
+	rail := w.read("rails/http.yaml")
+	w.must(os.Remove(filepath.Join(string(w.home), "rails", "http.yaml")))
+	w.start()
+	w.registerShop()
+	w.registerSecondShop()
+	w.simulatePayout()
+	w.restart(func() { w.write("rails/http.yaml", rail+onlyFirstShop) })
+	if got := w.registerSecondShop().Warnings; !slices.Contains(got, types.WarningMerchantWithoutRail) {
+		t.Fatalf("registering warns of %+v", got)
+	}
+	if left := valueOf(w.api.Merchant("m2").CheckCloseService(t.Context(), "", asOwner)).Outstanding; left != nil && left.Any() {
+		t.Errorf("the merchant would leave %+v", left)
 	}
 }

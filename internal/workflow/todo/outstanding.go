@@ -5,6 +5,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -53,9 +54,20 @@ func (s *Lister) Outstanding(ctx context.Context, merchant string) (types.Outsta
 }
 
 // Simulated adds up the payouts that only the sandbox has paid. It is zero if there are none.
+// Those that nobody has touched since the ledger went live were rehearsals.
 func (s *Lister) Simulated(ctx context.Context, merchant string) (total types.OutstandingTotal, err error) {
+	filter := records.Filter{Merchant: merchant, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
+	for rec, err := range s.Store.ReadStream(ctx, domain.LiveStream, 0, eventstore.ReadOptions{}) {
+		if err != nil {
+			return total, err
+		}
+		if rec.Type == domain.TypeName(domain.RailWentLive{}) {
+			filter.After = rec.Position
+			break
+		}
+	}
 	var paid tally
-	_, err = records.Each(ctx, s.Views, records.Filter{Merchant: merchant, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}, func(r records.Record) error {
+	_, err = records.Each(ctx, s.Views, filter, func(r records.Record) error {
 		if r.Imported == 0 {
 			paid.add(r.Amount)
 			total = types.OutstandingTotal{Count: paid.count, Money: *money(paid.minor, r.Currency)}
