@@ -11,47 +11,61 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/idp"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
-// keptBecause explains the cells of outlasting other than E (ended) and L (works, and is listed).
+// keptBecause explains the cells of outlasting other than E (ended, at least while the stop lasts)
+// and L (works, and is listed).
 var keptBecause = map[string]string{
 	".": "it is somebody else's",
 	"r": "the stop ends paying, which the domain checks on each request, and leaves reading",
 	"p": "the person stays, and only a secret is replaced",
 	"s": "it now opens only the login's second role, which is listed",
 	"f": "it grants nothing alone, and an invitation must not get around it",
+	"i": "the identity provider says who has the role, so the person must be removed there too",
 }
 
 // outlasting has a row for each kind of credential and subscription, and a column for each of stops.
 // from names the operations that create it, and its kind in types.Remaining.
 var outlasting = []struct{ cells, name, from string }{
-	{"E r r r . . . . . . . r r r", "agent's session", "accept-invitation"},
-	{"E r r r . . . . . . L r r r", "agent's token", "issue-token"},
-	{"E r r r . . . . . E . r r r", "agent's panel", "create-panel-link"},
-	{". . . . E E E E E . . r r r", "owner's session", "log-in switch-role step-up"},
-	{". . . . E E p E E . L r r r", "owner's token", ""},
-	{". . . . E E E E E . . r r r", "owner's invitation", "invite-member check-invitation"},
-	{". . . . E E p E E E . r r r", "relayed invitation", ""},
-	{". . . . s s E E s . E r r r", "owner's reset link", "reset-password"},
-	{". . . . E E E E E . . r r r", "owner's open feed", ""},
-	{". . . . E E p p E . . r r E", "seen claim link", "show-claim-link"},
-	{". . . . E f p p E . . r r r", "second factor", "enrol-second-factor"},
-	{". . . . L L p E E . . r r r", "owner's phone", "phone"},
-	{". . . . L L p p L . . r r r", "second role", "role"},
-	{". . . . L L p p E . . r r r", "automated agent", "add-automated-agent automated_agent"},
-	{". . . . L L p p E . . r r r", "owner's webhook", "add-webhook renew-webhook replay-webhook webhook"},
-	{". . . . L L . . L E L r r r", "shop's key", "token"},
-	{". . . . L L . . L L . r r r", "key's webhook", ""},
-	{". . . . L L . . L . L r r r", "shop's chat", "connection"},
-	{". . . . . . . . . . L . . .", "backend's key", ""},
-	{". . . . . . . . . . L . . .", "platform's webhook", ""},
-	{". . . . . . . . . . E . . .", "administrator's invitation", "invite-platform-member"},
-	{". . . . . . . . . . L . . .", "recovery key", "download-recovery-key recovery_key"},
+	{"E r r r . . . . . . . r r r . .", "agent's session", "accept-invitation"},
+	{"E r r r . . . . . . L r r r . .", "agent's token", "issue-token"},
+	{"E r r r . . . . . E . r r r . .", "agent's panel", "create-panel-link"},
+	{". . . . E E E E E . . r r r E .", "owner's session", "log-in switch-role step-up"},
+	{". . . . E E p E E . L r r r E .", "owner's token", ""},
+	{". . . . E E E E E . . r r r E .", "owner's invitation", "invite-member check-invitation"},
+	{". . . . E E p E E E . r r r E .", "relayed invitation", ""},
+	{". . . . s s E E s . E r r r E .", "owner's reset link", "reset-password"},
+	{". . . . E E E E E . . r r r E .", "owner's open feed", ""},
+	{". . . . E E p p E . . r r E E .", "seen claim link", "show-claim-link"},
+	{". . . . E f p p E . . r r r p .", "second factor", "enrol-second-factor"},
+	{". . . . L L p E E . . r r r p .", "owner's phone", "phone"},
+	{". . . . L L p p L . . r r r p .", "second role", "role"},
+	{". . . . L L p p E . . r r r p .", "automated agent", "add-automated-agent automated_agent"},
+	{". . . . L L p p E . . r r r p .", "owner's webhook", "add-webhook renew-webhook replay-webhook webhook"},
+	{". . . . L L . . L E L r r r . .", "shop's key", "token"},
+	{". . . . L L . . L L . r r r . .", "key's webhook", ""},
+	{". . . . L L . . L . L r r r . .", "shop's chat", "connection"},
+	{". . . . . . . . . . L . . . . E", "backend's key", ""},
+	{". . . . . . . . . . L . . . . .", "platform's webhook", ""},
+	{". . . . . . . . . . E . . . . .", "administrator's invitation", "invite-platform-member"},
+	{". . . . . . . . . . L . . . . .", "recovery key", "download-recovery-key recovery_key"},
+	{". . . . . . . . . . E . . . . .", "administrator's NATS subscription", ""},
+	{". . . . . . . . . . L . . . . E", "backend's NATS subscription", ""},
+	{"E E E E . . . . . . . E E E . .", "agent's SMS code", ""},
+	{". . . . L L p E E . . E E E p .", "owner's SMS code", ""},
+	{"E E E E . . . . . . . E E E . .", "agent's cover", ""},
+	{". . . . E E E E E . . E E E E .", "owner's cover", ""},
+	{"E r r r . . . . . . . r r r . .", "agent's token from a provider", ""},
+	{". . . . E E p E E . . r r r E .", "owner's token from a provider", ""},
+	{"E E r r . . . . . . . r r r . .", "agent's account at a provider", ""},
+	{". . . . i i p p E . . r r r p .", "owner's account at a provider", ""},
 }
 
 // stops return what they report as remaining.
@@ -78,7 +92,18 @@ var stops = []struct {
 	{"suspend service", stopBy("POST", "/service:suspend", nil)},
 	{"suspend merchant", func(s *staffedShop) string { return s.notes("POST", "/suspension", nil) }},
 	{"close service", stopBy("DELETE", "/service", nil)},
+	{"revoke subject", func(s *staffedShop) string { // as amends token revoke does
+		if err := s.ring.RevokeAll(s.t.Context(), "boss", "m1"); err != nil {
+			s.t.Fatal(err)
+		}
+		defer s.serveOperator(asPlatform)()
+		s.want(s.send("", "POST", "/v1/access-changes", types.AccessRecord{Action: "all_tokens_revoked", Merchant: "m1", Account: "boss"}), 204, nil)
+		return ""
+	}},
+	{"revoke backend's key", func(s *staffedShop) string { return s.remove("/v1/tokens", s.held["backend's key"].mention) }},
 }
+
+const successorColumn = 5
 
 func stopBy(method, path string, body any) func(*staffedShop) string {
 	return func(s *staffedShop) string { return s.notes(method, path, body, "Amends-Actor", "owner") }
@@ -89,6 +114,8 @@ type staffedShop struct {
 	*world
 	held           map[string]heldThing
 	reset, shopKey string
+	ring           *identity.Ring
+	provider       *idp.Provider
 }
 
 type heldThing struct {
@@ -154,7 +181,10 @@ func (s *staffedShop) holdFeed(t *testing.T, token string) {
 		_, _ = io.Copy(io.Discard, feed)
 		ended.Store(true)
 	}()
-	s.held["owner's open feed"] = heldThing{"/events", func() bool { return !ended.Load() }}
+	s.held["owner's open feed"] = heldThing{"/events", func() bool {
+		s.notes("PATCH", "", map[string]string{"name": "Tea " + s.tail()}) // an idle feed checks its token only at the next ping
+		return !ended.Load()
+	}}
 }
 
 func (s *staffedShop) shows(path, text string, headers ...string) func() bool {
@@ -165,8 +195,11 @@ func (s *staffedShop) shows(path, text string, headers ...string) func() bool {
 
 func newStaffedShop(t *testing.T) *staffedShop {
 	const desk = "https://desk.shop.example"
-	s := &staffedShop{held: map[string]heldThing{}}
-	s.world = openWorld(t, true, func(o *Options) { o.Brief, o.Upkeep.Connections, o.PanelOrigins = true, shopsChat{}, []string{desk} })
+	s := &staffedShop{held: map[string]heldThing{}, provider: idp.New(t, map[string]any{"amends_merchant": "m1"})}
+	s.world = openWorld(t, true, func(o *Options) {
+		o.Brief, o.Upkeep.Connections, o.PanelOrigins = true, shopsChat{}, []string{desk}
+		s.trustProvider(t, o)
+	})
 	s.through(s.servers[0])
 	s.open()
 	s.order("o1")
@@ -181,10 +214,10 @@ func newStaffedShop(t *testing.T) *staffedShop {
 	}
 	issue("agent's token", "agent", "m1", "amy", "")
 	issue("owner's token", "owner", "m1", "boss", "")
-	issue("backend's key", "platform", "", "backend", "request-payouts")
+	s.holdSubscriptions(t, admin, issue("backend's key", "platform", "", "backend", "request-payouts,read-events"))
 	key := issue("shop's key", "platform", "m1", "shop", "manage-merchants,manage-webhooks,request-payouts")
 	s.shopKey = key.ID
-	s.holdToken("agent's session", "agent/amy.", s.tokenIn(s.accept(s.invitation(admin, "agent", "amy"), "amy")))
+	amy := s.holdToken("agent's session", "agent/amy.", s.tokenIn(s.accept(s.invitation(admin, "agent", "amy"), "amy")))
 	boss := s.holdToken("owner's session", "owner/boss.", s.tokenIn(s.accept(s.invitation(admin, "owner", ""), "boss")))
 	s.tokenIn(s.accept(s.invitation(boss, "finance", "books"), "boss"))
 	s.held["second role"] = heldThing{"finance/books", func() bool { return s.logIn("boss").StatusCode == 201 }}
@@ -201,6 +234,11 @@ func newStaffedShop(t *testing.T) *staffedShop {
 	s.held["seen claim link"] = heldThing{no, func() bool {
 		return strings.Contains(string(s.send(asPlatform, "GET", m1+"/payouts/"+no+"/claim-link", nil).body), testClaimURL("m1", no, 1))
 	}}
+	s.allowCovers()
+	s.holdCodeAndCover("agent", "amy", amy, "code of amy")
+	s.holdCodeAndCover("owner", "boss", boss, "--phone")
+	s.holdProviderAccount("agent", "amy")
+	s.holdProviderAccount("owner", "boss")
 	var bot types.AutomatedAgentKey
 	s.want(s.send(boss, "POST", m1+"/automated-agents", types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(cny("50.00"))}}), 201, &bot)
 	s.holdToken("automated agent", "agent rm bot", bot.Key)
@@ -237,9 +275,6 @@ func TestEveryStopAgainstEveryCredential(t *testing.T) {
 	for column, stop := range stops {
 		t.Run(stop.name, func(t *testing.T) {
 			t.Parallel()
-			if testing.Short() && stop.name == "reset password" {
-				t.Skip("long: an idle feed takes 20 seconds to notice that its session has ended")
-			}
 			s := newStaffedShop(t)
 			s.through(s.servers[1])
 			for _, row := range outlasting {
@@ -260,6 +295,20 @@ func TestEveryStopAgainstEveryCredential(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// The form suggests the former owner's login name.
+func TestSuccessorUnderTheSameName(t *testing.T) {
+	t.Parallel()
+	s := newStaffedShop(t)
+	s.must(asPlatform, "DELETE", m1+"/members/finance/books", nil) // a second role would need the old password
+	s.tokensAre(200, s.tokenIn(s.accept(s.invitation(asPlatform, "owner", ""), "boss")))
+	s.through(s.servers[1])
+	for _, row := range outlasting {
+		if strings.Fields(row.cells)[successorColumn] == "E" {
+			poll.Until(t, row.name+" to end", func() bool { return !s.held[row.name].works() })
+		}
 	}
 }
 

@@ -33,3 +33,11 @@ func TestEditingADisabledQuota(t *testing.T) {
 		expect(t, "permissions", strings.Join(amy().Permissions, " "), PermissionView)
 	}
 }
+
+func TestKeepingADisabledQuotaIsPartOfTheCommandOnly(t *testing.T) {
+	keep := SetQuota{Agent: "amy", DailyCount: 2, KeepDisabled: true}
+	expect(t, "event", newChainWorld(t, Policy{}).do(keep, byOwner)[0], Event(QuotaSet{Agent: "amy", DailyCount: 2}))
+	kept, _ := AppendSaid(nil, keep, "")
+	enabled, _ := AppendSaid(nil, SetQuota{Agent: "amy", DailyCount: 2}, "")
+	expect(t, "one repeats the other", string(kept) == string(enabled), false)
+}

@@ -68,6 +68,7 @@ func TestMarkHoldsWhereOrdersNameNoCustomer(t *testing.T) {
 	w.do(SetCustomerMark{Customer: Subject{Pseudonym: "lin"}, Marked: true, OrderNo: "O1"}, byOwner)
 	w.wantAnswer("ask CUSTOMER_MARKED/order:", nil, typed("O1", "lin mei"), toAccount("a2"), forReason(ReasonOther))
 	w.wantAnswer("ask CUSTOMER_MARKED/account:", nil, typed("O2", "mei"), toAccount("a1"))
+	w.wantAnswer("ask CUSTOMER_MARKED/account:", nil, typed("O6", "m. lin"), toAccount("a1"), ofAmount(6), func(t *PayoutTerms) { t.Order = nil })
 	w.wantAnswer("yes", nil, typed("O3", "wang"), toAccount("a3"))
 	w.do(SetCustomerMark{Customer: Subject{Pseudonym: "lin"}, Marked: true, OrderNo: "O4"}, byOwner)
 	w.wantAnswer("ask CUSTOMER_MARKED/order:", nil, typed("O4", "l. mei"), toAccount("a4"))
