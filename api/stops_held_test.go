@@ -26,7 +26,8 @@ func (s *staffedShop) holdSubscriptions(t *testing.T, admin string, backend type
 		Dir: t.TempDir(), Listen: "127.0.0.1:0", Stream: "EVENTS",
 		Reader: func(ctx context.Context, token string) (time.Time, error) {
 			_, err := node.MayFollow(ctx, token)
-			return time.Now().Add(time.Hour), err // NATS does not use the test's clock
+			deadline := time.Now().Add(time.Hour) // NATS does not use the test's clock
+			return deadline, err
 		},
 		Revoked: func(ctx context.Context, token string) bool {
 			_, err := node.MayFollow(ctx, token)

@@ -233,9 +233,7 @@ func (d *Directory) vacate(ctx context.Context, g Grant, reassign func(*content)
 		if err := reassign(c); err != nil {
 			return err
 		}
-		if g.Role == domain.RoleOwner {
-			c.Links = slices.DeleteFunc(c.Links, func(l Link) bool { return l.Grant.Merchant == g.Merchant && c.mayBeRelayed(l) })
-		}
+		c.dropUnattributedLinks(g)
 		return nil
 	})
 }
@@ -264,12 +262,16 @@ func (d *Directory) SignOut(ctx context.Context, g Grant) error {
 		return err
 	}
 	c, err := d.read(0)
-	if err != nil || c.holder(g) == "" {
+	if err != nil {
 		return err
 	}
 	user := c.holder(g)
+	if user == "" && !slices.ContainsFunc(c.Links, c.mayBeRelayed) {
+		return nil
+	}
 	return d.change(ctx, func(c *content) error {
-		c.Sessions = slices.DeleteFunc(c.Sessions, func(s Session) bool { return s.User == user })
+		c.dropUnattributedLinks(g)
+		c.Sessions = slices.DeleteFunc(c.Sessions, func(s Session) bool { return user != "" && s.User == user })
 		return nil
 	})
 }

@@ -57,6 +57,13 @@ func (c *content) mayBeRelayed(l Link) bool {
 	return byBackend && !known
 }
 
+// dropUnattributedLinks ends the links that revoking an owner's role would miss.
+func (c *content) dropUnattributedLinks(revoked Grant) {
+	if revoked.Role == domain.RoleOwner {
+		c.Links = slices.DeleteFunc(c.Links, func(l Link) bool { return l.Grant.Merchant == revoked.Merchant && c.mayBeRelayed(l) })
+	}
+}
+
 // credentialOf says who else gave a login its access to a role; "" if nobody did.
 func (c *content) credentialOf(name string, g Grant) string {
 	if name == "" { // a session from an identity provider

@@ -1,6 +1,7 @@
 package users
 
 import (
+	"context"
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
@@ -102,13 +103,15 @@ func TestBackendsLinkFromAnEarlierReleaseEndsWithTheOwner(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := newNode(t)
-			code, _, err := n.Invite(t.Context(), amy, Issuer{Grant: firstAdmin, Person: c.person})
-			n.is(err, nil)
-			if c.earlier {
-				n.is(n.change(t.Context(), func(c *content) error { c.Provenance.Relayed = nil; return nil }), nil)
+			for _, stop := range []func(context.Context, Grant) error{n.End, n.SignOut} {
+				code, _, err := n.Invite(t.Context(), amy, Issuer{Grant: firstAdmin, Person: c.person})
+				n.is(err, nil)
+				if c.earlier {
+					n.is(n.change(t.Context(), func(c *content) error { c.Provenance.Relayed = nil; return nil }), nil)
+				}
+				n.is(stop(t.Context(), c.leaver), nil)
+				n.accept(code, "amy", password, c.want)
 			}
-			n.is(n.End(t.Context(), c.leaver), nil)
-			n.accept(code, "amy", password, c.want)
 		})
 	}
 }
