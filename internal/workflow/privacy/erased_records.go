@@ -25,9 +25,7 @@ type ErasedRecords struct {
 // ErasedSince finds the records that erasures after a position have changed, at a merchant or at all ("").
 // For a full export, after is 0 and there are none. Call it before reading the rows, and ResumePosition afterwards.
 func (s *Service) ErasedSince(ctx context.Context, merchant string, after eventstore.Position) (ErasedRecords, error) {
-	s.unfinished.Lock()
-	tail, err := s.o.Store.Tail(ctx)
-	s.unfinished.Unlock()
+	tail, err := s.tailBetweenErasures(ctx)
 	found := ErasedRecords{merchant: merchant, through: tail}
 	if err != nil || after == 0 {
 		return found, err
@@ -42,7 +40,7 @@ func (s *Service) ErasedSince(ctx context.Context, merchant string, after events
 		if err != nil {
 			return found, err
 		}
-		if !done { // it was interrupted, or another node is carrying it out
+		if !done { // it was interrupted
 			found.through = after
 		}
 		byMerchant[e.merchant] = append(byMerchant[e.merchant], e.pseudonyms...)
@@ -59,6 +57,26 @@ func (s *Service) ErasedSince(ctx context.Context, merchant string, after events
 	slices.Sort(found.Records)
 	found.Records = slices.Compact(found.Records)
 	return found, nil
+}
+
+// tailBetweenErasures returns the end of the log at a moment when no node is erasing.
+func (s *Service) tailBetweenErasures(ctx context.Context) (eventstore.Position, error) {
+	s.unfinished.Lock()
+	defer s.unfinished.Unlock()
+	release, err := s.lockAcrossNodes(ctx)
+	if err != nil {
+		return 0, err
+	}
+	defer release()
+	return s.o.Store.Tail(ctx)
+}
+
+// lockAcrossNodes extends s.unfinished, which must be taken first, to a cluster.
+func (s *Service) lockAcrossNodes(ctx context.Context) (release func(), err error) {
+	if s.o.ErasureLock == nil {
+		return func() {}, nil
+	}
+	return s.o.ErasureLock(ctx)
 }
 
 // ResumePosition is where the next increment begins, for rows that were read at a position. It lies before

@@ -1,10 +1,13 @@
 package privacy
 
 import (
+	"context"
+	"sync"
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -73,4 +76,35 @@ func TestNoErasureFallsBetweenIncrements(t *testing.T) {
 	got, loaded = w.increment("m1", loaded)
 	w.expect("after an erasure that was carried out late", got, []string{his})
 	w.expect("the position", loaded, w.tail())
+}
+
+func TestFullExportWaitsForAnotherNodesErasure(t *testing.T) {
+	w := newWorld(t)
+	anna := w.customer("anna@example.com")
+	w.closedPayout("m1", anna, domain.PayoutTerms{})
+	before := w.tail()
+
+	// The erasure stalls after its event, until the other node waits for it.
+	resume := sync.OnceFunc(w.HoldErasures())
+	defer resume()
+	var lock sync.Mutex
+	w.o.ErasureLock = func(context.Context) (func(), error) {
+		if !lock.TryLock() {
+			resume()
+			lock.Lock()
+		}
+		return lock.Unlock, nil
+	}
+	erased := make(chan error, 1)
+	go func() {
+		_, err := w.ErasePseudonym(w.ctx, auditorOf("m1"), anna, "requested")
+		erased <- err
+	}()
+	poll.Until(t, "the erasure's event", func() bool { return w.tail() > before })
+
+	_, err := New(w.o).ErasedSince(w.ctx, "m1", 0)
+	w.check(err)
+	w.expect("the account that the export reads", w.values("m1", anna), []string{""})
+	resume()
+	w.check(<-erased)
 }

@@ -35,6 +35,11 @@ func erasureOf(merchant string, e domain.Event, at time.Time) (erasure, bool) {
 func (s *Service) erase(ctx context.Context, c Caller, command domain.ErasePersonalData, h *holdings) ([]ledger.Receipt, error) {
 	s.unfinished.RLock()
 	defer s.unfinished.RUnlock()
+	release, err := s.lockAcrossNodes(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
 	receipts, err := s.recallErasures(ctx, c, command)
 	if err != nil {
 		return nil, err

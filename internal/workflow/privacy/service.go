@@ -33,6 +33,8 @@ type Options struct {
 	// LastErasure stores the latest erasure outside the vault. Optional: erasures are repeated only
 	// in recovery mode.
 	LastErasure follow.Keeper
+	// ErasureLock takes a lock that all processes with this vault respect. Optional: there is no other.
+	ErasureLock func(context.Context) (release func(), err error)
 	// DropExports deletes the stored exports that show accounts of the receipts' merchants.
 	DropExports func(context.Context, []ledger.Receipt) error
 	Clock       clock.Clock
