@@ -197,8 +197,7 @@ func (c *Call) dialHere(ctx context.Context, h datadir.Home, n Needs, fn func(co
 	}
 	ctx, unbind := m.Bound(ctx)
 	defer unbind()
-	defer func() { err = because(ctx, err) }()
-	return problem.Here(c.DialNode(ctx, m, h, table, fn))
+	return problem.Here(because(ctx, c.DialNode(ctx, m, h, table, fn)))
 }
 
 // because is an error, or why the rest was told to stop: a part of the ledger that failed.
