@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/workflow/batch"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -130,7 +131,7 @@ func (s *Handlers) codesOf(ctx context.Context, c *route.Call, results, codes []
 		}
 	}
 	for i := range results {
-		if !awaitsCode(results[i]) {
+		if !batch.AwaitsCode(results[i]) {
 			continue
 		}
 		receipt := &results[i].Receipt

@@ -1,4 +1,4 @@
-package payouts
+package batch
 
 import (
 	"context"
@@ -13,7 +13,7 @@ import (
 type unpaidByOrder map[string][]string
 
 // findUnpaid reads all of them, because a query for each row of a batch would cost more.
-func (s *Handlers) findUnpaid(ctx context.Context, merchant string) (unpaidByOrder, error) {
+func (s Runner) findUnpaid(ctx context.Context, merchant string) (unpaidByOrder, error) {
 	all := unpaidByOrder{}
 	filter := records.Filter{Merchant: merchant, Unpaid: true, Now: s.Clock.Now()}
 	options := projections.PageOptions{Limit: projections.MaxPage}

@@ -1,15 +1,13 @@
-package payouts
+package batch
 
 import (
 	"context"
 
-	"github.com/amends-ledger/amends/api/internal/query"
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/projections/records"
 )
 
 // orderHistories is what the orders of a dry run have had already. It is zero for a real batch.
@@ -18,23 +16,23 @@ type orderHistories struct {
 	costs  map[string]purchase.Cost
 }
 
-func (s *Handlers) findHistories(ctx context.Context, c *route.Call, fresh query.Fresh, results []ledger.Result) (h orderHistories, err error) {
+func (s Runner) findHistories(ctx context.Context, b *Batch, results []ledger.Result) (h orderHistories, err error) {
 	var accepted []*domain.OrderFacts
 	for i := range results {
 		if facts := acceptedOrder(results[i].Receipt.Events); facts != nil {
 			accepted = append(accepted, facts)
 		}
 	}
-	h.costs, err = s.Preparer.Purchases.Costs(ctx, c.Merchant, accepted)
+	h.costs, err = s.Purchases.Costs(ctx, b.Merchant, accepted)
 	if err != nil {
 		return h, err
 	}
 	if h.hasUsedOrder() { // only such an order can have an unpaid payout, so other batches need not wait
-		if err := s.Wait(ctx, fresh, records.Name); err != nil {
+		if err := b.AwaitRecords(); err != nil {
 			return h, err
 		}
 	}
-	h.unpaid, err = s.findUnpaid(ctx, c.Merchant)
+	h.unpaid, err = s.findUnpaid(ctx, b.Merchant)
 	return h, err
 }
 
@@ -67,5 +65,5 @@ func (h orderHistories) totalBefore(events []domain.Event) *types.Money {
 		return nil
 	}
 	cost := h.costs[facts.ID]
-	return new(route.Money(cost.Compensated, string(cost.Currency)))
+	return workflow.WireMoney(domain.Money{Minor: cost.Compensated, Currency: cost.Currency})
 }
