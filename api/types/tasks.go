@@ -41,6 +41,10 @@ type Task struct {
 	Resend      string `json:"resend_payout_no,omitempty" doc:"For an open dispute, the payout that awaits approval in place of the disputed one. It has no task of its own until the dispute is resolved"`
 	ResendMoney *Money `json:"resend_money,omitempty" doc:"Amount of resend_payout_no"`
 
+	ExpiredResend *Money `json:"expired_resend_money,omitempty" doc:"For an open dispute, the amount of a resend that has expired. It has no task of its own until the dispute is resolved"`
+
+	TypedOrder *TypedOrderCheck `json:"typed_order,omitempty" doc:"For an approval, or a review with a detail, how an order that its agent typed compares with the one uploaded since"`
+
 	Batch    string `json:"batch,omitempty" doc:"For an approval, the key of the batch that requested the payout with the entry batch"`
 	BatchRow int    `json:"batch_row,omitempty" doc:"Its row in that batch, from 1"`
 
@@ -91,4 +95,13 @@ type Task struct {
 	PaidLater string `json:"paid_later_payout_no,omitempty" doc:"For an unpaid payout, a paid one on the same order that was requested after it and does not replace it. Likewise for the approval of its replacement"`
 
 	RequesterRemoved bool `json:"requester_removed,omitempty" doc:"For an approval or a code, whether its agent was removed. To take it over, cancel the payout and replace it"`
+}
+
+// TypedOrderCheck compares a typed order with the uploaded one.
+type TypedOrderCheck struct {
+	Agrees        bool   `json:"agrees" doc:"Whether the customer and the total are the same, and the state allows a payout. False if the upload names no customer"`
+	TypedTotal    Money  `json:"typed_total"`
+	UploadedTotal Money  `json:"uploaded_total"`
+	OtherCustomer string `json:"other_customer_account,omitempty" doc:"The uploaded order's masked customer, if that is not the typed one"`
+	Stopped       bool   `json:"stopped,omitempty" doc:"Whether the customer fits, but the uploaded order's state allows no payout"`
 }

@@ -10781,6 +10781,9 @@ components:
         earlier_payee:
           description: For the review of a replacement, the masked account of a replaced payout, if that has another holder
           type: string
+        expired_resend_money:
+          $ref: "#/components/schemas/Money"
+          description: For an open dispute, the amount of a resend that has expired. It has no task of its own until the dispute is resolved
         figures:
           description: For an approval, the payout's waiting.figures
           type: string
@@ -10954,6 +10957,9 @@ components:
         stopped_by:
           description: For an expired payout, the rule that kept it from going on, if one did
           type: string
+        typed_order:
+          $ref: "#/components/schemas/TypedOrderCheck"
+          description: For an approval, or a review with a detail, how an order that its agent typed compares with the one uploaded since
         unpaid:
           description: Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed
           type: boolean
@@ -15264,6 +15270,9 @@ components:
         earlier_payee:
           description: For the review of a replacement, the masked account of a replaced payout, if that has another holder
           type: string
+        expired_resend_money:
+          $ref: "#/components/schemas/Money"
+          description: For an open dispute, the amount of a resend that has expired. It has no task of its own until the dispute is resolved
         figures:
           description: For an approval, the payout's waiting.figures
           type: string
@@ -15430,6 +15439,9 @@ components:
         stopped_by:
           description: For an expired payout, the rule that kept it from going on, if one did
           type: string
+        typed_order:
+          $ref: "#/components/schemas/TypedOrderCheck"
+          description: For an approval, or a review with a detail, how an order that its agent typed compares with the one uploaded since
         unpaid:
           description: Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed
           type: boolean
@@ -15815,6 +15827,27 @@ components:
       required:
         - type
         - data
+      type: object
+    TypedOrderCheck:
+      additionalProperties: false
+      properties:
+        agrees:
+          description: Whether the customer and the total are the same, and the state allows a payout. False if the upload names no customer
+          type: boolean
+        other_customer_account:
+          description: The uploaded order's masked customer, if that is not the typed one
+          type: string
+        stopped:
+          description: Whether the customer fits, but the uploaded order's state allows no payout
+          type: boolean
+        typed_total:
+          $ref: "#/components/schemas/Money"
+        uploaded_total:
+          $ref: "#/components/schemas/Money"
+      required:
+        - agrees
+        - typed_total
+        - uploaded_total
       type: object
     UnassignedBreak:
       additionalProperties: false

@@ -20,6 +20,7 @@ func (s *Lister) tasksOfDisputes(ctx context.Context, t *tasks) error {
 		task.Detail = page.Rows[i].FailureCode
 		err = s.describeDisputeTask(ctx, t, &page.Rows[i], &task)
 		t.takeOverResend(&task)
+		task.ExpiredResend = t.expired[task.PayoutNo]
 		t.all = append(t.all, task)
 	}
 	return err
@@ -28,8 +29,7 @@ func (s *Lister) tasksOfDisputes(ctx context.Context, t *tasks) error {
 // takeOverResend lets a dispute about a payment's arrival stand for the approval of its resend. Approving that
 // without the dispute's evidence may pay twice.
 func (t *tasks) takeOverResend(dispute *types.Task) {
-	aboutArrival := dispute.DisputeKind == domain.DisputeNotReceived || dispute.DisputeKind == domain.DisputeWrongPayee
-	if !aboutArrival || dispute.Status != string(domain.Paid) {
+	if !isAboutArrival(dispute.DisputeKind) || dispute.Status != string(domain.Paid) {
 		return
 	}
 	i := slices.IndexFunc(t.all, func(task types.Task) bool {
@@ -39,6 +39,35 @@ func (t *tasks) takeOverResend(dispute *types.Task) {
 		dispute.Resend, dispute.ResendMoney = t.all[i].PayoutNo, t.all[i].Money
 		t.all = slices.Delete(t.all, i, i+1)
 	}
+}
+
+func isAboutArrival(kind string) bool {
+	return kind == domain.DisputeNotReceived || kind == domain.DisputeWrongPayee
+}
+
+// disputedBefore returns the paid payout that an expired one was to resend, while its arrival is disputed.
+// Until that is answered, nobody knows that the customer is unpaid. Otherwise it returns "".
+func (s *Lister) disputedBefore(ctx context.Context, r *records.Record) (string, error) {
+	if r.Status != string(domain.Expired) {
+		return "", nil
+	}
+	filter := records.Filter{Merchant: r.Merchant, Disputed: true, Statuses: []string{string(domain.Paid)}}
+	err := s.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
+		if p := m.Payouts[r.Payout]; p != nil {
+			filter.Payouts = slices.Clone(domain.Each(p.Promise))
+		}
+	})
+	if err != nil || len(filter.Payouts) == 0 {
+		return "", err
+	}
+	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: tasksShown})
+	for _, paid := range page.Rows {
+		d, err := records.ShowDispute(ctx, s.Views, paid.Merchant, paid.Dispute)
+		if err != nil || isAboutArrival(d.Kind) {
+			return paid.Payout, err
+		}
+	}
+	return "", err
 }
 
 // describeDisputeTask completes the task of a payout's open dispute.

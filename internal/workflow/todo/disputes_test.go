@@ -96,3 +96,19 @@ func TestCaseStaysSettledIfItsFollowUpWasResentBeforeItsReturn(t *testing.T) {
 	s.do(processor, domain.RecordReturned{Payout: followUp, Code: "CLOSED"})
 	s.sees(owner, no)
 }
+
+func TestExpiredResendStaysInsideItsDispute(t *testing.T) {
+	t.Parallel()
+	for outcome, afterwards := range map[string][]string{domain.DisputeUpheld: {"your expired"}, domain.DisputeDismissed: nil} {
+		s := openShop(t)
+		no := s.dispute(s.pay(s.request(amy, exempt)), amy, domain.DisputeNotReceived)
+		resend := s.request(amy, exempt, s.replacing(no))
+		s.Clock.Advance(5 * day)
+		s.do(domain.Actor{Role: domain.RoleClock}, domain.ExpirePayout{Payout: resend})
+		s.equal("resend", figure(s.sees(owner, no, "your dispute").ExpiredResend), "20.00")
+		s.sees(owner, resend)
+		s.sees(amy, resend)
+		s.resolve(no, outcome)
+		s.sees(owner, resend, afterwards...)
+	}
+}

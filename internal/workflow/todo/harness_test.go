@@ -324,7 +324,12 @@ func (s *shop) caller(who domain.Actor) Caller {
 		Rights: func(m *domain.Merchant, p *domain.Payout) domain.ApprovalRights {
 			return m.ApprovalRights(p, domain.Meta{Actor: who}, "", &policy)
 		},
-		Excess:        func(*domain.Payout) []types.Failure { return nil },
+		Excess: func(p *domain.Payout) (over []types.Failure) {
+			for _, f := range p.Excess {
+				over = append(over, types.Failure{Rule: string(f.Rule)})
+			}
+			return over
+		},
 		AwaitView:     func(string) error { return nil },
 		HasOpenReturn: func(string) (bool, error) { return false, nil },
 	}

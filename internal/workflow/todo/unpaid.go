@@ -59,6 +59,14 @@ func (s *Lister) tasksOfUnpaid(ctx context.Context, t *tasks) error {
 		if err != nil {
 			return err
 		}
+		disputed, err := s.disputedBefore(ctx, &page.Rows[i])
+		if err != nil {
+			return err
+		}
+		if disputed != "" {
+			t.expired[disputed] = task.Money
+			continue
+		}
 		task.Yours = yours
 		t.addEnded(task)
 	}
