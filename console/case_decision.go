@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -29,15 +28,13 @@ func (v *visit) answerCase(d *types.Dispute) (_ any, err error) {
 	case open && action == answerStranger && !isAboutArrival(d):
 		return nil, v.wrong("problem.action")
 	}
-	end, c, err := view.resolution(v)
+	end, err := view.resolution(v)
 	if err != nil {
 		return nil, err
 	}
-	// With a resend, the button has said what it pays or rejects.
-	if shown == "" || end.Recovered != nil {
-		if err := v.confirmPayout(d.PayoutNo, c); err != nil {
-			return nil, err
-		}
+	pays := asShown && view.approves(action) && end.RepaidBy != domain.SideCustomer
+	if err := view.confirmMoney(v, &end, pays); err != nil {
+		return nil, err
 	}
 	if open && action == answerStranger {
 		if _, err := v.asShop().Contest(v.Context(), d.PayoutNo, types.DisputeOpen{Kind: domain.DisputeWrongPayee}, v.key("stranger")); err != nil {
@@ -47,7 +44,7 @@ func (v *visit) answerCase(d *types.Dispute) (_ any, err error) {
 	if _, err := v.resolver(d, &end).ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve")); err != nil {
 		return nil, err
 	}
-	if !asShown || !view.approves(action) || end.RepaidBy == domain.SideCustomer {
+	if !pays {
 		return v.goTo(v.URL.Path)
 	}
 	resend := view.Waiting
@@ -55,6 +52,31 @@ func (v *visit) answerCase(d *types.Dispute) (_ any, err error) {
 		return nil, err
 	}
 	return v.goTo(payoutAddress(resend.PayoutNo))
+}
+
+// confirmMoney asks before an answer pays the waiting resend or books a recovery. Any other takes effect at once.
+func (view *caseView) confirmMoney(v *visit, end *types.DisputeResolve, pays bool) error {
+	if !pays && end.Recovered == nil {
+		return nil
+	}
+	answer := view.answer(v, v.action())
+	disputed, _ := showMoney(view.Money) // the API wrote it
+	c := confirmation{Facts: []keyValue{
+		{v.say("case.answer"), v.say(view.answerKey(v.action()))},
+		{v.say("case.disputed"), disputed + " · " + explain.Label(v.lang, explain.State, view.PayoutStatus)},
+		v.entered("case.reason", "reason"), v.entered("case.note", "why"),
+	}}
+	if end.Recovered == nil {
+		c.Action, c.Warning, c.Danger = "pay_again", answer.Next, true
+		return v.confirmPayout(view.Waiting.PayoutNo, c)
+	}
+	c.Action, c.Amount = "recover", end.Recovered
+	c.Facts = append(c.Facts, v.entered("case.follow_up", "follow_up"),
+		keyValue{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", end.RepaidBy)}, v.entered("case.bank_reference", "bank_reference"))
+	if pays {
+		c.Warning = answer.Label + " · " + answer.Next
+	}
+	return v.confirmPayout(view.PayoutNo, c)
 }
 
 // resolver is the owner, if the person is that too and need not be the administrator.
@@ -66,65 +88,36 @@ func (v *visit) resolver(d *types.Dispute, end *types.DisputeResolve) client.Mer
 	return v.asShop()
 }
 
-// resolution reads the outcome from the form, and describes it. It needs the follow-ups.
-func (view *caseView) resolution(v *visit) (end types.DisputeResolve, c confirmation, err error) {
+// resolution reads the outcome from the form. It needs the follow-ups.
+func (view *caseView) resolution(v *visit) (end types.DisputeResolve, err error) {
 	d, answer := &view.Dispute, v.say(view.answerKey(v.action()))
 	end = types.DisputeResolve{
 		Outcome: domain.DisputeUpheld, Reason: cmp.Or(v.text("reason"), answer), Why: v.text("why"), FollowUp: v.text("follow_up"),
 		RepaidBy: v.text("repaid_by"), BankReference: v.text("bank_reference"),
 	}
 	if end.Recovered, err = v.optionalMoney("recovered"); err != nil {
-		return end, c, err
+		return end, err
 	}
-	disputed, _ := showMoney(d.Money) // it fails only for other types
-	claimed := ""
-	if d.Claimed != nil {
-		claimed, _ = showMoney(d.Claimed)
-	}
-	c = confirmation{Action: answerUphold, NoAmount: true, Facts: []keyValue{
-		{v.say("case.answer"), answer},
-		{v.say("case.disputed"), disputed + " · " + explain.Label(v.lang, explain.State, d.PayoutStatus)},
-		{v.say("case.claimed"), claimed},
-		v.entered("case.reason", "reason"), v.entered("case.follow_up", "follow_up"), v.entered("case.note", "why"),
-	}}
 	dismiss := v.action() == answerDismiss
-	if dismiss {
-		c.Action = answerDismiss
-	}
 	switch {
 	case dismiss && end.Recovered != nil:
-		return end, c, v.wrongField("recovered", "record.recovered.dismissed")
+		return end, v.wrongField("recovered", "record.recovered.dismissed")
 	case end.Recovered == nil && end.RepaidBy+end.BankReference != "":
-		return end, c, v.wrongField("recovered", "record.recovered.missing")
-	case dismiss && isAboutArrival(d): // the confirmation says what becomes of a follow-up
+		return end, v.wrongField("recovered", "record.recovered.missing")
+	case dismiss && isAboutArrival(d): // its button says what becomes of a follow-up
 		end.Outcome, end.FollowUp = domain.DisputeDismissed, domain.NoFollowUp
 	case dismiss && end.FollowUp != "":
-		return end, c, v.wrongField("follow_up", "case.follow_up.dismissed")
+		return end, v.wrongField("follow_up", "case.follow_up.dismissed")
 	case dismiss:
 		end.Outcome = domain.DisputeDismissed
-	case end.Recovered != nil:
-		c.Action, c.Amount = "recover", end.Recovered
-		c.Facts = append(c.Facts, keyValue{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", end.RepaidBy)}, v.entered("case.bank_reference", "bank_reference"))
-	}
-	if end.FollowUp == domain.NoFollowUp { // the form may have suggested one
-		c.Facts = slices.DeleteFunc(c.Facts, func(f keyValue) bool { return f == v.entered("case.follow_up", "follow_up") })
-	}
-	findsMissing := isAboutArrival(d) && end.Outcome == domain.DisputeUpheld && end.RepaidBy != domain.SideCustomer
-	if findsMissing && d.PayoutStatus == string(domain.Paid) {
-		finding := v.say("promise.payout.misdirected", "money", disputed, "who", v.say("promise.customer"))
-		c.Facts = append(c.Facts, keyValue{v.say("case.outcome"), finding})
-	}
-	if leavesUnderpaid(d.Kind, end.Outcome, end.FollowUp) {
-		c.Warning = view.underpaidWarning(v)
 	}
 	if end.FollowUp == "" && v.text("without_follow_up") != "" {
 		end.FollowUp = domain.NoFollowUp
 	}
 	if d.State == "open" { // otherwise the form was sent twice, or the ledger refuses it
-		view.warnOfResend(v, &end, &c)
-		err = cmp.Or(v.checkRecovery(d, end.Recovered), view.checkFollowUp(v, end.FollowUp, &c))
+		err = cmp.Or(v.checkRecovery(d, end.Recovered), view.checkFollowUp(v, end.FollowUp))
 	}
-	return end, c, err
+	return end, err
 }
 
 // underpaidWarning points out a payout from before the complaint. The ledger does not count that
@@ -136,33 +129,7 @@ func (view *caseView) underpaidWarning(v *visit) string {
 			return v.say("case.underpaid.paid", "money", money)
 		}
 	}
-	return v.say("case.underpaid.stays")
-}
-
-// warnOfResend says what an outcome means for the payout that was requested in place of the disputed one.
-func (view *caseView) warnOfResend(v *visit, end *types.DisputeResolve, c *confirmation) {
-	d := &view.Dispute
-	if !isAboutArrival(d) || d.PayoutStatus != string(domain.Paid) || end.RepaidBy == domain.SideCustomer {
-		return
-	}
-	i := slices.IndexFunc(view.Later, func(row recordRow) bool {
-		stands := row.Status == string(domain.Paid) || slices.Contains(openStates(), row.Status)
-		return stands && sharesPromise(&row.Payout, d.PayoutNo)
-	})
-	if i < 0 || view.Instead != "" {
-		return
-	}
-	resend := earlierPayout{recordRow: view.Later[i]}
-	money, _ := showMoney(resend.Money) // the API wrote both
-	disputed, _ := showMoney(d.Money)
-	switch dismissed := end.Outcome == domain.DisputeDismissed; {
-	case dismissed && resend.AwaitsSending():
-		c.Warning = v.say("case.resend.rejected", "money", money)
-	case dismissed:
-		c.Warning = v.say("case.resend.sent", "money", money)
-	case lessThan(resend.Money, d.Money, domain.Currency(d.Money.Currency)):
-		c.Warning = v.say("case.resend.less", "money", money, "disputed", disputed)
-	}
+	return ""
 }
 
 // checkRecovery refuses more than can still be recovered, before the person is asked to confirm it.
@@ -189,17 +156,10 @@ func (v *visit) checkRecovery(d *types.Dispute, recovered *types.Money) error {
 	return v.wrongField("recovered", "record.recovered.excess", "amount", most)
 }
 
-// checkFollowUp makes the person decide about a payout that was requested during the case, and adds
-// it to the confirmation if it stays unlinked.
-func (view *caseView) checkFollowUp(v *visit, followUp string, c *confirmation) error {
-	if linked := followUp != "" && followUp != domain.NoFollowUp; linked || view.Unlinked == "" {
-		return nil
-	}
-	if followUp == "" {
+// checkFollowUp makes the person decide about a payout that was requested during the case.
+func (view *caseView) checkFollowUp(v *visit, followUp string) error {
+	if followUp == "" && view.Unlinked != "" {
 		return v.wrong("case.follow_up.overlooked", "no", view.Unlinked)
-	}
-	if view.Resend == nil { // a resend belongs to the disputed payout without a link
-		c.Facts = append(c.Facts, keyValue{v.say("case.follow_up.unlinked"), view.Unlinked})
 	}
 	return nil
 }

@@ -57,9 +57,9 @@ func TestUpholdingSaysThatTheMoneyIsStillOwed(t *testing.T) {
 	no := s.sendToCard("", "r1", "10.00", "6200000000000013", "PAID")
 	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
 	s.wang.get(Root+"/pay?order=r1").has(t, english("todo.dispute"))
-	finding := english("promise.payout.misdirected", "money", "¥10.00", "who", english("promise.customer"))
-	s.wang.pressOn(opened, "dismiss", "reason", "it arrived").lacks(t, finding)
-	s.wang.pressOn(opened, "uphold", "reason", "it did not").has(t, finding)
+	opened.has(t, english("case.ask.not_received.uphold.next"))
+	s.wang.pressOn(opened, "uphold", "reason", "it did not").has(t, `id="outcome"`)
+	s.wang.get(todoAddress).has(t, english("todo.unpaid"))
 }
 
 func TestComplaintAboutAReplacedPayoutLeadsToItsReplacement(t *testing.T) {
@@ -90,7 +90,7 @@ func TestUpheldUnderpaymentStaysInToDo(t *testing.T) {
 	uphold := func(order, amount string) (string, shown) {
 		no := s.sendToCard("", order, amount, "6200000000000013", "PAID")
 		opened := s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "only one of two cups", "claimed", "18")
-		upheld := s.wang.confirmed(s.wang.act(opened.at, "uphold", "reason", "she is right"))
+		upheld := s.wang.act(opened.at, "uphold", "reason", "she is right")
 		upheld.has(t, `id="pay-follow-up"`, `class="due">¥18.00`)
 		s.wang.get(todoAddress).has(t, english("todo.dispute.rest"), "¥18.00")
 		s.wang.get(todoAddress).lacks(t, english("todo.dispute"))
@@ -116,8 +116,8 @@ func TestUpholdingPointsToARestPaidBeforeTheComplaint(t *testing.T) {
 		return s.wang.act(payoutAddress(about), "dispute", "kind", "underpaid", "why", "too little", "claimed", "7").at
 	}
 	opened := complain(no)
-	s.wang.act(opened, "uphold", "reason", "she is right").has(t, english("case.underpaid.paid", "money", "¥7.00"))
-	s.wang.confirmed(s.wang.act(opened, "uphold", "reason", "she is right", "follow_up", rest))
+	s.wang.get(opened).has(t, english("case.underpaid.paid", "money", "¥7.00"))
+	s.wang.act(opened, "uphold", "reason", "she is right", "follow_up", rest)
 	s.wang.get(todoAddress).lacks(t, english("todo.dispute.rest"))
 	s.wang.act(complain(rest), "uphold", "reason", "she is right").has(t, english("case.underpaid.stays"))
 }

@@ -57,6 +57,9 @@ func (c *caseView) answer(v *visit, action string) caseAnswer {
 	if action != answerDismiss {
 		a.Next = v.say(key + ".next")
 	}
+	if action == answerUphold && c.Kind == domain.DisputeUnderpaid {
+		a.Next = cmp.Or(c.underpaidWarning(v), a.Next)
+	}
 	resend := c.Resend
 	if c.Waiting != nil {
 		resend = &earlierPayout{recordRow: recordRow{Payout: c.Waiting.Payout}}

@@ -45,7 +45,7 @@ func TestCaseCountsWhatWasPaidTowardTheRest(t *testing.T) {
 	id, owner := s.complain("o1", "underpaid"), s.as(apitest.Owner) // 6.00 is missing
 	first := domain.PayoutOfDispute(id)
 	part := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("4.00"), Reason: "other", AdditionalTo: &[]string{first}}, "PAID")
-	owner.confirmed(owner.act(caseAddress(id), "uphold", "reason", "owed", "follow_up", part))
+	owner.act(caseAddress(id), "uphold", "reason", "owed", "follow_up", part)
 	owner.get(caseAddress(id)).has(t, "¥2.00", "amount=2.00", english("case.underpaid.stays"))
 	owner.get(Root+"/todo").has(t, "¥2.00")
 	owner.get(Root+"/pay?order=o1&amount=2.00&case="+id).has(t, english("pay.rest.total", "money", "¥18.30"))

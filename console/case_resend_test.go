@@ -43,8 +43,17 @@ func TestAnswerSettlesTheResend(t *testing.T) {
 			if about := wordsAt(t, page, "about"); !strings.Contains(about, "景德镇陶瓷茶杯") || !strings.Contains(about, "r1") {
 				t.Errorf("the case is about %q", about)
 			}
+			answer := func() shown { return s.wang.pressOn(page, c.answer) }
+			if c.status == "PAID" {
+				question := answer()
+				question.has(t, english("confirm.pay_again.effect", "amount", "¥10.00"), "****"+c.card[12:])
+				if s.payout(resend).Status != "AWAITING_APPROVAL" || s.payout(first).Misdirected {
+					t.Fatal("the answer took effect before its confirmation")
+				}
+				answer = func() shown { return s.wang.confirmed(question) }
+			}
 			for range 2 { // a double click
-				s.wang.pressOn(page, c.answer).lacks(t, `name="confirmation"`, `class="problem`)
+				answer().lacks(t, `name="confirmation"`, `class="problem`)
 			}
 			poll.Until(t, "the resend is "+c.status, func() bool { return s.payout(resend).Status == c.status })
 			if got := s.payout(first).Misdirected; got != (c.answer != answerDismiss) {
@@ -87,7 +96,7 @@ func TestAnswerPaysOnlyAfterShowingTheOrdersRefund(t *testing.T) {
 	if s.payout(resend).Status != "AWAITING_APPROVAL" || s.payout(first).Misdirected {
 		t.Fatal("a page without the refund decided something")
 	}
-	s.wang.pressOn(page, answerUphold)
+	s.wang.confirmed(s.wang.pressOn(page, answerUphold))
 	poll.Until(t, "the resend is paid", func() bool { return s.payout(resend).Status == "PAID" })
 }
 
@@ -121,7 +130,7 @@ func TestAgentReportsAWrongCard(t *testing.T) {
 	s.amy.pressOn(s.amy.get(payoutAddress(no)), "wrong_payee").has(t, english("promise.brief.disputed", "money", "¥10.00", "who", english("promise.customer")))
 	page := s.wang.get(caseAddress(domain.DisputeID(no, 1)))
 	page.has(t, english("case.ask.wrong_payee", "money", "¥10.00"))
-	s.wang.confirmed(s.wang.pressOn(page, answerUphold))
+	s.wang.pressOn(page, answerUphold)
 	s.amy.get(todoAddress).has(t, english("todo.unpaid"))
 	s.amy.payAgain(no).has(t, english("pay.account.missed", "account", "Bank ****0013, 林**"))
 	s.must(s.owner().CloseUnpaid(t.Context(), []string{no}, "a voucher"))

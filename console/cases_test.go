@@ -113,7 +113,7 @@ func TestCase(t *testing.T) {
 
 	page := boss.act(at, "reply", "text", "we will\r\npay")
 	page.has(t, "promised &lt;8&gt;", "we will\npay", "¥8.00", `id="not-yours"`, `/console/pay?amount=8.00&amp;case=`+id)
-	if got := boss.confirmed(boss.act(at, "dismiss", "reason", "no")); strings.Contains(page.html, `value="dismiss"`) || got.status < http.StatusBadRequest {
+	if got := boss.act(at, "dismiss", "reason", "no"); strings.Contains(page.html, `value="dismiss"`) || got.status < http.StatusBadRequest {
 		t.Errorf("the owner can close the customer's case: %d", got.status)
 	}
 	asked := boss.confirmed(boss.act(Root+"/pay", "ask", "order", "o1", "case", id, "amount", "8", "reason", "shipping"))
@@ -128,12 +128,7 @@ func TestCase(t *testing.T) {
 	if got := eve.act(at, "uphold", formField, "resolve", "reason", "owed"); !strings.Contains(errorsOn(t, got), followUp) {
 		t.Errorf("an outcome that overlooks the follow-up: %s", got.html)
 	}
-	asking := eve.act(at, "uphold", "reason", "owed", "without_follow_up", "yes")
-	asking.has(t, english("case.follow_up.unlinked"), followUp, "¥8.00", "refused")
-	if strings.Contains(asking.html, `class="sum"`) {
-		t.Errorf("the confirmation leads with the amount of the refused request: %s", asking.html)
-	}
-	resolved := eve.confirmed(eve.act(at, "uphold", "reason", "difference paid", "follow_up", followUp))
+	resolved := eve.act(at, "uphold", "reason", "difference paid", "follow_up", followUp)
 	if got := textAt(t, resolved, "outcome"); !strings.Contains(got, followUp) || !strings.Contains(got, "difference paid") || strings.Contains(resolved.html, `value="reply"`) {
 		t.Errorf("the outcome is %q", got)
 	}

@@ -47,6 +47,7 @@
 //   - A form with a one-line field and several actions has {{template "no-default"}}
 //     before its first button, so that Enter chooses none.
 //   - An action that cannot be undone calls visit.confirm right before its command.
+//     A dispute's answer does so only if it moves money.
 //   - A form with fields has {{template "form" .Form.Named "NAME"}}. It then gets its
 //     values back after an error, except passwords and one-time codes.
 //   - A limit of 0 is rejected. An empty field is labelled as "no limit".

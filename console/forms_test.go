@@ -30,6 +30,8 @@ var (
 		"/upload/orders import", "/upload/statement import", "/upload/paid-elsewhere import", "/upload/paid-elsewhere undo",
 		// Its row is the confirmation: see TestApprovalAcceptsOnlyWhatItsRowShowed.
 		"/todo approve", "/todo approve_batch",
+		// An answer asks only if it moves money: see TestAnswerSettlesTheResend.
+		"/cases/{case} uphold", "/cases/{case} dismiss", "/cases/{case} stranger",
 		// The request cannot be paid any more, and its customer stays listed.
 		"/todo take_over",
 		// The form states the effect of each setting.

@@ -273,7 +273,7 @@ func TestPayAgainQuestionsTheOrdersAccount(t *testing.T) {
 	s.amy.payAgain(returned).has(t, `id="extras" open`, english("pay.account.refused"))
 
 	opened := s.wang.act(payoutAddress(missing), "dispute", "kind", "not_received", "why", "nothing came")
-	s.wang.confirmed(s.wang.pressOn(opened, "uphold", "reason", "it did not arrive"))
+	s.wang.pressOn(opened, "uphold", "reason", "it did not arrive")
 	form := s.wang.payAgain(missing).html
 	folded := strings.Index(form, `id="extras">`)
 	if folded >= 0 && folded < strings.Index(form, `name="payee"`) {
@@ -312,7 +312,7 @@ func TestFormOfADismissedCaseIsNoFollowUp(t *testing.T) {
 	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
 	form := s.wang.get(Root + "/pay?order=r1&case=" + no + "-D1")
 	form.has(t, `id="follows"`)
-	s.wang.confirmed(s.wang.pressOn(opened, "dismiss", "reason", "it arrived"))
+	s.wang.pressOn(opened, "dismiss", "reason", "it arrived")
 	checked := s.wang.pressOn(form, "check", "amount", "20", "reason", "quality", "payee", "6200000000000013 林梅")
 	checked.has(t, `name="unpaid" value="`+no)
 }

@@ -168,7 +168,7 @@ func TestPayAgainDoesNotOfferAStrangersAccount(t *testing.T) {
 	paid := s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
 	waiting := s.sendToCard("taobao", "next", "70.00", "6200000000000013", "AWAITING_APPROVAL")
 	opened := s.wang.act(payoutAddress(paid), "dispute", "kind", "wrong_payee", "why", "not her card")
-	s.wang.confirmed(s.wang.pressOn(opened, "uphold", "reason", "a stranger's card"))
+	s.wang.pressOn(opened, "uphold", "reason", "a stranger's card")
 	form := s.amy.payAgain(waiting)
 	form.has(t, `name="payee"`)
 	form.lacks(t, `value="`+samePrefix+waiting)

@@ -34,7 +34,7 @@ func TestRefusedResendLeadsToTheFullAmount(t *testing.T) {
 	followUp.has(t, uphold)
 	followUp.lacks(t, less, report)
 
-	s.wang.confirmed(s.wang.act(caseAddress(id), "uphold", "reason", "it did not arrive"))
+	s.wang.act(caseAddress(id), "uphold", "reason", "it did not arrive")
 	again := s.payout(payoutAt(s.amy.pressOn(s.amy.payAgain(no), "ask")))
 	if again.Money != apitest.CNY("18.00") || again.Replaces != no {
 		t.Errorf("Pay again requested %+v", again)
@@ -49,9 +49,7 @@ func TestDismissalRejectsTheResendAndTellsTheAgent(t *testing.T) {
 	form := amy.act(Root+"/pay", "check", "order", "o1", "amount", "5", "reason", "shipping")
 	resend := payoutAt(amy.pressOn(form, "ask", "unpaid", no))
 	amy.get(todoAddress).lacks(t, english("todo.dismissed"))
-	question := owner.act(caseAddress(no+"-D1"), "dismiss", "reason", "she found it", "why", "a private note")
-	question.has(t, english("case.resend.rejected", "money", "¥5.00"))
-	owner.confirmed(question)
+	owner.act(caseAddress(no+"-D1"), "dismiss", "reason", "she found it", "why", "a private note")
 	if got := s.payout(resend).Status; got != "REJECTED" {
 		t.Errorf("the resend is %s", got)
 	}
@@ -66,8 +64,6 @@ func TestOutcomeSaysWhatAPaidResendMeans(t *testing.T) {
 	no := s.sendToCard("", "r1", "10.00", "6200000000000013", "PAID")
 	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
 	resend := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("6.00"), Reason: "quality", Earlier: no, Replaces: no, PayeeOf: no}, "PAID")
-	s.wang.act(opened.at, "uphold", "reason", "lost", "follow_up", resend).has(t, english("case.resend.less", "money", "¥6.00", "disputed", "¥10.00"))
-	question := s.wang.act(opened.at, "dismiss", "reason", "found", "follow_up", resend)
-	question.has(t, english("case.resend.sent", "money", "¥6.00"))
-	s.wang.confirmed(question).has(t, `id="outcome"`)
+	s.wang.get(opened.at).has(t, english("case.resend.less", "money", "¥6.00", "disputed", "¥10.00"), english("case.resend.sent", "money", "¥6.00"))
+	s.wang.act(opened.at, "dismiss", "reason", "found", "follow_up", resend).has(t, `id="outcome"`)
 }

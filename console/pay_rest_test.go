@@ -17,7 +17,7 @@ func TestPayAsksAboutARestThatIsOwed(t *testing.T) {
 		}
 		send("check", "other").lacks(t, `name="rest"`)
 		opened := owner.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "too little", "claimed", "18")
-		owner.confirmed(owner.act(opened.at, "uphold", "reason", "she is right"))
+		owner.act(opened.at, "uphold", "reason", "she is right")
 		send("check", "shipping").has(t, english("pay.rest.counts"))
 		form := send("ask", "other")
 		form.has(t, english("pay.unpaid.missing"), english("todo.dispute.rest"))

@@ -41,7 +41,7 @@ func TestArrivalIsRecordedOnItsPage(t *testing.T) {
 	if _, err := platform.Contest(t.Context(), no, types.DisputeOpen{Kind: domain.DisputeNotReceived}); err != nil {
 		t.Fatal(err)
 	}
-	admin.confirmed(admin.act(caseAddress(domain.DisputeID(no, 1)), answerUphold, "reason", "not on her statement"))
+	admin.act(caseAddress(domain.DisputeID(no, 1)), answerUphold, "reason", "not on her statement")
 	admin.get(payoutAddress(no)).has(t, button)
 	admin.confirmed(admin.act(payoutAddress(no), "arrived", "evidence", "she found it")).lacks(t, button)
 	admin.get(payoutAddress(no)).has(t, "she found it")

@@ -12,7 +12,7 @@ func TestReplacementSpeaksInAShopsWords(t *testing.T) {
 	s := newSite(t)
 	first, owner := s.pay("o1", "5.00"), s.as(apitest.Owner)
 	s.as(apitest.Agent).act(payoutAddress(first), "not_received")
-	owner.confirmed(owner.act(caseAddress(first+"-D1"), "uphold", "reason", "it did not arrive"))
+	owner.act(caseAddress(first+"-D1"), "uphold", "reason", "it did not arrive")
 	q := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "shipping", Replaces: first}
 	second := s.ask(apitest.Agent, q).PayoutNo
 	arrived := english("record.resent.arrived", "money", "¥5.00")

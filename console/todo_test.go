@@ -265,7 +265,7 @@ func TestRuledPayoutNeedsNoReview(t *testing.T) {
 	s := newTypingShop(t)
 	no := s.sendToCard("", "r1", "15.00", "6200000000000013", "PAID")
 	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "wrong_payee", "why", "not her card")
-	s.wang.confirmed(s.wang.pressOn(opened, "uphold", "reason", "a stranger's card"))
+	s.wang.pressOn(opened, "uphold", "reason", "a stranger's card")
 	s.amy.pressOn(s.amy.payAgain(no), "ask", "payee", "6200000000000021 林梅")
 	s.wang.get(todoAddress).lacks(t, "from="+no, `name="reviewed"`)
 }

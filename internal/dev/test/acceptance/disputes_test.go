@@ -77,7 +77,6 @@ func (s *disputeShop) neverGotIt() {
 	const reason = "支付宝电子回单和对账单均显示已到账"
 	eve.picture("case-not-received")
 	eve.do("dismiss", "reason", reason)
-	eve.confirm()
 	eve.contains("#outcome", reason)
 
 	customer.open(link.URL)
@@ -115,7 +114,6 @@ func (s *disputeShop) promisedMore() {
 	admin.await("#f-follow_up")
 	admin.picture("case-underpaid")
 	admin.do("uphold", "reason", reason)
-	admin.confirm()
 	admin.contains("#follow-up", followUp)
 	file, copied := admin.download("#case-file"), admin.download("#customer-copy")
 	for _, text := range []string{complaint, answer, reason, followUp} {
