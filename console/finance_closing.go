@@ -54,11 +54,22 @@ func (f *financeView) AwaitsMonthsEnd() bool {
 	bank, closed := f.Closing.Bank, f.Months[1].LastDay
 	stated := cmp.Or(bank.StatementsEnd, f.Today)
 	needsAttention := func(d types.Difference) bool {
-		sale := d.Kind == "other_business" && d.Day > closed
+		ordinary := isOrdinaryLine(d) && d.Day > closed
 		unstated := d.Statement == nil && d.Break == nil && d.Day > stated
-		return !sale && !unstated
+		return !ordinary && !unstated
 	}
 	return stated >= closed && !slices.ContainsFunc(bank.Differences, needsAttention)
+}
+
+// AwaitsStatement reports whether the statements end too early for a verdict, and show nothing unusual so far.
+func (f *financeView) AwaitsStatement() bool {
+	return f.Closing.Bank.StatementsEnd != "" && !slices.ContainsFunc(f.Differences, func(d differenceRow) bool { return !isOrdinaryLine(d.Difference) })
+}
+
+// isOrdinaryLine reports whether every month has such lines, and they concern no customer.
+func isOrdinaryLine(d types.Difference) bool {
+	paired := d.Kind == "unnumbered_payout" && d.Suggested
+	return paired || slices.Contains([]string{"other_business", "payout_fee", "unbooked_fee", "matching_entry"}, d.Kind)
 }
 
 // openedLine asks for the items that the page's address opens.

@@ -25,6 +25,9 @@ type differenceRow struct {
 	Allowed             bool    // the person may take its step
 }
 
+// InAcceptAll reports whether accepting all suggestions takes the line's step. No other line is called a suggestion.
+func (d differenceRow) InAcceptAll() bool { return d.Suggested && d.Step != "explain" }
+
 // suggestions are the lines that one form accepts, as IDs between spaces.
 type suggestions struct {
 	IDs, Rest string          // Rest needs a tick of its own
@@ -52,11 +55,10 @@ func (f *financeView) listDifferences(v *visit) {
 		switch s := &f.Suggestions; {
 		case !d.Suggested && d.Kind == "unbooked_fee" && d.Step == "book" && row.Allowed:
 			s.Fees = append(s.Fees, row)
-		case !d.Suggested:
-		case d.Step == "explain":
-			s.Rest += " " + d.ID
-		default:
+		case row.InAcceptAll():
 			s.IDs += " " + d.ID
+		case d.Suggested:
+			s.Rest += " " + d.ID
 		}
 	}
 	for _, d := range bank.Accounted {
@@ -165,7 +167,11 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 		if err != nil {
 			return err
 		}
-		c.Facts = append(c.Facts, keyValue{v.titleOf(line), amount + " " + line.Text + " · " + v.adviceOn(line)})
+		step := line
+		if line.Step == "book" { // the advice for its kind offers a choice, which has been made
+			step.Kind = ""
+		}
+		c.Facts = append(c.Facts, keyValue{v.titleOf(line), amount + " " + line.Text + " · " + v.adviceOn(step)})
 	}
 	if len(c.Facts) == 0 { // the API knows whether it is a retry
 		return v.decideBank(d)

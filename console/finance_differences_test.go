@@ -114,3 +114,18 @@ func TestNewMonthIsNoAlarm(t *testing.T) {
 		}
 	}
 }
+
+func TestFirstDayOfADueMonthIsNoAlarm(t *testing.T) {
+	t.Parallel()
+	for kind, want := range map[string]bool{"other_business": true, "payout_fee": true, "possible_return": false, "unnumbered_payout": false} {
+		var f financeView
+		f.Closing = &closingView{Day: "2026-04-30", Bank: &types.BankReconciliation{StatementsEnd: "2026-04-01"}}
+		f.Differences = []differenceRow{{Difference: types.Difference{Kind: kind, Day: "2026-04-01"}}}
+		if got := f.AwaitsStatement(); got != want {
+			t.Errorf("%s: got %t", kind, got)
+		}
+		if f.Closing.Bank.StatementsEnd = ""; f.AwaitsStatement() {
+			t.Errorf("%s: a whole month awaits a statement", kind)
+		}
+	}
+}
