@@ -71,7 +71,9 @@ func (v *visit) actOnAccount() (any, error) {
 	var err error
 	switch ctx := v.Context(); v.action() {
 	case "password":
-		err = v.api.ChangePassword(ctx, types.PasswordChange{Password: v.PostFormValue("password"), NewPassword: v.PostFormValue("new_password")})
+		if err = checkNewPassword(v.PostFormValue("new_password")); err == nil {
+			err = v.api.ChangePassword(ctx, types.PasswordChange{Password: v.PostFormValue("password"), NewPassword: v.PostFormValue("new_password")})
+		}
 		err = v.passwordError("password", err)
 	case "end":
 		if err = v.api.EndSession(ctx, v.PostFormValue("session")); problemCode(err) == "NOT_FOUND" { // it has ended already

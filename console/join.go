@@ -34,7 +34,9 @@ func (c *Console) join(w http.ResponseWriter, r *http.Request) {
 	if err == nil && r.Method == http.MethodPost {
 		view.Name = r.PostFormValue("name")
 		var session types.SessionToken
-		session, err = api.AcceptInvitation(r.Context(), types.InvitationAccept{Code: code, Name: view.Name, Password: r.PostFormValue("password"), Device: deviceOf(r)})
+		if err = checkNewPassword(r.PostFormValue("password")); err == nil {
+			session, err = api.AcceptInvitation(r.Context(), types.InvitationAccept{Code: code, Name: view.Name, Password: r.PostFormValue("password"), Device: deviceOf(r)})
+		}
 		if err == nil {
 			c.keepSession(w, r, session)
 			to := Root
