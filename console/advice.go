@@ -57,9 +57,6 @@ func (v *visit) advice(f *types.Failure) []step {
 // approversCheck is what an approver should find out first, or "".
 func (v *visit) approversCheck(over []types.Failure) string {
 	risk := promise.RestoreRisk(over)
-	if risk == nil && hasTypedOrder(over) {
-		return v.say("advice.ORDER_TYPED")
-	}
 	if risk == nil {
 		return ""
 	}

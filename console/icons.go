@@ -13,6 +13,7 @@ var icons = map[string]string{
 	"platform": `<path d="M3 8l1.5-4h11L17 8M4 8v8h12V8M3 8h14M8 16v-4h4v4"/>`,
 	"service":  `<path d="M5 3h7l3 3v11H5zM8 11l1.5 1.5L12.5 9"/>`,
 	"account":  `<circle cx="10" cy="7" r="3"/><path d="M4 17c0-3.3 2.7-5.5 6-5.5s6 2.2 6 5.5"/>`,
+	"doubt":    `<path d="M10 3l7.5 13.5h-15zM10 8v4M10 14.2v.1"/>`,
 	"done":     `<circle cx="10" cy="10" r="7"/><path d="M6.5 10.2l2.3 2.3 4.7-4.9"/>`,
 	"home":     `<path d="M3 9.5L10 3.5l7 6M5 8.5V16h3.5v-4.5h3V16H15V8.5"/>`,
 	"search":   `<circle cx="9" cy="9" r="5"/><path d="M12.8 12.8L17 17"/>`,

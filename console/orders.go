@@ -102,6 +102,7 @@ var orderPage = page{
 		view := &orderView{Order: o, Status: v.orderState(cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage), Edit: v.can("put-orders")}
 		view.Changes, view.Pay = v.open(&orderChangesPage), view.Pay && !v.stateDenied(cmp.Or(o.StateRead, o.State))
 		view.Elsewhere, view.MayRecord = v.elsewhereRows(o.PaidElsewhere), v.open(&paidElsewherePage)
+		view.Form, view.MayWithdraw = v.newForm(), view.MayRecord && v.can("withdraw-paid-elsewhere")
 		unlisted := minorOf(types.Sum(o.Refunded))
 		for _, r := range o.Refunds {
 			view.Refunds = append(view.Refunds, refundRow{r.Reference, r.Money, v.at(r.At)})
@@ -147,6 +148,8 @@ type orderView struct {
 	Changes           bool // the person may read who changed it
 	Elsewhere         []elsewhereRow
 	MayRecord         bool // what was paid elsewhere
+	MayWithdraw       bool
+	Form              *form
 }
 
 type refundRow struct {

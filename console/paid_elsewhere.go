@@ -47,7 +47,6 @@ type paidElsewhereView struct {
 	Reasons selectField
 
 	Amount, Day, Note string
-	MayWithdraw       bool
 }
 
 // elsewhereRow is a record of what was paid elsewhere.
@@ -88,8 +87,8 @@ func (v *visit) paidElsewhereView() (*paidElsewhereView, error) {
 	view := &paidElsewhereView{
 		Order: order, Form: v.newForm(), Back: Root + "/orders/" + escape(order.OrderNo), FromPay: v.FormValue("from") == "pay" || v.panel != nil,
 		Records: v.elsewhereRows(order.PaidElsewhere), Unit: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
-		Reasons: v.selected("reason", v.say("pay.reason"), choices), MayWithdraw: v.can("withdraw-paid-elsewhere"),
-		Amount: v.PostFormValue("amount"), Day: v.PostFormValue("day"), Note: strings.TrimSpace(v.PostFormValue("note")),
+		Reasons: v.selected("reason", v.say("pay.reason"), choices),
+		Amount:  v.PostFormValue("amount"), Day: v.PostFormValue("day"), Note: strings.TrimSpace(v.PostFormValue("note")),
 	}
 	if v.action() != "record" {
 		view.Day = v.c.now().In(v.zone).Format(time.DateOnly)

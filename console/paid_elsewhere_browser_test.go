@@ -10,6 +10,7 @@ import (
 
 func TestNewOrderAndRedPacketInBrowser(t *testing.T) {
 	s := newTypingShop(t)
+	s.recheckOrders()
 	s.allowTypedOrders()
 	c := newChrome(t, s.site)
 	amy := newSmallPhone(c, "amy")
@@ -34,11 +35,17 @@ func TestNewOrderAndRedPacketInBrowser(t *testing.T) {
 
 	wang := newSmallPhone(c, "wang")
 	wang.open(todoAddress)
-	wang.sees("由申请人手动填写")
+	wang.sees("请到店铺后台")
 	wang.sound("job-typed-approval")
+	s.uploadOrder("4123456789012341400", "风吹茶香2019", "128.00")
+	wang.open(todoAddress)
+	wang.sees("手填订单已核对")
+	wang.has(`.less`)
+	wang.sound("job-typed-agrees")
 	wang.press(`button[value=approve]`)
 	s.awaitStatus(no, 0, "PAID")
 
+	s.addLongNumbers()
 	s.addOrderWithoutAccount("4123456789012341401", "emma")
 	wang.open(Root + "/orders/4123456789012341401")
 	wang.press(`#record-elsewhere`)
@@ -54,6 +61,9 @@ func TestNewOrderAndRedPacketInBrowser(t *testing.T) {
 	amy.has(`#suspects`)
 	amy.sees("该订单已通过其他方式赔付")
 	amy.sound("job-red-packet-question")
+	amy.open(Root + "/pay?order=7788")
+	amy.has(`#whole-number:invalid`)
+	amy.sound("job-typed-short")
 	if got := s.recordsOf("4123456789012341401"); len(got) != 1 || got[0].Money != apitest.CNY("8.00") {
 		t.Errorf("the order has %+v", got)
 	}

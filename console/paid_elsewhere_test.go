@@ -73,11 +73,11 @@ func TestPaidElsewhereThroughEveryEntrance(t *testing.T) {
 			t.Errorf("%s: a program gets %v", entrance, err)
 		}
 		amy.get(Root+"/orders/o1").has(t, "¥8.00 · red packet")
-		amy.get(elsewherePath+"?order=o1").lacks(t, `value="withdraw"`)
+		amy.get(Root+"/orders/o1").lacks(t, `value="withdraw"`)
 		if during := s.books(); during != before {
 			t.Errorf("%s: the books went from\n%s\nto\n%s", entrance, before, during)
 		}
-		boss.pressOn(boss.get(elsewherePath+"?order=o1"), "withdraw").lacks(t, "red packet")
+		boss.pressOn(boss.get(Root+"/orders/o1"), "withdraw").lacks(t, "red packet")
 		for _, b := range []*browser{amy, panel} {
 			check(b).lacks(t, english("pay.question.elsewhere"), english("pay.judged.no"))
 		}
@@ -117,7 +117,7 @@ func TestPaidElsewhereForm(t *testing.T) {
 	s.amy.pressOn(s.amy.get(form.at), "record", "amount", "8").has(t, english("paid_elsewhere.known"))
 
 	s.must(s.platform().RecordPaidElsewhere(t.Context(), "o2", types.PaidElsewhereRequest{Money: apitest.CNY("8.00"), External: "p1"}))
-	s.wang.pressOn(s.wang.get(elsewherePath+"?order=o2"), "withdraw") // as the administrator
+	s.wang.pressOn(s.wang.get(Root+"/orders/o2"), "withdraw") // as the administrator
 	if len(s.recordsOf("o1")) != 1 || len(s.recordsOf("o2")) != 0 {
 		t.Errorf("o1 has %v, and o2 %v", s.recordsOf("o1"), s.recordsOf("o2"))
 	}
@@ -135,7 +135,7 @@ func TestRecordAboveTheTotalShowsItsWarning(t *testing.T) {
 	plain.lacks(t, warning)
 	record("8000").has(t, warning)
 	panel.get(Root+"/pay?order=o1").has(t, warning)
-	s.session(apitest.Owner).get(elsewherePath+"?order=o1").has(t, warning, `value="withdraw"`)
+	s.session(apitest.Owner).get(Root+"/orders/o1").has(t, warning, `value="withdraw"`)
 }
 
 func TestUploadPastPayouts(t *testing.T) {
@@ -213,7 +213,7 @@ func TestAgentPaysAnOrderThatSheTypes(t *testing.T) {
 			s.enterCode(s.amy, asked)
 		}
 		todo := s.wang.get(todoAddress)
-		todo.has(t, "typed the total and customer of order "+order, english("advice.ORDER_TYPED"), "¥128.00")
+		todo.has(t, english("advice.ORDER_TYPED"), "¥128.00")
 		todo.lacks(t, english("payment.less"))
 		s.wang.pressOn(todo, "approve")
 		s.awaitStatus(payoutAt(asked), 0, "PAID")
@@ -231,7 +231,7 @@ func TestAgentPaysAnOrderThatSheTypes(t *testing.T) {
 	s.addOrderWithoutAccount("7002", "somebody else")
 	todo := s.wang.get(todoAddress)
 	todo.has(t, confirmed, contradicted)
-	if n := strings.Count(todo.html, english("todo.review.order_customer")); n != 1 {
+	if n := strings.Count(todo.html, "The customer differs"); n != 1 {
 		t.Errorf("%d rows say that the customer differs", n)
 	}
 	s.amy.act(Root+"/pay", "check", "order", "7001", "amount", "8", "reason", "shipping").has(t, english("pay.unpaid"))

@@ -84,6 +84,7 @@ func TestToDoOffersNoApprovalOnARefundedOrder(t *testing.T) {
 	if !offered() {
 		t.Fatal("the payout cannot be approved")
 	}
+	s.recheckOrders()
 	put("refunded")
 	if offered() {
 		t.Error("Approve is offered after the refund")
@@ -91,7 +92,7 @@ func TestToDoOffersNoApprovalOnARefundedOrder(t *testing.T) {
 
 	owner := s.upToDate(apitest.Owner)
 	page := owner.get(todoAddress)
-	page.has(t, `value="reject"`, english("todo.approval.blocked"))
+	page.has(t, `value="reject"`, fragment("todo.approval.blocked.why"), "refunded")
 	page.lacks(t, english("payment.less"))
 	owner.confirmed(owner.post(todoAddress, "key", client.NewKey(), "do", "reject", "payout", no))
 	p, err := s.platform().Payout(t.Context(), no)

@@ -21,8 +21,9 @@ type typing struct {
 
 // typingOffer asks for the total.
 type typingOffer struct {
-	Total string
-	Kept  []keyValue // of the page's address
+	Total       string
+	UsualLength int        // of the shop's numbers, if this one is far shorter
+	Kept        []keyValue // of the page's address
 }
 
 // orderOrTyped is order, except that an agent who may type an unknown order gets the one that she has typed.
@@ -67,10 +68,26 @@ func (p *payView) showOffer(v *visit) (shown bool, err error) {
 		return false, nil
 	}
 	p.Offer = p.possible
+	newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: payMatches}) // only a hint
+	p.Offer.UsualLength = longerUsualLength(p.OrderNo, newest.Orders)
 	if text := v.FormValue("order_total"); text != "" {
 		err = v.wrongField("order_total", "pay.amount.wrong", "text", text)
 	}
 	return true, err
+}
+
+// longerUsualLength returns the length that three in four orders' numbers reach, if a number has less than two
+// thirds of that. Otherwise it returns 0. A few odd numbers must not end the question, nor a second channel raise it.
+func longerUsualLength(number string, orders []types.StoredOrder) int {
+	var lengths []int
+	for _, o := range orders {
+		lengths = append(lengths, len(o.OrderNo))
+	}
+	slices.Sort(lengths)
+	if len(lengths) == 0 || 3*len(number) >= 2*lengths[len(lengths)/4] {
+		return 0
+	}
+	return lengths[len(lengths)/4]
 }
 
 // typedOrder has the typed total, and the payouts that the order has had so far.

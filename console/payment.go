@@ -104,11 +104,14 @@ type paymentView struct {
 	History  *orderHistory   // while it awaits approval
 	Pictures []attachmentRow // for its approver
 
+	TypedOrder []string // see typedOrderLines
+
 	SendsLink bool // the user can see its claim link, and so has to send it
 
 	ResendIn int // seconds until a new code can be requested
 
 	Message string // for the customer, once it is paid
+	Interim string // for the customer, until then
 	PayNext bool   // the person requested it, so the next customer is theirs too
 
 	Typed []keyValue // the account as the Pay form has just sent it
@@ -209,6 +212,9 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	}
 	if p.Status == string(domain.Paid) && !p.Misdirected && !isDisputed(&p) {
 		view.Paid, view.Message = v.at(p.PaidAt), v.customerMessage(&p)
+	}
+	if !view.Approve {
+		view.Interim = v.interimMessage(&p)
 	}
 	view.PayNext = own && v.open(&payPage) && v.panel == nil
 	for _, f := range domain.Each(p.HeldBack) {

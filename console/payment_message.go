@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/workflow/promise"
 )
@@ -28,6 +29,32 @@ func (v *visit) customerMessage(p *types.Payout) string {
 	money, _ := showMoney(p.Money) // the API wrote it
 	message := v.say(name, "shop", cmp.Or(v.about.Profile.Name, v.merchant.ID()), "money", money, "order", p.OrderNo, "sentence", sentence,
 		"reason", reason, "account", account, "time", cmp.Or(at, &moment{}).Text, "no", p.PayoutNo)
+	if isTestPayout(p) {
+		return v.say("payment.message.test", "message", message)
+	}
+	return message
+}
+
+// interimMessage tells a customer of a payout that waits or has failed. It is "" where nobody knows what they have.
+func (v *visit) interimMessage(p *types.Payout) string {
+	var name string
+	switch domain.PayoutState(p.Status) {
+	case domain.AwaitingApproval:
+		name = "payment.message.approval"
+	case domain.Authorized, domain.Submitted:
+		if p.Waiting == nil { // otherwise the customer needs a link
+			name = "payment.message.under_way"
+		}
+	case domain.Failed, domain.Returned:
+		if p.UnpaidSince != nil && !p.InDoubt && !p.MaybePaidBack && !p.Voided {
+			name = "payment.message.failed"
+		}
+	}
+	if name == "" {
+		return ""
+	}
+	money, _ := showMoney(p.Money) // the API wrote it
+	message := v.say(name, "shop", cmp.Or(v.about.Profile.Name, v.merchant.ID()), "money", money, "order", p.OrderNo)
 	if isTestPayout(p) {
 		return v.say("payment.message.test", "message", message)
 	}

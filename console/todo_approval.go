@@ -46,6 +46,34 @@ func (v *visit) completeApprovals(rows []taskRow, rejections map[string]rejectio
 	return nil
 }
 
+// obstaclesInList limits the queries of one page. Later rows link to their payout.
+const obstaclesInList = 50
+
+// explainObstacles says why the person cannot approve a payout: a rule refuses it, or it is somebody else's to decide.
+func (v *visit) explainObstacles(rows []taskRow) error {
+	isOwner, asked := v.caller.Role == string(domain.RoleOwner), 0
+	for i := 0; i < len(rows) && asked < obstaclesInList; i++ {
+		row := &rows[i]
+		reserved := isOwner && row.Kind == "approval" && !row.Yours
+		hindered := row.Blocked || reserved
+		if !hindered || row.RequesterRemoved {
+			continue
+		}
+		asked++
+		p, err := v.merchant.Payout(v.Context(), row.PayoutNo)
+		switch {
+		case err != nil:
+			return err
+		case p.Waiting == nil: // it has just been decided
+		case len(p.Waiting.BlockedBy) > 0:
+			row.Why = v.say("todo.approval.blocked.why", "why", v.rule(&p.Waiting.BlockedBy[0]).What)
+		case !row.Blocked:
+			row.Why = v.otherApprover(p.Waiting, v.isCaller(p.RequestedBy))
+		}
+	}
+	return nil
+}
+
 // explainClosing gives the reason of a decision not to pay, which approving would overrule.
 func (r *taskRow) explainClosing(v *visit) error {
 	for i, f := range domain.Each(r.Task.Over) {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
 )
 
 // batchRow stands for the payouts of one batch that the person can approve.
@@ -15,6 +15,8 @@ type batchRow struct {
 	Rows  []taskRow // in the batch's order
 	Total types.Money
 	Why   []string // that they need approval, each once
+
+	Reasons, Items, Notes string // what it is for
 }
 
 // First has what the rows share.
@@ -30,12 +32,8 @@ func (r taskRow) Tick() string { return r.PayoutNo + " " + r.Figures + " " + r.O
 
 // needsOwnLook reports whether an approval has a warning that a batch's single line would hide.
 func (r taskRow) needsOwnLook() bool {
-	isRisk := func(f types.Failure) bool {
-		return slices.Contains([]domain.Rule{domain.RuleReplacementAtRisk, domain.RulePayeeDisputed, domain.RuleDuplicateSuspected}, domain.Rule(f.Rule))
-	}
-	ofAccount := r.SameAccount+r.SameHolder > 0 || r.PayeeOrigin == string(domain.PayeeReplaced)
-	ofOrder := r.RefundOpen || r.OrderRefunded != nil || r.OtherPayouts != nil || r.Rejection != "" || len(r.Elsewhere)+len(r.Closings) > 0
-	return r.Blocked || ofAccount || ofOrder || slices.ContainsFunc(domain.Each(r.Task.Over), isRisk)
+	ofOrder := r.RefundOpen || r.OrderRefunded != nil || r.OtherPayouts != nil || r.Rejection != ""
+	return r.Blocked || ofOrder || len(r.Doubts()) > 0
 }
 
 // foldBatches takes the plain approvals of each batch out of the rows, if it has several.
@@ -72,8 +70,43 @@ func (v *visit) batchRow(rows []taskRow) batchRow {
 			}
 		}
 	}
+	b.Reasons = b.summary(func(r taskRow) string { return explain.ReasonLabel(v.lang, r.Reason, r.ReasonLabel) })
+	b.Items = b.summary(func(r taskRow) string { return r.Item })
+	b.Notes = b.summary(func(r taskRow) string { return r.InternalNote })
 	b.Total = v.sum(amounts)
 	return b
+}
+
+// valuesInSummary keeps a batch's row short. Its list has the rest.
+const valuesInSummary = 2
+
+// summary names the first distinct values of the rows.
+func (b batchRow) summary(of func(taskRow) string) string {
+	var values []string
+	for _, r := range b.Rows {
+		if value := of(r); value != "" && !slices.Contains(values, value) {
+			values = append(values, value)
+		}
+	}
+	if len(values) > valuesInSummary {
+		values = append(values[:valuesInSummary], "…")
+	}
+	return strings.Join(values, " / ")
+}
+
+// currentApprovals returns the tasks by their payouts.
+func (v *visit) currentApprovals() (map[string]types.Task, error) {
+	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
+	if err != nil {
+		return nil, err
+	}
+	waiting := map[string]types.Task{}
+	for _, t := range tasks.Tasks {
+		if t.Kind == "approval" {
+			waiting[t.PayoutNo] = t
+		}
+	}
+	return waiting, nil
 }
 
 // approveBatch approves the ticked payouts that are still as their rows showed them, and returns where to go on.
@@ -82,15 +115,9 @@ func (v *visit) approveBatch() (next string, err error) {
 	if len(ticked) == 0 {
 		return "", v.wrong("todo.batch.none")
 	}
-	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
+	waiting, err := v.currentApprovals()
 	if err != nil {
 		return "", err
-	}
-	waiting := map[string]types.Task{}
-	for _, t := range tasks.Tasks {
-		if t.Kind == "approval" {
-			waiting[t.PayoutNo] = t
-		}
 	}
 	next, changed := todoAddress, 0
 	for _, tick := range ticked {
@@ -117,4 +144,38 @@ func (v *visit) approveBatch() (next string, err error) {
 		return "", v.wrong("todo.batch.changed", "n", changed)
 	}
 	return next, nil
+}
+
+// rejectBatch rejects the ticked payouts that still wait.
+func (v *visit) rejectBatch() error {
+	if len(v.PostForm["ticked"]) == 0 {
+		return v.wrong("todo.batch.none")
+	}
+	waiting, err := v.currentApprovals()
+	if err != nil {
+		return err
+	}
+	var numbers []string
+	var amounts []types.Money
+	for _, tick := range v.PostForm["ticked"] {
+		no, _, _ := strings.Cut(tick, " ")
+		numbers = append(numbers, no)
+		if t, waits := waiting[no]; waits {
+			amounts = append(amounts, *t.Money)
+		}
+	}
+	// If none waits, the ledger tells a repeated form from one that came after somebody's approval.
+	if len(amounts) > 0 {
+		numbers = slices.DeleteFunc(numbers, func(no string) bool { return waiting[no].PayoutNo == "" })
+		facts := []keyValue{{v.say("todo.approval"), v.say("todo.batch", "n", len(numbers))}, v.entered("payment.why", "why")}
+		if err := v.confirm(confirmation{Action: "reject_batch", Amount: new(v.sum(amounts)), Danger: true, Facts: facts}); err != nil {
+			return err
+		}
+	}
+	for _, no := range numbers {
+		if _, err := v.decider(no).Reject(v.Context(), no, v.text("why"), v.key("reject-"+no)); err != nil {
+			return err
+		}
+	}
+	return nil
 }

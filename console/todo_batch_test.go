@@ -86,3 +86,22 @@ func TestTellingTheCustomerEndsTheRow(t *testing.T) {
 	s.upToDate(apitest.Agent).get(todoAddress).lacks(t, english("todo.next.tell"))
 	s.amy.get(payoutAddress(numbers[0])).lacks(t, `id="informed"`)
 }
+
+func TestBatchIsRejectedAsTicked(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	numbers := s.requestBatch(3)
+	question := s.wang.act(todoAddress, "reject_batch", "ticked", numbers[0], "ticked", numbers[1], "why", "the wrong week")
+	question.has(t, "¥120.00")
+	for range 2 { // a double click
+		s.wang.confirmed(question).has(t, english("saved.todo.reject_batch"))
+	}
+	for i, want := range []string{"REJECTED", "REJECTED", "AWAITING_APPROVAL"} {
+		if got := s.payout(numbers[i]).Status; got != want {
+			t.Errorf("row %d is %s, want %s", i+1, got, want)
+		}
+	}
+	s.upToDate(apitest.Agent).get(todoAddress).has(t, "the wrong week", `data-copy="b1"`)
+	s.must(s.owner().Approve(t.Context(), numbers[2], ""))
+	s.wang.act(todoAddress, "reject_batch", "ticked", numbers[2]).has(t, `class="problem"`)
+}

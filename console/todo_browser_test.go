@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/emulation"
+
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
@@ -23,7 +25,10 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 	owner.sound("case-resend")
 	owner.taps++ // below the evidence, which is to be read first
 	owner.press(`#outcomes [value=uphold]`)
-	owner.took("a complaint with its resend", 2, 0)
+	owner.sound("case-confirm")
+	owner.taps++
+	owner.press(`[name=confirmation].danger`)
+	owner.took("a complaint with its resend", 3, 0)
 	isPaid(resend)
 
 	batch := s.requestBatch(11)
@@ -32,6 +37,8 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 	owner.choose(`.batch summary`)
 	owner.choose(`[data-payout=` + batch[10] + `] input`)
 	owner.sound("todo-batch-open")
+	owner.sees("批量打款 10 笔")
+	owner.sees("¥600.00")
 	ask[bool](owner.tab, `document.activeElement.blur(), true`) // a part that has the focus is not refreshed
 	s.must(s.owner().Approve(t.Context(), batch[0], ""))        // the list is refreshed, and must not tick the box again
 	poll.Until(t, "the refresh", func() bool { return ask[int](owner.tab, `document.querySelectorAll('[name=ticked]').length`) == 10 })
@@ -66,4 +73,43 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 	agent.sound("report-wrong-card")
 	agent.press(`[value=wrong_payee]`)
 	s.wang.get(caseAddress(batch[1]+"-D1")).has(t, english("case.ask.wrong_payee", "money", "¥60.00"))
+}
+
+func TestBusyToDoKeepsItsPosition(t *testing.T) {
+	s := newTypingShop(t)
+	s.fillToDo()
+	owner := newSmallPhone(newChrome(t, s.site), "wang")
+	show := func(name string, width, height int64, dark bool) {
+		owner.turn(look{width, "zh-Hans", dark, true})
+		emulate(owner.tab, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1})
+		owner.open(todoAddress)
+		owner.sound(name)
+	}
+	show("todo-busy-whole-dark", desk, 1500, true)
+	show("todo-busy", desk, 800, false)
+	show("todo-busy", phone, 664, false)
+
+	const row = `#todo li:nth-child(6)`
+	top := func() int {
+		return ask[int](owner.tab, `Math.round(document.querySelector('`+row+`').getBoundingClientRect().top)`)
+	}
+	var before int
+	press := func(button string) {
+		ask[bool](owner.tab, `document.querySelector('`+row+button+`').scrollIntoView({block: 'center'}), true`) // as pressing will
+		before = top()
+		owner.press(row + button)
+	}
+	keepsPosition := func(after string) {
+		owner.has(`.saved.floating`)
+		if got := top(); got < before-1 || got > before+1 {
+			t.Errorf("after %s, the list moved from %d to %d", after, before, got)
+		}
+	}
+	press(` [value=approve]`)
+	keepsPosition("an approval")
+	owner.sound("todo-after-approval")
+	owner.choose(row + ` summary`)
+	press(` [value=reject]`)
+	owner.press(`[name=confirmation].danger`)
+	keepsPosition("a rejection")
 }

@@ -16,7 +16,7 @@ import (
 func (s *clearingSite) expectReview(no, text string) {
 	s.t.Helper()
 	row := regexp.MustCompile(`(?s)<li([^>]*) data-payout="` + no + `">(.*?)</li>`).FindStringSubmatch(s.wang.get(todoAddress).html)
-	if row == nil || (row[1] == "") != (text == "") || !strings.Contains(row[2], text) {
+	if row == nil || strings.Contains(row[2], `value="review"`) == (text == "") || !strings.Contains(row[2], text) {
 		s.t.Errorf("want %q in the review %q", text, row)
 	}
 }

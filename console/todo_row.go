@@ -37,6 +37,7 @@ type taskRow struct {
 	Less      string // see payLessAddress
 	Over      []ruleBox
 	Check     string   // see approversCheck
+	Typed     []string // see typedOrderLines
 	Shown     string   // digest of Over
 	Rejection string   // see lastRejection
 	Closings  []string // see addClosings
@@ -77,7 +78,7 @@ func (r taskRow) OrderShown() string {
 func (r taskRow) Marked() bool {
 	changed := r.EarlierMoney != nil || r.EarlierPayee != ""
 	recurs := r.SameAccount+r.SameHolder+r.OtherOrders > 0 || r.SameAmount != "" || r.SameExternal != "" || len(r.Elsewhere) > 0
-	return r.Why != "" || changed || recurs || r.PayeeOrigin == string(domain.PayeeReplaced)
+	return r.Why != "" || r.Detail != "" || changed || recurs || r.PayeeOrigin == string(domain.PayeeReplaced)
 }
 
 func (v *visit) taskRow(t types.Task) taskRow {
@@ -101,6 +102,7 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	if t.PaidElsewhere != nil {
 		row.elsewhereSum = v.sum(amountsOf(t.PaidElsewhere))
 	}
+	row.Typed = v.typedOrderLines(&t, domain.Each(t.Over))
 	row.describe(v)
 	if t.RequesterRemoved {
 		row.Why, row.Next = v.say("todo.removed"), ""
@@ -124,7 +126,7 @@ func (r *taskRow) describe(v *visit) {
 		r.Decide, r.Shown = r.Yours && v.can("approve-payout"), r.Figures
 		if r.Blocked {
 			r.Why = v.say("todo.approval.blocked")
-		} else if !hasTypedOrder(over) { // the owner cannot request a payout on it
+		} else if !hasTypedOrder(over) || r.TypedOrder != nil { // the owner cannot request a payout on an unknown order
 			r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
 		}
 		r.Check = v.approversCheck(over)
@@ -158,7 +160,7 @@ func (r *taskRow) describe(v *visit) {
 		r.Why = r.Detail
 	case todo.Review:
 		r.Href = todoAddress + "#review"
-		if r.Detail != "" {
+		if r.TypedOrder == nil && hasText("todo.review."+r.Detail) {
 			r.Why = v.say("todo.review." + r.Detail)
 		}
 	case todo.Approved:

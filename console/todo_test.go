@@ -25,7 +25,7 @@ func TestDecideInTheList(t *testing.T) {
 	approved := s.request("150.00", "AWAITING_APPROVAL")
 	amy.get(todoAddress).lacks(t, `value="approve"`)
 	list := owner.get(todoAddress)
-	list.has(t, "¥150.00", `class="recurs"`)
+	list.has(t, "¥150.00", english("pay.over_share", "limit", "¥90.00"))
 	if done := owner.pressOn(list, "approve"); done.at != todoAddress || s.payout(approved).Status != "AWAITING_SMS" {
 		t.Errorf("after approving at %s the payout is %s", done.at, s.payout(approved).Status)
 	}

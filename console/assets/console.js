@@ -160,15 +160,23 @@ const countDown = (button) => {
 };
 
 // A payout that was left out of a batch stays out when its list is refreshed or loaded again.
+// The row's count and total are those of the ticked payouts.
 const keepLeftOut = (form) => {
   const boxes = [...form.querySelectorAll('[name=ticked]')], keyOf = (box) => 'left-out ' + box.parentElement.dataset.payout;
   const count = () => {
-    const n = boxes.filter((box) => !box.checked).length;
+    const ticked = boxes.filter((box) => box.checked), n = boxes.length - ticked.length;
+    const title = form.parentElement.querySelector('[data-count]'), total = form.parentElement.querySelector('[data-total]');
+    const decimals = boxes[0].dataset.amount.split('.')[1]?.length ?? 0, unit = 10n ** BigInt(decimals);
+    const minor = ticked.reduce((sum, box) => sum + BigInt(box.dataset.amount.replace('.', '')), 0n);
+    const fraction = decimals ? '.' + String(minor % unit).padStart(decimals, '0') : '';
+    title.textContent = title.dataset.count.replace('#', ticked.length);
+    total.textContent = total.textContent.replace(/\d[\d,.]*/, (minor / unit).toLocaleString('en-US') + fraction);
     form.querySelector('[role=status]').textContent = n ? form.dataset.leftOut.replace('#', n) : '';
   };
   boxes.forEach((box) => { box.checked = !sessionStorage.getItem(keyOf(box)); });
   count();
   form.addEventListener('change', ({ target }) => {
+    if (!boxes.includes(target)) return;
     sessionStorage.setItem(keyOf(target), target.checked ? '' : 'yes');
     count();
   });
@@ -265,3 +273,16 @@ if (position && 'EventSource' in window) {
   if (document.querySelector('.shop-name')) setInterval(() => document.hidden || refresh().catch(() => {}), 15000);
   follow();
 }
+
+// To do keeps its position after an action, also across a confirmation. An error is shown at the top instead.
+const keepPosition = () => {
+  const list = document.getElementById('todo'), key = 'todo-position', kept = sessionStorage.getItem(key);
+  if (!document.querySelector('[name=confirmation]')) sessionStorage.removeItem(key);
+  if (!list) return;
+  const top = () => document.getElementById('todo').parentElement.querySelector('.task-rows')?.getBoundingClientRect().top ?? 0;
+  list.parentElement.addEventListener('submit', () => sessionStorage.setItem(key, top()));
+  if (kept === null || document.querySelector('.problem')) return;
+  document.querySelector('.saved')?.classList.add('floating');
+  scrollBy(0, top() - kept);
+};
+if (window === window.parent) keepPosition(); // the pay panel's frame may have no storage

@@ -30,6 +30,10 @@ func briefOf(p types.Promise) (key string, amount *types.Money) {
 	tried := slices.DeleteFunc(slices.Clone(p.Payouts), has(domain.ResultNotSent))
 	rest := slices.DeleteFunc(slices.Clone(tried), isLost)
 	if slices.ContainsFunc(tried, func(payout types.PromisePayout) bool { return payout.Repaid != nil }) {
+		isOver := p.Standing == string(domain.StandingPaid) || p.Standing == string(domain.StandingClosed)
+		if isOver && len(rest) == 1 && has(domain.ResultReceived)(rest[0]) && rest[0].Repaid != nil && rest[0].Money == p.Promised {
+			return "repaid", rest[0].Repaid
+		}
 		return "", nil
 	}
 	is := func(standing domain.Standing, results ...domain.Result) bool {
@@ -46,6 +50,8 @@ func briefOf(p types.Promise) (key string, amount *types.Money) {
 		return "disputed.resend", &rest[1].Money
 	case someLost && (is(domain.StandingUnderWay, domain.ResultWaiting) || is(domain.StandingUnderWay, domain.ResultSent)):
 		return "resend", &rest[0].Money
+	case someLost && is(domain.StandingClosed):
+		return "closed", &p.Promised
 	case someLost && is(domain.StandingUnpaid):
 		return "owed", cmp.Or(p.Due, &p.Promised)
 	}
