@@ -2,6 +2,7 @@ package api
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -46,10 +47,12 @@ func TestLiftedStopsAreReported(t *testing.T) {
 		{asPlatform, "PATCH", "", `{"policy":"strict"}`, false},
 		{asPlatform, "PUT", "", register("standard"), true},
 	} {
-		var changed types.Changed
-		w.want(w.send(step.by, step.method, m1+step.path, step.body), 200, &changed)
-		if slices.Contains(changed.Warnings, types.WarningStopLifted) != step.lifts {
-			t.Errorf("step %d, %s %s: warnings %v", i, step.method, step.path, changed.Warnings)
+		for attempt := range 2 { // the first response may be lost
+			var changed types.Changed
+			w.want(w.send(step.by, step.method, m1+step.path, step.body, "Idempotency-Key", "step-"+strconv.Itoa(i)), 200, &changed)
+			if slices.Contains(changed.Warnings, types.WarningStopLifted) != step.lifts {
+				t.Errorf("step %d, attempt %d, %s %s: warnings %v", i, attempt, step.method, step.path, changed.Warnings)
+			}
 		}
 	}
 }

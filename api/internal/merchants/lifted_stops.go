@@ -48,33 +48,65 @@ func (s *Handlers) saveQuota(ctx context.Context, c *route.Call, key string, com
 	if _, lifted := eventIn[domain.QuotaEnabled](&out.Body); lifted {
 		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.quota", "agent", command.Agent))
 	}
-	if missing && out.Replayed == "" && s.quotaWasDeleted(ctx, c, command.Agent) {
+	mayBeNew := missing || out.Replayed != ""
+	if mayBeNew && s.quotaWasDeleted(ctx, c, &out.Body, command.Agent) {
 		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.deleted_quota", "agent", command.Agent))
 	}
 	return out, nil
 }
 
-// deletionsTimeout keeps an index that is being rebuilt from holding up a new agent's first quota.
-const deletionsTimeout = 10 * time.Second
+// historyTimeout keeps an index that is being rebuilt from holding up a response.
+const historyTimeout = 10 * time.Second
 
-// quotaWasDeleted reads the log, because the state does not tell a deleted quota from one that was never set.
-func (s *Handlers) quotaWasDeleted(ctx context.Context, c *route.Call, agent string) bool {
-	ctx, cancel := context.WithTimeout(ctx, deletionsTimeout)
+// eventsBefore returns the merchant's events of some indexed types from before those of a response. A repeated
+// response needs them, because the state no longer shows what its command has lifted.
+func (s *Handlers) eventsBefore(ctx context.Context, c *route.Call, body *types.Changed, kinds ...domain.Event) (all []domain.Event) {
+	if len(body.Events) == 0 {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, historyTimeout)
 	defer cancel()
-	for rec, err := range logindex.Read(ctx, s.Store, domain.MerchantStream(c.Merchant), 0, eventtypes.Of(domain.QuotaRemoved{})) {
+	for rec, err := range logindex.Read(ctx, s.Store, domain.MerchantStream(c.Merchant), 0, eventtypes.Of(kinds...)) {
 		var event domain.Event
 		if err == nil {
 			event, err = domain.Decode(rec.Type, rec.Version, rec.Data)
 		}
-		if err != nil { // the quota is set either way
-			s.Log.WarnContext(ctx, "api: deleted quotas not read", "request_id", c.RequestID, "error", route.SafeDetail(err.Error()))
+		if err != nil { // the edit is made either way
+			s.Log.WarnContext(ctx, "api: earlier stops not read", "request_id", c.RequestID, "error", route.SafeDetail(err.Error()))
+			return nil
+		}
+		if rec.Revision >= body.Events[0].Revision {
+			break
+		}
+		all = append(all, event)
+	}
+	return all
+}
+
+// quotaWasDeleted reads the log, because the state does not tell a deleted quota from one that was never set.
+func (s *Handlers) quotaWasDeleted(ctx context.Context, c *route.Call, body *types.Changed, agent string) bool {
+	var deletion domain.Event = domain.QuotaRemoved{Agent: agent}
+	if !slices.Contains(s.eventsBefore(ctx, c, body, deletion), deletion) { // nearly always, and cheap to read
+		return false
+	}
+	for _, e := range slices.Backward(s.eventsBefore(ctx, c, body, deletion, domain.QuotaSet{})) {
+		if set, ok := e.(domain.QuotaSet); ok && set.Agent == agent {
 			return false
 		}
-		if event == (domain.QuotaRemoved{Agent: agent}) {
-			return true
+		if e == deletion {
+			break
 		}
 	}
-	return false
+	return true
+}
+
+// agentWasRemoved is for a repeated response. A former owner counts as a removed agent.
+func (s *Handlers) agentWasRemoved(ctx context.Context, c *route.Call, body *types.Changed, agent string) bool {
+	return slices.ContainsFunc(s.eventsBefore(ctx, c, body, domain.AgentAdded{}, domain.OwnerChanged{}), func(e domain.Event) bool {
+		added, _ := e.(domain.AgentAdded)
+		changed, _ := e.(domain.OwnerChanged)
+		return added.Agent.ID == agent || changed.Former == agent
+	})
 }
 
 func (s *Handlers) putService(ctx context.Context, c *route.Call, in *route.ChangeInput[types.ServiceOpen]) (*route.Written[types.Changed], error) {
@@ -83,16 +115,35 @@ func (s *Handlers) putService(ctx context.Context, c *route.Call, in *route.Chan
 		return nil, err
 	}
 	out, err := route.Command(s.Commands, s.openService)(ctx, c, in)
-	if err == nil && closed && out.Replayed == "" {
+	if err != nil {
+		return nil, err
+	}
+	if out.Replayed != "" {
+		closed = false
+		for _, e := range s.eventsBefore(ctx, c, &out.Body, domain.ServiceOpened{}, domain.ServiceClosed{}) {
+			_, closed = e.(domain.ServiceClosed)
+		}
+	}
+	if closed {
 		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.service"))
 	}
-	return out, err
+	return out, nil
 }
 
-func warnOfProfile(c *route.Call, out *route.Written[types.Changed], command domain.Command, was domain.Profile) {
+func (s *Handlers) warnOfProfile(ctx context.Context, c *route.Call, out *route.Written[types.Changed], command domain.Command, was domain.Profile) {
 	now, changed := eventIn[domain.MerchantProfileChanged](&out.Body)
-	if !changed || out.Replayed != "" {
+	if !changed {
 		return
+	}
+	if out.Replayed != "" {
+		for _, e := range s.eventsBefore(ctx, c, &out.Body, domain.MerchantRegistered{}, now) {
+			switch e := e.(type) {
+			case domain.MerchantRegistered:
+				was = e.Profile
+			case domain.MerchantProfileChanged:
+				was = e.Profile
+			}
+		}
 	}
 	words := texts.In(string(c.Lang))
 	if _, registers := command.(domain.RegisterMerchant); registers && now.Profile.Policy != was.Policy {

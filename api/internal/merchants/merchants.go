@@ -135,7 +135,7 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 	if _, published := s.Ledger.Policy(named); !published && deciding != "" { // the name may be a typo
 		out.Body.Notes = []string{texts.In(string(c.Lang)).Say("policy.unpublished", "name", named, "deciding", deciding)}
 	}
-	warnOfProfile(c, out, command, was)
+	s.warnOfProfile(ctx, c, out, command, was)
 	return out, err
 }
 

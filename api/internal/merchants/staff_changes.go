@@ -32,7 +32,10 @@ func (s *Handlers) addAgent(ctx context.Context, c *route.Call, in *route.Change
 		}
 		return s.Logins.Forget(ctx, c, d, g)
 	})
-	if err == nil && reused && out.Replayed == "" {
+	if err == nil && out.Replayed != "" {
+		reused = s.agentWasRemoved(ctx, c, &out.Body, g.Account)
+	}
+	if err == nil && reused {
 		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.agent", "agent", g.Account))
 	}
 	return out, err

@@ -20,6 +20,7 @@ func Rare() []string {
 		domain.StatementImported{}, domain.StatementWithdrawn{}, domain.StatementSealed{}, domain.BreakOpened{}, domain.BreakClosed{},
 		domain.FindingRaised{}, domain.FindingClosed{}, domain.FileAttached{}, domain.TimeCorrected{},
 		domain.GapRecorded{}, domain.GapChecked{}, domain.LostOrderAwaited{}, domain.LostOrderNamed{},
-		domain.WebhookAdded{}, domain.WebhookChanged{}, domain.WebhookRemoved{}, domain.QuotaRemoved{},
+		domain.WebhookAdded{}, domain.WebhookChanged{}, domain.WebhookRemoved{},
+		domain.QuotaSet{}, domain.QuotaRemoved{}, domain.ServiceOpened{}, domain.ServiceClosed{}, domain.OwnerChanged{},
 	)
 }
