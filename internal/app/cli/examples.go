@@ -3,8 +3,6 @@ package cli
 // examples are the command lines that the help shows, by command path. They are kept together so
 // that they use the same merchant (shop1), agent (amy) and order (10001).
 var examples = map[string][]string{
-	"": {"amends demo"},
-
 	// Payouts
 	"request": {
 		"amends request --order 10001 --amount 12.30 --reason shipping --as agent/amy --check",

@@ -12,6 +12,18 @@ var commonCommands = []string{
 	"demo", "serve", "request", "confirm", "approve", "payouts", "orders", "wallet", "stats", "export", "backup", "doctor",
 }
 
+// firstPayout is the example with which amends --help begins. It has the README's commands.
+const firstPayout = `  # Start the demo, and make a first payout from a second terminal.
+  amends demo
+  export AMENDS_HOME=demo-data AMENDS_MERCHANT=corner-shop
+  amends request --order order-1 --amount 12.30 --reason shipping
+  amends inbox
+  amends confirm PAYOUT CODE
+  amends audit replay PAYOUT
+
+  # Or set up your own shop in the browser.
+  amends serve --home shop-data`
+
 func shortHelp(root *cobra.Command) string {
 	summaries := map[string]string{}
 	for _, cmd := range root.Commands() {

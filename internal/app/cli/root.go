@@ -38,6 +38,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	if err == nil {
 		return problem.ExitOK
 	}
+	err = suggestForGuess(verb, err)
 	var known *problem.Problem
 	parsed := a.running || errors.As(err, &known)
 	if !parsed { // cobra's own: an unknown verb or flag, a missing argument
@@ -61,6 +62,7 @@ func (a *app) root() *cobra.Command {
 		Long: "Manage a ledger of small goodwill payouts (小额打款) from merchants to their customers. Each payout is\n" +
 			"checked against a policy, confirmed by SMS, paid through a payment rail and recorded in an auditable\n" +
 			"event log. A new ledger uses the sandbox rail, so no real money moves.",
+		Example:       firstPayout,
 		SilenceErrors: true, SilenceUsage: true, Version: a.Build().Version,
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return a.begin(cmd) },
 	}
@@ -105,7 +107,7 @@ func (a *app) root() *cobra.Command {
 		run.BackupCommand(), run.RestoreCommand(take.GuideRecovery), take.RecoverCommand(), run.HistoryCommand(), run.AnewCommand(), run.StoreCommand(), run.ProjectionsCommand(),
 		run.ClockCommand(), run.BenchCommand(),
 	)
-	addGroup(root, "Demo and historical data", run.DemoCommand(), run.BackfillCommand(), run.SimulateCommand())
+	addGroup(root, "Demo and historical data", run.DemoCommand(printReplay), run.BackfillCommand(), run.SimulateCommand())
 	root.AddCommand(a.manCommand(), a.versionCommand())
 	addAliasesAndExamples(root)
 	return root

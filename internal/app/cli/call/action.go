@@ -256,7 +256,7 @@ func (d *Action) Give(ctx context.Context, make Making) error {
 		if d.Check {
 			out, err := c.Dry(ctx, o...)
 			if err != nil {
-				return s.noteUnknownAgent(ctx, actor, d.untried(s, c, err))
+				return s.noteUnknownAgent(ctx, actor, s.noteAllowedReasons(ctx, d.untried(s, c, err)))
 			}
 			return s.checked(c, actor, out).show(d.Call)
 		}
@@ -269,7 +269,7 @@ func (d *Action) Give(ctx context.Context, make Making) error {
 		}
 		out, err := c.Send(ctx, append(o, client.WithKey(d.Key))...)
 		if err != nil {
-			return s.noteUnknownAgent(ctx, actor, d.Failed(s, c, err))
+			return s.noteUnknownAgent(ctx, actor, s.noteAllowedReasons(ctx, d.Failed(s, c, err)))
 		}
 		if c.Tells {
 			return nil

@@ -26,7 +26,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/node"
-	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/testdata"
 )
@@ -39,12 +38,13 @@ var earlierDemoPlans = []string{"plans/retail-c.yaml", "plans/retail-d.yaml"}
 const demoMerchant = "France"
 
 // DemoCommand fills a ledger with real data and lets people try it.
-func (a *App) DemoCommand() *cobra.Command {
+func (a *App) DemoCommand(replay Replayer) *cobra.Command {
 	var serve, tables bool
 	cmd := &cobra.Command{
 		Use: "demo", Short: "Create a demo ledger from real retail data and serve it", Args: cobra.NoArgs,
 		Long: "Create a demo ledger from a year of a UK retailer's real orders and credits, in the directory\n" + demo.Home + " (or --home), and print its totals. The data is built in. In a terminal, the command then\n" +
 			"serves the ledger locally with a sample shop, and prints links that log in to the console.\n" +
+			"Otherwise it prints the replay of a disputed payout, and commands to try.\n" +
 			"Rerunning it changes nothing. Payouts use the sandbox rail, so no real money moves.",
 	}
 	cmd.Flags().BoolVar(&serve, "serve", false, "serve the ledger afterwards (default true in a terminal)")
@@ -54,14 +54,15 @@ func (a *App) DemoCommand() *cobra.Command {
 		if !cmd.Flags().Changed("serve") {
 			serve = a.Format == print.AsTable && print.IsTerminal(a.In) && print.IsTerminal(a.Out)
 		}
-		if err := a.demo(cmd.Context(), tables); err != nil {
+		dispute, err := a.demo(cmd.Context(), tables)
+		if err != nil {
 			return demoOpen(err)
 		}
 		if serve {
 			return a.openDemo(cmd.Context(), a.Settings.Text("serve.listen"))
 		}
 		if a.Format == print.AsTable {
-			fmt.Fprintf(a.Out, "\n%s\n", a.Words.Say("demo.browse", "command", program()+" demo --serve --home "+problem.Quoted(a.Home)))
+			return a.endDemo(cmd.Context(), replay, dispute)
 		}
 		return nil
 	}
@@ -72,13 +73,14 @@ func (a *App) DemoCommand() *cobra.Command {
 // tried for the other.
 const demoListen = "127.0.0.1:8787"
 
-func (a *App) demo(ctx context.Context, tables bool) error {
+// demo fills the ledger, prints its totals, and returns the ID of the sample dispute.
+func (a *App) demo(ctx context.Context, tables bool) (dispute string, err error) {
 	if a.Home == "" {
 		a.Home = demo.Home
 	}
 	in, err := a.load(backfill.Files{Open: openCarried, Plan: testdata.DemoPlan})
 	if err != nil {
-		return err
+		return "", err
 	}
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
@@ -96,20 +98,24 @@ func (a *App) demo(ctx context.Context, tables bool) error {
 		if err := demo.StoreRetailOrders(ctx, h, m, in); err != nil {
 			return err
 		}
-		return demo.StockWithHistory(ctx, h, m, a.Words)
+		if err := demo.StockWithHistory(ctx, h, m, a.Words); err != nil {
+			return err
+		}
+		dispute, err = demo.SampleCase(ctx, m)
+		return err
 	})
 	if err != nil {
-		return err
+		return "", err
 	}
 	if a.Format != print.AsTable {
-		return a.printResult(in, result)
+		return dispute, a.printResult(in, result)
 	}
 	a.printDemoTotals(a.Out, in, result)
 	if !tables {
 		fmt.Fprintln(a.Out, a.Words.Say("demo.more"))
-		return nil
+		return dispute, nil
 	}
-	return a.printDemoTables(a.Out, in, result, tell)
+	return dispute, a.printDemoTables(a.Out, in, result, tell)
 }
 
 // demoOpener opens the demo's ledger. If an earlier release filled it, in becomes that release's plan.
@@ -212,6 +218,7 @@ func (a *App) printDemoTotals(w io.Writer, in *backfill.Input, r *backfill.Resul
 		"from", in.Rows[0].At.Format(time.DateOnly), "to", in.Rows[len(in.Rows)-1].At.Format(time.DateOnly)))
 	fmt.Fprintf(w, "  %-7s  %5d  %14v\n", a.Words.Say("demo.paid"), paid.Count, paid.Sum)
 	fmt.Fprintf(w, "  %-7s  %5d  %14v\n", a.Words.Say("demo.refused"), refused.Count, refused.Sum)
+	fmt.Fprintln(w, a.Words.Say("demo.refused.why"))
 	appended := a.Words.Say("backfill.appended", "n", print.Number(r.Events), "seconds", fmt.Sprintf("%.1f", r.Seconds))
 	fmt.Fprintln(w, a.Words.Say("demo.stored", "appended", appended, "directory", a.Home, "rail", paint.Good(a.Words.Say("demo.rail"))))
 }
@@ -234,17 +241,6 @@ func (a *App) printDemoTables(w io.Writer, in *backfill.Input, r *backfill.Resul
 		if err := story.Tell(a.Call, w, *d.refused); err != nil {
 			return err
 		}
-	}
-	title(a.Words.Say("demo.commands"))
-	payout := "NUMBER"
-	if d.paid != nil {
-		payout = d.paid.Payout
-	}
-	for _, line := range []string{
-		"payouts ls --merchant " + demoMerchant, "payouts show " + payout, "wallet show", "stats --by item --limit 10 --merchant " + demoMerchant,
-		"events ls --merchant " + demoMerchant + " -o jsonl", "export payouts --format csv -f payouts.csv",
-	} {
-		fmt.Fprintf(w, "  %s %s --home %s\n", program(), line, a.Home)
 	}
 	return nil
 }
