@@ -81,6 +81,9 @@ func TestReadmePage(t *testing.T) {
 		if !strings.Contains(s.out.String(), "\n"+line+"\n") {
 			t.Errorf("the demo does not say the README's line %s", line)
 		}
+		if !strings.Contains(helpTree().Example, strings.TrimPrefix(line, "bin/")+"\n") {
+			t.Errorf("amends --help lacks the README's line %s", line)
+		}
 	}
 	paste := func(lines ...string) string {
 		t.Helper()
@@ -93,6 +96,7 @@ func TestReadmePage(t *testing.T) {
 		}
 		return string(out)
 	}
+	checkReadmeReplay(t, func(payout string) string { return paste(lines[0], "bin/amends audit replay "+payout) })
 	last := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, "PAYOUT CODE") })
 	out := paste(lines[:last]...)
 	code := regexp.MustCompile(`(P[0-9A-Z]{10,}) .* ([0-9]{6}) `).FindStringSubmatch(out)
@@ -122,6 +126,27 @@ func TestReadmePage(t *testing.T) {
 	})
 	if code := s.stop(os.Interrupt.(syscall.Signal)); code != problem.ExitOK {
 		t.Errorf("Ctrl-C: it exits with %d: %s", code, s.errs.String())
+	}
+}
+
+var (
+	readmeReplay = regexp.MustCompile("(?s)```text\n(Compensation for order .*?(P[0-9A-Z]{20}).*?)```")
+	// The sample shop's history ends today, so its totals depend on the date.
+	runningTotal = regexp.MustCompile(`[\d.]+ → [\d.]+`)
+)
+
+// checkReadmeReplay requires that the READMEs show a whole replay of the demo.
+func checkReadmeReplay(t *testing.T, replay func(payout string) string) {
+	t.Helper()
+	lines := func(text string) []string { return comparableLines(runningTotal.ReplaceAllString(text, "*")) }
+	for _, page := range readmePages {
+		shown := readmeReplay.FindStringSubmatch(readPage(t, page))
+		if shown == nil {
+			t.Fatalf("%s shows no replay", page)
+		}
+		if printed := replay(shown[2]); !slices.Equal(lines(shown[1]), lines(printed)) {
+			t.Errorf("%s shows another replay than:\n%s", page, printed)
+		}
 	}
 }
 
