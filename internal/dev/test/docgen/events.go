@@ -9,6 +9,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -59,6 +60,30 @@ func readExamples(dir string) (map[string]example, error) {
 	return all, nil
 }
 
+// filler is what the domain's tests store in a field for which they have no sample: "a " and its name.
+var filler = regexp.MustCompile(`"a ([a-z_]+)"`)
+
+// sampleNumbers are the values of the field "number", whose form depends on the event.
+var sampleNumbers = map[string]string{
+	domain.TypeName(domain.LostPayoutAssigned{}):     "P2V7K9M4X1QRT8WY6ZJ3N",
+	domain.TypeName(domain.PaidElsewhereRecorded{}):  "E7Q3M8ZK2D5XW9HT4B6RC",
+	domain.TypeName(domain.PaidElsewhereWithdrawn{}): "E7Q3M8ZK2D5XW9HT4B6RC",
+}
+
+// withoutFillers returns an example's data for readers, who could take a filler for a valid value.
+func withoutFillers(e example) json.RawMessage {
+	return filler.ReplaceAllFunc(e.Data, func(value []byte) []byte {
+		field := string(filler.FindSubmatch(value)[1])
+		if !bytes.Contains(e.Data, []byte(`"`+field+`":`)) {
+			return value
+		}
+		if number, ok := sampleNumbers[e.Type]; ok && field == "number" {
+			return []byte(strconv.Quote(number))
+		}
+		return []byte(`"…"`)
+	})
+}
+
 func keyOf(typ string, version int) string { return typ + "/" + strconv.Itoa(version) }
 
 func writeEvents(in *input, pages map[string][]byte) error {
@@ -68,7 +93,7 @@ func writeEvents(in *input, pages map[string][]byte) error {
 		"Streams: `merchant-<id>` holds everything needed to decide a merchant's commands; `platform` holds policies; `phone-<hash>` counts "+
 			"messages to one phone; `live` records live providers; `unrouted` holds refusals for unknown merchants.",
 		"The meaning of an event type never changes. Treat a new version as a new type. Fields may be added within a version, so consumers must "+
-			"ignore unknown fields. Amounts are `{\"amount\":\"12.30\",\"currency\":\"CNY\"}`; times are RFC 3339 in UTC.")
+			"ignore unknown fields. Amounts are `{\"amount\":\"12.30\",\"currency\":\"CNY\"}`; times are RFC 3339 in UTC. In the examples, `…` stands for a value that is not shown.")
 	p.metadata(in)
 	p.heading(2, "Types")
 	var rows [][]string
@@ -124,6 +149,7 @@ func (p *page) event(in *input, e domaindoc.Type) error {
 	if !ok {
 		return nil
 	}
+	ex.Data = withoutFillers(ex)
 	decoded, err := domain.Decode(ex.Type, ex.Version, ex.Data)
 	if err != nil {
 		return fmt.Errorf("write event %s: its example: %w", e.Name, err)

@@ -118,7 +118,7 @@ func writeIndex(_ *input, pages map[string][]byte) error {
 	p.line("- [Event stream rules](event-stream.md): positions, and a NATS server of your own")
 	p.line("- [Backup rules](backups.md) and [recovery rules](recovery.md)")
 	p.line("- [Dispute and evidence rules](disputes.md)")
-	p.line("- [Console rules](console.md) and [library rules](library.md)")
+	p.line("- [Console rules](console.md)")
 	p.line("- [Access rules](access.md) and [erasure rules](erasure.md)")
 	p.line("- [Cost of operations](costs.md) on a large ledger")
 	p.line("- [Data of earlier releases](earlier-releases.md)")
