@@ -135,17 +135,18 @@ var (
 	runningTotal = regexp.MustCompile(`[\d.]+ → [\d.]+`)
 )
 
-// checkReadmeReplay requires that the READMEs show a whole replay of the demo.
+// checkReadmeReplay requires that the demo prints every line of the READMEs' replay. It may print more:
+// once it is served, a background job attaches a receipt.
 func checkReadmeReplay(t *testing.T, replay func(payout string) string) {
 	t.Helper()
-	lines := func(text string) []string { return comparableLines(runningTotal.ReplaceAllString(text, "*")) }
+	mask := func(text string) string { return runningTotal.ReplaceAllString(text, "*") }
 	for _, page := range readmePages {
 		shown := readmeReplay.FindStringSubmatch(readPage(t, page))
 		if shown == nil {
 			t.Fatalf("%s shows no replay", page)
 		}
-		if printed := replay(shown[2]); !slices.Equal(lines(shown[1]), lines(printed)) {
-			t.Errorf("%s shows another replay than:\n%s", page, printed)
+		if err := checkOutput("```output\n"+mask(shown[1])+"```", mask(replay(shown[2]))); err != nil {
+			t.Errorf("%s: %v", page, err)
 		}
 	}
 }
