@@ -146,7 +146,7 @@ func (v *visit) approveBatch() (next string, err error) {
 	return next, nil
 }
 
-// rejectBatch rejects the ticked payouts that still wait.
+// rejectBatch rejects the ticked payouts that still wait, and fails if somebody has decided another.
 func (v *visit) rejectBatch() error {
 	if len(v.PostForm["ticked"]) == 0 {
 		return v.wrong("todo.batch.none")
@@ -155,24 +155,24 @@ func (v *visit) rejectBatch() error {
 	if err != nil {
 		return err
 	}
-	var numbers []string
+	var numbers, decided []string
 	var amounts []types.Money
 	for _, tick := range v.PostForm["ticked"] {
 		no, _, _ := strings.Cut(tick, " ")
-		numbers = append(numbers, no)
 		if t, waits := waiting[no]; waits {
-			amounts = append(amounts, *t.Money)
+			numbers, amounts = append(numbers, no), append(amounts, *t.Money)
+		} else {
+			decided = append(decided, no)
 		}
 	}
-	// If none waits, the ledger tells a repeated form from one that came after somebody's approval.
 	if len(amounts) > 0 {
-		numbers = slices.DeleteFunc(numbers, func(no string) bool { return waiting[no].PayoutNo == "" })
 		facts := []keyValue{{v.say("todo.approval"), v.say("todo.batch", "n", len(numbers))}, v.entered("payment.why", "why")}
 		if err := v.confirm(confirmation{Action: "reject_batch", Amount: new(v.sum(amounts)), Danger: true, Facts: facts}); err != nil {
 			return err
 		}
 	}
-	for _, no := range numbers {
+	// Of the decided ones, the ledger tells a repeated form from one that came after somebody's approval.
+	for _, no := range slices.Concat(numbers, decided) {
 		if _, err := v.decider(no).Reject(v.Context(), no, v.text("why"), v.key("reject-"+no)); err != nil {
 			return err
 		}

@@ -105,3 +105,15 @@ func TestBatchIsRejectedAsTicked(t *testing.T) {
 	s.must(s.owner().Approve(t.Context(), numbers[2], ""))
 	s.wang.act(todoAddress, "reject_batch", "ticked", numbers[2]).has(t, `class="problem"`)
 }
+
+func TestRejectingABatchReportsAColleaguesApproval(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	numbers := s.requestBatch(2)
+	s.must(s.owner().Approve(t.Context(), numbers[0], ""))
+	page := s.wang.confirmed(s.wang.act(todoAddress, "reject_batch", "ticked", numbers[0], "ticked", numbers[1]))
+	page.has(t, `class="problem"`, numbers[0])
+	if got := s.payout(numbers[1]).Status; got != "REJECTED" {
+		t.Errorf("the waiting payout is %s", got)
+	}
+}
