@@ -1,6 +1,10 @@
 package console
 
-import "github.com/amends-ledger/amends/api/types"
+import (
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
 
 // typedOrderLines say how a typed order compares with the uploaded one, or that the approver has to look it up.
 func (v *visit) typedOrderLines(t *types.Task, over []types.Failure) (lines []string) {
@@ -13,7 +17,11 @@ func (v *visit) typedOrderLines(t *types.Task, over []types.Failure) (lines []st
 	case check.Agrees:
 		return []string{v.say("todo.typed.agrees")}
 	}
-	if check.OtherCustomer != "" {
+	switch check.OtherCustomer {
+	case "":
+	case t.Customer: // their masks hide the difference
+		lines = append(lines, capital(v.lang, explain.Title(v.lang, domain.RuleOrderCustomerMismatch)))
+	default:
 		lines = append(lines, v.say("todo.typed.customer", "typed", customerText(v.lang, t.Customer), "uploaded", customerText(v.lang, check.OtherCustomer)))
 	}
 	if check.TypedTotal != check.UploadedTotal {

@@ -63,3 +63,15 @@ func TestPayQuestionsAShortNumber(t *testing.T) {
 	s.amy.get(Root+"/pay?order=7788").has(t, `id="short-number"`)
 	s.amy.get(Root+"/pay?order=512345678901237788").has(t, english("pay.type.help"))
 }
+
+func TestEqualMasksAreNotShownAsADifference(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.recheckOrders()
+	s.allowTypedOrders()
+	s.requestOnTyped("7001", "lily", firstCard+", 林梅")
+	s.uploadOrder("7001", "lucy", "128.00")
+	page := s.wang.get(todoAddress)
+	page.has(t, english(doubtPerson), capital("en", english("refusal.ORDER_CUSTOMER_MISMATCH")))
+	page.lacks(t, "and the upload has")
+}
