@@ -34,6 +34,17 @@ type suggestions struct {
 	Fees      []differenceRow // that may be the shop's own, so each needs a tick too
 }
 
+// Button is the key of the form's label. With only ticks left, no line is called a suggestion.
+func (s suggestions) Button() string {
+	switch {
+	case s.IDs != "":
+		return "finance.do.accept"
+	case len(s.Fees) > 0:
+		return "finance.do.book"
+	}
+	return "finance.do.explain"
+}
+
 // awaitsStatement reports whether a line is open only because the statement of its day is not uploaded yet.
 func awaitsStatement(bank *types.BankReconciliation, d types.Difference) bool {
 	return bank.StatementsEnd != "" && d.Day > bank.StatementsEnd && d.Statement == nil && d.Break == nil

@@ -129,3 +129,16 @@ func TestFirstDayOfADueMonthIsNoAlarm(t *testing.T) {
 		}
 	}
 }
+
+func TestAcceptAllNeedsASuggestion(t *testing.T) {
+	t.Parallel()
+	for want, s := range map[string]suggestions{
+		"finance.do.accept":  {IDs: "a", Rest: "b"},
+		"finance.do.explain": {Rest: "b"},
+		"finance.do.book":    {Fees: make([]differenceRow, 1)},
+	} {
+		if got := s.Button(); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
