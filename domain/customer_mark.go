@@ -62,6 +62,9 @@ func (c SetCustomerMark) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	marked := m.MarksOf(c.Customer)
 	if !c.Marked {
+		if marked == nil { // the order may have named another customer when it was marked
+			marked = m.marksOn(c.OrderNo)
+		}
 		var events []Event
 		for _, pseudonym := range marked {
 			events = append(events, CustomerUnmarked{pseudonym, m.MarkedCustomers[pseudonym].OrderNo})
@@ -90,6 +93,17 @@ func (m *Merchant) MarksOf(customer Subject) (pseudonyms []string) {
 			pseudonyms = append(pseudonyms, also)
 		}
 	}
+	return pseudonyms
+}
+
+// marksOn returns the sorted pseudonyms of the customers who were marked by an order.
+func (m *Merchant) marksOn(orderNo string) (pseudonyms []string) {
+	for pseudonym, mark := range m.MarkedCustomers {
+		if mark.covers(orderNo) {
+			pseudonyms = append(pseudonyms, pseudonym)
+		}
+	}
+	slices.Sort(pseudonyms)
 	return pseudonyms
 }
 

@@ -1,6 +1,10 @@
 package domain
 
-import "testing"
+import (
+	"maps"
+	"slices"
+	"testing"
+)
 
 func TestCustomerMark(t *testing.T) {
 	w := newChainWorld(t, Policy{})
@@ -34,4 +38,18 @@ func TestCustomerMark(t *testing.T) {
 	}
 	w.do(SetCustomerMark{Customer: returned}, byOwner)
 	check("without the mark", "yes", &returned, "c9")
+}
+
+func TestMarkIsRemovedByItsOrder(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	for customer, order := range map[string]string{"first": "O1", "second": "O2", "third": "O3"} {
+		w.do(SetCustomerMark{Customer: Subject{Pseudonym: customer}, Marked: true, OrderNo: order}, byOwner)
+	}
+	unmarkOnO1 := SetCustomerMark{Customer: Subject{Pseudonym: "second"}, OrderNo: "O1"} // which now names them
+	for _, left := range [][]string{{"first", "third"}, {"third"}, {"third"}} {
+		w.do(unmarkOnO1, byOwner)
+		if got := slices.Sorted(maps.Keys(w.m.MarkedCustomers)); !slices.Equal(got, left) {
+			t.Fatalf("marked are %v, want %v", got, left)
+		}
+	}
 }
