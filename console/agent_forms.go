@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
@@ -41,9 +42,9 @@ func (v *visit) savePermissions(id string) error {
 	if err != nil {
 		return err
 	}
-	may := v.withUntouched(permissionFields(a), "may").PostForm["may"]
-	_, err = v.merchant.GrantPermissions(v.Context(), id, append([]string{}, may...), v.key(""))
-	return err
+	form := v.withUntouched(permissionFields(a), "may")
+	saved, err := v.merchant.GrantPermissions(v.Context(), id, append([]string{}, form.PostForm["may"]...), v.key(""))
+	return cmp.Or(err, v.checkResubmitted(form, saved.Replayed))
 }
 
 func (v *visit) saveQuota(id string) error {
@@ -63,6 +64,6 @@ func (v *visit) saveQuota(id string) error {
 		return err
 	}
 	quota.KeepDisabled = true
-	_, err = v.merchant.SetQuota(v.Context(), id, quota, v.key(""))
-	return err
+	saved, err := v.merchant.SetQuota(v.Context(), id, quota, v.key(""))
+	return cmp.Or(err, v.checkResubmitted(form, saved.Replayed))
 }

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/url"
 	"slices"
@@ -174,8 +175,8 @@ func (v *visit) actOnMerchant() error {
 			return err
 		}
 		form := v.withUntouched(profileFields(now.Profile), "self_after_sales", "wallet_open")
-		_, err = m.Put(v.Context(), types.MerchantPut{Profile: form.profileTyped()}, v.key(""))
-		return err
+		saved, err := m.Put(v.Context(), types.MerchantPut{Profile: form.profileTyped()}, v.key(""))
+		return cmp.Or(err, v.checkResubmitted(form, saved.Replayed))
 	}
 	return v.wrong("problem.action")
 }

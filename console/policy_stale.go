@@ -2,9 +2,11 @@ package console
 
 import (
 	"maps"
+	"net/http"
 	"net/url"
 	"slices"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -79,4 +81,15 @@ func (v *visit) withUntouched(current url.Values, checkboxes ...string) *visit {
 	updated.Request = v.Clone(v.Context())
 	updated.Form, updated.PostForm = merged, merged
 	return &updated
+}
+
+// checkResubmitted rejects a form that was saved before, and is now sent with other values. merged is what
+// withUntouched made of it. That can equal the first submission, whose response is then repeated.
+func (v *visit) checkResubmitted(merged *visit, replayed bool) error {
+	for name, values := range merged.PostForm {
+		if replayed && !slices.Equal(slices.Sorted(slices.Values(values)), slices.Sorted(slices.Values(v.PostForm[name]))) {
+			return &types.Problem{Status: http.StatusUnprocessableEntity, Code: "IDEMPOTENCY_KEY_REUSED"}
+		}
+	}
+	return nil
 }

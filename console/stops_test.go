@@ -35,6 +35,17 @@ func TestStaleFormsKeepAStop(t *testing.T) {
 	}
 }
 
+func TestResubmittedFormDoesNotPassForSaved(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	boss := s.upToDate(apitest.Owner)
+	page := boss.get("/console/team/amy")
+	for range 2 { // a double click
+		boss.pressOn(page, "quota", "per_payout", "500.00").lacks(t, english("problem.stale"))
+	}
+	boss.pressOn(page, "quota").has(t, english("problem.stale"))
+}
+
 func TestChangeOfOwnerListsTheShopsKey(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}
