@@ -11,9 +11,16 @@ var toBePaid = regexp.MustCompile(`^(` + notYet + `([处處]理|完成|提交|�
 var (
 	// shipment matches the states of an order that no payment has.
 	shipment = regexp.MustCompile(`^(([卖賣]家)?(已|未|待|部分)([发發][货貨]|[签簽]收|收[货貨]|[评評][价價])|[运運][输輸]中|(un)?shipped|delivered|(un)?fulfilled|in transit)$`)
+	// orderMoney matches the words that also fit the payment or the refund of the order itself.
+	orderMoney = regexp.MustCompile(`退款|支付|付款|refunded`)
 	// calledOff matches a status that is unpaid because somebody has decided so.
 	calledOff = regexp.MustCompile(`^(cancell?ed|rejected|declined|void|voided|已?(取消|拒[绝絕]|[驳駁]回|关闭|關閉|撤[销銷]|作[废廢])|[审審][核批]失[败敗])$`)
 )
+
+// saysPaidOut reports whether a text speaks of a payment that cannot be the order's own.
+func saysPaidOut(folded string) bool {
+	return saysPaid.MatchString(orderMoney.ReplaceAllString(folded, " "))
+}
 
 // batchStatus is statusUnpaid for a row that is to be requested. ofOrders says that the column has states of orders.
 func (r Row) batchStatus(ofOrders bool) status {
@@ -23,7 +30,7 @@ func (r Row) batchStatus(ofOrders bool) status {
 		return statusUnpaid
 	case calledOff.MatchString(text), text == "ok": // which may be an approval
 		return statusUnclear
-	case ofOrders && r.status() == statusPaid && !saysPaid.MatchString(text): // the order may be what is completed
+	case ofOrders && r.status() == statusPaid && !saysPaidOut(text): // the order may be what is completed or refunded
 		return statusUnclear
 	}
 	return r.status()
@@ -49,6 +56,8 @@ func (in *Table) paidLines(held []Row, total orderTotal) map[int]bool {
 			paid[r.Line] = true
 		case r.batchStatus(ofOrders) == statusUnclear:
 			r.Errorf("status", "%s", r.Say("batch.status", "text", text))
+		case text == "" && note != "" && saysPaidOut(foldCell(note)):
+			r.Errorf("internal_note", "%s", r.Say("batch.status", "text", note))
 		}
 	}
 	in.askAboutColumns(slices.DeleteFunc(rows, func(r Row) bool { return paid[r.Line] }), statusUnpaid, total)

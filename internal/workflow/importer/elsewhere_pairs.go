@@ -2,6 +2,7 @@ package importer
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -9,18 +10,32 @@ import (
 )
 
 // traits tell payments of one order and amount apart. Each may be unknown.
-type traits struct{ day, reason, external string }
-
-func (a traits) fit(b traits) bool {
-	agree := func(x, y string) bool { return x == "" || y == "" || x == y }
-	return agree(a.day, b.day) && agree(a.reason, b.reason) && agree(a.external, b.external)
+type traits struct {
+	day, reason, external string
+	// dayOfYear is the month and the day, for dates without a year. The smaller is first: 3/11 may be 11/3.
+	dayOfYear [2]int
 }
 
-func traitsOf(reason, external string, paidAt *time.Time, zone *time.Location) traits {
+func (a traits) fit(b traits) bool {
+	return agree(a.day, b.day) && agree(a.dayOfYear, b.dayOfYear) && agree(a.reason, b.reason) && agree(a.external, b.external)
+}
+
+func agree[T comparable](x, y T) bool {
+	var unknown T
+	return x == unknown || y == unknown || x == y
+}
+
+func traitsOf(reason, external, note string, paidAt *time.Time, zone *time.Location) traits {
 	t := traits{reason: reason, external: strings.TrimLeft(external, "0")} // a spreadsheet drops them
+	var month, day int
 	if paidAt != nil {
-		t.day = paidAt.In(zone).Format(time.DateOnly)
+		at := paidAt.In(zone)
+		t.day, month, day = at.Format(time.DateOnly), int(at.Month()), at.Day()
+	} else if numbers := dayWithoutYear.FindStringSubmatch(note[strings.LastIndex(note, " ")+1:]); numbers != nil {
+		month, _ = strconv.Atoi(numbers[1])
+		day, _ = strconv.Atoi(numbers[2])
 	}
+	t.dayOfYear = [2]int{min(month, day), max(month, day)}
 	return t
 }
 
@@ -116,7 +131,7 @@ func pairAll(paid, unpaid []*attempt, zone *time.Location) {
 		}
 		g := &alike{}
 		for _, r := range *a.result.Alike {
-			g.records = append(g.records, pairedRecord{reference: r.External, traits: traitsOf(r.Reason, ownExternal(&r), r.PaidAt, zone)})
+			g.records = append(g.records, pairedRecord{reference: r.External, traits: traitsOf(r.Reason, ownExternal(&r), r.Note, r.PaidAt, zone)})
 		}
 		groups[keyOf(a)] = g
 	}

@@ -82,6 +82,30 @@ func TestWhatTellsPaymentsApart(t *testing.T) {
 	s.wantCompensated("o1", "5.00")
 }
 
+func TestDaysWithoutAYearTellPaymentsApart(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	for _, day := range []string{"11月3日", "12月8日", "11/3", "8/12", "2020-12-08", ""} {
+		s.send("订单号,金额,日期\no1,5,"+day, importer.ElsewhereAction{})
+	}
+	s.wantCompensated("o1", "10.00")
+}
+
+func TestMissingDayOfPaymentIsADoubt(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	for file, doubts := range map[string]int{
+		"订单号,金额,打款日期\no1,5,11月3日\no2,5,":            1,
+		"订单号,金额,日期\no1,5,11月3日\no2,5,":              0,
+		"订单号,金额,打款日期\no1,5,\no2,5,":                 0,
+		"订单号,金额,打款日期,状态\no1,5,11月3日,已打款\no2,5,,已打款": 0,
+	} {
+		if r := s.send(file, importer.ElsewhereAction{DryRun: true}); len(r.Doubts) != doubts || r.Changed != 2 {
+			t.Errorf("%q: %+v", file, r)
+		}
+	}
+}
+
 func TestStoppedImportCountsItsRowsAndResumes(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)

@@ -159,6 +159,9 @@ func (a *attempt) doubts() (all []Finding) {
 	if a.result.BeforeOrder {
 		all = append(all, a.finding("doubt", "paid_at", say("elsewhere.row.early", "text", a.row.Text("paid_at"), "order", order)))
 	}
+	if a.undated {
+		all = append(all, a.finding("doubt", "paid_at", say("elsewhere.row.undated")))
+	}
 	if a.result.Similar {
 		all = append(all, a.finding("doubt", "amount", say("elsewhere.row.similar", "order", order)))
 	}

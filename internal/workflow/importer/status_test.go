@@ -5,7 +5,7 @@ import "testing"
 func TestOnlyAWholeStatusSkipsARow(t *testing.T) {
 	t.Parallel()
 	for want, statuses := range map[string][]string{
-		"paid":    {"PAID", "已打款", "打款成功", "已转", "转好了", "✔️", "Ｙ"},
+		"paid":    {"PAID", "已打款", "打款成功", "已转", "转好了", "✔️", "Ｙ", "退差价成功", "部分退款成功", "微信红包发放成功"},
 		"skipped": {"Failed", "AWAITING_SMS", "not paid", "打款失败", "已取消", "待打款", "未到帳", "还没转", "否"},
 		"listed":  {"不退货退款成功", "Returnless refund paid", "credit note sent", "已打款(待确认)", "撤销成功", "未成功", "approved", "审核成功", "申请成功", "已补发", "x"},
 	} {

@@ -45,6 +45,10 @@ func TestUnreadColumnsAreJudgedByTheirCells(t *testing.T) {
 		{small, "甲", "小兰,王芳,小兰,小兰", "", ""},
 		{small, "甲", "Amy,Ned,Amy,Amy", "", ""},
 		{small, "甲", "茶杯,桌布,抱枕,茶杯", "", ""},
+		{small, "责任方", "快递,仓库,快递,快递", "", ""},
+		{small, "审核", "通过,通过,通过,通过", "status", ""},
+		{small, "审核", "通过,,通过,通过", "status", "status"},
+		{small, "备注", "已同意补偿,客户催,,", "", ""},
 		{small, "平台", "淘宝,京东,淘宝,淘宝", "", ""},
 		{small, "问题描述", "压坏了,没收到,不喜欢,发错了", "", ""},
 		{small, "备注", "退货了,,,", "", ""},
@@ -95,6 +99,18 @@ func TestUnreadColumnBesideAStatus(t *testing.T) {
 	}
 }
 
+func TestTicksBesideAPlainlyPaidStatus(t *testing.T) {
+	t.Parallel()
+	for heading, want := range map[string]string{"是否退货": "", "是否到账": "status"} {
+		if got := questionsOf(t, "订单号,金额,状态,"+heading+"\no1,5,已打款,是\no2,5,已打款,否\n", ElsewhereForm, nil); got != want {
+			t.Errorf("%s asks %q, want %q", heading, got, want)
+		}
+	}
+	if got := questionsOf(t, "订单号,金额,原因,状态,甲\no1,5,补差价,已审核,√\no2,5,补差价,已审核,\n", BatchForm, nil); got != "status" {
+		t.Errorf("a batch asks %q", got)
+	}
+}
+
 func TestChosenStatusHidesNoContradiction(t *testing.T) {
 	t.Parallel()
 	answer := &columns.Layout{Columns: map[string][]string{"status": {"登记"}}}
@@ -136,6 +152,9 @@ func TestBatchRequestsNoRowMarkedAsPaid(t *testing.T) {
 	for rows, want := range map[string]string{
 		"o1,much,,已打款,\no2,3,shipping,未打款,\no3,3,shipping,,ok\no4,3,shipping,审核通过,": "o2 o3 o4",
 		"o1,3,shipping,,已转账\no2,3,shipping,,货款已退款另补运费":                              "o2",
+		"o1,3,shipping,,1月3日已打款\no2,3,shipping,,":                                   "batch.status",
+		"o1,3,shipping,待打款,上次已补偿过运费":                                                "o1",
+		"o1,3,shipping,退款成功,\no2,3,shipping,已发货,":                                   "batch.status",
 		"o1,3,shipping,搞定,\no2,3,shipping,,":                                        "batch.status",
 		"o1,3,shipping,已发货,\no2,3,shipping,交易成功,\no3,3,shipping,已打款,":               "o1 o2",
 		"o1,3,shipping,交易成功,\no2,3,shipping,打款失败,":                                  "o2",

@@ -13,9 +13,9 @@ import (
 // No list has the words of every shop. So these patterns describe the grammar of a status, and only ever lead
 // to a question. They match what foldCell returns.
 var (
-	// saysUnpaid and saysPaid also find a payment within a sentence.
+	// saysUnpaid and saysPaid also find a payment within a sentence. One that is only agreed or requested is not paid.
 	saysUnpaid = regexp.MustCompile(`(` + notYet + `|不用?)(` + payVerb + `|` + shortVerb + `($|\P{Han}))|` + payVerb + `失[败敗]|\bunpaid|\bnot (yet )?(paid|refunded)`)
-	saysPaid   = regexp.MustCompile(`已\p{Han}{0,3}` + payVerb + `|已` + shortVerb + `($|\P{Han})|` + shortVerb + `([好过過完]?了$|成功)|^(already )?(paid|refunded)\b`)
+	saysPaid   = regexp.MustCompile(`已[^\P{Han}待未没沒意准诺諾请請]{0,3}` + payVerb + `|已` + shortVerb + `($|\P{Han})|` + shortVerb + `([好过過完]?了$|成功)|^(already )?(paid|refunded)\b`)
 	// unfinished is a negation or a delay, and finished the perfect aspect or a result.
 	unfinished = regexp.MustCompile(`^(不|先|暂|暫|尚|还|還|等)|[未待没沒欠缓緩再]|[中着著]$|\b(not|no|to|todo|tbd|hold|due|open|later|owe[ds]?)\b|^[a-z]{3,}ing\b`)
 	finished   = regexp.MustCompile(`已|[了啦过過完毕畢讫訖妥清结結定好]$|^[a-z]{3,}ed\b`)
@@ -33,7 +33,7 @@ var (
 	paymentHeading  = regexp.MustCompile(`打款|[转轉][账帳賬]|返[款现現]|[赔賠]|[补補][偿償差]|退款|[实實应應][退补補返]|[红紅]包|到[账帳賬]|refund|compens|payout|transfer|^paid|date paid`)
 	priceHeading    = regexp.MustCompile(`[订訂][单單]|商品|[货貨]款|[买買]家|成交|[单單售原总總][价價]|order|price|financial`)
 	// textHeading and numberHeading explain cells that only resemble a status or money.
-	textHeading = regexp.MustCompile(`原因|[问問][题題]|描述|物流|承[运運]|快[递遞]|[发發][货貨]|[订訂][单單]|[商货貨产產物]品|[经經][办辦手]|接待|值班|平[台臺]|渠道|[来來]源|方式|[类類色仓倉]|款式|[规規]格|尺[码碼寸]|size|地[区區址]|[宝寶][贝貝]|品名|[昵暱][称稱]|旺旺|店[铺鋪]|(客服|[人员員名]|[买買]家|客[户戶])$|` +
+	textHeading = regexp.MustCompile(`原因|[问問][题題]|描述|物流|承[运運]|快[递遞]|[发發][货貨]|[订訂][单單]|[商货貨产產物]品|[经經][办辦手]|接待|值班|班次|[责責]任|平[台臺]|渠道|[来來]源|方式|[类類色仓倉]|款式|[规規]格|尺[码碼寸]|size|地[区區址]|[宝寶][贝貝]|品名|[昵暱][称稱]|旺旺|店[铺鋪]|(客服|[人员員名]|[买買]家|客[户戶])$|` +
 		`reason|issue|problem|type|category|ship|deliver|financial|order|item|product|name|staff|agent|customer|by$`)
 	numberHeading = regexp.MustCompile(`[数數]量|[件个個次天][数數]|[号號码碼#]$|^[序行]|日期|[时時][间間]|[年月]份?$|[规規]格|尺寸|重量|[评評]分|(客服|[人员員])$|` +
 		`qty|quantity|size|weight|rating|date|staff|agent|(\b|_)(no|nr|number|id|row|line|count|sku|day|month|year|age)\b`)
@@ -91,12 +91,17 @@ func (c *unreadColumn) mayBeStatus(assumed status, besideStatus bool) bool {
 	if c.agreesWith(assumed) {
 		return isSparse && assumed == statusPaid
 	}
+	if assumed == statusUnpaid && c.share(toBePaid.MatchString) == len(c.rows) {
+		return false
+	}
 	varies := hasGaps || len(c.counts) > 1
 	isNumbers := c.share(func(text string) bool { return strings.ContainsAny(text, "0123456789") }) > 0
 	isTicked := c.share(func(text string) bool { return tick.MatchString(text) || yesOrNo.MatchString(text) }) == c.filled
 	switch {
 	case isNumbers && numberHeading.MatchString(c.heading) && !statusHeading.MatchString(c.heading):
 		return false
+	case isTicked && assumed == statusPaid && c.isBesidePlainlyPaid():
+		return paymentHeading.MatchString(c.heading)
 	case isTicked:
 		return varies || c.counts["0"]+c.counts["1"] == 0 || statusHeading.MatchString(c.heading)
 	case textHeading.MatchString(c.heading):
@@ -110,6 +115,20 @@ func (c *unreadColumn) mayBeStatus(assumed status, besideStatus bool) bool {
 		return c.share(unfinished.MatchString) > 0 && c.mostlyHasAspect()
 	}
 	return statusHeading.MatchString(c.heading) || c.isTwoValued() || c.isAboutSettling() || c.mostlyHasAspect()
+}
+
+// isBesidePlainlyPaid reports whether each row's status speaks of the payment, unlike "done".
+func (c *unreadColumn) isBesidePlainlyPaid() bool {
+	statuses := map[string]bool{}
+	for _, r := range c.rows {
+		statuses[r.Text("status")] = true
+	}
+	for text := range statuses {
+		if !saysPaid.MatchString(foldCell(text)) {
+			return false
+		}
+	}
+	return true
 }
 
 func (c *unreadColumn) agreesWith(s status) bool {
