@@ -15,12 +15,12 @@ import (
 
 // speller is an Orders that finds the long forms of a number.
 type speller interface {
-	LongNumbers(ctx context.Context, merchant, short string) ([]string, error)
+	LongNumbers(ctx context.Context, merchant string, short ...string) ([]string, error)
 }
 
-func (f Finder) longNumbers(ctx context.Context, merchant, short string) ([]string, error) {
+func (f Finder) longNumbers(ctx context.Context, merchant string, short ...string) ([]string, error) {
 	if store, ok := f.Orders.(speller); ok {
-		return store.LongNumbers(ctx, merchant, short)
+		return store.LongNumbers(ctx, merchant, short...)
 	}
 	return nil, nil
 }
@@ -49,13 +49,49 @@ func (s *Registry) LongOrders(ctx context.Context, merchant, short string, known
 	return all, nil
 }
 
-// IsSameSale reports whether a copy under a short number is of a stored order. A customer can have two names, so the
-// same total at the same time suffices too.
-func IsSameSale(stated, long *domain.OrderFacts) bool {
-	sameCustomer := stated.Customer != "" && stated.Customer == long.Customer
-	sameTime := !stated.PlacedAt.IsZero() && stated.PlacedAt.Equal(long.PlacedAt)
-	fits := sameTime || stated.SameOrder(long)
-	return sameCustomer || fits && stated.Total == long.Total
+// IsSameSale reports whether facts under a short number are of a stored order. If that names no customer, its
+// payouts can: one may have been requested under the short number, before a total changed.
+func (f Finder) IsSameSale(ctx context.Context, merchant string, short, long *domain.OrderFacts) (bool, error) {
+	if short.Customer != "" && long.Customer != "" {
+		return short.Customer == long.Customer, nil
+	}
+	namesSomebody := short.Customer != "" || short.Payee != ""
+	otherAccount := namesSomebody && long.Payee != "" && long.Payee != short.Payee
+	fitsByTotal := short.SameOrder(long) && !otherAccount
+	if fitsByTotal || SameTimeAndTotal(short, long) {
+		return true, nil
+	}
+	payouts, err := f.payoutsOn(ctx, merchant, long.ID)
+	if payouts == nil || short.Customer == "" {
+		return false, err
+	}
+	isTheirs := false
+	err = f.Ledger.ViewPayouts(ctx, merchant, payouts, func(m *domain.Merchant) {
+		isTheirs = slices.ContainsFunc(payouts, func(no string) bool { return m.Payouts[no] != nil && m.Payouts[no].Customer.Is(short.Customer) })
+	})
+	return isTheirs, err
+}
+
+// SameTimeAndTotal suggests one sale even if the customers differ, since a customer can have two names.
+func SameTimeAndTotal(a, b *domain.OrderFacts) bool {
+	return !a.PlacedAt.IsZero() && a.PlacedAt.Equal(b.PlacedAt) && a.Total == b.Total
+}
+
+// payoutsOn returns the payouts under a number that count, or have left their customer unpaid.
+func (f Finder) payoutsOn(ctx context.Context, merchant, number string) (payouts []string, err error) {
+	err = f.Ledger.ViewOrder(ctx, merchant, number, func(m *domain.Merchant) {
+		used := m.Orders[number]
+		if used == nil {
+			return
+		}
+		for p := range used.OwnPayouts() {
+			payouts = append(payouts, p.Payout)
+		}
+		for _, p := range used.Unpaid {
+			payouts = append(payouts, p.Payout)
+		}
+	})
+	return payouts, err
 }
 
 // IsRespelled reports whether a number has found an order only by gaining a # or by a change of its leading zeros.

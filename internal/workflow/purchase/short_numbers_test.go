@@ -26,7 +26,7 @@ func TestShortNumberIsTheStoredOrderOnlyOfItsCustomer(t *testing.T) {
 		"stated":                      {types.PayoutRequest{OrderNo: "5003", Order: new(sale("a"))}, respelled},
 		"stated beside its customer":  {types.PayoutRequest{OrderNo: "5003", Customer: "buyer-a", Order: new(sale("a", soldTo("")))}, respelled},
 		"stated for another customer": {types.PayoutRequest{OrderNo: "5003", Order: new(sale("b", secondsLater))}, "5003"},
-		"stated under another name":   {types.PayoutRequest{OrderNo: "5003", Order: new(sale("b"))}, respelled},
+		"stated under another name":   {types.PayoutRequest{OrderNo: "5003", Order: new(sale("b"))}, "5003"},
 		"stated for nobody":           {types.PayoutRequest{OrderNo: "5003", Order: &types.OrderFacts{Total: yuan(80)}}, respelled},
 		"another total, for nobody":   {types.PayoutRequest{OrderNo: "5003", Order: new(sale("a", soldTo(""), costing(70)))}, "5003"},
 		"an order of its own":         {types.PayoutRequest{OrderNo: "6", Order: new(sale("a"))}, "6"},
@@ -38,6 +38,24 @@ func TestShortNumberIsTheStoredOrderOnlyOfItsCustomer(t *testing.T) {
 		expect(t, name+", dry", outcome(w.platform.CheckPayout(w.ctx, c.q, asOwner)), c.want)
 		response, err := w.platform.RequestPayout(w.ctx, c.q, asOwner)
 		expect(t, name, outcome(response.Value, err), c.want)
+	}
+}
+
+func TestEqualTotalDoesNotChooseAnotherSalesAccount(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{})
+	w.put("#7", sale("a", soldTo("l**"), paidTo(account)))
+	for name, c := range map[string]struct{ customer, payee, want string }{
+		"another account":  {"bea", otherAccount, "7"},
+		"only an account":  {"", otherAccount, "7"},
+		"only a customer":  {"bea", "", "7"},
+		"the same account": {"", account, "#7"},
+		"nobody":           {"", "", "#7"},
+	} {
+		response, err := w.platform.CheckPayout(w.ctx, asking("7", types.OrderFacts{Customer: c.customer, Payee: c.payee, Total: yuan(80)}), asOwner)
+		w.check(err)
+		expect(t, name, response.OrderNo, c.want)
 	}
 }
 
@@ -78,9 +96,6 @@ func TestRefundCountsUnderEverySpelling(t *testing.T) {
 	w.publish(domain.Policy{OrderRequired: true, OrderPercentMax: domain.DefaultPolicy("CNY").OrderPercentMax, TypedOrders: true})
 	const exceeded = "ORDER_AMOUNT_EXCEEDED"
 	plain, refund := sale("a"), sale("a", refunded(75))
-	asking := func(no string, order types.OrderFacts) types.PayoutRequest {
-		return types.PayoutRequest{OrderNo: no, Order: &order, Money: yuan(20), Reason: "quality"}
-	}
 	record := func(no string) {
 		w.must(w.platform.ObserveRefund(w.ctx, no, types.Refund{Money: yuan(75), Reference: "r"}))
 	}
