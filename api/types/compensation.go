@@ -38,11 +38,12 @@ type CompensationRow struct {
 	Replaces    string `json:"replaces,omitempty"`
 	FollowsUp   string `json:"follows_up,omitempty" doc:"The case that led to the payout"`
 
-	Created  CompensationAct  `json:"created" doc:"The request, the recording, or the ruling that left the rest"`
-	Approved *CompensationAct `json:"approved,omitempty"`
-	Stopped  *CompensationAct `json:"stopped,omitempty" doc:"The rejection or cancellation"`
-	Closed   *CompensationAct `json:"closed,omitempty" doc:"The decision not to pay"`
-	PaidAt   *time.Time       `json:"paid_at,omitempty" doc:"Of a payment elsewhere, if staff stated it"`
+	Created       CompensationAct  `json:"created" doc:"The request, the recording, or the ruling that left the rest"`
+	Approved      *CompensationAct `json:"approved,omitempty"`
+	Stopped       *CompensationAct `json:"stopped,omitempty" doc:"The rejection or cancellation"`
+	Closed        *CompensationAct `json:"closed,omitempty" doc:"The decision not to pay"`
+	PaidAt        *time.Time       `json:"paid_at,omitempty" doc:"Of a payment elsewhere, if staff stated it"`
+	StoppedByRule string           `json:"stopped_by_rule,omitempty" doc:"The code of the rule that rejected the payout, if no person did"`
 
 	Payee       string                  `json:"payee,omitempty" doc:"Masked account"`
 	StaffPayee  bool                    `json:"payee_from_staff,omitempty" doc:"Whether staff supplied the account, or could have"`

@@ -192,6 +192,8 @@ func (c *concluder) account() string {
 		return c.Say("replay.account.claimed", "customer", cmp.Or(c.Options.Customer, c.Conclusion.Customer))
 	case c.AwaitsAccount:
 		return c.of("account.awaited")
+	case c.isStrangers() && c.ForCustomer:
+		return c.Say("replay.account.stranger", "account", "")
 	case c.isStrangers() && p == nil:
 		return c.Say("replay.account.stranger", "account", cmp.Or(c.Options.Customer, c.Conclusion.Customer))
 	case c.isStrangers():

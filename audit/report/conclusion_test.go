@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/audit/report"
 	"github.com/amends-ledger/amends/domain"
@@ -245,6 +246,29 @@ func TestPageLeadsWithTheConclusion(t *testing.T) {
 	}
 	if !strings.Contains(html(t, approved(t), report.Options{AllChecks: true}), "<details open>") {
 		t.Error("AllChecks leaves the passed checks folded")
+	}
+}
+
+func TestCustomerSeesNoStrangersAccount(t *testing.T) {
+	s := upheld(t, domain.DisputeWrongPayee, "")
+	s.Payee = &replay.Payee{Pseudonym: "pa_1", Masked: "bank:****0453"}
+	for _, forCustomer := range []bool{false, true} {
+		if shown := strings.Contains(html(t, s, report.Options{ForCustomer: forCustomer}), "****0453"); shown == forCustomer {
+			t.Errorf("for the customer: %v; the account is shown: %v", forCustomer, shown)
+		}
+	}
+}
+
+func TestProofUnfoldsIfTheBankDiffers(t *testing.T) {
+	for differing, want := range map[string]bool{"P1": true, "P2": false} {
+		rows := []types.CompensationRow{{Number: differing, Result: "received", Warnings: []string{"bank_differs"}}}
+		onOrder := terms
+		onOrder.Order = &domain.OrderFacts{ID: terms.OrderNo, Customer: "cu_1", Total: money, Refunded: money}
+		s := story(t, domain.Paid, replay.OutcomeSMS, act{"owner", "", domain.PayoutRequested{PayoutTerms: onOrder}}, submitted,
+			act{"processor", "", domain.PayoutPaid{Money: money, Rail: "alipay", RailID: "T1"}})
+		if v := report.Of(s, report.Options{Compensation: &types.Compensation{Rows: rows}}); v.Proof.Warns != want {
+			t.Errorf("the bank differs on %s, and the proof of P1 unfolds: %v", differing, v.Proof.Warns)
+		}
 	}
 }
 

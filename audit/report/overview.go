@@ -87,7 +87,7 @@ func (c *concluder) sections(v *View, people, proof, rules facts) {
 		}
 	}
 	v.People = Section{c.of("people"), c.peopleGist(), people, warns(people)}
-	v.Proof = Section{c.of("proof"), c.proofGist(), proof, warns(proof) || c.isUnconfirmed()}
+	v.Proof = Section{c.of("proof"), c.proofGist(), proof, warns(proof) || c.isUnconfirmed() || c.bankDiffers()}
 	differs := !c.Partial && !c.story.Decision.Again
 	v.Rules = Section{c.of("checks"), c.Say("replay.gist.checks", "n", len(v.Passed()), "all", len(v.Checks)), rules, differs || len(c.Refusals)+len(c.StoppedBy) > 0}
 	v.History.Title = c.of("steps")
@@ -121,6 +121,13 @@ func (c *concluder) proofGist() string {
 		parts = append(parts, c.Say("replay.gist."+p.Kind, "outcome", c.label(explain.State, string(p.Outcome))))
 	}
 	return cmp.Or(strings.Join(parts, " · "), c.proofs()[0])
+}
+
+// bankDiffers reports whether the summary warns of the bank's records of this payout, as it does after a write-off too.
+func (c *concluder) bankDiffers() bool {
+	return c.Compensation != nil && slices.ContainsFunc(c.Compensation.Rows, func(r types.CompensationRow) bool {
+		return r.Number == c.story.Payout && slices.Contains(r.Warnings, compensation.BankDiffers)
+	})
 }
 
 // isUnconfirmed reports whether only a person vouches for the payment. The booking of a lost payout cites its own proof.

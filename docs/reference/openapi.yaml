@@ -2659,6 +2659,9 @@ components:
         stopped:
           $ref: "#/components/schemas/CompensationAct"
           description: The rejection or cancellation
+        stopped_by_rule:
+          description: The code of the rule that rejected the payout, if no person did
+          type: string
         total:
           description: The total that the row counts in, if any
           enum:

@@ -201,6 +201,14 @@ func TestAccountsAndPeople(t *testing.T) {
 	}
 }
 
+func TestRejectionByARuleNamesNoPerson(t *testing.T) {
+	t.Parallel()
+	rule := domain.RuleReplacementForbidden
+	r := summary(t, "P1", asked("P1", 3), events{domain.PayoutRejected{Payout: "P1", Money: yuan(3), Why: string(rule), Failures: &[]domain.Failure{{Rule: rule}}}}).Rows[0]
+	want(t, "the rule", r.StoppedByRule, string(rule))
+	want(t, "a person decided", r.Stopped != nil, false)
+}
+
 func asJSON(v any) string {
 	text, _ := json.Marshal(v)
 	return string(text)

@@ -114,7 +114,11 @@ func (r *row) note(event domain.Event, from origin) {
 	case domain.PayoutApproved:
 		r.Approved = from.act("")
 	case domain.PayoutRejected:
-		r.Stopped = from.act(e.Why)
+		if failures := domain.Each(e.Failures); len(failures) > 0 {
+			r.StoppedByRule = string(failures[0].Rule)
+		} else {
+			r.Stopped = from.act(e.Why)
+		}
 	case domain.PayoutCancelled:
 		r.Stopped = from.act(e.Why)
 	case domain.UnpaidClosed:

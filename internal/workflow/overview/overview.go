@@ -241,6 +241,9 @@ func (w writer) detail(r *types.CompensationRow) string {
 		}
 		parts = append(parts, w.by("overview.decided_by", a), why)
 	}
+	if r.StoppedByRule != "" {
+		parts = append(parts, w.Say("overview.stopped_by_rule", "rule", explain.Title(w.Lang, domain.Rule(r.StoppedByRule))))
+	}
 	if r.Total == compensation.Owed || r.Total == compensation.Closed {
 		parts = append(parts, w.Say("overview.total."+r.Total)+" "+amount(r.Counted))
 	}

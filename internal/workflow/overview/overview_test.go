@@ -45,3 +45,11 @@ func TestPaymentElsewhereHasItsOwnDay(t *testing.T) {
 		}
 	}
 }
+
+func TestRuleIsNamedInWords(t *testing.T) {
+	t.Parallel()
+	v := viewOf(types.CompensationRow{Result: compensation.ResultRefused, StoppedByRule: "REPLACEMENT_FORBIDDEN"})
+	if !strings.HasSuffix(v.Rows[0].Detail, v.Say("refusal.REPLACEMENT_FORBIDDEN")) {
+		t.Error(v.Rows[0].Detail)
+	}
+}
