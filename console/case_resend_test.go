@@ -3,11 +3,14 @@ package console
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 const firstCard, secondCard = "6200000000000013", "6200000000000021"
@@ -135,4 +138,17 @@ func TestAgentReportsAWrongCard(t *testing.T) {
 	s.amy.payAgain(no).has(t, english("pay.account.missed", "account", "Bank ****0013, 林**"))
 	s.must(s.owner().CloseUnpaid(t.Context(), []string{no}, "a voucher"))
 	s.upToDate(apitest.Agent).get(todoAddress).has(t, english("todo.upheld"))
+}
+
+func TestPageOfAnExpiredResendDefersToItsDispute(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	_, resend := s.resendTo(firstCard)
+	s.must(s.ledger.Do(t.Context(), ledger.Request{
+		Merchant: "m1", Key: "expire", Actor: domain.Actor{Role: domain.RoleClock}, EffectiveAt: clocktest.Now().Add(10 * 24 * time.Hour), Command: domain.ExpirePayout{Payout: resend},
+	}))
+	poll.Until(t, "the resend has expired", func() bool { return s.payout(resend).Status == "EXPIRED" })
+	page := s.wang.get(payoutAddress(resend))
+	page.has(t, "The shop is checking whether it reached")
+	page.lacks(t, `id="unpaid"`)
 }

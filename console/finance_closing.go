@@ -48,7 +48,7 @@ func (v *visit) shownClosing(books types.Reconciliation) (*closingView, error) {
 // AwaitsMonthsEnd reports whether last month is closed, and all that is open is this month's ordinary
 // business, or waits for its statement.
 func (f *financeView) AwaitsMonthsEnd() bool {
-	if len(f.Months) < 2 || f.Months[1].State != "closed" || f.Closing.Day != f.Today {
+	if len(f.Months) < 2 || f.Months[1].State != "closed" || f.Closing.Day < f.Today {
 		return false
 	}
 	bank, closed := f.Closing.Bank, f.Months[1].LastDay

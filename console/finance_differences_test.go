@@ -108,9 +108,11 @@ func TestNewMonthIsNoAlarm(t *testing.T) {
 		var f financeView
 		f.Today = "2026-04-10"
 		f.Months = []types.BookMonth{{}, {State: c.march, LastDay: "2026-03-31"}}
-		f.Closing = &closingView{Day: f.Today, Bank: &types.BankReconciliation{StatementsEnd: c.statementsEnd, Differences: []types.Difference{c.open}}}
-		if got := f.AwaitsMonthsEnd(); got != c.want {
-			t.Errorf("%s: got %t", name, got)
+		for day, isRunning := range map[string]bool{f.Today: true, "2026-04-30": true, "2026-03-31": false} {
+			f.Closing = &closingView{Day: day, Bank: &types.BankReconciliation{StatementsEnd: c.statementsEnd, Differences: []types.Difference{c.open}}}
+			if got := f.AwaitsMonthsEnd(); got != (c.want && isRunning) {
+				t.Errorf("%s, up to %s: got %t", name, day, got)
+			}
 		}
 	}
 }

@@ -75,6 +75,30 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 	s.wang.get(caseAddress(batch[1]+"-D1")).has(t, english("case.ask.wrong_payee", "money", "¥60.00"))
 }
 
+func TestRestOfABatchIsRejected(t *testing.T) {
+	s := newTypingShop(t)
+	batch := s.requestBatch(3)
+	owner := newSmallPhone(newChrome(t, s.site), "wang")
+	owner.open(todoAddress)
+	owner.choose(`.batch summary`)
+	for _, no := range batch[1:] {
+		owner.choose(`[data-payout=` + no + `] input`)
+	}
+	owner.press(`[value=approve_batch]`)
+	owner.open(todoAddress)
+	owner.sees("批量打款 2 笔")
+	owner.has(`.batch details[open] [name=ticked]`)
+
+	owner.choose(`[data-payout=` + batch[1] + `] input`)
+	owner.choose(`.batch summary.button`)
+	owner.fill("why", "too much\r")
+	owner.awaitVisible(`[name=confirmation].danger`)
+	owner.press(`[name=confirmation].danger`)
+	for no, want := range map[string]string{batch[1]: "REJECTED", batch[2]: "AWAITING_APPROVAL"} {
+		poll.Until(t, no+" is "+want, func() bool { return s.payout(no).Status == want })
+	}
+}
+
 func TestBusyToDoKeepsItsPosition(t *testing.T) {
 	s := newTypingShop(t)
 	s.fillToDo()

@@ -56,7 +56,7 @@ func (r taskRow) mayPayTwice() bool {
 
 func (r taskRow) mayPayStranger() bool {
 	collectedBefore := r.Payout != nil && r.Payout.Waiting != nil && r.Payout.Waiting.OtherCustomers > 0
-	collects := collectedBefore || r.SameAccount+r.SameHolder+r.OtherOrders > 0
+	collects := collectedBefore || r.SameAccount+r.OtherOrders > 0 || r.SameHolder > 1 // one namesake is common
 	otherCustomer := r.TypedOrder != nil && r.TypedOrder.OtherCustomer != ""
 	return collects || otherCustomer || r.EarlierPayee != "" || r.PayeeOrigin == string(domain.PayeeReplaced)
 }

@@ -72,3 +72,12 @@ func TestOnlyDoubtsStandOut(t *testing.T) {
 		}
 	}
 }
+
+func TestOneNamesakeIsNoDoubt(t *testing.T) {
+	t.Parallel()
+	for namesakes, want := range []bool{false, false, true} {
+		if got := (taskRow{Task: types.Task{SameHolder: namesakes}}).mayPayStranger(); got != want {
+			t.Errorf("%d other customers have an account holder of this name: %t", namesakes, got)
+		}
+	}
+}

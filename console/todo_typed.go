@@ -1,10 +1,6 @@
 package console
 
-import (
-	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
-)
+import "github.com/amends-ledger/amends/api/types"
 
 // typedOrderLines say how a typed order compares with the uploaded one, or that the approver has to look it up.
 func (v *visit) typedOrderLines(t *types.Task, over []types.Failure) (lines []string) {
@@ -20,7 +16,7 @@ func (v *visit) typedOrderLines(t *types.Task, over []types.Failure) (lines []st
 	switch check.OtherCustomer {
 	case "":
 	case t.Customer: // their masks hide the difference
-		lines = append(lines, capital(v.lang, explain.Title(v.lang, domain.RuleOrderCustomerMismatch)))
+		lines = append(lines, v.say("todo.typed.hidden"))
 	default:
 		lines = append(lines, v.say("todo.typed.customer", "typed", customerText(v.lang, t.Customer), "uploaded", customerText(v.lang, check.OtherCustomer)))
 	}

@@ -72,6 +72,6 @@ func TestEqualMasksAreNotShownAsADifference(t *testing.T) {
 	s.requestOnTyped("7001", "lily", firstCard+", 林梅")
 	s.uploadOrder("7001", "lucy", "128.00")
 	page := s.wang.get(todoAddress)
-	page.has(t, english(doubtPerson), capital("en", english("refusal.ORDER_CUSTOMER_MISMATCH")))
+	page.has(t, english(doubtPerson), english("todo.typed.hidden"))
 	page.lacks(t, "and the upload has")
 }

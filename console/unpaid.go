@@ -59,8 +59,8 @@ func (v *visit) closeUnpaid(numbers []string) error {
 
 // unpaidView is what a payout's page says about whether its customer has been paid.
 type unpaidView struct {
-	Since    *moment // nil unless the customer is still unpaid
-	Again    string  // address of the Pay form, filled in from this payout
+	IsListed bool   // as unpaid, in To do
+	Again    string // address of the Pay form, filled in from this payout
 	MayClose bool
 	// Reopen is the merchant's page, if its service is closed and the platform must see to the payment.
 	Reopen string
@@ -71,11 +71,18 @@ type unpaidView struct {
 	PaidTwice []types.Task // the open breaks that name it and another payout
 }
 
+// isExpiredInDispute reports whether a resend has expired while a case asks if the first payout arrived. To do
+// then shows only that case.
+func isExpiredInDispute(p *types.Payout) bool {
+	isDisputed := func(other types.PromisePayout) bool { return other.Result == string(domain.ResultDisputed) }
+	return p.Status == string(domain.Expired) && p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, isDisputed)
+}
+
 func (v *visit) unpaidView(p *types.Payout) unpaidView {
 	refused := p.ProviderError != nil && p.ProviderError.Retrying
 	retried := (refused || p.Status == string(domain.Unknown)) && p.Closed == nil // closing it stops the retries
 	closable := p.UnpaidSince != nil || retried
-	view := unpaidView{Since: v.at(p.UnpaidSince), MayClose: closable && v.mayClose(p.RequestedBy)}
+	view := unpaidView{IsListed: p.UnpaidSince != nil && !isExpiredInDispute(p), MayClose: closable && v.mayClose(p.RequestedBy)}
 	fits := p.Replaceable != "" && p.AllowanceLeft == nil
 	offered := fits || p.Status == string(domain.Refused)
 	if offered && p.OrderNo != "" && v.can("request-payout") {

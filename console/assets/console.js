@@ -160,21 +160,27 @@ const countDown = (button) => {
 };
 
 // A payout that was left out of a batch stays out when its list is refreshed or loaded again.
-// The row's count and total are those of the ticked payouts.
+// The row's count and total are those of the ticked payouts, or of all if none is ticked.
 const keepLeftOut = (form) => {
   const boxes = [...form.querySelectorAll('[name=ticked]')], keyOf = (box) => 'left-out ' + box.parentElement.dataset.payout;
   const count = () => {
-    const ticked = boxes.filter((box) => box.checked), n = boxes.length - ticked.length;
+    const ticked = boxes.filter((box) => box.checked), n = boxes.length - ticked.length, shown = ticked.length ? ticked : boxes;
     const title = form.parentElement.querySelector('[data-count]'), total = form.parentElement.querySelector('[data-total]');
     const decimals = boxes[0].dataset.amount.split('.')[1]?.length ?? 0, unit = 10n ** BigInt(decimals);
-    const minor = ticked.reduce((sum, box) => sum + BigInt(box.dataset.amount.replace('.', '')), 0n);
+    const minor = shown.reduce((sum, box) => sum + BigInt(box.dataset.amount.replace('.', '')), 0n);
     const fraction = decimals ? '.' + String(minor % unit).padStart(decimals, '0') : '';
-    title.textContent = title.dataset.count.replace('#', ticked.length);
+    title.textContent = title.dataset.count.replace('#', shown.length);
     total.textContent = total.textContent.replace(/\d[\d,.]*/, (minor / unit).toLocaleString('en-US') + fraction);
     form.querySelector('[role=status]').textContent = n ? form.dataset.leftOut.replace('#', n) : '';
   };
   boxes.forEach((box) => { box.checked = !sessionStorage.getItem(keyOf(box)); });
+  if (!boxes.some((box) => box.checked)) boxes[0].closest('details').open = true; // its buttons need a tick
   count();
+  form.elements.why.addEventListener('keydown', (event) => {
+    if (event.key !== 'Enter' || event.isComposing) return;
+    event.preventDefault();
+    form.requestSubmit(form.querySelector('[value=reject_batch]'));
+  });
   form.addEventListener('change', ({ target }) => {
     if (!boxes.includes(target)) return;
     sessionStorage.setItem(keyOf(target), target.checked ? '' : 'yes');

@@ -44,7 +44,7 @@ func briefOf(p types.Promise) (key string, amount *types.Money) {
 	switch {
 	case is(domain.StandingPaid, domain.ResultReceived) && p.Received == p.Promised:
 		return "received", &p.Received
-	case is(domain.StandingUnderWay, domain.ResultDisputed):
+	case is(domain.StandingUnderWay, domain.ResultDisputed), is(domain.StandingUnpaid, domain.ResultDisputed): // its resend may have expired
 		return "disputed", &rest[0].Money
 	case is(domain.StandingUnderWay, domain.ResultDisputed, domain.ResultWaiting) && rest[0].Money == p.Promised:
 		return "disputed.resend", &rest[1].Money
