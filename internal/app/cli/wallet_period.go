@@ -33,9 +33,9 @@ func (a *app) walletPeriod() *cobra.Command {
 	var when call.TimeFlags
 	cmd := &cobra.Command{
 		Use: "period", Short: "Show a period's opening balance, totals and closing balance", Args: cobra.NoArgs,
-		Long: "Show a period's opening balance, totals and closing balance. Money counts on the day it was booked, so\n" +
-			"the totals of a past month never change. Net is paid minus returned minus recovered. Balances include\n" +
-			"holds, and are negative while the wallet owes money.",
+		Long: "Show a period's opening balance, totals and closing balance. Money counts on the day it was booked.\n" +
+			"A past day changes only if tests are voided, history is imported or a restore loses events. Net is paid\n" +
+			"minus returned minus recovered. Balances include holds, and are negative while the wallet owes money.",
 	}
 	when.Flags(cmd, "booked ")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
