@@ -263,8 +263,29 @@ func (d *model) followed(t PayoutTerms) *modelPayout {
 	return nil
 }
 
+// duplicatesOfFollowUp: only a payout that was requested after the disputed one may have settled its case already.
+func (d *model) duplicatesOfFollowUp(t PayoutTerms, disputed *modelPayout, fail func(Rule, string)) {
+	later := slices.Clone(d.payouts[slices.Index(d.payouts, disputed)+1:])
+	slices.SortFunc(later, func(a, b *modelPayout) int { return a.listed - b.listed })
+	for _, p := range slices.Backward(later) {
+		switch {
+		case p.order != t.OrderNo, slices.Contains([]PayoutState{Failed, Cancelled, Rejected, Expired, Returned}, p.state):
+		case p.reason == t.Reason:
+			fail(RuleDuplicateSuspected, "order_and_reason")
+			return
+		case p.minor == t.Money.Minor:
+			fail(RuleDuplicateSuspected, "customer_and_amount")
+			return
+		}
+	}
+}
+
 func (d *model) duplicates(t PayoutTerms, at time.Time, fail func(Rule, string)) {
-	if d.policy.DuplicateMinutes == 0 || d.followed(t) != nil {
+	if d.policy.DuplicateMinutes == 0 {
+		return
+	}
+	if disputed := d.followed(t); disputed != nil {
+		d.duplicatesOfFollowUp(t, disputed, fail)
 		return
 	}
 	var sameOrder, sameAmount string

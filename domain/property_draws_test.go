@@ -131,6 +131,33 @@ func (g *generator) resolve(p *Payout) (Command, Actor) {
 	return c, byPlatform
 }
 
+// upholdByMistake finds that a paid payout did not reach its customer, and takes that back. The model knows no
+// findings, so it goes on judging as if the payout had always arrived.
+func (g *generator) upholdByMistake() (Command, Actor) {
+	var received []string
+	for _, p := range g.model.payouts {
+		alone := g.m.Payouts[p.no].Promise == nil
+		if p.state == Paid && p.disputes == 0 && alone {
+			received = append(received, p.no)
+		}
+	}
+	if received == nil {
+		return g.advance()
+	}
+	no := rapid.SampledFrom(received).Draw(g.t, "received payout")
+	kind := rapid.SampledFrom([]string{DisputeNotReceived, DisputeWrongPayee}).Draw(g.t, "kind")
+	g.give(OpenDispute{Payout: no, Kind: kind}, byOwner)
+	g.give(ResolveDispute{Payout: no, Dispute: g.m.Payouts[no].Dispute, Outcome: DisputeUpheld}, byPlatform)
+	if g.m.Payouts[no].Reached() {
+		g.t.Fatalf("payout %s counts as received after an upheld case of the kind %s", no, kind)
+	}
+	g.give(RecordArrival{Payout: no, Evidence: "she found it"}, byPlatform)
+	if p := g.m.Payouts[no]; !p.Reached() || p.IsUnpaid(g.now) {
+		g.t.Fatalf("payout %s has arrived, but is unpaid or not received", no)
+	}
+	return nil, Actor{}
+}
+
 // confirm gives the first step of a confirmation or the second of one that is open.
 func (g *generator) confirm() (Command, Actor) {
 	p := g.anyPayout()

@@ -21,6 +21,7 @@ import (
 //     (world.try);
 //   - the same command again changes nothing, where it is not meant to;
 //   - records that leave memory are never missed (world.try, recallAll);
+//   - a finding that is taken back leaves no trace in later answers (upholdByMistake);
 //   - timers name exactly what is due.
 func TestProperties(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
@@ -69,7 +70,7 @@ func (g *generator) step() {
 	pay := g.request
 	commands := []func() (Command, Actor){
 		pay, pay, pay, pay, pay, g.advance, g.advance, g.advance, g.advance, g.advance, g.advance,
-		g.confirm, g.outcome, g.ofPayout, g.ofPayout, g.ofAgent, g.ofMerchant, g.books,
+		g.confirm, g.outcome, g.ofPayout, g.ofPayout, g.ofAgent, g.ofMerchant, g.books, g.upholdByMistake,
 	}
 	c, by := rapid.SampledFrom(commands).Draw(g.t, "command")()
 	if c != nil {
@@ -192,6 +193,9 @@ func (g *generator) checkAnswer(events []Event, failing []string, confirm string
 // again repeats a command under the same name. It may be refused now, but it
 // must not change anything, unless it is one that is told apart by its key alone.
 func (g *generator) again(c Command, by Actor, name string) {
+	if complaint, ok := c.(OpenDispute); ok && complaint.Kind != "" {
+		return // a second complaint joins the case
+	}
 	switch c.(type) {
 	case CreditWallet, DebitWallet, RecordArrears, SetQuota, ConfirmSMS, ResendSMS:
 		return

@@ -110,7 +110,22 @@ func (b *books) bookDispute(e domain.Event, meta domain.Meta) {
 			b.violate("I6", "the owner resolves dispute %s, which is somebody else's complaint", e.Dispute)
 		}
 		b.resolved(b.payout(e.Payout, e), e)
+	case domain.UnpaidClosed:
+		if e.Arrived {
+			b.arrived(b.payout(e.Payout, e), meta.Actor)
+		}
 	}
+}
+
+// arrived checks who takes an upheld case back, and that the customer can have the whole payout.
+func (b *books) arrived(p *paper, by domain.Actor) {
+	if by.Role != domain.RolePlatform {
+		b.violate("I6", "the %s records payout %s as arrived", by.Role, p.no)
+	}
+	if p.state != domain.Paid || !p.upheld || p.dispute != nil || p.recovered > 0 {
+		b.violate("I6", "payout %s is recorded as arrived; it is %s, upheld: %v, disputed: %v, recovered %d", p.no, p.state, p.upheld, p.dispute != nil, p.recovered)
+	}
+	p.upheld = false
 }
 
 func (b *books) resolved(p *paper, e domain.DisputeResolved) {
@@ -118,6 +133,7 @@ func (b *books) resolved(p *paper, e domain.DisputeResolved) {
 		return // openDispute has reported it
 	}
 	p.dispute = nil
+	p.upheld = p.upheld || e.Outcome == domain.DisputeUpheld
 	if e.Recovered != nil {
 		p.recovered += e.Recovered.Minor
 		if p.state != domain.Paid || p.recovered > p.minor {

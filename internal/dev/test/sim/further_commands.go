@@ -48,6 +48,9 @@ func (w *world) upholdLater(s *shop, c domain.OpenDispute) {
 	case domain.DisputeUnderpaid:
 		closeRest := domain.CloseUnpaid{Payouts: &[]string{uphold.Dispute}, Why: "paid in cash"}
 		w.undo(s, deed{byPlatform, uphold}, deed{byOwner, closeRest})
+	case domain.DisputeWrongPayee:
+		arrival := domain.RecordArrival{Payout: c.Payout, Evidence: "the customer has found it"}
+		w.undo(s, deed{byPlatform, uphold}, deed{byOwner, arrival}, deed{byPlatform, arrival})
 	}
 }
 

@@ -24,10 +24,9 @@ var notSimulated = map[string]string{
 		"ReverseReturn ReturnReversed ReverseAdjustment",
 	"the judge counts only payouts; the swarm records and withdraws money paid elsewhere": "RecordPaidElsewhere PaidElsewhereRecorded " +
 		"WithdrawPaidElsewhere PaidElsewhereWithdrawn",
-	"it changes no state, and only a view reads it":                            "RefundReviewed InformCustomer CustomerInformed",
-	"the simulated shops keep their owner; TestMarketplaceGuide changes one":   "ChangeOwner OwnerChanged",
-	"the judge takes an upheld case as true; the exhaustive test corrects one": "RecordArrival",
-	"it only combines OpenDispute and ResolveDispute, which are simulated":     "RecordRecovery",
+	"it changes no state, and only a view reads it":                          "RefundReviewed InformCustomer CustomerInformed",
+	"the simulated shops keep their owner; TestMarketplaceGuide changes one": "ChangeOwner OwnerChanged",
+	"it only combines OpenDispute and ResolveDispute, which are simulated":   "RecordRecovery",
 }
 
 // givenByComponents are the commands that the product gives itself, with the event that proves each.

@@ -72,6 +72,7 @@ func actions() []action {
 		{name: "correct a customer and pay again", weight: 5, do: (*world).correctCustomer, recent: true, limit: 1},
 		{name: "follow up, then return the original", weight: 5, do: (*world).returnAfterFollowUp, recent: true, limit: 1},
 		{name: "uphold a wrong payee", weight: 5, do: (*world).upholdWrongPayee, recent: true, limit: 1},
+		{name: "uphold by mistake, then record the arrival", weight: 5, do: (*world).upholdByMistake, recent: true, limit: 1},
 		{name: "change how customers are paid", weight: 3, do: (*world).changePayeeSource, recent: true, limit: 2},
 		{name: "import a statement", weight: 3, do: (*world).importStatement, recent: true, limit: 1},
 		{name: "withdraw a statement", weight: 10, do: (*world).withdrawStatement, recent: true},

@@ -176,6 +176,21 @@ func (w *world) upholdWrongPayee() {
 	r.refusals = maxRefusals
 }
 
+// upholdByMistake leaves it to checkCustomer that the customer is paid once, and is on no list.
+func (w *world) upholdByMistake() {
+	old := w.startStory(ordinaryAccount)
+	w.payUntil(old, isPaid)
+	w.openDispute(old, pick(w.dice, "not_received", "wrong_payee"))
+	w.uphold(old, "none")
+	if _, unpaid := w.readInbox(old.order.shop).lists([]*request{old}); !unpaid {
+		w.broke(customersPaid, old, "a customer whose case was upheld is on no list", "%s", old)
+	}
+	w.must(w.backend, old.route("POST", ":resolve"), object{"outcome": "arrived", "evidence": "the customer has found it"})
+	resend := w.intendRepeat(old)
+	resend.replaces, resend.typed = old.No, w.newAccount()
+	w.expectStopped(resend, "a payout that has arrived is replaced")
+}
+
 // expectAccountAbsent requires that a further payout would not go to the account of r.
 func (w *world) expectAccountAbsent(r *request) {
 	further := object{"order_no": r.order.no, "money": cents(3_00).money(), "reason": r.reason, "additional_to": []string{r.No}}
