@@ -216,3 +216,13 @@ func TestSecondPartOfARestIsNoDuplicate(t *testing.T) {
 		w.wantAnswer(want, []string{part}, onTopOf(no), ofAmount(amount))
 	}
 }
+
+func TestOnlyUnpaidPayoutsWouldLowerARest(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	no := w.underpaid()
+	w.uphold(no, ResolveDispute{})
+	paid := w.payoutIn("paid", naming(no), ofAmount(7))
+	sent := w.payoutIn("sent", onTopOf(no, paid), ofAmount(11))
+	w.recallAll()
+	expect(t, "the payouts", fmt.Sprint(w.m.PayoutsTowardRest(no)), fmt.Sprint(map[string]int64{sent: 11_00}))
+}

@@ -276,3 +276,12 @@ func TestBrokenEvents(t *testing.T) {
 		t.Errorf("want three errors: %v, %v, %v", unknown, headless, garbled)
 	}
 }
+
+func TestComplaintThatIsRepaidAtOnceStaysACase(t *testing.T) {
+	t.Parallel()
+	for kind, cases := range map[string]int{"": 0, domain.DisputeWrongPayee: 1} {
+		steps := repaid("P1-D1", "customer", 5)
+		steps[0] = domain.DisputeOpened{Payout: "P1", Dispute: "P1-D1", Kind: kind}
+		want(t, "cases of the kind "+kind, len(summary(t, "P1", paid("P1", 40), steps).Cases), cases)
+	}
+}

@@ -131,3 +131,26 @@ func TestStoppedImportCountsItsRowsAndResumes(t *testing.T) {
 		s.wantCompensated("o3", map[bool]string{false: "170.00", true: "0.00"}[withdraw])
 	}
 }
+
+func TestRowKeepsTheRecordWithItsNumber(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const header = "order_no,amount,paid_at,external\n"
+	s.send(header+"o1,5,,a\no1,5,2020-01-01,", importer.ElsewhereAction{})
+	s.send(header+"o1,5,,a\no1,5,2020-01-02,", importer.ElsewhereAction{})
+	s.wantCompensated("o1", "15.00")
+}
+
+func TestUndoCountsOnlyItsOwnRows(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const file = "order_no,amount,paid_at\no1,5,9999-12-31\no2,5,2020-01-01" // a placeholder for no date
+	if r := s.send(file, importer.ElsewhereAction{}); r.Changed != 2 || r.Partial != 1 {
+		t.Errorf("the import: %+v", r)
+	}
+	r := s.send(file, importer.ElsewhereAction{Withdraw: true, Only: func(i int) bool { return i == 0 }})
+	if r.Rows != 1 || r.Changed != 1 || r.Unchanged+r.Partial != 0 {
+		t.Errorf("its undo: %+v", r)
+	}
+	s.wantCompensated("o2", "5.00")
+}
