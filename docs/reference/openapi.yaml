@@ -28417,7 +28417,7 @@ paths:
         curl -X PUT "$URL/v1/merchants/m1/quotas/amy" \
           -H "Authorization: Bearer $TOKEN" \
           -H 'Amends-Actor: owner' \
-          --json '{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20}'
+          --json '{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20,"keep_disabled":true}'
         ```
       operationId: set-quota
       parameters:
@@ -28466,6 +28466,7 @@ paths:
                 amount: "50.00"
                 currency: CNY
               daily_count: 20
+              keep_disabled: true
             schema:
               $ref: "#/components/schemas/QuotaPut"
         required: true
