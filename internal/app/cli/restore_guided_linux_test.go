@@ -171,8 +171,9 @@ func TestGuidedRestore(t *testing.T) {
 
 	p = s.restore()
 	p.answer("n")
-	if screen := p.exits(0); strings.Count(screen, "\n! ") != 1 || strings.Contains(screen, "test-secret-key") {
-		t.Error("want only the warning about the owners' tokens, and no secret")
+	screen := p.exits(0)
+	if strings.Count(screen, "\n! ") != 2 || !strings.Contains(screen, "\n! suspensions") || strings.Contains(screen, "test-secret-key") {
+		t.Error("want only the warnings about the owners' tokens and about lost stops, and no secret")
 	}
 	s.service = s.serve()
 	for _, name := range shopAgents {
