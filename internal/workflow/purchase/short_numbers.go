@@ -26,19 +26,19 @@ func (f Finder) longNumbers(ctx context.Context, merchant string, short ...strin
 }
 
 // LongOrders returns the stored orders that a stated number may be short for. known is what Stated has returned for it.
-func (s *Registry) LongOrders(ctx context.Context, merchant, short string, known *domain.OrderFacts) (all []*domain.OrderFacts, _ error) {
+func (f Finder) LongOrders(ctx context.Context, merchant, short string, known *domain.OrderFacts) (all []*domain.OrderFacts, _ error) {
 	if known != nil && known.Customer != "" { // the usual stored order
 		return nil, nil
 	}
-	numbers, err := s.longNumbers(ctx, merchant, short)
+	numbers, err := f.longNumbers(ctx, merchant, short)
 	if numbers == nil {
 		return nil, err
 	}
-	if own, _, err := s.Find(ctx, merchant, short); err != nil || hasOrder(own) {
+	if own, _, err := f.Find(ctx, merchant, short); err != nil || hasOrder(own) {
 		return nil, err
 	}
 	for _, no := range numbers {
-		long, err := s.Orders.Order(ctx, merchant, no)
+		long, err := f.Orders.Order(ctx, merchant, no)
 		if err != nil {
 			return nil, err
 		}
@@ -104,8 +104,25 @@ func IsRespelled(asked, found string) bool {
 
 // fitsTotal reports whether what the log has under a short number, which may be nil, can be of an order. A recorded
 // refund has no total.
-func fitsTotal(used *domain.Order, long *orders.Purchase) bool {
+func fitsTotal(used *domain.Order, long *domain.OrderFacts) bool {
 	return used != nil && (used.Total == 0 || used.Total == long.Total.Minor)
+}
+
+// BookedOn returns the long numbers on which requests for a short number may have been booked. There are none if
+// it is an order of its own, or has been used for another total.
+func (f Finder) BookedOn(ctx context.Context, merchant, short string) (booked []string, _ error) {
+	candidates, err := f.LongOrders(ctx, merchant, short, nil)
+	for _, long := range candidates {
+		err = f.Ledger.ViewOrder(ctx, merchant, short, func(m *domain.Merchant) {
+			if used := m.Orders[short]; used == nil || fitsTotal(used, long) {
+				booked = append(booked, long.ID)
+			}
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return booked, err
 }
 
 // usedShortNumbers returns the short numbers whose payouts and refunds count for a purchase.
@@ -115,7 +132,7 @@ func (f Finder) usedShortNumbers(ctx context.Context, merchant string, p *orders
 	}
 	for _, short := range pasted.ShortNumbers(p.ID) {
 		fits := false
-		err := f.Ledger.ViewOrder(ctx, merchant, short, func(m *domain.Merchant) { fits = fitsTotal(m.Orders[short], p) })
+		err := f.Ledger.ViewOrder(ctx, merchant, short, func(m *domain.Merchant) { fits = fitsTotal(m.Orders[short], &p.OrderFacts) })
 		var own []orders.Purchase
 		if fits {
 			own, _, err = f.Find(ctx, merchant, short)
@@ -139,7 +156,7 @@ func (f Finder) longPurchase(ctx context.Context, merchant, short string) (found
 		fits := false
 		if hasOrder(all) {
 			err = f.Ledger.ViewOrder(ctx, merchant, short, func(m *domain.Merchant) {
-				fits = fitsTotal(m.Orders[short], &all[0])
+				fits = fitsTotal(m.Orders[short], &all[0].OrderFacts)
 				if waiting := openPayouts(m, short); waiting != nil && all[0].Customer != "" {
 					fits = slices.ContainsFunc(waiting, func(p *domain.Payout) bool { return p.Customer.Is(all[0].Customer) })
 				}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -140,5 +141,27 @@ func TestRefundCountsUnderEverySpelling(t *testing.T) {
 		w.check(err)
 		meanwhile(no)
 		expect(t, "typed before the refund", w.codeOf(w.owner.Approve(w.ctx, waiting.Value.PayoutNo, "")), exceeded)
+	}
+}
+
+func TestProgramFindsItsPayoutByTheNumberThatItSent(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{})
+	w.request(asking("4", sale("4"))) // before its order is stored
+	w.seller("m1").store(order("#1", soldTo("buyer-1")), order("#2", soldTo("buyer-2")), order("2"), order("#3"), order("#4", soldTo("buyer-4")))
+	w.request(asking("1", sale("1")))
+	w.request(asking("3", sale("a stranger", costing(70))))
+	for _, no := range []string{"#2", "#3", "#4"} {
+		w.request(types.PayoutRequest{OrderNo: no, Money: yuan(1), Reason: "shipping"})
+	}
+	for no, want := range map[string]string{"1": "#1", "#1": "#1", "2": "", "3": "3", "4": "#4 4", "5": ""} {
+		page, err := w.platform.PayoutsPage(w.ctx, client.PayoutFilter{OrderNo: no}, client.Page{})
+		w.check(err)
+		var listed []string
+		for _, p := range page.Payouts {
+			listed = append(listed, p.OrderNo)
+		}
+		expect(t, no, strings.Join(listed, " "), want)
 	}
 }
