@@ -47,7 +47,7 @@ type recordInput struct {
 }
 
 func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *recordInput) (*route.Written[types.Changed], error) {
-	cost, _, err := s.Purchases.CostOfTyped(ctx, c.Merchant, in.Order)
+	cost, _, err := s.Purchases.CostOfRecord(ctx, c.Merchant, in.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ type withdrawalInput struct {
 }
 
 func (s *Handlers) withdrawPaidElsewhere(ctx context.Context, c *route.Call, in *withdrawalInput) (*route.Written[types.Changed], error) {
-	cost, _, err := s.Purchases.CostOfTyped(ctx, c.Merchant, in.Order)
+	cost, _, err := s.Purchases.CostOfRecord(ctx, c.Merchant, in.Order)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ func (s *Handlers) requestsOf(ctx context.Context, c *route.Call, batch *types.P
 
 // commandOf also notes in the result what it finds out about the row's order. A skipped row has no command.
 func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.PaidElsewhereRow, batch *types.PaidElsewhereBatch, result *types.PaidElsewhereResult) (domain.Command, error) {
-	cost, facts, err := s.Purchases.CostOfTyped(ctx, merchant, row.OrderNo)
+	cost, facts, err := s.Purchases.CostOfRecord(ctx, merchant, row.OrderNo)
 	if err != nil {
 		return nil, err
 	}

@@ -80,7 +80,8 @@ func (s *Handlers) customerToMark(ctx context.Context, c *route.Call, b *types.C
 			return "", "", err
 		}
 		if order == nil || order.Customer == "" {
-			return "", "", route.NotFound("order " + b.OrderNo + " is unknown or names no customer")
+			pseudonym, err := s.statedCustomer(ctx, c.Merchant, b.OrderNo)
+			return pseudonym, b.OrderNo, err
 		}
 		return order.Customer, order.ID, nil
 	}
@@ -99,6 +100,27 @@ func (s *Handlers) customerToMark(ctx context.Context, c *route.Call, b *types.C
 }
 
 // markCursor sorts the newest mark first.
+// statedCustomer returns the customer of an order that only requests have named, if its latest requests agree.
+func (s *Handlers) statedCustomer(ctx context.Context, merchant, orderNo string) (pseudonym string, _ error) {
+	if err := s.WaitForTail(ctx, records.Name); err != nil {
+		return "", err
+	}
+	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Order: orderNo}, projections.PageOptions{})
+	if err != nil {
+		return "", err
+	}
+	for _, row := range page.Rows {
+		if pseudonym != "" && row.Customer != "" && row.Customer != pseudonym {
+			return "", route.NotFound("the requests for order " + orderNo + " name several customers; specify payout_no instead")
+		}
+		pseudonym = cmp.Or(pseudonym, row.Customer)
+	}
+	if pseudonym == "" {
+		return "", route.NotFound("order " + orderNo + " is unknown or names no customer")
+	}
+	return pseudonym, nil
+}
+
 func markCursor(m types.CustomerMark) string {
 	return fmt.Sprintf("%019d.%s", math.MaxInt64-m.MarkedAt.UnixNano(), m.Pseudonym)
 }

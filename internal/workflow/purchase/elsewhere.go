@@ -1,12 +1,15 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/workflow"
 )
 
@@ -76,4 +79,19 @@ func (s *Registry) CostOfTyped(ctx context.Context, merchant, text string) (Cost
 		err = &workflow.NotFound{Message: "order " + text + " not found"}
 	}
 	return cost, facts, err
+}
+
+// CostOfRecord is CostOfTyped for the order of a payment elsewhere. A record only narrows what may be paid, so it
+// also takes an order whose refund or stop only a request has reported.
+func (s *Registry) CostOfRecord(ctx context.Context, merchant, text string) (Cost, *domain.OrderFacts, error) {
+	cost, facts, notFound := s.CostOfTyped(ctx, merchant, text)
+	if _, ok := errors.AsType[*workflow.NotFound](notFound); !ok {
+		return cost, facts, notFound
+	}
+	report, err := s.reported(ctx, merchant, pasted.OrderNumbers(text))
+	if report == nil {
+		return Cost{}, nil, cmp.Or(err, notFound)
+	}
+	cost, err = s.Cost(ctx, merchant, report.ID, report)
+	return cost, report, err
 }
