@@ -20,6 +20,13 @@ func (a traits) fit(b traits) bool {
 	return agree(a.day, b.day) && agree(a.dayOfYear, b.dayOfYear) && agree(a.reason, b.reason) && agree(a.external, b.external)
 }
 
+// incomparable reports whether one payment has only a day, and the other only a number. They may then be two.
+func (a traits) incomparable(b traits) bool {
+	dated := func(t traits) bool { return t.dayOfYear != [2]int{} }
+	numbered := func(t traits) bool { return t.external != "" }
+	return dated(a) != numbered(a) && dated(a) != dated(b) && numbered(a) != numbered(b)
+}
+
 func agree[T comparable](x, y T) bool {
 	var unknown T
 	return x == unknown || y == unknown || x == y

@@ -50,11 +50,12 @@ func TestUploadingAgainNeverChangesASum(t *testing.T) {
 			}
 			return file
 		}
-		for range 5 {
-			s.send(write(), importer.ElsewhereAction{})
+		files := []string{write(), write(), write(), write(), write()}
+		for _, file := range files {
+			s.send(file, importer.ElsewhereAction{})
 			s.wantCompensated(order, fmt.Sprint(sum, ".00"))
 		}
-		s.send(write(), importer.ElsewhereAction{Withdraw: true})
+		s.send(files[0], importer.ElsewhereAction{Withdraw: true})
 		s.wantCompensated(order, "0.00")
 	}
 }
@@ -80,6 +81,36 @@ func TestWhatTellsPaymentsApart(t *testing.T) {
 		}
 	}
 	s.wantCompensated("o1", "5.00")
+}
+
+func TestUndoLeavesRecordsThatTheTableHasNotMade(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	_, err := s.owner.RecordPaidElsewhere(t.Context(), "o1", types.PaidElsewhereRequest{Money: apitest.CNY("5.00"), External: "by hand"})
+	s.check(err)
+	s.send("order_no,amount,paid_at\no2,5,2020-01-01", importer.ElsewhereAction{})
+	for _, withdraw := range []bool{false, true} {
+		if r := s.send("order_no,amount\no1,5\no2,5\no3,5", importer.ElsewhereAction{Withdraw: withdraw}); r.Changed != 1 || r.Unchanged != 2 {
+			t.Errorf("withdraw %t: %+v", withdraw, r)
+		}
+	}
+	for order, want := range map[string]string{"o1": "5.00", "o2": "5.00", "o3": "0.00"} {
+		s.wantCompensated(order, want)
+	}
+}
+
+func TestMatchOfADayWithANumberIsADoubt(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const header = "order_no,amount,paid_at,external\n"
+	s.send(header+"o1,5,,a\no2,5,2020-01-01,\no3,5,2020-01-01,c\no3,6,,", importer.ElsewhereAction{})
+	for row, doubts := range map[string]int{
+		"o1,5,2020-01-01,": 1, "o2,5,,b": 1, "o1,5,,": 0, "o1,5,,a": 0, "o2,5,2020-01-01,b": 0, "o3,5,,": 0, "o3,5,,c": 0, "o3,5,2020-01-01,": 0, "o3,6,,d": 0,
+	} {
+		if r := s.send(header+row, importer.ElsewhereAction{}); len(r.Doubts) != doubts || r.Unchanged != 1 {
+			t.Errorf("%q: %+v", row, r)
+		}
+	}
 }
 
 func TestDaysWithoutAYearTellPaymentsApart(t *testing.T) {
@@ -153,4 +184,20 @@ func TestUndoCountsOnlyItsOwnRows(t *testing.T) {
 		t.Errorf("its undo: %+v", r)
 	}
 	s.wantCompensated("o2", "5.00")
+}
+
+func TestWithdrawalCountsARecordOnce(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const file = "order_no,amount,external\no1,5,a\no1,6,a" // the second row fails, since its number is taken
+	s.send(file, importer.ElsewhereAction{})
+	for _, c := range []struct {
+		dryRun bool
+		want   string
+	}{{true, "5.00"}, {false, "0.00"}} {
+		if r := s.send(file, importer.ElsewhereAction{Withdraw: true, DryRun: c.dryRun}); r.Changed != 1 || r.Unchanged != 1 {
+			t.Errorf("dry run %t: %+v", c.dryRun, r)
+		}
+		s.wantCompensated("o1", c.want)
+	}
 }

@@ -33,7 +33,7 @@ type ElsewhereResult struct {
 	Partial   int `json:"partial,omitempty"` // recorded without an optional cell, or with a note that was cut
 
 	Failures []Finding `json:"-"` // by sheet and line
-	Doubts   []Finding `json:"-"` // changed rows that may be a typo or known money, and unpaid rows that have a record
+	Doubts   []Finding `json:"-"` // changed rows that may be a typo or known money, and rows whose record may be another payment's
 	Indexes  []int     `json:"-"` // of the changed rows
 }
 
@@ -44,8 +44,9 @@ type Finding struct {
 	Cause string // the field at fault, or copy, other, unpaid or doubt
 }
 
-// Send records the rows that have no record yet, or withdraws the records of the rows. After an error, the
-// result has what was done until then.
+// Send records the rows that have no record yet, or withdraws the records that have the rows' own references. A
+// record that only matches a row stays, since somebody else has made it. After an error, the result has what was
+// done until then.
 func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action ElsewhereAction) (ElsewhereResult, error) {
 	paid, unpaid := attemptsOf(e.Rows), attemptsOf(e.denied)
 	if action.Only != nil {
@@ -95,9 +96,6 @@ func submit(ctx context.Context, m client.Merchant, all []*attempt, batch types.
 		batch.Rows = make([]types.PaidElsewhereRow, len(some))
 		for i, a := range some {
 			batch.Rows[i] = a.PaidElsewhereRow
-			if a.record != nil {
-				batch.Rows[i].External = a.record.reference
-			}
 		}
 		results, err := send(ctx, batch)
 		if err != nil {
@@ -141,8 +139,12 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 			}
 		case a.result.OrderNo != "": // or else the import stopped before it
 			r.Unchanged++
-			if !action.Withdraw {
-				orders[a.result.OrderNo] = true
+			if action.Withdraw {
+				continue
+			}
+			orders[a.result.OrderNo] = true
+			if a.record != nil && a.traits.incomparable(a.record.traits) {
+				r.Doubts = append(r.Doubts, a.finding("doubt", "amount", a.row.Say("elsewhere.row.matched", "order", a.result.OrderNo)))
 			}
 		}
 	}
