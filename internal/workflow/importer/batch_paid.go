@@ -25,12 +25,13 @@ func saysPaidOut(folded string) bool {
 // batchStatus is statusUnpaid for a row that is to be requested. ofOrders says that the column has states of orders.
 func (r Row) batchStatus(ofOrders bool) status {
 	text := foldCell(r.Text("status"))
+	mayBeOfOrder := text == "paid" || !saysPaidOut(text) // the order may be what is paid, completed or refunded
 	switch {
 	case text == "", toBePaid.MatchString(text), shipment.MatchString(text), ofOrders && text == "交易成功":
 		return statusUnpaid
 	case calledOff.MatchString(text), text == "ok": // which may be an approval
 		return statusUnclear
-	case ofOrders && r.status() == statusPaid && !saysPaidOut(text): // the order may be what is completed or refunded
+	case ofOrders && r.status() == statusPaid && mayBeOfOrder:
 		return statusUnclear
 	}
 	return r.status()
@@ -49,14 +50,15 @@ func (in *Table) paidLines(held []Row, total orderTotal) map[int]bool {
 	paid, sheetIsPaid := map[int]bool{}, saysPaid.MatchString(foldCell(in.Sheet))
 	for _, r := range rows {
 		text, note := r.Text("status"), r.Text("internal_note")
-		notedAsPaid := statusOf("", note) == statusPaid && saysPaid.MatchString(foldCell(note))
+		isMark := statusOf("", note) == statusPaid && saysPaid.MatchString(foldCell(note))
+		paidOut := saysPaidOut(foldCell(note))
 		switch {
 		case r.Text("payout_no") != "": // the ledger's own status, which request judges
-		case r.batchStatus(ofOrders) == statusPaid, notedAsPaid, sheetIsPaid && text == "":
+		case r.batchStatus(ofOrders) == statusPaid, text == "" && sheetIsPaid, text == "" && isMark && paidOut:
 			paid[r.Line] = true
 		case r.batchStatus(ofOrders) == statusUnclear:
 			r.Errorf("status", "%s", r.Say("batch.status", "text", text))
-		case text == "" && note != "" && saysPaidOut(foldCell(note)):
+		case text == "" && paidOut, text == "" && isMark, isMark && paidOut: // it may be of the order, or contradicts the status
 			r.Errorf("internal_note", "%s", r.Say("batch.status", "text", note))
 		}
 	}

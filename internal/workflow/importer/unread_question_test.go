@@ -45,6 +45,7 @@ func TestUnreadColumnsAreJudgedByTheirCells(t *testing.T) {
 		{small, "甲", "小兰,王芳,小兰,小兰", "", ""},
 		{small, "甲", "Amy,Ned,Amy,Amy", "", ""},
 		{small, "甲", "茶杯,桌布,抱枕,茶杯", "", ""},
+		{small, "甲", "茶杯,茶杯,茶杯,茶杯", "", ""},
 		{small, "责任方", "快递,仓库,快递,快递", "", ""},
 		{small, "审核", "通过,通过,通过,通过", "status", ""},
 		{small, "审核", "通过,,通过,通过", "status", "status"},
@@ -95,6 +96,18 @@ func TestUnreadColumnBesideAStatus(t *testing.T) {
 	} {
 		if got := questionsOf(t, "订单号,金额,状态,结果\n"+rows, ElsewhereForm, nil); got != want {
 			t.Errorf("%q asks %q, want %q", rows, got, want)
+		}
+	}
+}
+
+func TestDayOfPaymentThatLeavesNoDoubt(t *testing.T) {
+	t.Parallel()
+	for _, file := range []string{
+		"订单号,金额,转账日期\no1,5,12.1\no2,8,12.3\n",
+		"订单号,金额,状态,转账日期\no1,5,已打款,12.1\no2,8,已打款,\n",
+	} {
+		if got := questionsOf(t, file, ElsewhereForm, nil); got != "" {
+			t.Errorf("%q asks %q", file, got)
 		}
 	}
 }
@@ -161,7 +174,12 @@ func TestBatchRequestsNoRowMarkedAsPaid(t *testing.T) {
 		"o1,3,shipping,shipped,\no2,3,shipping,completed,":                          "batch.status",
 		"o1,3,shipping,已驳回,\no2,3,shipping,待打款,":                                    "batch.status",
 		"o1,3,shipping,OK,\no2,3,shipping,,":                                        "batch.status",
-		"o1,3,shipping,√,":                                                          "batch.marked_paid",
+		"o1,3,shipping,待打款,已退款":                                                     "o1",
+		"o1,3,shipping,待打款,已转账\no2,3,shipping,,":                                    "batch.status",
+		"o1,3,shipping,,refunded\no2,3,shipping,,":                                  "batch.status",
+		"o1,3,shipping,paid,\no2,3,shipping,shipped,":                               "batch.status",
+		"o1,3,shipping,paid,\no2,3,shipping,unpaid,":                                "o2",
+		"o1,3,shipping,√,": "batch.marked_paid",
 	} {
 		asked, _, got := batchOf(t, "订单号,金额,原因,状态,internal_note\n"+rows, nil)
 		for _, q := range asked {
