@@ -62,6 +62,9 @@ func TestRows(t *testing.T) {
 		"part disputed": {
 			[]events{short(30), paid("P2", 25, toward), complaint("P2", domain.DisputeNotReceived, 0)}, "P1 received 40, P1-D1 owed 5, P2 pending 25",
 		},
+		"rest after a closed one": {
+			[]events{short(0), restClosed, paid("P2", 7), upheld("P2", domain.DisputeUnderpaid, 5)}, "P1 received 40, P1-D1 closed 0, P2 received 7, P2-D1 owed 5",
+		},
 		"larger resend": {
 			[]events{failed("P1", 40), upheld("P1", domain.DisputeUnderpaid, 30), sent("P2", 50, replacing("P1"))}, "P1, P1-D1 owed 20, P2 pending 50",
 		},
@@ -171,6 +174,15 @@ func TestCases(t *testing.T) {
 	lacks(t, c, "13800138000", "cu_1")
 }
 
+func TestArrivalTakesBackOnlyFindingsAboutArrival(t *testing.T) {
+	t.Parallel()
+	arrival := events{domain.UnpaidClosed{Payout: "P1", Instead: "P1", Arrived: true, Why: "found it"}}
+	for kind, takenBack := range map[string]bool{domain.DisputeNotReceived: true, domain.DisputeWrongPayee: true, domain.DisputeUnderpaid: false} {
+		c := summary(t, "P1", paid("P1", 40), upheld("P1", kind, 0), arrival)
+		want(t, kind, c.Cases[0].Arrived != nil, takenBack)
+	}
+}
+
 func TestDismissedCaseLeadsToNothing(t *testing.T) {
 	t.Parallel()
 	c := summary(t, "P1",
@@ -243,6 +255,14 @@ func TestReaders(t *testing.T) {
 	HideCaseTexts(c)
 	lacks(t, c, "secret", "repaid_by")
 	want(t, "a payout's closing", strings.Contains(asJSON(c), "in cash"), true)
+}
+
+func TestOpenRestIsShownWithoutCaseTexts(t *testing.T) {
+	t.Parallel()
+	c := summary(t, "P1", short(30))
+	HideCaseTexts(c)
+	want(t, "rows", brief(c), "P1 received 40, P1-D1 owed 30")
+	lacks(t, c, "secret")
 }
 
 func TestCorrectedCustomersSeeOnlyTheirAccounts(t *testing.T) {

@@ -95,6 +95,15 @@ func TestBatchColumnsThatAreNotRead(t *testing.T) {
 	}
 }
 
+func TestBatchNamesTheLinesMarkedAsPaid(t *testing.T) {
+	t.Parallel()
+	in := opened(t, "订单号,金额,原因,状态\no1,3,shipping,已打款\no2,3,shipping,未打款\no3,3,shipping,已打款\n", BatchForm, Options{})
+	_, _, err := ReadBatch(in, BatchTerms{Currency: "CNY"})
+	if diff := cmp.Diff([]string{"batch.marked_paid 2, 4"}, in.Unread()); diff != "" || err != nil {
+		t.Error(err, diff)
+	}
+}
+
 func TestIgnoredAccountColumn(t *testing.T) {
 	asked, _, errs := batchOf(t, "order_no,amount,reason,退款账户\no1,3,shipping,"+someCard+"\n", &columns.Layout{Ignored: []string{"退款账户"}})
 	if len(asked) != 1 || asked[0].Payee != "" {

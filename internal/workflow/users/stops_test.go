@@ -4,6 +4,7 @@ import (
 	"context"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -113,5 +114,38 @@ func TestBackendsLinkFromAnEarlierReleaseEndsWithTheOwner(t *testing.T) {
 				n.accept(code, "amy", password, c.want)
 			}
 		})
+	}
+}
+
+func TestOwnersLinkOutlivesAnotherOwnerOfTheShop(t *testing.T) {
+	t.Parallel()
+	n := newNode(t)
+	code, _, err := n.Invite(t.Context(), amy, Issuer{Grant: boss, Person: domain.PersonToken + "k1"})
+	n.is(err, nil)
+	n.is(n.End(t.Context(), Grant{Role: domain.RoleOwner, Merchant: boss.Merchant, Account: "seller"}), nil)
+	n.accept(code, "amy", password, nil)
+}
+
+type countedStore struct {
+	identity.Keeper
+	changes int
+}
+
+func (s *countedStore) Change(ctx context.Context, change func([]byte) ([]byte, error)) error {
+	s.changes++
+	return s.Keeper.Change(ctx, change)
+}
+
+func TestSignOutWritesUsersOnlyForALogin(t *testing.T) {
+	t.Parallel()
+	for g, want := range map[Grant]int{amy: 0, boss: 1} {
+		n := newNode(t)
+		n.join(boss, "seller")
+		store := &countedStore{Keeper: n.store}
+		n.store = store
+		n.is(n.SignOut(t.Context(), g), nil)
+		if store.changes != want {
+			t.Errorf("signing out %s writes %d times, want %d", g.Account, store.changes, want)
+		}
 	}
 }
