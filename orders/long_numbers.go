@@ -9,20 +9,13 @@ import (
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
-// LongNumbers returns the numbers of a merchant's purchases that become one of these without their # or their leading zeros.
-func (f *File) LongNumbers(ctx context.Context, merchant string, short ...string) ([]string, error) {
+// LongNumbers returns the numbers of a merchant's purchases that become this one without their # or their leading zeros.
+func (f *File) LongNumbers(ctx context.Context, merchant, short string) ([]string, error) {
 	found, err := f.kept.longNumbers(ctx, merchant, short)
 	if err != nil {
-		return nil, fmt.Errorf("look up the spellings of order numbers: %w", err)
+		return nil, fmt.Errorf("look up the spellings of order %s: %w", short, err)
 	}
 	return found, nil
-}
-
-func possibleLongNumbers(short []string) (all []string) {
-	for _, no := range short {
-		all = append(all, pasted.LongNumbers(no)...)
-	}
-	return all
 }
 
 const (
@@ -32,33 +25,25 @@ const (
 		(SELECT 1 FROM orders WHERE order_no = value AND (+merchant = ?2 OR +merchant = ''))`
 )
 
-func (f *sqliteTable) longNumbers(ctx context.Context, merchant string, short []string) ([]string, error) {
+func (f *sqliteTable) longNumbers(ctx context.Context, merchant, short string) ([]string, error) {
 	if !f.long.Load() {
 		return nil, nil
 	}
-	possible := possibleLongNumbers(short)
-	if possible == nil {
-		return nil, nil
-	}
-	candidates, err := json.Marshal(possible)
+	candidates, err := json.Marshal(pasted.LongNumbers(short))
 	if err != nil {
 		return nil, err
 	}
 	return readStrings(f.among.QueryContext(ctx, string(candidates), merchant))
 }
 
-func (s *shared) longNumbers(ctx context.Context, merchant string, short []string) (all []string, err error) {
-	possible := possibleLongNumbers(short)
-	if possible == nil {
-		return nil, nil
-	}
+func (s *shared) longNumbers(ctx context.Context, merchant, short string) (all []string, err error) {
 	err = s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
 		all = nil // the function is called again after a lost connection
 		var no string
 		return l.Each(ctx, []any{&no}, func() error {
 			all = append(all, no)
 			return nil
-		}, `SELECT DISTINCT order_no FROM ~orders WHERE order_no = ANY ($1) AND merchant || '' IN ('', $2) ORDER BY 1`, possible, merchant)
+		}, `SELECT DISTINCT order_no FROM ~orders WHERE order_no = ANY ($1) AND merchant || '' IN ('', $2) ORDER BY 1`, pasted.LongNumbers(short), merchant)
 	})
 	return all, err
 }

@@ -142,9 +142,6 @@ func (s *Reader) ResolveFilter(ctx context.Context, c *route.Call, f *RecordFilt
 	if err == nil {
 		out.After, err = s.FilterPosition(ctx, ResumerOf(c, "list-payouts"), f.MinChanged, f.AfterEvent)
 	}
-	if err == nil && out.Order != "" && c.Merchant != "" {
-		out.Parts, err = s.longNumbers(ctx, c.Merchant, out.Order)
-	}
 	if err == nil && out.Search != "" {
 		out.SearchCustomers, _, err = s.Vault.At(c.Merchant).Known(ctx, vault.Customer, s.Privacy.Country(ctx, c.Merchant, out.Search), out.Search)
 		if errors.Is(err, vault.ErrInvalid) { // then it is a number of another kind
@@ -165,16 +162,6 @@ func (s *Reader) ResolveFilter(ctx context.Context, c *route.Call, f *RecordFilt
 		out.Customers = []string{"nobody"} // whom no record names
 	}
 	return out, err
-}
-
-// longNumbers lets a program find its payout by the number that it sent, even if the payout was booked on the
-// stored spelling. The result is a records.Filter's Parts.
-func (s *Reader) longNumbers(ctx context.Context, merchant, orderNo string) (map[string][]string, error) {
-	long, err := s.Finder.BookedOn(ctx, merchant, orderNo)
-	if long == nil {
-		return nil, err
-	}
-	return map[string][]string{merchant: long}, err
 }
 
 // payout is a row of the view as the API shows it.

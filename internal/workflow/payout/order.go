@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/article"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
 // findOrder sets the order's facts and the number under which the payout is counted.
@@ -24,6 +25,9 @@ func (s *preparation) findOrder(ctx context.Context) (err error) {
 	mainNo := s.Terms.OrderNo // the payout may be numbered by a part, but the articles are stored under this
 	if s.Terms.Order != nil {
 		mainNo = s.Terms.Order.ID
+	}
+	if s.shortOrderNo != "" {
+		s.Terms.Order = purchase.Under(s.shortOrderNo, s.Terms.Order)
 	}
 	if err := s.numberPayout(ctx); err != nil {
 		return err

@@ -38,14 +38,10 @@ func (s *Registry) put(ctx context.Context, c Caller, order types.OrderPut, fetc
 		return "", done, err
 	}
 	patches[0].Facts.FetchedAt = fetchedAt
-	switch {
-	case !fetchedAt.IsZero():
-		err = s.useStoredSpelling(ctx, c.Merchant, &patches[0].Facts)
-	case !c.inRequest: // a request has chosen its number
-		err = s.useLongNumbers(ctx, c.Merchant, patches)
-	}
-	if err != nil {
-		return "", done, err
+	if !fetchedAt.IsZero() {
+		if err := s.useStoredSpelling(ctx, c.Merchant, &patches[0].Facts); err != nil {
+			return "", done, err
+		}
 	}
 	done, err = s.store(ctx, c, patches)
 	if err != nil {
@@ -79,9 +75,6 @@ func (s *Registry) PutAll(ctx context.Context, c Caller, all []types.OrderPut) (
 	}
 	currency, err := s.currency(ctx, c)
 	if err != nil {
-		return done, err
-	}
-	if err := s.useLongNumbers(ctx, c.Merchant, patches); err != nil {
 		return done, err
 	}
 	done.Merged, err = s.store(ctx, c, patches)

@@ -1,20 +1,43 @@
 package purchase_test
 
 import (
+	"slices"
+	"context"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
+	"github.com/amends-ledger/amends/orders"
 )
+
+// bookedOn is the number that a request is booked under, with the others that count for it.
+func (w *world) bookedOn(q types.PayoutRequest) string {
+	w.t.Helper()
+	q.Money, q.Reason = yuan(1), "quality"
+	dry, dryErr := w.platform.CheckPayout(w.ctx, q, asOwner)
+	response, err := w.platform.RequestPayout(w.ctx, q, asOwner)
+	outcome := func(r types.PayoutReceipt, err error) string {
+		return w.codeOf(nil, err) + strings.Join(append([]string{r.OrderNo}, r.Warnings...), " ")
+	}
+	booked := outcome(response.Value, err)
+	expect(w.t, "the dry run", outcome(dry, dryErr), booked)
+	no := response.Value.PayoutNo
+	w.check(w.options.Ledger.ViewPayouts(w.ctx, "m1", []string{no}, func(m *domain.Merchant) {
+		if p := m.Payouts[no]; p != nil && slices.Contains(strings.Fields(p.Basis.Order.Parts), "#"+p.Order) {
+			booked += " of #" + p.Order
+		}
+	}))
+	return booked
+}
 
 func TestShortNumberIsTheStoredOrderOnlyOfItsCustomer(t *testing.T) {
 	t.Parallel()
 	w := open(t)
 	w.publish(domain.Policy{})
-	w.seller("m1").store(order("#5003", listing("P")), order("#6"), order("6", soldTo("")), order("AB"))
-	const respelled = "#5003 " + types.WarningOrderNumberRespelled
+	w.seller("m1").store(order("#5003", listing("P")), order("#5004"), order("#6"), order("6", soldTo("")), order("AB"))
+	const counted = "5003 of #5003"
 	for name, c := range map[string]struct {
 		q    types.PayoutRequest
 		want string
@@ -22,23 +45,41 @@ func TestShortNumberIsTheStoredOrderOnlyOfItsCustomer(t *testing.T) {
 		"whole":                       {types.PayoutRequest{OrderNo: "#5003"}, "#5003"},
 		"pasted":                      {types.PayoutRequest{OrderNo: " ab"}, "AB"},
 		"a part":                      {types.PayoutRequest{OrderNo: "P"}, "#5003"},
-		"bare":                        {types.PayoutRequest{OrderNo: "5003"}, respelled},
+		"bare":                        {types.PayoutRequest{OrderNo: "5003"}, "#5003 " + types.WarningOrderNumberRespelled},
 		"bare, for another customer":  {types.PayoutRequest{OrderNo: "5003", Customer: "bea"}, "ORDER_CUSTOMER_MISMATCH"},
-		"stated":                      {types.PayoutRequest{OrderNo: "5003", Order: new(sale("a"))}, respelled},
-		"stated beside its customer":  {types.PayoutRequest{OrderNo: "5003", Customer: "buyer-a", Order: new(sale("a", soldTo("")))}, respelled},
+		"stated":                      {types.PayoutRequest{OrderNo: "5003", Order: new(sale("a"))}, counted},
+		"stated beside its customer":  {types.PayoutRequest{OrderNo: "5003", Customer: "buyer-a", Order: new(sale("a", soldTo("")))}, counted},
 		"stated for another customer": {types.PayoutRequest{OrderNo: "5003", Order: new(sale("b", secondsLater))}, "5003"},
-		"stated under another name":   {types.PayoutRequest{OrderNo: "5003", Order: new(sale("b"))}, "5003"},
-		"stated for nobody":           {types.PayoutRequest{OrderNo: "5003", Order: &types.OrderFacts{Total: yuan(80)}}, respelled},
+		"stated under another name":   {types.PayoutRequest{OrderNo: "5004", Order: new(sale("b"))}, "5004"},
+		"stated for nobody":           {types.PayoutRequest{OrderNo: "5003", Order: &types.OrderFacts{Total: yuan(80)}}, counted},
 		"another total, for nobody":   {types.PayoutRequest{OrderNo: "5003", Order: new(sale("a", soldTo(""), costing(70)))}, "5003"},
 		"an order of its own":         {types.PayoutRequest{OrderNo: "6", Order: new(sale("a"))}, "6"},
 	} {
-		c.q.Money, c.q.Reason = yuan(1), "quality"
-		outcome := func(r types.PayoutReceipt, err error) string {
-			return w.codeOf(nil, err) + strings.Join(append([]string{r.OrderNo}, r.Warnings...), " ")
-		}
-		expect(t, name+", dry", outcome(w.platform.CheckPayout(w.ctx, c.q, asOwner)), c.want)
-		response, err := w.platform.RequestPayout(w.ctx, c.q, asOwner)
-		expect(t, name, outcome(response.Value, err), c.want)
+		expect(t, name, w.bookedOn(c.q), c.want)
+	}
+}
+
+// spellingCounter counts the searches for long numbers.
+type spellingCounter struct {
+	*orders.File
+	searches int
+}
+
+func (c *spellingCounter) LongNumbers(ctx context.Context, merchant string, short ...string) ([]string, error) {
+	c.searches++
+	return c.File.LongNumbers(ctx, merchant, short...)
+}
+
+func TestStoredOrderOfACustomerCostsNoSearchForLongNumbers(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	s := w.newSeller(order("1"), order("#1"), order("#2"))
+	for no, want := range map[string]struct{ found, searches int }{"1": {0, 0}, "2": {1, 1}} {
+		store := &spellingCounter{File: w.file()}
+		long, err := purchase.Finder{Orders: store, Ledger: s.Ledger}.LongOrders(w.ctx, s.merchant, no, s.stored(no))
+		w.check(err)
+		expect(t, no+", orders", len(long), want.found)
+		expect(t, no+", searches", store.searches, want.searches)
 	}
 }
 
@@ -51,25 +92,24 @@ func TestEqualTotalDoesNotChooseAnotherSalesAccount(t *testing.T) {
 		"another account":  {"bea", otherAccount, "7"},
 		"only an account":  {"", otherAccount, "7"},
 		"only a customer":  {"bea", "", "7"},
-		"the same account": {"", account, "#7"},
-		"nobody":           {"", "", "#7"},
+		"the same account": {"", account, "7 of #7"},
+		"nobody":           {"", "", "7 of #7"},
 	} {
-		response, err := w.platform.CheckPayout(w.ctx, asking("7", types.OrderFacts{Customer: c.customer, Payee: c.payee, Total: yuan(80)}), asOwner)
-		w.check(err)
-		expect(t, name, response.OrderNo, c.want)
+		expect(t, name, w.bookedOn(asking("7", types.OrderFacts{Customer: c.customer, Payee: c.payee, Total: yuan(80)})), c.want)
 	}
 }
 
-func TestPayoutUnderAShortNumberCountsIfItsTotalMatches(t *testing.T) {
+func TestPayoutUnderAShortNumberCountsIfItsTotalOrCustomerMatches(t *testing.T) {
 	t.Parallel()
 	w := open(t)
 	w.publish(domain.Policy{})
 	s := w.seller("m1")
-	for no, refund := range map[string]int{"1": 0, "2": 0, "3": 0, "4": 5} {
+	for no, refund := range map[string]int{"1": 0, "2": 0, "3": 0, "4": 5, "5": 0, "6": 0, "7": 0} {
 		w.request(types.PayoutRequest{OrderNo: no, Order: new(sale("a", refunded(refund))), Money: yuan(5), Reason: "quality"})
 	}
-	s.store(order("#01"), order("#2", costing(90)), order("#3"), order("3"), order("#4"))
-	for no, want := range map[string]string{"#01": "#01+1", "#2": "#2", "#3": "#3", "#4": "#4+4"} {
+	s.store(order("#01"), order("#2", costing(90), soldTo("bea")), order("#3"), order("3"), order("#4"),
+		order("#5", costing(90)), order("#6", costing(90), soldTo("")), order("#7"), order("MAIN", listing("#7")))
+	for no, want := range map[string]string{"#01": "#01+1", "#2": "#2", "#3": "#3", "#4": "#4+4", "#5": "#5+5", "#6": "#6", "MAIN": "MAIN+#7+7"} {
 		expect(t, no, s.lookUp(no), want)
 	}
 	_, parts, err := s.Stated(w.ctx, "m1", "#01", []string{"1"})
@@ -141,27 +181,5 @@ func TestRefundCountsUnderEverySpelling(t *testing.T) {
 		w.check(err)
 		meanwhile(no)
 		expect(t, "typed before the refund", w.codeOf(w.owner.Approve(w.ctx, waiting.Value.PayoutNo, "")), exceeded)
-	}
-}
-
-func TestProgramFindsItsPayoutByTheNumberThatItSent(t *testing.T) {
-	t.Parallel()
-	w := open(t)
-	w.publish(domain.Policy{})
-	w.request(asking("4", sale("4"))) // before its order is stored
-	w.seller("m1").store(order("#1", soldTo("buyer-1")), order("#2", soldTo("buyer-2")), order("2"), order("#3"), order("#4", soldTo("buyer-4")))
-	w.request(asking("1", sale("1")))
-	w.request(asking("3", sale("a stranger", costing(70))))
-	for _, no := range []string{"#2", "#3", "#4"} {
-		w.request(types.PayoutRequest{OrderNo: no, Money: yuan(1), Reason: "shipping"})
-	}
-	for no, want := range map[string]string{"1": "#1", "#1": "#1", "2": "", "3": "3", "4": "#4 4", "5": ""} {
-		page, err := w.platform.PayoutsPage(w.ctx, client.PayoutFilter{OrderNo: no}, client.Page{})
-		w.check(err)
-		var listed []string
-		for _, p := range page.Payouts {
-			listed = append(listed, p.OrderNo)
-		}
-		expect(t, no, strings.Join(listed, " "), want)
 	}
 }

@@ -11,7 +11,7 @@ func asking(no string, order types.OrderFacts) types.PayoutRequest {
 	return types.PayoutRequest{OrderNo: no, Order: &order, Money: yuan(20), Reason: "quality"}
 }
 
-func TestRespelledPayoutIsNotPaidAgainUnderItsShortNumber(t *testing.T) {
+func TestPayoutIsNotPaidAgainUnderItsShortNumber(t *testing.T) {
 	t.Parallel()
 	w := open(t)
 	w.publish(domain.Policy{DuplicateMinutes: 60})
@@ -22,6 +22,7 @@ func TestRespelledPayoutIsNotPaidAgainUnderItsShortNumber(t *testing.T) {
 	}{
 		"1": {"buyer-1", func(no string) { w.put(no, sale(no)) }, costing(80)},
 		"2": {"buyer-2", func(no string) { w.upload(w.platform, no, sale(no)) }, costing(80)},
+		"5": {"buyer-5", func(no string) { w.put(no, sale(no, soldTo("a nickname"))) }, costing(80)},
 		"3": {"a nickname", func(string) {}, costing(70)},
 		"4": {"", func(no string) { w.put("#"+no, sale(no, soldTo(""), costing(70))) }, costing(80)},
 	} {
@@ -32,7 +33,6 @@ func TestRespelledPayoutIsNotPaidAgainUnderItsShortNumber(t *testing.T) {
 		again.Money = yuan(19)
 		expect(t, no, w.codeOf(w.platform.CheckPayout(w.ctx, again, asOwner)), "DUPLICATE_SUSPECTED")
 	}
-	expect(t, "a stranger", w.codeOf(w.platform.CheckPayout(w.ctx, asking("4", sale("stranger", secondsLater)), asOwner)), "")
 }
 
 func TestSaleOfACustomerWithTwoNamesIsNotPaidUnderBothSpellings(t *testing.T) {
@@ -49,27 +49,72 @@ func TestSaleOfACustomerWithTwoNamesIsNotPaidUnderBothSpellings(t *testing.T) {
 	}
 }
 
-func TestUpdateUnderAShortNumberReachesTheOrderThatRequestsUsed(t *testing.T) {
+func TestSaleIsNotPaidAgainUnderItsOtherSpelling(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{DuplicateMinutes: 60})
+	for no, c := range map[string]struct{ first, second string }{"1": {"1", "#1"}, "2": {"#2", "2"}} {
+		w.put("#"+no, sale(no))
+		w.must(w.platform.RequestPayout(w.ctx, asking(c.first, sale(no, costing(70))), asOwner))
+		again := asking(c.second, sale(no))
+		again.Money = yuan(19)
+		expect(t, c.second, w.codeOf(w.platform.CheckPayout(w.ctx, again, asOwner)), "DUPLICATE_SUSPECTED")
+	}
+}
+
+func TestUpdatesUnderEitherSpellingReachAWaitingPayout(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{OrderStatesDenied: []string{"cancelled"}})
+	for no, c := range map[string]struct {
+		updated string
+		update  change
+		want    string
+	}{
+		"1": {"1", inState("cancelled"), "ORDER_STATE_FORBIDDEN"},
+		"2": {"#2", inState("cancelled"), "ORDER_STATE_FORBIDDEN"},
+		"3": {"3", paidTo(otherAccount), "PAYEE_NOT_ON_ORDER"},
+		"4": {"#4", paidTo(otherAccount), "PAYEE_NOT_ON_ORDER"},
+		"5": {"#5", inState("shipped"), ""},
+	} {
+		w.put("#"+no, sale(no, paidTo(account), atVersion("5")))
+		waiting, err := w.platform.RequestPayout(w.ctx, asking(no, sale(no, paidTo(account))), asOwner)
+		w.check(err)
+		w.put(c.updated, sale(no, paidTo(account), c.update, atVersion(map[bool]string{true: "2", false: "6"}[c.updated == no])))
+		expect(t, c.updated, w.confirm(waiting.Value.PayoutNo), c.want)
+	}
+}
+
+func TestStatedDetailsHoldForAPayoutUnderAShortNumber(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{OrderPercentMax: domain.DefaultPolicy("CNY").OrderPercentMax})
+	w.put("#1", sale("a", costing(10), paidTo(account)))
+	waiting, err := w.platform.RequestPayout(w.ctx, asking("1", sale("a", paidTo(otherAccount))), asOwner)
+	w.check(err)
+	expect(t, "20.00 of a stated 80.00", w.confirm(waiting.Value.PayoutNo), "")
+}
+
+func TestShortNumberKeepsItsUpdatesAndReports(t *testing.T) {
 	t.Parallel()
 	w := open(t)
 	w.publish(domain.Policy{})
 	s := w.seller("m1")
-	s.store(order("#5"), order("5"))
-	for _, no := range []string{"1", "2", "3", "4", "5", "6"} {
-		s.store(order("#" + no))
+	s.store(order("#1", refunded(70)), order("#2"), order("#3"))
+	w.must(w.platform.RequestPayout(w.ctx, asking("1", sale("a")), asOwner))
+	w.state("2", sale("a", refunded(5), listing("P")))
+	_, _ = w.platform.CheckPayout(w.ctx, asking("3", sale("a", refunded(5))), asOwner) // only what it leaves behind matters
+	expect(t, "its part", s.lookUp("P"), "#2+2")
+	s.store(order("1", costing(90), refunded(0)), order("2"), order("3"))
+	for no, want := range map[string]string{"#1": "#1 80-70", "1": "1 90-0", "#2": "#2 80-5", "2": "2 80-5", "3": "3 80-0"} {
+		expect(t, no, summary(s.stored(no)), want)
 	}
-	for _, no := range []string{"1", "4", "#5", "6"} {
-		w.must(w.platform.RequestPayout(w.ctx, asking(no, sale("a")), asOwner))
-	}
-	w.state("2", sale("a", refunded(5)))
-	cancelled := inState("cancelled")
-	s.store(order("1", cancelled), order("2", cancelled), order("3", cancelled), order("4", cancelled, soldTo("bea"), secondsLater),
-		order("5", cancelled), order("6", cancelled), order("#6"))
-	for no, why := range map[string]string{"1": "it has a payout", "2": "it has a report"} {
-		expect(t, why, s.stored("#"+no).State, "cancelled")
-		expect(t, why+", and no second order", s.stored(no) == nil, true)
-	}
-	for no, why := range map[string]string{"3": "no request used it", "4": "another sale", "5": "an order of its own", "6": "the source has both"} {
-		expect(t, why, s.stored("#"+no).State+"/"+s.stored(no).State, "/cancelled")
-	}
+}
+
+// confirm enters a waiting payout's code, and returns the refusal's code or "".
+func (w *world) confirm(payoutNo string) string {
+	w.t.Helper()
+	code, err := w.Code(w.ctx, payoutNo)
+	w.check(err)
+	return w.codeOf(w.owner.Confirm(w.ctx, payoutNo, code))
 }
