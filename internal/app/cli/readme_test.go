@@ -96,7 +96,7 @@ func TestReadmePage(t *testing.T) {
 		}
 		return string(out)
 	}
-	checkReadmeReplay(t, func(payout string) string { return paste(lines[0], "bin/amends audit replay "+payout) })
+	checkReadmeReplay(t, func(args string) string { return paste(lines[0], "bin/amends audit replay "+args) })
 	last := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, "PAYOUT CODE") })
 	out := paste(lines[:last]...)
 	code := regexp.MustCompile(`(P[0-9A-Z]{10,}) .* ([0-9]{6}) `).FindStringSubmatch(out)
@@ -130,14 +130,14 @@ func TestReadmePage(t *testing.T) {
 }
 
 var (
-	readmeReplay = regexp.MustCompile("(?s)```text\n(Compensation for order .*?(P[0-9A-Z]{20}).*?)```")
+	readmeReplay = regexp.MustCompile("(?s)```text\n((?:Compensation for order|订单) .*?(P[0-9A-Z]{20}).*?)```")
 	// The sample shop's history ends today, so its totals depend on the date.
 	runningTotal = regexp.MustCompile(`[\d.]+ → [\d.]+`)
 )
 
 // checkReadmeReplay requires that the demo prints every line of the READMEs' replay. It may print more:
 // once it is served, a background job attaches a receipt.
-func checkReadmeReplay(t *testing.T, replay func(payout string) string) {
+func checkReadmeReplay(t *testing.T, replay func(args string) string) {
 	t.Helper()
 	mask := func(text string) string { return runningTotal.ReplaceAllString(text, "*") }
 	for _, page := range readmePages {
@@ -145,7 +145,11 @@ func checkReadmeReplay(t *testing.T, replay func(payout string) string) {
 		if shown == nil {
 			t.Fatalf("%s shows no replay", page)
 		}
-		if err := checkOutput("```output\n"+mask(shown[1])+"```", mask(replay(shown[2]))); err != nil {
+		args := shown[2]
+		if page == "README.zh-CN.md" {
+			args += " --lang zh-Hans"
+		}
+		if err := checkOutput("```output\n"+mask(shown[1])+"```", mask(replay(args))); err != nil {
 			t.Errorf("%s: %v", page, err)
 		}
 	}
