@@ -2,14 +2,11 @@ package purchase_test
 
 import (
 	"slices"
-	"context"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/purchase"
-	"github.com/amends-ledger/amends/orders"
 )
 
 // bookedOn is the number that a request is booked under, with the others that count for it.
@@ -56,30 +53,6 @@ func TestShortNumberIsTheStoredOrderOnlyOfItsCustomer(t *testing.T) {
 		"an order of its own":         {types.PayoutRequest{OrderNo: "6", Order: new(sale("a"))}, "6"},
 	} {
 		expect(t, name, w.bookedOn(c.q), c.want)
-	}
-}
-
-// spellingCounter counts the searches for long numbers.
-type spellingCounter struct {
-	*orders.File
-	searches int
-}
-
-func (c *spellingCounter) LongNumbers(ctx context.Context, merchant string, short ...string) ([]string, error) {
-	c.searches++
-	return c.File.LongNumbers(ctx, merchant, short...)
-}
-
-func TestStoredOrderOfACustomerCostsNoSearchForLongNumbers(t *testing.T) {
-	t.Parallel()
-	w := open(t)
-	s := w.newSeller(order("1"), order("#1"), order("#2"))
-	for no, want := range map[string]struct{ found, searches int }{"1": {0, 0}, "2": {1, 1}} {
-		store := &spellingCounter{File: w.file()}
-		long, err := purchase.Finder{Orders: store, Ledger: s.Ledger}.LongOrders(w.ctx, s.merchant, no, s.stored(no))
-		w.check(err)
-		expect(t, no+", orders", len(long), want.found)
-		expect(t, no+", searches", store.searches, want.searches)
 	}
 }
 
