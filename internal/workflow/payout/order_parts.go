@@ -21,6 +21,9 @@ func (s *preparation) numberPayout(ctx context.Context) error {
 		return nil
 	}
 	named := slices.DeleteFunc([]string{t.Replaces, t.Earlier}, func(no string) bool { return no == "" })
+	if purchase.IsRespelled(s.askedOrderNo, t.OrderNo) { // a follow-up settles a case only under its payout's number
+		named = append(named, domain.Each(t.AdditionalTo)...)
+	}
 	candidates := slices.Clone(named)
 	for _, no := range append([]string{t.OrderNo}, parts...) {
 		err := s.Ledger.ViewOrder(ctx, merchant, no, func(m *domain.Merchant) {

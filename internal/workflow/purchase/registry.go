@@ -51,11 +51,11 @@ func (c Caller) request(key string, command domain.Command) ledger.Request {
 }
 
 // policy is nil unless the merchant is registered.
-func (s *Registry) policy(ctx context.Context, merchant string) (*domain.Policy, error) {
+func (f Finder) policy(ctx context.Context, merchant string) (*domain.Policy, error) {
 	if merchant == "" {
 		return nil, nil
 	}
-	return workflow.Policy(ctx, s.Ledger, merchant)
+	return workflow.Policy(ctx, f.Ledger, merchant)
 }
 
 // oneLine keeps a source's words from forging log lines.

@@ -11,7 +11,7 @@ import (
 )
 
 // A short number is an order's number without its # or its leading zeros. It may also be the whole number of another
-// sale, so the customer or the total has to match. One that is an order of its own is never another's.
+// sale, so the customer or the total has to match. One that is an order of its own keeps its payouts.
 
 // speller is an Orders that finds the long forms of a number.
 type speller interface {
@@ -136,6 +136,38 @@ func (f Finder) usedShortNumbers(ctx context.Context, merchant string, p *orders
 		}
 	}
 	return used, nil
+}
+
+// narrowByShortOrders gives an order the refund and the stop of the same sale, if an update has stored that a second
+// time under a short number. A program that sends its updates there may have payouts waiting under the long one.
+func (f Finder) narrowByShortOrders(ctx context.Context, merchant string, long *domain.OrderFacts) error {
+	if _, ok := f.Orders.(speller); !ok || long.Customer == "" {
+		return nil
+	}
+	for _, no := range pasted.ShortNumbers(long.ID) {
+		short, err := f.Orders.Order(ctx, merchant, no)
+		if err != nil {
+			return err
+		}
+		if short == nil || short.Customer != long.Customer || short.Total != long.Total {
+			continue
+		}
+		stops, err := f.stopsPayouts(ctx, merchant, short.State)
+		if err != nil {
+			return err
+		}
+		stopped, err := f.stopsPayouts(ctx, merchant, long.State)
+		if err != nil {
+			return err
+		}
+		if stops && !stopped {
+			long.State = short.State
+		}
+		if short.Refunded.Minor > long.Refunded.Minor {
+			long.Refunded = short.Refunded
+		}
+	}
+	return nil
 }
 
 // longPurchase returns the one stored purchase of the payouts and refunds under a short number, or nil.

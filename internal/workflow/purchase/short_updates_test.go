@@ -1,6 +1,7 @@
 package purchase_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -104,10 +105,55 @@ func TestShortNumberKeepsItsUpdatesAndReports(t *testing.T) {
 	w.must(w.platform.RequestPayout(w.ctx, asking("1", sale("a")), asOwner))
 	w.state("2", sale("a", refunded(5), listing("P")))
 	_, _ = w.platform.CheckPayout(w.ctx, asking("3", sale("a", refunded(5))), asOwner) // only what it leaves behind matters
-	expect(t, "its part", s.lookUp("P"), "#2+2")
-	s.store(order("1", costing(90), refunded(0)), order("2"), order("3"))
+	s.store(order("1", costing(90), refunded(0)), order("2", listing("P")), order("3"))
+	expect(t, "a part that both have listed", s.lookUp("P"), "2")
 	for no, want := range map[string]string{"#1": "#1 80-70", "1": "1 90-0", "#2": "#2 80-5", "2": "2 80-5", "3": "3 80-0"} {
 		expect(t, no, summary(s.stored(no)), want)
+	}
+}
+
+func TestRefundAndStopOfASecondCopyOfTheSaleCount(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{})
+	for name, c := range map[string]struct {
+		long, short []change
+		want        string
+	}{
+		"a refund":         {nil, []change{refunded(75)}, "80-75"},
+		"a smaller refund": {[]change{refunded(9)}, []change{refunded(5)}, "80-9"},
+		"a stop":           {[]change{inState("paid")}, []change{inState("cancelled")}, "80-0 cancelled"},
+		"no stop":          {[]change{inState("paid")}, []change{inState("shipped")}, "80-0 paid"},
+		"its own stop":     {[]change{inState("cancelled")}, []change{inState("locked")}, "80-0 cancelled"},
+		"another customer": {nil, []change{refunded(75), soldTo("bea")}, "80-0"},
+		"another total":    {nil, []change{refunded(75), costing(90)}, "80-0"},
+		"no customers":     {[]change{soldTo("")}, []change{refunded(75), soldTo("")}, "80-0"},
+	} {
+		s := w.seller("m1")
+		no := strings.ReplaceAll(name, " ", "-")
+		s.store(order("#"+no, c.long...), order(no, c.short...))
+		facts, err := s.OfPayout(w.ctx, s.merchant, "#"+no)
+		w.check(err)
+		expect(t, name, summary(facts), "#"+no+" "+c.want)
+	}
+}
+
+func TestFollowUpKeepsTheShortNumberOfItsPayout(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{})
+	w.seller("m1").store(order("#1"), order("PART"))
+	for first, want := range map[string]string{"1": "1", "PART": "MAIN"} {
+		paid, err := w.platform.RequestPayout(w.ctx, asking(first, sale("a")), asOwner)
+		w.check(err)
+		if first == "PART" {
+			w.seller("m1").store(order("MAIN", listing("PART")))
+		}
+		next, err := w.platform.CheckPayout(w.ctx, types.PayoutRequest{
+			OrderNo: first, Money: yuan(5), Reason: "quality", AdditionalTo: &[]string{paid.Value.PayoutNo},
+		}, asOwner)
+		w.check(err)
+		expect(t, first, next.OrderNo, want)
 	}
 }
 
