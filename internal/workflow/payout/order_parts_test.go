@@ -36,3 +36,16 @@ func TestRequestThatContinuesAPayoutKeepsItsOrderNumber(t *testing.T) {
 		}
 	}
 }
+
+func TestAdditionalPayoutKeepsAShortNumberButNotAPart(t *testing.T) {
+	s := newShop(t)
+	s.put("#7", sale("lily", ""))
+	s.put("part", sale("rose", ""))
+	onShort, onPart := s.requested(s.stating("7", sale("lily", ""))), s.requested(asking("part", 5_00, "quality"))
+	s.put("main", sale("rose", ""), "part")
+	for asked, c := range map[string]struct{ earlier, want string }{"7": {onShort, "7"}, "part": {onPart, "main"}} {
+		r := asking(asked, 3_00, "quality")
+		r.Terms.AdditionalTo = &[]string{c.earlier}
+		expect(t, asked, s.command(r).OrderNo, c.want)
+	}
+}

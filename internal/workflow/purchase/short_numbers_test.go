@@ -80,6 +80,9 @@ func TestPayoutUnderAShortNumberCountsIfItsTotalOrCustomerMatches(t *testing.T) 
 	for no, refund := range map[string]int{"1": 0, "2": 0, "3": 0, "4": 5, "5": 0, "6": 0, "7": 0} {
 		w.request(types.PayoutRequest{OrderNo: no, Order: new(sale("a", refunded(refund))), Money: yuan(5), Reason: "quality"})
 	}
+	w.must(w.platform.RequestPayout(w.ctx, asking("8", sale("a", soldTo(""), paidTo(account))), asOwner))
+	s.store(order("#8", costing(90), soldTo("")))
+	expect(t, "neither names a customer", s.lookUp("#8"), "#8")
 	s.store(order("#01"), order("#2", costing(90), soldTo("bea")), order("#3"), order("3"), order("#4"),
 		order("#5", costing(90)), order("#6", costing(90), soldTo("")), order("#7"), order("MAIN", listing("#7")))
 	for no, want := range map[string]string{"#01": "#01+1", "#2": "#2", "#3": "#3", "#4": "#4+4", "#5": "#5+5", "#6": "#6", "MAIN": "MAIN+#7+7"} {

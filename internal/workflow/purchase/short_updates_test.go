@@ -138,25 +138,6 @@ func TestRefundAndStopOfASecondCopyOfTheSaleCount(t *testing.T) {
 	}
 }
 
-func TestFollowUpKeepsTheShortNumberOfItsPayout(t *testing.T) {
-	t.Parallel()
-	w := open(t)
-	w.publish(domain.Policy{})
-	w.seller("m1").store(order("#1"), order("PART"))
-	for first, want := range map[string]string{"1": "1", "PART": "MAIN"} {
-		paid, err := w.platform.RequestPayout(w.ctx, asking(first, sale("a")), asOwner)
-		w.check(err)
-		if first == "PART" {
-			w.seller("m1").store(order("MAIN", listing("PART")))
-		}
-		next, err := w.platform.CheckPayout(w.ctx, types.PayoutRequest{
-			OrderNo: first, Money: yuan(5), Reason: "quality", AdditionalTo: &[]string{paid.Value.PayoutNo},
-		}, asOwner)
-		w.check(err)
-		expect(t, first, next.OrderNo, want)
-	}
-}
-
 // confirm enters a waiting payout's code, and returns the refusal's code or "".
 func (w *world) confirm(payoutNo string) string {
 	w.t.Helper()
