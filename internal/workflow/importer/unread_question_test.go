@@ -26,6 +26,11 @@ func TestUnreadColumnsAreJudgedByTheirCells(t *testing.T) {
 		{small, "客服", "Y,N,Y,Y", "status", "status"},
 		{small, "进度", "甲,乙,丙,丁", "status", "status"},
 		{small, "转账日期", "12.1,,12.3,12.3", "status", "status"},
+		{small, "转账日期", "12.1,12.2,12.3,12.3", "", "status"},
+		{small, "打款流水号", "T01,T02,T03,T04", "", "status"},
+		{small, "Date paid", "2026-12-01,2026-12-01,2026-12-01,2026-12-01", "", "status"},
+		{small, "计划打款日期", "12.1,12.2,12.3,12.3", "", ""},
+		{small, "退款单号", "R01,R02,R03,R04", "", ""},
 		{small, "留言", "老客户,杯盖有划痕,客户没给账号所以还没转,急", "status", ""},
 		{small, "甲", "出账,挂账,冲销,出账", "status", "status"},
 		{small, "Finance", "through,stuck,limbo,through", "status", "status"},
@@ -110,6 +115,9 @@ func TestDayOfPaymentThatLeavesNoDoubt(t *testing.T) {
 			t.Errorf("%q asks %q", file, got)
 		}
 	}
+	if got := questionsOf(t, "订单号,金额,原因,状态,转账日期\no1,5,补差价,待打款,12.1\n", BatchForm, nil); got != "" {
+		t.Errorf("a batch with a status asks %q", got)
+	}
 }
 
 func TestTicksBesideAPlainlyPaidStatus(t *testing.T) {
@@ -171,6 +179,7 @@ func TestBatchRequestsNoRowMarkedAsPaid(t *testing.T) {
 		"o1,3,shipping,搞定,\no2,3,shipping,,":                                        "batch.status",
 		"o1,3,shipping,已发货,\no2,3,shipping,交易成功,\no3,3,shipping,已打款,":               "o1 o2",
 		"o1,3,shipping,交易成功,\no2,3,shipping,打款失败,":                                  "o2",
+		"o1,3,shipping,打款失败,\no2,3,shipping,已发货,":                                   "o1 o2",
 		"o1,3,shipping,shipped,\no2,3,shipping,completed,":                          "batch.status",
 		"o1,3,shipping,已驳回,\no2,3,shipping,待打款,":                                    "batch.status",
 		"o1,3,shipping,OK,\no2,3,shipping,,":                                        "batch.status",

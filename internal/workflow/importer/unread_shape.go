@@ -32,6 +32,8 @@ var (
 	handlingHeading = regexp.MustCompile(`^([财財][务務]|出[纳納]|[处處办辦]理|跟[进進]|[结結][算论論]|核[销銷对對]|[标標][记記]|[阶階]段|finance|accounts|accounting|action|stage|state|settlement|resolution|follow.?up)$`)
 	paymentHeading  = regexp.MustCompile(`打款|[转轉][账帳賬]|返[款现現]|[赔賠]|[补補][偿償差]|退款|[实實应應][退补補返]|[红紅]包|到[账帳賬]|refund|compens|payout|transfer|^paid|date paid`)
 	priceHeading    = regexp.MustCompile(`[订訂][单單]|商品|[货貨]款|[买買]家|成交|[单單售原总總][价價]|order|price|financial`)
+	// receiptHeading is the day or the reference of a transfer. A refund's may belong to the order.
+	receiptHeading = regexp.MustCompile(`^([实實][际際])?(打款|[转轉到][账帳賬])(日期|[时時][间間]|流水[号號])$|^(date paid|paid date|transfer date)$`)
 	// textHeading and numberHeading explain cells that only resemble a status or money.
 	textHeading = regexp.MustCompile(`原因|[问問][题題]|描述|物流|承[运運]|快[递遞]|[发發][货貨]|[订訂][单單]|[商货貨产產物]品|[经經][办辦手]|接待|值班|班次|[责責]任|平[台臺]|渠道|[来來]源|方式|[类類色仓倉]|款式|[规規]格|尺[码碼寸]|size|地[区區址]|[宝寶][贝貝]|品名|[昵暱][称稱]|旺旺|店[铺鋪]|(客服|[人员員名]|[买買]家|客[户戶])$|` +
 		`reason|issue|problem|type|category|ship|deliver|financial|order|item|product|name|staff|agent|customer|by$`)
@@ -84,6 +86,9 @@ func (c *unreadColumn) mayBeStatus(assumed status, besideStatus bool) bool {
 	isSparse := hasGaps && !besideStatus
 	if isSparse && paymentHeading.MatchString(c.heading) && numberHeading.MatchString(c.heading) {
 		return true // the day or the number of a payment, which only some rows have
+	}
+	if assumed == statusUnpaid && !besideStatus && receiptHeading.MatchString(c.heading) {
+		return true // every row may be paid already
 	}
 	if len(c.counts) > maxStatuses {
 		return !besideStatus && c.mostlyHasAspect()
