@@ -99,6 +99,30 @@ func TestEachNumberFindsItsOrder(t *testing.T) {
 	})
 }
 
+// countingTable counts the queries of the index of numbers.
+type countingTable struct {
+	kept
+	queries int
+}
+
+func (c *countingTable) listing(ctx context.Context, merchant, key string) ([]string, error) {
+	c.queries++
+	return c.kept.listing(ctx, merchant, key)
+}
+
+// Every payout looks up its purchase, and with PostgreSQL each query is a round trip.
+func TestPlainOrderNeedsOneQueryOfNumbers(t *testing.T) {
+	onBothEngines(t, func(n numbered) {
+		n.store(listing("A", "c1"))
+		counter := &countingTable{kept: n.kept}
+		n.kept = counter
+		all, exact, err := n.Purchases(n.Context(), "a", "A")
+		if err != nil || !exact || len(all) != 1 || counter.queries != 1 {
+			n.Errorf("%d queries give %v, %t, %v", counter.queries, all, exact, err)
+		}
+	})
+}
+
 func TestStoredOrderBecomesAPart(t *testing.T) {
 	onBothEngines(t, func(n numbered) {
 		part := listing("B", "c1", "B1")
