@@ -192,7 +192,7 @@ func (p performance) update(s step) {
 	case p.feed == fromSource:
 		p.atSource.Store(&o)
 		p.must(p.shop.Order(p.ctx, o.OrderNo))
-	case p.feed == fromPlatform, s.says.date == newest:
+	case p.feed == fromPlatform, s.byPlatform, s.says.date == newest:
 		p.must(p.shop.PutOrders(p.ctx, puts{o}))
 	case p.feed == fromOwner:
 		p.must(p.shop.PutOrders(p.ctx, puts{o}, asOwner))

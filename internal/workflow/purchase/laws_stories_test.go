@@ -35,6 +35,8 @@ type step struct {
 	says    details // zero for a request without a copy of its order
 	ignored details // the copy in a request whose order is fetched
 	amount  int
+
+	byPlatform bool // an update that does not come from the story's feed
 }
 
 type action string

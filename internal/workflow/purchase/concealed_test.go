@@ -1,0 +1,59 @@
+package purchase_test
+
+import "testing"
+
+// A waiting payout may have overruled a stored refund or stop. What the platform says afterwards still counts.
+func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	says := func(refund int, state string, date int) details {
+		return details{buyer, wholeTotal, refund, state, date}
+	}
+	report := func(d details) step { return step{do: doRefuse, number: ownNo, says: d, amount: 1} }
+	update := func(d details) step { return step{do: doUpdate, number: ownNo, says: d} }
+	ofPlatform := func(d details) step { return step{do: doUpdate, number: ownNo, says: d, byPlatform: true} }
+	cancelled, refunded := says(omitted, "cancelled", 0), says(190, "completed", 0)
+	locked, partlyRefunded := says(omitted, "locked", 0), says(150, "completed", 0)
+	type steps = []step
+	for name, c := range map[string]struct {
+		feed   feed
+		stored details
+		later  steps
+		paid   bool
+	}{
+		"a lock behind the owner's cancellation": {fromOwner, cancelled, steps{report(locked)}, false},
+		"a request confirms the cancellation":    {fromOwner, cancelled, steps{report(cancelled)}, false},
+		"an update confirms the cancellation":    {fromOwner, cancelled, steps{ofPlatform(cancelled)}, false},
+		"the owner repeats the cancellation":     {fromOwner, cancelled, steps{update(cancelled)}, true},
+		"a request without a stop":               {fromOwner, cancelled, steps{report(says(10, "shipped", 0))}, true},
+		"a lower refund behind the owner's":      {fromOwner, refunded, steps{report(partlyRefunded)}, false},
+		"a request confirms the refund":          {fromOwner, refunded, steps{report(refunded)}, false},
+		"an update confirms the refund":          {fromOwner, refunded, steps{ofPlatform(refunded)}, false},
+		"a request repeats the payout's refund":  {fromOwner, refunded, steps{report(says(10, "completed", 0))}, true},
+		"the owner repeats the refund":           {fromOwner, refunded, steps{update(refunded)}, true},
+
+		"a lock behind the platform's cancellation": {fromPlatform, cancelled, steps{report(locked)}, false},
+		"that lock with a date":                     {fromPlatform, cancelled, steps{report(says(omitted, "locked", 4))}, false},
+		"that lock, and the cancellation again":     {fromPlatform, cancelled, steps{report(locked), update(cancelled)}, false},
+		"the platform repeats its cancellation":     {fromPlatform, cancelled, steps{update(cancelled)}, true},
+		"a lower refund behind the platform's":      {fromPlatform, refunded, steps{report(partlyRefunded)}, false},
+		"that refund, and the higher one again":     {fromPlatform, refunded, steps{report(partlyRefunded), update(refunded)}, false},
+		"a newer request repeats that refund":       {fromPlatform, refunded, steps{report(says(190, "completed", 4))}, false},
+		"a newer request repeats that cancellation": {fromPlatform, cancelled, steps{report(says(omitted, "cancelled", 4))}, false},
+		"the platform repeats its refund":           {fromPlatform, refunded, steps{update(refunded)}, true},
+	} {
+		for _, number := range []numbering{ownNo, shortNo} {
+			for _, refund := range []int{0, 10} {
+				waits := step{do: doWait, number: number, says: says(refund, "completed", 0), amount: 120}
+				if c.feed == fromPlatform { // only a date overrules the platform
+					waits.says.date = 3
+				}
+				isNews := c.later[0].says.refund == 10 && refund == 0
+				s := orderStory{steps: append(steps{update(c.stored), waits}, c.later...), feed: c.feed, prefix: "#"}
+				if got := m.play(s)[1]; got.paid() != (c.paid && !isNews) {
+					t.Errorf("%s, under the %s number and with a refund of %d: %v", name, number, refund, got)
+				}
+			}
+		}
+	}
+}
