@@ -3,6 +3,8 @@ package purchase
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -23,44 +25,46 @@ func mayConceal(stored *domain.OrderFacts) bool {
 	return stored.Refunded.Minor > 0 || !isPayable(domain.OrderState(stored.State))
 }
 
-// concealed returns the note of a stored purchase. waiting is what the payouts that have overruled it were decided on.
-func (f Finder) concealed(ctx context.Context, merchant string, stored *domain.OrderFacts, waiting []*domain.Basis) (string, error) {
+// concealed returns the note of a stored purchase, or "".
+func (f Finder) concealed(ctx context.Context, merchant string, stored *domain.OrderFacts) (string, error) {
 	store, ok := f.Orders.(rankingStore)
 	if !ok || !mayConceal(stored) {
 		return "", nil
 	}
-	notes, err := onlyOfStaff(ctx, store, merchant, stored)
-	if err != nil || waiting == nil {
-		return strings.Join(notes, ","), err
+	note, err := onlyOfStaff(ctx, store, merchant, stored)
+	if err != nil {
+		return "", err
 	}
 	report, err := store.WithReports(ctx, merchant, &domain.OrderFacts{ID: stored.ID, Total: stored.Total}, time.Time{}, nil)
 	if err != nil {
 		return "", err
 	}
 	stops, err := f.stopsPayouts(ctx, merchant, report.State)
-	isNews := func(b *domain.Basis) bool { // a payout's copy has ended or included the earlier reports
-		return report.Refunded.Minor > b.Order.Refunded || stops && report.State != b.Order.State
+	if !stops {
+		report.State = ""
 	}
-	if slices.ContainsFunc(waiting, isNews) {
-		notes = append(notes, "report")
+	if stops || report.Refunded.Minor > 0 {
+		sum := sha256.Sum256(fmt.Appendf(nil, "%d %s", report.Refunded.Minor, report.State)) // a state may fill the field
+		note += fmt.Sprintf(".%x", sum[:8])
 	}
-	return strings.Join(notes, ","), err
+	return note, err
 }
 
-// onlyOfStaff notes a stored refund and stop that no update from the platform has confirmed.
-func onlyOfStaff(ctx context.Context, store platformOrders, merchant string, stored *domain.OrderFacts) (notes []string, _ error) {
+// onlyOfStaff names the stored refund and stop that no update from the platform has confirmed.
+func onlyOfStaff(ctx context.Context, store platformOrders, merchant string, stored *domain.OrderFacts) (string, error) {
 	if stored.Supplied == (domain.OrderSupply{}) {
-		return nil, nil
+		return "", nil
 	}
 	platform, err := store.PlatformOrder(ctx, merchant, stored.ID)
 	platform = cmp.Or(platform, &domain.OrderFacts{})
+	var names []string
 	if stored.Refunded.Minor > platform.Refunded.Minor {
-		notes = append(notes, "refund_of_staff")
+		names = append(names, "refund")
 	}
 	if stored.State != platform.State && !isPayable(domain.OrderState(stored.State)) {
-		notes = append(notes, "stop_of_staff")
+		names = append(names, "stop")
 	}
-	return notes, err
+	return strings.Join(names, ","), err
 }
 
 // noteConcealed gives a stored purchase its note, if a payout under a number has overruled it and is still open.
@@ -68,16 +72,12 @@ func (f Finder) noteConcealed(ctx context.Context, merchant, number string, stor
 	if merchant == "" || !mayConceal(stored) {
 		return nil
 	}
-	var waiting []*domain.Basis
+	overruled := false
 	err := f.Ledger.ViewOrder(ctx, merchant, number, func(m *domain.Merchant) {
-		for _, p := range openPayouts(m, number) {
-			if details, _, _ := strings.Cut(p.Basis.Supersedes, "."); details != "" {
-				waiting = append(waiting, p.Basis)
-			}
-		}
+		overruled = slices.ContainsFunc(openPayouts(m, number), func(p *domain.Payout) bool { return p.Basis.Supersedes != "" })
 	})
-	if err == nil && waiting != nil {
-		stored.Supersedes, err = f.concealed(ctx, merchant, stored, waiting)
+	if overruled {
+		stored.Supersedes, err = f.concealed(ctx, merchant, stored)
 	}
 	return err
 }

@@ -57,3 +57,32 @@ func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
 		}
 	}
 }
+
+func TestEarlierReportIsNoNewsToAWaitingPayout(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	says := func(who party, refund int, state string) details { return details{who, wholeTotal, refund, state, 0} }
+	locked := []step{
+		{do: doUpdate, number: ownNo, says: says(buyer, omitted, "completed")},
+		{do: doRefuse, number: ownNo, says: says(buyer, omitted, "locked"), amount: 1},
+	}
+	overruled := []step{
+		{do: doUpdate, number: ownNo, says: says(buyer, 190, "completed")},
+		{do: doWait, number: ownNo, says: says(buyer, 0, "completed"), amount: 50},
+	}
+	for name, c := range map[string]struct {
+		feed   feed
+		before []step
+		number numbering
+		says   details
+	}{
+		"a part's copy ignores a lock":           {fromPlatform, locked, part1No, says(buyer, omitted, "completed")},
+		"another customer's copy ignores a lock": {fromPlatform, locked, ownNo, says(stranger, omitted, "completed")},
+		"its own refund stops another payout":    {fromOwner, overruled, ownNo, says(buyer, 10, "completed")},
+	} {
+		s := orderStory{feed: c.feed}.with(c.before, []step{{do: doWait, number: c.number, says: c.says, amount: 60}})
+		if got := m.play(s)[2]; got.party != c.says.party {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
+}
