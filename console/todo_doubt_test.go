@@ -13,7 +13,9 @@ import (
 
 // recheckOrders has an approval read its order again, as in a server.
 func (s *site) recheckOrders() {
-	s.options.Ledger.LookAgain(purchase.Finder{Orders: s.options.Orders, Ledger: s.options.Ledger}.OfPayout)
+	for _, l := range s.ledgers {
+		l.LookAgain(purchase.Finder{Orders: s.options.Orders, Ledger: l}.OfPayout)
+	}
 }
 
 // fillToDo leaves twelve rows for the owner to decide, and returns the two risky payouts.

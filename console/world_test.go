@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 // site is a console on a whole service, at an address of its own, or several behind a round-robin proxy.
@@ -27,8 +28,9 @@ type site struct {
 	*apitest.World
 	*httptest.Server
 	t        testing.TB
-	consoles []*Console  // one for each server
-	options  api.Options // of the last
+	consoles []*Console       // one for each server
+	options  api.Options      // of the last
+	ledgers  []*ledger.Ledger // one for each server
 }
 
 // newSite has merchant m1 with all that it needs to pay.
@@ -55,18 +57,19 @@ func newSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change fun
 		nodes, db = roundrobin.Nodes, roundrobin.Database(t)
 	}
 	var options api.Options
+	var ledgers []*ledger.Ledger
 	w, err := apitest.OpenWithClock(t.Context(), wall, nodes, db, func(o *api.Options) {
 		o.Timeout = poll.Timeout
 		o.Brief = true // a test uses few of the routes, so each is built on its first use
 		if of != nil {
 			of(o)
 		}
-		options = *o
+		options, ledgers = *o, append(ledgers, o.Ledger)
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &site{World: w, t: t, options: options}
+	s := &site{World: w, t: t, options: options, ledgers: ledgers}
 	var handlers []http.Handler
 	for _, server := range w.Servers {
 		c := newConsole(t, server, change)
