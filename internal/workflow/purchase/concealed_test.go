@@ -1,6 +1,14 @@
 package purchase_test
 
-import "testing"
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/orders"
+)
 
 // A waiting payout may have overruled a stored refund or stop. What the platform says afterwards still counts.
 func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
@@ -30,6 +38,8 @@ func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
 		"a request confirms the refund":          {fromOwner, refunded, steps{report(refunded)}, false},
 		"an update confirms the refund":          {fromOwner, refunded, steps{ofPlatform(refunded)}, false},
 		"a request repeats the payout's refund":  {fromOwner, refunded, steps{report(says(10, "completed", 0))}, true},
+		"an update confirms only the stop":       {fromOwner, says(190, "cancelled", 0), steps{ofPlatform(cancelled)}, false},
+		"an update confirms only the state":      {fromOwner, refunded, steps{ofPlatform(says(omitted, "completed", 0))}, true},
 		"the owner repeats the refund":           {fromOwner, refunded, steps{update(refunded)}, true},
 
 		"a lock behind the platform's cancellation": {fromPlatform, cancelled, steps{report(locked)}, false},
@@ -85,4 +95,45 @@ func TestEarlierReportIsNoNewsToAWaitingPayout(t *testing.T) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
+}
+
+func TestStateThatThePolicyIgnoresIsNotConcealed(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{})
+	s := w.seller("m1")
+	update, copied := order("A", refunded(70), inState("packed")), order("A", refunded(5), inState("handed over"), atVersion("3"))
+	s.store(update)
+	s.remember(copied)
+	before := supersededBy(w, s, copied)
+	s.store(update)
+	expect(t, "after the same update", supersededBy(w, s, copied), before)
+}
+
+type reportCounter struct {
+	*orders.File
+	reads int
+}
+
+func (c *reportCounter) WithReports(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time, policy *domain.Policy) (*domain.OrderFacts, error) {
+	c.reads++
+	return c.File.WithReports(ctx, merchant, stated, now, policy)
+}
+
+func TestOnlyAnOrderWithARefundOrStopIsReadAgainForItsReport(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	for reads, o := range []types.OrderPut{order("A"), order("A", refunded(5))} {
+		s, counter := w.newSeller(o), &reportCounter{File: w.file()}
+		s.Orders = counter
+		supersededBy(w, s, o)
+		expect(t, "reads", counter.reads, reads)
+	}
+}
+
+func supersededBy(w *world, s *seller, stated types.OrderPut) string {
+	st, known := s.statement(stated)
+	facts, err := s.Latest(w.ctx, s.merchant, st, known)
+	w.check(err)
+	return facts.Supersedes
 }
