@@ -42,23 +42,3 @@ func TestStatedDetailsStandUntilTheStoredOnesChange(t *testing.T) {
 	expect(t, "a newer lock is news", basis.news(stored) != nil, true)
 	expect(t, "an order that the request lacked is news", newBasis(&PayoutTerms{}, nil).news(&OrderFacts{}) != nil, true)
 }
-
-func TestChangeInWhatStoredDetailsConcealIsNews(t *testing.T) {
-	t.Parallel()
-	for name, c := range map[string]struct {
-		atRequest, now string
-		news           bool
-	}{
-		"nothing changes":                     {"stop.1", "stop.1", false},
-		"the platform confirms staff's stop":  {"stop", "", true},
-		"a request reports":                   {"stop", "stop.1", true},
-		"a request reports more":              {".1", ".2", true},
-		"an earlier release's mark":           {"", "stop", false},
-		"a report after an earlier release's": {"", "stop.1", true},
-	} {
-		stated := &OrderFacts{State: OrderPaid}
-		stated.Supersede(&OrderFacts{State: OrderCancelled, Supersedes: c.atRequest})
-		news := newBasis(&PayoutTerms{Order: stated}, nil).news(&OrderFacts{State: OrderCancelled, Supersedes: c.now})
-		expect(t, name, news != nil, c.news)
-	}
-}

@@ -3,7 +3,6 @@ package purchase_test
 import (
 	"context"
 	"testing"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -33,11 +32,12 @@ func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
 		"a request confirms the cancellation":    {fromOwner, cancelled, steps{report(cancelled)}, false},
 		"an update confirms the cancellation":    {fromOwner, cancelled, steps{ofPlatform(cancelled)}, false},
 		"the owner repeats the cancellation":     {fromOwner, cancelled, steps{update(cancelled)}, true},
-		"a request without a stop":               {fromOwner, cancelled, steps{report(says(10, "shipped", 0))}, true},
+		"a request without a stop":               {fromOwner, cancelled, steps{report(says(0, "shipped", 0))}, true},
+		"a request changes the stored details":   {fromOwner, cancelled, steps{report(says(20, "shipped", 0))}, false},
 		"a lower refund behind the owner's":      {fromOwner, refunded, steps{report(partlyRefunded)}, false},
 		"a request confirms the refund":          {fromOwner, refunded, steps{report(refunded)}, false},
 		"an update confirms the refund":          {fromOwner, refunded, steps{ofPlatform(refunded)}, false},
-		"a request repeats the payout's refund":  {fromOwner, refunded, steps{report(says(10, "completed", 0))}, true},
+		"a refund that leaves enough":            {fromOwner, refunded, steps{report(says(10, "completed", 0))}, true},
 		"an update confirms only the stop":       {fromOwner, says(190, "cancelled", 0), steps{ofPlatform(cancelled)}, false},
 		"an update confirms only the state":      {fromOwner, refunded, steps{ofPlatform(says(omitted, "completed", 0))}, true},
 		"the owner repeats the refund":           {fromOwner, refunded, steps{update(refunded)}, true},
@@ -51,6 +51,17 @@ func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
 		"a newer request repeats that refund":       {fromPlatform, refunded, steps{report(says(190, "completed", 4))}, false},
 		"a newer request repeats that cancellation": {fromPlatform, cancelled, steps{report(says(omitted, "cancelled", 4))}, false},
 		"the platform repeats its refund":           {fromPlatform, refunded, steps{update(refunded)}, true},
+
+		"an undated request repeats that refund": {fromPlatform, refunded, steps{report(refunded)}, false},
+		"an undated request repeats a lock":      {fromPlatform, locked, steps{report(locked)}, false},
+		"an older request repeats that refund":   {fromPlatform, refunded, steps{report(says(190, "completed", 1))}, true},
+		"an older request, then an undated one":  {fromPlatform, refunded, steps{report(says(190, "completed", 1)), report(refunded)}, false},
+		"an older request has a higher refund":   {fromPlatform, partlyRefunded, steps{report(says(190, "completed", 1))}, false},
+		"an older request has a weaker stop":     {fromPlatform, cancelled, steps{report(says(omitted, "locked", 1))}, true},
+		"an older request has a firmer stop":     {fromPlatform, locked, steps{report(says(omitted, "cancelled", 1))}, false},
+		"an update with a lower refund":          {fromPlatform, refunded, steps{update(partlyRefunded)}, false},
+		"an update's refund that leaves enough":  {fromPlatform, refunded, steps{update(says(10, "completed", 0))}, true},
+		"an update with a weaker stop":           {fromPlatform, cancelled, steps{update(locked)}, false},
 	} {
 		for _, number := range []numbering{ownNo, shortNo} {
 			for _, refund := range []int{0, 10} {
@@ -58,14 +69,82 @@ func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
 				if c.feed == fromPlatform { // only a date overrules the platform
 					waits.says.date = 3
 				}
-				isNews := c.later[0].says.refund == 10 && refund == 0
 				s := orderStory{steps: append(steps{update(c.stored), waits}, c.later...), feed: c.feed, prefix: "#"}
-				if got := m.play(s)[1]; got.paid() != (c.paid && !isNews) {
+				if got := m.play(s)[1]; got.paid() != c.paid {
 					t.Errorf("%s, under the %s number and with a refund of %d: %v", name, number, refund, got)
 				}
 			}
 		}
 	}
+}
+
+func TestWaitingPayoutHearsWhatIsStatedUnderEveryNumber(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	at := func(do action, number numbering, total, refund int, state string) step {
+		s := step{do: do, number: number, says: details{buyer, total, refund, state, 0}}
+		if do != doUpdate {
+			s.amount = 1
+		}
+		return s
+	}
+	waits := func(number numbering, date int) step {
+		return step{do: doWait, number: number, says: details{buyer, wholeTotal, 0, "completed", date}, amount: 120}
+	}
+	whole := func(do action, refund int, state string) step { return at(do, ownNo, wholeTotal, refund, state) }
+	part := func(do action, refund int) step { return at(do, part1No, partTotal, refund, "") }
+	refunded, locked, plain := whole(doUpdate, 190, ""), whole(doUpdate, omitted, "locked"), whole(doUpdate, omitted, "completed")
+	lock, lower := whole(doRefuse, omitted, "locked"), whole(doUpdate, 150, "")
+	type steps = []step
+	for name, c := range map[string]struct {
+		steps steps
+		paid  bool
+	}{
+		"the whole's refund under a part":       {steps{refunded, waits(ownNo, 3), at(doRefuse, part1No, wholeTotal, 150, "")}, false},
+		"the whole's lock under a part":         {steps{locked, waits(part1No, 0), at(doRefuse, part1No, wholeTotal, omitted, "locked")}, false},
+		"another stop under a part":             {steps{locked, waits(ownNo, 0), at(doRefuse, part1No, wholeTotal, omitted, "cancelled")}, true},
+		"a part's refund in a request":          {steps{refunded, part(doUpdate, 10), waits(ownNo, 3), part(doRefuse, 90)}, false},
+		"a part's refund in an update":          {steps{refunded, part(doUpdate, 10), waits(ownNo, 3), part(doUpdate, 90)}, false},
+		"a request repeats a part's refund":     {steps{plain, part(doUpdate, 90), waits(ownNo, 3), part(doRefuse, 90)}, false},
+		"an update repeats a part's refund":     {steps{plain, part(doUpdate, 90), waits(ownNo, 3), part(doUpdate, 90)}, true},
+		"a part's refund behind a lower one":    {steps{refunded, lower, part(doUpdate, 10), waits(ownNo, 3), part(doUpdate, 90)}, false},
+		"an update under the short number":      {steps{refunded, at(doUpdate, shortNo, wholeTotal, 10, ""), waits(ownNo, 3), at(doUpdate, shortNo, wholeTotal, 150, "")}, false},
+		"a lock that a part's copy ignored":     {steps{plain, lock, waits(part1No, 0), lock}, false},
+		"a lower refund that an update repeats": {steps{refunded, lower, waits(ownNo, 3), lower}, true},
+		"another lower refund in an update":     {steps{refunded, lower, waits(ownNo, 3), whole(doUpdate, 100, "")}, false},
+	} {
+		s := orderStory{steps: c.steps, feed: fromPlatform, prefix: "#"}
+		if got := m.play(s)[s.main()]; got.paid() != c.paid {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
+}
+
+func TestCopyStampedOnSendingOutdatesNoRefund(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	for date, paid := range map[int]bool{3: true, stampedNow: false} {
+		s := orderStory{feed: fromPlatform, timed: true, steps: []step{
+			{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, 190, "completed", 0}},
+			{do: doWait, number: ownNo, says: details{buyer, wholeTotal, 0, "completed", date}, amount: 120},
+			{do: doRefuse, number: ownNo, says: details{buyer, wholeTotal, 190, "completed", 1}, amount: 1},
+		}}
+		if got := m.play(s)[1]; got.paid() != paid {
+			t.Errorf("with the date %d: %v", date, got)
+		}
+	}
+}
+
+func TestWaitingCopyOutdatesNoUpdate(t *testing.T) {
+	t.Parallel()
+	otherAccount := party{"X", "B"}
+	got := openMarket(t, nil).play(orderStory{feed: fromPlatform, steps: []step{
+		{do: doWait, number: ownNo, says: details{buyer, wholeTotal, 0, "completed", 3}, amount: 1},
+		{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, 50, "completed", 1}},
+		{do: doRefuse, number: ownNo, says: details{otherAccount, wholeTotal, 50, "completed", 2}, amount: 1},
+		{do: doPay, number: ownNo, amount: 20},
+	}})
+	expect(t, "who is paid", got[3], result{party: otherAccount})
 }
 
 func TestEarlierReportIsNoNewsToAWaitingPayout(t *testing.T) {
@@ -97,6 +176,21 @@ func TestEarlierReportIsNoNewsToAWaitingPayout(t *testing.T) {
 	}
 }
 
+func TestCopiesThatAgreeDoNotStopEachOther(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	agreed := details{buyer, wholeTotal, 10, "completed", 0}
+	s := orderStory{feed: fromPlatform, steps: []step{
+		{do: doUpdate, number: ownNo, says: agreed},
+		{do: doRefuse, number: ownNo, says: details{buyer, wholeTotal, omitted, "locked", 0}, amount: 1},
+		{do: doWait, number: part1No, says: agreed, amount: 20},
+		{do: doWait, number: part2No, says: agreed, amount: 30},
+	}}
+	for _, got := range m.play(s)[2:] {
+		expect(t, "who is paid", got, result{party: buyer})
+	}
+}
+
 func TestStateThatThePolicyIgnoresIsNotConcealed(t *testing.T) {
 	t.Parallel()
 	w := open(t)
@@ -110,21 +204,21 @@ func TestStateThatThePolicyIgnoresIsNotConcealed(t *testing.T) {
 	expect(t, "after the same update", supersededBy(w, s, copied), before)
 }
 
-type reportCounter struct {
+type concealedCounter struct {
 	*orders.File
 	reads int
 }
 
-func (c *reportCounter) WithReports(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time, policy *domain.Policy) (*domain.OrderFacts, error) {
+func (c *concealedCounter) Concealed(ctx context.Context, merchant, orderNo string, policy *domain.Policy) (orders.Concealed, error) {
 	c.reads++
-	return c.File.WithReports(ctx, merchant, stated, now, policy)
+	return c.File.Concealed(ctx, merchant, orderNo, policy)
 }
 
-func TestOnlyAnOrderWithARefundOrStopIsReadAgainForItsReport(t *testing.T) {
+func TestOnlyAnOrderWithARefundOrStopIsReadAgainForWhatItConceals(t *testing.T) {
 	t.Parallel()
 	w := open(t)
 	for reads, o := range []types.OrderPut{order("A"), order("A", refunded(5))} {
-		s, counter := w.newSeller(o), &reportCounter{File: w.file()}
+		s, counter := w.newSeller(o), &concealedCounter{File: w.file()}
 		s.Orders = counter
 		supersededBy(w, s, o)
 		expect(t, "reads", counter.reads, reads)
