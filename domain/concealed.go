@@ -7,31 +7,35 @@ import (
 )
 
 // concealed is what the platform has stated of an order, although its stored details show a higher refund or a
-// firmer stop. It comes in their Supersedes, as "confirmations.refunded.revision.stop". The revision changes when
-// the refund or the stop is stated again.
+// firmer stop. It comes in their Supersedes, as "changes.refunded.revision.stop".
 type concealed struct {
-	confirmations string // how often the platform has confirmed what staff gave; each time changes the stored details
-	refunded      int64
-	stop          string
+	changes  string // counts updates that change the stored details, although those may look the same
+	refunded int64
+	revision string // changes when a refund or a stop is stated, even the same again
+	stop     string
 }
 
 func (o *OrderFacts) concealed() concealed {
 	var fields [4]string
 	copy(fields[:], strings.SplitN(o.Supersedes, ".", len(fields)))
 	refunded, _ := strconv.ParseInt(fields[1], 10, 64) // 0 if there is none
-	return concealed{fields[0], refunded, fields[3]}
+	return concealed{fields[0], refunded, fields[2], fields[3]}
 }
+
+func (c concealed) mark() string { return markOf(c.revision) }
 
 // narrowedBy returns the request's details with the refund and the stop that the superseded ones conceal, or nil
 // if those add nothing. The result keeps the note of them, so that a replay reads it in the same way.
 func (b *Basis) narrowedBy(stored *OrderFacts) *OrderFacts {
-	own, stated, currency := b.Order, stored.concealed(), stored.Total.Currency
-	own.State, own.Refunded = cmp.Or(stated.stop, own.State), max(stated.refunded, own.Refunded)
-	if own == b.Order {
+	hidden := stored.concealed()
+	state, refunded := cmp.Or(hidden.stop, b.Order.State), max(hidden.refunded, b.Order.Refunded)
+	if state == b.Order.State && refunded == b.Order.Refunded {
 		return nil
 	}
-	return &OrderFacts{
-		ID: stored.ID, State: own.State, Customer: own.Customer, Payee: own.Payee, Parts: Several(own.parts()),
-		Total: Money{own.Total, currency}, Refunded: Money{own.Refunded, currency}, Supersedes: stored.Supersedes,
+	if b.Stated == nil {
+		return stored
 	}
+	own := *b.Stated
+	own.State, own.Refunded, own.Supersedes = state, Money{refunded, own.Total.Currency}, stored.Supersedes
+	return &own
 }

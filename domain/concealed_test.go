@@ -19,6 +19,7 @@ func TestConcealedRefundOrStopNarrowsTheRequestsDetails(t *testing.T) {
 		"a stop":                      {"", ".0.1-0.locked", "locked, 0.10 of 3.00 to b"},
 		"a stop with a full stop":     {"", ".0.1-0.on.hold", "on.hold, 0.10 of 3.00 to b"},
 		"the same stop again":         {".0.1-0.locked", ".0.2-0.locked", "locked, 0.10 of 3.00 to b"},
+		"an outdated statement":       {"", ".150..locked", "no news"},
 		"the stop has ended":          {".0.1-0.locked", "", "no news"},
 		"the platform confirms staff": {"", "1", "cancelled, 1.90 of 2.00 to b"},
 		"the platform confirms more":  {"1", "2", "cancelled, 1.90 of 2.00 to b"},
@@ -46,10 +47,14 @@ func TestReplayKeepsNewsThatEqualsTheSupersededDetails(t *testing.T) {
 	expect(t, "the lock is news again", basis.news(basis.news(stored)) != nil, true)
 }
 
-func TestBasisKeepsOnlyTheDateOfASupersedingCopy(t *testing.T) {
+func TestNarrowedDetailsKeepTheirSource(t *testing.T) {
 	t.Parallel()
-	stated := &OrderFacts{State: OrderPaid, Version: "3"}
-	expect(t, "version of an agreeing copy", newBasis(&PayoutTerms{Order: stated}, nil).Version, "")
-	stated.Supersede(&OrderFacts{State: OrderLocked})
-	expect(t, "version of a superseding copy", newBasis(&PayoutTerms{Order: stated}, nil).Version, "3")
+	stored, stated := &OrderFacts{State: OrderCancelled}, &OrderFacts{State: OrderPaid, Supplied: OrderSupply{By: "owner/boss"}}
+	expect(t, "an agreeing copy is kept", newBasis(&PayoutTerms{Order: stated}, nil).Stated != nil, false)
+	stated.Supersede(stored)
+	basis := newBasis(&PayoutTerms{Order: stated}, nil)
+	stored.Supersedes = ".0.1-0.locked"
+	expect(t, "supplied by", basis.news(stored).Supplied.By, "owner/boss")
+	basis.Stated = nil
+	expect(t, "in the state of an earlier release", basis.news(stored).State, OrderCancelled)
 }

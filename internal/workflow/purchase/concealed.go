@@ -1,10 +1,11 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -13,7 +14,7 @@ import (
 
 // A waiting payout whose copy has overruled the stored details ignores them until they change. An order shows only
 // its highest refund and its firmest stop, so the platform can state another without changing it. The stored facts
-// therefore note in their own Supersedes what they conceal, and a different note narrows the payout's copy.
+// therefore note in their own Supersedes what they conceal, and a new revision of that narrows the payout's copy.
 
 type concealer interface {
 	Concealed(ctx context.Context, merchant, orderNo string, policy *domain.Policy) (orders.Concealed, error)
@@ -44,15 +45,16 @@ func (f Finder) concealed(ctx context.Context, merchant string, stored *domain.O
 	if err != nil {
 		return "", err
 	}
-	var confirmations string
-	if hidden.Confirmations > 0 {
-		confirmations = strconv.Itoa(hidden.Confirmations)
+	var changes, revision string // an earlier release's mark has neither
+	if hidden.Changes > 0 {
+		changes = strconv.Itoa(hidden.Changes)
+	}
+	stopApart := strings.TrimPrefix(others.State, hidden.State)
+	if hidden.Statements > 0 || others.Refunded.Minor > 0 || stopApart != "" {
+		revision = fmt.Sprintf("%d-%d-%x", hidden.Statements, others.Refunded.Minor, stopApart)
 	}
 	refunded := min(max(hidden.Refunded, others.Refunded.Minor), stored.Refunded.Minor)
-	if refunded == 0 && others.State == "" {
-		return confirmations, nil
-	}
-	return fmt.Sprintf("%s.%d.%d-%d.%s", confirmations, refunded, hidden.Statements, others.Refunded.Minor, others.State), nil
+	return fmt.Sprintf("%s.%d.%s.%s", changes, refunded, revision, others.State), nil
 }
 
 // concealedByOrders combines what the stored orders of a purchase conceal. Only the main order's stop is the purchase's.
@@ -71,7 +73,7 @@ func (f Finder) concealedByOrders(ctx context.Context, store concealer, merchant
 			return all, err
 		}
 		all.Refunded = max(all.Refunded, part.Refunded)
-		all.Statements, all.Confirmations = all.Statements+part.Statements, all.Confirmations+part.Confirmations
+		all.Statements, all.Changes = all.Statements+part.Statements, all.Changes+part.Changes
 	}
 	stops, err := f.stopsPayouts(ctx, merchant, all.State)
 	if !stops {
@@ -91,7 +93,7 @@ func (f Finder) noteConcealed(ctx context.Context, merchant, number string, stor
 
 // waitingCopy is the copy of an order that an open payout was requested with.
 type waitingCopy struct {
-	domain.OrderFacts
+	*domain.OrderFacts
 	requestedAt time.Time
 }
 
@@ -103,10 +105,8 @@ func (f Finder) waitingCopies(ctx context.Context, merchant string, stored *doma
 	err := f.Ledger.ViewOrders(ctx, merchant, numbers, func(m *domain.Merchant) {
 		for _, no := range numbers {
 			for _, p := range openPayouts(m, no) {
-				if b := p.Basis; b.Supersedes != "" {
-					facts := domain.OrderFacts{State: b.Order.State, Customer: b.Order.Customer, Version: b.Version, ChangedAt: b.ChangedAt}
-					facts.Refunded.Minor = b.Order.Refunded
-					copies = append(copies, waitingCopy{facts, p.RequestedAt})
+				if p.Basis.Supersedes != "" {
+					copies = append(copies, waitingCopy{cmp.Or(p.Basis.Stated, &domain.OrderFacts{}), p.RequestedAt})
 				}
 			}
 		}
@@ -114,25 +114,29 @@ func (f Finder) waitingCopies(ctx context.Context, merchant string, stored *doma
 	return copies, err
 }
 
-// lacks reports whether a statement has a higher refund than the copy, or another stop.
-func (c waitingCopy) lacks(stated *domain.OrderFacts, stops bool) bool {
-	return stated.Refunded.Minor > c.Refunded.Minor || stops && stated.State != c.State
+// relevance is what a request's statement means to the waiting copies of its purchase.
+type relevance struct {
+	awaited  bool // there are any
+	news     bool // one of them lacks its refund or its stop, and is not provably newer
+	outdated bool // it is no news, and one of them is provably newer
 }
 
-// weighForWaiting compares a statement with the waiting copies that lack its refund or its stop. It is news unless
-// each of them is provably newer. Then it is outdated, if it would not change the stored purchase either.
-func (s *Registry) weighForWaiting(ctx context.Context, merchant string, stated, known *domain.OrderFacts, stops bool) (news, outdated bool, _ error) {
-	if stated.Refunded.Minor == 0 && !stops {
-		return false, false, nil
+// relevanceOf weighs a statement about a stored purchase, which may be nil.
+func (f Finder) relevanceOf(ctx context.Context, merchant string, stated, known *domain.OrderFacts) (r relevance, _ error) {
+	if known == nil {
+		return r, nil
 	}
-	copies, err := s.waitingCopies(ctx, merchant, known, numbersOf(known.ID, known))
-	copies = slices.DeleteFunc(copies, func(c waitingCopy) bool { return !c.lacks(stated, stops) })
-	news = slices.ContainsFunc(copies, func(c waitingCopy) bool { return !orders.ProvesNewer(&c.OrderFacts, stated, c.requestedAt) })
-	isUpdate := orders.ProvesNewer(stated, known, s.Clock.Now())
-	if news || len(copies) == 0 || isUpdate || stated.Refunded.Minor > known.Refunded.Minor {
-		return news, false, err
+	copies, err := f.waitingCopies(ctx, merchant, known, numbersOf(known.ID, known))
+	if len(copies) == 0 {
+		return r, err
 	}
-	policy, err := s.policy(ctx, merchant)
-	tie := domain.OrderFacts{State: stated.State, Total: known.Total, Version: known.Version, ChangedAt: known.ChangedAt}
-	return false, !stops || orders.Latest(&tie, known, s.Clock.Now(), policy).State == known.State, err
+	stops, err := f.stopsPayouts(ctx, merchant, stated.State)
+	var anyNewer bool
+	for _, c := range copies {
+		lacks := stated.Refunded.Minor > c.Refunded.Minor || stops && stated.State != c.State
+		newer := orders.ProvesNewer(c.OrderFacts, stated, c.requestedAt) || stated.OlderThan(known)
+		r.news, anyNewer = r.news || lacks && !newer, anyNewer || newer
+	}
+	r.awaited, r.outdated = true, anyNewer && !r.news
+	return r, err
 }

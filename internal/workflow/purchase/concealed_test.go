@@ -56,11 +56,14 @@ func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
 		"an undated request repeats a lock":      {fromPlatform, locked, steps{report(locked)}, false},
 		"an older request repeats that refund":   {fromPlatform, refunded, steps{report(says(190, "completed", 1))}, true},
 		"an older request, then an undated one":  {fromPlatform, refunded, steps{report(says(190, "completed", 1)), report(refunded)}, false},
+		"an undated request, then an older one":  {fromPlatform, refunded, steps{report(refunded), report(says(0, "completed", 1))}, false},
+		"an undated request, then a newer one":   {fromPlatform, refunded, steps{report(refunded), report(says(0, "completed", 4))}, true},
 		"an older request has a higher refund":   {fromPlatform, partlyRefunded, steps{report(says(190, "completed", 1))}, false},
 		"an older request has a weaker stop":     {fromPlatform, cancelled, steps{report(says(omitted, "locked", 1))}, true},
 		"an older request has a firmer stop":     {fromPlatform, locked, steps{report(says(omitted, "cancelled", 1))}, false},
 		"an update with a lower refund":          {fromPlatform, refunded, steps{update(partlyRefunded)}, false},
 		"an update's refund that leaves enough":  {fromPlatform, refunded, steps{update(says(10, "completed", 0))}, true},
+		"a lock ends and returns":                {fromPlatform, locked, steps{update(says(omitted, "completed", 0)), update(locked)}, false},
 		"an update with a weaker stop":           {fromPlatform, cancelled, steps{update(locked)}, false},
 	} {
 		for _, number := range []numbering{ownNo, shortNo} {
@@ -91,6 +94,10 @@ func TestWaitingPayoutHearsWhatIsStatedUnderEveryNumber(t *testing.T) {
 	waits := func(number numbering, date int) step {
 		return step{do: doWait, number: number, says: details{buyer, wholeTotal, 0, "completed", date}, amount: 120}
 	}
+	dated := func(s step, date int) step {
+		s.says.date = date
+		return s
+	}
 	whole := func(do action, refund int, state string) step { return at(do, ownNo, wholeTotal, refund, state) }
 	part := func(do action, refund int) step { return at(do, part1No, partTotal, refund, "") }
 	refunded, locked, plain := whole(doUpdate, 190, ""), whole(doUpdate, omitted, "locked"), whole(doUpdate, omitted, "completed")
@@ -100,18 +107,25 @@ func TestWaitingPayoutHearsWhatIsStatedUnderEveryNumber(t *testing.T) {
 		steps steps
 		paid  bool
 	}{
-		"the whole's refund under a part":       {steps{refunded, waits(ownNo, 3), at(doRefuse, part1No, wholeTotal, 150, "")}, false},
-		"the whole's lock under a part":         {steps{locked, waits(part1No, 0), at(doRefuse, part1No, wholeTotal, omitted, "locked")}, false},
-		"another stop under a part":             {steps{locked, waits(ownNo, 0), at(doRefuse, part1No, wholeTotal, omitted, "cancelled")}, true},
-		"a part's refund in a request":          {steps{refunded, part(doUpdate, 10), waits(ownNo, 3), part(doRefuse, 90)}, false},
-		"a part's refund in an update":          {steps{refunded, part(doUpdate, 10), waits(ownNo, 3), part(doUpdate, 90)}, false},
-		"a request repeats a part's refund":     {steps{plain, part(doUpdate, 90), waits(ownNo, 3), part(doRefuse, 90)}, false},
-		"an update repeats a part's refund":     {steps{plain, part(doUpdate, 90), waits(ownNo, 3), part(doUpdate, 90)}, true},
-		"a part's refund behind a lower one":    {steps{refunded, lower, part(doUpdate, 10), waits(ownNo, 3), part(doUpdate, 90)}, false},
-		"an update under the short number":      {steps{refunded, at(doUpdate, shortNo, wholeTotal, 10, ""), waits(ownNo, 3), at(doUpdate, shortNo, wholeTotal, 150, "")}, false},
-		"a lock that a part's copy ignored":     {steps{plain, lock, waits(part1No, 0), lock}, false},
-		"a lower refund that an update repeats": {steps{refunded, lower, waits(ownNo, 3), lower}, true},
-		"another lower refund in an update":     {steps{refunded, lower, waits(ownNo, 3), whole(doUpdate, 100, "")}, false},
+		"the whole's refund under a part":         {steps{refunded, waits(ownNo, 3), at(doRefuse, part1No, wholeTotal, 150, "")}, false},
+		"the whole's lock under a part":           {steps{locked, waits(part1No, 0), at(doRefuse, part1No, wholeTotal, omitted, "locked")}, false},
+		"an older lock under a part":              {steps{dated(locked, 2), waits(ownNo, 0), dated(at(doRefuse, part1No, wholeTotal, omitted, "locked"), 1)}, true},
+		"an older refund under a part":            {steps{refunded, waits(ownNo, 3), dated(at(doRefuse, part1No, wholeTotal, 150, ""), 1)}, true},
+		"a small refund under a part":             {steps{refunded, waits(ownNo, 3), at(doRefuse, part1No, wholeTotal, 10, "")}, true},
+		"a lock with a small refund under a part": {steps{whole(doUpdate, 10, "locked"), waits(ownNo, 3), at(doRefuse, part1No, wholeTotal, 10, "locked")}, false},
+		"a refunded part without an amount":       {steps{whole(doUpdate, 200, ""), waits(ownNo, 3), at(doRefuse, part1No, wholeTotal, omitted, "refunded")}, false},
+		"a lock under the short number":           {steps{locked, at(doUpdate, shortNo, wholeTotal, omitted, "unpaid"), waits(ownNo, 0), at(doUpdate, shortNo, wholeTotal, omitted, "locked")}, false},
+		"a lower refund from before the copy":     {steps{refunded, lower, waits(ownNo, 3), whole(doUpdate, 10, "")}, true},
+		"a lower refund and a second copy":        {steps{refunded, waits(ownNo, 3), lower, dated(whole(doRefuse, 0, ""), 4)}, false},
+		"a part's refund in a request":            {steps{refunded, part(doUpdate, 10), waits(ownNo, 3), part(doRefuse, 90)}, false},
+		"a part's refund in an update":            {steps{refunded, part(doUpdate, 10), waits(ownNo, 3), part(doUpdate, 90)}, false},
+		"a request repeats a part's refund":       {steps{plain, part(doUpdate, 90), waits(ownNo, 3), part(doRefuse, 90)}, false},
+		"an update repeats a part's refund":       {steps{plain, part(doUpdate, 90), waits(ownNo, 3), part(doUpdate, 90)}, true},
+		"a part's refund behind a lower one":      {steps{refunded, lower, part(doUpdate, 10), waits(ownNo, 3), part(doUpdate, 90)}, false},
+		"an update under the short number":        {steps{refunded, at(doUpdate, shortNo, wholeTotal, 10, ""), waits(ownNo, 3), at(doUpdate, shortNo, wholeTotal, 150, "")}, false},
+		"a lock that a part's copy ignored":       {steps{plain, lock, waits(part1No, 0), lock}, false},
+		"a lower refund that an update repeats":   {steps{refunded, lower, waits(ownNo, 3), lower}, true},
+		"another lower refund in an update":       {steps{refunded, lower, waits(ownNo, 3), whole(doUpdate, 100, "")}, false},
 	} {
 		s := orderStory{steps: c.steps, feed: fromPlatform, prefix: "#"}
 		if got := m.play(s)[s.main()]; got.paid() != c.paid {
@@ -135,16 +149,34 @@ func TestCopyStampedOnSendingOutdatesNoRefund(t *testing.T) {
 	}
 }
 
-func TestWaitingCopyOutdatesNoUpdate(t *testing.T) {
+func TestWaitingCopyChangesNothingForLaterPayouts(t *testing.T) {
 	t.Parallel()
-	otherAccount := party{"X", "B"}
-	got := openMarket(t, nil).play(orderStory{feed: fromPlatform, steps: []step{
-		{do: doWait, number: ownNo, says: details{buyer, wholeTotal, 0, "completed", 3}, amount: 1},
-		{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, 50, "completed", 1}},
-		{do: doRefuse, number: ownNo, says: details{otherAccount, wholeTotal, 50, "completed", 2}, amount: 1},
-		{do: doPay, number: ownNo, amount: 20},
-	}})
-	expect(t, "who is paid", got[3], result{party: otherAccount})
+	m := openMarket(t, nil)
+	says := func(refund int, state string, date int) details {
+		return details{buyer, wholeTotal, refund, state, date}
+	}
+	for name, c := range map[string]struct {
+		feed                   feed
+		stored, report, update details
+		number                 numbering
+		paid                   bool
+	}{
+		"an older refund counts":                 {fromPlatform, says(190, "", 0), says(190, "", 4), says(0, "", 2), ownNo, false},
+		"a part's stop is not the whole's":       {fromOwner, says(omitted, "cancelled", 0), says(omitted, "cancelled", 0), says(omitted, "completed", 0), part1No, true},
+		"a part's state leaves no refund behind": {fromPlatform, says(190, "", 0), says(10, "refunded", 0), says(0, "completed", 2), part1No, true},
+		"a part's copy leaves no refund behind":  {fromPlatform, says(190, "locked", 0), says(190, "locked", 0), says(0, "completed", 2), part1No, true},
+	} {
+		got := m.play(orderStory{feed: c.feed, steps: []step{
+			{do: doUpdate, number: ownNo, says: c.stored},
+			{do: doWait, number: ownNo, says: says(0, "completed", 5), amount: 1},
+			{do: doRefuse, number: c.number, says: c.report, amount: 1},
+			{do: doUpdate, number: ownNo, says: c.update, byPlatform: true},
+			{do: doPay, number: ownNo, amount: 120},
+		}})
+		if got[4].paid() != c.paid {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
 }
 
 func TestEarlierReportIsNoNewsToAWaitingPayout(t *testing.T) {
