@@ -117,6 +117,8 @@ func TestWaitingPayoutHearsWhatIsStatedUnderEveryNumber(t *testing.T) {
 		"a lock under the short number":           {steps{locked, at(doUpdate, shortNo, wholeTotal, omitted, "unpaid"), waits(ownNo, 0), at(doUpdate, shortNo, wholeTotal, omitted, "locked")}, false},
 		"a lower refund from before the copy":     {steps{refunded, lower, waits(ownNo, 3), whole(doUpdate, 10, "")}, true},
 		"a lower refund and a second copy":        {steps{refunded, waits(ownNo, 3), lower, dated(whole(doRefuse, 0, ""), 4)}, false},
+		"a lock and a refund under a stored part": {steps{refunded, part(doUpdate, 0), waits(ownNo, 3), at(doRefuse, part1No, wholeTotal, 150, "locked")}, false},
+		"a refund between two waiting copies":     {steps{refunded, waits(ownNo, 3), dated(whole(doWait, 0, ""), 5), dated(whole(doRefuse, 190, ""), 4)}, false},
 		"a part's refund in a request":            {steps{refunded, part(doUpdate, 10), waits(ownNo, 3), part(doRefuse, 90)}, false},
 		"a part's refund in an update":            {steps{refunded, part(doUpdate, 10), waits(ownNo, 3), part(doUpdate, 90)}, false},
 		"a request repeats a part's refund":       {steps{plain, part(doUpdate, 90), waits(ownNo, 3), part(doRefuse, 90)}, false},
