@@ -131,10 +131,13 @@ func (f Finder) relevanceOf(ctx context.Context, merchant string, stated, known 
 		return r, err
 	}
 	stops, err := f.stopsPayouts(ctx, merchant, stated.State)
+	// A date from staff proves nothing against the platform, even if a copy has inherited it.
+	late := known.Supplied == (domain.OrderSupply{}) && stated.OlderThan(known)
 	var anyNewer bool
 	for _, c := range copies {
 		lacks := stated.Refunded.Minor > c.Refunded.Minor || stops && stated.State != c.State
-		newer := orders.ProvesNewer(c.OrderFacts, stated, c.requestedAt) || stated.OlderThan(known)
+		ownDate := c.Version != known.Version || !c.ChangedAt.Equal(known.ChangedAt)
+		newer := late || ownDate && orders.ProvesNewer(c.OrderFacts, stated, c.requestedAt)
 		r.news, anyNewer = r.news || lacks && !newer, anyNewer || newer
 	}
 	r.awaited, r.outdated = true, anyNewer && !r.news

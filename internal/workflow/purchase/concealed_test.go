@@ -136,6 +136,19 @@ func TestWaitingPayoutHearsWhatIsStatedUnderEveryNumber(t *testing.T) {
 	}
 }
 
+func TestOwnersDateOutdatesNoRequest(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	for _, number := range []numbering{ownNo, part1No} {
+		got := m.play(orderStory{feed: fromOwner, steps: []step{
+			{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, omitted, "cancelled", 4}},
+			{do: doWait, number: number, says: details{buyer, wholeTotal, omitted, "completed", 0}, amount: 120},
+			{do: doRefuse, number: ownNo, says: details{buyer, wholeTotal, omitted, "locked", 1}, amount: 1},
+		}})
+		expect(t, "under the "+string(number)+" number", got[1], result{refusal: "ORDER_STATE_FORBIDDEN"})
+	}
+}
+
 func TestCopyStampedOnSendingOutdatesNoRefund(t *testing.T) {
 	t.Parallel()
 	m := openMarket(t, nil)
