@@ -101,7 +101,7 @@ func (m *Merchant) isMisaddressed(p *Payout, order *OrderFacts) bool {
 	r := m.request(&Meta{EffectiveAt: m.At, Actor: p.By}, nil)
 	defer r.done()
 	r.payout = p
-	r.restoreTerms(p.Basis.news(order))
+	r.restoreTerms(p.Basis.news(p.No, order))
 	r.describePayee(nil)
 	return r.payee.outdated || r.otherCustomer()
 }

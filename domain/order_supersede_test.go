@@ -26,7 +26,7 @@ func TestStatedPartiesStandUntilTheStoredOnesChange(t *testing.T) {
 		stated := order("x", "b", "")
 		stated.Supersede(c.atRequest)
 		c.now.State = OrderLocked
-		news := newBasis(&PayoutTerms{Order: stated}, nil).news(c.now)
+		news := newBasis(&PayoutTerms{Order: stated}, nil).news("P1", c.now)
 		expect(t, name, news.Customer+"/"+news.Payee, c.want)
 		expect(t, name+", state", news.State, OrderLocked)
 	}
@@ -37,8 +37,8 @@ func TestStatedDetailsStandUntilTheStoredOnesChange(t *testing.T) {
 	stored, stated := &OrderFacts{State: OrderLocked}, &OrderFacts{State: OrderPaid}
 	stated.Supersede(stored)
 	basis := newBasis(&PayoutTerms{Order: stated}, nil)
-	expect(t, "the same lock is news", basis.news(stored) != nil, false)
+	expect(t, "the same lock is news", basis.news("P1", stored) != nil, false)
 	stored.Version = "2"
-	expect(t, "a newer lock is news", basis.news(stored) != nil, true)
-	expect(t, "an order that the request lacked is news", newBasis(&PayoutTerms{}, nil).news(&OrderFacts{}) != nil, true)
+	expect(t, "a newer lock is news", basis.news("P1", stored) != nil, true)
+	expect(t, "an order that the request lacked is news", newBasis(&PayoutTerms{}, nil).news("P1", &OrderFacts{}) != nil, true)
 }

@@ -2,123 +2,168 @@ package orders
 
 import (
 	"cmp"
-	"context"
+	"reflect"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/waiting"
 )
 
-// restatements keep what the platform has stated of an order's refund or stop without changing its facts. A waiting
-// payout that has overruled those facts could not tell otherwise. They limit no other payout.
-type restatements struct {
-	Count   int `json:"count,omitempty"`
-	Changes int `json:"changes,omitempty"`
-	// Of the updates that gave a lower refund or a weaker stop than the order kept: the highest and firmest, and the last.
-	// Highest also keeps a report that an outdated request has ended.
-	Highest restriction `json:"highest,omitzero"`
-	Last    restriction `json:"last,omitzero"`
+// waitingCopy is the copy with which a payout has overruled its order, and what has been stated since. Each source
+// has its own record, so that none ends what a higher one has said. It limits no other payout.
+type waitingCopy struct {
+	Payout string  `json:"payout"`
+	Copy   *record `json:"copy"`
+	// The purchase and its other numbers, as the copy has overruled them.
+	Stored waiting.Limits `json:"stored,omitzero"`
+	Others waiting.Limits `json:"others,omitzero"`
+	// Changed is set once an update has changed the order, which then applies again.
+	Changed bool `json:"changed,omitempty"`
+
+	// The copy after the platform's updates and the staff's. Each is nil while those only repeat themselves.
+	Updated  *record `json:"updated,omitempty"`
+	Uploaded *record `json:"uploaded,omitempty"`
+	Reported *record `json:"reported,omitempty"` // by other requests, as in reports.Stated
 }
 
-type restriction struct {
-	Refunded int64  `json:"refunded,omitempty"`
-	State    string `json:"state,omitempty"`
-}
+func (w *waitingCopy) latest() *record { return cmp.Or(w.Updated, w.Copy) }
 
-// Concealed is what the platform has stated of an order, and what its facts need not show.
-type Concealed struct {
-	Refunded int64  // the highest such refund, in minor units
-	State    string // the firmest such stop, or ""
-
-	Statements int // how often a refund or a stop was stated, except by repeated updates and outdated requests
-	Changes    int // how many updates have eased a refund or a stop, or confirmed one that staff gave
-}
-
-// Concealed returns what an order's facts may conceal. It is zero for an unknown order. policy may be nil.
-func (f *File) Concealed(ctx context.Context, merchant, orderNo string, policy *domain.Policy) (Concealed, error) {
-	shown, err := f.shown(ctx, merchant, orderNo)
-	if shown == nil {
-		return Concealed{}, err
+// limitsOf returns what limits a copy's payout now.
+func (o *Origin) limitsOf(w *waitingCopy, p *waiting.Purchase) waiting.Limits {
+	facts := w.Copy.OrderFacts
+	if w.Changed {
+		facts = *p.Facts
 	}
-	r := shown.Restated
-	hidden := (&Origin{Policy: policy}).highestWithReport(shown)
-	return Concealed{hidden.Refunded, hidden.State, r.Count, r.Changes}, err
+	o.narrowByChange(&facts, w.Stored, waiting.LimitsOf(p.Facts))
+	o.narrowByChange(&facts, w.Others, p.Others)
+	for _, updated := range [...]*record{w.Updated, w.Uploaded} {
+		if updated != nil {
+			facts.Total.Minor = min(facts.Total.Minor, updated.Total.Minor)
+			o.narrow(&facts, updated)
+		}
+	}
+	o.narrow(&facts, w.Reported)
+	return waiting.LimitsOf(&facts)
 }
 
-func (o *Origin) highestWithReport(r *record) restriction {
-	highest := r.Restated.Highest
-	facts := domain.OrderFacts{State: highest.State, Total: r.Total, Refunded: domain.Money{Minor: highest.Refunded}}
-	o.narrow(&facts, r.report())
-	return restriction{facts.Refunded.Minor, facts.State}
+// narrowByChange narrows facts by each limit that is no longer what they have overruled.
+func (o *Origin) narrowByChange(facts *domain.OrderFacts, was, is waiting.Limits) {
+	if is.Total != was.Total {
+		facts.Total.Minor = min(facts.Total.Minor, is.Total)
+	}
+	if is.Refunded != was.Refunded {
+		facts.Refunded.Minor = max(facts.Refunded.Minor, is.Refunded)
+	}
+	if is.State != was.State {
+		o.narrow(facts, &record{OrderFacts: domain.OrderFacts{State: is.State}})
+	}
 }
 
-// countRequest sets the restatements of an order after a request that is no update of it. Both records may be nil.
-func (o *Origin) countRequest(p *Patch, before, after *record) {
-	if before == nil || after == nil {
+// reportTo applies a request's copy to a waiting one. stored is their purchase.
+func (b *batch) reportTo(w *waitingCopy, stated, stored *domain.OrderFacts) {
+	if stated.ID != stored.ID {
+		b.reportOfPartTo(w, stated, stored)
 		return
 	}
-	r := &after.Restated
-	*r = before.Restated
-	if o.Outdated { // its date may end an undated report, but not for a payout with a newer copy
-		r.Highest = o.highestWithReport(before)
+	report := b.nextReport(&Patch{Facts: *stated}, w.Reported, w.latest())
+	if !mayBeOneCustomer(stated, stored) { // what is said of another customer ends nothing
+		report = b.combine(report, w.Reported)
+	}
+	w.Reported = report
+}
+
+// reportOfPartTo is reportTo for a copy under another of the purchase's numbers, which ends nothing. Its own refund and
+// stop need not be the whole's, so they only confirm the stored ones.
+func (b *batch) reportOfPartTo(w *waitingCopy, stated, stored *domain.OrderFacts) {
+	if b.older(stated, &w.latest().OrderFacts) {
 		return
 	}
-	if o.narrow(&domain.OrderFacts{}, &record{OrderFacts: p.Facts}) {
-		r.Count++
+	if b.stage(stated.State) > payable {
+		w.Stored.State = ""
 	}
-	if !o.Awaited { // a payout that waits from now on has overruled those updates too
-		r.Highest = restriction{}
+	switch refund := RefundOf(stated, b.Policy); {
+	case refund.Minor == 0:
+	case stated.Total.Minor < stored.Total.Minor:
+		w.Others.Refunded = 0
+	default:
+		whole := Patch{Facts: domain.OrderFacts{Total: stated.Total, Refunded: refund, Version: stated.Version, ChangedAt: stated.ChangedAt}}
+		w.Reported = b.combine(b.ownReport(&whole, w.latest()), w.Reported)
 	}
 }
 
-// countUpdate sets the restatements of an order after an update. before may be nil.
-func (o *Origin) countUpdate(p *Patch, before, after *record) {
-	if before == nil {
-		return
+// updateCopies sets the waiting copies of an order after an update, and what the order has ignored of that. before
+// may be nil, and kept is as in merge.
+func (b *batch) updateCopies(copies []waitingCopy, p *Patch, before, after *record, kept bool) {
+	was, is := before.unreported(), after.unreported()
+	changed := b.differs(was, is) && b.differs(before, after) // not by only confirming or ending a report
+	if b.Staff == "" {
+		was, is = was.ofPlatform(), is.ofPlatform()
 	}
-	r := &after.Restated
-	*r = before.Restated
-	if o.eases(before, after) || o.confirms(before, after) {
-		r.Changes++
+	repeats := !b.differs(was, is)
+	if !changed {
+		after.Ignored = before.Ignored
 	}
-	if o.Staff != "" {
-		return
+	if kept {
+		stated, err := p.over(is)
+		if err == nil {
+			after.Ignored = waiting.LimitsOf(&stated.OrderFacts)
+		}
+		repeats = repeats && after.Ignored == before.Ignored
 	}
-	if after.Refunded != before.Refunded || after.State != before.State {
-		r.Highest, r.Last = restriction{}, restriction{}
-	}
-	endsLock := p.states("state") && !dated(&p.Facts) && o.stage(p.Facts.State) == payable // as in protect
-	if endsLock && o.stage(r.Highest.State) <= paused {
-		r.Highest.State, r.Last.State = "", ""
-	}
-	hidden := o.hiddenOf(p, after)
-	if hidden == (restriction{}) || hidden == r.Last {
-		return
-	}
-	r.Count, r.Last, r.Highest.Refunded = r.Count+1, hidden, max(r.Highest.Refunded, hidden.Refunded)
-	if o.stage(hidden.State) > o.stage(r.Highest.State) {
-		r.Highest.State = hidden.State
+	after.Waiting = slices.Clone(copies)
+	for i := range after.Waiting {
+		w := &after.Waiting[i]
+		w.Reported = b.reportAfter(p, w.Reported)
+		switch {
+		case b.Staff == "" && (w.Updated != nil || !repeats):
+			w.Updated = cmp.Or(b.restate(p, w.latest()), w.Updated)
+		case b.Staff != "" && (w.Uploaded != nil || !repeats):
+			w.Uploaded = b.uploadTo(cmp.Or(w.Uploaded, w.Copy), p)
+		}
+		if changed { // the order shows what still stands of the uploads
+			w.Changed, w.Uploaded = true, nil
+		}
 	}
 }
 
-// eases reports whether an update lowers a refund or weakens a stop. If they return, the facts look unchanged.
-func (o *Origin) eases(before, after *record) bool {
-	return after.Refunded.Minor < before.Refunded.Minor || o.stage(before.State) > max(unclear, o.stage(after.State))
+// onlyCopies is the outcome of an update that changes no facts: it stores what updateCopies has set, if that is new.
+func (b *batch) onlyCopies(known []entry, next *record) outcome {
+	at := holderOf(known, b.merchant)
+	holder := *known[at].facts
+	if holder.Ignored == next.Ignored && reflect.DeepEqual(holder.Waiting, next.Waiting) {
+		return outcome{at: at}
+	}
+	holder.Waiting, holder.Ignored = next.Waiting, next.Ignored
+	return outcome{at: at, next: entry{merchant: known[at].merchant, facts: &holder}}
 }
 
-// confirms reports whether the platform has given a refund or a stop that the order showed on the word of staff.
-func (o *Origin) confirms(before, after *record) bool {
-	was, is := cmp.Or(before.ofPlatform(), &record{}), cmp.Or(after.ofPlatform(), &record{})
-	confirmsRefund := is.Refunded == before.Refunded && is.Refunded.Minor > was.Refunded.Minor
-	confirmsStop := is.State == before.State && is.State != was.State && o.stage(is.State) > payable
-	return confirmsRefund || confirmsStop
+// uploadTo narrows a copy by an update from staff, whose date proves nothing against the platform.
+func (b *batch) uploadTo(before *record, p *Patch) *record {
+	undated := *p
+	undated.Facts.Version, undated.Facts.ChangedAt = before.Version, before.ChangedAt
+	return cmp.Or(b.restate(&undated, before), before)
 }
 
-// hiddenOf returns the refund and the stop of an update that the order does not show after it.
-func (o *Origin) hiddenOf(p *Patch, after *record) (hidden restriction) {
-	if p.states("refunded") && p.Facts.Refunded.Minor < after.Refunded.Minor {
-		hidden.Refunded = p.Facts.Refunded.Minor
+// differs reports whether an update has changed what a waiting payout's later steps compare. was may be nil.
+func (b *batch) differs(was, is *record) bool {
+	if was == nil {
+		return true
 	}
-	if stop := o.stage(p.Facts.State); p.states("state") && stop > payable && stop < o.stage(after.State) {
-		hidden.State = p.Facts.State
+	otherParty := was.Customer != is.Customer || was.Payee != is.Payee
+	otherTime := b.Staff == "" && !was.ChangedAt.Equal(is.ChangedAt) // a new time alone is not stored from staff
+	return otherParty || otherTime || was.Version != is.Version || waiting.LimitsOf(&was.OrderFacts) != waiting.LimitsOf(&is.OrderFacts)
+}
+
+// waitingCopies returns those of an order, which may be nil, after the others'.
+func (r *record) waitingCopies(others []waitingCopy) []waitingCopy {
+	if r == nil {
+		return others
 	}
-	return hidden
+	all := slices.Clone(others)
+	for _, w := range r.Waiting {
+		if !slices.ContainsFunc(others, func(other waitingCopy) bool { return other.Payout == w.Payout }) {
+			all = append(all, w)
+		}
+	}
+	return all
 }

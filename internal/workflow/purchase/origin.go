@@ -31,7 +31,6 @@ type merger interface {
 func (s *Registry) origin(ctx context.Context, c Caller) (orders.Origin, error) {
 	policy, err := s.policy(ctx, c.Merchant)
 	from := orders.Origin{Upload: uuid.NewString(), Now: s.Clock.Now(), Policy: policy, InRequest: c.inRequest}
-	from.Awaited, from.Outdated = c.waiting.awaited, c.waiting.outdated
 	if c.Actor.Role != domain.RolePlatform {
 		from.Staff = c.Actor.String()
 	}

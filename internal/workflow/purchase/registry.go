@@ -44,7 +44,6 @@ type Caller struct {
 	IsProgram               bool // it is neither a person in the console nor the operator
 
 	inRequest bool // see orders.Origin
-	waiting   relevance
 }
 
 func (c Caller) request(key string, command domain.Command) ledger.Request {

@@ -1,145 +1,135 @@
 package purchase
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"strconv"
+	"maps"
+	"slices"
 	"strings"
-	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/orders"
+	"github.com/amends-ledger/amends/internal/workflow/waiting"
+	"github.com/amends-ledger/amends/ledger"
 )
 
-// A waiting payout whose copy has overruled the stored details ignores them until they change. An order shows only
-// its highest refund and its firmest stop, so the platform can state another without changing it. The stored facts
-// therefore note in their own Supersedes what they conceal, and a new revision of that narrows the payout's copy.
-
-type concealer interface {
-	Concealed(ctx context.Context, merchant, orderNo string, policy *domain.Policy) (orders.Concealed, error)
+// KeepCopy stores the facts that a request is decided on, if they overrule its stored purchase, which may be nil.
+// See package waiting.
+func (s *Registry) KeepCopy(ctx context.Context, merchant, key string, st Statement, facts, known *domain.OrderFacts) error {
+	store := waiting.StoreOf(s.Orders)
+	if store == nil || known == nil {
+		return nil
+	}
+	overrules, err := s.overrules(ctx, merchant, facts, known)
+	if err != nil || !overrules || checkPayable(st.Facts) != nil || s.isRetry(ctx, merchant, key) {
+		return err
+	}
+	payouts, err := s.waitingPayouts(ctx, merchant, numbersOf(known.ID, known))
+	if err != nil {
+		return err
+	}
+	p, err := s.waitingPurchase(ctx, merchant, known, payouts)
+	if err != nil {
+		return err
+	}
+	p.Now = s.Clock.Now()
+	stated := st.Facts
+	if stated.ID != known.ID { // a part's date is not the whole's
+		stated = &domain.OrderFacts{}
+	}
+	return store.Add(ctx, p, ledger.PayoutOfKey(merchant, key), facts, stated)
 }
 
-func mayConceal(stored *domain.OrderFacts) bool {
-	return stored.Refunded.Minor > 0 || !isPayable(domain.OrderState(stored.State))
+func (f Finder) overrules(ctx context.Context, merchant string, facts, stored *domain.OrderFacts) (bool, error) {
+	switch {
+	case facts.Refunded.Minor < stored.Refunded.Minor, facts.Total.Minor > stored.Total.Minor:
+		return true, nil
+	case facts.State == stored.State:
+		return false, nil
+	}
+	return f.stopsPayouts(ctx, merchant, stored.State)
 }
 
-// concealed returns the note of a stored purchase, or "". Its format is in domain/concealed.go. Its refund and stop are
-// what its orders conceal, and what is stored under the purchase's other numbers.
-func (f Finder) concealed(ctx context.Context, merchant string, stored *domain.OrderFacts) (string, error) {
-	store, ok := f.Orders.(concealer)
-	if !ok || !mayConceal(stored) {
-		return "", nil
+// reportToWaiting passes a request's statement on to the payouts that wait on its purchase, which may be nil.
+func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st Statement, known *domain.OrderFacts) error {
+	store := waiting.StoreOf(s.Orders)
+	if store == nil || known == nil || st.Facts.Total.Currency != known.Total.Currency {
+		return nil
 	}
-	all, _, err := f.Find(ctx, merchant, stored.ID)
-	if err != nil || len(all) == 0 {
-		return "", err
+	payouts, err := s.waitingPayouts(ctx, merchant, numbersOf(known.ID, known))
+	if err != nil || payouts == nil || checkPayable(st.Facts) != nil || s.isRetry(ctx, merchant, key) {
+		return err
 	}
-	whole := &all[0]
-	hidden, err := f.concealedByOrders(ctx, store, merchant, whole)
+	policy, err := s.policy(ctx, merchant)
 	if err != nil {
-		return "", err
+		return err
 	}
-	whole.State, whole.Refunded.Minor = hidden.State, 0
-	others, err := f.Facts(ctx, merchant, whole)
-	if err != nil {
-		return "", err
+	stated := *st.Facts
+	if st.Body.Refunded == nil {
+		stated.Refunded = domain.Money{}
 	}
-	var changes, revision string // an earlier release's mark has neither
-	if hidden.Changes > 0 {
-		changes = strconv.Itoa(hidden.Changes)
-	}
-	stopApart := strings.TrimPrefix(others.State, hidden.State)
-	if hidden.Statements > 0 || others.Refunded.Minor > 0 || stopApart != "" {
-		revision = fmt.Sprintf("%d-%d-%x", hidden.Statements, others.Refunded.Minor, stopApart)
-	}
-	refunded := min(max(hidden.Refunded, others.Refunded.Minor), stored.Refunded.Minor)
-	return fmt.Sprintf("%s.%d.%s.%s", changes, refunded, revision, others.State), nil
+	return store.Report(ctx, &waiting.Purchase{Merchant: merchant, Facts: known, Payouts: payouts, Policy: policy, Now: s.Clock.Now()}, &stated)
 }
 
-// concealedByOrders combines what the stored orders of a purchase conceal. Only the main order's stop is the purchase's.
-func (f Finder) concealedByOrders(ctx context.Context, store concealer, merchant string, p *orders.Purchase) (orders.Concealed, error) {
-	policy, err := f.policy(ctx, merchant)
+// noteLimits gives a stored purchase the limits of the payouts under a number that have overruled it. Their format
+// is in domain/order_limits.go.
+func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored *domain.OrderFacts) error {
+	store := waiting.StoreOf(f.Orders)
+	if store == nil || merchant == "" || !stored.FetchedAt.IsZero() { // fetched details always apply
+		return nil
+	}
+	payouts, err := f.waitingPayouts(ctx, merchant, []string{number})
+	if err != nil || payouts == nil {
+		return err
+	}
+	p, err := f.waitingPurchase(ctx, merchant, stored, payouts)
 	if err != nil {
-		return orders.Concealed{}, err
+		return err
 	}
-	all, err := store.Concealed(ctx, merchant, p.ID, policy)
-	if err != nil {
-		return all, err
+	limits, err := store.Limits(ctx, p)
+	var lines []string
+	for _, payout := range slices.Sorted(maps.Keys(limits)) {
+		l := limits[payout]
+		lines = append(lines, fmt.Sprintf("%s %d %d %q", payout, l.Total, l.Refunded, l.State))
 	}
-	for _, no := range p.Stored {
-		part, err := store.Concealed(ctx, merchant, no, policy)
-		if err != nil {
-			return all, err
-		}
-		all.Refunded = max(all.Refunded, part.Refunded)
-		all.Statements, all.Changes = all.Statements+part.Statements, all.Changes+part.Changes
-	}
-	stops, err := f.stopsPayouts(ctx, merchant, all.State)
-	if !stops {
-		all.State = ""
-	}
-	return all, err
-}
-
-// noteConcealed gives a stored purchase its note, if a payout under a number has overruled it and is still open.
-func (f Finder) noteConcealed(ctx context.Context, merchant, number string, stored *domain.OrderFacts) error {
-	copies, err := f.waitingCopies(ctx, merchant, stored, []string{number})
-	if copies != nil {
-		stored.Supersedes, err = f.concealed(ctx, merchant, stored)
-	}
+	stored.Supersedes = strings.Join(lines, "\n")
 	return err
 }
 
-// waitingCopy is the copy of an order that an open payout was requested with.
-type waitingCopy struct {
-	*domain.OrderFacts
-	requestedAt time.Time
-}
-
-// waitingCopies returns those under some numbers that may have overruled the refund or the stop of a stored purchase.
-func (f Finder) waitingCopies(ctx context.Context, merchant string, stored *domain.OrderFacts, numbers []string) (copies []waitingCopy, _ error) {
-	if merchant == "" || !mayConceal(stored) {
-		return nil, nil
-	}
+// waitingPayouts returns the open payouts under some numbers whose copies differed from the stored order, or nil.
+func (f Finder) waitingPayouts(ctx context.Context, merchant string, numbers []string) (payouts map[string]waiting.Limits, _ error) {
 	err := f.Ledger.ViewOrders(ctx, merchant, numbers, func(m *domain.Merchant) {
 		for _, no := range numbers {
 			for _, p := range openPayouts(m, no) {
-				if p.Basis.Supersedes != "" {
-					copies = append(copies, waitingCopy{cmp.Or(p.Basis.Stated, &domain.OrderFacts{}), p.RequestedAt})
+				if p.Basis.Supersedes == "" {
+					continue
 				}
+				if payouts == nil {
+					payouts = map[string]waiting.Limits{}
+				}
+				requested := &p.Basis.Order
+				payouts[p.No] = waiting.Limits{Total: requested.Total, Refunded: requested.Refunded, State: requested.State}
 			}
 		}
 	})
-	return copies, err
+	return payouts, err
 }
 
-// relevance is what a request's statement means to the waiting copies of its purchase.
-type relevance struct {
-	awaited  bool // there are any
-	news     bool // one of them lacks its refund or its stop, and is not provably newer
-	outdated bool // it is no news, and one of them is provably newer
-}
-
-// relevanceOf weighs a statement about a stored purchase, which may be nil.
-func (f Finder) relevanceOf(ctx context.Context, merchant string, stated, known *domain.OrderFacts) (r relevance, _ error) {
-	if known == nil {
-		return r, nil
+// waitingPurchase describes a stored purchase to a waiting.Store, except for the time.
+func (f Finder) waitingPurchase(ctx context.Context, merchant string, stored *domain.OrderFacts, payouts map[string]waiting.Limits) (*waiting.Purchase, error) {
+	policy, err := f.policy(ctx, merchant)
+	if err != nil {
+		return nil, err
 	}
-	copies, err := f.waitingCopies(ctx, merchant, known, numbersOf(known.ID, known))
-	if len(copies) == 0 {
-		return r, err
+	p := &waiting.Purchase{Merchant: merchant, Facts: stored, Payouts: payouts, Policy: policy}
+	all, _, err := f.Find(ctx, merchant, stored.ID)
+	if err != nil || len(all) == 0 {
+		return p, err
 	}
-	stops, err := f.stopsPayouts(ctx, merchant, stated.State)
-	// A date from staff proves nothing against the platform, even if a copy has inherited it.
-	late := known.Supplied == (domain.OrderSupply{}) && stated.OlderThan(known)
-	var anyNewer bool
-	for _, c := range copies {
-		lacks := stated.Refunded.Minor > c.Refunded.Minor || stops && stated.State != c.State
-		ownDate := c.Version != known.Version || !c.ChangedAt.Equal(known.ChangedAt)
-		newer := late || ownDate && orders.ProvesNewer(c.OrderFacts, stated, c.requestedAt)
-		r.news, anyNewer = r.news || lacks && !newer, anyNewer || newer
+	all[0].State, all[0].Refunded.Minor = "", 0
+	others, err := f.Facts(ctx, merchant, &all[0])
+	if err != nil {
+		return nil, err
 	}
-	r.awaited, r.outdated = true, anyNewer && !r.news
-	return r, err
+	p.Others = waiting.Limits{Refunded: others.Refunded.Minor, State: others.State}
+	return p, nil
 }

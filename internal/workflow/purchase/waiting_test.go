@@ -1,12 +1,7 @@
 package purchase_test
 
 import (
-	"context"
 	"testing"
-
-	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/orders"
 )
 
 // A waiting payout may have overruled a stored refund or stop. What the platform says afterwards still counts.
@@ -33,7 +28,7 @@ func TestOverruledRefundOrStopHidesNothingFromAWaitingPayout(t *testing.T) {
 		"an update confirms the cancellation":    {fromOwner, cancelled, steps{ofPlatform(cancelled)}, false},
 		"the owner repeats the cancellation":     {fromOwner, cancelled, steps{update(cancelled)}, true},
 		"a request without a stop":               {fromOwner, cancelled, steps{report(says(0, "shipped", 0))}, true},
-		"a request changes the stored details":   {fromOwner, cancelled, steps{report(says(20, "shipped", 0))}, false},
+		"a request changes the stored details":   {fromOwner, cancelled, steps{report(says(20, "shipped", 0))}, true},
 		"a lower refund behind the owner's":      {fromOwner, refunded, steps{report(partlyRefunded)}, false},
 		"a request confirms the refund":          {fromOwner, refunded, steps{report(refunded)}, false},
 		"an update confirms the refund":          {fromOwner, refunded, steps{ofPlatform(refunded)}, false},
@@ -236,45 +231,4 @@ func TestCopiesThatAgreeDoNotStopEachOther(t *testing.T) {
 	for _, got := range m.play(s)[2:] {
 		expect(t, "who is paid", got, result{party: buyer})
 	}
-}
-
-func TestStateThatThePolicyIgnoresIsNotConcealed(t *testing.T) {
-	t.Parallel()
-	w := open(t)
-	w.publish(domain.Policy{})
-	s := w.seller("m1")
-	update, copied := order("A", refunded(70), inState("packed")), order("A", refunded(5), inState("handed over"), atVersion("3"))
-	s.store(update)
-	s.remember(copied)
-	before := supersededBy(w, s, copied)
-	s.store(update)
-	expect(t, "after the same update", supersededBy(w, s, copied), before)
-}
-
-type concealedCounter struct {
-	*orders.File
-	reads int
-}
-
-func (c *concealedCounter) Concealed(ctx context.Context, merchant, orderNo string, policy *domain.Policy) (orders.Concealed, error) {
-	c.reads++
-	return c.File.Concealed(ctx, merchant, orderNo, policy)
-}
-
-func TestOnlyAnOrderWithARefundOrStopIsReadAgainForWhatItConceals(t *testing.T) {
-	t.Parallel()
-	w := open(t)
-	for reads, o := range []types.OrderPut{order("A"), order("A", refunded(5))} {
-		s, counter := w.newSeller(o), &concealedCounter{File: w.file()}
-		s.Orders = counter
-		supersededBy(w, s, o)
-		expect(t, "reads", counter.reads, reads)
-	}
-}
-
-func supersededBy(w *world, s *seller, stated types.OrderPut) string {
-	st, known := s.statement(stated)
-	facts, err := s.Latest(w.ctx, s.merchant, st, known)
-	w.check(err)
-	return facts.Supersedes
 }

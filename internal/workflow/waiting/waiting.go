@@ -1,0 +1,47 @@
+// Package waiting lets the workflow purchase reach what package orders keeps for waiting payouts, without
+// making that part of the library.
+//
+// A request's copy of an order can overrule the stored refund, stop or total for its own payout. The stored order
+// then cannot show what is stated while that payout waits: a refund of 150 does not change one of 190. So the order
+// keeps the copy, and applies later statements to that too.
+package waiting
+
+import (
+	"context"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// Limits are the details of an order that limit a payout. Amounts are in minor units.
+type Limits struct {
+	Total    int64  `json:"total,omitempty"`
+	Refunded int64  `json:"refunded,omitempty"`
+	State    string `json:"state,omitempty"`
+}
+
+// LimitsOf returns those of some facts.
+func LimitsOf(o *domain.OrderFacts) Limits { return Limits{o.Total.Minor, o.Refunded.Minor, o.State} }
+
+// Purchase is a stored purchase with its waiting payouts.
+type Purchase struct {
+	Merchant string
+	Facts    *domain.OrderFacts
+	Others   Limits            // the refund and the stop that are stored under its other numbers
+	Payouts  map[string]Limits // by payout number, as they were requested
+	Policy   *domain.Policy    // may be nil
+	Now      time.Time
+}
+
+// Store keeps the copies of waiting payouts.
+type Store interface {
+	// Add keeps the facts that a payout is requested on. stated has the date of its request's copy.
+	Add(ctx context.Context, p *Purchase, payout string, facts, stated *domain.OrderFacts) error
+	// Report applies the copy in another request. That omits its refund if Refunded has no currency.
+	Report(ctx context.Context, p *Purchase, stated *domain.OrderFacts) error
+	// Limits returns those that apply now, for the payouts whose copies it has.
+	Limits(ctx context.Context, p *Purchase) (map[string]Limits, error)
+}
+
+// StoreOf returns the Store of an orders.File, and nil for other orders. Package orders sets it.
+var StoreOf func(orders any) Store

@@ -1,0 +1,120 @@
+package orders
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/waiting"
+)
+
+// spareCopies is how many of an order's latest copies stay without a waiting payout: their requests may be undecided.
+const spareCopies = 8
+
+func init() {
+	waiting.StoreOf = func(orders any) waiting.Store {
+		if f, ok := orders.(interface{ waitingStore() waitingStore }); ok { // also in a type that embeds a File
+			return f.waitingStore()
+		}
+		return nil
+	}
+}
+
+// waitingStore keeps waiting copies in the row of their purchase's main order.
+type waitingStore struct{ kept kept }
+
+func (f *File) waitingStore() waitingStore { return waitingStore{f.kept} }
+
+// holderOf returns the index of the entry that a merchant's updates change, or -1.
+func holderOf(known []entry, merchant string) int {
+	own := indexOf(known, merchant)
+	if sharedOf(known) != nil && (own < 0 || known[own].facts.unreported() == nil) {
+		return indexOf(known, "")
+	}
+	return own
+}
+
+// holder returns the entry with a purchase's copies. It has no facts if there is none.
+func (s waitingStore) holder(ctx context.Context, p *waiting.Purchase) (entry, error) {
+	all, err := s.kept.entries(ctx, []string{p.Facts.ID})
+	if err != nil {
+		return entry{}, fmt.Errorf("look up the waiting payouts of order %s: %w", p.Facts.ID, err)
+	}
+	known := all[p.Facts.ID]
+	if i := holderOf(known, p.Merchant); i >= 0 {
+		return known[i], nil
+	}
+	return entry{}, nil
+}
+
+// change applies a function to the record with a purchase's copies. It writes only if they change.
+func (s waitingStore) change(ctx context.Context, p *waiting.Purchase, apply func(*batch, *record)) error {
+	b := newBatch(p.Merchant, Origin{Now: p.Now, Policy: p.Policy, InRequest: true})
+	changes := func(r *record) bool {
+		if r == nil {
+			return false
+		}
+		before := slices.Clone(r.Waiting)
+		apply(b, r)
+		return !reflect.DeepEqual(before, r.Waiting)
+	}
+	holder, err := s.holder(ctx, p)
+	if err != nil || !changes(holder.facts) {
+		return err
+	}
+	order := Found{Merchant: holder.merchant, OrderFacts: domain.OrderFacts{ID: p.Facts.ID}}
+	if err := s.kept.rewrite(ctx, []Found{order}, changes); err != nil {
+		return fmt.Errorf("store the waiting payouts of order %s: %w", p.Facts.ID, err)
+	}
+	return nil
+}
+
+func (s waitingStore) Add(ctx context.Context, p *waiting.Purchase, payout string, facts, stated *domain.OrderFacts) error {
+	return s.change(ctx, p, func(b *batch, r *record) {
+		own := &record{OrderFacts: provenRevision(stated, b.Now)}
+		if platform := r.ofPlatform(); platform != nil && !b.newer(&own.OrderFacts, &platform.OrderFacts) {
+			own.Version, own.ChangedAt = platform.Version, platform.ChangedAt
+		}
+		own.Total, own.Refunded, own.State = facts.Total, facts.Refunded, facts.State
+		var copies []waitingCopy
+		for i, w := range r.Waiting {
+			_, waits := p.Payouts[w.Payout]
+			spare := len(r.Waiting)-i < spareCopies
+			if w.Payout != payout && (waits || spare) {
+				copies = append(copies, w)
+			}
+		}
+		r.Waiting = append(copies, waitingCopy{Payout: payout, Copy: own, Stored: waiting.LimitsOf(p.Facts), Others: p.Others})
+	})
+}
+
+func (s waitingStore) Report(ctx context.Context, p *waiting.Purchase, stated *domain.OrderFacts) error {
+	return s.change(ctx, p, func(b *batch, r *record) {
+		corrected := b.withCorrections(&Patch{Facts: *stated}, r.unreported().unblocked())
+		for i := range r.Waiting {
+			if w := &r.Waiting[i]; w.isOf(p) {
+				b.reportTo(w, &corrected.Facts, p.Facts)
+			}
+		}
+	})
+}
+
+func (s waitingStore) Limits(ctx context.Context, p *waiting.Purchase) (map[string]waiting.Limits, error) {
+	holder, err := s.holder(ctx, p)
+	limits, reader := map[string]waiting.Limits{}, Origin{Policy: p.Policy}
+	for _, w := range holder.facts.waitingCopies(nil) {
+		if w.isOf(p) {
+			limits[w.Payout] = reader.limitsOf(&w, p)
+		}
+	}
+	return limits, err
+}
+
+// isOf reports whether a payout of the purchase waits with this copy. One that failed before the ledger decided it
+// can come again under the same number, with another copy.
+func (w *waitingCopy) isOf(p *waiting.Purchase) bool {
+	requested, waits := p.Payouts[w.Payout]
+	return waits && requested == waiting.LimitsOf(&w.Copy.OrderFacts)
+}
