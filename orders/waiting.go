@@ -17,6 +17,8 @@ type waitingCopy struct {
 	// The purchase and its other numbers, as the copy has overruled them.
 	Stored waiting.Limits `json:"stored,omitzero"`
 	Others waiting.Limits `json:"others,omitzero"`
+	// Shared is record.Ignored of a shared order that staff have corrected. Its updates do not reach their entry.
+	Shared waiting.Limits `json:"shared,omitzero"`
 	// Changed is set once an update has changed the order, which then applies again.
 	Changed bool `json:"changed,omitempty"`
 
@@ -28,14 +30,17 @@ type waitingCopy struct {
 
 func (w *waitingCopy) latest() *record { return cmp.Or(w.Updated, w.Copy) }
 
-// limitsOf returns what limits a copy's payout now.
-func (o *Origin) limitsOf(w *waitingCopy, p *waiting.Purchase) waiting.Limits {
+// limitsOf returns what limits a copy's payout now. shared is as in waitingCopy.
+func (o *Origin) limitsOf(w *waitingCopy, p *waiting.Purchase, shared waiting.Limits) waiting.Limits {
 	facts := w.Copy.OrderFacts
 	if w.Changed {
 		facts = *p.Facts
 	}
 	o.narrowByChange(&facts, w.Stored, waiting.LimitsOf(p.Facts))
 	o.narrowByChange(&facts, w.Others, p.Others)
+	if shared != (waiting.Limits{}) {
+		o.narrowByChange(&facts, w.Shared, shared)
+	}
 	for _, updated := range [...]*record{w.Updated, w.Uploaded} {
 		if updated != nil {
 			facts.Total.Minor = min(facts.Total.Minor, updated.Total.Minor)
@@ -72,8 +77,8 @@ func (b *batch) reportTo(w *waitingCopy, stated, stored *domain.OrderFacts) {
 	w.Reported = report
 }
 
-// reportOfPartTo is reportTo for a copy under another of the purchase's numbers, which ends nothing. Its own refund and
-// stop need not be the whole's, so they only confirm the stored ones.
+// reportOfPartTo is reportTo for a copy under another of the purchase's numbers, which ends nothing. Its refund is
+// the whole's. Its stop need not be, so that only confirms the stored one.
 func (b *batch) reportOfPartTo(w *waitingCopy, stated, stored *domain.OrderFacts) {
 	if b.older(stated, &w.latest().OrderFacts) {
 		return
@@ -81,12 +86,8 @@ func (b *batch) reportOfPartTo(w *waitingCopy, stated, stored *domain.OrderFacts
 	if b.stage(stated.State) > payable {
 		w.Stored.State = ""
 	}
-	switch refund := RefundOf(stated, b.Policy); {
-	case refund.Minor == 0:
-	case stated.Total.Minor < stored.Total.Minor:
-		w.Others.Refunded = 0
-	default:
-		whole := Patch{Facts: domain.OrderFacts{Total: stated.Total, Refunded: refund, Version: stated.Version, ChangedAt: stated.ChangedAt}}
+	if stated.Refunded.Minor > 0 {
+		whole := Patch{Facts: domain.OrderFacts{Total: stored.Total, Refunded: stated.Refunded, Version: stated.Version, ChangedAt: stated.ChangedAt}}
 		w.Reported = b.combine(b.ownReport(&whole, w.latest()), w.Reported)
 	}
 }
@@ -129,12 +130,12 @@ func (b *batch) updateCopies(copies []waitingCopy, p *Patch, before, after *reco
 // onlyCopies is the outcome of an update that changes no facts: it stores what updateCopies has set, if that is new.
 func (b *batch) onlyCopies(known []entry, next *record) outcome {
 	at := holderOf(known, b.merchant)
-	holder := *known[at].facts
-	if holder.Ignored == next.Ignored && reflect.DeepEqual(holder.Waiting, next.Waiting) {
+	stored := *known[at].facts
+	if stored.Ignored == next.Ignored && reflect.DeepEqual(stored.Waiting, next.Waiting) {
 		return outcome{at: at}
 	}
-	holder.Waiting, holder.Ignored = next.Waiting, next.Ignored
-	return outcome{at: at, next: entry{merchant: known[at].merchant, facts: &holder}}
+	stored.Waiting, stored.Ignored = next.Waiting, next.Ignored
+	return outcome{at: at, next: entry{merchant: known[at].merchant, facts: &stored}}
 }
 
 // uploadTo narrows a copy by an update from staff, whose date proves nothing against the platform.

@@ -36,35 +36,47 @@ func holderOf(known []entry, merchant string) int {
 	return own
 }
 
-// holder returns the entry with a purchase's copies. It has no facts if there is none.
-func (s waitingStore) holder(ctx context.Context, p *waiting.Purchase) (entry, error) {
+// holder is the entry with a purchase's copies. It has no facts if there is none.
+type holder struct {
+	entry
+	shared waiting.Limits // as in waitingCopy
+}
+
+func (s waitingStore) holder(ctx context.Context, p *waiting.Purchase) (h holder, _ error) {
 	all, err := s.kept.entries(ctx, []string{p.Facts.ID})
 	if err != nil {
-		return entry{}, fmt.Errorf("look up the waiting payouts of order %s: %w", p.Facts.ID, err)
+		return h, fmt.Errorf("look up the waiting payouts of order %s: %w", p.Facts.ID, err)
 	}
 	known := all[p.Facts.ID]
 	if i := holderOf(known, p.Merchant); i >= 0 {
-		return known[i], nil
+		h.entry = known[i]
 	}
-	return entry{}, nil
+	if shared := sharedOf(known); shared != nil && h.facts.fromStaff() {
+		h.shared = shared.Ignored
+	}
+	return h, nil
 }
 
 // change applies a function to the record with a purchase's copies. It writes only if they change.
-func (s waitingStore) change(ctx context.Context, p *waiting.Purchase, apply func(*batch, *record)) error {
+func (s waitingStore) change(ctx context.Context, p *waiting.Purchase, apply func(*batch, holder)) error {
+	h, err := s.holder(ctx, p)
+	if err != nil {
+		return err
+	}
 	b := newBatch(p.Merchant, Origin{Now: p.Now, Policy: p.Policy, InRequest: true})
 	changes := func(r *record) bool {
 		if r == nil {
 			return false
 		}
 		before := slices.Clone(r.Waiting)
-		apply(b, r)
+		h.facts = r
+		apply(b, h)
 		return !reflect.DeepEqual(before, r.Waiting)
 	}
-	holder, err := s.holder(ctx, p)
-	if err != nil || !changes(holder.facts) {
-		return err
+	if !changes(h.facts) {
+		return nil
 	}
-	order := Found{Merchant: holder.merchant, OrderFacts: domain.OrderFacts{ID: p.Facts.ID}}
+	order := Found{Merchant: h.merchant, OrderFacts: domain.OrderFacts{ID: p.Facts.ID}}
 	if err := s.kept.rewrite(ctx, []Found{order}, changes); err != nil {
 		return fmt.Errorf("store the waiting payouts of order %s: %w", p.Facts.ID, err)
 	}
@@ -72,8 +84,8 @@ func (s waitingStore) change(ctx context.Context, p *waiting.Purchase, apply fun
 }
 
 func (s waitingStore) Add(ctx context.Context, p *waiting.Purchase, payout string, facts, stated *domain.OrderFacts) error {
-	return s.change(ctx, p, func(b *batch, r *record) {
-		own := &record{OrderFacts: provenRevision(stated, b.Now)}
+	return s.change(ctx, p, func(b *batch, h holder) {
+		r, own := h.facts, &record{OrderFacts: provenRevision(stated, b.Now)}
 		if platform := r.ofPlatform(); platform != nil && !b.newer(&own.OrderFacts, &platform.OrderFacts) {
 			own.Version, own.ChangedAt = platform.Version, platform.ChangedAt
 		}
@@ -86,15 +98,15 @@ func (s waitingStore) Add(ctx context.Context, p *waiting.Purchase, payout strin
 				copies = append(copies, w)
 			}
 		}
-		r.Waiting = append(copies, waitingCopy{Payout: payout, Copy: own, Stored: waiting.LimitsOf(p.Facts), Others: p.Others})
+		r.Waiting = append(copies, waitingCopy{Payout: payout, Copy: own, Stored: waiting.LimitsOf(p.Facts), Others: p.Others, Shared: h.shared})
 	})
 }
 
 func (s waitingStore) Report(ctx context.Context, p *waiting.Purchase, stated *domain.OrderFacts) error {
-	return s.change(ctx, p, func(b *batch, r *record) {
-		corrected := b.withCorrections(&Patch{Facts: *stated}, r.unreported().unblocked())
-		for i := range r.Waiting {
-			if w := &r.Waiting[i]; w.isOf(p) {
+	return s.change(ctx, p, func(b *batch, h holder) {
+		corrected := b.withCorrections(&Patch{Facts: *stated}, h.facts.unreported().unblocked())
+		for i := range h.facts.Waiting {
+			if w := &h.facts.Waiting[i]; w.isOf(p) {
 				b.reportTo(w, &corrected.Facts, p.Facts)
 			}
 		}
@@ -102,11 +114,11 @@ func (s waitingStore) Report(ctx context.Context, p *waiting.Purchase, stated *d
 }
 
 func (s waitingStore) Limits(ctx context.Context, p *waiting.Purchase) (map[string]waiting.Limits, error) {
-	holder, err := s.holder(ctx, p)
+	h, err := s.holder(ctx, p)
 	limits, reader := map[string]waiting.Limits{}, Origin{Policy: p.Policy}
-	for _, w := range holder.facts.waitingCopies(nil) {
+	for _, w := range h.facts.waitingCopies(nil) {
 		if w.isOf(p) {
-			limits[w.Payout] = reader.limitsOf(&w, p)
+			limits[w.Payout] = reader.limitsOf(&w, p, h.shared)
 		}
 	}
 	return limits, err

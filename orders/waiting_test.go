@@ -79,6 +79,7 @@ func TestLaterStatementsApplyToAWaitingCopy(t *testing.T) {
 	reported, lock := request("", 60, ""), request("locked", -1, "")
 	overrules, undated := request("paid", 0, "3"), request("paid", 0, "")
 	higher, stamped := undated.and(withHigherTotal), undated.and(changedAgo(0))
+	corrected := refund.and(byOwner).and(asCorrection).and(func(m *message) { m.patch.Facts.Payee = "c" })
 	const asRequested = "100-0 paid"
 	type all = []message
 	files(t, func(t *testing.T, f *File) {
@@ -134,6 +135,8 @@ func TestLaterStatementsApplyToAWaitingCopy(t *testing.T) {
 			"the platform confirms the owner's total":  {all{payable.and(byOwner)}, higher, all{payable}, asRequested},
 			"the platform confirms only the state":     {all{refund.and(byOwner)}, undated, all{payable}, asRequested},
 			"a shared order confirms the owner":        {all{payable.and(forAll), refund.and(byOwner)}, undated, all{reported, refund.and(forAll)}, "100-90 paid"},
+			"a shared order behind a correction":       {all{refund.and(forAll), corrected}, overrules, all{lower.and(forAll)}, "100-60 paid"},
+			"its repeat behind a correction":           {all{refund.and(forAll), lower.and(forAll), corrected}, overrules, all{lower.and(forAll)}, asRequested},
 			"the platform repeats its total":           {all{payable}, higher, all{payable}, "300-0 paid"},
 			"the owner repeats her refund":             {all{refund.and(byOwner), lower.and(byOwner)}, undated, all{lower.and(byOwner), refund.and(byOwner)}, asRequested},
 			"the owner's export has a new time":        {all{refund.and(byOwner)}, undated, all{refund.and(byOwner).and(changedAgo(0))}, asRequested},
@@ -161,19 +164,15 @@ func TestLaterStatementsApplyToAWaitingCopy(t *testing.T) {
 	})
 }
 
-func TestOtherNumbersLimitAWaitingCopyOnceTheyChangeOrAreConfirmed(t *testing.T) {
+func TestOtherNumbersLimitAWaitingCopyOnceTheyChange(t *testing.T) {
 	files(t, func(t *testing.T, f *File) {
 		w := newWaiter(t, f, "A")
 		w.send(update("cancelled", 90, ""))
 		w.others = waiting.Limits{Refunded: 20, State: "unpaid"}
 		w.wait("P", request("paid", 0, "3"))
-		w.send(request("", 0, "").and(underPart).and(costing(50)))
 		w.want("P", "100-0 paid")
 		w.others = waiting.Limits{Refunded: 30, State: "locked"}
 		w.want("P", "100-30 locked")
-		w.others = waiting.Limits{Refunded: 20, State: "unpaid"}
-		w.send(request("", 5, "").and(underPart).and(costing(50)))
-		w.want("P", "100-20 paid")
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/waiting"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/orders"
 )
 
 // KeepCopy stores the facts that a request is decided on, if they overrule its stored purchase, which may be nil.
@@ -64,7 +65,14 @@ func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st
 		return err
 	}
 	stated := *st.Facts
-	if st.Body.Refunded == nil {
+	omitsRefund := st.Body.Refunded == nil
+	if stated.ID != known.ID {
+		stated.Refunded = orders.RefundOf(&stated, policy)
+		if omitsRefund, _, err = s.describesPart(ctx, merchant, st, known); err != nil { // its own refund will be stored
+			return err
+		}
+	}
+	if omitsRefund {
 		stated.Refunded = domain.Money{}
 	}
 	return store.Report(ctx, &waiting.Purchase{Merchant: merchant, Facts: known, Payouts: payouts, Policy: policy, Now: s.Clock.Now()}, &stated)
@@ -120,16 +128,20 @@ func (f Finder) waitingPurchase(ctx context.Context, merchant string, stored *do
 	if err != nil {
 		return nil, err
 	}
-	p := &waiting.Purchase{Merchant: merchant, Facts: stored, Payouts: payouts, Policy: policy}
-	all, _, err := f.Find(ctx, merchant, stored.ID)
+	others, err := f.ofOtherNumbers(ctx, merchant, stored.ID)
+	return &waiting.Purchase{Merchant: merchant, Facts: stored, Others: others, Payouts: payouts, Policy: policy}, err
+}
+
+// ofOtherNumbers returns the refund and the stop that a purchase has from its parts and its short numbers.
+func (f Finder) ofOtherNumbers(ctx context.Context, merchant, mainNo string) (waiting.Limits, error) {
+	all, _, err := f.Find(ctx, merchant, mainNo)
 	if err != nil || len(all) == 0 {
-		return p, err
+		return waiting.Limits{}, err
 	}
 	all[0].State, all[0].Refunded.Minor = "", 0
 	others, err := f.Facts(ctx, merchant, &all[0])
 	if err != nil {
-		return nil, err
+		return waiting.Limits{}, err
 	}
-	p.Others = waiting.Limits{Refunded: others.Refunded.Minor, State: others.State}
-	return p, nil
+	return waiting.Limits{Refunded: others.Refunded.Minor, State: others.State}, nil
 }

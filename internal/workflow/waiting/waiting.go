@@ -37,7 +37,8 @@ type Purchase struct {
 type Store interface {
 	// Add keeps the facts that a payout is requested on. stated has the date of its request's copy.
 	Add(ctx context.Context, p *Purchase, payout string, facts, stated *domain.OrderFacts) error
-	// Report applies the copy in another request. That omits its refund if Refunded has no currency.
+	// Report applies the copy in another request. That omits its refund if Refunded has no currency. Under
+	// another of the purchase's numbers, it has only a refund of the whole.
 	Report(ctx context.Context, p *Purchase, stated *domain.OrderFacts) error
 	// Limits returns those that apply now, for the payouts whose copies it has.
 	Limits(ctx context.Context, p *Purchase) (map[string]Limits, error)
