@@ -68,9 +68,11 @@ func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st
 	omitsRefund := st.Body.Refunded == nil
 	if stated.ID != known.ID {
 		stated.Refunded = orders.RefundOf(&stated, policy)
-		if omitsRefund, _, err = s.describesPart(ctx, merchant, st, known); err != nil { // its own refund will be stored
+		part, err := s.partOf(ctx, merchant, st, known)
+		if err != nil {
 			return err
 		}
+		omitsRefund = part.ownAmounts // that refund will be stored
 	}
 	if omitsRefund {
 		stated.Refunded = domain.Money{}
@@ -130,18 +132,4 @@ func (f Finder) waitingPurchase(ctx context.Context, merchant string, stored *do
 	}
 	others, err := f.ofOtherNumbers(ctx, merchant, stored.ID)
 	return &waiting.Purchase{Merchant: merchant, Facts: stored, Others: others, Payouts: payouts, Policy: policy}, err
-}
-
-// ofOtherNumbers returns the refund and the stop that a purchase has from its parts and its short numbers.
-func (f Finder) ofOtherNumbers(ctx context.Context, merchant, mainNo string) (waiting.Limits, error) {
-	all, _, err := f.Find(ctx, merchant, mainNo)
-	if err != nil || len(all) == 0 {
-		return waiting.Limits{}, err
-	}
-	all[0].State, all[0].Refunded.Minor = "", 0
-	others, err := f.Facts(ctx, merchant, &all[0])
-	if err != nil {
-		return waiting.Limits{}, err
-	}
-	return waiting.Limits{Refunded: others.Refunded.Minor, State: others.State}, nil
 }

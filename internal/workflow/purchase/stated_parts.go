@@ -1,0 +1,90 @@
+package purchase
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/waiting"
+	"github.com/amends-ledger/amends/orders"
+)
+
+// statedPart describes a statement under another of a purchase's numbers.
+type statedPart struct {
+	isPart     bool // unlike a parcel
+	stored     bool // an order or a report is stored under its number
+	ownAmounts bool // they are not the whole's, as those of a parcel or with the purchase's total are
+}
+
+func (f Finder) partOf(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts) (statedPart, error) {
+	all, stored, err := f.Find(ctx, merchant, st.Facts.ID)
+	if err != nil || len(all) == 0 {
+		return statedPart{}, err
+	}
+	isPart := stored || slices.Contains(all[0].Listed, st.Facts.ID)
+	return statedPart{isPart, stored, isPart && st.Facts.Total.Minor < known.Total.Minor}, nil
+}
+
+// updateOfPart keeps a part's stop and its own refund under its number, so that the refunds of several add up.
+func (s *Registry) updateOfPart(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts, stops bool) (*types.OrderPut, error) {
+	part, err := s.partOf(ctx, merchant, st, known)
+	if err != nil {
+		return nil, err
+	}
+	refund := orders.RefundOf(st.Facts, nil)
+	restricts := stops || refund.Minor > 0
+	restricted := known.Refunded.Minor > 0 || !isPayable(domain.OrderState(known.State))
+	mayEnd := part.stored && !restricts && restricted
+	// An update of the platform's whole order must be able to end the whole's refund, so that stays out of the part.
+	mayStore := refund.Minor == 0 || known.Supplied != domain.OrderSupply{}
+	switch {
+	case part.ownAmounts && restricts, part.isPart && stops && mayStore, mayEnd:
+		return st.update(), nil
+	case refund.Minor > known.Refunded.Minor && refund.Currency == known.Total.Currency:
+		whole := types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund)}
+		return Statement{&whole, &domain.OrderFacts{ID: known.ID}}.update(), nil
+	}
+	return nil, nil
+}
+
+// keepStopOfPart gives a copy under a part's number the stop that requests have reported of that part, if its
+// purchase shows one.
+func (s *Registry) keepStopOfPart(ctx context.Context, merchant string, st Statement, stated, known *domain.OrderFacts) error {
+	if st.Facts.ID == known.ID || isPayable(domain.OrderState(known.State)) {
+		return nil
+	}
+	part, err := s.withReports(ctx, merchant, st.Facts, known)
+	if err == nil && part.State != st.Facts.State && isPayable(domain.OrderState(stated.State)) {
+		stated.State = part.State
+	}
+	return err
+}
+
+// keepRefundsOfParts raises a copy's refund to those that are stored under the purchase's parts. An update of the
+// whole would not end them either.
+func (f Finder) keepRefundsOfParts(ctx context.Context, merchant string, stated, known *domain.OrderFacts) error {
+	if known.Parts == nil || stated.Refunded.Minor >= known.Refunded.Minor {
+		return nil
+	}
+	others, err := f.ofOtherNumbers(ctx, merchant, known.ID)
+	if others.Refunded > stated.Refunded.Minor {
+		stated.Refunded = domain.Money{Minor: others.Refunded, Currency: known.Total.Currency}
+	}
+	return err
+}
+
+// ofOtherNumbers returns the refund and the stop that a purchase has from its parts and its short numbers.
+func (f Finder) ofOtherNumbers(ctx context.Context, merchant, mainNo string) (waiting.Limits, error) {
+	all, _, err := f.Find(ctx, merchant, mainNo)
+	if err != nil || len(all) == 0 {
+		return waiting.Limits{}, err
+	}
+	all[0].State, all[0].Refunded.Minor = "", 0
+	others, err := f.Facts(ctx, merchant, &all[0])
+	if err != nil {
+		return waiting.Limits{}, err
+	}
+	return waiting.Limits{Refunded: others.Refunded.Minor, State: others.State}, nil
+}

@@ -1,0 +1,54 @@
+package purchase_test
+
+import "testing"
+
+func TestCopyOfTheWholeEndsNoRefundOfAPart(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	for _, feed := range []feed{fromPlatform, fromOwner, forAllShops} {
+		for refundOfPart, paid := range map[int]bool{60: true, 90: false} {
+			got := m.play(orderStory{feed: feed, steps: []step{
+				{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, 190, "completed", 0}},
+				{do: doUpdate, number: part1No, says: details{buyer, partTotal, refundOfPart, "", 0}},
+				{do: doPay, number: ownNo, says: details{buyer, wholeTotal, 0, "completed", 3}, amount: 120},
+			}})[2]
+			if got.paid() != paid {
+				t.Errorf("orders of the %s, and a part's refund of %d: %v", feed, refundOfPart, got)
+			}
+		}
+	}
+}
+
+func TestOwnersListOfPartsHidesNoReportedStop(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	for _, total := range []int{partTotal, wholeTotal} {
+		says := func(refund int, state string, date int) details { return details{buyer, total, refund, state, date} }
+		report := func(d details) step { return step{do: doRefuse, number: part1No, says: d, amount: 1} }
+		cancelled, completed := report(says(omitted, "cancelled", 0)), says(0, "completed", 0)
+		type steps = []step
+		for name, c := range map[string]struct {
+			feed   feed
+			before steps
+			number numbering
+			says   details
+			paid   bool
+		}{
+			"without a copy":        {fromOwner, steps{cancelled}, part1No, details{}, false},
+			"with an undated copy":  {fromOwner, steps{cancelled}, part1No, completed, false},
+			"with a refund":         {fromOwner, steps{report(says(10, "cancelled", 0))}, part1No, details{}, false},
+			"an uploaded part":      {fromOwner, steps{{do: doUpdate, number: part1No, says: completed}, cancelled}, part1No, completed, false},
+			"with a newer copy":     {fromOwner, steps{cancelled}, part1No, says(0, "completed", 1), true},
+			"after a newer copy":    {fromOwner, steps{cancelled, report(says(0, "completed", 1))}, part1No, details{}, true},
+			"another part":          {fromOwner, steps{cancelled}, part2No, details{}, true},
+			"the whole":             {fromOwner, steps{cancelled}, ownNo, details{}, true},
+			"the platform lists it": {fromPlatform, steps{cancelled}, part1No, says(0, "shipped", 0), true},
+		} {
+			stored := step{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, omitted, "completed", 0}}
+			s := orderStory{feed: c.feed}.with(steps{stored}, c.before, steps{{do: doPay, number: c.number, says: c.says, amount: 20}})
+			if got := m.play(s)[s.main()]; got.paid() != c.paid {
+				t.Errorf("%s, and a total of %d: %v", name, total, got)
+			}
+		}
+	}
+}
