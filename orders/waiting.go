@@ -2,6 +2,7 @@ package orders
 
 import (
 	"cmp"
+	"maps"
 	"reflect"
 	"slices"
 
@@ -12,8 +13,9 @@ import (
 // waitingCopy is the copy with which a payout has overruled its order, and what has been stated since. Each source
 // has its own record, so that none ends what a higher one has said. It limits no other payout.
 type waitingCopy struct {
-	Payout string  `json:"payout"`
-	Copy   *record `json:"copy"`
+	Merchant string  `json:"merchant"`
+	Payout   string  `json:"payout"`
+	Copy     *record `json:"copy"`
 	// The purchase and its other numbers, as the copy has overruled them.
 	Stored waiting.Limits `json:"stored,omitzero"`
 	Others waiting.Limits `json:"others,omitzero"`
@@ -100,7 +102,7 @@ func (b *batch) updateCopies(copies []waitingCopy, p *Patch, before, after *reco
 	if b.Staff == "" {
 		was, is = was.ofPlatform(), is.ofPlatform()
 	}
-	repeats := !b.differs(was, is)
+	repeats := !b.differs(was, is) && maps.Equal(was.Refunds, is.Refunds)
 	if !changed {
 		after.Ignored = before.Ignored
 	}
@@ -152,7 +154,8 @@ func (b *batch) differs(was, is *record) bool {
 	}
 	otherParty := was.Customer != is.Customer || was.Payee != is.Payee
 	otherTime := b.Staff == "" && !was.ChangedAt.Equal(is.ChangedAt) // a new time alone is not stored from staff
-	return otherParty || otherTime || was.Version != is.Version || waiting.LimitsOf(&was.OrderFacts) != waiting.LimitsOf(&is.OrderFacts)
+	otherLimits := waiting.LimitsOf(&was.OrderFacts) != waiting.LimitsOf(&is.OrderFacts)
+	return otherParty || otherTime || otherLimits || was.Version != is.Version || !reflect.DeepEqual(was.Block, is.Block)
 }
 
 // waitingCopies returns those of an order, which may be nil, after the others'.

@@ -10,8 +10,9 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/waiting"
 )
 
-// spareCopies is how many of an order's latest copies stay without a waiting payout: their requests may be undecided.
-const spareCopies = 8
+// spareCopies is how many of a merchant's latest copies stay on an order without a waiting payout. Their requests may
+// be undecided, as all rows of a batch are at first.
+const spareCopies = 32
 
 func init() {
 	waiting.StoreOf = func(orders any) waiting.Store {
@@ -23,9 +24,9 @@ func init() {
 }
 
 // waitingStore keeps waiting copies in the row of their purchase's main order.
-type waitingStore struct{ kept kept }
+type waitingStore struct{ file *File }
 
-func (f *File) waitingStore() waitingStore { return waitingStore{f.kept} }
+func (f *File) waitingStore() waitingStore { return waitingStore{f} }
 
 // holderOf returns the index of the entry that a merchant's updates change, or -1.
 func holderOf(known []entry, merchant string) int {
@@ -43,7 +44,7 @@ type holder struct {
 }
 
 func (s waitingStore) holder(ctx context.Context, p *waiting.Purchase) (h holder, _ error) {
-	all, err := s.kept.entries(ctx, []string{p.Facts.ID})
+	all, err := s.file.kept.entries(ctx, []string{p.Facts.ID})
 	if err != nil {
 		return h, fmt.Errorf("look up the waiting payouts of order %s: %w", p.Facts.ID, err)
 	}
@@ -77,7 +78,7 @@ func (s waitingStore) change(ctx context.Context, p *waiting.Purchase, apply fun
 		return nil
 	}
 	order := Found{Merchant: h.merchant, OrderFacts: domain.OrderFacts{ID: p.Facts.ID}}
-	if err := s.kept.rewrite(ctx, []Found{order}, changes); err != nil {
+	if err := s.file.kept.rewrite(ctx, []Found{order}, changes); err != nil {
 		return fmt.Errorf("store the waiting payouts of order %s: %w", p.Facts.ID, err)
 	}
 	return nil
@@ -90,38 +91,53 @@ func (s waitingStore) Add(ctx context.Context, p *waiting.Purchase, payout strin
 			own.Version, own.ChangedAt = platform.Version, platform.ChangedAt
 		}
 		own.Total, own.Refunded, own.State = facts.Total, facts.Refunded, facts.State
-		var copies []waitingCopy
-		for i, w := range r.Waiting {
+		r.Waiting = slices.DeleteFunc(r.Waiting, func(w waitingCopy) bool { return w.Payout == payout })
+		r.Waiting = append(r.Waiting, waitingCopy{Merchant: p.Merchant, Payout: payout, Copy: own, Stored: waiting.LimitsOf(p.Facts), Others: p.Others, Shared: h.shared})
+		all := r.copiesOf(p.Merchant)
+		old := all[:max(0, len(all)-spareCopies)]
+		r.Waiting = slices.DeleteFunc(r.Waiting, func(w waitingCopy) bool {
 			_, waits := p.Payouts[w.Payout]
-			spare := len(r.Waiting)-i < spareCopies
-			if w.Payout != payout && (waits || spare) {
-				copies = append(copies, w)
-			}
-		}
-		r.Waiting = append(copies, waitingCopy{Payout: payout, Copy: own, Stored: waiting.LimitsOf(p.Facts), Others: p.Others, Shared: h.shared})
+			return !waits && slices.Contains(old, w.Payout)
+		})
 	})
+}
+
+// copiesOf returns the payout numbers of a merchant's copies, the oldest first.
+func (r *record) copiesOf(merchant string) (payouts []string) {
+	for _, w := range r.Waiting {
+		if w.Merchant == merchant {
+			payouts = append(payouts, w.Payout)
+		}
+	}
+	return payouts
 }
 
 func (s waitingStore) Report(ctx context.Context, p *waiting.Purchase, stated *domain.OrderFacts) error {
 	return s.change(ctx, p, func(b *batch, h holder) {
 		corrected := b.withCorrections(&Patch{Facts: *stated}, h.facts.unreported().unblocked())
 		for i := range h.facts.Waiting {
-			if w := &h.facts.Waiting[i]; w.isOf(p) {
-				b.reportTo(w, &corrected.Facts, p.Facts)
-			}
+			b.reportTo(&h.facts.Waiting[i], &corrected.Facts, p.Facts)
 		}
 	})
 }
 
 func (s waitingStore) Limits(ctx context.Context, p *waiting.Purchase) (map[string]waiting.Limits, error) {
 	h, err := s.holder(ctx, p)
+	if h.facts == nil {
+		return nil, err
+	}
 	limits, reader := map[string]waiting.Limits{}, Origin{Policy: p.Policy}
-	for _, w := range h.facts.waitingCopies(nil) {
+	if len(h.facts.copiesOf(p.Merchant)) >= spareCopies { // a payout's copy may have been dropped before it was decided
+		for payout := range p.Payouts {
+			limits[payout] = waiting.LimitsOf(p.Facts)
+		}
+	}
+	for _, w := range h.facts.Waiting {
 		if w.isOf(p) {
 			limits[w.Payout] = reader.limitsOf(&w, p, h.shared)
 		}
 	}
-	return limits, err
+	return limits, nil
 }
 
 // isOf reports whether a payout of the purchase waits with this copy. One that failed before the ledger decided it

@@ -20,7 +20,7 @@ type waiter struct {
 }
 
 func newWaiter(t *testing.T, f *File, no string) *waiter {
-	return &waiter{t: t, f: f, no: no, payouts: map[string]waiting.Limits{}}
+	return &waiter{t: t, f: f, no: no}
 }
 
 func (w *waiter) purchase() *waiting.Purchase {
@@ -31,6 +31,9 @@ func (w *waiter) purchase() *waiting.Purchase {
 
 func (w *waiter) wait(payout string, m message) {
 	succeed(w.t, waiting.StoreOf(w.f).Add(w.t.Context(), w.purchase(), payout, &m.patch.Facts, &m.patch.Facts))
+	if w.payouts == nil {
+		w.payouts = map[string]waiting.Limits{}
+	}
 	w.payouts[payout] = waiting.LimitsOf(&m.patch.Facts)
 }
 
@@ -44,7 +47,7 @@ func (w *waiter) send(all ...message) {
 		if m.patch.OmitsRefund {
 			stated.Refunded = domain.Money{}
 		}
-		if m.from.InRequest && len(w.payouts) > 0 {
+		if m.from.InRequest && w.payouts != nil {
 			succeed(w.t, waiting.StoreOf(w.f).Report(w.t.Context(), w.purchase(), &stated))
 		}
 		if stated.ID == w.no {
@@ -80,6 +83,8 @@ func TestLaterStatementsApplyToAWaitingCopy(t *testing.T) {
 	overrules, undated := request("paid", 0, "3"), request("paid", 0, "")
 	higher, stamped := undated.and(withHigherTotal), undated.and(changedAgo(0))
 	corrected := refund.and(byOwner).and(asCorrection).and(func(m *message) { m.patch.Facts.Payee = "c" })
+	refundRow := payable.and(func(m *message) { m.patch.Refunds = map[string]int64{"r": 60} })
+	blocked := payable.and(withUnreadable)
 	const asRequested = "100-0 paid"
 	type all = []message
 	files(t, func(t *testing.T, f *File) {
@@ -116,6 +121,11 @@ func TestLaterStatementsApplyToAWaitingCopy(t *testing.T) {
 			"a lower refund":                   {all{refund}, overrules, all{lower}, "100-60 paid"},
 			"another lower refund":             {all{refund, lower}, overrules, all{lowest}, "100-30 paid"},
 			"a lower refund from an old order": {all{lower, lowest, refund}, overrules, all{lowest}, "100-30 paid"},
+			"a new refund row":                 {all{refund}, overrules, all{refundRow}, "100-60 paid"},
+			"the owner's refund row":           {all{refund}, overrules, all{refundRow.and(byOwner)}, "100-60 paid"},
+			"a repeated refund row":            {all{refund, refundRow}, overrules, all{refundRow}, asRequested},
+			"a repeated unreadable cell":       {all{payable, blocked}, overrules, all{blocked}, asRequested},
+			"another unreadable cell":          {all{payable, blocked}, overrules, all{payable.and(func(m *message) { m.patch.Unreadable = []string{"refunded"} })}, "100-0 import_unreadable"},
 			"a repeat after news":              {all{refund}, overrules, all{lowest, refund}, "100-90 paid"},
 			"a weaker stop":                    {all{cancelled}, overrules, all{locked}, "100-0 locked"},
 			"a weaker stop that ends":          {all{cancelled}, overrules, all{locked, payable}, asRequested},
@@ -194,26 +204,37 @@ func TestEachPayoutHasItsOwnCopy(t *testing.T) {
 	})
 }
 
-func TestOnlyOldCopiesWithoutAWaitingPayoutAreDropped(t *testing.T) {
+func TestPayoutWhoseCopyIsDroppedGetsTheStoredLimits(t *testing.T) {
 	files(t, func(t *testing.T, f *File) {
 		w, overrules := newWaiter(t, f, "A"), request("paid", 0, "3")
+		facts := &overrules.patch.Facts
 		w.send(update("paid", 90, "").and(forAll))
 		w.wait("waits", overrules)
-		for i := range spareCopies + 1 {
-			w.wait(fmt.Sprint(i), overrules)
-			delete(w.payouts, fmt.Sprint(i))
+		undecided := func(merchant string, from, to int) {
+			for i := from; i < to; i++ {
+				p := w.purchase()
+				if p.Merchant = merchant; merchant != "m" {
+					p.Payouts = nil
+				}
+				succeed(t, waiting.StoreOf(f).Add(t.Context(), p, fmt.Sprint(merchant, i), facts, facts))
+			}
 		}
+		undecided("other", 0, spareCopies+1)
+		undecided("m", 0, spareCopies-2)
+		w.payouts["another"] = waiting.Limits{}
+		w.want("another", "no copy")
+		undecided("m", spareCopies-2, spareCopies+1)
+		w.payouts["m0"], w.payouts["m1"] = w.payouts["waits"], w.payouts["waits"]
+		w.want("waits", "100-0 paid")
+		w.want("m0", "100-90 paid")
+		w.want("m1", "100-0 paid")
+
 		for range 3 { // the owner's entry takes the copies over, and hands them back
 			w.send(update("locked", 90, "").and(byOwner), update("paid", 90, "").and(forAll))
 		}
-		holder, err := f.waitingStore().holder(t.Context(), w.purchase())
-		succeed(t, err)
-		var kept []string
-		for _, c := range holder.facts.Waiting {
-			kept = append(kept, c.Payout)
-		}
-		if got := strings.Join(kept, " "); got != "waits 1 2 3 4 5 6 7 8" {
-			t.Errorf("kept %s", got)
+		h, err := f.waitingStore().holder(t.Context(), w.purchase())
+		if err != nil || len(h.facts.Waiting) != 2*spareCopies+1 {
+			t.Errorf("%d copies, %v", len(h.facts.Waiting), err)
 		}
 	})
 }

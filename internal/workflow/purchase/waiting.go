@@ -56,28 +56,30 @@ func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st
 	if store == nil || known == nil || st.Facts.Total.Currency != known.Total.Currency {
 		return nil
 	}
-	payouts, err := s.waitingPayouts(ctx, merchant, numbersOf(known.ID, known))
-	if err != nil || payouts == nil || checkPayable(st.Facts) != nil || s.isRetry(ctx, merchant, key) {
-		return err
+	// The ledger does not know a request that is still undecided, such as a batch's earlier row. So only the usual
+	// copy, which has no refund or stop, relies on it to save a read.
+	if st.Facts.Refunded.Minor == 0 && isPayable(domain.OrderState(st.Facts.State)) {
+		payouts, err := s.waitingPayouts(ctx, merchant, numbersOf(known.ID, known))
+		if payouts == nil {
+			return err
+		}
 	}
 	policy, err := s.policy(ctx, merchant)
-	if err != nil {
+	if err != nil || checkPayable(st.Facts) != nil || s.isRetry(ctx, merchant, key) {
 		return err
 	}
-	stated := *st.Facts
-	omitsRefund := st.Body.Refunded == nil
+	stated := st.given()
 	if stated.ID != known.ID {
-		stated.Refunded = orders.RefundOf(&stated, policy)
 		part, err := s.partOf(ctx, merchant, st, known)
 		if err != nil {
 			return err
 		}
-		omitsRefund = part.ownAmounts // that refund will be stored
+		stated.Refunded = orders.RefundOf(stated, policy)
+		if part.ownAmounts { // that refund will be stored
+			stated.Refunded = domain.Money{}
+		}
 	}
-	if omitsRefund {
-		stated.Refunded = domain.Money{}
-	}
-	return store.Report(ctx, &waiting.Purchase{Merchant: merchant, Facts: known, Payouts: payouts, Policy: policy, Now: s.Clock.Now()}, &stated)
+	return store.Report(ctx, &waiting.Purchase{Merchant: merchant, Facts: known, Policy: policy, Now: s.Clock.Now()}, stated)
 }
 
 // noteLimits gives a stored purchase the limits of the payouts under a number that have overruled it. Their format

@@ -98,3 +98,21 @@ func TestRetryOrDryRunChangesNothingForAWaitingCopy(t *testing.T) {
 		expect(t, "paid after "+c.name, p.finish(numbers[waits]).paid(), c.paid)
 	}
 }
+
+func TestLaterRowOfABatchLimitsAWaitingCopy(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	story := orderStory{feed: fromPlatform}
+	m.openShop("shop", story)
+	for refund, paid := range map[int]bool{10: true, 150: false} {
+		p := performance{market: m, orderStory: story, shop: m.As(apitest.Platform).Merchant("shop"), serial: 200_000 + refund}
+		p.update(step{number: ownNo, says: details{buyer, wholeTotal, 190, "", 0}})
+		row := func(amount, refund, date int, reason string) types.BatchRequest {
+			order := p.body(details{buyer, wholeTotal, refund, "completed", date})
+			return types.BatchRequest{PayoutRequest: types.PayoutRequest{OrderNo: p.number(ownNo), Money: yuan(amount), Reason: reason, Order: &order}}
+		}
+		done, err := p.shop.Batch(p.ctx, []types.BatchRequest{row(120, 0, 3, "quality"), row(5, refund, 4, "shipping")}, asAgent)
+		p.check(err)
+		expect(t, fmt.Sprint("paid before a refund of ", refund), p.finish(done.Value[0].PayoutNo).paid(), paid)
+	}
+}

@@ -37,11 +37,13 @@ type Purchase struct {
 type Store interface {
 	// Add keeps the facts that a payout is requested on. stated has the date of its request's copy.
 	Add(ctx context.Context, p *Purchase, payout string, facts, stated *domain.OrderFacts) error
-	// Report applies the copy in another request. That omits its refund if Refunded has no currency. Under
-	// another of the purchase's numbers, it has only a refund of the whole.
+	// Report applies another request's copy to all that are kept. It omits its refund if Refunded has no currency.
+	// Under another of the purchase's numbers, it has only a refund of the whole.
 	Report(ctx context.Context, p *Purchase, stated *domain.OrderFacts) error
-	// Limits returns those that apply now, for the payouts whose copies it has.
+	// Limits returns those that apply now, for the payouts whose copies it has or may have dropped.
 	Limits(ctx context.Context, p *Purchase) (map[string]Limits, error)
+	// StaysBlocked reports whether an order would have a block after a copy, if that were an update.
+	StaysBlocked(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time) (bool, error)
 }
 
 // StoreOf returns the Store of an orders.File, and nil for other orders. Package orders sets it.

@@ -1,0 +1,41 @@
+package purchase_test
+
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+func TestCopyOverrulesABlockOnlyWithWhatWasUnreadable(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	unreadable := func(o types.OrderPut, fact string) types.OrderPut {
+		return merging(o, types.OrderMerge{Unreadable: []string{fact}})
+	}
+	stored, newer, paid := order("A", listing("PART")), atVersion("3"), inState("paid")
+	complete := order("A", newer, paid, refunded(0))
+	for name, c := range map[string]struct {
+		stored  puts
+		stated  types.OrderPut
+		blocked bool
+	}{
+		"it gives the refund":       {puts{stored, unreadable(stored, "refunded")}, complete, false},
+		"it omits the refund":       {puts{stored, unreadable(stored, "refunded")}, order("A", newer, paid), true},
+		"it omits the account":      {puts{stored, unreadable(stored, "payee")}, complete, true},
+		"it omits the stored date":  {puts{stored, unreadable(stored, "placed_at")}, order("A", newer, paid, func(o *types.OrderFacts) { o.PlacedAt = nil }), true},
+		"it gives the total":        {puts{unreadable(stored, "total")}, complete, false},
+		"it is older":               {puts{unreadable(order("A", atVersion("5")), "total")}, complete, true},
+		"a part's total is unknown": {puts{stored, unreadable(order("PART"), "total")}, complete, true},
+	} {
+		s := w.newSeller()
+		for _, o := range c.stored {
+			s.store(o)
+		}
+		s.remember(c.stated)
+		st, known := s.statement(c.stated)
+		facts, err := s.Latest(w.ctx, s.merchant, st, known)
+		w.check(err)
+		expect(t, "blocked if "+name, facts.State == domain.OrderUnreadable, c.blocked)
+	}
+}
