@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/waiting"
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 )
 
 // waitingCopy is the copy with which a payout has overruled its order, and what has been stated since. Each source
@@ -17,10 +17,10 @@ type waitingCopy struct {
 	Payout   string  `json:"payout"`
 	Copy     *record `json:"copy"`
 	// The purchase and its other numbers, as the copy has overruled them.
-	Stored waiting.Limits `json:"stored,omitzero"`
-	Others waiting.Limits `json:"others,omitzero"`
+	Stored ordercopy.Limits `json:"stored,omitzero"`
+	Others ordercopy.Limits `json:"others,omitzero"`
 	// Shared is record.Ignored of a shared order that staff have corrected. Its updates do not reach their entry.
-	Shared waiting.Limits `json:"shared,omitzero"`
+	Shared ordercopy.Limits `json:"shared,omitzero"`
 	// Changed is set once an update has changed the order, which then applies again.
 	Changed bool `json:"changed,omitempty"`
 
@@ -33,14 +33,14 @@ type waitingCopy struct {
 func (w *waitingCopy) latest() *record { return cmp.Or(w.Updated, w.Copy) }
 
 // limitsOf returns what limits a copy's payout now. shared is as in waitingCopy.
-func (o *Origin) limitsOf(w *waitingCopy, p *waiting.Purchase, shared waiting.Limits) waiting.Limits {
+func (o *Origin) limitsOf(w *waitingCopy, p *ordercopy.Purchase, shared ordercopy.Limits) ordercopy.Limits {
 	facts := w.Copy.OrderFacts
 	if w.Changed {
 		facts = *p.Facts
 	}
-	o.narrowByChange(&facts, w.Stored, waiting.LimitsOf(p.Facts))
+	o.narrowByChange(&facts, w.Stored, ordercopy.LimitsOf(p.Facts))
 	o.narrowByChange(&facts, w.Others, p.Others)
-	if shared != (waiting.Limits{}) {
+	if shared != (ordercopy.Limits{}) {
 		o.narrowByChange(&facts, w.Shared, shared)
 	}
 	for _, updated := range [...]*record{w.Updated, w.Uploaded} {
@@ -50,11 +50,11 @@ func (o *Origin) limitsOf(w *waitingCopy, p *waiting.Purchase, shared waiting.Li
 		}
 	}
 	o.narrow(&facts, w.Reported)
-	return waiting.LimitsOf(&facts)
+	return ordercopy.LimitsOf(&facts)
 }
 
 // narrowByChange narrows facts by each limit that is no longer what they have overruled.
-func (o *Origin) narrowByChange(facts *domain.OrderFacts, was, is waiting.Limits) {
+func (o *Origin) narrowByChange(facts *domain.OrderFacts, was, is ordercopy.Limits) {
 	if is.Total != was.Total {
 		facts.Total.Minor = min(facts.Total.Minor, is.Total)
 	}
@@ -109,7 +109,7 @@ func (b *batch) updateCopies(copies []waitingCopy, p *Patch, before, after *reco
 	if kept {
 		stated, err := p.over(is)
 		if err == nil {
-			after.Ignored = waiting.LimitsOf(&stated.OrderFacts)
+			after.Ignored = ordercopy.LimitsOf(&stated.OrderFacts)
 		}
 		repeats = repeats && after.Ignored == before.Ignored
 	}
@@ -154,7 +154,7 @@ func (b *batch) differs(was, is *record) bool {
 	}
 	otherParty := was.Customer != is.Customer || was.Payee != is.Payee
 	otherTime := b.Staff == "" && !was.ChangedAt.Equal(is.ChangedAt) // a new time alone is not stored from staff
-	otherLimits := waiting.LimitsOf(&was.OrderFacts) != waiting.LimitsOf(&is.OrderFacts)
+	otherLimits := ordercopy.LimitsOf(&was.OrderFacts) != ordercopy.LimitsOf(&is.OrderFacts)
 	return otherParty || otherTime || otherLimits || was.Version != is.Version || !reflect.DeepEqual(was.Block, is.Block)
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/waiting"
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 )
 
 // waiter plays the workflow's part for the payouts that wait on one order.
@@ -15,26 +15,26 @@ type waiter struct {
 	t       *testing.T
 	f       *File
 	no      string
-	payouts map[string]waiting.Limits
-	others  waiting.Limits
+	payouts map[string]ordercopy.Limits
+	others  ordercopy.Limits
 }
 
 func newWaiter(t *testing.T, f *File, no string) *waiter {
 	return &waiter{t: t, f: f, no: no}
 }
 
-func (w *waiter) purchase() *waiting.Purchase {
+func (w *waiter) purchase() *ordercopy.Purchase {
 	all, _, err := w.f.Purchases(w.t.Context(), "m", w.no)
 	succeed(w.t, err)
-	return &waiting.Purchase{Merchant: "m", Facts: &all[0].OrderFacts, Others: w.others, Payouts: w.payouts, Now: reportTime}
+	return &ordercopy.Purchase{Merchant: "m", Facts: &all[0].OrderFacts, Others: w.others, Payouts: w.payouts, Now: reportTime}
 }
 
 func (w *waiter) wait(payout string, m message) {
-	succeed(w.t, waiting.StoreOf(w.f).Add(w.t.Context(), w.purchase(), payout, &m.patch.Facts, &m.patch.Facts))
+	succeed(w.t, ordercopy.StoreOf(w.f).Add(w.t.Context(), w.purchase(), payout, &m.patch.Facts, &m.patch.Facts))
 	if w.payouts == nil {
-		w.payouts = map[string]waiting.Limits{}
+		w.payouts = map[string]ordercopy.Limits{}
 	}
-	w.payouts[payout] = waiting.LimitsOf(&m.patch.Facts)
+	w.payouts[payout] = ordercopy.LimitsOf(&m.patch.Facts)
 }
 
 // send stores a message, except one about a part.
@@ -48,7 +48,7 @@ func (w *waiter) send(all ...message) {
 			stated.Refunded = domain.Money{}
 		}
 		if m.from.InRequest && w.payouts != nil {
-			succeed(w.t, waiting.StoreOf(w.f).Report(w.t.Context(), w.purchase(), &stated))
+			succeed(w.t, ordercopy.StoreOf(w.f).Report(w.t.Context(), w.purchase(), &stated))
 		}
 		if stated.ID == w.no {
 			m.send(w.t, w.f, w.no)
@@ -59,7 +59,7 @@ func (w *waiter) send(all ...message) {
 // want compares a payout's total less its refund, and its state.
 func (w *waiter) want(payout, want string) {
 	w.t.Helper()
-	all, err := waiting.StoreOf(w.f).Limits(w.t.Context(), w.purchase())
+	all, err := ordercopy.StoreOf(w.f).Limits(w.t.Context(), w.purchase())
 	succeed(w.t, err)
 	got := "no copy"
 	if l, kept := all[payout]; kept {
@@ -178,10 +178,10 @@ func TestOtherNumbersLimitAWaitingCopyOnceTheyChange(t *testing.T) {
 	files(t, func(t *testing.T, f *File) {
 		w := newWaiter(t, f, "A")
 		w.send(update("cancelled", 90, ""))
-		w.others = waiting.Limits{Refunded: 20, State: "unpaid"}
+		w.others = ordercopy.Limits{Refunded: 20, State: "unpaid"}
 		w.wait("P", request("paid", 0, "3"))
 		w.want("P", "100-0 paid")
-		w.others = waiting.Limits{Refunded: 30, State: "locked"}
+		w.others = ordercopy.Limits{Refunded: 30, State: "locked"}
 		w.want("P", "100-30 locked")
 	})
 }
@@ -196,7 +196,7 @@ func TestEachPayoutHasItsOwnCopy(t *testing.T) {
 		w.want("first", "100-60 paid")
 		w.want("second", "100-0 paid")
 
-		w.payouts["second"] = waiting.Limits{Total: 100, Refunded: 20, State: "paid"}
+		w.payouts["second"] = ordercopy.Limits{Total: 100, Refunded: 20, State: "paid"}
 		w.want("second", "no copy")
 		w.wait("first", request("paid", 10, "3"))
 		w.want("first", "100-10 paid")
@@ -216,12 +216,12 @@ func TestPayoutWhoseCopyIsDroppedGetsTheStoredLimits(t *testing.T) {
 				if p.Merchant = merchant; merchant != "m" {
 					p.Payouts = nil
 				}
-				succeed(t, waiting.StoreOf(f).Add(t.Context(), p, fmt.Sprint(merchant, i), facts, facts))
+				succeed(t, ordercopy.StoreOf(f).Add(t.Context(), p, fmt.Sprint(merchant, i), facts, facts))
 			}
 		}
 		undecided("other", 0, spareCopies+1)
 		undecided("m", 0, spareCopies-2)
-		w.payouts["another"] = waiting.Limits{}
+		w.payouts["another"] = ordercopy.Limits{}
 		w.want("another", "no copy")
 		undecided("m", spareCopies-2, spareCopies+1)
 		w.payouts["m0"], w.payouts["m1"] = w.payouts["waits"], w.payouts["waits"]
@@ -232,7 +232,7 @@ func TestPayoutWhoseCopyIsDroppedGetsTheStoredLimits(t *testing.T) {
 		for range 3 { // the owner's entry takes the copies over, and hands them back
 			w.send(update("locked", 90, "").and(byOwner), update("paid", 90, "").and(forAll))
 		}
-		h, err := f.waitingStore().holder(t.Context(), w.purchase())
+		h, err := f.copyStore().holder(t.Context(), w.purchase())
 		if err != nil || len(h.facts.Waiting) != 2*spareCopies+1 {
 			t.Errorf("%d copies, %v", len(h.facts.Waiting), err)
 		}
@@ -241,7 +241,7 @@ func TestPayoutWhoseCopyIsDroppedGetsTheStoredLimits(t *testing.T) {
 
 func TestPolicyDecidesWhatStopsAWaitingCopy(t *testing.T) {
 	files(t, func(t *testing.T, f *File) {
-		w, store := newWaiter(t, f, "A"), waiting.StoreOf(struct{ *File }{f})
+		w, store := newWaiter(t, f, "A"), ordercopy.StoreOf(struct{ *File }{f})
 		w.send(update("cancelled", -1, ""))
 		w.wait("P", request("paid", 0, "3"))
 		p := w.purchase()

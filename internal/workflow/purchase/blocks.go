@@ -4,12 +4,12 @@ import (
 	"context"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/waiting"
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 )
 
 // keepBlock leaves a purchase blocked, unless the request's copy gives all that could not be read of it.
 func (s *Registry) keepBlock(ctx context.Context, merchant string, st Statement, stated, known *domain.OrderFacts) error {
-	store := waiting.StoreOf(s.Orders)
+	store := ordercopy.StoreOf(s.Orders)
 	if store == nil || known.State != domain.OrderUnreadable {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
-	"github.com/amends-ledger/amends/internal/workflow/waiting"
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 	"github.com/amends-ledger/amends/orders"
 )
 
@@ -76,15 +76,15 @@ func (f Finder) keepRefundsOfParts(ctx context.Context, merchant string, stated,
 }
 
 // ofOtherNumbers returns the refund and the stop that a purchase has from its parts and its short numbers.
-func (f Finder) ofOtherNumbers(ctx context.Context, merchant, mainNo string) (waiting.Limits, error) {
+func (f Finder) ofOtherNumbers(ctx context.Context, merchant, mainNo string) (ordercopy.Limits, error) {
 	all, _, err := f.Find(ctx, merchant, mainNo)
 	if err != nil || len(all) == 0 {
-		return waiting.Limits{}, err
+		return ordercopy.Limits{}, err
 	}
 	all[0].State, all[0].Refunded.Minor = "", 0
 	others, err := f.Facts(ctx, merchant, &all[0])
 	if err != nil {
-		return waiting.Limits{}, err
+		return ordercopy.Limits{}, err
 	}
-	return waiting.Limits{Refunded: others.Refunded.Minor, State: others.State}, nil
+	return ordercopy.Limits{Refunded: others.Refunded.Minor, State: others.State}, nil
 }

@@ -8,15 +8,15 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/waiting"
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/orders"
 )
 
 // KeepCopy stores the facts that a request is decided on, if they overrule its stored purchase, which may be nil.
-// See package waiting.
+// See package ordercopy.
 func (s *Registry) KeepCopy(ctx context.Context, merchant, key string, st Statement, facts, known *domain.OrderFacts) error {
-	store := waiting.StoreOf(s.Orders)
+	store := ordercopy.StoreOf(s.Orders)
 	if store == nil || known == nil {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (f Finder) overrules(ctx context.Context, merchant string, facts, stored *d
 
 // reportToWaiting passes a request's statement on to the payouts that wait on its purchase, which may be nil.
 func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st Statement, known *domain.OrderFacts) error {
-	store := waiting.StoreOf(s.Orders)
+	store := ordercopy.StoreOf(s.Orders)
 	if store == nil || known == nil || st.Facts.Total.Currency != known.Total.Currency {
 		return nil
 	}
@@ -79,13 +79,13 @@ func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st
 			stated.Refunded = domain.Money{}
 		}
 	}
-	return store.Report(ctx, &waiting.Purchase{Merchant: merchant, Facts: known, Policy: policy, Now: s.Clock.Now()}, stated)
+	return store.Report(ctx, &ordercopy.Purchase{Merchant: merchant, Facts: known, Policy: policy, Now: s.Clock.Now()}, stated)
 }
 
 // noteLimits gives a stored purchase the limits of the payouts under a number that have overruled it. Their format
 // is in domain/order_limits.go.
 func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored *domain.OrderFacts) error {
-	store := waiting.StoreOf(f.Orders)
+	store := ordercopy.StoreOf(f.Orders)
 	if store == nil || merchant == "" || !stored.FetchedAt.IsZero() { // fetched details always apply
 		return nil
 	}
@@ -108,7 +108,7 @@ func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored 
 }
 
 // waitingPayouts returns the open payouts under some numbers whose copies differed from the stored order, or nil.
-func (f Finder) waitingPayouts(ctx context.Context, merchant string, numbers []string) (payouts map[string]waiting.Limits, _ error) {
+func (f Finder) waitingPayouts(ctx context.Context, merchant string, numbers []string) (payouts map[string]ordercopy.Limits, _ error) {
 	err := f.Ledger.ViewOrders(ctx, merchant, numbers, func(m *domain.Merchant) {
 		for _, no := range numbers {
 			for _, p := range openPayouts(m, no) {
@@ -116,22 +116,22 @@ func (f Finder) waitingPayouts(ctx context.Context, merchant string, numbers []s
 					continue
 				}
 				if payouts == nil {
-					payouts = map[string]waiting.Limits{}
+					payouts = map[string]ordercopy.Limits{}
 				}
 				requested := &p.Basis.Order
-				payouts[p.No] = waiting.Limits{Total: requested.Total, Refunded: requested.Refunded, State: requested.State}
+				payouts[p.No] = ordercopy.Limits{Total: requested.Total, Refunded: requested.Refunded, State: requested.State}
 			}
 		}
 	})
 	return payouts, err
 }
 
-// waitingPurchase describes a stored purchase to a waiting.Store, except for the time.
-func (f Finder) waitingPurchase(ctx context.Context, merchant string, stored *domain.OrderFacts, payouts map[string]waiting.Limits) (*waiting.Purchase, error) {
+// waitingPurchase describes a stored purchase to a ordercopy.Store, except for the time.
+func (f Finder) waitingPurchase(ctx context.Context, merchant string, stored *domain.OrderFacts, payouts map[string]ordercopy.Limits) (*ordercopy.Purchase, error) {
 	policy, err := f.policy(ctx, merchant)
 	if err != nil {
 		return nil, err
 	}
 	others, err := f.ofOtherNumbers(ctx, merchant, stored.ID)
-	return &waiting.Purchase{Merchant: merchant, Facts: stored, Others: others, Payouts: payouts, Policy: policy}, err
+	return &ordercopy.Purchase{Merchant: merchant, Facts: stored, Others: others, Payouts: payouts, Policy: policy}, err
 }

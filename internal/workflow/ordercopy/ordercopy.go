@@ -1,10 +1,10 @@
-// Package waiting lets the workflow purchase reach what package orders keeps for waiting payouts, without
-// making that part of the library.
+// Package ordercopy lets the workflow purchase reach what package orders does with the copies in payout requests,
+// without making that part of the library. Start with [StoreOf].
 //
 // A request's copy of an order can overrule the stored refund, stop or total for its own payout. The stored order
 // then cannot show what is stated while that payout waits: a refund of 150 does not change one of 190. So the order
 // keeps the copy, and applies later statements to that too.
-package waiting
+package ordercopy
 
 import (
 	"context"
@@ -33,7 +33,7 @@ type Purchase struct {
 	Now      time.Time
 }
 
-// Store keeps the copies of waiting payouts.
+// Store weighs copies against their orders, and keeps those of waiting payouts.
 type Store interface {
 	// Add keeps the facts that a payout is requested on. stated has the date of its request's copy.
 	Add(ctx context.Context, p *Purchase, payout string, facts, stated *domain.OrderFacts) error

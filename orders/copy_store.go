@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/waiting"
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 )
 
 // spareCopies is how many of a merchant's latest copies stay on an order without a waiting payout. Their requests may
@@ -15,18 +15,18 @@ import (
 const spareCopies = 32
 
 func init() {
-	waiting.StoreOf = func(orders any) waiting.Store {
-		if f, ok := orders.(interface{ waitingStore() waitingStore }); ok { // also in a type that embeds a File
-			return f.waitingStore()
+	ordercopy.StoreOf = func(orders any) ordercopy.Store {
+		if f, ok := orders.(interface{ copyStore() copyStore }); ok { // also in a type that embeds a File
+			return f.copyStore()
 		}
 		return nil
 	}
 }
 
-// waitingStore keeps waiting copies in the row of their purchase's main order.
-type waitingStore struct{ file *File }
+// copyStore keeps waiting copies in the row of their purchase's main order.
+type copyStore struct{ file *File }
 
-func (f *File) waitingStore() waitingStore { return waitingStore{f} }
+func (f *File) copyStore() copyStore { return copyStore{f} }
 
 // holderOf returns the index of the entry that a merchant's updates change, or -1.
 func holderOf(known []entry, merchant string) int {
@@ -40,10 +40,10 @@ func holderOf(known []entry, merchant string) int {
 // holder is the entry with a purchase's copies. It has no facts if there is none.
 type holder struct {
 	entry
-	shared waiting.Limits // as in waitingCopy
+	shared ordercopy.Limits // as in waitingCopy
 }
 
-func (s waitingStore) holder(ctx context.Context, p *waiting.Purchase) (h holder, _ error) {
+func (s copyStore) holder(ctx context.Context, p *ordercopy.Purchase) (h holder, _ error) {
 	all, err := s.file.kept.entries(ctx, []string{p.Facts.ID})
 	if err != nil {
 		return h, fmt.Errorf("look up the waiting payouts of order %s: %w", p.Facts.ID, err)
@@ -59,7 +59,7 @@ func (s waitingStore) holder(ctx context.Context, p *waiting.Purchase) (h holder
 }
 
 // change applies a function to the record with a purchase's copies. It writes only if they change.
-func (s waitingStore) change(ctx context.Context, p *waiting.Purchase, apply func(*batch, holder)) error {
+func (s copyStore) change(ctx context.Context, p *ordercopy.Purchase, apply func(*batch, holder)) error {
 	h, err := s.holder(ctx, p)
 	if err != nil {
 		return err
@@ -84,7 +84,7 @@ func (s waitingStore) change(ctx context.Context, p *waiting.Purchase, apply fun
 	return nil
 }
 
-func (s waitingStore) Add(ctx context.Context, p *waiting.Purchase, payout string, facts, stated *domain.OrderFacts) error {
+func (s copyStore) Add(ctx context.Context, p *ordercopy.Purchase, payout string, facts, stated *domain.OrderFacts) error {
 	return s.change(ctx, p, func(b *batch, h holder) {
 		r, own := h.facts, &record{OrderFacts: provenRevision(stated, b.Now)}
 		if platform := r.ofPlatform(); platform != nil && !b.newer(&own.OrderFacts, &platform.OrderFacts) {
@@ -92,7 +92,7 @@ func (s waitingStore) Add(ctx context.Context, p *waiting.Purchase, payout strin
 		}
 		own.Total, own.Refunded, own.State = facts.Total, facts.Refunded, facts.State
 		r.Waiting = slices.DeleteFunc(r.Waiting, func(w waitingCopy) bool { return w.Payout == payout })
-		r.Waiting = append(r.Waiting, waitingCopy{Merchant: p.Merchant, Payout: payout, Copy: own, Stored: waiting.LimitsOf(p.Facts), Others: p.Others, Shared: h.shared})
+		r.Waiting = append(r.Waiting, waitingCopy{Merchant: p.Merchant, Payout: payout, Copy: own, Stored: ordercopy.LimitsOf(p.Facts), Others: p.Others, Shared: h.shared})
 		all := r.copiesOf(p.Merchant)
 		old := all[:max(0, len(all)-spareCopies)]
 		r.Waiting = slices.DeleteFunc(r.Waiting, func(w waitingCopy) bool {
@@ -112,7 +112,7 @@ func (r *record) copiesOf(merchant string) (payouts []string) {
 	return payouts
 }
 
-func (s waitingStore) Report(ctx context.Context, p *waiting.Purchase, stated *domain.OrderFacts) error {
+func (s copyStore) Report(ctx context.Context, p *ordercopy.Purchase, stated *domain.OrderFacts) error {
 	return s.change(ctx, p, func(b *batch, h holder) {
 		corrected := b.withCorrections(&Patch{Facts: *stated}, h.facts.unreported().unblocked())
 		for i := range h.facts.Waiting {
@@ -121,15 +121,15 @@ func (s waitingStore) Report(ctx context.Context, p *waiting.Purchase, stated *d
 	})
 }
 
-func (s waitingStore) Limits(ctx context.Context, p *waiting.Purchase) (map[string]waiting.Limits, error) {
+func (s copyStore) Limits(ctx context.Context, p *ordercopy.Purchase) (map[string]ordercopy.Limits, error) {
 	h, err := s.holder(ctx, p)
 	if h.facts == nil {
 		return nil, err
 	}
-	limits, reader := map[string]waiting.Limits{}, Origin{Policy: p.Policy}
+	limits, reader := map[string]ordercopy.Limits{}, Origin{Policy: p.Policy}
 	if len(h.facts.copiesOf(p.Merchant)) >= spareCopies { // a payout's copy may have been dropped before it was decided
 		for payout := range p.Payouts {
-			limits[payout] = waiting.LimitsOf(p.Facts)
+			limits[payout] = ordercopy.LimitsOf(p.Facts)
 		}
 	}
 	for _, w := range h.facts.Waiting {
@@ -142,7 +142,7 @@ func (s waitingStore) Limits(ctx context.Context, p *waiting.Purchase) (map[stri
 
 // isOf reports whether a payout of the purchase waits with this copy. One that failed before the ledger decided it
 // can come again under the same number, with another copy.
-func (w *waitingCopy) isOf(p *waiting.Purchase) bool {
+func (w *waitingCopy) isOf(p *ordercopy.Purchase) bool {
 	requested, waits := p.Payouts[w.Payout]
-	return waits && requested == waiting.LimitsOf(&w.Copy.OrderFacts)
+	return waits && requested == ordercopy.LimitsOf(&w.Copy.OrderFacts)
 }
