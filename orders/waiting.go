@@ -99,6 +99,9 @@ func (b *batch) reportOfPartTo(w *waitingCopy, stated, stored *domain.OrderFacts
 func (b *batch) updateCopies(copies []waitingCopy, p *Patch, before, after *record, kept bool) {
 	was, is := before.unreported(), after.unreported()
 	changed := b.differs(was, is) && b.differs(before, after) // not by only confirming or ending a report
+	if len(p.Unreadable) > 0 {                                // nothing tells whether such a cell is a repeat
+		changed = true
+	}
 	if b.Staff == "" {
 		was, is = was.ofPlatform(), is.ofPlatform()
 	}
@@ -155,7 +158,7 @@ func (b *batch) differs(was, is *record) bool {
 	otherParty := was.Customer != is.Customer || was.Payee != is.Payee
 	otherTime := b.Staff == "" && !was.ChangedAt.Equal(is.ChangedAt) // a new time alone is not stored from staff
 	otherLimits := ordercopy.LimitsOf(&was.OrderFacts) != ordercopy.LimitsOf(&is.OrderFacts)
-	return otherParty || otherTime || otherLimits || was.Version != is.Version || !reflect.DeepEqual(was.Block, is.Block)
+	return otherParty || otherTime || otherLimits || was.Version != is.Version
 }
 
 // waitingCopies returns those of an order, which may be nil, after the others'.
