@@ -126,7 +126,7 @@ func (f Finder) waitingPayouts(ctx context.Context, merchant string, numbers []s
 	return payouts, err
 }
 
-// waitingPurchase describes a stored purchase to a ordercopy.Store, except for the time.
+// waitingPurchase describes a stored purchase to an ordercopy.Store, except for the time.
 func (f Finder) waitingPurchase(ctx context.Context, merchant string, stored *domain.OrderFacts, payouts map[string]ordercopy.Limits) (*ordercopy.Purchase, error) {
 	policy, err := f.policy(ctx, merchant)
 	if err != nil {
