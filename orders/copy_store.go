@@ -14,19 +14,11 @@ import (
 // be undecided, as all rows of a batch are at first.
 const spareCopies = 32
 
-func init() {
-	ordercopy.StoreOf = func(orders any) ordercopy.Store {
-		if f, ok := orders.(interface{ copyStore() copyStore }); ok { // also in a type that embeds a File
-			return f.copyStore()
-		}
-		return nil
-	}
-}
-
 // copyStore keeps waiting copies in the row of their purchase's main order.
 type copyStore struct{ file *File }
 
-func (f *File) copyStore() copyStore { return copyStore{f} }
+// copyHandle has an unexported name, so that File does not export it as a field.
+type copyHandle = ordercopy.Handle
 
 // holderOf returns the index of the entry that a merchant's updates change, or -1.
 func holderOf(known []entry, merchant string) int {

@@ -58,7 +58,7 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*File, erro
 	if err != nil {
 		return nil, fmt.Errorf("open orders in the database: %w", err)
 	}
-	return &File{s}, nil
+	return newFile(s), nil
 }
 
 func (s *shared) close() error { return nil }

@@ -231,7 +231,7 @@ func TestPayoutWhoseCopyIsDroppedGetsTheStoredLimits(t *testing.T) {
 		for range 3 { // the owner's entry takes the copies over, and hands them back
 			w.send(update("locked", 90, "").and(byOwner), update("paid", 90, "").and(forAll))
 		}
-		h, err := f.copyStore().holder(t.Context(), w.purchase())
+		h, err := copyStore{f}.holder(t.Context(), w.purchase())
 		if err != nil || len(h.facts.Waiting) != 2*spareCopies+1 {
 			t.Errorf("%d copies, %v", len(h.facts.Waiting), err)
 		}

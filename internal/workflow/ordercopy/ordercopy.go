@@ -46,5 +46,18 @@ type Store interface {
 	StaysBlocked(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time) (bool, error)
 }
 
-// StoreOf returns the Store of an orders.File, and nil for other orders. Package orders sets it.
-var StoreOf func(orders any) Store
+// Handle gives a Store to the type that embeds it, and adds nothing to that type's exported names.
+type Handle struct{ store Store }
+
+// HandleOf returns the Handle of a Store.
+func HandleOf(store Store) Handle { return Handle{store} }
+
+func (h Handle) copyStore() Store { return h.store }
+
+// StoreOf returns the Store of an orders.File, or of a type that embeds one. It is nil for other orders.
+func StoreOf(orders any) Store {
+	if h, ok := orders.(interface{ copyStore() Store }); ok {
+		return h.copyStore()
+	}
+	return nil
+}
