@@ -123,6 +123,7 @@ func TestLaterStatementsApplyToAWaitingCopy(t *testing.T) {
 			"a lower refund from an old order": {all{lower, lowest, refund}, overrules, all{lowest}, "100-30 paid"},
 			"a new refund row":                 {all{refund}, overrules, all{refundRow}, "100-60 paid"},
 			"the owner's refund row":           {all{refund}, overrules, all{refundRow.and(byOwner)}, "100-60 paid"},
+			"a repeat with another customer":   {all{refund, lower}, overrules, all{lower.and(ofCustomerY), update("paid", 0, "1")}, "100-60 paid"},
 			"a repeated refund row":            {all{refund, refundRow}, overrules, all{refundRow}, asRequested},
 			"an unreadable cell again":         {all{payable, blocked}, overrules, all{blocked}, "100-0 import_unreadable"},
 			"a repeat after news":              {all{refund}, overrules, all{lowest, refund}, "100-90 paid"},
@@ -250,6 +251,16 @@ func TestPolicyDecidesWhatStopsAWaitingCopy(t *testing.T) {
 			if all, err := store.Limits(t.Context(), p); err != nil || all["P"].State != c.want {
 				t.Errorf("after %s: %v, %v", c.stated, all, err)
 			}
+		}
+	})
+}
+
+func TestUnknownOrderHasNoCopies(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		unknown := facts("A", 100)
+		limits, err := ordercopy.StoreOf(f).Limits(t.Context(), &ordercopy.Purchase{Merchant: "m", Facts: &unknown})
+		if len(limits) > 0 || err != nil {
+			t.Errorf("got %v, %v", limits, err)
 		}
 	})
 }

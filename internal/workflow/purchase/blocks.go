@@ -16,7 +16,7 @@ func (s *Registry) keepBlock(ctx context.Context, merchant string, st Statement,
 	for _, no := range numbersOf(known.ID, known) {
 		stored, err := s.Orders.Order(ctx, merchant, no)
 		blocked := stored != nil && stored.State == domain.OrderUnreadable
-		if blocked && no == st.Facts.ID {
+		if no == st.Facts.ID {
 			blocked, err = store.StaysBlocked(ctx, merchant, st.given(), s.Clock.Now())
 		}
 		if err != nil {

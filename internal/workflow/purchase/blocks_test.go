@@ -20,7 +20,9 @@ func TestCopyOverrulesABlockOnlyWithWhatWasUnreadable(t *testing.T) {
 		stated  types.OrderPut
 		blocked bool
 	}{
-		"it gives the refund":       {puts{stored, unreadable(stored, "refunded")}, complete, false},
+		"it gives the refund": {puts{stored, unreadable(stored, "refunded")}, complete, false},
+		"a part is readable":  {puts{stored, order("PART"), unreadable(stored, "refunded")}, complete, false},
+		"only an order that it lists, and that lists it, is blocked": {puts{stored, unreadable(order("PART", listing("A")), "refunded")}, complete, false},
 		"it omits the refund":       {puts{stored, unreadable(stored, "refunded")}, order("A", newer, paid), true},
 		"it omits the account":      {puts{stored, unreadable(stored, "payee")}, complete, true},
 		"it omits the stored date":  {puts{stored, unreadable(stored, "placed_at")}, order("A", newer, paid, func(o *types.OrderFacts) { o.PlacedAt = nil }), true},
@@ -34,6 +36,7 @@ func TestCopyOverrulesABlockOnlyWithWhatWasUnreadable(t *testing.T) {
 		}
 		s.remember(c.stated)
 		st, known := s.statement(c.stated)
+		known.Parts = domain.Several(append(domain.Each(known.Parts), "only in the ledger"))
 		facts, err := s.Latest(w.ctx, s.merchant, st, known)
 		w.check(err)
 		expect(t, "blocked if "+name, facts.State == domain.OrderUnreadable, c.blocked)

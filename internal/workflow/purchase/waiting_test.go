@@ -119,6 +119,7 @@ func TestWaitingPayoutHearsWhatIsStatedUnderEveryNumber(t *testing.T) {
 		"a part's refund that leaves enough":      {steps{refunded, waits(ownNo, 3), part(doRefuse, 10)}, true},
 		"a part's refund that has ended":          {steps{refunded, waits(ownNo, 3), part(doRefuse, 90), dated(part(doUpdate, 0), 1)}, true},
 		"a part's refund behind a lower one":      {steps{refunded, lower, part(doUpdate, 10), waits(ownNo, 3), part(doUpdate, 90)}, false},
+		"a short number's refund from before":     {steps{refunded, at(doUpdate, shortNo, wholeTotal, 190, ""), waits(ownNo, 3)}, true},
 		"an update under the short number":        {steps{refunded, at(doUpdate, shortNo, wholeTotal, 10, ""), waits(ownNo, 3), at(doUpdate, shortNo, wholeTotal, 150, "")}, false},
 		"a lock that a part's copy ignored":       {steps{plain, lock, waits(part1No, 0), lock}, false},
 		"a lower refund that an update repeats":   {steps{refunded, lower, waits(ownNo, 3), lower}, true},

@@ -1,0 +1,61 @@
+package purchase_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+func TestOnlyAValidCopyThatOverrulesAStoredOrderIsKept(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	stored, newer := order("A", refunded(70)), atVersion("3")
+	for name, c := range map[string]struct {
+		stated   types.OrderPut
+		vanished bool // the order, since the request has read it
+		kept     bool
+	}{
+		"a lower refund":           {stated: order("A", newer, refunded(0)), kept: true},
+		"another payable state":    {stated: order("A", newer, refunded(70), inState("shipped"))},
+		"a state that is too long": {stated: order("A", newer, refunded(0), inState(strings.Repeat("x", 200)))},
+		"an order that is gone":    {stated: order("A", newer, refunded(0)), vanished: true},
+	} {
+		s := w.newSeller(stored)
+		st, known := s.statement(c.stated)
+		if c.vanished {
+			s = w.newSeller()
+		}
+		w.check(s.KeepCopy(w.ctx, s.merchant, "key", st, st.Facts, known))
+		payouts := map[string]ordercopy.Limits{ledger.PayoutOfKey(s.merchant, "key"): ordercopy.LimitsOf(st.Facts)}
+		limits, err := ordercopy.StoreOf(s.Orders).Limits(w.ctx, &ordercopy.Purchase{Merchant: s.merchant, Facts: known, Payouts: payouts})
+		w.check(err)
+		expect(t, name, len(limits) == 1, c.kept)
+	}
+}
+
+func TestLimitsAreNotedUnlessTheOrderIsFetchedOrItsStoreKeepsNoCopies(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.put("sent", sale("sent", refunded(70)))
+	w.fetch("fetched", sale("fetched", refunded(70)))
+	s, other := w.seller("m1"), w.seller("m1")
+	other.usePlainStore()
+	noted := func(f purchase.Finder, no string) bool {
+		facts, err := f.OfPayout(w.ctx, "m1", no)
+		w.check(err)
+		return facts.Supersedes != ""
+	}
+	for _, no := range []string{"sent", "fetched"} {
+		q := stating(no, sale(no, refunded(0), atVersion("3")))
+		q.Reason, q.Money = "quality", yuan(20)
+		expect(t, "the refusal", w.request(q), "")
+		expect(t, no, noted(s.Finder, no), no == "sent")
+	}
+	expect(t, "in another store", noted(other.Finder, "sent"), false)
+	st, known := other.statement(order("sent", refunded(0), atVersion("3")))
+	w.check(other.KeepCopy(w.ctx, "m1", "key", st, st.Facts, known))
+}
