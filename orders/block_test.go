@@ -118,3 +118,27 @@ func TestPartThatWasNeverReadBlocksItsPurchase(t *testing.T) {
 		}
 	})
 }
+
+func TestBlockStaysUnlessACopyGivesItsFact(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		for fact, omit := range map[string]func(*domain.OrderFacts){
+			"state":     func(o *domain.OrderFacts) { o.State = "" },
+			"refunded":  func(o *domain.OrderFacts) { o.Refunded = domain.Money{} },
+			"customer":  func(o *domain.OrderFacts) { o.Customer = "" },
+			"payee":     func(o *domain.OrderFacts) { o.Payee = "" },
+			"placed_at": func(o *domain.OrderFacts) { o.PlacedAt = time.Time{} },
+		} {
+			stored := update("paid", 0, "")
+			stored.send(t, f, fact)
+			stored.and(func(m *message) { m.patch.Unreadable = []string{fact} }).send(t, f, fact)
+			stated := stored.patch.Facts
+			stated.ID = fact
+			for _, want := range []bool{false, true} {
+				if got, err := (copyStore{f}).StaysBlocked(t.Context(), "m", &stated, reportTime); got != want || err != nil {
+					t.Errorf("%s: got %t, %v; want %t", fact, got, err, want)
+				}
+				omit(&stated)
+			}
+		}
+	})
+}

@@ -155,6 +155,7 @@ func TestLaterStatementsApplyToAWaitingCopy(t *testing.T) {
 			"the owner's refund on a shared order":     {all{refund.and(forAll)}, overrules, all{lower.and(byOwner)}, "100-60 paid"},
 			"the owner's lower total":                  {all{payable}, higher, all{payable.and(byOwner).and(costing(200))}, "200-0 paid"},
 			"the platform ends the owner's refund":     {all{refund}, overrules, all{lower.and(byOwner), update("paid", 0, "4")}, asRequested},
+			"the owner ends no update":                 {all{cancelled}, overrules, all{locked, payable.and(byOwner)}, "100-0 locked"},
 			"the owner ends no report":                 {all{refund.and(byOwner)}, overrules, all{reported, update("paid", 0, "4").and(byOwner)}, "100-60 paid"},
 
 			"a part confirms the stop":           {all{cancelled}, overrules, all{lock.and(underPart)}, "100-0 cancelled"},

@@ -42,3 +42,14 @@ func TestCopyOverrulesABlockOnlyWithWhatWasUnreadable(t *testing.T) {
 		expect(t, "blocked if "+name, facts.State == domain.OrderUnreadable, c.blocked)
 	}
 }
+
+func TestBlockInAnotherStoreIsAnOrdinaryStop(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	s := w.newSeller(merging(order("A"), types.OrderMerge{Unreadable: []string{"refunded"}}))
+	s.usePlainStore()
+	st, known := s.statement(order("A", inState("paid")))
+	facts, err := s.Latest(w.ctx, s.merchant, st, known)
+	w.check(err)
+	expect(t, "the state", facts.State, domain.OrderUnreadable)
+}

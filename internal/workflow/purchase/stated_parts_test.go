@@ -1,6 +1,10 @@
 package purchase_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+)
 
 func TestCopyOfTheWholeEndsNoRefundOfAPart(t *testing.T) {
 	t.Parallel()
@@ -51,4 +55,28 @@ func TestOwnersListOfPartsHidesNoReportedStop(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestPartsWeakerStopDoesNotReplaceTheWholes(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	s := w.newSeller(order("A", inState("cancelled"), listing("PART")))
+	s.remember(order("PART", costing(30), inState("refunded"), refunded(5)))
+	st, known := s.statement(order("PART", costing(30), inState("paid")))
+	facts, err := s.Latest(w.ctx, s.merchant, st, known)
+	w.check(err)
+	expect(t, "the state", facts.State, "cancelled")
+}
+
+func TestAnotherSaleHasNeitherThePartsRefundsNorTheBlockOfASharedOrder(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	part := merging(order("PART", costing(30), refunded(20)), types.OrderMerge{Unreadable: []string{"payee"}})
+	w.seller("").store(order("A", listing("PART")), part)
+	s := w.newSeller()
+	st, known := s.statement(order("A", soldTo("bea"), costing(500), secondsLater, inState("paid"), refunded(0)))
+	expect(t, "the shared order", summary(known), "A 80-20 import_unreadable")
+	facts, err := s.Latest(w.ctx, s.merchant, st, known)
+	w.check(err)
+	expect(t, "the other sale", summary(facts), "A 500-0 paid")
 }

@@ -1,13 +1,16 @@
 package purchase_test
 
 import (
+	"context"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/orders"
 )
 
 func TestOnlyAValidCopyThatOverrulesAStoredOrderIsKept(t *testing.T) {
@@ -58,4 +61,31 @@ func TestLimitsAreNotedUnlessTheOrderIsFetchedOrItsStoreKeepsNoCopies(t *testing
 	expect(t, "in another store", noted(other.Finder, "sent"), false)
 	st, known := other.statement(order("sent", refunded(0), atVersion("3")))
 	w.check(other.KeepCopy(w.ctx, "m1", "key", st, st.Facts, known))
+}
+
+// countedCopies counts the reads of an order's copies.
+type countedCopies struct {
+	ordercopy.Store
+	reads *int
+}
+
+func (c countedCopies) Report(ctx context.Context, p *ordercopy.Purchase, stated *domain.OrderFacts) error {
+	*c.reads++
+	return c.Store.Report(ctx, p, stated)
+}
+
+func TestUsualCopyBesideAPlainPayoutReadsNoCopies(t *testing.T) {
+	t.Parallel()
+	w, reads := open(t), 0
+	w.put("A", sale("A"))
+	expect(t, "the refusal", w.request(types.PayoutRequest{OrderNo: "A", Money: yuan(20), Reason: "quality"}), "")
+	s := w.seller("m1")
+	s.Orders = struct {
+		*orders.File
+		ordercopy.Handle
+	}{w.file(), ordercopy.HandleOf(countedCopies{ordercopy.StoreOf(s.Orders), &reads})}
+	s.remember(order("A", inState("shipped")))
+	expect(t, "reads", reads, 0)
+	s.remember(order("A", refunded(5)))
+	expect(t, "reads for a refund", reads, 1)
 }
