@@ -80,3 +80,15 @@ func TestAnotherSaleHasNeitherThePartsRefundsNorTheBlockOfASharedOrder(t *testin
 	w.check(err)
 	expect(t, "the other sale", summary(facts), "A 500-0 paid")
 }
+
+func TestPartsStopCountsAfterAnUpdateThatListsNoParts(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.must(w.platform.SetOrderUploads(w.ctx, true))
+	w.must(w.owner.PutOrders(w.ctx, puts{{OrderNo: "A", OrderFacts: sale("A", listing("PART"))}}))
+	w.put("A", sale("A"))
+	w.state("PART", sale("A", inState("cancelled")))
+	found, _, err := w.seller("m1").Find(w.ctx, "m1", "PART")
+	w.check(err)
+	expect(t, "the purchase", summary(&found[0].OrderFacts), "A 80-0 cancelled")
+}
