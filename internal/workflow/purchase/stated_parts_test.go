@@ -92,3 +92,64 @@ func TestPartsStopCountsAfterAnUpdateThatListsNoParts(t *testing.T) {
 	w.check(err)
 	expect(t, "the purchase", summary(&found[0].OrderFacts), "A 80-0 cancelled")
 }
+
+func TestCopyThatIsNoNewerThanTheWholeEndsNoUndatedRefundOfAPart(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	for name, c := range map[string]struct {
+		feed             feed
+		by               action
+		refundAt, endsAt int
+		paid             bool
+	}{
+		"a tie":                       {fromPlatform, doRefuse, 0, 4, false},
+		"an older copy":               {fromPlatform, doRefuse, 0, 1, false},
+		"a newer copy":                {fromPlatform, doRefuse, 0, 5, true},
+		"the part's own dates":        {fromPlatform, doRefuse, 1, 2, true},
+		"an update of the part":       {fromPlatform, doUpdate, 0, 1, true},
+		"the whole's date from staff": {fromOwner, doRefuse, 0, 1, true},
+	} {
+		got := m.play(orderStory{feed: c.feed, steps: []step{
+			{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, omitted, "completed", 4}},
+			{do: doRefuse, number: part1No, says: details{buyer, partTotal, 60, "", c.refundAt}, amount: 1},
+			{do: c.by, number: part1No, says: details{buyer, partTotal, 0, "", c.endsAt}, amount: 1},
+			{do: doPay, number: ownNo, amount: 170},
+		}})[3]
+		expect(t, "paid after "+name, got.paid(), c.paid)
+	}
+}
+
+func TestStaleCopyOfAPartLetsNothingLateEndItsRefund(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	for _, c := range []struct {
+		refund int // of the stale copy
+		then   action
+		paid   bool
+	}{{omitted, doRefuse, false}, {60, doRefuse, false}, {90, doRefuse, false}, {90, doUpdate, false}, {60, doUpdate, true}} {
+		got := m.play(orderStory{feed: fromPlatform, steps: []step{
+			{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, omitted, "completed", 4}},
+			{do: doRefuse, number: part1No, says: details{buyer, partTotal, 60, "", 0}, amount: 1},
+			{do: doRefuse, number: part1No, says: details{buyer, partTotal, c.refund, "", 2}, amount: 1},
+			{do: c.then, number: part1No, says: details{buyer, partTotal, 0, "", 3}, amount: 1},
+			{do: doPay, number: ownNo, amount: 170},
+		}})[4]
+		if got.paid() != c.paid {
+			t.Errorf("%+v: %v", c, got)
+		}
+	}
+}
+
+func TestPartsCopyWithALaterChangeTimeEndsItsRefund(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	for date, paid := range map[int]bool{4: false, stampedNow: true} {
+		got := m.play(orderStory{feed: fromPlatform, timed: true, steps: []step{
+			{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, omitted, "completed", 4}},
+			{do: doRefuse, number: part1No, says: details{buyer, partTotal, 60, "", 0}, amount: 1},
+			{do: doRefuse, number: part1No, says: details{buyer, partTotal, 0, "", date}, amount: 1},
+			{do: doPay, number: ownNo, amount: 170},
+		}})[3]
+		expect(t, "paid", got.paid(), paid)
+	}
+}
