@@ -3,6 +3,7 @@ package purchase_test
 import (
 	"testing"
 
+	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -52,4 +53,21 @@ func TestBlockInAnotherStoreIsAnOrdinaryStop(t *testing.T) {
 	facts, err := s.Latest(w.ctx, s.merchant, st, known)
 	w.check(err)
 	expect(t, "the state", facts.State, domain.OrderUnreadable)
+}
+
+func TestPartsBlockStopsACopyThatHasOverruledTheMainOrders(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	story := orderStory{feed: fromPlatform}
+	m.openShop("shop", story)
+	for serial, unreadable := range [][]string{nil, {"refunded"}} {
+		p := performance{market: m, orderStory: story, shop: m.As(apitest.Platform).Merchant("shop"), serial: 200_001 + serial}
+		whole := types.OrderPut{OrderNo: p.number(ownNo), OrderFacts: p.body(details{buyer, wholeTotal, omitted, "", 0})}
+		whole.OtherNumbers = &[]string{p.number(part1No)}
+		p.must(p.shop.PutOrders(p.ctx, puts{merging(whole, types.OrderMerge{Unreadable: []string{"refunded"}})}))
+		_, waiting := p.ask(step{do: doWait, number: ownNo, says: details{buyer, wholeTotal, 0, "completed", 3}, amount: 120}, 0)
+		part := types.OrderPut{OrderNo: p.number(part1No), OrderFacts: p.body(details{buyer, partTotal, omitted, "", 0})}
+		p.must(p.shop.PutOrders(p.ctx, puts{merging(part, types.OrderMerge{Unreadable: unreadable})}))
+		expect(t, "paid", p.finish(waiting).paid(), unreadable == nil)
+	}
 }

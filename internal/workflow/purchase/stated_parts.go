@@ -106,5 +106,15 @@ func (f Finder) ofOtherNumbers(ctx context.Context, merchant, mainNo string) (or
 	if err != nil {
 		return ordercopy.Limits{}, err
 	}
-	return ordercopy.Limits{Refunded: others.Refunded.Minor, State: others.State}, nil
+	limits := ordercopy.Limits{Refunded: others.Refunded.Minor, State: others.State}
+	for _, no := range all[0].Stored { // the main order's own block would hide a part's
+		part, err := f.Orders.Order(ctx, merchant, no)
+		if err != nil {
+			return limits, err
+		}
+		if part != nil && part.State == domain.OrderUnreadable {
+			limits.State = domain.OrderUnreadable
+		}
+	}
+	return limits, nil
 }
