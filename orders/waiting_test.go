@@ -265,17 +265,3 @@ func TestUnknownOrderHasNoCopies(t *testing.T) {
 		}
 	})
 }
-
-func TestRefundIsUndatedUnlessItsOrderOrReportHasADate(t *testing.T) {
-	files(t, func(t *testing.T, f *File) {
-		update("paid", 30, "").send(t, f, "undated order")
-		update("paid", 30, "1").send(t, f, "dated order")
-		request("", 60, "").send(t, f, "undated report")
-		request("", 60, "1").send(t, f, "dated report")
-		for no, want := range map[string]int64{"undated order": 30, "dated order": 0, "undated report": 60, "dated report": 0, "unknown": 0} {
-			if got, err := ordercopy.StoreOf(f).UndatedRefund(t.Context(), "m", no); got != want || err != nil {
-				t.Errorf("%s: got %d, %v", no, got, err)
-			}
-		}
-	})
-}

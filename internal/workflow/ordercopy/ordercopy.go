@@ -44,8 +44,6 @@ type Store interface {
 	Limits(ctx context.Context, p *Purchase) (map[string]Limits, error)
 	// StaysBlocked reports whether an order would have a block after a copy, if that were an update.
 	StaysBlocked(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time) (bool, error)
-	// UndatedRefund returns the refund under a number, or 0 if its order or its report has a date.
-	UndatedRefund(ctx context.Context, merchant, orderNo string) (int64, error)
 }
 
 // Handle gives a Store to the type that embeds it, and adds nothing to that type's exported names.

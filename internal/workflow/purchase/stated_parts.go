@@ -41,32 +41,12 @@ func (s *Registry) updateOfPart(ctx context.Context, merchant string, st Stateme
 	mayStore := refund.Minor == 0 || known.Supplied != domain.OrderSupply{}
 	switch {
 	case part.ownAmounts && restricts, part.isPart && stops && mayStore, mayEnd:
-		return s.updateUnderPart(ctx, merchant, st, known)
+		return st.update(), nil
 	case refund.Minor > known.Refunded.Minor && refund.Currency == known.Total.Currency:
 		whole := types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund)}
 		return Statement{&whole, &domain.OrderFacts{ID: known.ID}}.update(), nil
 	}
 	return nil, nil
-}
-
-// updateUnderPart is Statement.update for a part. An undated refund of that is as new as the platform's whole order.
-// So a copy that is no newer than the whole loses its date, by which it or the next would lower the refund.
-func (s *Registry) updateUnderPart(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts) (*types.OrderPut, error) {
-	update, store := st.update(), ordercopy.StoreOf(s.Orders)
-	sameDate := st.Facts.Version == known.Version && st.Facts.ChangedAt.Equal(known.ChangedAt)
-	stale := sameDate || st.Facts.OlderThan(known)
-	if store == nil || !stale || known.Supplied != (domain.OrderSupply{}) {
-		return update, nil
-	}
-	refunded, err := store.UndatedRefund(ctx, merchant, st.Facts.ID)
-	if refunded == 0 {
-		return update, err
-	}
-	update.Version, update.ChangedAt = "", nil
-	if st.Facts.Refunded.Minor > refunded { // without a date, a late update could end this higher one
-		update.Version = known.Version
-	}
-	return update, err
 }
 
 // keepStopOfPart gives a copy under a part's number the stop that requests have reported of that part, if its

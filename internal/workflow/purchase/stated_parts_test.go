@@ -119,19 +119,30 @@ func TestCopyThatIsNoNewerThanTheWholeEndsNoUndatedRefundOfAPart(t *testing.T) {
 	}
 }
 
-func TestStaleCopyOfAPartLetsNothingLateEndItsRefund(t *testing.T) {
+func TestPartsUpdateIsComparedWithTheDateOfItsCopy(t *testing.T) {
 	t.Parallel()
 	m := openMarket(t, nil)
 	for _, c := range []struct {
-		refund int // of the stale copy
+		refund int // of a copy with version 2
 		then   action
+		at     int
 		paid   bool
-	}{{omitted, doRefuse, false}, {60, doRefuse, false}, {90, doRefuse, false}, {90, doUpdate, false}, {60, doUpdate, true}} {
+	}{
+		{omitted, doRefuse, 3, false},
+		{60, doRefuse, 3, false},
+		{90, doRefuse, 3, false},
+		{omitted, doUpdate, 1, false},
+		{60, doUpdate, 1, false},
+		{40, doUpdate, 1, false},
+		{60, doUpdate, 3, true},
+		{90, doUpdate, 3, true},
+		{0, doUpdate, 2, true},
+	} {
 		got := m.play(orderStory{feed: fromPlatform, steps: []step{
 			{do: doUpdate, number: ownNo, says: details{buyer, wholeTotal, omitted, "completed", 4}},
 			{do: doRefuse, number: part1No, says: details{buyer, partTotal, 60, "", 0}, amount: 1},
 			{do: doRefuse, number: part1No, says: details{buyer, partTotal, c.refund, "", 2}, amount: 1},
-			{do: c.then, number: part1No, says: details{buyer, partTotal, 0, "", 3}, amount: 1},
+			{do: c.then, number: part1No, says: details{buyer, partTotal, 0, "", c.at}, amount: 1},
 			{do: doPay, number: ownNo, amount: 170},
 		}})[4]
 		if got.paid() != c.paid {
