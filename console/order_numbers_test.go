@@ -3,9 +3,12 @@ package console
 import (
 	"net/url"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // split makes o1 a part of W9001, which shares a parcel with another order.
@@ -70,4 +73,25 @@ func TestPanelFindsAnyNumber(t *testing.T) {
 	own := b.post("/console/pay", "key", "k", "do", "ask", "order", "W9002", "amount", "1.00", "reason", "shipping").hasStatus(t, 200).at
 	b.get(own).hasStatus(t, 200).has(t, "W9002")
 	s.frame(credentialFor(s.link("sf100"))).get("/console/pay").has(t, "Goods of W9001")
+}
+
+func TestPayOffersNoFormForAStoppedPart(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	platform := s.As(apitest.Platform).Merchant("m1")
+	if _, err := platform.SetOrderUploads(t.Context(), true); err != nil {
+		t.Fatal(err)
+	}
+	whole := types.OrderFacts{Customer: "mona", Total: apitest.CNY("80.00"), PlacedAt: new(clocktest.Now().Add(-time.Hour)), OtherNumbers: &[]string{"W1-1", "W1-2"}}
+	if _, err := s.As(apitest.Owner).Merchant("m1").PutOrders(t.Context(), []types.OrderPut{{OrderNo: "W1", OrderFacts: whole}}); err != nil {
+		t.Fatal(err)
+	}
+	part := types.OrderFacts{Customer: "mona", Total: apitest.CNY("30.00"), State: "cancelled"}
+	request := types.PayoutRequest{OrderNo: "W1-1", Money: apitest.CNY("1.00"), Reason: "shipping", Order: &part}
+	if _, err := platform.RequestPayout(t.Context(), request, client.As("owner")); err == nil {
+		t.Fatal("a cancelled part is paid")
+	}
+	b := s.upToDate(apitest.Agent)
+	b.get(Root+"/pay?order=W1-1").lacks(t, `name="amount"`)
+	b.get(Root+"/pay?order=W1-2").has(t, `name="amount"`)
 }

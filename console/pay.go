@@ -140,6 +140,7 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 type payView struct {
 	Form    *form
 	OrderNo string
+	askedNo string // by which a split order was found: a stop can apply to only one of its numbers
 	Entry   string // where the person came from: one of domain.Entries
 	Order   *types.Order
 	Placed  *moment

@@ -74,6 +74,9 @@ func (p *payView) order(v *visit) (types.Order, error) {
 	case client.IsNotFound(err) || p.Ambiguous:
 		return order, errNoOrder
 	case err == nil && (!p.InPanel || v.panelCovers(order.OrderNo)):
+		if len(domain.Each(order.OtherNumbers)) > 0 {
+			p.askedNo = p.OrderNo
+		}
 		p.OrderNo = order.OrderNo
 	}
 	return order, err

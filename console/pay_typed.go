@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -106,5 +107,5 @@ func (p *payView) limits(v *visit, earlier string, options ...client.Option) (ty
 	if p.Typed != nil {
 		options = append(slices.Clip(options), client.ForOrderTotal(p.Typed.Amount))
 	}
-	return v.merchant.PayoutLimits(v.Context(), p.OrderNo, earlier, options...)
+	return v.merchant.PayoutLimits(v.Context(), cmp.Or(p.askedNo, p.OrderNo), earlier, options...)
 }
