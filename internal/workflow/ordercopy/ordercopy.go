@@ -42,8 +42,9 @@ type Store interface {
 	Report(ctx context.Context, p *Purchase, stated *domain.OrderFacts) error
 	// Limits returns those that apply now, for the payouts whose copies it has or may have dropped.
 	Limits(ctx context.Context, p *Purchase) (map[string]Limits, error)
-	// StaysBlocked reports whether an order would have a block after a copy, if that were an update.
-	StaysBlocked(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time) (bool, error)
+	// StateBehindBlock returns the state that an order's block hides, or domain.OrderUnreadable if a copy does not
+	// overrule that block.
+	StateBehindBlock(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time) (string, error)
 }
 
 // Handle gives a Store to the type that embeds it, and adds nothing to that type's exported names.

@@ -7,7 +7,8 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 )
 
-// keepBlock leaves a purchase blocked, unless the request's copy gives all that could not be read of it.
+// keepBlock leaves a purchase blocked, unless the request's copy gives all that could not be read of it. A copy that
+// does, and omits its state, gets the main order's, which the block has hidden.
 func (s *Registry) keepBlock(ctx context.Context, merchant string, st Statement, stated, known *domain.OrderFacts) error {
 	store := ordercopy.StoreOf(s.Orders)
 	if store == nil || known.State != domain.OrderUnreadable {
@@ -15,15 +16,24 @@ func (s *Registry) keepBlock(ctx context.Context, merchant string, st Statement,
 	}
 	for _, no := range numbersOf(known.ID, known) {
 		stored, err := s.Orders.Order(ctx, merchant, no)
-		blocked := stored != nil && stored.State == domain.OrderUnreadable
-		if no == st.Facts.ID {
-			blocked, err = store.StaysBlocked(ctx, merchant, st.given(), s.Clock.Now())
-		}
 		if err != nil {
 			return err
 		}
-		if blocked {
+		if stored == nil {
+			continue
+		}
+		state, overruled := stored.State, false
+		if state == domain.OrderUnreadable && no == st.Facts.ID {
+			state, err = store.StateBehindBlock(ctx, merchant, st.given(), s.Clock.Now())
+			overruled = true
+		}
+		if err != nil || state == domain.OrderUnreadable {
 			stated.State = domain.OrderUnreadable
+			return err
+		}
+		mayGetState := overruled || isPayable(domain.OrderState(stated.State))
+		if no == known.ID && st.Facts.State == "" && mayGetState {
+			stated.State = state
 		}
 	}
 	return nil

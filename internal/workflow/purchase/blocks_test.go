@@ -71,3 +71,29 @@ func TestPartsBlockStopsACopyThatHasOverruledTheMainOrders(t *testing.T) {
 		expect(t, "paid", p.finish(waiting).paid(), unreadable == nil)
 	}
 }
+
+func TestCopyWithoutAStateGetsTheOneThatABlockHides(t *testing.T) {
+	t.Parallel()
+	unreadable := func(o types.OrderPut) types.OrderPut {
+		return merging(o, types.OrderMerge{Unreadable: []string{"total"}})
+	}
+	newer, cancelled, paid := atVersion("3"), order("A", inState("cancelled"), listing("PART")), inState("paid")
+	const blocked = "A 80-0 " + domain.OrderUnreadable
+	for name, c := range map[string]struct {
+		stored, uploaded puts
+		stated           types.OrderPut
+		want             string
+	}{
+		"never read":              {puts{unreadable(order("A"))}, nil, order("A", newer), "A 80-0"},
+		"never read, undated":     {puts{unreadable(order("A"))}, nil, order("A"), blocked},
+		"cancelled":               {puts{cancelled, unreadable(order("A"))}, nil, order("A", newer), "A 80-0 cancelled"},
+		"the copy's own state":    {puts{cancelled, unreadable(order("A"))}, nil, order("A", newer, paid), "A 80-0 paid"},
+		"the owner's":             {nil, puts{cancelled, unreadable(order("A"))}, order("A"), "A 80-0 cancelled"},
+		"the owner's part":        {nil, puts{cancelled, unreadable(order("PART"))}, order("PART"), "A 80-0 cancelled"},
+		"the part's own state":    {nil, puts{cancelled, order("PART", inState("shipped")), unreadable(order("PART"))}, order("PART"), "A 80-0 cancelled"},
+		"the platform's part":     {puts{order("A", listing("PART")), unreadable(order("PART"))}, nil, order("PART", newer), blocked},
+		"the whole, under a part": {nil, puts{order("A", listing("PART")), unreadable(order("A"))}, order("PART", newer), blocked},
+	} {
+		expect(t, name, openSeller(t, c.stored, c.uploaded).latest(c.stated), c.want)
+	}
+}

@@ -71,6 +71,20 @@ func (s *seller) store(all ...types.OrderPut) purchase.Stored {
 	return done
 }
 
+// openSeller returns m1 of a new world, after the platform and then the owner have stored some orders one by one.
+func openSeller(t *testing.T, stored, uploaded puts) *seller {
+	w := open(t)
+	w.must(w.platform.SetOrderUploads(w.ctx, true))
+	s := w.seller("m1")
+	for _, o := range stored {
+		s.store(o)
+	}
+	for _, o := range uploaded {
+		w.must(w.owner.PutOrders(w.ctx, puts{o}))
+	}
+	return s
+}
+
 func (s *seller) stored(no string) *domain.OrderFacts {
 	s.w.t.Helper()
 	facts, err := s.Orders.Order(s.w.ctx, s.merchant, no)
