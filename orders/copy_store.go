@@ -107,8 +107,15 @@ func (r *record) copiesOf(merchant string) (payouts []string) {
 func (s copyStore) Report(ctx context.Context, p *ordercopy.Purchase, stated *domain.OrderFacts) error {
 	return s.change(ctx, p, func(b *batch, h holder) {
 		corrected := b.withCorrections(&Patch{Facts: *stated}, h.facts.unreported().unblocked())
+		// Shops count their orders alike, so under a shared order's number another merchant may mean its own sale.
+		sameSale := corrected.sameOrder(p.Facts)
+		if stated.ID != p.Facts.ID {
+			sameSale = mayBeOneCustomer(stated, p.Facts)
+		}
 		for i := range h.facts.Waiting {
-			b.reportTo(&h.facts.Waiting[i], &corrected.Facts, p.Facts)
+			if w := &h.facts.Waiting[i]; sameSale || w.Merchant == p.Merchant {
+				b.reportTo(w, &corrected.Facts, p.Facts)
+			}
 		}
 	})
 }

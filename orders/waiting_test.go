@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -262,6 +263,32 @@ func TestUnknownOrderHasNoCopies(t *testing.T) {
 		limits, err := ordercopy.StoreOf(f).Limits(t.Context(), &ordercopy.Purchase{Merchant: "m", Facts: &unknown})
 		if len(limits) > 0 || err != nil {
 			t.Errorf("got %v, %v", limits, err)
+		}
+	})
+}
+
+func TestAnotherMerchantsOwnSaleDoesNotLimitAWaitingCopy(t *testing.T) {
+	refund := request("", 60, "")
+	otherSale := refund.and(ofCustomerY)
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			merchant string
+			stated   message
+			want     string
+		}{
+			"the same sale":         {"other", refund, "100-60 paid"},
+			"its part":              {"other", refund.and(underPart).and(costing(70)).and(func(m *message) { m.patch.Facts.PlacedAt = time.Time{} }), "100-60 paid"},
+			"another sale":          {"other", otherSale, "100-0 paid"},
+			"another sale's part":   {"other", otherSale.and(underPart), "100-0 paid"},
+			"the payout's merchant": {"m", otherSale, "100-60 paid"},
+		} {
+			w := newWaiter(t, f, name)
+			w.send(update("locked", 0, "").and(forAll))
+			w.wait("P", request("paid", 0, ""))
+			p, stated := w.purchase(), c.stated.patch.Facts
+			p.Merchant, stated.ID = c.merchant, cmp.Or(stated.ID, name)
+			succeed(t, ordercopy.StoreOf(f).Report(t.Context(), p, &stated))
+			w.want("P", c.want)
 		}
 	})
 }
