@@ -37,6 +37,9 @@ func (n numbers) with(p *Patch, fromStaff bool) numbers {
 	case p.OtherNumbers == nil:
 	case fromStaff:
 		n.Staff = sorted("other_numbers", p.OtherNumbers, n.Staff, n.Other)
+	case p.keeps("other_numbers"): // numbers that only join the stored ones remove none
+		n.Other = sorted("other_numbers", p.OtherNumbers, n.Other, nil)
+		n.Staff = sorted("other_numbers", &n.Staff, nil, n.Other)
 	default:
 		n.Other, n.Staff = sorted("other_numbers", p.OtherNumbers, n.Other, nil), nil
 	}

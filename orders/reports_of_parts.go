@@ -1,26 +1,20 @@
 package orders
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/amends-ledger/amends/domain"
 )
 
-// A refund that a request states of a part without a date is as new as the whole order is then, so only a newer
-// copy may end it. But a part can also count its own versions, with which its updates are compared. So the part's
-// report keeps the dates of its copies, and has a report of its own: the undated refund, with the whole's date.
-
 // wholesOf returns what Origin.wholes needs for the copies in a request.
-func (f *File) wholesOf(ctx context.Context, merchant string, patches []Patch) (map[string]*domain.OrderFacts, error) {
-	wholes := map[string]*domain.OrderFacts{}
+func (f *File) wholesOf(ctx context.Context, merchant string, patches []Patch) (map[string]*record, error) {
+	wholes := map[string]*record{}
 	for i := range patches {
-		stated := &patches[i].Facts
-		if dated(stated) || stated.Refunded.Minor == 0 {
-			continue
-		}
-		all, _, err := f.Purchases(ctx, merchant, stated.ID)
-		if err == nil && len(all) > 0 && all[0].ID != stated.ID {
-			wholes[stated.ID], err = f.PlatformOrder(ctx, merchant, all[0].ID)
+		no := patches[i].Facts.ID
+		all, _, err := f.Purchases(ctx, merchant, no)
+		if err == nil && len(all) > 0 && all[0].ID != no {
+			wholes[no], err = f.shown(ctx, merchant, all[0].ID)
 		}
 		if err != nil {
 			return nil, err
@@ -29,11 +23,23 @@ func (f *File) wholesOf(ctx context.Context, merchant string, patches []Patch) (
 	return wholes, nil
 }
 
+// wouldSeparate reports whether a copy, as the platform's update, would free a part from the limits of its whole.
+// That happens if only staff list the part, or if the whole is another customer's.
+func (b *batch) wouldSeparate(p *Patch, part *record) bool {
+	whole := b.wholes[p.Facts.ID]
+	updated := &record{OrderFacts: domain.OrderFacts{ID: part.ID, Customer: cmp.Or(p.Facts.Customer, part.Customer)}}
+	return whole != nil && whole.replaces(part) && !whole.replaces(updated)
+}
+
+// A refund that a request states of a part without a date is as new as the whole order is then, so only a newer
+// copy may end it. But a part can also count its own versions, with which its updates are compared. So the part's
+// report keeps the dates of its copies, and has a report of its own: the undated refund, with the whole's date.
+
 // undatedRefundAfterCopy returns a part's undated refund after a request's copy. Each record may be nil.
 func (b *batch) undatedRefundAfterCopy(p *Patch, before, stored *record) *record {
-	whole, own := b.wholes[p.Facts.ID], stored.ofPlatform()
-	hasOwnDate := own != nil && dated(&own.OrderFacts)
-	if whole == nil || !dated(whole) || hasOwnDate {
+	whole := b.wholes[p.Facts.ID].ofPlatform()
+	statesOne := p.Facts.Refunded.Minor > 0 && !dated(&p.Facts)
+	if !statesOne || !whole.hasRevision() || stored.ofPlatform().hasRevision() {
 		return before.loweredTo(b.restate(p, before))
 	}
 	next := &record{OrderFacts: domain.OrderFacts{Total: p.Facts.Total, Refunded: p.Facts.Refunded, Version: whole.Version, ChangedAt: whole.ChangedAt}}
@@ -49,6 +55,9 @@ func (b *batch) undatedRefundAfterUpdate(p *Patch, before *record) *record {
 	}
 	return before.loweredTo(b.restate(p, &record{OrderFacts: domain.OrderFacts{Total: before.Total, Refunded: before.Refunded}}))
 }
+
+// hasRevision reports whether an order, which may be nil, has a version or a change time.
+func (r *record) hasRevision() bool { return r != nil && dated(&r.OrderFacts) }
 
 // loweredTo returns r with the refund of another record, if that is lower. Both may be nil.
 func (r *record) loweredTo(other *record) *record {

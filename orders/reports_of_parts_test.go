@@ -1,6 +1,9 @@
 package orders
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 func TestUndatedRefundOfAPartIsAsNewAsTheWhole(t *testing.T) {
 	copyOfPart := func(refunded int64, version string) message {
@@ -55,6 +58,71 @@ func TestUndatedRefundOfAPartIsAsNewAsTheWhole(t *testing.T) {
 			if got[0].Refunded.Minor != c.refunded {
 				t.Errorf("%s: refunded %d, want %d", name, got[0].Refunded.Minor, c.refunded)
 			}
+		}
+	})
+}
+
+func withParts(numbers ...string) func(*message) {
+	return func(m *message) { m.patch.OtherNumbers = &numbers }
+}
+
+func TestCopyThatWouldSeparateAPartIsNoUpdate(t *testing.T) {
+	whole, part, newer := update("paid", 90, ""), update("", 0, "1"), request("", 0, "2")
+	blocked := part.and(withUnreadable)
+	nameless := func(m *message) { m.patch.Facts.Customer, m.patch.Keep = "", []string{"customer"} }
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			whole, part, stated message
+			updated             bool
+		}{
+			"the platform's list":          {whole, part.and(byOwner), newer, true},
+			"the owner's list":             {whole.and(byOwner), part.and(byOwner), newer, false},
+			"another customer":             {whole, part.and(nameless), newer.and(ofCustomerY), false},
+			"another stored customer":      {whole, part.and(byOwner).and(ofCustomerY), newer.and(nameless).and(func(m *message) { m.patch.Facts.Payee = "" }), false},
+			"separate already":             {whole.and(byOwner), part, newer, true},
+			"never read":                   {whole, blocked, newer, true},
+			"never read, and as new":       {whole, blocked, request("", 0, "1"), false},
+			"never read, another customer": {whole, blocked, newer.and(ofCustomerY), false},
+			"never read, and no part":      {whole.and(byOwner), blocked, newer, false},
+		} {
+			no := name + "-1"
+			c.whole.and(withParts(no)).send(t, f, name)
+			c.part.send(t, f, no)
+			c.stated.send(t, f, no)
+			got, err := f.Order(t.Context(), "m", no)
+			succeed(t, err)
+			if updated := got.Version == "2"; updated != c.updated {
+				t.Errorf("%s: %+v", name, got)
+			}
+		}
+	})
+}
+
+func TestNewerCopyOfAPartOfAPartIsAnUpdate(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		update("paid", 0, "").and(withParts("part")).send(t, f, "whole")
+		update("", 0, "").and(withParts("article")).send(t, f, "part")
+		update("", 60, "1").send(t, f, "article")
+		request("", 0, "2").send(t, f, "article")
+		if got, err := f.Order(t.Context(), "m", "article"); err != nil || got.Refunded.Minor != 0 {
+			t.Errorf("got %+v, %v", got, err)
+		}
+	})
+}
+
+func TestNumbersThatJoinLeaveTheOwnersList(t *testing.T) {
+	joining := func(m *message) { m.patch.Keep = []string{"other_numbers"} }
+	files(t, func(t *testing.T, f *File) {
+		update("paid", 90, "").and(byOwner).and(withParts("first", "second")).send(t, f, "whole")
+		request("", 0, "").and(withParts("second", "third")).and(joining).send(t, f, "whole")
+		got, _, err := f.Purchases(t.Context(), "m", "first")
+		succeed(t, err)
+		if len(got) != 1 || !slices.Equal(got[0].Listed, []string{"first", "second", "third"}) {
+			t.Errorf("got %+v", got)
+		}
+		shown, err := f.shown(t.Context(), "m", "whole")
+		if err != nil || !slices.Equal(shown.Numbers.Staff, []string{"first"}) {
+			t.Errorf("got %+v, %v", shown, err)
 		}
 	})
 }
