@@ -1,6 +1,7 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -27,9 +28,13 @@ func (f Finder) partOf(ctx context.Context, merchant string, st Statement, known
 	return statedPart{isPart, stored, isPart && st.Facts.Total.Minor < known.Total.Minor}, nil
 }
 
-// updateOfPart keeps a part's stop and its own refund under its number, so that the refunds of several add up.
-func (s *Registry) updateOfPart(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts, stops bool) (*types.OrderPut, error) {
+// updatesOfPart keeps a part's stop and its own refund under its number, so that the refunds of several add up.
+func (s *Registry) updatesOfPart(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts, stops bool) (updates []*types.OrderPut, _ error) {
 	part, err := s.partOf(ctx, merchant, st, known)
+	if err != nil {
+		return nil, err
+	}
+	sameSale, err := s.isSameOrder(ctx, st.AsWhole(known), known)
 	if err != nil {
 		return nil, err
 	}
@@ -37,40 +42,63 @@ func (s *Registry) updateOfPart(ctx context.Context, merchant string, st Stateme
 	restricts := stops || refund.Minor > 0
 	restricted := known.Refunded.Minor > 0 || !isPayable(domain.OrderState(known.State))
 	mayEnd := part.stored && !restricts && restricted
+	stopsPart := part.isPart && stops
+	otherSale := part.isPart && !sameSale // its refund must not reach an order that all merchants share
 	// An update of the platform's whole order must be able to end the whole's refund, so that stays out of the part.
 	mayStore := refund.Minor == 0 || known.Supplied != domain.OrderSupply{}
 	switch {
-	case part.ownAmounts && restricts, part.isPart && stops && mayStore, mayEnd:
-		return st.update(), nil
-	case refund.Minor > known.Refunded.Minor && refund.Currency == known.Total.Currency:
-		whole := types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund)}
-		return Statement{&whole, &domain.OrderFacts{ID: known.ID}}.update(), nil
+	case part.ownAmounts && restricts, otherSale && restricts, stopsPart && mayStore, mayEnd:
+		return []*types.OrderPut{st.ofPart(known).update()}, nil
+	case stopsPart && domain.OrderState(st.Facts.State) != domain.OrderRefunded: // that state is a refund too
+		stop := st.ofPart(known)
+		stop.Body.Refunded = nil
+		updates = append(updates, stop.update())
 	}
-	return nil, nil
+	if refund.Minor > known.Refunded.Minor && refund.Currency == known.Total.Currency {
+		whole := types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund)}
+		updates = append(updates, Statement{&whole, &domain.OrderFacts{ID: known.ID}}.update())
+	}
+	return updates, nil
 }
 
-// keepStopOfPart gives a copy under a part's number the stop that requests have reported of that part, if its
-// purchase shows one.
+// ofPart returns a copy of a part's statement that lists none of its purchase's numbers. Orders that list each other
+// would both be main orders.
+func (st Statement) ofPart(known *domain.OrderFacts) Statement {
+	st.Body = new(*st.Body)
+	numbers := numbersOf(known.ID, known)
+	listed := slices.Clone(domain.Each(st.Body.OtherNumbers))
+	st.Body.OtherNumbers = domain.Several(slices.DeleteFunc(listed, func(no string) bool { return slices.Contains(numbers, no) }))
+	return st
+}
+
+// keepStopOfPart gives a copy under a part's number the stop that requests have reported of that part, if it
+// would overrule one that its purchase shows.
 func (s *Registry) keepStopOfPart(ctx context.Context, merchant string, st Statement, stated, known *domain.OrderFacts) error {
 	if st.Facts.ID == known.ID || isPayable(domain.OrderState(known.State)) {
 		return nil
 	}
 	part, err := s.withReports(ctx, merchant, st.Facts, known)
-	if err == nil && part.State != st.Facts.State && isPayable(domain.OrderState(stated.State)) {
+	if err == nil && part.State != st.Facts.State && stated.State != known.State {
 		stated.State = part.State
 	}
 	return err
 }
 
-// keepRefundsOfParts raises a copy's refund to those that are stored under the purchase's parts. An update of the
-// whole would not end them either.
-func (f Finder) keepRefundsOfParts(ctx context.Context, merchant string, stated, known *domain.OrderFacts) error {
-	if known.Parts == nil || stated.Refunded.Minor >= known.Refunded.Minor {
+// keepLimitsOfOthers raises a copy's refund to what is stored under the purchase's other numbers. An update of the
+// whole would not end that either. If staff have supplied the whole, no date can outweigh a stop there.
+func (f Finder) keepLimitsOfOthers(ctx context.Context, merchant string, stated, known *domain.OrderFacts) error {
+	fromStaff := known.Supplied != domain.OrderSupply{}
+	endsStop := fromStaff && isPayable(domain.OrderState(stated.State)) && !isPayable(domain.OrderState(known.State))
+	lowersRefund := stated.Refunded.Minor < known.Refunded.Minor
+	if known.Parts == nil || !endsStop && !lowersRefund {
 		return nil
 	}
 	others, err := f.ofOtherNumbers(ctx, merchant, known.ID)
 	if others.Refunded > stated.Refunded.Minor {
 		stated.Refunded = domain.Money{Minor: others.Refunded, Currency: known.Total.Currency}
+	}
+	if endsStop && others.State != domain.OrderUnreadable { // see keepBlock
+		stated.State = cmp.Or(others.State, stated.State)
 	}
 	return err
 }

@@ -164,3 +164,84 @@ func TestPartsCopyWithALaterChangeTimeEndsItsRefund(t *testing.T) {
 		expect(t, "paid", got.paid(), paid)
 	}
 }
+
+func TestRequestsLoseNoLimitOfASplitOrder(t *testing.T) {
+	t.Parallel()
+	whole, small, paid := order("A", listing("PART", "SIBLING")), costing(30), inState("paid")
+	unlisted, cancelled := order("A", listing("SIBLING")), inState("cancelled")
+	for name, c := range map[string]struct {
+		stored, uploaded, requested, updated puts
+		stated                               types.OrderPut
+		want                                 string
+	}{
+		"a newer copy of an uploaded part": {
+			uploaded:  puts{order("A", listing("PART"), refunded(70)), order("PART", small, atVersion("1"))},
+			requested: puts{order("PART", small, atVersion("2"))},
+			stated:    order("PART", small), want: "A 80-70",
+		},
+		"a part that lists its whole": {
+			stored:    puts{order("A", listing("PART"), refunded(70)), order("PART", small)},
+			requested: puts{order("PART", small, listing("A"))},
+			stated:    order("PART", small), want: "A 80-70",
+		},
+		"a part that lists its own part": {
+			stored:    puts{whole},
+			requested: puts{order("PART", small, refunded(20), listing("A", "ARTICLE"))},
+			stated:    order("ARTICLE", small), want: "A 80-20",
+		},
+		"a stop beside the whole's refund": {
+			stored: puts{whole}, requested: puts{order("PART", cancelled, refunded(10))}, updated: puts{unlisted},
+			stated: order("PART"), want: "PART 80-0 cancelled",
+		},
+		"the whole's refund beside a stop": {
+			stored: puts{whole}, requested: puts{order("PART", cancelled, refunded(10))},
+			stated: order("A"), want: "A 80-10",
+		},
+		"the whole's update ends that refund": {
+			stored: puts{whole}, requested: puts{order("PART", inState("refunded"), refunded(10))},
+			updated: puts{order("A", refunded(0), atVersion("1"))},
+			stated:  order("A"), want: "A 80-0",
+		},
+		"a cancelled part that is called refunded": {
+			uploaded: puts{whole}, requested: puts{order("PART", small, cancelled)},
+			stated: order("PART", small, inState("refunded")), want: "A 80-0 cancelled",
+		},
+		"a cancelled part of a refunded whole": {
+			stored: puts{whole}, requested: puts{order("PART", small, cancelled)}, updated: puts{order("A", inState("refunded"))},
+			stated: order("PART", small, inState("refunded")), want: "A 80-0 refunded",
+		},
+		"a refund under an uploaded order's part": {
+			uploaded: puts{whole}, requested: puts{order("PART", cancelled, refunded(70))},
+			stated: order("A", refunded(0)), want: "A 80-70",
+		},
+		"the stop of an uploaded part's unknown whole": {
+			uploaded: puts{order("PART", small)}, requested: puts{order("A", listing("PART"), cancelled)},
+			stated: order("PART", small, paid), want: "PART 30-0 cancelled",
+		},
+		"the same, for a newer copy of the platform's part": {
+			stored: puts{order("PART", small)}, requested: puts{order("A", listing("PART"), cancelled)},
+			stated: order("PART", small, paid, atVersion("1")), want: "PART 30-0 paid",
+		},
+		"the owner's own stop": {
+			uploaded: puts{order("A", listing("PART"), cancelled), order("PART", small)},
+			stated:   order("A", paid), want: "A 80-0 paid",
+		},
+	} {
+		s := openSeller(t, c.stored, c.uploaded)
+		for _, o := range c.requested {
+			expect(t, name+": written", s.remember(o), true)
+		}
+		s.store(c.updated...)
+		expect(t, name, s.latest(c.stated), c.want)
+	}
+}
+
+func TestAnotherSaleUnderAPartsNumberLeavesASharedOrder(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.seller("").store(order("A", listing("PART")))
+	s, other := w.newSeller(), w.newSeller()
+	other.remember(order("PART", soldTo("bea"), costing(500), refunded(70)))
+	expect(t, "the shared order", s.latest(order("A")), "A 80-0")
+	expect(t, "the other sale", other.latest(order("PART", soldTo("bea"), costing(500))), "A 80-70")
+}
