@@ -126,3 +126,14 @@ func TestNumbersThatJoinLeaveTheOwnersList(t *testing.T) {
 		}
 	})
 }
+
+func TestNeitherASiblingNorAnotherCurrencyLimitsTheWhole(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		update("paid", 0, "").and(withParts("yen", "sibling")).send(t, f, "whole")
+		update("", 60, "").and(inYen).send(t, f, "yen")
+		sibling := update("", 30, "").and(withParts("whole"))
+		sibling.send(t, f, "sibling")
+		sibling.and(withUnreadable).send(t, f, "sibling")
+		wantPurchase(t, f, "m", "whole", "x/a 100-0 paid")
+	})
+}

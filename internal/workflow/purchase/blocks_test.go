@@ -92,8 +92,17 @@ func TestCopyWithoutAStateGetsTheOneThatABlockHides(t *testing.T) {
 		"the owner's part":        {nil, puts{cancelled, unreadable(order("PART"))}, order("PART"), "A 80-0 cancelled"},
 		"the part's own state":    {nil, puts{cancelled, order("PART", inState("shipped")), unreadable(order("PART"))}, order("PART"), "A 80-0 cancelled"},
 		"the platform's part":     {puts{order("A", listing("PART")), unreadable(order("PART"))}, nil, order("PART", newer), blocked},
+		"the whole and a part":    {puts{order("A", listing("PART")), unreadable(order("A")), unreadable(order("PART"))}, nil, order("A", newer), blocked},
 		"the whole, under a part": {nil, puts{order("A", listing("PART")), unreadable(order("A"))}, order("PART", newer), blocked},
 	} {
 		expect(t, name, openSeller(t, c.stored, c.uploaded).latest(c.stated), c.want)
 	}
+}
+
+func TestNewerCopyOverrulesTheBlockOfAShortNumber(t *testing.T) {
+	t.Parallel()
+	blocked := merging(order("5001"), types.OrderMerge{Unreadable: []string{"refunded"}})
+	s := openSeller(t, puts{order("#5001"), order("5001"), blocked}, nil)
+	expect(t, "an undated copy", s.latest(order("#5001", inState("paid"))), "#5001 80-0 "+domain.OrderUnreadable)
+	expect(t, "a newer copy", s.latest(order("#5001", inState("paid"), atVersion("1"))), "#5001 80-0 paid")
 }

@@ -87,8 +87,9 @@ func (s *Registry) keepStopOfPart(ctx context.Context, merchant string, st State
 // keepLimitsOfOthers raises a copy's refund to what is stored under the purchase's other numbers. An update of the
 // whole would not end that either. If staff have supplied the whole, no date can outweigh a stop there.
 func (f Finder) keepLimitsOfOthers(ctx context.Context, merchant string, stated, known *domain.OrderFacts) error {
-	fromStaff := known.Supplied != domain.OrderSupply{}
-	endsStop := fromStaff && isPayable(domain.OrderState(stated.State)) && !isPayable(domain.OrderState(known.State))
+	fromStaff, state := known.Supplied != domain.OrderSupply{}, domain.OrderState(stated.State)
+	mayPay := isPayable(state) || state == domain.OrderRefunded // which allows return postage
+	endsStop := fromStaff && mayPay && stated.State != known.State
 	lowersRefund := stated.Refunded.Minor < known.Refunded.Minor
 	if known.Parts == nil || !endsStop && !lowersRefund {
 		return nil

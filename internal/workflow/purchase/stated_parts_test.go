@@ -218,9 +218,21 @@ func TestRequestsLoseNoLimitOfASplitOrder(t *testing.T) {
 			uploaded: puts{order("PART", small)}, requested: puts{order("A", listing("PART"), cancelled)},
 			stated: order("PART", small, paid), want: "PART 30-0 cancelled",
 		},
+		"the same, for a copy that says refunded": {
+			uploaded: puts{order("PART", small)}, requested: puts{order("A", listing("PART"), cancelled)},
+			stated: order("PART", small, inState("refunded")), want: "PART 30-0 cancelled",
+		},
+		"the same, for a copy with a firmer stop": {
+			uploaded: puts{order("PART", small)}, requested: puts{order("A", listing("PART"), inState("locked"))},
+			stated: order("PART", small, cancelled), want: "PART 30-0 cancelled",
+		},
 		"the same, for a newer copy of the platform's part": {
-			stored: puts{order("PART", small)}, requested: puts{order("A", listing("PART"), cancelled)},
-			stated: order("PART", small, paid, atVersion("1")), want: "PART 30-0 paid",
+			stored: puts{order("PART", small)}, requested: puts{order("A", listing("PART"), cancelled, refunded(10))},
+			stated: order("PART", small, paid, refunded(0), atVersion("1")), want: "PART 30-10 paid",
+		},
+		"a refunded upload outranks a lock": {
+			uploaded: puts{order("PART", small, inState("refunded"))}, requested: puts{order("A", listing("PART"), inState("locked"), refunded(10))},
+			stated: order("PART", small, refunded(0)), want: "PART 30-10 refunded",
 		},
 		"the owner's own stop": {
 			uploaded: puts{order("A", listing("PART"), cancelled), order("PART", small)},
@@ -239,9 +251,19 @@ func TestRequestsLoseNoLimitOfASplitOrder(t *testing.T) {
 func TestAnotherSaleUnderAPartsNumberLeavesASharedOrder(t *testing.T) {
 	t.Parallel()
 	w := open(t)
-	w.seller("").store(order("A", listing("PART")))
+	w.seller("").store(order("A", listing("PART"), shippedAs("PARCEL")))
 	s, other := w.newSeller(), w.newSeller()
+	expect(t, "written without a refund", other.remember(order("PART", soldTo("bea"), costing(500))), false)
 	other.remember(order("PART", soldTo("bea"), costing(500), refunded(70)))
 	expect(t, "the shared order", s.latest(order("A")), "A 80-0")
 	expect(t, "the other sale", other.latest(order("PART", soldTo("bea"), costing(500))), "A 80-70")
+	s.remember(order("PARCEL", soldTo("her nickname"), refunded(10)))
+	expect(t, "a refund under its parcel", s.latest(order("A")), "A 80-10")
+}
+
+func TestMalformedCopyOfAPartLeavesNoRefund(t *testing.T) {
+	t.Parallel()
+	s := open(t).newSeller(order("A", listing("PART")))
+	expect(t, "written", s.remember(order("PART", refunded(10), atVersion("1\n"))), false)
+	expect(t, "the whole", s.latest(order("A")), "A 80-0")
 }
