@@ -169,6 +169,8 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 		// The original stays listed, and its approver decides.
 	case len(held) > 1:
 		w.checkSecondPayment(held, shown, restored || guessed && (!contradicted || len(accepted) > 2))
+	case len(held) == 1 && held[0].resembles && len(held[0].approvers) == 0 && !held[0].unsure:
+		w.broke(customersPaid, held[0], "a similar payout ends a promise without an approval", "the bank paid the %s", held[0])
 	case len(held) == 1 && listedUnpaid && !restored && !guessed:
 		w.broke(customersPaid, held[0], "a paid customer is listed as unpaid", "the bank paid the %s", held[0])
 	case len(held) == 1 && held[0].closed && !restored && !reopened && !shown.hasBreak(held[0]):

@@ -24,6 +24,14 @@ func TestCheckCustomer(t *testing.T) {
 		"only the first decided":   {inbox{}, func(a, _ *request) { a.declined = true }, "an unpaid customer is on no list"},
 		"ended before the upgrade": {inbox{}, func(a, b *request) { a.early, b.early = true, true }, "an unpaid customer is on no list"},
 		"paid twice":               {inbox{Breaks: named}, func(a, b *request) { pay(a, b) }, "a customer is paid twice"},
+		"a similar payout, unasked": {inbox{}, func(_, b *request) {
+			pay(b)
+			b.resembles = true
+		}, "a similar payout ends a promise without an approval"},
+		"a similar payout, approved": {inbox{}, func(_, b *request) {
+			pay(b)
+			b.resembles, b.approvers = true, []*person{{}}
+		}, ""},
 		"twice without a break": {inbox{}, func(a, b *request) {
 			pay(a, b)
 			a.contradicted = true

@@ -200,6 +200,9 @@ func (w *world) restore() {
 	w.reread()
 	if gap != nil || w.setup.backup == manualBackups {
 		w.giveUpUnsentOrders()
+		for _, r := range w.requests {
+			r.beforeGap = true
+		}
 	}
 	w.restoreAccess()
 	if gap == nil {

@@ -65,8 +65,15 @@ func (w *world) noteLink(r *request, e event) {
 		return
 	}
 	sameTerms := func(other *request) bool { return other.amount == r.amount && other.reason == r.reason }
-	if slices.ContainsFunc(w.attempts(replaced), sameTerms) {
+	// A gap may have lost a closing, so every unpaid promise before it is compared like a closed one.
+	resembled := func(other *request) bool {
+		return other.beforeGap && (other.amount == r.amount || other.reason == r.reason)
+	}
+	switch attempts := w.attempts(replaced); {
+	case slices.ContainsFunc(attempts, sameTerms):
 		r.original = replaced.original
+	case slices.ContainsFunc(attempts, resembled):
+		r.original, r.resembles = replaced.original, true
 	}
 }
 

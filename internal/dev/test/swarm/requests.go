@@ -34,6 +34,8 @@ type request struct {
 	undeclared bool     // it repays the original without saying so
 	stated     object   // the copy of its order that it sends
 	early      bool     // made on the earlier release
+	beforeGap  bool     // made before a restore with a gap
+	resembles  bool     // it only has the amount or the reason of such a request, which the ledger takes it to repeat
 
 	wrongFile   string // the last statement that showed a false return of it
 	submittedTo *bank  // the bank that had it when that bank's rail was closed
