@@ -68,3 +68,15 @@ func (r *record) loweredTo(other *record) *record {
 	lower.Refunded.Minor = min(r.Refunded.Minor, other.Refunded.Minor)
 	return &lower
 }
+
+// refundOfPart returns reports.OfPart for a report without an order. before may be nil.
+func (b *batch) refundOfPart(before, after *record) int64 {
+	if before == nil {
+		return 0
+	}
+	refund := before.Reports.OfPart
+	if after.Total.Minor > before.Total.Minor {
+		refund = RefundOf(&before.OrderFacts, b.Policy).Minor
+	}
+	return min(refund, RefundOf(&after.OrderFacts, b.Policy).Minor)
+}

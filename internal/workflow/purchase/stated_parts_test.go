@@ -267,3 +267,33 @@ func TestMalformedCopyOfAPartLeavesNoRefund(t *testing.T) {
 	expect(t, "written", s.remember(order("PART", refunded(10), atVersion("1\n"))), false)
 	expect(t, "the whole", s.latest(order("A")), "A 80-0")
 }
+
+func TestCopyWithTheWholesTotalLosesNoRefundOfAPart(t *testing.T) {
+	t.Parallel()
+	whole, small, cancelled := order("A", listing("PART", "SIBLING")), costing(30), inState("cancelled")
+	part := func(changes ...func(*types.OrderFacts)) types.OrderPut { return order("PART", changes...) }
+	own := part(small, refunded(20))
+	for name, c := range map[string]struct {
+		stored, uploaded, requested, updated puts
+		want                                 string
+	}{
+		"a stop":                    {stored: puts{whole}, requested: puts{own, part(cancelled)}, want: "A 80-45"},
+		"a stop and that refund":    {stored: puts{whole}, requested: puts{own, part(cancelled, refunded(20))}, want: "A 80-45"},
+		"no refund, without a date": {stored: puts{whole}, requested: puts{own, part(refunded(0))}, want: "A 80-45"},
+		"two such copies":           {stored: puts{whole}, requested: puts{own, part(inState("locked")), part(cancelled)}, want: "A 80-45"},
+		"before the whole arrives":  {requested: puts{own, part(cancelled)}, updated: puts{whole}, want: "A 80-45"},
+		"a refunded part":           {uploaded: puts{whole}, requested: puts{part(small, inState("refunded")), part(inState("refunded"), refunded(35))}, want: "A 80-55"},
+		"a lower sum":               {uploaded: puts{whole}, requested: puts{own, part(cancelled, refunded(30))}, want: "A 80-45"},
+		"the sum, twice":            {uploaded: puts{whole}, requested: puts{own, part(inState("locked"), refunded(45)), part(cancelled, refunded(45))}, want: "A 80-45"},
+		"a higher sum":              {uploaded: puts{whole}, requested: puts{own, part(cancelled, refunded(50))}, want: "A 80-50"},
+		"a newer copy ends it":      {stored: puts{whole}, requested: puts{own, part(cancelled), part(refunded(0), atVersion("2"))}, want: "A 80-25"},
+		"an update ends it":         {stored: puts{whole}, requested: puts{own, part(cancelled)}, updated: puts{part(small, refunded(0), atVersion("2"))}, want: "A 80-25"},
+	} {
+		s := openSeller(t, c.stored, c.uploaded)
+		for _, o := range append(puts{order("SIBLING", small, refunded(25))}, c.requested...) {
+			s.remember(o)
+		}
+		s.store(c.updated...)
+		expect(t, name, s.latest(order("A")), c.want)
+	}
+}
