@@ -21,6 +21,8 @@ type waitingCopy struct {
 	Others ordercopy.Limits `json:"others,omitzero"`
 	// Shared is record.Ignored of a shared order that staff have corrected. Its updates do not reach their entry.
 	Shared ordercopy.Limits `json:"shared,omitzero"`
+	// OwnSale is set if the copy did not fit the shared order. See ordercopy.Purchase.
+	OwnSale bool `json:"own_sale,omitempty"`
 	// Changed is set once an update has changed the order, which then applies again.
 	Changed bool `json:"changed,omitempty"`
 
@@ -34,6 +36,9 @@ func (w *waitingCopy) latest() *record { return cmp.Or(w.Updated, w.Copy) }
 
 // limitsOf returns what limits a copy's payout now. shared is as in waitingCopy.
 func (o *Origin) limitsOf(w *waitingCopy, p *ordercopy.Purchase, shared ordercopy.Limits) ordercopy.Limits {
+	if w.OwnSale {
+		p = cmp.Or(p.OwnSale, p)
+	}
 	facts := w.Copy.OrderFacts
 	if w.Changed {
 		facts = *p.Facts

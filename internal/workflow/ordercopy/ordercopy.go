@@ -31,6 +31,14 @@ type Purchase struct {
 	Payouts  map[string]Limits // by payout number, as they were requested
 	Policy   *domain.Policy    // may be nil
 	Now      time.Time
+	// OwnSale is a shared purchase as [Store.ForOwnSale] has it. It is nil for other purchases, and when a copy is
+	// added that fits the purchase.
+	OwnSale *Purchase
+}
+
+// Orders are stored orders.
+type Orders interface {
+	Order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
 }
 
 // Store weighs copies against their orders, and keeps those of waiting payouts.
@@ -42,6 +50,9 @@ type Store interface {
 	Report(ctx context.Context, p *Purchase, stated *domain.OrderFacts) error
 	// Limits returns those that apply now, for the payouts whose copies it has or may have dropped.
 	Limits(ctx context.Context, p *Purchase) (map[string]Limits, error)
+	// ForOwnSale returns the orders as they limit a merchant's own sale under a shared order's number: without what
+	// only other merchants have reported. They are for reading.
+	ForOwnSale(merchant string) Orders
 	// StateBehindBlock returns the state that an order's block hides, or domain.OrderUnreadable if a copy does not
 	// overrule that block.
 	StateBehindBlock(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time) (string, error)

@@ -13,15 +13,19 @@ import (
 	"github.com/amends-ledger/amends/orders"
 )
 
-// KeepCopy stores the facts that a request is decided on, if they overrule its stored purchase, which may be nil.
-// See package ordercopy.
+// KeepCopy stores the facts that a request is decided on, if they overrule its stored purchase, which may be nil,
+// or are of another sale. See package ordercopy.
 func (s *Registry) KeepCopy(ctx context.Context, merchant, key string, st Statement, facts, known *domain.OrderFacts) error {
 	store := ordercopy.StoreOf(s.Orders)
 	if store == nil || known == nil {
 		return nil
 	}
+	same, err := s.isSameOrder(ctx, st.AsWhole(known), known)
+	if err != nil {
+		return err
+	}
 	overrules, err := s.overrules(ctx, merchant, facts, known)
-	if err != nil || !overrules || checkPayable(st.Facts) != nil || s.isRetry(ctx, merchant, key) {
+	if err != nil || same && !overrules || checkPayable(st.Facts) != nil || s.isRetry(ctx, merchant, key) {
 		return err
 	}
 	payouts, err := s.waitingPayouts(ctx, merchant, numbersOf(known.ID, known))
@@ -29,6 +33,9 @@ func (s *Registry) KeepCopy(ctx context.Context, merchant, key string, st Statem
 		return err
 	}
 	p, err := s.waitingPurchase(ctx, merchant, known, payouts)
+	if err == nil && !same {
+		err = s.addOwnSale(ctx, p, known.ID)
+	}
 	if err != nil {
 		return err
 	}
@@ -94,6 +101,9 @@ func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored 
 		return err
 	}
 	p, err := f.waitingPurchase(ctx, merchant, stored, payouts)
+	if err == nil {
+		err = f.addOwnSale(ctx, p, number)
+	}
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,48 @@
+package purchase
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
+)
+
+// A copy that does not fit the shared order with its number is of the merchant's own sale: see isSameOrder. What
+// other merchants' requests state of the shared order does not limit it.
+
+// forOwnSale returns a Finder that ignores other merchants' requests.
+func (f Finder) forOwnSale(merchant string) Finder {
+	if store := ordercopy.StoreOf(f.Orders); store != nil {
+		f.Orders = store.ForOwnSale(merchant)
+	}
+	return f
+}
+
+func (s *Registry) latestOfOwnSale(ctx context.Context, merchant string, st Statement, shared *domain.OrderFacts) (*domain.OrderFacts, error) {
+	own := &Registry{Finder: s.forOwnSale(merchant), Clock: s.Clock}
+	known, err := own.storedUnder(ctx, merchant, shared.ID)
+	if err != nil {
+		return nil, err
+	}
+	known = cmp.Or(known, shared) // another merchant may just have taken the order over
+	stated, err := own.withReports(ctx, merchant, st.AsWhole(known), known)
+	if err != nil {
+		return nil, err
+	}
+	return stated, own.keepStopOfPart(ctx, merchant, st, stated, known)
+}
+
+// addOwnSale sets the OwnSale of the purchase under a number, if that is shared.
+func (f Finder) addOwnSale(ctx context.Context, p *ordercopy.Purchase, number string) error {
+	shared, err := f.Orders.Order(ctx, "", p.Facts.ID)
+	if shared == nil {
+		return err
+	}
+	own := f.forOwnSale(p.Merchant)
+	facts, err := own.storedUnder(ctx, p.Merchant, number)
+	if facts != nil {
+		p.OwnSale, err = own.waitingPurchase(ctx, p.Merchant, facts, p.Payouts)
+	}
+	return err
+}

@@ -1,0 +1,102 @@
+package purchase_test
+
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+)
+
+func TestAnotherShopsRequestDoesNotLimitAnOwnSale(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	story := orderStory{feed: forAllShops, steps: []step{{number: part1No}}} // so that updates list the parts
+	m.openShop("own", story)
+	m.openShop("other", story)
+	type move struct {
+		other bool // the shop that has made the shared sale
+		step
+	}
+	says := func(who party, total, refund int, state string) details { return details{who, total, refund, state, 0} }
+	refund, stop, part := says(buyer, wholeTotal, 150, ""), says(buyer, wholeTotal, omitted, "cancelled"), says(buyer, partTotal, 90, "")
+	sale, dearSale := says(stranger, 150, omitted, ""), says(stranger, 300, omitted, "")
+	reports := func(number numbering, d details) move {
+		return move{step: step{do: doRefuse, number: number, says: d, amount: 1}}
+	}
+	other := func(number numbering, d details) move { return move{true, reports(number, d).step} }
+	updates := func(number numbering, d details) move { return move{step: step{do: doUpdate, number: number, says: d}} }
+	waits := func(number numbering, d details) move {
+		return move{step: step{do: doWait, number: number, says: d, amount: 120}}
+	}
+	shared, storedPart := says(buyer, wholeTotal, omitted, ""), updates(part1No, says(buyer, partTotal, 0, ""))
+	type moves = []move
+	serial := 300_000
+	for name, c := range map[string]struct {
+		moves moves
+		paid  bool
+	}{
+		"a refund before the request":        {moves{other(ownNo, refund), waits(ownNo, sale)}, true},
+		"a stop before the request":          {moves{other(ownNo, stop), waits(ownNo, sale)}, true},
+		"a refund before a part's request":   {moves{other(ownNo, refund), waits(part1No, sale)}, true},
+		"a refund while it waits":            {moves{waits(ownNo, sale), other(ownNo, refund)}, true},
+		"a stop while a dearer sale waits":   {moves{waits(ownNo, dearSale), other(ownNo, stop)}, true},
+		"a part's refund while it waits":     {moves{storedPart, waits(ownNo, sale), other(part1No, part)}, true},
+		"a refund and a repeated update":     {moves{waits(ownNo, sale), other(ownNo, refund), updates(ownNo, shared)}, true},
+		"a refund after the sale's own":      {moves{reports(ownNo, says(stranger, 150, 10, "")), waits(ownNo, sale), other(ownNo, refund)}, true},
+		"the shared sale, before":            {moves{other(ownNo, refund), waits(ownNo, shared)}, false},
+		"the shared sale, while it waits":    {moves{waits(ownNo, says(buyer, 300, omitted, "")), other(ownNo, stop)}, false},
+		"the shop's own report, before":      {moves{reports(ownNo, refund), waits(ownNo, sale)}, false},
+		"that report, and another shop's":    {moves{reports(ownNo, refund), other(ownNo, says(buyer, wholeTotal, 160, "")), waits(ownNo, sale)}, false},
+		"that report, and an update":         {moves{reports(ownNo, refund), updates(ownNo, shared), waits(ownNo, sale)}, false},
+		"the sale's refund while it waits":   {moves{waits(ownNo, sale), reports(ownNo, says(stranger, 150, 100, ""))}, false},
+		"that refund behind another shop's":  {moves{waits(ownNo, sale), other(ownNo, refund), reports(ownNo, says(stranger, 150, 100, ""))}, false},
+		"its part's refund while it waits":   {moves{waits(ownNo, sale), reports(part1No, says(stranger, partTotal, 90, ""))}, false},
+		"an update's refund while it waits":  {moves{waits(ownNo, sale), updates(ownNo, refund)}, false},
+		"an update confirms the other's too": {moves{waits(ownNo, sale), other(ownNo, refund), updates(ownNo, refund)}, false},
+	} {
+		serial++
+		at := func(shop string) performance {
+			return performance{market: m, orderStory: story, shop: m.As(apitest.Platform).Merchant(shop), serial: serial}
+		}
+		own, waiting := at("own"), ""
+		own.update(updates(ownNo, shared).step)
+		for _, move := range c.moves {
+			switch {
+			case move.other:
+				at("other").ask(move.step, 0)
+			case move.isUpdate():
+				own.update(move.step)
+			case move.do == doWait:
+				_, waiting = own.ask(move.step, 0)
+			default:
+				own.ask(move.step, 0)
+			}
+		}
+		expect(t, "paid after "+name, waiting != "" && own.finish(waiting).paid(), c.paid)
+	}
+}
+
+func TestOwnersUploadOfAnOwnSaleTakesOverNoOtherShopsReport(t *testing.T) {
+	t.Parallel()
+	ownSale := order("A", soldTo("bea"), costing(70), secondsLater)
+	for name, c := range map[string]struct {
+		byOwnShop bool
+		uploaded  types.OrderPut
+		want      string
+	}{
+		"another sale":             {uploaded: ownSale, want: "A 70-0"},
+		"the shared sale":          {uploaded: order("A", inState("shipped")), want: "A 80-60 shipped"},
+		"a correction":             {uploaded: merging(ownSale, types.OrderMerge{Correction: true}), want: "A 70-60"},
+		"the shop has reported it": {byOwnShop: true, uploaded: ownSale, want: "A 70-60"},
+	} {
+		s := openSeller(t, nil, nil)
+		s.w.seller("").store(order("A"))
+		reporter := s
+		if !c.byOwnShop {
+			reporter = s.w.newSeller()
+		}
+		reporter.remember(order("A", refunded(60)))
+		s.w.must(s.w.owner.PutOrders(s.w.ctx, puts{c.uploaded}))
+		expect(t, name, summary(s.stored("A")), c.want)
+	}
+}

@@ -1,0 +1,41 @@
+package orders
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
+)
+
+// Shops count their orders alike, so a merchant may have a sale of its own under a shared order's number. What only
+// other merchants have reported of that order does not limit the sale.
+
+// reportedAt returns an order, which may be nil, without a report to which none of a merchant's requests has added.
+func (r *record) reportedAt(merchant string) *record {
+	if r.report() == nil || slices.Contains(r.report().Reporters, merchant) {
+		return r
+	}
+	return r.unreported()
+}
+
+// addReporters adds to record.Reporters, which other records may share.
+func (r *record) addReporters(merchants ...string) {
+	all := slices.Concat(r.Reporters, merchants)
+	slices.Sort(all)
+	r.Reporters = slices.Compact(all)
+}
+
+// ownReports looks orders up with only one merchant's reports.
+type ownReports struct {
+	kept
+	merchant string
+}
+
+func (o ownReports) order(ctx context.Context, merchant, orderNo string) (*record, error) {
+	r, err := o.kept.order(ctx, merchant, orderNo)
+	return r.reportedAt(o.merchant), err
+}
+
+func (s copyStore) ForOwnSale(merchant string) ordercopy.Orders {
+	return newFile(ownReports{s.file.kept, merchant})
+}
