@@ -12,11 +12,31 @@ import (
 
 // orderHistory is what an approver should know about a payout's order.
 type orderHistory struct {
-	Order  *types.Order // nil if its details are not stored
+	orderFigures
 	Others []recordRow  // its other payouts and refused requests, newest first
 	All    string       // address of the full list, if Others is not all of it
 
 	Elsewhere []elsewhereRow
+}
+
+// orderFigures are an order's figures as they limit a payout that awaits approval.
+type orderFigures struct {
+	Order  *types.Order // nil if its details are not stored
+	Stored *types.Order // nil unless the request has overruled them
+}
+
+// figuresFor takes the order that orderNow has returned.
+func figuresFor(w *types.Waiting, order *types.Order) orderFigures {
+	stated := w.StatedOrder
+	if stated == nil || order == nil {
+		return orderFigures{Order: order}
+	}
+	own := *order
+	own.Paid, own.Refunded, own.Remaining = &stated.Paid, stated.Refunded, &stated.Remaining
+	if order.Paid == nil || *order.Paid == stated.Paid && order.Refunded == stated.Refunded {
+		return orderFigures{Order: &own}
+	}
+	return orderFigures{Order: &own, Stored: order}
 }
 
 // historyShown keeps the payout's page short on a phone.
@@ -31,7 +51,7 @@ func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &orderHistory{Order: order}
+	h := &orderHistory{orderFigures: figuresFor(p.Waiting, order)}
 	if order != nil {
 		h.Elsewhere = v.elsewhereRows(order.PaidElsewhere)
 	}

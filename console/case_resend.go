@@ -15,7 +15,7 @@ type waitingResend struct {
 	MayApprove bool
 	Over       []ruleBox // why it needs approval, apart from the dispute
 
-	Order     *types.Order // see orderNow
+	orderFigures
 	Elsewhere []elsewhereRow
 	Rejected  string // see lastRejection
 }
@@ -31,10 +31,12 @@ func (r *waitingResend) Shown() string {
 }
 
 // addOrder adds what any approver is told about the order.
-func (r *waitingResend) addOrder(v *visit) (err error) {
-	if r.Order, err = v.orderNow(r.OrderNo); err != nil {
+func (r *waitingResend) addOrder(v *visit) error {
+	order, err := v.orderNow(r.OrderNo)
+	if err != nil {
 		return err
 	}
+	r.orderFigures = figuresFor(r.Waiting, order)
 	if r.Order != nil {
 		r.Elsewhere = v.elsewhereRows(r.Order.PaidElsewhere)
 	}

@@ -219,6 +219,15 @@ type Waiting struct {
 	NeedsPlatform bool   `json:"needs_platform,omitempty" doc:"Whether only the platform can approve the payout"`
 	MayApprove    bool   `json:"may_approve,omitempty" doc:"Whether the caller is somebody who can approve the payout"`
 	MayReject     bool   `json:"may_reject,omitempty" doc:"Whether the caller can reject the payout"`
+
+	StatedOrder *StatedOrder `json:"stated_order,omitempty" doc:"For an approval, the figures that limit the payout, if its request has overruled the stored order's total or refund"`
+}
+
+// StatedOrder has the figures of an Order as they apply to one payout.
+type StatedOrder struct {
+	Paid      Money `json:"paid" doc:"Amount that the customer paid"`
+	Refunded  Money `json:"refunded"`
+	Remaining Sum   `json:"remaining" doc:"Paid minus refunded and compensated, including this payout"`
 }
 
 // Payouts is a page of records.

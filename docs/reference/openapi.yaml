@@ -13714,6 +13714,22 @@ components:
         - owed
         - total
       type: object
+    StatedOrder:
+      additionalProperties: false
+      properties:
+        paid:
+          $ref: "#/components/schemas/Money"
+          description: Amount that the customer paid
+        refunded:
+          $ref: "#/components/schemas/Money"
+        remaining:
+          $ref: "#/components/schemas/Sum"
+          description: Paid minus refunded and compensated, including this payout
+      required:
+        - paid
+        - refunded
+        - remaining
+      type: object
     Statement:
       additionalProperties: false
       properties:
@@ -16255,6 +16271,9 @@ components:
         self_approval:
           description: Whether the caller, as owner and administrator, may approve their own request
           type: boolean
+        stated_order:
+          $ref: "#/components/schemas/StatedOrder"
+          description: For an approval, the figures that limit the payout, if its request has overruled the stored order's total or refund
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why the verification code was not sent, was not delivered or is no longer valid

@@ -126,8 +126,26 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 	if out.For == "code" || out.For == "approval" {
 		out.RefundOpen = s.refundOpenNow(ctx, c.Merchant, order)
 	}
+	if out.For == "approval" { // it has no phone
+		out.StatedOrder, err = s.statedOrder(ctx, c.Merchant, order, no)
+		return out, err
+	}
 	out.Phone, err = s.Privacy.Masked(ctx, c.Merchant, vault.Phone, phone)
 	return out, err
+}
+
+// statedOrder returns types.Waiting.StatedOrder.
+func (s *Handlers) statedOrder(ctx context.Context, merchant, orderNo, payoutNo string) (*types.StatedOrder, error) {
+	facts, overruled := s.Preparer.OrderOfWaiting(ctx, merchant, orderNo, payoutNo)
+	if !overruled {
+		return nil, nil
+	}
+	cost, err := s.Preparer.Purchases.Cost(ctx, merchant, orderNo, facts)
+	if err != nil {
+		return nil, err
+	}
+	of := func(minor int64) types.Money { return route.Money(minor, string(cost.Currency)) }
+	return &types.StatedOrder{Paid: of(cost.Paid), Refunded: of(cost.Refunded), Remaining: types.Sum(of(cost.Remaining()))}, nil
 }
 
 // aboutRequest adds a payout and its request to the context of messages.

@@ -22,6 +22,19 @@ func (p *Preparer) StoredOrder(ctx context.Context, merchant, orderNo string) *d
 	return order
 }
 
+// OrderOfWaiting is StoredOrder with the total and the refund that limit a waiting payout. overruled reports that
+// they are not the stored ones.
+func (p *Preparer) OrderOfWaiting(ctx context.Context, merchant, orderNo, payoutNo string) (_ *domain.OrderFacts, overruled bool) {
+	if p.Purchases.Orders == nil || orderNo == "" {
+		return nil, false
+	}
+	order, overruled, err := p.Purchases.OfWaiting(ctx, merchant, orderNo, payoutNo)
+	if err != nil {
+		return nil, false
+	}
+	return order, overruled
+}
+
 // AgainFromAllowance returns the terms of a replacement that would count against an allowance, or nil.
 func AgainFromAllowance(p *domain.Payout, replaceable string) *domain.PayoutTerms {
 	if replaceable == "" || !p.Allowance {

@@ -92,22 +92,10 @@ func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st
 // noteLimits gives a stored purchase the limits of the payouts under a number that have overruled it. Their format
 // is in domain/order_limits.go.
 func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored *domain.OrderFacts) error {
-	store := ordercopy.StoreOf(f.Orders)
-	if store == nil || merchant == "" || !stored.FetchedAt.IsZero() { // fetched details always apply
-		return nil
-	}
-	payouts, err := f.waitingPayouts(ctx, merchant, []string{number})
-	if err != nil || payouts == nil {
+	limits, err := f.limitsOfWaiting(ctx, merchant, number, stored)
+	if limits == nil {
 		return err
 	}
-	p, err := f.waitingPurchase(ctx, merchant, stored, payouts)
-	if err == nil {
-		err = f.addOwnSale(ctx, p, number)
-	}
-	if err != nil {
-		return err
-	}
-	limits, err := store.Limits(ctx, p)
 	var lines []string
 	for _, payout := range slices.Sorted(maps.Keys(limits)) {
 		l := limits[payout]
@@ -115,6 +103,41 @@ func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored 
 	}
 	stored.Supersedes = strings.Join(lines, "\n")
 	return err
+}
+
+// OfWaiting returns the stored purchase of a payout under a number, or nil. If the payout has overruled the total
+// or the refund, the result has those that limit it.
+func (f Finder) OfWaiting(ctx context.Context, merchant, number, payout string) (_ *domain.OrderFacts, overruled bool, _ error) {
+	facts, err := f.storedUnder(ctx, merchant, number)
+	if facts == nil {
+		return nil, false, err
+	}
+	limits, err := f.limitsOfWaiting(ctx, merchant, number, facts)
+	if l, kept := limits[payout]; kept {
+		overruled = l.Total != facts.Total.Minor || l.Refunded != facts.Refunded.Minor
+		facts.Total.Minor, facts.Refunded = l.Total, domain.Money{Minor: l.Refunded, Currency: facts.Total.Currency}
+	}
+	return Under(number, facts), overruled, err
+}
+
+// limitsOfWaiting returns the limits of the payouts under a number that have overruled a stored purchase, or nil.
+func (f Finder) limitsOfWaiting(ctx context.Context, merchant, number string, stored *domain.OrderFacts) (map[string]ordercopy.Limits, error) {
+	store := ordercopy.StoreOf(f.Orders)
+	if store == nil || merchant == "" || !stored.FetchedAt.IsZero() { // fetched details always apply
+		return nil, nil
+	}
+	payouts, err := f.waitingPayouts(ctx, merchant, []string{number})
+	if err != nil || payouts == nil {
+		return nil, err
+	}
+	p, err := f.waitingPurchase(ctx, merchant, stored, payouts)
+	if err == nil {
+		err = f.addOwnSale(ctx, p, number)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return store.Limits(ctx, p)
 }
 
 // waitingPayouts returns the open payouts under some numbers whose copies differed from the stored order, or nil.
