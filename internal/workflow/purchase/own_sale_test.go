@@ -1,6 +1,7 @@
 package purchase_test
 
 import (
+	"cmp"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
@@ -29,48 +30,51 @@ func TestAnotherShopsRequestDoesNotLimitAnOwnSale(t *testing.T) {
 		return move{step: step{do: doWait, number: number, says: d, amount: 120}}
 	}
 	shared, storedPart := says(buyer, wholeTotal, omitted, ""), updates(part1No, says(buyer, partTotal, 0, ""))
+	refundedSale, takesOver := says(stranger, 150, 10, ""), move{true, step{do: doUpdate, number: ownNo, says: shared, byPlatform: true}}
 	type moves = []move
 	serial := 300_000
 	for name, c := range map[string]struct {
 		moves moves
 		paid  bool
 	}{
-		"a refund before the request":        {moves{other(ownNo, refund), waits(ownNo, sale)}, true},
-		"a stop before the request":          {moves{other(ownNo, stop), waits(ownNo, sale)}, true},
-		"a refund before a part's request":   {moves{other(ownNo, refund), waits(part1No, sale)}, true},
-		"a refund while it waits":            {moves{waits(ownNo, sale), other(ownNo, refund)}, true},
-		"a stop while a dearer sale waits":   {moves{waits(ownNo, dearSale), other(ownNo, stop)}, true},
-		"a part's refund while it waits":     {moves{storedPart, waits(ownNo, sale), other(part1No, part)}, true},
-		"a refund and a repeated update":     {moves{waits(ownNo, sale), other(ownNo, refund), updates(ownNo, shared)}, true},
-		"a refund after the sale's own":      {moves{reports(ownNo, says(stranger, 150, 10, "")), waits(ownNo, sale), other(ownNo, refund)}, true},
-		"the shared sale, before":            {moves{other(ownNo, refund), waits(ownNo, shared)}, false},
-		"the shared sale, while it waits":    {moves{waits(ownNo, says(buyer, 300, omitted, "")), other(ownNo, stop)}, false},
-		"the shop's own report, before":      {moves{reports(ownNo, refund), waits(ownNo, sale)}, false},
-		"that report, and another shop's":    {moves{reports(ownNo, refund), other(ownNo, says(buyer, wholeTotal, 160, "")), waits(ownNo, sale)}, false},
-		"that report, and an update":         {moves{reports(ownNo, refund), updates(ownNo, shared), waits(ownNo, sale)}, false},
-		"the sale's refund while it waits":   {moves{waits(ownNo, sale), reports(ownNo, says(stranger, 150, 100, ""))}, false},
-		"that refund behind another shop's":  {moves{waits(ownNo, sale), other(ownNo, refund), reports(ownNo, says(stranger, 150, 100, ""))}, false},
-		"its part's refund while it waits":   {moves{waits(ownNo, sale), reports(part1No, says(stranger, partTotal, 90, ""))}, false},
-		"an update's refund while it waits":  {moves{waits(ownNo, sale), updates(ownNo, refund)}, false},
-		"an update confirms the other's too": {moves{waits(ownNo, sale), other(ownNo, refund), updates(ownNo, refund)}, false},
+		"a refund before the request":         {moves{other(ownNo, refund), waits(ownNo, sale)}, true},
+		"a stop before the request":           {moves{other(ownNo, stop), waits(ownNo, sale)}, true},
+		"a refund before a part's request":    {moves{other(ownNo, refund), waits(part1No, sale)}, true},
+		"a refund while it waits":             {moves{waits(ownNo, sale), other(ownNo, refund)}, true},
+		"a stop while a dearer sale waits":    {moves{waits(ownNo, dearSale), other(ownNo, stop)}, true},
+		"a part's refund while it waits":      {moves{storedPart, waits(ownNo, sale), other(part1No, part)}, true},
+		"a refund and a repeated update":      {moves{waits(ownNo, sale), other(ownNo, refund), updates(ownNo, shared)}, true},
+		"a refund after the sale's own":       {moves{reports(ownNo, refundedSale), waits(ownNo, sale), other(ownNo, refund)}, true},
+		"the shared sale, before":             {moves{other(ownNo, refund), waits(ownNo, shared)}, false},
+		"the shared sale, while it waits":     {moves{waits(ownNo, says(buyer, 300, omitted, "")), other(ownNo, stop)}, false},
+		"the shop's own report, before":       {moves{reports(ownNo, refund), waits(ownNo, sale)}, false},
+		"that report, and another shop's":     {moves{reports(ownNo, refund), other(ownNo, says(buyer, wholeTotal, 160, "")), waits(ownNo, sale)}, false},
+		"that report, and the sale's own":     {moves{reports(ownNo, refund), waits(ownNo, refundedSale)}, false},
+		"the other's, and the sale's own":     {moves{other(ownNo, refund), waits(ownNo, refundedSale)}, true},
+		"the other shop takes its order over": {moves{waits(ownNo, refundedSale), takesOver}, true},
+		"that, and the sale's refund":         {moves{waits(ownNo, refundedSale), takesOver, reports(ownNo, says(stranger, 150, 100, ""))}, false},
+		"that report, and an update":          {moves{reports(ownNo, refund), updates(ownNo, shared), waits(ownNo, sale)}, false},
+		"the sale's refund while it waits":    {moves{waits(ownNo, sale), reports(ownNo, says(stranger, 150, 100, ""))}, false},
+		"that refund behind another shop's":   {moves{waits(ownNo, sale), other(ownNo, refund), reports(ownNo, says(stranger, 150, 100, ""))}, false},
+		"its part's refund while it waits":    {moves{waits(ownNo, sale), reports(part1No, says(stranger, partTotal, 90, ""))}, false},
+		"an update's refund while it waits":   {moves{waits(ownNo, sale), updates(ownNo, refund)}, false},
+		"an update confirms the other's too":  {moves{waits(ownNo, sale), other(ownNo, refund), updates(ownNo, refund)}, false},
 	} {
 		serial++
-		at := func(shop string) performance {
-			return performance{market: m, orderStory: story, shop: m.As(apitest.Platform).Merchant(shop), serial: serial}
-		}
-		own, waiting := at("own"), ""
+		own := performance{market: m, orderStory: story, shop: m.As(apitest.Platform).Merchant("own"), serial: serial}
 		own.update(updates(ownNo, shared).step)
+		waiting := ""
 		for _, move := range c.moves {
-			switch {
-			case move.other:
-				at("other").ask(move.step, 0)
-			case move.isUpdate():
-				own.update(move.step)
-			case move.do == doWait:
-				_, waiting = own.ask(move.step, 0)
-			default:
-				own.ask(move.step, 0)
+			at := own
+			if move.other {
+				at.shop = m.As(apitest.Platform).Merchant("other")
 			}
+			if move.isUpdate() {
+				at.update(move.step)
+				continue
+			}
+			_, no := at.ask(move.step, 0)
+			waiting = cmp.Or(waiting, no)
 		}
 		expect(t, "paid after "+name, waiting != "" && own.finish(waiting).paid(), c.paid)
 	}
