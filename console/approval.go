@@ -13,8 +13,8 @@ import (
 // orderHistory is what an approver should know about a payout's order.
 type orderHistory struct {
 	orderFigures
-	Others []recordRow  // its other payouts and refused requests, newest first
-	All    string       // address of the full list, if Others is not all of it
+	Others []recordRow // its other payouts and refused requests, newest first
+	All    string      // address of the full list, if Others is not all of it
 
 	Elsewhere []elsewhereRow
 }
