@@ -28,3 +28,7 @@ func (o *OrderFacts) limitedFor(payout string) (_ *OrderFacts, limited bool) {
 	}
 	return &own, false
 }
+
+// onlyReported reports whether stored details are no order, but only a refund or a stop from requests. They name
+// nobody, and the first line of their Supersedes says so.
+func (o *OrderFacts) onlyReported() bool { return strings.HasPrefix(o.Supersedes, "reported\n") }

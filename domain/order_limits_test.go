@@ -49,3 +49,19 @@ func TestReplayKeepsLimitsThatEqualTheSupersededDetails(t *testing.T) {
 	expect(t, "what the event records", news.Supersedes, own)
 	expect(t, "the lock is news again", basis.news("P1", news) != nil, true)
 }
+
+func TestReportChangesNeitherCustomerNorAccountOfAWaitingPayout(t *testing.T) {
+	t.Parallel()
+	stated := &OrderFacts{Customer: "y", Payee: "c", Total: Money{150, "CNY"}}
+	stated.Supersede(&OrderFacts{Customer: "x", Payee: "a"})
+	basis := newBasis(&PayoutTerms{Order: stated}, nil)
+	for supersedes, want := range map[string]decisiveFacts{
+		"":                            {Total: 150, Refunded: 10},
+		"reported\n":                  {Customer: "y", Payee: "c", Total: 150, Refunded: 10},
+		"reported\n" + `P1 150 20 ""`: {Customer: "y", Payee: "c", Total: 150, Refunded: 20},
+	} {
+		news := basis.news("P1", &OrderFacts{Total: stated.Total, Refunded: Money{10, "CNY"}, Supersedes: supersedes})
+		expect(t, supersedes, news.decisive(), want)
+		expect(t, supersedes+" in a replay", basis.news("P1", news).decisive(), want)
+	}
+}

@@ -104,3 +104,20 @@ func TestOwnersUploadOfAnOwnSaleTakesOverNoOtherShopsReport(t *testing.T) {
 		expect(t, name, summary(s.stored("A")), c.want)
 	}
 }
+
+func TestEachWaitingPayoutKeepsItsAccountBesideAReport(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	story := orderStory{feed: forAllShops}
+	m.openShop("own", story)
+	m.openShop("other", story)
+	own := performance{market: m, orderStory: story, shop: m.As(apitest.Platform).Merchant("own"), serial: 300_000}
+	other := own
+	other.shop = m.As(apitest.Platform).Merchant("other")
+	own.update(step{number: ownNo, says: usual})
+	_, before := own.ask(step{do: doWait, number: ownNo, says: details{stranger, 150, omitted, "", 0}, amount: 20}, 0)
+	other.update(step{number: ownNo, says: usual, byPlatform: true})
+	_, after := own.ask(step{do: doWait, number: ownNo, says: details{party{"Y", "B"}, 150, 10, "", 0}, amount: 30}, 1)
+	expect(t, "the earlier payout", own.finish(before), result{party: stranger})
+	expect(t, "the later payout", own.finish(after), result{party: party{"Y", "B"}})
+}

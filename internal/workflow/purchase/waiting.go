@@ -89,6 +89,9 @@ func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st
 	return store.Report(ctx, &ordercopy.Purchase{Merchant: merchant, Facts: known, Policy: policy, Now: s.Clock.Now()}, stated)
 }
 
+// onlyReported is the first line of Supersedes in the stored facts of a later step, if they are no order.
+const onlyReported = "reported\n"
+
 // noteLimits gives a stored purchase the limits of the payouts under a number that have overruled it. Their format
 // is in domain/order_limits.go.
 func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored *domain.OrderFacts) error {
@@ -101,7 +104,7 @@ func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored 
 		l := limits[payout]
 		lines = append(lines, fmt.Sprintf("%s %d %d %q", payout, l.Total, l.Refunded, l.State))
 	}
-	stored.Supersedes = strings.Join(lines, "\n")
+	stored.Supersedes += strings.Join(lines, "\n")
 	return err
 }
 
