@@ -49,7 +49,7 @@ func (s *Registry) KeepCopy(ctx context.Context, merchant, key string, st Statem
 
 func (f Finder) overrules(ctx context.Context, merchant string, facts, stored *domain.OrderFacts) (bool, error) {
 	switch {
-	case facts.Refunded.Minor < stored.Refunded.Minor, facts.Total.Minor > stored.Total.Minor:
+	case facts.Refunded.Minor < stored.Refunded.Minor, facts.Total.Minor != stored.Total.Minor:
 		return true, nil
 	case facts.State == stored.State:
 		return false, nil

@@ -233,3 +233,24 @@ func TestCopiesThatAgreeDoNotStopEachOther(t *testing.T) {
 		expect(t, "who is paid", got, result{party: buyer})
 	}
 }
+
+func TestWaitingPayoutKeepsItsLowerTotalUntilAnUpdateChangesTheOrder(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	for name, c := range map[string]struct {
+		then step
+		paid bool
+	}{
+		"a request's refund":          {step{do: doRefuse, says: details{buyer, 150, 50, "", 0}, amount: 1}, false},
+		"a refund that leaves enough": {step{do: doRefuse, says: details{buyer, 150, 20, "", 0}, amount: 1}, true},
+		"an update's refund":          {step{do: doUpdate, says: details{buyer, wholeTotal, 50, "", 0}}, true},
+	} {
+		c.then.number = ownNo
+		got := m.play(orderStory{feed: fromPlatform, steps: []step{
+			{do: doUpdate, number: ownNo, says: usual},
+			{do: doWait, number: ownNo, says: details{buyer, 150, omitted, "", 0}, amount: 120},
+			c.then,
+		}})
+		expect(t, "paid after "+name, got[1].paid(), c.paid)
+	}
+}
