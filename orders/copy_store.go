@@ -1,7 +1,6 @@
 package orders
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -85,11 +84,13 @@ func (s copyStore) Add(ctx context.Context, p *ordercopy.Purchase, payout string
 		}
 		own.Total, own.Refunded, own.State = facts.Total, facts.Refunded, facts.State
 		r.Waiting = slices.DeleteFunc(r.Waiting, func(w waitingCopy) bool { return w.Payout == payout })
-		overruled := cmp.Or(p.OwnSale, p)
-		r.Waiting = append(r.Waiting, waitingCopy{
-			Merchant: p.Merchant, Payout: payout, Copy: own, OwnSale: p.OwnSale != nil,
-			Stored: ordercopy.LimitsOf(overruled.Facts), Others: overruled.Others, Shared: h.shared,
-		})
+		w := waitingCopy{Merchant: p.Merchant, Payout: payout, Copy: own, Shared: h.shared}
+		overruled := p
+		if p.OwnSale != nil {
+			overruled, w.OwnSale = p.OwnSale, &ownSale{stated.ID, stated.Total.Minor}
+		}
+		w.Stored, w.Others = ordercopy.LimitsOf(overruled.Facts), overruled.Others
+		r.Waiting = append(r.Waiting, w)
 		all := r.copiesOf(p.Merchant)
 		old := all[:max(0, len(all)-spareCopies)]
 		r.Waiting = slices.DeleteFunc(r.Waiting, func(w waitingCopy) bool {
@@ -118,7 +119,7 @@ func (s copyStore) Report(ctx context.Context, p *ordercopy.Purchase, stated *do
 			sameSale = mayBeOneCustomer(stated, p.Facts)
 		}
 		for i := range h.facts.Waiting {
-			if w := &h.facts.Waiting[i]; sameSale && !w.OwnSale || w.Merchant == p.Merchant {
+			if w := &h.facts.Waiting[i]; sameSale && w.OwnSale == nil || w.Merchant == p.Merchant {
 				b.reportTo(w, &corrected.Facts, p.Facts)
 			}
 		}

@@ -10,6 +10,12 @@ import (
 // Shops count their orders alike, so a merchant may have a sale of its own under a shared order's number. What only
 // other merchants have reported of that order does not limit the sale.
 
+// ownSale is what a waiting copy has stated of such a sale. Its number can be that of a part.
+type ownSale struct {
+	Number string `json:"number"`
+	Total  int64  `json:"total"`
+}
+
 // reportedAt returns an order, which may be nil, without a report to which none of a merchant's requests has added.
 func (r *record) reportedAt(merchant string) *record {
 	if r.report() == nil || slices.Contains(r.report().Reporters, merchant) {

@@ -22,7 +22,7 @@ type waitingCopy struct {
 	// Shared is record.Ignored of a shared order that staff have corrected. Its updates do not reach their entry.
 	Shared ordercopy.Limits `json:"shared,omitzero"`
 	// OwnSale is set if the copy did not fit the shared order. See ordercopy.Purchase.
-	OwnSale bool `json:"own_sale,omitempty"`
+	OwnSale *ownSale `json:"own_sale,omitempty"`
 	// Changed is set once an update has changed the order, which then applies again.
 	Changed bool `json:"changed,omitempty"`
 
@@ -36,7 +36,7 @@ func (w *waitingCopy) latest() *record { return cmp.Or(w.Updated, w.Copy) }
 
 // limitsOf returns what limits a copy's payout now. shared is as in waitingCopy.
 func (o *Origin) limitsOf(w *waitingCopy, p *ordercopy.Purchase, shared ordercopy.Limits) ordercopy.Limits {
-	if w.OwnSale {
+	if w.OwnSale != nil {
 		p = cmp.Or(p.OwnSale, p)
 	}
 	facts := w.Copy.OrderFacts
@@ -45,6 +45,9 @@ func (o *Origin) limitsOf(w *waitingCopy, p *ordercopy.Purchase, shared ordercop
 	}
 	o.narrowByChange(&facts, w.Stored, ordercopy.LimitsOf(p.Facts))
 	o.narrowByChange(&facts, w.Others, p.Others)
+	if w.OwnSale != nil && p.Others.Refunded > w.Others.Refunded { // that may be the sale's refund
+		facts.Total.Minor = min(facts.Total.Minor, w.OwnSale.Total)
+	}
 	if shared != (ordercopy.Limits{}) {
 		o.narrowByChange(&facts, w.Shared, shared)
 	}
@@ -73,7 +76,8 @@ func (o *Origin) narrowByChange(facts *domain.OrderFacts, was, is ordercopy.Limi
 
 // reportTo applies a request's copy to a waiting one. stored is their purchase.
 func (b *batch) reportTo(w *waitingCopy, stated, stored *domain.OrderFacts) {
-	if stated.ID != stored.ID {
+	ofOwnSale := w.OwnSale != nil && stated.ID == w.OwnSale.Number
+	if stated.ID != stored.ID && !ofOwnSale {
 		b.reportOfPartTo(w, stated, stored)
 		return
 	}

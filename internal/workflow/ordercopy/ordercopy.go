@@ -43,7 +43,7 @@ type Orders interface {
 
 // Store weighs copies against their orders, and keeps those of waiting payouts.
 type Store interface {
-	// Add keeps the facts that a payout is requested on. stated has the date of its request's copy.
+	// Add keeps the facts that a payout is requested on. stated has the number, total and date of its request's copy.
 	Add(ctx context.Context, p *Purchase, payout string, facts, stated *domain.OrderFacts) error
 	// Report applies another request's copy to all that are kept. It omits its refund if Refunded has no currency.
 	// Under another of the purchase's numbers, it has only a refund of the whole.

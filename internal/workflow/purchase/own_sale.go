@@ -19,18 +19,32 @@ func (f Finder) forOwnSale(merchant string) Finder {
 	return f
 }
 
+// latestOfOwnSale is Latest for such a copy. Under another of the shared order's numbers, it may also be a part of
+// that order whose customer has two names. It counts for the shared order then, and has the limits of both.
 func (s *Registry) latestOfOwnSale(ctx context.Context, merchant string, st Statement, shared *domain.OrderFacts) (*domain.OrderFacts, error) {
-	own := &Registry{Finder: s.forOwnSale(merchant), Clock: s.Clock}
+	own := s.forOwnSale(merchant)
+	store, ok := own.Orders.(reportKeeper)
+	if !ok {
+		return st.AsWhole(shared), nil
+	}
+	policy, err := s.policy(ctx, merchant)
+	if err != nil {
+		return nil, err
+	}
+	sale, err := store.WithReports(ctx, merchant, st.Facts, s.Clock.Now(), policy)
+	if err != nil || sale.ID == shared.ID {
+		return sale, err
+	}
 	known, err := own.storedUnder(ctx, merchant, shared.ID)
 	if err != nil {
 		return nil, err
 	}
 	known = cmp.Or(known, shared) // another merchant may just have taken the order over
-	stated, err := own.withReports(ctx, merchant, st.AsWhole(known), known)
-	if err != nil {
-		return nil, err
+	whole, err := store.WithReports(ctx, merchant, Statement{st.Body, sale}.AsWhole(known), s.Clock.Now(), policy)
+	if err == nil && sale.Total.Minor-sale.Refunded.Minor < whole.Total.Minor-whole.Refunded.Minor {
+		whole.Total, whole.Refunded = sale.Total, sale.Refunded
 	}
-	return stated, own.keepStopOfPart(ctx, merchant, st, stated, known)
+	return whole, err
 }
 
 // addOwnSale sets the OwnSale of the purchase under a number, if that is shared.

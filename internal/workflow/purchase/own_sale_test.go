@@ -31,6 +31,7 @@ func TestAnotherShopsRequestDoesNotLimitAnOwnSale(t *testing.T) {
 	}
 	shared, storedPart := says(buyer, wholeTotal, omitted, ""), updates(part1No, says(buyer, partTotal, 0, ""))
 	refundedSale, takesOver := says(stranger, 150, 10, ""), move{true, step{do: doUpdate, number: ownNo, says: shared, byPlatform: true}}
+	stoppedSale := says(stranger, 150, omitted, "cancelled")
 	type moves = []move
 	serial := 300_000
 	for name, c := range map[string]struct {
@@ -53,6 +54,16 @@ func TestAnotherShopsRequestDoesNotLimitAnOwnSale(t *testing.T) {
 		"the other's, and the sale's own":     {moves{other(ownNo, refund), waits(ownNo, refundedSale)}, true},
 		"the other shop takes its order over": {moves{waits(ownNo, refundedSale), takesOver}, true},
 		"that, and the sale's refund":         {moves{waits(ownNo, refundedSale), takesOver, reports(ownNo, says(stranger, 150, 100, ""))}, false},
+		"a small sale under a part":           {moves{other(ownNo, refund), waits(part1No, says(stranger, partTotal, omitted, ""))}, false},
+		"its refund under a part":             {moves{reports(part1No, says(stranger, 150, 40, "")), waits(part1No, sale)}, false},
+		"its stop under a part":               {moves{reports(part1No, stoppedSale), waits(part1No, sale)}, false},
+		"that stop while it waits":            {moves{waits(part1No, sale), reports(part1No, stoppedSale)}, false},
+		"that refund while it waits":          {moves{waits(part1No, sale), reports(part1No, says(stranger, 150, 40, ""))}, false},
+		"that refund behind the whole's":      {moves{updates(ownNo, says(buyer, wholeTotal, 60, "")), waits(part1No, sale), reports(part1No, says(stranger, 150, 40, ""))}, false},
+		"the whole's refund leaves enough":    {moves{updates(ownNo, says(buyer, wholeTotal, 60, "")), waits(part1No, sale)}, true},
+		"a stop under another part":           {moves{waits(part1No, sale), reports(part2No, stoppedSale)}, true},
+		"the whole's refund, under a part":    {moves{updates(ownNo, refund), waits(part1No, dearSale)}, false},
+		"the shop's stop of the whole":        {moves{reports(ownNo, stop), waits(part1No, sale)}, false},
 		"that report, and an update":          {moves{reports(ownNo, refund), updates(ownNo, shared), waits(ownNo, sale)}, false},
 		"the sale's refund while it waits":    {moves{waits(ownNo, sale), reports(ownNo, says(stranger, 150, 100, ""))}, false},
 		"that refund behind another shop's":   {moves{waits(ownNo, sale), other(ownNo, refund), reports(ownNo, says(stranger, 150, 100, ""))}, false},

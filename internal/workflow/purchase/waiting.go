@@ -42,7 +42,7 @@ func (s *Registry) KeepCopy(ctx context.Context, merchant, key string, st Statem
 	p.Now = s.Clock.Now()
 	stated := st.Facts
 	if stated.ID != known.ID { // a part's date is not the whole's
-		stated = &domain.OrderFacts{}
+		stated = &domain.OrderFacts{ID: stated.ID, Total: stated.Total}
 	}
 	return store.Add(ctx, p, ledger.PayoutOfKey(merchant, key), facts, stated)
 }
