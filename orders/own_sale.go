@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 )
 
@@ -22,6 +23,13 @@ func (r *record) reportedAt(merchant string) *record {
 		return r
 	}
 	return r.unreported()
+}
+
+// confirmsOwnSale reports whether a merchant's entry has a report that confirms what staff say: that their order is
+// another customer's sale than the shared one. A report names nobody, so only its total can.
+func (r *record) confirmsOwnSale(uploaded, shared *domain.OrderFacts) bool {
+	fitsOnlyTheUpload := r.report() != nil && r.report().Total == uploaded.Total && uploaded.Total != shared.Total
+	return fitsOnlyTheUpload && !mayBeOneCustomer(uploaded, shared)
 }
 
 // addReporters adds to record.Reporters, which other records may share.

@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 )
@@ -135,5 +136,27 @@ func TestNeitherASiblingNorAnotherCurrencyLimitsTheWhole(t *testing.T) {
 		sibling.send(t, f, "sibling")
 		sibling.and(withUnreadable).send(t, f, "sibling")
 		wantPurchase(t, f, "m", "whole", "x/a 100-0 paid")
+	})
+}
+
+func TestPartsRefundStaysItsOwnWhenACopyRaisesItsTotal(t *testing.T) {
+	own, stop := request("", 20, "").and(costing(40)), request("locked", -1, "")
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			sent []message
+			want int64
+		}{
+			"raised":             {[]message{own, stop}, 45},
+			"and stated again":   {[]message{own, request("", 45, ""), stop}, 45},
+			"and ended":          {[]message{own, stop, request("locked", 0, "2")}, 25},
+			"the whole's always": {[]message{request("", 20, ""), stop}, 25},
+		} {
+			update("paid", 0, "").and(func(m *message) { m.patch.OtherNumbers = &[]string{name + "-1", name + "-2"} }).send(t, f, name)
+			request("", 25, "").and(costing(40)).send(t, f, name+"-2")
+			for _, m := range c.sent {
+				m.send(t, f, name+"-1")
+			}
+			wantPurchase(t, f, "m", name, fmt.Sprintf("x/a 100-%d paid reported", c.want))
+		}
 	})
 }
