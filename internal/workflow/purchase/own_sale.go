@@ -3,6 +3,7 @@ package purchase
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
@@ -59,4 +60,15 @@ func (f Finder) addOwnSale(ctx context.Context, p *ordercopy.Purchase, number st
 		p.OwnSale, err = own.waitingPurchase(ctx, p.Merchant, facts, p.Payouts)
 	}
 	return err
+}
+
+// waitsOnlyForOthers reports whether payouts wait under a number, and all for other customers than a stored order's.
+// It recognizes the own sales that an earlier release has requested, which have no waiting copy.
+func (f Finder) waitsOnlyForOthers(ctx context.Context, merchant, number string, stored *domain.OrderFacts) (only bool, _ error) {
+	mayBeTheirs := func(p *domain.Payout) bool { return !differs(p.Basis.Order.Customer, stored.Customer) }
+	err := f.Ledger.ViewOrder(ctx, merchant, number, func(m *domain.Merchant) {
+		waiting := openPayouts(m, number)
+		only = waiting != nil && !slices.ContainsFunc(waiting, mayBeTheirs)
+	})
+	return only, err
 }

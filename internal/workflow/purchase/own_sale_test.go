@@ -64,6 +64,7 @@ func TestAnotherShopsRequestDoesNotLimitAnOwnSale(t *testing.T) {
 		"a stop under another part":           {moves{waits(part1No, sale), reports(part2No, stoppedSale)}, true},
 		"the whole's refund, under a part":    {moves{updates(ownNo, refund), waits(part1No, dearSale)}, false},
 		"the shop's stop of the whole":        {moves{reports(ownNo, stop), waits(part1No, sale)}, false},
+		"a refund that the shop denies":       {moves{other(ownNo, refund), reports(ownNo, says(buyer, wholeTotal, 0, "")), waits(ownNo, sale)}, true},
 		"that report, and an update":          {moves{reports(ownNo, refund), updates(ownNo, shared), waits(ownNo, sale)}, false},
 		"the sale's refund while it waits":    {moves{waits(ownNo, sale), reports(ownNo, says(stranger, 150, 100, ""))}, false},
 		"that refund behind another shop's":   {moves{waits(ownNo, sale), other(ownNo, refund), reports(ownNo, says(stranger, 150, 100, ""))}, false},

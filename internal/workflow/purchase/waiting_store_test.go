@@ -89,3 +89,28 @@ func TestUsualCopyBesideAPlainPayoutReadsNoCopies(t *testing.T) {
 	s.remember(order("A", refunded(5)))
 	expect(t, "reads for a refund", reads, 1)
 }
+
+func TestWaitingPayoutHasItsOwnFiguresIfItHasOverruledThem(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	s := w.seller("m1")
+	for no, c := range map[string]struct {
+		stated    types.OrderFacts
+		want      string
+		overruled bool
+	}{
+		"refund":  {sale("refund", refunded(0), atVersion("3")), "refund 80-0", true},
+		"total":   {sale("total", costing(70)), "total 70-10", true},
+		"account": {sale("account", paidTo(account)), "account 80-10", false},
+	} {
+		w.put(no, sale(no, refunded(10)))
+		q := stating(no, c.stated)
+		q.Reason, q.Money = "quality", yuan(20)
+		response, err := w.platform.RequestPayout(w.ctx, q, asOwner)
+		w.check(err)
+		facts, overruled, err := s.OfWaiting(w.ctx, "m1", no, response.Value.PayoutNo)
+		w.check(err)
+		expect(t, no, summary(facts), c.want)
+		expect(t, no+" is overruled", overruled, c.overruled)
+	}
+}
