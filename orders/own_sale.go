@@ -2,6 +2,7 @@ package orders
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
@@ -23,6 +24,11 @@ func (r *record) reportedAt(merchant string) *record {
 		return r
 	}
 	return r.unreported()
+}
+
+// reportedBesides reports whether an order, which may be nil, has a report from another than a merchant.
+func (r *record) reportedBesides(merchant string) bool {
+	return r.report() != nil && slices.ContainsFunc(r.report().Reporters, func(other string) bool { return other != merchant })
 }
 
 // confirmsOwnSale reports whether a merchant's entry has a report that confirms what staff say: that their order is
@@ -52,4 +58,14 @@ func (o ownReports) order(ctx context.Context, merchant, orderNo string) (*recor
 
 func (s copyStore) ForOwnSale(merchant string) ordercopy.Orders {
 	return newFile(ownReports{s.file.kept, merchant})
+}
+
+func (s copyStore) IsOwn(ctx context.Context, merchant, orderNo string) (bool, error) {
+	all, err := s.file.kept.entries(ctx, []string{orderNo})
+	if err != nil {
+		return false, fmt.Errorf("look up whose order %s is: %w", orderNo, err)
+	}
+	return slices.ContainsFunc(all[orderNo], func(e entry) bool {
+		return e.merchant == merchant && e.facts.unreported() != nil && !e.facts.fromStaff()
+	}), nil
 }

@@ -113,3 +113,49 @@ func TestWaitingOwnSaleHearsOnlyItsMerchant(t *testing.T) {
 		}
 	})
 }
+
+func TestSharedOrderStaysWithTheShopsThatHaveReportedIt(t *testing.T) {
+	shared, refund, takesOver := update("paid", 0, "").and(forAll), request("", 60, ""), update("paid", -1, "").and(atOtherShop)
+	uploaded := update("locked", -1, "").and(atOtherShop).and(byOwner)
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			sent []message
+			kept bool
+		}{
+			"reported":              {[]message{shared, refund, takesOver}, true},
+			"after an upload":       {[]message{shared, refund, uploaded, takesOver}, true},
+			"by the new owner":      {[]message{shared, refund.and(atOtherShop), takesOver}, false},
+			"by it, with an upload": {[]message{shared, refund.and(atOtherShop), uploaded, takesOver}, false},
+		} {
+			for _, m := range c.sent {
+				m.send(t, f, name)
+			}
+			wantPurchase(t, f, "other", name, "x/a 100-60 paid reported")
+			left, err := f.Order(t.Context(), "m", name)
+			if err != nil || (left != nil) != c.kept || c.kept && left.Refunded.Minor != 60 {
+				t.Errorf("%s: got %+v, %v", name, left, err)
+			}
+		}
+	})
+}
+
+func TestOnlyThePlatformsOrderIsAMerchantsOwn(t *testing.T) {
+	ofY := update("locked", 0, "").and(ofCustomerY)
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			sent message
+			own  bool
+		}{
+			"an update":             {ofY, true},
+			"another shop's update": {ofY.and(atOtherShop), false},
+			"an upload":             {ofY.and(byOwner), false},
+			"a report":              {request("", 10, "").and(ofCustomerY), false},
+		} {
+			update("paid", 0, "").and(forAll).send(t, f, name)
+			c.sent.send(t, f, name)
+			if own, err := ordercopy.StoreOf(f).IsOwn(t.Context(), "m", name); own != c.own || err != nil {
+				t.Errorf("%s: got %t, %v", name, own, err)
+			}
+		}
+	})
+}

@@ -53,6 +53,8 @@ type Store interface {
 	// ForOwnSale returns the orders as they limit a merchant's own sale under a shared order's number: without what
 	// only other merchants have reported. They are for reading.
 	ForOwnSale(merchant string) Orders
+	// IsOwn reports whether the platform has stored an order for a merchant, which hides any shared one.
+	IsOwn(ctx context.Context, merchant, orderNo string) (bool, error)
 	// StateBehindBlock returns the state that an order's block hides, or domain.OrderUnreadable if a copy does not
 	// overrule that block.
 	StateBehindBlock(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time) (string, error)

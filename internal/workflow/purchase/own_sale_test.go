@@ -133,3 +133,14 @@ func TestEachWaitingPayoutKeepsItsAccountBesideAReport(t *testing.T) {
 	expect(t, "the earlier payout", own.finish(before), result{party: stranger})
 	expect(t, "the later payout", own.finish(after), result{party: party{"Y", "B"}})
 }
+
+func TestShopsOwnOrderLimitsEveryCopyAlthoughASharedOneIsAlike(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.seller("").store(order("A"))
+	reporter, s := w.newSeller(), w.newSeller()
+	reporter.remember(order("A", refunded(5)))
+	s.store(order("A", refunded(70)))
+	expect(t, "at that shop", s.latest(order("A", soldTo("bea"))), "A 80-70")
+	expect(t, "at the reporter", reporter.latest(order("A")), "A 80-5")
+}

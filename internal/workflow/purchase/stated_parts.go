@@ -34,7 +34,7 @@ func (s *Registry) updatesOfPart(ctx context.Context, merchant string, st Statem
 	if err != nil {
 		return nil, err
 	}
-	sameSale, err := s.isSameOrder(ctx, st.AsWhole(known), known)
+	sameSale, err := s.isSameOrder(ctx, merchant, st.AsWhole(known), known)
 	if err != nil {
 		return nil, err
 	}

@@ -20,7 +20,7 @@ func (s *Registry) KeepCopy(ctx context.Context, merchant, key string, st Statem
 	if store == nil || known == nil {
 		return nil
 	}
-	same, err := s.isSameOrder(ctx, st.AsWhole(known), known)
+	same, err := s.isSameOrder(ctx, merchant, st.AsWhole(known), known)
 	if err != nil {
 		return err
 	}
