@@ -2,10 +2,14 @@ package purchase_test
 
 import (
 	"cmp"
+	"context"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
 func TestAnotherShopsRequestDoesNotLimitAnOwnSale(t *testing.T) {
@@ -143,4 +147,52 @@ func TestShopsOwnOrderLimitsEveryCopyAlthoughASharedOneIsAlike(t *testing.T) {
 	s.store(order("A", refunded(70)))
 	expect(t, "at that shop", s.latest(order("A", soldTo("bea"))), "A 80-70")
 	expect(t, "at the reporter", reporter.latest(order("A")), "A 80-5")
+}
+
+func TestAnotherShopsReportIsHiddenOnlyWhileNothingButOwnSalesWait(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	s, amount := w.seller("m1"), 10
+	refundAt := func(f purchase.Finder, merchant, no string) int64 {
+		facts, err := f.OfPayout(w.ctx, merchant, no)
+		w.check(err)
+		return facts.Refunded.Minor
+	}
+	for no, c := range map[string]struct {
+		waitFor []string
+		refund  int64
+	}{
+		"none":   {nil, 5_00},
+		"shared": {[]string{"buyer-a"}, 5_00},
+		"own":    {[]string{"bea"}, 0},
+		"both":   {[]string{"bea", "buyer-a"}, 5_00},
+	} {
+		w.seller("").store(order(no))
+		for i, customer := range c.waitFor {
+			q := stating(no, order(no, soldTo(customer)).OrderFacts)
+			q.Reason, q.Money = []string{"quality", "shipping"}[i], yuan(amount)
+			amount++ // or it would be a suspected duplicate
+			w.must(w.platform.RequestPayout(w.ctx, q, asOwner))
+		}
+		w.newSeller().remember(order(no, refunded(5)))
+		expect(t, no, refundAt(s.Finder, "m1", no), c.refund)
+		expect(t, no+" without a merchant, which has no stream to read", refundAt(purchase.Finder{Orders: s.Orders}, "", no), 5_00)
+	}
+}
+
+// storeWithoutReports has the methods that a program may have forwarded to an orders.File before that kept reports.
+type storeWithoutReports interface {
+	purchase.Store
+	PlatformOrder(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+	WithCorrections(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time, policy *domain.Policy) (*domain.OrderFacts, error)
+}
+
+func TestOwnSaleIsDecidedAsStatedInAStoreWithoutReports(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.seller("").store(order("A", refunded(70)))
+	s := w.newSeller()
+	s.Orders = struct{ storeWithoutReports }{w.file()}
+	expect(t, "an own sale", s.latest(order("A", soldTo("bea"))), "A 80-0")
+	expect(t, "the shared sale", s.latest(order("A")), "A 80-70")
 }

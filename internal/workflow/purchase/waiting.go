@@ -96,9 +96,6 @@ const onlyReported = "reported\n"
 // is in domain/order_limits.go.
 func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored *domain.OrderFacts) error {
 	limits, err := f.limitsOfWaiting(ctx, merchant, number, stored)
-	if limits == nil {
-		return err
-	}
 	var lines []string
 	for _, payout := range slices.Sorted(maps.Keys(limits)) {
 		l := limits[payout]

@@ -74,6 +74,16 @@ func (c countedCopies) Report(ctx context.Context, p *ordercopy.Purchase, stated
 	return c.Store.Report(ctx, p, stated)
 }
 
+func (c countedCopies) Limits(ctx context.Context, p *ordercopy.Purchase) (map[string]ordercopy.Limits, error) {
+	*c.reads++
+	return c.Store.Limits(ctx, p)
+}
+
+func (c countedCopies) ForOwnSale(merchant string) ordercopy.Orders {
+	*c.reads++
+	return c.Store.ForOwnSale(merchant)
+}
+
 func TestUsualCopyBesideAPlainPayoutReadsNoCopies(t *testing.T) {
 	t.Parallel()
 	w, reads := open(t), 0
@@ -85,9 +95,16 @@ func TestUsualCopyBesideAPlainPayoutReadsNoCopies(t *testing.T) {
 		ordercopy.Handle
 	}{w.file(), ordercopy.HandleOf(countedCopies{ordercopy.StoreOf(s.Orders), &reads})}
 	s.remember(order("A", inState("shipped")))
+	w.must(s.OfPayout(w.ctx, "m1", "A"))
 	expect(t, "reads", reads, 0)
 	s.remember(order("A", refunded(5)))
 	expect(t, "reads for a refund", reads, 1)
+
+	q := stating("A", sale("A", costing(70)))
+	q.Reason, q.Money = "shipping", yuan(10)
+	expect(t, "the refusal of another total", w.request(q), "")
+	w.must(s.OfPayout(w.ctx, "m1", "A"))
+	expect(t, "reads for that payout, whose order is not shared", reads, 2)
 }
 
 func TestWaitingPayoutHasItsOwnFiguresIfItHasOverruledThem(t *testing.T) {
