@@ -3,6 +3,8 @@ package orders
 import (
 	"cmp"
 	"context"
+	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -29,6 +31,22 @@ func (b *batch) wouldSeparate(p *Patch, part *record) bool {
 	whole := b.wholes[p.Facts.ID]
 	updated := &record{OrderFacts: domain.OrderFacts{ID: part.ID, Customer: cmp.Or(p.Facts.Customer, part.Customer)}}
 	return whole != nil && whole.replaces(part) && !whole.replaces(updated)
+}
+
+// reportThroughPart is nextReport for the whole's refund in the copy of a part. A part can have dates of its own,
+// so the copy counts as undated: it ends nothing, and is never too old. But only something newer may end its refund.
+func (b *batch) reportThroughPart(p *Patch, earlier, stored *record) *record {
+	undated := *p
+	undated.Facts.Version, undated.Facts.ChangedAt = "", time.Time{}
+	undated.Keep = slices.DeleteFunc(slices.Clone(p.Keep), func(fact string) bool { return fact == "total" })
+	report := b.nextReport(&undated, earlier, stored)
+	if report != nil && b.newer(&p.Facts, &report.OrderFacts) && !b.older(&p.Facts, &report.OrderFacts) {
+		report.Version = cmp.Or(p.Facts.Version, report.Version)
+		if p.Facts.ChangedAt.After(report.ChangedAt) {
+			report.ChangedAt = p.Facts.ChangedAt
+		}
+	}
+	return report
 }
 
 // A refund that a request states of a part without a date is as new as the whole order is then, so only a newer

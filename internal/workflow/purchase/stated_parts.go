@@ -54,11 +54,20 @@ func (s *Registry) updatesOfPart(ctx context.Context, merchant string, st Statem
 		stop.Body.Refunded = nil
 		updates = append(updates, stop.update())
 	}
-	if refund.Minor > known.Refunded.Minor && refund.Currency == known.Total.Currency {
-		whole := types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund)}
-		updates = append(updates, Statement{&whole, &domain.OrderFacts{ID: known.ID}}.update())
+	confirms := refund.Minor > 0 && sameSale && mayOutlast(st.Facts, known)
+	if (confirms || refund.Minor > known.Refunded.Minor) && refund.Currency == known.Total.Currency {
+		updates = append(updates, st.refundOfWhole(known, refund))
 	}
 	return updates, nil
+}
+
+// refundOfWhole returns an update with nothing but a refund and the statement's date. As it keeps the total, the
+// store only reports it.
+func (st Statement) refundOfWhole(known *domain.OrderFacts, refund domain.Money) *types.OrderPut {
+	whole := types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund), Version: st.Body.Version, ChangedAt: st.Body.ChangedAt}
+	update := Statement{&whole, &domain.OrderFacts{ID: known.ID}}.update()
+	update.Merge.Keep = append(update.Merge.Keep, "total")
+	return update
 }
 
 // ofPart returns a copy of a part's statement that lists none of its purchase's numbers. Orders that list each other

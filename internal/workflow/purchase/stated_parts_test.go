@@ -297,3 +297,43 @@ func TestCopyWithTheWholesTotalLosesNoRefundOfAPart(t *testing.T) {
 		expect(t, name, s.latest(order("A")), c.want)
 	}
 }
+
+func TestWholesRefundUnderAPartsNumberKeepsItsDate(t *testing.T) {
+	t.Parallel()
+	m := openMarket(t, nil)
+	says := func(refund, date int) details { return details{buyer, wholeTotal, refund, "completed", date} }
+	stores := func(refund, date int) step { return step{do: doUpdate, number: ownNo, says: says(refund, date)} }
+	underPart := func(refund, date int) step {
+		return step{do: doRefuse, number: part1No, says: says(refund, date), amount: 1}
+	}
+	pays := func(refund, date int) step {
+		return step{do: doPay, number: ownNo, says: says(refund, date), amount: 120}
+	}
+	paysAsStored := step{do: doPay, number: ownNo, amount: 120}
+	type steps = []step
+	for name, c := range map[string]struct {
+		feed  feed
+		steps steps
+		paid  bool
+	}{
+		"a new refund, and an older copy":       {fromPlatform, steps{stores(0, 1), underPart(150, 4), pays(0, 3)}, false},
+		"a new refund, and an older update":     {fromPlatform, steps{stores(0, 1), underPart(150, 4), stores(0, 3), paysAsStored}, false},
+		"the stored refund, and an older copy":  {fromPlatform, steps{stores(150, 0), underPart(150, 4), pays(0, 3)}, false},
+		"a lower refund, and an older copy":     {fromPlatform, steps{stores(190, 1), underPart(150, 4), pays(0, 3)}, false},
+		"the owner's refund, and a copy":        {fromOwner, steps{stores(150, 0), underPart(150, 0), pays(0, 0)}, false},
+		"a new refund with an older date":       {fromPlatform, steps{stores(0, 3), underPart(150, 1), paysAsStored}, false},
+		"a lower refund than the stored one":    {fromPlatform, steps{stores(190, 1), underPart(10, 4), paysAsStored}, false},
+		"a lower refund than a reported one":    {fromPlatform, steps{stores(0, 1), underPart(190, 2), underPart(10, 4), paysAsStored}, false},
+		"a late update has a higher refund":     {fromPlatform, steps{stores(0, 1), underPart(10, 4), stores(190, 3), paysAsStored}, false},
+		"the stored refund, and a newer copy":   {fromPlatform, steps{stores(150, 1), underPart(150, 4), pays(0, 5)}, true},
+		"the stored refund, and a newer update": {fromPlatform, steps{stores(150, 1), underPart(150, 4), stores(0, 5), paysAsStored}, true},
+		"a refund that leaves enough":           {fromPlatform, steps{stores(190, 1), underPart(10, 4), pays(0, 3)}, true},
+	} {
+		for _, timed := range []bool{false, true} {
+			s := orderStory{feed: c.feed, timed: timed, steps: c.steps}
+			if got := m.play(s)[s.main()]; got.paid() != c.paid {
+				t.Errorf("%s, with times %t: %v", name, timed, got)
+			}
+		}
+	}
+}
