@@ -3,8 +3,6 @@ package orders
 import (
 	"cmp"
 	"context"
-	"slices"
-	"time"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -33,19 +31,20 @@ func (b *batch) wouldSeparate(p *Patch, part *record) bool {
 	return whole != nil && whole.replaces(part) && !whole.replaces(updated)
 }
 
-// reportThroughPart is nextReport for the whole's refund in the copy of a part. A part can have dates of its own,
-// so the copy counts as undated: it ends nothing, and is never too old. But only something newer may end its refund.
+// reportThroughPart returns an order's report after a dated copy of a part has stated the whole's refund. A part can
+// have dates of its own, which must not hold up another refund or a stop. So that refund, with its date, is the
+// report's own report. Each record may be nil.
 func (b *batch) reportThroughPart(p *Patch, earlier, stored *record) *record {
-	undated := *p
-	undated.Facts.Version, undated.Facts.ChangedAt = "", time.Time{}
-	undated.Keep = slices.DeleteFunc(slices.Clone(p.Keep), func(fact string) bool { return fact == "total" })
-	report := b.nextReport(&undated, earlier, stored)
-	if report != nil && b.newer(&p.Facts, &report.OrderFacts) && !b.older(&p.Facts, &report.OrderFacts) {
-		report.Version = cmp.Or(p.Facts.Version, report.Version)
-		if p.Facts.ChangedAt.After(report.ChangedAt) {
-			report.ChangedAt = p.Facts.ChangedAt
-		}
+	report := earlier.unreported()
+	if report == nil {
+		report = b.ownReport(&Patch{Facts: domain.OrderFacts{ID: p.Facts.ID, Total: p.Facts.Total}}, stored)
 	}
+	refund := b.restate(p, earlier.report())
+	if report == nil || refund == nil {
+		return nil
+	}
+	report, refund.ThroughPart = new(*report), true
+	b.setReport(report, refund)
 	return report
 }
 
@@ -66,10 +65,10 @@ func (b *batch) undatedRefundAfterCopy(p *Patch, before, stored *record) *record
 }
 
 // undatedRefundAfterUpdate returns a part's undated refund, which may be nil, after an update of the part. That can
-// lower it with any date.
+// lower it with any date, but must be newer than a refund from reportThroughPart.
 func (b *batch) undatedRefundAfterUpdate(p *Patch, before *record) *record {
-	if before == nil {
-		return nil
+	if before == nil || before.ThroughPart {
+		return before.loweredTo(b.restate(p, before))
 	}
 	return before.loweredTo(b.restate(p, &record{OrderFacts: domain.OrderFacts{Total: before.Total, Refunded: before.Refunded}}))
 }

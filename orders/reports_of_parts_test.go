@@ -166,7 +166,7 @@ func TestWholesRefundThroughAPartOnlyNarrows(t *testing.T) {
 	throughPart := func(refunded int64, version string) message {
 		return request("", refunded, version).and(func(m *message) { m.patch.Keep = []string{"total"} })
 	}
-	v2, hourOld := update("paid", 0, "2"), changedAgo(time.Hour)
+	v2 := update("paid", 0, "2")
 	const own, narrowed = "x/a 100-0 paid", "x/a 100-60 paid reported"
 	type sequence = []message
 	files(t, func(t *testing.T, f *File) {
@@ -174,15 +174,16 @@ func TestWholesRefundThroughAPartOnlyNarrows(t *testing.T) {
 			sent sequence
 			want string
 		}{
-			"newer":                      {sequence{v2, throughPart(60, "5")}, narrowed},
-			"older":                      {sequence{v2, throughPart(60, "1")}, narrowed},
-			"lower than a report":        {sequence{v2, request("", 60, ""), throughPart(10, "5")}, narrowed},
-			"an update from before it":   {sequence{v2, throughPart(60, "5"), update("paid", 0, "4")}, narrowed},
-			"a newer update":             {sequence{v2, throughPart(60, "5"), update("paid", 0, "6")}, own},
-			"an older version, a time":   {sequence{v2, throughPart(60, "1").and(hourOld), v2}, narrowed},
-			"only a time":                {sequence{v2, throughPart(60, "").and(hourOld), update("paid", 0, "3")}, own},
-			"a time in the future":       {sequence{v2, throughPart(60, "9").and(changedAgo(-time.Hour)), update("paid", 0, "3")}, own},
-			"a report in other currency": {sequence{v2, request("locked", -1, "").and(inYen), throughPart(60, "5")}, "x/a 100-60 locked reported"},
+			"newer":                       {sequence{v2, throughPart(60, "5")}, narrowed},
+			"older":                       {sequence{v2, throughPart(60, "1")}, narrowed},
+			"lower than a report":         {sequence{v2, request("", 60, ""), throughPart(10, "5")}, narrowed},
+			"an update from before it":    {sequence{v2, throughPart(60, "5"), update("paid", 0, "4")}, narrowed},
+			"a newer update":              {sequence{v2, throughPart(60, "5"), update("paid", 0, "6")}, own},
+			"an older one after it":       {sequence{v2, throughPart(60, "5"), throughPart(10, "3"), update("paid", 0, "4")}, narrowed},
+			"a time in the future":        {sequence{v2, throughPart(60, "").and(changedAgo(-time.Hour)), update("paid", 0, "3")}, own},
+			"a lock ends before it":       {sequence{v2, throughPart(60, "5"), request("locked", -1, ""), update("paid", 0, "3")}, narrowed},
+			"so does a higher refund":     {sequence{v2, request("", 90, ""), throughPart(60, "5"), update("paid", 0, "3")}, narrowed},
+			"of an order that is unknown": {sequence{request("", 10, "1"), throughPart(10, "5"), request("", 60, "2")}, "/ 100-60 reported"},
 		} {
 			for _, m := range c.sent {
 				m.send(t, f, name)

@@ -54,20 +54,27 @@ func (s *Registry) updatesOfPart(ctx context.Context, merchant string, st Statem
 		stop.Body.Refunded = nil
 		updates = append(updates, stop.update())
 	}
-	confirms := refund.Minor > 0 && sameSale && mayOutlast(st.Facts, known)
-	if (confirms || refund.Minor > known.Refunded.Minor) && refund.Currency == known.Total.Currency {
-		updates = append(updates, st.refundOfWhole(known, refund))
+	if refund.Minor == 0 || refund.Currency != known.Total.Currency {
+		return updates, nil
 	}
-	return updates, nil
+	own, err := s.Orders.Order(ctx, merchant, st.Facts.ID) // a part with updates of its own has its own dates
+	return append(updates, st.refundOfWhole(known, refund, sameSale && own == nil)...), err
 }
 
-// refundOfWhole returns an update with nothing but a refund and the statement's date. As it keeps the total, the
-// store only reports it.
-func (st Statement) refundOfWhole(known *domain.OrderFacts, refund domain.Money) *types.OrderPut {
-	whole := types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund), Version: st.Body.Version, ChangedAt: st.Body.ChangedAt}
-	update := Statement{&whole, &domain.OrderFacts{ID: known.ID}}.update()
-	update.Merge.Keep = append(update.Merge.Keep, "total")
-	return update
+// refundOfWhole returns the updates for the whole's refund in a part's statement. The part's date need not be the
+// whole's, so a new refund counts as undated. That date comes separately, in an update that keeps the total.
+func (st Statement) refundOfWhole(known *domain.OrderFacts, refund domain.Money, isCopyOfWhole bool) (updates []*types.OrderPut) {
+	whole := Statement{&types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund)}, &domain.OrderFacts{ID: known.ID}}
+	confirmsStaff := isCopyOfWhole && known.Supplied != domain.OrderSupply{} // whom another copy could overrule
+	if refund.Minor > known.Refunded.Minor || confirmsStaff {
+		updates = append(updates, whole.update())
+	}
+	if isCopyOfWhole && hasOtherDate(st.Facts, known) {
+		dated := whole.update()
+		dated.Version, dated.ChangedAt, dated.Merge.Keep = st.Body.Version, st.Body.ChangedAt, append(dated.Merge.Keep, "total")
+		updates = append(updates, dated)
+	}
+	return updates
 }
 
 // ofPart returns a copy of a part's statement that lists none of its purchase's numbers. Orders that list each other

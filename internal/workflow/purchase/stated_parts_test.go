@@ -337,3 +337,22 @@ func TestWholesRefundUnderAPartsNumberKeepsItsDate(t *testing.T) {
 		}
 	}
 }
+
+func TestPartsDateHoldsNothingButTheRefundThatItStates(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	s := w.newSeller(order("A", atVersion("1"), listing("PART", "OTHER")), order("PART", atVersion("7"), costing(30), refunded(9)))
+	s.remember(order("PART", atVersion("7"), refunded(9)))
+	s.remember(order("OTHER", atVersion("2"), refunded(5)))
+	s.remember(order("A", inState("locked")))
+	s.store(order("PART", atVersion("8"), costing(30), refunded(0)), order("A", atVersion("2"), inState("paid"), refunded(0)))
+	expect(t, "after an update as new as the unstored part's copy", summary(s.stored("A")), "A 80-5 paid")
+	s.store(order("A", atVersion("3"), refunded(0)))
+	expect(t, "after a newer one", summary(s.stored("A")), "A 80-0 paid")
+
+	shared := w.seller("")
+	shared.store(order("B", atVersion("1"), shippedAs("PARCEL")))
+	w.newSeller().remember(order("PARCEL", soldTo("bea"), atVersion("9"), refunded(5)))
+	shared.store(order("B", atVersion("2"), refunded(0)))
+	expect(t, "after another customer's copy", summary(shared.stored("B")), "B 80-0")
+}
