@@ -11,11 +11,17 @@ import (
 func TestStoredOrderIsNilIfThereIsNone(t *testing.T) {
 	s := newShop(t)
 	s.put("o1", sale("lily", ""))
+	ofWaiting := func(orderNo string) *domain.OrderFacts {
+		order, _ := s.OrderOfWaiting(s.ctx, "m1", orderNo, "P1")
+		return order
+	}
 	for orderNo, want := range map[string]bool{"o1": true, "o2": false, "": false} {
 		expect(t, "found "+orderNo, s.StoredOrder(s.ctx, "m1", orderNo) != nil, want)
+		expect(t, "found for a waiting payout "+orderNo, ofWaiting(orderNo) != nil, want)
 	}
 	s.Purchases.Orders = nil
 	expect(t, "without a store", s.StoredOrder(s.ctx, "m1", "o1"), nil)
+	expect(t, "for a waiting payout without a store", ofWaiting("o1"), nil)
 }
 
 func TestWhatAnAllowanceLeavesForAReplacement(t *testing.T) {
