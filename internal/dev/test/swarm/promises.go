@@ -127,7 +127,7 @@ func (w *world) objectionTo(r *request) string {
 	alone := !r.approvedEarlier && !slices.ContainsFunc(r.approvers, func(p *person) bool { return p != r.by.human() })
 	mayBeAlone := w.maySelfApprove(r)
 	switch {
-	case r.claimApprovedOn == o.facts() && (!alone || mayBeAlone):
+	case r.claimApprovalHolds() && (!alone || mayBeAlone):
 		return "" // the approver of a claim decides on changed facts too
 	case o.state == "cancelled":
 		return "on a cancelled order"
@@ -145,6 +145,16 @@ func (w *world) objectionTo(r *request) string {
 		return "above a limit without a second person"
 	}
 	return ""
+}
+
+// claimApprovalHolds reports whether the order is as the approver of a claim saw it, or has only lost a state that
+// forbids payouts. For return postage, "paid" is such a state: it says that nothing was shipped.
+func (r *request) claimApprovalHolds() bool {
+	seen, o := r.claimApprovedOn, r.order
+	if seen == nil || seen.account != o.account || seen.refunded != o.refunded {
+		return false
+	}
+	return o.state == seen.state || o.state == "paid" && r.reason != returnPostage
 }
 
 func (w *world) maySelfApprove(r *request) bool {

@@ -48,7 +48,7 @@ type progress struct {
 	accounts        []string  // that its order named when it was sent
 	confirmed       bool      // by a code, a cover or the exemption
 	approvers       []*person // whose approvals were acknowledged
-	claimApprovedOn string    // its order's facts when a claim was last approved
+	claimApprovedOn *order    // a copy of its order when a claim was last approved
 	approvedEarlier bool      // on the earlier release, whose choice of approvers stands
 	unsure          bool      // a restore may have lost some of them
 	objection       string    // why the step that released it should not have

@@ -233,8 +233,6 @@ func cardNumber(prefix string, n int) string {
 	return fmt.Sprint(digits, (10-sum%10)%10)
 }
 
-func (o *order) facts() string { return fmt.Sprintln(o.state, o.account, o.refunded) }
-
 func (o *order) customer() string {
 	if o.renamed {
 		return "corrected-" + o.no

@@ -111,7 +111,7 @@ func (w *world) approve(via channel) {
 		}
 		r.reopens = nil
 		if r.Claim == "claimed" {
-			r.claimApprovedOn = r.order.facts()
+			r.claimApprovedOn = new(*r.order)
 		}
 	}
 }
