@@ -31,19 +31,57 @@ func (b *batch) wouldSeparate(p *Patch, part *record) bool {
 	return whole != nil && whole.replaces(part) && !whole.replaces(updated)
 }
 
-// reportThroughPart returns an order's report after a dated copy of a part has stated the whole's refund. A part can
-// have dates of its own, which must not hold up another refund or a stop. So that refund, with its date, is the
-// report's own report. Each record may be nil.
-func (b *batch) reportThroughPart(p *Patch, earlier, stored *record) *record {
-	report := earlier.unreported()
-	if report == nil {
-		report = b.ownReport(&Patch{Facts: domain.OrderFacts{ID: p.Facts.ID, Total: p.Facts.Total}}, stored)
+// copyOfPart describes a request's copy of a part that states the whole's refund.
+type copyOfPart struct {
+	number     string
+	since      *record // the order whose date an undated copy has, or nil
+	isNew      bool    // the purchase has a lower refund, or one from staff, whom another copy could overrule
+	datesWhole bool    // the copy has a date that may be the whole's
+}
+
+// copyOfPart looks up the part that a patch of the whole names: see Origin.InRequest.
+func (f *File) copyOfPart(ctx context.Context, merchant string, p *Patch) (part copyOfPart, _ error) {
+	if numbers := domain.Each(p.OtherNumbers); len(numbers) == 1 {
+		part.number = numbers[0]
 	}
-	refund := b.restate(p, earlier.report())
-	if report == nil || refund == nil {
+	all, _, err := f.Purchases(ctx, merchant, p.Facts.ID)
+	if err != nil || len(all) == 0 {
+		return part, err
+	}
+	whole, err := f.shown(ctx, merchant, p.Facts.ID)
+	if err != nil || whole == nil {
+		return part, err
+	}
+	own, err := f.shown(ctx, merchant, part.number)
+	own = own.unreported()
+	part.since = cmp.Or(own.ofPlatform(), whole.ofPlatform())
+	part.isNew = p.Facts.Refunded.Minor > all[0].Refunded.Minor || whole.fromStaff()
+	known := cmp.Or(whole.ofPlatform(), &record{}) // an undated refund has this date already
+	otherVersion := p.Facts.Version != "" && p.Facts.Version != known.Version
+	otherDate := otherVersion || p.Facts.ChangedAt.After(known.ChangedAt)
+	part.datesWhole = own == nil && otherDate // a part with updates of its own has its own dates
+	return part, err
+}
+
+// reportThroughPart returns an order's report after a copy of a part has stated the whole's refund. A part can have
+// dates of its own, so a new refund counts as undated. Nor must those dates hold up another refund or a stop. So the
+// refund with its date is the report's own report. Each record may be nil.
+func (b *batch) reportThroughPart(p *Patch, earlier, stored *record) *record {
+	if p.Facts.Refunded.Minor == 0 {
+		return earlier
+	}
+	undated := &Patch{Facts: domain.OrderFacts{ID: p.Facts.ID, Total: p.Facts.Total}}
+	if b.part.isNew {
+		undated.Facts.Refunded = p.Facts.Refunded
+	}
+	report, refund := b.nextReport(undated, earlier.unreported(), stored), earlier.report()
+	if report == nil {
 		return nil
 	}
-	report, refund.ThroughPart = new(*report), true
+	if restated := b.restate(p, refund); restated != nil && b.part.datesWhole {
+		b.narrow(&restated.OrderFacts, refund) // which another part may have stated
+		refund, restated.ThroughPart = restated, true
+	}
 	b.setReport(report, refund)
 	return report
 }

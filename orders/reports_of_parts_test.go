@@ -163,9 +163,7 @@ func TestPartsRefundStaysItsOwnWhenACopyRaisesItsTotal(t *testing.T) {
 }
 
 func TestWholesRefundThroughAPartOnlyNarrows(t *testing.T) {
-	throughPart := func(refunded int64, version string) message {
-		return request("", refunded, version).and(func(m *message) { m.patch.Keep = []string{"total"} })
-	}
+	throughPart := func(refunded int64, version string) message { return throughPart("P", refunded, version) }
 	v2 := update("paid", 0, "2")
 	const own, narrowed = "x/a 100-0 paid", "x/a 100-60 paid reported"
 	type sequence = []message

@@ -17,6 +17,8 @@ type statedPart struct {
 	isPart     bool // unlike a parcel
 	stored     bool // an order or a report is stored under its number
 	ownAmounts bool // they are not the whole's, as those of a parcel or with the purchase's total are
+	// wholeReported is set if the main order has a refund or a stop that only requests have stated.
+	wholeReported bool
 }
 
 func (f Finder) partOf(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts) (statedPart, error) {
@@ -25,7 +27,7 @@ func (f Finder) partOf(ctx context.Context, merchant string, st Statement, known
 		return statedPart{}, err
 	}
 	isPart := stored || slices.Contains(all[0].Listed, st.Facts.ID)
-	return statedPart{isPart, stored, isPart && st.Facts.Total.Minor < known.Total.Minor}, nil
+	return statedPart{isPart, stored, isPart && st.Facts.Total.Minor < known.Total.Minor, slices.Contains(all[0].Reported, known.ID)}, nil
 }
 
 // updatesOfPart keeps a part's stop and its own refund under its number, so that the refunds of several add up.
@@ -48,33 +50,39 @@ func (s *Registry) updatesOfPart(ctx context.Context, merchant string, st Statem
 	mayStore := refund.Minor == 0 || known.Supplied != domain.OrderSupply{}
 	switch {
 	case part.ownAmounts && restricts, otherSale && restricts, stopsPart && mayStore, mayEnd:
-		return []*types.OrderPut{st.ofPart(known).update()}, nil
+		updates = append(updates, st.ofPart(known).update())
+		if refund.Minor > 0 {
+			return updates, nil
+		}
 	case stopsPart && domain.OrderState(st.Facts.State) != domain.OrderRefunded: // that state is a refund too
 		stop := st.ofPart(known)
 		stop.Body.Refunded = nil
 		updates = append(updates, stop.update())
 	}
-	if refund.Minor == 0 || refund.Currency != known.Total.Currency {
+	omitted := refund.Minor == 0 && st.Body.Refunded == nil
+	if omitted || part.ownAmounts || refund.Currency != known.Total.Currency {
 		return updates, nil
 	}
-	own, err := s.Orders.Order(ctx, merchant, st.Facts.ID) // a part with updates of its own has its own dates
-	return append(updates, st.refundOfWhole(known, refund, sameSale && own == nil)...), err
-}
-
-// refundOfWhole returns the updates for the whole's refund in a part's statement. The part's date need not be the
-// whole's, so a new refund counts as undated. That date comes separately, in an update that keeps the total.
-func (st Statement) refundOfWhole(known *domain.OrderFacts, refund domain.Money, isCopyOfWhole bool) (updates []*types.OrderPut) {
+	_, keepsReports := s.Orders.(reportKeeper)
+	dated := st.Facts.Version != "" || !st.Facts.ChangedAt.IsZero()
+	mayRepeat := refund.Minor > 0 && (part.wholeReported || known.Supplied != domain.OrderSupply{})
+	raises, mayLower := refund.Minor > known.Refunded.Minor, dated && known.Refunded.Minor > 0
 	whole := Statement{&types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund)}, &domain.OrderFacts{ID: known.ID}}
-	confirmsStaff := isCopyOfWhole && known.Supplied != domain.OrderSupply{} // whom another copy could overrule
-	if refund.Minor > known.Refunded.Minor || confirmsStaff {
+	switch {
+	case sameSale && keepsReports && (raises || mayRepeat || mayLower):
+		updates = append(updates, whole.throughPart(st))
+	case raises: // the date need not be the whole's
 		updates = append(updates, whole.update())
 	}
-	if isCopyOfWhole && hasOtherDate(st.Facts, known) {
-		dated := whole.update()
-		dated.Version, dated.ChangedAt, dated.Merge.Keep = st.Body.Version, st.Body.ChangedAt, append(dated.Merge.Keep, "total")
-		updates = append(updates, dated)
-	}
-	return updates
+	return updates, nil
+}
+
+// throughPart is the update for a whole's refund that a part's copy states: see orders.Origin.InRequest.
+func (st Statement) throughPart(part Statement) *types.OrderPut {
+	put := st.update()
+	put.Customer, put.Version, put.ChangedAt = part.Body.Customer, part.Body.Version, part.Body.ChangedAt
+	put.OtherNumbers, put.Merge.Keep = &[]string{part.Facts.ID}, append(put.Merge.Keep, "total")
+	return put
 }
 
 // ofPart returns a copy of a part's statement that lists none of its purchase's numbers. Orders that list each other

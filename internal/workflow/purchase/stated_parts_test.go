@@ -306,6 +306,9 @@ func TestWholesRefundUnderAPartsNumberKeepsItsDate(t *testing.T) {
 	underPart := func(refund, date int) step {
 		return step{do: doRefuse, number: part1No, says: says(refund, date), amount: 1}
 	}
+	underOther := func(refund, date int) step {
+		return step{do: doRefuse, number: part2No, says: says(refund, date), amount: 1}
+	}
 	pays := func(refund, date int) step {
 		return step{do: doPay, number: ownNo, says: says(refund, date), amount: 120}
 	}
@@ -321,9 +324,10 @@ func TestWholesRefundUnderAPartsNumberKeepsItsDate(t *testing.T) {
 		"the stored refund, and an older copy":  {fromPlatform, steps{stores(150, 0), underPart(150, 4), pays(0, 3)}, false},
 		"a lower refund, and an older copy":     {fromPlatform, steps{stores(190, 1), underPart(150, 4), pays(0, 3)}, false},
 		"the owner's refund, and a copy":        {fromOwner, steps{stores(150, 0), underPart(150, 0), pays(0, 0)}, false},
+		"the owner's date, and an older copy":   {fromOwner, steps{stores(0, 2), underPart(150, 2), pays(0, 1)}, false},
 		"a new refund with an older date":       {fromPlatform, steps{stores(0, 3), underPart(150, 1), paysAsStored}, false},
 		"a lower refund than the stored one":    {fromPlatform, steps{stores(190, 1), underPart(10, 4), paysAsStored}, false},
-		"a lower refund than a reported one":    {fromPlatform, steps{stores(0, 1), underPart(190, 2), underPart(10, 4), paysAsStored}, false},
+		"a lower refund than another part's":    {fromPlatform, steps{stores(0, 1), underOther(190, 2), underPart(10, 4), paysAsStored}, false},
 		"a late update has a higher refund":     {fromPlatform, steps{stores(0, 1), underPart(10, 4), stores(190, 3), paysAsStored}, false},
 		"the stored refund, and a newer copy":   {fromPlatform, steps{stores(150, 1), underPart(150, 4), pays(0, 5)}, true},
 		"the stored refund, and a newer update": {fromPlatform, steps{stores(150, 1), underPart(150, 4), stores(0, 5), paysAsStored}, true},

@@ -1,0 +1,67 @@
+package orders
+
+import "testing"
+
+func throughPart(part string, refunded int64, version string) message {
+	return request("", refunded, version).and(withParts(part)).and(func(m *message) { m.patch.Keep = []string{"total"} })
+}
+
+func TestSourceTakesBackOnlyItsShareOfAReport(t *testing.T) {
+	upload := func(state string, refunded int64, version string) message {
+		return update(state, refunded, version).and(byOwner)
+	}
+	repeat := func(state string, refunded int64, version string) message {
+		return update(state, refunded, version).and(func(m *message) { m.from.InRequest = true })
+	}
+	v2, refund, ends := update("paid", 0, "2"), upload("paid", 60, "1"), upload("paid", 0, "3")
+	const own, narrowed = "x/a 100-0 paid", "x/a 100-60 paid reported"
+	type sequence = []message
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			sent sequence
+			want string
+		}{
+			"a repeat":                      {sequence{refund, repeat("paid", 60, ""), ends}, own},
+			"a newer repeat":                {sequence{refund, repeat("paid", 60, "2"), ends}, own},
+			"a repeat as new as the upload": {sequence{refund, repeat("paid", 60, "3"), ends}, narrowed},
+			"a repeat after the upload":     {sequence{refund, repeat("paid", 60, "4"), ends}, narrowed},
+			"an upload that is not newer":   {sequence{refund, repeat("paid", 60, ""), upload("paid", 0, "1"), update("paid", 0, "")}, narrowed},
+			"an update that is not newer":   {sequence{refund, repeat("paid", 60, ""), update("paid", 0, "")}, narrowed},
+			"an update in between":          {sequence{refund, repeat("paid", 60, ""), update("paid", 0, ""), ends}, own},
+			"an open refund request":        {sequence{upload("refund_open", 0, ""), repeat("refund_open", 0, ""), ends}, own},
+			"a lock under a block":          {sequence{upload("locked", 0, ""), repeat("locked", 0, ""), ends.and(withUnreadable), ends}, own},
+			"the platform's refund":         {sequence{update("paid", 60, ""), repeat("paid", 60, "2"), ends, update("paid", 0, "1")}, narrowed},
+			"reported before the upload":    {sequence{repeat("paid", 60, ""), refund, repeat("paid", 60, ""), ends}, narrowed},
+			"a lower refund":                {sequence{upload("paid", 90, "1"), repeat("paid", 90, ""), repeat("paid", 60, ""), ends}, narrowed},
+			"a refund that has ended":       {sequence{refund, repeat("paid", 60, ""), repeat("locked", 50, ""), repeat("paid", 0, "1"), repeat("paid", 60, ""), ends}, own},
+			"a repeat through a part":       {sequence{refund, throughPart("P", 60, "2"), ends}, own},
+			"a part":                        {sequence{v2, throughPart("P", 60, "5"), throughPart("P", 0, "6")}, own},
+			"another part":                  {sequence{v2, throughPart("P", 60, "5"), throughPart("Q", 10, "6"), update("paid", 0, "3")}, narrowed},
+			"two parts":                     {sequence{v2, throughPart("P", 90, "5"), throughPart("Q", 60, ""), throughPart("P", 0, "6")}, narrowed},
+			"another customer":              {sequence{v2, throughPart("P", 60, "5"), throughPart("P", 0, "6").and(ofCustomerY)}, narrowed},
+			"undated, then as the whole":    {sequence{v2, throughPart("P", 60, ""), throughPart("P", 0, "2")}, narrowed},
+			"undated after a later date":    {sequence{v2, throughPart("P", 10, "5"), throughPart("P", 60, ""), throughPart("P", 0, "4")}, narrowed},
+			"higher in an older copy":       {sequence{v2, throughPart("P", 10, "5"), throughPart("P", 60, "4"), throughPart("Q", 10, "1"), throughPart("Q", 0, "2")}, narrowed},
+			"an upload cannot":              {sequence{v2, throughPart("P", 60, ""), upload("paid", 60, "3"), upload("paid", 0, "4")}, narrowed},
+			"a part of an unknown order":    {sequence{request("locked", -1, ""), throughPart("P", 60, "5"), throughPart("P", 0, "6")}, "/ 100-0 locked reported"},
+		} {
+			for _, m := range c.sent {
+				m.send(t, f, name)
+			}
+			wantPurchase(t, f, "m", name, c.want)
+		}
+	})
+}
+
+func TestReportUnderAShortNumberIsNoPartsShare(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		request("", 60, "").send(t, f, "7")
+		request("locked", -1, "").send(t, f, "#7")
+		throughPart("P", 90, "5").send(t, f, "#7")
+		update("paid", -1, "").send(t, f, "#7")
+		throughPart("P", 0, "6").send(t, f, "#7")
+		if got, err := f.Order(t.Context(), "m", "#7"); err != nil || got.Refunded.Minor < 60 {
+			t.Errorf("got %+v, %v", got, err)
+		}
+	})
+}
