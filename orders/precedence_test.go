@@ -160,3 +160,29 @@ func TestWhatAnUndatedRequestReportsOutlastsEarlierUpdates(t *testing.T) {
 		}
 	}
 }
+
+func TestUploadThatRepeatsARefundOrStopOutlastsAnOlderOne(t *testing.T) {
+	upload := func(state string, refunded int64, hoursAgo time.Duration) message {
+		return update(state, refunded, "").and(byOwner).and(changedAgo(hoursAgo * time.Hour))
+	}
+	type sequence = []message
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			sent sequence
+			want string
+		}{
+			"a refund":          {sequence{upload("paid", 60, 5), upload("paid", 60, 2), upload("paid", 0, 3)}, "x/a 100-60 paid"},
+			"a stop":            {sequence{upload("cancelled", 0, 5), upload("cancelled", 0, 2), upload("paid", 0, 3)}, "x/a 100-0 cancelled"},
+			"a tie":             {sequence{upload("paid", 60, 5), upload("paid", 60, 2), upload("paid", 0, 2)}, "x/a 100-60 paid"},
+			"an older repeat":   {sequence{upload("paid", 60, 5), upload("paid", 60, 2), upload("paid", 60, 4), upload("paid", 0, 3)}, "x/a 100-60 paid"},
+			"a second later":    {sequence{upload("paid", 60, 5), upload("paid", 60, 2), upload("paid", 0, 0).and(changedAgo(2*time.Hour - time.Second))}, "x/a 100-0 paid"},
+			"nothing to repeat": {sequence{upload("paid", 0, 5), upload("paid", 0, 2), upload("paid", 60, 4), upload("paid", 0, 3)}, "x/a 100-0 paid"},
+			"the platform's":    {sequence{update("paid", 60, "").and(changedAgo(5 * time.Hour)), upload("paid", 60, 2), update("paid", 0, "").and(changedAgo(3 * time.Hour))}, "x/a 100-0 paid"},
+		} {
+			for _, m := range c.sent {
+				m.send(t, f, name)
+			}
+			wantPurchase(t, f, "m", name, c.want)
+		}
+	})
+}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
@@ -141,11 +142,18 @@ func (b *batch) updateCopies(copies []waitingCopy, p *Patch, before, after *reco
 	}
 }
 
-// onlyCopies is the outcome of an update that changes no facts: it stores what updateCopies has set, if that is new.
+// onlyCopies is the outcome of an upload that changes no facts: it stores what updateCopies has set, if that is new.
+// The upload's time would look like a change to a waiting payout, so it only dates staff's refund and stop.
 func (b *batch) onlyCopies(known []entry, next *record) outcome {
 	at := holderOf(known, b.merchant)
 	stored := *known[at].facts
-	if stored.Ignored == next.Ignored && reflect.DeepEqual(stored.Waiting, next.Waiting) {
+	confirmed := next.ChangedAt.Add(maxClockSkew + time.Nanosecond) // so that protect lets only a later time pass
+	isLater := next.ChangedAt.After(stored.ChangedAt) && confirmed.After(stored.Reported)
+	confirms := isLater && stored.fromStaff() && b.restricts(&Patch{Facts: next.OrderFacts})
+	if confirms {
+		stored.Reported = confirmed
+	}
+	if !confirms && stored.Ignored == next.Ignored && reflect.DeepEqual(stored.Waiting, next.Waiting) {
 		return outcome{at: at}
 	}
 	stored.Waiting, stored.Ignored = next.Waiting, next.Ignored
