@@ -104,6 +104,9 @@ func indexEntries(known []entry) (all []indexEntry) {
 		for _, number := range e.facts.keys() {
 			all = append(all, indexEntry{number, e.merchant})
 		}
+		for _, number := range e.facts.takenKeys() {
+			all = append(all, indexEntry{number, ""})
+		}
 	}
 	return all
 }
@@ -122,6 +125,7 @@ func (w *writer) reindex(orderNo string, before, after []indexEntry) error {
 		if slices.Contains(before, e) {
 			continue
 		}
+		w.numbered.Store(true) // before anybody is told that it is stored
 		if _, err := w.enlist.Exec(e.number, e.merchant, orderNo); err != nil {
 			return err
 		}

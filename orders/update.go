@@ -41,9 +41,6 @@ func (f *File) Update(ctx context.Context, merchant string, facts ...domain.Orde
 func (f *sqliteTable) update(ctx context.Context, merchant string, from Origin, patches []Patch) (Merged, error) {
 	f.some.Store(true) // before anybody is told that they are stored
 	for i := range patches {
-		if len(domain.Each(patches[i].OtherNumbers))+len(domain.Each(patches[i].TrackingNumbers)) > 0 {
-			f.numbered.Store(true)
-		}
 		if pasted.ShortNumbers(patches[i].Facts.ID) != nil {
 			f.long.Store(true)
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
@@ -28,15 +29,16 @@ type writer struct {
 	turn                chan struct{} // held by the caller that uses conn
 	conn                *lite.Conn    // nil once closed
 	find, remove, store *lite.Stmt
-	enlist, unlist      *lite.Stmt // of order_numbers
+	enlist, unlist      *lite.Stmt   // of order_numbers
+	numbered            *atomic.Bool // see sqliteTable
 }
 
-func openWriter(path string) (*writer, error) {
+func openWriter(path string, numbered *atomic.Bool) (*writer, error) {
 	conn, err := lite.Open(lite.URI(path))
 	if err != nil {
 		return nil, err
 	}
-	w := &writer{turn: make(chan struct{}, 1), conn: conn}
+	w := &writer{turn: make(chan struct{}, 1), conn: conn, numbered: numbered}
 	for _, pragma := range [...]string{lite.BusyTimeout, durable, overwrite, writerCache, checkpointEvery} {
 		if err := conn.Exec("PRAGMA " + pragma); err != nil {
 			return nil, errors.Join(err, w.close())
@@ -130,7 +132,7 @@ func (w *writer) put(b *batch, p *Patch) error {
 	if err != nil || next.facts == nil {
 		return err
 	}
-	if indexed := indexEntries(known); len(indexed) > 0 || !next.facts.Numbers.none() {
+	if indexed := indexEntries(known); len(indexed) > 0 || !next.facts.Numbers.none() || next.facts.Taken {
 		if err := w.reindex(no, indexed, indexEntries(out.into(known))); err != nil {
 			return err
 		}

@@ -36,6 +36,12 @@ type Purchase struct {
 	OwnSale *Purchase
 }
 
+// Taken is a shared order that a request has made its merchant's own.
+type Taken struct {
+	Merchant string
+	Facts    domain.OrderFacts // as the platform has stated them
+}
+
 // Orders are stored orders.
 type Orders interface {
 	Order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
@@ -55,6 +61,10 @@ type Store interface {
 	ForOwnSale(merchant string) Orders
 	// IsOwn reports whether the platform has stored an order for a merchant, which hides any shared one.
 	IsOwn(ctx context.Context, merchant, orderNo string) (bool, error)
+	// Taken returns the order that another merchant has taken under one of its numbers, or nil.
+	Taken(ctx context.Context, merchant, number string) (*Taken, error)
+	// Narrow gives facts a higher refund and a firmer stop, and reports whether by has any. policy may be nil.
+	Narrow(facts, by *domain.OrderFacts, policy *domain.Policy) bool
 	// StateBehindBlock returns the state that an order's block hides, or domain.OrderUnreadable if a copy does not
 	// overrule that block.
 	StateBehindBlock(ctx context.Context, merchant string, stated *domain.OrderFacts, now time.Time) (string, error)

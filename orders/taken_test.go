@@ -1,0 +1,72 @@
+package orders
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
+)
+
+func wantTaken(t *testing.T, f *File, merchant, number, want string) {
+	t.Helper()
+	taken, err := ordercopy.StoreOf(f).Taken(t.Context(), merchant, number)
+	succeed(t, err)
+	got := ""
+	if taken != nil {
+		got = fmt.Sprintf("%s %d-%d %s", taken.Merchant, taken.Facts.Total.Minor, taken.Facts.Refunded.Minor, taken.Facts.State)
+	}
+	if got != want {
+		t.Errorf("%s at %s: got %q, want %q", number, merchant, got, want)
+	}
+}
+
+func TestOtherMerchantsFindAnOrderThatARequestHasTaken(t *testing.T) {
+	shared, takes := update("paid", 0, "2").and(forAll), request("paid", 60, "3")
+	type sequence = []message
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			sent sequence
+			want string
+		}{
+			"by a request":         {sequence{shared, takes}, "m 100-60 paid"},
+			"over an upload":       {sequence{shared, update("locked", 0, "2").and(byOwner), takes}, "m 100-60 paid"},
+			"and updated":          {sequence{shared, takes, update("locked", 70, "4")}, "m 100-70 locked"},
+			"and reported":         {sequence{shared, takes, request("cancelled", 70, "")}, "m 100-70 cancelled"},
+			"and changed by staff": {sequence{shared, takes, update("cancelled", 90, "4").and(byOwner)}, "m 100-60 paid"},
+			"and blocked":          {sequence{shared, takes, update("paid", -1, "4").and(withUnreadable)}, "m 100-60 paid"},
+			"and shared again":     {sequence{shared, takes, update("paid", 60, "4").and(forAll)}, ""},
+			"by an update":         {sequence{shared, update("paid", 60, "3")}, ""},
+			"never shared":         {sequence{update("paid", 0, "2"), takes}, ""},
+		} {
+			for _, m := range c.sent {
+				m.send(t, f, name)
+			}
+			wantTaken(t, f, "other", name, c.want)
+			wantTaken(t, f, "m", name, "")
+		}
+		shared.and(withParts("part")).send(t, f, "whole")
+		shared.and(costing(80)).send(t, f, "part")
+		takes.send(t, f, "whole")
+		update("paid", 70, "3").and(forAll).and(costing(80)).send(t, f, "part")
+		wantTaken(t, f, "other", "whole", "m 100-70 paid")
+	})
+}
+
+func TestFileFindsATakenOrderAfterItIsOpenedAgain(t *testing.T) {
+	path := t.TempDir() + "/orders.db"
+	f := openFile(t, path)
+	update("paid", 0, "2").and(forAll).send(t, f, "A")
+	request("paid", 60, "3").send(t, f, "A")
+	wantTaken(t, f, "other", "A", "m 100-60 paid")
+	wantTaken(t, openFile(t, path), "other", "A", "m 100-60 paid")
+}
+
+func TestCopyOfASharedOrderLeavesItsRefundWhereAnotherMerchantHasReported(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		update("paid", 0, "2").and(forAll).send(t, f, "A")
+		request("", 10, "").and(func(m *message) { m.merchant = "other" }).send(t, f, "A")
+		request("paid", 60, "3").send(t, f, "A")
+		wantPurchase(t, f, "m", "A", "x/b 100-60 paid")
+		wantPurchase(t, f, "other", "A", "x/a 100-60 paid reported")
+	})
+}
