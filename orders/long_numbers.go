@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -11,6 +12,9 @@ import (
 
 // LongNumbers returns the numbers of a merchant's purchases that become this one without their # or their leading zeros.
 func (f *File) LongNumbers(ctx context.Context, merchant, short string) ([]string, error) {
+	if strings.HasPrefix(short, "#") { // it has no longer form
+		return nil, nil
+	}
 	found, err := f.kept.longNumbers(ctx, merchant, short)
 	if err != nil {
 		return nil, fmt.Errorf("look up the spellings of order %s: %w", short, err)

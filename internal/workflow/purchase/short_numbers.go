@@ -138,33 +138,37 @@ func (f Finder) usedShortNumbers(ctx context.Context, merchant string, p *orders
 	return used, nil
 }
 
-// narrowByShortOrders gives an order the refund and the stop of the same sale, if an update has stored that a second
-// time under a short number. A program that sends its updates there may have payouts waiting under the long one.
-func (f Finder) narrowByShortOrders(ctx context.Context, merchant string, long *domain.OrderFacts) error {
-	if _, ok := f.Orders.(speller); !ok || long.Customer == "" {
+// narrowByOtherSpellings gives an order the refund and the stop of the same sale, if an update has stored that a
+// second time under a shorter or a longer number. Updates may come under one, and requests under the other.
+func (f Finder) narrowByOtherSpellings(ctx context.Context, merchant string, order *domain.OrderFacts) error {
+	if _, ok := f.Orders.(speller); !ok || order.Customer == "" {
 		return nil
 	}
-	for _, no := range pasted.ShortNumbers(long.ID) {
-		short, err := f.Orders.Order(ctx, merchant, no)
+	longer, err := f.longNumbers(ctx, merchant, order.ID)
+	if err != nil {
+		return err
+	}
+	for _, no := range append(longer, pasted.ShortNumbers(order.ID)...) {
+		twin, err := f.Orders.Order(ctx, merchant, no)
 		if err != nil {
 			return err
 		}
-		if short == nil || short.Customer != long.Customer || short.Total != long.Total {
+		if twin == nil || twin.Customer != order.Customer || twin.Total != order.Total {
 			continue
 		}
-		stops, err := f.stopsPayouts(ctx, merchant, short.State)
+		stops, err := f.stopsPayouts(ctx, merchant, twin.State)
 		if err != nil {
 			return err
 		}
-		stopped, err := f.stopsPayouts(ctx, merchant, long.State)
+		stopped, err := f.stopsPayouts(ctx, merchant, order.State)
 		if err != nil {
 			return err
 		}
 		if stops && !stopped {
-			long.State = short.State
+			order.State = twin.State
 		}
-		if short.Refunded.Minor > long.Refunded.Minor {
-			long.Refunded = short.Refunded
+		if twin.Refunded.Minor > order.Refunded.Minor {
+			order.Refunded = twin.Refunded
 		}
 	}
 	return nil

@@ -135,6 +135,12 @@ func TestRefundAndStopOfASecondCopyOfTheSaleCount(t *testing.T) {
 		facts, err := s.OfPayout(w.ctx, s.merchant, "#"+no)
 		w.check(err)
 		expect(t, name, summary(facts), "#"+no+" "+c.want)
+
+		no += "-reversed"
+		s.store(order(no, c.long...), order("#"+no, c.short...))
+		facts, err = s.OfPayout(w.ctx, s.merchant, no)
+		w.check(err)
+		expect(t, no, summary(facts), no+" "+c.want)
 	}
 }
 
