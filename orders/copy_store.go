@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -41,7 +42,7 @@ func (s copyStore) holder(ctx context.Context, p *ordercopy.Purchase) (h holder,
 		return h, fmt.Errorf("look up the waiting payouts of order %s: %w", p.Facts.ID, err)
 	}
 	known := all[p.Facts.ID]
-	if i := holderOf(known, p.Merchant); i >= 0 {
+	if i := holderOf(known, cmp.Or(p.TakenBy, p.Merchant)); i >= 0 {
 		h.entry = known[i]
 	}
 	if shared := sharedOf(known); shared != nil && h.facts.fromStaff() {
@@ -138,7 +139,11 @@ func (s copyStore) Limits(ctx context.Context, p *ordercopy.Purchase) (map[strin
 		}
 	}
 	for _, w := range h.facts.Waiting {
-		if w.isOf(p) {
+		switch {
+		case !w.isOf(p):
+		case p.TakenBy != "" && w.OwnSale != nil: // the order is known to be another merchant's
+			limits[w.Payout] = p.Payouts[w.Payout]
+		default:
 			limits[w.Payout] = reader.limitsOf(&w, p, h.shared)
 		}
 	}

@@ -54,7 +54,7 @@ func (f *File) reportBeforeCopying(ctx context.Context, merchant string, from Or
 	return err
 }
 
-func (s copyStore) Taken(ctx context.Context, merchant, number string) (*ordercopy.Taken, error) {
+func (s copyStore) Taken(ctx context.Context, merchant, number string) (*ordercopy.Purchase, error) {
 	mains, err := s.file.kept.listing(ctx, "", takenKey(number))
 	var known map[string][]entry
 	if len(mains) > 0 {
@@ -66,15 +66,15 @@ func (s copyStore) Taken(ctx context.Context, merchant, number string) (*orderco
 	for _, main := range mains {
 		for _, e := range known[main] {
 			if e.merchant != merchant && slices.Contains(e.facts.takenKeys(), takenKey(number)) {
-				return s.takenBy(ctx, e)
+				return s.takenBy(ctx, e, merchant)
 			}
 		}
 	}
 	return nil, nil
 }
 
-// takenBy leaves out what the merchant's staff have added, as they never change a shared order.
-func (s copyStore) takenBy(ctx context.Context, e entry) (*ordercopy.Taken, error) {
+// takenBy leaves out what that merchant's staff have added, as they never change a shared order.
+func (s copyStore) takenBy(ctx context.Context, e entry, from string) (*ordercopy.Purchase, error) {
 	all, _, err := s.file.Purchases(ctx, e.merchant, e.facts.ID)
 	if err != nil || len(all) == 0 {
 		return nil, err
@@ -83,7 +83,7 @@ func (s copyStore) takenBy(ctx context.Context, e entry) (*ordercopy.Taken, erro
 	p.OrderFacts = cmp.Or(own.ofPlatform(), own).OrderFacts
 	new(Origin).narrow(&p.OrderFacts, e.facts.report())
 	p.CountRefunds(nil)
-	return &ordercopy.Taken{Merchant: e.merchant, Facts: p.OrderFacts}, nil
+	return &ordercopy.Purchase{Merchant: from, TakenBy: e.merchant, Facts: &p.OrderFacts}, nil
 }
 
 func (copyStore) Narrow(facts, by *domain.OrderFacts, policy *domain.Policy) bool {

@@ -13,7 +13,7 @@ func wantTaken(t *testing.T, f *File, merchant, number, want string) {
 	succeed(t, err)
 	got := ""
 	if taken != nil {
-		got = fmt.Sprintf("%s %d-%d %s", taken.Merchant, taken.Facts.Total.Minor, taken.Facts.Refunded.Minor, taken.Facts.State)
+		got = fmt.Sprintf("%s %d-%d %s", taken.TakenBy, taken.Facts.Total.Minor, taken.Facts.Refunded.Minor, taken.Facts.State)
 	}
 	if got != want {
 		t.Errorf("%s at %s: got %q, want %q", number, merchant, got, want)

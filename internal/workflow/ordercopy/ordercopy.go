@@ -34,12 +34,8 @@ type Purchase struct {
 	// OwnSale is a shared purchase as [Store.ForOwnSale] has it. It is nil for other purchases, and when a copy is
 	// added that fits the purchase.
 	OwnSale *Purchase
-}
-
-// Taken is a shared order that a request has made its merchant's own.
-type Taken struct {
-	Merchant string
-	Facts    domain.OrderFacts // as the platform has stated them
+	// TakenBy is another merchant, whose request has made the shared order its own. That order has the copies.
+	TakenBy string
 }
 
 // Orders are stored orders.
@@ -61,8 +57,9 @@ type Store interface {
 	ForOwnSale(merchant string) Orders
 	// IsOwn reports whether the platform has stored an order for a merchant, which hides any shared one.
 	IsOwn(ctx context.Context, merchant, orderNo string) (bool, error)
-	// Taken returns the order that another merchant has taken under one of its numbers, or nil.
-	Taken(ctx context.Context, merchant, number string) (*Taken, error)
+	// Taken returns the order that another merchant has taken under one of its numbers, or nil. The result has only
+	// the two merchants and the platform's facts.
+	Taken(ctx context.Context, merchant, number string) (*Purchase, error)
 	// Narrow gives facts a higher refund and a firmer stop, and reports whether by has any. policy may be nil.
 	Narrow(facts, by *domain.OrderFacts, policy *domain.Policy) bool
 	// StateBehindBlock returns the state that an order's block hides, or domain.OrderUnreadable if a copy does not

@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 )
 
 func TestTakenOrderStillLimitsItsSaleAtOtherShops(t *testing.T) {
@@ -39,31 +40,37 @@ func checkTakenOrders(t *testing.T, m *market) {
 		moves moves
 		paid  bool
 	}{
-		"an undated copy":             {moves{takes, stale}, false},
-		"an older copy":               {moves{takes, waits(ownNo, withRefund(0, 2))}, false},
-		"a part's copy":               {moves{takes, waits(part1No, details{buyer, 150, 0, "", 0})}, false},
-		"a copy with a small refund":  {moves{takes, waits(ownNo, withRefund(10, 0))}, false},
-		"a stop":                      {moves{other(details{moved, wholeTotal, omitted, "cancelled", 3}), stale}, false},
-		"another total":               {moves{other(details{buyer, 300, 290, "", 3}), stale}, false},
-		"an update's refund":          {moves{{step: storing(withRefund(190, 2))}, takesPlain, stale}, false},
-		"a later report":              {moves{takesPlain, other(details{moved, wholeTotal, 190, "", 0}), stale}, false},
-		"a later dated report":        {moves{takesPlain, other(details{stranger, wholeTotal, 190, "", 5}), waits(ownNo, withRefund(0, 4))}, false},
-		"a later update":              {moves{takesPlain, stores(true, withRefund(190, 4)), stale}, false},
-		"while a copy waits":          {moves{stale, takes}, false},
-		"while no copy waits":         {moves{bare, takes}, false},
-		"while a newer copy waits":    {moves{takes, waits(ownNo, withRefund(0, 4)), stores(true, withRefund(150, 5))}, false},
-		"after the shop's own report": {moves{own(withRefund(10, 0)), takes, bare}, false},
-		"no copy":                     {moves{takesPlain, bare}, false},
-		"no refund":                   {moves{takesPlain, stale}, true},
-		"no refund while it waits":    {moves{stale, takesPlain}, true},
-		"a refund that leaves enough": {moves{stale, other(details{moved, wholeTotal, 60, "", 3})}, true},
-		"a newer copy":                {moves{takes, waits(ownNo, withRefund(0, 4))}, true},
-		"a newer, lower refund":       {moves{takes, waits(ownNo, withRefund(10, 4))}, true},
-		"another customer":            {moves{takes, waits(ownNo, details{stranger, wholeTotal, omitted, "", 0})}, true},
-		"another customer, before":    {moves{waits(ownNo, details{stranger, 150, omitted, "", 0}), takes}, true},
-		"an update ends it":           {moves{takes, stores(true, withRefund(0, 4)), stale}, true},
-		"it is shared again":          {moves{takes, {step: storing(withRefund(0, 4))}, bare}, true},
-		"the shop has its own":        {moves{takes, stores(false, usual), stale}, true},
+		"an undated copy":                   {moves{takes, stale}, false},
+		"an older copy":                     {moves{takes, waits(ownNo, withRefund(0, 2))}, false},
+		"a part's copy":                     {moves{takes, waits(part1No, details{buyer, 150, 0, "", 0})}, false},
+		"a copy with a small refund":        {moves{takes, waits(ownNo, withRefund(10, 0))}, false},
+		"a stop":                            {moves{other(details{moved, wholeTotal, omitted, "cancelled", 3}), stale}, false},
+		"another total":                     {moves{other(details{buyer, 300, 290, "", 3}), stale}, false},
+		"an update's refund":                {moves{{step: storing(withRefund(190, 2))}, takesPlain, stale}, false},
+		"a later report":                    {moves{takesPlain, other(details{moved, wholeTotal, 190, "", 0}), stale}, false},
+		"a later dated report":              {moves{takesPlain, other(details{stranger, wholeTotal, 190, "", 5}), waits(ownNo, withRefund(0, 4))}, false},
+		"a later update":                    {moves{takesPlain, stores(true, withRefund(190, 4)), stale}, false},
+		"while a copy waits":                {moves{stale, takes}, false},
+		"while no copy waits":               {moves{bare, takes}, false},
+		"while a newer copy waits":          {moves{takes, waits(ownNo, withRefund(0, 4)), stores(true, withRefund(150, 5))}, false},
+		"after the shop's own report":       {moves{own(withRefund(10, 0)), takes, bare}, false},
+		"the shop's stop of its own sale":   {moves{other(details{moved, wholeTotal, omitted, "cancelled", 3}), waits(ownNo, details{stranger, wholeTotal, omitted, "paid", 0}), own(details{stranger, wholeTotal, omitted, "cancelled", 0})}, false},
+		"the shop's refund behind it":       {moves{takes, waits(ownNo, withRefund(0, 4)), own(withRefund(150, 5))}, false},
+		"that after a small one":            {moves{takes, waits(ownNo, withRefund(10, 4)), own(withRefund(150, 5))}, false},
+		"the other's refund behind it":      {moves{takes, waits(ownNo, withRefund(0, 4)), other(details{moved, wholeTotal, 150, "", 0})}, false},
+		"it after the shop's overruled one": {moves{takesPlain, own(withRefund(190, 0)), waits(ownNo, details{buyer, 300, 190, "", 0}), stores(true, withRefund(195, 4))}, false},
+		"another customer beside its own":   {moves{waits(ownNo, details{stranger, 150, omitted, "", 0}), {step: step{do: doWait, number: ownNo, says: usual, amount: 20}}, takes}, true},
+		"no copy":                           {moves{takesPlain, bare}, false},
+		"no refund":                         {moves{takesPlain, stale}, true},
+		"no refund while it waits":          {moves{stale, takesPlain}, true},
+		"a refund that leaves enough":       {moves{stale, other(details{moved, wholeTotal, 60, "", 3})}, true},
+		"a newer copy":                      {moves{takes, waits(ownNo, withRefund(0, 4))}, true},
+		"a newer, lower refund":             {moves{takes, waits(ownNo, withRefund(10, 4))}, true},
+		"another customer":                  {moves{takes, waits(ownNo, details{stranger, wholeTotal, omitted, "", 0})}, true},
+		"another customer, before":          {moves{waits(ownNo, details{stranger, 150, omitted, "", 0}), takes}, true},
+		"an update ends it":                 {moves{takes, stores(true, withRefund(0, 4)), stale}, true},
+		"it is shared again":                {moves{takes, {step: storing(withRefund(0, 4))}, bare}, true},
+		"the shop has its own":              {moves{takes, stores(false, usual), stale}, true},
 	} {
 		serial++
 		at := performance{market: m, orderStory: story, serial: serial}
@@ -117,7 +124,34 @@ func TestCopyIsOfATakenSaleOnlyIfItFits(t *testing.T) {
 		st, known := s.statement(c.stated)
 		facts, err := s.Latest(w.ctx, s.merchant, st, known)
 		w.check(err)
-		w.must(s.LimitByTaken(w.ctx, s.merchant, st, facts, known))
+		w.check(s.LimitByTaken(w.ctx, s.merchant, "", st, facts, known))
 		expect(t, name, summary(facts), c.want)
+	}
+}
+
+func TestCustomersOtherSaleIsNotLimitedByATakenOrder(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{OrderPercentMax: domain.DefaultPolicy("CNY").OrderPercentMax})
+	other := w.newSeller()
+	for no, c := range map[string]struct {
+		takenFirst bool
+		stated     []change
+		want       string
+	}{
+		"A": {false, []change{costing(50), secondsLater}, ""},
+		"B": {true, []change{costing(50), secondsLater}, ""},
+		"C": {false, nil, "ORDER_AMOUNT_EXCEEDED"},
+		"D": {true, nil, "ORDER_AMOUNT_EXCEEDED"},
+	} {
+		customer := soldTo("buyer-" + no)
+		w.seller("").store(order(no, customer, atVersion("1")))
+		if c.takenFirst {
+			other.remember(order(no, customer, atVersion("2"), costing(90)))
+		}
+		waiting, err := w.platform.RequestPayout(w.ctx, asking(no, order(no, append(c.stated, customer)...).OrderFacts), asOwner)
+		w.check(err)
+		other.remember(order(no, customer, atVersion("3"), costing(90), refunded(85)))
+		expect(t, no, w.confirm(waiting.Value.PayoutNo), c.want)
 	}
 }

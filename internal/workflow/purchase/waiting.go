@@ -92,27 +92,38 @@ func (s *Registry) reportToWaiting(ctx context.Context, merchant, key string, st
 // onlyReported is the first line of Supersedes in the stored facts of a later step, if they are no order.
 const onlyReported = "reported\n"
 
-// noteLimits gives a stored purchase the limits of the payouts under a number that have overruled it. Their format
-// is in domain/order_limits.go.
-func (f Finder) noteLimits(ctx context.Context, merchant, number string, stored *domain.OrderFacts) error {
-	limits, err := f.limitsOfWaiting(ctx, merchant, number, stored)
+// noteLimits gives a stored purchase the limits of the payouts that have their own. Their format is in
+// domain/order_limits.go.
+func noteLimits(stored *domain.OrderFacts, limits map[string]ordercopy.Limits) {
 	var lines []string
 	for _, payout := range slices.Sorted(maps.Keys(limits)) {
 		l := limits[payout]
 		lines = append(lines, fmt.Sprintf("%s %d %d %q", payout, l.Total, l.Refunded, l.State))
 	}
 	stored.Supersedes += strings.Join(lines, "\n")
-	return err
+}
+
+// withLimitsOfWaiting returns the stored purchase under a number, or nil, and the limits of the payouts that have
+// their own.
+func (f Finder) withLimitsOfWaiting(ctx context.Context, merchant, number string) (_ *domain.OrderFacts, limits map[string]ordercopy.Limits, _ error) {
+	facts, err := f.storedUnder(ctx, merchant, number)
+	if facts != nil {
+		limits, err = f.limitsOfWaiting(ctx, merchant, number, facts)
+	}
+	isOrder := facts != nil && facts.Supersedes != onlyReported
+	if err != nil || isOrder {
+		return facts, limits, err
+	}
+	return f.limitWaitingByTaken(ctx, merchant, number, facts, limits)
 }
 
 // OfWaiting returns the stored purchase of a payout under a number, or nil. If the payout has overruled the total
 // or the refund, the result has those that limit it.
 func (f Finder) OfWaiting(ctx context.Context, merchant, number, payout string) (_ *domain.OrderFacts, overruled bool, _ error) {
-	facts, err := f.storedUnder(ctx, merchant, number)
+	facts, limits, err := f.withLimitsOfWaiting(ctx, merchant, number)
 	if facts == nil {
 		return nil, false, err
 	}
-	limits, err := f.limitsOfWaiting(ctx, merchant, number, facts)
 	if l, kept := limits[payout]; kept {
 		overruled = l.Total != facts.Total.Minor || l.Refunded != facts.Refunded.Minor
 		facts.Total.Minor, facts.Refunded = l.Total, domain.Money{Minor: l.Refunded, Currency: facts.Total.Currency}
@@ -141,11 +152,16 @@ func (f Finder) limitsOfWaiting(ctx context.Context, merchant, number string, st
 }
 
 // waitingPayouts returns the open payouts under some numbers whose copies differed from the stored order, or nil.
-func (f Finder) waitingPayouts(ctx context.Context, merchant string, numbers []string) (payouts map[string]ordercopy.Limits, _ error) {
+func (f Finder) waitingPayouts(ctx context.Context, merchant string, numbers []string) (map[string]ordercopy.Limits, error) {
+	return f.requestedLimits(ctx, merchant, numbers, func(b *domain.Basis) bool { return b.Supersedes != "" })
+}
+
+// requestedLimits returns those of the chosen open payouts under some numbers, or nil.
+func (f Finder) requestedLimits(ctx context.Context, merchant string, numbers []string, chosen func(*domain.Basis) bool) (payouts map[string]ordercopy.Limits, _ error) {
 	err := f.Ledger.ViewOrders(ctx, merchant, numbers, func(m *domain.Merchant) {
 		for _, no := range numbers {
 			for _, p := range openPayouts(m, no) {
-				if p.Basis.Supersedes == "" {
+				if !chosen(p.Basis) {
 					continue
 				}
 				if payouts == nil {
