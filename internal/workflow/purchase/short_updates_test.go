@@ -144,6 +144,29 @@ func TestRefundAndStopOfASecondCopyOfTheSaleCount(t *testing.T) {
 	}
 }
 
+func TestReportOutlastsTheOtherSpellingThatItRepeats(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{})
+	for name, c := range map[string]struct {
+		own, twin, stated string
+		limit             change
+		want              string
+	}{
+		"a refund":          {"1", "#1", "1", refunded(70), "1 80-70"},
+		"a stop":            {"2", "#2", "2", inState("cancelled"), "2 80-0 cancelled"},
+		"under the longer":  {"#3", "3", "#3", refunded(70), "#3 80-70"},
+		"under its part":    {"4", "#4", "4-1", refunded(70), "4 80-70"},
+		"nothing to repeat": {"5", "#5", "5", refunded(0), "5 80-0"},
+	} {
+		s := w.seller("m1")
+		s.store(order(c.own, listing(c.own+"-1")), order(c.twin, c.limit))
+		s.remember(order(c.stated, c.limit))
+		s.store(order(c.twin, soldTo("bea")))
+		expect(t, name, summary(s.stored(c.own)), c.want)
+	}
+}
+
 // confirm enters a waiting payout's code, and returns the refusal's code or "".
 func (w *world) confirm(payoutNo string) string {
 	w.t.Helper()

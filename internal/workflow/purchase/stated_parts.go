@@ -17,8 +17,18 @@ type statedPart struct {
 	isPart     bool // unlike a parcel
 	stored     bool // an order or a report is stored under its number
 	ownAmounts bool // they are not the whole's, as those of a parcel or with the purchase's total are
-	// wholeReported is set if the main order has a refund or a stop that only requests have stated.
-	wholeReported bool
+	// purchase is as stored, without the limits of its other spellings.
+	purchase orders.Purchase
+}
+
+// mustKeep reports whether a copy's refund must be stored although its purchase shows as much. That may be from
+// another spelling, or from a part, and can then end with theirs.
+func (p statedPart) mustKeep(refund domain.Money) bool {
+	reported := slices.Contains(p.purchase.Reported, p.purchase.ID)
+	if reported {
+		return refund.Minor > 0
+	}
+	return refund.Minor > p.purchase.Refunded.Minor
 }
 
 func (f Finder) partOf(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts) (statedPart, error) {
@@ -27,7 +37,7 @@ func (f Finder) partOf(ctx context.Context, merchant string, st Statement, known
 		return statedPart{}, err
 	}
 	isPart := stored || slices.Contains(all[0].Listed, st.Facts.ID)
-	return statedPart{isPart, stored, isPart && st.Facts.Total.Minor < known.Total.Minor, slices.Contains(all[0].Reported, known.ID)}, nil
+	return statedPart{isPart, stored, isPart && st.Facts.Total.Minor < known.Total.Minor, all[0]}, nil
 }
 
 // updatesOfPart keeps a part's stop and its own refund under its number, so that the refunds of several add up.
@@ -65,13 +75,13 @@ func (s *Registry) updatesOfPart(ctx context.Context, merchant string, st Statem
 	}
 	_, keepsReports := s.Orders.(reportKeeper)
 	dated := st.Facts.Version != "" || !st.Facts.ChangedAt.IsZero()
-	mayRepeat := refund.Minor > 0 && (part.wholeReported || known.Supplied != domain.OrderSupply{})
-	raises, mayLower := refund.Minor > known.Refunded.Minor, dated && known.Refunded.Minor > 0
+	confirmsStaff := refund.Minor > 0 && known.Supplied != domain.OrderSupply{}
+	mayLower := dated && known.Refunded.Minor > 0
 	whole := Statement{&types.OrderFacts{Total: *workflow.WireMoney(known.Total), Refunded: workflow.WireMoney(refund)}, &domain.OrderFacts{ID: known.ID}}
 	switch {
-	case sameSale && keepsReports && (raises || mayRepeat || mayLower):
+	case sameSale && keepsReports && (part.mustKeep(refund) || confirmsStaff || mayLower):
 		updates = append(updates, whole.throughPart(st))
-	case raises: // the date need not be the whole's
+	case refund.Minor > known.Refunded.Minor: // the date need not be the whole's
 		updates = append(updates, whole.update())
 	}
 	return updates, nil
