@@ -73,6 +73,9 @@ func (o *Origin) newer(update, known *domain.OrderFacts) bool {
 func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept bool) {
 	o.followShipment(next, known)
 	predatesReport := !update.ChangedAt.IsZero() && update.ChangedAt.Add(maxClockSkew).Before(known.Reported)
+	if o.Staff != "" && known.OlderThan(&domain.OrderFacts{Version: update.Version}) { // see onlyCopies
+		predatesReport = false
+	}
 	if o.newer(update, &known.OrderFacts) && !predatesReport {
 		return false
 	}

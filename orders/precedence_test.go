@@ -165,6 +165,7 @@ func TestUploadThatRepeatsARefundOrStopOutlastsAnOlderOne(t *testing.T) {
 	upload := func(state string, refunded int64, hoursAgo time.Duration) message {
 		return update(state, refunded, "").and(byOwner).and(changedAgo(hoursAgo * time.Hour))
 	}
+	atVersion := func(version string) func(*message) { return func(m *message) { m.patch.Facts.Version = version } }
 	type sequence = []message
 	files(t, func(t *testing.T, f *File) {
 		for name, c := range map[string]struct {
@@ -173,6 +174,9 @@ func TestUploadThatRepeatsARefundOrStopOutlastsAnOlderOne(t *testing.T) {
 		}{
 			"a refund":          {sequence{upload("paid", 60, 5), upload("paid", 60, 2), upload("paid", 0, 3)}, "x/a 100-60 paid"},
 			"a stop":            {sequence{upload("cancelled", 0, 5), upload("cancelled", 0, 2), upload("paid", 0, 3)}, "x/a 100-0 cancelled"},
+			"a higher version":  {sequence{upload("paid", 60, 5).and(atVersion("1")), upload("paid", 60, 2).and(atVersion("1")), upload("paid", 0, 3).and(atVersion("2"))}, "x/a 100-0 paid"},
+			"the same version":  {sequence{upload("paid", 60, 5).and(atVersion("1")), upload("paid", 60, 2).and(atVersion("1")), upload("paid", 0, 3).and(atVersion("1"))}, "x/a 100-60 paid"},
+			"an omitted refund": {sequence{upload("paid", 60, 5), upload("paid", -1, 2), upload("paid", 0, 3)}, "x/a 100-0 paid"},
 			"a tie":             {sequence{upload("paid", 60, 5), upload("paid", 60, 2), upload("paid", 0, 2)}, "x/a 100-60 paid"},
 			"an older repeat":   {sequence{upload("paid", 60, 5), upload("paid", 60, 2), upload("paid", 60, 4), upload("paid", 0, 3)}, "x/a 100-60 paid"},
 			"a second later":    {sequence{upload("paid", 60, 5), upload("paid", 60, 2), upload("paid", 0, 0).and(changedAgo(2*time.Hour - time.Second))}, "x/a 100-0 paid"},

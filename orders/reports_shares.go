@@ -80,11 +80,13 @@ func (b *batch) addShare(shares []share, added share) []share {
 	return shares
 }
 
-// takeBackByPart lowers a part's shares if its copy is newer than they are, and reports whether it has.
+// takeBackByPart lowers a part's shares if its copy is provably newer than they are, and reports whether it has.
 func (b *batch) takeBackByPart(shares []share, p *Patch) (lowered bool) {
+	proven := &Patch{Facts: provenRevision(&p.Facts, b.Now)}
+	proven.Facts.Total, proven.Facts.Refunded = p.Facts.Total, p.Facts.Refunded
 	for i, s := range shares {
 		if s.Part != "" && s.Part == b.part.number {
-			shares[i].Stated = s.Stated.loweredTo(b.restate(p, s.Stated))
+			shares[i].Stated = s.Stated.loweredTo(b.restate(proven, s.Stated))
 			lowered = lowered || shares[i].Stated.Refunded != s.Stated.Refunded
 		}
 	}

@@ -1,6 +1,9 @@
 package orders
 
-import "testing"
+import (
+	"testing"
+	"time"
+)
 
 func throughPart(part string, refunded int64, version string) message {
 	return request("", refunded, version).and(withParts(part)).and(func(m *message) { m.patch.Keep = []string{"total"} })
@@ -36,6 +39,8 @@ func TestSourceTakesBackOnlyItsShareOfAReport(t *testing.T) {
 			"a refund that has ended":       {sequence{refund, repeat("paid", 60, ""), repeat("locked", 50, ""), repeat("paid", 0, "1"), repeat("paid", 60, ""), ends}, own},
 			"a repeat through a part":       {sequence{refund, throughPart("P", 60, "2"), ends}, own},
 			"a part":                        {sequence{v2, throughPart("P", 60, "5"), throughPart("P", 0, "6")}, own},
+			"a part's time":                 {sequence{v2, throughPart("P", 60, "").and(changedAgo(time.Hour)), throughPart("P", 0, "").and(changedAgo(time.Minute))}, own},
+			"a time of sending":             {sequence{v2, throughPart("P", 60, "").and(changedAgo(time.Hour)), throughPart("P", 0, "").and(changedAgo(0))}, narrowed},
 			"another part":                  {sequence{v2, throughPart("P", 60, "5"), throughPart("Q", 10, "6"), update("paid", 0, "3")}, narrowed},
 			"two parts":                     {sequence{v2, throughPart("P", 90, "5"), throughPart("Q", 60, ""), throughPart("P", 0, "6")}, narrowed},
 			"another customer":              {sequence{v2, throughPart("P", 60, "5"), throughPart("P", 0, "6").and(ofCustomerY)}, narrowed},

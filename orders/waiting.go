@@ -144,12 +144,11 @@ func (b *batch) updateCopies(copies []waitingCopy, p *Patch, before, after *reco
 
 // onlyCopies is the outcome of an upload that changes no facts: it stores what updateCopies has set, if that is new.
 // The upload's time would look like a change to a waiting payout, so it only dates staff's refund and stop.
-func (b *batch) onlyCopies(known []entry, next *record) outcome {
+func (b *batch) onlyCopies(known []entry, p *Patch, next *record) outcome {
 	at := holderOf(known, b.merchant)
 	stored := *known[at].facts
 	confirmed := next.ChangedAt.Add(maxClockSkew + time.Nanosecond) // so that protect lets only a later time pass
-	isLater := next.ChangedAt.After(stored.ChangedAt) && confirmed.After(stored.Reported)
-	confirms := isLater && stored.fromStaff() && b.restricts(&Patch{Facts: next.OrderFacts})
+	confirms := confirmed.After(stored.Reported) && stored.fromStaff() && !p.Facts.ChangedAt.IsZero() && b.restricts(p)
 	if confirms {
 		stored.Reported = confirmed
 	}
