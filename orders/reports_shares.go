@@ -115,23 +115,24 @@ func (b *batch) takeBackByStaff(shares []share, p *Patch, uploaded *record) (low
 	return lowered
 }
 
-// limitToShares returns a report without what has been taken back of its shares.
-func (o *Origin) limitToShares(report *record, shares []share) *record {
+// limitToShares returns a report without what has been taken back of its shares. Waiting copies to which the same
+// was reported lose that too.
+func (o *Origin) limitToShares(report *record, shares []share, copies []waitingCopy) *record {
 	left := &record{OrderFacts: domain.OrderFacts{Total: report.Total}}
 	for _, s := range shares {
 		o.narrow(&left.OrderFacts, s.Stated)
+	}
+	for i, w := range copies {
+		if w.Reported != nil && w.Reported.Refunded.Minor == report.Refunded.Minor {
+			copies[i].Reported = w.Reported.loweredTo(left)
+		}
+		if w.Reported != nil && w.Reported.State == report.State {
+			copies[i].Reported = new(*copies[i].Reported)
+			copies[i].Reported.State = left.State
+		}
 	}
 	next := new(*report.unreported())
 	o.limitTo(next, &left.OrderFacts)
 	o.setReport(next, report.report().loweredTo(left))
 	return next
-}
-
-// takeBackFromWaiting lowers what was reported to waiting copies as a part has lowered their order's report.
-func takeBackFromWaiting(copies []waitingCopy, before, after *record) {
-	for i, w := range copies {
-		if w.Reported != nil && w.Reported.Refunded == before.Refunded {
-			copies[i].Reported = w.Reported.loweredTo(after)
-		}
-	}
 }

@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"reflect"
 	"testing"
 	"time"
 )
@@ -37,6 +38,7 @@ func TestSourceTakesBackOnlyItsShareOfAReport(t *testing.T) {
 			"reported before the upload":    {sequence{repeat("paid", 60, ""), refund, repeat("paid", 60, ""), ends}, narrowed},
 			"a lower refund":                {sequence{upload("paid", 90, "1"), repeat("paid", 90, ""), repeat("paid", 60, ""), ends}, narrowed},
 			"a refund that has ended":       {sequence{refund, repeat("paid", 60, ""), repeat("locked", 50, ""), repeat("paid", 0, "1"), repeat("paid", 60, ""), ends}, own},
+			"a lock beside a part's repeat": {sequence{upload("locked", 60, "1"), repeat("locked", -1, ""), throughPart("P", 60, "9"), ends}, narrowed},
 			"a repeat through a part":       {sequence{refund, throughPart("P", 60, "2"), ends}, own},
 			"a part":                        {sequence{v2, throughPart("P", 60, "5"), throughPart("P", 0, "6")}, own},
 			"a part's time":                 {sequence{v2, throughPart("P", 60, "").and(changedAgo(time.Hour)), throughPart("P", 0, "").and(changedAgo(time.Minute))}, own},
@@ -68,5 +70,26 @@ func TestReportUnderAShortNumberIsNoPartsShare(t *testing.T) {
 		if got, err := f.Order(t.Context(), "m", "#7"); err != nil || got.Refunded.Minor < 60 {
 			t.Errorf("got %+v, %v", got, err)
 		}
+	})
+}
+
+func TestWaitingCopyLosesOnlyWhatIsTakenBack(t *testing.T) {
+	report := func(state string, refunded int64) *record {
+		return &record{OrderFacts: update(state, refunded, "").patch.Facts}
+	}
+	copies := []waitingCopy{{}, {Reported: report("locked", 60)}, {Reported: report("cancelled", 90)}}
+	new(Origin).limitToShares(report("locked", 60), []share{{Stated: report("", 10)}}, copies)
+	for i, want := range []*record{nil, report("", 10), report("cancelled", 90)} {
+		if !reflect.DeepEqual(copies[i].Reported, want) {
+			t.Errorf("copy %d has %+v, want %+v", i, copies[i].Reported, want)
+		}
+	}
+}
+
+func TestUpdateThatKeepsTheTotalStillListsAPart(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		update("paid", 0, "").send(t, f, "whole")
+		throughPart("part", 60, "").and(func(m *message) { m.from.InRequest, m.patch.Facts.Payee = false, "a" }).send(t, f, "whole")
+		wantPurchase(t, f, "m", "part", "x/a 100-60 paid")
 	})
 }

@@ -70,3 +70,11 @@ func TestCopyOfASharedOrderLeavesItsRefundWhereAnotherMerchantHasReported(t *tes
 		wantPurchase(t, f, "other", "A", "x/a 100-60 paid reported")
 	})
 }
+
+func TestTakenOrderThatHasJustGoneIsNone(t *testing.T) {
+	f := openFile(t, t.TempDir()+"/orders.db")
+	gone := entry{merchant: "m", facts: &record{OrderFacts: facts("A", 100), Taken: true}}
+	if got, err := (copyStore{f}).takenBy(t.Context(), gone, "other"); got != nil || err != nil {
+		t.Errorf("got %+v, %v", got, err)
+	}
+}

@@ -3,7 +3,6 @@ package orders
 import (
 	"cmp"
 	"maps"
-	"reflect"
 	"slices"
 	"time"
 
@@ -142,18 +141,14 @@ func (b *batch) updateCopies(copies []waitingCopy, p *Patch, before, after *reco
 	}
 }
 
-// onlyCopies is the outcome of an upload that changes no facts: it stores what updateCopies has set, if that is new.
+// onlyCopies is the outcome of an upload that changes no facts: it stores what updateCopies has set.
 // The upload's time would look like a change to a waiting payout, so it only dates staff's refund and stop.
 func (b *batch) onlyCopies(known []entry, p *Patch, next *record) outcome {
 	at := holderOf(known, b.merchant)
 	stored := *known[at].facts
 	confirmed := next.ChangedAt.Add(maxClockSkew + time.Nanosecond) // so that protect lets only a later time pass
-	confirms := confirmed.After(stored.Reported) && stored.fromStaff() && !p.Facts.ChangedAt.IsZero() && b.restricts(p)
-	if confirms {
+	if stored.fromStaff() && b.restricts(p) && !next.ChangedAt.IsZero() && confirmed.After(stored.Reported) {
 		stored.Reported = confirmed
-	}
-	if !confirms && stored.Ignored == next.Ignored && reflect.DeepEqual(stored.Waiting, next.Waiting) {
-		return outcome{at: at}
 	}
 	stored.Waiting, stored.Ignored = next.Waiting, next.Ignored
 	return outcome{at: at, next: entry{merchant: known[at].merchant, facts: &stored}}

@@ -43,14 +43,18 @@ func TestOwnerEndsWhatRequestsHaveOnlyRepeated(t *testing.T) {
 	lock, unlocks := withState("locked", 0), storing(withState("completed", 0))
 	overrules := step{do: doPay, number: ownNo, says: withRefund(0, 0), amount: 120}
 	waits := step{do: doWait, number: ownNo, says: withRefund(0, 0), amount: 120}
+	waitsUnlocked := step{do: doWait, number: ownNo, says: withState("completed", 0), amount: 120}
 	outcomes{
-		"an undated repeat":               {steps{refund, repeat, ends}, true},
-		"a dated repeat":                  {steps{refund, repeats(withRefund(190, 1)), ends}, true},
-		"two repeats":                     {steps{refund, repeat, refund, repeat, ends}, true},
-		"a repeat under a part":           {steps{refund, reporting(part1No, withRefund(190, 3)), storing(withRefund(0, 4))}, true},
-		"a lock":                          {steps{storing(lock), repeats(lock), unlocks}, true},
-		"a cancellation":                  {steps{storing(withState("cancelled", 1)), repeats(withState("cancelled", 0)), storing(withState("completed", 2))}, true},
-		"news to a waiting payout":        {steps{refund, waits, repeat, ends}, false},
+		"an undated repeat":           {steps{refund, repeat, ends}, true},
+		"a dated repeat":              {steps{refund, repeats(withRefund(190, 1)), ends}, true},
+		"two repeats":                 {steps{refund, repeat, refund, repeat, ends}, true},
+		"a repeat under a part":       {steps{refund, reporting(part1No, withRefund(190, 3)), storing(withRefund(0, 4))}, true},
+		"a lock":                      {steps{storing(lock), repeats(lock), unlocks}, true},
+		"a cancellation":              {steps{storing(withState("cancelled", 1)), repeats(withState("cancelled", 0)), storing(withState("completed", 2))}, true},
+		"a waiting payout":            {steps{refund, waits, repeat, ends}, true},
+		"a lock, to a waiting payout": {steps{storing(lock), waitsUnlocked, repeats(lock), unlocks}, true},
+		"news to a waiting payout":    {steps{refund, waits, repeat, repeats(withRefund(100, 0)), ends}, false},
+
 		"a newer repeat":                  {steps{refund, repeats(withRefund(190, 3)), storing(withRefund(0, 4))}, true},
 		"an upload before a newer repeat": {steps{refund, repeats(withRefund(190, 3)), ends}, false},
 		"a small refund was reported":     {steps{storing(withRefund(0, 0)), repeats(withRefund(60, 0)), refund, repeat, ends}, true},
