@@ -36,10 +36,12 @@ func (f Finder) taken(ctx context.Context, merchant, number string) (*takenOrder
 		return nil, err
 	}
 	p.Payouts, err = f.requestedLimits(ctx, merchant, []string{number}, func(b *domain.Basis) bool {
-		return b.HasOrder && !differs(b.Order.Customer, p.Facts.Customer)
+		return b.HasOrder && !areTwoCustomers(b.Order.Customer, p.Facts.Customer)
 	})
 	return &takenOrder{*p, store, store.Narrow(new(domain.OrderFacts), p.Facts, p.Policy)}, err
 }
+
+func areTwoCustomers(a, b string) bool { return b != "" && differs(a, b) }
 
 // isSale reports whether a copy is of the order's sale. The copy that took the order may have changed its total.
 func (t *takenOrder) isSale(stated *domain.OrderFacts) bool {
@@ -77,7 +79,7 @@ func (s *Registry) LimitByTaken(ctx context.Context, merchant, key string, st St
 		return err
 	}
 	switch {
-	case differs(st.Facts.Customer, order.Customer):
+	case areTwoCustomers(st.Facts.Customer, order.Customer):
 		return nil
 	case !taken.isSale(st.Facts):
 		taken.OwnSale = &ordercopy.Purchase{Facts: order}

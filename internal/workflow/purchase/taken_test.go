@@ -104,6 +104,8 @@ func TestCopyIsOfATakenSaleOnlyIfItFits(t *testing.T) {
 	w := open(t)
 	w.seller("").store(order("#07", atVersion("1"), shippedAs("PARCEL")))
 	w.newSeller().remember(order("#07", atVersion("2"), costing(90), refunded(70)))
+	w.seller("").store(order("B", atVersion("1"), soldTo("")))
+	w.newSeller().remember(order("B", atVersion("2"), soldTo(""), paidTo(account), refunded(70)))
 	s := w.newSeller()
 	untimed := func(o *types.OrderFacts) { o.PlacedAt = nil }
 	for name, c := range map[string]struct {
@@ -119,6 +121,8 @@ func TestCopyIsOfATakenSaleOnlyIfItFits(t *testing.T) {
 		"a short number":            {order("7", secondsLater), "7 90-70"},
 		"a parcel":                  {order("parcel"), "parcel 90-70"},
 		"a parcel without customer": {order("PARCEL", soldTo(""), costing(90)), "PARCEL 90-0"},
+		"a nameless order":          {order("B"), "B 80-70"},
+		"that, and another total":   {order("B", costing(90)), "B 90-0"},
 		"less left of its own":      {order("7", costing(15)), "7 15-0"},
 	} {
 		st, known := s.statement(c.stated)
@@ -136,22 +140,29 @@ func TestCustomersOtherSaleIsNotLimitedByATakenOrder(t *testing.T) {
 	other := w.newSeller()
 	for no, c := range map[string]struct {
 		takenFirst bool
+		nameless   bool // the shared order has no customer
 		stated     []change
 		want       string
 	}{
-		"A": {false, []change{costing(50), secondsLater}, ""},
-		"B": {true, []change{costing(50), secondsLater}, ""},
-		"C": {false, nil, "ORDER_AMOUNT_EXCEEDED"},
-		"D": {true, nil, "ORDER_AMOUNT_EXCEEDED"},
+		"A": {false, false, []change{costing(50), secondsLater}, ""},
+		"B": {true, false, []change{costing(50), secondsLater}, ""},
+		"C": {false, false, nil, "ORDER_AMOUNT_EXCEEDED"},
+		"D": {true, false, nil, "ORDER_AMOUNT_EXCEEDED"},
+		"E": {true, true, []change{costing(50)}, ""},
+		"F": {true, true, nil, "ORDER_AMOUNT_EXCEEDED"},
 	} {
 		customer := soldTo("buyer-" + no)
-		w.seller("").store(order(no, customer, atVersion("1")))
+		stored := customer
+		if c.nameless {
+			stored = soldTo("")
+		}
+		w.seller("").store(order(no, stored, atVersion("1")))
 		if c.takenFirst {
-			other.remember(order(no, customer, atVersion("2"), costing(90)))
+			other.remember(order(no, stored, atVersion("2"), paidTo(otherAccount)))
 		}
 		waiting, err := w.platform.RequestPayout(w.ctx, asking(no, order(no, append(c.stated, customer)...).OrderFacts), asOwner)
 		w.check(err)
-		other.remember(order(no, customer, atVersion("3"), costing(90), refunded(85)))
+		other.remember(order(no, stored, atVersion("3"), paidTo(otherAccount), refunded(75)))
 		expect(t, no, w.confirm(waiting.Value.PayoutNo), c.want)
 	}
 }
