@@ -26,6 +26,7 @@ type storyStep struct {
 	Payout   string // if it is about another payout of the promise
 
 	routine bool // it says nothing once the payout has gone on
+	smsSent bool // the sender's report, which can be recorded after the code was entered
 }
 
 // payoutsInTimeline limits the queries of one page. Older payouts of a promise are only linked.
@@ -49,7 +50,9 @@ func (r *recordView) addTimeline(v *visit) error {
 	r.Timeline = slices.CompactFunc(r.Timeline, func(a, b storyStep) bool { return a.Position == b.Position })
 	var latest int64
 	for _, step := range r.Steps {
-		latest = step.Position
+		if !step.smsSent || r.Status == string(domain.AwaitingSMS) {
+			latest = step.Position
+		}
 	}
 	r.Timeline = slices.DeleteFunc(r.Timeline, func(s storyStep) bool { return s.routine && s.Position != latest })
 	return nil
@@ -96,6 +99,7 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 		return step, nil, fmt.Errorf("read event %d: %w", e.Position, err)
 	}
 	step.routine = isRoutine(event)
+	_, step.smsSent = event.(domain.SMSSent)
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
 	step.Original = amounts(explain.Step(v.lang, facts, v.zone))

@@ -1,0 +1,26 @@
+package console
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+func TestTimelineEndsWithTheSentSMSOnlyWhileItsCodeIsAwaited(t *testing.T) {
+	t.Parallel()
+	for status, want := range map[string][]int64{"AWAITING_SMS": {1, 3}, "AUTHORIZED": {1, 2}} {
+		r := recordView{Payout: types.Payout{Status: status}}
+		r.Steps = []storyStep{{Position: 1}, {Position: 2, routine: true}, {Position: 3, routine: true, smsSent: true}}
+		if err := r.addTimeline(nil); err != nil {
+			t.Fatal(err)
+		}
+		var got []int64
+		for _, step := range r.Timeline {
+			got = append(got, step.Position)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: got the steps %v, want %v", status, got, want)
+		}
+	}
+}
