@@ -105,6 +105,11 @@ func (r *record) eraseItem() bool {
 	had := r.Item != "" || !r.Numbers.none() || r.Digest != ""
 	r.Item, r.Numbers = "", numbers{}
 	r.Digest = "" // it would confirm a guess of the customer's account
+	// A report's share can name a parcel.
+	if r.Reports != nil {
+		had = had || r.Reports.Shares != nil
+		r.Reports.Shares = nil
+	}
 	if r.Uncorrected != nil {
 		had = had || r.Uncorrected.Item != ""
 		r.Uncorrected.Item = ""

@@ -39,7 +39,7 @@ type copyOfPart struct {
 	datesWhole bool    // the copy has a date that may be the whole's
 }
 
-// copyOfPart looks up the part that a patch of the whole names: see Origin.InRequest.
+// copyOfPart looks up the part that a patch of the whole names: see ordercopy.ThroughPart.
 func (f *File) copyOfPart(ctx context.Context, merchant string, p *Patch) (part copyOfPart, _ error) {
 	if numbers := domain.Each(p.OtherNumbers); len(numbers) == 1 {
 		part.number = numbers[0]

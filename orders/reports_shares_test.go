@@ -1,13 +1,19 @@
 package orders
 
 import (
+	"bytes"
+	"encoding/json"
 	"reflect"
 	"testing"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 )
 
 func throughPart(part string, refunded int64, version string) message {
-	return request("", refunded, version).and(withParts(part)).and(func(m *message) { m.patch.Keep = []string{"total"} })
+	return request("", refunded, version).and(withParts(part)).and(func(m *message) {
+		m.patch.Keep = []string{"total", ordercopy.ThroughPart}
+	})
 }
 
 func TestSourceTakesBackOnlyItsShareOfAReport(t *testing.T) {
@@ -91,5 +97,31 @@ func TestUpdateThatKeepsTheTotalStillListsAPart(t *testing.T) {
 		update("paid", 0, "").send(t, f, "whole")
 		throughPart("part", 60, "").and(func(m *message) { m.from.InRequest, m.patch.Facts.Payee = false, "a" }).send(t, f, "whole")
 		wantPurchase(t, f, "m", "part", "x/a 100-60 paid")
+	})
+}
+
+// 0.10.0 took a request's refund, stop and parts from such a patch, so an embedding program may send one.
+func TestRequestThatKeepsTheTotalIsNoPartsCopy(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		keepsTotal := func(m *message) { m.patch.Keep = []string{"total"} }
+		update("paid", 0, "").send(t, f, "whole")
+		request("locked", 0, "").and(keepsTotal).and(withParts("part")).send(t, f, "whole")
+		wantPurchase(t, f, "m", "part", "x/a 100-0 locked reported")
+		request("", 60, "").and(keepsTotal).send(t, f, "whole")
+		wantPurchase(t, f, "m", "whole", "x/a 100-60 locked reported")
+	})
+}
+
+func TestErasureTakesThePartsNumberFromAReport(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		update("paid", 0, "").send(t, f, "A")
+		throughPart("PARCEL", 60, "5").send(t, f, "A")
+		succeed(t, f.EraseItems(t.Context(), []Found{{OrderFacts: facts("A", 0), Merchant: "m"}}))
+		stored, err := f.kept.order(t.Context(), "m", "A")
+		succeed(t, err)
+		if row, err := json.Marshal(stored); err != nil || bytes.Contains(row, []byte("PARCEL")) {
+			t.Errorf("got %s, %v", row, err)
+		}
+		wantPurchase(t, f, "m", "A", "x/a 100-60 paid reported")
 	})
 }

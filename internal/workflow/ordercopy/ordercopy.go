@@ -13,6 +13,10 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
+// ThroughPart in the Keep of a request's orders.Patch marks the order's refund as a copy of one of its parts states
+// it. Such a patch keeps the total, has that part as its only other number, and is never an update.
+const ThroughPart = "through_part"
+
 // Limits are the details of an order that limit a payout. Amounts are in minor units.
 type Limits struct {
 	Total    int64  `json:"total,omitempty"`

@@ -87,11 +87,11 @@ func (s *Registry) updatesOfPart(ctx context.Context, merchant string, st Statem
 	return updates, nil
 }
 
-// throughPart is the update for a whole's refund that a part's copy states: see orders.Origin.InRequest.
+// throughPart is the update for a whole's refund that a part's copy states: see ordercopy.ThroughPart.
 func (st Statement) throughPart(part Statement) *types.OrderPut {
 	put := st.update()
 	put.Customer, put.Version, put.ChangedAt = part.Body.Customer, part.Body.Version, part.Body.ChangedAt
-	put.OtherNumbers, put.Merge.Keep = &[]string{part.Facts.ID}, append(put.Merge.Keep, "total")
+	put.OtherNumbers, put.Merge.Keep = &[]string{part.Facts.ID}, append(put.Merge.Keep, "total", ordercopy.ThroughPart)
 	return put
 }
 
