@@ -12,16 +12,35 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
+// move is a step at a performance's shop, or at the shop "other", which has made the shared sale.
+type move struct {
+	other bool
+	step
+}
+
+// playMoves returns the number of the first payout that waits, or "".
+func (p performance) playMoves(moves []move) (waiting string) {
+	for _, move := range moves {
+		at := p
+		if move.other {
+			at.shop = p.As(apitest.Platform).Merchant("other")
+		}
+		if move.isUpdate() {
+			at.update(move.step)
+			continue
+		}
+		_, no := at.ask(move.step, 0)
+		waiting = cmp.Or(waiting, no)
+	}
+	return waiting
+}
+
 func TestAnotherShopsRequestDoesNotLimitAnOwnSale(t *testing.T) {
 	t.Parallel()
 	m := openMarket(t, nil)
 	story := orderStory{feed: forAllShops, steps: []step{{number: part1No}}} // so that updates list the parts
 	m.openShop("own", story)
 	m.openShop("other", story)
-	type move struct {
-		other bool // the shop that has made the shared sale
-		step
-	}
 	says := func(who party, total, refund int, state string) details { return details{who, total, refund, state, 0} }
 	refund, stop, part := says(buyer, wholeTotal, 150, ""), says(buyer, wholeTotal, omitted, "cancelled"), says(buyer, partTotal, 90, "")
 	sale, dearSale := says(stranger, 150, omitted, ""), says(stranger, 300, omitted, "")
@@ -79,19 +98,7 @@ func TestAnotherShopsRequestDoesNotLimitAnOwnSale(t *testing.T) {
 		serial++
 		own := performance{market: m, orderStory: story, shop: m.As(apitest.Platform).Merchant("own"), serial: serial}
 		own.update(updates(ownNo, shared).step)
-		waiting := ""
-		for _, move := range c.moves {
-			at := own
-			if move.other {
-				at.shop = m.As(apitest.Platform).Merchant("other")
-			}
-			if move.isUpdate() {
-				at.update(move.step)
-				continue
-			}
-			_, no := at.ask(move.step, 0)
-			waiting = cmp.Or(waiting, no)
-		}
+		waiting := own.playMoves(c.moves)
 		expect(t, "paid after "+name, waiting != "" && own.finish(waiting).paid(), c.paid)
 	}
 }

@@ -1,7 +1,6 @@
 package purchase_test
 
 import (
-	"cmp"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
@@ -19,10 +18,6 @@ func checkTakenOrders(t *testing.T, m *market) {
 	story := orderStory{feed: forAllShops, steps: []step{{number: part1No}}} // so that updates list the parts
 	m.openShop("own", story)
 	m.openShop("other", story)
-	type move struct {
-		other bool
-		step
-	}
 	moved := party{"X", "B"}
 	other := func(d details) move { return move{true, reporting(ownNo, d)} }
 	own := func(d details) move { return move{false, reporting(ownNo, d)} }
@@ -76,19 +71,7 @@ func checkTakenOrders(t *testing.T, m *market) {
 		at := performance{market: m, orderStory: story, serial: serial}
 		at.shop = m.As(apitest.Platform).Merchant("own")
 		at.update(storing(withRefund(0, 1)))
-		waiting := ""
-		for _, move := range c.moves {
-			at := at
-			if move.other {
-				at.shop = m.As(apitest.Platform).Merchant("other")
-			}
-			if move.isUpdate() {
-				at.update(move.step)
-				continue
-			}
-			_, no := at.ask(move.step, 0)
-			waiting = cmp.Or(waiting, no)
-		}
+		waiting := at.playMoves(c.moves)
 		got := result{}
 		if waiting != "" {
 			got = at.finish(waiting)
