@@ -78,3 +78,37 @@ func TestTakenOrderThatHasJustGoneIsNone(t *testing.T) {
 		t.Errorf("got %+v, %v", got, err)
 	}
 }
+
+func TestNewerCopyLeavesASharedOrderWithItsLimitsToOtherMerchants(t *testing.T) {
+	newer := func(state string, refunded int64) message {
+		return update(state, refunded, "3").and(func(m *message) { m.from.InRequest = true })
+	}
+	plain, refunded, locked := update("paid", 0, "2"), update("paid", 60, "2"), update("locked", 10, "2")
+	nameless := plain.and(func(m *message) { m.patch.Facts.Customer = "" })
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			shared, copy message
+			want         string
+			staysShared  bool
+		}{
+			"a refund":           {plain, newer("paid", 60), "x/a 100-60 paid reported", true},
+			"a stop":             {plain, newer("cancelled", 0), "x/a 100-0 cancelled reported", true},
+			"an omitted refund":  {refunded, newer("shipped", -1), "x/a 100-60 paid", true},
+			"no limit":           {plain, newer("shipped", 0), "x/a 100-0 shipped", false},
+			"a lower refund":     {refunded, newer("paid", 10), "x/a 100-10 paid", false},
+			"the end of a lock":  {locked, newer("paid", 10), "x/a 100-10 paid", false},
+			"another total":      {plain, newer("paid", 60).and(withHigherTotal), "x/a 300-60 paid", false},
+			"another account":    {plain, request("paid", 60, "3"), "x/b 100-60 paid", false},
+			"a missing customer": {nameless, newer("paid", 60), "x/a 100-60 paid", false},
+		} {
+			c.shared.and(forAll).send(t, f, name)
+			c.copy.send(t, f, name)
+			wantPurchase(t, f, "m", name, c.want)
+			if c.staysShared {
+				wantPurchase(t, f, "other", name, c.want)
+			} else if got, err := f.Order(t.Context(), "other", name); got != nil || err != nil {
+				t.Errorf("%s: another merchant has %+v, %v", name, got, err)
+			}
+		}
+	})
+}
