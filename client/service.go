@@ -23,6 +23,14 @@ func (m Merchant) AcceptAgreement(ctx context.Context, open types.ServiceOpen, o
 	return give[types.Changed](ctx, m.c, m.call("open service", http.MethodPut, opts, fixed("/service")).json(open))
 }
 
+// CheckOpenService is what OpenService would do now, so it tells whether the merchant is eligible.
+// It returns the same refusals, and records nothing.
+func (m Merchant) CheckOpenService(ctx context.Context, agreement string, opts ...Option) (types.Changed, error) {
+	c := m.call("open service", http.MethodPut, opts, fixed("/service")).json(types.ServiceOpen{Agreement: agreement})
+	c.set("dry_run", "true")
+	return ask[types.Changed](ctx, m.c, c)
+}
+
 // Agreement is the text of a version, in the client's language where there is one.
 func (c *Client) Agreement(ctx context.Context, version string, opts ...Option) (types.Agreement, error) {
 	s, err := segment("the agreement", version)
@@ -68,7 +76,7 @@ func (m Merchant) SMSExemption(ctx context.Context, opts ...Option) (types.Exemp
 	return ask[types.Exemption](ctx, m.c, m.call("get SMS exemption", http.MethodGet, opts, fixed("/sms-exemption")))
 }
 
-// SetSMSCover sets how much one code covers of a login session's payouts, as far as the policy allows.
+// SetSMSCover sets how much one code covers of a session's payouts, as far as the policy allows.
 func (m Merchant) SetSMSCover(ctx context.Context, cover types.SMSCover, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("set SMS cover", http.MethodPut, opts, fixed("/sms-cover")).json(cover))
 }

@@ -38,8 +38,8 @@ func (s *Handlers) agreementRoutes() {
 	})
 }
 
-// openService makes the command. A hash is one of a text that could have been shown.
-func (s *Handlers) openService(ctx context.Context, c *route.Call, b *types.ServiceOpen) (domain.Command, error) {
+// openService issues the command, or its dry run. A hash is one of a text that could have been shown.
+func (s *Handlers) openService(ctx context.Context, c *route.Call, key string, b *types.ServiceOpen, dry bool) (*route.Written[types.Changed], error) {
 	if b.TextHash != "" {
 		all, err := s.Agreements.Texts(b.Agreement)
 		if err != nil && !errors.Is(err, agreement.ErrUnknown) {
@@ -49,5 +49,16 @@ func (s *Handlers) openService(ctx context.Context, c *route.Call, b *types.Serv
 			return nil, route.BadRequest("body.text_hash", "does not match any text of this agreement version; retrieve the agreement again")
 		}
 	}
-	return domain.OpenService{Agreement: b.Agreement, TextHash: b.TextHash}, s.publishBuiltin(ctx, c.Merchant, true)
+	command := domain.OpenService{Agreement: b.Agreement, TextHash: b.TextHash}
+	builtin, err := s.missingBuiltin(ctx, c.Merchant, true)
+	if err != nil {
+		return nil, err
+	}
+	if dry && builtin != nil {
+		return s.tryUnder(ctx, c, command, builtin)
+	}
+	if err := s.publishBuiltin(ctx, builtin); err != nil {
+		return nil, err
+	}
+	return s.changeOrTry(ctx, c, key, command, dry)
 }

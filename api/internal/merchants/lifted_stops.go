@@ -109,12 +109,16 @@ func (s *Handlers) agentWasRemoved(ctx context.Context, c *route.Call, body *typ
 	})
 }
 
-func (s *Handlers) putService(ctx context.Context, c *route.Call, in *route.ChangeInput[types.ServiceOpen]) (*route.Written[types.Changed], error) {
+func (s *Handlers) putService(ctx context.Context, c *route.Call, in *struct {
+	route.ChangeInput[types.ServiceOpen]
+	DryRun bool `query:"dry_run" doc:"Decide as usual, but record nothing: neither the acceptance nor a refusal"`
+},
+) (*route.Written[types.Changed], error) {
 	var closed bool
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { closed = m.Service == domain.ServiceIsClosed }); err != nil {
 		return nil, err
 	}
-	out, err := route.Command(s.Commands, s.openService)(ctx, c, in)
+	out, err := s.openService(ctx, c, in.Key, &in.Body, in.DryRun)
 	if err != nil {
 		return nil, err
 	}

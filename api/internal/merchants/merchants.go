@@ -127,7 +127,11 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 	if err != nil {
 		return nil, err
 	}
-	if err := s.publishBuiltin(ctx, c.Merchant, false); err != nil {
+	builtin, err := s.missingBuiltin(ctx, c.Merchant, false)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.publishBuiltin(ctx, builtin); err != nil {
 		return nil, err
 	}
 	var named, deciding string
@@ -250,7 +254,7 @@ func (s *Handlers) serviceRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "open-service", Method: http.MethodPut, Path: path,
 		Summary: "Accept the agreement and open the service", Tags: []string{"service"}, Errors: route.CommandErrors,
-		Description: "Records the accepted version, who accepted it and when.",
+		Description: "Records the accepted version, who accepted it and when. A dry run tells whether the merchant is eligible, with the same refusals.",
 	}, s.putService)
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-service", Method: http.MethodGet, Path: path, Summary: "Retrieve the service state", Tags: []string{"service"},
