@@ -14,7 +14,7 @@ func (c *Client) Setup(ctx context.Context, merchant string, opts ...Option) (ty
 	return ask[types.Setup](ctx, c, out)
 }
 
-// Queue lists the tasks of one kind (approval, unknown, break or dispute) across all merchants.
+// Queue lists the tasks of one kind (approval, unpaid, underpaid, unknown, break or dispute) across all merchants.
 func (c *Client) Queue(ctx context.Context, kind string, p Page, opts ...Option) (types.Queue, error) {
 	out := p.list("list queue", "/v1/tasks", opts)
 	out.set("kind", kind)

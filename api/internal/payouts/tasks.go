@@ -63,10 +63,11 @@ func (s *Handlers) queueRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-queue", Method: http.MethodGet, Path: "/v1/tasks",
 		Summary: "List one kind of task across all merchants, newest first", Tags: []string{"payouts"},
-		Description: "Breaks that belong to no merchant are listed by GET /v1/recovery. The tasks of the queue unpaid have the kinds that list-tasks gives them.",
+		Description: "Breaks that belong to no merchant are listed by GET /v1/recovery. The tasks of the queue unpaid have the kinds that list-tasks gives them. " +
+			"The queue underpaid has the upheld cases whose rest is still owed, earliest deadline first, as tasks of the kind dispute. Its pages may be short: follow the cursor.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		query.Paged
-		Kind string `query:"kind" enum:"approval,unknown,break,dispute,unpaid" default:"approval"`
+		Kind string `query:"kind" enum:"approval,unknown,break,dispute,unpaid,underpaid" default:"approval"`
 	},
 	) (*query.Result[types.Queue], error) {
 		if err := s.Wait(ctx, in.Fresh, records.Name, wallet.Name); err != nil {

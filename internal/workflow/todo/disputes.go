@@ -80,11 +80,21 @@ func (s *Lister) describeDisputeTask(ctx context.Context, caller *tasks, r *reco
 
 func (s *Lister) tasksOfUnsettled(ctx context.Context, t *tasks) error {
 	return s.eachUnsettled(ctx, t.Merchant, func(d *records.Dispute, detail string, owed projections.Null) {
-		t.all = append(t.all, types.Task{
-			Kind: Dispute, ID: d.ID, Detail: detail, Yours: t.May("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
-			Money: optionalMoney(owed, d.Currency), OpenedBy: d.OpenedBy, Since: instant(d.ResolvedAt),
-		})
+		t.all = append(t.all, t.unsettledTask(d, detail, owed))
 	})
+}
+
+func (t *tasks) unsettledTask(d *records.Dispute, detail string, owed projections.Null) types.Task {
+	return types.Task{
+		Kind: Dispute, ID: d.ID, Detail: detail, Yours: t.May("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
+		Money: optionalMoney(owed, d.Currency), OpenedBy: d.OpenedBy, Since: instant(d.ResolvedAt),
+	}
+}
+
+// restOf is what an underpaid case still owes. It is absent if the case names no amount.
+func (s *Lister) restOf(ctx context.Context, d *records.Dispute) (projections.Null, error) {
+	missing, err := s.MissingOf(ctx, d.Merchant, d.Payout)
+	return projections.Null{V: missing.Minor, Valid: d.Claimed.Valid}, err
 }
 
 // eachUnsettled visits the cases whose follow-up payout came back, until that is replaced or closed, and
@@ -108,12 +118,10 @@ func (s *Lister) eachUnsettled(ctx context.Context, merchant string, visit func(
 	for _, d := range page.Rows {
 		detail, amount := records.DisputeUnsettled, d.FollowUpAmount
 		if d.RestOwed == 1 {
-			missing, err := s.MissingOf(ctx, merchant, d.Payout)
-			if err != nil {
+			detail = domain.DisputeUnderpaid
+			if amount, err = s.restOf(ctx, &d); err != nil {
 				return err
 			}
-			detail, amount = domain.DisputeUnderpaid, d.Claimed
-			amount.V = missing.Minor
 		} else if !owed[d.FollowUp] {
 			continue
 		}

@@ -28,8 +28,11 @@ type Paging = projections.Page[struct{}]
 // Queue lists one kind of task across all merchants, newest first. Of the caller, it needs only May.
 func (s *Lister) Queue(ctx context.Context, c Caller, kind Kind, o projections.PageOptions) (types.Queue, Paging, error) {
 	list := s.payoutQueue
-	if kind == Break {
+	switch kind {
+	case Break:
 		list = s.breakQueue
+	case domain.DisputeUnderpaid:
+		list = s.restQueue
 	}
 	queue, paging, err := list(ctx, &tasks{Caller: c}, kind, o)
 	for i := 0; err == nil && i < len(queue.Tasks); i++ {
@@ -62,6 +65,23 @@ func (s *Lister) payoutQueue(ctx context.Context, caller *tasks, kind Kind, o pr
 			task.Unpaid = r.UnpaidSince(q.filter.Now) != 0
 		}
 		queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: r.Merchant, Task: task})
+	}
+	return queue, Paging{Next: page.Next, AsOf: page.AsOf}, err
+}
+
+// restQueue lists the upheld cases whose rest is still owed. No payout stands for that debt yet, so the
+// queue unpaid lacks it.
+func (s *Lister) restQueue(ctx context.Context, caller *tasks, _ Kind, o projections.PageOptions) (types.Queue, Paging, error) {
+	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{State: records.DisputeUnsettled}, o)
+	queue := types.Queue{Tasks: []types.QueuedTask{}}
+	for i := 0; err == nil && i < len(page.Rows); i++ {
+		d := &page.Rows[i]
+		if d.RestOwed == 0 {
+			continue
+		}
+		var rest projections.Null
+		rest, err = s.restOf(ctx, d)
+		queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: d.Merchant, Task: caller.unsettledTask(d, domain.DisputeUnderpaid, rest)})
 	}
 	return queue, Paging{Next: page.Next, AsOf: page.AsOf}, err
 }

@@ -52,3 +52,18 @@ func TestBreakQueue(t *testing.T) {
 	s.equal("break of a payout", []string{breaks[0].PayoutNo, breaks[0].Status}, []string{no, "PAID"})
 	s.equal("break without a payout", []string{figure(breaks[1].Money), breaks[1].Status}, []string{"9.00", ""})
 }
+
+func TestRestQueue(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	_, followUp := s.settledCase()
+	s.do(processor, domain.RecordReturned{Payout: followUp, Code: "CLOSED"})
+	s.queue(platform, domain.DisputeUnderpaid, 0) // that debt has a payout, in the queue unpaid
+
+	no := s.owingRest()
+	s.pay(s.request(owner, 2, s.onTopOf(no)))
+	task := s.queue(platform, domain.DisputeUnderpaid, 1)[0]
+	s.equal("rest", []string{task.Merchant, task.PayoutNo, task.Detail, figure(task.Money)}, []string{"m1", no, domain.DisputeUnderpaid, "3.00"})
+	s.pay(s.request(owner, 3, s.onTopOf(no)))
+	s.queue(platform, domain.DisputeUnderpaid, 0)
+}
