@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -66,13 +68,26 @@ func TestUnsentIsSaidAtOnce(t *testing.T) {
 	for i := range 5 {
 		w.order(fmt.Sprint("o", i))
 		got := ask(i)
-		if got.Unsent != nil {
-			t.Errorf("payout %d: %+v", i, got.Unsent)
+		if got.Unsent != nil || got.Warnings != nil {
+			t.Errorf("payout %d: %+v, %v", i, got.Unsent, got.Warnings)
 		}
 		poll.Until(t, "the code is sent", func() bool { return len(w.inbox.Messages()) > i })
 	}
 	w.order("o5")
-	u := ask(5).Unsent
+	q := types.PayoutRequest{Money: cny("1.00"), Reason: "shipping", OrderNo: "o5"}
+	var checked types.PayoutReceipt
+	w.want(w.send(asAgent, "POST", m1+"/payouts:check", q), 200, &checked)
+	sixth := ask(5)
+	var row types.BatchRow
+	w.order("o6")
+	q.OrderNo = "o6"
+	w.want(w.send(asAgent, "POST", m1+"/payouts:batch", string(route.JSON(q))+"\n", "Idempotency-Key", "b", "Content-Type", route.NDJSON), 200, &row)
+	for what, warnings := range map[string][]string{"dry run": checked.Warnings, "request": sixth.Warnings, "retry": ask(5).Warnings, "batch": domain.Each(row.Warnings)} {
+		if !slices.Equal(warnings, []string{types.WarningCodeNotSent}) {
+			t.Errorf("the %s has the warnings %v", what, warnings)
+		}
+	}
+	u := sixth.Unsent
 	if u == nil || u.Code != "SMS_LIMIT_EXCEEDED" || u.RetryAt == nil || !strings.Contains(u.Hint, "sms-exempt") {
 		t.Errorf("the sixth: %+v", u)
 	}

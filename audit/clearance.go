@@ -3,6 +3,7 @@ package audit
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -79,6 +80,8 @@ func (b *book) askCover(s *step, p *payout, a *account, v *domain.PayoutRequeste
 		why = "the cover has expired"
 	case v.PayeeOrigin() == domain.PayeeReplaced:
 		why = "it replaces the account of its order"
+	case v.PayeeOrigin() == domain.PayeeAdded && strings.HasPrefix(v.Session, domain.NamedSession):
+		why = "a backend's session names an account that is not on its order"
 	default:
 		return
 	}

@@ -25,6 +25,10 @@ func WithKey(key string) Option { return func(c *call) { c.key = key } }
 // "owner/ID" or "agent/ID".
 func As(actor string) Option { return func(c *call) { c.as = actor } }
 
+// InSession names your own login session of the person in As. One SMS code can then cover further
+// payouts of that session, if the policy and the owner allow it.
+func InSession(id string) Option { return func(c *call) { c.session = id } }
+
 // MinPosition makes a query wait only for the events up to a position, such as that of a command's
 // Answer. With 0 it does not wait, and may be stale. Without this option, a query includes every
 // write that was acknowledged before it.
@@ -80,7 +84,7 @@ type call struct {
 	maxAnswer  int64 // replaces DefaultMaxAnswer for a response that may be larger
 
 	key           string
-	as            string
+	as, session   string
 	minPosition   *int64
 	asOf          int64
 	untilCaughtUp bool
@@ -176,7 +180,7 @@ func (c *Client) request(ctx context.Context, call *call) (*http.Request, error)
 	}
 	for name, value := range map[string]string{
 		"Idempotency-Key": call.key, "Amends-Actor": call.as, "Accept-Language": c.o.Language, "User-Agent": c.o.UserAgent,
-		"Amends-File-Name": call.fileName,
+		"Amends-File-Name": call.fileName, "Amends-Session": call.session,
 	} {
 		if value != "" {
 			r.Header.Set(name, value)

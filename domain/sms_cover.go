@@ -1,9 +1,16 @@
 package domain
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
-// A cover lets one verification code stand for further payouts of the login session that entered
+// A cover lets one verification code stand for further payouts of the session that entered
 // it, up to a total and for a limited time. The policy bounds both, and the owner sets them.
+
+// NamedSession starts the PayoutTerms.Session of a session that a backend names for its user. Any
+// other is a login's.
+const NamedSession = "named:"
 
 // CoverLimit is how much one code may cover. The zero value is no cover.
 type CoverLimit struct {
@@ -112,11 +119,20 @@ func (m *Merchant) appendCover(events []Event, p *Payout, session string, meta *
 	return append(events, SMSCoverOpened{Payout: p.No, Challenge: p.Challenge.ID, Session: session, Total: limit.Total, ExpiresAt: limit.ends(meta.EffectiveAt)})
 }
 
-// covering returns the challenge whose code covers the request, or "". Sending money away from the
-// account that the order names always takes a code of its own.
+// needsOwnCode reports whether no cover may confirm a request. Sending money away from the account that
+// the order names always takes a code. In a named session any typed account does, because only the
+// backend's word says that the person typed it.
+func (t *PayoutTerms) needsOwnCode() bool {
+	if strings.HasPrefix(t.Session, NamedSession) {
+		return t.PayeeOrigin().NotOnOrder()
+	}
+	return t.PayeeOrigin() == PayeeReplaced
+}
+
+// covering returns the challenge whose code covers the request, or "".
 func (r *request) covering() string {
 	c := r.account.Cover
-	if c == nil || c.Session != r.terms.Session || r.terms.PayeeOrigin() == PayeeReplaced {
+	if c == nil || c.Session != r.terms.Session || r.terms.needsOwnCode() {
 		return ""
 	}
 	limit := r.m.coverLimit()

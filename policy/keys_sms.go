@@ -39,7 +39,7 @@ var exemptionKeys = []Key{
 var smsKeys = []Key{
 	{
 		Name: "sms_cover_max", Section: sectionSMS, More: Looser, AbsentIsTightest: true, Example: `"2000.00"`,
-		Meaning: "Largest total that an owner can let one code cover, for payouts from the login session that entered it. " +
+		Meaning: "Largest total that an owner can let one code cover, for payouts from the session that entered it. " +
 			"If omitted, a code confirms only the payouts that it was sent for.",
 		field: func(p *domain.Policy) any { return &p.SMSCoverMax },
 	},

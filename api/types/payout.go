@@ -68,7 +68,7 @@ type PayoutReceipt struct {
 	Payee       string       `json:"payee,omitempty" doc:"Masked account that would be paid. Dry runs only"`
 	PayeeOrigin string       `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Same as a payout's payee_origin. Dry runs only"`
 	Range       *AmountRange `json:"range,omitempty" doc:"How large this request could be. Only in dry runs that ask for it"`
-	Warnings    []string     `json:"warnings,omitempty" doc:"ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names" maxItems:"100"`
+	Warnings    []string     `json:"warnings,omitempty" doc:"CODE_NOT_SENT if no verification code is on its way: see unsent. ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names" maxItems:"100"`
 	Payouts     []string     `json:"payouts,omitempty" doc:"All payouts that share the verification code. If present, money is their total" maxItems:"200"`
 	Unsent      *Unsent      `json:"unsent,omitempty" doc:"Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code"`
 	Clearance   *Clearance   `json:"clearance,omitempty" doc:"Present if a cover, a code before the approval or a review applies"`
@@ -80,8 +80,11 @@ type PayoutReceipt struct {
 	OtherCustomers int `json:"other_customers,omitempty" doc:"Number of other customers that count against the account's payee_customers_max. Only in dry runs that ask for the range"`
 }
 
-// WarningOrderNumberRespelled is a value of PayoutReceipt.Warnings.
-const WarningOrderNumberRespelled = "ORDER_NUMBER_RESPELLED"
+// Values of PayoutReceipt.Warnings.
+const (
+	WarningCodeNotSent          = "CODE_NOT_SENT"
+	WarningOrderNumberRespelled = "ORDER_NUMBER_RESPELLED"
+)
 
 // Unsent says why a code can't go out now, and what to do.
 type Unsent struct {
@@ -260,8 +263,9 @@ type BatchRow struct {
 	Payee       string   `json:"payee,omitempty" doc:"Masked account that would be paid. Dry runs only"`
 	PayeeOrigin string   `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Same as a payout's payee_origin. Dry runs only"`
 	// Challenge and Unsent are of rows that wait for a code.
-	Challenge string  `json:"challenge,omitempty" doc:"ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all"`
-	Unsent    *Unsent `json:"unsent,omitempty" doc:"Why no verification code was sent"`
+	Challenge string    `json:"challenge,omitempty" doc:"ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all"`
+	Unsent    *Unsent   `json:"unsent,omitempty" doc:"Why no verification code was sent"`
+	Warnings  *[]string `json:"warnings,omitempty" doc:"CODE_NOT_SENT if no verification code is on its way: see unsent" maxItems:"100"`
 
 	NeedsApproval bool  `json:"needs_approval,omitempty" doc:"Whether the payout would wait for an approval, before or after its code. Dry runs only"`
 	RefundOpen    bool  `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress"`

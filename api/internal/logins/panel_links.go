@@ -45,6 +45,7 @@ func (s *Handlers) createPanelLink(ctx context.Context, c *route.Call, d *users.
 	}
 	link.Merchant, link.Role, link.Account = g.Merchant, g.Role, g.Account
 	link.By, link.Via, link.Mode = c.Principal, c.Via, livemode.Of(s.Sandbox(c.Merchant))
+	link.Session = c.NamedSession
 	code, expires, err := d.AddPanel(ctx, link)
 	if err != nil {
 		return nil, err

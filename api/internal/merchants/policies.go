@@ -80,8 +80,8 @@ func (s *Handlers) ruleRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "set-sms-cover", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/sms-cover",
 		Summary: "Set how much one verification code covers", Tags: []string{"sms-exemption"}, Errors: route.CommandErrors,
-		Description: "A code then also covers further payouts of the login session that entered it, within the policy's sms_cover_max and sms_cover_minutes_max. " +
-			"A change ends all open covers. API tokens get no cover.",
+		Description: "A code then also covers further payouts of the session that entered it, within the policy's sms_cover_max and sms_cover_minutes_max. " +
+			"A change ends all open covers. An API token or key gets a cover only for a session that it names in Amends-Session.",
 	}, route.Command(s.Commands, func(_ context.Context, _ *route.Call, b *types.SMSCover) (domain.Command, error) {
 		total, err := route.ParseMoney("total", b.Total)
 		return domain.SetSMSCover{CoverLimit: domain.CoverLimit{Total: total, Minutes: b.Minutes}}, err

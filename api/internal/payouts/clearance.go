@@ -2,32 +2,19 @@ package payouts
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// sessionOf is domain.PayoutTerms.Session. An API token, which programs and people may share, has
-// none, and neither has a platform that acts for somebody.
-func sessionOf(c *route.Call) string {
-	if c.Via != "" || !users.IsSession(c.Principal) {
-		return ""
-	}
-	sum := sha256.Sum256([]byte("amends/1 session " + c.Principal.TokenID))
-	return hex.EncodeToString(sum[:12])
-}
-
 // administrator is domain.PayoutTerms.Administrator, where the merchant's policy reads it.
 func (s *Handlers) administrator(ctx context.Context, c *route.Call) (string, error) {
-	if c.Actor.Role == domain.RoleAgent || sessionOf(c) == "" {
+	if c.Actor.Role == domain.RoleAgent || !c.InLogin() {
 		return "", nil
 	}
 	allowed, err := s.allowsSelfApproval(ctx, c)
@@ -49,7 +36,7 @@ func (s *Handlers) allowsSelfApproval(ctx context.Context, c *route.Call) (bool,
 
 // ownerAdministrator is administrator under any policy.
 func (s *Handlers) ownerAdministrator(ctx context.Context, c *route.Call) (string, error) {
-	if sessionOf(c) == "" || c.Actor.Role != domain.RoleOwner && c.Actor.Role != domain.RolePlatform {
+	if !c.InLogin() || c.Actor.Role != domain.RoleOwner && c.Actor.Role != domain.RolePlatform {
 		return "", nil
 	}
 	return s.Administrator(ctx, c, false, s.countMerchants)
@@ -82,7 +69,7 @@ func (s *Handlers) administratorAtCode(ctx context.Context, c *route.Call) (*str
 	if err != nil || !allowed {
 		return nil, err
 	}
-	current, err := s.Administrator(ctx, c, sessionOf(c) == "", s.countMerchants)
+	current, err := s.Administrator(ctx, c, !c.InLogin(), s.countMerchants)
 	return &current, err
 }
 
@@ -130,7 +117,7 @@ func (s *Handlers) addRights(ctx context.Context, c *route.Call, no string, w *t
 func (s *Handlers) withCaller(ctx context.Context, c *route.Call, command domain.Command) (_ domain.Command, err error) {
 	switch command := command.(type) {
 	case domain.ConfirmSMS:
-		command.Session = sessionOf(c)
+		command.Session = c.Session()
 		command.Administrator, err = s.administratorAtCode(ctx, c)
 		return command, err
 	case domain.ApprovePayout:

@@ -41,7 +41,7 @@ func (s *Handlers) payoutRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		out.Body.Warnings = requestWarnings(&r, receipt.Events)
+		warnOfRespelling(&out.Body, &r, receipt.Events)
 		return out, nil
 	})
 	route.Add(s.router, huma.Operation{
@@ -67,7 +67,8 @@ func (s *Handlers) payoutRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		out.Body.DryRun, out.Body.Warnings = true, requestWarnings(&r, receipt.Events)
+		out.Body.DryRun = true
+		warnOfRespelling(&out.Body, &r, receipt.Events)
 		if !c.FromConsole() { // its form has asked
 			out.Body.EarlierPayouts, err = s.Unanswered(ctx, c, r, nil)
 		}
@@ -169,6 +170,7 @@ func (s *Handlers) payoutReceipt(ctx context.Context, c *route.Call, no string, 
 			body.Status, body.ExpiresAt, phone = string(domain.AwaitingSMS), route.OptionalTime(e.ExpiresAt), e.Phone
 			if e.First == "" {
 				body.Unsent = s.unsentIn(ctx, c, receipt, e)
+				body.Warnings = unsentWarnings(body.Unsent)
 			}
 			if e.Total != nil {
 				body.Money, body.Payouts = route.WireMoney(*e.Total), append([]string{e.Payout}, domain.Each(e.Others)...)

@@ -79,6 +79,14 @@ func (s *Handlers) unsentIn(ctx context.Context, c *route.Call, receipt *ledger.
 	return s.unsent(ctx, c, receipt.Merchant, issued)
 }
 
+// unsentWarnings puts a code that will not come where programs look after a successful response.
+func unsentWarnings(u *types.Unsent) []string {
+	if u == nil {
+		return nil
+	}
+	return []string{types.WarningCodeNotSent}
+}
+
 // unsentUntil describes a phone that gets no message before a time; nil if there is no such time.
 func (s *Handlers) unsentUntil(ctx context.Context, c *route.Call, merchant string, at time.Time, err error) *types.Unsent {
 	if err != nil || at.IsZero() {

@@ -60,7 +60,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 			if p.Clearance != nil {
 				cleared = *p.Clearance
 			}
-			if cleared.Session != sessionOf(c) {
+			if cleared.Session != c.Session() {
 				cleared.Offer = domain.CoverLimit{}
 			}
 			out.Clearance = clearanceOf(c.Lang, ofRequest, cleared, p.Excess)

@@ -43,6 +43,9 @@ type Call struct {
 	Owned     bool   // the caller has the ledger's folder
 	Remote    string // address of a caller without a token; "" for one on this machine
 
+	// NamedSession stands for the session that a backend has named for the actor; "" if it named none.
+	NamedSession string
+
 	maySkipWait bool // min_position=0 is open to the caller, and was not passed
 }
 
@@ -139,7 +142,7 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 		Lang: language(r.Header.Get("Accept-Language")), RequestID: r.Header.Get(RequestHeader),
 	}
 	if k := panel.CredentialOf(r.Context()); k != nil {
-		c.Via = k.Link.Via
+		c.Via, c.NamedSession = k.Link.Via, k.Link.Session
 	}
 	var as domain.Actor
 	if text := r.Header.Get(ActorHeader); text != "" {
@@ -148,6 +151,9 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 			return nil, p
 		}
 		c.Actor, c.Via = as, principal.Actor().String()
+		if c.NamedSession, p = namedSession(r, &principal); p != nil {
+			return nil, p
+		}
 		// Outside a session, a provider's token that acts for others is a marketplace's program, not one human.
 		if id, ok := strings.CutPrefix(principal.Person, domain.PersonProvider); ok && !users.IsSession(principal) {
 			c.Principal.Person = domain.PersonToken + id

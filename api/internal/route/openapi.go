@@ -124,6 +124,10 @@ func describeCaller(entry access.Entry, op *huma.Operation) {
 		op.Parameters = append(op.Parameters, Header(ActorHeader, "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. "+
 			"The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"))
 	}
+	if slices.Contains(sessionOperations, entry.Operation) {
+		op.Parameters = append(op.Parameters, Header(SessionHeader, "With "+ActorHeader+": your own ID of that person's login session, at most 256 ASCII characters. "+
+			"If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"))
+	}
 	if AllMerchantOperations[entry.Operation] {
 		merchant := op.Parameters[slices.IndexFunc(op.Parameters, func(p *huma.Param) bool { return p.In == "path" && p.Name == "merchant" })]
 		schema := *merchant.Schema

@@ -39,7 +39,7 @@ func readable(r *http.Request) *Problem {
 
 // SingleHeaders are headers that decide what is done, in their canonical form: of two of them
 // one would be ignored.
-var SingleHeaders = []string{"Idempotency-Key", ActorHeader, "If-Match", "If-None-Match", "Last-Event-Id", "Range"}
+var SingleHeaders = []string{"Idempotency-Key", ActorHeader, SessionHeader, "If-Match", "If-None-Match", "Last-Event-Id", "Range"}
 
 // named tells whether a header may have the name that somebody gave an account, or, of the
 // folder's owner, a key: such as agent/小明, in UTF-8.

@@ -39,6 +39,8 @@ type Link struct {
 	// By requested the link. Events name it as if it had sent the panel's requests itself.
 	By  identity.Principal
 	Via string // see domain.Meta
+
+	Session string `json:",omitempty"` // the hash of the host's session, if it named one: see domain.NamedSession
 }
 
 // Code encodes the link.

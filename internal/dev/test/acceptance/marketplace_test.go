@@ -229,6 +229,11 @@ func TestMarketplaceGuide(t *testing.T) {
 	}
 	m.confirm("tea", "agent/amy", m.payoutIn(out))
 
+	m.paste("/sms-cover")
+	if tea, err := m.backend.Merchant("tea").Get(ctx); err != nil || tea.SMSCover == nil {
+		t.Errorf("the guide sets no cover: %v", err)
+	}
+
 	m.pay("books", "owner/zhao", "2001")
 	m.paste("individual")
 	if _, err := m.request("books", "owner/zhao", "2002"); !client.IsRefusal(err) {
