@@ -40,7 +40,7 @@ SEEDS ?= 200
 VERSION ?= $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/amends/main.go)
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
-RELEASE ?= 2a629c15
+RELEASE ?= 0dde134d
 HEAVY :=
 ROUNDS ?= 5
 VULNDB ?= https://vuln.go.dev
@@ -153,9 +153,9 @@ generate:
 	AMENDS_UPDATE=1 $(GO) test -vet=off -count=1 -run '^Test(Page|OpenAPI|CLIPage|Reference|ConfigurationPage|DataDirectoryPage)$$' \
 		./api/access ./api ./api/internal/journal ./internal/app/cli ./internal/app/conditions ./internal/app/settings ./internal/app/datadir
 
-## compat: check that programs written against the releases still work
+## compat: check that the changelog announces each break of the last release's documented surface
 compat:
-	internal/dev/test/compat/check
+	$(GO) test -vet=off -count=1 -p 1 -run '^TestReleased(Reference|GoAPI|OpenAPI|Verbs|Exports)$$' ./internal/dev/test/compat ./api ./internal/app/cli
 
 # Making an interesting input smaller would take all of a short time.
 ## fuzz: run every fuzz target for FUZZTIME (default 5s)

@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/amends-ledger/amends/api/internal/ops"
+	"github.com/amends-ledger/amends/internal/dev/test/compat"
 )
 
 // node is an object of an OpenAPI document.
@@ -19,14 +19,11 @@ type node = map[string]any
 // breaking lists what a client of the old document can't rely on any more in the new
 // one. What was added is no break: readers ignore members that they do not know, and
 // nobody has to send what was not needed.
-func breaking(old, now node) []string {
+func breaking(old, now node) []compat.Break {
 	b := &breaks{old: old, now: now, seen: map[string]bool{}}
 	for _, path := range slices.Sorted(maps.Keys(in(old, "paths"))) {
 		for _, method := range slices.Sorted(maps.Keys(in(old, "paths", path))) {
 			was, is := in(old, "paths", path, method), in(now, "paths", path, method)
-			if path == ops.DocsPath { // still served, and documented by the address that redirects to it
-				is = in(now, "paths", strings.TrimSuffix(path, "/"), method)
-			}
 			at := strings.ToUpper(method) + " " + path
 			if is == nil {
 				b.tell(at, "the operation is gone")
@@ -41,11 +38,21 @@ func breaking(old, now node) []string {
 type breaks struct {
 	old, now node
 	seen     map[string]bool // pairs of references under comparison: schemas may name themselves
-	found    []string
+	found    []compat.Break
 }
 
 func (b *breaks) tell(at, format string, args ...any) {
-	b.found = append(b.found, at+": "+fmt.Sprintf(format, args...))
+	b.found = append(b.found, compat.Break{Name: subject(at), What: at + ": " + fmt.Sprintf(format, args...)})
+}
+
+func (b *breaks) tellMember(at, member, what string) {
+	b.found = append(b.found, compat.Break{Name: subject(at + "." + member), What: at + ": member " + member + " " + what})
+}
+
+// subject is the changelog's name for a location: "METHOD /path", or "Schema.field".
+func subject(at string) string {
+	words := strings.Fields(strings.NewReplacer(" in requests", "", " in answers", "", "[]", "").Replace(at))
+	return strings.Join(words[:min(len(words), 2)], " ")
 }
 
 // in walks down objects; nil where there is none.
@@ -185,17 +192,17 @@ func (b *breaks) schema(at string, was, is node, request bool) {
 	for name := range in(was, "properties") {
 		member := in(is, "properties", name)
 		if member == nil {
-			b.tell(at, "member %s is gone", name)
+			b.tellMember(at, name, "is gone")
 			continue
 		}
 		if !request && slices.Contains(required(was), name) && !slices.Contains(required(is), name) {
-			b.tell(at, "member %s may be left out now", name)
+			b.tellMember(at, name, "may be left out now")
 		}
 		b.schema(at+"."+name, in(was, "properties", name), member, request)
 	}
 	for _, name := range required(is) {
 		if request && !slices.Contains(required(was), name) {
-			b.tell(at, "member %s is needed now", name)
+			b.tellMember(at, name, "is needed now")
 		}
 	}
 	b.schema(at+"[]", in(was, "items"), in(is, "items"), request)
@@ -295,7 +302,7 @@ components:
 		want   string // in what is told; "" for nothing
 	}{
 		{"nothing", func(node) {}, ""},
-		{"an operation goes", func(d node) { delete(in(d, "paths", "/things/{id}"), "put") }, "PUT /things/{id}: the operation is gone"},
+		{"an operation goes", func(d node) { delete(in(d, "paths", "/things/{id}"), "put") }, "`PUT /things/{id}` PUT /things/{id}: the operation is gone"},
 		{"a path goes", func(d node) { delete(in(d, "paths"), "/things/{id}") }, "the operation is gone"},
 		{"another name", func(d node) { in(d, put...)["operationId"] = "x" }, "it was called put-thing"},
 		{"a role goes", func(d node) { in(d, put...)["x-roles"] = []any{"owner"} }, "role agent may not"},
@@ -309,14 +316,14 @@ components:
 			op := in(d, put...)
 			op["parameters"] = append(op["parameters"].([]any), node{"name": "n", "in": "header"})
 		}, ""},
-		{"a parameter is shorter", func(d node) { in(in(d, put...)["parameters"].([]any)[0], "schema")["maxLength"] = 32 }, "maxLength was 64 and is 32"},
+		{"a parameter is shorter", func(d node) { in(in(d, put...)["parameters"].([]any)[0], "schema")["maxLength"] = 32 }, "`PUT /things/{id}` PUT /things/{id} parameter path id: maxLength was 64"},
 		{"a body is needed", func(d node) { in(d, append(put, "requestBody")...)["required"] = true }, "it needs a body now"},
 		{"no body", func(d node) { delete(in(d, put...), "requestBody") }, "it takes no body any more"},
 		{"a body's type goes", func(d node) { delete(in(d, append(put, "requestBody", "content")...), "application/cbor") }, "there is no application/cbor"},
 		{"an answer goes", func(d node) { delete(in(d, append(put, "responses")...), "404") }, "it does not answer 404 any more"},
 		{"an answer comes", func(d node) { in(d, append(put, "responses")...)["409"] = node{} }, ""},
 		{"a header goes", func(d node) { delete(in(d, append(put, "responses", "200", "headers")...), "ETag") }, "no header ETag"},
-		{"an answer's member goes", func(d node) { delete(in(d, "components", "schemas", "Problem", "properties"), "code") }, "Problem in answers: member code is gone"},
+		{"an answer's member goes", func(d node) { delete(in(d, "components", "schemas", "Problem", "properties"), "code") }, "`Problem.code` Problem in answers: member code is gone"},
 		{"an answer's member may be left out", func(d node) { delete(in(d, "components", "schemas", "Problem"), "required") }, "member code may be left out now"},
 		{"an answer's type widens", func(d node) {
 			in(d, "components", "schemas", "Problem", "properties", "code")["type"] = []any{"string", "null"}
@@ -324,7 +331,7 @@ components:
 		{"a request's member goes", func(d node) { delete(in(d, append(thing, "properties")...), "text") }, "Thing in requests: member text is gone"},
 		{"a request's member is needed", func(d node) { in(d, thing...)["required"] = []any{"name", "kind"} }, "member kind is needed now"},
 		{"a member comes", func(d node) { in(d, append(thing, "properties")...)["more"] = node{"type": "string"} }, ""},
-		{"a type narrows", func(d node) { in(d, append(thing, "properties", "text")...)["type"] = "string" }, "Thing in requests.text: its type was"},
+		{"a type narrows", func(d node) { in(d, append(thing, "properties", "text")...)["type"] = "string" }, "`Thing.text` Thing in requests.text: its type was"},
 		{"a type changes", func(d node) { in(d, append(thing, "properties", "name")...)["type"] = "integer" }, "Thing in answers.name: its type was"},
 		{"a value goes", func(d node) { in(d, append(thing, "properties", "kind")...)["enum"] = []any{"a"} }, "b is none of its values"},
 		{"a value comes", func(d node) { in(d, append(thing, "properties", "kind")...)["enum"] = []any{"a", "b", "c"} }, ""},
@@ -344,7 +351,10 @@ components:
 			}
 		}
 		tt.change(now)
-		found := strings.Join(breaking(old, now), "\n")
+		var found string
+		for _, b := range breaking(old, now) {
+			found += "`" + b.Name + "` " + b.What + "\n"
+		}
 		if tt.want == "" && found != "" || !strings.Contains(found, tt.want) {
 			t.Errorf("%s: told %q, want %q", tt.name, found, tt.want)
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/internal/dev/test/compat"
 )
 
 // inDocs is the committed document.
@@ -36,18 +37,12 @@ func parsed(t *testing.T, b []byte) (doc node) {
 	return doc
 }
 
-// The committed document is the served one, and what clients rely on stays.
+// The committed document is the served one.
 func TestOpenAPI(t *testing.T) {
 	t.Parallel()
 	want := document(t)
 	committed, err := os.ReadFile(inDocs)
-	if err == nil {
-		if found := breaking(parsed(t, committed), parsed(t, want)); len(found) > 0 && os.Getenv("AMENDS_UPDATE") != "breaking" {
-			t.Errorf("clients of %s break:\n  %s\nIf it must be: AMENDS_UPDATE=breaking go test ./api -run TestOpenAPI$, and say so in CHANGELOG.md",
-				inDocs, strings.Join(found, "\n  "))
-			return
-		}
-	} else if !os.IsNotExist(err) {
+	if err != nil && !os.IsNotExist(err) {
 		t.Fatal(err)
 	}
 	if bytes.Equal(committed, want) {
@@ -59,7 +54,7 @@ func TestOpenAPI(t *testing.T) {
 		}
 		return
 	}
-	t.Errorf("%s is not what is served; nothing in it breaks clients: AMENDS_UPDATE=1 go test ./api -run TestOpenAPI$", inDocs)
+	t.Errorf("%s is not what is served: AMENDS_UPDATE=1 go test ./api -run TestOpenAPI$", inDocs)
 }
 
 // Every operation has an entry in the access table, every entry an operation, and the
@@ -94,21 +89,10 @@ func TestEveryEntryHasARoute(t *testing.T) {
 	}
 }
 
-// What clients of a release rely on stays. internal/dev/test/compat/check names its document.
+// What clients of the last release rely on stays, unless the changelog gives the upgrade step.
 func TestReleasedOpenAPI(t *testing.T) {
 	t.Parallel()
-	names := filepath.SplitList(os.Getenv("AMENDS_RELEASED_OPENAPI"))
-	if len(names) == 0 {
-		t.Skip("AMENDS_RELEASED_OPENAPI names no document: make compat does")
-	}
-	current := parsed(t, document(t))
-	for _, name := range names {
-		released, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if found := breaking(parsed(t, released), current); len(found) > 0 {
-			t.Errorf("clients of %s break:\n  %s", name, strings.Join(found, "\n  "))
-		}
-	}
+	current := document(t)
+	released := compat.Released(t, "openapi.yaml", current)
+	compat.Require(t, breaking(parsed(t, released), parsed(t, current)))
 }
