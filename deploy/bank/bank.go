@@ -35,6 +35,8 @@ type payment struct {
 	Reason   string `json:"reason,omitempty"`
 	// SettledAt is when it was paid, or failed.
 	SettledAt time.Time `json:"settled_at,omitzero"`
+	// ReturnedAt is when a paid one came back.
+	ReturnedAt time.Time `json:"returned_at,omitzero"`
 }
 
 // bank answers the ledger. What it has answered is in its book before.
@@ -50,6 +52,7 @@ func (b *bank) handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /payments", b.pay)
 	mux.HandleFunc("GET /payments/{reference}", b.query)
+	mux.HandleFunc("POST /payments/{reference}/return", b.giveBack)
 	mux.HandleFunc("GET /balances", b.balances)
 	mux.HandleFunc("GET /statements/{date}", b.statement)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -130,6 +133,35 @@ func (b *bank) settle() {
 	}
 }
 
+// giveBack plays the payee's bank, which returns a paid transfer. It is for rehearsals, and no part
+// of the API that Amends calls. A repeat changes nothing.
+func (b *bank) giveBack(w http.ResponseWriter, r *http.Request) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	p, ok := b.book.find(r.PathValue("reference"))
+	switch {
+	case !ok:
+		problem(w, http.StatusNotFound, "payment_not_found", "there is no such payment")
+		return
+	case p.State == "returned":
+		answer(w, http.StatusOK, p)
+		return
+	case p.State != "paid":
+		problem(w, http.StatusConflict, "not_paid", "only a paid payment can be returned; this one is "+p.State)
+		return
+	}
+	p.State, p.ReturnedAt = "returned", time.Now().UTC()
+	p.Code, p.Reason = "account_closed", "the payee's account is closed"
+	if err := b.book.write(p); err != nil {
+		problem(w, http.StatusInternalServerError, "internal", "the book can't be written")
+		return
+	}
+	if b.tell != nil {
+		b.tell(p)
+	}
+	answer(w, http.StatusOK, p)
+}
+
 func (b *bank) query(w http.ResponseWriter, r *http.Request) {
 	p, ok := b.book.find(r.PathValue("reference"))
 	if !ok {
@@ -147,7 +179,7 @@ func (b *bank) balances(w http.ResponseWriter, _ *http.Request) {
 	answer(w, http.StatusOK, map[string][]balance{"balances": {{text(b.book.available()), b.book.currency}}})
 }
 
-// statement is a table of what was settled on a day.
+// statement is a table of what was settled or returned on a day.
 func (b *bank) statement(w http.ResponseWriter, r *http.Request) {
 	rows := [][]string{{"reference", "outcome", "amount", "currency", "rail_id", "code", "settled_at"}}
 	for _, p := range b.book.settledOn(r.PathValue("date")) {

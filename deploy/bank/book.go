@@ -139,15 +139,29 @@ func (b *book) pending() (all []payment) {
 	return all
 }
 
+// settledOn returns the lines of a day's statement. A returned payment has two, each on its own day,
+// so that a return never changes an earlier statement.
 func (b *book) settledOn(date string) (all []payment) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, reference := range b.order {
-		if p := b.now[reference]; p.SettledAt.Format(time.DateOnly) == date {
-			all = append(all, p)
+		for _, line := range b.now[reference].movements() {
+			if line.SettledAt.Format(time.DateOnly) == date {
+				all = append(all, line)
+			}
 		}
 	}
 	return all
+}
+
+func (p payment) movements() []payment {
+	if p.ReturnedAt.IsZero() {
+		return []payment{p}
+	}
+	out, back := p, p
+	out.State, out.Code, out.Reason = "paid", "", ""
+	back.SettledAt = p.ReturnedAt
+	return []payment{out, back}
 }
 
 // cents reads an amount with two digits behind the point.

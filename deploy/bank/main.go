@@ -8,7 +8,7 @@
 //	go run ./deploy/bank --token bank.token --secret bank.secret --tell http://127.0.0.1:8787/v1/rails/http/callbacks
 //
 // Accounts that begin with 00 are closed; payments to those that begin with 99 are pending
-// at first.
+// at first. POST /payments/REFERENCE/return, with the token, makes a paid transfer come back.
 package main
 
 import (

@@ -80,7 +80,8 @@ var guideSetups = map[string]func(*guideShell){
 		g.replace("confirm=https://shop.example", "confirm=https://shop.example") // a link that is never fetched
 		g.write("bank.token", "0123456789abcdef")
 	},
-	"rails.md/Statements": (*guideShell).connectBank,
+	"rails.md/Statements":        (*guideShell).connectBank,
+	"rails.md/Rehearse a return": func(g *guideShell) { g.payAtExampleBank(true) },
 	"workers.md/Start a worker": func(g *guideShell) {
 		g.connectBank()
 		server := natstest.New(g.t).URL
