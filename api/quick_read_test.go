@@ -27,9 +27,9 @@ func humaReads(s *Server, body []byte, row bool) (any, error) {
 		return nil, err
 	}
 	var into any = &types.PayoutRequest{}
-	schema := s.router.Schema(types.PayoutRequest{})
+	schema := &huma.Schema{Ref: route.SchemaPrefix + "PayoutRequest"}
 	if row {
-		into, schema = &types.BatchRequest{}, s.router.Schema(types.BatchRequest{})
+		into, schema = &types.BatchRequest{}, &huma.Schema{Ref: route.SchemaPrefix + "BatchRequest"}
 	}
 	route.ExactNames(v)
 	res := &huma.ValidateResult{}

@@ -14,10 +14,11 @@ import (
 type schemas struct {
 	huma.Registry
 	visited map[*huma.Schema]bool
+	sealed  bool // see Router.Wrap
 }
 
 func newSchemas() *schemas {
-	r := &schemas{huma.NewMapRegistry(SchemaPrefix, huma.DefaultSchemaNamer), map[*huma.Schema]bool{}}
+	r := &schemas{Registry: huma.NewMapRegistry(SchemaPrefix, huma.DefaultSchemaNamer), visited: map[*huma.Schema]bool{}}
 	humaError := reflect.TypeOf(huma.NewError(0, ""))
 	for humaError.Kind() == reflect.Pointer {
 		humaError = humaError.Elem()
@@ -26,8 +27,12 @@ func newSchemas() *schemas {
 	return r
 }
 
-// Schema implements huma.Registry.
+// Schema implements huma.Registry. It writes to maps that requests read without a lock, even for a known
+// type. The panic fails any test of such a request, where a race would end the process in production.
 func (r *schemas) Schema(t reflect.Type, allowRef bool, hint string) *huma.Schema {
+	if r.sealed {
+		panic("api: the schema of " + t.String() + " was requested after registration; get it when the route is added")
+	}
 	s := r.Registry.Schema(t, allowRef, hint)
 	r.forbidNullArrays(s)
 	return s

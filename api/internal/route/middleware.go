@@ -24,8 +24,9 @@ const RequestHeader = "Request-Id"
 const maxRequestID = 128
 
 // Wrap adds what every answer has: an id, safe headers, compression, a line in
-// the log, and an answer even where a handler panics.
+// the log, and an answer even where a handler panics. It ends the registration of routes and schemas.
 func (s *Router) Wrap(next http.Handler, fastPath func(compress func(http.Handler) http.Handler, next http.Handler) http.Handler) http.Handler {
+	s.OpenAPI().Components.Schemas.(*schemas).sealed = true
 	compress, err := gzhttp.NewWrapper(gzhttp.MinSize(CompressFrom), gzhttp.ExceptContentTypes([]string{"text/event-stream"}))
 	if err != nil {
 		panic("api: invalid compression options: " + err.Error())

@@ -229,7 +229,7 @@ func config(version string) huma.Config {
 // NDJSON is the media type of batches and feeds.
 const NDJSON = "application/x-ndjson"
 
-// Schema is a type's schema in the OpenAPI document.
+// Schema is a type's schema in the OpenAPI document. Call it while adding a route: it panics after Wrap.
 func (s *Router) Schema(v any) *huma.Schema {
 	return schemaOf(s.api.OpenAPI().Components.Schemas, v)
 }
