@@ -36,6 +36,7 @@ type Describer struct {
 	store eventstore.Store
 	views *projections.DB
 	modes modes
+	cache eventCache
 
 	mu           sync.Mutex
 	merchants    map[string]*merchant
@@ -47,7 +48,7 @@ type Describer struct {
 func New(store eventstore.Store, views *projections.DB) *Describer {
 	return &Describer{
 		store: store, views: views, merchants: map[string]*merchant{}, recent: map[payoutKey]request{},
-		modes: modes{merchants: map[string]eventstore.Position{}},
+		modes: modes{merchants: map[string]eventstore.Position{}}, cache: eventCache{store: store, maxBytes: maxCachedBytes},
 	}
 }
 
@@ -108,6 +109,7 @@ func (d *Describer) description(ctx context.Context, rec *eventstore.Recorded) (
 		return description{}, nil
 	}
 	m := d.merchant(id)
+	d.cache.add(m, rec)
 	if err := m.noteReread(rec); err != nil {
 		return description{}, fmt.Errorf("describe event %d: %w", rec.Position, err)
 	}

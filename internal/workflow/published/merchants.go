@@ -27,6 +27,7 @@ type merchant struct {
 	since    int64           // every event from this revision on has been seen
 	reread   span            // and so have these earlier ones
 	replaced map[string]bool // see noteReplaced
+	command  span            // the last result of commandOf
 
 	calendar localday.Calendar // after the first applied of zones
 	applied  int
@@ -99,6 +100,7 @@ func (d *Describer) read(ctx context.Context, m *merchant, n int) error {
 		if err != nil {
 			return err
 		}
+		d.cache.add(m, &rec)
 		if err := m.noteReplaced(&rec); err != nil {
 			return err
 		}

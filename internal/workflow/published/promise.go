@@ -49,11 +49,11 @@ func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r 
 	case r.first && plainPayment && d.wasNeverReplaced(ctx, m, payout, r, rec):
 		return promiseState{no: payout, standing: domain.StandingPaid}, nil
 	}
-	first, last, err := d.commandOf(ctx, rec)
+	command, err := d.commandOf(ctx, m, rec)
 	if err != nil {
 		return promiseState{}, err
 	}
-	events, err := d.related(ctx, m.id, payout, last)
+	events, err := d.related(ctx, m, payout, command.next-1)
 	if err != nil {
 		return promiseState{}, err
 	}
@@ -63,7 +63,7 @@ func (d *Describer) standing(ctx context.Context, m *merchant, payout string, r 
 	}
 	state := promiseState{no: after.No, standing: after.Standing}
 	if slices.Contains(joinPromises, rec.Type) {
-		earlier := slices.DeleteFunc(events, func(e eventstore.Recorded) bool { return e.Revision >= first })
+		earlier := slices.DeleteFunc(events, func(e eventstore.Recorded) bool { return e.Revision >= command.first })
 		state.merged = mergedInto(after, earlier)
 	}
 	return state, nil
@@ -112,18 +112,27 @@ func (m *merchant) noteReplaced(rec *eventstore.Recorded) error {
 	return err
 }
 
-// commandOf returns the revisions of the first and the last event that were stored together with rec.
-func (d *Describer) commandOf(ctx context.Context, rec *eventstore.Recorded) (first, last int64, _ error) {
-	for e, err := range d.store.ReadStream(ctx, rec.Stream, rec.Revision, eventstore.ReadOptions{Backwards: true}) {
+// commandOf returns the revisions of the events that were stored together with rec.
+func (d *Describer) commandOf(ctx context.Context, m *merchant, rec *eventstore.Recorded) (span, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.command.has(rec.Revision) { // or each event of a large command would walk back to its first
+		return m.command, nil
+	}
+	for e, err := range d.cache.backwards(ctx, m, rec.Revision, rec.Revision) {
 		if err != nil {
-			return 0, 0, err
+			return span{}, err
 		}
 		_, events, err := domain.DecodeMeta(e.Meta)
-		if err != nil || events > 0 {
-			return e.Revision, max(rec.Revision, e.Revision+int64(events)-1), err
+		if err != nil {
+			return span{}, err
+		}
+		if events > 0 {
+			m.command = span{e.Revision, e.Revision + int64(events)}
+			return span{e.Revision, max(rec.Revision+1, m.command.next)}, nil
 		}
 	}
-	return rec.Revision, rec.Revision, nil
+	return span{rec.Revision, rec.Revision + 1}, nil
 }
 
 // netAmount returns the attribute netamount, or "" if the event does not change the net paid. day is

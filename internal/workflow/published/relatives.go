@@ -1,7 +1,6 @@
 package published
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -17,14 +16,14 @@ import (
 
 // relatives are the payouts that may share a promise: those of an order, and those that they name.
 type relatives struct {
-	merchant        string
+	merchant        *merchant
 	payouts, orders map[string]bool
 	events          map[int64]eventstore.Recorded // by revision
 }
 
 // related returns the events of a payout's relatives up to a revision, in order.
-func (d *Describer) related(ctx context.Context, merchant, payout string, last int64) ([]eventstore.Recorded, error) {
-	r := &relatives{merchant, map[string]bool{payout: true}, map[string]bool{}, map[int64]eventstore.Recorded{}}
+func (d *Describer) related(ctx context.Context, m *merchant, payout string, last int64) ([]eventstore.Recorded, error) {
+	r := &relatives{m, map[string]bool{payout: true}, map[string]bool{}, map[int64]eventstore.Recorded{}}
 	for known := 0; known < len(r.payouts)+len(r.orders); {
 		known = len(r.payouts) + len(r.orders)
 		revisions, through := d.indexed(ctx, r)
@@ -47,7 +46,7 @@ func (d *Describer) indexed(ctx context.Context, r *relatives) (revisions []int6
 	}
 	through = min(d.positionOf(ctx, records.Name), d.positionOf(ctx, wallet.Name)) // first, as they move on
 	for order := range r.orders {
-		_, err := records.Each(ctx, d.views, records.Filter{Merchant: r.merchant, Order: order}, func(record records.Record) error {
+		_, err := records.Each(ctx, d.views, records.Filter{Merchant: r.merchant.id, Order: order}, func(record records.Record) error {
 			if record.Status != string(domain.Refused) {
 				r.payouts[record.Payout] = true
 			}
@@ -58,12 +57,12 @@ func (d *Describer) indexed(ctx context.Context, r *relatives) (revisions []int6
 		}
 	}
 	for payout := range r.payouts {
-		breaks, err := wallet.BreakRevisions(ctx, d.views, r.merchant, payout)
+		breaks, err := wallet.BreakRevisions(ctx, d.views, r.merchant.id, payout)
 		if err != nil {
 			return nil, 0
 		}
 		revisions = append(revisions, breaks...)
-		story, err := records.Show(ctx, d.views, r.merchant, payout)
+		story, err := records.Show(ctx, d.views, r.merchant.id, payout)
 		if err != nil && !errors.Is(err, records.ErrNotFound) {
 			return nil, 0
 		}
@@ -81,13 +80,14 @@ func (d *Describer) readRevisions(ctx context.Context, r *relatives, revisions [
 		if _, known := r.events[revision]; known || revision > last {
 			continue
 		}
-		for rec, err := range d.store.ReadStream(ctx, domain.MerchantStream(r.merchant), revision, eventstore.ReadOptions{Limit: 1}) {
+		for rec, err := range d.cache.backwards(ctx, r.merchant, revision, last) {
 			if err == nil {
 				err = r.note(rec)
 			}
 			if err != nil {
 				return err
 			}
+			break
 		}
 	}
 	return nil
@@ -95,7 +95,7 @@ func (d *Describer) readRevisions(ctx context.Context, r *relatives, revisions [
 
 // readAfter reads the events from a position up to a revision.
 func (d *Describer) readAfter(ctx context.Context, r *relatives, after eventstore.Position, last int64) error {
-	for rec, err := range d.store.ReadStream(ctx, domain.MerchantStream(r.merchant), last, eventstore.ReadOptions{Backwards: true}) {
+	for rec, err := range d.cache.backwards(ctx, r.merchant, last, last) {
 		if err != nil || rec.Position <= after {
 			return err
 		}
@@ -107,10 +107,13 @@ func (d *Describer) readAfter(ctx context.Context, r *relatives, after eventstor
 }
 
 // note keeps an event if it is about a relative, and follows the payouts that it names.
-func (r *relatives) note(rec eventstore.Recorded) error {
-	no := promise.PayoutOf(&rec)
+func (r *relatives) note(rec *eventstore.Recorded) error {
+	if !promise.Concerns(rec.Type) {
+		return nil
+	}
+	no := promise.PayoutOf(rec)
 	mayJoin := rec.Type == requestedType && len(r.orders) > 0
-	if !promise.Concerns(rec.Type) || !r.payouts[no] && !mayJoin {
+	if !r.payouts[no] && !mayJoin {
 		return nil
 	}
 	event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
@@ -138,7 +141,6 @@ func (r *relatives) note(rec eventstore.Recorded) error {
 	if other != "" {
 		r.payouts[other] = true
 	}
-	rec.Data, rec.Meta = bytes.Clone(rec.Data), bytes.Clone(rec.Meta)
-	r.events[rec.Revision] = rec
+	r.events[rec.Revision] = *rec
 	return nil
 }

@@ -70,7 +70,7 @@ func (d *Describer) remember(m *merchant, key payoutKey, rec *eventstore.Recorde
 // search reads the merchant's stream backwards to the request.
 func (d *Describer) search(ctx context.Context, m *merchant, key payoutKey, rec *eventstore.Recorded) (request, error) {
 	from, after := d.locate(ctx, key, rec.Revision)
-	for e, err := range d.store.ReadStream(ctx, rec.Stream, from, eventstore.ReadOptions{Backwards: true}) {
+	for e, err := range d.cache.backwards(ctx, m, from, rec.Revision) {
 		if err != nil || e.Position <= after {
 			return request{}, err
 		}
@@ -78,7 +78,7 @@ func (d *Describer) search(ctx context.Context, m *merchant, key payoutKey, rec 
 			continue
 		}
 		if payout, _ := domain.PayoutOf(e.Data); payout == key.payout {
-			return d.remember(m, key, &e)
+			return d.remember(m, key, e)
 		}
 	}
 	return request{}, nil
