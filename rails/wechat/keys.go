@@ -24,8 +24,8 @@ import (
 )
 
 // keys are the merchant's and WeChat's. As long as platform certificates are in use they are
-// fetched when a serial number comes that is not known. The library has a fetcher too: it
-// runs for ever, and calls one address whatever the settings say.
+// fetched when a serial number comes that is not known, or the newest has expired. The library
+// has a fetcher too: it runs for ever, and calls one address whatever the settings say.
 type keys struct {
 	o       *Options
 	own     *rsa.PrivateKey
@@ -123,7 +123,9 @@ func (k *keys) GetAll(ctx context.Context) map[string]*x509.Certificate {
 func (k *keys) GetNewestSerial(ctx context.Context) string {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.certs.GetNewestSerial(ctx) == "" {
+	// A process that verified no response during a changeover has never seen the new serial number.
+	newest, ok := k.certs.Get(ctx, k.certs.GetNewestSerial(ctx))
+	if !ok || utils.IsCertificateExpired(*newest, time.Now()) {
 		k.fetch(ctx)
 	}
 	return k.certs.GetNewestSerial(ctx)
