@@ -3,6 +3,7 @@ package kurrent
 import (
 	"strings"
 	"testing"
+	"time"
 )
 
 // A slash in a password ends the host, and what is behind it is no ledger's name.
@@ -14,6 +15,23 @@ func TestAddressTellsNoPassword(t *testing.T) {
 		}
 		if err == nil || strings.Contains(err.Error(), "secret") {
 			t.Errorf("%s: %v", address, err)
+		}
+	}
+}
+
+func TestKeepaliveIsNeverNegative(t *testing.T) {
+	t.Parallel()
+	for query, want := range map[string][2]time.Duration{
+		"": {10 * time.Second, 10 * time.Second},
+		"?keepAliveInterval=-1&keepAliveTimeout=-1":      {10 * time.Second, 10 * time.Second},
+		"?keepAliveInterval=30000&keepAliveTimeout=5000": {30 * time.Second, 5 * time.Second},
+	} {
+		c, err := parse("kurrentdb://n1:2113" + query)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if p := keepaliveOf(c); [2]time.Duration{p.Time, p.Timeout} != want {
+			t.Errorf("%q: got %+v, want the interval and timeout %v", query, p, want)
 		}
 	}
 }

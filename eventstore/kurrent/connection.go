@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/EventStore/EventStore-Client-Go/v4/esdb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
@@ -27,6 +28,8 @@ const (
 	// callsPerConnection stays below the server's limit of 100, beyond which a call would wait
 	// for another to end.
 	callsPerConnection = 80
+	// defaultKeepalive is the official clients' interval and timeout of pings.
+	defaultKeepalive = 10 * time.Second
 )
 
 // lane is a kind of call. Each has connections of its own, so that a write never waits behind the
@@ -101,9 +104,19 @@ func newRemote(address, name, ca string) (*remote, error) {
 	transport = countingTransport{transport, &r.interruptions}
 	r.dial = []grpc.DialOption{
 		grpc.WithTransportCredentials(transport), grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(largestAnswer)),
-		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: max(c.KeepAliveInterval, 10*time.Second), Timeout: c.KeepAliveTimeout, PermitWithoutStream: true}),
+		grpc.WithKeepaliveParams(keepaliveOf(c)),
 	}
 	return r, nil
+}
+
+// keepaliveOf never disables the keepalive, as -1 does in the official clients: it is what ends a read
+// from a dead server. With a negative timeout, gRPC would close each connection at its first ping.
+func keepaliveOf(c *esdb.Configuration) keepalive.ClientParameters {
+	p := keepalive.ClientParameters{Time: max(c.KeepAliveInterval, defaultKeepalive), Timeout: c.KeepAliveTimeout, PermitWithoutStream: true}
+	if p.Timeout < 0 {
+		p.Timeout = defaultKeepalive
+	}
+	return p
 }
 
 // connected returns the link to a server that has responded. One caller at a time looks for it;
