@@ -88,7 +88,8 @@ vet:
 
 ## test-race: run the core under the race detector, or with HEAVY=all every concurrent package; needs a C compiler
 test-race:
-	@if $(HAS_C); then set -x; CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short $(if $(HEAVY),$(RACE_ALL),$(RACE_CORE)); \
+	@if $(HAS_C); then set -x; CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short $(if $(HEAVY),$(RACE_ALL),$(RACE_CORE)) && \
+		CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short -run '^TestExamplesAtOnce$$' ./api; \
 	else echo "skipped: the race detector, which needs a C compiler (gcc and libc6-dev, or clang)"; fi
 
 # Without the browser tests: the full suite already takes a browser through three nodes.
