@@ -27,28 +27,31 @@ const vaultPart = "vault"
 func ReadDatabaseMark(ctx context.Context, db *pgsql.Shared) (m Mark, found bool, err error) {
 	var text string
 	var beat int64
+	var updated bool
 	err = db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
 		if found, err = l.Has(ctx, "history"); err != nil || !found {
 			return err
 		}
-		found, err = l.One(ctx, []any{&text, &beat}, `SELECT mark, beat FROM ~history`)
+		// A dump is loaded into the table's first slot, and the next beat moves the row out of it.
+		found, err = l.One(ctx, []any{&text, &beat, &updated}, `SELECT mark, beat, ctid <> '(0,1)' FROM ~history`)
 		return err
 	})
 	if err == nil && found {
 		err = json.Unmarshal([]byte(text), &m)
 	}
-	if m.Beat = beat; err != nil {
+	if m.Beat, m.beatenHere = beat, updated; err != nil {
 		err = fmt.Errorf("read the epoch of the shared database: %w", err)
 	}
 	return m, found, err
 }
 
-// WriteDatabaseMark stores m and returns the new beat. It returns 0 and stores nothing if the
-// database is not in the epoch was, or has not reached m.Beat. A newer event of the same epoch
-// that another node has stored since that beat is kept.
+// WriteDatabaseMark stores m and returns the new beat, once the database has confirmed the commit.
+// It returns 0 and stores nothing if the database is neither in the epoch was nor in that of m, or
+// has not reached m.Beat. A newer event of the same epoch that another node has stored since that
+// beat is kept. After an error, the beat is 0 and m may be stored.
 func WriteDatabaseMark(ctx context.Context, db *pgsql.Shared, was string, m Mark) (beat int64, err error) {
 	reached := m.Beat
-	m.Beat = 0
+	m.Beat, m.Committed = 0, false
 	text, err := json.Marshal(m)
 	if err != nil {
 		return 0, err
@@ -58,11 +61,14 @@ func WriteDatabaseMark(ctx context.Context, db *pgsql.Shared, was string, m Mark
 		_, err := l.One(ctx, []any{&beat}, `INSERT INTO ~history AS h (epoch, beat, mark) VALUES ($1, 1, $2)
 			ON CONFLICT (one) DO UPDATE SET epoch = $1, beat = h.beat + 1,
 				mark = CASE WHEN h.epoch = $1 AND h.beat > $4 AND (h.mark::jsonb #>> '{event,position}')::numeric > $5::text::numeric THEN h.mark ELSE $2 END
-			WHERE h.epoch = $3 AND h.beat >= $4 RETURNING beat`,
+			WHERE h.epoch IN ($1, $3) AND h.beat >= $4 RETURNING beat`,
 			m.Epoch, string(text), was, reached, fmt.Sprint(uint64(m.Event.Position)))
 		return err
 	})
-	return beat, err
+	if err != nil {
+		return 0, err
+	}
+	return beat, nil
 }
 
 // DatabaseMark is the mark of a database that a log is about to use. One without a mark that has
@@ -81,10 +87,20 @@ func DatabaseMark(ctx context.Context, db *pgsql.Shared, log Mark) (m Mark, foun
 func CheckDatabase(ctx context.Context, store eventstore.Store, log, own, db Mark) error {
 	err := db.Compare(ctx, store, log, errDatabaseEpoch)
 	used := own.Beat > 0 && own.Epoch == log.Epoch // this node has used the database with this log
-	if used && (errors.Is(err, errDatabaseEpoch) || err == nil && db.Beat < own.Beat) {
+	if used && (errors.Is(err, errDatabaseEpoch) || err == nil && !db.hasReached(own)) {
 		return fmt.Errorf("%w: it is older than when this node last used it", ErrDatabaseBehind)
 	}
 	return err
+}
+
+// hasReached reports whether the database with this mark has every beat that own proves it had.
+//
+// Releases up to 0.11.0 also stored a beat whose commit had failed. That beat was computed from
+// the committed one before it, so such a mark proves only the earlier beat. A dump could be of just
+// that beat, though: the row must have been written by a node, not loaded.
+func (m Mark) hasReached(own Mark) bool {
+	lastBeatFailed := !own.Committed && m.beatenHere && m.Beat == own.Beat-1
+	return m.Beat >= own.Beat || lastBeatFailed
 }
 
 // checkSharedMark compares the log with what all nodes have seen: others may have written while this

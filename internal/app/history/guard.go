@@ -77,7 +77,7 @@ func OpenGuard(ctx context.Context, o GuardOptions) (g *Guard, run func(context.
 		return nil, nil, err
 	}
 	if g.db != nil {
-		g.mark.Beat = g.saved.Beat
+		g.mark.Beat, g.mark.Committed = g.saved.Beat, g.saved.Committed
 		if err := g.db.Make(ctx, Table); err != nil {
 			return nil, nil, err
 		}
@@ -180,7 +180,7 @@ func (g *Guard) poll(ctx context.Context) error {
 	if log.Event, err = g.advance(ctx, markOf(&last)); err != nil {
 		return err
 	}
-	log.Beat = g.mark.Beat
+	log.Beat, log.Committed = g.mark.Beat, g.mark.Committed
 	g.mark = log
 	if g.db != nil {
 		err = g.pollDatabase(ctx)
@@ -215,7 +215,9 @@ func (g *Guard) pollDatabase(ctx context.Context) error {
 		}
 	}
 	beat, err := WriteDatabaseMark(ctx, g.db, next.Epoch, next)
-	g.mark.Beat = max(g.mark.Beat, beat) // if it was refused, the next poll finds out why
+	if beat > 0 { // if it was refused, the next poll finds out why
+		g.mark.Beat, g.mark.Committed = beat, true
+	}
 	return err
 }
 

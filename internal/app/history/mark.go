@@ -56,6 +56,10 @@ type Mark struct {
 	// Beat counts the checks of the shared database by all nodes. It grows without events, as
 	// revoking a token writes none.
 	Beat int64 `json:"beat,omitempty"`
+	// Committed is set in the data directory if the database has confirmed Beat; see hasReached.
+	Committed bool `json:"beat_committed,omitempty"`
+
+	beatenHere bool // of the database's mark: its row has changed since it was inserted or loaded
 }
 
 // EventMark names an event. Its ID alone does not: a request that is retried after a loss gets the same one.
