@@ -78,7 +78,7 @@ type Export struct {
 	File      string          `json:"file,omitempty" doc:"Download path of the file. Present when the export is done"`
 	Manifest  *ExportManifest `json:"manifest,omitempty" doc:"Summary of the file. Present when the export is done"`
 	Why       string          `json:"why,omitempty" doc:"Reason for the failure, if the export failed"`
-	Code      string          `json:"code,omitempty" doc:"DISK_FULL if the export failed for lack of space on the server"`
+	Code      string          `json:"code,omitempty" doc:"DISK_FULL if the export failed for lack of space on the server, BUSY if an erasure did not end in time"`
 }
 
 // ExportManifest says what is in an export.

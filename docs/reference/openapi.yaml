@@ -4820,7 +4820,7 @@ components:
       additionalProperties: false
       properties:
         code:
-          description: DISK_FULL if the export failed for lack of space on the server
+          description: DISK_FULL if the export failed for lack of space on the server, BUSY if an erasure did not end in time
           type: string
         created_at:
           format: date-time

@@ -3,6 +3,7 @@ package pgsql
 import (
 	"context"
 	"database/sql"
+	"database/sql/driver"
 	"errors"
 	"fmt"
 	"hash/crc32"
@@ -52,6 +53,7 @@ type Shared struct {
 	// volatile: this server answers a commit before it is durable, unless it is told not to.
 	volatile bool
 	held     chan struct{} // a slot for each lock of Hold
+	lease    time.Duration // holdLease
 }
 
 // OpenShared opens the schema beside the one that address leads to, or makes it. The errors are
@@ -66,7 +68,7 @@ func OpenShared(ctx context.Context, address string) (*Shared, error) {
 		return nil, err
 	}
 	defer conn.Close(ctx)
-	s := &Shared{held: make(chan struct{}, maxHeld)}
+	s := &Shared{held: make(chan struct{}, maxHeld), lease: holdLease}
 	if err := s.find(ctx, conn, begin); err != nil {
 		return nil, err
 	}
@@ -220,7 +222,8 @@ func (s *Shared) Read(ctx context.Context, ask func(context.Context, Look) error
 }
 
 // Tx changes something in a transaction, durably when it returns nil. change is called again if
-// nothing of it was stored; that it may have been is ErrUnsure.
+// nothing of it was stored; that it may have been is ErrUnsure. What change assigns is valid only
+// if Tx returns nil: the commit comes after it.
 func (s *Shared) Tx(ctx context.Context, change func(context.Context, Look) error) error {
 	return s.again(ctx, statementLimit, false, func(ctx context.Context) error { return s.once(ctx, change) })
 }
@@ -248,11 +251,19 @@ func (s *Shared) once(ctx context.Context, change func(context.Context, Look) er
 		return err
 	}
 	err = tx.Commit()
-	var said *pgconn.PgError
-	if err != nil && !errors.As(err, &said) && !pgconn.SafeToRetry(err) {
+	if err != nil && mayHaveCommitted(err) {
 		return fmt.Errorf("%w: %w", ErrUnsure, err)
 	}
 	return err
+}
+
+// mayHaveCommitted reports whether the error of a commit leaves its outcome open. Not every message is
+// a refusal: a server that shuts down, or a PgBouncer that has lost its server, also sends one afterwards.
+func mayHaveCommitted(err error) bool {
+	if said, ok := errors.AsType[*pgconn.PgError](err); ok {
+		return strings.HasPrefix(said.Code, "08") || strings.HasPrefix(said.Code, "57P")
+	}
+	return !pgconn.SafeToRetry(err)
 }
 
 // again tries what goes wrong for a moment until it works, or patience is over.
@@ -306,5 +317,6 @@ func passing(err error) bool {
 	}
 	var network net.Error
 	return errors.As(err, &network) || errors.Is(err, ErrUnsure) || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
+		errors.Is(err, driver.ErrBadConn) ||
 		errors.Is(err, pgconn.ErrConnClosed) || errors.Is(err, pgconn.ErrReadOnlyConnection) || errors.Is(err, context.DeadlineExceeded) || pgconn.SafeToRetry(err)
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/patience"
+	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
@@ -125,6 +126,8 @@ func (s *Handlers) runExport(ctx context.Context, run *jobs.Run, e exportData) (
 			e.Why = err.Error()
 		}
 		s.Log.Error("export: disk full", "merchant", e.Merchant, "what", e.What, "error", route.SafeDetail(err.Error()))
+	case errors.Is(err, pgsql.ErrBusy):
+		e.Code, e.Why = "BUSY", "an erasure is still running: request the export again"
 	case e.Owned, errors.Is(err, journal.ErrAccountClash):
 		e.Why = err.Error()
 	case errors.Is(err, errExportTooLong):

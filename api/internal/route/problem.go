@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/storage/remotelog"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
@@ -151,6 +152,7 @@ var faults = []struct {
 	{ledger.ErrLoading, http.StatusServiceUnavailable, "MERCHANT_LOADING", "retry with the same Idempotency-Key; the operator sees the progress in Health", 2},
 	{ledger.ErrBusy, http.StatusServiceUnavailable, "BUSY", "the request had no effect; retry with the same Idempotency-Key", 1},
 	{safefile.ErrBusy, http.StatusServiceUnavailable, "BUSY", "retry with the same Idempotency-Key", 1},
+	{pgsql.ErrBusy, http.StatusServiceUnavailable, "BUSY", "the request had no effect; retry with the same Idempotency-Key", 5},
 	{ledger.ErrClosed, http.StatusServiceUnavailable, "CLOSING", "the request had no effect; retry with the same Idempotency-Key", 5},
 	{ledger.ErrUpgradePending, http.StatusServiceUnavailable, "UPGRADE_PENDING", "the request had no effect; retry with the same Idempotency-Key once all nodes are upgraded", 30},
 	{ledger.ErrReleaseTooOld, http.StatusServiceUnavailable, "RELEASE_TOO_OLD", "the request had no effect; retry on another node, and upgrade this one", 5},

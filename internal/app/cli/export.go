@@ -255,13 +255,16 @@ func exported(ctx context.Context, s *call.Session, m client.Merchant, q types.E
 // exportFailure is the error of an export that failed on the server.
 func exportFailure(e *types.Export) error {
 	err := fmt.Errorf("export %s: %s", e.What, e.Why)
-	if e.Code != "DISK_FULL" {
-		return err
+	switch e.Code {
+	case "BUSY":
+		return &problem.Problem{Exit: problem.ExitUnavailable, Code: e.Code, Message: err.Error(), Try: "rerun the command"}
+	case "DISK_FULL":
+		return &problem.Problem{
+			Exit: problem.ExitUnavailable, Code: e.Code, Message: err.Error(),
+			Why: "an export is first written on the ledger's machine", Try: "free disk space there or export fewer rows, then rerun the command",
+		}
 	}
-	return &problem.Problem{
-		Exit: problem.ExitUnavailable, Code: e.Code, Message: err.Error(),
-		Why: "an export is first written on the ledger's machine", Try: "free disk space there or export fewer rows, then rerun the command",
-	}
+	return err
 }
 
 // manifestOf is what stands beside an export's file.

@@ -181,6 +181,7 @@ var kinds = []struct {
 	{totp.ErrFull, ExitConflict, "FULL", "", ""},
 	{totp.ErrKey, ExitIntegrity, "WRONG_KEY", "", "restore identity.json and totp.json from the same ledger"},
 	{safefile.ErrBusy, ExitUnavailable, "BUSY", "", "rerun the command"},
+	{pgsql.ErrBusy, ExitUnavailable, "BUSY", "", "rerun the command"},
 	{safefile.ErrExposed, ExitNotAllowed, "EXPOSED", "", "chmod 600 the file; then run amends token keys rotate, and amends token keys revoke with the old key"},
 	{safefile.ErrOwner, ExitNotAllowed, "NOT_ALLOWED", "", "run the command as the user that the server runs as"},
 	{ledger.ErrLoading, ExitUnavailable, "MERCHANT_LOADING", "this node has no current snapshot of the merchant", "rerun the command; what was loaded is kept"},

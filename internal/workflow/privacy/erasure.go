@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
@@ -74,8 +75,9 @@ func (s *Service) erase(ctx context.Context, c Caller, command domain.ErasePerso
 	return receipts, err
 }
 
-// erasureTimeout bounds the work after an erasure is recorded. The next start resumes it.
-const erasureTimeout = 5 * time.Minute
+// erasureTimeout bounds the work after an erasure is recorded. The next start resumes it. It ends
+// before an export on another node gives up waiting for it.
+const erasureTimeout = pgsql.HoldWait - time.Minute
 
 // recallErasures returns the stored answers to a key, or its stored refusal as the error.
 func (s *Service) recallErasures(ctx context.Context, c Caller, command domain.Command) (all []ledger.Receipt, err error) {
