@@ -193,11 +193,16 @@ func (tx *Tx) advance(g *generation, to mark, stopped string) error {
 	if to.stream != "" {
 		id = to.id.String()
 	}
+	// A swap that seemed to fail may have been committed: the replaced generation must not go on.
+	var current int64
+	if g.current {
+		current = 1
+	}
 	n, err := tx.exec("UPDATE projection_generations SET position = ?, stream = ?, revision = ?, event_id = ?, recorded_at = ?, stopped = ?"+
-		" WHERE view_name = ? AND generation = ? AND position = ?",
-		int64(to.position), to.stream, to.revision, id, &to.recordedAt, stopped, g.view, g.number, int64(g.position))
+		" WHERE view_name = ? AND generation = ? AND position = ? AND is_current = ?",
+		int64(to.position), to.stream, to.revision, id, &to.recordedAt, stopped, g.view, g.number, int64(g.position), current)
 	if err == nil && n != 1 {
-		return fmt.Errorf("advance view %s from position %d: another process has advanced it", g.view, g.position)
+		return fmt.Errorf("advance view %s from position %d: another process has advanced it, or a rebuild has replaced it", g.view, g.position)
 	}
 	return err
 }
