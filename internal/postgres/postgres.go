@@ -26,19 +26,26 @@ type Server struct {
 	dir   string
 	stdin io.Closer
 	ended chan error
+	start func() error
 }
 
-// Close ends the server and removes its folder. Further calls do nothing.
-func (s *Server) Close() {
+// Stop shuts the server down, and keeps its data and its port.
+func (s *Server) Stop() {
 	if s.stdin != nil {
 		s.stdin.Close()
 		<-s.ended
 	}
+	s.stdin = nil
+}
+
+// Close ends the server and removes its folder. Further calls do nothing.
+func (s *Server) Close() {
+	s.Stop()
 	if s.place != nil {
 		s.place.Close()
 	}
 	if s.dir != "" {
 		os.RemoveAll(s.dir)
 	}
-	s.stdin, s.place, s.dir = nil, nil, ""
+	s.place, s.dir = nil, ""
 }

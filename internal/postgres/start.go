@@ -51,11 +51,26 @@ func Start(ctx context.Context, dir string, settings ...string) (s *Server, err 
 	for _, setting := range settings {
 		args = append(args, "-c", setting)
 	}
-	if err := s.launch(as, server, args...); err != nil {
-		return s, err
-	}
+	s.start = func() error { return s.launch(as, server, args...) }
 	s.URL = "postgres://amends@" + s.place.Address() + "/postgres?sslmode=disable"
-	return s, s.answers(ctx)
+	return s, s.Resume(ctx)
+}
+
+// Resume starts a server of Start again after Stop, and waits until it takes connections.
+func (s *Server) Resume(ctx context.Context) error {
+	if err := s.start(); err != nil {
+		return err
+	}
+	return s.answers(ctx)
+}
+
+// PID is the main process of a server of Start.
+func (s *Server) PID() (pid int, err error) {
+	text, err := os.ReadFile(filepath.Join(s.dir, "data", "postmaster.pid"))
+	if err == nil {
+		_, err = fmt.Sscan(string(text), &pid)
+	}
+	return pid, err
 }
 
 // makeFolder makes the server's folder, and says as whom it runs there.
