@@ -1432,6 +1432,12 @@ components:
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent
+        warnings:
+          description: "CODE_NOT_SENT if no verification code is on its way: see unsent"
+          items:
+            type: string
+          maxItems: 100
+          type: array
       required:
         - row
       type: object
@@ -8727,7 +8733,7 @@ components:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code
         warnings:
-          description: "ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names"
+          description: "CODE_NOT_SENT if no verification code is on its way: see unsent. ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names"
           items:
             type: string
           maxItems: 100
@@ -10369,7 +10375,7 @@ components:
           description: The merchant must manage its own after-sales service.
           type: boolean
         sms_cover_max:
-          description: Largest total that an owner can let one code cover, for payouts from the login session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
           type: string
         sms_cover_minutes_max:
           description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
@@ -15009,7 +15015,7 @@ components:
           type: boolean
         sms_cover_max:
           $ref: "#/components/schemas/StoredMoney"
-          description: Largest total that an owner can let one code cover, for payouts from the login session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
         sms_cover_minutes_max:
           description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
           format: int64
@@ -23619,6 +23625,11 @@ paths:
           name: Amends-Actor
           schema:
             type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -24165,6 +24176,11 @@ paths:
           name: Amends-Actor
           schema:
             type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -24275,6 +24291,11 @@ paths:
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
+          schema:
+            type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
           schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
@@ -26077,6 +26098,11 @@ paths:
           name: Amends-Actor
           schema:
             type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -26812,6 +26838,11 @@ paths:
           name: Amends-Actor
           schema:
             type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
+          schema:
+            type: string
       requestBody:
         content:
           application/x-ndjson:
@@ -26886,6 +26917,11 @@ paths:
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
+          schema:
+            type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
           schema:
             type: string
       requestBody:
@@ -29702,7 +29738,7 @@ paths:
         - finance
     put:
       description: |-
-        Records the accepted version, who accepted it and when.
+        Records the accepted version, who accepted it and when. A dry run tells whether the merchant is eligible, with the same refusals.
 
         With a platform token:
 
@@ -29731,6 +29767,13 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: "Decide as usual, but record nothing: neither the acceptance nor a refusal"
+          explode: false
+          in: query
+          name: dry_run
+          schema:
+            description: "Decide as usual, but record nothing: neither the acceptance nor a refusal"
+            type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
@@ -29972,7 +30015,7 @@ paths:
         - owner
   /v1/merchants/{merchant}/sms-cover:
     put:
-      description: A code then also covers further payouts of the login session that entered it, within the policy's sms_cover_max and sms_cover_minutes_max. A change ends all open covers. API tokens get no cover.
+      description: A code then also covers further payouts of the session that entered it, within the policy's sms_cover_max and sms_cover_minutes_max. A change ends all open covers. An API token or key gets a cover only for a session that it names in Amends-Session.
       operationId: set-sms-cover
       parameters:
         - description: Merchant ID
@@ -34485,7 +34528,7 @@ paths:
         - finance
   /v1/tasks:
     get:
-      description: Breaks that belong to no merchant are listed by GET /v1/recovery. The tasks of the queue unpaid have the kinds that list-tasks gives them.
+      description: "Breaks that belong to no merchant are listed by GET /v1/recovery. The tasks of the queue unpaid have the kinds that list-tasks gives them. The queue underpaid has the upheld cases whose rest is still owed, earliest deadline first, as tasks of the kind dispute. Its pages may be short: follow the cursor."
       operationId: list-queue
       parameters:
         - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
@@ -34527,6 +34570,7 @@ paths:
               - break
               - dispute
               - unpaid
+              - underpaid
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header

@@ -264,8 +264,8 @@ sms_exempt_phone_hours: 24
 
 # ---- SMS codes ----
 
-# Largest total that an owner can let one code cover, for payouts from the login session that
-# entered it. If omitted, a code confirms only the payouts that it was sent for.
+# Largest total that an owner can let one code cover, for payouts from the session that entered it.
+# If omitted, a code confirms only the payouts that it was sent for.
 # sms_cover_max: "2000.00"
 
 # Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
