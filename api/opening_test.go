@@ -46,6 +46,7 @@ func TestDryRunOfOpening(t *testing.T) {
 				return got
 			}
 			before := w.tail()
+			w.want(w.send(asOwner, "PUT", m1+"/service?dry_run=", types.ServiceOpen{Agreement: c.agreement}), 400, nil)
 			tried := open("?dry_run=true")
 			if after := w.tail(); after != before {
 				t.Errorf("the dry run moved the log from %s to %s", before, after)

@@ -128,7 +128,7 @@ func (s *Handlers) putService(ctx context.Context, c *route.Call, in *struct {
 			_, closed = e.(domain.ServiceClosed)
 		}
 	}
-	if closed {
+	if closed && !in.DryRun {
 		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.service"))
 	}
 	return out, nil

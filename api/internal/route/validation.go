@@ -60,6 +60,8 @@ func readableQuery(raw string) *Problem {
 		switch {
 		case !Printable(name) || slices.ContainsFunc(values, func(v string) bool { return !oneline.Valid(v) }):
 			return BadRequest("query", "contains an invalid or non-printable character")
+		case name == "dry_run" && values[0] == "": // an unset variable must not make it the real thing
+			return BadRequest("query.dry_run", "must be true or false")
 		case len(values) > 1:
 			return BadRequest("query."+name, "takes one value, so it must appear only once")
 		}
