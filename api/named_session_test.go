@@ -10,7 +10,9 @@ import (
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 )
 
 // backend is a shop with the default phone limits, whose staff work through an API key.
@@ -18,6 +20,8 @@ type backend struct {
 	*world
 	key    string
 	orders int
+
+	confirmsLists bool // it uses the route for several payouts
 }
 
 func newBackend(t *testing.T) *backend {
@@ -63,7 +67,11 @@ func (b *backend) signIn(requesting, confirming string) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	b.want(b.send(b.key, "POST", m1+"/payouts/"+no+":confirm", types.Deed{Code: code},
+	path, body := m1+"/payouts/"+no+":confirm", any(types.Deed{Code: code})
+	if b.confirmsLists {
+		path, body = m1+"/payouts:confirm", types.PayoutsCode{Payouts: []string{no}, Code: code}
+	}
+	b.want(b.send(b.key, "POST", path, body,
 		"Idempotency-Key", uuid.NewString(), route.ActorHeader, "agent/amy", route.SessionHeader, confirming), 200, nil)
 }
 
@@ -97,7 +105,30 @@ func TestOneCodeCoversANamedSession(t *testing.T) {
 	if events := b.must(asPlatform, "GET", m1+"/events", nil).body; strings.Contains(string(events), session) {
 		t.Error("the log has the session's name")
 	}
+	checker := audit.NewChecker(audit.CheckOptions{})
+	for e, err := range b.store.ReadAll(t.Context(), 0, eventstore.Filter{}, 0) {
+		if err == nil {
+			err = checker.Consume([]eventstore.Recorded{e})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if found, err := checker.Finish(t.Context(), b.store); err != nil || len(found.First) > 0 {
+		t.Errorf("the audit finds %+v: %v", found.First, err)
+	}
 	b.want(b.send(b.key, "GET", m1, nil, route.ActorHeader, "owner", route.SessionHeader, strings.Repeat("s", 257)), 400, nil)
+}
+
+func TestAListOfOnePayoutOpensItsCover(t *testing.T) {
+	t.Parallel()
+	b := newBackend(t)
+	b.allowCovers()
+	b.confirmsLists = true
+	b.signIn("s1", "s1")
+	if got := b.request(b.key, "agent/amy", "s1", ""); got.Status != "AUTHORIZED" {
+		t.Errorf("the next payout is %s, although the SMS promised a cover", got.Status)
+	}
 }
 
 func TestNamedSessionWithoutACover(t *testing.T) {

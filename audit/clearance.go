@@ -3,7 +3,6 @@ package audit
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -60,12 +59,16 @@ func (b *book) openCover(s *step, v domain.SMSCoverOpened) {
 	case p.offer == nil || v.Total.Minor > p.offer.Total.Minor || v.ExpiresAt.Sub(at) > time.Duration(p.offer.Minutes)*time.Minute:
 		s.fail(I5, "code %s opens a cover that exceeds what its SMS stated", v.Challenge)
 	}
-	b.account(p.account).cover = &cover{v.Challenge, v.Session, v.Total.Minor, p.minor, at, v.ExpiresAt}
+	a := b.account(p.account)
+	if a.cover == nil {
+		a.cover = map[bool]*cover{}
+	}
+	a.cover[domain.IsNamedSession(v.Session)] = &cover{v.Challenge, v.Session, v.Total.Minor, p.minor, at, v.ExpiresAt}
 }
 
 // askCover checks that the code that a request names still covers it.
 func (b *book) askCover(s *step, p *payout, a *account, v *domain.PayoutRequested) {
-	c, why := a.cover, ""
+	c, why := a.cover[domain.IsNamedSession(v.Session)], ""
 	if c != nil {
 		c.used += p.minor
 	}
@@ -80,7 +83,7 @@ func (b *book) askCover(s *step, p *payout, a *account, v *domain.PayoutRequeste
 		why = "the cover has expired"
 	case v.PayeeOrigin() == domain.PayeeReplaced:
 		why = "it replaces the account of its order"
-	case v.PayeeOrigin() == domain.PayeeAdded && strings.HasPrefix(v.Session, domain.NamedSession):
+	case v.PayeeOrigin() == domain.PayeeAdded && domain.IsNamedSession(v.Session):
 		why = "a backend's session names an account that is not on its order"
 	default:
 		return

@@ -74,8 +74,8 @@ type account struct {
 	phoneSince time.Time
 
 	permissions []string
-	cover       *cover
-	approver    string // set only for an automated agent
+	cover       map[bool]*cover // by whether a backend named the session
+	approver    string          // set only for an automated agent
 }
 
 type order struct {

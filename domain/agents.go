@@ -146,12 +146,13 @@ func (e AgentAdded) apply(m *Merchant, meta Meta) {
 func (e PermissionsGranted) apply(m *Merchant, _ Meta) {
 	a := m.Agents[e.Agent]
 	if slices.ContainsFunc(a.Permissions, func(p string) bool { return !slices.Contains(e.Permissions, p) }) {
-		a.Cover = nil
+		a.endCovers()
 	}
 	a.Permissions = e.Permissions
 }
 
 func (e AgentRemoved) apply(m *Merchant, _ Meta) {
 	a := m.Agents[e.Agent]
-	a.Removed, a.Permissions, a.Quota, a.Cover = true, nil, nil, nil
+	a.Removed, a.Permissions, a.Quota = true, nil, nil
+	a.endCovers()
 }

@@ -63,7 +63,8 @@ func (OwnerChanged) spec() eventSpec { return eventSpec{"OwnerChanged", 1, ""} }
 // Each person keeps their account, with what it has used. The former owner's is that of a removed agent.
 func (e OwnerChanged) apply(m *Merchant, _ Meta) {
 	former := m.Owner
-	former.Removed, former.Cover = true, nil
+	former.Removed = true
+	former.endCovers()
 	m.Owner = Account{ID: e.Owner}
 	if promoted := m.Agents[e.Owner]; promoted != nil {
 		m.Owner = *promoted

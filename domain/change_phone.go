@@ -54,7 +54,8 @@ func (e PhoneChanged) apply(m *Merchant, meta Meta) {
 	if e.Account != m.Owner.ID {
 		a = m.Agents[e.Account]
 	}
-	a.Phone, a.PhoneSince, a.Cover = e.Phone, meta.EffectiveAt, nil
+	a.Phone, a.PhoneSince = e.Phone, meta.EffectiveAt
+	a.endCovers()
 }
 
 // CodePhoneChanged reports whether the payout's code is void because its Confirmer's phone has

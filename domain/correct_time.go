@@ -127,6 +127,9 @@ func (a *Account) correctTime(now time.Time) {
 	if a.Cover != nil && a.Cover.OpenedAt.After(now) {
 		a.Cover = nil
 	}
+	if a.NamedCover != nil && a.NamedCover.OpenedAt.After(now) {
+		a.NamedCover = nil
+	}
 }
 
 func notAfter(limit time.Time, times ...*time.Time) {

@@ -28,7 +28,7 @@ type SetSMSCover struct {
 type SMSCoverSet SetSMSCover
 
 // SMSCoverOpened records that a verified code covers further payouts of one session. It replaces
-// the account's previous cover.
+// the account's previous cover of the same kind: that of a login, or that of a named session.
 type SMSCoverOpened struct {
 	Payout    string    `json:"payout_no"`
 	Challenge string    `json:"challenge"`
@@ -43,6 +43,20 @@ type Cover struct {
 	Total, Used         int64 // minor units; a payout that fails does not give its amount back
 	OpenedAt, ExpiresAt time.Time
 }
+
+// IsNamedSession reports whether a backend has named a PayoutTerms.Session.
+func IsNamedSession(session string) bool { return strings.HasPrefix(session, NamedSession) }
+
+// coverOf is where the account has its cover for that kind of session. It has one of each kind, so that a
+// person can work in the console and behind a backend.
+func (a *Account) coverOf(session string) **Cover {
+	if IsNamedSession(session) {
+		return &a.NamedCover
+	}
+	return &a.Cover
+}
+
+func (a *Account) endCovers() { a.Cover, a.NamedCover = nil, nil }
 
 func (SetSMSCover) spec() spec { return spec{name: "SetSMSCover", kind: underPolicy} }
 
@@ -120,19 +134,21 @@ func (m *Merchant) appendCover(events []Event, p *Payout, session string, meta *
 }
 
 // needsOwnCode reports whether no cover may confirm a request. Sending money away from the account that
-// the order names always takes a code. In a named session any typed account does, because only the
-// backend's word says that the person typed it.
-func (t *PayoutTerms) needsOwnCode() bool {
-	if strings.HasPrefix(t.Session, NamedSession) {
-		return t.PayeeOrigin().NotOnOrder()
+// the order names always takes a code. In a named session any account that staff can type does, also on
+// a claim link, because only the backend's word says that the person is there.
+func (r *request) needsOwnCode() bool {
+	t := r.terms
+	if !IsNamedSession(t.Session) {
+		return t.PayeeOrigin() == PayeeReplaced
 	}
-	return t.PayeeOrigin() == PayeeReplaced
+	staffCanClaim := t.Claim == ClaimAccount && r.policy.ClaimLinksToStaff
+	return t.PayeeOrigin().NotOnOrder() || staffCanClaim
 }
 
 // covering returns the challenge whose code covers the request, or "".
 func (r *request) covering() string {
-	c := r.account.Cover
-	if c == nil || c.Session != r.terms.Session || r.terms.needsOwnCode() {
+	c := *r.account.coverOf(r.terms.Session)
+	if c == nil || c.Session != r.terms.Session || r.needsOwnCode() {
 		return ""
 	}
 	limit := r.m.coverLimit()
@@ -142,11 +158,11 @@ func (r *request) covering() string {
 	return c.Challenge
 }
 
-func (a *Account) useCover(minor int64) {
-	if a.Cover != nil {
-		cover := *a.Cover
+func (a *Account) useCover(session string, minor int64) {
+	if held := a.coverOf(session); *held != nil {
+		cover := **held
 		cover.Used += minor
-		a.Cover = &cover
+		*held = &cover
 	}
 }
 
@@ -154,15 +170,16 @@ func (SMSCoverSet) spec() eventSpec      { return eventSpec{"SMSCoverSet", 1, ""
 func (e SMSCoverOpened) spec() eventSpec { return eventSpec{"SMSCoverOpened", 1, e.Payout} }
 
 func (e SMSCoverSet) apply(m *Merchant, _ Meta) {
-	m.CoverLimit, m.Owner.Cover = e.CoverLimit, nil
+	m.CoverLimit = e.CoverLimit
+	m.Owner.endCovers()
 	for _, a := range m.Agents {
-		a.Cover = nil
+		a.endCovers()
 	}
 }
 
 func (e SMSCoverOpened) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
-	m.spender(p.By).Cover = &Cover{
+	*m.spender(p.By).coverOf(e.Session) = &Cover{
 		Challenge: e.Challenge, Session: e.Session, Total: e.Total.Minor, Used: p.Money.Minor, OpenedAt: meta.EffectiveAt, ExpiresAt: e.ExpiresAt,
 	}
 }

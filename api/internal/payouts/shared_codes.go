@@ -40,14 +40,9 @@ func (s *Handlers) payoutsVerb(verb, summary, description string, command func(a
 		for i, no := range in.Body.Payouts {
 			all[i] = strings.ToUpper(strings.TrimSpace(no))
 		}
-		complete := command(all, in.Body.Code)
-		if confirm, ok := complete.(domain.ConfirmSMS); ok { // it needs no session: a shared code covers nothing
-			var err error
-			confirm.Administrator, err = s.administratorAtCode(ctx, c)
-			if err != nil {
-				return nil, err
-			}
-			complete = confirm
+		complete, err := s.withCaller(ctx, c, command(all, in.Body.Code))
+		if err != nil {
+			return nil, err
 		}
 		receipt, err := s.Do(ctx, c, in.Key, complete)
 		if err != nil {

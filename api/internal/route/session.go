@@ -19,7 +19,7 @@ const SessionHeader = "Amends-Session"
 const maxSessionBytes = 256
 
 // sessionOperations are those whose result depends on SessionHeader.
-var sessionOperations = []string{"request-payout", "check-payout", "batch-payouts", "confirm-payout", "get-payout", "create-panel-link"}
+var sessionOperations = []string{"request-payout", "check-payout", "batch-payouts", "confirm-payout", "confirm-payouts", "get-payout", "create-panel-link"}
 
 // InLogin reports whether a person calls in their own name, in a session that they have logged in to.
 func (c *Call) InLogin() bool { return c.Via == "" && users.IsSession(c.Principal) }
