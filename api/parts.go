@@ -58,8 +58,7 @@ type Connections interface {
 	Save(ctx context.Context, c types.ConnectionSave, lang explain.Lang, record func(id string) error) (types.ConnectionResult, error)
 	Remove(ctx context.Context, kind, name string, record func(id string) error) (types.ConnectionResult, error)
 	RecoveryKey(ctx context.Context, record func(id string) error) (types.RecoveryKey, error)
-	// GoLive takes a sandbox live with the staged connections. If the implementation also has the method
-	// GoLiveWith(ctx, types.GoLiveChoice, record), with the same results, that is called instead.
+	// GoLive takes a sandbox live with the staged connections.
 	GoLive(ctx context.Context, record func(id string) error) (types.ConnectionResult, error)
 }
 

@@ -32,13 +32,3 @@ func (c *Client) RecoveryKey(ctx context.Context, proof types.AdministratorProof
 func (c *Client) GoLive(ctx context.Context, proof types.AdministratorProof, opts ...Option) (types.ConnectionResult, error) {
 	return ask[types.ConnectionResult](ctx, c, newCall("go live", http.MethodPost, "/v1/connections:go-live", opts).json(proof).atMostOnce())
 }
-
-// DropImported lets GoLive drop imported payouts. Without it, a ledger that has some keeps its log.
-func DropImported() Option {
-	return func(c *call) { c.set("drop_imported", "true") }
-}
-
-// KeepTopUps lets GoLive keep the top-ups of a ledger with imported payouts, as real money.
-func KeepTopUps() Option {
-	return func(c *call) { c.set("keep_top_ups", "true") }
-}

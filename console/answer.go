@@ -319,7 +319,7 @@ func (c *Console) toLogin(w http.ResponseWriter, r *http.Request, why string) {
 
 // write writes a page, whole or not at all.
 func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *screenView) {
-	s.Sandbox = c.sandboxNotice(r, s.about)
+	s.Sandbox = c.sandboxNotice(r)
 	if c.o.BackupAlert != nil && s.Who != "" {
 		s.BackupAlert = c.backupAlert()
 	}

@@ -173,7 +173,7 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 			all := []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}, {Name: "settings_recommended"}, {Name: "limits_missing", Subject: "standard"}}
 			registered, err := workflow.Registered(ctx, s.ledger, "m1")
 			if registered {
-				all = append(all, types.Condition{Name: "merchant_without_rail", Subject: "m1"}, types.Condition{Name: "tests_not_voided", Subject: "m1"})
+				all = append(all, types.Condition{Name: "tests_not_voided", Subject: "m1"})
 			}
 			return types.Health{Conditions: all}, err
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -15,14 +14,7 @@ var goLivePage = page{
 	actions: []string{"go_live"},
 	get:     showGoLive,
 	post: func(v *visit) (any, error) {
-		var opts []client.Option
-		if v.text("keep_top_ups") != "" {
-			opts = append(opts, client.KeepTopUps())
-		}
-		result, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")}, opts...)
-		if len(result.TopUps) > 0 {
-			err = v.wrongField("keep_top_ups", "golive.top_ups.tick")
-		}
+		_, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")})
 		if err == nil { // the next request waits for the switch, and the page shows how it ended
 			return v.goOn(Root + "/platform/live")
 		}

@@ -14,7 +14,7 @@ import (
 var healthPage = page{
 	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider", "get-health"},
 	does:    map[string]string{"rails ls": "/platform/health", "config recommended": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
-	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "recommended", "decline_limits", "decline_rail", "void_tests"},
+	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "recommended", "decline_limits", "void_tests"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
 	post: func(v *visit) (any, error) {
 		results := &healthView{}
@@ -31,7 +31,7 @@ var healthPage = page{
 
 // healthDecisions are the buttons that change something, by action.
 var healthDecisions = map[string]func(*visit) error{
-	"recommended": (*visit).decideRecommended, "decline_limits": (*visit).declineLimits, "decline_rail": (*visit).declineRail, "void_tests": (*visit).voidTests,
+	"recommended": (*visit).decideRecommended, "decline_limits": (*visit).declineLimits, "void_tests": (*visit).voidTests,
 }
 
 // testProvider runs the test of the pressed button, and puts its result into the view.

@@ -121,9 +121,6 @@ func (v *visit) register() (any, error) {
 	if profile.Policy, err = v.startingPolicy(profile); err != nil {
 		return nil, err
 	}
-	if v.c.o.Sandbox != nil && v.c.o.Sandbox("").Payouts == types.SandboxSome && v.c.o.Sandbox(id).Payouts == types.SandboxAll {
-		warning = strings.TrimSpace(v.say("warn.without_rail") + " " + warning)
-	}
 	if err := v.confirm(confirmation{Action: "register", Warning: warning, Facts: []keyValue{
 		v.entered("platform.id", "id"), v.fact("name", profile.Name), v.fact("currency", profile.Currency), v.fact("policy", profile.Policy),
 		v.entered("platform.phone", "phone"),

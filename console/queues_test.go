@@ -82,7 +82,7 @@ func TestSandboxCode(t *testing.T) {
 	hidden("another node is live", apitest.Agent)
 	liveElsewhere.Store(false)
 	for when, state := range map[string]types.Sandbox{
-		"real SMS": {Payouts: types.SandboxAll}, "one real rail": {Payouts: types.SandboxSome, SMS: true}, "real rails": {Payouts: types.SandboxNone, SMS: true},
+		"real SMS": {Payouts: types.SandboxAll}, "real rails": {Payouts: types.SandboxNone, SMS: true},
 	} {
 		known.Store(&state)
 		hidden(when, apitest.Agent)

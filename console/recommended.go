@@ -48,16 +48,6 @@ func (v *visit) declineLimits() error {
 	return err
 }
 
-// declineRail ends the warning that a merchant has no rail.
-func (v *visit) declineRail() error {
-	merchant := v.text("subject")
-	if err := v.confirm(confirmation{Action: "decline_rail", Danger: true, Everywhere: true, Facts: []keyValue{v.fact("merchant", merchant)}}); err != nil {
-		return err
-	}
-	_, err := v.api.DecideRecommendedSettings(v.Context(), types.SettingsChoice{Decline: []string{recommended.WithoutRailPrefix + merchant}})
-	return err
-}
-
 // voidTests voids the tests of a merchant that is live already.
 func (v *visit) voidTests() error {
 	merchant := v.text("subject")

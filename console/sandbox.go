@@ -20,27 +20,18 @@ type sandboxNotice struct {
 	Inbox   string // address of the demo's page with the codes; "" if only the command line has them
 }
 
-// sandboxNotice is nil where everything is real. about is the merchant of the page, if it has one.
-func (c *Console) sandboxNotice(r *http.Request, about client.Merchant) *sandboxNotice {
+// sandboxNotice is nil where everything is real.
+func (c *Console) sandboxNotice(r *http.Request) *sandboxNotice {
 	anybody, _ := c.clientFor(r, "")
 	s, err := anybody.Sandbox(r.Context())
 	if err != nil {
 		c.o.Log.WarnContext(r.Context(), "console: cannot find out whether the ledger is on the sandbox", "error", err)
 		return nil
 	}
-	onPage := s.Payouts == types.SandboxAll
-	if s.Payouts == types.SandboxSome && about.ID() != "" {
-		if own, err := about.Sandbox(r.Context()); err == nil { // else what holds for the ledger is still true
-			s = own
-		}
-	}
-	n := sandboxNotice{SMS: s.SMS, OnPage: onPage}
-	switch {
-	case s.Payouts == types.SandboxAll:
+	n := sandboxNotice{SMS: s.SMS, OnPage: s.Payouts == types.SandboxAll}
+	if s.Payouts == types.SandboxAll {
 		n.Payouts = "sandbox.payouts"
-	case s.Payouts == types.SandboxSome:
-		n.Payouts = "sandbox.payouts.some"
-	case !s.SMS:
+	} else if !s.SMS {
 		return nil
 	}
 	if c.demoFor(r) {

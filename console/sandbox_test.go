@@ -58,7 +58,7 @@ func TestSandboxNotice(t *testing.T) {
 	for _, p := range table() {
 		paths = append(paths, "/console"+sample.Replace(p.path))
 	}
-	all, some, none := types.SandboxAll, types.SandboxSome, types.SandboxNone
+	all, none := types.SandboxAll, types.SandboxNone
 	owner, stranger := s.as(apitest.Owner), s.browser()
 	for _, c := range []struct {
 		state
@@ -77,8 +77,6 @@ func TestSandboxNotice(t *testing.T) {
 			[]string{"sandbox.sms.command"},
 			[]string{"sandbox.sms.command"},
 		},
-		{state{types.Sandbox{Payouts: some}, types.Sandbox{Payouts: all}}, explain.Langs()[:1], []string{"sandbox.payouts.some"}, []string{"sandbox.payouts"}},
-		{state{types.Sandbox{Payouts: some}, types.Sandbox{Payouts: none}}, explain.Langs()[:1], []string{"sandbox.payouts.some"}, nil},
 		{state{types.Sandbox{Payouts: none}, types.Sandbox{Payouts: none}}, explain.Langs()[:1], nil, nil},
 	} {
 		now.Store(&c.state)
@@ -90,12 +88,6 @@ func TestSandboxNotice(t *testing.T) {
 			}
 		}
 	}
-
-	// The platform sees the state of the merchant that a page is about, and else the ledger's.
-	now.Store(&state{types.Sandbox{Payouts: some}, types.Sandbox{Payouts: none}})
-	platform := s.as(apitest.Platform)
-	check(platform, "/console/wallet?merchant=m1")
-	check(platform, platformPath, "sandbox.payouts.some")
 }
 
 // The demo has a page with the codes, and the notice leads there.

@@ -5,6 +5,7 @@ type Connections struct {
 	Connections []Connection     `json:"connections"`
 	Kinds       []ConnectionKind `json:"kinds"`
 	Live        GoingLive        `json:"live"`
+	Leftovers   SandboxLeftovers `json:"leftovers,omitzero" required:"false"`
 }
 
 // ConnectionKind is a provider, with the settings of its form.

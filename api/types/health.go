@@ -46,12 +46,15 @@ type ExcessLimit struct {
 
 // GoingLive says whether a sandbox can go live.
 type GoingLive struct {
-	Obstacle string `json:"obstacle,omitempty" enum:"live,cluster,demo,backup_in_use,no_rail,no_sms,rail_incomplete,import_unfinished" doc:"Omitted if the ledger can go live"`
+	Obstacle string `json:"obstacle,omitempty" enum:"live,cluster,demo,backup_in_use,no_rail,no_sms,rail_incomplete,backfilled" doc:"Omitted if the ledger can go live"`
 	Failure  string `json:"failure,omitempty" doc:"Why the last attempt failed"`
+}
 
-	ImportedPayouts int             `json:"imported_payouts,omitempty" doc:"Number of imported payouts. With any, go-live keeps the log, and voids its tests"`
-	MissingLimits   *[]string       `json:"missing_limits,omitempty" doc:"Policies that would raise the condition limits_missing" maxItems:"1000"`
-	TopUps          *[]SandboxTopUp `json:"top_ups,omitempty" doc:"Top-ups that would stay, which needs keep_top_ups" maxItems:"100000"`
+// SandboxLeftovers is what the sandbox has left of the merchants that have no rail yet.
+type SandboxLeftovers struct {
+	Live       bool           `json:"live,omitempty" doc:"Whether the ledger is already live for others"`
+	Backfilled []string       `json:"backfilled,omitempty" doc:"Merchants of amends backfill. No rail can be connected for them, nor for anybody unless the ledger is already live" maxItems:"100000"`
+	TopUps     []SandboxTopUp `json:"top_ups,omitempty" doc:"Top-ups from before the first rail. A rail that takes effect at once needs keep_top_ups for them" maxItems:"100000"`
 }
 
 // SandboxTopUp is what people have topped a wallet up with in the sandbox, and not taken out again.
@@ -60,21 +63,15 @@ type SandboxTopUp struct {
 	Money    Money  `json:"money"`
 }
 
-// GoLiveChoice is what an administrator has agreed to.
-type GoLiveChoice struct {
-	DropImported bool `query:"drop_imported" doc:"Start a new log although that drops imported payouts"`
-	KeepTopUps   bool `query:"keep_top_ups" doc:"With imported payouts: the top-ups that were recorded in the sandbox are real money"`
-}
-
 // Values of GoingLive.Obstacle.
 const (
-	LiveAlready          = "live"
-	LiveCluster          = "cluster" // the log or the database is on other servers
-	LiveDemo             = "demo"
-	LiveImportUnfinished = "import_unfinished"
-	LiveBackupInUse      = "backup_in_use" // only from servers of earlier releases
-	LiveNoRail           = "no_rail"
-	LiveNoSMS            = "no_sms"
+	LiveAlready     = "live"
+	LiveCluster     = "cluster" // the log or the database is on other servers
+	LiveDemo        = "demo"
+	LiveBackfilled  = "backfilled"
+	LiveBackupInUse = "backup_in_use" // only from servers of earlier releases
+	LiveNoRail      = "no_rail"
+	LiveNoSMS       = "no_sms"
 
 	LiveRailIncomplete = "rail_incomplete" // see Connection.Lacks
 )

@@ -2,7 +2,7 @@ package workflow
 
 import "github.com/amends-ledger/amends/domain"
 
-// NoRail rejects a payout request because the rail that would pay is closed or lacks its settings.
+// NoRail rejects a payout request because the merchant has no rail, or its rail is closed or lacks its settings.
 // Correcting the request does not help.
 type NoRail struct{ Why string }
 

@@ -23,11 +23,6 @@ type connections interface {
 	GoLive(ctx context.Context, record func(id string) error) (types.ConnectionResult, error)
 }
 
-// liveChooser is the optional method of api.Connections.
-type liveChooser interface {
-	GoLiveWith(ctx context.Context, choice types.GoLiveChoice, record func(id string) error) (types.ConnectionResult, error)
-}
-
 // ConnectionRoutes adds the routes that change the providers' credentials. all may be nil.
 func (s *Handlers) ConnectionRoutes(all connections) {
 	s.connections = all
@@ -76,19 +71,11 @@ func (s *Handlers) ConnectionRoutes(all connections) {
 		})
 	route.Add(s.router, op("go-live", "/v1/connections:go-live", "Go live with the staged connections",
 		"Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. "+
-			"A ledger with imported payouts keeps its log instead, and its tests are voided. Later requests wait for the switch; list-connections shows its result."),
-		func(ctx context.Context, c *route.Call, in *struct {
-			types.GoLiveChoice
-			Body types.AdministratorProof
-		},
-		) (*route.Body[types.ConnectionResult], error) {
+			"A sandbox with imported payouts is refused. Later requests wait for the switch; list-connections shows its result."),
+		func(ctx context.Context, c *route.Call, in *struct{ Body types.AdministratorProof }) (*route.Body[types.ConnectionResult], error) {
 			record, err := admit(ctx, c, in.Body, domain.AccessConnectionSaved)
 			if err != nil {
 				return nil, err
-			}
-			if chooser, ok := all.(liveChooser); ok {
-				result, err := chooser.GoLiveWith(ctx, in.GoLiveChoice, record)
-				return route.OK(result), err
 			}
 			result, err := all.GoLive(ctx, record)
 			return route.OK(result), err

@@ -237,7 +237,7 @@ func (s *endpoint) payoutStatus(ctx context.Context, c *route.Call, in statusInp
 		return out, err
 	}
 	no := strings.ToUpper(in.PayoutNo)
-	hasRail := s.SandboxOf(c.Merchant).Payouts == types.SandboxNone
+	hasRail := s.PaysRealMoney(c.Merchant)
 	err = s.Ledger.ViewPayouts(ctx, c.Merchant, []string{no}, func(m *domain.Merchant) {
 		if p := m.Payouts[no]; p != nil && p.By == c.Actor && slices.Contains(customer, p.Customer.Pseudonym) {
 			described, next := payoutOf(m, p, s.Now())

@@ -173,9 +173,6 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	}
 	owner := domain.Operator{ID: in.Body.Owner.ID, Phone: phone}
 	out, err := s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: owner, OrUpdate: !in.RegisterOnly})
-	if err == nil && s.LacksRail(c.Merchant) {
-		out.Body.Warnings = append(out.Body.Warnings, types.WarningMerchantWithoutRail)
-	}
 	return out, err
 }
 

@@ -68,7 +68,6 @@ func (s *Handlers) getSetup(ctx context.Context, c *route.Call, in *struct {
 		return nil, err
 	}
 	has.policy = len(published) > 0
-	simulated := s.SandboxOf(id)
 	return route.OK(types.Setup{Merchant: id, Steps: []types.SetupStep{
 		{Step: "policy", Done: has.policy},
 		{Step: "merchant", Done: has.merchant},
@@ -77,7 +76,7 @@ func (s *Handlers) getSetup(ctx context.Context, c *route.Call, in *struct {
 		{Step: "orders", Done: has.orders, Optional: has.payout}, // a policy need not require orders
 		{Step: "staff", Done: has.staff, Optional: true},
 		{Step: "payout", Done: has.payout},
-		{Step: "live", Done: simulated.Payouts == types.SandboxNone && !simulated.SMS, Optional: true},
+		{Step: "live", Done: s.PaysRealMoney(id) && !s.SandboxOf(id).SMS, Optional: true},
 	}}), nil
 }
 

@@ -144,7 +144,7 @@ func (s *Handlers) payoutAnswer(ctx context.Context, status int, no string, rece
 // livemode goes by the position of the response, so that a test's stored response stays that of a test.
 func (s *Handlers) livemode(ctx context.Context, merchant string, receipt *ledger.Receipt) (bool, error) {
 	if receipt.Position == 0 { // a dry run, or nothing has changed
-		return s.SandboxOf(merchant).Payouts == types.SandboxNone, nil
+		return s.PaysRealMoney(merchant), nil
 	}
 	return s.Modes.PayoutLive(ctx, merchant, "", receipt.Position)
 }

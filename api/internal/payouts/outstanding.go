@@ -32,7 +32,7 @@ func (s *Handlers) outstanding(ctx context.Context, c *route.Call, fresh query.F
 		return types.Outstanding{}, err
 	}
 	left, err := s.ToDo.Outstanding(ctx, c.Merchant)
-	if err == nil && s.LacksRail(c.Merchant) {
+	if err == nil && s.SandboxOf(c.Merchant).NoRail { // earlier releases simulated its payouts
 		left.Simulated, err = s.ToDo.Simulated(ctx, c.Merchant)
 	}
 	return left, err

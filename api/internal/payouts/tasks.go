@@ -45,7 +45,7 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	}
 	about := explain.Context{Merchant: c.Merchant, Zone: s.messageZone(ctx, c.Merchant), HTTP: c.FromProgram()}
 	list, err := s.ToDo.List(ctx, todo.Caller{
-		Merchant: c.Merchant, Actor: c.Actor, Zone: about.Zone, Policy: approver.latest, IsLive: s.SandboxOf(c.Merchant).Payouts != types.SandboxAll,
+		Merchant: c.Merchant, Actor: c.Actor, Zone: about.Zone, Policy: approver.latest, IsLive: s.PaysRealMoney(c.Merchant),
 		May:           mayByRole(c),
 		Rights:        approver.rights,
 		Excess:        func(p *domain.Payout) []types.Failure { return excessOf(c.Lang, about, p) },

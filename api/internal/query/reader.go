@@ -149,9 +149,10 @@ func (s *Reader) SandboxOf(merchant string) types.Sandbox {
 	return s.Sandbox(merchant)
 }
 
-// LacksRail reports whether the ledger is live, but simulates this merchant's payouts.
-func (s *Reader) LacksRail(merchant string) bool {
-	return s.SandboxOf("").Payouts == types.SandboxSome && s.SandboxOf(merchant).Payouts == types.SandboxAll
+// PaysRealMoney reports whether a real rail is connected for a merchant.
+func (s *Reader) PaysRealMoney(merchant string) bool {
+	sandbox := s.SandboxOf(merchant)
+	return sandbox.Payouts == types.SandboxNone && !sandbox.NoRail
 }
 
 // simulated reports whether a payout on that rail could be mistaken for a real one: it went to

@@ -86,7 +86,7 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, dest s
 		return nil, nil, err
 	}
 	defer snap.Close()
-	state, err := json.Marshal(State{Restored: &d.Origin, Inherited: bucket.Address(from, true), Holder: bucket.Address(from, false), Strict: d.Strict, WasStrict: d.Strict})
+	state, err := json.Marshal(State{Restored: &d.Origin, Inherited: bucket.Address(from, true), Holder: bucket.Address(from, false), Strict: d.Strict})
 	if err != nil {
 		return nil, nil, err
 	}

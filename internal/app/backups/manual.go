@@ -138,7 +138,7 @@ func (w *collector) write(of datadir.Home, store eventstore.Store, snap *segment
 		return err
 	}
 	if state, _ := ReadState(of); state.Address != "" || state.Strict { // doctor reports a damaged file
-		text, err := json.Marshal(State{Inherited: state.Address, Strict: state.Strict, WasStrict: state.Strict})
+		text, err := json.Marshal(State{Inherited: state.Address, Strict: state.Strict})
 		if err != nil {
 			return err
 		}

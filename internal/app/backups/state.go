@@ -30,8 +30,6 @@ type State struct {
 
 	Strict    bool `json:"strict,omitempty"`
 	Versioned bool `json:"versioned,omitempty"` // the bucket keeps what is deleted
-	// WasStrict makes on the default of backup.strict after a restore, which does not bring amends.yaml back.
-	WasStrict bool `json:"was_strict,omitempty"`
 	// ReplacedBy is the series of the writer that stopped this server. It holds for the log's Epoch.
 	ReplacedBy string `json:"replaced_by,omitempty"`
 	Epoch      string `json:"epoch,omitempty"`

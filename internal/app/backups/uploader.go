@@ -184,7 +184,6 @@ func (u Uploader) Prepare(ctx context.Context, o Continuous) (*offsite.Shipper, 
 		if !o.Inherited {
 			g.state.Inherited = ""
 		}
-		g.state.WasStrict = g.state.WasStrict && o.Strict
 		g.state.Strict, g.interval, g.hurry, g.ungated = o.Strict, o.Interval, shipper.Hurry, false
 	})
 	standBy := func(ctx context.Context) error { return u.followBackup(ctx) }

@@ -43,7 +43,7 @@ func TestConnectWhileServing(t *testing.T) {
 	s.until("the code is sent", func() bool { return strings.Contains(s.verb(problem.ExitOK, "inbox"), open) })
 	code := s.code(open)
 
-	prints("the sandbox does not pay", problem.ExitOK, "rails", "add", "http", "--set", address, "--set", "token="+secret, "--lang", "en")
+	prints("the sandbox does not pay", problem.ExitOK, "rails", "add", "http", "--keep-top-ups", "--set", address, "--set", "token="+secret, "--lang", "en")
 	if status, body := s.ask("agent", "POST", shopPayouts, "late", payoutBody(2, "12.30")); status < 400 || !bytes.Contains(body, []byte("restart")) {
 		t.Errorf("a new payout: %d %s", status, body)
 	}
@@ -73,26 +73,39 @@ func TestRailForUnknownMerchant(t *testing.T) {
 	address, secret := mockProvider(t)
 	for _, served := range []bool{false, true} {
 		home := shopHome(t)
+		var s *running
 		if served {
-			serveHome(t, home)
+			s = serveHome(t, home)
 		}
-		reports := func(args ...string) bool {
-			_, out, errs := amends(t, 0, append(args, "--home", string(home))...)
-			return bytes.Contains(append(out, errs...), []byte("NO_MERCHANT"))
+		add := func(merchant string) (int, []byte) {
+			code, _, errs := amends(t, 0, "rails", "add", "http", "--for", merchant, "--keep-top-ups", "--set", address, "--set", "token="+secret, "--home", string(home))
+			return code, errs
 		}
-		add := func(name, merchant string) []string {
-			return []string{"rails", "add", "http", "--name", name, "--for", merchant, "--set", address, "--set", "token=" + secret}
-		}
-		for _, c := range []struct {
-			merchant, rail string
-			unknown        bool
-		}{{demo.Shop, "right", false}, {strings.ToUpper(demo.Shop), "typo", true}} {
-			for _, args := range [][]string{add(c.rail, c.merchant), {"rails", "test", c.rail}, {"rails", "ls"}, {"doctor"}} {
-				if got := reports(args...); got != c.unknown {
-					t.Errorf("served %v, for %s: amends %v reports NO_MERCHANT: %v", served, c.merchant, args, got)
+		expectReport := func(want bool) {
+			for _, args := range [][]string{{"rails", "test"}, {"rails", "ls"}, {"doctor"}} {
+				_, out, errs := amends(t, 0, append(args, "--home", string(home))...)
+				if got := bytes.Contains(append(out, errs...), []byte("NO_MERCHANT")); got != want {
+					t.Errorf("served %v: amends %v reports NO_MERCHANT: %v", served, args, got)
 				}
 			}
 		}
+		typo := strings.ToUpper(demo.Shop)
+		if code, errs := add(typo); code != problem.ExitUsage || !bytes.Contains(errs, []byte("no merchant has the id")) {
+			t.Errorf("served %v: a typo exits with %d: %s", served, code, errs)
+		}
+		if code, errs := add(demo.Shop); code != problem.ExitOK {
+			t.Fatalf("served %v: %s", served, errs)
+		}
+		expectReport(false)
+
+		file := home.Path("rails/http.yaml") // as an earlier release may have written it
+		text := string(required(os.ReadFile(file)))
+		check(t, os.WriteFile(file, []byte(strings.Replace(text, `["`+demo.Shop, `["`+typo, 1)), 0o600))
+		if served {
+			s.stop(syscall.SIGTERM)
+			serveHome(t, home)
+		}
+		expectReport(true)
 	}
 }
 
@@ -140,7 +153,7 @@ func TestRecordingAConnectionKeepsTheSandbox(t *testing.T) {
 	t.Parallel()
 	address, secret := mockProvider(t)
 	home := string(shopHome(t))
-	amends(t, 0, "rails", "add", "http", "--home", home, "--set", address, "--set", "token="+secret)
+	amends(t, 0, "rails", "add", "http", "--keep-top-ups", "--home", home, "--set", address, "--set", "token="+secret)
 	amends(t, 0, "sms", "add", "webhook", "--home", home, "--set", address, "--set", "secret="+secret)
 	if _, log, _ := amends(t, 0, "events", "ls", "-o", "jsonl", "--home", home); bytes.Count(log, []byte("connection_saved")) != 2 || bytes.Contains(log, []byte("WentLive")) {
 		t.Errorf("want two saved connections in a sandbox:\n%s", log)

@@ -152,7 +152,7 @@ func newFullLedger(t *testing.T) *fullLedger {
 	paid, _, _ := strings.Cut(strings.Split(run("payouts", "ls", "-o", "csv"), "\n")[1], ",")
 	run("attachments", "receipt", paid)
 	run("people", "erase", "x4@example.com", "--why", "asked", "--confirm")
-	run("rails", "add", "http", "--set", "address="+fake, "--set", "token="+secret)
+	run("rails", "add", "http", "--keep-top-ups", "--set", "address="+fake, "--set", "token="+secret)
 	run("sms", "add", "webhook", "--set", "address="+fake+"/sms", "--set", "secret="+secret)
 	run("notices", "add", "wecom", "--set", "address=file:"+file(filepath.Join(dir, "robot"), fake+"/hook"))
 	run("funds", "check", "--rail", "http", "--balance", "1000000")

@@ -50,7 +50,7 @@ func fundedBank(t *testing.T, h datadir.Home) *atomic.Value {
 	for _, args := range [][]string{
 		{"merchant", "register", "funded", "--name", "Funded", "--phone", "13900139000"},
 		{"wallet", "credit", "1863.40", "--reference", "t1", "--merchant", "funded"},
-		{"rails", "add", "http", "--for", "funded", "--set", "address=" + bank.URL, "--set", "token=file:" + token},
+		{"rails", "add", "http", "--keep-top-ups", "--for", "funded", "--set", "address=" + bank.URL, "--set", "token=file:" + token},
 	} {
 		runInHome(t, h, problem.ExitOK, args...)
 	}

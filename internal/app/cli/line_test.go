@@ -106,7 +106,7 @@ func TestKillsOfTheWholeLine(t *testing.T) {
 		{"service", "open", "--agreement", "1"},
 		{"wallet", "credit", "9000000", "--reference", "bank-1"},
 		{"sms-exempt", "set", "20"},
-		{"rails", "add", "http", "--set", "address=http://" + bankAddress, "--set", "token=file:" + secret},
+		{"rails", "add", "http", "--keep-top-ups", "--set", "address=http://" + bankAddress, "--set", "token=file:" + secret},
 	} {
 		verb(line...)
 	}

@@ -74,9 +74,9 @@ var guideSetups = map[string]func(*guideShell){
 		g.writeRailKeys()
 		// The guide's three rails are alternatives, so each replaces the one before.
 		add, provider := `rm -rf "$AMENDS_HOME/rails"; amends rails add `, g.fakeProvider()
-		g.replace("amends rails add wechat", add+"wechat --set address="+provider)
-		g.replace("amends rails add alipay", add+"alipay --set address="+provider)
-		g.replace("amends rails add http --set address=https://bank.example/api", add+"http --set address="+provider)
+		g.replace("amends rails add wechat", add+"wechat --keep-top-ups --set address="+provider)
+		g.replace("amends rails add alipay", add+"alipay --keep-top-ups --set address="+provider)
+		g.replace("amends rails add http --set address=https://bank.example/api", add+"http --keep-top-ups --set address="+provider)
 		g.replace("confirm=https://shop.example", "confirm=https://shop.example") // a link that is never fetched
 		g.write("bank.token", "0123456789abcdef")
 	},
@@ -111,7 +111,7 @@ func (g *guideShell) newLedger() { g.env = append(g.env, "AMENDS_HOME="+filepath
 
 func (g *guideShell) connectBank() {
 	g.write("bank.token", "0123456789abcdef")
-	g.run("amends rails add http --set address=" + g.fakeProvider() + " --set token=file:" + filepath.Join(g.dir, "bank.token"))
+	g.run("amends rails add http --keep-top-ups --set address=" + g.fakeProvider() + " --set token=file:" + filepath.Join(g.dir, "bank.token"))
 }
 
 // fakeProvider returns the address of a bank without payments, a WeCom bot and Alibaba Cloud's

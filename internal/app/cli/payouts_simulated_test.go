@@ -40,7 +40,7 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 	run("request", "--order", "o2", "--amount", "6.00", "--reason", "shipping", "--entry", "backfill")
 	check(false, "payouts", "ls")
 
-	run("rails", "add", "http", "--set", "address="+bank.URL, "--set", "token=file:"+token)
+	run("rails", "add", "http", "--keep-top-ups", "--set", "address="+bank.URL, "--set", "token=file:"+token)
 	run("wallet", "credit", "1.00", "--reference", "first-real")
 	check(true, "payouts", "ls")
 	check(true, "payouts", "show", "o1")

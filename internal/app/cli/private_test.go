@@ -126,7 +126,7 @@ func TestNothingNamesAnybody(t *testing.T) {
 		}
 	}
 	must(t, problem.ExitOK, "sms", "add", "webhook", "--set", "address="+texts.URL, "--set", "secret=file:"+filepath.Join(keys, "secret"), "--home", string(home))
-	must(t, problem.ExitOK, "rails", "add", "http", "--set", "address="+bank.URL, "--set", "token=file:"+filepath.Join(keys, "token"), "--home", string(home))
+	must(t, problem.ExitOK, "rails", "add", "http", "--keep-top-ups", "--set", "address="+bank.URL, "--set", "token=file:"+filepath.Join(keys, "token"), "--home", string(home))
 	s := serveHome(t, home, "--log-level", "debug", "--trace-exporter", "stdout")
 
 	secrets := []string{`138.?0013.?800`, `6222.?0212.?3456`, `(?i)李四|%E6%9D%8E|\\u674e|\\xe6\\x9d\\x8e`, token, secret[6:]}

@@ -55,7 +55,7 @@ func TestUpgradeInOneStep(t *testing.T) {
 	l := &bankedLedger{t: t, dir: t.TempDir(), home: released(t, "f5abda11", "home")}
 	bank := httptest.NewServer(http.NotFoundHandler())
 	t.Cleanup(bank.Close)
-	l.run(0, "rails", "add", "http", "--set", "address="+bank.URL, "--set", "token=file:"+l.write("token", "0123456789abcdef"))
+	l.run(0, "rails", "add", "http", "--keep-top-ups", "--set", "address="+bank.URL, "--set", "token=file:"+l.write("token", "0123456789abcdef"))
 	l.run(0, "policy", "publish", l.write("policy.yaml", l.run(0, "policy", "show", "standard")+"\npayee_review_max: \"50.00\"\n"))
 	s := l.serve("--backup-to", t.TempDir())
 	if got := offeredSettings(t, l.home); !slices.Equal(got, []string{"backup.strict", "name_unsettled", "supervisor_approval_max", "payee_review_max"}) {

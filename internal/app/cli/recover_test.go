@@ -71,7 +71,7 @@ func newBankedLedger(t *testing.T, credit string) *bankedLedger {
 	}))
 	t.Cleanup(front.Close)
 	l.addMerchants(credit, bankedMerchants...)
-	l.run(0, "rails", "add", "http", "--set", "address="+front.URL, "--set", "token=file:"+token)
+	l.run(0, "rails", "add", "http", "--keep-top-ups", "--set", "address="+front.URL, "--set", "token=file:"+token)
 	return l
 }
 

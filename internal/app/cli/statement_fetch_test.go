@@ -57,7 +57,7 @@ func TestStatementFetch(t *testing.T) {
 		there.ServeHTTP(w, r)
 	}))
 	t.Cleanup(front.Close)
-	code, out, errs := amends(t, 0, "rails", "add", "http", "--set", "address="+front.URL, "--set", "token=file:"+token, "--home", string(home))
+	code, out, errs := amends(t, 0, "rails", "add", "http", "--keep-top-ups", "--set", "address="+front.URL, "--set", "token=file:"+token, "--home", string(home))
 	if code != problem.ExitOK {
 		t.Fatalf("%s%s", out, errs)
 	}
@@ -159,7 +159,7 @@ func TestStatementFetchWithoutPayouts(t *testing.T) {
 		}
 		return string(out) + string(errs)
 	}
-	verb(problem.ExitOK, "rails", "add", "http", "--set", "address="+bank.URL, "--set", "token=file:"+token)
+	verb(problem.ExitOK, "rails", "add", "http", "--keep-top-ups", "--set", "address="+bank.URL, "--set", "token=file:"+token)
 	fetch := func(want int, day string) string {
 		t.Helper()
 		return verb(want, "statement", "fetch", "--rail", "http", "--day", day)

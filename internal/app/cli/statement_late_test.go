@@ -45,7 +45,7 @@ func homeWithBank(t *testing.T, hasFailed func(day string) bool) datadir.Home {
 	if err := os.WriteFile(token, []byte("0123456789abcdef"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	must(t, problem.ExitOK, "rails", "add", "http", "--set", "address="+bank.URL, "--set", "token=file:"+token, "--home", string(home))
+	must(t, problem.ExitOK, "rails", "add", "http", "--keep-top-ups", "--set", "address="+bank.URL, "--set", "token=file:"+token, "--home", string(home))
 	return home
 }
 

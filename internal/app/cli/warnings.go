@@ -18,8 +18,6 @@ func (a *app) withWarnings(response client.Answer[types.Changed], err error) (ca
 			code += "  " + a.Words.Say("warn.refund.over")
 		case types.WarningRecordExceedsTotal:
 			code += "  " + a.Words.Say("warn.elsewhere.over")
-		case types.WarningMerchantWithoutRail:
-			code += "  " + a.Words.Say("warn.without_rail")
 		case types.WarningWorkOutstanding:
 			code += "  " + outstanding.Warning(a.Words, response.Value.Outstanding, func(m types.Money) string { return m.Amount + " " + m.Currency })
 		}

@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/workflow/policyuse"
-	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 // liveMerchants returns no merchants for a sandbox.
@@ -26,28 +24,6 @@ func (s *Source) liveMerchants(ctx context.Context) (*live.Recorded, []policyuse
 		return nil, nil, err
 	}
 	return recorded, merchants, nil
-}
-
-// merchantWithoutRail spares a merchant that has closed the service.
-func (s *Source) merchantWithoutRail(ctx context.Context) (found []Finding, _ error) {
-	recorded, merchants, err := s.liveMerchants(ctx)
-	if len(merchants) == 0 {
-		return nil, err
-	}
-	declined, err := s.choices.Declined(ctx, s.Store)
-	for _, m := range merchants {
-		warning := recommended.WithoutRailPrefix + m.Merchant
-		if !recorded.LacksRail(m.Merchant) || m.Service == string(domain.ServiceIsClosed) || declined[warning] {
-			continue
-		}
-		found = append(found, Finding{
-			Subject: m.Merchant, Merchants: []string{m.Merchant},
-			Detail: "merchant " + m.Merchant + " has no rail: the sandbox simulates its payouts, and its customers get no money",
-			Try: "connect one with amends rails add --for " + problem.Quoted(m.Merchant) + "; if it only practises, run amends config recommended --decline " +
-				problem.Quoted(warning),
-		})
-	}
-	return found, err
 }
 
 func (s *Source) testsNotVoided(ctx context.Context) (found []Finding, _ error) {

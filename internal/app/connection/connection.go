@@ -31,6 +31,8 @@ type Connection struct {
 	// ClaimsOnly: it pays only customers who choose it on the claim page, so a merchant can have it
 	// beside another rail for the same kind of account.
 	ClaimsOnly bool
+	// KeepTopUps says that the top-ups which its merchants recorded in the sandbox are real money.
+	KeepTopUps bool
 	// Limits are what its provider takes of one process.
 	Limits workers.Limits
 	// Settings are those of its kind. file:PATH and env:NAME stand for what is there.
@@ -60,6 +62,7 @@ const (
 	ofMerchants = "merchants"
 	isClosed    = "closed"
 	claimsOnly  = "claims_only"
+	keepTopUps  = "keep_top_ups"
 	atOnce      = "at_once"
 	perSecond   = "per_second"
 	savedAt     = "saved_at"
@@ -76,7 +79,7 @@ const (
 
 // Read reads the rails in a folder, by name; none if there is no such folder.
 func Read(folder string) ([]Connection, error) {
-	all, err := readFolder(folder, Kinds, ofMerchants, isClosed, claimsOnly, atOnce, perSecond)
+	all, err := readFolder(folder, Kinds, ofMerchants, isClosed, claimsOnly, keepTopUps, atOnce, perSecond)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +173,7 @@ func parse(file string, data []byte, mistakes *yamlnode.Mistakes, kinds []Kind, 
 		}
 		return t.Value == "true"
 	}
-	c.Closed, c.ClaimsOnly = flag(isClosed), flag(claimsOnly)
+	c.Closed, c.ClaimsOnly, c.KeepTopUps = flag(isClosed), flag(claimsOnly), flag(keepTopUps)
 	limit := func(name string) (n int) {
 		if t := m.Text(name); t.Given() {
 			var err error
@@ -258,6 +261,9 @@ func (c *Connection) text() string {
 	}
 	if c.ClaimsOnly {
 		fmt.Fprintf(&b, "%s: true\n", claimsOnly)
+	}
+	if c.KeepTopUps {
+		fmt.Fprintf(&b, "%s: true\n", keepTopUps)
 	}
 	if c.Limits.AtOnce > 0 {
 		fmt.Fprintf(&b, "at_once: %d\n", c.Limits.AtOnce)

@@ -169,14 +169,6 @@ func (h Home) rewindWebhooksTo(ctx context.Context, next Home) (err error) {
 	return webhooks.Rewind(ctx, h.Webhooks(), ends)
 }
 
-// UseStaged takes a sandbox live in place at its next start. No node may have it open.
-func (h Home) UseStaged(ctx context.Context) error {
-	if err := h.removeSampleOrders(ctx); err != nil {
-		return err
-	}
-	return h.applyStaged()
-}
-
 // applyStaged moves the staged connections into place. The rails come last, so that a crash leaves none
 // without its SMS provider or its backup.
 func (h Home) applyStaged() error {

@@ -86,9 +86,6 @@ func ReadRecorded(ctx context.Context, store eventstore.Store) (*Recorded, error
 	return &r, err
 }
 
-// LacksRail reports whether the sandbox pays a merchant although the ledger is live for others.
-func (r *Recorded) LacksRail(merchant string) bool { return len(r.rails) > 0 && r.rail(merchant) == "" }
-
 // CountTests counts the tests that VoidTests would find. final says that no more can turn up.
 func (r *Recorded) CountTests(ctx context.Context, views *projections.DB, merchant string) (n int, final bool, err error) {
 	b := r.boundaryOf(merchant)

@@ -60,14 +60,8 @@ func TestTestsOnALiveLedgerMayHaveBeenMeant(t *testing.T) {
 	t.Parallel()
 	log := newWrittenLog("first", "shop")
 	log.add("shop", requested("practice", "api"))
-	if must(ReadRecorded(t.Context(), log)).LacksRail("shop") {
-		t.Error("a merchant of a sandbox lacks a rail")
-	}
 	log.add(Everybody, domain.RailWentLive{Rail: "http", Merchant: "first", EndsSandbox: true})
 	log.add("shop", requested("meant", "api"))
-	if r := must(ReadRecorded(t.Context(), log)); !r.LacksRail("shop") || r.LacksRail("first") {
-		t.Error("only the second merchant lacks a rail")
-	}
 	if _, err := VoidTests(t.Context(), log, nil, byPlatform("shop")); !errors.As(err, new(*domain.Invalid)) {
 		t.Errorf("voiding in the sandbox: %v", err)
 	}

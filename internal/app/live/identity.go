@@ -19,8 +19,6 @@ import (
 const (
 	// RequestID is the ID of the access change that records a request to go live.
 	RequestID = "go-live"
-	// InPlaceRequestID is RequestID for a ledger that keeps its log.
-	InPlaceRequestID = "go-live-in-place"
 	// separateLevel is the level of the first release that keeps a live log apart from its sandbox.
 	separateLevel = 3
 	// readTimeout limits the one read that ends an upgrade.

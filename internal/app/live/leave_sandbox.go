@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/workflow/imported"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -23,28 +24,22 @@ func (l *State) leaveSandbox(ctx context.Context, to *ledger.Ledger, end eventst
 	if !slices.ContainsFunc(l.settings.rails, func(r domain.RailWentLive) bool { return !l.wasLive(r.Merchant) }) {
 		return nil, nil
 	}
-	leaving, err := registered(ctx, l.store, func(merchant string) bool { return l.settings.rail(merchant) != "" && !l.wasLive(merchant) })
+	var leaving []string
+	err := datadir.EachEvent(ctx, l.store, Everybody, func(merchant string, _ domain.Event, _ domain.Meta) error {
+		if l.settings.rail(merchant) != "" && !l.wasLive(merchant) {
+			leaving = append(leaving, merchant)
+		}
+		return nil
+	}, domain.MerchantRegistered{})
 	if err != nil {
 		return nil, err
 	}
-	if err := checkImports(ctx, l.store, leaving); err != nil {
-		return nil, err
-	}
-	var merchants []string
-	for _, m := range leaving {
-		merchants = append(merchants, m.id)
-		if _, err := voidTests(ctx, l.store, to, byPlatform(m.id), boundary{position: end + 1, endsSandbox: true}, l.recorded.first); err != nil {
-			return nil, err
-		}
-		madeUp, err := imported.FindSetUp(ctx, l.store, m.id)
-		if err == nil && madeUp != nil {
-			err = madeUp.Remove(ctx, to)
-		}
-		if err != nil {
+	for _, merchant := range leaving {
+		if _, err := voidTests(ctx, l.store, to, byPlatform(merchant), boundary{position: end + 1, endsSandbox: true}, l.recorded.first); err != nil {
 			return nil, err
 		}
 	}
-	return merchants, nil
+	return leaving, nil
 }
 
 // voidStragglers voids the tests that other nodes accepted while the merchants went live. If it fails,
@@ -69,7 +64,7 @@ func VoidTests(ctx context.Context, store eventstore.Store, to *ledger.Ledger, b
 		return 0, err
 	}
 	if recorded.rail(by.Merchant) == "" {
-		return 0, &domain.Invalid{Field: "merchant", Why: "is still in the sandbox: its tests are voided when it goes live"}
+		return 0, &domain.Invalid{Field: "merchant", Why: "has no rail yet: its tests are voided when it gets one"}
 	}
 	return voidRemaining(ctx, store, to, by, &recorded)
 }
@@ -79,11 +74,7 @@ func voidRemaining(ctx context.Context, store eventstore.Store, to *ledger.Ledge
 	if err != nil {
 		return n, err
 	}
-	madeUp, err := imported.FindSetUp(ctx, store, by.Merchant)
-	if err == nil && madeUp != nil {
-		err = madeUp.WithdrawRest(ctx, to)
-	}
-	if err != nil {
+	if err := imported.WithdrawRest(ctx, store, to, by.Merchant); err != nil {
 		return n, fmt.Errorf("withdraw the made-up money: %w", err)
 	}
 	return n, nil

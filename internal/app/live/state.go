@@ -35,6 +35,7 @@ type State struct {
 	settings *providers // of this node; they never change
 	legacy   string     // the file in which earlier releases listed the rails; "" for none
 	inferred providers  // that earlier releases used without recording them
+	refused  []refusal  // what the settings ask for in vain; it never changes
 	// typos are IDs that a rail's file once named, and that no merchant had when the node started.
 	typos map[string]bool
 
@@ -67,8 +68,7 @@ const railsPerCommand = eventstore.MaxEventsPerWrite - 1
 // providers. searched remembers a search that found none; losing it costs only another search.
 // It is nil where no earlier release can have written the log.
 func Read(ctx context.Context, store eventstore.Store, rails []connection.Connection, sms, legacy string, searched follow.Keeper) (*State, error) {
-	settings := configured(rails, sms)
-	l := &State{store: store, settings: settings, legacy: legacy, turn: make(chan struct{}, 1)}
+	l := &State{store: store, legacy: legacy, turn: make(chan struct{}, 1)}
 	l.awaited.rails = &providers{}
 	if err := l.read(ctx); err != nil {
 		return nil, err
@@ -81,7 +81,7 @@ func Read(ctx context.Context, store eventstore.Store, rails []connection.Connec
 	}
 	if searched != nil && l.next == 0 {
 		if done, err := searched.Load(); err != nil || done == nil {
-			if err := inferred.readHistory(ctx, store, settings); err != nil {
+			if err := inferred.readHistory(ctx, store, configured(rails, sms)); err != nil {
 				return nil, fmt.Errorf("search the log for real providers: %w", err)
 			}
 			if inferred.empty() {
@@ -90,10 +90,14 @@ func Read(ctx context.Context, store eventstore.Store, rails []connection.Connec
 		}
 	}
 	l.known.add(inferred)
+	var err error
+	if l.settings, err = l.admit(ctx, rails, sms); err != nil {
+		return nil, err
+	}
 	if err := l.findTypos(ctx); err != nil {
 		return nil, err
 	}
-	l.known.add(settings)
+	l.known.add(l.settings)
 	l.unrecorded.Store(!inferred.empty() || len(l.commands()) > 0)
 	return l, nil
 }
@@ -228,13 +232,27 @@ func (l *State) Record(ctx context.Context, to *ledger.Ledger) error {
 func (l *State) SandboxBarred(merchant string) error {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
+	if r := l.refusalOf(merchant); r != nil {
+		return r.missing()
+	}
 	if name := l.awaited.rails.rail(merchant); name != "" && l.settings.rail(merchant) == "" {
 		return Missing{Rail: name, What: settings.ConnectedLate(name), Fix: settings.RestartFix}
 	}
 	if name := l.known.rail(merchant); name != "" {
 		return l.missingRail(name, merchant)
 	}
+	if l.hasRail() {
+		return Missing{
+			What: "merchant " + merchant + " has no rail, and a live ledger simulates no payout",
+			Fix:  "connect a rail for it in the console, or with amends rails add --for",
+		}
+	}
 	return nil
+}
+
+// hasRail reports whether a real rail was connected for anybody, which closes the sandbox for all. It needs l.mu.
+func (l *State) hasRail() bool {
+	return len(l.known.rails)+len(l.awaited.rails.rails)+len(l.refused) > 0
 }
 
 // OwnRail is the last rail that was connected for a merchant by name, "" if none ever was.
@@ -327,6 +345,11 @@ func (l *State) Missing() (all []Missing) {
 			all[i].Merchants = nil
 		case all[i].Merchants != nil:
 			all[i].Merchants = append(all[i].Merchants, r.Merchant)
+		}
+	}
+	for _, r := range l.refused {
+		if l.known.rail(r.Merchant) == "" {
+			all = append(all, r.missing())
 		}
 	}
 	if l.known.sms != "" && l.settings.sms == "" {

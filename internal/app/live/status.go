@@ -6,6 +6,7 @@ import (
 	"log/slog"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
@@ -34,6 +35,30 @@ func (l *State) ReportMissing() {
 // MissingProviders lists the providers that a ledger is live with and whose settings are not in
 // the data directory. It is for a ledger that no node has open.
 func MissingProviders(ctx context.Context, h datadir.Home, store eventstore.Store) ([]Missing, error) {
+	l, err := readUnserved(ctx, h, store)
+	if err != nil {
+		return nil, err
+	}
+	return l.Missing(), nil
+}
+
+// MerchantsWithoutRail says for each merchant that a live ledger has no usable rail for, why and what to do.
+// It is for a ledger that no node has open.
+func MerchantsWithoutRail(ctx context.Context, h datadir.Home, store eventstore.Store) (all []string, _ error) {
+	l, err := readUnserved(ctx, h, store)
+	if err != nil {
+		return nil, err
+	}
+	err = datadir.EachEvent(ctx, store, Everybody, func(merchant string, _ domain.Event, _ domain.Meta) error {
+		if l.Sandbox(merchant).NoRail {
+			all = append(all, "requests of merchant "+merchant+" are rejected: "+l.SandboxBarred(merchant).Error())
+		}
+		return nil
+	}, domain.MerchantRegistered{})
+	return all, err
+}
+
+func readUnserved(ctx context.Context, h datadir.Home, store eventstore.Store) (*State, error) {
 	s := settings.Load(string(h))
 	rails, err := s.All(connection.Rails)
 	sender, unreadable := s.One(connection.SMS)
@@ -49,7 +74,7 @@ func MissingProviders(ctx context.Context, h datadir.Home, store eventstore.Stor
 		return nil, err
 	}
 	l.Program, _ = h.Program() // it only words a message
-	return l.Missing(), nil
+	return l, nil
 }
 
 // Sandbox reports what is only simulated for a merchant, or in the whole ledger ("").
@@ -58,11 +83,13 @@ func (l *State) Sandbox(merchant string) types.Sandbox {
 	defer l.mu.RUnlock()
 	known, awaited := &l.known, l.awaited
 	s := types.Sandbox{Payouts: types.SandboxAll, SMS: known.sms == "" && !awaited.sms, ReplacedAt: l.ReplacedAt}
-	switch {
-	case known.rail(merchant) != "" || awaited.rails.rail(merchant) != "":
-		s.Payouts = types.SandboxNone
-	case merchant == Everybody && len(known.rails)+len(awaited.rails.rails) > 0:
-		s.Payouts = types.SandboxSome
+	if !l.hasRail() {
+		return s
+	}
+	s.Payouts = types.SandboxNone
+	if merchant != Everybody {
+		connected := known.rail(merchant) != "" || awaited.rails.rail(merchant) != ""
+		s.NoRail = !connected || l.refusalOf(merchant) != nil
 	}
 	return s
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -21,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/level"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/workflow/madeup"
 )
 
 // Obstacle is why the ledger cannot go live now, as in types.GoingLive; "" if it can.
@@ -40,6 +42,11 @@ func (l *State) Obstacle(ctx context.Context, h datadir.Home, shared bool) (stri
 	case datadir.PathExists(h.Path("logins")):
 		return types.LiveDemo, nil
 	}
+	if imported, err := hasImport(ctx, l.store); err != nil {
+		return "", err
+	} else if imported {
+		return types.LiveBackfilled, nil
+	}
 	staged, err := connection.Read(h.Staged().Connections())
 	written, unreadable := connection.Read(h.Connections())
 	switch {
@@ -51,6 +58,21 @@ func (l *State) Obstacle(ctx context.Context, h datadir.Home, shared bool) (stri
 		return types.LiveNoSMS, nil
 	}
 	return "", nil
+}
+
+// hasImport reports whether a new log would drop past payouts, or keep the set-up that their import made up.
+// It reads the log, because a view may be behind.
+func hasImport(ctx context.Context, store eventstore.Store) (bool, error) {
+	err := datadir.EachEvent(ctx, store, Everybody, func(_ string, e domain.Event, meta domain.Meta) error {
+		if strings.HasPrefix(meta.Key, madeup.KeyPrefix) || domain.ImportedAfter(e, false) {
+			return Backfilled{}
+		}
+		return nil
+	}, domain.MerchantRegistered{}, domain.PayoutRequested{})
+	if errors.Is(err, Backfilled{}) {
+		return true, nil
+	}
+	return false, err
 }
 
 // Switch replaces the sandbox with a live ledger that has its set-up. No node may have it open.
@@ -126,7 +148,7 @@ func recordSwitch(ctx context.Context, sandbox, log eventstore.Store, secrets da
 	if err != nil {
 		return err
 	}
-	replaced := domain.SandboxReplaced{Ledger: key.Public.Origin(), Epoch: rand.Text(), CommonEvent: uuid.Nil.String(), SandboxEnd: int64(end), StrictBackup: true}
+	replaced := domain.SandboxReplaced{Ledger: key.Public.Origin(), Epoch: rand.Text(), CommonEvent: uuid.Nil.String(), SandboxEnd: int64(end)}
 	for kept, err := range log.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
 		was, unreadable := eventstore.EventAt(ctx, sandbox, kept.Position)
 		if err := errors.Join(err, unreadable); err != nil {

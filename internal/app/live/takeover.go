@@ -4,96 +4,237 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/workflow"
-	"github.com/amends-ledger/amends/internal/workflow/imported"
 	"github.com/amends-ledger/amends/internal/workflow/madeup"
 )
 
-// UnfinishedImport is why a merchant cannot go live with half of its past payouts.
-type UnfinishedImport struct{}
+// Backfilled is why a replay of past payouts cannot go live: the rows that it refused, or that have the shop's
+// own reasons, would be paid again. Merchant is set if the ledger is already live for others.
+type Backfilled struct{ Merchant string }
 
-func (UnfinishedImport) Error() string {
-	return "an import of past payouts is unfinished, so their orders could be paid again: " +
-		"run amends backfill again with the same plan, while no rail or SMS provider is in use"
+func (b Backfilled) Error() string {
+	if b.Merchant != "" {
+		return "merchant " + b.Merchant + " was made by amends backfill, so its past payouts could be paid again: " +
+			"connect rails only for other merchants, register the shop under a new ID, and upload its past payouts"
+	}
+	return "the sandbox has payouts of amends backfill, which a real rail could pay again: " +
+		"start the real shop in a new data directory, and upload its past payouts there"
 }
 
 // TopUpsLeft lists the merchants that were topped up in the sandbox. A real rail would pay with that money.
 type TopUpsLeft []types.SandboxTopUp
 
 func (t TopUpsLeft) Error() string {
+	return t.Cause() + ": reverse the top-ups with amends wallet reverse, and record the real ones once it is live"
+}
+
+// Cause is Error without the cure.
+func (t TopUpsLeft) Cause() string {
 	more := ""
 	if len(t) > 1 {
 		more = fmt.Sprintf(", and %d more merchants have top-ups", len(t)-1)
 	}
-	return fmt.Sprintf("merchant %s was topped up with %s %s in the sandbox%s; a real rail would pay with that money: "+
-		"reverse the top-ups with amends wallet reverse, and record the real ones once it is live", t[0].Merchant, t[0].Money.Currency, t[0].Money.Amount, more)
+	return fmt.Sprintf("merchant %s was topped up with %s %s in the sandbox%s; a real rail would pay with that money", t[0].Merchant, t[0].Money.Currency, t[0].Money.Amount, more)
 }
 
-// CheckTakeover is the guard of every way to go live. It reports why a real rail must not start to pay for
-// some merchants, or without any for all: UnfinishedImport, or else TopUpsLeft, which a person may accept.
-// Test payouts are no reason, because going live voids them.
-func CheckTakeover(ctx context.Context, store eventstore.Store, merchants []string) error {
-	var recorded providers
-	if _, err := recorded.readRecorded(ctx, store, 0); err != nil || recorded.rail(Everybody) != "" {
-		return err
+// Leftovers is what the sandbox has left of the merchants that are not live yet. Test payouts are not
+// among it, because going live voids them.
+type Leftovers types.SandboxLeftovers
+
+// Check is the guard of every way to go live in place. It reports why a real rail must not start to pay for
+// some merchants, or without any for all: Backfilled, or else TopUpsLeft, unless a person says that those are real.
+func (left Leftovers) Check(merchants []string, topUpsAreReal bool) error {
+	pays := func(merchant string) bool { return len(merchants) == 0 || slices.Contains(merchants, merchant) }
+	if len(left.Backfilled) > 0 && !left.Live {
+		return Backfilled{}
 	}
-	leaving, err := registered(ctx, store, func(merchant string) bool {
-		named := len(merchants) == 0 || slices.Contains(merchants, merchant)
-		return named && recorded.rail(merchant) == ""
-	})
-	if err != nil {
-		return err
+	if i := slices.IndexFunc(left.Backfilled, pays); i >= 0 {
+		return Backfilled{left.Backfilled[i]}
 	}
-	if err := checkImports(ctx, store, leaving); err != nil {
-		return err
-	}
-	var left TopUpsLeft
-	for _, m := range leaving {
-		var own madeup.OwnMoney
-		err := datadir.EachEvent(ctx, store, m.id, func(_ string, e domain.Event, meta domain.Meta) error {
-			own.Note(e, meta.Key)
-			return nil
-		}, domain.WalletCredited{}, domain.WalletDebited{}, domain.TopUpReversed{})
-		if err != nil {
-			return err
-		}
-		if own > 0 {
-			left = append(left, types.SandboxTopUp{Merchant: m.id, Money: *workflow.WireMoney(domain.Money{Minor: int64(own), Currency: m.Currency})})
-		}
-	}
-	if left != nil {
-		return left
+	topUps := slices.DeleteFunc(slices.Clone(left.TopUps), func(t types.SandboxTopUp) bool { return !pays(t.Merchant) })
+	if len(topUps) > 0 && !topUpsAreReal {
+		return TopUpsLeft(topUps)
 	}
 	return nil
 }
 
-// registration is a merchant with its first profile.
-type registration struct {
-	id string
-	domain.Profile
+// ReadLeftovers needs no node.
+func ReadLeftovers(ctx context.Context, store eventstore.Store) (Leftovers, error) {
+	var recorded providers
+	if _, err := recorded.readRecorded(ctx, store, 0); err != nil {
+		return Leftovers{}, err
+	}
+	return recorded.leftovers(ctx, store)
 }
 
-func registered(ctx context.Context, store eventstore.Store, wanted func(merchant string) bool) (all []registration, err error) {
-	err = datadir.EachEvent(ctx, store, Everybody, func(merchant string, e domain.Event, _ domain.Meta) error {
-		if wanted(merchant) {
-			all = append(all, registration{merchant, e.(domain.MerchantRegistered).Profile})
-		}
-		return nil
-	}, domain.MerchantRegistered{})
-	return all, err
-}
-
-func checkImports(ctx context.Context, store eventstore.Store, merchants []registration) error {
-	progress, err := imported.ReadProgress(ctx, store)
-	for _, m := range merchants {
-		if progress[m.Policy] == imported.Unfinished {
-			return UnfinishedImport{}
+func (p *providers) leftovers(ctx context.Context, store eventstore.Store) (Leftovers, error) {
+	left := Leftovers{Live: len(p.rails) > 0}
+	if p.rail(Everybody) != "" {
+		return left, nil
+	}
+	merchants, err := p.sandboxMerchants(ctx, store)
+	if err != nil {
+		return left, fmt.Errorf("list the merchants of the sandbox: %w", err)
+	}
+	for _, merchant := range merchants {
+		w, err := readSandboxWallet(ctx, store, merchant, p.first)
+		switch {
+		case err != nil:
+			return left, fmt.Errorf("find the test top-ups of merchant %s: %w", merchant, err)
+		case w.backfilled:
+			left.Backfilled = append(left.Backfilled, merchant)
+		case w.tests > 0:
+			money := domain.Money{Minor: int64(w.tests), Currency: w.currency}
+			left.TopUps = append(left.TopUps, types.SandboxTopUp{Merchant: merchant, Money: *workflow.WireMoney(money)})
 		}
 	}
-	return err
+	return left, nil
+}
+
+// sandboxMerchants were registered before the first rail, and have none. It reads no later event.
+func (p *providers) sandboxMerchants(ctx context.Context, store eventstore.Store) (all []string, _ error) {
+	registration := domain.TypeName(domain.MerchantRegistered{})
+	filter := eventstore.Filter{Types: []string{registration, domain.TypeName(domain.RailWentLive{})}}
+	for rec, err := range store.ReadAll(ctx, 0, filter, 0) {
+		if err != nil || rec.Type != registration {
+			return all, err
+		}
+		if merchant, _ := domain.MerchantOfStream(rec.Stream); p.rail(merchant) == "" {
+			all = append(all, merchant)
+		}
+	}
+	return all, nil
+}
+
+// sandboxWallet tells test top-ups from those after the ledger's first rail, which are real.
+type sandboxWallet struct {
+	currency   domain.Currency
+	backfilled bool
+	all, tests madeup.OwnMoney
+	real       map[string]bool // references
+}
+
+var walletEvents = []string{
+	domain.TypeName(domain.MerchantRegistered{}), domain.TypeName(domain.WalletCredited{}),
+	domain.TypeName(domain.WalletDebited{}), domain.TypeName(domain.TopUpReversed{}),
+}
+
+// readSandboxWallet takes 0 for firstRail if there is none.
+func readSandboxWallet(ctx context.Context, store eventstore.Store, merchant string, firstRail eventstore.Position) (*sandboxWallet, error) {
+	w := &sandboxWallet{real: map[string]bool{}}
+	for rec, err := range store.ReadStream(ctx, domain.MerchantStream(merchant), 0, eventstore.ReadOptions{}) {
+		if err != nil {
+			return nil, err
+		}
+		if !slices.Contains(walletEvents, rec.Type) {
+			continue
+		}
+		e, err := domain.Decode(rec.Type, rec.Version, rec.Data)
+		if err != nil {
+			return nil, err
+		}
+		meta, _, err := domain.DecodeMeta(rec.Meta)
+		if err != nil {
+			return nil, err
+		}
+		if w.backfilled = strings.HasPrefix(meta.Key, madeup.KeyPrefix); w.backfilled {
+			break
+		}
+		w.note(e, meta.Key, firstRail != 0 && rec.Position > firstRail)
+	}
+	return w, nil
+}
+
+func (w *sandboxWallet) note(e domain.Event, key string, onLiveLedger bool) {
+	aboutTests := !onLiveLedger
+	switch e := e.(type) {
+	case domain.MerchantRegistered:
+		w.currency = e.Profile.Currency
+	case domain.WalletCredited:
+		w.real[e.Reference] = onLiveLedger
+	case domain.TopUpReversed:
+		aboutTests = !w.real[e.Reference]
+	}
+	if aboutTests {
+		w.tests.Note(e, key)
+	}
+	w.all.Note(e, key)
+	w.tests = min(w.tests, w.all) // a withdrawal takes real money first
+}
+
+// refusal is a rail that has a file, but must not start to pay for a merchant, or for Everybody.
+type refusal struct {
+	domain.RailWentLive
+	why error
+}
+
+// admit returns the providers of the settings that may be recorded, and notes the others. A refusal stops
+// neither the node, which must reverse the top-ups, nor the merchants that are live.
+func (l *State) admit(ctx context.Context, rails []connection.Connection, sms string) (*providers, error) {
+	wanted := configured(rails, sms)
+	isNew := func(r domain.RailWentLive) bool { return l.known.rail(r.Merchant) == "" }
+	if !slices.ContainsFunc(wanted.rails, isNew) {
+		return wanted, nil
+	}
+	left, err := l.known.leftovers(ctx, l.store)
+	if err != nil {
+		return nil, err
+	}
+	left.TopUps = slices.DeleteFunc(left.TopUps, func(t types.SandboxTopUp) bool {
+		return slices.ContainsFunc(rails, func(c connection.Connection) bool {
+			pays := len(c.Merchants) == 0 || slices.Contains(c.Merchants, t.Merchant)
+			return pays && c.KeepTopUps
+		})
+	})
+	admitted := &providers{sms: sms}
+	for _, r := range wanted.rails {
+		var merchants []string
+		if r.Merchant != Everybody {
+			merchants = []string{r.Merchant}
+		}
+		if why := left.Check(merchants, false); why != nil {
+			l.refused = append(l.refused, refusal{r, why})
+		} else {
+			admitted.addRail(r.Rail, r.Merchant)
+		}
+	}
+	return admitted, nil
+}
+
+// Refused is why a rail of the settings does not take a merchant live, nil if none was refused.
+func (l *State) Refused(merchant string) error {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	if r := l.refusalOf(merchant); r != nil {
+		return r.why
+	}
+	return nil
+}
+
+// refusalOf needs l.mu. Another node may have taken the merchant live since.
+func (l *State) refusalOf(merchant string) *refusal {
+	i := slices.IndexFunc(l.refused, func(r refusal) bool { return r.Merchant == merchant || r.Merchant == Everybody })
+	if i < 0 || l.known.rail(merchant) != "" {
+		return nil
+	}
+	return &l.refused[i]
+}
+
+func (r *refusal) missing() Missing {
+	file := "rails/" + r.Rail + ".yaml"
+	m := Missing{Rail: r.Rail, What: "rail " + r.Rail + " is not in use, because " + r.why.Error(), Fix: "correct or delete " + file + ", and restart"}
+	if topUps, is := r.why.(TopUpsLeft); is {
+		m.What = "rail " + r.Rail + " is not in use, because " + topUps.Cause()
+		m.Fix = "reverse the top-ups with amends wallet reverse, or add keep_top_ups: true to " + file + " if they are real, and restart"
+	}
+	if r.Merchant != Everybody {
+		m.Merchants = []string{r.Merchant}
+	}
+	return m
 }

@@ -1,7 +1,6 @@
 package live
 
 import (
-	"errors"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -10,50 +9,75 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-func TestTakeoverAsksOnlyAboutRemainingTopUps(t *testing.T) {
+func TestOnlyTopUpsFromBeforeTheFirstRailAreTests(t *testing.T) {
 	t.Parallel()
-	log := newWrittenLog("tested", "reversed", "imported", "live", "topped")
-	topUp := domain.WalletCredited{Money: yuan(500), Reference: "test"}
-	log.add("tested", requested("a", "api"), submitted("a", "sandbox"), paid("a", "sandbox"))
-	log.add("reversed", topUp, domain.TopUpReversed{Money: yuan(500), TopUp: yuan(500), Reference: "test"})
-	log.addWithKey("imported", "backfill/credit", topUp)
-	log.add("live", topUp)
-	log.add("topped", topUp, domain.WalletDebited{Money: yuan(100), Reference: "out"})
-	log.add(Everybody, domain.RailWentLive{Rail: "http", Merchant: "live"})
-
-	if err := CheckTakeover(t.Context(), log, []string{"tested", "reversed", "imported", "live"}); err != nil {
-		t.Errorf("without top-ups: %v", err)
-	}
-	want := TopUpsLeft{{Merchant: "topped", Money: types.Money{Amount: "400.00", Currency: "CNY"}}}
-	for _, merchants := range [][]string{nil, {"topped"}} {
-		got, _ := errors.AsType[TopUpsLeft](CheckTakeover(t.Context(), log, merchants))
-		if diff := cmp.Diff(want, got); diff != "" {
-			t.Errorf("for %v (-want +got):\n%s", merchants, diff)
+	var (
+		test, real   = domain.WalletCredited{Money: yuan(500), Reference: "test"}, domain.WalletCredited{Money: yuan(900), Reference: "real"}
+		testReversed = domain.TopUpReversed{Money: yuan(500), TopUp: yuan(500), Reference: "test"}
+		realReversed = domain.TopUpReversed{Money: yuan(900), TopUp: yuan(900), Reference: "real"}
+		withdrawn    = func(n int64) domain.Event { return domain.WalletDebited{Money: yuan(n), Reference: "out"} }
+	)
+	for name, c := range map[string]struct {
+		before, after []domain.Event
+		left          string
+	}{
+		"only a test payout":         {before: []domain.Event{requested("a", "api"), submitted("a", "sandbox"), paid("a", "sandbox")}},
+		"partly withdrawn":           {before: []domain.Event{test, withdrawn(100)}, left: "400.00"},
+		"reversed":                   {before: []domain.Event{test, testReversed}},
+		"after the first rail":       {after: []domain.Event{real}},
+		"the test is reversed later": {before: []domain.Event{test}, after: []domain.Event{real, testReversed}},
+		"the real one is reversed":   {before: []domain.Event{test}, after: []domain.Event{real, realReversed}, left: "500.00"},
+		"the real one is withdrawn":  {before: []domain.Event{test}, after: []domain.Event{real, withdrawn(900)}, left: "500.00"},
+		"the test is withdrawn":      {before: []domain.Event{test}, after: []domain.Event{withdrawn(500), real}},
+	} {
+		log := newWrittenLog("live", "shop")
+		log.add("live", test)
+		log.add("shop", c.before...)
+		log.add(Everybody, domain.RailWentLive{Rail: "http", Merchant: "live"})
+		log.add("shop", c.after...)
+		want := Leftovers{Live: true}
+		if c.left != "" {
+			want.TopUps = []types.SandboxTopUp{{Merchant: "shop", Money: types.Money{Amount: c.left, Currency: "CNY"}}}
 		}
-	}
-	log.add(Everybody, domain.RailWentLive{Rail: "http"})
-	if err := CheckTakeover(t.Context(), log, nil); err != nil {
-		t.Errorf("on a live ledger: %v", err)
+		if diff := cmp.Diff(want, must(ReadLeftovers(t.Context(), log))); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+		log.add(Everybody, domain.RailWentLive{Rail: "default"})
+		if left := must(ReadLeftovers(t.Context(), log)); left.TopUps != nil {
+			t.Errorf("%s: a live merchant has %v", name, left.TopUps)
+		}
 	}
 }
 
-func TestTakeoverRefusesHalfAnImport(t *testing.T) {
+func TestBackfillCannotGoLive(t *testing.T) {
 	t.Parallel()
-	const policy = "backfill-0123456789ab"
-	for level, refused := range map[int]bool{6: false, 7: true} { // below 7, a finished import has one version too
-		log := newWrittenLog("other")
-		log.add(Everybody, domain.NewerReleaseRequired{Level: level})
-		log.addWithKey(Everybody, "backfill/policy", domain.PolicyPublished{Name: policy, Version: 1})
-		log.add("shop", domain.MerchantRegistered{Merchant: "shop", Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: policy}})
-		if err := CheckTakeover(t.Context(), log, nil); errors.Is(err, UnfinishedImport{}) != refused {
-			t.Errorf("level %d: %v", level, err)
+	log := newWrittenLog("other", "third")
+	log.addWithKey("shop", "backfill/register", domain.MerchantRegistered{Merchant: "shop", Profile: domain.Profile{Zone: "UTC", Currency: "CNY"}})
+	expect := func(want error, merchants ...string) {
+		t.Helper()
+		if got := must(ReadLeftovers(t.Context(), log)).Check(merchants, true); got != want {
+			t.Errorf("for %v: got %v, want %v", merchants, got, want)
 		}
-		if err := CheckTakeover(t.Context(), log, []string{"other"}); err != nil {
-			t.Errorf("level %d, for another merchant: %v", level, err)
-		}
-		log.addWithKey(Everybody, "backfill/limits", domain.PolicyPublished{Name: policy, Version: 2})
-		if err := CheckTakeover(t.Context(), log, nil); err != nil {
-			t.Errorf("level %d, when it is finished: %v", level, err)
+	}
+	expect(Backfilled{})
+	expect(Backfilled{}, "other")
+
+	log.add(Everybody, domain.RailWentLive{Rail: "http", Merchant: "other"}) // by an earlier release
+	expect(Backfilled{"shop"})
+	expect(Backfilled{"shop"}, "shop")
+	expect(nil, "third")
+
+	log.add(Everybody, domain.RailWentLive{Rail: "own", Merchant: "shop"})
+	expect(nil)
+}
+
+func TestNewLogDropsNoImportedPayout(t *testing.T) {
+	t.Parallel()
+	for entry, want := range map[string]bool{"api": false, domain.EntryBackfill: true} {
+		log := newWrittenLog("shop")
+		log.add("shop", requested("a", entry))
+		if got := must(hasImport(t.Context(), log)); got != want {
+			t.Errorf("entry %s: %t", entry, got)
 		}
 	}
 }

@@ -49,7 +49,7 @@ func connectClaimBank(t *testing.T, h datadir.Home, name, more string) *claimBan
 	server := httptest.NewServer(b)
 	t.Cleanup(server.Close)
 	write(t, h, name+".token", "t0ken")
-	write(t, h, "rails/"+name+".yaml", "kind: http\naddress: "+server.URL+"\ntoken: file:"+filepath.Join(string(h), name+".token")+"\n"+more)
+	write(t, h, "rails/"+name+".yaml", "kind: http\naddress: "+server.URL+"\ntoken: file:"+filepath.Join(string(h), name+".token")+"\n"+realTopUps+more)
 	return b
 }
 

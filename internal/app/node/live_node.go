@@ -34,7 +34,7 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 		}
 	}
 	if err == nil && p.Rail != nil {
-		err = live.CheckTakeover(ctx, m.Store, nil)
+		err = m.Live.Refused(live.Everybody)
 	}
 	return err
 }
@@ -70,7 +70,7 @@ func (m *Node) Missing() []live.Missing {
 	return all
 }
 
-// LacksRail reports whether a merchant is live, and this node has no settings for any of its rails.
+// LacksRail reports whether the ledger is live, and this node has no rail that it may use for a merchant.
 func (m *Node) LacksRail(merchant string) bool {
 	return len(m.route(merchant).links) == 0 && m.Live.SandboxBarred(merchant) != nil
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // Providers that are connected while the service runs bar the sandbox and the demo inbox, until their
-// files are deleted. Other merchants stay on the sandbox.
+// files are deleted.
 func TestConnectedWhileServing(t *testing.T) {
 	h := datadir.Home(t.TempDir())
 	s := open(t, h, node.Options{Serves: true})
@@ -30,9 +30,9 @@ func TestConnectedWhileServing(t *testing.T) {
 		}
 	}
 	refused()
-	s.Wait("m2", s.payout(t, "m2", "sandbox"), "PayoutPaid")
+	s.wantNoRail(t, "m2")
 	s.shopWithCodes(t, "m3")
-	s.payout(t, "m3", "code")
+	s.Request("m3", "code", 5_00) // as if it had been accepted just before
 	if failed := first[domain.SMSSendFailed](t, s, "m3"); !strings.Contains(failed.Why, "restart") {
 		t.Errorf("the code failed with %q", failed.Why)
 	}

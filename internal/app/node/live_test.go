@@ -57,6 +57,9 @@ func lose(t *testing.T, h datadir.Home) {
 	check(t, os.RemoveAll(h.Connections()), os.RemoveAll(h.Texting()), os.RemoveAll(h.Cursors()))
 }
 
+// realTopUps lets a rail spend what ledgertest credits when it opens a merchant.
+const realTopUps = "keep_top_ups: true\n"
+
 // connectBank writes the settings of the rail http, whose bank pays at once.
 func connectBank(t *testing.T, h datadir.Home, more string) *fakeBank {
 	t.Helper()
@@ -64,7 +67,7 @@ func connectBank(t *testing.T, h datadir.Home, more string) *fakeBank {
 	server := httptest.NewServer(bank)
 	t.Cleanup(server.Close)
 	write(t, h, "token", "t0ken")
-	write(t, h, "rails/http.yaml", "kind: http\naddress: "+server.URL+"\ntoken: file:"+filepath.Join(string(h), "token")+"\n"+more)
+	write(t, h, "rails/http.yaml", "kind: http\naddress: "+server.URL+"\ntoken: file:"+filepath.Join(string(h), "token")+"\n"+realTopUps+more)
 	return bank
 }
 
@@ -133,8 +136,7 @@ func (s *served) wantSandbox(t *testing.T, merchant, payouts string, sms bool) {
 	}
 }
 
-// The log alone keeps a ledger live. What was authorized waits for the rail, and merchants that
-// never had one stay on the sandbox.
+// The log alone keeps a ledger live. What was authorized waits for the rail.
 func TestLiveWithoutSettings(t *testing.T) {
 	h := datadir.Home(t.TempDir())
 	connectBank(t, h, "merchants: [m1]")
@@ -145,13 +147,12 @@ func TestLiveWithoutSettings(t *testing.T) {
 	lose(t, h)
 
 	s = serve(t, h)
-	s.wantSandbox(t, "", types.SandboxSome, true)
+	s.wantSandbox(t, "", types.SandboxNone, true)
 	s.wantSandbox(t, "m1", types.SandboxNone, true)
-	s.wantSandbox(t, "m2", types.SandboxAll, true)
+	s.wantNoRail(t, "m2")
 	if _, err := s.request("m1", "new", "bank:6222"); !errors.As(err, new(*domain.Invalid)) || !strings.Contains(err.Error(), "rails/http.yaml") {
 		t.Errorf("a new payout: %v", err)
 	}
-	s.Wait("m2", s.payout(t, "m2", "sandbox"), "PayoutPaid")
 	missing, err := live.MissingProviders(t.Context(), h, s.Node.Store)
 	if err != nil || len(missing) != 1 || missing[0].Rail != "http" || !slices.Equal(missing[0].Merchants, []string{"m1"}) {
 		t.Errorf("missing are %+v, %v", missing, err)
@@ -255,7 +256,7 @@ func TestInferredFromEarlierRelease(t *testing.T) {
 			t.Errorf("the file is still there: %v", err)
 		}
 		s := serve(t, h)
-		s.wantSandbox(t, "m1", types.SandboxAll, true)
+		s.wantNoRail(t, "m1")
 		s.wantSandbox(t, "m2", types.SandboxNone, true)
 	})
 	t.Run("payout through a rail that is gone", func(t *testing.T) {
@@ -272,7 +273,7 @@ func TestInferredFromEarlierRelease(t *testing.T) {
 		submitByHand(t, h, "http")
 		connectBank(t, h, "merchants: [m1]")
 		s := open(t, h, node.Options{Idle: true})
-		s.wantSandbox(t, "m2", types.SandboxAll, true)
+		s.wantNoRail(t, "m2")
 		check(t, s.Node.Close(), os.RemoveAll(h.Connections()))
 		serve(t, h).wantSandbox(t, "m1", types.SandboxNone, true)
 	})

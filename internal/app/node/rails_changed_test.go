@@ -55,7 +55,7 @@ func (b *banked) again(lines ...string) {
 	file := filepath.Join(b.home.Connections(), "http.yaml")
 	err := os.RemoveAll(file)
 	if len(lines) > 0 {
-		text := "kind: http\ntoken: file:" + b.token + "\n" + strings.Join(lines, "\n") + "\n"
+		text := "kind: http\ntoken: file:" + b.token + "\n" + realTopUps + strings.Join(lines, "\n") + "\n"
 		err = errors.Join(os.MkdirAll(b.home.Connections(), 0o700), os.WriteFile(file, []byte(text), 0o600))
 	}
 	if err != nil {

@@ -16,8 +16,8 @@ import (
 // CodeNoMerchant begins the report of UnknownMerchants.
 const CodeNoMerchant = "NO_MERCHANT"
 
-// UnknownMerchants is a rail whose file names merchants that are not registered. They may be
-// registered later. If they are misspelled, somebody else pays the merchant that was meant.
+// UnknownMerchants is a rail whose file names merchants that are not registered. Only a file that was
+// written by hand, or by an earlier release, can.
 type UnknownMerchants struct {
 	Rail      string
 	What, Fix string
@@ -62,7 +62,7 @@ func unknownMerchants(ctx context.Context, store eventstore.Store, rail string, 
 	file := "rails/" + rail + ".yaml"
 	return &UnknownMerchants{
 		Rail: rail,
-		What: CodeNoMerchant + ": no merchant has the id " + strings.Join(ids, ", ") + ", which " + file + " names; if that is a typo, the sandbox or the default rail pays the merchant that was meant",
+		What: CodeNoMerchant + ": no merchant has the id " + strings.Join(ids, ", ") + ", which " + file + " names; if that is a typo, the merchant that was meant has no rail, or the default one",
 		Fix:  "spell it in " + file + " as amends merchant ls does and restart, or register the merchant",
 	}, nil
 }
@@ -83,11 +83,16 @@ func registered(ctx context.Context, store eventstore.Store, merchant string) (b
 	return false, nil
 }
 
+// NoMerchant refuses a connection for an ID that is not registered.
+func NoMerchant(id string) error {
+	return fmt.Errorf("no merchant has the id %q: correct it, or register the merchant first", id)
+}
+
 // CheckMerchants reports the first id that is no registered merchant's.
 func CheckMerchants(ctx context.Context, store eventstore.Store, ids []string) error {
 	for _, id := range ids {
 		if known, err := registered(ctx, store, id); err != nil || !known {
-			return cmp.Or(err, fmt.Errorf("no merchant has the id %q", id))
+			return cmp.Or(err, NoMerchant(id))
 		}
 	}
 	return nil

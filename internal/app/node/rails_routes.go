@@ -12,7 +12,8 @@ import (
 )
 
 // route is the set of real rails that may spend a merchant's wallet. Requests, claims, submissions and
-// the funds check all choose from it. It is the zero value for a merchant in the sandbox.
+// the funds check all choose from it. It is the zero value for a merchant without a rail, whom only
+// the sandbox could pay: see live.State.SandboxBarred.
 type route struct {
 	links []link // closed ones too
 	// lost is the merchant's own rail according to the log, if no settings on this node name the merchant.
@@ -37,6 +38,9 @@ func (c *connected) route(merchant, own string) route {
 }
 
 func (m *Node) route(merchant string) route {
+	if m.Live.Refused(merchant) != nil {
+		return route{}
+	}
 	return m.Connected.route(merchant, m.Live.OwnRail(merchant))
 }
 

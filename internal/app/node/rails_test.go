@@ -126,7 +126,7 @@ func TestRails(t *testing.T) {
 		server := httptest.NewServer(banks[i])
 		t.Cleanup(server.Close)
 		c.Settings = map[string]string{"address": server.URL, "token": "file:" + []string{token, token + "-m2"}[i]}
-		c.File = filepath.Join(home.Connections(), c.Name+".yaml")
+		c.File, c.KeepTopUps = filepath.Join(home.Connections(), c.Name+".yaml"), true
 		if err := c.Create(); err != nil {
 			t.Fatal(err)
 		}

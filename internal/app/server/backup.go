@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -15,7 +14,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
-	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 // backupBucket opens backup.to without a request; nil if it is not set.
@@ -49,7 +47,7 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.
 	}
 	c.Clock = m.Time
 	c.Interval, c.Keep = o.Config.Duration("backup.interval"), o.Config.Duration("backup.keep")
-	c.Strict, err = o.strictBackup(ctx, m, c.Inherited)
+	c.Strict, err = backups.IsStrict(ctx, o.Config, m.Store, m.BackupGate.State())
 	if err != nil {
 		return err
 	}
@@ -61,39 +59,9 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.
 	return nil
 }
 
-// strictBackup is backup.strict. Its default is in the log, so that it holds after a restore and on every node.
-func (o *Options) strictBackup(ctx context.Context, m *node.Node, inherited bool) (bool, error) {
-	on := o.Config.Text("backup.strict") == "on"
-	if on || o.Config.Source["backup.strict"] != "" {
-		return on, nil
-	}
-	state := m.BackupGate.State()
-	inheritsStrict := inherited && state.Strict // restored by an earlier release
-	if state.WasStrict || inheritsStrict {
-		return true, nil
-	}
-	return new(recommended.Choices).Strict(ctx, m.Store)
-}
-
 // strictIsSet reports whether the backup is strict, or the operator has set that it is not.
 func (o *Options) strictIsSet(m *node.Node) bool {
 	return o.Config.Source["backup.strict"] != "" || m.BackupGate.State().Strict
-}
-
-// strictPoll is how soon every node applies an accepted backup.strict.
-const strictPoll = time.Second
-
-// reopenWhenStrict applies backup.strict once an administrator has accepted it, on whichever node.
-func (s *Service) reopenWhenStrict(ctx context.Context) error {
-	var choices recommended.Choices
-	for range clock.Ticks(ctx, strictPoll) {
-		if strict, _ := choices.Strict(ctx, s.Store); strict { // a condition reports an unreadable log
-			s.Reopen(nil)
-			break
-		}
-	}
-	<-ctx.Done()
-	return ctx.Err()
 }
 
 // backupMetrics are exported by the node that runs the continuous backup.

@@ -79,3 +79,15 @@ func TestGoingLiveConfirmsNoDestination(t *testing.T) {
 	}))
 	poll.Until(t, "the loss is noticed", func() bool { return state().Unconfirmed })
 }
+
+func TestBackupOfALiveLedgerIsStrict(t *testing.T) {
+	t.Parallel()
+	for setting, want := range map[string]bool{"": true, "off": false} {
+		w := newWatched(t)
+		w.env["AMENDS_BACKUP_STRICT"] = setting
+		w.start()
+		if got := w.service.BackupGate.State().Strict; got != want {
+			t.Errorf("backup.strict %q: %t", setting, got)
+		}
+	}
+}

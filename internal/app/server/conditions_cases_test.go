@@ -30,7 +30,6 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
-	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 // conditionCase causes a condition in a healthy shop, and removes the cause.
@@ -363,10 +362,7 @@ var conditionCases = map[string]conditionCase{
 		raise: func(w *watched) { valueOf(w.m1.Change(w.t.Context(), types.MerchantPatch{Policy: new("strcit")})) },
 		clear: func(w *watched) { w.declineLimits("strcit") },
 	},
-	"merchant_without_rail": {prepare: railForOne, raise: func(w *watched) { w.registerSecondShop() }, clear: func(w *watched) {
-		valueOf(w.api.DecideRecommendedSettings(w.t.Context(), types.SettingsChoice{Decline: []string{recommended.WithoutRailPrefix + "m2"}}))
-	}},
-	"tests_not_voided": {prepare: railForOne, raise: goLiveWithoutVoiding, clear: func(w *watched) {
+	"tests_not_voided": {prepare: rehearseSecondShop, raise: goLiveWithoutVoiding, clear: func(w *watched) {
 		valueOf(w.api.Merchant("m2").VoidTests(w.t.Context()))
 	}},
 	"limit_exceeds": {

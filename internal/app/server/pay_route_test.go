@@ -37,7 +37,7 @@ func TestLimitsSayWhyAnOrdersAccountIsNotPaid(t *testing.T) {
 	expect("masked", true, false)
 
 	c.must(<-s.Reopen(func(context.Context) error {
-		settings := strings.Join([]string{"kind: http", "address: http://127.0.0.1:1", "token: env:NO_SUCH_TOKEN", "closed: true"}, "\n")
+		settings := strings.Join([]string{"kind: http", "address: http://127.0.0.1:1", "token: env:NO_SUCH_TOKEN", "closed: true", "keep_top_ups: true"}, "\n")
 		return errors.Join(os.MkdirAll(s.Home.Connections(), 0o700), os.WriteFile(filepath.Join(s.Home.Connections(), "bank.yaml"), []byte(settings), 0o600))
 	}))
 	expect("good", false, true)

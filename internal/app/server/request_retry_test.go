@@ -35,7 +35,7 @@ func TestRetryGetsItsFirstResponseWhateverHasChanged(t *testing.T) {
 	}
 	closeRail := func() {
 		c.must(<-s.Reopen(func(context.Context) error {
-			settings := "kind: http\naddress: http://127.0.0.1:1\ntoken: env:NO_SUCH_TOKEN\nclosed: true"
+			settings := "kind: http\naddress: http://127.0.0.1:1\ntoken: env:NO_SUCH_TOKEN\nclosed: true\nkeep_top_ups: true"
 			return errors.Join(os.MkdirAll(s.Home.Connections(), 0o700), os.WriteFile(filepath.Join(s.Home.Connections(), "bank.yaml"), []byte(settings), 0o600))
 		}))
 	}

@@ -1,8 +1,8 @@
 package server
 
 import (
+	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -16,62 +16,85 @@ import (
 
 const onlyFirstShop = "merchants: [m1]\n"
 
-func railForOne(w *watched) { w.write("rails/http.yaml", w.read("rails/http.yaml")+onlyFirstShop) }
-
 func (w *watched) railForAll() {
 	w.write("rails/http.yaml", strings.TrimSuffix(w.read("rails/http.yaml"), onlyFirstShop))
 }
 
-func (w *watched) registerSecondShop() types.Changed {
-	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
-	return valueOf(w.api.Merchant("m2").Put(w.t.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138001"}})).Value
+// inSandbox runs a service without the rail, which afterwards pays only for the first shop.
+func (w *watched) inSandbox(do func()) {
+	rail := w.read("rails/http.yaml")
+	w.must(os.Remove(w.home.Path("rails/http.yaml")))
+	w.start()
+	do()
+	w.stop()
+	w.write("rails/http.yaml", rail+onlyFirstShop)
 }
 
-// simulatePayout lets the sandbox pay a customer of the second shop.
-func (w *watched) simulatePayout() types.PayoutReceipt {
+// recordRail takes the log live behind the node's back, so that it goes on simulating as earlier releases did.
+func (w *watched) recordRail(rail domain.RailWentLive) {
+	record := domain.GoLive{Rails: []domain.RailWentLive{rail}}
+	valueOf(workflow.Do(w.t.Context(), w.service.Ledger, ledger.Request{Key: "live", Actor: domain.Actor{Role: domain.RolePlatform}, Command: record}))
+}
+
+func secondShopsRequest(order, amount string) types.PayoutRequest {
+	return types.PayoutRequest{OrderNo: order, Reason: "shipping", Money: yuan(amount)}
+}
+
+// simulatePayout opens the second shop, and lets the sandbox pay one of its customers.
+func (w *watched) simulatePayout() (no string) {
 	ctx, m2 := w.t.Context(), w.api.Merchant("m2")
+	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}
+	valueOf(m2.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138001"}}))
 	valueOf(m2.Credit(ctx, types.Movement{Money: yuan("500.00"), Reference: "bank-2"}))
 	valueOf(m2.OpenService(ctx, "1.1", asOwner))
 	valueOf(m2.SetSMSExemption(ctx, yuan("20.00"), asOwner))
-	w.must(m2.PutOrder(ctx, "o1", types.OrderFacts{Total: yuan("80.00"), Customer: "buyer", Payee: somePayee}))
-	receipt := valueOf(m2.RequestPayout(ctx, types.PayoutRequest{OrderNo: "o1", Reason: "shipping", Money: yuan("5.00")}, asOwner)).Value
-	poll.Until(w.t, "the sandbox to pay", func() bool { return valueOf(m2.Payout(ctx, receipt.PayoutNo)).Status == "PAID" })
-	return receipt
+	for _, order := range []string{"o1", "o2", "o3"} {
+		w.must(m2.PutOrder(ctx, order, types.OrderFacts{Total: yuan("80.00"), Customer: "buyer-" + order, Payee: somePayee}))
+	}
+	no = valueOf(m2.RequestPayout(ctx, secondShopsRequest("o1", "5.00"), asOwner)).Value.PayoutNo
+	poll.Until(w.t, "the sandbox to pay", func() bool { return valueOf(m2.Payout(ctx, no)).Status == "PAID" })
+	return no
 }
+
+func rehearseSecondShop(w *watched) { w.inSandbox(func() { w.simulatePayout() }) }
 
 // goLiveWithoutVoiding records the second shop's rail as releases up to 0.9.0 did.
 func goLiveWithoutVoiding(w *watched) {
-	w.registerSecondShop()
-	w.simulatePayout()
-	record := domain.GoLive{Rails: []domain.RailWentLive{{Rail: "http"}}}
-	valueOf(workflow.Do(w.t.Context(), w.service.Ledger, ledger.Request{Key: "live", Actor: domain.Actor{Role: domain.RolePlatform}, Command: record}))
+	w.recordRail(domain.RailWentLive{Rail: "http"})
 	w.restart(w.railForAll)
 }
 
 func TestCustomersOfAMerchantWithoutARailAreListed(t *testing.T) {
 	t.Parallel()
-	w := newWatched(t)
-	railForOne(w)
-	w.openShop()
-	if got := w.registerSecondShop().Warnings; !slices.Contains(got, types.WarningMerchantWithoutRail) {
-		t.Errorf("registering warns of %+v", got)
+	ctx, w := t.Context(), newWatched(t)
+	var simulated, waiting string
+	w.inSandbox(func() {
+		w.recordRail(domain.RailWentLive{Rail: "http", Merchant: "m1", EndsSandbox: true})
+		simulated = w.simulatePayout()
+		waiting = valueOf(w.api.Merchant("m2").RequestPayout(ctx, secondShopsRequest("o2", "30.00"), asOwner)).Value.PayoutNo
+	})
+	w.start()
+	m2 := w.api.Merchant("m2")
+	_, err := m2.RequestPayout(ctx, secondShopsRequest("o3", "5.00"), asOwner)
+	if p, _ := errors.AsType[*types.Problem](err); p == nil || !strings.Contains(err.Error(), "has no rail") {
+		t.Errorf("a request without a rail: %v", err)
 	}
-	receipt := w.simulatePayout()
-	if *receipt.Livemode {
-		t.Error("the response says livemode: true")
-	}
-	closed := valueOf(w.api.Merchant("m2").CheckCloseService(t.Context(), "", asOwner))
+	closed := valueOf(m2.CheckCloseService(ctx, "", asOwner))
 	if left := closed.Outstanding; left == nil || left.Simulated != (types.OutstandingTotal{Count: 1, Money: yuan("5.00")}) {
 		t.Errorf("the merchant would leave %+v", left)
 	}
 
 	w.restart(w.railForAll)
-	ctx, m2 := t.Context(), w.api.Merchant("m2")
+	m2 = w.api.Merchant("m2")
 	tasks := valueOf(m2.Tasks(ctx, asOwner)).Tasks
-	if !slices.ContainsFunc(tasks, func(k types.Task) bool { return k.PayoutNo == receipt.PayoutNo && k.Simulated }) {
-		t.Errorf("To do has %+v", tasks)
+	for _, no := range []string{simulated, waiting} {
+		if !slices.ContainsFunc(tasks, func(k types.Task) bool { return k.PayoutNo == no }) {
+			t.Errorf("To do lacks %s: %+v", no, tasks)
+		}
 	}
-	again := valueOf(m2.RequestPayout(ctx, types.PayoutRequest{OrderNo: "o1", Reason: "shipping", Money: yuan("5.00"), Replaces: receipt.PayoutNo}, asOwner)).Value
+	replacement := secondShopsRequest("o1", "5.00")
+	replacement.Replaces = simulated
+	again := valueOf(m2.RequestPayout(ctx, replacement, asOwner)).Value
 	poll.Until(t, "the bank to pay", func() bool { return valueOf(m2.Payout(ctx, again.PayoutNo)).Status == "PAID" })
 	if wallet := valueOf(m2.Wallet(ctx)).Balances[0]; !*again.Livemode || wallet.Available.Amount != "495.00" {
 		t.Errorf("paying again gave %+v, and left %+v", again, wallet)
@@ -81,17 +104,13 @@ func TestCustomersOfAMerchantWithoutARailAreListed(t *testing.T) {
 func TestRehearsalsAreNotOutstanding(t *testing.T) {
 	t.Parallel()
 	w := newWatched(t)
-	rail := w.read("rails/http.yaml")
-	w.must(os.Remove(filepath.Join(string(w.home), "rails", "http.yaml")))
+	rehearseSecondShop(w)
 	w.start()
-	w.registerShop()
-	w.registerSecondShop()
-	w.simulatePayout()
-	w.restart(func() { w.write("rails/http.yaml", rail+onlyFirstShop) })
-	if got := w.registerSecondShop().Warnings; !slices.Contains(got, types.WarningMerchantWithoutRail) {
-		t.Fatalf("registering warns of %+v", got)
+	m2 := w.api.Merchant("m2")
+	if !valueOf(m2.Sandbox(t.Context())).NoRail {
+		t.Fatal("the second shop has a rail")
 	}
-	if left := valueOf(w.api.Merchant("m2").CheckCloseService(t.Context(), "", asOwner)).Outstanding; left != nil && left.Any() {
+	if left := valueOf(m2.CheckCloseService(t.Context(), "", asOwner)).Outstanding; left != nil && left.Any() {
 		t.Errorf("the merchant would leave %+v", left)
 	}
 }

@@ -1,8 +1,8 @@
 // Package imported keeps what an import of past payouts makes up away from new payouts. An import
 // needs a policy, a wallet, quotas, phones and an agreement, and history has none of them.
 //
-// Limit gives an import's merchants the default limits while they are in the sandbox. Before a real
-// rail pays for one, FindSetUp and SetUp.Remove end everything else that is still made up.
+// Limit gives an import's merchants the default limits. Such a sandbox cannot go live, but earlier
+// releases allowed that: see WithdrawRest.
 package imported
 
 import (

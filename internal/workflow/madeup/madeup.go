@@ -10,7 +10,7 @@ import (
 const (
 	// KeyPrefix starts the idempotency keys of an import's commands.
 	KeyPrefix = "backfill/"
-	// BalanceReference starts the reference under which an import's money is withdrawn on going live.
+	// BalanceReference starts the reference under which an import's money was withdrawn when an earlier release took it live.
 	BalanceReference = "made-up balance of the import"
 	// Rail is the sandbox's name, under which the books leave such money out.
 	Rail = "sandbox"

@@ -36,7 +36,8 @@ func (a *App) BackfillCommand() *cobra.Command {
 			"confirmation and payment at its original time, on the sandbox rail, so no real money moves. All\n" +
 			"input is validated before anything is written. An interrupted run resumes when you rerun it;\n" +
 			"rerunning a finished one changes nothing and prints the same result.\n\n" +
-			"New payouts get the default limits. See docs/operating/history.md for going live afterwards.",
+			"Such a ledger cannot go live. To keep past payouts from being paid again, upload them to the real\n" +
+			"one: see docs/operating/history.md.",
 		Args: call.ExampleOr(&example, 1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if example {
@@ -69,7 +70,7 @@ func (a *App) SimulateCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.reportImport(in, result)
+			return a.printResult(in, result)
 		},
 	}
 	planFlags(cmd, &data, &encoding)
@@ -123,7 +124,7 @@ func (a *App) backfill(ctx context.Context, files backfill.Files) error {
 	if err != nil {
 		return err
 	}
-	return a.reportImport(in, result)
+	return a.printResult(in, result)
 }
 
 // backfillServed hands a plan to the service. It may not see the files, which may be larger than a
@@ -227,7 +228,7 @@ payouts:
   reason: reason
 merchant: {id: my-shop}
 timezone: Asia/Shanghai
-wallet: {initial: "1000000.00"} # must cover all payouts; the rest is withdrawn when you go live
+wallet: {initial: "1000000.00"} # must cover all payouts
 `},
 	{Name: "past-orders.csv", Text: "order_no,customer,total,placed_at\n10001,anna@example.com,128.00,2026-11-01 09:30\n10002,小红,1288.50,2026-11-02 10:00\n"},
 	{Name: "past-payouts.csv", Text: `id,requested_at,order_no,customer,amount,reason

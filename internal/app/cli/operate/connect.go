@@ -83,12 +83,12 @@ func (a *App) warn(text string) { a.Note("%s %s", a.Painter(a.Err).Bad("!"), tex
 // notifyService makes a running service look at a new provider's file, and warns that it needs a
 // restart. meanwhile describes what happens until then. The file is written,
 // so a service that does not answer is no error.
-func (a *App) notifyService(ctx context.Context, h datadir.Home, meanwhile string) (served bool, rails []types.Rail) {
+func (a *App) notifyService(ctx context.Context, h datadir.Home, meanwhile string) {
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
 	served, err := a.DialServed(ctx, h, func(ctx context.Context, s *call.Session) error {
-		listed, err := s.Rails(ctx, false) // the service compares its settings for this list
-		if rails = listed.Rails; err == nil {
+		_, err := s.Rails(ctx, false) // the service compares its settings for this list
+		if err == nil {
 			_, err = s.Sandbox(ctx) // a release that lacks this route goes on using the sandbox
 		}
 		return err
@@ -99,7 +99,6 @@ func (a *App) notifyService(ctx context.Context, h datadir.Home, meanwhile strin
 	case served:
 		a.warn(a.Words.Say("connect.restart") + " " + meanwhile)
 	}
-	return served, rails
 }
 
 // kindsOf are the names of kinds as the usage shows them.

@@ -1,9 +1,9 @@
 package operate
 
 import (
-	"cmp"
 	"context"
 	"errors"
+	"net/http"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -23,28 +23,31 @@ import (
 func (a *App) RailsAdd() *cobra.Command {
 	var settings, merchants []string
 	var name string
-	var claimsOnly bool
+	var claimsOnly, keepTopUps bool
 	const about = "Add a live payment rail. The settings are saved to a file in the data directory; restart a running\n" +
 		"server to apply them. A value of file:PATH or env:NAME is read from that file or environment\n" +
 		"variable. Secrets (*) must use one of these forms.\n\n" +
 		"Every rail also accepts at_once and per_second, which limit the calls of one process.\n\n" +
 		"Run amends rails test before moving money. Once a server starts or a command changes the ledger with\n" +
 		"the rail configured, the ledger is live: the tests of that rail's merchants are voided, and the\n" +
-		"sandbox never pays for them again."
+		"sandbox never pays again. A merchant without a rail cannot pay.\n\n" +
+		"It is refused while a top-up from the sandbox is in a wallet, and after amends backfill."
 	cmd := &cobra.Command{
 		Use: "add " + kindsOf(connection.Kinds), Short: "Add a live payment rail: a bank, WeChat Pay or Alipay", Args: cobra.ExactArgs(1),
 		Long: about + settingsOf(connection.Kinds),
 	}
 	f := cmd.Flags()
 	f.StringArrayVar(&settings, "set", nil, "provider setting as `name=value` (repeatable)")
-	f.StringArrayVar(&merchants, "for", nil, "use the rail only for this `merchant` (repeatable)")
+	f.StringArrayVar(&merchants, "for", nil, "use the rail only for this registered `merchant` (repeatable)")
 	f.StringVar(&name, "name", "", "rail `name` recorded in events; required for a second rail of the same kind")
 	f.BoolVar(&claimsOnly, "claims-only", false, "pay only customers who choose this rail on the claim page, beside the merchant's other rail")
+	f.BoolVar(&keepTopUps, "keep-top-ups", false, "the top-ups that were recorded in the sandbox are real money at the provider")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return a.connect(cmd.Context(), connection.Connection{Name: name, Kind: args[0], Merchants: merchants, ClaimsOnly: claimsOnly}, settings, connecting{
+		rail := connection.Connection{Name: name, Kind: args[0], Merchants: merchants, ClaimsOnly: claimsOnly, KeepTopUps: keepTopUps}
+		return a.connect(cmd.Context(), rail, settings, connecting{
 			kinds: connection.Kinds, try: "rails test NAME",
 			open:  func(c *connection.Connection) ([]string, error) { return a.checkRail(cmd.Context(), c) },
-			after: func(h datadir.Home) { a.railAdded(cmd.Context(), h, cmp.Or(name, args[0]), merchants) },
+			after: func(h datadir.Home) { a.notifyService(cmd.Context(), h, a.Words.Say("connect.restart.rail")) },
 		})
 	}
 	return cmd
@@ -59,35 +62,54 @@ func (a *App) checkRail(ctx context.Context, c *connection.Connection) ([]string
 	for _, lack := range c.Lacks(a.hasClaimPage()) {
 		warnings = append(warnings, lack.Tell)
 	}
-	return warnings, a.checkImports(ctx, c.Merchants)
+	return warnings, a.checkTakeover(ctx, c)
 }
 
-// checkImports refuses to take half an import live. If the log cannot be read now, the node refuses that later.
-func (a *App) checkImports(ctx context.Context, merchants []string) error {
+// checkTakeover refuses a rail for an unknown merchant, or one that would spend what the sandbox has left.
+func (a *App) checkTakeover(ctx context.Context, c *connection.Connection) error {
+	left, err := a.readLeftovers(ctx, c.Merchants)
+	if err != nil && len(c.Merchants) > 0 {
+		return err
+	}
+	// The operator may be repairing a ledger whose log cannot be read. The node checks again when it opens.
+	err = left.Check(c.Merchants, c.KeepTopUps)
+	if topUps, is := errors.AsType[live.TopUpsLeft](err); is {
+		return errors.New(topUps.Cause() + ": reverse the top-ups with amends wallet reverse, or add --keep-top-ups if they are real")
+	}
+	return err
+}
+
+// readLeftovers fails unless the merchants are registered. It asks the service, if one has the log.
+func (a *App) readLeftovers(ctx context.Context, merchants []string) (left live.Leftovers, _ error) {
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
 	folder, _ := a.HomeFolder() // the caller has found it
 	h := datadir.Home(folder)
-	var listed types.Connections
-	served, _ := a.DialServed(ctx, h, func(ctx context.Context, s *call.Session) (err error) {
-		listed, err = s.Connections(ctx)
+	served, err := a.DialServed(ctx, h, func(ctx context.Context, s *call.Session) error {
+		for _, id := range merchants {
+			_, err := s.Merchant(id).Get(ctx)
+			if p, is := errors.AsType[*types.Problem](err); is && p.Status == http.StatusNotFound {
+				return node.NoMerchant(id)
+			} else if err != nil {
+				return err
+			}
+		}
+		listed, err := s.Connections(ctx)
+		left = live.Leftovers(listed.Leftovers)
 		return err
 	})
-	if listed.Live.Obstacle == types.LiveImportUnfinished {
-		return live.UnfinishedImport{}
-	}
-	if served {
-		return nil
+	if served || err != nil {
+		return left, err
 	}
 	store, err := h.OpenLog(ctx)
 	if err != nil {
-		return nil
+		return left, err
 	}
 	defer store.Close()
-	if unfinished, is := errors.AsType[live.UnfinishedImport](live.CheckTakeover(ctx, store, merchants)); is {
-		return unfinished
+	if err := node.CheckMerchants(ctx, store, merchants); err != nil {
+		return left, err
 	}
-	return nil
+	return live.ReadLeftovers(ctx, store)
 }
 
 // hasClaimPage goes by the stored settings and this command's own.
@@ -95,25 +117,6 @@ func (a *App) hasClaimPage() bool {
 	folder, _ := a.HomeFolder()                                // the caller has found it
 	address, _ := settings.Load(folder).ClaimURL(a.ClaimURL()) // the service reports an invalid one
 	return node.PublicClaimURL(address, a.PublicURL()) != ""
-}
-
-// railAdded warns about a service that needs a restart, and about merchants that are not registered.
-func (a *App) railAdded(ctx context.Context, h datadir.Home, name string, merchants []string) {
-	a.Note("%s", a.Words.Say("connect.top_ups"))
-	served, listed := a.notifyService(ctx, h, a.Words.Say("connect.restart.rail"))
-	for _, r := range listed {
-		if at := strings.Index(r.Trouble, node.CodeNoMerchant); r.Rail == name && at >= 0 {
-			a.warn(r.Trouble[at:])
-		}
-	}
-	if served || len(merchants) == 0 {
-		return
-	}
-	for _, u := range a.unknownMerchants(ctx, h) {
-		if u.Rail == name {
-			a.warn(u.String())
-		}
-	}
 }
 
 // unknownMerchants checks the rails of a ledger that is not served. It reports nothing where the

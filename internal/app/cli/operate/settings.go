@@ -34,8 +34,8 @@ func (a *App) valueOf(s settings.Setting) (value, source string) {
 		}
 		return folder, source
 	case backupStrict:
-		if source == "default" && a.servedStrictly() {
-			return "on", datadir.ContinuousBackupFile
+		if source == "default" && a.servedLeniently() {
+			return "off", datadir.ContinuousBackupFile
 		}
 	case "config":
 		return a.Settings.File.Name, source

@@ -5,7 +5,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
-const backupStrict = "backup.strict"
+const backupStrict = backups.StrictSetting
 
 // isComplete reports whether the restore leaves no gap. A bucket cannot know that backup.strict was
 // turned off during its outage, so the operator's settings overrule it.
@@ -14,12 +14,12 @@ func (r *restorer) isComplete(h datadir.Home) bool {
 	return backups.RestoredComplete(h) && !turnedOff && !r.o.acceptLoss
 }
 
-// servedStrictly reports whether the service last ran with a strict backup, which the log can ask for.
-func (a *App) servedStrictly() bool {
+// servedLeniently reports whether the service last ran a backup that was not strict, as after a recorded refusal.
+func (a *App) servedLeniently() bool {
 	folder, err := a.HomeFolder()
 	if err != nil {
 		return false
 	}
 	state, err := backups.ReadState(datadir.Home(folder))
-	return err == nil && state.Strict
+	return err == nil && state.Folder != "" && !state.Strict
 }

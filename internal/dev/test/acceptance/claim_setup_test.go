@@ -97,7 +97,7 @@ func (s *claimShop) file(setting, name, content string) string {
 }
 
 func (s *claimShop) addRail(kind string, claimsOnly bool, settings ...string) {
-	args := []string{"rails", "add", kind}
+	args := []string{"rails", "add", kind, "--keep-top-ups"}
 	for _, setting := range settings {
 		args = append(args, "--set", setting)
 	}

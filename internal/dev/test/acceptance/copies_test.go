@@ -152,14 +152,12 @@ func (s *copiedShop) goLiveInConsole() {
 func (s *copiedShop) goLiveOneByOne() {
 	addRail := func(merchant, bank string) {
 		s.restart(func() {
-			s.run("rails", "add", "http", "--name", merchant, "--for", merchant, "--set", "address="+bank, "--set", "token=file:"+s.dir+"/bank.token")
+			s.run("rails", "add", "http", "--name", merchant, "--for", merchant, "--keep-top-ups", "--set", "address="+bank, "--set", "token=file:"+s.dir+"/bank.token")
 		})
 		s.real = append(s.real, merchant)
 	}
 	addRail("shop", s.bank)
 	s.check("going live", "0.00", continues)
-	s.pay("stall", "5.00")
-	s.check("a payout without a rail", "5.00", continues)
 	addRail("stall", newLiveShop(s.t).bank)
 	s.check("the second rail", "0.00", continues)
 }

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -61,8 +63,12 @@ func (s *liveShop) start() {
 	s.merchant = api.Merchant("shop")
 }
 
-func (s *liveShop) addProviders() {
-	s.run("rails", "add", "http", "--set", "address="+s.bank, "--set", "token=file:"+s.dir+"/bank.token")
+func (s *liveShop) railsAdd(flags ...string) []string {
+	return append([]string{"rails", "add", "http", "--set", "address=" + s.bank, "--set", "token=file:" + s.dir + "/bank.token"}, flags...)
+}
+
+func (s *liveShop) addProviders(railFlags ...string) {
+	s.run(s.railsAdd(railFlags...)...)
 	s.run("sms", "add", "webhook", "--set", "address="+s.receiver, "--set", "secret=file:"+s.dir+"/"+s.write("sms.secret", []byte(gatewaySecret)))
 }
 
@@ -110,26 +116,6 @@ timezone: Asia/Shanghai
 policy: {sms_exempt_max: "20.00"}
 wallet: {initial: "500.00"}
 `)))
-}
-
-// finishImport does what To do asks of an imported shop's owner.
-func (s *liveShop) finishImport() {
-	ctx := s.t.Context()
-	s.wantTasks("agreement", "phone")
-	about, err := s.merchant.Get(ctx)
-	s.must(err)
-	if about.Profile.Policy != "builtin-CNY" || about.Agents != 0 || about.Exemption.Amount != "0.00" || about.Service.State != "closed" {
-		s.t.Errorf("some of the import's set-up is left: %+v", about)
-	}
-	s.ok(s.merchant.OpenService(ctx, "1.1", byOwner))
-	s.ok(s.merchant.ChangePhone(ctx, types.Phone{Account: "owner", Phone: "13800138000"}, byOwner))
-}
-
-func (s *liveShop) wantHistoryCounts() {
-	s.putOrder("past", "completed", "80.00")
-	if got := s.outcome("past", "5.00"); got != "ORDER_AMOUNT_EXCEEDED" {
-		s.t.Errorf("a payout on the fully compensated order is %s", got)
-	}
 }
 
 func (s *liveShop) wantTasks(want ...string) {
@@ -201,38 +187,6 @@ var waysToGoLive = map[string]func(*liveShop){
 		s.merchant = ledger.Client().Merchant("shop")
 		s.register()
 	},
-	"import, then rails add": func(s *liveShop) {
-		s.importHistory()
-		s.addProviders()
-		s.start()
-		s.finishImport()
-		s.wantTasks("low_balance")
-		s.wantHistoryCounts()
-		s.run("fsck")
-	},
-	"import, then Go live": func(s *liveShop) {
-		s.importHistory()
-		s.start()
-		boss := s.invitedAdministrator().open("/console/platform/live")
-		if notice := boss.text("#imported"); !strings.Contains(notice, ": 2.") {
-			s.t.Errorf("Go live says %q of the imported payouts", notice)
-		}
-		boss.do("go_live", "password", password)
-		s.finishImport()
-		s.wantHistoryCounts()
-	},
-	"import, then go-live with drop_imported": func(s *liveShop) {
-		s.importHistory()
-		s.start()
-		s.invitedAdministrator()
-		session := s.api("", "POST /v1/sessions", "", object{"name": "boss", "password": password}).Token
-		s.api(session, "POST /v1/connections:go-live?drop_imported=true", "", object{"password": password})
-		page, err := s.merchant.PayoutsPage(s.t.Context(), client.PayoutFilter{}, client.Page{})
-		if s.must(err); len(page.Payouts) > 0 {
-			s.t.Errorf("imported payouts are left: %+v", page.Payouts)
-		}
-		s.finishImport()
-	},
 }
 
 func TestEveryLiveShopHasItsLimits(t *testing.T) {
@@ -258,18 +212,80 @@ func TestEveryLiveShopHasItsLimits(t *testing.T) {
 	}
 }
 
-// The import's set-up does not decide the first request.
-func TestFirstCommandAfterAnImportPaysNothing(t *testing.T) {
+// waysToAddARail try to take a stopped sandbox live in place, and return what they were told.
+var waysToAddARail = map[string]func(*liveShop) string{
+	"rails add": (*liveShop).tryRailsAdd,
+	"rails add beside a service": func(s *liveShop) string {
+		s.start()
+		defer s.service.stop()
+		return s.tryRailsAdd()
+	},
+	"a rail's file": func(s *liveShop) string {
+		s.must(os.MkdirAll(filepath.Join(s.home, "rails"), 0o700))
+		s.write("home/rails/http.yaml", []byte("kind: http\naddress: "+s.bank+"\ntoken: file:"+s.dir+"/bank.token\n"))
+		s.start()
+		defer s.service.stop()
+		s.putOrder("new", "completed", "80.00")
+		_, err := s.merchant.RequestPayout(s.t.Context(), types.PayoutRequest{OrderNo: "new", Money: inYuan("5.00"), Reason: "activity"}, byOwner)
+		return fmt.Sprint(err)
+	},
+	"amends.Open": func(s *liveShop) string {
+		rail, err := bank.New(bank.Options{Address: s.bank, Token: exampleBankToken, Client: http.DefaultClient})
+		s.must(err)
+		ledger, err := amends.Open(s.t.Context(), s.home, amends.Options{Rail: rail})
+		if err == nil {
+			s.must(ledger.Close())
+		}
+		return fmt.Sprint(err)
+	},
+}
+
+func (s *liveShop) tryRailsAdd() string {
+	out, err := s.command(s.waiting(), s.railsAdd()...).CombinedOutput()
+	if err == nil {
+		s.t.Error("the rail was added")
+	}
+	return string(out)
+}
+
+func (s *liveShop) wantRefused(told, cause string) {
+	s.t.Helper()
+	if !strings.Contains(told, cause) {
+		s.t.Errorf("got %q, want %q", told, cause)
+	}
+	if events := string(s.run("events", "ls", "-o", "jsonl")); strings.Contains(events, "RailWentLive") {
+		s.t.Error("the ledger is live")
+	}
+}
+
+func TestSandboxMoneyNeverGoesLive(t *testing.T) {
+	t.Parallel()
+	for cause, prepare := range map[string]func(*liveShop){
+		"new data directory": (*liveShop).importHistory,
+		"topped up with CNY 500.00": func(s *liveShop) {
+			s.run("merchant", "register", "shop", "--phone", "13800138000")
+			s.run("service", "open", "--agreement", "1.1")
+			s.run("wallet", "credit", "500.00", "--reference", "test")
+		},
+	} {
+		for name, add := range waysToAddARail {
+			t.Run(cause+", "+name, func(t *testing.T) {
+				t.Parallel()
+				s := newLiveShop(t)
+				prepare(s)
+				s.wantRefused(add(s), cause)
+			})
+		}
+	}
+}
+
+func TestBackfillGetsNoNewLog(t *testing.T) {
 	t.Parallel()
 	s := newLiveShop(t)
 	s.importHistory()
-	s.run("orders", "import", s.write("new.csv", []byte("order_no,customer,total,currency,payee\nnew,bo,80.00,CNY,\"bank:6222021200079197, Bo\"\n")), "--merchant", "shop")
-	s.addProviders()
-	_ = s.command(s.waiting(), "request", "--order", "new", "--amount", "5.00", "--reason", "shipping").Run() // it is refused
 	s.start()
-	about, err := s.merchant.Get(t.Context())
-	s.must(err)
-	if n := s.bankPayments(); n != 0 || about.OpenPayouts != 0 || about.Available.Amount != "0.00" {
-		t.Errorf("the bank made %d payments, and the shop is %+v", n, about)
-	}
+	s.wantRefused(s.invitedAdministrator().open("/console/platform/live").text("#obstacle"), "new data directory")
+	session := s.api("", "POST /v1/sessions", "", object{"name": "boss", "password": password}).Token
+	_, told := s.try(session, "POST /v1/connections:go-live", "", object{"password": password})
+	s.wantRefused(told, "new data directory")
 }

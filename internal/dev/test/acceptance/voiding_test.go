@@ -138,29 +138,9 @@ func (s *practisingShop) registerOnSharedStore() {
 	s.register()
 }
 
-// importOnePayout registers the shop by an import, which is older than its tests.
-func (s *practisingShop) importOnePayout() {
-	s.write("payouts.csv", []byte("id,at,no,amount,reason\n1,2020-03-02,past,50.00,shipping\n"))
-	s.run("backfill", s.write("plan.yaml", []byte(`payouts: {file: payouts.csv, id: id, requested_at: at, order: no, amount: amount, currency: {value: CNY}, reason: reason}
-merchant: {id: shop}
-timezone: Asia/Shanghai
-wallet: {initial: "1000000.00"}
-`)))
-}
-
-func (s *practisingShop) finishImport() {
-	s.ok(s.merchant.OpenService(s.t.Context(), "1.1", byOwner))
-	s.ok(s.merchant.ChangePhone(s.t.Context(), types.Phone{Account: "owner", Phone: "13800138000"}, byOwner))
-	past, err := s.merchant.PayoutsPage(s.t.Context(), client.PayoutFilter{OrderNo: "past"}, client.Page{})
-	s.must(err)
-	if len(past.Payouts) != 1 || past.Payouts[0].Status != "PAID" || !past.Payouts[0].Imported {
-		s.t.Errorf("the imported payout has become %+v", past.Payouts)
-	}
-}
-
 func (s *practisingShop) restartWithProviders() {
 	s.service.stop()
-	s.addProviders()
+	s.addProviders("--keep-top-ups")
 	s.start()
 }
 
@@ -184,7 +164,7 @@ var inPlace = map[string]struct{ setUp, goLive func(*practisingShop) }{
 	"rails add": {(*practisingShop).register, (*practisingShop).restartWithProviders},
 	"rails add --for, and a request as the first command": {(*practisingShop).register, func(s *practisingShop) {
 		s.service.stop()
-		s.run("rails", "add", "http", "--for", "shop", "--set", "address="+s.bank, "--set", "token=file:"+s.dir+"/bank.token")
+		s.run("rails", "add", "http", "--for", "shop", "--keep-top-ups", "--set", "address="+s.bank, "--set", "token=file:"+s.dir+"/bank.token")
 		var first struct {
 			No       string `json:"payout_no"`
 			Livemode bool
@@ -197,25 +177,9 @@ var inPlace = map[string]struct{ setUp, goLive func(*practisingShop) }{
 		s.start()
 	}},
 	"amends.Open": {(*practisingShop).register, (*practisingShop).openAsProgram},
-	"amends.Open with an import": {(*practisingShop).importOnePayout, func(s *practisingShop) {
-		s.openAsProgram()
-		s.finishImport()
-	}},
-	"Go live with an import": {(*practisingShop).importOnePayout, func(s *practisingShop) {
-		boss := s.invitedAdministrator().open("/console/platform/live")
-		if asked := boss.text("#top-ups"); !strings.Contains(asked, "500.00") {
-			s.t.Errorf("Go live says %q of the top-up", asked)
-		}
-		session := s.api("", "POST /v1/sessions", "", object{"name": "boss", "password": password}).Token
-		if _, text := s.trialShop.try(session, "POST /v1/connections:go-live", "", object{"password": password}); !strings.Contains(text, `"top_ups"`) {
-			s.t.Fatalf("going live without consent to the top-up: %s", text)
-		}
-		boss.do("go_live", "password", password, "keep_top_ups", "yes")
-		s.finishImport()
-	}},
 	"a kill halfway": {(*practisingShop).registerOnSharedStore, func(s *practisingShop) {
 		s.service.stop()
-		s.addProviders()
+		s.addProviders("--keep-top-ups")
 		s.killHalfway()
 		s.start()
 	}},
