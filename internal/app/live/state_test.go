@@ -14,7 +14,7 @@ func TestCorrectedTypoIsNoMissingRail(t *testing.T) {
 	w.Open("tea", "ph-1", domain.Policy{})
 	w.Open("toys", "ph-2", domain.Policy{})
 	start := func(merchants ...string) []Missing {
-		state := must(Read(t.Context(), w.Store, []connection.Connection{{Name: "http", Kind: "http", Merchants: merchants}}, "", "", nil))
+		state := must(Read(t.Context(), w.Store, []connection.Connection{{Name: "http", Kind: "http", Merchants: merchants, KeepTopUps: true}}, "", "", nil))
 		must(0, state.Record(t.Context(), w.Ledger))
 		return state.Missing()
 	}

@@ -59,7 +59,7 @@ func TestRailFileSpendsNoTestTopUp(t *testing.T) {
 			cure(s, h)
 			check(t, s.Node.Close())
 			s = open(t, h, node.Options{Serves: c.serves})
-			s.Give("m1", "real", ledgertest.Platform, time.Time{}, domain.CreditWallet{Money: ledgertest.CNY(100_00), Reference: "bank-2"})
+			s.Give("m1", "top-up", ledgertest.Platform, time.Time{}, domain.CreditWallet{Money: ledgertest.CNY(100_00), Reference: "bank-2"})
 			s.Wait("m1", s.payout(t, "m1", "real"), "PayoutPaid")
 			if check(t, s.Node.Close()); len(bank.paid) != 1 {
 				t.Errorf("%s, %+v: the bank paid %v", name, c, bank.paid)

@@ -22,7 +22,7 @@ import (
 // sampleValues returns a valid value for every setting, other than its default. Only a service would use them.
 func sampleValues(t *testing.T) map[string]string {
 	candidates := []string{
-		"7", "0.5", "3h", "on", "json", "never", "warn", "stdout", "zh-Hant", "7/s burst 9", "127.0.0.1:7", "127.0.0.7", "shop.example", "https://shop.example",
+		"7", "0.5", "3h", "on", "off", "json", "never", "warn", "stdout", "zh-Hant", "7/s burst 9", "127.0.0.1:7", "127.0.0.7", "shop.example", "https://shop.example",
 		"nats://127.0.0.1:7", "postgres://127.0.0.1:7/amends", ",",
 	}
 	values := map[string]string{}
