@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -68,7 +70,7 @@ func TestTelemetry(t *testing.T) {
 	h := shopHome(t)
 	changePhone(t, h)
 	countersigned(t, h)
-	fundedBank(t, h)
+	payingBank(t, h)
 	runInHome(t, h, problem.ExitOK, "funds", "check")
 	s := serveHome(t, h, "--log-level", "debug", "--log-format", "json", "--trace-exporter", "stdout", "--backup-to", t.TempDir(), "--nats-listen", "127.0.0.1:0")
 	s.metricMatches("amends_backup_lag_events 0$")
@@ -137,6 +139,32 @@ func TestTelemetry(t *testing.T) {
 		}
 	})
 	t.Run("metrics page", func(t *testing.T) { checkMetricsPage(t, metrics) })
+}
+
+// payingBank connects a bank for all merchants, which covers their wallets and pays at once.
+func payingBank(t *testing.T, h datadir.Home) {
+	t.Helper()
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /balances", func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, `{"balances":[{"available":"9000.00","currency":"CNY"}]}`)
+	})
+	mux.HandleFunc("GET /statements/", func(w http.ResponseWriter, _ *http.Request) {
+		http.Error(w, `{"code":"no_statement"}`, http.StatusNotFound)
+	})
+	mux.HandleFunc("POST /payments", func(w http.ResponseWriter, r *http.Request) {
+		var payment map[string]any
+		if err := json.NewDecoder(r.Body).Decode(&payment); err != nil {
+			t.Error(err)
+			return
+		}
+		payment["state"], payment["id"] = "paid", "B-1"
+		_ = json.NewEncoder(w).Encode(payment) // the test fails if the payout is not paid
+	})
+	bank := httptest.NewServer(mux)
+	t.Cleanup(bank.Close)
+	token := filepath.Join(t.TempDir(), "token")
+	check(t, os.WriteFile(token, []byte("0123456789abcdef"), 0o600))
+	runInHome(t, h, problem.ExitOK, "rails", "add", "http", "--keep-top-ups", "--set", "accounts=alipay", "--set", "address="+bank.URL, "--set", "token=file:"+token)
 }
 
 // wrongCode is another code of the same length.
