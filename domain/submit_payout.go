@@ -21,6 +21,10 @@ type SubmitPayout struct {
 	Order        *OrderFacts `json:"-"` // as it is now
 	OrderMissing bool        `json:"-"` // its source no longer has it
 
+	// Unasked says that nobody has just asked about Merchant.OpenTransfersBeside the payout. If there are
+	// any, nothing is recorded.
+	Unasked bool `json:"-"`
+
 	// FirstLive is the first revision after the merchant went live, or 0. A payout that was requested
 	// earlier is a test, and is voided instead.
 	FirstLive int64 `json:"-"`
@@ -111,6 +115,9 @@ func (c SubmitPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	if v.failures != nil {
 		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: string(v.failures[0].Rule), Failures: Several(v.failures), Order: v.order}}, nil
+	}
+	if c.Unasked && m.OpenTransfersBeside(p, c.Rail) != nil {
+		return nil, nil
 	}
 	submitted := PayoutSubmitted{
 		Payout: p.No, Rail: c.Rail, Reference: p.Reference(), Money: p.Money, Payee: cmp.Or(p.Payee, p.Customer.Pseudonym), Note: p.Note, Source: c.Source,

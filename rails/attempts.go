@@ -44,6 +44,9 @@ type standing struct {
 	ended      bool
 	stopped    bool // no further order may be sent: see domain.Merchant.MayResend
 	found      bool // a query has just found the transfer
+	// beside are the open transfers of its promise's other payouts, and needless is set if one has arrived.
+	beside   []domain.OpenTransfer
+	needless bool
 	// byRefusal is set when the only proof of a failure is that no attempt was accepted.
 	byRefusal bool
 }
@@ -76,6 +79,7 @@ func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w f
 			if !s.ended {
 				s.Attempts, s.allRefused = p.AttemptsSoFar(), p.AllRefused()
 				s.stopped, hasOthers = !m.MayResend(p), p.Promise != nil
+				s.beside, s.needless = m.OpenTransfersBeside(p, p.Rail), m.PaidByAnother(p)
 				s.heldBack = s.allRefused && m.HeldBackBy() != nil
 			}
 		}

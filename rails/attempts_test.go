@@ -32,12 +32,14 @@ type logged struct {
 	before func(domain.Command) error
 }
 
-type withoutCodes struct{}
+const anyCode = "123456"
 
-func (withoutCodes) Code(ledger.CodeInput) string { return "" }
+type sameCodes struct{}
+
+func (sameCodes) Code(ledger.CodeInput) string { return anyCode }
 
 func newLogged(t *testing.T) *logged {
-	l := &logged{fixture: newFixture(t), w: ledgertest.New(t, withoutCodes{})}
+	l := &logged{fixture: newFixture(t), w: ledgertest.New(t, sameCodes{})}
 	limit := ledgertest.CNY(100_00)
 	l.w.Open("m1", "ph_1", domain.Policy{SMSExemptMax: &limit})
 	l.w.Give("m1", "exempt", ledgertest.Owner, time.Time{}, domain.SetSMSExemption{Max: limit})

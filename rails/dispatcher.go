@@ -124,6 +124,8 @@ var processor = domain.Actor{Role: domain.RoleProcessor}
 // A verified refusal goes back as RecordRefused. Each order after it is preceded by RetryTransfer, so
 // that the log knows whether every order was refused; see domain.Attempts.
 //
+// Before a replacement is sent or sent again, the open transfers of its promise are queried.
+//
 // A payout that is held back waits, as a pointer into the log, for a change of its merchant's
 // arrears, service, profile or policy. One that waits for its customer's account is no work
 // from ClaimOpened until ClaimAccepted, which names its rail.
@@ -268,7 +270,7 @@ func (j job) submit(ctx context.Context, rail Rail, key string, w follow.Work, a
 		answer(j.askAgain(w.Attempt), nil)
 		return
 	}
-	submit := domain.SubmitPayout{Payout: j.payout, Rail: rail.Name(), Source: SourceFrom(rail)}
+	submit := domain.SubmitPayout{Payout: j.payout, Rail: rail.Name(), Source: SourceFrom(rail), Unasked: j.d.viewer != nil}
 	if configured, ok := As[Configured](rail); ok {
 		submit.Settings = configured.OrderSettings()
 	}
@@ -313,6 +315,9 @@ func (j job) sendSubmit(ctx context.Context, key string, submit domain.SubmitPay
 			return
 		case err != nil:
 			answer(follow.Answer{}, err)
+			return
+		case len(receipt.Events) == 0 && submit.Unasked:
+			go j.submitAfterAsking(ctx, key, submit, goOn, answer)
 			return
 		case len(receipt.Events) == 0: // nothing new: it is still held back
 			answer(follow.Answer{Outcome: follow.Aside}, nil)

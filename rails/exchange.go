@@ -35,7 +35,7 @@ func (j job) exchange(ctx context.Context, rail Rail, e domain.PayoutSubmitted, 
 			return Result{}, err
 		}
 		return j.pay(ctx, rail, e, w)
-	case result.State == Pending && result.Repeat:
+	case result.State == Pending && result.Repeat && !s.needless:
 		return j.repeat(ctx, rail, e, w, result)
 	}
 	return result, nil
@@ -85,6 +85,10 @@ func (e *mismatchError) trouble() *Trouble {
 	return &Trouble{Code: codeOtherRecord, Do: "the provider's transfer under this reference differs from the order in " + e.Fields + ": look it up there and resolve the payout"}
 }
 
+func (e *mismatchError) outcome() outcome {
+	return outcome{name: keyOf("mismatch", fmt.Sprint(e.RecordMismatch)), command: e.RecordMismatch}
+}
+
 func compared(rail Rail, p Payment, result Result) (Result, error) {
 	if c, differs := Mismatch(rail, p, result); differs {
 		return Result{}, &mismatchError{c}
@@ -117,7 +121,7 @@ func (j job) checkStanding(ctx context.Context) error {
 		return nil
 	}
 	now, err := j.stand(ctx, nil, domain.PayoutSubmitted{Reference: j.reference}, follow.Work{})
-	if err != nil || now.ended || now.stopped != j.standing.stopped {
+	if err != nil || now.ended || now.stopped != j.standing.stopped || now.needless != j.standing.needless {
 		return errors.Join(errNotRecorded, err)
 	}
 	return nil
@@ -175,6 +179,9 @@ func (j job) pay(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w fol
 	case code != "":
 		return Result{}, &Trouble{Code: code, Do: "look the payment up at the rail and record what you see: " + err.Error()}
 	case err != nil:
+		return Result{}, err
+	}
+	if err := j.askBeforeResending(ctx); err != nil {
 		return Result{}, err
 	}
 	if err := j.announce(ctx, rail); err != nil {

@@ -38,7 +38,7 @@ func (j job) settle(ctx context.Context, e domain.PayoutSubmitted, w follow.Work
 		return
 	}
 	attempt := w.Attempt // or the closure would move w to the heap
-	j.do(ctx, "outcome:"+e.Reference+":"+what.name, what.command, func(receipt ledger.Receipt, err error) {
+	j.do(ctx, what.key(e.Reference), what.command, func(receipt ledger.Receipt, err error) {
 		// What was recorded under the key before stands, also where a rail words the same
 		// outcome differently the second time.
 		switch failed, _ := what.command.(domain.RecordFailed); {
@@ -63,6 +63,8 @@ type outcome struct {
 	command domain.Command // that records it; nil: there is nothing to record
 	then    follow.Answer  // when it is recorded
 }
+
+func (o outcome) key(reference string) string { return "outcome:" + reference + ":" + o.name }
 
 // ask has the rail pay, or report what it did, and says what to record of it.
 func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (outcome, error) {
@@ -91,7 +93,9 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 	}
 	if other, ok := errors.AsType[*mismatchError](err); ok {
 		j.tell(rail, *other.trouble(), false)
-		return outcome{keyOf("mismatch", fmt.Sprint(other.RecordMismatch)), other.RecordMismatch, j.askAgain(w.Attempt)}, nil
+		out := other.outcome()
+		out.then = j.askAgain(w.Attempt)
+		return out, nil
 	}
 	switch {
 	case errors.Is(err, ErrNotBegun):
@@ -117,9 +121,7 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 	case result.State == Paid:
 		j.d.troubles.accepted(rail.Name(), j.payout, true)
 		j.d.payments[rail.Name()].Add(1)
-		return outcome{name: "paid", command: domain.RecordPaid{
-			Payout: j.payout, Transfer: j.transfer, RailID: clean(result.RailID, maxRailIDBytes), FundID: clean(result.FundID, maxRailIDBytes),
-		}}, nil
+		return j.paid(result), nil
 	case result.State == Failed:
 		return outcome{name: "failed", command: j.failed(ctx, rail, result)}, nil
 	}
@@ -127,6 +129,12 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 		j.d.troubles.accepted(rail.Name(), j.payout, result.confirming())
 	}
 	return j.pending(rail, result, w), nil
+}
+
+func (j job) paid(result Result) outcome {
+	return outcome{name: "paid", command: domain.RecordPaid{
+		Payout: j.payout, Transfer: j.transfer, RailID: clean(result.RailID, maxRailIDBytes), FundID: clean(result.FundID, maxRailIDBytes),
+	}}
 }
 
 func (j job) unknown(why string, w follow.Work) outcome {
