@@ -86,6 +86,8 @@ func (c RecordReturned) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, nil
 	case p.State == Returned && p.onlyStatementsShowReturn() && sourceOf(c.Evidence) == nil: // so that it outlasts their withdrawal
 		return []Event{ReturnNoted{Payout: p.No, Money: p.Money, Rail: p.Rail, RailID: c.RailID, Evidence: c.Evidence}}, nil
+	case p.State == Returned && p.MayStillBePaid() && c.Evidence == "": // the provider's own word ends the doubt
+		return []Event{DeliveryChanged{Payout: p.No, Money: p.Money}}, nil
 	case p.State == Returned:
 		return nil, nil
 	case p.Recovered > 0: // it can't come back twice
@@ -105,7 +107,7 @@ func (c RecordReturned) decide(m *Merchant, meta Meta) ([]Event, error) {
 		if paid.neverSent() {
 			events = append(events, m.reported(p, BreakOpened{Kind: BreakStateDiffers, RailID: c.RailID, Outcome: LineReturned})...)
 		}
-		return events, err
+		return append(events, c.doubted(p)...), err
 	}
 	if days, age := m.returnAge(p, returnedAt(c.BankDate, meta.EffectiveAt)); age > time.Duration(days)*day24 {
 		return c.refused(m, p, Failure{
@@ -118,7 +120,16 @@ func (c RecordReturned) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if c.Provider == ProviderPending { // a wrong file or a person made it PAID, and the provider may yet pay it
 		return append([]Event{returned}, m.reported(p, BreakOpened{Kind: BreakStateDiffers, Outcome: string(ProviderPending)})...), nil
 	}
-	return []Event{returned}, nil
+	return append([]Event{returned}, c.doubted(p)...), nil
+}
+
+// doubted puts a return in doubt if the provider knows of none, so that paying again needs an approval. It is
+// not refused, because some providers report returns only by letter. The sandbox never reports one.
+func (c RecordReturned) doubted(p *Payout) []Event {
+	if c.Provider != ProviderPaid || !isRealRail(p.Rail) {
+		return nil
+	}
+	return []Event{DeliveryChanged{Payout: p.No, Money: p.Money, Delivery: DeliveryUnconfirmed}}
 }
 
 // checkBankDate rejects a date that is in the future, or before the request of p (which may be

@@ -48,7 +48,7 @@ func (c ReverseReturn) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, c.Payout, p.wrongState()), nil
 	case c.Provider == ProviderPending, c.Provider == ProviderFailed:
 		return refuse(c, c.Payout, Failure{Rule: RuleProviderDisagrees, Name: string(c.Provider)}), nil
-	case p.MayStillBePaid() && p.Statement == "" && c.Provider != ProviderPaid: // its last word was that it is in progress
+	case p.MayStillBePaid() && p.Breaks > 0 && p.Statement == "" && c.Provider != ProviderPaid: // a break has its last word: in progress
 		return refuse(c, c.Payout, Failure{Rule: RuleProviderDisagrees, Name: string(ProviderPending)}), nil
 	}
 	known := p.transfers()
