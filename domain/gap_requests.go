@@ -7,12 +7,14 @@ import (
 
 // A payout that was both requested and paid in a gap leaves no promise behind, so any request for an order
 // of that time may repeat it. Such a request needs an approval until the gap's statements are read. From
-// then on, it needs one only if it has the amount of a lost payout whose order is unknown.
+// then on, it needs one only if it has the amount of a lost payout whose order is unknown. A transfer that
+// was still pending is in none of them, and counts once a later statement shows it.
 
 // Names of those REPLACEMENT_AT_RISK failures.
 const (
 	riskGapUnread = "gap_unread"
 	riskGapAmount = "gap_amount"
+	riskGapLine   = "gap_line"
 )
 
 // maxNamedLost keeps an approval readable. Its advice is to check every transfer of the amount.
@@ -105,6 +107,26 @@ func checkLostRequest(r *request) {
 	for _, no := range alike[:min(len(alike), maxNamedLost)] {
 		r.fail(atRisk(riskGapAmount, no))
 	}
+	if r.m.Gap > 0 && r.mayRepeatUnbooked() {
+		r.fail(Failure{Rule: RuleReplacementAtRisk, Name: riskGapLine})
+	}
+}
+
+// mayRepeatUnbooked reports whether an open break shows a payment of the request's amount under a payout
+// number that the ledger lacks.
+func (r *request) mayRepeatUnbooked() bool {
+	for _, b := range r.m.Breaks {
+		line := b.Opened
+		if b.Kind != BreakMissingHere || line == nil || line.Outcome != LinePaid || line.Theirs != r.terms.Money {
+			continue
+		}
+		// A statement may give only the day.
+		orderExisted := line.SettledAt.IsZero() || r.terms.Order.mayPredate(line.SettledAt.Add(day24))
+		if orderExisted && IsPayoutNo(payoutOfReference(line.Reference)) {
+			return true
+		}
+	}
+	return false
 }
 
 func (r *request) mayRepeat(lost Orderless) bool {

@@ -165,3 +165,38 @@ func TestReplayKeepsWhatEachReleaseAskedAboutALostPayout(t *testing.T) {
 		expect(t, "the confirmation", requested.(PayoutRequested).Confirm, want)
 	}
 }
+
+// A transfer that was pending during the gap first appears in a later statement.
+func TestUnbookedPaymentNeedsAnApprovalAfterAGap(t *testing.T) {
+	t.Parallel()
+	const asks = "ask REPLACEMENT_AT_RISK/gap_line:"
+	lost := PayoutNo([16]byte{0xf0})
+	for _, c := range []struct {
+		gap, dated               bool
+		reference, outcome, want string
+	}{
+		{true, true, lost, LinePaid, asks},
+		{true, false, lost + "R2", LinePaid, asks},
+		{true, true, "INVOICE7", LinePaid, "yes"},
+		{true, true, lost, LineReturned, "yes"},
+		{false, true, lost, LinePaid, "yes"},
+	} {
+		w := newChainWorld(t, Policy{})
+		if c.gap {
+			w.do(CheckGap{Since: w.loseAnHour().Since}, byPlatform)
+		}
+		line := StatementLine{Reference: c.reference, Money: *yuan(10), Outcome: c.outcome}
+		settled, later := w.now.Add(-time.Hour), c.want
+		if c.dated {
+			line.SettledAt, later = settled, "yes"
+		}
+		w.do(ImportStatement{Statement: "S", Rail: "sandbox", Currency: "CNY", From: w.now.Add(-day24), To: w.now, Lines: []StatementLine{line}}, byPlatform)
+		expect(t, "breaks", len(w.m.Breaks), 1)
+		w.now = w.now.Add(2 * day24)
+		w.wantFirstAnswer(c.want, "", placedAt(settled.Add(time.Hour)))
+		w.wantFirstAnswer(later, "", placedAt(w.now))
+		w.wantFirstAnswer("yes", "", ofAmount(7))
+		w.do(CloseBreak{Break: BreakID("S", 1), Resolution: ResolvedRailCorrected}, byPlatform)
+		w.wantFirstAnswer("yes", "")
+	}
+}

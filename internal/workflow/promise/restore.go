@@ -7,7 +7,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-var restoreRisks = []string{"restored", "gap_unread", "gap_amount"}
+var restoreRisks = []string{"restored", "gap_unread", "gap_amount", "gap_line"}
 
 // RestoreRisk returns the first risk whose facts a restore has lost, or nil. No page or record helps to
 // judge it, so its approver must be told what to check.
