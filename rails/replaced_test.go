@@ -3,6 +3,7 @@ package rails
 import (
 	"context"
 	"fmt"
+	"maps"
 	"testing"
 	"time"
 
@@ -28,6 +29,14 @@ func (r formerRail) Source() string { return r.source }
 func (r formerRail) Query(ctx context.Context, reference string) (Result, error) {
 	equal(r.f.t, "queried reference", reference, r.reference)
 	return r.reply(ctx, "ask")
+}
+
+// View lacks the payouts that have ended, as a ledger's may.
+func (r replacing) View(_ context.Context, merchant string, look func(*domain.Merchant)) error {
+	m := r.w.State(merchant)
+	maps.DeleteFunc(m.Payouts, func(_ string, p *domain.Payout) bool { return !p.IsOpen() })
+	look(m)
+	return nil
 }
 
 func (r replacing) ViewPayouts(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error {
