@@ -33,7 +33,7 @@ var unfingerprinted = []string{
 	"RequestPayout.PayoutTerms.Uncounted", "RequestPayout.PayoutTerms.Unproven", "RequestPayout.Beside", // likewise
 	"ImportStatement.Lines.Confirmed",                          // as BankDate
 	"RequestPayout.PayoutTerms.Mode", "SubmitPayout.FirstLive", // the node knows whether the merchant is live
-	"SubmitPayout.Unasked", // the dispatcher repeats the command under its key once it has asked
+	"SubmitPayout.Unasked",      // the dispatcher repeats the command under its key once it has asked
 	"RequestPayout.Recorded",    // only a replay sets it
 	"DecideReconciliation.Rows", // the API adds them
 	"RegisterMerchant.OrUpdate", // a key of an earlier release must still match
