@@ -8,8 +8,18 @@ import (
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
-func (f *sqliteTable) rewrite(_ context.Context, of []Found, change func(*record) bool) (err error) {
-	w := f.writer
+func (f *sqliteTable) rewrite(_ context.Context, of []Found, change func(*record) bool) error {
+	return f.writer.inTransaction(func() error {
+		for i := range of {
+			if err := f.writer.rewrite(&of[i], change); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func (w *writer) inTransaction(do func() error) (err error) {
 	w.turn <- struct{}{}
 	defer func() { <-w.turn }()
 	if w.conn == nil {
@@ -23,10 +33,8 @@ func (f *sqliteTable) rewrite(_ context.Context, of []Found, change func(*record
 			_ = w.conn.Exec("ROLLBACK") // after some errors, SQLite has rolled back already
 		}
 	}()
-	for i := range of {
-		if err := w.rewrite(&of[i], change); err != nil {
-			return err
-		}
+	if err := do(); err != nil {
+		return err
 	}
 	return w.conn.Exec("COMMIT")
 }
