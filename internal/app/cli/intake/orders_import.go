@@ -1,9 +1,11 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"strings"
 	"time"
 
@@ -42,8 +44,8 @@ func (a *App) OrdersImport() *cobra.Command {
 			"listed by amends mappings ls, or a CSV or spreadsheet file with these columns:\n\n" +
 			"  " + importer.OrderForm.Names() + "\n\n" +
 			"FILE may be compressed with gzip or ZIP. Times without an offset are in the merchant's time zone.\n" +
-			"With --merchant, the orders belong to that merchant only, and other merchants can use the same order\n" +
-			"numbers; without it, they are available to all merchants. An existing order is updated unless the\n" +
+			"The orders belong to the merchant of --merchant, which a ledger with one merchant does not need.\n" +
+			"--merchant - shares them: every merchant can read and pay them. An existing order is updated unless the\n" +
 			"row has an older version or change time; details that the file has no column for are kept. Several rows\n" +
 			"for one order (line items) are merged. Customer accounts are stored only in the vault; masked ones\n" +
 			"(t**) are not stored.\n\n" +
@@ -64,13 +66,6 @@ func (a *App) OrdersImport() *cobra.Command {
 			return nil
 		}
 		return call.ExampleOr(&example, 1)(cmd, args)
-	}
-	// expectNext runs after the import, so that one which fails becomes overdue.
-	expectNext := func(ctx context.Context, s *call.Session) error {
-		if dry || !f.Changed("next-within") {
-			return nil
-		}
-		return ordersOwner(s).PutOrderSchedule(ctx, types.OrderSchedule{NextWithin: int(within.Seconds())})
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if example {
@@ -95,10 +90,15 @@ func (a *App) OrdersImport() *cobra.Command {
 			return err
 		}
 		return a.Dial(cmd.Context(), call.Needs{Acts: true, Begins: true}, func(ctx context.Context, s *call.Session) error {
-			if err := importOrders(ctx, s, in, dry, within > 0); err != nil {
+			owner, readers, err := ordersOwner(ctx, s, dry)
+			if err != nil {
 				return err
 			}
-			return expectNext(ctx, s)
+			if err := importOrders(ctx, s, in, owner, readers, dry, within > 0); err != nil || dry || !f.Changed("next-within") {
+				return err
+			}
+			// Only now, so that an import which fails becomes overdue.
+			return owner.PutOrderSchedule(ctx, types.OrderSchedule{NextWithin: int(within.Seconds())})
 		})
 	}
 	return cmd
@@ -107,10 +107,14 @@ func (a *App) OrdersImport() *cobra.Command {
 // endSchedule ends the schedule of --merchant. Without that flag, it ends that of the shared orders,
 // and that of the merchant if there is only one.
 func endSchedule(ctx context.Context, s *call.Session) error {
-	if err := ordersOwner(s).PutOrderSchedule(ctx, types.OrderSchedule{}); err != nil {
+	merchant := s.Call.Merchant
+	if err := s.Merchant(cmp.Or(merchant, everyMerchant)).PutOrderSchedule(ctx, types.OrderSchedule{}); err != nil {
 		return err
 	}
-	merchant := s.Call.Merchant
+	if merchant == everyMerchant {
+		s.Call.Note("%s", s.Call.Words.Say("schedule.ended.shared"))
+		return nil
+	}
 	if merchant == "" {
 		all, err := s.MerchantIDs(ctx)
 		if err != nil {
@@ -129,21 +133,34 @@ func endSchedule(ctx context.Context, s *call.Session) error {
 	return nil
 }
 
-// ordersOwner is the merchant of --merchant, or else all merchants.
-func ordersOwner(s *call.Session) client.Merchant {
-	if s.Call.Merchant == "" {
-		return s.AllMerchants()
+// everyMerchant is the value of --merchant that shares orders.
+const everyMerchant = "-"
+
+// ordersOwner returns whose the imported orders are, and the merchants whose currency, time zone and policy read them.
+func ordersOwner(ctx context.Context, s *call.Session, dry bool) (owner client.Merchant, readers []string, err error) {
+	named := s.Call.Merchant
+	if named != "" && named != everyMerchant {
+		return s.Merchant(named), []string{named}, nil
 	}
-	return s.Merchant(s.Call.Merchant)
+	all, err := s.MerchantIDs(ctx)
+	if said, ok := errors.AsType[*client.Problem](err); ok && said.Status == http.StatusForbidden { // a key may only write orders
+		all, err = nil, nil
+	}
+	switch {
+	case err != nil:
+		return owner, nil, err
+	case named == everyMerchant:
+		return s.AllMerchants(), all, nil
+	case len(all) == 1:
+		return s.Merchant(all[0]), all, nil
+	case len(all) == 0 && dry: // a file can be tried before any merchant is registered
+		return owner, nil, nil
+	}
+	return owner, nil, problem.Usage("the orders need a merchant: pass --merchant ID, or --merchant - to let every merchant read and pay them")
 }
 
-func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry, scheduled bool) (err error) {
-	c, merchants, to := s.Call, []string{s.Call.Merchant}, ordersOwner(s)
-	if c.Merchant == "" {
-		if merchants, err = s.MerchantIDs(ctx); err != nil {
-			return err
-		}
-	}
+func importOrders(ctx context.Context, s *call.Session, in *importer.Table, to client.Merchant, merchants []string, dry, scheduled bool) error {
+	c := s.Call
 	var checked func()
 	in.Progress, checked = c.Reading("rows")
 	orders, err := importer.ReadOrders(ctx, s.Client, in, merchants)
