@@ -67,13 +67,13 @@ func (m Merchant) Quota(ctx context.Context, agent string, opts ...Option) (type
 	return ask[types.Quota](ctx, m.c, m.agent("get quota", http.MethodGet, "/quotas", agent, opts))
 }
 
-// SetQuota sets an agent's quota, all of it, and enables it: a limit that is left out
-// does not limit.
+// SetQuota sets limits of an agent's quota. A limit that is left out stays, and so does a
+// disabled quota: ChangeQuota lifts a limit, and EnableQuota enables.
 func (m Merchant) SetQuota(ctx context.Context, agent string, quota types.QuotaPut, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.agent("set quota", http.MethodPut, "/quotas", agent, opts).json(quota))
 }
 
-// ChangeQuota sets the limits that are named, and enables the quota; the others stay.
+// ChangeQuota sets or lifts the limits that are named. The others stay, and so does the quota's state.
 func (m Merchant) ChangeQuota(ctx context.Context, agent string, patch types.QuotaPatch, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.agent("change quota", http.MethodPatch, "/quotas", agent, opts).json(patch))
 }

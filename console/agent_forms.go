@@ -48,22 +48,41 @@ func (v *visit) savePermissions(id string) error {
 }
 
 func (v *visit) saveQuota(id string) error {
-	form := v
-	if v.PostFormValue(originalField) != "" {
-		now, err := v.merchant.Quota(v.Context(), id)
-		if err != nil {
-			return err
-		}
-		if now.State == "none" {
-			return v.wrong("agent.quota.deleted")
-		}
-		form = v.withUntouched(quotaFields(&now))
-	}
-	quota, err := form.quotaTyped()
+	now, err := v.merchant.Quota(v.Context(), id)
 	if err != nil {
 		return err
 	}
-	quota.KeepDisabled = true
-	saved, err := v.merchant.SetQuota(v.Context(), id, quota, v.key(""))
+	showedLimits, missing := v.PostFormValue(originalField) != "", now.State == "none"
+	if showedLimits && missing {
+		return v.wrong("agent.quota.deleted")
+	}
+	form := v.withUntouched(quotaFields(&now))
+	typed, err := form.quotaTyped()
+	if err != nil {
+		return err
+	}
+	patch := types.QuotaPatch{PerPayout: typed.PerPayout, DailyAmount: typed.DailyAmount, MonthlyAmount: typed.MonthlyAmount}
+	if typed.DailyCount > 0 {
+		patch.DailyCount = &typed.DailyCount
+	}
+	if showedLimits { // only then has somebody cleared a field
+		patch.Without = emptyLimits(&typed)
+	}
+	if missing { // the page has shown that, so this is no edit
+		patch.StayDisabled = new(false)
+	}
+	saved, err := v.merchant.ChangeQuota(v.Context(), id, patch, v.key(""))
 	return cmp.Or(err, v.checkResubmitted(form, saved.Replayed))
+}
+
+func emptyLimits(q *types.QuotaPut) (names []string) {
+	for name, empty := range map[string]bool{
+		"per_payout": q.PerPayout == nil, "daily_amount": q.DailyAmount == nil, "daily_count": q.DailyCount == 0, "monthly_amount": q.MonthlyAmount == nil,
+	} {
+		if empty {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names) // a resubmitted form must be the same request
+	return names
 }

@@ -78,11 +78,11 @@ func (w *rangeWorld) changeRules() {
 			p.AllowanceReason, p.AllowanceAmount = domain.ReasonShipping, allowance
 		}
 	})
-	quota := types.QuotaPut{DailyAmount: new(apitest.CNY("2000.00"))}
+	quota := types.QuotaPatch{DailyAmount: new(apitest.CNY("2000.00")), Without: []string{"per_payout", "daily_count"}}
 	if limit := w.limit(100); limit != nil {
 		quota.PerPayout = new(minor(limit.Minor, "CNY"))
 	}
-	_, _ = w.owner().SetQuota(w.t.Context(), "amy", quota) // if the policy refuses it, the last one stays
+	_, _ = w.owner().ChangeQuota(w.t.Context(), "amy", quota) // if the policy refuses it, the last one stays
 }
 
 // request fills in the Pay form as an agent would, apart from its amount.

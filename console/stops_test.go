@@ -76,3 +76,26 @@ func TestRemovedAgentsRequestsAreSettledFromTheirRows(t *testing.T) {
 		}
 	}
 }
+
+func TestQuotaFormLiftsOnlyAClearedLimit(t *testing.T) {
+	t.Parallel()
+	s, ctx := &formSite{site: newSite(t)}, t.Context()
+	s.must(s.owner().RemoveQuota(ctx, "amy"))
+	for _, step := range []struct {
+		fields           []string
+		perPayout, count bool
+	}{
+		{[]string{"per_payout", "50", "daily", "100", "count", "5"}, true, true},
+		{[]string{"daily", "200"}, true, true},
+		{[]string{"per_payout", ""}, false, true},
+		{[]string{"count", ""}, false, false},
+	} {
+		boss := s.upToDate(apitest.Owner)
+		boss.pressOn(boss.get("/console/team/amy"), "quota", step.fields...)
+		q, err := s.owner().Quota(ctx, "amy")
+		counted := q.DailyCount != nil && *q.DailyCount > 0
+		if err != nil || q.State != "enabled" || (q.PerPayout != nil) != step.perPayout || counted != step.count {
+			t.Errorf("after %q: %+v, %v", step.fields, q, err)
+		}
+	}
+}

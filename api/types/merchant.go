@@ -130,26 +130,28 @@ type Phone struct {
 	Verification *Verification `json:"verification,omitempty" doc:"Needed when an owner changes their own number in a session. With any other owner token, sending it requires a recent second factor"`
 }
 
-// QuotaPut sets an agent's quota, all of it, and enables it.
+// QuotaPut has limits of an agent's quota. Those that it omits stay as they are: QuotaPatch lifts one.
 type QuotaPut struct {
-	PerPayout     *Money `json:"per_payout,omitempty" doc:"Maximum amount per payout. Omit for no limit"`
+	PerPayout     *Money `json:"per_payout,omitempty" doc:"Maximum amount per payout"`
 	DailyAmount   *Money `json:"daily_amount,omitempty"`
 	DailyCount    int    `json:"daily_count,omitempty" minimum:"0" maximum:"1000000000" doc:"Maximum number of payouts per day; 0 for no limit"`
 	MonthlyAmount *Money `json:"monthly_amount,omitempty"`
 
-	KeepDisabled bool `json:"keep_disabled,omitempty" doc:"Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED"`
+	KeepDisabled bool `json:"keep_disabled,omitempty" doc:"Has no effect: a disabled quota stays disabled"`
 }
 
-// QuotaPatch sets some limits of an agent's quota, and enables it; the others stay as they are.
+// QuotaPatch sets or lifts some limits of an agent's quota. The others stay, and so does its state.
 type QuotaPatch struct {
 	Suggested     bool     `json:"suggested,omitempty" doc:"Start from the suggested limits instead of the current ones"`
 	PerPayout     *Money   `json:"per_payout,omitempty" doc:"Maximum amount per payout"`
 	DailyAmount   *Money   `json:"daily_amount,omitempty"`
 	DailyCount    *int     `json:"daily_count,omitempty" minimum:"0" maximum:"1000000000" doc:"Maximum number of payouts per day; 0 for no limit"`
 	MonthlyAmount *Money   `json:"monthly_amount,omitempty"`
-	Without       []string `json:"without,omitempty" doc:"Limits to remove" maxItems:"3" enum:"per_payout,daily_amount,monthly_amount"`
+	Without       []string `json:"without,omitempty" doc:"Limits to lift. A limit that is merely omitted stays" maxItems:"4" enum:"per_payout,daily_amount,daily_count,monthly_amount"`
 
-	KeepDisabled bool `json:"keep_disabled,omitempty" doc:"Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED"`
+	StayDisabled *bool `json:"keep_disabled,omitempty" doc:"Defaults to true. false also enables a disabled or deleted quota, with the warning STOP_LIFTED"`
+	// Deprecated: a disabled quota stays disabled unless StayDisabled is false.
+	KeepDisabled bool `json:"-"`
 }
 
 // Quota is an agent's quota and what is used of it.

@@ -3,7 +3,6 @@ package merchants
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/http"
 	"slices"
 
@@ -13,8 +12,6 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
-	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
 	"github.com/amends-ledger/amends/vault"
@@ -127,11 +124,11 @@ func (s *Handlers) quotaRoutes() {
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "set-quota", Method: http.MethodPut, Path: path + "/{agent}",
-		Summary: "Replace and enable an agent's quota", Tags: []string{"quotas"}, Errors: route.CommandErrors,
+		Summary: "Set limits of an agent's quota", Tags: []string{"quotas"}, Errors: route.CommandErrors, Description: quotaEditDescription,
 	}, s.setQuota)
 	route.Add(s.router, huma.Operation{
 		OperationID: "change-quota", Method: http.MethodPatch, Path: path + "/{agent}",
-		Summary: "Update the given limits and enable the quota", Tags: []string{"quotas"}, Errors: route.CommandErrors,
+		Summary: "Update limits of an agent's quota", Tags: []string{"quotas"}, Errors: route.CommandErrors, Description: quotaEditDescription,
 	}, s.changeQuota)
 	s.quotaVerb(http.MethodPost, "enable-quota", path+"/{agent}:enable", "Enable an agent's quota", func(agent string) domain.Command { return domain.EnableQuota{Agent: agent} })
 	s.quotaVerb(http.MethodPost, "disable-quota", path+"/{agent}:disable", "Disable an agent's quota, keeping its limits", func(agent string) domain.Command { return domain.DisableQuota{Agent: agent} })
@@ -160,69 +157,6 @@ func (s *Handlers) quotaVerb(method, id, path, summary string, command func(agen
 	) (*route.Written[types.Changed], error) {
 		return s.Change(ctx, c, in.Key, command(in.Agent))
 	})
-}
-
-func (s *Handlers) setQuota(ctx context.Context, c *route.Call, in *agentChange[types.QuotaPut]) (*route.Written[types.Changed], error) {
-	command, err := route.ParseQuota(in.Agent, &in.Body)
-	if err != nil {
-		return nil, err
-	}
-	command.KeepDisabled = in.Body.KeepDisabled
-	return s.saveQuota(ctx, c, in.Key, command)
-}
-
-// changeQuota sets the limits that are named; who changes one must not have to know the
-// others.
-func (s *Handlers) changeQuota(ctx context.Context, c *route.Call, in *agentChange[types.QuotaPatch]) (*route.Written[types.Changed], error) {
-	now, currency := domain.SetQuota{Agent: in.Agent}, domain.Currency("")
-	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
-		currency = m.Profile.Currency
-		if a := m.Agents[in.Agent]; a != nil && a.Quota != nil {
-			q := a.Quota // its amounts are never changed in place
-			now.PerPayout, now.DailyAmount, now.DailyCount, now.MonthlyAmount = q.PerPayout, q.DailyAmount, q.DailyCount, q.MonthlyAmount
-		}
-	}); err != nil {
-		return nil, err
-	}
-	command, err := patchedQuota(now, &in.Body, currency)
-	if err != nil {
-		return nil, err
-	}
-	alone, err := patchedQuota(domain.SetQuota{Agent: in.Agent}, &in.Body, currency)
-	if err != nil {
-		return nil, err
-	}
-	// Of what is not named, the quota may be another by the next try. Once, it was taken away.
-	said := fmt.Sprint(in.Body.Suggested, in.Body.Without, in.Body.DailyCount != nil) + string(route.JSON(alone))
-	c.Said, c.Again = &said, ledger.RemakerFunc(func([]domain.Event) (domain.Command, bool) { return alone, true })
-	return s.saveQuota(ctx, c, in.Key, command)
-}
-
-func patchedQuota(c domain.SetQuota, p *types.QuotaPatch, currency domain.Currency) (domain.SetQuota, error) {
-	if p.Suggested {
-		c = defaults.Quota(c.Agent, currency)
-	}
-	for _, limit := range []struct {
-		name string
-		from *types.Money
-		to   **domain.Money
-	}{{"per_payout", p.PerPayout, &c.PerPayout}, {"daily_amount", p.DailyAmount, &c.DailyAmount}, {"monthly_amount", p.MonthlyAmount, &c.MonthlyAmount}} {
-		switch {
-		case limit.from != nil:
-			m, err := route.ParseMoney(limit.name, *limit.from)
-			if err != nil {
-				return c, err
-			}
-			*limit.to = &m
-		case slices.Contains(p.Without, limit.name):
-			*limit.to = nil
-		}
-	}
-	if p.DailyCount != nil {
-		c.DailyCount = *p.DailyCount
-	}
-	c.KeepDisabled = p.KeepDisabled
-	return c, nil
 }
 
 func (s *Handlers) quotas(ctx context.Context, f quota.Filter, p query.Paged) (*query.Result[types.Quotas], error) {

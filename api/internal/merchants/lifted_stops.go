@@ -33,28 +33,6 @@ func eventIn[E domain.Event](body *types.Changed) (none E, _ bool) {
 	return none, false
 }
 
-func (s *Handlers) saveQuota(ctx context.Context, c *route.Call, key string, command domain.SetQuota) (*route.Written[types.Changed], error) {
-	var missing bool
-	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
-		a := m.Agents[command.Agent]
-		missing = a != nil && a.Quota == nil
-	}); err != nil {
-		return nil, err
-	}
-	out, err := s.Change(ctx, c, key, command)
-	if err != nil {
-		return nil, err
-	}
-	if _, lifted := eventIn[domain.QuotaEnabled](&out.Body); lifted {
-		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.quota", "agent", command.Agent))
-	}
-	mayBeNew := missing || out.Replayed != ""
-	if mayBeNew && s.quotaWasDeleted(ctx, c, &out.Body, command.Agent) {
-		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.deleted_quota", "agent", command.Agent))
-	}
-	return out, nil
-}
-
 // historyTimeout keeps an index that is being rebuilt from holding up a response.
 const historyTimeout = 10 * time.Second
 
@@ -81,23 +59,6 @@ func (s *Handlers) eventsBefore(ctx context.Context, c *route.Call, body *types.
 		all = append(all, event)
 	}
 	return all
-}
-
-// quotaWasDeleted reads the log, because the state does not tell a deleted quota from one that was never set.
-func (s *Handlers) quotaWasDeleted(ctx context.Context, c *route.Call, body *types.Changed, agent string) bool {
-	var deletion domain.Event = domain.QuotaRemoved{Agent: agent}
-	if !slices.Contains(s.eventsBefore(ctx, c, body, deletion), deletion) { // nearly always, and cheap to read
-		return false
-	}
-	for _, e := range slices.Backward(s.eventsBefore(ctx, c, body, deletion, domain.QuotaSet{})) {
-		if set, ok := e.(domain.QuotaSet); ok && set.Agent == agent {
-			return false
-		}
-		if e == deletion {
-			break
-		}
-	}
-	return true
 }
 
 // agentWasRemoved is for a repeated response. A former owner counts as a removed agent.

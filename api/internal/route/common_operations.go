@@ -22,7 +22,7 @@ var commonOperations = []commonOperation{
 	{"credit-wallet", "", `{"money":{"amount":"500.00","currency":"CNY"},"reference":"bank-1"}`},
 	{"add-agent", "owner", `{"id":"amy","phone":"+8613900139001"}`},
 	{"grant-permissions", "owner", `{"permissions":["view","initiate","export"]}`},
-	{"set-quota", "owner", `{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20,"keep_disabled":true}`},
+	{"set-quota", "owner", `{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20}`},
 	{"add-webhook", "", `{"address":"https://shop.example/hooks","types":["PayoutEnded"]}`},
 	{"put-order", "", `{"state":"completed","customer_account":"buyer-1775","total":{"amount":"80.00","currency":"CNY"}}`},
 	{"request-payout", "agent/amy", `{"order_no":"1001","external":"ticket-1","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}`},

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -16,22 +17,39 @@ import (
 // noLimit takes a limit away.
 const noLimit = "none"
 
+// countLimit is the value of a flag that takes a number or noLimit, which the API knows as 0.
+type countLimit int
+
+func (c *countLimit) String() string { return strconv.Itoa(int(*c)) }
+func (*countLimit) Type() string     { return "int" }
+
+func (c *countLimit) Set(text string) error {
+	if text == noLimit {
+		*c = 0
+		return nil
+	}
+	n, err := strconv.Atoi(text)
+	*c = countLimit(n)
+	return err
+}
+
 func (a *app) quotaSet() *cobra.Command {
 	var perPayout, daily, monthly string
-	var count int
+	var count countLimit
 	var suggested, keepDisabled bool
 	cmd := &cobra.Command{
-		Use: "set AGENT", Short: "Set and enable an agent's quota", Args: cobra.ExactArgs(1),
-		Long: "Set and enable an agent's quota. Only the limits that you pass change, and \"none\" removes a limit.\n" +
+		Use: "set AGENT", Short: "Set the limits of an agent's quota", Args: cobra.ExactArgs(1),
+		Long: "Set the limits of an agent's quota. Only those that you pass change, and \"none\" removes a limit.\n" +
+			"A first quota is enabled; a disabled one stays so until amends quota enable.\n" +
 			"Usage is not reset. An agent needs an enabled quota to pay; the owner does not.",
 	}
 	f := cmd.Flags()
 	f.StringVar(&perPayout, "per-payout", "", "maximum `amount` per payout, or none")
 	f.StringVar(&daily, "daily", "", "maximum `amount` per day, or none")
-	f.IntVar(&count, "daily-count", 0, "maximum number of `payouts` per day, 0 for unlimited")
+	f.Var(&count, "daily-count", "maximum number of `payouts` per day, or none")
 	f.StringVar(&monthly, "monthly", "", "maximum `amount` per month, or none")
 	f.BoolVar(&suggested, "suggested", false, "start from the suggested limits; other flags override them")
-	f.BoolVar(&keepDisabled, "keep-disabled", false, "leave a disabled quota disabled")
+	f.BoolVar(&keepDisabled, "keep-disabled", true, "leave a disabled or deleted quota stopped")
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		counted := cmd.Flags().Changed("daily-count")
@@ -39,9 +57,12 @@ func (a *app) quotaSet() *cobra.Command {
 			return problem.Usage("no limit given: pass --per-payout, --daily, --daily-count, --monthly or --suggested")
 		}
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
-			patch := types.QuotaPatch{Suggested: suggested, KeepDisabled: keepDisabled}
+			patch := types.QuotaPatch{Suggested: suggested}
+			if cmd.Flags().Changed("keep-disabled") {
+				patch.StayDisabled = &keepDisabled
+			}
 			if counted {
-				patch.DailyCount = &count
+				patch.DailyCount = new(int(count))
 			}
 			for _, limit := range []struct {
 				name, text string

@@ -58,7 +58,7 @@ var restoreQuotasCase = conditionCase{
 		valueOf(w.m1.DisableQuota(w.t.Context(), "ben", asOwner)) // the owner's own decision is no task
 		forceRecovery(w)
 		resetOwner(w)
-		valueOf(w.m1.ChangeQuota(w.t.Context(), "amy", types.QuotaPatch{DailyCount: new(5), KeepDisabled: true}, asOwner)) // a sync decides nothing
+		valueOf(w.m1.ChangeQuota(w.t.Context(), "amy", types.QuotaPatch{DailyCount: new(5)}, asOwner)) // a sync decides nothing
 	},
 	clear: func(w *watched) { valueOf(w.m1.EnableQuota(w.t.Context(), "amy", asOwner)) },
 }

@@ -176,7 +176,15 @@ func (w *world) setLimit(l limit, p *person, allowed int64) {
 	}
 }
 
-func (w *world) sendQuota(p *person) { w.mustAsOwner(p.shop, "PUT", "/quotas/"+p.id, p.quota) }
+// sendQuota lifts the limits that the model's quota lacks.
+func (w *world) sendQuota(p *person) {
+	body := maps.Clone(p.quota)
+	body["without"] = slices.DeleteFunc([]string{"per_payout", "daily_amount", "monthly_amount"}, func(key string) bool { return p.quota[key] != nil })
+	if body["daily_count"] == nil {
+		body["daily_count"] = 0
+	}
+	w.mustAsOwner(p.shop, "PATCH", "/quotas/"+p.id, body)
+}
 
 func (w *world) changeQuota() {
 	p := w.someAgent()
