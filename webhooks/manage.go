@@ -31,6 +31,8 @@ const TestType = "WebhookTested"
 type Wanted struct {
 	Address string   // https; what else the operator allows
 	Types   []string // such as PayoutPaid; none: all
+	// Creator describes who chooses the address, for Options.AccessEnded. With "", the webhook depends on nobody.
+	Creator string
 	// Record, if set, is called once the request is known to be valid and before any event is sent
 	// to the address. from is "" for a new webhook. An error cancels the request.
 	Record func(id, from, to string) error
@@ -66,7 +68,7 @@ func (s *Sender) Add(ctx context.Context, merchant string, w Wanted) (made Webho
 	_, _ = rand.Read(id[:]) // it never fails
 	h := &hook{
 		id: "wh_" + strings.ToLower(base32.StdEncoding.EncodeToString(id[:])), merchant: merchant, created: s.o.Clock.Now().UTC(),
-		address: w.Address, types: w.Types,
+		address: w.Address, types: w.Types, place: place{Creator: w.Creator},
 	}
 	h.secrets.now, secret = s.seal.draw(h.id)
 	if err := s.begin(ctx, h, w); err != nil {
@@ -205,6 +207,9 @@ func (s *Sender) Change(ctx context.Context, merchant, id string, w Wanted) (Web
 		return Webhook{}, err
 	}
 	changed, err := s.change(ctx, merchant, id, func(h *hook) {
+		if h.address != w.Address {
+			h.place.Creator = w.Creator
+		}
 		h.address, h.types = w.Address, w.Types
 		h.place.now(s.o.Clock.Now())
 		h.epoch++

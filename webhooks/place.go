@@ -38,6 +38,8 @@ type place struct {
 	Why   string    `json:"why,omitempty"`
 	// Restored is the time of the latest restore that stopped the webhook.
 	Restored time.Time `json:"restored,omitzero"`
+	// Creator is Wanted.Creator. It is stored here so that the tables keep their columns.
+	Creator string `json:"creator,omitempty"`
 }
 
 // aside is an event that was refused, while later ones go on.
@@ -148,7 +150,7 @@ func (p *place) failed(key string, which int, revision int64, r *result, now tim
 // from sets the place anew.
 func (p *place) from(next int64) {
 	kept := slices.DeleteFunc(slices.Clone(p.Aside), func(a aside) bool { return a.Revision >= next })
-	*p = place{Next: next, Aside: kept, Took: p.Took, Restored: p.Restored}
+	*p = place{Next: next, Aside: kept, Took: p.Took, Restored: p.Restored, Creator: p.Creator}
 }
 
 // now lets everything that waits have its turn, and all of the receiver's patience again: somebody
@@ -158,5 +160,5 @@ func (p *place) now(at time.Time) {
 	for i := range all {
 		all[i].Due, all[i].Since = time.Time{}, at
 	}
-	*p = place{Next: p.Next, Aside: all, Took: p.Took, Restored: p.Restored}
+	*p = place{Next: p.Next, Aside: all, Took: p.Took, Restored: p.Restored, Creator: p.Creator}
 }

@@ -37,6 +37,7 @@ func (s *Sender) Run(ctx context.Context) error {
 	s.life = life
 	s.mu.Unlock()
 	s.work.Go(func() { s.watch(life) })
+	s.work.Go(func() { s.watchCreators(life) })
 	defer func() {
 		end()
 		s.mu.Lock()
@@ -211,6 +212,11 @@ func (s *Sender) step(ctx context.Context, h *hook) (more bool, err error) {
 	events, next, err := s.read(ctx, h.stream, &j, which)
 	if err != nil {
 		return false, err
+	}
+	if len(events) > 0 { // after reading, so that no event from after a revocation passes
+		if stopped, err := s.stopIfAbandoned(ctx, h.merchant, endpointID(h.id)); stopped || err != nil {
+			return false, err
+		}
 	}
 	began, ended := time.Now(), false
 	var made []Delivery

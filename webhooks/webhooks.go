@@ -65,7 +65,7 @@ const (
 	Active   State = "active"
 	Retrying State = "retrying" // the receiver did not take an event, and gets it again
 	Gone     State = "gone"     // the receiver answered 410: it wants no more
-	Stopped  State = "stopped"  // it took nothing for days
+	Stopped  State = "stopped"  // it took nothing for days, or its creator has no access left
 )
 
 // Webhook is who is told what.
@@ -115,6 +115,9 @@ type Options struct {
 	// receives links. Default: none does.
 	ClaimURL     func(merchant, payout string, number int) string
 	ClaimAddress string
+	// AccessEnded reports whether a Wanted.Creator has no access left to a merchant, which stops its webhook.
+	// Default: none is stopped for that.
+	AccessEnded func(ctx context.Context, creator, merchant string) (bool, error)
 }
 
 // Sender keeps webhooks, and sends while it runs. Its methods may be called concurrently.

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/remaining"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/webhooks"
 )
@@ -33,7 +34,8 @@ func (s *Handlers) webhookRoutes() {
 		return huma.Operation{OperationID: id, Method: method, Path: path + below, Summary: summary, Description: description, Tags: tags, Errors: errs}
 	}
 	add := op("add-webhook", http.MethodPost, "", "Create a webhook endpoint",
-		"The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.")
+		"The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response. "+
+			"The endpoint is stopped when the caller's subject has no access left; replay-webhook resumes it.")
 	add.DefaultStatus = http.StatusCreated
 	addWebhookRoute(s, add, func(ctx context.Context, c *route.Call, in *route.BodyInput[types.WebhookPut]) (*route.Body[types.Webhook], error) {
 		if err := s.mayManage(c, "", in.Body.Address); err != nil {
@@ -99,6 +101,9 @@ func (s *Handlers) webhookRoutes() {
 				from = &position
 			}
 			if err := s.mayManage(c, in.Webhook, ""); err != nil {
+				return nil, err
+			}
+			if err := s.Webhooks.Adopt(ctx, c.Merchant, in.Webhook, remaining.Creator(c.Principal)); err != nil {
 				return nil, err
 			}
 			w, err := s.Webhooks.Replay(ctx, c.Merchant, in.Webhook, from)
@@ -177,7 +182,7 @@ func (s *Handlers) mayManage(c *route.Call, id, address string) error {
 
 func (s *Handlers) wanted(ctx context.Context, c *route.Call, put *types.WebhookPut) webhooks.Wanted {
 	return webhooks.Wanted{
-		Address: put.Address, Types: put.Types,
+		Address: put.Address, Types: put.Types, Creator: remaining.Creator(c.Principal),
 		Record: func(id, from, to string) error { return s.recordWebhook(ctx, c, id, from, to) },
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"sync/atomic"
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/internal/app/datadir"
@@ -11,6 +12,8 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow/remaining"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/webhooks"
 )
 
@@ -29,6 +32,7 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h datadir.Home, ri
 		return nil, err
 	}
 	options := webhooks.Options{Store: m.Index, Views: m.DB, File: h.Webhooks(), Shared: m.Shared(), Key: key, Guard: guard, Clock: wall, Log: slog.Default()}
+	options.AccessEnded = accessEnded(m, h, ring, wall)
 	if address := o.Config.Text("claims.webhook"); address != "" && m.Claims != nil {
 		if options.ClaimAddress, err = guard.Address(address); err != nil {
 			return nil, problem.Usage("claims.webhook: %v", err)
@@ -52,6 +56,21 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h datadir.Home, ri
 		return m.BackupGate.UnlessReplaced(sender.Run)(ctx)
 	}))
 	return sender, nil
+}
+
+// accessEnded opens the logins when they are first needed, as the API does.
+func accessEnded(m *node.Node, h datadir.Home, ring *identity.Ring, wall clock.Clock) func(ctx context.Context, creator, merchant string) (bool, error) {
+	var opened atomic.Pointer[users.Directory]
+	return func(ctx context.Context, creator, merchant string) (bool, error) {
+		if opened.Load() == nil {
+			stores, err := m.OpenUsers(ctx, h, ring)
+			if err != nil {
+				return false, err
+			}
+			opened.Store(users.New(stores.Ring, stores.Users, stores.Attempts, wall))
+		}
+		return remaining.AccessEnded(opened.Load(), creator, merchant)
+	}
 }
 
 // stoppedWebhooks is 0 unless this node delivers webhooks, since no other knows their states.

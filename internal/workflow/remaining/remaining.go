@@ -1,5 +1,6 @@
 // Package remaining lists what outlasts a removed role or a revoked token, and how to end each item.
-// It ends nothing, because a program may still need it. Fill an Inventory, and call its Of.
+// It ends nothing, because a program may still need it. Fill an Inventory, and call its Of. AccessEnded tells when
+// nobody is left behind a webhook.
 package remaining
 
 import (

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -131,6 +132,15 @@ func (d *Directory) Members(merchant string) ([]Member, error) {
 		return cmp.Or(cmp.Compare(a.Merchant, b.Merchant), cmp.Compare(a.Role, b.Role), cmp.Compare(a.Account, b.Account))
 	})
 	return all, nil
+}
+
+// HasLogin reports whether a login has a role.
+func (d *Directory) HasLogin(g Grant) (bool, error) {
+	c, err := d.read(identity.RevocationDelay)
+	if err == nil && c.holder(g) == "" { // another process may just have assigned it
+		c, err = d.read(0)
+	}
+	return err == nil && c.holder(g) != "", err
 }
 
 // Owners returns the roles of each login that owns a merchant.
