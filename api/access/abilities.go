@@ -16,6 +16,7 @@ const (
 	ReadRecords    = "read-records"
 	ReadEvents     = "read-events"
 	ReadEvidence   = "read-evidence"
+	ReadMetrics    = "read-metrics"
 	ManageWebhooks = "manage-webhooks"
 	// ManageMerchants covers a merchant's life and its staff, from joining to leaving.
 	ManageMerchants = "manage-merchants"
@@ -63,6 +64,7 @@ var abilities = []Ability{
 		"get-evidence", "replay-payout", "get-past", "ask-what-if", "draw-sample", "list-checkpoints", "prove-consistency", "get-merchant",
 		"list-disputes", "get-dispute", "get-dispute-document", "list-breaks", "list-findings", "list-access-changes", "list-all-access-changes",
 	}},
+	{Name: ReadMetrics, Operations: []string{"get-health"}}, // which also admits to /metrics
 	{Name: ManageWebhooks, Operations: []string{
 		"add-webhook", "list-webhooks", "get-webhook", "change-webhook", "remove-webhook", "renew-webhook", "replay-webhook", "test-webhook", "list-webhook-deliveries",
 	}},

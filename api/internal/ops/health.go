@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
-	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"github.com/swaggest/swgui/v5emb"
 
 	"github.com/amends-ledger/amends/api/access"
@@ -24,7 +23,7 @@ func (s *Handlers) PublicRoutes() {
 	mux := s.router.Public()
 	mux.HandleFunc("GET /healthz", s.healthz)
 	mux.HandleFunc("GET /readyz", s.readyz)
-	mux.Handle("GET /metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{EnableOpenMetrics: true}))
+	mux.Handle("GET /metrics", s.metrics())
 	mux.HandleFunc("GET "+verifierPath, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		_, _ = w.Write(bundle.Page())
@@ -113,7 +112,10 @@ func (s *Handlers) describeOpen(doc *huma.OpenAPI) {
 		{"get-sandbox", sandboxPath, "Check whether payouts and SMS are simulated", map[string]*huma.Response{"200": {
 			Description: "The sandbox status", Content: map[string]*huma.MediaType{"application/json": {Schema: s.router.Schema(types.Sandbox{})}},
 		}}},
-		{"metrics", "/metrics", "Retrieve Prometheus metrics", map[string]*huma.Response{"200": {
+		{"metrics", "/metrics", "Retrieve Prometheus metrics", map[string]*huma.Response{"401": {
+			Description: "The request is not a direct one on loopback, and has no token. It needs one that may use get-health",
+			Content:     map[string]*huma.MediaType{"application/problem+json": {Schema: s.router.Schema(route.Problem{})}},
+		}, "200": {
 			Description: "Metrics in the Prometheus text format", Content: map[string]*huma.MediaType{
 				"text/plain": {Schema: &huma.Schema{Type: huma.TypeString}}, "application/openmetrics-text": {Schema: &huma.Schema{Type: huma.TypeString}},
 			},

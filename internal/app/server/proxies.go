@@ -36,7 +36,7 @@ func (o *Options) fromOutside(next http.Handler) http.Handler {
 				})
 			}
 		}
-		if public.Host != "" {
+		if public.Host != "" && r.URL.Path != "/metrics" { // which must see how the request really came
 			r.Host, r.Header = public.Host, in.Header.Clone()
 			r.Header.Set("X-Forwarded-Proto", public.Scheme)
 		}
