@@ -24,14 +24,16 @@ func TestDaysAreTheMerchants(t *testing.T) {
 	after := at.AddDate(0, 0, 1).Format(time.DateOnly)
 	fresh := "min_position=" + w.tail() + "&"
 	for query, want := range map[string]int{
-		"day=" + day:                      1,
-		"day=" + before:                   0,
-		"month=" + at.Format("2006-01"):   1,
-		"month=2020-01":                   0,
-		"from=" + day:                     1,
-		"from=" + after:                   0,
-		"to=" + day:                       0,
-		"from=" + before + "&to=" + after: 1,
+		"day=" + day:                          1,
+		"day=" + before:                       0,
+		"month=" + at.Format("2006-01"):       1,
+		"month=2020-01":                       0,
+		"from=" + day:                         1,
+		"from=" + after:                       0,
+		"through=" + day:                      1,
+		"through=" + before:                   0,
+		"before=" + day:                       0,
+		"from=" + before + "&before=" + after: 1,
 		"from=" + day + "T00:00:00%2B08:00&to=" + after + "T00:00:00%2B08:00": 1,
 		"from=" + day + "T00:00:00+08:00":                                     1,
 		"from=" + url.QueryEscape(at.Add(time.Minute).Format(time.RFC3339)):   0,
@@ -55,6 +57,14 @@ func TestDaysAreTheMerchants(t *testing.T) {
 		if len(sums.Groups) != 1 || sums.Groups[0].Group != day {
 			t.Errorf("%s: %+v", query, sums.Groups)
 		}
+	}
+	for _, list := range []string{"payouts", "wallet/entries", "wallet/period"} {
+		w.refusedWith(w.send(asOwner, "GET", "/v1/merchants/m1/"+list+"?to="+day, nil), 400, "INVALID_REQUEST")
+		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/"+list+"?through="+day, nil), 200, nil)
+	}
+	for _, what := range []string{"payouts", "wallet", "journal", "trial-balance"} {
+		w.refusedWith(w.send(asOwner, "POST", "/v1/merchants/m1/exports", types.ExportRequest{What: what, LocalTo: day}), 400, "INVALID_REQUEST")
+		w.finishJob(asOwner, "/v1/merchants/m1/exports", w.send(asOwner, "POST", "/v1/merchants/m1/exports", types.ExportRequest{What: what, Through: day}))
 	}
 	w.refusedWith(w.send(asOwner, "GET", "/v1/merchants/m1/payouts?day="+day+"&from="+day, nil), 400, "INVALID_REQUEST")
 	w.refusedWith(w.send(asOwner, "GET", "/v1/merchants/m1/statistics?month=2026-13", nil), 400, "INVALID_REQUEST")

@@ -63,7 +63,7 @@ func TestJournalExport(t *testing.T) {
 		{What: "trial-balance", Format: "hledger"},
 		{What: "journal", After: 1},
 		{What: "journal", Kind: []string{"pay"}},
-		{What: "journal", LocalFrom: "2026-03-02", LocalTo: "2026-03-01"},
+		{What: "journal", LocalFrom: "2026-03-02", Before: "2026-03-01"},
 		{What: "journal", Chart: "books: mine"},
 		{What: "wallet", Chart: "books: platform"},
 	} {

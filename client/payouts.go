@@ -145,12 +145,15 @@ func (m Merchant) payout(operation, method, payoutNo string, opts []Option, more
 	return m.call(operation, method, opts, append([]part{fixed("/payouts"), named("the payout number", payoutNo)}, more...)...)
 }
 
-// Days are a time on the merchant's own clock and calendar: From and before To, such as
-// 2026-12-19 or 2026-12-19T09:00, or a Month such as 2026-12, or a Day.
-type Days struct{ From, To, Month, Day string }
+// Days are a time on the merchant's own clock and calendar: a Month such as 2026-12, a Day, or
+// From, such as 2026-12-19 or 2026-12-19T09:00, and one end.
+type Days struct {
+	From, To, Month, Day string // To is left out, and needs a time of day; in quota uses, it is the last day
+	Through, Before      string // in place of To: the last day, or the first day or time that is left out
+}
 
 func (d Days) set(q url.Values) {
-	for name, value := range map[string]string{"from": d.From, "to": d.To, "month": d.Month, "day": d.Day} {
+	for name, value := range map[string]string{"from": d.From, "to": d.To, "through": d.Through, "before": d.Before, "month": d.Month, "day": d.Day} {
 		if value != "" {
 			q.Set(name, value)
 		}

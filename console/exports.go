@@ -96,10 +96,11 @@ func makeExport(v *visit) (any, error) {
 		q, err = f.export(v, format)
 	default:
 		q = types.ExportRequest{What: what, Format: format, BOM: format == "csv", Language: string(v.lang), Month: v.PostFormValue("month")}
-		if q.LocalFrom, q.LocalTo = v.PostFormValue("from"), v.PostFormValue("to"); what != "quota" { // only its last day is included
-			if q.LocalTo, err = dayAfter(q.LocalTo); err != nil {
-				return nil, v.wrong("records.day", "day", v.PostFormValue("to"))
-			}
+		q.LocalFrom = v.PostFormValue("from")
+		if last := v.PostFormValue("to"); what == "quota" {
+			q.LocalTo = last
+		} else if q.Before, err = dayAfter(last); err != nil {
+			return nil, v.wrong("records.day", "day", last)
 		}
 		q.ByDay = v.PostFormValue("by_day") != ""
 		q.Kind = strings.Fields(v.PostFormValue("kind"))

@@ -157,7 +157,7 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 		out.Reasons = []string{f.Reason}
 	}
 	var err error
-	if out.On.To, err = dayAfter(f.To); err != nil {
+	if out.On.Before, err = dayAfter(f.To); err != nil {
 		return out, v.wrongField("to", "records.day", "day", f.To)
 	}
 	if _, err := dayAfter(f.From); err != nil {
@@ -194,7 +194,7 @@ func (f *recordFilter) export(v *visit, format string) (types.ExportRequest, err
 	q := types.ExportRequest{
 		What: "payouts", Format: format, BOM: format == "csv", Language: string(v.lang), Month: of.On.Month, Status: of.Statuses, Reason: of.Reasons,
 		Agent: of.Agent, Search: of.Search, Customer: of.Customer, Currency: of.Currency, MinAmount: of.MinAmount, MaxAmount: of.MaxAmount,
-		LocalFrom: of.On.From, LocalTo: of.On.To, DecidingRule: of.DecidingRule,
+		LocalFrom: of.On.From, Before: of.On.Before, DecidingRule: of.DecidingRule,
 		Item: of.Item, CustomerLabel: of.CustomerLabel, CustomerOf: of.CustomerOf, Without: of.Without, RequestedBy: of.RequestedBy, Booked: of.Booked,
 		Unpaid: of.Unpaid, ItemContains: of.ItemContains,
 	}

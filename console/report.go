@@ -168,7 +168,7 @@ func (r *reportView) addScopes(v *visit) (err error) {
 
 // days is the period as lists take it.
 func (r *reportView) days() client.Days {
-	return client.Days{From: r.Period.From(), To: r.Period.end.Format(time.DateOnly)}
+	return client.Days{From: r.Period.From(), Before: r.Period.end.Format(time.DateOnly)}
 }
 
 // addAccounts adds the wallet's summary and the files for the books.

@@ -143,7 +143,7 @@ func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
 
 // customerName returns a customer's masked account, or else their label, which is all that statistics have.
 func (r *reportView) customerName(v *visit, label string) string {
-	filter := client.PayoutFilter{CustomerLabel: label, Currency: r.Currency, On: client.Days{From: r.Period.From(), To: r.Period.end.Format(time.DateOnly)}}
+	filter := client.PayoutFilter{CustomerLabel: label, Currency: r.Currency, On: client.Days{From: r.Period.From(), Before: r.Period.end.Format(time.DateOnly)}}
 	found, err := v.covered().PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
 	if err != nil || len(found.Payouts) == 0 || isErased(found.Payouts[0].Customer) {
 		return label

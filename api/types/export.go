@@ -28,7 +28,9 @@ type ExportRequest struct {
 	After       int64      `json:"after,omitempty" doc:"Export only changes after this position. Use the position in the previous export's manifest" minimum:"0"`
 
 	LocalFrom string   `json:"local_from,omitempty" doc:"Alternative to from, in the merchant's time zone: a date with an optional time. For quota exports, a day or month" maxLength:"32" example:"2026-12-19"`
-	LocalTo   string   `json:"local_to,omitempty" doc:"Alternative to to, in the merchant's time zone. For quota exports, the day or month is inclusive" maxLength:"32"`
+	LocalTo   string   `json:"local_to,omitempty" doc:"Alternative to to, in the merchant's time zone. A date without a time is refused: use through or before. For quota exports, the last day or month" maxLength:"32"`
+	Through   string   `json:"through,omitempty" doc:"Last day in the merchant's time zone, inclusive. Not for quota exports" maxLength:"10"`
+	Before    string   `json:"before,omitempty" doc:"First day or time that is left out, in the merchant's time zone. Not for quota exports" maxLength:"64"`
 	Entry     []string `json:"entry,omitempty" doc:"Filter payouts by entry point" maxItems:"50"`
 	PayoutNo  string   `json:"payout_no,omitempty" doc:"Filter wallet entries by payout number" maxLength:"64"`
 	Kind      []string `json:"kind,omitempty" doc:"Filter wallet entries by kind, such as credit or pay. For quota exports, either day or month" maxItems:"10"`

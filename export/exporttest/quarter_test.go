@@ -146,7 +146,7 @@ func TestQuarterInHledger(t *testing.T) {
 	}
 	c := openQuarter(t)
 	balances := func(from, chart string) map[string]string {
-		return hledgerBalances(t, exportText(t, c, types.ExportRequest{What: "journal", Format: "hledger", LocalFrom: from, LocalTo: "2024-07-01", Chart: chart}))
+		return hledgerBalances(t, exportText(t, c, types.ExportRequest{What: "journal", Format: "hledger", LocalFrom: from, Through: "2024-06-30", Chart: chart}))
 	}
 	merchant, platform, june := balances("2024-04-01", ""), balances("2024-04-01", "books: platform"), balances("2024-06-01", "")
 	if diff := cmp.Diff([]map[string]string{{
@@ -161,7 +161,7 @@ func TestQuarterInHledger(t *testing.T) {
 	}
 	bank, err := c.BankReconciliation(t.Context(), "2024-06-30", "CNY")
 	check(t, err)
-	journal := exportText(t, c, types.ExportRequest{What: "journal", Format: "hledger", LocalTo: "2024-07-01", Chart: "books: platform"}) + "\naccount items\n"
+	journal := exportText(t, c, types.ExportRequest{What: "journal", Format: "hledger", Through: "2024-06-30", Chart: "books: platform"}) + "\naccount items\n"
 	for _, item := range bank.Items {
 		journal += fmt.Sprintf("\n2024-06-30 %s\n    assets:provider  %s CNY\n    items\n", item.Kind, item.Amount.Amount)
 	}

@@ -28,6 +28,7 @@ import (
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/deadline"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
+	"github.com/amends-ledger/amends/internal/workflow/period"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
@@ -260,10 +261,12 @@ func exportChoice(q *types.ExportRequest) error {
 		{len(q.Type) > 0, of["events"], "body.type", "applies only to events exports"},
 		{q.Agent != "", of["payouts"] || of["quota"], "body.agent", "applies only to payouts and quota exports"},
 		{
-			q.From != nil || q.To != nil || q.Month+q.Day+q.LocalFrom+q.LocalTo != "", !of["events"],
+			q.From != nil || q.To != nil || q.Month+q.Day+q.LocalFrom+q.LocalTo+q.Through+q.Before != "", !of["events"],
 			"body.from", "time filters do not apply to events exports",
 		},
 		{q.From != nil || q.To != nil, !of["quota"], "body.from", "from and to apply only to payouts and wallet exports"},
+		{q.Through+q.Before != "", !of["quota"], "body.through", "a quota export takes its last day or month in local_to"},
+		{q.Through+q.Before != "", q.To == nil, "body.to", "give only one of to, through and before"},
 		{q.Since != nil, q.After == 0, "body.since", "after and since cannot be used together"},
 	} {
 		if choice.given && !choice.fits {
@@ -293,7 +296,11 @@ func exportSpan(q *types.ExportRequest) (projections.Span, error) {
 	if q.What == "quota" { // its days and months are periods
 		return projections.Span{}, nil
 	}
-	text := projections.SpanText{From: q.LocalFrom, To: q.LocalTo, Month: q.Month, Day: q.Day}
+	end, err := period.End{To: q.LocalTo, Through: q.Through, Before: q.Before}.Exclusive("")
+	if err != nil {
+		return projections.Span{}, route.BadRequest("body.local_to", err.Error())
+	}
+	text := projections.SpanText{From: q.LocalFrom, To: end, Month: q.Month, Day: q.Day}
 	if q.From != nil {
 		text.From = q.From.Format(time.RFC3339Nano)
 	}

@@ -4,20 +4,27 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/internal/workflow/period"
 	"github.com/amends-ledger/amends/projections"
 )
 
 // During bounds a list in time. What has no offset is on the merchant's clock.
 type During struct {
-	From  string `query:"from" doc:"Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone"`
-	To    string `query:"to" doc:"End time, exclusive, in the same format as from"`
-	Month string `query:"month" pattern:"^[0-9]{4}-[0-9]{2}$" maxLength:"7" doc:"Month in the merchant's time zone. Alternative to from and to" example:"2026-12"`
-	Day   string `query:"day" pattern:"^[0-9]{4}-[0-9]{2}-[0-9]{2}$" maxLength:"10" doc:"Day in the merchant's time zone. Alternative to from and to" example:"2026-12-19"`
+	From    string `query:"from" doc:"Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone"`
+	To      string `query:"to" doc:"End time, exclusive. A date without a time is refused: use through or before"`
+	Through string `query:"through" maxLength:"10" doc:"Last day in the merchant's time zone, inclusive. Alternative to to"`
+	Before  string `query:"before" maxLength:"64" doc:"First day or time that is left out. Alternative to to"`
+	Month   string `query:"month" pattern:"^[0-9]{4}-[0-9]{2}$" maxLength:"7" doc:"Month in the merchant's time zone. Alternative to from and to" example:"2026-12"`
+	Day     string `query:"day" pattern:"^[0-9]{4}-[0-9]{2}-[0-9]{2}$" maxLength:"10" doc:"Day in the merchant's time zone. Alternative to from and to" example:"2026-12-19"`
 }
 
 // Span parses the period.
 func (d During) Span() (projections.Span, error) {
-	d.From, d.To = RestorePlus(d.From), RestorePlus(d.To)
+	end, err := period.End{To: RestorePlus(d.To), Through: d.Through, Before: RestorePlus(d.Before)}.Exclusive("")
+	if err != nil {
+		return projections.Span{}, route.BadRequest("query.to", err.Error())
+	}
+	d.From, d.To = RestorePlus(d.From), end
 	for _, part := range []struct {
 		name string
 		projections.SpanText

@@ -148,7 +148,7 @@ func newFullLedger(t *testing.T) *fullLedger {
 	run("orders", "import", file(filepath.Join(dir, "orders.csv"), orders),
 		"--columns", "order_no=No,total=Sum,customer=Who,payee=Account", "--keep", "shop", "--merchant", "m1")
 	run("statement", "import", file(filepath.Join(dir, "bank.csv"), "记账日期,交易金额,余额,摘要\n2026-01-05,+900.00,900.00,货款\n"),
-		"--rail", "sandbox", "--from", "2026-01-05", "--to", "2026-01-06")
+		"--rail", "sandbox", "--from", "2026-01-05", "--through", "2026-01-05")
 	paid, _, _ := strings.Cut(strings.Split(run("payouts", "ls", "-o", "csv"), "\n")[1], ",")
 	run("attachments", "receipt", paid)
 	run("people", "erase", "x4@example.com", "--why", "asked", "--confirm")

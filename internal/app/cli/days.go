@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"github.com/spf13/cobra"
-
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/workflow/period"
 )
@@ -19,11 +17,4 @@ func (a *app) noteDays(d period.Days) {
 		key += ".to"
 	}
 	a.Note("%s", a.Words.Say(key, "first", d.First, "last", d.Last))
-}
-
-// warnOfMonthEnd is for a command whose --to is exclusive.
-func (a *app) warnOfMonthEnd(cmd *cobra.Command) {
-	if to := cmd.Flags().Lookup("to"); to != nil && period.OmitsMonthEnd(to.Value.String()) {
-		a.Note("! %s", a.Words.Say("days.month_end", "to", to.Value.String()))
-	}
 }

@@ -151,7 +151,7 @@ func (e *erasureSearch) plant() {
 	statement := "reference,amount,outcome,code,holder\n" + payout + ",5.00,paid,to " + plantedPhone + "," + plantedName + "\n"
 	day := time.Now().UTC()
 	e.m1("statement", "import", e.write("statement.csv", statement), "--rail", "sandbox",
-		"--from", day.AddDate(0, 0, -1).Format(time.DateOnly), "--to", day.AddDate(0, 0, 2).Format(time.DateOnly))
+		"--from", day.AddDate(0, 0, -1).Format(time.DateOnly), "--before", day.AddDate(0, 0, 2).Format(time.DateOnly))
 	if e.database == "" { // as an earlier release stored it
 		_, err := archive.Dir(e.home.StatementFiles()).PutChunk([]byte(statement + plantedCard))
 		check(e.t, err)

@@ -160,9 +160,6 @@ func (a *app) export(cmd *cobra.Command, view, leaves string, x *exportFlags, co
 			return x.wrong(err, &q)
 		}
 		a.noteDays(period.Days{First: e.Manifest.FirstDay, Last: e.Manifest.LastDay})
-		if q.What != "quota" { // its --to is inclusive
-			a.warnOfMonthEnd(cmd)
-		}
 		write := func(w io.Writer) (export.Manifest, error) {
 			_, err := m.ExportFile(ctx, e, w)
 			return manifestOf(&e), err

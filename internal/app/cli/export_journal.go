@@ -49,7 +49,7 @@ func (a *app) exportBooks(x *exportFlags, cmd *cobra.Command) *cobra.Command {
 	var chart string
 	flags := cmd.Flags()
 	flags.StringVar(&when.From, "from", "", "on or after this `day` (merchant's time zone), such as 2011-03-01")
-	flags.StringVar(&when.To, "to", "", "before this `day` (exclusive)")
+	call.EndFlags(cmd, &when.To, "")
 	when.CalendarFlags(cmd, "")
 	flags.StringVar(&q.Currency, "currency", "", "filter by `currency`")
 	flags.StringVar(&chart, "chart", "", "chart of accounts, a YAML `file`")

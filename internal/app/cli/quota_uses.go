@@ -34,7 +34,7 @@ type periods struct {
 func (f *periods) flags(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringVar(&f.From, "from", "", "first `period` to include, such as 2011-03 or 2011-03-27")
-	flags.StringVar(&f.To, "to", "", "last `period` to include")
+	call.LastDayFlags(cmd, &f.To, "")
 	f.when.CalendarFlags(cmd, "")
 	flags.StringVar(&f.Account, "agent", "", "filter by agent `id`")
 	flags.StringVar(&f.Kind, "kind", "", "`kind` of period: day or month")

@@ -129,8 +129,7 @@ func (a *app) statsCommand() *cobra.Command {
 			"rejected, expired and returned) add up to its accepted requests.\n\n" +
 			"The amounts paid, returned, recovered and net (booked_* in CSV) count on the day they were booked. They\n" +
 			"equal those of amends wallet period for the same days. A past day changes only if tests are voided,\n" +
-			"history is imported or a restore loses events. Here --to is the last day, but in wallet period and in\n" +
-			"exports it is the day after: --month means the same everywhere.\n\n" +
+			"history is imported or a restore loses events.\n\n" +
 			"Items, customers and rules are sorted by net amount, then by refusals. An empty group has the requests\n" +
 			"without one. Groups beyond --limit share a last row, so that the rows always add up.\n\n" +
 			"By item, each article has a row. A payout that names none is shared equally among its order's articles.\n" +

@@ -52,7 +52,6 @@ func (a *app) walletPeriod() *cobra.Command {
 				return err
 			}
 			a.noteDays(period.Of(span, a.Zones.Of(s.ThisMerchant.ID())))
-			a.warnOfMonthEnd(cmd)
 			return print.Listing[periodTotals]{
 				Name: "period", Rows: print.Only(periodTotals{
 					Merchant: s.ThisMerchant.ID(), Currency: p.Paid.Currency, Opening: p.Opening.Total.Amount, Closing: p.Closing.Total.Amount,

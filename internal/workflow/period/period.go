@@ -22,14 +22,3 @@ func Of(s projections.Span, zone *time.Location) (d Days) {
 	}
 	return d
 }
-
-// OmitsMonthEnd reports whether an exclusive end is a bare date that is the last day of its month. Whoever
-// writes that usually means the whole month.
-func OmitsMonthEnd(to string) bool {
-	for _, layout := range []string{time.DateOnly, "2006/1/2"} {
-		if day, err := time.Parse(layout, to); err == nil {
-			return day.AddDate(0, 0, 1).Day() == 1
-		}
-	}
-	return false
-}

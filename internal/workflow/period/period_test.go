@@ -23,12 +23,26 @@ func TestOf(t *testing.T) {
 	}
 }
 
-func TestOmitsMonthEnd(t *testing.T) {
-	for to, want := range map[string]bool{
-		"2026-11-30": true, "2026/2/28": true, "2028-02-28": false, "2026-12-01": false, "2026-11-30T23:59": false, "": false,
+func TestEndSaysWhetherItsDayIsIncluded(t *testing.T) {
+	const refused = "refused"
+	for end, want := range map[End]string{
+		{}:                                   "",
+		{To: "2026-11-30"}:                   refused,
+		{To: " 2026/2/28 "}:                  refused,
+		{To: "2026-11-30T23:59"}:             "2026-11-30T23:59",
+		{Through: "2026-12-31"}:              "2027-01-01T00:00:00",
+		{Through: "2028/2/28"}:               "2028-02-29T00:00:00",
+		{Through: "2026-12-31T09:00"}:        refused,
+		{Before: "2026-11-30"}:               "2026-11-30T00:00:00",
+		{Before: "2026-11-30T09:00:00Z"}:     "2026-11-30T09:00:00Z",
+		{Through: "2026-01-02", Before: "x"}: refused,
 	} {
-		if OmitsMonthEnd(to) != want {
-			t.Errorf("%q: want %t", to, want)
+		got, err := end.Exclusive("")
+		if err != nil {
+			got = refused
+		}
+		if got != want {
+			t.Errorf("%+v: got %q, %v; want %q", end, got, err, want)
 		}
 	}
 }

@@ -224,7 +224,7 @@ func (b *Statement) period(lines []domain.StatementLine, zone *time.Location) (f
 			return from, to, err
 		}
 		if !from.Before(to) {
-			return from, to, usage("period_order", "--to %s is not after --from %s", b.To, b.From)
+			return from, to, usage("period_order", "the period ends before %s, which is not after --from %s", b.To, b.From)
 		}
 		return from, to, nil
 	}
@@ -233,10 +233,10 @@ func (b *Statement) period(lines []domain.StatementLine, zone *time.Location) (f
 		return b.Begin, b.End, nil
 	}
 	if len(times) < len(lines) {
-		return from, to, usage("period", "the statement period is unknown: pass --from and --to, or set settled_at on every line")
+		return from, to, usage("period", "the statement period is unknown: pass --from and --through, or set settled_at on every line")
 	}
 	if times = append(times, b.span(zone)...); len(times) == 0 {
-		return from, to, usage("empty", "%s, give its period with --from and --to", b.nothing())
+		return from, to, usage("empty", "%s, give its period with --from and --through", b.nothing())
 	}
 	if day, err := timeIn(b.after, zone); err == nil {
 		times = append(times, DayOf(day, zone, 1))

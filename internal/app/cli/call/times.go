@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/workflow/period"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -18,7 +19,7 @@ func TimeOf(t *time.Time) time.Time {
 	return *t
 }
 
-// TimeFlags is what the flags of a list say of time: --from and --to, or one --month or --day.
+// TimeFlags is what the flags of a list say of time: --from and an end, or one --month or --day.
 // All of them are on the merchant's clock, but for a time with an offset.
 type TimeFlags struct{ projections.SpanText }
 
@@ -26,7 +27,7 @@ type TimeFlags struct{ projections.SpanText }
 func (s *TimeFlags) Flags(cmd *cobra.Command, what string) {
 	f := cmd.Flags()
 	f.StringVar(&s.From, "from", "", what+"at or after this `time` (merchant's time zone): 2011-03-27, 2011-03-27T09:41 or 2011-03-27T09:41:00Z")
-	f.StringVar(&s.To, "to", "", what+"before this `time` (exclusive)")
+	EndFlags(cmd, &s.To, what)
 	s.CalendarFlags(cmd, what)
 }
 
@@ -34,7 +35,7 @@ func (s *TimeFlags) Flags(cmd *cobra.Command, what string) {
 func (s *TimeFlags) DayFlags(cmd *cobra.Command, what string) {
 	f := cmd.Flags()
 	f.StringVar(&s.From, "from", "", what+"on or after this `day` (merchant's time zone), such as 2011-03-27")
-	f.StringVar(&s.To, "to", "", what+"on or before this `day`")
+	LastDayFlags(cmd, &s.To, what)
 	s.CalendarFlags(cmd, what)
 }
 
@@ -52,7 +53,7 @@ func (s *TimeFlags) Span() (projections.Span, error) {
 		return out, problem.Usage("%v", err)
 	}
 	if out.IsEmpty() {
-		return out, problem.Usage("--from %s --to %s: the time range is empty; --to must be after --from", s.From, s.To)
+		return out, problem.Usage("the time range from %s to before %s is empty: its end must be after --from", s.From, s.To)
 	}
 	return out, nil
 }
@@ -67,7 +68,11 @@ func (s *TimeFlags) Bounds() (first, last string, err error) {
 
 // On is what the flags name for a server, which knows the merchant's clock.
 func (s *TimeFlags) On() client.Days {
-	return client.Days{From: s.From, To: s.To, Month: s.Month, Day: s.Day}
+	on := client.Days{From: s.From, To: s.To, Month: s.Month, Day: s.Day}
+	if day, bare := period.ParseDay(s.To); bare {
+		on.To = period.Midnight(day)
+	}
+	return on
 }
 
 // checkDays is about local days, which have no time of day.

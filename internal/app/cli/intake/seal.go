@@ -51,7 +51,7 @@ func (f *sealFacts) addAmounts(ctx context.Context, s *call.Session) error {
 	if err != nil {
 		return err
 	}
-	p, err := s.Client.Merchant(f.Merchant).WalletPeriod(ctx, client.Days{To: day.AddDate(0, 0, 1).Format(time.DateOnly)}, s.Fresh)
+	p, err := s.Client.Merchant(f.Merchant).WalletPeriod(ctx, client.Days{Through: day.Format(time.DateOnly)}, s.Fresh)
 	f.Available, f.Held, f.Owed, f.Arrears = p.Closing.Available.Amount, p.Closing.Held.Amount, p.Closing.Owed.Amount, p.Arrears.Amount
 	f.Credited, f.Debited, f.Paid, f.Returned = p.Credited.Amount, p.Debited.Amount, p.Paid.Amount, p.Returned.Amount
 	return err

@@ -121,7 +121,7 @@ func (c credit) replaceExport() {
 	export := func(booked int, more string) (id string) {
 		id = c.unique("S")
 		table := fmt.Sprintf("交易日期,交易类型,用途,借方发生额,贷方发生额\n%s,转账,%s,%s,\n", day(booked), t.Reference, t.Amount) + more
-		out, ok := c.cli("statement", "import", c.write(id+".csv", table), "--rail", t.from.bank.rail, "--id", id, "--from", day(-2), "--to", day(2))
+		out, ok := c.cli("statement", "import", c.write(id+".csv", table), "--rail", t.from.bank.rail, "--id", id, "--from", day(-2), "--before", day(2))
 		if !ok && !strings.Contains(out, "BREAK") {
 			c.giveUp("a statement is not imported", out)
 		}
@@ -147,7 +147,7 @@ func (c credit) unexplainedCredit() {
 		fmt.Sprintf("%s,转账,%s,%s,\n", day(0), t.Reference, t.Amount) +
 		fmt.Sprintf("%s,转账,%s,,%s\n", day(0), t.Reference, t.Amount)
 	c.importDay(t.from, allDays)
-	out, ok := c.cli("statement", "import", c.write(id+".csv", table), "--rail", t.from.bank.rail, "--id", id, "--from", day(-2), "--to", day(2))
+	out, ok := c.cli("statement", "import", c.write(id+".csv", table), "--rail", t.from.bank.rail, "--id", id, "--from", day(-2), "--before", day(2))
 	if !ok && !strings.Contains(out, "BREAK") {
 		c.giveUp("a statement is not imported", out)
 	}
