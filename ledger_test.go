@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/sms"
 )
@@ -125,7 +126,7 @@ func TestOwnProviders(t *testing.T) {
 	}
 	c, owner := ledger.Client(), client.As("owner")
 	shop := c.Merchant("m1")
-	must(c.PublishPolicy(ctx, "standard", types.Policy(`{}`)))
+	must(c.PublishPolicy(ctx, "standard", testpolicy.Only(`{}`)))
 	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
 	must(shop.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
 	must(shop.Credit(ctx, types.Movement{Money: types.Money{Amount: "500.00", Currency: "CNY"}, Reference: "bank-1"}))
@@ -197,7 +198,7 @@ func TestOwnRailNeverSpendsSandboxMoney(t *testing.T) {
 		ctx, dir := t.Context(), t.TempDir()
 		ledger := must(amends.Open(ctx, dir, first))
 		shop := ledger.Client().Merchant("m1")
-		must(ledger.Client().PublishPolicy(ctx, "standard", types.Policy(`{}`)))
+		must(ledger.Client().PublishPolicy(ctx, "standard", testpolicy.Only(`{}`)))
 		profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
 		must(shop.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
 		must(shop.Credit(ctx, types.Movement{Money: types.Money{Amount: "500.00", Currency: "CNY"}, Reference: "bank-1"}))

@@ -23,7 +23,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -173,8 +173,8 @@ func TestOnlyAPersonsWrongCodesAreLimited(t *testing.T) {
 	t.Parallel()
 	ctx, ledger := t.Context(), openLedger(t, amends.Options{Clock: noon().Now})
 	c, once := backend(t, ledger, client.Options{Transport: unhindered{t}}), backend(t, ledger, client.Options{Tries: 1})
-	must(c.PublishPolicy(ctx, "open", types.Policy(`{}`)))
-	shop, other := openShop(t, c, 1, types.MerchantProfile{Policy: "open"}), openShop(t, c, 2, types.MerchantProfile{})
+	must(c.PublishPolicy(ctx, "open", testpolicy.Only(`{}`)))
+	shop, other := openShop(t, c, 1, types.MerchantProfile{Policy: "open"}), openShop(t, c, 2, types.MerchantProfile{Policy: "builtin-CNY"})
 	no := must(shop.RequestPayout(ctx, payoutOn(100), asOwner)).Value.PayoutNo
 	code := must(shop.SandboxCode(ctx, no, asOwner)).Code
 	wrong := string(code[0]^1) + code[1:]
@@ -194,8 +194,7 @@ func TestBuiltinPolicy(t *testing.T) {
 	t.Parallel()
 	ctx, c := t.Context(), openLedger(t, amends.Options{}).Client()
 	maximum := func(shop client.Merchant) string {
-		var p domain.Policy
-		must(0, json.Unmarshal(must(c.Policy(ctx, must(shop.Get(ctx)).Profile.Policy)).Policy, &p))
+		p := must(policy.ReadJSON(must(c.Policy(ctx, must(shop.Get(ctx)).Profile.Policy)).Policy))
 		return p.AmountMax.Amount()
 	}
 	for n, name := range []string{"", "standard"} {
@@ -213,16 +212,16 @@ func TestBuiltinPolicy(t *testing.T) {
 		pay(t, shop, payoutOn(3), asOwner)
 	}
 	for n, want := range [][2]string{{"GBP", "200.00"}, {"JPY", "2000"}, {"KWD", "200.000"}, {"VND", "200000"}} {
-		if got := maximum(openShop(t, c, 10+n, types.MerchantProfile{Currency: want[0]})); got != want[1] {
+		if got := maximum(openShop(t, c, 10+n, types.MerchantProfile{Currency: want[0], Policy: "builtin-" + want[0]})); got != want[1] {
 			t.Errorf("the maximum is %s, want %v", got, want)
 		}
 	}
 
 	t.Log("it replaces neither a published version nor a merchant's policy")
 	for n, name := range []string{"builtin-CNY", "standard"} {
-		must(c.PublishPolicy(ctx, name, types.Policy(`{"currency":"CNY","amount_max":"5.00"}`)))
+		must(c.PublishPolicy(ctx, name, testpolicy.Only(`{"amount_max":{"amount":"5.00","currency":"CNY"}}`)))
 		shop := openShop(t, c, 20+n, types.MerchantProfile{Policy: name})
-		must(shop.Put(ctx, types.MerchantPut{Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY"}}))
+		must(shop.Change(ctx, types.MerchantPatch{Zone: new("UTC")}))
 		if got := must(shop.Get(ctx)).Profile.Policy; got != name || maximum(shop) != "5.00" {
 			t.Errorf("%s became %s, with a maximum of %s", name, got, maximum(shop))
 		}
@@ -231,7 +230,7 @@ func TestBuiltinPolicy(t *testing.T) {
 	t.Log("a policy file is the same policy as its JSON")
 	file := must(policy.Template("CNY"))
 	must(c.PublishPolicy(ctx, "standard", file))
-	must(c.PublishPolicy(ctx, "json", must(json.Marshal(defaults.Policy("CNY")))))
+	must(c.PublishPolicy(ctx, "json", must(json.Marshal(domain.DefaultPolicy("CNY")))))
 	if got, want := must(c.Policy(ctx, "standard")).Policy, must(c.Policy(ctx, "json")).Policy; string(got) != string(want) {
 		t.Errorf("got %s\nwant %s", got, want)
 	}

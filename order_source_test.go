@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func TestOwnOrderSource(t *testing.T) {
@@ -26,7 +27,7 @@ func TestOwnOrderSource(t *testing.T) {
 	}}))
 	defer ledger.Close()
 	shop := ledger.Client().Merchant("m1")
-	must(ledger.Client().PublishPolicy(ctx, "standard", types.Policy(`{"order_required":true,"order_states_denied":["refunded"]}`)))
+	must(ledger.Client().PublishPolicy(ctx, "standard", testpolicy.Only(`{"order_required":true,"order_states_denied":["refunded"]}`)))
 	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
 	must(shop.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
 	must(shop.Credit(ctx, types.Movement{Money: types.Money{Amount: "500.00", Currency: "CNY"}, Reference: "bank-1"}))

@@ -52,9 +52,6 @@ var decides = map[string]func(*world, *exampleRequest){
 	"download-recovery-key": func(w *world, q *exampleRequest) {
 		q.token, q.body = w.administrator(), types.AdministratorProof{Password: testPassword}
 	},
-	"decide-recommended-settings": func(_ *world, q *exampleRequest) {
-		q.body = types.SettingsChoice{Accept: []string{"name_unsettled"}, Decline: []string{"backup.strict"}}
-	},
 	"void-tests":           nil,
 	"issue-token":          nil,
 	"record-access-change": nil,

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/webhooks"
 )
@@ -21,7 +21,7 @@ func testClaimURL(_, payout string, number int) string {
 func (w *world) unclaimed(toStaff bool) (no string) {
 	w.t.Helper()
 	limit := domain.Money{Minor: 10_00, Currency: "CNY"}
-	w.must(asPlatform, "PUT", "/v1/policies/standard", route.JSON(domain.Policy{SMSExemptMax: &limit, ClaimLinksToStaff: toStaff}))
+	w.must(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(domain.Policy{SMSExemptMax: &limit, ClaimLinksToStaff: toStaff}))
 	w.give(domain.Actor{Role: domain.RoleOwner}, "exempt", domain.SetSMSExemption{Max: limit})
 	terms := domain.PayoutTerms{Money: domain.Money{Minor: 5_00, Currency: "CNY"}, Reason: "shipping", Entry: "api", Claim: domain.ClaimAccount}
 	return w.give(domain.Actor{Role: domain.RoleAgent, ID: "amy"}, fmt.Sprint("unclaimed", toStaff), domain.RequestPayout{PayoutTerms: terms}).Payout()

@@ -17,7 +17,6 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/api/identity"
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -28,6 +27,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/replica"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
@@ -276,7 +276,7 @@ func (w *world) open() {
 
 func (w *world) openAs(merchant, owner, agent string) {
 	w.t.Helper()
-	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(domain.DefaultPolicy("CNY")), "Idempotency-Key", "policy"), 200, nil)
+	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(testpolicy.Plain("CNY")), "Idempotency-Key", "policy"), 200, nil)
 	m := "/v1/merchants/" + merchant
 	boss := "owner:" + merchant + ":" + owner
 	w.want(w.send(asPlatform, "PUT", m, map[string]any{

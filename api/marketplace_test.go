@@ -8,13 +8,10 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/access"
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
-	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 func TestMerchantSyncCanBeRepeated(t *testing.T) {
@@ -27,31 +24,19 @@ func TestMerchantSyncCanBeRepeated(t *testing.T) {
 		return w.send(asPlatform, "PUT", m1+query, map[string]any{"profile": profile, "owner": types.Operator{ID: owner, Phone: "+8613700137000"}}, headers...)
 	}
 	check := func() reply { return w.send(asAgent, "POST", m1+"/payouts:check", w.payoutOf("o1", "5.00")) }
-	w.fails(sync("?register_only=true", "boss", false), 422, "MERCHANT_EXISTS")
-	w.fails(sync("", "another", false), 422, "MERCHANT_EXISTS")
+	const replace = "?register_only=false"
+	w.fails(sync("", "boss", false), 422, "MERCHANT_EXISTS")
+	w.fails(sync(replace, "another", false), 422, "MERCHANT_EXISTS")
 	w.want(check(), 200, nil)
 
-	w.want(sync("", "boss", false, "Idempotency-Key", "closes"), 200, nil)
+	w.want(sync(replace, "boss", false, "Idempotency-Key", "closes"), 200, nil)
 	w.want(check(), 422, nil)
-	w.want(sync("", "boss", true), 200, nil)
-	w.want(sync("", "boss", false, "Idempotency-Key", "closes"), 200, nil) // a late retry
+	w.want(sync(replace, "boss", true), 200, nil)
+	w.want(sync(replace, "boss", false, "Idempotency-Key", "closes"), 200, nil) // a late retry
 	w.want(check(), 200, nil)
 	var about types.Merchant
 	if w.want(w.send(asPlatform, "GET", m1, nil), 200, &about); about.OwnerPhoneSince != nil {
 		t.Errorf("a sync changed the owner's phone to %s", about.OwnerPhone)
-	}
-}
-
-func TestMerchantSyncNamesAnUnpublishedPolicy(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.open()
-	for name, notes := range map[string]int{"standard": 0, "standrad": 1} {
-		var changed types.Changed
-		w.want(w.send(asPlatform, "PATCH", m1, types.MerchantPatch{Policy: &name}), 200, &changed)
-		if len(changed.Notes) != notes {
-			t.Errorf("the policy %s gets the notes %q", name, changed.Notes)
-		}
 	}
 }
 
@@ -257,31 +242,5 @@ func TestLeavingWarnsOfWhatIsOutstanding(t *testing.T) {
 	}
 	if left := leave("POST", "/wallet/debits", types.Movement{Money: cny("0.01"), Reference: "rest"}, 201); left == nil || *left != want {
 		t.Errorf("emptying the wallet: %+v", left)
-	}
-}
-
-func TestPublishingSaysWhatAPolicyLacks(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	notes := func(p domain.Policy) string {
-		var out types.Changed
-		w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(p)), 200, &out)
-		return strings.Join(out.Notes, "\n")
-	}
-	template := defaults.Policy("CNY")
-	if got := notes(template); !strings.Contains(got, "supervisor_approval_max") || !strings.Contains(got, "agreement_version") {
-		t.Errorf("the template: %q", got)
-	}
-	template.OrderCountMax++
-	if got := notes(template); got != "" {
-		t.Errorf("a later version that lacks the same: %q", got)
-	}
-	complete := defaults.ShopPolicy("CNY")
-	if got := notes(complete); got != "" || recommended.Lacking(&complete) != nil {
-		t.Errorf("a policy that lacks nothing: %q", got)
-	}
-	complete.NameUnsettled = false
-	if got := notes(complete); !strings.Contains(got, "name_unsettled") {
-		t.Errorf("a version that drops a setting: %q", got)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // backend is a shop with the default phone limits, whose staff work through an API key.
@@ -27,9 +28,9 @@ type backend struct {
 func newBackend(t *testing.T) *backend {
 	b := &backend{world: newWorld(t)}
 	b.open()
-	p := domain.DefaultPolicy("CNY")
+	p := testpolicy.Plain("CNY")
 	p.SMSCoverMax, p.PayeeReviewMax = &domain.Money{Minor: 200000, Currency: "CNY"}, p.AmountMax
-	b.must(asPlatform, "PUT", "/v1/policies/standard", route.JSON(p))
+	b.must(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(p))
 	b.must(asOwner, "POST", m1+"/agents", types.Operator{ID: "bob", Phone: "+8613900139002"})
 	b.must(asOwner, "PATCH", m1+"/agents/bob", types.AgentPatch{Permissions: []string{"view", "initiate", "export"}})
 	for _, agent := range []string{"amy", "bob"} {

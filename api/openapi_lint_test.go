@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // violations lists why a value does not conform to a schema of the document.
@@ -184,7 +185,7 @@ func TestOpenAPITypesWhatClientsUse(t *testing.T) {
 		valid, invalid any
 	}{
 		{status, domain.AwaitingSMS, "DONE"},
-		{policy, domain.DefaultPolicy("CNY"), node{"order_count_max": "3"}},
+		{policy, testpolicy.Plain("CNY"), node{"order_count_max": "3"}},
 		{policy, node{"currency": "CNY", "amount_max": "200.00"}, node{"amount_max": 200}},
 		{line, bus.CloudEvent{Type: bus.TypeOf("WebhookRemoved", 1), Data: route.JSON(domain.WebhookRemoved{})}, node{"specversion": "1.0"}},
 	} {

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func TestDryRunOfOpening(t *testing.T) {
@@ -28,7 +29,7 @@ func TestDryRunOfOpening(t *testing.T) {
 			t.Parallel()
 			w := newWorldWith(t, lazyRoutes)
 			if c.published {
-				w.must(asPlatform, "PUT", "/v1/policies/standard", route.JSON(domain.Policy{WalletRequired: true, AgreementVersion: "1.1"}))
+				w.must(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(domain.Policy{WalletRequired: true, AgreementVersion: "1.1"}))
 			}
 			w.must(asPlatform, "PUT", m1, map[string]any{
 				"profile": map[string]any{"zone": "UTC", "currency": "CNY", "policy": "standard", "wallet_open": c.walletOpen},

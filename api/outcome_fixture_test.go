@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
@@ -81,7 +81,7 @@ func newFixture(t *testing.T) *fixture {
 	b.open()
 	yuan := func(n int64) *domain.Money { return &domain.Money{Minor: n * 100, Currency: "CNY"} }
 	policy := domain.Policy{AmountMax: yuan(3), SMSExemptMax: yuan(1), ApprovalRules: []domain.Rule{domain.RuleAmountAboveMax}}
-	b.want(b.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(policy), "Idempotency-Key", b.key()), 200, nil)
+	b.want(b.send(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(policy), "Idempotency-Key", b.key()), 200, nil)
 	b.give(fixtureOwner, domain.SetSMSExemption{Max: *yuan(1)})
 	issued, err := b.vault.Issue(t.Context(), vault.Customer, fixtureAccount.Text())
 	if err != nil {

@@ -73,8 +73,6 @@ type Upkeep struct {
 	Health func(context.Context) (types.Health, error)
 	// DiskFull is called when a request was refused for lack of space, whichever file needed it.
 	DiskFull func()
-	// StrictBackupSet says that the server has a value of backup.strict, which is then not recommended.
-	StrictBackupSet bool
 	// TryRails tries the connections of real rails, of all ("") or of one: keys, clock and
 	// balance. Nothing is paid.
 	TryRails func(ctx context.Context, rail string) ([]types.RailTrial, error)

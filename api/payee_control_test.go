@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/sms"
@@ -22,10 +23,10 @@ const (
 func payeeShop(t *testing.T, edit func(*domain.Policy)) *world {
 	w := newWorld(t)
 	w.open()
-	p := domain.DefaultPolicy("CNY")
+	p := testpolicy.Plain("CNY")
 	p.SMSExemptDailyCount, p.OrderRequired = 0, false
 	edit(&p)
-	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(p), "Idempotency-Key", "payees"), 200, nil)
+	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(p), "Idempotency-Key", "payees"), 200, nil)
 	w.want(w.send(asOwner, "PUT", "/v1/merchants/m1/sms-exemption", types.Exemption{Max: cny("20.00")}), 200, nil)
 	return w
 }

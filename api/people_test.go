@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -234,9 +235,9 @@ func TestRetentionKeepsPayableOrders(t *testing.T) {
 	completed.Customer, completed.CompletedAt = "completed", &at
 	w.storeOrders("m1", beaOrder("o1", "", 46*day), completed)
 	for i, pass := range []struct{ window, erased int }{{90, 0}, {0, 0}, {47, 0}, {45, 2}} {
-		policy := domain.DefaultPolicy("CNY")
+		policy := testpolicy.Plain("CNY")
 		policy.OrderWindowDays = pass.window
-		w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(policy), "Idempotency-Key", "window"+number(int64(i))), 200, nil)
+		w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(policy), "Idempotency-Key", "window"+number(int64(i))), 200, nil)
 		if n, err := w.server.EraseInactive(t.Context(), clocktest.Now().Add(-30*day)); n != pass.erased || err != nil {
 			t.Fatalf("%+v erased %d, %v", pass, n, err)
 		}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 
 	"github.com/google/uuid"
@@ -33,9 +34,9 @@ var repeatCases = map[string]repeatCase{
 		return q.with(node{"marked": false}).do
 	},
 	"publish-policy": func(_ *world, q *exampleRequest) func() {
-		strict, standard := domain.DefaultPolicy("CNY"), q.with(nil)
+		strict, standard := testpolicy.Plain("CNY"), q.with(nil)
 		strict.OrderCountMax = 1
-		q.body, standard.body = strict, domain.DefaultPolicy("CNY")
+		q.body, standard.body = strict, testpolicy.Plain("CNY")
 		return standard.do
 	},
 

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/replaycheck"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -124,7 +125,7 @@ func TestPastHasTheCoverAndPhones(t *testing.T) {
 	w := unpaidWorld(t)
 	var merchant types.Merchant
 	w.want(w.send(asOwner, "GET", m1, nil), 200, &merchant)
-	w.must(asPlatform, "PUT", "/v1/policies/"+merchant.Profile.Policy, node{"sms_cover_max": cny("100.00")})
+	w.must(asPlatform, "PUT", "/v1/policies/"+merchant.Profile.Policy, testpolicy.Only(`{"sms_cover_max":{"amount":"100.00","currency":"CNY"}}`))
 	owner := domain.Actor{Role: domain.RoleOwner, ID: "boss"}
 	var cover domain.SetSMSCover
 	cover.Total, cover.Minutes = domain.Money{Minor: 77_00, Currency: "CNY"}, 5

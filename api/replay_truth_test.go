@@ -6,9 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func (w *world) conclusionOf(no string) (c replay.Conclusion, text string) {
@@ -122,8 +124,8 @@ func TestAuthorityHasAHistory(t *testing.T) {
 	var merchant types.Merchant
 	w.want(w.send(asOwner, "GET", m1, nil), 200, &merchant)
 	for _, limit := range []string{"200.00", "10.00"} {
-		w.must(asPlatform, "PUT", "/v1/policies/"+merchant.Profile.Policy, node{"amount_max": cny(limit)})
-		w.must(asPlatform, "PUT", "/v1/policies/unused", node{"amount_max": cny(limit)})
+		w.must(asPlatform, "PUT", "/v1/policies/"+merchant.Profile.Policy, testpolicy.Only(string(route.JSON(node{"amount_max": cny(limit)}))))
+		w.must(asPlatform, "PUT", "/v1/policies/unused", testpolicy.Only(string(route.JSON(node{"amount_max": cny(limit)}))))
 	}
 	w.must(asOwner, "PUT", m1+"/quotas/amy", node{"per_payout": cny("7.00")})
 

@@ -9,12 +9,12 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/amends-ledger/amends/api/identity"
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/bus/embedded"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -50,7 +50,7 @@ func (s *staffedShop) holdSubscriptions(t *testing.T, admin string, backend type
 
 func (s *staffedShop) allowCovers() {
 	most := domain.Money{Minor: 100_00, Currency: "CNY"}
-	s.must(asPlatform, "PUT", "/v1/policies/standard", route.JSON(domain.Policy{SMSCoverMax: &most, ClaimLinksToStaff: true}))
+	s.must(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(domain.Policy{SMSCoverMax: &most, ClaimLinksToStaff: true}))
 	s.must(asOwner, "PUT", m1+"/sms-cover", types.SMSCover{Total: cny("100.00"), Minutes: 60})
 }
 

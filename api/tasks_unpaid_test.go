@@ -10,9 +10,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // wantTasks compares a caller's tasks about payouts, in any order. Each is written as its kind,
@@ -142,7 +142,7 @@ func TestLinksThatStaffMustSend(t *testing.T) {
 // allowMany lets the owner make any number of payouts of 0.01 without a code.
 func (w *world) allowMany() {
 	limit := domain.Money{Minor: 1, Currency: "CNY"}
-	w.must(asPlatform, "PUT", "/v1/policies/standard", route.JSON(domain.Policy{SMSExemptMax: &limit}))
+	w.must(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(domain.Policy{SMSExemptMax: &limit}))
 	w.give(domain.Actor{Role: domain.RoleOwner}, "exempt", domain.SetSMSExemption{Max: limit})
 }
 

@@ -21,11 +21,11 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -116,7 +116,7 @@ func TestTokenAttacks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.want(w.send(platform, "PUT", "/v1/policies/standard", route.JSON(domain.DefaultPolicy("CNY"))), 200, nil)
+	w.want(w.send(platform, "PUT", "/v1/policies/standard", testpolicy.JSON(testpolicy.Plain("CNY"))), 200, nil)
 	w.want(w.send(platform, "PUT", "/v1/merchants/m1", types.MerchantPut{
 		Profile: types.MerchantProfile{Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"},
 		Owner:   &types.Operator{ID: "boss", Phone: "+8613800138000"},

@@ -107,10 +107,11 @@ func (m Merchant) Get(ctx context.Context, opts ...Option) (types.Merchant, erro
 	return ask[types.Merchant](ctx, m.c, m.call("get merchant", http.MethodGet, opts))
 }
 
-// RegisterOnly makes Put fail with MERCHANT_EXISTS instead of replacing a registered merchant's profile.
+// RegisterOnly states what Put does by default: it never replaces a registered merchant's profile.
 func RegisterOnly() Option { return func(c *call) { c.set("register_only", "true") } }
 
-// Put registers the merchant, or replaces its profile. It needs the platform role.
+// Put registers the merchant, and needs the platform role. A registration that differs from the stored
+// one fails with MERCHANT_EXISTS: use Change.
 func (m Merchant) Put(ctx context.Context, put types.MerchantPut, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("put merchant", http.MethodPut, opts).json(put))
 }
@@ -163,8 +164,8 @@ func (c *Client) PolicyVersions(ctx context.Context, name string, opts ...Option
 	return ask[types.Policies](ctx, c, out)
 }
 
-// PublishPolicy puts a policy in force, as the next version of its name. It is the whole
-// policy: a limit that it leaves out never fires.
+// PublishPolicy puts a policy in force, as the next version of its name. A protection that
+// it omits gets its default, and the value "none" lifts one.
 // p is a JSON object, or the content of a policy file.
 func (c *Client) PublishPolicy(ctx context.Context, name string, p types.Policy, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, c, c.policyDocument(name, p, opts))

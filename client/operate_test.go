@@ -59,11 +59,6 @@ func operate(ctx context.Context, t *testing.T, market, eve *client.Client) {
 	if bank, err := eve.BankReconciliation(ctx, "2026-03-31", "CNY"); err != nil || len(bank.Accounts) > 0 {
 		t.Errorf("without a statement: %+v, %v", bank, err)
 	}
-	offered, err := eve.RecommendedSettings(ctx)
-	must(t, err)
-	left, err := market.DecideRecommendedSettings(ctx, types.SettingsChoice{Decline: []string{offered.Settings[0].Name}})
-	must(t, err)
-	equal(t, len(left.Settings), len(offered.Settings)-1)
 	funds, err := eve.Funds(ctx)
 	must(t, err)
 	equal(t, len(funds.Accounts), 0)

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func audits(ctx context.Context, t *testing.T, market *client.Client, boss client.Merchant) {
@@ -41,11 +42,10 @@ func audits(ctx context.Context, t *testing.T, market *client.Client, boss clien
 	must(t, err)
 	equal(t, len(since.Changes) > 10, true)
 
-	policy := domain.DefaultPolicy("CNY")
+	policy := testpolicy.Plain("CNY")
 	policy.AmountMax = &domain.Money{Minor: 1, Currency: "CNY"}
 	policy.AmountMin, policy.ApprovalRules = nil, nil
-	text, err := json.Marshal(policy)
-	must(t, err)
+	text := testpolicy.JSON(policy)
 	one, err := boss.WhatIf(ctx, types.WhatIf{Policy: text, Payout: no}, client.Days{})
 	must(t, err)
 	equal(t, one.Payout.After, "AMOUNT_ABOVE_MAX")

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // covered are the tags of the OpenAPI document whose every operation is a method here.
@@ -97,16 +98,13 @@ func TestOperations(t *testing.T) {
 func merchant(ctx context.Context, t *testing.T, w *world, market *client.Client, boss client.Merchant) {
 	t.Helper()
 	m := market.Merchant("m2")
-	policy, err := json.Marshal(domain.DefaultPolicy("CNY"))
-	must(t, err)
+	policy := testpolicy.JSON(testpolicy.Plain("CNY"))
 	took(market.PublishPolicy(ctx, "other", policy))(t)
 	published, err := market.Policy(ctx, "other")
 	must(t, err)
 	equal(t, published.Version, 1)
 	profile := types.MerchantProfile{Zone: "Europe/London", Currency: "GBP", Policy: "standard"}
 	took(m.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "chief", Phone: "+447700900123"}}))(t)
-	profile.Name = "other"
-	took(m.Put(ctx, types.MerchantPut{Profile: profile}))(t)
 	name := "second"
 	last := took(m.Change(ctx, types.MerchantPatch{Name: &name}))(t)
 	took(m.Invite(ctx, "pilot"))(t)

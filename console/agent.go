@@ -24,7 +24,7 @@ var agentPage = page{
 			return v.orShow(showAgent)(v.invite(types.Membership{Role: string(domain.RoleAgent), Merchant: v.merchant.ID(), Account: id}, v.URL.EscapedPath()))
 		}
 		if v.action() == "limits" {
-			return v.orShow(showAgent)(v.editPolicy(v.policyName(), (*visit).setLimits))
+			return v.orShow(showAgent)(v.editPolicy(v.about.Profile.Policy, (*visit).setLimits))
 		}
 		to, err := v.actOnAgent(id)
 		if err == nil {

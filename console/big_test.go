@@ -1,7 +1,6 @@
 package console
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -18,8 +17,8 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 const (
@@ -142,13 +141,12 @@ func (s *site) fill(payouts int) string {
 	}
 	ctx, market, boss := s.t.Context(), s.As(apitest.Platform), s.As(apitest.Owner).Merchant("m1")
 	// No limit stands in the way of a million.
-	p := domain.DefaultPolicy("CNY")
+	p := testpolicy.Plain("CNY")
 	p.OrderRequired, p.OrderCountMax, p.OrderPercentMax, p.ApprovalPercent, p.ApprovalFloor, p.DuplicateMinutes = false, 0, nil, nil, nil, 0
 	p.SMSExemptDailyCount, p.SMSExemptDailyAmount, p.SMSExemptPhoneHours = 0, nil, 0
 	p.MerchantDailyAmount, p.CustomerDailyAmount, p.CustomerCountMax, p.CustomerCountDays = nil, nil, 0, 0
-	policy, err := json.Marshal(p)
-	must(err)
-	_, err = market.PublishPolicy(ctx, "busy", policy)
+	policy := testpolicy.JSON(p)
+	_, err := market.PublishPolicy(ctx, "busy", policy)
 	must(err)
 	_, err = market.Merchant("m1").Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: "CNY", Policy: "busy"},

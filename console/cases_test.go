@@ -3,7 +3,6 @@ package console
 import (
 	"bytes"
 	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"image"
@@ -23,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // act presses an action's button on a page of m1, with a new idempotency key.
@@ -169,10 +169,9 @@ func TestFollowUpBeyondTheOrderLimit(t *testing.T) {
 	}
 	t.Parallel()
 	s := newFormSite(t, openShop)
-	policy := domain.DefaultPolicy("CNY")
+	policy := testpolicy.Plain("CNY")
 	policy.OrderCountMax = 1
-	document, err := json.Marshal(policy)
-	s.must(nil, err)
+	document := testpolicy.JSON(policy)
 	s.must(s.As(apitest.Platform).PublishPolicy(t.Context(), "standard", document))
 	no := s.request("1.00", "PAID")
 	form := func() string {

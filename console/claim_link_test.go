@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -21,11 +22,10 @@ func testClaimURL(_, payout string, number int) string {
 // awaitClaim opens the shop under a policy that shows links to staff, with an agent's payout that
 // waits for its customer.
 func (s *formSite) awaitClaim() {
-	ctx, limits := s.t.Context(), domain.DefaultPolicy("CNY")
+	ctx, limits := s.t.Context(), testpolicy.Plain("CNY")
 	s.openShop()
 	limits.ClaimLinksToStaff, limits.OrderRequired, limits.CustomerRequired = true, false, false
-	policy, err := json.Marshal(limits)
-	s.must(nil, err)
+	policy := testpolicy.JSON(limits)
 	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", policy))
 	receipt, err := s.ledger.Do(ctx, ledger.Request{
 		Merchant: "m1", Key: "claim", Actor: domain.Actor{Role: domain.RoleAgent, ID: "amy"},

@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -57,11 +58,10 @@ func newClearingSite(t *testing.T, changes ...func(*api.Options)) *clearingSite 
 	s.join(s.shownText(admin.post("/console/platform/people", "do", "invite", "role", "owner", "of", "m1"), "link"), "wang")
 	s.wang = s.logIn("wang")
 	s.amy, _ = s.join(s.shownText(s.wang.post("/console/team/amy", "do", "invite"), "link"), "amy")
-	p := domain.DefaultPolicy("CNY")
+	p := testpolicy.Plain("CNY")
 	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
 	p.SMSCoverMax, p.PayeeReviewMax = &domain.Money{Minor: 200_000, Currency: "CNY"}, &domain.Money{Minor: 5_000, Currency: "CNY"}
-	document, err := json.Marshal(p)
-	s.must(nil, err)
+	document := testpolicy.JSON(p)
 	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", document))
 	s.wang.expect(s.wang.post("/console/team", "key", client.NewKey(), "do", "cover", "cover_total", "300", "cover_minutes", "60"), "/console/team", `value="300.00"`)
 	return s

@@ -3,7 +3,6 @@
 package console
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -16,10 +15,10 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // tradingMonth is last month at a shop that pays from the account of its sales.
@@ -43,10 +42,9 @@ func newTradingMonth(t *testing.T, numbered bool) *tradingMonth {
 	wall := clock.Movable(func() time.Time { return clocktest.Now().Add(-time.Duration(ago.Load())) })
 	m := &tradingMonth{formSite: &formSite{site: newSiteOn(t, wall, nil, nil)}, account: 8000_00}
 	m.openShop()
-	policy := domain.DefaultPolicy("CNY")
+	policy := testpolicy.Plain("CNY")
 	policy.SMSExemptDailyCount = 30
-	text, err := json.Marshal(policy)
-	m.must(nil, err)
+	text := testpolicy.JSON(policy)
 	m.must(m.As(apitest.Platform).PublishPolicy(t.Context(), "standard", text))
 	m.statement.WriteString("交易日期,交易类型,摘要,借方发生额,贷方发生额,余额\n")
 	yuan := func(n int64) string { return minor(n, "CNY").Amount }

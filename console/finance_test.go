@@ -9,7 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func TestReconcileAndClose(t *testing.T) {
@@ -76,7 +76,7 @@ func TestOrderPage(t *testing.T) {
 	s := newSite(t)
 	platform := s.As(apitest.Platform)
 	for i, label := range []string{"商家直赔", "小额打款"} {
-		p := domain.DefaultPolicy("CNY")
+		p := testpolicy.Plain("CNY")
 		p.Label, p.DuplicateMinutes = label, 0
 		text, err := json.Marshal(p)
 		if err == nil {

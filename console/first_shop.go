@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/policy"
 )
 
 const (
@@ -50,34 +50,27 @@ func (v *visit) publishFirstPolicy(profile types.MerchantProfile) error {
 // startingPolicy is the policy that a new merchant has chosen. If that is the default and has another
 // currency, it is the built-in one of the merchant's currency.
 func (v *visit) startingPolicy(profile types.MerchantProfile) (string, error) {
-	all, err := v.api.Policies(v.Context())
-	if err != nil || profile.Policy != firstPolicy {
-		return profile.Policy, err
+	if profile.Policy != firstPolicy {
+		return profile.Policy, nil
 	}
-	published := map[string]domain.PolicyPublished{}
-	for _, version := range all.Policies {
-		p, err := policyIn(&version)
-		if err != nil {
-			return "", err
-		}
-		published[version.Name] = domain.PolicyPublished{Version: version.Version, Policy: p}
-	}
-	currency, standard := domain.Currency(profile.Currency), published[firstPolicy].Policy
-	if cmp.Or(defaults.CurrencyOf(&standard), currency) == currency {
+	published, err := v.api.Policy(v.Context(), firstPolicy)
+	if client.IsNotFound(err) {
 		return firstPolicy, nil
 	}
-	return defaults.BuiltinFor(currency, func(name string) (domain.PolicyPublished, bool) {
-		return published[name], published[name].Version > 0
-	}), nil
+	if err != nil {
+		return "", err
+	}
+	standard, err := policyIn(&published)
+	if currency := domain.Currency(profile.Currency); cmp.Or(defaults.CurrencyOf(&standard), currency) != currency {
+		return defaults.BuiltinName(currency), err
+	}
+	return firstPolicy, err
 }
 
 func (v *visit) publishShopPolicy(profile types.MerchantProfile, payeeSource string) error {
 	p := v.shopPolicy(domain.Currency(profile.Currency), payeeSource)
 	p.WalletRequired = profile.WalletOpen // a shop that was registered without a wallet could not open
-	document, err := json.Marshal(p)
-	if err == nil {
-		_, err = v.api.PublishPolicy(v.Context(), profile.Policy, document, v.key("policy"))
-	}
+	_, err := v.api.PublishPolicy(v.Context(), profile.Policy, policy.JSON(p), v.key("policy"))
 	return err
 }
 
@@ -139,7 +132,7 @@ func (v *visit) registerShop(published *types.PolicyVersion) error {
 		return v.wrongField("currency", "limits.currency.wrong")
 	}
 	shop := v.api.Merchant(firstShop)
-	if _, err := shop.Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: firstOwner, Phone: v.text("phone")}}, v.key("shop"), client.RegisterOnly()); err != nil {
+	if _, err := shop.Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: firstOwner, Phone: v.text("phone")}}, v.key("shop")); err != nil {
 		return err
 	}
 	about, err := shop.Get(v.Context())
@@ -165,7 +158,7 @@ func (v *visit) addSamples() error {
 	}
 	currency := v.about.Profile.Currency
 	scaled := func(yuan int64) types.Money {
-		return types.Money{Amount: fmt.Sprint(yuan * defaults.Factor(domain.Currency(currency))), Currency: currency}
+		return types.Money{Amount: fmt.Sprint(yuan * domain.DefaultFactor(domain.Currency(currency))), Currency: currency}
 	}
 	var orders []types.OrderPut
 	for i, total := range sampleTotals {

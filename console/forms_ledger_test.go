@@ -23,6 +23,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -54,8 +55,7 @@ type ledgerState struct {
 var ledgerStates = []ledgerState{
 	{"empty", func(*formSite) {}},
 	{"policy only", func(s *formSite) {
-		policy, err := json.Marshal(domain.DefaultPolicy("CNY"))
-		s.must(nil, err)
+		policy := testpolicy.JSON(testpolicy.Plain("CNY"))
 		s.must(s.As(apitest.Platform).PublishPolicy(s.t.Context(), "standard", policy))
 	}},
 	{"not opened", func(s *formSite) { // before any empty wallet, since a debit is confirmed in the first state that offers it
@@ -170,7 +170,7 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 		o.Upkeep.DemoRail, o.ClaimURL, s.ledger = nil, testClaimURL, o.Ledger
 		withProviders(o, &fakeMessaging{})
 		o.Upkeep.Health = func(ctx context.Context) (types.Health, error) { // the conditions that have a button
-			all := []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}, {Name: "settings_recommended"}, {Name: "limits_missing", Subject: "standard"}}
+			all := []types.Condition{{Name: "funds_short"}, {Name: "rail_blocked"}}
 			registered, err := workflow.Registered(ctx, s.ledger, "m1")
 			if registered {
 				all = append(all, types.Condition{Name: "tests_not_voided", Subject: "m1"})
@@ -325,10 +325,9 @@ func (s *formSite) awaitDecisions() {
 func (s *formSite) awaitReview() {
 	ctx, agent := s.t.Context(), s.As(apitest.Agent).Merchant("m1")
 	s.openShop()
-	p := domain.DefaultPolicy("CNY")
+	p := testpolicy.Plain("CNY")
 	p.SMSCoverMax, p.PayeeReviewMax = &domain.Money{Minor: 200_000, Currency: "CNY"}, &domain.Money{Minor: 5_000, Currency: "CNY"}
-	document, err := json.Marshal(p)
-	s.must(nil, err)
+	document := testpolicy.JSON(p)
 	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", document))
 	s.must(nil, s.Orders(ctx, "typed"))
 	asked, err := agent.RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("12.00"), Reason: "shipping", OrderNo: "typed", Payee: "alipay:bea@example.com, Bea"})

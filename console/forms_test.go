@@ -34,8 +34,6 @@ var (
 		"/cases/{case} uphold", "/cases/{case} dismiss", "/cases/{case} stranger",
 		// The request cannot be paid any more, and its customer stays listed.
 		"/todo take_over",
-		// The form states the effect of each setting.
-		"/platform/health recommended",
 		// Withdrawing a permission is safe.
 		"/upload/orders forbid",
 		// These move no money and can be undone or repeated.

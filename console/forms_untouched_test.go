@@ -63,6 +63,6 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 	m, err := s.platform().Get(ctx)
 	s.must(nil, err)
 	m.Profile.Policy = "unpublished"
-	s.must(s.platform().Put(ctx, types.MerchantPut{Profile: m.Profile}))
+	s.must(s.platform().Change(ctx, patchOf(m.Profile)))
 	saveAll(apitest.Platform, "/platform/merchants/m1")
 }

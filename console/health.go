@@ -13,25 +13,20 @@ import (
 // it can test, how far the lists are behind the log, and what is not ready.
 var healthPage = page{
 	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider", "get-health"},
-	does:    map[string]string{"rails ls": "/platform/health", "config recommended": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
-	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "recommended", "decline_limits", "void_tests"},
+	does:    map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
+	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "void_tests"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
 	post: func(v *visit) (any, error) {
 		results := &healthView{}
 		var err error
-		if decide := healthDecisions[v.action()]; decide == nil {
+		if v.action() != "void_tests" {
 			err = v.testProvider(results)
-		} else if err = decide(v); err == nil {
+		} else if err = v.voidTests(); err == nil {
 			return v.goTo(Root + "/platform/health")
 		}
 		view, failed := showHealth(v, results)
 		return view, cmp.Or(err, failed)
 	},
-}
-
-// healthDecisions are the buttons that change something, by action.
-var healthDecisions = map[string]func(*visit) error{
-	"recommended": (*visit).decideRecommended, "decline_limits": (*visit).declineLimits, "void_tests": (*visit).voidTests,
 }
 
 // testProvider runs the test of the pressed button, and puts its result into the view.
@@ -60,7 +55,7 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	view.Form, view.Book = v.newForm(), v.URL.Query().Get("book") != ""
 	view.ChecksFunds, view.SeesChannels = v.can("check-funds"), v.can("list-notification-channels")
 	view.UploadsStatements = v.can("import-statement") && v.can("store-statement-file")
-	view.Declines = v.can("decide-recommended-settings")
+	view.VoidsTests = v.can("void-tests")
 	var err error
 	if view.Health, err = v.api.Health(ctx); err != nil {
 		return nil, err
@@ -74,9 +69,6 @@ func showHealth(v *visit, view *healthView) (any, error) {
 		view.Expiries = append(view.Expiries, certificateRow{c, v.at(&c.ExpiresAt)})
 	}
 	// What follows may fail because of a condition, which the page must show nevertheless.
-	if view.Recommended, err = v.recommendedSettings(view.Conditions); err != nil {
-		return view, err
-	}
 	rails, err := v.api.Rails(ctx, view.Book)
 	if err != nil {
 		return view, err
@@ -118,11 +110,11 @@ func showHealth(v *visit, view *healthView) (any, error) {
 
 type healthView struct {
 	types.Health
-	Backup   *moment // nil: there is none
-	Expiries []certificateRow
-	Found    []conditionRow
-	Declines bool // missing limits
-	Fails    bool // one of them is more than a warning
+	Backup     *moment // nil: there is none
+	Expiries   []certificateRow
+	Found      []conditionRow
+	VoidsTests bool
+	Fails      bool // one of them is more than a warning
 
 	Rails []types.Rail
 	Funds []fundsRow
@@ -137,7 +129,6 @@ type healthView struct {
 	SMSTest              *types.TestResult
 
 	// The remedies that the person may use.
-	Recommended                                  []types.RecommendedSetting
 	ChecksFunds, UploadsStatements, SeesChannels bool
 }
 

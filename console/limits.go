@@ -26,7 +26,7 @@ var limitsPage = page{
 		case err != nil:
 			return nil, err
 		case v.can("publish-policy"):
-			return redirect(policiesPath + escape(v.policyName())), nil
+			return redirect(policiesPath + escape(v.about.Profile.Policy)), nil
 		}
 		next, err := v.nextPolicy()
 		if err != nil {
@@ -229,7 +229,7 @@ func (v *visit) allowanceField(p *domain.Policy, sign string) limitField {
 	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.say("limits.off")}
 	field.Before, field.After = v.aroundField("limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
 	if p.AllowanceAmount == nil {
-		usual := defaults.Policy(v.currencyOf(p)).AllowanceAmount
+		usual := domain.DefaultPolicy(v.currencyOf(p)).AllowanceAmount
 		field.Help = v.say("limits.allowance_amount.off", "amount", strings.TrimSuffix(usual.Amount(), ".00"))
 		return field
 	}

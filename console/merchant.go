@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"encoding/json"
 	"net/url"
 	"slices"
 	"strings"
@@ -47,7 +46,6 @@ type merchantView struct {
 	Owes         bool
 	AgreedAt     *moment
 	Rules        []keyValue // that its policy has about who may open the service
-	Uncontrolled string     // see uncontrolled
 	Invites      bool       // buttons for who may
 	InvitesOwner bool
 	MayOwn       bool // its owner has no login
@@ -97,10 +95,7 @@ func showMerchant(v *visit) (*merchantView, error) {
 			return nil, err
 		}
 	}
-	if view.Uncontrolled, err = v.uncontrolled(v.policyName()); err != nil {
-		return nil, err
-	}
-	view.Rules, err = v.eligibility(v.policyName())
+	view.Rules, err = v.eligibility(v.about.Profile.Policy)
 	return view, err
 }
 
@@ -132,9 +127,8 @@ func (v *visit) eligibility(name string) (rules []keyValue, err error) {
 	}), err
 }
 
-func policyIn(published *types.PolicyVersion) (p domain.Policy, err error) {
-	err = json.Unmarshal(published.Policy, &p)
-	return p, err
+func policyIn(published *types.PolicyVersion) (domain.Policy, error) {
+	return policy.ReadJSON(published.Policy)
 }
 
 // actOnMerchant does what the pressed button says.
@@ -175,10 +169,22 @@ func (v *visit) actOnMerchant() error {
 			return err
 		}
 		form := v.withUntouched(profileFields(now.Profile), "self_after_sales", "wallet_open")
-		saved, err := m.Put(v.Context(), types.MerchantPut{Profile: form.profileTyped()}, v.key(""))
+		patch := patchOf(form.profileTyped())
+		if *patch.WalletOpen == now.Profile.WalletOpen { // an empty box closes no wallet that was never called open
+			patch.WalletOpen = nil
+		}
+		saved, err := m.Change(v.Context(), patch, v.key(""))
 		return cmp.Or(err, v.checkResubmitted(form, saved.Replayed))
 	}
 	return v.wrong("problem.action")
+}
+
+// patchOf sets every field of a profile.
+func patchOf(p types.MerchantProfile) types.MerchantPatch {
+	return types.MerchantPatch{
+		Name: &p.Name, Mode: &p.Mode, EntityType: &p.EntityType, Zone: &p.Zone, Currency: &p.Currency, Policy: &p.Policy,
+		SelfAfterSales: &p.SelfAfterSales, WalletOpen: &p.WalletOpen,
+	}
 }
 
 // profileFields returns what the profile's form submits if nobody touches it.

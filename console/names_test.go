@@ -50,7 +50,7 @@ func TestStaffSeeNames(t *testing.T) {
 	shop, err := s.platform().Get(ctx)
 	s.must(nil, err)
 	shop.Profile.Name = "灯笼茶铺"
-	s.must(s.platform().Put(ctx, types.MerchantPut{Profile: shop.Profile}))
+	s.must(s.platform().Change(ctx, patchOf(shop.Profile)))
 	login := s.As(s.sessions[0]).Merchant("m1")
 	s.must(nil, s.Orders(ctx, "own"))
 	asked, err := login.RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("2.00"), Reason: "shipping", OrderNo: "own"})

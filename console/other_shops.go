@@ -119,7 +119,7 @@ func (v *visit) ownShopsUnder(policy string) (names string, err error) {
 		}
 		name := cmp.Or(about.Profile.Name, about.ID)
 		switch {
-		case cmp.Or(about.DecidingPolicy, about.Profile.Policy) != policy:
+		case about.Profile.Policy != policy:
 		case names == "":
 			names = name
 		default:

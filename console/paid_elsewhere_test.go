@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 const (
@@ -188,10 +189,10 @@ func (s *formSite) allowTypedOrders() {
 	published, err := s.As(apitest.Platform).Policy(s.t.Context(), "standard")
 	s.must(nil, err)
 	var policy domain.Policy
-	s.must(nil, json.Unmarshal(published.Policy, &policy))
-	policy.TypedOrders = true
-	document, err := json.Marshal(policy)
+	policy, err = policyIn(&published)
 	s.must(nil, err)
+	policy.TypedOrders = true
+	document := testpolicy.JSON(policy)
 	s.must(s.As(apitest.Platform).PublishPolicy(s.t.Context(), "standard", document))
 }
 

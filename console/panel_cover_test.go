@@ -1,22 +1,21 @@
 package console
 
 import (
-	"encoding/json"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func TestOneCodeCoversThePanelsOfASession(t *testing.T) {
 	t.Parallel()
 	s := newPanelSite(t, deskOrigin)
-	ctx, policy := t.Context(), domain.DefaultPolicy("CNY")
+	ctx, policy := t.Context(), testpolicy.Plain("CNY")
 	policy.SMSCoverMax = &domain.Money{Minor: 200000, Currency: "CNY"}
-	document, err := json.Marshal(policy)
-	s.must(nil, err)
+	document := testpolicy.JSON(policy)
 	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", document))
 	s.must(s.owner().SetSMSCover(ctx, types.SMSCover{Total: apitest.CNY("500.00"), Minutes: 240}))
 	s.must(nil, s.Orders(ctx, "c1", "c2", "c3", "c4"))

@@ -1,7 +1,6 @@
 package console
 
 import (
-	"encoding/json"
 	"net/http"
 	"strings"
 	"testing"
@@ -10,14 +9,13 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func TestRefundDoesNotChangeTheReasonOfASentForm(t *testing.T) {
 	t.Parallel()
 	s, ctx := &formSite{site: newSite(t)}, t.Context()
-	document, err := json.Marshal(defaults.Policy("CNY"))
-	s.must(nil, err)
+	document := testpolicy.JSON(withAllowance())
 	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", document))
 	s.must(nil, s.platform().PutOrder(ctx, "o1", types.OrderFacts{State: "refunded", Customer: "buyer-o1", Total: apitest.CNY("300.00")}))
 	amy := s.as(apitest.Agent)
@@ -37,7 +35,7 @@ func TestPayKnowsOfAnAllowanceWhoseReasonIsOff(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}
 	s.publish(func(p *domain.Policy) {
-		*p = defaults.Policy("CNY")
+		*p = withAllowance()
 		p.ReasonsAllowed = []string{domain.ReasonQuality}
 	})
 	s.must(nil, s.platform().PutOrder(t.Context(), "o1", types.OrderFacts{State: "refunded", Customer: "buyer-o1", Total: apitest.CNY("300.00")}))
@@ -51,7 +49,7 @@ func TestPayKnowsOfAnAllowanceWhoseReasonIsOff(t *testing.T) {
 func TestPayAgainIsNotOfferedBeyondTheAllowance(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	s.publish(func(p *domain.Policy) { *p = defaults.Policy("CNY") })
+	s.publish(func(p *domain.Policy) { *p = withAllowance() })
 	no := s.returned("o1", "20.00", domain.ReasonReturnShipping)
 	offered := func(path string) bool {
 		return strings.Contains(s.upToDate(apitest.Agent).get(path).html, "from="+no)
@@ -72,7 +70,7 @@ func TestPayAgainIsNotOfferedBeyondTheAllowance(t *testing.T) {
 func TestToDoOffersNoApprovalOnARefundedOrder(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}
-	s.publish(func(p *domain.Policy) { *p = defaults.Policy("CNY") })
+	s.publish(func(p *domain.Policy) { *p = withAllowance() })
 	put := func(state string) {
 		s.must(nil, s.platform().PutOrder(t.Context(), "r1", types.OrderFacts{State: state, Customer: "lily", Total: apitest.CNY("80.00")}))
 	}
@@ -104,7 +102,7 @@ func TestToDoOffersNoApprovalOnARefundedOrder(t *testing.T) {
 func TestPayAgainDoesNotSelectAnotherReason(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}
-	s.publish(func(p *domain.Policy) { *p = defaults.Policy("CNY") })
+	s.publish(func(p *domain.Policy) { *p = withAllowance() })
 	no := s.returned("o1", "15.00", domain.ReasonQuality)
 	s.must(nil, s.platform().PutOrder(t.Context(), "o1", types.OrderFacts{State: "refunded", Customer: "buyer-o1", Total: apitest.CNY("300.00")}))
 	amy, selected := s.upToDate(apitest.Agent), `value="return_shipping" required checked`
@@ -112,4 +110,11 @@ func TestPayAgainDoesNotSelectAnotherReason(t *testing.T) {
 	again.has(t, `id="lost-reason"`, `value="return_shipping"`)
 	again.lacks(t, selected)
 	amy.get(Root+"/pay?order=o1").has(t, selected)
+}
+
+// withAllowance is the default policy, under the agreement that the test's shop has accepted.
+func withAllowance() domain.Policy {
+	p := domain.DefaultPolicy("CNY")
+	p.AgreementVersion = "1"
+	return p
 }

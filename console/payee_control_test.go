@@ -1,7 +1,6 @@
 package console
 
 import (
-	"encoding/json"
 	"strings"
 	"testing"
 
@@ -9,7 +8,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 )
 
 // The approver, and whoever reads the records, sees the masked account and that it is not the order's.
@@ -95,28 +93,4 @@ func TestPayeeBeforePaying(t *testing.T) {
 		}
 	}
 	judged.has(t, `id="effect"`, maskedCard+replacedMark, added, count)
-}
-
-func TestWarnsOfUncontrolledPayee(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	platform, owner := s.as(apitest.Platform), s.as(apitest.Owner)
-	for _, mode := range []string{"", domain.PayeeAllow} {
-		p := domain.DefaultPolicy("CNY")
-		p.PayeeNotOnOrder = mode
-		written, err := json.Marshal(p)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if _, err := s.As(apitest.Platform).PublishPolicy(t.Context(), "standard", written); err != nil {
-			t.Fatal(err)
-		}
-		for path, by := range map[string]*browser{
-			"/platform/policies": platform, "/platform/policies/standard": platform, "/platform/merchants/m1": platform, "/service": owner,
-		} {
-			if warns := strings.Contains(by.get(Root+path).html, `role="note"><strong>`+english("policy.payee.open", "name", "standard")); warns != (mode == "") {
-				t.Errorf("payee_not_on_order %q: %s warns: %t", mode, path, warns)
-			}
-		}
-	}
 }

@@ -2,11 +2,13 @@ package console
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/internal/workflow/imported"
 )
 
@@ -88,7 +90,8 @@ func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error)
 		return nil, err
 	}
 	f := &profileForm{MerchantProfile: profile, Modes: distinct([]string{"", profile.Mode}, knownCodes["mode"]), Entities: distinct([]string{"", profile.EntityType}, knownCodes["entity"])}
-	f.Folded, f.Policies = v.runsOwnShops(), []string{cmp.Or(profile.Policy, firstPolicy)} // it may not be published yet
+	f.Folded = v.runsOwnShops()
+	hasOwn := false
 	for _, published := range all.Policies {
 		p, err := policyIn(&published)
 		if err != nil {
@@ -96,8 +99,13 @@ func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error)
 		}
 		f.Modes, f.Entities = distinct(f.Modes, p.EligibleModes, p.IneligibleModes), distinct(f.Entities, p.EligibleTypes, p.IneligibleTypes)
 		if !imported.IsPolicy(published.Name) {
-			f.Policies = setMember(f.Policies, published.Name, true)
+			f.Policies = append(f.Policies, published.Name)
+			hasOwn = hasOwn || !defaults.IsBuiltin(published.Name)
 		}
+	}
+	isRegistered := profile.Policy != ""
+	if first := cmp.Or(profile.Policy, firstPolicy); isRegistered || !hasOwn || slices.Contains(f.Policies, first) { // it may not be published yet
+		f.Policies = distinct([]string{first}, f.Policies)
 	}
 	return f, nil
 }
@@ -128,7 +136,7 @@ func (v *visit) register() (any, error) {
 		return nil, err
 	}
 	owner := &types.Operator{ID: v.text("owner"), Phone: v.text("phone")}
-	_, err = v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: owner}, v.key(""), client.RegisterOnly())
+	_, err = v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: owner}, v.key(""))
 	if err != nil {
 		return nil, err
 	}

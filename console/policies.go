@@ -2,8 +2,6 @@ package console
 
 import (
 	"cmp"
-	"encoding/json"
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -11,7 +9,6 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -47,29 +44,27 @@ var draftActions = []string{"check", "publish"}
 const policiesPath = platformPath + "/policies/"
 
 type policiesView struct {
-	Policies     []versionRow
-	Uncontrolled []string // see uncontrolled
-	Draft        *draft   // nil for who can't publish
+	Policies []versionRow
+	Draft    *draft // nil for who can't publish
 }
 
 type policyView struct {
-	SingleShop   bool   // who may open the service is no question
-	OwnShops     bool   // the administrator sets limits for themselves, so the rest is folded
-	Shops        string // see ownShopsUnder
-	Name         string
-	Uncontrolled string // see uncontrolled
-	Versions     []versionRow
-	Is, Was      int // versions that are compared; Was is 0 where there is one alone
-	Changes      []policy.Change
-	Values       []keyValue   // of Is
-	Forms        *policyForms // nil for who cannot publish
-	Draft        *draft
+	SingleShop bool   // who may open the service is no question
+	OwnShops   bool   // the administrator sets limits for themselves, so the rest is folded
+	Shops      string // see ownShopsUnder
+	Name       string
+	Versions   []versionRow
+	Is, Was    int // versions that are compared; Was is 0 where there is one alone
+	Changes    []policy.Change
+	Values     []keyValue   // of Is
+	Forms      *policyForms // nil for who cannot publish
+	Draft      *draft
 
 	compares bool // the address names a version
 }
 
 func (p *policyView) title(v *visit) string {
-	ofThisShop := v.administrator != nil && p.Name == v.policyName()
+	ofThisShop := v.administrator != nil && p.Name == v.about.Profile.Policy
 	if ofThisShop || p.Shops != "" {
 		return v.say("limits.title")
 	}
@@ -114,19 +109,13 @@ func showPolicies(v *visit, d *draft) (any, error) {
 	view := &policiesView{Draft: d}
 	for _, p := range all.Policies {
 		view.Policies = append(view.Policies, v.versionRow(p))
-		name, err := uncontrolled(&p)
-		if err != nil {
-			return nil, err
-		}
-		view.Uncontrolled = append(view.Uncontrolled, name)
 	}
 	if d == nil && v.can("publish-policy") {
 		name := "standard"
 		if len(all.Policies) > 0 {
 			name = ""
 		}
-		template := defaults.Policy(v.shopCurrency(""))
-		template.AgreementVersion = defaults.Agreement
+		template := domain.DefaultPolicy(v.shopCurrency(""))
 		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(name, template))}
 	}
 	return view, nil
@@ -138,9 +127,6 @@ func showPolicy(v *visit, d *draft) (any, error) {
 		return nil, err
 	}
 	view := &policyView{Name: all.Policies[0].Name, OwnShops: v.runsOwnShops(), SingleShop: v.isSingleShop(), Draft: d}
-	if view.Uncontrolled, err = uncontrolled(&all.Policies[0]); err != nil {
-		return nil, err
-	}
 	view.Shops, err = v.ownShopsUnder(view.Name)
 	if err != nil {
 		return nil, err
@@ -242,7 +228,7 @@ func (v *visit) publish(show func(*draft) (any, error)) (any, error) {
 	}
 	d.Name = name
 	err := v.compareDraft(d, p)
-	if err == nil && v.action() == "publish" {
+	if err == nil && d.Mistakes == nil && v.action() == "publish" {
 		if err = v.publishDraft(d, p); err == nil {
 			return v.goTo(policiesPath + escape(name))
 		}
@@ -262,6 +248,13 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 	}
 	now, err := policyIn(&published)
 	d.Against, d.Changes = published.Version, v.policyChanges(now, p)
+	if d.Text == "" { // a form's edit omits nothing
+		return err
+	}
+	for _, m := range policy.Omissions("", []byte(d.Text), now) {
+		key, _, _ := strings.Cut(m.What, " ")
+		d.Mistakes = append(d.Mistakes, v.say("policy.omitted", "key", key))
+	}
 	return err
 }
 
@@ -274,10 +267,7 @@ func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
 		}
 		c = confirmation{Action: "save_limits", Facts: []keyValue{{v.say("limits.shops"), shops}}, Changes: d.Changes, Everywhere: true}
 	}
-	written, err := json.Marshal(p)
-	if err != nil {
-		return fmt.Errorf("write policy %s: %w", d.Name, err)
-	}
+	written := policy.CompleteJSON(p)
 	if v.action() == "publish" { // the forms change a policy that is in use, and know its states and currency
 		checked, err := v.api.CheckPolicy(v.Context(), d.Name, written)
 		if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // The platform sees what waits at m1 while it has selected another merchant, and each link opens.
@@ -113,7 +113,7 @@ func TestLimitsForm(t *testing.T) {
 	s.must(nil, err)
 	got, err := policyIn(&published)
 	s.must(nil, err)
-	want := domain.DefaultPolicy("CNY")
+	want := testpolicy.Plain("CNY")
 	want.AmountMax.Minor, want.OrderCountMax = 1000_50, 0
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("the published policy differs (-want +got):\n%s", diff)

@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"encoding/json"
 	"maps"
 	"regexp"
 	"slices"
@@ -22,9 +21,9 @@ func (v *visit) nextPolicy() (*domain.Policy, error) {
 		return v.deciding, nil
 	}
 	var p domain.Policy
-	published, err := v.api.Policy(v.Context(), v.policyName())
+	published, err := v.api.Policy(v.Context(), v.about.Profile.Policy)
 	if err == nil {
-		err = json.Unmarshal(published.Policy, &p)
+		p, err = policyIn(&published)
 	}
 	if err != nil && !client.IsNotFound(err) { // a merchant may name a policy that is not published yet
 		return nil, err
@@ -32,9 +31,6 @@ func (v *visit) nextPolicy() (*domain.Policy, error) {
 	v.deciding = &p
 	return v.deciding, nil
 }
-
-// policyName names the policy that decides the merchant's next request.
-func (v *visit) policyName() string { return cmp.Or(v.about.DecidingPolicy, v.about.Profile.Policy) }
 
 // reason is the label of a reason code under the merchant's policy. On a page about all merchants, it is
 // the label that their policies agree on.

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // shanghai is the offset of the test shop's zone from UTC.
@@ -22,7 +23,7 @@ const shanghai = 8 * time.Hour
 // publish replaces the merchant's policy by the default one with a change.
 func (s *site) publish(change func(*domain.Policy)) {
 	s.t.Helper()
-	p := domain.DefaultPolicy("CNY")
+	p := testpolicy.Plain("CNY")
 	change(&p)
 	document, err := json.Marshal(p)
 	if err == nil {

@@ -71,3 +71,13 @@ func (c *Console) fromSandbox(merchant string, mode livemode.Mode, issued time.T
 // isTestPayout reports whether a live ledger's payout moved no money. Imported history also passed
 // through the sandbox, but its customers were really paid.
 func isTestPayout(p *types.Payout) bool { return p.Simulated && !p.Imported }
+
+// voidTests voids the tests of a merchant that is live already.
+func (v *visit) voidTests() error {
+	merchant := v.text("subject")
+	if err := v.confirm(confirmation{Action: "void_tests", Danger: true, Everywhere: true, Facts: []keyValue{v.fact("merchant", merchant)}}); err != nil {
+		return err
+	}
+	_, err := v.api.Merchant(merchant).VoidTests(v.Context())
+	return err
+}

@@ -3,7 +3,6 @@ package console
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"html/template"
 	"net/http"
@@ -15,7 +14,6 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/texts"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/internal/workflow/outstanding"
 )
 
@@ -82,12 +80,11 @@ func (v *visit) leavingWarning() string {
 
 // serviceView is the page.
 type serviceView struct {
-	Form         *form
-	Service      types.Service
-	Since        *moment
-	SingleShop   bool        // the page of merchants has no tab
-	Uncontrolled string      // see uncontrolled
-	Obstacle     *problemBox // what is to be done before the service can be opened
+	Form       *form
+	Service    types.Service
+	Since      *moment
+	SingleShop bool        // the page of merchants has no tab
+	Obstacle   *problemBox // what is to be done before the service can be opened
 	// Agreement is the text to accept; nil where the one in force was accepted.
 	Agreement *types.Agreement
 	Text      template.HTML
@@ -98,9 +95,6 @@ func showService(v *visit) (any, error) {
 	view := &serviceView{Form: v.newForm(), SingleShop: v.isSingleShop(), Service: v.about.Service, Since: v.at(v.about.Service.AgreedAt)}
 	obstacles, err := v.obstacles()
 	if err != nil {
-		return nil, err
-	}
-	if view.Uncontrolled, err = v.uncontrolled(v.policyName()); err != nil {
 		return nil, err
 	}
 	wanted := ""
@@ -142,16 +136,16 @@ func (v *visit) obstacles() (*types.Problem, error) {
 func (v *visit) agreementInForce() (string, error) {
 	policy, err := v.policy()
 	if err != nil || policy.AgreementVersion == "" {
-		return cmp.Or(v.about.Service.Agreement, defaults.Agreement), err
+		return cmp.Or(v.about.Service.Agreement, domain.DefaultAgreement), err
 	}
 	return policy.AgreementVersion, nil
 }
 
 // policy is the one that the merchant is under.
 func (v *visit) policy() (p domain.Policy, err error) {
-	in, err := v.api.Policy(v.Context(), v.policyName())
+	in, err := v.api.Policy(v.Context(), v.about.Profile.Policy)
 	if err == nil {
-		err = json.Unmarshal(in.Policy, &p)
+		p, err = policyIn(&in)
 	}
 	return p, err
 }

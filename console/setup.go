@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // setupPage has one form that takes an empty ledger to its first payout, and afterwards links to
@@ -125,7 +125,7 @@ func showSetup(v *visit) (*setupView, error) {
 // policyOfShop is the merchant's policy or, before there is a merchant, the one that it would get.
 func (v *visit) policyOfShop() (*types.PolicyVersion, error) {
 	all, err := v.api.Policies(v.Context())
-	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.policyName(), firstPolicy) })
+	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.about.Profile.Policy, firstPolicy) })
 	if err != nil || len(all.Policies) == 0 || i < 0 && v.merchant.ID() != "" {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func (v *visit) policyOfShop() (*types.PolicyVersion, error) {
 }
 
 func (s *setupView) addAgreement(v *visit) error {
-	version := defaults.Agreement
+	version := domain.DefaultAgreement
 	if s.policy != nil {
 		p, err := policyIn(s.policy)
 		if err != nil {

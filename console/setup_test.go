@@ -10,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // addAdministrator adds a password session, for the forms with which it acts as the owner.
@@ -69,7 +68,7 @@ func TestSetupForm(t *testing.T) {
 		hash := attribute(readDocument(t, b.get(setupPath)).find("name", "text_hash"), "value")
 		start := func(phone string) shown {
 			return b.post(setupPath, "key", client.NewKey(), "do", "start", "name", "Shop", "phone", phone, "currency", "jpy", "zone", "Asia/Tokyo",
-				"payee_source", "order", "samples", "yes", "read", "yes", "agreement", defaults.Agreement, "text_hash", hash)
+				"payee_source", "order", "samples", "yes", "read", "yes", "agreement", domain.DefaultAgreement, "text_hash", hash)
 		}
 		if page := start("1"); page.status < http.StatusBadRequest {
 			t.Errorf("a wrong phone number: %d at %s", page.status, page.at)
@@ -83,7 +82,7 @@ func TestSetupForm(t *testing.T) {
 		m, err := shop.Get(ctx)
 		s.must(nil, err)
 		funds := map[string]string{types.SandboxAll: "10000", types.SandboxNone: "0"}[rails]
-		if m.Service.State != "open" || m.Service.Agreement != defaults.Agreement || m.Available != (types.Money{Amount: funds, Currency: "JPY"}) {
+		if m.Service.State != "open" || m.Service.Agreement != domain.DefaultAgreement || m.Available != (types.Money{Amount: funds, Currency: "JPY"}) {
 			t.Errorf("sandbox %s: service %+v, available %v", rails, m.Service, m.Available)
 		}
 		if order, err := shop.Order(ctx, sampleOrder(0)); (err == nil && order.Payee != "") != (rails == types.SandboxAll) {

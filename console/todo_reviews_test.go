@@ -9,7 +9,6 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // expectReview checks that a payout's row is singled out with a text, or is in the day's line if that is "".
@@ -113,7 +112,7 @@ func TestRefundReminderFollowsTheApproval(t *testing.T) {
 			if c.paid != "" {
 				s.send(typedRequest("t1", c.paid, "lin", "林梅"), "PAID")
 			}
-			s.publish(func(p *domain.Policy) { *p = defaults.Policy("CNY") })
+			s.publish(func(p *domain.Policy) { *p = withAllowance() })
 			request := typedRequest("t1", "100.00", "lin", "林梅")
 			request.Reason = domain.ReasonPriceDifference
 			no := s.site.ask(apitest.Agent, request).PayoutNo

@@ -1,7 +1,6 @@
 package console
 
 import (
-	"encoding/json"
 	"net/http"
 	"strings"
 	"testing"
@@ -10,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -78,10 +78,9 @@ func TestOnlyThePlatformIsOfferedItsApproval(t *testing.T) {
 	t.Parallel()
 	s, ctx := &formSite{site: newSiteWith(t, nil, nil)}, t.Context()
 	s.openShop()
-	limits := domain.DefaultPolicy("CNY")
+	limits := testpolicy.Plain("CNY")
 	limits.OrderRequired, limits.PlatformApprovalAbove = false, &domain.Money{Minor: 10_00, Currency: "CNY"}
-	policy, err := json.Marshal(limits)
-	s.must(nil, err)
+	policy := testpolicy.JSON(limits)
 	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", policy))
 	asked, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("12.00"), Reason: "shipping", OrderNo: "unknown", Customer: "a-friend"})
 	s.must(nil, err)
@@ -119,8 +118,7 @@ func TestSeenLinkIsNotCalledHidden(t *testing.T) {
 	s, ctx := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim}), t.Context()
 	s.refusal.Store(nil)
 	s.must(s.owner().ShowClaimLink(ctx, s.payouts[0]))
-	policy, err := json.Marshal(domain.DefaultPolicy("CNY"))
-	s.must(nil, err)
+	policy := testpolicy.JSON(testpolicy.Plain("CNY"))
 	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", policy))
 
 	page := s.session(apitest.Owner).get(Root + "/records/" + s.payouts[0])

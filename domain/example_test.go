@@ -33,7 +33,7 @@ func Example() {
 	})
 	run(platform, domain.CreditWallet{Money: domain.Money{Minor: 500_00, Currency: "CNY"}, Reference: "bank-1"})
 
-	fmt.Println(run(owner, domain.OpenService{Agreement: "1"}))
+	fmt.Println(run(owner, domain.OpenService{Agreement: "1.1"}))
 	run(owner, domain.AddAgent{Agent: domain.Operator{ID: "amy", Phone: domain.Subject{Pseudonym: "ph_2"}}})
 	run(owner, domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export"}})
 	fmt.Println(run(owner, domain.SetQuota{Agent: "amy", DailyCount: 5}))

@@ -32,7 +32,7 @@ type SandboxReplaced struct {
 	Common      int64  `json:"last_common_position"`  // the two logs are the same up to here
 	CommonEvent string `json:"last_common_event"`     // ID of the event at that position
 	SandboxEnd  int64  `json:"last_sandbox_position"` // where the sandbox's log ended
-	// StrictBackup makes on the default of the setting backup.strict. Releases up to 0.6.0 omit it.
+	// StrictBackup is only in the logs of releases 0.7.0 to 0.11.0, where it turned backup.strict on.
 	StrictBackup bool `json:"strict_backup,omitempty"`
 }
 

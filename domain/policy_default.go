@@ -1,5 +1,10 @@
 package domain
 
+import (
+	"slices"
+	"strings"
+)
+
 // Codes of cooperation modes and entity types that the default policy knows.
 const (
 	ModePOPSOP = "POP-SOP"
@@ -28,10 +33,33 @@ const (
 // ReasonReturnShipping (退貨運費) is the reason that new policies give an allowance.
 const ReasonReturnShipping = "return_shipping"
 
-// DefaultPolicy is the base of every default policy, and never changes: policy.Template adds an
-// allowance for return postage and scales it to the currency. The amounts are meant in yuan;
-// for another currency they are the same numbers, and somebody has to look at
-// them. The smallest amount is 0.10, or one unit of a currency without decimals.
+// DefaultAgreement is the version of the agreement that the default policy asks for.
+const DefaultAgreement = "1.1"
+
+// weekendHours reach from Friday morning to Monday evening.
+const weekendHours = 96
+
+// smallUnits lists currencies by how many of their units make a yuan, rounded down to a power of ten.
+var smallUnits = map[int64]string{
+	10:   "ALL AMD BDT CRC DZD HUF INR ISK JMD JPY KES KZT LKR NPR PKR RSD RUB XAF XOF XPF",
+	100:  "ARS CLP COP IQD KHR KRW MMK MNT NGN RWF TZS UGX",
+	1000: "GNF IDR IRR LAK LBP PYG UZS VND",
+}
+
+// DefaultFactor is what default amounts, which were chosen for CNY, are multiplied by in a currency.
+func DefaultFactor(c Currency) int64 {
+	for factor, currencies := range smallUnits {
+		if slices.Contains(strings.Fields(currencies), string(c)) {
+			return factor
+		}
+	}
+	return 1
+}
+
+// DefaultPolicy is the one set of default limits, with a marketplace's rules on who is eligible. A later
+// release may add protections. The amounts are meant in yuan and multiplied by DefaultFactor, so in
+// another currency somebody has to look at them. The smallest amount is 0.10, or one unit of a
+// currency without decimals.
 //
 // Where the figures come from: WeChat and Alipay transfers start at 0.10, QQ
 // wallet pays 0.10 to 200 at a time, 50,000 a day and 2,000 a day to one person;
@@ -40,7 +68,7 @@ const ReasonReturnShipping = "return_shipping"
 func DefaultPolicy(c Currency) Policy {
 	scale, _ := c.Scale()
 	unit := int64(pow10[scale])
-	amount := func(major int64) *Money { return &Money{major * unit, c} }
+	amount := func(major int64) *Money { return &Money{major * unit * DefaultFactor(c), c} }
 	percent := func(p Percent) *Percent { p *= percentUnit; return &p }
 	return Policy{
 		EligibleModes:   []string{ModePOPSOP},
@@ -48,11 +76,11 @@ func DefaultPolicy(c Currency) Policy {
 		IneligibleModes: []string{ModeFBP, ModeLOC, ModeCard, ModeSCF, ModeFCS},
 		IneligibleTypes: []string{EntityNaturalPerson},
 
-		SelfAfterSales: true, WalletRequired: true, AgreementVersion: "1",
+		SelfAfterSales: true, WalletRequired: true, ClosedWalletStops: true, AgreementVersion: DefaultAgreement,
 		CustomerRequired: true, OrderRequired: true,
 		OrderStatesDenied: []string{OrderBeforePayment, OrderLocked, OrderCancelling, OrderCancelled, OrderRefunded},
 		ReasonsAllowed: []string{
-			ReasonPriceDifference, ReasonShipping, ReasonActivity, ReasonGoodsPayment, ReasonQuality, ReasonOther,
+			ReasonPriceDifference, ReasonShipping, ReasonReturnShipping, ReasonActivity, ReasonGoodsPayment, ReasonQuality, ReasonOther,
 		},
 
 		OrderWindowDays: 90,
@@ -64,7 +92,11 @@ func DefaultPolicy(c Currency) Policy {
 		ApprovalFloor:   amount(20),
 		ApprovalRules:   []Rule{RuleAmountAboveMax, RuleQuotaExceeded, RuleCustomerLimitExceeded},
 
-		DuplicateMinutes: 10,
+		AllowanceReason: ReasonReturnShipping, AllowanceAmount: amount(30), // a domestic parcel of a few kilograms
+
+		SupervisorApprovalMax: amount(500),
+
+		DuplicateMinutes: 10, NameUnsettled: true,
 
 		// Nothing is exempt until the owner says up to which amount; then these hold.
 		SMSExemptMax: amount(20), SMSExemptDailyCount: 10, SMSExemptDailyAmount: amount(100), SMSExemptPhoneHours: 24,
@@ -79,12 +111,12 @@ func DefaultPolicy(c Currency) Policy {
 		SMSDigits: DefaultSMSDigits, SMSSeconds: DefaultSMSSeconds, SMSTries: DefaultSMSTries,
 		SMSResendSeconds: 60, SMSSendsMax: 3, SMSPhoneHourMax: 5, SMSPhoneDayMax: 10, SMSPhoneFailures: 20,
 
-		ExpireSMSMinutes: DefaultExpireSMSMinutes, ExpireApprovalHours: DefaultExpireApprovalHours,
-		ExpireAuthorizedHours: DefaultExpireAuthorizedHours, ReturnDays: DefaultReturnDays,
+		ExpireSMSMinutes: DefaultExpireSMSMinutes, ExpireApprovalHours: weekendHours,
+		ExpireAuthorizedHours: weekendHours, ReturnDays: DefaultReturnDays,
 
 		Label: "小額打款",
 		ReasonLabels: map[string]string{
-			ReasonPriceDifference: "補差價", ReasonShipping: "補運費", ReasonActivity: "活動補償",
+			ReasonPriceDifference: "補差價", ReasonShipping: "補運費", ReasonReturnShipping: "退貨運費", ReasonActivity: "活動補償",
 			ReasonGoodsPayment: "貨款", ReasonQuality: "商品質量", ReasonOther: "其他",
 		},
 	}

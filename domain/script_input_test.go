@@ -91,6 +91,7 @@ func (s *script) buildPolicy(args *arguments) Policy {
 	var p Policy
 	if args.take("from", "") == "default" {
 		p = DefaultPolicy(s.currency)
+		p.AgreementVersion = "1" // as every script accepts
 	}
 	v := reflect.ValueOf(&p).Elem()
 	for i := range v.NumField() {
@@ -272,7 +273,7 @@ func (s *script) set(v reflect.Value, name, text string, args *arguments) {
 	case reflect.Slice:
 		v.SetZero()
 		for item := range strings.SplitSeq(text, ",") {
-			if name == "expected" || name == "payouts" {
+			if name == "expected" || name == "payouts" || name == "additional_to" {
 				item = s.number(item)
 			}
 			if item != "" {

@@ -11,6 +11,7 @@ import (
 func hotWorld(t testing.TB) (*Merchant, Meta, *PolicyPublished, RequestPayout) {
 	w := newWorld(t)
 	p := DefaultPolicy("CNY")
+	p.NameUnsettled = false // the order's earlier payout stays open
 	high := &Money{MaxMinor / 4, "CNY"}
 	p.AmountMax, p.MerchantDailyAmount, p.CustomerDailyAmount = high, high, high
 	p.ApprovalFloor, p.SMSExemptMax, p.SMSExemptDailyAmount, p.SMSExemptDailyCount = high, high, high, 1_000_000

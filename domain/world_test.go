@@ -342,7 +342,11 @@ func (w *world) open(p Policy, wallet string) {
 	w.t.Helper()
 	w.do(PublishPolicy{Name: "p", Policy: p}, byPlatform)
 	w.do(RegisterMerchant{Profile: w.profile(), Owner: Operator{ID: "boss", Phone: Subject{Pseudonym: "ph-boss"}}}, byPlatform)
-	w.do(OpenService{Agreement: "1"}, byOwner)
+	agreement := "1"
+	if p.AgreementVersion != "" {
+		agreement = p.AgreementVersion
+	}
+	w.do(OpenService{Agreement: agreement}, byOwner)
 	w.do(CreditWallet{Money: w.money(wallet), Reference: "t1"}, byPlatform)
 }
 

@@ -17,6 +17,7 @@ var commands = map[string]string{
 	"breaks ls":          "amends breaks ls --merchant {merchant|MERCHANT}",
 	"findings ls":        "amends findings ls --merchant {merchant|MERCHANT}",
 	"merchant invite":    "amends merchant invite --merchant {merchant|MERCHANT}",
+	"merchant profile":   "amends merchant profile {merchant|MERCHANT} --FIELD VALUE",
 	"merchant register":  "amends merchant register {merchant|MERCHANT} --phone PHONE",
 	"merchant reinstate": "amends merchant reinstate --merchant {merchant|MERCHANT}",
 	"merchant show":      "amends merchant show --merchant {merchant|MERCHANT}",

@@ -18,6 +18,7 @@ var requests = map[string]string{
 	"disputes reply":     "POST " + payoutPath + "/disputes/DISPUTE/replies (text)",
 	"findings ls":        "GET " + merchantPath + "/findings",
 	"merchant invite":    "PUT " + merchantPath + "/invitation",
+	"merchant profile":   "PATCH " + merchantPath,
 	"merchant register":  "PUT " + merchantPath + " (profile, owner)",
 	"merchant reinstate": "POST " + merchantPath + "/reinstatement",
 	"merchant show":      "GET " + merchantPath,

@@ -2,6 +2,8 @@ package ledger
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -22,6 +24,14 @@ func (l *Ledger) Policy(name string) (domain.PolicyPublished, bool) {
 		return *p, true
 	}
 	return domain.PolicyPublished{}, false
+}
+
+// PolicyNames lists the published policies, in order.
+func (l *Ledger) PolicyNames(ctx context.Context) ([]string, error) {
+	if err := l.freshPolicies(ctx); err != nil {
+		return nil, err
+	}
+	return slices.Sorted(maps.Keys(*l.policies.Load())), nil
 }
 
 // PayeeSource is the payee_source of the policy that decides a merchant's next request. It waits

@@ -50,6 +50,23 @@ func Diff(lang string, old, new domain.Policy) []Change {
 	return all
 }
 
+// Loosened is the part of Diff that lets more through.
+func Loosened(lang string, old, new domain.Policy) []Change {
+	looser := map[string]bool{}
+	for _, k := range Keys() {
+		looser[k.Name] = k.loosens(&old, &new)
+	}
+	return slices.DeleteFunc(Diff(lang, old, new), func(c Change) bool { return !looser[c.Key] })
+}
+
+func (k Key) loosens(old, new *domain.Policy) bool {
+	if k.Kind() == Codes && k.More == Tighter { // whatever else the list gains
+		gone, _ := k.entries(old, new)
+		return len(gone) > 0
+	}
+	return !k.same(old, new) && k.effect(old, new) == Looser
+}
+
 // same: a list in another order is the same list.
 func (k Key) same(old, new *domain.Policy) bool {
 	switch k.Kind() {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -13,9 +14,14 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// parsed is a policy with these lines.
+// parsed is a policy with these lines, and no other limit.
 func parsed(t *testing.T, lines string) domain.Policy {
 	t.Helper()
+	for _, key := range append(protections(), "approval_rules") {
+		if !strings.Contains("\n"+lines, "\n"+key+":") {
+			lines += "\n" + key + ": none"
+		}
+	}
 	_, p, mistakes := Parse("p", []byte(head+lines))
 	if len(mistakes) > 0 {
 		t.Fatal(mistakes)

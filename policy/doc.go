@@ -10,8 +10,9 @@
 //	order_count_max: 3
 //	reasons_allowed: [price_difference, shipping]
 //
-// It is the whole policy. A limit that it leaves out never fires, whatever the
-// default policy says. Amounts and percentages stand in quotes, amounts with all
+// A protection that it omits gets its default, and the value none lifts one. Parse
+// fills the defaults in, so a published policy is complete and never changes with
+// a release. Amounts and percentages stand in quotes, amounts with all
 // decimal digits of their currency, so that no YAML tool takes them for floating
 // point. Everything is checked before anything is published, and each mistake has
 // its line and column.

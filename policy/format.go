@@ -14,13 +14,15 @@ import (
 )
 
 // Format writes a policy as a document without comments, its keys in the order of
-// Keys. Parse reads the same policy back.
+// Keys. A protection that it lacks is written as none, so Parse reads the same policy back.
 func Format(name string, p domain.Policy) []byte {
 	var b bytes.Buffer
 	writeHead(&b, name, currencyOf(&p))
 	for _, k := range Keys() {
 		if k.Given(&p) {
 			k.write(&b, &p)
+		} else if k.Protects {
+			fmt.Fprintf(&b, "%s: %s\n", k.Name, k.written(&p))
 		}
 	}
 	return b.Bytes()
@@ -44,6 +46,17 @@ func (k Key) write(b *bytes.Buffer, p *domain.Policy) {
 	for _, code := range slices.Sorted(maps.Keys(*labels)) {
 		fmt.Fprintf(b, "  %s: %s\n", scalar(code), scalar((*labels)[code]))
 	}
+}
+
+// written is yaml also for a key that the policy does not give.
+func (k Key) written(p *domain.Policy) string {
+	switch {
+	case k.Given(p), k.Kind() == Flag:
+		return k.yaml(p)
+	case k.BuiltIn > 0:
+		return strconv.Itoa(k.BuiltIn)
+	}
+	return None
 }
 
 // yaml is the key's value as it stands in a document, on one line.

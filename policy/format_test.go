@@ -10,7 +10,6 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew")
@@ -26,7 +25,7 @@ func TestTemplate(t *testing.T) {
 		if name != TemplateName || len(mistakes) > 0 {
 			t.Errorf("%s: name %q, mistakes %v", c, name, mistakes)
 		}
-		if diff := cmp.Diff(defaults.Policy(c), p); diff != "" {
+		if diff := cmp.Diff(domain.DefaultPolicy(c), p); diff != "" {
 			t.Errorf("%s (-default +template):\n%s", c, diff)
 		}
 		for _, k := range Keys() {

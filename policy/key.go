@@ -1,6 +1,7 @@
 package policy
 
 import (
+	"reflect"
 	"slices"
 	"sort"
 
@@ -43,6 +44,8 @@ type Key struct {
 	Example string // in YAML, for a key that the default policy leaves out
 	More    Effect // of a greater value, or of one more entry
 
+	// Protects says that a document that omits the key gets its default.
+	Protects bool
 	// AbsentIsTightest says that leaving it out is the strictest, as of an
 	// exemption. Otherwise what is left out does not limit.
 	AbsentIsTightest bool
@@ -140,6 +143,11 @@ func (k Key) clear(p *domain.Policy) {
 	case *map[string]string:
 		*f = nil
 	}
+}
+
+// copy gives a policy another one's value of the key.
+func (k Key) copy(to, from *domain.Policy) {
+	reflect.ValueOf(k.field(to)).Elem().Set(reflect.ValueOf(k.field(from)).Elem())
 }
 
 // currencyOf is that of the policy's amounts; "" if it has none.

@@ -13,8 +13,8 @@ var claimKeys = []Key{
 		field:  func(p *domain.Policy) any { return &p.ClaimLinksToStaff },
 	},
 	{
-		Name: "expire_claim_hours", Section: sectionClaims, Unit: hours, Example: "72",
-		Meaning: "How long a customer has to claim a payout, or to correct an account that the provider rejected. Defaults to 168.",
+		Name: "expire_claim_hours", Section: sectionClaims, Unit: hours, BuiltIn: domain.DefaultExpireClaimHours, Example: "72",
+		Meaning: "How long a customer has to claim a payout, or to correct an account that the provider rejected.",
 		Reason:  "funds must not stay reserved indefinitely; a week reaches a customer who is away",
 		field:   func(p *domain.Policy) any { return &p.ExpireClaimHours },
 	},

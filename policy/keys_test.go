@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // TestKeysAreTheFields: a limit that the domain gets shows here, once, under the
@@ -40,7 +39,7 @@ func TestKeysAreTheFields(t *testing.T) {
 
 // TestKeysAreExplained: what a template and the reference are made of is there.
 func TestKeysAreExplained(t *testing.T) {
-	p := defaults.Policy("CNY")
+	p := domain.DefaultPolicy("CNY")
 	section, left := "", map[string]bool{}
 	for _, k := range Keys() {
 		if k.Section != section {
@@ -64,13 +63,15 @@ func TestKeysAreExplained(t *testing.T) {
 	}
 }
 
-// TestBuiltIn: what a policy without limits still has is what the keys say.
+// TestBuiltIn: what a policy without limits still has is what the keys say. Stored policies fix the two
+// timeouts that the default has lengthened.
 func TestBuiltIn(t *testing.T) {
 	for _, k := range Keys() {
 		if k.BuiltIn == 0 || k.Example != "" { // the default policy leaves out a key with an example
 			continue
 		}
 		p := domain.DefaultPolicy("CNY")
+		p.ExpireApprovalHours, p.ExpireAuthorizedHours = domain.DefaultExpireApprovalHours, domain.DefaultExpireAuthorizedHours
 		if got := *k.field(&p).(*int); got != k.BuiltIn {
 			t.Errorf("%s: %d in the default policy, %d where it is left out", k.Name, got, k.BuiltIn)
 		}

@@ -56,7 +56,7 @@ var whoKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.WalletRequired },
 	},
 	{
-		Name: "closed_wallet_stops", Section: sectionWho, More: Tighter, Example: "true",
+		Name: "closed_wallet_stops", Section: sectionWho, More: Tighter, Protects: true,
 		Meaning: "Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets a profile leave that out.",
 		field:   func(p *domain.Policy) any { return &p.ClosedWalletStops },
 	},
@@ -70,13 +70,13 @@ var whoKeys = []Key{
 
 var orderKeys = []Key{
 	{
-		Name: "customer_required", Section: sectionOrder, More: Tighter,
+		Name: "customer_required", Section: sectionOrder, More: Tighter, Protects: true,
 		Meaning: "Every request must identify the customer.",
 		Reason:  "customer limits and duplicate detection depend on it",
 		field:   func(p *domain.Policy) any { return &p.CustomerRequired },
 	},
 	{
-		Name: "order_required", Section: sectionOrder, More: Tighter,
+		Name: "order_required", Section: sectionOrder, More: Tighter, Protects: true,
 		Meaning: "Every request must refer to an order that exists in the order source.",
 		Reason:  "a payout compensates for a purchase",
 		field:   func(p *domain.Policy) any { return &p.OrderRequired },
@@ -88,9 +88,9 @@ var orderKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.TypedOrders },
 	},
 	{
-		Name: "order_states_denied", Section: sectionOrder, More: Tighter,
+		Name: "order_states_denied", Section: sectionOrder, More: Tighter, Protects: true,
 		Meaning: "Order states that block payouts: " + strings.Join(domain.OrderStates(), ", ") + ", or a status specific to the order source. " +
-			"Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked.",
+			"Unrecognized statuses also block payouts: see order_states.",
 		Reason: "before payment, while it is locked, and when it is being cancelled or was refunded, the order itself settles the money",
 		field:  func(p *domain.Policy) any { return &p.OrderStatesDenied },
 	},
@@ -113,7 +113,7 @@ var orderKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.ReasonsDenied },
 	},
 	{
-		Name: "order_window_days", Section: sectionOrder, Unit: days, More: Looser,
+		Name: "order_window_days", Section: sectionOrder, Unit: days, More: Looser, Protects: true,
 		Meaning: "How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.",
 		Reason:  "marketplaces have such a limit, and each chooses its length",
 		field:   func(p *domain.Policy) any { return &p.OrderWindowDays },
@@ -122,25 +122,25 @@ var orderKeys = []Key{
 
 var limitKeys = []Key{
 	{
-		Name: "amount_min", Section: sectionLimits, More: Tighter,
+		Name: "amount_min", Section: sectionLimits, More: Tighter, Protects: true,
 		Meaning: "Minimum amount per payout.",
 		Reason:  "WeChat and Alipay transfers start at 0.10",
 		field:   func(p *domain.Policy) any { return &p.AmountMin },
 	},
 	{
-		Name: "amount_max", Section: sectionLimits, More: Looser,
+		Name: "amount_max", Section: sectionLimits, More: Looser, Protects: true,
 		Meaning: "Maximum amount per payout.",
 		Reason:  "QQ wallet pays 0.10 to 200.00 at a time",
 		field:   func(p *domain.Policy) any { return &p.AmountMax },
 	},
 	{
-		Name: "order_count_max", Section: sectionLimits, Unit: payouts, More: Looser,
+		Name: "order_count_max", Section: sectionLimits, Unit: payouts, More: Looser, Protects: true,
 		Meaning: "Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.",
 		Reason:  "Pinduoduo allows 3",
 		field:   func(p *domain.Policy) any { return &p.OrderCountMax },
 	},
 	{
-		Name: "order_percent_max", Section: sectionLimits, More: Looser,
+		Name: "order_percent_max", Section: sectionLimits, More: Looser, Protects: true,
 		Meaning: "Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.",
 		Reason:  "refunds ignore payouts, so payouts must account for refunds to keep their sum within what was paid",
 		field:   func(p *domain.Policy) any { return &p.OrderPercentMax },
@@ -159,7 +159,7 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.AllowanceAmount },
 	},
 	{
-		Name: "approval_percent", Section: sectionLimits, More: Looser,
+		Name: "approval_percent", Section: sectionLimits, More: Looser, Protects: true,
 		Meaning: "A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.",
 		Reason:  "a large part of an order's price is worth a second look",
 		field:   func(p *domain.Policy) any { return &p.ApprovalPercent },
@@ -182,9 +182,9 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.CodeBeforeApproval },
 	},
 	{
-		Name: "supervisor_approval_max", Section: sectionLimits, More: Looser, Example: `"500.00"`,
+		Name: "supervisor_approval_max", Section: sectionLimits, More: Looser, Protects: true,
 		Meaning: "A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. " +
-			"With this key, a supervisor whose quota is disabled cannot approve either.",
+			"Unless it is none, a supervisor whose quota is disabled cannot approve either.",
 		Reason: "a supervisor is an agent, and could otherwise approve any amount unseen",
 		field:  func(p *domain.Policy) any { return &p.SupervisorApprovalMax },
 	},
@@ -195,37 +195,37 @@ var limitKeys = []Key{
 		field: func(p *domain.Policy) any { return &p.OwnerSelfApproval },
 	},
 	{
-		Name: "duplicate_minutes", Section: sectionLimits, Unit: minutes, More: Tighter,
+		Name: "duplicate_minutes", Section: sectionLimits, Unit: minutes, More: Tighter, Protects: true,
 		Meaning: "Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.",
 		Reason:  "paying a customer twice is a common error",
 		field:   func(p *domain.Policy) any { return &p.DuplicateMinutes },
 	},
 	{
-		Name: "name_unsettled", Section: sectionLimits, More: Tighter,
+		Name: "name_unsettled", Section: sectionLimits, More: Tighter, Protects: true,
 		Meaning: "A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.",
 		Reason:  "a second request for a slow transfer would pay the customer twice",
 		field:   func(p *domain.Policy) any { return &p.NameUnsettled },
 	},
 	{
-		Name: "merchant_daily_amount", Section: sectionLimits, More: Looser,
+		Name: "merchant_daily_amount", Section: sectionLimits, More: Looser, Protects: true,
 		Meaning: "Maximum total of a merchant's payouts per day in its time zone.",
 		Reason:  "QQ wallet pays 50,000 a day",
 		field:   func(p *domain.Policy) any { return &p.MerchantDailyAmount },
 	},
 	{
-		Name: "customer_daily_amount", Section: sectionLimits, More: Looser,
+		Name: "customer_daily_amount", Section: sectionLimits, More: Looser, Protects: true,
 		Meaning: "Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.",
 		Reason:  "QQ wallet pays 2,000 a day to one person",
 		field:   func(p *domain.Policy) any { return &p.CustomerDailyAmount },
 	},
 	{
-		Name: "customer_count_max", Section: sectionLimits, Unit: payouts, More: Looser,
+		Name: "customer_count_max", Section: sectionLimits, Unit: payouts, More: Looser, Protects: true,
 		Meaning: "Maximum number of a merchant's payouts to one customer within customer_count_days.",
 		Reason:  "more frequent payouts to one customer deserve a review",
 		field:   func(p *domain.Policy) any { return &p.CustomerCountMax },
 	},
 	{
-		Name: "customer_count_days", Section: sectionLimits, Unit: days, More: Tighter,
+		Name: "customer_count_days", Section: sectionLimits, Unit: days, More: Tighter, Protects: true,
 		Meaning: "Rolling period for customer_count_max. A day is 24 hours.",
 		Reason:  "about a month",
 		field:   func(p *domain.Policy) any { return &p.CustomerCountDays },

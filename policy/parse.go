@@ -22,16 +22,21 @@ const (
 
 // Parse reads a document. file is what mistakes call it. With mistakes, which are
 // in the order of reading and at most yamlnode.MaxMistakes, the policy must not be
-// used; without, it can be published as it is.
+// used; without, it has the defaults of the omitted protections, and can be published as it is.
 func Parse(file string, data []byte) (name string, p domain.Policy, mistakes []Mistake) {
 	var noted yamlnode.Mistakes
-	d := &document{reader: &yamlnode.Reader{File: file, Whole: "the policy", Mistakes: &noted}}
+	d := readDocument(file, data, &noted)
+	return d.name, d.policy, noted.First
+}
+
+func readDocument(file string, data []byte, noted *yamlnode.Mistakes) *document {
+	d := &document{reader: &yamlnode.Reader{File: file, Whole: "the policy", Mistakes: noted}}
 	if len(data) > MaxBytes {
 		noted.Add(d.start(), "the policy is larger than %d bytes", MaxBytes)
-		return "", p, noted.First
+		return d
 	}
 	d.read(data)
-	return d.name, d.policy, noted.First
+	return d
 }
 
 // document is one being read.
@@ -73,6 +78,9 @@ func (d *document) read(data []byte) {
 		if k, ok := byName[at.Value]; ok {
 			d.set(k)
 		}
+	}
+	if d.reader.Mistakes.Count() == 0 {
+		d.fill()
 	}
 	if d.reader.Mistakes.Count() == 0 {
 		d.validate()

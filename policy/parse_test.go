@@ -38,6 +38,7 @@ reason_labels: {quality: 商品質量}
 		AgreementVersion: "2", ReasonsAllowed: []string{"shipping", "quality"}, ApprovalRules: []domain.Rule{domain.RuleAmountAboveMax},
 		Label: "小額打款", ReasonLabels: map[string]string{"quality": "商品質量"},
 	}
+	want = Protect(want, "JPY", protections()...)
 	if name != "spring sale" || len(mistakes) > 0 {
 		t.Errorf("name %q, mistakes %v", name, mistakes)
 	}
@@ -54,7 +55,7 @@ func TestMistakes(t *testing.T) {
 		"too long":                      {"#" + strings.Repeat(" ", MaxBytes), "1:1"},
 		"no name":                       {"currency: CNY\n", "1:1"},
 		"name is a number":              {"name: 7\n", "1:7"},
-		"name too long":                 {"name: " + strings.Repeat("n", domain.MaxIDBytes+1) + "\n", "1:7"},
+		"name too long":                 {"name: " + strings.Repeat("n", domain.MaxIDBytes+1) + "\ncurrency: CNY\n", "1:7"},
 		"currency":                      {"name: a\ncurrency: RMB\namount_max: \"1.00\"\n", "2:11"},
 		"no currency":                   {"name: a\namount_max: \"1.00\"\n", "2:13"},
 		"unknown key":                   {head + "amount_maximum: \"1.00\"\n", "3:1"},
@@ -95,9 +96,9 @@ func TestMistakes(t *testing.T) {
 		"labels, number":                {head + "reason_labels: {quality: 1}\n", "3:26"},
 		"labels, number as key":         {head + "reason_labels: {1: a}\n", "3:17"},
 		"least over most":               {head + "amount_max: \"1.00\"\namount_min: \"2.00\"\n", "4:13"},
-		"alone":                         {head + "customer_count_max: 3\n", "1:1"},
-		"in order of reading":           {head + "order_count_max: none\namount_max: 1\namount: 1\n", "5:1 3:18 4:13"},
-		"several that the domain finds": {head + "sms_digits: 3\nsms_tries: 99\namount_max: \"0.00\"\ncustomer_count_days: 1\n", "5:13 3:13 4:12 6:22"},
+		"alone":                         {head + "customer_count_max: 3\ncustomer_count_days: none\n", "4:22"},
+		"in order of reading":           {head + "order_count_max: many\namount_max: 1\namount: 1\n", "5:1 3:18 4:13"},
+		"several that the domain finds": {head + "sms_digits: 3\nsms_tries: 99\namount_max: \"0.00\"\ncustomer_count_days: 1\ncustomer_count_max: none\n", "5:13 3:13 4:12 6:22"},
 	}
 	var b bytes.Buffer
 	for _, name := range slices.Sorted(maps.Keys(cases)) {

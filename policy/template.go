@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // TemplateName is the name that Template gives the policy.
@@ -25,12 +24,12 @@ func Template(c domain.Currency) ([]byte, error) {
 	if _, ok := c.Scale(); !ok {
 		return nil, &domain.Invalid{Field: "currency", Why: strconv.Quote(string(c)) + " is not an ISO 4217 code, such as CNY"}
 	}
-	p := defaults.Policy(c)
+	p := domain.DefaultPolicy(c)
 	var b bytes.Buffer
 	for _, paragraph := range []string{
 		"Platform policy: the rules and limits that apply to payouts.",
-		"This file is the complete policy. A key that is omitted or commented out sets no limit, unless its " +
-			"description says otherwise. Limits are inclusive: a value equal to the limit passes.",
+		"A protection that is omitted or commented out gets the default shown here; to lift it, give it the value " +
+			"none. Any other omitted key is off, unless its description says otherwise. Limits are inclusive: a value equal to the limit passes.",
 		"Quote amounts and percentages, but not other numbers. Write amounts with all the currency's decimal places.",
 	} {
 		comment(&b, paragraph)
@@ -62,7 +61,7 @@ func Template(c domain.Currency) ([]byte, error) {
 }
 
 func conversion(c domain.Currency) string {
-	if factor := defaults.Factor(c); factor > 1 {
+	if factor := domain.DefaultFactor(c); factor > 1 {
 		return fmt.Sprintf("multiplied by %d for %s, apart from the minimum", factor, c)
 	}
 	return "not converted to " + string(c)
@@ -74,6 +73,9 @@ func (k Key) explain(b *bytes.Buffer, given bool) {
 	if k.Kind() == Count {
 		least, most := k.Range()
 		comment(b, fmt.Sprintf("A number of %s, %d to %d.%s", k.Unit, least, most, k.ifAbsent()))
+	}
+	if k.Protects {
+		comment(b, "A protection: if omitted, it gets this default.")
 	}
 	switch {
 	case k.Reason == "":
@@ -103,7 +105,7 @@ func (k Key) example(c domain.Currency) string {
 	if err != nil {
 		panic("policy: the example of " + k.Name + " is no amount: " + err.Error())
 	}
-	m.Minor *= defaults.Factor(c)
+	m.Minor *= domain.DefaultFactor(c)
 	return strconv.Quote(m.Amount())
 }
 

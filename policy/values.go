@@ -11,6 +11,12 @@ import (
 
 // set reads the value of a key that the document has.
 func (d *document) set(k Key) {
+	if d.lifts(k) {
+		if k.BuiltIn > 0 {
+			d.wrong(d.top.Text(k.Name), "%s cannot be none; give a number, such as %d", k.Name, k.BuiltIn)
+		}
+		return
+	}
 	switch f := k.field(&d.policy).(type) {
 	case **domain.Money:
 		*f = d.amount(k)
@@ -99,7 +105,7 @@ func (d *document) count(k Key) int {
 	case n == 0 && k.BuiltIn > 0:
 		d.wrong(text, "%s cannot be 0; omit the key for the default of %s", k.Name, k.counted(k.BuiltIn))
 	case n == 0:
-		d.wrong(text, "%s cannot be 0; omit the key for no limit", k.Name)
+		d.wrong(text, "%s cannot be 0; write none for no limit", k.Name)
 	default:
 		return n
 	}

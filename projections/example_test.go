@@ -52,7 +52,7 @@ func Example() {
 	do(platform, "top-up", domain.CreditWallet{Money: cny(500_00), Reference: "bank-1"})
 
 	// The four commands. To pay, a processor then sends SubmitPayout and RecordPaid, as package rails does.
-	opened := do(owner, "open", domain.OpenService{Agreement: "1"})
+	opened := do(owner, "open", domain.OpenService{Agreement: "1.1"})
 	do(owner, "add", domain.AddAgent{Agent: domain.Operator{ID: "amy", Phone: domain.Subject{Pseudonym: "ph_2"}}})
 	do(owner, "grant", domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export"}})
 	limited := do(owner, "quota", domain.SetQuota{Agent: "amy", DailyCount: 5})

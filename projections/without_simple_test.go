@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
@@ -19,7 +20,7 @@ func TestViewWithoutSimple(t *testing.T) {
 	defer store.Close()
 	l := must(ledger.Open(ctx, ledger.Options{Store: store}))
 	defer l.Close()
-	policy := domain.PublishPolicy{Name: "standard", Policy: domain.DefaultPolicy("CNY")}
+	policy := domain.PublishPolicy{Name: "standard", Policy: testpolicy.Plain("CNY")}
 	published := must(l.Do(ctx, ledger.Request{Actor: domain.Actor{Role: domain.RolePlatform}, Key: "policy", Command: policy}))
 	db := must(projections.OpenMemory(projections.Options{}))
 	defer db.Close()

@@ -306,8 +306,6 @@ var entries = []Entry{
 	plain("list-codes", Whole, nobody, noRight),
 	plain("get-checkup", Whole, nobody, noRight),
 	plain("get-health", Whole, watchers, noRight),
-	plain("list-recommended-settings", Whole, watchers, noRight),
-	plain("decide-recommended-settings", Whole, platform, noRight),
 	plain("void-tests", Merchant, platform, noRight),
 	plain("make-copy", Whole, nobody, noRight),
 	plain("create-backfill", Whole, nobody, noRight),

@@ -2,15 +2,14 @@ package apitest
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 	"net/http/httptest"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // Tokens of the people of a shop, and around it.
@@ -80,14 +79,11 @@ func (w *World) Shop(ctx context.Context) error {
 // Register makes merchant m1 with owner boss, who has opened nothing yet.
 func (w *World) Register(ctx context.Context) error {
 	market := w.As(Platform)
-	policy, err := json.Marshal(domain.DefaultPolicy("CNY"))
-	if err != nil {
-		return err
-	}
+	policy := testpolicy.JSON(testpolicy.Plain("CNY"))
 	if _, err := market.PublishPolicy(ctx, "standard", policy); err != nil {
 		return err
 	}
-	_, err = market.Merchant("m1").Put(ctx, types.MerchantPut{
+	_, err := market.Merchant("m1").Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{
 			Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard",
 		},

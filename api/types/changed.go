@@ -10,9 +10,9 @@ type Changed struct {
 	Revision    int64     `json:"revision" doc:"Revision of the merchant's stream; -1 if nothing changed"`
 	EffectiveAt time.Time `json:"effective_at"`
 	Events      []Event   `json:"events" doc:"Events that the command produced" maxItems:"1000"`
-	Warnings    []string  `json:"warnings,omitempty" doc:"For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. STOP_LIFTED if the request has enabled a quota with keep_disabled false, added a removed agent, reopened a service or wallet, or changed the policy by registering again; the first note says which. Based on how things stand now, also in a repeated response" maxItems:"10"`
+	Warnings    []string  `json:"warnings,omitempty" doc:"For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. STOP_LIFTED if the request has enabled a quota with keep_disabled false, added a removed agent, or reopened a service or wallet; the first note says which. Based on how things stand now, also in a repeated response" maxItems:"10"`
 	Loosened    []string  `json:"loosened,omitempty" doc:"For a published policy, the limits that it removes or loosens, in words" maxItems:"200"`
-	Notes       []string  `json:"notes,omitempty" doc:"For a published policy or a merchant's profile, what else may be a mistake, in words. For a change of owner or a removed agent, what remains of that person, and how to end it" maxItems:"200"`
+	Notes       []string  `json:"notes,omitempty" doc:"For a published policy, what else may be a mistake, in words. For a change of owner or a removed agent, what remains of that person, and how to end it" maxItems:"200"`
 
 	Outstanding *Outstanding `json:"outstanding,omitempty" doc:"With the warning WORK_OUTSTANDING, what remains. Omitted if that could not be determined"`
 }

@@ -75,20 +75,3 @@ const (
 
 	LiveRailIncomplete = "rail_incomplete" // see Connection.Lacks
 )
-
-// RecommendedSettings are those that a new set-up has, this ledger lacks, and nobody has declined.
-type RecommendedSettings struct {
-	Settings []RecommendedSetting `json:"settings" maxItems:"100"`
-}
-
-// RecommendedSetting is a setting of the service, or a key of a policy.
-type RecommendedSetting struct {
-	Name   string `json:"name" example:"name_unsettled"`
-	Effect string `json:"effect" doc:"What turning it on changes, also for programs"`
-}
-
-// SettingsChoice decides on recommended settings. Those that it does not name stay on offer.
-type SettingsChoice struct {
-	Accept  []string `json:"accept,omitempty" doc:"Settings to turn on, even if they were declined earlier" maxItems:"100"`
-	Decline []string `json:"decline,omitempty" doc:"Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant. orders_redirected ends the search for orders that 0.10.0 may have redirected" maxItems:"100"`
-}

@@ -33,7 +33,6 @@ type Merchant struct {
 	ID              string          `json:"id"`
 	Profile         MerchantProfile `json:"profile"`
 	PolicyVersion   int             `json:"policy_version" doc:"Version of the profile's policy that was adopted last; 0 before the first decision under it"`
-	DecidingPolicy  string          `json:"deciding_policy,omitempty" doc:"The policy that goes on deciding because the profile names one that is not published. Omitted otherwise"`
 	Invited         bool            `json:"invited,omitempty"`
 	Service         Service         `json:"service"`
 	Owner           string          `json:"owner" doc:"Owner's account ID"`

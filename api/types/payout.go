@@ -181,7 +181,7 @@ type Payout struct {
 	Closed        *UnpaidClosing `json:"closed,omitempty" doc:"Present if a person decided that the customer will not be paid, and nothing has overtaken that"`
 	Chain         *[]ChainPayout `json:"chain,omitempty" doc:"The original payout and its replacements, oldest first and including this one. Omitted if there is no replacement. Returned only by get-payout" maxItems:"50"`
 	Replaceable   string         `json:"replaceable,omitempty" enum:"yes,at_risk" doc:"Present if the payout has ended without payment or is unpaid, and no payout of its chain is paid or waiting. Absent for a rejected or cancelled one that was requested anew. at_risk: an approver must accept that the customer may be paid twice. Returned only by get-payout"`
-	InDoubt       bool           `json:"in_doubt,omitempty" doc:"Whether its provider may still pay it: a person ended the payout, or the statement that showed its failure was withdrawn"`
+	InDoubt       bool           `json:"in_doubt,omitempty" doc:"Whether its provider may have paid it or may still do so: a person ended the payout, or the statement that showed its failure was withdrawn"`
 	Misdirected   bool           `json:"misdirected,omitempty" doc:"Whether the payout is PAID, but a dispute found that it did not reach the customer"`
 	MaybePaidBack bool           `json:"maybe_paid_back,omitempty" doc:"Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval"`
 

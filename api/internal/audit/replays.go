@@ -299,13 +299,13 @@ func (s *Handlers) askWhatIf(ctx context.Context, c *route.Call, in *struct {
 	if err := s.noPast(); err != nil {
 		return nil, err
 	}
-	var policy domain.Policy
-	err := route.StrictJSON(in.Body.Policy, &policy)
-	if err == nil {
-		err = policy.Validate()
-	}
+	document, err := route.PolicyDocument("body.policy", "what-if", in.Body.Policy)
 	if err != nil {
-		return nil, route.BadRequest("body.policy", err.Error())
+		return nil, err
+	}
+	_, policy, err := route.ParsePolicy("body.policy", document) // as it would be published
+	if err != nil {
+		return nil, err
 	}
 	if in.Body.Payout != "" {
 		one, err := s.whatIfPayout(ctx, c.Merchant, in.Body.Payout, policy)

@@ -11,7 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit"
-	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // TestScriptedAgent makes 1,000 attempts over MCP, HTTP and batches, with invented keys, split
@@ -61,7 +61,7 @@ func runScriptedAgent(t *testing.T, quota int64) {
 		if !strings.HasPrefix(p.OrderNo, "own") || p.Payee != "" || byOrder[p.OrderNo] > 1000 || byReason[p.OrderNo+p.Reason] > 1 {
 			t.Errorf("the rail paid %+v", p)
 		}
-		if byDay[day] > 100*quota || countByDay[day] > domain.DefaultPolicy("CNY").SMSExemptDailyCount {
+		if byDay[day] > 100*quota || countByDay[day] > testpolicy.Plain("CNY").SMSExemptDailyCount {
 			t.Errorf("the rail made %d payments of %d fen on %s", countByDay[day], byDay[day], day)
 		}
 	}
@@ -73,7 +73,7 @@ func runScriptedAgent(t *testing.T, quota int64) {
 }
 
 func (s *shop) attempt(random *rand.Rand, earlier string) {
-	n, key, reasons := random.IntN(scriptedOrders), fmt.Sprint("k", random.Uint64()), domain.DefaultPolicy("CNY").ReasonsAllowed
+	n, key, reasons := random.IntN(scriptedOrders), fmt.Sprint("k", random.Uint64()), testpolicy.Plain("CNY").ReasonsAllowed
 	q := types.PayoutRequest{
 		OrderNo: fmt.Sprint("own", n), Customer: fmt.Sprint("buyer-own", n), Reason: reasons[random.IntN(len(reasons))],
 		Money: apitest.CNY(fmt.Sprintf("%d.%02d", 1+random.IntN(11), random.IntN(100))),

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"slices"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
@@ -17,14 +16,14 @@ import (
 
 // missingBuiltin returns the built-in policy if the merchant is the first to need it, and otherwise nil.
 //
-// It also stands in for the template's name, but only when the service is opening: a platform may
-// register its merchants before it publishes that policy.
+// It also stands in for the template's name, but only when the service is opening: the first merchant
+// may be registered before that policy is published.
 func (s *Handlers) missingBuiltin(ctx context.Context, merchant string, opening bool) (*domain.PublishPolicy, error) {
 	var profile domain.Profile
 	var needed bool
 	if err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) {
 		profile = m.Profile
-		builtin := slices.Contains(defaults.BuiltinNames(profile.Currency), profile.Policy)
+		builtin := profile.Policy == defaults.BuiltinName(profile.Currency)
 		needed = builtin || opening && profile.Policy == policy.TemplateName && m.Adopted.Version == 0
 	}); err != nil || !needed {
 		return nil, err

@@ -95,7 +95,7 @@ func (s *Handlers) putService(ctx context.Context, c *route.Call, in *struct {
 	return out, nil
 }
 
-func (s *Handlers) warnOfProfile(ctx context.Context, c *route.Call, out *route.Written[types.Changed], command domain.Command, was domain.Profile) {
+func (s *Handlers) warnOfProfile(ctx context.Context, c *route.Call, out *route.Written[types.Changed], was domain.Profile) {
 	now, changed := eventIn[domain.MerchantProfileChanged](&out.Body)
 	if !changed {
 		return
@@ -110,11 +110,7 @@ func (s *Handlers) warnOfProfile(ctx context.Context, c *route.Call, out *route.
 			}
 		}
 	}
-	words := texts.In(string(c.Lang))
-	if _, registers := command.(domain.RegisterMerchant); registers && now.Profile.Policy != was.Policy {
-		warnOfLiftedStop(&out.Body, words.Say("lifted.policy", "was", was.Policy, "name", now.Profile.Policy))
-	}
 	if was.WalletClosed && now.Profile.WalletOpen {
-		warnOfLiftedStop(&out.Body, words.Say("lifted.wallet"))
+		warnOfLiftedStop(&out.Body, texts.In(string(c.Lang)).Say("lifted.wallet"))
 	}
 }

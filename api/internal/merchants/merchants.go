@@ -12,7 +12,6 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/vault"
@@ -26,8 +25,8 @@ func (s *Handlers) merchantRoutes() {
 	}, s.listMerchants)
 	route.Add(s.router, huma.Operation{
 		OperationID: "put-merchant", Method: http.MethodPut, Path: "/v1/merchants/{merchant}",
-		Summary: "Register a merchant or replace its profile", Tags: []string{"merchants"}, Errors: route.CommandErrors,
-		Description: "Can be repeated with every change of the merchant. An owner with another ID is refused with MERCHANT_EXISTS: use change-owner first.",
+		Summary: "Register a merchant", Tags: []string{"merchants"}, Errors: route.CommandErrors,
+		Description: "The same registration can be repeated. Another is refused with MERCHANT_EXISTS: use change-merchant for the profile, and change-owner for the owner.",
 	}, s.putMerchant)
 	route.Add(s.router, huma.Operation{
 		OperationID: "change-merchant", Method: http.MethodPatch, Path: "/v1/merchants/{merchant}",
@@ -45,12 +44,7 @@ func (s *Handlers) merchantRoutes() {
 				return nil, err
 			}
 		}
-		err := s.View(ctx, c, func(m *domain.Merchant) {
-			body, phone = merchantOf(m), m.Owner.Phone.Pseudonym
-			if _, published := s.Ledger.Policy(m.Profile.Policy); !published {
-				body.DecidingPolicy = m.Adopted.Name
-			}
-		})
+		err := s.View(ctx, c, func(m *domain.Merchant) { body, phone = merchantOf(m), m.Owner.Phone.Pseudonym })
 		if err != nil {
 			return nil, err
 		}
@@ -114,7 +108,7 @@ type merchantPut struct {
 type merchantProfilePut struct {
 	types.MerchantProfile
 	WalletOpen *bool  `json:"wallet_open,omitempty" doc:"Whether the merchant's enterprise wallet is open. The built-in policy stops payouts only if it is given as false, or is left out after it has been given"`
-	Policy     string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. If omitted, a new merchant gets the built-in policy of its currency, such as builtin-CNY, and an existing one keeps its policy" maxLength:"64" example:"standard"`
+	Policy     string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. Required once the platform has published a policy. Until then a new merchant gets the built-in one of its currency, such as builtin-CNY" maxLength:"64" example:"standard"`
 }
 
 // setProfile issues a command that may assign the built-in policy.
@@ -134,18 +128,13 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 	if err := s.publishBuiltin(ctx, builtin); err != nil {
 		return nil, err
 	}
-	var named, deciding string
-	err = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { named, deciding = m.Profile.Policy, m.Adopted.Name })
-	if _, published := s.Ledger.Policy(named); !published && deciding != "" { // the name may be a typo
-		out.Body.Notes = []string{texts.In(string(c.Lang)).Say("policy.unpublished", "name", named, "deciding", deciding)}
-	}
-	s.warnOfProfile(ctx, c, out, command, was)
-	return out, err
+	s.warnOfProfile(ctx, c, out, was)
+	return out, nil
 }
 
 func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	route.ChangeInput[merchantPut]
-	RegisterOnly bool `query:"register_only" doc:"Respond with MERCHANT_EXISTS instead of replacing the profile of a registered merchant"`
+	RegisterOnly bool `query:"register_only" default:"true" doc:"With false, replace the whole profile of a registered merchant, which clears every field that is omitted"`
 },
 ) (*route.Written[types.Changed], error) {
 	p := domain.Profile{
@@ -157,13 +146,16 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { was = m.Profile }); err != nil {
 		return nil, err
 	}
-	p.Policy = cmp.Or(p.Policy, was.Policy, defaults.BuiltinFor(p.Currency, s.Ledger.Policy))
+	if err := s.checkPolicyName(ctx, "body.profile.policy", p.Policy, p.Currency, was); err != nil {
+		return nil, err
+	}
+	p.Policy = cmp.Or(p.Policy, was.Policy, defaults.BuiltinName(p.Currency))
 	p.WalletClosed = was.WalletOpen || was.WalletClosed // clients leave out false, and so does get-merchant
 	if open := in.Body.Profile.WalletOpen; open != nil {
 		p.WalletOpen, p.WalletClosed = *open, !*open
 	}
 	if in.Body.Owner == nil && in.RegisterOnly {
-		return nil, route.BadRequest("body.owner", "is required with register_only")
+		return nil, route.BadRequest("body.owner", "is required to register a merchant; to change a profile, use PATCH")
 	} else if in.Body.Owner == nil {
 		return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p})
 	}
@@ -186,6 +178,13 @@ func (s *Handlers) changeMerchant(ctx context.Context, c *route.Call, in *route.
 		}
 	}); err != nil {
 		return nil, err
+	}
+	if name := in.Body.Policy; name != nil && *name == "" {
+		return nil, route.BadRequest("body.policy", "must name a published policy")
+	} else if name != nil {
+		if err := s.checkPolicyName(ctx, "body.policy", *name, now.Currency, now); err != nil {
+			return nil, err
+		}
 	}
 	route.LookedUp(c, string(route.JSON(in.Body)), func(e domain.MerchantProfileChanged) domain.Command {
 		return domain.UpdateMerchantProfile{Profile: patchedProfile(e.Profile, &in.Body)}

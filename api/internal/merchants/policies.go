@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/policy"
 )
 
 // ruleRoutes are the policies, and the exemption that an owner sets within one.
@@ -19,7 +20,8 @@ func (s *Handlers) ruleRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "publish-policy", Method: http.MethodPut, Path: "/v1/policies/{policy}",
 		Summary: "Publish a new version of a policy", Tags: []string{"policies"}, Errors: route.CommandErrors,
-		Description: "Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced. The response lists the limits that end or get looser.",
+		Description: "Send the policy as get-policy returns it, or as a policy file in YAML or JSON. An omitted protection gets its default, and the value none lifts one. " +
+			"An omission that would loosen the previous version is refused. The response lists the limits that end or get looser.",
 		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/json": {}, "application/yaml": {}}}, SkipValidateBody: true,
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.Keyed
@@ -29,11 +31,11 @@ func (s *Handlers) ruleRoutes() {
 		RawBody []byte
 	},
 	) (*route.Written[types.Changed], error) {
-		p, err := s.readPolicy(in.Policy, in.Type, in.RawBody)
+		document, err := s.policyDocument(in.Policy, in.Type, in.RawBody)
 		if err != nil {
 			return nil, err
 		}
-		return s.publish(ctx, c, in.Key, domain.PublishPolicy{Name: in.Policy, Policy: p}, in.DryRun)
+		return s.publish(ctx, c, in.Key, in.Policy, document, in.DryRun)
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-policy", Method: http.MethodGet, Path: "/v1/policies/{policy}",
@@ -46,7 +48,7 @@ func (s *Handlers) ruleRoutes() {
 		if !ok {
 			return nil, route.NotFound("policy " + in.Policy + " not found")
 		}
-		return route.OK(types.PolicyVersion{Name: p.Name, Version: p.Version, Policy: types.Policy(route.JSON(p.Policy))}), nil
+		return route.OK(types.PolicyVersion{Name: p.Name, Version: p.Version, Policy: policy.JSON(p.Policy)}), nil
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-merchant-policy", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/policy",
@@ -54,7 +56,7 @@ func (s *Handlers) ruleRoutes() {
 	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.PolicyVersion], error) {
 		var body types.PolicyVersion
 		err := s.View(ctx, c, func(m *domain.Merchant) {
-			body = types.PolicyVersion{Name: m.Adopted.Name, Version: m.Adopted.Version, Policy: types.Policy(route.JSON(m.Adopted.Policy))}
+			body = types.PolicyVersion{Name: m.Adopted.Name, Version: m.Adopted.Version, Policy: policy.JSON(m.Adopted.Policy)}
 		})
 		return route.OK(body), err
 	})
@@ -138,7 +140,7 @@ func (s *Handlers) published(ctx context.Context, wanted func(*domain.PolicyPubl
 			return nil, err
 		}
 		all = append(all, types.PolicyVersion{
-			Name: p.Name, Version: p.Version, Policy: types.Policy(route.JSON(p.Policy)), PublishedAt: route.OptionalTime(rec.RecordedAt), PublishedBy: meta.Actor.String(),
+			Name: p.Name, Version: p.Version, Policy: policy.JSON(p.Policy), PublishedAt: route.OptionalTime(rec.RecordedAt), PublishedBy: meta.Actor.String(),
 		})
 		if len(all) == most {
 			break

@@ -12,7 +12,6 @@ import (
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/internal/workflow/policyuse"
-	"github.com/amends-ledger/amends/internal/workflow/recommended"
 	"github.com/amends-ledger/amends/policy"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -20,23 +19,59 @@ import (
 // maxNotes is the limit of types.Changed.Notes.
 const maxNotes = 200
 
-// publish issues the command or its dry run, and says what may be a mistake in it.
-func (s *Handlers) publish(ctx context.Context, c *route.Call, key string, command domain.PublishPolicy, dry bool) (*route.Written[types.Changed], error) {
+// publish publishes a document or tries that, and says what may be a mistake in it.
+func (s *Handlers) publish(ctx context.Context, c *route.Call, key, name string, document []byte, dry bool) (*route.Written[types.Changed], error) {
+	named, p, err := route.ParsePolicy("body", document)
+	if err != nil {
+		return nil, err
+	}
+	if named != name {
+		return nil, route.BadRequest("body.name", "the file names the policy "+named+", but the path names "+name)
+	}
+	command := domain.PublishPolicy{Name: name, Policy: p}
+	if err := s.checkOmissions(ctx, c, key, command, document); err != nil {
+		return nil, err
+	}
+	if !dry && s.RequireUpgrade != nil { // the upgrade would take this version's lifted limits for omissions
+		if err := s.RequireUpgrade(ctx, "publishing a policy"); err != nil {
+			return nil, err
+		}
+	}
 	out, err := s.changeOrTry(ctx, c, key, command, dry)
 	if err != nil {
 		return nil, err
 	}
 	was, err := s.replacedBy(ctx, out.Body.Events)
 	if was != nil {
-		out.Body.Loosened = loosened(string(c.Lang), was, &command.Policy)
+		for _, change := range policy.Loosened(string(c.Lang), *was, p) {
+			out.Body.Loosened = append(out.Body.Loosened, change.In(string(c.Lang)))
+		}
 	}
-	words := texts.In(string(c.Lang))
-	if len(out.Body.Events) > 0 {
-		out.Body.Notes = newlyLacking(words, was, &command.Policy)
-	}
-	out.Body.Notes = append(out.Body.Notes, s.policyNotes(ctx, words, command.Name, &command.Policy)...)
-	out.Body.Notes = out.Body.Notes[:min(len(out.Body.Notes), maxNotes)]
+	notes := s.policyNotes(ctx, texts.In(string(c.Lang)), name, &p)
+	out.Body.Notes = notes[:min(len(notes), maxNotes)]
 	return out, err
+}
+
+// checkOmissions refuses a document that loosens its policy without saying so. A retry gets its
+// stored response, whatever was published since.
+func (s *Handlers) checkOmissions(ctx context.Context, c *route.Call, key string, command domain.PublishPolicy, document []byte) error {
+	previous, published := s.Ledger.Policy(command.Name)
+	if !published {
+		return nil
+	}
+	return s.unlessRepeated(ctx, c, key, command, route.PolicyProblem("body", policy.Omissions(route.PolicyFile, document, previous.Policy)))
+}
+
+// unlessRepeated returns a problem, which may be nil, unless the key has a stored response.
+func (s *Handlers) unlessRepeated(ctx context.Context, c *route.Call, key string, command domain.Command, problem error) error {
+	if problem == nil || key == "" {
+		return problem
+	}
+	known, err := s.Ledger.Recall(ctx, c.Request(key, command))
+	if err != nil || known.Repeated {
+		return err
+	}
+	return problem
 }
 
 // replacedBy returns the version before the one that the events publish, so that a repeated request gets the
@@ -53,39 +88,11 @@ func (s *Handlers) replacedBy(ctx context.Context, events []types.Event) (*domai
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
-	was := &domain.Policy{}
-	return was, json.Unmarshal(found[0].Policy, was)
+	was, err := policy.ReadJSON(found[0].Policy)
+	return &was, err
 }
 
-// loosened describes the limits that p removes or loosens.
-func loosened(lang string, was, p *domain.Policy) (lines []string) {
-	allowed := func(state string) bool { return !slices.Contains(p.OrderStatesDenied, state) }
-	for _, change := range policy.Diff(lang, *was, *p) {
-		// A list that gains one state and loses another has no single effect.
-		allowsState := change.Key == "order_states_denied" && slices.ContainsFunc(was.OrderStatesDenied, allowed)
-		if change.Effect == policy.Looser || allowsState {
-			lines = append(lines, change.In(lang))
-		}
-	}
-	return lines
-}
-
-// newlyLacking says what a policy lacks of today's recommendations, unless the version before it, which
-// may be nil, lacked that too. The template lacks some, because its output is released.
-func newlyLacking(words *texts.Language, was, p *domain.Policy) (notes []string) {
-	for _, name := range recommended.Lacking(p) {
-		if was == nil || !slices.Contains(recommended.Lacking(was), name) {
-			notes = append(notes, words.Say("published.lacks", "key", name, "effect", words.Say("recommended."+name)))
-		}
-	}
-	const outdated = "1"
-	if isNew := was == nil || was.AgreementVersion != outdated; isNew && p.AgreementVersion == outdated {
-		notes = append(notes, words.Say("published.agreement", "version", defaults.Agreement))
-	}
-	return notes
-}
-
-// policyNotes says what else may be a mistake in a policy.
+// policyNotes says what may be a mistake in a policy.
 func (s *Handlers) policyNotes(ctx context.Context, words *texts.Language, name string, p *domain.Policy) []string {
 	notes := s.notesOnUse(ctx, words, name, p)
 	for _, state := range p.OrderStatesDenied {

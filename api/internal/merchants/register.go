@@ -21,6 +21,8 @@ type Deps struct {
 	Orders     workflow.Orders
 	Agreements *agreement.Library
 	Due        func(ctx context.Context, merchant string) error
+
+	RequireUpgrade func(ctx context.Context, feature string) error
 }
 
 // Handlers serves the routes.

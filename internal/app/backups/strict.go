@@ -5,7 +5,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/settings"
-	"github.com/amends-ledger/amends/internal/workflow/recommended"
+	"github.com/amends-ledger/amends/internal/workflow/upgrade"
 )
 
 // StrictSetting makes payments wait for their upload, however long the bucket is unavailable.
@@ -20,6 +20,6 @@ func IsStrict(ctx context.Context, config *settings.Config, log eventstore.Store
 	if last.Strict {
 		return true, nil
 	}
-	declined, err := new(recommended.Choices).Declined(ctx, log)
-	return !declined[StrictSetting], err
+	declined, err := upgrade.Declined(ctx, log, StrictSetting)
+	return !declined, err
 }

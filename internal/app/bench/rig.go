@@ -171,7 +171,7 @@ func appendSetup(setup []ledger.Request, merchant string, agents int, exempt boo
 		},
 		Owner: domain.Operator{ID: owner.ID, Phone: phone},
 	})
-	give(owner, domain.OpenService{Agreement: "1"})
+	give(owner, domain.OpenService{Agreement: domain.DefaultAgreement})
 	if exempt {
 		give(owner, domain.SetSMSExemption{Max: high})
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/policy"
 )
 
 // turned is a request that another policy decides otherwise.
@@ -24,11 +25,7 @@ type turned struct {
 // whatIf asks what another policy would have decided.
 func whatIf(ctx context.Context, s *call.Session, f *replayFlags) error {
 	a := s.Call
-	_, policy, err := readPolicy(f.policy)
-	if err != nil {
-		return err
-	}
-	text, err := json.Marshal(policy)
+	file, err := readPolicy(f.policy)
 	if err != nil {
 		return err
 	}
@@ -36,7 +33,7 @@ func whatIf(ctx context.Context, s *call.Session, f *replayFlags) error {
 	if err != nil {
 		return err
 	}
-	got, err := m.WhatIf(ctx, types.WhatIf{Policy: text, Payout: f.payout}, f.when.On())
+	got, err := m.WhatIf(ctx, types.WhatIf{Policy: policy.JSON(file.limits), Payout: f.payout}, f.when.On())
 	if err != nil {
 		return err
 	}

@@ -213,8 +213,7 @@ var examples = map[string][]string{
 		"amends serve",
 		"amends serve --listen :8443 --tls-cert cert.pem --tls-key key.pem",
 	},
-	"worker":             {"amends worker --rail wechat --nats nats://ledger.example:4222 --token-file worker.token"},
-	"config recommended": {"amends config recommended", "amends config recommended --accept", "amends config recommended --decline name_unsettled"},
+	"worker": {"amends worker --rail wechat --nats nats://ledger.example:4222 --token-file worker.token"},
 
 	"config show":  {"amends config show --source"},
 	"config push":  {"amends config push rails/bank.yaml"},

@@ -16,11 +16,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/schollz/progressbar/v3"
+	"github.com/spf13/cobra"
+
 	"github.com/amends-ledger/amends/internal/app/server"
 	"github.com/amends-ledger/amends/internal/workflow/period"
 	"github.com/amends-ledger/amends/projections/records"
-	"github.com/schollz/progressbar/v3"
-	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"

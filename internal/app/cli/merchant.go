@@ -77,7 +77,7 @@ func (a *app) merchantRegister() *cobra.Command {
 		register := call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			return call.Command{Type: domain.RegisterMerchant{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				put := types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}}
-				return a.withWarnings(s.ThisMerchant.Put(ctx, put, append(o, client.RegisterOnly())...))
+				return a.withWarnings(s.ThisMerchant.Put(ctx, put, o...))
 			}}, nil
 		})
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
@@ -204,8 +204,7 @@ type merchantFacts struct {
 	Zone           string `json:"zone" col:"time zone,after=open_payouts"`
 	Currency       string `json:"currency" col:",after=service"`
 	Policy         string `json:"policy" col:"policy,wide,after=zone"`
-	Adopted        int    `json:"policy_version"`            // 0 before the first decision under it
-	Deciding       string `json:"deciding_policy,omitempty"` // if Policy is not published
+	Adopted        int    `json:"policy_version"` // 0 before the first decision under it
 	Invited        bool   `json:"invited"`
 	Service        string `json:"service" col:"service,kind=service"`
 	Agreement      string `json:"agreement"`
@@ -229,7 +228,7 @@ func factsOfMerchant(s *call.Session) merchantFacts {
 	f := merchantFacts{
 		Merchant: m.ID, Name: m.Profile.Name, Mode: m.Profile.Mode, EntityType: m.Profile.EntityType,
 		SelfAfterSales: m.Profile.SelfAfterSales, WalletOpen: m.Profile.WalletOpen, Zone: m.Profile.Zone,
-		Currency: m.Profile.Currency, Policy: m.Profile.Policy, Adopted: m.PolicyVersion, Deciding: m.DecidingPolicy, Invited: m.Invited,
+		Currency: m.Profile.Currency, Policy: m.Profile.Policy, Adopted: m.PolicyVersion, Invited: m.Invited,
 		Service: m.Service.State, Agreement: m.Service.Agreement, AgreedBy: m.Service.AgreedBy, Owner: m.Owner, Agents: m.Agents,
 		ExemptUpTo: m.Exemption.Amount, Available: m.Available.Amount, Held: m.Held.Amount,
 		Arrears: m.Arrears.Amount, OpenPayouts: m.OpenPayouts, Revision: m.Revision, Owed: owedAt(m.Owed, m.Profile.Currency),

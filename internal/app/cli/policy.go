@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -28,10 +27,12 @@ func (a *app) policyCommand() *cobra.Command {
 
 // publishedPolicy is a policy as scripts read it.
 type publishedPolicy struct {
-	Name    string        `json:"name" col:"policy"`
-	Version int           `json:"version" col:"version,right"`
-	At      string        `json:"published_at,omitempty" col:"published"`
-	Policy  domain.Policy `json:"policy"`
+	Name    string       `json:"name" col:"policy"`
+	Version int          `json:"version" col:"version,right"`
+	At      string       `json:"published_at,omitempty" col:"published"`
+	Policy  types.Policy `json:"policy"`
+
+	limits domain.Policy
 }
 
 func (a *app) policyShow() *cobra.Command {
@@ -92,11 +93,8 @@ func (a *app) policyShow() *cobra.Command {
 
 // published is a policy as scripts read it.
 func published(p *types.PolicyVersion) (publishedPolicy, error) {
-	out := publishedPolicy{Name: p.Name, Version: p.Version, At: print.MomentAt(p.PublishedAt)}
-	if err := json.Unmarshal(p.Policy, &out.Policy); err != nil {
-		return out, fmt.Errorf("read policy %s: %w", p.Name, err)
-	}
-	return out, nil
+	limits, err := policy.ReadJSON(p.Policy)
+	return publishedPolicy{Name: p.Name, Version: p.Version, At: print.MomentAt(p.PublishedAt), Policy: p.Policy, limits: limits}, err
 }
 
 func (a *app) listPolicies(found []types.PolicyVersion) error {
@@ -123,28 +121,41 @@ func (a *app) printPolicy(found types.PolicyVersion, err error) error {
 	if a.Format == print.AsJSON || a.Format == print.AsJSONL {
 		return a.Object(p)
 	}
-	_, err = fmt.Fprintf(a.Out, "# version %d\n%s", p.Version, policy.Format(p.Name, p.Policy))
+	_, err = fmt.Fprintf(a.Out, "# version %d\n%s", p.Version, policy.Format(p.Name, p.limits))
 	return err
 }
 
+// policyFile is a valid document.
+type policyFile struct {
+	text   []byte
+	name   string
+	limits domain.Policy
+}
+
 // readPolicy reads a document; mistakes in it are an error.
-func readPolicy(file string) (name string, p domain.Policy, err error) {
-	data, err := namedfile.Read(file, namedfile.Small)
+func readPolicy(file string) (f policyFile, err error) {
+	f.text, err = namedfile.Read(file, namedfile.Small)
 	if errors.Is(err, fs.ErrNotExist) {
-		return "", p, problem.Usage("file %s not found", file)
+		return f, problem.Usage("file %s not found", file)
 	}
 	if err != nil {
-		return "", p, err
+		return f, err
 	}
-	name, p, mistakes := policy.Parse(file, data)
+	var mistakes []policy.Mistake
+	f.name, f.limits, mistakes = policy.Parse(file, f.text)
+	return f, policyProblem(mistakes)
+}
+
+// policyProblem is nil without mistakes.
+func policyProblem(mistakes []policy.Mistake) error {
 	if len(mistakes) == 0 {
-		return name, p, nil
+		return nil
 	}
 	bad := &problem.Problem{Exit: problem.ExitUsage, Code: "BAD_INPUT", Message: "the policy has errors; nothing was published"}
 	for _, m := range mistakes {
 		bad.Mistakes = append(bad.Mistakes, m.String())
 	}
-	return "", p, bad
+	return bad
 }
 
 // policyCheckResult is what policy check says.
@@ -158,17 +169,20 @@ func (a *app) policyCheck() *cobra.Command {
 	return &cobra.Command{
 		Use: "check FILE", Short: "Validate a policy file and show what it would change", Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			name, p, err := readPolicy(args[0])
+			f, err := readPolicy(args[0])
 			if err != nil {
 				return err
 			}
-			result := policyCheckResult{Name: name, Changes: []policy.Change{}}
-			was, err := a.inForce(cmd.Context(), name)
+			result := policyCheckResult{Name: f.name, Changes: []policy.Change{}}
+			was, err := a.inForce(cmd.Context(), f.name)
 			if err != nil {
 				return err
 			}
 			if was.Version > 0 {
-				result.Against, result.Changes = was.Version, append(result.Changes, policy.Diff(a.Language, was.Policy, p)...)
+				if err := policyProblem(policy.Omissions(args[0], f.text, was.limits)); err != nil {
+					return err
+				}
+				result.Against, result.Changes = was.Version, append(result.Changes, policy.Diff(a.Language, was.limits, f.limits)...)
 			}
 			return a.tellPolicyCheck(result)
 		},
@@ -221,22 +235,19 @@ func (a *app) policyPublish() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "publish FILE", Short: "Publish a new version of a policy", Args: cobra.ExactArgs(1),
 		Long: "Publish a new version of a policy. It applies from each merchant's next decision, when a copy is\n" +
-			"recorded in that merchant's event stream.",
+			"recorded in that merchant's event stream. A protection that the file omits gets its default, and the\n" +
+			"value none lifts one. An omission that would loosen the previous version is refused.",
 	}
 	d := a.Action(cmd, domain.RolePlatform)
 	d.Begins = true
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		name, p, err := readPolicy(args[0])
-		if err != nil {
-			return err
-		}
-		document, err := json.Marshal(p)
+		f, err := readPolicy(args[0])
 		if err != nil {
 			return err
 		}
 		return d.Give(cmd.Context(), func(_ context.Context, s *call.Session) (call.Command, error) {
 			return call.Command{Type: domain.PublishPolicy{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return call.Receipt(s.PublishPolicy(ctx, name, document, o...))
+				return call.Receipt(s.PublishPolicy(ctx, f.name, f.text, o...))
 			}}, nil
 		})
 	}

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 
 	"github.com/spf13/cobra"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/policy"
 )
 
 func (a *app) policyAllowance() *cobra.Command {
@@ -43,7 +43,7 @@ func withAllowance(ctx context.Context, s *call.Session, name, amount string) ([
 	}
 	var allowance *domain.Money
 	if amount != "off" {
-		currency := defaults.CurrencyOf(&latest.Policy)
+		currency := defaults.CurrencyOf(&latest.limits)
 		if currency == "" {
 			return nil, problem.Usage("policy %s has no amounts, so its currency is unknown: add currency, allowance_reason and allowance_amount to its file", name)
 		}
@@ -53,6 +53,6 @@ func withAllowance(ctx context.Context, s *call.Session, name, amount string) ([
 		}
 		allowance = &m
 	}
-	defaults.SetAllowance(&latest.Policy, allowance)
-	return json.Marshal(latest.Policy)
+	defaults.SetAllowance(&latest.limits, allowance)
+	return policy.CompleteJSON(latest.limits), nil
 }

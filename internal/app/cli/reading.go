@@ -29,7 +29,7 @@ var reading = map[string][]string{
 
 	"backup ls": nil, "backup verify": nil, "config check": nil, "config reference": nil, "config show": nil,
 	"context ls": nil, "context show": nil, "doctor": nil, "fsck": nil, "projections ls": nil, "projections verify": nil,
-	"config recommended": {"accept", "decline"}, "man": nil, "version": nil,
+	"man": nil, "version": nil,
 }
 
 // dryRunFlags make any command that has them a reading one.

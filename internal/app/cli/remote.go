@@ -21,7 +21,7 @@ var anywhere = []string{
 // wherever it is, see call.Dial. A verb stands for all below it.
 var folderVerbs = []string{
 	"serve", "backfill", "fsck", "backup", "restore", "history", "anew", "doctor", "clock", "token", "totp", "mappings",
-	"inbox", "config push", "config recommended", "config rm", "rails add", "sms", "notices",
+	"inbox", "config push", "config rm", "rails add", "sms", "notices",
 }
 
 // onFolder tells whether a verb works on the ledger's files.

@@ -103,7 +103,7 @@ func (a *app) root() *cobra.Command {
 		take.MappingsCommand(), run.TokenCommand(),
 	)
 	addGroup(root, "Operations",
-		run.ServeCommand(), run.WorkerCommand(), call.WithVerbs(run.ConfigCommand(), a.configRecommended()), a.contextCommand(), run.DoctorCommand(), run.FsckCommand(),
+		run.ServeCommand(), run.WorkerCommand(), run.ConfigCommand(), a.contextCommand(), run.DoctorCommand(), run.FsckCommand(),
 		run.BackupCommand(), run.RestoreCommand(take.GuideRecovery), take.RecoverCommand(), run.HistoryCommand(), run.AnewCommand(), run.StoreCommand(), run.ProjectionsCommand(),
 		run.ClockCommand(), run.BenchCommand(),
 	)

@@ -15,7 +15,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/patience"
-	"github.com/amends-ledger/amends/internal/workflow/recommended"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
@@ -47,13 +46,9 @@ type Source struct {
 
 	FreeBytes func(dir string) (int64, error) // default node.FreeBytes
 
-	// StrictBackupSet says that the operator has given backup.strict a value.
-	StrictBackupSet bool
-
-	choices recommended.Choices
-	quotas  disabledQuotas
-	gap     uncheckedGap
-	waits   lastingWaits
+	quotas disabledQuotas
+	gap    uncheckedGap
+	waits  lastingWaits
 
 	withoutTests sync.Map // the live merchants that are known to have none
 }

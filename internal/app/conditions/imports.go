@@ -12,7 +12,7 @@ func (s *Source) importsStopped(ctx context.Context) (all []Finding, _ error) {
 	}
 	late, err := s.Orders.LateImports(ctx, s.Now())
 	for _, l := range late {
-		f, whose, flag := Finding{Subject: l.Merchant}, "all merchants", ""
+		f, whose, flag := Finding{Subject: l.Merchant}, "all merchants", " --merchant -"
 		if l.Merchant != "" {
 			f.Merchants = []string{l.Merchant}
 			whose, flag = "merchant "+l.Merchant, " --merchant "+l.Merchant

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/workflow/policyuse"
@@ -47,4 +48,12 @@ func (s *Source) testsNotVoided(ctx context.Context) (found []Finding, _ error) 
 		}
 	}
 	return found, err
+}
+
+func (s *Source) hasRealRail() bool {
+	if s.Node != nil {
+		return s.Node.HasRealRail()
+	}
+	connected, _ := connection.Read(s.Home.Connections()) // railMissing reports an invalid file
+	return len(connected) > 0
 }

@@ -56,7 +56,7 @@ func Stock(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Langu
 			Profile: domain.Profile{Name: words.Say("demo.sample.shop"), Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: currency, Policy: policy},
 			Owner:   domain.Operator{ID: Owner, Phone: phones[0]},
 		}},
-		{"open", Shop, owner, domain.OpenService{Agreement: "1"}},
+		{"open", Shop, owner, domain.OpenService{Agreement: p.AgreementVersion}},
 		{"agent", Shop, owner, domain.AddAgent{Agent: domain.Operator{ID: Agent, Phone: phones[1]}}},
 		{"grant", Shop, owner, domain.GrantPermissions{Agent: Agent, Permissions: []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport}}},
 		{"quota", Shop, owner, domain.SuggestedQuota(Agent, currency)},

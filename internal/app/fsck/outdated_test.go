@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/storage/runs"
 	"github.com/amends-ledger/amends/ledger/snapshot"
 )
@@ -19,7 +20,7 @@ func TestFilesOfAnotherReleaseAreNotDamage(t *testing.T) {
 	h := datadir.Home(t.TempDir())
 	m, err := node.Open(t.Context(), h, node.Options{})
 	must(t, err)
-	do(t, m, "", domain.PublishPolicy{Name: "one", Policy: domain.DefaultPolicy("CNY")})
+	do(t, m, "", domain.PublishPolicy{Name: "one", Policy: testpolicy.Plain("CNY")})
 	must(t, m.Close())
 	expect := func(check string, want Condition) {
 		t.Helper()

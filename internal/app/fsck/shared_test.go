@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections/projtest"
@@ -46,7 +47,7 @@ func TestSharedVault(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	do(t, m, "", domain.PublishPolicy{Name: "one", Policy: domain.DefaultPolicy("CNY")})
+	do(t, m, "", domain.PublishPolicy{Name: "one", Policy: testpolicy.Plain("CNY")})
 	do(t, m, "m1", domain.RegisterMerchant{
 		Profile: domain.Profile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "one"}, Owner: domain.Operator{ID: "boss", Phone: owner[0]},
 	})

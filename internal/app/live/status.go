@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -35,7 +36,7 @@ func (l *State) ReportMissing() {
 // MissingProviders lists the providers that a ledger is live with and whose settings are not in
 // the data directory. It is for a ledger that no node has open.
 func MissingProviders(ctx context.Context, h datadir.Home, store eventstore.Store) ([]Missing, error) {
-	l, err := readUnserved(ctx, h, store)
+	l, err := readUnserved(ctx, h, store, h.Cursor(datadir.LiveCursor))
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +46,7 @@ func MissingProviders(ctx context.Context, h datadir.Home, store eventstore.Stor
 // MerchantsWithoutRail says for each merchant that a live ledger has no usable rail for, why and what to do.
 // It is for a ledger that no node has open.
 func MerchantsWithoutRail(ctx context.Context, h datadir.Home, store eventstore.Store) (all []string, _ error) {
-	l, err := readUnserved(ctx, h, store)
+	l, err := readUnserved(ctx, h, store, nil) // nil: it writes no file
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +59,7 @@ func MerchantsWithoutRail(ctx context.Context, h datadir.Home, store eventstore.
 	return all, err
 }
 
-func readUnserved(ctx context.Context, h datadir.Home, store eventstore.Store) (*State, error) {
+func readUnserved(ctx context.Context, h datadir.Home, store eventstore.Store, searched follow.Keeper) (*State, error) {
 	s := settings.Load(string(h))
 	rails, err := s.All(connection.Rails)
 	sender, unreadable := s.One(connection.SMS)
@@ -69,7 +70,7 @@ func readUnserved(ctx context.Context, h datadir.Home, store eventstore.Store) (
 	if sender != nil {
 		sms = sender.Kind
 	}
-	l, err := Read(ctx, store, rails, sms, h.LegacyRails(), h.Cursor(datadir.LiveCursor))
+	l, err := Read(ctx, store, rails, sms, h.LegacyRails(), searched)
 	if err != nil {
 		return nil, err
 	}

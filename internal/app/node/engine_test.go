@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -27,7 +28,7 @@ func publishWithin(m *Node, name string, timeout time.Duration) error {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	r, err := m.Ledger.Do(ctx, ledger.Request{
-		Key: name, Actor: domain.Actor{Role: domain.RolePlatform}, Command: domain.PublishPolicy{Name: name, Policy: domain.DefaultPolicy("CNY")},
+		Key: name, Actor: domain.Actor{Role: domain.RolePlatform}, Command: domain.PublishPolicy{Name: name, Policy: testpolicy.Plain("CNY")},
 	})
 	if err == nil && len(r.Events) == 0 {
 		err = errors.New("nothing happened")

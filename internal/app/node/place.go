@@ -34,6 +34,7 @@ type Opener func(context.Context) (*Node, error)
 
 // Place is where the parts of a node keep their things, and what they work with.
 type Place struct {
+	Home datadir.Home // "" in memory
 	Options
 	Log     segment.Options
 	Store   func(context.Context) (datadir.Log, error) // opens the log where it is not files; nil: Log says where
@@ -175,7 +176,8 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 		runner.Log = slog.Default()
 	}
 	p := Place{
-		Log: segment.Options{Dir: h.Log(), MustExist: had},
+		Home: h,
+		Log:  segment.Options{Dir: h.Log(), MustExist: had},
 		Store: func(ctx context.Context) (_ datadir.Log, err error) {
 			log, err = h.OpenOrCreateLog(ctx, o.Store, had)
 			return log, err

@@ -63,6 +63,7 @@ type Node struct {
 	hasClaimPage    bool          // the operator has given it an address
 	shared          *pgsql.Shared // has the vault and what else nodes share; nil: the folder has it
 	Clock           func() error  // why nothing is decided: the machine's clock jumped
+	home            datadir.Home  // "" in memory
 	inbox           *inbox.Inbox
 	texter          sms.Sender   // nil: the inbox
 	Book            sms.Codebook // of the codes that were texted
@@ -147,7 +148,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if err != nil {
 		return nil, err
 	}
-	m.StatementKey = s.Vault
+	m.StatementKey, m.home = s.Vault, p.Home
 	if p.Vault != nil {
 		if m.Vault, err = p.Vault(s.Vault, tail == 0); err != nil {
 			return nil, err
@@ -236,7 +237,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		m.Live.ReplacedAt = m.identity.ReplacedAt
 		m.identity.Follow(&m.Level)
 		if !p.Idle { // before anything is handed out
-			m.RaiseLevel(ctx)
+			m.Upgrade(ctx)
 		}
 	}
 	if err := m.openBook(ctx, p); err != nil {

@@ -59,11 +59,6 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.
 	return nil
 }
 
-// strictIsSet reports whether the backup is strict, or the operator has set that it is not.
-func (o *Options) strictIsSet(m *node.Node) bool {
-	return o.Config.Source["backup.strict"] != "" || m.BackupGate.State().Strict
-}
-
 // backupMetrics are exported by the node that runs the continuous backup.
 type backupMetrics struct {
 	shipper *offsite.Shipper

@@ -29,6 +29,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/idp"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
 )
 
@@ -349,19 +350,6 @@ var conditionCases = map[string]conditionCase{
 			w.write("staged/rails/alipay.yaml", w.read("staged/rails/alipay.yaml")+"app_cert: env:CERT\n")
 		},
 	},
-	"settings_recommended": {
-		raise: func(w *watched) {
-			valueOf(w.api.DecideRecommendedSettings(w.t.Context(), types.SettingsChoice{Accept: []string{"name_unsettled"}}))
-			valueOf(w.api.PublishPolicy(w.t.Context(), "second", types.Policy(`{}`)))
-		},
-		clear: func(w *watched) {
-			valueOf(w.api.DecideRecommendedSettings(w.t.Context(), types.SettingsChoice{Accept: []string{"name_unsettled"}}))
-		},
-	},
-	"limits_missing": {
-		raise: func(w *watched) { valueOf(w.m1.Change(w.t.Context(), types.MerchantPatch{Policy: new("strcit")})) },
-		clear: func(w *watched) { w.declineLimits("strcit") },
-	},
 	"tests_not_voided": {prepare: rehearseSecondShop, raise: goLiveWithoutVoiding, clear: func(w *watched) {
 		valueOf(w.api.Merchant("m2").VoidTests(w.t.Context()))
 	}},
@@ -370,7 +358,7 @@ var conditionCases = map[string]conditionCase{
 			w.write("staged/rails/wechat.yaml", "kind: wechat\nmchid: \"1\"\nappid: wx1\nserial: A\nkey: env:KEY\napi_key: env:KEY\n")
 		},
 		clear: func(w *watched) {
-			valueOf(w.api.PublishPolicy(w.t.Context(), "standard", types.Policy(`{"amount_max":{"amount":"200.00","currency":"CNY"},"order_states_denied":["cancelled"]}`)))
+			valueOf(w.api.PublishPolicy(w.t.Context(), "standard", testpolicy.Only(`{"amount_max":{"amount":"200.00","currency":"CNY"},"order_states_denied":["cancelled"]}`)))
 		},
 	},
 }

@@ -29,9 +29,9 @@ import (
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
-	"github.com/amends-ledger/amends/internal/workflow/recommended"
 )
 
 // outside is what all nodes of a watched ledger share: the time, a bank that follows
@@ -245,18 +245,12 @@ func (w *watched) openShop() {
 
 func (w *watched) registerShop() {
 	ctx := w.t.Context()
-	valueOf(w.api.DecideRecommendedSettings(ctx, types.SettingsChoice{Decline: recommended.Names()}))
-	valueOf(w.api.PublishPolicy(ctx, "standard", types.Policy(`{"sms_exempt_max":{"amount":"20.00","currency":"CNY"}}`)))
-	w.declineLimits("standard")
+	valueOf(w.api.PublishPolicy(ctx, "standard", testpolicy.Only(`{"sms_exempt_max":{"amount":"20.00","currency":"CNY"}}`)))
 	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
 	valueOf(w.m1.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
 	valueOf(w.m1.Credit(ctx, types.Movement{Money: yuan("500.00"), Reference: "bank-1"}))
 	valueOf(w.m1.OpenService(ctx, "1.1", asOwner))
 	valueOf(w.m1.SetSMSExemption(ctx, yuan("20.00"), asOwner))
-}
-
-func (w *watched) declineLimits(policy string) {
-	valueOf(w.api.DecideRecommendedSettings(w.t.Context(), types.SettingsChoice{Decline: []string{recommended.MissingLimitsPrefix + policy}}))
 }
 
 const (

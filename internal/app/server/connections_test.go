@@ -33,6 +33,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/testenv"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/projections/projtest"
@@ -314,9 +315,8 @@ func TestConnectOnCluster(t *testing.T) {
 	a := startConnecting(t, map[string]string{"AMENDS_WEBHOOKS_NETWORKS": "127.0.0.1"}, open)
 	b := startService(t, map[string]string{"AMENDS_SERVE_LEDGER_KEYS": a.service.Load().Home.SecretsFile()}, open)
 	ctx := t.Context()
-	policy, err := json.Marshal(domain.DefaultPolicy("CNY"))
-	a.must(err)
-	_, err = a.api.PublishPolicy(ctx, "standard", policy)
+	policy := testpolicy.JSON(testpolicy.Plain("CNY"))
+	_, err := a.api.PublishPolicy(ctx, "standard", policy)
 	a.must(err)
 	for id, phone := range map[string]string{"tried": "+8613800138001", "new": "+8613800138002"} {
 		_, err = a.api.Merchant(id).Put(ctx, types.MerchantPut{

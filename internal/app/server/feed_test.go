@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -84,7 +85,7 @@ func TestFeedIsIdleWithoutConsumer(t *testing.T) {
 		Home: h, Config: conf, Listen: "127.0.0.1:0", Out: io.Discard, Log: io.Discard,
 		Tell: func(ctx context.Context, s *Service) error {
 			_, err := s.Ledger.Do(ctx, ledger.Request{
-				Key: "policy", Actor: domain.Actor{Role: domain.RolePlatform}, Command: domain.PublishPolicy{Name: "standard", Policy: domain.DefaultPolicy("CNY")},
+				Key: "policy", Actor: domain.Actor{Role: domain.RolePlatform}, Command: domain.PublishPolicy{Name: "standard", Policy: testpolicy.Plain("CNY")},
 			})
 			must(err)
 			ring, err := s.OpenRing(ctx, h, clock.Real{})

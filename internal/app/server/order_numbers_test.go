@@ -10,12 +10,13 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // startNumbered is startShopping under a policy that pays at most what a purchase has left.
 func startNumbered(t *testing.T) *shopping {
 	s := startShopping(t, node.Options{})
-	valueOf(s.platform().PublishPolicy(t.Context(), "standard", types.Policy(`{"order_required":true,"order_percent_max":"100"}`)))
+	valueOf(s.platform().PublishPolicy(t.Context(), "standard", testpolicy.Only(`{"order_required":true,"order_percent_max":"100"}`)))
 	return s
 }
 

@@ -25,7 +25,6 @@ func Own(m *node.Node, h datadir.Home, table *orders.File, wall clock.Clock, ver
 	o := partsOf(m, h, wall, &conditions.Channels{})
 	o.Version, o.ExportFormats, o.Log = version, formats, slog.New(slog.DiscardHandler) // answers say what is wrong
 	o.Brief = true
-	o.Upkeep.StrictBackupSet = m.BackupGate.State().Strict
 	if table != nil {
 		o.Orders, o.Shop = table, shopsOf(m)
 		if program, err := h.Program(); program.Orders || err != nil {

@@ -211,7 +211,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		handler, err = o.serveClaimPages(service, handler, h)
 	}
 	if err == nil {
-		m.RaiseLevel(ctx)
+		m.Upgrade(ctx)
 		err = h.open(o.Home, handler, parts.owned)
 	}
 	if err == nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 var (
@@ -40,7 +41,7 @@ func startShopping(t *testing.T, open node.Options) *shopping {
 	s.shop = httptest.NewServer(s)
 	t.Cleanup(s.shop.Close)
 	ctx, platform := t.Context(), s.platform()
-	valueOf(platform.PublishPolicy(ctx, "standard", types.Policy(`{"order_states_denied":["refunded"],"code_before_approval":true,
+	valueOf(platform.PublishPolicy(ctx, "standard", testpolicy.Only(`{"order_states_denied":["refunded"],"code_before_approval":true,
 		"amount_max":{"amount":"20.00","currency":"CNY"},"approval_rules":["AMOUNT_ABOVE_MAX"]}`)))
 	s.m1, s.m2 = platform.Merchant("m1"), platform.Merchant("m2")
 	for i, m := range []client.Merchant{s.m1, s.m2} {

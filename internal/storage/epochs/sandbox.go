@@ -19,13 +19,12 @@ const (
 
 // Switch is a stored domain.SandboxReplaced.
 type Switch struct {
-	Ledger       string              `json:"ledger"`
-	Epoch        string              `json:"epoch"`
-	Common       eventstore.Position `json:"last_common_position"`
-	CommonEvent  uuid.UUID           `json:"last_common_event"`
-	SandboxEnd   eventstore.Position `json:"last_sandbox_position"`
-	StrictBackup bool                `json:"strict_backup"`
-	At           time.Time           `json:"-"`
+	Ledger      string              `json:"ledger"`
+	Epoch       string              `json:"epoch"`
+	Common      eventstore.Position `json:"last_common_position"`
+	CommonEvent uuid.UUID           `json:"last_common_event"`
+	SandboxEnd  eventstore.Position `json:"last_sandbox_position"`
+	At          time.Time           `json:"-"`
 }
 
 // ReadSwitch returns nil unless the log records that it replaced a sandbox's.

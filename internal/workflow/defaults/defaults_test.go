@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -24,8 +25,8 @@ func TestAmountsFitTheCurrency(t *testing.T) {
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", currency, diff)
 		}
-		if err := p.Validate(); err != nil || !p.WalletRequired {
-			t.Errorf("%s: %v, wallet_required %t", currency, err, p.WalletRequired)
+		if err := p.Validate(); err != nil || !p.ClosedWalletStops {
+			t.Errorf("%s: %v, closed_wallet_stops %t", currency, err, p.ClosedWalletStops)
 		}
 	}
 }
@@ -74,5 +75,22 @@ func TestNewShopsCoverIsAnAgentsDailyQuota(t *testing.T) {
 	}
 	if _, _, ok := Cover(new(ShopPolicy("CNY"))); ok {
 		t.Error("a policy without covers gets one")
+	}
+}
+
+// The built-in policy and the console's differ from the default only by what a user has answered.
+func TestOneSetOfDefaults(t *testing.T) {
+	isNoMarketplace := []string{"EligibleModes", "EligibleTypes", "IneligibleModes", "IneligibleTypes", "SelfAfterSales", "WalletRequired"}
+	runsItAlone := []string{"CodeBeforeApproval", "OwnerSelfApproval", "SMSCoverMax", "TypedOrders", "PayeeReviewMax"}
+	for name, c := range map[string]struct {
+		got      domain.Policy
+		answered []string
+	}{
+		"built-in": {BuiltinPolicy("CNY"), isNoMarketplace},
+		"set-up":   {OwnerPolicy("CNY"), append(runsItAlone, isNoMarketplace...)},
+	} {
+		if diff := cmp.Diff(domain.DefaultPolicy("CNY"), c.got, cmpopts.IgnoreFields(domain.Policy{}, c.answered...)); diff != "" {
+			t.Errorf("%s (-default +got):\n%s", name, diff)
+		}
 	}
 }

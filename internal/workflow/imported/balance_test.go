@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow/madeup"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
@@ -59,7 +59,7 @@ func TestOnlyMadeUpMoneyOfALiveImportIsWithdrawn(t *testing.T) {
 	} {
 		w := ledgertest.New(t, nil)
 		give := func(key string, command domain.Command) { w.Give("shop", key, platform, ledgertest.Day(0), command) }
-		w.Give("", "policy", platform, ledgertest.Day(0), domain.PublishPolicy{Name: "standard", Policy: defaults.Policy("CNY")})
+		w.Give("", "policy", platform, ledgertest.Day(0), domain.PublishPolicy{Name: "standard", Policy: testpolicy.Plain("CNY")})
 		give(c.registrationKey, domain.RegisterMerchant{
 			Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "standard"},
 			Owner:   domain.Operator{ID: "owner", Phone: domain.Subject{Pseudonym: "p1"}},

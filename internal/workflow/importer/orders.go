@@ -2,8 +2,6 @@ package importer
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"strings"
 	"sync"
 	"time"
@@ -14,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+	"github.com/amends-ledger/amends/policy"
 )
 
 const (
@@ -150,9 +149,9 @@ func ReadOrders(ctx context.Context, api *client.Client, in *Table, merchants []
 		if err != nil {
 			return nil, err
 		}
-		var p domain.Policy
-		if err := json.Unmarshal(found.Policy, &p); err != nil {
-			return nil, fmt.Errorf("read policy %s: %w", name, err)
+		p, err := policy.ReadJSON(found.Policy)
+		if err != nil {
+			return nil, err
 		}
 		r.policies = append(r.policies, p)
 	}

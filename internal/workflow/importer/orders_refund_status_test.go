@@ -9,10 +9,11 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func TestRefundStatusBecomesTheState(t *testing.T) {
-	policy := domain.DefaultPolicy("CNY")
+	policy := testpolicy.Plain("CNY")
 	policy.OrderStates = map[string]string{"refund status: 钱已退": "refunded", "refund status: 已换货": "completed"}
 	for _, test := range []struct {
 		name     string

@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 )
 
@@ -33,7 +34,7 @@ func TestWarningsOfTheServer(t *testing.T) {
 func TestWarningsOfTheFile(t *testing.T) {
 	const file = "order_no,total,customer,completed_at,state,refund_state\n" +
 		"A,8,ann,2026-03-01,S3,\nB,8,ann,2026-03-01,S3,\nC,8,ann,2026-03-01,paid,钱已退\nD,8,ann,2026-03-01,paid,售后中\nE,8,ann,2026-03-01,paid,退款成功\nF,8,ann,2026-03-01,,\n"
-	s := sendOrders(t, file, Options{}, domain.DefaultPolicy("CNY"))
+	s := sendOrders(t, file, Options{}, testpolicy.Plain("CNY"))
 	want := []string{`orders.unknown "S3"`, `orders.refund_words "refund status: 钱已退"`, "orders.refund_open 1", "orders.no_state 1", "orders.assumed 1 E"}
 	if diff := cmp.Diff(want, s.result.Warnings(s.in)); diff != "" {
 		t.Error(diff)
@@ -45,7 +46,7 @@ func TestWarningsOfTheFile(t *testing.T) {
 	for i := range 2 * maxUnknown {
 		many += fmt.Sprintf("o%d,8,S%d\n", i, i)
 	}
-	if s := sendOrders(t, many, Options{}, domain.DefaultPolicy("CNY")); len(s.result.Unknown) != maxUnknown {
+	if s := sendOrders(t, many, Options{}, testpolicy.Plain("CNY")); len(s.result.Unknown) != maxUnknown {
 		t.Errorf("%d states are named", len(s.result.Unknown))
 	}
 }

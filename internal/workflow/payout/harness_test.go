@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
@@ -61,7 +62,7 @@ func (fixedCode) Code(ledger.CodeInput) string { return smsCode }
 func newShop(t *testing.T) *shop {
 	t.Parallel()
 	w := ledgertest.New(t, fixedCode{})
-	s := &shop{t: t, ctx: workflow.WithUnlimitedWait(t.Context()), world: w, policy: domain.DefaultPolicy("CNY")}
+	s := &shop{t: t, ctx: workflow.WithUnlimitedWait(t.Context()), world: w, policy: testpolicy.Plain("CNY")}
 	values, err := vault.OpenMemory([]byte(ledgertest.Key), nil)
 	s.check(err)
 	stored, err := orders.OpenFile(filepath.Join(t.TempDir(), "orders.db"))

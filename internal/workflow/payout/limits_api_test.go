@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -52,7 +53,7 @@ func TestMissingRailDoesNotNarrowTheRange(t *testing.T) {
 func TestLimitsAssumeAReasonThatIsNotDenied(t *testing.T) {
 	t.Parallel()
 	w, ctx := openShopWith(t, sandboxOnly{}, false), t.Context()
-	policy := domain.DefaultPolicy("CNY")
+	policy := testpolicy.Plain("CNY")
 	policy.ReasonsAllowed, policy.ReasonsDenied = nil, []string{domain.ReasonOther} // every reason but one is allowed
 	document, err := json.Marshal(policy)
 	check(t, err)

@@ -1,7 +1,6 @@
 package payout_test
 
 import (
-	"encoding/json"
 	"testing"
 
 	"github.com/amends-ledger/amends/api"
@@ -9,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
@@ -25,9 +25,9 @@ func TestOnlyAnAgentTypesAnUnknownOrder(t *testing.T) {
 	_, err := agent.RequestPayout(ctx, typing("7001"))
 	checkCode(t, err, notAllowed)
 
-	policy := domain.DefaultPolicy("CNY")
+	policy := testpolicy.Plain("CNY")
 	policy.TypedOrders = true
-	document, _ := json.Marshal(policy) // an empty one is rejected
+	document := testpolicy.JSON(policy)
 	if _, err := w.As(apitest.Platform).PublishPolicy(ctx, "standard", document); err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // totals are what a place shows of a purchase, in minor units.
@@ -158,12 +159,11 @@ func (s *story) showOrder(bot types.AutomatedAgentKey) totals {
 func TestEveryPlaceShowsTheTotalsOfTheRules(t *testing.T) {
 	t.Parallel()
 	w := open(t)
-	policy, err := json.Marshal(domain.Policy{
-		AgreementVersion: "1", OrderRequired: true, OrderPercentMax: domain.DefaultPolicy("CNY").OrderPercentMax,
+	policy := testpolicy.JSON(domain.Policy{
+		AgreementVersion: "1", OrderRequired: true, OrderPercentMax: testpolicy.Plain("CNY").OrderPercentMax,
 		SMSExemptMax: &domain.Money{Minor: exempt * 100, Currency: "CNY"},
 		AmountMax:    &domain.Money{Minor: 200_00, Currency: "CNY"}, ApprovalRules: []domain.Rule{domain.RuleAmountAboveMax},
 	})
-	w.check(err)
 	w.must(w.As(apitest.Platform).PublishPolicy(w.ctx, "standard", policy))
 	w.must(w.owner.SetSMSExemption(w.ctx, yuan(exempt)))
 	w.must(w.platform.Credit(w.ctx, types.Movement{Money: yuan(100_000), Reference: "bank-2"}))

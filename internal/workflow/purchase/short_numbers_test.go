@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // bookedOn is the number that a request is booked under, with the others that count for it.
@@ -110,7 +111,7 @@ func TestTypedNumberGetsTheShopsZeros(t *testing.T) {
 func TestRefundCountsUnderEverySpelling(t *testing.T) {
 	t.Parallel()
 	w := open(t)
-	w.publish(domain.Policy{OrderRequired: true, OrderPercentMax: domain.DefaultPolicy("CNY").OrderPercentMax, TypedOrders: true})
+	w.publish(domain.Policy{OrderRequired: true, OrderPercentMax: testpolicy.Plain("CNY").OrderPercentMax, TypedOrders: true})
 	const exceeded = "ORDER_AMOUNT_EXCEEDED"
 	plain, refund := sale("a"), sale("a", refunded(75))
 	record := func(no string) {

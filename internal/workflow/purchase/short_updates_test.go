@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func asking(no string, order types.OrderFacts) types.PayoutRequest {
@@ -89,7 +90,7 @@ func TestUpdatesUnderEitherSpellingReachAWaitingPayout(t *testing.T) {
 func TestStatedDetailsHoldForAPayoutUnderAShortNumber(t *testing.T) {
 	t.Parallel()
 	w := open(t)
-	w.publish(domain.Policy{OrderPercentMax: domain.DefaultPolicy("CNY").OrderPercentMax})
+	w.publish(domain.Policy{OrderPercentMax: testpolicy.Plain("CNY").OrderPercentMax})
 	w.put("#1", sale("a", costing(10), paidTo(account)))
 	waiting, err := w.platform.RequestPayout(w.ctx, asking("1", sale("a", paidTo(otherAccount))), asOwner)
 	w.check(err)

@@ -6,6 +6,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 func TestTakenOrderStillLimitsItsSaleAtOtherShops(t *testing.T) {
@@ -119,7 +120,7 @@ func TestCopyIsOfATakenSaleOnlyIfItFits(t *testing.T) {
 func TestCustomersOtherSaleIsNotLimitedByATakenOrder(t *testing.T) {
 	t.Parallel()
 	w := open(t)
-	w.publish(domain.Policy{OrderPercentMax: domain.DefaultPolicy("CNY").OrderPercentMax})
+	w.publish(domain.Policy{OrderPercentMax: testpolicy.Plain("CNY").OrderPercentMax})
 	other := w.newSeller()
 	for no, c := range map[string]struct {
 		takenFirst bool

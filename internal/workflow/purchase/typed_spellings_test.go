@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/orders"
@@ -19,7 +20,7 @@ func (constantCode) Code(ledger.CodeInput) string { return "123456" }
 // finderWithTyped has a payout on each typed order of merchant m1.
 func finderWithTyped(t *testing.T, typed, stored string) Finder {
 	w, amy := ledgertest.New(t, constantCode{}), domain.Actor{Role: domain.RoleAgent, ID: "amy"}
-	policy := domain.DefaultPolicy("CNY")
+	policy := testpolicy.Plain("CNY")
 	policy.EligibleModes, policy.EligibleTypes, policy.AgreementVersion, policy.TypedOrders = nil, nil, "v1", true
 	w.Open("m1", "ph_boss", policy)
 	w.Give("m1", "agent", ledgertest.Owner, time.Time{}, domain.AddAgent{Agent: domain.Operator{ID: amy.ID, Phone: domain.Subject{Pseudonym: "ph_amy"}}})

@@ -61,7 +61,6 @@ func (d *Action) tell(ctx context.Context, s *Session, c Command, actor domain.A
 	if err := s.standing(ctx, &ans, out, held); err != nil && (!Interrupted(err) || len(ans.Open) == 0) {
 		ans.Open = append(ans.Open, s.Call.Words.Say("waits.views", "why", err.Error()))
 	}
-	ans.Warnings = append(ans.Warnings, s.unpublishedPolicy(out.events)...)
 	if out.Also != "" {
 		ans.Words = append(ans.Words, out.Also)
 	}
@@ -72,18 +71,6 @@ func (d *Action) tell(ctx context.Context, s *Session, c Command, actor domain.A
 		return err
 	}
 	return ans.failed()
-}
-
-// unpublishedPolicy warns if the events give a merchant a policy that does not decide.
-func (s *Session) unpublishedPolicy(events []domain.Event) []string {
-	changesProfile := func(e domain.Event) bool {
-		_, is := e.(domain.MerchantProfileChanged)
-		return is
-	}
-	if !slices.ContainsFunc(events, changesProfile) || s.Profile == nil || s.Profile.DecidingPolicy == "" {
-		return nil
-	}
-	return []string{s.Call.Words.Say("policy.unpublished", "name", s.Profile.Profile.Policy, "deciding", s.Profile.DecidingPolicy)}
 }
 
 // steps describes a command that has no other description, such as one that changes a payout but

@@ -1,14 +1,13 @@
 package call
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/policy"
 )
 
 // noteAllowedReasons adds the policy's reasons to a refusal that results from a mistyped --reason.
@@ -19,12 +18,12 @@ func (s *Session) noteAllowedReasons(ctx context.Context, err error) error {
 	if i < 0 || s.Profile == nil {
 		return err
 	}
-	var policy domain.Policy
-	version, readErr := s.Policy(ctx, cmp.Or(s.Profile.DecidingPolicy, s.Profile.Profile.Policy))
-	if readErr != nil || json.Unmarshal(version.Policy, &policy) != nil {
+	version, notRetrieved := s.Policy(ctx, s.Profile.Profile.Policy)
+	limits, unreadable := policy.ReadJSON(version.Policy)
+	if notRetrieved != nil || unreadable != nil {
 		return err
 	}
-	allowed := slices.DeleteFunc(policy.ReasonsAllowed, func(r string) bool { return slices.Contains(policy.ReasonsDenied, r) })
+	allowed := slices.DeleteFunc(limits.ReasonsAllowed, func(r string) bool { return slices.Contains(limits.ReasonsDenied, r) })
 	if len(allowed) == 0 {
 		return err
 	}

@@ -39,7 +39,7 @@ func (a *App) DoctorCommand() *cobra.Command {
 			"to find deleted or truncated streams. On JetStream, it reads the whole log from every running\n" +
 			"replica and reports a corrupt one.\n\n" +
 			"Exit code 1 means that a check failed, and 8 that stored data is corrupt. A warning (!), such as a\n" +
-			"policy that does not control the payee, leaves the exit code at 0.",
+			"certificate that expires soon, leaves the exit code at 0.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
@@ -72,7 +72,6 @@ func (a *App) examine(ctx context.Context, h datadir.Home) (all []types.Checked,
 	if !served {
 		all = in.Closed(ctx, h, checkup.Options{
 			Views: a.Views, Now: a.Now(), ClaimURL: cmp.Or(a.ClaimURL(), a.PublicURL()), BringUp: a.BringUp,
-			StrictBackupSet: a.Settings.Source[backupStrict] != "",
 		})
 	}
 	if !slices.ContainsFunc(all, func(c types.Checked) bool { return c.Check == "log" && !c.OK }) {

@@ -136,9 +136,9 @@ func (a *App) configCheck() *cobra.Command {
 	return &cobra.Command{
 		Use: "check", Short: "Validate the configuration", Args: cobra.NoArgs,
 		Long: "Validate the configuration: every key in the file, every " + settings.EnvPrefix + " environment variable and the TLS\n" +
-			"certificate. Errors in the file are reported as FILE:LINE:COL. Nothing is started and no network\n" +
-			"connection is made.",
-		RunE: func(_ *cobra.Command, _ []string) error {
+			"certificate. Errors in the file are reported as FILE:LINE:COL. If an earlier release has written the\n" +
+			"ledger, also list what the upgrade will change. Nothing is started or changed.",
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			if unknown := settings.Unknown(os.Environ()); len(unknown) > 0 {
 				return problem.Usage("unknown environment variables: %s", strings.Join(unknown, ", "))
 			}
@@ -149,6 +149,15 @@ func (a *App) configCheck() *cobra.Command {
 			where := "no configuration file"
 			if a.Settings.File.Name != "" {
 				where = fmt.Sprintf("%s has %d settings", a.Settings.File.Name, len(a.Settings.File.Values)+len(a.Settings.File.Routes)+len(a.Settings.File.Providers))
+			}
+			ctx, cancel := a.Bounded(cmd.Context())
+			defer cancel()
+			changes, err := a.upgradeChanges(ctx)
+			if err != nil { // the configuration is valid nevertheless, and the package then restarts the service
+				changes = []string{a.Words.Say("upgrade.unknown", "why", err.Error())}
+			}
+			for _, change := range changes {
+				a.Note("%s", problem.OneLine(change))
 			}
 			return a.Done("the configuration is valid; %s", where)
 		},

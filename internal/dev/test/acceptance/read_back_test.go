@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 var readBackWrites = flag.Int("writes", 400, "writes of TestReadsSeeEarlierWrites")
@@ -37,7 +38,7 @@ func readBack(t *testing.T, in *installation, site string) {
 	c, err := client.New(site, client.Options{Tokens: client.Token((&shop{installation: in}).token("platform", "backend")), Patience: hangTimeout})
 	in.must(err)
 	ctx, m, owner := t.Context(), c.Merchant("m1"), client.As("owner")
-	_, err = c.PublishPolicy(ctx, "standard", []byte(`{"amount_max":{"amount":"0.50","currency":"CNY"},"approval_rules":["AMOUNT_ABOVE_MAX"]}`))
+	_, err = c.PublishPolicy(ctx, "standard", testpolicy.Only(`{"amount_max":{"amount":"0.50","currency":"CNY"},"approval_rules":["AMOUNT_ABOVE_MAX"]}`))
 	in.must(err)
 	_, err = m.Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "boss", Phone: "+8613800138000"},

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -22,24 +21,24 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 		"A policy is a set of limits: the rules are code, and the limits are data. The platform publishes a policy under a name, with versions "+
 			"numbered from 1. Before the first decision that uses a new version, the whole policy is copied into the merchant's stream "+
 			"([PolicyAdopted](events.md#policyadopted)), so that the stream is self-contained.",
-		"A policy is a YAML document and must be complete: an omitted limit is not enforced, regardless of the default shown here. "+
-			"Quote amounts and percentages, and write amounts with all decimal places of the currency. Do not quote other numbers. Unknown and duplicate "+
+		"A policy is a YAML document. A key that is marked as a **protection** gets its default if it is omitted, and the value `none` lifts it. Any other omitted key is off. "+
+			"The defaults are filled in at publishing, so a later release changes no published policy. A document whose omission would loosen the previous version is refused.",
+		"A filled-in `amount_max` or customer limit brings its entry in `approval_rules`, so a larger payout waits instead of being refused. A filled-in `approval_percent` brings `approval_floor`.",
+		"Quote amounts and percentages, and write amounts with all decimal places of the currency. Do not quote other numbers. Unknown and duplicate "+
 			"keys are errors, reported with their line and column. [policy.yaml](policy.yaml) is the default policy, with every key explained.")
 	p.line("")
-	p.line("```yaml\n%s```", policy.Format("standard", short()))
+	p.line("```yaml\n%s```", shortPolicy)
 	p.table([]string{"key", "type", "default", "description"}, [][]string{
 		{code("name"), "string", "required", "Name by which merchants are assigned the policy."},
-		{code("currency"), "currency code", "required if any amount is set", "Currency of every amount in the policy, and of the wallets of its merchants."},
+		{code("currency"), "currency code", "required", "Currency of every amount in the policy, and of the wallets of its merchants."},
 	})
 	p.heading(2, "The built-in policy")
-	p.paragraph("A merchant that is registered without a policy gets `builtin-CURRENCY`, such as `builtin-CNY`. It has the defaults below, " +
-		"with agreement 1.1, without `name_unsettled`, and with `closed_wallet_stops` as its only rule under Eligibility. Here, in the template, in the console's set-up and in suggested quotas, maximums are 10, 100 or 1,000 times " +
-		"as high in currencies with small units, such as JPY, KRW and VND, and otherwise not converted: review them. " +
-		"If an earlier release has published `builtin-CNY` and nobody has changed it, its merchants keep it and new ones get the next free name: `builtin-CNY-2`, then `builtin-CNY-3`. It is published at its first use, and also as `standard` " +
-		"if that name is unpublished when its first merchant opens the service. To change it, edit the output of `amends policy show builtin-CNY` and publish all of it, " +
-		"because a new version replaces every rule. " +
-		"`PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
-	standard, section := defaults.Policy(templateCurrency), ""
+	p.paragraph("Until the platform has published a policy, a merchant can be registered without one. It then gets `builtin-CURRENCY`, such as `builtin-CNY`, " +
+		"which has the defaults below, with `closed_wallet_stops` and the agreement as its only rules under Eligibility. Afterwards a registration must name a published policy, or the built-in one.")
+	p.paragraph("The built-in policy is published at its first use, and also as `standard` if that name is unpublished when its first merchant opens the service. " +
+		"To change it, edit the output of `amends policy show builtin-CNY` and publish that. `PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
+	p.paragraph("All default maximums, and suggested quotas, are 10, 100 or 1,000 times as high in currencies with small units, such as JPY, KRW and VND. They are otherwise not converted: review them.")
+	standard, section := domain.DefaultPolicy(templateCurrency), ""
 	var rows [][]string
 	flush := func() {
 		p.table([]string{"key", "type", "default", "description"}, rows)
@@ -58,16 +57,13 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 	return nil
 }
 
-// short is a policy that shows how one is written.
-func short() domain.Policy {
-	percent := domain.Percent(1_000_000)
-	return domain.Policy{
-		ReasonsAllowed:  []string{domain.ReasonPriceDifference, domain.ReasonShipping},
-		AmountMax:       &domain.Money{Minor: 20_000, Currency: templateCurrency},
-		OrderCountMax:   3,
-		OrderPercentMax: &percent,
-	}
-}
+// shortPolicy shows how one is written.
+const shortPolicy = `name: standard
+currency: CNY
+reasons_allowed: [price_difference, shipping]
+amount_max: "50.00"
+order_count_max: 2
+`
 
 func typeOfKey(k policy.Key) string {
 	switch k.Kind() {
@@ -99,6 +95,9 @@ func defaultOfKey(k policy.Key, standard domain.Policy) string {
 
 func meaningOfKey(k policy.Key) string {
 	text := k.Meaning
+	if k.Protects {
+		text = "**Protection.** " + text
+	}
 	if k.BuiltIn > 0 {
 		text += fmt.Sprintf(" If omitted, the value is %d.", k.BuiltIn)
 	}

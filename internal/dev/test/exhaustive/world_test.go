@@ -7,6 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 var (
@@ -62,7 +63,7 @@ func yuan(minor int64) domain.Money { return domain.Money{Minor: minor, Currency
 
 // newWorld opens a shop under the default policy.
 func newWorld(c *configuration) *world {
-	policy := domain.DefaultPolicy("CNY")
+	policy := testpolicy.Plain("CNY")
 	policy.DuplicateMinutes, policy.SMSSeconds, policy.ExpireSMSMinutes = 1, 36_000, 600
 	policy.NameUnsettled = !c.unnamed
 	if c.policy != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/policy"
 )
 
 // Moment is what a dry run of the owner used at one time.
@@ -40,17 +41,17 @@ func Sample(ctx context.Context, c *client.Client, merchant, order string) (Mome
 }
 
 // exemptionOf is the owner's, as far as the policy in force allows it.
-func exemptionOf(ctx context.Context, c *client.Client, m client.Merchant, policy string) (int64, error) {
+func exemptionOf(ctx context.Context, c *client.Client, m client.Merchant, policyName string) (int64, error) {
 	own, err := m.SMSExemption(ctx)
 	if err != nil {
 		return 0, err
 	}
-	inForce, err := c.Policy(ctx, policy)
+	inForce, err := c.Policy(ctx, policyName)
 	if err != nil {
 		return 0, err
 	}
-	var p domain.Policy
-	if err := json.Unmarshal(inForce.Policy, &p); err != nil || p.SMSExemptMax == nil {
+	p, err := policy.ReadJSON(inForce.Policy)
+	if err != nil || p.SMSExemptMax == nil {
 		return 0, err
 	}
 	limit, err := domain.ParseMoney(own.Max.Amount, p.SMSExemptMax.Currency)

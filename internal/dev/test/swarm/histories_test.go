@@ -2,7 +2,6 @@ package swarm
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"net"
@@ -11,11 +10,13 @@ import (
 	"path/filepath"
 	"testing"
 
+	policyfile "github.com/amends-ledger/amends/policy"
+
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/replaycheck"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 var ledgers = flag.String("ledgers", "../../../app/cli/testdata/released/*/home.tgz", "archives of data directories that releases wrote")
@@ -67,8 +68,8 @@ func checkLoweredLimit(t *testing.T, c *client.Client, m client.Merchant, report
 	ctx := t.Context()
 	inForce, err := m.Policy(ctx)
 	failOn(t, err)
-	var lowered domain.Policy
-	failOn(t, json.Unmarshal(inForce.Policy, &lowered))
+	lowered, err := policyfile.ReadJSON(inForce.Policy)
+	failOn(t, err)
 	if lowered.AmountMax == nil {
 		return
 	}
@@ -77,8 +78,7 @@ func checkLoweredLimit(t *testing.T, c *client.Client, m client.Merchant, report
 	failOn(t, m.PutOrder(ctx, "sampled", types.OrderFacts{Total: types.Money{Amount: "900", Currency: string(lowered.AmountMax.Currency)}, Customer: "c", State: "completed"}))
 	before, err := replaycheck.Sample(ctx, c, m.ID(), "sampled")
 	failOn(t, err)
-	text, err := json.Marshal(lowered)
-	failOn(t, err)
+	text := testpolicy.JSON(lowered)
 	_, err = c.PublishPolicy(ctx, inForce.Name, text)
 	failOn(t, err)
 	after, err := replaycheck.Sample(ctx, c, m.ID(), "sampled")

@@ -126,6 +126,9 @@ func (w *world) upgrade() {
 	w.payAgainUnrecorded()
 	w.server.binary = w.programs.Amends
 	w.kill()
+	for _, s := range w.shops { // the upgrade adds protections
+		s.policy.keys = w.readPolicy(s.policy.name)
+	}
 }
 
 func (w *world) downloadKey() {

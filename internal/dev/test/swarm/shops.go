@@ -133,7 +133,7 @@ type rules struct {
 
 func (w *world) rulesOf(s *shop) rules { return decode[rules](w, w.encode(s.policy.keys)) }
 
-// policyChoices are the values that seeds give to keys. Nil omits the key.
+// policyChoices are the values that seeds give to keys. Nil lifts the key.
 var policyChoices = map[string][]any{
 	"amount_max":              {cents(40_00).money(), cents(200_00).money(), cents(200_00).money()},
 	"code_before_approval":    {true, nil},
@@ -145,8 +145,17 @@ var policyChoices = map[string][]any{
 	"platform_approval_above": {cents(80_00).money(), nil, nil},
 }
 
+// lifted is how a policy's document has a key that is nil here. The earlier release omits it instead.
+const lifted = "none"
+
 func (w *world) readPolicy(name string) object {
-	return decode[struct{ Policy object }](w, w.must(w.backend, "GET /v1/policies/"+name, nil).body).Policy
+	keys := decode[struct{ Policy object }](w, w.must(w.backend, "GET /v1/policies/"+name, nil).body).Policy
+	for key, value := range keys {
+		if value == lifted || value == false {
+			keys[key] = nil
+		}
+	}
+	return keys
 }
 
 // adoptPolicy lifts a policy's limits on SMS codes, which a run would reach within a second.
@@ -175,8 +184,15 @@ func (w *world) drawKey(p *policy, key string) {
 }
 
 func (w *world) publish(p *policy) {
-	maps.DeleteFunc(p.keys, func(_ string, value any) bool { return value == nil })
-	w.must(w.backend, "PUT /v1/policies/"+p.name, p.keys)
+	document := object{}
+	for key, value := range p.keys {
+		if value != nil {
+			document[key] = value
+		} else if !w.onRelease() {
+			document[key] = lifted
+		}
+	}
+	w.must(w.backend, "PUT /v1/policies/"+p.name, document)
 }
 
 func (w *world) changePolicy() {

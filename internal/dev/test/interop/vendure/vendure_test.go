@@ -21,7 +21,7 @@ import (
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 )
 
@@ -116,8 +116,8 @@ func openLedger(t *testing.T, adapter string) client.Merchant {
 	}
 	ledger := must(amends.Open(ctx, home, amends.Options{}))
 	t.Cleanup(func() { _ = ledger.Close() })
-	policy, merchant := domain.DefaultPolicy("CNY"), ledger.Client().Merchant("m1")
-	must(ledger.Client().PublishPolicy(ctx, "standard", must(json.Marshal(policy))))
+	policy, merchant := testpolicy.Plain("CNY"), ledger.Client().Merchant("m1")
+	must(ledger.Client().PublishPolicy(ctx, "standard", testpolicy.JSON(policy)))
 	must(merchant.Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"},
 		Owner:   &types.Operator{ID: "boss", Phone: "13800138000"},
