@@ -3185,7 +3185,7 @@ components:
             $ref: schemas/events/SMSConfirmed.v1.json
     io.amends.SMSCoverOpened.v1:
       name: SMSCoverOpened
-      summary: SMSCoverOpened records that a verified code covers further payouts of one session. It replaces the account's previous cover.
+      summary: 'SMSCoverOpened records that a verified code covers further payouts of one session. It replaces the account''s previous cover of the same kind: that of a login, or that of a named session.'
       payload:
         type: object
         required:

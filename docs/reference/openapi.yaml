@@ -1896,7 +1896,7 @@ components:
         merchant:
           type: string
         notes:
-          description: For a published policy or a merchant's profile, what else may be a mistake, in words. For a change of owner or a removed agent, what remains of that person, and how to end it
+          description: For a published policy, what else may be a mistake, in words. For a change of owner or a removed agent, what remains of that person, and how to end it
           items:
             type: string
           maxItems: 200
@@ -1913,7 +1913,7 @@ components:
           format: int64
           type: integer
         warnings:
-          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. STOP_LIFTED if an edit has enabled a quota, added a removed agent, reopened a service or wallet, or changed the policy by registering again; the first note says which. Based on how things stand now, also in a repeated response"
+          description: "For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. STOP_LIFTED if the request has enabled a quota with keep_disabled false, added a removed agent, or reopened a service or wallet; the first note says which. Based on how things stand now, also in a repeated response"
           items:
             type: string
           maxItems: 10
@@ -2956,6 +2956,8 @@ components:
           items:
             $ref: "#/components/schemas/ConnectionKind"
           type: array
+        leftovers:
+          $ref: "#/components/schemas/SandboxLeftovers"
         live:
           $ref: "#/components/schemas/GoingLive"
       required:
@@ -4984,6 +4986,10 @@ components:
           description: Filter payouts or quota usage by agent
           maxLength: 128
           type: string
+        before:
+          description: First day or time that is left out, in the merchant's time zone. Not for quota exports
+          maxLength: 64
+          type: string
         bom:
           description: Start a CSV file with a byte order mark, which some spreadsheet programs require
           type: boolean
@@ -5079,7 +5085,7 @@ components:
           maxLength: 32
           type: string
         local_to:
-          description: Alternative to to, in the merchant's time zone. For quota exports, the day or month is inclusive
+          description: "Alternative to to, in the merchant's time zone. A date without a time is refused: use through or before. For quota exports, the last day or month"
           maxLength: 32
           type: string
         max_amount:
@@ -5134,6 +5140,10 @@ components:
             type: string
           maxItems: 13
           type: array
+        through:
+          description: Last day in the merchant's time zone, inclusive. Not for quota exports
+          maxLength: 10
+          type: string
         to:
           description: End time, exclusive
           format: date-time
@@ -5600,16 +5610,6 @@ components:
         failure:
           description: Why the last attempt failed
           type: string
-        imported_payouts:
-          description: Number of imported payouts. With any, go-live keeps the log, and voids its tests
-          format: int64
-          type: integer
-        missing_limits:
-          description: Policies that would raise the condition limits_missing
-          items:
-            type: string
-          maxItems: 1000
-          type: array
         obstacle:
           description: Omitted if the ledger can go live
           enum:
@@ -5620,14 +5620,8 @@ components:
             - no_rail
             - no_sms
             - rail_incomplete
-            - import_unfinished
+            - backfilled
           type: string
-        top_ups:
-          description: Top-ups that would stay, which needs keep_top_ups
-          items:
-            $ref: "#/components/schemas/SandboxTopUp"
-          maxItems: 100000
-          type: array
       type: object
     Health:
       additionalProperties: false
@@ -6154,9 +6148,6 @@ components:
           $ref: "#/components/schemas/Money"
         available:
           $ref: "#/components/schemas/Money"
-        deciding_policy:
-          description: The policy that goes on deciding because the profile names one that is not published. Omitted otherwise
-          type: string
         former_owners:
           description: Account IDs of earlier owners, oldest first. An actor that is owner without an ID is the first of them
           items:
@@ -6434,7 +6425,7 @@ components:
           maxLength: 256
           type: string
         policy:
-          description: Name of the policy that applies to the merchant. If omitted, a new merchant gets the built-in policy of its currency, such as builtin-CNY, and an existing one keeps its policy
+          description: Name of the policy that applies to the merchant. Required once the platform has published a policy. Until then a new merchant gets the built-in one of its currency, such as builtin-CNY
           examples:
             - standard
           maxLength: 64
@@ -8048,7 +8039,7 @@ components:
           description: Whether it is a past payout that was imported
           type: boolean
         in_doubt:
-          description: "Whether its provider may still pay it: a person ended the payout, or the statement that showed its failure was withdrawn"
+          description: "Whether its provider may have paid it or may still do so: a person ended the payout, or the statement that showed its failure was withdrawn"
           type: boolean
         internal_note:
           description: Internal note
@@ -10273,7 +10264,7 @@ components:
           format: int64
           type: integer
         expire_claim_hours:
-          description: How long a customer has to claim a payout, or to correct an account that the provider rejected. Defaults to 168.
+          description: How long a customer has to claim a payout, or to correct an account that the provider rejected.
           format: int64
           type: integer
         expire_sms_minutes:
@@ -10318,7 +10309,7 @@ components:
           description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
           type: object
         order_states_denied:
-          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states."
           items:
             type: string
           type: array
@@ -10338,7 +10329,7 @@ components:
           format: int64
           type: integer
         payee_not_on_order:
-          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account. Defaults to allow, which amends doctor warns about."
+          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account."
           type: string
         payee_review_max:
           description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
@@ -10428,7 +10419,7 @@ components:
           format: int64
           type: integer
         supervisor_approval_max:
-          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. With this key, a supervisor whose quota is disabled cannot approve either.
+          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. Unless it is none, a supervisor whose quota is disabled cannot approve either.
           type: string
         typed_orders:
           description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
@@ -11109,7 +11100,7 @@ components:
           minimum: 0
           type: integer
         keep_disabled:
-          description: Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED
+          description: Defaults to true. false also enables a disabled or deleted quota, with the warning STOP_LIFTED
           type: boolean
         monthly_amount:
           $ref: "#/components/schemas/Money"
@@ -11120,14 +11111,15 @@ components:
           description: Start from the suggested limits instead of the current ones
           type: boolean
         without:
-          description: Limits to remove
+          description: Limits to lift. A limit that is merely omitted stays
           items:
             enum:
               - per_payout
               - daily_amount
+              - daily_count
               - monthly_amount
             type: string
-          maxItems: 3
+          maxItems: 4
           type: array
       type: object
     QuotaPut:
@@ -11142,13 +11134,13 @@ components:
           minimum: 0
           type: integer
         keep_disabled:
-          description: Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED
+          description: "Has no effect: a disabled quota stays disabled"
           type: boolean
         monthly_amount:
           $ref: "#/components/schemas/Money"
         per_payout:
           $ref: "#/components/schemas/Money"
-          description: Maximum amount per payout. Omit for no limit
+          description: Maximum amount per payout
       type: object
     QuotaRemovedData:
       additionalProperties: true
@@ -11714,31 +11706,6 @@ components:
       required:
         - type
         - data
-      type: object
-    RecommendedSetting:
-      additionalProperties: false
-      properties:
-        effect:
-          description: What turning it on changes, also for programs
-          type: string
-        name:
-          examples:
-            - name_unsettled
-          type: string
-      required:
-        - name
-        - effect
-      type: object
-    RecommendedSettings:
-      additionalProperties: false
-      properties:
-        settings:
-          items:
-            $ref: "#/components/schemas/RecommendedSetting"
-          maxItems: 100
-          type: array
-      required:
-        - settings
       type: object
     Reconciliation:
       additionalProperties: false
@@ -13185,11 +13152,13 @@ components:
     Sandbox:
       additionalProperties: false
       properties:
+        no_rail:
+          description: "For a merchant: it has no rail although the sandbox is closed, so its requests are rejected"
+          type: boolean
         payouts:
-          description: "Which payouts go to the sandbox rail, which moves no money. some: those of merchants without a live rail"
+          description: "Which payouts go to the sandbox rail, which moves no money. none: a real rail is connected for any merchant"
           enum:
             - all
-            - some
             - none
           type: string
         replaced_at:
@@ -13202,6 +13171,25 @@ components:
       required:
         - payouts
         - sms
+      type: object
+    SandboxLeftovers:
+      additionalProperties: false
+      properties:
+        backfilled:
+          description: Merchants of amends backfill. No rail can be connected for them, nor for anybody unless the ledger is already live
+          items:
+            type: string
+          maxItems: 100000
+          type: array
+        live:
+          description: Whether the ledger is already live for others
+          type: boolean
+        top_ups:
+          description: Top-ups from before the first rail. A rail that takes effect at once needs keep_top_ups for them
+          items:
+            $ref: "#/components/schemas/SandboxTopUp"
+          maxItems: 100000
+          type: array
       type: object
     SandboxReplacedData:
       additionalProperties: true
@@ -13585,22 +13573,6 @@ components:
           type: array
       required:
         - sessions
-      type: object
-    SettingsChoice:
-      additionalProperties: false
-      properties:
-        accept:
-          description: Settings to turn on, even if they were declined earlier
-          items:
-            type: string
-          maxItems: 100
-          type: array
-        decline:
-          description: Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant. orders_redirected ends the search for orders that 0.10.0 may have redirected
-          items:
-            type: string
-          maxItems: 100
-          type: array
       type: object
     Settlement:
       additionalProperties: false
@@ -14915,7 +14887,7 @@ components:
           format: int64
           type: integer
         expire_claim_hours:
-          description: How long a customer has to claim a payout, or to correct an account that the provider rejected. Defaults to 168.
+          description: How long a customer has to claim a payout, or to correct an account that the provider rejected.
           format: int64
           type: integer
         expire_sms_minutes:
@@ -14957,7 +14929,7 @@ components:
           description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
           type: object
         order_states_denied:
-          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states."
           items:
             type: string
           type: array
@@ -14977,7 +14949,7 @@ components:
           format: int64
           type: integer
         payee_not_on_order:
-          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account. Defaults to allow, which amends doctor warns about."
+          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account."
           type: string
         payee_review_max:
           $ref: "#/components/schemas/StoredMoney"
@@ -15068,7 +15040,7 @@ components:
           type: integer
         supervisor_approval_max:
           $ref: "#/components/schemas/StoredMoney"
-          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. With this key, a supervisor whose quota is disabled cannot approve either.
+          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. Unless it is none, a supervisor whose quota is disabled cannot approve either.
         typed_orders:
           description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
           type: boolean
@@ -17195,6 +17167,12 @@ paths:
               schema:
                 type: string
           description: Metrics in the Prometheus text format
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: The request is not a direct one on loopback, and has no token. It needs one that may use get-health
       security: []
       summary: Retrieve Prometheus metrics
       tags:
@@ -18187,23 +18165,8 @@ paths:
         - platform
   /v1/connections:go-live:
     post:
-      description: Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. A ledger with imported payouts keeps its log instead, and its tests are voided. Later requests wait for the switch; list-connections shows its result. Needs the administrator in person, and is recorded as an access change.
+      description: Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. A sandbox with imported payouts is refused. Later requests wait for the switch; list-connections shows its result. Needs the administrator in person, and is recorded as an access change.
       operationId: go-live
-      parameters:
-        - description: Start a new log although that drops imported payouts
-          explode: false
-          in: query
-          name: drop_imported
-          schema:
-            description: Start a new log although that drops imported payouts
-            type: boolean
-        - description: "With imported payouts: the top-ups that were recorded in the sandbox are real money"
-          explode: false
-          in: query
-          name: keep_top_ups
-          schema:
-            description: "With imported payouts: the top-ups that were recorded in the sandbox are real money"
-            type: boolean
       requestBody:
         content:
           application/json:
@@ -18666,6 +18629,8 @@ paths:
       summary: Retrieve the conditions that need attention, the version, the age of the backup and certificates
       tags:
         - operations
+      x-abilities:
+        - read-metrics
       x-roles:
         - platform
         - auditor
@@ -19313,7 +19278,7 @@ paths:
         - platform
     put:
       description: |-
-        Can be repeated with every change of the merchant. An owner with another ID is refused with MERCHANT_EXISTS: use change-owner first.
+        The same registration can be repeated. Another is refused with MERCHANT_EXISTS: use change-merchant for the profile, and change-owner for the owner.
 
         With a platform token:
 
@@ -19341,12 +19306,13 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: Respond with MERCHANT_EXISTS instead of replacing the profile of a registered merchant
+        - description: With false, replace the whole profile of a registered merchant, which clears every field that is omitted
           explode: false
           in: query
           name: register_only
           schema:
-            description: Respond with MERCHANT_EXISTS instead of replacing the profile of a registered merchant
+            default: true
+            description: With false, replace the whole profile of a registered merchant, which clears every field that is omitted
             type: boolean
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
@@ -19413,7 +19379,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Register a merchant or replace its profile
+      summary: Register a merchant
       tags:
         - merchants
         - common
@@ -23827,13 +23793,29 @@ paths:
             description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
             format: date-time
             type: string
-        - description: End time, exclusive, in the same format as from
+        - description: "End time, exclusive. A date without a time is refused: use through or before"
           explode: false
           in: query
           name: to
           schema:
-            description: End time, exclusive, in the same format as from
+            description: "End time, exclusive. A date without a time is refused: use through or before"
             format: date-time
+            type: string
+        - description: Last day in the merchant's time zone, inclusive. Alternative to to
+          explode: false
+          in: query
+          name: through
+          schema:
+            description: Last day in the merchant's time zone, inclusive. Alternative to to
+            maxLength: 10
+            type: string
+        - description: First day or time that is left out. Alternative to to
+          explode: false
+          in: query
+          name: before
+          schema:
+            description: First day or time that is left out. Alternative to to
+            maxLength: 64
             type: string
         - description: Month in the merchant's time zone. Alternative to from and to
           explode: false
@@ -27096,6 +27078,11 @@ paths:
           name: Amends-Actor
           schema:
             type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -28365,6 +28352,7 @@ paths:
         - viewer
         - finance
     patch:
+      description: Changes only the limits that the request names; without lifts one. An agent's first quota is enabled. A disabled quota stays disabled until enable-quota, and a deleted one is set again only with keep_disabled false.
       operationId: change-quota
       parameters:
         - description: Merchant ID
@@ -28457,7 +28445,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Update the given limits and enable the quota
+      summary: Update limits of an agent's quota
       tags:
         - quotas
       x-abilities:
@@ -28466,13 +28454,15 @@ paths:
         - owner
     put:
       description: |-
+        Changes only the limits that the request names; without lifts one. An agent's first quota is enabled. A disabled quota stays disabled until enable-quota, and a deleted one is set again only with keep_disabled false.
+
         With a platform token:
 
         ```sh
         curl -X PUT "$URL/v1/merchants/m1/quotas/amy" \
           -H "Authorization: Bearer $TOKEN" \
           -H 'Amends-Actor: owner' \
-          --json '{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20,"keep_disabled":true}'
+          --json '{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20}'
         ```
       operationId: set-quota
       parameters:
@@ -28521,9 +28511,8 @@ paths:
                 amount: "50.00"
                 currency: CNY
               daily_count: 20
-              keep_disabled: true
             schema:
-              $ref: "#/components/schemas/QuotaPut"
+              $ref: "#/components/schemas/QuotaPatch"
         required: true
       responses:
         "200":
@@ -28572,7 +28561,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Replace and enable an agent's quota
+      summary: Set limits of an agent's quota
       tags:
         - quotas
         - common
@@ -31538,13 +31527,29 @@ paths:
             description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
             format: date-time
             type: string
-        - description: End time, exclusive, in the same format as from
+        - description: "End time, exclusive. A date without a time is refused: use through or before"
           explode: false
           in: query
           name: to
           schema:
-            description: End time, exclusive, in the same format as from
+            description: "End time, exclusive. A date without a time is refused: use through or before"
             format: date-time
+            type: string
+        - description: Last day in the merchant's time zone, inclusive. Alternative to to
+          explode: false
+          in: query
+          name: through
+          schema:
+            description: Last day in the merchant's time zone, inclusive. Alternative to to
+            maxLength: 10
+            type: string
+        - description: First day or time that is left out. Alternative to to
+          explode: false
+          in: query
+          name: before
+          schema:
+            description: First day or time that is left out. Alternative to to
+            maxLength: 64
             type: string
         - description: Month in the merchant's time zone. Alternative to from and to
           explode: false
@@ -31765,13 +31770,29 @@ paths:
             description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
             format: date-time
             type: string
-        - description: End time, exclusive, in the same format as from
+        - description: "End time, exclusive. A date without a time is refused: use through or before"
           explode: false
           in: query
           name: to
           schema:
-            description: End time, exclusive, in the same format as from
+            description: "End time, exclusive. A date without a time is refused: use through or before"
             format: date-time
+            type: string
+        - description: Last day in the merchant's time zone, inclusive. Alternative to to
+          explode: false
+          in: query
+          name: through
+          schema:
+            description: Last day in the merchant's time zone, inclusive. Alternative to to
+            maxLength: 10
+            type: string
+        - description: First day or time that is left out. Alternative to to
+          explode: false
+          in: query
+          name: before
+          schema:
+            description: First day or time that is left out. Alternative to to
+            maxLength: 64
             type: string
         - description: Month in the merchant's time zone. Alternative to from and to
           explode: false
@@ -32008,7 +32029,7 @@ paths:
         - finance
     post:
       description: |-
-        The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.
+        The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response. The endpoint is stopped when the caller's subject has no access left; replay-webhook resumes it.
 
         With a platform token:
 
@@ -32635,13 +32656,29 @@ paths:
             description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
             format: date-time
             type: string
-        - description: End time, exclusive, in the same format as from
+        - description: "End time, exclusive. A date without a time is refused: use through or before"
           explode: false
           in: query
           name: to
           schema:
-            description: End time, exclusive, in the same format as from
+            description: "End time, exclusive. A date without a time is refused: use through or before"
             format: date-time
+            type: string
+        - description: Last day in the merchant's time zone, inclusive. Alternative to to
+          explode: false
+          in: query
+          name: through
+          schema:
+            description: Last day in the merchant's time zone, inclusive. Alternative to to
+            maxLength: 10
+            type: string
+        - description: First day or time that is left out. Alternative to to
+          explode: false
+          in: query
+          name: before
+          schema:
+            description: First day or time that is left out. Alternative to to
+            maxLength: 64
             type: string
         - description: Month in the merchant's time zone. Alternative to from and to
           explode: false
@@ -32976,7 +33013,7 @@ paths:
         - finance
         - processor
     put:
-      description: Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced. The response lists the limits that end or get looser.
+      description: Send the policy as get-policy returns it, or as a policy file in YAML or JSON. An omitted protection gets its default, and the value none lifts one. An omission that would loosen the previous version is refused. The response lists the limits that end or get looser.
       operationId: publish-policy
       parameters:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
@@ -33682,105 +33719,6 @@ paths:
       summary: Test the keys, clock, permissions and balance of live rails without paying
       tags:
         - rails
-      x-roles:
-        - platform
-  /v1/recommended-settings:
-    get:
-      operationId: list-recommended-settings
-      parameters:
-        - description: ETag of a cached response. Returns 304 if the response is unchanged
-          in: header
-          name: If-None-Match
-          schema:
-            type: string
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecommendedSettings"
-          description: OK
-          headers:
-            ETag:
-              description: Entity tag, for use in If-None-Match and If-Match
-              schema:
-                type: string
-        "304":
-          description: Not modified
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        "500":
-          $ref: "#/components/responses/InternalServerError"
-        "503":
-          $ref: "#/components/responses/ServiceUnavailable"
-        "507":
-          $ref: "#/components/responses/InsufficientStorage"
-      security:
-        - token: []
-      summary: List the settings that a new set-up has and this ledger lacks
-      tags:
-        - operations
-      x-roles:
-        - platform
-        - auditor
-        - viewer
-        - finance
-  /v1/recommended-settings:decide:
-    post:
-      description: Publishes a new version of each policy that lacks an accepted setting, and returns the settings that are still on offer. A request that failed halfway can be repeated.
-      operationId: decide-recommended-settings
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SettingsChoice"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecommendedSettings"
-          description: OK
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "408":
-          $ref: "#/components/responses/RequestTimeout"
-        "409":
-          $ref: "#/components/responses/Conflict"
-        "413":
-          $ref: "#/components/responses/RequestEntityTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableEntity"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        "500":
-          $ref: "#/components/responses/InternalServerError"
-        "503":
-          $ref: "#/components/responses/ServiceUnavailable"
-        "507":
-          $ref: "#/components/responses/InsufficientStorage"
-      security:
-        - token: []
-      summary: Turn recommended settings on, or decline them
-      tags:
-        - operations
       x-roles:
         - platform
   /v1/recovery:

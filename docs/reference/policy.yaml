@@ -1,7 +1,8 @@
 # Platform policy: the rules and limits that apply to payouts.
 #
-# This file is the complete policy. A key that is omitted or commented out sets no limit, unless its
-# description says otherwise. Limits are inclusive: a value equal to the limit passes.
+# A protection that is omitted or commented out gets the default shown here; to lift it, give it the
+# value none. Any other omitted key is off, unless its description says otherwise. Limits are
+# inclusive: a value equal to the limit passes.
 #
 # Quote amounts and percentages, but not other numbers. Write amounts with all the currency's
 # decimal places.
@@ -47,20 +48,23 @@ wallet_required: true
 
 # Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets
 # a profile leave that out.
-# closed_wallet_stops: true
+# A protection: if omitted, it gets this default.
+closed_wallet_stops: true
 
 # The version of the agreement that the owner must have accepted. A new version stops payouts until
 # the owner accepts it.
 # Why: every merchant accepts an agreement before using the service.
-agreement_version: "1"
+agreement_version: "1.1"
 
 # ---- Orders and reasons ----
 
 # Every request must identify the customer.
+# A protection: if omitted, it gets this default.
 # Why: customer limits and duplicate detection depend on it.
 customer_required: true
 
 # Every request must refer to an order that exists in the order source.
+# A protection: if omitted, it gets this default.
 # Why: a payout compensates for a purchase.
 order_required: true
 
@@ -71,7 +75,8 @@ order_required: true
 
 # Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid,
 # shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses
-# also block payouts: see order_states. If omitted, order states are not checked.
+# also block payouts: see order_states.
+# A protection: if omitted, it gets this default.
 # Why: before payment, while it is locked, and when it is being cancelled or was refunded, the order
 # itself settles the money.
 order_states_denied: [before_payment, locked, cancelling, cancelled, refunded]
@@ -94,25 +99,30 @@ reasons_allowed: [price_difference, shipping, return_shipping, activity, goods_p
 # How long an order is eligible for payouts, from its completion or, if that is unknown, its
 # placement. A day is 24 hours.
 # A number of days, 1 to 3660.
+# A protection: if omitted, it gets this default.
 # Why: marketplaces have such a limit, and each chooses its length.
 order_window_days: 90
 
 # ---- Amount and frequency limits ----
 
 # Minimum amount per payout.
+# A protection: if omitted, it gets this default.
 # Why: WeChat and Alipay transfers start at 0.10.
 amount_min: "0.10"
 
 # Maximum amount per payout.
+# A protection: if omitted, it gets this default.
 # Why: QQ wallet pays 0.10 to 200.00 at a time.
 amount_max: "200.00"
 
 # Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
 # A number of payouts, 1 to 1000.
+# A protection: if omitted, it gets this default.
 # Why: Pinduoduo allows 3.
 order_count_max: 3
 
 # Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.
+# A protection: if omitted, it gets this default.
 # Why: refunds ignore payouts, so payouts must account for refunds to keep their sum within what was
 # paid.
 order_percent_max: "100"
@@ -130,6 +140,7 @@ allowance_amount: "30.00"
 
 # A request requires a second person's approval if the order's payouts would exceed this percentage
 # of what the customer paid, less refunds.
+# A protection: if omitted, it gets this default.
 # Why: a large part of an order's price is worth a second look.
 approval_percent: "30"
 
@@ -147,9 +158,10 @@ approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 # code_before_approval: true
 
 # A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the
-# owner decides. With this key, a supervisor whose quota is disabled cannot approve either.
-# Default: omitted. Why: a supervisor is an agent, and could otherwise approve any amount unseen.
-# supervisor_approval_max: "500.00"
+# owner decides. Unless it is none, a supervisor whose quota is disabled cannot approve either.
+# A protection: if omitted, it gets this default.
+# Why: a supervisor is an agent, and could otherwise approve any amount unseen.
+supervisor_approval_max: "500.00"
 
 # When an owner whose login also administers the ledger confirms their own request with an SMS code
 # in place of an approval: never, sole_merchant (while that login owns every merchant) or always.
@@ -160,29 +172,35 @@ approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 # two for the same customer and amount within this many minutes. To pay both, name the first with
 # --earlier (earlier_payout_no in the API). A later request with another reason passes.
 # A number of minutes, 1 to 1440.
+# A protection: if omitted, it gets this default.
 # Why: paying a customer twice is a common error.
 duplicate_minutes: 10
 
 # A request must name each payout of its order that is under way, in doubt or closed, in replaces or
 # in additional_to.
+# A protection: if omitted, it gets this default.
 # Why: a second request for a slow transfer would pay the customer twice.
 name_unsettled: true
 
 # Maximum total of a merchant's payouts per day in its time zone.
+# A protection: if omitted, it gets this default.
 # Why: QQ wallet pays 50,000 a day.
 merchant_daily_amount: "50000.00"
 
 # Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.
+# A protection: if omitted, it gets this default.
 # Why: QQ wallet pays 2,000 a day to one person.
 customer_daily_amount: "2000.00"
 
 # Maximum number of a merchant's payouts to one customer within customer_count_days.
 # A number of payouts, 1 to 1000.
+# A protection: if omitted, it gets this default.
 # Why: more frequent payouts to one customer deserve a review.
 customer_count_max: 3
 
 # Rolling period for customer_count_max. A day is 24 hours.
 # A number of days, 1 to 366.
+# A protection: if omitted, it gets this default.
 # Why: about a month.
 customer_count_days: 30
 
@@ -191,8 +209,8 @@ customer_count_days: 30
 # How to treat a payee account that is not on the order, including orders without an account and
 # payouts without an order: allow, require_approval or forbid. With require_approval an agent's
 # request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own
-# request needs no approval, but needs a code if the order has a different account. Defaults to
-# allow, which amends doctor warns about.
+# request needs no approval, but needs a code if the order has a different account.
+# A protection: if omitted, it gets this default.
 # Why: otherwise an agent can send customers' payouts to a friend.
 payee_not_on_order: require_approval
 
@@ -206,6 +224,7 @@ payee_not_on_order: require_approval
 # Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts
 # to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.
 # A number of customers, 1 to 1000.
+# A protection: if omitted, it gets this default.
 # Why: a family may share an account; more customers than that suggest fraud.
 payee_customers_max: 3
 
@@ -235,8 +254,7 @@ payee_customers_days: 30
 # claim_links_to_staff: true
 
 # How long a customer has to claim a payout, or to correct an account that the provider rejected.
-# Defaults to 168.
-# A number of hours, 1 to 2160.
+# A number of hours, 1 to 2160. Defaults to 168.
 # Default: omitted. Why: funds must not stay reserved indefinitely; a week reaches a customer who is
 # away.
 # expire_claim_hours: 72
@@ -250,15 +268,18 @@ sms_exempt_max: "20.00"
 
 # Maximum number of exempt payouts per account per day; further payouts require a code.
 # A number of payouts, 1 to 1000000.
+# A protection: if omitted, it gets this default.
 # Why: a per-payout threshold alone can be bypassed by splitting a payout.
 sms_exempt_daily_count: 10
 
 # Maximum total of exempt payouts per account per day; further payouts require a code.
+# A protection: if omitted, it gets this default.
 # Why: a per-payout threshold alone can be bypassed by splitting a payout.
 sms_exempt_daily_amount: "100.00"
 
 # How long the exemption and new covers are suspended after an account's phone number changes.
 # A number of hours, 1 to 8784.
+# A protection: if omitted, it gets this default.
 # Why: changing the phone number is a common step in an account takeover.
 sms_exempt_phone_hours: 24
 
@@ -289,28 +310,33 @@ sms_tries: 5
 
 # Minimum interval between code requests.
 # A number of seconds, 1 to 3600.
+# A protection: if omitted, it gets this default.
 # Why: the strictest of the carriers' rules.
 sms_resend_seconds: 60
 
 # Maximum number of codes per payout. A code that no provider accepted counts toward neither this
 # limit nor the phone limits.
 # A number of codes, 1 to 100.
+# A protection: if omitted, it gets this default.
 # Why: the strictest of the carriers' rules.
 sms_sends_max: 3
 
 # Maximum number of codes per phone number in any 60 minutes, across all merchants.
 # A number of codes, 1 to 1000.
+# A protection: if omitted, it gets this default.
 # Why: the strictest of the carriers' rules.
 sms_phone_hour_max: 5
 
 # Maximum number of codes per phone number in any 24 hours, across all merchants.
 # A number of codes, 1 to 1000.
+# A protection: if omitted, it gets this default.
 # Why: the strictest of the carriers' rules.
 sms_phone_day_max: 10
 
 # Maximum number of incorrect codes per phone number per day in the merchant's time zone, across all
 # payouts.
 # A number of tries, 1 to 1000.
+# A protection: if omitted, it gets this default.
 # Why: 20 guesses a day at a 6-digit code have a 2 in 100,000 chance of success.
 sms_phone_failures_max: 20
 
