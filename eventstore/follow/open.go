@@ -328,6 +328,9 @@ type lastEvent struct {
 func (s *openSet) pointers() []pointer {
 	ps := make([]pointer, 0, len(s.items))
 	for _, it := range s.items {
+		if it.closed { // a worker still has it, but no later event would close it again
+			continue
+		}
 		ps = append(ps, pointer{
 			Key: it.key, Tag: it.tag, Stream: it.stream, Revision: it.revision, Position: it.position,
 			Next: it.next, Parked: it.state == parked || it.parkNext, Polled: it.class&polled != 0,
