@@ -74,14 +74,19 @@ func ReadIdentity(ctx context.Context, store eventstore.Store, hasRail bool) (*I
 }
 
 func (id *Identity) readSeparation(ctx context.Context) error {
-	raised, err := findEvent(ctx, id.store, domain.PlatformStream, 0, func(e domain.Event) bool {
-		required, _ := e.(domain.NewerReleaseRequired)
-		return required.Level >= separateLevel
-	})
+	raised, err := findLevel(ctx, id.store, separateLevel)
 	if raised.Position > 0 {
 		id.since.Store(&separation{raised.Position, raised.RecordedAt})
 	}
 	return err
+}
+
+// findLevel returns the event that shut out the releases below a level, or the zero value.
+func findLevel(ctx context.Context, store eventstore.Store, level int) (eventstore.Recorded, error) {
+	return findEvent(ctx, store, domain.PlatformStream, 0, func(e domain.Event) bool {
+		required, _ := e.(domain.NewerReleaseRequired)
+		return required.Level >= level
+	})
 }
 
 // findEvent returns a stream's first match, or the zero value. It stops at the position end, unless that is 0.

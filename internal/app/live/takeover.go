@@ -78,12 +78,16 @@ func (p *providers) leftovers(ctx context.Context, store eventstore.Store) (Left
 	if p.rail(Everybody) != "" {
 		return left, nil
 	}
-	merchants, err := p.sandboxMerchants(ctx, store)
+	realFrom, err := p.endOfSimulation(ctx, store)
+	if err != nil {
+		return left, err
+	}
+	merchants, err := p.sandboxMerchants(ctx, store, realFrom)
 	if err != nil {
 		return left, fmt.Errorf("list the merchants of the sandbox: %w", err)
 	}
 	for _, merchant := range merchants {
-		w, err := readSandboxWallet(ctx, store, merchant, p.first)
+		w, err := readSandboxWallet(ctx, store, merchant, realFrom)
 		switch {
 		case err != nil:
 			return left, fmt.Errorf("find the test top-ups of merchant %s: %w", merchant, err)
@@ -97,12 +101,26 @@ func (p *providers) leftovers(ctx context.Context, store eventstore.Store) (Left
 	return left, nil
 }
 
-// sandboxMerchants were registered before the first rail, and have none. It reads no later event.
-func (p *providers) sandboxMerchants(ctx context.Context, store eventstore.Store) (all []string, _ error) {
-	registration := domain.TypeName(domain.MerchantRegistered{})
-	filter := eventstore.Filter{Types: []string{registration, domain.TypeName(domain.RailWentLive{})}}
+// noSimulationLevel is the level of the first release that simulates no payout on a live ledger.
+const noSimulationLevel = 10
+
+// endOfSimulation is the position after which no merchant can get a simulated payout, 0 if that is still to come.
+func (p *providers) endOfSimulation(ctx context.Context, store eventstore.Store) (eventstore.Position, error) {
+	if p.first == 0 {
+		return 0, nil
+	}
+	raised, err := findLevel(ctx, store, noSimulationLevel)
+	if raised.Position == 0 {
+		return 0, err
+	}
+	return max(p.first, raised.Position), nil
+}
+
+// sandboxMerchants have no rail, and were registered before endOfSimulation.
+func (p *providers) sandboxMerchants(ctx context.Context, store eventstore.Store, realFrom eventstore.Position) (all []string, _ error) {
+	filter := eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}
 	for rec, err := range store.ReadAll(ctx, 0, filter, 0) {
-		if err != nil || rec.Type != registration {
+		if err != nil || realFrom != 0 && rec.Position > realFrom {
 			return all, err
 		}
 		if merchant, _ := domain.MerchantOfStream(rec.Stream); p.rail(merchant) == "" {
@@ -112,7 +130,7 @@ func (p *providers) sandboxMerchants(ctx context.Context, store eventstore.Store
 	return all, nil
 }
 
-// sandboxWallet tells test top-ups from those after the ledger's first rail, which are real.
+// sandboxWallet tells test top-ups from those after endOfSimulation, which are real.
 type sandboxWallet struct {
 	currency   domain.Currency
 	backfilled bool
@@ -125,8 +143,7 @@ var walletEvents = []string{
 	domain.TypeName(domain.WalletDebited{}), domain.TypeName(domain.TopUpReversed{}),
 }
 
-// readSandboxWallet takes 0 for firstRail if there is none.
-func readSandboxWallet(ctx context.Context, store eventstore.Store, merchant string, firstRail eventstore.Position) (*sandboxWallet, error) {
+func readSandboxWallet(ctx context.Context, store eventstore.Store, merchant string, realFrom eventstore.Position) (*sandboxWallet, error) {
 	w := &sandboxWallet{real: map[string]bool{}}
 	for rec, err := range store.ReadStream(ctx, domain.MerchantStream(merchant), 0, eventstore.ReadOptions{}) {
 		if err != nil {
@@ -146,18 +163,18 @@ func readSandboxWallet(ctx context.Context, store eventstore.Store, merchant str
 		if w.backfilled = strings.HasPrefix(meta.Key, madeup.KeyPrefix); w.backfilled {
 			break
 		}
-		w.note(e, meta.Key, firstRail != 0 && rec.Position > firstRail)
+		w.note(e, meta.Key, realFrom != 0 && rec.Position > realFrom)
 	}
 	return w, nil
 }
 
-func (w *sandboxWallet) note(e domain.Event, key string, onLiveLedger bool) {
-	aboutTests := !onLiveLedger
+func (w *sandboxWallet) note(e domain.Event, key string, isReal bool) {
+	aboutTests := !isReal
 	switch e := e.(type) {
 	case domain.MerchantRegistered:
 		w.currency = e.Profile.Currency
 	case domain.WalletCredited:
-		w.real[e.Reference] = onLiveLedger
+		w.real[e.Reference] = isReal
 	case domain.TopUpReversed:
 		aboutTests = !w.real[e.Reference]
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-func TestOnlyTopUpsFromBeforeTheFirstRailAreTests(t *testing.T) {
+func TestOnlyTopUpsThatASimulationCouldSpendAreTests(t *testing.T) {
 	t.Parallel()
 	var (
 		test, real   = domain.WalletCredited{Money: yuan(500), Reference: "test"}, domain.WalletCredited{Money: yuan(900), Reference: "real"}
@@ -19,12 +19,14 @@ func TestOnlyTopUpsFromBeforeTheFirstRailAreTests(t *testing.T) {
 	)
 	for name, c := range map[string]struct {
 		before, after []domain.Event
+		oldRelease    []domain.Event // after the first rail, and before the upgrade
 		left          string
 	}{
 		"only a test payout":         {before: []domain.Event{requested("a", "api"), submitted("a", "sandbox"), paid("a", "sandbox")}},
 		"partly withdrawn":           {before: []domain.Event{test, withdrawn(100)}, left: "400.00"},
 		"reversed":                   {before: []domain.Event{test, testReversed}},
 		"after the first rail":       {after: []domain.Event{real}},
+		"under an earlier release":   {oldRelease: []domain.Event{test}, after: []domain.Event{real}, left: "500.00"},
 		"the test is reversed later": {before: []domain.Event{test}, after: []domain.Event{real, testReversed}},
 		"the real one is reversed":   {before: []domain.Event{test}, after: []domain.Event{real, realReversed}, left: "500.00"},
 		"the real one is withdrawn":  {before: []domain.Event{test}, after: []domain.Event{real, withdrawn(900)}, left: "500.00"},
@@ -34,6 +36,11 @@ func TestOnlyTopUpsFromBeforeTheFirstRailAreTests(t *testing.T) {
 		log.add("live", test)
 		log.add("shop", c.before...)
 		log.add(Everybody, domain.RailWentLive{Rail: "http", Merchant: "live"})
+		log.add("shop", c.oldRelease...)
+		if left := must(ReadLeftovers(t.Context(), log)); c.oldRelease != nil && left.TopUps == nil {
+			t.Errorf("%s: no test top-up until the upgrade", name)
+		}
+		log.add(Everybody, domain.NewerReleaseRequired{Level: noSimulationLevel})
 		log.add("shop", c.after...)
 		want := Leftovers{Live: true}
 		if c.left != "" {

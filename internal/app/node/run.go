@@ -236,9 +236,10 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if m.identity != nil {
 		m.Live.ReplacedAt = m.identity.ReplacedAt
 		m.identity.Follow(&m.Level)
-		if !p.Idle { // before anything is handed out
-			m.Upgrade(ctx)
-		}
+	}
+	// Before a separate log hands anything out, and before a command pays real money. Other services upgrade once they serve.
+	if !p.Idle && (m.identity != nil || !p.Serves && m.HasRealRail()) {
+		m.Upgrade(ctx)
 	}
 	if err := m.openBook(ctx, p); err != nil {
 		return nil, err
