@@ -55,10 +55,16 @@ func TestIncrementalEventsExportReadsOnlyNewEvents(t *testing.T) {
 	m, credits := w.As(apitest.Platform).Merchant("m2"), 0
 	setZone := func(zone string, owner *types.Operator) {
 		t.Helper()
-		if _, err := m.Put(ctx, types.MerchantPut{
-			Profile: types.MerchantProfile{Mode: "POP-SOP", WalletOpen: true, Zone: zone, Currency: "CNY", Policy: "standard"},
-			Owner:   owner,
-		}); err != nil {
+		var err error
+		if owner == nil {
+			_, err = m.Change(ctx, types.MerchantPatch{Zone: &zone})
+		} else {
+			_, err = m.Put(ctx, types.MerchantPut{
+				Profile: types.MerchantProfile{Mode: "POP-SOP", WalletOpen: true, Zone: zone, Currency: "CNY", Policy: "standard"},
+				Owner:   owner,
+			})
+		}
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -14,10 +14,7 @@ func TestLiftedStopsAreReported(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.open()
-	register := func(policy string) string {
-		return `{"owner":{"id":"boss","phone":"+8613800138000"},"profile":{"mode":"POP-SOP","self_after_sales":true,"wallet_open":true,` +
-			`"zone":"Asia/Shanghai","currency":"CNY","policy":"` + policy + `"}}`
-	}
+	const profile = `{"profile":{"mode":"POP-SOP","self_after_sales":true,"wallet_open":true,"zone":"Asia/Shanghai","currency":"CNY"}}`
 	for i, step := range []struct {
 		by, method, path string
 		body             any
@@ -41,12 +38,10 @@ func TestLiftedStopsAreReported(t *testing.T) {
 		{asOwner, "PUT", "/service", `{"agreement":"1"}`, false},
 		{asOwner, "DELETE", "/service", nil, false},
 		{asOwner, "PUT", "/service", `{"agreement":"1"}`, true},
-		{asPlatform, "PUT", "", register("standard"), false},
+		{asPlatform, "PUT", "?register_only=false", profile, false},
 		{asPlatform, "PATCH", "", `{"wallet_open":false}`, false},
 		{asPlatform, "PATCH", "", `{"name":"Tea"}`, false},
-		{asPlatform, "PUT", "", register("standard"), true},
-		{asPlatform, "PATCH", "", `{"policy":"strict"}`, false},
-		{asPlatform, "PUT", "", register("standard"), true},
+		{asPlatform, "PUT", "?register_only=false", profile, true},
 	} {
 		for attempt := range 2 { // the first response may be lost
 			var changed types.Changed

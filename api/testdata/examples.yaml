@@ -31,7 +31,8 @@ bodies:
   grant-permissions: {permissions: [view]}
   open-service: {agreement: "1"}
   put-merchant:
-    profile: {name: One, mode: POP-SOP, self_after_sales: true, wallet_open: true, zone: Asia/Shanghai, currency: CNY, policy: standard}
+    profile: {mode: POP-SOP, self_after_sales: true, wallet_open: true, zone: Asia/Shanghai, currency: CNY, policy: standard}
+    owner: {id: boss, phone: "+8613800138000"}
   rail-callback: {rail_id: r-1}
   reject-payout: {why: too much}
   review-payouts: {payouts: [P2V7K9M4X1QRT8WY6ZJ3N]}

@@ -134,9 +134,12 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 
 func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	route.ChangeInput[merchantPut]
-	RegisterOnly bool `query:"register_only" default:"true" doc:"With false, replace the whole profile of a registered merchant, which clears every field that is omitted"`
+	RegisterOnly bool `query:"register_only" doc:"True if omitted. With false, replace the whole profile of a registered merchant, which clears every field that is omitted"`
+
+	Given string `query:"register_only" hidden:"true"` // huma would take an explicit false for an omission, and apply a default
 },
 ) (*route.Written[types.Changed], error) {
+	replaces := in.Given != "" && !in.RegisterOnly
 	p := domain.Profile{
 		Name: in.Body.Profile.Name, Mode: in.Body.Profile.Mode, EntityType: in.Body.Profile.EntityType,
 		SelfAfterSales: in.Body.Profile.SelfAfterSales, Zone: in.Body.Profile.Zone,
@@ -154,7 +157,7 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	if open := in.Body.Profile.WalletOpen; open != nil {
 		p.WalletOpen, p.WalletClosed = *open, !*open
 	}
-	if in.Body.Owner == nil && in.RegisterOnly {
+	if in.Body.Owner == nil && !replaces {
 		return nil, route.BadRequest("body.owner", "is required to register a merchant; to change a profile, use PATCH")
 	} else if in.Body.Owner == nil {
 		return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p})
@@ -164,8 +167,7 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 		return nil, err
 	}
 	owner := domain.Operator{ID: in.Body.Owner.ID, Phone: phone}
-	out, err := s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: owner, OrUpdate: !in.RegisterOnly})
-	return out, err
+	return s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: owner, OrUpdate: replaces})
 }
 
 // changeMerchant changes what is named and keeps the rest: a profile is stored whole, but who
