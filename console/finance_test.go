@@ -1,7 +1,6 @@
 package console
 
 import (
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"strings"
@@ -78,11 +77,7 @@ func TestOrderPage(t *testing.T) {
 	for i, label := range []string{"商家直赔", "小额打款"} {
 		p := testpolicy.Plain("CNY")
 		p.Label, p.DuplicateMinutes = label, 0
-		text, err := json.Marshal(p)
-		if err == nil {
-			_, err = platform.PublishPolicy(t.Context(), "standard", text)
-		}
-		if err != nil {
+		if _, err := platform.PublishPolicy(t.Context(), "standard", testpolicy.JSON(p)); err != nil {
 			t.Fatal(err)
 		}
 		s.pay("o1", fmt.Sprint(i+1, ".00"))

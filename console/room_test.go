@@ -1,7 +1,6 @@
 package console
 
 import (
-	"encoding/json"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -25,11 +24,7 @@ func (s *site) publish(change func(*domain.Policy)) {
 	s.t.Helper()
 	p := testpolicy.Plain("CNY")
 	change(&p)
-	document, err := json.Marshal(p)
-	if err == nil {
-		_, err = s.As(apitest.Platform).PublishPolicy(s.t.Context(), "standard", document)
-	}
-	if err != nil {
+	if _, err := s.As(apitest.Platform).PublishPolicy(s.t.Context(), "standard", testpolicy.JSON(p)); err != nil {
 		s.t.Fatal(err)
 	}
 }

@@ -69,7 +69,7 @@ func TestCloseDayOfAllMerchants(t *testing.T) {
 	s := newSite(t)
 	other := s.As(apitest.Platform).Merchant("m2")
 	_, err := other.Put(t.Context(), types.MerchantPut{
-		Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138002"},
+		Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138002"},
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -19306,13 +19306,12 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: With false, replace the whole profile of a registered merchant, which clears every field that is omitted
+        - description: True if omitted. With false, replace the whole profile of a registered merchant, which clears every field that is omitted
           explode: false
           in: query
           name: register_only
           schema:
-            default: true
-            description: With false, replace the whole profile of a registered merchant, which clears every field that is omitted
+            description: True if omitted. With false, replace the whole profile of a registered merchant, which clears every field that is omitted
             type: boolean
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header

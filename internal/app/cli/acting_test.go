@@ -128,7 +128,7 @@ var openShop = sync.OnceValues(func() (folder string, err error) {
 	for _, line := range [][]string{
 		{"policy", "publish", file("policy.yaml", limits)},
 		{"merchant", "register", "m1", "--mode", "POP-SOP", "--self-after-sales", "--wallet-open", "--phone", "13800138000"},
-		{"service", "open", "--agreement", "1"},
+		{"service", "open", "--agreement", "1.1"},
 		{"agent", "add", "amy", "--phone", "13900139001"},
 		{"agent", "grant", "amy"},
 		{"quota", "set", "amy", "--suggested"},

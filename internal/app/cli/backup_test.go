@@ -54,7 +54,7 @@ func shopAt(t *testing.T) datadir.Home {
 	for _, line := range [][]string{
 		{"policy", "publish", file("policy.yaml", strings.Replace(string(template), `# sms_exempt_max: "20.00"`, `sms_exempt_max: "20.00"`, 1))},
 		{"merchant", "register", "m1", "--mode", "POP-SOP", "--self-after-sales", "--wallet-open", "--phone", "13800138000"},
-		{"service", "open", "--agreement", "1"},
+		{"service", "open", "--agreement", "1.1"},
 		{"wallet", "credit", "500", "--reference", "bank-1"},
 		{"orders", "import", file("orders.csv", orders), "--merchant", "m1"},
 		{"sms-exempt", "set", "20"},
@@ -72,7 +72,7 @@ func TestBackupUnderWriters(t *testing.T) {
 	}
 	h, dest := shopAt(t), filepath.Join(t.TempDir(), "backups")
 	limits := filepath.Join(t.TempDir(), "limits.yaml")
-	if err := os.WriteFile(limits, []byte("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\n"), 0o600); err != nil {
+	if err := os.WriteFile(limits, []byte("name: standard\ncurrency: CNY\nagreement_version: \"1.1\"\nsms_exempt_max: \"20.00\"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	must(t, 0, "policy", "publish", limits, "--home", string(h))

@@ -137,7 +137,7 @@ func (e *erasureSearch) write(name, content string) string {
 func (e *erasureSearch) plant() {
 	e.verb(problem.ExitOK, "policy", "publish", e.write("policy.yaml", e.verb(problem.ExitOK, "policy", "show", "--template")))
 	e.verb(problem.ExitOK, "merchant", "register", "m1", "--name", "Shop", "--mode", "POP-SOP", "--phone", "13800138000", "--self-after-sales", "--wallet-open")
-	e.m1("service", "open", "--agreement", "1")
+	e.m1("service", "open", "--agreement", "1.1")
 	e.m1("wallet", "credit", "500.00", "--reference", "bank-1")
 	e.m1("sms-exempt", "set", "20.00")
 	row := fmt.Sprintf(`,%s,"bank:%s, %s",80.00,CNY,completed,%s,%s`+"\n", plantedAccount, plantedCard, plantedName, time.Now().UTC().Format(time.RFC3339), plantedItem)

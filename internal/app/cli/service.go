@@ -23,8 +23,7 @@ func (a *app) serviceOpen() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "open", Short: "Accept the agreement and open the payout service", Args: cobra.NoArgs,
 		Long: "Accept the agreement and open the payout service. The agreement version, the account and the time\n" +
-			"are recorded. The built-in policy requires version 1.1. If you published a policy, give its\n" +
-			"agreement_version instead: the template's is 1.",
+			"are recorded. The version is 1.1, unless the merchant's policy has another agreement_version.",
 	}
 	cmd.Flags().StringVar(&agreement, "agreement", "", "`version` of the agreement that the owner accepts")
 	d := a.Action(cmd, domain.RoleOwner)

@@ -129,7 +129,7 @@ func TestStoredTextCanBeFilteredFor(t *testing.T) {
 func TestTermsOfTheMerchants(t *testing.T) {
 	t.Parallel()
 	s := newShop(t)
-	profile := types.MerchantProfile{Zone: "Europe/Berlin", Currency: "EUR"}
+	profile := types.MerchantProfile{Zone: "Europe/Berlin", Currency: "EUR", Policy: "builtin-EUR"}
 	s.must(s.api.Merchant("m2").Put(t.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "eva", Phone: "+8613800138002"}}))
 	for merchants, want := range map[string]string{"m1": "Asia/Shanghai CNY", "m1 unknown": "Asia/Shanghai CNY", "m1 m2": "UTC "} {
 		r, err := s.read("order_no,total,currency\nA,8,CNY\n", strings.Fields(merchants)...)

@@ -1,7 +1,6 @@
 package payout_test
 
 import (
-	"encoding/json"
 	"reflect"
 	"testing"
 
@@ -55,9 +54,7 @@ func TestLimitsAssumeAReasonThatIsNotDenied(t *testing.T) {
 	w, ctx := openShopWith(t, sandboxOnly{}, false), t.Context()
 	policy := testpolicy.Plain("CNY")
 	policy.ReasonsAllowed, policy.ReasonsDenied = nil, []string{domain.ReasonOther} // every reason but one is allowed
-	document, err := json.Marshal(policy)
-	check(t, err)
-	_, err = w.As(apitest.Platform).PublishPolicy(ctx, "standard", document)
+	_, err := w.As(apitest.Platform).PublishPolicy(ctx, "standard", testpolicy.JSON(policy))
 	check(t, err)
 
 	limits, err := w.As(apitest.Agent).Merchant("m1").PayoutLimits(ctx, "o1", "")

@@ -3,7 +3,6 @@ package purchase_test
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
@@ -17,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 	"github.com/amends-ledger/amends/ledger"
@@ -86,17 +86,15 @@ func openMarket(t *testing.T, store api.Orders) *market {
 }
 
 func (m *market) openShop(id string, s orderStory) {
-	policy := map[string]any{
-		"agreement_version": "1", "customer_required": true, "order_required": true, "order_states_denied": []string{"locked", "cancelled"},
-		"order_percent_max": "100", "reasons_allowed": storyReasons, "duplicate_minutes": 10, "approval_rules": []string{"QUOTA_EXCEEDED"},
-		"sms_exempt_max": yuan(300), "typed_orders": true,
+	policy := domain.Policy{
+		AgreementVersion: "1", CustomerRequired: true, OrderRequired: true, OrderStatesDenied: []string{"locked", "cancelled"},
+		OrderPercentMax: testpolicy.Plain("CNY").OrderPercentMax, ReasonsAllowed: storyReasons, DuplicateMinutes: 10,
+		ApprovalRules: []domain.Rule{"QUOTA_EXCEEDED"}, SMSExemptMax: &domain.Money{Minor: 300_00, Currency: "CNY"}, TypedOrders: true,
 	}
 	if s.claims {
-		policy["payee_source"] = domain.PayeeSourceClaim
+		policy.PayeeSource = domain.PayeeSourceClaim
 	}
-	body, err := json.Marshal(policy)
-	m.check(err)
-	m.must(m.As(apitest.Platform).PublishPolicy(m.ctx, id, body))
+	m.must(m.As(apitest.Platform).PublishPolicy(m.ctx, id, testpolicy.JSON(policy)))
 	api, phone := m.As(apitest.Platform).Merchant(id), fmt.Sprintf("+86138001380%02d", len(m.shops))
 	m.must(api.Put(m.ctx, types.MerchantPut{Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY", Policy: id}, Owner: &types.Operator{ID: "boss", Phone: phone}}))
 	m.must(api.OpenService(m.ctx, "1", asOwner))

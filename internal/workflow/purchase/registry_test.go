@@ -2,7 +2,6 @@ package purchase_test
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -15,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
@@ -191,9 +191,7 @@ func expect[T comparable](t *testing.T, what string, got, want T) {
 func (w *world) publish(p domain.Policy) {
 	w.t.Helper()
 	p.AgreementVersion = "1"
-	body, err := json.Marshal(p)
-	w.check(err)
-	w.must(w.As(apitest.Platform).PublishPolicy(w.ctx, "standard", body))
+	w.must(w.As(apitest.Platform).PublishPolicy(w.ctx, "standard", testpolicy.JSON(p)))
 }
 
 // hold requests a payout, which then waits for its code.

@@ -42,7 +42,7 @@ func openClaimShop(t *testing.T) *claimShop {
 	policy := bytes.Replace(s.run("policy", "show", "--template"), []byte("sms_phone_hour_max: 5"), []byte("sms_phone_hour_max: 10"), 1)
 	s.run("policy", "publish", s.write("policy.yaml", policy))
 	s.run("merchant", "register", "m1", "--name", "青禾茶叶旗舰店", "--mode", "POP-SOP", "--phone", "13800138000", "--self-after-sales", "--wallet-open")
-	s.run("service", "open", "--agreement", "1")
+	s.run("service", "open", "--agreement", "1.1")
 	s.run("wallet", "credit", "500.00", "--reference", "top-up")
 	table := []byte("order_no,customer,total,currency,placed_at\n")
 	for n := range orders {

@@ -150,7 +150,7 @@ func (p *planter) plant(id, suffix string, n int) {
 		"owner":   object{"id": "boss", "phone": "+86" + p.markAs(personalData, "owner's phone", fmt.Sprint("1385550137", n))},
 	})
 	boss := p.withToken(&reader{kind: owner, role: "owner", subject: "boss", merchant: id})
-	p.do(boss, "PUT", m+"/service", object{"agreement": "1"})
+	p.do(boss, "PUT", m+"/service", object{"agreement": "1.1"})
 	p.do(boss, "PUT", m+"/sms-exemption", object{"max": cny("20.00")})
 	hook := p.do(boss, "POST", m+"/webhooks", object{"address": p.receiver + "/" + id + "/" + p.mark(oversight, "webhook path")})
 	p.secret("webhook secret", hook["secret"])

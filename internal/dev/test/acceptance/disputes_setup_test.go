@@ -37,7 +37,7 @@ func openDisputeShop(t *testing.T) *disputeShop {
 	s.run("policy", "publish", s.write("policy.yaml", s.run("policy", "show", "--template")))
 	s.run("merchant", "register", "m1", "--name", "青禾茶叶旗舰店", "--mode", "POP-SOP", "--phone", "13800138000", "--self-after-sales", "--wallet-open")
 	for _, line := range []string{
-		"service open --agreement 1", "wallet credit 500.00 --reference top-up", "sms-exempt set 20",
+		"service open --agreement 1.1", "wallet credit 500.00 --reference top-up", "sms-exempt set 20",
 		"agent add lin --phone 13900139001", "agent grant lin", "quota set lin --suggested",
 	} {
 		s.run(strings.Fields(line)...)

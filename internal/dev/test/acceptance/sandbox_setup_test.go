@@ -60,7 +60,7 @@ func openTrialShop(t *testing.T, release string, flags ...string) *trialShop {
 		table += fmt.Sprintf("%s,buyer-%[1]s,300.00,CNY,%s,\n", order, placed)
 	}
 	for _, line := range []string{
-		"merchant register m1 --name Shop --mode POP-SOP --phone 13800138000 --self-after-sales --wallet-open", "service open --agreement 1",
+		"merchant register m1 --name Shop --mode POP-SOP --phone 13800138000 --self-after-sales --wallet-open", "service open --agreement 1.1",
 		"wallet credit 900.00 --reference test", "sms-exempt set 20.00", "agent add amy --phone 13900139000", "agent grant amy",
 		"quota set amy --per-payout 50 --daily 900", "orders import --merchant m1 " + s.write("orders.csv", []byte(table)),
 	} {

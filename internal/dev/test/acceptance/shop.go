@@ -23,7 +23,7 @@ func setUp(t *testing.T, store string) *shop {
 	s := &shop{installation: install(t)}
 	s.run("policy", "publish", s.write("policy.yaml", s.run("policy", "show", "--template")), "--store", store)
 	s.run("merchant", "register", "m1", "--name", "Shop", "--mode", "POP-SOP", "--phone", "13800138000", "--self-after-sales", "--wallet-open")
-	s.run("service", "open", "--agreement", "1")
+	s.run("service", "open", "--agreement", "1.1")
 	s.run("wallet", "credit", "500.00", "--reference", "top-up")
 	table := []byte("order_no,customer,total,currency,placed_at\n")
 	for n := range orders {

@@ -58,7 +58,7 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 }
 
 // shortPolicy shows how one is written.
-const shortPolicy = `name: standard
+const shortPolicy = `name: strict
 currency: CNY
 reasons_allowed: [price_difference, shipping]
 amount_max: "50.00"
