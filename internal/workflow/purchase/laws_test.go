@@ -1,6 +1,7 @@
 package purchase_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -27,13 +28,14 @@ type law func(s orderStory, play func(orderStory) []result) (applies bool, wrong
 
 // laws are those of "Where orders come from" in docs/reference/rules.md.
 var laws = map[string]law{
-	"the stated customer is paid":           statedCustomerIsPaid,
-	"a request decides only its own payout": requestDecidesOnlyItsPayout,
-	"repeating an update changes nothing":   repeatedUpdateChangesNothing,
-	"a refund or stop counts":               refundOrStopCounts,
-	"a dated update can end it":             datedUpdateEndsIt,
-	"sources that agree stop nothing":       agreementStopsNothing,
-	"no sale is paid twice unasked":         noSaleIsPaidTwice,
+	"the stated customer is paid":         statedCustomerIsPaid,
+	"one update cures a refusal":          oneUpdateCuresARefusal,
+	"no request lifts a limit":            noRequestLiftsALimit,
+	"repeating an update changes nothing": repeatedUpdateChangesNothing,
+	"a refund or stop counts":             refundOrStopCounts,
+	"a dated update can end it":           datedUpdateEndsIt,
+	"sources that agree stop nothing":     agreementStopsNothing,
+	"no sale is paid twice unasked":       noSaleIsPaidTwice,
 }
 
 func TestLawsOfOrderFacts(t *testing.T) {
@@ -115,12 +117,15 @@ func (s orderStory) isTied(i int) bool {
 	return at.says.customer != "Y" && slices.ContainsFunc(s.steps[:i], step.isUpdate)
 }
 
-// A payout goes to the customer whom its request states, and to that account or a provably newer one. Otherwise it
-// goes to the newest stored ones. A correction by hand replaces what the sources repeat.
+// A payout goes to the customer and account that its copy states. Without one, or with an older one, it goes to the
+// newest stored ones, unless a newer copy has replaced that account. A correction by hand replaces what the sources repeat.
 func statedCustomerIsPaid(s orderStory, play func(orderStory) []result) (applies bool, wrong string) {
 	for i, got := range play(s) {
 		if got.paid() && !slices.Contains(s.mayBePaid(i), got.party) {
 			return true, fmt.Sprintf("step %d pays %v", i+1, got.party)
+		}
+		if got.paid() && s.isOutdated(i, got.account) {
+			return true, fmt.Sprintf("step %d pays an account that a newer copy has replaced", i+1)
 		}
 		applies = applies || got.paid()
 	}
@@ -134,16 +139,13 @@ func (s orderStory) mayBePaid(i int) (parties []party) {
 	}
 	var stored []details
 	for j, e := range before {
-		switch {
-		case e.isUpdate() && !anyLater(only(before[:j], step.isUpdate), e.says):
+		if e.isUpdate() && !anyLater(only(before[:j], step.isUpdate), e.says) {
 			stored = slices.DeleteFunc(stored, func(d details) bool { return !d.after(e.says) && s.feed != fromOwner })
-			stored = append(stored, e.says)
-		case s.provesNewer(j):
 			stored = append(stored, e.says)
 		}
 	}
 	for _, d := range stored {
-		replacesCopy := d.customer == asked.says.customer && anyLater(before, asked.says)
+		replacesCopy := d.customer == asked.says.customer && anyLater(only(before, step.isUpdate), asked.says)
 		if !asked.hasDetails() || replacesCopy {
 			parties = append(parties, d.party)
 		}
@@ -151,11 +153,27 @@ func (s orderStory) mayBePaid(i int) (parties []party) {
 	return append(parties, asked.says.party)
 }
 
-// Requests that do not prove to be newer never let another pay more, or somebody else, than it would without them.
-func requestDecidesOnlyItsPayout(s orderStory, play func(orderStory) []result) (applies bool, wrong string) {
+// isOutdated reports whether only other accounts than the stored one are in the copies that are newer than all updates
+// before a step. Those copies may have come first.
+func (s orderStory) isOutdated(i int, account string) bool {
+	before := s.steps[:i]
+	updates := only(before, step.isUpdate)
+	unusable := func(e step) bool { return e.says.date == 0 || e.says.account == "" }
+	if s.feed != fromPlatform || s.steps[i].number != ownNo || slices.ContainsFunc(updates, unusable) || slices.ContainsFunc(before, step.isCorrection) {
+		return false
+	}
+	newer := only(before, func(e step) bool {
+		isCopy := e.isRequest() && e.number == ownNo && e.says.customer == "X" && e.says.account != ""
+		return isCopy && e.says.date > lastDate(before) && e.says.date < stampedNow
+	})
+	return len(updates) > 0 && len(newer) > 0 && !slices.ContainsFunc(newer, func(e step) bool { return e.says.account == account })
+}
+
+// No request, however it is dated, lets another pay more, or somebody else, than it would without it.
+func noRequestLiftsALimit(s orderStory, play func(orderStory) []result) (applies bool, wrong string) {
 	twin, got := s.with(), play(s)[s.main()]
 	for i, e := range s.steps {
-		if !e.isRequest() || i == s.main() || s.provesNewer(i) {
+		if !e.isRequest() || i == s.main() {
 			twin.steps = append(twin.steps, e)
 		}
 	}
@@ -200,7 +218,7 @@ func (r refundsByPart) raise(s step, refund int) {
 
 func (r refundsByPart) sum() int { return max(r[ownNo], r[part1No]+r[part2No]) }
 
-// A refund or a stop counts, however it was reported, until a statement that can be newer ends it.
+// A refund or a stop counts, whoever stated it, until a newer update ends it. A copy ends only the lock of an unstored order.
 func refundOrStopCounts(s orderStory, play func(orderStory) []result) (applies bool, wrong string) {
 	tied := slices.Clone(s.steps)
 	for i := range tied {
@@ -210,50 +228,49 @@ func refundOrStopCounts(s orderStory, play func(orderStory) []result) (applies b
 	}
 	refunds, stopped, total := refundsByPart{}, false, 0
 	for i, e := range tied {
-		total = max(total, e.says.total)
-		if e.hasDetails() && !anyLater(tied[:i], e.says) && !s.wasOverruled(i) {
+		if e.isUpdate() || !slices.ContainsFunc(tied, step.isUpdate) {
+			total = max(total, e.says.total)
+		}
+		if e.hasDetails() && !anyLater(s.ranking(e, tied[:i]), e.says) {
 			refund, stop := s.with(tied).standing(i)
 			refunds.raise(e, refund)
 			stopped = stopped || stop
 		}
 	}
-	exceeds := refunds.sum() > 0 && s.steps[s.main()].amount > total-refunds.sum()
+	exceeds := total > 0 && s.steps[s.main()].amount > total-refunds.sum()
 	if !s.isTied(s.main()) || !(stopped || exceeds) {
 		return false, ""
 	}
 	return unless(!play(s)[s.main()].paid(), "the main request is paid")
 }
 
-// wasOverruled reports whether a step after the main request only repeats what that request's copy has overruled.
-func (s orderStory) wasOverruled(i int) bool {
-	main, says := s.steps[s.main()], s.steps[i].says
-	knownRefund, knownState := says.refund <= 0, !says.stops()
-	for _, e := range s.steps[:s.main()] {
-		knownRefund, knownState = knownRefund || e.says.refund == says.refund, knownState || e.says.state == says.state
+// ranking returns the updates among some steps whose dates count against a step. The platform outranks the owner.
+func (s orderStory) ranking(at step, steps []step) []step {
+	if s.feed == fromOwner && !at.isUpdate() {
+		return nil
 	}
-	return i > s.main() && main.hasDetails() && knownRefund && knownState && !says.after(main.says)
+	return only(steps, step.isUpdate)
 }
 
-// standing returns what no other step can have ended of a step's refund and stop. The platform outranks the owner.
+// standing returns what no other step can have ended of a step's refund and stop.
 func (s orderStory) standing(i int) (refund int, stop bool) {
 	at := s.steps[i]
 	refund, stop = at.says.refund, at.says.stops() && !at.isOfPart() // a part's state is not the order's
-	since := at.says.date
-	if since == 0 && s.feed != fromOwner {
-		since = lastDate(s.steps[:i])
-	}
-	for j, e := range s.steps {
-		outranks := s.feed == fromOwner && at.isUpdate() && e.isRequest()
-		later := j > i && (e.says.date > since || e.says.date == stampedNow)
-		undated := e.says.date == 0 || e.isOfPart()
-		unlocks := j > i && undated && at.says.state == "locked"
-		canEnd := outranks || later
-		if canEnd && e.hasDetails() && e.says.refund != omitted {
+	since := cmp.Or(at.says.date, lastDate(s.ranking(at, s.steps[:i])))
+	locks := at.says.state == "locked"
+	changesState := func(e step) bool { return e.says.state != "" && e.says.state != at.says.state }
+	for _, e := range s.ranking(at, s.steps[i+1:]) {
+		newer := e.says.date > since
+		if newer && e.says.refund != omitted {
 			refund = min(refund, e.says.refund)
 		}
-		if (canEnd || unlocks) && e.says.state != "" && e.says.state != at.says.state {
-			stop = false
-		}
+		unlocks := locks && e.says.date == 0
+		stop = stop && !(changesState(e) && (newer || unlocks))
+	}
+	for j, e := range s.steps {
+		unstored := !slices.ContainsFunc(s.steps[:max(i, j)+1], step.isUpdate)
+		follows := j > i || e.says.after(at.says)
+		stop = stop && !(locks && unstored && follows && changesState(e))
 	}
 	return refund, stop
 }
@@ -266,12 +283,8 @@ func datedUpdateEndsIt(s orderStory, play func(orderStory) []result) (applies bo
 	ending := func(number numbering, total int) step {
 		return step{do: doUpdate, number: number, says: details{buyer, total, 0, "completed", newest}}
 	}
-	twin, whole := s.with(s.steps), 0
-	for i, e := range s.steps {
-		twin.steps[i].amount = min(e.amount, 1)
-		if e.do == doWait {
-			twin.steps[i].do = doCancel
-		}
+	twin, whole := s.withoutMain(), 0
+	for _, e := range s.steps {
 		if e.isUpdate() {
 			whole = max(whole, e.says.total)
 		}
@@ -290,15 +303,16 @@ func datedUpdateEndsIt(s orderStory, play func(orderStory) []result) (applies bo
 func agreementStopsNothing(s orderStory, play func(orderStory) []result) (applies bool, wrong string) {
 	asked, refunds, agree := s.steps[s.main()], refundsByPart{}, !s.oneReason
 	storedAccounts := map[string]bool{}
-	for i, e := range s.steps {
+	for _, e := range s.steps {
 		refunds.raise(e, e.says.refund)
 		agree = agree && e.says.customer != "Y" && e.says.account != "B" && e.says.total <= wholeTotal && !e.says.stops()
-		if e.isUpdate() || s.provesNewer(i) {
+		if e.isUpdate() {
 			storedAccounts[e.says.account] = true
 		}
 	}
 	total := asked.says.total
-	if total == 0 && s.isTied(s.main()) && slices.ContainsFunc(s.steps[:s.main()], step.isUpdate) {
+	findsOrder := asked.number != shortNo // a bare short number is ambiguous
+	if total == 0 && findsOrder && s.isTied(s.main()) && slices.ContainsFunc(s.steps[:s.main()], step.isUpdate) {
 		total = wholeTotal
 	}
 	fits := agree && len(storedAccounts) <= 1 && asked.amount <= total-refunds.sum()
@@ -322,4 +336,31 @@ func noSaleIsPaidTwice(s orderStory, play func(orderStory) []result) (applies bo
 		return false, ""
 	}
 	return unless(len(paid) == 1 || !slices.ContainsFunc(s.steps[:slices.Max(paid)], step.isUpdate), "it is paid twice")
+}
+
+// withoutMain returns the story with only small requests, of which none waits.
+func (s orderStory) withoutMain() orderStory {
+	twin := s.with(s.steps)
+	for i, e := range s.steps {
+		twin.steps[i].amount = min(e.amount, 1)
+		if e.do == doWait {
+			twin.steps[i].do = doCancel
+		}
+	}
+	return twin
+}
+
+// If a request fits its own copy and is refused, one update with that copy and a newer date makes the retry pay.
+func oneUpdateCuresARefusal(s orderStory, play func(orderStory) []result) (applies bool, wrong string) {
+	asked := s.steps[s.main()]
+	fitsCopy := asked.number == ownNo && !asked.says.stops() && asked.amount+6 <= asked.says.total-max(0, asked.says.refund)
+	tangled := s.oneReason || s.claims || len(s.steps) > 5 || slices.ContainsFunc(s.steps, step.isOfPart) || slices.ContainsFunc(s.steps, step.isCorrection)
+	if !fitsCopy || tangled || play(s)[s.main()].paid() {
+		return false, ""
+	}
+	full := asked.says
+	full.refund, full.state, full.date, asked.do = max(0, full.refund), cmp.Or(full.state, "completed"), newest, doPay
+	twin := s.with(s.withoutMain().steps, []step{{do: doUpdate, number: ownNo, says: full}, asked})
+	got := play(twin)[twin.main()]
+	return unless(got.party == asked.says.party, "the retry gets %v", got)
 }
