@@ -22,7 +22,7 @@ type orderHistory struct {
 // orderFigures are an order's figures as they limit a payout that awaits approval.
 type orderFigures struct {
 	Order  *types.Order // nil if its details are not stored
-	Stored *types.Order // nil unless the request has overruled them
+	Stored *types.Order // nil unless the request's copy is stricter
 }
 
 // figuresFor takes the order that orderNow has returned.

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -25,11 +26,10 @@ func TestApproverSeesTheFiguresThatLimitThePayout(t *testing.T) {
 	for no, c := range map[string]struct {
 		storedRefund, statedTotal, laterRefund string
 		refund, remaining                      string
-		overruled                              bool
+		stricter                               bool
 	}{
-		"refund":    {"190.00", "200.00", "", "", "¥50.00", true},
-		"total":     {"0.00", "300.00", "", "", "¥150.00", true},
-		"later":     {"190.00", "200.00", "20.00", "20.00", "¥30.00", true},
+		"total":     {"0.00", "180.00", "", "", "¥30.00", true},
+		"later":     {"0.00", "180.00", "20.00", "20.00", "¥10.00", true},
 		"agreement": {"0.00", "200.00", "", "", "¥50.00", false},
 		"news":      {"0.00", "200.00", "20.00", "20.00", "¥30.00", false},
 	} {
@@ -39,9 +39,9 @@ func TestApproverSeesTheFiguresThatLimitThePayout(t *testing.T) {
 		if c.laterRefund != "" {
 			ask(no, "999.00", sale(no, "200.00", c.laterRefund, "4"))
 		}
-		page, stored := boss.get(payoutAddress(payoutNo)), english("payment.history.stored", "paid", "¥200.00", "refunded", "¥"+c.storedRefund)
+		page, stored := boss.get(payoutAddress(payoutNo)), english("payment.history.stored", "paid", "¥200.00", "refunded", "¥"+cmp.Or(c.laterRefund, c.storedRefund))
 		page.has(t, "<dt>"+english("pay.left")+"</dt><dd>"+c.remaining+"</dd>")
-		if c.overruled {
+		if c.stricter {
 			page.has(t, stored)
 		} else {
 			page.lacks(t, "The stored order says")

@@ -64,7 +64,7 @@ func (v *visit) orderRow(o types.StoredOrder) orderRow {
 // stateDenied reports whether the policy pays nothing for an order in a state. A state that only
 // the policy's own words explain is left to the request.
 func (v *visit) stateDenied(state string) bool {
-	if state == domain.OrderUnreadable {
+	if state == domain.OrderUnreadable || state == domain.OrderOutdated {
 		return true
 	}
 	p, err := v.nextPolicy()

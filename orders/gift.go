@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/ordercopy"
 )
 
 // gift decides what a merchant has under a number once the shared order is its own. See File.GiveShared.
@@ -45,7 +44,7 @@ func isOneSale(own, shared *record) bool {
 // withReport stores what the merchant has seen so far: the shared order behind its own report.
 func (g *gift) withReport(shared, report *record) *record {
 	next := report.inFrontOf(shared)
-	next.Digest, next.Waiting = "", report.waitingCopies(shared.Waiting)
+	next.Digest = ""
 	if !report.hasOtherSale() { // the parts of another sale must not lead to this customer
 		next.Numbers = shared.Numbers.union(report.Numbers)
 	}
@@ -72,12 +71,8 @@ func (g *gift) join(own, shared *record) *record {
 		next.addDetails(other)
 	}
 	next.Digest, next.Numbers = "", own.Numbers.union(shared.Numbers)
-	next.Waiting = shared.waitingCopies(g.copiesAfter(own, shared))
 	next.setBlock(joinBlocks(own.Block, shared.Block))
 	g.setReport(&next, g.combine(own.report(), shared.report()))
-	if next.Reports != nil && shared.report() == nil {
-		next.Reports.Shares, next.Reports.OfPart = own.Reports.Shares, own.Reports.OfPart
-	}
 	return &next
 }
 
@@ -117,22 +112,6 @@ func (r *record) addDetails(other *record) {
 	if r.Customer == other.Customer {
 		r.Payee = cmp.Or(r.Payee, other.Payee)
 	}
-}
-
-// copiesAfter returns the waiting copies of the merchant's order with what they have read from the shared one.
-func (g *gift) copiesAfter(own, shared *record) []waitingCopy {
-	all := slices.Clone(own.Waiting)
-	if !own.fromStaff() || shared.Ignored == (ordercopy.Limits{}) {
-		return all
-	}
-	for i := range all {
-		latest := *all[i].latest()
-		g.narrowByChange(&latest.OrderFacts, all[i].Shared, shared.Ignored)
-		if latest.OrderFacts != all[i].latest().OrderFacts {
-			all[i].Updated = &latest
-		}
-	}
-	return all
 }
 
 // joinBlocks returns a new block that lasts as long as either. Each may be nil.

@@ -27,7 +27,7 @@ type PayoutRequest struct {
 	AdditionalTo *[]string `json:"additional_to,omitempty" doc:"Numbers of payouts that this one knowingly comes on top of. It does not replace them and is not their duplicate. Any other payout is still checked" maxItems:"100"`
 
 	// Order may be given by a platform only: facts never come from who asks.
-	Order *OrderFacts `json:"order,omitempty" doc:"Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts also counts for later requests. The rest decides only this payout, unless it has the stored order's customer and a higher version or a later changed_at that is over a minute old; then it updates that order"`
+	Order *OrderFacts `json:"order,omitempty" doc:"Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. The platform's copy never stores or updates an order: the stricter of the two counts, and another customer or account gets 422 ORDER_CONFLICT. A refund or a state that stops payouts also counts for later requests. If you store orders, send put-order first and omit this field"`
 }
 
 // OrderFacts is what a trusted source says of an order.
@@ -68,7 +68,7 @@ type PayoutReceipt struct {
 	Payee       string       `json:"payee,omitempty" doc:"Masked account that would be paid. Dry runs only"`
 	PayeeOrigin string       `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Same as a payout's payee_origin. Dry runs only"`
 	Range       *AmountRange `json:"range,omitempty" doc:"How large this request could be. Only in dry runs that ask for it"`
-	Warnings    []string     `json:"warnings,omitempty" doc:"CODE_NOT_SENT if no verification code is on its way: see unsent. ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names" maxItems:"100"`
+	Warnings    []string     `json:"warnings,omitempty" doc:"CODE_NOT_SENT if no verification code is on its way: see unsent" maxItems:"100"`
 	Payouts     []string     `json:"payouts,omitempty" doc:"All payouts that share the verification code. If present, money is their total" maxItems:"200"`
 	Unsent      *Unsent      `json:"unsent,omitempty" doc:"Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code"`
 	Clearance   *Clearance   `json:"clearance,omitempty" doc:"Present if a cover, a code before the approval or a review applies"`
@@ -81,10 +81,7 @@ type PayoutReceipt struct {
 }
 
 // Values of PayoutReceipt.Warnings.
-const (
-	WarningCodeNotSent          = "CODE_NOT_SENT"
-	WarningOrderNumberRespelled = "ORDER_NUMBER_RESPELLED"
-)
+const WarningCodeNotSent = "CODE_NOT_SENT"
 
 // Unsent says why a code can't go out now, and what to do.
 type Unsent struct {
@@ -223,7 +220,7 @@ type Waiting struct {
 	MayApprove    bool   `json:"may_approve,omitempty" doc:"Whether the caller is somebody who can approve the payout"`
 	MayReject     bool   `json:"may_reject,omitempty" doc:"Whether the caller can reject the payout"`
 
-	StatedOrder *StatedOrder `json:"stated_order,omitempty" doc:"For an approval, the figures that limit the payout, if its request has overruled the stored order's total or refund"`
+	StatedOrder *StatedOrder `json:"stated_order,omitempty" doc:"For an approval, the figures that limit the payout, if its request's copy has a lower total or a larger refund than the stored order"`
 }
 
 // StatedOrder has the figures of an Order as they apply to one payout.
@@ -272,8 +269,6 @@ type BatchRow struct {
 	Livemode      *bool `json:"livemode,omitempty" doc:"For an accepted row, whether its payout moves real money"`
 
 	OtherPayouts *Money `json:"order_other_payouts,omitempty" doc:"Total of the paid and open payouts that the order has already, if any. Dry runs only"`
-
-	RespelledOrderNo string `json:"respelled_order_no,omitempty" doc:"The stored number of the row's order, if the row lacks its # or its leading zeros"`
 
 	RepeatsRow int `json:"repeats_row,omitempty" doc:"The earlier row that this one is suspected to repeat, if that decides its refusal. The payout number in the failure is not stored. Dry runs only"`
 

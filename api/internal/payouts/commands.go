@@ -26,8 +26,10 @@ func (s *Handlers) payoutRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "request-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts",
 		Summary: "Request a payout", Tags: []string{"payouts"}, DefaultStatus: http.StatusCreated,
-		Description: "Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.",
-		Errors:      []int{http.StatusConflict, http.StatusUnprocessableEntity},
+		Description: "Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded. " +
+			"A request whose order field names another customer or account than the stored order gets 422 ORDER_CONFLICT. " +
+			"One whose order_no lacks the # or the zeros of a stored order, and that names no customer, gets 422 ORDER_AMBIGUOUS. Those two are not recorded, and leave the key unused.",
+		Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity},
 	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.PayoutRequest]) (*route.Written[types.PayoutReceipt], error) {
 		r, err := s.Prepare(ctx, c, in.Key, &in.Body)
 		if err != nil {
@@ -37,12 +39,7 @@ func (s *Handlers) payoutRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		out, err := s.payoutAnswer(ctx, http.StatusCreated, receipt.Payout(), receipt)
-		if err != nil {
-			return nil, err
-		}
-		warnOfRespelling(&out.Body, &r, receipt.Events)
-		return out, nil
+		return s.payoutAnswer(ctx, http.StatusCreated, receipt.Payout(), receipt)
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "check-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:check",
@@ -68,7 +65,6 @@ func (s *Handlers) payoutRoutes() {
 			return nil, err
 		}
 		out.Body.DryRun = true
-		warnOfRespelling(&out.Body, &r, receipt.Events)
 		if !c.FromConsole() { // its form has asked
 			out.Body.EarlierPayouts, err = s.Unanswered(ctx, c, r, nil)
 		}

@@ -100,7 +100,6 @@ func (s *Handlers) payQuick(ctx context.Context, key string, c *route.Call, q *t
 		return receipt, nil, err
 	}
 	answer, err := s.payoutReceipt(ctx, c, receipt.Payout(), &receipt)
-	warnOfRespelling(&answer, &r, receipt.Events)
 	return receipt, &answer, err
 }
 

@@ -136,8 +136,8 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 
 // statedOrder returns types.Waiting.StatedOrder.
 func (s *Handlers) statedOrder(ctx context.Context, merchant, orderNo, payoutNo string) (*types.StatedOrder, error) {
-	facts, overruled := s.Preparer.OrderOfWaiting(ctx, merchant, orderNo, payoutNo)
-	if !overruled {
+	facts, stricter := s.Preparer.OrderOfWaiting(ctx, merchant, orderNo, payoutNo)
+	if !stricter {
 		return nil, nil
 	}
 	cost, err := s.Preparer.Purchases.Cost(ctx, merchant, orderNo, facts)

@@ -45,6 +45,8 @@ type Call struct {
 
 	// NamedSession stands for the session that a backend has named for the actor; "" if it named none.
 	NamedSession string
+	// StatesOrder is set if the call is one payout request with a copy of its order.
+	StatesOrder bool
 
 	maySkipWait bool // min_position=0 is open to the caller, and was not passed
 }

@@ -21,7 +21,11 @@ func (c *Call) OrderSupplier() purchase.Caller {
 // purchaseProblem maps the errors of package purchase. It returns nil for any other.
 func purchaseProblem(err error) *Problem {
 	if e, ok := errors.AsType[*purchase.Ambiguous](err); ok {
-		return NewProblem(http.StatusUnprocessableEntity, "ORDER_AMBIGUOUS", e.Error(), "use the main number of the order that you mean")
+		hint := "use the main number of the order that you mean"
+		if e.Short != "" {
+			hint = "if you mean that order, give its number as it is stored, or its customer_account; otherwise store your order first"
+		}
+		return NewProblem(http.StatusUnprocessableEntity, "ORDER_AMBIGUOUS", e.Error(), hint)
 	}
 	if e, ok := errors.AsType[*purchase.Unsupported](err); ok {
 		return NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", e.Message, "")

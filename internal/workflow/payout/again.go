@@ -22,17 +22,17 @@ func (p *Preparer) StoredOrder(ctx context.Context, merchant, orderNo string) *d
 	return order
 }
 
-// OrderOfWaiting is StoredOrder with the total and the refund that limit a waiting payout. overruled reports that
-// they are not the stored ones.
-func (p *Preparer) OrderOfWaiting(ctx context.Context, merchant, orderNo, payoutNo string) (_ *domain.OrderFacts, overruled bool) {
+// OrderOfWaiting is StoredOrder with the total and the refund that limit a waiting payout. stricter reports that
+// they are its copy's.
+func (p *Preparer) OrderOfWaiting(ctx context.Context, merchant, orderNo, payoutNo string) (_ *domain.OrderFacts, stricter bool) {
 	if p.Purchases.Orders == nil || orderNo == "" {
 		return nil, false
 	}
-	order, overruled, err := p.Purchases.OfWaiting(ctx, merchant, orderNo, payoutNo)
+	order, stricter, err := p.Purchases.OfWaiting(ctx, merchant, orderNo, payoutNo)
 	if err != nil {
 		return nil, false
 	}
-	return order, overruled
+	return order, stricter
 }
 
 // AgainFromAllowance returns the terms of a replacement that would count against an allowance, or nil.

@@ -1,9 +1,11 @@
 package payout
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 )
 
 func TestRequestThatContinuesAPayoutKeepsItsOrderNumber(t *testing.T) {
@@ -48,4 +50,13 @@ func TestAdditionalPayoutKeepsAShortNumberButNotAPart(t *testing.T) {
 		r.Terms.AdditionalTo = &[]string{c.earlier}
 		expect(t, asked, s.command(r).OrderNo, c.want)
 	}
+}
+
+func TestShortNumberNeedsAPayoutOfTheOrdersCustomer(t *testing.T) {
+	s := newShop(t)
+	s.put("#7", sale("lily", ""))
+	r := asking("7", 3_00, "quality")
+	r.Terms.Earlier = s.requested(s.stating("7", sale("rose", "")))
+	_, ambiguous := errors.AsType[*purchase.Ambiguous](s.Prepare(s.ctx, r).Veto)
+	expect(t, "a follow-up of another customer's payout is ambiguous", ambiguous, true)
 }

@@ -109,7 +109,7 @@ func listing(parts ...string) func(*types.OrderFacts) {
 // codeOf is the code of a refusal, or "" if there is none.
 func (w *world) codeOf(_ any, err error) string {
 	w.t.Helper()
-	if p, refused := errors.AsType[*types.Problem](err); refused && len(p.Failures) > 0 {
+	if p, refused := errors.AsType[*types.Problem](err); refused && (len(p.Failures) > 0 || p.Code == conflict || p.Code == "ORDER_AMBIGUOUS") {
 		return p.Code
 	}
 	w.check(err)

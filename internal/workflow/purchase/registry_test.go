@@ -174,6 +174,8 @@ func kindOf(err error) string {
 		return ""
 	case errors.As(err, new(*purchase.Ambiguous)):
 		return "ambiguous"
+	case errors.As(err, new(*purchase.Conflict)):
+		return conflict
 	case errors.As(err, new(*purchase.Unsupported)):
 		return "unsupported"
 	}

@@ -98,6 +98,21 @@ func IsRespelled(asked, found string) bool {
 	return !slices.ContainsFunc(pasted.OrderNumbers(asked), func(cleaned string) bool { return strings.EqualFold(cleaned, found) })
 }
 
+// CheckFoundExactly returns an *Ambiguous if LookUp has found an order only by adding a # or changing zeros.
+func (s *Registry) CheckFoundExactly(ctx context.Context, merchant, text string, found *domain.OrderFacts) error {
+	numbers := numbersOf(found.ID, found)
+	i := slices.IndexFunc(numbers, func(no string) bool { return IsRespelled(text, no) })
+	if i < 0 || found.ID == text {
+		return nil
+	}
+	for _, number := range pasted.OrderNumbers(text) { // the order may list it, or its shop may know it
+		if exact, err := s.lookUpExact(ctx, merchant, number); exact != nil || err != nil {
+			return err
+		}
+	}
+	return &Ambiguous{Numbers: numbers[i : i+1], Short: text}
+}
+
 // countsFor reports whether what the log has under a short number is of an order: it has that total or that customer.
 // A recorded refund has no total.
 func (f Finder) countsFor(ctx context.Context, merchant, short string, long *orders.Purchase) (bool, error) {

@@ -43,7 +43,8 @@ func TestShortNumberIsTheStoredOrderOnlyOfItsCustomer(t *testing.T) {
 		"whole":                       {types.PayoutRequest{OrderNo: "#5003"}, "#5003"},
 		"pasted":                      {types.PayoutRequest{OrderNo: " ab"}, "AB"},
 		"a part":                      {types.PayoutRequest{OrderNo: "P"}, "#5003"},
-		"bare":                        {types.PayoutRequest{OrderNo: "5003"}, "#5003 " + types.WarningOrderNumberRespelled},
+		"bare":                        {types.PayoutRequest{OrderNo: "5003"}, "ORDER_AMBIGUOUS"},
+		"bare, for its customer":      {types.PayoutRequest{OrderNo: "5003", Customer: "buyer-a"}, "#5003"},
 		"bare, for another customer":  {types.PayoutRequest{OrderNo: "5003", Customer: "bea"}, "ORDER_CUSTOMER_MISMATCH"},
 		"stated":                      {types.PayoutRequest{OrderNo: "5003", Order: new(sale("a"))}, counted},
 		"stated beside its customer":  {types.PayoutRequest{OrderNo: "5003", Customer: "buyer-a", Order: new(sale("a", soldTo("")))}, counted},
@@ -139,7 +140,7 @@ func TestRefundCountsUnderEverySpelling(t *testing.T) {
 
 	w.state("006", refund)
 	w.put("#006", plain)
-	expect(t, "taken over", w.verdict("006"), exceeded)
+	expect(t, "taken over", w.verdict("#006"), exceeded)
 	w.put("#006", sale("a", refunded(0), atVersion("2")))
 	expect(t, "ended there", w.request(asking("006", plain)), "")
 	for no, report := range map[string]change{"7": refunded(5), "8": inState("locked")} {
@@ -158,5 +159,28 @@ func TestRefundCountsUnderEverySpelling(t *testing.T) {
 		w.check(err)
 		meanwhile(no)
 		expect(t, "typed before the refund", w.codeOf(w.owner.Approve(w.ctx, waiting.Value.PayoutNo, "")), exceeded)
+	}
+}
+
+func TestBareShortNumberPaysNobodyElse(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.publish(domain.Policy{})
+	w.seller("m1").store(order("#01"), order("MAIN", listing("#2")), order("#2"), order("#3", listing("3")), order("#4", soldTo(""), paidTo(account)),
+		order("#5", soldTo("")), order("#6", atVersion("2")))
+	const ambiguous = "ORDER_AMBIGUOUS"
+	for name, c := range map[string]struct {
+		q    types.PayoutRequest
+		want string
+	}{
+		"without its zeros":        {types.PayoutRequest{OrderNo: "#1"}, ambiguous},
+		"with only an account":     {types.PayoutRequest{OrderNo: "1", Payee: account}, ambiguous},
+		"of a part":                {types.PayoutRequest{OrderNo: "2"}, ambiguous},
+		"that the order lists":     {types.PayoutRequest{OrderNo: "3"}, "#3"},
+		"of an order's account":    {types.PayoutRequest{OrderNo: "4", Customer: "bea"}, ambiguous},
+		"of an order of nobody":    {types.PayoutRequest{OrderNo: "5", Customer: "bea"}, "#5"},
+		"with an older, bare copy": {types.PayoutRequest{OrderNo: "6", Order: &types.OrderFacts{Total: yuan(80), Version: "1"}}, ambiguous},
+	} {
+		expect(t, name, w.bookedOn(c.q), c.want)
 	}
 }

@@ -24,7 +24,7 @@ func TestPayoutIsNotPaidAgainUnderItsShortNumber(t *testing.T) {
 	}{
 		"1": {"buyer-1", func(no string) { w.put(no, sale(no)) }, costing(80)},
 		"2": {"buyer-2", func(no string) { w.upload(w.platform, no, sale(no)) }, costing(80)},
-		"5": {"buyer-5", func(no string) { w.put(no, sale(no, soldTo("a nickname"))) }, costing(80)},
+		"5": {"buyer-5", func(no string) { w.put(no, sale(no, soldTo("a nickname"))) }, soldTo("a nickname")},
 		"3": {"a nickname", func(string) {}, costing(70)},
 		"4": {"", func(no string) { w.put("#"+no, sale(no, soldTo(""), costing(70))) }, costing(80)},
 	} {
@@ -87,14 +87,13 @@ func TestUpdatesUnderEitherSpellingReachAWaitingPayout(t *testing.T) {
 	}
 }
 
-func TestStatedDetailsHoldForAPayoutUnderAShortNumber(t *testing.T) {
+func TestLongOrderLimitsACopyUnderItsShortNumber(t *testing.T) {
 	t.Parallel()
 	w := open(t)
 	w.publish(domain.Policy{OrderPercentMax: testpolicy.Plain("CNY").OrderPercentMax})
 	w.put("#1", sale("a", costing(10), paidTo(account)))
-	waiting, err := w.platform.RequestPayout(w.ctx, asking("1", sale("a", paidTo(otherAccount))), asOwner)
-	w.check(err)
-	expect(t, "20.00 of a stated 80.00", w.confirm(waiting.Value.PayoutNo), "")
+	expect(t, "another account", w.request(asking("1", sale("a", paidTo(otherAccount)))), conflict)
+	expect(t, "20.00 of a stated 80.00", w.request(asking("1", sale("a", paidTo(account)))), overLimit)
 }
 
 func TestShortNumberKeepsItsUpdatesAndReports(t *testing.T) {

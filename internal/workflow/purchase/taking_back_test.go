@@ -35,7 +35,7 @@ func (all outcomes) check(t *testing.T, m *market, from feed) {
 	}
 }
 
-func TestOwnerEndsWhatRequestsHaveOnlyRepeated(t *testing.T) {
+func TestOwnerEndsNothingThatARequestHasStated(t *testing.T) {
 	t.Parallel()
 	type steps = []step
 	repeats := func(d details) step { return reporting(ownNo, d) }
@@ -45,19 +45,21 @@ func TestOwnerEndsWhatRequestsHaveOnlyRepeated(t *testing.T) {
 	waits := step{do: doWait, number: ownNo, says: withRefund(0, 0), amount: 120}
 	waitsUnlocked := step{do: doWait, number: ownNo, says: withState("completed", 0), amount: 120}
 	outcomes{
-		"an undated repeat":           {steps{refund, repeat, ends}, true},
-		"a dated repeat":              {steps{refund, repeats(withRefund(190, 1)), ends}, true},
-		"two repeats":                 {steps{refund, repeat, refund, repeat, ends}, true},
-		"a repeat under a part":       {steps{refund, reporting(part1No, withRefund(190, 3)), storing(withRefund(0, 4))}, true},
-		"a lock":                      {steps{storing(lock), repeats(lock), unlocks}, true},
-		"a cancellation":              {steps{storing(withState("cancelled", 1)), repeats(withState("cancelled", 0)), storing(withState("completed", 2))}, true},
-		"a waiting payout":            {steps{refund, waits, repeat, ends}, true},
-		"a lock, to a waiting payout": {steps{storing(lock), waitsUnlocked, repeats(lock), unlocks}, true},
+		"no request":                  {steps{refund, ends}, true},
+		"the platform ends it":        {steps{refund, repeat, {do: doUpdate, number: ownNo, says: withRefund(0, newest), byPlatform: true}}, true},
+		"an undated repeat":           {steps{refund, repeat, ends}, false},
+		"a dated repeat":              {steps{refund, repeats(withRefund(190, 1)), ends}, false},
+		"two repeats":                 {steps{refund, repeat, refund, repeat, ends}, false},
+		"a repeat under a part":       {steps{refund, reporting(part1No, withRefund(190, 3)), storing(withRefund(0, 4))}, false},
+		"a lock":                      {steps{storing(lock), repeats(lock), unlocks}, false},
+		"a cancellation":              {steps{storing(withState("cancelled", 1)), repeats(withState("cancelled", 0)), storing(withState("completed", 2))}, false},
+		"a waiting payout":            {steps{refund, waits, repeat, ends}, false},
+		"a lock, to a waiting payout": {steps{storing(lock), waitsUnlocked, repeats(lock), unlocks}, false},
 		"news to a waiting payout":    {steps{refund, waits, repeat, repeats(withRefund(100, 0)), ends}, false},
 
-		"a newer repeat":                  {steps{refund, repeats(withRefund(190, 3)), storing(withRefund(0, 4))}, true},
+		"a newer repeat":                  {steps{refund, repeats(withRefund(190, 3)), storing(withRefund(0, 4))}, false},
 		"an upload before a newer repeat": {steps{refund, repeats(withRefund(190, 3)), ends}, false},
-		"a small refund was reported":     {steps{storing(withRefund(0, 0)), repeats(withRefund(60, 0)), refund, repeat, ends}, true},
+		"a small refund was reported":     {steps{storing(withRefund(0, 0)), repeats(withRefund(60, 0)), refund, repeat, ends}, false},
 		"no upload ends it":               {steps{refund, repeat, overrules}, false},
 		"an upload that is not newer":     {steps{refund, repeat, storing(withRefund(0, 1)), overrules}, false},
 		"an upload that leaves too much":  {steps{refund, repeat, storing(withRefund(100, 2)), overrules}, false},
@@ -72,7 +74,7 @@ func TestOwnerEndsWhatRequestsHaveOnlyRepeated(t *testing.T) {
 	}.check(t, openMarket(t, nil), fromOwner)
 }
 
-func TestPartEndsOnlyTheRefundThatItHasReported(t *testing.T) {
+func TestCopyOfAPartEndsNoRefund(t *testing.T) {
 	t.Parallel()
 	type steps = []step
 	first := func(refund, date int) step { return reporting(part1No, withRefund(refund, date)) }
@@ -81,15 +83,16 @@ func TestPartEndsOnlyTheRefundThatItHasReported(t *testing.T) {
 	waits := step{do: doWait, number: ownNo, says: details{buyer, 300, 0, "", 0}, amount: 120}
 	storedPart := step{do: doUpdate, number: part1No, says: details{buyer, partTotal, 0, "", 2}}
 	outcomes{
-		"a newer copy":                        {steps{whole, first(190, 4), first(0, 5)}, true},
-		"a lower refund":                      {steps{whole, first(190, 2), first(10, 4)}, true},
-		"its own request":                     {steps{whole, first(190, 4), {do: doPay, number: part1No, says: withRefund(0, 5), amount: 120}}, true},
-		"after an update of the whole":        {steps{whole, first(190, 4), storing(withRefund(0, 2)), first(0, 5)}, true},
-		"dates behind the whole's":            {steps{late, first(190, 1), first(0, 2)}, true},
-		"a stored part":                       {steps{late, storedPart, first(190, 2), first(0, 3)}, true},
-		"both parts":                          {steps{whole, first(190, 2), second(190, 3), first(0, 4), second(0, 5)}, true},
-		"the stored refund ends later":        {steps{storing(withRefund(190, 1)), first(190, 4), first(0, 5), storing(withRefund(0, 2))}, true},
-		"a waiting payout":                    {steps{whole, waits, first(190, 4), first(0, 5)}, true},
+		"a newer update of the whole":         {steps{whole, first(190, 4), storing(withRefund(0, 5))}, true},
+		"a newer copy":                        {steps{whole, first(190, 4), first(0, 5)}, false},
+		"a lower refund":                      {steps{whole, first(190, 2), first(10, 4)}, false},
+		"its own request":                     {steps{whole, first(190, 4), {do: doPay, number: part1No, says: withRefund(0, 5), amount: 120}}, false},
+		"after an update of the whole":        {steps{whole, first(190, 4), storing(withRefund(0, 2)), first(0, 5)}, false},
+		"dates behind the whole's":            {steps{late, first(190, 1), first(0, 2)}, false},
+		"a stored part":                       {steps{late, storedPart, first(190, 2), first(0, 3)}, false},
+		"both parts":                          {steps{whole, first(190, 2), second(190, 3), first(0, 4), second(0, 5)}, false},
+		"the stored refund ends later":        {steps{storing(withRefund(190, 1)), first(190, 4), first(0, 5), storing(withRefund(0, 2))}, false},
+		"a waiting payout":                    {steps{whole, waits, first(190, 4), first(0, 5)}, false},
 		"another part's, to a waiting payout": {steps{whole, waits, first(190, 4), second(190, 0), first(0, 5)}, false},
 		"a tie":                               {steps{whole, first(190, 4), first(0, 4)}, false},
 		"an older copy":                       {steps{whole, first(190, 4), first(0, 3)}, false},

@@ -124,8 +124,6 @@ type Result struct {
 	events   []domain.Event
 	refund   bool // a refund of the order is in progress
 
-	respelled string // the order's number, if the request lacked its # or zeros
-
 	Also     string   // what else there is to say: the verb's own
 	Warnings []string // besides those that its events give
 	livemode *bool    // nil unless it is about a payout
@@ -138,11 +136,7 @@ func PayoutReceipt(a client.Answer[types.PayoutReceipt], err error) (Result, err
 	for _, earlier := range v.EarlierPayouts {
 		hints = append(hints, earlier.Hint)
 	}
-	respelled := ""
-	if slices.Contains(v.Warnings, types.WarningOrderNumberRespelled) {
-		respelled = v.OrderNo
-	}
-	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, respelled, "", hints, v.Livemode}, err
+	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, "", hints, v.Livemode}, err
 }
 
 // Receipt reads the answer to any other command.
@@ -152,7 +146,7 @@ func Receipt(a client.Answer[types.Changed], err error) (Result, error) {
 	if slices.Contains(v.Warnings, types.WarningStopLifted) && len(notes) > 0 {
 		notes[0] = types.WarningStopLifted + "  " + notes[0]
 	}
-	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", "", slices.Concat(v.Loosened, notes), nil}, err
+	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", slices.Concat(v.Loosened, notes), nil}, err
 }
 
 // DryRun reads the answer to a dry run.

@@ -96,9 +96,6 @@ func (s *Session) answer(c Command, actor domain.Actor, out Result) answer {
 	}
 	s.describe(&ans, actor, out.events)
 	ans.Warnings = append(ans.Warnings, out.Warnings...)
-	if out.respelled != "" {
-		ans.Warnings = append(ans.Warnings, s.Call.Words.Say("warn.respelled", "order", out.respelled))
-	}
 	if out.refund {
 		ans.Warnings = append(ans.Warnings, s.Call.Words.Say("order.refund_open"))
 	}
