@@ -58,6 +58,7 @@ func TestWaitingPayoutKeepsItsLowerTotal(t *testing.T) {
 		"a request's refund":          {steps{stored, waits, reporting(ownNo, details{buyer, 150, 50, "", 0})}, false},
 		"a refund that leaves enough": {steps{stored, waits, reporting(ownNo, details{buyer, 150, 20, "", 0})}, true},
 		"an update's refund":          {steps{stored, waits, storing(withRefund(50, 0))}, false},
+		"a part gets its whole's":     {steps{{do: doWait, number: part1No, says: details{buyer, partTotal, omitted, "", 0}, amount: 20}, storing(withRefund(120, 0))}, true},
 	}.check(t, openMarket(t, nil), fromPlatform)
 }
 
