@@ -98,11 +98,12 @@ type fileOrder struct {
 	shipped bool   // it has a shipping time
 	stated  string // its state before stateByShipment
 	line    int
-	keep    []string // facts that its rows do not give, besides those without a column
-	assumed bool     // it counts as refunded in full, for lack of an amount
-	dead    bool     // nothing of it was paid for good: what is counted of other rows goes before
-	unread  []string // fields that decide money and cannot be read
-	guessed bool     // its number is from a torn row
+	keep    []string  // facts that its rows do not give, besides those without a column
+	assumed bool      // it counts as refunded in full, for lack of an amount
+	dead    bool      // all of its rows are cancelled or refunded
+	back    givenBack // of those rows
+	unread  []string  // fields that decide money and cannot be read
+	guessed bool      // its number is from a torn row
 
 	accountHeading string // of the column that account is from
 }

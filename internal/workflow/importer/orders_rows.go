@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strconv"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/orderno"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
@@ -118,15 +120,20 @@ func (r Row) orderNumber() string {
 	if len(*r.flaws) > 0 {
 		return ""
 	}
+	if _, err := orderno.Read(no); err != nil { // the server removes invisible characters, unless a stored order has them
+		r.fault("order_no", fault.New("cell.order_no", "text", strconv.Quote(no)))
+		return ""
+	}
 	return no
 }
 
-// continueOrder adds a row that has no amounts.
+// continueOrder adds a row that has no total.
 func (r *Orders) continueOrder(o *fileOrder, row Row) {
 	r.addArticles(o, row)
 	o.refund.add(row.refundStatus())
 	o.numbers.add(row.otherNumbers())
 	o.shipped = o.shipped || row.hasShippingTime()
+	r.continueRefund(o, row)
 	if o.account == "" {
 		o.readCustomer(row)
 	}
@@ -154,6 +161,9 @@ func (r *Orders) readFacts(o *fileOrder, row Row, currency domain.Currency) {
 	state := domain.OrderState(o.State)
 	o.dead = state == domain.OrderCancelled || state == domain.OrderRefunded
 	o.unsold = o.dead && r.in.Together() == columns.Add && !r.isSale(o)
+	if o.dead {
+		o.back = r.givenBack(o)
+	}
 	o.PlacedAt, o.CompletedAt = row.moment("placed_at", r.Zone), row.moment("completed_at", r.Zone)
 	o.ChangedAt = row.moment("changed_at", r.Zone)
 }
@@ -204,15 +214,6 @@ func (o *fileOrder) join(part fileOrder, together string) bool {
 	if part.ChangedAt.After(o.ChangedAt) {
 		o.ChangedAt = part.ChangedAt
 	}
-	switch {
-	case o.dead && !part.dead: // articles that were given back don't count where others were kept
-		o.Total, o.Refunded, o.State, o.dead = part.Total, part.Refunded, part.State, false
-		o.assumed = part.assumed
-	case part.dead && !o.dead:
-	default:
-		o.Total.Minor += part.Total.Minor
-		o.assumed = o.assumed || part.assumed
-		o.Refunded = domain.Money{Minor: o.Refunded.Minor + part.Refunded.Minor, Currency: cmp.Or(o.Refunded.Currency, part.Refunded.Currency)}
-	}
+	o.addAmounts(&part)
 	return o.Total.Minor <= domain.MaxMinor
 }

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/orderno"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
@@ -168,7 +169,7 @@ func (r *Orders) repeated(o fileOrder, earlier int) flaw {
 // blocks only a stored order, until that is imported again.
 func tornOrder(row *sheet.Row) fileOrder {
 	no, err := row.Reference("order_no")
-	if err != nil || row.Damage(no) != nil || len(no) > domain.MaxReferenceBytes {
+	if _, invalid := orderno.Read(no); err != nil || invalid != nil || row.Damage(no) != nil {
 		return fileOrder{}
 	}
 	return fileOrder{OrderFacts: domain.OrderFacts{ID: no}, line: row.Line, unread: []string{"total"}, guessed: true}
