@@ -114,6 +114,9 @@ func (o *orderEditView) save(v *visit) (string, error) {
 		}
 	}
 	stored, err := v.merchant.PutOrders(v.Context(), []types.OrderPut{put})
+	if rejectsField(err, "refunded") {
+		return "", v.wrongField("refunded", "order_edit.over_refunded")
+	}
 	if err == nil && stored.Older+stored.Protected+stored.Unknown > 0 {
 		err = v.wrong("order_edit.overruled")
 	}
@@ -123,7 +126,7 @@ func (o *orderEditView) save(v *visit) (string, error) {
 // update is the form as an update that keeps whatever was not changed.
 func (o *orderEditView) update(v *visit) (put types.OrderPut, err error) {
 	put = types.OrderPut{OrderNo: cmp.Or(o.OrderNo, pasted.Number(v.text("order_no"))), Merge: &types.OrderMerge{Keep: []string{"completed_at", "version"}}}
-	put.Merge.Correction = o.OrderNo != ""
+	put.Merge.Correction = true
 	put.Total, put.State, put.Item, put.Customer = *o.Sample, v.text("state"), v.text("item"), v.text("customer_account")
 	switch {
 	case put.OrderNo == "":

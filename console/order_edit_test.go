@@ -33,6 +33,9 @@ func TestOrderByHand(t *testing.T) {
 	}
 	b.pressOn(edit, "save", "total", "90")
 	want("90.00", "30.00", "completed")
+	b.pressOn(b.get(edit.at), "save", "refunded", "90.01").has(t, `id="e-refunded"`)
+	b.pressOn(add, "save", "order_no", "H2", "total", "80", "refunded", "81").has(t, `id="e-refunded"`)
+	want("90.00", "30.00", "completed")
 	b.pressOn(b.get(edit.at), "save", "refunded", "3", "state", "cancelled")
 	want("90.00", "3.00", "cancelled")
 

@@ -31,8 +31,8 @@ func testMerge(t *testing.T, f *File) {
 	}{
 		{"only a total, under a merchant's name", Patch{Facts: facts{Total: cny(100)}, Keep: rest}, func() {}},
 		{"a total from before a kept refund", Patch{Facts: facts{Total: cny(100)}, Keep: rest, TotalAfterRefunds: true}, func() {}},
-		{"a total after an unknown refund", Patch{Facts: facts{Total: cny(70)}, Keep: rest, TotalAfterRefunds: true}, func() {}},
-		{"a total after a stated refund", Patch{Facts: facts{Total: cny(80), Refunded: cny(10)}, Keep: rest[1:], TotalAfterRefunds: true}, func() { want.Total = cny(90) }},
+		{"a total after an unknown refund", Patch{Facts: facts{Total: cny(85)}, Keep: rest, TotalAfterRefunds: true}, func() { want.State = domain.OrderUnreadable }},
+		{"a total after a stated refund", Patch{Facts: facts{Total: cny(80), Refunded: cny(10)}, Keep: rest[1:], TotalAfterRefunds: true}, func() { want.Total, want.State = cny(90), "paid" }},
 		{"an older version", Patch{Facts: facts{Total: cny(5), Version: "1"}}, func() {}},
 		{"listed refunds", Patch{Facts: facts{Total: cny(0)}, Keep: all, Refunds: map[string]int64{"a": 10, "b": 5}}, func() { want.Refunded = cny(15) }},
 		{"an overlapping list", Patch{Facts: facts{Total: cny(0)}, Keep: all, Refunds: map[string]int64{"b": 5, "c": 1}}, func() { want.Refunded = cny(16) }},

@@ -130,10 +130,10 @@ type OrderPut struct {
 
 // OrderMerge describes order details from a source that does not have all of them.
 type OrderMerge struct {
-	Keep              []string `json:"keep,omitempty" doc:"Details that keep their stored value. With total, an order that is not stored is skipped. With a list of numbers, the given ones join the stored ones" enum:"total,currency,refunded,state,customer,payee,placed_at,completed_at,version,changed_at,other_numbers,tracking_numbers" maxItems:"12"`
-	TotalAfterRefunds bool     `json:"total_after_refunds,omitempty" doc:"Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too"`
+	Keep              []string `json:"keep,omitempty" doc:"Details that keep their stored value. With total, an order that is not stored is skipped, unless refunds are listed: they wait for it, and it cannot be paid meanwhile. With a list of numbers, the given ones join the stored ones" enum:"total,currency,refunded,state,customer,payee,placed_at,completed_at,version,changed_at,other_numbers,tracking_numbers" maxItems:"12"`
+	TotalAfterRefunds bool     `json:"total_after_refunds,omitempty" doc:"Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too, and a lower one blocks the order until an update gives the refund"`
 	Refunds           []Refund `json:"refunds,omitempty" doc:"Refunds that the source lists one by one. They join those of earlier updates; each reference counts once" maxItems:"1000"`
-	Correction        bool     `json:"correction,omitempty" doc:"Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value"`
+	Correction        bool     `json:"correction,omitempty" doc:"Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value. It cannot leave a refund above the total"`
 	Unreadable        []string `json:"unreadable,omitempty" doc:"Details that the source has but that could not be read. They keep their stored value. The order has the state import_unreadable, and cannot be paid, until an update that is not older gives them" enum:"total,refunded,state,customer,payee,placed_at,completed_at,version,changed_at" maxItems:"9"`
 }
 
@@ -143,16 +143,16 @@ type OrdersStored struct {
 	Replaced int `json:"replaced"`
 	Older    int `json:"older" doc:"Number of orders skipped because a newer version is stored"`
 
-	Unknown           int    `json:"unknown,omitempty" doc:"Number of updates skipped because they keep the total of an order that is not stored"`
-	FirstUnknown      string `json:"first_unknown,omitempty" doc:"Order number of the first such update"`
-	OverRefunded      int    `json:"over_refunded,omitempty" doc:"Number of orders stored with refunds above their total"`
-	FirstOverRefunded string `json:"first_over_refunded,omitempty" doc:"Number of the first such order"`
-	Hidden            int    `json:"hidden,omitempty" doc:"Number of orders for all merchants whose number a merchant has for an order of its own, which was not updated"`
-	FirstHidden       string `json:"first_hidden,omitempty" doc:"Number of the first such order"`
-	TotalKept         int    `json:"total_kept,omitempty" doc:"Number of orders that kept their stored total, because a total after refunds came without its refunds and does not fit the stored ones"`
-	FirstTotalKept    string `json:"first_total_kept,omitempty" doc:"Number of the first such order"`
-	Protected         int    `json:"protected,omitempty" doc:"Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff"`
-	FirstProtected    string `json:"first_protected,omitempty" doc:"Number of the first such order"`
+	Unknown            int    `json:"unknown,omitempty" doc:"Number of updates skipped because they keep the total of an order that is not stored"`
+	FirstUnknown       string `json:"first_unknown,omitempty" doc:"Order number of the first such update"`
+	OverRefunded       int    `json:"over_refunded,omitempty" doc:"Number of orders stored with refunds above their total"`
+	FirstOverRefunded  string `json:"first_over_refunded,omitempty" doc:"Number of the first such order"`
+	Hidden             int    `json:"hidden,omitempty" doc:"Number of orders for all merchants whose number a merchant has for an order of its own, which was not updated"`
+	FirstHidden        string `json:"first_hidden,omitempty" doc:"Number of the first such order"`
+	RefundMissing      int    `json:"refund_missing,omitempty" doc:"Number of orders that are blocked, because a total after refunds came without its refunds and is below what the stored ones leave"`
+	FirstRefundMissing string `json:"first_refund_missing,omitempty" doc:"Number of the first such order"`
+	Protected          int    `json:"protected,omitempty" doc:"Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff"`
+	FirstProtected     string `json:"first_protected,omitempty" doc:"Number of the first such order"`
 
 	OtherCurrency      int    `json:"other_currency,omitempty" doc:"Number of orders that cannot be paid because they are not in the merchant's currency"`
 	FirstOtherCurrency string `json:"first_other_currency,omitempty" doc:"Number of the first such order"`

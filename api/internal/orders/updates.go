@@ -43,9 +43,9 @@ func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyI
 	if out.OverRefunded > 0 {
 		out.FirstOverRefunded = done.OverRefunded[0]
 	}
-	out.TotalKept = len(done.TotalKept)
-	if out.TotalKept > 0 {
-		out.FirstTotalKept = done.TotalKept[0]
+	out.RefundMissing = len(done.RefundMissing)
+	if out.RefundMissing > 0 {
+		out.FirstRefundMissing = done.RefundMissing[0]
 	}
 	out.Hidden = len(done.Hidden)
 	if out.Hidden > 0 {

@@ -25,8 +25,7 @@ type OrderResult struct {
 	Masked        int `json:"masked_customers"`     // orders whose customer's name is masked
 	Assumed       int `json:"refunds_assumed_full"` // orders with a refund whose amount the file does not give
 	OverRefunded  int `json:"over_refunded"`        // orders with refunds above their total
-	UnknownOrders int `json:"unknown_orders"`       // orders that have refund rows and are neither in the file nor stored
-	TotalKept     int `json:"total_kept"`           // orders whose total after refunds was ignored for lack of a refund column
+	RefundMissing int `json:"refund_missing"`       // orders that are blocked, because their total shows a refund that the file does not give
 	Protected     int `json:"protected"`            // orders that kept a stored refund, total or state
 	Erased        int `json:"erased_customers"`     // orders from before their customer's erasure, stored without the accounts
 	Returned      int `json:"returned_customers"`   // orders placed after their customer's erasure
@@ -50,7 +49,7 @@ type OrderResult struct {
 	Damaged    int        `json:"damaged_cells"`     // cells that decide nothing, stored as they are
 	Cells      []CellNote `json:"cells,omitempty"`   // the first of each kind
 
-	firstAssumed, firstOver, firstUnknown, firstKept, firstProtected string // order numbers, as examples
+	firstAssumed, firstOver, firstMissing, firstProtected string // order numbers, as examples
 
 	otherCurrency      int // orders that cannot be paid for that reason
 	firstOtherCurrency string
@@ -63,8 +62,7 @@ func (r *OrderResult) add(u types.OrdersStored) {
 	r.Erased += u.Erased
 	r.Returned += u.Returned
 	r.OverRefunded, r.firstOver = r.OverRefunded+u.OverRefunded, cmp.Or(r.firstOver, u.FirstOverRefunded)
-	r.UnknownOrders, r.firstUnknown = r.UnknownOrders+u.Unknown, cmp.Or(r.firstUnknown, u.FirstUnknown)
-	r.TotalKept, r.firstKept = r.TotalKept+u.TotalKept, cmp.Or(r.firstKept, u.FirstTotalKept)
+	r.RefundMissing, r.firstMissing = r.RefundMissing+u.RefundMissing, cmp.Or(r.firstMissing, u.FirstRefundMissing)
 	r.Hidden, r.firstHidden = r.Hidden+u.Hidden, cmp.Or(r.firstHidden, u.FirstHidden)
 	r.Protected, r.firstProtected = r.Protected+u.Protected, cmp.Or(r.firstProtected, u.FirstProtected)
 	r.otherCurrency, r.firstOtherCurrency = r.otherCurrency+u.OtherCurrency, cmp.Or(r.firstOtherCurrency, u.FirstOtherCurrency)
@@ -169,17 +167,14 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 	if r.Hidden > 0 {
 		all = append(all, in.Say("orders.hidden", "n", r.Hidden, "order", r.firstHidden))
 	}
-	if r.TotalKept > 0 {
-		all = append(all, in.Say("orders.total_kept", "n", r.TotalKept, "order", r.firstKept, "heading", "退款金额"))
+	if r.RefundMissing > 0 {
+		all = append(all, in.Say("orders.refund_missing", "n", r.RefundMissing, "order", r.firstMissing, "heading", "退款金额"))
 	}
 	if r.otherCurrency > 0 {
 		all = append(all, in.Say("orders.other_currency", "n", r.otherCurrency, "order", r.firstOtherCurrency))
 	}
 	if r.Protected > 0 {
 		all = append(all, in.Say("orders.protected", "n", r.Protected, "order", r.firstProtected))
-	}
-	if r.UnknownOrders > 0 {
-		all = append(all, in.Say("orders.refund_unknown", "n", r.UnknownOrders, "order", r.firstUnknown))
 	}
 	return all
 }

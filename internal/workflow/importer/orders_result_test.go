@@ -18,13 +18,13 @@ func TestWarningsOfTheServer(t *testing.T) {
 	r := OrderResult{Unregistered: "m9"}
 	for _, first := range []string{"A", "B"} {
 		r.add(types.OrdersStored{
-			Erased: 1, Returned: 2, OverRefunded: 3, TotalKept: 4, OtherCurrency: 5, Protected: 6, Unknown: 7,
-			FirstOverRefunded: first, FirstTotalKept: first, FirstOtherCurrency: first, FirstProtected: first, FirstUnknown: first,
+			Erased: 1, Returned: 2, OverRefunded: 3, RefundMissing: 4, OtherCurrency: 5, Protected: 6,
+			FirstOverRefunded: first, FirstRefundMissing: first, FirstOtherCurrency: first, FirstProtected: first,
 		})
 	}
 	want := []string{
-		"orders.unregistered m9", "orders.erased 2", "orders.returned 4", "orders.over_refunded 6 A", "orders.total_kept 8 A 退款金额",
-		"orders.other_currency 10 A", "orders.protected 12 A", "orders.refund_unknown 14 A",
+		"orders.unregistered m9", "orders.erased 2", "orders.returned 4", "orders.over_refunded 6 A", "orders.refund_missing 8 A 退款金额",
+		"orders.other_currency 10 A", "orders.protected 12 A",
 	}
 	if diff := cmp.Diff(want, r.Warnings(&Table{Options: Options{Say: sayKey}})); diff != "" {
 		t.Error(diff)

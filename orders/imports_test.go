@@ -1,0 +1,128 @@
+package orders
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// undatedRow is a row of a file without versions. A negative refund stands for a missing column.
+func undatedRow(state string, total, refunded int64) Patch {
+	p := Patch{Facts: domain.OrderFacts{State: state, Total: domain.Money{Minor: total, Currency: "CNY"}}, Keep: []string{"version", "changed_at"}}
+	if refunded < 0 {
+		p.Keep, p.OmitsRefund = append(p.Keep, "refunded"), true
+	} else {
+		p.Facts.Refunded = domain.Money{Minor: refunded, Currency: "CNY"}
+	}
+	return p
+}
+
+func TestSequencesOfFiles(t *testing.T) { files(t, testSequencesOfFiles) }
+
+func testSequencesOfFiles(t *testing.T, f *File) {
+	const none, unpaid, blocked = -1, domain.OrderBeforePayment, domain.OrderUnreadable
+	row := undatedRow
+	net := func(state string, total, refunded int64) Patch {
+		p := row(state, total, refunded)
+		p.TotalAfterRefunds = true
+		return p
+	}
+	refund := func(key string, minor int64) Patch {
+		p := row("", 0, none)
+		p.Keep, p.Refunds = append(p.Keep, "total", "state"), map[string]int64{key: minor}
+		return p
+	}
+	put := func(p Patch, version string) Patch {
+		p.Keep, p.Facts.Version = nil, version
+		return p
+	}
+	byHand := func(p Patch) Patch {
+		p.Correction = true
+		return p
+	}
+	unreadable := row("", 0, none)
+	unreadable.Unreadable = []string{"total"}
+	done, lower := net("completed", 100, 0), net("completed", 5, none)
+	for name, test := range map[string]struct {
+		files []Patch
+		want  string
+	}{
+		"forward":                {[]Patch{net(unpaid, 0, 0), net("shipped", 100, 0), net("completed", 70, 30)}, "completed 100 30"},
+		"back to unpaid":         {[]Patch{done, net(unpaid, 0, 0)}, "completed 100 0"},
+		"unpaid without refunds": {[]Patch{done, net(unpaid, 0, none)}, "completed 100 0"},
+		"unpaid after a refund":  {[]Patch{net("refunded", 0, 100), net(unpaid, 0, 0)}, "refunded 100 100"},
+		"back to shipped":        {[]Patch{done, net("shipped", 90, 30)}, "completed 100 30"},
+		"back with less":         {[]Patch{done, row("paid", 60, 0)}, "completed 60 0"},
+		"back by version":        {[]Patch{done, put(row(unpaid, 0, 0), "2")}, unpaid + " 0 0"},
+		"back by a program":      {[]Patch{done, put(row(unpaid, 100, 0), "")}, unpaid + " 100 0"},
+		"back by hand":           {[]Patch{done, byHand(row("paid", 100, 0))}, "paid 100 0"},
+		"a refund request":       {[]Patch{done, row(domain.OrderRefundOpen, 100, 0)}, "refund_open 100 0"},
+		"its end":                {[]Patch{row(domain.OrderRefundOpen, 100, 0), row("paid", 100, 0)}, "paid 100 0"},
+
+		"a lower total":          {[]Patch{done, lower}, blocked + " 100 0"},
+		"a fitting total":        {[]Patch{net("completed", 5, 95), lower}, "completed 100 95"},
+		"a higher total":         {[]Patch{net("completed", 5, 95), net("completed", 100, none)}, "completed 100 95"},
+		"a first payment":        {[]Patch{net(unpaid, 0, none), net("paid", 100, none)}, "paid 100 0"},
+		"closed with nothing":    {[]Patch{done, net("交易关闭", 0, none)}, "refunded 100 0"},
+		"then an earlier file":   {[]Patch{done, lower, net("completed", 50, none), net("completed", 50, 50)}, blocked + " 100 50"},
+		"then its refund":        {[]Patch{done, lower, net("completed", 5, 95)}, "completed 100 95"},
+		"then a newer update":    {[]Patch{done, lower, put(done, "2")}, "completed 100 0"},
+		"newer, without refunds": {[]Patch{done, lower, put(row("completed", 100, none), "2")}, blocked + " 100 0"},
+		"then a person":          {[]Patch{done, lower, byHand(row("completed", 100, 0))}, "completed 100 0"},
+		"a corrected total":      {[]Patch{done, byHand(row("completed", 120, 0)), net("completed", 100, none)}, "completed 120 0"},
+
+		"a refund alone":      {[]Patch{refund("a", 95)}, blocked + " 0 95"},
+		"refunds first":       {[]Patch{refund("a", 90), refund("b", 5), row("completed", 100, none), refund("a", 90), refund("c", 1)}, "completed 100 96"},
+		"then a program":      {[]Patch{refund("a", 95), put(row("paid", 100, 0), "")}, "paid 100 95"},
+		"then a damaged file": {[]Patch{refund("a", 95), unreadable, row("paid", 100, none)}, "paid 100 95"},
+	} {
+		for _, staff := range []string{"", "owner"} {
+			no := name + staff
+			for _, p := range test.files {
+				p.Facts.ID = no
+				for range 2 { // a repeat changes nothing
+					if _, err := f.MergeFrom(t.Context(), "m", Origin{Staff: staff}, p); err != nil {
+						t.Fatalf("%s: %v", no, err)
+					}
+				}
+			}
+			o, err := f.Order(t.Context(), "m", no)
+			if err != nil || o == nil {
+				t.Fatalf("%s: %v, %v", no, o, err)
+			}
+			if got := fmt.Sprint(o.State, " ", o.Total.Minor, " ", o.Refunded.Minor); got != test.want {
+				t.Errorf("%s: got %s, want %s", no, got, test.want)
+			}
+		}
+	}
+	old := net(unpaid, 0, 0)
+	done.Facts.ID, lower.Facts.ID, old.Facts.ID = "named", "named", "named"
+	merged, err := f.Merge(t.Context(), "m", done, old, lower)
+	if named := []string{"named"}; err != nil || !slices.Equal(merged.Protected, named) || !slices.Equal(merged.RefundMissing, named) {
+		t.Errorf("got %+v, %v", merged, err)
+	}
+}
+
+func TestCorrectedRefundFitsTheTotal(t *testing.T) { files(t, testCorrectedRefundFitsTheTotal) }
+
+func testCorrectedRefundFitsTheTotal(t *testing.T, f *File) {
+	for i, step := range []struct {
+		patch           Patch
+		byHand, refused bool
+	}{
+		{undatedRow("paid", 100, 101), true, true},
+		{undatedRow("paid", 100, 100), true, false},
+		{undatedRow("paid", 99, -1), true, true},
+		{undatedRow("paid", 100, 120), false, false},
+		{undatedRow("cancelled", 100, -1), true, false},
+	} {
+		step.patch.Facts.ID, step.patch.Correction = "1", step.byHand
+		_, err := f.Merge(t.Context(), "m", step.patch)
+		if _, refused := errors.AsType[*domain.Invalid](err); refused != step.refused || err != nil && !refused {
+			t.Errorf("step %d: %v", i, err)
+		}
+	}
+}
