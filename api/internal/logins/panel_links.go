@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/orderno"
 	"github.com/amends-ledger/amends/internal/workflow/livemode"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/internal/workflow/users"
@@ -59,14 +60,15 @@ func (s *Handlers) panelLinkOf(q *types.PanelLinkRequest) (l panel.Link, err err
 	if q.Entry == "" && l.External != "" {
 		l.Entry = "after_sales_detail"
 	}
+	_, wrongOrder := orderno.Read(l.Order)
 	l.Origin, err = panel.ParseOrigin(q.Origin)
 	switch {
 	case err != nil:
 		return l, route.BadRequest("body.origin", err.Error())
 	case !slices.Contains(s.PanelOrigins, l.Origin):
 		return l, route.BadRequest("body.origin", l.Origin+" may not frame the pay panel; add it to the setting panel.origins")
-	case l.Order == "" || len(l.Order) > domain.MaxIDBytes || !route.Printable(l.Order):
-		return l, route.BadRequest("body.order_no", fmt.Sprintf("must be 1 to %d printable bytes", domain.MaxIDBytes))
+	case wrongOrder != nil:
+		return l, route.BadRequest("body.order_no", wrongOrder.Error())
 	case len(l.External) > domain.MaxReferenceBytes || !route.Printable(l.External):
 		return l, route.BadRequest("body.external", fmt.Sprintf("must be at most %d printable bytes", domain.MaxReferenceBytes))
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/orderno"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
@@ -91,6 +92,13 @@ func (s *endpoint) pseudonyms(ctx context.Context, c *route.Call, in customerInp
 	return known, err
 }
 
+func checkOrderNo(text string) error {
+	if _, err := orderno.Read(text); err != nil {
+		return route.BadRequest("order_no", err.Error())
+	}
+	return nil
+}
+
 func checkID(field, id string) error {
 	if strings.TrimSpace(id) == "" || len(id) > domain.MaxReferenceBytes || !route.Printable(id) {
 		return route.BadRequest(field, fmt.Sprintf("must have 1 to %d bytes of printable text", domain.MaxReferenceBytes))
@@ -99,7 +107,7 @@ func checkID(field, id string) error {
 }
 
 func (s *endpoint) showOrder(ctx context.Context, c *route.Call, in orderInput) (result, error) {
-	if err := checkID("order_no", in.OrderNo); err != nil {
+	if err := checkOrderNo(in.OrderNo); err != nil {
 		return result{}, err
 	}
 	facts, err := s.Purchases.Current(ctx, c.Merchant, in.OrderNo) // first, since it may introduce the customer
@@ -139,7 +147,7 @@ func (s *endpoint) showOrder(ctx context.Context, c *route.Call, in orderInput) 
 
 // prepare builds the request as the HTTP API does, with the key of a dry run.
 func (s *endpoint) prepare(ctx context.Context, c *route.Call, in requestInput) (r ledger.Request, err error) {
-	if err := checkID("order_no", in.OrderNo); err != nil {
+	if err := checkOrderNo(in.OrderNo); err != nil {
 		return r, err
 	}
 	q := types.PayoutRequest{Money: types.Money{Amount: in.Amount}, OrderNo: in.OrderNo, Reason: in.Reason, External: in.Ticket, InternalNote: in.Note}

@@ -18,7 +18,8 @@ import (
 // nil if nothing is. Texts that no database takes, and what two readers would take
 // for two different things, get no further. It allocates nothing for a plain request.
 func readable(r *http.Request) *Problem {
-	if !Printable(r.URL.Path) {
+	path, order, _ := strings.Cut(r.URL.Path, "/orders/") // package orderno judges an order's number
+	if !Printable(path) || !oneline.Valid(order) {
 		return BadRequest("path", "contains an invalid or non-printable character")
 	}
 	if p := readableQuery(r.URL.RawQuery); p != nil {

@@ -70,9 +70,11 @@ func (s *Registry) CostOfTyped(ctx context.Context, merchant, text string) (Cost
 	if err != nil {
 		return Cost{}, nil, err
 	}
-	orderNo := text
+	var orderNo string
 	if facts != nil {
 		orderNo = facts.ID
+	} else if orderNo, err = s.OrderNumber(ctx, merchant, text); err != nil && !errors.As(err, new(*domain.Invalid)) {
+		return Cost{}, nil, err // a text that is no order number is merely not found
 	}
 	cost, err := s.Cost(ctx, merchant, orderNo, facts)
 	if err == nil && facts == nil && !cost.Used {

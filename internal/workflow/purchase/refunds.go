@@ -14,6 +14,10 @@ import (
 // RefundedOrder returns the number that a refund is recorded under: the one that already has its
 // reference, so that it counts once, and else the main number.
 func (s *Registry) RefundedOrder(ctx context.Context, merchant, number, reference string) (string, error) {
+	number, err := s.OrderNumber(ctx, merchant, number)
+	if err != nil {
+		return number, err
+	}
 	facts, err := s.stored(ctx, merchant, number)
 	if err != nil || facts == nil {
 		return number, err
