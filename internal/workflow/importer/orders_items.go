@@ -57,9 +57,6 @@ func (o *fileOrder) countOnlyGivenBack() {
 
 // continueRefund adds the refund of a row that leaves the total to an earlier one.
 func (r *Orders) continueRefund(o *fileOrder, row Row) {
-	if o.isOpaque() {
-		return
-	}
 	m, assumed := row.refunded(o.Total, r.policies)
 	switch {
 	case m.Minor == 0, assumed && o.Refunded.Minor > 0, o.assumed: // a status may be that of another row's amount

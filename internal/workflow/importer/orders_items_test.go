@@ -34,3 +34,12 @@ func TestRowWithoutAnOrderNumberIsSkipped(t *testing.T) {
 		t.Errorf("got %d orders, %+v", len(s.puts), s.result)
 	}
 }
+
+func TestRefundOfAnUnreadableOrderIsNoFurtherError(t *testing.T) {
+	t.Parallel()
+	s := sendOrders(t, "order_no,total,currency,refunded\nA,8,XYZ,\nA,,,2\nA,,,3\nB,1,CNY,\n", Options{})
+	alone := sendOrders(t, "order_no,total,currency,refunded\nA,8,XYZ,\nB,1,CNY,\n", Options{})
+	if s.result.Unreadable != 1 || len(s.result.Cells) != len(alone.result.Cells) {
+		t.Errorf("got %+v", s.result)
+	}
+}

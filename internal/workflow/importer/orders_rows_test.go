@@ -49,6 +49,7 @@ func TestRowsOfOneOrder(t *testing.T) {
 		{add, "total,state", "5,", "3,shipped", "8.00 state=shipped", 0},
 		{add, "total,state", "5,", "3,cancelled", "5.00", 0},
 		{add, "total,state", "5,paid", "3,refunded", "8.00 refunded=3.00 state=paid", 1},
+		{add, "total,state", "5,refunded", "2,cancelled\nA,3,paid", "8.00 refunded=5.00 state=paid", 1},
 		{add, "total,state", "5,refunded", "3,paid", "8.00 refunded=5.00 state=paid", 1},
 		{add, "total,refunded,state", "5,0,交易成功", "3,3,交易关闭", "8.00 refunded=3.00 state=交易成功", 0},
 		{add, "total,refunded,state", "5,4,交易关闭", "3,1,交易成功", "8.00 refunded=5.00 state=交易成功", 0},

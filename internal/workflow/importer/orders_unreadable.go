@@ -169,7 +169,7 @@ func (r *Orders) repeated(o fileOrder, earlier int) flaw {
 // blocks only a stored order, until that is imported again.
 func tornOrder(row *sheet.Row) fileOrder {
 	no, err := row.Reference("order_no")
-	if _, invalid := orderno.Read(no); err != nil || invalid != nil || row.Damage(no) != nil {
+	if _, invalid := orderno.Read(no); err != nil || invalid != nil {
 		return fileOrder{}
 	}
 	return fileOrder{OrderFacts: domain.OrderFacts{ID: no}, line: row.Line, unread: []string{"total"}, guessed: true}
