@@ -72,7 +72,7 @@ var repeatCases = map[string]repeatCase{
 	"set-quota":     otherQuota,
 	"change-quota":  otherQuota,
 	"disable-quota": otherQuota,
-	"remove-quota":  otherQuota,
+	"remove-quota":  followedBy("set-quota", node{"daily_count": 9, "keep_disabled": false}),
 	"enable-quota":  undoes("disable-quota"),
 
 	"reverse-top-up": func(_ *world, q *exampleRequest) func() {

@@ -1335,7 +1335,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts also counts for later requests. The rest decides only this payout, unless it has the stored order's customer and a higher version or a later changed_at that is over a minute old; then it updates that order
+          description: "Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. The platform's copy never stores or updates an order: the stricter of the two counts, and another customer or account gets 422 ORDER_CONFLICT. A refund or a state that stops payouts also counts for later requests. If you store orders, send put-order first and omit this field"
         order_no:
           examples:
             - "2026030100017"
@@ -1413,9 +1413,6 @@ components:
         replayed:
           description: Whether this is the stored response to an earlier request with the same key
           type: boolean
-        respelled_order_no:
-          description: "The stored number of the row's order, if the row lacks its # or its leading zeros"
-          type: string
         row:
           description: Row number, starting at 1
           format: int64
@@ -7118,10 +7115,10 @@ components:
       additionalProperties: false
       properties:
         correction:
-          description: Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value
+          description: Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value. It cannot leave a refund above the total
           type: boolean
         keep:
-          description: Details that keep their stored value. With total, an order that is not stored is skipped. With a list of numbers, the given ones join the stored ones
+          description: "Details that keep their stored value. With total, an order that is not stored is skipped, unless refunds are listed: they wait for it, and it cannot be paid meanwhile. With a list of numbers, the given ones join the stored ones"
           items:
             enum:
               - total
@@ -7146,7 +7143,7 @@ components:
           maxItems: 1000
           type: array
         total_after_refunds:
-          description: Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too
+          description: Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too, and a lower one blocks the order until an update gives the refund
           type: boolean
         unreadable:
           description: Details that the source has but that could not be read. They keep their stored value. The order has the state import_unreadable, and cannot be paid, until an update that is not older gives them
@@ -7423,7 +7420,7 @@ components:
         first_protected:
           description: Number of the first such order
           type: string
-        first_total_kept:
+        first_refund_missing:
           description: Number of the first such order
           type: string
         first_unknown:
@@ -7449,15 +7446,15 @@ components:
           description: Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff
           format: int64
           type: integer
+        refund_missing:
+          description: Number of orders that are blocked, because a total after refunds came without its refunds and is below what the stored ones leave
+          format: int64
+          type: integer
         replaced:
           format: int64
           type: integer
         returned:
           description: Number of orders placed after their customer's or payee's erasure, which store that person again
-          format: int64
-          type: integer
-        total_kept:
-          description: Number of orders that kept their stored total, because a total after refunds came without its refunds and does not fit the stored ones
           format: int64
           type: integer
         unknown:
@@ -8724,7 +8721,7 @@ components:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code
         warnings:
-          description: "CODE_NOT_SENT if no verification code is on its way: see unsent. ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names"
+          description: "CODE_NOT_SENT if no verification code is on its way: see unsent"
           items:
             type: string
           maxItems: 100
@@ -9070,7 +9067,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts also counts for later requests. The rest decides only this payout, unless it has the stored order's customer and a higher version or a later changed_at that is over a minute old; then it updates that order
+          description: "Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. The platform's copy never stores or updates an order: the stricter of the two counts, and another customer or account gets 422 ORDER_CONFLICT. A refund or a state that stops payouts also counts for later requests. If you store orders, send put-order first and omit this field"
         order_no:
           examples:
             - "2026030100017"
@@ -16251,7 +16248,7 @@ components:
           type: boolean
         stated_order:
           $ref: "#/components/schemas/StatedOrder"
-          description: For an approval, the figures that limit the payout, if its request has overruled the stored order's total or refund
+          description: For an approval, the figures that limit the payout, if its request's copy has a lower total or a larger refund than the stored order
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why the verification code was not sent, was not delivered or is no longer valid
@@ -24121,7 +24118,7 @@ paths:
         - finance
     post:
       description: |-
-        Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.
+        Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded. A request whose order field names another customer or account than the stored order gets 422 ORDER_CONFLICT. One whose order_no lacks the # or the zeros of a stored order, and that names no customer, gets 422 ORDER_AMBIGUOUS. Those two are not recorded, and leave the key unused.
 
         With a platform token:
 
