@@ -26,27 +26,50 @@ func reached(state string) int {
 	return progress(state)
 }
 
-// keepingProgress returns p, or a copy that keeps the state of known, which may be nil, if p is an undated row from
-// before that state. The row can still limit the order, because an order's items need not move together.
+// keepingProgress returns p, or a copy if p is an undated row from before known, which may be nil: it has an earlier
+// state or a lower refund. Such a row can limit the order, because an order's items need not move together, but it
+// never leaves more to pay. If its earlier state comes with another customer or account, the order is blocked.
 func (b *batch) keepingProgress(p *Patch, known *record) (_ *Patch, outdated bool) {
 	undatedRow := p.keeps("changed_at") && !dated(&p.Facts) && !p.Correction
-	if known == nil || !undatedRow || p.keeps("state") {
+	if known == nil || !undatedRow {
 		return p, false
 	}
 	state := b.read(p.Facts.State)
-	if progress(state) == 0 || progress(state) >= reached(b.read(known.State)) {
+	earlier := !p.keeps("state") && progress(state) > 0 && progress(state) < reached(b.read(known.State))
+	lowerRefund := !p.keeps("refunded") && len(p.Refunds) == 0 && p.Facts.Refunded.Minor < known.Refunded.Minor
+	if !earlier && !lowerRefund {
 		return p, false
 	}
 	own := *p
-	own.Keep = slices.Concat(p.Keep, []string{"state", "other_numbers", "tracking_numbers"})
+	own.Keep = slices.Clone(p.Keep)
 	total := p.Facts.Total.Minor
 	if p.TotalAfterRefunds {
 		total += p.Facts.Refunded.Minor
 	}
-	if state == domain.OrderBeforePayment || total > known.Total.Minor {
+	explainsTotal := total-p.Facts.Refunded.Minor == known.left() // which came after this refund
+	if earlier && state == domain.OrderBeforePayment || total > known.Total.Minor && !explainsTotal {
 		own.Keep = append(own.Keep, "total")
 	}
+	if !earlier {
+		return &own, false
+	}
+	own.Keep = append(own.Keep, "state", "other_numbers", "tracking_numbers")
+	if disputed := p.otherParties(known); disputed != nil {
+		own.Keep, own.Unreadable = append(own.Keep, "customer", "payee"), slices.Concat(p.Unreadable, disputed)
+	}
 	return &own, true
+}
+
+// otherParties names the customer and the account of known that p would replace.
+func (p *Patch) otherParties(known *record) (facts []string) {
+	note := func(fact, was, is string) {
+		if !p.keeps(fact) && is != "" && difference(was, is) == domain.PayeeReplaced {
+			facts = append(facts, fact)
+		}
+	}
+	note("customer", known.Customer, p.Facts.Customer)
+	note("payee", known.Payee, p.Facts.Payee)
+	return facts
 }
 
 // withFirstPayment returns p, or a copy whose total counts although its refunds are unknown. An unpaid order has no
@@ -60,6 +83,14 @@ func (b *batch) withFirstPayment(p *Patch, stored *record) *Patch {
 	return &own
 }
 
+// awaitedOrder is what the block of a placeholder lacks, if its refunds were read without fault.
+const awaitedOrder = "order"
+
+// hidesRefunds reports whether a blocked order, or part, may have more refunds than it shows.
+func (r *record) hidesRefunds() bool {
+	return r.Block != nil && !slices.Equal(r.Block.Facts, []string{awaitedOrder})
+}
+
 // withEarlyRefunds returns p, or a copy for an order whose refunds come before the order itself. Until it comes, they
 // wait in its placeholder. shown may be nil.
 func (p *Patch) withEarlyRefunds(shown *record) *Patch {
@@ -68,7 +99,7 @@ func (p *Patch) withEarlyRefunds(shown *record) *Patch {
 	}
 	own := *p
 	if p.keeps("total") && len(p.Refunds) > 0 {
-		own.Unreadable = append(slices.Clone(p.Unreadable), "total")
+		own.Unreadable = append(slices.Clone(p.Unreadable), awaitedOrder)
 	}
 	if shown.isPlaceholder() && len(shown.Refunds) > 0 {
 		own.Refunds = maps.Clone(shown.Refunds)

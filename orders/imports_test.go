@@ -43,6 +43,10 @@ func testSequencesOfFiles(t *testing.T, f *File) {
 		p.Correction = true
 		return p
 	}
+	to := func(p Patch, customer, payee string) Patch {
+		p.Facts.Customer, p.Facts.Payee = customer, payee
+		return p
+	}
 	unreadable := row("", 0, none)
 	unreadable.Unreadable = []string{"total"}
 	done, lower := net("completed", 100, 0), net("completed", 5, none)
@@ -61,6 +65,14 @@ func testSequencesOfFiles(t *testing.T, f *File) {
 		"back by hand":           {[]Patch{done, byHand(row("paid", 100, 0))}, "paid 100 0"},
 		"a refund request":       {[]Patch{done, row(domain.OrderRefundOpen, 100, 0)}, "refund_open 100 0"},
 		"its end":                {[]Patch{row(domain.OrderRefundOpen, 100, 0), row("paid", 100, 0)}, "paid 100 0"},
+
+		"an earlier row explains the total": {[]Patch{net("completed", 70, none), net("shipped", 70, 30)}, "completed 100 30"},
+		"a lower refund, a higher total":    {[]Patch{row("completed", 50, 45), row("completed", 80, 30)}, "completed 50 45"},
+		"the same refund, a higher total":   {[]Patch{row("completed", 50, 30), row("completed", 80, 30)}, "completed 80 30"},
+		"back to another account":           {[]Patch{to(done, "x", "new"), to(row(unpaid, 100, 0), "x", "old")}, blocked + " 100 0"},
+		"back to another customer":          {[]Patch{to(done, "x", ""), to(row(unpaid, 10, 0), "y", "")}, blocked + " 100 0"},
+		"then the current file":             {[]Patch{to(done, "x", "new"), to(row("paid", 100, 0), "x", "old"), to(done, "x", "new")}, "completed 100 0"},
+		"back with a first account":         {[]Patch{to(done, "x", ""), to(row("paid", 100, 0), "x", "a")}, "completed 100 0"},
 
 		"a lower total":          {[]Patch{done, lower}, blocked + " 100 0"},
 		"a fitting total":        {[]Patch{net("completed", 5, 95), lower}, "completed 100 95"},
@@ -123,6 +135,52 @@ func testCorrectedRefundFitsTheTotal(t *testing.T, f *File) {
 		_, err := f.Merge(t.Context(), "m", step.patch)
 		if _, refused := errors.AsType[*domain.Invalid](err); refused != step.refused || err != nil && !refused {
 			t.Errorf("step %d: %v", i, err)
+		}
+	}
+}
+
+func TestEarlyRefundOfAPartCountsForItsOrder(t *testing.T) {
+	files(t, testEarlyRefundOfAPartCountsForItsOrder)
+}
+
+func testEarlyRefundOfAPartCountsForItsOrder(t *testing.T, f *File) {
+	whole, part := undatedRow("paid", 100, 0), undatedRow("", 0, -1)
+	whole.Facts.ID, whole.OtherNumbers = "1", &[]string{"1a"}
+	part.Facts.ID, part.Keep, part.Refunds = "1a", append(part.Keep, "total", "state"), map[string]int64{"r": 10}
+	damaged := part
+	damaged.Refunds, damaged.Unreadable = nil, []string{"total"}
+	for _, step := range []struct {
+		patch Patch
+		want  string
+	}{{whole, "paid 0"}, {part, "paid 10"}, {damaged, domain.OrderUnreadable + " 10"}} {
+		if _, err := f.Merge(t.Context(), "m", step.patch); err != nil {
+			t.Fatal(err)
+		}
+		all, _, err := f.Purchases(t.Context(), "m", "1")
+		if err != nil || len(all) != 1 || fmt.Sprint(all[0].State, " ", all[0].Refunded.Minor) != step.want {
+			t.Errorf("got %+v, %v; want %s", all, err, step.want)
+		}
+	}
+}
+
+func TestUpdateEndsAReportThatItsOwnCopyCouldNot(t *testing.T) {
+	files(t, testUpdateEndsAReportThatItsOwnCopyCouldNot)
+}
+
+func testUpdateEndsAReportThatItsOwnCopyCouldNot(t *testing.T, f *File) {
+	for i, step := range []struct {
+		inRequest    bool
+		version      string
+		refund, want int64
+	}{{true, "1", 95, 95}, {true, "2", 0, 95}, {false, "1", 0, 95}, {false, "2", 0, 0}} {
+		p := undatedRow("paid", 100, step.refund)
+		p.Facts.ID, p.Facts.Version, p.Keep = "1", step.version, nil
+		if _, err := f.MergeFrom(t.Context(), "m", Origin{InRequest: step.inRequest}, p); err != nil {
+			t.Fatal(err)
+		}
+		all, _, err := f.Purchases(t.Context(), "m", "1")
+		if err != nil || len(all) != 1 || all[0].Refunded.Minor != step.want {
+			t.Errorf("step %d: got %+v, %v; want a refund of %d", i, all, err, step.want)
 		}
 	}
 }

@@ -12,6 +12,11 @@ import (
 // OrderNumber returns the number under which an order is stored, paid and refunded. Earlier releases accepted any
 // text: an order that they left under one keeps it, and with it its refunds and payouts.
 func (s *Registry) OrderNumber(ctx context.Context, merchant, text string) (string, error) {
+	return s.numberIn(ctx, "order_no", merchant, text)
+}
+
+// numberIn is OrderNumber for the field that a refusal names.
+func (s *Registry) numberIn(ctx context.Context, field, merchant, text string) (string, error) {
 	no, wrong := orderno.Read(text)
 	if wrong == nil && no == text {
 		return no, nil
@@ -20,7 +25,7 @@ func (s *Registry) OrderNumber(ctx context.Context, merchant, text string) (stri
 	case err != nil || known:
 		return text, err
 	case wrong != nil:
-		return text, invalid("order_no", fmt.Sprintf("%.140q %v", text, wrong))
+		return text, invalid(field, fmt.Sprintf("%.140q %v", text, wrong))
 	}
 	return no, nil
 }

@@ -153,11 +153,29 @@ func (f Finder) usedShortNumbers(ctx context.Context, merchant string, p *orders
 	return used, nil
 }
 
+// blockByShortPlaceholder blocks an order while a file's rows wait under one of its short numbers. They may be its
+// own, and they hide the payouts and refunds under that number.
+func (f Finder) blockByShortPlaceholder(ctx context.Context, merchant string, order *domain.OrderFacts) error {
+	for _, short := range pasted.ShortNumbers(order.ID) {
+		waiting, err := f.Orders.Order(ctx, merchant, short)
+		if err != nil {
+			return err
+		}
+		if orders.IsPlaceholder(waiting) {
+			order.State = domain.OrderUnreadable
+		}
+	}
+	return nil
+}
+
 // narrowByOtherSpellings gives an order the refund and the stop of the same sale, if an update has stored that a
 // second time under a shorter or a longer number. Updates may come under one, and requests under the other.
 func (f Finder) narrowByOtherSpellings(ctx context.Context, merchant string, order *domain.OrderFacts) error {
-	if _, ok := f.Orders.(speller); !ok || order.Customer == "" {
+	if _, ok := f.Orders.(speller); !ok {
 		return nil
+	}
+	if err := f.blockByShortPlaceholder(ctx, merchant, order); err != nil || order.Customer == "" {
+		return err
 	}
 	longer, err := f.longNumbers(ctx, merchant, order.ID)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
+	"github.com/amends-ledger/amends/orders"
 )
 
 func asking(no string, order types.OrderFacts) types.PayoutRequest {
@@ -173,4 +174,18 @@ func (w *world) confirm(payoutNo string) string {
 	code, err := w.Code(w.ctx, payoutNo)
 	w.check(err)
 	return w.codeOf(w.owner.Confirm(w.ctx, payoutNo, code))
+}
+
+func TestEarlyRefundUnderAShortNumberBlocksItsLongOrder(t *testing.T) {
+	t.Parallel()
+	w := open(t)
+	w.put("#9901", sale("9901"))
+	w.put("#9902", sale("9902"))
+	w.must(w.file().Merge(w.ctx, "m1", orders.Patch{
+		Facts: domain.OrderFacts{ID: "9901", Total: domain.Money{Currency: "CNY"}}, Keep: []string{"total", "state", "refunded"}, Refunds: map[string]int64{"r": 10_00},
+	}))
+	expect(t, "the same digits", w.verdict("#9901"), "ORDER_STATE_FORBIDDEN")
+	expect(t, "another order", w.verdict("#9902"), "")
+	w.put("9901", sale("another"))
+	expect(t, "once the short order has arrived", w.verdict("#9901"), "")
 }
