@@ -18,7 +18,7 @@ var commands = map[string]string{
 	"findings ls":        "amends findings ls --merchant {merchant|MERCHANT}",
 	"merchant invite":    "amends merchant invite --merchant {merchant|MERCHANT}",
 	"merchant profile":   "amends merchant profile {merchant|MERCHANT} --FIELD VALUE",
-	"merchant register":  "amends merchant register {merchant|MERCHANT} --phone PHONE",
+	"merchant register":  "amends merchant register {merchant|MERCHANT} --phone PHONE --policy POLICY",
 	"merchant reinstate": "amends merchant reinstate --merchant {merchant|MERCHANT}",
 	"merchant show":      "amends merchant show --merchant {merchant|MERCHANT}",
 	"orders import":      "amends orders import FILE",

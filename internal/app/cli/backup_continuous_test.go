@@ -166,11 +166,7 @@ func TestContinuousBackupUnderWriters(t *testing.T) {
 		t.Skip("long: restores several ledgers")
 	}
 	h, dest := shopAt(t), filepath.Join(t.TempDir(), "backups")
-	limits := filepath.Join(t.TempDir(), "limits.yaml")
-	if err := os.WriteFile(limits, []byte("name: standard\ncurrency: CNY\nagreement_version: \"1.1\"\nsms_exempt_max: \"20.00\"\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	must(t, 0, "policy", "publish", limits, "--home", string(h))
+	liftLimits(t, h)
 	at, err := time.Parse(time.RFC3339, morning)
 	if err != nil {
 		t.Fatal(err)

@@ -64,6 +64,36 @@ func shopAt(t *testing.T) datadir.Home {
 	return datadir.Home(h)
 }
 
+// onlyLimits completes a policy for a test that is about something else: whatever it omits is lifted.
+func onlyLimits(document string) string {
+	for _, k := range policy.Keys() {
+		if k.Protects && !strings.Contains(document, "\n"+k.Name+":") {
+			document += k.Name + ": " + policy.None + "\n"
+		}
+	}
+	return document
+}
+
+// liftLimits lets the shop pay any number of small amounts without an order or a code.
+func liftLimits(t *testing.T, h datadir.Home) {
+	t.Helper()
+	document := onlyLimits(`name: standard
+currency: CNY
+agreement_version: "1.1"
+sms_exempt_max: "20.00"
+eligible_modes: none
+eligible_entity_types: none
+ineligible_modes: none
+ineligible_entity_types: none
+self_after_sales_required: false
+wallet_required: false
+reasons_allowed: none
+`)
+	file := filepath.Join(t.TempDir(), "limits.yaml")
+	check(t, os.WriteFile(file, []byte(document), 0o600))
+	must(t, 0, "policy", "publish", file, "--home", string(h))
+}
+
 // Backups are made while callers pay; each is then restored, and is a sound ledger
 // with exactly the first events of the one that went on.
 func TestBackupUnderWriters(t *testing.T) {
@@ -71,11 +101,7 @@ func TestBackupUnderWriters(t *testing.T) {
 		t.Skip("long: several processes")
 	}
 	h, dest := shopAt(t), filepath.Join(t.TempDir(), "backups")
-	limits := filepath.Join(t.TempDir(), "limits.yaml")
-	if err := os.WriteFile(limits, []byte("name: standard\ncurrency: CNY\nagreement_version: \"1.1\"\nsms_exempt_max: \"20.00\"\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	must(t, 0, "policy", "publish", limits, "--home", string(h))
+	liftLimits(t, h)
 	at, err := time.Parse(time.RFC3339, morning)
 	if err != nil {
 		t.Fatal(err)

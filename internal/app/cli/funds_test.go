@@ -48,7 +48,7 @@ func fundedBank(t *testing.T, h datadir.Home) *atomic.Value {
 	token := filepath.Join(t.TempDir(), "token")
 	check(t, os.WriteFile(token, []byte("0123456789abcdef"), 0o600))
 	for _, args := range [][]string{
-		{"merchant", "register", "funded", "--name", "Funded", "--phone", "13900139000"},
+		{"merchant", "register", "funded", "--name", "Funded", "--policy", "builtin-CNY", "--phone", "13900139000"},
 		{"wallet", "credit", "1863.40", "--reference", "t1", "--merchant", "funded"},
 		{"rails", "add", "http", "--keep-top-ups", "--for", "funded", "--set", "address=" + bank.URL, "--set", "token=file:" + token},
 	} {

@@ -115,7 +115,7 @@ func newCrowd(t *testing.T, seed uint64, all *killTally) *crowd {
 		bodies: map[string]string{}, answers: map[string]string{}, open: map[string]bool{},
 	}
 	policy := filepath.Join(dir, "policy.yaml")
-	if err := os.WriteFile(policy, []byte("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\n"), 0o600); err != nil {
+	if err := os.WriteFile(policy, []byte(onlyLimits("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\n")), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for _, line := range [][]string{

@@ -101,7 +101,7 @@ func TestKillsOfTheWholeLine(t *testing.T) {
 	begin(t, banking)
 
 	for _, line := range [][]string{
-		{"policy", "publish", write("policy.yaml", "name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\norder_required: false\n")},
+		{"policy", "publish", write("policy.yaml", onlyLimits("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\n"))},
 		{"merchant", "register", "m1", "--mode", "POP-SOP", "--self-after-sales", "--wallet-open", "--phone", "13800138000"},
 		{"service", "open", "--agreement", "1"},
 		{"wallet", "credit", "9000000", "--reference", "bank-1"},

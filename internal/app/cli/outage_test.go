@@ -36,7 +36,7 @@ func TestNATSAwayForLong(t *testing.T) {
 	t.Parallel()
 	dir, address, nats := t.TempDir(), port.Of(t).Address(), natstest.New(t)
 	home, rules := filepath.Join(dir, "home"), filepath.Join(dir, "policy.yaml")
-	if err := os.WriteFile(rules, []byte("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\norder_required: false\n"), 0o600); err != nil {
+	if err := os.WriteFile(rules, []byte(onlyLimits("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\n")), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	var owner string

@@ -87,7 +87,7 @@ func awaitOneBankDay(t *testing.T) {
 // addMerchants opens the service for merchants whose payouts need a code above 20.00.
 func (l *bankedLedger) addMerchants(credit string, merchants ...string) {
 	l.t.Helper()
-	l.run(0, "policy", "publish", l.write("policy.yaml", "name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\norder_required: false\n"))
+	l.run(0, "policy", "publish", l.write("policy.yaml", onlyLimits("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\n")))
 	for _, m := range merchants {
 		l.run(0, "merchant", "register", m, "--mode", "POP-SOP", "--self-after-sales", "--wallet-open", "--phone", "13800138000")
 		l.run(0, "service", "open", "--agreement", "1", "--merchant", m)

@@ -242,10 +242,15 @@ func (s *scheduledShop) checkUnchangedRun() {
 }
 
 // wantPayout requests a payout, and expects a refusal that starts with code, or none.
-func (s *scheduledShop) wantPayout(order, amount, reason, code string) (receipt types.PayoutReceipt) {
+func (s *scheduledShop) wantPayout(order, amount, reason, code string, additionalTo ...string) (receipt types.PayoutReceipt) {
 	s.t.Helper()
-	body := fmt.Sprintf(`{"order_no":%q,"money":{"amount":%q,"currency":"CNY"},"reason":%q}`, order, amount, reason)
-	status, answer := s.ask("agent", "POST", shopPayouts, client.NewKey(), body)
+	request := types.PayoutRequest{OrderNo: order, Money: types.Money{Amount: amount, Currency: "CNY"}, Reason: reason}
+	if additionalTo != nil {
+		request.AdditionalTo = &additionalTo
+	}
+	body, err := json.Marshal(request)
+	check(s.t, err)
+	status, answer := s.ask("agent", "POST", shopPayouts, client.NewKey(), string(body))
 	if code != "" {
 		if status != http.StatusUnprocessableEntity || !strings.Contains(string(answer), `"code":"`+code) {
 			s.t.Errorf("%s on %s: %d %s, want %s", amount, order, status, answer, code)
@@ -261,10 +266,10 @@ func (s *scheduledShop) wantPayout(order, amount, reason, code string) (receipt 
 
 // The purchase cp9006 has 20.00 left, whichever of its numbers is used.
 func (s *scheduledShop) checkSplitOrder() {
-	s.wantPayout("cp9007", "12.00", "shipping", "")
-	s.wantPayout("cp9008", "8.01", "quality", "ORDER_")
-	s.wantPayout("cp9008", "8.00", "quality", "")
-	s.wantPayout("cp9006", "0.10", "other", "ORDER_")
+	first := s.wantPayout("cp9007", "12.00", "shipping", "").PayoutNo
+	s.wantPayout("cp9008", "8.01", "quality", "ORDER_", first)
+	second := s.wantPayout("cp9008", "8.00", "quality", "", first).PayoutNo
+	s.wantPayout("cp9006", "0.10", "other", "ORDER_", first, second)
 	o, err := s.order("cp9006")
 	if err != nil || o.Compensated.Amount != "20.00" {
 		s.t.Errorf("%+v, %v", o, err)

@@ -71,7 +71,7 @@ func TestStatementFetch(t *testing.T) {
 	s.paid(payout)
 	requested, day := s.daysOf(payout)
 	today := day.Format(time.DateOnly)
-	s.verb(problem.ExitOK, "merchant", "register", "second", "--name", "Second", "--phone", "13900139000")
+	s.verb(problem.ExitOK, "merchant", "register", "second", "--name", "Second", "--policy", "builtin-CNY", "--phone", "13900139000")
 	statements.Store("/statements/"+today, "reference,outcome,amount,currency,rail_id,code,settled_at\n")
 	if said := s.verb(problem.ExitOK, "statement", "fetch", "--rail", "http", "--day", today, "-o", "csv"); !strings.Contains(said, payout) || !strings.Contains(said, domain.BreakMissingThere) {
 		t.Errorf("of a payout that is missing it says %s", said)
@@ -168,7 +168,7 @@ func TestStatementFetchWithoutPayouts(t *testing.T) {
 		for _, day := range []string{"2026-03-01", "2026-03-02", "2026-03-03"} {
 			fetch(problem.ExitOK, day)
 		}
-		verb(problem.ExitOK, "merchant", "register", "second", "--name", "Second", "--phone", "13900139000")
+		verb(problem.ExitOK, "merchant", "register", "second", "--name", "Second", "--policy", "builtin-CNY", "--phone", "13900139000")
 	}
 	// A payment that no merchant has opens one break, however often its day is fetched.
 	fetch(problem.ExitOK, "2026-03-04")

@@ -15,7 +15,6 @@ func TestUpgradeAddsProtectionsOnce(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: several processes")
 	}
-	t.Setenv(testClock, afterReleases)
 	home := released(t, "0dde134d", "home")
 	shown := func() string { return succeeds(t, home, "policy", "show", "standard") }
 	announced := func() string {
@@ -23,6 +22,8 @@ func TestUpgradeAddsProtectionsOnce(t *testing.T) {
 		return notes
 	}
 	serve := func() {
+		t.Setenv(testClock, afterReleases)
+		defer os.Unsetenv(testClock) // config check refuses a variable that it does not know
 		s := serveHome(t, datadir.Home(home))
 		if exit := s.stop(syscall.SIGTERM); exit != 0 {
 			t.Fatalf("serve exits with %d\n%s", exit, &s.errs)

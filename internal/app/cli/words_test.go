@@ -27,6 +27,7 @@ func TestRemediesAreCommands(t *testing.T) {
 	values := map[string]string{
 		"AGENT": demo.Agent, "MERCHANT": demo.Shop, "PHONE": "13900139002", "ORDER": "o1", "FILE": file,
 		"ACTOR": "agent/" + demo.Agent, "AMOUNT": "5", "REASON": "shipping", "VERSION": "1", "PAYOUT": "P0000000000000000000000",
+		"POLICY": "builtin-CNY", "--FIELD": "--name",
 	}
 	if code, _, errs := amends(t, 0, "refund", "observe", "--order", "o1", "--amount", "6", "--reference", "REFERENCE", "--home", string(home)); code != problem.ExitOK {
 		t.Fatalf("record a refund to correct: %s", errs)
