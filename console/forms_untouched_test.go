@@ -11,6 +11,8 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 // Saving a form as it was shown changes no setting.
@@ -59,10 +61,10 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 		t.Errorf("saved the forms %v, want %v", saved, want)
 	}
 
-	// The merchant's policy may be one that is not published yet.
-	m, err := s.platform().Get(ctx)
-	s.must(nil, err)
-	m.Profile.Policy = "unpublished"
-	s.must(s.platform().Change(ctx, patchOf(m.Profile)))
+	// Earlier releases let a merchant name a policy that is not published.
+	var change domain.UpdateMerchantProfile
+	s.must(nil, s.ledger.View(ctx, "m1", func(m *domain.Merchant) { change.Profile = m.Profile }))
+	change.Policy = "unpublished"
+	s.must(s.ledger.Do(ctx, ledger.Request{Merchant: "m1", Key: "unpublished", Actor: domain.Actor{Role: domain.RolePlatform}, Command: change}))
 	saveAll(apitest.Platform, "/platform/merchants/m1")
 }

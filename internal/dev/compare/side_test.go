@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/bench"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
 // side is one of the two binaries.
@@ -103,7 +104,11 @@ const setupCallers = 32
 // createLedger runs the setup commands before it registers the merchants.
 func (s *side) createLedger(ctx context.Context, home string, merchants int, setup ...[]string) (err error) {
 	file := filepath.Join(s.dir, "policy.yaml")
-	if err := os.WriteFile(file, []byte(policy), 0o600); err != nil {
+	template, err := s.command(ctx, home, "policy", "show", "--template")
+	if err != nil {
+		return err
+	}
+	if err := os.WriteFile(file, []byte(testpolicy.Short(policy, template.out)), 0o600); err != nil {
 		return err
 	}
 	for _, args := range append([][]string{{"policy", "publish", file}}, setup...) {

@@ -165,6 +165,7 @@ func (m *marketplace) stopsOutlast(syncs string) {
 	}
 	const state = `api /merchants/tea | jq -c '[.profile, .service, .owner]'; api /merchants/tea/agents | jq -c .agents`
 	const owner = " -H 'Amends-Actor: owner'"
+	sh(`sed 's/^name: .*/name: strict/' policy.yaml > strict.yaml; amends policy publish strict.yaml`)
 	for _, stop := range []string{
 		`/owner -X PUT --json '{"id":"wang","phone":"+8613800138001"}'`, // in whose name the guide syncs
 		"/quotas/amy:disable -X POST" + owner,

@@ -152,7 +152,7 @@ func (u *upgrade) connectBank() (book string) {
 		conn, err := net.Dial("tcp", address)
 		return err == nil && conn.Close() == nil
 	})
-	u.run(0, thisRelease, "rails", "add", "http", "--set", "address=http://"+address, "--set", "token=file:"+token)
+	u.run(0, thisRelease, "rails", "add", "http", "--set", "address=http://"+address, "--set", "token=file:"+token, "--keep-top-ups")
 	return book
 }
 

@@ -25,6 +25,7 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/port"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
@@ -208,8 +209,10 @@ func (u *upgrade) awaitPayouts() {
 
 // seed stores payouts in the first node's own log, which is several times faster than in a cluster.
 func (u *upgrade) seed(binary string, payouts int) {
-	u.must(os.WriteFile(u.path("policy.yaml"), []byte("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\n"), 0o600))
+	const limits = "name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\n"
 	u.start(0, binary)
+	template := u.run(0, binary, "policy", "show", "--template")
+	u.must(os.WriteFile(u.path("policy.yaml"), []byte(testpolicy.Short(limits, template)), 0o600))
 	u.run(0, binary, "policy", "publish", u.path("policy.yaml"))
 	for _, line := range []string{
 		"merchant register m1 --name Shop --mode POP-SOP --phone 13800138000 --self-after-sales --wallet-open",
