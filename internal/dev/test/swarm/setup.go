@@ -126,6 +126,8 @@ func (w *world) register(s *shop) {
 	if !w.setup.builtInPolicy {
 		maps.Copy(profile, object{"policy": "standard", "mode": "POP-SOP", "self_after_sales": true, "wallet_open": true})
 		agreement = w.readPolicy("standard")["agreement_version"]
+	} else if w.setup.console { // which has published a policy, so a registration must name one
+		profile["policy"] = "builtin-CNY"
 	}
 	w.must(w.backend, s.route("PUT", ""), object{"owner": object{"id": "owner", "phone": ownerPhone}, "profile": profile})
 	w.mustAsOwner(s, "PUT", "/service", object{"agreement": agreement})
