@@ -44,8 +44,10 @@ func TestAllowanceByOrderState(t *testing.T) {
 
 func TestUnreadableOrderIsRefusedUnderAnyPolicy(t *testing.T) {
 	for _, w := range []chainWorld{newReturnWorld(t), newChainWorld(t, Policy{})} {
-		_, events := w.ask(postage, orderIs(OrderUnreadable, 0))
-		expect(t, "answer", answer(events, nil), "no ORDER_STATE_FORBIDDEN/import_unreadable:")
+		for _, state := range []string{OrderUnreadable, OrderOutdated} {
+			_, events := w.ask(postage, orderIs(state, 0))
+			expect(t, "answer", answer(events, nil), "no ORDER_STATE_FORBIDDEN/"+state+":")
+		}
 	}
 }
 

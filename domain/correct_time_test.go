@@ -6,16 +6,22 @@ import (
 )
 
 func TestCorrectionEndsFutureCovers(t *testing.T) {
+	for _, session := range []string{"s1", "named:s1"} {
+		t.Run(session, func(t *testing.T) { testCorrectionEndsFutureCovers(t, session) })
+	}
+}
+
+func testCorrectionEndsFutureCovers(t *testing.T, session string) {
 	w := newWorld(t)
 	w.open(Policy{SMSCoverMax: yuan(50)}, "100.00")
 	w.agent("amy", SetQuota{DailyCount: 9})
 	w.do(SetSMSCover{CoverLimit{*yuan(50), 30}}, byOwner)
 	present, terms := w.now, w.terms("1.00")
-	terms.Session = "s1"
+	terms.Session = session
 	for _, by := range []Actor{byOwner, byAgent("amy")} {
 		no, _ := w.request(by.ID, by, terms)
 		w.do(ConfirmSMS{Payout: no, Code: "123456"}, by)
-		w.do(CompareSMS{Payout: no, Challenge: no + "-1", Attempt: 1, Matched: true, Session: "s1"}, by)
+		w.do(CompareSMS{Payout: no, Challenge: no + "-1", Attempt: 1, Matched: true, Session: session}, by)
 		expect(t, "covered", w.answer(RequestPayout{PayoutTerms: terms}, by), "PayoutRequested PayoutAuthorized")
 		w.now = w.now.Add(100 * day24)
 	}

@@ -49,6 +49,17 @@ func TestEveryOpenTransferOfAPromiseIsListed(t *testing.T) {
 	expect(t, "open transfers", listed, a+c)
 }
 
+func TestFailureThatAStatementDoubtsIsAnOpenTransfer(t *testing.T) {
+	t.Parallel()
+	w := newChainWorld(t, Policy{})
+	first := w.payoutIn("failed")
+	second := w.payoutIn("authorized", replacing(first))
+	w.recallAll()
+	expect(t, "after the provider's failure", len(w.m.OpenTransfersBeside(w.m.Payouts[second], "sandbox")), 0)
+	w.m.noteDelivery(w.m.Payouts[first], DeliveryUnconfirmed)
+	expect(t, "in doubt", len(w.m.OpenTransfersBeside(w.m.Payouts[second], "sandbox")), 1)
+}
+
 func TestReturnThatTheProviderDoesNotKnowNeedsAnApproval(t *testing.T) {
 	t.Parallel()
 	const asks = "ask REPLACEMENT_AT_RISK/provider:A"
