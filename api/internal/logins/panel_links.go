@@ -14,8 +14,8 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/orderno"
 	"github.com/amends-ledger/amends/internal/workflow/livemode"
+	"github.com/amends-ledger/amends/internal/workflow/orderno"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )

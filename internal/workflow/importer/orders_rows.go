@@ -7,10 +7,10 @@ import (
 	"strconv"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/orderno"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+	"github.com/amends-ledger/amends/internal/workflow/orderno"
 )
 
 // each gives the orders, of rows that stand together one. What cannot be read is in r.findings.

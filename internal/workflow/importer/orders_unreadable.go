@@ -7,11 +7,11 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/orderno"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+	"github.com/amends-ledger/amends/internal/workflow/orderno"
 	"github.com/amends-ledger/amends/internal/yamlnode"
 )
 

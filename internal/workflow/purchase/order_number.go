@@ -6,7 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/oneline"
-	"github.com/amends-ledger/amends/internal/format/orderno"
+	"github.com/amends-ledger/amends/internal/workflow/orderno"
 )
 
 // OrderNumber returns the number under which an order is stored, paid and refunded. Earlier releases accepted any
