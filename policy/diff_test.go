@@ -112,3 +112,12 @@ func TestDiffFallsBackToEnglish(t *testing.T) {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
+
+func TestOnlyMoreApprovalRulesLoosen(t *testing.T) {
+	t.Parallel()
+	few := domain.Policy{ApprovalRules: []domain.Rule{domain.RuleAmountAboveMax}}
+	many := domain.Policy{ApprovalRules: []domain.Rule{domain.RuleAmountAboveMax, "QUOTA_EXCEEDED"}}
+	if more, fewer := Loosened("en", few, many), Loosened("en", many, few); len(more) != 1 || len(fewer) != 0 {
+		t.Errorf("a further rule loosens %v, and one fewer %v", more, fewer)
+	}
+}

@@ -71,6 +71,7 @@ func TestPolicyRepairs(t *testing.T) {
 		"lifted since":         {history{empty, shop, domain.NewerReleaseRequired{Level: safeLevel}, published(2, domain.Policy{})}, ""},
 		"only the level":       {history{empty, shop, domain.NewerReleaseRequired{Level: safeLevel}}, all},
 		"an unfinished import": {history{domain.NewerReleaseRequired{Level: 8}, imported}, ""},
+		"no import":            {history{domain.NewerReleaseRequired{Level: 9}, empty}, free},
 		"an earlier import":    {history{domain.NewerReleaseRequired{Level: 7}, imported}, free},
 	} {
 		var keys []string
@@ -88,7 +89,7 @@ func TestPolicyRepairs(t *testing.T) {
 func TestOnlyAnEarlierReleasesLedgerHasAPlan(t *testing.T) {
 	t.Parallel()
 	level, empty := domain.NewerReleaseRequired{Level: safeLevel}, published(1, domain.Policy{})
-	for name, h := range map[string]history{"empty": nil, "new": {level, empty}, "upgraded": {empty, level, choice(doneID)}} {
+	for name, h := range map[string]history{"empty": nil, "new": {level, empty}, "upgraded": {empty, level, choice(doneID), choice("rail")}} {
 		if plan := h.plan(t); plan != nil {
 			t.Errorf("%s: %+v", name, plan)
 		}
