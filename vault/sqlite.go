@@ -87,7 +87,7 @@ func (v *file) openMemory() error {
 	if v.write, err = lite.OpenDB(lite.Memory, lite.Create); err != nil {
 		return err
 	}
-	v.read = v.write // another connection would be another database
+	v.read = v.write // in memory there is no write-ahead log, so readers could not run beside the writer
 	if err := v.prepare(); err != nil {
 		return errors.Join(err, v.write.Close())
 	}

@@ -25,8 +25,8 @@ const (
 	immutable
 )
 
-// Memory is the path of a database that lives as long as its one connection. With "/NAME"
-// appended, all connections of the process share it.
+// Memory is the path of a database that lives until it is closed. With "/NAME" appended, all
+// connections of the process share it.
 const Memory = ":memory:"
 
 // BusyTimeout is how long a connection waits for a lock, as while the write-ahead log is truncated.
@@ -68,7 +68,7 @@ func OpenDB(path string, mode Mode, pragmas ...string) (*sql.DB, error) {
 		q = url.Values{"mode": {"ro"}, "immutable": {"1"}}
 	}
 	q["_pragma"] = append(q["_pragma"], pragmas...)
-	db, err := sql.Open("sqlite", URI(path)+q.Encode())
+	db, err := openPool(path, q)
 	if err != nil {
 		return nil, err
 	}
