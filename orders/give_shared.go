@@ -132,19 +132,7 @@ func (w *writer) give(g *gift, no string) (bool, error) {
 }
 
 func (s *shared) give(ctx context.Context, g *gift, numbers []string) (given int, err error) {
-	names := make([]string, len(numbers))
-	for i, no := range numbers {
-		names[i] = lockOf(no)
-	}
-	err = s.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
-		if err := l.Lock(ctx, names...); err != nil {
-			return err
-		}
-		known, err := knownOf(ctx, l, numbers)
-		if err != nil {
-			return err
-		}
-		c := newChanges(nil, known)
+	err = s.changeLocked(ctx, numbers, func(c *changes, known map[string][]entry) error {
 		for _, no := range numbers {
 			out := g.outcome(known[no])
 			if out.next.facts == nil {
@@ -159,7 +147,7 @@ func (s *shared) give(ctx context.Context, g *gift, numbers []string) (given int
 			c.now[key{no, g.merchant}], c.known[no] = string(text), out.into(known[no])
 		}
 		given = len(c.now)
-		return c.store(ctx, l)
+		return nil
 	})
 	return given, err
 }

@@ -84,19 +84,11 @@ func (f *sqliteTable) dropOldCopies(ctx context.Context) error {
 }
 
 func (s *shared) rewrite(ctx context.Context, of []Found, change func(*record) bool) error {
-	var numbers, names []string
-	for _, o := range of {
-		numbers, names = append(numbers, o.ID), append(names, lockOf(o.ID))
+	numbers := make([]string, len(of))
+	for i, o := range of {
+		numbers[i] = o.ID
 	}
-	return s.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
-		if err := l.Lock(ctx, names...); err != nil {
-			return err
-		}
-		known, err := knownOf(ctx, l, numbers)
-		if err != nil {
-			return err
-		}
-		c := newChanges(nil, known)
+	return s.changeLocked(ctx, numbers, func(c *changes, known map[string][]entry) error {
 		for _, o := range of {
 			i := indexOf(known[o.ID], o.Merchant)
 			if i < 0 {
@@ -112,6 +104,28 @@ func (s *shared) rewrite(ctx context.Context, of []Found, change func(*record) b
 				return err
 			}
 			c.now[key{o.ID, o.Merchant}] = string(text)
+		}
+		return nil
+	})
+}
+
+// changeLocked locks some order numbers, and stores what change makes of their entries. It may call change again.
+func (s *shared) changeLocked(ctx context.Context, numbers []string, change func(*changes, map[string][]entry) error) error {
+	names := make([]string, len(numbers))
+	for i, no := range numbers {
+		names[i] = lockOf(no)
+	}
+	return s.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
+		if err := l.Lock(ctx, names...); err != nil {
+			return err
+		}
+		known, err := knownOf(ctx, l, numbers)
+		if err != nil {
+			return err
+		}
+		c := newChanges(nil, known)
+		if err := change(c, known); err != nil {
+			return err
 		}
 		return c.store(ctx, l)
 	})

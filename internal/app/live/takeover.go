@@ -160,7 +160,8 @@ func readSandboxWallet(ctx context.Context, store eventstore.Store, merchant str
 		if err != nil {
 			return nil, err
 		}
-		if w.backfilled = strings.HasPrefix(meta.Key, madeup.KeyPrefix); w.backfilled {
+		w.backfilled = strings.HasPrefix(meta.Key, madeup.KeyPrefix)
+		if w.backfilled {
 			break
 		}
 		w.note(e, meta.Key, realFrom != 0 && rec.Position > realFrom)

@@ -29,7 +29,8 @@ func (m *Node) Upgrade(ctx context.Context) {
 		defer func() { <-ctx.Done() }()
 		if !raised {
 			for range clock.Ticks(ctx, members.DefaultEvery) {
-				if raised = m.raiseLevel(ctx); raised {
+				raised = m.raiseLevel(ctx)
+				if raised {
 					slog.Info("upgrade: finished; older releases can no longer write")
 					break
 				}
@@ -61,7 +62,8 @@ func (m *Node) raiseLevel(ctx context.Context) (done bool) {
 	if m.Ledger.Level() > 0 && m.Members.JustJoined() { // a node of the release that recorded it may be restarting
 		return false
 	}
-	if err = m.Clock(); err == nil {
+	err = m.Clock()
+	if err == nil {
 		err = m.Level.Require(ctx, "this release")
 	}
 	if err != nil {
@@ -97,7 +99,8 @@ func (m *Node) giveOrders(ctx context.Context, merchant string, limits *domain.P
 	case m.home == "": // in memory
 		return nil
 	default:
-		if table, err = m.home.OpenOrders(ctx, m.Store); err == nil {
+		table, err = m.home.OpenOrders(ctx, m.Store)
+		if err == nil {
 			defer func() { err = errors.Join(err, table.Close()) }()
 		}
 	}
