@@ -101,7 +101,7 @@ func rollingUpgrade(t *testing.T, release string, addresses [2]string, first int
 	l.during(addresses[:], func() {})
 	services[0].stop()
 	a.release = release
-	if out, err := a.command(a.waiting(), "wallet", "credit", "1.00", "--reference", "late").CombinedOutput(); err == nil || !bytes.Contains(out, []byte("NewerReleaseRequired")) {
+	if out, err := a.command(a.waiting(), "wallet", "credit", "1.00", "--reference", "late").CombinedOutput(); err == nil || !bytes.Contains(out, []byte("RELEASE_TOO_OLD")) {
 		t.Errorf("the older release writes: %v\n%s", err, out)
 	}
 }
@@ -109,6 +109,8 @@ func rollingUpgrade(t *testing.T, release string, addresses [2]string, first int
 const (
 	upgradeOrders = 4_000 // more than a run requests
 	upgradeRounds = 20    // in each phase, at least
+	// upgradePause keeps a fast machine from using up the orders while a node restarts.
+	upgradePause = 20 * time.Millisecond
 )
 
 // upgradeLoad is an agent who pays customers, tries to pay a friend, and reads.
@@ -133,7 +135,7 @@ func (l *upgradeLoad) during(addresses []string, change func()) {
 				if paid {
 					accepted++
 				}
-			default:
+			case <-time.After(upgradePause):
 			}
 			if l.orders >= upgradeOrders {
 				l.t.Error("the orders ran out before enough payouts were accepted")

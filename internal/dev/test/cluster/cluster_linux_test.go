@@ -281,29 +281,31 @@ func (d *demand) judge() {
 // payouts reads all requests by merchant and key, and how many payouts were paid.
 func payouts(ctx context.Context, store eventstore.Store) (asked map[string]string, paid int, err error) {
 	asked = map[string]string{}
-	filter := eventstore.Filter{StreamPrefix: domain.MerchantStream(""), Types: []string{
-		domain.TypeName(domain.PayoutRequested{}), domain.TypeName(domain.PayoutPaid{}),
-	}}
-	for e, err := range store.ReadAll(ctx, 0, filter, 0) {
+	keys := map[string]string{} // of each stream's latest command: only its first event has the key
+	for e, err := range store.ReadAll(ctx, 0, eventstore.Filter{StreamPrefix: domain.MerchantStream("")}, 0) {
 		if err != nil {
 			return nil, 0, err
 		}
-		no, err := domain.PayoutOf(e.Data)
+		meta, events, err := domain.DecodeMeta(e.Meta)
 		if err != nil {
 			return nil, 0, err
 		}
-		if e.Type == filter.Types[1] {
+		if events > 0 {
+			keys[e.Stream] = meta.Key
+		}
+		switch e.Type {
+		case domain.TypeName(domain.PayoutPaid{}):
 			paid++
-			continue
-		}
-		meta, _, err := domain.DecodeMeta(e.Meta)
-		if err != nil {
-			return nil, 0, err
-		}
-		merchant, _ := domain.MerchantOfStream(e.Stream)
-		if key := merchant + " " + meta.Key; asked[key] != "" {
-			return nil, 0, fmt.Errorf("%s is in the log as %s and as %s", key, asked[key], no)
-		} else {
+		case domain.TypeName(domain.PayoutRequested{}):
+			no, err := domain.PayoutOf(e.Data)
+			if err != nil {
+				return nil, 0, err
+			}
+			merchant, _ := domain.MerchantOfStream(e.Stream)
+			key := merchant + " " + keys[e.Stream]
+			if asked[key] != "" {
+				return nil, 0, fmt.Errorf("%s is in the log as %s and as %s", key, asked[key], no)
+			}
 			asked[key] = no
 		}
 	}
