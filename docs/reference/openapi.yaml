@@ -7114,6 +7114,9 @@ components:
     OrderMerge:
       additionalProperties: false
       properties:
+        closed_items:
+          $ref: "#/components/schemas/Money"
+          description: Part of refunded that is for closed items. Other refunds, which are recorded or stated for sub-orders, come on top of it
         correction:
           description: Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value. It cannot leave a refund above the total
           type: boolean

@@ -43,3 +43,22 @@ func TestRefundOfAnUnreadableOrderIsNoFurtherError(t *testing.T) {
 		t.Errorf("got %+v", s.result)
 	}
 }
+
+func TestClosedItemsAreNamedAmongTheRefunds(t *testing.T) {
+	t.Parallel()
+	for rows, want := range map[string]string{
+		"A,5,1,paid\nA,3,3,cancelled":                  "3.00",
+		"A,3,3,cancelled\nA,5,1,paid\nA,2,2,cancelled": "5.00",
+		"A,5,1,paid\nA,3,3,paid":                       "",
+		"A,5,5,cancelled\nA,3,3,cancelled":             "",
+	} {
+		s := sendOrders(t, "order_no,total,refunded,state\n"+rows+"\n", Options{Mapping: &columns.Layout{Rows: columns.Add}})
+		got := ""
+		if closed := s.puts[0].Merge.ClosedItems; closed != nil {
+			got = closed.Amount
+		}
+		if got != want {
+			t.Errorf("%s\nhas closed items of %q, want %q", rows, got, want)
+		}
+	}
+}

@@ -242,6 +242,10 @@ func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 	if (o.State == "" || o.State == domain.OrderRefundOpen) && !r.in.Has("state") {
 		merge.Keep = append(merge.Keep, "state")
 	}
+	if !o.dead && o.back.refunded > 0 && len(merge.Refunds) == 0 {
+		closed := domain.Money{Minor: o.back.refunded, Currency: o.Total.Currency}
+		merge.ClosedItems = &types.Money{Amount: closed.Amount(), Currency: string(closed.Currency)}
+	}
 	if o.Refunded.Currency != "" {
 		put.Refunded = &types.Money{Amount: o.Refunded.Amount(), Currency: string(o.Refunded.Currency)}
 	} else if !r.in.Has("refunded") && !r.in.Has("refund_items") {
