@@ -242,6 +242,8 @@ func (u *upgrade) seed(binary string, payouts int) {
 	u.stop(0)
 	// The sandbox's own book moves to PostgreSQL in one transaction, which times out if it is large.
 	u.must(os.RemoveAll(filepath.Join(u.nodes[0].home, "sandbox")))
+	// These views must not be taken for the copy that an upgraded node makes, if it needs one.
+	u.must(os.Remove(filepath.Join(u.nodes[0].home, "views.db")))
 }
 
 // pay alternates between the nodes that are ready. Only a stopping node may fail a request.
