@@ -26,7 +26,7 @@ func saved(t *testing.T, fill func(*excelize.File) error) *Book {
 	if err := f.Write(&out); err != nil {
 		t.Fatal(err)
 	}
-	b, err := Open(bytes.NewReader(out.Bytes()), int64(out.Len()), 1<<30)
+	b, err := Open(t.Context(), bytes.NewReader(out.Bytes()), int64(out.Len()), 1<<30)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func saved(t *testing.T, fill func(*excelize.File) error) *Book {
 
 func rows(t *testing.T, b *Book, sheet int) (all []cell.Row, hidden int) {
 	t.Helper()
-	r, err := b.Rows(b.Sheets[sheet])
+	r, err := b.CommentedRows(b.Sheets[sheet])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +89,7 @@ func TestCells(t *testing.T) {
 		{Line: 3, Col: 9},
 		{Text: "0017", Kind: cell.Number, Line: 3, Col: 10},
 		{Text: "2026-11-01 09:30:12", Kind: cell.Date, Line: 3, Col: 11},
-	}, {{Text: "hidden", Kind: cell.Text, Line: 5, Col: 1}}}
+	}, {{Text: "hidden", Kind: cell.Text, Marks: cell.HiddenRow, Line: 5, Col: 1}}}
 	if diff := cmp.Diff(want, all); diff != "" || hidden != 1 {
 		t.Errorf("%d hidden\n%s", hidden, diff)
 	}
@@ -116,7 +116,7 @@ func TestSheets(t *testing.T) {
 }
 
 func TestBroken(t *testing.T) {
-	b, err := Open(bytes.NewReader([]byte("PK\x03\x04")), 4, 1<<20)
+	b, err := Open(t.Context(), bytes.NewReader([]byte("PK\x03\x04")), 4, 1<<20)
 	if !errors.Is(err, fault.New("file.workbook")) {
 		t.Error(err)
 	}
