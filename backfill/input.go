@@ -75,7 +75,8 @@ type Files struct {
 	Open Open
 	Plan string
 	Data string
-	// Encoding of data files that don't show it themselves, such as "gb18030"; "" asks.
+	// Encoding of data files that don't show it themselves, such as "gb18030"; "" takes
+	// the code page of the plan's currency.
 	Encoding string
 	// Lang is the language of what is said about data files: "en", "zh-Hans" or "zh-Hant".
 	Lang string

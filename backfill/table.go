@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet"
+	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
@@ -51,6 +52,7 @@ func (l *loader) table(file text, roles ...role) (t *table, done func(), ok bool
 	}
 	said := &columns.Layout{Columns: map[string][]string{}}
 	o := sheet.Options{Said: said, Encoding: l.Encoding, MaxRows: maxRows}
+	o.CodePage = func() (string, error) { return codepage.Of(l.plan.payouts.currency.fixed.Value), nil }
 	for _, r := range roles {
 		switch heading := r.source.column.Value; {
 		case heading == "":

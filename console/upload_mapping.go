@@ -43,7 +43,7 @@ var uploadOptions = []struct {
 	{"negative", columns.Orders, []string{columns.Refund}},
 	{"dates", "", []string{columns.YearFirst, columns.DayFirst, columns.MonthFirst}},
 	{"decimal", "", []string{columns.Point, columns.Comma}},
-	{"encoding", "", []string{"utf-8", "gb18030", "big5", "windows-1252"}},
+	{"encoding", "", []string{"utf-8", "gb18030", "big5", "windows-1252", "windows-1250", "windows-1251", "windows-1253", "windows-1257", "shift_jis", "euc-kr"}},
 }
 
 func (v *visit) optionFields(about string) (all []selectField) {

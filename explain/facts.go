@@ -282,6 +282,8 @@ func factsOfBooks(e domain.Event) (f Facts) {
 		f.Money, f.Refunded, f.Order, f.Reference = e.Money, e.Previous, e.OrderNo, e.Reference
 	case domain.PaidElsewhereRecorded:
 		f.Money, f.Order, f.Reference, f.Why = e.Money, e.OrderNo, e.Number, e.Note
+	case domain.PaidElsewhereSourceChanged:
+		f.Money, f.Order, f.Reference = e.Money, e.OrderNo, e.Number
 	case domain.PaidElsewhereWithdrawn:
 		f.Money, f.Order, f.Reference = e.Money, e.OrderNo, e.Number
 	case domain.RefundReviewed:

@@ -9,6 +9,7 @@ type PaidElsewhereRequest struct {
 	Reason   string     `json:"reason,omitempty" doc:"One of the policy's reasons. Without one, any further payout on the order is a suspected duplicate" maxLength:"64"`
 	PaidAt   *time.Time `json:"paid_at,omitempty" doc:"When it was paid. It cannot be in the future"`
 	Note     string     `json:"note,omitempty" doc:"Where it was paid, such as: red packet. Personal numbers are masked" maxLength:"200"`
+	Source   string     `json:"source,omitempty" doc:"Names the upload that lists it. A record that exists gains it as a further source. When withdrawing, only this source is taken back, and the record goes with its last one" maxLength:"64"`
 }
 
 // PaidElsewhere is the record of such a compensation.
@@ -20,6 +21,7 @@ type PaidElsewhere struct {
 	Reason     string     `json:"reason,omitempty"`
 	PaidAt     *time.Time `json:"paid_at,omitempty"`
 	Note       string     `json:"note,omitempty" doc:"Where it was paid"`
+	Sources    []string   `json:"sources,omitempty" doc:"The uploads that list it, or manual, unknown or many" maxItems:"9"`
 	RecordedBy string     `json:"recorded_by" example:"agent/amy"`
 	RecordedAt time.Time  `json:"recorded_at"`
 	AboveTotal bool       `json:"above_total,omitempty" doc:"Whether the amount exceeds the order's total, which may be a typo"`
@@ -57,6 +59,9 @@ type PaidElsewhereResult struct {
 	AboveTotal  bool     `json:"above_total,omitempty" doc:"Whether the amount exceeds the order's total, which may be a typo"`
 	BeforeOrder bool     `json:"before_order,omitempty" doc:"Whether it was paid before the day on which the order was placed, which suggests a wrong order number"`
 	Problem     *Problem `json:"problem,omitempty"`
+
+	OrderTotal    *Money `json:"order_total,omitempty" doc:"What the customer paid for the order, if that is known"`
+	SourceChanged bool   `json:"source_changed,omitempty" doc:"Whether the record stays, and has gained or lost the row's source"`
 
 	Skipped bool             `json:"skipped,omitempty" doc:"Whether skip_alike left the row out"`
 	Alike   *[]PaidElsewhere `json:"alike,omitempty" doc:"For the first skipped row of an order and an amount, the records that have both" maxItems:"1000"`

@@ -6,6 +6,7 @@ import "time"
 type StatementFileInfo struct {
 	Name       string              `json:"name" doc:"Name of the file when it was imported" minLength:"1" maxLength:"255" example:"bill.csv"`
 	Rail       string              `json:"rail" minLength:"1" maxLength:"128" example:"sandbox"`
+	Encoding   string              `json:"encoding,omitempty" doc:"Character encoding that the file was read in, if somebody had to name it" maxLength:"64"`
 	Statements []string            `json:"statements" doc:"IDs of the statements that were read from the file" maxItems:"1000"`
 	Totals     []StatementTotals   `json:"totals" doc:"Totals of an account statement, by currency" maxItems:"200"`
 	Movements  []StatementMovement `json:"movements,omitempty" doc:"All transactions of an account statement with a closing balance, oldest first, for the bank reconciliation. Not returned" maxItems:"200000"`

@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -55,6 +56,7 @@ func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *r
 	if err != nil {
 		return nil, err
 	}
+	command.Source = cmp.Or(command.Source, domain.SourceManual)
 	out, err := s.Change(ctx, c, in.Key, command)
 	if err == nil && cost.ExceedsTotal(command.Money.Minor) {
 		out.Body.Warnings = append(out.Body.Warnings, types.WarningRecordExceedsTotal)
@@ -64,7 +66,7 @@ func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *r
 
 func recordOf(cost *purchase.Cost, q *types.PaidElsewhereRequest) (c domain.RecordPaidElsewhere, err error) {
 	c.OrderNo, c.Reason, c.External = cost.OrderOfRecord(domain.ElsewhereNo(q.External)), q.Reason, q.External
-	c.Note = redact.Personal(q.Note, c.OrderNo)
+	c.Note, c.Source = redact.Personal(q.Note, c.OrderNo), q.Source
 	if q.PaidAt != nil {
 		c.PaidAt = q.PaidAt.UTC()
 	}
@@ -116,6 +118,7 @@ func (s *Handlers) batchPaidElsewhere(ctx context.Context, c *route.Call, in *el
 			of[i].Problem = &s.Refused(ctx, c, requests[i], answer.Receipt).Problem
 		default:
 			of[i].Changed = slices.ContainsFunc(answer.Receipt.Events, changesRecord)
+			of[i].SourceChanged = slices.ContainsFunc(answer.Receipt.Events, changesSource)
 		}
 	}
 	return route.OK(types.PaidElsewhereResults{Rows: results}), err
@@ -157,6 +160,9 @@ func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.Pa
 		return nil, err
 	}
 	result.OrderNo = cost.Numbers[0]
+	if cost.Paid > 0 {
+		result.OrderTotal = workflow.WireMoney(domain.Money{Minor: cost.Paid, Currency: cost.Currency})
+	}
 	if batch.SkipAlike && len(cost.Elsewhere) > 0 {
 		money, err := route.ParseMoney("money", row.Money)
 		if err != nil {
@@ -170,7 +176,9 @@ func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.Pa
 		}
 	}
 	if batch.Withdraw {
-		return withdrawalOf(&cost, domain.ElsewhereNo(row.External)), nil
+		withdrawal := withdrawalOf(&cost, domain.ElsewhereNo(row.External))
+		withdrawal.Source = row.Source
+		return withdrawal, nil
 	}
 	command, err := recordOf(&cost, &row.PaidElsewhereRequest)
 	result.Similar = cost.Resembles(command.Money.Minor, command.PaidAt)
@@ -186,4 +194,9 @@ func changesRecord(e domain.Event) bool {
 		return true
 	}
 	return false
+}
+
+func changesSource(e domain.Event) bool {
+	_, ok := e.(domain.PaidElsewhereSourceChanged)
+	return ok
 }

@@ -37,6 +37,8 @@ func carriesOver(e domain.Event) (bool, error) {
 		return !isSampleOrder(e.OrderNo), nil
 	case domain.PaidElsewhereRecorded: // it was paid, whether the ledger is a sandbox or not
 		return !isSampleOrder(e.OrderNo), nil
+	case domain.PaidElsewhereSourceChanged:
+		return !isSampleOrder(e.OrderNo), nil
 	case domain.PaidElsewhereWithdrawn:
 		return !isSampleOrder(e.OrderNo), nil
 	case domain.RefundCorrected:

@@ -139,6 +139,7 @@ type job struct {
 	account  rails.Account
 	erased   bool
 	inFlight bool
+	currency domain.Currency
 }
 
 // attach stores a file and records it under an idempotency key, which makes it count once on all nodes.

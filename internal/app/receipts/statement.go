@@ -2,6 +2,7 @@ package receipts
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
 	"github.com/amends-ledger/amends/internal/storage/archive"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
@@ -34,6 +36,7 @@ type excerpt struct {
 // look adds the statements that only the merchant's state links to the payout.
 func (j *job) look(m *domain.Merchant) {
 	no, statements := j.history.Record.Payout, j.history.Statements
+	j.currency = m.Profile.Currency
 	p := m.Payouts[no]
 	if p == nil { // a refused request
 		return
@@ -84,7 +87,7 @@ func (j *job) attachStatementLine(ctx context.Context, statement string) (attach
 		return false, err
 	}
 	e := excerpt{Payout: r.Payout, Rail: r.Rail, Statement: statement, Outcome: j.history.Statements[statement]}
-	if err := e.readOriginal(dir); err != nil {
+	if err := e.readOriginal(dir, j.currency); err != nil {
 		return false, fmt.Errorf("read the original of statement %s: %w", statement, err)
 	}
 	if e.Outcome == "" && len(e.Lines) == 0 { // a break for a line that is missing
@@ -104,7 +107,7 @@ func (j *job) attachStatementLine(ctx context.Context, statement string) (attach
 }
 
 // readOriginal finds the payout's lines in the first file that was stored for the statement.
-func (e *excerpt) readOriginal(dir archive.Store) error {
+func (e *excerpt) readOriginal(dir archive.Store, currency domain.Currency) error {
 	records, err := dir.Records()
 	if err != nil {
 		return err
@@ -121,7 +124,8 @@ func (e *excerpt) readOriginal(dir archive.Store) error {
 		if !slices.Contains(f.Statements, e.Statement) && !slices.Contains(f.Statements, whole) {
 			continue
 		}
-		if e.Lines, err = statementfile.Excerpt(&chunks{dir: dir, left: f.Chunks}, e.Payout); err != nil || len(e.Lines) > 0 {
+		page := cmp.Or(f.Encoding, codepage.Of(string(currency)), "windows-1252") // a file of 0.11.0 names none
+		if e.Lines, err = statementfile.Excerpt(&chunks{dir: dir, left: f.Chunks}, e.Payout, page); err != nil || len(e.Lines) > 0 {
 			e.FileSHA256 = f.SHA256
 			return err
 		}

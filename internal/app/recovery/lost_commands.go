@@ -88,6 +88,14 @@ func (r *run) repeatEvents(ctx context.Context) error {
 		case domain.PaidElsewhereRecorded:
 			action.Action, action.Subject, action.Money = actionPaidElsewhere, event.OrderNo, event.Money.String()
 			send = func() (client.Answer[types.Changed], error) { return repeatPaidElsewhere(ctx, m, event, e.actor, key) }
+		case domain.PaidElsewhereSourceChanged:
+			if event.Removed { // the record then stays longer than it need, which is safe
+				others[domain.TypeName(event)+" of "+e.merchant]++
+				continue
+			}
+			action.Action, action.Subject, action.Money = actionPaidElsewhere, event.OrderNo, event.Money.String()
+			listed := domain.PaidElsewhereRecorded{OrderNo: event.OrderNo, Money: event.Money, External: event.External, Source: event.Source}
+			send = func() (client.Answer[types.Changed], error) { return repeatPaidElsewhere(ctx, m, listed, e.actor, key) }
 		case domain.PaidElsewhereWithdrawn:
 			action.Action, action.Subject = actionWithdrawnElsewhere, event.OrderNo
 			send = func() (client.Answer[types.Changed], error) {
@@ -144,6 +152,7 @@ func repeatPaidElsewhere(ctx context.Context, m client.Merchant, e domain.PaidEl
 		options = append(options, asOwner)
 	}
 	paid := types.PaidElsewhereRequest{Money: *workflow.WireMoney(e.Money), External: e.External, Reason: e.Reason, PaidAt: workflow.OptionalTime(e.PaidAt), Note: e.Note}
+	paid.Source = cmp.Or(e.Source, domain.SourceUnknown)
 	return m.RecordPaidElsewhere(ctx, e.OrderNo, paid, options...)
 }
 

@@ -62,7 +62,7 @@ func (t *Table) CheckEncoding() (wrong []Mistake, err error) {
 		}
 		return nil
 	}, func(Mistake) {})
-	if t.Like == "" && intact >= gaps*intactPerGap {
+	if intact >= gaps*intactPerGap {
 		return nil, err
 	}
 	return wrong, err

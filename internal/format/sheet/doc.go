@@ -1,7 +1,7 @@
 // Package sheet reads tables as people have them: saved by spreadsheets and exported by
 // marketplaces, payment services and banks.
 //
-// Open finds out what a file is by its content: text in any of the usual encodings, a
+// Open finds out what a file is by its content: a text, a
 // workbook, a bank's statement, each also folded up with gzip or ZIP. It finds the header
 // below titles, by the product's own names for columns, by known exports, or by what
 // somebody says. Each then gives the rows one after the other, in constant memory, and

@@ -17,6 +17,7 @@ type habits struct {
 // statedHabits are what is known before any cell is seen.
 func (t *Table) statedHabits() habits {
 	h := habits{names: map[string]*cell.Habits{}}
+	h.numbers.Sides = t.o.Sides
 	for _, l := range []*columns.Layout{t.Layout, t.o.Said} { // the user's mapping overrides the layout
 		if l == nil {
 			continue

@@ -136,7 +136,7 @@ func TestLayouts(t *testing.T) {
 			if strings.HasPrefix(filepath.Base(name), "statement") {
 				fields = statementFields
 			}
-			rows, table := read(t, file, fields, Options{})
+			rows, table := read(t, file, fields, Options{Encoding: "gb18030"})
 			layout := "none"
 			if table.Layout != nil {
 				layout = table.Layout.Name
@@ -206,7 +206,7 @@ func TestSavedAgain(t *testing.T) {
 		"workbook, off corner":   workbook(t, 2, 1, []any{"order_no", "customer", "total", "placed_at"}, []any{"0017", "陳大文", 1288.5, day}, []any{"0018", "林芳", 12.30, "2026-11-02"}),
 	} {
 		t.Run(name, func(t *testing.T) {
-			rows, _ := read(t, file, orderFields, Options{})
+			rows, _ := read(t, file, orderFields, Options{Encoding: "big5"})
 			for i := range rows {
 				rows[i] = strings.ReplaceAll(strings.ReplaceAll(rows[i], "1288.5 ", "1288.50 "), "12.3 ", "12.30 ")
 			}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // traits tell payments of one order and amount apart. Each may be unknown.
@@ -14,17 +15,30 @@ type traits struct {
 	day, reason, external string
 	// dayOfYear is the month and the day, for dates without a year. The smaller is first: 3/11 may be 11/3.
 	dayOfYear [2]int
+	// orDay is the other day that 12.1 may mean, since a spreadsheet drops the zero of 12.10.
+	orDay [2]int
+}
+
+func (a traits) isDated() bool { return a.dayOfYear != [2]int{} }
+
+func (a traits) fitsDayOfYear(b traits) bool {
+	return agree(a.dayOfYear, b.dayOfYear) || a.orDay == b.dayOfYear || a.dayOfYear == b.orDay
 }
 
 func (a traits) fit(b traits) bool {
-	return agree(a.day, b.day) && agree(a.dayOfYear, b.dayOfYear) && agree(a.reason, b.reason) && agree(a.external, b.external)
+	return agree(a.day, b.day) && a.fitsDayOfYear(b) && agree(a.reason, b.reason) && agree(a.external, b.external)
 }
 
-// incomparable reports whether one payment has only a day, and the other only a number. They may then be two.
-func (a traits) incomparable(b traits) bool {
-	dated := func(t traits) bool { return t.dayOfYear != [2]int{} }
-	numbered := func(t traits) bool { return t.external != "" }
-	return dated(a) != numbered(a) && dated(a) != dated(b) && numbered(a) != numbered(b)
+// mayBeAnother reports whether a row that fits a record may yet be another payment: the record lacks the row's
+// day, or has only a day where the row has only a number.
+func (a traits) mayBeAnother(record traits) bool {
+	if a.external != "" && a.external == record.external {
+		return false
+	}
+	if a.isDated() {
+		return !record.isDated()
+	}
+	return a.external != "" && record.external == "" && record.isDated()
 }
 
 func agree[T comparable](x, y T) bool {
@@ -32,15 +46,23 @@ func agree[T comparable](x, y T) bool {
 	return x == unknown || y == unknown || x == y
 }
 
-func traitsOf(reason, external, note string, paidAt *time.Time, zone *time.Location) traits {
+// traitsOf finds a day without a year at the end of the note. fromTable says that a table may have put one there.
+func traitsOf(reason, external, note string, paidAt *time.Time, zone *time.Location, fromTable bool) traits {
+	pattern, last := dayWithoutYear, note[strings.LastIndex(note, " ")+1:]
+	if fromTable {
+		pattern = anyDayWithoutYear
+	}
 	t := traits{reason: reason, external: strings.TrimLeft(external, "0")} // a spreadsheet drops them
 	var month, day int
 	if paidAt != nil {
 		at := paidAt.In(zone)
 		t.day, month, day = at.Format(time.DateOnly), int(at.Month()), at.Day()
-	} else if numbers := dayWithoutYear.FindStringSubmatch(note[strings.LastIndex(note, " ")+1:]); numbers != nil {
+	} else if numbers := pattern.FindStringSubmatch(last); numbers != nil {
 		month, _ = strconv.Atoi(numbers[1])
 		day, _ = strconv.Atoi(numbers[2])
+		if len(numbers[2]) == 1 && strings.HasSuffix(last, "."+numbers[2]) {
+			t.orDay = [2]int{min(month, 10*day), max(month, 10*day)}
+		}
 	}
 	t.dayOfYear = [2]int{min(month, day), max(month, day)}
 	return t
@@ -62,6 +84,7 @@ type alike struct {
 
 type pairedRecord struct {
 	reference string
+	sources   []string
 	traits
 	row    *attempt
 	pinned bool // the shop's own number says that it is this row
@@ -70,9 +93,14 @@ type pairedRecord struct {
 // attempt is a row on its way to the ledger.
 type attempt struct {
 	*ElsewhereRow
+	sent   types.PaidElsewhereRow
 	result types.PaidElsewhereResult
 	record *pairedRecord
+	own    *ownRecord
 }
+
+// group is the key of the row's alike.
+func (a *attempt) group() [2]string { return [2]string{a.result.OrderNo, a.Money.Amount} }
 
 // pair matches as many rows as possible with a record each, so the order of the rows does not matter. A row whose
 // number a record has is always matched, which leaves the numbers of the others free.
@@ -130,7 +158,6 @@ func (g *alike) takeFree(row *attempt) bool {
 
 // pairAll gives each row its record, if it has one. Unpaid rows get those that no paid row explains.
 func pairAll(paid, unpaid []*attempt, zone *time.Location) {
-	keyOf := func(a *attempt) [2]string { return [2]string{a.result.OrderNo, a.Money.Amount} }
 	groups := map[[2]string]*alike{}
 	for _, a := range slices.Concat(paid, unpaid) {
 		if a.result.Alike == nil {
@@ -138,12 +165,13 @@ func pairAll(paid, unpaid []*attempt, zone *time.Location) {
 		}
 		g := &alike{}
 		for _, r := range *a.result.Alike {
-			g.records = append(g.records, pairedRecord{reference: r.External, traits: traitsOf(r.Reason, ownExternal(&r), r.Note, r.PaidAt, zone)})
+			fromTable := !slices.Contains(r.Sources, domain.SourceManual) && !slices.Contains(r.Sources, domain.SourceUnknown)
+			g.records = append(g.records, pairedRecord{reference: r.External, sources: r.Sources, traits: traitsOf(r.Reason, ownExternal(&r), r.Note, r.PaidAt, zone, fromTable)})
 		}
-		groups[keyOf(a)] = g
+		groups[a.group()] = g
 	}
 	for _, a := range paid {
-		if g := groups[keyOf(a)]; g != nil && a.result.Problem == nil {
+		if g := groups[a.group()]; g != nil && a.result.Problem == nil {
 			g.rows = append(g.rows, a)
 		}
 	}
@@ -151,7 +179,7 @@ func pairAll(paid, unpaid []*attempt, zone *time.Location) {
 		g.pair()
 	}
 	for _, a := range unpaid {
-		if g := groups[keyOf(a)]; g != nil {
+		if g := groups[a.group()]; g != nil {
 			g.takeFree(a)
 		}
 	}

@@ -106,6 +106,7 @@ func TestMatchOfADayWithANumberIsADoubt(t *testing.T) {
 	s.send(header+"o1,5,,a\no2,5,2020-01-01,\no3,5,2020-01-01,c\no3,6,,", importer.ElsewhereAction{})
 	for row, doubts := range map[string]int{
 		"o1,5,2020-01-01,": 1, "o2,5,,b": 1, "o1,5,,": 0, "o1,5,,a": 0, "o2,5,2020-01-01,b": 0, "o3,5,,": 0, "o3,5,,c": 0, "o3,5,2020-01-01,": 0, "o3,6,,d": 0,
+		"o3,6,2020-01-01,": 1, "o1,5,2020-01-01,a": 0,
 	} {
 		if r := s.send(header+row, importer.ElsewhereAction{}); len(r.Doubts) != doubts || r.Unchanged != 1 {
 			t.Errorf("%q: %+v", row, r)

@@ -22,6 +22,8 @@ type ElsewhereAction struct {
 	Only     func(index int) bool // of Elsewhere.Rows; nil takes all
 }
 
+func (a ElsewhereAction) takes(index int) bool { return a.Only == nil || a.Only(index) }
+
 // ElsewhereResult is what became of a table, or would.
 type ElsewhereResult struct {
 	Rows      int `json:"rows"`
@@ -31,10 +33,12 @@ type ElsewhereResult struct {
 	Unpaid    int `json:"unpaid"`    // skipped for their status
 	Failed    int `json:"failed"`
 	Partial   int `json:"partial,omitempty"` // recorded without an optional cell, or with a note that was cut
+	Kept      int `json:"kept,omitempty"`    // of Unchanged: not withdrawn, since another upload or a person stands for the record
+	Own       int `json:"-"`                 // records that the table stood for before
 
 	Failures []Finding `json:"-"` // by sheet and line
 	Doubts   []Finding `json:"-"` // changed rows that may be a typo or known money, and rows whose record may be another payment's
-	Indexes  []int     `json:"-"` // of the changed rows
+	Indexes  []int     `json:"-"` // of the rows whose records were changed, if only in their sources
 }
 
 // Finding is what a person should know about a row.
@@ -44,15 +48,14 @@ type Finding struct {
 	Cause string // the field at fault, or copy, other, unpaid or doubt
 }
 
-// Send records the rows that have no record yet, or withdraws the records that have the rows' own references. A
-// record that only matches a row stays, since somebody else has made it. After an error, the result has what was
-// done until then.
+// Send records the rows that have no record yet, and adds the table to the sources of the other rows' records. To
+// withdraw is to take it out of them again. After an error, the result has what was done until then.
 func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action ElsewhereAction) (ElsewhereResult, error) {
-	paid, unpaid := attemptsOf(e.Rows), attemptsOf(e.denied)
+	source := e.source()
+	paid, unpaid := attemptsOf(e.Rows, source), attemptsOf(e.denied, source)
 	if action.Only != nil {
 		unpaid = nil
 	}
-	chosen := func(i int) bool { return action.Only == nil || action.Only(i) }
 	// Most rows are the first of their order and amount, and are recorded by the request that finds that out.
 	onlyLooks := action.Withdraw || action.Only != nil
 	look := types.PaidElsewhereBatch{SkipAlike: true, Withdraw: action.Withdraw}
@@ -61,27 +64,37 @@ func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action Elsewher
 		err = submit(ctx, m, unpaid, look, true)
 	}
 	pairAll(paid, unpaid, e.merchantZone)
+	findOwn(paid, source)
 	var rest []*attempt
 	for i, a := range paid {
 		isOpen := a.result.Skipped || onlyLooks
 		if !isOpen || a.result.Problem != nil {
 			continue
 		}
-		a.result.Changed = false
-		needsCommand := action.Withdraw || a.record == nil
-		if needsCommand && chosen(i) {
+		a.result.Changed, a.result.SourceChanged = false, false
+		if a.record != nil {
+			a.sent.External = a.record.reference
+		}
+		isListed := a.record != nil && slices.Contains(a.record.sources, source)
+		if !isListed && action.takes(i) {
 			rest = append(rest, a)
 		}
 	}
-	if err == nil {
-		err = submit(ctx, m, rest, types.PaidElsewhereBatch{Withdraw: action.Withdraw}, action.DryRun)
+	switch {
+	case err != nil:
+	case action.Withdraw:
+		err = undo(ctx, m, paid, action)
+	default:
+		err = submit(ctx, m, rest, types.PaidElsewhereBatch{}, action.DryRun)
 	}
 	return e.resultOf(paid, unpaid, action), err
 }
 
-func attemptsOf(rows []ElsewhereRow) (all []*attempt) {
+func attemptsOf(rows []ElsewhereRow, source string) (all []*attempt) {
 	for i := range rows {
-		all = append(all, &attempt{ElsewhereRow: &rows[i]})
+		a := &attempt{ElsewhereRow: &rows[i], sent: rows[i].PaidElsewhereRow}
+		a.sent.Source = source
+		all = append(all, a)
 	}
 	return all
 }
@@ -95,7 +108,7 @@ func submit(ctx context.Context, m client.Merchant, all []*attempt, batch types.
 	for some := range slices.Chunk(all, elsewhereAtOnce) {
 		batch.Rows = make([]types.PaidElsewhereRow, len(some))
 		for i, a := range some {
-			batch.Rows[i] = a.PaidElsewhereRow
+			batch.Rows[i] = a.sent
 		}
 		results, err := send(ctx, batch)
 		if err != nil {
@@ -122,12 +135,20 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 			r.Doubts = append(r.Doubts, a.finding("unpaid", "status", a.row.Say("elsewhere.row.unpaid", "text", cmp.Or(a.row.Text("status"), "—"), "order", a.result.OrderNo)))
 		}
 	}
-	orders := map[string]bool{}
+	orders, withdrawn := map[string]bool{}, map[[2]string]bool{}
+	for _, a := range paid {
+		if action.Withdraw && a.result.Changed {
+			withdrawn[[2]string{a.result.OrderNo, a.sent.External}] = true
+		}
+	}
 	for i, a := range paid {
-		if action.Only != nil && !action.Only(i) {
+		if !action.takes(i) {
 			continue
 		}
 		r.Rows++
+		if a.own != nil {
+			r.Own++
+		}
 		switch {
 		case a.result.Problem != nil:
 			r.Failures = append(r.Failures, a.explain(a.result.Problem))
@@ -139,11 +160,18 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 			}
 		case a.result.OrderNo != "": // or else the import stopped before it
 			r.Unchanged++
+			if a.result.SourceChanged {
+				r.Indexes = append(r.Indexes, i)
+			}
 			if action.Withdraw {
+				isOthers := a.record != nil && !withdrawn[[2]string{a.result.OrderNo, a.record.reference}]
+				if a.result.SourceChanged || isOthers {
+					r.Kept++
+				}
 				continue
 			}
 			orders[a.result.OrderNo] = true
-			if a.record != nil && a.traits.incomparable(a.record.traits) {
+			if a.record != nil && a.traits.mayBeAnother(a.record.traits) {
 				r.Doubts = append(r.Doubts, a.finding("doubt", "amount", a.row.Say("elsewhere.row.matched", "order", a.result.OrderNo)))
 			}
 		}

@@ -51,7 +51,7 @@ func TestColumnsThatDecideMoney(t *testing.T) {
 	}
 }
 
-func TestHeadingsDecideTheEncoding(t *testing.T) {
+func TestOrdersInACodePage(t *testing.T) {
 	for name, test := range map[string]struct {
 		encoding     encoding.Encoding
 		header, item string
@@ -60,7 +60,7 @@ func TestHeadingsDecideTheEncoding(t *testing.T) {
 		"big5":    {traditionalchinese.Big5, "訂單編號,實付金額,商品名稱", "嬰兒純棉紗布浴巾超柔吸水包被"},
 	} {
 		text, err := test.encoding.NewEncoder().String(test.header + strings.Repeat("\n1,88.00,"+test.item, 50))
-		in, openErr := Open(strings.NewReader(text), OrderForm, Options{Say: sayKey})
+		in, openErr := Open(strings.NewReader(text), OrderForm, Options{Say: sayKey, CodePage: func() (string, error) { return name, nil }})
 		if err := errors.Join(err, openErr, Readable(in), in.Close()); err != nil || in.Table.Encoding != name {
 			t.Errorf("%s is read as %q: %v", name, in.Table.Encoding, err)
 		}

@@ -90,6 +90,9 @@ func (r *Orders) checkTexts(row Row) {
 			row.fault(checked.field, fault.New("cell.chars", "field", checked.field, "most", strconv.Itoa(checked.maxChars)))
 		}
 	}
+	for _, field := range [...]string{"state", "refund_state", "customer", "payee"} {
+		row.fault(field, row.CheckMarks(field))
+	}
 	for _, field := range [...]string{"state", "version"} {
 		if len(row.Text(field)) > domain.MaxReferenceBytes {
 			row.tooLong(field)

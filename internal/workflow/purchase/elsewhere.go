@@ -25,7 +25,7 @@ func (c *Cost) PaidElsewhere() (all []types.PaidElsewhere) {
 		e := record.Elsewhere
 		all = append(all, types.PaidElsewhere{
 			Number: record.Payout, OrderNo: record.OrderNo, Money: *workflow.WireMoney(domain.Money{Minor: record.Amount, Currency: c.Currency}),
-			Reason: record.Reason, External: e.External, PaidAt: workflow.OptionalTime(e.PaidAt), Note: e.Note,
+			Reason: record.Reason, External: e.External, PaidAt: workflow.OptionalTime(e.PaidAt), Note: e.Note, Sources: e.AllSources(),
 			RecordedBy: e.By.String(), RecordedAt: e.RecordedAt, AboveTotal: c.ExceedsTotal(record.Amount),
 		})
 	}

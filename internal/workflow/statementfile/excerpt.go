@@ -39,8 +39,9 @@ var (
 
 // Excerpt returns the rows of a statement file that are about one payout, without the account's
 // balance. It needs no mapping, since the one that the file was imported with may not have been saved.
-func Excerpt(file io.Reader, payout string) (lines []ExcerptLine, err error) {
-	t, err := sheet.Open(file, sheet.Options{Fields: Form.Fields, Layouts: importer.LayoutsFor(columns.Statement, nil)})
+// page is the encoding of a text that is not Unicode.
+func Excerpt(file io.Reader, payout, page string) (lines []ExcerptLine, err error) {
+	t, err := sheet.Open(file, sheet.Options{Fields: Form.Fields, Layouts: importer.LayoutsFor(columns.Statement, nil), CodePage: func() (string, error) { return page, nil }})
 	defer func() { err = errors.Join(err, t.Close()) }()
 	recognized := err == nil
 	if _, invalid := errors.AsType[sheet.Mistakes](err); err != nil && !invalid {

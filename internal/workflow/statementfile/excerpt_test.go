@@ -33,7 +33,7 @@ func TestExcerptHasOnlyItsPayout(t *testing.T) {
 		"MT940": {":20:S1\n:25:12345678\n:28C:1/1\n:60F:C260301CNY901,10\n:61:2603020302D12,30NTRFNONREF\n:86:OWN\n" +
 			":61:2603020302D77,70NTRFNONREF\n:86:OTHER\n:62F:C260302CNY811,10\n", 1},
 	} {
-		lines, err := Excerpt(strings.NewReader(strings.NewReplacer("OWN", own, "OTHER", other).Replace(c.file)), own)
+		lines, err := Excerpt(strings.NewReader(strings.NewReplacer("OWN", own, "OTHER", other).Replace(c.file)), own, "gb18030")
 		text := fmt.Sprint(lines)
 		if err != nil || len(lines) != c.lines || c.lines > 0 && !strings.Contains(text, "12.30") {
 			t.Errorf("%s: got %s, %v; want %d lines", name, text, err, c.lines)

@@ -112,6 +112,7 @@ func Fetch(ctx context.Context, r FetchRequest) (*Download, error) {
 // Open returns the statement for Import. Close its File even after an error.
 func (d *Download) Open(o importer.Options) (*Statement, error) {
 	o.Name = d.Name
+	o.CodePage = func() (string, error) { return "gb18030", nil } // of the providers' bills, only Alipay's is not UTF-8
 	file, err := importer.Open(bytes.NewReader(d.Content), Form, o)
 	return &Statement{File: file, Rail: d.rail, Begin: d.begin, End: d.end, day: d.day}, err
 }

@@ -32,8 +32,8 @@ type movement struct {
 
 // Values of the direction field, as columns.Fold leaves them.
 var (
-	debitWords  = []string{"支出", "支", "借", "借方", "借dr", "出账", "转出", "付", "dbit", "debit", "dr", "d", "out"}
-	creditWords = []string{"收入", "收", "贷", "貸", "贷方", "貸方", "贷cr", "入账", "转入", "crdt", "credit", "cr", "c", "in"}
+	debitWords  = []string{"支出", "支", "借", "借方", "借dr", "出账", "转出", "付", "dbit", "debit", "dr", "d", "out", "s", "soll"}
+	creditWords = []string{"收入", "收", "贷", "貸", "贷方", "貸方", "贷cr", "入账", "转入", "crdt", "credit", "cr", "c", "in", "h", "haben"}
 )
 
 const (
@@ -67,6 +67,7 @@ func signsOf(file *importer.Table) (s signs, err error) {
 		a, err := r.Amount(field, "", 2)
 		switch {
 		case err != nil || isZero(a):
+		case a.Sided && !a.Negative: // a bank that marks only credits leaves debits unsigned
 		case direction == "":
 			s.signed = a.Negative || strings.Contains(r.Text(field), "+")
 		default:
@@ -133,7 +134,12 @@ func (s signs) movement(r Row) movement {
 		return m
 	}
 	debit := m.amount.Negative
+	isStated := field != "amount" || len(r.Table.Columns("direction")) > 0 // by the row, and not for all rows
 	switch {
+	case m.amount.Sided && isStated && direction != "" && debit != slices.Contains(debitWords, direction):
+		m.err = fault.New("statement.sides", "text", strconv.Quote(r.Text(field)))
+	case m.amount.Sided:
+		direction = bySign
 	case direction == "" && !s.signed && !debit:
 		m.err = fault.New("statement.unsigned")
 	case direction == "" || direction == bySign:

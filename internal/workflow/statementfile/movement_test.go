@@ -342,12 +342,12 @@ func TestCellsOfAnExcerpt(t *testing.T) {
 		"what,why\nnone,,\nfoo,bar\n$U,a,b\nx,y,1.00\n$P,tea\n": "[{6 [{what $P} {why tea}]}]",
 		"reference,outcome,amount,note\nX,paid,1.00,$P\n":       "[{2 [{reference X} {outcome paid} {amount 1.00} {note $P}]}]",
 	} {
-		lines, err := Excerpt(strings.NewReader(payoutNumbers.Replace(text)), ourPayout)
+		lines, err := Excerpt(strings.NewReader(payoutNumbers.Replace(text)), ourPayout, "gb18030")
 		check(t, text, fmt.Sprint(lines, err), want+" <nil>")
 	}
-	lines, err := Excerpt(strings.NewReader("reference,outcome,amount\n"+strings.Repeat(ourPayout+",paid,1.00\n", 21)), ourPayout)
+	lines, err := Excerpt(strings.NewReader("reference,outcome,amount\n"+strings.Repeat(ourPayout+",paid,1.00\n", 21)), ourPayout, "gb18030")
 	check(t, "many rows", []any{len(lines), err}, "[20 <nil>]")
-	lines, err = Excerpt(strings.NewReader(":20:S\n:25:47114711\n:61:261201D1,NTRF\n:86:"+ourPayout+"\n"), ourPayout)
+	lines, err = Excerpt(strings.NewReader(":20:S\n:25:47114711\n:61:261201D1,NTRF\n:86:"+ourPayout+"\n"), ourPayout, "gb18030")
 	check(t, "the account's number", []any{len(lines), strings.Contains(fmt.Sprint(lines), "4711"), err}, "[1 false <nil>]")
 }
 

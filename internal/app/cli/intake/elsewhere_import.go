@@ -27,7 +27,7 @@ func (a *App) ElsewhereImport() *cobra.Command {
 	}
 	said.flags(cmd)
 	cmd.Flags().BoolVar(&action.DryRun, "dry-run", false, "preview the first rows and the result, without recording anything")
-	cmd.Flags().BoolVar(&action.Withdraw, "undo", false, "withdraw the records of all rows of the file, whichever import added them")
+	cmd.Flags().BoolVar(&action.Withdraw, "undo", false, "withdraw the records that only this table stands for; those of other tables and of staff stay")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		in, err := a.take(args[0], importer.ElsewhereForm, said)
 		defer func() { err = errors.Join(asProblem(err), in.Close()) }()
@@ -86,7 +86,8 @@ func printElsewhereResult(c *call.Call, r *importer.ElsewhereResult, action impo
 	if action.Withdraw {
 		message = "elsewhere.undone"
 	}
-	text := c.Words.Say(message, "n", fmt.Sprint(r.Changed), "known", print.Count(r.Unchanged), "orders", fmt.Sprint(r.Orders), "unpaid", print.Count(r.Unpaid))
+	text := c.Words.Say(message, "n", fmt.Sprint(r.Changed), "known", print.Count(r.Unchanged-r.Kept), "kept", print.Count(r.Kept),
+		"orders", fmt.Sprint(r.Orders), "unpaid", print.Count(r.Unpaid))
 	if action.DryRun {
 		text = c.Words.Say("elsewhere.dry_run") + "\n" + text
 	} else {

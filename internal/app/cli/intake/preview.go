@@ -29,6 +29,7 @@ func preview(c *call.Call, in *importer.Table, zone *time.Location, currency dom
 	}).Show(&c.Printer); err != nil {
 		return err
 	}
+	printNotes(c, in.EncodingNotes())
 	c.Note("%s", c.Words.Say("check.refused"))
 	return nil
 }

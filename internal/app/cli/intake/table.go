@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -10,17 +11,22 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 )
 
 // tableFlags are what people say of a file that can't say it itself.
-type tableFlags struct{ encoding, columns, keep string }
+type tableFlags struct {
+	encoding, columns, keep string
+	cmd                     *cobra.Command
+}
 
 func (i *tableFlags) flags(cmd *cobra.Command) {
+	i.cmd = cmd
 	f := cmd.Flags()
-	f.StringVar(&i.encoding, "encoding", "", "character `encoding` of the file if it cannot be detected, such as "+strings.Join(codepage.Names(), ", "))
+	f.StringVar(&i.encoding, "encoding", "", "character `encoding` of the file if it is not UTF-8, such as "+strings.Join(codepage.Names(), ", ")+"; the default follows the merchant's currency")
 	f.StringVar(&i.columns, "columns", "", "column `mapping`: a list such as order_no=HEADING,total=HEADING, a YAML file, or a name from amends mappings ls")
 	f.StringVar(&i.keep, "keep", "", "save the --columns mapping under this `name` and apply it to matching files automatically")
 }
@@ -43,12 +49,26 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 	defer over()
 	in, err := importer.Open(file, form, importer.Options{
 		Name: name, Mapping: mapping, Saved: kept, Encoding: said.encoding, Lang: a.Lang(), Say: a.Words.Say, Progress: read,
+		Context: said.cmd.Context(), CodePage: func() (string, error) { return a.codePage(said.cmd.Context(), form) },
 	})
 	in.Progress = nil // its bar ends here
 	if err == nil && said.keep != "" && in.Mistakes.Count() == 0 {
 		err = a.keepMapping(said.keep, in)
 	}
 	return in, err
+}
+
+// codePage asks the ledger for the code page of its merchant. Only a text that is not Unicode needs it.
+func (a *App) codePage(ctx context.Context, form importer.Form) (page string, _ error) {
+	err := a.Dial(ctx, call.Needs{Acts: true, Begins: form.About == columns.Orders}, func(ctx context.Context, s *call.Session) (err error) {
+		merchant := s.Call.Merchant
+		if merchant == everyMerchant {
+			merchant = ""
+		}
+		page, err = importer.CodePageOf(ctx, s.Client, merchant, s.Fresh)
+		return err
+	})
+	return page, err
 }
 
 // asProblem gives the importer's errors their exit codes, and returns others as they are.

@@ -81,7 +81,7 @@ func (a *App) SimulateCommand() *cobra.Command {
 func planFlags(cmd *cobra.Command, data, encoding *string) {
 	f := cmd.Flags()
 	f.StringVar(data, "data", "", "base `directory` for the plan's file names (default the plan's directory)")
-	f.StringVar(encoding, "encoding", "", "character `encoding` of the data files if it cannot be detected, such as "+strings.Join(codepage.Names(), ", "))
+	f.StringVar(encoding, "encoding", "", "character `encoding` of the data files if they are not UTF-8, such as "+strings.Join(codepage.Names(), ", "))
 }
 
 func (a *App) planFiles(plan, data, encoding string) backfill.Files {

@@ -65,9 +65,10 @@ var filler = regexp.MustCompile(`"a ([a-z_]+)"`)
 
 // sampleNumbers are the values of the field "number", whose form depends on the event.
 var sampleNumbers = map[string]string{
-	domain.TypeName(domain.LostPayoutAssigned{}):     "P2V7K9M4X1QRT8WY6ZJ3N",
-	domain.TypeName(domain.PaidElsewhereRecorded{}):  "E7Q3M8ZK2D5XW9HT4B6RC",
-	domain.TypeName(domain.PaidElsewhereWithdrawn{}): "E7Q3M8ZK2D5XW9HT4B6RC",
+	domain.TypeName(domain.LostPayoutAssigned{}):         "P2V7K9M4X1QRT8WY6ZJ3N",
+	domain.TypeName(domain.PaidElsewhereRecorded{}):      "E7Q3M8ZK2D5XW9HT4B6RC",
+	domain.TypeName(domain.PaidElsewhereSourceChanged{}): "E7Q3M8ZK2D5XW9HT4B6RC",
+	domain.TypeName(domain.PaidElsewhereWithdrawn{}):     "E7Q3M8ZK2D5XW9HT4B6RC",
 }
 
 // withoutFillers returns an example's data for readers, who could take a filler for a valid value.

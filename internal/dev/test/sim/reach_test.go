@@ -23,7 +23,7 @@ var notSimulated = map[string]string{
 	"the judge's books have no reversals; the swarm and TestMistakesCanBeTakenBack make them": "WithdrawStatement StatementWithdrawn " +
 		"ReverseReturn ReturnReversed ReverseAdjustment",
 	"the judge counts only payouts; the swarm records and withdraws money paid elsewhere": "RecordPaidElsewhere PaidElsewhereRecorded " +
-		"WithdrawPaidElsewhere PaidElsewhereWithdrawn",
+		"WithdrawPaidElsewhere PaidElsewhereWithdrawn PaidElsewhereSourceChanged",
 	"it changes no state, and only a view reads it":                          "RefundReviewed InformCustomer CustomerInformed",
 	"the simulated shops keep their owner; TestMarketplaceGuide changes one": "ChangeOwner OwnerChanged",
 	"it only combines OpenDispute and ResolveDispute, which are simulated":   "RecordRecovery",

@@ -13,6 +13,7 @@ import (
 type Habits struct {
 	Decimal byte  // '.' or ',' if somebody said so
 	Dates   Order // of the day and the month, if somebody said so
+	Sides   bool  // an amount may name its side of an account
 
 	point, comma       bool // an amount showed it without doubt
 	dayFirst, monFirst bool

@@ -32,27 +32,27 @@ func encoded(t *testing.T, e encoding.Encoding, text string) string {
 	return out
 }
 
-func TestDetect(t *testing.T) {
+func TestChoose(t *testing.T) {
+	t.Parallel()
 	gbk, big5, western := simplifiedchinese.GBK, traditionalchinese.Big5, charmap.Windows1252
-	for _, test := range []struct{ name, text, named, want, page string }{
-		{"UTF-8", hans, "", hans, "utf-8"},
-		{"UTF-8 with its mark", "\ufeff" + hans, "", hans, "utf-8"},
-		{"UTF-8, though somebody says another", hans, "gb18030", hans, "utf-8"},
-		{"ASCII", "a,b\n", "big5", "a,b\n", "utf-8"},
-		{"UTF-16", encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), hans), "", hans, "utf-16le"},
-		{"UTF-16, the other way round", encoded(t, unicode.UTF16(unicode.BigEndian, unicode.UseBOM), hans), "", hans, "utf-16be"},
-		{"UTF-16 without its mark", encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), latin), "", latin, "utf-16le"},
-		{"GBK", encoded(t, gbk, hans), "", hans, "gb18030"},
-		{"GBK, a name alone", encoded(t, gbk, "order_no,customer\n1,陈伟\n"), "", "order_no,customer\n1,陈伟\n", "gb18030"},
-		{"Big5", encoded(t, big5, hant), "", hant, "big5"},
-		{"Big5, a name alone", encoded(t, big5, "order_no,customer\n1,陳大文\n"), "", "order_no,customer\n1,陳大文\n", "big5"},
-		{"Windows-1252", encoded(t, western, latin), "", latin, "windows-1252"},
-		{"by name", encoded(t, korean.EUCKR, "김"), "euc-kr", "김", "euc-kr"},
-		{"by its old name", encoded(t, gbk, hans), "GB2312", hans, "gb18030"},
-		{"one letter of another page in UTF-8", mostly, "", mostly, "utf-8"},
+	long := strings.Repeat("订", 100_000) // a character lies across two reads
+	for _, test := range []struct{ name, text, named, currency, want, page string }{
+		{"UTF-8", hans, "", "CNY", hans, "utf-8"},
+		{"UTF-8 with its mark", "\ufeff" + hans, "", "", hans, "utf-8"},
+		{"UTF-8, though somebody says another", long, "gb18030", "", long, "utf-8"},
+		{"UTF-16", encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), hans), "", "", hans, "utf-16le"},
+		{"UTF-16, the other way round", encoded(t, unicode.UTF16(unicode.BigEndian, unicode.UseBOM), hans), "", "", hans, "utf-16be"},
+		{"UTF-16 by name", encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), "a,b"), "utf-16le", "", "a,b", "utf-16le"},
+		{"yuan", encoded(t, gbk, hans), "", "CNY", hans, "gb18030"},
+		{"Hong Kong dollars", encoded(t, big5, hant), "", "HKD", hant, "big5"},
+		{"pounds", encoded(t, western, latin), "", "GBP", latin, "windows-1252"},
+		{"koruna", encoded(t, charmap.Windows1250, "Dvořák"), "", "CZK", "Dvořák", "windows-1250"},
+		{"a name before the currency", encoded(t, korean.EUCKR, "김"), "euc-kr", "CNY", "김", "euc-kr"},
+		{"by its old name", encoded(t, gbk, hans), "GB2312", "", hans, "gb18030"},
+		{"a damaged letter in UTF-8", mostly, "", "CNY", mostly, "utf-8"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			p, err := Detect(strings.NewReader(test.text), test.named)
+			p, err := Choose(strings.NewReader(test.text), test.named, usualFor(test.currency))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -64,21 +64,23 @@ func TestDetect(t *testing.T) {
 	}
 }
 
-// TestAsked: what could be read in two ways is not guessed.
-func TestAsked(t *testing.T) {
-	for name, text := range map[string]string{
-		"Cyrillic":     encoded(t, charmap.Windows1251, "Привет, Анна"),
-		"Czech":        encoded(t, charmap.Windows1250, "Dvořák"),
-		"of old Macs":  encoded(t, charmap.Macintosh, "Müller"),
-		"rare signs":   "\xd9\xe1\xe6\xc6",
-		"not any text": "\xff\xff\xff\x01",
-	} {
-		p, err := Detect(strings.NewReader("order_no,customer\n1,"+text+"\n"), "")
-		if !errors.Is(err, fault.New("text.which")) {
-			t.Errorf("%s: taken for %s, %v", name, p.Name, err)
+func usualFor(currency string) func() (string, error) {
+	return func() (string, error) { return Of(currency), nil }
+}
+
+func TestNoCodePageIsGuessed(t *testing.T) {
+	t.Parallel()
+	for _, usual := range []func() (string, error){nil, usualFor("EUR"), usualFor("")} {
+		if p, err := Choose(strings.NewReader(encoded(t, charmap.Windows1252, latin)), "", usual); !errors.Is(err, fault.New("text.which")) {
+			t.Errorf("taken for %s, %v", p.Name, err)
 		}
 	}
-	if _, err := Detect(strings.NewReader("a"), "ebcdic"); !errors.Is(err, fault.New("text.unknown")) {
+	if _, err := Choose(strings.NewReader("a"), "ebcdic", nil); !errors.Is(err, fault.New("text.unknown")) {
 		t.Error(err)
+	}
+	for name := range currencies {
+		if p, err := Named(name); p.Name != name {
+			t.Error(name, err)
+		}
 	}
 }

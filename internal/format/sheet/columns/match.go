@@ -17,6 +17,8 @@ type Match struct {
 	Unused []string         // headings of columns that nobody asked for
 	// Rivals are the fields whose columns have no order of preference. A row must not give them different values.
 	Rivals []string
+	// Repeats is the field that names the rows, if its heading stands twice: the table may have two blocks side by side.
+	Repeats string
 }
 
 // Matcher finds the header of a table.
@@ -140,6 +142,9 @@ func (m *Matcher) match(row cell.Row, names []string, l *Layout) *Match {
 				used[at], found.Index[f.Name] = true, []int{at}
 			}
 		}
+		if f.Need && f.Kind == Reference && !isBuiltIn(l) {
+			found.addRepeats(f.Name, row, used)
+		}
 	}
 	for i, c := range row {
 		if !used[i] && names[i] != "" {
@@ -147,6 +152,28 @@ func (m *Matcher) match(row cell.Row, names []string, l *Layout) *Match {
 		}
 	}
 	return found
+}
+
+func isBuiltIn(l *Layout) bool { return l != nil && slices.Contains(BuiltIn(), l) }
+
+// addRepeats makes rivals of the columns that have the very heading of a field's first one.
+func (found *Match) addRepeats(field string, row cell.Row, used []bool) {
+	if len(found.Index[field]) == 0 {
+		return
+	}
+	first := found.Index[field][0]
+	for i := first + 1; i < len(row); i++ {
+		if OneLine(row[i].Text) != OneLine(row[first].Text) {
+			continue
+		}
+		if !slices.Contains(found.Index[field], i) {
+			used[i], found.Index[field] = true, append(found.Index[field], i)
+		}
+		found.Repeats = field
+	}
+	if found.Repeats == field && !slices.Contains(found.Rivals, field) {
+		found.Rivals = append(found.Rivals, field)
+	}
 }
 
 // withoutIgnored blanks the names that one of the layouts, which may be nil, ignores.
