@@ -24,6 +24,10 @@ func (m Merchant) Batch(ctx context.Context, rows []types.BatchRequest, opts ...
 	return m.batch(ctx, rows, false, opts)
 }
 
+// SkipDoubtful makes Batch and CheckBatch leave out a row that may repeat a payout of another batch, or whose
+// account has bounced. Its status is types.RowSkipped.
+func SkipDoubtful() Option { return func(c *call) { c.skipDoubtful = true } }
+
 // CheckBatch decides each row as if those before it had been taken, and records nothing.
 func (m Merchant) CheckBatch(ctx context.Context, rows []types.BatchRequest, opts ...Option) ([]types.BatchRow, error) {
 	out, err := m.batch(ctx, rows, true, opts)
@@ -34,6 +38,9 @@ func (m Merchant) batch(ctx context.Context, rows []types.BatchRequest, dry bool
 	c := m.call("batch of payouts", http.MethodPost, opts, fixed("/payouts:batch")).asCommand()
 	if dry {
 		c.query.Set("dry_run", "true")
+	}
+	if c.skipDoubtful {
+		c.query.Set("skip_doubtful", "true")
 	}
 	if len(rows) == 0 || len(rows) > MaxBatch {
 		c.err = fmt.Errorf("%w: a batch must have 1 to %d rows, got %d", ErrInvalid, MaxBatch, len(rows))

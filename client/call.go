@@ -86,6 +86,7 @@ type call struct {
 	key           string
 	as, session   string
 	minPosition   *int64
+	skipDoubtful  bool
 	asOf          int64
 	untilCaughtUp bool
 	err           error // what is wrong with the arguments

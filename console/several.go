@@ -5,8 +5,7 @@ import (
 	"encoding/csv"
 	"encoding/hex"
 	"errors"
-	"io"
-	"net/http"
+	"mime/multipart"
 	"net/url"
 	"slices"
 	"strconv"
@@ -31,50 +30,67 @@ var severalPage = page{
 	},
 	post: func(v *visit) (any, error) {
 		view := v.severalView()
-		table, pasted, err := view.given(v)
+		content, err := view.given(v)
 		if err != nil {
 			return view, err
 		}
-		t, err := v.readTable(table, pasted)
+		sheet, err := v.readTable(content, view.File.Content == "")
 		if err != nil {
 			return view, err
 		}
-		view.Mistakes, view.Unread = t.mistakes, t.unread
-		if len(t.mistakes) > 0 || len(t.rows) == 0 {
+		view.Sheet, view.Toggled = sheet, joinTicks(v.toggledTicks())
+		if sheet.Mistakes != nil {
 			return view, v.wrong("several.mistakes")
 		}
-		if v.action() == "ask" && pasted && v.PostFormValue("judged") == hashOf(view.Table) {
-			return view.ask(v, t)
+		if v.action() == "ask" && !v.wentBack() && view.isAsPreviewed(v) {
+			return view.ask(v)
 		}
-		if !pasted { // a file cannot be put back into the form
-			view.Table = t.text()
-		}
-		view.Judged = hashOf(view.Table)
-		return view, view.judge(v, t)
+		view.Changed = v.action() == "ask" && !v.wentBack()
+		return view, view.judge(v)
 	},
 }
 
 // severalView is the page.
 type severalView struct {
-	Form     *form
-	Table    string
-	Mistakes []string
-	Unread   []string // names the columns, sheets and rows that are left out
-	Reasons  string   // that the policy allows
+	Form    *form
+	Table   string // as pasted
+	File    upload // its Content is "" unless one was chosen
+	Reasons string // that the policy allows
+	Sheet   *batchTable
 
-	Judged  string // hash of the table that the rows are of: another one is judged anew
-	Rows    []judgedRow
-	More    int // rows that would be taken and are not shown
-	MoreBad int // rows that would be refused and are not shown
-	Leave   string
-	Good    int
-	Bad     int
-	Sum     types.Money // of the good ones
+	Rows    []*previewRow
+	Pages   *selectField // nil if all rows are shown
+	Changed bool         // nothing was requested, because the form differs from the last preview
+
+	// These travel with the form.
+	Requested string // the lines to request
+	Again     string // not empty if a person has ticked a row that may repeat a batch, or whose account has bounced
+	Shown     string // the checkboxes of this page
+	Toggled   string // see toggledTicks
+	Judged    string // the digest of all that the preview was made with
+
+	Good int
+	Bad  int
+	Sum  types.Money // of the good ones
 
 	NotOnOrder int // good rows whose account is not the order's
 	Approvals  int // good rows that need approval
 	OnPaid     int // good rows whose order has had a payout
 	OnUnpaid   int // good rows that leave a payout of their order unpaid
+}
+
+// Ready reports whether the preview can be requested.
+func (s *severalView) Ready() bool { return s.Good > 0 && s.Sheet.Open() == 0 }
+
+func (s *severalView) digest() string {
+	return hashOf(strings.Join([]string{s.Sheet.digest(), s.Requested, s.Again, s.Toggled}, "\n"))
+}
+
+// isAsPreviewed reports whether the table, the answers and the ticks are those whose total the person saw.
+func (s *severalView) isAsPreviewed(v *visit) bool {
+	sent := *s
+	sent.Requested, sent.Again = v.PostFormValue("requested"), v.PostFormValue("again")
+	return s.Sheet.Open() == 0 && v.PostFormValue("judged") == sent.digest()
 }
 
 // severalView is the page with the table that was submitted, if any.
@@ -100,61 +116,16 @@ func (v *visit) sendBatchTemplate() (any, error) {
 	return answered{}, nil
 }
 
-// judgedRow is a row and what would become of it.
-type judgedRow struct {
-	types.BatchRow  // its payee is masked
-	OrderNo, Reason string
-	Money           types.Money
-	Line            int
-	Rules           []ruleBox
-	Doubtful        bool   // its card number fails the check
-	Rejection       string // see rejectionsByOrder
-}
-
-func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
-	return judgedRow{BatchRow: answer, OrderNo: q.OrderNo, Reason: q.Reason, Money: q.Money, Doubtful: doubtfulCard(q.Payee)}
-}
-
-// addCause looks up what a refusal leaves out. If that fails, the refusal's own words stay.
-func (r *judgedRow) addCause(v *visit, q *types.BatchRequest) {
-	if q.Payee == "" && r.Rules[0].What == v.say("several.account") {
-		if _, err := v.merchant.Order(v.Context(), q.OrderNo); client.IsNotFound(err) {
-			r.Rules = []ruleBox{{What: v.say("several.unknown", "order", q.OrderNo)}}
-		}
-	}
-	for _, f := range failuresOf(r.Problem, domain.RuleDuplicateSuspected) {
-		if earlier, err := v.merchant.Payout(v.Context(), f.Earlier); err == nil {
-			r.Rules = append(r.Rules, ruleBox{What: v.say("several.earlier", "facts", v.earlierPayout(earlier).Facts)})
-		}
-	}
-}
-
-// UnpaidPayouts lists the payouts of the row's order that it leaves unpaid.
-func (r judgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Unpaid), ", ") }
-
-func (r judgedRow) hasWarning() bool {
-	return r.Doubtful || r.Unpaid != nil || r.Rejection != "" || r.OtherPayouts != nil
-}
-
-func (r judgedRow) notOnOrder() bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
-
 // given is the table of the form: a file goes before what was pasted.
-func (s *severalView) given(v *visit) (table []byte, pasted bool, err error) {
-	file, _, err := v.FormFile("file")
-	switch {
-	case errors.Is(err, http.ErrMissingFile), errors.Is(err, http.ErrNotMultipart):
-	case err != nil:
-		return nil, false, err
-	default:
-		defer file.Close()
-		if table, err = io.ReadAll(file); err != nil || len(table) > 0 {
-			return table, false, err
-		}
+func (s *severalView) given(v *visit) ([]byte, error) {
+	chosen := v.MultipartForm != nil && slices.ContainsFunc(v.MultipartForm.File["file"], func(f *multipart.FileHeader) bool { return f.Size > 0 })
+	if chosen || v.PostFormValue("content") != "" {
+		return s.File.receive(v)
 	}
 	if strings.TrimSpace(s.Table) == "" {
-		return nil, true, v.wrong("several.nothing")
+		return nil, v.wrong("several.nothing")
 	}
-	return []byte(s.Table), true, nil
+	return []byte(s.Table), nil
 }
 
 func hashOf(table string) string {
@@ -162,94 +133,25 @@ func hashOf(table string) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// rowsShown keeps the page short: rows that would be refused come first, then those with
-// a remark.
-const rowsShown = 60
-
-// judge decides every row behind those before it, and records nothing.
-func (s *severalView) judge(v *visit, t *tableRows) error {
-	answers, err := v.merchant.CheckBatch(v.Context(), t.rows)
-	if err != nil {
-		return err
+// ask requests the rows that the preview counted. After an error, the page has a new preview.
+func (s *severalView) ask(v *visit) (any, error) {
+	page, err := s.request(v)
+	if _, asks := errors.AsType[*confirmation](err); err == nil || asks {
+		return page, err
 	}
-	rejections, err := v.rejectionsByOrder(len(answers))
-	if err != nil {
-		return err
-	}
-	var good []types.Money
-	var taken, marked, refused []judgedRow
-	var leave []string
-	for i, a := range answers {
-		row := newJudgedRow(&t.rows[i], a)
-		row.Line, row.Reason = t.lines[i], v.reason(row.Reason)
-		if a.Problem != nil {
-			box := v.problem(a.Problem)
-			row.Status, row.Rules = "REFUSED", box.Rules
-			if a.RepeatsRow > 0 {
-				row.Rules = []ruleBox{{What: v.say("several.repeats", "line", t.lines[a.RepeatsRow-1])}}
-			}
-			if box.Detail == v.say("problem.field.payee") { // which describes the API's single field
-				box.Detail = v.say("several.account")
-			}
-			if len(row.Rules) == 0 {
-				row.Rules = []ruleBox{{What: strings.TrimRight(box.Detail, ".。")}}
-			}
-			if len(refused) < rowsShown && a.RepeatsRow == 0 {
-				row.addCause(v, &t.rows[i])
-			}
-			if allowed, err := v.allowedReasons(); err == nil && !slices.Contains(allowed, t.rows[i].Reason) {
-				row.Rules = append(row.Rules, ruleBox{What: v.say("several.reasons", "reasons", s.Reasons)})
-			}
-			s.Bad++
-			leave = append(leave, strconv.Itoa(i+1))
-			refused = append(refused, row)
-			continue
-		}
-		row.Rejection = rejections[row.OrderNo].text
-		s.Good++
-		good = append(good, row.Money)
-		if row.notOnOrder() {
-			s.NotOnOrder++
-		}
-		if row.NeedsApproval {
-			s.Approvals++
-		}
-		if row.OtherPayouts != nil {
-			s.OnPaid++
-		}
-		if row.Unpaid != nil {
-			s.OnUnpaid++
-		}
-		if row.notOnOrder() || row.NeedsApproval || row.RefundOpen {
-			marked = append(marked, row)
-		} else {
-			taken = append(taken, row)
-		}
-	}
-	taken = append(marked, taken...)
-	warned := slices.DeleteFunc(slices.Clone(taken), func(r judgedRow) bool { return !r.hasWarning() })
-	taken = append(warned, slices.DeleteFunc(taken, judgedRow.hasWarning)...)
-	s.MoreBad = max(len(refused)-rowsShown, 0)
-	s.Rows = refused[:len(refused)-s.MoreBad]
-	s.More = max(len(taken)-(rowsShown-len(s.Rows)), 0)
-	s.Rows = append(s.Rows, taken[:len(taken)-s.More]...)
-	for i := range s.Rows {
-		s.Rows[i].PayeeOrigin = v.unusualOrigin(s.Rows[i].PayeeOrigin)
-	}
-	s.Leave, s.Sum = strings.Join(leave, " "), v.sum(good)
-	return nil
+	_ = s.judge(v) // the first error is the one to show
+	return s, err
 }
 
-// ask asks for the rows that were good when they were judged.
-func (s *severalView) ask(v *visit, t *tableRows) (any, error) {
-	leave := strings.Fields(v.PostFormValue("leave"))
+func (s *severalView) request(v *visit) (any, error) {
+	lines := strings.Fields(v.PostFormValue("requested"))
 	var rows []types.BatchRequest
 	var skipped []string
-	for i, r := range t.rows {
-		if slices.Contains(leave, strconv.Itoa(i+1)) {
-			skipped = append(skipped, r.OrderNo)
-		} else {
-			rows = append(rows, r)
+	for _, r := range s.Sheet.sheet.Rows {
+		if canRequest(r) && slices.Contains(lines, strconv.Itoa(s.Sheet.line(r.Line))) {
+			rows = append(rows, types.BatchRequest{PayoutRequest: r.Request})
+		} else if !r.Paid {
+			skipped = append(skipped, r.Request.OrderNo)
 		}
 	}
 	if len(rows) == 0 {
@@ -258,10 +160,23 @@ func (s *severalView) ask(v *visit, t *tableRows) (any, error) {
 	if err := v.confirmExemptRows(rows); err != nil {
 		return s, err
 	}
-	asked, err := v.merchant.Batch(v.Context(), rows, v.key(""))
+	options := []client.Option{v.key("")}
+	if v.PostFormValue("again") == "" { // a colleague may have requested the same table since the preview
+		options = append(options, client.SkipDoubtful())
+	}
+	asked, err := v.merchant.Batch(v.Context(), rows, options...)
 	if err != nil {
 		return s, err
 	}
+	if !slices.ContainsFunc(asked.Value, func(a types.BatchRow) bool { return a.Status != types.RowSkipped }) {
+		return s, v.wrong("several.none")
+	}
+	for i, a := range asked.Value {
+		if a.Status == types.RowSkipped {
+			skipped = append(skipped, rows[i].OrderNo)
+		}
+	}
+	s.Sheet.remember(v)
 	query := url.Values{"rows": {strconv.Itoa(len(rows))}}
 	if skipped != nil { // the log has nothing of them
 		query.Set("skipped", strconv.Itoa(len(skipped)))

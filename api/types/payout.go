@@ -249,16 +249,23 @@ type BatchRequest struct {
 	Key string `json:"idempotency_key,omitempty" doc:"Idempotency key for this row. Defaults to the request's key, a slash and the row number" maxLength:"128"`
 }
 
+// RowSkipped is the status of a batch's row that was not requested.
+const RowSkipped = "SKIPPED"
+
 // BatchRow is the answer to one row of payouts:batch, one per line, in order.
 type BatchRow struct {
 	Row         int      `json:"row" doc:"Row number, starting at 1"`
 	PayoutNo    string   `json:"payout_no,omitempty"`
-	Status      string   `json:"status,omitempty" doc:"Payout status immediately after the request"`
+	Status      string   `json:"status,omitempty" doc:"Payout status immediately after the request, or SKIPPED: see skip_doubtful"`
 	Position    int64    `json:"position,omitempty"`
 	Replayed    bool     `json:"replayed,omitempty" doc:"Whether this is the stored response to an earlier request with the same key"`
 	Problem     *Problem `json:"problem,omitempty" doc:"Error, if the row was not accepted"`
 	Payee       string   `json:"payee,omitempty" doc:"Masked account that would be paid. Dry runs only"`
 	PayeeOrigin string   `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Same as a payout's payee_origin. Dry runs only"`
+
+	RepeatsPayout string `json:"repeats_payout,omitempty" doc:"A paid or open payout that this row may repeat: it has the entry batch or is a replacement, and has the same order and the same reason or amount. Dry runs and skipped rows only"`
+	BouncedPayout string `json:"bounced_payout,omitempty" doc:"A payout that failed or was returned because of the account that this row would pay. Dry runs and skipped rows only"`
+
 	// Challenge and Unsent are of rows that wait for a code.
 	Challenge string    `json:"challenge,omitempty" doc:"ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all"`
 	Unsent    *Unsent   `json:"unsent,omitempty" doc:"Why no verification code was sent"`

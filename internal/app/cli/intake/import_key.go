@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
@@ -32,7 +31,7 @@ func batchKey(names []string, rows []importer.BatchRow) string {
 			case "currency":
 				cells[n] = r.Cell(name).Currency()
 			default:
-				cells[n] = resaved(r.Text(name))
+				cells[n] = cell.Resaved(r.Text(name))
 			}
 		}
 		all = append(all, cells)
@@ -46,7 +45,7 @@ func earlierBatchKeys(in *importer.Table, rows []importer.BatchRow, examples []i
 	rows = slices.Clone(rows)
 	for _, r := range examples {
 		amount, _ := r.Amount("amount", "", 2)
-		rows = slices.Insert(rows, r.Number-1, importer.BatchRow{Row: r, Request: types.PayoutRequest{Money: types.Money{Amount: amount.Text}}})
+		rows = slices.Insert(rows, min(r.Number-1, len(rows)), importer.BatchRow{Row: r, Request: types.PayoutRequest{Money: types.Money{Amount: amount.Text}}})
 	}
 	for i, r := range rows {
 		rows[i].Request.Reason, _ = importer.Coded(explain.Reason, r.Text("reason"), importer.Reasons...)
@@ -97,17 +96,3 @@ func hashed(rows [][]string) string {
 
 // rowKey is the idempotency key of one row, from 1.
 func rowKey(batch string, row int) string { return fmt.Sprintf("%s:%d", batch, row) }
-
-// resaved is a text as it is after a spreadsheet has saved it, in whichever way.
-func resaved(s string) string {
-	if short := strings.TrimLeft(s, "0"); short != "" && strings.Trim(short, "0123456789") == "" {
-		return short
-	}
-	if len(s) >= len("2026-1-1") && strings.ContainsAny(s, "-/.年") {
-		var asWritten *cell.Habits
-		if at, _, err := asWritten.Time(cell.Cell{Text: s}, time.UTC); err == nil {
-			return at.Format(time.RFC3339)
-		}
-	}
-	return s
-}

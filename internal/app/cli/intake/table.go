@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
@@ -45,7 +46,7 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 		Name: name, Mapping: mapping, Saved: kept, Encoding: said.encoding, Lang: a.Lang(), Say: a.Words.Say, Progress: read,
 	})
 	in.Progress = nil // its bar ends here
-	if err == nil && said.keep != "" && in.Mistakes.Count() == 0 {
+	if err == nil && said.keep != "" && form.About != columns.Payouts && in.Mistakes.Count() == 0 {
 		err = a.keepMapping(said.keep, in)
 	}
 	return in, err
