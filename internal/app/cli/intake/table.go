@@ -52,7 +52,7 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 		Context: said.cmd.Context(), CodePage: func() (string, error) { return a.codePage(said.cmd.Context(), form) },
 	})
 	in.Progress = nil // its bar ends here
-	if err == nil && said.keep != "" && in.Mistakes.Count() == 0 {
+	if err == nil && said.keep != "" && form.About != columns.Payouts && in.Mistakes.Count() == 0 {
 		err = a.keepMapping(said.keep, in)
 	}
 	return in, err
