@@ -55,7 +55,13 @@ func TestUploadingAgainNeverChangesASum(t *testing.T) {
 			s.send(file, importer.ElsewhereAction{})
 			s.wantCompensated(order, fmt.Sprint(sum, ".00"))
 		}
-		s.send(files[0], importer.ElsewhereAction{Withdraw: true})
+		left := sum
+		for _, file := range files { // each stands for all payments, and some are the same table
+			if r := s.send(file, importer.ElsewhereAction{Withdraw: true}); r.Changed == len(payments) {
+				left = 0
+			}
+			s.wantCompensated(order, fmt.Sprint(left, ".00"))
+		}
 		s.wantCompensated(order, "0.00")
 	}
 }

@@ -26,7 +26,7 @@ const (
 
 // OrderForm describes a table of orders.
 var OrderForm = Form{
-	About: columns.Orders, Most: maxOrderRows, surveysLate: true,
+	About: columns.Orders, Most: maxOrderRows, surveysLate: true, key: "order_no",
 	Fields: withOrderHeadings([]columns.Field{
 		orElse(Field("order_no", columns.Reference, true), "order_number", "order_id"),
 		Field("total", columns.Amount, true, "order_total"),

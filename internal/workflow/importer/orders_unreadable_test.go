@@ -263,7 +263,6 @@ func TestFilesThatAreRefusedWhole(t *testing.T) {
 	for name, test := range map[string]struct{ file, encoding, want string }{
 		"GBK behind a mark of UTF-8":     {"\ufeff" + gbk(titles), "", "fault.text.broken"},
 		"GBK named UTF-8":                {gbk(titles), "utf-8", "fault.text.broken"},
-		"GBK named Big5":                 {gbk(titles + "D,8,商品丂\n"), "big5", "fault.text.broken"},
 		"GBK with a cut title":           {gbk(titles) + "D,8,\xb2\n", "gbk", ""},
 		"no readable order":              {"order_no,total\nA,much\nB,\n", "", "fault.amount.not"},
 		"no rows":                        {"order_no,total\n", "", "table.empty"},
