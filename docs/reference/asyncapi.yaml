@@ -113,6 +113,8 @@ channels:
         $ref: '#/components/messages/io.amends.OwnerChanged.v1'
       io.amends.PaidElsewhereRecorded.v1:
         $ref: '#/components/messages/io.amends.PaidElsewhereRecorded.v1'
+      io.amends.PaidElsewhereSourceChanged.v1:
+        $ref: '#/components/messages/io.amends.PaidElsewhereSourceChanged.v1'
       io.amends.PaidElsewhereWithdrawn.v1:
         $ref: '#/components/messages/io.amends.PaidElsewhereWithdrawn.v1'
       io.amends.PayeeAsked.v1:
@@ -372,6 +374,8 @@ channels:
         $ref: '#/components/messages/io.amends.OwnerChanged.v1'
       io.amends.PaidElsewhereRecorded.v1:
         $ref: '#/components/messages/io.amends.PaidElsewhereRecorded.v1'
+      io.amends.PaidElsewhereSourceChanged.v1:
+        $ref: '#/components/messages/io.amends.PaidElsewhereSourceChanged.v1'
       io.amends.PaidElsewhereWithdrawn.v1:
         $ref: '#/components/messages/io.amends.PaidElsewhereWithdrawn.v1'
       io.amends.PayeeAsked.v1:
@@ -1860,6 +1864,33 @@ components:
             const: urn:amends:event:PaidElsewhereRecorded:v1
           data:
             $ref: schemas/events/PaidElsewhereRecorded.v1.json
+    io.amends.PaidElsewhereSourceChanged.v1:
+      name: PaidElsewhereSourceChanged
+      summary: PaidElsewhereSourceChanged says that a further upload lists a recorded compensation, or that one of its uploads was undone. The record stays.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.PaidElsewhereSourceChanged.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:PaidElsewhereSourceChanged:v1
+          data:
+            $ref: schemas/events/PaidElsewhereSourceChanged.v1.json
     io.amends.PaidElsewhereWithdrawn.v1:
       name: PaidElsewhereWithdrawn
       summary: PaidElsewhereWithdrawn repeats the record's figures, so that its readers need no state.

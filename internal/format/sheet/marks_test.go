@@ -58,7 +58,7 @@ func TestWorkbookIsReadAsItShows(t *testing.T) {
 			styled(t, "A2:A3 B2:B3 C2:C4", head, []any{"T1", 12, "closed"}, []any{"T9", 12, "paid"}, []any{"T2", 5}),
 			"order_no=T1 total=12 state=closed|order_no=T1 state=closed|order_no=T2 total=5 state=closed",
 		},
-		"float noise":  {styled(t, "", head, []any{"T1", 4.900000000000006}), "order_no=T1 total=4.90"},
+		"float noise":  {styled(t, "", head, []any{"T1", 4.9000000000009}), "order_no=T1 total=4.90"},
 		"struck":       {styled(t, "", head, []any{"T1", styledCell{5, struck}}, []any{styledCell{"T2", struck}, 5}), "! 2:2|! 3:1"},
 		"percent":      {styled(t, "", head, []any{"T1", styledCell{0.1, excelize.Style{NumFmt: 9}}}), "! 2:2"},
 		"yuan":         {styled(t, "", head, []any{"T1", styledCell{5, excelize.Style{CustomNumFmt: new(`0.00"元"`)}}}), "order_no=T1 total=5"},
