@@ -88,7 +88,7 @@ func TestMistakes(t *testing.T) {
 		{"too few columns", rows, ",goods,yes", ",yes", `d/rows.csv:3:1: …9 columns…10…`},
 		{"too many columns", rows, ",goods,yes", ",a,goods,yes", `d/rows.csv:3:1: …11 columns…10…`},
 		{"open quote", rows, "goods,yes", `"goods,yes`, `d/rows.csv:3:28: …quote…`},
-		{"row not UTF-8", rows, "c1,1.00", "c\xff,1.00", `d/rows.csv:1:1: …--encoding…windows-1252 ("cÿ")`},
+		{"row not UTF-8", rows, "c1,1.00", "c\xff,1.00", `d/rows.csv:1:1: …--encoding windows-1252`},
 		{"column twice in the header", rows, "id,at,order", "at,at,order", `p/plan.yaml:9:7: d/rows.csv has no column "id"; its columns are at, at, order, customer, amount, currency, reason, state, shop, who`},
 		{"a column that is meant twice", rows, plainRows, "at," + strings.ReplaceAll(plainRows, "\nr", "\n2011-01-01,r"), `d/rows.csv:1:7: …--columns requested=HEADING`},
 		{"no header", rows, plainRows, "", `d/rows.csv:1:1: the file is empty`},

@@ -1373,6 +1373,9 @@ components:
     BatchRow:
       additionalProperties: false
       properties:
+        bounced_payout:
+          description: A payout that failed or was returned because of the account that this row would pay. Dry runs and skipped rows only
+          type: string
         challenge:
           description: ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all
           type: string
@@ -1406,6 +1409,9 @@ components:
         refund_open:
           description: Whether a refund of the order is in progress
           type: boolean
+        repeats_payout:
+          description: "A paid or open payout that this row may repeat: it has the entry batch or is a replacement, and has the same order and the same reason or amount. Dry runs and skipped rows only"
+          type: string
         repeats_row:
           description: The earlier row that this one is suspected to repeat, if that decides its refusal. The payout number in the failure is not stored. Dry runs only
           format: int64
@@ -1419,7 +1425,7 @@ components:
           type: integer
         status:
           $ref: "#/components/schemas/PayoutStatus"
-          description: Payout status immediately after the request
+          description: "Payout status immediately after the request, or SKIPPED: see skip_doubtful"
         unpaid:
           description: The order's unpaid payouts that additional_to does not name, if the row replaces no payout. They would stay unpaid. Dry runs only
           items:
@@ -4438,6 +4444,7 @@ components:
           OrdersChanged: "#/components/schemas/OrdersChangedEvent"
           OwnerChanged: "#/components/schemas/OwnerChangedEvent"
           PaidElsewhereRecorded: "#/components/schemas/PaidElsewhereRecordedEvent"
+          PaidElsewhereSourceChanged: "#/components/schemas/PaidElsewhereSourceChangedEvent"
           PaidElsewhereWithdrawn: "#/components/schemas/PaidElsewhereWithdrawnEvent"
           PayeeAsked: "#/components/schemas/PayeeAskedEvent"
           PayoutApproved: "#/components/schemas/PayoutApprovedEvent"
@@ -4566,6 +4573,7 @@ components:
         - $ref: "#/components/schemas/OrdersChangedEvent"
         - $ref: "#/components/schemas/OwnerChangedEvent"
         - $ref: "#/components/schemas/PaidElsewhereRecordedEvent"
+        - $ref: "#/components/schemas/PaidElsewhereSourceChangedEvent"
         - $ref: "#/components/schemas/PaidElsewhereWithdrawnEvent"
         - $ref: "#/components/schemas/PayeeAskedEvent"
         - $ref: "#/components/schemas/PayoutApprovedEvent"
@@ -7604,6 +7612,12 @@ components:
           examples:
             - agent/amy
           type: string
+        sources:
+          description: The uploads that list it, or manual, unknown or many
+          items:
+            type: string
+          maxItems: 9
+          type: array
       required:
         - number
         - order_no
@@ -7649,6 +7663,8 @@ components:
           format: date-time
           type: string
         reason:
+          type: string
+        source:
           type: string
       required:
         - number
@@ -7706,6 +7722,10 @@ components:
           description: One of the policy's reasons. Without one, any further payout on the order is a suspected duplicate
           maxLength: 64
           type: string
+        source:
+          description: Names the upload that lists it. A record that exists gains it as a further source. When withdrawing, only this source is taken back, and the record goes with its last one
+          maxLength: 64
+          type: string
       required:
         - money
         - external
@@ -7731,6 +7751,9 @@ components:
         order_no:
           description: Main number of its order, if that was found
           type: string
+        order_total:
+          $ref: "#/components/schemas/Money"
+          description: What the customer paid for the order, if that is known
         problem:
           $ref: "#/components/schemas/Problem"
         similar:
@@ -7738,6 +7761,9 @@ components:
           type: boolean
         skipped:
           description: Whether skip_alike left the row out
+          type: boolean
+        source_changed:
+          description: Whether the record stays, and has gained or lost the row's source
           type: boolean
       required:
         - changed
@@ -7784,10 +7810,62 @@ components:
           description: One of the policy's reasons. Without one, any further payout on the order is a suspected duplicate
           maxLength: 64
           type: string
+        source:
+          description: Names the upload that lists it. A record that exists gains it as a further source. When withdrawing, only this source is taken back, and the record goes with its last one
+          maxLength: 64
+          type: string
       required:
         - order_no
         - money
         - external
+      type: object
+    PaidElsewhereSourceChangedData:
+      additionalProperties: true
+      properties:
+        external:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        number:
+          type: string
+        order_no:
+          type: string
+        removed:
+          type: boolean
+        source:
+          type: string
+      required:
+        - number
+        - order_no
+        - money
+        - external
+        - source
+      type: object
+    PaidElsewhereSourceChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PaidElsewhereSourceChangedData"
+        type:
+          enum:
+            - PaidElsewhereSourceChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PaidElsewhereSourceChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PaidElsewhereSourceChangedData"
+        type:
+          enum:
+            - io.amends.PaidElsewhereSourceChanged.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     PaidElsewhereWithdrawal:
       additionalProperties: false
@@ -13810,6 +13888,10 @@ components:
           maxItems: 4096
           minItems: 1
           type: array
+        encoding:
+          description: Character encoding that the file was read in, if somebody had to name it
+          maxLength: 64
+          type: string
         id:
           description: Identifies this import of the file
           type: string
@@ -13878,6 +13960,10 @@ components:
           maxItems: 4096
           minItems: 1
           type: array
+        encoding:
+          description: Character encoding that the file was read in, if somebody had to name it
+          maxLength: 64
+          type: string
         movements:
           description: All transactions of an account statement with a closing balance, oldest first, for the bank reconciliation. Not returned
           items:
@@ -16638,6 +16724,7 @@ components:
           io.amends.OrdersChanged.v1: "#/components/schemas/OrdersChangedWebhook"
           io.amends.OwnerChanged.v1: "#/components/schemas/OwnerChangedWebhook"
           io.amends.PaidElsewhereRecorded.v1: "#/components/schemas/PaidElsewhereRecordedWebhook"
+          io.amends.PaidElsewhereSourceChanged.v1: "#/components/schemas/PaidElsewhereSourceChangedWebhook"
           io.amends.PaidElsewhereWithdrawn.v1: "#/components/schemas/PaidElsewhereWithdrawnWebhook"
           io.amends.PayeeAsked.v1: "#/components/schemas/PayeeAskedWebhook"
           io.amends.PayoutApproved.v1: "#/components/schemas/PayoutApprovedWebhook"
@@ -16767,6 +16854,7 @@ components:
         - $ref: "#/components/schemas/OrdersChangedWebhook"
         - $ref: "#/components/schemas/OwnerChangedWebhook"
         - $ref: "#/components/schemas/PaidElsewhereRecordedWebhook"
+        - $ref: "#/components/schemas/PaidElsewhereSourceChangedWebhook"
         - $ref: "#/components/schemas/PaidElsewhereWithdrawnWebhook"
         - $ref: "#/components/schemas/PayeeAskedWebhook"
         - $ref: "#/components/schemas/PayoutApprovedWebhook"
@@ -26810,6 +26898,13 @@ paths:
           name: dry_run
           schema:
             description: Evaluate each row as if the earlier rows had been applied, without recording anything
+            type: boolean
+        - description: Do not request a row that would have repeats_payout or bounced_payout in a dry run. Its status is SKIPPED, and nothing is recorded
+          explode: false
+          in: query
+          name: skip_doubtful
+          schema:
+            description: Do not request a row that would have repeats_payout or bounced_payout in a dry run. Its status is SKIPPED, and nothing is recorded
             type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
