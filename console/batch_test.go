@@ -14,7 +14,7 @@ func TestBatchIsCancelledInOneStep(t *testing.T) {
 		s := newSite(t)
 		amy := s.as(apitest.Agent)
 		const table = "o1,4,activity\no2,5,activity\no3,6,activity"
-		page := amy.act(Root+"/several", "ask", "table", table, "judged", hashOf(table))
+		page := amy.pressOn(amy.act(Root+"/several", "judge", "table", table), "ask")
 		if fromPayout {
 			page = amy.get(payoutAddress(listed(amy.get(Root + "/records"))[0]))
 		}

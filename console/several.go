@@ -26,28 +26,34 @@ var severalPage = page{
 		if v.URL.Query().Has("template") {
 			return v.sendBatchTemplate()
 		}
+		if v.wentBack() { // from the confirmation, to the preview
+			return v.submitBatch(false)
+		}
 		return v.severalView(), nil
 	},
-	post: func(v *visit) (any, error) {
-		view := v.severalView()
-		content, err := view.given(v)
-		if err != nil {
-			return view, err
-		}
-		sheet, err := v.readTable(content, view.File.Content == "")
-		if err != nil {
-			return view, err
-		}
-		view.Sheet, view.Toggled = sheet, joinTicks(v.toggledTicks())
-		if sheet.Mistakes != nil {
-			return view, v.wrong("several.mistakes")
-		}
-		if v.action() == "ask" && !v.wentBack() && view.isAsPreviewed(v) {
-			return view.ask(v)
-		}
-		view.Changed = v.action() == "ask" && !v.wentBack()
-		return view, view.judge(v)
-	},
+	post: func(v *visit) (any, error) { return v.submitBatch(v.action() == "ask") },
+}
+
+// submitBatch previews the form's table, or requests it if it is asked for as it was previewed.
+func (v *visit) submitBatch(ask bool) (any, error) {
+	view := v.severalView()
+	content, err := view.given(v)
+	if err != nil {
+		return view, err
+	}
+	sheet, err := v.readTable(content, view.File.Content == "")
+	if err != nil {
+		return view, err
+	}
+	view.Sheet, view.Toggled = sheet, joinTicks(v.toggledTicks())
+	if sheet.Mistakes != nil {
+		return view, v.wrong("several.mistakes")
+	}
+	if ask && view.isAsPreviewed(v) {
+		return view.ask(v)
+	}
+	view.Changed = ask
+	return view, view.judge(v)
 }
 
 // severalView is the page.

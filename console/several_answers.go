@@ -43,11 +43,8 @@ func (v *visit) answersFor(header cell.Row) batchAnswers {
 	a := batchAnswers{Headings: hashOf(v.merchant.ID() + "\n" + strings.Join(headings, "\n")), values: url.Values{}}
 	given := v.PostForm
 	if v.PostFormValue("headings") != a.Headings {
-		given = nil
-		if k, err := cookieOf(v.Request, a.cookieName()); err == nil {
-			given, _ = url.ParseQuery(k.Value) // whatever is left of it is checked against the choices
-			a.Recalled = true
-		}
+		given = a.remembered(v)
+		a.Recalled = len(given) > 0
 	}
 	for name := range given {
 		prefix, _, _ := strings.Cut(name, "_")
@@ -70,10 +67,24 @@ func (v *visit) answersFor(header cell.Row) batchAnswers {
 
 func (a batchAnswers) cookieName() string { return "amends_batch_" + a.Headings }
 
+func (a batchAnswers) remembered(v *visit) url.Values {
+	k, err := cookieOf(v.Request, a.cookieName())
+	if err != nil {
+		return url.Values{}
+	}
+	values, _ := url.ParseQuery(k.Value) // whatever is left of it is checked against the choices
+	return values
+}
+
 // remember stores the answers about columns and values. Those about lines and rows hold for one table only.
 func (a batchAnswers) remember(v *visit) {
-	kept := url.Values{}
+	const roomForOlder = 2_000 // bytes: half of what a browser stores
+	kept := a.remembered(v)    // this table may lack a status that others have
+	if len(kept.Encode()) > roomForOlder {
+		clear(kept)
+	}
 	for name := range a.values {
+		kept.Del(name)
 		if value := a.values.Get(name); value != "" && !strings.HasPrefix(name, linePrefix) {
 			kept.Set(name, value)
 		}

@@ -27,19 +27,14 @@ func TestBatchAtTheFirstAttempt(t *testing.T) {
 		table += fmt.Sprintf("%s,%s,补运费,客户%c,6222021200%02d,中通\n", no, amount, '甲'+rune(i), i)
 	}
 	s.amy.lang = "zh-Hans"
-	preview := s.amy.act(Root+"/several", "judge", "table", table)
-	preview.has(t, say("zh-Hans", "batch.unread", "names", "快递"), "<dt>"+say("zh-Hans", "several.good")+"</dt><dd>12</dd>")
-	rows := map[string]string{}
-	for _, row := range strings.Split(preview.html, `<th scope="row">`)[1:] {
-		no, _, _ := strings.Cut(row, " ")
-		rows[no], _, _ = strings.Cut(row, "</tr>")
-	}
-	for no, want := range map[string]string{"b0": "several.ok", "b4": "several.approval", "b7": "label.order_state.refund_open"} {
-		if !strings.Contains(rows[no], say("zh-Hans", want)) {
-			t.Errorf("row %s lacks %s: %s", no, want, rows[no])
+	preview := s.amy.pressOn(s.amy.act(Root+"/several", "judge", "table", table), "judge", "column_5", unused)
+	preview.has(t, "<dt>"+say("zh-Hans", "several.good")+"</dt><dd>12</dd>")
+	for line, want := range map[string]string{"2": "several.ok", "6": "several.approval", "9": "label.order_state.refund_open"} {
+		if row := wordsAt(t, preview, "line-"+line); !strings.Contains(row, say("zh-Hans", want)) || !strings.Contains(row, "快递 中通") {
+			t.Errorf("line %s lacks %s: %s", line, want, row)
 		}
 	}
-	batch := s.amy.act(Root+"/several", "ask", "table", table, "judged", hashOf(table))
+	batch := s.amy.pressOn(preview, "ask")
 	asked, err := s.platform().PayoutsPage(t.Context(), client.PayoutFilter{OrderNo: "b11"}, client.Page{Limit: 2})
 	if err != nil || len(asked.Payouts) != 1 || !strings.Contains(asked.Payouts[0].Payee, "*011") {
 		t.Fatalf("%+v, %v\n%s", asked, err, batch.html)
@@ -51,7 +46,7 @@ func TestBatchStopsAtAnUnreadAccount(t *testing.T) {
 	t.Parallel()
 	s := newFormSite(t, openShop)
 	page := s.session(apitest.Agent).act(Root+"/several", "judge", "table", "order_no,amount,reason,Refund card\no1,3,shipping,6222021234567890128")
-	if !strings.Contains(errorsOn(t, page), "Refund card") || strings.Contains(page.html, `value="ask"`) {
+	if !strings.Contains(page.html, `id="open"`) || strings.Contains(page.html, `value="ask"`) {
 		t.Error(page.html)
 	}
 }
@@ -85,21 +80,14 @@ func TestApproverSeesARefundThatBeganLater(t *testing.T) {
 	}
 }
 
-func TestChosenFileKeepsWhatItReplaces(t *testing.T) {
-	rows := tableRows{rows: []types.BatchRequest{{PayoutRequest: types.PayoutRequest{OrderNo: "o1", Replaces: "P1"}}}}
-	if got, want := rows.text(), "order_no\treplaces\no1\tP1\n"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
 func TestBatchPreviewNamesAnUnpaidPayout(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	no := s.returned("o1", "15.00", "quality")
 	for row, named := range map[string]bool{"o1,14,shipping": true, "o1,15,quality": false, "o2,14,shipping": false} {
 		preview := s.upToDate(apitest.Agent).act(Root+"/several", "judge", "table", row)
-		preview.has(t, `value="ask"`)
-		if strings.Contains(preview.html, no) != named {
+		preview.has(t, `name="tick"`)
+		if strings.Contains(preview.html, english("several.unpaid", "payouts", no)) != named {
 			t.Errorf("%s: named is not %t", row, named)
 		}
 	}
@@ -116,7 +104,7 @@ func TestBatchNamesTheRowsThatItSkips(t *testing.T) {
 	const table = "o1,14,shipping\no1,13,shipping"
 	b := s.upToDate(apitest.Agent)
 	preview := b.act(Root+"/several", "judge", "table", table)
-	preview.has(t, "may repeat line 1", `name="leave" value="2"`)
-	progress := b.act(Root+"/several", "ask", "table", table, "judged", hashOf(table), "leave", "2")
+	preview.has(t, "may repeat line 1")
+	progress := b.pressOn(preview, "ask")
 	progress.has(t, `id="skipped"`, `/console/pay?order=o1`)
 }

@@ -65,7 +65,7 @@ func TestValidationErrorsAreTranslated(t *testing.T) {
 			"amount":     {draft("amount_max: 200\n"), say(lang, "policy.expected.amount")},
 			"range":      {draft("sms_digits: 3\n"), say(lang, "policy.expected.count", "least", 4, "most", 10)},
 			"policy key": {draft("amount_mix: 1\n"), say(lang, "policy.invalid.line", "line", 3)},
-			"column":     {batch("order_no,amount\no1,1.00\n"), say(lang, "several.fault.column.missing")},
+			"column":     {batch("order_no,reason\no1,shipping\n"), say(lang, "several.fault.column.missing", "field", say(lang, "several.field.amount"))},
 		} {
 			if got := errorsOn(t, c.page); !strings.Contains(got, c.want) || englishPhrase.MatchString(got) {
 				t.Errorf("%s, %s: the page says %q, want %q and no English", lang, name, got, c.want)

@@ -75,7 +75,7 @@ func TestBatchFilesInConsoleAndCLI(t *testing.T) {
 		_, err = io.WriteString(part, file)
 		check(t, err, form.WriteField("do", "judge"), form.Close())
 		judged := page(browser.Post(s.url+"/console/several", form.FormDataContentType(), &body))
-		for _, row := range regexp.MustCompile(`(order-\d)\t([\d.]+)\t`).FindAllStringSubmatch(judged, -1) {
+		for _, row := range regexp.MustCompile(`(?s) checked[^>]*>(order-\d)<.*?class="amount"[^>]*>¥([\d.]+)<`).FindAllStringSubmatch(judged, -1) {
 			inConsole += row[1] + " " + row[2] + " "
 		}
 		if inCLI != want || inConsole != want || strings.Contains(judged, `value="ask"`) != (want != "") {

@@ -32,6 +32,7 @@ type shop struct {
 	runner Runner
 	views  *projections.Runner
 	head   eventstore.Position // that the view has to reach
+	skip   bool                // doubtful rows
 	waits  int                 // for the view of records
 }
 
@@ -96,7 +97,7 @@ func read(_ context.Context, q *types.PayoutRequest) (r payout.Request, err erro
 func (s *shop) run(key string, dry bool, rows ...Row) (out *Outcome, answers []types.BatchRow) {
 	s.T.Helper()
 	out, err := s.runner.Run(s.ctx, &Batch{
-		Merchant: "m1", Key: key, Dry: dry, Rows: rows, Read: read,
+		Merchant: "m1", Key: key, Dry: dry, SkipDoubtful: s.skip, Rows: rows, Read: read,
 		Prepare: func(_ context.Context, key string, asked payout.Request) ledger.Request {
 			return ledger.Request{Merchant: "m1", Key: key, Actor: ledgertest.Owner, Command: domain.RequestPayout{PayoutTerms: asked.Terms}}
 		},

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
 
@@ -100,7 +101,7 @@ func (in *Table) holdBatch() (rows []Row, lines []cell.Row, err error) {
 	defer func() { in.Skipped = nil }()
 	rows, err = in.Hold(false, func(r Row) bool {
 		own := r.Stored
-		if in.isNumbered([]Row{r}) {
+		if r.isNumbered() {
 			own = own[1:]
 		}
 		said := saidIn(own)
@@ -118,10 +119,14 @@ func (r Row) isPayout(said []string) bool {
 	order := r.Text("order_no")
 	hasDigit := strings.ContainsFunc(order, unicode.IsDigit)
 	if r.Text("amount") == "" && r.Cell("amount").Marks&(cell.Shared|cell.Covered|cell.Uncomputed) == 0 {
-		isSentence := strings.ContainsFunc(order, func(c rune) bool { return c == ' ' || c > unicode.MaxASCII })
-		return hasDigit && !isSentence && len(said) > 1
+		return hasDigit && !isSentence(order) && len(said) > 1
 	}
-	return hasDigit || r.Text("reason") != "" && !slices.ContainsFunc(said, sheet.IsSum)
+	isLabelledSum := isSentence(order) && len(said) <= 2
+	return hasDigit && !isLabelledSum || r.Text("reason") != "" && !slices.ContainsFunc(said, sheet.IsSum)
+}
+
+func isSentence(text string) bool {
+	return strings.ContainsFunc(text, func(c rune) bool { return c == ' ' || c > unicode.MaxASCII })
 }
 
 // saidIn lists the texts and comments of a line.
@@ -139,15 +144,19 @@ func saidIn(line cell.Row) (all []string) {
 
 // misleads returns why a workbook does not show what a row holds, or "".
 func (r Row) misleads(currency domain.Currency) string {
-	if _, why := r.marked(currency); why != "" {
-		return why
-	}
 	for i, c := range r.Cells {
-		if c.Marks&cell.Uncomputed != 0 {
-			return r.Say("batch.uncomputed", "cell", columnName(i)+strconv.Itoa(r.Line))
+		switch {
+		case c.Marks&cell.Struck != 0:
+			return r.Say("row.struck", "cell", r.place(i))
+		case c.Marks&cell.Covered != 0:
+			return r.Say("row.covered", "cell", r.place(i), "text", inQuotes(c.Text))
+		case c.Marks&cell.Uncomputed != 0:
+			return r.Say("batch.uncomputed", "cell", r.place(i))
 		}
 	}
 	switch amount := r.Cell("amount"); {
+	case amount.Unit != "" && !isUnitOf(amount.Unit, currency):
+		return r.Say("row.unit", "unit", printable(amount.Unit), "currency", string(currency))
 	case amount.Marks&cell.Shared != 0: // for each row, or for all together?
 		return r.Say("row.shared")
 	case amount.Shown != "":
@@ -155,6 +164,15 @@ func (r Row) misleads(currency domain.Currency) string {
 	}
 	return ""
 }
+
+func isUnitOf(unit string, currency domain.Currency) bool {
+	var asWritten *cell.Habits
+	_, err := asWritten.Amount(cell.Cell{Text: "1 " + unit}, string(currency), 2)
+	return err == nil
+}
+
+// place names a cell of the row as a spreadsheet does.
+func (r Row) place(column int) string { return columnName(column) + strconv.Itoa(r.Line) }
 
 func (s *BatchSheet) sortLines(in *Table, lines []cell.Row, currency domain.Currency) {
 	header := in.Header[0].Line
@@ -214,3 +232,12 @@ func printable(text string) string {
 }
 
 func inQuotes(text string) string { return "“" + printable(text) + "”" }
+
+// rowNumbers are the folded headings of a column that numbers the rows.
+var rowNumbers = []string{"序号", "序號", "項次", "编号", "編號", "no", "nr", "#", "row"}
+
+// isNumbered reports whether the first cell only numbers the row.
+func (r Row) isNumbered() bool {
+	return strings.Trim(r.Cells[0].Text, " 0123456789") == "" && slices.Contains(rowNumbers, columns.Fold(r.of.Header[0].Text)) &&
+		!slices.Contains(r.of.Columns("order_no"), 0)
+}

@@ -97,7 +97,7 @@ func (s *BatchSheet) findUnread(in *Table) {
 			fields[i] = field
 		}
 	}
-	isNumbered := !slices.ContainsFunc(s.Rows, func(r BatchRow) bool { return !in.isNumbered([]Row{r.Row}) })
+	isNumbered := !slices.ContainsFunc(s.Rows, func(r BatchRow) bool { return !r.isNumbered() })
 	for i := range s.width() {
 		field, heading, letters := fields[i], headingAt(in.Header, i), ColumnLetters(i)
 		isMapped := func(l *columns.Layout) bool { return len(l.Columns[field]) > 0 }
@@ -190,10 +190,10 @@ func (r *BatchRow) noteLooks(in *Table, mixed []bool) {
 	coloured := ""
 	for i, c := range r.Cells {
 		if c.Comment != "" {
-			r.Remarks = append(r.Remarks, in.Say("batch.remark.comment", "cell", columnName(i)+strconv.Itoa(r.Line), "text", inQuotes(c.Comment)))
+			r.Remarks = append(r.Remarks, in.Say("batch.remark.comment", "cell", r.place(i), "text", inQuotes(c.Comment)))
 		}
 		if c.Fill != "" && mixed[i] && coloured == "" {
-			coloured = columnName(i) + strconv.Itoa(r.Line)
+			coloured = r.place(i)
 		}
 	}
 	if coloured != "" {
@@ -213,4 +213,34 @@ func (r *BatchRow) noteUnused(in *Table, fields []string) {
 			}
 		}
 	}
+}
+
+func (in *Table) anyMapping(test func(*columns.Layout) bool) bool {
+	return in.Mapping != nil && test(in.Mapping) || in.Layout != nil && test(in.Layout)
+}
+
+// ignores reports whether a mapping ignores a heading, or a range such as F:F.
+func (in *Table) ignores(name string) bool {
+	return name != "" && in.anyMapping(func(l *columns.Layout) bool {
+		return slices.ContainsFunc(l.Ignored, func(ignored string) bool { return columns.Fold(ignored) == columns.Fold(name) })
+	})
+}
+
+// repeats reports whether several columns have a heading.
+func (in *Table) repeats(heading string) bool {
+	n := 0
+	for _, c := range in.Header {
+		if columns.Fold(c.Text) == columns.Fold(heading) {
+			n++
+		}
+	}
+	return n > 1
+}
+
+// columnName is A for 0, as in a spreadsheet.
+func columnName(i int) string {
+	if i < 26 {
+		return string(rune('A' + i))
+	}
+	return columnName(i/26-1) + columnName(i%26)
 }

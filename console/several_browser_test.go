@@ -1,0 +1,94 @@
+//go:build long
+
+package console
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/xuri/excelize/v2"
+)
+
+// shopsBatch writes an invented list of payouts, and returns its path.
+func (s *clearingSite) shopsBatch() string {
+	book := excelize.NewFile()
+	defer book.Close()
+	for i, line := range []string{
+		"小满家居 1月第一周待返款",
+		"序号,订单编号,返款金额,问题,户名,银行卡号,店长意见,备注",
+		"1,b1,8,退差价,王芳,6200000000000013,同意,",
+		"2,b2,15,少发,李娜,6200000000000021,同意,",
+		"3,b3,5,运费,张伟,6200000000000039,同意,先别打，等退货到仓",
+		"4,b4,10,运费,刘洋,6200000000000047,再看看,",
+		"5,b5,6,运费,陈静,6200000000000054,同意,",
+		"6,b6,7,运费,赵磊,6200000000000062,同意,老客户",
+		"以下已打款",
+		"7,b7,9,运费,周敏,6200000000000070,同意,",
+		"合计,,60",
+	} {
+		s.must(nil, book.SetSheetRow("Sheet1", fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
+	}
+	s.must(nil, book.AddComment("Sheet1", excelize.Comment{Cell: "C7", Text: "客户要改卡号"}))
+	path := filepath.Join(s.t.TempDir(), "待返款.xlsx")
+	s.must(nil, book.SaveAs(path))
+	return path
+}
+
+func TestShopsOwnBatchInBrowser(t *testing.T) {
+	s := newClearingSite(t)
+	for i := range 7 {
+		s.addOrderWithoutAccount(fmt.Sprint("b", i+1), fmt.Sprint("buyer", i))
+	}
+	wang := newSmallPhone(newChrome(t, s.site), "wang")
+	choose := func(name, value string) { wang.run(chromedp.SetValue(chromedp.CSS("#f-"+name), value)) }
+	upload := func() {
+		wang.open(Root + "/several")
+		wang.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{s.shopsBatch()}))
+		wang.press("button[value=judge]")
+	}
+	ticked := func(want string) {
+		t.Helper()
+		if got := ask[string](wang.tab, `[...document.querySelectorAll('[name=tick]:checked')].map((c) => c.parentNode.textContent).join(' ')`); got != want {
+			t.Fatalf("%q are ticked, want %q", got, want)
+		}
+	}
+	upload()
+	wang.sees("未找到“打款金额”列")
+	wang.sound("batch-columns")
+	choose("column_2", "amount")
+	choose("column_3", "reason")
+	choose("column_6", "status")
+	wang.press("button[value=judge]")
+	wang.sees("还有 2 项需要确认")
+	wang.sound("batch-questions")
+	choose("column_7", unused)
+	choose(nameOf(statusPrefix, "店长意见:同意"), "pay")
+	choose(nameOf(reasonPrefix, "少发"), "other")
+	choose(nameOf(linePrefix, "9 以下已打款"), lineHoldsBelow)
+	wang.press("button[value=judge]")
+	ticked("b1 b2")
+	for _, words := range []string{"小满家居 1月第一周待返款", "备注：“先别打，等退货到仓”", "C7 的批注：“客户要改卡号”", "状态“再看看”未表示需要打款"} {
+		wang.sees(words)
+	}
+	wang.sound("batch-preview")
+	wang.turn(look{desk, "zh-Hans", false, true})
+	wang.sound("batch-preview")
+	wang.run(click("#line-8 [name=tick]"))
+	wang.press("button[value=ask]")
+	wang.sees("申请打款 3 笔，合计 ¥30.00")
+	wang.press("button[value=ask]")
+	if got, want := s.batchPayouts(), []string{"b1 8.00 price_difference", "b2 15.00 other", "b6 7.00 shipping"}; !slices.Equal(got, want) {
+		t.Fatalf("requested %q, want %q", got, want)
+	}
+
+	upload()
+	wang.sees("已沿用上次相同表头的选择")
+	wang.sees("还有 1 项需要确认")
+	choose(nameOf(linePrefix, "9 以下已打款"), lineHoldsBelow)
+	wang.press("button[value=judge]")
+	ticked("")
+}
