@@ -144,7 +144,7 @@ func TestReasonLabels(t *testing.T) {
 	})
 	b := s.upToDate(apitest.Agent)
 	b.get("/console/pay?order=o1").has(t, "<span>"+label+"</span>", "<span>"+heading("label.reason.shipping")+"</span>")
-	b.post("/console/several", "do", "judge", "table", "o2,1.00,"+label).has(t, ">"+label+"</td>", english("several.ok"))
+	b.post("/console/several", "do", "judge", "table", "o2,1.00,"+label).has(t, ">"+label+"</span>", english("several.ok"))
 	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "late", OrderNo: "o1"})
 	month := p.RequestedAt.Add(shanghai).UTC().Format("2006-01")
 	for _, at := range []string{"/pay", "/records", "/records/" + p.PayoutNo, "/search?q=o1", "/report?month=" + month} {

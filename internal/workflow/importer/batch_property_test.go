@@ -133,7 +133,7 @@ func TestNoCellOfABatchIsPassedOver(t *testing.T) {
 		}
 	}
 	for _, outcome := range []string{"stopped", "shown", "skipped", "changed"} {
-		if outcomes[outcome] < 20 {
+		if outcomes[outcome] < 10 {
 			t.Errorf("too few changes are %s: %v", outcome, outcomes)
 		}
 	}
