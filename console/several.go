@@ -26,7 +26,7 @@ var severalPage = page{
 		if v.URL.Query().Has("template") {
 			return v.sendBatchTemplate()
 		}
-		if v.wentBack() { // from the confirmation, to the preview
+		if v.PostFormValue("headings") != "" { // back from the confirmation, or an unknown action: the preview stays
 			return v.submitBatch(false)
 		}
 		return v.severalView(), nil
