@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/yamlnode"
 )
 
@@ -32,9 +33,10 @@ type ElsewhereResult struct {
 	Orders    int `json:"orders"`    // that have a row's record, or had one withdrawn
 	Unpaid    int `json:"unpaid"`    // skipped for their status
 	Failed    int `json:"failed"`
-	Partial   int `json:"partial,omitempty"` // recorded without an optional cell, or with a note that was cut
-	Kept      int `json:"kept,omitempty"`    // of Unchanged: not withdrawn, since another upload or a person stands for the record
-	Own       int `json:"-"`                 // records that the table stood for before
+	Partial   int `json:"partial,omitempty"`   // recorded without an optional cell, or with a note that was cut
+	Kept      int `json:"kept,omitempty"`      // of Unchanged: not withdrawn, since another upload or a person stands for the record
+	Unsourced int `json:"unsourced,omitempty"` // of Changed: withdrawn, although it is unknown whether another upload has the record
+	Own       int `json:"-"`                   // records that the table stood for before
 
 	Failures []Finding `json:"-"` // by sheet and line
 	Doubts   []Finding `json:"-"` // changed rows that may be a typo or known money, and rows whose record may be another payment's
@@ -155,6 +157,9 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 		case a.result.Changed:
 			r.Changed, r.Indexes, r.Doubts = r.Changed+1, append(r.Indexes, i), append(r.Doubts, a.doubts()...)
 			orders[a.result.OrderNo] = true
+			if action.Withdraw && a.sent.Source == domain.SourceUnknown {
+				r.Unsourced++
+			}
 			if a.partial && !action.Withdraw {
 				r.Partial++
 			}

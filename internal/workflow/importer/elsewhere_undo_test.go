@@ -1,12 +1,15 @@
 package importer_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
+
+	"github.com/xuri/excelize/v2"
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
@@ -65,7 +68,9 @@ func TestUndoOfAnUploadThatNamedNoSource(t *testing.T) {
 	_, err := s.owner.BatchPaidElsewhere(t.Context(), batch)
 	s.check(err)
 	s.send("order_no,amount\no2,5", importing)
-	s.wantUndone("order_no,amount,paid_at\no1,5,12.21\no2,5,12.22", 1, 1)
+	if r := s.send("order_no,amount,paid_at\no1,5,12.21\no2,5,12.22", undoing); r.Changed != 1 || r.Unsourced != 1 || r.Kept != 1 {
+		t.Errorf("%+v", r)
+	}
 	s.wantCompensated("o1", "0.00")
 	s.wantCompensated("o2", "5.00")
 }
@@ -153,5 +158,26 @@ func TestCodePageFollowsTheCurrency(t *testing.T) {
 		if page, err := importer.CodePageOf(t.Context(), s.As(apitest.Platform), merchant); page != want || err != nil {
 			t.Errorf("%q: %q, %v", merchant, page, err)
 		}
+	}
+}
+
+func TestEmptyCellsCountAgainstTheLimitOfAllSheets(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	for sheets, isRefused := range map[int]bool{1: false, 3: true} {
+		book := excelize.NewFile()
+		for n := range sheets {
+			name := fmt.Sprint("w", n)
+			_, err := book.NewSheet(name)
+			s.check(errors.Join(err, book.SetSheetRow(name, "A1", &[]string{"订单号", "金额"}), book.SetSheetRow(name, "A2", &[]any{"o1", n + 1}), book.SetCellStr(name, "XFD2", "-")))
+		}
+		file, err := book.WriteToBuffer()
+		s.check(errors.Join(err, book.Close()))
+		in, err := importer.Open(file, importer.ElsewhereForm, importer.Options{Say: texts.In("en").Say, MaxBytes: 600_000})
+		s.check(err)
+		if _, err := importer.ReadElsewhere(t.Context(), s.As(apitest.Owner), s.owner, in); (err != nil) != isRefused {
+			t.Errorf("%d sheets: %v", sheets, err)
+		}
+		s.check(in.Close())
 	}
 }

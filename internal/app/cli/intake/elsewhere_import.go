@@ -65,6 +65,9 @@ func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, a
 	if result.Partial > 0 {
 		s.Call.Note("%s", s.Call.Words.Say("elsewhere.partial", "n", result.Partial))
 	}
+	if result.Unsourced > 0 {
+		s.Call.Note("%s", s.Call.Words.Say("elsewhere.unsourced", "n", result.Unsourced))
+	}
 	for _, doubt := range result.Doubts {
 		s.Call.Note("%s", doubt)
 	}

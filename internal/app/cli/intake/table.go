@@ -45,11 +45,15 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 	if err != nil {
 		return nil, problem.Usage("read %s: %v", name, errors.Unwrap(err))
 	}
+	ctx := context.Background()
+	if said.cmd != nil {
+		ctx = said.cmd.Context()
+	}
 	read, over := a.Reading("rows")
 	defer over()
 	in, err := importer.Open(file, form, importer.Options{
 		Name: name, Mapping: mapping, Saved: kept, Encoding: said.encoding, Lang: a.Lang(), Say: a.Words.Say, Progress: read,
-		Context: said.cmd.Context(), CodePage: func() (string, error) { return a.codePage(said.cmd.Context(), form) },
+		Context: ctx, CodePage: func() (string, error) { return a.codePage(ctx, form) },
 	})
 	in.Progress = nil // its bar ends here
 	if err == nil && said.keep != "" && form.About != columns.Payouts && in.Mistakes.Count() == 0 {

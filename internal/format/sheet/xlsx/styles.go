@@ -1,6 +1,7 @@
 package xlsx
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 )
@@ -63,6 +64,9 @@ func (f fill) name() string {
 	return name
 }
 
+// maxStyles limits the memory. It is four times what Excel opens.
+const maxStyles = 1 << 18
+
 func (b *Book) readStyles() error {
 	var styles struct {
 		Formats []struct {
@@ -81,6 +85,9 @@ func (b *Book) readStyles() error {
 	}
 	if _, err := b.decode("xl/styles.xml", &styles); err != nil {
 		return err
+	}
+	if len(styles.Cells) > maxStyles {
+		return fmt.Errorf("the workbook has more than %d cell styles", maxStyles)
 	}
 	formats := map[int]format{}
 	for _, f := range styles.Formats {
