@@ -65,7 +65,7 @@ type BatchLine struct {
 func ExamineBatch(in *Table, terms BatchTerms) (*BatchSheet, error) {
 	s := &BatchSheet{}
 	rows, lines, err := in.holdBatch()
-	if err != nil || in.Mistakes.Count() > 0 {
+	if err != nil || rows == nil && in.Mistakes.Count() > 0 {
 		return s, err
 	}
 	if in.Passed.Hidden > 0 { // nobody has reviewed them

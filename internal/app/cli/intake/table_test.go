@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
 	"golang.org/x/text/encoding/simplifiedchinese"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -29,7 +28,6 @@ func taken(t *testing.T, content string, said tableFlags) (*importer.Table, []im
 		t.Fatal(err)
 	}
 	a := &App{Call: &call.Call{Printer: print.Printer{Err: io.Discard, Out: io.Discard, Env: func(string) string { return "" }, Words: texts.In("en")}, Home: dir}}
-	said.cmd = &cobra.Command{}
 	in, err := a.take(name, importer.BatchForm, said)
 	t.Cleanup(func() {
 		if err := in.Close(); err != nil {
