@@ -95,7 +95,11 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			}
 			action.Action, action.Subject, action.Money = actionPaidElsewhere, event.OrderNo, event.Money.String()
 			listed := domain.PaidElsewhereRecorded{OrderNo: event.OrderNo, Money: event.Money, External: event.External, Source: event.Source}
-			send = func() (client.Answer[types.Changed], error) { return repeatPaidElsewhere(ctx, m, listed, e.actor, key) }
+			send = func() (client.Answer[types.Changed], error) {
+				answer, err := repeatPaidElsewhere(ctx, m, listed, e.actor, key)
+				answer.Replayed = true // among the actions, it would look like a second record
+				return answer, err
+			}
 		case domain.PaidElsewhereWithdrawn:
 			action.Action, action.Subject = actionWithdrawnElsewhere, event.OrderNo
 			send = func() (client.Answer[types.Changed], error) {

@@ -46,7 +46,7 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 		return nil, problem.Usage("read %s: %v", name, errors.Unwrap(err))
 	}
 	ctx := context.Background()
-	if said.cmd != nil {
+	if said.cmd != nil && said.cmd.Context() != nil {
 		ctx = said.cmd.Context()
 	}
 	read, over := a.Reading("rows")
