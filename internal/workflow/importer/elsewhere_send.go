@@ -134,7 +134,7 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 		case a.misread:
 			r.Doubts = append(r.Doubts, a.finding("doubt", "amount", a.row.Say("elsewhere.row.similar", "order", a.result.OrderNo)))
 		default:
-			r.Doubts = append(r.Doubts, a.finding("unpaid", "status", a.row.Say("elsewhere.row.unpaid", "text", cmp.Or(a.row.Text("status"), "—"), "order", a.result.OrderNo)))
+			r.Doubts = append(r.Doubts, a.finding("unpaid", "status", a.row.Say("elsewhere.row.unpaid", "text", cmp.Or(a.row.Text("status"), a.under, "—"), "order", a.result.OrderNo)))
 		}
 	}
 	orders, withdrawn := map[string]bool{}, map[[2]string]bool{}

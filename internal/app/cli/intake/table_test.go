@@ -90,7 +90,7 @@ func TestBatchKey(t *testing.T) {
 	const file = "order_no,amount,reason,external\n9501,12.30,shipping,0017\n9502,3.00,shipping,2026-12-01\n"
 	key := func(text string) (string, string) {
 		t.Helper()
-		in, rows, _, mistakes := taken(t, text, tableFlags{})
+		in, rows, _, mistakes := taken(t, text, tableFlags{encoding: "gb18030"})
 		if len(mistakes) > 0 {
 			t.Fatal(mistakes)
 		}
