@@ -34,3 +34,12 @@ func TestYesUnderAnotherQuestionIsUnclear(t *testing.T) {
 		t.Error("the heading is misjudged")
 	}
 }
+
+func TestAPaymentThatWaitsToBeRepeatedIsUnpaid(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]bool{"账号错误被退汇，待重打": true, "待重新打款": true, "已重新打款": false, "待重新发货": false} {
+		if saysUnpaid.MatchString(text) != want {
+			t.Errorf("%s: want %t", text, want)
+		}
+	}
+}
