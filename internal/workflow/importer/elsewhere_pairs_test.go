@@ -55,7 +55,13 @@ func TestUploadingAgainNeverChangesASum(t *testing.T) {
 			s.send(file, importer.ElsewhereAction{})
 			s.wantCompensated(order, fmt.Sprint(sum, ".00"))
 		}
-		s.send(files[0], importer.ElsewhereAction{Withdraw: true})
+		left := sum
+		for _, file := range files { // each stands for all payments, and some are the same table
+			if r := s.send(file, importer.ElsewhereAction{Withdraw: true}); r.Changed == len(payments) {
+				left = 0
+			}
+			s.wantCompensated(order, fmt.Sprint(left, ".00"))
+		}
 		s.wantCompensated(order, "0.00")
 	}
 }
@@ -106,6 +112,7 @@ func TestMatchOfADayWithANumberIsADoubt(t *testing.T) {
 	s.send(header+"o1,5,,a\no2,5,2020-01-01,\no3,5,2020-01-01,c\no3,6,,", importer.ElsewhereAction{})
 	for row, doubts := range map[string]int{
 		"o1,5,2020-01-01,": 1, "o2,5,,b": 1, "o1,5,,": 0, "o1,5,,a": 0, "o2,5,2020-01-01,b": 0, "o3,5,,": 0, "o3,5,,c": 0, "o3,5,2020-01-01,": 0, "o3,6,,d": 0,
+		"o3,6,2020-01-01,": 1, "o1,5,2020-01-01,a": 0,
 	} {
 		if r := s.send(header+row, importer.ElsewhereAction{}); len(r.Doubts) != doubts || r.Unchanged != 1 {
 			t.Errorf("%q: %+v", row, r)

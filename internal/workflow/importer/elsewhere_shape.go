@@ -13,27 +13,21 @@ import (
 // No list has the words of every shop. So these patterns describe the grammar of a status, and only ever lead
 // to a question. They match what foldCell returns.
 var (
-	// saysUnpaid and saysPaid also find a payment within a sentence. One that is only agreed or requested is not paid.
-	saysUnpaid = regexp.MustCompile(`(` + notYet + `|不用?)(` + payVerb + `|` + shortVerb + `($|\P{Han}))|` + payVerb + `失[败敗]|\bunpaid|\bnot (yet )?(paid|refunded)`)
-	saysPaid   = regexp.MustCompile(`已[^\P{Han}待未没沒意准诺諾请請]{0,3}` + payVerb + `|已` + shortVerb + `($|\P{Han})|` + shortVerb + `([好过過完]?了$|成功)|^(already )?(paid|refunded)\b`)
 	// unfinished is a negation or a delay, and finished the perfect aspect or a result.
-	unfinished = regexp.MustCompile(`^(不|先|暂|暫|尚|还|還|等)|[未待没沒欠缓緩再]|[中着著]$|\b(not|no|to|todo|tbd|hold|due|open|later|owe[ds]?)\b|^[a-z]{3,}ing\b`)
-	finished   = regexp.MustCompile(`已|[了啦过過完毕畢讫訖妥清结結定好]$|^[a-z]{3,}ed\b`)
-	approved   = regexp.MustCompile(`[审審][核批]|同意|批准|通[过過]|approved`)
-	// tick is a symbol, or one of the characters that stand in for one.
-	tick       = regexp.MustCompile(`^([\p{S}*?]{1,2}|[01xvo有无無对對])$`)
-	shortWord  = regexp.MustCompile(`^(\p{Han}{1,3}|[a-z])$`)
-	moneyWord  = regexp.MustCompile(`^[^转轉][账帳賬]$|^[钱錢款]\p{Han}{1,3}$`)
-	payment    = regexp.MustCompile(`^(已?` + payVerb + `|paid)$`)
-	personName = regexp.MustCompile(`^[小阿老王李张張刘劉陈陳杨楊黄黃赵趙吴吳周徐孙孫马馬朱胡郭何林罗羅郑鄭梁谢謝宋唐].|[姐哥总總]$`)
+	unfinished   = regexp.MustCompile(`^(不|先|暂|暫|尚|还|還|等)|[未待没沒欠缓緩再]|[中着著]$|\b(not|no|to|todo|tbd|hold|due|open|later|owe[ds]?)\b|^[a-z]{3,}ing\b`)
+	finished     = regexp.MustCompile(`已|[了啦过過完毕畢讫訖妥清结結定好]$|^[a-z]{3,}ed\b`)
+	approvalWord = regexp.MustCompile(`[审審][核批]|同意|批准|通[过過]|approved`)
+	// tickMark is a symbol, or one of the characters that stand in for one.
+	tickMark    = regexp.MustCompile(`^([\p{S}*?]{1,2}|[01xvo有无無对對])$`)
+	shortWord   = regexp.MustCompile(`^(\p{Han}{1,3}|[a-z])$`)
+	moneyWord   = regexp.MustCompile(`^[^转轉][账帳賬]$|^[钱錢款]\p{Han}{1,3}$`)
+	paymentWord = regexp.MustCompile(`^(已?` + payVerb + `|paid)$`)
+	personName  = regexp.MustCompile(`^[小阿老王李张張刘劉陈陳杨楊黄黃赵趙吴吳周徐孙孫马馬朱胡郭何林罗羅郑鄭梁谢謝宋唐].|[姐哥总總]$`)
 
 	remarkHeading   = regexp.MustCompile(`[备備][注註]|[说說]明|留言|note|remark|comment`)
 	statusHeading   = regexp.MustCompile(`是否|[状狀][态態]|[结結]果|[进進][度展]|情[况況]|[吗嗎没沒否?]$|^已|status|result|outcome|progress|done`)
 	handlingHeading = regexp.MustCompile(`^([财財][务務]|出[纳納]|[处處办辦]理|跟[进進]|[结結][算论論]|核[销銷对對]|[标標][记記]|[阶階]段|finance|accounts|accounting|action|stage|state|settlement|resolution|follow.?up)$`)
-	paymentHeading  = regexp.MustCompile(`打款|[转轉][账帳賬]|返[款现現]|[赔賠]|[补補][偿償差]|退款|[实實应應][退补補返]|[红紅]包|到[账帳賬]|refund|compens|payout|transfer|^paid|date paid`)
 	priceHeading    = regexp.MustCompile(`[订訂][单單]|商品|[货貨]款|[买買]家|成交|[单單售原总總][价價]|order|price|financial`)
-	// receiptHeading is the day or the reference of a transfer. A refund's may belong to the order.
-	receiptHeading = regexp.MustCompile(`^([实實][际際])?(打款|[转轉到][账帳賬])(日期|[时時][间間]|流水[号號])$|^(date paid|paid date|transfer date)$`)
 	// textHeading and numberHeading explain cells that only resemble a status or money.
 	textHeading = regexp.MustCompile(`原因|[问問][题題]|描述|物流|承[运運]|快[递遞]|[发發][货貨]|[订訂][单單]|[商货貨产產物]品|[经經][办辦手]|接待|值班|班次|[责責]任|平[台臺]|渠道|[来來]源|方式|[类類色仓倉]|款式|[规規]格|尺[码碼寸]|size|地[区區址]|[宝寶][贝貝]|品名|[昵暱][称稱]|旺旺|店[铺鋪]|(客服|[人员員名]|[买買]家|客[户戶])$|` +
 		`reason|issue|problem|type|category|ship|deliver|financial|order|item|product|name|staff|agent|customer|by$`)
@@ -42,15 +36,15 @@ var (
 )
 
 const (
-	unit           = 1000 // see thousandths
+	thousand       = 1000 // see thousandths
 	maxStatuses    = 8    // different ones in a column
 	maxStatusRunes = 20   // a longer cell is a sentence
 	maxCount       = 3    // a column of whole numbers up to this looks like quantities
 	maxMoneyDigits = 6    // a longer whole number names something
 )
 
-// unreadColumn is a column that no field is read from, in the rows that the import would act on.
-type unreadColumn struct {
+// pastColumn is a column that no field is read from, in the rows that the import would act on.
+type pastColumn struct {
 	heading string // folded
 	index   int
 	rows    []Row
@@ -58,10 +52,13 @@ type unreadColumn struct {
 	filled  int
 }
 
-func newUnreadColumn(heading string, index int, rows []Row) *unreadColumn {
-	c := &unreadColumn{heading: foldCell(heading), index: index, rows: rows, counts: map[string]int{}}
-	for _, text := range columnValues(rows, index) {
-		if strings.Trim(text, "-—/") != "" {
+func newPastColumn(heading string, index int, rows []Row) *pastColumn {
+	c := &pastColumn{heading: foldCell(heading), index: index, rows: rows, counts: map[string]int{}}
+	for _, r := range rows {
+		if index >= len(r.Cells) {
+			continue
+		}
+		if text, _ := r.Cells[index].Said(); strings.Trim(text, "-—/") != "" {
 			c.counts[text]++
 			c.filled++
 		}
@@ -70,7 +67,7 @@ func newUnreadColumn(heading string, index int, rows []Row) *unreadColumn {
 }
 
 // share counts the cells that pass a test.
-func (c *unreadColumn) share(test func(folded string) bool) (n int) {
+func (c *pastColumn) share(test func(folded string) bool) (n int) {
 	for text, count := range c.counts {
 		if test(foldCell(text)) {
 			n += count
@@ -79,33 +76,27 @@ func (c *unreadColumn) share(test func(folded string) bool) (n int) {
 	return n
 }
 
-// mayBeStatus reports whether the column may contradict what the import assumes of every row. Beside a
+// mayBeStatus reports whether the column may say that a row is not paid. Beside a
 // status column, it takes plainer words.
-func (c *unreadColumn) mayBeStatus(assumed status, besideStatus bool) bool {
+func (c *pastColumn) mayBeStatus(besideStatus bool) bool {
 	hasGaps := c.filled < len(c.rows)
 	isSparse := hasGaps && !besideStatus
 	if isSparse && paymentHeading.MatchString(c.heading) && numberHeading.MatchString(c.heading) {
 		return true // the day or the number of a payment, which only some rows have
 	}
-	if assumed == statusUnpaid && !besideStatus && receiptHeading.MatchString(c.heading) {
-		return true // every row may be paid already
-	}
 	if len(c.counts) > maxStatuses {
 		return !besideStatus && c.mostlyHasAspect()
 	}
-	if c.agreesWith(assumed) {
-		return isSparse && assumed == statusPaid
-	}
-	if assumed == statusUnpaid && c.share(toBePaid.MatchString) == len(c.rows) {
-		return false
+	if c.saysAllPaid() {
+		return isSparse
 	}
 	varies := hasGaps || len(c.counts) > 1
 	isNumbers := c.share(func(text string) bool { return strings.ContainsAny(text, "0123456789") }) > 0
-	isTicked := c.share(func(text string) bool { return tick.MatchString(text) || yesOrNo.MatchString(text) }) == c.filled
+	isTicked := c.share(func(text string) bool { return tickMark.MatchString(text) || yesOrNo.MatchString(text) }) == c.filled
 	switch {
 	case isNumbers && numberHeading.MatchString(c.heading) && !statusHeading.MatchString(c.heading):
 		return false
-	case isTicked && assumed == statusPaid && c.isBesidePlainlyPaid():
+	case isTicked && c.isBesidePlainlyPaid():
 		return paymentHeading.MatchString(c.heading)
 	case isTicked:
 		return varies || c.counts["0"]+c.counts["1"] == 0 || statusHeading.MatchString(c.heading)
@@ -123,7 +114,7 @@ func (c *unreadColumn) mayBeStatus(assumed status, besideStatus bool) bool {
 }
 
 // isBesidePlainlyPaid reports whether each row's status speaks of the payment, unlike "done".
-func (c *unreadColumn) isBesidePlainlyPaid() bool {
+func (c *pastColumn) isBesidePlainlyPaid() bool {
 	statuses := map[string]bool{}
 	for _, r := range c.rows {
 		statuses[r.Text("status")] = true
@@ -136,12 +127,12 @@ func (c *unreadColumn) isBesidePlainlyPaid() bool {
 	return true
 }
 
-func (c *unreadColumn) agreesWith(s status) bool {
-	return c.share(func(text string) bool { return statusOf(c.heading, text) == s }) == c.filled
+func (c *pastColumn) saysAllPaid() bool {
+	return c.share(func(text string) bool { return statusOf(c.heading, text) == statusPaid }) == c.filled
 }
 
 // isTwoValued reports whether the column sorts the rows by two short words that are no names, or by one and none.
-func (c *unreadColumn) isTwoValued() bool {
+func (c *pastColumn) isTwoValued() bool {
 	values := len(c.counts)
 	if values == 1 && c.filled < len(c.rows) {
 		values++
@@ -152,7 +143,7 @@ func (c *unreadColumn) isTwoValued() bool {
 
 // isAboutSettling reports whether the column sorts the rows by any words under a heading for what was done
 // about them, or by several words for money.
-func (c *unreadColumn) isAboutSettling() bool {
+func (c *pastColumn) isAboutSettling() bool {
 	if handlingHeading.MatchString(c.heading) {
 		varies := len(c.counts) > 1 || c.filled < len(c.rows)
 		return varies && 2*c.share(isPersonName) < c.filled
@@ -172,18 +163,15 @@ func isPersonName(text string) bool {
 	return isDoubled || personName.MatchString(text)
 }
 
-func (c *unreadColumn) holdsMoney() bool {
+func (c *pastColumn) holdsMoney() bool {
 	own, _ := c.amounts()
-	return len(own) > 0 && slices.Max(own) > maxCount*unit
+	return len(own) > 0 && slices.Max(own) > maxCount*thousand
 }
 
-// contradicts reports whether a cell says the opposite in so many words.
-func (c *unreadColumn) contradicts(assumed status) bool {
+// contradicts reports whether a cell says "not paid" in so many words.
+func (c *pastColumn) contradicts() bool {
 	aboutOrder := priceHeading.MatchString(c.heading) && statusHeading.MatchString(c.heading) // which the customer has paid
-	if assumed == statusUnpaid {
-		return !aboutOrder && c.share(saysPaid.MatchString) > 0
-	}
-	if !aboutOrder && len(c.counts) <= maxStatuses && c.share(payment.MatchString) > 0 && c.share(unpaidStatus.MatchString) > 0 {
+	if !aboutOrder && len(c.counts) <= maxStatuses && c.share(paymentWord.MatchString) > 0 && c.share(unpaidStatus.MatchString) > 0 {
 		return true
 	}
 	return c.share(func(text string) bool {
@@ -193,14 +181,14 @@ func (c *unreadColumn) contradicts(assumed status) bool {
 }
 
 // mostlyHasAspect reports whether half of the cells, or of the different ones, say that something has or has not happened.
-func (c *unreadColumn) mostlyHasAspect() bool {
+func (c *pastColumn) mostlyHasAspect() bool {
 	const mostSpellings = 200 // a column with more is free text
 	if len(c.counts) > mostSpellings || textHeading.MatchString(c.heading) {
 		return false
 	}
 	different := 0
 	cells := c.share(func(text string) bool {
-		hasAspect := unfinished.MatchString(text) || finished.MatchString(text) || approved.MatchString(text) || statusOf("", text) != statusUnclear
+		hasAspect := unfinished.MatchString(text) || finished.MatchString(text) || approvalWord.MatchString(text) || statusOf("", text) != statusUnclear
 		if !hasAspect || utf8.RuneCountInString(text) > maxStatusRunes {
 			return false
 		}
@@ -211,7 +199,7 @@ func (c *unreadColumn) mostlyHasAspect() bool {
 }
 
 // mayBeAmount reports whether the column may hold the compensation. readsTotals is asked last, since it looks up orders.
-func (c *unreadColumn) mayBeAmount(readsTotals func() bool) bool {
+func (c *pastColumn) mayBeAmount(readsTotals func() bool) bool {
 	if numberHeading.MatchString(c.heading) {
 		return false
 	}
@@ -221,9 +209,9 @@ func (c *unreadColumn) mayBeAmount(readsTotals func() bool) bool {
 	}
 	numbersRows, counts, larger, twice := true, true, true, 0
 	for i, n := range own {
-		whole := n%unit == 0
-		follows := i == 0 || n == own[i-1]+unit || c.index == 0
-		numbersRows, counts, larger = numbersRows && whole && follows, counts && whole && n <= maxCount*unit, larger && n >= read[i]
+		whole := n%thousand == 0
+		follows := i == 0 || n == own[i-1]+thousand || c.index == 0
+		numbersRows, counts, larger = numbersRows && whole && follows, counts && whole && n <= maxCount*thousand, larger && n >= read[i]
 		if n >= 2*read[i] {
 			twice++
 		}
@@ -240,7 +228,7 @@ func (c *unreadColumn) mayBeAmount(readsTotals func() bool) bool {
 }
 
 // amounts returns the column's amounts beside those that are read, or none unless half of its cells are money.
-func (c *unreadColumn) amounts() (own, read []int64) {
+func (c *pastColumn) amounts() (own, read []int64) {
 	const sampled = 1_000 // cells show what a column is
 	seen := 0
 	for _, r := range c.rows {
