@@ -86,6 +86,19 @@ func (m *Merchant) FirstOwner() string {
 	return m.Owner.ID
 }
 
+// FormerOwnerActors returns the actors under which events name those who no longer own the merchant.
+func (m *Merchant) FormerOwnerActors() (actors []string) {
+	if m.FirstOwner() != m.Owner.ID {
+		actors = append(actors, string(RoleOwner))
+	}
+	for _, id := range m.FormerOwners {
+		if id != m.Owner.ID {
+			actors = append(actors, Actor{RoleOwner, id}.String())
+		}
+	}
+	return actors
+}
+
 // isFormerOwner reports whether the actor still claims the role that they have lost. An identity provider
 // or a platform may go on vouching for them.
 func (m *Merchant) isFormerOwner(a Actor) bool {

@@ -48,6 +48,9 @@ func (r *request) followUpMayExceed(rule Rule) bool {
 	if rule != RuleOrderCountExceeded && (rule != RuleOrderWindowClosed || !linked) {
 		return false
 	}
+	if r.terms.Upheld != "" {
+		return true
+	}
 	k := r.m.followedCase(r.terms)
 	return k != nil && k.External
 }

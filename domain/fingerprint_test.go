@@ -28,8 +28,8 @@ var unfingerprinted = []string{
 	".Session", ".Administrator", "ApprovePayout.Order.", "SubmitPayout.Order.", "SubmitPayout.Late", // what the edge and the ledger look up
 	"RejectPayout.Order.", "CancelPayout.Order.",
 	"RetryTransfer.Order.", "RetryTransfer.AfterRefusals", "ReverseReturn.Provider", // looked up as well
-	".OrderMissing",                                                                                     // likewise
-	"RequestPayout.PayoutTerms.InDoubt",                                                                 // the ledger sets it
+	".OrderMissing",                                                                                              // likewise
+	"RequestPayout.PayoutTerms.InDoubt", "RequestPayout.PayoutTerms.Upheld", "RecordPaidElsewhere.OrderCustomer", // the ledger sets it
 	"RequestPayout.PayoutTerms.Uncounted", "RequestPayout.PayoutTerms.Unproven", "RequestPayout.Beside", // likewise
 	"ImportStatement.Lines.Confirmed",                          // as BankDate
 	"RequestPayout.PayoutTerms.Mode", "SubmitPayout.FirstLive", // the node knows whether the merchant is live

@@ -79,6 +79,7 @@ func checkOneStanding(r *request) {
 			r.fail(forbidden("paid", other.No))
 		}
 	}
+	checkStillUpheld(r)
 	r.appliesIf(replaces)
 }
 

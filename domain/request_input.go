@@ -87,5 +87,8 @@ func (t *PayoutTerms) checkOtherPayouts() error {
 	if err := checkOptionalID("unproven", t.Unproven, MaxReferenceBytes); err != nil {
 		return err
 	}
+	if err := checkOptionalID("upheld", t.Upheld, MaxReferenceBytes); err != nil {
+		return err
+	}
 	return checkOptionalID("replaces", t.Replaces, MaxReferenceBytes)
 }

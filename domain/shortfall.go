@@ -242,4 +242,10 @@ func (s *settlement) settleShortfalls(promise Promise) {
 
 func (e DisputeSettled) spec() eventSpec { return eventSpec{"DisputeSettled", 1, e.Payout} }
 
-func (e DisputeSettled) apply(m *Merchant, _ Meta) { m.changeDisputes(e.Payout).Owed = nil }
+func (e DisputeSettled) apply(m *Merchant, _ Meta) {
+	d := m.changeDisputes(e.Payout)
+	d.Owed = nil
+	if e.FollowUp == "" && d.Upheld != nil {
+		d.setUpheld(Upheld{Lost: d.Upheld.Lost})
+	}
+}

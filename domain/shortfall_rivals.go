@@ -61,13 +61,13 @@ func (m *Merchant) rivalsOfRest(s *Shortfall, own Promise, purchase *Order) (all
 	return all
 }
 
-// appendRests appends the keys that checkRestRivals reads besides the payouts of the purchase.
+// appendRests appends the keys that checkRestRivals and upheldCovering read besides the payouts of the purchase.
 func (m *Merchant) appendRests(keys []ColdKey, t *PayoutTerms) []ColdKey {
 	named := slices.Clone(Each(t.AdditionalTo))
 	for _, no := range [...]string{t.Replaces, t.Earlier} {
 		if p := m.findPayout(no); p != nil {
 			for _, member := range m.PromiseOf(p).payouts {
-				named = append(named, Each(member.AdditionalTo)...)
+				named = append(named, m.restsOf(member)...)
 			}
 		}
 	}

@@ -199,6 +199,9 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 	if len(v.PayoutTerms.Unproven) > 0 {
 		b = appendString(append(b, `,"unproven":`...), v.PayoutTerms.Unproven)
 	}
+	if len(v.PayoutTerms.Upheld) > 0 {
+		b = appendString(append(b, `,"upheld":`...), v.PayoutTerms.Upheld)
+	}
 	if len(v.PayoutTerms.NewAccount) > 0 {
 		b = appendString(append(b, `,"new_account":`...), string(v.PayoutTerms.NewAccount))
 	}
@@ -358,6 +361,9 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 		return false
 	}
 	if r.lit(`,"unproven":`) && !readText(r, &v.PayoutTerms.Unproven) {
+		return false
+	}
+	if r.lit(`,"upheld":`) && !readText(r, &v.PayoutTerms.Upheld) {
 		return false
 	}
 	if r.lit(`,"new_account":`) && !readText(r, &v.PayoutTerms.NewAccount) {
@@ -532,6 +538,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	}
 	if len(v.PayoutTerms.Unproven) > 0 {
 		b = appendString(append(b, `,"unproven":`...), v.PayoutTerms.Unproven)
+	}
+	if len(v.PayoutTerms.Upheld) > 0 {
+		b = appendString(append(b, `,"upheld":`...), v.PayoutTerms.Upheld)
 	}
 	if len(v.PayoutTerms.NewAccount) > 0 {
 		b = appendString(append(b, `,"new_account":`...), string(v.PayoutTerms.NewAccount))
@@ -709,6 +718,9 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if r.lit(`,"unproven":`) && !readText(r, &v.PayoutTerms.Unproven) {
+		return false
+	}
+	if r.lit(`,"upheld":`) && !readText(r, &v.PayoutTerms.Upheld) {
 		return false
 	}
 	if r.lit(`,"new_account":`) && !readText(r, &v.PayoutTerms.NewAccount) {
@@ -1707,6 +1719,7 @@ var (
 		Replaces      string
 		Because       Because
 		Unproven      string
+		Upheld        string
 		NewAccount    AccountChoice
 		AdditionalTo  *[]string
 		InDoubt       *[]string

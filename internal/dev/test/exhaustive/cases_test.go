@@ -74,9 +74,7 @@ var underpayments = []action{
 // rests pay the other half after its case, or without a word about it, as a shop's own program does.
 var rests = []action{
 	once("rest", common, func(w *world) bool {
-		p := w.firstPromise()
-		p.promise, p.silent = 1, false
-		return w.mayPayRest() && w.request(p, domain.PayoutTerms{Earlier: numbers[0]})
+		return w.mayPayRest() && w.request(w.rest(), domain.PayoutTerms{Earlier: numbers[0]})
 	}),
 	once("unnamed-rest", common, func(w *world) bool {
 		p := w.firstPromise()
@@ -90,6 +88,22 @@ var rests = []action{
 			Dispute: domain.DisputeID(numbers[0], 1), Payout: numbers[0], Outcome: domain.DisputeUpheld, FollowUp: domain.NoFollowUp, Reason: "owed",
 		})
 	}),
+}
+
+// fullOrders are what else happens to a rest for which the order's count has no room.
+var fullOrders = []action{
+	once("rest-again", common, func(w *world) bool { // only the count is in its way
+		all := numbers[:w.count:w.count]
+		return w.hasRoom() && w.some(1, w.standing) && w.request(w.rest(), domain.PayoutTerms{Earlier: numbers[0], AdditionalTo: &all})
+	}),
+	each("rest-returned", rare, func(w *world, i int) bool { return w.payouts[i].promise == 1 && w.bankReturns(i) }),
+}
+
+func (w *world) rest() payout {
+	p := w.firstPromise()
+	p.promise, p.silent = 1, false
+	p.asksAgain = w.repeatedBy(p, domain.PayoutTerms{}) // it takes the place of a rest that is listed
+	return p
 }
 
 // mayPayRest reports whether the customer has complained, and staff know of no payout for the rest.

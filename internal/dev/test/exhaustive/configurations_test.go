@@ -76,6 +76,12 @@ var configurations = []*configuration{
 		actions: slices.Concat(oneRequest, only(everyday, "approve", "send", "paid", "failed"), only(underpayments, "underpaid"), rests),
 	},
 	{
+		name: "full-order", maxPayouts: 3, maxRare: 2, quick: true, policy: func(p *domain.Policy) { p.OrderCountMax = 1 },
+		actions: slices.Concat(
+			oneRequest, only(everyday, "replace", "approve", "send", "reject", "paid", "failed"), only(underpayments, "underpaid"), rests, fullOrders,
+		),
+	},
+	{
 		name: "second-order", maxPayouts: 3, maxRare: 2, ciStates: 4_000, twoOrders: true,
 		actions: slices.Concat(only(everyday, "request", "approve", "send", "cancel", "paid", "failed"), only(declared, "extra"), complaints),
 	},

@@ -29,9 +29,11 @@ const (
 	paidDespiteVoucher violation = "paid-despite-voucher"
 
 	// The customer is owed money.
-	notListed   violation = "not-listed"
-	listedTwice violation = "listed-twice"
-	deadEnd     violation = "dead-end" // listed, but Pay again does not get through
+	notListed     violation = "not-listed"
+	listedTwice   violation = "listed-twice"
+	deadEnd       violation = "dead-end"       // listed, but Pay again does not get through
+	stuck         violation = "stuck"          // listed, and nobody can pay or close it
+	restUnpayable violation = "rest-unpayable" // an upheld rest is listed, but its follow-up does not get through
 
 	// The customer is listed, but is owed nothing.
 	falseDebt        violation = "false-debt"
@@ -119,7 +121,7 @@ func (w *world) check() violation {
 			return v
 		}
 	}
-	return ""
+	return w.checkWayOut()
 }
 
 // booksAgree compares the wallet with the payouts, and each payout with the bank.
@@ -250,11 +252,16 @@ func (w *world) canPayAgain(i int) bool {
 	if !attempt.payAgain(i) {
 		return false
 	}
-	attempt.approve(next)
-	attempt.send(next)
-	if attempt.claim(next, attempt.account) {
-		attempt.approve(next)
-		attempt.send(next)
+	return attempt.getsThrough(next)
+}
+
+// getsThrough takes a payout to the bank, and reports whether it has arrived there.
+func (w *world) getsThrough(i int) bool {
+	w.approve(i)
+	w.send(i)
+	if w.claim(i, w.account) {
+		w.approve(i)
+		w.send(i)
 	}
-	return attempt.payouts[next].bank == pending
+	return w.payouts[i].bank == pending
 }

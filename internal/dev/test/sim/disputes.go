@@ -134,6 +134,7 @@ func (b *books) resolved(p *paper, e domain.DisputeResolved) {
 	}
 	p.dispute = nil
 	p.upheld = p.upheld || e.Outcome == domain.DisputeUpheld
+	p.wasUpheld = p.wasUpheld || p.upheld
 	if e.Recovered != nil {
 		p.recovered += e.Recovered.Minor
 		if p.state != domain.Paid || p.recovered > p.minor {

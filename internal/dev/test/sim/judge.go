@@ -79,6 +79,7 @@ type paper struct {
 	state                              domain.PayoutState
 	dispute                            *dispute // the open one
 	upheld                             bool     // a case was, and no arrival has been recorded since
+	wasUpheld                          bool     // also if that was taken back
 	settles                            string   // the dispute that it is the follow-up of
 	excess                             []domain.Failure
 	phone, tried                       string // of the last code, and the key of wrong of its last try

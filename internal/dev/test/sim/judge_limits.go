@@ -253,8 +253,12 @@ func (b *books) refused(e domain.PayoutRefused, meta domain.Meta) {
 func (b *books) requested(e domain.PayoutRequested, meta domain.Meta) {
 	broken := b.broken(meta.Actor, &e.PayoutTerms, meta.EffectiveAt)
 	followed := b.followed(&e.PayoutTerms)
+	disputed := b.byNo[e.Upheld]
+	paysUpheld := disputed != nil && disputed.wasUpheld && disputed.order == orderOf(&e.PayoutTerms)
 	for rule := range broken {
-		approvable := slices.Contains(b.policy.ApprovalRules, rule) || rule == domain.RuleOrderCountExceeded && followed != nil && followed.external
+		followsUp := rule == domain.RuleOrderCountExceeded && followed != nil && followed.external
+		ofOrder := rule == domain.RuleOrderCountExceeded || rule == domain.RuleOrderWindowClosed
+		approvable := slices.Contains(b.policy.ApprovalRules, rule) || followsUp || ofOrder && paysUpheld
 		firm := rule == domain.RuleOrderAmountExceeded && e.Reason == b.policy.AllowanceReason
 		if !needsApproval(e) || firm || !approvable || meta.Actor.ID == robot {
 			b.violate("I4", "payout %s of %s was accepted against %s, to be confirmed by %s", e.Payout, e.Money, rule, e.Confirm)

@@ -1,0 +1,124 @@
+package domain
+
+import (
+	"cmp"
+	"slices"
+)
+
+// An approver can let a payout exceed its order's count and age to pay what a case has upheld. The finding must not
+// be the merchant's alone, or the owner could lift these limits at will.
+
+// Upheld is what somebody other than the merchant has upheld about a payout. A value is never changed.
+type Upheld struct {
+	Lost bool `json:",omitempty"` // its money did not reach the customer
+	// Rest outlasts its payment, which may come back. It ends if a person decides not to pay it.
+	Rest *Shortfall `json:",omitempty"`
+}
+
+// noteUpheld folds the outcome of a case, which may be nil.
+func (d *PayoutDisputes) noteUpheld(k *Case, e *DisputeResolved, by Actor) {
+	if k == nil || e.Outcome != DisputeUpheld {
+		return
+	}
+	fromOutside := k.External || SideOf(by) != SideMerchant
+	u := *cmp.Or(d.Upheld, &Upheld{})
+	switch {
+	case k.aboutArrival():
+		u.Lost = u.Lost || fromOutside
+	case e.upholdsShortfall(k) && fromOutside:
+		u.Rest = k.Shortfall.linking(e.FollowUp)
+	case e.upholdsShortfall(k): // it takes the place of an earlier one
+		u.Rest = nil
+	}
+	d.setUpheld(u)
+}
+
+func (d *PayoutDisputes) setUpheld(u Upheld) {
+	if d.Upheld = nil; u != (Upheld{}) {
+		d.Upheld = &u
+	}
+}
+
+func (m *Merchant) upheldOf(no string) Upheld {
+	if d := m.findDisputes(no); d != nil && d.Upheld != nil {
+		return *d.Upheld
+	}
+	return Upheld{}
+}
+
+// upheldFor is PayoutTerms.Upheld, if the request were for so many minor units.
+func (m *Merchant) upheldFor(t *PayoutTerms, minor int64) string {
+	if t.Earlier == "" && t.AdditionalTo == nil && t.Replaces == "" {
+		return ""
+	}
+	return m.upheldCovering(&Payout{Money: Money{Minor: minor}, Order: t.orderNo(), Began: m.Rev + 1, AdditionalTo: t.declared()}, m.candidateFor(t).others)
+}
+
+// upheldCovering returns the disputed payout for which the amount of a payout is owed, or "". promise may lack that payout.
+func (m *Merchant) upheldCovering(pays *Payout, promise Promise) string {
+	minor, named := pays.Money.Minor, slices.Clone(Each(pays.AdditionalTo))
+	for _, p := range promise.payouts {
+		if m.upheldOf(p.No).Lost && minor <= p.Money.Minor {
+			return p.No
+		}
+		named = append(named, m.restsOf(p)...)
+	}
+	for _, no := range named {
+		s := m.upheldOf(no).Rest
+		if s == nil || s.Order != pays.Order || promise.includes(no) {
+			continue
+		}
+		if pays.Began < s.Since { // it was for an earlier case, and would not count toward this one
+			continue
+		}
+		committed := m.committedToward(s, promise)
+		isFirstOfAny := s.Claimed == 0 && committed == 0
+		if isFirstOfAny || minor <= s.Claimed-committed {
+			return no
+		}
+	}
+	return ""
+}
+
+// committedToward adds up what has reached the customer for a rest, or may yet, apart from one promise.
+func (m *Merchant) committedToward(s *Shortfall, except Promise) (minor int64) {
+	for _, promise := range m.promisesNear(s) {
+		p := promise.newest(func(p *Payout) bool { return p.share() != shareNone })
+		if p != nil && !except.includes(p.No) {
+			part, _ := m.partOfRest(s, p, promise)
+			minor += part
+		}
+	}
+	return minor
+}
+
+// checkStillUpheld stops a payout that exceeds its order's limits for a debt which has shrunk since its request.
+func checkStillUpheld(r *request) {
+	p := r.payout
+	if p == nil || p.Basis.Upheld == "" {
+		return
+	}
+	needsCase := func(f Failure) bool {
+		isLifted := f.Rule == RuleOrderCountExceeded || f.Rule == RuleOrderWindowClosed
+		return isLifted && !slices.Contains(r.policy.ApprovalRules, f.Rule)
+	}
+	exceeds := slices.ContainsFunc(p.Excess, needsCase) || slices.ContainsFunc(Each(p.clearance().Granted), needsCase)
+	if exceeds && r.m.upheldCovering(p, r.candidate.whole()) == "" {
+		r.fail(forbidden("not_owed", p.Basis.Upheld))
+	}
+}
+
+// ElsewhereBeforeComplaint returns the records of payments elsewhere that are older than the complaint that a payout was
+// too small. They cannot have settled its rest. Call it within [Merchant.WithRecords].
+func (m *Merchant) ElsewhereBeforeComplaint(payoutNo string) (numbers []string) {
+	s := cmp.Or(m.shortfallOf(payoutNo), m.upheldOf(payoutNo).Rest)
+	if s == nil {
+		return nil
+	}
+	for p := range m.linkedPurchase(s.Order).PaidElsewhere() {
+		if p.Elsewhere.Began < s.Since {
+			numbers = append(numbers, p.Payout)
+		}
+	}
+	return numbers
+}

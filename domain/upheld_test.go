@@ -1,0 +1,171 @@
+package domain
+
+import (
+	"slices"
+	"testing"
+)
+
+const (
+	asksForCount   = "ask ORDER_COUNT_EXCEEDED/order_count_max:"
+	refusesByCount = "no ORDER_COUNT_EXCEEDED/order_count_max:"
+)
+
+// fullOrder has its one payout of 10.00, and a case about it that claims an amount unless that is 0.
+func fullOrder(t *testing.T, kind string, claimed int64, opener, judge Actor) (chainWorld, string) {
+	w := newChainWorld(t, Policy{OrderCountMax: 1})
+	no := w.payoutIn("paid")
+	c := OpenDispute{Payout: no, Kind: kind}
+	if claimed > 0 {
+		c.Claimed = yuan(claimed)
+	}
+	w.do(c, opener)
+	w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 1), Outcome: DisputeUpheld, Reason: "checked"}, judge)
+	return w, no
+}
+
+func (w chainWorld) answerTo(changes ...func(*PayoutTerms)) string {
+	_, events := w.ask(changes...)
+	return answer(events, nil)
+}
+
+func TestRestMayExceedTheCountWithAnApproval(t *testing.T) {
+	t.Parallel()
+	part := func(state string) func(chainWorld, string) {
+		return func(w chainWorld, no string) { w.payoutIn(state, naming(no), ofAmount(9), forReason(ReasonOther)) }
+	}
+	closes := func(w chainWorld, no string) {
+		w.do(CloseUnpaid{Payouts: &[]string{DisputeID(no, 1)}, Why: "a voucher"}, byOwner)
+	}
+	claimsAgain := func(by Actor, outcome string) func(chainWorld, string) {
+		return func(w chainWorld, no string) {
+			w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(40)}, by)
+			w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 2), Outcome: outcome, Reason: "checked"}, by)
+		}
+	}
+	for name, c := range map[string]struct {
+		claimed int64
+		before  func(chainWorld, string)
+		most    int64
+	}{
+		"all of it":                 {15, func(chainWorld, string) {}, 15},
+		"after a paid part":         {15, part("paid"), 6},
+		"beside a waiting part":     {15, part("approval"), 6},
+		"beside a sent part":        {15, part("sent"), 6},
+		"after a rejected part":     {15, part("rejected"), 15},
+		"once it is paid":           {9, part("paid"), 0},
+		"once it is closed":         {15, closes, 0},
+		"no amount, beside a part":  {0, part("approval"), 0},
+		"raised by the platform":    {15, claimsAgain(byPlatform, DisputeUpheld), 40},
+		"raised by the owner alone": {15, claimsAgain(byOwner, DisputeUpheld), 0},
+		"after a dismissed claim":   {15, claimsAgain(byPlatform, DisputeDismissed), 15},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, no := fullOrder(t, DisputeUnderpaid, c.claimed, byPlatform, byPlatform)
+			c.before(w, no)
+			w.recallAll()
+			var all []string
+			for p := range w.m.findOrder("O1").OwnPayouts() {
+				all = append(all, p.Payout)
+			}
+			expect(t, "more", w.answerTo(onTopOf(all...), ofAmount(c.most+1)), refusesByCount)
+			if c.most > 0 {
+				expect(t, "as much", w.answerTo(onTopOf(all...), ofAmount(c.most)), asksForCount)
+			}
+		})
+	}
+}
+
+func TestOnlyAFindingFromOutsideLiftsTheCount(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		opener, judge Actor
+		want          string
+	}{{byOwner, byOwner, refusesByCount}, {byOwner, byPlatform, asksForCount}} {
+		w, no := fullOrder(t, DisputeUnderpaid, 0, c.opener, c.judge)
+		expect(t, "unrelated", w.answerTo(forReason(ReasonOther), ofAmount(15)), refusesByCount)
+		expect(t, "the rest", w.answerTo(naming(no), ofAmount(15)), c.want)
+	}
+}
+
+func TestRestOfAnOldOrder(t *testing.T) {
+	t.Parallel()
+	w := newChainWorld(t, Policy{OrderWindowDays: 1})
+	completed := w.now
+	old := func(t *PayoutTerms) { t.Order.CompletedAt = completed }
+	no := w.payoutIn("paid", old)
+	w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(15)}, byPlatform)
+	w.uphold(no, ResolveDispute{})
+	w.now = w.now.Add(2 * day24)
+	expect(t, "more", w.answerTo(old, naming(no), ofAmount(16)), "no ORDER_WINDOW_CLOSED:")
+	w.payoutIn("paid", old, naming(no), ofAmount(15))
+	expect(t, "owed", w.owesRest(no), false)
+}
+
+func TestRestThatDidNotArriveIsPaidAgain(t *testing.T) {
+	t.Parallel()
+	for _, outcomes := range [][]string{{"failed"}, {"paid", "returned"}} {
+		w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
+		rest := w.payoutIn("sent", naming(no), ofAmount(15))
+		for _, outcome := range outcomes {
+			w.report(rest, outcome)
+		}
+		expect(t, "more", w.answerTo(replacing(rest), onTopOf(no), ofAmount(16)), refusesByCount)
+		expect(t, "paid again", w.payout(w.payoutIn("paid", replacing(rest), ofAmount(15))).Approved, true)
+	}
+}
+
+func TestLostPayoutIsPaidAgainOnAFullOrder(t *testing.T) {
+	t.Parallel()
+	for by, lifts := range map[Actor]bool{byPlatform: true, byOwner: false} {
+		w, no := fullOrder(t, DisputeNotReceived, 0, by, by)
+		w.do(RecordPaidElsewhere{OrderNo: "O1", Money: *yuan(3), Reason: ReasonQuality, External: "packet"}, byOwner)
+		expect(t, "more", w.answerTo(replacing(no), ofAmount(11)), refusesByCount)
+		again, _ := w.ask(replacing(no))
+		w.recallAll()
+		p := w.m.findPayout(again)
+		expect(t, "awaits an approval", p != nil && p.State == AwaitingApproval, lifts)
+	}
+}
+
+func TestWaitingRestStopsAfterALaterCase(t *testing.T) {
+	t.Parallel()
+	for _, approved := range []bool{false, true} {
+		w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
+		rest := w.payoutIn("approval", naming(no), ofAmount(15))
+		next, by := Command(ApprovePayout{Payout: rest}), byOwner
+		if approved {
+			w.do(next, by)
+			next, by = ConfirmSMS{Payout: rest, Code: "123456"}, byAgent("amy")
+		}
+		w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(15)}, byPlatform)
+		w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 2), Outcome: DisputeUpheld, FollowUp: NoFollowUp, Reason: "again"}, byPlatform)
+		expect(t, "its next step", w.eventsOf(next, by), "CommandRefused REPLACEMENT_FORBIDDEN")
+	}
+}
+
+func TestRestThatAnEarlierReleaseRefusedStaysRefused(t *testing.T) {
+	t.Parallel()
+	w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
+	w.recallAll()
+	terms := w.terms("15.00")
+	terms.Earlier, terms.AdditionalTo = no, &[]string{no}
+	for upheld, want := range map[string]string{"": "PayoutRefused", no: "PayoutRequested"} {
+		terms.Upheld = upheld
+		e, _ := ReplayRequest(w.m, &terms, []Failure{{Rule: RuleOrderCountExceeded}}, Meta{Actor: byAgent("amy"), EffectiveAt: w.now})
+		expect(t, "the replay", TypeName(e), want)
+	}
+	expect(t, "a caller's word", w.answerTo(naming(no), ofAmount(16), func(t *PayoutTerms) { t.Upheld = no }), refusesByCount)
+}
+
+func TestElsewhereBeforeComplaint(t *testing.T) {
+	t.Parallel()
+	w := newChainWorld(t, Policy{})
+	no := w.payoutIn("paid")
+	w.do(RecordPaidElsewhere{OrderNo: "O1", Money: *yuan(3), External: "before"}, byOwner)
+	w.recallAll()
+	expect(t, "without a complaint", len(w.m.ElsewhereBeforeComplaint(no)), 0)
+	w.upholdShortfall(no, 15)
+	w.do(RecordPaidElsewhere{OrderNo: "O1", Money: *yuan(4), External: "after"}, byOwner)
+	w.recallAll()
+	expect(t, "the older record", slices.Equal(w.m.ElsewhereBeforeComplaint(no), []string{ElsewhereNo("before")}), true)
+}
