@@ -29,7 +29,11 @@ var payPage = page{
 				return nil, err
 			}
 		}
-		if err := view.prepare(v); !errors.Is(err, errNoOrder) {
+		err := view.prepare(v)
+		if err == nil && view.Case != "" && view.Order != nil {
+			view.askFirst(v)
+		}
+		if !errors.Is(err, errNoOrder) {
 			return view, err
 		}
 		only, err := view.find(v)
@@ -111,8 +115,8 @@ func (p *payView) submit(v *visit) (to any, err error) {
 // entering the SMS code is the confirmation.
 func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 	answer, err := v.merchant.CheckPayout(v.Context(), q)
-	if client.IsRefusal(err) { // the request records the refusal, or finds that it is a repetition
-		return nil
+	if client.IsRefusal(err) { // otherwise the request records the refusal, or finds that it is a repetition
+		return p.askInstead(v, err)
 	}
 	if err == nil && answer.Unsent != nil { // no money is held for a code that cannot come
 		p.Judged = v.verdictOf(&q, &answer)

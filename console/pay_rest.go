@@ -1,7 +1,10 @@
 package console
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -14,6 +17,36 @@ func (p *payView) totalAfter(v *visit) *types.Money {
 		return nil
 	}
 	return new(minor(minorOf(types.Sum(p.Order.PaidOut))+minorOf(types.Sum(amount)), domain.Currency(amount.Currency)))
+}
+
+// askFirst shows the questions that the ledger has about a follow-up as its form opens.
+func (p *payView) askFirst(v *visit) {
+	q := types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, Earlier: domain.PayoutOfDispute(p.Case)}
+	if p.Replaced != nil {
+		q.Replaces = p.Replaced.PayoutNo
+	}
+	var err error
+	if q.Money, err = v.money(p.Amount); err == nil {
+		_, err = v.merchant.CheckPayout(v.Context(), q)
+	}
+	p.askAbout(v, err)
+	if err != nil && !client.IsRefusal(err) { // it cannot be checked before it has an amount or an account
+		for _, record := range p.Records {
+			p.addSuspect(v, record.Number)
+		}
+	}
+}
+
+// askInstead returns the refusal of a follow-up's dry run if it lacks an answer, and otherwise nil. A
+// refused request would stay in the case's replay and evidence.
+func (p *payView) askInstead(v *visit, refusal error) error {
+	suspects := failuresOf(refusal, domain.RuleDuplicateSuspected)
+	isSentAgain := slices.Contains(p.Order.Payouts, v.payoutOfForm())
+	if p.Case == "" || suspects == nil || isSentAgain {
+		return nil
+	}
+	p.askAbout(v, refusal)
+	return p.explainResend(v, refusal)
 }
 
 // completeRest keeps the answer once the rest is paid, so that a form that is sent again makes the same request.

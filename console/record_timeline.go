@@ -107,6 +107,8 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 		facts.Actor.Role = domain.RoleOwner
 	} else if e.Actor == firstAdministrator {
 		facts.Actor.Role = "administrator" // selects the message actor.administrator
+	} else if actor.Role == domain.RoleOwner && v.about.FormerOwners != nil && v.withOwnerID(e.Actor) != "owner/"+v.about.Owner {
+		facts.Actor.Role = explain.FormerOwner
 	}
 	step.What = v.local(explain.Step(v.lang, v.withoutCodes(facts, event, actor), v.zone))
 	if requested, ok := event.(domain.PayoutRequested); ok && requested.Confirm != domain.ConfirmRecovered {

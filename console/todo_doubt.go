@@ -46,7 +46,7 @@ func (r taskRow) asksAbout(doubt string, hasSign bool) bool {
 }
 
 func (r taskRow) mayPayTwice() bool {
-	onTop := r.OtherPayouts != nil && r.AdditionalTo != nil
+	onTop := r.OtherPayouts != nil && r.AdditionalTo != nil && !r.Upheld
 	sameAgain := r.OtherPayouts != nil && amountOf(r.OtherPayouts) == amountOf(r.Money)
 	repeats := onTop || sameAgain || r.SameAmount != "" || r.SameExternal != "" || r.Resend != ""
 	mayBeSettled := r.PaidLater != "" || len(r.Elsewhere)+len(r.Closings) > 0

@@ -71,6 +71,7 @@ type Task struct {
 	Over        *[]Failure `json:"over,omitempty" doc:"For an approval, the limits and risks that approving accepts" maxItems:"100"`
 
 	AdditionalTo *[]string `json:"additional_to,omitempty" doc:"For an approval, the payouts that its request comes on top of" maxItems:"101"`
+	Upheld       bool      `json:"upheld,omitempty" doc:"For an approval, whether it pays no more than an upheld case has left owed"`
 
 	Attachments int `json:"attachments,omitempty" doc:"For an approval, the number of files attached to the payout"`
 

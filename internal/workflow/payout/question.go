@@ -97,6 +97,12 @@ func (p *Preparer) MissingOf(ctx context.Context, merchant, payoutNo string) (mi
 	return missing, err
 }
 
+// ElsewhereBeforeComplaint is [domain.Merchant.ElsewhereBeforeComplaint].
+func (p *Preparer) ElsewhereBeforeComplaint(ctx context.Context, merchant, payoutNo string) (numbers []string, err error) {
+	err = p.try(ctx, merchant, domain.Actor{Role: domain.RoleOwner}, domain.PayoutTerms{}, func(t trial) { numbers = t.m.ElsewhereBeforeComplaint(payoutNo) })
+	return numbers, err
+}
+
 // try calls use with a copy of the merchant's state, again if that lacked a record.
 func (p *Preparer) try(ctx context.Context, merchant string, actor domain.Actor, terms domain.PayoutTerms, use func(trial)) error {
 	r := ledger.Request{Merchant: merchant, Key: workflow.DryKey, Actor: actor, Command: domain.RequestPayout{PayoutTerms: terms}}

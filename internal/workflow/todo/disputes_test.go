@@ -112,3 +112,17 @@ func TestExpiredResendStaysInsideItsDispute(t *testing.T) {
 		s.sees(owner, resend, afterwards...)
 	}
 }
+
+func TestOnlyALaterRecordMayHaveSettledARest(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no := s.pay(s.request(amy, exempt))
+	record := func(external string) {
+		s.do(owner, domain.RecordPaidElsewhere{OrderNo: s.payout(no).Order, Money: yuan(3), External: external})
+	}
+	record("before")
+	s.resolve(s.dispute(no, owner, domain.DisputeUnderpaid), domain.DisputeUpheld)
+	s.equal("records", len(domain.Each(s.sees(owner, no, "your dispute").PaidElsewhere)), 0)
+	record("after")
+	s.equal("records", len(domain.Each(s.sees(owner, no, "your dispute").PaidElsewhere)), 1)
+}

@@ -35,7 +35,7 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 			claimed := p.Claim != nil && p.Claim.Rail != ""
 			one.ApprovalPays = m.ApprovalPays(p) || claimed
 			one.Over, one.Figures = domain.Several(t.Excess(p)), p.Figures()
-			one.AdditionalTo = p.AdditionalTo
+			one.AdditionalTo, one.Upheld = p.AdditionalTo, p.Basis != nil && p.Basis.Upheld != ""
 			for _, other := range domain.Each(p.Promise) {
 				t.resends[other] = p.No
 			}
