@@ -21,7 +21,7 @@ import (
 )
 
 // signingWorld is an open shop whose ledger signs checkpoints.
-func signingWorld(t *testing.T) *world {
+func signingWorld(t *testing.T, changes ...func(*Options)) *world {
 	t.Helper()
 	w := newWorldWith(t, func(o *Options) {
 		secret, err := audit.NewKey(rand.NewChaCha8([32]byte{1}))
@@ -34,6 +34,9 @@ func signingWorld(t *testing.T) *world {
 		}
 		if err != nil {
 			t.Fatal(err)
+		}
+		for _, change := range changes {
+			change(o)
 		}
 		t.Cleanup(sync.OnceFunc(func() { _ = o.Past.Close() })) // releases the server: see openMetered
 	})

@@ -17,9 +17,14 @@ import (
 
 func (w *world) checkReplays() {
 	w.t.Helper()
+	w.checkReplaysBy(replaycheck.Facts{})
+}
+
+func (w *world) checkReplaysBy(facts replaycheck.Facts) {
+	w.t.Helper()
 	c, err := client.New(w.http.URL, client.Options{Tokens: client.Token(asPlatform), Patience: poll.Timeout})
 	if err == nil {
-		_, err = replaycheck.Payouts(w.t.Context(), c, "m1", nil, func(kind, detail string) { w.t.Errorf("%s: %s", kind, detail) })
+		_, err = replaycheck.Payouts(w.t.Context(), c, "m1", facts, func(kind, detail string) { w.t.Errorf("%s: %s", kind, detail) })
 	}
 	if err != nil {
 		w.t.Fatal(err)

@@ -73,6 +73,9 @@ func Payee(l Lang, masked string, origin domain.PayeeOrigin) string {
 // Actor is who gave a command, within a sentence: "agent amy", "the owner".
 func Actor(l Lang, a domain.Actor) string { return in(l).actor(a) }
 
+// FormerOwner takes the place of an actor's role in a sentence. No event has it.
+const FormerOwner domain.Role = "former_owner"
+
 func (t speaker) actor(a domain.Actor) string {
 	name := "actor." + string(a.Role)
 	if a.OnSeenLink() {

@@ -103,7 +103,7 @@ func TestEveryCodeHasALabel(t *testing.T) {
 		ServiceState: d.Values("ServiceState"),
 		Entry:        append(slices.Clone(domain.Entries), "recovery", domain.EntryAutomated), // which no request may name
 		Confirm:      d.Constants("Confirm"),
-		Role:         d.Values("Role"),
+		Role:         append(d.Values("Role"), string(FormerOwner)),
 		Permission:   d.Constants("Permission"),
 		OrderState:   d.Constants("Order"),
 		Mode:         d.Constants("Mode"),

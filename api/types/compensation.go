@@ -27,7 +27,7 @@ type CompensationTotals struct {
 type CompensationRow struct {
 	Number   string   `json:"number" doc:"Of the payout, the record or the case"`
 	Money    Money    `json:"money" doc:"Zero for a rest whose amount nobody named"`
-	Result   string   `json:"result" doc:"The result of a promise's payout, or refused, voided, elsewhere or rest"`
+	Result   string   `json:"result" doc:"The result of a promise's payout, or refused, voided, simulated, elsewhere or rest"`
 	Status   string   `json:"status,omitempty" doc:"Of a payout"`
 	Total    string   `json:"total,omitempty" enum:"received,owed,pending,closed,elsewhere" doc:"The total that the row counts in, if any"`
 	Counted  *Money   `json:"counted,omitempty" doc:"What it adds to that total"`
@@ -43,7 +43,7 @@ type CompensationRow struct {
 	Stopped       *CompensationAct `json:"stopped,omitempty" doc:"The rejection or cancellation"`
 	Closed        *CompensationAct `json:"closed,omitempty" doc:"The decision not to pay"`
 	PaidAt        *time.Time       `json:"paid_at,omitempty" doc:"Of a payment elsewhere, if staff stated it"`
-	StoppedByRule string           `json:"stopped_by_rule,omitempty" doc:"The code of the rule that rejected the payout, if no person did"`
+	StoppedByRule string           `json:"stopped_by_rule,omitempty" doc:"The code of the rule that refused the request, or that rejected the payout if no person did"`
 
 	Payee       string                  `json:"payee,omitempty" doc:"Masked account"`
 	StaffPayee  bool                    `json:"payee_from_staff,omitempty" doc:"Whether staff supplied the account, or could have"`
@@ -51,9 +51,11 @@ type CompensationRow struct {
 	BankAmounts []Money                 `json:"bank_amounts,omitempty" doc:"With bank_differs, the amounts in the provider's records" maxItems:"10000"`
 	Repayments  []CompensationRepayment `json:"repayments,omitempty" maxItems:"10000"`
 
-	Imported       bool `json:"imported,omitempty"`
-	OtherCustomer  bool `json:"other_customer,omitempty" doc:"Such a row counts in no total"`
-	FormerCustomer bool `json:"former_customer,omitempty" doc:"The request names a customer whom its replacement or follow-up has corrected"`
+	Imported        bool `json:"imported,omitempty"`
+	Simulated       bool `json:"simulated,omitempty" doc:"Whether it went to the sandbox, so no money moved. On a live ledger, its result is simulated"`
+	UnknownCustomer bool `json:"unknown_customer,omitempty" doc:"With other_customer, for a record that may be of either customer of a corrected order"`
+	OtherCustomer   bool `json:"other_customer,omitempty" doc:"Such a row counts in no total"`
+	FormerCustomer  bool `json:"former_customer,omitempty" doc:"The request names a customer whom its replacement or follow-up has corrected"`
 }
 
 // CompensationRepayment is money of a payout that somebody paid back.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -35,6 +36,9 @@ func (b *Bundle) Claims(c *Checked, lang string) (proven, not []string) {
 	}
 	if c.Story.Story != nil && c.Story.Scope != nil {
 		not = append(not, say("evidence.not.order"))
+		if c.Story.Scope.Records != nil && !whole {
+			not = append(not, say("evidence.not.records"))
+		}
 	}
 	for _, e := range b.Withheld {
 		not = append(not, say("evidence.not.withheld", "revision", e.Revision, "type", e.Type))
@@ -44,6 +48,9 @@ func (b *Bundle) Claims(c *Checked, lang string) (proven, not []string) {
 	}
 	for _, a := range c.Attachments {
 		kind := say("evidence.kind." + a.Event.Kind)
+		if a.Event.Kind == domain.AttachmentReceipt && c.Story.Story != nil && replay.Conclude(c.Story.Story).Simulated {
+			kind = say("evidence.kind.simulated_receipt")
+		}
 		if a.Status == AttachmentIncluded {
 			proven = append(proven, say("evidence.attachment", "kind", kind, "hash", a.SHA256))
 		} else {

@@ -34,6 +34,7 @@ func (b *Bundle) retell(c *Checked) error {
 		FollowUps json.RawMessage     `json:"follow_ups"`
 		Rests     json.RawMessage     `json:"rests_owed"`
 		Scope     *replay.Scope       `json:"scope"`
+		Owners    []string            `json:"former_owners"`
 		Decision  struct {
 			Checks []domain.Check `json:"checks"`
 			Again  bool           `json:"decided_again"`
@@ -42,7 +43,7 @@ func (b *Bundle) retell(c *Checked) error {
 	if json.Unmarshal(b.Story, &said) != nil {
 		return wrong("the payout history cannot be parsed")
 	}
-	if said.Form > replay.FormOrder || errors.Is(err, replay.ErrOpening) {
+	if said.Form > replay.FormStated || errors.Is(err, replay.ErrOpening) {
 		c.Story.Why = fmt.Errorf("the payout history was written by release %s, and this release cannot reproduce it", b.Release)
 		return nil
 	}
@@ -59,9 +60,7 @@ func (b *Bundle) retell(c *Checked) error {
 	if story.Payee != nil {
 		story.Payee.Masked = said.Payee.Masked // the ledger's word; Claims prefers a proved value
 	}
-	if said.Scope != nil {
-		story.Scope, story.Form = said.Scope, replay.FormOrder // the ledger's word, as Claims says
-	}
+	story.Attest(said.Scope, said.Owners) // the ledger's word, as Claims says
 	earlierRules := story.Form == replay.FormOrderHistory && said.Form < story.Form
 	if said.Form >= replay.Form { // an earlier release told less about the same events
 		story.Form = min(story.Form, said.Form)

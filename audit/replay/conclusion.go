@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -75,6 +76,8 @@ type Conclusion struct {
 	PaidBy  string `json:"paid_by,omitempty"` // as in Story
 	// Closed is a person's decision, since its latest outcome, that the customer will not be paid.
 	Closed *Act `json:"closed,omitempty"`
+	// Simulated is set if the payout went to the sandbox. No money moved, whatever Proofs say.
+	Simulated bool `json:"simulated,omitempty"`
 	// Voided is set if the payout was a test, which counts for nothing.
 	Voided *Act `json:"voided,omitempty"`
 
@@ -164,7 +167,7 @@ func Conclude(s *Story) Conclusion {
 			continue
 		}
 		if submitted, ok := e.(domain.PayoutSubmitted); ok {
-			reference = submitted.Reference
+			reference, c.Simulated = submitted.Reference, submitted.Rail == types.SandboxRail
 		}
 		decisions.note(e, step)
 		c.noteDecision(e, step)

@@ -76,6 +76,9 @@ func (t *Teller) decide(m *domain.Merchant, rec *eventstore.Recorded, e domain.E
 	if terms.Mode != "" || adopted.Policy.TypedOrders || adopted.Policy.SupervisorApprovalMax != nil || slices.ContainsFunc(domain.Each(terms.AdditionalTo), domain.IsElsewhereNo) {
 		t.story.Form = FormPurchase
 	}
+	if terms.Upheld != "" {
+		t.story.Form = FormStated
+	}
 	t.story.Decision = Decision{
 		At: meta.EffectiveAt.UTC(), By: meta.Actor.String(), Entry: terms.Entry, Outcome: outcome,
 		Policy: Policy{Name: adopted.Name, Version: adopted.Version, Limits: adopted.Policy},

@@ -2,15 +2,20 @@ package replay
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow/compensation"
 )
 
 // FormOrder is the form of a story in evidence that covers its customer's whole order.
 const FormOrder = 10
+
+// FormStated is the form of a story whose request pays what a case has upheld, or whose Scope has more than numbers and accounts.
+const FormStated = 11
 
 // Scope is the ledger's word on what belongs to a payout's order. No event proves it.
 type Scope struct {
@@ -19,12 +24,80 @@ type Scope struct {
 	Accounts       map[string]string `json:"accounts,omitempty"` // masked, by pseudonym
 	OthersOmitted  int               `json:"others_omitted,omitempty"`
 	RefusedOmitted int               `json:"refused_omitted,omitempty"`
+
+	// Live is set if the order has simulated payouts, and the ledger is no sandbox.
+	Live bool `json:"live,omitempty"`
+	// Records stand for the events of payments elsewhere that have a remark. An event cannot be shortened.
+	Records []Record `json:"records,omitempty"`
+}
+
+// Record is a payment elsewhere, without its remark.
+type Record struct {
+	Revision int64        `json:"revision"`
+	Number   string       `json:"number"`
+	Order    string       `json:"order_no"`
+	Money    domain.Money `json:"money"`
+	PaidAt   time.Time    `json:"paid_at,omitzero"`
+	Recorded Act          `json:"recorded"`
+}
+
+// Withhold returns the events without those that have a remark, and adds these to Records.
+func (s *Scope) Withhold(events []eventstore.Recorded) (rest []eventstore.Recorded, _ error) {
+	for i := range events {
+		event, meta, err := decode(&events[i])
+		if err != nil {
+			return nil, err
+		}
+		if e, _ := event.(domain.PaidElsewhereRecorded); e.Note != "" {
+			act := Act{By: meta.Actor.String(), Person: meta.Person, At: meta.EffectiveAt.UTC()}
+			s.Records = append(s.Records, Record{events[i].Revision, e.Number, e.OrderNo, e.Money, e.PaidAt, act})
+		} else {
+			rest = append(rest, events[i])
+		}
+	}
+	return rest, nil
+}
+
+// withRecords puts Records among the events. A merchant's whole history has them already.
+func (s *Scope) withRecords(events []eventstore.Recorded) ([]eventstore.Recorded, error) {
+	events = slices.Clone(events)
+	for _, r := range s.Records {
+		at, found := slices.BinarySearchFunc(events, r.Revision, func(e eventstore.Recorded, revision int64) int { return cmp.Compare(e.Revision, revision) })
+		if found {
+			continue
+		}
+		meta := domain.Meta{Actor: domain.ParseActor(r.Recorded.By), Person: r.Recorded.Person, EffectiveAt: r.Recorded.At}
+		stored, err := domain.Encode(domain.PaidElsewhereRecorded{Number: r.Number, OrderNo: r.Order, Money: r.Money, PaidAt: r.PaidAt}, meta, 0, 1)
+		if err != nil {
+			return nil, err
+		}
+		rec := eventstore.Recorded{Revision: r.Revision}
+		rec.Type, rec.Version, rec.Data, rec.Meta = stored.Type, stored.Version, stored.Data, stored.Meta
+		events = slices.Insert(events, at, rec)
+	}
+	return events, nil
+}
+
+// Attest adds the ledger's word to a story for evidence. scope may be nil.
+func (s *Story) Attest(scope *Scope, formerOwners []string) {
+	s.Scope, s.FormerOwners = scope, formerOwners
+	if scope != nil {
+		s.Form = max(s.Form, FormOrder)
+	}
+	statesMore := scope != nil && (scope.Live || scope.Records != nil)
+	if statesMore || formerOwners != nil {
+		s.Form = FormStated
+	}
 }
 
 // Summarize derives the compensation on the story's order from the events of its evidence. Without a Scope, it has the rows
 // of the story's own payouts and no totals. It is no part of the story, so that a later release can correct it.
 func (s *Story) Summarize(events []eventstore.Recorded, asOf time.Time) (*types.Compensation, error) {
 	scope := cmp.Or(s.Scope, s.ownScope())
+	events, err := scope.withRecords(events)
+	if err != nil {
+		return nil, err
+	}
 	c, err := compensation.Summarize(s.Payout, compensation.Select(events, scope.Numbers, scope.Orders), asOf)
 	if err != nil {
 		return nil, err
@@ -32,6 +105,10 @@ func (s *Story) Summarize(events []eventstore.Recorded, asOf time.Time) (*types.
 	c.Orders, c.OthersOmitted, c.RefusedOmitted = scope.Orders, scope.OthersOmitted, scope.RefusedOmitted
 	c.Rows = compensation.WithOwnAccounts(c, s.Payout)
 	compensation.NamePayees(c, scope.Accounts)
+	compensation.HideRemarks(c)
+	if scope.Live {
+		compensation.DiscountSimulated(c)
+	}
 	if s.Scope == nil {
 		compensation.DropTotals(c)
 	}

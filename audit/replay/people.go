@@ -20,6 +20,7 @@ func separation(requested, approved *Act) string {
 	switch {
 	case person == approved.Person && individual:
 		return SeparationSamePerson
+	case requested.Via != "" && approved.Via != "" && requested.By != approved.By: // a backend vouches for two people
 	case person == approved.Person && (person != "" || requested.By == approved.By):
 		return SeparationSameAccess
 	case granted(requested, approved) || granted(approved, requested):

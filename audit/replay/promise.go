@@ -66,7 +66,7 @@ func (s *Story) AddPromise(events []eventstore.Recorded) error {
 		s.Form = max(s.Form, FormCorrection)
 	}
 	if slices.ContainsFunc(events, callsMistake) || slices.ContainsFunc(events, recordsArrival) {
-		s.Form = FormPurchase
+		s.Form = max(s.Form, FormPurchase)
 	}
 	for i := range events {
 		if err := s.Promise.add(&events[i], s.Payout); err != nil {

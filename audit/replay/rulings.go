@@ -14,7 +14,8 @@ type Ruling struct {
 	Step    string `json:"step"`    // request, code, approval, claim or submission
 	Outcome string `json:"outcome"` // passed, needs_approval, approved, refused, rejected or held_back
 	Act
-	// Rules are those that failed, or that the approver let the payout pass.
+	// Rules are those that failed, or that the approver let the payout pass. Their figures are those of the
+	// first decision that has them.
 	Rules []domain.Failure `json:"rules,omitempty"`
 	// Facts is where the order's details came from: platform, upload or order_source. It is empty if
 	// the step recorded none; a step that passes records them if they were fetched or have changed.

@@ -66,7 +66,11 @@ type Story struct {
 	// Evidence of release 0.9.0 and earlier has neither. See AddFollowUps.
 	FollowUps []Promise `json:"follow_ups,omitempty"`
 	Rests     []Rest    `json:"rests_owed,omitempty"`
-	// Scope is set only in evidence of FormOrder.
+	// FormerOwners are the actors, as in Step.By, who owned the merchant and no longer do. Tell leaves this to the caller.
+	FormerOwners []string `json:"former_owners,omitempty"`
+	// OrderEntered is the person who put the account on the stored order, if the log says so. Evidence omits it.
+	OrderEntered *Act `json:"order_entered,omitempty"`
+	// Scope is set only in evidence, from FormOrder on.
 	Scope *Scope `json:"scope,omitempty"`
 }
 

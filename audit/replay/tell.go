@@ -218,7 +218,7 @@ func (t *Teller) Story() (*Story, error) {
 		t.story.Form = max(t.story.Form, FormCorrection)
 	}
 	if t.story.hasStep(domain.TypeName(domain.PayoutVoided{})) {
-		t.story.Form = FormPurchase
+		t.story.Form = max(t.story.Form, FormPurchase)
 	}
 	return &t.story, nil
 }

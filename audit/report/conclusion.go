@@ -2,13 +2,16 @@ package report
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/railtext"
+	"github.com/amends-ledger/amends/internal/workflow/compensation"
 )
 
 // concluder puts a conclusion into words.
@@ -17,7 +20,7 @@ type concluder struct {
 	words
 	Options
 	story *replay.Story
-	named map[[2]string]bool // actors and persons that have appeared in full; nil to name all in full
+	named map[naming]bool // actors and persons that have appeared in full; nil to name all in full
 }
 
 func (c *concluder) label(k explain.Kind, code string) string { return explain.Label(c.Lang, k, code) }
@@ -34,6 +37,9 @@ func (c *concluder) conclusion() (people, proof, rules facts) {
 	var all facts
 	if c.Voided != nil {
 		all.add(c.of("voided"), c.Say("replay.voided.value", "at", c.time(c.Voided.At)))
+	}
+	if c.Simulated && c.Voided == nil {
+		all.add(c.of("simulated"), c.of("simulated.value"))
 	}
 	if !c.ForCustomer {
 		all.add(c.of("requested_by"), c.act(&c.Requested)+" · "+c.label(explain.Entry, c.story.Decision.Entry))
@@ -81,7 +87,7 @@ func (c *concluder) warnings() facts {
 // disputes states the complaints and the outcome of each case.
 func (c *concluder) disputes() (all facts) {
 	c = new(*c)
-	c.named = nil // pages show the overview in place of these lines
+	c.named = maps.Clone(c.named) // pages show the overview in place of these lines
 	amount := func(m *domain.Money) string {
 		if m == nil {
 			return ""
@@ -215,7 +221,17 @@ func (c *concluder) isStrangers() bool {
 	return slices.ContainsFunc(upheldCases(c.story), func(k upheldCase) bool { return k.payout == c.story.Payout && k.kind == domain.DisputeWrongPayee })
 }
 
+// mayPassForReal reports whether the sandbox has simulated the payout on a live ledger.
+func (c *concluder) mayPassForReal() bool {
+	return c.Compensation != nil && slices.ContainsFunc(c.Compensation.Rows, func(r types.CompensationRow) bool {
+		return r.Number == c.story.Payout && r.Result == compensation.ResultSimulated
+	})
+}
+
 func (c *concluder) proofs() (all []string) {
+	if c.mayPassForReal() {
+		return []string{c.of("proof.simulated")}
+	}
 	for i := range c.Proofs {
 		all = append(all, c.proof(&c.Proofs[i]))
 	}
@@ -248,6 +264,9 @@ func (c *concluder) proof(p *replay.Proof) string {
 	case replay.ProofStatement:
 		return c.Say("replay.proof.statement", "statement", p.Statement)
 	case replay.ProofReceipt:
+		if c.Simulated {
+			return c.Say("replay.proof.simulated_receipt", "hash", p.SHA256)
+		}
 		return c.Say("replay.proof.receipt", "hash", p.SHA256)
 	case replay.ProofRecorded:
 		who, evidence := "", p.Evidence

@@ -19,7 +19,7 @@ func (c *concluder) history() (all []Step) {
 		if imported && isSimulatedStep(e.Type) {
 			continue
 		}
-		told := step(&e, c.story, c.words, c.Options)
+		told := c.step(&e)
 		event, _ := domain.Decode(e.Type, e.Version, e.Said) // nil for an event of a later release
 		switch event := event.(type) {
 		case domain.DisputeOpened:
@@ -29,6 +29,15 @@ func (c *concluder) history() (all []Step) {
 		case domain.DisputeResolved:
 			if c.isRepayment(event.Dispute) {
 				told.What = c.Say("replay.step.repaid", "money", event.Recovered.String(), "why", event.Why)
+			}
+			if event.Recovered != nil && e.After.Wallet.Available != "" { // another payout's step has no figures
+				told.Moved = append(c.repayment(e.After.Wallet, *event.Recovered), told.Moved...)
+			}
+		case domain.CommandRefused:
+			told.What = c.refusal(told.What, event.Failures)
+		case domain.FileAttached:
+			if c.Simulated && event.Kind == domain.AttachmentReceipt {
+				told.What = c.proof(&replay.Proof{Kind: replay.ProofReceipt, SHA256: event.SHA256})
 			}
 		case domain.PayoutExpired:
 			if isOwn && c.StoppedBy != nil {
@@ -57,8 +66,35 @@ func (c *concluder) obstacles() string {
 	return strings.Join(all, " · ")
 }
 
-func step(e *promiseStep, s *replay.Story, t words, o Options) Step {
-	by := domain.ParseActor(e.By)
+// repayment is what a credit that follows a step does to the wallet. It is in the same command, but names no payout.
+func (c *concluder) repayment(before replay.Wallet, credit domain.Money) (moved []Move) {
+	available, _ := domain.ParseMoney(before.Available, credit.Currency) // the ledger wrote both
+	owed, _ := domain.ParseMoney(before.Owed, credit.Currency)
+	settled := min(owed.Minor, credit.Minor)
+	if settled < credit.Minor {
+		available.Minor += credit.Minor - settled
+		moved = append(moved, Move{c.of("available"), before.Available, available.Amount()})
+	}
+	if settled > 0 {
+		owed.Minor -= settled
+		moved = append(moved, Move{c.of("owed"), before.Owed, owed.Amount()})
+	}
+	return moved
+}
+
+// refusal says why a command was refused.
+func (c *concluder) refusal(sentence string, failures []domain.Failure) string {
+	if len(failures) == 0 {
+		return sentence
+	}
+	if failures[0].Rule == domain.RuleSMSWrong {
+		return c.of("step.wrong_code")
+	}
+	return sentence + " · " + explain.Title(c.Lang, failures[0].Rule)
+}
+
+func (c *concluder) step(e *promiseStep) Step {
+	s, t, o, by := c.story, c.words, c.Options, c.actorOf(e.By)
 	facts := explain.Facts{Type: e.Type, Actor: by}
 	if event, err := domain.Decode(e.Type, e.Version, e.Said); err == nil { // a later release's event has its name alone
 		facts = explain.FactsOf(event, by)
@@ -72,9 +108,6 @@ func step(e *promiseStep, s *replay.Story, t words, o Options) Step {
 		if facts.Money.Currency == "" {
 			facts.Money, _ = domain.ParseMoney(s.Amount, s.Currency) // the ledger wrote it
 		}
-	}
-	if o.Names && e.By == o.OwnerAlso {
-		facts.Actor.Role = domain.RoleOwner
 	}
 	if o.Names {
 		facts.Rail = railtext.Name(string(o.Lang), facts.Rail)

@@ -55,10 +55,7 @@ func (c *concluder) name(by, person string) string {
 	if by == "" {
 		return ""
 	}
-	actor := domain.ParseActor(by)
-	if c.Names && by == c.OwnerAlso {
-		actor = domain.Actor{Role: domain.RoleOwner}
-	}
+	actor := c.actorOf(by)
 	name := cmp.Or(c.Logins[person], actor.ID)
 	if name == "" || name == string(actor.Role) || actor.OnSeenLink() {
 		return explain.Actor(c.Lang, actor)
@@ -115,6 +112,9 @@ func (c *concluder) peopleGist() string {
 func (c *concluder) proofGist() string {
 	if isImported(c.story) {
 		return c.of("imported")
+	}
+	if c.mayPassForReal() {
+		return c.of("simulated.value")
 	}
 	var parts []string
 	for _, p := range c.Proofs {

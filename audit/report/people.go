@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/audit/replay"
@@ -9,18 +10,27 @@ import (
 	"github.com/amends-ledger/amends/explain"
 )
 
+// actorOf is an actor in the role that a reader should take them for.
+func (c *concluder) actorOf(by string) domain.Actor {
+	actor := domain.ParseActor(by)
+	switch {
+	case c.Names && by == c.OwnerAlso:
+		return domain.Actor{Role: domain.RoleOwner}
+	case slices.Contains(c.story.FormerOwners, by):
+		actor.Role = explain.FormerOwner
+	}
+	return actor
+}
+
 // actor names a role with its account, which explain.Actor has only for agents, and the person
 // behind it.
-func (w words) actor(o *Options, a *replay.Act) string {
-	actor := domain.ParseActor(a.By)
-	if o.Names && a.By == o.OwnerAlso {
-		actor = domain.Actor{Role: domain.RoleOwner}
-	}
-	name, account := explain.Actor(o.Lang, actor), actor.ID
-	if actor.Role == domain.RoleAgent || actor.OnSeenLink() || name == a.By || o.Names && account == string(actor.Role) {
+func (c *concluder) actor(a *replay.Act) string {
+	actor := c.actorOf(a.By)
+	name, account := explain.Actor(c.Lang, actor), actor.ID
+	if actor.Role == domain.RoleAgent || actor.OnSeenLink() || name == a.By || c.Names && account == string(actor.Role) {
 		account = ""
 	}
-	return w.Say("replay.person", "who", name, "account", account, "via", cmp.Or(domain.ParseActor(a.Via).ID, a.Via), "person", w.person(o, a.Person))
+	return c.Say("replay.person", "who", name, "account", account, "via", cmp.Or(domain.ParseActor(a.Via).ID, a.Via), "person", c.person(&c.Options, a.Person))
 }
 
 // person puts a domain.Meta.Person into words.
@@ -43,24 +53,41 @@ func (c *concluder) staff(a *replay.Act) string {
 	if c.ForCustomer {
 		return ""
 	}
-	key := [2]string{a.By, a.Person}
-	if c.named[key] && a.Via == "" && a.Person != "" && c.isKnownByName(a) {
+	key, full := naming{a.By, a.Via, a.Person}, *a
+	if c.named[key] && a.Person+a.Via != "" && c.isKnownByName(a) {
 		return c.name(a.By, a.Person)
+	}
+	if c.isKnownKey(a) {
+		full.Person = ""
 	}
 	if c.named != nil {
 		c.named[key] = true
 	}
-	return c.actor(&c.Options, a)
+	return c.actor(&full)
 }
+
+// naming is somebody who has been named in full.
+type naming struct{ by, via, person string }
 
 // isKnownByName is false if only an ID tells apart the people who have used one account.
 func (c *concluder) isKnownByName(a *replay.Act) bool {
 	for other := range c.named {
-		if other[0] == a.By && other[1] != a.Person && other[1] != "" {
+		if other.by == a.By && other.person != a.Person && other.person != "" {
 			return c.Logins[a.Person] != ""
 		}
 	}
 	return true
+}
+
+// isKnownKey reports whether the only key of a backend has been named.
+func (c *concluder) isKnownKey(a *replay.Act) (known bool) {
+	for other := range c.named {
+		if other.via == a.Via && other.person != a.Person {
+			return false
+		}
+		known = known || other.via == a.Via
+	}
+	return known && a.Via != "" && strings.HasPrefix(a.Person, domain.PersonToken)
 }
 
 // people states what weakens the separation of duties, and whose credentials somebody else has seen.

@@ -17,6 +17,8 @@ func (c *concluder) source() string {
 		return ""
 	case c.Source == replay.SourceOrder && !c.ForCustomer && c.Decisions[0].Facts == "order_source":
 		return c.Say("replay.facts.order_source", "host", c.Decisions[0].Host)
+	case c.Source == replay.SourceOrder && c.story.OrderEntered != nil:
+		return c.Say("replay.source.entered", "who", c.staff(c.story.OrderEntered), "at", c.time(c.story.OrderEntered.At))
 	case c.Source != replay.SourceUpload:
 		return c.Say("replay.source."+c.Source, "who", c.staff(&c.Requested))
 	case c.ForCustomer:

@@ -120,7 +120,7 @@ func Of(s *replay.Story, o Options) *View {
 	}
 	t := words{texts.In(string(o.Lang))}
 	d := &s.Decision
-	lead := &concluder{replay.Conclude(s), t, o, s, map[[2]string]bool{}}
+	lead := &concluder{replay.Conclude(s), t, o, s, map[naming]bool{}}
 	lead.Breaks = breaksOfPromise(s)
 	people, proof, rules := lead.conclusion()
 	v := &View{Lang: o.Lang, Title: t.of("title") + " " + s.Payout, Overview: lead.overview(), Conclusion: slices.Concat(people, proof, rules), Facts: lead.details()}

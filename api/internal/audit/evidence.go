@@ -142,7 +142,14 @@ func (s *Handlers) evidenceOf(ctx context.Context, merchant, payout string, whol
 		return nil, err
 	}
 	of.Scope = &order.scope
-	for _, e := range order.events {
+	proved, err := order.scope.Withhold(order.events)
+	if err != nil {
+		return nil, err
+	}
+	if of.FormerOwners, err = s.formerOwners(ctx, record.Merchant); err != nil {
+		return nil, err
+	}
+	for _, e := range proved {
 		of.Promise = append(of.Promise, e.Revision)
 		if replay.IsStep(&e, of.No) && e.Revision > slices.Max(of.Revisions) { // the payout has moved on since its record was read
 			return s.evidenceOf(ctx, merchant, payout, whole)

@@ -82,6 +82,12 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 	if story.Statement, err = s.statementOf(ctx, at.Merchant, at.Payout); err != nil {
 		return nil, err
 	}
+	if story.FormerOwners, err = s.formerOwners(ctx, at.Merchant); err != nil {
+		return nil, err
+	}
+	if story.OrderEntered, err = s.enteredBy(ctx, story); err != nil {
+		return nil, err
+	}
 	body := types.PayoutReplay{Story: redact.Fields(route.JSON(story)), Conclusion: redact.Fields(route.JSON(replay.Conclude(story))), Phones: map[string]string{}}
 	for i := range story.Steps {
 		code := story.Steps[i].After.Code

@@ -78,7 +78,7 @@ func Write(w io.Writer, c *Case, o report.Options) error {
 		d.Title = b.Say("casefile.copy", "no", c.Dispute.Dispute)
 	} else {
 		d.Sources = nonEmpty(
-			report.Fact{Name: b.Say("attachment.kind.receipt"), Value: b.status(c.Files.Receipt)},
+			report.Fact{Name: b.receipt(), Value: b.status(c.Files.Receipt)},
 			report.Fact{Name: b.Say("attachment.kind.statement_line"), Value: b.status(c.Files.StatementLine)},
 		)
 	}
@@ -112,7 +112,7 @@ func (b builder) facts() []report.Fact {
 		b.fact("replay.merchant", cmp.Or(c.MerchantName, c.Merchant)),
 		report.Fact{Name: explain.Header(b.Lang, "payouts", "payout_no"), Value: c.PayoutNo},
 		b.fact("case.kind", kind),
-		b.fact("case.claimed", money(claimed)),
+		b.fact("casefile.claimed", money(claimed)),
 		b.fact("case.opened", b.time(&c.OpenedAt)),
 		b.fact("case.due", due),
 	)
@@ -143,7 +143,7 @@ func (b builder) history() (all []entry) {
 			continue
 		}
 		one := entry{What: b.Say("case.entry." + e.Type), Money: money(e.Money), Text: e.Text, At: b.time(&e.At), By: b.actor(e.By), Internal: e.Internal && e.Text != ""}
-		if e.Side != "" {
+		if e.Side != "" && b.namesSide(&e) {
 			one.Side = b.label("dispute_side", e.Side)
 		}
 		if b.ForCustomer && e.Side != domain.SideCustomer {
@@ -152,6 +152,11 @@ func (b builder) history() (all []entry) {
 		all = append(all, one)
 	}
 	return all
+}
+
+// namesSide is false in the customer's copy where "the platform" may be the shop's owner, as its administrator.
+func (b builder) namesSide(e *types.DisputeEntry) bool {
+	return !b.ForCustomer || e.Side != domain.SidePlatform
 }
 
 func (b builder) files() (all []file, err error) {
@@ -164,6 +169,9 @@ func (b builder) files() (all []file, err error) {
 		if a.Kind == domain.AttachmentUpload {
 			name = cmp.Or(a.Name, name)
 		}
+		if a.Kind == domain.AttachmentReceipt {
+			name = b.receipt()
+		}
 		one := file{Name: name, SHA256: a.SHA256, At: b.time(&a.AttachedAt), By: b.actor(a.AttachedBy), Erased: a.Erased}
 		if a.Readable && strings.HasPrefix(a.MediaType, "image/") && a.Bytes <= room {
 			if one.Picture, err = b.picture(&a); err != nil {
@@ -174,6 +182,13 @@ func (b builder) files() (all []file, err error) {
 		all = append(all, one)
 	}
 	return all, nil
+}
+
+func (b builder) receipt() string {
+	if replay.Conclude(b.c.Story).Simulated {
+		return b.Say("attachment.kind.simulated_receipt")
+	}
+	return b.Say("attachment.kind.receipt")
 }
 
 func (b builder) picture(a *types.Attachment) (template.URL, error) {
@@ -200,6 +215,9 @@ func (b builder) actor(who string) string {
 	a := domain.ParseActor(who)
 	if a.OnSeenLink() {
 		return b.Say("actor.customer.seen")
+	}
+	if slices.Contains(b.c.Story.FormerOwners, who) {
+		a.Role = explain.FormerOwner
 	}
 	if a.ID == "" {
 		return b.label("role", string(a.Role))

@@ -47,11 +47,11 @@ type recordInput struct {
 }
 
 func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *recordInput) (*route.Written[types.Changed], error) {
-	cost, _, err := s.Purchases.CostOfRecord(ctx, c.Merchant, in.Order)
+	cost, facts, err := s.Purchases.CostOfRecord(ctx, c.Merchant, in.Order)
 	if err != nil {
 		return nil, err
 	}
-	command, err := recordOf(&cost, &in.Body)
+	command, err := recordOf(&cost, facts, &in.Body)
 	if err != nil {
 		return nil, err
 	}
@@ -62,9 +62,12 @@ func (s *Handlers) recordPaidElsewhere(ctx context.Context, c *route.Call, in *r
 	return out, err
 }
 
-func recordOf(cost *purchase.Cost, q *types.PaidElsewhereRequest) (c domain.RecordPaidElsewhere, err error) {
+func recordOf(cost *purchase.Cost, order *domain.OrderFacts, q *types.PaidElsewhereRequest) (c domain.RecordPaidElsewhere, err error) {
 	c.OrderNo, c.Reason, c.External = cost.OrderOfRecord(domain.ElsewhereNo(q.External)), q.Reason, q.External
 	c.Note = redact.Personal(q.Note, c.OrderNo)
+	if order != nil {
+		c.OrderCustomer = order.Customer
+	}
 	if q.PaidAt != nil {
 		c.PaidAt = q.PaidAt.UTC()
 	}
@@ -172,7 +175,7 @@ func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.Pa
 	if batch.Withdraw {
 		return withdrawalOf(&cost, domain.ElsewhereNo(row.External)), nil
 	}
-	command, err := recordOf(&cost, &row.PaidElsewhereRequest)
+	command, err := recordOf(&cost, facts, &row.PaidElsewhereRequest)
 	result.Similar = cost.Resembles(command.Money.Minor, command.PaidAt)
 	result.AboveTotal = cost.ExceedsTotal(command.Money.Minor)
 	result.BeforeOrder = purchase.PaidBeforeOrder(command.PaidAt, facts)

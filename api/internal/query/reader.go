@@ -155,8 +155,8 @@ func (s *Reader) PaysRealMoney(merchant string) bool {
 	return sandbox.Payouts == types.SandboxNone && !sandbox.NoRail
 }
 
-// simulated reports whether a payout on that rail could be mistaken for a real one: it went to
+// IsSimulated reports whether a payout on that rail could be mistaken for a real one: it went to
 // the sandbox, and the ledger has gone live.
-func (s *Reader) simulated(rail string) bool {
+func (s *Reader) IsSimulated(rail string) bool {
 	return rail == types.SandboxRail && s.Sandbox != nil && s.Sandbox("").Payouts != types.SandboxAll
 }

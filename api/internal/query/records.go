@@ -183,7 +183,7 @@ func (s *Reader) payout(ctx context.Context, r *records.Record, people privacy.B
 	return types.Payout{
 		PayoutNo: r.Payout, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Money: route.Money(r.Amount, r.Currency),
 		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer, CustomerLabel: person.Label(r.Customer),
-		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Claim: r.Claim, Simulated: s.simulated(r.Rail), Livemode: live,
+		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Claim: r.Claim, Simulated: s.IsSimulated(r.Rail), Livemode: live,
 		Imported: r.Imported == 1, Voided: r.Voided == 1,
 		RequestedAt: OptionalTime(r.RequestedAt), ConfirmedAt: OptionalTime(r.ConfirmedAt), PaidAt: OptionalTime(r.PaidAt),
 		RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef, External: r.External,

@@ -17,6 +17,7 @@ import (
 const (
 	ResultRefused   = "refused"
 	ResultVoided    = "voided"
+	ResultSimulated = "simulated"
 	ResultElsewhere = "elsewhere"
 	ResultRest      = "rest"
 )
@@ -41,7 +42,12 @@ const (
 
 // Summarize derives the compensation of a payout's customer as of a time. The events are those of its order,
 // oldest first, and need no state before them. Payees are pseudonyms until [NamePayees] is called.
-func Summarize(payout string, events []eventstore.Recorded, asOf time.Time) (_ *types.Compensation, err error) {
+func Summarize(payout string, events []eventstore.Recorded, asOf time.Time) (*types.Compensation, error) {
+	return SummarizeOrder(payout, events, asOf, "")
+}
+
+// SummarizeOrder is Summarize for a caller who knows the pseudonym of the order's present customer.
+func SummarizeOrder(payout string, events []eventstore.Recorded, asOf time.Time, customer string) (_ *types.Compensation, err error) {
 	defer func() { // an event that no ledger wrote must not end the program
 		if p := recover(); p != nil {
 			err = fmt.Errorf("the events of the order are inconsistent: %v", p)
@@ -64,7 +70,7 @@ func Summarize(payout string, events []eventstore.Recorded, asOf time.Time) (_ *
 	for _, k := range s.cases {
 		s.countRest(k)
 	}
-	s.markOtherCustomers(s.row(payout))
+	s.markOtherCustomers(s.row(payout), customer)
 	return s.result(s.row(payout).Money.Currency), nil
 }
 
@@ -81,6 +87,7 @@ type row struct {
 	revision  int64
 	counted   int64
 	customer  *domain.Subject
+	paidTo    string               // of a payment elsewhere: the order's customer, if that was recorded
 	account   string               // its ID; the pseudonym differs by customer
 	breaks    []domain.BreakOpened // that are open, or whose other amount was accepted
 	paidTwice bool

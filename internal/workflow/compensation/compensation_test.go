@@ -86,7 +86,7 @@ func TestRows(t *testing.T) {
 		"a new nickname":                 {[]events{paid("P1", 4, card), paid("P2", 7, sameCard, of("cu_2"))}, "P1 received 4, P2 received 7"},
 		"a new name and account":         {[]events{paid("P1", 4, card), paid("P2", 7, otherCard, of("cu_2"))}, "P1 received 4, P2 other"},
 		"the account's real holder":      {[]events{paid("P1", 4, card), misdirected, paid("P2", 7, sameCard, of("cu_2"))}, "P1 owed 4, P2 other"},
-		"the first customer's packet":    {[]events{paid("P1", 4), packet(3), paid("P2", 7, of("cu_2"))}, "P1 received 4, E1 elsewhere 3, P2 other"},
+		"either customer's packet":       {[]events{paid("P1", 4), packet(3), paid("P2", 7, of("cu_2"))}, "P1 received 4, E1 other, P2 other"},
 		"the second customer's packet":   {[]events{paid("P1", 4), paid("P2", 7, of("cu_2")), packet(3)}, "P1 received 4, P2 other, E1 other"},
 		"nobody named":                   {[]events{paid("P1", 4, nameless), packet(3)}, "P1 received 4, E1 elsewhere 3"},
 		"nameless among two":             {[]events{paid("P1", 4, nameless), paid("P2", 7), refused("P3", 1, of("cu_2"))}, "P1 received 4, P2 received 7, P3 other"},
@@ -240,7 +240,7 @@ func TestReaders(t *testing.T) {
 	stranger := to("pa_stranger", domain.PayeeAdded)
 	c := summary(t, "P1",
 		short(30), asked("P2", 5, onTopOf("P1"), to("pa_own", domain.PayeeAdded)), restClosed, repaid("P1-D2", "customer", 2), repaid("P1-D3", "staff", 7),
-		refused("P3", 3), asked("P4", 4), packet(1), paid("P5", 50, of("cu_2")), failed("P6", 6, stranger), closed("P6"),
+		refused("P3", 3), packet(1), asked("P4", 4), paid("P5", 50, of("cu_2")), failed("P6", 6, stranger), closed("P6"),
 		paid("P7", 8, stranger), events{domain.DeliveryChanged{Payout: "P7", Money: yuan(8), Delivery: domain.DeliveryMisdirected}},
 	)
 	copied := ForCustomer(c, "P1")

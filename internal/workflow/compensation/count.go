@@ -15,7 +15,7 @@ func (s *summarizer) countPayout(r *row, p *domain.Payout) {
 	promise := s.m.PromiseOf(p)
 	sum := promise.Summary(s.asOf)
 	var own domain.PromisePayout
-	var listed, closed string
+	var listed, closed, doubted string
 	for _, member := range sum.Payouts {
 		other := s.m.Payouts[member.No]
 		if other == p {
@@ -27,7 +27,12 @@ func (s *summarizer) countPayout(r *row, p *domain.Payout) {
 		if s.row(member.No).Closed != nil && other.Closing != "" {
 			closed = member.No
 		}
+		if other.State == domain.Paid && other.DoubtedBy != "" {
+			doubted = member.No
+		}
 	}
+	// A resend that has expired leaves no debt while the case about the first payment is undecided.
+	undecided := sum.Standing == domain.StandingUnpaid && doubted != "" && s.m.Payouts[listed].State == domain.Expired
 	s.link(p.No, sum.No)
 	r.describe(p, own.Result)
 	due, kept := cmp.Or(sum.Due, sum.Promised).Minor, own.Money.Minor-own.Repaid.Minor
@@ -38,6 +43,10 @@ func (s *summarizer) countPayout(r *row, p *domain.Payout) {
 	case r.Result == string(domain.ResultReceived):
 		r.count(Received, kept)
 		r.paidTwice = sum.Standing == domain.StandingPaidTwice
+	case undecided:
+		if doubted == p.No {
+			r.count(Pending, kept)
+		}
 	case sum.Standing == domain.StandingUnpaid && listed == p.No:
 		r.count(Owed, due)
 	case sum.Standing == domain.StandingClosed && closed == p.No:
@@ -49,6 +58,7 @@ func (s *summarizer) countPayout(r *row, p *domain.Payout) {
 
 func (r *row) describe(p *domain.Payout, result domain.Result) {
 	r.Status, r.Result, r.Imported = string(p.State), string(result), p.Backfilled
+	r.Simulated = p.Rail == types.SandboxRail && !p.Backfilled && !p.Voided
 	if p.Voided { // it is owed only if a real customer was meant
 		r.Result, r.RailID = ResultVoided, ""
 	}

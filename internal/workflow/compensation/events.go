@@ -84,10 +84,11 @@ func (s *summarizer) noteRow(event domain.Event, from origin) {
 		r.noteAccount(e.Account)
 		s.noteOnTop(r, append([]string{e.Earlier}, domain.Each(e.AdditionalTo)...))
 	case domain.PayoutRefused:
-		request(e.Payout, &e.PayoutTerms, e.Labels)
+		request(e.Payout, &e.PayoutTerms, e.Labels).StoppedByRule = string(e.DecidingRule(&domain.Policy{}))
 	case domain.PaidElsewhereRecorded:
 		r := s.add(e.Number, ResultElsewhere, e.Money, from.act(e.Note), from.revision)
 		r.count(Elsewhere, e.Money.Minor)
+		r.paidTo = e.Customer
 		if !e.PaidAt.IsZero() {
 			r.PaidAt = &e.PaidAt
 		}

@@ -21,7 +21,8 @@ func (s *summarizer) link(no, with string) {
 
 // markOtherCustomers keeps the rows of one debt together, under the customer whom the newest names: a correction or an
 // erasure may have changed the pseudonym. A row that names nobody belongs to the order's customer of its time.
-func (s *summarizer) markOtherCustomers(own *row) {
+// If that changed around a record which names nobody, the record counts for neither.
+func (s *summarizer) markOtherCustomers(own *row, present string) {
 	person := s.people()
 	named := map[string]string{} // by group
 	for _, r := range s.rows {
@@ -36,10 +37,28 @@ func (s *summarizer) markOtherCustomers(own *row) {
 		if accepted(r) {
 			buyer = named[r.group]
 		}
-		named[r.group] = cmp.Or(named[r.group], buyer)
+		if buyer != "" { // else nobody on the order has a name
+			named[r.group] = cmp.Or(named[r.group], person(r.paidTo), buyer)
+		}
+	}
+	var undecided []*row // records without a customer, since the last accepted request
+	before := ""
+	reach := func(after string) {
+		for _, r := range undecided {
+			r.UnknownCustomer = before != "" && after != "" && before != after
+		}
+		undecided, before = nil, after
 	}
 	for _, r := range s.rows {
-		r.OtherCustomer = named[r.group] != named[own.group]
+		if accepted(r) {
+			reach(person(r.customer.Pseudonym))
+		} else if r.Result == ResultElsewhere && r.paidTo == "" {
+			undecided = append(undecided, r)
+		}
+	}
+	reach(person(present))
+	for _, r := range s.rows {
+		r.OtherCustomer = named[r.group] != named[own.group] || r.UnknownCustomer
 		r.FormerCustomer = names(r) && person(r.customer.Pseudonym) != named[r.group]
 	}
 }
@@ -104,6 +123,36 @@ func DropTotals(c *types.Compensation) {
 	}
 }
 
+// DiscountSimulated is for a live ledger, where a reader would take the sandbox's payouts for real ones. It reports
+// whether there are any. A debt that To do lists stays.
+func DiscountSimulated(c *types.Compensation) (found bool) {
+	for i := range c.Rows {
+		r := &c.Rows[i]
+		if !r.Simulated {
+			continue
+		}
+		found = true
+		r.Result, r.RailID, r.Payee, r.StaffPayee = ResultSimulated, "", "", false
+		if r.Total == Received || r.Total == Pending {
+			r.Total, r.Counted = "", nil
+		}
+		r.Warnings = slices.DeleteFunc(r.Warnings, func(w string) bool { return w == MayHaveArrived })
+	}
+	if found {
+		c.Totals = totals(c.Rows, c.Totals.Received.Currency)
+	}
+	return found
+}
+
+// HideRemarks is for readers outside the shop. The remark of a payment elsewhere cannot be erased.
+func HideRemarks(c *types.Compensation) {
+	for i := range c.Rows {
+		if c.Rows[i].Result == ResultElsewhere {
+			c.Rows[i].Created.Why = ""
+		}
+	}
+}
+
 // HideCaseTexts is for readers who may not read what was said in cases.
 func HideCaseTexts(c *types.Compensation) {
 	for _, k := range c.Cases {
@@ -148,7 +197,7 @@ func ForCustomer(c *types.Compensation, disputed string) *types.Compensation {
 		copied := types.CompensationRow{
 			Money: r.Money, Result: r.Result, Total: r.Total, Counted: r.Counted, Warnings: r.Warnings, BankAmounts: r.BankAmounts,
 			Replaces: shown[r.Replaces], Created: types.CompensationAct{At: r.Created.At}, RailID: r.RailID, Imported: r.Imported,
-			PaidAt: r.PaidAt, FormerCustomer: r.FormerCustomer,
+			PaidAt: r.PaidAt, FormerCustomer: r.FormerCustomer, Simulated: r.Simulated,
 		}
 		if r.Result != ResultRest { // its number may be another case's
 			copied.Number, shown[r.Number] = r.Number, r.Number

@@ -135,6 +135,10 @@ func (w writer) notes() (all []string) {
 	if w.c.Totals == nil {
 		all = append(all, w.Say("overview.partial"))
 	}
+	simulated := slices.DeleteFunc(slices.Clone(w.c.Rows), func(r types.CompensationRow) bool { return !r.Simulated || r.OtherCustomer })
+	if n := len(simulated); n > 0 {
+		all = append(all, w.Say("overview.simulated", "n", n))
+	}
 	if n := w.c.OthersOmitted; n > 0 {
 		all = append(all, w.Say("overview.others_omitted", "n", n))
 	}
@@ -185,7 +189,9 @@ func (w writer) row(n int, r *types.CompensationRow) Row {
 	if r.Payee != "" {
 		out.Payee = explain.Payee(w.Lang, r.Payee, domain.PayeeOfOrder)
 	}
-	if r.OtherCustomer {
+	if r.UnknownCustomer {
+		out.Detail = join(out.Detail, w.Say("overview.unknown_customer"))
+	} else if r.OtherCustomer {
 		out.Detail = join(out.Detail, w.Say("overview.other_customer"))
 	}
 	if r.StaffPayee {
@@ -241,7 +247,9 @@ func (w writer) detail(r *types.CompensationRow) string {
 		}
 		parts = append(parts, w.by("overview.decided_by", a), why)
 	}
-	if r.StoppedByRule != "" {
+	if r.Result == compensation.ResultRefused && r.StoppedByRule != "" {
+		parts = append(parts, explain.Title(w.Lang, domain.Rule(r.StoppedByRule)))
+	} else if r.StoppedByRule != "" {
 		parts = append(parts, w.Say("overview.stopped_by_rule", "rule", explain.Title(w.Lang, domain.Rule(r.StoppedByRule))))
 	}
 	if r.Total == compensation.Owed || r.Total == compensation.Closed {

@@ -31,19 +31,25 @@ type shop struct {
 	rests   map[string]*types.Money // what To do says is missing
 	unpaid  map[string]types.Task
 
-	book      Book
+	facts     Facts
 	summaries map[string]types.Compensation // of the payouts that were checked
 }
 
+// Facts are what the caller knows without the ledger. Each may be nil.
+type Facts struct {
+	Book Book
+	// PaidTo names the customers of payouts, and of the records of payments elsewhere on their orders, by number.
+	PaidTo map[string]string
+}
+
 // Payouts checks the replay and the evidence of every payout and refused request of a merchant, and counts them.
-// book may be nil.
-func Payouts(ctx context.Context, c *client.Client, merchant string, book Book, report Report) (int, error) {
+func Payouts(ctx context.Context, c *client.Client, merchant string, facts Facts, report Report) (int, error) {
 	s, err := readShop(ctx, c, merchant)
 	if err != nil {
 		return 0, err
 	}
 	for {
-		s.book, s.summaries = book, map[string]types.Compensation{}
+		s.facts, s.summaries = facts, map[string]types.Compensation{}
 		var found [][2]string
 		for no := range s.payouts {
 			about := func(kind, detail string) { found = append(found, [2]string{kind, "payout " + no + ": " + detail}) }
@@ -127,6 +133,7 @@ func (s *shop) check(ctx context.Context, no string, report Report) error {
 		return err
 	}
 	s.compare(&whole, events.Events, report)
+	s.compareWords(&whole, report)
 
 	file, err := s.Evidence(ctx, no, false)
 	if err != nil {
@@ -138,7 +145,11 @@ func (s *shop) check(ctx context.Context, no string, report Report) error {
 		return nil
 	}
 	s.compare(partial, events.Events, report)
+	s.compareWords(partial, report)
 	s.compareTotals(no, got.Compensation, partial.summary, report)
+	if got.Compensation != nil {
+		compareRemarks(got.Compensation, file, report)
+	}
 	if strings.Contains(strings.Join(partial.lines, "\n"), "on the same state") {
 		report("evidence claims a replay that it cannot have", partial.lines[1])
 	}

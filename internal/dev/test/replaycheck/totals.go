@@ -49,8 +49,10 @@ func (s *shop) compareTotals(no string, online, offline *types.Compensation, rep
 		return
 	}
 	c := ownPart(*online)
+	s.compareSimulated(&c, report)
+	s.compareRecords(no, &c, report)
 	offline.AsOf = time.Time{}
-	if diff := gocmp.Diff(withoutOthersAccounts(c, no), *offline); diff != "" {
+	if diff := gocmp.Diff(withoutRemarks(withoutOthersAccounts(c, no)), *offline); diff != "" {
 		report("evidence has another summary", diff)
 	}
 	sums := map[string]int64{}
@@ -80,10 +82,10 @@ func (s *shop) compareTotals(no string, online, offline *types.Compensation, rep
 }
 
 func (s *shop) compareBook(r *types.CompensationRow, report Report) {
-	if s.book == nil || r.Total != "received" || r.Warnings != nil {
+	if s.facts.Book == nil || r.Total != "received" || r.Warnings != nil {
 		return
 	}
-	if paid, known := s.book(r.Number); known && paid != minor(&r.Money) {
+	if paid, known := s.facts.Book(r.Number); known && paid != minor(&r.Money) {
 		report("received does not fit the provider's book", fmt.Sprintf("%s: %v, and the provider paid %d", r.Number, r.Money, paid))
 	}
 }
@@ -105,14 +107,16 @@ func (s *shop) compareLedger(c *types.Compensation, report Report) {
 			continue
 		}
 		first := promise.Payouts[0].PayoutNo
-		received[first] = minor(&promise.Received)
+		if _, counted := received[first]; !counted {
+			received[first] = minor(&promise.Received) - s.simulatedIn(promise)
+		}
 		// To do also lists a second transfer that hangs at its provider. Its debt counts once, as received.
 		if minor(&promise.Received) > 0 && r.Result == "sent" && slices.Contains(r.Warnings, "may_have_arrived") {
 			continue
 		}
 		if task, listed := s.unpaid[r.Number]; listed {
 			unpaid[first] = minor(cmp.Or(task.Due, task.Money))
-		} else if s.payouts[r.Number].UnpaidSince != nil { // To do lists only so many
+		} else if s.payouts[r.Number].UnpaidSince != nil && !s.awaitsRuling(r.Number) { // To do lists only so many
 			unpaid[first] = minor(cmp.Or(promise.Due, &promise.Promised))
 		}
 		if r.FollowsUp+r.Replaces != "" && r.Total != "received" {

@@ -43,7 +43,7 @@ func TestReplaysOfReleasedLedgers(t *testing.T) {
 			}
 			for m, err := range c.Merchants(t.Context()) {
 				failOn(t, err)
-				n, err := replaycheck.Payouts(t.Context(), c, m.Merchant, nil, report)
+				n, err := replaycheck.Payouts(t.Context(), c, m.Merchant, replaycheck.Facts{}, report)
 				failOn(t, err)
 				checked += n
 				checkLoweredLimit(t, c, c.Merchant(m.Merchant), report)

@@ -42,7 +42,7 @@ func (w *world) checkReplays() {
 		}
 	}
 	for _, s := range w.shops {
-		if _, err := replaycheck.Payouts(w.t.Context(), c, s.id, w.paidByBank, w.reportReplay); err != nil {
+		if _, err := replaycheck.Payouts(w.t.Context(), c, s.id, replaycheck.Facts{Book: w.paidByBank}, w.reportReplay); err != nil {
 			w.reportReplay("a replay or its evidence fails", err.Error()+w.server.logTail())
 		}
 	}
