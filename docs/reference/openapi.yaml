@@ -2654,8 +2654,11 @@ components:
         replaces:
           type: string
         result:
-          description: The result of a promise's payout, or refused, voided, elsewhere or rest
+          description: The result of a promise's payout, or refused, voided, simulated, elsewhere or rest
           type: string
+        simulated:
+          description: Whether it went to the sandbox, so no money moved. On a live ledger, its result is simulated
+          type: boolean
         status:
           description: Of a payout
           type: string
@@ -2663,7 +2666,7 @@ components:
           $ref: "#/components/schemas/CompensationAct"
           description: The rejection or cancellation
         stopped_by_rule:
-          description: The code of the rule that rejected the payout, if no person did
+          description: The code of the rule that refused the request, or that rejected the payout if no person did
           type: string
         total:
           description: The total that the row counts in, if any
@@ -2674,6 +2677,9 @@ components:
             - closed
             - elsewhere
           type: string
+        unknown_customer:
+          description: With other_customer, for a record that may be of either customer of a corrected order
+          type: boolean
         warnings:
           description: Any of bank_differs, paid_twice, may_have_arrived, no_amount and unlinked_payment
           items:
@@ -7635,6 +7641,8 @@ components:
       properties:
         allowance:
           type: boolean
+        customer:
+          type: string
         external:
           type: string
         money:
@@ -8809,6 +8817,8 @@ components:
           type: array
         unproven:
           type: string
+        upheld:
+          type: string
       required:
         - payout_no
         - money
@@ -9190,6 +9200,8 @@ components:
             type: string
           type: array
         unproven:
+          type: string
+        upheld:
           type: string
       required:
         - payout_no
@@ -10964,6 +10976,9 @@ components:
           description: Expiry time, the time by which the customer must use a link, or the response deadline of a dispute
           format: date-time
           type: string
+        upheld:
+          description: For an approval, whether it pays no more than an upheld case has left owed
+          type: boolean
         yours:
           description: Whether the caller can act on this task
           type: boolean
@@ -15443,6 +15458,9 @@ components:
           description: Expiry time, the time by which the customer must use a link, or the response deadline of a dispute
           format: date-time
           type: string
+        upheld:
+          description: For an approval, whether it pays no more than an upheld case has left owed
+          type: boolean
         yours:
           description: Whether the caller can act on this task
           type: boolean
