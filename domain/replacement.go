@@ -229,17 +229,3 @@ func (e PayoutReplaced) apply(m *Merchant, meta Meta) {
 		o.noteChain(chain)
 	}
 }
-
-// declareBeside adds those of Beside to AdditionalTo that are evidently for something else.
-func (c *RequestPayout) declareBeside(m *Merchant) {
-	if !m.Adopted.Policy.NameUnsettled || c.Entry == EntryAutomated {
-		return
-	}
-	for _, no := range Each(c.Beside) {
-		other := m.findPayout(no)
-		hasRoom := len(Each(c.AdditionalTo)) < MaxAdditionalTo
-		if other != nil && hasRoom && !c.resembles(other.Reason, other.Money.Minor) && !c.confirms(no) {
-			c.AdditionalTo = Several(append(slices.Clone(Each(c.AdditionalTo)), no))
-		}
-	}
-}

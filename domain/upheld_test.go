@@ -2,6 +2,7 @@ package domain
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -118,6 +119,8 @@ func TestLostPayoutIsPaidAgainOnAFullOrder(t *testing.T) {
 	t.Parallel()
 	for by, lifts := range map[Actor]bool{byPlatform: true, byOwner: false} {
 		w, no := fullOrder(t, DisputeNotReceived, 0, by, by)
+		w.do(OpenDispute{Payout: no, Kind: DisputeNotReceived}, byOwner) // which neither adds to a finding nor ends it
+		w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 2), Outcome: DisputeUpheld}, byOwner)
 		w.do(RecordPaidElsewhere{OrderNo: "O1", Money: *yuan(3), Reason: ReasonQuality, External: "packet"}, byOwner)
 		expect(t, "more", w.answerTo(replacing(no), ofAmount(11)), refusesByCount)
 		again, _ := w.ask(replacing(no))
@@ -168,4 +171,16 @@ func TestElsewhereBeforeComplaint(t *testing.T) {
 	w.do(RecordPaidElsewhere{OrderNo: "O1", Money: *yuan(4), External: "after"}, byOwner)
 	w.recallAll()
 	expect(t, "the older record", slices.Equal(w.m.ElsewhereBeforeComplaint(no), []string{ElsewhereNo("before")}), true)
+}
+
+func TestFormerOwnerActors(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		owner  string
+		former []string
+		want   string
+	}{{"a", nil, ""}, {"b", []string{"a"}, "owner owner/a"}, {"a", []string{"a", "b"}, "owner/b"}} {
+		m := Merchant{Owner: Account{ID: c.owner}, FormerOwners: c.former}
+		expect(t, "the actors", strings.Join(m.FormerOwnerActors(), " "), c.want)
+	}
 }
