@@ -20,7 +20,7 @@ func (d *PayoutDisputes) noteUpheld(k *Case, e *DisputeResolved, by Actor) {
 	if k == nil || e.Outcome != DisputeUpheld {
 		return
 	}
-	fromOutside := k.External || SideOf(by) != SideMerchant
+	fromOutside := SideOf(by) != SideMerchant // the merchant can resolve only a case of its own
 	u := *cmp.Or(d.Upheld, &Upheld{})
 	switch {
 	case k.aboutArrival():

@@ -184,3 +184,16 @@ func TestFormerOwnerActors(t *testing.T) {
 		expect(t, "the actors", strings.Join(m.FormerOwnerActors(), " "), c.want)
 	}
 }
+
+func TestLimitsOfARestAreApprovable(t *testing.T) {
+	t.Parallel()
+	w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
+	w.recallAll()
+	for _, earlier := range []string{"", no} {
+		terms := w.terms("1.00")
+		terms.Earlier = earlier
+		limits := PayoutLimits(w.m, &terms, Meta{Actor: byAgent("amy"), EffectiveAt: w.now}, nil)
+		approvable := slices.ContainsFunc(limits, func(l PayoutLimit) bool { return l.Rule == RuleOrderCountExceeded && l.Approvable })
+		expect(t, "the count is approvable", approvable, earlier == no)
+	}
+}
