@@ -16,6 +16,9 @@ import (
 // The lists of a batch's form are named by these prefixes, and by columnPrefix.
 const statusPrefix, reasonPrefix, linePrefix = "status_", "reason_", "line_"
 
+// remarksPrefix names the columns that had remarks, among the remembered answers.
+const remarksPrefix = "remarks_"
+
 // valuesAsked limits the lists for statuses, and those for reasons: more values mean a wrong column.
 const valuesAsked = 40
 
@@ -48,7 +51,7 @@ func (v *visit) answersFor(header cell.Row) batchAnswers {
 	}
 	for name := range given {
 		prefix, _, _ := strings.Cut(name, "_")
-		if slices.Contains([]string{columnPrefix, statusPrefix, reasonPrefix, linePrefix}, prefix+"_") {
+		if slices.Contains([]string{columnPrefix, statusPrefix, reasonPrefix, linePrefix, remarksPrefix}, prefix+"_") {
 			a.values.Set(name, given.Get(name))
 		}
 	}
@@ -113,6 +116,11 @@ func (a batchAnswers) mapping(header cell.Row) (importer.Form, *columns.Layout) 
 			l.Ignored = append(l.Ignored, importer.ColumnLetters(int(i)))
 		}
 	}
+	for i := range header {
+		if a.values.Has(remarksPrefix + strconv.Itoa(i)) {
+			l.Remarks = append(l.Remarks, importer.ColumnLetters(i))
+		}
+	}
 	form.Fields = nil
 	for _, f := range importer.BatchForm.Fields {
 		for i, c := range header {
@@ -161,7 +169,14 @@ func (t *batchTable) askAboutColumns(v *visit, examples map[int]string) {
 	for i := range width {
 		c, isUnread := unread[i]
 		name, label := columnPrefix+strconv.Itoa(i), t.heading(i)
-		q := batchQuestion{selectField: t.list(name, label, choices), Example: cmp.Or(c.Values, examples[i]), Open: c.Answer != ""}
+		if c.Sparse {
+			t.values.Set(remarksPrefix+strconv.Itoa(i), "1")
+		}
+		asksAgain := c.AllRemarks && t.Recalled
+		if asksAgain {
+			t.values.Del(name)
+		}
+		q := batchQuestion{selectField: t.list(name, label, choices), Example: cmp.Or(c.Values, examples[i]), Open: c.Answer != "" || asksAgain}
 		hasHeading := i < len(t.header) && headingOf(t.header[i]) != ""
 		if !hasHeading { // a mapping reads a column by its heading
 			q.selectField = t.list(name, label, ignore)

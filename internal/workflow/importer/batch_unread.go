@@ -19,7 +19,11 @@ type UnreadColumn struct {
 	Values  string
 	Answer  string // for --columns; "" if a mapping has given it
 	Hidden  bool
-	isRead  bool
+	Sparse  bool // only some rows have a value, which holds each of them back
+	// AllRemarks is set for a column of remarks that every row fills. No row stands out then, so only an answer
+	// for this very file shows that somebody has read them.
+	AllRemarks bool
+	isRead     bool
 }
 
 // ColumnLetters names a column in a mapping by its place: F:F for 5.
@@ -112,11 +116,19 @@ func (s *BatchSheet) findUnread(in *Table) {
 		}
 		// In a later file, other columns may stand before it. Only one without a heading of its own goes by its place.
 		byPlace := heading == "" || in.repeats(heading) || strings.ContainsAny(heading, `,"'`)
+		filled := s.rowsWithValue(i)
+		c.Sparse = !c.isRead && filled > 0 && filled < len(s.Rows)
+		hadRemarks := in.anyMapping(func(l *columns.Layout) bool { return lists(l.Remarks, heading) || lists(l.Remarks, letters) })
+		isOfRemarks := hadRemarks || heading == "" || remarkHeading.MatchString(columns.Fold(heading))
+		c.AllRemarks = !c.isRead && filled == len(s.Rows) && isOfRemarks
+		answers := func(l *columns.Layout) bool {
+			return lists(l.Ignored, heading) || byPlace && lists(l.Ignored, letters) || field != "" && isMapped(l)
+		}
 		switch {
 		case c.isRead:
 			c.Answer = field + "=" + heading
-		case in.ignores(heading), byPlace && in.ignores(letters), slices.Contains(in.givenNow().Ignored, letters):
-		case field != "" && in.anyMapping(isMapped):
+		case answers(in.givenNow()), lists(in.givenNow().Ignored, letters):
+		case !c.AllRemarks && in.anyMapping(answers):
 		case field == "internal_note":
 			c.Answer = field + "=" + heading
 		case byPlace:
@@ -126,6 +138,20 @@ func (s *BatchSheet) findUnread(in *Table) {
 		}
 		s.Unread = append(s.Unread, c)
 	}
+}
+
+// hasValue takes a placeholder for an empty cell.
+func (r BatchRow) hasValue(column int) bool {
+	return strings.Trim(textAt(r.Cells, column), "-—/无無") != ""
+}
+
+func (s *BatchSheet) rowsWithValue(column int) (n int) {
+	for _, r := range s.Rows {
+		if r.hasValue(column) {
+			n++
+		}
+	}
+	return n
 }
 
 // values quotes what a column says, the rarest first. Only numbers and dates may be left out, since any word
@@ -158,12 +184,8 @@ func (s *BatchSheet) values(in *Table, column int) string {
 // findRemarks notes what sets a row apart from the others in a way that Amends cannot read.
 func (s *BatchSheet) findRemarks(in *Table) {
 	for _, c := range s.Unread {
-		isEmpty := func(r BatchRow) bool { return strings.Trim(textAt(r.Cells, c.Index), "-—/无無") == "" }
-		if c.isRead || !slices.ContainsFunc(s.Rows, isEmpty) {
-			continue
-		}
 		for i, r := range s.Rows {
-			if !isEmpty(r) {
+			if c.Sparse && r.hasValue(c.Index) {
 				s.Rows[i].remark(in, c.Index)
 			}
 		}
@@ -219,11 +241,9 @@ func (in *Table) anyMapping(test func(*columns.Layout) bool) bool {
 	return in.Mapping != nil && test(in.Mapping) || in.Layout != nil && test(in.Layout)
 }
 
-// ignores reports whether a mapping ignores a heading, or a range such as F:F.
-func (in *Table) ignores(name string) bool {
-	return name != "" && in.anyMapping(func(l *columns.Layout) bool {
-		return slices.ContainsFunc(l.Ignored, func(ignored string) bool { return columns.Fold(ignored) == columns.Fold(name) })
-	})
+// lists reports whether a mapping's list has a heading, or a range such as F:F.
+func lists(names []string, name string) bool {
+	return name != "" && slices.ContainsFunc(names, func(listed string) bool { return columns.Fold(listed) == columns.Fold(name) })
 }
 
 // repeats reports whether several columns have a heading.
