@@ -107,10 +107,32 @@ func (t *Table) addLowerHeadings(rows reading) error {
 	if errors.Is(err, io.EOF) {
 		return nil
 	}
-	if err == nil && t.stack(t.Header, lower) {
+	switch {
+	case err != nil:
+		return err
+	case t.stack(t.Header, lower):
 		t.skip++
+	case t.dividesReadColumn(lower): // its first part would be taken for the whole
+		if header := stacked(t.Header, lower); header != nil {
+			m := t.o.matcher()
+			m.Find(header)
+			return t.missingHeader(m)
+		}
 	}
-	return err
+	return nil
+}
+
+// dividesReadColumn reports whether a heading that is read is merged over several lower ones.
+func (t *Table) dividesReadColumn(lower cell.Row) bool {
+	used := t.usedColumns()
+	for _, m := range t.merges() {
+		isRead := slices.ContainsFunc(used, func(c usedColumn) bool { return c.index == m.Col-1 })
+		further := lower[min(m.Col, len(lower)):min(max(m.Col, m.LastCol), len(lower))]
+		if m.First == t.top && m.Last == t.top && isRead && !further.Empty() {
+			return true
+		}
+	}
+	return false
 }
 
 // withMergedHeadings adds to a header the headings that are merged into it from the rows above.

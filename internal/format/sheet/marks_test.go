@@ -133,3 +133,18 @@ func TestSidesOfAnAmount(t *testing.T) {
 		t.Errorf("outside a statement: %+v", a)
 	}
 }
+
+func TestDividedHeadingIsNotItsFirstPart(t *testing.T) {
+	t.Parallel()
+	fields := []columns.Field{{Name: "order_no", Need: true, Kind: columns.Reference}, {Name: "total", Need: true, Kind: columns.Amount}}
+	file := styled(t, "A1:A2 B1:D1", []any{"order_no", "total"}, []any{nil, "postage", "goods", "both"}, []any{"T1", 5, 7, 12})
+	table, err := Open(bytes.NewReader(file), Options{Fields: fields})
+	defer table.Close()
+	if got := columns.Headings(table.Header); err == nil || got != "order_no, postage, goods, both" {
+		t.Errorf("the headings are %s: %v", got, err)
+	}
+	rows, _ := read(t, file, fields, Options{Said: &columns.Layout{Columns: map[string][]string{"total": {"both"}}}})
+	if len(rows) != 1 || rows[0] != "order_no=T1 total=12" {
+		t.Errorf("with a mapping: %q", rows)
+	}
+}
