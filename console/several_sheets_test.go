@@ -1,7 +1,11 @@
 package console
 
 import (
+	"errors"
+	"slices"
 	"testing"
+
+	"github.com/xuri/excelize/v2"
 
 	"github.com/amends-ledger/amends/api/apitest"
 )
@@ -19,4 +23,32 @@ func TestRememberedAnswerPassesOverNoColumnOfRemarks(t *testing.T) {
 	page.lacks(t, `value="ask"`)
 	amy.pressOn(page, "ask").has(t, `id="open"`)
 	amy.pressOn(page, "judge", "column_4", unused).has(t, `value="ask"`)
+}
+
+func TestBatchReadsTheChosenSheet(t *testing.T) {
+	t.Parallel()
+	book := excelize.NewFile()
+	defer book.Close()
+	for name, order := range map[string]string{"Sheet1": "o1", "January": "o2"} {
+		_, err := book.NewSheet(name)
+		err = errors.Join(err, book.SetSheetRow(name, "A1", &[]any{"订单号", "金额", "原因"}), book.SetSheetRow(name, "A2", &[]any{order, 3, "运费"}))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	file, err := book.WriteToBuffer()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := newSite(t)
+	amy := s.as(apitest.Agent)
+	page := amy.upload("/several", "months.xlsx", file.Bytes(), "do", "judge")
+	page.lacks(t, `value="ask"`)
+	page = amy.pressOn(page, "judge", sheetOption, "Sheet1")
+	page = amy.pressOn(page, "ask", sheetOption, "January")
+	page.has(t, `id="changed"`)
+	amy.pressOn(page, "ask")
+	if got := s.batchPayouts(); !slices.Equal(got, []string{"o2 3.00 shipping"}) {
+		t.Errorf("requested %q", got)
+	}
 }
