@@ -201,3 +201,26 @@ func TestBatchReadsWhatAWorkbookShows(t *testing.T) {
 		}
 	}
 }
+
+func TestAccountAndHolderInOneCell(t *testing.T) {
+	t.Parallel()
+	const bank = "bank:" + someCard + ", 张伟"
+	for _, c := range []struct{ heading, cell, payee, told string }{
+		{"收款账号", someCard + " 张伟", bank, ""},
+		{"收款账号", "张伟" + someCard, bank, ""},
+		{"收款账号", `"` + bank + `"`, bank, ""},
+		{"支付宝账号", "13812340001 张伟", "alipay:13812340001, 张伟", ""},
+		{"银行卡号", "张伟 " + someCard + " 工商银行", "", "--pay-lines 2"},
+		{"银行卡号", "户名：张伟 " + someCard + " 先别打", "", "先别打"},
+		{"银行卡号", "13812340001 张伟", "", "line 2"},
+	} {
+		rows, told, _ := outcomeOf(t, []byte("订单号,金额,原因,"+c.heading+"\na1,3,运费,"+c.cell), Options{})
+		payee := ""
+		for _, r := range rows {
+			payee = r.Request.Payee
+		}
+		if payee != c.payee || !strings.Contains(told, c.told) {
+			t.Errorf("%s %s: pays %q, and says %s", c.heading, c.cell, payee, told)
+		}
+	}
+}

@@ -223,14 +223,17 @@ func (r *BatchRow) noteLooks(in *Table, mixed []bool) {
 	}
 }
 
-// noteUnused finds cells of a field that the request does not use: a second value, or a kind without an account.
+// noteUnused finds cells of a field that the request does not use: a second value, a kind without an account, or
+// words beside an account.
 func (r *BatchRow) noteUnused(in *Table, fields []string) {
 	for _, field := range fields {
 		for _, i := range in.Columns(field) {
 			text := textAt(r.Cells, i)
 			isSecond := field != "status" && r.Text(field) != "" && text != r.Text(field)
 			lacksAccount := field == "payee_kind" && r.Request.Payee == "" && len(*r.flaws) == 0
-			if strings.Trim(text, "-—") != "" && (isSecond || lacksAccount) {
+			isNumber := slices.ContainsFunc(numberColumns, func(c numberColumn) bool { return c.field == field })
+			hasMore := isNumber && isSentence(text) && saysMoreThanAccount(text, r.Request.Payee)
+			if strings.Trim(text, "-—") != "" && (isSecond || lacksAccount || hasMore) {
 				r.remark(in, i)
 			}
 		}
