@@ -185,7 +185,9 @@ func TestBatchReadsWhatAWorkbookShows(t *testing.T) {
 		orders, told string
 	}{
 		"a comment":               {commented("B3", "wait"), nil, "", "comment on B3: “wait”"},
-		"a colour":                {styled("A3", "C3", yellow), nil, "", "A3 has a fill colour"},
+		"a colour":                {styled("A3", "C3", yellow), nil, "", "A3 has a colour"},
+		"red text":                {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "FF0000"}}), nil, "", "A3 has a colour"},
+		"pasted grey text":        {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "333333"}}), nil, "a1b2", ""},
 		"a coloured column":       {styled("B1", "B3", yellow), nil, "a1b2", ""},
 		"a coloured header":       {styled("A1", "C1", yellow), nil, "a1b2", ""},
 		"a scaled amount":         {format("B2", "0.0,"), nil, "b2", "shows as 0.1, but the cell holds 120"},

@@ -1,7 +1,9 @@
 package xlsx
 
 import (
+	"encoding/hex"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -11,6 +13,7 @@ type style struct {
 	format
 	struck bool
 	fill   string // see cell.Cell
+	ink    string // the colour of its text; "" for black and grey
 }
 
 // flag is an element such as <strike/>, which is on unless its value says otherwise.
@@ -22,15 +25,34 @@ func (f *flag) isOn() bool { return f != nil && f.Value != "0" && f.Value != "fa
 
 func isTrue(value string) bool { return value == "1" || value == "true" }
 
+type color struct {
+	RGB     string  `xml:"rgb,attr"`
+	Theme   string  `xml:"theme,attr"`
+	Indexed string  `xml:"indexed,attr"`
+	Tint    float64 `xml:"tint,attr"`
+}
+
+// ink names a font's colour. It is empty for black and grey, of which pasted texts bring many shades.
+func (c color) ink() string {
+	const leastHue, firstAccent, lastAccent = 64, 4, 9
+	rgb, _ := hex.DecodeString(c.RGB[max(0, len(c.RGB)-6):]) // what is no colour marks nothing
+	theme, _ := strconv.Atoi(c.Theme)
+	greys := []string{"", "0", "1", "8", "9", "22", "23", "55", "63", "64", "65", "72", "81", "32767"}
+	switch {
+	case len(rgb) == 3 && slices.Max(rgb)-slices.Min(rgb) >= leastHue:
+		return fmt.Sprintf("text #%X", rgb)
+	case theme >= firstAccent && theme <= lastAccent:
+		return "text theme " + c.Theme
+	case !slices.Contains(greys, c.Indexed):
+		return "text palette " + c.Indexed
+	}
+	return ""
+}
+
 type fill struct {
 	Pattern struct {
 		Type  string `xml:"patternType,attr"`
-		Color struct {
-			RGB     string  `xml:"rgb,attr"`
-			Theme   string  `xml:"theme,attr"`
-			Indexed string  `xml:"indexed,attr"`
-			Tint    float64 `xml:"tint,attr"`
-		} `xml:"fgColor"`
+		Color color  `xml:"fgColor"`
 	} `xml:"patternFill"`
 	Gradient *struct{} `xml:"gradientFill"`
 }
@@ -75,6 +97,7 @@ func (b *Book) readStyles() error {
 		} `xml:"numFmts>numFmt"`
 		Fonts []struct {
 			Strike *flag `xml:"strike"`
+			Color  color `xml:"color"`
 		} `xml:"fonts>font"`
 		Fills []fill `xml:"fills>fill"`
 		Cells []struct {
@@ -98,7 +121,9 @@ func (b *Book) readStyles() error {
 			formats[c.Format] = builtInFormat(c.Format)
 		}
 		s := style{format: formats[c.Format]}
-		s.struck = c.Font < uint(len(styles.Fonts)) && styles.Fonts[c.Font].Strike.isOn()
+		if c.Font < uint(len(styles.Fonts)) {
+			s.struck, s.ink = styles.Fonts[c.Font].Strike.isOn(), styles.Fonts[c.Font].Color.ink()
+		}
 		if c.Fill < uint(len(styles.Fills)) {
 			s.fill = styles.Fills[c.Fill].name()
 		}
