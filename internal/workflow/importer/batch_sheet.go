@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -205,21 +206,31 @@ func (s *BatchSheet) sortLines(in *Table, lines []cell.Row, currency domain.Curr
 	slices.SortStableFunc(s.Lines, func(a, b BatchLine) int { return a.Line - b.Line })
 }
 
-// isTotal reports whether a line has only a label and numbers, with one of the sums in the amount's column.
+var (
+	// totalLabel matches the start of a cell such as 本周合计：11元.
+	totalLabel = regexp.MustCompile(`^\s*(本[日周週月]|\d+月份?)?[合总總小共][计計](金[额額])?[:：\s]*`)
+	rowCount   = regexp.MustCompile(`共?\s*\d+\s*[笔筆单單条條][,，\s]*`)
+)
+
+// isTotal reports whether a line has only a label and numbers, with one of the sums after the label or in the
+// amount's column.
 func (in *Table) isTotal(line cell.Row, currency domain.Currency, sums ...int64) bool {
 	addsUp := false
 	for i, c := range line {
 		if c.Comment != "" {
 			return false
 		}
+		isLabelled := totalLabel.MatchString(c.Text)
+		c.Text = rowCount.ReplaceAllString(totalLabel.ReplaceAllString(c.Text, ""), "")
 		if (cell.Row{c}).Empty() || sheet.IsSum(c.Text) {
 			continue
 		}
 		amount, err := in.AmountOf(c)
-		if err != nil || slices.Contains(in.Columns("order_no"), i) {
+		isOrder := !isLabelled && slices.Contains(in.Columns("order_no"), i)
+		if err != nil || isOrder {
 			return false
 		}
-		if m, err := domain.ParseMoney(amount.Text, currency); slices.Contains(in.Columns("amount"), i) {
+		if m, err := domain.ParseMoney(amount.Text, currency); isLabelled || slices.Contains(in.Columns("amount"), i) {
 			addsUp = err == nil && slices.Contains(sums, m.Minor)
 		}
 	}

@@ -19,7 +19,7 @@ type pastRow struct {
 
 var (
 	// periodLine matches a divider that only names a day, a week or a month.
-	periodLine = regexp.MustCompile(`^(\PL|[年月份日号號周週第季度至上中下旬一二三四五六七八九十]|\b(week|q\d|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(uary|ruary|ch|il|e|y|ust|t|tember|ober|ember)?)\b)*$`)
+	periodLine = regexp.MustCompile(`^(\PL|[年月份日号號周週第季度至上中下旬一二三四五六七八九十]|[补補][偿償]|[赔賠]付|[记記][录錄]|明[细細]|\b(week|q\d|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(uary|ruary|ch|il|e|y|ust|t|tember|ober|ember)?)\b)*$`)
 	// orderShape matches a cell that may be an order's number.
 	orderShape = regexp.MustCompile(`^[!-~]*\d[!-~]*$`)
 )
@@ -77,7 +77,7 @@ func (in *Table) dividerAfter(line cell.Row, current string, isBetweenRows bool)
 	switch {
 	case saysUnpaid.MatchString(folded):
 		return text
-	case continuesRow, periodLine.MatchString(folded):
+	case continuesRow, periodLine.MatchString(folded), isTotalInWords(text):
 		return current
 	case saysPaid.MatchString(folded) && !openCases.MatchString(folded):
 		return ""
@@ -85,6 +85,12 @@ func (in *Table) dividerAfter(line cell.Row, current string, isBetweenRows bool)
 		return text
 	}
 	return current
+}
+
+// isTotalInWords reports whether a text, such as 本月小计：6元, says nothing but a sum.
+func isTotalInWords(text string) bool {
+	rest := rowCount.ReplaceAllString(totalLabel.ReplaceAllString(text, ""), "")
+	return totalLabel.MatchString(text) && !strings.ContainsFunc(strings.TrimSuffix(rest, "元"), unicode.IsLetter)
 }
 
 // isUnderDivider reports whether a divider keeps the row from being recorded. Its own status decides, unless they disagree.

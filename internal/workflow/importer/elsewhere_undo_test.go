@@ -117,6 +117,7 @@ func TestRowsUnderADividerAreNamed(t *testing.T) {
 	s := openPastShop(t)
 	for lines, recorded := range map[string]int{
 		"以下未打款：,,": 1, "以下未打款,,": 1, "等老板确认,,": 1, "On hold,,": 1, ",,以下未打款": 1, "以下未打款,,\n12月,,": 1,
+		"12月份补偿,,": 2, "本月小计：5元,,": 2, "合计：5元 以下等老板确认,,": 1,
 		"12月,,": 2, "December 2026,,": 2, "小计,5,": 2, "订单号,金额,商品": 2, ",,杯盖": 2, "以下未打款,,\n以下已打款,,": 2,
 	} {
 		r := s.send("订单号,金额,商品\no1,5,\n"+lines+"\no2,5,", importer.ElsewhereAction{DryRun: true})
