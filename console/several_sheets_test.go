@@ -21,7 +21,6 @@ func TestRememberedAnswerPassesOverNoColumnOfRemarks(t *testing.T) {
 	page = amy.chooseBatch(header + "o3,5,运费,小李,已退货\n")
 	page.has(t, english("several.open", "n", 1))
 	page.lacks(t, `value="ask"`)
-	amy.pressOn(page, "ask").has(t, `id="open"`)
 	amy.pressOn(page, "judge", "column_4", unused).has(t, `value="ask"`)
 }
 
@@ -43,7 +42,7 @@ func TestBatchReadsTheChosenSheet(t *testing.T) {
 	s := newSite(t)
 	amy := s.as(apitest.Agent)
 	page := amy.upload("/several", "months.xlsx", file.Bytes(), "do", "judge")
-	page.lacks(t, `value="ask"`)
+	page.has(t, "choose the sheet below")
 	page = amy.pressOn(page, "judge", sheetOption, "Sheet1")
 	page = amy.pressOn(page, "ask", sheetOption, "January")
 	page.has(t, `id="changed"`)

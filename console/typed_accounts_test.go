@@ -34,7 +34,8 @@ func TestBatchAccountColumns(t *testing.T) {
 		page.has(t, `value="ask"`, "支付宝 138****0001, 张**")
 		page.lacks(t, say("zh-Hans", "several.bad"))
 		b.post(Root+"/several", "do", "judge", "table", "订单号,金额,打款原因,收款账号,收款人姓名\no1,3,补运费,13812340001,张三").has(t, "支付宝 138****0001, 张**")
-		b.post(Root+"/several", "do", "judge", "table", "订单号,金额,打款原因,收款账户\no1,3,补运费,支付宝 13812340001 张三").has(t, say("zh-Hans", "several.account"))
+		b.post(Root+"/several", "do", "judge", "table", "订单号,金额,打款原因,收款账户\no1,3,补运费,支付宝 13812340001 张三").has(t, "支付宝 138****0001, 张**")
+		b.post(Root+"/several", "do", "judge", "table", "订单号,金额,打款原因,收款账户\no1,3,补运费,电话 13812340001 张三").has(t, say("zh-Hans", "several.account"))
 	}
 }
 
