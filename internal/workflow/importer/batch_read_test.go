@@ -42,6 +42,9 @@ func TestBatchPassesOverNothing(t *testing.T) {
 		{"two statuses and a bare answer", head + ",审核,已转\no1,3,运费,是,是", "status=审核,status=已转,pay=是", "batch.status"},
 		{"a divider with a number", head + ",状态\no1,3,运费,待打款\n12月以下暂缓,,等确认,\no2,4,运费,待打款", "", "batch.line"},
 		{"true totals", head + "\no1,3,运费\n小计,3,\no2,4,运费\n小计,4,\n合计,7,", "", "o1 o2"},
+		{"totals in words", head + "\no1,3,运费\n小计：3元,,\no2,4,运费\n共计,7,2笔", "", "o1 o2"},
+		{"a total with a remark", head + "\no1,3,运费\n合计：3元 已打款,,", "", asks},
+		{"a total in words that does not add up", head + "\no1,3,运费\n合计：9元,,", "", asks},
 		{"a total that does not add up", head + "\no1,3,运费\n合计,9,", "", asks},
 		{"a divider", head + "\no1,3,运费\n以下已打款,,\no2,4,运费", "ignore=3:3", "batch.line"},
 		{"a divider beside statuses", head + ",状态\no1,3,运费,待打款\n以下暂缓,,等确认,\no2,4,运费,待打款", "", "batch.line"},
@@ -185,7 +188,9 @@ func TestBatchReadsWhatAWorkbookShows(t *testing.T) {
 		orders, told string
 	}{
 		"a comment":               {commented("B3", "wait"), nil, "", "comment on B3: “wait”"},
-		"a colour":                {styled("A3", "C3", yellow), nil, "", "A3 has a fill colour"},
+		"a colour":                {styled("A3", "C3", yellow), nil, "", "A3 has a colour"},
+		"red text":                {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "FF0000"}}), nil, "", "A3 has a colour"},
+		"pasted grey text":        {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "333333"}}), nil, "a1b2", ""},
 		"a coloured column":       {styled("B1", "B3", yellow), nil, "a1b2", ""},
 		"a coloured header":       {styled("A1", "C1", yellow), nil, "a1b2", ""},
 		"a scaled amount":         {format("B2", "0.0,"), nil, "b2", "shows as 0.1, but the cell holds 120"},
@@ -198,6 +203,29 @@ func TestBatchReadsWhatAWorkbookShows(t *testing.T) {
 	} {
 		if got, told, _ := outcomeOf(t, batchBook(t, rows, c.change), Options{Mapping: c.mapping}); ordersOf(got) != c.orders || !strings.Contains(told, c.told) {
 			t.Errorf("%s: requests %q, and says %s", name, ordersOf(got), told)
+		}
+	}
+}
+
+func TestAccountAndHolderInOneCell(t *testing.T) {
+	t.Parallel()
+	const bank = "bank:" + someCard + ", 张伟"
+	for _, c := range []struct{ heading, cell, payee, told string }{
+		{"收款账号", someCard + " 张伟", bank, ""},
+		{"收款账号", "张伟" + someCard, bank, ""},
+		{"收款账号", `"` + bank + `"`, bank, ""},
+		{"支付宝账号", "13812340001 张伟", "alipay:13812340001, 张伟", ""},
+		{"银行卡号", "张伟 " + someCard + " 工商银行", "", "--pay-lines 2"},
+		{"银行卡号", "户名：张伟 " + someCard + " 先别打", "", "先别打"},
+		{"银行卡号", "13812340001 张伟", "", "line 2"},
+	} {
+		rows, told, _ := outcomeOf(t, []byte("订单号,金额,原因,"+c.heading+"\na1,3,运费,"+c.cell), Options{})
+		payee := ""
+		for _, r := range rows {
+			payee = r.Request.Payee
+		}
+		if payee != c.payee || !strings.Contains(told, c.told) {
+			t.Errorf("%s %s: pays %q, and says %s", c.heading, c.cell, payee, told)
 		}
 	}
 }
