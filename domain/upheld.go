@@ -56,13 +56,14 @@ func (m *Merchant) upheldFor(t *PayoutTerms, minor int64) string {
 
 // upheldCovering returns the disputed payout for which the amount of a payout is owed, or "". promise may lack that payout.
 func (m *Merchant) upheldCovering(pays *Payout, promise Promise) string {
-	minor, named := pays.Money.Minor, slices.Clone(Each(pays.AdditionalTo))
+	minor, named, lost := pays.Money.Minor, slices.Clone(Each(pays.AdditionalTo)), ""
 	for _, p := range promise.payouts {
 		if m.upheldOf(p.No).Lost && minor <= p.Money.Minor {
-			return p.No
+			lost = cmp.Or(lost, p.No)
 		}
 		named = append(named, m.restsOf(p)...)
 	}
+	repeats := promise.has(func(p *Payout) bool { return p.No != pays.No })
 	for _, no := range named {
 		s := m.upheldOf(no).Rest
 		if s == nil || s.Order != pays.Order || promise.includes(no) {
@@ -71,13 +72,19 @@ func (m *Merchant) upheldCovering(pays *Payout, promise Promise) string {
 		if pays.Began < s.Since { // it was for an earlier case, and would not count toward this one
 			continue
 		}
+		if m.owedFor(no) == nil && !repeats { // once a rest is settled, a payout that falls through carries the debt
+			continue
+		}
 		committed := m.committedToward(s, promise)
 		isFirstOfAny := s.Claimed == 0 && committed == 0
 		if isFirstOfAny || minor <= s.Claimed-committed {
 			return no
 		}
+		if committed > 0 { // other payouts have made up for a lost part of this rest
+			lost = ""
+		}
 	}
-	return ""
+	return lost
 }
 
 // committedToward adds up what has reached the customer for a rest, or may yet, apart from one promise.

@@ -115,6 +115,31 @@ func TestRestThatDidNotArriveIsPaidAgain(t *testing.T) {
 	}
 }
 
+func TestRestThatFellThroughIsPaidOnce(t *testing.T) {
+	t.Parallel()
+	loses := func(w chainWorld, no string) {
+		w.do(OpenDispute{Payout: no, Kind: DisputeNotReceived}, byPlatform)
+		w.uphold(no, ResolveDispute{})
+	}
+	for name, fails := range map[string]func(chainWorld, string){
+		"returned": func(w chainWorld, no string) { w.report(no, "returned") },
+		"lost":     loses,
+	} {
+		w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
+		rest := w.payoutIn("paid", naming(no), ofAmount(15))
+		fails(w, rest)
+		expect(t, name+", beside it", w.answerTo(onTopOf(no, rest), ofAmount(15), forReason(ReasonOther)), refusesByCount)
+		expect(t, name+", in its place", w.payout(w.payoutIn("paid", replacing(rest), ofAmount(15))).Approved, true)
+	}
+
+	w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
+	part := w.payoutIn("paid", naming(no), ofAmount(9))
+	loses(w, part)
+	whole := w.payoutIn("paid", onTopOf(no, part), ofAmount(15), forReason(ReasonOther))
+	got := w.answerTo(replacing(part), onTopOf(no, whole), ofAmount(9))
+	expect(t, "a lost part that was made up for: "+got, strings.HasPrefix(got, "no ORDER_COUNT_EXCEEDED"), true)
+}
+
 func TestLostPayoutIsPaidAgainOnAFullOrder(t *testing.T) {
 	t.Parallel()
 	for by, lifts := range map[Actor]bool{byPlatform: true, byOwner: false} {
