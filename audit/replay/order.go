@@ -25,8 +25,9 @@ type Scope struct {
 	OthersOmitted  int               `json:"others_omitted,omitempty"`
 	RefusedOmitted int               `json:"refused_omitted,omitempty"`
 
-	// Live is set if the order has simulated payouts, and the ledger is no sandbox.
-	Live bool `json:"live,omitempty"`
+	// Sandbox is set if the order has simulated payouts, and the whole ledger is a sandbox. Only then do they count
+	// as received. Earlier releases omit it, also on a live ledger.
+	Sandbox bool `json:"sandbox,omitempty"`
 	// Records stand for the events of payments elsewhere that have a remark. An event cannot be shortened.
 	Records []Record `json:"records,omitempty"`
 }
@@ -36,6 +37,7 @@ type Record struct {
 	Revision int64        `json:"revision"`
 	Number   string       `json:"number"`
 	Order    string       `json:"order_no"`
+	Customer string       `json:"customer,omitempty"` // a pseudonym
 	Money    domain.Money `json:"money"`
 	PaidAt   time.Time    `json:"paid_at,omitzero"`
 	Recorded Act          `json:"recorded"`
@@ -50,7 +52,7 @@ func (s *Scope) Withhold(events []eventstore.Recorded) (rest []eventstore.Record
 		}
 		if e, _ := event.(domain.PaidElsewhereRecorded); e.Note != "" {
 			act := Act{By: meta.Actor.String(), Person: meta.Person, At: meta.EffectiveAt.UTC()}
-			s.Records = append(s.Records, Record{events[i].Revision, e.Number, e.OrderNo, e.Money, e.PaidAt, act})
+			s.Records = append(s.Records, Record{events[i].Revision, e.Number, e.OrderNo, e.Customer, e.Money, e.PaidAt, act})
 		} else {
 			rest = append(rest, events[i])
 		}
@@ -67,7 +69,7 @@ func (s *Scope) withRecords(events []eventstore.Recorded) ([]eventstore.Recorded
 			continue
 		}
 		meta := domain.Meta{Actor: domain.ParseActor(r.Recorded.By), Person: r.Recorded.Person, EffectiveAt: r.Recorded.At}
-		stored, err := domain.Encode(domain.PaidElsewhereRecorded{Number: r.Number, OrderNo: r.Order, Money: r.Money, PaidAt: r.PaidAt}, meta, 0, 1)
+		stored, err := domain.Encode(domain.PaidElsewhereRecorded{Number: r.Number, OrderNo: r.Order, Customer: r.Customer, Money: r.Money, PaidAt: r.PaidAt}, meta, 0, 1)
 		if err != nil {
 			return nil, err
 		}
@@ -84,7 +86,7 @@ func (s *Story) Attest(scope *Scope, formerOwners []string) {
 	if scope != nil {
 		s.Form = max(s.Form, FormOrder)
 	}
-	statesMore := scope != nil && (scope.Live || scope.Records != nil)
+	statesMore := scope != nil && (scope.Sandbox || scope.Records != nil)
 	if statesMore || formerOwners != nil {
 		s.Form = FormStated
 	}
@@ -106,7 +108,7 @@ func (s *Story) Summarize(events []eventstore.Recorded, asOf time.Time) (*types.
 	c.Rows = compensation.WithOwnAccounts(c, s.Payout)
 	compensation.NamePayees(c, scope.Accounts)
 	compensation.HideRemarks(c)
-	if scope.Live {
+	if !scope.Sandbox {
 		compensation.DiscountSimulated(c)
 	}
 	if s.Scope == nil {

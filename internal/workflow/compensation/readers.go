@@ -123,25 +123,21 @@ func DropTotals(c *types.Compensation) {
 	}
 }
 
-// DiscountSimulated is for a live ledger, where a reader would take the sandbox's payouts for real ones. It reports
-// whether there are any. A debt that To do lists stays.
-func DiscountSimulated(c *types.Compensation) (found bool) {
+// DiscountSimulated is for a live ledger, where a reader would take the sandbox's payouts for real ones. A debt that
+// To do lists stays.
+func DiscountSimulated(c *types.Compensation) {
 	for i := range c.Rows {
 		r := &c.Rows[i]
 		if !r.Simulated {
 			continue
 		}
-		found = true
 		r.Result, r.RailID, r.Payee, r.StaffPayee = ResultSimulated, "", "", false
 		if r.Total == Received || r.Total == Pending {
 			r.Total, r.Counted = "", nil
 		}
 		r.Warnings = slices.DeleteFunc(r.Warnings, func(w string) bool { return w == MayHaveArrived })
 	}
-	if found {
-		c.Totals = totals(c.Rows, c.Totals.Received.Currency)
-	}
-	return found
+	c.Totals = totals(c.Rows, c.Totals.Received.Currency)
 }
 
 // HideRemarks is for readers outside the shop. The remark of a payment elsewhere cannot be erased.

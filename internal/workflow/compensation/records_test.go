@@ -44,6 +44,6 @@ func TestSimulatedPayoutsCountForNothing(t *testing.T) {
 	simulated := append(asked("P2", 6), domain.PayoutSubmitted{Payout: "P2", Money: yuan(6), Rail: "sandbox"}, domain.PayoutPaid{Payout: "P2", Money: yuan(6), Rail: "sandbox"})
 	c := summary(t, "P1", paid("P1", 5), simulated)
 	want(t, "in a sandbox", brief(c), "P1 received 5, P2 received 6")
-	want(t, "found", DiscountSimulated(c), true)
+	DiscountSimulated(c)
 	want(t, "on a live ledger", brief(c)+" "+c.Totals.Received.Amount, "P1 received 5, P2 5.00")
 }
