@@ -45,6 +45,28 @@ func TestBackendIsNamedOnce(t *testing.T) {
 	wantTimes(t, html(t, throughBackend(t, "agent/amy"), report.Options{}), map[string]int{"one person may have made both": 1})
 }
 
+func TestKeyIsTheBackendsOwn(t *testing.T) {
+	t.Parallel()
+	s := throughBackend(t, "owner/boss")
+	for i := range s.Steps {
+		s.Steps[i].Credential = "token operator platform"
+	}
+	wantTimes(t, html(t, s, report.Options{}), map[string]int{"the token was issued": 1, "(market): the token was issued": 1, "token k7": 1})
+}
+
+func TestRotatedKeyIsNamedWhereItChanges(t *testing.T) {
+	t.Parallel()
+	s := throughBackend(t, "owner/boss")
+	for range 5 {
+		later := s.Steps[3]
+		later.Person = "token:k8"
+		other := later
+		other.By = "owner/boss"
+		s.Steps = append(s.Steps, later, other)
+	}
+	wantTimes(t, html(t, s, report.Options{}), map[string]int{"token k7": 1, "token k8": 1})
+}
+
 func TestApprovalDatesItsFigures(t *testing.T) {
 	t.Parallel()
 	for _, f := range report.Of(throughBackend(t, "owner/boss"), report.Options{}).Rules.Facts {

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -54,10 +55,15 @@ func (c *concluder) staff(a *replay.Act) string {
 		return ""
 	}
 	key, full := naming{a.By, a.Via, a.Person}, *a
+	if key.isBackend() { // a backend's key is named wherever it changes
+		maps.DeleteFunc(c.named, func(other naming, _ bool) bool {
+			return other.isBackend() && other.account() == key.account() && other.person != key.person
+		})
+	}
 	if c.named[key] && a.Person+a.Via != "" && c.isKnownByName(a) {
 		return c.name(a.By, a.Person)
 	}
-	if c.isKnownKey(a) {
+	if c.isKnownKey(key) {
 		full.Person = ""
 	}
 	if c.named != nil {
@@ -69,6 +75,13 @@ func (c *concluder) staff(a *replay.Act) string {
 // naming is somebody who has been named in full.
 type naming struct{ by, via, person string }
 
+// account is the one that presented the credential.
+func (n naming) account() string { return cmp.Or(n.via, n.by) }
+
+func (n naming) isBackend() bool {
+	return domain.ParseActor(n.account()).Role == domain.RolePlatform && strings.HasPrefix(n.person, domain.PersonToken)
+}
+
 // isKnownByName is false if only an ID tells apart the people who have used one account.
 func (c *concluder) isKnownByName(a *replay.Act) bool {
 	for other := range c.named {
@@ -79,15 +92,18 @@ func (c *concluder) isKnownByName(a *replay.Act) bool {
 	return true
 }
 
-// isKnownKey reports whether the only key of a backend has been named.
-func (c *concluder) isKnownKey(a *replay.Act) (known bool) {
+// isKnownKey reports whether a backend's key has been named, and nothing else has used its account.
+func (c *concluder) isKnownKey(n naming) (known bool) {
 	for other := range c.named {
-		if other.via == a.Via && other.person != a.Person {
+		if other.account() != n.account() || other.person == "" {
+			continue
+		}
+		if other.person != n.person {
 			return false
 		}
-		known = known || other.via == a.Via
+		known = true
 	}
-	return known && a.Via != "" && strings.HasPrefix(a.Person, domain.PersonToken)
+	return known && n.isBackend()
 }
 
 // people states what weakens the separation of duties, and whose credentials somebody else has seen.
@@ -98,7 +114,16 @@ func (c *concluder) people() (all facts) {
 	for _, a := range c.SelfApprovals {
 		all.add(c.of("separation"), c.Say("replay.separation.refused", "who", c.staff(&a), "at", c.time(a.At)))
 	}
+	stated := map[naming]bool{}
 	for _, a := range c.Granted {
+		if n := (naming{a.By, a.Via, a.Person}); n.isBackend() { // the key is the backend's, whoever it acts for
+			a.By, a.Via = n.account(), ""
+			key := naming{by: a.By, person: a.Person}
+			if stated[key] {
+				continue
+			}
+			stated[key] = true
+		}
 		from, ok := domain.ParseCredential(a.Credential)
 		key := "replay.access." + string(from.Kind)
 		if _, known := c.Text(key); !ok || !known { // a later release's kind
