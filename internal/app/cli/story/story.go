@@ -30,6 +30,7 @@ type Story struct {
 	unsent   *types.Unsent   // for people: why no code counts
 	heldBack []types.Failure // and why it is not paid though it is confirmed
 	payee    []string        // and what to know about an account that is not the order's
+	owners   owners
 }
 
 // step is one event of a story.
@@ -110,8 +111,11 @@ func Of(ctx context.Context, s *call.Session, r *types.Payout) (Story, error) {
 		}
 		out.payee = payeeNotes(s.Call, &now)
 	}
+	if out.owners, err = ownersOf(ctx, s, r.Merchant, events.Events); err != nil {
+		return Story{}, err
+	}
 	for _, e := range events.Events {
-		one, err := stepOf(s.Call, r, &e)
+		one, err := stepOf(s.Call, r, &e, out.owners.actor(e.Actor))
 		if err != nil {
 			return Story{}, err
 		}
@@ -138,9 +142,8 @@ func payeeNotes(c *call.Call, p *types.Payout) (notes []string) {
 }
 
 // stepOf puts one event into words.
-func stepOf(c *call.Call, r *types.Payout, e *types.Event) (step, error) {
+func stepOf(c *call.Call, r *types.Payout, e *types.Event, actor domain.Actor) (step, error) {
 	var d records.Details
-	actor := domain.ParseActor(e.Actor)
 	facts := explain.Facts{Type: e.Type, Actor: actor} // all there are of an event that only a later release knows
 	for _, decoded := range call.EventsOf([]types.Event{*e}) {
 		d, facts = records.DetailsOf(decoded), explain.FactsOf(decoded, actor)
@@ -180,7 +183,7 @@ func Tell(c *call.Call, w io.Writer, s Story) error {
 	fmt.Fprintf(w, "%s  %s %s  %s\n", paint.Bold(s.Payout), s.Currency, s.Amount, status)
 	for _, line := range []print.Column[Story]{
 		{Key: "merchant", Title: "merchant", Value: func(s Story) string { return s.Merchant }},
-		{Key: "requested_by", Title: "requested by", Value: func(s Story) string { return who(c, s.RequestedBy) }},
+		{Key: "requested_by", Title: "requested by", Value: func(s Story) string { return s.who(c, s.RequestedBy) }},
 		{Key: "reason", Title: "reason", Kind: explain.Reason, Value: func(s Story) string { return cmp.Or(s.ownLabel, s.Reason) }},
 		{Key: "order_no", Title: "order no.", Value: func(s Story) string { return s.OrderNo }},
 		{Key: "order_total", Title: "order total", Value: func(s Story) string { return s.OrderTotal }},
@@ -203,7 +206,7 @@ func Tell(c *call.Call, w io.Writer, s Story) error {
 	fmt.Fprintln(w)
 	for _, e := range s.Events {
 		fmt.Fprintf(w, "  %s  %-18s  %s\n", c.Time(s.Merchant, e.EffectiveAt), e.Type, problem.OneLine(e.Words))
-		fmt.Fprintf(w, "  %42s%s\n", "", paint.Quiet(c.Words.Say("event.note", "position", print.Number(e.Position), "who", problem.OneLine(who(c, e.Actor)), "at", c.Time(s.Merchant, e.RecordedAt))))
+		fmt.Fprintf(w, "  %42s%s\n", "", paint.Quiet(c.Words.Say("event.note", "position", print.Number(e.Position), "who", problem.OneLine(s.who(c, e.Actor)), "at", c.Time(s.Merchant, e.RecordedAt))))
 		for _, f := range e.failures {
 			fmt.Fprintf(w, "  %42s✗ %s\n", "", problem.OneLine(failureLine(c, s.Merchant, f)))
 		}
@@ -222,11 +225,12 @@ func Tell(c *call.Call, w io.Writer, s Story) error {
 }
 
 // who is an actor for people: in English by the name that --as takes.
-func who(c *call.Call, actor string) string {
-	if c.Lang() == explain.English {
-		return actor
+func (s Story) who(c *call.Call, by string) string {
+	actor := s.owners.actor(by)
+	if c.Lang() == explain.English && actor.Role != explain.FormerOwner {
+		return by
 	}
-	return explain.Actor(c.Lang(), domain.ParseActor(actor))
+	return explain.Actor(c.Lang(), actor)
 }
 
 // failureLine is one failing rule with its figures.
