@@ -34,7 +34,8 @@ func (d *PayoutDisputes) noteUpheld(k *Case, e *DisputeResolved, by Actor) {
 }
 
 func (d *PayoutDisputes) setUpheld(u Upheld) {
-	if d.Upheld = nil; u != (Upheld{}) {
+	d.Upheld = nil
+	if u != (Upheld{}) {
 		d.Upheld = &u
 	}
 }
