@@ -102,7 +102,7 @@ func TestSharedTextsCountAgainstTheLimit(t *testing.T) {
 		rows = append(rows, []any{strings.Repeat("x", 20_000), 5})
 	}
 	table, err := Open(bytes.NewReader(workbook(t, 0, 0, rows...)), Options{Fields: orderFields, MaxBytes: 100_000})
-	defer table.Close()
+	t.Cleanup(func() { table.Close() })
 	if m, _ := errors.AsType[Mistakes](err); len(m) != 1 || !errors.Is(m[0].Err, fault.New("file.unfolds")) {
 		t.Error(err)
 	}
@@ -112,7 +112,7 @@ func TestRowsEndWithTheirContext(t *testing.T) {
 	t.Parallel()
 	ctx, leave := context.WithCancel(t.Context())
 	table, err := Open(strings.NewReader("order_no,total\nT1,5\n"), Options{Context: ctx, Fields: orderFields})
-	defer table.Close()
+	t.Cleanup(func() { table.Close() })
 	if leave(); err != nil || !errors.Is(table.Survey(), context.Canceled) {
 		t.Error("the rows were read:", err)
 	}
@@ -139,7 +139,7 @@ func TestDividedHeadingIsNotItsFirstPart(t *testing.T) {
 	fields := []columns.Field{{Name: "order_no", Need: true, Kind: columns.Reference}, {Name: "total", Need: true, Kind: columns.Amount}}
 	file := styled(t, "A1:A2 B1:D1", []any{"order_no", "total"}, []any{nil, "postage", "goods", "both"}, []any{"T1", 5, 7, 12})
 	table, err := Open(bytes.NewReader(file), Options{Fields: fields})
-	defer table.Close()
+	t.Cleanup(func() { table.Close() })
 	if got := columns.Headings(table.Header); err == nil || got != "order_no, postage, goods, both" {
 		t.Errorf("the headings are %s: %v", got, err)
 	}
