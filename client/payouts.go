@@ -249,6 +249,9 @@ func (m Merchant) Tasks(ctx context.Context, opts ...Option) (types.Tasks, error
 	return ask[types.Tasks](ctx, m.c, m.call("list tasks", http.MethodGet, opts, fixed("/tasks")))
 }
 
+// Brief makes Tasks leave out what a decision needs. The tasks and their counts are the same.
+func Brief() Option { return func(c *call) { c.set("brief", "true") } }
+
 // Payout is one payout or refused request.
 func (m Merchant) Payout(ctx context.Context, payoutNo string, opts ...Option) (types.Payout, error) {
 	return ask[types.Payout](ctx, m.c, m.payout("get payout", http.MethodGet, payoutNo, opts))

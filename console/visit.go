@@ -46,6 +46,7 @@ type visit struct {
 	zone     *time.Location
 
 	tasks  *types.Tasks // what waits, once it was asked for
+	depth  taskDepth    // of tasks
 	others []otherShop  // see otherShops
 	form   *form        // that the answer has: see newForm
 

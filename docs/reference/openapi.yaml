@@ -30836,6 +30836,13 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same
+          explode: false
+          in: query
+          name: brief
+          schema:
+            description: Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same
+            type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor

@@ -34,6 +34,7 @@ func (s *Handlers) taskRoutes() {
 func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	route.OfMerchant
 	query.Fresh
+	Brief bool `query:"brief" doc:"Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same"`
 },
 ) (*route.Body[types.Tasks], error) {
 	if err := s.Wait(ctx, in.Fresh, records.Name, statistics.Name); err != nil {
@@ -46,6 +47,7 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	about := explain.Context{Merchant: c.Merchant, Zone: s.messageZone(ctx, c.Merchant), HTTP: c.FromProgram()}
 	list, err := s.ToDo.List(ctx, todo.Caller{
 		Merchant: c.Merchant, Actor: c.Actor, Zone: about.Zone, Policy: approver.latest, IsLive: s.PaysRealMoney(c.Merchant),
+		Brief:         in.Brief,
 		May:           mayByRole(c),
 		Rights:        approver.rights,
 		Excess:        func(p *domain.Payout) []types.Failure { return excessOf(c.Lang, about, p) },

@@ -107,12 +107,15 @@ func Kinds() (all []Kind) {
 	return slices.Compact(all)
 }
 
-func needsOf(t *types.Task) (needs details) {
+func (c *Caller) needsOf(t *types.Task) (needs details) {
 	for _, from := range sources {
 		needs |= from.kinds[t.Kind]
 	}
 	if t.Unpaid {
 		needs |= ofUnpaid
+	}
+	if c.Brief {
+		needs &= amount
 	}
 	return needs
 }

@@ -29,6 +29,42 @@ func TestOwnAndUrgentTasksComeFirst(t *testing.T) {
 	}
 }
 
+func TestBriefListHasTheSameTasksAndCounts(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	s.request(amy, needsApproval, s.paying("lily", "bank:6200000000000013, Lin Mei"), withFacts)
+	s.request(bob, needsCode)
+	s.request(amy, exempt, byClaim)
+	s.fail(s.request(amy, exempt))
+	s.reject(s.request(amy, needsApproval))
+	s.pay(s.request(amy, needsApproval))
+	s.pay(s.request(bob, exempt, s.paying("emma", "bank:6200000000000021, Wang Fang"), withFacts))
+	s.dispute(s.pay(s.request(bob, exempt)), platform, domain.DisputeNotReceived)
+	s.owingRest()
+	s.attempt(processor, domain.RecordFailed{Payout: s.pay(s.request(amy, exempt)), Code: "CLOSED"})
+	s.do(auditor, domain.RaiseFinding{Finding: "f1", About: "quotas", Why: "too high"})
+	outline := func(list types.Tasks) types.Tasks {
+		for i, t := range list.Tasks {
+			list.Tasks[i] = types.Task{
+				Kind: t.Kind, Yours: t.Yours, ID: t.ID, PayoutNo: t.PayoutNo, OtherPayout: t.OtherPayout, OrderNo: t.OrderNo,
+				Money: t.Money, Status: t.Status, Unpaid: t.Unpaid, Detail: t.Detail, Since: t.Since, Until: t.Until,
+			}
+		}
+		return list
+	}
+	hasReason := func(t types.Task) bool { return t.Reason != "" }
+	for _, who := range []domain.Actor{owner, platform, auditor, amy, supervisor} {
+		c := s.caller(who)
+		detailed := s.list(c)
+		c.Brief = true
+		brief := s.list(c)
+		if !slices.ContainsFunc(detailed.Tasks, hasReason) || slices.ContainsFunc(brief.Tasks, hasReason) {
+			t.Errorf("%s: only the detailed list should have reasons:\n%+v\n%+v", who, detailed, brief)
+		}
+		s.equal(who.String(), outline(brief), outline(detailed))
+	}
+}
+
 func TestLongListIsCutButCountedInFull(t *testing.T) {
 	t.Parallel()
 	s := openShop(t)
