@@ -60,6 +60,7 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	if view.Health, err = v.api.Health(ctx); err != nil {
 		return nil, err
 	}
+	view.Fails = view.FailedSMSTest() || slices.ContainsFunc(view.RailTests, func(t types.RailTrial) bool { return !t.OK })
 	for _, c := range view.Conditions {
 		view.Found = append(view.Found, v.conditionRow(&c))
 		view.Fails = view.Fails || c.Severity == "failure" || c.Stops != ""
@@ -83,7 +84,7 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	if view.SMS, err = v.api.SMSProvider(ctx); err != nil {
 		return view, err
 	}
-	if view.SMSTest != nil && !view.SMSTest.OK { // the state is that of an earlier test
+	if view.FailedSMSTest() { // the state is that of an earlier test
 		view.SMS.Test = ""
 	}
 	view.Connects = v.can("list-connections")
@@ -108,13 +109,21 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	return view, err
 }
 
+// FailedTest reports whether a rail has failed the test that the page shows.
+func (h *healthView) FailedTest(rail string) bool {
+	return slices.ContainsFunc(h.RailTests, func(t types.RailTrial) bool { return t.Rail == rail && !t.OK })
+}
+
+// FailedSMSTest is the same for the SMS provider.
+func (h *healthView) FailedSMSTest() bool { return h.SMSTest != nil && !h.SMSTest.OK }
+
 type healthView struct {
 	types.Health
 	Backup     *moment // nil: there is none
 	Expiries   []certificateRow
 	Found      []conditionRow
 	VoidsTests bool
-	Fails      bool // one of them is more than a warning
+	Fails      bool // a condition is more than a warning, or a test has failed
 
 	Rails []types.Rail
 	Funds []fundsRow

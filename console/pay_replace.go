@@ -161,7 +161,7 @@ func (p *payView) refill(v *visit, was *types.Payout) {
 		p.Amount = cmp.Or(was.Promise.Due, &was.Promise.Promised).Amount
 	}
 	p.Article = was.Article
-	p.Failure = v.whyEnded(was)
+	p.Failure = v.earlierCause(was)
 	p.BuyerNote, p.InternalNote, p.External = was.BuyerNote, was.InternalNote, was.External
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
 )
 
 // approvalsInList limits the size, queries and downloads of one page. Later rows link to their payout.
@@ -162,7 +163,7 @@ func (v *visit) takeOver(no string) (next string, err error) {
 	}
 	orphaned := p.Waiting != nil && p.Waiting.RequesterRemoved
 	if !orphaned && p.Status != string(domain.Cancelled) { // the row is out of date
-		return payoutAddress(no), nil
+		return "", v.wrong("todo.take_over.late", "state", v.label(explain.State, p.Status))
 	}
 	_, err = v.merchant.CancelStillUnpaid(v.Context(), no, "", v.key("take-over-"+no))
 	return withMerchant(payAgainAddress(p.OrderNo, no), v.merchant.ID()), err

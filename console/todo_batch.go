@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
 
@@ -124,6 +125,13 @@ func (v *visit) approveBatch() (next string, err error) {
 		no, _, _ := strings.Cut(tick, " ")
 		t, waits := waiting[no]
 		if !waits { // somebody has decided it, or the form was sent twice
+			p, err := v.merchant.Payout(v.Context(), no)
+			if err != nil {
+				return "", err
+			}
+			if slices.Contains([]domain.PayoutState{domain.Rejected, domain.Cancelled, domain.Expired}, domain.PayoutState(p.Status)) {
+				changed++
+			}
 			continue
 		}
 		if (taskRow{Task: t}).Tick() != tick {

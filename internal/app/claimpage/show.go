@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/format/qr"
+	"github.com/amends-ledger/amends/internal/workflow/promise"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -141,6 +142,9 @@ func (v *visit) showView(status int, view claims.View, submitted form) (err erro
 				p.State = "shown"
 			}
 		}
+	}
+	if promise.PaidByAnother(new(promise.Wire(view.Promise)), view.Payout) { // its account would read as the one that has the money
+		p.State, p.Account, p.Cause = "paid_by_another", "", ""
 	}
 	switch problem := query.Get("problem"); {
 	case problem == "taken" && view.Status != claims.Open, problem == "closed" && view.Case != nil && view.Case.Outcome != "":

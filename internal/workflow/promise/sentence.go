@@ -75,6 +75,17 @@ func IsPlain(p types.Promise, payoutNo string) bool {
 	return p.Payouts[0].Repaid == nil && !questioned(p.Payouts[0])
 }
 
+// PaidByAnother reports whether the customer has money of a promise, but not from one of its payouts. That
+// payout's account is then not where the money is. p may be nil.
+func PaidByAnother(p *types.Promise, payoutNo string) bool {
+	if p == nil {
+		return false
+	}
+	missed := has(domain.ResultFailed, domain.ResultReturned, domain.ResultMisdirected, domain.ResultNotSent)
+	ownMissed := slices.ContainsFunc(p.Payouts, func(own types.PromisePayout) bool { return own.PayoutNo == payoutNo && missed(own) })
+	return ownMissed && slices.ContainsFunc(p.Payouts, has(domain.ResultReceived))
+}
+
 // ArrivedAfterFailure returns the payout that has paid a promise in full, if a transfer before it did not reach
 // the customer and nothing else has happened. Otherwise, and for nil, it returns "".
 func ArrivedAfterFailure(p *types.Promise) (payoutNo string) {
