@@ -105,6 +105,7 @@ type paymentView struct {
 	Pictures []attachmentRow // for its approver
 
 	TypedOrder []string // see typedOrderLines
+	Doubts     []string // see taskRow.Doubts
 
 	SendsLink bool // the user can see its claim link, and so has to send it
 

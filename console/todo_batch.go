@@ -34,7 +34,8 @@ func (r taskRow) Tick() string { return r.PayoutNo + " " + r.Figures + " " + r.O
 // needsOwnLook reports whether an approval has a warning that a batch's single line would hide.
 func (r taskRow) needsOwnLook() bool {
 	ofOrder := r.RefundOpen || r.OrderRefunded != nil || r.OtherPayouts != nil || r.Rejection != ""
-	return r.Blocked || ofOrder || len(r.Doubts()) > 0
+	toCheck := len(r.Typed) > 0 || r.Check != ""
+	return r.Blocked || ofOrder || toCheck || len(r.Doubts()) > 0
 }
 
 // foldBatches takes the plain approvals of each batch out of the rows, if it has several.

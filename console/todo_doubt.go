@@ -5,12 +5,14 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/todo"
 )
 
 // The doubts that make a row of To do stand out, as the keys of their headings. They change no decision.
 const (
 	doubtTwice  = "todo.doubt.twice"
 	doubtPerson = "todo.doubt.person"
+	doubtOrder  = "todo.doubt.order"
 )
 
 // doubtOf is "" for a routine reason to ask for approval.
@@ -28,13 +30,16 @@ func doubtOf(f types.Failure) string {
 	return ""
 }
 
-// Doubts are the headings of a row that may pay twice, or pay the wrong person.
+// Doubts are the headings of a row that may pay twice, pay the wrong person, or rest on a false order.
 func (r taskRow) Doubts() (all []string) {
 	if r.OtherPayout != "" || r.asksAbout(doubtTwice, r.mayPayTwice()) {
 		all = append(all, doubtTwice)
 	}
 	if r.asksAbout(doubtPerson, r.mayPayStranger()) {
 		all = append(all, doubtPerson)
+	}
+	if r.asksAbout(doubtOrder, r.isContradicted()) {
+		all = append(all, doubtOrder)
 	}
 	return all
 }
@@ -56,9 +61,19 @@ func (r taskRow) mayPayTwice() bool {
 
 func (r taskRow) mayPayStranger() bool {
 	collectedBefore := r.Payout != nil && r.Payout.Waiting != nil && r.Payout.Waiting.OtherCustomers > 0
-	collects := collectedBefore || r.SameAccount+r.OtherOrders > 0 || r.SameHolder > 1 // one namesake is common
+	// One namesake is common. In a batch, though, nobody has seen each customer give their account.
+	sharesHolder := r.SameHolder > 1 || r.SameHolder > 0 && r.Batch != ""
+	collects := collectedBefore || r.SameAccount+r.OtherOrders > 0 || sharesHolder
 	otherCustomer := r.TypedOrder != nil && r.TypedOrder.OtherCustomer != ""
 	return collects || otherCustomer || r.EarlierPayee != "" || r.PayeeOrigin == string(domain.PayeeReplaced)
+}
+
+// isContradicted reports whether the upload has another total than a typed order, or a state that allows no payout.
+func (r taskRow) isContradicted() bool {
+	if check := r.TypedOrder; check != nil {
+		return check.Stopped || check.TypedTotal != check.UploadedTotal
+	}
+	return r.Kind == todo.Review && r.Detail == string(domain.TypedStopped)
 }
 
 // approvalReasons say why an approval is needed.

@@ -18,7 +18,8 @@ func (s *site) recheckOrders() {
 	}
 }
 
-// fillToDo leaves twelve rows for the owner to decide, and returns the two risky payouts.
+// fillToDo leaves twelve rows for the owner to decide, and returns two of the four risky payouts. The others are
+// on typed orders that the upload contradicts.
 func (s *clearingSite) fillToDo() (twice, stranger string) {
 	s.recheckOrders()
 	s.allowTypedOrders()
@@ -63,7 +64,7 @@ func TestOnlyDoubtsStandOut(t *testing.T) {
 		t.Fatalf("To do has %d rows", len(rows))
 	}
 	for i, row := range rows {
-		risky, blocked := i < 2, strings.Contains(row, "Cannot be approved: ")
+		risky, blocked := i < 4, strings.Contains(row, "Cannot be approved: ")
 		if strings.Contains(row, `class="flag"`) != risky || strings.Contains(row, `class="main"`) == (risky || blocked) {
 			t.Errorf("row %d: %s", i+1, row)
 		}
