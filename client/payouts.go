@@ -252,6 +252,9 @@ func (m Merchant) Tasks(ctx context.Context, opts ...Option) (types.Tasks, error
 // Brief makes Tasks leave out what a decision needs. The tasks and their counts are the same.
 func Brief() Option { return func(c *call) { c.set("brief", "true") } }
 
+// WithRefusals makes Tasks add the recent requests that the wallet could not cover, and that can be made again.
+func WithRefusals() Option { return func(c *call) { c.set("refusals", "true") } }
+
 // Payout is one payout or refused request.
 func (m Merchant) Payout(ctx context.Context, payoutNo string, opts ...Option) (types.Payout, error) {
 	return ask[types.Payout](ctx, m.c, m.payout("get payout", http.MethodGet, payoutNo, opts))

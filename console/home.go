@@ -253,7 +253,7 @@ func (h *homeView) linkFigures(v *visit, f *dayFigures, trend period, agent stri
 // addTasks lists one merchant's tasks by kind, so that many of one kind hide no other. A single
 // task links to where it is handled.
 func (h *homeView) addTasks(v *visit) error {
-	tasks, err := v.whatWaits()
+	tasks, err := v.readTasks(withRefusals)
 	all := Root + todoPage.path
 	if tasks.Unpaid > 0 {
 		h.Attention = append(h.Attention, attentionRow{What: v.say("todo.unpaid"), Href: all + "#unpaid", Tone: "bad", Count: tasks.Unpaid})

@@ -47,7 +47,8 @@ func (r taskRow) Doubts() (all []string) {
 // asksAbout reports whether the person has to settle a doubt, which a rule or another sign has raised.
 func (r taskRow) asksAbout(doubt string, hasSign bool) bool {
 	raised := hasSign || slices.ContainsFunc(domain.Each(r.Task.Over), func(f types.Failure) bool { return doubtOf(f) == doubt })
-	return r.Yours && raised
+	decides := r.Yours || r.Kind == todo.EmptyWallet
+	return decides && raised
 }
 
 func (r taskRow) mayPayTwice() bool {

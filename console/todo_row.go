@@ -208,6 +208,10 @@ func (r *taskRow) describe(v *visit) {
 		r.Href, r.Why, r.Tone = Root+"/team#own-phone", v.say("todo.phone.why"), "bad"
 	case todo.Arrears, todo.Owed, todo.LowBalance:
 		r.Href, r.Tone = Root+"/wallet", "bad"
+	case todo.EmptyWallet:
+		if v.open(&payPage) {
+			r.Again = payAgainAddress(r.OrderNo, r.PayoutNo)
+		}
 	case unpaidQueue:
 		r.Tone = "bad"
 	}

@@ -36,6 +36,7 @@ type walletView struct {
 	SingleShop               bool // it owes no platform
 	Owes                     bool // arrears block payouts
 	OpenPayouts              int
+	Refused                  int // see countRefused
 	Kinds                    []choice
 	Kind, Month              string
 	Entries                  []entryRow
@@ -95,7 +96,7 @@ func showWallet(v *visit) (any, error) {
 	if err != nil {
 		return view, err
 	}
-	view.Pager = v.newPager(page.Next)
+	view.Pager, view.Refused = v.newPager(page.Next), v.countRefused()
 	// Holds and releases move no money in or out, so they have no sum.
 	view.Head = v.totalsHead(page.Totals, []sumOf{{"wallet.kind.in", entryKinds[1].kinds}, {"wallet.kind.out", entryKinds[2].kinds}})
 	view.Head.Export = v.exportForm("wallet", hidden{"month", view.Month}, hidden{"kind", strings.Join(filter.Kinds, " ")})

@@ -14,7 +14,7 @@ type Tasks struct {
 
 // Task is something that waits for somebody, or that somebody should know.
 type Task struct {
-	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved,bank_return,dismissed,agreement,phone,upheld"`
+	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved,bank_return,dismissed,agreement,phone,upheld,empty_wallet"`
 	Yours       bool       `json:"yours" doc:"Whether the caller can act on this task"`
 	ID          string     `json:"id,omitempty" doc:"ID of the break or finding"`
 	PayoutNo    string     `json:"payout_no,omitempty"`

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/workflow/todo"
 	"github.com/amends-ledger/amends/projections/records"
@@ -34,7 +35,8 @@ func (s *Handlers) taskRoutes() {
 func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	route.OfMerchant
 	query.Fresh
-	Brief bool `query:"brief" doc:"Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same"`
+	Brief    bool `query:"brief" doc:"Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same"`
+	Refusals bool `query:"refusals" doc:"Adds tasks of the kind empty_wallet, except for agents: requests of the last 7 days that the wallet could not cover, once money has come in, and until their order has a payout"`
 },
 ) (*route.Body[types.Tasks], error) {
 	if err := s.Wait(ctx, in.Fresh, records.Name, statistics.Name); err != nil {
@@ -48,11 +50,15 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	list, err := s.ToDo.List(ctx, todo.Caller{
 		Merchant: c.Merchant, Actor: c.Actor, Zone: about.Zone, Policy: approver.latest, IsLive: s.PaysRealMoney(c.Merchant),
 		Brief:         in.Brief,
+		Refusals:      in.Refusals,
 		May:           mayByRole(c),
 		Rights:        approver.rights,
 		Excess:        func(p *domain.Payout) []types.Failure { return excessOf(c.Lang, about, p) },
 		AwaitView:     func(name string) error { return s.Wait(ctx, in.Fresh, name) },
 		HasOpenReturn: func(currency string) (bool, error) { return s.HasOpenReturn(ctx, c, currency) },
+		WasLive: func(r *records.Record) (bool, error) {
+			return s.Modes.PayoutLive(ctx, r.Merchant, r.Rail, eventstore.Position(r.RequestedPosition))
+		},
 	})
 	return route.OK(list), err
 }

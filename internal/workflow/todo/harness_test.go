@@ -63,6 +63,7 @@ type shop struct {
 	orders    orders.Table
 	serial    int
 	isLive    bool
+	wentLive  time.Time
 	isFrozen  bool
 	stopViews func()
 }
@@ -330,6 +331,7 @@ func (s *shop) caller(who domain.Actor) Caller {
 			}
 			return over
 		},
+		WasLive:       func(r *records.Record) (bool, error) { return !r.RequestedAt.Time().Before(s.wentLive), nil },
 		AwaitView:     func(string) error { return nil },
 		HasOpenReturn: func(string) (bool, error) { return false, nil },
 	}

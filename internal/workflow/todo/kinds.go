@@ -42,6 +42,7 @@ const (
 	Agreement   Kind = "agreement"
 	Phone       Kind = "phone"
 	BankReturn  Kind = "bank_return"
+	EmptyWallet Kind = "empty_wallet"
 )
 
 // details are what a task needs besides what its source gives it. Every task about a payout gets its status.
@@ -88,6 +89,7 @@ var sources = []source{
 	{seenBy: allButAgents, inViews: (*Lister).tasksOfImport, kinds: map[Kind]details{Agreement: none, Phone: none}},
 	{seenBy: allButAgents, inViews: (*Lister).tasksOfRefunds, kinds: map[Kind]details{Refund: none}},
 	{seenBy: allButAgents, inViews: (*Lister).taskOfBankReturn, kinds: map[Kind]details{BankReturn: none}},
+	{seenBy: (*tasks).wantsRefusals, inViews: (*Lister).tasksOfEmptyWallet, kinds: map[Kind]details{EmptyWallet: purpose}},
 }
 
 func everybody(*tasks) bool { return true }
