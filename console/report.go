@@ -35,7 +35,8 @@ type reportView struct {
 
 	Headlines      []headline
 	Trend          *chart
-	Name, Compared string // of the period, and of the one before if it has requests
+	Name, Compared string // of the period, and of the days that it is compared with
+	HasEarlier     bool   // those have requests or money
 	Running        string // says that the period is not over
 	Table          *reportTable
 

@@ -2,6 +2,7 @@ package console
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
 )
@@ -47,13 +48,35 @@ func (r *reportView) addArticles(v *visit, t *reportTable, found *types.Statisti
 	}
 }
 
-// sumGroup is the figures of one row. An article counts every payout that it has a share of.
+// sumGroup is the figures of one row. An item or a customer does not count a payout that came back, and an
+// article counts every payout that it has a share of.
 func sumGroup(g types.StatisticsGroup) reportSum {
 	s := sumGroups(g)
+	if g.Compensations != nil {
+		s.payouts = *g.Compensations
+	}
 	if g.Article != nil {
 		s.payouts, s.refused = g.Article.Payouts, g.Article.Refused
 	}
 	return s
+}
+
+// countRow is a row without money, by which the counts of the others add up to the report's.
+type countRow struct {
+	name             string
+	payouts, refused int64
+}
+
+// countRows make up for what sumGroup leaves out, and for what it counts more than once.
+func (v *visit) countRows(groups []types.StatisticsGroup) []countRow {
+	returned, shared := countRow{name: v.say("report.count.returned")}, countRow{name: v.say("report.count.shared")}
+	for _, g := range groups {
+		once, shown := *cmp.Or(g.Compensations, &g.Booked.Paid.Count), sumGroup(g)
+		returned.payouts += g.Booked.Paid.Count - once
+		shared.payouts += once - shown.payouts
+		shared.refused += g.Refused.Count - shown.refused
+	}
+	return slices.DeleteFunc([]countRow{returned, shared}, func(row countRow) bool { return row.payouts == 0 && row.refused == 0 })
 }
 
 func (row *reportRow) addRate(a *types.ArticleRate) {

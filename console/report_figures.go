@@ -28,9 +28,6 @@ type reportSum struct {
 
 func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
 	for _, g := range groups {
-		if g.Compensations != nil {
-			g.Booked.Paid.Count = *g.Compensations
-		}
 		s.add(g.Booked)
 		s.requests, s.refused, s.refusedAmount = s.requests+g.Accepted.Count+g.Refused.Count, s.refused+g.Refused.Count, s.refusedAmount+minorOf(g.Refused.Sum)
 		if g.Sales != nil {
@@ -106,8 +103,8 @@ func (r *reportView) addFigures(v *visit) error {
 	}
 	now, before := sumGroups(found.Groups...), sumGroups(earlier.Groups...)
 	now.salesFailed = found.SalesFailed
+	r.Compared, r.HasEarlier = compared.name(v), before.active()
 	if r.Headlines = r.headlines(v, now); before.active() {
-		r.Compared = compared.name(v)
 		for i, h := range r.headlines(v, before) {
 			r.Headlines[i].Before = h.Value
 		}

@@ -32,7 +32,6 @@ type reportTable struct {
 	Total           reportRow
 	Longest         int64 // bar
 	ByTime, ByRule  bool
-	WithoutReturned bool // its counts leave out payouts that came back
 	About, Download string
 	Headings        map[string]choice // by what they sort
 	Articles        *articleFindings  // only by item
@@ -54,7 +53,6 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 	if about := "report.about." + r.By; hasText(about) {
 		t.About = v.say(about)
 	}
-	t.WithoutReturned = total.returned != 0 && (r.By == report.ByItem || r.By == report.ByCustomer)
 	if v.can("create-export") {
 		t.Download = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "format", "csv")
 	}
@@ -113,6 +111,13 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 			one.Href = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "more", "yes") + "#groups"
 		}
 		t.Rows, t.Longest = append(t.Rows, one), max(t.Longest, one.Bar)
+	}
+	for _, c := range v.countRows(found.Groups) {
+		signed := strings.NewReplacer("-", "−").Replace
+		t.Rows = append(t.Rows, reportRow{
+			Name: c.name, Rest: true, Payouts: signed(showCount(c.payouts)), Refused: signed(showCount(c.refused)),
+			Amount: "–", Share: "–", Orders: "–", Rate: "–",
+		})
 	}
 	if r.By == report.ByItem {
 		r.addArticles(v, t, found)
@@ -198,6 +203,13 @@ func (r *reportView) download(v *visit) (any, error) {
 		if r.By == report.ByItem {
 			a := cmp.Or(g.Article, &types.ArticleRate{})
 			cells = append(cells, export.Cell{Int: a.Orders, None: a.Orders == 0}, export.Cell{Text: a.Rate})
+		}
+		err = cmp.Or(err, out.Row(cells))
+	}
+	for _, c := range v.countRows(found.Groups) {
+		cells := []export.Cell{{Text: c.name}, {Text: r.Currency}, {Currency: currency}, {Int: c.payouts}, {Int: c.refused}, {Currency: currency}}
+		for len(cells) < len(columns) {
+			cells = append(cells, export.Cell{None: true})
 		}
 		err = cmp.Or(err, out.Row(cells))
 	}

@@ -125,6 +125,11 @@ type Options struct {
 	Items func([]records.Record) ([]string, error)
 	// Goods overrides Items, and also fills the columns of articles and tracking numbers.
 	Goods func([]records.Record) ([]Goods, error)
+	// Booked returns the money that a payout moved in the period that the rows were chosen by. If it is
+	// set, payouts get the columns booked_paid, booked_returned, booked_recovered and booked_net.
+	Booked func(*records.Record) statistics.Day
+	// Failure returns what stands for a payout's failure code; nil leaves the code.
+	Failure func(*records.Record) string
 	// Requests returns the requests of the payouts of wallet entries, by payout number; nil leaves
 	// the columns reason and requested_by empty.
 	Requests func([]wallet.Entry) (map[string]statistics.Request, error)

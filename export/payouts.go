@@ -3,6 +3,7 @@ package export
 import (
 	"context"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
@@ -65,6 +66,10 @@ var payoutColumns = []Column{
 	{"approved_person", ID},
 }
 
+// bookedColumns follow them if Options.Booked is set. A payout's amount and status cannot add up to a period's
+// figures, since it may be paid in one period and come back in another.
+var bookedColumns = []Column{{"booked_paid", Amount}, {"booked_returned", Amount}, {"booked_recovered", Amount}, {"booked_net", Amount}}
+
 // Goods is what a payout's order says about it.
 type Goods struct {
 	Item            string   // of the whole order
@@ -118,9 +123,16 @@ func payouts(o Options) *table[records.Record] {
 	if o.Goods == nil {
 		o.Goods = o.goodsOfItems
 	}
+	if o.Failure == nil {
+		o.Failure = func(r *records.Record) string { return r.FailureCode }
+	}
+	columns := payoutColumns
+	if o.Booked != nil {
+		columns = slices.Concat(columns, bookedColumns)
+	}
 	goods := map[int64]Goods{} // of the current batch
 	return &table[records.Record]{
-		name: "payouts", columns: payoutColumns, amount: 7, status: 5, paid: string(domain.Paid),
+		name: "payouts", columns: columns, amount: 7, status: 5, paid: string(domain.Paid),
 		prepare: func(batch []records.Record) error {
 			if o.Prefetch != nil {
 				if err := o.Prefetch(batch); err != nil {
@@ -155,7 +167,7 @@ func payouts(o Options) *table[records.Record] {
 			g := goods[r.RequestedPosition]
 			copy(into, []Cell{
 				text(r.Payout), text(r.OrderNo), customer, text(r.Reason), text(label),
-				text(r.Status), text(r.FailureCode),
+				text(r.Status), text(o.Failure(&r)),
 				{Int: r.Amount, Currency: currency},
 				text(r.Currency),
 				time(r.RequestedAt), time(r.ConfirmedAt), time(r.PaidAt),
@@ -175,6 +187,12 @@ func payouts(o Options) *table[records.Record] {
 				{Int: r.Voided},
 				text(r.RequestedPerson), text(o.actorName(r.Merchant, r.ApprovedBy)), text(r.ApprovedPerson),
 			})
+			if o.Booked != nil {
+				d := o.Booked(&r)
+				for i, minor := range []int64{d.BookedPaid.Amount, d.BookedReturned.Amount, d.BookedRecovered.Amount, d.BookedNet()} {
+					into[len(payoutColumns)+i] = Cell{Int: minor, Currency: currency}
+				}
+			}
 		},
 	}
 }

@@ -52,7 +52,7 @@ type ExportRequest struct {
 	CustomerOf    string `json:"customer_of,omitempty" maxLength:"128" doc:"Filter payouts by the customer of the stored order with this number"`
 	Without       string `json:"without,omitempty" enum:"item,customer" doc:"Select the payouts that lack this"`
 	RequestedBy   string `json:"requested_by,omitempty" maxLength:"140" doc:"Filter payouts by requester, as role/account"`
-	Booked        bool   `json:"booked,omitempty" doc:"Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days"`
+	Booked        bool   `json:"booked,omitempty" doc:"Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days. Adds the columns booked_paid, booked_returned, booked_recovered and booked_net, which add up to the period's figures"`
 
 	Unpaid bool `json:"unpaid,omitempty" doc:"Export only payouts whose customer is still unpaid. Not with after or since"`
 }

@@ -185,7 +185,8 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 		return nil, err
 	}
 	payouts.During(span)
-	if _, err := s.Narrow(ctx, &payouts, reportFilter(q)); err != nil {
+	figure, err := s.Narrow(ctx, &payouts, reportFilter(q))
+	if err != nil {
 		return nil, err
 	}
 	movements := wallet.EntryFilter{Merchant: c.Merchant, Currency: q.Currency, Payout: q.PayoutNo, Kinds: q.Kind}
@@ -206,6 +207,9 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 	return func(ctx context.Context, w io.Writer, rows *atomic.Int64) (export.Manifest, error) {
 		o, failed := s.exportOptions(ctx, q, rows)
 		o.Ledger = origin
+		if figure != nil {
+			o.Booked = figure.ByRecord()
+		}
 		var m export.Manifest
 		var err error
 		switch q.What {
@@ -350,7 +354,7 @@ func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, ro
 		o.Headers = export.Headers(q.Language)
 	}
 	if q.Translate && (q.Format == "csv" || q.Format == "xlsx") {
-		o.Format = translated(o.Format, explain.Lang(q.Language))
+		o.Format, o.Failure = translated(o.Format, explain.Lang(q.Language)), failureLabels(explain.Lang(q.Language))
 	}
 	return o, failed
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/format/railtext"
 	messages "github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
+	"github.com/amends-ledger/amends/projections/records"
 )
 
 // translatedColumns maps EXPORT.COLUMN to the kind of code that the column holds.
@@ -60,13 +62,11 @@ func (t *translator) Begin(name string, columns []export.Column, headers []strin
 // column is the translation of a column's values. A code without a label stays as it is.
 func (t *translator) column(name string) func(string) string {
 	switch name {
-	case "payouts.failure_code":
-		return func(code string) string { return explain.Title(t.lang, domain.Rule(code)) }
 	case "payouts.rail", "wallet.rail":
 		return func(rail string) string { return railtext.Name(string(t.lang), rail) }
 	case "payouts.reason_label":
 		return reasonLabels(t.lang)
-	case "payouts.requested_by", "wallet.requested_by", "quota.requested_by", "events.actor":
+	case "payouts.requested_by", "payouts.approved_by", "wallet.requested_by", "quota.requested_by", "events.actor":
 		return func(actor string) string {
 			a := domain.ParseActor(actor)
 			return strings.TrimSpace(explain.Label(t.lang, explain.Role, string(a.Role)) + " " + a.ID)
@@ -76,6 +76,21 @@ func (t *translator) column(name string) func(string) string {
 		return func(code string) string { return explain.Label(t.lang, kind, code) }
 	}
 	return nil
+}
+
+// failureLabels says why a payout was refused, failed or came back, as its page does. A provider's code
+// without words of its own follows its cause, since the provider will ask for it.
+func failureLabels(lang explain.Lang) func(*records.Record) string {
+	return func(r *records.Record) string {
+		code, in := r.FailureCode, string(lang)
+		if code == "" || r.Status == string(domain.Refused) {
+			return explain.Title(lang, domain.Rule(code))
+		}
+		if e := payout.ProviderErrorOf(r); e != nil && railtext.Meaning(in, code) == "" {
+			return railtext.Failure(in, e.Cause, code, "")
+		}
+		return cmp.Or(railtext.Meaning(in, code), railtext.Code(in, code))
+	}
 }
 
 // reasonLabels translates stored reason labels, which are in the policy's language. A label

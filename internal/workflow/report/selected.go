@@ -1,6 +1,12 @@
 package report
 
-import "github.com/amends-ledger/amends/projections/statistics"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
+)
 
 // Selected are the records behind a figure.
 type Selected struct{ facts []fact }
@@ -28,4 +34,16 @@ func (s *Selected) Sum(listed map[int64]bool) map[string]*statistics.Day {
 		f.addTo(sums[f.currency])
 	}
 	return sums
+}
+
+// ByRecord returns a function that adds up one record, as the figure counts it. It sorts the facts.
+func (s *Selected) ByRecord() func(*records.Record) statistics.Day {
+	slices.SortFunc(s.facts, func(a, b fact) int { return cmp.Compare(a.position, b.position) })
+	return func(r *records.Record) (sum statistics.Day) {
+		i, _ := slices.BinarySearchFunc(s.facts, r.RequestedPosition, func(f fact, position int64) int { return cmp.Compare(f.position, position) })
+		for ; i < len(s.facts) && s.facts[i].position == r.RequestedPosition; i++ {
+			s.facts[i].addTo(&sum)
+		}
+		return sum
+	}
 }
