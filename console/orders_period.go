@@ -26,12 +26,7 @@ func (o *ordersView) readPeriod(v *visit) error {
 		q := url.Values{"from": {p.From()}, "to": {p.To()}}
 		o.Periods = append(o.Periods, choice{v.say(preset.name), v.URL.Path + "?" + q.Encode(), o.From == p.From() && o.To == p.To()})
 	}
-	for _, day := range []keyValue{{"from", o.From}, {"to", o.To}} {
-		if _, err := time.Parse(time.DateOnly, day.Value); err != nil && day.Value != "" {
-			return v.wrongField(day.Key, "records.day", "day", day.Value)
-		}
-	}
-	return nil
+	return v.checkDays(o.From, o.To)
 }
 
 // addSales adds the total of the chosen days, which is the report's.

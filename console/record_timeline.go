@@ -88,6 +88,14 @@ func isRoutine(event domain.Event) bool {
 	return false
 }
 
+func isSMSFailure(event domain.Event) bool {
+	switch event.(type) {
+	case domain.SMSSendFailed, domain.SMSNotDelivered:
+		return true
+	}
+	return false
+}
+
 // step puts an event into words.
 func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Event, error) {
 	step := storyStep{At: v.at(e.EffectiveAt), By: v.who(e.Actor), Position: e.Position}
@@ -103,6 +111,9 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
 	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
+	if v.lang != explain.English && isSMSFailure(event) { // the administrator needs the provider's own words
+		step.Original += " · " + facts.Why
+	}
 	if v.isOwnerAsAdministrator(e.Actor) {
 		facts.Actor.Role = domain.RoleOwner
 	} else if e.Actor == firstAdministrator {

@@ -50,14 +50,14 @@ type recordRow struct {
 func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
 	profiles := merchantProfiles{}
 	for _, p := range payouts {
-		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt), By: v.requester(&p), Href: Root + "/records/" + escape(p.PayoutNo)})
+		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt).on(p.RequestedDay), By: v.requester(&p), Href: Root + "/records/" + escape(p.PayoutNo)})
 		row := &rows[len(rows)-1]
 		if p.Status == string(domain.Refused) {
 			row.Rule = v.ruleName(p.DecidingRule)
 		}
 		if v.coversCurrency() {
 			name, there := profiles.visit(v, p.Merchant)
-			row.Shop, row.Asked = name, there.at(p.RequestedAt)
+			row.Shop, row.Asked = name, there.at(p.RequestedAt).on(p.RequestedDay)
 		}
 	}
 	return rows

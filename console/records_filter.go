@@ -49,9 +49,6 @@ func (v *visit) recordFilter() recordFilter {
 			f.Status = append(f.Status, s)
 		}
 	}
-	if f.From != "" || f.To != "" {
-		f.Month = ""
-	}
 	if !f.canBeBooked() {
 		f.Booked = ""
 	}
@@ -146,7 +143,7 @@ func (f *recordFilter) Status1() string {
 // ask is the filter as the API takes it.
 func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 	out := client.PayoutFilter{
-		On: client.Days{Month: f.Month, From: f.From}, Statuses: f.Status, Agent: f.Agent, Search: f.Search, Customer: f.Customer,
+		Statuses: f.Status, Agent: f.Agent, Search: f.Search, Customer: f.Customer,
 		Item: f.Item, CustomerLabel: f.Label, CustomerOf: f.CustomerOf, Without: f.Without, RequestedBy: f.Requester, Booked: f.Booked != "",
 		DecidingRule: f.Rule, Currency: f.Currency, Unpaid: f.Unpaid != "", ItemContains: f.ItemPart,
 	}
@@ -157,11 +154,8 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 		out.Reasons = []string{f.Reason}
 	}
 	var err error
-	if out.On.Before, err = dayAfter(f.To); err != nil {
-		return out, v.wrongField("to", "records.day", "day", f.To)
-	}
-	if _, err := dayAfter(f.From); err != nil {
-		return out, v.wrongField("from", "records.day", "day", f.From)
+	if out.On, err = f.days(v); err != nil {
+		return out, err
 	}
 	for _, bound := range []struct {
 		text string
@@ -175,6 +169,10 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 			return out, err
 		}
 		*bound.to, out.Currency = amount.Amount, amount.Currency
+	}
+	minorIn := func(amount string) int64 { return minorOf(types.Sum{Amount: amount, Currency: out.Currency}) }
+	if out.MaxAmount != "" && minorIn(out.MinAmount) > minorIn(out.MaxAmount) {
+		return out, v.wrongField("most", "records.amounts.reversed")
 	}
 	return out, nil
 }

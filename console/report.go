@@ -210,10 +210,10 @@ func (v *visit) latestMonth(before string) (*choice, error) {
 		q.Set("currency", strings.ToUpper(v.FormValue("currency")))
 	}
 	page, err := v.covered().PayoutsPage(v.Context(), client.PayoutFilter{Currency: q.Get("currency")}, client.Page{Limit: 1})
-	if err != nil || len(page.Payouts) == 0 || page.Payouts[0].RequestedAt == nil {
+	if err != nil || len(page.Payouts) == 0 || page.Payouts[0].RequestedDay == "" {
 		return nil, err
 	}
-	month := page.Payouts[0].RequestedAt.In(v.zone).Format(monthLayout)
+	month := page.Payouts[0].RequestedDay[:len(monthLayout)]
 	if month >= before {
 		return nil, nil
 	}

@@ -106,7 +106,7 @@ func showWallet(v *visit) (any, error) {
 		if e.Owed != nil {
 			balance -= minorOf(types.Sum(*e.Owed))
 		}
-		row := entryRow{Entry: e, Payout: payouts[e.PayoutNo], At: v.at(e.EffectiveAt), Balance: sumIn(balance, e.Money.Currency)}
+		row := entryRow{Entry: e, Payout: payouts[e.PayoutNo], At: v.at(e.EffectiveAt).on(e.Day), Balance: sumIn(balance, e.Money.Currency)}
 		switch e.Kind {
 		case "credit", "return", "release":
 			row.In = true

@@ -142,7 +142,7 @@ func (t speaker) fact(f Facts, place string, zone *time.Location) string {
 		return t.label(CommandName, f.Command)
 	case "why":
 		if f.is(domain.SMSSendFailed{}) || f.is(domain.SMSNotDelivered{}) {
-			return smscause.Explain(t.Language, f.Why)
+			return smscause.Describe(t.Language, f.Why)
 		}
 		if key := texts.Cancellation(f.Why); key != "" && f.is(domain.PayoutCancelled{}) && t.Language != texts.In(string(English)) {
 			return t.Say(key)

@@ -163,6 +163,7 @@ type Payout struct {
 	PaidAgain     string          `json:"paid_again_as,omitempty" doc:"For a payout that ended unpaid, the open or paid payout that took its place. Returned only when retrieving a single payout"`
 	HeldBack      *[]Failure      `json:"held_back,omitempty" doc:"Why a confirmed payout has not been submitted to its rail. It resumes automatically when the cause is resolved. Returned only by get-payout" maxItems:"10"`
 
+	RequestedDay string `json:"requested_day,omitempty" doc:"The merchant's day of the request, by which periods select it. A change of time zone leaves it as it is. Returned only by list-payouts" example:"2026-03-02"`
 	Item         string `json:"item,omitempty" doc:"What was bought, if the stored order says so. Returned only by list-payouts"`
 	Article      string `json:"article,omitempty" doc:"The article that the request named, while the stored order has it"`
 	DecidingRule string `json:"deciding_rule,omitempty" doc:"For a refused request, the rule that decided it. failure_code is the first rule that failed" example:"ORDER_AMOUNT_EXCEEDED"`

@@ -86,7 +86,7 @@ func (s *Handlers) recordRoutes() {
 			return nil, err
 		}
 		for i := range page.Rows {
-			out.Body.Payouts[i].Item = items[i]
+			out.Body.Payouts[i].Item, out.Body.Payouts[i].RequestedDay = items[i], page.Rows[i].RequestedDay
 		}
 		return out, nil
 	})

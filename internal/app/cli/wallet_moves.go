@@ -123,7 +123,8 @@ func (a *app) walletEntries() *cobra.Command {
 			filter := client.EntryFilter{Kinds: kinds, Categories: categories, PayoutNo: payout, On: when.On()}
 			return show(a, &p, a.entryListing(), func(e types.Entry) entry {
 				return entry{
-					cmp.Or(e.Merchant, m.ID()), print.MomentAt(e.EffectiveAt), e.Kind, e.Money.Amount, e.Money.Currency, e.Available.Amount, e.Held.Amount,
+					cmp.Or(e.Merchant, m.ID()), a.MomentOn(cmp.Or(e.Merchant, m.ID()), e.EffectiveAt, e.Day),
+					e.Kind, e.Money.Amount, e.Money.Currency, e.Available.Amount, e.Held.Amount,
 					e.PayoutNo, e.Reference, e.Position, owedAt(e.Owed, e.Money.Currency), e.Day, e.Category, e.BankDate,
 				}
 			}, func(of client.Page, o ...client.Option) ([]types.Entry, types.Paging, error) {

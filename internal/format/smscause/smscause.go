@@ -5,6 +5,8 @@ package smscause
 
 import (
 	"regexp"
+	"strings"
+	"unicode"
 
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
@@ -74,6 +76,36 @@ func Explain(l *texts.Language, why string) string {
 		return c.words(l, code)
 	}
 	return why
+}
+
+// otherReasons match the English reasons that name no cause. The first match counts.
+var otherReasons = []struct{ part, message string }{
+	{"SMS_LIMIT_EXCEEDED", "refusal.SMS_LIMIT_EXCEEDED"},
+	{"rate limit", "sms.failure.soon"},
+	{"no response", "sms.failure.unanswered"},
+	{"read response", "sms.failure.unanswered"},
+}
+
+// providerCode matches an HTTP status, or a code such as isv.BUSINESS_LIMIT_CONTROL.
+var providerCode = regexp.MustCompile(`returned ([\w.:-]*[A-Z\d][\w]*)|^([\w.:-]+)$`)
+
+// Describe is Explain for staff, who may not read English. In another language, it also puts into words a
+// reason that names no cause, and keeps only the provider's code of it.
+func Describe(l *texts.Language, why string) string {
+	isChinese := strings.ContainsFunc(why, func(r rune) bool { return unicode.Is(unicode.Han, r) })
+	if explained := Explain(l, why); explained != why || why == "" || isChinese || l == texts.In("en") {
+		return explained
+	}
+	for _, reason := range otherReasons {
+		if strings.Contains(why, reason.part) {
+			return l.Say(reason.message)
+		}
+	}
+	code := ""
+	if match := providerCode.FindStringSubmatch(why); match != nil {
+		code = match[1] + match[2]
+	}
+	return l.Say("sms.failure.other", "code", code)
 }
 
 // Advice qualifies the advice to resend a code: after a definite refusal, resending works only

@@ -40,3 +40,27 @@ func TestOtherReasonsAreUnchanged(t *testing.T) {
 		}
 	}
 }
+
+func TestReasonsWithoutACauseAreTranslated(t *testing.T) {
+	zh := texts.In("zh-Hans")
+	for why, want := range map[string]string{
+		"":                   "",
+		"用户已关机":              "用户已关机",
+		"SMS_LIMIT_EXCEEDED": zh.Say("refusal.SMS_LIMIT_EXCEEDED"),
+		"MK:0001":            zh.Say("sms.failure.other", "code", "MK:0001"),
+
+		NoCredit.Record("E1"):                                         Explain(zh, NoCredit.Record("E1")),
+		"no response: connection refused":                             zh.Say("sms.failure.unanswered"),
+		"E2: the provider's rate limit for this number was reached":   zh.Say("sms.failure.soon"),
+		"the SMS endpoint returned 422: provider rejects the message": zh.Say("sms.failure.other", "code", "422"),
+		"the provider returned isp.SYSTEM_ERROR":                      zh.Say("sms.failure.other", "code", "isp.SYSTEM_ERROR"),
+		"the provider returned no status for the SMS":                 zh.Say("sms.failure.other", "code", ""),
+	} {
+		if got := Describe(zh, why); got != want {
+			t.Errorf("%q is described as %q, want %q", why, got, want)
+		}
+		if en := texts.In("en"); Describe(en, why) != Explain(en, why) {
+			t.Errorf("%q is changed in English", why)
+		}
+	}
+}

@@ -48,3 +48,12 @@ func (p *Printer) Time(merchant, s string) string {
 	}
 	return t.In(p.Zones.Of(merchant)).Format(time.RFC3339)
 }
+
+// MomentOn is MomentAt for a row that counts on a day. After a change of zone, the merchant's clock may put
+// the moment on another day: a table then shows only the day, by which filters find the row.
+func (p *Printer) MomentOn(merchant string, t *time.Time, day string) string {
+	if p.Format != AsTable || t == nil || day == "" || t.In(p.Zones.Of(merchant)).Format(time.DateOnly) == day {
+		return MomentAt(t)
+	}
+	return day
+}

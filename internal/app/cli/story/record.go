@@ -73,7 +73,7 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 	}
 	return Record{
 		Payout: r.PayoutNo, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Amount: r.Money.Amount, Currency: r.Money.Currency,
-		Reason: r.Reason, ReasonLabel: label, OrderNo: r.OrderNo, Customer: r.Customer, RequestedAt: print.MomentAt(r.RequestedAt), ConfirmedAt: print.MomentAt(r.ConfirmedAt),
+		Reason: r.Reason, ReasonLabel: label, OrderNo: r.OrderNo, Customer: r.Customer, RequestedAt: c.MomentOn(r.Merchant, r.RequestedAt, r.RequestedDay), ConfirmedAt: print.MomentAt(r.ConfirmedAt),
 		PaidAt: print.MomentAt(r.PaidAt), RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef,
 		External: r.External, OrderTotal: call.AmountAt(r.OrderTotal), OrderRefunded: call.AmountAt(r.OrderRefunded),
 		Revision: r.Revision, EventID: r.EventID, Position: r.Position,
