@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 )
 
@@ -23,4 +24,16 @@ func TestTimelineEndsWithTheSentSMSOnlyWhileItsCodeIsAwaited(t *testing.T) {
 			t.Errorf("%s: got the steps %v, want %v", status, got, want)
 		}
 	}
+}
+
+func TestFailedAttemptsAccountIsMarked(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	first := s.sendToCard("", "7001", "6.00", "6200000000000013", "PAID")
+	s.giveBack(first)
+	s.upToDate(apitest.Owner).get(payoutAddress(first)).lacks(t, english("record.payee.missed"))
+	second := s.send(types.PayoutRequest{OrderNo: "7001", Money: apitest.CNY("6.00"), Reason: "quality", Replaces: first, Payee: "bank:6200000000000021, 林梅"}, "PAID")
+	owner := s.upToDate(apitest.Owner)
+	owner.get(payoutAddress(first)).has(t, english("record.payee.missed"))
+	owner.get(payoutAddress(second)).lacks(t, english("record.payee.missed"))
 }

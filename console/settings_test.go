@@ -155,13 +155,15 @@ func TestProviderTests(t *testing.T) {
 	providers := &fakeMessaging{}
 	b := newSiteWith(t, func(o *api.Options) { withProviders(o, providers) }, nil).as(apitest.Platform)
 	const health, notifications = "/console/platform/health", "/console/platform/notifications"
-	b.press(health, "test_rails").has(t, "no permission")
+	b.get(health).lacks(t, english("test.failing"))
+	failed := b.press(health, "test_rails")
+	failed.has(t, "no permission", english("test.failing"), english("health.missing"))
 	if got := b.press(health, "test_sms", "phone", "12"); got.status != http.StatusBadRequest {
 		t.Errorf("an invalid number: %d", got.status)
 	}
 	b.press(health, "test_sms", "phone", "13800138000").has(t, english("sms.test.sent"))
 	b.press(notifications, "test", "channel", "support").has(t, english("test.accepted"))
-	b.press(notifications, "test", "channel", "books").has(t, "the mailbox is full")
+	b.press(notifications, "test", "channel", "books").has(t, "the mailbox is full", english("test.failing"))
 	for recipient, want := range map[string]bool{"13800138000": true, "support": true, "12": false} {
 		if _, sent := providers.sentTo.Load(recipient); sent != want {
 			t.Errorf("sent to %s: %t", recipient, sent)

@@ -68,6 +68,7 @@ func TestRemovedAgentsRequestsAreSettledFromTheirRows(t *testing.T) {
 			if next := boss.pressOn(boss.get(todoAddress), action); action == "cancel" {
 				boss.confirmed(next)
 			} else {
+				next.has(t, english("saved.todo.take_over"))
 				replacement = payoutAt(boss.pressOn(next, "ask"))
 			}
 			if p := s.payout(no); p.Status != "CANCELLED" || p.ReplacedBy != replacement {

@@ -22,10 +22,16 @@ func (s *clearingSite) requestBatch(n int) (numbers []string) {
 		s.must(nil, s.platform().PutOrder(s.t.Context(), order, types.OrderFacts{State: "completed", Customer: "buyer-" + order, Payee: fmt.Sprintf("bank:62000000000001%02d, 林梅", i), Total: apitest.CNY("150.00")}))
 		rows = append(rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{OrderNo: order, Money: apitest.CNY("60.00"), Reason: "price_difference", Entry: "batch"}})
 	}
+	return s.sendBatch(rows)
+}
+
+// sendBatch requests payouts as the agent, and enters their code.
+func (s *clearingSite) sendBatch(rows []types.BatchRequest) (numbers []string) {
+	s.t.Helper()
 	amy := s.As(apitest.Agent).Merchant("m1")
 	asked, err := amy.Batch(s.t.Context(), rows)
 	s.must(nil, err)
-	stands, err := amy.BatchStands(s.t.Context(), asked.Key, n)
+	stands, err := amy.BatchStands(s.t.Context(), asked.Key, len(rows))
 	s.must(nil, err)
 	var awaitCode []string
 	for _, p := range stands.Payouts {
@@ -116,4 +122,34 @@ func TestRejectingABatchReportsAColleaguesApproval(t *testing.T) {
 	if got := s.payout(numbers[1]).Status; got != "REJECTED" {
 		t.Errorf("the waiting payout is %s", got)
 	}
+}
+
+func TestBatchHidesNoSharedHolder(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	var rows []types.BatchRequest
+	for i, holder := range []string{"张伟", "张伟", "王芳", "孙丽"} {
+		order := fmt.Sprint("b", i)
+		s.addOrderWithoutAccount(order, "buyer-"+order)
+		rows = append(rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{
+			OrderNo: order, Money: apitest.CNY("60.00"), Reason: "quality", Entry: "batch", Payee: fmt.Sprintf("bank:62000000000001%02d, %s", i, holder),
+		}})
+	}
+	s.sendBatch(rows)
+	page := s.wang.get(todoAddress)
+	page.has(t, english("todo.batch", "n", 2))
+	for _, words := range []string{english("todo.same_holder", "n", 1), english(doubtPerson)} {
+		if n := strings.Count(page.html, words); n != 2 {
+			t.Errorf("%d rows say %q", n, words)
+		}
+	}
+}
+
+func TestApprovingABatchReportsAColleaguesRejection(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	numbers := s.requestBatch(2)
+	page := s.wang.get(todoAddress)
+	s.must(s.owner().Reject(t.Context(), numbers[0], "too much"))
+	s.wang.pressOn(page, "approve_batch").has(t, english("todo.batch.changed", "n", 1))
 }

@@ -2,6 +2,7 @@ package console
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
@@ -43,6 +44,10 @@ func TestUploadChecksATypedOrder(t *testing.T) {
 			page := s.wang.get(at)
 			page.has(t, c.says, c.offers)
 			page.lacks(t, english("advice.ORDER_TYPED"))
+			agrees := c.customer == "lily" && c.total == "128.00"
+			if strings.Contains(page.html, `class="main" name="do" value="approve"`) != agrees || strings.Contains(page.html, `class="flag"`) == agrees {
+				t.Errorf("%s with %s and %s: only an order that agrees is routine", at, c.customer, c.total)
+			}
 		}
 		if c.customer == "lily" {
 			less := s.wang.pressOn(s.wang.get(payAgainAddress("7001", no)+"&less=yes"), "ask", "amount", "5")
