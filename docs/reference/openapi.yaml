@@ -5005,7 +5005,7 @@ components:
           description: Start a CSV file with a byte order mark, which some spreadsheet programs require
           type: boolean
         booked:
-          description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days
+          description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days. Adds the columns booked_paid, booked_returned, booked_recovered and booked_net, which add up to the period's figures
           type: boolean
         by_day:
           description: Sum a journal's vouchers by day, merchant and category. Not for hledger
@@ -8232,6 +8232,11 @@ components:
           type: string
         requested_by:
           type: string
+        requested_day:
+          description: The merchant's day of the request, by which periods select it. A change of time zone leaves it as it is. Returned only by list-payouts
+          examples:
+            - "2026-03-02"
+          type: string
         revision:
           format: int64
           type: integer
@@ -10916,6 +10921,7 @@ components:
             - agreement
             - phone
             - upheld
+            - empty_wallet
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -15413,6 +15419,7 @@ components:
             - agreement
             - phone
             - upheld
+            - empty_wallet
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -30842,6 +30849,13 @@ paths:
           name: brief
           schema:
             description: Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same
+            type: boolean
+        - description: "Adds tasks of the kind empty_wallet, except for agents: requests of the last 7 days that the wallet could not cover, once money has come in, and until their order has a payout"
+          explode: false
+          in: query
+          name: refusals
+          schema:
+            description: "Adds tasks of the kind empty_wallet, except for agents: requests of the last 7 days that the wallet could not cover, once money has come in, and until their order has a payout"
             type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
