@@ -27,18 +27,11 @@ func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *page) {
 		c.visitPanel(w, r, p)
 		return
 	}
-	token := tokenOf(r)
-	if token == "" {
-		c.toLogin(w, r, "")
-		return
-	}
 	v := &visit{Request: r, c: c, w: w, page: p, lang: languageOf(r)}
-	v.api, v.horizon = c.clientFor(r, token)
-	if err := v.meet(); err != nil {
-		v.fail(err)
-		return
+	v.resumeStep()
+	if v.identify() {
+		v.answer()
 	}
-	v.answer()
 }
 
 // answer runs the page's handler and shows what it says.
@@ -60,9 +53,16 @@ func (v *visit) answer() {
 		v.chooseMerchant()
 		return
 	}
+	if v.kept != nil {
+		v.showStep()
+		return
+	}
 	view, err := v.handle()
 	if _, ok := view.(answered); ok || v.askConfirmation(err) {
 		return
+	}
+	if !v.elsewhere(err) { // the second factor continues the form
+		v.dropSentSteps()
 	}
 	refused = v.takeRefusal()
 	if refused != nil && v.Method != http.MethodPost {
@@ -74,14 +74,16 @@ func (v *visit) answer() {
 		return
 	}
 	if to, ok := view.(forward); ok && err == nil {
-		http.Redirect(v.w, v.Request, withMerchant(string(to), v.pinnedMerchant()), http.StatusTemporaryRedirect)
+		v.forwardTo(withMerchant(string(to), v.pinnedMerchant()))
 		return
 	}
 	if err != nil && (isNil(view) || v.elsewhere(err)) {
 		v.fail(err)
 		return
 	}
-	v.show(statusOf(err), v.page.name, view, err)
+	if !v.keepAnswer(err) {
+		v.show(statusOf(err), v.page.name, view, err)
+	}
 }
 
 // isNil also recognizes the nil pointer of a handler that returns its view's own type.
@@ -115,9 +117,19 @@ func (v *visit) handle() (any, error) {
 	return v.page.post(v)
 }
 
-// forward is a redirect that makes the browser send its form again. The next page can then show
-// what was typed without its being stored anywhere.
+// forward is a redirect to a page that shows the account that was typed.
 type forward string
+
+// forwardTo keeps the account in a step. The panel has no cookies, so it sends its form again.
+func (v *visit) forwardTo(address string) {
+	typed := url.Values{}
+	for _, name := range []string{"do", "merchant", "payee", "payee_name", "payee_kind"} {
+		typed.Set(name, v.PostFormValue(name))
+	}
+	if !v.goToStep(address, &keptStep{}, typed, nil) {
+		http.Redirect(v.w, v.Request, address, http.StatusTemporaryRedirect)
+	}
+}
 
 func (v *visit) isForwarded() bool { return v.page.forwarded != "" && v.action() == v.page.forwarded }
 
@@ -147,7 +159,7 @@ func (v *visit) fail(err error) {
 		v.c.endPanel(v.w, v.Request, "panel.ended")
 	case p != nil && p.Status == http.StatusUnauthorized:
 		v.c.keepToken(v.w, v.Request, "", nil)
-		v.c.toLogin(v.w, v.Request, "over")
+		v.c.loginAgain(v.w, v.Request, "over", v.wayBack())
 	case p != nil && p.Code == secondFactorNeeded && v.Method == http.MethodPost:
 		v.askFactor(nil)
 	case errors.Is(err, errOtherMerchantsForm):
@@ -205,6 +217,7 @@ type screenView struct {
 	GoLive      bool // the person can take the ledger live
 	Shortfall   bool // the last funds check found one
 	Problem     *problemBox
+	Posted      bool   // it answers a POST: see keptStep
 	Reloads     bool   // its figures are being prepared
 	Search      bool   // the shell has the search box
 	Saved       string // confirms the form that led here
@@ -271,8 +284,12 @@ func (v *visit) show(status int, name string, content any, err error) {
 			s.invalid = &formErrors{v.Method, v.Form, fields}
 		}
 	}
+	if err == nil {
+		v.kept.tell(v, &s)
+	}
+	s.Posted = v.Method == http.MethodPost && v.kept == nil
 	s.Saved, s.Search = v.takeSaved(), v.can("list-payouts")
-	if v.Method == http.MethodPost && name == v.page.name && (err != nil || v.wentBack()) {
+	if v.Method == http.MethodPost && name == v.page.name && (s.Problem != nil || v.wentBack()) {
 		s.submitted = &submission{v.address(), v.PostForm}
 	}
 	if s.Who != "" || status == http.StatusServiceUnavailable {
@@ -300,22 +317,6 @@ func (v *visit) keepKey(err error) {
 
 // address is where a reload of this page leads.
 func (v *visit) address() string { return v.URL.RequestURI() }
-
-// toLogin sends somebody to log in and then back to what they wanted.
-func (c *Console) toLogin(w http.ResponseWriter, r *http.Request, why string) {
-	q := url.Values{}
-	if r.Method == http.MethodGet && r.URL.Path != Root {
-		q.Set("to", r.URL.RequestURI())
-	}
-	if why != "" {
-		q.Set("why", why)
-	}
-	to := Root + "/login"
-	if len(q) > 0 {
-		to += "?" + q.Encode()
-	}
-	http.Redirect(w, r, to, http.StatusSeeOther)
-}
 
 // write writes a page, whole or not at all.
 func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *screenView) {

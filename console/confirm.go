@@ -20,7 +20,7 @@ import (
 const confirmField, goBack = "confirmation", "back"
 
 // confirmation describes an action that cannot be undone. As an error it makes the
-// confirmation page the response.
+// confirmation page the response. It is kept as JSON: see keptStep.
 type confirmation struct {
 	// Action names its texts: confirm.ACTION is the heading and the button, and
 	// confirm.ACTION.effect says what will happen.
@@ -113,13 +113,19 @@ func (v *visit) askConfirmation(err error) bool {
 	for i := range c.Rows {
 		c.Rows[i].PayeeOrigin = v.unusualOrigin(c.Rows[i].PayeeOrigin)
 	}
-	key := hidden{"key", cmp.Or(v.PostFormValue("key"), v.newKey())}
+	if !v.goToStep(v.address(), &keptStep{Confirm: c}, v.keptFields(confirmField), nil) {
+		v.showConfirmation(c)
+	}
+	return true
+}
+
+func (v *visit) showConfirmation(c *confirmation) {
+	key := hidden{"key", cmp.Or(v.PostFormValue("key"), v.newForm().Key)}
 	view := &confirmView{confirmation: c, To: v.address(), Fields: append(v.carried(confirmField, "key"), key), Digest: v.digest(c)}
 	for _, f := range c.Excess {
 		view.Over = append(view.Over, v.rule(&f))
 	}
 	v.show(http.StatusOK, "confirm", view, nil)
-	return true
 }
 
 // fact is a value under the heading that lists of payouts use for it.

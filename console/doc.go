@@ -28,7 +28,8 @@
 // A mistake that no operation needs to be asked about is visit.wrongField(field, text), or
 // visit.wrong(text) if it is about no single field. Such an error, and one of the API that
 // names a field of the form, is shown beside that field. After visit.goTo the next page says
-// that the form was saved, with the message saved.PAGE.ACTION if there is one.
+// that the form was saved, with the message saved.PAGE.ACTION if there is one. A confirmation,
+// and an error on the way to a payout, reach the browser by a redirect too: see keptStep.
 //
 //   - visit.merchant and visit.api are the API as this person, visit.can(operation) tells
 //     whether a button makes sense, visit.about is what get-merchant says.

@@ -25,7 +25,7 @@ func (c *Console) showLogin(w http.ResponseWriter, r *http.Request) { c.login(w,
 
 // told are the reasons that an address of the login page may name: a login that went
 // through other pages ends there.
-var told = []string{"over", "late", "silent", "declined", "stranger", "long", "away", "phone"}
+var told = []string{"over", "unpaid", "late", "silent", "declined", "stranger", "long", "away", "phone"}
 
 // login shows the page, and why a try did not let somebody in.
 func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
@@ -37,6 +37,10 @@ func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
 	}
 	s := &screenView{
 		Lang: lang, Langs: explain.Langs(), Page: "login", Title: say(lang, "login.title"), Here: r.URL.RequestURI(), Content: view,
+		Posted: r.Method == http.MethodPost,
+	}
+	if s.Posted {
+		s.Here = Root + "/login?" + url.Values{"to": {view.To}}.Encode()
 	}
 	status := http.StatusOK
 	if why != "" {
@@ -94,15 +98,6 @@ func (c *Console) admit(w http.ResponseWriter, r *http.Request, token string) (w
 	return ""
 }
 
-// loginAgain leads back to the page from an address that must not be asked for twice.
-func (c *Console) loginAgain(w http.ResponseWriter, r *http.Request, why, to string) {
-	q := url.Values{"to": {to}}
-	if why != "" {
-		q.Set("why", why)
-	}
-	http.Redirect(w, r, Root+"/login?"+q.Encode(), http.StatusSeeOther)
-}
-
 // demoFor tells whether somebody may use the demo's logins.
 func (c *Console) demoFor(r *http.Request) bool {
 	return c.o.Demo != nil && (c.o.Demo.Local == nil || c.o.Demo.Local(r))
@@ -113,7 +108,11 @@ func (c *Console) demoFor(r *http.Request) bool {
 func (c *Console) demoLogin(w http.ResponseWriter, r *http.Request) {
 	site := r.Header.Get("Sec-Fetch-Site")
 	if !c.demoFor(r) || r.Method == http.MethodGet && site != "" && site != "none" && site != "same-origin" {
-		c.toLogin(w, r, "")
+		to := ""
+		if r.Method == http.MethodGet {
+			to = r.URL.RequestURI()
+		}
+		c.loginAgain(w, r, "", to)
 		return
 	}
 	for _, l := range c.o.Demo.Logins {

@@ -36,6 +36,8 @@ type page struct {
 	// visit.goTo. A view and an error together show the page again, with what is wrong
 	// above it.
 	get, post func(*visit) (any, error)
+	// again is post without its command, for a page that answers a form with more than get shows: see keptStep.
+	again func(*visit) (any, error)
 }
 
 // table is all pages. menu.go says where each is listed.

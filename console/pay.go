@@ -57,6 +57,7 @@ var payPage = page{
 		}
 		return view, err
 	},
+	again: showPayAgain,
 }
 
 // errNoOrder means that the box holds no whole order number.
@@ -155,7 +156,8 @@ type payView struct {
 
 	Matches     []orderRow // where OrderNo is the end of a number, or a customer
 	MoreMatches bool
-	Ambiguous   bool // OrderNo is a whole number of each match
+	Unstored    []string // numbers that end with OrderNo, and that only payouts have
+	Ambiguous   bool     // OrderNo is a whole number of each match
 	Elsewhere   []orderElsewhere
 	MayAdd      bool // an order by hand
 	Missing     *missingOrder

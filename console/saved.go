@@ -29,7 +29,7 @@ func (v *visit) noteSaved() {
 // refresh of another tab leaves it alone.
 func (v *visit) takeSaved() string {
 	k, err := cookieOf(v.Request, savedCookie)
-	if err != nil || v.Header.Get("Amends-Refresh") != "" {
+	if err != nil || v.Header.Get(refreshHeader) != "" {
 		return ""
 	}
 	gone := cookie(v.Request, savedCookie, "")

@@ -58,6 +58,11 @@ func tokenOf(r *http.Request) string {
 	if proved, err := cookieOf(r, provedCookie); err == nil && proved.Value != "" {
 		return proved.Value
 	}
+	return loginToken(r)
+}
+
+// loginToken is the token that the login gave, whether or not a second factor was proved since.
+func loginToken(r *http.Request) string {
 	var token strings.Builder
 	for i := range tokenCookies {
 		part, err := cookieOf(r, tokenPart(i))
@@ -86,6 +91,9 @@ func (c *Console) expireAt(k *http.Cookie, at time.Time) {
 func (c *Console) keepToken(w http.ResponseWriter, r *http.Request, token string, until *time.Time) bool {
 	if len(token) > tokenCookies*cookieRoom {
 		return false
+	}
+	for _, k := range stepCookies(r) { // they open only with the token before
+		dropCookie(w, r, k.Name)
 	}
 	if _, err := cookieOf(r, provedCookie); err == nil { // it was of the token before
 		k := cookie(r, provedCookie, "")

@@ -32,6 +32,13 @@ var severalPage = page{
 		return v.severalView(), nil
 	},
 	post: func(v *visit) (any, error) { return v.submitBatch(v.action() == "ask") },
+	again: func(v *visit) (any, error) {
+		page, err := v.submitBatch(false)
+		if view, ok := page.(*severalView); ok && err == nil {
+			view.Changed = v.action() == "ask" && !view.isAsPreviewed(v)
+		}
+		return page, err
+	},
 }
 
 // submitBatch previews the form's table, or requests it if it is asked for as it was previewed.
@@ -126,7 +133,12 @@ func (v *visit) sendBatchTemplate() (any, error) {
 func (s *severalView) given(v *visit) ([]byte, error) {
 	chosen := v.MultipartForm != nil && slices.ContainsFunc(v.MultipartForm.File["file"], func(f *multipart.FileHeader) bool { return f.Size > 0 })
 	if chosen || v.PostFormValue("content") != "" {
-		return s.File.receive(v)
+		content, err := s.File.receive(v)
+		if err == nil { // a step keeps only fields
+			v.PostForm.Set("file_name", s.File.Name)
+			v.PostForm.Set("content", s.File.Content)
+		}
+		return content, err
 	}
 	if strings.TrimSpace(s.Table) == "" {
 		return nil, v.wrong("several.nothing")

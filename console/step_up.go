@@ -29,23 +29,26 @@ type factorView struct {
 
 // askFactor shows it, after a wrong code with what was wrong.
 func (v *visit) askFactor(err error) {
+	if !v.goToStep(v.address(), &keptStep{Factor: true}, v.keptFields(), err) {
+		v.showFactor(err)
+	}
+}
+
+func (v *visit) showFactor(err error) {
 	v.show(http.StatusForbidden, "factor", &factorView{To: v.address(), Fields: v.carried()}, err)
 }
 
 // stepUp takes the code, and then goes on with what was being done.
 func (c *Console) stepUp(w http.ResponseWriter, r *http.Request) {
 	to, err := url.Parse(inside(r.PostFormValue(goOnField)))
-	token := tokenOf(r)
-	if err != nil || token == "" {
-		c.toLogin(w, r, "")
+	if err != nil {
+		c.loginAgain(w, r, "", "")
 		return
 	}
 	next := r.Clone(r.Context())
 	next.URL, next.RequestURI = to, to.RequestURI()
-	v := &visit{Request: next, c: c, w: w, page: &home, lang: languageOf(r)}
-	v.api, v.horizon = c.clientFor(next, token)
-	if err := v.meet(); err != nil {
-		v.fail(err)
+	v := &visit{Request: next, c: c, w: w, page: c.pageOf(next), lang: languageOf(r)}
+	if !v.identify() {
 		return
 	}
 	proved, err := v.merchant.StepUp(r.Context(), r.PostFormValue(factorField))
@@ -64,4 +67,15 @@ func (c *Console) stepUp(w http.ResponseWriter, r *http.Request) {
 	}
 	next.AddCookie(k)
 	c.mux.ServeHTTP(w, next)
+}
+
+// pageOf returns the page that takes a form, or home.
+func (c *Console) pageOf(r *http.Request) *page {
+	_, pattern := c.mux.Handler(r)
+	for i := range c.pages {
+		if pattern == "POST "+Root+c.pages[i].path {
+			return &c.pages[i]
+		}
+	}
+	return &home
 }

@@ -50,6 +50,10 @@ type visit struct {
 	others []otherShop  // see otherShops
 	form   *form        // that the answer has: see newForm
 
+	stepID       string          // that the address named
+	kept         *keptStep       // nil unless the visit shows a step
+	droppedSteps map[string]bool // by the cookie's name
+
 	unreadShops  []string // the merchants that otherShops left out
 	showsAnswers bool     // see noteAnswersShown
 

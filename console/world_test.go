@@ -139,6 +139,8 @@ type shown struct {
 	at     string // address, after redirects
 	html   string
 	header http.Header
+	step   string // which the address had besides
+	method string // of the last request
 }
 
 func (b *browser) do(r *http.Request) shown {
@@ -153,7 +155,8 @@ func (b *browser) do(r *http.Request) shown {
 	if err != nil {
 		b.s.t.Fatal(err)
 	}
-	return shown{res.StatusCode, res.Request.URL.RequestURI(), string(body), res.Header}
+	page, step := withoutStep(res.Request)
+	return shown{res.StatusCode, page.URL.RequestURI(), string(body), res.Header, step, res.Request.Method}
 }
 
 func (b *browser) get(path string) shown {

@@ -4,6 +4,12 @@
 // fetchPage requests the page that is shown. The pay panel replaces it.
 let fetchPage = (options) => fetch(location.href, options);
 
+// Back or Reload to the answer to a form would show the browser's error page. This makes them load the form's page.
+if (document.body.dataset.posted) history.replaceState(null, '', document.body.dataset.posted);
+
+// A check is answered directly, and leaves the steps in the browser's history alone.
+const sendCheck = (fields) => fetchPage({ method: 'POST', body: fields, headers: { 'Amends-Refresh': 'true' } }).catch(() => {});
+
 // A form is sent once, however often its button is pressed. One for a file leaves the page
 // where it is, and may be sent for the next.
 document.addEventListener('submit', (e) => {
@@ -74,7 +80,7 @@ const checkWhileTyping = (form) => {
       if (!form.checkValidity()) return form.querySelectorAll(`#${form.dataset.judge} .judged`).forEach((stale) => stale.remove());
       form.querySelectorAll('[data-bulky]').forEach((field) => fields.delete(field.name));
       fields.set(button.name, button.value);
-      const answer = await fetchPage({ method: 'POST', body: fields }).catch(() => {});
+      const answer = await sendCheck(fields);
       const page = new DOMParser().parseFromString(await answer?.text() ?? '', 'text/html');
       const old = document.getElementById(form.dataset.judge), now = page.getElementById(form.dataset.judge);
       if (!old || !now || mine !== asked) return;
@@ -107,7 +113,7 @@ const readAccount = async ({ target: number, type, inputType }) => {
   const fields = new URLSearchParams(new FormData(form));
   form.querySelectorAll('[data-bulky]').forEach((field) => fields.delete(field.name));
   fields.set('do', 'check');
-  const answer = await fetchPage({ method: 'POST', body: fields }).catch(() => {});
+  const answer = await sendCheck(fields);
   const read = new DOMParser().parseFromString(await answer?.text() ?? '', 'text/html').querySelector('form[data-judge]')?.elements;
   if (!read?.payee || number.value !== message) return;
   number.value = read.payee.value;
@@ -132,7 +138,7 @@ const noteInformed = async () => {
   const form = document.getElementById('informed');
   if (!form) return;
   const body = new URLSearchParams([...new FormData(form), ['do', 'informed']]);
-  const answer = await fetch(form.action, { method: 'POST', body, redirect: 'manual', keepalive: true }).catch(() => null);
+  const answer = await fetch(form.action, { method: 'POST', body, headers: { 'Amends-Refresh': 'true' }, redirect: 'manual', keepalive: true }).catch(() => null);
   if (answer?.type === 'opaqueredirect') form.remove();
 };
 

@@ -151,7 +151,7 @@ func (s *trialShop) send(request, body string, header ...string) (status int, te
 	for i := 0; i < len(header); i += 2 {
 		r.Header.Set(header[i], header[i+1])
 	}
-	response, err := http.DefaultClient.Do(r)
+	response, err := newVisitor().Do(r) // a step of the console needs its cookie after the redirect
 	s.must(err)
 	defer response.Body.Close()
 	content, err := io.ReadAll(response.Body)

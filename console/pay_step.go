@@ -1,0 +1,38 @@
+package console
+
+import (
+	"errors"
+
+	"github.com/amends-ledger/amends/client"
+)
+
+// showPayAgain shows a submitted Pay form with the questions that a dry run raises now.
+func showPayAgain(v *visit) (any, error) {
+	p := v.payView()
+	if err := p.prepare(v); errors.Is(err, errNoOrder) || err == nil && p.Order == nil {
+		return p, v.wrongField("order", "pay.unknown", "order", p.OrderNo)
+	} else if err != nil || v.action() == "not_received" {
+		return p, err
+	}
+	if p.Photos != nil {
+		if err := p.Photos.read(v); err != nil {
+			return p, err
+		}
+	}
+	q, err := p.request(v)
+	if err != nil {
+		return p, err
+	}
+	if v.action() == "check" {
+		return p, p.judge(v, q)
+	}
+	answer, err := v.merchant.CheckPayout(v.Context(), q)
+	if client.IsRefusal(err) {
+		p.askAbout(v, err)
+		return p, nil
+	}
+	if err == nil && answer.Unsent != nil {
+		p.Judged = v.verdictOf(&q, &answer)
+	}
+	return p, err
+}
