@@ -101,7 +101,7 @@ type paymentView struct {
 	ByOwner   bool      // the owner requested it
 
 	By       string          // the requester
-	History  *orderHistory   // while it awaits approval
+	History  *orderHistory   // while it awaits its code or approval
 	Pictures []attachmentRow // for its approver
 
 	TypedOrder []string // see typedOrderLines
@@ -174,6 +174,9 @@ func (v *visit) payment(no string) (*paymentView, error) {
 			if view.History, err = v.orderHistory(&p); err != nil {
 				return nil, err
 			}
+		}
+		if w.For == "code" {
+			view.History = v.paidElsewhereOn(p.OrderNo)
 		}
 		if w.Unsent != nil {
 			view.Retry = v.at(w.Unsent.RetryAt)
@@ -257,6 +260,18 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		view.PanelResult, err = v.panelResultOf(&p)
 	}
 	return view, err
+}
+
+// paidElsewhereOn is nil unless something was recorded on the order, perhaps since the request.
+func (v *visit) paidElsewhereOn(orderNo string) *orderHistory {
+	if orderNo == "" || !v.can("get-order") {
+		return nil
+	}
+	order, err := v.merchant.Order(v.Context(), orderNo)
+	if err != nil || len(order.PaidElsewhere) == 0 { // the ledger checks the order again at the code
+		return nil
+	}
+	return &orderHistory{Elsewhere: v.elsewhereRows(order.PaidElsewhere)}
 }
 
 // failure puts into words why a payout was not paid: its provider's error, which may be nil, or else its code.

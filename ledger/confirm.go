@@ -38,16 +38,20 @@ func (l *Ledger) compare(ctx context.Context, t *task, c domain.ConfirmSMS, firs
 	meta.ID = uuid.NewSHA1(t.meta.ID, []byte("compare"))
 	second := l.newTask()
 	second.merchant, second.stream, second.meta = t.merchant, t.stream, meta
-	second.command = domain.CompareSMS{
-		Payout: attempted.Payout, Challenge: attempted.Challenge, Attempt: attempted.Attempt, Matched: matched, Orders: c.Orders, Session: c.Session,
-		Administrator: c.Administrator,
-	}
+	second.command = comparison(c, attempted, matched)
 	l.observe(ctx, second)
 	res := l.carryOut(ctx, second)
 	if res.Err != nil {
 		return res
 	}
 	return Result{Receipt: join(first.Receipt, res.Receipt)}
+}
+
+func comparison(c domain.ConfirmSMS, attempted domain.SMSAttempted, matched bool) domain.CompareSMS {
+	return domain.CompareSMS{
+		Payout: attempted.Payout, Challenge: attempted.Challenge, Attempt: attempted.Attempt, Matched: matched, Orders: c.Orders, Session: c.Session,
+		Administrator: c.Administrator,
+	}
 }
 
 func codeInputOf(merchant string, m *domain.Merchant, p *domain.Payout) CodeInput {

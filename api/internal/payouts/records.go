@@ -137,6 +137,9 @@ func (s *Handlers) recordRoutes() {
 		}
 		if w := body.Waiting; w != nil && w.For == "code" {
 			w.ResendAt = s.resendAt(ctx, c.Merchant, body.PayoutNo, cmp.Or(w.Approver, body.RequestedBy))
+			if c.Interface == "console" { // as above
+				s.addAfterCode(ctx, c, &body)
+			}
 		}
 		if err == nil && body.PayeeOrigin == string(domain.PayeeReplaced) {
 			body.OrderPayee, err = s.orderPayee(ctx, c.Merchant, body.PayoutNo)
