@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/payout"
 )
 
 // payAgainAddress is the Pay form, filled in from a payout. It replaces that payout, unless that
@@ -97,15 +98,27 @@ func (p *payView) relate(v *visit) error {
 }
 
 // findRoomByReplacing offers the form on an order that has no room for a further payout, if replacing one
-// that the form asks about would be accepted. It prefers the newest.
+// that the form asks about would be accepted. It tries only the newest of each kind, because each try
+// reads all payouts of the order, and those of one kind free the same limits.
 func (p *payView) findRoomByReplacing(v *visit) error {
 	if p.Replaced != nil {
 		return nil
 	}
+	type kind struct {
+		status                  string
+		because                 domain.Because
+		needsCase, hasAllowance bool
+	}
+	tried := map[kind]bool{}
 	for _, row := range slices.Backward(p.Earlier) {
 		if p.Room.Obstacle == nil && p.Room.OnlyReason == "" {
 			return nil
 		}
+		k := kind{row.Status, row.because(), row.Offers(payout.Report), row.Reason == v.deciding.AllowanceReason}
+		if tried[k] {
+			continue
+		}
+		tried[k] = true
 		room, err := p.roomFor(v, "", &row.Payout, row.because())
 		if err != nil {
 			return err
