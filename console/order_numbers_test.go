@@ -47,7 +47,7 @@ func TestPayFindsAnyNumber(t *testing.T) {
 	}
 	b.get(Root+"/pay?order=W9002").has(t, `name="amount"`)
 	b.get(Root+"/orders/SF100").has(t, "SF200", paid)
-	s.as(apitest.Owner).get(Root+"/pay?find=yes&order=nobody").has(t, `class="button main" href="/console/edit/order"`)
+	s.as(apitest.Owner).get(Root+"/pay?find=yes&order=W7777").has(t, `class="button main" href="/console/edit/order?new=W7777"`)
 }
 
 func TestUnpaidPayoutOfAPartIsReplaced(t *testing.T) {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"net/url"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -34,18 +33,21 @@ func (p *payView) find(v *visit) (only string, err error) {
 		return "", err
 	}
 	p.findElsewhere(v)
+	p.Unstored = found.Unstored
+	hasOthers := len(p.Elsewhere)+len(p.Unstored) > 0
 	switch {
-	case len(found.Orders) == 0 && len(p.Elsewhere) > 0:
+	case len(found.Orders) == 0 && hasOthers:
 		return "", nil
 	case len(found.Orders) == 0:
-		if shown, err := p.showOffer(v); shown {
+		newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: payMatches}) // only a hint
+		if shown, err := p.showOffer(v, newest.Orders); shown {
 			return "", err
 		}
-		p.Missing = v.missingOrder(p.OrderNo, found.UploadedAt)
+		p.Missing = v.missingOrder(p.OrderNo, found.UploadedAt, newest.Orders)
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	case !p.Ambiguous && slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
 		return "", v.wrongField("order", "pay.not_at_shop", "order", p.OrderNo)
-	case len(found.Orders) == 1 && len(p.Elsewhere) == 0 && !found.Partial && !p.Ambiguous && v.FormValue("find") != "":
+	case len(found.Orders) == 1 && !hasOthers && !found.Partial && !p.Ambiguous && v.FormValue("find") != "":
 		query := url.Values{"order": {found.Orders[0].OrderNo}, "entry": {p.Entry}}
 		if p.External != "" {
 			query.Set("external", p.External)
@@ -92,21 +94,32 @@ type missingOrder struct {
 	Uploaded, Newest *moment
 	Add              string // address of the form
 	Message          string // for the owner, from somebody who cannot add orders
-	Contact          bool   // the text looks like a phone or an e-mail address
+	Customer         bool   // the text names a customer, so it is no new order
+	Contact          bool   // it looks like a phone or an e-mail address
+	MayUpload        bool
 }
 
-func (v *visit) missingOrder(text string, uploaded *time.Time) *missingOrder {
+func (v *visit) missingOrder(text string, uploaded *time.Time, newest []types.StoredOrder) *missingOrder {
 	no := cmp.Or(pasted.OrderNumber(text), text)
-	m := &missingOrder{Uploaded: v.at(uploaded), Add: Root + "/edit/order?new=" + url.QueryEscape(no)}
-	m.Contact = pasted.AccountKind(no) == rails.KindAlipay
-	if m.Contact || !strings.ContainsAny(no, "0123456789") { // it names a customer, not a new order
-		m.Add = Root + "/edit/order"
+	m := &missingOrder{Uploaded: v.at(uploaded), Customer: namesCustomer(text, newest), MayUpload: v.caller.Role != string(domain.RoleAgent)}
+	if len(newest) > 0 {
+		m.Newest = v.at(newest[0].PlacedAt)
 	}
-	if newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: 1}); len(newest.Orders) > 0 { // only a hint
-		m.Newest = v.at(newest.Orders[0].PlacedAt)
+	if m.Customer {
+		m.Contact = pasted.AccountKind(no) == rails.KindAlipay
+		return m
 	}
-	if v.caller.Role == string(domain.RoleAgent) {
+	m.Add = Root + "/edit/order?new=" + url.QueryEscape(no)
+	if !m.MayUpload {
 		m.Message = v.say("pay.missing.message", "order", no, "link", originOf(v.Request)+withMerchant(m.Add, v.merchant.ID()))
 	}
 	return m
+}
+
+func namesCustomer(text string, newest []types.StoredOrder) bool {
+	var known []string
+	for _, o := range newest {
+		known = append(known, o.OrderNo)
+	}
+	return pasted.NamesCustomer(text, known)
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -25,6 +24,7 @@ type typingOffer struct {
 	Total       string
 	UsualLength int        // of the shop's numbers, if this one is far shorter
 	Kept        []keyValue // of the page's address
+	hadRequest  bool
 }
 
 // orderOrTyped is order, except that an agent who may type an unknown order gets the one that she has typed.
@@ -42,6 +42,7 @@ func (p *payView) orderOrTyped(v *visit) (types.Order, error) {
 	total, wrong := v.money(v.FormValue("order_total"))
 	if wrong != nil {
 		p.offerTyping(v, order.Paid)
+		p.possible.hadRequest = knownByPayouts
 		return order, errNoOrder
 	}
 	p.Typed, p.OrderNo = &total, limits.TypedOrderNo
@@ -63,14 +64,13 @@ func (p *payView) offerTyping(v *visit, earlier *types.Money) {
 	}
 }
 
-// showOffer reports whether the page offers to type the order. A text without a digit names a customer.
-func (p *payView) showOffer(v *visit) (shown bool, err error) {
-	if p.possible == nil || !strings.ContainsAny(p.OrderNo, "0123456789") || strings.Contains(p.OrderNo, "@") {
+// showOffer reports whether the page offers to type the order. A number that has had a request is one, whatever its form.
+func (p *payView) showOffer(v *visit, newest []types.StoredOrder) (shown bool, err error) {
+	if p.possible == nil || !p.possible.hadRequest && namesCustomer(p.OrderNo, newest) {
 		return false, nil
 	}
 	p.Offer = p.possible
-	newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: payMatches}) // only a hint
-	p.Offer.UsualLength = longerUsualLength(p.OrderNo, newest.Orders)
+	p.Offer.UsualLength = longerUsualLength(p.OrderNo, newest)
 	if text := v.FormValue("order_total"); text != "" {
 		err = v.wrongField("order_total", "pay.amount.wrong", "text", text)
 	}

@@ -33,6 +33,7 @@ type searchView struct {
 	Orders    []orderRow
 	OrderHead *tableHead
 	Elsewhere []orderElsewhere
+	Unstored  []string // see types.StoredOrders
 
 	profiles merchantProfiles // of the merchants among the results
 }
@@ -94,12 +95,19 @@ func (s *searchView) setPayouts(v *visit, found *types.Payouts, everywhere bool)
 // addPayoutsOfOrder lists the newest payouts of the one order that was found by a value which payouts
 // do not have, such as a tracking number or the end of its number.
 func (s *searchView) addPayoutsOfOrder(v *visit, everywhere bool) error {
-	if len(s.Payouts) > 0 || len(s.Orders) != 1 || s.Orders[0].OrderNo == s.Query {
+	if len(s.Payouts) > 0 || len(s.Orders)+len(s.Unstored) != 1 {
 		return nil
 	}
-	order := &s.Orders[0]
-	merchant := v.api.Merchant(cmp.Or(order.Merchant, v.merchant.ID()))
-	found, err := merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: order.OrderNo, Totals: true}, client.Page{Limit: recordsShown})
+	merchant, orderNo := v.merchant, ""
+	if len(s.Orders) == 1 {
+		merchant, orderNo = v.api.Merchant(cmp.Or(s.Orders[0].Merchant, v.merchant.ID())), s.Orders[0].OrderNo
+	} else {
+		orderNo, s.Unstored = s.Unstored[0], nil
+	}
+	if orderNo == s.Query {
+		return nil
+	}
+	found, err := merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: orderNo, Totals: true}, client.Page{Limit: recordsShown})
 	if err == nil {
 		s.setPayouts(v, &found, everywhere)
 	}
@@ -131,6 +139,11 @@ func (s *searchView) addOrders(v *visit, scope client.Merchant, everywhere bool)
 			row.Shop, row.Placed = s.atMerchant(v, o.Merchant, o.PlacedAt)
 		}
 		s.Orders = append(s.Orders, row)
+	}
+	s.Unstored = found.Unstored
+	if everywhere && err == nil && v.merchant.ID() != "" { // only one merchant's records can be searched so
+		own, _ := v.merchant.SearchOrders(v.Context(), s.Query, client.Page{Limit: ordersFound}) // the page has the other results
+		s.Unstored = own.Unstored
 	}
 	s.OrderHead = &tableHead{Count: int64(len(s.Orders)), More: found.Next != ""}
 	if s.OrderHead.More {

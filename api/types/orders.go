@@ -27,6 +27,7 @@ type StoredOrders struct {
 	UploadedAt *time.Time    `json:"uploaded_at,omitempty" doc:"If nothing matches, the time of the last recent upload or edit of the merchant's orders"`
 	Partial    bool          `json:"partial,omitempty" doc:"Whether the orders match only by part of a nickname"`
 	PayeeKinds []string      `json:"payee_kinds,omitempty" doc:"Kinds of account that the merchant's rail pays. Omitted if it names none" maxItems:"16"`
+	Unstored   []string      `json:"unstored,omitempty" doc:"Further order numbers that end with the text and are known only from recent payouts, such as those of typed orders" maxItems:"20"`
 	Paging
 }
 

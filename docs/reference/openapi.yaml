@@ -14895,6 +14895,12 @@ components:
             type: string
           maxItems: 16
           type: array
+        unstored:
+          description: Further order numbers that end with the text and are known only from recent payouts, such as those of typed orders
+          items:
+            type: string
+          maxItems: 20
+          type: array
         uploaded_at:
           description: If nothing matches, the time of the last recent upload or edit of the merchant's orders
           format: date-time
