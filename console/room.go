@@ -19,6 +19,10 @@ type room struct {
 	Obstacle *problemBox // why no amount is possible
 	usedUp   bool        // see limitsResend
 
+	// OnlyWallet is set if a top-up would remove the obstacle. The form then stays, because only a refusal
+	// that the ledger has recorded reminds the owner of the customer.
+	OnlyWallet bool
+
 	// The order lacks these, so the request has to supply them.
 	NeedsCustomer, NeedsPayee bool
 	PayeeAbsent               bool // the order's account cannot be paid
@@ -140,6 +144,7 @@ func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 	if len(limits.Obstacles) > 0 {
 		r.Obstacle = &problemBox{Title: v.say("pay.impossible")}
 		obstacles := limits.Obstacles
+		r.OnlyWallet = !r.NoRail && onlyNeedsTopUp(obstacles)
 		if i := slices.IndexFunc(obstacles, isOrderMissing); i >= 0 { // the others may only follow from that
 			obstacles = obstacles[i : i+1]
 		}
@@ -159,6 +164,16 @@ func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 	}
 	r.setRange(limits.Range)
 	return r
+}
+
+// onlyNeedsTopUp reports whether the wallet is empty or overdrawn, and nothing else is in the way.
+func onlyNeedsTopUp(obstacles []types.Failure) bool {
+	isBalance := func(f types.Failure) bool { return f.Rule == string(domain.RuleInsufficientBalance) }
+	isOther := func(f types.Failure) bool {
+		isOverdraft := f.Rule == string(domain.RuleArrearsOutstanding) && f.Name == "wallet"
+		return !isBalance(f) && !isOverdraft
+	}
+	return slices.ContainsFunc(obstacles, isBalance) && !slices.ContainsFunc(obstacles, isOther)
 }
 
 // exhausted describes a limit that leaves too little for any payout. The API's description

@@ -115,7 +115,7 @@ func TestLimitsShownAreDecided(t *testing.T) {
 			}
 		}
 	}
-	if page := s.as(apitest.Agent).get("/console/pay?order=o1"); strings.Contains(page.html, "999,999") || strings.Contains(page.html, `value="ask"`) {
+	if page := s.as(apitest.Agent).get("/console/pay?order=o1"); strings.Contains(page.html, "999,999") || !strings.Contains(page.html, `id="empty-wallet"`) {
 		t.Errorf("with an empty wallet: %s", page.html)
 	}
 }
