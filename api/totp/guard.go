@@ -226,6 +226,30 @@ func (g *Guard) Remove(ctx context.Context, a Account) error {
 	return err
 }
 
+// Copy gives an account without a second factor that of another account of the same person.
+func (g *Guard) Copy(ctx context.Context, from, to Account) error {
+	source, err := g.o.Store.Get(ctx, from)
+	if err != nil {
+		return fmt.Errorf("read second factor of %s: %w", from, err)
+	}
+	return g.change(ctx, "copy second factor to", to, func(r *Record) (told, err error) {
+		switch {
+		case source.Secret == nil:
+			return ErrNotEnrolled, nil
+		case r.Secret != nil:
+			return ErrEnrolled, nil
+		}
+		secret, err := g.seal.open(from, source.Secret)
+		if err != nil {
+			return nil, err
+		}
+		*r = source // a code that was used stays used
+		r.Pending, r.PendingUntil = nil, time.Time{}
+		r.Secret, err = g.seal.seal(to, secret)
+		return nil, err
+	})
+}
+
 // Lost are the accounts whose second factors were lost, of a store that is Watched.
 func (g *Guard) Lost(ctx context.Context) ([]Account, error) {
 	watched, ok := g.o.Store.(*Watched)

@@ -387,3 +387,16 @@ func TestDamagedFile(t *testing.T) {
 		}
 	}
 }
+
+func TestCopyReplacesNoFactorAndRevivesNoCode(t *testing.T) {
+	w, second := newWorld(t), Account{"m2", "boss"}
+	w.told(w.guard.Copy(ctx, boss, second), ErrNotEnrolled)
+	secret := w.enrol()
+	used := Code(secret, w.clock.Now())
+	w.told(w.guard.Verify(ctx, boss, used), nil)
+	w.told(w.guard.Copy(ctx, boss, second), nil)
+	w.told(w.guard.Copy(ctx, boss, second), ErrEnrolled)
+	w.told(w.guard.Verify(ctx, second, used), ErrUsed)
+	w.clock.Advance(Step)
+	w.told(w.guard.Verify(ctx, second, Code(secret, w.clock.Now())), nil)
+}

@@ -97,6 +97,9 @@ func (s *Handlers) removeFactor(ctx context.Context, c *route.Call, g users.Gran
 	if g.Role != domain.RoleOwner || s.directory.factors == nil {
 		return nil
 	}
+	if err := s.keepFactor(ctx, c, g); err != nil {
+		return err
+	}
 	err := s.directory.factors.Remove(ctx, totp.Account{Merchant: g.Merchant, Owner: g.Account})
 	if err == nil {
 		s.recordDone(ctx, c, accessChange(domain.AccessFactorRemoved, g, "", ""))

@@ -1,9 +1,12 @@
 package logins
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/users"
@@ -43,6 +46,52 @@ func (s *Handlers) FactorAccount(ctx context.Context, p identity.Principal) (tot
 		}
 	}
 	return found.Account, nil
+}
+
+// keepFactor copies a factor that is about to be removed with the role g to another shop of the login that
+// enrolled it. Otherwise leaving one shop would leave the others without a factor.
+func (s *Handlers) keepFactor(ctx context.Context, c *route.Call, g users.Grant) error {
+	factors, from := s.directory.factors, totp.Account{Merchant: g.Merchant, Owner: g.Account}
+	if state, _ := factors.State(ctx, from); !state.Enrolled { // a lost one protects nothing, and must still be removed
+		return nil
+	}
+	shops, err := s.shopsOfEnroller(ctx, g)
+	if err != nil || len(shops) == 0 {
+		return err
+	}
+	for _, m := range shops {
+		if state, err := factors.State(ctx, totp.Account{Merchant: m.Merchant, Owner: m.Account}); err != nil || state.Enrolled {
+			return err
+		}
+	}
+	to := shops[0]
+	if err := factors.Copy(ctx, from, totp.Account{Merchant: to.Merchant, Owner: to.Account}); err != nil {
+		return err
+	}
+	s.recordDone(ctx, c, accessChange(domain.AccessFactorEnrolled, to.Grant, to.Person, ""))
+	return nil
+}
+
+// shopsOfEnroller returns the other shops of the login that enrolled the factor of g. It asks the log,
+// because the role may have gone to a successor since.
+func (s *Handlers) shopsOfEnroller(ctx context.Context, g users.Grant) ([]users.Member, error) {
+	d, err := s.users(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for change, err := range s.accessChanges(ctx, latest) {
+		if err != nil {
+			return nil, err
+		}
+		if change.Action != string(domain.AccessFactorEnrolled) || change.Merchant != g.Merchant || change.Account != g.Account {
+			continue
+		}
+		members, err := d.Members("")
+		return slices.DeleteFunc(members, func(m users.Member) bool {
+			return m.Role != domain.RoleOwner || m.Grant == g || m.User == "" || m.Person != cmp.Or(change.Login, change.Person)
+		}), err
+	}
+	return nil, nil
 }
 
 // switchRole keeps a proved second factor between shops that the same factor protects.
