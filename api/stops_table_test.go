@@ -34,38 +34,38 @@ var keptBecause = map[string]string{
 // outlasting has a row for each kind of credential and subscription, and a column for each of stops.
 // from names the operations that create it, and its kind in types.Remaining.
 var outlasting = []struct{ cells, name, from string }{
-	{"E r r r . . . . . . . r r r . .", "agent's session", "accept-invitation"},
-	{"E r r r . . . . . . L r r r . .", "agent's token", "issue-token"},
-	{"E r r r . . . . . E . r r r . .", "agent's panel", "create-panel-link"},
-	{". . . . E E E E E . . r r r E .", "owner's session", "log-in switch-role step-up"},
-	{". . . . E E p E E . L r r r E .", "owner's token", ""},
-	{". . . . E E E E E . . r r r E .", "owner's invitation", "invite-member check-invitation"},
-	{". . . . E E p E E E . r r r E .", "relayed invitation", ""},
-	{". . . . s s E E s . E r r r E .", "owner's reset link", "reset-password"},
-	{". . . . E E E E E . . r r r E .", "owner's open feed", ""},
-	{". . . . E E p p E . . r r E E .", "seen claim link", "show-claim-link"},
-	{". . . . E f p p E . . r r r p .", "second factor", "enrol-second-factor"},
-	{". . . . L L p E E . . r r r p .", "owner's phone", "phone"},
-	{". . . . L L p p L . . r r r p .", "second role", "role"},
-	{". . . . L L p p E . . r r r p .", "automated agent", "add-automated-agent automated_agent"},
-	{". . . . L L p p E . . r r r p .", "owner's webhook", "add-webhook renew-webhook replay-webhook webhook"},
-	{". . . . L L . . L E L r r r . .", "shop's key", "token"},
-	{". . . . L L . . L L . r r r . .", "key's webhook", ""},
-	{". . . . L L . . L . L r r r . .", "shop's chat", "connection"},
-	{". . . . . . . . . . L . . . . E", "backend's key", ""},
-	{". . . . . . . . . . L . . . . .", "platform's webhook", ""},
-	{". . . . . . . . . . E . . . . .", "administrator's invitation", "invite-platform-member"},
-	{". . . . . . . . . . L . . . . .", "recovery key", "download-recovery-key recovery_key"},
-	{". . . . . . . . . . E . . . . .", "administrator's NATS subscription", ""},
-	{". . . . . . . . . . L . . . . E", "backend's NATS subscription", ""},
-	{"E E E E . . . . . . . E E E . .", "agent's SMS code", ""},
-	{". . . . L L p E E . . E E E p .", "owner's SMS code", ""},
-	{"E E E E . . . . . . . E E E . .", "agent's cover", ""},
-	{". . . . E E E E E . . E E E E .", "owner's cover", ""},
-	{"E r r r . . . . . . . r r r . .", "agent's token from a provider", ""},
-	{". . . . E E p E E . . r r r E .", "owner's token from a provider", ""},
-	{"E E r r . . . . . . . r r r . .", "agent's account at a provider", ""},
-	{". . . . i i p p E . . r r r p .", "owner's account at a provider", ""},
+	{"E r r r . . . . . . . r r r . . . .", "agent's session", "accept-invitation"},
+	{"E r r r . . . . . . L r r r . . . E", "agent's token", "issue-token"},
+	{"E r r r . . . . . E . r r r . . E E", "agent's panel", "create-panel-link"},
+	{". . . . E E E E E . . r r r E . E E", "owner's session", "log-in switch-role step-up"},
+	{". . . . E E p E E . L r r r E . E E", "owner's token", ""},
+	{". . . . E E E E E . . r r r E . E E", "owner's invitation", "invite-member check-invitation"},
+	{". . . . E E p E E E . r r r E . E E", "relayed invitation", ""},
+	{". . . . s s E E s . E r r r E . E E", "owner's reset link", "reset-password"},
+	{". . . . E E E E E . . r r r E . E E", "owner's open feed", ""},
+	{". . . . E E p p E . . r r E E . E E", "seen claim link", "show-claim-link"},
+	{". . . . E f p p E . . r r r p . E E", "second factor", "enrol-second-factor"},
+	{". . . . L L p E E . . r r r p . E E", "owner's phone", "phone"},
+	{". . . . L L p p L . . r r r p . E E", "second role", "role"},
+	{". . . . L L p p E . . r r r p . E E", "automated agent", "add-automated-agent automated_agent"},
+	{". . . . L L p p E . . r r r p . E E", "owner's webhook", "add-webhook renew-webhook replay-webhook webhook"},
+	{". . . . L L . . L E L r r r . . E E", "shop's key", "token"},
+	{". . . . L L . . L L . r r r . . L L", "key's webhook", ""},
+	{". . . . L L . . L . L r r r . . L L", "shop's chat", "connection"},
+	{". . . . . . . . . . L . . . . E . E", "backend's key", ""},
+	{". . . . . . . . . . L . . . . . . L", "platform's webhook", ""},
+	{". . . . . . . . . . E . . . . . . E", "administrator's invitation", "invite-platform-member"},
+	{". . . . . . . . . . L . . . . . . L", "recovery key", "download-recovery-key recovery_key"},
+	{". . . . . . . . . . E . . . . . . E", "administrator's NATS subscription", ""},
+	{". . . . . . . . . . L . . . . E . E", "backend's NATS subscription", ""},
+	{"E E E E . . . . . . . E E E . . . .", "agent's SMS code", ""},
+	{". . . . L L p E E . . E E E p . E E", "owner's SMS code", ""},
+	{"E E E E . . . . . . . E E E . . . .", "agent's cover", ""},
+	{". . . . E E E E E . . E E E E . E E", "owner's cover", ""},
+	{"E r r r . . . . . . . r r r . . . .", "agent's token from a provider", ""},
+	{". . . . E E p E E . . r r r E . E E", "owner's token from a provider", ""},
+	{"E E r r . . . . . . . r r r . . . .", "agent's account at a provider", ""},
+	{". . . . i i p p E . . r r r p . E E", "owner's account at a provider", ""},
 }
 
 // stops return what they report as remaining.
@@ -101,9 +101,23 @@ var stops = []struct {
 		return ""
 	}},
 	{"revoke backend's key", func(s *staffedShop) string { return s.remove("/v1/tokens", s.held["backend's key"].mention) }},
+	{"hand over", func(s *staffedShop) string { return s.handOver(types.HandOverShop) }},
+	{foundersStop, func(s *staffedShop) string { return s.handOver(types.HandOverLedger) }},
 }
 
 const successorColumn = 5
+
+// foundersStop is made in a shop whose owner is the administrator.
+const foundersStop = "founder hands over"
+
+// handOver takes the steps of the console's Change the owner.
+func (s *staffedShop) handOver(scope string) string {
+	var link types.Invitation
+	s.must(s.admin, "PUT", m1+"/owner", types.Operator{ID: "li", Phone: "+8613700137000"})
+	s.want(s.send(s.admin, "POST", m1+"/members", types.MemberInvite{Role: "owner", HandOver: scope}), 201, &link)
+	s.tokensAre(200, s.tokenIn(s.accept(link.Code, "buyer")))
+	return strings.Join(*link.Notes, "\n")
+}
 
 func stopBy(method, path string, body any) func(*staffedShop) string {
 	return func(s *staffedShop) string { return s.notes(method, path, body, "Amends-Actor", "owner") }
@@ -114,6 +128,7 @@ type staffedShop struct {
 	*world
 	held           map[string]heldThing
 	reset, shopKey string
+	admin          string // token
 	ring           *identity.Ring
 	provider       *idp.Provider
 }
@@ -193,7 +208,8 @@ func (s *staffedShop) shows(path, text string, headers ...string) func() bool {
 	}
 }
 
-func newStaffedShop(t *testing.T) *staffedShop {
+// newStaffedShop takes the login of the administrator. The owner's is boss.
+func newStaffedShop(t *testing.T, administrator string) *staffedShop {
 	const desk = "https://desk.shop.example"
 	s := &staffedShop{held: map[string]heldThing{}, provider: idp.New(t, map[string]any{"amends_merchant": "m1"})}
 	s.world = openWorld(t, true, func(o *Options) {
@@ -203,8 +219,10 @@ func newStaffedShop(t *testing.T) *staffedShop {
 	s.through(s.servers[0])
 	s.open()
 	s.order("o1")
-	admin := s.administrator()
-	var deputy types.Invitation
+	var first, deputy types.Invitation
+	s.want(s.must(asPlatform, "POST", "/v1/members", types.MemberInvite{Role: "platform", Account: "admin"}), 201, &first)
+	admin := s.tokenIn(s.accept(first.Code, administrator))
+	s.admin = admin
 	s.want(s.send(admin, "POST", "/v1/members", types.MemberInvite{Role: "platform", Account: "deputy"}), 201, &deputy)
 	s.tokenIn(s.accept(deputy.Code, "deputy"))
 	issue := func(name, role, merchant, account, can string) (token types.AccessToken) {
@@ -275,7 +293,11 @@ func TestEveryStopAgainstEveryCredential(t *testing.T) {
 	for column, stop := range stops {
 		t.Run(stop.name, func(t *testing.T) {
 			t.Parallel()
-			s := newStaffedShop(t)
+			administrator := "admin"
+			if stop.name == foundersStop {
+				administrator = "boss"
+			}
+			s := newStaffedShop(t, administrator)
 			s.through(s.servers[1])
 			for _, row := range outlasting {
 				poll.Until(t, row.name+" to work", s.held[row.name].works)
@@ -301,8 +323,8 @@ func TestEveryStopAgainstEveryCredential(t *testing.T) {
 // The form suggests the former owner's login name.
 func TestSuccessorUnderTheSameName(t *testing.T) {
 	t.Parallel()
-	s := newStaffedShop(t)
-	s.must(asPlatform, "DELETE", m1+"/members/finance/books", nil) // a second role would need the old password
+	s := newStaffedShop(t, "admin")
+	s.must(asPlatform, "DELETE", m1+"/members/finance/books", nil) // a second role would need the old password; the seen claim link ends with it
 	s.tokensAre(200, s.tokenIn(s.accept(s.invitation(asPlatform, "owner", ""), "boss")))
 	s.through(s.servers[1])
 	for _, row := range outlasting {

@@ -30,7 +30,15 @@ type Members struct {
 type MemberInvite struct {
 	Role    string `json:"role" enum:"finance,agent,owner,auditor,viewer,platform"`
 	Account string `json:"account,omitempty" doc:"The agent's ID, or any ID for other roles. It appears in events, so it must not be personal data. Optional for an owner" maxLength:"128" example:"accounting"`
+
+	HandOver string `json:"hand_over,omitempty" enum:"shop,ledger" doc:"For an administrator who invites the new owner after change-owner. shop ends the former owner's other roles at the merchant, the merchant's keys, and its tokens that they issued. With ledger, whoever accepts also takes the caller's role as administrator; that ends the caller's login, the tokens that the caller issued, and all that cover the merchant"`
 }
+
+// The values of MemberInvite.HandOver.
+const (
+	HandOverShop   = "shop"
+	HandOverLedger = "ledger"
+)
 
 // Invitation is a single-use link that grants a role or resets a password.
 type Invitation struct {
@@ -41,6 +49,8 @@ type Invitation struct {
 	User      string      `json:"user,omitempty" doc:"The existing login whose password the link can set"`
 	SetUp     bool        `json:"set_up,omitempty" doc:"Whether the link creates the first administrator"`
 	ExpiresAt time.Time   `json:"expires_at"`
+
+	Administrator bool `json:"administrator,omitempty" doc:"Whether whoever accepts the link also takes its issuer's role as administrator"`
 
 	MerchantName string `json:"merchant_name,omitempty" doc:"Name of the merchant in grants. Returned only when the link is checked"`
 

@@ -5723,6 +5723,9 @@ components:
     Invitation:
       additionalProperties: false
       properties:
+        administrator:
+          description: Whether whoever accepts the link also takes its issuer's role as administrator
+          type: boolean
         code:
           description: The secret of the link. Returned only when the link is created
           type: string
@@ -6097,6 +6100,12 @@ components:
           examples:
             - accounting
           maxLength: 128
+          type: string
+        hand_over:
+          description: For an administrator who invites the new owner after change-owner. shop ends the former owner's other roles at the merchant, the merchant's keys, and its tokens that they issued. With ledger, whoever accepts also takes the caller's role as administrator; that ends the caller's login, the tokens that the caller issued, and all that cover the merchant
+          enum:
+            - shop
+            - ledger
           type: string
         role:
           enum:

@@ -125,6 +125,9 @@ func (s *Handlers) invite(ctx context.Context, c *route.Call, d *users.Directory
 	if err := s.checkGrant(ctx, &g); err != nil {
 		return nil, err
 	}
+	if in.Body.HandOver != "" {
+		return s.handOver(ctx, c, d, g, in.Body.HandOver)
+	}
 	by := issuerOf(c)
 	if c.Via != "" {
 		by.For = users.Grant{Role: c.Actor.Role, Merchant: c.Merchant, Account: c.Actor.ID}
@@ -156,7 +159,7 @@ func issuerOf(c *route.Call) users.Issuer {
 
 // invitation describes a link. code is empty unless the link was just created.
 func (s *Handlers) invitation(c *route.Call, l users.Link, code string) types.Invitation {
-	out := types.Invitation{User: l.User, SetUp: l.SetUp, ExpiresAt: l.Expires}
+	out := types.Invitation{User: l.User, SetUp: l.SetUp, Administrator: l.HandsOver, ExpiresAt: l.Expires}
 	if code != "" {
 		out.Code, out.Path, out.Origin = code, JoinPath+code, s.PublicURL
 		if out.Origin == "" && c.Owned { // other callers know by which address they came

@@ -72,6 +72,8 @@ func (s *Handlers) recordUse(ctx context.Context, c *route.Call, d *users.Direct
 				return err
 			}
 		}
+		// Customers keep their claim links if only the password is new. A change of owner replaces those.
+		removals := slices.Clone(changes)
 		if u.MayReplace {
 			changes = append(changes, accessChange(domain.AccessAllRevoked, g, u.Person, ""))
 		}
@@ -88,8 +90,11 @@ func (s *Handlers) recordUse(ctx context.Context, c *route.Call, d *users.Direct
 		if err := s.record(ctx, &as, changes...); err != nil {
 			return err
 		}
-		if err := s.endLinks(ctx, changes); err != nil {
+		if err := s.endLinks(ctx, removals); err != nil {
 			return err
+		}
+		if u.Succeeds {
+			return s.recordSuccession(ctx, &as, d, u)
 		}
 	}
 	return nil

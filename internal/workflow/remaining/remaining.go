@@ -1,6 +1,6 @@
 // Package remaining lists what outlasts a removed role or a revoked token, and how to end each item.
 // It ends nothing, because a program may still need it. Fill an Inventory, and call its Of. AccessEnded tells when
-// nobody is left behind a webhook.
+// nobody is left behind a webhook, and AccessOfOwner and AccessOfAdministrator what a hand-over must end.
 package remaining
 
 import (
@@ -67,15 +67,20 @@ type listing struct {
 	items   []types.Remaining
 }
 
-// Of returns what remains of a leaver, before or after the removal.
-func (in *Inventory) Of(who Leaver, words *texts.Language) []types.Remaining {
-	l := listing{Inventory: in, who: who, words: words}
+func (in *Inventory) listing(who Leaver, words *texts.Language) *listing {
+	l := &listing{Inventory: in, who: who, words: words}
 	for _, id := range who.Tokens {
 		l.persons = append(l.persons, domain.PersonToken+id)
 	}
 	if login := in.lastHolder(who.Role); login != "" {
 		l.persons = append(l.persons, login)
 	}
+	return l
+}
+
+// Of returns what remains of a leaver, before or after the removal.
+func (in *Inventory) Of(who Leaver, words *texts.Language) []types.Remaining {
+	l := in.listing(who, words)
 	l.addRoles()
 	if who.SetsUpPrograms() {
 		l.addShop()
@@ -150,11 +155,18 @@ func (l *listing) add(r types.Remaining, what string, args ...string) {
 }
 
 func (l *listing) addRoles() {
+	for _, g := range l.otherRoles() {
+		l.add(types.Remaining{Kind: "role", ID: nameOf(g), Merchant: g.Merchant}, nameOf(g), "user", "rm", string(g.Role), g.Account)
+	}
+}
+
+func (l *listing) otherRoles() (all []users.Grant) {
 	for _, m := range l.Members {
 		if m.Grant != l.who.Role && slices.Contains(l.persons, m.Person) {
-			l.add(types.Remaining{Kind: "role", ID: nameOf(m.Grant), Merchant: m.Merchant}, nameOf(m.Grant), "user", "rm", string(m.Role), m.Account)
+			all = append(all, m.Grant)
 		}
 	}
+	return all
 }
 
 func (l *listing) addShop() {
@@ -169,12 +181,25 @@ func (l *listing) addShop() {
 }
 
 func (l *listing) addTokens() {
+	for _, t := range l.knownTokens() {
+		l.add(types.Remaining{Kind: "token", ID: t.ID, Merchant: t.Merchant}, nameOf(users.Grant{Role: t.Role, Account: t.Subject}), "token", "revoke", t.ID)
+	}
+}
+
+// issuedTokens returns the IDs of the tokens that the leaver issued.
+func (l *listing) issuedTokens() map[string]bool {
 	issued := map[string]bool{}
 	for _, c := range l.Changes {
 		if c.Action == string(domain.AccessTokenIssued) && l.did(c.Actor, c.Person) {
 			issued[c.ID] = true
 		}
 	}
+	return issued
+}
+
+// knownTokens returns the live tokens that the leaver may know, and that do not end with them.
+func (l *listing) knownTokens() (all []identity.Listed) {
+	issued := l.issuedTokens()
 	for _, t := range l.Tokens {
 		g := users.Grant{Role: t.Role, Merchant: t.Merchant, Account: t.Subject}
 		ends := t.State != "live" || g == l.who.Role || slices.Contains(l.who.Tokens, t.ID)
@@ -185,9 +210,10 @@ func (l *listing) addTokens() {
 		ofProgram := t.Abilities() != "" || t.Role == domain.RolePlatform
 		ofShop := ofProgram && l.owns(t.Merchant)
 		if ofShop || issued[t.ID] {
-			l.add(types.Remaining{Kind: "token", ID: t.ID, Merchant: t.Merchant}, nameOf(g), "token", "revoke", t.ID)
+			all = append(all, t)
 		}
 	}
+	return all
 }
 
 // addWebhooks lists all of an owner's shop, since they may have used its key, or asked the platform for one.

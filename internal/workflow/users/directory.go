@@ -3,7 +3,7 @@
 //
 // An invitation grants one role and never names a login. Whoever accepts it chooses the login, and
 // must know the password of one that has any other role. So an invitation cannot be used to take
-// over anything beyond its own role.
+// over anything beyond its own role, and that of an administrator who hands it over: see InviteSuccessor.
 //
 // A session's tokens are signed by the identity.Ring and are valid only while the session is stored
 // here. Links and sessions are subject to the ring's revocations, as tokens are.
@@ -62,6 +62,8 @@ type content struct {
 	// Panels is outside Sum for the same reason. What a panel grants is in its code, which a damaged
 	// hash no longer matches.
 	Panels []storedPanel `json:"panels,omitempty"`
+	// HandOvers has the hashes of the links with HandsOver. It is outside Sum too: a damaged hash names no link.
+	HandOvers []string `json:"hand_overs,omitempty"`
 }
 
 // member gives a role to a login.
@@ -71,7 +73,7 @@ type member struct {
 }
 
 func (c content) sum() (string, error) {
-	c.Sum, c.Provenance, c.Panels = "", provenance{}, nil
+	c.Sum, c.Provenance, c.Panels, c.HandOvers = "", provenance{}, nil, nil
 	b, err := json.Marshal(c)
 	h := sha256.Sum256(b)
 	return hex.EncodeToString(h[:8]), err
@@ -169,6 +171,7 @@ func (d *Directory) change(ctx context.Context, fn func(*content) error) error {
 		}
 		c.prune(d.clock.Now())
 		c.pruneProvenance()
+		c.pruneHandOvers()
 		if c.Sum, err = c.sum(); err != nil {
 			return nil, err
 		}

@@ -45,6 +45,9 @@ type Link struct {
 	By      Grant     `json:"by,omitzero"` // zero for the operator
 	Issued  time.Time `json:"issued"`
 	Expires time.Time `json:"expires"`
+
+	// HandsOver says that the link also gives away the role By. It is stored in content.HandOvers.
+	HandsOver bool `json:"-"`
 }
 
 // ID identifies the link in the log. It is too short to stand for the code.
@@ -60,6 +63,7 @@ type Use struct {
 	NewLogin, SetsPassword bool
 	Replaces               bool // another login loses the role
 	MayReplace             bool // the login stays, but may be a successor's now
+	Succeeds               bool // another login loses the administrator's role, Link.By
 }
 
 // hashCode needs no salt or stretching, since a code has 128 random bits.
@@ -86,9 +90,13 @@ func (c *content) dependsOn(l Link, relayedFor Grant) []Grant {
 // Invite returns the code of a new link for a role. It replaces any earlier one. A login that has
 // the role keeps it until the link is accepted.
 func (d *Directory) Invite(ctx context.Context, g Grant, by Issuer) (string, Link, error) {
-	return d.addLink(ctx, Link{Grant: g, By: by.Grant}, by, invitationTTL, func(c *content) error {
-		c.Links = slices.DeleteFunc(c.Links, func(l Link) bool { return l.Grant == g })
-		return c.checkLimits(g)
+	return d.invite(ctx, Link{Grant: g, By: by.Grant}, by)
+}
+
+func (d *Directory) invite(ctx context.Context, l Link, by Issuer) (string, Link, error) {
+	return d.addLink(ctx, l, by, invitationTTL, func(c *content) error {
+		c.Links = slices.DeleteFunc(c.Links, func(earlier Link) bool { return earlier.Grant == l.Grant })
+		return c.checkLimits(l.Grant)
 	})
 }
 
@@ -140,7 +148,7 @@ func (d *Directory) addLink(ctx context.Context, l Link, by Issuer, ttl time.Dur
 		if by.Role == domain.RolePlatform {
 			set(&c.Provenance.Relayed, l.Hash, by.For)
 		}
-		return nil
+		return c.noteHandOver(l)
 	})
 	if err != nil {
 		return "", Link{}, err
@@ -181,7 +189,9 @@ func (d *Directory) findLink(code string) (Link, *content, error) {
 	if _, err := d.issueTime(); err != nil { // reloads the revocations, which another node may have just changed
 		return Link{}, nil, err
 	}
-	return c.Links[i], c, d.checkLink(c, c.Links[i])
+	l := c.Links[i]
+	l.HandsOver = slices.Contains(c.HandOvers, hash)
+	return l, c, d.checkLink(c, l)
 }
 
 // Link returns a valid link without using it up, and the login whose password it can set; "" if
@@ -250,12 +260,18 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 		if l.User == "" {
 			c.assign(l.Grant, name)
 		}
+		if use.Succeeds {
+			c.assign(l.By, name)
+		}
 		c.noteUse(name, use)
 		return nil
 	}
-	if use.Replaces || use.MayReplace {
+	switch {
+	case use.Succeeds: // the link's own role has no login: one that gets it ends the link
+		err = d.vacate(ctx, l.By, admit)
+	case use.Replaces || use.MayReplace:
 		err = d.vacate(ctx, l.Grant, admit)
-	} else {
+	default:
 		err = d.change(ctx, admit)
 	}
 	if err != nil {
@@ -280,6 +296,7 @@ func (d *Directory) useOf(c *content, l Link, name string) (Use, error) {
 		// invitation is the owner's only way to reset their passwords.
 		changesHands := l.Grant.Role == domain.RoleOwner || l.Grant.isAdmin()
 		u.MayReplace = changesHands && holder == name && u.SetsPassword
+		u.Succeeds = l.HandsOver && c.holder(l.By) != name
 	}
 	return u, err
 }

@@ -1,0 +1,55 @@
+package users
+
+import "testing"
+
+func (n *node) inviteSuccessor(g, by Grant, want error) string {
+	n.t.Helper()
+	code, _, err := n.InviteSuccessor(n.t.Context(), g, Issuer{Grant: by})
+	n.is(err, want)
+	return code
+}
+
+func (n *node) wantHolder(g Grant, want string) {
+	n.t.Helper()
+	c, err := n.read(0)
+	n.is(err, nil)
+	if got := c.holder(g); got != want {
+		n.t.Fatalf("%v belongs to %q, want %q", g, got, want)
+	}
+}
+
+func TestSuccessorTakesTheAdministratorsRole(t *testing.T) {
+	n := newNode(t)
+	n.inviteSuccessor(boss, firstAdmin, ErrNotAdmin) // no login has that role
+	founder := n.join(firstAdmin, "mei")
+	n.join(chief, "chief")
+	n.inviteSuccessor(boss, chief, ErrNotAdmin)
+	n.inviteSuccessor(chief, firstAdmin, ErrRoleTaken)
+
+	code := n.inviteSuccessor(boss, firstAdmin, nil)
+	n.accept(code, "mei", otherPassword, ErrNameTaken)
+	n.valid(founder, true)
+
+	n.peer().accept(code, "ning", otherPassword, nil)
+	n.wantHolder(firstAdmin, "ning")
+	n.wantHolder(boss, "ning")
+	n.logIn("mei", password, ErrCredentials)
+	n.accept(code, "mei", password, ErrLink)
+}
+
+func TestAbandonedHandOverLeavesTheAdministrator(t *testing.T) {
+	for name, abandon := range map[string]func(*node){
+		"expired":  func(n *node) { n.time.Advance(invitationTTL) },
+		"replaced": func(n *node) { n.accept(n.invite(boss, firstAdmin), "li", password, nil) },
+		"revoked":  func(n *node) { n.is(n.Revoke(n.t.Context(), firstAdmin), nil) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNode(t)
+			n.join(firstAdmin, "mei")
+			code := n.inviteSuccessor(boss, firstAdmin, nil)
+			abandon(n)
+			n.accept(code, "ning", password, ErrLink)
+			n.wantHolder(firstAdmin, "mei")
+		})
+	}
+}
