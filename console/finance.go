@@ -240,8 +240,7 @@ func (v *visit) adjust() error {
 	}}); err != nil {
 		return err
 	}
-	_, err = v.merchant.Adjust(v.Context(), a, v.key(hashOf(v.action()+a.Reference)))
-	return err
+	return v.booked(v.merchant.Adjust(v.Context(), a, v.key(hashOf(v.action()+a.Reference))))
 }
 
 // entriesCompared is how many of a category's latest entries a new one is compared with.

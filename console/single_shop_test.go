@@ -36,7 +36,7 @@ func TestSingleShopHidesWhatItDoesNotNeed(t *testing.T) {
 	s.sendToCard("", "r1", "10.00", firstCard, "PAID")
 	parts := map[string]string{
 		standardPolicy: `id="eligibility"`, Root + "/team": `id="automated"`, Root + "/platform/health": `id="views"`,
-		Root + "/wallet?book=yes": `value="owe"`, Root + "/finance": `value="hledger"`,
+		Root + "/finance": `value="hledger"`,
 	}
 	single := s.wang.listedPages()
 	if len(single) > 16 {

@@ -1,10 +1,12 @@
 package console
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // walletPage is the money that payouts are made of: what there is, what open payouts hold,
@@ -33,7 +35,6 @@ type walletView struct {
 	Form                     *form
 	Available, Held, Arrears types.Money
 	Owed                     *types.Money
-	SingleShop               bool // it owes no platform
 	Owes                     bool // arrears block payouts
 	OpenPayouts              int
 	Refused                  int // see countRefused
@@ -75,8 +76,7 @@ var entryKinds = []struct {
 func showWallet(v *visit) (any, error) {
 	about := v.about
 	view := &walletView{
-		SingleShop: v.isSingleShop(),
-		Form:       v.newForm(), Available: about.Available, Held: about.Held, Arrears: about.Arrears, Owed: about.Owed, Owes: !isZero(about.Arrears), OpenPayouts: about.OpenPayouts,
+		Form: v.newForm(), Available: about.Available, Held: about.Held, Arrears: about.Arrears, Owed: about.Owed, Owes: !isZero(about.Arrears), OpenPayouts: about.OpenPayouts,
 		Kind: v.URL.Query().Get("kind"), Month: strings.TrimSpace(v.URL.Query().Get("month")), Past: v.can("get-past"), Books: v.can("credit-wallet"),
 		Booking: v.URL.Query().Has("book"), TopUp: v.URL.Query().Get("book") == "credit",
 	}
@@ -149,8 +149,11 @@ func (v *visit) bookMoney() error {
 		if err := v.confirm(c); err != nil && !isZero(v.about.Arrears) { // a repetition finds none left
 			return err
 		}
-		_, err := m.ClearArrears(ctx, reference, key)
-		return err
+		answer, err := m.ClearArrears(ctx, reference, key)
+		if err == nil && !slices.ContainsFunc(answer.Value.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.ArrearsCleared{}) }) {
+			return v.wrong("wallet.clear.none")
+		}
+		return v.booked(answer, err)
 	}
 	amount, err := v.money(v.PostFormValue("amount"))
 	if err != nil {
@@ -166,17 +169,13 @@ func (v *visit) bookMoney() error {
 	movement := types.Movement{Money: amount, Reference: reference}
 	switch v.action() {
 	case "credit":
-		_, err := m.Credit(ctx, movement, key)
-		return err
+		return v.booked(m.Credit(ctx, movement, key))
 	case "debit":
-		_, err := m.Debit(ctx, movement, key)
-		return err
+		return v.booked(m.Debit(ctx, movement, key))
 	case "reverse":
-		_, err := m.ReverseTopUp(ctx, types.Reversal{Money: amount, Reference: reference}, key)
-		return err
+		return v.booked(m.ReverseTopUp(ctx, types.Reversal{Money: amount, Reference: reference}, key))
 	case "owe":
-		_, err := m.RecordArrears(ctx, movement, key)
-		return err
+		return v.booked(m.RecordArrears(ctx, movement, key))
 	}
 	return v.wrong("problem.action")
 }
