@@ -48,8 +48,6 @@ type agentView struct {
 	Records   string
 	Login     *staffLogins
 	Limits    *limitsForm // see tighterForm
-
-	OriginalMay, OriginalQuota string // see originalField
 }
 
 // tick is a box that can be ticked.
@@ -77,7 +75,6 @@ func showAgent(v *visit) (any, error) {
 	for _, p := range append(slices.Clip(allPermissions), domain.PermissionApprove) {
 		view.May = append(view.May, tick{p, slices.Contains(a.Permissions, p)})
 	}
-	view.OriginalMay = v.originalOf("grant", permissionFields(a))
 	if a.Quota == "none" {
 		return view, nil
 	}
@@ -86,9 +83,10 @@ func showAgent(v *visit) (any, error) {
 		return nil, err
 	}
 	view.Quota, view.DayEnds = &q, v.at(q.Today.ResetsAt)
-	fields := quotaFields(&q)
-	view.Suggested = suggestedQuota{fields.Get("per_payout"), fields.Get("daily"), fields.Get("count"), fields.Get("monthly")}
-	view.OriginalQuota = v.originalOf("quota", fields)
+	view.Suggested = suggestedQuota{PerPayout: amountOf(q.PerPayout), Daily: amountOf(q.DailyAmount), Monthly: amountOf(q.MonthlyAmount)}
+	if q.DailyCount != nil {
+		view.Suggested.Count = strconv.FormatInt(*q.DailyCount, 10)
+	}
 	p, err := v.nextPolicy()
 	if err != nil {
 		return nil, err

@@ -1,10 +1,7 @@
 package console
 
 import (
-	"cmp"
-	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -24,55 +21,45 @@ func (v *visit) agent(id string) (types.Agent, error) {
 	return list.Agents[i], nil
 }
 
-// permissionFields has the ID so that it is never empty, which would mean a form without an original.
-func permissionFields(a types.Agent) url.Values {
-	return url.Values{"agent": {a.ID}, "may": a.Permissions}
-}
-
-func quotaFields(q *types.Quota) url.Values {
-	fields := url.Values{"per_payout": {amountOf(q.PerPayout)}, "daily": {amountOf(q.DailyAmount)}, "count": {""}, "monthly": {amountOf(q.MonthlyAmount)}}
-	if q.DailyCount != nil {
-		fields.Set("count", strconv.FormatInt(*q.DailyCount, 10))
-	}
-	return fields
-}
-
 func (v *visit) savePermissions(id string) error {
+	e, err := v.edit()
+	if err != nil {
+		return err
+	}
+	answer, err := v.merchant.GrantPermissions(v.Context(), id, append([]string{}, e.form.PostForm["may"]...), v.key(""))
+	return e.saved(answer.Replayed, err)
+}
+
+func (v *visit) saveQuota(id string) error {
 	a, err := v.agent(id)
 	if err != nil {
 		return err
 	}
-	form := v.withUntouched(permissionFields(a), "may")
-	saved, err := v.merchant.GrantPermissions(v.Context(), id, append([]string{}, form.PostForm["may"]...), v.key(""))
-	return cmp.Or(err, v.checkResubmitted(form, saved.Replayed))
-}
-
-func (v *visit) saveQuota(id string) error {
-	now, err := v.merchant.Quota(v.Context(), id)
-	if err != nil {
-		return err
-	}
-	showedLimits, missing := v.PostFormValue(originalField) != "", now.State == "none"
-	if showedLimits && missing {
+	if a.Quota == "none" && v.PostForm.Has("has_quota") {
 		return v.wrong("agent.quota.deleted")
 	}
-	form := v.withUntouched(quotaFields(&now))
-	typed, err := form.quotaTyped()
+	e, err := v.edit()
 	if err != nil {
 		return err
 	}
-	patch := types.QuotaPatch{PerPayout: typed.PerPayout, DailyAmount: typed.DailyAmount, MonthlyAmount: typed.MonthlyAmount}
+	typed, err := e.form.quotaTyped()
+	if err != nil {
+		return err
+	}
+	patch := types.QuotaPatch{PerPayout: typed.PerPayout, DailyAmount: typed.DailyAmount, MonthlyAmount: typed.MonthlyAmount, Without: emptyLimits(&typed)}
 	if typed.DailyCount > 0 {
 		patch.DailyCount = &typed.DailyCount
 	}
-	if showedLimits { // only then has somebody cleared a field
-		patch.Without = emptyLimits(&typed)
-	}
-	if missing { // the page has shown that, so this is no edit
+	answer, err := v.merchant.ChangeQuota(v.Context(), id, patch, v.key(""))
+	// A page without a quota looks the same before the first one and after its deletion, so it may be stale.
+	if deleted := rejectsField(err, "keep_disabled"); deleted {
+		if err := v.confirm(confirmation{Action: "restore_quota", Facts: []keyValue{{v.say("team.id"), id}}}); err != nil {
+			return err
+		}
 		patch.StayDisabled = new(false)
+		answer, err = v.merchant.ChangeQuota(v.Context(), id, patch, v.key("restore"))
 	}
-	saved, err := v.merchant.ChangeQuota(v.Context(), id, patch, v.key(""))
-	return cmp.Or(err, v.checkResubmitted(form, saved.Replayed))
+	return e.saved(answer.Replayed, err)
 }
 
 func emptyLimits(q *types.QuotaPut) (names []string) {

@@ -330,6 +330,9 @@ func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *s
 		err = t.ExecuteTemplate(&b, cmp.Or(s.layout, t.Name()), s)
 	}
 	body := pinMerchant(b.Bytes(), s.pinned)
+	if err == nil {
+		body, err = stampOriginals(body, r.PostForm)
+	}
 	if err == nil && (s.submitted != nil || s.invalid != nil) {
 		body, err = s.restoreForm(body)
 	}

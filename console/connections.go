@@ -228,14 +228,25 @@ func settingLabel(kind, setting string) string {
 }
 
 func (v *visit) saveConnection(view *connectView) (types.ConnectionResult, error) {
-	save := v.enteredConnection(view)
+	e, err := v.editIn("content", view)
+	for _, s := range view.Settings {
+		if s.Secret { // no page may repeat it
+			defer v.PostForm.Del(settingPrefix + s.Name)
+		}
+	}
+	if err != nil {
+		return types.ConnectionResult{}, err
+	}
+	if removed := v.text("saved") != "" && view.Saved.Kind == ""; removed || e.overtaken("merchants") {
+		return types.ConnectionResult{}, errStaleForm()
+	}
+	save := e.form.enteredConnection(view)
 	if err := v.completeLowBalance(save.Settings); err != nil {
 		return types.ConnectionResult{}, err
 	}
 	return v.api.SaveConnection(v.Context(), save)
 }
 
-// enteredConnection takes the secrets out of the form, so that no page can repeat them.
 func (v *visit) enteredConnection(view *connectView) types.ConnectionSave {
 	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.text("phone"), Verification: v.proof(""), KeepTopUps: v.text("keep_top_ups") != ""}
 	save.ConnectionSettings = types.ConnectionSettings{
@@ -252,9 +263,6 @@ func (v *visit) enteredConnection(view *connectView) types.ConnectionSave {
 		save.Settings[s.Name] = v.text(settingPrefix + s.Name)
 		if s.Name == "language" {
 			save.Settings[s.Name] = cmp.Or(save.Settings[s.Name], string(v.lang))
-		}
-		if s.Secret {
-			v.PostForm.Del(settingPrefix + s.Name)
 		}
 	}
 	return save

@@ -44,9 +44,13 @@ func (v *visit) startCover(owner client.Merchant) error {
 	return err
 }
 
-func (v *visit) setCover() (_ any, err error) {
+func (v *visit) setCover() (any, error) {
+	e, err := v.edit()
+	if err != nil {
+		return nil, err
+	}
 	cover := types.SMSCover{Total: types.Money{Amount: "0", Currency: v.about.Profile.Currency}}
-	if text := v.text("cover_total"); !isZero(types.Money{Amount: text}) {
+	if text := e.form.text("cover_total"); !isZero(types.Money{Amount: text}) {
 		if cover.Total, err = v.money(text); err != nil {
 			return nil, err
 		}
@@ -57,12 +61,12 @@ func (v *visit) setCover() (_ any, err error) {
 		if view == nil {
 			return nil, v.wrong("problem.action")
 		}
-		if cover.Minutes, err = strconv.Atoi(pasted.Number(v.text("cover_minutes"))); err != nil || cover.Minutes < 1 || cover.Minutes > view.Most.Minutes {
+		if cover.Minutes, err = strconv.Atoi(pasted.Number(e.form.text("cover_minutes"))); err != nil || cover.Minutes < 1 || cover.Minutes > view.Most.Minutes {
 			return nil, v.wrongField("cover_minutes", "team.cover.minutes.wrong", "minutes", view.Most.Minutes)
 		}
 	}
-	_, err = v.merchant.SetSMSCover(v.Context(), cover, v.key(""))
-	if err != nil {
+	answer, err := v.merchant.SetSMSCover(v.Context(), cover, v.key(""))
+	if err := e.saved(answer.Replayed, err); err != nil {
 		return nil, err
 	}
 	return v.goTo(Root + "/team")

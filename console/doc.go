@@ -53,6 +53,21 @@
 //     values back after an error, except passwords and one-time codes.
 //   - A limit of 0 is rejected. An empty field is labelled as "no limit".
 //
+// # A form that edits stored values
+//
+// Such a form saves only what was edited, because its page may have been open while somebody else
+// changed or stopped something. It has {{template "edit-form" .Form.Named "NAME"}} in place of "form",
+// and post reads its fields from visit.edit:
+//
+//	e, err := v.edit()            // renders the page again, as it is now
+//	upTo := e.form.text("upto")   // as typed if the person changed it, and otherwise as it is now
+//	err = e.saved(answer.Replayed, err)
+//
+// A control that shows a suggestion instead of a stored value has the attribute data-suggested, and is
+// saved as it was sent. Where one field holds several settings, post refuses it if edit.overtaken.
+// TestFormsSaveOnlyWhatWasEdited needs a row for each such form, and fails for any other form with a
+// value filled in, unless it lists that form as editing nothing.
+//
 // # Templates
 //
 // A template defines "content", whose dot is the view; the shell adds the heading and the

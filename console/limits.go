@@ -47,8 +47,6 @@ type limitsForm struct {
 	Form   *form
 	Fields []limitField
 	Firm   bool // no approval exceeds amount_max
-
-	Original string // see originalField
 }
 
 // limitField is a sentence with a field in it.
@@ -186,7 +184,7 @@ func (v *visit) shopCurrency(policy string) domain.Currency {
 }
 
 func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
-	return &limitsForm{Form: v.newForm(), Fields: v.limitFields(p), Firm: !approvable(p, "amount_max"), Original: v.policyFields(p).Encode()}
+	return &limitsForm{Form: v.newForm(), Fields: v.limitFields(p), Firm: !approvable(p, "amount_max")}
 }
 
 func (v *visit) limitFields(p *domain.Policy) (all []limitField) {

@@ -1,15 +1,12 @@
 package console
 
 import (
-	"cmp"
-	"net/url"
 	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/remaining"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -31,6 +28,9 @@ var merchantPage = page{
 		if v.action() == "own" {
 			return again(v.ownMerchant(v.PathValue("id")))
 		}
+		if v.action() == "change_owner" {
+			return again(v.handOver(v.PathValue("id")))
+		}
 		err := v.actOnMerchant()
 		if err != nil {
 			return again(nil, err)
@@ -50,9 +50,8 @@ type merchantView struct {
 	InvitesOwner bool
 	MayOwn       bool // its owner has no login
 	Suspends     bool
-	ChangesOwner bool
-	Edit         *profileForm // nil for who cannot change the profile
-	Original     string       // see originalField
+	HandOver     *handOverForm // nil for who cannot change the owner
+	Edit         *profileForm  // nil for who cannot change the profile
 	Links        []choice
 }
 
@@ -75,7 +74,9 @@ func showMerchant(v *visit) (*merchantView, error) {
 	view := &merchantView{
 		Merchant: m, Form: v.newForm(), State: strings.TrimPrefix(m.Service.State, "none"), Owes: !isZero(m.Arrears), AgreedAt: v.at(m.Service.AgreedAt),
 		Invites: v.can("invite-merchant") && !m.Invited, InvitesOwner: v.can("invite-member") && v.administrator == nil, Suspends: v.can("suspend-merchant"),
-		ChangesOwner: v.can("change-owner") && !v.runsOwnShops(),
+	}
+	if view.HandOver, err = v.handOverForm(); err != nil {
+		return nil, err
 	}
 	for _, p := range []*page{&walletPage, &recordsPage, &teamPage, &reportPage, &todoPage, &webhooksPage} {
 		if v.open(p) {
@@ -90,7 +91,6 @@ func showMerchant(v *visit) (*merchantView, error) {
 		view.MayOwn = !slices.ContainsFunc(members.Members, func(m types.Member) bool { return m.Role == string(domain.RoleOwner) })
 	}
 	if v.can("put-merchant") {
-		view.Original = v.originalOf("profile", profileFields(m.Profile))
 		if view.Edit, err = v.profileForm(m.Profile); err != nil {
 			return nil, err
 		}
@@ -151,30 +151,21 @@ func (v *visit) actOnMerchant() error {
 		}
 		_, err := send(v.Context(), strings.TrimSpace(v.PostFormValue("why")), v.key(""))
 		return err
-	case "change_owner":
-		facts := []keyValue{v.fact("merchant", m.ID()), v.entered("platform.owner", "id"), v.entered("platform.phone", "phone")}
-		now, err := m.Get(v.Context())
-		if err != nil {
-			return err
-		}
-		left := remaining.AfterOwnerChange(v.remainingOf(types.Membership{Role: string(domain.RoleOwner), Merchant: m.ID(), Account: now.Owner}))
-		if err := v.confirm(confirmation{Action: "change_owner", Facts: facts, Remaining: left, Danger: true}); err != nil {
-			return err
-		}
-		_, err = m.ChangeOwner(v.Context(), types.Operator{ID: v.text("id"), Phone: v.text("phone")}, v.key(""))
-		return err
 	case "profile":
 		now, err := m.Get(v.Context())
 		if err != nil {
 			return err
 		}
-		form := v.withUntouched(profileFields(now.Profile), "self_after_sales", "wallet_open")
-		patch := patchOf(form.profileTyped())
+		e, err := v.edit()
+		if err != nil {
+			return err
+		}
+		patch := patchOf(e.form.profileTyped())
 		if *patch.WalletOpen == now.Profile.WalletOpen { // an empty box closes no wallet that was never called open
 			patch.WalletOpen = nil
 		}
 		saved, err := m.Change(v.Context(), patch, v.key(""))
-		return cmp.Or(err, v.checkResubmitted(form, saved.Replayed))
+		return e.saved(saved.Replayed, err)
 	}
 	return v.wrong("problem.action")
 }
@@ -185,16 +176,4 @@ func patchOf(p types.MerchantProfile) types.MerchantPatch {
 		Name: &p.Name, Mode: &p.Mode, EntityType: &p.EntityType, Zone: &p.Zone, Currency: &p.Currency, Policy: &p.Policy,
 		SelfAfterSales: &p.SelfAfterSales, WalletOpen: &p.WalletOpen,
 	}
-}
-
-// profileFields returns what the profile's form submits if nobody touches it.
-func profileFields(p types.MerchantProfile) url.Values {
-	fields := url.Values{"name": {p.Name}, "mode": {p.Mode}, "entity_type": {p.EntityType}, "zone": {p.Zone}, "currency": {p.Currency}, "policy": {p.Policy}}
-	if p.SelfAfterSales {
-		fields.Set("self_after_sales", "yes")
-	}
-	if p.WalletOpen {
-		fields.Set("wallet_open", "yes")
-	}
-	return fields
 }

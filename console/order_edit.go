@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -38,8 +37,7 @@ type orderEditView struct {
 	OrderNo string       // "" for a new order
 	New     string       // the number that was not found
 	Sample  *types.Money // has the order's currency
-	// Was has the stored values by field. The form sends them back, and only the fields that differ
-	// are stored, so that it does not undo a refund that arrived while it was open.
+	// Was has the stored values by field.
 	Was      map[string]string
 	Item     string
 	Customer string // masked
@@ -91,17 +89,16 @@ func showOrderEdit(v *visit) (any, error) {
 		}
 		view.State.Choices = append(view.State.Choices, keyValue{state, label})
 	}
-	if v.Method == http.MethodPost {
-		for name := range view.Was {
-			view.Was[name] = v.PostFormValue("was_" + name)
-		}
-	}
 	return view, nil
 }
 
 // save stores the form, and returns the order's number.
 func (o *orderEditView) save(v *visit) (string, error) {
-	put, err := o.update(v)
+	e, err := v.editIn("content", o)
+	if err != nil {
+		return "", err
+	}
+	put, err := o.update(e)
 	if err != nil {
 		return "", err
 	}
@@ -124,7 +121,8 @@ func (o *orderEditView) save(v *visit) (string, error) {
 }
 
 // update is the form as an update that keeps whatever was not changed.
-func (o *orderEditView) update(v *visit) (put types.OrderPut, err error) {
+func (o *orderEditView) update(e *edit) (put types.OrderPut, err error) {
+	v := e.form
 	put = types.OrderPut{OrderNo: cmp.Or(o.OrderNo, pasted.Number(v.text("order_no"))), Merge: &types.OrderMerge{Keep: []string{"completed_at", "version"}}}
 	put.Merge.Correction = true
 	put.Total, put.State, put.Item, put.Customer = *o.Sample, v.text("state"), v.text("item"), v.text("customer_account")
@@ -142,7 +140,7 @@ func (o *orderEditView) update(v *visit) (put types.OrderPut, err error) {
 		put.Merge.Keep = append(put.Merge.Keep, "payee")
 	}
 	changed := func(field, fact string) bool {
-		same := o.OrderNo != "" && v.text(field) == o.Was[field]
+		same := !e.changed(field)
 		if same {
 			put.Merge.Keep = append(put.Merge.Keep, fact)
 		}

@@ -227,6 +227,9 @@ func (v *visit) showLink(link types.Invitation, back string) (_ any, err error) 
 		view.Kind, view.Facts = "invitation", v.factsOf(*link.Grants)
 		view.Notes = domain.Each(link.Notes)
 	}
+	if link.Administrator {
+		view.Facts[0].Value += " · " + v.say("people.administrator")
+	}
 	if view.QR, err = qr.DataURL(view.Secret); err != nil {
 		return nil, err
 	}

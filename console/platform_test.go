@@ -149,6 +149,7 @@ func TestMerchantLeavesInTheConsole(t *testing.T) {
 	platform.press("/console/wallet?merchant=m1", "debit", "amount", "1000.00", "reference", "all").has(t, "Unpaid customers: 1 (")
 	platform.get("/console/platform/queues").has(t, receipt.Value.PayoutNo, english("platform.state.closed"))
 	platform.get("/console/records/"+receipt.Value.PayoutNo+"?merchant=m1").has(t, english("leaving.pay"))
-	platform.confirmed(platform.press(shopsPath+"m1", "change_owner", "id", "sun", "phone", "13600136000")).has(t, "<dd>sun · 136****6000")
+	platform.confirmed(platform.press(shopsPath+"m1", "change_owner", "id", "sun", "phone", "13600136000")).has(t, joinPath)
+	platform.get(shopsPath+"m1").has(t, "<dd>sun · 136****6000")
 	platform.get("/console/records/"+receipt.Value.PayoutNo+"?merchant=m1").has(t, "boss")
 }

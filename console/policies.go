@@ -90,6 +90,7 @@ type versionRow struct {
 type draft struct {
 	Form     *form
 	Text     string
+	Edits    bool // a published policy
 	Checked  bool
 	Mistakes []string
 	Name     string
@@ -158,7 +159,7 @@ func showPolicy(v *visit, d *draft) (any, error) {
 			return nil, err
 		}
 		view.Forms = v.policyForms(&latest)
-		view.Draft = cmp.Or(d, &draft{Form: v.newForm(), Text: string(policy.Format(view.Name, latest))})
+		view.Draft = cmp.Or(d, &draft{Form: v.newForm(), Text: string(policy.Format(view.Name, latest)), Edits: true})
 	}
 	return view, nil
 }
@@ -218,7 +219,11 @@ func chosenVersions(v *visit, all []types.PolicyVersion) (is, was int) {
 // publish reads the document of a form, and publishes it or tells what it would change. show
 // shows the page again with it.
 func (v *visit) publish(show func(*draft) (any, error)) (any, error) {
-	d := &draft{Form: v.newForm(), Text: strings.ReplaceAll(v.PostFormValue("document"), "\r\n", "\n"), Checked: true}
+	e, err := v.edit()
+	if err != nil {
+		return nil, err
+	}
+	d := &draft{Form: v.newForm(), Text: strings.ReplaceAll(e.form.PostFormValue("document"), "\r\n", "\n"), Checked: true, Edits: v.PathValue("policy") != ""}
 	name, p, mistakes := policy.Parse("", []byte(d.Text))
 	for _, m := range mistakes {
 		d.Mistakes = append(d.Mistakes, v.policyError(m))
@@ -227,7 +232,10 @@ func (v *visit) publish(show func(*draft) (any, error)) (any, error) {
 		return show(d)
 	}
 	d.Name = name
-	err := v.compareDraft(d, p)
+	err = v.compareDraft(d, p)
+	if name == v.PathValue("policy") && e.overtaken("document") && len(d.Changes) > 0 { // it would undo the versions in between
+		err = cmp.Or(err, errStaleForm())
+	}
 	if err == nil && d.Mistakes == nil && v.action() == "publish" {
 		if err = v.publishDraft(d, p); err == nil {
 			return v.goTo(policiesPath + escape(name))

@@ -23,7 +23,6 @@ type policyForms struct {
 	Standing []standingField
 	Sources  []string // the choices of how customers are paid
 	Source   string
-	Original string // see originalField
 }
 
 type reasonField struct {
@@ -50,18 +49,18 @@ func (s standingField) Value() string {
 
 func (v *visit) policyForms(p *domain.Policy) *policyForms {
 	sources := setMember(domain.PayeeSources(), linksByPlatform, !v.oneShop() || sourceOf(p) == linksByPlatform)
-	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p), sources, sourceOf(p), v.policyFields(p).Encode()}
+	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p), sources, sourceOf(p)}
 }
 
 // editPolicy publishes the next version of a policy, after a confirmation of the changes, and returns to the page.
-func (v *visit) editPolicy(name string, edit func(*visit, *domain.Policy) error) (any, error) {
+func (v *visit) editPolicy(name string, change func(*visit, *domain.Policy) error) (any, error) {
 	latest, err := v.api.Policy(v.Context(), name)
 	if err != nil {
 		return nil, err
 	}
 	p, err := policyIn(&latest)
 	if err == nil {
-		err = edit(v.withCurrentFields(&p), &p)
+		err = v.applyEdit(&p, change)
 	}
 	d := &draft{Name: latest.Name}
 	if err == nil {
@@ -75,6 +74,20 @@ func (v *visit) editPolicy(name string, edit func(*visit, *domain.Policy) error)
 		return nil, err
 	}
 	return v.goTo(v.URL.EscapedPath())
+}
+
+// applyEdit makes the changes of the submitted form in p.
+func (v *visit) applyEdit(p *domain.Policy, change func(*visit, *domain.Policy) error) (err error) {
+	var e *edit
+	if v.action() == "limits" { // an agent's page has only the limits below its quota, which vary
+		e, err = v.editIn("limits", v.limitsForm(p))
+	} else {
+		e, err = v.edit()
+	}
+	if err != nil {
+		return err
+	}
+	return change(e.form, p)
 }
 
 // distinct joins lists, and keeps the first of equal codes.

@@ -79,7 +79,7 @@ func (s *submission) fill(doc, form *html.Node) {
 		switch {
 		case name == originalField: // it belongs to the values that are put back
 			setAttribute(n, "value", s.values.Get(name))
-		case kind == "hidden", kind == "file", kind == "password", attribute(n, "autocomplete") == "one-time-code", attribute(n, "data-secret") != "":
+		case kind == "hidden", kind == "file", holdsSecret(n):
 			// Hidden fields describe the new page, and secrets are never sent back.
 		case isFilled(n):
 		case kind == "checkbox", kind == "radio":

@@ -46,14 +46,19 @@ func TestResubmittedFormDoesNotPassForSaved(t *testing.T) {
 	boss.pressOn(page, "quota").has(t, english("problem.stale"))
 }
 
-func TestChangeOfOwnerListsTheShopsKey(t *testing.T) {
+func TestChangeOfOwnerEndsTheShopsKey(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}
 	key, err := s.As(apitest.Platform).IssueToken(t.Context(), types.AccessTokenIssue{Role: "platform", Merchant: "m1", Account: "shop", Abilities: "request-payouts"})
 	s.must(key, err)
-	asked := s.upToDate(apitest.Platform).act("/console/platform/merchants/m1", "change_owner", "id", "li", "phone", "+8613700137000")
-	asked.has(t, "amends token revoke "+key.ID)
-	asked.lacks(t, "NEW_ID")
+	admin := s.upToDate(apitest.Platform)
+	asked := admin.act("/console/platform/merchants/m1", "change_owner", "id", "li", "phone", "+8613700137000")
+	asked.has(t, english("hand_over.ends"))
+	asked.lacks(t, "NEW_ID", key.ID)
+	admin.confirmed(asked)
+	if all, err := s.As(apitest.Platform).AccessTokens(t.Context()); err != nil || len(all.Tokens) != 0 {
+		t.Errorf("tokens after the hand-over: %+v, %v", all.Tokens, err)
+	}
 }
 
 func TestRemovedAgentsRequestsAreSettledFromTheirRows(t *testing.T) {
@@ -82,7 +87,7 @@ func TestQuotaFormLiftsOnlyAClearedLimit(t *testing.T) {
 	t.Parallel()
 	s, ctx := &formSite{site: newSite(t)}, t.Context()
 	s.must(s.owner().RemoveQuota(ctx, "amy"))
-	for _, step := range []struct {
+	for i, step := range []struct {
 		fields           []string
 		perPayout, count bool
 	}{
@@ -92,7 +97,9 @@ func TestQuotaFormLiftsOnlyAClearedLimit(t *testing.T) {
 		{[]string{"count", ""}, false, false},
 	} {
 		boss := s.upToDate(apitest.Owner)
-		boss.pressOn(boss.get("/console/team/amy"), "quota", step.fields...)
+		if page := boss.pressOn(boss.get("/console/team/amy"), "quota", step.fields...); i == 0 {
+			boss.confirmed(page)
+		}
 		q, err := s.owner().Quota(ctx, "amy")
 		counted := q.DailyCount != nil && *q.DailyCount > 0
 		if err != nil || q.State != "enabled" || (q.PerPayout != nil) != step.perPayout || counted != step.count {

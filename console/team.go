@@ -46,6 +46,7 @@ type teamView struct {
 	Approvers  []string // for a new automated agent
 	SingleShop bool     // the page of users has no tab
 	Stops      bool
+	HandOver   string // where the person can change the owner
 }
 
 // typedExemption says how the SMS exemption treats accounts that agents type.
@@ -53,6 +54,8 @@ type typedExemption struct {
 	Offered  bool // the policy leaves it to the owner
 	Ticked   bool
 	NeedCode bool
+	// Suggested says that the tick is not stored.
+	Suggested bool
 }
 
 func (v *visit) typedExemption(p *domain.Policy) (typedExemption, error) {
@@ -65,7 +68,7 @@ func (v *visit) typedExemption(p *domain.Policy) (typedExemption, error) {
 	now, err := v.merchant.SMSExemption(v.Context())
 	// Without the tick, a first exemption would do nothing for the agents of a shop that types accounts.
 	suggested := isZero(now.Max) && p.PayeeSource == domain.PayeeSourceTyped
-	return typedExemption{Offered: true, Ticked: now.TypedAccounts || suggested, NeedCode: !now.TypedAccounts}, err
+	return typedExemption{Offered: true, Ticked: now.TypedAccounts || suggested, NeedCode: !now.TypedAccounts, Suggested: suggested}, err
 }
 
 // agentRow is an agent with the quota that it has.
@@ -100,13 +103,15 @@ func (a *agentRow) Month() used {
 // Supervisor reports whether the agent approves the payouts of others.
 func (a *agentRow) Supervisor() bool { return slices.Contains(a.Permissions, domain.PermissionApprove) }
 
-// Idle tells why somebody can't pay: "permissions", "quota" or "" for who can.
+// Idle tells why somebody can't pay: "permissions", "disabled" for a disabled quota, "quota" for none, or "" for who can.
 func (a *agentRow) Idle() string {
 	switch {
 	case a.CanPay:
 		return ""
 	case !domain.PermitsPaying(a.Permissions):
 		return "permissions"
+	case a.Agent.Quota == "disabled":
+		return "disabled"
 	}
 	return "quota"
 }
@@ -131,6 +136,9 @@ func showTeam(v *visit) (any, error) {
 		Form: v.newForm(), Owner: v.about.Owner, Phone: v.about.OwnerPhone, Exemption: v.about.Exemption, Exempt: !isZero(v.about.Exemption),
 		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
 		Suggested: v.suggestedQuota(), SingleShop: v.isSingleShop(), Stops: v.can("remove-agent"),
+	}
+	if v.can("change-owner") && v.can("list-merchants") {
+		view.HandOver = shopsPath + escape(v.merchant.ID()) + "#new-owner"
 	}
 	if v.showsDeveloperParts() {
 		view.Approvers = v.approvers(list.Agents)
@@ -207,7 +215,7 @@ func (v *visit) quotasOf(agents []agentRow) error {
 func isZero(m types.Money) bool { return strings.Trim(m.Amount, "0.") == "" }
 
 // actOnTeam does what the pressed button says.
-func (v *visit) actOnTeam() (_ any, err error) {
+func (v *visit) actOnTeam() (any, error) {
 	switch v.action() {
 	case "add":
 		to, err := v.addAgent()
@@ -220,23 +228,31 @@ func (v *visit) actOnTeam() (_ any, err error) {
 	case "stop_agent":
 		return v.stopAutomatedAgent()
 	case "exempt":
-		upTo := types.Money{Amount: "0", Currency: v.about.Profile.Currency}
-		if text := strings.TrimSpace(v.PostFormValue("upto")); strings.Trim(text, "0.") != "" {
-			if upTo, err = v.money(text); err != nil {
-				return nil, err
-			}
-		}
-		_, err := v.merchant.PutSMSExemption(v.Context(), types.Exemption{Max: upTo, TypedAccounts: v.text("typed_accounts") != ""}, v.key(""))
-		if err != nil {
-			return nil, err
-		}
-		return v.goTo(Root + "/team")
+		return v.setExemption()
 	case "cover":
 		return v.setCover()
 	case "phone":
 		return v.changeOwnPhone()
 	}
 	return v.actOnFinance()
+}
+
+func (v *visit) setExemption() (any, error) {
+	e, err := v.edit()
+	if err != nil {
+		return nil, err
+	}
+	upTo := types.Money{Amount: "0", Currency: v.about.Profile.Currency}
+	if text := e.form.text("upto"); strings.Trim(text, "0.") != "" {
+		if upTo, err = v.money(text); err != nil {
+			return nil, err
+		}
+	}
+	answer, err := v.merchant.PutSMSExemption(v.Context(), types.Exemption{Max: upTo, TypedAccounts: e.form.text("typed_accounts") != ""}, v.key(""))
+	if err := e.saved(answer.Replayed, err); err != nil {
+		return nil, err
+	}
+	return v.goTo(Root + "/team")
 }
 
 // addAgent adds somebody, who can pay at once if that is wanted: each part has a key of its

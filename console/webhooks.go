@@ -159,6 +159,20 @@ func showWebhook(v *visit, view *webhookView) (any, error) {
 	return view, nil
 }
 
+func (v *visit) changeWebhook(id string) error {
+	e, err := v.edit()
+	if err != nil {
+		return err
+	}
+	put := e.form.webhookTyped()
+	meansAll := len(put.Types) == 0 || len(e.current["types"]) == 0 // so ticks cannot be merged one by one
+	if meansAll && e.overtaken("types") {
+		return errStaleForm()
+	}
+	_, err = v.merchant.ChangeWebhook(v.Context(), id, put)
+	return err
+}
+
 // actOnWebhook returns the address to go on to, or "" if it has put a result into the view.
 func (v *visit) actOnWebhook(id string, result *webhookView) (to string, err error) {
 	m, ctx := v.merchant, v.Context()
@@ -173,8 +187,7 @@ func (v *visit) actOnWebhook(id string, result *webhookView) (to string, err err
 		_, err := m.ReplayWebhook(ctx, id, types.WebhookReplay{})
 		return v.URL.Path, err
 	case "change":
-		_, err := m.ChangeWebhook(ctx, id, v.webhookTyped())
-		return v.URL.Path, err
+		return v.URL.Path, v.changeWebhook(id)
 	}
 	w, err := m.Webhook(ctx, id)
 	if client.IsNotFound(err) && v.action() == "remove" { // a repetition
