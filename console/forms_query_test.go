@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +15,9 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/client"
 )
+
+// changedNow is the time at which a corrected order is saved, which differs between two submissions.
+var changedNow = regexp.MustCompile(`"changed_at":"[^"]+"`)
 
 // commandOf describes a request to the API, and leaves its body readable.
 func commandOf(r *http.Request) string {
@@ -25,7 +29,7 @@ func commandOf(r *http.Request) string {
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") { // its boundary is random
 		body = nil
 	}
-	return r.Method + " " + r.URL.RequestURI() + " " + string(body)
+	return r.Method + " " + r.URL.RequestURI() + " " + changedNow.ReplaceAllString(string(body), `"changed_at":"now"`)
 }
 
 // unlistedFields are read from an address, but a form has them only if its link did.
