@@ -31,8 +31,9 @@ type sqliteReader struct {
 	era      int64 // of the file
 }
 
-// maxPrepared bounds the statements that a reader keeps: filters make many texts.
-const maxPrepared = 64
+// maxPrepared bounds the statements that a reader keeps: filters make many texts. The console's
+// daily pages alone have over a hundred.
+const maxPrepared = 256
 
 // checkEvery is after how many rows a long read looks whether it is still wanted.
 const checkEvery = 256
@@ -158,11 +159,12 @@ func (s *sqliteReader) rows(ctx context.Context, query string, args, fields []an
 func (s *sqliteReader) each(ctx context.Context, query string, args, fields []any, next func() bool) error {
 	stmt := s.prepared[query]
 	if stmt == nil {
-		if len(s.prepared) >= maxPrepared {
-			for _, p := range s.prepared {
-				p.Close()
+		for text, p := range s.prepared { // in random order
+			if len(s.prepared) < maxPrepared {
+				break
 			}
-			clear(s.prepared)
+			p.Close()
+			delete(s.prepared, text)
 		}
 		var err error
 		if stmt, err = s.conn.Prepare(query); err != nil {

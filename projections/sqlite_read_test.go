@@ -84,3 +84,25 @@ func TestAwaitedCommitsAreCheckpointed(t *testing.T) {
 		}
 	}
 }
+
+func TestFullStatementCacheDropsOneStatement(t *testing.T) {
+	db, err := OpenMemory(Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	look, err := db.read.look(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer look.end()
+	for i := range int64(2 * maxPrepared) {
+		var got int64
+		if err := look.rows(t.Context(), fmt.Sprint("SELECT ", i), nil, []any{&got}, func() bool { return true }); err != nil || got != i {
+			t.Fatalf("SELECT %d: %d, %v", i, got, err)
+		}
+		if kept := len(look.(*sqliteReader).prepared); i >= maxPrepared && kept != maxPrepared {
+			t.Fatalf("after %d queries %d statements are kept, want %d", i+1, kept, maxPrepared)
+		}
+	}
+}

@@ -11,11 +11,15 @@ import (
 // readAhead is what a sequential read asks the file system for at once.
 const readAhead = 256 << 10
 
+// Most walkers look for one event, within markEvery of their start. So their first reads are short.
+const shortRead, shortReads = 16 << 10, 8
+
 // window is a part of a file in memory that moves forward on demand.
 type window struct {
 	f     io.ReaderAt
 	limit int64 // no byte from here on is looked at
 	ahead int   // how much to read at least
+	short int   // how many more reads take shortRead instead
 	base  int64
 	buf   []byte
 }
@@ -42,7 +46,11 @@ func (w *window) move(off int64, n int) error {
 	if off >= w.base && off < w.base+int64(len(w.buf)) {
 		kept = w.buf[off-w.base:]
 	}
-	end := min(off+int64(max(n, w.ahead)), w.limit)
+	ahead := w.ahead
+	if w.short > 0 {
+		ahead, w.short = shortRead, w.short-1
+	}
+	end := min(off+int64(max(n, ahead)), w.limit)
 	if cap(w.buf) < int(end-off) {
 		w.buf = make([]byte, end-off)
 	}
@@ -85,7 +93,7 @@ type walker struct {
 // newWalker begins at a frame that starts at off with position pos.
 func newWalker(f io.ReaderAt, s *segment, off int64, pos uint64, end int64) walker {
 	return walker{
-		win:  window{f: f, limit: end, ahead: readAhead},
+		win:  window{f: f, limit: end, ahead: readAhead, short: shortReads},
 		file: s.file, name: s.name, at: off, payload: off, frame: off, pos: pos,
 	}
 }

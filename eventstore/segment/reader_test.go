@@ -36,3 +36,23 @@ func TestWindowReadsEachBlockOnce(t *testing.T) {
 		t.Errorf("reads (-want +got):\n%s", diff)
 	}
 }
+
+func TestWalkerBeginsWithShortReads(t *testing.T) {
+	const step, size = 1000, 2 << 20
+	content := make([]byte, size)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(content)
+	file := &notedReads{Reader: bytes.NewReader(content)}
+	w := newWalker(file, &segment{}, 0, 1, size).win
+	for off := int64(0); off+step <= size; off += step {
+		got, err := w.bytes(off, step)
+		if err != nil || !bytes.Equal(got, content[off:off+step]) {
+			t.Fatalf("wrong bytes at %d, or %v", off, err)
+		}
+		if off == 0 && cap(w.buf) > shortRead {
+			t.Errorf("the first event took a buffer of %d bytes", cap(w.buf))
+		}
+	}
+	if most := shortReads + 2*size/readAhead; len(file.spans) > most {
+		t.Errorf("the whole file took %d reads, want at most %d", len(file.spans), most)
+	}
+}
