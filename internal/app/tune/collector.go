@@ -49,6 +49,13 @@ func FavorThroughput() {
 	}
 }
 
+// FavorMemory undoes FavorThroughput.
+func FavorMemory() {
+	if mostMemory != 0 {
+		debug.SetGCPercent(100)
+	}
+}
+
 // limitFor is what a process may have of which so many bytes stay.
 func limitFor(live, most int64) int64 { return min(most, max(roomy, liveShare*live)) }
 

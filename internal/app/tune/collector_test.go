@@ -69,8 +69,12 @@ func TestCollector(t *testing.T) {
 	if got := debug.SetMemoryLimit(-1); got != 1<<38 {
 		t.Errorf("the memory limit is %d, want a quarter of all", got)
 	}
-	if got := debug.SetGCPercent(100); got != collectAt {
+	if got := debug.SetGCPercent(collectAt); got != collectAt {
 		t.Errorf("the collector runs at %d, want %d", got, collectAt)
+	}
+	FavorMemory()
+	if got := debug.SetGCPercent(100); got != 100 {
+		t.Errorf("after the load the collector runs at %d", got)
 	}
 }
 

@@ -34,7 +34,7 @@ func (a *App) ServeCommand() *cobra.Command {
 			o.Open.TakeOver = takeOver
 			tell := o.Tell
 			o.Tell = func(ctx context.Context, s *server.Service) error {
-				go favorThroughputOnceCurrent(ctx, s.Node)
+				go favorThroughputWhileBusy(ctx, s.Node)
 				return tell(ctx, s)
 			}
 			return a.serve(cmd.Context(), o)

@@ -16,10 +16,48 @@ import (
 // writer expect readers, and commit more often.
 const viewsPoll = 100 * time.Millisecond
 
-// favorThroughputOnceCurrent leaves the garbage collector alone until the views have what the log
-// had at the start. After an upgrade that is a rebuild, whose batches are most of the heap.
-func favorThroughputOnceCurrent(ctx context.Context, n *node.Node) {
-	defer tune.FavorThroughput()
+// A ledger is busy while it appends busyEvents in each loadPoll, and for busyFor after that.
+const (
+	loadPoll   = time.Second
+	busyEvents = 1_000
+	busyFor    = time.Minute
+)
+
+// favorThroughputWhileBusy spends memory only on a load that repays it. A shop would otherwise
+// hold five times its live heap for a few payouts a day.
+func favorThroughputWhileBusy(ctx context.Context, n *node.Node) {
+	awaitViews(ctx, n)
+	followLoad(ctx, n.Store, tune.FavorThroughput, tune.FavorMemory)
+}
+
+// followLoad calls busy when the log begins to grow fast, and quiet when that is over or ctx ends.
+func followLoad(ctx context.Context, log eventstore.Store, busy, quiet func()) {
+	var last eventstore.Position
+	var until time.Time // zero while the ledger is quiet
+	defer quiet()
+	for ok := true; ok; ok = clock.Sleep(ctx, loadPoll) == nil {
+		tail, err := log.Tail(ctx)
+		if err != nil {
+			tail = 0 // unknown, like the one before the first
+		}
+		grew := last > 0 && tail > last && log.Caps().Between(last, tail) >= busyEvents
+		switch {
+		case grew:
+			if until.IsZero() {
+				busy()
+			}
+			until = time.Now().Add(busyFor)
+		case !until.IsZero() && !time.Now().Before(until):
+			quiet()
+			until = time.Time{}
+		}
+		last = tail
+	}
+}
+
+// awaitViews returns when the views have what the log had at the start. After an upgrade that is a
+// rebuild, whose batches are most of the heap.
+func awaitViews(ctx context.Context, n *node.Node) {
 	tail, err := n.Store.Tail(ctx)
 	if err != nil {
 		return
