@@ -20,7 +20,7 @@ import (
 // are some 150 ms, and 10 MB of memory.
 const DefaultBatch = 8_192
 
-// DefaultGather is the pause between two commits under load. It grows only if no reader is expected.
+// DefaultGather is the pause between two commits under load, while readers are expected.
 const DefaultGather = 50 * time.Millisecond
 
 // A runner whose database or store fails tries again after 100 ms, then twice as
@@ -36,7 +36,7 @@ type RunnerOptions struct {
 	// Batch is the most events in a transaction; 0 is DefaultBatch. Four times as many
 	// go while views catch up with what the log had when the runner began.
 	Batch int
-	// Gather is the least time between commits; 0 follows the load, less is none.
+	// Gather is for how long events are collected while no reader waits; 0 follows the load, less is none.
 	Gather time.Duration
 	// Applied is told of every batch of the log's end when it is in the views, and
 	// when work on it began, for metrics and traces. It must return soon and keep

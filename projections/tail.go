@@ -42,10 +42,9 @@ func (r *Runner) tail(ctx context.Context, events chan<- Event, history eventsto
 // Events up to history were in the log when the session began.
 func (r *Runner) write(ctx context.Context, events <-chan Event, history eventstore.Position) error {
 	var batch []Event
-	var due time.Time
-	for {
+	for pause := r.pause(0); ; {
 		var err error
-		if batch, err = r.gather(ctx, events, batch[:0], due, history); err != nil {
+		if batch, err = r.gather(ctx, events, batch[:0], pause, history); err != nil {
 			return err
 		}
 		end := markOf(&batch[len(batch)-1])
@@ -61,7 +60,7 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 		if err != nil {
 			return err
 		}
-		due = time.Now().Add(r.pause(len(batch)))
+		pause = r.pause(len(batch))
 		if r.o.Applied != nil {
 			r.o.Applied(batch, began)
 		}
@@ -71,41 +70,39 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 	}
 }
 
-// A commit costs the pages that it touches, so larger batches are cheaper per event. Above 1,000
-// events a second, each pause collects a larger batch than the last, up to maxPause.
+// A commit costs the pages that it touches, and a payout whose events share a batch is written once.
+// So events are gathered until a reader waits, or for maxPause.
 const (
-	quietBatch    = 8 // events of one payout, SMS included
-	pausePerEvent = time.Millisecond
-	maxPause      = 200 * time.Millisecond
-	sharedPause   = 10 * time.Millisecond
-	readerMemory  = 10 * time.Second // for how long after a reader has waited another is expected
+	quietBatch   = 8 // events of one payout, SMS included
+	maxPause     = 200 * time.Millisecond
+	sharedPause  = 10 * time.Millisecond
+	readerMemory = 10 * time.Second // for how long after a reader has waited another is expected
 )
 
-// pause returns the time from the commit of so many events to the next. It stays short where
+// pause returns for how long to gather, after a commit of so many events. Under load it stays short where
 // readers are expected: they wait for the whole batch, and those of other nodes cannot end a pause.
 func (r *Runner) pause(events int) time.Duration {
 	switch {
 	case r.o.Gather != 0:
 		return r.o.Gather
-	case events <= quietBatch:
+	case r.db.dialect.shared && events <= quietBatch:
 		return 0
 	case r.db.dialect.shared:
 		return sharedPause
-	case r.expectsReaders():
+	case r.expectsReaders() && events > quietBatch:
 		return DefaultGather
 	}
-	return min(max(time.Duration(events)*pausePerEvent, DefaultGather), maxPause)
+	return maxPause
 }
 
 func (r *Runner) expectsReaders() bool {
 	return time.Since(time.Unix(0, r.waited.Load())) < readerMemory
 }
 
-// gather waits for an event and takes what else is there. If the last commit is
-// only just over and no reader waits, it takes what comes until it is time for
-// the next one. Of history it takes a large batch: it is sure to come, and who waits
+// gather waits for an event and takes what else is there. If no reader waits, it also
+// takes what comes during the pause. Of history it takes a large batch: it is sure to come, and who waits
 // waits for the end of it.
-func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event, due time.Time, history eventstore.Position) ([]Event, error) {
+func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event, pause time.Duration, history eventstore.Position) ([]Event, error) {
 	for {
 		select {
 		case e := <-events:
@@ -126,7 +123,6 @@ func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event,
 	if batch = r.drain(events, batch); len(batch) == r.o.Batch {
 		return batch, nil
 	}
-	pause := time.Until(due)
 	if pause <= 0 || r.waiting.Load() > 0 {
 		return batch, nil
 	}

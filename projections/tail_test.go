@@ -14,9 +14,8 @@ func TestPauseFollowsLoad(t *testing.T) {
 		events       int
 		gather, want time.Duration
 	}{
-		{name: "lone payout", events: 4},
-		{name: "light load", events: 20, want: DefaultGather},
-		{name: "growing load", events: 80, want: 80 * time.Millisecond},
+		{name: "lone payout", events: 4, reader: true, want: maxPause},
+		{name: "lone payout on a shared database", events: 4, dialect: postgresDialect},
 		{name: "heavy load", events: 5_000, want: maxPause},
 		{name: "after a reader", events: 5_000, reader: true, want: DefaultGather},
 		{name: "readers on other nodes", events: 5_000, dialect: postgresDialect, want: sharedPause},
