@@ -58,53 +58,55 @@ func Evaluate(ctx context.Context, store eventstore.Store, v *View, to eventstor
 	if v.Simple == nil {
 		return nil, fmt.Errorf("evaluate view %s: it has no Simple evaluator", v.Name)
 	}
-	simple := v.Simple()
-	if err := evaluate(ctx, store, v, to, simple, new(Progress)); err != nil {
-		return nil, err
+	events, err := readForEvaluators(ctx, store, []*View{v}, to)
+	if err != nil {
+		return nil, fmt.Errorf("evaluate view %s: %w", v.Name, err)
 	}
-	return simple.Rows(), nil
+	return evaluate(v, events), nil
 }
 
-// evaluate feeds an evaluator with all events up to a position.
-func evaluate(ctx context.Context, store eventstore.Store, v *View, to eventstore.Position, simple Evaluator, p *Progress) error {
-	for r, err := range store.ReadAll(ctx, 0, eventstore.Filter{Types: v.Types}, 0) {
+// readForEvaluators reads the views' events up to a position. It reads them again, so that the
+// evaluators share nothing with the writers.
+func readForEvaluators(ctx context.Context, store eventstore.Store, views []*View, to eventstore.Position) (events []Event, _ error) {
+	var types []string
+	for _, v := range views {
+		types = append(types, v.Types...)
+	}
+	for stored, err := range store.ReadAll(ctx, 0, eventstore.Filter{Types: types}, 0) {
 		if err != nil {
-			return fmt.Errorf("evaluate view %s: %w", v.Name, err)
+			return nil, err
 		}
-		if r.Position > to {
+		if stored.Position > to {
 			break
 		}
-		p.at(r.Position)
-		e, err := Decode(r)
+		e, err := Decode(stored)
 		if err != nil {
-			return fmt.Errorf("evaluate view %s: %w", v.Name, err)
+			return nil, err
 		}
-		simple.Add(e)
+		events = append(events, e)
 	}
-	p.next(to)
-	return nil
+	return events, nil
+}
+
+// evaluate gives a view's evaluator those events that it reads.
+func evaluate(v *View, events []Event) map[string][]Row {
+	simple := v.Simple()
+	for _, e := range events {
+		if slices.Contains(v.Types, e.Type) {
+			simple.Add(e)
+		}
+	}
+	return simple.Rows()
 }
 
 // evaluatorEvents is how much of a log evaluators are asked about: they keep all rows in
 // memory, some 2 KB for each event. What is behind it is compared with a replay.
 const evaluatorEvents = 50_000
 
-// evaluated are the rows that the view's evaluator computes from all events up to a
-// position.
-func evaluated(ctx context.Context, store eventstore.Store, v *View, to eventstore.Position, p *Progress) rowSource {
+// evaluated are the rows that the view's evaluator computes from events.
+func evaluated(v *View, events []Event) rowSource {
 	return func(each func(s *Schema, values []any) error) error {
-		simple := v.Simple()
-		if err := evaluate(ctx, store, v, to, simple, p); err != nil {
-			return err
-		}
-		return evaluatorRows(v, simple)(each)
-	}
-}
-
-// evaluatorRows are the rows that an evaluator has computed so far.
-func evaluatorRows(v *View, simple Evaluator) rowSource {
-	return func(each func(s *Schema, values []any) error) error {
-		rows := simple.Rows()
+		rows := evaluate(v, events)
 		for _, s := range v.Tables {
 			values := make([]any, len(s.Columns))
 			for _, row := range rows[s.Name] {

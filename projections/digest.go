@@ -35,6 +35,10 @@ type digester struct {
 	view *View
 	seed maphash.Seed
 	text []byte
+
+	keyed  *Schema // of the last row
+	places []int   // of its key
+	key    []any
 }
 
 func newDigester(v *View) *digester { return &digester{view: v, seed: maphash.MakeSeed()} }
@@ -56,11 +60,14 @@ func (d *digester) of(from rowSource) (lot, error) {
 
 // bucket is where the row with the key of these values falls.
 func (d *digester) bucket(s *Schema, values []any) int {
-	key := make([]any, len(s.Key))
-	for i, p := range s.places(s.Key) {
-		key[i] = values[p]
+	if s != d.keyed {
+		d.keyed, d.places = s, s.places(s.Key)
 	}
-	return int(d.hash(key) % digestBuckets)
+	d.key = d.key[:0]
+	for _, p := range d.places {
+		d.key = append(d.key, values[p])
+	}
+	return int(d.hash(d.key) % digestBuckets)
 }
 
 func (d *digester) hash(values []any) uint64 {

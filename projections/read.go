@@ -32,27 +32,35 @@ type Reader struct {
 // Read calls fn with a look at one view. It ends with fn; a long one (an export)
 // does not hold up writers.
 func (db *DB) Read(ctx context.Context, view string, fn func(r *Reader) error) error {
-	if b := db.enterBridge(); b != nil {
-		defer b.leave()
-		return b.db.Read(ctx, view, fn)
-	}
-	err := db.look(ctx, func(r *Reader) error {
-		if err := r.open(view); err != nil {
-			return err
-		}
-		if floor := readfloor.Of(ctx); r.AsOf < floor {
-			return r.lag(view, floor)
-		}
-		want, known := db.versions.Load(view)
-		if known && want != r.version {
-			r.s = outdated{r.s}
-		}
-		return fn(r)
-	})
+	err := db.readAny(ctx, func(db *DB, r *Reader) error { return db.readView(*r, view, fn) })
 	if err != nil {
 		return fmt.Errorf("read view %s: %w", view, err)
 	}
 	return nil
+}
+
+// readAny calls fn with a look at the database that serves reads now.
+func (db *DB) readAny(ctx context.Context, fn func(*DB, *Reader) error) error {
+	if b := db.enterBridge(); b != nil {
+		defer b.leave()
+		return b.db.readAny(ctx, fn)
+	}
+	return db.look(ctx, func(r *Reader) error { return fn(db, r) })
+}
+
+// readView calls fn with a copy of a look, turned to a view.
+func (db *DB) readView(r Reader, view string, fn func(r *Reader) error) error {
+	if err := r.open(view); err != nil {
+		return err
+	}
+	if floor := readfloor.Of(r.ctx); r.AsOf < floor {
+		return r.lag(view, floor)
+	}
+	want, known := db.versions.Load(view)
+	if known && want != r.version {
+		r.s = outdated{r.s}
+	}
+	return fn(&r)
 }
 
 // lag is the error for rows that lack events which the request has waited for.

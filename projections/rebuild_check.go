@@ -3,14 +3,15 @@ package projections
 import (
 	"context"
 	"fmt"
-	"slices"
-
-	"github.com/amends-ledger/amends/eventstore"
 )
 
 // checkBuilds compares generations at the same position with their evaluators, one at a time.
 func (r *Runner) checkBuilds(ctx context.Context, group []*track) error {
-	events, err := r.readForEvaluators(ctx, group)
+	var views []*View
+	for _, t := range group {
+		views = append(views, t.view)
+	}
+	events, err := readForEvaluators(ctx, r.store, views, group[0].generation.position)
 	if err != nil {
 		return fmt.Errorf("read the events to check: %w", err)
 	}
@@ -25,38 +26,7 @@ func (r *Runner) checkBuilds(ctx context.Context, group []*track) error {
 	return nil
 }
 
-// readForEvaluators reads the group's events again, so that the evaluators share nothing with the writers.
-func (r *Runner) readForEvaluators(ctx context.Context, group []*track) (events []Event, _ error) {
-	var types []string
-	for _, t := range group {
-		types = append(types, t.view.Types...)
-	}
-	for stored, err := range r.store.ReadAll(ctx, 0, eventstore.Filter{Types: types}, 0) {
-		if err != nil {
-			return nil, err
-		}
-		if stored.Position > group[0].generation.position {
-			break
-		}
-		e, err := Decode(stored)
-		if err != nil {
-			return nil, err
-		}
-		events = append(events, e)
-	}
-	return events, nil
-}
-
 func (r *Runner) checkBuild(ctx context.Context, t *track, events []Event) error {
-	expected := func(each func(*Schema, []any) error) error {
-		simple := t.view.Simple()
-		for _, e := range events {
-			if slices.Contains(t.view.Types, e.Type) {
-				simple.Add(e)
-			}
-		}
-		return evaluatorRows(t.view, simple)(each)
-	}
 	return r.db.look(ctx, func(rd *Reader) error {
 		got := rd.rows(t.view, func(s *Schema) string { return "(" + s.query(t.generation.number, rd.d) + ") AS built" })
 		d := newDigester(t.view)
@@ -64,7 +34,7 @@ func (r *Runner) checkBuild(ctx context.Context, t *track, events []Event) error
 		if err != nil {
 			return fmt.Errorf("read the new rows back: %w", err)
 		}
-		differences, err := d.differ(got, expected, was)
+		differences, err := d.differ(got, evaluated(t.view, events), was)
 		if err != nil {
 			return err
 		}

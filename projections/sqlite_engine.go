@@ -369,7 +369,10 @@ func column(s *lite.Stmt, i int, field any) error {
 		case v.Integer():
 			*f = v.Int()
 		default:
-			*f = string(v.Bytes())
+			b := v.Bytes()
+			if before, ok := (*f).(string); !ok || before != string(b) {
+				*f = string(b)
+			}
 		}
 	default:
 		panic(fmt.Sprintf("projections: a row has a field of type %T", field))

@@ -1,10 +1,13 @@
 package projections
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"sync"
 	"sync/atomic"
 
 	"github.com/amends-ledger/amends/eventstore"
@@ -26,22 +29,15 @@ type Verdict struct {
 // through, of so many in all.
 type Progress struct {
 	Done, Total atomic.Int64
-	before      int64 // Done of the passes before this one
 	caps        eventstore.Caps
 }
 
-// pass announces another pass through the log up to a position.
+// pass announces the pass through the log up to a position.
 func (p *Progress) pass(to eventstore.Position) { p.Total.Add(p.events(to)) }
 
-func (p *Progress) at(position eventstore.Position) { p.Done.Store(p.before + p.events(position)) }
+func (p *Progress) at(position eventstore.Position) { p.Done.Store(p.events(position)) }
 
 func (p *Progress) events(to eventstore.Position) int64 { return int64(p.caps.Between(0, to)) }
-
-// next ends a pass.
-func (p *Progress) next(to eventstore.Position) {
-	p.at(to)
-	p.before += p.events(to)
-}
 
 // Good tells whether all three agree.
 func (v Verdict) Good() bool { return len(v.Replay) == 0 && len(v.Evaluator) == 0 }
@@ -57,53 +53,64 @@ func Verify(ctx context.Context, store eventstore.Store, db *DB, v *View) (Verdi
 
 // VerifyWatched is Verify that tells how far it is.
 func VerifyWatched(ctx context.Context, store eventstore.Store, db *DB, v *View, p *Progress) (Verdict, error) {
-	verdict := Verdict{View: v.Name}
-	p.caps = store.Caps()
-	few := p.caps.Reach(evaluatorEvents)
-	published := func(s *Schema) string { return s.Name }
-	err := db.Read(ctx, v.Name, func(r *Reader) error {
-		verdict.Position = r.AsOf
-		p.pass(r.AsOf)
-		p.pass(min(r.AsOf, few))
-		d, got := newDigester(v), r.rows(v, published)
-		was, err := d.of(got)
-		if err != nil {
-			return err
-		}
-		verdict.Rows = was.rows
-		unfound, err := r.unfound(v)
-		if err != nil {
-			return err
-		}
-		return replayed(ctx, store, v, r.AsOf, p, func(fresh *Reader) error {
-			rows := fresh.rows(v, published)
-			if fresh.AsOf == r.AsOf {
-				verdict.Replay, err = d.differ(got, rows, was)
-				if verdict.Replay = append(verdict.Replay, unfound...); err != nil || r.AsOf > few {
-					return err
-				}
-				rows = got
-			}
-			if v.Simple == nil {
-				return nil
-			}
-			first, err := d.of(rows)
-			if err == nil {
-				verdict.Evaluator, err = d.differ(rows, evaluated(ctx, store, v, fresh.AsOf, p), first)
-			}
-			return err
-		})
-	})
-	if err != nil {
-		return verdict, fmt.Errorf("verify: %w", err)
-	}
-	return verdict, nil
+	verdicts, errs := verify(ctx, store, db, []*View{v}, p)
+	return verdicts[0], errs[0]
 }
 
-// replayed calls fn with a look at the view's rows as a replay of all events up to a
-// position makes them; before that also with those of the first evaluatorEvents, if there
-// are more.
-func replayed(ctx context.Context, store eventstore.Store, v *View, to eventstore.Position, p *Progress, fn func(*Reader) error) error {
+// VerifyTogether is Verify for several views, with one replay. It returns a verdict and an error for
+// each, and needs room for a second copy of them all.
+func VerifyTogether(ctx context.Context, store eventstore.Store, db *DB, views []*View) ([]Verdict, []error) {
+	return verify(ctx, store, db, views, new(Progress))
+}
+
+// check is the verification of one view. After an error it takes no further part.
+type check struct {
+	Verdict
+	*digester
+	stored rowSource
+	was    lot // of stored
+	err    error
+}
+
+func publishedName(s *Schema) string { return s.Name }
+
+func verify(ctx context.Context, store eventstore.Store, db *DB, views []*View, p *Progress) (verdicts []Verdict, errs []error) {
+	checks := make([]*check, len(views))
+	for i, v := range views {
+		checks[i] = &check{Verdict: Verdict{View: v.Name}, digester: newDigester(v)}
+	}
+	shared := db.readAny(ctx, func(db *DB, r *Reader) error {
+		for _, c := range checks {
+			c.err = db.readView(*r, c.View, c.readStored)
+		}
+		return replay(ctx, store, slices.Clone(checks), p)
+	})
+	for _, c := range checks {
+		err := cmp.Or(c.err, shared)
+		if err != nil {
+			err = fmt.Errorf("verify: read view %s: %w", c.View, err)
+		}
+		verdicts, errs = append(verdicts, c.Verdict), append(errs, err)
+	}
+	return verdicts, errs
+}
+
+func (c *check) readStored(r *Reader) (err error) {
+	c.Position, c.stored = r.AsOf, r.rows(c.view, publishedName)
+	if c.was, err = c.of(c.stored); err == nil {
+		c.Rows = c.was.rows
+		c.Replay, err = r.unfound(c.view)
+	}
+	return err
+}
+
+// replay applies the log to empty views in a temporary database. It stops to compare at each view's
+// position, and after the first evaluatorEvents.
+func replay(ctx context.Context, store eventstore.Store, checks []*check, p *Progress) error {
+	checks = slices.DeleteFunc(checks, func(c *check) bool { return c.err != nil })
+	if len(checks) == 0 {
+		return nil
+	}
 	dir, err := os.MkdirTemp("", "amends-verify-")
 	if err != nil {
 		return err
@@ -114,51 +121,90 @@ func replayed(ctx context.Context, store eventstore.Store, v *View, to eventstor
 		return err
 	}
 	defer db.Close()
-	r, err := NewRunner(store, db, []*View{v}, RunnerOptions{})
+	p.caps = store.Caps()
+	few := p.caps.Reach(evaluatorEvents)
+	var views []*View
+	var stops []eventstore.Position
+	for _, c := range checks {
+		views, stops = append(views, c.view), append(stops, c.Position, min(c.Position, few))
+	}
+	slices.Sort(stops)
+	p.pass(stops[len(stops)-1])
+	r, err := NewRunner(store, db, views, RunnerOptions{})
 	if err != nil {
 		return err
 	}
 	if _, err := r.open(ctx); err != nil {
 		return err
 	}
-	stops := []eventstore.Position{to}
-	if few := p.caps.Reach(evaluatorEvents); to > few {
-		stops = []eventstore.Position{few, to}
-	}
-	for _, stop := range stops {
-		if err := r.replay(ctx, v, stop, p); err != nil {
+	for _, stop := range slices.Compact(stops) {
+		checks = slices.DeleteFunc(checks, func(c *check) bool { return c.err != nil || c.Position < stop })
+		if err := r.replayFor(ctx, checks, stop, p); err != nil {
 			return fmt.Errorf("replay: %w", err)
 		}
-		r.tracks[v.Name].release() // the evaluator needs the memory
-		if err := db.Read(ctx, v.Name, fn); err != nil {
-			return err
+		events := sync.OnceValues(func() ([]Event, error) { return readForEvaluators(ctx, store, views, stop) })
+		for _, c := range checks {
+			if c.err == nil {
+				c.err = db.Read(ctx, c.View, func(fresh *Reader) error { return c.compare(fresh, stop == min(c.Position, few), events) })
+			}
 		}
 	}
-	if at := r.tracks[v.Name].generation.position; at < to {
-		return fmt.Errorf("replay: the log ends at position %d, the view holds %d", at, to)
-	}
-	p.next(to)
 	return nil
 }
 
-// replay applies the events up to a position, as far as there are any.
-func (r *Runner) replay(ctx context.Context, v *View, to eventstore.Position, p *Progress) error {
-	t := r.tracks[v.Name]
-	for t.generation.position < to {
-		batch, err := r.readBatch(ctx, to, r.o.Batch, t)
+// compare notes how the stored rows differ from the replay's, once that has come as far; and if evaluate
+// is set, how the evaluator's differ from whichever of them hold exactly its events.
+func (c *check) compare(fresh *Reader, evaluate bool, events func() ([]Event, error)) (err error) {
+	rows, was := fresh.rows(c.view, publishedName), c.was
+	evaluate = evaluate && c.view.Simple != nil
+	if fresh.AsOf == c.Position {
+		var differ []Difference
+		differ, err = c.differ(c.stored, rows, was)
+		c.Replay, rows = append(differ, c.Replay...), c.stored
+	} else if evaluate {
+		was, err = c.of(rows)
+	}
+	if err != nil || !evaluate {
+		return err
+	}
+	all, err := events()
+	if err == nil {
+		c.Evaluator, err = c.differ(rows, evaluated(c.view, all), was)
+	}
+	return err
+}
+
+// replayFor applies the events up to a position to the views of the checks, which are equally far.
+func (r *Runner) replayFor(ctx context.Context, checks []*check, to eventstore.Position, p *Progress) error {
+	var group []*track
+	for _, c := range checks {
+		t := r.tracks[c.View]
+		t.history = 0 // no query will need its indexes
+		group = append(group, t)
+	}
+	for len(group) > 0 {
+		batch, err := r.readBatch(ctx, to, r.eventsIn(historyBatches), group...)
 		if err != nil {
 			return err
 		}
 		if len(batch) == 0 {
-			return nil
+			break
 		}
-		if err := r.applyBatch(ctx, []*track{t}, batch, markOf(&batch[len(batch)-1])); err != nil {
+		end := markOf(&batch[len(batch)-1])
+		if err := r.applyBatch(ctx, group, batch, end); err != nil {
 			return err
 		}
-		if t.generation.stopped != "" {
-			return fmt.Errorf("%w: %s", ErrStopped, t.generation.stopped)
+		p.at(end.position)
+		group = slices.DeleteFunc(group, func(t *track) bool { return t.generation.stopped != "" })
+	}
+	for _, c := range checks {
+		t := r.tracks[c.View]
+		t.release() // the evaluators need the memory
+		if why := t.generation.stopped; why != "" {
+			c.err = fmt.Errorf("replay: %w: %s", ErrStopped, why)
+		} else if at := t.generation.position; at < to && to == c.Position {
+			c.err = fmt.Errorf("replay: the log ends at position %d, the view holds %d", at, to)
 		}
-		p.at(t.generation.position)
 	}
 	return nil
 }

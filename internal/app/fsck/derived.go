@@ -170,12 +170,17 @@ func (f *inspection) checkViews(ctx context.Context) error {
 	defer db.Close()
 	views, rows, good := node.Views(), 0, true
 	states, _ := projections.Inspect(ctx, db, views, 0) // if they cannot be read, Verify reports it
+	var built []*projections.View
 	for i, v := range views {
 		if states != nil && (states[i].State == projections.Outdated || states[i].State == projections.Unbuilt) { // as after an upgrade
 			f.found(Check{"views", Noted, where, fmt.Sprintf("view %s is %s and was not compared", v.Name, states[i].State), "run amends doctor or any list command to build the view from the log"})
 			continue
 		}
-		verdict, err := projections.Verify(ctx, f.store, db, v)
+		built = append(built, v)
+	}
+	verdicts, errs := projections.VerifyTogether(ctx, f.store, db, built)
+	for i, v := range built {
+		verdict, err := verdicts[i], errs[i]
 		if err := keptFrom(ctx, err); err != nil {
 			return err
 		}
