@@ -76,7 +76,7 @@ func (f *feeds) during(ctx context.Context) (context.Context, context.CancelFunc
 	return ctx, func() { stop(); cancel() }
 }
 
-// revoked reports whether the reader's token was revoked. It is cheap enough to ask before every event.
+// revoked reports whether the reader's token was revoked. It is cheap enough to ask before every write.
 func (f *feed) revoked() bool {
 	if f.call.Owned {
 		return false
