@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/alipay"
+	"github.com/amends-ledger/amends/rails/railtest"
 	"github.com/amends-ledger/amends/rails/wechat"
 )
 
@@ -25,6 +27,8 @@ type fakeProvider struct {
 	connect func(client *http.Client, rightKey bool) (rails.Rail, error)
 	// book is the state of the transfer under a reference, or "", and the number of all transfers.
 	book func(reference string) (state string, transfers int)
+	// delay, if set, leaves transfers in work that the provider usually completes at once.
+	delay func()
 }
 
 // refusal is a provider's error. The zero value is none.
@@ -48,6 +52,7 @@ var fakeProviders = map[string]func(t *testing.T, refuse func(reference string) 
 		f.Object = func(no string) (string, string) { r := refuse(no); return r.code, r.message }
 		return fakeProvider{
 			url: f.URL, account: rails.Account{Kind: rails.KindAlipay, ID: "2088000000000002", Name: fakealipay.Holder},
+			delay: func() { f.Dealing = true },
 			connect: func(client *http.Client, rightKey bool) (rails.Rail, error) {
 				o := alipay.Options{Address: f.URL + "/gateway.do", App: fakealipay.App, Client: client, Key: f.Key, AppCert: f.AppChain, AlipayCert: f.Chain, RootCert: f.Roots}
 				if !rightKey {
@@ -111,4 +116,29 @@ func (w *world) optionsFor(p fakeProvider, client *http.Client, rightKey bool) r
 func (w *world) requestNow(key string) string {
 	terms := domain.PayoutTerms{Money: cny(5_00), Reason: "shipping", Entry: "cli", OrderNo: "o-" + key, Customer: &domain.Subject{Pseudonym: "cu_" + key}}
 	return w.Give("m1", key, ledgertest.Owner, time.Time{}, domain.RequestPayout{PayoutTerms: terms}).Payout()
+}
+
+func TestAlipayPayoutTakesOneCall(t *testing.T) {
+	w := newWorld(t)
+	w.merchant("m1")
+	provider := fakeProviders["Alipay"](t, func(string) refusal { return refusal{} })
+	client := railtest.Client(t, provider.url)
+	counted := &countedCalls{RoundTripper: client.Transport}
+	client.Transport = counted
+	_, stop := w.dispatch(w.optionsFor(provider, client, true))
+	w.Wait("m1", w.requestNow("one"), "PayoutPaid")
+	stop()
+	if calls := counted.calls.Load(); calls != 1 {
+		t.Errorf("%d calls", calls)
+	}
+}
+
+type countedCalls struct {
+	http.RoundTripper
+	calls atomic.Int64
+}
+
+func (c *countedCalls) RoundTrip(r *http.Request) (*http.Response, error) {
+	c.calls.Add(1)
+	return c.RoundTripper.RoundTrip(r)
 }

@@ -190,6 +190,9 @@ func TestSeededRefusalsLossesAndRestarts(t *testing.T) {
 					defer s.mu.Unlock()
 					return seededRefusals[name][s.current[no]]
 				})
+				if s.provider.delay != nil && seed%2 == 0 {
+					s.provider.delay()
+				}
 				s.network, s.client = railtest.Client(t, s.provider.url).Transport, &http.Client{Transport: s.weather}
 				s.merchant("m1")
 				for range 6 {

@@ -357,3 +357,18 @@ func TestOptions(t *testing.T) {
 		}
 	}
 }
+
+// Each call costs an RSA signature, so a signed SUCCESS is not followed by a query.
+func TestOnlyATransferInWorkNeedsAQuery(t *testing.T) {
+	for dealing, want := range map[bool]string{false: paid, true: pending} {
+		f, r := connect(t)
+		f.Dealing = dealing
+		result, err := r.Pay(t.Context(), payTo(500, "alipay:"+user))
+		if got := meaning(result, err); got != want || len(f.Calls) != 1 {
+			t.Errorf("%s after %d calls, want %s after one", got, len(f.Calls), want)
+		}
+		if got := meaning(r.Query(t.Context(), "P1")); got != paid {
+			t.Errorf("the query reports %s", got)
+		}
+	}
+}

@@ -10,8 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/fakealipay"
 )
 
-// throughAlipay is underLoad with the Alipay adapter. The fake completes a transfer when it is queried, so
-// each payout has two signed calls.
+// throughAlipay is underLoad with the Alipay adapter. Each payout has one signed call.
 func (s *side) throughAlipay(ctx context.Context, l load) (loaded, error) {
 	roots, err := os.ReadFile("rails/alipay/testdata/alipayRootCert.crt")
 	if err := errors.Join(err, os.RemoveAll(s.home())); err != nil { // the template is a sandbox ledger

@@ -38,7 +38,8 @@ const (
 const publishedRoots = "687b59193f3f462dd5336e5abf83c5d8_02941eef3187dddf3d3b83462e1dfcf6"
 
 // Server is a fake of Alipay's gateway: it checks the signature of each request and what is in
-// it, signs its answers, and keeps a book. Transfers are in work until somebody asks.
+// it, signs its answers, and keeps a book. A transfer succeeds at once: AlipayFundTransUniTransferResponse
+// says that the status DEALING does not apply to transfers to Alipay accounts.
 //
 // Fields and error codes follow the models AlipayFundTransUniTransfer*, AlipayFundTransCommonQuery*
 // and Participant in v3/src/Model of github.com/alipay/alipay-sdk-php-all, and the certificate
@@ -54,6 +55,7 @@ type Server struct {
 	AppCert      *x509.Certificate
 	Chain        string // Alipay's current certificate and its issuer, PEM
 	NeedsScene   bool   // some accounts are refused without one
+	Dealing      bool   // transfers are in work until they are queried, as those to Closed always are
 	// TraceID is the trace_id header of every response (src/alipay.ts of alipay-sdk-nodejs-all).
 	TraceID string
 	// Picky answers a repeat with PAYMENT_INFO_INCONSISTENCY even where nothing differs,
@@ -275,7 +277,10 @@ func (f *Server) transfer(o *order, content string) (string, bool) {
 	}
 	t := f.Book[o.No]
 	if t == nil {
-		t = &Transfer{content: content, Payee: o.Payee.ID, ID: fmt.Sprintf("2020%012d", len(f.Book)), Status: "DEALING", Amount: o.Amount}
+		t = &Transfer{content: content, Payee: o.Payee.ID, ID: fmt.Sprintf("2020%012d", len(f.Book)), Status: "SUCCESS", Amount: o.Amount}
+		if f.Dealing || o.Payee.ID == Closed {
+			t.Status = "DEALING"
+		}
 		t.payee = `"receiver_user_id":"2088999999999999"` // whom a login belongs to
 		switch o.Payee.Kind {
 		case "ALIPAY_USER_ID":
