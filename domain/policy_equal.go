@@ -20,8 +20,12 @@ func (p *Policy) equal(q *Policy) bool {
 
 func equalKey(a, b reflect.Value) bool {
 	switch a.Kind() {
+	case reflect.Int:
+		return a.Int() == b.Int()
+	case reflect.Bool:
+		return a.Bool() == b.Bool()
 	case reflect.Pointer:
-		return a.Elem().Equal(b.Elem())
+		return a.Pointer() == b.Pointer() || a.Elem().Equal(b.Elem())
 	case reflect.Map:
 		return maps.Equal(a.Interface().(map[string]string), b.Interface().(map[string]string))
 	case reflect.Slice:
