@@ -252,6 +252,9 @@ func (m Merchant) Tasks(ctx context.Context, opts ...Option) (types.Tasks, error
 // Brief makes Tasks leave out what a decision needs. The tasks and their counts are the same.
 func Brief() Option { return func(c *call) { c.set("brief", "true") } }
 
+// DetailsOf makes a brief list of tasks keep the details of those about one payout.
+func DetailsOf(payoutNo string) Option { return func(c *call) { c.set("details_of", payoutNo) } }
+
 // WithRefusals makes Tasks add the recent requests that the wallet could not cover, and that can be made again.
 func WithRefusals() Option { return func(c *call) { c.set("refusals", "true") } }
 

@@ -35,8 +35,9 @@ func (s *Handlers) taskRoutes() {
 func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	route.OfMerchant
 	query.Fresh
-	Brief    bool `query:"brief" doc:"Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same"`
-	Refusals bool `query:"refusals" doc:"Adds tasks of the kind empty_wallet, except for agents: requests of the last 7 days that the wallet could not cover, once money has come in, and until their order has a payout"`
+	Brief     bool   `query:"brief" doc:"Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same"`
+	DetailsOf string `query:"details_of" maxLength:"64" doc:"A payout whose tasks have their details also with brief"`
+	Refusals  bool   `query:"refusals" doc:"Adds tasks of the kind empty_wallet, except for agents: requests of the last 7 days that the wallet could not cover, once money has come in, and until their order has a payout"`
 },
 ) (*route.Body[types.Tasks], error) {
 	if err := s.Wait(ctx, in.Fresh, records.Name, statistics.Name); err != nil {
@@ -50,6 +51,7 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	list, err := s.ToDo.List(ctx, todo.Caller{
 		Merchant: c.Merchant, Actor: c.Actor, Zone: about.Zone, Policy: approver.latest, IsLive: s.PaysRealMoney(c.Merchant),
 		Brief:         in.Brief,
+		DetailsOf:     in.DetailsOf,
 		Refusals:      in.Refusals,
 		May:           mayByRole(c),
 		Rights:        approver.rights,

@@ -109,15 +109,17 @@ func Kinds() (all []Kind) {
 	return slices.Compact(all)
 }
 
-func (c *Caller) needsOf(t *types.Task) (needs details) {
+func needsOf(t *types.Task) (needs details) {
 	for _, from := range sources {
 		needs |= from.kinds[t.Kind]
 	}
 	if t.Unpaid {
 		needs |= ofUnpaid
 	}
-	if c.Brief {
-		needs &= amount
-	}
 	return needs
+}
+
+func (c *Caller) wantsDetails(t *types.Task) bool {
+	isNamed := t.PayoutNo == c.DetailsOf || t.OtherPayout == c.DetailsOf
+	return !c.Brief || c.DetailsOf != "" && isNamed
 }

@@ -33,6 +33,7 @@ func TestBriefListHasTheSameTasksAndCounts(t *testing.T) {
 	t.Parallel()
 	s := openShop(t)
 	s.request(amy, needsApproval, s.paying("lily", "bank:6200000000000013, Lin Mei"), withFacts)
+	s.request(bob, needsApproval, s.paying("rose", "bank:6200000000000013, Lin Mei"), withFacts)
 	s.request(bob, needsCode)
 	s.request(amy, exempt, byClaim)
 	s.fail(s.request(amy, exempt))
@@ -60,6 +61,17 @@ func TestBriefListHasTheSameTasksAndCounts(t *testing.T) {
 		brief := s.list(c)
 		if !slices.ContainsFunc(detailed.Tasks, hasReason) || slices.ContainsFunc(brief.Tasks, hasReason) {
 			t.Errorf("%s: only the detailed list should have reasons:\n%+v\n%+v", who, detailed, brief)
+		}
+		for i, whole := range detailed.Tasks {
+			c.DetailsOf = whole.PayoutNo
+			for j, got := range s.list(c).Tasks {
+				switch {
+				case j == i && whole.PayoutNo != "":
+					s.equal("the named payout's task", got, whole)
+				case got.PayoutNo != whole.PayoutNo && got.OtherPayout != whole.PayoutNo:
+					s.equal("another payout's task", got, brief.Tasks[j])
+				}
+			}
 		}
 		s.equal(who.String(), outline(brief), outline(detailed))
 	}
