@@ -215,7 +215,7 @@ func TestInvalid(t *testing.T) {
 		"long key":    func() error { _, err := credit(t, c, WithKey(strings.Repeat("k", 129))); return err },
 		"no rows":     func() error { _, err := m.Batch(t.Context(), nil); return err },
 		"many rows":   func() error { _, err := m.Batch(t.Context(), make([]types.BatchRequest, MaxBatch+1)); return err },
-		"no policy":   func() error { _, err := c.PublishPolicy(t.Context(), "p", types.Policy("{")); return err },
+		"no policy":   func() error { _, err := c.PublishPolicy(t.Context(), "", types.Policy("{}")); return err },
 	} {
 		if err := call(); !errors.Is(err, ErrInvalid) {
 			t.Errorf("%s: %v", name, err)

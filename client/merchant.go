@@ -1,8 +1,8 @@
 package client
 
 import (
-	"bytes"
 	"context"
+	"encoding/json"
 	"iter"
 	"net/http"
 
@@ -180,7 +180,9 @@ func (c *Client) CheckPolicy(ctx context.Context, name string, p types.Policy, o
 
 func (c *Client) policyDocument(name string, p types.Policy, opts []Option) *call {
 	call := c.policy("publish policy", http.MethodPut, name, opts)
-	if text := bytes.TrimSpace(p); len(text) == 0 || text[0] == '{' {
+	// Only a file names its policy. Its first character says nothing, since YAML may have braces, or be JSON.
+	var file struct{ Name *string }
+	if json.Unmarshal(p, &file) == nil && file.Name == nil {
 		call.json(p)
 	} else {
 		call.body, call.media = p, "application/yaml"
