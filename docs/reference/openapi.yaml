@@ -30865,6 +30865,14 @@ paths:
           schema:
             description: Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same
             type: boolean
+        - description: A payout whose tasks have their details also with brief
+          explode: false
+          in: query
+          name: details_of
+          schema:
+            description: A payout whose tasks have their details also with brief
+            maxLength: 64
+            type: string
         - description: "Adds tasks of the kind empty_wallet, except for agents: requests of the last 7 days that the wallet could not cover, once money has come in, and until their order has a payout"
           explode: false
           in: query
