@@ -157,6 +157,7 @@ type payView struct {
 	Matches     []orderRow // where OrderNo is the end of a number, or a customer
 	MoreMatches bool
 	Unstored    []string // numbers that end with OrderNo, and that only payouts have
+	AsNumber    string   // see asWholeNumber
 	Ambiguous   bool     // OrderNo is a whole number of each match
 	Elsewhere   []orderElsewhere
 	MayAdd      bool // an order by hand

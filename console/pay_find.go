@@ -33,10 +33,15 @@ func (p *payView) find(v *visit) (only string, err error) {
 		return "", err
 	}
 	p.findElsewhere(v)
-	p.Unstored = found.Unstored
+	if !v.isWholeNumber() {
+		p.Unstored = found.Unstored
+	}
 	hasOthers := len(p.Elsewhere)+len(p.Unstored) > 0
 	switch {
 	case len(found.Orders) == 0 && hasOthers:
+		if len(p.Elsewhere) == 0 {
+			p.AsNumber = v.asWholeNumber(p.OrderNo)
+		}
 		return "", nil
 	case len(found.Orders) == 0:
 		newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: payMatches}) // only a hint
@@ -44,6 +49,9 @@ func (p *payView) find(v *visit) (only string, err error) {
 			return "", err
 		}
 		p.Missing = v.missingOrder(p.OrderNo, found.UploadedAt, newest.Orders)
+		if p.Missing.Customer {
+			p.AsNumber = v.asWholeNumber(p.OrderNo)
+		}
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	case !p.Ambiguous && slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
 		return "", v.wrongField("order", "pay.not_at_shop", "order", p.OrderNo)
@@ -101,7 +109,7 @@ type missingOrder struct {
 
 func (v *visit) missingOrder(text string, uploaded *time.Time, newest []types.StoredOrder) *missingOrder {
 	no := cmp.Or(pasted.OrderNumber(text), text)
-	m := &missingOrder{Uploaded: v.at(uploaded), Customer: namesCustomer(text, newest), MayUpload: v.caller.Role != string(domain.RoleAgent)}
+	m := &missingOrder{Uploaded: v.at(uploaded), Customer: v.namesCustomer(text, newest), MayUpload: v.caller.Role != string(domain.RoleAgent)}
 	if len(newest) > 0 {
 		m.Newest = v.at(newest[0].PlacedAt)
 	}
@@ -116,10 +124,28 @@ func (v *visit) missingOrder(text string, uploaded *time.Time, newest []types.St
 	return m
 }
 
-func namesCustomer(text string, newest []types.StoredOrder) bool {
+func (v *visit) namesCustomer(text string, newest []types.StoredOrder) bool {
+	if v.isWholeNumber() {
+		return !pasted.MayBeOrderNumber(text)
+	}
 	var known []string
 	for _, o := range newest {
 		known = append(known, o.OrderNo)
 	}
 	return pasted.NamesCustomer(text, known)
+}
+
+// isWholeNumber reports whether the person has overruled the guess that the text is a customer, or
+// the end of another number.
+func (v *visit) isWholeNumber() bool { return v.FormValue("whole") != "" }
+
+// asWholeNumber returns the address that overrules that guess; "" if the text can be no number.
+func (v *visit) asWholeNumber(text string) string {
+	if !pasted.MayBeOrderNumber(text) {
+		return ""
+	}
+	query := v.URL.Query()
+	query.Set("order", text)
+	query.Set("whole", "yes")
+	return v.URL.Path + "?" + query.Encode()
 }

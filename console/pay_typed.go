@@ -66,7 +66,7 @@ func (p *payView) offerTyping(v *visit, earlier *types.Money) {
 
 // showOffer reports whether the page offers to type the order. A number that has had a request is one, whatever its form.
 func (p *payView) showOffer(v *visit, newest []types.StoredOrder) (shown bool, err error) {
-	if p.possible == nil || !p.possible.hadRequest && namesCustomer(p.OrderNo, newest) {
+	if p.possible == nil || !p.possible.hadRequest && v.namesCustomer(p.OrderNo, newest) {
 		return false, nil
 	}
 	p.Offer = p.possible

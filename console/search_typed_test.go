@@ -45,3 +45,25 @@ func TestCustomerIsNotOfferedAsANewOrder(t *testing.T) {
 		b.get(Root+"/pay?find=yes&order=4123456789012347788").has(t, english("pay.missing"))
 	}
 }
+
+func TestWholeNumberOverrulesTheGuess(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.allowTypedOrders()
+	s.requestOnTyped("11234", "lily", firstCard+", 林梅")
+	for _, text := range []string{"dd202701060001", "13801060001", "订单1001", "1234"} {
+		for b, offer := range map[*browser]string{s.amy: `id="type-order"`, s.wang: "/edit/order?new="} {
+			guess := b.get(Root + "/pay?find=yes&order=" + url.QueryEscape(text))
+			if strings.Contains(guess.html, offer) {
+				t.Errorf("%q is offered at once", text)
+			}
+			b.get(attribute(readDocument(t, guess).find("id", "whole"), "href")).has(t, offer)
+		}
+	}
+	for _, text := range []string{"nobody", "lily88@example.com"} {
+		page := s.amy.get(Root + "/pay?find=yes&whole=yes&order=" + url.QueryEscape(text))
+		if strings.Contains(page.html, `id="whole"`) || strings.Contains(page.html, `id="type-order"`) {
+			t.Errorf("%q can pass for an order number", text)
+		}
+	}
+}

@@ -21,6 +21,8 @@ func TestNamesCustomer(t *testing.T) {
 		{"13800138000", []string{"20260105001"}, true},
 		{"4123456789012341401", digits, false},
 		{"订单编号：7001", nil, false},
+		{"tb123456789012", nil, true},
+		{"wx20270106123456", nil, false},
 		{"SF7003", digits, false},
 		{"#1001", nil, false},
 		{"2088123456789012", nil, false},
