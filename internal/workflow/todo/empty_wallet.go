@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
@@ -86,7 +87,8 @@ func (s *Lister) lastTopUp(ctx context.Context, t *tasks) (int64, error) {
 }
 
 // isForgotten reports whether no part of a refused request's purchase has had a payout since. One that then
-// failed has its own task. A rehearsal from before the shop went live has no customer to forget.
+// failed has its own task. So does an unpaid payout that the request would have replaced.
+// A rehearsal from before the shop went live has no customer to forget.
 func (s *Lister) isForgotten(ctx context.Context, t *tasks, r *records.Record) (bool, error) {
 	if t.IsLive {
 		if live, err := t.WasLive(r); err != nil || !live {
@@ -97,13 +99,30 @@ func (s *Lister) isForgotten(ctx context.Context, t *tasks, r *records.Record) (
 	if err != nil {
 		return false, err
 	}
+	replaces, err := s.wouldHaveReplaced(ctx, r)
+	if err != nil {
+		return false, err
+	}
 	forgotten := true
 	filter := records.Filter{Merchant: r.Merchant, Order: r.OrderNo, Parts: map[string][]string{r.Merchant: append([]string{r.OrderNo}, cost.Numbers...)}}
 	_, err = records.EachBrief(ctx, s.Views, filter, func(other records.Record) error {
-		if other.RequestedPosition > r.RequestedPosition && other.Status != string(domain.Refused) {
+		isLater := other.RequestedPosition > r.RequestedPosition && other.Status != string(domain.Refused)
+		hasOwnTask := other.Payout == replaces && other.UnpaidSince(t.now) != 0
+		if isLater || hasOwnTask {
 			forgotten = false
 		}
 		return nil
 	})
 	return forgotten, err
+}
+
+// wouldHaveReplaced reads the event, because a record names only what an accepted request replaces.
+func (s *Lister) wouldHaveReplaced(ctx context.Context, r *records.Record) (string, error) {
+	stored, err := eventstore.EventAt(ctx, s.Store, eventstore.Position(r.RequestedPosition))
+	if err != nil {
+		return "", err
+	}
+	e, err := domain.Decode(stored.Type, stored.Version, stored.Data)
+	refused, _ := e.(domain.PayoutRefused)
+	return refused.Replaces, err
 }

@@ -8,9 +8,13 @@ import (
 )
 
 // refuse requests what the rules will refuse.
-func (s *shop) refuse(order string, major int64) {
+func (s *shop) refuse(order string, major int64, changes ...term) {
 	s.Clock.Advance(time.Second)
-	s.attempt(amy, domain.RequestPayout{PayoutTerms: domain.PayoutTerms{Money: yuan(major), Reason: domain.ReasonQuality, Entry: "api", OrderNo: order}})
+	terms := domain.PayoutTerms{Money: yuan(major), Reason: domain.ReasonQuality, Entry: "api", OrderNo: order}
+	for _, change := range changes {
+		change(&terms)
+	}
+	s.attempt(amy, domain.RequestPayout{PayoutTerms: terms})
 }
 
 // forgotten returns the amounts of somebody's tasks about an empty wallet, by order.
@@ -63,4 +67,17 @@ func TestOtherRefusalsAreNotListed(t *testing.T) {
 	s.refuse("in arrears", 10)
 	s.do(platform, domain.CreditWallet{Money: yuan(50), Reference: "top-up"})
 	s.equal("tasks", s.forgotten(owner), map[string]string{})
+}
+
+func TestRefusedReplacementOfAnUnpaidPayoutIsNotListedTwice(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	failed := s.fail(s.request(amy, 10, onOrder("failed")))
+	cancelled := s.request(amy, 30, onOrder("cancelled"))
+	s.do(amy, domain.CancelPayout{Payout: cancelled})
+	s.do(platform, domain.DebitWallet{Money: yuan(1_000_000), Reference: "all"})
+	s.refuse("", 10, s.replacing(failed))
+	s.refuse("", 30, s.replacing(cancelled))
+	s.do(platform, domain.CreditWallet{Money: yuan(500), Reference: "top-up"})
+	s.equal("tasks", s.forgotten(owner), map[string]string{"cancelled": "30.00"})
 }
