@@ -200,7 +200,7 @@ func (v *visit) quotasOf(agents []agentRow) error {
 			return err
 		}
 		i, found := slices.BinarySearchFunc(agents, q.Agent, func(a agentRow, id string) int { return strings.Compare(a.ID, id) })
-		if !found {
+		if !found || agents[i].Agent.Quota == "none" { // the list also has what was paid under a deleted quota
 			continue
 		}
 		agents[i].Quota = &q

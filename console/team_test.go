@@ -73,3 +73,18 @@ func TestWallet(t *testing.T) {
 		t.Errorf("a file: %s", file.html)
 	}
 }
+
+func TestTeamAfterAQuotaIsDeleted(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.returned("o1", "15.00", "quality")
+	boss := s.as(apitest.Owner)
+	boss.post("/console/team", "key", "k1", "do", "add", "id", "zoe", "phone", "13900139001", "pays", "yes", "per_payout", "47")
+	boss.confirmed(boss.post("/console/team/amy", "key", "k2", "do", "delete_quota"))
+	team := s.upToDate(apitest.Owner).get(Root + "/team")
+	team.has(t, english("team.idle.quota"), "¥47.00")
+	_, amy, _ := strings.Cut(team.html, `href="/console/team/amy"`)
+	if amy, _, _ = strings.Cut(amy, "</tr>"); strings.Count(amy, "–</td>") != 3 {
+		t.Errorf("an agent without a quota is shown with one: %s", amy)
+	}
+}
