@@ -28,3 +28,13 @@ func TestPayLetsTheLedgerRefuseForAnEmptyWallet(t *testing.T) {
 	s.must(s.platform().Credit(t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "top-up"}))
 	s.session(apitest.Owner).get(Root+"/wallet").has(t, english("todo.empty_wallet.count", "n", 1))
 }
+
+// An agent who reads only the largest amount would pay the customer less than was promised.
+func TestLowWalletAsksForATopUp(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	s.must(s.platform().Debit(t.Context(), types.Movement{Money: apitest.CNY("995.00"), Reference: "most"}))
+	amy := s.session(apitest.Agent)
+	refused := amy.pressOn(amy.get(Root+"/pay?order=o1"), "ask", "amount", "9", "reason", "shipping")
+	refused.has(t, english("remedy.largest", "amount", "¥5.00")+" "+english("pay.exhausted.wallet"))
+}

@@ -2,6 +2,7 @@ package console
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -57,8 +58,10 @@ func (v *visit) refusedField(p *types.Problem) []fieldError {
 	}
 	shown, _ := v.refusalRules(p)
 	text := v.say("several.sentence", "text", shown[0].What)
-	if try := shown[0].Try; len(try) > 0 && try[0].Href == "" {
-		text += " " + try[0].Text
+	for _, try := range shown[0].Try {
+		if try.Href == "" {
+			text += " " + strings.TrimSpace(try.Text)
+		}
 	}
 	return []fieldError{{names: []string{field}, text: text}}
 }
