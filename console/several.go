@@ -77,6 +77,7 @@ type severalView struct {
 
 	// These travel with the form.
 	Requested string // the lines to request
+	Unfunded  string // the lines that are requested only to be refused: see lacksOnlyMoney
 	Again     string // not empty if a person has ticked a row that may repeat a batch, or whose account has bounced
 	Shown     string // the checkboxes of this page
 	Toggled   string // see toggledTicks
@@ -93,16 +94,19 @@ type severalView struct {
 }
 
 // Ready reports whether the preview can be requested.
-func (s *severalView) Ready() bool { return s.Good > 0 && s.Sheet.Open() == 0 }
+func (s *severalView) Ready() bool {
+	hasRows := s.Good > 0 || s.Unfunded != ""
+	return hasRows && s.Sheet.Open() == 0
+}
 
 func (s *severalView) digest() string {
-	return hashOf(strings.Join([]string{s.Sheet.digest(), s.Requested, s.Again, s.Toggled}, "\n"))
+	return hashOf(strings.Join([]string{s.Sheet.digest(), s.Requested, s.Unfunded, s.Again, s.Toggled}, "\n"))
 }
 
 // isAsPreviewed reports whether the table, the answers and the ticks are those whose total the person saw.
 func (s *severalView) isAsPreviewed(v *visit) bool {
 	sent := *s
-	sent.Requested, sent.Again = v.PostFormValue("requested"), v.PostFormValue("again")
+	sent.Requested, sent.Unfunded, sent.Again = v.PostFormValue("requested"), v.PostFormValue("unfunded"), v.PostFormValue("again")
 	return s.Sheet.Open() == 0 && v.PostFormValue("judged") == sent.digest()
 }
 
@@ -162,12 +166,16 @@ func (s *severalView) ask(v *visit) (any, error) {
 }
 
 func (s *severalView) request(v *visit) (any, error) {
-	lines := strings.Fields(v.PostFormValue("requested"))
+	counted, unfunded := strings.Fields(v.PostFormValue("requested")), strings.Fields(v.PostFormValue("unfunded"))
 	var rows []types.BatchRequest
+	var isCounted []bool
 	var skipped []string
 	for _, r := range s.Sheet.sheet.Rows {
-		if canRequest(r) && slices.Contains(lines, strconv.Itoa(s.Sheet.line(r.Line))) {
+		line := strconv.Itoa(s.Sheet.line(r.Line))
+		chosen := slices.Contains(counted, line) || slices.Contains(unfunded, line)
+		if canRequest(r) && chosen {
 			rows = append(rows, types.BatchRequest{PayoutRequest: r.Request})
+			isCounted = append(isCounted, slices.Contains(counted, line))
 		} else if !r.Paid {
 			skipped = append(skipped, r.Request.OrderNo)
 		}
@@ -175,7 +183,20 @@ func (s *severalView) request(v *visit) (any, error) {
 	if len(rows) == 0 {
 		return s, v.wrong("several.none")
 	}
-	if err := v.confirmExemptRows(rows); err != nil {
+	answers, err := v.merchant.CheckBatch(v.Context(), rows)
+	if err != nil {
+		return s, err
+	}
+	var toPay []types.BatchRequest
+	var verdicts []types.BatchRow
+	for i, a := range answers {
+		if isCounted[i] {
+			toPay, verdicts = append(toPay, rows[i]), append(verdicts, a)
+		} else if a.Problem == nil { // money has come in, so more would be paid than the total that the person saw
+			return s, v.wrong("several.funded")
+		}
+	}
+	if err := v.confirmExemptRows(toPay, verdicts); err != nil {
 		return s, err
 	}
 	options := []client.Option{v.key("")}
@@ -207,11 +228,7 @@ func (s *severalView) request(v *visit) (any, error) {
 const skippedShown = 20
 
 // confirmExemptRows asks for confirmation if any row would go out without an SMS code.
-func (v *visit) confirmExemptRows(rows []types.BatchRequest) error {
-	answers, err := v.merchant.CheckBatch(v.Context(), rows)
-	if err != nil {
-		return err
-	}
+func (v *visit) confirmExemptRows(rows []types.BatchRequest, answers []types.BatchRow) error {
 	var all, exempt []types.Money
 	var marked []judgedRow
 	for i, a := range answers {

@@ -56,6 +56,16 @@ type previewRow struct {
 
 func (r *previewRow) isRequested() bool { return r.Ticked && r.Problem == nil }
 
+// lacksOnlyMoney reports whether a top-up would let a row pass. Such a row is requested with the others, because
+// only a refusal that the ledger has recorded reminds the owner of the customer.
+func (r *previewRow) lacksOnlyMoney() bool {
+	if r.Problem == nil {
+		return false
+	}
+	isApprovable := func(f types.Failure) bool { return f.LiftedBy == domain.LiftedByApprover }
+	return onlyNeedsTopUp(slices.DeleteFunc(slices.Clone(r.Problem.Failures), isApprovable))
+}
+
 // urgency orders the rows of a long table. It does not depend on ticks, so a row stays on its page.
 func (r *previewRow) urgency() int {
 	switch {
@@ -204,8 +214,11 @@ func (r *previewRow) setTick(v *visit, toggled map[string]bool) {
 
 func (s *severalView) count(v *visit, rows []*previewRow) {
 	var good []types.Money
-	var lines []string
+	var lines, unfunded []string
 	for _, r := range rows {
+		if r.Ticked && r.lacksOnlyMoney() {
+			unfunded = append(unfunded, strconv.Itoa(r.Line))
+		}
 		if !r.isRequested() {
 			continue
 		}
@@ -221,8 +234,8 @@ func (s *severalView) count(v *visit, rows []*previewRow) {
 			}
 		}
 	}
-	s.Good, s.Bad = len(good), len(s.Sheet.sheet.Rows)-len(good)
-	s.Sum, s.Requested = v.sum(good), strings.Join(lines, " ")
+	s.Good, s.Bad = len(good), len(s.Sheet.sheet.Rows)-len(good)-len(unfunded)
+	s.Sum, s.Requested, s.Unfunded = v.sum(good), strings.Join(lines, " "), strings.Join(unfunded, " ")
 }
 
 // showPage describes the rows of the chosen page.
@@ -240,7 +253,7 @@ func (s *severalView) showPage(v *visit, all []*previewRow) {
 	for _, r := range all {
 		if r.Problem != nil {
 			r.explainRefusal(v, s.Reasons)
-			if r.Ticked && r.Holds == nil { // there is nothing to choose
+			if r.Ticked && r.Holds == nil && !r.lacksOnlyMoney() { // there is nothing to choose
 				r.Tick = ""
 			}
 		}
