@@ -70,6 +70,8 @@
   }
 
   var main = document.querySelector('main'), bridge = document.getElementById('bridge');
+  // The review answers a POST, to which Back and Forward cannot return. This makes them open the link instead.
+  if (!bridge && history.replaceState) history.replaceState(null, '', location.href);
   if (main.hasAttribute('data-poll')) poll(main.getAttribute('data-poll'), main.getAttribute('data-version'));
   if (bridge) confirmInWeChat(bridge);
 })();

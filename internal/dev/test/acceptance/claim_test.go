@@ -155,6 +155,8 @@ func (s *claimShop) claimByLogin(browser context.Context) string {
 	p.audit("alipay-review", `#review`)
 	p.follow(`#review [value=claim]`)
 	p.see(paidPage)
+	p.back() // to the review, which must not be the browser's error page
+	p.see(paidPage)
 	return no
 }
 

@@ -76,6 +76,12 @@ func (p *customerPhone) follow(selector string) {
 	p.must(chromedp.Run(p, chromedp.Evaluate[bool](fmt.Sprintf(`window.left = true, setTimeout(() => document.querySelector(%q).click()), true`, selector))))
 }
 
+// back presses the browser's Back button: see does not accept the present page again.
+func (p *customerPhone) back() {
+	p.t.Helper()
+	p.must(chromedp.Run(p, chromedp.Evaluate[bool](`window.left = true, onpagehide = () => { window.left = false }, setTimeout(() => history.back()), true`)))
+}
+
 // fill replaces the text of a field.
 func (p *customerPhone) fill(selector, text string) {
 	p.t.Helper()
