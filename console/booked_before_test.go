@@ -33,3 +33,16 @@ func TestRepeatedReferenceSaysThatNothingWasBooked(t *testing.T) {
 		t.Errorf("arrears: %+v, %v", m.Arrears, err)
 	}
 }
+
+func TestTopUpWarnsOfAReferenceInAnotherCase(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	ask := func(reference string) shown {
+		return s.wang.pressOn(s.wang.get(Root+"/wallet?book=credit"), "credit", "amount", "5", "reference", reference)
+	}
+	s.wang.confirmed(ask("CZ0106"))
+	warning := english("wallet.similar", "reference", "CZ0106", "day", s.today())
+	ask("cz0106").has(t, warning)
+	ask("cz0107").lacks(t, warning)
+	ask("CZ0106").lacks(t, warning) // which the ledger books once
+}
