@@ -272,7 +272,7 @@ func newStaffedShop(t *testing.T, administrator string) *staffedShop {
 	var about types.Merchant
 	s.want(s.send(asPlatform, "GET", m1, nil), 200, &about)
 	s.held["owner's phone"] = heldThing{"--phone", s.shows(m1, about.OwnerPhone)}
-	s.held["shop's chat"] = heldThing{"wecom", s.shows("/v1/connections", "wecom")}
+	s.held["shop's chat"] = heldThing{"WeCom message push", s.shows("/v1/connections", "wecom")}
 	s.want(s.send(admin, "POST", "/v1/recovery-key", types.AdministratorProof{Password: testPassword}), 200, nil)
 	s.held["recovery key"] = heldThing{"recovery key", func() bool { return true }} // a file, which nothing can end
 

@@ -86,7 +86,9 @@ func TestFounderHandsOverTheShop(t *testing.T) {
 			// Nobody accepts it, so the founder is still the administrator, and can ask for another.
 			s.wantRoles(map[string]string{"wang": "platform"})
 			s.wang = s.logIn("wang")
-			link := s.shownText(s.wang.confirmed(s.askHandOver("m1")), "link")
+			invitation := s.wang.confirmed(s.askHandOver("m1"))
+			invitation.lacks(t, english("people.merchant")) // the page gives the shop's name
+			link := s.shownText(invitation, "link")
 			s.browser().get(strings.TrimPrefix(lost, s.URL)).has(t, english("join.invalid"))
 
 			ning, _ := s.join(link, "ning")

@@ -204,7 +204,7 @@ func (v *visit) factsOf(m types.Membership) []keyValue {
 	if shop != "" {
 		shop, _ = merchantProfiles{}.visit(v, shop)
 	}
-	return []keyValue{{v.say("people.role"), capital(v.lang, v.label("role", m.Role))}, {v.say("team.id"), m.Account}, {v.say("people.merchant"), shop}}
+	return []keyValue{{v.say("people.role"), capital(v.lang, v.label("role", m.Role))}, {v.say("team.id"), m.Account}, v.fact("merchant", shop)}
 }
 
 // secretView shows a link or token in the response to the form that created it. It is not stored,

@@ -239,15 +239,15 @@ func (l *listing) addWebhooks() {
 
 func (l *listing) addConnections() {
 	for _, c := range l.Connections.Connections {
-		name := c.Kind
+		id, name := c.Kind, l.words.Say("connect.kind."+c.Kind)
 		if c.Name != "" && c.Name != c.Kind {
-			name += "/" + c.Name
+			id, name = id+"/"+c.Name, name+" · "+c.Name
 		}
 		switch {
 		case slices.ContainsFunc(c.Merchants, l.owns):
-			l.add(types.Remaining{Kind: "connection", ID: name, Merchant: l.who.Role.Merchant}, name)
+			l.add(types.Remaining{Kind: "connection", ID: id, Merchant: l.who.Role.Merchant}, name)
 		case l.who.isAdministrator(), l.SingleShop:
-			l.add(types.Remaining{Kind: "connection", ID: name}, name)
+			l.add(types.Remaining{Kind: "connection", ID: id}, name)
 		}
 	}
 	shown := slices.ContainsFunc(l.Changes, func(c types.AccessChange) bool { return c.Action == string(domain.AccessRecoveryKeyShown) })
