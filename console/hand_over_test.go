@@ -86,6 +86,7 @@ func TestFounderHandsOverTheShop(t *testing.T) {
 			// Nobody accepts it, so the founder is still the administrator, and can ask for another.
 			s.wantRoles(map[string]string{"wang": "platform"})
 			s.wang = s.logIn("wang")
+			s.wang.get(shopsPath+"m1").has(t, english("hand_over.plain_link"))
 			invitation := s.wang.confirmed(s.askHandOver("m1"))
 			invitation.lacks(t, english("people.merchant")) // the page gives the shop's name
 			link := s.shownText(invitation, "link")
@@ -95,6 +96,7 @@ func TestFounderHandsOverTheShop(t *testing.T) {
 			s.wantRoles(map[string]string{"ning": "platform ownerm1"})
 			ning.get(Root+"/pay?order=o1").has(t, `value="ask"`)
 			ning.get(Root+peoplePath).hasStatus(t, http.StatusOK)
+			ning.get(shopsPath+"m1").lacks(t, english("hand_over.plain_link"))
 			if factor, err := s.ownerSession("ning", "m1").SecondFactor(t.Context()); err != nil || factor.Enrolled {
 				t.Errorf("the successor's second factor: %+v, %v", factor, err)
 			}
