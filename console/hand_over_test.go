@@ -86,7 +86,9 @@ func TestFounderHandsOverTheShop(t *testing.T) {
 			// Nobody accepts it, so the founder is still the administrator, and can ask for another.
 			s.wantRoles(map[string]string{"wang": "platform"})
 			s.wang = s.logIn("wang")
-			s.wang.get(shopsPath+"m1").has(t, english("hand_over.plain_link"))
+			page := s.wang.get(shopsPath + "m1")
+			page.has(t, english("hand_over.plain_link"))
+			s.wang.pressOn(page, "owner").has(t, english("problem.HAND_OVER_PENDING"))
 			invitation := s.wang.confirmed(s.askHandOver("m1"))
 			invitation.lacks(t, english("people.merchant")) // the page gives the shop's name
 			link := s.shownText(invitation, "link")

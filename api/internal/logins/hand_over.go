@@ -28,12 +28,11 @@ func (s *Handlers) handOver(ctx context.Context, c *route.Call, d *users.Directo
 	if err := s.endAccess(ctx, c, d, all.AccessOfOwner(former)); err != nil {
 		return nil, err
 	}
-	invite, left := d.Invite, remaining.AfterOwnerChange(s.remainingOf(ctx, c, remaining.Leaver{Role: former}))
+	left := remaining.AfterOwnerChange(s.remainingOf(ctx, c, remaining.Leaver{Role: former}))
 	if scope == types.HandOverLedger {
-		invite = d.InviteSuccessor
 		left = remaining.AfterLedgerHandOver(g.Merchant, left, s.remainingOf(ctx, c, remaining.Leaver{Role: users.GrantOf(c.Principal)}))
 	}
-	code, link, err := invite(ctx, g, issuerOf(c))
+	code, link, err := d.InviteSuccessor(ctx, g, issuerOf(c), scope == types.HandOverLedger)
 	if err != nil {
 		return nil, err
 	}

@@ -9,10 +9,22 @@ import (
 // ErrNotAdmin means that the issuer of a link has no administrator's role to hand over.
 var ErrNotAdmin = errors.New("only an administrator who has logged in with a password can hand over that role")
 
-// InviteSuccessor is Invite for a role without a login. Whoever accepts the link also takes the issuer's
-// role as administrator. Until then the issuer keeps it, so the ledger has one even if nobody ever accepts.
-func (d *Directory) InviteSuccessor(ctx context.Context, g Grant, by Issuer) (string, Link, error) {
-	return d.invite(ctx, Link{Grant: g, By: by.Grant, HandsOver: true}, by)
+// ErrHandOverPending refuses a plain invitation that would void a hand-over, and so leave its issuer the administrator.
+var ErrHandOverPending = errors.New("a link that hands over this role and the administrator's has not been accepted yet")
+
+// InviteSuccessor is Invite for a new owner, and replaces any earlier link. With asAdministrator, whoever accepts
+// it also takes the issuer's role. Until then the issuer keeps it, so the ledger has an administrator even if
+// nobody ever accepts.
+func (d *Directory) InviteSuccessor(ctx context.Context, g Grant, by Issuer, asAdministrator bool) (string, Link, error) {
+	l := Link{Grant: g, By: by.Grant, HandsOver: asAdministrator}
+	return d.addLink(ctx, l, by, invitationTTL, func(c *content) error { return c.makeRoomFor(g) })
+}
+
+// isHandingOver reports whether a valid link gives away the administrator's role together with g.
+func (d *Directory) isHandingOver(c *content, g Grant) bool {
+	return slices.ContainsFunc(c.Links, func(l Link) bool {
+		return l.Grant == g && slices.Contains(c.HandOvers, l.Hash) && d.checkLink(c, l) == nil
+	})
 }
 
 // noteHandOver stores Link.HandsOver.

@@ -4,7 +4,7 @@ import "testing"
 
 func (n *node) inviteSuccessor(g, by Grant, want error) string {
 	n.t.Helper()
-	code, _, err := n.InviteSuccessor(n.t.Context(), g, Issuer{Grant: by})
+	code, _, err := n.InviteSuccessor(n.t.Context(), g, Issuer{Grant: by}, true)
 	n.is(err, want)
 	return code
 }
@@ -39,9 +39,13 @@ func TestSuccessorTakesTheAdministratorsRole(t *testing.T) {
 
 func TestAbandonedHandOverLeavesTheAdministrator(t *testing.T) {
 	for name, abandon := range map[string]func(*node){
-		"expired":  func(n *node) { n.time.Advance(invitationTTL) },
-		"replaced": func(n *node) { n.accept(n.invite(boss, firstAdmin), "li", password, nil) },
-		"revoked":  func(n *node) { n.is(n.Revoke(n.t.Context(), firstAdmin), nil) },
+		"expired": func(n *node) { n.time.Advance(invitationTTL) },
+		"replaced": func(n *node) {
+			code, _, err := n.InviteSuccessor(n.t.Context(), boss, Issuer{Grant: firstAdmin}, false)
+			n.is(err, nil)
+			n.accept(code, "li", password, nil)
+		},
+		"revoked": func(n *node) { n.is(n.Revoke(n.t.Context(), firstAdmin), nil) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := newNode(t)
@@ -52,4 +56,18 @@ func TestAbandonedHandOverLeavesTheAdministrator(t *testing.T) {
 			n.wantHolder(firstAdmin, "mei")
 		})
 	}
+}
+
+func TestPlainInvitationDoesNotVoidAHandOver(t *testing.T) {
+	n := newNode(t)
+	n.join(firstAdmin, "mei")
+	code := n.inviteSuccessor(boss, firstAdmin, nil)
+	_, _, err := n.Invite(t.Context(), boss, Issuer{Grant: firstAdmin})
+	n.is(err, ErrHandOverPending)
+	_, _, err = n.Link(code)
+	n.is(err, nil)
+	n.invite(chief, firstAdmin)
+
+	n.time.Advance(invitationTTL)
+	n.invite(boss, firstAdmin)
 }

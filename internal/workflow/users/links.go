@@ -90,14 +90,18 @@ func (c *content) dependsOn(l Link, relayedFor Grant) []Grant {
 // Invite returns the code of a new link for a role. It replaces any earlier one. A login that has
 // the role keeps it until the link is accepted.
 func (d *Directory) Invite(ctx context.Context, g Grant, by Issuer) (string, Link, error) {
-	return d.invite(ctx, Link{Grant: g, By: by.Grant}, by)
+	return d.addLink(ctx, Link{Grant: g, By: by.Grant}, by, invitationTTL, func(c *content) error {
+		if d.isHandingOver(c, g) {
+			return ErrHandOverPending
+		}
+		return c.makeRoomFor(g)
+	})
 }
 
-func (d *Directory) invite(ctx context.Context, l Link, by Issuer) (string, Link, error) {
-	return d.addLink(ctx, l, by, invitationTTL, func(c *content) error {
-		c.Links = slices.DeleteFunc(c.Links, func(earlier Link) bool { return earlier.Grant == l.Grant })
-		return c.checkLimits(l.Grant)
-	})
+// makeRoomFor ends the earlier invitations to a role.
+func (c *content) makeRoomFor(g Grant) error {
+	c.Links = slices.DeleteFunc(c.Links, func(earlier Link) bool { return earlier.Grant == g })
+	return c.checkLimits(g)
 }
 
 // Reset returns the code of a link that sets a login's password, whatever its roles are.
