@@ -300,7 +300,7 @@ func (s *seeded) check() {
 			transferOf[p.Order] = no
 		}
 		switch {
-		case p.State == domain.Paid && theirs != "SUCCESS", p.State == domain.Failed && !p.InDoubt && theirs != "", p.AllRefused() && theirs != "":
+		case p.State == domain.Paid && theirs != "SUCCESS", p.State == domain.Failed && p.Delivery != domain.DeliveryUnconfirmed && theirs != "", p.AllRefused() && theirs != "":
 			s.t.Errorf("payout %s is %s with attempts %+v, and the provider has %q", no, p.State, p.Attempts, theirs)
 		case p.State == domain.Unknown && !s.lost[no] && theirs == "": // else a wrong key may hide an accepted transfer
 			s.t.Errorf("payout %s is UNKNOWN, and no response was lost", no)

@@ -23,7 +23,7 @@ func TestPayoutThatAnEarlierReleasePaidAgain(t *testing.T) {
 		inShop(t, func(s *shop) {
 			s.states["P1"], s.unpaid["P1"] = domain.Returned, true
 			//lint:ignore SA1019 the state keeps the matches of earlier releases there
-			s.order = &domain.Order{Guesses: []domain.Guess{{Earlier: "P1", Later: "P2", Unpaid: true, Sure: sure}}}
+			s.order = &domain.Order{Guesses: []domain.Guess{{Earlier: "P1", Later: "P2", Sure: sure}}}
 			defer s.run()()
 			s.happens("m1", "PayoutReturned", `{"payout_no":"P1","money":{"amount":"12.30","currency":"CNY"}}`)
 			if got := s.take(5 * time.Minute); len(got) != want {
