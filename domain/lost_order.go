@@ -97,18 +97,6 @@ func (m *Merchant) requestedWithoutKnowing(lost *Payout) (all []rival) {
 // requestedAfter is false for a lost payout, because the order of bookings is not that of the requests.
 func (p *Payout) requestedAfter(booked *Payout) bool { return p.Began > booked.Began && !p.WasLost() }
 
-// lostPayoutName is the DUPLICATE_SUSPECTED failure that releases up to 0.8.0 had for checkLostRequest.
-const lostPayoutName = "lost_payout"
-
-// replayOrderless repeats that failure in a replay.
-func replayOrderless(r *request) {
-	for _, f := range Each(r.recorded) {
-		if f.Name == lostPayoutName && f.Rule == RuleDuplicateSuspected {
-			r.failDuplicate(lostPayoutName, f.Earlier)
-		}
-	}
-}
-
 func (s *Subject) knownAs(pseudonym string) bool {
 	return s.Pseudonym == pseudonym || slices.Contains(strings.Fields(s.Also), pseudonym)
 }

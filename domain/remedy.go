@@ -133,23 +133,6 @@ func (r *Refusal) Deciding() int {
 	return max(deciding, 0)
 }
 
-// DecidingRule returns the rule of Refusal.Deciding. Releases up to 0.5.0 stored no remedy: for their
-// refusals it follows from ApprovalRules and PayeeNotOnOrder of the policy that the merchant had adopted.
-func (e PayoutRefused) DecidingRule(adopted *Policy) Rule {
-	if len(e.Failures) == 0 {
-		return ""
-	}
-	refusal := Refusal{Failures: e.Failures, Remedy: e.Remedy}
-	if e.Remedy == nil {
-		r := request{m: &Merchant{}, policy: adopted, terms: &PayoutTerms{}}
-		if e.Entry == EntryAutomated {
-			r.account = &Account{Approver: "unknown"}
-		}
-		refusal.Remedy = r.remedy(e.Failures)
-	}
-	return e.Failures[refusal.Deciding()].Rule
-}
-
 // addRemedy completes a refusal by the rules of payouts.
 func (m *Merchant) addRemedy(events []Event, cmd Command, meta Meta) {
 	if len(events) != 1 {
