@@ -133,9 +133,6 @@ func (j job) announce(ctx context.Context, rail Rail) error {
 		return errors.Join(errNotRecorded, err)
 	}
 	receipt, err := j.doAndWait(ctx, fmt.Sprintf("retry:%s:%d", j.reference, retry.Attempt), retry)
-	if errors.Is(err, ledger.ErrUpgradePending) { // then no refusal is recorded either
-		return nil
-	}
 	if err != nil || receipt.Repeated || len(receipt.Events) == 0 {
 		return errors.Join(errNotRecorded, err)
 	}
@@ -297,7 +294,7 @@ func (j job) recordRefusal(ctx context.Context, rail Rail, report domain.RecordR
 	s.ticket.report = &report
 	j.keepTicket(true)
 	receipt, err := j.doAndWait(ctx, fmt.Sprintf("outcome:%s:refused:%d", j.reference, report.Attempt), report)
-	if err != nil && !errors.Is(err, ledger.ErrUpgradePending) {
+	if err != nil {
 		return outcome{}, err
 	}
 	s.ticket.report = nil

@@ -287,23 +287,6 @@ func TestRefusalIsStoredBeforeTheNextOrder(t *testing.T) {
 	l.is(domain.Submitted, true)
 }
 
-func TestRefusalBesideAnOlderNode(t *testing.T) {
-	l := newLogged(t)
-	l.Mine = func(string) bool { return true }
-	l.before = func(c domain.Command) error {
-		switch c.(type) {
-		case domain.RecordRefused, domain.RetryTransfer:
-			return ledger.ErrUpgradePending
-		}
-		return nil
-	}
-	l.restarted("query RetryTransfer pay again", isMissing, isPending)
-	l.d.tickets.put(l.submitted.Payout, ticket{attempt: 1})
-	l.try(0, "pay query RecordRefused RecordUnknown !EMPTY again", errFunds, isMissing)
-	l.try(1, "query pay query RecordFailed done", isMissing, errName, isMissing)
-	l.is(domain.Failed, false)
-}
-
 // Two nodes may both take a new payout for theirs. The one that did not submit it says so in the log.
 func TestSecondNodeSpoilsARefusal(t *testing.T) {
 	for want, refusal := range map[string]error{"pay query RecordFailed again": errName, "pay query RecordRefused RecordUnknown !EMPTY again": errFunds} {

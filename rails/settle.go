@@ -42,7 +42,6 @@ func (j job) settle(ctx context.Context, e domain.PayoutSubmitted, w follow.Work
 		// What was recorded under the key before stands, also where a rail words the same
 		// outcome differently the second time.
 		switch failed, _ := what.command.(domain.RecordFailed); {
-		case errors.Is(err, ledger.ErrUpgradePending) && what.then.Outcome == follow.Again: // a refusal that only informs
 		case err != nil && !errors.Is(err, ledger.ErrKeyReused):
 			answer(follow.Answer{}, err)
 			return

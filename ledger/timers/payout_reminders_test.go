@@ -2,9 +2,7 @@ package timers
 
 import (
 	"context"
-	"log/slog"
 	"slices"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -12,8 +10,6 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
 func (w *world) submitted(key string) (payout string) {
@@ -98,35 +94,6 @@ func TestNoReminderAfterTheDeadline(t *testing.T) {
 		time.Sleep(2 * maxSleep)
 		if got, want := w.reminders(), []string{asked + " provider"}; !slices.Equal(got, want) {
 			t.Errorf("reminders %v, want %v", got, want)
-		}
-	})
-}
-
-// upgrading refuses reminders as a cluster with an older node does.
-type upgrading struct {
-	*ledger.Ledger
-	done atomic.Bool
-}
-
-func (u *upgrading) Do(ctx context.Context, r ledger.Request) (ledger.Receipt, error) {
-	if !u.done.Load() {
-		return ledger.Receipt{}, ledger.ErrUpgradePending
-	}
-	return u.Ledger.Do(ctx, r)
-}
-
-func TestReminderWaitsForTheUpgrade(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		pending := w.submitted("a")
-		w.clock.Advance(25 * time.Hour)
-		cluster, log := &upgrading{Ledger: w.Ledger}, &ledgertest.Log{}
-		go New(Options{Ledger: cluster, Store: w.store, Keeper: &follow.Memory{}, Clock: w.clock, Log: slog.New(slog.NewTextHandler(log, nil))}).Run(t.Context())
-		time.Sleep(10 * time.Minute)
-		cluster.done.Store(true)
-		time.Sleep(2 * afterReminder)
-		if got, want := w.reminders(), []string{pending + " provider"}; !slices.Equal(got, want) || log.String() != "" {
-			t.Errorf("reminders %v, want %v; logged %q", got, want, log)
 		}
 	})
 }

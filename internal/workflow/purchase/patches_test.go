@@ -1,8 +1,6 @@
 package purchase_test
 
 import (
-	"context"
-	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -109,18 +107,5 @@ func TestUpdateBringsBackNothingOfAnErasedCustomer(t *testing.T) {
 		expect(t, "parts withheld", found[0].OtherNumbers == nil, erased)
 		expect(t, "parcels withheld", found[0].TrackingNumbers == nil, erased)
 		expect(t, "digest withheld", digests[0] == "", erased)
-	}
-}
-
-func TestOtherNumbersWaitForOlderNodes(t *testing.T) {
-	t.Parallel()
-	w := open(t)
-	s, errOlderNode := w.newSeller(), errors.New("an older node runs")
-	s.RequireUpgrade = func(context.Context, string) error { return errOlderNode }
-	s.store(order("A"))
-	for _, numbered := range []change{listing("PART"), shippedAs("PARCEL")} {
-		_, err := s.PutAll(w.ctx, s.feed(), puts{order("B"), order("C", numbered)})
-		expect(t, "the error", err, errOlderNode)
-		expect(t, "the rest of the batch", s.stored("B"), nil)
 	}
 }
