@@ -9,5 +9,5 @@ const DemoPlan = "plans/retail-demo.yaml"
 
 // Demo has that plan and those of earlier demos, the files that they name, and the items of the orders.
 //
-//go:embed plans/retail-demo.yaml plans/retail-c.yaml plans/retail-d.yaml online-retail/items.csv.gz online-retail/orders.csv.gz online-retail/compensations.csv.gz NOTICE.md
+//go:embed plans/retail-demo.yaml online-retail/items.csv.gz online-retail/orders.csv.gz online-retail/compensations.csv.gz NOTICE.md
 var Demo embed.FS

@@ -26,12 +26,10 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/testdata"
 )
-
-// earlierDemoPlans are the plans in the demo directories of earlier releases, newest first.
-var earlierDemoPlans = []string{"plans/retail-c.yaml", "plans/retail-d.yaml"}
 
 // demoMerchant is whose payouts the demo tells about: enough of them, and few
 // enough to read.
@@ -118,7 +116,7 @@ func (a *App) demo(ctx context.Context, tables bool) (dispute string, err error)
 	return dispute, a.printDemoTables(a.Out, in, result, tell)
 }
 
-// demoOpener opens the demo's ledger. If an earlier release filled it, in becomes that release's plan.
+// demoOpener opens the demo's ledger. It refuses one that another plan has filled, whose payouts would be made twice.
 func (a *App) demoOpener(in *backfill.Input) node.Opener {
 	return func(ctx context.Context) (*node.Node, error) {
 		m, err := a.Open(ctx)
@@ -127,30 +125,14 @@ func (a *App) demoOpener(in *backfill.Input) node.Opener {
 		}
 		filled := false
 		err = m.Ledger.View(ctx, demoMerchant, func(shop *domain.Merchant) { filled = shop.Registered })
-		if err == nil && filled {
-			err = a.adoptDemoPlan(m, in)
+		if _, samePlan := m.Ledger.Policy(in.Digest.Policy()); filled && !samePlan {
+			err = problem.Usage("the ledger in %s was filled by another plan or an earlier demo: choose a new directory with --home", a.Home)
 		}
 		if err != nil {
 			return nil, errors.Join(err, m.Close())
 		}
 		return m, nil
 	}
-}
-
-// adoptDemoPlan replaces in by earlier plans until it is the one that filled the ledger.
-func (a *App) adoptDemoPlan(m *node.Node, in *backfill.Input) error {
-	for _, plan := range earlierDemoPlans {
-		_, found := m.Ledger.Policy(in.Digest.Policy())
-		if found {
-			return nil
-		}
-		earlier, err := a.load(backfill.Files{Open: openCarried, Plan: plan})
-		if err != nil {
-			return err
-		}
-		*in = *earlier
-	}
-	return nil
 }
 
 // openCarried opens a file that the program carries.
