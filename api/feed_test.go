@@ -168,12 +168,10 @@ func TestSilentFeed(t *testing.T) {
 			}
 		}
 	}
-	// Comments of Server-Sent Events, and whole lines for the client that waits for them.
-	for want, headers := range map[string][]string{":\n\n:\n\n": {"Accept", feed.EventStream, "Accept-Encoding", "gzip"}, "\n\n\n": {"User-Agent", feed.WholeLines}} {
-		got := make([]byte, len(want))
-		if _, err := io.ReadFull(w.follow(t, headers...), got); err != nil || string(got) != want {
-			t.Errorf("%v: it sends %q, %v", headers, got, err)
-		}
+	const comments = ":\n\n:\n\n" // the pings of Server-Sent Events
+	got := make([]byte, len(comments))
+	if _, err := io.ReadFull(w.follow(t, "Accept", feed.EventStream, "Accept-Encoding", "gzip"), got); err != nil || string(got) != comments {
+		t.Errorf("it sends %q, %v", got, err)
 	}
 }
 

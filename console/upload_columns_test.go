@@ -2,7 +2,6 @@ package console
 
 import (
 	"net/http"
-	"net/url"
 	"strings"
 	"testing"
 
@@ -26,25 +25,6 @@ func TestMappingAsksAboutTheFilesColumns(t *testing.T) {
 	b.pressOn(known, "preview", "column_1", unused).hasStatus(t, http.StatusUnprocessableEntity)
 	b.pressOn(b.pressOn(known, "preview", "column_1", "refunded", "column_2", "total"), "import")
 	if got := s.storedOrder("B"); got != "2.00 1.00 <nil>" {
-		t.Errorf("stored %s", got)
-	}
-}
-
-func TestMappingOfAnEarlierReleaseIsRecalled(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	b := s.as(apitest.Platform)
-	const header = "Nr,Summe,当前状态\n"
-	first := b.pressOn(b.upload(ordersPath, "a.csv", []byte(header+"A,1.00,完成\n")), "preview", "column_0", "order_no", "column_1", "total", "column_2", unused)
-	memory := (&http.Response{Header: b.pressOn(first, "import").header}).Cookies()[0]
-	memory.Value = "column_order_no=h%3ANr&column_state=-&column_total=h%3ASumme"
-	address, err := url.Parse(s.URL)
-	if err != nil {
-		t.Fatal(err)
-	}
-	b.Jar.SetCookies(address, []*http.Cookie{memory})
-	b.pressOn(b.upload(ordersPath, "b.csv", []byte(header+"B,2.00,完成\n")), "import")
-	if got := s.storedOrder("B"); got != "2.00 0.00 <nil>" {
 		t.Errorf("stored %s", got)
 	}
 }

@@ -46,7 +46,7 @@ type ExcessLimit struct {
 
 // GoingLive says whether a sandbox can go live.
 type GoingLive struct {
-	Obstacle string `json:"obstacle,omitempty" enum:"live,cluster,demo,backup_in_use,no_rail,no_sms,rail_incomplete,backfilled" doc:"Omitted if the ledger can go live"`
+	Obstacle string `json:"obstacle,omitempty" enum:"live,cluster,demo,no_rail,no_sms,rail_incomplete,backfilled" doc:"Omitted if the ledger can go live"`
 	Failure  string `json:"failure,omitempty" doc:"Why the last attempt failed"`
 }
 
@@ -65,13 +65,12 @@ type SandboxTopUp struct {
 
 // Values of GoingLive.Obstacle.
 const (
-	LiveAlready     = "live"
-	LiveCluster     = "cluster" // the log or the database is on other servers
-	LiveDemo        = "demo"
-	LiveBackfilled  = "backfilled"
-	LiveBackupInUse = "backup_in_use" // only from servers of earlier releases
-	LiveNoRail      = "no_rail"
-	LiveNoSMS       = "no_sms"
+	LiveAlready    = "live"
+	LiveCluster    = "cluster" // the log or the database is on other servers
+	LiveDemo       = "demo"
+	LiveBackfilled = "backfilled"
+	LiveNoRail     = "no_rail"
+	LiveNoSMS      = "no_sms"
 
 	LiveRailIncomplete = "rail_incomplete" // see Connection.Lacks
 )

@@ -149,8 +149,6 @@ type QuotaPatch struct {
 	Without       []string `json:"without,omitempty" doc:"Limits to lift. A limit that is merely omitted stays" maxItems:"4" enum:"per_payout,daily_amount,daily_count,monthly_amount"`
 
 	StayDisabled *bool `json:"keep_disabled,omitempty" doc:"Defaults to true. false also enables a disabled or deleted quota, with the warning STOP_LIFTED"`
-	// Deprecated: a disabled quota stays disabled unless StayDisabled is false.
-	KeepDisabled bool `json:"-"`
 }
 
 // Quota is an agent's quota and what is used of it.

@@ -5627,7 +5627,6 @@ components:
             - live
             - cluster
             - demo
-            - backup_in_use
             - no_rail
             - no_sms
             - rail_incomplete

@@ -40,9 +40,6 @@ var changelog []byte
 // embedded parses the manual on first use, so that it does not delay a start.
 var embedded = sync.OnceValues(func() (*book, error) { return readBook(docs.Files, changelog) })
 
-// moved keeps the addresses of pages that were merged into others.
-var moved = map[string]string{"reference/library.md": "library.md"}
-
 // Serve answers a request for an address below Root.
 func Serve(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
@@ -55,10 +52,6 @@ func Serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	name := strings.TrimPrefix(r.URL.Path, Root)
-	if to, ok := moved[name]; ok {
-		http.Redirect(w, r, Root+to, http.StatusMovedPermanently)
-		return
-	}
 	status, contentType, body, err := lookUp(name, r.URL.Query().Get("q"))
 	if err != nil {
 		slog.Error("manual: cannot render the page", "error", err)

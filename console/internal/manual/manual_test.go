@@ -37,7 +37,6 @@ func TestPages(t *testing.T) {
 		{"operating/sms.md", 200, `<details open><summary>Operations`},
 		{"operating/sms.md", 200, `<details><summary>Guides`},
 		{"zh/guide.md", 200, `action="/manual/zh/"`},
-		{"reference/library.md", 301, `href="/manual/library.md"`},
 		{"library.md", 200, `id="while-your-program-is-stopped"`},
 		{"library.md", 200, `id="global-state"`},
 		{"library.md", 200, `id="a-test-clock"`},

@@ -2,10 +2,7 @@ package server
 
 import (
 	"context"
-	"encoding/binary"
-	"io"
 	"log/slog"
-	"net"
 
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/eventstore"
@@ -62,40 +59,4 @@ func OwnViews(store eventstore.Store, db *projections.DB, runner *projections.Ru
 		}
 	}
 	return api.New(o)
-}
-
-// verbs takes connections of verbs.
-type verbs struct{ net.Listener }
-
-// Accept implements net.Listener.
-func (v *verbs) Accept() (net.Conn, error) {
-	conn, err := v.Listener.Accept()
-	return &verb{Conn: conn}, err
-}
-
-// verb is a connection of a verb. One of the first release sends its command line, which nobody
-// here runs: it is told so in the way that it understands.
-type verb struct {
-	net.Conn
-	begun bool
-}
-
-// Read implements net.Conn.
-func (v *verb) Read(b []byte) (int, error) {
-	n, err := v.Conn.Read(b)
-	if v.begun || n == 0 {
-		return n, err
-	}
-	if v.begun = true; b[0] != 'c' { // no method of HTTP begins with it
-		return n, err
-	}
-	said := "✗ OTHER_RELEASE  the service that has this ledger open is a newer release than this program\n  try:  use the same amends binary as the service\n"
-	frame := func(kind byte, text []byte) []byte {
-		return append(binary.BigEndian.AppendUint32([]byte{kind}, uint32(len(text))), text...)
-	}
-	// Standard error, and the exit code.
-	if _, err := v.Write(append(frame('e', []byte(said)), frame('x', []byte{problem.ExitUnavailable})...)); err != nil {
-		return 0, err
-	}
-	return 0, io.EOF
 }

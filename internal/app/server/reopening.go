@@ -105,7 +105,7 @@ func (h *host) open(home datadir.Home, main, owned http.Handler) error {
 		if err != nil {
 			return err
 		}
-		go func() { _ = h.owner.server.Serve(&verbs{socket}) }() // it ends with the socket
+		go func() { _ = h.owner.server.Serve(socket) }() // it ends with the socket
 	}
 	h.main.open(main)
 	for _, r := range h.finished {

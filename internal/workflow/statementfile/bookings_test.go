@@ -23,17 +23,16 @@ func TestMovementsNameFeesAndReturns(t *testing.T) {
 	b := openBooks(t, 1)
 	b.pay("m1")
 	var sent []types.StatementFileInfo
-	// The server rejects the fields, as release 0.6.0 does.
-	older := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	recording := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body := must(io.ReadAll(r.Body))
 		var file types.StatementFileInfo
 		if json.Unmarshal(body, &file) == nil && file.Movements != nil {
 			sent = append(sent, file)
 		}
-		r.Body = io.NopCloser(bytes.NewBufferString(strings.NewReplacer(`"fee_of"`, `"xxxxxx"`, `"return"`, `"yyyyyy"`).Replace(string(body))))
+		r.Body = io.NopCloser(bytes.NewReader(body))
 		b.world.Server.ServeHTTP(w, r)
 	})
-	c := must(client.New("http://localhost", client.Options{Tokens: apitest.Platform, Transport: &inprocess.Transport{Handler: older}}))
+	c := must(client.New("http://localhost", client.Options{Tokens: apitest.Platform, Transport: &inprocess.Transport{Handler: recording}}))
 	u := &upload{text: `交易日期,交易类型,摘要,借方发生额,贷方发生额,手续费,余额
 2026-12-01,转账,货款,,100.00,,100.00
 2026-12-01,转账,$1,5.00,,0.10,94.90
@@ -60,7 +59,7 @@ func TestMovementsNameFeesAndReturns(t *testing.T) {
 	if got := fmt.Sprint(fees, returns); got != "[-0.1 -0.2 -0.3] [6]" {
 		t.Errorf("the payout's fees and the returns are %s", got)
 	}
-	if len(sent) != 2 || b.files()[0].Period == nil {
+	if len(sent) != 1 || b.files()[0].Period == nil {
 		t.Errorf("after %d tries the server has %+v", len(sent), b.files())
 	}
 }

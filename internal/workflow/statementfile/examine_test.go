@@ -2,15 +2,11 @@ package statementfile_test
 
 import (
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/api/apitest"
-	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/inprocess"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 )
 
@@ -149,29 +145,4 @@ func TestStatedBalanceMayBeThatOfAnotherAccount(t *testing.T) {
 	b.pay("m1")
 	const file = "期初余额:6.00\n本方账号," + balanced + "7001,2026-12-01,$1,5.00,,9.00\n7002,2026-12-01,tea,1.00,,5.00\n期末余额:5.00\n"
 	b.expect(&upload{text: file}, "m1 $1 AGREES")
-}
-
-// Older servers ignore the filter by numbers, or reject it.
-func TestServerWithoutTheFilterByNumbers(t *testing.T) {
-	t.Parallel()
-	b := openBooks(t, 2)
-	b.pay("m1", "m2", "m1")
-	for _, rejects := range []bool{false, true} {
-		old := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			query := r.URL.Query()
-			if query.Has("payout_nos") {
-				query.Del("payout_nos")
-				query.Set("limit", map[bool]string{false: "1", true: "many"}[rejects])
-				r.URL.RawQuery = query.Encode()
-			}
-			b.world.Server.ServeHTTP(w, r)
-		})
-		c := must(client.New("http://localhost", client.Options{Tokens: apitest.Platform, Transport: &inprocess.Transport{Handler: old}}))
-		u := &upload{text: outcomes + "$2,paid,5.00,2026-12-01\n" + unknown + ",paid,5.00,2026-12-01\n"}
-		b.open(u)
-		results := must(statementfile.Import(t.Context(), &statementfile.Session{Client: c}, &u.Statement, statementfile.Options{DryRun: true}))
-		if len(results) != 2 || results[1].Merchant != "m2" || results[1].Result != statementfile.LineAgrees {
-			t.Errorf("rejects %v: %+v", rejects, results)
-		}
-	}
 }

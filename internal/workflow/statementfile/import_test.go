@@ -1,10 +1,7 @@
 package statementfile_test
 
 import (
-	"bytes"
 	"fmt"
-	"io"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -12,9 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-	"github.com/amends-ledger/amends/internal/inprocess"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 )
@@ -231,31 +226,6 @@ func TestImportWithoutTheRight(t *testing.T) {
 	u := &upload{text: balanced + "2026-12-01,$1,,5.00,5.00\n", only: "m1", token: apitest.Foreign}
 	if got := b.send(u); strings.Contains(got, "RESOLVED") || got == "" || len(b.files()) != 0 {
 		t.Errorf("another shop's owner gets %q", got)
-	}
-}
-
-func TestServersOfEarlierReleases(t *testing.T) {
-	t.Parallel()
-	for code, want := range map[string]string{"NO_ROUTE": "0 files, unstored true", "INVALID_REQUEST": "1 files, unstored false"} {
-		b := openBooks(t, 1)
-		old := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			body := must(io.ReadAll(r.Body))
-			if r.URL.Path != "/v1/statement-files" || !bytes.Contains(body, []byte(`"movements"`)) {
-				r.Body = io.NopCloser(bytes.NewReader(body))
-				b.world.Server.ServeHTTP(w, r)
-				return
-			}
-			w.Header().Set("Content-Type", "application/problem+json")
-			w.WriteHeader(http.StatusBadRequest)
-			fmt.Fprintf(w, `{"status":400,"code":%q}`, code)
-		})
-		c := must(client.New("http://localhost", client.Options{Tokens: apitest.Platform, Transport: &inprocess.Transport{Handler: old}}))
-		u := &upload{text: balanced + "2026-12-01,rent,5.00,,9.00\n"}
-		b.open(u)
-		must(statementfile.Import(t.Context(), &statementfile.Session{Client: c}, &u.Statement, statementfile.Options{}))
-		if got := fmt.Sprint(len(b.files()), " files, unstored ", u.Unstored); got != want {
-			t.Errorf("%s: got %s, want %s", code, got, want)
-		}
 	}
 }
 

@@ -100,17 +100,16 @@ func event(t *testing.T, e domain.Event, day int) types.Event {
 }
 
 func TestPaymentsOfARail(t *testing.T) {
-	s := answers{"caller": problem(404, "NO_ROUTE"), "old": types.Payout{Rail: "bank"}, "hold": conflict, "entries": types.Entries{Entries: []types.Entry{
+	s := answers{"entries": types.Entries{Entries: []types.Entry{
 		{PayoutNo: "paid", Kind: "pay", Category: "paid", Rail: "bank"},
 		{PayoutNo: "retaken", Kind: "retake", Category: "paid", Rail: "bank"},
-		{PayoutNo: "old", Kind: "pay"},
 		{PayoutNo: "hold", Kind: "hold"},
 		{PayoutNo: "returned", Kind: "return", Category: "returned", Rail: "bank"},
 		{PayoutNo: "elsewhere", Kind: "pay", Category: "paid", Rail: "wechat"},
 	}}}.session(t)
 	var got []string
 	err := s.EachPaid(t.Context(), "m1", "bank", december(1), december(2), func(e *types.Entry) { got = append(got, e.PayoutNo) })
-	check(t, "payments", fmt.Sprint(got, err), "[paid retaken old] <nil>")
+	check(t, "payments", fmt.Sprint(got, err), "[paid retaken] <nil>")
 }
 
 func TestLookingUpPayouts(t *testing.T) {
