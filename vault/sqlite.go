@@ -50,21 +50,6 @@ const (
 		WHERE pseudonym = j.value AND r.value IS NOT NULL`
 )
 
-// upgrades bring a vault of an older version to this one, but for the forms. Version 1 had
-// two indexes on the rows themselves; both found a value by exactly how it was typed.
-var upgrades = map[int]string{
-	1: `
-ALTER TABLE vault ADD COLUMN placed INTEGER NOT NULL DEFAULT 0;
-ALTER TABLE vault ADD COLUMN formed INTEGER NOT NULL DEFAULT -1;
-INSERT INTO persons (pseudonym, kind, lookup, value, salt) SELECT pseudonym, kind, lookup, value, salt FROM subjects;
-DROP TABLE subjects;
-UPDATE vault SET version = 3, formed = 0;`,
-	2: `
-ALTER TABLE vault ADD COLUMN formed INTEGER NOT NULL DEFAULT -1;
-ALTER TABLE persons ADD COLUMN form TEXT;
-UPDATE vault SET version = 3, formed = 0;`,
-}
-
 func (v *file) openFile(path string) (err error) {
 	// synchronous(FULL): a row must be durable before an event names it.
 	// secure_delete: what is erased is overwritten in the file too. cache_size:
@@ -145,16 +130,4 @@ func (v *file) prepare() error {
 		return err
 	}
 	return v.place() // of rows that a crash left without
-}
-
-func (v *file) upgrade(steps string) error {
-	tx, err := v.write.Begin()
-	if err != nil {
-		return err
-	}
-	defer tx.Rollback()
-	if _, err := tx.Exec(steps); err != nil {
-		return err
-	}
-	return tx.Commit()
 }
