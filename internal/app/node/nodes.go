@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/level"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
@@ -43,10 +44,8 @@ func (m *Node) Cursor(h datadir.Home, name string) follow.Keeper {
 	return &cursor{db: m.shared, name: name, own: own}
 }
 
-// A node's rows in standby and levels count while they have its current beat. Releases before level 2
-// write no level. Theirs is inferred once, in unlisted_level, from the table that level 1 introduced.
-const nodesTables = `CREATE TABLE IF NOT EXISTS ~unlisted_level AS SELECT (to_regclass($name$~standby$name$) IS NOT NULL)::int AS level;
-CREATE TABLE IF NOT EXISTS ~nodes (id text COLLATE "C" PRIMARY KEY, address text NOT NULL, beat bigint NOT NULL);
+// A node's rows in standby and levels count while they have its current beat. The first releases write no level.
+const nodesTables = `CREATE TABLE IF NOT EXISTS ~nodes (id text COLLATE "C" PRIMARY KEY, address text NOT NULL, beat bigint NOT NULL);
 CREATE TABLE IF NOT EXISTS ~standby (id text COLLATE "C" PRIMARY KEY REFERENCES ~nodes ON DELETE CASCADE, beat bigint NOT NULL);
 CREATE TABLE IF NOT EXISTS ~levels (id text COLLATE "C" PRIMARY KEY REFERENCES ~nodes ON DELETE CASCADE, beat bigint NOT NULL, level int NOT NULL);
 CREATE TABLE IF NOT EXISTS ~cursors (name text COLLATE "C" PRIMARY KEY, place bytea NOT NULL)`
@@ -109,7 +108,7 @@ func (b board) Renew(ctx context.Context, me members.Member) (all []members.Entr
 		all = nil
 		var e members.Entry
 		return l.Each(ctx, []any{&e.ID, &e.Address, &e.Beat, &e.Standby, &e.Level}, func() error { all = append(all, e); return nil },
-			`SELECT id, address, beat, s.id IS NOT NULL, coalesce(l.level, (SELECT level FROM ~unlisted_level))
+			`SELECT id, address, beat, s.id IS NOT NULL, coalesce(l.level, 0)
 				FROM ~nodes LEFT JOIN ~standby s USING (id, beat) LEFT JOIN ~levels l USING (id, beat)`)
 	})
 	return all, err
@@ -125,6 +124,22 @@ func (b board) Remove(ctx context.Context, all ...members.Entry) error {
 		}
 		return nil
 	})
+}
+
+// checkCluster is level.CheckCluster. It runs before the node changes anything that others read.
+func (m *Node) checkCluster(ctx context.Context) error {
+	formed := false
+	err := m.shared.Read(ctx, func(ctx context.Context, l pgsql.Look) (err error) {
+		formed, err = l.Has(ctx, "nodes")
+		return err
+	})
+	if err != nil || !formed {
+		return err
+	}
+	if err := m.shared.Make(ctx, nodesTables); err != nil { // the first releases lack some of them
+		return err
+	}
+	return level.CheckCluster(ctx, board{m.shared})
 }
 
 // join makes the node known to the others.

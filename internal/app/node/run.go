@@ -158,6 +158,12 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 			m.shared = p.Shared()
 		}
 	}
+	clustered := m.shared != nil && m.Store.Caps().Shared && !p.Idle
+	if clustered {
+		if err := m.checkCluster(ctx); err != nil {
+			return nil, err
+		}
+	}
 	if m.Settings.Snapshot = new(settings.Snapshot); p.Settings != nil {
 		if m.Settings.Snapshot, err = p.Settings(m, s); err != nil {
 			return nil, err
@@ -216,7 +222,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 			return nil, err
 		}
 	}
-	if m.shared != nil && m.Store.Caps().Shared && !p.Idle {
+	if clustered {
 		m.otherViews.Store(m.DB != nil && p.Options.Views != "")
 		if p.Serves {
 			m.findUnresolved()

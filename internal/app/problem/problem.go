@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/level"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -187,6 +188,10 @@ var kinds = []struct {
 	{ledger.ErrLoading, ExitUnavailable, "MERCHANT_LOADING", "this node has no current snapshot of the merchant", "rerun the command; what was loaded is kept"},
 	{ledger.ErrBusy, ExitUnavailable, "BUSY", "", "rerun the command"},
 	{ledger.ErrUpgradePending, ExitUnavailable, "UPGRADE_PENDING", "all nodes must apply the same rules", "upgrade or stop that node, then repeat the command"},
+	{
+		level.ErrNodeTooOld, ExitConflict, "NODE_TOO_OLD", "a rolling upgrade is supported only from the last release",
+		"upgrade every node to " + level.LastRelease + " first; or stop all nodes, then start them with this release",
+	},
 	{ledger.ErrReleaseTooOld, ExitConflict, "RELEASE_TOO_OLD", "this release would ignore some of the ledger's rules", "install the release that last served the ledger"},
 	{ledger.ErrRecovering, ExitUnavailable, "RECOVERING", "wallets may still hold money that was paid out", "amends recover"},
 	{ledger.ErrClosed, ExitUnavailable, "CLOSED", "", "rerun the command"},

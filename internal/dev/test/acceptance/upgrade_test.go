@@ -21,7 +21,7 @@ import (
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
-// Two nodes of each earlier release are upgraded under load, in both orders.
+// Two nodes of the last release are upgraded under load, in both orders.
 func TestRollingUpgrade(t *testing.T) {
 	releases := filepath.SplitList(os.Getenv("AMENDS_TEST_RELEASES"))
 	if len(releases) == 0 {
