@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/internal/postgres"
 )
 
 // BenchmarkIssue is the cost of a value that was issued before, and of new ones that

@@ -12,8 +12,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/internal/postgres"
 	"github.com/amends-ledger/amends/projections"
 )
 

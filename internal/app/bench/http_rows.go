@@ -9,10 +9,9 @@ import (
 
 // Performance goals for HTTP.
 const (
-	goalHTTP         = 0.7     // of L2, at 64 connections
-	goalHTTPCPU      = 100     // microseconds a payout
-	goalHTTPBatch    = 100_000 // rows a second
-	goalHTTPPostgres = 10      // times hand-written SQL on one hot merchant
+	goalHTTP      = 0.7     // of L2, at 64 connections
+	goalHTTPCPU   = 100     // microseconds a payout
+	goalHTTPBatch = 100_000 // rows a second
 	// goalOverload: what is answered under overload, by what is at 64 connections.
 	// Nine of ten callers are turned away meanwhile, and that is not free.
 	goalOverload = 0.5
@@ -33,7 +32,7 @@ func httpMeasurements() []Measurement {
 	return []Measurement{
 		{
 			Name: "http", Budget: 6 * time.Second, Measure: measureHTTP,
-			Rows: []string{"http_64", "http_cpu_us", "http_hot_postgres"},
+			Rows: []string{"http_64", "http_cpu_us"},
 		},
 		{Name: "batches", Budget: 2 * time.Second, Measure: measureBatch, Rows: []string{"http_batch"}},
 		{
@@ -66,14 +65,7 @@ func measureHTTP(ctx context.Context, e *Env) (rows []Row, err error) {
 	}
 	defer w.load.close()
 	w.size = fmt.Sprintf("%d connections, rounds of %s", httpConnections, e.Size.RoundTime())
-	for _, part := range []func(context.Context) ([]Row, error){w.single, w.postgres} {
-		more, err := part(ctx)
-		if err != nil {
-			return nil, err
-		}
-		rows = append(rows, more...)
-	}
-	return rows, nil
+	return w.single(ctx)
 }
 
 // pair measures two loads one after the other, in the order of the round.
@@ -90,9 +82,6 @@ func (w *httpAtWork) pair(i int, ours, other *httpLoad) (mine, theirs Result, er
 
 // single measures single payouts against L2.
 func (w *httpAtWork) single(ctx context.Context) ([]Row, error) {
-	if !w.e.WantsAny("http_64", "http_cpu_us") {
-		return nil, nil
-	}
 	bytes, err := NewPayouts(w.rig.Rig, Hot, 1, 1).Bytes(ctx)
 	if err != nil {
 		return nil, err
@@ -165,41 +154,5 @@ func measureBatch(ctx context.Context, e *Env) (rows []Row, err error) {
 		return Round{Ours: r.PerSecond() * rows, OursCPU: microseconds(r.CPUPerAck()) / rows}, err
 	})
 	row.Note = fmt.Sprintf("%d payouts of one merchant at the end, all open", load.next.Load())
-	return []Row{row}, err
-}
-
-// postgres measures the honest opponent: the same client, a handler of the same
-// shape, and SQL as somebody who knows PostgreSQL would write it.
-func (w *httpAtWork) postgres(ctx context.Context) ([]Row, error) {
-	if !w.e.Wants("http_hot_postgres") {
-		return nil, nil
-	}
-	url, stop, why := startPostgres(ctx, w.e.Dir)
-	if why != "" {
-		w.e.Skip("http_hot_postgres", why)
-		return nil, nil
-	}
-	defer stop()
-	shop, err := openSQLShop(ctx, url)
-	if err != nil {
-		return nil, fmt.Errorf("prepare PostgreSQL for the benchmark: %w", err)
-	}
-	defer shop.close()
-	other, err := newHTTPLoad(shop.server.addr, w.rig.Token, httpConnections, len(w.rig.agents))
-	if err != nil {
-		return nil, err
-	}
-	defer other.close()
-	if _, err := Run(len(other.conns), httpWarmUp, other.do); err != nil {
-		return nil, err
-	}
-	row, err := w.e.Row(ctx, Row{
-		Name: "http_hot_postgres", Unit: "acks/s", Goal: RatioAtLeast(goalHTTPPostgres), Size: w.size,
-		What:    "the same payouts of one merchant as http_64",
-		Against: "hand-written SQL in PostgreSQL " + shop.version + " behind the same kind of handler: one statement debits the wallet if the balance suffices and inserts the payout under its unique reference; durable commits, no other rule",
-	}, func(i int) (Round, error) {
-		mine, theirs, err := w.pair(i, w.load, other)
-		return Round{Ours: mine.PerSecond(), Ceiling: theirs.PerSecond(), OursCPU: microseconds(mine.CPUPerAck())}, err
-	})
 	return []Row{row}, err
 }

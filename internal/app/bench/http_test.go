@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// Every row of HTTP can be measured, or says why not, and leaves nothing behind. How
+// Every row of HTTP can be measured, and leaves nothing behind. How
 // fast it was is not for a test.
 func TestHTTPRows(t *testing.T) {
 	if testing.Short() {
@@ -26,13 +26,6 @@ func TestHTTPRows(t *testing.T) {
 	for _, r := range rep.Rows {
 		got = append(got, r.Name)
 		checkRow(t, r)
-	}
-	for _, s := range rep.Skipped {
-		t.Logf("skipped %s: %s", s.Name, s.Why)
-		if s.Name != "http_hot_postgres" {
-			t.Errorf("%s was skipped: %s", s.Name, s.Why)
-		}
-		want = slices.DeleteFunc(want, func(name string) bool { return name == s.Name })
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("rows %v, want %v", got, want)

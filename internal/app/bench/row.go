@@ -59,8 +59,6 @@ type Goal struct {
 	// AtLeast or AtMost is set, the other one 0.
 	AtLeast float64 `json:"at_least,omitempty"`
 	AtMost  float64 `json:"at_most,omitempty"`
-	// And is another goal that the row has to meet as well; nil where this is all.
-	And *Goal `json:"and,omitempty"`
 }
 
 // The figures that a goal is about.
@@ -83,9 +81,6 @@ func AtMost(v float64) *Goal { return &Goal{Of: ofOurs, AtMost: v} }
 
 // Met says whether a row that has this goal reaches it.
 func (g Goal) Met(r Row) bool {
-	if g.And != nil && !g.And.Met(r) {
-		return false
-	}
 	v := r.Ours
 	if g.Of == ofRatio {
 		if r.Ratio == nil {

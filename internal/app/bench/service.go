@@ -14,13 +14,12 @@ import (
 
 // Goals for the whole service.
 const (
-	goalServiceHot      = 7_000 // payouts a second of one wallet
-	goalServicePostgres = 5     // times what hand-written SQL makes of it
-	goalServiceMany     = 6_000 // of 1,000 wallets
-	goalServiceCPU      = 200   // microseconds of the server's a payout
-	goalServiceLag      = 250   // milliseconds that views are behind under load
-	goalServiceP99      = 5     // milliseconds at half of the most
-	goalServiceDisk     = 1_100 // bytes a payout, views included
+	goalServiceHot  = 7_000 // payouts a second of one wallet
+	goalServiceMany = 6_000 // of 1,000 wallets
+	goalServiceCPU  = 200   // microseconds of the server's a payout
+	goalServiceLag  = 250   // milliseconds that views are behind under load
+	goalServiceP99  = 5     // milliseconds at half of the most
+	goalServiceDisk = 1_100 // bytes a payout, views included
 )
 
 const serviceWallets = 1_000
@@ -129,28 +128,9 @@ func (s *serviceAtWork) ask(ctx context.Context, shops int, perSecond float64) (
 
 const serviceWhat = "end-to-end payouts (requested, paid and in all views) of amends serve with the sandbox rail and no NATS consumer, "
 
-// hot measures one merchant's payouts against PostgreSQL, where there is one.
+// hot measures one merchant's payouts.
 func (s *serviceAtWork) hot(ctx context.Context) ([]Row, error) {
 	row := Row{Name: "service_hot", Unit: "payouts/s", Goal: AtLeast(goalServiceHot), What: serviceWhat + "of one merchant", Size: s.size}
-	var other *sqlService
-	if s.e.Wants(row.Name) {
-		url, stop, why := startPostgres(ctx, s.e.Dir)
-		if why != "" {
-			row.Note = "no baseline: " + why
-		} else {
-			defer stop()
-			var err error
-			if other, err = openSQLService(ctx, url, s.e.Dir, s.wallets); err != nil {
-				return nil, fmt.Errorf("prepare PostgreSQL for the benchmark: %w", err)
-			}
-			defer other.close()
-			if _, err := other.run(ctx, httpWarmUp, 1); err != nil {
-				return nil, err
-			}
-			row.Goal.And = RatioAtLeast(goalServicePostgres)
-			row.Against = "hand-written SQL in PostgreSQL " + other.version + " behind the same kind of handler, with the same token check and demo bank: one transaction per request, which updates record, steps, quota, wallet, statistics and exposure with the same indexes as the views; payments are batched"
-		}
-	}
 	worst := Served{}
 	rows, err := s.e.Rows(ctx, []Row{
 		row,
@@ -159,21 +139,11 @@ func (s *serviceAtWork) hot(ctx context.Context) ([]Row, error) {
 			Name: "service_view_lag_ms", Unit: "ms", Goal: AtMost(goalServiceLag), Size: s.size,
 			What: "maximum view lag in the last second of the service_hot load",
 		},
-	}, func(i int) ([]Round, error) {
-		var r Served
-		var theirs Result
-		err := inTurn(i, func() (err error) {
-			r, err = s.ask(ctx, 1, 0)
-			return err
-		}, func() (err error) {
-			if other != nil {
-				theirs, err = other.run(ctx, serviceTime(s.e.Size), 1)
-			}
-			return err
-		})
+	}, func(int) ([]Round, error) {
+		r, err := s.ask(ctx, 1, 0)
 		worst.Lag, worst.Open = max(worst.Lag, r.Lag), max(worst.Open, r.Open)
 		cpu := microseconds(r.CPUPerAck())
-		return []Round{{Ours: r.PerSecond(), Ceiling: theirs.PerSecond(), OursCPU: cpu}, {Ours: cpu}, {Ours: milliseconds(r.Lag)}}, err
+		return []Round{{Ours: r.PerSecond(), OursCPU: cpu}, {Ours: cpu}, {Ours: milliseconds(r.Lag)}}, err
 	})
 	if err != nil {
 		return nil, err

@@ -31,7 +31,7 @@ type Measurement struct {
 	Budget time.Duration
 	// Measure returns those of Rows that Env.Wants says, finished by Env.Row. It ends
 	// soon after ctx does, with its error, and leaves nothing running. A row that this
-	// machine can't measure (there is no PostgreSQL, say) is left out with Env.Skip.
+	// machine can't measure is left out with Env.Skip.
 	Measure func(ctx context.Context, e *Env) ([]Row, error)
 }
 

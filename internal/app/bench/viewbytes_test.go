@@ -6,7 +6,9 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projbench"
+	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // mostViewBytes is what all views in PostgreSQL may take of a payout with SMS, indexes included.
@@ -17,11 +19,6 @@ func TestViewBytesInPostgres(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: runs a benchmark")
 	}
-	server, stop, why := startPostgres(t.Context(), t.TempDir())
-	if why != "" {
-		t.Skip("SKIPPED: " + why)
-	}
-	defer stop()
 	for name, sms := range map[string]bool{"with_sms": true, "without": false} {
 		t.Run(name, func(t *testing.T) {
 			const merchants = 100
@@ -34,7 +31,8 @@ func TestViewBytesInPostgres(t *testing.T) {
 			if err := NewPayouts(rig, Many, merchants, 1).Fill(t.Context(), payouts, nil); err != nil {
 				t.Fatal(err)
 			}
-			db, _, err := openSchema(t.Context(), server, name)
+			address := projtest.PostgresURL(t)
+			db, err := projections.OpenPostgres(t.Context(), address, projections.Options{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -42,14 +40,14 @@ func TestViewBytesInPostgres(t *testing.T) {
 			if _, err := projbench.Build(t.Context(), rig.Store, db, viewsMeasured()); err != nil {
 				t.Fatal(err)
 			}
-			conn, err := pgx.Connect(t.Context(), server)
+			conn, err := pgx.Connect(t.Context(), address)
 			if err != nil {
 				t.Fatal(err)
 			}
 			defer conn.Close(t.Context())
 			var rows, indexes int64
 			if err := conn.QueryRow(t.Context(), `SELECT sum(pg_table_size(c.oid))::bigint, sum(pg_indexes_size(c.oid))::bigint
-				FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE c.relkind = 'r' AND n.nspname = $1`, name).Scan(&rows, &indexes); err != nil {
+				FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE c.relkind = 'r' AND n.nspname = current_schema()`).Scan(&rows, &indexes); err != nil {
 				t.Fatal(err)
 			}
 			each := int64(payouts)

@@ -6,11 +6,8 @@ import (
 	"fmt"
 	"iter"
 	"math"
-	"net/url"
 	"path/filepath"
 	"time"
-
-	"github.com/jackc/pgx/v5"
 
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/projections"
@@ -44,7 +41,7 @@ func viewsMeasurements() []Measurement {
 	return []Measurement{
 		{
 			Name: "rebuild", Budget: 5 * time.Second, Measure: measureRebuild,
-			Rows: []string{"views_rebuild_sqlite", "views_rebuild_postgres"},
+			Rows: []string{"views_rebuild_sqlite"},
 		},
 		{
 			Name: "lag", Budget: 3 * time.Second, Measure: measureLag,
@@ -117,78 +114,17 @@ func measureRebuild(ctx context.Context, e *Env) (rows []Row, err error) {
 		return nil, err
 	}
 	b.rows, b.size = inserted, fmt.Sprintf("%d events of %d payouts with SMS, %d in flight at a time; %d rows of %d views", tail, payouts, underWay, b.n, len(viewsMeasured()))
-	for _, part := range []func(context.Context) ([]Row, error){b.sqlite, b.postgres} {
-		more, err := part(ctx)
-		if err != nil {
-			return nil, err
-		}
-		rows = append(rows, more...)
-	}
-	return rows, nil
+	return b.row(ctx)
 }
 
-func (b *rebuilding) sqlite(ctx context.Context) ([]Row, error) {
-	if !b.e.Wants("views_rebuild_sqlite") {
-		return nil, nil
-	}
-	n := 0
-	return b.row(ctx, "views_rebuild_sqlite", "SQLite", func(context.Context) (*projections.DB, func() error, error) {
-		n++
-		db, err := projections.OpenSQLite(filepath.Join(b.e.Dir, fmt.Sprintf("views-%d.db", n)), projections.Options{})
-		return db, func() error { return nil }, err
-	})
-}
-
-func (b *rebuilding) postgres(ctx context.Context) ([]Row, error) {
-	const name = "views_rebuild_postgres"
-	if !b.e.Wants(name) {
-		return nil, nil
-	}
-	b.e.Say("starting PostgreSQL")
-	dsn, stop, why := startPostgres(ctx, b.e.Dir)
-	if why != "" {
-		b.e.Skip(name, why)
-		return nil, nil
-	}
-	defer stop()
-	n := 0
-	return b.row(ctx, name, "PostgreSQL", func(ctx context.Context) (*projections.DB, func() error, error) {
-		n++
-		return openSchema(ctx, dsn, fmt.Sprintf("amends_bench_views_%d", n))
-	})
-}
-
-// openSchema opens views in a new schema of a server; drop takes it away again.
-func openSchema(ctx context.Context, server, schema string) (db *projections.DB, drop func() error, err error) {
-	admin := func(sql string) error {
-		conn, err := pgx.Connect(ctx, server)
-		if err != nil {
-			return err
-		}
-		_, err = conn.Exec(ctx, sql)
-		return errors.Join(err, conn.Close(ctx))
-	}
-	u, err := url.Parse(server)
-	if err != nil {
-		return nil, nil, err
-	}
-	if err := admin("DROP SCHEMA IF EXISTS " + schema + " CASCADE; CREATE SCHEMA " + schema); err != nil {
-		return nil, nil, err
-	}
-	q := u.Query()
-	q.Set("search_path", schema)
-	u.RawQuery = q.Encode()
-	db, err = projections.OpenPostgres(ctx, u.String(), projections.Options{})
-	return db, func() error { return admin("DROP SCHEMA " + schema + " CASCADE") }, err
-}
-
-// row measures one kind of database: open makes an empty one, and says how to take it
-// away.
-func (b *rebuilding) row(ctx context.Context, name, engine string, open func(context.Context) (*projections.DB, func() error, error)) ([]Row, error) {
+// row measures the rebuild and the bare inserts, each in a new database.
+func (b *rebuilding) row(ctx context.Context) ([]Row, error) {
+	files := 0
 	// in calls fn with an empty database and makes rows a second of the time it took,
 	// and microseconds of our processor time for a row.
 	in := func(perSecond, cpu *float64, fn func(*projections.DB) (time.Duration, error)) error {
-		db, drop, err := open(ctx)
+		files++
+		db, err := projections.OpenSQLite(filepath.Join(b.e.Dir, fmt.Sprintf("views-%d.db", files)), projections.Options{})
 		if err != nil {
 			return err
 		}
@@ -199,11 +135,11 @@ func (b *rebuilding) row(ctx context.Context, name, engine string, open func(con
 		if err == nil {
 			rows, err = projbench.Rows(ctx, db, viewsMeasured())
 		}
-		if err := errors.Join(err, db.Close(), drop()); err != nil {
+		if err := errors.Join(err, db.Close()); err != nil {
 			return err
 		}
 		if rows != b.n {
-			return fmt.Errorf("views in %s have %d rows, not %d", engine, rows, b.n)
+			return fmt.Errorf("the views have %d rows, not %d", rows, b.n)
 		}
 		*perSecond, *cpu = float64(rows)/took.Seconds(), used.Seconds()*1e6/float64(rows)
 		return nil
@@ -217,8 +153,8 @@ func (b *rebuilding) row(ctx context.Context, name, engine string, open func(con
 		return time.Since(began), err
 	}
 	row, err := b.e.Row(ctx, Row{
-		Name: name, Unit: "rows/s", Goal: RatioAtLeast(goalRebuild), Size: b.size,
-		What:    "all views built from the log into " + engine + ", decoding and indexes included",
+		Name: "views_rebuild_sqlite", Unit: "rows/s", Goal: RatioAtLeast(goalRebuild), Size: b.size,
+		What:    "all views built from the log into SQLite, decoding and indexes included",
 		Against: "bare batched inserts of the same rows into the same tables with their indexes",
 	}, func(i int) (out Round, err error) {
 		ours := func() error { return in(&out.Ours, &out.OursCPU, build) }

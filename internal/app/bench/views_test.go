@@ -21,12 +21,6 @@ func TestViewRows(t *testing.T) {
 	for _, m := range viewsMeasurements() {
 		want = append(want, m.Rows...)
 	}
-	for _, s := range rep.Skipped {
-		if s.Name != "views_rebuild_postgres" || s.Why == "" {
-			t.Errorf("%s was left out: %s", s.Name, s.Why)
-		}
-		want = slices.DeleteFunc(want, func(name string) bool { return name == s.Name })
-	}
 	for _, r := range rep.Rows {
 		got = append(got, r.Name)
 		checkRow(t, r)

@@ -20,7 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/postgres"
+	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
 	"github.com/amends-ledger/amends/ledger"
 )

@@ -103,9 +103,6 @@ func goalText(g *bench.Goal) string {
 	if g.Of == "ratio" {
 		text = "ratio " + sign + " " + strconv.FormatFloat(bound, 'f', -1, 64)
 	}
-	if g.And != nil {
-		text += " and " + goalText(g.And)
-	}
 	return text
 }
 
@@ -169,9 +166,6 @@ func aimedFigure(r bench.Row, g *bench.Goal) string {
 	text := roundFigure(r.Ours) + " " + r.Unit
 	if g.Of == "ratio" && r.Ratio != nil {
 		text = fmt.Sprintf("%.2f of the baseline", *r.Ratio)
-	}
-	if g.And != nil {
-		text += " and " + aimedFigure(r, g.And)
 	}
 	return text
 }

@@ -20,8 +20,8 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 	"github.com/amends-ledger/amends/internal/port"
-	"github.com/amends-ledger/amends/internal/postgres"
 )
 
 // subscriber keeps the net paid and the standings from the feed, as docs/events.md says.

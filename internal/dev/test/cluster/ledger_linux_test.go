@@ -25,8 +25,8 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
-	"github.com/amends-ledger/amends/internal/postgres"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 

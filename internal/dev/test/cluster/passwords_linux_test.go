@@ -16,8 +16,8 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 
+	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 	"github.com/amends-ledger/amends/internal/port"
-	"github.com/amends-ledger/amends/internal/postgres"
 )
 
 // TestChangingPasswords follows "Change a password" in docs/operating/cluster.md, behind the balancer and with a

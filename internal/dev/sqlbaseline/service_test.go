@@ -1,11 +1,18 @@
-package bench
+package sqlbaseline
 
 import (
+	"errors"
+	"io"
+	"net/http"
+	"os"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/amends-ledger/amends/internal/app/bench"
+	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 )
 
 // An opponent that forgets something is no measure: of each payout there must be all that
@@ -70,29 +77,10 @@ func payoutsOf(t *testing.T, pool *pgxpool.Pool) (n int64) {
 	return n
 }
 
-func askOnce(t *testing.T, s *sqlService, token string) (status int, answer string) {
-	t.Helper()
-	load, err := newLoad(s.server.addr, 1, [][]byte{payoutHead("", token, MerchantName(0), AgentName(0))})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer load.close()
-	status, b, err := load.ask(0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return status, string(b)
-}
-
 // opponent is the hand-written service with so many wallets.
 func opponent(t testing.TB, wallets int) *sqlService {
 	t.Helper()
-	url, stop, why := startPostgres(t.Context(), t.TempDir())
-	if why != "" {
-		t.Skip(why)
-	}
-	t.Cleanup(stop)
-	s, err := openSQLService(t.Context(), url, t.TempDir(), wallets)
+	s, err := openSQLService(t.Context(), durableServer(t), t.TempDir(), wallets)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,15 +88,69 @@ func opponent(t testing.TB, wallets int) *sqlService {
 	return s
 }
 
-// BenchmarkSQLService is what the opponent gets done: for whoever wants to make it faster.
-func BenchmarkSQLService(b *testing.B) {
+func askOnce(t *testing.T, s *sqlService, token string) (status int, answer string) {
+	t.Helper()
+	const request = `{"money":{"amount":"1.00","currency":"CNY"},"reason":"shipping","entry":"after_sales_detail","order_no":"once",
+		"order":{"customer_account":"buyer","total":{"amount":"99.00","currency":"CNY"}}}`
+	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, s.server.URL+"/v1/merchants/"+bench.MerchantName(0)+"/payouts", strings.NewReader(request))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Header = http.Header{"Authorization": {"Bearer " + token}, "Amends-Actor": {"agent/" + bench.AgentName(0)}, "Idempotency-Key": {"once"}}
+	response, err := s.server.Client().Do(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return response.StatusCode, string(body)
+}
+
+// durableServer starts PostgreSQL with its own settings, because that of other tests does not sync.
+func durableServer(t testing.TB) (url string) {
+	t.Helper()
+	if url := os.Getenv(postgres.Variable); url != "" {
+		return url
+	}
+	s, err := postgres.Start(t.Context(), "")
+	if errors.Is(err, postgres.ErrNone) {
+		t.Skip("SKIPPED:", err)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(s.Close)
+	return s.URL
+}
+
+const roundTime = 3 * time.Second
+
+func BenchmarkService(b *testing.B) {
 	s := opponent(b, 1)
+	measure(b, func() (bench.Result, error) { return s.run(b.Context(), roundTime, 1) })
+}
+
+func BenchmarkShop(b *testing.B) {
+	s, err := openSQLShop(b.Context(), durableServer(b))
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer s.close()
+	measure(b, func() (bench.Result, error) {
+		return bench.Request(s.server.Listener.Addr().String(), "none", 1, roundTime)
+	})
+}
+
+func measure(b *testing.B, round func() (bench.Result, error)) {
 	for b.Loop() {
-		r, err := s.run(b.Context(), benchmarkTime, 1)
+		r, err := round()
 		if err != nil {
 			b.Fatal(err)
 		}
 		b.ReportMetric(r.PerSecond(), "payouts/s")
-		b.ReportMetric(milliseconds(r.Latencies.Quantile(0.5)), "median-ms")
+		b.ReportMetric(r.Latencies.Quantile(0.5).Seconds()*1000, "median-ms")
 	}
 }

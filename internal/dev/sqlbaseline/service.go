@@ -1,4 +1,4 @@
-package bench
+package sqlbaseline
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -22,6 +23,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/bench"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -30,13 +32,12 @@ import (
 // a handler that checks the token and calls a function of the database, one transaction for
 // each request, and beside it a loop that pays what was accepted by the same demo bank.
 type sqlService struct {
-	pool    *pgxpool.Pool // of requests
-	paying  *pgxpool.Pool // of the loop that pays, which must not wait behind them
-	bank    *sandbox.Bank
-	tokens  *identity.Verifier
-	token   string
-	server  *httpServer
-	version string
+	pool   *pgxpool.Pool // of requests
+	paying *pgxpool.Pool // of the loop that pays, which must not wait behind them
+	bank   *sandbox.Bank
+	tokens *identity.Verifier
+	token  string
+	server *httptest.Server
 
 	more  chan struct{} // has something when there may be some to submit
 	stop  context.CancelFunc
@@ -59,7 +60,17 @@ const (
 	payEvery = 100 * time.Millisecond
 	// payAhead is how many such transactions may wait for the next step.
 	payAhead = 4
+	// dailyCount is an agent's quota, which no run reaches.
+	dailyCount = 2_000_000
+	// patience limits the wait for the last payments, and for dropping the tables.
+	patience = time.Minute
 )
+
+// accepted is the response to a request.
+type accepted struct {
+	PayoutNo string `json:"payout_no"`
+	Status   string `json:"status"`
+}
 
 // openSQLService makes the tables anew, merchants who may pay as ours may, and serves.
 func openSQLService(ctx context.Context, url, dir string, merchants int) (_ *sqlService, err error) {
@@ -100,8 +111,8 @@ func openSQLService(ctx context.Context, url, dir string, merchants int) (_ *sql
 	s.pay()
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /v1/merchants/{merchant}/payouts", s.handle)
-	s.server, err = serveHTTP(&http.Server{Handler: mux, ReadHeaderTimeout: headerTimeout})
-	return s, err
+	s.server = httptest.NewServer(mux)
+	return s, nil
 }
 
 func (s *sqlService) prepare(ctx context.Context, merchants int) error {
@@ -113,20 +124,20 @@ func (s *sqlService) prepare(ctx context.Context, merchants int) error {
 		{dropService, nil},
 		{serviceTables, nil},
 		{`INSERT INTO merchants SELECT 'b' || n, 'Asia/Shanghai', true FROM generate_series(0, $1::bigint - 1) n`, []any{merchants}},
-		{`INSERT INTO wallets (merchant, currency, available, credited) SELECT merchant, $1, $2::bigint, $2 FROM merchants`, []any{string(currency), high}},
-		{`INSERT INTO quotas SELECT merchant, 'amy' || a, $1::bigint, $1, $2, $1 FROM merchants, generate_series(0, $3::bigint - 1) a`, []any{high, 2 * exemptCount, agentsOf(merchants)}},
+		{`INSERT INTO wallets (merchant, currency, available, credited) SELECT merchant, $1, $2::bigint, $2 FROM merchants`, []any{"CNY", high}},
+		{`INSERT INTO quotas SELECT merchant, $3, $1::bigint, $1, $2, $1 FROM merchants`, []any{high, dailyCount, bench.AgentName(0)}},
 	} {
 		if _, err := s.pool.Exec(ctx, step.sql, step.args...); err != nil {
 			return err
 		}
 	}
-	return s.pool.QueryRow(ctx, `SHOW server_version`).Scan(&s.version)
+	return nil
 }
 
 // close stops serving and paying, and removes the tables.
 func (s *sqlService) close() {
 	if s.server != nil {
-		s.server.close()
+		s.server.Close()
 	}
 	if s.stop != nil {
 		s.stop()
@@ -139,7 +150,7 @@ func (s *sqlService) close() {
 		s.paying.Close()
 	}
 	if s.pool != nil {
-		ctx, cancel := context.WithTimeout(context.Background(), httpPatience)
+		ctx, cancel := context.WithTimeout(context.Background(), patience)
 		defer cancel()
 		_, _ = s.pool.Exec(ctx, dropService) // of a private server nothing is left anyway
 		s.pool.Close()
@@ -193,7 +204,7 @@ func (s *sqlService) request(r *http.Request) (code int, answer any) {
 	}
 	merchant := r.PathValue("merchant")
 	id := sha256.Sum256([]byte(merchant + "/" + r.Header.Get("Idempotency-Key"))) // a repeat has the same number
-	answered := ceilingAnswer{PayoutNo: domain.PayoutNo(uuid.UUID(id[:16]))}
+	answered := accepted{PayoutNo: domain.PayoutNo(uuid.UUID(id[:16]))}
 	if err := s.pool.QueryRow(r.Context(), `SELECT request($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, 0)`,
 		answered.PayoutNo, merchant, agent, m.Minor, q.Money.Currency, q.Reason, q.Entry, q.OrderNo, q.Order.Customer, total.Minor).Scan(&answered.Status); err != nil {
 		return http.StatusUnprocessableEntity, err.Error()
@@ -316,24 +327,18 @@ func (s *sqlService) settle(ctx context.Context, all []due) error {
 	return err
 }
 
-// run is what Service.Run is for ours.
-func (s *sqlService) run(ctx context.Context, d time.Duration, shops int) (r Result, err error) {
-	load, err := loadOf(s.server.addr, s.token, shops, httpConnections)
-	if err != nil {
-		return r, err
-	}
-	defer load.close()
+// run is bench.Service.Run: the elapsed time includes the wait until all payouts are paid.
+func (s *sqlService) run(ctx context.Context, d time.Duration, shops int) (bench.Result, error) {
 	began := time.Now()
-	if r, err = Run(httpConnections, d, load.do); err != nil {
-		return r, err
-	}
-	err = caughtUp(ctx, began, func() (all bool, err error) {
+	r, err := bench.Request(s.server.Listener.Addr().String(), s.token, shops, d)
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	for paid := false; err == nil && !paid; time.Sleep(payEvery / 10) {
 		if fault := s.fault.Load(); fault != nil {
-			return false, *fault
+			return r, *fault
 		}
-		err = s.paying.QueryRow(ctx, `SELECT NOT EXISTS (SELECT FROM payouts WHERE status <> 'PAID')`).Scan(&all)
-		return all, err
-	})
+		err = s.paying.QueryRow(ctx, `SELECT NOT EXISTS (SELECT FROM payouts WHERE status <> 'PAID')`).Scan(&paid)
+	}
 	r.Elapsed = time.Since(began)
 	return r, err
 }

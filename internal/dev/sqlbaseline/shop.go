@@ -1,4 +1,4 @@
-package bench
+package sqlbaseline
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -17,9 +18,8 @@ import (
 // sqlShop is what somebody would write in a week instead of a ledger: a table of
 // wallets, a table of payouts, one statement.
 type sqlShop struct {
-	pool    *pgxpool.Pool
-	server  *httpServer
-	version string
+	pool   *pgxpool.Pool
+	server *httptest.Server
 }
 
 const sqlSchema = `
@@ -66,10 +66,7 @@ func openSQLShop(ctx context.Context, url string) (*sqlShop, error) {
 	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /v1/merchants/{merchant}/payouts", s.handle)
-	if s.server, err = serveHTTP(&http.Server{Handler: mux, ReadHeaderTimeout: headerTimeout}); err != nil {
-		s.pool.Close()
-		return nil, err
-	}
+	s.server = httptest.NewServer(mux)
 	return s, nil
 }
 
@@ -81,12 +78,12 @@ func (s *sqlShop) prepare(ctx context.Context) error {
 			return err
 		}
 	}
-	return s.pool.QueryRow(ctx, `SHOW server_version`).Scan(&s.version)
+	return nil
 }
 
 func (s *sqlShop) close() {
-	s.server.close()
-	ctx, cancel := context.WithTimeout(context.Background(), httpPatience)
+	s.server.Close()
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	_, _ = s.pool.Exec(ctx, sqlDrop) // of a private server nothing is left anyway
 	s.pool.Close()
@@ -124,7 +121,7 @@ func (s *sqlShop) handle(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
-	answer, err := json.Marshal(ceilingAnswer{PayoutNo: reference, Status: string(domain.Authorized)})
+	answer, err := json.Marshal(accepted{PayoutNo: reference, Status: string(domain.Authorized)})
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
