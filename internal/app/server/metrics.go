@@ -4,8 +4,8 @@ import (
 	"context"
 	"io/fs"
 	"path/filepath"
-	"sync"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
