@@ -71,12 +71,10 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 }
 
 // A commit costs the pages that it touches, and a payout whose events share a batch is written once.
-// So events are gathered until a reader waits, or for a pause.
+// So events are gathered until a reader waits, or for maxPause.
 const (
-	quietBatch   = 8   // events of one payout, SMS included
-	busyBatch    = 400 // events from which a longer pause saves writes of the same rows
-	quietPause   = 200 * time.Millisecond
-	busyPause    = time.Second
+	quietBatch   = 8 // events of one payout, SMS included
+	maxPause     = 200 * time.Millisecond
 	sharedPause  = 10 * time.Millisecond
 	readerMemory = 10 * time.Second // for how long after a reader has waited another is expected
 )
@@ -93,10 +91,8 @@ func (r *Runner) pause(events int) time.Duration {
 		return sharedPause
 	case r.expectsReaders() && events > quietBatch:
 		return DefaultGather
-	case events >= busyBatch:
-		return busyPause
 	}
-	return quietPause
+	return maxPause
 }
 
 func (r *Runner) expectsReaders() bool {

@@ -14,10 +14,9 @@ func TestPauseFollowsLoad(t *testing.T) {
 		events       int
 		gather, want time.Duration
 	}{
-		{name: "lone payout", events: 4, reader: true, want: quietPause},
+		{name: "lone payout", events: 4, reader: true, want: maxPause},
 		{name: "lone payout on a shared database", events: 4, dialect: postgresDialect},
-		{name: "light load", events: 100, want: quietPause},
-		{name: "heavy load", events: 5_000, want: busyPause},
+		{name: "heavy load", events: 5_000, want: maxPause},
 		{name: "after a reader", events: 5_000, reader: true, want: DefaultGather},
 		{name: "readers on other nodes", events: 5_000, dialect: postgresDialect, want: sharedPause},
 		{name: "fixed", events: 1, gather: time.Hour, want: time.Hour},

@@ -4,7 +4,6 @@ import (
 	"context"
 	"io/fs"
 	"path/filepath"
-	"slices"
 	"sync"
 	"time"
 
@@ -121,8 +120,8 @@ func (g *gauges) Collect(out chan<- prometheus.Metric) {
 		gauge(railWorkers, float64(len(rail.Workers())), rail.Name())
 	}
 	views := workflow.Reader{Store: g.m.Store, Views: g.m.DB, Runner: g.m.Runner}
+	defer g.unpaid(ctx, views, gauge) // last, so that a slow query cannot cost the state of the views
 	all, err := g.m.ViewStatus(ctx)
-	defer g.unpaid(ctx, views, all, gauge) // last, so that a slow query cannot cost the state of the views
 	if err != nil {
 		return // the scrape has the rest
 	}
@@ -136,9 +135,8 @@ func (g *gauges) Collect(out chan<- prometheus.Metric) {
 
 // unpaid reads the records view, which has the whole ledger on every node. While that is behind or
 // cannot be read, the metrics are absent rather than too low.
-func (g *gauges) unpaid(ctx context.Context, views workflow.Reader, all []projections.Status, gauge func(*prometheus.Desc, float64, ...string)) {
-	// A reader that waits makes a busy ledger's views commit early and often. A scrape need not.
-	if !slices.ContainsFunc(all, areFreshRecords) && views.WaitForTail(ctx, records.Name) != nil {
+func (g *gauges) unpaid(ctx context.Context, views workflow.Reader, gauge func(*prometheus.Desc, float64, ...string)) {
+	if err := views.WaitForTail(ctx, records.Name); err != nil {
 		return
 	}
 	now := g.m.Time.Now()
@@ -152,11 +150,6 @@ func (g *gauges) unpaid(ctx context.Context, views workflow.Reader, all []projec
 	}
 	gauge(unpaidPayouts, float64(count))
 	gauge(unpaidAge, age.Seconds())
-}
-
-// areFreshRecords reports whether s is of the records view, and that lacks no more than it gathers for a commit.
-func areFreshRecords(s projections.Status) bool {
-	return s.View == records.Name && s.State == projections.Live && s.Behind < 3*time.Second
 }
 
 // dispatchers tells how far each is. They hold the payouts that are open.

@@ -20,11 +20,11 @@ func TestUnpaidMetricsEqualTheState(t *testing.T) {
 	now := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
 	g := &gauges{m: &node.Node{Time: clock.NewManual(now)}}
 	reader := workflow.Reader{Store: log, Views: db}
-	check := func(when string, want map[*prometheus.Desc]float64, states ...projections.Status) {
+	check := func(when string, want map[*prometheus.Desc]float64) {
 		t.Helper()
 		got := map[*prometheus.Desc]float64{}
 		ctx := workflow.WithWaitLimit(t.Context(), time.Millisecond) // no view advances meanwhile
-		g.unpaid(ctx, reader, states, func(d *prometheus.Desc, v float64, _ ...string) { got[d] = v })
+		g.unpaid(ctx, reader, func(d *prometheus.Desc, v float64, _ ...string) { got[d] = v })
 		if !maps.Equal(got, want) {
 			t.Errorf("%s, the metrics are %v, want %v", when, got, want)
 		}
@@ -49,10 +49,7 @@ func TestUnpaidMetricsEqualTheState(t *testing.T) {
 	if err := story.Play(300); err != nil {
 		t.Fatal(err)
 	}
-	check("while the view is behind", nil, projections.Status{View: records.Name, State: projections.Live, Behind: time.Minute})
-	check("while the view has stopped", nil, projections.Status{View: records.Name, State: projections.Stopped})
-	check("while the view gathers for its next commit", map[*prometheus.Desc]float64{unpaidPayouts: 0, unpaidAge: 0},
-		projections.Status{View: records.Name, State: projections.Live, Behind: time.Second})
+	check("while the view is behind", nil)
 	catchUp()
 	var count, age float64
 	for _, m := range story.Merchants() {
