@@ -165,7 +165,7 @@ func TestPanelStepFetchesTheOrderOnce(t *testing.T) {
 	step(http.MethodGet, "", 1)
 	step(http.MethodPost, "check", 1)
 	step(http.MethodPost, "ask", 1)
-	step(http.MethodGet, "", 0)
+	step(http.MethodGet, "", 1) // the page says what the code would do now
 	form.Set("code", <-own.codes)
 	step(http.MethodPost, "confirm", 1)
 	if p := <-own.payments; p.OrderNo != "o1" {
