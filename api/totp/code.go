@@ -13,15 +13,13 @@
 package totp
 
 import (
-	"crypto/hmac"
-	"crypto/sha1"
 	"crypto/subtle"
 	"encoding/base32"
-	"encoding/binary"
-	"fmt"
-	"net/url"
-	"strings"
 	"time"
+
+	"github.com/pquerna/otp"
+	otphotp "github.com/pquerna/otp/hotp"
+	otptotp "github.com/pquerna/otp/totp"
 )
 
 const (
@@ -38,16 +36,12 @@ const (
 
 // hotp is the code of a counter (RFC 4226, 5.3).
 func hotp(secret []byte, counter uint64, digits int) string {
-	h := hmac.New(sha1.New, secret)
-	h.Write(binary.BigEndian.AppendUint64(nil, counter))
-	sum := h.Sum(nil)
-	offset := sum[len(sum)-1] & 15
-	number := binary.BigEndian.Uint32(sum[offset:]) & 0x7fffffff
-	modulus := uint32(1)
-	for range digits {
-		modulus *= 10
+	options := otphotp.ValidateOpts{Digits: otp.Digits(digits), Algorithm: otp.AlgorithmSHA1}
+	code, err := otphotp.GenerateCodeCustom(letters.EncodeToString(secret), counter, options)
+	if err != nil { // only for a secret that is not base32; an empty code would match an empty entry
+		panic(err)
 	}
-	return fmt.Sprintf("%0*d", digits, number%modulus)
+	return code
 }
 
 // stepAt is the number of the step that an instant is in.
@@ -78,13 +72,10 @@ func match(secret []byte, code string, now time.Time) (step int64, ok bool) {
 
 var letters = base32.StdEncoding.WithPadding(base32.NoPadding)
 
-// uri is the secret in the form that authenticator apps read from a QR code
-// (the Key URI format that they have in common).
-func uri(issuer string, a Account, secret []byte) string {
-	q := url.Values{
-		"secret": {letters.EncodeToString(secret)}, "issuer": {issuer}, "algorithm": {"SHA1"},
-		"digits": {fmt.Sprint(Digits)}, "period": {fmt.Sprint(int(Step / time.Second))},
-	}
-	label := url.PathEscape(issuer) + ":" + url.PathEscape(a.Owner+" "+a.Merchant)
-	return "otpauth://totp/" + label + "?" + strings.ReplaceAll(q.Encode(), "+", "%20") // some apps show a plus
+// key is the secret in the forms that authenticator apps read: as text, and as the URI of a QR code.
+func key(issuer string, a Account, secret []byte) (*otp.Key, error) {
+	return otptotp.Generate(otptotp.GenerateOpts{
+		Issuer: issuer, AccountName: a.Owner + " " + a.Merchant, Secret: secret,
+		Period: uint(Step / time.Second), Digits: Digits, Algorithm: otp.AlgorithmSHA1,
+	})
 }

@@ -59,7 +59,11 @@ func TestMatch(t *testing.T) {
 
 func TestURI(t *testing.T) {
 	secret := []byte("12345678901234567890")
-	text := uri("Amends Test", Account{"m/1", "客 主"}, secret)
+	shown, err := key("Amends Test", Account{"m/1", "客 主"}, secret)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := shown.URL()
 	u, err := url.Parse(text)
 	if err != nil {
 		t.Fatal(err)

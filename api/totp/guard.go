@@ -103,9 +103,13 @@ func (g *Guard) Begin(ctx context.Context, a Account, current string) (Enrolment
 	if _, err := io.ReadFull(g.o.Random, secret); err != nil {
 		return Enrolment{}, fmt.Errorf("enrol %s: read randomness: %w", a, err)
 	}
+	shown, err := key(g.o.Issuer, a, secret)
+	if err != nil {
+		return Enrolment{}, fmt.Errorf("enrol %s: %w", a, err)
+	}
 	now := g.o.Clock.Now()
 	var told error
-	err := g.o.Store.Change(ctx, a, func(r *Record) (err error) {
+	err = g.o.Store.Change(ctx, a, func(r *Record) (err error) {
 		if told = nil; r.Secret != nil {
 			if current == "" {
 				told = ErrEnrolled
@@ -125,7 +129,7 @@ func (g *Guard) Begin(ctx context.Context, a Account, current string) (Enrolment
 	if err != nil {
 		return Enrolment{}, fmt.Errorf("enrol %s: %w", a, err)
 	}
-	return Enrolment{Secret: letters.EncodeToString(secret), URI: uri(g.o.Issuer, a, secret), Expires: now.Add(PendingTime)}, nil
+	return Enrolment{Secret: shown.Secret(), URI: shown.URL(), Expires: now.Add(PendingTime)}, nil
 }
 
 // Confirm ends an enrolment with the first code of the new secret.
