@@ -51,7 +51,9 @@ func Bearer(h http.Header) (string, error) {
 	return token, nil
 }
 
-// parse takes a token apart (RFC 7515, 7.1: the compact form only).
+// parse takes a token apart (RFC 7515, 7.1: the compact form only). The library checks only
+// the signature: its jwt.Parse accepts a claim given twice, a date as a string, and several
+// texts of one token.
 func parse(token string) (*compact, *Refusal) {
 	if token == "" {
 		return nil, refuse(Missing, "empty token")

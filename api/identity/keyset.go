@@ -25,7 +25,8 @@ const (
 	maxWaiting = 256
 )
 
-// keySet is the keys of a provider: what was got last, and when.
+// keySet is the keys of a provider: what was got last, and when. The library's jwk.Cache has
+// neither MaxKeyAge nor RefreshLimit.
 type keySet struct {
 	fetch   func(context.Context) (map[string]*publicKey, error)
 	timeout time.Duration // of one attempt

@@ -214,6 +214,7 @@ func TestClaims(t *testing.T) {
 		"no exp":                {o{"exp": nil}, BadClaims},
 		"no iat":                {o{"iat": nil}, BadClaims},
 		"exp is text":           {o{"exp": "tomorrow"}, Malformed},
+		"exp is a date as text": {o{"exp": monday.Add(time.Hour).Format(time.RFC3339)}, Malformed},
 		"exp is null":           {o{"exp": (*int)(nil)}, Malformed},
 		"exp below zero":        {o{"exp": -1}, Malformed},
 		"exp is huge":           {o{"exp": 1e18}, Malformed},

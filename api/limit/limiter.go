@@ -38,6 +38,9 @@ const (
 // Limiter bounds requests per key at one rate, by the generic cell rate algorithm
 // (ITU-T I.371): all that is kept of a key is the instant at which it has paid for
 // everything that it was given. Its methods may be called concurrently.
+//
+// Package x/time/rate does not fit: it credits time twice when calls arrive out of order,
+// and it allocates for every key.
 type Limiter struct {
 	rate  Rate
 	seed  maphash.Seed

@@ -85,6 +85,20 @@ func TestNeverOver(t *testing.T) {
 	}
 }
 
+// Concurrent requests read the clock in one order, and reach the limiter in another.
+func TestTimesOutOfOrderEarnNothing(t *testing.T) {
+	l := NewLimiter(Rate{Count: 10, Per: time.Second, Burst: 10}, 0)
+	let := 0
+	for i := range 1000 {
+		if l.Allow("k", 1, start.Add(time.Duration(i%2)*300*time.Millisecond)) == 0 {
+			let++
+		}
+	}
+	if let < 10 || let > 13 {
+		t.Errorf("%d let through in 300 ms, want the burst and at most 3 more", let)
+	}
+}
+
 // TestKeysAreBounded: made-up keys take no more memory than there is for them, and
 // the one who owes most is not forgotten for them.
 func TestKeysAreBounded(t *testing.T) {
