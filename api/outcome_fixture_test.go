@@ -45,6 +45,8 @@ func (*scriptedProvider) Name() string { return "bank" }
 
 func (*scriptedProvider) Accounts() []string { return []string{rails.KindBank} }
 
+func (p *scriptedProvider) At(string) rails.Payees { return p }
+
 func (*scriptedProvider) Check(rails.Payment) error { return nil }
 
 func (r *scriptedProvider) Pay(context.Context, rails.Payment) (rails.Result, error) {

@@ -50,11 +50,31 @@ func newFixture(t *testing.T) *fixture {
 
 func (f *fixture) Do(_ context.Context, r ledger.Request) (ledger.Receipt, error) {
 	f.trace = append(f.trace, domain.CommandName(r.Command))
+	receipt := f.receipt
 	if failed, ok := r.Command.(domain.RecordFailed); ok {
 		f.trace = append(f.trace, failed.Code)
+		if receipt.Events == nil { // none would mean that another node has sent an order
+			receipt.Events = []domain.Event{domain.PayoutFailed{}}
+		}
 	}
 	f.request = r
-	return f.receipt, f.ledgerErr
+	return receipt, f.ledgerErr
+}
+
+// The fixture's ledger shows no state, so nothing stops a payout. See logged for one that does.
+
+func (*fixture) View(context.Context, string, func(*domain.Merchant)) error { return nil }
+
+func (*fixture) ViewIf(context.Context, string, func(*domain.Merchant) bool, func(*domain.Merchant)) error {
+	return nil
+}
+
+func (*fixture) ViewPayouts(context.Context, string, []string, func(*domain.Merchant)) error {
+	return nil
+}
+
+func (*fixture) RuleAgainstRetry(context.Context, string, string) (domain.Rule, error) {
+	return "", nil
 }
 
 // work is the first attempt on a new event.
@@ -168,3 +188,5 @@ type onePayee struct {
 }
 
 func (p onePayee) Account(context.Context, string) (Account, error) { return p.account, p.err }
+
+func (p onePayee) At(string) Payees { return p }

@@ -12,17 +12,6 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 )
 
-// viewer is a Ledger whose state can be read, as ledger.Ledger's can. With any other, refusals are
-// not recorded, and count as lost responses after a restart.
-type viewer interface {
-	View(ctx context.Context, merchant string, look func(*domain.Merchant)) error
-}
-
-// promiseViewer is a viewer that loads the payouts of a promise that have left memory.
-type promiseViewer interface {
-	ViewPayouts(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error
-}
-
 // ticket is this process's sole right to an attempt that the log has without an answer. It holds
 // while none of the orders that were sent under it can have created a transfer.
 type ticket struct {
@@ -70,26 +59,24 @@ func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w f
 		}
 		return s, nil
 	}
-	if j.d.viewer != nil {
-		no, reference := j.payout, e.Reference // or the closure would move j and e to the heap for every payout
-		hasOthers := false
-		look := func(m *domain.Merchant) {
-			p := m.Payouts[no]
-			s.ended = p == nil || !p.IsOpen() || p.Reference() != reference
-			if !s.ended {
-				s.Attempts, s.allRefused = p.AttemptsSoFar(), p.AllRefused()
-				s.stopped, hasOthers = !m.MayResend(p), p.Promise != nil
-				s.beside, s.needless = m.OpenTransfersBeside(p, p.Rail), m.PaidByAnother(p)
-				s.heldBack = s.allRefused && m.HeldBackBy() != nil
-			}
+	no, reference := j.payout, e.Reference // or the closure would move j and e to the heap for every payout
+	hasOthers := false
+	look := func(m *domain.Merchant) {
+		p := m.Payouts[no]
+		s.ended = p == nil || !p.IsOpen() || p.Reference() != reference
+		if !s.ended {
+			s.Attempts, s.allRefused = p.AttemptsSoFar(), p.AllRefused()
+			s.stopped, hasOthers = !m.MayResend(p), p.Promise != nil
+			s.beside, s.needless = m.OpenTransfersBeside(p, p.Rail), m.PaidByAnother(p)
+			s.heldBack = s.allRefused && m.HeldBackBy() != nil
 		}
-		err := j.d.viewer.View(ctx, j.merchant, look)
-		if whole, ok := j.d.viewer.(promiseViewer); ok && hasOthers && err == nil {
-			err = whole.ViewPayouts(ctx, j.merchant, []string{no}, look)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("read the attempts of payout %s: %w", j.payout, err)
-		}
+	}
+	err := j.d.o.Ledger.View(ctx, j.merchant, look)
+	if hasOthers && err == nil {
+		err = j.d.o.Ledger.ViewPayouts(ctx, j.merchant, []string{no}, look)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the attempts of payout %s: %w", j.payout, err)
 	}
 	if held.attempt == s.Last && !s.InDoubt && !s.Refused {
 		s.ticket = held
@@ -99,7 +86,7 @@ func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w f
 
 // shared reports whether another process may work on the same payout at the same time. Only the one
 // that stored PayoutSubmitted may then send the first order without recording it.
-func (d *Dispatcher) shared() bool { return d.viewer != nil && d.o.Mine != nil }
+func (d *Dispatcher) shared() bool { return d.o.Mine != nil }
 
 // keepTicket keeps the ticket for the next try, or gives it up.
 func (j job) keepTicket(keep bool) {
@@ -217,8 +204,6 @@ func (j job) refused(ctx context.Context, rail Rail, e domain.PayoutSubmitted, r
 		return Result{}, &refusalError{Rejection: *r, found: &result}
 	case err == nil && result.State != NotFound, !s.unsent():
 		return result, err
-	case err != nil && final && j.d.viewer == nil:
-		return Result{}, err
 	case err != nil:
 		return Result{}, &refusalError{Rejection: *r, unproved: !refusesCaller(r, err)}
 	case !final && !overdue:
@@ -247,7 +232,7 @@ func (j job) refusal(ctx context.Context, rail Rail, r *refusalError, w follow.W
 		report.Attempt = j.standing.Last
 	}
 	switch {
-	case r.unproved && j.d.viewer != nil:
+	case r.unproved:
 		j.standing.ticket.report, j.standing.ticket.unproved = &report, true
 		j.keepTicket(true)
 		return j.unknown(code+": "+why, w), nil
@@ -255,7 +240,7 @@ func (j job) refusal(ctx context.Context, rail Rail, r *refusalError, w follow.W
 		return j.recordRefusal(ctx, rail, report, w)
 	}
 	out := j.pending(rail, *r.found, w)
-	if !r.found.confirming() && j.d.viewer != nil {
+	if !r.found.confirming() {
 		out.name, out.command = keyOf("stalled", string(report.Cause)), report
 	}
 	return out, nil
@@ -288,9 +273,6 @@ func (j job) proveRefusal(ctx context.Context, rail Rail, e domain.PayoutSubmitt
 func (j job) recordRefusal(ctx context.Context, rail Rail, report domain.RecordRefused, w follow.Work) (outcome, error) {
 	s := j.standing
 	unknown := j.unknown(report.Code+": "+report.Why, w)
-	if j.d.viewer == nil {
-		return unknown, nil
-	}
 	s.ticket.report = &report
 	j.keepTicket(true)
 	receipt, err := j.doAndWait(ctx, fmt.Sprintf("outcome:%s:refused:%d", j.reference, report.Attempt), report)

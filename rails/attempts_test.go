@@ -73,6 +73,10 @@ func (l *logged) ViewIf(ctx context.Context, merchant string, needed func(*domai
 	return l.w.Ledger.ViewIf(ctx, merchant, needed, look)
 }
 
+func (l *logged) ViewPayouts(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error {
+	return l.w.Ledger.ViewPayouts(ctx, merchant, payouts, look)
+}
+
 // try makes an attempt, as fixture.expect does; the one numbered 0 is the first of a new payout.
 func (l *logged) try(n int, want string, replies ...any) follow.Answer {
 	l.t.Helper()

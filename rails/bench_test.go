@@ -21,6 +21,16 @@ func (yes) Do(context.Context, ledger.Request) (ledger.Receipt, error) {
 	return ledger.Receipt{Events: []domain.Event{domain.PayoutPaid{}}}, nil
 }
 
+func (yes) View(context.Context, string, func(*domain.Merchant)) error { return nil }
+
+func (yes) ViewIf(context.Context, string, func(*domain.Merchant) bool, func(*domain.Merchant)) error {
+	return nil
+}
+
+func (yes) ViewPayouts(context.Context, string, []string, func(*domain.Merchant)) error { return nil }
+
+func (yes) RuleAgainstRetry(context.Context, string, string) (domain.Rule, error) { return "", nil }
+
 func (yes) Pay(context.Context, rails.Payment) (rails.Result, error) {
 	return rails.Result{State: rails.Paid, RailID: "SBX-0000000001"}, nil
 }

@@ -17,9 +17,13 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 )
 
-// Ledger takes the dispatcher's commands; see ledger.Ledger.
+// Ledger is what the dispatcher needs of a *ledger.Ledger.
 type Ledger interface {
 	Do(ctx context.Context, r ledger.Request) (ledger.Receipt, error)
+	View(ctx context.Context, merchant string, look func(*domain.Merchant)) error
+	ViewIf(ctx context.Context, merchant string, needed func(*domain.Merchant) bool, look func(*domain.Merchant)) error
+	ViewPayouts(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error
+	RuleAgainstRetry(ctx context.Context, merchant, payout string) (domain.Rule, error)
 }
 
 // Options are the parts of a Dispatcher. The first four are required.
@@ -75,11 +79,7 @@ type Payees interface {
 	// Account is the account that a pseudonym stands for, the zero Account if it stands for
 	// something else, and ErrForgotten if it was erased.
 	Account(ctx context.Context, pseudonym string) (Account, error)
-}
-
-// MerchantPayees is a Payees whose accounts a single merchant can erase.
-type MerchantPayees interface {
-	// At returns the accounts that a merchant may pay.
+	// At returns the accounts that a merchant may pay: it may have erased one that others have not.
 	At(merchant string) Payees
 }
 
@@ -137,7 +137,6 @@ type Dispatcher struct {
 	rails      map[string]Rail
 	troubles   troubles
 	proofs     accountProofs
-	viewer     viewer // nil if Options.Ledger is none
 	tickets    payoutMap[ticket]
 	pauses     payoutMap[pause]
 	payments   map[string]*atomic.Int64 // made by each rail, for this process
@@ -169,7 +168,6 @@ func NewDispatcher(o Options) *Dispatcher {
 		o.Later = waitFor(o.Ledger)
 	}
 	d := &Dispatcher{o: o, started: o.Now(), rails: make(map[string]Rail), payments: make(map[string]*atomic.Int64)}
-	d.viewer, _ = o.Ledger.(viewer)
 	for _, r := range slices.Concat(o.Others, slices.Collect(maps.Values(o.Own)), []Rail{o.Rail}) {
 		d.rails[r.Name()], d.payments[r.Name()] = r, new(atomic.Int64)
 	}
@@ -270,7 +268,7 @@ func (j job) submit(ctx context.Context, rail Rail, key string, w follow.Work, a
 		answer(j.askAgain(w.Attempt), nil)
 		return
 	}
-	submit := domain.SubmitPayout{Payout: j.payout, Rail: rail.Name(), Source: SourceFrom(rail), Unasked: j.d.viewer != nil}
+	submit := domain.SubmitPayout{Payout: j.payout, Rail: rail.Name(), Source: SourceFrom(rail), Unasked: true}
 	if configured, ok := As[Configured](rail); ok {
 		submit.Settings = configured.OrderSettings()
 	}

@@ -127,23 +127,14 @@ func (j job) checkStanding(ctx context.Context) error {
 	return nil
 }
 
-// conditionalViewer is a viewer that can answer without holding up the merchant's commands.
-type conditionalViewer interface {
-	ViewIf(ctx context.Context, merchant string, needed func(*domain.Merchant) bool, look func(*domain.Merchant)) error
-}
-
 // plainlyStands is the fast path of checkStanding, for an open payout that is a promise by itself.
 func (j job) plainlyStands(ctx context.Context) bool {
-	viewer, ok := j.d.viewer.(conditionalViewer)
-	if !ok {
-		return false
-	}
 	doubtful := func(m *domain.Merchant) bool {
 		p := m.Payouts[j.payout]
 		return p == nil || !p.IsOpen() || p.Reference() != j.reference || p.Promise != nil || !m.MayResend(p)
 	}
 	stands := true
-	err := viewer.ViewIf(ctx, j.merchant, doubtful, func(m *domain.Merchant) { stands = !doubtful(m) })
+	err := j.d.o.Ledger.ViewIf(ctx, j.merchant, doubtful, func(m *domain.Merchant) { stands = !doubtful(m) })
 	return err == nil && stands
 }
 
@@ -225,11 +216,7 @@ func (j job) findAccount(ctx context.Context, rail Rail, p *Payment) (code strin
 		return "", nil
 	}
 	if p.Payee != "" {
-		payees := j.d.o.Payees
-		if scoped, ok := payees.(MerchantPayees); ok {
-			payees = scoped.At(j.merchant)
-		}
-		p.Account, err = payees.Account(ctx, p.Payee)
+		p.Account, err = j.d.o.Payees.At(j.merchant).Account(ctx, p.Payee)
 		if errors.Is(err, ErrForgotten) {
 			return codeForgotten, err
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -93,9 +94,14 @@ func TestAnotherNodeMayHavePaidAnErasedPayee(t *testing.T) {
 	f := newFixture(t)
 	f.Rail, f.Payees = bankRail{f.Rail}, onePayee{err: ErrForgotten}
 	f.Mine = func(string) bool { return true }
-	f.expect(f.first(), "query RecordPaid done", isPaid)
-	f.expect(f.first(), "query RecordUnknown again", errDown)
-	f.expect(f.first(), "query RecordFailed PAYEE_FORGOTTEN done", isMissing)
+	f.d = NewDispatcher(f.Options)
+	submittedHere := func() follow.Work {
+		f.d.tickets.put("P1", ticket{attempt: 1})
+		return f.first()
+	}
+	f.expect(submittedHere(), "query RecordPaid done", isPaid)
+	f.expect(submittedHere(), "query RecordUnknown again", errDown)
+	f.expect(submittedHere(), "query RecordFailed PAYEE_FORGOTTEN done", isMissing)
 }
 
 func TestQueriedTransferIsCompared(t *testing.T) {

@@ -106,6 +106,8 @@ func (a accounts) Account(_ context.Context, pseudonym string) (rails.Account, e
 	return account, nil
 }
 
+func (a accounts) At(string) rails.Payees { return a }
+
 var bea = rails.Account{Kind: rails.KindBank, ID: "6222"}
 
 // A merchant's own rail is given the account behind the payee; it may have to hear an order

@@ -101,6 +101,8 @@ var fakeProviders = map[string]func(t *testing.T, refuse func(reference string) 
 // Account implements rails.Payees: all customers have the same.
 func (p fakeProvider) Account(context.Context, string) (rails.Account, error) { return p.account, nil }
 
+func (p fakeProvider) At(string) rails.Payees { return p }
+
 // optionsFor are the options of a dispatcher that pays through a fake.
 func (w *world) optionsFor(p fakeProvider, client *http.Client, rightKey bool) rails.Options {
 	rail, err := p.connect(client, rightKey)

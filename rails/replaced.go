@@ -38,10 +38,7 @@ func (j job) submitAfterAsking(ctx context.Context, key string, submit domain.Su
 
 // viewPromise shows the merchant with the payout's promise in memory.
 func (j job) viewPromise(ctx context.Context, look func(*domain.Merchant)) error {
-	if whole, ok := j.d.viewer.(promiseViewer); ok {
-		return whole.ViewPayouts(ctx, j.merchant, []string{j.payout}, look)
-	}
-	return j.d.viewer.View(ctx, j.merchant, look)
+	return j.d.o.Ledger.ViewPayouts(ctx, j.merchant, []string{j.payout}, look)
 }
 
 // askBeforeResending stops an order if the news about its promise's other transfers changes its standing.

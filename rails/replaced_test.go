@@ -39,10 +39,6 @@ func (r replacing) View(_ context.Context, merchant string, look func(*domain.Me
 	return nil
 }
 
-func (r replacing) ViewPayouts(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error {
-	return r.w.Ledger.ViewPayouts(ctx, merchant, payouts, look)
-}
-
 func newReplacing(t *testing.T, meanwhile ...func(first string) domain.Command) replacing {
 	r := replacing{logged: newLogged(t)}
 	order := domain.OrderFacts{ID: "O1", State: "completed", Total: ledgertest.CNY(100_00)}

@@ -12,24 +12,15 @@ func notResent(because string) error {
 	return &Trouble{Code: "NOT_RESENT", Do: "not sent again, because the payout " + because + ": check at the provider, then resolve it"}
 }
 
-// retryChecker is a Ledger that can evaluate a submitted payout again, as ledger.Ledger can.
-type retryChecker interface {
-	RuleAgainstRetry(ctx context.Context, merchant, payout string) (domain.Rule, error)
-}
-
 // checkResend returns an error unless an order that had no answer may be sent again.
 func (j job) checkResend(ctx context.Context) error {
 	if j.standing.stopped {
 		return notResent("was closed or replaced, or is stopped by a dispute, a suspension or a restore")
 	}
-	checker, ok := j.d.o.Ledger.(retryChecker)
-	if !ok {
-		return nil
-	}
 	if err := j.d.awaitOrders(ctx); err != nil {
 		return errors.Join(errNotRecorded, err)
 	}
-	rule, err := checker.RuleAgainstRetry(ctx, j.merchant, j.payout)
+	rule, err := j.d.o.Ledger.RuleAgainstRetry(ctx, j.merchant, j.payout)
 	if err != nil { // not as ErrNotBegun, which is retried without back-off
 		return err
 	}

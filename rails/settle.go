@@ -156,7 +156,7 @@ func (j job) failed(ctx context.Context, rail Rail, result Result) domain.Record
 		j.tell(rail, trouble, true)
 	}
 	failed := domain.RecordFailed{Payout: j.payout, Transfer: j.transfer, Code: code, Why: why, Cause: result.Cause, Correctable: result.Correctable()}
-	if j.standing.byRefusal && j.d.viewer != nil {
+	if j.standing.byRefusal {
 		failed.Attempt = j.standing.Last
 	}
 	return failed

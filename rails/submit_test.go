@@ -13,6 +13,9 @@ import (
 
 var authorized = domain.PayoutAuthorized{Payout: "P1"}
 
+// heldBack is the trace of a submission that stores nothing: see submitAfterAsking.
+const heldBack = "SubmitPayout SubmitPayout aside"
+
 func TestRailOfASubmission(t *testing.T) {
 	choice := func(name string, err error) func(context.Context, string, string) (string, error) {
 		return func(context.Context, string, string) (string, error) { return name, err }
@@ -35,7 +38,7 @@ func TestRailOfASubmission(t *testing.T) {
 			f := newFixture(t)
 			f.Others, f.Own = []Rail{scriptedRail{f, "other"}}, c.options.Own
 			f.Claimed, f.Choose = c.options.Claimed, c.options.Choose
-			f.expect(f.work(c.event), "SubmitPayout aside")
+			f.expect(f.work(c.event), heldBack)
 			f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: c.rail, Late: c.late})
 			equal(t, "key", f.request.Key, c.key)
 		})
@@ -74,7 +77,7 @@ func TestOnlyALateSubmissionWaitsForOrders(t *testing.T) {
 		f.d.started = noon.Add(-time.Hour)
 		w := f.work(authorized)
 		w.Event.RecordedAt = noon.Add(-time.Minute)
-		f.expect(w, "SubmitPayout aside")
+		f.expect(w, heldBack)
 
 		w.Event.RecordedAt = noon.Add(-time.Minute - 1)
 		cancelled, cancel := context.WithCancel(t.Context())
@@ -96,7 +99,7 @@ func TestSubmissionFromBeforeTheStartIsLate(t *testing.T) {
 	f := newFixture(t)
 	w := f.work(authorized)
 	w.Event.RecordedAt = noon.Add(-time.Second)
-	f.expect(w, "SubmitPayout aside")
+	f.expect(w, heldBack)
 	f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: "bank", Late: true})
 }
 

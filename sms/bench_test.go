@@ -19,6 +19,14 @@ func (yes) View(context.Context, string, func(*domain.Merchant)) error { return 
 
 func (yes) Do(context.Context, ledger.Request) (ledger.Receipt, error) { return ledger.Receipt{}, nil }
 
+func (yes) Check(context.Context, ledger.Request) (ledger.Receipt, error) {
+	return ledger.Receipt{}, nil
+}
+
+func (yes) Lookup(context.Context, string, string) (ledger.Receipt, error) {
+	return ledger.Receipt{}, nil
+}
+
 // BenchmarkDispatch is what one code costs beside the ledger's work.
 func BenchmarkDispatch(b *testing.B) {
 	codes, err := sms.NewCodes([]byte(ledgertest.Key))

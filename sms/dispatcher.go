@@ -15,15 +15,12 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 )
 
-// Ledger takes the dispatcher's commands; see ledger.Ledger.
+// Ledger is what the dispatcher needs of a *ledger.Ledger.
 type Ledger interface {
 	Do(ctx context.Context, r ledger.Request) (ledger.Receipt, error)
-	View(ctx context.Context, merchant string, look func(*domain.Merchant)) error
-}
-
-// checker is a Ledger that decides without recording; see ledger.Ledger.
-type checker interface {
 	Check(ctx context.Context, r ledger.Request) (ledger.Receipt, error)
+	Lookup(ctx context.Context, stream, key string) (ledger.Receipt, error)
+	View(ctx context.Context, merchant string, look func(*domain.Merchant)) error
 }
 
 // Phones tells the number behind a pseudonym; see vault.Vault.
@@ -264,13 +261,9 @@ func (d *Dispatcher) ended(ctx context.Context, m *Message, w *follow.Work) (boo
 	if r, ok := w.Memo.(*request); ok && w.Fresh && time.Since(r.read) < shortestLife { // most are
 		return false, nil
 	}
-	asks, ok := d.o.Ledger.(checker)
-	if !ok {
-		return false, nil
-	}
 	ctx, cancel := context.WithTimeout(ctx, ledgerTimeout)
 	defer cancel()
-	now, err := asks.Check(ctx, ledger.Request{Merchant: m.Merchant, Key: "code-age", Actor: sender, Command: domain.RecordSMSSent{
+	now, err := d.o.Ledger.Check(ctx, ledger.Request{Merchant: m.Merchant, Key: "code-age", Actor: sender, Command: domain.RecordSMSSent{
 		Payout: m.Payout, Challenge: m.Challenge, Send: m.Send, Provider: d.o.Sender.Name(),
 	}})
 	if err != nil {

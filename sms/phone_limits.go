@@ -148,16 +148,12 @@ func (d *Dispatcher) NextSend(ctx context.Context, merchant string, issued domai
 	if err != nil || l.hour == 0 && l.day == 0 {
 		return time.Time{}, err
 	}
-	asks, ok := d.o.Ledger.(checker)
-	if !ok {
-		return time.Time{}, nil
-	}
 	m := Message{Merchant: merchant, Phone: issued.Phone}
 	if err := d.reveal(ctx, &m); err != nil {
 		return time.Time{}, err
 	}
 	m.E164, _ = person.Phone(m.To, l.country)
-	receipt, err := asks.Check(ctx, ledger.Request{
+	receipt, err := d.o.Ledger.Check(ctx, ledger.Request{
 		Phone: d.o.Codes.PhoneHash(onePhone(&m)), Key: "next-send", Actor: sender, Command: domain.CountPhoneSend{
 			Merchant: merchant, Payout: issued.Payout, Challenge: issued.Challenge, HourMax: l.hour, DayMax: l.day,
 		},

@@ -7,22 +7,12 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
-	"github.com/amends-ledger/amends/ledger"
 )
-
-// keyFinder is a Ledger that finds the stored answer to a key; see ledger.Ledger.
-type keyFinder interface {
-	Lookup(ctx context.Context, stream, key string) (ledger.Receipt, error)
-}
 
 // SendVerdict is NextSend for a challenge that is in the log, and never changes: it returns what
 // the phone's stream decided when the message was counted against the phone's limits. If the
 // dispatcher has not had it counted yet, SendVerdict does, under the same key.
 func (d *Dispatcher) SendVerdict(ctx context.Context, merchant string, issued domain.SMSChallengeIssued) (time.Time, error) {
-	keys, ok := d.o.Ledger.(keyFinder)
-	if !ok {
-		return time.Time{}, nil
-	}
 	l, err := d.limitsOf(ctx, merchant)
 	if err != nil {
 		return time.Time{}, err
@@ -37,7 +27,7 @@ func (d *Dispatcher) SendVerdict(ctx context.Context, merchant string, issued do
 			return time.Time{}, err
 		}
 	}
-	verdict, err := keys.Lookup(ctx, domain.PhoneStream(d.o.Codes.PhoneHash(onePhone(m))), countKey(m))
+	verdict, err := d.o.Ledger.Lookup(ctx, domain.PhoneStream(d.o.Codes.PhoneHash(onePhone(m))), countKey(m))
 	if err != nil {
 		return time.Time{}, fmt.Errorf("look up messages to a phone: %w", err)
 	}

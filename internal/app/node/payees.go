@@ -13,19 +13,21 @@ type payees struct {
 	vault interface {
 		Reveal(ctx context.Context, pseudonym string) (value string, salt []byte, err error)
 	}
+	all      *vault.Vault
 	ownKinds []string
 }
 
 // payees reads the accounts of all merchants.
-func (m *Node) payees() payees { return payees{m.Vault, m.Connected.ownKinds} }
+func (m *Node) payees() payees { return payees{m.Vault, m.Vault, m.Connected.ownKinds} }
 
-// allPayees implements rails.MerchantPayees.
-type allPayees struct {
-	payees
-	all *vault.Vault
+// At implements rails.Payees.
+func (p payees) At(merchant string) rails.Payees {
+	return p.at(merchant)
 }
 
-func (p allPayees) At(merchant string) rails.Payees { return payees{p.all.At(merchant), p.ownKinds} }
+func (p payees) at(merchant string) payees {
+	return payees{p.all.At(merchant), p.all, p.ownKinds}
+}
 
 // Account implements rails.Payees. What a merchant calls a customer may be an account, or
 // anything else.

@@ -125,7 +125,7 @@ func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
 		return watch.Rail(r)
 	}
 	if m.Vault != nil {
-		o.Payees = allPayees{m.payees(), m.Vault}
+		o.Payees = m.payees()
 	}
 	o.Choose = m.chooseRail
 	for _, l := range m.Connected.all {

@@ -16,7 +16,7 @@ import (
 func (m *Node) Receipts(h datadir.Home) *receipts.Fetcher {
 	m.receiptsOnce.Do(func() {
 		m.receipts = &receipts.Fetcher{
-			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Clock: m.Time, Payee: allPayees{m.payees(), m.Vault}.paidAccount,
+			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Clock: m.Time, Payee: m.payees().paidAccount,
 			Rail: func(name string) rails.Rail {
 				if name == sandbox.Name && m.Demo != nil {
 					return m.Demo
@@ -32,13 +32,13 @@ func (m *Node) Receipts(h datadir.Home) *receipts.Fetcher {
 }
 
 // paidAccount is the account that a payout went to, and whether it or the customer was erased.
-func (p allPayees) paidAccount(ctx context.Context, r *records.Record) (account rails.Account, erased bool, err error) {
+func (p payees) paidAccount(ctx context.Context, r *records.Record) (account rails.Account, erased bool, err error) {
 	for _, pseudonym := range []string{r.Customer, r.Payee} { // without a payee, the customer is the account
 		if pseudonym == "" {
 			continue
 		}
 		var wrong error
-		account, wrong, err = (payees{p.all.At(r.Merchant), p.ownKinds}).read(ctx, pseudonym)
+		account, wrong, err = p.at(r.Merchant).read(ctx, pseudonym)
 		if err != nil || errors.Is(wrong, rails.ErrForgotten) {
 			return rails.Account{}, err == nil, err
 		}
