@@ -13,7 +13,10 @@ import (
 )
 
 // byClock refuses tokens for a reason, and takes those of the other tests.
-type byClock struct{ kind atomic.Value }
+type byClock struct {
+	testTokens
+	kind atomic.Value
+}
 
 func (b *byClock) Verify(ctx context.Context, token string) (identity.Principal, error) {
 	if kind, _ := b.kind.Load().(identity.Kind); kind != "" {

@@ -2,14 +2,12 @@ package api
 
 import (
 	"bytes"
-	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
 	"testing"
 
-	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
 )
@@ -87,10 +85,4 @@ func errorsIn(log string) string {
 		}
 	}
 	return out.String()
-}
-
-// VerifyLogin accepts no identity provider's token. Without it, logging in with one is answered
-// with 501, which the validator counts as a fault.
-func (signedOrPlain) VerifyLogin(context.Context, string) ([]identity.Principal, error) {
-	return nil, &identity.Refusal{Kind: identity.BadSignature}
 }

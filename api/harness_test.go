@@ -97,6 +97,10 @@ func (testTokens) Verify(_ context.Context, token string) (identity.Principal, e
 	return p, nil
 }
 
+func (testTokens) VerifyLogin(context.Context, string) ([]identity.Principal, error) {
+	return nil, &identity.Refusal{Kind: identity.UnknownIssuer}
+}
+
 // Tokens of the test's callers.
 const (
 	asPlatform = "platform::market"

@@ -8,26 +8,22 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/sms"
 )
-
-// Checkpoints tells what was signed of the log, such as *audit.Checkpoints.
-type Checkpoints interface {
-	Latest() (audit.Checkpoint, bool)
-	Key() *audit.Key
-}
 
 // Messaging reports on the SMS provider and the notification channels, and tests them. A test
 // returns an error if the message was not accepted; the caller sees its text.
 type Messaging interface {
 	SMSProvider() types.SMSProvider
 	TestSMS(ctx context.Context, phone string, lang explain.Lang) error
+	// ConfirmTestSMS reports whether a code is that of the last test SMS.
+	ConfirmTestSMS(code string) (bool, error)
 	Channels() ([]types.NotificationChannel, error)
 	TestChannel(ctx context.Context, name string) error
 }
@@ -41,7 +37,10 @@ type Texts interface {
 
 // DemoRail is a rail that moves no money, and can be told what payments shall meet.
 type DemoRail interface {
-	Faults() types.RailFaults
+	rails.Rail
+	// Statement lists what the rail has paid for a merchant, without times.
+	Statement(ctx context.Context, merchant string) ([]types.StatementLine, error)
+	ListFaults(context.Context) (types.RailFaults, error)
 	// Order keeps what payments to come shall meet; what can't be done is an error.
 	Order(context.Context, types.RailFault) (types.RailFault, error)
 	// Settle decides a payment that is held, and ends the silence about one; false: neither.

@@ -242,3 +242,7 @@ type revoked struct{}
 func (revoked) Verify(_ context.Context, _ string) (identity.Principal, error) {
 	return identity.Principal{}, &identity.Refusal{Kind: identity.Revoked}
 }
+
+func (revoked) VerifyLogin(context.Context, string) ([]identity.Principal, error) {
+	return nil, &identity.Refusal{Kind: identity.UnknownIssuer}
+}

@@ -34,6 +34,10 @@ func (t signedOrPlain) Verify(ctx context.Context, token string) (identity.Princ
 	return testTokens{}.Verify(ctx, token)
 }
 
+func (t signedOrPlain) VerifyLogin(ctx context.Context, token string) ([]identity.Principal, error) {
+	return t.signed.VerifyLogin(ctx, token)
+}
+
 func (w *world) addUsers(o *Options) {
 	ring, err := identity.OpenRing(w.t.Context(), identity.RingOptions{Clock: clocktest.Clock{}, Path: "/identity.json", FS: w.fs})
 	if err != nil {

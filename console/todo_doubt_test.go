@@ -9,12 +9,13 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
+	"github.com/amends-ledger/amends/orders"
 )
 
 // recheckOrders has an approval read its order again, as in a server.
 func (s *site) recheckOrders() {
 	for _, l := range s.ledgers {
-		l.LookAgain(purchase.Finder{Orders: s.options.Orders, Ledger: l}.OfPayout)
+		l.LookAgain(purchase.Finder{Orders: s.options.Orders.(*orders.File), Ledger: l}.OfPayout)
 	}
 }
 

@@ -51,3 +51,7 @@ func addUsers(ctx context.Context, fs vfs.FS, o *api.Options) error {
 	}
 	return err
 }
+
+func (t tokens) VerifyLogin(ctx context.Context, token string) ([]identity.Principal, error) {
+	return t.signed.VerifyLogin(ctx, token)
+}

@@ -83,6 +83,10 @@ func (ownerTokens) Verify(_ context.Context, token string) (identity.Principal, 
 	return identity.Principal{Role: domain.RoleOwner, Merchant: token, Subject: "boss"}, nil
 }
 
+func (ownerTokens) VerifyLogin(context.Context, string) ([]identity.Principal, error) {
+	return nil, &identity.Refusal{Kind: identity.UnknownIssuer}
+}
+
 func check(t *testing.T, err error) {
 	t.Helper()
 	if err != nil {

@@ -107,11 +107,10 @@ type pack struct {
 
 // signed is what can prove events.
 func (s *Handlers) signed() (evidence.Signed, error) {
-	p, ok := s.Checkpoints.(evidence.Signed)
-	if !ok || !p.Key().CanSign() || s.Past == nil {
+	if s.Checkpoints == nil || !s.Checkpoints.Key().CanSign() || s.Past == nil {
 		return nil, route.NewProblem(http.StatusConflict, "NOT_SIGNED", "cannot produce a proof: this ledger does not sign checkpoints", "send the request to the server that has the ledger's signing key")
 	}
-	return p, nil
+	return s.Checkpoints, nil
 }
 
 // evidenceOf gathers all but personal values and attachments.

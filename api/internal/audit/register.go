@@ -17,11 +17,8 @@ type Deps struct {
 	*route.Commands
 	*query.Reader
 
-	Past        *ledger.Past
-	Checkpoints interface {
-		Latest() (audit.Checkpoint, bool)
-		Key() *audit.Key
-	}
+	Past          *ledger.Past
+	Checkpoints   *audit.Checkpoints
 	Witnesses     *witness.Panel
 	Countersigned func() (audit.Checkpoint, bool, error)
 	Attachments   *attachment.Store

@@ -44,8 +44,7 @@ func (s *Handlers) drawSample(ctx context.Context, _ *route.Call, in *struct {
 	Size  int64  `query:"size" minimum:"0" doc:"Size of an earlier tree head, to reproduce a sample. Defaults to the latest checkpoint"`
 },
 ) (*route.Body[types.Sample], error) {
-	signed, ok := s.Checkpoints.(interface{ Tree() *audit.Tree })
-	if !ok || s.Checkpoints == nil {
+	if s.Checkpoints == nil {
 		return nil, route.NewProblem(http.StatusConflict, "NOT_SIGNED", "cannot select a sample: this server does not sign checkpoints", "send the request to the server that runs the ledger")
 	}
 	head, there := s.Checkpoints.Latest()
@@ -62,13 +61,13 @@ func (s *Handlers) drawSample(ctx context.Context, _ *route.Call, in *struct {
 		return nil, route.BadRequest("query.size", "exceeds the size of the latest checkpoint")
 	}
 	if in.Size > 0 && in.Size < head.Size {
-		root, err := signed.Tree().Root(ctx, in.Size)
+		root, err := s.Checkpoints.Tree().Root(ctx, in.Size)
 		if err != nil {
 			return nil, err
 		}
 		head = audit.Checkpoint{Origin: head.Origin, Size: in.Size, Root: root}
 	}
-	_, last, err := signed.Tree().Leaf(ctx, head.Size-1)
+	_, last, err := s.Checkpoints.Tree().Leaf(ctx, head.Size-1)
 	if err != nil {
 		return nil, err
 	}

@@ -130,8 +130,8 @@ func (s *Handlers) orderIn(ctx context.Context, c *route.Call, no string, states
 	if err != nil {
 		return nil, ordered, err
 	}
-	if demo, ok := s.DemoRail.(rails.Rail); ok && demo.Name() == given.Rail {
-		rail = demo
+	if s.DemoRail != nil && s.DemoRail.Name() == given.Rail {
+		rail = s.DemoRail
 	} else if s.Rail != nil {
 		rail = s.Rail(given.Rail)
 	}

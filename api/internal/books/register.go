@@ -27,7 +27,7 @@ type Deps struct {
 	Metrics           prometheus.Registerer
 	Rail              func(name string) rails.Rail
 	Rails             func(ctx context.Context, book bool) ([]types.Rail, error)
-	DemoRail          any // only its optional interfaces are used
+	DemoRail          demoRail
 	SameAccount       func(rail string) []string
 	LockLogins        func(context.Context) error
 	WarnOfOutstanding func(context.Context, *route.Call, *types.Changed)
@@ -54,4 +54,9 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s.fundsRoutes()
 	s.recoveryRoutes()
 	return s
+}
+
+type demoRail interface {
+	rails.Rail
+	Statement(ctx context.Context, merchant string) ([]types.StatementLine, error)
 }

@@ -21,11 +21,6 @@ const (
 	maxSandboxLines = 30_000
 )
 
-// statementIssuer is a DemoRail that lists a merchant's paid payments, without their times.
-type statementIssuer interface {
-	Statement(ctx context.Context, merchant string) ([]types.StatementLine, error)
-}
-
 func (s *Handlers) sandboxStatementRoute() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-sandbox-statement", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/sandbox/statement",
@@ -35,11 +30,10 @@ func (s *Handlers) sandboxStatementRoute() {
 }
 
 func (s *Handlers) getSandboxStatement(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.SandboxStatement], error) {
-	rail, ok := s.DemoRail.(statementIssuer)
-	if !ok {
+	if s.DemoRail == nil {
 		return nil, route.NotFound("this server has no sandbox rail")
 	}
-	lines, err := rail.Statement(ctx, c.Merchant)
+	lines, err := s.DemoRail.Statement(ctx, c.Merchant)
 	if err != nil {
 		return nil, err
 	}

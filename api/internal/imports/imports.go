@@ -11,23 +11,13 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/orders"
 )
 
 // Deps is what the routes need. A field named like one of api.Options has its meaning.
 type Deps struct {
 	Clock  clock.Clock
-	Orders workflow.Orders
-}
-
-// scheduleKeeper is an Orders that knows when its next update is due.
-type scheduleKeeper interface {
-	ExpectImport(ctx context.Context, merchant string, at time.Time, within time.Duration) error
-}
-
-// digestKeeper is an Orders that stores the digests of orders.
-type digestKeeper interface {
-	Digests(ctx context.Context, merchant string, numbers []string) ([]string, error)
+	Orders *orders.File // nil if they are not stored here
 }
 
 // maxDigestsBytes fits the most orders, with the longest numbers and digests.
@@ -54,11 +44,10 @@ func (d Deps) compare(ctx context.Context, c *route.Call, in *route.BodyInput[ty
 	if len(in.Body.Digests) != len(numbers) {
 		return nil, route.BadRequest("body.digests", "must have one digest for each order number")
 	}
-	keeper, ok := d.Orders.(digestKeeper)
-	if !ok {
+	if d.Orders == nil {
 		return route.OK(types.ChangedOrders{Changed: numbers}), nil
 	}
-	stored, err := keeper.Digests(ctx, c.Merchant, numbers)
+	stored, err := d.Orders.Digests(ctx, c.Merchant, numbers)
 	if err != nil {
 		return nil, err
 	}
@@ -72,9 +61,8 @@ func (d Deps) compare(ctx context.Context, c *route.Call, in *route.BodyInput[ty
 }
 
 func (d Deps) putSchedule(ctx context.Context, c *route.Call, in *route.BodyInput[types.OrderSchedule]) (*struct{}, error) {
-	keeper, ok := d.Orders.(scheduleKeeper)
-	if !ok {
+	if d.Orders == nil {
 		return nil, route.NotConfigured()
 	}
-	return nil, keeper.ExpectImport(ctx, c.Merchant, d.Clock.Now(), time.Duration(in.Body.NextWithin)*time.Second)
+	return nil, d.Orders.ExpectImport(ctx, c.Merchant, d.Clock.Now(), time.Duration(in.Body.NextWithin)*time.Second)
 }

@@ -19,12 +19,6 @@ import (
 // maxLoginBody fits the longest token of an identity provider. Anybody can send one.
 const maxLoginBody = 16 << 10
 
-// loginVerifier is implemented by Tokens that accept an identity provider's token with several
-// roles, such as identity.Verifier.
-type loginVerifier interface {
-	VerifyLogin(ctx context.Context, token string) ([]identity.Principal, error)
-}
-
 // sessionRoutes log people in and out.
 func (s *Handlers) sessionRoutes() {
 	op := func(id, method, path string, status int, summary, description string) huma.Operation {
@@ -124,11 +118,7 @@ func (s *Handlers) logSession(ctx context.Context, c *route.Call, t users.Token)
 }
 
 func (s *Handlers) logInByProvider(ctx context.Context, d *users.Directory, token string, from users.Origin) (users.Token, error) {
-	verifier, ok := s.router.Tokens.(loginVerifier)
-	if !ok {
-		return users.Token{}, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server does not start sessions for identity providers", "use the provider's token directly")
-	}
-	verified, err := verifier.VerifyLogin(ctx, token)
+	verified, err := s.router.Tokens.VerifyLogin(ctx, token)
 	if err != nil {
 		return users.Token{}, err
 	}

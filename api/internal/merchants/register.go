@@ -9,7 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/orders"
 )
 
 // Deps is what the routes need. A field named like one of api.Options has its meaning.
@@ -18,7 +18,7 @@ type Deps struct {
 	*query.Reader
 
 	Logins     *logins.Handlers
-	Orders     workflow.Orders
+	Orders     *orders.File // nil if they are not stored here
 	Agreements *agreement.Library
 	Due        func(ctx context.Context, merchant string) error
 

@@ -11,7 +11,6 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
@@ -91,10 +90,9 @@ func hasPayingAgent(m *domain.Merchant) bool {
 }
 
 func (s *Handlers) hasOrders(ctx context.Context, merchant string) (bool, error) {
-	store, ok := s.Orders.(privacy.OrderSearcher)
-	if !ok {
+	if s.Orders == nil {
 		return false, nil
 	}
-	found, err := store.Search(ctx, orders.Query{Merchant: merchant, Limit: 1})
+	found, err := s.Orders.Search(ctx, orders.Query{Merchant: merchant, Limit: 1})
 	return len(found) > 0, err
 }

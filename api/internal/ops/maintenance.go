@@ -10,11 +10,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 )
 
-// faultLister is a DemoRail whose faults are in a database, so that listing them can fail.
-type faultLister interface {
-	ListFaults(context.Context) (types.RailFaults, error)
-}
-
 // upkeepRoutes are for those who operate the server.
 func (s *Handlers) upkeepRoutes() {
 	route.Add(s.router, huma.Operation{

@@ -61,11 +61,10 @@ func (s *Handlers) messagingRoutes() {
 }
 
 func (s *Handlers) confirmTestSMS(code string) (*route.Body[types.TestResult], error) {
-	tests, ok := s.Messaging.(interface{ ConfirmTestSMS(string) (bool, error) })
-	if !ok {
+	if s.Messaging == nil {
 		return nil, route.NotFound("no test SMS waits for its code")
 	}
-	right, err := tests.ConfirmTestSMS(code)
+	right, err := s.Messaging.ConfirmTestSMS(code)
 	if err != nil {
 		return nil, err
 	}

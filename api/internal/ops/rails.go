@@ -82,11 +82,8 @@ func (s *Handlers) demoRailRoutes() {
 			if err != nil {
 				return nil, err
 			}
-			if stored, ok := rail.(faultLister); ok {
-				faults, err := stored.ListFaults(ctx)
-				return route.OK(faults), err
-			}
-			return route.OK(rail.Faults()), nil
+			faults, err := rail.ListFaults(ctx)
+			return route.OK(faults), err
 		})
 	route.Add(s.router, op("order-rail-fault", http.MethodPost, "/faults", "Inject a fault into matching sandbox payments", http.StatusCreated),
 		func(ctx context.Context, _ *route.Call, in *struct{ Body types.RailFault }) (*route.Body[types.RailFault], error) {

@@ -13,7 +13,6 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
@@ -134,11 +133,7 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 
 // describe adds what is stored beside an order's facts. text is what it was asked for by.
 func (s *Handlers) describe(ctx context.Context, merchant, text string, o *types.Order) error {
-	store, ok := s.Purchases.Orders.(privacy.OrderSearcher)
-	if !ok {
-		return nil
-	}
-	found, err := store.Search(ctx, orders.Query{Merchant: merchant, Number: o.OrderNo, Limit: 1})
+	found, err := s.Purchases.Orders.Search(ctx, orders.Query{Merchant: merchant, Number: o.OrderNo, Limit: 1})
 	if err != nil || len(found) == 0 {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
+	"github.com/amends-ledger/amends/orders"
 )
 
 // Deps is what the routes need. A field named like one of api.Options has its meaning.
@@ -13,6 +14,7 @@ type Deps struct {
 	*route.Commands
 	*query.Reader
 
+	Orders     *orders.File // nil if they are not stored here
 	Purchases  *purchase.Registry
 	Sources    *Sources // of Purchases
 	PayeeKinds func(merchant string) []string

@@ -30,6 +30,7 @@ type Options struct {
 	Store  eventstore.Store
 	Tokens interface {
 		Verify(ctx context.Context, token string) (identity.Principal, error)
+		VerifyLogin(ctx context.Context, token string) ([]identity.Principal, error)
 	}
 	SecondFactors interface {
 		Enrolled(ctx context.Context, merchant, account string) (bool, error)

@@ -29,7 +29,7 @@ const (
 
 // Tokens verifies tokens, and remembers those in use that will soon expire.
 type Tokens struct {
-	*identity.Verifier // embedded, because the API also verifies logins with it
+	*identity.Verifier
 
 	Ring  *identity.Ring
 	Clock clock.Clock

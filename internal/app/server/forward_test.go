@@ -36,6 +36,10 @@ func (oneToken) Verify(_ context.Context, token string) (identity.Principal, err
 	return identity.Principal{}, nil
 }
 
+func (oneToken) VerifyLogin(context.Context, string) ([]identity.Principal, error) {
+	return nil, &identity.Refusal{Kind: identity.UnknownIssuer}
+}
+
 // pair are two nodes, each of which tells who answered.
 type pair struct {
 	t       *testing.T

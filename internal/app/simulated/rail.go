@@ -41,13 +41,7 @@ var demoFaults = map[string]sandbox.FaultKind{
 	"lost":           sandbox.LoseRequest,
 }
 
-// Faults implements api.DemoRail. It is empty while the database is unavailable.
-func (d Rail) Faults() types.RailFaults {
-	faults, _ := d.ListFaults(context.Background())
-	return faults
-}
-
-// ListFaults is what the API calls instead of Faults.
+// ListFaults implements api.DemoRail.
 func (d Rail) ListFaults(ctx context.Context) (types.RailFaults, error) {
 	if own, ok := d.Bank.(*sandbox.Bank); ok {
 		return faultsOf(own.Orders()), nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -51,7 +52,9 @@ func openShop(t *testing.T) *shop {
 	stopped := make(chan error)
 	go func() { stopped <- s.views.Run(s.ctx) }()
 	t.Cleanup(func() { <-stopped })
-	table := &orders.Table{}
+	table, err := orders.OpenFile(filepath.Join(t.TempDir(), "orders.db"))
+	s.must(err)
+	t.Cleanup(func() { s.must(table.Close()) })
 	private := privacy.New(privacy.Options{
 		Reader: workflow.Reader{Store: s.Store, Views: db, Runner: s.views}, Ledger: s.Ledger, Vault: people, Orders: table, Clock: s.Clock, Log: slog.New(slog.DiscardHandler),
 	})

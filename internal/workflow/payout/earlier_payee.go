@@ -86,11 +86,10 @@ func (s *preparation) reusableAccount(ctx context.Context, payoutNo string) (str
 
 // customerNamespace returns the namespace in which a stored order names the request's customer, or "".
 func (s *preparation) customerNamespace(ctx context.Context, orderNo string) (string, error) {
-	store, ok := s.Purchases.Orders.(privacy.OrderSearcher)
-	if !ok || orderNo == "" {
+	if orderNo == "" {
 		return "", nil
 	}
-	found, err := store.Search(ctx, orders.Query{Merchant: s.Merchant, Number: orderNo, Limit: 1})
+	found, err := s.Purchases.Orders.Search(ctx, orders.Query{Merchant: s.Merchant, Number: orderNo, Limit: 1})
 	if err != nil || len(found) == 0 || !s.Terms.Customer.Is(found[0].Customer) {
 		return "", err
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/orders"
 )
 
@@ -103,7 +103,7 @@ func TestAccountCarriesOverOnlyWithinANamespace(t *testing.T) {
 	r.Terms.OrderNo = "same"
 	expect(t, "the same namespace", s.reveal(s.command(r).Payee), alipay)
 
-	s.Purchases.Orders = struct{ workflow.Orders }{s.Purchases.Orders}
+	s.Purchases.Orders = purchase.Own(struct{ purchase.PlainStore }{s.orders})
 	expect(t, "a store that has no namespaces", s.veto(r), "payee_of")
 }
 

@@ -151,9 +151,8 @@ func (s *Service) addPhones(ctx context.Context, h *holdings) error {
 
 // eachOrder visits nothing if the orders are not stored here.
 func (s *Service) eachOrder(ctx context.Context, q orders.Query, visit func(orders.Found) error) error {
-	store, ok := s.o.Orders.(OrderSearcher)
-	for q.Limit = workflow.PageSize; ok; {
-		found, err := store.Search(ctx, q)
+	for q.Limit = workflow.PageSize; s.o.Orders != nil; {
+		found, err := s.o.Orders.Search(ctx, q)
 		for i := 0; err == nil && i < len(found); i++ {
 			err = visit(found[i])
 		}
@@ -256,9 +255,4 @@ func (r holding) changedAt() time.Time {
 		return slices.MaxFunc([]time.Time{r.order.PlacedAt, r.order.CompletedAt, r.order.ChangedAt, r.order.FirstSeen}, time.Time.Compare)
 	}
 	return time.Time{}
-}
-
-// OrderSearcher is a source of orders that can list what it stores.
-type OrderSearcher interface {
-	Search(ctx context.Context, q orders.Query) ([]orders.Found, error)
 }

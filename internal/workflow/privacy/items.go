@@ -15,10 +15,6 @@ import (
 // An item is free text, such as an engraved name, and a tracking number leads to an address. So an
 // order's item and other numbers are erased with its customer.
 
-type itemEraser interface {
-	EraseItems(ctx context.Context, of []orders.Found) error
-}
-
 // Item is an order's item and its articles as a merchant may see them. A shared order keeps its item until all
 // merchants have erased the customer.
 func (s *Service) Item(ctx context.Context, merchant string, o *orders.Found) (item string, articles *[]string, err error) {
@@ -44,8 +40,7 @@ func (s *Service) Numbers(ctx context.Context, merchant string, o *orders.Found)
 // eraseItems removes the items of a customer's orders that no merchant may see any more. An order
 // that names no customer belongs to whoever was paid for it.
 func (s *Service) eraseItems(ctx context.Context, h *holdings) error {
-	store, ok := s.o.Orders.(itemEraser)
-	if !ok || h.kind != vault.Customer {
+	if h.kind != vault.Customer {
 		return nil
 	}
 	var erased []orders.Found
@@ -70,7 +65,7 @@ func (s *Service) eraseItems(ctx context.Context, h *holdings) error {
 	if len(erased) == 0 {
 		return nil
 	}
-	return store.EraseItems(ctx, erased)
+	return s.o.Orders.EraseItems(ctx, erased)
 }
 
 // repeatItemErasures is for orders that are older than the vault, or that an earlier release left.

@@ -103,11 +103,10 @@ func (s *Service) noteSeen(ctx context.Context, h *holdings) error {
 			unseen = append(unseen, *r.order)
 		}
 	}
-	store, ok := s.o.Orders.(*orders.File)
-	if !ok || len(unseen) == 0 {
+	if len(unseen) == 0 {
 		return nil
 	}
-	return store.NoteSeen(ctx, unseen, s.o.Clock.Now())
+	return s.o.Orders.NoteSeen(ctx, unseen, s.o.Clock.Now())
 }
 
 // ageFrom is when an order began to age; zero if that is unknown.

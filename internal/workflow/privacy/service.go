@@ -16,16 +16,16 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/vault"
 )
 
 // Options are the parts of a Service.
 type Options struct {
 	workflow.Reader
-	Ledger *ledger.Ledger
-	Vault  *vault.Vault
-	// Orders must also be an OrderSearcher for a person's orders to be found.
-	Orders      workflow.Orders
+	Ledger      *ledger.Ledger
+	Vault       *vault.Vault
+	Orders      *orders.File      // nil if they are not stored here
 	Attachments *attachment.Store // optional
 	Statements  statements.Originals
 	// AccountKinds are those that the default rails pay. An embedding program's rail may have its own.

@@ -60,13 +60,8 @@ type Stored struct {
 
 // PutAll checks and stores orders, all of them or none.
 func (s *Registry) PutAll(ctx context.Context, c Caller, all []types.OrderPut) (done Stored, err error) {
-	_, stores := s.Orders.(updater)
-	_, merges := s.Orders.(merger)
-	if !stores {
+	if !s.canMerge() {
 		return done, &Unsupported{"this server does not support bulk order updates; send one order per request"}
-	}
-	if !merges && slices.ContainsFunc(all, func(o types.OrderPut) bool { return o.Merge != nil }) {
-		return done, &Unsupported{"this server cannot merge orders; send complete orders without merge"}
 	}
 	defer s.Privacy.HoldErasures()()
 	patches, erased, err := s.orderPatches(ctx, c, all)

@@ -40,8 +40,8 @@ func (w *world) seller(merchant string) *seller {
 	o, s := &w.options, &seller{w: w, merchant: merchant}
 	views := workflow.Reader{Store: o.Store, Views: o.Views, Runner: o.Runner}
 	s.Registry = &purchase.Registry{
-		Finder: purchase.Finder{Orders: o.Orders, Ledger: o.Ledger}, Reader: views, Vault: o.Vault,
-		Privacy: privacy.New(privacy.Options{Reader: views, Ledger: o.Ledger, Vault: o.Vault, Orders: o.Orders, Clock: clock.NewManual(today), Log: o.Log}),
+		Finder: purchase.Finder{Orders: w.file(), Ledger: o.Ledger}, Reader: views, Vault: o.Vault,
+		Privacy: privacy.New(privacy.Options{Reader: views, Ledger: o.Ledger, Vault: o.Vault, Orders: w.file(), Clock: clock.NewManual(today), Log: o.Log}),
 		Clock:   clock.NewManual(today), Log: slog.New(slog.NewTextHandler(&s.log, nil)),
 		SourceOf: func(string) (purchase.Source, error) { return purchase.Source{}, nil },
 	}
@@ -115,7 +115,7 @@ func (s *seller) eraseCustomerOf(no string) {
 }
 
 // usePlainStore leaves the store only the methods that an embedding program's must have.
-func (s *seller) usePlainStore() { s.Orders = struct{ purchase.Store }{s.w.file()} }
+func (s *seller) usePlainStore() { s.Orders = purchase.Own(struct{ purchase.PlainStore }{s.w.file()}) }
 
 func (w *world) file() *orders.File { return w.options.Orders.(*orders.File) }
 

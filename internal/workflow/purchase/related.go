@@ -12,8 +12,8 @@ import (
 // asks for every merchant's; in the result it has those that all share.
 func (s *Registry) purchasesByMerchant(ctx context.Context, merchant, number string) (found map[string][]orders.Purchase, err error) {
 	merchants := []string{merchant}
-	if file, ok := s.Orders.(*orders.File); ok && merchant == "" {
-		merchants, err = file.MerchantsWith(ctx, number)
+	if merchant == "" {
+		merchants, err = s.Orders.MerchantsWith(ctx, number)
 	}
 	if err != nil {
 		return nil, err

@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/internal/format/pasted"
-	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
@@ -16,9 +15,9 @@ import (
 
 // Search returns the orders of the first reading of a text that finds any. partial reports that
 // they only resemble it.
-func (s *Registry) Search(ctx context.Context, store privacy.OrderSearcher, q orders.Query) (found []orders.Found, partial bool, err error) {
+func (s *Registry) Search(ctx context.Context, q orders.Query) (found []orders.Found, partial bool, err error) {
 	if q.Number == "" {
-		found, err = store.Search(ctx, q)
+		found, err = s.Orders.Search(ctx, q)
 		return found, false, err
 	}
 	text, clean := q.Number, pasted.OrderNumber(q.Number)
@@ -42,7 +41,7 @@ func (s *Registry) Search(ctx context.Context, store privacy.OrderSearcher, q or
 		readings = append(readings, anyCase, ending, upper)
 	}
 	for _, reading := range readings {
-		found, err = store.Search(ctx, reading)
+		found, err = s.Orders.Search(ctx, reading)
 		if err != nil || len(found) > 0 {
 			return found, false, err
 		}
@@ -50,7 +49,7 @@ func (s *Registry) Search(ctx context.Context, store privacy.OrderSearcher, q or
 	if q.Merchant == "" {
 		return nil, false, nil
 	}
-	return s.searchRecent(ctx, store, page, text)
+	return s.searchRecent(ctx, page, text)
 }
 
 // recentOrders is how many of a merchant's newest orders are searched for what the vault has no
@@ -59,13 +58,13 @@ const recentOrders = 2_000
 
 // searchRecent finds orders by their whole payee account, or by part of a nickname. Part of a phone
 // number or an address finds nothing, or staff could spell out what is masked for them.
-func (s *Registry) searchRecent(ctx context.Context, store privacy.OrderSearcher, page orders.Query, text string) (found []orders.Found, partial bool, err error) {
+func (s *Registry) searchRecent(ctx context.Context, page orders.Query, text string) (found []orders.Found, partial bool, err error) {
 	text = strings.ToLower(pasted.Number(text))
 	byPayee := pasted.AccountKind(text) != ""
 	if !byPayee && (utf8.RuneCountInString(text) < 2 || !strings.ContainsFunc(text, unicode.IsLetter)) {
 		return nil, false, nil
 	}
-	recent, err := store.Search(ctx, orders.Query{Merchant: page.Merchant, Limit: recentOrders})
+	recent, err := s.Orders.Search(ctx, orders.Query{Merchant: page.Merchant, Limit: recentOrders})
 	if err != nil {
 		return nil, false, err
 	}

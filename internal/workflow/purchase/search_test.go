@@ -23,7 +23,7 @@ func TestSearch(t *testing.T) {
 		partial bool
 	}
 	search := func(q orders.Query) (_ result, lastKey string) {
-		found, partial, err := s.Search(w.ctx, w.file(), q)
+		found, partial, err := s.Search(w.ctx, q)
 		w.check(err)
 		var numbers []string
 		for _, o := range found {

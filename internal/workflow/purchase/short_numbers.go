@@ -13,28 +13,16 @@ import (
 // A short number is an order's number without its # or its leading zeros. It may also be the whole number of another
 // sale, so the customer or the total has to match. One that is an order of its own keeps its payouts.
 
-// speller is an Orders that finds the long forms of a number.
-type speller interface {
-	LongNumbers(ctx context.Context, merchant, short string) ([]string, error)
-}
-
-func (f Finder) longNumbers(ctx context.Context, merchant, short string) ([]string, error) {
-	if store, ok := f.Orders.(speller); ok {
-		return store.LongNumbers(ctx, merchant, short)
-	}
-	return nil, nil
-}
-
 // LongOrders returns the stored orders that a stated number may be short for. known is what Stated has returned for it.
 func (s *Registry) LongOrders(ctx context.Context, merchant, short string, known *domain.OrderFacts) (all []*domain.OrderFacts, _ error) {
 	if known != nil && known.Customer != "" { // the usual stored order
 		return nil, nil
 	}
-	numbers, err := s.longNumbers(ctx, merchant, short)
+	numbers, err := s.Orders.LongNumbers(ctx, merchant, short)
 	if numbers == nil {
 		return nil, err
 	}
-	if own, _, err := s.Find(ctx, merchant, short); err != nil || hasOrder(own) {
+	if own, _, err := s.Orders.Purchases(ctx, merchant, short); err != nil || hasOrder(own) {
 		return nil, err
 	}
 	for _, no := range numbers {
@@ -141,7 +129,7 @@ func (f Finder) usedShortNumbers(ctx context.Context, merchant string, p *orders
 		fits, err := f.countsFor(ctx, merchant, short, p)
 		var own []orders.Purchase
 		if fits {
-			own, _, err = f.Find(ctx, merchant, short)
+			own, _, err = f.Orders.Purchases(ctx, merchant, short)
 		}
 		if err != nil {
 			return nil, err
@@ -171,13 +159,13 @@ func (f Finder) blockByShortPlaceholder(ctx context.Context, merchant string, or
 // narrowByOtherSpellings gives an order the refund and the stop of the same sale, if an update has stored that a
 // second time under a shorter or a longer number. Updates may come under one, and requests under the other.
 func (f Finder) narrowByOtherSpellings(ctx context.Context, merchant string, order *domain.OrderFacts) error {
-	if _, ok := f.Orders.(speller); !ok {
+	if f.isOwn() {
 		return nil
 	}
 	if err := f.blockByShortPlaceholder(ctx, merchant, order); err != nil || order.Customer == "" {
 		return err
 	}
-	longer, err := f.longNumbers(ctx, merchant, order.ID)
+	longer, err := f.Orders.LongNumbers(ctx, merchant, order.ID)
 	if err != nil {
 		return err
 	}
@@ -209,9 +197,9 @@ func (f Finder) narrowByOtherSpellings(ctx context.Context, merchant string, ord
 
 // longPurchase returns the one stored purchase of the payouts and refunds under a short number, or nil.
 func (f Finder) longPurchase(ctx context.Context, merchant, short string) (found *orders.Purchase, _ error) {
-	numbers, err := f.longNumbers(ctx, merchant, short)
+	numbers, err := f.Orders.LongNumbers(ctx, merchant, short)
 	for _, no := range numbers {
-		all, _, err := f.Find(ctx, merchant, no)
+		all, _, err := f.Orders.Purchases(ctx, merchant, no)
 		fits := false
 		if hasOrder(all) {
 			fits, err = f.countsFor(ctx, merchant, short, &all[0])

@@ -11,7 +11,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
-	"github.com/amends-ledger/amends/orders"
 )
 
 func TestBatchFetchesEachOrderOnce(t *testing.T) {
@@ -33,13 +32,14 @@ func TestBatchFetchesEachOrderOnce(t *testing.T) {
 
 func TestBatchStopsAskingASlowSource(t *testing.T) {
 	t.Parallel()
+	file := open(t).file()
 	synctest.Test(t, func(t *testing.T) {
 		slow := func(context.Context, string, string) (*types.OrderPut, error) {
 			<-time.After(3 * time.Second)
 			return nil, nil
 		}
 		registry := purchase.Registry{
-			Finder: purchase.Finder{Orders: new(orders.Table)}, Clock: clock.NewManual(today),
+			Finder: purchase.Finder{Orders: file}, Clock: clock.NewManual(today),
 			SourceOf: func(string) (purchase.Source, error) { return purchase.Source{Order: slow}, nil },
 		}
 		var numbers []string

@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 )
 
@@ -20,11 +19,10 @@ const (
 // order that no other lists. It may have been split off one of them, and a source that answers with
 // the part alone says so only in the main order. If one cannot be read, the part's limit is unknown.
 func (s *Registry) learnOfSplit(ctx context.Context, from Source, merchant string, part *domain.OrderFacts) error {
-	store, ok := s.Orders.(privacy.OrderSearcher)
-	if !ok || part.Customer == "" {
+	if part.Customer == "" {
 		return nil
 	}
-	others, err := store.Search(ctx, orders.Query{Merchant: merchant, Customers: []string{part.Customer}, Limit: splitCandidates})
+	others, err := s.Orders.Search(ctx, orders.Query{Merchant: merchant, Customers: []string{part.Customer}, Limit: splitCandidates})
 	if err != nil || len(others) < 2 {
 		return err
 	}

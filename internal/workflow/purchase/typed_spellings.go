@@ -27,7 +27,7 @@ func (f Finder) withTypedSpellings(ctx context.Context, merchant string, p *orde
 		if !matches || no == p.ID || slices.Contains(parts, no) {
 			continue
 		}
-		others, _, err := f.Find(ctx, merchant, no)
+		others, _, err := f.Orders.Purchases(ctx, merchant, no)
 		if err != nil {
 			return nil, err
 		}
@@ -50,7 +50,7 @@ func (f Finder) typedPurchase(ctx context.Context, merchant, number string) (*or
 		return nil, err
 	}
 	for _, no := range append(found, pasted.ShortNumbers(number)...) {
-		all, exact, err := f.Find(ctx, merchant, no)
+		all, exact, err := f.Orders.Purchases(ctx, merchant, no)
 		if err != nil {
 			return nil, err
 		}

@@ -34,15 +34,17 @@ type Source struct {
 	Policy func(ctx context.Context, merchant string) (*domain.Policy, error)
 }
 
-// New returns the source of a ledger's reports.
-func New(l *ledger.Ledger, views *projections.DB, v *vault.Vault, store orders.Source) Source {
+// New returns the source of a ledger's reports. stored may be nil.
+func New(l *ledger.Ledger, views *projections.DB, v *vault.Vault, stored *orders.File) Source {
 	s := Source{Views: views, Vault: v, Policy: func(ctx context.Context, merchant string) (*domain.Policy, error) {
 		name := ""
 		err := l.View(ctx, merchant, func(m *domain.Merchant) { name = m.Profile.Policy })
 		published, _ := l.Policy(name) // without one, the well-known states apply
 		return &published.Policy, err
 	}}
-	s.Orders, _ = store.(Orders)
+	if stored != nil {
+		s.Orders = stored
+	}
 	return s
 }
 

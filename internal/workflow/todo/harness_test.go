@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
@@ -60,7 +61,7 @@ type shop struct {
 	*ledgertest.World
 	ctx       context.Context
 	lister    *Lister
-	orders    orders.Table
+	orders    *orders.File
 	serial    int
 	isLive    bool
 	wentLive  time.Time
@@ -111,11 +112,14 @@ func (s *shop) assemble() {
 	})
 	log := slog.New(slog.NewTextHandler(s.Log, nil))
 	reader := workflow.Reader{Store: s.Store, Views: db, Runner: runner}
-	private := privacy.New(privacy.Options{Reader: reader, Ledger: s.Ledger, Vault: people, Orders: &s.orders, Clock: s.Clock, Log: log})
-	purchases := &purchase.Registry{Finder: purchase.Finder{Orders: &s.orders, Ledger: s.Ledger}}
+	s.orders, err = orders.OpenFile(filepath.Join(s.T.TempDir(), "orders.db"))
+	s.must(err)
+	s.T.Cleanup(func() { s.must(s.orders.Close()) })
+	private := privacy.New(privacy.Options{Reader: reader, Ledger: s.Ledger, Vault: people, Orders: s.orders, Clock: s.Clock, Log: log})
+	purchases := &purchase.Registry{Finder: purchase.Finder{Orders: s.orders, Ledger: s.Ledger}}
 	s.lister = &Lister{
 		Preparer: &payout.Preparer{Ledger: s.Ledger, Vault: people, Privacy: private, Clock: s.Clock, Purchases: purchases},
-		Reader:   reader, Reports: report.New(s.Ledger, db, people, &s.orders), Log: log,
+		Reader:   reader, Reports: report.New(s.Ledger, db, people, s.orders), Log: log,
 	}
 }
 
@@ -300,7 +304,7 @@ func (s *shop) debited(reference string, major int64) {
 }
 
 func (s *shop) store(facts domain.OrderFacts) {
-	_, err := s.orders.Put("m1", facts)
+	_, err := s.orders.Put(s.ctx, "m1", facts)
 	s.must(err)
 }
 
