@@ -1,7 +1,6 @@
 package console
 
 import (
-	"context"
 	"encoding/base32"
 	"net/http"
 	"net/url"
@@ -158,13 +157,6 @@ func TestIssueAndRevokeToken(t *testing.T) {
 	erp.expect(erp.get("/console/records"), "/console/login", english("login.over"))
 }
 
-// loginTokens are eitherTokens that also start sessions.
-type loginTokens struct{ eitherTokens }
-
-func (l loginTokens) VerifyLogin(ctx context.Context, token string) ([]identity.Principal, error) {
-	return l.real.VerifyLogin(ctx, token)
-}
-
 func TestProviderRolesAndLogout(t *testing.T) {
 	t.Parallel()
 	p := idp.New(t, map[string]any{"sub": "amy", "amends_role": []string{"clerk", "books"}, "amends_merchant": "m1"})
@@ -183,7 +175,7 @@ func TestProviderRolesAndLogout(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		o.Tokens = loginTokens{eitherTokens{o.Tokens, verifier}}
+		o.Tokens = eitherTokens{o.Tokens, verifier}
 	}, func(o *Options) {
 		o.Providers = []Provider{{Name: "house", Issuer: p.URL, ClientID: idp.ClientID, Secret: func() (string, error) { return idp.ClientSecret, nil }}}
 	})

@@ -241,8 +241,6 @@ func (c *Console) admitFromProvider(w http.ResponseWriter, r *http.Request, toke
 	case err == nil:
 		c.keepToken(w, r, session.Token, &session.ExpiresAt)
 		return afterLogin(session, to), ""
-	case code == "NOT_CONFIGURED": // the API has no sessions, and takes the token itself
-		return to, c.admit(w, r, token)
 	case code == "LOGIN_FAILED", code == "INVALID_REQUEST":
 		return to, "unknown"
 	}

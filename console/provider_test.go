@@ -5,7 +5,6 @@ import (
 	"html"
 	"net/http"
 	"net/url"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -30,6 +29,10 @@ func (e eitherTokens) Verify(ctx context.Context, token string) (identity.Princi
 	return e.Tokens.Verify(ctx, token)
 }
 
+func (e eitherTokens) VerifyLogin(ctx context.Context, token string) ([]identity.Principal, error) {
+	return e.real.VerifyLogin(ctx, token)
+}
+
 // newHouse is a site whose people have their accounts at a provider. audience is what its
 // tokens must be for.
 func newHouse(t *testing.T, audience string) (*site, *idp.Provider) {
@@ -44,15 +47,14 @@ func newHouse(t *testing.T, audience string) (*site, *idp.Provider) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ring, err := identity.OpenRing(t.Context(), identity.RingOptions{Clock: clocktest.Clock{}, Path: filepath.Join(t.TempDir(), "identity.json")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	real, err := identity.NewVerifier(identity.Options{Clock: clocktest.Clock{}, Ring: ring, Providers: []*identity.Provider{tokens}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := newSiteWith(t, func(o *api.Options) { o.Tokens = eitherTokens{o.Tokens, real} }, func(o *Options) {
+	s := newSiteWith(t, func(o *api.Options) {
+		stores, _ := o.Users(t.Context()) // these are open already
+		real, err := identity.NewVerifier(identity.Options{Clock: clocktest.Clock{}, Ring: stores.Ring, Providers: []*identity.Provider{tokens}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		o.Tokens = eitherTokens{o.Tokens, real}
+	}, func(o *Options) {
 		o.Providers = []Provider{{
 			Name: "house", Title: "Corner Shop", Issuer: p.URL, ClientID: idp.ClientID, Secret: func() (string, error) { return idp.ClientSecret, nil },
 		}}
