@@ -14,7 +14,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 )
@@ -104,7 +103,12 @@ func TestSlowAnswers(t *testing.T) {
 	t.Parallel()
 	out := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 	var atLookup []time.Time
-	w := newWorldWith(t, func(o *Options) { o.Orders = hookedOrders{o.Orders, func() { atLookup = out.deadlines }} })
+	w := newWorldWith(t, func(o *Options) {
+		o.OrderSource = func(context.Context, string, string) (*types.OrderFacts, error) {
+			atLookup = out.deadlines
+			return &types.OrderFacts{State: "completed", Customer: "bea", Total: types.Money{Amount: "80.00", Currency: "CNY"}}, nil
+		}
+	})
 	w.open()
 	w.order("o1")
 	r := httptest.NewRequestWithContext(t.Context(), "POST", "/v1/merchants/m1/payouts:check",
@@ -124,14 +128,4 @@ type deadlineRecorder struct {
 func (r *deadlineRecorder) SetReadDeadline(at time.Time) error {
 	r.deadlines = append(r.deadlines, at)
 	return nil
-}
-
-type hookedOrders struct {
-	Orders
-	onLookup func()
-}
-
-func (h hookedOrders) Order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
-	h.onLookup()
-	return h.Orders.Order(ctx, merchant, orderNo)
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/export"
 )
 
@@ -38,21 +37,12 @@ func TestRefusalForLackOfSpaceIsReported(t *testing.T) {
 	}
 }
 
-// fullOrders fails a request for the order "full" before it reaches the log, as a vault without space does.
-type fullOrders struct{ api.Orders }
-
-func (o fullOrders) Order(ctx context.Context, merchant, no string) (*domain.OrderFacts, error) {
-	if no == "full" {
-		return nil, syscall.ENOSPC
-	}
-	return o.Orders.Order(ctx, merchant, no)
-}
-
 func TestPayoutWithoutSpaceIsReportedFromFastPathAndBatch(t *testing.T) {
 	t.Parallel()
 	var reported atomic.Bool
 	w := openShopWith(t, func(o *api.Options) {
-		o.Orders = fullOrders{o.Orders}
+		// The request fails before it reaches the log, as it does in a vault without space.
+		o.OrderSource = func(context.Context, string, string) (*types.OrderFacts, error) { return nil, syscall.ENOSPC }
 		o.Upkeep.DiskFull = func() { reported.Store(true) }
 	})
 	const body = `{"order_no":"full","reason":"shipping","money":{"amount":"1.00","currency":"CNY"}}`

@@ -24,6 +24,7 @@ import (
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/keyindex"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/sms"
@@ -36,8 +37,8 @@ type books struct {
 	log    *projtest.Log
 	ledger *ledger.Ledger
 	views  *projections.DB
-	orders api.Orders // nil unless a test stores some
-	url    string     // of the API and the console
+	orders *orders.File // nil unless a test stores some
+	url    string       // of the API and the console
 	rand   *rand.Rand
 	keys   int
 

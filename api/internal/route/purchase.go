@@ -27,9 +27,6 @@ func purchaseProblem(err error) *Problem {
 		}
 		return NewProblem(http.StatusUnprocessableEntity, "ORDER_AMBIGUOUS", e.Error(), hint)
 	}
-	if e, ok := errors.AsType[*purchase.Unsupported](err); ok {
-		return NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", e.Message, "")
-	}
 	e, ok := errors.AsType[*purchase.SourceError](err)
 	switch {
 	case !ok:

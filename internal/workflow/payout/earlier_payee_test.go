@@ -7,7 +7,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/orders"
 )
 
@@ -102,9 +101,6 @@ func TestAccountCarriesOverOnlyWithinANamespace(t *testing.T) {
 	}
 	r.Terms.OrderNo = "same"
 	expect(t, "the same namespace", s.reveal(s.command(r).Payee), alipay)
-
-	s.Purchases.Orders = purchase.Own(struct{ purchase.PlainStore }{s.orders})
-	expect(t, "a store that has no namespaces", s.veto(r), "payee_of")
 }
 
 func TestAccountDoesNotCarryOverToANamesake(t *testing.T) {

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/payout"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -56,7 +57,7 @@ func (sandboxRails) SandboxBarred() error { return nil }
 func (sandboxRails) PayClaims() bool      { return true }
 
 // openMarket keeps the orders in a file if store is nil.
-func openMarket(t *testing.T, store api.Orders) *market {
+func openMarket(t *testing.T, store *orders.File) *market {
 	m := &market{world: &world{t: t, ctx: t.Context()}, shops: map[string]bool{}, played: map[string][]result{}}
 	source := m.openSource()
 	var err error

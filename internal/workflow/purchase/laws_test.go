@@ -9,7 +9,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections/projtest"
@@ -44,7 +43,7 @@ func TestLawsOfOrderFacts(t *testing.T) {
 	t.Run("PostgreSQL", func(t *testing.T) { checkLaws(t, openMarket(t, sharedOrders(t)), 2) })
 }
 
-func sharedOrders(t *testing.T) api.Orders {
+func sharedOrders(t *testing.T) *orders.File {
 	db, err := pgsql.OpenShared(t.Context(), projtest.PostgresURL(t))
 	if err != nil {
 		t.Fatal(err)

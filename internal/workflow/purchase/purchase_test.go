@@ -41,10 +41,6 @@ func TestWhatEachKindOfNumberFinds(t *testing.T) {
 	} {
 		expect(t, no, find(no), want)
 	}
-
-	s.usePlainStore()
-	expect(t, "a part in a plain store", find("PART"), finds{"PART", "PART", "PART", "PART"})
-	expect(t, "a listed number in a plain store", find("LISTED"), finds{withParts: "LISTED"})
 }
 
 func TestUnderItsOwnNumberAnOrderGetsNoParts(t *testing.T) {

@@ -60,9 +60,6 @@ type Stored struct {
 
 // PutAll checks and stores orders, all of them or none.
 func (s *Registry) PutAll(ctx context.Context, c Caller, all []types.OrderPut) (done Stored, err error) {
-	if !s.canMerge() {
-		return done, &Unsupported{"this server does not support bulk order updates; send one order per request"}
-	}
 	defer s.Privacy.HoldErasures()()
 	patches, erased, err := s.orderPatches(ctx, c, all)
 	if err != nil {

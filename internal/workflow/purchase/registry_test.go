@@ -114,9 +114,6 @@ func (s *seller) eraseCustomerOf(no string) {
 	s.w.check(s.Vault.At(s.merchant).Erase(s.w.ctx, today, s.stored(no).Customer))
 }
 
-// usePlainStore leaves the store only the methods that an embedding program's must have.
-func (s *seller) usePlainStore() { s.Orders = purchase.Own(struct{ purchase.PlainStore }{s.w.file()}) }
-
 func (w *world) file() *orders.File { return w.options.Orders.(*orders.File) }
 
 // responses are a source's order or error for each number.
@@ -176,8 +173,6 @@ func kindOf(err error) string {
 		return "ambiguous"
 	case errors.As(err, new(*purchase.Conflict)):
 		return conflict
-	case errors.As(err, new(*purchase.Unsupported)):
-		return "unsupported"
 	}
 	return err.Error()
 }

@@ -26,11 +26,6 @@ func TestPurchaseNumbersByMerchant(t *testing.T) {
 		expect(t, c.typed+" at "+c.merchant, fmt.Sprint(got), c.want)
 	}
 	expect(t, "a shared purchase", w.seller("").lookUp("PIECE"), "SHARED+PIECE")
-
-	s.usePlainStore()
-	got, err := s.PurchaseNumbers(w.ctx, "", "PIECE")
-	w.check(err)
-	expect(t, "in a plain store", fmt.Sprint(got), "map[:[PIECE]]")
 }
 
 func TestOnlyItsOwnNumberFitsTheOrderOfAnErasedCustomer(t *testing.T) {

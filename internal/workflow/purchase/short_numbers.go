@@ -159,9 +159,6 @@ func (f Finder) blockByShortPlaceholder(ctx context.Context, merchant string, or
 // narrowByOtherSpellings gives an order the refund and the stop of the same sale, if an update has stored that a
 // second time under a shorter or a longer number. Updates may come under one, and requests under the other.
 func (f Finder) narrowByOtherSpellings(ctx context.Context, merchant string, order *domain.OrderFacts) error {
-	if f.isOwn() {
-		return nil
-	}
 	if err := f.blockByShortPlaceholder(ctx, merchant, order); err != nil || order.Customer == "" {
 		return err
 	}

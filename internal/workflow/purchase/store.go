@@ -8,7 +8,7 @@ import (
 	"github.com/amends-ledger/amends/orders"
 )
 
-// Store is what this package needs of an *orders.File, which documents the methods. [Own] adapts a program's own store.
+// Store is what this package needs of an *orders.File, which documents the methods.
 type Store interface {
 	Order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
 	Purchases(ctx context.Context, merchant, number string) (all []orders.Purchase, exact bool, err error)

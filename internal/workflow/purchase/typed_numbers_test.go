@@ -10,8 +10,6 @@ func TestLimitsOfOtherSpellings(t *testing.T) {
 	for typed, want := range map[string]string{"1001": "000000001001", "1002": "", "0": "", "aB-1003": "Ab-1003", "1004": "#1004"} {
 		expect(t, typed, s.lookUp(typed), want)
 	}
-	s.usePlainStore()
-	expect(t, "in a plain store", s.lookUp("1004"), "")
 }
 
 func TestNewNumberIsSpelledLikeTheNewestOrder(t *testing.T) {
@@ -19,18 +17,13 @@ func TestNewNumberIsSpelledLikeTheNewestOrder(t *testing.T) {
 	w := open(t)
 	for name, c := range map[string]struct {
 		stored      puts
-		plain       bool
 		typed, want string
 	}{
-		"no orders":     {typed: " #7 ", want: "#7"},
-		"with #":        {stored: puts{order("1"), order("#2", secondsLater)}, typed: "7", want: "#7"},
-		"without #":     {stored: puts{order("#1"), order("2", secondsLater)}, typed: "#7", want: "7"},
-		"a plain store": {stored: puts{order("#1")}, plain: true, typed: "7", want: "7"},
+		"no orders": {typed: " #7 ", want: "#7"},
+		"with #":    {stored: puts{order("1"), order("#2", secondsLater)}, typed: "7", want: "#7"},
+		"without #": {stored: puts{order("#1"), order("2", secondsLater)}, typed: "#7", want: "7"},
 	} {
 		s := w.newSeller(c.stored...)
-		if c.plain {
-			s.usePlainStore()
-		}
 		got, err := s.AsShopSpells(w.ctx, s.merchant, c.typed)
 		w.check(err)
 		expect(t, name, got, c.want)
