@@ -25,8 +25,8 @@ PROFILE := cmd/amends/service.pgo
 
 # The race detector needs cgo and a C compiler, and makes code 5 to 10 times slower. It runs
 # with -short on the packages that are concurrent: in CI on the core, and with HEAVY on all of them.
-RACE_CORE := ./ledger ./eventstore/segment ./eventstore/follow ./rails ./sms
-RACE_ALL := ./api/limit ./audit ./client ./eventstore/... ./ledger/... ./projections ./vault/... ./rails/... ./sms/... ./internal/storage/bloom/... ./internal/clock/... ./internal/storage/fanout ./internal/storage/jobs ./internal/app/notices ./internal/storage/runs ./internal/app/telemetry ./internal/vfs/... ./webhooks
+RACE_CORE := ./ledger ./eventstore/segment ./internal/eventlog/follow ./rails ./sms
+RACE_ALL := ./internal/network/limit ./internal/audit ./client ./eventstore/... ./ledger ./internal/eventlog/distant ./internal/eventlog/follow ./internal/eventlog/keyindex ./internal/eventlog/snapshot ./internal/payout/timers ./internal/payout/inbox ./projections ./internal/privacy/vault/... ./rails/... ./sms/... ./internal/storage/runs/bloom/... ./internal/clock/... ./internal/eventlog/fanout ./internal/storage/jobs ./internal/feed/notices ./internal/storage/runs ./internal/health/telemetry ./internal/storage/vfs/... ./internal/feed/webhooks
 # SQLite keeps its data outside Go's heap, where the detector sees nothing.
 RACEFLAGS := -race '-gcflags=modernc.org/sqlite/lib=-race=false -d=checkptr=0 -dwarf=false'
 HAS_C = printf '%s\n' '\#include <stdlib.h>' 'int main(void) { return 0; }' | $$($(GO) env CC) -x c -o /dev/null - 2>/dev/null
@@ -62,7 +62,7 @@ build-pgo:
 
 ## profile: record a new CPU profile for build-pgo and releases
 profile:
-	$(GO) test -run '^$$' -bench '^BenchmarkService$$' -benchtime 5x -o /dev/null -cpuprofile $(abspath $(PROFILE)) ./internal/app/bench
+	$(GO) test -run '^$$' -bench '^BenchmarkService$$' -benchtime 5x -o /dev/null -cpuprofile $(abspath $(PROFILE)) ./internal/bench
 
 ## demo: build, load a year of real orders, and serve the console
 demo: build
@@ -89,18 +89,18 @@ vet:
 ## test-race: run the core under the race detector, or with HEAVY=all every concurrent package; needs a C compiler
 test-race:
 	@if $(HAS_C); then set -x; CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short $(if $(HEAVY),$(RACE_ALL),$(RACE_CORE)) && \
-		CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short -run '^TestExamplesAtOnce$$' ./api; \
+		CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short -run '^TestExamplesAtOnce$$' ./internal/api; \
 	else echo "skipped: the race detector, which needs a C compiler (gcc and libc6-dev, or clang)"; fi
 
 # Without the browser tests: the full suite already takes a browser through three nodes.
 ## test-nodes: run the quick API and console tests on three servers behind a proxy
 test-nodes:
-	GOGC=400 AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -short -parallel 4 ./api ./console
+	GOGC=400 AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -short -parallel 4 ./internal/api ./internal/console
 
 ## test-s3: test the continuous backup on SeaweedFS; needs weed in PATH, or WEED=file
 test-s3:
 	@weed=$$(command -v $(or $(WEED),weed)) || { echo "make test-s3 needs SeaweedFS (conda-forge's seaweedfs)"; exit 1; }; \
-	AMENDS_TEST_SEAWEEDFS=$$(realpath "$$weed") $(GO) test -tags long -vet=off -count=1 -timeout 30m -p 1 -v -run 'RealS3$$' ./internal/storage/bucket ./internal/app/cli
+	AMENDS_TEST_SEAWEEDFS=$$(realpath "$$weed") $(GO) test -tags long -vet=off -count=1 -timeout 30m -p 1 -v -run 'RealS3$$' ./internal/storage/bucket ./internal/cli
 
 ## test-interop: test against third-party programs, installed with npm; needs Node 22
 test-interop:
@@ -147,16 +147,16 @@ vuln: build
 # The codecs come first, because every later step compiles them.
 ## generate: rewrite generated code, reference pages and expected output; review the diff
 generate:
-	$(GO) generate ./domain ./console/internal/manual
+	$(GO) generate ./domain ./internal/console/manual
 	$(GO) test -vet=off -count=1 ./domain -run 'StoredEvents|Scripts' -write-examples -rewrite
-	$(GO) test -vet=off -count=1 ./explain -run Golden -update
+	$(GO) test -vet=off -count=1 ./internal/text/explain -run Golden -update
 	$(GO) run ./internal/dev/test/docgen
 	AMENDS_UPDATE=1 $(GO) test -vet=off -count=1 -run '^Test(Page|OpenAPI|CLIPage|Reference|ConfigurationPage|DataDirectoryPage)$$' \
-		./api/access ./api ./api/internal/journal ./internal/app/cli ./internal/app/conditions ./internal/app/settings ./internal/app/datadir
+		./internal/auth/access ./internal/api ./internal/api/journal ./internal/cli ./internal/health/conditions ./internal/config/settings ./internal/config/datadir
 
 ## compat: check that the changelog announces each break of the last release's documented surface
 compat:
-	$(GO) test -vet=off -count=1 -p 1 -run '^TestReleased(Reference|GoAPI|OpenAPI|Verbs|Exports)$$' ./internal/dev/test/compat ./api ./internal/app/cli
+	$(GO) test -vet=off -count=1 -p 1 -run '^TestReleased(Reference|GoAPI|OpenAPI|Verbs|Exports)$$' ./internal/dev/test/compat ./internal/api ./internal/cli
 
 # Making an interesting input smaller would take all of a short time.
 ## fuzz: run every fuzz target for FUZZTIME (default 5s)
@@ -185,7 +185,7 @@ swarm:
 ## torture: run every test at its full size, for hours; AMENDS_TORTURE=0.1 runs a tenth
 torture:
 	AMENDS_TORTURE=$(or $(AMENDS_TORTURE),1) $(GO) test -tags long -count=1 -timeout 3h ./...
-	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test -count=1 -timeout 3h -parallel 4 ./api ./console
+	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test -count=1 -timeout 3h -parallel 4 ./internal/api ./internal/console
 
 ## planted: insert known bugs, one at a time, and check that a test finds each
 planted:
@@ -193,8 +193,8 @@ planted:
 
 ## bench: run the Go benchmarks
 bench:
-	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench . -benchmem ./eventstore/... ./ledger/... ./domain/...
-	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench 'RequestPayout|ShareOfCeiling|FoldAll' -benchmem ./internal/app/bench
+	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench . -benchmem ./eventstore/... ./ledger ./internal/eventlog/distant ./internal/eventlog/follow ./internal/eventlog/keyindex ./internal/eventlog/snapshot ./internal/payout/timers ./internal/payout/inbox ./domain/...
+	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench 'RequestPayout|ShareOfCeiling|FoldAll' -benchmem ./internal/bench
 
 # RELEASE may also name a binary, and TREE one of the working tree. ARGS='-args -h' lists the sizes that can be set.
 ## bench-compare: compare the speed of RELEASE and the working tree; ONLY=idle selects

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/sms"
 )
 
 // slowBank accepts payments, and learns their results later.
@@ -28,7 +29,7 @@ func (slowBank) Query(context.Context, string) (rails.Result, error) {
 func ExampleLedger_ReportOutcome() {
 	ctx, dir := context.Background(), must(os.MkdirTemp("", "amends"))
 	defer os.RemoveAll(dir)
-	bank, phone := slowBank{make(chan rails.Payment, 1)}, &provider{name: "phone", codes: make(chan string, 1)}
+	bank, phone := slowBank{make(chan rails.Payment, 1)}, inbox{make(chan string, 1)}
 	ledger := must(amends.Open(ctx, dir, amends.Options{Rail: bank, SMS: phone}))
 	defer ledger.Close()
 	shop, owner := ledger.Client().Merchant("m1"), client.As("owner")
@@ -66,4 +67,21 @@ func ExampleLedger_ReportOutcome() {
 	// acknowledged: RETURNED 500.00
 	// acknowledged: RETURNED 500.00
 	// kept for another try
+}
+
+// inbox stands in for the owner's phone.
+type inbox struct{ codes chan string }
+
+func (inbox) Name() string { return "phone" }
+
+func (i inbox) Send(_ context.Context, m sms.Message) (string, error) {
+	i.codes <- m.Code
+	return m.Reference, nil
+}
+
+func cny(amount string) types.Money { return types.Money{Amount: amount, Currency: "CNY"} }
+
+func payoutOn(order int) types.PayoutRequest {
+	facts := &types.OrderFacts{State: "completed", Customer: "buyer-1", Total: cny("80.00")}
+	return types.PayoutRequest{Money: cny("12.30"), Reason: "shipping", OrderNo: fmt.Sprint("order-", order), Order: facts}
 }

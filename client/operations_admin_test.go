@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/auth/totp"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 

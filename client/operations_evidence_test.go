@@ -8,7 +8,7 @@ import (
 )
 
 // evidence asks a ledger that signs nothing: what there is to prove, verbs and package
-// audit/evidence try.
+// internal/dispute/evidence try.
 func evidence(ctx context.Context, t *testing.T, boss client.Merchant, auditor *client.Client) {
 	t.Helper()
 	paid, err := boss.PayoutsPage(ctx, client.PayoutFilter{Statuses: []string{"PAID"}}, client.Page{})

@@ -6,7 +6,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 )
 
 // stepped is a store whose positions say only about how many events there are.

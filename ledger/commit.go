@@ -8,7 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/ledger/keyindex"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 )
 
 // committer stores rounds while the loop decides the next. It touches no state, and

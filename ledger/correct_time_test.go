@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
 type fixedCodes struct{}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/ledger/keyindex"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 )
 
 // doubt is what an append may have written to a stream, now or some time later:

@@ -10,7 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/ledger/snapshot"
+	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
 )
 
 // A snapshot is taken of a state when many events have been folded into it since the

@@ -30,9 +30,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/vfs"
-	"github.com/amends-ledger/amends/ledger/keyindex"
-	"github.com/amends-ledger/amends/ledger/snapshot"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
+	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // Clock is the wall clock; simulation has its own.

@@ -13,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/patience"
+	"github.com/amends-ledger/amends/internal/clock/patience"
 )
 
 // A loop folds only a few events itself. If a stream has more, a load continues in the background,

@@ -15,7 +15,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/kurrent"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/patience"
+	"github.com/amends-ledger/amends/internal/clock/patience"
 )
 
 // bridge lets a ledger in a synctest bubble use a store with real sockets. Calls run outside the

@@ -12,8 +12,8 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/patience"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/clock/patience"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 var largeStream = domain.MerchantStream("large")

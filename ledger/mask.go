@@ -10,7 +10,7 @@ import (
 	"sync"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/text/redact"
 )
 
 // decide is domain.Decide on the command without the personal values in its free text. The

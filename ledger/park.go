@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/patience"
+	"github.com/amends-ledger/amends/internal/clock/patience"
 )
 
 // loadWait is how long callers with patience.Short wait for a load. It counts from the start of the

@@ -12,8 +12,8 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
-	"github.com/amends-ledger/amends/ledger/snapshot"
+	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // Past tells how a stream stood at any of its events, also of merchants with millions of

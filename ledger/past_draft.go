@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/ledger/snapshot"
+	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
 )
 
 // Draft is a state that somebody folds events of their own choice into: another history of a

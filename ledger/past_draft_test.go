@@ -9,8 +9,8 @@ import (
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // TestDraft asks what another policy would have decided, with a draft that keeps next to

@@ -8,7 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/ledger/snapshot"
+	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
 )
 
 // points reads the points of a stream up to a revision, while its state goes on.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/storage/logindex"
+	"github.com/amends-ledger/amends/internal/eventlog/logindex"
 )
 
 // ErrRecovering is the error of a payout request or an expiry in recovery mode: the wallet may still hold

@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/ledger/keyindex"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 )
 
 // round is the working memory of one append: what was decided together and is stored

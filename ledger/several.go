@@ -15,7 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/ledger/keyindex"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 )
 
 // Several ledgers may work on one store, if its Caps say that it is Shared. Nothing

@@ -12,7 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/commandid"
+	"github.com/amends-ledger/amends/internal/eventlog/commandid"
 )
 
 // stamp turns a request into what a loop works on: its stream, its id (a pure

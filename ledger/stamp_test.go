@@ -9,7 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/commandid"
+	"github.com/amends-ledger/amends/internal/eventlog/commandid"
 )
 
 // TestStamp: ids and fingerprints are remembered for ever, so they must come out as

@@ -12,8 +12,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/vfs"
-	"github.com/amends-ledger/amends/ledger/snapshot"
+	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // traffic gives random commands to a few merchants with few orders and customers,

@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 )
 
 // Calendar tells a view on which local day something happened to a merchant. It

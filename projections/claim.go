@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/eventlog/epochs"
 )
 
 // ErrOtherLedger says that a database has the views of another ledger, which would

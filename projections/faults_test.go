@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/storage/lite"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // A database that fails for a while stops nothing for good.

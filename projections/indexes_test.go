@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // indexed is a toy view with an index that only queries need.

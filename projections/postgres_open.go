@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
 // ErrUnusable says that a database can't hold views as it is: its address, its

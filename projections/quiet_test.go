@@ -6,8 +6,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 func TestQuietViewsGatherUnlessAReaderWaits(t *testing.T) {

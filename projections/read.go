@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/storage/readfloor"
+	"github.com/amends-ledger/amends/internal/eventlog/readfloor"
 )
 
 // ErrNoView says that a view was never built in this database.

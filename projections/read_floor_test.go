@@ -4,9 +4,9 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/storage/readfloor"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
+	"github.com/amends-ledger/amends/internal/eventlog/readfloor"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // Another node empties the view after a request has waited for it.

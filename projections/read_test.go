@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // The first runner of a database creates its tables between two queries of a reader.

@@ -14,8 +14,8 @@ import (
 	_ "modernc.org/sqlite"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // tampered opens views in a file, and a second way into it behind their back.

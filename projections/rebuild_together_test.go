@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // countedLog counts the events of unfiltered reads. Evaluators read by type.

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // spoilTable overwrites the first page of a table, or all of the file's header.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/storage/backoff"
+	"github.com/amends-ledger/amends/internal/clock/backoff"
 )
 
 // DefaultBatch is how many events a transaction takes at most. A row that is

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
 const (

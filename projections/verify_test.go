@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 func TestViewsShareOneReplayAndKeepTheirVerdicts(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/storage/readfloor"
+	"github.com/amends-ledger/amends/internal/eventlog/readfloor"
 )
 
 // Lag says that a view is not where a reader needs it. Its cause is the

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
 )
 
 // CodeSandboxClosed is the failure of a payout that was submitted to the sandbox, and had not

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/accountkind"
+	"github.com/amends-ledger/amends/internal/account/accountkind"
 )
 
 func TestCorrectable(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/failedcall"
+	"github.com/amends-ledger/amends/internal/network/failedcall"
 	"github.com/amends-ledger/amends/rails"
 )
 

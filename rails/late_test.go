@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 )
 
 func TestLatePayoutIsEvaluatedAgain(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 	"github.com/amends-ledger/amends/rails"
 )
 

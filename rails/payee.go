@@ -13,9 +13,9 @@ import (
 	"golang.org/x/text/width"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/accountcheck"
-	"github.com/amends-ledger/amends/internal/format/accountkind"
-	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/account/accountcheck"
+	"github.com/amends-ledger/amends/internal/account/accountkind"
+	"github.com/amends-ledger/amends/internal/text/redact"
 )
 
 // Account is where a payment goes. It is a personal value: it is kept in the vault, and

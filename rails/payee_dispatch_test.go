@@ -15,7 +15,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 	"github.com/amends-ledger/amends/rails"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/fakealipay"
 	"github.com/amends-ledger/amends/internal/dev/test/fakewechat"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/alipay"
 	"github.com/amends-ledger/amends/rails/railtest"

@@ -9,7 +9,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/format/railtext"
+	"github.com/amends-ledger/amends/internal/text/railtext"
 	"github.com/amends-ledger/amends/rails/railtest"
 )
 

@@ -3,7 +3,7 @@ package rails
 import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
 )
 
 var (

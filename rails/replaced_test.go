@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
 // replacing has a payout that is UNKNOWN on the rail "former", and its authorized replacement.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
 func (l *logged) RuleAgainstRetry(ctx context.Context, merchant, payout string) (domain.Rule, error) {

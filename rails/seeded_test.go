@@ -14,10 +14,10 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/rails/railtest"
 )
 

@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
 	"github.com/amends-ledger/amends/ledger"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
 )
 
 func TestTransferThatIsFoundAfterARefusalIsRecordedOnce(t *testing.T) {

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
+	"github.com/amends-ledger/amends/internal/payout/inbox"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/sms"
-	"github.com/amends-ledger/amends/sms/inbox"
 )
 
 type yes struct{}

@@ -3,7 +3,7 @@ package sms_test
 import (
 	"context"
 
-	"github.com/amends-ledger/amends/ledger/ledgertest"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
 	"github.com/amends-ledger/amends/sms"
 )
 

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/dev/test/ledgertest"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
+	"github.com/amends-ledger/amends/internal/payout/inbox"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/sms"
-	"github.com/amends-ledger/amends/sms/inbox"
 )
 
 // world is a real ledger with an inbox for its codes.

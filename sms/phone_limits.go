@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/account/person"
 	"github.com/amends-ledger/amends/ledger"
 )
 

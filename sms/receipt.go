@@ -12,7 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/text/redact"
 )
 
 // Listener is a Sender whose provider tells later, by requests of its own, whether texts

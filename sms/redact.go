@@ -3,7 +3,7 @@ package sms
 import (
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/text/redact"
 )
 
 // Redact is a text without the number and the code of a message, however they are spelled

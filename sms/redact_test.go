@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/text/redact"
 )
 
 // However a provider spells number and code in what it says: nobody reads them later.

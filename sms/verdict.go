@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/account/person"
 )
 
 // SendVerdict is NextSend for a challenge that is in the log, and never changes: it returns what

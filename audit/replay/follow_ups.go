@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/workflow/promise"
+	"github.com/amends-ledger/amends/internal/derive/promise"
 )
 
 // Rest is what an upheld case about a payout still owes.

@@ -8,7 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/workflow/compensation"
+	"github.com/amends-ledger/amends/internal/derive/compensation"
 )
 
 // FormOrder is the form of a story in evidence that covers its customer's whole order.

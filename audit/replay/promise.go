@@ -9,7 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/workflow/promise"
+	"github.com/amends-ledger/amends/internal/derive/promise"
 )
 
 // Promise is the compensation that a payout belongs to.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/promise"
+	"github.com/amends-ledger/amends/internal/derive/promise"
 )
 
 // Ruling is one decision about a payout.

@@ -5,7 +5,7 @@ package main
 import (
 	"os"
 
-	"github.com/amends-ledger/amends/internal/app/cli"
+	"github.com/amends-ledger/amends/internal/cli"
 )
 
 // version is the number of the changelog's first section. The Makefile reads it from this line, and

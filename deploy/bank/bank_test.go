@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
+	"github.com/amends-ledger/amends/internal/network/failedcall/failedcalltest"
 	"github.com/amends-ledger/amends/rails"
 	client "github.com/amends-ledger/amends/rails/bank"
 	"github.com/amends-ledger/amends/rails/railtest"

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
-	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
 // streamsAtOnce bounds how many streams of one batch are written to at the same time: a

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
 )
 
 // tail is the last message of a subject: where the next one has to follow.

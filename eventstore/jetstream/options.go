@@ -12,9 +12,9 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
-	"github.com/amends-ledger/amends/internal/namedfile"
-	"github.com/amends-ledger/amends/internal/natsurl"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
+	"github.com/amends-ledger/amends/internal/network/natsurl"
+	"github.com/amends-ledger/amends/internal/storage/namedfile"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
 )
 
 // passing tells whether an error may be over soon: a connection that is cut, a stream that

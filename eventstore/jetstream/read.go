@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
 // backWindow is how many events are read at once by who reads backwards.

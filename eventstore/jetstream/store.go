@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
 )
 
 // Store is a ledger's log in a stream of JetStream.

@@ -8,8 +8,8 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
-	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
 const (

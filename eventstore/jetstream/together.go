@@ -3,7 +3,7 @@ package jetstream
 import (
 	"context"
 
-	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
 // maxBatch is how many messages are stored together, half of what a server takes.

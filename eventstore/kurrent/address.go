@@ -10,7 +10,7 @@ import (
 	"github.com/EventStore/EventStore-Client-Go/v4/esdb"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/namedfile"
+	"github.com/amends-ledger/amends/internal/storage/namedfile"
 )
 
 // IsAddress reports whether an address has a scheme of KurrentDB or EventStoreDB.

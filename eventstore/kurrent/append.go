@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/storage/backoff"
-	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/clock/backoff"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
 )
 
 // wire is an event as the server has it.

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
 // decode reads a record of $all. One that the ledger did not write is not ours and no error: a

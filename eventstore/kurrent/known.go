@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/distant"
-	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/eventlog/distant"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
 // Subscribe implements eventstore.Store. It goes on by itself when servers were away.

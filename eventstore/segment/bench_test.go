@@ -15,7 +15,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // benchEvent is about 300 bytes in a record.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // TestLogsLiveInBubbles runs logs in the simulated time of testing/synctest, one

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // The tests make and forget a great many small logs: a collector that waits a

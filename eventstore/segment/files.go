@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // list removes half-made files and returns the numbers of the segments, sorted

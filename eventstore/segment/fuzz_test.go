@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // FuzzFrame puts any bytes into a frame, and any counts into its header, with all

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew; only for a new format version")

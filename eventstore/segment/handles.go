@@ -4,7 +4,7 @@ import (
 	"errors"
 	"sync"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // maxHandles bounds the open files of a log that nobody is using just now: a

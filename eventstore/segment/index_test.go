@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // library is a log of very many small files, and where everything in it is.

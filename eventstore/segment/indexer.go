@@ -6,7 +6,7 @@ import (
 	"io"
 	"path"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // relinkStep is how many streams learn of a new index under one lock.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"path"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // mendSuffix is of files that are being made to replace a damaged copy.

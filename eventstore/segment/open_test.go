@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 func TestMustExistTouchesNothing(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"path"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // Defaults of Options, with their reasons.

@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"path"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // pairFS is a directory and its mirror as one: what changes is changed in both,

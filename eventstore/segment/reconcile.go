@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // reconcile makes the two copies of a mirrored log equal before anything is read

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // replay reads all segments in order and decides about the tail.

@@ -7,7 +7,7 @@ import (
 	"path"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // replayClosed takes a full segment from its index. Without a usable index it

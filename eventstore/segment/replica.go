@@ -10,7 +10,7 @@ import (
 	"io/fs"
 	"path"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // Repair is a place in one copy of a mirrored log that was written anew from the

@@ -13,7 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // TestManyEvents fills a log with a million events of 300 bytes (ten million in

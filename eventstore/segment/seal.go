@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // errUnsealed is a seal that a full disk did not take.

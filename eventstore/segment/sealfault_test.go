@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // A seal whose sync failed is in the page cache and not on the disk. The next

@@ -10,7 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // workload is a sequence of steps that is the same for the same seed. It runs

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // The view says what the domain's own guard says.

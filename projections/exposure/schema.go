@@ -6,7 +6,7 @@ package exposure
 
 import (
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 )
 

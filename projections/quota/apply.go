@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/authority"
+	"github.com/amends-ledger/amends/internal/derive/authority"
 	"github.com/amends-ledger/amends/projections"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 )
 
 // TestPayoutEventsAreComplete fails for a new event of a payout that the view does not read.

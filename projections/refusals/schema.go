@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/internal/deciding"
 )

@@ -11,7 +11,7 @@ package wallet
 
 import (
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/internal/packed"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/madeup"
+	"github.com/amends-ledger/amends/internal/derive/madeup"
 	"github.com/amends-ledger/amends/projections"
 )
 

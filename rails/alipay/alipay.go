@@ -19,8 +19,8 @@ import (
 
 	"github.com/smartwalle/alipay/v3"
 
-	"github.com/amends-ledger/amends/internal/callout"
-	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/network/callout"
+	"github.com/amends-ledger/amends/internal/text/pasted"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/internal/provider"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/smartwalle/alipay/v3"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/network/callout"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/internal/provider"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/failedcall"
-	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
+	"github.com/amends-ledger/amends/internal/network/failedcall"
+	"github.com/amends-ledger/amends/internal/network/failedcall/failedcalltest"
 )
 
 func TestRecordTellsUnusableResponsesApart(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 
 	"github.com/smartwalle/alipay/v3"
 
-	"github.com/amends-ledger/amends/internal/failedcall"
-	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/network/failedcall"
+	"github.com/amends-ledger/amends/internal/text/redact"
 	"github.com/amends-ledger/amends/rails"
 )
 

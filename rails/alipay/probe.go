@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/network/callout"
 	"github.com/amends-ledger/amends/rails"
 )
 

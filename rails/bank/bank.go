@@ -21,7 +21,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/network/callout"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/internal/provider"
 )

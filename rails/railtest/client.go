@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/network/callout"
 )
 
 // Client calls a test's own server and nobody else, whatever a rail or a library makes of

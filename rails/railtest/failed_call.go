@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
+	"github.com/amends-ledger/amends/internal/network/failedcall/failedcalltest"
 )
 
 func (s *suite) failedCall(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 	"sync/atomic"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 	"github.com/amends-ledger/amends/internal/storage/lite"
-	"github.com/amends-ledger/amends/internal/vfs"
-	"github.com/amends-ledger/amends/ledger/keyindex"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 	"github.com/amends-ledger/amends/rails"
 )
 

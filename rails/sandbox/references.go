@@ -7,8 +7,8 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 	"github.com/amends-ledger/amends/internal/storage/lite"
-	"github.com/amends-ledger/amends/ledger/keyindex"
 )
 
 // references tell the number that a reference has in the book, for ever. References are as good as

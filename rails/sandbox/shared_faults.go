@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 	"github.com/amends-ledger/amends/rails"
 )
 

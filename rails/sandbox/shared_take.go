@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/lite"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
 // takeBatch is how many entries one transaction moves, far within its time limit.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
-	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
 func TestMoveResumesBehindTheLastBatch(t *testing.T) {

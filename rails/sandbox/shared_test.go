@@ -11,8 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
-	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/rails"
 )
 

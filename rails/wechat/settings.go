@@ -4,7 +4,7 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
 // serialOf reads the serial number of a certificate as WeChat's console shows it, and as openssl

@@ -17,7 +17,7 @@ import (
 	"github.com/wechatpay-apiv3/wechatpay-go/core"
 	"github.com/wechatpay-apiv3/wechatpay-go/core/option"
 
-	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/network/callout"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/internal/provider"
 )

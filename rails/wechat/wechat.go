@@ -21,8 +21,8 @@ import (
 
 	"github.com/wechatpay-apiv3/wechatpay-go/core"
 
-	"github.com/amends-ledger/amends/internal/callout"
-	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/network/callout"
+	"github.com/amends-ledger/amends/internal/text/pasted"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/internal/provider"
 )

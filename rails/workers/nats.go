@@ -11,7 +11,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"github.com/amends-ledger/amends/internal/storage/backoff"
+	"github.com/amends-ledger/amends/internal/clock/backoff"
 )
 
 // Names at the NATS server.

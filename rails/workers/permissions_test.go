@@ -10,8 +10,8 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 
-	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/feed/bus"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/workers"
 )

@@ -13,7 +13,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/storage/backoff"
+	"github.com/amends-ledger/amends/internal/clock/backoff"
 	"github.com/amends-ledger/amends/rails"
 )
 

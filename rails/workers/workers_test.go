@@ -14,10 +14,10 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"github.com/amends-ledger/amends/bus"
-	"github.com/amends-ledger/amends/bus/embedded"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/feed/bus"
+	"github.com/amends-ledger/amends/internal/feed/bus/embedded"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/railtest"
 	"github.com/amends-ledger/amends/rails/sandbox"

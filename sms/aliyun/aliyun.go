@@ -16,10 +16,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/failedcall"
-	"github.com/amends-ledger/amends/internal/format/smscause"
+	"github.com/amends-ledger/amends/internal/network/callout"
+	"github.com/amends-ledger/amends/internal/network/failedcall"
+	"github.com/amends-ledger/amends/internal/text/smscause"
 	"github.com/amends-ledger/amends/sms"
 )
 

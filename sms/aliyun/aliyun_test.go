@@ -16,8 +16,8 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
-	"github.com/amends-ledger/amends/internal/format/smscause"
+	"github.com/amends-ledger/amends/internal/network/failedcall/failedcalltest"
+	"github.com/amends-ledger/amends/internal/text/smscause"
 	"github.com/amends-ledger/amends/sms"
 	"github.com/amends-ledger/amends/sms/smstest"
 )

@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"net/url"
 
-	"github.com/amends-ledger/amends/internal/failedcall"
+	"github.com/amends-ledger/amends/internal/network/failedcall"
 	"github.com/amends-ledger/amends/sms"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/amends-ledger/amends/internal/format/smscause"
+	"github.com/amends-ledger/amends/internal/text/smscause"
 	"github.com/amends-ledger/amends/sms"
 )
 

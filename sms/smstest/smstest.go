@@ -13,7 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
+	"github.com/amends-ledger/amends/internal/network/failedcall/failedcalltest"
 	"github.com/amends-ledger/amends/sms"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/format/smscause"
+	"github.com/amends-ledger/amends/internal/text/smscause"
 	"github.com/amends-ledger/amends/sms"
 )
 

@@ -11,9 +11,9 @@ import (
 	"io"
 	"net/http"
 
-	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/failedcall"
+	"github.com/amends-ledger/amends/internal/network/callout"
+	"github.com/amends-ledger/amends/internal/network/failedcall"
 	"github.com/amends-ledger/amends/sms"
 )
 

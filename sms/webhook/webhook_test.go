@@ -14,7 +14,7 @@ import (
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/failedcall/failedcalltest"
+	"github.com/amends-ledger/amends/internal/network/failedcall/failedcalltest"
 	"github.com/amends-ledger/amends/sms"
 	"github.com/amends-ledger/amends/sms/smstest"
 )

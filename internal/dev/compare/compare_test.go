@@ -54,7 +54,7 @@ func init() {
 	flag.IntVar(&o.largePayouts, "large-payouts", 100_000, "payouts of the large ledger")
 	flag.IntVar(&o.largeMerchants, "large-merchants", 5_000, "merchants of the large ledger")
 	flag.StringVar(&o.largeDir, "large-dir", "", "`directory` that keeps the large ledger for later runs")
-	flag.StringVar(&o.plans, "plans", "testdata/plans", "`directory` of the backfill plans")
+	flag.StringVar(&o.plans, "plans", "internal/demo/dataset/plans", "`directory` of the backfill plans")
 }
 
 func BenchmarkCompare(b *testing.B) {

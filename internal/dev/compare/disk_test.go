@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/app/bench"
+	"github.com/amends-ledger/amends/internal/bench"
 )
 
 // disk is the growth of the whole data directory. The log and the feed's stream compress their

@@ -8,7 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"github.com/amends-ledger/amends/internal/app/bench"
+	"github.com/amends-ledger/amends/internal/bench"
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
 

@@ -13,9 +13,9 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"github.com/amends-ledger/amends/bus"
-	"github.com/amends-ledger/amends/internal/app/bench"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/bench"
+	"github.com/amends-ledger/amends/internal/feed/bus"
+	"github.com/amends-ledger/amends/internal/network/port"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/app/bench"
+	"github.com/amends-ledger/amends/internal/bench"
 )
 
 const readBackConnections = 64

@@ -16,7 +16,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/app/bench"
+	"github.com/amends-ledger/amends/internal/bench"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 )
 
 // reach is what a function can make, by itself and by what it calls.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 // demo is one that was started for the pictures.

@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/storage/safefile"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // ChunkBytes is the size of all chunks but a file's last. One fits in a request on a slow link.

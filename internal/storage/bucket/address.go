@@ -14,8 +14,8 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"github.com/minio/minio-go/v7/pkg/s3utils"
 
-	"github.com/amends-ledger/amends/internal/callout"
-	"github.com/amends-ledger/amends/internal/namedfile"
+	"github.com/amends-ledger/amends/internal/network/callout"
+	"github.com/amends-ledger/amends/internal/storage/namedfile"
 )
 
 // s3Address is a parsed s3:// address.

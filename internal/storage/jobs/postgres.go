@@ -7,7 +7,7 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
 // Ciphertext does not compress, so the server need not try.

@@ -8,9 +8,9 @@ import (
 	"os"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
-	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
 func TestMain(m *testing.M) {

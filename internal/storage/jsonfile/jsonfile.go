@@ -9,7 +9,7 @@ import (
 	"os"
 
 	"github.com/amends-ledger/amends/internal/storage/safefile"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // Write replaces a JSON file durably. The caller keeps other writers out.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"sort"
 
-	"github.com/amends-ledger/amends/internal/storage/hashsort"
+	"github.com/amends-ledger/amends/internal/storage/runs/hashsort"
 )
 
 // layer is a part of what waits in memory to be written: a table, or a batch.

@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // threeRuns has the entries [0, 400) in run 1, [400, 500) in 2, [500, 520) in 3.

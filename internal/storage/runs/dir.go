@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // dir is a folder with runs.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 func write(t *testing.T, d dir, f Flushes) {

@@ -3,7 +3,7 @@ package runs
 import (
 	"hash/crc32"
 
-	"github.com/amends-ledger/amends/internal/storage/bloom"
+	"github.com/amends-ledger/amends/internal/storage/runs/bloom"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	"sort"
 	"sync/atomic"
 
-	"github.com/amends-ledger/amends/internal/storage/bloom"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/runs/bloom"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // run is an open run file. It is immutable; refs counts who reads it, and the

@@ -6,7 +6,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/amends-ledger/amends/internal/storage/hashsort"
+	"github.com/amends-ledger/amends/internal/storage/runs/hashsort"
 )
 
 // Table is what waits in memory to be written: the newest entry of each key. It is a

@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"slices"
 
-	"github.com/amends-ledger/amends/internal/storage/bloom"
+	"github.com/amends-ledger/amends/internal/storage/runs/bloom"
 )
 
 // writeChunk is the size of one write of a run.

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 func newMem(t *testing.T) *vfs.Mem {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 )
 

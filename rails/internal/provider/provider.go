@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/failedcall"
-	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/network/failedcall"
+	"github.com/amends-ledger/amends/internal/text/redact"
 	"github.com/amends-ledger/amends/rails"
 )
 

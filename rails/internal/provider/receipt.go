@@ -7,7 +7,7 @@ import (
 	"io"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/network/callout"
 	"github.com/amends-ledger/amends/rails"
 )
 

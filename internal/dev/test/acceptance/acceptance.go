@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
-	"github.com/amends-ledger/amends/internal/app/cli"
+	"github.com/amends-ledger/amends/internal/cli"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
 )
 
 // offsetFile is the variable that names the file of clocktest.OffsetBy.

@@ -4,8 +4,8 @@ import (
 	"os"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/workflow/users"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/auth/users"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 )
 
 func TestMain(m *testing.M) {

@@ -15,11 +15,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
 )
 
 // A shop goes from an empty data directory to a closed day, and amends serve is its only command.

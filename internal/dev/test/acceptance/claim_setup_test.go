@@ -20,7 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/fakealipay"
 	"github.com/amends-ledger/amends/internal/dev/test/fakewechat"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // claimShop is a service whose merchant offers WeChat, Alipay and a bank on a claim page with its own

@@ -18,7 +18,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // Whatever happens to a ledger, each copy that the manual shows equals the report and a full export,

@@ -68,7 +68,7 @@ func (op *operation) reads() bool {
 }
 
 // examplesFile adds to the document's examples. The API's own tests read it too.
-const examplesFile = "api/testdata/examples.yaml"
+const examplesFile = "internal/api/testdata/examples.yaml"
 
 func (c *crawl) operations() (all []operation) {
 	var extra struct {

@@ -24,7 +24,7 @@ var pageValues = map[string]string{"policy": "standard", "export": "none", "docu
 
 // consolePages reads the paths of the console's table from its source, since no page links to all.
 func (c *crawl) consolePages() (patterns []string) {
-	files, err := filepath.Glob("../../../../console/*.go")
+	files, err := filepath.Glob("../../../console/*.go")
 	c.must(err)
 	var source []byte
 	for _, name := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {

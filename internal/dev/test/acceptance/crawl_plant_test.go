@@ -16,9 +16,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/limit"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 type object = map[string]any

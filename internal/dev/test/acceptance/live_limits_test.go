@@ -18,8 +18,8 @@ import (
 
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/feed/bus"
 	"github.com/amends-ledger/amends/rails/bank"
 	"github.com/amends-ledger/amends/sms/webhook"
 )

@@ -14,10 +14,10 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
 // releasedDatabase returns a database with the last release's shared tables. They must keep their

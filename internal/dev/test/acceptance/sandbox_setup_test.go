@@ -19,9 +19,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/feed/bus"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 const (

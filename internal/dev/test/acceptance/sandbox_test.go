@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
 )
 
 // waysOfPaying is how many payments payEveryWay makes.

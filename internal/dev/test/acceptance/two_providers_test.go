@@ -13,7 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/dev/test/fakealipay"
 	"github.com/amends-ledger/amends/internal/dev/test/fakewechat"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // A live shop that collects through Alipay and WeChat pays an order of each, and nobody types an account.

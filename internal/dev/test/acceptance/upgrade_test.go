@@ -15,10 +15,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/port"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // Two nodes of the last release are upgraded under load, in both orders.

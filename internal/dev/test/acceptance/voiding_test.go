@@ -13,10 +13,10 @@ import (
 
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
 	"github.com/amends-ledger/amends/rails/bank"
 	"github.com/amends-ledger/amends/sms/webhook"
 )

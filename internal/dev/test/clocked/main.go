@@ -6,7 +6,7 @@ package main
 import (
 	"os"
 
-	"github.com/amends-ledger/amends/internal/app/cli"
+	"github.com/amends-ledger/amends/internal/cli"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 

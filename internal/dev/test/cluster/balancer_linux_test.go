@@ -20,9 +20,9 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // visitInterval is the time between two payouts, whether or not the earlier one was answered.

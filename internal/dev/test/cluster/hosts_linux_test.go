@@ -21,10 +21,10 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 	"golang.org/x/sys/unix"
 
-	"github.com/amends-ledger/amends/bus/natstest"
-	"github.com/amends-ledger/amends/internal/app/cli"
+	"github.com/amends-ledger/amends/internal/cli"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/dev/test/testenv"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
 )
 
 // role says what a process of this test program is, besides the tests: the program is started once

@@ -21,13 +21,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/amends-ledger/amends/audit"
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/audit"
+	"github.com/amends-ledger/amends/internal/config/datadir"
 	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 const (

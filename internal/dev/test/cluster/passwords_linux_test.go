@@ -17,7 +17,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/amends-ledger/amends/internal/dev/test/postgres"
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // TestChangingPasswords follows "Change a password" in docs/operating/cluster.md, behind the balancer and with a

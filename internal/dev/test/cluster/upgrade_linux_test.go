@@ -22,12 +22,12 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
-	"github.com/amends-ledger/amends/internal/port"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 const (

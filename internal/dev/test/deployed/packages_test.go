@@ -36,7 +36,7 @@ const verb = "runuser -u amends -- env AMENDS_CONFIG=/etc/amends/amends.yaml ame
 
 // commands are the lines of the nth block behind a heading of a page for operators, with
 // this release's names. They are run in /srv, where the release is. TestOperatingPages in
-// internal/app/cli finds the calls by their literal arguments, and runs the other blocks.
+// internal/cli finds the calls by their literal arguments, and runs the other blocks.
 func commands(t *testing.T, page, heading string, nth int, version string) (lines []string) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("../../../../docs/operating", page))

@@ -5,8 +5,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
+	"github.com/amends-ledger/amends/internal/feed/bus"
 )
 
 // asyncFile describes the stream of events for tools that read AsyncAPI.

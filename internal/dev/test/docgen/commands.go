@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 func writeCommands(in *input, pages map[string][]byte) error {

@@ -15,8 +15,8 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
+	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
 // example is a stored event, as the domain's tests keep one of each type.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/policy"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // templateCurrency is the one that the defaults are meant in.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
+	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
 func writeRefusals(in *input, pages map[string][]byte) error {

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
+	"github.com/amends-ledger/amends/internal/feed/bus"
 )
 
 // schemaFolder is where schemas stand, below the folder of the pages.

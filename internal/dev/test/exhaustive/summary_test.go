@@ -14,10 +14,10 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	summaries "github.com/amends-ledger/amends/internal/derive/promise"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
-	"github.com/amends-ledger/amends/internal/vfs"
-	summaries "github.com/amends-ledger/amends/internal/workflow/promise"
-	"github.com/amends-ledger/amends/internal/workflow/published"
+	"github.com/amends-ledger/amends/internal/feed/published"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // TestWhatIsSaidOfAPromise walks through each configuration at random, with any number of rare actions.

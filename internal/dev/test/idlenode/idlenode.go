@@ -5,16 +5,16 @@ package idlenode
 import (
 	"context"
 
-	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/app/checkup"
-	"github.com/amends-ledger/amends/internal/app/conditions"
-	"github.com/amends-ledger/amends/internal/app/datadir"
-	"github.com/amends-ledger/amends/internal/app/node"
-	"github.com/amends-ledger/amends/internal/app/simulated"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
-	"github.com/amends-ledger/amends/internal/vfs"
-	"github.com/amends-ledger/amends/ledger/keyindex"
-	"github.com/amends-ledger/amends/ledger/snapshot"
+	"github.com/amends-ledger/amends/internal/config/datadir"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
+	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
+	"github.com/amends-ledger/amends/internal/health/conditions"
+	"github.com/amends-ledger/amends/internal/health/doctor"
+	"github.com/amends-ledger/amends/internal/node"
+	"github.com/amends-ledger/amends/internal/node/simulated"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -44,5 +44,5 @@ func Open(ctx context.Context, dir string, log datadir.Log, views projections.Op
 // Doctor runs the checks of amends doctor, and discards their results.
 func (n Node) Doctor(ctx context.Context) {
 	source := conditions.Source{Home: n.home, Now: clocktest.Now, Node: n.Node, Store: n.Store, Views: n.DB}
-	checkup.Language("en").Served(ctx, n.Node, n.home, clocktest.Now(), source.Check(ctx))
+	doctor.Language("en").Served(ctx, n.Node, n.home, clocktest.Now(), source.Check(ctx))
 }

@@ -10,7 +10,7 @@ import (
 // numbering are the packages that assign positions, or test the stores that do.
 var numbering = []string{
 	"eventstore", "eventstore/segment", "eventstore/jetstream", "eventstore/kurrent", "eventstore/kurrent/kurrenttest", "eventstore/storetest",
-	"projections/projtest",
+	"internal/dev/test/projtest",
 }
 
 // checkPositions rejects arithmetic on a position that a function passes to a store, whether it is

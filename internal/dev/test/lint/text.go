@@ -50,7 +50,7 @@ func checkLargest(t *Tree) (out []Finding) {
 		}
 	}
 	for _, p := range t.Packages {
-		if strings.HasPrefix(p.Dir+"/", "internal/app/cli/") && lines[p.Dir] >= lines["domain"] {
+		if strings.HasPrefix(p.Dir+"/", "internal/cli/") && lines[p.Dir] >= lines["domain"] {
 			out = append(out, Finding{p.Files[0].Name, 1, "package " + p.Dir + " is as large as domain: give some of its verbs a room of their own"})
 		}
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // textsFile has the texts that people read, as NAME = TEXT; package texts describes it.
-const textsFile = "internal/format/texts/en.txt"
+const textsFile = "internal/text/texts/en.txt"
 
 // speaks are the functions that say a text by its name, and their values by name and value
 // in turn.

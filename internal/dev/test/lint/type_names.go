@@ -12,7 +12,7 @@ const typeNamesFile = "domain/names.go"
 var registeredType = regexp.MustCompile(`\b(?:decodeEvent|command)\[(\w+)\]`)
 
 // cannotUseDomain are the folders that must spell names out. TestSpeltNamesExist checks their spelling.
-const cannotUseDomain = "client api/types deploy internal/storage/epochs" + // their layers may not import the domain
+const cannotUseDomain = "client api/types deploy internal/eventlog/epochs" + // their layers may not import the domain
 	" internal/dev/wiregen" + // it must run while the domain does not compile
 	" internal/dev/test/acceptance" // it sees the product from outside
 

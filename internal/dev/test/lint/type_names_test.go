@@ -23,7 +23,7 @@ func TestSpeltNamesExist(t *testing.T) {
 	spelt := regexp.MustCompile(`(?:"|amends\.events\.\*\.|io\.amends\.)((?:[A-Z]+[a-z]+){2,})(?:\.v\d+)?\\?"`)
 	others := []string{"IsZero", "MarshalText", "NotSupportedError"}
 	for _, f := range tree.Files {
-		exempt := under(cannotUseDomain, f.Dir()) || slices.Contains(exportedConstants, f.Name) || f.Name == "audit/bundle/page.html"
+		exempt := under(cannotUseDomain, f.Dir()) || slices.Contains(exportedConstants, f.Name) || f.Name == "internal/dispute/evidence/bundle/page.html"
 		if !exempt || f.Test() || !slices.Contains([]string{".go", ".py", ".html"}, path.Ext(f.Name)) {
 			continue
 		}

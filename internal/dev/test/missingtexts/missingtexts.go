@@ -7,7 +7,7 @@ import (
 	"os"
 	"sync"
 
-	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 // Run wraps the Run method of a testing.M, and returns the exit code.
@@ -16,7 +16,7 @@ func Run(tests func() int) int {
 	texts.OnMissing = func(key string) { missing.Store(key, true) }
 	code := tests()
 	for key := range missing.Range {
-		fmt.Fprintf(os.Stderr, "FAIL: the message %q was used, but internal/format/texts does not have it\n", key)
+		fmt.Fprintf(os.Stderr, "FAIL: the message %q was used, but internal/text/texts does not have it\n", key)
 		code = 1
 	}
 	return code

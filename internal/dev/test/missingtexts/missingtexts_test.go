@@ -3,7 +3,7 @@ package missingtexts
 import (
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 func TestRun(t *testing.T) {

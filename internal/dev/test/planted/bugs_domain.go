@@ -52,7 +52,7 @@ var domainBugs = []bug{
 	},
 	{
 		name: "a replacement is accepted beside one that is waiting",
-		dir:  "audit/evidence", test: "TestRandomChains", says: "of its chain is waiting",
+		dir:  "internal/dispute/evidence", test: "TestRandomChains", says: "of its chain is waiting",
 		edits: []edit{{"domain/promise_rules.go", "\t\t\tr.fail(forbidden(\"waiting\", other.No))\n", ""}},
 	},
 	{

@@ -20,7 +20,7 @@ var edgeBugs = []bug{
 	},
 	{
 		name: "a view's checkpoint is committed apart from its rows",
-		dir:  "projections/projtest", test: "TestKill", says: "is unexpected",
+		dir:  "internal/dev/test/projtest", test: "TestKill", says: "is unexpected",
 		edits: []edit{
 			{"projections/track.go", "return s, tx.advance(t.generation, s.to, s.stopped)", "return s, nil"},
 			{
@@ -34,8 +34,8 @@ var edgeBugs = []bug{
 	},
 	{
 		name: "an export without the guard against formulas",
-		dir:  "export", test: "TestCSVCells", says: "got",
-		edits: []edit{{"export/csv.go", "if guarded(s) {", "if false {"}},
+		dir:  "internal/report/export", test: "TestCSVCells", says: "got",
+		edits: []edit{{"internal/report/export/csv.go", "if guarded(s) {", "if false {"}},
 	},
 	{
 		name: "a provider's words reach the log with the code in them",
@@ -44,12 +44,12 @@ var edgeBugs = []bug{
 	},
 	{
 		name: "an old copy of the log is taken for the log",
-		dir:  "audit", test: "TestOpenRefusesAnotherLog", says: "an old copy: <nil>",
-		edits: []edit{{"audit/keep.go", "if err := c.check(ctx); err != nil {\n\t\treturn nil, errors.Join", "if err := error(nil); err != nil {\n\t\treturn nil, errors.Join"}},
+		dir:  "internal/audit", test: "TestOpenRefusesAnotherLog", says: "an old copy: <nil>",
+		edits: []edit{{"internal/audit/keep.go", "if err := c.check(ctx); err != nil {\n\t\treturn nil, errors.Join", "if err := error(nil); err != nil {\n\t\treturn nil, errors.Join"}},
 	},
 	{
 		name: "a pairing that has lost an item cancels the rest",
-		dir:  "internal/workflow/statements", test: "TestPairingNeedsAllItsItems", says: "its row was replaced",
-		edits: []edit{{"internal/workflow/statements/clearing.go", "case len(items) == len(d.items) && total(items) == 0:", "case len(items) > 0:"}},
+		dir:  "internal/books/reconcile", test: "TestPairingNeedsAllItsItems", says: "its row was replaced",
+		edits: []edit{{"internal/books/reconcile/clearing.go", "case len(items) == len(d.items) && total(items) == 0:", "case len(items) > 0:"}},
 	},
 }

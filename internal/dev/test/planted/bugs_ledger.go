@@ -67,7 +67,7 @@ var ledgerBugs = []bug{
 	},
 	{
 		name: "the key index calls itself complete behind what is still being stored",
-		dir:  "ledger/keyindex", test: "TestPositionWaitsForOpenAppends", says: "position 9, want 0",
-		edits: []edit{{"ledger/keyindex/watermark.go", "safe = min(safe, floor)", "_ = floor"}},
+		dir:  "internal/eventlog/keyindex", test: "TestPositionWaitsForOpenAppends", says: "position 9, want 0",
+		edits: []edit{{"internal/eventlog/keyindex/watermark.go", "safe = min(safe, floor)", "_ = floor"}},
 	},
 }

@@ -9,7 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // ErrNoPooler: there is no PgBouncer to start here.

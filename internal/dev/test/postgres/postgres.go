@@ -8,7 +8,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // Variable is the one of the environment that names a server to use instead, as a URL.

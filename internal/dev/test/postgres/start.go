@@ -14,7 +14,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // Start starts a server in a new folder below dir ("" is that for temporary files), or

@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/policy"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // Moment is what a dry run of the owner used at one time.

@@ -12,11 +12,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/audit"
-	"github.com/amends-ledger/amends/audit/bundle"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/audit"
+	"github.com/amends-ledger/amends/internal/dispute/evidence/bundle"
 )
 
 // Report takes a disagreement. Its kind has no particulars.

@@ -9,9 +9,9 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/sms"
 )

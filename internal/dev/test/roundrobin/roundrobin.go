@@ -15,8 +15,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/internal/dev/test/projtest"
+	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
 // Nodes is the number of servers in this mode. With two, every other request would meet the same one.

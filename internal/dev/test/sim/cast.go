@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/vault"
+	"github.com/amends-ledger/amends/internal/privacy/vault"
 )
 
 // cast is who and what is in the story of a seed.

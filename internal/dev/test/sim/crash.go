@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // crash kills the process, with or without the power, and starts the next.

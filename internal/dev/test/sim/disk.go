@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // attach makes disk the one that process l works on: every call that changes

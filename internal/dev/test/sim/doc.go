@@ -6,7 +6,7 @@
 // process is killed and the power fails. The log, the key index and the cursors
 // live on a simulated disk, the rail and the SMS carrier are simulated, and
 // testing/synctest makes the time. Everything else is the code that runs in
-// production, put together as internal/app/node does it.
+// production, put together as internal/node does it.
 //
 // # Why a seed repeats itself
 //

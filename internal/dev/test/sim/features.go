@@ -11,7 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/policy"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // Each seed switches on a part of the product's policy keys and commands. The keys come from

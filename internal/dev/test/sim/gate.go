@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // errDead is what a process meets that was killed: nothing that it does has an

@@ -13,7 +13,6 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/jetstream"
@@ -22,9 +21,10 @@ import (
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
+	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/keyindex"
 )
 
 func TestMain(m *testing.M) { natstest.Main(m) }

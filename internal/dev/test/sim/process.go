@@ -7,22 +7,22 @@ import (
 	"sync"
 	"time"
 
-	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
-	"github.com/amends-ledger/amends/internal/app/datadir"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/audit"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/config/datadir"
+	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
+	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
+	"github.com/amends-ledger/amends/internal/node"
+	"github.com/amends-ledger/amends/internal/payout/timers"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/keyindex"
-	"github.com/amends-ledger/amends/ledger/snapshot"
-	"github.com/amends-ledger/amends/ledger/timers"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/sms"
 )
 
-// process is the running product, as internal/app/node starts it, with the timers that a
+// process is the running product, as internal/node starts it, with the timers that a
 // process has which stays.
 type process struct {
 	*node.Node // nil until it has opened

@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
-	"github.com/amends-ledger/amends/policy"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // notSimulated lists the policy keys, commands and events that no seed has to reach, by reason.

@@ -9,10 +9,10 @@ import (
 	"path"
 	"strings"
 
-	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/audit"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // rot damages copies of the log at rest, and opens them. Either the damage is

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math/bits"
 
-	"github.com/amends-ledger/amends/audit"
+	"github.com/amends-ledger/amends/internal/audit"
 )
 
 // witness is what somebody outside keeps who looks at every checkpoint that a process

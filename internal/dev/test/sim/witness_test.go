@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/amends-ledger/amends/audit"
+	"github.com/amends-ledger/amends/internal/audit"
 )
 
 // The roots are those of the test vectors that Certificate Transparency's own

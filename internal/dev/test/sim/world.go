@@ -9,12 +9,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/amends-ledger/amends/audit"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/audit"
+	"github.com/amends-ledger/amends/internal/privacy/vault"
+	"github.com/amends-ledger/amends/internal/storage/vfs"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/sms"
-	"github.com/amends-ledger/amends/vault"
 )
 
 // world is one run of one seed: the process of the moment, and everything around

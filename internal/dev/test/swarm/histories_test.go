@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	policyfile "github.com/amends-ledger/amends/policy"
+	policyfile "github.com/amends-ledger/amends/internal/policy"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -19,7 +19,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
-var ledgers = flag.String("ledgers", "../../../app/cli/testdata/released/*/home.tgz", "archives of data directories that releases wrote")
+var ledgers = flag.String("ledgers", "../../../cli/testdata/released/*/home.tgz", "archives of data directories that releases wrote")
 
 func TestReplaysOfReleasedLedgers(t *testing.T) {
 	if testing.Short() {

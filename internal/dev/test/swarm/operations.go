@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/network/port"
 )
 
 // connect saves a connection through the route behind the console's forms.

@@ -3,7 +3,7 @@ package testpolicy
 import (
 	"strings"
 
-	"github.com/amends-ledger/amends/policy"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // Short returns a policy file that has only the limits of text, for the binary that has printed the

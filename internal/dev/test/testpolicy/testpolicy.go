@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/policy"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // Plain is a marketplace's policy with agreement 1, as ledgers of the first releases have it. It has no

@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/api/apitest"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 

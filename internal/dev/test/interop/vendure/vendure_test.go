@@ -22,7 +22,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
-	"github.com/amends-ledger/amends/internal/workflow/shop"
+	"github.com/amends-ledger/amends/internal/orders/shop"
 )
 
 const vendureVersion, sqlJSVersion = "3.7.3", "1.17.0"

@@ -1,0 +1,57 @@
+package merchants
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/api/route"
+	"github.com/amends-ledger/amends/internal/auth/users"
+)
+
+func (s *Handlers) ownerRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "change-owner", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/owner",
+		Summary: "Change a merchant's owner", Tags: []string{"merchants"}, Errors: route.CommandErrors,
+		Description: "Ends the former owner's login, tokens, second factor, webhooks and automated agents, and cancels their unconfirmed payouts. " +
+			"An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains, such as the shop's keys.",
+	}, s.changeOwner)
+}
+
+func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *route.ChangeInput[types.Operator]) (*route.Written[types.Changed], error) {
+	phone, err := s.phone(ctx, c, "phone", &in.Body.Phone, "")
+	if err != nil {
+		return nil, err
+	}
+	command := domain.ChangeOwner{Owner: domain.Operator{ID: in.Body.ID, Phone: phone}}
+	out, err := s.Logins.ChangeEnding(ctx, c, in.Key, command, func(events []domain.Event) (ends func() error) {
+		var leaving []users.Grant
+		for _, e := range events {
+			switch e := e.(type) {
+			case domain.AgentRemoved:
+				leaving = append(leaving, users.Grant{Role: domain.RoleAgent, Merchant: c.Merchant, Account: e.Agent})
+			case domain.OwnerChanged:
+				leaving = append(leaving, users.Grant{Role: domain.RoleOwner, Merchant: c.Merchant, Account: e.Former})
+			}
+		}
+		if leaving == nil {
+			return nil
+		}
+		return func() error {
+			if err := s.RemoveOwnersWebhooks(ctx, c); err != nil {
+				return err
+			}
+			return s.Logins.EndRoles(ctx, c, leaving)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	if changed, ok := eventIn[domain.OwnerChanged](&out.Body); ok {
+		out.Body.Notes = s.Logins.NotesOnLeaving(ctx, c, users.Grant{Role: domain.RoleOwner, Merchant: c.Merchant, Account: changed.Former})
+	}
+	return out, nil
+}

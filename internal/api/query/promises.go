@@ -1,0 +1,113 @@
+package query
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/derive/promise"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+// Payouts returns records as the API shows them, each with its promise.
+func (s *Reader) Payouts(ctx context.Context, rows []records.Record) ([]types.Payout, error) {
+	people, err := s.Privacy.ReadPayouts(ctx, rows)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]types.Payout, len(rows))
+	irregular := map[string][]*types.Payout{} // by merchant
+	for i := range rows {
+		r := &rows[i]
+		all[i], err = s.payout(ctx, r, people)
+		if err != nil {
+			return nil, err
+		}
+		switch {
+		case IsOrdinary(r):
+			all[i].Promise = s.ordinaryPromise(r)
+		case r.Status != string(domain.Refused):
+			irregular[r.Merchant] = append(irregular[r.Merchant], &all[i])
+		}
+	}
+	for merchant, payouts := range irregular {
+		if err := s.addPromises(ctx, merchant, payouts); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// IsOrdinary reports whether a record has all that there is to know about its promise. Nearly all do, and
+// reading the ledger's state for them would hold up their merchant's commands.
+func IsOrdinary(r *records.Record) bool {
+	state := domain.PayoutState(r.Status)
+	withoutPayment := state.GaveBack() || state == domain.Returned || state == domain.Refused
+	return !withoutPayment && r.Irregular == 0 && r.Replaces == "" && r.ReplacedBy == "" && r.Earlier == ""
+}
+
+func (s *Reader) ordinaryPromise(r *records.Record) *types.Promise {
+	p := &domain.Payout{
+		No: r.Payout, State: domain.PayoutState(r.Status), Money: domain.Money{Minor: r.Amount, Currency: domain.Currency(r.Currency)},
+		ClosedAt: r.PaidAt.Time(), UnpaidAt: r.UnpaidAt.Time(),
+	}
+	return new(promise.Wire(noState.PromiseOf(p).Summary(s.Now())))
+}
+
+// noState suffices for a payout that is a promise by itself.
+var noState = &domain.Merchant{}
+
+// addPromises asks the ledger about payouts of one merchant.
+func (s *Reader) addPromises(ctx context.Context, merchant string, payouts []*types.Payout) error {
+	var numbers []string
+	for _, p := range payouts {
+		numbers = append(numbers, p.PayoutNo)
+	}
+	err := s.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
+		for _, body := range payouts {
+			if p := m.Payouts[body.PayoutNo]; p != nil {
+				body.Promise = new(promise.Wire(m.PromiseOf(p).Summary(s.Now())))
+				body.InDoubt, body.Misdirected = p.Delivery == domain.DeliveryUnconfirmed, p.IsMisdirected()
+				body.MaybePaidBack = p.Delivery == domain.DeliveryCredited
+			}
+		}
+	})
+	if err != nil {
+		return err
+	}
+	for _, p := range payouts {
+		if p.Closed, err = s.closing(ctx, p); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// closing returns the latest decision to close a payout's promise, if that is closed. A payout that waits for
+// an approver to lift the closing has none.
+func (s *Reader) closing(ctx context.Context, p *types.Payout) (latest *types.UnpaidClosing, err error) {
+	if p.Promise == nil || p.Promise.Standing != string(domain.StandingClosed) {
+		return nil, nil
+	}
+	waits := func(member types.PromisePayout) bool {
+		return member.PayoutNo == p.PayoutNo && member.Result == string(domain.ResultWaiting)
+	}
+	if slices.ContainsFunc(p.Promise.Payouts, waits) {
+		return nil, nil
+	}
+	for _, member := range p.Promise.Payouts {
+		page, err := records.FindDecisions(ctx, s.Views, records.DecisionFilter{Merchant: p.Merchant, Payout: member.PayoutNo}, projections.PageOptions{})
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range page.Rows {
+			isLatest := latest == nil || d.DecidedAt.Time().After(latest.At)
+			if d.Kind == records.DecisionClosed && isLatest {
+				latest = &types.UnpaidClosing{Why: d.Why, By: d.DecidedBy, At: d.DecidedAt.Time()}
+			}
+		}
+	}
+	return latest, nil
+}

@@ -1,0 +1,101 @@
+package intake
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/amends-ledger/amends/internal/cli/call"
+	"github.com/amends-ledger/amends/internal/cli/print"
+	"github.com/amends-ledger/amends/internal/importer"
+)
+
+// ElsewhereImport records the compensations of a table as paid elsewhere.
+func (a *App) ElsewhereImport() *cobra.Command {
+	var said tableFlags
+	var action importer.ElsewhereAction
+	cmd := &cobra.Command{
+		Use: "import FILE", Short: "Record past compensations from a CSV or spreadsheet file", Args: cobra.ExactArgs(1),
+		Long: "Record each row of a file as paid elsewhere. Import the orders first. FILE has these columns:\n\n" +
+			"  " + importer.ElsewhereForm.Names() + "\n\n" +
+			"Rows may come in any order. Importing the same or a longer file adds only the new rows. A row with an\n" +
+			"unknown order, an unclear status or a future date is listed, the others are recorded, and the command\n" +
+			"exits with 2. If an unread column may hold a status or the amount, nothing is recorded until --columns\n" +
+			"maps or ignores it. The column that is read as note cannot be erased later.",
+	}
+	said.flags(cmd)
+	cmd.Flags().BoolVar(&action.DryRun, "dry-run", false, "preview the first rows and the result, without recording anything")
+	cmd.Flags().BoolVar(&action.Withdraw, "undo", false, "withdraw the records that only this table stands for; those of other tables and of staff stay")
+	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		in, err := a.take(args[0], importer.ElsewhereForm, said)
+		defer func() { err = errors.Join(asProblem(err), in.Close()) }()
+		if err != nil {
+			return err
+		}
+		return a.Dial(cmd.Context(), call.Needs{Acts: true, Orders: true}, func(ctx context.Context, s *call.Session) error {
+			if err := s.AtNamed(ctx); err != nil {
+				return err
+			}
+			return importElsewhere(ctx, s, in, action)
+		})
+	}
+	return cmd
+}
+
+func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, action importer.ElsewhereAction) error {
+	table, err := importer.ReadElsewhere(ctx, s.Client, s.ThisMerchant, in)
+	if err != nil {
+		return err
+	}
+	printNotes(s.Call, in.Notes())
+	if action.DryRun {
+		if err := previewBeside(s.Call, in, table.Zone); err != nil {
+			return err
+		}
+	}
+	result, err := table.Send(ctx, s.ThisMerchant, action)
+	if err != nil {
+		if !action.DryRun {
+			s.Call.Note("%s", s.Call.Words.Say("elsewhere.stopped", "n", result.Changed))
+		}
+		return err
+	}
+	if result.Partial > 0 {
+		s.Call.Note("%s", s.Call.Words.Say("elsewhere.partial", "n", result.Partial))
+	}
+	if result.Unsourced > 0 {
+		s.Call.Note("%s", s.Call.Words.Say("elsewhere.unsourced", "n", result.Unsourced))
+	}
+	for _, doubt := range result.Doubts {
+		s.Call.Note("%s", doubt)
+	}
+	if err := printElsewhereResult(s.Call, &result, action); err != nil || result.Failed == 0 {
+		return err
+	}
+	failed := &importer.FileError{Message: s.Call.Words.Say("elsewhere.failed", "n", result.Failed)}
+	for _, f := range result.Failures {
+		failed.Mistakes = append(failed.Mistakes, f.Mistake)
+	}
+	return failed
+}
+
+func printElsewhereResult(c *call.Call, r *importer.ElsewhereResult, action importer.ElsewhereAction) error {
+	if c.Format != print.AsTable {
+		return c.Object(*r)
+	}
+	message := "elsewhere.imported"
+	if action.Withdraw {
+		message = "elsewhere.undone"
+	}
+	text := c.Words.Say(message, "n", fmt.Sprint(r.Changed), "known", print.Count(r.Unchanged-r.Kept), "kept", print.Count(r.Kept),
+		"orders", fmt.Sprint(r.Orders), "unpaid", print.Count(r.Unpaid))
+	if action.DryRun {
+		text = c.Words.Say("elsewhere.dry_run") + "\n" + text
+	} else {
+		text = c.Painter(c.Out).Good("✓") + " " + text
+	}
+	_, err := fmt.Fprintln(c.Out, text)
+	return err
+}

@@ -1,0 +1,51 @@
+package intake
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/importer"
+)
+
+func TestStoppedImportCountsItsRows(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	var posts atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPost && posts.Add(1) > 1 {
+			w.WriteHeader(http.StatusForbidden)
+			return
+		}
+		s.world.Server.ServeHTTP(w, r)
+	}))
+	defer server.Close()
+	failing, err := client.New(server.URL, client.Options{Tokens: apitest.Owner, Tries: 1})
+	s.check(err)
+	s.ThisMerchant = failing.Merchant("m1")
+	file := "order_no,amount\no1,1\no2,1\n" + strings.Repeat("unknown,1\n", 500) // more than one request takes
+	for _, dryRun := range []bool{true, false} {
+		posts.Store(0)
+		s.notes.Reset()
+		err := importElsewhere(t.Context(), s.Session, s.open(file, importer.ElsewhereForm, nil), importer.ElsewhereAction{DryRun: dryRun})
+		if says := strings.Contains(s.notes.String(), s.Call.Words.Say("elsewhere.stopped", "n", 2)); err == nil || says == dryRun {
+			t.Errorf("dry run %t: %v, after %q", dryRun, err, &s.notes)
+		}
+	}
+}
+
+func TestImportCountsRowsThatLostACell(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	for row, want := range map[string]string{"o1,1,shipping": "", "o2,1,whim": s.Call.Words.Say("elsewhere.partial", "n", 1) + "\n"} {
+		s.notes.Reset()
+		s.check(importElsewhere(t.Context(), s.Session, s.open("order_no,amount,reason\n"+row, importer.ElsewhereForm, nil), importer.ElsewhereAction{}))
+		if s.notes.String() != want {
+			t.Errorf("%s: printed %q, want %q", row, &s.notes, want)
+		}
+	}
+}

@@ -1,0 +1,46 @@
+package intake
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/cli/call"
+	"github.com/amends-ledger/amends/internal/cli/print"
+	"github.com/amends-ledger/amends/internal/importer"
+)
+
+// preview lists the first rows as they were understood.
+func preview(c *call.Call, in *importer.Table, zone *time.Location, currency domain.Currency) error {
+	all, err := in.Preview(zone, currency)
+	if err != nil {
+		return err
+	}
+	if err := (print.Listing[importer.PreviewCell]{
+		Name: "preview", Rows: print.Each(all),
+		Columns: []print.Column[importer.PreviewCell]{
+			{Key: "row", Title: "row", Right: true, Value: func(u importer.PreviewCell) string { return fmt.Sprint(u.Row) }},
+			{Key: "line", Title: "line", Right: true, Wide: true, Value: func(u importer.PreviewCell) string { return fmt.Sprint(u.Line) }},
+			{Key: "name", Title: "column", Value: func(u importer.PreviewCell) string { return u.Column }},
+			{Key: "value", Title: "value", Value: func(u importer.PreviewCell) string { return u.Said }},
+			{Key: "field", Title: "field", Value: func(u importer.PreviewCell) string { return u.Field }},
+			{Key: "taken", Title: "parsed as", Value: func(u importer.PreviewCell) string { return u.Taken }},
+		},
+	}).Show(&c.Printer); err != nil {
+		return err
+	}
+	printNotes(c, in.EncodingNotes())
+	c.Note("%s", c.Words.Say("check.refused"))
+	return nil
+}
+
+// previewBeside is preview for verbs whose output is something else: people see it, and
+// scripts don't.
+func previewBeside(c *call.Call, in *importer.Table, zone *time.Location) error {
+	if c.Format != print.AsTable {
+		return nil
+	}
+	beside := *c
+	beside.Out = c.Err
+	return preview(&beside, in, zone, "")
+}

@@ -1,0 +1,176 @@
+//go:build long
+
+package cli
+
+import (
+	"bytes"
+	"errors"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/internal/config/datadir"
+	"github.com/amends-ledger/amends/internal/demo"
+	"github.com/amends-ledger/amends/internal/problem"
+)
+
+// demoTimeout only ends a hang. Beside other tests, loading a year can outlast poll.Timeout.
+const demoTimeout = 15 * time.Minute
+
+var demoOpenOn = regexp.MustCompile(`(?m)^  service +(http://\S+)`)
+
+// Every line of the README that is to be pasted works, as it is written there, beside
+// the demo that make demo ends with. Where something else on the machine has the
+// demo's port, the demo takes the next one, and the port in the lines with it.
+func TestReadmePage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: real data sets")
+	}
+	t.Parallel()
+	sh, err := exec.LookPath("sh")
+	if err != nil {
+		t.Skip("skipped: there is no sh to paste lines into")
+	}
+	if _, err := exec.LookPath("curl"); err != nil {
+		t.Skip("skipped: there is no curl")
+	}
+	binary, err := exec.LookPath("amends")
+	if err != nil {
+		t.Fatal(err)
+	}
+	tmp := t.TempDir()
+	if err := os.Mkdir(filepath.Join(tmp, "bin"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Symlink(binary, filepath.Join(tmp, "bin", "amends")); err != nil {
+		t.Fatal(err)
+	}
+	s := &running{t: t, home: datadir.Home(filepath.Join(tmp, "demo-data")), cmd: exec.Command("bin/amends", "demo", "--serve")}
+	s.cmd.Dir, s.cmd.Stdout, s.cmd.Stderr = tmp, &s.out, &s.errs
+	s.cmd.Path = binary
+	if err := s.cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.stop(syscall.SIGTERM) })
+	for began := time.Now(); !strings.Contains(s.out.String(), "Ctrl-C"); time.Sleep(100 * time.Millisecond) {
+		if time.Since(began) > demoTimeout {
+			t.Fatalf("the demo did not open: %s", s.errs.String())
+		}
+	}
+	s.url = demoOpenOn.FindStringSubmatch(s.out.String())[1]
+	if n := strings.Count(s.out.String(), "\n"); n > 30 {
+		t.Errorf("the demo prints %d lines, want at most 30:\n%s", n, s.out.String())
+	}
+
+	lines := guideCommands(t, readmePages[0])
+	for _, translation := range readmePages[1:] {
+		if got := guideCommands(t, translation); !slices.Equal(got, lines) {
+			t.Errorf("%s has the commands %q, want %q", translation, got, lines)
+		}
+	}
+	curl := strings.Replace(lines[len(lines)-1], "http://127.0.0.1:8787", s.url, 1)
+	lines = lines[:len(lines)-1]
+	for _, line := range lines {
+		if !strings.Contains(s.out.String(), "\n"+line+"\n") {
+			t.Errorf("the demo does not say the README's line %s", line)
+		}
+		if !strings.Contains(helpTree().Example, strings.TrimPrefix(line, "bin/")+"\n") {
+			t.Errorf("amends --help lacks the README's line %s", line)
+		}
+	}
+	paste := func(lines ...string) string {
+		t.Helper()
+		cmd := exec.CommandContext(t.Context(), sh, "-c", "set -eu\n"+strings.Join(lines, "\n"))
+		cmd.Dir = tmp
+		cmd.Env = append(os.Environ(), "HOME="+tmp, "LC_ALL=C")
+		out, err := cmd.CombinedOutput()
+		if err != nil {
+			t.Fatalf("%v: %s", err, out)
+		}
+		return string(out)
+	}
+	checkReadmeReplay(t, func(args string) string { return paste(lines[0], "bin/amends audit replay "+args) })
+	last := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, "PAYOUT CODE") })
+	out := paste(lines[:last]...)
+	code := regexp.MustCompile(`(P[0-9A-Z]{10,}) .* ([0-9]{6}) `).FindStringSubmatch(out)
+	if code == nil {
+		t.Fatalf("the inbox shows no code:\n%s", out)
+	}
+	lines[last] = strings.Replace(lines[last], "PAYOUT CODE", code[1]+" "+code[2], 1)
+	if out := paste(append(lines[:1:1], lines[last:]...)...); !strings.Contains(out, code[1]) || !strings.Contains(out, "paid") {
+		t.Errorf("it is not paid:\n%s", out)
+	}
+	if out := paste(curl); !strings.Contains(out, `"status":"AWAITING_SMS"`) {
+		t.Errorf("curl requests no payout:\n%s", out)
+	}
+	t.Run("links", s.browseLinks)
+	t.Run("retail figures", s.compareRetailReport)
+	t.Run("customer", s.playCustomer)
+	t.Run("after-sales", s.openAfterSales)
+	t.Run("inbox", s.inboxIsLocal)
+	t.Run("twice", func(t *testing.T) {
+		cmd := exec.Command(binary, "demo")
+		cmd.Dir = tmp
+		out, err := cmd.CombinedOutput()
+		var exit *exec.ExitError
+		if !errors.As(err, &exit) || exit.ExitCode() != problem.ExitUnavailable || !bytes.Contains(out, []byte("LEDGER_IN_USE")) {
+			t.Errorf("%v: %s", err, out)
+		}
+	})
+	if code := s.stop(os.Interrupt.(syscall.Signal)); code != problem.ExitOK {
+		t.Errorf("Ctrl-C: it exits with %d: %s", code, s.errs.String())
+	}
+}
+
+var (
+	readmeReplay = regexp.MustCompile("(?s)```text\n((?:Compensation for order|订单) .*?(P[0-9A-Z]{20}).*?)```")
+	// The sample shop's history ends today, so its totals depend on the date.
+	runningTotal = regexp.MustCompile(`[\d.]+ → [\d.]+`)
+)
+
+// checkReadmeReplay requires that the demo prints every line of the READMEs' replay. It may print more:
+// once it is served, a background job attaches a receipt.
+func checkReadmeReplay(t *testing.T, replay func(args string) string) {
+	t.Helper()
+	mask := func(text string) string { return runningTotal.ReplaceAllString(text, "*") }
+	for _, page := range readmePages {
+		shown := readmeReplay.FindStringSubmatch(readPage(t, page))
+		if shown == nil {
+			t.Fatalf("%s shows no replay", page)
+		}
+		args := shown[2]
+		if page == "README.zh-CN.md" {
+			args += " --lang zh-Hans"
+		}
+		if err := checkOutput("```output\n"+mask(shown[1])+"```", mask(replay(args))); err != nil {
+			t.Errorf("%s: %v", page, err)
+		}
+	}
+}
+
+// inboxIsLocal: no page of another site reads codes with the help of a browser here.
+func (s *running) inboxIsLocal(t *testing.T) {
+	s.request(4)
+	for host, want := range map[string]int{"": 200, "localhost:1": 200, "amends.example.com": 403, "127.0.0.1.example.com": 403} {
+		r, err := http.NewRequestWithContext(t.Context(), "GET", s.url+demo.InboxPath, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Host = host
+		resp, err := http.DefaultClient.Do(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		resp.Body.Close()
+		if resp.StatusCode != want {
+			t.Errorf("as host %q: %d, want %d", host, resp.StatusCode, want)
+		}
+	}
+}

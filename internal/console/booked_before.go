@@ -1,0 +1,39 @@
+package console
+
+import (
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/eventlog/commandid"
+)
+
+// booked returns the error of a command that books a reference, or one that says that an earlier entry has
+// the reference: the API then repeats that entry's response, and books nothing. A form that is sent twice
+// gets the response to its own entry, and has succeeded.
+func (v *visit) booked(answer client.Answer[types.Changed], err error) error {
+	if err != nil || !answer.Replayed || len(answer.Value.Events) == 0 {
+		return err
+	}
+	own, _ := commandid.Of(nil, domain.MerchantStream(v.merchant.ID()), answer.Key)
+	if answer.Value.Events[0].ID == own.String() {
+		return nil
+	}
+	return v.wrongField("reference", "wallet.booked_before", "day", answer.Value.EffectiveAt.In(v.zone).Format(time.DateOnly))
+}
+
+// similarTopUp warns of a recent top-up whose reference differs only in case. The ledger would book both.
+func (v *visit) similarTopUp(reference string) string {
+	page, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Kinds: []string{"credit"}}, client.Page{Limit: entriesShown})
+	if err != nil { // the warning must not stop a top-up
+		return ""
+	}
+	for _, e := range page.Entries {
+		if e.Reference != reference && strings.EqualFold(e.Reference, reference) {
+			return v.say("wallet.similar", "reference", e.Reference, "day", e.Day)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,305 @@
+package console
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dispute/narrative"
+)
+
+// casePage is one dispute case: what the ledger proves, what each side says, the attachments and the outcome.
+var casePage = page{
+	name: "case", path: casesPath + "/{case}", needs: []string{"get-dispute", "replay-payout", "list-attachments"},
+	does:    map[string]string{"disputes show": casesPath + "/{1}"},
+	actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest"},
+	get:     showCase,
+	post:    func(v *visit) (any, error) { return v.orShow(showCase)(v.actOnCase()) },
+}
+
+// caseDocumentPage is a printable document of a case: "file" or "copy".
+var caseDocumentPage = page{
+	name: "casedocument", path: casesPath + "/{case}/{document}", needs: []string{"get-dispute-document"},
+	get: func(v *visit) (any, error) {
+		forCustomer, known := map[string]bool{"file": false, "copy": true}[v.PathValue("document")]
+		if !known {
+			return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
+		}
+		document, err := v.merchant.DisputeDocument(v.Context(), v.caseID(), forCustomer)
+		if err != nil {
+			return nil, err
+		}
+		h := v.w.Header()
+		h.Set("Content-Type", "text/html; charset=utf-8")
+		h.Set("Content-Security-Policy", documentPolicy)
+		_, _ = v.w.Write(document) // the browser reports a broken response
+		return answered{}, nil
+	},
+}
+
+// documentPolicy allows a document its own styles and pictures, which must survive saving it, and nothing else.
+const documentPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
+
+type caseView struct {
+	caseRow
+	Form     *form
+	Replay   *narrative.View
+	Files    *attachmentsView
+	Resolved *moment
+
+	Complaints     []caseEntry
+	History        []caseEntry // everything else
+	Payout         types.Payout
+	Requester      string
+	ResolvedByName string
+
+	Later     []recordRow // the order's payouts after the disputed one, newest first
+	Suggested string      // the newest that was paid for the case
+	Paid      []recordRow // those among them that can be linked as the follow-up
+	Unlinked  string      // the newest that was requested during the case, and is paid or may still be
+	PayLater  string      // address of the form for a follow-up
+	Instead   string      // the payout that had replaced the disputed one before the complaint about its arrival
+
+	Resend    *earlierPayout // Unlinked, if that takes the place of the disputed payout
+	Waiting   *waitingResend
+	Goods     string
+	Missing   *types.Money // of a rest that is owed, after what was paid toward it
+	Question  caseQuestion
+	Requested *moment
+	NoteBy    string
+
+	CustomerReads bool // replies reach the customer, on their claim page
+
+	// What the person may do.
+	Reply, ForCustomer, Recover, Evidence, Print, CloseRest bool
+}
+
+type caseEntry struct {
+	types.DisputeEntry
+	When *moment
+	Who  string
+}
+
+func (c *caseView) title(v *visit) string { return v.say("case.of", "no", c.number()) }
+
+func (c *caseView) number() string { return c.Dispute.Dispute }
+
+// Repayers are the choices of the recovery form.
+func (*caseView) Repayers() []string { return domain.Repayers() }
+
+func (v *visit) caseID() string { return strings.ToUpper(v.PathValue("case")) }
+
+func showCase(v *visit) (any, error) {
+	d, err := v.merchant.Dispute(v.Context(), v.caseID())
+	if err != nil {
+		return nil, err
+	}
+	open := d.State == "open"
+	view := &caseView{
+		caseRow: v.caseRow(d.Dispute), Form: v.newForm(), Resolved: v.at(d.ResolvedAt), ResolvedByName: v.who(d.ResolvedBy),
+		Reply: open && v.can("reply-to-dispute"), ForCustomer: v.speaksForCustomers(), Evidence: v.open(&evidencePage), Print: v.can("get-dispute-document"),
+		Recover: v.caller.Role == string(domain.RolePlatform) && d.PayoutStatus == string(domain.Paid),
+	}
+	for _, e := range d.History {
+		entry := caseEntry{e, v.at(&e.At), v.who(e.By)}
+		if e.Type == "opened" || e.Type == "joined" {
+			view.Complaints = append(view.Complaints, entry)
+		} else {
+			view.History = append(view.History, entry)
+		}
+	}
+	if view.Payout, err = v.merchant.Payout(v.Context(), d.PayoutNo); err != nil {
+		return nil, err
+	}
+	view.Payout.PayeeOrigin = v.unusualOrigin(view.Payout.PayeeOrigin)
+	view.Requester, view.Goods = v.requester(&view.Payout), v.goodsOf(&view.Payout)
+	if view.Replay, err = v.replay(d.PayoutNo); err != nil {
+		return nil, err
+	}
+	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
+		return nil, err
+	}
+	view.CloseRest = d.RestOwed && v.can("close-unpaid-payouts")
+	settled := slices.ContainsFunc(d.History, func(e types.DisputeEntry) bool { return e.Type == "settled" })
+	mayBeOwed := open || d.RestOwed || leavesUnderpaid(d.Kind, d.Outcome, d.FollowUp)
+	if mayBeOwed && d.OrderNo != "" {
+		err = errors.Join(view.addFollowUps(v), view.addMissing(v))
+		view.PayLater = view.followUpAddress(v)
+	}
+	if open && err == nil {
+		err = view.addWaitingResend(v)
+	}
+	if settled {
+		view.PayLater = ""
+	}
+	view.Question, view.Requested, view.NoteBy = view.question(v), v.at(view.Payout.RequestedAt), v.noteAuthor(&view.Payout)
+	view.CustomerReads = d.CustomerIsParty && view.Payout.Claim != ""
+	return view, err
+}
+
+// leavesUnderpaid reports whether an outcome admits a debt without linking the payout for it.
+func leavesUnderpaid(kind, outcome, followUp string) bool {
+	return kind == domain.DisputeUnderpaid && outcome == domain.DisputeUpheld && followUp == ""
+}
+
+// closeRest records, once it is confirmed, that the rest of an underpaid case will not be paid.
+func (v *visit) closeRest(d *types.Dispute) error {
+	why := v.text("close_why")
+	if why == "" {
+		return v.wrongField("close_why", "unpaid.why.missing")
+	}
+	c := confirmation{Action: "close_rest", NoAmount: true, Danger: true, Facts: []keyValue{{v.say("unpaid.why"), why}}}
+	if err := v.confirmPayout(d.PayoutNo, c); err != nil {
+		return err
+	}
+	_, err := v.merchant.CloseUnpaid(v.Context(), []string{d.Dispute}, why, v.key("close"))
+	return err
+}
+
+// followUpAddress is the Pay form with the disputed payout's reason and what is missing, unless a payout for that is under way.
+func (c *caseView) followUpAddress(v *visit) string {
+	if !v.open(&payPage) {
+		return ""
+	}
+	form := url.Values{"order": {c.OrderNo}, "case": {c.number()}, "reason": {c.Payout.Reason}}
+	isOpen := func(row recordRow) bool { return slices.Contains(openStates(), row.Status) }
+	switch {
+	case c.Missing != nil && !slices.ContainsFunc(c.Later, isOpen):
+		form.Set("amount", c.Missing.Amount)
+	case c.Unlinked != "":
+	case c.Claimed != nil:
+		form.Set("amount", c.Claimed.Amount)
+	case isAboutArrival(&c.Dispute):
+		form.Set("amount", c.Money.Amount)
+	}
+	return Root + payPage.path + "?" + form.Encode()
+}
+
+func (c *caseView) addMissing(v *visit) error {
+	if !c.RestOwed || !v.can("get-payout-limits") {
+		return nil
+	}
+	limits, err := v.merchant.PayoutLimits(v.Context(), c.OrderNo, "")
+	for _, earlier := range limits.EarlierPayouts {
+		if earlier.PayoutNo == c.PayoutNo {
+			c.Missing = earlier.Missing
+		}
+	}
+	if client.IsFinal(err) { // the order can no longer be paid, and the case stays readable
+		return nil
+	}
+	return err
+}
+
+func (c *caseView) addFollowUps(v *visit) error {
+	later, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: c.OrderNo}, client.Page{Limit: recordsShown})
+	if err != nil {
+		return err
+	}
+	for _, row := range v.recordRows(later.Payouts) {
+		if row.PayoutNo == c.PayoutNo {
+			break
+		}
+		state := domain.PayoutState(row.Status)
+		if c.Unlinked == "" && !row.RequestedAt.Before(c.OpenedAt) && state != domain.Refused && state != domain.Returned && !state.GaveBack() {
+			c.Unlinked = row.PayoutNo
+			if isAboutArrival(&c.Dispute) && sharesPromise(&row.Payout, c.PayoutNo) {
+				c.Resend = &earlierPayout{recordRow: row}
+			}
+		}
+		if c.Later = append(c.Later, row); row.Status != string(domain.Paid) {
+			continue
+		}
+		c.Paid = append(c.Paid, row)
+		resent := row.RequestedAt.Equal(c.OpenedAt) && row.RequestedBy == c.OpenedBy // its request opened the case
+		if isAboutArrival(&c.Dispute) && !resent && !row.RequestedAt.After(c.OpenedAt) && sharesPromise(&row.Payout, c.PayoutNo) {
+			c.Instead = cmp.Or(c.Instead, row.PayoutNo)
+		}
+		if c.Suggested != "" || row.RequestedAt.Before(c.OpenedAt) {
+			continue
+		}
+		follows, err := v.followsUp(&row.Payout, &c.Dispute)
+		if err != nil {
+			return err
+		}
+		if follows {
+			c.Suggested = row.PayoutNo
+		}
+	}
+	return nil
+}
+
+// followsUp reports whether a payout was requested because of a disputed one. Any other may be a second
+// compensation, and linking that would end the debt.
+func (v *visit) followsUp(p *types.Payout, d *types.Dispute) (follows bool, err error) {
+	disputed := d.PayoutNo
+	if sharesPromise(p, disputed) {
+		return true, nil
+	}
+	wouldEndDebt := isAboutArrival(d) && lessThan(d.Money, p.Money, domain.Currency(d.Money.Currency))
+	if wouldEndDebt || !v.can("list-payout-events") {
+		return false, nil
+	}
+	err = v.eachEvent(p.PayoutNo, func(event domain.Event) {
+		if requested, ok := event.(domain.PayoutRequested); ok {
+			follows = requested.Earlier == disputed
+		}
+	})
+	return follows, err
+}
+
+func sharesPromise(p *types.Payout, other string) bool {
+	return p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, func(member types.PromisePayout) bool { return member.PayoutNo == other })
+}
+
+func isAboutArrival(d *types.Dispute) bool {
+	return d.Kind == domain.DisputeNotReceived || d.Kind == domain.DisputeWrongPayee
+}
+
+func (v *visit) actOnCase() (any, error) {
+	d, err := v.merchant.Dispute(v.Context(), v.caseID())
+	if err != nil {
+		return nil, err
+	}
+	switch id := d.Dispute.Dispute; v.action() {
+	case "reply":
+		reply := types.DisputeReply{Text: v.text("text"), Side: v.text("side"), Internal: v.text("internal") != ""}
+		if reply.Text == "" {
+			return nil, v.wrongField("text", "case.text.missing")
+		}
+		if reply.Internal && reply.Side == domain.SideCustomer {
+			return nil, v.wrongField("internal", "case.reply.internal.customer")
+		}
+		isNote := v.text("note") != "" && reply.Side != domain.SideCustomer
+		reply.Internal = reply.Internal || isNote
+		speaker := v.merchant
+		if reply.Side != domain.SideCustomer {
+			speaker = v.asShop()
+		}
+		_, err = speaker.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
+	case "close_rest":
+		err = v.closeRest(&d.Dispute)
+	case answerUphold, answerDismiss, answerStranger:
+		return v.answerCase(&d.Dispute)
+	default:
+		return v.actOnAttachments(d.PayoutNo, id)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return v.goTo(v.URL.Path)
+}
+
+// asShop is the API as the owner, if the person is that too. Customers know the shop, and no platform.
+func (v *visit) asShop() client.Merchant {
+	if v.owner == nil {
+		return v.merchant
+	}
+	return v.owner.Merchant(v.merchant.ID())
+}

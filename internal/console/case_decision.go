@@ -1,0 +1,165 @@
+package console
+
+import (
+	"cmp"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// answerCase resolves a case, and approves its waiting resend if the pressed button said so.
+func (v *visit) answerCase(d *types.Dispute) (_ any, err error) {
+	view, action := &caseView{caseRow: v.caseRow(*d)}, v.action()
+	if view.Payout, err = v.merchant.Payout(v.Context(), d.PayoutNo); err != nil {
+		return nil, err
+	}
+	if d.OrderNo != "" {
+		if err := cmp.Or(view.addFollowUps(v), view.addWaitingResend(v)); err != nil {
+			return nil, err
+		}
+	}
+	shown, open := v.PostFormValue("shown"), d.State == "open"
+	asShown := view.Waiting != nil && view.Waiting.Shown() == shown
+	switch {
+	case open && shown != "" && !asShown:
+		return nil, v.wrong("case.resend.changed")
+	case open && action == answerStranger && !isAboutArrival(d):
+		return nil, v.wrong("problem.action")
+	}
+	end, err := view.resolution(v)
+	if err != nil {
+		return nil, err
+	}
+	pays := asShown && view.approves(action) && end.RepaidBy != domain.SideCustomer
+	if err := view.confirmMoney(v, &end, pays); err != nil {
+		return nil, err
+	}
+	if open && action == answerStranger {
+		if _, err := v.asShop().Contest(v.Context(), d.PayoutNo, types.DisputeOpen{Kind: domain.DisputeWrongPayee}, v.key("stranger")); err != nil {
+			return nil, err
+		}
+	}
+	if _, err := v.resolver(d, &end).ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve")); err != nil {
+		return nil, err
+	}
+	if !pays {
+		return v.goTo(v.URL.Path)
+	}
+	resend := view.Waiting
+	if _, err := v.decider(resend.PayoutNo).ApproveFigures(v.Context(), resend.PayoutNo, resend.Waiting.Figures, "", v.key("approve")); err != nil {
+		return nil, err
+	}
+	return v.goTo(payoutAddress(resend.PayoutNo))
+}
+
+// confirmMoney asks before an answer pays the waiting resend or books a recovery. Any other takes effect at once.
+func (view *caseView) confirmMoney(v *visit, end *types.DisputeResolve, pays bool) error {
+	if !pays && end.Recovered == nil {
+		return nil
+	}
+	answer := view.answer(v, v.action())
+	disputed, _ := showMoney(view.Money) // the API wrote it
+	c := confirmation{Facts: []keyValue{
+		{v.say("case.answer"), v.say(view.answerKey(v.action()))},
+		{v.say("case.disputed"), disputed + " · " + explain.Label(v.lang, explain.State, view.PayoutStatus)},
+		v.entered("case.reason", "reason"), v.entered("case.note", "why"),
+	}}
+	if end.Recovered == nil {
+		c.Action, c.Warning, c.Danger = "pay_again", answer.Next, true
+		return v.confirmPayout(view.Waiting.PayoutNo, c)
+	}
+	c.Action, c.Amount = "recover", end.Recovered
+	c.Facts = append(c.Facts, v.entered("case.follow_up", "follow_up"),
+		keyValue{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", end.RepaidBy)}, v.entered("case.bank_reference", "bank_reference"))
+	if pays {
+		c.Warning = answer.Label + " · " + answer.Next
+	}
+	return v.confirmPayout(view.PayoutNo, c)
+}
+
+// resolver is the owner, if the person is that too and need not be the administrator.
+func (v *visit) resolver(d *types.Dispute, end *types.DisputeResolve) client.Merchant {
+	outside := d.CustomerIsParty || d.Side != domain.SideMerchant
+	if outside || end.Recovered != nil {
+		return v.merchant
+	}
+	return v.asShop()
+}
+
+// resolution reads the outcome from the form. It needs the follow-ups.
+func (view *caseView) resolution(v *visit) (end types.DisputeResolve, err error) {
+	d, answer := &view.Dispute, v.say(view.answerKey(v.action()))
+	end = types.DisputeResolve{
+		Outcome: domain.DisputeUpheld, Reason: cmp.Or(v.text("reason"), answer), Why: v.text("why"), FollowUp: v.text("follow_up"),
+		RepaidBy: v.text("repaid_by"), BankReference: v.text("bank_reference"),
+	}
+	if end.Recovered, err = v.optionalMoney("recovered"); err != nil {
+		return end, err
+	}
+	dismiss := v.action() == answerDismiss
+	switch {
+	case dismiss && end.Recovered != nil:
+		return end, v.wrongField("recovered", "record.recovered.dismissed")
+	case end.Recovered == nil && end.RepaidBy+end.BankReference != "":
+		return end, v.wrongField("recovered", "record.recovered.missing")
+	case dismiss && isAboutArrival(d): // its button says what becomes of a follow-up
+		end.Outcome, end.FollowUp = domain.DisputeDismissed, domain.NoFollowUp
+	case dismiss && end.FollowUp != "":
+		return end, v.wrongField("follow_up", "case.follow_up.dismissed")
+	case dismiss:
+		end.Outcome = domain.DisputeDismissed
+	}
+	if end.FollowUp == "" && v.text("without_follow_up") != "" {
+		end.FollowUp = domain.NoFollowUp
+	}
+	if d.State == "open" { // otherwise the form was sent twice, or the ledger refuses it
+		err = cmp.Or(v.checkRecovery(d, end.Recovered), view.checkFollowUp(v, end.FollowUp))
+	}
+	return end, err
+}
+
+// underpaidWarning points out a payout from before the complaint. The ledger does not count that
+// towards the rest, because only a person knows whether the customer had seen it.
+func (view *caseView) underpaidWarning(v *visit) string {
+	for _, later := range view.Paid {
+		if later.RequestedAt.Before(view.OpenedAt) {
+			money, _ := showMoney(later.Money) // the API wrote it
+			return v.say("case.underpaid.paid", "money", money)
+		}
+	}
+	return ""
+}
+
+// checkRecovery refuses more than can still be recovered, before the person is asked to confirm it.
+func (v *visit) checkRecovery(d *types.Dispute, recovered *types.Money) error {
+	if recovered == nil {
+		return nil
+	}
+	currency := domain.Currency(d.Money.Currency)
+	units := func(m *types.Money) int64 {
+		parsed, _ := domain.ParseMoney(amountOf(m), currency) // no amount is zero
+		return parsed.Minor
+	}
+	left := units(&d.Money)
+	for earlier, err := range v.merchant.Disputes(v.Context(), client.DisputeFilter{Payout: d.PayoutNo}) {
+		if err != nil {
+			return err
+		}
+		left -= units(earlier.Recovered)
+	}
+	if units(recovered) <= left {
+		return nil
+	}
+	most, _ := showMoney(minor(left, currency)) // it fails only for other types
+	return v.wrongField("recovered", "record.recovered.excess", "amount", most)
+}
+
+// checkFollowUp makes the person decide about a payout that was requested during the case.
+func (view *caseView) checkFollowUp(v *visit, followUp string) error {
+	if followUp == "" && view.Unlinked != "" {
+		return v.wrong("case.follow_up.overlooked", "no", view.Unlinked)
+	}
+	return nil
+}

@@ -1,0 +1,119 @@
+package console
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dispute/narrative"
+)
+
+// The actions of the buttons that answer a case's question.
+const (
+	answerUphold   = "uphold"
+	answerDismiss  = "dismiss"
+	answerStranger = "stranger" // it did not arrive, because the account is somebody else's
+)
+
+// caseQuestion is what a kind of complaint asks of whoever decides it.
+type caseQuestion struct {
+	Text     string
+	Evidence []narrative.Fact // from the replay
+	Answers  []caseAnswer
+}
+
+// caseAnswer is a button, and what happens next.
+type caseAnswer struct {
+	Action, Label, Next string
+	Pays                bool
+}
+
+// questionKey names the texts of the question.
+func (c *caseView) questionKey() string {
+	key := "case.ask." + c.Kind
+	if c.PayoutStatus != string(domain.Paid) || !hasText(key) { // no money is with anybody
+		return "case.ask." + domain.DisputeOther
+	}
+	return key
+}
+
+// answerKey names the texts of an answer.
+func (c *caseView) answerKey(action string) string {
+	if action == answerStranger {
+		return "case.ask." + domain.DisputeWrongPayee + "." + answerUphold
+	}
+	return c.questionKey() + "." + action
+}
+
+// mayBeStranger reports whether the question has the answer that the account is somebody else's, as a third one.
+func (c *caseView) mayBeStranger() bool {
+	return c.questionKey() == "case.ask."+domain.DisputeNotReceived && c.Instead == ""
+}
+
+func (c *caseView) answer(v *visit, action string) caseAnswer {
+	key := c.answerKey(action)
+	a := caseAnswer{Action: action, Label: v.say(key), Next: v.say("case.ask.dismiss.next"), Pays: c.approves(action)}
+	if action != answerDismiss {
+		a.Next = v.say(key + ".next")
+	}
+	if action == answerUphold && c.Kind == domain.DisputeUnderpaid {
+		a.Next = cmp.Or(c.underpaidWarning(v), a.Next)
+	}
+	resend := c.Resend
+	if c.Waiting != nil {
+		resend = &earlierPayout{recordRow: recordRow{Payout: c.Waiting.Payout}}
+	}
+	if resend == nil {
+		return a
+	}
+	money, _ := showMoney(resend.Money) // the API wrote both
+	disputed, _ := showMoney(c.Money)
+	switch waits := resend.AwaitsSending(); {
+	case a.Pays:
+		a.Label = v.say("case.resend.approve", "answer", a.Label, "money", money, "account", accountText(v.lang, cmp.Or(resend.Payee, resend.Customer)))
+		a.Next = v.say("case.resend.approved")
+		if !c.Waiting.Waiting.ApprovalPays {
+			a.Next = v.say("case.resend.code")
+		}
+	case action == answerDismiss && waits:
+		a.Label, a.Next = v.say("case.resend.reject", "answer", a.Label, "money", money), v.say("case.ask.dismiss.next")
+	case action == answerDismiss:
+		a.Next = v.say("case.resend.sent", "money", money)
+	case waits && c.findsStranger(action) && resend.Payee == c.Payout.Payee:
+		a.Next = v.say("case.resend.stranger", "money", money)
+	case waits:
+		a.Next = v.say("case.resend.waits", "money", money)
+	default:
+		a.Next = v.say("case.resend.done", "money", money)
+	}
+	if action != answerDismiss && lessThan(resend.Money, c.Money, domain.Currency(c.Money.Currency)) {
+		a.Next += " " + v.say("case.resend.less", "money", money, "disputed", disputed)
+	}
+	return a
+}
+
+// question needs the replay and the follow-ups.
+func (c *caseView) question(v *visit) caseQuestion {
+	money, _ := showMoney(c.Money) // the API wrote it
+	q := caseQuestion{Text: v.say(c.questionKey(), "money", money), Answers: []caseAnswer{c.answer(v, answerUphold), c.answer(v, answerDismiss)}}
+	if c.mayBeStranger() {
+		q.Answers = append(q.Answers, c.answer(v, answerStranger))
+	}
+	facts := c.Replay.Conclusion
+	indexOf := func(name string) int {
+		return slices.IndexFunc(facts, func(f narrative.Fact) bool { return f.Name == v.say("replay."+name) })
+	}
+	source, proof := indexOf("source"), indexOf("proof")
+	switch {
+	case proof < 0: // imported history
+	case c.Kind == domain.DisputeNotReceived:
+		noReceipt := v.say("replay.proof.no_receipt", "why", "") // the page has a row of its own for that
+		q.Evidence = slices.DeleteFunc(slices.Clone(facts), func(f narrative.Fact) bool {
+			return f.Name != facts[proof].Name || strings.HasPrefix(f.Value, noReceipt)
+		})
+	case c.Kind == domain.DisputeWrongPayee && source >= 0:
+		q.Evidence = facts[source:proof] // who entered the account, and who saw or used a claim link
+	}
+	return q
+}

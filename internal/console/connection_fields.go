@@ -1,0 +1,49 @@
+package console
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/railtext"
+)
+
+// lowBalanceSetting is a notification channel's threshold, which has an amount for each currency.
+const lowBalanceSetting = "low"
+
+// completeLowBalance reads a bare amount in the shops' currency, if they share one.
+func (v *visit) completeLowBalance(settings map[string]string) error {
+	if settings[lowBalanceSetting] == "" {
+		return nil
+	}
+	currencies, err := v.currencies()
+	if err != nil || len(currencies) != 1 {
+		return err
+	}
+	amount, unreadable := typedAmount(settings[lowBalanceSetting], domain.Currency(currencies[0]))
+	if unreadable == nil && !amount.Negative { // anything else is for the connection to judge
+		settings[lowBalanceSetting] = amount.Text + " " + currencies[0]
+	}
+	return nil
+}
+
+// wrongSetting returns the error of the field that a connection's findings blame, or nil. An error about
+// a setting has the form "NAME: why".
+func (v *visit) wrongSetting(settings []types.ConnectionSetting, findings []types.RailTrial) error {
+	for _, f := range findings {
+		for _, s := range settings {
+			_, why, blamed := strings.Cut(": "+f.Tell, ": "+s.Name+": ")
+			if blamed && !f.OK && f.What != "response" {
+				field := settingPrefix + s.Name
+				text := v.invalidValue(field, types.Mistake{Message: why})
+				if v.lang != explain.English {
+					text = cmp.Or(railtext.ConnectionError(string(v.lang), f.Tell), text)
+				}
+				return &mistake{text: text, field: &fieldError{names: []string{field}, text: text}}
+			}
+		}
+	}
+	return nil
+}

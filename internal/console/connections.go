@@ -1,0 +1,328 @@
+package console
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/railtext"
+)
+
+const (
+	connectionsPath = "/platform/connections"
+	settingPrefix   = "set." // of the form's field for a provider's setting
+)
+
+// connectionsPage lists the ledger's providers by purpose.
+var connectionsPage = page{
+	name: "connections", path: connectionsPath, needs: []string{"list-connections", "get-sms-provider"},
+	does:    map[string]string{"rails add": connectionsPath, "sms add": connectionsPath, "notices add": connectionsPath},
+	actions: []string{"confirm_sms"},
+	get:     showConnections,
+	post: func(v *visit) (any, error) {
+		err := v.confirmTestSMS()
+		if err == nil {
+			return v.goOn(Root + connectionsPath)
+		}
+		view, failed := showConnections(v)
+		return view, cmp.Or(failed, err)
+	},
+}
+
+type connectionsView struct {
+	Groups []*connectionGroup
+	SMS    types.SMSProvider
+	Form   *form
+}
+
+func showConnections(v *visit) (any, error) {
+	all, err := v.api.Connections(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	var groups []*connectionGroup
+	byKind := map[string]*connectionGroup{}
+	for _, k := range all.Kinds {
+		if len(groups) == 0 || groups[len(groups)-1].Group != k.Group {
+			groups = append(groups, &connectionGroup{ConnectionKind: k})
+		}
+		g := groups[len(groups)-1]
+		g.Kinds, byKind[k.Kind] = append(g.Kinds, k.Kind), g
+	}
+	for _, c := range all.Connections {
+		byKind[c.Kind].Saved = append(byKind[c.Kind].Saved, c)
+	}
+	sms, err := v.api.SMSProvider(v.Context())
+	return &connectionsView{Groups: groups, SMS: sms, Form: v.newForm()}, err
+}
+
+// confirmTestSMS submits the form of the template "sms-test".
+func (v *visit) confirmTestSMS() error {
+	code := v.text("test_code")
+	v.PostForm.Del("test_code") // no page repeats a code
+	if code != "" {
+		result, err := v.api.ConfirmTestSMS(v.Context(), code)
+		if err != nil || result.OK {
+			return err
+		}
+	}
+	return v.wrongField("test_code", "sms.test.wrong")
+}
+
+type connectionGroup struct {
+	types.ConnectionKind // the first
+	Kinds                []string
+	Saved                []types.Connection
+}
+
+// connectPage adds or changes a connection. Its form is made of the kind's declared settings.
+var connectPage = page{
+	name: "connect", path: connectionsPath + "/{kind}", needs: []string{"list-connections", "save-connection"},
+	actions: []string{"save", "remove", "recovery_key"},
+	get: func(v *visit) (any, error) {
+		view, err := v.connectForm()
+		if err != nil {
+			return nil, err
+		}
+		return view, nil
+	},
+	post: func(v *visit) (any, error) {
+		view, err := v.connectForm()
+		if err != nil {
+			return nil, err
+		}
+		var result types.ConnectionResult
+		password := "password"
+		switch v.action() {
+		case "recovery_key":
+			return v.downloadRecoveryKey(view)
+		case "remove":
+			password = "remove_password"
+			result, err = v.api.RemoveConnection(v.Context(), types.ConnectionRemove{Kind: view.Kind, Name: view.Saved.Name, Verification: v.proof("remove_")})
+		default:
+			result, err = v.saveConnection(view)
+		}
+		if wrong := v.wrongSetting(view.Settings, result.Findings); wrong != nil && !result.Changed {
+			return view, wrong
+		}
+		view.Findings, view.Changed = result.Findings, result.Changed
+		if len(result.TopUps) > 0 { // the form asks about them instead
+			view.Findings, view.TopUps = nil, result.TopUps
+		}
+		switch {
+		case err != nil:
+			return view, v.passwordError(password, err)
+		case view.TopUps != nil:
+			return view, v.wrongField("keep_top_ups", "golive.top_ups.tick")
+		case !result.Changed:
+			return view, v.wrong("connect.failed")
+		case slices.ContainsFunc(result.Findings, func(f types.RailTrial) bool { return f.What == "warning" || !f.OK }):
+			return view, nil
+		}
+		return v.goTo(Root + connectionsPath)
+	},
+}
+
+type connectView struct {
+	types.ConnectionKind
+	Form        *form
+	Saved       types.Connection // zero for a new one
+	Checkout    string           // what must not change, because the shop's checkout uses it
+	Checklist   []string
+	Usual, More []settingField
+	Findings    []types.RailTrial
+	TopUps      []types.SandboxTopUp
+	NameTaken   bool // a new connection of this kind cannot have the default name
+	Changed     bool // it was saved, with warnings
+	Password    bool // the person has one, and not an identity provider
+	Factor      bool // the person has a second factor
+}
+
+type settingField struct {
+	types.ConnectionSetting
+	Label, Help, Value string
+	Stored             bool // a secret that is set
+	Optional           bool
+}
+
+func (c *connectView) title(v *visit) string { return v.say("connect.kind." + c.Kind) }
+
+// editedConnection is the name that the submitted form or the query gives, or else the kind. It is "" for a new connection.
+func (v *visit) editedConnection(kind string) string {
+	query := v.URL.Query()
+	switch {
+	case v.PostForm.Has("saved"):
+		return v.PostFormValue("saved")
+	case query.Has("new"):
+		return ""
+	}
+	return cmp.Or(query.Get("name"), kind)
+}
+
+func (v *visit) connectForm() (*connectView, error) {
+	all, err := v.api.Connections(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(all.Kinds, func(k types.ConnectionKind) bool { return k.Kind == v.PathValue("kind") })
+	if i < 0 {
+		return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
+	}
+	view := &connectView{ConnectionKind: all.Kinds[i], Form: v.newForm(), Password: v.caller.User != ""}
+	edited := v.editedConnection(view.Kind)
+	for _, c := range all.Connections {
+		if c.Kind == view.Kind && (!view.Several || c.Name == edited) {
+			view.Saved = c
+		}
+		view.NameTaken = view.NameTaken || c.Kind == view.Kind && c.Name == c.Kind
+	}
+	if v.administrator != nil {
+		factor, err := v.merchant.SecondFactor(v.Context())
+		view.Factor = err == nil && factor.Enrolled // the password works in any case
+	}
+	if name := "connect.checkout." + view.Kind; hasText(name) {
+		view.Checkout = v.say(name)
+	}
+	for n := 1; hasText(fmt.Sprint("connect.step.", view.Kind, ".", n)); n++ {
+		view.Checklist = append(view.Checklist, v.say(fmt.Sprint("connect.step.", view.Kind, ".", n)))
+	}
+	for _, s := range view.Settings {
+		f := settingField{ConnectionSetting: s, Optional: !s.Required, Value: view.Saved.Settings[s.Name], Stored: slices.Contains(view.Saved.Secrets, s.Name)}
+		if s.Name == "language" && view.Saved.Kind == "" {
+			f.Value = string(v.lang)
+		} else if lang, ok := explain.Parse(f.Value); s.Name == "language" && ok {
+			f.Value = string(lang)
+		}
+		f.Label = v.say(settingLabel(view.Kind, s.Name))
+		switch {
+		case s.Secret && v.text(settingPrefix+s.Name) != "": // a refused form comes back without it
+			f.Help, f.Required = v.say("connect.again"), true
+		case f.Stored:
+			f.Help, f.Required = v.say("connect.stored"), false
+		case view.Saved.Kind == "" && view.Kind == "alipay" && s.Name == "scene": // only merchants from before 2026 do without
+			f.Value, f.Required, f.Optional = cmp.Or(f.Value, usualAlipayScene), true, false
+		}
+		if f.Required || s.Required || s.Usual {
+			view.Usual = append(view.Usual, f)
+		} else {
+			view.More = append(view.More, f)
+		}
+	}
+	return view, nil
+}
+
+const usualAlipayScene = "企业退款"
+
+// settingLabel names the message of a setting: the kind's own, or one that kinds share.
+func settingLabel(kind, setting string) string {
+	if own := "connect.set." + kind + "." + setting; hasText(own) {
+		return own
+	}
+	return "connect.set." + setting
+}
+
+func (v *visit) saveConnection(view *connectView) (types.ConnectionResult, error) {
+	e, err := v.editIn("content", view)
+	for _, s := range view.Settings {
+		if s.Secret { // no page may repeat it
+			defer v.PostForm.Del(settingPrefix + s.Name)
+		}
+	}
+	if err != nil {
+		return types.ConnectionResult{}, err
+	}
+	if removed := v.text("saved") != "" && view.Saved.Kind == ""; removed || e.overtaken("merchants") {
+		return types.ConnectionResult{}, errStaleForm()
+	}
+	save := e.form.enteredConnection(view)
+	if err := v.completeLowBalance(save.Settings); err != nil {
+		return types.ConnectionResult{}, err
+	}
+	return v.api.SaveConnection(v.Context(), save)
+}
+
+func (v *visit) enteredConnection(view *connectView) types.ConnectionSave {
+	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.text("phone"), Verification: v.proof(""), KeepTopUps: v.text("keep_top_ups") != ""}
+	save.ConnectionSettings = types.ConnectionSettings{
+		Kind: view.Kind, Name: cmp.Or(view.Saved.Name, v.text("name")), Settings: map[string]string{},
+		ClaimsOnly: v.text("claims_only") != "", Closed: v.text("closed") != "",
+	}
+	save.Clear = v.PostForm["clear"]
+	for id := range strings.SplitSeq(v.text("merchants"), "\n") {
+		if id = strings.TrimSpace(id); id != "" {
+			save.Merchants = append(save.Merchants, id)
+		}
+	}
+	for _, s := range view.Settings {
+		save.Settings[s.Name] = v.text(settingPrefix + s.Name)
+		if s.Name == "language" {
+			save.Settings[s.Name] = cmp.Or(save.Settings[s.Name], string(v.lang))
+		}
+	}
+	return save
+}
+
+// proof reads the fields of the template "administrator-proof".
+func (v *visit) proof(prefix string) types.AdministratorProof {
+	return types.AdministratorProof{Password: v.PostFormValue(prefix + "password"), Code: v.text(prefix + "code")}
+}
+
+func (v *visit) downloadRecoveryKey(view *connectView) (any, error) {
+	key, err := v.api.RecoveryKey(v.Context(), v.proof("key_"))
+	if err != nil {
+		return view, v.passwordError("key_password", err)
+	}
+	v.w.Header().Set("Content-Type", "application/json")
+	v.w.Header().Set("Content-Disposition", `attachment; filename="amends-recovery-key.json"`)
+	_, _ = v.w.Write([]byte(key.Content)) // it can be downloaded again
+	return answered{}, nil
+}
+
+// unverified reports whether a check got no result. It fails no test, but has not passed either.
+func unverified(f types.RailTrial) bool {
+	starts := func(prefix string) bool { return strings.HasPrefix(f.Tell, prefix) }
+	return f.What == "not tested" || starts("unknown: ") || starts("not verified") || starts("the provider does not report")
+}
+
+// trialNames tell apart the checks of one rail that would otherwise share a name.
+var trialNames = map[string]string{
+	"merchant's key": "test.what.merchant",
+	"WeChat's key":   "test.what.wechat_key",
+	"order settings": "test.what.transfer",
+	"claim page":     "connect.kind.claims",
+	"app_cert":       "connect.set.app_cert",
+	"alipay_cert":    "connect.set.alipay_cert",
+}
+
+// trialName is the message that names a part of a connection's test.
+func trialName(what string) string {
+	if name, ok := trialNames[what]; ok {
+		return name
+	}
+	if strings.Contains(what, "key") || strings.Contains(what, "cert") {
+		what = "keys"
+	}
+	if name := "test.what." + what[strings.LastIndex(what, " ")+1:]; hasText(name) {
+		return name
+	}
+	return "test.what"
+}
+
+// troubleText explains a provider's error on a Chinese page.
+func troubleText(lang explain.Lang, text string) string {
+	if startsInChinese(text) { // an SMS failure is translated already
+		return text
+	}
+	return cmp.Or(railtext.ConnectionError(string(lang), text), say(lang, "test.unknown"))
+}
+
+func startsInChinese(text string) bool {
+	first, _ := utf8.DecodeRuneInString(text)
+	return unicode.Is(unicode.Han, first)
+}

@@ -1,0 +1,44 @@
+package console
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/api"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+)
+
+// listedConnections makes every form of the connection pages appear. Package server tests saving them.
+type listedConnections struct{ api.Connections }
+
+func (listedConnections) List(context.Context) (types.Connections, error) {
+	settings := []types.ConnectionSetting{{Name: "bucket", Required: true}, {Name: "key_secret", Required: true, Secret: true}}
+	return types.Connections{
+		Kinds:       []types.ConnectionKind{{Kind: "s3", Group: "backup", Settings: settings}, {Kind: "aliyun", Group: "sms"}},
+		Connections: []types.Connection{{ConnectionSettings: types.ConnectionSettings{Kind: "s3", Name: "backup"}, Removable: true}},
+	}, nil
+}
+
+type backupBySetting struct{ api.Connections }
+
+func (backupBySetting) List(context.Context) (types.Connections, error) {
+	return types.Connections{Kinds: []types.ConnectionKind{{Kind: "s3", Group: "backup", Overridden: "backup.to"}}}, nil
+}
+
+func TestBackupBySettingCountsAndOffersItsKey(t *testing.T) {
+	t.Parallel()
+	admin := newSiteWith(t, func(o *api.Options) { o.Upkeep.Connections = backupBySetting{} }, nil).as(apitest.Platform)
+	const keyPage = Root + connectionsPath + "/s3"
+	for path, c := range map[string]struct{ has, lacks string }{
+		Root + connectionsPath:  {keyPage + `"`, "?new=1"},
+		keyPage:                 {`id="recovery-key"`, `id="save"`},
+		Root + "/platform/live": {`id="go-live"`, "Without a backup bucket"},
+	} {
+		if html := admin.get(path).html; !strings.Contains(html, c.has) || strings.Contains(html, c.lacks) {
+			t.Errorf("%s must have %s, and not %s:\n%s", path, c.has, c.lacks, html)
+		}
+	}
+	admin.get(Root+"/platform/live").has(t, "No backup opens without the recovery key")
+}

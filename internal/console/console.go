@@ -1,0 +1,197 @@
+package console
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"maps"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/auth/panel"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/console/manual"
+	"github.com/amends-ledger/amends/internal/workflow"
+)
+
+// Root is where the console is, and everything of it below.
+const Root = "/console"
+
+// Options say what a console is made of.
+type Options struct {
+	// API answers all that the pages ask and do: the handler of package api.
+	API http.Handler
+	// Demo lets people in without a token; nil outside of a demo.
+	Demo *Demo
+	// Providers let people in who have an account there.
+	Providers []Provider
+	Log       *slog.Logger // default slog.Default()
+	// BackupAlert, if not nil, names a problem of the continuous backup that every logged-in user
+	// sees: "overdue", "waiting", "replaced", "recovering", or "" for none.
+	BackupAlert func() string
+	// Conditions, if not nil, lists what every logged-in user of a merchant sees above each page. The
+	// merchant is "" for a user of all merchants.
+	Conditions func(ctx context.Context, merchant string) []types.Condition
+	// PanelOrigins are the sites that may frame the pay panel: the same as in api.Options.
+	PanelOrigins []string
+	// Sandbox is the same as in api.Options. With it, forms and panels from the sandbox are refused
+	// once money is real.
+	Sandbox func(merchant string) types.Sandbox
+	// Clock is the same as in api.Options; by default the machine's.
+	Clock clock.Clock
+}
+
+// Demo is what a demo has beside the console.
+type Demo struct {
+	Logins []DemoLogin
+	Inbox  string // address of the page with the SMS that the demo does not send
+	// Order is one of a merchant's that has had no payout, to try with; "" for none. It
+	// may be left out.
+	Order func(ctx context.Context, merchant string) string
+	// Sample is the merchant whose history is sample data; its home page says so.
+	Sample string
+	// Local tells whether a request may use the logins: the demo is for its own
+	// machine.
+	Local func(*http.Request) bool
+}
+
+// DemoLogin is somebody who is let in by one click.
+type DemoLogin struct {
+	Name  string // in addresses
+	Role  string // owner, agent, platform or auditor
+	Token func(context.Context) (string, error)
+}
+
+// Console is an http.Handler for Root and all below. It may be called concurrently.
+type Console struct {
+	o       Options
+	pages   []page
+	assets  *assets
+	screens map[string]screen // by language and template
+	gates   []*gate
+	mux     *http.ServeMux
+	guard   *http.CrossOriginProtection
+	now     func() time.Time
+
+	exportSoon, warningsTimeout, viewWait time.Duration // tests raise them, so that they do not depend on speed
+}
+
+// New makes a console.
+func New(o Options) (*Console, error) {
+	if o.API == nil {
+		return nil, errors.New("console: Options.API is required")
+	}
+	if o.Log == nil {
+		o.Log = slog.Default()
+	}
+	if o.Clock == nil {
+		o.Clock = clock.Real{}
+	}
+	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: o.Clock.Now}
+	c.exportSoon, c.warningsTimeout, c.viewWait = exportSoon, warningsTimeout, viewWait
+	var err error
+	if c.gates, err = newGates(o.Providers, c.now); err != nil {
+		return nil, err
+	}
+	if c.assets, err = loadAssets(); err != nil {
+		return nil, err
+	}
+	if c.screens, err = c.parse(templateFiles); err != nil {
+		return nil, err
+	}
+	c.routes()
+	return c, nil
+}
+
+// routes are the pages of the table, and what is none of them.
+func (c *Console) routes() {
+	c.mux.HandleFunc("GET "+Root+"/static/{name}", c.assets.serve)
+	c.mux.HandleFunc("GET "+Root+"/live", c.live)
+	c.mux.HandleFunc("GET "+Root+"/login", c.showLogin)
+	c.mux.HandleFunc("GET "+Root+"/login/{provider}", c.toProvider)
+	c.mux.HandleFunc("GET "+Root+"/login/{provider}/back", c.fromProvider)
+	c.mux.HandleFunc("GET "+Root+joinPath, c.join)
+	c.mux.HandleFunc("GET "+Root+"/demo", c.demoLogin)
+	c.mux.HandleFunc("GET "+panel.Path, c.panelFrame)
+	c.mux.HandleFunc(Root+"/pay/{payout}", toPayout)
+	c.mux.HandleFunc(Root+"/records/{payout}/link", toPayout)
+	for i := range c.pages {
+		p := &c.pages[i]
+		c.mux.HandleFunc("GET "+Root+p.path, func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) })
+	}
+	for path, handler := range c.postRoutes() {
+		c.mux.HandleFunc("POST "+Root+path, handler)
+	}
+	c.mux.HandleFunc(Root+"/", func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, &home) })
+	c.mux.HandleFunc(Root, func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, &home) })
+}
+
+// postRoutes are all paths below Root that accept a form. TestForms must reach each one.
+func (c *Console) postRoutes() map[string]http.HandlerFunc {
+	all := map[string]http.HandlerFunc{"/language": c.chooseLanguage, "/login": c.logIn, "/logout": c.logOut, "/demo": c.demoLogin, "/step-up": c.stepUp, joinPath: c.join}
+	for i := range c.pages {
+		if p := &c.pages[i]; p.post != nil {
+			all[p.path] = func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) }
+		}
+	}
+	return all
+}
+
+// ownContent lets a page load and reach nothing but what is ours.
+const ownContent = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' data:; connect-src 'self'; " +
+	"form-action 'self'; base-uri 'none'; "
+
+// contentPolicy is that of every page but the pay panel.
+const contentPolicy = ownContent + "frame-ancestors 'none'"
+
+// ServeHTTP implements http.Handler.
+func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	h.Set("Content-Security-Policy", contentPolicy)
+	h.Set("X-Content-Type-Options", "nosniff")
+	// With no-referrer, forms would carry "Origin: null", which the guard refuses unless the browser
+	// also sends Sec-Fetch-Site. Over plain HTTP none does.
+	h.Set("Referrer-Policy", "same-origin")
+	h.Set("Cross-Origin-Opener-Policy", "same-origin")
+	h.Set("Cache-Control", "no-store")
+	if err := c.guard.Check(r); err != nil {
+		c.refuse(w, r, http.StatusForbidden, "foreign")
+		return
+	}
+	r = r.WithContext(workflow.WithConsole(r.Context()))
+	if r.Method == http.MethodPost {
+		readSubmittedForm(w, r)
+	}
+	c.mux.ServeHTTP(w, r)
+}
+
+// readSubmittedForm makes FormValue read the body alone. A form without an action is sent to the address
+// that filled it in, and net/http would prefer that address's values to those of a multipart body.
+func readSubmittedForm(w http.ResponseWriter, r *http.Request) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
+	_ = r.ParseMultipartForm(maxForm) // an unreadable form has no fields, which each page reports
+	r.Form = maps.Clone(r.PostForm)
+}
+
+// Before serves the console and its manual, and everything else by next. Who comes to the root
+// with a browser is led to the console.
+func (c *Console) Before(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch {
+		case r.URL.Path == Root || strings.HasPrefix(r.URL.Path, Root+"/"):
+			c.ServeHTTP(w, r)
+		case strings.HasPrefix(r.URL.Path, manual.Root):
+			manual.Serve(w, r)
+		case r.URL.Path+"/" == manual.Root:
+			http.Redirect(w, r, manual.Root, http.StatusFound)
+		case strings.HasPrefix(r.URL.Path, "/docs/") && strings.HasSuffix(r.URL.Path, ".md"): // as error messages name a page
+			http.Redirect(w, r, manual.Root+strings.TrimPrefix(r.URL.EscapedPath(), "/docs/"), http.StatusFound)
+		case r.URL.Path == "/" && r.Method == http.MethodGet && strings.Contains(r.Header.Get("Accept"), "text/html"):
+			http.Redirect(w, r, Root, http.StatusFound)
+		default:
+			next.ServeHTTP(w, r)
+		}
+	})
+}

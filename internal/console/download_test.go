@@ -1,0 +1,93 @@
+//go:build long
+
+package console
+
+import (
+	"bytes"
+	"encoding/csv"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"github.com/amends-ledger/amends/internal/api"
+	"github.com/amends-ledger/amends/internal/dev/test/download"
+	"github.com/amends-ledger/amends/internal/report/export"
+	"github.com/amends-ledger/amends/internal/report/export/xlsx"
+)
+
+// Who keeps the books finds a payout, opens its story, and downloads the month for a
+// spreadsheet, which opens the file and has the rows of the page.
+func TestStoryExport(t *testing.T) {
+	s := newSiteWith(t, func(o *api.Options) {
+		o.ExportFormats = api.ExportFormats()
+		o.ExportFormats["xlsx"] = func(bool) export.Format { return xlsx.Format() }
+	}, nil)
+	if err := s.Shop(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	first, second := s.pay("o1", "12.30"), s.pay("o2", "4.00")
+	c := newChrome(t, s)
+	for _, l := range []look{{desk, "zh-Hans", true, true}, {phone, "en", false, false}} {
+		b := c.tab(l)
+		b.as("owner")
+		b.open("/console/records")
+		b.fill("search", "o1")
+		b.press(`.toolbar > button`)
+		b.press(`a[href="/console/records/` + first + `"]`)
+		b.sound("story-export-1-story")
+		if steps := ask[int](b, `document.querySelectorAll('.story > li').length`); steps != 2 { // the request and the payment
+			t.Errorf("the story has %d steps", steps)
+		}
+		b.open("/console/records?status=PAID")
+		file, err := os.ReadFile(b.export("csv"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		file, marked := bytes.CutPrefix(file, []byte("\ufeff")) // without it Excel takes Chinese for something else
+		if !marked {
+			t.Error("the file does not say that it is UTF-8")
+		}
+		rows, err := csv.NewReader(bytes.NewReader(file)).ReadAll()
+		wants(t, rows, err, first, second)
+
+		book, err := excelize.OpenFile(b.export("xlsx"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		rows, err = book.GetRows(book.GetSheetName(0))
+		wants(t, rows, err, first, second)
+		if err := book.Close(); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+// wants fails unless a table has a heading and these payouts.
+func wants(t *testing.T, rows [][]string, err error, payouts ...string) {
+	t.Helper()
+	if err != nil || len(rows) != len(payouts)+1 {
+		t.Fatalf("%d rows, %v: %v", len(rows), err, rows)
+	}
+	for _, no := range payouts {
+		found := false
+		for _, row := range rows[1:] {
+			found = found || strings.Contains(strings.Join(row, " "), no)
+		}
+		if !found {
+			t.Errorf("%s is not among %v", no, rows)
+		}
+	}
+}
+
+// export presses the button of a file format, and returns the path of the downloaded file.
+func (b *tab) export(format string) string {
+	b.t.Helper()
+	path := download.File(b, b.t, func() { b.choose(`[data-file] button[value="` + format + `"]`) })
+	if filepath.Ext(path) != "."+format {
+		b.t.Errorf("the %s export is named %s", format, filepath.Base(path))
+	}
+	return path
+}

@@ -1,0 +1,360 @@
+package console
+
+import (
+	"context"
+	"io/fs"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"text/template/parse"
+
+	"github.com/google/go-cmp/cmp"
+	"golang.org/x/net/html"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/api"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// editsNothing are the forms that come with a value filled in, which is a suggestion or a part of a new
+// request. A form is named by its template and its last button.
+var editsNothing = []string{
+	// These create something.
+	"platform.html register", "setup.html start", "team.html add", "team.html add_automated", "tokens.html issue", "webhooks.html add",
+	"marks.html mark", "paid_elsewhere.html record", "parts_cases.html dispute", "pay.html check", "several.html ask",
+	// These decide, import, log in or search.
+	"case.html", "finance.html accept", "finance.html close", "finance.html explain", "merchant.html change_owner",
+	"elsewhere_upload.html undo", "order_upload.html import", "statement_upload.html import", "statement_upload.html preview",
+	"join.html", "login.html", "privacy.html find",
+}
+
+// staleEdits has a row for each form that edits stored values. One tab saves first, and then a tab that
+// was opened before saves second. Both are in the form of a query; an empty value clears a tick.
+var staleEdits = []struct{ template, address, action, first, second string }{
+	{"team.html", "/team", "exempt", "upto=5.00", "typed_accounts=yes"},
+	{"team.html", "/team", "cover", "cover_total=100.00", "cover_minutes=30"},
+	{"agent.html", "/team/amy", "quota", "count=3", "per_payout=900.00&daily=950.00&monthly="},
+	{"agent.html", "/team/amy", "grant", "may=view&may=initiate", "may=view&may=initiate&may=export&may=approve"},
+	{"merchant.html", "/platform/merchants/m1", "profile", "self_after_sales=&zone=UTC", "name=Tea"},
+	{"parts_platform.html", "/platform/policies/standard", "limits", "order_count_max=2", "amount_max=150"},
+	{"policy.html", "/platform/policies/standard", "reasons", "label.shipping=Postage", "label.quality=Defect"},
+	{"policy.html", "/platform/policies/standard", "payee", "payee_source=typed", ""},
+	{"policy.html", "/platform/policies/standard", "eligibility", "rollout=yes", "mode.FBP=eligible"},
+	{"parts.html", "/platform/policies/standard", "publish", "", ""}, // see rewriteDocument
+	{"order_edit.html", "/edit/order?order=o1", "save", "refunded=5.00&item=Mug", "total=310.00"},
+	{"webhook.html", "/webhooks/HOOK", "change", "types=PayoutPaid", "address=ENDPOINT/other"},
+	{"connect.html", "/platform/connections/wecom", "save", "closed=yes&merchants=m1", "set.bucket=second"},
+}
+
+// Two tabs edit different fields of each form, and both edits must last.
+func TestFormsSaveOnlyWhatWasEdited(t *testing.T) {
+	t.Parallel()
+	var tested []string
+	for _, row := range staleEdits {
+		tested = append(tested, row.template+" "+row.action)
+	}
+	editing, filled := formsWithValues(t)
+	if diff := cmp.Diff(editing, slices.Sorted(slices.Values(tested))); diff != "" {
+		t.Errorf("staleEdits needs a row for each form with \"edit-form\" (-forms +rows):\n%s", diff)
+	}
+	for _, name := range filled {
+		if !slices.Contains(editsNothing, name) {
+			t.Errorf("the form %q has a value filled in: give it \"edit-form\", or list it in editsNothing", name)
+		}
+	}
+	for _, name := range editsNothing {
+		if !slices.Contains(filled, name) {
+			t.Errorf("editsNothing lists %q, which is no form with a value filled in", name)
+		}
+	}
+
+	s, places := newEditedSite(t)
+	for _, row := range staleEdits {
+		address := withMerchant(Root+places.Replace(row.address), "m1")
+		stale := s.editForm(address, row.action)
+		shown, first, second := stale.visible(), queryOf(t, row.first), queryOf(t, places.Replace(row.second))
+		if row.action == "publish" {
+			first = rewriteDocument(shown)
+		}
+		s.saveForm(s.editForm(address, row.action), row.action, first)
+		want := s.editForm(address, row.action).visible()
+		for name := range first {
+			if sameValues(want[name], shown[name]) {
+				t.Fatalf("%s %s: the first tab has not changed %s", row.address, row.action, name)
+			}
+		}
+		s.saveForm(stale, row.action, second)
+		maps.Copy(want, second)
+		if row.action == "grant" { // ticks are merged one by one
+			want["may"] = []string{"view", "initiate", "approve"}
+		}
+		if diff := cmp.Diff(want, s.editForm(address, row.action).visible()); diff != "" {
+			t.Errorf("%s %s after the stale tab (-want +got):\n%s", row.address, row.action, diff)
+		}
+	}
+}
+
+func rewriteDocument(shown url.Values) url.Values {
+	return url.Values{"document": {regexp.MustCompile(`(?m)^order_count_max: \w+`).ReplaceAllString(shown.Get("document"), "order_count_max: 9")}}
+}
+
+// One field that holds several settings cannot be merged.
+func TestOvertakenEditsAreRefused(t *testing.T) {
+	t.Parallel()
+	s, places := newEditedSite(t)
+	document := s.editForm(standardPolicy, "publish").visible().Get("document")
+	for _, row := range []struct {
+		address, action string
+		first, second   url.Values
+	}{
+		{"/platform/policies/standard", "publish", rewriteDocument(url.Values{"document": {document}}), url.Values{"document": {document + "# a comment\n"}}},
+		{"/platform/connections/wecom", "save", queryOf(t, "merchants=m1"), queryOf(t, "merchants=m2")},
+		{"/webhooks/HOOK", "change", queryOf(t, "types=PayoutPaid"), queryOf(t, "types=PayoutFailed")}, // none would be left, which means all
+	} {
+		address := withMerchant(Root+places.Replace(row.address), "m1")
+		stale := s.editForm(address, row.action)
+		s.saveForm(s.editForm(address, row.action), row.action, row.first)
+		want := s.editForm(address, row.action).visible()
+		s.sendForm(stale, row.action, row.second).has(t, english("problem.stale"))
+		if diff := cmp.Diff(want, s.editForm(address, row.action).visible()); diff != "" {
+			t.Errorf("%s after the stale tab (-want +got):\n%s", row.address, diff)
+		}
+	}
+}
+
+// A stopped exemption or cover shows suggestions, which a stale form must not take for stored values.
+func TestStaleFormTakesNoSuggestion(t *testing.T) {
+	t.Parallel()
+	s, _ := newEditedSite(t)
+	s.saveForm(s.editForm(standardPolicy, "payee"), "payee", queryOf(t, "payee_source=typed"))
+	const team = Root + "/team?merchant=m1"
+	exemption, cover := s.editForm(team, "exempt"), s.editForm(team, "cover")
+	s.saveForm(s.editForm(team, "exempt"), "exempt", queryOf(t, "upto=0"))
+	s.saveForm(s.editForm(team, "cover"), "cover", queryOf(t, "cover_total=0"))
+	s.saveForm(exemption, "exempt", queryOf(t, "typed_accounts=yes"))
+	if now, err := s.owner().SMSExemption(t.Context()); err != nil || !isZero(now.Max) {
+		t.Errorf("a tick has lifted the stop: %+v, %v", now, err)
+	}
+	s.saveForm(exemption, "exempt", queryOf(t, "upto=5"))
+	s.saveForm(cover, "cover", queryOf(t, "cover_total=50"))
+	if now, err := s.owner().SMSExemption(t.Context()); err != nil || now.Max.Amount != "5.00" || now.TypedAccounts {
+		t.Errorf("exemption: %+v, %v", now, err)
+	}
+	if m, err := s.owner().Get(t.Context()); err != nil || m.SMSCover.Total.Amount != "50.00" || m.SMSCover.Minutes != 60 {
+		t.Errorf("cover: %+v, %v", m.SMSCover, err)
+	}
+}
+
+// The page was opened before the agent's first quota, and looks like one after its deletion.
+func TestStalePageRestoresNoQuotaUnasked(t *testing.T) {
+	t.Parallel()
+	s, ctx := &formSite{site: newSite(t)}, t.Context()
+	s.must(s.owner().AddAgent(ctx, types.Operator{ID: "ned", Phone: "+8613700137000"}))
+	s.must(s.owner().GrantPermissions(ctx, "ned", allPermissions))
+	const address = Root + "/team/ned"
+	boss := s.upToDate(apitest.Owner)
+	state := func(want, badge string) {
+		t.Helper()
+		if q, err := s.owner().Agents(ctx); err != nil || q.Agents[1].Quota != want {
+			t.Fatalf("want the quota %s: %+v, %v", want, q, err)
+		}
+		boss.get(address).has(t, ">"+english(badge)+"<")
+		boss.get(Root+"/team").has(t, ">"+english(badge)+"<")
+	}
+	stale := boss.get(address)
+	boss.pressOn(boss.get(address), "quota")
+	state("enabled", "team.pays")
+	boss.pressOn(boss.get(address), "disable")
+	state("disabled", "team.idle.disabled")
+	s.must(s.owner().RemoveQuota(ctx, "ned"))
+	asked := boss.pressOn(stale, "quota")
+	state("none", "team.idle.quota")
+	for range 2 { // a double click
+		boss.confirmed(asked).hasStatus(t, http.StatusOK)
+	}
+	state("enabled", "team.pays")
+}
+
+// newEditedSite has something stored for each editing form. Its replacer fills in HOOK and ENDPOINT.
+func newEditedSite(t *testing.T) (*clearingSite, *strings.Replacer) {
+	s, ctx := newClearingSite(t, func(o *api.Options) { o.Upkeep.Connections = &storedChannel{} }), t.Context()
+	endpoint := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	t.Cleanup(endpoint.Close)
+	hook, err := s.owner().AddWebhook(ctx, types.WebhookPut{Address: endpoint.URL, Types: []string{"PayoutPaid", "PayoutFailed"}})
+	s.must(nil, err)
+	s.must(s.owner().SetSMSExemption(ctx, apitest.CNY("10.00")))
+	s.site.addShop("m2", "Second", "UTC") // a single shop has no form for eligibility
+	return s, strings.NewReplacer("HOOK", hook.ID, "ENDPOINT", endpoint.URL)
+}
+
+// storedChannel has one connection, and stores what is saved.
+type storedChannel struct {
+	api.Connections
+	mu    sync.Mutex
+	saved types.ConnectionSettings
+}
+
+func (c *storedChannel) List(context.Context) (types.Connections, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.saved.Kind, c.saved.Name = "wecom", "wecom"
+	return types.Connections{
+		Kinds:       []types.ConnectionKind{{Kind: "wecom", Group: "notices", Several: true, Settings: []types.ConnectionSetting{{Name: "bucket"}}}},
+		Connections: []types.Connection{{ConnectionSettings: c.saved}},
+	}, nil
+}
+
+func (c *storedChannel) Save(_ context.Context, save types.ConnectionSave, _ explain.Lang, _ func(string) error) (types.ConnectionResult, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.saved = save.ConnectionSettings
+	return types.ConnectionResult{Changed: true}, nil
+}
+
+func queryOf(t *testing.T, query string) url.Values {
+	values, err := url.ParseQuery(query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return values
+}
+
+func (s *clearingSite) editForm(address, action string) *htmlForm {
+	s.t.Helper()
+	page := readDocument(s.t, s.wang.get(address))
+	for _, f := range page.forms {
+		if slices.Contains(f.actions(), action) {
+			return f
+		}
+	}
+	s.t.Fatalf("%s (%d) has no button %s", address, page.status, action)
+	return nil
+}
+
+// sendForm submits a form with changes, and confirms if it is asked to.
+func (s *clearingSite) sendForm(f *htmlForm, action string, changes url.Values) shown {
+	s.t.Helper()
+	values := with(f.values(func(*html.Node) bool { return true }), "do", action, "password", testPassword, "key", client.NewKey())
+	maps.Copy(values, changes)
+	for _, n := range f.fields {
+		if name := attribute(n, "name"); isTick(n) && values.Get(name) == "" {
+			values.Del(name)
+		}
+	}
+	page := s.wang.submit(f, values)
+	if page.confirmation() != nil {
+		return s.wang.confirmed(page.shown)
+	}
+	return page.shown
+}
+
+func (s *clearingSite) saveForm(f *htmlForm, action string, changes url.Values) {
+	s.t.Helper()
+	if page := s.sendForm(f, action, changes); page.status != http.StatusOK {
+		s.t.Fatalf("%s with %v: status %d: %s", action, changes, page.status, textOf(readDocument(s.t, page).find("id", "main")))
+	}
+}
+
+var (
+	postedForm   = regexp.MustCompile(`(?s)<form [^>]*method="post".*?</form>`)
+	buttonValue  = regexp.MustCompile(`name="do" value="(\w+)"`)
+	hiddenInput  = regexp.MustCompile(`<input type="hidden"[^>]*>`)
+	filledInside = regexp.MustCompile(`<input [^>]*value="[^"]*¤|<textarea[^>]*>\s*¤|¤ (checked|selected)`)
+	tickValue    = regexp.MustCompile(`(type="(?:checkbox|radio)"[^>]*?) value="[^"]*"`)
+)
+
+// formsWithValues reads the templates. It returns the forms that have "edit-form", and the others in which
+// a visible control can have a value.
+func formsWithValues(t *testing.T) (editing, filled []string) {
+	names, err := fs.Glob(templateFiles, "templates/*.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+	parts, byFile := map[string]*parse.Tree{}, map[string]map[string]*parse.Tree{}
+	for _, name := range names {
+		text, err := templateFiles.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		file, tree := path.Base(name), parse.New(name)
+		byFile[file], tree.Mode = map[string]*parse.Tree{}, parse.SkipFuncCheck
+		if _, err := tree.Parse(string(text), "", "", byFile[file]); err != nil {
+			t.Fatal(err)
+		}
+		if strings.HasPrefix(file, "parts") {
+			maps.Copy(parts, byFile[file])
+		}
+	}
+	for file, own := range byFile {
+		known := maps.Clone(parts)
+		maps.Copy(known, own)
+		for _, tree := range own {
+			for _, form := range postedForm.FindAllString(flatten(tree.Root, known, new(false)), -1) {
+				name := file
+				if buttons := buttonValue.FindAllStringSubmatch(form, -1); buttons != nil {
+					name += " " + buttons[len(buttons)-1][1]
+				}
+				if strings.Contains(form, originalMark) {
+					editing = append(editing, name)
+				} else if filledInside.MatchString(tickValue.ReplaceAllString(hiddenInput.ReplaceAllString(form, ""), "$1")) {
+					filled = append(filled, name)
+				}
+			}
+		}
+	}
+	slices.Sort(editing)
+	slices.Sort(filled)
+	return editing, slices.Compact(filled)
+}
+
+// flatten writes out all branches of a template, with ¤ for whatever depends on the view. It expands the
+// templates that are called inside a form.
+func flatten(node parse.Node, known map[string]*parse.Tree, inForm *bool) string {
+	var branch *parse.BranchNode
+	switch n := node.(type) {
+	case *parse.ListNode:
+		var all strings.Builder
+		for i := 0; n != nil && i < len(n.Nodes); i++ {
+			all.WriteString(flatten(n.Nodes[i], known, inForm))
+		}
+		return all.String()
+	case *parse.TextNode:
+		text := string(n.Text)
+		if opens, closes := strings.LastIndex(text, "<form"), strings.LastIndex(text, "</form>"); opens != closes {
+			*inForm = opens > closes
+		}
+		return text
+	case *parse.TemplateNode:
+		if !*inForm || isBlankField(n) {
+			return ""
+		}
+		return flatten(known[n.Name].Root, known, inForm)
+	case *parse.IfNode:
+		branch = &n.BranchNode
+	case *parse.WithNode:
+		branch = &n.BranchNode
+	case *parse.RangeNode:
+		branch = &n.BranchNode
+	default:
+		return "¤"
+	}
+	return "¤" + flatten(branch.List, known, inForm) + flatten(branch.ElseList, known, inForm)
+}
+
+// isBlankField recognizes {{template "field" (field NAME LABEL "" …)}}.
+func isBlankField(n *parse.TemplateNode) bool {
+	if n.Name != "field" {
+		return false
+	}
+	call, ok := n.Pipe.Cmds[0].Args[0].(*parse.PipeNode)
+	return ok && call.Cmds[0].Args[3].String() == `""`
+}

@@ -1,0 +1,88 @@
+package console
+
+import (
+	"strings"
+
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/audit"
+	"github.com/amends-ledger/amends/internal/dispute/evidence/bundle"
+)
+
+// evidencePage downloads a payout's evidence file, says how to verify it, and reveals the
+// customer's personal data to an auditor.
+var evidencePage = page{
+	name: "proof", path: "/records/{payout}/evidence", needs: []string{"get-payout", "get-evidence", "list-checkpoints"},
+	actions: []string{"download", "reveal", "reveal_file"},
+	get:     showEvidence,
+	post:    func(v *visit) (any, error) { return v.orShow(showEvidence)(v.actOnEvidence()) },
+}
+
+type evidenceView struct {
+	Form      *form
+	No        string
+	PublicKey string
+	CanReveal bool
+	Revealed  []bundle.Value
+	Nothing   bool // a reveal found no personal data
+}
+
+func (e *evidenceView) title(v *visit) string { return v.say("proof.of", "no", e.No) }
+
+func (e *evidenceView) number() string { return e.No }
+
+func showEvidence(v *visit) (any, error) {
+	view, err := v.evidenceView()
+	if err != nil {
+		return nil, err
+	}
+	return view, nil
+}
+
+func (v *visit) evidenceView() (*evidenceView, error) {
+	p, err := v.merchant.Payout(v.Context(), v.PathValue("payout"))
+	if err != nil {
+		return nil, err
+	}
+	signed, err := v.api.Checkpoints(v.Context())
+	return &evidenceView{Form: v.newForm(), No: p.PayoutNo, PublicKey: signed.PublicKey, CanReveal: v.can("reveal-evidence")}, err
+}
+
+func (v *visit) actOnEvidence() (any, error) {
+	view, err := v.evidenceView()
+	if err != nil {
+		return nil, err
+	}
+	var file []byte
+	switch why := strings.TrimSpace(v.PostFormValue("why")); {
+	case v.action() == "download":
+		var options []client.Option
+		if v.PostFormValue("attachments") != "" {
+			options = append(options, client.WithAttachments())
+		}
+		file, err = v.merchant.Evidence(v.Context(), view.No, v.PostFormValue("whole") != "", options...)
+	case why == "":
+		err = v.wrongField("why", "proof.why.missing")
+	default: // without the form's key, so that a repeated request is recorded as a further access
+		file, err = v.merchant.RevealEvidence(v.Context(), view.No, why, false)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if v.action() == "reveal" {
+		return view, view.readValues(file)
+	}
+	return v.sendFile(view.No+".evidence.txt", "text/plain; charset=utf-8", file)
+}
+
+func (e *evidenceView) readValues(file []byte) error {
+	key, err := audit.ParsePublic(e.PublicKey)
+	if err != nil {
+		return err
+	}
+	b, err := bundle.Open(file, key)
+	if err != nil {
+		return err
+	}
+	e.Revealed, e.Nothing = b.Values, len(b.Values) == 0
+	return nil
+}

@@ -1,0 +1,280 @@
+package console
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/books/reconcile"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// financePage closes a merchant's month in three steps: upload the statement, settle its differences, close the books.
+var financePage = page{
+	name: "finance", path: "/finance", needs: []string{"get-reconciliation", "list-statements"},
+	does:    map[string]string{"statement ls": "/finance"},
+	actions: []string{"break", "settle", "adjust", "reverse_entry", "close", "pair", "accept", "assign", "explain", "book", "undo", "withdraw"},
+	get:     showFinance,
+	post: func(v *visit) (any, error) {
+		act := v.closeDay
+		switch v.action() {
+		case "settle", "adjust", "reverse_entry":
+			act = v.adjust
+		case "pair", "accept", "assign", "explain", "book":
+			act = v.decideItems
+		case "undo", "withdraw":
+			act = v.takeBack
+		case "break":
+			act = v.closeTask
+			if v.PostFormValue("unassigned") != "" {
+				act = v.closeUnassignedBreak
+			}
+		}
+		err := act()
+		if err == nil {
+			return v.goTo(financePath(cmp.Or(v.PostFormValue("day"), v.URL.Query().Get("through"))))
+		}
+		view, failed := showFinance(v)
+		if failed != nil {
+			return nil, err
+		}
+		return view, err
+	},
+}
+
+// The lists of the page are cut so that it stays small enough for a phone.
+const breaksShown, statementsShown, closedDaysShown, monthsShown = 20, 20, 10, 13
+
+type financeView struct {
+	types.Reconciliation
+	Form                   *form
+	Differences, Accounted []differenceRow
+	Suggestions            suggestions
+	Closable               []closableDay
+	MoreBreaks             int
+	Days                   []closedDayRow
+	Statements             []statementRow
+	Files                  []types.StatementFile
+	Pager                  *pager
+	Paging                 bool // the person is browsing the statements
+	Closing                *closingView
+	Categories             []string // of adjustments; none if the person may book none
+	CloseAll               bool     // the person may close the days of several merchants
+	SingleShop             bool
+
+	Upload, CloseBreaks, CloseDays, Decide, Export, Report bool // the person may
+}
+
+type closedDayRow struct {
+	types.ClosedDay
+	At *moment
+	By string
+}
+
+type statementRow struct {
+	types.Statement
+	Name     string
+	Imported *moment
+	File     string // its name, if the person may see files
+}
+
+func showFinance(v *visit) (any, error) {
+	books, err := v.merchant.Reconciliation(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	books.Months = books.Months[:min(len(books.Months), monthsShown)]
+	view := &financeView{
+		Reconciliation: books, Form: v.newForm(), Upload: v.open(&statementUploadPage), CloseBreaks: v.can("close-break"), CloseDays: v.can("close-day"),
+		Decide: v.can("decide-reconciliation"), Export: v.can("create-export"), Report: v.open(&reportPage),
+		CloseAll: len(v.shops) > 1, SingleShop: v.isSingleShop(),
+	}
+	for _, d := range books.ClosedDays[:min(len(books.ClosedDays), closedDaysShown)] {
+		view.Days = append(view.Days, closedDayRow{d, v.at(&d.ClosedAt), v.who(d.ClosedBy)})
+	}
+	if v.can("adjust-wallet") {
+		view.Categories = slices.DeleteFunc(slices.Clone(domain.AdjustmentCategories), func(category string) bool {
+			return category == domain.AdjustSurplus && v.caller.Role != string(domain.RolePlatform) // it creates money, like a top-up
+		})
+	}
+	if view.Closing, err = v.shownClosing(books); err != nil {
+		return nil, err
+	}
+	view.Closable = closableDays(books, view.Closing.Day)
+	view.listDifferences(v)
+	return view, cmp.Or(view.listStatements(v), view.listFiles(v))
+}
+
+func (f *financeView) listStatements(v *visit) error {
+	all, err := v.merchant.Statements(v.Context())
+	all.Statements = joinStatementParts(all.Statements)
+	skip, _ := strconv.Atoi(v.URL.Query().Get(cursorParameter)) // anything else is the first page
+	skip = min(max(skip, 0), len(all.Statements))
+	list, next := all.Statements[skip:], ""
+	if len(list) > statementsShown {
+		list, next = list[:statementsShown], strconv.Itoa(skip+statementsShown)
+	}
+	for _, s := range list {
+		f.Statements = append(f.Statements, statementRow{Statement: s, Name: statementName(v.lang, v.zone, s), Imported: v.at(&s.ImportedAt)})
+	}
+	f.Pager, f.Paging = v.newPager(next), skip > 0
+	return err
+}
+
+// statementName names a statement by its period, since its ID is mostly a hash.
+func statementName(lang explain.Lang, zone *time.Location, s types.Statement) string {
+	first, last := s.From.In(zone), s.To.Add(-time.Nanosecond).In(zone)
+	days := []string{first.Format(time.DateOnly), last.Format(time.DateOnly)}
+	month := monthsUpTo(first, 1)
+	if days[0] == month.From() && days[1] == month.To() {
+		days = []string{month.Month()}
+	}
+	span := strings.Join(slices.Compact(days), " – ")
+	if reconcile.IsPaired(s.Statement) {
+		return say(lang, "finance.statement.paired", "period", span)
+	}
+	return say(lang, "finance.statement.name", "period", span)
+}
+
+// joinStatementParts adds up a long statement, which is imported as ID/1, ID/2, … Both lists have the latest first.
+func joinStatementParts(parts []types.Statement) (all []types.Statement) {
+	add := func(a, b types.Money) types.Money {
+		return minor(minorOf(types.Sum(a))+minorOf(types.Sum(b)), domain.Currency(a.Currency))
+	}
+	for i := len(parts) - 1; i >= 0; i-- {
+		whole := parts[i]
+		id, isFirst := strings.CutSuffix(whole.Statement, "/1")
+		for n := 2; isFirst && i > 0; n++ {
+			next := parts[i-1]
+			if next.Statement != id+"/"+strconv.Itoa(n) || next.Rail != whole.Rail || !next.From.Equal(whole.From) {
+				break
+			}
+			whole.Statement = id
+			whole.Lines += next.Lines
+			whole.Breaks += next.Breaks
+			whole.Paid = add(whole.Paid, next.Paid)
+			whole.Returned = add(whole.Returned, next.Returned)
+			i--
+		}
+		all = append(all, whole)
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// nameFiles gives each statement the name of its newest file.
+func (f *financeView) nameFiles(files []types.StatementFile) {
+	for i, row := range f.Statements {
+		for _, file := range files {
+			if file.Rail == row.Rail && slices.Contains(file.Statements, row.Statement.Statement) {
+				f.Statements[i].File = file.Name
+				break
+			}
+		}
+	}
+}
+
+// closeDay closes a day, or a month by its last day, after showing what is still open.
+func (v *visit) closeDay() error {
+	day := types.DayClose{Day: v.PostFormValue("day")}
+	day.Early = day.Day == v.c.now().In(v.zone).Format(time.DateOnly)
+	breaks, err := v.merchant.Breaks(v.Context())
+	if err != nil {
+		return err
+	}
+	closing, err := v.closing(day.Day)
+	if err != nil {
+		return err
+	}
+	available := types.Money(closing.Period.Closing.Available)
+	open := len(breaks.Breaks)
+	if closing.Bank != nil {
+		open = len(closing.Bank.Differences)
+	}
+	c := confirmation{Action: "close_day", Amount: &available, Facts: []keyValue{
+		{v.say("finance.through"), day.Day},
+		{v.say("finance.lines"), strconv.Itoa(open)},
+		v.fact("open_payouts", strconv.Itoa(v.about.OpenPayouts)),
+	}}
+	if bank := closing.Bank; bank != nil && bank.OpenItems > 0 {
+		c.Warning = v.say("finance.close.unreconciled")
+	} else if bank != nil && bank.StatementsEnd != "" {
+		c.Warning = v.say("finance.bank.stale", "day", bank.StatementsEnd)
+	} else if bank != nil && !bank.Reconciled {
+		c.Warning = v.say("finance.bank.none")
+	}
+	if day.Early {
+		c.Action = "close_today"
+	}
+	if v.PostFormValue("all") != "" {
+		return v.closeDayOfAll(day, c.Warning)
+	}
+	if err := v.confirm(c); err != nil {
+		return err
+	}
+	_, err = v.merchant.CloseDay(v.Context(), day, v.key(day.Day))
+	return err
+}
+
+// adjust books a fee, a difference or a write-off, the entry that settles a break, or a reversal.
+func (v *visit) adjust() error {
+	amount, err := v.money(v.PostFormValue("amount"))
+	if err != nil {
+		return err
+	}
+	a := types.Adjustment{Category: v.PostFormValue("category"), Money: amount, Reference: strings.TrimSpace(v.PostFormValue("reference")), Settles: v.action() == "settle"}
+	a.Reverse = v.action() == "reverse_entry"
+	warning, err := v.duplicateWarning(a)
+	if err != nil {
+		return err
+	}
+	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Warning: warning, Everywhere: true, Facts: []keyValue{
+		v.walletFact(),
+		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)},
+		v.entered("wallet.reference", "reference"),
+	}}); err != nil {
+		return err
+	}
+	return v.booked(v.merchant.Adjust(v.Context(), a, v.key(hashOf(v.action()+a.Reference))))
+}
+
+// entriesCompared is how many of a category's latest entries a new one is compared with.
+const entriesCompared = 100
+
+// duplicateWarning names an entry that differs from a new one only in its reference. Equal fees recur,
+// so a person decides.
+func (v *visit) duplicateWarning(a types.Adjustment) (string, error) {
+	if a.Settles || a.Reverse || a.Category == domain.AdjustWriteOff || !slices.Contains(domain.AdjustmentCategories, a.Category) {
+		return "", nil // the ledger limits or rejects these
+	}
+	latest, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{a.Category}}, client.Page{Limit: entriesCompared})
+	if err != nil {
+		return "", err
+	}
+	for _, e := range latest.Entries {
+		if e.Money == a.Money && e.Reference != a.Reference {
+			money, err := showMoney(e.Money)
+			return v.say("confirm.adjust.duplicate", "money", money, "day", e.Day, "reference", e.Reference), err
+		}
+	}
+	return "", nil
+}
+
+func (v *visit) closeUnassignedBreak() error {
+	id, why := v.PostFormValue("id"), types.BreakClose{Resolution: v.PostFormValue("resolution"), Note: v.PostFormValue("why")}
+	if why.Resolution == "" {
+		return v.wrongField("resolution", "todo.resolution.missing")
+	}
+	if err := v.confirm(confirmation{Action: "break", Facts: []keyValue{
+		{v.say("todo.break"), id}, v.entered("todo.why", "why"), v.fact("resolution", v.label(explain.Resolution, why.Resolution)),
+	}}); err != nil {
+		return err
+	}
+	_, err := v.api.CloseUnassignedBreak(v.Context(), id, why)
+	return err
+}

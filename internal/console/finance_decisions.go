@@ -1,0 +1,160 @@
+package console
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+type decisionRow struct {
+	types.BankDecisionMade
+	When *moment
+}
+
+func (c *closingView) listDecisions(v *visit) {
+	for _, d := range c.Bank.Decisions {
+		d.By = v.who(d.By)
+		c.Decisions = append(c.Decisions, decisionRow{d, v.at(&d.At)})
+	}
+}
+
+// filesShown is two months of daily files.
+const filesShown = 62
+
+// listFiles lists the latest files that a reconciliation rests on.
+func (f *financeView) listFiles(v *visit) error {
+	if !f.Decide {
+		return nil
+	}
+	all, err := v.api.StatementFiles(v.Context())
+	if client.IsNotFound(err) { // the server stores none
+		return nil
+	}
+	f.nameFiles(all.Files)
+	f.Files = slices.DeleteFunc(all.Files, func(file types.StatementFile) bool { return file.Period != nil && file.Period.FirstDay > f.Closing.Day })
+	f.Files = f.Files[:min(len(f.Files), filesShown)]
+	return err
+}
+
+// decideItems acts on the selected lines and items.
+func (v *visit) decideItems() error {
+	d := types.BankDecision{Action: v.action(), Day: v.PostFormValue("day"), Currency: v.about.Profile.Currency, Why: v.text("why")}
+	d.Items = slices.Compact(slices.Sorted(strings.FieldsSeq(strings.Join(slices.Concat(v.PostForm["item"], v.PostForm["rest"]), " "))))
+	switch {
+	case len(d.Items) == 0:
+		return v.wrong("finance.select")
+	case d.Action == domain.ReconcileExplain && d.Why == "":
+		return v.wrong("finance.why.missing")
+	case d.Action == domain.ReconcilePair:
+		return v.decideBank(d)
+	}
+	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency, v.openedLine())
+	if err != nil {
+		return err
+	}
+	switch d.Action {
+	case "assign":
+		return v.assign(d, bank)
+	case "accept":
+		return v.accept(d, bank)
+	}
+	var items []types.ReconcilingItem
+	for _, line := range bank.Differences {
+		items = append(items, types.ReconcilingItem{ID: line.ID, Amount: line.Amount, Count: line.Count, Day: line.Day, Text: line.Text, Counterparty: line.Counterparty, Return: line.Return})
+	}
+	if bank.Opened != nil {
+		items = append(items, bank.Opened.Items...)
+	}
+	items = slices.DeleteFunc(items, func(it types.ReconcilingItem) bool { return !slices.Contains(d.Items, it.ID) })
+	if d.Action == domain.ReconcileExplain {
+		return v.explainItems(d, items)
+	}
+	rows := types.BankItems{Day: d.Day, Items: d.Items}
+	if len(items) < len(d.Items) {
+		return v.requireJustBooked(rows)
+	}
+	return v.bookRows(rows, items)
+}
+
+// explainItems asks first if the bank calls one of them a return, since a customer may be unpaid.
+func (v *visit) explainItems(d types.BankDecision, items []types.ReconcilingItem) error {
+	c := confirmation{Action: "explain_return", Everywhere: true, Danger: true}
+	for _, it := range items {
+		amount, err := showMoney(it.Amount)
+		if err != nil {
+			return err
+		}
+		if it.Return {
+			c.Facts = append(c.Facts, keyValue{it.Day, amount + " " + it.Text + " " + it.Counterparty})
+		}
+	}
+	if len(c.Facts) > 0 {
+		if err := v.confirm(c); err != nil {
+			return err
+		}
+	}
+	return v.decideBank(d)
+}
+
+// walletFact names the wallet that an entry goes to.
+func (v *visit) walletFact() keyValue {
+	return keyValue{v.say("finance.wallet"), v.shopLabel(v.merchant.ID())}
+}
+
+func (v *visit) decideBank(d types.BankDecision) error {
+	_, err := v.api.DecideReconciliation(v.Context(), d, v.key(hashOf(d.Action+strings.Join(d.Items, " "))))
+	return err
+}
+
+// bookingReference differs for each form, since rows whose booking was undone need a new reference.
+func (v *visit) bookingReference(rows types.BankItems) string {
+	return "bank-" + rows.Day + "-" + hashOf(v.PostFormValue("key") + strings.Join(rows.Items, " "))[:8]
+}
+
+// requireJustBooked accepts rows that are no longer open only if their confirmation is sent a second time.
+func (v *visit) requireJustBooked(rows types.BankItems) error {
+	if v.PostFormValue(confirmField) != "" {
+		latest, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{v.PostFormValue("book_as")}}, client.Page{})
+		if err != nil || slices.ContainsFunc(latest.Entries, func(e types.Entry) bool { return e.Reference == v.bookingReference(rows) }) {
+			return err
+		}
+	}
+	return v.wrong("problem.ITEM_NOT_OPEN")
+}
+
+func (v *visit) bookRows(rows types.BankItems, items []types.ReconcilingItem) error {
+	currency, sum, count := domain.Currency(v.about.Profile.Currency), int64(0), 0
+	for _, it := range items {
+		sum, count = sum+minorOf(it.Amount), count+max(it.Count, 1)
+	}
+	if sum == 0 {
+		return v.wrong("problem.ITEMS_UNBALANCED")
+	}
+	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: minor(max(sum, -sum), currency), Reference: v.bookingReference(rows), Rows: &rows}
+	if err := v.confirm(confirmation{Action: "adjust", Amount: &a.Money, Everywhere: true, Facts: []keyValue{
+		v.walletFact(),
+		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)},
+		{explain.Header(v.lang, "", "lines"), strconv.Itoa(count)},
+	}}); err != nil {
+		return err
+	}
+	_, err := v.merchant.Adjust(v.Context(), a, v.key(a.Reference))
+	return err
+}
+
+// takeBack undoes a decision, or withdraws a file.
+func (v *visit) takeBack() error {
+	d := types.BankDecision{Action: v.action(), Items: v.PostForm[v.action()], Why: v.text("withdraw_why")}
+	switch {
+	case len(d.Items) == 0:
+		return v.wrong("finance.select")
+	case d.Action == domain.ReconcileWithdraw && d.Why == "":
+		return v.wrong("finance.why.missing")
+	}
+	return v.decideBank(d)
+}

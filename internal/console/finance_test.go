@@ -1,0 +1,150 @@
+package console
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
+)
+
+func TestReconcileAndClose(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: a whole journey")
+	}
+	t.Parallel()
+	s := newSite(t)
+	b, books := s.as(apitest.Finance), s.As(apitest.Finance).Merchant("m1")
+	reconcile := func(file string) string {
+		t.Helper()
+		return wordsAt(t, b.pressOn(b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox"), "import"), "uploaded")
+	}
+	state := func() types.Reconciliation {
+		t.Helper()
+		got, err := books.Reconciliation(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return got
+	}
+	download := func() string { return b.get(Root + "/upload/statement?download=sandbox&merchant=m1").html }
+	for _, order := range []string{"o1", "o2"} { // the second statement repeats the first one's line
+		s.pay(order, "12.30")
+		if got := reconcile(download()); len(state().Breaks) > 0 {
+			t.Fatalf("the sandbox's own statement has breaks: %s", got)
+		}
+	}
+	wrong := s.pay("o3", "45.60")
+	file := strings.Replace(download(), "45.60", "46.50", 1)
+	if b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox").has(t, wrong); len(state().Breaks) > 0 {
+		t.Error("a preview opened a break")
+	}
+	reconcile(file)
+	if files, err := s.As(apitest.Finance).StatementFiles(t.Context()); err != nil || len(files.Files) != 3 {
+		t.Errorf("stored %d originals: %v", len(files.Files), err)
+	}
+	page := b.get(Root + "/finance")
+	if got := wordsAt(t, page, "breaks"); !strings.Contains(got, wrong) || !regexp.MustCompile(`¥46.50 .*¥45.60 `).MatchString(got) {
+		t.Errorf("the break shows %q", got)
+	}
+	page = b.confirmed(b.pressOn(page, "break", "resolution", "rail_corrected"))
+	today := state().Today
+	page = b.confirmed(b.pressOn(page, "close", "day", today))
+	if got := state(); len(got.Breaks) > 0 || len(got.ClosedDays) != 1 || got.ClosedDays[0].ClosedBy != "finance/fay" || got.ClosedDays[0].Available.Amount != "929.80" {
+		t.Errorf("%+v", got)
+	}
+	if got := wordsAt(t, page, "closed-days"); !strings.Contains(got, today) {
+		t.Errorf("the closed days are %q", got)
+	}
+	for _, b.lang = range []string{"en", "zh-Hans"} {
+		for _, format := range []string{"csv", "hledger"} {
+			b.post(Root+"/exports", "merchant", "m1", "what", "journal", "format", format).has(t, wrong, "45.60")
+		}
+	}
+}
+
+// Earlier compensation keeps the label that the policy had then.
+func TestOrderPage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: a whole journey")
+	}
+	t.Parallel()
+	s := newSite(t)
+	platform := s.As(apitest.Platform)
+	for i, label := range []string{"商家直赔", "小额打款"} {
+		p := testpolicy.Plain("CNY")
+		p.Label, p.DuplicateMinutes = label, 0
+		if _, err := platform.PublishPolicy(t.Context(), "standard", testpolicy.JSON(p)); err != nil {
+			t.Fatal(err)
+		}
+		s.pay("o1", fmt.Sprint(i+1, ".00"))
+	}
+	if _, err := platform.Merchant("m1").ObserveRefund(t.Context(), "o1", types.Refund{Money: apitest.CNY("20.00"), Reference: "R-1"}); err != nil {
+		t.Fatal(err)
+	}
+	b := s.as(apitest.Platform)
+	b.pressOn(b.upload(ordersPath, "o.csv", []byte("order_no,total,refunded\no1,300.00,50.00\n")), "import")
+	b = (&formSite{site: s}).session(apitest.Owner)
+	page := b.get(Root + "/orders/o1")
+	if got := wordsAt(t, page, "payouts"); !regexp.MustCompile(`小额打款.*¥2.00.*商家直赔.*¥1.00`).MatchString(got) {
+		t.Errorf("the payouts are %q", got)
+	}
+	if got := wordsAt(t, page, "refunds"); !regexp.MustCompile(`R-1.*¥20.00.*¥30.00`).MatchString(got) {
+		t.Errorf("the refunds are %q", got)
+	}
+	b.get(Root+"/todo").has(t, `href="/console/orders/o1"`, "¥50.00")
+}
+
+func TestStatementPreviewAgreesWithImport(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.pay("o1", "12.30")
+	b := s.upToDate(apitest.Finance)
+	file := strings.Replace(b.get(Root+"/upload/statement?download=sandbox&merchant=m1").html, "12.30", "13.20", 1)
+	file += "UNKNOWN1,paid,5.00,CNY," + file[strings.LastIndex(file, ",")+1:] // no merchant has it
+	for _, want := range [][3]string{{"0", "2", ""}, {"0", "0", "2"}} {
+		preview := b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox")
+		for name, page := range map[string]shown{"preview": preview, "result": b.pressOn(preview, "import")} {
+			got := [3]string{figure(t, page, "statement_upload.agreeing"), figure(t, page, "statement_upload.breaks"), figure(t, page, "statement_upload.repeated")}
+			if got != want {
+				t.Errorf("the %s has %q matched, new and repeated; want %q", name, got, want)
+			}
+		}
+	}
+}
+
+func TestUnknownStatementAsksOnlyForWhatItNeeds(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	no := s.pay("o1", "5.00")
+	b := s.upToDate(apitest.Finance)
+	page := b.upload("/upload/statement", "bank.csv", []byte("Date,Description,Amount,Balance\n2026-06-15,"+no+",-5.00,95.00\n"), "rail", "sandbox")
+	if n := strings.Count(page.html, "No column was found"); n != 1 {
+		t.Errorf("%d columns are asked for, want only the payout's number", n)
+	}
+	if page = b.pressOn(page, "preview", "column_1", "reference"); !strings.Contains(page.html, `<details open=""><summary>`+english("upload.mapping")) {
+		t.Error("the mapping is collapsed, although the date has no column yet")
+	}
+}
+
+func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.addLogins("wang", "wang")
+	if _, err := s.As(apitest.Platform).Merchant("m2").Put(t.Context(), types.MerchantPut{
+		Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138222"},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.As(shopAccountant).BankReconciliation(t.Context(), "2099-12-31", "CNY"); err == nil {
+		t.Error("one of two merchants sees the accounts of both")
+	}
+	b := s.as(shopAccountant)
+	b.get(financePath("2099-12-31")).has(t, english("finance.who"), english("finance.bank.who"))
+	for _, path := range []string{"/upload/statement", "/platform"} {
+		b.get(Root+path).has(t, fragment("denied.unbound"))
+	}
+}

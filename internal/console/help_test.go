@@ -1,0 +1,132 @@
+package console
+
+import (
+	"io/fs"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"strings"
+	"testing"
+
+	"golang.org/x/net/html"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/manual"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+func requestManual(method, address string) *httptest.ResponseRecorder {
+	w := httptest.NewRecorder()
+	new(Console).Before(http.NotFoundHandler()).ServeHTTP(w, httptest.NewRequest(method, address, nil))
+	return w
+}
+
+// manualCrawler holds the anchors of each address that it has read.
+type manualCrawler map[string]map[string]bool
+
+func (seen manualCrawler) follow(t *testing.T, from, address string) {
+	to, err := (&url.URL{Path: from}).Parse(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if to.Host != "" || to.Path == Root {
+		return
+	}
+	if seen[to.Path] == nil {
+		seen[to.Path] = map[string]bool{}
+		for _, link := range seen.read(t, from, to.Path) {
+			seen.follow(t, to.Path, link)
+		}
+	}
+	if to.Fragment != "" && !seen[to.Path][to.Fragment] {
+		t.Errorf("%s links to %s#%s, which is no heading", from, to.Path, to.Fragment)
+	}
+}
+
+func (seen manualCrawler) read(t *testing.T, from, address string) (links []string) {
+	w := requestManual(http.MethodGet, address)
+	if w.Code != http.StatusOK {
+		t.Errorf("%s links to %s, which answers %d", from, address, w.Code)
+	}
+	if !strings.HasPrefix(w.Header().Get("Content-Type"), "text/html") {
+		return nil
+	}
+	root, err := html.Parse(w.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for n := range root.Descendants() {
+		seen[address][attribute(n, "id")] = true
+		link := attribute(n, "href") + attribute(n, "src")
+		if n.Data != "a" && strings.Contains(link, "//") {
+			t.Errorf("%s loads %s", address, link)
+		}
+		if link != "" {
+			links = append(links, link)
+		}
+	}
+	return links
+}
+
+func TestManualLinks(t *testing.T) {
+	t.Parallel()
+	seen := manualCrawler{}
+	seen.follow(t, Root, manual.Root)
+	for _, topic := range helpTopics {
+		seen.follow(t, Root, manual.Root+topic.english)
+		seen.follow(t, Root, manual.Root+topic.chinese)
+	}
+	list := requestManual(http.MethodGet, manual.Root).Body.String()
+	err := fs.WalkDir(os.DirFS("../../docs"), ".", func(name string, _ fs.DirEntry, err error) error {
+		if strings.HasSuffix(name, ".md") && !strings.Contains(list, manual.Root+name) {
+			t.Errorf("the list of pages lacks %s", name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestManualAddresses(t *testing.T) {
+	t.Parallel()
+	for request, want := range map[string]int{
+		"GET /manual":           http.StatusFound,
+		"GET /docs/start.md":    http.StatusFound,
+		"GET /docs/":            http.StatusNotFound, // left to the API
+		"GET /manual/none.md":   http.StatusNotFound,
+		"GET /manual/../go.mod": http.StatusNotFound,
+		"POST /manual/start.md": http.StatusMethodNotAllowed,
+	} {
+		method, address, _ := strings.Cut(request, " ")
+		if got := requestManual(method, address).Code; got != want {
+			t.Errorf("%s answers %d, want %d", request, got, want)
+		}
+	}
+}
+
+func TestHelpOpensTheScreensPage(t *testing.T) {
+	t.Parallel()
+	for _, p := range table() {
+		for _, lang := range explain.Langs() {
+			if address := (&screenView{Page: p.name, Lang: lang}).HelpAddress(); !strings.Contains(address, ".md") {
+				t.Errorf("%s has no help topic in %s", p.name, lang)
+			}
+		}
+	}
+	sms := &screenView{Page: "connect", Lang: explain.English, Content: &connectView{ConnectionKind: types.ConnectionKind{Group: "sms"}}}
+	if got := sms.HelpAddress(); got != manual.Root+"operating/sms.md" {
+		t.Errorf("Help for an SMS provider opens %s", got)
+	}
+	b := newSite(t).as(apitest.Platform)
+	for lang, want := range map[string]string{"en": "console.md#", "zh-Hans": "zh/guide.md#", "zh-Hant": "zh/guide.md#"} {
+		page := b.post(Root+"/language", "language", lang, "to", Root+"/account")
+		address := attribute(readDocument(t, page).find("id", "help"), "href")
+		if !strings.HasPrefix(address, manual.Root+want) {
+			t.Errorf("Help in %s opens %s", lang, address)
+		}
+		manualCrawler{}.follow(t, Root, address)
+	}
+}

@@ -1,0 +1,90 @@
+package console
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/pasted"
+)
+
+// joinPath is where invitation, reset and set-up links lead.
+const joinPath = "/join"
+
+type joinView struct {
+	types.Invitation
+	Name                     string
+	NameError, PasswordError string
+	NameHelp, PasswordHelp   string // shown where there is no error
+}
+
+// join shows the form of a link. Only its POST uses the link up, because chat apps and mail
+// scanners open links before people do.
+func (c *Console) join(w http.ResponseWriter, r *http.Request) {
+	// FormValue drops a value that a chat has extended by a semicolon or a percent sign.
+	lang, code := languageOf(r), pasted.Token(cmp.Or(r.FormValue("code"), strings.TrimPrefix(r.URL.RawQuery, "code=")))
+	api, _ := c.clientFor(r, "")
+	link, err := api.Invitation(r.Context(), code)
+	view := &joinView{Invitation: link, Name: link.User}
+	view.Code = code
+	if err == nil && r.Method == http.MethodPost {
+		view.Name = r.PostFormValue("name")
+		var session types.SessionToken
+		if err = checkNewPassword(r.PostFormValue("password")); err == nil {
+			session, err = api.AcceptInvitation(r.Context(), types.InvitationAccept{Code: code, Name: view.Name, Password: r.PostFormValue("password"), Device: deviceOf(r)})
+		}
+		if err == nil {
+			c.keepSession(w, r, session)
+			to := Root
+			if link.SetUp {
+				to += "/setup"
+			}
+			http.Redirect(w, r, to, http.StatusSeeOther)
+			return
+		}
+	}
+	title := "join.title"
+	switch {
+	case link.SetUp:
+		title = "join.title.setup"
+	case link.User != "": // a new invitation for an existing login also sets its password
+		title = "join.title.reset"
+	}
+	s := &screenView{
+		Lang: lang, Langs: explain.Langs(), Page: "join", Title: say(lang, title), Here: Root + joinPath + "?" + url.Values{"code": {code}}.Encode(), Content: view,
+	}
+	found := !link.ExpiresAt.IsZero()
+	switch code := problemCode(err); {
+	case err == nil:
+	case code == "LINK_INVALID", code == "INVALID_REQUEST" && !found:
+		found, s.Problem = false, &problemBox{Title: say(lang, "join.invalid"), Detail: say(lang, "join.invalid.detail")}
+	case code == "PASSWORD_WEAK", isAbout(err, "body.password"):
+		view.PasswordError = say(lang, "password.weak")
+	case code == "NAME_TAKEN":
+		view.NameError = say(lang, "join.name.taken")
+	case isAbout(err, "body.name"):
+		view.NameError = say(lang, "join.name.wrong")
+	default:
+		s.Problem = (&visit{lang: lang}).problem(err)
+	}
+	if view.NameError == "" && !link.SetUp {
+		view.NameHelp = say(lang, "join.name.help")
+	}
+	if view.PasswordError == "" {
+		view.PasswordHelp = say(lang, "password.help")
+	}
+	if !found {
+		s.Content = (*joinView)(nil)
+	}
+	c.write(w, r, statusOf(err), s)
+}
+
+// isAbout reports whether err is the API's validation error for a location.
+func isAbout(err error, location string) bool {
+	p, ok := errors.AsType[*types.Problem](err)
+	return ok && len(p.Errors) > 0 && p.Errors[0].Location == location
+}

@@ -1,0 +1,132 @@
+package console
+
+import (
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// loginView is what the page shows to who is not logged in.
+type loginView struct {
+	To        string // where they wanted to go
+	Name      string // as it was typed
+	Pasted    bool   // the attempt was with a token
+	Demo      []DemoLogin
+	Stay      bool
+	Providers []*gate
+}
+
+func (c *Console) showLogin(w http.ResponseWriter, r *http.Request) { c.login(w, r, "") }
+
+// told are the reasons that an address of the login page may name: a login that went
+// through other pages ends there.
+var told = []string{"over", "unpaid", "late", "silent", "declined", "stranger", "long", "away", "phone"}
+
+// login shows the page, and why a try did not let somebody in.
+func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
+	lang := languageOf(r)
+	view := &loginView{To: inside(r.FormValue("to")), Name: r.PostFormValue("name"), Pasted: r.PostForm.Has("token"), Providers: c.gates}
+	view.Stay = r.PostFormValue("stay") != ""
+	if c.demoFor(r) {
+		view.Demo = c.o.Demo.Logins
+	}
+	s := &screenView{
+		Lang: lang, Langs: explain.Langs(), Page: "login", Title: say(lang, "login.title"), Here: r.URL.RequestURI(), Content: view,
+		Posted: r.Method == http.MethodPost,
+	}
+	if s.Posted {
+		s.Here = Root + "/login?" + url.Values{"to": {view.To}}.Encode()
+	}
+	status := http.StatusOK
+	if why != "" {
+		status = http.StatusUnauthorized
+	} else if asked := r.URL.Query().Get("why"); slices.Contains(told, asked) {
+		why = asked
+	}
+	if name := "login." + why; why != "" {
+		s.Problem = &problemBox{Title: say(lang, name), Detail: say(lang, name+".detail")}
+	}
+	c.write(w, r, status, s)
+}
+
+// logIn takes a name and password, or a pasted token with or without its header.
+func (c *Console) logIn(w http.ResponseWriter, r *http.Request) {
+	if r.PostFormValue("name") != "" {
+		c.logInByPassword(w, r)
+		return
+	}
+	token := strings.TrimSpace(r.PostFormValue("token"))
+	for _, before := range []string{"Authorization:", "Bearer "} {
+		if len(token) > len(before) && strings.EqualFold(token[:len(before)], before) {
+			token = strings.TrimSpace(token[len(before):])
+		}
+	}
+	c.enter(w, r, token, inside(r.PostFormValue("to")))
+}
+
+// enter keeps a token that the API knows, and leads to a page.
+func (c *Console) enter(w http.ResponseWriter, r *http.Request, token, to string) {
+	if why := c.admit(w, r, token); why != "" {
+		c.login(w, r, why)
+		return
+	}
+	dropProvider(w, r)
+	http.Redirect(w, r, to, http.StatusSeeOther)
+}
+
+// admit keeps a token that the API knows; else it says why it does not.
+func (c *Console) admit(w http.ResponseWriter, r *http.Request, token string) (why string) {
+	if token == "" || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' || strings.ContainsRune(`",;\`, r) }) {
+		return "unknown"
+	}
+	api, _ := c.clientFor(r, token)
+	caller, err := api.Caller(r.Context())
+	p, ok := errors.AsType[*types.Problem](err)
+	switch {
+	case ok && p.Status == http.StatusUnauthorized:
+		return "unknown"
+	case err != nil:
+		return "away"
+	case !c.keepToken(w, r, token, caller.ExpiresAt):
+		return "long"
+	}
+	return ""
+}
+
+// demoFor tells whether somebody may use the demo's logins.
+func (c *Console) demoFor(r *http.Request) bool {
+	return c.o.Demo != nil && (c.o.Demo.Local == nil || c.o.Demo.Local(r))
+}
+
+// demoLogin lets somebody in as one of the demo's people. A link does it as well, but for
+// one on a page of somebody else.
+func (c *Console) demoLogin(w http.ResponseWriter, r *http.Request) {
+	site := r.Header.Get("Sec-Fetch-Site")
+	if !c.demoFor(r) || r.Method == http.MethodGet && site != "" && site != "none" && site != "same-origin" {
+		to := ""
+		if r.Method == http.MethodGet {
+			to = r.URL.RequestURI()
+		}
+		c.loginAgain(w, r, "", to)
+		return
+	}
+	for _, l := range c.o.Demo.Logins {
+		if l.Name != r.FormValue("as") {
+			continue
+		}
+		token, err := l.Token(r.Context())
+		if err != nil {
+			c.o.Log.ErrorContext(r.Context(), "log in to the demo", "as", l.Name, "error", err)
+			c.login(w, r, "away")
+			return
+		}
+		c.enter(w, r, token, inside(r.FormValue("to")))
+		return
+	}
+	c.login(w, r, "")
+}

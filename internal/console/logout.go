@@ -1,0 +1,105 @@
+package console
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// providerCookie has the name of the identity provider of this login, a dot, and its ID token if
+// that fits. The provider needs the token to end its own session without asking.
+const providerCookie = "amends_provider"
+
+func keepProvider(w http.ResponseWriter, r *http.Request, g *gate, idToken string) {
+	if len(idToken) > cookieRoom {
+		idToken = ""
+	}
+	k := cookie(r, providerCookie, g.Name+"."+idToken)
+	k.Path, k.MaxAge = Root+"/logout", int(languageKept.Seconds()) // no other page needs so long a header
+	http.SetCookie(w, k)
+}
+
+// dropProvider forgets the identity provider. The cookie's path hides it from other pages, so it is
+// deleted unseen.
+func dropProvider(w http.ResponseWriter, r *http.Request) {
+	k := cookie(r, providerCookie, "")
+	k.Path, k.MaxAge = Root+"/logout", -1
+	http.SetCookie(w, k)
+}
+
+// logOut ends the session here, and then at its identity provider. A pasted token stays valid,
+// since a program may be using it.
+func (c *Console) logOut(w http.ResponseWriter, r *http.Request) {
+	if token := tokenOf(r); token != "" {
+		api, _ := c.clientFor(r, token)
+		caller, err := api.Caller(r.Context())
+		if err == nil && caller.Session != "" {
+			err = api.EndSession(r.Context(), caller.Session)
+		}
+		if err != nil && problemCode(err) != "UNAUTHENTICATED" { // the browser still forgets its token
+			c.o.Log.WarnContext(r.Context(), "console: cannot end the session", "error", err)
+		}
+	}
+	c.keepToken(w, r, "", nil)
+	dropProvider(w, r)
+	to := c.providerLogout(r)
+	if to == "" {
+		http.Redirect(w, r, Root+"/login", http.StatusSeeOther)
+		return
+	}
+	// The content security policy forbids a form to redirect to another site, so a page does it.
+	w.Header().Set("Refresh", "0; url="+to)
+	lang := languageOf(r)
+	c.write(w, r, http.StatusOK, &screenView{Lang: lang, Langs: explain.Langs(), Page: "logout", Title: say(lang, "logout.title"), Here: Root + "/login", Content: to})
+}
+
+// providerLogout is the address that ends the provider's session, by OpenID Connect RP-Initiated
+// Logout 1.0; "" if the login had no provider or the provider has no such address.
+func (c *Console) providerLogout(r *http.Request) string {
+	k, err := cookieOf(r, providerCookie)
+	if err != nil {
+		return ""
+	}
+	name, idToken, _ := strings.Cut(k.Value, ".")
+	i := slices.IndexFunc(c.gates, func(g *gate) bool { return g.Name == name })
+	if i < 0 {
+		return ""
+	}
+	var metadata struct {
+		Endpoint string `json:"end_session_endpoint"`
+	}
+	document, err := c.gates[i].about(r.Context())
+	if err == nil {
+		err = document.Claims(&metadata)
+	}
+	if err != nil {
+		c.o.Log.WarnContext(r.Context(), "console: cannot log out at the identity provider", "provider", name, "error", err)
+		return ""
+	}
+	to, err := url.Parse(metadata.Endpoint)
+	if err != nil || to.Scheme != "https" && to.Scheme != "http" {
+		return ""
+	}
+	q := to.Query()
+	q.Set("client_id", c.gates[i].ClientID)
+	q.Set("post_logout_redirect_uri", originOf(r)+Root+"/login")
+	if issuer, err := url.Parse(c.gates[i].Issuer); err == nil && strings.Contains(issuer.Host, "cognito-idp.") {
+		q.Set("logout_uri", originOf(r)+Root+"/login") // Amazon Cognito ignores the standard parameter
+	}
+	if idToken != "" {
+		q.Set("id_token_hint", idToken)
+	}
+	to.RawQuery = q.Encode()
+	return to.String()
+}
+
+// originOf is the scheme and host at which the browser reaches the console.
+func originOf(r *http.Request) string {
+	if overTLS(r) {
+		return "https://" + r.Host
+	}
+	return "http://" + r.Host
+}

@@ -1,0 +1,116 @@
+package console
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/auth/access"
+)
+
+// open tells whether a page is for a caller of merchant m1, by the API's table alone.
+func (p *page) open(role domain.Role, subject string, bound bool) bool {
+	return !slices.ContainsFunc(p.needs, func(op string) bool {
+		e := access.Of(op)
+		switch {
+		case !slices.Contains(e.Roles, role), bound && (e.Scope == access.Whole || slices.Contains(e.PlatformWide, role)):
+			return true
+		case role != domain.RoleAgent || e.Scope != access.Merchant || subject == "amy":
+			return false
+		}
+		return subject != "ned" || e.Permission != "" || e.Command != "" // ned has no permission, and others are nobody's agent
+	})
+}
+
+// Every page and every form of the table as everybody: who may not use it is told so, a form
+// of theirs does nothing, and nobody sees another merchant or acts for one. A new page is
+// in it by being in the table.
+func TestMatrix(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
+	t.Parallel()
+	s := newSite(t)
+	if _, err := s.As(apitest.Owner).Merchant("m1").AddAgent(t.Context(), types.Operator{ID: "ned", Phone: "+8613700137000"}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.As(apitest.Platform).Merchant("m2").Put(t.Context(), types.MerchantPut{
+		Profile: types.MerchantProfile{Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"},
+		Owner:   &types.Operator{ID: "chief", Phone: "+8613800138222"},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	paid := s.pay("o1", "12.30")
+	cells := map[int]int{}
+	ask := func(b *browser, method string, p *page, merchant string) shown {
+		at := "/console" + strings.ReplaceAll(sample.Replace(p.path), samplePayout, paid)
+		if method == http.MethodGet {
+			return b.get(at + "?merchant=" + merchant)
+		}
+		return b.post(at, "merchant", merchant, "key", client.NewKey(), "do", "nothing")
+	}
+	for _, token := range []client.Token{
+		"", "nonsense", "platform::market", "platform:m1:branch", "owner:m1:boss", "agent:m1:amy", "agent:m1:ned", "agent:m1:who",
+		"auditor::eve", "auditor:m1:bob", "finance::fay", "finance:m1:fred", "processor::sandbox", "processor:m1:sandbox", "owner:m2:chief",
+	} {
+		b := s.browser()
+		known := strings.Count(string(token), ":") == 2
+		if known {
+			b = s.as(token)
+		} else if token != "" {
+			b.post("/console/login", "token", string(token))
+		}
+		part := append(strings.Split(string(token), ":"), "", "")
+		role, merchant, subject := domain.Role(part[0]), part[1], part[2]
+		for _, p := range table() {
+			methods := []string{http.MethodGet}
+			if p.post != nil {
+				methods = append(methods, http.MethodPost)
+			}
+			for _, method := range methods {
+				got, name := ask(b, method, &p, "m1"), fmt.Sprintf("%s %s as %q", method, p.path, token)
+				want := http.StatusOK
+				switch {
+				case !known:
+					if !strings.HasPrefix(got.at, "/console/login") {
+						t.Errorf("%s leads to %s", name, got.at)
+					}
+					want = http.StatusFound
+				case merchant == "m2":
+					if strings.Contains(got.html, "12.30") || method == http.MethodPost && got.status < 400 {
+						t.Errorf("%s: another's merchant: %d %s", name, got.status, got.html)
+					}
+					want = http.StatusNotFound
+				case !p.open(role, subject, merchant != ""):
+					want = http.StatusForbidden
+					if got.status != want || !strings.Contains(got.html, "denied") {
+						t.Errorf("%s: %d, and it is forbidden: %s", name, got.status, got.html)
+					}
+				case got.status == http.StatusForbidden || got.status >= 500:
+					t.Errorf("%s: %d, and it is allowed: %s", name, got.status, got.html)
+				}
+				cells[want]++
+			}
+		}
+	}
+	t.Logf("cells by the answer that was wanted: %v", cells)
+	for want, least := range map[int]int{http.StatusOK: 60, http.StatusFound: 30, http.StatusForbidden: 60, http.StatusNotFound: 15} {
+		if cells[want] < least {
+			t.Errorf("%d cells of %d", cells[want], want)
+		}
+	}
+	// A form that was open when somebody logged in for another shop does nothing there.
+	b := s.as("owner:m1:boss")
+	if got := b.post("/console/service", "merchant", "m2", "key", client.NewKey(), "do", "suspend"); got.status != http.StatusUnprocessableEntity || !strings.Contains(got.html, english("problem.merchant", "merchant", "m2")) {
+		t.Errorf("a form of another merchant: %d: %s", got.status, got.html)
+	}
+	if about, err := s.As(apitest.Owner).Merchant("m1").Get(t.Context()); err != nil || about.Service.State != "open" {
+		t.Errorf("the service is %s, %v", about.Service.State, err)
+	}
+}

@@ -1,0 +1,156 @@
+package console
+
+import (
+	"cmp"
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/auth/panel"
+)
+
+// panelHeader carries the credential of the pay panel. The panel is an empty page whose script
+// fetches the console's own pages with this header, so it needs no cookie and no secret in a URL.
+const panelHeader = "Amends-Panel"
+
+// panelActions are the pages of the panel, with the buttons that it accepts on each.
+var panelActions = map[string][]string{
+	"pay":    {"ask", "check", "not_received"},
+	"record": {"ask", "confirm", "resend", "cancel", "show"},
+
+	"paid_elsewhere": {"record"},
+}
+
+// panelOperations are those for which the panel's pages offer anything: see visit.can.
+var panelOperations = []string{
+	"get-order", "get-payout", "get-payout-limits", "check-payout", "request-payout", "confirm-payout", "resend-payout", "cancel-payout", "show-claim-link",
+	"record-paid-elsewhere",
+}
+
+// panelFrame serves the only page that other sites may frame.
+func (c *Console) panelFrame(w http.ResponseWriter, r *http.Request) {
+	ancestors := cmp.Or(strings.Join(c.o.PanelOrigins, " "), "'none'")
+	w.Header().Set("Content-Security-Policy", ownContent+"frame-ancestors "+ancestors)
+	c.write(w, r, http.StatusOK, &screenView{Lang: languageOf(r), Page: "nothing", layout: "panel-frame"})
+}
+
+// visitPanel is Console.visit for a request of the panel.
+func (c *Console) visitPanel(w http.ResponseWriter, r *http.Request, p *page) {
+	credential, ok := panel.ParseCredential(r.Header.Get(panelHeader))
+	if !ok {
+		c.endPanel(w, r, "panel.ended")
+		return
+	}
+	if l := &credential.Link; c.fromSandbox(l.Merchant, l.Mode, l.Issued) {
+		c.endPanel(w, r, "panel.sandbox")
+		return
+	}
+	r = r.WithContext(panel.WithCredential(r.Context(), credential))
+	v := &visit{Request: r, c: c, w: w, page: p, lang: languageOf(r), panel: &credential.Link}
+	v.api, v.horizon = c.clientFor(r, "")
+	err := v.meet()
+	v.caller.Operations = slices.DeleteFunc(v.caller.Operations, func(op string) bool { return !slices.Contains(panelOperations, op) })
+	if err == nil {
+		err = v.checkPanelScope()
+	}
+	if err != nil {
+		v.fail(err)
+		return
+	}
+	v.answer()
+}
+
+// endPanel answers a credential that is not valid.
+func (c *Console) endPanel(w http.ResponseWriter, r *http.Request, message string) {
+	lang := languageOf(r)
+	c.write(w, r, http.StatusUnauthorized, &screenView{
+		Lang: lang, Page: "nothing", layout: "panel", Problem: &problemBox{Title: say(lang, message), Detail: say(lang, message+".detail")},
+	})
+}
+
+func outsidePanel() error { return &types.Problem{Status: http.StatusForbidden, Code: "OUTSIDE_PANEL"} }
+
+// checkPanelScope refuses a request for anything but the link's agent, order and ticket.
+func (v *visit) checkPanelScope() error {
+	outside := outsidePanel()
+	actions, ok := panelActions[v.page.name]
+	if !ok || v.Method == http.MethodPost && !slices.Contains(actions, v.action()) {
+		return outside
+	}
+	_ = v.ParseForm() // the page cannot read a malformed field either
+	order := cmp.Or(v.Form.Get("order"), v.panel.Order)
+	if !v.panelCovers(order) {
+		return outside
+	}
+	fixed := map[string]string{"order": order, "external": v.panel.External, "entry": v.panel.Entry, "case": "", "together": ""}
+	for name, want := range fixed {
+		if slices.ContainsFunc(v.Form[name], func(got string) bool { return got != want }) {
+			return outside
+		}
+		v.Form.Set(name, want)
+	}
+	no := v.PathValue("payout")
+	if no == "" {
+		return nil
+	}
+	p, err := v.merchant.Payout(v.Context(), no)
+	if client.IsNotFound(err) || err == nil && !v.inPanel(&p) {
+		return outside
+	}
+	return err
+}
+
+// inPanel reports whether the panel may open a payout. One from an earlier link counts, so that the
+// agent can still enter its code after reloading the host page.
+func (v *visit) inPanel(p *types.Payout) bool {
+	sharesCode := p.Waiting != nil && len(p.Waiting.Payouts) > 1 // with payouts on other orders
+	return v.isCaller(p.RequestedBy) && p.External == v.panel.External && !sharesCode && v.panelCovers(p.OrderNo)
+}
+
+// panelHistoryShown limits the list. The order's figures above it include every payout.
+const panelHistoryShown = 20
+
+// panelHistory lists the order's payouts, newest first, with links to those that the panel may open.
+func (v *visit) panelHistory(o *types.Order) ([]recordRow, error) {
+	filter := client.PayoutFilter{OrderNo: o.OrderNo, Statuses: append([]string{string(domain.Paid), string(domain.Rejected)}, openStates()...)}
+	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: panelHistoryShown})
+	if err == nil {
+		page.Payouts, err = v.withPayoutsOfParts(page.Payouts, o, filter)
+	}
+	rows := v.recordRows(page.Payouts)
+	for i := range rows {
+		rows[i].Href = ""
+		if v.inPanel(&rows[i].Payout) {
+			rows[i].Href = payoutAddress(rows[i].PayoutNo)
+		}
+	}
+	return rows, err
+}
+
+// panelResult is the message that tells the host page of a payout. It has no personal data.
+type panelResult struct {
+	Type      string      `json:"type"`
+	PayoutNo  string      `json:"payout_no"`
+	Status    string      `json:"status"`
+	Ended     bool        `json:"ended"`
+	Money     types.Money `json:"money"`
+	OrderNo   string      `json:"order_no"`
+	External  string      `json:"external"`
+	Simulated bool        `json:"simulated"`
+}
+
+func (v *visit) panelResultOf(p *types.Payout) (string, error) {
+	sandbox, err := v.merchant.Sandbox(v.Context()) // a record is marked only on a live ledger
+	if err != nil {
+		return "", err
+	}
+	b, err := json.Marshal(panelResult{
+		Type: "amends:payout", PayoutNo: p.PayoutNo, Status: p.Status, Ended: !slices.Contains(openStates(), p.Status),
+		Money: p.Money, OrderNo: p.OrderNo, External: p.External, Simulated: p.Simulated || sandbox.Payouts == types.SandboxAll,
+	})
+	return string(b), err
+}

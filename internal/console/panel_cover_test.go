@@ -1,0 +1,50 @@
+package console
+
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
+)
+
+func TestOneCodeCoversThePanelsOfASession(t *testing.T) {
+	t.Parallel()
+	s := newPanelSite(t, deskOrigin)
+	ctx, policy := t.Context(), testpolicy.Plain("CNY")
+	policy.SMSCoverMax = &domain.Money{Minor: 200000, Currency: "CNY"}
+	document := testpolicy.JSON(policy)
+	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", document))
+	s.must(s.owner().SetSMSCover(ctx, types.SMSCover{Total: apitest.CNY("500.00"), Minutes: 240}))
+	s.must(nil, s.Orders(ctx, "c1", "c2", "c3", "c4"))
+	pay := func(order, session string) (*browser, shown) {
+		link, err := s.As(client.Token(s.key.Token)).Merchant("m1").CreatePanelLink(ctx,
+			types.PanelLinkRequest{OrderNo: order, Origin: deskOrigin}, client.As("agent/amy"), client.InSession(session))
+		s.must(nil, err)
+		b := s.frame(credentialFor(link.URL))
+		return b, b.post("/console/pay", "key", client.NewKey(), "do", "ask", "amount", "5.00", "reason", "shipping").hasStatus(t, 200)
+	}
+
+	b, first := pay("c1", "s1")
+	first.has(t, `id="covers"`)
+	code, err := s.Code(ctx, payoutAt(first))
+	s.must(nil, err)
+	b.post(first.at, "key", client.NewKey(), "do", "confirm", "code", code).hasStatus(t, 200)
+
+	for _, c := range []struct {
+		order, session string
+		covered        bool
+	}{{"c2", "s1", true}, {"c3", "s2", false}, {"c4", "", false}} {
+		b, page := pay(c.order, c.session)
+		if c.covered { // what pays at once asks first
+			page = b.confirmed(page)
+		}
+		p, err := s.owner().Payout(ctx, payoutAt(page))
+		s.must(nil, err)
+		if covered := p.Status != "AWAITING_SMS"; covered != c.covered {
+			t.Errorf("the panel of session %q: %s", c.session, p.Status)
+		}
+	}
+}

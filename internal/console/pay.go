@@ -1,0 +1,398 @@
+package console
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/account/person"
+	"github.com/amends-ledger/amends/internal/sheet/cell"
+	"github.com/amends-ledger/amends/internal/text/pasted"
+)
+
+// payPage pays a customer something for an order: what the order has had already, how much
+// is possible, and the request.
+var payPage = page{
+	name: "pay", path: "/pay", needs: []string{"request-payout", "check-payout", "get-order"},
+	does:    map[string]string{"orders show": "/pay?order={1}"},
+	actions: []string{"ask", "check", "not_received"},
+	get: func(v *visit) (any, error) {
+		view := v.payView()
+		if v.wentBack() && view.Photos != nil {
+			if err := view.Photos.read(v); err != nil {
+				return nil, err
+			}
+		}
+		err := view.prepare(v)
+		if err == nil && view.Case != "" && view.Order != nil {
+			view.askFirst(v)
+		}
+		if !errors.Is(err, errNoOrder) {
+			return view, err
+		}
+		only, err := view.find(v)
+		if only != "" {
+			return redirect(only), nil
+		}
+		return view, err
+	},
+	post: func(v *visit) (any, error) {
+		view := v.payView()
+		to, err := view.submit(v)
+		switch {
+		case errors.Is(err, errNoOrder):
+			err = v.wrongField("order", "pay.unknown", "order", view.OrderNo)
+		case view.Room != nil && view.Room.NoRail && rejectsField(err, "payee"):
+			err = v.wrong("pay.no_rail")
+		case view.Order != nil && len(view.Order.PayeeKinds) > 0 && rejectsField(err, "payee"):
+			err = view.Account.rejected(v)
+		case to != nil:
+			return to, err
+		}
+		return view, err
+	},
+	again: showPayAgain,
+}
+
+// errNoOrder means that the box holds no whole order number.
+var errNoOrder = errors.New("no order has this number")
+
+// errNoCode means that the phone can get no SMS now; the page says when it can.
+var errNoCode = errors.New("the phone has had all the codes that it may get")
+
+// submit checks or requests the payout. It returns where to go on, if anywhere.
+func (p *payView) submit(v *visit) (to any, err error) {
+	if err := p.prepare(v); err != nil {
+		return nil, err
+	}
+	if p.Order == nil {
+		return nil, errNoOrder
+	}
+	if v.action() == "not_received" {
+		return p.report(v)
+	}
+	if p.Photos != nil {
+		if err := p.Photos.read(v); err != nil {
+			return nil, err
+		}
+	}
+	q, err := p.request(v)
+	if err != nil {
+		return nil, err
+	}
+	if v.action() == "check" {
+		return nil, p.judge(v, q)
+	}
+	if err := p.confirmExempt(v, q); errors.Is(err, errNoCode) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	asked, err := v.merchant.RequestPayout(v.Context(), q, v.key(""))
+	if err != nil {
+		p.askAbout(v, err)
+		return nil, p.explainResend(v, err)
+	}
+	address := payoutAddress(asked.Value.PayoutNo)
+	if p.Photos != nil {
+		if attached := p.Photos.attach(v, asked.Value.PayoutNo); !attached {
+			address += "?photos=failed"
+		}
+	}
+	to, err = v.goOn(address)
+	if next, ok := to.(redirect); ok && q.Payee != "" && v.PostFormValue(confirmField) == "" { // no confirmation has shown the account
+		to = forward(next)
+	}
+	return to, err
+}
+
+// confirmExempt asks for confirmation of a payout that would go out at once. For any other,
+// entering the SMS code is the confirmation.
+func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
+	answer, err := v.merchant.CheckPayout(v.Context(), q)
+	if client.IsRefusal(err) { // otherwise the request records the refusal, or finds that it is a repetition
+		return p.askInstead(v, err)
+	}
+	if err == nil && answer.Unsent != nil { // no money is held for a code that cannot come
+		p.Judged = v.verdictOf(&q, &answer)
+		return errNoCode
+	}
+	if err != nil || answer.Status != string(domain.Authorized) {
+		return err
+	}
+	payee := &types.Payout{Payee: answer.Payee, PayeeOrigin: answer.PayeeOrigin}
+	if q.Payee != "" && v.text("payee") != "" { // whoever typed it must be able to check every digit
+		payee.Payee = groupedAccount(q.Payee)
+	}
+	action := "pay"
+	if opensClaim(&answer) {
+		action = "pay_claim"
+	}
+	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Figures: hashOf(answer.Payee), Facts: []keyValue{
+		v.fact("order_no", q.OrderNo),
+		{v.say("upload.field.item"), cmp.Or(q.Article, p.Order.Item)},
+		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", v.reason(q.Reason)), v.fact("replaces", q.Replaces),
+	}})
+}
+
+// payView is the page, and what was typed into it.
+type payView struct {
+	Form    *form
+	OrderNo string
+	askedNo string // by which a split order was found: a stop can apply to only one of its numbers
+	Entry   string // where the person came from: one of domain.Entries
+	Order   *types.Order
+	Placed  *moment
+	Status  string // of the order
+
+	External string // the ticket that the payout is for
+	Customer string // typed, for an order that names none
+
+	Matches     []orderRow // where OrderNo is the end of a number, or a customer
+	MoreMatches bool
+	Unstored    []string // numbers that end with OrderNo, and that only payouts have
+	AsNumber    string   // see asWholeNumber
+	Ambiguous   bool     // OrderNo is a whole number of each match
+	Elsewhere   []orderElsewhere
+	MayAdd      bool // an order by hand
+	Missing     *missingOrder
+	typing
+
+	Unit                                    *types.Money // has the currency of the amount
+	Account                                 accountFields
+	Amount, Reason, BuyerNote, InternalNote string
+	Article                                 string   // chosen; "" is the whole order
+	Articles                                []string // of the order, if it has several
+	Reasons                                 []reasonOption
+	Case                                    string       // the dispute case that this payout follows up
+	TotalAfter                              *types.Money // see totalAfter
+	Photos                                  *photosView  // nil if the user cannot attach any
+
+	relation
+	Choice *accountChoice // nil unless a replacement needs one
+
+	Failure     string      // why the payout ended that the form was filled in from
+	LostReason  string      // the label of the form's reason, if the order can no longer be paid for it
+	ByLink      bool        // the customer gets a link, whose page shows a note to them
+	NoClaimPage bool        // the shop pays by claim link, but none can be issued
+	Sent        bool        // the form was submitted, so it stays even if no payout is possible now
+	Closed      *problemBox // why the merchant cannot pay at all
+	Room        *room
+	Judged      *verdict
+	Lately      []types.Payout // nobody has looked for an order yet
+	Several     bool           // whether several at once are open to the person
+	Try         string         // an order to try with, in a demo
+
+	Compensated *choice
+	Awaited     *types.Payout  // see awaitedOnOtherOrder
+	MayMark     bool           // the order's customer
+	Records     []elsewhereRow // of what was paid elsewhere
+	MayRecord   bool           // a further one
+
+	InPanel bool
+	History []recordRow // of the order, in the panel
+
+	PaidElsewhere string // see shopThatPaid
+	Rejection     string // see lastRejection
+}
+
+// payView is what the address and the form say.
+func (v *visit) payView() *payView {
+	view := &payView{
+		Form: v.newForm(), OrderNo: pasted.Visible(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
+		Reason: v.FormValue("reason"), Article: v.FormValue("article"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"),
+		Customer: pasted.Visible(v.FormValue("customer_account")), Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
+		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")), InPanel: v.panel != nil, Photos: v.photosView(),
+	}
+	if id := v.FormValue("case"); domain.IsPayoutNo(domain.PayoutOfDispute(id)) {
+		view.Case = id
+	}
+	if !slices.Contains(domain.Entries, view.Entry) {
+		view.Entry = "console"
+	}
+	return view
+}
+
+// StartsAtAccount reports whether Pay again has filled in everything but a new account.
+func (p *payView) StartsAtAccount() bool {
+	return p.From != "" && !p.Sent && p.Choice != nil && p.Choice.Answer == otherAccount
+}
+
+// HasExtras reports whether the folded part of the form has something in it.
+func (p *payView) HasExtras() bool {
+	hasPhotos := p.Photos != nil && len(p.Photos.Kept) > 0
+	return hasPhotos || p.BuyerNote+p.InternalNote+p.Article != ""
+}
+
+// latelyShown is how many payouts of one's own are on the page before there is an order.
+const latelyShown = 5
+
+// prepare finds what the API says of the order and of what is possible for it.
+func (p *payView) prepare(v *visit) error {
+	ctx := v.Context()
+	if p.OrderNo == "" {
+		if demo := v.c.o.Demo; demo != nil && demo.Order != nil {
+			p.Try = demo.Order(ctx, v.merchant.ID())
+		}
+		if v.about.Service.State != "open" { // then there is something else to do first
+			obstacles, err := v.obstacles()
+			if err != nil {
+				return err
+			}
+			if len(obstacles.Failures) > 0 {
+				p.Closed = &problemBox{Title: v.say("pay.impossible"), Rules: v.problem(obstacles).Rules}
+			}
+		}
+		filter := client.PayoutFilter{}
+		if v.caller.Role == string(domain.RoleAgent) {
+			filter.Agent = v.caller.Subject
+		}
+		lately, err := v.merchant.PayoutsPage(ctx, filter, client.Page{Limit: latelyShown})
+		p.Lately = lately.Payouts
+		return err
+	}
+	order, err := p.orderOrTyped(v)
+	if err != nil {
+		return err
+	}
+	p.Order, p.Placed, p.Status = &order, v.at(order.PlacedAt), v.orderState(cmp.Or(order.StateRead, order.State))
+	p.Account, p.Unit = v.accountFields(order.PayeeKinds), &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
+	if p.InPanel {
+		if p.History, err = v.panelHistory(&order); err != nil {
+			return err
+		}
+	}
+	if articles := domain.Each(order.Articles); len(articles) > 1 {
+		p.Articles = articles
+	}
+	p.Records, p.MayRecord = v.elsewhereRows(order.PaidElsewhere), p.Typed == nil && v.open(&paidElsewherePage)
+	p.Compensated = v.compensated(p.OrderNo)
+	p.Awaited = v.awaitedOnOtherOrder(&order)
+	reasons, err := v.allowedReasons()
+	if err != nil {
+		return err
+	}
+	if len(reasons) == 0 {
+		return v.wrong("pay.noreason")
+	}
+	p.Reasons = v.reasonOptions(reasons)
+	if err := p.relate(v); err != nil {
+		return err
+	}
+	p.PaidElsewhere = v.shopThatPaid(p.OrderNo)
+	p.Rejection, err = v.lastRejection(p.OrderNo)
+	if err != nil {
+		return err
+	}
+	p.Room, err = p.roomFor(v, domain.PayoutOfDispute(p.Case), p.Replaced, p.Because)
+	if err != nil {
+		return err
+	}
+	if err := p.askAboutEarlier(v); err != nil {
+		return err
+	}
+	if err := p.findRoomByReplacing(v); err != nil {
+		return err
+	}
+	if err := p.findResent(v); err != nil {
+		return err
+	}
+	p.TotalAfter = p.totalAfter(v)
+	if p.Room.OnlyReason != "" {
+		p.offerOnly(v, p.Room.OnlyReason)
+	}
+	p.MayMark = !p.InPanel && order.Customer != "" && !isErased(order.Customer) && v.open(&marksPage)
+	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim
+	p.ByLink = v.deciding.PayeeSource == domain.PayeeSourceClaim && !p.NoClaimPage
+	p.Room.ClaimReview = v.claimReview(&order, p.Room)
+	overdrawn := order.Remaining != nil && strings.HasPrefix(order.Remaining.Amount, "-") // by a payout that did not arrive
+	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" || overdrawn {
+		order.Remaining = nil
+	}
+	return p.chooseAccount(v)
+}
+
+// request is what the form asks for.
+func (p *payView) request(v *visit) (types.PayoutRequest, error) {
+	q := types.PayoutRequest{
+		OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, BuyerNote: p.BuyerNote, InternalNote: p.InternalNote,
+		Earlier: domain.PayoutOfDispute(p.Case), External: p.External,
+	}
+	if slices.Contains(p.Articles, p.Article) { // an import may have renamed it meanwhile, which must not stop the payout
+		q.Article = p.Article
+	}
+	if p.Room.NeedsCustomer {
+		q.Customer = p.Customer
+		if !person.Identifies(q.Customer) {
+			return q, v.wrongField("customer_account", "pay.customer.missing")
+		}
+	}
+	if p.Typed != nil {
+		q.Order, q.Customer = &types.OrderFacts{Total: *p.Typed, Customer: q.Customer}, ""
+	}
+	var err error
+	if q.Money, err = v.money(p.Amount); err != nil {
+		return q, err
+	}
+	if err := p.relation.complete(v, &q); err != nil {
+		return q, err
+	}
+	if err := p.completeRest(v, &q); err != nil {
+		return q, err
+	}
+	if err := p.Choice.checkNotBoth(v, &p.Account); err != nil {
+		return q, err
+	}
+	if q.Payee, err = p.Account.payee(v); err != nil {
+		return q, err
+	}
+	if p.Choice != nil {
+		if err := p.Choice.complete(v, &q); err != nil {
+			return q, err
+		}
+	}
+	if p.Reason == "" {
+		return q, v.wrongField("reason", "pay.reason.missing")
+	}
+	return q, nil
+}
+
+// money is an amount as people type it, with a sign, commas, wide digits or an input method's
+// full stop, in the merchant's currency.
+func (v *visit) money(text string) (types.Money, error) {
+	if strings.TrimSpace(text) == "" {
+		return types.Money{}, v.wrongAmount(text, "pay.amount.missing")
+	}
+	currency := domain.Currency(v.about.Profile.Currency)
+	a, err := typedAmount(text, currency)
+	if err != nil { // another currency is an error
+		return types.Money{}, v.wrongAmount(text, "pay.amount.wrong", "text", text)
+	}
+	m, err := domain.ParseMoney(a.Text, currency)
+	if err != nil {
+		return types.Money{}, v.wrongAmount(text, "pay.amount.wrong", "text", text)
+	}
+	if a.Negative || m.Minor <= 0 {
+		return types.Money{}, v.wrongAmount(text, "pay.amount.positive")
+	}
+	return types.Money{Amount: m.Amount(), Currency: string(currency)}, nil
+}
+
+// thousands matches 5,000. In a file that may be five, but nobody types three decimals that a currency lacks.
+var thousands = regexp.MustCompile(`^\D*[1-9]\d{0,2},\d{3}\D*$`)
+
+func typedAmount(text string, currency domain.Currency) (cell.Amount, error) {
+	text = strings.ReplaceAll(pasted.Number(text), "。", ".")
+	scale, _ := currency.Scale() // a merchant has none that is not known
+	if scale < 3 && thousands.MatchString(text) {
+		text = strings.ReplaceAll(text, ",", "")
+	}
+	var asTyped *cell.Habits
+	return asTyped.Amount(cell.Cell{Text: text}, string(currency), scale)
+}

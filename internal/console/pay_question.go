@@ -1,0 +1,232 @@
+package console
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/eventlog/commandid"
+	"github.com/amends-ledger/amends/internal/payout"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// An answer is a payout's number if that did not arrive, or else begins with one of these.
+const mistakePrefix, additionalPrefix = "mistake ", "additional "
+
+// earlierPayout is a payout that Pay asks about.
+type earlierPayout struct {
+	recordRow
+	Facts   string // who paid how much, when and why
+	Closing string // who closed it, and why
+	Missing string // of its rest, if that is known
+
+	answers []types.EarlierAnswer // none for a payout that the API did not ask about
+}
+
+func (v *visit) earlierPayout(p types.Payout) earlierPayout {
+	e := earlierPayout{recordRow: v.recordRows([]types.Payout{p})[0]}
+	key := "pay.question.requested"
+	if e.IsPaid() {
+		key = "pay.question.paid"
+	}
+	money, _ := showMoney(p.Money) // the API wrote it
+	e.Facts = v.say(key, "who", e.By, "money", money, "time", cmp.Or(e.Asked, &moment{}).Text, "reason", explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel))
+	if c := p.Closed; c != nil {
+		e.Closing = v.say("unpaid.closed", "who", v.who(c.By), "why", c.Why)
+	}
+	if v.panel != nil && !v.inPanel(&p) {
+		e.Href = ""
+	}
+	return e
+}
+
+// Offers reports whether an answer fits the payout.
+func (e earlierPayout) Offers(kind payout.AnswerKind) bool { return offers(e.answers, kind) }
+
+func offers(answers []types.EarlierAnswer, kind payout.AnswerKind) bool {
+	return slices.ContainsFunc(answers, func(a types.EarlierAnswer) bool { return a.Answer == string(kind) })
+}
+
+// AwaitsSending reports whether the payout can still be cancelled.
+func (e earlierPayout) AwaitsSending() bool {
+	waiting := []domain.PayoutState{domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized}
+	return slices.Contains(waiting, domain.PayoutState(e.Status))
+}
+
+// IsPaid reports whether the customer has the money, as far as anything is proved.
+func (e earlierPayout) IsPaid() bool {
+	allBack := amountOf(e.Recovered) == e.Money.Amount
+	return e.Status == string(domain.Paid) && !e.Misdirected && !e.MaybePaidBack && !allBack
+}
+
+// IsDisputed reports whether an open case doubts the payout's arrival.
+func (e earlierPayout) IsDisputed() bool { return isDisputed(&e.Payout) }
+
+// Mistake is the answer that cancels the payout.
+func (e earlierPayout) Mistake() string { return mistakePrefix + e.PayoutNo }
+
+// because is what a request has to say to replace the payout.
+func (e earlierPayout) because() domain.Because {
+	switch {
+	case e.Offers(payout.Report): // the limits then show why
+		return domain.BecauseNotReceived
+	case len(e.answers) > 0:
+		return domain.Because(e.answers[0].Because)
+	}
+	return ""
+}
+
+func numbersOf(all []earlierPayout) (numbers []string) {
+	for _, e := range all {
+		numbers = append(numbers, e.PayoutNo)
+	}
+	return numbers
+}
+
+// Additional is the answer that replaces none of the earlier payouts.
+func (r *relation) Additional() string {
+	return additionalPrefix + strings.Join(numbersOf(r.Earlier), " ")
+}
+
+// OnTop is the answer about the suspects.
+func (r *relation) OnTop() string { return strings.Join(numbersOf(r.Suspects), " ") }
+
+// SuspectsElsewhere reports whether the question begins with what was paid elsewhere.
+func (r *relation) SuspectsElsewhere() bool { return domain.IsElsewhereNo(r.Suspects[0].PayoutNo) }
+
+// IsOnTop reports whether that answer was given for all of them.
+func (r *relation) IsOnTop() bool { return slices.Equal(r.confirmed, numbersOf(r.Suspects)) }
+
+func (r *relation) asksAbout(no string) bool {
+	return slices.Contains(numbersOf(slices.Concat(r.Earlier, r.Suspects)), no)
+}
+
+// askAboutEarlier shows the payouts that the API lists for the form's reason and amount. It needs p.Room.
+func (p *payView) askAboutEarlier(v *visit) error {
+	if p.From != "" {
+		return nil
+	}
+	if err := p.listEarlier(v); err != nil {
+		return err
+	}
+	if p.answered == nil {
+		return nil
+	}
+	listed := p.asksAbout(p.answered.PayoutNo)
+	mayCorrect := v.isCaller(p.answered.RequestedBy) || p.Because != domain.BecauseMistake
+	if foreign := p.InPanel && !v.inPanel(p.answered); foreign && !(listed && mayCorrect) {
+		return outsidePanel()
+	}
+	if !listed { // it has changed since, or the form has. The ledger judges the answer
+		p.Earlier = append(p.Earlier, v.earlierPayout(*p.answered))
+	}
+	return nil
+}
+
+func (p *payView) listEarlier(v *visit) error {
+	if !p.Room.hasEarlier && isZero(p.Order.PaidOut) { // the ordinary payout needs no further call
+		return nil
+	}
+	amount, _ := v.money(p.Amount) // the request reports a malformed one
+	options := []client.Option{client.ForAmount(amount.Amount)}
+	if p.offersReason() {
+		options = append(options, client.ForReason(p.Reason))
+	}
+	limits, err := p.limits(v, domain.PayoutOfDispute(p.Case), options...)
+	if err != nil {
+		return err
+	}
+	for _, listed := range limits.EarlierPayouts {
+		onlyRest := offers(listed.Answers, payout.Unrelated)
+		if onlyRest && p.Replaced != nil {
+			continue
+		}
+		record, err := v.merchant.Payout(v.Context(), listed.PayoutNo)
+		if onlyRest && isPreparing(err) { // paying does not depend on it, and the debt stays in To do
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		e := v.earlierPayout(record)
+		e.answers = listed.Answers
+		if p.InPanel && !v.isCaller(record.RequestedBy) { // the panel corrects only its user's requests
+			e.answers = slices.DeleteFunc(e.answers, func(a types.EarlierAnswer) bool { return a.Answer == string(payout.Mistake) })
+		}
+		if listed.Missing != nil {
+			e.Missing, _ = showMoney(listed.Missing) // the API wrote it
+		}
+		if onlyRest {
+			p.Underpaid = &e
+		} else {
+			p.Earlier = append(p.Earlier, e)
+		}
+	}
+	return nil
+}
+
+// addSuspect gives only the number of a payout that the user cannot read.
+func (p *payView) addSuspect(v *visit, no string) {
+	if no == "" || p.asksAbout(no) {
+		return
+	}
+	suspect := earlierPayout{Facts: no}
+	suspect.PayoutNo = no
+	if i := slices.IndexFunc(p.Records, func(r elsewhereRow) bool { return r.Number == no }); i >= 0 {
+		suspect.Facts = p.Records[i].Facts
+	}
+	found, err := v.merchant.Payout(v.Context(), no)
+	if err == nil && (!p.InPanel || v.panelCovers(found.OrderNo)) {
+		suspect = v.earlierPayout(found)
+	}
+	p.Suspects = append(p.Suspects, suspect)
+}
+
+// complete adds the answers to a request, or reports that one is missing.
+func (r *relation) complete(v *visit, q *types.PayoutRequest) error {
+	var additional []string
+	if shown, ok := strings.CutPrefix(r.Answer, additionalPrefix); ok {
+		additional = strings.Fields(shown)
+	}
+	own := v.payoutOfForm()
+	unanswered := func(no string) bool { return no != own && !slices.Contains(additional, no) }
+	switch {
+	case r.Replaced != nil:
+		q.Replaces, q.Because = r.Replaced.PayoutNo, string(r.Because)
+	case !slices.ContainsFunc(numbersOf(r.Earlier), unanswered):
+	case additional != nil:
+		return v.wrongField("unpaid", "pay.unpaid.changed")
+	default:
+		return v.wrongField("unpaid", "pay.unpaid.missing")
+	}
+	if r.Lowers() && !lessThan(q.Money, r.Replaced.Money, domain.Currency(q.Money.Currency)) {
+		return v.wrongField("amount", "pay.less.wrong")
+	}
+	for _, no := range r.confirmed {
+		additional = withThe(no, additional...)
+	}
+	q.AdditionalTo = domain.Several(additional)
+	return nil
+}
+
+// payoutOfForm is the number that this very form gets. If it is sent again, the ledger repeats its response.
+func (v *visit) payoutOfForm() string {
+	id, _ := commandid.Of(nil, domain.MerchantStream(v.merchant.ID()), v.PostFormValue("key"))
+	return domain.PayoutNo(id)
+}
+
+// askAbout adds the questions that a refusal raises.
+func (p *payView) askAbout(v *visit, err error) {
+	for _, f := range failuresOf(err, domain.RuleDuplicateSuspected) {
+		if p.answered != nil && p.answered.PayoutNo != f.Earlier { // the first question's one answer is taken
+			p.Earlier = slices.DeleteFunc(p.Earlier, func(e earlierPayout) bool { return e.PayoutNo == f.Earlier })
+		}
+		p.addSuspect(v, f.Earlier)
+	}
+	if p.Replaced != nil && p.Choice == nil && failuresOf(err, domain.RuleReplacementAccount) != nil {
+		p.Choice = p.newAccountChoice()
+	}
+}

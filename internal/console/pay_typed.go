@@ -1,0 +1,111 @@
+package console
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/importer"
+)
+
+// typing is the part of Pay for an order that an agent types, because it has not been uploaded yet.
+type typing struct {
+	Typed    *types.Money // its total, once she has entered that
+	Offer    *typingOffer // until then
+	possible *typingOffer // shown only if the text finds no other order
+}
+
+// typingOffer asks for the total.
+type typingOffer struct {
+	Total       string
+	UsualLength int        // of the shop's numbers, if this one is far shorter
+	Kept        []keyValue // of the page's address
+	hadRequest  bool
+}
+
+// orderOrTyped is order, except that an agent who may type an unknown order gets the one that she has typed.
+func (p *payView) orderOrTyped(v *visit) (types.Order, error) {
+	order, err := p.order(v)
+	knownByPayouts := err == nil && order.Customer == "" && order.State == "" && order.PlacedAt == nil
+	unknown := errors.Is(err, errNoOrder) && !p.Ambiguous
+	if !knownByPayouts && !unknown || v.caller.Role != string(domain.RoleAgent) || p.InPanel {
+		return order, err
+	}
+	limits, _ := v.merchant.PayoutLimits(v.Context(), p.OrderNo, "") // without them, the order stays as it was found
+	if limits.TypedOrderNo == "" || knownByPayouts && !slices.ContainsFunc(limits.Obstacles, isOrderMissing) {
+		return order, err
+	}
+	total, wrong := v.money(v.FormValue("order_total"))
+	if wrong != nil {
+		p.offerTyping(v, order.Paid)
+		p.possible.hadRequest = knownByPayouts
+		return order, errNoOrder
+	}
+	p.Typed, p.OrderNo = &total, limits.TypedOrderNo
+	return p.typedOrder(v)
+}
+
+func isOrderMissing(f types.Failure) bool { return f.Rule == string(domain.RuleOrderMissing) }
+
+// offerTyping suggests the total of an earlier request, which may be nil.
+func (p *payView) offerTyping(v *visit, earlier *types.Money) {
+	p.possible, p.Unit = &typingOffer{Total: v.FormValue("order_total")}, &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
+	if p.possible.Total == "" {
+		p.possible.Total = amountOf(earlier)
+	}
+	query := v.URL.Query()
+	query.Del("order_total")
+	for _, name := range slices.Sorted(maps.Keys(query)) {
+		p.possible.Kept = append(p.possible.Kept, keyValue{name, query.Get(name)})
+	}
+}
+
+// showOffer reports whether the page offers to type the order. A number that has had a request is one, whatever its form.
+func (p *payView) showOffer(v *visit, newest []types.StoredOrder) (shown bool, err error) {
+	if p.possible == nil || !p.possible.hadRequest && v.namesCustomer(p.OrderNo, newest) {
+		return false, nil
+	}
+	p.Offer = p.possible
+	p.Offer.UsualLength = longerUsualLength(p.OrderNo, newest)
+	if text := v.FormValue("order_total"); text != "" {
+		err = v.wrongField("order_total", "pay.amount.wrong", "text", text)
+	}
+	return true, err
+}
+
+// longerUsualLength returns the length that three in four orders' numbers reach, if a number has less than two
+// thirds of that. Otherwise it returns 0. A few odd numbers must not end the question, nor a second channel raise it.
+func longerUsualLength(number string, orders []types.StoredOrder) int {
+	var lengths []int
+	for _, o := range orders {
+		lengths = append(lengths, len(o.OrderNo))
+	}
+	slices.Sort(lengths)
+	if len(lengths) == 0 || 3*len(number) >= 2*lengths[len(lengths)/4] {
+		return 0
+	}
+	return lengths[len(lengths)/4]
+}
+
+// typedOrder has the typed total, and the payouts that the order has had so far.
+func (p *payView) typedOrder(v *visit) (types.Order, error) {
+	order, err := v.merchant.Order(v.Context(), p.OrderNo)
+	if client.IsNotFound(err) {
+		zero := minor(0, domain.Currency(p.Typed.Currency))
+		order, err = types.Order{OrderNo: p.OrderNo, Refunded: zero, Compensated: zero, PaidOut: zero, AskedFor: zero}, nil
+	}
+	order.Paid, order.Remaining, order.PayeeKinds = p.Typed, nil, importer.PayeeKinds(v.Context(), v.merchant)
+	return order, err
+}
+
+// limits reads the limits for the form's order.
+func (p *payView) limits(v *visit, earlier string, options ...client.Option) (types.PayoutLimits, error) {
+	if p.Typed != nil {
+		options = append(slices.Clip(options), client.ForOrderTotal(p.Typed.Amount))
+	}
+	return v.merchant.PayoutLimits(v.Context(), cmp.Or(p.askedNo, p.OrderNo), earlier, options...)
+}

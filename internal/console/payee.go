@@ -1,0 +1,36 @@
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// accountText shows an account with its kind in words.
+func accountText(lang explain.Lang, payee string) string {
+	if kind, rest, ok := strings.Cut(payee, ":"); ok && slices.Contains(rails.Kinds, kind) {
+		return say(lang, "account.kind."+kind) + " " + rest
+	}
+	return payee
+}
+
+// isUsual reports whether an account's origin follows from the shop's way of paying. Auditors
+// judge that for themselves.
+func (v *visit) isUsual(origin string) bool {
+	if origin != string(domain.PayeeAdded) && origin != string(domain.PayeeClaimed) || v.isAuditor() {
+		return false
+	}
+	p, err := v.nextPolicy()
+	return err == nil && (p.PayeeSource == domain.PayeeSourceTyped || p.PayeeSource == domain.PayeeSourceClaim && (p.ClaimLinksToStaff || origin == string(domain.PayeeClaimed)))
+}
+
+// unusualOrigin is an account's origin if it deserves a mark in this shop, and "" otherwise.
+func (v *visit) unusualOrigin(origin string) string {
+	if v.isUsual(origin) {
+		return ""
+	}
+	return origin
+}

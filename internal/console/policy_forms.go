@@ -1,0 +1,203 @@
+package console
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// policyEdits are the forms of a policy's page, by action. Each changes only its own keys.
+var policyEdits = map[string]func(*visit, *domain.Policy) error{
+	"limits": (*visit).setLimits, "reasons": (*visit).setReasons, "payee": (*visit).setPayeeSource, "eligibility": (*visit).setEligibility,
+}
+
+// policyForms are their values, from the policy's latest version.
+type policyForms struct {
+	*domain.Policy
+	Form     *form
+	Limits   *limitsForm
+	Reasons  []reasonField
+	Standing []standingField
+	Sources  []string // the choices of how customers are paid
+	Source   string
+}
+
+type reasonField struct {
+	Code, Label string
+	Allowed     bool
+}
+
+// standingField is a cooperation mode or an entity type, and the lists that may name it.
+type standingField struct {
+	Kind, Code           string
+	eligible, ineligible *[]string
+}
+
+// Value is eligible, ineligible or "".
+func (s standingField) Value() string {
+	switch {
+	case slices.Contains(*s.ineligible, s.Code):
+		return "ineligible"
+	case slices.Contains(*s.eligible, s.Code):
+		return "eligible"
+	}
+	return ""
+}
+
+func (v *visit) policyForms(p *domain.Policy) *policyForms {
+	sources := setMember(domain.PayeeSources(), linksByPlatform, !v.oneShop() || sourceOf(p) == linksByPlatform)
+	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p), sources, sourceOf(p)}
+}
+
+// editPolicy publishes the next version of a policy, after a confirmation of the changes, and returns to the page.
+func (v *visit) editPolicy(name string, change func(*visit, *domain.Policy) error) (any, error) {
+	latest, err := v.api.Policy(v.Context(), name)
+	if err != nil {
+		return nil, err
+	}
+	p, err := policyIn(&latest)
+	if err == nil {
+		err = v.applyEdit(&p, change)
+	}
+	d := &draft{Name: latest.Name}
+	if err == nil {
+		err = v.compareDraft(d, p)
+	}
+	if err != nil {
+		return nil, err
+	}
+	err = v.publishDraft(d, p)
+	if err != nil {
+		return nil, err
+	}
+	return v.goTo(v.URL.EscapedPath())
+}
+
+// applyEdit makes the changes of the submitted form in p.
+func (v *visit) applyEdit(p *domain.Policy, change func(*visit, *domain.Policy) error) (err error) {
+	var e *edit
+	if v.action() == "limits" { // an agent's page has only the limits below its quota, which vary
+		e, err = v.editIn("limits", v.limitsForm(p))
+	} else {
+		e, err = v.edit()
+	}
+	if err != nil {
+		return err
+	}
+	return change(e.form, p)
+}
+
+// distinct joins lists, and keeps the first of equal codes.
+func distinct(lists ...[]string) (all []string) {
+	for _, code := range slices.Concat(lists...) {
+		all = setMember(all, code, true)
+	}
+	return all
+}
+
+// setMember adds a code to a list or removes it, and keeps the order of the others.
+func setMember[T comparable](list []T, code T, member bool) []T {
+	switch {
+	case !member:
+		return slices.DeleteFunc(list, func(c T) bool { return c == code })
+	case slices.Contains(list, code):
+		return list
+	}
+	return append(list, code)
+}
+
+func (v *visit) reasonFields(p *domain.Policy) (all []reasonField) {
+	for _, code := range distinct(p.ReasonsAllowed, knownReasons, slices.Sorted(maps.Keys(p.ReasonLabels)), p.ReasonsDenied) {
+		allowed := (len(p.ReasonsAllowed) == 0 || slices.Contains(p.ReasonsAllowed, code)) && !slices.Contains(p.ReasonsDenied, code)
+		all = append(all, reasonField{code, capital(v.lang, explain.ReasonLabel(v.lang, code, p.ReasonLabels[code])), allowed})
+	}
+	return all
+}
+
+// setReasons renames reasons, turns them on and off, and adds one. A reason that is off keeps its
+// label, and stays in the form.
+func (v *visit) setReasons(p *domain.Policy) error {
+	fields, allowed, listed := v.reasonFields(p), v.PostForm["reason"], len(p.ReasonsAllowed) > 0
+	if p.ReasonLabels == nil {
+		p.ReasonLabels = map[string]string{}
+	}
+	added := "custom_" + hashOf(v.PostFormValue("key"))[:6] // the same if the form is sent again
+	if v.text("new_reason") != "" {
+		fields = append(slices.DeleteFunc(fields, func(f reasonField) bool { return f.Code == added }), reasonField{Code: added})
+		allowed = append(slices.Clip(allowed), added)
+	}
+	if !slices.ContainsFunc(fields, func(f reasonField) bool { return slices.Contains(allowed, f.Code) }) { // an empty list would allow any
+		return v.wrong("policy.reasons.none")
+	}
+	taken := map[string]bool{}
+	for _, f := range fields {
+		name, on := "label."+f.Code, slices.Contains(allowed, f.Code)
+		if f.Code == added {
+			name = "new_reason"
+		}
+		label := cmp.Or(v.text(name), f.Label)
+		if on && taken[domain.FoldWord(label)] { // a batch names reasons by their labels
+			return v.wrongField(name, "policy.reasons.taken")
+		}
+		taken[domain.FoldWord(label)] = taken[domain.FoldWord(label)] || on
+		if label != f.Label {
+			p.ReasonLabels[f.Code] = label
+		}
+		if on == f.Allowed {
+			continue
+		}
+		if p.ReasonsDenied = setMember(p.ReasonsDenied, f.Code, !on && !listed); listed {
+			p.ReasonsAllowed = setMember(p.ReasonsAllowed, f.Code, on)
+		}
+	}
+	return nil
+}
+
+// linksByPlatform is the choice of claim links that staff do not see.
+const linksByPlatform = "platform"
+
+func sourceOf(p *domain.Policy) string {
+	if p.PayeeSource == domain.PayeeSourceClaim && !p.ClaimLinksToStaff {
+		return linksByPlatform
+	}
+	return cmp.Or(p.PayeeSource, domain.PayeeSourceNone)
+}
+
+// setPayeeSource also settles who sends claim links. A change away from links leaves that as it is,
+// because some may still have to be sent.
+func (v *visit) setPayeeSource(p *domain.Policy) error {
+	switch source := v.PostFormValue("payee_source"); {
+	case source == sourceOf(p):
+	case source == domain.PayeeSourceClaim && p.PayeeNotOnOrder == domain.PayeeForbid:
+		return v.wrongField("payee_source", "policy.source.forbidden")
+	case source == domain.PayeeSourceClaim, source == linksByPlatform:
+		p.PayeeSource, p.ClaimLinksToStaff = domain.PayeeSourceClaim, source != linksByPlatform
+	default:
+		p.PayeeSource = source
+	}
+	return nil
+}
+
+func standingFields(p *domain.Policy) (all []standingField) {
+	for _, code := range distinct(knownCodes["mode"], p.EligibleModes, p.IneligibleModes) {
+		all = append(all, standingField{"mode", code, &p.EligibleModes, &p.IneligibleModes})
+	}
+	for _, code := range distinct(knownCodes["entity"], p.EligibleTypes, p.IneligibleTypes) {
+		all = append(all, standingField{"entity", code, &p.EligibleTypes, &p.IneligibleTypes})
+	}
+	return all
+}
+
+func (v *visit) setEligibility(p *domain.Policy) error {
+	for _, f := range standingFields(p) {
+		if name := f.Kind + "." + f.Code; v.PostForm.Has(name) && v.text(name) != f.Value() {
+			*f.eligible = setMember(*f.eligible, f.Code, v.text(name) == "eligible")
+			*f.ineligible = setMember(*f.ineligible, f.Code, v.text(name) == "ineligible")
+		}
+	}
+	p.Rollout, p.SelfAfterSales, p.WalletRequired = v.text("rollout") != "", v.text("self_after_sales_required") != "", v.text("wallet_required") != ""
+	return nil
+}

@@ -1,0 +1,121 @@
+package console
+
+import (
+	"context"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"golang.org/x/net/html"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/api"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
+)
+
+// The platform sees what waits at m1 while it has selected another merchant, and each link opens.
+func TestQueues(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
+	t.Parallel()
+	s, ctx := newFormSite(t, ledgerState{setUp: (*formSite).makeBusy}), t.Context()
+	s.must(s.As(apitest.Platform).Merchant("m2").Put(ctx, types.MerchantPut{
+		Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138222"},
+	}))
+	paid, disputed, awaiting := s.payouts[0], s.payouts[1], s.payouts[2]
+	b := s.session(apitest.Platform)
+	page := b.get("/console/platform/queues?merchant=m2")
+	for id, want := range map[string]string{"approval": awaiting, "dispute": disputed, "break": "s1-B1", "unknown": message("queues.empty")} {
+		if got := textAt(t, page, "queue-"+id); !strings.Contains(got, want) || strings.Contains(got, paid) {
+			t.Errorf("queue %s is %q, want %s", id, got, want)
+		}
+	}
+	for _, path := range []string{"/console/records/" + disputed, "/console/records/" + strings.ToLower(awaiting), "/console/records/" + paid + "?merchant=m2"} {
+		if got := b.get(path); got.status != http.StatusOK {
+			t.Errorf("%s while m2 is selected: %d", path, got.status)
+		}
+	}
+	if got := s.session(apitest.Foreign).get("/console/records/" + paid); got.status != http.StatusNotFound {
+		t.Errorf("another merchant's owner gets %d", got.status)
+	}
+
+	s.must(s.platform().CloseBreak(ctx, "s1-B1", types.BreakClose{Resolution: "written_off"}))
+	if got := textAt(t, s.session(apitest.Platform).get("/console/platform/queues?kind=break"), "queue-break"); strings.Contains(got, "s1-B1") || !strings.Contains(got, "s1-B2") {
+		t.Errorf("after closing the first break, the queue is %q", got)
+	}
+}
+
+// Only the requester sees a simulated code, and nobody once any provider is real.
+func TestSandboxCode(t *testing.T) {
+	t.Parallel()
+	sandbox := types.Sandbox{Payouts: types.SandboxAll, SMS: true}
+	var known atomic.Pointer[types.Sandbox]
+	var liveElsewhere atomic.Bool
+	known.Store(&sandbox)
+	s := &formSite{site: newSiteWith(t, func(o *api.Options) {
+		o.Sandbox = func(string) types.Sandbox { return *known.Load() }
+		o.Simulated = func(context.Context) (bool, error) { return !liveElsewhere.Load(), nil }
+	}, nil)}
+	s.openShop()
+	s.must(s.owner().AddAgent(t.Context(), types.Operator{ID: "ned", Phone: "+8613700137000"}))
+	s.must(s.owner().GrantPermissions(t.Context(), "ned", []string{"view", "initiate", "export"}))
+	no := s.request("30.00", "AWAITING_SMS")
+	code, err := s.Code(t.Context(), no)
+	s.must(nil, err)
+	if got := textAt(t, s.session(apitest.Agent).get("/console/records/"+no), "sandbox-code"); got != code {
+		t.Errorf("the page shows %q, and %q was sent", got, code)
+	}
+	hidden := func(when string, as client.Token) {
+		if got, err := s.As(as).Merchant("m1").SandboxCode(t.Context(), no); err == nil {
+			t.Errorf("%s: %s gets %+v", when, as, got)
+		}
+	}
+	for _, as := range []client.Token{apitest.Owner, "agent:m1:ned", apitest.Platform, apitest.Auditor, apitest.Foreign} {
+		hidden("sandbox", as)
+	}
+	liveElsewhere.Store(true)
+	hidden("another node is live", apitest.Agent)
+	liveElsewhere.Store(false)
+	for when, state := range map[string]types.Sandbox{
+		"real SMS": {Payouts: types.SandboxAll}, "real rails": {Payouts: types.SandboxNone, SMS: true},
+	} {
+		known.Store(&state)
+		hidden(when, apitest.Agent)
+	}
+}
+
+// The form changes the limits that it shows, and no other key of the policy.
+func TestLimitsForm(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	b := s.as(apitest.Platform)
+	submit := func(pairs ...string) shown {
+		for _, f := range readDocument(t, b.get(policiesPath+"standard")).forms {
+			if values := f.values(func(*html.Node) bool { return true }); values.Has("amount_max") {
+				return b.submit(f, pressing(with(values, pairs...), f.buttons[0])).shown
+			}
+		}
+		t.Fatal("the page has no form for the limits")
+		return shown{}
+	}
+	for field, value := range map[string]string{"amount_max": "0.01", "order_count_max": "1.5", "order_window_days": "99999", "approval_percent": "", "approval_floor": "1.234"} {
+		if got := submit(field, value); got.status != http.StatusUnprocessableEntity {
+			t.Errorf("%s=%q: %d", field, value, got.status)
+		}
+	}
+	b.confirmed(submit("amount_max", "1,000.5", "order_count_max", ""))
+	published, err := s.As(apitest.Platform).Policy(t.Context(), "standard")
+	s.must(nil, err)
+	got, err := policyIn(&published)
+	s.must(nil, err)
+	want := testpolicy.Plain("CNY")
+	want.AmountMax.Minor, want.OrderCountMax = 1000_50, 0
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the published policy differs (-want +got):\n%s", diff)
+	}
+}

@@ -1,0 +1,280 @@
+package console
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/derive/promise"
+	"github.com/amends-ledger/amends/internal/payout/todo"
+)
+
+// recordPage is the one page of a payout or refused request: its state, the next action, and its history.
+var recordPage = page{
+	name: "record", path: "/records/{payout}", needs: []string{"get-payout"},
+	does: map[string]string{
+		"payouts show": "/records/{1}", "payouts link": "/records/{1}", "resend": "/records/{1}", "confirm": "/records/{1}", "approve": "/records/{1}",
+	},
+	actions: []string{
+		"confirm", "resend", "cancel", "approve", "reject", "show", "revoke", "reissue",
+		"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal", "close_unpaid",
+		"not_returned", "arrived", "paid_back", "not_received", "wrong_payee", "informed",
+	},
+	forwarded: "ask",
+	get:       showRecord,
+	post:      func(v *visit) (any, error) { return v.orShow(showRecord)(v.actOnRecord(v.PathValue("payout"))) },
+}
+
+func payoutAddress(no string) string { return Root + "/records/" + escape(no) }
+
+// toPayout redirects a former address of a payout. A form that was still open is sent on.
+func toPayout(w http.ResponseWriter, r *http.Request) {
+	http.Redirect(w, r, strings.TrimSuffix(payoutAddress(r.PathValue("payout"))+"?"+r.URL.RawQuery, "?"), http.StatusTemporaryRedirect)
+}
+
+type recordView struct {
+	types.Payout
+	State  *paymentView
+	Link   claimLinkView
+	Task   types.Task // of its approval or review, if it awaits one
+	Goods  string
+	Story  string // the sentence about its promise
+	NoteBy string
+	Form   *form
+
+	Unpaid       unpaidView
+	PhotosFailed bool // the Pay form could not attach its photos
+
+	RailID string // the provider's reference
+
+	Warnings *warnings
+	Steps    []storyStep // all of its own
+	Timeline []storyStep
+	Dispute  string  // the open one
+	Due      *moment // to answer it
+
+	Cases     []caseRow
+	Opening   *caseOpening // nil unless the person can open a case now
+	Files     *attachmentsView
+	PassOn    bool   // an agent can report that it has not reached the customer
+	Inform    bool   // the person's To do asks them to tell the customer
+	Tell      bool   // somebody may tell what became of it
+	PaidBack  bool   // the person can record that money was paid back
+	Evidence  bool   // the person can download its evidence
+	Replay    bool   // the person can see how it was decided
+	Orders    bool   // the person can look at what the order had
+	CanReveal bool   // the person can see the customer's whole account
+	Revealed  string // that account, only in the response that recorded the access
+
+	pseudonym string // of the customer
+}
+
+func (r *recordView) title(v *visit) string { return v.say("record.title", "no", r.PayoutNo) }
+
+func (r *recordView) number() string { return r.PayoutNo }
+
+func showRecord(v *visit) (any, error) {
+	view, err := v.recordView(v.PathValue("payout"))
+	if view == nil {
+		return nil, err
+	}
+	return view, err
+}
+
+func (v *visit) recordView(no string) (*recordView, error) {
+	state, err := v.payment(no)
+	if err != nil {
+		return nil, err
+	}
+	p := state.Payout
+	view := &recordView{Payout: p, State: state, Link: v.claimLink(&p), Form: v.newForm(), Unpaid: v.unpaidView(&p)}
+	view.Story, view.NoteBy = v.shopSentence(&p), v.noteAuthor(&p)
+	view.PhotosFailed = v.URL.Query().Get("photos") == "failed"
+	state.SendsLink = view.Link.Show
+	if p.Status == string(domain.Refused) {
+		state.Why = v.earlierCause(&p)
+	}
+	if v.isForwarded() && p.Waiting != nil && v.isCaller(p.RequestedBy) {
+		state.Typed = v.typedAccount()
+	}
+	if view.next(v); v.panel != nil {
+		return view, nil
+	}
+	happened, err := v.merchant.PayoutEvents(v.Context(), no)
+	if err != nil {
+		return nil, err
+	}
+	for i := range happened.Events {
+		step, event, err := v.step(&happened.Events[i], &p)
+		if err != nil {
+			return nil, err
+		}
+		if !repeatsRefusal(event) {
+			view.Steps = append(view.Steps, step)
+		}
+		switch e := event.(type) {
+		case domain.PayoutRequested:
+			view.offerReveal(v, e.Customer)
+		case domain.PayoutRefused:
+			view.offerReveal(v, e.Customer)
+		case domain.DisputeOpened:
+			view.Dispute, view.Due = e.Dispute, nil
+			if !e.AnswerBy.IsZero() {
+				view.Due = v.at(&e.AnswerBy)
+			}
+		case domain.DisputeJoined:
+			view.Due = cmp.Or(v.at(&e.AnswerBy), view.Due)
+		case domain.PayoutPaid:
+			view.RailID = e.RailID
+		case domain.DisputeResolved:
+			view.Dispute = ""
+		}
+	}
+	if err := view.addTimeline(v); err != nil {
+		return nil, err
+	}
+	view.Warnings = v.warnings(&p)
+	view.Goods = v.goodsOf(&p)
+	tasks, _ := v.readTasks(briefTasks, client.DetailsOf(p.PayoutNo)) // the menu reports a failure
+	if i := slices.IndexFunc(tasks.Tasks, func(t types.Task) bool { return isJudged(&t) && t.PayoutNo == p.PayoutNo }); i >= 0 {
+		view.Task = tasks.Tasks[i]
+		row := v.taskRow(view.Task)
+		row.Payout = &p
+		state.Doubts = row.Doubts()
+	}
+	if state.Approve {
+		state.TypedOrder = v.typedOrderLines(&view.Task, state.Wait.Over)
+		if view.Task.TypedOrder != nil && !view.Task.Blocked {
+			state.Less = v.payLessAddress(p.OrderNo, p.PayoutNo)
+		}
+	}
+	for _, t := range tasks.Tasks {
+		if t.Kind == todo.Approved && t.PayoutNo == p.PayoutNo || t.LoweredPayout == p.PayoutNo {
+			view.Inform = state.Message != ""
+		}
+		if t.OtherPayout != "" && (t.PayoutNo == p.PayoutNo || t.OtherPayout == p.PayoutNo) {
+			view.Unpaid.PaidTwice = append(view.Unpaid.PaidTwice, t)
+		}
+	}
+	if err := view.addCases(v); err != nil {
+		return nil, err
+	}
+	return view, view.addFiles(v)
+}
+
+// isJudged reports whether a task asks somebody to approve or review its payout.
+func isJudged(t *types.Task) bool { return t.Kind == todo.Approval || t.Kind == todo.Review }
+
+// goodsOf reads only a stored order: opening a payout must not depend on the shop's server.
+func (v *visit) goodsOf(p *types.Payout) string {
+	if p.OrderNo == "" {
+		return ""
+	}
+	found, _ := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: 1})
+	if len(found.Orders) == 0 || found.Orders[0].OrderNo != p.OrderNo {
+		return ""
+	}
+	return cmp.Or(p.Article, found.Orders[0].Item)
+}
+
+// addFiles gives a supervisor only the photos of what they approve.
+func (r *recordView) addFiles(v *visit) error {
+	manages := v.caller.Role != string(domain.RoleAgent) || v.isCaller(r.RequestedBy)
+	sees := manages || r.State.Approve
+	if !sees || !v.can("list-attachments") {
+		return nil
+	}
+	files, err := v.attachments(r.PayoutNo, "", true)
+	if err != nil {
+		return err
+	}
+	if manages {
+		r.Files = files
+	}
+	if r.Waiting != nil || r.Status == string(domain.Refused) {
+		files.Fetch = false // no provider has heard of it
+	}
+	r.State.Pictures = files.Pictures()
+	if r.Waiting == nil {
+		return nil
+	}
+	earlier, err := v.picturesOfReplaced(&r.Payout)
+	r.State.Pictures = append(r.State.Pictures, earlier...)
+	return err
+}
+
+// IsPlain reports whether the status tells all, so that the promise's sentence is left to the evidence.
+func (r *recordView) IsPlain() bool {
+	hasCase := r.Dispute != "" || len(r.Cases) > 0
+	return r.Promise != nil && promise.IsPlain(*r.Promise, r.PayoutNo) && !hasCase
+}
+
+// PaidByAnother reports whether its account is not the one that has received the money.
+func (r *recordView) PaidByAnother() bool { return promise.PaidByAnother(r.Promise, r.PayoutNo) }
+
+// shopSentence is the promise's sentence, or a shop's words if a failed transfer was simply paid again.
+func (v *visit) shopSentence(p *types.Payout) string {
+	arrived := promise.ArrivedAfterFailure(p.Promise)
+	if arrived == "" {
+		return v.promiseSentence(p, promise.Wording{})
+	}
+	money, _ := showMoney(p.Promise.Received) // the API wrote it
+	if arrived == p.PayoutNo {
+		return v.say("record.resent.arrived", "money", money)
+	}
+	return v.say("record.resent.failed", "money", money)
+}
+
+func (r *recordView) offerReveal(v *visit, customer *domain.Subject) {
+	if customer != nil && customer.Pseudonym != "" {
+		r.pseudonym, r.CanReveal = customer.Pseudonym, v.can("reveal-personal-data")
+	}
+}
+
+// addCases lists the payout's cases, and takes a complaint once the payout has ended. It joins an open case.
+func (r *recordView) addCases(v *visit) (err error) {
+	if v.caller.Role == string(domain.RoleAgent) {
+		r.PassOn = r.State.Paid != nil && !r.MaybePaidBack && r.Dispute == "" && v.can("open-dispute") && v.open(&payPage)
+	} else if v.can("open-dispute") && !slices.Contains(openStates(), r.Status) {
+		if r.Opening, err = v.caseOpening(); err != nil {
+			return err
+		}
+	}
+	moneyOut := r.Status == string(domain.Paid) && amountOf(r.Recovered) != r.Money.Amount
+	unexplained := r.Status == string(domain.Returned) && r.MaybePaidBack
+	r.PaidBack = (moneyOut || unexplained) && r.Dispute == "" && v.can("record-recovery")
+	if !v.open(&casePage) {
+		return nil
+	}
+	found, err := v.merchant.DisputesPage(v.Context(), client.DisputeFilter{Payout: r.PayoutNo}, client.Page{Limit: casesShown})
+	for _, d := range found.Disputes {
+		r.Cases = append(r.Cases, v.caseRow(d))
+	}
+	return err
+}
+
+// OpensActions reports whether a rare action is the next step.
+func (r *recordView) OpensActions() bool {
+	unresolved := r.Tell && r.Status == string(domain.Unknown)
+	disputing := r.Opening != nil && r.Opening.Why != ""
+	return unresolved || disputing || r.PhotosFailed
+}
+
+// MayHaveArrived reports whether a case has found that the money went astray, and none of it is back.
+func (r *recordView) MayHaveArrived() bool { return r.Misdirected && r.Recovered == nil }
+
+// Repayers are the answers to who sent money back.
+func (*recordView) Repayers() []string { return domain.Repayers() }
+
+// next says what the person can do about it.
+func (r *recordView) next(v *visit) {
+	switch domain.PayoutState(r.Status) {
+	case domain.Authorized, domain.Submitted, domain.Unknown, domain.Paid, domain.Returned:
+		r.Tell = v.claimDeadline(&r.Payout) == nil && v.can("resolve-payout")
+	}
+	r.Orders, r.Replay, r.Evidence = v.can("request-payout"), v.can("replay-payout"), v.open(&evidencePage)
+}

@@ -1,0 +1,79 @@
+package console
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/account/person"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// marksRead is the API's largest page of marks.
+const marksRead = 1000
+
+// customerCard heads a list of one customer's payouts.
+type customerCard struct {
+	Label, Account string
+	All            string // address of the list without its other filters, if it has any
+	Mark           string // address of the form, if the person may mark them
+	Marked         bool
+}
+
+// isLabel reports whether somebody typed a label, in any case and with or without its hyphen.
+func isLabel(typed, label string) bool {
+	return label != "" && strings.EqualFold(strings.ReplaceAll(typed, "-", ""), strings.ReplaceAll(label, "-", ""))
+}
+
+// isErased recognizes the pseudonym that the API returns in place of an erased customer's masked account.
+func isErased(account string) bool {
+	return strings.HasPrefix(account, "cu_") && !strings.Contains(account, "*")
+}
+
+// customerText is a customer's masked account as a page shows it.
+func customerText(lang explain.Lang, account string) string {
+	if isErased(account) {
+		return say(lang, "records.customer.erased")
+	}
+	return account
+}
+
+func customerAddress(label string) string {
+	return Root + "/records?" + url.Values{"label": {label}}.Encode()
+}
+
+// customerCard is nil unless the filter chose the payouts by their customer.
+func (v *visit) customerCard(f *recordFilter, payouts []types.Payout) (*customerCard, error) {
+	if len(payouts) == 0 {
+		return nil, nil
+	}
+	newest := payouts[0]
+	chosen := f.Label+f.Customer+f.CustomerOf != "" || isLabel(f.Search, newest.CustomerLabel)
+	if !chosen || slices.ContainsFunc(payouts, func(p types.Payout) bool { return p.CustomerLabel != newest.CustomerLabel }) {
+		return nil, nil
+	}
+	card := &customerCard{Label: newest.CustomerLabel, Account: newest.Customer}
+	if v.coversCurrency() { // marks belong to one merchant
+		return card, nil
+	}
+	if len(f.Fields()) > 1 {
+		card.All = customerAddress(card.Label)
+	}
+	if !v.open(&marksPage) {
+		return card, nil
+	}
+	if !isErased(card.Account) {
+		card.Mark = Root + marksPage.path + "?number=" + url.QueryEscape(newest.PayoutNo)
+	}
+	page := client.Page{Limit: marksRead}
+	for {
+		found, err := v.merchant.CustomerMarks(v.Context(), page)
+		card.Marked = slices.ContainsFunc(found.Marks, func(m types.CustomerMark) bool { return person.Label(m.Pseudonym) == card.Label })
+		if err != nil || card.Marked || found.Next == "" {
+			return card, err
+		}
+		page.Cursor = found.Next
+	}
+}

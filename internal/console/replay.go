@@ -1,0 +1,104 @@
+package console
+
+import (
+	"context"
+	"encoding/json"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/audit/replay"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dispute/narrative"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// replayPage is what was known of a payout and which rule decided, to read and to print.
+var replayPage = page{
+	name: "replay", path: "/records/{payout}/replay", needs: []string{"replay-payout"}, get: showReplay,
+}
+
+type replayView struct {
+	*narrative.View
+	No string
+}
+
+func (r *replayView) title(*visit) string { return r.Overview.Title }
+
+func showReplay(v *visit) (any, error) {
+	no := strings.ToUpper(v.PathValue("payout"))
+	view, err := v.replay(no)
+	if err != nil {
+		return nil, err
+	}
+	return &replayView{view, no}, nil
+}
+
+func (v *visit) replay(no string) (*narrative.View, error) { return v.replayWithin(v.Context(), no) }
+
+func (v *visit) replayWithin(ctx context.Context, no string) (*narrative.View, error) {
+	got, err := v.merchant.Replay(ctx, no)
+	if err != nil {
+		return nil, err
+	}
+	var story replay.Story
+	if err := json.Unmarshal(got.Story, &story); err != nil {
+		return nil, err
+	}
+	zone, err := time.LoadLocation(story.Zone)
+	if err != nil {
+		return nil, err
+	}
+	o := narrative.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, Compensation: got.Compensation}
+	if v.isAuditor() { // auditors need what the log says, to the letter
+		return v.withOverview(narrative.Of(&story, o)), nil
+	}
+	o.Names, o.Merchant = true, v.shopName()
+	if v.isOwnerAsAdministrator(firstAdministrator) {
+		o.OwnerAlso = firstAdministrator
+	}
+	view := narrative.Of(&story, o)
+	v.inShopsWords(view)
+	return v.withOverview(view), nil
+}
+
+// withOverview writes the order's summary as the other pages would, for every reader.
+func (v *visit) withOverview(view *narrative.View) *narrative.View {
+	view.Overview.Links = Root + "/records/"
+	v.plainFigures(view.Overview.Figures()...)
+	return view
+}
+
+func (v *visit) plainFigures(texts ...*string) {
+	for _, text := range texts {
+		*text = writtenAccount.ReplaceAllStringFunc(amounts(*text), func(account string) string { return accountText(v.lang, account) })
+	}
+}
+
+// writtenAccount is a masked account as the log has it, such as bank:****0013.
+var writtenAccount = regexp.MustCompile(`\b(` + strings.Join(rails.Kinds, "|") + `):[^\s/]`)
+
+// inShopsWords writes a replay's amounts and accounts as the other pages do.
+func (v *visit) inShopsWords(view *narrative.View) {
+	plain := v.plainFigures
+	for _, facts := range [][]narrative.Fact{view.Facts, view.Conclusion, view.Warnings, view.People.Facts, view.Proof.Facts, view.Rules.Facts} {
+		for i := range facts {
+			plain(&facts[i].Value)
+		}
+	}
+	for i := range view.Checks {
+		plain(&view.Checks[i].Limit, &view.Checks[i].Used, &view.Checks[i].Asked)
+	}
+	for i := range view.Steps {
+		step := &view.Steps[i]
+		plain(&step.What)
+		for j := range step.Moved {
+			plain(&step.Moved[j].Before, &step.Moved[j].After)
+		}
+	}
+}
+
+// isAuditor includes a read-only one.
+func (v *visit) isAuditor() bool {
+	return v.caller.Role == string(domain.RoleAuditor) || v.caller.Role == string(domain.RoleViewer)
+}

@@ -1,0 +1,272 @@
+package console
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/report"
+)
+
+// reportPage shows where the money of a period went, beside the period before, and the
+// accounting summary.
+var reportPage = page{
+	name: "report", path: "/report", needs: []string{"get-statistics", "get-wallet-period", "list-payouts"}, byCurrency: true,
+	get: showReport,
+}
+
+type reportView struct {
+	Form     *form
+	Period   period
+	From, To string // in the form: the period, or the invalid one that was entered
+	Currency string
+	All      bool   // it covers all merchants with that currency
+	Merchant string // or what stands for all
+	By, Sort string
+
+	Before, After              string // addresses of the neighbouring periods
+	Presets, Scopes, Groupings []choice
+
+	Headlines      []headline
+	Trend          *chart
+	Name, Compared string // of the period, and of the days that it is compared with
+	HasEarlier     bool   // those have requests or money
+	Running        string // says that the period is not over
+	Table          *reportTable
+
+	Money     *types.Period
+	Movements []keyValue // between its opening and closing balance
+	Held      bool       // at the end
+	Outcomes  []outcomeRow
+	Files     []string // exports that the person may create
+	Formats   []string
+	Made      *moment
+	Zone      string
+	Latest    *choice // see latestMonth
+	Simulated bool    // the figures include payouts that the sandbox paid
+}
+
+// outcomeRow is what became of some requests.
+type outcomeRow struct {
+	Name, Count string
+	Sum         types.Sum
+	Part        bool // of the accepted ones
+}
+
+func (r *reportView) title(v *visit) string { return v.say("report.title.of", "period", r.Name) }
+
+func showReport(v *visit) (any, error) {
+	now := v.c.now()
+	p, invalid := v.reportPeriod()
+	if invalid != nil { // the page stays, so that the dates can be corrected
+		p = monthsUpTo(now.In(v.zone), 1)
+	}
+	r := &reportView{
+		Form: v.newForm(), Period: p, Name: p.name(v), Currency: v.about.Profile.Currency, All: v.coversCurrency(), Merchant: v.shopName(),
+		Made: v.at(&now), Zone: v.zone.String(),
+	}
+	r.From, r.To = p.From(), p.To()
+	if invalid != nil {
+		r.From, r.To = v.FormValue("from"), v.FormValue("to")
+	}
+	if r.All {
+		r.Currency = strings.ToUpper(v.FormValue("currency"))
+		r.Merchant = v.say("report.all", "currency", r.Currency)
+		if v.ownsEveryShop() {
+			r.Merchant = v.say("home.all.own")
+		}
+		if _, err := domain.ParseMoney("1", domain.Currency(r.Currency)); err != nil {
+			return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
+		}
+	}
+	r.addControls(v)
+	if err := r.addScopes(v); err != nil {
+		return nil, err
+	}
+	if v.FormValue("format") == "csv" && v.can("create-export") && invalid == nil {
+		return r.download(v)
+	}
+	if err := r.addFigures(v); err != nil {
+		return nil, err
+	}
+	if !r.All {
+		if err := r.addAccounts(v); err != nil {
+			return nil, err
+		}
+	}
+	if r.Table == nil {
+		var err error
+		if r.Latest, err = v.latestMonth(r.Period.start.Format(monthLayout)); err != nil {
+			return nil, err
+		}
+	}
+	return r, invalid
+}
+
+// link is the address of a page about a period of the report's merchants, with further parameters.
+func (r *reportView) link(path string, p period, pairs ...string) string {
+	q := p.query()
+	if r.All {
+		q.Set("currency", r.Currency)
+	}
+	for pair := range slices.Chunk(pairs, 2) {
+		q.Set(pair[0], pair[1])
+	}
+	return Root + path + "?" + q.Encode()
+}
+
+func (r *reportView) addControls(v *visit) {
+	groupings := []string{"month", "day", "reason", "agent", "item", "customer", "rule"}
+	if r.All {
+		groupings = append(groupings, "merchant")
+	}
+	if r.By = v.FormValue("by"); !slices.Contains(groupings, r.By) {
+		r.By = "reason"
+	}
+	for _, by := range groupings {
+		r.Groupings = append(r.Groupings, choice{v.say("report.by." + by), r.link("/report", r.Period, "by", by) + "#groups", by == r.By})
+	}
+	r.Sort = v.FormValue("sort")
+	if !slices.Contains(sortsBy(r.By), r.Sort) {
+		r.Sort = sortsBy(r.By)[0]
+	}
+	for _, preset := range []struct {
+		name string
+		days int
+	}{{"report.preset.today", 1}, {"report.preset.week", 7}} {
+		p := periodOf(report.LastDays(v.c.now().In(v.zone), preset.days))
+		r.Presets = append(r.Presets, choice{v.say(preset.name), r.link("/report", p, "by", r.By), p == r.Period})
+	}
+	for _, n := range []int{1, 3, 12} {
+		r.Presets = append(r.Presets, choice{v.say("report.preset." + strconv.Itoa(n)), r.link("/report", monthsUpTo(r.Period.last(), n), "by", r.By), n == r.Period.months()})
+	}
+	if r.Before = r.link("/report", r.Period.shift(-1), "by", r.By); r.Period.To() < v.c.now().In(v.zone).Format(time.DateOnly) {
+		r.After = r.link("/report", r.Period.shift(1), "by", r.By)
+	}
+}
+
+// addScopes links from a merchant to its currency, and from there to the others.
+func (r *reportView) addScopes(v *visit) (err error) {
+	if v.oneShop() {
+		return nil
+	}
+	currencies := []string{r.Currency}
+	if r.All {
+		currencies, err = v.currencies()
+		currencies = slices.DeleteFunc(currencies, func(c string) bool { return c == r.Currency })
+	}
+	for _, c := range currencies {
+		r.Scopes = append(r.Scopes, choice{Name: v.say("report.all", "currency", c), Href: r.link("/report", r.Period, "by", r.By, "merchant", "", "currency", c)})
+	}
+	return err
+}
+
+// days is the period as lists take it.
+func (r *reportView) days() client.Days {
+	return client.Days{From: r.Period.From(), Before: r.Period.end.Format(time.DateOnly)}
+}
+
+// addAccounts adds the wallet's summary and the files for the books.
+func (r *reportView) addAccounts(v *visit) error {
+	if v.can("create-export") {
+		r.Files, r.Formats = []string{"payouts", "wallet", "quota"}, exportFormats
+		if v.can("get-reconciliation") { // the roles that see the books
+			r.Files = append(r.Files, "journal", "trial-balance")
+		}
+	}
+	m, err := v.merchant.WalletPeriod(v.Context(), r.days())
+	r.Money, r.Held = &m, minorOf(types.Sum(m.Closing.Held)) != 0
+	for _, row := range []struct {
+		sign, name string
+		sum        types.Sum
+	}{
+		{"+", "report.credited", m.ToppedUp},
+		{"−", "report.reversed", m.Reversed},
+		{"−", "report.debited", m.Withdrawn},
+		{"−", "report.fees", m.Fees},
+		{"−", "report.differences", m.Differences},
+		{"−", "report.paid", m.Paid},
+		{"+", "report.returned", m.Returned},
+		{"+", "report.recovered", m.Recovered},
+	} {
+		if n := minorOf(row.sum); n != 0 {
+			r.Movements = append(r.Movements, keyValue{row.sign + " " + v.say(row.name), shownIn(n, row.sum.Currency)})
+		}
+	}
+	return err
+}
+
+// latestMonth leads to the report for the month of the page's newest request. It is nil unless that
+// month is before the given one.
+func (v *visit) latestMonth(before string) (*choice, error) {
+	q := url.Values{}
+	if v.coversCurrency() {
+		q.Set("currency", strings.ToUpper(v.FormValue("currency")))
+	}
+	page, err := v.covered().PayoutsPage(v.Context(), client.PayoutFilter{Currency: q.Get("currency")}, client.Page{Limit: 1})
+	if err != nil || len(page.Payouts) == 0 || page.Payouts[0].RequestedDay == "" {
+		return nil, err
+	}
+	month := page.Payouts[0].RequestedDay[:len(monthLayout)]
+	if month >= before {
+		return nil, nil
+	}
+	q.Set("month", month)
+	return &choice{Name: month, Href: Root + "/report?" + q.Encode()}, nil
+}
+
+// hasSimulated reports whether the sandbox paid a payout of the period on a ledger that is live now.
+// It looks at the newest, since test payouts come after imported history.
+func (v *visit) hasSimulated(days client.Days) (bool, error) {
+	filter := client.PayoutFilter{On: days, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
+	page, err := v.covered().PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+	return len(page.Payouts) > 0 && isTestPayout(&page.Payouts[0]), err
+}
+
+// outcomes adds up what became of all requests.
+func (v *visit) outcomes(groups []types.StatisticsGroup, currency string) []outcomeRow {
+	rows := make([]outcomeRow, 0, 9)
+	for _, o := range []struct {
+		name string
+		of   func(*types.StatisticsGroup) types.Tally
+	}{
+		{"accepted", func(g *types.StatisticsGroup) types.Tally { return g.Accepted }},
+		{"paid", func(g *types.StatisticsGroup) types.Tally { return g.Paid }},
+		{"open", func(g *types.StatisticsGroup) types.Tally { return g.Open }},
+		{"returned", func(g *types.StatisticsGroup) types.Tally { return g.Returned }},
+		{"failed", func(g *types.StatisticsGroup) types.Tally { return g.Failed }},
+		{"cancelled", func(g *types.StatisticsGroup) types.Tally { return g.Cancelled }},
+		{"rejected", func(g *types.StatisticsGroup) types.Tally { return g.Rejected }},
+		{"expired", func(g *types.StatisticsGroup) types.Tally { return g.Expired }},
+		{"refused", func(g *types.StatisticsGroup) types.Tally { return g.Refused }},
+	} {
+		var count, sum int64
+		for i := range groups {
+			t := o.of(&groups[i])
+			count, sum = count+t.Count, sum+minorOf(t.Sum)
+		}
+		if count == 0 {
+			continue
+		}
+		rows = append(rows, outcomeRow{v.say("report.outcome." + o.name), showCount(count), sumIn(sum, currency), o.name != "accepted" && o.name != "refused"})
+	}
+	return rows
+}
+
+// minorOf is a sum that the API wrote, in minor units.
+func minorOf(s types.Sum) int64 {
+	text, negative := strings.CutPrefix(s.Amount, "-")
+	m, _ := domain.ParseMoney(text, domain.Currency(s.Currency)) // it wrote it
+	if negative {
+		return -m.Minor
+	}
+	return m.Minor
+}
+
+func sumIn(n int64, currency string) types.Sum { return types.Sum(minor(n, domain.Currency(currency))) }

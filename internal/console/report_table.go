@@ -1,0 +1,221 @@
+package console
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/report"
+	"github.com/amends-ledger/amends/internal/report/export"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// groupsShown items or customers are listed at first, and moreGroupsShown on request. The download has more.
+const groupsShown, moreGroupsShown = 10, 200
+
+func (v *visit) rowLimit(by string) int {
+	if by == "rule" || v.FormValue("more") != "" {
+		return moreGroupsShown
+	}
+	return groupsShown
+}
+
+// reportTable is a report's period in groups.
+type reportTable struct {
+	Rows            []reportRow
+	Total           reportRow
+	Longest         int64 // bar
+	ByTime, ByRule  bool
+	About, Download string
+	Headings        map[string]choice // by what they sort
+	Articles        *articleFindings  // only by item
+	Pager           *pager
+}
+
+type reportRow struct {
+	Name, Href, RefusedHref         string
+	Amount, Payouts, Share, Refused string
+	Orders, Rate                    string // of an article
+	Unusual                         bool
+	Bar                             int64
+	Rest                            bool // it has no name of its own
+}
+
+func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
+	groups := found.Groups
+	t, total := &reportTable{ByTime: byTime(r.By), ByRule: r.By == "rule"}, sumGroups(groups...)
+	if about := "report.about." + r.By; hasText(about) {
+		t.About = v.say(about)
+	}
+	if v.can("create-export") {
+		t.Download = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "format", "csv")
+	}
+	t.Headings = r.headings(v)
+	row := func(name string, s reportSum, p period, filter ...string) reportRow {
+		out := reportRow{
+			Name: name, Href: r.link("/records", p, filter...), Bar: s.net,
+			Amount: shownIn(s.net, r.Currency), Payouts: showCount(s.payouts), Share: percent(s.net, total.net, 1), Refused: showCount(s.refused),
+		}
+		if s.booked() {
+			out.Href += "&booked=yes"
+		}
+		if s.refused > 0 { // a refused request may be in any currency
+			out.RefusedHref = r.link("/records", p, append(filter, "status", string(domain.Refused), "currency", r.Currency)...)
+		}
+		if r.Sort == report.SortPayouts || r.Sort == report.SortRefused || r.Sort == sortRequested {
+			out.Bar = s.figure(r.Sort)
+		}
+		switch {
+		case t.ByTime:
+			out.Share = s.shareOfSales()
+		case t.ByRule:
+			out.Href, out.Amount, out.Share = out.RefusedHref, shownIn(s.refusedAmount, r.Currency), percent(s.refused, total.refused, 1)
+		}
+		return out
+	}
+	t.Total = row(v.say("report.total"), total, r.Period)
+	names, parts := r.Period.split(r.By)
+	groups = r.sorted(groups)
+	if r.All && (r.By == "merchant" || r.By == "agent") { // a platform has thousands
+		groups, t.Pager = pageOf(v, groups)
+	}
+	profiles := merchantProfiles{}
+	for _, g := range groups {
+		p, filter := r.Period, []string{groupFilters[r.By], g.Group}
+		switch i, found := slices.BinarySearch(names, g.Group); {
+		case t.ByTime && found:
+			p, filter = parts[i], nil
+		case g.Group == "" && t.ByRule:
+			continue
+		case g.Group == "":
+			filter = []string{"without", r.By}
+		}
+		one := row(r.groupName(v, g), sumGroup(g), p, filter...)
+		if r.By == "merchant" && g.Group != "" {
+			one.Name, _ = profiles.visit(v, g.Group)
+		}
+		if r.By == report.ByCustomer && g.Group != "" && len(t.Rows) < groupsShown { // each name takes a search of the period
+			one.Name = r.customerName(v, g.Group)
+		}
+		one.addRate(g.Article)
+		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !hasText("report.without."+r.By) { // no filter selects these
+			one.Href, one.RefusedHref, one.Bar = "", "", 0
+		}
+		if g.Others > 0 && rankedByAPI(r.By) && v.rowLimit(r.By) == groupsShown {
+			one.Href = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "more", "yes") + "#groups"
+		}
+		t.Rows, t.Longest = append(t.Rows, one), max(t.Longest, one.Bar)
+	}
+	for _, c := range v.countRows(found.Groups) {
+		signed := strings.NewReplacer("-", "−").Replace
+		t.Rows = append(t.Rows, reportRow{
+			Name: c.name, Rest: true, Payouts: signed(showCount(c.payouts)), Refused: signed(showCount(c.refused)),
+			Amount: "–", Share: "–", Orders: "–", Rate: "–",
+		})
+	}
+	if r.By == report.ByItem {
+		r.addArticles(v, t, found)
+	}
+	return t
+}
+
+// groupFilters are the parameters by which Records selects a group.
+var groupFilters = map[string]string{"reason": "reason", "agent": "requester", "item": "item", "customer": "label", "rule": "rule", "merchant": "merchant"}
+
+func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
+	switch without := "report.without." + r.By; {
+	case g.Others > 0:
+		return v.say("report.others", "n", g.Others)
+	case g.Group == "" && hasText(without):
+		return v.say(without)
+	case g.Group == "":
+		return "–"
+	case r.By == "reason":
+		return v.reason(g.Group)
+	case r.By == "agent":
+		return v.requesters([]types.StatisticsGroup{g})(g.Group)
+	case r.By == "rule":
+		return v.ruleName(g.Group)
+	}
+	return g.Group
+}
+
+// customerName returns a customer's masked account, or else their label, which is all that statistics have.
+func (r *reportView) customerName(v *visit, label string) string {
+	filter := client.PayoutFilter{CustomerLabel: label, Currency: r.Currency, On: client.Days{From: r.Period.From(), Before: r.Period.end.Format(time.DateOnly)}}
+	found, err := v.covered().PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+	if err != nil || len(found.Payouts) == 0 || isErased(found.Payouts[0].Customer) {
+		return label
+	}
+	return found.Payouts[0].Customer
+}
+
+func (v *visit) ruleName(code string) string {
+	return capital(v.lang, explain.Title(v.lang, domain.Rule(code)))
+}
+
+// download sends the table as CSV. It names customers only by label.
+func (r *reportView) download(v *visit) (any, error) {
+	found, err := r.statistics(v, r.Period, r.By, 0)
+	if err != nil {
+		return nil, err
+	}
+	columns := []export.Column{
+		{Name: "report.by." + r.By, Kind: export.Text},
+		{Name: "column.currency", Kind: export.Text},
+		{Name: "report.net", Kind: export.Amount},
+		{Name: "report.payouts", Kind: export.Integer},
+		{Name: "report.outcome.refused", Kind: export.Integer},
+		{Name: "report.requested", Kind: export.Amount},
+	}
+	if byTime(r.By) {
+		columns = append(columns, export.Column{Name: "report.sales.amount", Kind: export.Amount})
+	}
+	if r.By == report.ByItem {
+		columns = append(columns, export.Column{Name: "report.orders", Kind: export.Integer}, export.Column{Name: "report.rate", Kind: export.Text})
+	}
+	var headers []string
+	for _, c := range columns {
+		headers = append(headers, capital(v.lang, v.say(c.Name)))
+	}
+	var file bytes.Buffer
+	out, currency := export.NewCSV(&file, true), domain.Currency(r.Currency)
+	err = out.Begin("report", columns, headers)
+	for _, g := range r.sorted(found.Groups) {
+		s := sumGroup(g)
+		cells := []export.Cell{
+			{Text: r.groupName(v, g)},
+			{Text: r.Currency},
+			{Int: s.net, Currency: currency},
+			{Int: s.payouts},
+			{Int: s.refused},
+			{Int: s.refusedAmount, Currency: currency},
+		}
+		if byTime(r.By) {
+			cells = append(cells, export.Cell{Int: s.sales, Currency: currency, None: g.Sales == nil})
+		}
+		if r.By == report.ByItem {
+			a := cmp.Or(g.Article, &types.ArticleRate{})
+			cells = append(cells, export.Cell{Int: a.Orders, None: a.Orders == 0}, export.Cell{Text: a.Rate})
+		}
+		err = cmp.Or(err, out.Row(cells))
+	}
+	for _, c := range v.countRows(found.Groups) {
+		cells := []export.Cell{{Text: c.name}, {Text: r.Currency}, {Currency: currency}, {Int: c.payouts}, {Int: c.refused}, {Currency: currency}}
+		for len(cells) < len(columns) {
+			cells = append(cells, export.Cell{None: true})
+		}
+		err = cmp.Or(err, out.Row(cells))
+	}
+	if err = cmp.Or(err, out.End()); err != nil {
+		return nil, err
+	}
+	name := fmt.Sprintf("%s-by-%s-%s-%s.csv", cmp.Or(v.merchant.ID(), r.Currency), r.By, r.Period.From(), r.Period.To())
+	return v.sendFile(strings.ReplaceAll(name, "/", "-"), "text/csv; charset=utf-8", file.Bytes())
+}

@@ -1,0 +1,237 @@
+package console
+
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// room is how much can be requested.
+type room struct {
+	Least    *types.Money // nothing smaller is possible; nil: no minimum
+	Most     *types.Money // nothing larger is possible, even with approval
+	Freely   *types.Money // more needs an approval; nil: nothing does
+	From     *types.Money // the figures do not hold for less; nil: they do
+	Limits   []limitLeft
+	Obstacle *problemBox // why no amount is possible
+	usedUp   bool        // see limitsResend
+
+	// OnlyWallet is set if a top-up would remove the obstacle. The form then stays, because only a refusal
+	// that the ledger has recorded reminds the owner of the customer.
+	OnlyWallet bool
+
+	// The order lacks these, so the request has to supply them.
+	NeedsCustomer, NeedsPayee bool
+	PayeeAbsent               bool // the order's account cannot be paid
+	PayeeDoubtful             bool // it may have an error
+	NoRail                    bool
+
+	hasUnsettled bool // a promise of the purchase is not plainly paid
+	hasEarlier   bool // the API asks about earlier payouts, whatever the reason and the amount
+
+	ClaimReview *types.Money // a claim above it needs an approval of its own; nil: none does
+
+	Marked     bool   // the owner has marked the customer
+	OnlyReason string // set if only the reason with an allowance can be paid, whose limits these are
+	Allowance  string // otherwise, what is possible for that reason
+}
+
+// limitLeft is one limit.
+type limitLeft struct {
+	Name       string
+	Left       types.Money
+	Of         types.Money
+	Used       bool
+	Approvable bool // an approval lifts it
+}
+
+// roomFor reads the limits for the form's order. earlier is the disputed payout to follow up, and replaced
+// the payout to replace, if any. The form's reason changes the figures, but never hides the form: it
+// can be changed there.
+func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, because domain.Because) (*room, error) {
+	var options []client.Option
+	if replaced != nil {
+		options = append(options, client.Replacing(replaced.PayoutNo), client.Because(string(because)))
+	}
+	limits, err := p.limits(v, earlier, options...)
+	if err != nil {
+		return nil, err
+	}
+	r := v.withAllowance(v.roomWithin(&limits), limits)
+	if r.Obstacle != nil || !p.offersReason() {
+		return r, nil
+	}
+	limits, err = p.limits(v, earlier, append(options, client.ForReason(p.Reason))...)
+	if err != nil {
+		return nil, err
+	}
+	if own := v.roomWithin(&limits); own.Most != nil {
+		r.Most, r.Freely, r.From, r.Limits = own.Most, own.Freely, own.From, own.Limits
+	}
+	return r, nil
+}
+
+func (p *payView) offersReason() bool {
+	return slices.ContainsFunc(p.Reasons, func(o reasonOption) bool { return o.Code == p.Reason })
+}
+
+// claimReview returns the limit for typed accounts if it may stop an agent's payout later, and nil otherwise.
+// Whoever has seen a claim link could enter the account, so the claim counts as typed by them.
+func (v *visit) claimReview(order *types.Order, r *room) *types.Money {
+	policy := v.deciding
+	byLink := policy.PayeeSource == domain.PayeeSourceClaim && policy.ClaimLinksToStaff && order.Payee == ""
+	controlled := v.caller.Role == string(domain.RoleAgent) && policy.PayeeNotOnOrder == domain.PayeeRequireApproval
+	if !byLink || !controlled || r.Most == nil {
+		return nil
+	}
+	var limit int64
+	if policy.PayeeReviewMax != nil {
+		limit = policy.PayeeReviewMax.Minor
+	}
+	if limit >= minorOf(types.Sum(*r.Most)) {
+		return nil
+	}
+	return new(minor(limit, domain.Currency(r.Most.Currency)))
+}
+
+// setRange shows the figures of a dry run. found may be nil.
+func (r *room) setRange(found *types.AmountRange) {
+	if found == nil {
+		return
+	}
+	r.Most, r.Freely, r.From = &found.Maximum, nil, found.From
+	if found.WithoutApproval != found.Maximum {
+		r.Freely = &found.WithoutApproval
+	}
+}
+
+// help is the line under the amount.
+func (r *room) help(lang explain.Lang) string {
+	if r.Most == nil {
+		return ""
+	}
+	most, _ := showMoney(r.Most) // the API wrote these amounts
+	text := say(lang, "pay.room.most", "most", most)
+	if r.Freely != nil && isZero(*r.Freely) {
+		text = say(lang, "pay.room.approval.only", "most", most)
+	} else if r.Freely != nil {
+		free, _ := showMoney(r.Freely)
+		text = say(lang, "pay.room.approval", "free", free, "most", most)
+	}
+	if r.ClaimReview != nil {
+		limit, _ := showMoney(r.ClaimReview)
+		text = say(lang, "pay.room.claim", "limits", text, "limit", limit)
+	}
+	if r.From == nil {
+		return text
+	}
+	from, _ := showMoney(r.From)
+	return say(lang, "pay.room.from", "limits", text, "from", from)
+}
+
+func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
+	currency := domain.Currency(v.about.Profile.Currency)
+	r := &room{Marked: limits.CustomerMarked, Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
+	r.PayeeAbsent, r.PayeeDoubtful, r.NoRail = limits.PayeeAbsent, limits.PayeeDoubtful, limits.NoRail
+	r.hasUnsettled, r.hasEarlier = limits.Unsettled != nil, len(limits.EarlierPayouts) > 0
+	if r.NoRail && len(limits.Obstacles) == 0 {
+		r.Obstacle = &problemBox{Title: v.say("pay.impossible"), Rules: []ruleBox{{What: v.say("pay.no_rail")}}}
+		return r
+	}
+	if len(limits.Obstacles) > 0 {
+		r.Obstacle = &problemBox{Title: v.say("pay.impossible")}
+		obstacles := limits.Obstacles
+		r.OnlyWallet = !r.NoRail && onlyNeedsTopUp(obstacles)
+		if i := slices.IndexFunc(obstacles, isOrderMissing); i >= 0 { // the others may only follow from that
+			obstacles = obstacles[i : i+1]
+		}
+		for _, f := range obstacles {
+			r.usedUp = r.usedUp || limitsResend(f)
+			box := v.rule(&f)
+			if limit, used, isAmount := figures(&f, currency); isAmount && f.Asked != "" {
+				box = v.exhausted(&f, minor(max(limit-used, 0), currency))
+			}
+			r.Obstacle.Rules = append(r.Obstacle.Rules, box)
+		}
+		return r
+	}
+	for _, l := range limits.Amounts {
+		name := v.limitName(&types.Failure{Rule: l.Rule, Name: l.Name})
+		r.Limits = append(r.Limits, limitLeft{Name: name, Left: l.Left, Of: l.Limit, Used: l.Left != l.Limit, Approvable: l.Approvable})
+	}
+	r.setRange(limits.Range)
+	return r
+}
+
+// onlyNeedsTopUp reports whether the wallet is empty or overdrawn, and nothing else is in the way.
+func onlyNeedsTopUp(obstacles []types.Failure) bool {
+	isBalance := func(f types.Failure) bool { return f.Rule == string(domain.RuleInsufficientBalance) }
+	isOther := func(f types.Failure) bool {
+		isOverdraft := f.Rule == string(domain.RuleArrearsOutstanding) && f.Name == "wallet"
+		return !isBalance(f) && !isOverdraft
+	}
+	return slices.ContainsFunc(obstacles, isBalance) && !slices.ContainsFunc(obstacles, isOther)
+}
+
+// exhausted describes a limit that leaves too little for any payout. The API's description
+// would quote an amount that nobody entered.
+func (v *visit) exhausted(f *types.Failure, left types.Money) ruleBox {
+	box := ruleBox{What: v.say("pay.exhausted", "limit", v.limitName(f), "left", v.shown(minorOf(types.Sum(left))))}
+	switch resets := v.at(f.ResetsAt); {
+	case f.Rule == string(domain.RuleInsufficientBalance):
+		box.Try = []step{{Text: v.say("pay.exhausted.wallet")}}
+	case resets != nil:
+		box.Try = []step{{Text: v.say("pay.exhausted.until", "time", resets.Text)}}
+	case f.Rule == string(domain.RuleOrderAmountExceeded):
+		box.Try = []step{{Text: v.say("pay.exhausted.order")}}
+	}
+	return box
+}
+
+// lower is the smaller amount; a nil limit is unlimited.
+func lower(limit *types.Money, m types.Money, currency domain.Currency) *types.Money {
+	if limit == nil || lessThan(m, *limit, currency) {
+		return &m
+	}
+	return limit
+}
+
+// figures are the limit of a rule and what is used of it, where it limits amounts.
+func figures(f *types.Failure, currency domain.Currency) (limit, used int64, ok bool) {
+	if f.Unit != string(currency) || f.Limit == "" {
+		return 0, 0, false
+	}
+	l, err := domain.ParseMoney(f.Limit, currency)
+	if err != nil {
+		return 0, 0, false
+	}
+	if f.Used != "" {
+		u, err := domain.ParseMoney(f.Used, currency)
+		if err != nil {
+			return 0, 0, false
+		}
+		used = u.Minor
+	}
+	return l.Minor, used, true
+}
+
+func minor(n int64, currency domain.Currency) types.Money {
+	return types.Money{Amount: domain.Money{Minor: n, Currency: currency}.Amount(), Currency: string(currency)}
+}
+
+func lessThan(a, b types.Money, currency domain.Currency) bool {
+	x, _ := domain.ParseMoney(a.Amount, currency) // both were written by it
+	y, _ := domain.ParseMoney(b.Amount, currency)
+	return x.Minor < y.Minor
+}
+
+// limitName is what people call a limit.
+func (v *visit) limitName(f *types.Failure) string {
+	if name := "limit." + f.Name; hasText(name) {
+		return v.say(name)
+	}
+	return explain.Title(v.lang, domain.Rule(f.Rule))
+}

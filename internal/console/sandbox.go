@@ -1,0 +1,83 @@
+package console
+
+import (
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/auth/livemode"
+)
+
+// sandboxNotice is what the top of every page says while something is only simulated.
+type sandboxNotice struct {
+	Payouts string // name of the message about payouts; "" if they are real
+	SMS     bool
+	OnPage  bool   // the requester sees the code on the payout's page
+	Inbox   string // address of the demo's page with the codes; "" if only the command line has them
+}
+
+// sandboxNotice is nil where everything is real.
+func (c *Console) sandboxNotice(r *http.Request) *sandboxNotice {
+	anybody, _ := c.clientFor(r, "")
+	s, err := anybody.Sandbox(r.Context())
+	if err != nil {
+		c.o.Log.WarnContext(r.Context(), "console: cannot find out whether the ledger is on the sandbox", "error", err)
+		return nil
+	}
+	n := sandboxNotice{SMS: s.SMS, OnPage: s.Payouts == types.SandboxAll}
+	if s.Payouts == types.SandboxAll {
+		n.Payouts = "sandbox.payouts"
+	} else if !s.SMS {
+		return nil
+	}
+	if c.demoFor(r) {
+		n.Inbox = c.o.Demo.Inbox
+	}
+	return &n
+}
+
+// sandboxCode is the code of a payout's simulated SMS, or "" if the API does not show it.
+func (v *visit) sandboxCode(payout string) string {
+	sms, err := v.merchant.SandboxCode(v.Context(), payout)
+	if err != nil && !client.IsNotFound(err) {
+		v.c.o.Log.WarnContext(v.Context(), "console: cannot get the simulated SMS", "error", err)
+	}
+	return sms.Code
+}
+
+// newKey is a form's idempotency key, as UUID.MODE. The key carries the mode because it passes
+// through every later step of the form.
+func (v *visit) newKey() string {
+	if v.c.o.Sandbox == nil {
+		return client.NewKey()
+	}
+	return client.NewKey() + "." + string(livemode.Of(v.c.o.Sandbox(v.merchant.ID())))
+}
+
+func (v *visit) formIsFromSandbox() bool {
+	key, mode, _ := strings.Cut(v.PostFormValue("key"), ".")
+	id, err := uuid.Parse(key)
+	return err == nil && id.Version() == 7 && v.c.fromSandbox(v.merchant.ID(), livemode.Mode(mode), time.Unix(id.Time().UnixTime()))
+}
+
+func (c *Console) fromSandbox(merchant string, mode livemode.Mode, issued time.Time) bool {
+	return c.o.Sandbox != nil && mode.Ended(c.o.Sandbox(merchant), issued)
+}
+
+// isTestPayout reports whether a live ledger's payout moved no money. Imported history also passed
+// through the sandbox, but its customers were really paid.
+func isTestPayout(p *types.Payout) bool { return p.Simulated && !p.Imported }
+
+// voidTests voids the tests of a merchant that is live already.
+func (v *visit) voidTests() error {
+	merchant := v.text("subject")
+	if err := v.confirm(confirmation{Action: "void_tests", Danger: true, Everywhere: true, Facts: []keyValue{v.fact("merchant", merchant)}}); err != nil {
+		return err
+	}
+	_, err := v.api.Merchant(merchant).VoidTests(v.Context())
+	return err
+}

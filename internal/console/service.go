@@ -1,0 +1,161 @@
+package console
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"html/template"
+	"net/http"
+	"slices"
+
+	"github.com/yuin/goldmark"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/payout/outstanding"
+	"github.com/amends-ledger/amends/internal/text/texts"
+)
+
+// servicePage opens the service: the owner reads the agreement, ticks it, and pays from then
+// on. It also suspends, resumes and closes.
+var servicePage = page{
+	name: "service", path: "/service", needs: []string{"open-service", "get-agreement"},
+	does: map[string]string{
+		"service open": "/service", "service status": "/service", "service resume": "/service", "merchant show": "/service",
+	},
+	actions: []string{"open", "suspend", "resume", "close"},
+	get:     showService,
+	post: func(v *visit) (any, error) {
+		err := v.actOnService()
+		if err == nil {
+			return v.goTo(Root + "/service")
+		}
+		view, failed := showService(v)
+		if failed != nil {
+			return nil, errors.Join(err, failed)
+		}
+		return view, err
+	},
+}
+
+func (v *visit) actOnService() (err error) {
+	m, ctx, key := v.merchant, v.Context(), v.key("")
+	switch v.action() {
+	case "open":
+		if v.PostFormValue("read") == "" {
+			return v.wrongField("read", "service.tick")
+		}
+		_, err = m.AcceptAgreement(ctx, types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash")}, key)
+	case "suspend":
+		_, err = m.SuspendService(ctx, v.PostFormValue("why"), key)
+	case "resume":
+		_, err = m.ResumeService(ctx, key)
+	case "close":
+		err = v.confirm(confirmation{Action: "close", Amount: &v.about.Held, Danger: true, Warning: v.leavingWarning(), Facts: []keyValue{
+			v.entered("payment.why", "why"),
+		}})
+		if err != nil && v.about.Service.State != "closed" { // a repetition finds it closed
+			return err
+		}
+		_, err = m.CloseService(ctx, v.PostFormValue("why"), key)
+	default:
+		err = v.wrong("problem.action")
+	}
+	return err
+}
+
+// leavingWarning says what the merchant's customers still wait for; "" if nothing.
+func (v *visit) leavingWarning() string {
+	left, err := v.merchant.Outstanding(v.Context())
+	if err != nil {
+		v.c.o.Log.InfoContext(v.Context(), "console: cannot add up outstanding work", "error", err)
+		return outstanding.Warning(texts.In(string(v.lang)), nil, nil)
+	}
+	return outstanding.Warning(texts.In(string(v.lang)), &left, func(m types.Money) string {
+		text, _ := showMoney(m) // it fails only for other types
+		return text
+	})
+}
+
+// serviceView is the page.
+type serviceView struct {
+	Form       *form
+	Service    types.Service
+	Since      *moment
+	SingleShop bool        // the page of merchants has no tab
+	Obstacle   *problemBox // what is to be done before the service can be opened
+	// Agreement is the text to accept; nil where the one in force was accepted.
+	Agreement *types.Agreement
+	Text      template.HTML
+	Accepted  bool // the text is the one that was accepted
+}
+
+func showService(v *visit) (any, error) {
+	view := &serviceView{Form: v.newForm(), SingleShop: v.isSingleShop(), Service: v.about.Service, Since: v.at(v.about.Service.AgreedAt)}
+	obstacles, err := v.obstacles()
+	if err != nil {
+		return nil, err
+	}
+	wanted := ""
+	obstacles.Failures = slices.DeleteFunc(obstacles.Failures, func(f types.Failure) bool {
+		if f.Rule == string(domain.RuleAgreementRequired) {
+			wanted = f.Name
+		}
+		return f.Rule == string(domain.RuleAgreementRequired) || f.Rule == string(domain.RuleServiceNotOpen)
+	})
+	if len(obstacles.Failures) > 0 {
+		view.Obstacle = v.problem(obstacles)
+	}
+	if wanted == "" {
+		if wanted, err = v.agreementInForce(); err != nil {
+			return nil, err
+		}
+		view.Accepted = wanted == view.Service.Agreement && view.Service.State != "closed"
+	}
+	text, err := v.api.Agreement(v.Context(), wanted)
+	if client.IsNotFound(err) {
+		return view, v.wrong("service.notext", "version", wanted)
+	}
+	if err != nil {
+		return nil, err
+	}
+	view.Agreement = &text
+	view.Text, err = markdown(text.Text)
+	return view, err
+}
+
+// obstacles are the rules that stand between the merchant and any payout, as a refusal. There may be none.
+func (v *visit) obstacles() (*types.Problem, error) {
+	limits, err := v.merchant.PayoutLimits(v.Context(), "", "")
+	return &types.Problem{Status: http.StatusUnprocessableEntity, Failures: limits.Obstacles}, err
+}
+
+// agreementInForce is the version that the merchant's policy demands. If it demands none, it is
+// the one that was accepted, or the one for new shops.
+func (v *visit) agreementInForce() (string, error) {
+	policy, err := v.policy()
+	if err != nil || policy.AgreementVersion == "" {
+		return cmp.Or(v.about.Service.Agreement, domain.DefaultAgreement), err
+	}
+	return policy.AgreementVersion, nil
+}
+
+// policy is the one that the merchant is under.
+func (v *visit) policy() (p domain.Policy, err error) {
+	in, err := v.api.Policy(v.Context(), v.about.Profile.Policy)
+	if err == nil {
+		p, err = policyIn(&in)
+	}
+	return p, err
+}
+
+// markdown is a text as HTML. What looks like HTML in it stays text, and links lead to the
+// web or nowhere.
+func markdown(text string) (template.HTML, error) {
+	var b bytes.Buffer
+	if err := goldmark.Convert([]byte(text), &b); err != nil {
+		return "", err
+	}
+	return template.HTML(b.String()), nil //nolint:gosec // goldmark escapes it
+}

@@ -1,0 +1,151 @@
+package console
+
+import (
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// Names of the cookies. A person who is logged in has the token in the first one, and in
+// numbered ones behind it where it is too long for one.
+const (
+	tokenCookie    = "amends_token"
+	languageCookie = "amends_language"
+)
+
+const (
+	// cookieRoom is what browsers take in one cookie, with its name and attributes aside.
+	cookieRoom = 3_800
+	// tokenCookies is how many of them a token may need: servers take headers of 16 KB.
+	tokenCookies = 3
+)
+
+// cookie is one of ours, for the console alone.
+func cookie(r *http.Request, name, value string) *http.Cookie {
+	return &http.Cookie{
+		Name: cookieName(r, name), Value: value, Path: Root, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Secure: overTLS(r),
+	}
+}
+
+// cookieName adds the port, if the address has one. Browsers share cookies among a host's ports, so
+// two ledgers there would otherwise end each other's logins.
+func cookieName(r *http.Request, name string) string {
+	if port := (&url.URL{Host: r.Host}).Port(); port != "" {
+		return name + "-" + port
+	}
+	return name
+}
+
+// cookieOf returns the browser's value of a cookie that cookie made.
+func cookieOf(r *http.Request, name string) (*http.Cookie, error) {
+	return r.Cookie(cookieName(r, name))
+}
+
+// overTLS tells whether the browser speaks TLS, to us or to a proxy. One that says so
+// wrongly harms nobody: the browser then keeps its cookies to itself.
+func overTLS(r *http.Request) bool {
+	return r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https"
+}
+
+// tokenOf is the token of a request, "" if it has none. One that says that a second
+// factor was proved goes first while it lives.
+func tokenOf(r *http.Request) string {
+	if proved, err := cookieOf(r, provedCookie); err == nil && proved.Value != "" {
+		return proved.Value
+	}
+	return loginToken(r)
+}
+
+// loginToken is the token that the login gave, whether or not a second factor was proved since.
+func loginToken(r *http.Request) string {
+	var token strings.Builder
+	for i := range tokenCookies {
+		part, err := cookieOf(r, tokenPart(i))
+		if err != nil {
+			break
+		}
+		token.WriteString(part.Value)
+	}
+	return token.String()
+}
+
+func tokenPart(i int) string {
+	if i == 0 {
+		return tokenCookie
+	}
+	return tokenCookie + "_" + strconv.Itoa(i)
+}
+
+// expireAt also states the remaining time, because the browser's clock may differ from the server's.
+func (c *Console) expireAt(k *http.Cookie, at time.Time) {
+	k.Expires, k.MaxAge = at, int(at.Sub(c.now())/time.Second)
+}
+
+// keepToken gives the browser a token until it ends; "" takes it back. It is false for
+// one that no browser keeps.
+func (c *Console) keepToken(w http.ResponseWriter, r *http.Request, token string, until *time.Time) bool {
+	if len(token) > tokenCookies*cookieRoom {
+		return false
+	}
+	for _, k := range stepCookies(r) { // they open only with the token before
+		dropCookie(w, r, k.Name)
+	}
+	if _, err := cookieOf(r, provedCookie); err == nil { // it was of the token before
+		k := cookie(r, provedCookie, "")
+		k.MaxAge = -1
+		http.SetCookie(w, k)
+	}
+	for i := range tokenCookies {
+		part := token[:min(len(token), cookieRoom)]
+		token = token[len(part):]
+		if part == "" {
+			if _, err := cookieOf(r, tokenPart(i)); err != nil {
+				continue // there is none to take back
+			}
+		}
+		k := cookie(r, tokenPart(i), part)
+		if part == "" {
+			k.MaxAge = -1
+		} else if until != nil {
+			c.expireAt(k, *until)
+		}
+		http.SetCookie(w, k)
+	}
+	return true
+}
+
+// languageOf is what a person chose, else what the browser asks for.
+func languageOf(r *http.Request) explain.Lang {
+	if k, err := cookieOf(r, languageCookie); err == nil {
+		if lang, ok := explain.Parse(k.Value); ok {
+			return lang
+		}
+	}
+	return explain.Match(r.Header.Get("Accept-Language"))
+}
+
+// languageKept is how long a chosen language is remembered.
+const languageKept = 365 * 24 * time.Hour
+
+func (c *Console) chooseLanguage(w http.ResponseWriter, r *http.Request) {
+	if lang, ok := explain.Parse(r.FormValue("language")); ok {
+		k := cookie(r, languageCookie, string(lang))
+		k.MaxAge = int(languageKept / time.Second)
+		http.SetCookie(w, k)
+	}
+	http.Redirect(w, r, inside(r.FormValue("to")), http.StatusSeeOther)
+}
+
+// inside is an address of the console that a request names, and the console's own for
+// any other: nobody is led away from here.
+func inside(to string) string {
+	if to != Root && !strings.HasPrefix(to, Root+"/") && !strings.HasPrefix(to, Root+"?") || strings.ContainsAny(to, "\\\r\n") {
+		return Root
+	}
+	return to
+}

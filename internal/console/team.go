@@ -1,0 +1,279 @@
+package console
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy/defaults"
+)
+
+// teamPage is who works for the merchant: what each may do and pay, and what they have paid
+// today and this month; and up to which amount nobody needs a code.
+var teamPage = page{
+	name: "team", path: "/team", needs: []string{"list-agents", "list-quotas"},
+	does:    map[string]string{"agent ls": "/team", "agent add": "/team", "sms-exempt set": "/team"},
+	actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
+	get:     showTeam,
+	post:    func(v *visit) (any, error) { return v.orShow(showTeam)(v.actOnTeam()) },
+}
+
+// agentsShown is how many agents are on a page.
+const agentsShown = 50
+
+type teamView struct {
+	Form       *form
+	Agents     []agentRow
+	Pager      *pager
+	Owner      string
+	Phone      string
+	Exemption  types.Money
+	Exempt     bool       // some payouts need no code
+	Cover      *coverView // nil if the policy allows none
+	Add        bool       // buttons for who may
+	Exempts    bool
+	Rings      bool
+	Password   bool // the owner's phone is changed with the password
+	Suggested  suggestedQuota
+	ExemptMax  *types.Money // the policy's ceiling for the exemption
+	Except     []string     // see exemptionLimits
+	Typed      typedExemption
+	Finance    *staffLogins
+	Approvers  []string // for a new automated agent
+	SingleShop bool     // the page of users has no tab
+	Stops      bool
+	HandOver   string // where the person can change the owner
+}
+
+// typedExemption says how the SMS exemption treats accounts that agents type.
+type typedExemption struct {
+	Offered  bool // the policy leaves it to the owner
+	Ticked   bool
+	NeedCode bool
+	// Suggested says that the tick is not stored.
+	Suggested bool
+}
+
+func (v *visit) typedExemption(p *domain.Policy) (typedExemption, error) {
+	if p.PayeeNotOnOrder != domain.PayeeRequireApproval {
+		return typedExemption{}, nil
+	}
+	if p.PayeeReviewMax == nil {
+		return typedExemption{NeedCode: true}, nil
+	}
+	now, err := v.merchant.SMSExemption(v.Context())
+	// Without the tick, a first exemption would do nothing for the agents of a shop that types accounts.
+	suggested := isZero(now.Max) && p.PayeeSource == domain.PayeeSourceTyped
+	return typedExemption{Offered: true, Ticked: now.TypedAccounts || suggested, NeedCode: !now.TypedAccounts, Suggested: suggested}, err
+}
+
+// agentRow is an agent with the quota that it has.
+type agentRow struct {
+	types.Agent
+	Quota   *types.Quota
+	Tighter []tighterLimit
+	Href    string
+}
+
+// used is what was paid of a limit.
+type used struct {
+	types.Money
+	Of          *types.Money // nil: no limit
+	Count, Most int64        // payouts; 0: no limit
+}
+
+// Today is what the agent used of its day.
+func (a *agentRow) Today() used {
+	u := used{Money: a.Quota.Today.Used, Of: a.Quota.DailyAmount, Count: a.Quota.Today.Count}
+	if a.Quota.DailyCount != nil {
+		u.Most = *a.Quota.DailyCount
+	}
+	return u
+}
+
+// Month is what it used of its month.
+func (a *agentRow) Month() used {
+	return used{Money: a.Quota.ThisMonth.Used, Of: a.Quota.MonthlyAmount}
+}
+
+// Supervisor reports whether the agent approves the payouts of others.
+func (a *agentRow) Supervisor() bool { return slices.Contains(a.Permissions, domain.PermissionApprove) }
+
+// Idle tells why somebody can't pay: "permissions", "disabled" for a disabled quota, "quota" for none, or "" for who can.
+func (a *agentRow) Idle() string {
+	switch {
+	case a.CanPay:
+		return ""
+	case !domain.PermitsPaying(a.Permissions):
+		return "permissions"
+	case a.Agent.Quota == "disabled":
+		return "disabled"
+	}
+	return "quota"
+}
+
+var allPermissions = []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport}
+
+// suggestedQuota is what the form for a new agent begins with: enough for a day of customer
+// service, and little enough to lose.
+type suggestedQuota struct{ PerPayout, Daily, Count, Monthly string }
+
+func (v *visit) suggestedQuota() suggestedQuota {
+	q := defaults.Quota("", domain.Currency(v.about.Profile.Currency))
+	return suggestedQuota{q.PerPayout.Amount(), q.DailyAmount.Amount(), strconv.Itoa(q.DailyCount), q.MonthlyAmount.Amount()}
+}
+
+func showTeam(v *visit) (any, error) {
+	list, err := v.merchant.Agents(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	view := &teamView{
+		Form: v.newForm(), Owner: v.about.Owner, Phone: v.about.OwnerPhone, Exemption: v.about.Exemption, Exempt: !isZero(v.about.Exemption),
+		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
+		Suggested: v.suggestedQuota(), SingleShop: v.isSingleShop(), Stops: v.can("remove-agent"),
+	}
+	if v.can("change-owner") && v.can("list-merchants") {
+		view.HandOver = shopsPath + escape(v.merchant.ID()) + "#new-owner"
+	}
+	if v.showsDeveloperParts() {
+		view.Approvers = v.approvers(list.Agents)
+	}
+	p, err := v.nextPolicy()
+	if err != nil {
+		return nil, err
+	}
+	if p.SMSExemptMax != nil {
+		view.ExemptMax = new(minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
+		view.Exemption, view.Except = *lower(view.ExemptMax, view.Exemption, p.SMSExemptMax.Currency), v.exemptionLimits(p)
+	} else {
+		view.Exempt = false // the policy allows none
+	}
+	if view.Typed, err = v.typedExemption(p); err != nil {
+		return nil, err
+	}
+	if view.Finance, err = v.staffLogins(domain.RoleFinance, ""); err != nil {
+		return nil, err
+	}
+	if view.Cover, err = v.cover(); err != nil {
+		return nil, err
+	}
+	if view.Password, err = v.verifiesByPassword(); err != nil {
+		return nil, err
+	}
+	after := v.URL.Query().Get("cursor")
+	first, _ := slices.BinarySearchFunc(list.Agents, after, func(a types.Agent, id string) int { return strings.Compare(a.ID, id+"\x00") })
+	shown := list.Agents[first:]
+	next := ""
+	if len(shown) > agentsShown {
+		shown = shown[:agentsShown]
+		next = shown[agentsShown-1].ID
+	}
+	view.Pager = v.newPager(next)
+	for _, a := range shown {
+		view.Agents = append(view.Agents, agentRow{Agent: a, Href: Root + "/team/" + escape(a.ID)})
+	}
+	err = v.quotasOf(view.Agents)
+	for i, a := range view.Agents {
+		view.Agents[i].Tighter = v.tighterLimits(p, a.Quota)
+	}
+	return view, err
+}
+
+// quotasOf fills in the quotas of agents, who are in order as quotas are.
+func (v *visit) quotasOf(agents []agentRow) error {
+	missing := 0
+	for _, a := range agents {
+		if a.Agent.Quota != "none" {
+			missing++
+		}
+	}
+	if missing == 0 {
+		return nil
+	}
+	for q, err := range v.merchant.Quotas(v.Context()) {
+		if err != nil {
+			return err
+		}
+		i, found := slices.BinarySearchFunc(agents, q.Agent, func(a agentRow, id string) int { return strings.Compare(a.ID, id) })
+		if !found || agents[i].Agent.Quota == "none" { // the list also has what was paid under a deleted quota
+			continue
+		}
+		agents[i].Quota = &q
+		if missing--; missing == 0 {
+			break
+		}
+	}
+	return nil
+}
+
+// isZero tells whether there is no money in an amount.
+func isZero(m types.Money) bool { return strings.Trim(m.Amount, "0.") == "" }
+
+// actOnTeam does what the pressed button says.
+func (v *visit) actOnTeam() (any, error) {
+	switch v.action() {
+	case "add":
+		to, err := v.addAgent()
+		if err != nil {
+			return nil, err
+		}
+		return v.goTo(to)
+	case "add_automated":
+		return v.addAutomatedAgent()
+	case "stop_agent":
+		return v.stopAutomatedAgent()
+	case "exempt":
+		return v.setExemption()
+	case "cover":
+		return v.setCover()
+	case "phone":
+		return v.changeOwnPhone()
+	}
+	return v.actOnFinance()
+}
+
+func (v *visit) setExemption() (any, error) {
+	e, err := v.edit()
+	if err != nil {
+		return nil, err
+	}
+	upTo := types.Money{Amount: "0", Currency: v.about.Profile.Currency}
+	if text := e.form.text("upto"); strings.Trim(text, "0.") != "" {
+		if upTo, err = v.money(text); err != nil {
+			return nil, err
+		}
+	}
+	answer, err := v.merchant.PutSMSExemption(v.Context(), types.Exemption{Max: upTo, TypedAccounts: e.form.text("typed_accounts") != ""}, v.key(""))
+	if err := e.saved(answer.Replayed, err); err != nil {
+		return nil, err
+	}
+	return v.goTo(Root + "/team")
+}
+
+// addAgent adds somebody, who can pay at once if that is wanted: each part has a key of its
+// own, so that a form that is sent again goes on where it was.
+func (v *visit) addAgent() (to string, err error) {
+	m, ctx, id := v.merchant, v.Context(), strings.TrimSpace(v.PostFormValue("id"))
+	pays := v.PostFormValue("pays") != ""
+	quota, err := v.quotaTyped()
+	if err != nil && pays {
+		return "", err
+	}
+	to = Root + "/team/" + escape(id)
+	_, err = m.AddAgent(ctx, types.Operator{ID: id, Phone: v.PostFormValue("phone")}, v.key("add"))
+	if err != nil || !pays {
+		return to, err
+	}
+	if _, err = m.GrantPermissions(ctx, id, allPermissions, v.key("grant")); err == nil {
+		_, err = m.SetQuota(ctx, id, quota, v.key("quota"))
+	}
+	if refused, ok := errors.AsType[*types.Problem](err); ok && client.IsRefusal(refused) {
+		return to, nil // the agent is there, and its page shows what is missing
+	}
+	return to, err
+}

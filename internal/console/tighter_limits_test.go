@@ -1,0 +1,110 @@
+package console
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+)
+
+func TestOwnerRaisesWhatStopsAnAgentBelowHerQuota(t *testing.T) {
+	t.Parallel()
+	const amy = Root + "/team/amy"
+	s := newClearingSite(t)
+	typedLimit := english("team.tighter.payee_review_max", "amount", "¥50.00")
+	payTyped := func(account string) domain.PayoutState {
+		t.Helper()
+		order := "for-" + account
+		facts := types.OrderFacts{State: domain.OrderCompleted, Customer: "buyer-" + account, Total: types.Money{Amount: "400", Currency: "CNY"}}
+		s.must(s.As(apitest.Platform).Merchant("m1").PutOrders(t.Context(), []types.OrderPut{{OrderNo: order, OrderFacts: facts}}))
+		asked := s.amy.act(Root+"/pay", "ask", "order", order, "amount", "80", "reason", "shipping", "payee_kind", "alipay", "payee", account, "payee_name", "Li Lei")
+		if readDocument(t, asked).find("name", "code") != nil {
+			s.enterCode(s.amy, asked)
+		} else { // her code covers it
+			asked = s.amy.confirmed(asked)
+		}
+		payout, err := s.owner().Payout(t.Context(), payoutAt(asked))
+		s.must(nil, err)
+		return domain.PayoutState(payout.Status)
+	}
+
+	s.wang.act(amy, "quota", "per_payout", "50").lacks(t, typedLimit)
+	page := s.wang.act(amy, "quota", "per_payout", "100")
+	page.has(t, typedLimit, `name="payee_review_max"`)
+	page.lacks(t, `name="amount_max"`)
+	s.wang.get(Root+"/team").has(t, typedLimit)
+	s.amy.get(amy).lacks(t, `name="payee_review_max"`)
+	if state := payTyped("13812340001"); state != domain.AwaitingApproval {
+		t.Errorf("above the limit for typed accounts, the payout is %s", state)
+	}
+
+	s.wang.pressOn(page, "limits", "payee_review_max", "much").hasStatus(t, http.StatusUnprocessableEntity)
+	want := s.latestPolicy()
+	want.PayeeReviewMax.Minor = 100_00
+	saved := s.wang.confirmed(s.wang.pressOn(page, "limits", "payee_review_max", "100"))
+	s.wang.expect(saved, amy, `class="saved"`)
+	saved.lacks(t, `name="payee_review_max"`)
+	if diff := cmp.Diff(want, s.latestPolicy()); diff != "" {
+		t.Errorf("policy (-want +got):\n%s", diff)
+	}
+	if state := payTyped("13812340002"); state == domain.AwaitingApproval {
+		t.Error("within her quota, the payout still needs approval")
+	}
+}
+
+func TestTighterLimits(t *testing.T) {
+	t.Parallel()
+	yuan := func(n int64) *domain.Money { return &domain.Money{Minor: n * 100, Currency: "CNY"} }
+	hundred := &types.Money{Amount: "100.00", Currency: "CNY"}
+	share := new(domain.Percent(30_0000))
+	for _, c := range []struct {
+		policy domain.Policy
+		quota  *types.Quota
+		want   string
+	}{
+		{domain.Policy{AmountMax: yuan(1)}, nil, "[]"},
+		{domain.Policy{AmountMax: yuan(100)}, &types.Quota{PerPayout: hundred}, "[]"},
+		{domain.Policy{AmountMax: yuan(100)}, &types.Quota{DailyAmount: hundred}, "[]"},
+		{domain.Policy{AmountMax: yuan(100)}, &types.Quota{}, "[amount_max]"},
+		{domain.Policy{PayeeReviewMax: yuan(99)}, &types.Quota{PerPayout: hundred}, "[]"},
+		{domain.Policy{PayeeNotOnOrder: domain.PayeeRequireApproval}, &types.Quota{PerPayout: hundred}, "[payee_review_max]"},
+		{domain.Policy{OrderPercentMax: share}, &types.Quota{PerPayout: hundred}, "[order_percent_max]"},
+		{domain.Policy{OrderPercentMax: new(domain.Percent(100_0000))}, &types.Quota{PerPayout: hundred}, "[]"},
+		{domain.Policy{ApprovalPercent: share}, &types.Quota{PerPayout: hundred}, "[approval_floor]"},
+		{domain.Policy{ApprovalPercent: share, ApprovalFloor: yuan(99)}, &types.Quota{PerPayout: hundred}, "[approval_floor]"},
+		{domain.Policy{ApprovalPercent: share, ApprovalFloor: yuan(100)}, &types.Quota{PerPayout: hundred}, "[]"},
+		{
+			domain.Policy{PlatformApprovalAbove: yuan(99), CustomerDailyAmount: yuan(99), MerchantDailyAmount: yuan(99)},
+			&types.Quota{PerPayout: hundred},
+			"[platform_approval_above customer_daily_amount merchant_daily_amount]",
+		},
+	} {
+		var keys []string
+		for _, l := range (&visit{lang: "en"}).tighterLimits(&c.policy, c.quota) {
+			keys = append(keys, l.key)
+		}
+		if got := fmt.Sprint(keys); got != c.want {
+			t.Errorf("%+v under %+v: got %s, want %s", c.quota, c.policy, got, c.want)
+		}
+	}
+}
+
+func TestCountLimitsKeepThePolicyValid(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	for _, step := range []struct {
+		count string
+		days  int
+	}{{"", 0}, {"5", customerDays}} {
+		s.wang.confirmed(s.wang.act(standardPolicy, "limits", "customer_count_max", step.count))
+		if p := s.latestPolicy(); p.CustomerCountDays != step.days {
+			t.Errorf("a count of %q has a period of %d days", step.count, p.CustomerCountDays)
+		}
+	}
+	s.wang.pressOn(s.wang.get(standardPolicy), "limits", "payee_customers_max", "").has(t, `id="e-payee_customers_max"`)
+}

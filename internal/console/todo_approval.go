@@ -1,0 +1,208 @@
+package console
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// approvalsInList limits the size, queries and downloads of one page. Later rows link to their payout.
+// A batch has no photos, and is always listed whole.
+const approvalsInList = 20
+
+// completeApprovals loads the photos and accounts of the approvals that the user can decide in the list.
+func (v *visit) completeApprovals(rows []taskRow, rejections map[string]rejection) error {
+	shown := 0
+	for i := range rows {
+		row := &rows[i]
+		row.Decide = row.Decide && (row.Batch != "" || shown < approvalsInList)
+		if !row.Decide {
+			continue
+		}
+		if row.Batch == "" {
+			shown++
+		}
+		if err := row.addEvidence(v); err != nil {
+			return err
+		}
+		if err := row.explainClosing(v); err != nil {
+			return err
+		}
+		if err := row.addClosings(v); err != nil {
+			return err
+		}
+		if rejections[row.OrderNo].text == "" {
+			continue
+		}
+		rejection, err := v.lastRejection(row.OrderNo) // with its reason
+		if err != nil {
+			return err
+		}
+		row.Rejection = rejection
+	}
+	return nil
+}
+
+// obstaclesInList limits the queries of one page. Later rows link to their payout.
+const obstaclesInList = 50
+
+// explainObstacles says why the person cannot approve a payout: a rule refuses it, or it is somebody else's to decide.
+func (v *visit) explainObstacles(rows []taskRow) error {
+	isOwner, asked := v.caller.Role == string(domain.RoleOwner), 0
+	for i := 0; i < len(rows) && asked < obstaclesInList; i++ {
+		row := &rows[i]
+		reserved := isOwner && row.Kind == "approval" && !row.Yours
+		hindered := row.Blocked || reserved
+		if !hindered || row.RequesterRemoved {
+			continue
+		}
+		asked++
+		p, err := v.merchant.Payout(v.Context(), row.PayoutNo)
+		switch {
+		case err != nil:
+			return err
+		case p.Waiting == nil: // it has just been decided
+		case len(p.Waiting.BlockedBy) > 0:
+			row.Why = v.say("todo.approval.blocked.why", "why", v.rule(&p.Waiting.BlockedBy[0]).What)
+		case !row.Blocked:
+			row.Why = v.otherApprover(p.Waiting, v.isCaller(p.RequestedBy))
+		}
+	}
+	return nil
+}
+
+// explainClosing gives the reason of a decision not to pay, which approving would overrule.
+func (r *taskRow) explainClosing(v *visit) error {
+	for i, f := range domain.Each(r.Task.Over) {
+		if f.Rule != string(domain.RuleReplacementAtRisk) || f.Name != "closed" {
+			continue
+		}
+		p, err := v.merchant.Payout(v.Context(), f.Earlier)
+		if err != nil {
+			return err
+		}
+		if p.Closed != nil {
+			r.Over[i].What = v.say("unpaid.closed", "who", v.who(p.Closed.By), "why", p.Closed.Why)
+		}
+	}
+	return nil
+}
+
+// addClosings names the closed payouts that a request comes on top of. Their customer may have been
+// compensated in another way.
+func (r *taskRow) addClosings(v *visit) error {
+	for some := range slices.Chunk(domain.Each(r.AdditionalTo), payoutsPerFilter) {
+		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
+		if err != nil {
+			return err
+		}
+		for _, p := range page.Payouts {
+			if p.Closed != nil {
+				money, _ := showMoney(p.Money) // the API wrote it
+				r.Closings = append(r.Closings, v.say("todo.approval.closed", "money", money, "why", p.Closed.Why))
+			}
+		}
+	}
+	return nil
+}
+
+func (r *taskRow) addEvidence(v *visit) error {
+	if r.Attachments > 0 {
+		files, err := v.attachments(r.PayoutNo, "", false)
+		if err != nil {
+			return err
+		}
+		r.Pictures = files.Pictures()
+		r.Attachments -= len(r.Pictures)
+	}
+	if r.Replaces == "" && !r.namesAccount {
+		return nil
+	}
+	p, err := v.merchant.Payout(v.Context(), r.PayoutNo)
+	if err != nil {
+		return err
+	}
+	r.Payout = &p
+	earlier, err := v.picturesOfReplaced(&p)
+	r.Pictures = append(r.Pictures, earlier...)
+	return err
+}
+
+// decideInList approves or rejects the payout of a row, and returns where to go on.
+func (v *visit) decideInList() (next string, err error) {
+	no := v.PostFormValue("payout")
+	if err := v.checkRowIsCurrent(no); err != nil {
+		return "", err
+	}
+	act := v.actOnPayment
+	if v.action() == "approve" { // its row is the confirmation
+		act = v.decidePayment
+	}
+	answer, err := act(no)
+	if client.IsRefusal(err) { // approving may have found a larger excess
+		if changed := v.checkRowIsCurrent(no); changed != nil {
+			return "", changed
+		}
+	}
+	if err != nil {
+		return "", err
+	}
+	return v.afterApproval(no, answer.Value.Status), nil
+}
+
+// takeOver cancels a removed agent's request, and returns the Pay form that replaces it. Its customer is
+// listed as unpaid until that form is sent.
+func (v *visit) takeOver(no string) (next string, err error) {
+	p, err := v.merchant.Payout(v.Context(), no)
+	if err != nil {
+		return "", err
+	}
+	orphaned := p.Waiting != nil && p.Waiting.RequesterRemoved
+	if !orphaned && p.Status != string(domain.Cancelled) { // the row is out of date
+		return "", v.wrong("todo.take_over.late", "state", v.label(explain.State, p.Status))
+	}
+	_, err = v.merchant.CancelStillUnpaid(v.Context(), no, "", v.key("take-over-"+no))
+	return withMerchant(payAgainAddress(p.OrderNo, no), v.merchant.ID()), err
+}
+
+// afterApproval is the payout's page if its code comes to this user, and otherwise To do.
+func (v *visit) afterApproval(no, status string) string {
+	if status != string(domain.AwaitingSMS) {
+		return todoAddress
+	}
+	p, err := v.merchant.Payout(v.Context(), no)
+	if err == nil && p.Waiting != nil && (v.isCaller(p.RequestedBy) || v.isApprover(p.Waiting)) {
+		return payoutAddress(no)
+	}
+	return todoAddress // it is approved, whatever the query did
+}
+
+// checkRowIsCurrent refuses an approval whose limits or order are no longer as its row showed them.
+func (v *visit) checkRowIsCurrent(no string) error {
+	if v.action() != "approve" {
+		return nil
+	}
+	p, err := v.merchant.Payout(v.Context(), no)
+	if err != nil || p.Waiting == nil || p.Waiting.For != "approval" { // then the ledger answers
+		return err
+	}
+	if p.Waiting.RequesterRemoved {
+		return v.wrong("todo.removed")
+	}
+	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
+	if err != nil {
+		return err
+	}
+	asShown := func(t types.Task) bool {
+		return t.Kind == "approval" && t.PayoutNo == no && taskRow{Task: t}.OrderShown() == v.PostFormValue("order_shown")
+	}
+	if p.Waiting.Figures == v.PostFormValue("shown") && slices.ContainsFunc(tasks.Tasks, asShown) {
+		return nil
+	}
+	money, _ := showMoney(p.Money) // the API wrote it
+	return v.wrong("todo.approval.changed", "money", money, "order", p.OrderNo)
+}

@@ -1,0 +1,94 @@
+package console
+
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/payout/todo"
+)
+
+// The doubts that make a row of To do stand out, as the keys of their headings. They change no decision.
+const (
+	doubtTwice  = "todo.doubt.twice"
+	doubtPerson = "todo.doubt.person"
+	doubtOrder  = "todo.doubt.order"
+)
+
+// doubtOf is "" for a routine reason to ask for approval.
+func doubtOf(f types.Failure) string {
+	switch domain.Rule(f.Rule) {
+	case domain.RuleDuplicateSuspected, domain.RuleReplacementAtRisk:
+		return doubtTwice
+	case domain.RulePayeeDisputed, domain.RulePayeeLimitExceeded:
+		return doubtPerson
+	case domain.RulePayeeNotOnOrder:
+		if f.Name == string(domain.PayeeReplaced) || f.Name == "seen_by_former_agent" {
+			return doubtPerson
+		}
+	}
+	return ""
+}
+
+// Doubts are the headings of a row that may pay twice, pay the wrong person, or rest on a false order.
+func (r taskRow) Doubts() (all []string) {
+	if r.OtherPayout != "" || r.asksAbout(doubtTwice, r.mayPayTwice()) {
+		all = append(all, doubtTwice)
+	}
+	if r.asksAbout(doubtPerson, r.mayPayStranger()) {
+		all = append(all, doubtPerson)
+	}
+	if r.asksAbout(doubtOrder, r.isContradicted()) {
+		all = append(all, doubtOrder)
+	}
+	return all
+}
+
+// asksAbout reports whether the person has to settle a doubt, which a rule or another sign has raised.
+func (r taskRow) asksAbout(doubt string, hasSign bool) bool {
+	raised := hasSign || slices.ContainsFunc(domain.Each(r.Task.Over), func(f types.Failure) bool { return doubtOf(f) == doubt })
+	decides := r.Yours || r.Kind == todo.EmptyWallet
+	return decides && raised
+}
+
+func (r taskRow) mayPayTwice() bool {
+	onTop := r.OtherPayouts != nil && r.AdditionalTo != nil && !r.Upheld
+	sameAgain := r.OtherPayouts != nil && amountOf(r.OtherPayouts) == amountOf(r.Money)
+	repeats := onTop || sameAgain || r.SameAmount != "" || r.SameExternal != "" || r.Resend != ""
+	mayBeSettled := r.PaidLater != "" || len(r.Elsewhere)+len(r.Closings) > 0
+	mayHaveArrived := r.Again != "" && r.Replaceable == "at_risk"
+	return repeats || mayBeSettled || mayHaveArrived
+}
+
+func (r taskRow) mayPayStranger() bool {
+	collectedBefore := r.Payout != nil && r.Payout.Waiting != nil && r.Payout.Waiting.OtherCustomers > 0
+	// One namesake is common. In a batch, though, nobody has seen each customer give their account.
+	sharesHolder := r.SameHolder > 1 || r.SameHolder > 0 && r.Batch != ""
+	collects := collectedBefore || r.SameAccount+r.OtherOrders > 0 || sharesHolder
+	otherCustomer := r.TypedOrder != nil && r.TypedOrder.OtherCustomer != ""
+	return collects || otherCustomer || r.EarlierPayee != "" || r.PayeeOrigin == string(domain.PayeeReplaced)
+}
+
+// isContradicted reports whether the upload has another total than a typed order, or a state that allows no payout.
+func (r taskRow) isContradicted() bool {
+	if check := r.TypedOrder; check != nil {
+		return check.Stopped || check.TypedTotal != check.UploadedTotal
+	}
+	return r.Kind == todo.Review && r.Detail == string(domain.TypedStopped)
+}
+
+// approvalReasons say why an approval is needed.
+type approvalReasons struct{ Doubts, Routine []string }
+
+// Reasons leave out a typed order, which has its own line.
+func (r taskRow) Reasons() (all approvalReasons) {
+	for i, f := range domain.Each(r.Task.Over) {
+		switch {
+		case doubtOf(f) != "":
+			all.Doubts = append(all.Doubts, r.Over[i].What)
+		case f.Rule != string(domain.RuleOrderTyped):
+			all.Routine = append(all.Routine, r.Over[i].What)
+		}
+	}
+	return all
+}

@@ -1,0 +1,87 @@
+package console
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/orders"
+	"github.com/amends-ledger/amends/internal/orders/purchase"
+)
+
+// recheckOrders has an approval read its order again, as in a server.
+func (s *site) recheckOrders() {
+	for _, l := range s.ledgers {
+		l.LookAgain(purchase.Finder{Orders: s.options.Orders.(*orders.File), Ledger: l}.OfPayout)
+	}
+}
+
+// fillToDo leaves twelve rows for the owner to decide, and returns two of the four risky payouts. The others are
+// on typed orders that the upload contradicts.
+func (s *clearingSite) fillToDo() (twice, stranger string) {
+	s.recheckOrders()
+	s.allowTypedOrders()
+	names := []string{"林梅", "张伟", "孙丽", "王芳", "陈静", "刘洋", "赵敏", "周杰", "吴桐", "郑爽", "何平", "高远"}
+	order := func(i int) string { return fmt.Sprint("41283746773550013", 10+i) }
+	customer := func(i int) string { return fmt.Sprint("山间小鹿", i) }
+	account := func(i int) string { return fmt.Sprintf("62000000000003%02d, %s", i, names[i]) }
+	request := func(i int, amount string) types.PayoutRequest {
+		s.uploadOrder(order(i), customer(i), "399.00")
+		return types.PayoutRequest{OrderNo: order(i), Money: apitest.CNY(amount), Reason: "quality", Payee: "bank:" + account(i)}
+	}
+	for i := range 5 {
+		s.send(request(i, fmt.Sprint(55+i, ".00")), "AWAITING_APPROVAL")
+	}
+	paid := s.send(request(5, "30.00"), "PAID")
+	again := request(5, "28.00")
+	again.AdditionalTo = &[]string{paid}
+	twice = s.send(again, "AWAITING_APPROVAL")
+	pasted := request(6, "12.00")
+	other := request(11, "5.00")
+	pasted.Payee = other.Payee
+	s.must(s.owner().Review(s.t.Context(), []string{paid, s.send(other, "PAID")}))
+	stranger = s.send(pasted, "AWAITING_APPROVAL")
+	for i := 7; i < 11; i++ {
+		s.requestOnTyped(order(i), customer(i), account(i))
+	}
+	s.uploadOrder(order(8), customer(8), "128.00")
+	s.uploadOrder(order(9), customer(9), "98.00")
+	s.must(nil, s.platform().PutOrder(s.t.Context(), order(10), types.OrderFacts{State: "cancelled", Customer: customer(10), Total: apitest.CNY("128.00")}))
+	s.requestBatch(3)
+	return twice, stranger
+}
+
+func TestOnlyDoubtsStandOut(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	twice, stranger := s.fillToDo()
+	_, list, _ := strings.Cut(s.wang.get(todoAddress).html, `class="task-rows"`)
+	list, _, _ = strings.Cut(list, "</ul>")
+	rows := strings.Split(list, "<li")[1:]
+	if len(rows) != 12 {
+		t.Fatalf("To do has %d rows", len(rows))
+	}
+	for i, row := range rows {
+		risky, blocked := i < 4, strings.Contains(row, "Cannot be approved: ")
+		if strings.Contains(row, `class="flag"`) != risky || strings.Contains(row, `class="main"`) == (risky || blocked) {
+			t.Errorf("row %d: %s", i+1, row)
+		}
+	}
+	for no, doubt := range map[string]string{twice: doubtTwice, stranger: doubtPerson} {
+		if !slices.ContainsFunc(rows, func(row string) bool { return strings.Contains(row, no) && strings.Contains(row, english(doubt)) }) {
+			t.Errorf("%s lacks %s", no, doubt)
+		}
+	}
+}
+
+func TestOneNamesakeIsNoDoubt(t *testing.T) {
+	t.Parallel()
+	for namesakes, want := range []bool{false, false, true} {
+		if got := (taskRow{Task: types.Task{SameHolder: namesakes}}).mayPayStranger(); got != want {
+			t.Errorf("%d other customers have an account holder of this name: %t", namesakes, got)
+		}
+	}
+}

@@ -1,0 +1,24 @@
+package console
+
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/internal/payout/todo"
+)
+
+func TestEveryKindOfTaskHasATitle(t *testing.T) {
+	for _, kind := range todo.Kinds() {
+		if !hasText("todo." + kind) {
+			t.Errorf("no message describes a task of the kind %s", kind)
+		}
+	}
+}
+
+// A general message would be wrong for some of them.
+func TestEveryActionOfToDoSaysWhatItDid(t *testing.T) {
+	for _, action := range todoPage.actions {
+		if !hasText("saved.todo." + action) {
+			t.Errorf("no message confirms %s", action)
+		}
+	}
+}

@@ -1,0 +1,250 @@
+package console
+
+import (
+	"encoding/csv"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/report/export"
+	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/texts"
+)
+
+var (
+	chinese = []explain.Lang{explain.Simplified, explain.Traditional}
+	// englishPhrase matches two lowercase words in a row, which no key, code or example has.
+	englishPhrase = regexp.MustCompile(`\b[a-z]{2,} [a-z]{2,}\b`)
+)
+
+// errorsOn is the text of the error messages on a page.
+func errorsOn(t *testing.T, page shown) string {
+	t.Helper()
+	var b strings.Builder
+	for n := range readDocument(t, page).root.Descendants() {
+		if class := strings.Fields(attribute(n, "class")); slices.Contains(class, "problem") || slices.Contains(class, "mistakes") || slices.Contains(class, "error") || slices.Contains(class, "no") {
+			b.WriteString(textOf(n))
+		}
+	}
+	return b.String()
+}
+
+// Input that only the API or a parser rejects is explained in the language of the page.
+func TestValidationErrorsAreTranslated(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	owner, platform := s.as(apitest.Owner), s.as(apitest.Platform)
+	pay := func(pairs ...string) shown {
+		return owner.post(Root+"/pay", append([]string{"key", "k", "do", "check", "order", "o1", "amount", "1.00", "reason", "shipping"}, pairs...)...)
+	}
+	profile := func(zone string) shown {
+		return platform.post(Root+"/platform/merchants/m1", "key", "k", "do", "profile", "zone", zone, "currency", "CNY", "policy", "standard")
+	}
+	draft := func(lines string) shown {
+		return platform.post(Root+"/platform/policies", "key", "k", "do", "check", "document", "name: a\ncurrency: CNY\n"+lines)
+	}
+	batch := func(table string) shown { return owner.post(Root+"/several", "do", "judge", "table", table) }
+	for _, lang := range chinese {
+		owner.lang, platform.lang = string(lang), string(lang)
+		for name, c := range map[string]struct {
+			page shown
+			want string
+		}{
+			"payee":      {pay("payee_kind", "bank", "payee", "x"), say(lang, "pay.payee.wrong.bank")},
+			"long note":  {pay("buyer_note", strings.Repeat("长", 300)), say(lang, "problem.wrong.field", "field", say(lang, "column.buyer_note"))},
+			"phone":      {owner.post(Root+"/team", "key", "k", "do", "phone", "phone", "abc"), say(lang, "problem.field.phone")},
+			"time zone":  {profile("Mars/Olympus"), say(lang, "problem.field.zone")},
+			"month":      {owner.get(Root + "/wallet?month=2026-13"), say(lang, "problem.field.month")},
+			"cursor":     {owner.get(Root + "/records?cursor=x"), say(lang, "problem.stale")},
+			"amount":     {draft("amount_max: 200\n"), say(lang, "policy.expected.amount")},
+			"range":      {draft("sms_digits: 3\n"), say(lang, "policy.expected.count", "least", 4, "most", 10)},
+			"policy key": {draft("amount_mix: 1\n"), say(lang, "policy.invalid.line", "line", 3)},
+			"column":     {batch("order_no,reason\no1,shipping\n"), say(lang, "several.fault.column.missing", "field", say(lang, "several.field.amount"))},
+		} {
+			if got := errorsOn(t, c.page); !strings.Contains(got, c.want) || englishPhrase.MatchString(got) {
+				t.Errorf("%s, %s: the page says %q, want %q and no English", lang, name, got, c.want)
+			}
+		}
+		batch("order_no,amount,reason,payee\no1,1.00,shipping,622202666\n").has(t, say(lang, "several.account"))
+	}
+	owner.lang = string(explain.English)
+	if got := errorsOn(t, pay("payee", "622202666")); !englishPhrase.MatchString(got) {
+		t.Errorf("the test does not recognize English: %q", got)
+	}
+}
+
+// Whatever the API rejects, and however it words that, a Chinese page does not quote it.
+func TestAPIMessagesStayOffChinesePages(t *testing.T) {
+	t.Parallel()
+	const quoted = "words of the API"
+	for status := http.StatusBadRequest; status <= http.StatusNetworkAuthenticationRequired; status++ {
+		for _, errs := range [][]types.Mistake{nil, {{Message: quoted}}, {{Location: "body.new_field", Message: quoted}, {Location: "body.phone", Message: quoted}}} {
+			p := &types.Problem{Status: status, Code: "NEW_CODE", Title: quoted, Detail: quoted, Why: quoted, Hint: quoted, Errors: errs}
+			for _, lang := range chinese {
+				box := (&visit{lang: lang}).problem(p)
+				if box.Detail == "" || len(box.Notes) > 0 || englishPhrase.MatchString(box.Title+box.Detail) {
+					t.Fatalf("%s, status %d: %+v", lang, status, box)
+				}
+			}
+		}
+	}
+}
+
+// An invalid value of any policy key is explained by what that key accepts.
+func TestPolicyErrorsAreTranslated(t *testing.T) {
+	t.Parallel()
+	for _, k := range policy.Keys() {
+		_, _, mistakes := policy.Parse("", []byte("name: a\ncurrency: CNY\n"+k.Name+": [[]]\n"))
+		if len(mistakes) == 0 {
+			t.Fatalf("%s accepts a nested list", k.Name)
+		}
+		for _, lang := range chinese {
+			got := (&visit{lang: lang}).policyError(mistakes[0])
+			if !strings.Contains(got, k.Name) || strings.Contains(got, "policy.expected") || englishPhrase.MatchString(got) {
+				t.Errorf("%s: %s became %q", lang, mistakes[0], got)
+			}
+		}
+	}
+}
+
+// Every hint that names a command is replaced by a whole sentence of the console's own.
+func TestHintsAreNotCLIHints(t *testing.T) {
+	t.Parallel()
+	c, replaced := &Console{pages: table()}, 0
+	for _, name := range texts.In("en").Names() {
+		variant, isHint := strings.CutSuffix(strings.TrimPrefix(name, "refusal."), ".try")
+		if !isHint || !strings.HasPrefix(name, "refusal.") || !strings.Contains(message(name), "{do:") {
+			continue
+		}
+		replaced++
+		rule, limit, _ := strings.Cut(variant, "/")
+		for _, lang := range explain.Langs() {
+			words := texts.In(string(lang))
+			hint, _ := words.Text(name)
+			hint = words.Fill(hint, func(string) string { return commandStart + "x" })
+			steps := (&visit{c: c, lang: lang}).advice(&types.Failure{Rule: rule, Name: limit, Try: hint})
+			if len(steps) != 1 || steps[0].Text != say(lang, "advice."+variant) && steps[0].Text != say(lang, "advice."+rule) {
+				t.Errorf("%s in %s: %+v", variant, lang, steps)
+			} else if text := steps[0].Text; !strings.HasSuffix(text, ".") && !strings.HasSuffix(text, "。") || strings.ContainsAny(text, ":：{") {
+				t.Errorf("%s in %s is not a sentence: %q", variant, lang, text)
+			}
+		}
+	}
+	if replaced < 50 {
+		t.Errorf("only %d hints name a command: the test does not see them", replaced)
+	}
+}
+
+// A hint links only to pages that the user may open.
+func TestHintLinks(t *testing.T) {
+	t.Parallel()
+	f := domain.Failure{Rule: domain.RuleQuotaMissing, Name: "amy"}
+	refused := &types.Failure{Rule: string(f.Rule), Try: explain.Failure(explain.English, f, explain.Context{Merchant: "m1"}).Try}
+	v := &visit{c: &Console{pages: table()}, lang: explain.English}
+	if steps := v.advice(refused); len(steps) != 1 {
+		t.Errorf("without access: %+v", steps)
+	}
+	v.caller.Operations = agentPage.needs
+	if steps := v.advice(refused); len(steps) != 2 || steps[1].Href != Root+"/team/amy" {
+		t.Errorf("with access: %+v", steps)
+	}
+}
+
+// The console has no flags, so no error in an uploaded file may name one.
+func TestFileErrorsNameNoFlags(t *testing.T) {
+	t.Parallel()
+	for _, name := range texts.In("en").Names() {
+		kind, _, _ := strings.Cut(name, ".")
+		if !slices.Contains([]string{"fault", "order", "orders", "currency", "passed", "bill"}, kind) {
+			continue
+		}
+		shown := []string{uploadText(name)}
+		if hasText("several." + name) { // on the page for batches
+			shown = append(shown, "several."+name)
+		}
+		for _, name := range shown {
+			for _, lang := range explain.Langs() {
+				if text, _ := texts.In(string(lang)).Text(name); strings.Contains(text, "--") || strings.Contains(text, commandStart) {
+					t.Errorf("%s in %s: %s", name, lang, text)
+				}
+			}
+		}
+	}
+}
+
+// firstRecord is the first row of a CSV file by heading.
+func firstRecord(t *testing.T, file string) map[string]string {
+	t.Helper()
+	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(file, "\ufeff"))).ReadAll()
+	if err != nil || len(rows) < 2 {
+		t.Fatalf("%v: %s", err, file)
+	}
+	record := map[string]string{}
+	for i, heading := range rows[0] {
+		record[heading] = rows[1][i]
+	}
+	if len(record) != len(rows[0]) {
+		t.Errorf("headings repeat: %q", rows[0])
+	}
+	return record
+}
+
+// Chinese downloads have labels. English ones, and exports that set only a language, keep the codes.
+func TestExportValuesAreTranslated(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.refuse("o2")
+	owner := s.as(apitest.Owner)
+	download := func(what string) map[string]string {
+		return firstRecord(t, owner.post(Root+"/exports", "what", what, "format", "csv").html)
+	}
+	codes := download("payouts")
+	if codes["status"] != "REFUSED" || codes["requested_by"] != "agent/amy" {
+		t.Fatalf("in English: %v", codes)
+	}
+	m := s.As(apitest.Owner).Merchant("m1")
+	for _, lang := range chinese {
+		owner.lang = string(lang)
+		header := export.Headers(string(lang))
+		labels := download("payouts")
+		for heading, want := range map[string]string{
+			header("status"):                      say(lang, "label.state.REFUSED"),
+			header("failure_code"):                say(lang, "refusal."+codes["failure_code"]),
+			header("entry"):                       say(lang, "label.entry."+codes["entry"]),
+			header("requested_by"):                say(lang, "label.role.agent") + " amy",
+			header("amount"):                      codes["amount"],
+			say(lang, "header.translated.reason"): say(lang, "label.reason."+codes["reason"]),
+		} {
+			if labels[heading] != want {
+				t.Errorf("%s: %s is %q, want %q", lang, heading, labels[heading], want)
+			}
+		}
+		if got := download("wallet")[header("kind")]; got != say(lang, "label.wallet_entry.credit") {
+			t.Errorf("%s: the first wallet entry is %q", lang, got)
+		}
+
+		e, err := m.CreateExport(t.Context(), types.ExportRequest{What: "payouts", Language: string(lang)})
+		if err == nil {
+			e, err = m.AwaitExport(t.Context(), e.ID)
+		}
+		var file strings.Builder
+		if err == nil {
+			_, err = m.ExportFile(t.Context(), e, &file)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		plain := firstRecord(t, file.String())
+		for column, want := range codes {
+			if got := plain[header(column)]; got != want {
+				t.Errorf("%s without translate: %s is %q, want %q", lang, column, got, want)
+			}
+		}
+	}
+}

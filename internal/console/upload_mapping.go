@@ -1,0 +1,148 @@
+package console
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/internal/books/statementfile"
+	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/sheet/columns"
+)
+
+// The fields of a mapping are named by these prefixes. An empty one leaves the choice to detection.
+const (
+	columnPrefix, optionPrefix = "column_", "option_"
+	// unused is the choice not to read something.
+	unused = "-"
+)
+
+// selectField is a drop-down list.
+type selectField struct {
+	Name, Label, Value string
+	Choices            []keyValue // value and label
+}
+
+// selected is a list whose value is the submitted one, if it is among the choices.
+func (v *visit) selected(name, label string, choices []keyValue) selectField {
+	f := selectField{Name: name, Label: label, Value: v.PostFormValue(name), Choices: choices}
+	if !slices.ContainsFunc(choices, func(c keyValue) bool { return c.Key == f.Value }) {
+		f.Value = ""
+	}
+	return f
+}
+
+// uploadOptions are what a file cannot always show by itself.
+var uploadOptions = []struct {
+	name, about string // about is "" for every kind of table
+	values      []string
+}{
+	{"rows", columns.Orders, []string{columns.Add, columns.Same}},
+	{"totals", columns.Orders, []string{columns.BeforeRefunds, columns.AfterRefunds}},
+	{"negative", columns.Orders, []string{columns.Refund}},
+	{"dates", "", []string{columns.YearFirst, columns.DayFirst, columns.MonthFirst}},
+	{"decimal", "", []string{columns.Point, columns.Comma}},
+	{"encoding", "", []string{"utf-8", "gb18030", "big5", "windows-1252", "windows-1250", "windows-1251", "windows-1253", "windows-1257", "shift_jis", "euc-kr"}},
+}
+
+func (v *visit) optionFields(about string) (all []selectField) {
+	for _, o := range uploadOptions {
+		if o.about != "" && o.about != about {
+			continue
+		}
+		choices := []keyValue{{"", v.say("upload.automatic")}}
+		for _, value := range o.values {
+			label := strings.ToUpper(value)
+			if o.name != "encoding" {
+				label = v.say("upload.option." + o.name + "." + value)
+			}
+			choices = append(choices, keyValue{value, label})
+		}
+		all = append(all, v.selected(optionPrefix+o.name, v.say("upload.option."+o.name), choices))
+	}
+	if about != columns.Statement {
+		return all
+	}
+	automatic := keyValue{"", v.say("upload.automatic")}
+	return append(all,
+		v.selected(optionPrefix+"direction", v.say("upload.field.direction"), []keyValue{automatic, {"out", v.say("upload.direction.out")}, {"signed", v.say("upload.direction.signed")}}),
+		v.selected(optionPrefix+"balance", v.say("upload.field.balance"), []keyValue{automatic, {unused, v.say("upload.unused")}}))
+}
+
+// mappingOf is the detected mapping with the person's changes; nil if there are none.
+func mappingOf(detected *importer.Table, questions []columnQuestion, options []selectField) *columns.Layout {
+	chosen := map[string]string{}
+	for _, f := range options {
+		chosen[strings.TrimPrefix(f.Name, optionPrefix)] = f.Value
+	}
+	answered := slices.ContainsFunc(questions, func(q columnQuestion) bool { return q.Value != "" })
+	l, changed := &columns.Layout{}, answered || chosen["direction"] != "" || chosen["balance"] != ""
+	if changed {
+		l = detected.DetectedMapping()
+	}
+	answers := map[string][]string{} // by field: each sheet may have its own heading for it
+	for _, q := range questions {
+		q.apply(l)
+		answers[q.Value] = append(answers[q.Value], q.Label)
+		if q.further && l.Columns[q.Value] != nil {
+			l.Columns[q.Value] = answers[q.Value]
+		}
+	}
+	if len(detected.Further) > 0 { // their other columns are still detected
+		l.Marks = nil
+	}
+	if chosen["direction"] != "" {
+		delete(l.Columns, "direction")
+		l.Fixed["direction"] = chosen["direction"]
+	}
+	if chosen["balance"] == unused {
+		delete(l.Columns, "balance")
+		l.Ignored = append(slices.Clip(l.Ignored), statementfile.BalanceCheck)
+	}
+	settings := map[string]*string{"rows": &l.Rows, "totals": &l.Totals, "negative": &l.Negative, "dates": &l.Dates, "decimal": &l.Decimal}
+	for name, to := range settings {
+		if chosen[name] != "" {
+			*to, changed = chosen[name], true
+		}
+	}
+	if !changed {
+		return nil
+	}
+	return l
+}
+
+// mappingLife is how long, in seconds, a browser remembers a mapping after its last use.
+const mappingLife = 365 * 24 * 60 * 60
+
+// recallMapping fills in the form of a newly chosen file as it was when this browser last imported
+// one with the same headings for the merchant. A cookie holds it, so every node has it.
+func (u *upload) recallMapping(v *visit, in *importer.Table) {
+	u.memory = "amends_mapping_" + hashOf(v.merchant.ID()+"\n"+columns.Headings(in.Header))
+	k, err := cookieOf(v.Request, u.memory)
+	if err != nil || v.PostFormValue("content") != "" {
+		return
+	}
+	saved, _ := url.ParseQuery(k.Value) // whatever is left of it is checked against the choices
+	for name := range saved {
+		if strings.HasPrefix(name, columnPrefix) || strings.HasPrefix(name, optionPrefix) {
+			v.PostForm.Set(name, saved.Get(name))
+			u.Recalled = true
+		}
+	}
+}
+
+// rememberMapping saves the form's choices, or forgets earlier ones if there are none.
+func (u *upload) rememberMapping(v *visit) {
+	chosen := url.Values{}
+	for _, f := range slices.Concat(listsOf(u.Columns), u.Options) {
+		if f.Value != "" && f.Name != optionPrefix+"encoding" { // the next file may have another
+			chosen.Set(f.Name, f.Value)
+		}
+	}
+	k := cookie(v.Request, u.memory, chosen.Encode())
+	if k.Path, k.MaxAge = v.URL.Path, mappingLife; len(chosen) == 0 {
+		k.MaxAge = -1
+	}
+	http.SetCookie(v.w, k)
+}

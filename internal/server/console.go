@@ -1,0 +1,25 @@
+package server
+
+import (
+	"log/slog"
+	"net/http"
+
+	"github.com/amends-ledger/amends/internal/config/settings"
+	"github.com/amends-ledger/amends/internal/console"
+)
+
+// WithConsole puts the web pages in front of the API that they are made of.
+func (s *Service) WithConsole(api http.Handler, logins []settings.Login, demo *console.Demo) (http.Handler, error) {
+	o := console.Options{API: api, Log: slog.Default(), Demo: demo, PanelOrigins: s.panelOrigins, Sandbox: s.Live.Sandbox, Clock: s.clock}
+	o.Conditions = s.conditions.ForStaff
+	for _, l := range logins {
+		o.Providers = append(o.Providers, console.Provider{
+			Name: l.Name, Title: l.Title, Issuer: l.Issuer, ClientID: l.ClientID, Secret: l.Secret, Scopes: l.Scopes,
+		})
+	}
+	pages, err := console.New(o)
+	if err != nil {
+		return nil, err
+	}
+	return pages.Before(api), nil
+}
