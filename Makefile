@@ -25,8 +25,8 @@ PROFILE := cmd/amends/service.pgo
 
 # The race detector needs cgo and a C compiler, and makes code 5 to 10 times slower. It runs
 # with -short on the packages that are concurrent: in CI on the core, and with HEAVY on all of them.
-RACE_CORE := ./ledger ./eventstore/segment ./internal/eventlog/follow ./rails ./sms
-RACE_ALL := ./internal/network/limit ./internal/audit ./client ./eventstore/... ./ledger ./internal/eventlog/distant ./internal/eventlog/follow ./internal/eventlog/keyindex ./internal/eventlog/snapshot ./internal/payout/timers ./internal/payout/inbox ./projections ./internal/privacy/vault/... ./rails/... ./sms/... ./internal/storage/runs/bloom/... ./internal/clock/... ./internal/eventlog/fanout ./internal/storage/jobs ./internal/feed/notices ./internal/storage/runs ./internal/health/telemetry ./internal/storage/vfs/... ./internal/feed/webhooks
+RACE_CORE := ./ledger ./eventstore/segment ./internal/eventlog/follow ./internal/payout/raildispatch ./internal/payout/smsdispatch
+RACE_ALL := ./internal/network/limit ./internal/audit ./client ./eventstore/... ./ledger ./internal/eventlog/distant ./internal/eventlog/follow ./internal/eventlog/keyindex ./internal/eventlog/snapshot ./internal/payout/timers ./internal/payout/inbox ./projections ./internal/privacy/vault/... ./rails/... ./sms/... ./internal/payout/raildispatch ./internal/payout/smsdispatch ./internal/storage/runs/bloom/... ./internal/clock/... ./internal/eventlog/fanout ./internal/storage/jobs ./internal/feed/notices ./internal/storage/runs ./internal/health/telemetry ./internal/storage/vfs/... ./internal/feed/webhooks
 # SQLite keeps its data outside Go's heap, where the detector sees nothing.
 RACEFLAGS := -race '-gcflags=modernc.org/sqlite/lib=-race=false -d=checkptr=0 -dwarf=false'
 HAS_C = printf '%s\n' '\#include <stdlib.h>' 'int main(void) { return 0; }' | $$($(GO) env CC) -x c -o /dev/null - 2>/dev/null

@@ -1,6 +1,7 @@
 package rails
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -59,7 +60,7 @@ func TestAccountIdentity(t *testing.T) {
 
 func TestCheckAccount(t *testing.T) {
 	kinds := []string{KindBank, KindWechat}
-	equal(t, "valid account", CheckAccount(account, kinds), nil)
+	equal(t, "valid account", CheckAccount(Account{Kind: KindBank, ID: "62220212", Name: "Bea Li"}, kinds), nil)
 	for a, want := range map[Account]string{
 		{}:                         "no payee account",
 		{KindAlipay, "1", ""}:      "not alipay",
@@ -91,7 +92,7 @@ func TestCharactersOfCodesAndReferences(t *testing.T) {
 	var inCodes, inReferences string
 	for c := range rune(256) {
 		inCodes += CodeText(string(c))
-		if CheckForm(Payment{Reference: string(c), Money: fiveYuan}) == nil {
+		if CheckForm(Payment{Reference: string(c), Money: domain.Money{Minor: 500, Currency: "CNY"}}) == nil {
 			inReferences += string(c)
 		}
 	}
@@ -119,38 +120,20 @@ func TestCheckForm(t *testing.T) {
 	}
 }
 
-type observedRail struct{ Rail }
-
-func (o observedRail) Unwrap() Rail { return o.Rail }
-
-func TestMismatch(t *testing.T) {
-	dollars := domain.Money{Minor: 500, Currency: "USD"}
-	other := Record{Payer: "x", Account: "x", OpenID: "x", Name: "x", Note: "x"}
-	for name, c := range map[string]struct {
-		rail     Rail
-		reported Result
-		want     domain.RecordMismatch
-		differs  bool
-	}{
-		"no details":       {bankRail{}, isPending, domain.RecordMismatch{Outcome: "pending"}, false},
-		"same":             {bankRail{}, Result{State: Paid, Money: fiveYuan, Record: Record{Name: "Bea Li"}}, domain.RecordMismatch{Outcome: "paid"}, false},
-		"not described":    {scriptedRail{}, Result{State: Paid, Record: other}, domain.RecordMismatch{Outcome: "paid"}, false},
-		"other currency":   {bankRail{}, Result{State: Paid, Returned: true, Money: dollars}, domain.RecordMismatch{Outcome: "returned", Money: dollars}, true},
-		"behind a wrapper": {observedRail{bankRail{}}, Result{State: Failed, Record: other}, domain.RecordMismatch{Outcome: "failed", Fields: "payer,account,name,note"}, true},
-	} {
-		got, differs := Mismatch(c.rail, Payment{Reference: "P1", Money: fiveYuan, Account: account, Note: "sorry"}, c.reported)
-		c.want.Payout = "P1"
-		equal(t, name, got, c.want)
-		equal(t, name, differs, c.differs)
-	}
-}
-
 func TestProbeFindings(t *testing.T) {
+	noon := time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 	header := http.Header{"Date": {"Mon, 02 Mar 2026 12:00:00 GMT"}}
 	for skew, want := range map[time.Duration]bool{time.Minute: true, 61 * time.Second: false, -61 * time.Second: false} {
 		equal(t, skew.String(), CompareClock(header, noon.Add(skew)).OK, want)
 	}
 	equal(t, "without a date", CompareClock(nil, noon).OK, true)
 	equal(t, "success", Found("balance", "5.00", nil), Finding{What: "balance", OK: true, Tell: "5.00"})
-	equal(t, "failure", Found("balance", "5.00", errDown), Finding{What: "balance", Tell: "unavailable"})
+	equal(t, "failure", Found("balance", "5.00", errors.New("unavailable")), Finding{What: "balance", Tell: "unavailable"})
+}
+
+func equal[T comparable](t *testing.T, what string, got, want T) {
+	t.Helper()
+	if got != want {
+		t.Errorf("%s: got %+v, want %+v", what, got, want)
+	}
 }

@@ -220,3 +220,24 @@ const (
 	maxReference = 32 // the narrowest of all rails: WeChat's
 	maxNote      = 32 // likewise
 )
+
+// Identity is what all spellings of the account share, without the holder's name. It joins only
+// spellings that reach the same account, because staff may use any of them in place of the
+// order's. Account IDs in the log are derived from it, so a change gives accounts new IDs.
+func (a Account) Identity() string {
+	id := a.ID
+	switch number := strings.TrimPrefix(id, "+"); {
+	case a.Kind == KindBank: // an IBAN has letters
+		id = strings.ToUpper(id)
+	case !slices.Contains(Kinds, a.Kind) && strings.Contains(id, "@"):
+		id = strings.ToLower(id)
+	case a.Kind != KindAlipay:
+	case strings.Contains(id, "@"):
+		id = strings.ToLower(id)
+	case strings.Trim(number, digits) == "":
+		if id = number; len(id) == len("8613800138000") { // a mobile number with China's code
+			id = strings.TrimPrefix(id, "86")
+		}
+	}
+	return a.Kind + ":" + id
+}

@@ -8,7 +8,7 @@
 // calls Query until there is one. Check your rail with package railtest. The root package's example of
 // Ledger.ReportOutcome has a complete one, and the subpackages bank, wechat and alipay are ready to use.
 //
-// A [Dispatcher] submits authorized payouts to a rail, and records the results. amends.Open runs one for you.
+// amends.Open runs the dispatcher, which submits authorized payouts to a rail and records the results.
 package rails
 
 import (
@@ -126,12 +126,13 @@ func (r Result) Correctable() bool {
 		return false
 	}
 	if r.Cause == "" { // what rails were promised before they could state a cause
-		return r.Code != codeForgotten && r.Code != CodeSandboxClosed && !strings.Contains(r.Code, "CANCEL")
+		return r.Code != CodeForgotten && r.Code != CodeSandboxClosed && !strings.Contains(r.Code, "CANCEL")
 	}
 	return r.Cause == domain.CausePayee || r.Cause == domain.CausePayeeLimit || r.Cause == domain.CauseUnconfirmed
 }
 
-func (r Result) confirming() bool { return r.Confirming || r.Waits != "" }
+// AwaitsCustomer reports whether the payment waits for its payee to confirm it.
+func (r Result) AwaitsCustomer() bool { return r.Confirming || r.Waits != "" }
 
 // As finds what a rail offers beyond Rail, such as Checker, also behind what observes it: a
 // Rail with a method Unwrap() Rail.
@@ -148,3 +149,10 @@ func As[T any](r Rail) (offer T, ok bool) {
 	}
 	return offer, false
 }
+
+// CodeForgotten ends a payout whose customer was erased.
+const CodeForgotten = "PAYEE_FORGOTTEN"
+
+// CodeSandboxClosed is the failure of a payout that was submitted to the sandbox, and had not
+// reached it when the merchant went live.
+const CodeSandboxClosed = "SANDBOX_CLOSED"

@@ -1,7 +1,6 @@
 package rails
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/hex"
 )
@@ -35,7 +34,7 @@ func CheckSource(r Rail, submitted string) error {
 	if has := SourceFrom(r); submitted == "" || has == "" || has == submitted {
 		return nil
 	}
-	return &Trouble{Code: codeOtherAccount, Do: "the payment was given to another account at the provider than rail " + r.Name() +
+	return &Trouble{Code: "OTHER_ACCOUNT", Do: "the payment was given to another account at the provider than rail " + r.Name() +
 		" has now: set the former one again until such payments have ended, and connect the new one under a name of its own"}
 }
 
@@ -43,17 +42,4 @@ func CheckSource(r Rail, submitted string) error {
 type Closed interface {
 	// Closed says why, and what to do.
 	Closed() error
-}
-
-// gone stands for a rail that has payouts and is no longer connected.
-type gone string
-
-func (g gone) Name() string { return string(g) }
-
-func (g gone) Pay(context.Context, Payment) (Result, error) { return Result{}, g.trouble() }
-
-func (g gone) Query(context.Context, string) (Result, error) { return Result{}, g.trouble() }
-
-func (g gone) trouble() error {
-	return &Trouble{Code: codeNotConnected, Do: "rail " + string(g) + " has payments that have not ended, and no settings any more: put them back, with closed: true if it is to get nothing new"}
 }

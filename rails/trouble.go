@@ -40,7 +40,7 @@ func TroubleOf(err error) *Trouble {
 // CodeText is a provider's code if it is one, and "" otherwise: what stands in its place may
 // be a text that names somebody.
 func CodeText(s string) string {
-	if len(s) > maxCodeBytes || strings.ContainsFunc(s, func(c rune) bool {
+	if len(s) > MaxCodeBytes || strings.ContainsFunc(s, func(c rune) bool {
 		return (c < '0' || c > '9') && (c < 'A' || c > 'Z') && (c < 'a' || c > 'z') && c != '_' && c != '.' && c != '-'
 	}) {
 		return ""
@@ -80,3 +80,6 @@ func PlainText(s string) string {
 }
 
 const mostDigits = 8 // of a date
+
+// MaxCodeBytes limits a provider's code.
+const MaxCodeBytes = 64

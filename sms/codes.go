@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/binary"
+	"encoding/hex"
 	"fmt"
 	"time"
 
@@ -93,4 +94,12 @@ func (c *Codes) mac(in ledger.CodeInput, draw uint64) []byte {
 // much of it is right.
 func Match(code, typed string) bool {
 	return subtle.ConstantTimeCompare([]byte(code), []byte(typed)) == 1
+}
+
+// PhoneHash names the stream of a phone: a keyed hash, since there are few enough
+// numbers to try them all against a plain one.
+func (c *Codes) PhoneHash(number string) string {
+	mac := hmac.New(sha256.New, c.key)
+	mac.Write([]byte("amends phone stream 1\x00" + number))
+	return hex.EncodeToString(mac.Sum(nil)[:16])
 }

@@ -1,17 +1,14 @@
 package sms
 
 import (
-	"context"
 	"crypto/subtle"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
-	"time"
 
-	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/text/oneline"
 	"github.com/amends-ledger/amends/internal/text/redact"
 )
 
@@ -40,7 +37,7 @@ type Receipt struct {
 
 // String is safe to log.
 func (r Receipt) String() string {
-	return fmt.Sprintf("receipt of %q, delivered: %v", clean(r.Reference, maxIDBytes), r.Delivered)
+	return fmt.Sprintf("receipt of %q, delivered: %v", oneline.Printable(r.Reference, MaxIDBytes), r.Delivered)
 }
 
 // KeyIs compares the key in the address that a provider was given with the one that is set.
@@ -63,7 +60,7 @@ func Reason(code, words string) string {
 				digits++
 			}
 		}
-		if text := clean(s.text, maxIDBytes); text != "" && digits <= s.most {
+		if text := oneline.Printable(s.text, MaxIDBytes); text != "" && digits <= s.most {
 			said = append(said, text)
 		}
 	}
@@ -73,37 +70,5 @@ func Reason(code, words string) string {
 	return strings.Join(said, ", ")
 }
 
-// late is how long after a text its receipt may come: carriers give up after three days.
-const late = 72 * time.Hour
-
-// SentTo lists whose codes went to a number lately, the latest first. It is for receipts that
-// name no payout.
-func (d *Dispatcher) SentTo(ctx context.Context, number string) (all []domain.PhoneSendCounted, err error) {
-	stream := domain.PhoneStream(d.o.Codes.PhoneHash(onePhone(&Message{To: number, E164: number})))
-	var newest time.Time
-	unsent := map[string]bool{}
-	for e, err := range d.o.Store.ReadStream(ctx, stream, -1, eventstore.ReadOptions{Backwards: true}) {
-		if err != nil {
-			return nil, fmt.Errorf("find messages to a phone: %w", err)
-		}
-		if newest.IsZero() {
-			newest = e.RecordedAt
-		}
-		if newest.Sub(e.RecordedAt) > late {
-			break
-		}
-		decoded, err := domain.Decode(e.Type, e.Version, e.Data)
-		if err != nil {
-			return nil, fmt.Errorf("find messages to a phone: %w", err)
-		}
-		switch e := decoded.(type) {
-		case domain.PhoneSendUncounted:
-			unsent[e.Challenge] = true
-		case domain.PhoneSendCounted:
-			if !unsent[e.Challenge] {
-				all = append(all, e)
-			}
-		}
-	}
-	return all, nil
-}
+// MaxIDBytes limits a provider's number of a message, and its reasons.
+const MaxIDBytes = 64

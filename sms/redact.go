@@ -6,12 +6,8 @@ import (
 	"github.com/amends-ledger/amends/internal/text/redact"
 )
 
-// Redact is a text without the number and the code of a message, however they are spelled
-// there: for what a provider says outside of a dispatcher.
-func Redact(m Message, text string) string { return without(&m, text) }
-
-// without takes number and code out of a text that is going to be kept.
-func without(m *Message, text string) string {
+// Redact returns a text without the number and the code of a message, however they are spelled there.
+func Redact(m Message, text string) string {
 	text = redact.Hide(text, redact.Phone(m.To, "[phone]"))
 	if m.To != "" {
 		text = strings.ReplaceAll(text, m.To, "[phone]") // what is no number, such as the name of an inbox

@@ -20,7 +20,7 @@ func TestRedact(t *testing.T) {
 		} {
 			for _, prefix := range []string{"", "+86", "+86 ", "%2B86", "%252B86", "0086", "+86-", "＋８６ "} {
 				text := "send to=" + prefix + spelling + "&code=402718: refused"
-				got := without(m, text)
+				got := Redact(*m, text)
 				if want := "&code=[code]: refused"; !strings.HasPrefix(got, "send to=") || !strings.HasSuffix(got, "[phone]"+want) || digitsIn(got) > 5 {
 					t.Errorf("to %s: %q becomes %q", to, text, got)
 				}
@@ -36,11 +36,11 @@ func TestRedact(t *testing.T) {
 		"half %4 an escape \\u00 and \xff a broken byte":            "half %4 an escape \\u00 and \xff a broken byte",
 		"": "",
 	} {
-		if got := without(m, text); got != want {
+		if got := Redact(*m, text); got != want {
 			t.Errorf("%q becomes %q, not %q", text, got, want)
 		}
 	}
-	if got := without(&Message{To: "inbox-7", Code: "402718"}, "no inbox-7 here"); got != "no [phone] here" {
+	if got := Redact(Message{To: "inbox-7", Code: "402718"}, "no inbox-7 here"); got != "no [phone] here" {
 		t.Errorf("an inbox: %q", got)
 	}
 }
@@ -60,7 +60,7 @@ func FuzzRedact(f *testing.F) {
 	f.Fuzz(func(t *testing.T, before, after string) {
 		m := &Message{To: "+8613800138000", Code: "402718"}
 		text := before + " " + m.To + " " + after
-		got := without(m, text)
+		got := Redact(*m, text)
 		if strings.Contains(got, "13800138000") {
 			t.Errorf("%q becomes %q", text, got)
 		}

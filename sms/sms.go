@@ -5,8 +5,8 @@
 //
 //	ledger, err := amends.Open(ctx, "shop-data", amends.Options{Rail: myBank, SMS: mySender})
 //
-// Codes are never stored: [Codes] derives each from a secret key. A [Dispatcher] sends one for each
-// SMSChallengeIssued in the log. amends.Open runs both for you. With the core packages, pass the result of
+// Codes are never stored: [Codes] derives each from a secret key. amends.Open runs the dispatcher, which
+// sends one for each SMSChallengeIssued in the log. With the core packages, pass the result of
 // [NewCodes] as ledger.Options.Codes.
 package sms
 
@@ -85,5 +85,3 @@ func (m Message) String() string {
 
 // LogValue is String.
 func (m Message) LogValue() slog.Value { return slog.StringValue(m.String()) }
-
-func reference(challenge string, send int) string { return fmt.Sprintf("%s:%d", challenge, send) }

@@ -33,6 +33,7 @@ import (
 	"github.com/amends-ledger/amends/internal/feed/webhooks"
 	"github.com/amends-ledger/amends/internal/orders"
 	"github.com/amends-ledger/amends/internal/payout/inbox"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/storage/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/vfs"
@@ -187,8 +188,8 @@ func openMetered(t testing.TB, several bool, change func(*Options), m *meter) *w
 	must(err)
 	table, err := orders.OpenFile(filepath.Join(t.TempDir(), "orders.db"))
 	must(err)
-	w.inbox = inbox.New(sms.Codebook{Store: w.store, Codes: codes}, 0)
-	sender := sms.NewDispatcher(sms.Options{
+	w.inbox = inbox.New(smsdispatch.Codebook{Store: w.store, Codes: codes}, 0)
+	sender := smsdispatch.NewDispatcher(smsdispatch.Options{
 		Ledger: w.ledger, Store: background, Keeper: &follow.Memory{}, Sender: texter{w.inbox, &w.textsFail}, Codes: codes, Phones: w.vault, Log: slog.New(slog.DiscardHandler),
 	})
 	run, stop := context.WithCancel(context.Background())
@@ -337,7 +338,7 @@ func (w *world) idleSender(l *ledger.Ledger) (next, verdict func(context.Context
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	idle := sms.NewDispatcher(sms.Options{Ledger: l, Store: w.store, Keeper: &follow.Memory{}, Sender: w.inbox, Codes: codes, Phones: w.vault})
+	idle := smsdispatch.NewDispatcher(smsdispatch.Options{Ledger: l, Store: w.store, Keeper: &follow.Memory{}, Sender: w.inbox, Codes: codes, Phones: w.vault})
 	return idle.NextSend, idle.SendVerdict
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
@@ -23,7 +24,7 @@ import (
 type fixture struct {
 	*world
 	provider   *scriptedProvider
-	dispatcher *rails.Dispatcher
+	dispatcher *raildispatch.Dispatcher
 	customer   domain.Subject
 	keys       int
 }
@@ -45,7 +46,7 @@ func (*scriptedProvider) Name() string { return "bank" }
 
 func (*scriptedProvider) Accounts() []string { return []string{rails.KindBank} }
 
-func (p *scriptedProvider) At(string) rails.Payees { return p }
+func (p *scriptedProvider) At(string) raildispatch.Payees { return p }
 
 func (*scriptedProvider) Check(rails.Payment) error { return nil }
 
@@ -90,7 +91,7 @@ func newFixture(t *testing.T) *fixture {
 		t.Fatal(err)
 	}
 	b.customer = issued[0]
-	b.dispatcher = rails.NewDispatcher(rails.Options{Now: clocktest.Now, Ledger: b.ledger, Store: b.store, Keeper: &follow.Memory{}, Rail: b.provider, Payees: b.provider})
+	b.dispatcher = raildispatch.NewDispatcher(raildispatch.Options{Now: clocktest.Now, Ledger: b.ledger, Store: b.store, Keeper: &follow.Memory{}, Rail: b.provider, Payees: b.provider})
 	return b
 }
 

@@ -14,13 +14,14 @@ import (
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
 	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 	"github.com/amends-ledger/amends/internal/payout/inbox"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/storage/vfs"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
-	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/sms"
 )
@@ -67,14 +68,14 @@ func newHarness(t *testing.T) *harness {
 	must(err)
 	runner, err := projections.NewRunner(store, h.db, []*projections.View{wallet.View(), records.View()}, projections.RunnerOptions{})
 	must(err)
-	in := inbox.New(sms.Codebook{Store: store, Codes: codes}, 0)
+	in := inbox.New(smsdispatch.Codebook{Store: store, Codes: codes}, 0)
 	h.Parts = Parts{Store: store, Ledger: l, Subjects: v, Inbox: in, Books: testBooks{h, runner}}
 
 	var running sync.WaitGroup
-	payer := rails.NewDispatcher(rails.Options{
+	payer := raildispatch.NewDispatcher(raildispatch.Options{
 		Ledger: l, Store: store, Keeper: &follow.Memory{}, Rail: h.bank, AskFirst: time.Millisecond, AskMax: time.Millisecond,
 	})
-	sender := sms.NewDispatcher(sms.Options{Ledger: l, Store: store, Keeper: &follow.Memory{}, Sender: in, Codes: codes, Phones: v})
+	sender := smsdispatch.NewDispatcher(smsdispatch.Options{Ledger: l, Store: store, Keeper: &follow.Memory{}, Sender: in, Codes: codes, Phones: v})
 	for _, run := range []func(context.Context) error{runner.Run, payer.Run, sender.Run} {
 		running.Go(func() {
 			if err := run(ctx); err != nil && !errors.Is(err, context.Canceled) {

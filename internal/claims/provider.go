@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -88,7 +89,7 @@ func (s *Service) Refresh(ctx context.Context, token string) (View, error) {
 		if err != nil {
 			return View{}, err
 		}
-		if _, differs := rails.Mismatch(rail, rails.Payment{Reference: p.Reference(), Money: p.Money, Note: p.Note, Account: account}, is); differs {
+		if _, differs := raildispatch.Mismatch(rail, rails.Payment{Reference: p.Reference(), Money: p.Money, Note: p.Note, Account: account}, is); differs {
 			break
 		}
 		if err := s.recordPaid(ctx, f, rail, p.Claim.Transfer, is); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -21,7 +22,7 @@ type payees struct {
 func (m *Node) payees() payees { return payees{m.Vault, m.Vault, m.Connected.ownKinds} }
 
 // At implements rails.Payees.
-func (p payees) At(merchant string) rails.Payees {
+func (p payees) At(merchant string) raildispatch.Payees {
 	return p.at(merchant)
 }
 
@@ -33,7 +34,7 @@ func (p payees) at(merchant string) payees {
 // anything else.
 func (p payees) Account(ctx context.Context, pseudonym string) (rails.Account, error) {
 	account, wrong, err := p.read(ctx, pseudonym)
-	if errors.Is(wrong, rails.ErrForgotten) {
+	if errors.Is(wrong, raildispatch.ErrForgotten) {
 		return account, wrong
 	}
 	return account, err // with what is wrong in another way, the rail says that there is none
@@ -45,7 +46,7 @@ func (p payees) read(ctx context.Context, pseudonym string) (account rails.Accou
 	value, _, err := p.vault.Reveal(ctx, pseudonym)
 	switch {
 	case errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown):
-		return account, rails.ErrForgotten, nil
+		return account, raildispatch.ErrForgotten, nil
 	case err != nil:
 		return account, nil, err
 	}

@@ -19,6 +19,8 @@ import (
 	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
 	"github.com/amends-ledger/amends/internal/health/telemetry"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/storage/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/vfs"
@@ -86,8 +88,8 @@ type Place struct {
 // between them, and makes everything that has a bound so small that it is met.
 type Tune struct {
 	Ledger func(*ledger.Options)
-	SMS    func(*sms.Options)
-	Rails  func(*rails.Options)
+	SMS    func(*smsdispatch.Options)
+	Rails  func(*raildispatch.Options)
 }
 
 func tuned[O any](o O, tune func(*O)) O {

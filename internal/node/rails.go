@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/internal/health/telemetry"
 	"github.com/amends-ledger/amends/internal/node/live"
 	"github.com/amends-ledger/amends/internal/node/simulated"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/rails/workers"
@@ -114,7 +115,7 @@ func (u unconnected) Closed() error {
 }
 
 // pay gives the dispatcher the real rails beside the sandbox, and lets chooseRail decide among them.
-func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
+func (m *Node) pay(o *raildispatch.Options, watch *telemetry.Telemetry) {
 	if len(m.Connected.all) == 0 {
 		return
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/config/datadir"
 	"github.com/amends-ledger/amends/internal/node/receipts"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/internal/storage/archive"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
@@ -39,7 +40,7 @@ func (p payees) paidAccount(ctx context.Context, r *records.Record) (account rai
 		}
 		var wrong error
 		account, wrong, err = p.at(r.Merchant).read(ctx, pseudonym)
-		if err != nil || errors.Is(wrong, rails.ErrForgotten) {
+		if err != nil || errors.Is(wrong, raildispatch.ErrForgotten) {
 			return rails.Account{}, err == nil, err
 		}
 	}

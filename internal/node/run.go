@@ -37,11 +37,12 @@ import (
 	"github.com/amends-ledger/amends/internal/node/receipts"
 	"github.com/amends-ledger/amends/internal/node/simulated"
 	"github.com/amends-ledger/amends/internal/payout/inbox"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/storage/pgsql"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/sms"
 )
@@ -65,13 +66,13 @@ type Node struct {
 	Clock           func() error  // why nothing is decided: the machine's clock jumped
 	home            datadir.Home  // "" in memory
 	inbox           *inbox.Inbox
-	texter          sms.Sender   // nil: the inbox
-	Book            sms.Codebook // of the codes that were texted
-	Sender          *sms.Dispatcher
-	Payer           *rails.Dispatcher // nil: nothing is paid
-	ordersReady     func()            // nil unless late submissions wait for it
-	Bank            *sandbox.Bank     // nil: nobody has one, or all nodes the same
-	Demo            simulated.Bank    // whichever it is
+	texter          sms.Sender           // nil: the inbox
+	Book            smsdispatch.Codebook // of the codes that were texted
+	Sender          *smsdispatch.Dispatcher
+	Payer           *raildispatch.Dispatcher // nil: nothing is paid
+	ordersReady     func()                   // nil unless late submissions wait for it
+	Bank            *sandbox.Bank            // nil: nobody has one, or all nodes the same
+	Demo            simulated.Bank           // whichever it is
 	Connected       connected
 	Live            *live.State
 	identity        *live.Identity // nil unless the log replaced a sandbox's
@@ -251,7 +252,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		return nil, err
 	}
 	m.openClaims(p, s)
-	m.Book = sms.Codebook{Store: m.Store, Codes: codes}
+	m.Book = smsdispatch.Codebook{Store: m.Store, Codes: codes}
 	m.inbox = inbox.New(m.Book, 0)
 	switch {
 	case m.Runner == nil:
@@ -300,10 +301,10 @@ func (m *Node) openViews(p Place) (err error) {
 
 // dispatch starts what texts and what pays.
 func (m *Node) dispatch(p Place, codes *sms.Codes) {
-	texts := sms.Options{
+	texts := smsdispatch.Options{
 		Ledger: m.Ledger, Store: m.Store, Keeper: p.Cursor("sms"), Mine: m.Mine(), Sender: m.inbox, Codes: codes, Clock: p.Clock, Log: slog.Default(),
 	}
-	pays := rails.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.CheckSubmit, m.Members != nil), Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
+	pays := raildispatch.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.CheckSubmit, m.Members != nil), Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
 	if m.texter != nil {
 		texts.Sender = m.texter
 		_, texts.CountAll = m.texter.(sms.Listener)
@@ -329,7 +330,7 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 		texts.Sender, texts.Wrap = p.Watch.Sender(texts.Sender), p.Watch.Work("sms")
 		pays.Rail, pays.Wrap = p.Watch.Rail(pays.Rail), p.Watch.Work("rails")
 	}
-	m.Sender = sms.NewDispatcher(tuned(texts, p.Tune.SMS))
+	m.Sender = smsdispatch.NewDispatcher(tuned(texts, p.Tune.SMS))
 	if p.Idle { // a dry run asks it about the limits on SMS
 		return
 	}
@@ -342,7 +343,7 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 		ready := make(chan struct{})
 		pays.OrdersReady, m.ordersReady = ready, sync.OnceFunc(func() { close(ready) })
 	}
-	m.Payer = rails.NewDispatcher(m.guard.Payments(tuned(pays, p.Tune.Rails)))
+	m.Payer = raildispatch.NewDispatcher(m.guard.Payments(tuned(pays, p.Tune.Rails)))
 	m.Followers = append(m.Followers, Follower{"rails", m.Payer.Stats, ""})
 	m.Start("payout dispatcher", m.AfterRecovery(m.Payer.Run))
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/config/connection"
 	"github.com/amends-ledger/amends/internal/config/settings"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -42,7 +43,7 @@ func (s silent) Send(context.Context, sms.Message) (string, error) { return "", 
 // Texts reads what the provider of texts tells of them.
 type Texts struct {
 	sms.Listener
-	*sms.Dispatcher
+	*smsdispatch.Dispatcher
 }
 
 // Texts is false where no provider tells anything.

@@ -24,6 +24,8 @@ import (
 	"github.com/amends-ledger/amends/internal/node/simulated"
 	"github.com/amends-ledger/amends/internal/orders"
 	"github.com/amends-ledger/amends/internal/payout/inbox"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/storage/archive"
 	"github.com/amends-ledger/amends/internal/storage/pgsql"
@@ -137,13 +139,13 @@ func OpenWithClock(ctx context.Context, wall clock.Clock, servers int, db *pgsql
 	w.later(bank.Close)
 	w.Bank = bank
 	quiet := slog.New(slog.DiscardHandler)
-	w.inbox = inbox.New(sms.Codebook{Store: log, Codes: codes}, 0)
-	sender := sms.NewDispatcher(sms.Options{
+	w.inbox = inbox.New(smsdispatch.Codebook{Store: log, Codes: codes}, 0)
+	sender := smsdispatch.NewDispatcher(smsdispatch.Options{
 		Ledger: book, Store: log, Keeper: &follow.Memory{}, Sender: w.inbox, Codes: codes, Phones: persons, Log: quiet,
 	})
 	w.start(runner.Run)
 	w.start(sender.Run)
-	payer := rails.NewDispatcher(rails.Options{Now: wall.Now, Ledger: book, Store: log, Keeper: &follow.Memory{}, Rail: bank, Log: quiet})
+	payer := raildispatch.NewDispatcher(raildispatch.Options{Now: wall.Now, Ledger: book, Store: log, Keeper: &follow.Memory{}, Rail: bank, Log: quiet})
 	w.start(payer.Run)
 	guard, err := totp.New(totp.Options{Clock: wall, Store: totp.OpenFile(fs, "/totp.json"), Key: key})
 	if err != nil {
@@ -172,7 +174,7 @@ func OpenWithClock(ctx context.Context, wall clock.Clock, servers int, db *pgsql
 		},
 	}
 	o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: types.SandboxAll, SMS: true} }
-	o.Simulated, o.Texted = func(context.Context) (bool, error) { return true, nil }, simulated.Inbox{Book: sms.Codebook{Store: log, Codes: codes}}.Texted
+	o.Simulated, o.Texted = func(context.Context) (bool, error) { return true, nil }, simulated.Inbox{Book: smsdispatch.Codebook{Store: log, Codes: codes}}.Texted
 	o.Upkeep.DemoRail = simulated.Rail{Bank: bank}
 	o.StatementFiles, o.StatementKey = filepath.Join(w.folder, "statements"), key
 	o.Attachments = attachment.Open(filepath.Join(w.folder, "attachments.db"))

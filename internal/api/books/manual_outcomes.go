@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/route"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -88,7 +89,7 @@ func (s *Handlers) resolvePayout(ctx context.Context, c *route.Call, in *route.P
 				is = rails.Result{}
 			}
 			provider = providerState(is)
-			if m, differs := rails.Mismatch(rail, ordered, is); differs {
+			if m, differs := raildispatch.Mismatch(rail, ordered, is); differs {
 				if err := s.recordMismatch(ctx, c, rail.Name(), m); err != nil {
 					return nil, err
 				}

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/route"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
@@ -64,7 +65,7 @@ func transferOf(reference string) (no string, transfer int) {
 // ordered is the payment that a provider was given. It has no account for an erased customer, so
 // that only the other fields are compared.
 func (s *Handlers) ordered(ctx context.Context, merchant string, given domain.PayoutSubmitted) (rails.Payment, error) {
-	p := rails.PaymentOf(merchant, given)
+	p := raildispatch.PaymentOf(merchant, given)
 	if given.Payee == "" {
 		return p, nil
 	}

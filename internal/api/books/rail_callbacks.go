@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/route"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -146,7 +147,7 @@ func (s *Handlers) told(ctx context.Context, c *route.Call, rail rails.Rail, n r
 	if err != nil {
 		return err
 	}
-	if m, differs := rails.Mismatch(rail, ordered, rails.Result{State: n.State, Returned: n.Returned, RailID: n.RailID, Money: n.Money, Record: n.Record}); differs {
+	if m, differs := raildispatch.Mismatch(rail, ordered, rails.Result{State: n.State, Returned: n.Returned, RailID: n.RailID, Money: n.Money, Record: n.Record}); differs {
 		return s.recordMismatch(ctx, c, rail.Name(), m)
 	}
 	if n.Why = rails.PlainText(ordered.Account.Hide(n.Why)); ordered.Account == (rails.Account{}) || len(n.Why) > domain.MaxWhyChars {

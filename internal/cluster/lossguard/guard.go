@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/eventlog/epochs"
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/internal/storage/pgsql"
 	"github.com/amends-ledger/amends/rails"
@@ -335,7 +336,7 @@ func (g *Guard) received() []EventMark {
 }
 
 // Payments puts the guard before every rail of a dispatcher.
-func (g *Guard) Payments(o rails.Options) rails.Options {
+func (g *Guard) Payments(o raildispatch.Options) raildispatch.Options {
 	if g.db == nil && !g.store.Caps().Shared && !g.local {
 		return o
 	}

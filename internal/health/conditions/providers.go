@@ -13,9 +13,9 @@ import (
 	"github.com/amends-ledger/amends/internal/books/funds"
 	"github.com/amends-ledger/amends/internal/node"
 	"github.com/amends-ledger/amends/internal/node/live"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/internal/text/texts"
-	"github.com/amends-ledger/amends/rails"
 )
 
 // missing lists the providers that a live ledger cannot use here.
@@ -75,11 +75,11 @@ func (s *Source) railIncomplete(context.Context) (all []Finding, _ error) {
 const maxStuck = 20
 
 // obstacles leaves out the rails that railMissing reports.
-func (s *Source) obstacles() []rails.Obstacle {
+func (s *Source) obstacles() []raildispatch.Obstacle {
 	if s.Node.Payer == nil {
 		return nil
 	}
-	return slices.DeleteFunc(s.Node.Payer.Obstacles(), func(o rails.Obstacle) bool { return s.railIsMissing(o.Rail) })
+	return slices.DeleteFunc(s.Node.Payer.Obstacles(), func(o raildispatch.Obstacle) bool { return s.railIsMissing(o.Rail) })
 }
 
 func (s *Source) ofRail(rail, code string, cause domain.Cause, why string) Finding {

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/sms"
@@ -22,7 +23,7 @@ const (
 	// outageAfter is how many calls in a row fail before that is an outage, and not bad luck.
 	outageAfter = 3
 	// retriedWithin is longer than the pause between the calls of a payout that still waits.
-	retriedWithin = 3 * rails.DefaultAskMax
+	retriedWithin = 3 * raildispatch.DefaultAskMax
 )
 
 // Outages has what this node's calls show of the rails, the SMS provider and the log. A provider's

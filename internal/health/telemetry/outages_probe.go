@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -122,7 +123,7 @@ func (o *Outages) probe(ctx context.Context, rail rails.Rail) {
 }
 
 func query(ctx context.Context, rail rails.Rail) (err error) {
-	ctx, cancel := context.WithTimeout(ctx, rails.DefaultCallTimeout)
+	ctx, cancel := context.WithTimeout(ctx, raildispatch.DefaultCallTimeout)
 	defer cancel()
 	defer func() {
 		if cause := recover(); cause != nil { // a program's own rail must not stop the service

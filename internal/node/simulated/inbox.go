@@ -4,11 +4,11 @@ import (
 	"context"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/sms"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 )
 
 // Inbox shows the codes that no SMS provider delivers.
-type Inbox struct{ Book sms.Codebook }
+type Inbox struct{ Book smsdispatch.Codebook }
 
 // Texted lists the codes that were texted and can still be used, of one merchant or of all
 // (""), with pseudonyms for phones.

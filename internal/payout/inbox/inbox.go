@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -20,7 +21,7 @@ const DefaultKeep = 4_096
 // Inbox keeps the last messages in memory. After a crash it is empty; codes are
 // then derived again from the log. Its methods may be called concurrently.
 type Inbox struct {
-	book sms.Codebook
+	book smsdispatch.Codebook
 	keep int
 
 	mu       sync.Mutex
@@ -32,7 +33,7 @@ type Inbox struct {
 var _ sms.Sender = (*Inbox)(nil)
 
 // New is an empty inbox for keep messages, DefaultKeep if it is 0.
-func New(book sms.Codebook, keep int) *Inbox {
+func New(book smsdispatch.Codebook, keep int) *Inbox {
 	if keep <= 0 {
 		keep = DefaultKeep
 	}

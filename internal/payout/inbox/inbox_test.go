@@ -15,12 +15,13 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/internal/storage/vfs"
 	"github.com/amends-ledger/amends/sms"
 	"github.com/amends-ledger/amends/sms/smstest"
 )
 
-func newBook(t *testing.T) sms.Codebook {
+func newBook(t *testing.T) smsdispatch.Codebook {
 	t.Helper()
 	store, err := segment.Open(context.Background(), segment.Options{Dir: "/log", FS: vfs.NewMem()})
 	if err != nil {
@@ -31,7 +32,7 @@ func newBook(t *testing.T) sms.Codebook {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return sms.Codebook{Store: store, Codes: codes}
+	return smsdispatch.Codebook{Store: store, Codes: codes}
 }
 
 func TestConformance(t *testing.T) {
@@ -74,7 +75,7 @@ func TestKeepsTheLastMessages(t *testing.T) {
 	if code, err := in.Code(t.Context(), "m", "A"); code != "A2" || err != nil {
 		t.Errorf("code of A: %s, %v", code, err)
 	}
-	if _, err := in.Code(t.Context(), "other", "A"); !errors.Is(err, sms.ErrNoChallenge) {
+	if _, err := in.Code(t.Context(), "other", "A"); !errors.Is(err, smsdispatch.ErrNoChallenge) {
 		t.Errorf("another merchant asks for A: %v", err)
 	}
 }
@@ -143,7 +144,7 @@ func TestCodesComeBackFromTheLog(t *testing.T) {
 		}
 	}
 	for _, payout := range []string{"P6", "P9"} {
-		if _, err := in.Code(t.Context(), "m", payout); !errors.Is(err, sms.ErrNoChallenge) {
+		if _, err := in.Code(t.Context(), "m", payout); !errors.Is(err, smsdispatch.ErrNoChallenge) {
 			t.Errorf("code of %s: %v", payout, err)
 		}
 	}

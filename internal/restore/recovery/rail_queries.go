@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/config/connection"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -72,7 +73,7 @@ func (r *run) askRail(ctx context.Context, c connection.Connection, rail rails.R
 // lastTransfer queries a rail for the references that a payout can have, and returns the one that is
 // paid or pending, or else the last.
 func lastTransfer(ctx context.Context, rail rails.Rail, p *types.Payout) (reference string, is rails.Result, err error) {
-	ctx, cancel := context.WithTimeout(ctx, rails.DefaultCallTimeout)
+	ctx, cancel := context.WithTimeout(ctx, raildispatch.DefaultCallTimeout)
 	defer cancel()
 	for n := 1; n == 1 || n <= domain.MaxTransfers && (p.Claim == types.ClaimRequired || p.Claim == types.ClaimClaimed); n++ {
 		reference = domain.TransferReference(p.PayoutNo, n)

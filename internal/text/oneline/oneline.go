@@ -27,3 +27,17 @@ func Of(text string) string {
 	text = strings.ToValidUTF8(text, string(utf8.RuneError))
 	return strings.Join(strings.FieldsFunc(text, unicode.IsControl), " ")
 }
+
+// Printable is a provider's text as the log can keep it: printable, and of at most maxBytes.
+func Printable(s string, maxBytes int) string {
+	s = strings.Map(func(c rune) rune {
+		if !unicode.IsPrint(c) {
+			return ' '
+		}
+		return c
+	}, strings.ToValidUTF8(s, "?"))
+	if s = strings.TrimSpace(s); len(s) > maxBytes {
+		s = strings.ToValidUTF8(s[:maxBytes], "") // without half a character at the end
+	}
+	return s
+}

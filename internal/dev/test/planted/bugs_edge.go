@@ -7,16 +7,16 @@ import "github.com/amends-ledger/amends/domain"
 var edgeBugs = []bug{
 	{
 		name: "a hold is released when the rail does not answer",
-		dir:  "rails", test: "TestDeathAtEveryStep", says: domain.TypeName(domain.PayoutFailed{}),
+		dir:  "internal/payout/raildispatch", test: "TestDeathAtEveryStep", says: domain.TypeName(domain.PayoutFailed{}),
 		edits: []edit{{
-			"rails/settle.go", `return j.unknown(err.Error(), w), nil`,
+			"internal/payout/raildispatch/settle.go", `return j.unknown(err.Error(), w), nil`,
 			`return outcome{name: "failed", command: domain.RecordFailed{Payout: j.payout, Code: noCode, Why: clean(err.Error(), maxWhyBytes)}}, nil`,
 		}},
 	},
 	{
 		name: "a payment is tried again under another reference",
-		dir:  "rails", test: "TestDeathAtEveryStep", says: domain.TypeName(domain.PayoutPaid{}),
-		edits: []edit{{"rails/exchange.go", "	if f, ok := As[Forgetful](rail)", "	p.Reference += fmt.Sprint(w.Attempt)\n	if f, ok := As[Forgetful](rail)"}},
+		dir:  "internal/payout/raildispatch", test: "TestDeathAtEveryStep", says: domain.TypeName(domain.PayoutPaid{}),
+		edits: []edit{{"internal/payout/raildispatch/exchange.go", "	if f, ok := As[Forgetful](rail)", "	p.Reference += fmt.Sprint(w.Attempt)\n	if f, ok := As[Forgetful](rail)"}},
 	},
 	{
 		name: "a view's checkpoint is committed apart from its rows",
@@ -39,7 +39,7 @@ var edgeBugs = []bug{
 	},
 	{
 		name: "a provider's words reach the log with the code in them",
-		dir:  "sms", test: "TestOutcomesOfSending", says: "was written down",
+		dir:  "internal/payout/smsdispatch", test: "TestOutcomesOfSending", says: "was written down",
 		edits: []edit{{"sms/redact.go", `return redact.Hide(text, redact.Code(m.Code, "[code]"))`, "return text"}},
 	},
 	{

@@ -15,10 +15,11 @@ import (
 	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
 	"github.com/amends-ledger/amends/internal/node"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
+	"github.com/amends-ledger/amends/internal/payout/smsdispatch"
 	"github.com/amends-ledger/amends/internal/payout/timers"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -65,17 +66,17 @@ func (p *process) open(ctx context.Context, e Env, s settings, codes *sms.Codes)
 				o.Yield = func() { time.Sleep(time.Nanosecond) } // time goes on when nothing else moves
 				o.Loops, o.CachedMerchant, o.CachedRecords, o.IdleRecords = s.Loops, s.CachedMerchants, s.CachedRecords, s.IdleRecords
 			},
-			SMS: func(o *sms.Options) {
+			SMS: func(o *smsdispatch.Options) {
 				o.Ledger, o.Store = gatedLedger{o.Ledger.(*ledger.Ledger), e.Net, "sms"}, readStore{o.Store.(*segment.Log), e.Net, "sms"}
 				o.Sender, o.Phones, o.Tries, o.Log = e.SMS, e.Vault, s.SendTries, e.Log
 			},
-			Rails: func(o *rails.Options) {
+			Rails: func(o *raildispatch.Options) {
 				o.Ledger, o.Store = gatedLedger{o.Ledger.(*ledger.Ledger), e.Net, "rails"}, readStore{o.Store.(*segment.Log), e.Net, "rails"}
 				o.Later, o.Claimed = nil, nil // the gate is in Do, and there is one rail
 				o.Rail, o.Workers, o.CallTimeout, o.AskFirst, o.AskMax, o.Log = rail, s.RailWorkers, s.CallTimeout, s.AskFirst, s.AskMax, e.Log
 				// A payout that pauses after a refusal wakes at a fraction of AskMax, and makes no call. At whole
 				// seconds it would tie with the checkpoint's timer, and the scheduler would decide the order.
-				o.AskMax = cmp.Or(o.AskMax, rails.DefaultAskMax) + time.Millisecond
+				o.AskMax = cmp.Or(o.AskMax, raildispatch.DefaultAskMax) + time.Millisecond
 			},
 		},
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -160,7 +161,7 @@ func (b *bank) callBack(p rails.Payment, n int) {
 	}
 	var commands []domain.Command
 	no, transfer := domain.ParseReference(p.Reference)
-	differs, is := rails.Mismatch(line{bank: b}, p, b.withRecord(p.Reference, res))
+	differs, is := raildispatch.Mismatch(line{bank: b}, p, b.withRecord(p.Reference, res))
 	switch m := b.mishap(p.Reference, p.Payee); {
 	case is:
 		commands = append(commands, differs)

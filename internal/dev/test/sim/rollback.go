@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
 	"github.com/amends-ledger/amends/internal/node"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/internal/restore/rollback"
 	"github.com/amends-ledger/amends/internal/storage/vfs"
@@ -115,7 +116,7 @@ func (r *rollbacks) start() (err error) {
 		Codes:   r.w.codes, History: r.mark,
 		Cursor:  func(string) follow.Keeper { return &follow.Memory{} },
 		Options: node.Options{Clock: clock.Real{}}, Elapsed: clock.Monotonic(),
-		Tune: node.Tune{Rails: func(o *rails.Options) { o.Rail, o.Log = r, slog.New(slog.DiscardHandler) }},
+		Tune: node.Tune{Rails: func(o *raildispatch.Options) { o.Rail, o.Log = r, slog.New(slog.DiscardHandler) }},
 	})
 	synctest.Wait()
 	return err

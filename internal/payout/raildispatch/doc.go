@@ -1,0 +1,5 @@
+// Package raildispatch sends authorized payouts to a rail, and records what became of them.
+//
+// Start at [Dispatcher], which follows the log. exchange.go makes the calls to the rail, settle.go turns
+// their results into commands, and attempts.go decides whether a refused payment is tried again.
+package raildispatch

@@ -1,0 +1,66 @@
+package raildispatch
+
+import (
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/eventlog/follow"
+)
+
+var (
+	typeAuthorized = domain.TypeName(domain.PayoutAuthorized{})
+	typeHeldBack   = domain.TypeName(domain.PayoutHeldBack{})
+	typeSubmitted  = domain.TypeName(domain.PayoutSubmitted{})
+	typeAsked      = domain.TypeName(domain.PayeeAsked{})
+	typeUnknown    = domain.TypeName(domain.PayoutOutcomeUnknown{})
+	typeRetried    = domain.TypeName(domain.TransferRetried{})
+	typePaid       = domain.TypeName(domain.PayoutPaid{})
+	typeFailed     = domain.TypeName(domain.PayoutFailed{})
+	typeCancelled  = domain.TypeName(domain.PayoutCancelled{})
+	typeExpired    = domain.TypeName(domain.PayoutExpired{})
+	typeOpened     = domain.TypeName(domain.ClaimOpened{})
+	typeAccepted   = domain.TypeName(domain.ClaimAccepted{})
+	typeRejected   = domain.TypeName(domain.PayoutRejected{})
+	typeProfile    = domain.TypeName(domain.MerchantProfileChanged{})
+	typePolicy     = domain.TypeName(domain.PolicyAdopted{})
+	typeCleared    = domain.TypeName(domain.ArrearsCleared{})
+	typeResumed    = domain.TypeName(domain.ServiceResumed{})
+
+	// followed are the types that Read knows.
+	followed = []string{
+		typeAuthorized, typeHeldBack, typeSubmitted, typeAsked, typeUnknown, typePaid, typeFailed, typeCancelled, typeExpired, typeCleared, typeResumed,
+		typeOpened, typeAccepted, typeRejected, typeProfile, typePolicy,
+	}
+)
+
+// Read implements follow.Handler: the open work of a payout is its last event
+// that calls for something. PayoutOutcomeUnknown changes nothing: the submission
+// stays open, and is what the rail is asked about.
+func (d *Dispatcher) Read(e *eventstore.Recorded) (follow.Change, error) {
+	var op follow.Op
+	switch e.Type {
+	case typeAuthorized, typeAccepted, typeSubmitted:
+		op = follow.Open
+	case typeAsked, typeUnknown:
+		payout, err := domain.PayoutOf(e.Data)
+		d.confirming.set(payout, e.Type == typeAsked)
+		if e.Type == typeAsked { // it stays so after a failed query, or an outage would turn all of them into work
+			d.follower.MarkPolled(payout)
+		}
+		return follow.Change{}, err
+	case typeHeldBack:
+		op = follow.Park
+	case typePaid, typeFailed, typeCancelled, typeExpired, typeRejected, typeOpened: // a claim is the next work
+		op = follow.Close
+	case typeCleared, typeResumed, typeProfile, typePolicy:
+		return follow.Change{Op: follow.Release}, nil
+	default:
+		return follow.Change{}, nil
+	}
+	payout, err := domain.PayoutOf(e.Data)
+	if op == follow.Close {
+		d.tickets.delete(payout)
+		d.pauses.delete(payout)
+		d.confirming.set(payout, false)
+	}
+	return follow.Change{Op: op, Key: payout}, err
+}
