@@ -53,4 +53,6 @@
 //
 // Lists are iterators that fetch page after page. The token is sent only to the server that was given to
 // [New]: redirects are not followed.
+//
+// This folder is in the layer contracts, and may import only api/types.
 package client

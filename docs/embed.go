@@ -1,4 +1,3 @@
-// Package docs embeds the manual, which the console serves at /manual/.
 package docs
 
 import "embed"

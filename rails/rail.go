@@ -1,14 +1,3 @@
-// Package rails connects a ledger to a payment provider, such as a bank, WeChat Pay or Alipay.
-//
-// To pay through a provider of your own, implement [Rail], and pass it to amends.Open. That takes the ledger live.
-//
-//	ledger, err := amends.Open(ctx, "shop-data", amends.Options{Rail: myBank, SMS: mySender})
-//
-// Pay must never pay one reference twice. It returns an error only if the outcome is unknown; the ledger then
-// calls Query until there is one. Check your rail with package railtest. The root package's example of
-// Ledger.ReportOutcome has a complete one, and the subpackages bank, wechat and alipay are ready to use.
-//
-// amends.Open runs the dispatcher, which submits authorized payouts to a rail and records the results.
 package rails
 
 import (

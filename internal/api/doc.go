@@ -11,4 +11,10 @@
 //
 // Errors are RFC 9457 problems with a stable code. A refusal lists every rule that
 // failed.
+//
+// Start with features.go. Each subpackage has the routes of one feature, and route has what they share. Who may
+// call a route is in internal/auth/access. The subpackage journal derives the double-entry journal for its
+// export.
+//
+// This folder is in the layer interfaces, and may import the subjects, the core, the ground and the contracts.
 package api

@@ -37,4 +37,11 @@
 // its checkpoint, or has another root, is refused: it is an old copy, or was
 // changed. Records of the tree behind the checkpoint are not believed: a crash may
 // have torn them, so they are hashed again.
+//
+// # Where to start
+//
+// Start with tree.go for checkpoints, and with check.go for the invariants. The subpackage fraud finds
+// suspicious patterns of payouts, and witness has checkpoints cosigned by others.
+//
+// This folder is in the layer subjects, and may import other subjects, the core, the ground and the contracts.
 package audit

@@ -62,4 +62,10 @@
 //   - A top-up comes before the rows of its instant, and also after the last row.
 //
 // All mistakes are found before anything is written.
+//
+// # Where to start
+//
+// It is the commands amends backfill and amends simulate. Start with run.go.
+//
+// This folder is in the layer subjects, and may import other subjects, the core, the ground and the contracts.
 package backfill

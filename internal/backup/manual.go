@@ -1,4 +1,3 @@
-// Package backup makes manual and continuous backups of a ledger, and holds payments until they are uploaded.
 package backup
 
 import (

@@ -1,6 +1,3 @@
-// Package claims is the back end of the public claim page. It derives and verifies claim links,
-// reports what a link's payout waits for, and issues the customer's commands. It reads the ledger,
-// and a view only for disputes. It keeps no state, so any node can serve any link.
 package claims
 
 import (

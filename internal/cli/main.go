@@ -1,5 +1,3 @@
-// Package cli is the command line: a file for each noun that verbs are about, and the list
-// of all verbs in root.go.
 package cli
 
 import (

@@ -1,6 +1,3 @@
-// Package clock tells the time: the real one, or one that a test moves by hand.
-// Code that decides or stores a time takes a Clock; nothing else reads the wall
-// clock.
 package clock
 
 import (

@@ -94,4 +94,10 @@
 // A part with an id and data-live is replaced by itself when something of the merchant
 // changes; if data-live has a value, only when that changes. The script adds that, and no page
 // needs it.
+//
+// Start with pages.go, the table of pages. The subpackage manual serves the manual, and aftersales is a sample
+// help desk page with the pay panel.
+//
+// This folder is in the layer interfaces. It works through package client, so it may import neither
+// internal/api nor the ledger and its stores.
 package console

@@ -1,5 +1,3 @@
-// Package demo has what people can try things with: a shop of today in the demo's ledger, with
-// logins, orders that can be paid for, and an inbox for codes that nobody texts.
 package demo
 
 import (

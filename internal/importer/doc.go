@@ -4,4 +4,9 @@
 //
 // Open finds the table in a file. ReadOrders validates its orders and Orders.Store stores them.
 // A file is validated as a whole before anything is stored. Package statementfile builds on Table.
+//
+// Start with table.go. File formats, and the headings that each marketplace uses, are in internal/sheet. Like
+// the console, this package works through the API.
+//
+// This folder is in the layer subjects, and may import other subjects, the core, the ground and the contracts.
 package importer

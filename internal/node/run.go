@@ -1,5 +1,3 @@
-// Package node opens, starts and closes the components of a ledger. The service, the commands and
-// the simulation all run one.
 package node
 
 import (

@@ -1,5 +1,3 @@
-// Package orders is where trusted order facts come from: never from the agent
-// who asks for a payout, but from whoever keeps the orders.
 package orders
 
 import (

@@ -1,5 +1,3 @@
-// Package payout turns what somebody asks for into the command that the ledger decides. The console,
-// the API, batches, MCP and dry runs all go through [Preparer.Prepare].
 package payout
 
 import (

@@ -16,4 +16,14 @@
 // decimal digits of their currency, so that no YAML tool takes them for floating
 // point. Everything is checked before anything is published, and each mistake has
 // its line and column.
+//
+// # Related packages
+//
+// Start with parse.go. A policy's fields and rules are in package domain.
+//
+//   - defaults has what a new merchant starts with, and upgrade adds protections to an older ledger.
+//   - agreement has the texts that merchants accept.
+//   - policyuse says which merchants use a policy, and provisional limits those that a backfill created.
+//
+// This folder is in the layer subjects, and may import other subjects, the core, the ground and the contracts.
 package policy

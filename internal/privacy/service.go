@@ -1,5 +1,3 @@
-// Package privacy is the workflow for personal data: it finds, exports and erases a person, applies
-// the retention period, and keeps input from storing an erased person again.
 package privacy
 
 import (

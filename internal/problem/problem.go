@@ -1,5 +1,3 @@
-// Package problem makes of an error what people and scripts meet: an exit code, a code, and
-// what to do about it.
 package problem
 
 import (

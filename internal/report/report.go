@@ -1,6 +1,3 @@
-// Package report joins payouts with their orders: it groups them by item, customer or rule, finds
-// the payouts behind a figure, and adds up sales. It stores nothing, so an item has no copy that
-// an erasure, a restore or another node could miss.
 package report
 
 import (

@@ -1,5 +1,3 @@
-// Package server is the service around a node: where it listens, what it answers while the
-// ledger is being opened or closed, its log and its figures, and how it ends.
 package server
 
 import (

@@ -11,4 +11,11 @@
 // delimited, xlsx and bank (rows), columns (headings), cell (what one cell says), fault
 // (what is wrong, in each language). What can be read in two ways is never guessed: the
 // rest of the file answers it, or somebody has to.
+//
+// # Where to start
+//
+// Start with source.go. The subpackage columns has the headings of marketplaces' and providers' exports, and
+// cell reads amounts and times. The subpackages xlsx, delimited and bank read one format each.
+//
+// This folder is in the layer ground, and may import only other folders of the ground.
 package sheet

@@ -1,6 +1,3 @@
-// Package workflow has what the workflows in the packages below it share. A workflow takes several
-// steps on the ledger, the views and other stores. It knows neither HTTP nor the command line:
-// routes, commands and background jobs call it, and map its results and errors.
 package workflow
 
 import (

@@ -1,4 +1,4 @@
-// Package continuous is the continuous backup: it uploads the changes of a ledger to a bucket, and
+// Package continuous uploads the changes of a ledger to a bucket as they happen, and
 // downloads the ledger as of a restore point.
 //
 //	ledger                    the format and the ledger's ID, in plain text

@@ -1,4 +1,4 @@
-// Package reconcile reconciles a merchant's books with the statements of its rails: it imports
+// Package reconcile compares a merchant's books with the statements of its rails: it imports
 // statements, stores their original files and closes days.
 package reconcile
 

@@ -1,5 +1,5 @@
-// Package dataset carries the data of the demo in the program itself, so that
-// "amends demo" runs anywhere. NOTICE.md says where they come from.
+// Package dataset has the public data of the demo and the tests, and the plans that import it. The demo's
+// part is embedded, so that "amends demo" runs anywhere. NOTICE.md says where the data comes from.
 package dataset
 
 import "embed"

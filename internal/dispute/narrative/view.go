@@ -1,5 +1,3 @@
-// Package narrative puts what package replay tells into words and pages for people: lawyers,
-// merchants and regulators, who have no ledger at hand.
 package narrative
 
 import (

@@ -1,6 +1,3 @@
-// Package doctor looks whether a ledger's folder is as it should be, and what it needs: in a
-// service, which has the ledger open, or where nobody serves it. Nothing is decided, sent or
-// paid. It inspects what is too costly to watch, and takes everything else from package conditions.
 package doctor
 
 import (

@@ -182,34 +182,3 @@ func checkLinks(t *Tree) (out []Finding) {
 func blank(r *regexp.Regexp, text string) string {
 	return r.ReplaceAllStringFunc(text, func(s string) string { return strings.Repeat("\n", strings.Count(s, "\n")) })
 }
-
-const architecturePage = "docs/internals/architecture.md"
-
-// checkArchitecture requires the architecture page to name every top-level folder with Go code.
-// For internal, it must name each layer: a folder that holds packages without being one.
-func checkArchitecture(t *Tree) (out []Finding) {
-	var page string
-	if i := slices.IndexFunc(t.Files, func(f *File) bool { return f.Name == architecturePage }); i >= 0 {
-		page = string(t.Files[i].Text)
-	}
-	var folders []string
-	for _, p := range t.Packages {
-		if p.Dir == "." {
-			continue // not a folder
-		}
-		parts := strings.Split(p.Dir, "/")
-		folders = append(folders, parts[0])
-		if parts[0] == "internal" && len(parts) > 2 {
-			if layer := "internal/" + parts[1]; !slices.ContainsFunc(t.Packages, func(p *Package) bool { return p.Dir == layer }) {
-				folders = append(folders, layer)
-			}
-		}
-	}
-	slices.Sort(folders)
-	for _, folder := range slices.Compact(folders) {
-		if !strings.Contains(page, "`"+folder+"`") {
-			out = append(out, Finding{architecturePage, 1, "describe `" + folder + "` on this page"})
-		}
-	}
-	return out
-}

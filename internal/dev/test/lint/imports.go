@@ -17,38 +17,32 @@ type layerRule struct {
 }
 
 const adapters = "eventstore/segment eventstore/jetstream eventstore/kurrent " +
-	"rails/sandbox rails/alipay rails/bank rails/wechat sms/aliyun sms/tencent sms/webhook sms/inbox"
+	"rails/sandbox rails/alipay rails/bank rails/wechat sms/aliyun sms/tencent sms/webhook internal/payout/inbox"
 
-const components = "internal/app/backups internal/app/claims internal/app/clockwatch internal/app/datadir internal/app/feedlag internal/app/history internal/app/level internal/app/live " +
-	"internal/app/logcopy internal/app/replication internal/app/rollback internal/app/settings"
+// application is the layers that assemble a ledger.
+const application = tools + " " + programs + " " + node
 
-// layerRules are the layers of docs/internals/architecture.md. The first rule that an import breaks is reported.
+// layerRules add to the order of the layers. The first rule that an import breaks is reported.
 var layerRules = []layerRule{
 	{from: "domain", deny: ".", tests: true, why: "a decision must be replayable from the domain alone"},
-	{from: ".", except: "internal/dev", deny: "internal/dev", why: "development tools are not part of the product"},
-	{from: ".", except: "internal/dev", deny: "root", why: "the root package is the entry point of other programs"},
-	{from: ".", except: "root cmd internal/app internal/dev", deny: "internal/app", tests: true, why: "libraries do not import the application"},
+	{from: ".", except: tools, deny: "root", why: "the root package is the entry point of other programs"},
+	{from: ".", except: application, deny: programs + " " + node, allow: "root internal/bench/projbench", tests: true, why: "libraries do not import the application"},
+	{from: ground, except: "internal/text/explain", deny: ".", allow: ground, why: "the ground knows nothing of payouts"},
+	{from: "eventstore internal/eventlog", deny: ".", allow: "eventstore internal/eventlog " + ground, why: "an event store deals in bytes"},
 	{
-		from: "internal", except: "internal/app internal/dev internal/sample internal/workflow", deny: ".", allow: "internal eventstore",
-		why: "storage, format and system packages know nothing of payouts",
+		from: "ledger", deny: ".", allow: "domain eventstore internal/eventlog " + ground,
+		why: "the ledger does not depend on what reads or reports to it",
 	},
-	{from: components, deny: "internal/app/node internal/app/server internal/app/cli", why: "a node assembles its components, which know nothing of it"},
-	{from: "internal/workflow", deny: "api console", allow: "api/types api/identity api/totp", why: "a workflow knows nothing of its callers"},
-	{from: "eventstore", deny: ".", allow: "eventstore internal", why: "an event store deals in bytes"},
-	{from: "ledger", deny: ".", allow: "ledger domain eventstore internal", why: "the ledger does not depend on what reads or reports to it"},
-	{from: ".", except: "cmd internal/app internal/dev", deny: adapters, why: "only the application chooses an adapter"},
-	{from: "client api/types deploy", deny: ".", allow: "api/types", why: "clients know only the wire format"},
+	{from: ".", except: application, deny: adapters, why: "only the application chooses an adapter"},
+	{from: contracts, deny: ".", allow: "api/types", why: "clients know only the wire format"},
 	{
-		from: "console", deny: "api eventstore ledger orders projections vault", allow: "api/types api/access",
-		why: "the console works through the API and its authorization",
-	},
-	{
-		from: "internal/workflow/importer internal/workflow/statementfile", deny: "api eventstore ledger orders projections vault", allow: "api/types",
-		why: "the console imports files with it, so it works through the API too",
+		from: "internal/console internal/importer internal/books/statementfile",
+		deny: "internal/api eventstore ledger projections internal/orders internal/privacy/vault", allow: "internal/orders/article internal/orders/orderno internal/orders/shop",
+		why: "the console and its imports work through the API and its authorization",
 	},
 }
 
-// checkImports applies layerRules. Test helper packages (NAMEtest) may import anything.
+// checkImports applies layerRules and the order of the layers. Test helper packages (NAMEtest) may import anything.
 func checkImports(t *Tree) (out []Finding) {
 	for _, p := range t.Packages {
 		for _, f := range p.Files {
@@ -57,7 +51,7 @@ func checkImports(t *Tree) (out []Finding) {
 			}
 			for _, spec := range f.Go.Imports {
 				imported, _ := strconv.Unquote(spec.Path.Value)
-				if !f.Test() && under("internal/workflow", p.Dir) && under("github.com/danielgtaylor/huma github.com/spf13/cobra", imported) {
+				if !f.Test() && under(subjects+" "+core, p.Dir) && under("github.com/danielgtaylor/huma github.com/spf13/cobra", imported) {
 					out = append(out, t.at(spec.Pos(), "%s may not import %s: a workflow knows neither HTTP nor the command line", p.Dir, imported))
 				}
 				dir, ours := t.ours(imported)
@@ -66,6 +60,8 @@ func checkImports(t *Tree) (out []Finding) {
 				}
 				if i := slices.IndexFunc(layerRules, func(r layerRule) bool { return (r.tests || !f.Test()) && r.forbids(p.Dir, dir) }); i >= 0 {
 					out = append(out, t.at(spec.Pos(), "%s may not import %s: %s", p.Dir, dir, layerRules[i].why))
+				} else if from, to := layerOf(p.Dir), layerOf(dir); !f.Test() && to >= 0 && to < from {
+					out = append(out, t.at(spec.Pos(), "%s may not import %s: the layer %s is below %s", p.Dir, dir, layers[from].name, layers[to].name))
 				}
 			}
 		}
