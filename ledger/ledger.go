@@ -16,7 +16,6 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
 	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
-	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // Clock is the wall clock; simulation has its own.
@@ -45,7 +44,10 @@ type CodeInput struct {
 // Options are the parts of a Ledger. Only Store is required.
 type Options struct {
 	Store eventstore.Store
-	// Keys indexes idempotency keys. The default is in memory, and Open rebuilds it from the whole log.
+	// Dir is a directory for the index of idempotency keys and for snapshots, so that a restart need not
+	// read the whole log. Both can be rebuilt. Only one ledger may use it at a time. Default: they are in memory.
+	Dir string
+	// Keys replaces the index in Dir. Only Amends itself can make one.
 	Keys *keyindex.Index
 	// Codes derives SMS codes; see sms.NewCodes. Without it, ConfirmSMS returns an error.
 	Codes Codes
@@ -69,8 +71,7 @@ type Options struct {
 	// a log. By default the hash has no key.
 	FingerprintKey []byte
 
-	// Snapshots of folded states, of domain.Shape. The default is in memory, for a
-	// ledger that nothing outlives.
+	// Snapshots replaces the snapshots in Dir. Only Amends itself can make them.
 	Snapshots *snapshot.Store
 
 	// Forgotten tells whether the value behind a pseudonym was erased or lost. It is asked
@@ -155,7 +156,7 @@ type Ledger struct {
 
 	orders atomic.Pointer[Orders] // see LookAgain
 
-	defaults []io.Closer // the in-memory parts that Open created
+	defaults []io.Closer // the parts that Open created
 
 	several *several // nil: nobody else writes to the store
 
@@ -206,20 +207,11 @@ func Open(ctx context.Context, o Options) (_ *Ledger, err error) {
 	l.stampers.New = func() any { return newStamper(o.FingerprintKey) }
 	defer func() {
 		if err != nil {
-			_ = l.closeDefaults() // they are in memory
+			_ = l.closeDefaults() // they can be rebuilt
 		}
 	}()
-	if o.Keys == nil {
-		if o.Keys, err = keyindex.Open(keyindex.Options{FS: vfs.NewMem(), Dir: "/keys"}); err != nil {
-			return nil, fmt.Errorf("open ledger: %w", err)
-		}
-		l.defaults = append(l.defaults, o.Keys)
-	}
-	if o.Snapshots == nil {
-		if o.Snapshots, err = snapshot.OpenMemory(domain.Shape()); err != nil {
-			return nil, fmt.Errorf("open ledger: %w", err)
-		}
-		l.defaults = append(l.defaults, o.Snapshots)
+	if err := l.openDefaults(&o); err != nil {
+		return nil, fmt.Errorf("open ledger: %w", err)
 	}
 	l.o = o
 	if o.Store.Caps().Shared {

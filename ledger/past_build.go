@@ -170,8 +170,17 @@ func (l *Ledger) snapshotOf(ctx context.Context, stream string) (*state, error) 
 }
 
 // BuildSnapshots takes a snapshot of each merchant with a long stream, so that neither its first
-// command nor its first replay has to fold it. No ledger may use the snapshots meanwhile.
-func BuildSnapshots(ctx context.Context, store eventstore.Store, snapshots *snapshot.Store) (failed error) {
+// command nor its first replay has to fold it. dir is the folder "snapshots" of Options.Dir, and no
+// ledger may use it meanwhile.
+func BuildSnapshots(ctx context.Context, store eventstore.Store, dir string) error {
+	snapshots, err := openSnapshots(dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(buildSnapshots(ctx, store, snapshots), snapshots.Close())
+}
+
+func buildSnapshots(ctx context.Context, store eventstore.Store, snapshots *snapshot.Store) (failed error) {
 	streams := []string{domain.UnroutedStream}
 	for e, err := range store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 0) {
 		if err != nil {

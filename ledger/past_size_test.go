@@ -88,7 +88,7 @@ func (h *harness) past() *Past {
 // restore restarts the ledger with only the snapshot of merchant m that a restore builds.
 func (h *harness) restore() {
 	h.reopen()
-	if err := errors.Join(h.snaps.Drop(domain.MerchantStream("m")), BuildSnapshots(h.t.Context(), h.store, h.snaps)); err != nil {
+	if err := errors.Join(h.snaps.Drop(domain.MerchantStream("m")), buildSnapshots(h.t.Context(), h.store, h.snaps)); err != nil {
 		h.t.Fatal(err)
 	}
 	h.reopen()

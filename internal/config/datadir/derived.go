@@ -2,12 +2,9 @@ package datadir
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/eventlog/snapshot"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
@@ -27,9 +24,5 @@ func (h Home) OpenViews(ctx context.Context, address string, o projections.Optio
 
 // BuildSnapshots builds the snapshots of a restored log. The ledger must not be open.
 func (h Home) BuildSnapshots(ctx context.Context, store eventstore.Store) error {
-	snapshots, err := snapshot.Open(snapshot.Options{Dir: h.Snapshots(), Shape: domain.Shape()})
-	if err != nil {
-		return err
-	}
-	return errors.Join(ledger.BuildSnapshots(ctx, store, snapshots), snapshots.Close())
+	return ledger.BuildSnapshots(ctx, store, h.Snapshots())
 }
