@@ -27,17 +27,17 @@ func (slowBank) Query(context.Context, string) (rails.Result, error) {
 }
 
 func ExampleLedger_ReportOutcome() {
-	ctx, dir := context.Background(), must(os.MkdirTemp("", "amends"))
+	ctx, dir := context.Background(), orPanic(os.MkdirTemp("", "amends"))
 	defer os.RemoveAll(dir)
 	bank, phone := slowBank{make(chan rails.Payment, 1)}, inbox{make(chan string, 1)}
-	ledger := must(amends.Open(ctx, dir, amends.Options{Rail: bank, SMS: phone}))
+	ledger := orPanic(amends.Open(ctx, dir, amends.Options{Rail: bank, SMS: phone}))
 	defer ledger.Close()
 	shop, owner := ledger.Client().Merchant("m1"), client.As("owner")
-	must(shop.Put(ctx, types.MerchantPut{Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
-	must(shop.Credit(ctx, types.Movement{Money: cny("500.00"), Reference: "bank-1"}))
-	must(shop.OpenService(ctx, "1.1", owner))
-	no := must(shop.RequestPayout(ctx, payoutOn(1), owner)).Value.PayoutNo
-	must(shop.ConfirmSMS(ctx, no, <-phone.codes, owner))
+	orPanic(shop.Put(ctx, types.MerchantPut{Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
+	orPanic(shop.Credit(ctx, types.Movement{Money: cny("500.00"), Reference: "bank-1"}))
+	orPanic(shop.OpenService(ctx, "1.1", owner))
+	no := orPanic(shop.RequestPayout(ctx, payoutOn(1), owner)).Value.PayoutNo
+	orPanic(shop.ConfirmSMS(ctx, no, <-phone.codes, owner))
 	payment := <-bank.accepted
 
 	// handle is the worker's step. A message that it does not acknowledge stays in the queue.
@@ -56,7 +56,7 @@ func ExampleLedger_ReportOutcome() {
 	lessCharges := returned
 	lessCharges.Money = cny("11.80")
 	for _, message := range []types.RailCallback{paid, paid, lessCharges, returned, returned} {
-		fmt.Println(handle(message)+":", must(shop.AwaitPayout(ctx, no)).Status, must(shop.Get(ctx)).Available.Amount)
+		fmt.Println(handle(message)+":", orPanic(shop.AwaitPayout(ctx, no)).Status, orPanic(shop.Get(ctx)).Available.Amount)
 	}
 	ledger.Close()
 	fmt.Println(handle(returned))
@@ -84,4 +84,11 @@ func cny(amount string) types.Money { return types.Money{Amount: amount, Currenc
 func payoutOn(order int) types.PayoutRequest {
 	facts := &types.OrderFacts{State: "completed", Customer: "buyer-1", Total: cny("80.00")}
 	return types.PayoutRequest{Money: cny("12.30"), Reason: "shipping", OrderNo: fmt.Sprint("order-", order), Order: facts}
+}
+
+func orPanic[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
 }

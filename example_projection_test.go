@@ -44,7 +44,7 @@ func followTickets(ctx context.Context, c *client.Client, file string, changed f
 		}
 		// Rows and cursor are stored together, so no event counts twice. In a database, use one transaction.
 		view.Cursor = batch.Cursor
-		if err := os.WriteFile(file+".new", must(json.Marshal(view)), 0o600); err != nil {
+		if err := os.WriteFile(file+".new", checked(json.Marshal(view)), 0o600); err != nil {
 			return err
 		}
 		if err := os.Rename(file+".new", file); err != nil {
@@ -57,21 +57,21 @@ func followTickets(ctx context.Context, c *client.Client, file string, changed f
 
 // A projection beside a running ledger. It stops after each payout, and resumes at its cursor.
 func Example_projection() {
-	ctx, dir := context.Background(), must(os.MkdirTemp("", "amends"))
+	ctx, dir := context.Background(), checked(os.MkdirTemp("", "amends"))
 	defer os.RemoveAll(dir)
-	ledger := must(amends.Open(ctx, filepath.Join(dir, "ledger"), amends.Options{}))
+	ledger := checked(amends.Open(ctx, filepath.Join(dir, "ledger"), amends.Options{}))
 	defer ledger.Close()
 	shop, owner := ledger.Client().Merchant("m1"), client.As("owner")
-	must(shop.Put(ctx, types.MerchantPut{Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
-	must(shop.Credit(ctx, types.Movement{Money: types.Money{Amount: "500.00", Currency: "CNY"}, Reference: "bank-1"}))
-	must(shop.OpenService(ctx, "1.1", owner))
+	checked(shop.Put(ctx, types.MerchantPut{Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
+	checked(shop.Credit(ctx, types.Movement{Money: types.Money{Amount: "500.00", Currency: "CNY"}, Reference: "bank-1"}))
+	checked(shop.OpenService(ctx, "1.1", owner))
 
 	for i, ticket := range []string{"T-1", "T-2", "T-1"} {
-		no := must(shop.RequestPayout(ctx, types.PayoutRequest{
+		no := checked(shop.RequestPayout(ctx, types.PayoutRequest{
 			Money: types.Money{Amount: "5.00", Currency: "CNY"}, Reason: "shipping", External: ticket, OrderNo: fmt.Sprint(1001 + i),
 			Order: &types.OrderFacts{State: "completed", Customer: fmt.Sprint("buyer-", i), Total: types.Money{Amount: "80.00", Currency: "CNY"}},
 		}, owner, client.WithKey(fmt.Sprint("request-", i)))).Value.PayoutNo
-		must(shop.ConfirmSMS(ctx, no, must(shop.SandboxCode(ctx, no, owner)).Code, owner))
+		checked(shop.ConfirmSMS(ctx, no, checked(shop.SandboxCode(ctx, no, owner)).Code, owner))
 
 		following, stop := context.WithCancel(ctx)
 		err := followTickets(following, ledger.Client(), filepath.Join(dir, "tickets.json"), func(view ticketView) {
@@ -89,4 +89,11 @@ func Example_projection() {
 	// map[T-1:5]
 	// map[T-1:5 T-2:5]
 	// map[T-1:10 T-2:5]
+}
+
+func checked[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
 }

@@ -49,8 +49,7 @@ func TestReleasedGoAPI(t *testing.T) {
 }
 
 // load compiles the documented packages, and reads their types.
-func load(t *testing.T) goAPI {
-	t.Helper()
+func compiledPackages(t *testing.T) types.Importer {
 	exportData := func(importPath string) (io.ReadCloser, error) {
 		list := exec.CommandContext(t.Context(), "go", "list", "-export", "-f", "{{.Export}}", importPath)
 		list.Stderr = t.Output()
@@ -60,7 +59,12 @@ func load(t *testing.T) goAPI {
 		}
 		return os.Open(strings.TrimSpace(string(file)))
 	}
-	api, imports := goAPI{}, importer.ForCompiler(token.NewFileSet(), "gc", exportData)
+	return importer.ForCompiler(token.NewFileSet(), "gc", exportData)
+}
+
+func load(t *testing.T) goAPI {
+	t.Helper()
+	api, imports := goAPI{}, compiledPackages(t)
 	for _, folders := range [][]string{wholePackages, shownPackages} {
 		for _, folder := range folders {
 			p, err := imports.Import(path.Join(module, folder))
