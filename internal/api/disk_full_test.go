@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/api"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/orders/shop"
 	"github.com/amends-ledger/amends/internal/report/export"
 )
 
@@ -42,7 +43,7 @@ func TestPayoutWithoutSpaceIsReportedFromFastPathAndBatch(t *testing.T) {
 	var reported atomic.Bool
 	w := openShopWith(t, func(o *api.Options) {
 		// The request fails before it reaches the log, as it does in a vault without space.
-		o.OrderSource = func(context.Context, string, string) (*types.OrderFacts, error) { return nil, syscall.ENOSPC }
+		o.Shop = func(string) (*shop.Shop, error) { return nil, syscall.ENOSPC }
 		o.Upkeep.DiskFull = func() { reported.Store(true) }
 	})
 	const body = `{"order_no":"full","reason":"shipping","money":{"amount":"1.00","currency":"CNY"}}`
