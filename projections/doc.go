@@ -20,8 +20,7 @@
 // Views can always be rebuilt. When a view's schema changes, new tables are built from the log and
 // the old ones are dropped; rows are never migrated.
 //
-// To read the source, start with runner.go. Each subpackage is one view: add a column of payouts in records, or
-// a kind of wallet entry in wallet.
+// To read the source, start with runner.go. Each subpackage is one view.
 //
 // This folder is in the layer core, and may import the rest of the core, the ground and the contracts.
 package projections

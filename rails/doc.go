@@ -10,7 +10,8 @@
 //
 // amends.Open runs the dispatcher, which submits authorized payouts to a rail and records the results.
 //
-// To read the source, start with rail.go. The adapter of a new payment provider is a new subpackage. Retries
+// To read the source, start with rail.go. The adapter of a new payment provider is a new subpackage,
+// which internal/config/connection declares. Retries
 // and queries are in internal/payout/raildispatch.
 //
 // This folder is in the layer core, and may import the rest of the core, the ground and the contracts.

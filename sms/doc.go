@@ -9,7 +9,8 @@
 // sends one for each SMSChallengeIssued in the log. With the core packages, pass the result of
 // [NewCodes] as ledger.Options.Codes.
 //
-// To read the source, start with sms.go. The adapter of a new SMS provider is a new subpackage. Retries and the
+// To read the source, start with sms.go. The adapter of a new SMS provider is a new subpackage,
+// which internal/config/connection declares. Retries and the
 // limits per phone are in internal/payout/smsdispatch.
 //
 // This folder is in the layer core, and may import the rest of the core, the ground and the contracts.

@@ -8,14 +8,13 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/api/apitest"
-	"github.com/amends-ledger/amends/internal/orders"
 	"github.com/amends-ledger/amends/internal/orders/purchase"
 )
 
 // recheckOrders has an approval read its order again, as in a server.
 func (s *site) recheckOrders() {
 	for _, l := range s.ledgers {
-		l.LookAgain(purchase.Finder{Orders: s.options.Orders.(*orders.File), Ledger: l}.OfPayout)
+		l.LookAgain(purchase.Finder{Orders: s.options.Orders, Ledger: l}.OfPayout)
 	}
 }
 

@@ -154,7 +154,7 @@ func TestStoredPlaceholderIsNoCustomer(t *testing.T) {
 		no := fmt.Sprint("old-", identifies)
 		stored := domain.OrderFacts{ID: no, State: "completed", Customer: issued[0].Pseudonym, Total: domain.Money{Minor: 80_00, Currency: "CNY"}}
 		for _, stored.ID = range []string{no, "earlier-" + no} {
-			s.must(o.Orders.(*orders.File).Merge(ctx, "m1", orders.Patch{Facts: stored, CustomerNamespace: "web"}))
+			s.must(o.Orders.Merge(ctx, "m1", orders.Patch{Facts: stored, CustomerNamespace: "web"}))
 		}
 		paid := s.send(typedRequest("earlier-"+no, "8.00", no, "林梅"), "PAID")
 		_, err = s.owner().CheckPayout(ctx, types.PayoutRequest{OrderNo: no, Money: apitest.CNY("9.00"), Reason: "other", PayeeOf: paid})

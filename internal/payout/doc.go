@@ -6,7 +6,7 @@
 //   - smsdispatch sends the SMS codes, and inbox keeps them in the sandbox.
 //   - raildispatch sends authorized payouts to a rail, with retries and queries.
 //   - timers expires payouts that waited too long.
-//   - todo builds the To do list, and outstanding words what a leaving merchant still has open.
+//   - todo builds the To do list, and outstanding describes what a leaving merchant still has open.
 //
 // This folder is in the layer subjects, and may import other subjects, the core, the ground and the contracts.
 package payout

@@ -1,7 +1,7 @@
 // Package text is the folder of what people read and type.
 //
 //   - texts has every message in English and Chinese: change wording and translations there. Start there.
-//   - explain words refusals and events, and railtext and smscause the errors of providers.
+//   - explain describes refusals and events, and railtext and smscause the errors of providers.
 //   - redact removes personal data from a text, and oneline and pasted clean input.
 //   - yamlnode reads hand-written YAML strictly, and qr draws QR codes.
 //

@@ -22,7 +22,7 @@ func TestEntrancesAgreeOnOrderNumbers(t *testing.T) {
 		}
 	}
 	var stored *orders.File
-	w, err := apitest.Open(ctx, func(o *api.Options) { stored = o.Orders.(*orders.File) })
+	w, err := apitest.Open(ctx, func(o *api.Options) { stored = o.Orders })
 	must(w, err)
 	t.Cleanup(func() { w.Close() })
 	must(nil, w.Shop(ctx))

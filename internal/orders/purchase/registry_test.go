@@ -114,7 +114,7 @@ func (s *seller) eraseCustomerOf(no string) {
 	s.w.check(s.Vault.At(s.merchant).Erase(s.w.ctx, today, s.stored(no).Customer))
 }
 
-func (w *world) file() *orders.File { return w.options.Orders.(*orders.File) }
+func (w *world) file() *orders.File { return w.options.Orders }
 
 // responses are a source's order or error for each number.
 type responses map[string]any
