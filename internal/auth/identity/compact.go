@@ -21,10 +21,7 @@ type compact struct {
 // change its format, or demand extensions (RFC 7515, 4.1.11). We have none of them.
 var own = []string{"jku", "jwk", "x5u", "x5c", "crit", "b64", "zip", "enc", "cty", "epk", "apu", "apv", "p2s", "p2c"}
 
-const (
-	maxKidBytes = 128 // the longest kid of the large providers has 43 characters; some use a certificate's hash in hex
-	maxAlgBytes = 16
-)
+const maxKidBytes = 128 // the longest kid of the large providers has 43 characters; some use a certificate's hash in hex
 
 // strict refuses what Go's other base64 decoders forgive: bits behind the last
 // character, which would give one token several texts.
@@ -51,7 +48,7 @@ func Bearer(h http.Header) (string, error) {
 	return token, nil
 }
 
-// parse takes a token apart (RFC 7515, 7.1: the compact form only). The library checks only
+// parse takes a token apart (RFC 7515, 7.1: the compact form only). jwx checks only
 // the signature: its jwt.Parse accepts a claim given twice, a date as a string, and several
 // texts of one token.
 func parse(token string) (*compact, *Refusal) {
@@ -98,8 +95,6 @@ func (c *compact) readHeader(header members) *Refusal {
 		}
 	}
 	switch {
-	case c.alg == "" || len(c.alg) > maxAlgBytes:
-		return refuse(BadAlgorithm, "header alg is %s", shown(c.alg))
 	case !slices.Contains(algorithms, c.alg): // none and all of HS* among them
 		return refuse(BadAlgorithm, "algorithm %s", shown(c.alg))
 	case c.kid == "":

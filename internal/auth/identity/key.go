@@ -64,12 +64,12 @@ func (k *publicKey) verify(c *compact) *Refusal {
 // out, as that chapter asks; of two with the same kid both are, since nobody can
 // tell which one a token means.
 func parseKeys(b []byte, allowed []string) (map[string]*publicKey, error) {
-	set, err := object(b)
-	if err != nil {
+	if _, err := object(b); err != nil {
 		return nil, fmt.Errorf("key set: %w", err)
 	}
+	var set map[string]json.RawMessage // jwk.ParseKey needs each key's text
 	var raws []json.RawMessage
-	if err := json.Unmarshal(set["keys"], &raws); err != nil {
+	if json.Unmarshal(b, &set) != nil || json.Unmarshal(set["keys"], &raws) != nil {
 		return nil, errors.New("key set: missing keys array")
 	}
 	if len(raws) > maxKeys {

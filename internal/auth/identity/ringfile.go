@@ -143,7 +143,7 @@ func decodeRing(b []byte) (_ *ringFile, err error) {
 			err = fmt.Errorf("%w: %w", ErrDamaged, err)
 		}
 	}()
-	var there members
+	var there map[string]json.RawMessage
 	if err := json.Unmarshal(b, &there); err != nil {
 		return nil, err
 	}
