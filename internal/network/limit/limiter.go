@@ -39,8 +39,8 @@ const (
 // (ITU-T I.371): all that is kept of a key is the instant at which it has paid for
 // everything that it was given. Its methods may be called concurrently.
 //
-// Package x/time/rate does not fit: it credits time twice when calls arrive out of order,
-// and it allocates for every key.
+// Package x/time/rate would save no code: it credits time twice when calls arrive out of order,
+// refuses a cost over the burst, and has no keys to evict.
 type Limiter struct {
 	rate  Rate
 	seed  maphash.Seed
