@@ -1,6 +1,7 @@
 package raildispatch_test
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strings"
@@ -59,13 +60,14 @@ var publishedErrors = []struct {
 
 const (
 	errorsPage   = "../../../docs/reference/outcomes.md"
-	errorsHeader = "| Provider's error | Source | State | Cause | The agent reads, before the details | Details, which the operator reads too | Under Health |\n|---|---|---|---|---|---|---|\n"
+	errorsHeader = "| Provider's error | Source | State | Cause | Details for the agent and the operator | Under Health |\n|---|---|---|---|---|---|\n"
+	adviceHeader = "| Cause | The agent reads, before the details |\n|---|---|\n"
 )
 
 // TestPublishedErrors sends each error through its adapter, the dispatcher and the ledger. With
-// AMENDS_UPDATE=1 it rewrites the table in the reference.
+// AMENDS_UPDATE=1 it rewrites the tables in the reference.
 func TestPublishedErrors(t *testing.T) {
-	table := errorsHeader
+	table, advice := errorsHeader, adviceHeader
 	for _, c := range publishedErrors {
 		t.Run(c.code, func(t *testing.T) {
 			w := newWorld(t)
@@ -90,20 +92,28 @@ func TestPublishedErrors(t *testing.T) {
 					health = "the rail"
 				}
 			}
-			table += fmt.Sprintf("| %s | %s | %s | %s | %s | %s | %s |\n",
-				strings.TrimSpace(c.provider+" `"+c.code+"` "+c.message), c.source, c.state, cause, agent, strings.ReplaceAll(why, " "+no, ""), health)
+			table += fmt.Sprintf("| %s | %s | %s | %s | %s | %s |\n",
+				strings.TrimSpace(c.provider+" `"+c.code+"` "+c.message), c.source, c.state, cause, strings.ReplaceAll(why, " "+no, ""), health)
+			label := cmp.Or(string(cause), "none")
+			if c.state == domain.Unknown {
+				label += ", and the payout is UNKNOWN"
+			}
+			if row := fmt.Sprintf("| %s | %s |\n", label, agent); !strings.Contains(advice, row) {
+				advice += row
+			}
 		})
 	}
+	table += "\n" + advice
 	before, rest, _ := strings.Cut(readFile(t, errorsPage), errorsHeader)
-	_, after, _ := strings.Cut("\n"+rest, "\n\n")
-	page := before + table + "\n" + after
+	_, after, _ := strings.Cut(rest, "\n\n## ")
+	page := before + table + "\n## " + after
 	if os.Getenv("AMENDS_UPDATE") != "" {
 		if err := os.WriteFile(errorsPage, []byte(page), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if page != readFile(t, errorsPage) {
-		t.Errorf("%s should have this table:\n%s", errorsPage, table)
+		t.Errorf("%s should have these tables:\n%s", errorsPage, table)
 	}
 }
 
