@@ -93,7 +93,7 @@ func TestReturnAtTheExampleBank(t *testing.T) {
 		t.Skip("long: several processes")
 	}
 	t.Parallel()
-	sections := guideSections(t, filepath.Join(guidesRoot, "docs/operating/rails.md"))
+	sections := guideSections(t, filepath.Join(guidesRoot, "docs/operating/bank.md"))
 	blocks := sections[slices.IndexFunc(sections, func(s guideSection) bool { return s.heading == "## Rehearse a return" })].blocks
 	for name, callbacks := range map[string]bool{"callback": true, "statement": false} {
 		t.Run(name, func(t *testing.T) {

@@ -70,18 +70,22 @@ var guideSetups = map[string]func(*guideShell){
 		g.write("mail.password", "password")
 		g.replace("server=smtp.qq.com:465", "server="+fakeMailServer(g.t))
 	},
-	"rails.md/From the command line": func(g *guideShell) {
+	"wechat.md/From the command line": func(g *guideShell) {
 		g.writeRailKeys()
-		// The guide's three rails are alternatives, so each replaces the one before.
-		add, provider := `rm -rf "$AMENDS_HOME/rails"; amends rails add `, g.fakeProvider()
-		g.replace("amends rails add wechat", add+"wechat --keep-top-ups --set address="+provider)
-		g.replace("amends rails add alipay", add+"alipay --keep-top-ups --set address="+provider)
-		g.replace("amends rails add http --set address=https://bank.example/api", add+"http --keep-top-ups --set address="+provider)
+		g.replace("amends rails add wechat", "amends rails add wechat --keep-top-ups --set address="+g.fakeProvider())
 		g.replace("confirm=https://shop.example", "confirm=https://shop.example") // a link that is never fetched
+	},
+	"alipay.md/From the command line": func(g *guideShell) {
+		g.writeRailKeys()
+		g.replace("amends rails add alipay", "amends rails add alipay --keep-top-ups --set address="+g.fakeProvider())
+	},
+	"bank.md/From the command line": func(g *guideShell) {
+		g.replace("amends rails add http --set address=https://bank.example/api", "amends rails add http --keep-top-ups --set address="+g.fakeProvider())
 		g.write("bank.token", "0123456789abcdef")
 	},
-	"rails.md/Statements":        (*guideShell).connectBank,
-	"rails.md/Rehearse a return": func(g *guideShell) { g.payAtExampleBank(true) },
+	"bank.md/Rehearse a return":      func(g *guideShell) { g.payAtExampleBank(true) },
+	"rails.md/From the command line": (*guideShell).connectBank,
+	"rails.md/Statements":            (*guideShell).connectBank,
 	"workers.md/Start a worker": func(g *guideShell) {
 		g.connectBank()
 		server := natstest.New(g.t).URL

@@ -33,7 +33,7 @@ func card(number string) rails.Account {
 	return rails.Account{Kind: rails.KindBank, ID: number, Name: "Bea Li"}
 }
 
-// claimBank is a bank behind the rail http (docs/operating/rails.md). It pays every account but
+// claimBank is a bank behind the rail http (docs/operating/bank.md). It pays every account but
 // closedAccount, and refuses a reference that comes again with another account.
 type claimBank struct {
 	t    *testing.T

@@ -19,7 +19,7 @@ source of each value, and ~amends config check~ validates them. [Configure](../o
 
 A setting belongs to one node, to the [cluster](../operating/cluster.md#shared-settings) or to the [ledger](../operating/configure.md#settings-of-the-ledger).
 "At once" is about the ledger's own file: a node reads its configuration file only when it starts.
-Rows that name a file are connections: they apply on [saving in the console](../operating/rails.md#what-saving-does), and otherwise at a restart.
+Rows that name a file are connections: they apply on [saving in the console](connections.md#saving-in-the-console), and otherwise at a restart.
 Their secrets are references, or encrypted with ~secrets.json~.
 
 | setting | flag | environment | default | description | belongs to | secret | applies | in a backup | on going live |

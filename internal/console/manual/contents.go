@@ -13,11 +13,12 @@ var readingOrder = []struct{ title, patterns string }{
 	{"manual.guides", "start.md console.md limits.md disputes.md books.md audit.md troubleshooting.md faq.md concepts.md"},
 	{"manual.integration", "quickstart.md marketplace.md command-line.md pay-panel.md order-source.md webhooks.md events.md library.md analysts.md warehouse.md automated-agents.md"},
 	{"manual.operating", `operating/README.md operating/install.md operating/configure.md operating/security.md operating/history.md
-		operating/live.md operating/rails.md operating/sms.md operating/claims.md operating/first-day.md operating/backup.md
+		operating/live.md operating/rails.md operating/wechat.md operating/alipay.md operating/bank.md
+		operating/sms.md operating/claims.md operating/first-day.md operating/backup.md
 		operating/monitor.md operating/notices.md operating/recover.md operating/upgrade.md changelog.md operating/*`},
 	{"manual.reference", "reference/README.md reference/* *.md"},
 	{"manual.internals", "internals/*"},
-	{chineseGroup, "zh/start.md zh/guide.md zh/faq.md zh/books.md zh/install.md zh/history.md zh/live.md zh/rails.md zh/sms.md zh/backup.md zh/recover.md zh/*"},
+	{chineseGroup, "zh/start.md zh/guide.md zh/faq.md zh/books.md zh/install.md zh/history.md zh/live.md zh/rails.md zh/wechat.md zh/alipay.md zh/sms.md zh/backup.md zh/recover.md zh/*"},
 }
 
 const (
