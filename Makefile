@@ -118,9 +118,9 @@ skipped:
 		echo "skipped: the views behind PgBouncer, which need Debian's pgbouncer"
 	@command -v chromium-headless-shell >/dev/null || command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null || \
 		echo "skipped: how the web pages look and work in a browser, which needs Debian's chromium-headless-shell or chromium"
-	@command -v g++ >/dev/null || echo "skipped: what docs/analysts.md says of DuckDB, which needs g++"
+	@command -v g++ >/dev/null || echo "skipped: what docs/warehouse.md says of DuckDB, which needs g++"
 	@python3 -c 'import pandas, psycopg2' 2>/dev/null || /usr/bin/python3 -c 'import pandas, psycopg2' 2>/dev/null || \
-		echo "skipped: what docs/analysts.md says of pandas, which needs Debian's python3-pandas and python3-psycopg2"
+		echo "skipped: what the docs say of pandas, which needs Debian's python3-pandas and python3-psycopg2"
 
 ## race: run every package under the race detector (slow)
 race:

@@ -39,7 +39,7 @@ var guideRunners = map[string]func(*tutorialShell, []string){
 var readmePages = []string{"README.md", "README.zh-CN.md"}
 
 // acceptancePages are run by internal/dev/test/acceptance.
-var acceptancePages = []string{"docs/marketplace.md", "docs/warehouse.md"}
+var acceptancePages = []string{"docs/marketplace.md", "docs/merchant-changes.md", "docs/warehouse.md"}
 
 // TestGuides runs every shell command of the guides, in order, as a reader would paste it.
 func TestGuides(t *testing.T) {

@@ -18,7 +18,7 @@ const columnsIntroduction = `<!-- Written by AMENDS_UPDATE=1 go test ./internal/
 
 # Export columns
 
-The columns of each [export](../analysts.md#export-files), in order. A release may add columns at the end.
+The columns of each [export](../warehouse.md#export-files), in order. A release may add columns at the end.
 Days are text such as 2026-03-02, in the merchant's time zone. For the keys, see [Load a warehouse](../warehouse.md#read-the-files).
 `
 

@@ -11,7 +11,7 @@ import (
 // so a new page is listed without an entry here.
 var readingOrder = []struct{ title, patterns string }{
 	{"manual.guides", "start.md console.md limits.md disputes.md books.md audit.md troubleshooting.md faq.md concepts.md"},
-	{"manual.integration", "quickstart.md marketplace.md command-line.md pay-panel.md order-source.md webhooks.md events.md library.md analysts.md warehouse.md automated-agents.md"},
+	{"manual.integration", "quickstart.md marketplace.md merchant-changes.md command-line.md pay-panel.md order-source.md webhooks.md events.md library.md analysts.md warehouse.md automated-agents.md"},
 	{"manual.operating", `operating/README.md operating/install.md operating/configure.md operating/security.md operating/history.md
 		operating/live.md operating/rails.md operating/wechat.md operating/alipay.md operating/bank.md
 		operating/sms.md operating/claims.md operating/first-day.md operating/backup.md

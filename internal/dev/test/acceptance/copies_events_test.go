@@ -72,7 +72,7 @@ for line in sys.stdin:
     }), flush=True)
 `
 
-// recipeConsumer runs the Python of docs/events.md.
+// recipeConsumer runs the Python of docs/events.md and docs/reference/event-stream.md.
 type recipeConsumer struct {
 	s   *copiedShop
 	in  *json.Encoder
@@ -87,7 +87,8 @@ func newRecipeConsumer(s *copiedShop) *recipeConsumer {
 	if _, err := os.Stat(python); err != nil {
 		s.t.Skip(err)
 	}
-	cmd := exec.CommandContext(s.t.Context(), python, "-B", "-c", strings.Join(codeBlocks(s.manualPage("events.md"), "python"), "")+recipeDriver)
+	pages := s.manualPage("events.md") + s.manualPage("reference/event-stream.md")
+	cmd := exec.CommandContext(s.t.Context(), python, "-B", "-c", strings.Join(codeBlocks(pages, "python"), "")+recipeDriver)
 	cmd.Dir, cmd.Env, cmd.Stderr = "../../../../deploy/consumers", []string{}, os.Stderr
 	in, err := cmd.StdinPipe()
 	s.must(err)

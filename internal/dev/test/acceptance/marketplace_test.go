@@ -25,7 +25,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
-// marketplace is a reader of docs/marketplace.md.
+// marketplace is a reader of docs/marketplace.md, and then of docs/merchant-changes.md.
 type marketplace struct {
 	*liveShop
 	blocks    []string // that are still to be pasted
@@ -33,13 +33,13 @@ type marketplace struct {
 	backend   *client.Client // with the guide's API key
 }
 
-func shellBlocks(t *testing.T, page string) (blocks []string) {
-	text, err := os.ReadFile(filepath.Join("../../../../docs", page))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllSubmatch(text, -1) {
-		blocks = append(blocks, string(match[1]))
+func shellBlocks(t *testing.T, folder string) (blocks []string) {
+	for _, page := range []string{"marketplace.md", "merchant-changes.md"} {
+		text, err := os.ReadFile(filepath.Join("../../../..", folder, page))
+		if err != nil {
+			t.Fatal(err)
+		}
+		blocks = append(blocks, codeBlocks(string(text), "sh")...)
 	}
 	return blocks
 }
@@ -127,12 +127,12 @@ func (m *marketplace) comesBack(no string) {
 	body, now := fmt.Appendf(nil, `{"type":"payment.updated","data":%s}`, line), time.Now()
 	signer, err := standardwebhooks.NewWebhook(gatewaySecret)
 	m.must(err)
-	signature, err := signer.Sign("return-1", now, body)
+	signature, err := signer.Sign("return-"+no, now, body)
 	m.must(err)
 	r, err := http.NewRequestWithContext(m.t.Context(), http.MethodPost, m.service.url+"/v1/rails/http/callbacks", bytes.NewReader(body))
 	m.must(err)
 	r.Header = http.Header{
-		"Content-Type": {"application/json"}, "Webhook-Id": {"return-1"}, "Webhook-Signature": {signature},
+		"Content-Type": {"application/json"}, "Webhook-Id": {"return-" + no}, "Webhook-Signature": {signature},
 		"Webhook-Timestamp": {strconv.FormatInt(now.Unix(), 10)},
 	}
 	response, err := http.DefaultClient.Do(r)
@@ -196,8 +196,8 @@ func TestMarketplaceGuide(t *testing.T) {
 			t.Skip("skipped: there is no " + program)
 		}
 	}
-	m, ctx := &marketplace{liveShop: newLiveShop(t), blocks: shellBlocks(t, "marketplace.md")}, t.Context()
-	if !slices.Equal(m.blocks, shellBlocks(t, "zh/marketplace.md")) {
+	m, ctx := &marketplace{liveShop: newLiveShop(t), blocks: shellBlocks(t, "docs")}, t.Context()
+	if !slices.Equal(m.blocks, shellBlocks(t, "docs/zh")) {
 		t.Error("the translation has other commands")
 	}
 	self, err := os.Executable()
@@ -228,7 +228,21 @@ func TestMarketplaceGuide(t *testing.T) {
 	if !strings.Contains(out, `{"kind":"approval","amount":"30.00"}`) {
 		t.Errorf("the owner's To do: %s", out)
 	}
-	m.confirm("tea", "agent/amy", m.payoutIn(out))
+	first := m.payoutIn(out)
+	m.blocks[0] = "PAYOUT=" + first + " CODE=" + m.code("", first) + "\n" + m.blocks[0]
+	m.paste(":confirm")
+	m.await("tea", first, "PAID")
+
+	m.comesBack(first)
+	m.await("tea", first, "RETURNED")
+	m.wantUnpaid("tea 1001")
+	replacement := m.payoutIn(m.paste("new_account"))
+	m.ok(m.backend.Merchant("tea").Approve(ctx, replacement, "", client.As("owner/wang")))
+	m.confirm("tea", "agent/amy", replacement)
+	m.wantUnpaid()
+	if payment := fmt.Sprint(m.bankBook()[replacement]); !strings.Contains(payment, "6200000000000013") {
+		t.Errorf("the replacement did not go to the new account: %s", payment)
+	}
 
 	m.paste("/sms-cover")
 	if tea, err := m.backend.Merchant("tea").Get(ctx); err != nil || tea.SMSCover == nil {

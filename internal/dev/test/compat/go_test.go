@@ -25,7 +25,7 @@ var (
 		"domain", "ledger", "eventstore", "eventstore/segment", "projections", "projections/wallet", "projections/quota",
 		"projections/records", "audit/replay", "rails", "rails/railtest", "sms", "sms/smstest",
 	}
-	// namedInProse is what docs/library.md recommends without showing its use.
+	// namedInProse is what docs/library.md and its reference recommend without showing its use.
 	namedInProse = []string{"domain.DefaultPolicy", "rails.Checker", "rails.FailedCall", "railtest.Run", "sms.FailedCall", "smstest.Run"}
 	userDocs     = []string{
 		"README*.md", "docs/*.md", "docs/operating/*.md", "docs/reference/*.md", "docs/zh/*.md",

@@ -108,6 +108,7 @@ func writeIndex(_ *input, pages map[string][]byte) error {
 	p.line("")
 	p.line("- [Ledger rules](rules.md): states, payees, claims, idempotency, corrections and time")
 	p.line("- [Go client and remote CLI contexts](client.md)")
+	p.line("- [Embedding rules](library.md): your own providers, global state and a test clock")
 	p.line("- [Log segment format](segment-format.md)")
 	p.line("- [Payout outcomes](outcomes.md): the effect of each kind of evidence in each state")
 	p.line("- [Input files](files.md): formats for orders, payouts and statements")

@@ -34,25 +34,29 @@ func allViews() []*projections.View {
 	return []*projections.View{wallet.View(), quota.View(), records.View(), exposure.View(), refusals.View(), statistics.View()}
 }
 
-// blocks are the pieces of docs/analysts.md in one language, in order.
+// blocks are the pieces of docs/analysts.md and docs/warehouse.md in one language, in order,
+// without the queries of the daily job's folders.
 func blocks(t *testing.T, language string) []string {
 	t.Helper()
-	return blocksOf(t, "analysts.md", language)
+	return blocksOf(t, language, false)
 }
 
-func blocksOf(t *testing.T, name, language string) (all []string) {
+func blocksOf(t *testing.T, language string, ofFolders bool) (all []string) {
 	t.Helper()
-	page, err := os.ReadFile(filepath.Join("..", "..", "..", "..", "docs", name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i, block := range strings.Split(string(page), "```") {
-		if code, ok := strings.CutPrefix(block, language+"\n"); ok && i%2 == 1 {
-			all = append(all, code)
+	for _, name := range []string{"analysts.md", "warehouse.md"} {
+		page, err := os.ReadFile(filepath.Join("..", "..", "..", "..", "docs", name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, block := range strings.Split(string(page), "```") {
+			code, ok := strings.CutPrefix(block, language+"\n")
+			if ok && i%2 == 1 && strings.Contains(code, "/*.parquet") == ofFolders {
+				all = append(all, code)
+			}
 		}
 	}
 	if len(all) == 0 {
-		t.Fatalf("the page has nothing in %s", language)
+		t.Fatalf("the pages have nothing in %s", language)
 	}
 	return all
 }
@@ -138,7 +142,7 @@ func TestAnalystsDuckDB(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	queries = blocksOf(t, "warehouse.md", "duckdb")
+	queries = blocksOf(t, "duckdb", true)
 	empty(t, queries, duck(t, s.dir, queries...))
 	s.play(t, 400)
 	more := s.export(t, "payouts/000001.parquet", parquet.Format(), s.payouts(t, first.Position))

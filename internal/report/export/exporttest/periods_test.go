@@ -60,7 +60,7 @@ func TestPeriodsAgree(t *testing.T) {
 	}
 }
 
-// The first query of docs/analysts.md for each engine has the same totals. DuckDB reads Parquet.
+// The first query of the manual for each engine has the same totals. DuckDB reads Parquet.
 func TestPeriodsAgreeForAnalysts(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: builds or starts third-party programs")

@@ -162,7 +162,7 @@ func TestTranslatedWalletExportNamesReasonAndAgent(t *testing.T) {
 	}
 }
 
-// queryWith returns the one query of docs/analysts.md in a language that contains a text.
+// queryWith returns the one query of the manual in a language that contains a text.
 func queryWith(t *testing.T, language, text string) string {
 	t.Helper()
 	found := slices.DeleteFunc(blocks(t, language), func(query string) bool { return !strings.Contains(query, text) })

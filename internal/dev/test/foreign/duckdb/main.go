@@ -1,5 +1,5 @@
 // Command duckdb asks DuckDB the SQL queries that it is given and prints what comes of
-// each as a line of JSON, for a test of what docs/analysts.md says: an object with the
+// each as a line of JSON, for a test of what docs/warehouse.md says: an object with the
 // columns and, as texts, the rows. The first argument is the folder that names of files
 // in queries are relative to.
 //
