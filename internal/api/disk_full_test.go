@@ -14,7 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/api"
 	"github.com/amends-ledger/amends/internal/api/apitest"
-	"github.com/amends-ledger/amends/internal/orders/shop"
+	"github.com/amends-ledger/amends/internal/payout"
 	"github.com/amends-ledger/amends/internal/report/export"
 )
 
@@ -38,15 +38,22 @@ func TestRefusalForLackOfSpaceIsReported(t *testing.T) {
 	}
 }
 
+type liveRails struct{ payout.Rails }
+
+func (liveRails) InSandbox() bool { return false }
+
 func TestPayoutWithoutSpaceIsReportedFromFastPathAndBatch(t *testing.T) {
 	t.Parallel()
 	var reported atomic.Bool
 	w := openShopWith(t, func(o *api.Options) {
 		// The request fails before it reaches the log, as it does in a vault without space.
-		o.Shop = func(string) (*shop.Shop, error) { return nil, syscall.ENOSPC }
+		o.PayoutRouter = &payout.Router{
+			RailsOf: func(string) payout.Rails { return liveRails{} },
+			GoLive:  func(context.Context) error { return syscall.ENOSPC },
+		}
 		o.Upkeep.DiskFull = func() { reported.Store(true) }
 	})
-	const body = `{"order_no":"full","reason":"shipping","money":{"amount":"1.00","currency":"CNY"}}`
+	const body = `{"order_no":"o1","reason":"shipping","money":{"amount":"1.00","currency":"CNY"}}`
 	for route, content := range map[string]string{"payouts": "application/json", "payouts:batch": "application/x-ndjson"} {
 		request := httptest.NewRequest(http.MethodPost, "/v1/merchants/m1/"+route, strings.NewReader(body))
 		request.Header = http.Header{"Authorization": {"Bearer " + string(apitest.Owner)}, "Content-Type": {content}, "Idempotency-Key": {route}}

@@ -98,7 +98,7 @@ func TestUploadOrders(t *testing.T) {
 		t.Errorf("stored %s, want %s", got, want)
 	}
 	// Another column for the total is taken as it is, and needs a new preview.
-	changed := b.pressOn(b.upload(ordersPath, "export.csv", bytes.Replace(taobao, []byte("T1"), []byte("T2"), 1)), "import", "column_total", "h:总金额")
+	changed := b.pressOn(b.upload(ordersPath, "export.csv", bytes.Replace(taobao, []byte("T1"), []byte("T2"), 1)), "import", "column_2", "total", "column_3", unused)
 	if got := s.storedOrder("T2"); got != "none" {
 		t.Errorf("stored %s without a preview", got)
 	}

@@ -24,9 +24,12 @@ import (
 
 const module = "github.com/amends-ledger/amends"
 
+// checkout is the root of the module.
+const checkout = "../../../../"
+
 // goBlock is the first Go block of a page.
 func goBlock(page string) string {
-	_, rest, _ := strings.Cut(string(must(os.ReadFile(page))), "```go\n")
+	_, rest, _ := strings.Cut(string(must(os.ReadFile(checkout+page))), "```go\n")
 	code, _, _ := strings.Cut(rest, "```")
 	return code
 }
@@ -53,11 +56,11 @@ func TestProgramInAnotherModule(t *testing.T) {
 	}
 	dir := t.TempDir()
 	// In a workspace this module has no version, so the packages that are already compiled are reused.
-	goLine := regexp.MustCompile(`(?m)^go .*\n`).FindString(string(must(os.ReadFile("go.mod"))))
+	goLine := regexp.MustCompile(`(?m)^go .*\n`).FindString(string(must(os.ReadFile(checkout + "go.mod"))))
 	for name, text := range map[string]string{
 		"main.go": program,
 		"go.mod":  "module shop.example/pay\n" + goLine,
-		"go.work": goLine + "use .\nuse " + strconv.Quote(must(os.Getwd())) + "\n",
+		"go.work": goLine + "use .\nuse " + strconv.Quote(must(filepath.Abs(checkout))) + "\n",
 	} {
 		must(0, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
@@ -76,7 +79,7 @@ func TestProgramInAnotherModule(t *testing.T) {
 	}
 	run("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", "pay", ".")
 	const want = "balance: 487.70\nquota used: 12.30\nrecord: PAID 12.30 shipping agent/amy\n"
-	if !strings.Contains(string(must(os.ReadFile("docs/library.md"))), want) {
+	if !strings.Contains(string(must(os.ReadFile(checkout+"docs/library.md"))), want) {
 		t.Errorf("the page does not show the output\n%s", want)
 	}
 	for i := range 2 {

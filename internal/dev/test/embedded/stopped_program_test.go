@@ -23,7 +23,6 @@ func TestMain(m *testing.M) {
 	if os.Getenv(asCommand) != "" {
 		os.Exit(cli.Main("test"))
 	}
-	must(0, os.Chdir("../../../.."))
 	m.Run()
 }
 

@@ -10,13 +10,13 @@ var edgeBugs = []bug{
 		dir:  "internal/payout/raildispatch", test: "TestDeathAtEveryStep", says: domain.TypeName(domain.PayoutFailed{}),
 		edits: []edit{{
 			"internal/payout/raildispatch/settle.go", `return j.unknown(err.Error(), w), nil`,
-			`return outcome{name: "failed", command: domain.RecordFailed{Payout: j.payout, Code: noCode, Why: clean(err.Error(), maxWhyBytes)}}, nil`,
+			`return outcome{name: "failed", command: domain.RecordFailed{Payout: j.payout, Code: noCode, Why: oneline.Printable(err.Error(), maxWhyBytes)}}, nil`,
 		}},
 	},
 	{
 		name: "a payment is tried again under another reference",
 		dir:  "internal/payout/raildispatch", test: "TestDeathAtEveryStep", says: domain.TypeName(domain.PayoutPaid{}),
-		edits: []edit{{"internal/payout/raildispatch/exchange.go", "	if f, ok := As[Forgetful](rail)", "	p.Reference += fmt.Sprint(w.Attempt)\n	if f, ok := As[Forgetful](rail)"}},
+		edits: []edit{{"internal/payout/raildispatch/exchange.go", "	if f, ok := rails.As[rails.Forgetful](rail)", "	p.Reference += fmt.Sprint(w.Attempt)\n	if f, ok := rails.As[rails.Forgetful](rail)"}},
 	},
 	{
 		name: "a view's checkpoint is committed apart from its rows",
