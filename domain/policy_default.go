@@ -33,7 +33,8 @@ const (
 // ReasonReturnShipping (退貨運費) is the reason that new policies give an allowance.
 const ReasonReturnShipping = "return_shipping"
 
-// DefaultAgreement is the version of the agreement that the default policy asks for.
+// DefaultAgreement is the version of the agreement that the service's policies ask for. DefaultPolicy asks
+// for none in particular, because a program that uses only the core packages brings its own text.
 const DefaultAgreement = "1.1"
 
 // weekendHours reach from Friday morning to Monday evening.
@@ -76,7 +77,7 @@ func DefaultPolicy(c Currency) Policy {
 		IneligibleModes: []string{ModeFBP, ModeLOC, ModeCard, ModeSCF, ModeFCS},
 		IneligibleTypes: []string{EntityNaturalPerson},
 
-		SelfAfterSales: true, WalletRequired: true, ClosedWalletStops: true, AgreementVersion: DefaultAgreement,
+		SelfAfterSales: true, WalletRequired: true, ClosedWalletStops: true,
 		CustomerRequired: true, OrderRequired: true,
 		OrderStatesDenied: []string{OrderBeforePayment, OrderLocked, OrderCancelling, OrderCancelled, OrderRefunded},
 		ReasonsAllowed: []string{

@@ -51,7 +51,7 @@ func TestDefaultPolicy(t *testing.T) {
 		"closed_wallet_stops":     {p.ClosedWalletStops, true},
 		"supervisor_approval_max": {p.SupervisorApprovalMax.Amount(), "500.00"},
 		"allowance_amount":        {p.AllowanceAmount.Amount(), "30.00"},
-		"agreement_version":       {p.AgreementVersion, "1.1"},
+		"agreement_version":       {p.AgreementVersion, ""},
 		"return_days":             {p.ReturnDays, 180},
 		"sms_exempt_max":          {p.SMSExemptMax.Amount(), "20.00"},
 		"sms_exempt_daily_count":  {p.SMSExemptDailyCount, 10},

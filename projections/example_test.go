@@ -42,7 +42,7 @@ func Example() {
 	platform := domain.Actor{Role: domain.RolePlatform}
 	owner, amy := domain.Actor{Role: domain.RoleOwner, ID: "boss"}, domain.Actor{Role: domain.RoleAgent, ID: "amy"}
 
-	// The platform publishes its rules, and registers a shop with 500.00.
+	// The platform publishes its rules, and registers a shop with 500.00. A changed policy needs a new key.
 	policy := domain.PublishPolicy{Name: "standard", Policy: domain.DefaultPolicy("CNY")}
 	must(l.Do(ctx, ledger.Request{Actor: platform, Key: "policy", Command: policy}))
 	do(platform, "shop", domain.RegisterMerchant{
@@ -51,7 +51,7 @@ func Example() {
 	})
 	do(platform, "top-up", domain.CreditWallet{Money: cny(500_00), Reference: "bank-1"})
 
-	// The four commands. To pay, a processor then sends SubmitPayout and RecordPaid, as package rails does.
+	// The four commands. To pay, a processor then sends SubmitPayout and RecordPaid, as amends.Open does.
 	opened := do(owner, "open", domain.OpenService{Agreement: "1.1"})
 	do(owner, "add", domain.AddAgent{Agent: domain.Operator{ID: "amy", Phone: domain.Subject{Pseudonym: "ph_2"}}})
 	do(owner, "grant", domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export"}})

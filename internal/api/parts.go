@@ -31,7 +31,7 @@ type Messaging interface {
 // Texts is what texts codes, for what its provider tells of them later.
 type Texts interface {
 	sms.Listener
-	// SentTo lists whose codes went to a number lately; see sms.Dispatcher.
+	// SentTo lists whose codes went to a number lately; see smsdispatch.Dispatcher.
 	SentTo(ctx context.Context, number string) ([]domain.PhoneSendCounted, error)
 }
 

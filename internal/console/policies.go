@@ -116,7 +116,7 @@ func showPolicies(v *visit, d *draft) (any, error) {
 		if len(all.Policies) > 0 {
 			name = ""
 		}
-		template := domain.DefaultPolicy(v.shopCurrency(""))
+		template := policy.Default(v.shopCurrency(""))
 		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(name, template))}
 	}
 	return view, nil

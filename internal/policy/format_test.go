@@ -25,7 +25,7 @@ func TestTemplate(t *testing.T) {
 		if name != TemplateName || len(mistakes) > 0 {
 			t.Errorf("%s: name %q, mistakes %v", c, name, mistakes)
 		}
-		if diff := cmp.Diff(domain.DefaultPolicy(c), p); diff != "" {
+		if diff := cmp.Diff(Default(c), p); diff != "" {
 			t.Errorf("%s (-default +template):\n%s", c, diff)
 		}
 		for _, k := range Keys() {
@@ -80,12 +80,12 @@ func golden(t *testing.T, name string, got []byte) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(string(want), string(got)); diff != "" {
-		t.Errorf("%s is not what is written now; look, then go test ./policy -update (-file +now):\n%s", name, diff)
+		t.Errorf("%s is not what is written now; look, then go test ./internal/policy -update (-file +now):\n%s", name, diff)
 	}
 }
 
 func TestFormat(t *testing.T) {
-	p := domain.DefaultPolicy("CNY")
+	p := Default("CNY")
 	for _, k := range Keys() {
 		if k.Kind() == Codes || k.Kind() == Rules || k.Section == sectionSMS {
 			k.clear(&p)

@@ -39,7 +39,7 @@ func TestKeysAreTheFields(t *testing.T) {
 
 // TestKeysAreExplained: what a template and the reference are made of is there.
 func TestKeysAreExplained(t *testing.T) {
-	p := domain.DefaultPolicy("CNY")
+	p := Default("CNY")
 	section, left := "", map[string]bool{}
 	for _, k := range Keys() {
 		if k.Section != section {
@@ -70,7 +70,7 @@ func TestBuiltIn(t *testing.T) {
 		if k.BuiltIn == 0 || k.Example != "" { // the default policy leaves out a key with an example
 			continue
 		}
-		p := domain.DefaultPolicy("CNY")
+		p := Default("CNY")
 		p.ExpireApprovalHours, p.ExpireAuthorizedHours = domain.DefaultExpireApprovalHours, domain.DefaultExpireAuthorizedHours
 		if got := *k.field(&p).(*int); got != k.BuiltIn {
 			t.Errorf("%s: %d in the default policy, %d where it is left out", k.Name, got, k.BuiltIn)

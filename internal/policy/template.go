@@ -16,6 +16,13 @@ const TemplateName = "standard"
 // templateWidth is how many characters a line of comment has at most.
 const templateWidth = 100
 
+// Default is domain.DefaultPolicy as the service publishes it: with the current agreement.
+func Default(c domain.Currency) domain.Policy {
+	p := domain.DefaultPolicy(c)
+	p.AgreementVersion = domain.DefaultAgreement
+	return p
+}
+
 // Template is a document with the default policy, scaled to a currency, each key with
 // what it means and why its default is what it is. What the default leaves out
 // stands there as a comment. An *domain.Invalid error says that ISO 4217 does not
@@ -24,7 +31,7 @@ func Template(c domain.Currency) ([]byte, error) {
 	if _, ok := c.Scale(); !ok {
 		return nil, &domain.Invalid{Field: "currency", Why: strconv.Quote(string(c)) + " is not an ISO 4217 code, such as CNY"}
 	}
-	p := domain.DefaultPolicy(c)
+	p := Default(c)
 	var b bytes.Buffer
 	for _, paragraph := range []string{
 		"Platform policy: the rules and limits that apply to payouts.",

@@ -82,7 +82,7 @@ func (in *Inbox) Messages() []sms.Message {
 }
 
 // Code is the last code of a payout: as it was sent, or derived from the log if
-// this inbox does not have it (any more). sms.ErrNoChallenge says that there was
+// this inbox does not have it (any more). smsdispatch.ErrNoChallenge says that there was
 // none.
 func (in *Inbox) Code(ctx context.Context, merchant, payout string) (string, error) {
 	in.mu.Lock()
@@ -97,7 +97,7 @@ func (in *Inbox) Code(ctx context.Context, merchant, payout string) (string, err
 }
 
 // Open lists all codes that can still be used as far as the log knows, of one
-// merchant or, with "", of all; see sms.Codebook.
+// merchant or, with "", of all; see smsdispatch.Codebook.
 func (in *Inbox) Open(ctx context.Context, merchant string) ([]sms.Message, error) {
 	return in.book.Open(ctx, merchant)
 }

@@ -7,12 +7,13 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // ShopPolicy is the default without a marketplace's eligibility rules, which would refuse a shop that
 // runs its own ledger.
 func ShopPolicy(c domain.Currency) domain.Policy {
-	p := domain.DefaultPolicy(c)
+	p := policy.Default(c)
 	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
 	p.SelfAfterSales, p.WalletRequired = false, false
 	return p

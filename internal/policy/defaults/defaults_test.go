@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 func TestAmountsFitTheCurrency(t *testing.T) {
@@ -89,7 +90,7 @@ func TestOneSetOfDefaults(t *testing.T) {
 		"built-in": {BuiltinPolicy("CNY"), isNoMarketplace},
 		"set-up":   {OwnerPolicy("CNY"), append(runsItAlone, isNoMarketplace...)},
 	} {
-		if diff := cmp.Diff(domain.DefaultPolicy("CNY"), c.got, cmpopts.IgnoreFields(domain.Policy{}, c.answered...)); diff != "" {
+		if diff := cmp.Diff(policy.Default("CNY"), c.got, cmpopts.IgnoreFields(domain.Policy{}, c.answered...)); diff != "" {
 			t.Errorf("%s (-default +got):\n%s", name, diff)
 		}
 	}

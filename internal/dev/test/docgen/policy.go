@@ -38,7 +38,7 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 	p.paragraph("The built-in policy is published at its first use, and also as `standard` if that name is unpublished when its first merchant opens the service. " +
 		"To change it, edit the output of `amends policy show builtin-CNY` and publish that. `PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
 	p.paragraph("All default maximums, and suggested quotas, are 10, 100 or 1,000 times as high in currencies with small units, such as JPY, KRW and VND. They are otherwise not converted: review them.")
-	standard, section := domain.DefaultPolicy(templateCurrency), ""
+	standard, section := policy.Default(templateCurrency), ""
 	var rows [][]string
 	flush := func() {
 		p.table([]string{"key", "type", "default", "description"}, rows)

@@ -20,7 +20,6 @@ import (
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 	"github.com/amends-ledger/amends/internal/feed/bus"
@@ -230,7 +229,7 @@ func TestBuiltinPolicy(t *testing.T) {
 	t.Log("a policy file is the same policy as its JSON")
 	file := must(policy.Template("CNY"))
 	must(c.PublishPolicy(ctx, "standard", file))
-	must(c.PublishPolicy(ctx, "json", must(json.Marshal(domain.DefaultPolicy("CNY")))))
+	must(c.PublishPolicy(ctx, "json", must(json.Marshal(policy.Default("CNY")))))
 	if got, want := must(c.Policy(ctx, "standard")).Policy, must(c.Policy(ctx, "json")).Policy; string(got) != string(want) {
 		t.Errorf("got %s\nwant %s", got, want)
 	}
