@@ -102,7 +102,7 @@ test-s3:
 	@weed=$$(command -v $(or $(WEED),weed)) || { echo "make test-s3 needs SeaweedFS (conda-forge's seaweedfs)"; exit 1; }; \
 	AMENDS_TEST_SEAWEEDFS=$$(realpath "$$weed") $(GO) test -tags long -vet=off -count=1 -timeout 30m -p 1 -v -run 'RealS3$$' ./internal/storage/bucket ./internal/cli
 
-## test-interop: test against third-party programs, installed with npm; needs Node 22
+## test-interop: test against third-party programs, installed with npm; needs Node 26
 test-interop:
 	AMENDS_TEST_INTEROP=1 $(GO) test -tags long -vet=off -count=1 -timeout 30m -p 1 -v ./internal/dev/test/interop/...
 

@@ -2,8 +2,8 @@
 #   docker build -f deploy/Dockerfile -t amends .
 # "make release" builds the same image without a container engine. The binary is static
 # and reproducible: it contains no build paths or timestamps.
-# Use Go 1.26 or later, in its newest patch release: --pull --build-arg GO=SERIES.
-ARG GO=1.26
+# Use Go 1.27 or later, in its newest patch release: --pull --build-arg GO=SERIES.
+ARG GO=1.27
 FROM golang:${GO}-bookworm AS build
 WORKDIR /src
 COPY go.mod go.sum ./

@@ -1,4 +1,4 @@
-// An order source for Vendure 3: see docs/order-source.md. It needs Node 22 and no packages.
+// An order source for Vendure 3: see docs/order-source.md. It needs Node 26 and no packages.
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { createServer } from 'node:http';
 

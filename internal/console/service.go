@@ -8,7 +8,8 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -154,7 +155,8 @@ func (v *visit) policy() (p domain.Policy, err error) {
 // web or nowhere.
 func markdown(text string) (template.HTML, error) {
 	var b bytes.Buffer
-	if err := goldmark.Convert([]byte(text), &b); err != nil {
+	source := []byte(text)
+	if err := html.New().Render(&b, source, parser.New().Parse(source)); err != nil {
 		return "", err
 	}
 	return template.HTML(b.String()), nil //nolint:gosec // goldmark escapes it

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/config/datadir"
 	"github.com/amends-ledger/amends/internal/node"
 	"github.com/amends-ledger/amends/internal/orders"
+	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/text/texts"
 	"github.com/amends-ledger/amends/ledger"
@@ -30,8 +31,8 @@ const (
 	// Orders is how many payouts can be tried: order-1, order-2, …
 	Orders = 9
 
-	policy   = "demo"
-	currency = domain.Currency("CNY")
+	policyName = "demo"
+	currency   = domain.Currency("CNY")
 )
 
 // Stock creates whatever the demo's shop lacks, and dates its orders yesterday, because an order that
@@ -49,9 +50,9 @@ func Stock(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Langu
 		actor    domain.Actor
 		command  domain.Command
 	}{
-		{"policy", "", platform, domain.PublishPolicy{Name: policy, Policy: p}},
+		{"policy", "", platform, domain.PublishPolicy{Name: policyName, Policy: p}},
 		{"register", Shop, platform, domain.RegisterMerchant{
-			Profile: domain.Profile{Name: words.Say("demo.sample.shop"), Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: currency, Policy: policy},
+			Profile: domain.Profile{Name: words.Say("demo.sample.shop"), Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: currency, Policy: policyName},
 			Owner:   domain.Operator{ID: Owner, Phone: phones[0]},
 		}},
 		{"open", Shop, owner, domain.OpenService{Agreement: p.AgreementVersion}},

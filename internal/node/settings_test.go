@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/amends-ledger/amends/internal/backup"
 	"github.com/amends-ledger/amends/internal/config/connection"

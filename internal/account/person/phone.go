@@ -5,7 +5,7 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/nyaruka/phonenumbers"
+	"github.com/nyaruka/phonenumbers/v2"
 )
 
 // ErrNoPhone is a text that is no phone's number. It says which form is wanted.

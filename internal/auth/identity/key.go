@@ -11,9 +11,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lestrrat-go/jwx/v3/jwa"
-	"github.com/lestrrat-go/jwx/v3/jwk"
-	"github.com/lestrrat-go/jwx/v3/jws"
+	"github.com/lestrrat-go/jwx/v4/jwa"
+	"github.com/lestrrat-go/jwx/v4/jwk"
+	"github.com/lestrrat-go/jwx/v4/jws"
 )
 
 // algorithms are all that a configuration may allow: asymmetric ones, so that who
@@ -109,8 +109,8 @@ func parseKey(b []byte, allowed []string) *publicKey {
 	if ops, there := parsed.KeyOps(); there && !slices.Contains(ops, jwk.KeyOpVerify) {
 		return nil
 	}
-	var raw any
-	if err := jwk.Export(parsed, &raw); err != nil {
+	raw, err := jwk.Export[any](parsed)
+	if err != nil {
 		return nil
 	}
 	algs := algorithmsOf(raw)

@@ -3,6 +3,7 @@ package identity
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"maps"
@@ -10,9 +11,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
-
-	josejson "github.com/go-jose/go-jose/v4/json"
 )
 
 // members are those of a JSON object, by their exact names.
@@ -24,14 +22,13 @@ const (
 )
 
 // object reads one JSON object of valid UTF-8, with nothing after it. A token must have one
-// reading, so the decoder is go-jose's, which refuses a duplicate name at any depth.
-// encoding/json and jwx take the last, where other readers take the first.
+// reading, so a duplicate name is refused at any depth: some readers take the first, and others the last.
 func object(b []byte) (members, error) {
-	if !utf8.Valid(b) || !json.Valid(b) { // json.Valid also limits the decoder's recursion
-		return nil, errors.New("not JSON in UTF-8")
+	if !jsontext.Value(b).IsValid() {
+		return nil, errors.New("not JSON in UTF-8 with unique names")
 	}
-	dec := josejson.NewDecoder(bytes.NewReader(b))
-	dec.SetNumberType(josejson.UnmarshalJSONNumber)
+	dec := json.NewDecoder(bytes.NewReader(b))
+	dec.UseNumber()
 	var v any
 	if err := dec.Decode(&v); err != nil {
 		return nil, errors.New(shown(err.Error())) // it quotes the sender's text
@@ -100,7 +97,7 @@ func (m members) instant(name string) (t time.Time, there bool, err error) {
 	if !there {
 		return time.Time{}, false, nil
 	}
-	number, _ := v.(josejson.Number)
+	number, _ := v.(json.Number)
 	whole, fraction, _ := strings.Cut(string(number), ".")
 	seconds, err := strconv.ParseUint(whole, 10, 64)
 	if err != nil || seconds > maxInstant || strings.ContainsAny(fraction, "eE") {

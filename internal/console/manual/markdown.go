@@ -9,11 +9,12 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	tableast "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	tableast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 func readPage(files fs.FS, name string) (*page, error) {
@@ -37,15 +38,15 @@ func parsePage(file string, source []byte) (*page, error) {
 	name, _ := pageName(file)
 	p := &page{Name: name}
 	// The content policy forbids the style attributes that align cells by default.
-	tables := extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
-	markdown := goldmark.New(goldmark.WithExtensions(tables, extension.TaskList))
-	document := markdown.Parser().Parse(text.NewReader(source))
+	tables := extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
+	renderer := html.New(html.WithExtensions(tables, extension.TaskListItemHTMLRenderer))
+	document := parser.New(parser.WithExtensions(extension.TableParser, extension.TaskListItemParser)).Parse(source)
 	p.readSections(document, source)
 	for _, l := range descendants[*ast.Link](document) {
 		resolve(l, file, source)
 	}
 	var body strings.Builder
-	err := markdown.Renderer().Render(&body, source, document)
+	err := renderer.Render(&body, source, document)
 	p.Body = template.HTML(body.String()) //nolint:gosec // goldmark escapes it
 	return p, err
 }
@@ -57,7 +58,7 @@ func (p *page) readSections(document ast.Node, source []byte) {
 	for _, heading := range descendants[*ast.Heading](document) {
 		title := plainText(heading, source)
 		id := taken.add(title)
-		heading.SetAttributeString("id", []byte(id))
+		heading.SetAttribute("id", text.NewMultiLineValueFromString(id, text.IdentityDecoder))
 		switch heading.Level {
 		case 1:
 			p.Title = title
@@ -79,7 +80,7 @@ func (p *page) readSections(document ast.Node, source []byte) {
 // resolve turns a link between files into one between pages. The list of pages stands in for the
 // README, and any other file that the manual lacks is named instead of linked.
 func resolve(l *ast.Link, from string, source []byte) {
-	to, err := url.Parse(string(l.Destination))
+	to, err := url.Parse(l.Destination.Value(source))
 	if err != nil || to.IsAbs() || to.Path == "" {
 		return
 	}
@@ -88,17 +89,21 @@ func resolve(l *ast.Link, from string, source []byte) {
 	switch {
 	case inManual:
 		to.Path = Root + name
-		l.Destination = []byte(to.String())
+		l.Destination = literal(to.String())
 	case file == "README.md":
-		l.Destination = []byte(Root)
+		l.Destination = literal(Root)
 	case file == "README.zh-CN.md":
-		l.Destination = []byte(Root + chinese)
+		l.Destination = literal(Root + chinese)
 	default:
 		if label := plainText(l, source); !strings.HasSuffix(file, label) {
 			file = label + " (" + file + ")"
 		}
-		l.Parent().ReplaceChild(l.Parent(), l, ast.NewString([]byte(file)))
+		l.Parent().ReplaceChild(l, ast.NewText(literal(file)))
 	}
+}
+
+func literal(s string) text.SingleLineValue {
+	return text.NewSingleLineValueFromString(s, text.IdentityDecoder)
 }
 
 func descendants[T ast.Node](parent ast.Node) (found []T) {
@@ -115,19 +120,21 @@ func descendants[T ast.Node](parent ast.Node) (found []T) {
 func plainText(node ast.Node, source []byte) string {
 	var b strings.Builder
 	for _, part := range append(descendants[ast.Node](node), node) {
-		if part.Type() == ast.TypeBlock {
+		if _, isBlock := part.(ast.BlockNode); isBlock {
 			b.WriteByte(' ')
 		}
 		switch part := part.(type) {
 		case *ast.Text:
-			b.Write(part.Value(source))
+			b.WriteString(part.Value.Value(source))
 			if part.SoftLineBreak() {
 				b.WriteByte(' ')
 			}
 		case *tableast.TableCell:
 			b.WriteString("· ")
-		case *ast.FencedCodeBlock, *ast.CodeBlock:
-			b.Write(part.Lines().Value(source))
+		case *ast.CodeSpan:
+			b.WriteString(part.Value.Value(source))
+		case *ast.CodeBlock:
+			b.Write(part.Value.Bytes(source))
 		}
 	}
 	return strings.Join(strings.Fields(b.String()), " ")

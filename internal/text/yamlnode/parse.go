@@ -4,12 +4,9 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"regexp"
-	"strconv"
-	"strings"
 	"unicode/utf8"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // Reader reads one document of a file and notes every mistake in it.
@@ -18,9 +15,6 @@ type Reader struct {
 	Whole    string // what they call the document, e.g. "the plan"
 	Mistakes *Mistakes
 }
-
-// errorLine finds the line in an error of the YAML parser, which has no field for it.
-var errorLine = regexp.MustCompile(`^line ([0-9]+): `)
 
 // byteOrderMark is what some editors write before UTF-8.
 const byteOrderMark = "\ufeff"
@@ -59,10 +53,9 @@ func (r *Reader) Parse(data []byte) *yaml.Node {
 }
 
 func (r *Reader) notYAML(err error) {
-	at, what := Place{File: r.File, Line: 1, Col: 1}, strings.TrimPrefix(err.Error(), "yaml: ")
-	if m := errorLine.FindStringSubmatch(what); m != nil {
-		at.Line, _ = strconv.Atoi(m[1])
-		what = what[len(m[0]):]
+	at, what := Place{File: r.File, Line: 1, Col: 1}, err.Error()
+	if e, ok := errors.AsType[*yaml.LoadError](err); ok {
+		at.Line, at.Col, what = max(e.Mark.Line, 1), max(e.Mark.Column, 1), e.Message
 	}
 	r.Mistakes.Add(at, "invalid YAML: %s", what)
 }

@@ -3,7 +3,7 @@ package main
 import (
 	"bytes"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
 	"github.com/amends-ledger/amends/internal/feed/bus"

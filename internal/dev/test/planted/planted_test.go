@@ -112,7 +112,7 @@ func TestLab(t *testing.T) {
 	}
 	root := t.TempDir()
 	for name, content := range map[string]string{
-		"go.mod": "module example.com/m\n\ngo 1.24\n",
+		"go.mod": "module example.com/m\n\ngo 1.27\n",
 		"m.go":   "package m\n\n// Sum adds.\nfunc Sum(a, b int) int { return a + b }\n\n// Zero is 0.\nconst Zero = 0\n",
 		"m_test.go": `package m
 

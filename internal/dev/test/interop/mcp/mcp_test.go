@@ -77,10 +77,10 @@ var passed = regexp.MustCompile(`Passed: [1-9]\d*/\d+, 0 failed`)
 // install returns a temporary directory with an npm package.
 func install(t *testing.T, pinned string) string {
 	if os.Getenv("AMENDS_TEST_INTEROP") != "1" {
-		t.Skip("needs Node 22 and an npm registry: set AMENDS_TEST_INTEROP=1")
+		t.Skip("needs Node 26 and an npm registry: set AMENDS_TEST_INTEROP=1")
 	}
 	dir := t.TempDir()
-	run(t, dir, "node", "-e", `if (parseInt(process.versions.node) < 22) throw "these tests need Node 22 or later on PATH"`)
+	run(t, dir, "node", "-e", `if (parseInt(process.versions.node) < 26) throw "these tests need Node 26 or later on PATH"`)
 	run(t, dir, "npm", "install", "--prefix", dir, "--ignore-scripts", "--no-package-lock", "--no-audit", "--no-fund", pinned)
 	return dir
 }

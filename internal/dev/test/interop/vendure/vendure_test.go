@@ -25,11 +25,11 @@ import (
 	"github.com/amends-ledger/amends/internal/orders/shop"
 )
 
-const vendureVersion, sqlJSVersion = "3.7.3", "1.17.0"
+const vendureVersion, sqlJSVersion = "3.9.1", "1.17.0"
 
 func TestRefundBetweenRequestAndCode(t *testing.T) {
 	if os.Getenv("AMENDS_TEST_INTEROP") == "" {
-		t.Skip("run make test-interop, which needs Node 22 and npm")
+		t.Skip("run make test-interop, which needs Node 26 and npm")
 	}
 	ctx, owner := t.Context(), client.As("owner")
 	password, secret := rand.Text(), "whsec_"+base64.StdEncoding.EncodeToString([]byte(rand.Text()))
