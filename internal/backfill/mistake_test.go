@@ -31,7 +31,7 @@ func TestMistakes(t *testing.T) {
 		{"value for keys", plan, "{column: shop}", "shop", `p/plan.yaml:17:11: merchant: expected a mapping, found "shop"`},
 		{"list of one", plan, "[fee]", "fee", `p/plan.yaml:21:19: policy.reasons_denied: expected a list of values, such as [a, b], found "fee"`},
 		{"empty list", plan, "[fee]", "[]", `p/plan.yaml:21:19: policy.reasons_denied: expected a list of values, such as [a, b], found an empty list`},
-		{"alias", plan, "{column: shop}", "*x", "p/plan.yaml:1:1: invalid YAML: unknown anchor 'x' referenced"},
+		{"alias", plan, "{column: shop}", "*x", "p/plan.yaml:17:11: invalid YAML: unknown anchor 'x' referenced"},
 		{"column and id", plan, "{column: shop}", "{column: shop, id: M}", `p/plan.yaml:17:1: merchant: either column or id is needed`},
 		{"default without column", plan, "{column: who, default: nobody}", "{id: x, default: nobody}", `p/plan.yaml:18:25: agent: default applies only together with column`},
 		{"zone", plan, "Europe/London", "Europe/Londom", `p/plan.yaml:19:11: timezone: "Europe/Londom" is not an IANA time zone, such as Europe/London`},
@@ -60,7 +60,7 @@ func TestMistakes(t *testing.T) {
 		{"empty plan", plan, plainPlan, "# nothing\n", `p/plan.yaml:1:1: the plan is empty`},
 		{"no plan", plan, plainPlan, "- a\n", `p/plan.yaml:1:1: the plan: expected a mapping, found a list`},
 		{"second document", plan, "orders:", "a: b\n---\norders:", `p/plan.yaml:2:1: unexpected second YAML document; the plan must be a single document`},
-		{"no YAML", plan, "  id: no", "  id: no: x", `p/plan.yaml:3:1: invalid YAML: mapping values are not allowed in this context`},
+		{"no YAML", plan, "  id: no", "  id: no: x", `p/plan.yaml:3:9: invalid YAML: mapping values are not allowed in this context`},
 		{"no UTF-8", plan, "id: no", "id: äé\xff", `p/plan.yaml:3:9: not UTF-8: save the file as UTF-8`},
 		// files and columns: where the plan names them
 		{"missing file", plan, "orders.csv", "order.csv", `p/plan.yaml:2:9: file p/order.csv does not exist`},

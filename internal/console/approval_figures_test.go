@@ -18,10 +18,10 @@ func TestApproverSeesTheFiguresThatLimitThePayout(t *testing.T) {
 	sale := func(no, total, refund, version string) *types.OrderFacts {
 		return &types.OrderFacts{Customer: "buyer-" + no, Total: apitest.CNY(total), Refunded: new(apitest.CNY(refund)), Version: version, PlacedAt: &placed}
 	}
-	ask := func(no, amount string, order *types.OrderFacts) (payoutNo string, position int64) {
+	ask := func(no, amount string, order *types.OrderFacts) (payoutNo string) {
 		q := types.PayoutRequest{OrderNo: no, Money: apitest.CNY(amount), Reason: "shipping", Order: order}
 		asked, _ := s.platform().RequestPayout(ctx, q, client.As("agent/amy"))
-		return asked.Value.PayoutNo, asked.Position
+		return asked.Value.PayoutNo
 	}
 	for no, c := range map[string]struct {
 		storedRefund, statedTotal, laterRefund string
@@ -34,8 +34,8 @@ func TestApproverSeesTheFiguresThatLimitThePayout(t *testing.T) {
 		"news":      {"0.00", "200.00", "20.00", "20.00", "¥30.00", false},
 	} {
 		s.must(nil, s.platform().PutOrder(ctx, no, *sale(no, "200.00", c.storedRefund, "")))
-		payoutNo, position := ask(no, "150.00", sale(no, c.statedTotal, "0.00", "3"))
-		s.awaitStatus(payoutNo, position, "AWAITING_APPROVAL")
+		payoutNo := ask(no, "150.00", sale(no, c.statedTotal, "0.00", "3"))
+		s.awaitStatus(payoutNo, "AWAITING_APPROVAL")
 		if c.laterRefund != "" {
 			ask(no, "999.00", sale(no, "200.00", c.laterRefund, "4"))
 		}

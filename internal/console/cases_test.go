@@ -229,7 +229,7 @@ func TestCustomerCopyHasNothingInternal(t *testing.T) {
 	request := types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "shipping", OrderNo: "o1", InternalNote: "note-mark", BuyerNote: "sorry-public"}
 	asked, err := agent.RequestPayout(ctx, request)
 	s.must(nil, err)
-	s.awaitStatus(asked.Value.PayoutNo, asked.Position, "PAID")
+	s.awaitStatus(asked.Value.PayoutNo, "PAID")
 	request.Money, request.OrderNo = apitest.CNY("999.00"), "o2"
 	_, err = agent.RequestPayout(ctx, request)
 	refusal, ok := errors.AsType[*types.Problem](err)

@@ -123,7 +123,7 @@ func TestClaimTaskShowsTheOrdersOtherPayouts(t *testing.T) {
 			Merchant: "m1", Key: reason, Actor: domain.Actor{Role: domain.RoleAgent, ID: "amy"}, Command: domain.RequestPayout{PayoutTerms: terms},
 		})
 		s.must(nil, err)
-		s.awaitStatus(receipt.Payout(), int64(receipt.Position), "AUTHORIZED")
+		s.awaitStatus(receipt.Payout(), "AUTHORIZED")
 	}
 	s.session(apitest.Agent).get(todoAddress).has(t, english("todo.other_payouts", "money", "¥3.00"), english("todo.other_payouts", "money", "¥4.00"))
 }

@@ -68,13 +68,13 @@ func TestAuditorFindsAnAccountThatTheOwnerUploaded(t *testing.T) {
 	if asked.Value.Status != "AWAITING_APPROVAL" {
 		t.Fatalf("the payout is %s without an approval", asked.Value.Status)
 	}
-	s.awaitStatus(no, asked.Position, "AWAITING_APPROVAL")
+	s.awaitStatus(no, "AWAITING_APPROVAL")
 	boss.confirmed(boss.act(Root+"/records/"+no, "approve", "payout", no))
 	code, err := s.Code(ctx, no)
 	s.must(nil, err)
-	done, err := amy.Confirm(ctx, no, code)
+	_, err = amy.Confirm(ctx, no, code)
 	s.must(nil, err)
-	s.awaitStatus(no, done.Position, "PAID")
+	s.awaitStatus(no, "PAID")
 	upload("")
 
 	c := s.conclusion(no)

@@ -191,7 +191,7 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	}
 	owner.follow(`button[value=approve]`)
 	owner.took("approving", 2, 0)
-	s.awaitStatus(waiting, 0, "PAID")
+	s.awaitStatus(waiting, "PAID")
 	owner.open(payoutAddress(waiting))
 	owner.choose(`#more-actions > summary`)
 	owner.sound("job-7-actions")

@@ -253,14 +253,14 @@ func (s *formSite) request(amount, status string) string {
 	asked, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY(amount), Reason: "shipping", OrderNo: order})
 	s.must(nil, err)
 	s.payouts = append(s.payouts, asked.Value.PayoutNo)
-	s.awaitStatus(asked.Value.PayoutNo, asked.Position, status)
+	s.awaitStatus(asked.Value.PayoutNo, status)
 	return asked.Value.PayoutNo
 }
 
-func (s *formSite) awaitStatus(no string, since int64, status string) {
+func (s *formSite) awaitStatus(no, status string) {
 	s.t.Helper()
 	poll.For(s.t, func() error {
-		p, err := s.owner().Payout(s.t.Context(), no, client.MinPosition(since))
+		p, err := s.owner().Payout(s.t.Context(), no)
 		s.must(nil, err)
 		if p.Status != status {
 			return fmt.Errorf("the payout of %s is %s, want %s", p.Money.Amount, p.Status, status)
@@ -292,7 +292,7 @@ func (s *formSite) followUpCase() {
 	asked, err := s.owner().RequestPayout(s.t.Context(), types.PayoutRequest{Money: apitest.CNY("8.00"), Reason: "shipping", OrderNo: "order-0", Earlier: no})
 	s.must(nil, err)
 	s.payouts = append(s.payouts, asked.Value.PayoutNo)
-	s.awaitStatus(asked.Value.PayoutNo, asked.Position, "PAID")
+	s.awaitStatus(asked.Value.PayoutNo, "PAID")
 }
 
 // awaitDecisions has a complaint about a payout's arrival, and a batch of which one payout is approved and paid.
@@ -316,9 +316,9 @@ func (s *formSite) awaitDecisions() {
 	s.must(s.owner().Approve(ctx, first, ""))
 	code, err := s.Code(ctx, first)
 	s.must(nil, err)
-	confirmed, err := agent.Confirm(ctx, first, code)
+	_, err = agent.Confirm(ctx, first, code)
 	s.must(nil, err)
-	s.awaitStatus(first, confirmed.Position, "PAID")
+	s.awaitStatus(first, "PAID")
 }
 
 // awaitReview publishes a policy with covers and reviews, and pays a small amount to a typed account.
@@ -337,7 +337,7 @@ func (s *formSite) awaitReview() {
 	s.must(nil, err)
 	s.must(agent.Confirm(ctx, no, code))
 	s.payouts = append(s.payouts, no)
-	s.awaitStatus(no, asked.Position, "PAID")
+	s.awaitStatus(no, "PAID")
 }
 
 // uploadPastPayouts keeps the result of an upload, which offers to undo it.

@@ -87,7 +87,7 @@ func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 	policy.OwnerSelfApproval = domain.SelfApprovalSole
 	s.publish(func(p *domain.Policy) { *p = policy })
 	approve()
-	s.awaitStatus(own.PayoutNo, 0, "AWAITING_SMS")
+	s.awaitStatus(own.PayoutNo, "AWAITING_SMS")
 
 	s.addShop("m2", "Bikes", "UTC")
 	for _, token := range []client.Token{s.sessions[0], client.Token(owner.Token)} {

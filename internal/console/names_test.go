@@ -55,7 +55,7 @@ func TestStaffSeeNames(t *testing.T) {
 	s.must(nil, s.Orders(ctx, "own"))
 	asked, err := login.RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("2.00"), Reason: "shipping", OrderNo: "own"})
 	s.must(nil, err)
-	s.awaitStatus(asked.Value.PayoutNo, asked.Position, "PAID")
+	s.awaitStatus(asked.Value.PayoutNo, "PAID")
 	s.giveBack(asked.Value.PayoutNo)
 	confirmed := s.pay("o1", "12.30")
 	s.must(s.owner().Attach(ctx, confirmed, types.AttachmentUpload{Name: "lid.png", Content: pngFile(1)}))

@@ -43,7 +43,7 @@ func TestNewOrderAndRedPacketInBrowser(t *testing.T) {
 	wang.has(`.less`)
 	wang.sound("job-typed-agrees")
 	wang.press(`button[value=approve]`)
-	s.awaitStatus(no, 0, "PAID")
+	s.awaitStatus(no, "PAID")
 
 	s.addLongNumbers()
 	s.addOrderWithoutAccount("4123456789012341401", "emma")

@@ -217,7 +217,7 @@ func TestAgentPaysAnOrderThatSheTypes(t *testing.T) {
 		todo.has(t, english("advice.ORDER_TYPED"), "¥128.00")
 		todo.lacks(t, english("payment.less"))
 		s.wang.pressOn(todo, "approve")
-		s.awaitStatus(payoutAt(asked), 0, "PAID")
+		s.awaitStatus(payoutAt(asked), "PAID")
 		return payoutAt(asked)
 	}
 	confirmed, contradicted := pay("7001", "6200000000000013"), pay("7002", "6200000000000021")

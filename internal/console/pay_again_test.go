@@ -269,7 +269,7 @@ func TestPayAgainQuestionsTheOrdersAccount(t *testing.T) {
 	returned, missing := pay("r1"), pay("r2")
 	s.amy.get(Root+"/pay?order=r1").lacks(t, `id="extras" open`)
 	s.giveBack(returned)
-	s.awaitStatus(returned, 0, "RETURNED")
+	s.awaitStatus(returned, "RETURNED")
 	s.amy.payAgain(returned).has(t, `id="extras" open`, english("pay.account.refused"))
 
 	opened := s.wang.act(payoutAddress(missing), "dispute", "kind", "not_received", "why", "nothing came")
@@ -286,9 +286,9 @@ func TestPayNamesAClosing(t *testing.T) {
 	s := newTypingShop(t)
 	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
 	s.giveBack(no)
-	closed, err := s.owner().CloseUnpaid(t.Context(), []string{no}, "sent a voucher")
+	_, err := s.owner().CloseUnpaid(t.Context(), []string{no}, "sent a voucher")
 	s.must(nil, err)
-	s.awaitStatus(no, closed.Value.Position, "RETURNED")
+	s.awaitStatus(no, "RETURNED")
 	s.amy.get(Root+"/pay?order=r1").has(t, "sent a voucher")
 }
 
@@ -299,7 +299,7 @@ func TestPayAgainOffersWhatIsOwed(t *testing.T) {
 	s.giveBack(no)
 	typo := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("80.00"), Reason: "quality", Replaces: no, PayeeOf: no}, "AWAITING_APPROVAL")
 	s.must(s.owner().Reject(t.Context(), typo, "too much"))
-	s.awaitStatus(typo, 0, "REJECTED")
+	s.awaitStatus(typo, "REJECTED")
 	s.amy.payAgain(typo).has(t, `value="20.00"`)
 	s.amy.get(todoAddress).has(t, "<b>¥20.00</b>")
 	s.amy.get(payAgainAddress("r1", no)).has(t, "too much")

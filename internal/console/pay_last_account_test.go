@@ -75,7 +75,7 @@ func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 		return s.amy.pressOn(s.amy.get(Root+"/pay?order="+order), "ask", fields...)
 	}
 	first := payoutAt(s.enterCode(s.amy, pay("r1", "reason", "shipping", "amount", "6", "payee", "卡号：6200 0000 0000 0013 林梅")))
-	s.awaitStatus(first, 0, "PAID")
+	s.awaitStatus(first, "PAID")
 	typed := pay("r1", "reason", "quality", "amount", "7", "account", otherAccount, "payee", "6200000000000013 林梅")
 	typed.has(t, `id="effect"`, "Bank 6200 0000 0000 0013, 林梅")
 	typed.lacks(t, "****0013")
@@ -108,7 +108,7 @@ func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 	expect("another order under the same nickname", reuse("other", first), http.StatusBadRequest)
 	s.wang.act(payoutAddress(first), "dispute", "kind", "wrong_payee", "why", "not her card")
 	expect("a disputed account", reuse("r1", first), http.StatusBadRequest)
-	s.awaitStatus(second.PayoutNo, 0, "PAID")
+	s.awaitStatus(second.PayoutNo, "PAID")
 	s.giveBack(second.PayoutNo)
 	expect("a returned payout", reuse("r1", second.PayoutNo), http.StatusBadRequest)
 }
@@ -119,7 +119,7 @@ func TestAccountCarriesOverOnlyForAUniqueCustomer(t *testing.T) {
 	s.addOrderIn("taobao", "first", "lily")
 	asked := s.amy.pressOn(s.amy.get(Root+"/pay?order=first"), "ask", "reason", "shipping", "amount", "6", "payee", "6200000000000013 林梅")
 	first := payoutAt(s.enterCode(s.amy, asked))
-	s.awaitStatus(first, 0, "PAID")
+	s.awaitStatus(first, "PAID")
 	expect := func(namespace, customer string, want bool) {
 		t.Helper()
 		s.addOrderIn(namespace, "next", customer)

@@ -121,7 +121,7 @@ func TestAgentTellsTheCustomerOfALoweredPayout(t *testing.T) {
 	asked := s.wang.pressOn(s.wang.get(payAgainAddress("r1", no)+"&less=yes"), "ask", "amount", "20")
 	s.amy.get(todoAddress).lacks(t, english("todo.next.tell"))
 	lower := payoutAt(s.enterCode(s.wang, asked))
-	s.awaitStatus(lower, 0, "PAID")
+	s.awaitStatus(lower, "PAID")
 	s.amy.get(todoAddress).has(t, english("todo.lowered.paid", "money", "¥20.00"), english("todo.next.tell"), payoutAddress(lower))
 	s.amy.get(payoutAddress(lower)).has(t, `id="message"`)
 }

@@ -81,7 +81,7 @@ func TestPayAgainAfterItsReplacementWasPaidBack(t *testing.T) {
 	s.must(s.platform().Contest(ctx, first, types.DisputeOpen{Kind: "not_received", Side: "customer", Why: "nothing came"}))
 	second := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("10.00"), Reason: "quality", Replaces: first, PayeeOf: first}, "AWAITING_APPROVAL")
 	s.must(s.owner().Approve(ctx, second, ""))
-	s.awaitStatus(second, 0, "PAID")
+	s.awaitStatus(second, "PAID")
 	s.must(s.platform().RecordRecovery(ctx, second, types.Recovered{Money: apitest.CNY("10.00"), RepaidBy: "customer"}))
 	s.giveBack(first)
 	made := s.amy.pressOn(s.amy.payAgain(first), "ask", "payee", "6200000000000021 林梅")

@@ -43,7 +43,7 @@ func TestCodePageSaysWhatTheCodeDoesNow(t *testing.T) {
 			page.lacks(t, c.lacks...)
 			if c.status != "" {
 				s.enterCode(s.amy, page)
-				s.awaitStatus(payoutAt(page), 0, c.status)
+				s.awaitStatus(payoutAt(page), c.status)
 			}
 		})
 	}

@@ -297,5 +297,5 @@ func TestSoleOwnerApprovesDuringARebuild(t *testing.T) {
 	owner, err := client.New(held.URL, client.Options{Tokens: client.Token(session.Token), Transport: transport})
 	s.must(nil, err)
 	s.must(owner.Merchant("m1").Approve(ctx, own.PayoutNo, ""))
-	s.awaitStatus(own.PayoutNo, 0, "AWAITING_SMS")
+	s.awaitStatus(own.PayoutNo, "AWAITING_SMS")
 }

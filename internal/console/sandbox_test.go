@@ -149,7 +149,7 @@ func TestImportedPayoutIsNoTestPayout(t *testing.T) {
 	receipt, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(ctx, request)
 	s.must(nil, err)
 	no := receipt.Value.PayoutNo
-	s.awaitStatus(no, receipt.Position, "PAID")
+	s.awaitStatus(no, "PAID")
 	p, err := s.owner().Payout(ctx, no)
 	s.must(nil, err)
 	zone, err := time.LoadLocation("Asia/Shanghai")

@@ -81,7 +81,7 @@ func TestTwoTabsConfirmTheirOwnPayoutsOnce(t *testing.T) {
 	if again := s.amy.confirmed(first); payoutAt(again) != payoutAt(paid) || s.countPayouts("o1") != 1 {
 		t.Errorf("confirming twice leads to %s and %s", paid.at, again.at)
 	}
-	s.awaitStatus(payoutAt(s.amy.confirmed(second)), 0, "PAID")
+	s.awaitStatus(payoutAt(s.amy.confirmed(second)), "PAID")
 }
 
 func TestErrorsAndPreviewsAreSteps(t *testing.T) {

@@ -128,7 +128,7 @@ func TestAgentLearnsOfAnApproval(t *testing.T) {
 	code, err := s.Code(t.Context(), no)
 	s.must(nil, err)
 	amy.act(payoutAddress(no), "confirm", "code", code)
-	s.awaitStatus(no, 0, "PAID")
+	s.awaitStatus(no, "PAID")
 	amy = s.upToDate(apitest.Agent)
 	amy.get(Root+"/pay").has(t, `<b class="count">1</b>`)
 	amy.get(todoAddress).has(t, english("todo.approved.paid"), english("todo.next.tell"), payoutAddress(no))
@@ -186,7 +186,7 @@ func TestPayoutAfterARejectionIsNotUsual(t *testing.T) {
 	rejected := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("90.00"), Reason: "quality", Payee: "bank:6200000000000047, 钱进"}, "AWAITING_APPROVAL")
 	s.wang.confirmed(s.wang.pressOn(s.wang.get(todoAddress), "reject", "why", "10 at most"))
 	asked := s.amy.pressOn(s.amy.get(payAgainAddress("r1", rejected)), "ask", "amount", "20", "account", samePrefix+rejected)
-	s.awaitStatus(payoutAt(s.enterCode(s.amy, asked)), 0, "PAID")
+	s.awaitStatus(payoutAt(s.enterCode(s.amy, asked)), "PAID")
 	page := s.wang.get(todoAddress)
 	page.has(t, `name="reviewed"`)
 	page.lacks(t, `class="day"`)
@@ -246,7 +246,7 @@ func TestApprovalStopsIfItsOrderHasChanged(t *testing.T) {
 	s.must(nil, s.platform().PutOrder(t.Context(), "r1", refunded))
 	list = s.wang.pressOn(list, "approve").hasStatus(t, http.StatusUnprocessableEntity)
 	s.wang.pressOn(list, "approve").hasStatus(t, http.StatusOK)
-	s.awaitStatus(no, 0, "PAID")
+	s.awaitStatus(no, "PAID")
 }
 
 func TestCaseIsOverdueAfterItsDeadline(t *testing.T) {

@@ -54,7 +54,7 @@ func TestUploadChecksATypedOrder(t *testing.T) {
 			if readDocument(t, less).confirmation() != nil {
 				s.wang.confirmed(less)
 			}
-			s.awaitStatus(no, 0, "REJECTED")
+			s.awaitStatus(no, "REJECTED")
 		}
 	}
 }

@@ -137,7 +137,7 @@ func TestOwnerExemptsTypedAccounts(t *testing.T) {
 
 	exempt("yes").has(t, english("team.exemption.typed.on"))
 	paid := s.amy.confirmed(s.ask(s.amy, "8.00", "payee", "6200000000000021 孙丽"))
-	s.awaitStatus(payoutAt(paid), 0, "PAID")
+	s.awaitStatus(payoutAt(paid), "PAID")
 	if !s.conclusion(paid).NeedsReview {
 		t.Error("the exempt payout needs no review")
 	}

@@ -65,7 +65,7 @@ func TestRecordWarnsOfAResetPasswordOnlyInADispute(t *testing.T) {
 	s.must(nil, err)
 	asked, err := s.As(client.Token(session.Token)).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "shipping", OrderNo: "o1"})
 	s.must(nil, err)
-	s.awaitStatus(asked.Value.PayoutNo, asked.Position, "PAID")
+	s.awaitStatus(asked.Value.PayoutNo, "PAID")
 	auditor, at := s.session(apitest.Auditor), payoutAddress(asked.Value.PayoutNo)
 	fact := []string{"agent amy, as login amy-li", "by the owner (boss)"}
 	auditor.get(at).lacks(t, `id="warnings"`)
@@ -85,7 +85,7 @@ func TestOnlyThePlatformIsOfferedItsApproval(t *testing.T) {
 	asked, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("12.00"), Reason: "shipping", OrderNo: "unknown", Customer: "a-friend"})
 	s.must(nil, err)
 	no := asked.Value.PayoutNo
-	s.awaitStatus(no, asked.Position, "AWAITING_APPROVAL")
+	s.awaitStatus(no, "AWAITING_APPROVAL")
 	owner, admin := s.session(apitest.Owner).get(Root+"/records/"+no), s.session(apitest.Platform).get(Root+"/records/"+no)
 	owner.lacks(t, `value="approve"`)
 	owner.has(t, `value="reject"`, english("payment.approval.platform"))
@@ -99,11 +99,11 @@ func TestClaimLinkDuringACase(t *testing.T) {
 	s.refusal.Store(nil)
 	no := s.payouts[0]
 	at := Root + "/records/" + no
-	claimed, err := s.ledger.Do(t.Context(), ledger.Request{
+	_, err := s.ledger.Do(t.Context(), ledger.Request{
 		Merchant: "m1", Key: "claimed", Actor: domain.Actor{Role: domain.RoleCustomer}, Command: domain.ClaimPayout{Payout: no, Link: 1, Transfer: 1, Rail: "sandbox"},
 	})
 	s.must(nil, err)
-	s.awaitStatus(no, int64(claimed.Position), "PAID")
+	s.awaitStatus(no, "PAID")
 	s.must(s.platform().Contest(t.Context(), no, types.DisputeOpen{Side: domain.SideCustomer, Why: "not received"}))
 	for _, staff := range []client.Token{apitest.Owner, apitest.Agent} {
 		page := s.session(staff).get(at)

@@ -139,15 +139,24 @@ func handler[In any](s *endpoint, operation string, tool func(context.Context, *
 		r := httpRequest(ctx)
 		c, p := s.router.Enter(r, access.Of(operation), r.PathValue("merchant"), true, nil)
 		if p != nil {
-			return &sdk.CallToolResult{IsError: true}, refusalOf(p), nil
+			return answer(refusalOf(p))
 		}
 		defer c.Leave()
 		out, err := recovering(func() (result, error) { return tool(ctx, c, in) })
 		if err != nil {
 			out = refusalOf(s.Failed(ctx, c, err))
 		}
-		return &sdk.CallToolResult{IsError: out.Refusals != nil}, out, nil
+		return answer(out)
 	}
+}
+
+// answer fills in the content of a refusal, which the SDK does only for a success.
+func answer(out result) (*sdk.CallToolResult, result, error) {
+	if out.Refusals == nil {
+		return nil, out, nil
+	}
+	text, err := json.Marshal(out)
+	return &sdk.CallToolResult{IsError: true, StructuredContent: json.RawMessage(text), Content: []sdk.Content{&sdk.TextContent{Text: string(text)}}}, out, err
 }
 
 // recovering keeps a bug from ending the process: the SDK runs tools outside the request's goroutine.
