@@ -1,7 +1,6 @@
 package main
 
 import (
-
 	"go.yaml.in/yaml/v4"
 
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
