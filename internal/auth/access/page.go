@@ -19,7 +19,7 @@ tokens are always restricted to one merchant.
 - A request for another merchant returns 404 for every role, as if that merchant did not exist. On its own merchant, a role without ✓ gets 403.
 - Tokens restricted to one merchant cannot use operations on *all* merchants. *Shared* operations do not involve a merchant.
 - *all* in a role's column means that the role needs a token that is not restricted to one merchant.
-- While an administrator owns the only merchant, its finance staff can also [do the whole close](../operating/security.md#the-finance-role).
+- While an administrator owns every merchant, their finance staff can also [do the whole close](../operating/security.md#the-finance-role).
 - A valid token is never enough by itself. Agent permissions, the permissions that a [command](commands.md) requires, quotas and ownership
   are checked against the merchant's event stream on every request.
 - 2FA: an owner who has enrolled a second factor must have verified it in the last 10 minutes.

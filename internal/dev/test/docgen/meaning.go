@@ -298,7 +298,7 @@ var who = []struct {
 		{domain.SealStatement{}, "clock platform finance", ""},
 	}},
 	{"Disputes and audit", []asked{
-		{domain.OpenDispute{}, "owner agent platform auditor", "The customer can also open one, once, through the payout's claim link. An agent can only open a `not_received` dispute about a paid payout."},
+		{domain.OpenDispute{}, "owner agent platform auditor", "The customer can also open one, once, through the payout's claim link. An agent can only open a `not_received` or `wrong_payee` dispute about a paid payout."},
 		{domain.ReplyToDispute{}, "owner platform auditor", "A customer who has complained can also reply through the claim link."},
 		{domain.RemindDispute{}, "clock", ""},
 		{domain.RecordRecovery{}, "platform", ""},
