@@ -234,3 +234,16 @@ func TestFingerprintStays(t *testing.T) {
 		t.Errorf("got %q, want %q", got, cancel)
 	}
 }
+
+func TestOnlyAnUploadIsPartOfARecordsFingerprint(t *testing.T) {
+	of := func(source string) string {
+		b, err := AppendFingerprint(nil, RecordPaidElsewhere{OrderNo: "o1", Money: Money{500, "CNY"}, External: "e1", Source: source})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(b)
+	}
+	if of(SourceManual) != of("") || of("table-1") == of("") || strings.Contains(of(""), "source") {
+		t.Errorf("without a source %q, by hand %q, of an upload %q", of(""), of(SourceManual), of("table-1"))
+	}
+}

@@ -37,6 +37,14 @@ func (e *Elsewhere) AllSources() []string {
 	return []string{SourceUnknown}
 }
 
+// stable leaves out the source that the API fills in, so that a repeat also finds a record that was made without one.
+func (c RecordPaidElsewhere) stable() Command {
+	if c.Source == SourceManual {
+		c.Source = ""
+	}
+	return c
+}
+
 func (c RecordPaidElsewhere) addSource(known *OrderPayout) []Event {
 	sources, source := known.Elsewhere.AllSources(), c.Source
 	isUpload := source != "" && source != SourceManual && source != SourceUnknown

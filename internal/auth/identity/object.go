@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 )
 
 // members are those of a JSON object, by their exact names.
@@ -24,7 +25,8 @@ const (
 // object reads one JSON object of valid UTF-8, with nothing after it. A token must have one
 // reading, so a duplicate name is refused at any depth: some readers take the first, and others the last.
 func object(b []byte) (members, error) {
-	if !jsontext.Value(b).IsValid() {
+	// A provider may cut a person's name in the middle of an escaped emoji, so half of one is allowed.
+	if !utf8.Valid(b) || !jsontext.Value(b).IsValid(jsontext.AllowInvalidUTF8(true)) {
 		return nil, errors.New("not JSON in UTF-8 with unique names")
 	}
 	dec := json.NewDecoder(bytes.NewReader(b))

@@ -24,6 +24,8 @@ func TestObject(t *testing.T) {
 		"too many fields":     {wide(maxMembers + 1), false},
 		"too big for a float": {`{"a":1e999}`, true},
 		"names in two cases":  {`{"a":1,"A":2}`, true},
+		"half an emoji":       {`{"name":"Li\ud83d"}`, true},
+		"not UTF-8":           {"{\"a\":\"\xff\"}", false},
 		"duplicate in a list": {`{"a":[{"b":1,"b":1}]}`, false},
 		"duplicate long name": {fmt.Sprintf(`{"%s":1,"%[1]s":1}`, long), false},
 	} {

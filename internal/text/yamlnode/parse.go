@@ -55,7 +55,11 @@ func (r *Reader) Parse(data []byte) *yaml.Node {
 func (r *Reader) notYAML(err error) {
 	at, what := Place{File: r.File, Line: 1, Col: 1}, err.Error()
 	if e, ok := errors.AsType[*yaml.LoadError](err); ok {
-		at.Line, at.Col, what = max(e.Mark.Line, 1), max(e.Mark.Column, 1), e.Message
+		mark := e.Mark
+		if e.Stage == yaml.ScannerStage && e.ContextMark.Line > 0 { // a missing colon or quote shows only on a later line
+			mark = e.ContextMark
+		}
+		at.Line, at.Col, what = max(mark.Line, 1), max(mark.Column, 1), e.Message
 	}
 	r.Mistakes.Add(at, "invalid YAML: %s", what)
 }

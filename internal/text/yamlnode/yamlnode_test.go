@@ -54,6 +54,7 @@ func TestReader(t *testing.T) {
 		"no mapping":         {"- a\n", "f.yaml:1:1: the form: expected a mapping, found a list"},
 		"a word":             {"a\n", `f.yaml:1:1: the form: expected a mapping, found "a"`},
 		"second document":    {"name: a\n---\nname: b\n", "f.yaml:2:1: unexpected second YAML document; the form must be a single document"},
+		"a Chinese colon":    {"name: a\nsize：1\n\nmore: 2\n", "f.yaml:2:1: invalid YAML: could not find expected ':'"},
 		"not YAML":           {"name: a\n  b: [\n", "f.yaml:2:4: invalid YAML: mapping values are not allowed in this context"},
 		"not UTF-8":          {"name: a\nlist: [\xe6\x89\x93\xff]\n", "f.yaml:2:9: not UTF-8: save the file as UTF-8"},
 		"returns alone":      {"# a\rname: b\rlist: [c]\r", "name; list; b !!str f.yaml:2:7; c !!str f.yaml:3:8"},
