@@ -138,7 +138,13 @@ func (v *visit) sendExport(e types.Export) (any, error) {
 		h.Set("Content-Type", "application/octet-stream")
 	}
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": strings.ReplaceAll(name, "/", "-")}))
-	if _, err := v.covered().ExportFile(v.Context(), e, v.longResponse()); err != nil {
+	sent, err := v.covered().ExportFile(v.Context(), e, v.longResponse())
+	if err != nil && sent == 0 {
+		h.Del("Content-Disposition")
+		h.Del("Content-Type")
+		return nil, err
+	}
+	if err != nil {
 		v.c.o.Log.InfoContext(v.Context(), "send an export to a browser", "export", e.ID, "error", err)
 		panic(http.ErrAbortHandler) // a broken download is one that the browser tells of
 	}
