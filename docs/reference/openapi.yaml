@@ -10289,27 +10289,35 @@ components:
         - type
         - data
       type: object
-    PolicyFile:
+    PolicyDocument:
       additionalProperties: true
       properties:
         agreement_version:
           description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
           type: string
         allowance_amount:
+          $ref: "#/components/schemas/StoredMoney"
           description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
-          type: string
         allowance_reason:
           description: The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. All other limits apply, and reasons_allowed must list it.
           type: string
         amount_max:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Maximum amount per payout.
-          type: string
         amount_min:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Minimum amount per payout.
-          type: string
         approval_floor:
+          $ref: "#/components/schemas/StoredMoney"
           description: approval_percent does not apply while an order's payouts total no more than this amount.
-          type: string
         approval_percent:
           description: A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.
           type: string
@@ -10327,27 +10335,40 @@ components:
         code_before_approval:
           description: Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.
           type: boolean
-        currency:
-          description: ISO 4217 code of all amounts
-          type: string
         customer_count_days:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Rolling period for customer_count_max. A day is 24 hours.
-          format: int64
-          type: integer
         customer_count_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of a merchant's payouts to one customer within customer_count_days.
-          format: int64
-          type: integer
         customer_daily_amount:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.
-          type: string
         customer_required:
           description: Every request must identify the customer.
           type: boolean
         duplicate_minutes:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.
-          format: int64
-          type: integer
         eligible_entity_types:
           description: Entity types of merchants that may open the service, whatever their mode.
           items:
@@ -10388,18 +10409,23 @@ components:
           description: Display name for payouts. Each payout keeps the label that applied when it was requested.
           type: string
         merchant_daily_amount:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Maximum total of a merchant's payouts per day in its time zone.
-          type: string
-        name:
-          description: The name in the path. Required in YAML
-          type: string
         name_unsettled:
           description: A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.
           type: boolean
         order_count_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
-          format: int64
-          type: integer
         order_percent_max:
           description: Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.
           type: string
@@ -10412,14 +10438,22 @@ components:
           description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
           type: object
         order_states_denied:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
           description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states."
-          items:
-            type: string
-          type: array
         order_window_days:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.
-          format: int64
-          type: integer
         owner_self_approval:
           description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
           type: string
@@ -10428,21 +10462,25 @@ components:
           format: int64
           type: integer
         payee_customers_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.
-          format: int64
-          type: integer
         payee_not_on_order:
           description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account."
           type: string
         payee_review_max:
+          $ref: "#/components/schemas/StoredMoney"
           description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
-          type: string
         payee_source:
           description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
           type: string
         platform_approval_above:
+          $ref: "#/components/schemas/StoredMoney"
           description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
-          type: string
         reason_labels:
           additionalProperties:
             type: string
@@ -10469,6 +10507,348 @@ components:
           description: The merchant must manage its own after-sales service.
           type: boolean
         sms_cover_max:
+          $ref: "#/components/schemas/StoredMoney"
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+        sms_cover_minutes_max:
+          description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
+          format: int64
+          type: integer
+        sms_digits:
+          description: The length of a code.
+          format: int64
+          type: integer
+        sms_exempt_daily_amount:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
+          description: Maximum total of exempt payouts per account per day; further payouts require a code.
+        sms_exempt_daily_count:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of exempt payouts per account per day; further payouts require a code.
+        sms_exempt_max:
+          $ref: "#/components/schemas/StoredMoney"
+          description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
+        sms_exempt_phone_hours:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: How long the exemption and new covers are suspended after an account's phone number changes.
+        sms_phone_day_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of codes per phone number in any 24 hours, across all merchants.
+        sms_phone_failures_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of incorrect codes per phone number per day in the merchant's time zone, across all payouts.
+        sms_phone_hour_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of codes per phone number in any 60 minutes, across all merchants.
+        sms_resend_seconds:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Minimum interval between code requests.
+        sms_seconds:
+          description: How long a code is valid.
+          format: int64
+          type: integer
+        sms_sends_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of codes per payout. A code that no provider accepted counts toward neither this limit nor the phone limits.
+        sms_tries:
+          description: Incorrect attempts after which the payout is locked until a new code is requested.
+          format: int64
+          type: integer
+        supervisor_approval_max:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
+          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. Unless it is none, a supervisor whose quota is disabled cannot approve either.
+        typed_orders:
+          description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
+          type: boolean
+        wallet_required:
+          description: The merchant's enterprise wallet must be open.
+          type: boolean
+      type: object
+    PolicyFile:
+      additionalProperties: true
+      properties:
+        agreement_version:
+          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
+          type: string
+        allowance_amount:
+          description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
+          type: string
+        allowance_reason:
+          description: The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. All other limits apply, and reasons_allowed must list it.
+          type: string
+        amount_max:
+          description: Maximum amount per payout.
+          type: string
+        amount_min:
+          description: Minimum amount per payout.
+          type: string
+        approval_floor:
+          description: approval_percent does not apply while an order's payouts total no more than this amount.
+          type: string
+        approval_percent:
+          description: A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.
+          type: string
+        approval_rules:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Limits that send a request for approval instead of refusing it. Approval cannot override permissions, the wallet balance or arrears.
+        claim_links_to_staff:
+          description: "If true, owners and agents can copy a payout's claim link. Each access is recorded, and payee_not_on_order applies to the account that claims with it: with require_approval, a link that an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it."
+          type: boolean
+        closed_wallet_stops:
+          description: Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets a profile leave that out.
+          type: boolean
+        code_before_approval:
+          description: Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.
+          type: boolean
+        currency:
+          description: ISO 4217 code of all amounts
+          type: string
+        customer_count_days:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Rolling period for customer_count_max. A day is 24 hours.
+        customer_count_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of a merchant's payouts to one customer within customer_count_days.
+        customer_daily_amount:
+          description: Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.
+          type: string
+        customer_required:
+          description: Every request must identify the customer.
+          type: boolean
+        duplicate_minutes:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.
+        eligible_entity_types:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Entity types of merchants that may open the service, whatever their mode.
+        eligible_modes:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are omitted, every merchant that is not listed as ineligible may.
+        expire_approval_hours:
+          description: How long after its request an unapproved payout expires.
+          format: int64
+          type: integer
+        expire_authorized_hours:
+          description: How long an authorized payout can be held back, by arrears or a suspended service, before it expires.
+          format: int64
+          type: integer
+        expire_claim_hours:
+          description: How long a customer has to claim a payout, or to correct an account that the provider rejected.
+          format: int64
+          type: integer
+        expire_sms_minutes:
+          description: How long after its last code an unconfirmed payout expires.
+          format: int64
+          type: integer
+        ineligible_entity_types:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Entity types that cannot open the service. This overrides the eligible lists.
+        ineligible_modes:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Cooperation modes that cannot open the service. This overrides the eligible lists.
+        label:
+          description: Display name for payouts. Each payout keeps the label that applied when it was requested.
+          type: string
+        merchant_daily_amount:
+          description: Maximum total of a merchant's payouts per day in its time zone.
+          type: string
+        name:
+          description: The name in the path. Required in YAML
+          type: string
+        name_unsettled:
+          description: A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.
+          type: boolean
+        order_count_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
+        order_percent_max:
+          description: Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.
+          type: string
+        order_required:
+          description: Every request must refer to an order that exists in the order source.
+          type: boolean
+        order_states:
+          anyOf:
+            - additionalProperties:
+                type: string
+              type: object
+            - enum:
+                - none
+              type: string
+          description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
+        order_states_denied:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states."
+        order_window_days:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.
+        owner_self_approval:
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
+          type: string
+        payee_customers_days:
+          description: Rolling period for payee_customers_max. A day is 24 hours.
+          format: int64
+          type: integer
+        payee_customers_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.
+        payee_not_on_order:
+          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account."
+          type: string
+        payee_review_max:
+          description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
+          type: string
+        payee_source:
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
+          type: string
+        platform_approval_above:
+          description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
+          type: string
+        reason_labels:
+          anyOf:
+            - additionalProperties:
+                type: string
+              type: object
+            - enum:
+                - none
+              type: string
+          description: Display names for reasons, by code. Each payout keeps the label that applied when it was requested.
+        reasons_allowed:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Allowed payout reasons. If omitted, any reason that is not denied is allowed.
+        reasons_denied:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Denied payout reasons. This overrides reasons_allowed.
+        return_days:
+          description: How long after payment the money can come back. The bank's date counts, if it is known. A day is 24 hours.
+          format: int64
+          type: integer
+        rollout:
+          description: If true, only invited merchants may open the service. Merchants that already opened it are not affected.
+          type: boolean
+        self_after_sales_required:
+          description: The merchant must manage its own after-sales service.
+          type: boolean
+        sms_cover_max:
           description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
           type: string
         sms_cover_minutes_max:
@@ -10483,40 +10863,68 @@ components:
           description: Maximum total of exempt payouts per account per day; further payouts require a code.
           type: string
         sms_exempt_daily_count:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of exempt payouts per account per day; further payouts require a code.
-          format: int64
-          type: integer
         sms_exempt_max:
           description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
           type: string
         sms_exempt_phone_hours:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: How long the exemption and new covers are suspended after an account's phone number changes.
-          format: int64
-          type: integer
         sms_phone_day_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of codes per phone number in any 24 hours, across all merchants.
-          format: int64
-          type: integer
         sms_phone_failures_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of incorrect codes per phone number per day in the merchant's time zone, across all payouts.
-          format: int64
-          type: integer
         sms_phone_hour_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of codes per phone number in any 60 minutes, across all merchants.
-          format: int64
-          type: integer
         sms_resend_seconds:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Minimum interval between code requests.
-          format: int64
-          type: integer
         sms_seconds:
           description: How long a code is valid.
           format: int64
           type: integer
         sms_sends_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of codes per payout. A code that no provider accepted counts toward neither this limit nor the phone limits.
-          format: int64
-          type: integer
         sms_tries:
           description: Incorrect attempts after which the payout is locked until a new code is requested.
           format: int64
@@ -10578,7 +10986,7 @@ components:
         name:
           type: string
         policy:
-          $ref: "#/components/schemas/StoredPolicy"
+          $ref: "#/components/schemas/PolicyDocument"
         published_at:
           description: Time of publication. Returned only in lists
           format: date-time
@@ -33203,7 +33611,7 @@ paths:
           application/json:
             schema:
               anyOf:
-                - $ref: "#/components/schemas/StoredPolicy"
+                - $ref: "#/components/schemas/PolicyDocument"
                 - $ref: "#/components/schemas/PolicyFile"
               type: object
           application/yaml:

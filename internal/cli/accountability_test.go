@@ -40,7 +40,7 @@ var accessCommands = []struct {
 // event. All remaining commands call routes, which TestEveryDecisionNamesItsPerson in package api covers.
 var commandsOutsideTheLog = map[string][]string{
 	"it only reads":                    {"token ls", "token check", "token keys ls", "totp ls", "totp verify", "config check", "config reference", "config show"},
-	"it checks data or connections":    {"fsck", "audit witness", "backup ls", "backup verify", "notices ls", "notices test", "sms show", "sms test"},
+	"it checks data or connections":    {"fsck", "doctor", "rails test", "audit witness", "backup ls", "backup verify", "notices ls", "notices test", "sms show", "sms test"},
 	"it maintains derived data":        {"projections ls", "projections rebuild", "projections verify"},
 	"it runs the service":              {"serve", "worker", "clock confirm"},
 	"it moves or resets the whole log": {"anew", "restore", "history accept", "store copy"},

@@ -119,7 +119,7 @@ func TestSettingsMistakes(t *testing.T) {
 		"lang: en\nlang: en\n":                      `a.yaml:2:1: …"lang"…line 1`,
 		"config: b.yaml\n":                          `a.yaml:1:1: unknown key "config"`,
 		"serve: [a]\n":                              `a.yaml:1:8: serve: …a list`,
-		"a: b: c\n":                                 `a.yaml:1:1: …YAML`,
+		"a: b: c\n":                                 `a.yaml:1:5: …YAML`,
 		"identity: {providers: [{name: x}]}\n":      `a.yaml:1:24: …"issuer"…identity.providers[0]`,
 		"identity: {providers: {}}\n":               `a.yaml:1:23: identity.providers: …list`,
 		provider("", "http://login.example.com"):    `a.yaml:3:5: identity.providers[0]: issuer: …"http://login.example.com"…https://`,

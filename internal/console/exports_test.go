@@ -23,7 +23,9 @@ func TestRefusedDownloadShowsAPage(t *testing.T) {
 			_, _ = io.WriteString(w, `{"status":429,"code":"RATE_LIMITED","detail":"too many requests"}`)
 		})
 	})
-	s.must(nil, s.Shop(t.Context()))
+	if err := s.Shop(t.Context()); err != nil {
+		t.Fatal(err)
+	}
 	page := s.as(apitest.Owner).post(Root+"/exports", "what", "wallet", "format", "csv", "month", "")
 	page.hasStatus(t, http.StatusTooManyRequests)
 	page.has(t, english("problem.RATE_LIMITED"))
