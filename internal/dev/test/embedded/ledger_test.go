@@ -64,9 +64,11 @@ func TestProgramInAnotherModule(t *testing.T) {
 	} {
 		must(0, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
-	// A workspace reads every dependency's go.mod. Building this module downloads only those that it imports.
-	if out, err := exec.CommandContext(t.Context(), "go", "mod", "graph").CombinedOutput(); err != nil {
-		t.Fatalf("go mod graph: %v\n%s", err, out)
+	// A workspace needs more modules to resolve the imports than this module does, so download them first.
+	resolve := exec.CommandContext(t.Context(), "go", "list", "-deps", ".")
+	resolve.Dir, resolve.Env = dir, append(os.Environ(), "GOWORK="+filepath.Join(dir, "go.work"))
+	if out, err := resolve.CombinedOutput(); err != nil {
+		t.Fatalf("go list: %v\n%s", err, out)
 	}
 	run := func(name string, args ...string) string {
 		cmd := exec.CommandContext(t.Context(), name, args...)
