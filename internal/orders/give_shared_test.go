@@ -37,6 +37,7 @@ func TestGiveShared(t *testing.T) {
 		"reported before":      {sequence{request("", 60, "").and(withHigherTotal), shared("locked", 0, "")}, "x/a 100-60 locked reported"},
 		"edited by staff":      {sequence{shared("paid", 10, ""), update("paid", 40, "").and(byOwner)}, "x/a 100-40 paid"},
 		"shared refund":        {sequence{plain, twin, shared("locked", 30, "")}, "x/a 100-30 locked"},
+		"shared account":       {sequence{plain.and(withoutAccount), twin, shared("paid", 0, "")}, "x/a 100-0 paid"},
 		"own refund":           {sequence{update("locked", 50, ""), twin, shared("paid", 30, "")}, "x/a 100-50 locked"},
 		"outdated shared stop": {sequence{update("paid", 0, "2"), twin, shared("locked", 0, "1")}, "x/a 100-0 paid"},
 		"shared block":         {sequence{plain, twin, shared("paid", 0, ""), shared("paid", 0, "").and(withUnreadable)}, "x/a 100-0 " + domain.OrderUnreadable},
@@ -75,6 +76,18 @@ func TestGiveShared(t *testing.T) {
 		}
 		plain.send(t, f, "shared block")
 		wantPurchase(t, f, "m", "shared block", "x/a 100-0 paid")
+	})
+}
+
+func TestGiveSharedKeepsTheBlockOfAnOrderThatWasNeverRead(t *testing.T) {
+	t.Parallel()
+	files(t, func(t *testing.T, f *File) {
+		plain := update("paid", 0, "")
+		plain.send(t, f, "1")
+		plain.and(func(m *message) { m.merchant = "unregistered" }).send(t, f, "1")
+		plain.and(forAll).and(withUnreadable).send(t, f, "1")
+		wantGiven(t, f, 1, 0)
+		wantPurchase(t, f, "m", "1", "x/a 100-0 "+domain.OrderUnreadable)
 	})
 }
 

@@ -53,3 +53,27 @@ func TestNewerCopyLimitsALateOrder(t *testing.T) {
 		wantPurchase(t, f, "m", "#8", "x/a 100-60 paid reported")
 	})
 }
+
+func TestNewerAccount(t *testing.T) {
+	stored, newer := update("paid", 0, "1").and(withoutAccount), request("paid", 0, "3")
+	files(t, func(t *testing.T, f *File) {
+		for name, c := range map[string]struct {
+			sent          []message
+			version, want string
+		}{
+			"no copy":      {[]message{stored}, "2", ""},
+			"no order":     {[]message{newer}, "2", ""},
+			"a newer copy": {[]message{stored, newer}, "2", "b"},
+			"as new":       {[]message{stored, newer}, "3", ""},
+		} {
+			for _, m := range c.sent {
+				m.send(t, f, name)
+			}
+			stated := request("paid", 0, c.version).patch.Facts
+			stated.ID = name
+			if got, err := f.NewerAccount(t.Context(), "m", &stated, reportTime); got != c.want || err != nil {
+				t.Errorf("%s: got %q, want %q; %v", name, got, c.want, err)
+			}
+		}
+	})
+}

@@ -121,3 +121,20 @@ func TestOnlyMoreApprovalRulesLoosen(t *testing.T) {
 		t.Errorf("a further rule loosens %v, and one fewer %v", more, fewer)
 	}
 }
+
+func TestLoosenedLists(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		old, new string
+		loosens  bool
+	}{
+		{"reasons_allowed: [a]", "reasons_allowed: [a, b]", true},
+		{"reasons_allowed: [a, b]", "reasons_allowed: [a]", false},
+		{"reasons_denied: [a]", "reasons_denied: [a, b]", false},
+		{"reasons_denied: [a]", "reasons_denied: [b]", true},
+	} {
+		if got := Loosened("en", parsed(t, c.old), parsed(t, c.new)); (len(got) > 0) != c.loosens {
+			t.Errorf("from %q to %q: loosens %v, want %t", c.old, c.new, got, c.loosens)
+		}
+	}
+}

@@ -42,6 +42,13 @@ func TestOmittedKeysGetOnlyProtections(t *testing.T) {
 	}
 }
 
+func TestProtectAddsNoExemption(t *testing.T) {
+	t.Parallel()
+	if changes := Diff("en", domain.Policy{}, Protect(domain.Policy{}, "CNY", "sms_exempt_max")); changes != nil {
+		t.Errorf("a key that is no protection got its default: %v", changes)
+	}
+}
+
 func TestNoneLiftsAProtection(t *testing.T) {
 	t.Parallel()
 	for _, k := range Keys() {
