@@ -65,6 +65,27 @@ func TestBatchPassesOverNothing(t *testing.T) {
 	}
 }
 
+func TestOnlyATableThatTheLastReleaseReadHasItsKeys(t *testing.T) {
+	t.Parallel()
+	for header, want := range map[string]int{"order_no,amount,reason": 1, "订单编号,差价金额,赔付原因": 0} {
+		rows, told, _ := outcomeOf(t, []byte(header+"\no1,3,运费"), Options{})
+		if len(rows) != 1 {
+			t.Fatalf("%s: %s", header, told)
+		}
+		terms := BatchTerms{Currency: "CNY", PayeeKinds: func() []string { return nil }}
+		if _, old := terms.AsReleased(rows[0].of, rows, nil); len(old) != want {
+			t.Errorf("%s: %d rows, want %d", header, len(old), want)
+		}
+	}
+}
+
+func TestPrintableTextCannotSteerATerminal(t *testing.T) {
+	t.Parallel()
+	if got, want := printable("a\x1b[2J\nb"), "a [2J b"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // outcomeOf reads a batch in English. It returns the orders to request, and all that the user is told.
 func outcomeOf(t *testing.T, file []byte, o Options) (rows []BatchRow, told string, stopped bool) {
 	t.Helper()

@@ -76,7 +76,7 @@ func mayBeAnyName(heading string) bool {
 // nameIsNoHolder reports whether the table has a column such as 姓名, but no account for it.
 func (in *Table) nameIsNoHolder() bool {
 	hasNumber := slices.ContainsFunc(numberColumns, func(c numberColumn) bool { return in.Has(c.field) })
-	return !hasNumber && in.Has("payee_name") && mayBeAnyName(in.Heading("payee_name"))
+	return !hasNumber && mayBeAnyName(in.Heading("payee_name"))
 }
 
 // givenNow is the mapping that a person gave for this very file. It is empty if they named a saved one.

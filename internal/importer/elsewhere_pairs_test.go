@@ -75,7 +75,7 @@ func TestWhatTellsPaymentsApart(t *testing.T) {
 	s.check(err)
 	for rows, added := range map[string]int{
 		"o1,5,,,,": 0, "o1,6,,,,": 1, "o1,5,2020-01-02,,,": 1, "o1,5,,quality,,": 1, "o1,5,,,b,": 1, "o1,5,2020-01-02,,a,": 0,
-		"o1,5,,,,\no1,5,,,,": 1, "o2,5,2020-12-08,quality,b,": 0, "o2,5,,,b,\no2,5,,,b,": 0,
+		"o1,5,,,,\no1,5,,,,": 1, "o2,5,2020-12-08,quality,b,": 0, "o2,5,,,b,\no2,5,,,b,": 0, "o1,5,2021-01-01,,,": 1,
 	} {
 		if r := s.send(header+rows, importer.ElsewhereAction{DryRun: true}); r.Changed != added || r.Failed > 0 {
 			t.Errorf("%q: %+v", rows, r)
@@ -87,6 +87,15 @@ func TestWhatTellsPaymentsApart(t *testing.T) {
 		}
 	}
 	s.wantCompensated("o1", "5.00")
+}
+
+func TestPaidRowCastsNoDoubtOnAnEqualRecord(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	s.send("order_no,amount\no1,5\no1,5", importing)
+	if r := s.send("order_no,amount\no1,5", importing); len(r.Doubts) > 0 || r.Unchanged != 1 {
+		t.Errorf("%+v", r)
+	}
 }
 
 func TestUndoLeavesRecordsThatTheTableHasNotMade(t *testing.T) {

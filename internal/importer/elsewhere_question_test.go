@@ -71,6 +71,7 @@ func TestUnreadColumnsAreJudgedByTheirCells(t *testing.T) {
 		{small, "已退", "5,4,12,6", "amount"},
 		{totals, "甲", "5元,8块,,6", "amount"},
 		{totals, "甲", "1,2,1,1", "amount"},
+		{totals, "甲", "0.00,0.00,0.00,0.00", ""},
 		{totals, "序号", "1,2,3,4", ""},
 	} {
 		file := "订单号,金额," + c.heading + ",原因\n"

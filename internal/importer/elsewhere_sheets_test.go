@@ -100,6 +100,15 @@ func TestMonthThatIsNotMarkedYet(t *testing.T) {
 	}
 }
 
+func TestUnmarkedMonthWaitsForTheAnswerAboutAStatus(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	file := s.workbook("a\n订单号,金额,财务,甲\no1,1,已转,√\no1,2,已转,×", "b\n订单号,金额,财务\no2,1,")
+	if in, _, err := s.read(file, nil); err == nil || in.Mistakes.Count() != 1 {
+		t.Errorf("asks %v, want one question", in.Mistakes.First)
+	}
+}
+
 func TestSheetOfOrdersIsNamedAndNotRecorded(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)

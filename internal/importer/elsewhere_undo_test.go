@@ -160,6 +160,16 @@ func TestCodePageFollowsTheCurrency(t *testing.T) {
 			t.Errorf("%q: %q, %v", merchant, page, err)
 		}
 	}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Del("Authorization")
+		s.Server.ServeHTTP(w, r)
+	}))
+	defer server.Close()
+	stranger, err := client.New(server.URL, client.Options{Tokens: apitest.Owner})
+	s.check(err)
+	if _, err := importer.CodePageOf(t.Context(), stranger, "m1"); err == nil {
+		t.Error("a missing token passes for an unknown merchant")
+	}
 }
 
 func TestEmptyCellsCountAgainstTheLimitOfAllSheets(t *testing.T) {

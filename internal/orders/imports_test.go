@@ -92,12 +92,15 @@ func testSequencesOfFiles(t *testing.T, f *File) {
 		"then a program":      {[]Patch{refund("a", 95), put(row("paid", 100, 0), "")}, "paid 100 95"},
 		"then a damaged file": {[]Patch{refund("a", 95), unreadable, row("paid", 100, none)}, "paid 100 95"},
 	} {
-		for _, staff := range []string{"", "owner"} {
-			no := name + staff
+		for _, c := range []struct {
+			staff string
+			times int // a repeat changes nothing
+		}{{"", 1}, {"", 2}, {"owner", 2}} {
+			no := fmt.Sprint(name, c)
 			for _, p := range test.files {
 				p.Facts.ID = no
-				for range 2 { // a repeat changes nothing
-					if _, err := f.MergeFrom(t.Context(), "m", Origin{Staff: staff}, p); err != nil {
+				for range c.times {
+					if _, err := f.MergeFrom(t.Context(), "m", Origin{Staff: c.staff}, p); err != nil {
 						t.Fatalf("%s: %v", no, err)
 					}
 				}
