@@ -2,6 +2,7 @@ package importer
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -134,6 +135,26 @@ func TestChosenStatusHidesNoContradiction(t *testing.T) {
 		if got := pastQuestions(t, "订单号,金额,原因,登记,甲\no1,5,补差价,"+c.cells, answer); got != c.want {
 			t.Errorf("%s asks %q, want %q", c.cells, got, c.want)
 		}
+	}
+}
+
+// The API refuses a whole look-up for one such number.
+func TestOverlongOrderNumberIsNotLookedUp(t *testing.T) {
+	t.Parallel()
+	longest := strings.Repeat("x", domain.MaxReferenceBytes)
+	file := "订单号,金额\n" + longest + ",5\n" + longest + "x,5\n"
+	in, err := Open(strings.NewReader(file), ElsewhereForm, Options{Say: func(key string, _ ...any) string { return key }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	var asked []string
+	_, err = in.holdSheets(func(orders []string) orderTotal {
+		asked = slices.Compact(orders)
+		return func(string) (domain.Money, bool) { return domain.Money{}, false }
+	})
+	if err != nil || !slices.Equal(asked, []string{longest}) {
+		t.Errorf("looked up %q, %v", asked, err)
 	}
 }
 
