@@ -186,7 +186,8 @@ func TestStalePageRestoresNoQuotaUnasked(t *testing.T) {
 
 // newEditedSite has something stored for each editing form. Its replacer fills in HOOK and ENDPOINT.
 func newEditedSite(t *testing.T) (*clearingSite, *strings.Replacer) {
-	s, ctx := newClearingSite(t, func(o *api.Options) { o.Upkeep.Connections = &storedChannel{} }), t.Context()
+	channel := &storedChannel{} // of all nodes
+	s, ctx := newClearingSite(t, func(o *api.Options) { o.Upkeep.Connections = channel }), t.Context()
 	endpoint := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(endpoint.Close)
 	hook, err := s.owner().AddWebhook(ctx, types.WebhookPut{Address: endpoint.URL, Types: []string{"PayoutPaid", "PayoutFailed"}})
