@@ -76,6 +76,7 @@ func (h *linear) live() (ops, lost int) {
 	for n, history := range histories {
 		ops += len(history)
 		if res := porcupine.CheckOperationsTimeout(linearModel, history, time.Minute); res != porcupine.Ok {
+			h.illegal = true
 			t.Errorf("round %d, merchant %d: %s:\n%s", h.round, n, res, describeOps(history))
 		}
 	}
@@ -93,9 +94,10 @@ func TestLinearizableNodes(t *testing.T) {
 	}
 	want := torture.Of(10_000, 1_000_000)
 	ops, lost, repeated := 0, 0, 0
-	for round := uint64(0); ops < want && !t.Failed(); round++ {
+	for round, illegal := uint64(0), false; ops < want && !illegal; round++ { // a wrong repeat alone does not end the search
 		h := newLinear(t, round, 3)
 		n, l := h.live()
+		illegal = h.illegal
 		ops, lost, repeated = ops+n, lost+l, repeated+int(h.repeated.Load())
 	}
 	t.Logf("%d commands through 3 ledgers, %d appends without an answer, %d answers asked for again elsewhere", ops, lost, repeated)
@@ -140,6 +142,7 @@ func TestLinearizableOnServers(t *testing.T) {
 
 // linear is a ledger in real time, or several on one store.
 type linear struct {
+	illegal  bool // a history was not linearizable
 	t        *testing.T
 	round    uint64
 	stores   []eventstore.Store // of the nodes; a log in memory is the same for all
