@@ -39,8 +39,8 @@ func parsePage(file string, source []byte) (*page, error) {
 	p := &page{Name: name}
 	// The content policy forbids the style attributes that align cells by default.
 	tables := extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
-	renderer := html.New(html.WithExtensions(tables, extension.TaskListItemHTMLRenderer))
-	document := parser.New(parser.WithExtensions(extension.TableParser, extension.TaskListItemParser)).Parse(source)
+	renderer := html.New(html.WithExtensions(tables, extension.NewTaskListItemHTMLRenderer()))
+	document := parser.New(parser.WithExtensions(extension.NewTableParser(), extension.NewTaskListItemParser())).Parse(source)
 	p.readSections(document, source)
 	for _, l := range descendants[*ast.Link](document) {
 		resolve(l, file, source)

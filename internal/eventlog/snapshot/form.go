@@ -111,6 +111,7 @@ func (codec) Pack(b, entries []byte) []byte {
 	if n := s2.MaxEncodedLen(len(entries)); cap(b)-len(b) < n {
 		b = append(make([]byte, 0, 2*cap(b)+n), b...)
 	}
+	//lint:ignore SA1019 stored snapshots are in S2
 	if packed := s2.Encode(b[begin+1:cap(b)], entries); len(packed) < len(entries) {
 		return b[:begin+1+len(packed)]
 	}

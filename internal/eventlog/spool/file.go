@@ -47,7 +47,7 @@ func appendEvent(b []byte, e eventstore.Recorded) []byte {
 
 // write appends events that appendEvent has encoded.
 func (f *file) write(events []byte) (extent, error) {
-	packed := s2.Encode(nil, events)
+	packed := s2.Encode(nil, events) //lint:ignore SA1019 the same codec as for snapshots
 	at := extent{f.size, uint32(len(packed)), crc32.ChecksumIEEE(packed)}
 	f.size += int64(len(packed))
 	_, err := f.data.WriteAt(packed, at.offset)

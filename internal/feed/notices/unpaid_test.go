@@ -22,7 +22,6 @@ func TestPayoutThatAnEarlierReleasePaidAgain(t *testing.T) {
 	for sure, want := range map[bool]int{true: 0, false: 1} {
 		inShop(t, func(s *shop) {
 			s.states["P1"], s.unpaid["P1"] = domain.Returned, true
-			//lint:ignore SA1019 the state keeps the matches of earlier releases there
 			s.order = &domain.Order{Guesses: []domain.Guess{{Earlier: "P1", Later: "P2", Sure: sure}}}
 			defer s.run()()
 			s.happens("m1", "PayoutReturned", `{"payout_no":"P1","money":{"amount":"12.30","currency":"CNY"}}`)
