@@ -80,6 +80,7 @@ func checkOneStanding(r *request) {
 		}
 	}
 	checkStillUpheld(r)
+	checkRestKept(r)
 	r.appliesIf(replaces)
 }
 

@@ -108,6 +108,32 @@ func TestRowsOfABatchNeedNotNameEachOther(t *testing.T) {
 	expect(t, "another amount", row("3.00"), "yes")
 }
 
+func TestRowOfABatchNamesAnotherOnlyWhereItMust(t *testing.T) {
+	for name, c := range map[string]struct {
+		policy Policy
+		entry  string
+		named  int
+	}{
+		"under name_unsettled":  {Policy{NameUnsettled: true}, "", 1},
+		"without it":            {Policy{}, "", 0},
+		"by an automated agent": {Policy{NameUnsettled: true}, EntryAutomated, 0},
+	} {
+		w := newChainWorld(t, c.policy)
+		earlier := w.payoutIn("code")
+		row := RequestPayout{PayoutTerms: w.terms("3.00"), Beside: &[]string{earlier, earlier, "unknown"}}
+		row.Reason, row.Entry = ReasonOther, c.entry
+		row.declareBeside(w.m)
+		expect(t, name, len(Each(row.AdditionalTo)), c.named)
+	}
+
+	w := newChainWorld(t, Policy{NameUnsettled: true})
+	full := slices.Repeat([]string{"other"}, MaxAdditionalTo)
+	row := RequestPayout{PayoutTerms: w.terms("3.00"), Beside: &[]string{w.payoutIn("code")}}
+	row.Reason, row.AdditionalTo = ReasonOther, &full
+	row.declareBeside(w.m)
+	expect(t, "a full list", len(Each(row.AdditionalTo)), MaxAdditionalTo)
+}
+
 func TestReplacementOfADisputedPayoutOutlastsTheCase(t *testing.T) {
 	for state, want := range map[string]Standing{"approval": StandingUnderWay, "rejected": StandingUnpaid, "failed": StandingUnpaid, "paid": StandingPaid} {
 		w := newChainWorld(t, Policy{})

@@ -116,6 +116,34 @@ func checkStillUpheld(r *request) {
 	}
 }
 
+// checkRestKept refuses a replacement that would pay less of an upheld rest than the payout that fell through. Once the
+// rest is settled, only that payout carries the debt, so the difference would be listed nowhere. Closing it ends the debt.
+func checkRestKept(r *request) {
+	m, promise := r.m, r.candidate.others
+	if r.step != atRequest || r.chain == nil {
+		return
+	}
+	replaced := m.findPayout(r.terms.Replaces)
+	less := replaced.Money.Minor - r.terms.Money.Minor
+	if less <= 0 || promise.closingStands() {
+		return
+	}
+	for _, p := range promise.payouts {
+		for _, no := range m.restsOf(p) {
+			s := m.upheldOf(no).Rest
+			if s == nil || m.owedFor(no) != nil {
+				continue
+			}
+			part, _ := m.partOfRest(s, replaced, promise)
+			needed := min(part, s.Claimed-m.committedToward(s, promise))
+			if max(0, part-less) < needed {
+				r.fail(forbidden("less_than_owed", replaced.No))
+				return
+			}
+		}
+	}
+}
+
 // ElsewhereBeforeComplaint returns the records of payments elsewhere that are older than the complaint that a payout was
 // too small. They cannot have settled its rest. Call it within [Merchant.WithRecords].
 func (m *Merchant) ElsewhereBeforeComplaint(payoutNo string) (numbers []string) {

@@ -140,6 +140,66 @@ func TestRestThatFellThroughIsPaidOnce(t *testing.T) {
 	expect(t, "a lost part that was made up for: "+got, strings.HasPrefix(got, "no ORDER_COUNT_EXCEEDED"), true)
 }
 
+func TestReplacementLeavesNoPartOfARestUnlisted(t *testing.T) {
+	t.Parallel()
+	returned := func(w chainWorld, no string, amount int64) string {
+		rest := w.payoutIn("paid", naming(no), ofAmount(amount))
+		w.report(rest, "returned")
+		return rest
+	}
+	for name, c := range map[string]struct {
+		fallsThrough func(w chainWorld, no string) string
+		least        int64
+	}{
+		"all of it":      {func(w chainWorld, no string) string { return returned(w, no, 15) }, 15},
+		"more than owed": {func(w chainWorld, no string) string { return returned(w, no, 20) }, 15},
+		"its failed replacement": {func(w chainWorld, no string) string {
+			return w.payoutIn("failed", replacing(returned(w, no, 15)), ofAmount(15))
+		}, 15},
+		"beside a paid part": {func(w chainWorld, no string) string {
+			w.payoutIn("paid", naming(no), ofAmount(6), forReason(ReasonOther))
+			return returned(w, no, 12)
+		}, 9},
+		"beside a returned part": {func(w chainWorld, no string) string {
+			first := w.payoutIn("paid", naming(no), ofAmount(6), forReason(ReasonOther))
+			second := returned(w, no, 9)
+			w.report(first, "returned")
+			return second
+		}, 9},
+		"with the disputed payout": {func(w chainWorld, no string) string {
+			w.report(no, "returned")
+			both := w.payoutIn("paid", replacing(no), ofAmount(25))
+			w.report(both, "returned")
+			return both
+		}, 25},
+		"a part, while the case lists the rest": {func(w chainWorld, no string) string { return returned(w, no, 9) }, 1},
+		"the disputed payout": {func(w chainWorld, no string) string {
+			w.payoutIn("paid", naming(no), ofAmount(15))
+			w.report(no, "returned")
+			return no
+		}, 1},
+		"once it is closed": {func(w chainWorld, no string) string {
+			rest := returned(w, no, 15)
+			w.do(CloseUnpaid{Payouts: &[]string{rest}, Why: "a voucher"}, byOwner)
+			return rest
+		}, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newChainWorld(t, Policy{})
+			no := w.payoutIn("paid")
+			w.upholdShortfall(no, 15)
+			last := c.fallsThrough(w, no)
+			isTooLittle := func(amount int64) bool {
+				return strings.Contains(w.answerTo(replacing(last), ofAmount(amount)), "REPLACEMENT_FORBIDDEN/less_than_owed")
+			}
+			if c.least > 1 {
+				expect(t, "less", isTooLittle(c.least-1), true)
+			}
+			expect(t, "enough", w.payout(w.payoutIn("paid", replacing(last), ofAmount(c.least))).State, Paid)
+		})
+	}
+}
+
 func TestLostPayoutIsPaidAgainOnAFullOrder(t *testing.T) {
 	t.Parallel()
 	for by, lifts := range map[Actor]bool{byPlatform: true, byOwner: false} {
