@@ -8,10 +8,18 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 )
 
+// binaries is the directory of the programs that tests build, and share.
+var binaries string
+
 func TestMain(m *testing.M) {
 	users.UseMinimalCost()
 	Dispatch()
+	var err error
+	if binaries, err = os.MkdirTemp("", "acceptance"); err != nil {
+		panic(err)
+	}
 	code := m.Run()
+	_ = os.RemoveAll(binaries) // only temporary files
 	projtest.StopPostgres()
 	os.Exit(code)
 }

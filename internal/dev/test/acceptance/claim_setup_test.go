@@ -12,6 +12,7 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -109,8 +110,8 @@ func (s *claimShop) addRail(kind string, claimsOnly bool, settings ...string) {
 
 // startBank runs deploy/bank, and returns its address.
 func (s *claimShop) startBank() string {
-	binary, address := filepath.Join(s.dir, "bank"), port.Of(s.t).Address()
-	if out, err := exec.Command("go", "build", "-o", binary, "../../../../deploy/bank").CombinedOutput(); err != nil {
+	binary, address := filepath.Join(binaries, "bank"), port.Of(s.t).Address()
+	if out, err := buildBank(); err != nil {
 		s.t.Fatalf("build the bank: %v\n%s", err, out)
 	}
 	bank := exec.CommandContext(s.t.Context(), binary, "--listen", address)
@@ -126,6 +127,10 @@ func (s *claimShop) startBank() string {
 	})
 	return address
 }
+
+var buildBank = sync.OnceValues(func() ([]byte, error) {
+	return exec.Command("go", "build", "-o", binaries, "../../../../deploy/bank").CombinedOutput()
+})
 
 // offer authorizes a payout of CNY 12.30 for the next order, and returns its number and link.
 func (s *claimShop) offer(args ...string) (no, link string) {

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/feed/bus"
+	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/bank"
 	"github.com/amends-ledger/amends/sms/webhook"
 )
@@ -35,6 +36,7 @@ var (
 type liveShop struct {
 	*trialShop
 	bank     string
+	platform *client.Client
 	merchant client.Merchant // as the platform
 }
 
@@ -58,9 +60,20 @@ func (s *liveShop) ok(_ any, err error) {
 func (s *liveShop) start() {
 	s.service = s.serve("--nats", "off")
 	s.token = (&shop{installation: s.installation}).token("platform", "desk")
-	api, err := client.New(s.service.url, client.Options{Tokens: client.Token(s.token)})
+	s.platform = s.clientOf(s.token)
+	s.merchant = s.platform.Merchant("shop")
+}
+
+func (s *liveShop) clientOf(token string) *client.Client {
+	api, err := client.New(s.service.url, client.Options{Tokens: client.Token(token)})
 	s.must(err)
-	s.merchant = api.Merchant("shop")
+	return api
+}
+
+func (s *liveShop) bankRail() rails.Rail {
+	rail, err := bank.New(bank.Options{Address: s.bank, Token: exampleBankToken, Client: http.DefaultClient})
+	s.must(err)
+	return rail
 }
 
 func (s *liveShop) railsAdd(flags ...string) []string {
@@ -177,11 +190,9 @@ var waysToGoLive = map[string]func(*liveShop){
 		s.api(session, "POST /v1/connections:go-live", "", object{"password": password})
 	},
 	"amends.Open": func(s *liveShop) {
-		rail, err := bank.New(bank.Options{Address: s.bank, Token: exampleBankToken, Client: http.DefaultClient})
-		s.must(err)
 		sender, err := webhook.New(webhook.Options{Address: s.receiver, Secret: gatewaySecret, Client: http.DefaultClient})
 		s.must(err)
-		ledger, err := amends.Open(s.t.Context(), s.home, amends.Options{Rail: rail, SMS: sender})
+		ledger, err := amends.Open(s.t.Context(), s.home, amends.Options{Rail: s.bankRail(), SMS: sender})
 		s.must(err)
 		s.t.Cleanup(func() { s.must(ledger.Close()) })
 		s.merchant = ledger.Client().Merchant("shop")
@@ -212,9 +223,9 @@ func TestEveryLiveShopHasItsLimits(t *testing.T) {
 	}
 }
 
-// waysToAddARail try to take a stopped sandbox live in place, and return what they were told.
+// waysToAddARail are those beside the shortest, which TestEveryDefaultAtEveryEntrance takes. They try to take a
+// stopped sandbox live in place, and return what they were told.
 var waysToAddARail = map[string]func(*liveShop) string{
-	"rails add": (*liveShop).tryRailsAdd,
 	"rails add beside a service": func(s *liveShop) string {
 		s.start()
 		defer s.service.stop()
@@ -227,15 +238,6 @@ var waysToAddARail = map[string]func(*liveShop) string{
 		defer s.service.stop()
 		s.putOrder("new", "completed", "80.00")
 		_, err := s.merchant.RequestPayout(s.t.Context(), types.PayoutRequest{OrderNo: "new", Money: inYuan("5.00"), Reason: "activity"}, byOwner)
-		return fmt.Sprint(err)
-	},
-	"amends.Open": func(s *liveShop) string {
-		rail, err := bank.New(bank.Options{Address: s.bank, Token: exampleBankToken, Client: http.DefaultClient})
-		s.must(err)
-		ledger, err := amends.Open(s.t.Context(), s.home, amends.Options{Rail: rail})
-		if err == nil {
-			s.must(ledger.Close())
-		}
 		return fmt.Sprint(err)
 	},
 }
@@ -277,15 +279,4 @@ func TestSandboxMoneyNeverGoesLive(t *testing.T) {
 			})
 		}
 	}
-}
-
-func TestBackfillGetsNoNewLog(t *testing.T) {
-	t.Parallel()
-	s := newLiveShop(t)
-	s.importHistory()
-	s.start()
-	s.wantRefused(s.invitedAdministrator().open("/console/platform/live").text("#obstacle"), "new data directory")
-	session := s.api("", "POST /v1/sessions", "", object{"name": "boss", "password": password}).Token
-	_, told := s.try(session, "POST /v1/connections:go-live", "", object{"password": password})
-	s.wantRefused(told, "new data directory")
 }

@@ -3,6 +3,9 @@
 package acceptance
 
 import (
+	"errors"
+	"io"
+	"mime/multipart"
 	"net/http"
 	"net/url"
 	"slices"
@@ -38,11 +41,16 @@ func (b *tab) must(err error) {
 
 func (b *tab) load(method, address string, form url.Values) {
 	b.t.Helper()
+	b.send(method, address, "application/x-www-form-urlencoded", form.Encode())
+}
+
+func (b *tab) send(method, address, media, body string) {
+	b.t.Helper()
 	to, err := b.at.Parse(address)
 	b.must(err)
-	r, err := http.NewRequestWithContext(b.t.Context(), method, to.String(), strings.NewReader(form.Encode()))
+	r, err := http.NewRequestWithContext(b.t.Context(), method, to.String(), strings.NewReader(body))
 	b.must(err)
-	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	r.Header.Set("Content-Type", media)
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	r.Header.Set("Accept-Language", "en")
 	if b.panel != "" {
@@ -75,12 +83,43 @@ func (b *tab) open(address string) *tab {
 func (b *tab) do(button string, pairs ...string) *tab {
 	b.t.Helper()
 	b.submit(button, pairs...)
-	for _, next := range elements(b.wantOK().page, "button") {
-		if attribute(next, "name") == "confirmation" {
-			return b.do(attribute(next, "value"))
+	b.wantOK().confirm()
+	return b.wantOK()
+}
+
+// confirm agrees for as long as the page asks.
+func (b *tab) confirm() {
+	b.t.Helper()
+	for _, next := range elements(b.page, "button") {
+		if attribute(next, "name") == "confirmation" && b.status == http.StatusOK {
+			b.submit(attribute(next, "value"))
+			b.confirm()
+			return
 		}
 	}
-	return b
+}
+
+func (b *tab) hasButton(value string) bool {
+	return slices.ContainsFunc(elements(b.page, "button"), func(n *html.Node) bool { return attribute(n, "value") == value })
+}
+
+// upload sends a file for its preview.
+func (b *tab) upload(name, content string) *tab {
+	b.t.Helper()
+	forms := elements(b.page, "form")
+	form := forms[slices.IndexFunc(forms, func(n *html.Node) bool { return attribute(n, "enctype") != "" })]
+	var body strings.Builder
+	parts := multipart.NewWriter(&body)
+	for field, values := range defaultsOf(form) {
+		b.must(parts.WriteField(field, values[0]))
+	}
+	b.must(parts.WriteField("do", "preview"))
+	file, err := parts.CreateFormFile("file", name)
+	b.must(err)
+	_, err = io.WriteString(file, content)
+	b.must(errors.Join(err, parts.Close()))
+	b.send(http.MethodPost, attribute(form, "action"), parts.FormDataContentType(), body.String())
+	return b.wantOK()
 }
 
 // submit is the first step of do, whatever the response.
