@@ -7,8 +7,11 @@ package limit
 
 import (
 	"hash/maphash"
+	"math"
 	"sync"
 	"time"
+
+	"golang.org/x/time/rate"
 )
 
 // Rate is so many requests in a time, on average, and so many at once after a
@@ -26,8 +29,8 @@ func (r Rate) interval() time.Duration { return max(r.Per/time.Duration(r.Count)
 
 const (
 	shards = 32
-	// DefaultKeys bounds the keys of a Limiter: 16 bytes each and the map around
-	// them, some 4 MB. Who fills it with made-up keys makes others' debts be
+	// DefaultKeys bounds the keys of a Limiter: 112 bytes each and the map around
+	// them, some 10 MB. Who fills it with made-up keys makes others' debts be
 	// forgotten early, the smallest first, and nothing worse.
 	DefaultKeys = 1 << 16
 	// sampled is how many keys are looked at to find one to forget: enough that
@@ -35,24 +38,34 @@ const (
 	sampled = 8
 )
 
-// Limiter bounds requests per key at one rate, by the generic cell rate algorithm
-// (ITU-T I.371): all that is kept of a key is the instant at which it has paid for
-// everything that it was given. Its methods may be called concurrently.
-//
-// Package x/time/rate would save no code: it credits time twice when calls arrive out of order,
-// refuses a cost over the burst, and has no keys to evict.
+// Limiter limits requests per key at one rate, with a token bucket for each key.
+// Its methods may be called concurrently.
 type Limiter struct {
 	rate  Rate
 	seed  maphash.Seed
 	most  int // keys in a shard
-	start sync.Once
-	epoch time.Time
 	shard [shards]shard
 }
 
 type shard struct {
-	mu   sync.Mutex
-	paid map[uint64]time.Duration // by hash of the key, since epoch
+	mu      sync.Mutex
+	buckets map[uint64]*bucket // by hash of the key
+}
+
+type bucket struct {
+	tokens *rate.Limiter
+	latest time.Time // of all calls of take
+}
+
+// take removes n tokens, into debt if need be. A negative n returns tokens, which
+// Reservation.Cancel does only until the reservation is due.
+func (b *bucket) take(n int, now time.Time) {
+	if now.After(b.latest) { // given an earlier time, rate.Limiter would credit the interval twice
+		b.latest = now
+	}
+	for burst := b.tokens.Burst(); n != 0; n -= min(n, burst) { // it reserves at most a burst at once
+		b.tokens.ReserveN(b.latest, min(n, burst))
+	}
 }
 
 // NewLimiter makes a limiter of at most so many keys; 0 is DefaultKeys.
@@ -85,25 +98,25 @@ func (l *Limiter) look(key string, cost int, now time.Time, take bool) time.Dura
 	if l.rate.none() || cost <= 0 {
 		return 0
 	}
-	at, h, s := l.enter(key, now)
+	h, s := l.enter(key)
 	defer s.mu.Unlock()
-	interval := l.rate.interval()
-	paid, known := s.paid[h]
-	if !known || paid < at {
-		paid = at
-	}
-	// What is owed, with this request but no more than a burst of it, must fit
-	// into a burst.
-	owed := paid - at + interval*time.Duration(min(cost, l.rate.Burst))
-	if wait := owed - interval*time.Duration(l.rate.Burst); wait > 0 {
-		return wait
-	}
-	if take {
-		if !known {
-			s.makeRoom(l.most, at)
+	b := s.buckets[h]
+	if b != nil {
+		missing := float64(min(cost, l.rate.Burst)) - b.tokens.TokensAt(now)
+		// Rounding removes the floating-point error, so that a retry after exactly this wait passes.
+		if wait := time.Duration(math.Round(missing * float64(l.rate.interval()))); wait > 0 {
+			return wait + max(b.latest.Sub(now), 0)
 		}
-		s.paid[h] = paid + interval*time.Duration(cost)
 	}
+	if !take {
+		return 0
+	}
+	if b == nil {
+		s.makeRoom(l.most, now)
+		b = &bucket{tokens: rate.NewLimiter(rate.Every(l.rate.interval()), l.rate.Burst)}
+		s.buckets[h] = b
+	}
+	b.take(cost, now)
 	return 0
 }
 
@@ -112,42 +125,41 @@ func (l *Limiter) giveBack(key string, cost int, now time.Time) {
 	if l.rate.none() || cost <= 0 {
 		return
 	}
-	_, h, s := l.enter(key, now)
+	h, s := l.enter(key)
 	defer s.mu.Unlock()
-	if paid, known := s.paid[h]; known {
-		s.paid[h] = paid - l.rate.interval()*time.Duration(cost)
+	if b := s.buckets[h]; b != nil {
+		b.take(-cost, now)
 	}
 }
 
-// enter finds a key's place and locks it.
-func (l *Limiter) enter(key string, now time.Time) (at time.Duration, h uint64, s *shard) {
-	l.start.Do(func() { l.epoch = now })
+// enter finds a key's shard and locks it.
+func (l *Limiter) enter(key string) (h uint64, s *shard) {
 	h = maphash.String(l.seed, key)
 	s = &l.shard[h%shards]
 	s.mu.Lock()
-	if s.paid == nil {
-		s.paid = map[uint64]time.Duration{}
+	if s.buckets == nil {
+		s.buckets = map[uint64]*bucket{}
 	}
-	return now.Sub(l.epoch), h, s
+	return h, s
 }
 
-// makeRoom forgets one of a few keys if the shard is full: one that owes nothing,
-// else the one that owes the least. Go's maps are walked from a random place.
-func (s *shard) makeRoom(most int, at time.Duration) {
-	if len(s.paid) < most {
+// makeRoom evicts the fullest of a few buckets if the shard is full. Iteration over a
+// map starts at a random entry.
+func (s *shard) makeRoom(most int, now time.Time) {
+	if len(s.buckets) < most {
 		return
 	}
-	var least uint64
-	smallest, seen := time.Duration(0), 0
-	for h, paid := range s.paid {
-		if seen == 0 || paid < smallest {
-			least, smallest = h, paid
+	var fullest uint64
+	highest, seen := math.Inf(-1), 0
+	for h, b := range s.buckets {
+		if tokens := b.tokens.TokensAt(now); tokens > highest {
+			fullest, highest = h, tokens
 		}
-		if seen++; seen == sampled || paid <= at {
+		if seen++; seen == sampled {
 			break
 		}
 	}
-	delete(s.paid, least)
+	delete(s.buckets, fullest)
 }
 
 // Keys is how many keys are remembered, for metrics.
@@ -155,7 +167,7 @@ func (l *Limiter) Keys() (n int) {
 	for i := range l.shard {
 		s := &l.shard[i]
 		s.mu.Lock()
-		n += len(s.paid)
+		n += len(s.buckets)
 		s.mu.Unlock()
 	}
 	return n

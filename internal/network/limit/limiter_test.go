@@ -99,6 +99,27 @@ func TestTimesOutOfOrderEarnNothing(t *testing.T) {
 	}
 }
 
+func TestWaitCountsFromTheCallersTime(t *testing.T) {
+	l := NewLimiter(Rate{Count: 1, Per: time.Second, Burst: 1}, 0)
+	l.Allow("k", 1, start.Add(time.Minute))
+	if wait := l.Allow("k", 1, start); wait != time.Minute+time.Second {
+		t.Errorf("wait %v", wait)
+	}
+}
+
+// A refund comes after the request has run, and may be of more than a burst.
+func TestLateRefundFillsOneBurstAtMost(t *testing.T) {
+	for _, cost := range []int{1, 3, 10} {
+		l := NewLimiter(Rate{Count: 1, Per: time.Minute, Burst: 3}, 0)
+		l.Allow("k", cost, start)
+		later := start.Add(time.Second)
+		l.giveBack("k", cost, later)
+		if first, next := l.Allow("k", 3, later), l.Wait("k", later); first != 0 || next != time.Minute {
+			t.Errorf("cost %d: a burst waits %v, the next request %v", cost, first, next)
+		}
+	}
+}
+
 // TestKeysAreBounded: made-up keys take no more memory than there is for them, and
 // the one who owes most is not forgotten for them.
 func TestKeysAreBounded(t *testing.T) {
