@@ -1,10 +1,14 @@
 package identity
 
 import (
+	"bytes"
 	"encoding/base64"
+	"errors"
 	"net/http"
 	"slices"
 	"strings"
+
+	"github.com/lestrrat-go/jwx/v4/jws/jwsbb"
 )
 
 // compact is a token that was taken apart, and nothing of it believed yet.
@@ -48,9 +52,8 @@ func Bearer(h http.Header) (string, error) {
 	return token, nil
 }
 
-// parse takes a token apart (RFC 7515, 7.1: the compact form only). jwx checks only
-// the signature: its jwt.Parse accepts a claim given twice, a date as a string, and several
-// texts of one token.
+// parse reads a token in the compact form (RFC 7515, 7.1), and does not verify it. jws.Parse
+// would parse a key that the sender embeds, and has one error for faults that are different Kinds here.
 func parse(token string) (*compact, *Refusal) {
 	if token == "" {
 		return nil, refuse(Missing, "empty token")
@@ -58,26 +61,23 @@ func parse(token string) (*compact, *Refusal) {
 	if len(token) > MaxTokenBytes {
 		return nil, refuse(TooLarge, "%d bytes", len(token))
 	}
-	parts := strings.Split(token, ".")
-	if len(parts) != 3 {
-		return nil, refuse(Malformed, "segments: %d, expected 3", len(parts))
+	protected, payload, signature, err := jwsbb.SplitCompactString(token)
+	if err != nil {
+		return nil, refuse(Malformed, "%v", err)
 	}
-	header, r := decode("header", parts[0])
-	if r != nil {
-		return nil, r
+	header, err := decode(protected)
+	if err != nil {
+		return nil, refuse(Malformed, "header: %v", err)
 	}
 	c := &compact{text: token, headers: len(header)}
 	if r := c.readHeader(header); r != nil {
 		return nil, r
 	}
-	if c.claims, r = decode("claims", parts[1]); r != nil {
-		return nil, r
+	if c.claims, err = decode(payload); err != nil {
+		return nil, refuse(Malformed, "claims: %v", err)
 	}
-	if parts[2] == "" {
-		return nil, refuse(Malformed, "no signature")
-	}
-	if _, r := bytesOf("signature", parts[2]); r != nil {
-		return nil, r
+	if b, err := bytesOf(signature); err != nil || len(b) == 0 {
+		return nil, refuse(Malformed, "signature: empty or not base64url")
 	}
 	return c, nil
 }
@@ -105,26 +105,18 @@ func (c *compact) readHeader(header members) *Refusal {
 	return nil
 }
 
-func decode(what, part string) (members, *Refusal) {
-	b, r := bytesOf(what, part)
-	if r != nil {
-		return nil, r
-	}
-	m, err := object(b)
+func decode(segment []byte) (members, error) {
+	b, err := bytesOf(segment)
 	if err != nil {
-		return nil, refuse(Malformed, "%s: %v", what, err)
+		return nil, err
 	}
-	return m, nil
+	return object(b)
 }
 
 // bytesOf decodes base64url without padding. The decoder would skip line breaks.
-func bytesOf(what, part string) ([]byte, *Refusal) {
-	if strings.ContainsAny(part, "\r\n") {
-		return nil, refuse(Malformed, "%s: contains a line break", what)
+func bytesOf(segment []byte) ([]byte, error) {
+	if bytes.ContainsAny(segment, "\r\n") {
+		return nil, errors.New("contains a line break")
 	}
-	b, err := strict.DecodeString(part)
-	if err != nil {
-		return nil, refuse(Malformed, "%s: not base64url", what)
-	}
-	return b, nil
+	return strict.AppendDecode(nil, segment)
 }

@@ -92,6 +92,7 @@ func TestAttacks(t *testing.T) {
 		"crit header":               {his(headerRSA.with(o{"crit": []string{"exp"}, "exp": 1})), BadHeader},
 		"b64 header":                {his(headerRSA.with(o{"b64": true})), BadHeader},
 		"a token in a token":        {his(headerRSA.with(o{"cty": "JWT"})), BadHeader},
+		"x5t is a number":           {his(headerRSA.with(o{"x5t": 1})), BadSignature},
 		"no kid":                    {his(headerRSA.with(o{"kid": nil})), BadHeader},
 		"empty kid":                 {his(headerRSA.with(o{"kid": ""})), BadHeader},
 		"long kid":                  {his(headerRSA.with(o{"kid": strings.Repeat("k", maxKidBytes+1)})), BadHeader},
