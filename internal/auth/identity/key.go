@@ -1,12 +1,11 @@
 package identity
 
 import (
-	"bytes"
+	"crypto"
 	"crypto/ecdsa"
 	"crypto/ed25519"
 	"crypto/elliptic"
 	"crypto/rsa"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -38,10 +37,10 @@ const (
 // used for: the key decides, not the token. It never changes, so that the same
 // pointer means the same key.
 type publicKey struct {
-	kid  string
-	algs []string
-	raw  any    // ed25519.PublicKey, *rsa.PublicKey or *ecdsa.PublicKey
-	json []byte // what it was made of
+	kid        string
+	algs       []string
+	raw        any    // ed25519.PublicKey, *rsa.PublicKey or *ecdsa.PublicKey
+	thumbprint []byte // RFC 7638; set for a provider's key
 }
 
 // verify checks the token's signature with the key, and nothing else.
@@ -64,20 +63,21 @@ func (k *publicKey) verify(c *compact) *Refusal {
 // out, as that chapter asks; of two with the same kid both are, since nobody can
 // tell which one a token means.
 func parseKeys(b []byte, allowed []string) (map[string]*publicKey, error) {
-	if _, err := object(b); err != nil {
+	// jwk.Parse alone would accept a single key in place of a set, and any nesting.
+	document, err := object(b)
+	if err != nil {
 		return nil, fmt.Errorf("key set: %w", err)
 	}
-	var set map[string]json.RawMessage // jwk.ParseKey needs each key's text
-	var raws []json.RawMessage
-	if json.Unmarshal(b, &set) != nil || json.Unmarshal(set["keys"], &raws) != nil {
+	if document["keys"] == nil {
 		return nil, errors.New("key set: missing keys array")
 	}
-	if len(raws) > maxKeys {
-		return nil, fmt.Errorf("key set: %d keys", len(raws))
+	set, err := jwk.Parse(b, jwk.WithMaxKeys(maxKeys), jwk.WithIgnoreParseError(true))
+	if err != nil {
+		return nil, fmt.Errorf("key set: %.200q", err) // it may quote the provider's text
 	}
 	keys, twice := map[string]*publicKey{}, map[string]bool{}
-	for _, raw := range raws {
-		k := parseKey(raw, allowed)
+	for _, parsed := range set.All() {
+		k := signatureKey(parsed, allowed)
 		if k == nil {
 			continue
 		}
@@ -93,12 +93,8 @@ func parseKeys(b []byte, allowed []string) (map[string]*publicKey, error) {
 	return keys, nil
 }
 
-// parseKey is nil for a key that is not for us.
-func parseKey(b []byte, allowed []string) *publicKey {
-	parsed, err := jwk.ParseKey(b)
-	if err != nil {
-		return nil
-	}
+// signatureKey returns nil for a key that may verify none of the allowed algorithms.
+func signatureKey(parsed jwk.Key, allowed []string) *publicKey {
 	kid, _ := parsed.KeyID()
 	if kid == "" || len(kid) > maxKidBytes {
 		return nil
@@ -118,10 +114,11 @@ func parseKey(b []byte, allowed []string) *publicKey {
 		algs = slices.DeleteFunc(algs, func(a string) bool { return a != alg.String() })
 	}
 	algs = slices.DeleteFunc(algs, func(a string) bool { return !slices.Contains(allowed, a) })
-	if len(algs) == 0 {
+	thumbprint, err := parsed.Thumbprint(crypto.SHA256)
+	if err != nil || len(algs) == 0 {
 		return nil
 	}
-	return &publicKey{kid: kid, algs: algs, raw: raw, json: bytes.Clone(b)}
+	return &publicKey{kid: kid, algs: algs, raw: raw, thumbprint: thumbprint}
 }
 
 // algorithmsOf are those that a public key can be used for. Everything else has

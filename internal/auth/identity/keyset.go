@@ -25,8 +25,8 @@ const (
 	maxWaiting = 256
 )
 
-// keySet is the keys of a provider: what was got last, and when. The library's jwk.Cache has
-// neither MaxKeyAge nor RefreshLimit.
+// keySet is the keys of a provider: what was got last, and when. jwkfetch.Cache cannot replace
+// it: its Refresh ignores the minimum interval, and its Lookup returns keys of any age.
 type keySet struct {
 	fetch   func(context.Context) (map[string]*publicKey, error)
 	timeout time.Duration // of one attempt
@@ -107,7 +107,7 @@ func (s *keySet) try(now time.Time) {
 // they were asked for.
 func (s *keySet) take(keys map[string]*publicKey, asked time.Time) {
 	for kid, k := range keys {
-		if old := s.keys[kid]; old != nil && bytes.Equal(old.json, k.json) && slices.Equal(old.algs, k.algs) {
+		if old := s.keys[kid]; old != nil && bytes.Equal(old.thumbprint, k.thumbprint) && slices.Equal(old.algs, k.algs) {
 			keys[kid] = old
 		}
 	}

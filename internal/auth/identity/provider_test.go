@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -152,6 +153,8 @@ func TestKeySets(t *testing.T) {
 		"none":               {o{"keys": []o{}}, ""},
 		"no list":            {o{"keys": rsa}, ""},
 		"a list":             {[]o{rsa}, ""},
+		"a key alone":        {rsa, ""},
+		"one too many":       {o{"keys": append(slices.Repeat([]o{ec}, maxKeys), rsa)}, ""},
 		"too many":           {o{"keys": make([]o, maxKeys+1)}, ""},
 		"keys twice":         {json.RawMessage(`{"keys":[],"keys":[]}`), ""},
 	} {
