@@ -2,20 +2,22 @@ package identity
 
 import (
 	"bytes"
-	"encoding/json"
 	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
 )
 
-// members are those of a JSON object, by their exact names.
-type members map[string]any
+// members are the fields of a JSON object, by their exact names. Claims are not read into a
+// jwt.Token: it accepts a date that is a string, is negative or has an exponent, and it rejects halfEmoji.
+type members map[string]jsontext.Value
+
+// halfEmoji allows an unpaired surrogate: a provider may cut a person's name in the middle of an escaped emoji.
+var halfEmoji = jsontext.AllowInvalidUTF8(true)
 
 const (
 	maxDepth   = 8    // of nested objects and arrays; tokens have three or four
@@ -25,68 +27,51 @@ const (
 // object reads one JSON object of valid UTF-8, with nothing after it. A token must have one
 // reading, so a duplicate name is refused at any depth: some readers take the first, and others the last.
 func object(b []byte) (members, error) {
-	// A provider may cut a person's name in the middle of an escaped emoji, so half of one is allowed.
-	if !utf8.Valid(b) || !jsontext.Value(b).IsValid(jsontext.AllowInvalidUTF8(true)) {
-		return nil, errors.New("not JSON in UTF-8 with unique names")
+	var m members
+	if !utf8.Valid(b) || json.Unmarshal(b, &m, halfEmoji) != nil || m == nil {
+		return nil, errors.New("not a JSON object in UTF-8 with unique names")
 	}
-	dec := json.NewDecoder(bytes.NewReader(b))
-	dec.UseNumber()
-	var v any
-	if err := dec.Decode(&v); err != nil {
-		return nil, errors.New(shown(err.Error())) // it quotes the sender's text
+	dec := jsontext.NewDecoder(bytes.NewBuffer(b), halfEmoji)
+	for fields := 0; fields <= maxMembers && dec.StackDepth() <= maxDepth; {
+		if _, err := dec.ReadToken(); err != nil { // the end, since b is valid
+			return m, nil
+		}
+		if in, read := dec.StackIndex(dec.StackDepth()); in == '{' && read%2 == 1 { // a name
+			fields++
+		}
 	}
-	m, ok := v.(map[string]any)
-	if !ok {
-		return nil, errors.New("not a JSON object")
-	}
-	if depth, fields := measure(m); depth > maxDepth || fields > maxMembers {
-		return nil, fmt.Errorf("%d levels and %d fields; the maximum is %d and %d", depth, fields, maxDepth, maxMembers)
-	}
-	return m, nil
+	return nil, fmt.Errorf("more than %d levels or %d fields", maxDepth, maxMembers)
 }
 
-// measure returns how deep a decoded value is nested, and how many fields its objects have.
-func measure(v any) (depth, fields int) {
-	var children []any
-	switch v := v.(type) {
-	case map[string]any:
-		children, fields = slices.Collect(maps.Values(v)), len(v)
-	case []any:
-		children = v
-	default:
-		return 0, 0
-	}
-	for _, child := range children {
-		d, f := measure(child)
-		depth, fields = max(depth, d), fields+f
-	}
-	return depth + 1, fields
-}
-
-// text is the member as a string; not there is "".
+// text returns a string field, or "" if it is absent.
 func (m members) text(name string) (string, error) {
-	v, there := m[name]
-	s, ok := v.(string)
-	if there && !ok {
+	if m[name] == nil {
+		return "", nil
+	}
+	return unquote(name, m[name])
+}
+
+// texts returns a field that may be one string or an array of them (RFC 7519, 2).
+func (m members) texts(name string) (all []string, err error) {
+	var list []jsontext.Value
+	if v := m[name]; v.Kind() == '[' {
+		err = json.Unmarshal(v, &list, halfEmoji)
+	} else if v != nil {
+		list = append(list, v)
+	}
+	all = make([]string, len(list))
+	for i := 0; i < len(list) && err == nil; i++ {
+		all[i], err = unquote(name, list[i])
+	}
+	return all, err
+}
+
+// unquote rejects null, which json.Unmarshal would read as "".
+func unquote(name string, v jsontext.Value) (s string, err error) {
+	if v.Kind() != '"' || json.Unmarshal(v, &s, halfEmoji) != nil {
 		return "", fmt.Errorf("%s must be a string", name)
 	}
 	return s, nil
-}
-
-// texts is a member that may be one string or an array of them (RFC 7519, 2).
-func (m members) texts(name string) ([]string, error) {
-	v, there := m[name]
-	list, ok := v.([]any)
-	if there && !ok {
-		list = []any{v}
-	}
-	all := make([]string, len(list))
-	for i, item := range list {
-		if all[i], ok = item.(string); !ok {
-			return nil, fmt.Errorf("%s must be a string or a list of strings", name)
-		}
-	}
-	return all, nil
 }
 
 // maxInstant is the year 9999: what is later is no time but an overflow.
@@ -99,8 +84,7 @@ func (m members) instant(name string) (t time.Time, there bool, err error) {
 	if !there {
 		return time.Time{}, false, nil
 	}
-	number, _ := v.(json.Number)
-	whole, fraction, _ := strings.Cut(string(number), ".")
+	whole, fraction, _ := strings.Cut(string(v), ".")
 	seconds, err := strconv.ParseUint(whole, 10, 64)
 	if err != nil || seconds > maxInstant || strings.ContainsAny(fraction, "eE") {
 		return time.Time{}, false, fmt.Errorf("%s must be a timestamp", name)
@@ -112,8 +96,8 @@ func (m members) instant(name string) (t time.Time, there bool, err error) {
 func (m members) at(path []string) (members, string, error) {
 	last := len(path) - 1
 	for _, name := range path[:last] {
-		below, ok := m[name].(map[string]any)
-		if !ok && m[name] != nil {
+		var below members
+		if m[name] != nil && json.Unmarshal(m[name], &below, halfEmoji) != nil {
 			return nil, "", fmt.Errorf("%s must be an object", name)
 		}
 		m = below
