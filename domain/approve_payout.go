@@ -49,7 +49,7 @@ type PayoutApproved struct {
 	Why    string    `json:"why,omitempty"`
 	// Self is set if no second person approved: the requester is both owner and administrator.
 	Self bool `json:"self,omitempty"`
-	// Administrator is as in PayoutTerms, at the time of a self-approval. Releases up to 0.5.0 omit it.
+	// Administrator is as in PayoutTerms, at the time of a self-approval. It is absent in older events.
 	Administrator string `json:"administrator,omitempty"`
 	// Order is as in SMSConfirmed.
 	Order *OrderFacts `json:"order,omitempty"`

@@ -18,7 +18,7 @@ const riskRestored = "restored"
 type RecordGap struct {
 	Since time.Time `json:"since"` // time of the last event that survived
 	// RestoredAt is the time of the restore. Until GapChecked, a request for an order that may be older needs an
-	// approval. Releases up to 0.8.0 omit it.
+	// approval. It is absent in older events.
 	RestoredAt time.Time `json:"restored_at,omitzero"`
 }
 

@@ -13,7 +13,7 @@ type GoLive struct {
 type RailWentLive struct {
 	Rail     string `json:"rail"`
 	Merchant string `json:"merchant,omitempty"` // omitted if it applies to all merchants
-	// EndsSandbox says that their earlier payouts were tests, or imported. Releases up to 0.9.0 omit it.
+	// EndsSandbox says that their earlier payouts were tests, or imported. It is absent in older events.
 	EndsSandbox bool `json:"ends_sandbox,omitempty"`
 }
 
@@ -32,7 +32,7 @@ type SandboxReplaced struct {
 	Common      int64  `json:"last_common_position"`  // the two logs are the same up to here
 	CommonEvent string `json:"last_common_event"`     // ID of the event at that position
 	SandboxEnd  int64  `json:"last_sandbox_position"` // where the sandbox's log ended
-	// StrictBackup is only in the logs of releases 0.7.0 to 0.11.0, where it turned backup.strict on.
+	// StrictBackup is only in older events, where it turned backup.strict on.
 	StrictBackup bool `json:"strict_backup,omitempty"`
 }
 

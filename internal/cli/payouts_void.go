@@ -13,7 +13,7 @@ import (
 func (a *app) payoutsVoidTests() *cobra.Command {
 	return &cobra.Command{
 		Use: "void-tests", Short: "Void the tests of a merchant that is live already", Args: cobra.NoArgs,
-		Long: "Void the tests that a merchant kept when a release up to 0.9.0 took it live. They then count for no\n" +
+		Long: "Void the tests that a merchant kept when an earlier release took it live. They then count for no\n" +
 			"limit, task or report, and the wallet gets back what the sandbox took. Real and imported payouts stay.\n" +
 			"This cannot be undone.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
