@@ -6,9 +6,10 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/cluster/lossguard"
 	"github.com/amends-ledger/amends/internal/config/datadir"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 )
 
-// checkedLog is a remote log that is read through history.Guard.Reader.
+// checkedLog is a remote log that is read through lossguard.Guard.Reader.
 type checkedLog struct {
 	eventstore.Store
 	log   datadir.Log
@@ -29,8 +30,8 @@ func (l checkedLog) Err() error { return l.log.Err() }
 // Failed implements datadir.Log.
 func (l checkedLog) Failed() <-chan struct{} { return l.log.Failed() }
 
-// Remote is for history.RemoteEngine.
-func (l checkedLog) Remote() eventstore.Store { return lossguard.RemoteEngine(l.log) }
+// Remote is for lossguard.RemoteEngine.
+func (l checkedLog) Remote() remotelog.Engine { return lossguard.RemoteEngine(l.log) }
 
 // Received confirms a position from the shared subscription, without a round trip.
 func (l checkedLog) Received(at eventstore.Position) bool {

@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 	"github.com/amends-ledger/amends/internal/feed/bus/natstest"
 )
 
@@ -115,12 +116,12 @@ func TestCheckIsRepeatedAfterAnOutageDuringIt(t *testing.T) {
 	})
 }
 
-type remoteLog struct{ eventstore.Store }
+type remoteLog struct{ remotelog.Engine }
 
-func (l remoteLog) Remote() eventstore.Store { return l.Store }
+func (l remoteLog) Remote() remotelog.Engine { return l.Engine }
 
 func (l remoteLog) EventAt(ctx context.Context, at eventstore.Position) (eventstore.Recorded, error) {
-	return eventstore.EventAt(ctx, l.Store, at)
+	return eventstore.EventAt(ctx, l.Engine, at)
 }
 
 // Reading marks together must not let a newer event vouch for an older one that was replaced.
@@ -142,7 +143,7 @@ func TestEveryMarkIsChecked(t *testing.T) {
 			}
 			marks[i] = markOf(&eventstore.Recorded{Event: e, Stream: stream, Position: c.Position})
 		}
-		if events, err := RemoteEngine(log).(spanReader).Span(t.Context(), marks[0].Position, marks[1].Position); err != nil || len(events) != 2 {
+		if events, err := RemoteEngine(log).Span(t.Context(), marks[0].Position, marks[1].Position); err != nil || len(events) != 2 {
 			t.Errorf("%s: a span of two events has %d, %v", engine, len(events), err)
 		}
 		for i := range marks {

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/eventlog/epochs"
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
 	"github.com/amends-ledger/amends/internal/eventlog/moves"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/projections"
 )
@@ -101,11 +102,6 @@ func (m EventMark) Find(ctx context.Context, store eventstore.Store) (EventMark,
 		ErrLogBehind, m.ID, time.Unix(0, m.RecordedAt).UTC().Format(time.RFC3339), m.Position)
 }
 
-// spanReader is a remote store that reads neighbouring events together, and always asks its server.
-type spanReader interface {
-	Span(ctx context.Context, from, to eventstore.Position) ([]eventstore.Recorded, error)
-}
-
 // maxSpan is about how many events cost as much to read as another round trip.
 const maxSpan = 32
 
@@ -113,7 +109,7 @@ const maxSpan = 32
 func findAll(ctx context.Context, store eventstore.Store, marks []EventMark) error {
 	slices.SortFunc(marks, func(a, b EventMark) int { return cmp.Compare(a.Position, b.Position) })
 	from, to := marks[0].Position, marks[len(marks)-1].Position
-	if remote, ok := RemoteEngine(store).(spanReader); ok && from > 0 && store.Caps().Between(from, to) <= maxSpan {
+	if remote := RemoteEngine(store); remote != nil && from > 0 && store.Caps().Between(from, to) <= maxSpan {
 		events, err := remote.Span(ctx, from, to)
 		if errors.Is(err, eventstore.ErrUnavailable) { // find explains any other failure
 			return err
@@ -194,8 +190,8 @@ func SaveMark(k follow.Keeper, m Mark) error {
 }
 
 // RemoteEngine is the adapter of a log that servers keep, or nil.
-func RemoteEngine(log eventstore.Store) eventstore.Store {
-	if l, ok := log.(interface{ Remote() eventstore.Store }); ok {
+func RemoteEngine(log eventstore.Store) remotelog.Engine {
+	if l, ok := log.(interface{ Remote() remotelog.Engine }); ok {
 		return l.Remote()
 	}
 	return nil

@@ -21,7 +21,7 @@ func (g *Guard) Writer() eventstore.Store {
 // doubts counts the signs that the log may have gone back: see Guard.cleared.
 func (g *Guard) doubts() uint64 {
 	n := g.acks.signs.Load()
-	if remote, ok := RemoteEngine(g.store).(interface{ Interruptions() uint64 }); ok {
+	if remote := RemoteEngine(g.store); remote != nil {
 		n += remote.Interruptions()
 	}
 	return n

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/audit"
 	"github.com/amends-ledger/amends/internal/eventlog/fanout"
+	"github.com/amends-ledger/amends/internal/eventlog/remotelog"
 	"github.com/amends-ledger/amends/internal/eventlog/spool"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/internal/storage/jsonfile"
@@ -95,17 +96,19 @@ func (h Home) engine(asked Engine) (is Engine, was engineNote, err error) {
 }
 
 // OpenEngine opens a log that is not in a ledger's folder, or begins one.
-func OpenEngine(ctx context.Context, e Engine, mustExist bool) (eventstore.Store, error) {
-	var s eventstore.Store
+func OpenEngine(ctx context.Context, e Engine, mustExist bool) (remotelog.Engine, error) {
+	var s remotelog.Engine
 	var err error
 	if kurrent.IsAddress(e.Address) {
-		s, err = asStore(kurrent.Open(ctx, kurrent.Options{Address: e.Address, CA: e.CA}))
+		s, err = kurrent.Open(ctx, kurrent.Options{Address: e.Address, CA: e.CA})
 	} else {
-		s, err = asStore(jetstream.Open(ctx, jetstream.Options{Address: e.Address, Credentials: e.Credentials, CA: e.CA, MustExist: mustExist}))
+		s, err = jetstream.Open(ctx, jetstream.Options{Address: e.Address, Credentials: e.Credentials, CA: e.CA, MustExist: mustExist})
 	}
 	switch {
-	case err == nil || errors.Is(err, fs.ErrNotExist):
-		return s, err
+	case err == nil:
+		return s, nil
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, err
 	case errors.Is(err, jetstream.ErrUnfit) && errors.Is(err, errors.ErrUnsupported): // no other stream would help
 		return nil, &problem.Problem{Exit: problem.ExitConflict, Code: "STORE_UNFIT", Message: err.Error(), Try: "install the newest release of nats-server"}
 	case errors.Is(err, jetstream.ErrUnfit):
@@ -120,18 +123,10 @@ func OpenEngine(ctx context.Context, e Engine, mustExist bool) (eventstore.Store
 	return nil, err
 }
 
-// asStore keeps a nil pointer from becoming a store.
-func asStore[S eventstore.Store](s S, err error) (eventstore.Store, error) {
-	if err != nil {
-		return nil, err
-	}
-	return s, nil
-}
-
 // elsewhere is a log that servers keep. It never fails for good.
 type elsewhere struct {
 	*fanout.Store
-	remote eventstore.Store
+	remote remotelog.Engine
 	lock   io.Closer
 }
 
@@ -139,7 +134,7 @@ func (*elsewhere) Err() error              { return nil }
 func (*elsewhere) Failed() <-chan struct{} { return nil }
 
 // Remote is the adapter behind the shared subscription and download.
-func (l *elsewhere) Remote() eventstore.Store { return l.remote }
+func (l *elsewhere) Remote() remotelog.Engine { return l.remote }
 
 // Close lets the next process in.
 func (l *elsewhere) Close() error { return errors.Join(l.Store.Close(), l.lock.Close()) }
@@ -277,7 +272,7 @@ func OpenAnywhere(ctx context.Context, e Engine, mustExist bool) (eventstore.Sto
 	if strings.Contains(e.Address, "://") {
 		return OpenEngine(ctx, e, mustExist)
 	}
-	return asStore(segment.Open(ctx, segment.Options{Dir: Home(e.Address).Log(), MustExist: mustExist}))
+	return OpenSegments(ctx, segment.Options{Dir: Home(e.Address).Log(), MustExist: mustExist})
 }
 
 // OpenSegments opens a log in files.
