@@ -32,6 +32,10 @@ type Bench interface {
 	Take(ctx context.Context, rail string) (id string, done func(ok bool), err error)
 	// Say asks the service, and tells it.
 	Say(ctx context.Context, rail string, said []byte) (answer []byte, err error)
+	// Broadcast sends a message to all services, and expects no response.
+	Broadcast(rail string, said []byte) error
+	// NewName returns a name for a worker that starts. Errors, and so events, may include it.
+	NewName() string
 }
 
 // Calls of a rail.

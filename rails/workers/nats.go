@@ -228,6 +228,7 @@ func (n *NATS) Say(ctx context.Context, rail string, said []byte) ([]byte, error
 	return m.Data, nil
 }
 
-func (n *NATS) broadcast(rail string, said []byte) error {
+// Broadcast implements Bench.
+func (n *NATS) Broadcast(rail string, said []byte) error {
 	return n.conn.Publish(CallsPrefix+rail, said)
 }

@@ -22,13 +22,8 @@ const (
 	maxNameBytes = 100
 )
 
-// broadcaster is a Bench that can reach all services at once.
-type broadcaster interface {
-	broadcast(rail string, said []byte) error
-}
-
-// newName is HOST:PID:SUFFIX. Containers can share the first two.
-func newName() string {
+// NewName implements Bench with HOST:PID:SUFFIX. Containers can share the first two.
+func (*NATS) NewName() string {
 	host, _ := os.Hostname() // the name is unique without it
 	return cleanName(fmt.Sprintf("%.64s:%d:%.4s", cmp.Or(host, "unknown"), os.Getpid(), rand.Text()))
 }
@@ -41,10 +36,10 @@ func cleanName(name string) string {
 }
 
 // startHeartbeat lets the services know of this worker, which may be idle for weeks.
-func (w *worker) startHeartbeat(b broadcaster) (stop func()) {
+func (w *worker) startHeartbeat() (stop func()) {
 	send := func(leaves bool) {
 		text, _ := json.Marshal(said{Worker: w.name, Leaves: leaves}) // plain values
-		_ = b.broadcast(w.rail.Name(), text)                          // Work reports a queue that is unavailable
+		_ = w.bench.Broadcast(w.rail.Name(), text)                    // Work reports a queue that is unavailable
 	}
 	stopped := make(chan struct{})
 	var sending sync.WaitGroup

@@ -13,9 +13,12 @@ import (
 	"github.com/amends-ledger/amends/rails"
 )
 
-type direct struct{ *Shared }
+type direct struct {
+	Bench
+	*Shared
+}
 
-func (d direct) broadcast(_ string, said []byte) error {
+func (d direct) Broadcast(_ string, said []byte) error {
 	d.hear(said)
 	return nil
 }
@@ -30,7 +33,7 @@ func TestWorkersAreThoseWithAHeartbeat(t *testing.T) {
 				t.Errorf("got %q, want %q", got, names)
 			}
 		}
-		stop := (&worker{name: "idle", rail: s}).startHeartbeat(direct{s})
+		stop := (&worker{name: "idle", rail: s, bench: direct{Shared: s}}).startHeartbeat()
 		s.hear([]byte(`{"worker":"crashes\n"}`))
 		s.hear([]byte(`{}`))
 		want("crashes_", "idle")

@@ -30,14 +30,11 @@ const (
 // A queue that is away is waited for. Any number of workers may do it: each call goes to one of
 // them, and none takes more than its limits let it begin.
 func Work(ctx context.Context, bench Bench, r rails.Rail, l Limits, log *slog.Logger) {
-	w := &worker{bench: bench, rail: r, log: log}
-	if b, ok := bench.(broadcaster); ok {
-		w.name = newName()
-		log = log.With("worker", w.name)
-		w.log = log
-		stop := w.startHeartbeat(b)
-		defer stop()
-	}
+	name := bench.NewName()
+	log = log.With("worker", name)
+	w := &worker{name: name, bench: bench, rail: r, log: log}
+	stop := w.startHeartbeat()
+	defer stop()
 	places, faults, told := newGate(l), 0, map[string]bool{}
 	var calls sync.WaitGroup
 	for places.enter(ctx) == nil {
@@ -67,7 +64,7 @@ func Work(ctx context.Context, bench Bench, r rails.Rail, l Limits, log *slog.Lo
 }
 
 type worker struct {
-	name  string // "" unless the bench is a broadcaster
+	name  string
 	bench Bench
 	rail  rails.Rail
 	log   *slog.Logger

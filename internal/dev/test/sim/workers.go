@@ -119,6 +119,12 @@ func (b bench) done(id string, ok bool) {
 	}
 }
 
+// Broadcast implements workers.Bench. Every heartbeat is lost: no payment may depend on one.
+func (bench) Broadcast(string, []byte) error { return nil }
+
+// NewName implements workers.Bench. Workers are anonymous: a random name would make a seed's events differ between runs.
+func (bench) NewName() string { return "" }
+
 // Say implements workers.Bench: the word travels, is heard or not, once or twice, and so does
 // the answer.
 func (b bench) Say(ctx context.Context, _ string, said []byte) ([]byte, error) {
