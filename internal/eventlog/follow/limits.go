@@ -29,7 +29,7 @@ func (f *Follower) full() bool {
 // waitingFor needs the lock.
 func (f *Follower) waitingFor() Limit {
 	busy := f.workers - f.resting
-	if _, begins := f.h.(Beginner); begins {
+	if f.beginner != nil {
 		busy = f.begun + f.resuming
 	}
 	switch {

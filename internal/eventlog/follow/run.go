@@ -16,10 +16,11 @@ import (
 
 // Follower carries out the work that a store's events call for. One Run at a time.
 type Follower struct {
-	o       Options
-	h       Handler
-	cursor  consumer.Cursor
-	movable clock.Movable // nil unless Options.Clock is one
+	o        Options
+	h        Handler
+	beginner Beginner // h, if it is one
+	cursor   consumer.Cursor
+	movable  clock.Movable // nil unless Options.Clock is one
 
 	mu       sync.Mutex
 	work     sync.Cond // a worker may find something in the queue
@@ -59,6 +60,7 @@ func New(o Options, h Handler) *Follower {
 	}
 	f := &Follower{o: o, h: h, cursor: consumer.Cursor{Store: o.Store, Keeper: o.Keeper}, set: newOpenSet(nil), dirty: make(chan struct{}, 1)}
 	f.work.L, f.room.L, f.slot.L = &f.mu, &f.mu, &f.mu
+	f.beginner, _ = h.(Beginner)
 	f.movable, _ = o.Clock.(clock.Movable)
 	return f
 }
@@ -180,8 +182,7 @@ func (f *Follower) rouse(ctx context.Context) {
 		return
 	}
 	need, most := f.set.queue.size, f.o.Workers
-	beginner, begins := f.h.(Beginner)
-	if begins {
+	if f.beginner != nil {
 		most = 1
 	}
 	for range min(need, f.resting) {
@@ -189,8 +190,8 @@ func (f *Follower) rouse(ctx context.Context) {
 	}
 	for need -= f.resting; need > 0 && f.workers < most; need-- {
 		f.workers++
-		if begins {
-			f.done.Go(func() { f.begin(ctx, beginner) })
+		if f.beginner != nil {
+			f.done.Go(func() { f.begin(ctx, f.beginner) })
 		} else {
 			f.done.Go(func() { f.serve(ctx) })
 		}
