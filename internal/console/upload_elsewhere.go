@@ -87,6 +87,7 @@ func (u *elsewhereUploadView) preview(v *visit, table *importer.Elsewhere) {
 func (u *elsewhereUploadView) send(v *visit, table *importer.Elsewhere) (err error) {
 	done := u.confirmed(v)
 	action := importer.ElsewhereAction{Withdraw: v.action() == "undo" && v.PostFormValue("previewed") == u.Digest}
+	action.Unsourced = v.PostFormValue("unsourced") != ""
 	action.DryRun, u.Changed = !done && !action.Withdraw, u.Changed || v.action() == "undo" && !action.Withdraw
 	if added := v.PostFormValue("added"); action.Withdraw && added != "" {
 		action.Only = inRanges(added, len(table.Rows))

@@ -96,7 +96,9 @@ type attempt struct {
 	sent   types.PaidElsewhereRow
 	result types.PaidElsewhereResult
 	record *pairedRecord
-	own    *ownRecord
+
+	own       *types.PaidElsewhere // the record that undoing the table releases
+	unsourced *types.PaidElsewhere // the record of unknown source that has the row's reference
 }
 
 // group is the key of the row's alike.

@@ -9,7 +9,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/text/yamlnode"
 )
 
@@ -19,8 +18,10 @@ const elsewhereAtOnce = 500
 // ElsewhereAction says what to do with the rows.
 type ElsewhereAction struct {
 	Withdraw bool
-	DryRun   bool
-	Only     func(index int) bool // of Elsewhere.Rows; nil takes all
+	// Unsourced is the user's word that no other table and no person stands for the records without a source.
+	Unsourced bool
+	DryRun    bool
+	Only      func(index int) bool // of Elsewhere.Rows; nil takes all
 }
 
 func (a ElsewhereAction) takes(index int) bool { return a.Only == nil || a.Only(index) }
@@ -34,9 +35,9 @@ type ElsewhereResult struct {
 	Unpaid    int `json:"unpaid"`    // skipped for their status
 	Failed    int `json:"failed"`
 	Partial   int `json:"partial,omitempty"`   // recorded without an optional cell, or with a note that was cut
-	Kept      int `json:"kept,omitempty"`      // of Unchanged: not withdrawn, since another upload or a person stands for the record
-	Unsourced int `json:"unsourced,omitempty"` // of Changed: withdrawn, although it is unknown whether another upload has the record
-	Own       int `json:"-"`                   // records that the table stood for before
+	Kept      int `json:"kept,omitempty"`      // of Unchanged: not withdrawn, since another upload or a person stands for the record, or may
+	Unsourced int `json:"unsourced,omitempty"` // rows whose record has no source, so that only ElsewhereAction.Unsourced withdraws it
+	Own       int `json:"-"`                   // records that the table stood for before, or may have
 
 	Failures []Finding `json:"-"` // by sheet and line
 	Doubts   []Finding `json:"-"` // changed rows that may be a typo or known money, and rows whose record may be another payment's
@@ -66,6 +67,7 @@ func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action Elsewher
 		err = submit(ctx, m, unpaid, look, true)
 	}
 	pairAll(paid, unpaid, e.merchantZone)
+	findUnsourced(paid, action.Withdraw && action.Unsourced)
 	findOwn(paid, source)
 	var rest []*attempt
 	for i, a := range paid {
@@ -85,7 +87,7 @@ func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action Elsewher
 	switch {
 	case err != nil:
 	case action.Withdraw:
-		err = undo(ctx, m, paid, action)
+		err = undo(ctx, m, paid, source, action)
 	default:
 		err = submit(ctx, m, rest, types.PaidElsewhereBatch{}, action.DryRun)
 	}
@@ -148,8 +150,11 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 			continue
 		}
 		r.Rows++
-		if a.own != nil {
+		if a.own != nil || a.unsourced != nil {
 			r.Own++
+		}
+		if a.unsourced != nil && !a.ownsUnsourced() {
+			r.Unsourced++
 		}
 		switch {
 		case a.result.Problem != nil:
@@ -157,9 +162,6 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 		case a.result.Changed:
 			r.Changed, r.Indexes, r.Doubts = r.Changed+1, append(r.Indexes, i), append(r.Doubts, a.doubts()...)
 			orders[a.result.OrderNo] = true
-			if action.Withdraw && a.sent.Source == domain.SourceUnknown {
-				r.Unsourced++
-			}
 			if a.partial && !action.Withdraw {
 				r.Partial++
 			}

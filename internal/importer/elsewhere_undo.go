@@ -25,43 +25,95 @@ func (e *Elsewhere) source() string {
 	return "table-" + hex.EncodeToString(sum[:8])
 }
 
-// findOwn gives each row the record that undoing the table would release, if there is one: a record that has the
-// table among its sources, or else one of unknown source that has the row's reference.
-func findOwn(rows []*attempt, source string) {
-	free := map[[2]string][]types.PaidElsewhere{}
+// freeRecords are the records of each order and amount that no row has taken.
+type freeRecords map[[2]string][]types.PaidElsewhere
+
+func alikeOf(rows []*attempt) freeRecords {
+	free := freeRecords{}
 	for _, a := range rows {
 		if a.result.Alike != nil {
 			free[a.group()] = slices.Clone(*a.result.Alike)
 		}
 	}
-	take := func(source string, fits func(a *attempt, reference string) bool) {
-		for _, a := range rows {
-			records := free[a.group()]
-			i := slices.IndexFunc(records, func(r types.PaidElsewhere) bool {
-				return a.own == nil && slices.Contains(r.Sources, source) && fits(a, r.External)
-			})
-			if i >= 0 {
-				a.own = &ownRecord{records[i].External, source}
-				free[a.group()] = slices.Delete(records, i, i+1)
-			}
-		}
-	}
-	take(source, func(a *attempt, reference string) bool { return a.External == reference })
-	take(source, func(*attempt, string) bool { return true })
-	take(domain.SourceUnknown, func(a *attempt, reference string) bool { return cmp.Or(a.formerReference, a.External) == reference })
+	return free
 }
 
-// ownRecord is a record that a table stands for, under one of the record's sources.
-type ownRecord struct{ reference, source string }
+// take returns nil if no record fits.
+func (f freeRecords) take(a *attempt, fits func(types.PaidElsewhere) bool) *types.PaidElsewhere {
+	records := f[a.group()]
+	i := slices.IndexFunc(records, fits)
+	if i < 0 {
+		return nil
+	}
+	record := records[i]
+	f[a.group()] = slices.Delete(records, i, i+1)
+	return &record
+}
 
-// undo takes the table out of the sources of its records. The ledger withdraws those that have no other.
-func undo(ctx context.Context, m client.Merchant, rows []*attempt, action ElsewhereAction) error {
-	var own []*attempt
-	for i, a := range rows {
-		if a.own != nil && action.takes(i) {
-			a.sent.External, a.sent.Source = a.own.reference, a.own.source
-			own = append(own, a)
+// findUnsourced gives each row the record of unknown source that has its reference, if there is one. Nothing shows
+// whether this table, another one or a person made it, so it is the row's own only if the user says so.
+func findUnsourced(rows []*attempt, areOwn bool) {
+	free := alikeOf(rows)
+	for _, a := range rows {
+		a.unsourced = free.take(a, func(r types.PaidElsewhere) bool {
+			return slices.Contains(r.Sources, domain.SourceUnknown) && r.External == cmp.Or(a.formerReference, a.External)
+		})
+		if areOwn {
+			a.own = a.unsourced
 		}
 	}
-	return submit(ctx, m, own, types.PaidElsewhereBatch{Withdraw: true}, action.DryRun)
+}
+
+// findOwn gives each row without a record of its own one that has the table among its sources, if there is one.
+func findOwn(rows []*attempt, source string) {
+	free := alikeOf(rows)
+	for _, a := range rows {
+		if a.own != nil {
+			free.take(a, func(r types.PaidElsewhere) bool { return r.Number == a.own.Number })
+		}
+	}
+	for _, anyReference := range []bool{false, true} {
+		for _, a := range rows {
+			if a.own != nil {
+				continue
+			}
+			a.own = free.take(a, func(r types.PaidElsewhere) bool {
+				fits := anyReference || r.External == a.External
+				return fits && slices.Contains(r.Sources, source)
+			})
+		}
+	}
+}
+
+// ownsUnsourced reports whether the source unknown of the row's own record is an upload of its table.
+func (a *attempt) ownsUnsourced() bool { return a.own != nil && a.own == a.unsourced }
+
+// undo takes the table out of the sources of its records. The ledger withdraws those that have no other.
+func undo(ctx context.Context, m client.Merchant, rows []*attempt, source string, action ElsewhereAction) error {
+	var own, twice []*attempt
+	for i, a := range rows {
+		if a.own == nil || !action.takes(i) {
+			continue
+		}
+		a.sent.External = a.own.External
+		own = append(own, a)
+		if a.ownsUnsourced() && slices.Contains(a.own.Sources, source) {
+			twice = append(twice, a)
+		}
+	}
+	// A record that has the table under both names loses one at a time, so the ledger decides whether another is left.
+	batch := types.PaidElsewhereBatch{Withdraw: true}
+	if err := submit(ctx, m, twice, batch, action.DryRun); err != nil {
+		return err
+	}
+	for _, a := range own {
+		switch {
+		case !a.ownsUnsourced():
+		case action.DryRun && slices.Equal(a.own.Sources, []string{domain.SourceUnknown, source}):
+			a.sent.Source = "" // a dry run has not removed the first name
+		default:
+			a.sent.Source = domain.SourceUnknown
+		}
+	}
+	return submit(ctx, m, own, batch, action.DryRun)
 }

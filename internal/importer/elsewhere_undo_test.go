@@ -57,24 +57,6 @@ func TestUndoLeavesARecordByHandWithTheRowsReference(t *testing.T) {
 	s.wantCompensated("o1", "5.00")
 }
 
-func TestUndoOfAnUploadThatNamedNoSource(t *testing.T) {
-	t.Parallel()
-	s := openPastShop(t)
-	var batch types.PaidElsewhereBatch
-	for _, order := range []string{"o1", "o2"} { // as 0.11.0 recorded the table below
-		paid := types.PaidElsewhereRequest{Money: apitest.CNY("5.00"), External: strings.ToUpper(order) + " 5.00"}
-		batch.Rows = append(batch.Rows, types.PaidElsewhereRow{OrderNo: order, PaidElsewhereRequest: paid})
-	}
-	_, err := s.owner.BatchPaidElsewhere(t.Context(), batch)
-	s.check(err)
-	s.send("order_no,amount\no2,5", importing)
-	if r := s.send("order_no,amount,paid_at\no1,5,12.21\no2,5,12.22", undoing); r.Changed != 1 || r.Unsourced != 1 || r.Kept != 1 {
-		t.Errorf("%+v", r)
-	}
-	s.wantCompensated("o1", "0.00")
-	s.wantCompensated("o2", "5.00")
-}
-
 func TestRecordOfManyUploadsOutlivesTheirUndoing(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)

@@ -15,7 +15,7 @@ func (s *Handlers) voidRoute() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "void-tests", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:void-tests", Tags: []string{"operations"},
 		Summary: "Void the tests of a merchant that is live already", Errors: route.CommandErrors,
-		Description: "Going live voids a merchant's tests, but releases up to 0.9.0 kept them. Real and imported payouts stay. A call that failed halfway can be repeated.",
+		Description: "Going live voids a merchant's tests, but earlier releases kept them. Real and imported payouts stay. A call that failed halfway can be repeated.",
 	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.VoidedTests], error) {
 		if s.VoidTests == nil {
 			return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server cannot void tests", "")

@@ -28,7 +28,9 @@ func (a *App) ElsewhereImport() *cobra.Command {
 	said.flags(cmd)
 	cmd.Flags().BoolVar(&action.DryRun, "dry-run", false, "preview the first rows and the result, without recording anything")
 	cmd.Flags().BoolVar(&action.Withdraw, "undo", false, "withdraw the records that only this table stands for; those of other tables and of staff stay")
+	cmd.Flags().BoolVar(&action.Unsourced, "undo-unsourced", false, "like --undo, and also withdraw the table's records that have no source; only if no other table and no record by hand has them")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		action.Withdraw = action.Withdraw || action.Unsourced
 		in, err := a.take(args[0], importer.ElsewhereForm, said)
 		defer func() { err = errors.Join(asProblem(err), in.Close()) }()
 		if err != nil {
@@ -65,20 +67,23 @@ func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, a
 	if result.Partial > 0 {
 		s.Call.Note("%s", s.Call.Words.Say("elsewhere.partial", "n", result.Partial))
 	}
-	if result.Unsourced > 0 {
-		s.Call.Note("%s", s.Call.Words.Say("elsewhere.unsourced", "n", result.Unsourced))
-	}
 	for _, doubt := range result.Doubts {
 		s.Call.Note("%s", doubt)
 	}
-	if err := printElsewhereResult(s.Call, &result, action); err != nil || result.Failed == 0 {
+	if err := printElsewhereResult(s.Call, &result, action); err != nil {
 		return err
 	}
-	failed := &importer.FileError{Message: s.Call.Words.Say("elsewhere.failed", "n", result.Failed)}
-	for _, f := range result.Failures {
-		failed.Mistakes = append(failed.Mistakes, f.Mistake)
+	if result.Failed > 0 {
+		failed := &importer.FileError{Message: s.Call.Words.Say("elsewhere.failed", "n", result.Failed)}
+		for _, f := range result.Failures {
+			failed.Mistakes = append(failed.Mistakes, f.Mistake)
+		}
+		return failed
 	}
-	return failed
+	if action.Withdraw && result.Unsourced > 0 {
+		return &importer.FileError{Message: s.Call.Words.Say("elsewhere.unsourced", "n", result.Unsourced)}
+	}
+	return nil
 }
 
 func printElsewhereResult(c *call.Call, r *importer.ElsewhereResult, action importer.ElsewhereAction) error {
