@@ -7,7 +7,9 @@ type Booking struct {
 	Revision int64  // of the event that booked it
 	Category string `json:",omitempty"` // of an adjustment
 	Break    *Break `json:",omitempty"` // that was open under the reference, as it was before
-	resident        // cache bookkeeping
+	// Spellings is all that a record of spellingsID has.
+	Spellings []string `json:",omitempty"`
+	resident           // cache bookkeeping
 }
 
 // What a reference can be of. Each has references of its own: what a debit takes back
@@ -19,6 +21,8 @@ const (
 	bookedArrears  = "arrears"
 	bookedPayment  = "payment" // of arrears
 	bookedRefund   = "refund"  // of one order
+
+	bookedSpellings = "spellings" // no entry: see spellingsID
 )
 
 // bookingID names a booking; "" where there is no reference. No part of it can hold the
@@ -68,12 +72,15 @@ func (m *Merchant) Booked(c Command) (revision int64, ok bool) {
 	return 0, false
 }
 
-// booked decides a command whose reference is booked already.
+// booked decides a command whose reference is booked already, in any letter case.
 func (m *Merchant) booked(c Command) (events []Event, known bool) {
 	id, reference, money := bookingOf(c)
 	b := m.findBooking(id)
 	switch {
 	case b == nil:
+		if other := m.otherSpelling(id); other != "" {
+			return refuse(c, "", Failure{Rule: RuleReferenceCaseDiffers, Name: other}), true
+		}
 		return nil, false
 	case b.Minor == money.Minor:
 		return nil, true
@@ -102,4 +109,5 @@ func (m *Merchant) book(what, reference string, minor int64) {
 	}
 	m.addBooking(id, b)
 	m.idle(ColdBooking, id, &b.resident)
+	m.noteSpelling(id, reference)
 }

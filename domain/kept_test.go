@@ -328,6 +328,9 @@ func TestAffected(t *testing.T) {
 		if id := bookedBy(e); id != "" {
 			want = append(want, ColdKey{ColdBooking, id})
 		}
+		if id := spellingsID(bookedBy(e)); id != "" {
+			want = append(want, ColdKey{ColdBooking, id})
+		}
 		if got := NewMerchant("m1").AppendAffected(nil, e); !slices.Equal(got, want) {
 			t.Errorf("%s affects %v, want %v", name, got, want)
 		}

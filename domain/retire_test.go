@@ -12,7 +12,7 @@ func paidMerchant(t testing.TB, n int) *world {
 	w := newWorld(t)
 	w.retire = 0 // the tests do it
 	w.open(Policy{}, "100000.00")
-	w.cold.Retire(1) // the top-up's reference
+	w.cold.Retire(2) // the top-up's reference and its spellings
 	for i := range n {
 		terms := PayoutTerms{
 			Money: w.money("1.00"), Reason: "other", Entry: "cli", OrderNo: fmt.Sprint("O", i),

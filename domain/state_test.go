@@ -34,8 +34,8 @@ func TestStateRoundTrip(t *testing.T) {
 	if got := back.Due(later, 10); len(got) != 1 || got[0] != open {
 		t.Errorf("due are %v, want %s", got, open)
 	}
-	if got := len(back.Retire(10)); got != 2 { // p2 keeps order and customer open
-		t.Errorf("%d records can leave, want p1 and the top-up's reference", got)
+	if got := len(back.Retire(10)); got != 3 { // p2 keeps order and customer open
+		t.Errorf("%d records can leave, want p1, the top-up's reference and its spellings", got)
 	}
 	if _, err := UnmarshalState([]byte("{")); err == nil {
 		t.Error("half a state was read")

@@ -32,6 +32,10 @@ func TestReferenceCountsOnce(t *testing.T) {
 		if no := other.Refusal(); err != nil || no == nil || no.Outcome() != domain.RuleReferenceBooked {
 			t.Errorf("%s: another amount: %+v, %v", when, no, err)
 		}
+		other, err = h.Do(t.Context(), credit(key+"-case", "BANK-7", 50_00))
+		if no := other.Refusal(); err != nil || no == nil || no.Outcome() != domain.RuleReferenceCaseDiffers {
+			t.Errorf("%s: another spelling: %+v, %v", when, no, err)
+		}
 	}
 	again("at once", "b")
 	for _, n := range []string{"1", "2", "3", "4", "5"} {

@@ -24,4 +24,8 @@ func TestReferenceCountsOnce(t *testing.T) {
 	line.Money = cny("6.00")
 	w.refusedWith(w.send(asPlatform, "POST", credits, line, "Idempotency-Key", "three"), 422, "REFERENCE_BOOKED")
 	w.refusedWith(w.send(asPlatform, "POST", credits, types.Movement{Money: cny("6.00")}, "Idempotency-Key", "four"), 400, "INVALID_REQUEST")
+	line = types.Movement{Money: cny("5.00"), Reference: "BANK-77"}
+	w.refusedWith(w.send(asPlatform, "POST", credits, line, "Idempotency-Key", "five"), 422, "REFERENCE_CASE_DIFFERS")
+	line.Reference += "/2"
+	w.want(w.send(asPlatform, "POST", credits, line, "Idempotency-Key", "six"), 201, nil)
 }

@@ -1,7 +1,6 @@
 package console
 
 import (
-	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -22,18 +21,4 @@ func (v *visit) booked(answer client.Answer[types.Changed], err error) error {
 		return nil
 	}
 	return v.wrongField("reference", "wallet.booked_before", "day", answer.Value.EffectiveAt.In(v.zone).Format(time.DateOnly))
-}
-
-// similarTopUp warns of a recent top-up whose reference differs only in case. The ledger would book both.
-func (v *visit) similarTopUp(reference string) string {
-	page, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Kinds: []string{"credit"}}, client.Page{Limit: entriesShown})
-	if err != nil { // the warning must not stop a top-up
-		return ""
-	}
-	for _, e := range page.Entries {
-		if e.Reference != reference && strings.EqualFold(e.Reference, reference) {
-			return v.say("wallet.similar", "reference", e.Reference, "day", e.Day)
-		}
-	}
-	return ""
 }

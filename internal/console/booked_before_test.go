@@ -34,15 +34,13 @@ func TestRepeatedReferenceSaysThatNothingWasBooked(t *testing.T) {
 	}
 }
 
-func TestTopUpWarnsOfAReferenceInAnotherCase(t *testing.T) {
+func TestTopUpInAnotherCaseIsRefused(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
-	ask := func(reference string) shown {
-		return s.wang.pressOn(s.wang.get(Root+"/wallet?book=credit"), "credit", "amount", "5", "reference", reference)
+	book := func(reference string) shown {
+		return s.wang.confirmed(s.wang.pressOn(s.wang.get(Root+"/wallet?book=credit"), "credit", "amount", "5", "reference", reference))
 	}
-	s.wang.confirmed(ask("CZ0106"))
-	warning := english("wallet.similar", "reference", "CZ0106", "day", s.today())
-	ask("cz0106").has(t, warning)
-	ask("cz0107").lacks(t, warning)
-	ask("CZ0106").lacks(t, warning) // which the ledger books once
+	book("CZ0106").hasStatus(t, http.StatusOK)
+	book("cz0106").hasStatus(t, http.StatusUnprocessableEntity).has(t, "write CZ0106", "/2")
+	book("cz0106/2").hasStatus(t, http.StatusOK).has(t, `class="saved"`)
 }

@@ -163,9 +163,6 @@ func (v *visit) bookMoney() error {
 	if v.action() == "debit" && amount == v.about.Available {
 		c.Warning = v.leavingWarning()
 	}
-	if v.action() == "credit" {
-		c.Warning = v.similarTopUp(reference)
-	}
 	if err := v.confirm(c); err != nil {
 		return err
 	}

@@ -51,6 +51,7 @@ var varying = map[domain.Rule][]string{
 	domain.RuleTopUpMissing:          {"bank-17"},
 	domain.RuleTopUpReversed:         {"bank-17"},
 	domain.RuleReferenceBooked:       {"bank-17"},
+	domain.RuleReferenceCaseDiffers:  {"TX-100"},
 }
 
 // figures are limit, used and asked: by the limit's name, else by rule, else by unit.
