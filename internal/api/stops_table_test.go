@@ -114,6 +114,11 @@ const foundersStop = "founder hands over"
 func (s *staffedShop) handOver(scope string) string {
 	var link types.Invitation
 	s.must(s.admin, "PUT", m1+"/owner", types.Operator{ID: "li", Phone: "+8613700137000"})
+	if scope == types.HandOverLedger { // the first link is lost, and a plain one would leave the founder in place
+		s.want(s.send(s.admin, "POST", m1+"/members", types.MemberInvite{Role: "owner", HandOver: scope}), 201, nil)
+		s.want(s.send(s.admin, "DELETE", m1+"/members/owner/li", nil), 204, nil)
+		s.refusedWith(s.send(s.admin, "POST", m1+"/members", types.MemberInvite{Role: "owner"}), 409, "HAND_OVER_PENDING")
+	}
 	s.want(s.send(s.admin, "POST", m1+"/members", types.MemberInvite{Role: "owner", HandOver: scope}), 201, &link)
 	s.tokensAre(200, s.tokenIn(s.accept(link.Code, "buyer")))
 	return strings.Join(*link.Notes, "\n")

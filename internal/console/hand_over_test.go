@@ -86,9 +86,7 @@ func TestFounderHandsOverTheShop(t *testing.T) {
 			// Nobody accepts it, so the founder is still the administrator, and can ask for another.
 			s.wantRoles(map[string]string{"wang": "platform"})
 			s.wang = s.logIn("wang")
-			page := s.wang.get(shopsPath + "m1")
-			page.has(t, english("hand_over.plain_link"))
-			s.wang.pressOn(page, "owner").has(t, english("problem.HAND_OVER_PENDING"))
+			s.wang.pressOn(s.wang.get(shopsPath+"m1"), "owner").has(t, english("problem.HAND_OVER_PENDING"))
 			invitation := s.wang.confirmed(s.askHandOver("m1"))
 			invitation.lacks(t, english("people.merchant")) // the page gives the shop's name
 			link := s.shownText(invitation, "link")
@@ -98,7 +96,6 @@ func TestFounderHandsOverTheShop(t *testing.T) {
 			s.wantRoles(map[string]string{"ning": "platform ownerm1"})
 			ning.get(Root+"/pay?order=o1").has(t, `value="ask"`)
 			ning.get(Root+peoplePath).hasStatus(t, http.StatusOK)
-			ning.get(shopsPath+"m1").lacks(t, english("hand_over.plain_link"))
 			if factor, err := s.ownerSession("ning", "m1").SecondFactor(t.Context()); err != nil || factor.Enrolled {
 				t.Errorf("the successor's second factor: %+v, %v", factor, err)
 			}

@@ -101,7 +101,7 @@ func (s *Handlers) userProblem(err error) error {
 		route.On(users.ErrLink, http.StatusUnprocessableEntity, "LINK_INVALID", "ask for a new link"),
 		route.On(users.ErrNameTaken, http.StatusConflict, "NAME_TAKEN", "choose another name, or enter the current password of this login"),
 		route.On(users.ErrRoleTaken, http.StatusConflict, "ROLE_TAKEN", "remove the role from that login first"),
-		route.On(users.ErrHandOverPending, http.StatusConflict, "HAND_OVER_PENDING", "for a new link, repeat the hand-over"),
+		route.On(users.ErrHandOverPending, http.StatusConflict, "HAND_OVER_PENDING", "for a new link, use Change the owner in the console again, or invite with hand_over: ledger, or shop to stay the administrator"),
 		route.On(users.ErrNotAdmin, http.StatusConflict, "SESSION_NEEDED", "log in with a name and password"),
 		route.On(users.ErrLastAdmin, http.StatusConflict, "LAST_ADMINISTRATOR", "invite another administrator first"),
 		route.On(users.ErrFull, http.StatusConflict, "USERS_FULL", "remove unused logins, or use an identity provider"),

@@ -64,6 +64,9 @@ type content struct {
 	Panels []storedPanel `json:"panels,omitempty"`
 	// HandOvers has the hashes of the links with HandsOver. It is outside Sum too: a damaged hash names no link.
 	HandOvers []string `json:"hand_overs,omitempty"`
+	// Leaving has, by merchant, the administrator who chose to hand over that role with it. An entry outlasts
+	// its link, until the merchant's owner has a login. It is outside Sum, since it only refuses invitations.
+	Leaving map[string]Grant `json:"leaving,omitempty"`
 }
 
 // member gives a role to a login.
@@ -73,7 +76,7 @@ type member struct {
 }
 
 func (c content) sum() (string, error) {
-	c.Sum, c.Provenance, c.Panels, c.HandOvers = "", provenance{}, nil, nil
+	c.Sum, c.Provenance, c.Panels, c.HandOvers, c.Leaving = "", provenance{}, nil, nil, nil
 	b, err := json.Marshal(c)
 	h := sha256.Sum256(b)
 	return hex.EncodeToString(h[:8]), err
@@ -165,6 +168,7 @@ func (d *Directory) change(ctx context.Context, fn func(*content) error) error {
 		if err != nil {
 			return nil, fmt.Errorf("read users: %w", err)
 		}
+		c.noteLeaving()
 		c.prune(d.clock.Now())
 		if err := fn(c); err != nil {
 			return nil, err

@@ -67,7 +67,49 @@ func TestPlainInvitationDoesNotVoidAHandOver(t *testing.T) {
 	_, _, err = n.Link(code)
 	n.is(err, nil)
 	n.invite(chief, firstAdmin)
+}
 
-	n.time.Advance(invitationTTL)
-	n.invite(boss, firstAdmin)
+func TestHandOverOutlastsItsLink(t *testing.T) {
+	for name, lose := range map[string]func(*node){
+		"expired":   func(n *node) { n.time.Advance(invitationTTL) },
+		"revoked":   func(n *node) { n.is(n.Revoke(n.t.Context(), firstAdmin), nil) },
+		"withdrawn": func(n *node) { n.is(n.Remove(n.t.Context(), boss, false), nil) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNode(t)
+			n.join(firstAdmin, "mei")
+			n.inviteSuccessor(boss, firstAdmin, nil)
+			lose(n)
+			n.invite(amy, firstAdmin) // any change deletes expired links
+			renamed := Grant{Role: boss.Role, Merchant: boss.Merchant, Account: "another"}
+			for _, g := range []Grant{boss, renamed} {
+				_, _, err := n.peer().Invite(t.Context(), g, Issuer{Grant: firstAdmin})
+				n.is(err, ErrHandOverPending)
+			}
+			n.wantHolder(firstAdmin, "mei")
+
+			n.accept(n.inviteSuccessor(boss, firstAdmin, nil), "ning", otherPassword, nil)
+			n.wantHolder(firstAdmin, "ning")
+			n.logIn("mei", password, ErrCredentials)
+			n.invite(boss, firstAdmin)
+		})
+	}
+}
+
+func TestPlainInvitationAfterAnEndedHandOver(t *testing.T) {
+	for name, end := range map[string]func(*node){
+		"the administrator stays": func(n *node) {
+			_, _, err := n.InviteSuccessor(n.t.Context(), boss, Issuer{Grant: firstAdmin}, false)
+			n.is(err, nil)
+		},
+		"the administrator has left": func(n *node) { n.is(n.Remove(n.t.Context(), firstAdmin, true), nil) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNode(t)
+			n.join(firstAdmin, "mei")
+			n.inviteSuccessor(boss, firstAdmin, nil)
+			end(n)
+			n.invite(boss, Grant{})
+		})
+	}
 }

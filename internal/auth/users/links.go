@@ -91,7 +91,7 @@ func (c *content) dependsOn(l Link, relayedFor Grant) []Grant {
 // the role keeps it until the link is accepted.
 func (d *Directory) Invite(ctx context.Context, g Grant, by Issuer) (string, Link, error) {
 	return d.addLink(ctx, Link{Grant: g, By: by.Grant}, by, invitationTTL, func(c *content) error {
-		if d.isHandingOver(c, g) {
+		if c.isHandingOver(g) {
 			return ErrHandOverPending
 		}
 		return c.makeRoomFor(g)

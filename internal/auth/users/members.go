@@ -98,6 +98,9 @@ func (c *content) assign(g Grant, user string) {
 	if user != "" {
 		c.Members = append(c.Members, member{g, user})
 	}
+	if user != "" && g.Role == domain.RoleOwner {
+		c.endHandOver(g.Merchant)
+	}
 }
 
 // Members lists the roles of one merchant, or all roles (""), by merchant, role and account.
