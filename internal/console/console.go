@@ -41,6 +41,8 @@ type Options struct {
 	Sandbox func(merchant string) types.Sandbox
 	// Clock is the same as in api.Options; by default the machine's.
 	Clock clock.Clock
+	// Steps must be shared if several nodes serve the console. By default it is this node's memory.
+	Steps StepStore
 }
 
 // Demo is what a demo has beside the console.
@@ -88,6 +90,9 @@ func New(o Options) (*Console, error) {
 	}
 	if o.Clock == nil {
 		o.Clock = clock.Real{}
+	}
+	if o.Steps == nil {
+		o.Steps = &memorySteps{now: o.Clock.Now}
 	}
 	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: o.Clock.Now}
 	c.exportSoon, c.warningsTimeout, c.viewWait = exportSoon, warningsTimeout, viewWait

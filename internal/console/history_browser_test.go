@@ -3,6 +3,7 @@
 package console
 
 import (
+	"encoding/base64"
 	"fmt"
 	"slices"
 	"strings"
@@ -129,16 +130,54 @@ func TestBackForwardAndReloadPayOnce(t *testing.T) {
 	}
 }
 
-// A batch that is too large for a step is previewed in the answer to its form.
+// withoutScript logs in on a phone without JavaScript.
+func withoutScript(t *testing.T, s *clearingSite, name string) *tab {
+	b := newChrome(t, s.site).tab(look{phone, "en", false, false})
+	b.open(Root + "/login")
+	b.fill("name", name)
+	b.fill("password", testPassword)
+	b.press(`form:has([name=password]) button`)
+	return b
+}
+
 func TestBackFromALargeBatch(t *testing.T) {
 	s := newClearingSite(t)
-	b := newSmallPhone(newChrome(t, s.site), "wang")
+	b := withoutScript(t, s, "wang")
 	b.open(Root + "/several")
-	b.run(chromedp.Evaluate[chromedp.Void](`document.querySelector('[name=table]').value = 'order_no,amount,reason\n' +
-		Array.from({length: 200}, () => crypto.getRandomValues(new BigUint64Array(2)).join('') + ',1.00,shipping').join('\n'), void 0`))
+	b.run(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`document.querySelector('[name=table]').value = %q, void 0`, longBatch())))
 	b.press(`button[value=judge]`)
-	b.has(`body[data-posted]`)
-	b.open(todoAddress)
-	b.move(backButton)
-	b.has(`[name=table]`)
+	b.wander(1, `button[value=ask]`)
+	b.press(`button[value=ask]`)
+	b.wander(2, `[name=code]`)
+	if n := s.countPayouts("o1"); n != 1 {
+		t.Errorf("the batch made %d payouts", n)
+	}
+}
+
+func TestBackFromAPayoutWithAPhoto(t *testing.T) {
+	s := newClearingSite(t)
+	b := withoutScript(t, s, "amy")
+	b.open(Root + "/pay?order=o2&amount=1&reason=shipping")
+	b.press(`button[value=ask]`)
+	code, err := s.Code(t.Context(), b.payoutNo())
+	s.must(nil, err)
+	b.fill("code", code) // it covers the next payout
+	b.press(`button[value=confirm]`)
+
+	b.open(Root + "/pay?order=o1&amount=8o&reason=shipping")
+	b.run(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`{
+		const chosen = new DataTransfer(), input = document.querySelector('[name=photo]');
+		chosen.items.add(new File([Uint8Array.from(atob(%q), (c) => c.charCodeAt(0))], 'lid.png'));
+		input.files = chosen.files, input.form.noValidate = true;
+	}`, base64.StdEncoding.EncodeToString(largePhoto()))))
+	b.press(`button[value=ask]`)
+	b.wander(1, `[name=kept_photo]`)
+	b.fill("amount", "8")
+	b.press(`button[value=ask]`)
+	b.wander(2, `button.main[name=confirmation]`)
+	b.press(`button.main[name=confirmation]`)
+	b.wander(3, `[data-kind=upload]`)
+	if n := s.countPayouts("o1"); n != 1 {
+		t.Errorf("the order has %d payouts", n)
+	}
 }

@@ -2,6 +2,7 @@ package console
 
 import (
 	"bytes"
+	"cmp"
 	"compress/flate"
 	"crypto/aes"
 	"crypto/cipher"
@@ -20,7 +21,8 @@ import (
 
 // A step may hold a typed account, and the next request may go to another node. So each step is a
 // cookie of its own, encrypted under the login's token. The address has only its ID, which is a
-// hash of its form's key and a random part.
+// hash of its form's key and a random part. A step that does not fit is in the StepStore, under a
+// further key that only its cookie has.
 const stepParameter, stepCookie = "step", "amends_step_"
 
 const (
@@ -36,6 +38,8 @@ var errNoRoom = errors.New("the step does not fit into a cookie")
 type sealedStep struct {
 	Step  *keptStep
 	Until time.Time
+	// Secret is set if the StepStore has the step. Step is then what to show if the store has lost it.
+	Secret string `json:",omitempty"`
 }
 
 // withoutStep returns the request for the page itself, and the ID of the step that its address named.
@@ -50,9 +54,9 @@ func withoutStep(r *http.Request) (*http.Request, string) {
 	return r, id
 }
 
-// stepCipher is good for one step of one login.
-func stepCipher(r *http.Request, id string) (cipher.AEAD, error) {
-	key, err := hkdf.Key(sha256.New, []byte(loginToken(r)), []byte(id), "console step", 32)
+// stepCipher is good for one step of one login. secret is "" for a cookie.
+func stepCipher(r *http.Request, id, secret string) (cipher.AEAD, error) {
+	key, err := hkdf.Key(sha256.New, []byte(loginToken(r)+secret), []byte(id), "console step", 32)
 	if err != nil {
 		return nil, err
 	}
@@ -63,24 +67,77 @@ func stepCipher(r *http.Request, id string) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// writeStep gives the browser a step of the page at an address, and adds its ID to that address.
-func (v *visit) writeStep(to *url.URL, s *keptStep) error {
-	room := stepsRoom - len(loginToken(v.Request)) - len(tokenOf(v.Request))
-	if loginToken(v.Request) == "" || len(s.Form) > maxStepForm {
-		return errNoRoom
-	}
+// seal compresses and encrypts a step of the page at a path.
+func (s sealedStep) seal(r *http.Request, path, id, secret string) ([]byte, error) {
 	var packed bytes.Buffer
 	packer, _ := flate.NewWriter(&packed, flate.DefaultCompression) // the level is valid
-	err := json.NewEncoder(packer).Encode(sealedStep{s, v.c.now().Add(stepLife)})
-	id := hashOf(s.Key) + rand.Text()[:8]
-	aead, failed := stepCipher(v.Request, id)
+	err := json.NewEncoder(packer).Encode(s)
+	aead, failed := stepCipher(r, id, secret)
 	if err := errors.Join(err, packer.Close(), failed); err != nil {
-		return err
+		return nil, err
 	}
-	k := cookie(v.Request, stepCookie+id, base64.RawURLEncoding.EncodeToString(aead.Seal(nil, nil, packed.Bytes(), []byte(to.Path))))
-	if len(k.Value) > min(room, cookieRoom) {
+	return aead.Seal(nil, nil, packed.Bytes(), []byte(path)), nil
+}
+
+// openStep reverses seal. It returns nil unless the step is for the request's page and login.
+func openStep(r *http.Request, id, secret string, sealed []byte) *sealedStep {
+	aead, err := stepCipher(r, id, secret)
+	if err != nil {
+		return nil
+	}
+	packed, err := aead.Open(nil, nil, sealed, []byte(r.URL.Path))
+	if err != nil {
+		return nil
+	}
+	var s sealedStep
+	if json.NewDecoder(flate.NewReader(bytes.NewReader(packed))).Decode(&s) != nil {
+		return nil
+	}
+	return &s
+}
+
+// stepValue returns the value of a step's cookie, and stores the step if it needs more than room.
+func (v *visit) stepValue(path, id string, s *keptStep, room int) (string, error) {
+	content := sealedStep{Step: s, Until: v.c.now().Add(stepLife)}
+	inCookie := func() (string, error) {
+		sealed, err := content.seal(v.Request, path, id, "")
+		value := base64.RawURLEncoding.EncodeToString(sealed)
+		if len(value) > room {
+			return "", errNoRoom
+		}
+		return value, err
+	}
+	if len(s.Form) <= maxStepForm {
+		if value, err := inCookie(); !errors.Is(err, errNoRoom) {
+			return value, err
+		}
+	}
+	secret := rand.Text()
+	whole, err := content.seal(v.Request, path, id, secret)
+	if err != nil {
+		return "", err
+	}
+	content.Step = s.withoutEntries(v)
+	if err := v.c.o.Steps.Put(v.Context(), id, whole, stepLife); err != nil {
+		v.c.o.Log.WarnContext(v.Context(), "console: cannot store a step", "page", v.page.name, "error", err)
+	} else {
+		content.Secret = secret
+	}
+	return inCookie()
+}
+
+// writeStep gives the browser a step of the page at an address, and adds its ID to that address.
+func (v *visit) writeStep(to *url.URL, s *keptStep) error {
+	if loginToken(v.Request) == "" {
 		return errNoRoom
 	}
+	room := stepsRoom - len(loginToken(v.Request)) - len(tokenOf(v.Request))
+	id := hashOf(s.Key) + rand.Text()[:8]
+	value, err := v.stepValue(to.Path, id, s, min(room, cookieRoom))
+	if err != nil {
+		return err
+	}
+	k := cookie(v.Request, stepCookie+id, value)
 	room -= len(k.Name) + len(k.Value)
 	for _, old := range slices.Backward(stepCookies(v.Request)) { // browsers send the oldest first
 		if v.droppedSteps[old.Name] {
@@ -96,7 +153,7 @@ func (v *visit) writeStep(to *url.URL, s *keptStep) error {
 	return nil
 }
 
-// maxStepForm saves compressing a form that cannot fit, such as one with photos.
+// maxStepForm saves compressing a form twice that cannot fit into a cookie, such as one with photos.
 const maxStepForm = 64 << 10
 
 // readStep returns nil unless the browser has this step for this page and login, and it has not expired.
@@ -106,19 +163,18 @@ func (c *Console) readStep(r *http.Request, id string) *keptStep {
 		return nil
 	}
 	sealed, _ := base64.RawURLEncoding.DecodeString(k.Value) // what is damaged does not open
-	aead, err := stepCipher(r, id)
+	content := openStep(r, id, "", sealed)
+	if content == nil || c.now().After(content.Until) {
+		return nil
+	}
+	if content.Secret == "" {
+		return content.Step
+	}
+	stored, err := c.o.Steps.Get(r.Context(), id)
 	if err != nil {
-		return nil
+		c.o.Log.WarnContext(r.Context(), "console: cannot read a step", "path", r.URL.Path, "error", err)
 	}
-	packed, err := aead.Open(nil, nil, sealed, []byte(r.URL.Path))
-	if err != nil {
-		return nil
-	}
-	var content sealedStep
-	if json.NewDecoder(flate.NewReader(bytes.NewReader(packed))).Decode(&content) != nil || c.now().After(content.Until) {
-		return nil
-	}
-	return content.Step
+	return cmp.Or(openStep(r, id, content.Secret, stored), content).Step
 }
 
 // stepCookies are those of this ledger: see cookieName.

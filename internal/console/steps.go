@@ -7,14 +7,15 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+
+	"github.com/amends-ledger/amends/domain"
 )
 
 // keptStep is the answer to a form, kept so that the browser can load it by GET. A browser shows its
 // own error page if Back or Reload leads to the answer to a POST that it may not store.
 //
 // Showing a step sends no command. It holds the key of its own form, so that form acts once however
-// often the page is loaded. An answer too large to keep, such as one with photos, goes to the POST
-// itself, and the script then makes Back lead to the page's empty form.
+// often the page is loaded.
 type keptStep struct {
 	Form string // as it was submitted, without secrets
 	Key  string // of the step's own form
@@ -118,14 +119,17 @@ func (v *visit) keepAnswer(err error) bool {
 	if v.Method != http.MethodPost || payingActions[v.page.name] == nil || isPreparing(err) {
 		return false
 	}
-	isPreview := v.page.again != nil
+	fields, isPreview := v.keptFields("code"), v.page.again != nil
 	isKnown := slices.Contains(v.page.actions, v.action())
+	if v.ContentLength > maxForm { // no field could be read, so only the address names the order
+		fields, isKnown = url.Values{"order": v.URL.Query()["order"]}, true
+	}
 	if !isKnown || err == nil && !isPreview && !v.wentBack() {
 		return false
 	}
 	v.newForm()
 	v.keepKey(err)
-	return v.goToStep(v.address(), &keptStep{Key: v.form.Key, Status: statusOf(err)}, v.keptFields("code"), err)
+	return v.goToStep(v.address(), &keptStep{Key: v.form.Key, Status: statusOf(err)}, fields, err)
 }
 
 // keptFields are the submitted fields that a step may keep.
@@ -135,6 +139,22 @@ func (v *visit) keptFields(except ...string) url.Values {
 		values.Add(f.Name, f.Value)
 	}
 	return values
+}
+
+// withoutEntries returns what is shown in place of a step whose content is gone: the empty form for the
+// same order. It keeps the key, and a failure of the service, after which the outcome may be unknown.
+func (s *keptStep) withoutEntries(v *visit) *keptStep {
+	fields := url.Values{}
+	for _, name := range []string{"merchant", "order"} {
+		if value := v.PostFormValue(name); value != "" && len(value) <= domain.MaxReferenceBytes {
+			fields.Set(name, value)
+		}
+	}
+	short := &keptStep{Form: fields.Encode(), Key: s.Key, Status: http.StatusGone, Problem: &problemBox{Title: v.say("problem.step_lost"), Detail: v.say("problem.step_lost.detail")}}
+	if s.Status >= http.StatusInternalServerError && s.Problem != nil {
+		short.Status, short.Problem = s.Status, s.Problem
+	}
+	return short
 }
 
 // goToStep redirects to a step of the page at an address. It reports false, and has not answered, if

@@ -73,6 +73,9 @@ func newSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change fun
 	var handlers []http.Handler
 	for _, server := range w.Servers {
 		c := newConsole(t, server, change)
+		if db != nil {
+			c.o.Steps = db.Scratch(StepStoreRoom)
+		}
 		s.consoles, handlers = append(s.consoles, c), append(handlers, c.Before(server))
 	}
 	s.Server = roundrobin.Serve(t, handlers...)

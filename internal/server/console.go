@@ -12,6 +12,9 @@ import (
 func (s *Service) WithConsole(api http.Handler, logins []settings.Login, demo *console.Demo) (http.Handler, error) {
 	o := console.Options{API: api, Log: slog.Default(), Demo: demo, PanelOrigins: s.panelOrigins, Sandbox: s.Live.Sandbox, Clock: s.clock}
 	o.Conditions = s.conditions.ForStaff
+	if db := s.Node.Shared(); db != nil {
+		o.Steps = db.Scratch(console.StepStoreRoom)
+	}
 	for _, l := range logins {
 		o.Providers = append(o.Providers, console.Provider{
 			Name: l.Name, Title: l.Title, Issuer: l.Issuer, ClientID: l.ClientID, Secret: l.Secret, Scopes: l.Scopes,
