@@ -60,9 +60,11 @@ func Loosened(lang string, old, new domain.Policy) []Change {
 }
 
 func (k Key) loosens(old, new *domain.Policy) bool {
-	if k.Kind() == Codes && k.More == Tighter { // whatever else the list gains
-		gone, _ := k.entries(old, new)
-		return len(gone) > 0
+	isList := k.Kind() == Codes || k.Kind() == Rules
+	if isList && k.More != Neutral {
+		if gone, come := k.entries(old, new); len(gone) > 0 && len(come) > 0 {
+			return true // one half of a swap lets more through
+		}
 	}
 	return !k.same(old, new) && k.effect(old, new) == Looser
 }

@@ -130,6 +130,9 @@ func TestLoosenedLists(t *testing.T) {
 	}{
 		{"reasons_allowed: [a]", "reasons_allowed: [a, b]", true},
 		{"reasons_allowed: [a, b]", "reasons_allowed: [a]", false},
+		{"reasons_allowed: [a]", "reasons_allowed: [b]", true},
+		{"approval_rules: [AMOUNT_ABOVE_MAX]", "approval_rules: [ORDER_COUNT_EXCEEDED]", true},
+		{"reasons_denied: [a, b]", "reasons_denied: [a]", true},
 		{"reasons_denied: [a]", "reasons_denied: [a, b]", false},
 		{"reasons_denied: [a]", "reasons_denied: [b]", true},
 	} {
