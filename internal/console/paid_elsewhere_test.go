@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
@@ -170,6 +171,25 @@ func TestUploadPastPayouts(t *testing.T) {
 	s.wang.pressOn(preview(short), "undo")
 	wantRecords(0, 0)
 	s.amy.get(Root+"/orders").lacks(t, pastPayoutsPath)
+}
+
+func TestUndoOfRecordsWithoutASourceNeedsATick(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	paid := types.PaidElsewhereRequest{Money: apitest.CNY("8.00")}
+	paid.External = importer.ElsewhereReference("o2", "", paid.Money, "")
+	s.must(s.owner().BatchPaidElsewhere(t.Context(), types.PaidElsewhereBatch{Rows: []types.PaidElsewhereRow{{OrderNo: "o2", PaidElsewhereRequest: paid}}}))
+	preview := func() shown { return s.wang.upload(pastPayoutsPath, "past.csv", []byte("order_no,amount\no2,8\n")) }
+
+	preview().has(t, english("elsewhere_upload.undo.unsourced", "n", 1))
+	s.wang.pressOn(preview(), "undo").has(t, english("elsewhere_upload.unsourced", "n", 1))
+	if len(s.recordsOf("o2")) != 1 {
+		t.Error("the record was withdrawn without a tick")
+	}
+	s.wang.pressOn(preview(), "undo", "unsourced", "yes").has(t, english("elsewhere_upload.undone", "n", 1))
+	if records := s.recordsOf("o2"); len(records) != 0 {
+		t.Errorf("after the tick, o2 has %v", records)
+	}
 }
 
 func TestRangesOfRows(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/api/apitest"
 	"github.com/amends-ledger/amends/internal/importer"
@@ -48,4 +49,22 @@ func TestImportCountsRowsThatLostACell(t *testing.T) {
 			t.Errorf("%s: printed %q, want %q", row, &s.notes, want)
 		}
 	}
+}
+
+func TestUndoFailsUnlessRecordsWithoutASourceAreClaimed(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	paid := types.PaidElsewhereRequest{Money: apitest.CNY("1.00")}
+	paid.External = importer.ElsewhereReference("o1", "", paid.Money, "")
+	_, err := s.ThisMerchant.BatchPaidElsewhere(t.Context(), types.PaidElsewhereBatch{Rows: []types.PaidElsewhereRow{{OrderNo: "o1", PaidElsewhereRequest: paid}}})
+	s.check(err)
+	send := func(action importer.ElsewhereAction) error {
+		return importElsewhere(t.Context(), s.Session, s.open("order_no,amount\no1,1", importer.ElsewhereForm, nil), action)
+	}
+	s.check(send(importer.ElsewhereAction{}))
+	if err := send(importer.ElsewhereAction{Withdraw: true}); err == nil || !strings.Contains(err.Error(), "--undo-unsourced") {
+		t.Errorf("a plain undo: %v", err)
+	}
+	s.check(send(importer.ElsewhereAction{Withdraw: true, Unsourced: true}))
+	s.check(send(importer.ElsewhereAction{Withdraw: true})) // nothing is left to keep
 }
