@@ -27857,7 +27857,7 @@ paths:
         - owner
   /v1/merchants/{merchant}/payouts:void-tests:
     post:
-      description: Going live voids a merchant's tests, but releases up to 0.9.0 kept them. Real and imported payouts stay. A call that failed halfway can be repeated.
+      description: Going live voids a merchant's tests, but earlier releases kept them. Real and imported payouts stay. A call that failed halfway can be repeated.
       operationId: void-tests
       parameters:
         - description: Merchant ID
