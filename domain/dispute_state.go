@@ -43,7 +43,7 @@ type PayoutDisputes struct {
 	Settles string `json:",omitempty"` // the case that was resolved with this payout as its follow-up
 	// Owed is what an upheld underpaid case has left to pay, or nil.
 	Owed *Shortfall `json:",omitempty"`
-	// Upheld is nil unless a finding lets an approver lift limits.
+	// Upheld is nil unless a case has found that money is missing.
 	Upheld *Upheld `json:",omitempty"`
 	// Repayments identify the recoveries that had a bank reference, so that none is recorded twice.
 	Repayments *[]string `json:",omitempty"`

@@ -8,11 +8,13 @@ import (
 // An approver can let a payout exceed its order's count and age to pay what a case has upheld. The finding must not
 // be the merchant's alone, or the owner could lift these limits at will.
 
-// Upheld is what somebody other than the merchant has upheld about a payout. A value is never changed.
+// Upheld is what cases have upheld about a payout. A value is never changed.
 type Upheld struct {
-	Lost bool `json:",omitempty"` // its money did not reach the customer
+	Lost bool `json:",omitempty"` // somebody other than the merchant found that its money did not reach the customer
 	// Rest outlasts its payment, which may come back. It ends if a person decides not to pay it.
 	Rest *Shortfall `json:",omitempty"`
+	// OwnRest is set if only the merchant has upheld Rest, which then lifts no limit.
+	OwnRest bool `json:",omitempty"`
 }
 
 // noteUpheld folds the outcome of a case, which may be nil.
@@ -25,10 +27,8 @@ func (d *PayoutDisputes) noteUpheld(k *Case, e *DisputeResolved, by Actor) {
 	switch {
 	case k.aboutArrival():
 		u.Lost = u.Lost || fromOutside
-	case e.upholdsShortfall(k) && fromOutside:
-		u.Rest = k.Shortfall.linking(e.FollowUp)
 	case e.upholdsShortfall(k): // it takes the place of an earlier one
-		u.Rest = nil
+		u.Rest, u.OwnRest = k.Shortfall.linking(e.FollowUp), !fromOutside
 	}
 	d.setUpheld(u)
 }
@@ -67,7 +67,7 @@ func (m *Merchant) upheldCovering(pays *Payout, promise Promise) string {
 	repeats := promise.has(func(p *Payout) bool { return p.No != pays.No })
 	for _, no := range named {
 		s := m.upheldOf(no).Rest
-		if s == nil || s.Order != pays.Order || promise.includes(no) {
+		if s == nil || m.upheldOf(no).OwnRest || s.Order != pays.Order || promise.includes(no) {
 			continue
 		}
 		if pays.Began < s.Since { // it was for an earlier case, and would not count toward this one
@@ -118,6 +118,7 @@ func checkStillUpheld(r *request) {
 
 // checkRestKept refuses a replacement that would pay less of an upheld rest than the payout that fell through. Once the
 // rest is settled, only that payout carries the debt, so the difference would be listed nowhere. Closing it ends the debt.
+// Money that was paid elsewhere since the complaint may be that difference, which rule 3 puts to an approver.
 func checkRestKept(r *request) {
 	m, promise := r.m, r.candidate.others
 	if r.step != atRequest || r.chain == nil {
@@ -135,7 +136,11 @@ func checkRestKept(r *request) {
 				continue
 			}
 			part, _ := m.partOfRest(s, replaced, promise)
-			needed := min(part, s.Claimed-m.committedToward(s, promise))
+			missing := s.Claimed - m.committedToward(s, promise)
+			for _, record := range r.purchase.elsewhereAfter(s.Since) {
+				missing -= r.purchase.entry(record).Amount
+			}
+			needed := min(part, missing)
 			if max(0, part-less) < needed {
 				r.fail(forbidden("less_than_owed", replaced.No))
 				return

@@ -172,6 +172,11 @@ func TestReplacementLeavesNoPartOfARestUnlisted(t *testing.T) {
 			w.report(both, "returned")
 			return both
 		}, 25},
+		"beside money paid elsewhere": {func(w chainWorld, no string) string {
+			rest := returned(w, no, 15)
+			w.do(RecordPaidElsewhere{OrderNo: "O1", Money: *yuan(10), Reason: ReasonQuality, External: "packet"}, byOwner)
+			return rest
+		}, 5},
 		"a part, while the case lists the rest": {func(w chainWorld, no string) string { return returned(w, no, 9) }, 1},
 		"the disputed payout": {func(w chainWorld, no string) string {
 			w.payoutIn("paid", naming(no), ofAmount(15))
@@ -184,20 +189,32 @@ func TestReplacementLeavesNoPartOfARestUnlisted(t *testing.T) {
 			return rest
 		}, 1},
 	} {
-		t.Run(name, func(t *testing.T) {
-			w := newChainWorld(t, Policy{})
-			no := w.payoutIn("paid")
-			w.upholdShortfall(no, 15)
-			last := c.fallsThrough(w, no)
-			isTooLittle := func(amount int64) bool {
-				return strings.Contains(w.answerTo(replacing(last), ofAmount(amount)), "REPLACEMENT_FORBIDDEN/less_than_owed")
-			}
-			if c.least > 1 {
-				expect(t, "less", isTooLittle(c.least-1), true)
-			}
-			expect(t, "enough", w.payout(w.payoutIn("paid", replacing(last), ofAmount(c.least))).State, Paid)
-		})
+		for _, by := range []Actor{byPlatform, byOwner} {
+			t.Run(name+"/"+string(by.Role), func(t *testing.T) {
+				w := newChainWorld(t, Policy{})
+				no := w.payoutIn("paid")
+				w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(15)}, by)
+				w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 1), Outcome: DisputeUpheld, Reason: "checked"}, by)
+				last := c.fallsThrough(w, no)
+				if c.least > 1 {
+					got := w.answerTo(replacing(last), ofAmount(c.least-1))
+					expect(t, "less: "+got, strings.Contains(got, "REPLACEMENT_FORBIDDEN/less_than_owed"), true)
+				}
+				expect(t, "enough", w.payout(w.payoutIn("paid", replacing(last), ofAmount(c.least))).State, Paid)
+			})
+		}
 	}
+}
+
+func TestRestAfterMoneyPaidElsewhereNeedsAnApproval(t *testing.T) {
+	t.Parallel()
+	w := newChainWorld(t, Policy{})
+	no := w.payoutIn("paid")
+	w.upholdShortfall(no, 15)
+	rest := w.payoutIn("paid", naming(no), ofAmount(15))
+	w.report(rest, "returned")
+	w.do(RecordPaidElsewhere{OrderNo: "O1", Money: *yuan(10), Reason: ReasonQuality, External: "packet"}, byOwner)
+	expect(t, "the difference", w.answerTo(replacing(rest), ofAmount(5)), "ask REPLACEMENT_AT_RISK/unrecorded:")
 }
 
 func TestLostPayoutIsPaidAgainOnAFullOrder(t *testing.T) {

@@ -1,6 +1,8 @@
 package console
 
 import (
+	"errors"
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -106,4 +108,33 @@ func TestFollowUpAsksBeforeItIsSubmitted(t *testing.T) {
 	owner.get(todoAddress).lacks(t, english(doubtTwice))
 	s.approveAndPay(rest)
 	s.wantRestPaidOnce(id)
+}
+
+func TestReturnedRestIsPaidAgainInFull(t *testing.T) {
+	t.Parallel()
+	s, ctx := &formSite{site: newSite(t)}, t.Context()
+	disputed := s.pay("o1", "5.00")
+	s.must(s.platform().Contest(ctx, disputed, types.DisputeOpen{Kind: "underpaid", Side: "customer", Why: "more was promised", Claimed: new(apitest.CNY("15.00"))}))
+	s.as(apitest.Platform).act(caseAddress(disputed+"-D1")+"?merchant=m1", "uphold", "reason", "the chat")
+	request := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("15.00"), Reason: "quality", AdditionalTo: &[]string{disputed}}
+	rest := s.send(request, "PAID")
+	s.giveBack(rest)
+
+	request.Money, request.Replaces = apitest.CNY("5.00"), rest
+	_, err := s.owner().RequestPayout(ctx, request)
+	if refusal, ok := errors.AsType[*types.Problem](err); !ok || !strings.Contains(refusal.Hint, english("unpaid.close")) {
+		t.Errorf("a smaller replacement: %v", err)
+	}
+
+	owner, address := s.upToDate(apitest.Owner), payAgainAddress("o1", rest)
+	tooSmall := english("advice.REPLACEMENT_FORBIDDEN/less_than_owed")
+	owner.get(address).lacks(t, tooSmall)
+	owner.pressOn(owner.get(address), "check", "amount", "5.00").has(t, tooSmall)
+	owner.pressOn(owner.get(address), "check", "amount", "15.00").lacks(t, tooSmall)
+
+	shop, err := s.owner().Get(ctx)
+	s.must(shop, err)
+	s.must(s.platform().Debit(ctx, types.Movement{Money: shop.Available, Reference: "all"}))
+	s.must(s.platform().Credit(ctx, types.Movement{Money: apitest.CNY("10.00"), Reference: "too little"}))
+	s.upToDate(apitest.Owner).get(address).lacks(t, tooSmall) // the obstacle is the wallet
 }

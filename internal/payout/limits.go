@@ -93,7 +93,7 @@ func (t trial) limitsFor(reason string) Limits {
 	}
 	l.Range = t.search(t.least())
 	if l.Maximum.Minor == 0 {
-		l.Obstacles = t.decide(t.least()).obstacles
+		l.Obstacles = t.obstacles()
 	}
 	l.Checks = append(l.Checks, t.reviewLimit(l.WithoutApproval)...)
 	return l

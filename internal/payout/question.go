@@ -71,16 +71,21 @@ func (p *Preparer) EarlierPayouts(ctx context.Context, q Question) (all []Earlie
 func namedBy(failures []domain.Failure) (numbers []string) {
 	for _, f := range failures {
 		isPayout := f.Earlier != "" && !domain.IsElsewhereNo(f.Earlier)
-		if AsksAboutEarlier(f.Rule) && isPayout && f.Name != "unrelated" && !slices.Contains(numbers, f.Earlier) {
+		if AsksAboutEarlier(f) && isPayout && f.Name != "unrelated" && !slices.Contains(numbers, f.Earlier) {
 			numbers = append(numbers, f.Earlier)
 		}
 	}
 	return numbers
 }
 
-// AsksAboutEarlier reports whether a rule's failure is resolved by an answer about the payout that it names.
-func AsksAboutEarlier(rule domain.Rule) bool {
-	return rule == domain.RuleDuplicateSuspected || rule == domain.RuleReplacementForbidden
+// AsksAboutEarlier reports whether a failure is resolved by an answer about the payout that it names.
+func AsksAboutEarlier(f domain.Failure) bool {
+	namesOne := f.Rule == domain.RuleDuplicateSuspected || f.Rule == domain.RuleReplacementForbidden
+	return namesOne && !isTooSmall(f)
+}
+
+func isTooSmall(f domain.Failure) bool {
+	return f.Rule == domain.RuleReplacementForbidden && f.Name == "less_than_owed"
 }
 
 // CountsEarlier reports whether a rule's limit counts a payout that did not arrive, until its case is upheld.

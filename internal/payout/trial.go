@@ -52,6 +52,9 @@ func (t trial) search(usual int64) Range {
 	if disputed != nil { // a smaller follow-up is counted beside that payout, and not in its place
 		starts = slices.Insert(starts, 0, disputed.Money.Minor)
 	}
+	if replaced := t.m.Payouts[t.terms.Replaces]; replaced != nil { // less may leave an upheld rest unpaid
+		starts = append(starts, replaced.Money.Minor)
+	}
 	ceiling := t.m.Wallet.Available
 	if t.terms.Because != "" { // a correction releases the hold of the payout that it replaces
 		ceiling += t.m.Wallet.Held
@@ -65,6 +68,15 @@ func (t trial) search(usual int64) Range {
 	found := Range{WithoutApproval: domain.Money{Minor: free, Currency: currency}, Maximum: domain.Money{Minor: maximum, Currency: currency}}
 	if disputed != nil && t.smallerFaresWorse(disputed.Money.Minor) {
 		found.From = new(disputed.Money)
+	}
+	return found
+}
+
+// obstacles returns why no amount passes. That the smallest is too small explains nothing.
+func (t trial) obstacles() []domain.Failure {
+	found := t.decide(t.least()).obstacles
+	if slices.ContainsFunc(found, isTooSmall) {
+		return t.decide(t.m.Payouts[t.terms.Replaces].Money.Minor).obstacles
 	}
 	return found
 }

@@ -21,7 +21,7 @@ import (
 func (s *Handlers) Refusal(ctx context.Context, c *route.Call, r ledger.Request, receipt ledger.Receipt) *route.Problem {
 	p := s.refusedRequest(ctx, c, r, receipt)
 	failures := receipt.Refusal().Failures
-	concernsEarlier := func(f domain.Failure) bool { return payout.AsksAboutEarlier(f.Rule) || payout.CountsEarlier(f.Rule) }
+	concernsEarlier := func(f domain.Failure) bool { return payout.AsksAboutEarlier(f) || payout.CountsEarlier(f.Rule) }
 	if len(p.Failures) < len(failures) || !slices.ContainsFunc(failures, concernsEarlier) { // the caller may not see them all
 		return p
 	}
@@ -91,7 +91,7 @@ func adviseOnEarlier(p *route.Problem) {
 		f := &p.Failures[i]
 		named := slices.IndexFunc(p.EarlierPayouts, func(e types.EarlierPayout) bool { return e.PayoutNo == f.Earlier })
 		switch rule := domain.Rule(f.Rule); {
-		case payout.AsksAboutEarlier(rule) && named >= 0:
+		case payout.AsksAboutEarlier(domain.Failure{Rule: rule, Name: f.Name}) && named >= 0:
 			f.Try = p.EarlierPayouts[named].Hint
 		case payout.CountsEarlier(rule) && slices.ContainsFunc(p.EarlierPayouts, types.EarlierPayout.MayBeMeant):
 			f.Try = joinedHints(p.EarlierPayouts)
@@ -115,7 +115,7 @@ func (s *Handlers) unanswered(ctx context.Context, c *route.Call, q payout.Quest
 	all, err := s.Preparer.EarlierPayouts(ctx, q)
 	return s.earlierBodies(ctx, c, slices.DeleteFunc(all, func(e payout.Earlier) bool {
 		no := e.Payout.No
-		isNamed := slices.ContainsFunc(failures, func(f domain.Failure) bool { return f.Earlier == no && payout.AsksAboutEarlier(f.Rule) })
+		isNamed := slices.ContainsFunc(failures, func(f domain.Failure) bool { return f.Earlier == no && payout.AsksAboutEarlier(f) })
 		needsCase := failures != nil && no == terms.Replaces && len(e.Answers) > 0 && e.Answers[0].Kind == payout.Report
 		isAnswered := terms.Replaces != "" || no == terms.Earlier || slices.Contains(domain.Each(terms.AdditionalTo), no)
 		return isAnswered && !isNamed && !needsCase
