@@ -35,7 +35,7 @@ type ElsewhereResult struct {
 	Unpaid    int `json:"unpaid"`    // skipped for their status
 	Failed    int `json:"failed"`
 	Partial   int `json:"partial,omitempty"`   // recorded without an optional cell, or with a note that was cut
-	Kept      int `json:"kept,omitempty"`      // of Unchanged: not withdrawn, since another upload or a person stands for the record, or may
+	Kept      int `json:"kept,omitempty"`      // of Unchanged: not withdrawn, since another upload or a person stands for the record
 	Unsourced int `json:"unsourced,omitempty"` // rows whose record has no source, so that only ElsewhereAction.Unsourced withdraws it
 	Own       int `json:"-"`                   // records that the table stood for before, or may have
 
@@ -153,7 +153,9 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 		if a.own != nil || a.unsourced != nil {
 			r.Own++
 		}
-		if a.unsourced != nil && !a.ownsUnsourced() {
+		// Undoing only the rows that an upload added says nothing about the older records.
+		staysUnsourced := a.unsourced != nil && !a.ownsUnsourced() && action.Only == nil
+		if staysUnsourced {
 			r.Unsourced++
 		}
 		switch {
@@ -172,7 +174,7 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 			}
 			if action.Withdraw {
 				isOthers := a.record != nil && !withdrawn[[2]string{a.result.OrderNo, a.record.reference}]
-				if a.result.SourceChanged || isOthers {
+				if isKept := a.result.SourceChanged || isOthers; isKept && !staysUnsourced {
 					r.Kept++
 				}
 				continue

@@ -36,11 +36,11 @@ func TestUndoOfRecordsWithoutASource(t *testing.T) {
 		undone          string
 		plain, declared counts
 	}{
-		"before only":         {nil, both, counts{0, 2, 2}, counts{2, 0, 0}},
-		"with days":           {nil, dated, counts{0, 2, 2}, counts{2, 0, 0}},
-		"before and after":    {[]string{both}, both, counts{0, 2, 2}, counts{2, 0, 0}},
-		"longer after":        {[]string{longer}, longer, counts{1, 2, 2}, counts{3, 0, 0}},
-		"another table after": {[]string{both, "order_no,amount\no2,5"}, both, counts{0, 2, 2}, counts{1, 1, 0}},
+		"before only":         {nil, both, counts{0, 0, 2}, counts{2, 0, 0}},
+		"with days":           {nil, dated, counts{0, 0, 2}, counts{2, 0, 0}},
+		"before and after":    {[]string{both}, both, counts{0, 0, 2}, counts{2, 0, 0}},
+		"longer after":        {[]string{longer}, longer, counts{1, 0, 2}, counts{3, 0, 0}},
+		"another table after": {[]string{both, "order_no,amount\no2,5"}, both, counts{0, 0, 2}, counts{1, 1, 0}},
 	} {
 		for unsourced, want := range map[bool]counts{false: c.plain, true: c.declared} {
 			s := openPastShop(t)
@@ -59,5 +59,17 @@ func TestUndoOfRecordsWithoutASource(t *testing.T) {
 			}
 			s.wantCompensated("o1", map[bool]string{false: "5.00", true: "0.00"}[unsourced])
 		}
+	}
+}
+
+func TestUndoOfAddedRowsLeavesOlderRecordsUnmentioned(t *testing.T) {
+	t.Parallel()
+	const grown = "order_no,amount\no1,5\no2,5"
+	s := openPastShop(t)
+	s.storeUnsourced("o1,5")
+	s.send(grown, importing)
+	r := s.send(grown, importer.ElsewhereAction{Withdraw: true, Only: func(int) bool { return true }})
+	if r.Changed != 1 || r.Kept != 1 || r.Unsourced > 0 {
+		t.Errorf("%+v", r)
 	}
 }

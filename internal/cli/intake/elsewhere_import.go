@@ -90,11 +90,11 @@ func printElsewhereResult(c *call.Call, r *importer.ElsewhereResult, action impo
 	if c.Format != print.AsTable {
 		return c.Object(*r)
 	}
-	message := "elsewhere.imported"
+	message, known := "elsewhere.imported", r.Unchanged
 	if action.Withdraw {
-		message = "elsewhere.undone"
+		message, known = "elsewhere.undone", r.Unchanged-r.Kept-r.Unsourced
 	}
-	text := c.Words.Say(message, "n", fmt.Sprint(r.Changed), "known", print.Count(r.Unchanged-r.Kept), "kept", print.Count(r.Kept),
+	text := c.Words.Say(message, "n", fmt.Sprint(r.Changed), "known", print.Count(known), "kept", print.Count(r.Kept),
 		"orders", fmt.Sprint(r.Orders), "unpaid", print.Count(r.Unpaid))
 	if action.DryRun {
 		text = c.Words.Say("elsewhere.dry_run") + "\n" + text
