@@ -8,8 +8,10 @@ func TestLogWithSeveralSpellings(t *testing.T) {
 	w.open(Policy{}, "10.00")
 	money := w.money("500.00")
 	for _, e := range []Event{
-		WalletCredited{Money: money, Reference: "TX-100"}, WalletCredited{Money: money, Reference: "tx-100"},
-		WalletCredited{Money: money, Reference: "TX-200"}, WalletDebited{Money: money, Reference: "tx-200"},
+		WalletCredited{Money: money, Reference: "TX-100"},
+		WalletCredited{Money: money, Reference: "tx-100"},
+		WalletCredited{Money: money, Reference: "TX-200"},
+		WalletDebited{Money: money, Reference: "tx-200"},
 	} {
 		w.store(w.m, e, w.meta(byPlatform, w.nextName()), 0, 1)
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
-	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
+	"github.com/amends-ledger/amends/internal/importer"
 )
 
 const (
