@@ -88,6 +88,17 @@ func TestOnlyAFindingFromOutsideLiftsTheCount(t *testing.T) {
 	}
 }
 
+func TestRestLiftsNoLimitOfAnotherOrder(t *testing.T) {
+	t.Parallel()
+	w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
+	w.recallAll()
+	for order, want := range map[string]string{"O1": no, "O2": ""} {
+		terms := w.terms("15.00")
+		terms.OrderNo, terms.Order.ID, terms.AdditionalTo = order, order, &[]string{no}
+		expect(t, "the case behind a request on "+order, w.m.upheldFor(&terms, terms.Money.Minor), want)
+	}
+}
+
 func TestRestOfAnOldOrder(t *testing.T) {
 	t.Parallel()
 	w := newChainWorld(t, Policy{OrderWindowDays: 1})
