@@ -99,6 +99,16 @@ func TestRestLiftsNoLimitOfAnotherOrder(t *testing.T) {
 	}
 }
 
+func TestRestLiftsNoLimitForTheDisputedPayoutItself(t *testing.T) {
+	t.Parallel()
+	w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
+	w.report(no, "returned")
+	w.recallAll()
+	terms := w.terms("10.00")
+	terms.Replaces = no
+	expect(t, "the case behind its replacement", w.m.upheldFor(&terms, terms.Money.Minor), "")
+}
+
 func TestRestOfAnOldOrder(t *testing.T) {
 	t.Parallel()
 	w := newChainWorld(t, Policy{OrderWindowDays: 1})
