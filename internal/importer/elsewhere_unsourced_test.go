@@ -1,10 +1,12 @@
 package importer_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
 	"github.com/amends-ledger/amends/internal/importer"
 )
@@ -70,6 +72,25 @@ func TestUndoOfAddedRowsLeavesOlderRecordsUnmentioned(t *testing.T) {
 	s.send(grown, importing)
 	r := s.send(grown, importer.ElsewhereAction{Withdraw: true, Only: func(int) bool { return true }})
 	if r.Changed != 1 || r.Kept != 1 || r.Unsourced > 0 {
+		t.Errorf("%+v", r)
+	}
+}
+
+func TestRecordWithoutASourceIsUndoneForOneRow(t *testing.T) {
+	t.Parallel()
+	const twice = "order_no,amount\no1,5\no1,5"
+	s := openPastShop(t)
+	s.storeUnsourced("o1,5")
+	s.send(twice, importing)
+	order, err := s.owner.Order(t.Context(), "o1")
+	s.check(err)
+	for _, record := range order.PaidElsewhere {
+		if !slices.Contains(record.Sources, domain.SourceUnknown) {
+			_, err = s.owner.WithdrawPaidElsewhere(t.Context(), "o1", record.Number)
+			s.check(err)
+		}
+	}
+	if r := s.send(twice, importer.ElsewhereAction{Withdraw: true, Unsourced: true, DryRun: true}); r.Changed != 1 || r.Own != 1 {
 		t.Errorf("%+v", r)
 	}
 }
