@@ -151,8 +151,8 @@ generate:
 	$(GO) test -vet=off -count=1 ./domain -run 'StoredEvents|Scripts' -write-examples -rewrite
 	$(GO) test -vet=off -count=1 ./internal/text/explain -run Golden -update
 	$(GO) run ./internal/dev/test/docgen
-	AMENDS_UPDATE=1 $(GO) test -vet=off -count=1 -run '^Test(Page|OpenAPI|CLIPage|Reference|ConfigurationPage|DataDirectoryPage)$$' \
-		./internal/auth/access ./internal/api ./internal/api/journal ./internal/cli ./internal/health/conditions ./internal/config/settings ./internal/config/datadir
+	AMENDS_UPDATE=1 $(GO) test -vet=off -count=1 -run '^Test(Page|OpenAPI|CLIPage|Reference|ConfigurationPage|DataDirectoryPage|PublishedErrors)$$' \
+		./internal/auth/access ./internal/api ./internal/api/journal ./internal/cli ./internal/health/conditions ./internal/config/settings ./internal/config/datadir ./internal/payout/raildispatch
 
 ## compat: check that the changelog announces each break of the last release's documented surface
 compat:

@@ -59,15 +59,25 @@ var publishedErrors = []struct {
 }
 
 const (
-	errorsPage   = "../../../docs/reference/outcomes.md"
-	errorsHeader = "| Provider's error | Source | State | Cause | Details for the agent and the operator | Under Health |\n|---|---|---|---|---|---|\n"
+	errorsPage = "../../../docs/reference/provider-errors.md"
+	errorsHead = `<!-- Written by AMENDS_UPDATE=1 go test ./internal/payout/raildispatch -run PublishedErrors. Change the code, not this page. -->
+
+# Provider errors
+
+This page shows what each published error does to a payout. The results come from simulated providers; no real provider was called.
+
+SUBMITTED means that the transfer was [refused and will be retried](outcomes.md#refused-transfers). The last column says what **Health** reports as a problem.
+
+| Provider's error | Source | State | Cause | Details for the agent and the operator | Under Health |
+|---|---|---|---|---|---|
+`
 	adviceHeader = "| Cause | The agent reads, before the details |\n|---|---|\n"
 )
 
 // TestPublishedErrors sends each error through its adapter, the dispatcher and the ledger. With
-// AMENDS_UPDATE=1 it rewrites the tables in the reference.
+// AMENDS_UPDATE=1 it rewrites their page in the reference.
 func TestPublishedErrors(t *testing.T) {
-	table, advice := errorsHeader, adviceHeader
+	table, advice := errorsHead, adviceHeader
 	for _, c := range publishedErrors {
 		t.Run(c.code, func(t *testing.T) {
 			w := newWorld(t)
@@ -103,17 +113,14 @@ func TestPublishedErrors(t *testing.T) {
 			}
 		})
 	}
-	table += "\n" + advice
-	before, rest, _ := strings.Cut(readFile(t, errorsPage), errorsHeader)
-	_, after, _ := strings.Cut(rest, "\n\n## ")
-	page := before + table + "\n## " + after
+	page := table + "\n" + advice
 	if os.Getenv("AMENDS_UPDATE") != "" {
 		if err := os.WriteFile(errorsPage, []byte(page), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if page != readFile(t, errorsPage) {
-		t.Errorf("%s should have these tables:\n%s", errorsPage, table)
+		t.Errorf("%s is out of date: run make generate. It should be:\n%s", errorsPage, page)
 	}
 }
 

@@ -99,6 +99,7 @@ func writeIndex(_ *input, pages map[string][]byte) error {
 	p.line("- [HTTP API](openapi.yaml), OpenAPI 3.1, and [roles and permissions](authorization.md)")
 	p.line("- [Configuration](configuration.md)")
 	p.line("- [Conditions](conditions.md)")
+	p.line("- [Provider errors](provider-errors.md)")
 	p.line("- [Export columns](exports.md)")
 	p.line("- [Metrics](metrics.md)")
 	p.line("- [CLI](cli.md)")
