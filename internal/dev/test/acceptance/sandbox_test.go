@@ -188,7 +188,7 @@ func TestNothingFromTheSandboxPays(t *testing.T) {
 func TestNothingFromTheSandboxPaysAfterAnUpgrade(t *testing.T) {
 	release := os.Getenv("AMENDS_TEST_47FAD20E")
 	if release == "" {
-		t.Skip("AMENDS_TEST_47FAD20E does not name the binary of that release")
+		t.Skip("set AMENDS_TEST_47FAD20E to a binary of commit 47fad20e")
 	}
 	s := openTrialShop(t, release)
 	kept, key := s.payEveryWay(), s.recoveryKey("key")

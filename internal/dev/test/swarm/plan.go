@@ -1,8 +1,3 @@
-// Package swarm drives a compiled amends from outside with randomly drawn actions, and judges it by
-// what its banks, consumers and users saw. It imports none of the product's rules or types.
-//
-// A seed fixes the set-up and the actions, but not the timing of the processes. Promises therefore
-// hold for every timing, and a fault that is a race may need several runs of its seed.
 package swarm
 
 import (

@@ -19,7 +19,7 @@ var (
 	from    = flag.Uint64("from", 1, "first seed")
 	reruns  = flag.Int("reruns", 40, "runs to spend on reducing each kind of failure")
 	binary  = flag.String("binary", "", "amends to test (default: a build of this tree)")
-	release = flag.String("upgrade", "", "amends of an earlier release, which some seeds upgrade from")
+	release = flag.String("upgrade", "", "amends of an earlier release, 0.4.0 or later, which some seeds upgrade from")
 )
 
 const clocked = "internal/dev/test/clocked"
