@@ -64,7 +64,7 @@ const (
 
 # Provider errors
 
-This page shows what each published error does to a payout. The results come from simulated providers; no real provider was called.
+This page shows what common errors of Alipay and WeChat Pay do to a payout. The results come from simulated providers; no real provider was called.
 
 SUBMITTED means that the transfer was [refused and will be retried](outcomes.md#refused-transfers). The last column says what **Health** reports as a problem.
 
