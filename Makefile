@@ -40,7 +40,7 @@ SEEDS ?= 200
 VERSION ?= $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/amends/main.go)
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
-RELEASE ?= 0dde134d
+RELEASE ?= c153b44d
 HEAVY :=
 ROUNDS ?= 5
 VULNDB ?= https://vuln.go.dev

@@ -2,7 +2,7 @@ package domain
 
 // Level counts the releases that added events, fields or rules which their predecessor would ignore.
 // A release writes only to a ledger whose level is not above its own.
-const Level = 10
+const Level = 11
 
 // NewerReleaseRequired records that releases below a level may no longer write to the ledger. It is
 // stored in the platform's stream, which every release reads before it decides: those that do not

@@ -95,7 +95,7 @@ func (s *Server) assemble() {
 	sources := &ordersapi.Sources{OrderSource: o.OrderSource, Shop: o.Shop}
 	s.purchases = &purchase.Registry{
 		Finder: reader.Finder, Reader: views, Vault: o.Vault, Privacy: s.privacy, Clock: o.Clock, Log: o.Log,
-		SourceOf: sources.Of, RequireUpgrade: o.RequireUpgrade,
+		SourceOf: sources.Of,
 	}
 	ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, Purchases: s.purchases, Sources: sources, PayeeKinds: o.PayeeKinds})
 	if o.OrderSource != nil || o.Shop != nil {

@@ -30,7 +30,7 @@ import (
 // of them. Their secrets are throwaway test values.
 
 // afterReleases is later than every event in testdata/released.
-const afterReleases = "2027-01-05T15:00:00Z"
+const afterReleases = "2027-01-08T21:00:00Z"
 
 // releases has the number of a paid payout for each release in testdata/released.
 var releases = map[string]string{
@@ -45,10 +45,11 @@ var releases = map[string]string{
 	"22b49cb7": "P4C048CCPY5FW74BCSCC7",
 	"2a629c15": "P4C048CCPY5FW74BCSCC7",
 	"0dde134d": "P4C048CCPY5FW74BCSCC7",
+	"c153b44d": "P4C048CCPY5FW74BCSCC7",
 }
 
 // recentReleases also have a login, an attachment and a continuous backup.
-var recentReleases = []string{"5d570760", "47fad20e", "80104b7c", "f5abda11", "4cea28bf", "21a3ef20", "22b49cb7", "2a629c15", "0dde134d"}
+var recentReleases = []string{"5d570760", "47fad20e", "80104b7c", "f5abda11", "4cea28bf", "21a3ef20", "22b49cb7", "2a629c15", "0dde134d", "c153b44d"}
 
 // released unpacks an archive that a release wrote, and returns the directory.
 func released(t *testing.T, release, name string) string {

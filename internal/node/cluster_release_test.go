@@ -26,10 +26,10 @@ func TestNodeJoinsOnlyTheLastRelease(t *testing.T) {
 		runs, refused bool
 		nodes         int
 	}{
-		"the last release":         {level: 9, runs: true, nodes: 2},
-		"an older release":         {level: 8, runs: true, refused: true},
+		"the last release":         {level: 10, runs: true, nodes: 2},
+		"an older release":         {level: 9, runs: true, refused: true},
 		"a release without levels": {runs: true, refused: true},
-		"a killed older node":      {level: 8, nodes: 1},
+		"a killed older node":      {level: 9, nodes: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -53,7 +53,7 @@ func TestNodeJoinsOnlyTheLastRelease(t *testing.T) {
 				if err == nil {
 					t.Fatal("the node has joined")
 				}
-				if p := problem.Of(err); p.Code != "NODE_TOO_OLD" || !strings.Contains(p.Message, "old-node") || !strings.Contains(p.Try, "0.11.0") {
+				if p := problem.Of(err); p.Code != "NODE_TOO_OLD" || !strings.Contains(p.Message, "old-node") || !strings.Contains(p.Try, "0.12.0") {
 					t.Errorf("got %+v", p)
 				}
 			case err != nil:

@@ -44,11 +44,11 @@ func TestOf(t *testing.T) {
 	}{
 		{domain.PayoutRequested{Payout: "P1"}, Need{}},
 		{domain.PolicyAdopted{Policy: payee}, Need{}},
-		{domain.PolicyPublished{Policy: payee}, Need{9, "PolicyPublished.policy.payee_not_on_order"}},
-		{domain.RecoveryStarted{}, Need{9, "RecoveryStarted"}},
-		{domain.PayoutRequested{PayoutTerms: domain.PayoutTerms{Session: "s"}}, Need{9, "PayoutRequested.session"}},
+		{domain.PolicyPublished{Policy: payee}, Need{10, "PolicyPublished.policy.payee_not_on_order"}},
+		{domain.RecoveryStarted{}, Need{10, "RecoveryStarted"}},
+		{domain.PayoutRequested{PayoutTerms: domain.PayoutTerms{Session: "s"}}, Need{10, "PayoutRequested.session"}},
 		{domain.PermissionsGranted{Permissions: []string{"view"}}, Need{}},
-		{domain.PermissionsGranted{Permissions: []string{"view", "approve"}}, Need{9, "PermissionsGranted.permissions=approve"}},
+		{domain.PermissionsGranted{Permissions: []string{"view", "approve"}}, Need{10, "PermissionsGranted.permissions=approve"}},
 	} {
 		if got := Of([]domain.Event{c.event}); got != c.want {
 			t.Errorf("%+v needs %v, want %v", c.event, got, c.want)

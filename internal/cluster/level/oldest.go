@@ -12,8 +12,8 @@ import (
 
 // The last release, from which a cluster can be upgraded node by node.
 const (
-	lastLevel   = 9
-	LastRelease = "0.11.0"
+	lastLevel   = 10
+	LastRelease = "0.12.0"
 )
 
 // silentBeats is how many renewals a node must miss to count as stopped.

@@ -42,7 +42,7 @@ type sizes struct {
 var o options
 
 func init() {
-	flag.StringVar(&o.release, "release", "0dde134d", "`commit` to build, or a binary")
+	flag.StringVar(&o.release, "release", "c153b44d", "`commit` to build, or a binary")
 	flag.StringVar(&o.tree, "tree", "", "`binary` to compare with it (default: build the working tree)")
 	flag.StringVar(&o.dir, "dir", "", "`directory` on the disk to measure (default: the temporary directory)")
 	flag.IntVar(&o.rounds, "rounds", 5, "how often each binary runs each benchmark")

@@ -1,7 +1,6 @@
 package purchase_test
 
 import (
-	"context"
 	"errors"
 	"strings"
 	"testing"
@@ -9,7 +8,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/ledger"
 )
 
 func TestNewerCopyLimitsAnOrderUntilAnUpdateCatchesUp(t *testing.T) {
@@ -145,25 +143,5 @@ func TestRefundedLiftsNoLock(t *testing.T) {
 		expect(t, name, s.latest(order("A", inState(c.stated))), "A 80-0 "+c.want)
 		s.store(order("A", inState("paid"), atVersion("1")))
 		expect(t, name+", after an update", s.latest(order("A")), "A 80-0 paid")
-	}
-}
-
-func TestCopyThatOutdatesItsOrderWaitsForOlderNodes(t *testing.T) {
-	t.Parallel()
-	w := open(t)
-	for name, c := range map[string]struct {
-		stated  types.OrderPut
-		refused bool
-	}{
-		"a lower total":            {order("A", atVersion("2"), costing(5)), true},
-		"a refund":                 {order("A", atVersion("2"), refunded(5)), false},
-		"an account that it lacks": {order("A", atVersion("2"), paidTo(account)), false},
-		"an unstored order":        {order("B", atVersion("2")), false},
-	} {
-		s := w.newSeller(order("A", atVersion("1")))
-		s.RequireUpgrade = func(context.Context, string) error { return ledger.ErrUpgradePending }
-		st, known := s.statement(c.stated)
-		_, err := s.Remember(w.ctx, s.feed(), "key", st, known)
-		expect(t, name, errors.Is(err, ledger.ErrUpgradePending), c.refused)
 	}
 }

@@ -23,8 +23,6 @@ type Registry struct {
 	Log     *slog.Logger
 
 	SourceOf func(merchant string) (Source, error)
-	// RequireUpgrade fails while an older node runs. It may be nil.
-	RequireUpgrade func(ctx context.Context, feature string) error
 
 	calls sourceCalls
 }

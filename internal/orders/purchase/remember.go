@@ -30,9 +30,6 @@ func (s *Registry) Remember(ctx context.Context, c Caller, key string, st Statem
 			return false, err
 		}
 	}
-	if s.RequireUpgrade != nil && s.outdates(st, known) { // an older node's next update would drop that limit
-		return true, s.RequireUpgrade(ctx, "a request whose copy is newer than its stored order")
-	}
 	return true, nil
 }
 
@@ -75,15 +72,6 @@ func (s *Registry) reportsBy(ctx context.Context, merchant string, st Statement,
 func (s *Registry) isAhead(st Statement, known *domain.OrderFacts) bool {
 	otherAccount := differs(st.Facts.Payee, known.Payee) && !st.SameAccount
 	return (otherAccount || st.Facts.Total.Minor < known.Total.Minor) && orders.ProvesNewer(st.Facts, known, s.Clock.Now())
-}
-
-// outdates is isAhead without an account that the order, which may be nil, leaves to requests.
-func (s *Registry) outdates(st Statement, stored *domain.OrderFacts) bool {
-	if stored == nil || stored.ID != st.Facts.ID {
-		return false
-	}
-	st.SameAccount = st.SameAccount || stored.Payee == ""
-	return s.isAhead(st, stored)
 }
 
 // reportsOfPart is reportsBy under another of a purchase's numbers. A part keeps its stop, and its refund if it has a

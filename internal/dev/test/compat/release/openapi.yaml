@@ -1335,7 +1335,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts also counts for later requests. The rest decides only this payout, unless it has the stored order's customer and a higher version or a later changed_at that is over a minute old; then it updates that order
+          description: "Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. The platform's copy never stores or updates an order: the stricter of the two counts, and another customer or account gets 422 ORDER_CONFLICT. A refund or a state that stops payouts also counts for later requests. If you store orders, send put-order first and omit this field"
         order_no:
           examples:
             - "2026030100017"
@@ -1373,6 +1373,9 @@ components:
     BatchRow:
       additionalProperties: false
       properties:
+        bounced_payout:
+          description: A payout that failed or was returned because of the account that this row would pay. Dry runs and skipped rows only
+          type: string
         challenge:
           description: ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all
           type: string
@@ -1406,6 +1409,9 @@ components:
         refund_open:
           description: Whether a refund of the order is in progress
           type: boolean
+        repeats_payout:
+          description: "A paid or open payout that this row may repeat: it has the entry batch or is a replacement, and has the same order and the same reason or amount. Dry runs and skipped rows only"
+          type: string
         repeats_row:
           description: The earlier row that this one is suspected to repeat, if that decides its refusal. The payout number in the failure is not stored. Dry runs only
           format: int64
@@ -1413,16 +1419,13 @@ components:
         replayed:
           description: Whether this is the stored response to an earlier request with the same key
           type: boolean
-        respelled_order_no:
-          description: "The stored number of the row's order, if the row lacks its # or its leading zeros"
-          type: string
         row:
           description: Row number, starting at 1
           format: int64
           type: integer
         status:
           $ref: "#/components/schemas/PayoutStatus"
-          description: Payout status immediately after the request
+          description: "Payout status immediately after the request, or SKIPPED: see skip_doubtful"
         unpaid:
           description: The order's unpaid payouts that additional_to does not name, if the row replaces no payout. They would stay unpaid. Dry runs only
           items:
@@ -1432,6 +1435,12 @@ components:
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent
+        warnings:
+          description: "CODE_NOT_SENT if no verification code is on its way: see unsent"
+          items:
+            type: string
+          maxItems: 100
+          type: array
       required:
         - row
       type: object
@@ -1890,7 +1899,7 @@ components:
         merchant:
           type: string
         notes:
-          description: For a published policy or a merchant's profile, what else may be a mistake, in words. For a change of owner or a removed agent, what remains of that person, and how to end it
+          description: For a published policy, what else may be a mistake, in words. For a change of owner or a removed agent, what remains of that person, and how to end it
           items:
             type: string
           maxItems: 200
@@ -1907,7 +1916,7 @@ components:
           format: int64
           type: integer
         warnings:
-          description: "For a merchant: MERCHANT_WITHOUT_RAIL if the ledger is live, but its payouts would be simulated. For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. STOP_LIFTED if an edit has enabled a quota, added a removed agent, reopened a service or wallet, or changed the policy by registering again; the first note says which. Based on how things stand now, also in a repeated response"
+          description: "For closing the service or emptying the wallet: WORK_OUTSTANDING. For a refund: REFUND_ORDER_UNKNOWN, or REFUND_EXCEEDS_TOTAL if the order's refunds exceed its total. For what was paid elsewhere: RECORD_EXCEEDS_TOTAL. STOP_LIFTED if the request has enabled a quota with keep_disabled false, added a removed agent, or reopened a service or wallet; the first note says which. Based on how things stand now, also in a repeated response"
           items:
             type: string
           maxItems: 10
@@ -2651,8 +2660,11 @@ components:
         replaces:
           type: string
         result:
-          description: The result of a promise's payout, or refused, voided, elsewhere or rest
+          description: The result of a promise's payout, or refused, voided, simulated, elsewhere or rest
           type: string
+        simulated:
+          description: Whether it went to the sandbox, so no money moved. On a live ledger, its result is simulated
+          type: boolean
         status:
           description: Of a payout
           type: string
@@ -2660,7 +2672,7 @@ components:
           $ref: "#/components/schemas/CompensationAct"
           description: The rejection or cancellation
         stopped_by_rule:
-          description: The code of the rule that rejected the payout, if no person did
+          description: The code of the rule that refused the request, or that rejected the payout if no person did
           type: string
         total:
           description: The total that the row counts in, if any
@@ -2671,6 +2683,9 @@ components:
             - closed
             - elsewhere
           type: string
+        unknown_customer:
+          description: With other_customer, for a record that may be of either customer of a corrected order
+          type: boolean
         warnings:
           description: Any of bank_differs, paid_twice, may_have_arrived, no_amount and unlinked_payment
           items:
@@ -2950,6 +2965,8 @@ components:
           items:
             $ref: "#/components/schemas/ConnectionKind"
           type: array
+        leftovers:
+          $ref: "#/components/schemas/SandboxLeftovers"
         live:
           $ref: "#/components/schemas/GoingLive"
       required:
@@ -4433,6 +4450,7 @@ components:
           OrdersChanged: "#/components/schemas/OrdersChangedEvent"
           OwnerChanged: "#/components/schemas/OwnerChangedEvent"
           PaidElsewhereRecorded: "#/components/schemas/PaidElsewhereRecordedEvent"
+          PaidElsewhereSourceChanged: "#/components/schemas/PaidElsewhereSourceChangedEvent"
           PaidElsewhereWithdrawn: "#/components/schemas/PaidElsewhereWithdrawnEvent"
           PayeeAsked: "#/components/schemas/PayeeAskedEvent"
           PayoutApproved: "#/components/schemas/PayoutApprovedEvent"
@@ -4561,6 +4579,7 @@ components:
         - $ref: "#/components/schemas/OrdersChangedEvent"
         - $ref: "#/components/schemas/OwnerChangedEvent"
         - $ref: "#/components/schemas/PaidElsewhereRecordedEvent"
+        - $ref: "#/components/schemas/PaidElsewhereSourceChangedEvent"
         - $ref: "#/components/schemas/PaidElsewhereWithdrawnEvent"
         - $ref: "#/components/schemas/PayeeAskedEvent"
         - $ref: "#/components/schemas/PayoutApprovedEvent"
@@ -4820,7 +4839,7 @@ components:
       additionalProperties: false
       properties:
         code:
-          description: DISK_FULL if the export failed for lack of space on the server
+          description: DISK_FULL if the export failed for lack of space on the server, BUSY if an erasure did not end in time
           type: string
         created_at:
           format: date-time
@@ -4978,11 +4997,15 @@ components:
           description: Filter payouts or quota usage by agent
           maxLength: 128
           type: string
+        before:
+          description: First day or time that is left out, in the merchant's time zone. Not for quota exports
+          maxLength: 64
+          type: string
         bom:
           description: Start a CSV file with a byte order mark, which some spreadsheet programs require
           type: boolean
         booked:
-          description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days
+          description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days. Adds the columns booked_paid, booked_returned, booked_recovered and booked_net, which add up to the period's figures
           type: boolean
         by_day:
           description: Sum a journal's vouchers by day, merchant and category. Not for hledger
@@ -5073,7 +5096,7 @@ components:
           maxLength: 32
           type: string
         local_to:
-          description: Alternative to to, in the merchant's time zone. For quota exports, the day or month is inclusive
+          description: "Alternative to to, in the merchant's time zone. A date without a time is refused: use through or before. For quota exports, the last day or month"
           maxLength: 32
           type: string
         max_amount:
@@ -5128,6 +5151,10 @@ components:
             type: string
           maxItems: 13
           type: array
+        through:
+          description: Last day in the merchant's time zone, inclusive. Not for quota exports
+          maxLength: 10
+          type: string
         to:
           description: End time, exclusive
           format: date-time
@@ -5594,34 +5621,17 @@ components:
         failure:
           description: Why the last attempt failed
           type: string
-        imported_payouts:
-          description: Number of imported payouts. With any, go-live keeps the log, and voids its tests
-          format: int64
-          type: integer
-        missing_limits:
-          description: Policies that would raise the condition limits_missing
-          items:
-            type: string
-          maxItems: 1000
-          type: array
         obstacle:
           description: Omitted if the ledger can go live
           enum:
             - live
             - cluster
             - demo
-            - backup_in_use
             - no_rail
             - no_sms
             - rail_incomplete
-            - import_unfinished
+            - backfilled
           type: string
-        top_ups:
-          description: Top-ups that would stay, which needs keep_top_ups
-          items:
-            $ref: "#/components/schemas/SandboxTopUp"
-          maxItems: 100000
-          type: array
       type: object
     Health:
       additionalProperties: false
@@ -5712,6 +5722,9 @@ components:
     Invitation:
       additionalProperties: false
       properties:
+        administrator:
+          description: Whether whoever accepts the link also takes its issuer's role as administrator
+          type: boolean
         code:
           description: The secret of the link. Returned only when the link is created
           type: string
@@ -6087,6 +6100,12 @@ components:
             - accounting
           maxLength: 128
           type: string
+        hand_over:
+          description: For an administrator who invites the new owner after change-owner. shop ends the former owner's other roles at the merchant, the merchant's keys, and its tokens that they issued. With ledger, whoever accepts also takes the caller's role as administrator; that ends the caller's login, the tokens that the caller issued, and all that cover the merchant
+          enum:
+            - shop
+            - ledger
+          type: string
         role:
           enum:
             - finance
@@ -6148,9 +6167,6 @@ components:
           $ref: "#/components/schemas/Money"
         available:
           $ref: "#/components/schemas/Money"
-        deciding_policy:
-          description: The policy that goes on deciding because the profile names one that is not published. Omitted otherwise
-          type: string
         former_owners:
           description: Account IDs of earlier owners, oldest first. An actor that is owner without an ID is the first of them
           items:
@@ -6428,7 +6444,7 @@ components:
           maxLength: 256
           type: string
         policy:
-          description: Name of the policy that applies to the merchant. If omitted, a new merchant gets the built-in policy of its currency, such as builtin-CNY, and an existing one keeps its policy
+          description: Name of the policy that applies to the merchant. Required once the platform has published a policy. Until then a new merchant gets the built-in one of its currency, such as builtin-CNY
           examples:
             - standard
           maxLength: 64
@@ -7120,11 +7136,14 @@ components:
     OrderMerge:
       additionalProperties: false
       properties:
+        closed_items:
+          $ref: "#/components/schemas/Money"
+          description: Part of refunded that is for closed items. Other refunds, which are recorded or stated for sub-orders, come on top of it
         correction:
-          description: Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value
+          description: Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value. It cannot leave a refund above the total
           type: boolean
         keep:
-          description: Details that keep their stored value. With total, an order that is not stored is skipped. With a list of numbers, the given ones join the stored ones
+          description: "Details that keep their stored value. With total, an order that is not stored is skipped, unless refunds are listed: they wait for it, and it cannot be paid meanwhile. With a list of numbers, the given ones join the stored ones"
           items:
             enum:
               - total
@@ -7149,7 +7168,7 @@ components:
           maxItems: 1000
           type: array
         total_after_refunds:
-          description: Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too
+          description: Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too, and a lower one blocks the order until an update gives the refund
           type: boolean
         unreadable:
           description: Details that the source has but that could not be read. They keep their stored value. The order has the state import_unreadable, and cannot be paid, until an update that is not older gives them
@@ -7426,7 +7445,7 @@ components:
         first_protected:
           description: Number of the first such order
           type: string
-        first_total_kept:
+        first_refund_missing:
           description: Number of the first such order
           type: string
         first_unknown:
@@ -7452,15 +7471,15 @@ components:
           description: Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff
           format: int64
           type: integer
+        refund_missing:
+          description: Number of orders that are blocked, because a total after refunds came without its refunds and is below what the stored ones leave
+          format: int64
+          type: integer
         replaced:
           format: int64
           type: integer
         returned:
           description: Number of orders placed after their customer's or payee's erasure, which store that person again
-          format: int64
-          type: integer
-        total_kept:
-          description: Number of orders that kept their stored total, because a total after refunds came without its refunds and does not fit the stored ones
           format: int64
           type: integer
         unknown:
@@ -7610,6 +7629,12 @@ components:
           examples:
             - agent/amy
           type: string
+        sources:
+          description: The uploads that list it, or manual, unknown or many
+          items:
+            type: string
+          maxItems: 9
+          type: array
       required:
         - number
         - order_no
@@ -7641,6 +7666,8 @@ components:
       properties:
         allowance:
           type: boolean
+        customer:
+          type: string
         external:
           type: string
         money:
@@ -7655,6 +7682,8 @@ components:
           format: date-time
           type: string
         reason:
+          type: string
+        source:
           type: string
       required:
         - number
@@ -7712,6 +7741,10 @@ components:
           description: One of the policy's reasons. Without one, any further payout on the order is a suspected duplicate
           maxLength: 64
           type: string
+        source:
+          description: Names the upload that lists it. A record that exists gains it as a further source. When withdrawing, only this source is taken back, and the record goes with its last one
+          maxLength: 64
+          type: string
       required:
         - money
         - external
@@ -7737,6 +7770,9 @@ components:
         order_no:
           description: Main number of its order, if that was found
           type: string
+        order_total:
+          $ref: "#/components/schemas/Money"
+          description: What the customer paid for the order, if that is known
         problem:
           $ref: "#/components/schemas/Problem"
         similar:
@@ -7744,6 +7780,9 @@ components:
           type: boolean
         skipped:
           description: Whether skip_alike left the row out
+          type: boolean
+        source_changed:
+          description: Whether the record stays, and has gained or lost the row's source
           type: boolean
       required:
         - changed
@@ -7790,10 +7829,62 @@ components:
           description: One of the policy's reasons. Without one, any further payout on the order is a suspected duplicate
           maxLength: 64
           type: string
+        source:
+          description: Names the upload that lists it. A record that exists gains it as a further source. When withdrawing, only this source is taken back, and the record goes with its last one
+          maxLength: 64
+          type: string
       required:
         - order_no
         - money
         - external
+      type: object
+    PaidElsewhereSourceChangedData:
+      additionalProperties: true
+      properties:
+        external:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        number:
+          type: string
+        order_no:
+          type: string
+        removed:
+          type: boolean
+        source:
+          type: string
+      required:
+        - number
+        - order_no
+        - money
+        - external
+        - source
+      type: object
+    PaidElsewhereSourceChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PaidElsewhereSourceChangedData"
+        type:
+          enum:
+            - PaidElsewhereSourceChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PaidElsewhereSourceChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PaidElsewhereSourceChangedData"
+        type:
+          enum:
+            - io.amends.PaidElsewhereSourceChanged.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     PaidElsewhereWithdrawal:
       additionalProperties: false
@@ -8042,7 +8133,7 @@ components:
           description: Whether it is a past payout that was imported
           type: boolean
         in_doubt:
-          description: "Whether its provider may still pay it: a person ended the payout, or the statement that showed its failure was withdrawn"
+          description: "Whether its provider may have paid it or may still do so: a person ended the payout, or the statement that showed its failure was withdrawn"
           type: boolean
         internal_note:
           description: Internal note
@@ -8148,6 +8239,11 @@ components:
           format: date-time
           type: string
         requested_by:
+          type: string
+        requested_day:
+          description: The merchant's day of the request, by which periods select it. A change of time zone leaves it as it is. Returned only by list-payouts
+          examples:
+            - "2026-03-02"
           type: string
         revision:
           format: int64
@@ -8727,7 +8823,7 @@ components:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code
         warnings:
-          description: "ORDER_NUMBER_RESPELLED if the requested number lacks the # or the leading zeros of the stored order that order_no names"
+          description: "CODE_NOT_SENT if no verification code is on its way: see unsent"
           items:
             type: string
           maxItems: 100
@@ -8814,6 +8910,8 @@ components:
             type: string
           type: array
         unproven:
+          type: string
+        upheld:
           type: string
       required:
         - payout_no
@@ -9073,7 +9171,7 @@ components:
           type: boolean
         order:
           $ref: "#/components/schemas/OrderFacts"
-          description: Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. In the platform's details, a refund or a state that stops payouts also counts for later requests. The rest decides only this payout, unless it has the stored order's customer and a higher version or a later changed_at that is over a minute old; then it updates that order
+          description: "Current order details. The platform role can set this field. Under the policy key typed_orders, so can an agent, with only the total and customer_account of an unknown order; the payout then needs approval. The platform's copy never stores or updates an order: the stricter of the two counts, and another customer or account gets 422 ORDER_CONFLICT. A refund or a state that stops payouts also counts for later requests. If you store orders, send put-order first and omit this field"
         order_no:
           examples:
             - "2026030100017"
@@ -9196,6 +9294,8 @@ components:
             type: string
           type: array
         unproven:
+          type: string
+        upheld:
           type: string
       required:
         - payout_no
@@ -10189,27 +10289,35 @@ components:
         - type
         - data
       type: object
-    PolicyFile:
+    PolicyDocument:
       additionalProperties: true
       properties:
         agreement_version:
           description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
           type: string
         allowance_amount:
+          $ref: "#/components/schemas/StoredMoney"
           description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
-          type: string
         allowance_reason:
           description: The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. All other limits apply, and reasons_allowed must list it.
           type: string
         amount_max:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Maximum amount per payout.
-          type: string
         amount_min:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Minimum amount per payout.
-          type: string
         approval_floor:
+          $ref: "#/components/schemas/StoredMoney"
           description: approval_percent does not apply while an order's payouts total no more than this amount.
-          type: string
         approval_percent:
           description: A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.
           type: string
@@ -10227,27 +10335,40 @@ components:
         code_before_approval:
           description: Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.
           type: boolean
-        currency:
-          description: ISO 4217 code of all amounts
-          type: string
         customer_count_days:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Rolling period for customer_count_max. A day is 24 hours.
-          format: int64
-          type: integer
         customer_count_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of a merchant's payouts to one customer within customer_count_days.
-          format: int64
-          type: integer
         customer_daily_amount:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.
-          type: string
         customer_required:
           description: Every request must identify the customer.
           type: boolean
         duplicate_minutes:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.
-          format: int64
-          type: integer
         eligible_entity_types:
           description: Entity types of merchants that may open the service, whatever their mode.
           items:
@@ -10267,7 +10388,7 @@ components:
           format: int64
           type: integer
         expire_claim_hours:
-          description: How long a customer has to claim a payout, or to correct an account that the provider rejected. Defaults to 168.
+          description: How long a customer has to claim a payout, or to correct an account that the provider rejected.
           format: int64
           type: integer
         expire_sms_minutes:
@@ -10288,18 +10409,23 @@ components:
           description: Display name for payouts. Each payout keeps the label that applied when it was requested.
           type: string
         merchant_daily_amount:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Maximum total of a merchant's payouts per day in its time zone.
-          type: string
-        name:
-          description: The name in the path. Required in YAML
-          type: string
         name_unsettled:
           description: A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.
           type: boolean
         order_count_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
-          format: int64
-          type: integer
         order_percent_max:
           description: Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.
           type: string
@@ -10312,14 +10438,22 @@ components:
           description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
           type: object
         order_states_denied:
-          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
-          items:
-            type: string
-          type: array
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states."
         order_window_days:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.
-          format: int64
-          type: integer
         owner_self_approval:
           description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
           type: string
@@ -10328,21 +10462,25 @@ components:
           format: int64
           type: integer
         payee_customers_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.
-          format: int64
-          type: integer
         payee_not_on_order:
-          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account. Defaults to allow, which amends doctor warns about."
+          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account."
           type: string
         payee_review_max:
+          $ref: "#/components/schemas/StoredMoney"
           description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
-          type: string
         payee_source:
           description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
           type: string
         platform_approval_above:
+          $ref: "#/components/schemas/StoredMoney"
           description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
-          type: string
         reason_labels:
           additionalProperties:
             type: string
@@ -10369,7 +10507,349 @@ components:
           description: The merchant must manage its own after-sales service.
           type: boolean
         sms_cover_max:
-          description: Largest total that an owner can let one code cover, for payouts from the login session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+          $ref: "#/components/schemas/StoredMoney"
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+        sms_cover_minutes_max:
+          description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
+          format: int64
+          type: integer
+        sms_digits:
+          description: The length of a code.
+          format: int64
+          type: integer
+        sms_exempt_daily_amount:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
+          description: Maximum total of exempt payouts per account per day; further payouts require a code.
+        sms_exempt_daily_count:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of exempt payouts per account per day; further payouts require a code.
+        sms_exempt_max:
+          $ref: "#/components/schemas/StoredMoney"
+          description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
+        sms_exempt_phone_hours:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: How long the exemption and new covers are suspended after an account's phone number changes.
+        sms_phone_day_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of codes per phone number in any 24 hours, across all merchants.
+        sms_phone_failures_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of incorrect codes per phone number per day in the merchant's time zone, across all payouts.
+        sms_phone_hour_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of codes per phone number in any 60 minutes, across all merchants.
+        sms_resend_seconds:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Minimum interval between code requests.
+        sms_seconds:
+          description: How long a code is valid.
+          format: int64
+          type: integer
+        sms_sends_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of codes per payout. A code that no provider accepted counts toward neither this limit nor the phone limits.
+        sms_tries:
+          description: Incorrect attempts after which the payout is locked until a new code is requested.
+          format: int64
+          type: integer
+        supervisor_approval_max:
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
+          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. Unless it is none, a supervisor whose quota is disabled cannot approve either.
+        typed_orders:
+          description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
+          type: boolean
+        wallet_required:
+          description: The merchant's enterprise wallet must be open.
+          type: boolean
+      type: object
+    PolicyFile:
+      additionalProperties: true
+      properties:
+        agreement_version:
+          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
+          type: string
+        allowance_amount:
+          description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
+          type: string
+        allowance_reason:
+          description: The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. All other limits apply, and reasons_allowed must list it.
+          type: string
+        amount_max:
+          description: Maximum amount per payout.
+          type: string
+        amount_min:
+          description: Minimum amount per payout.
+          type: string
+        approval_floor:
+          description: approval_percent does not apply while an order's payouts total no more than this amount.
+          type: string
+        approval_percent:
+          description: A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.
+          type: string
+        approval_rules:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Limits that send a request for approval instead of refusing it. Approval cannot override permissions, the wallet balance or arrears.
+        claim_links_to_staff:
+          description: "If true, owners and agents can copy a payout's claim link. Each access is recorded, and payee_not_on_order applies to the account that claims with it: with require_approval, a link that an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it."
+          type: boolean
+        closed_wallet_stops:
+          description: Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets a profile leave that out.
+          type: boolean
+        code_before_approval:
+          description: Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.
+          type: boolean
+        currency:
+          description: ISO 4217 code of all amounts
+          type: string
+        customer_count_days:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Rolling period for customer_count_max. A day is 24 hours.
+        customer_count_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of a merchant's payouts to one customer within customer_count_days.
+        customer_daily_amount:
+          description: Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.
+          type: string
+        customer_required:
+          description: Every request must identify the customer.
+          type: boolean
+        duplicate_minutes:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.
+        eligible_entity_types:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Entity types of merchants that may open the service, whatever their mode.
+        eligible_modes:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are omitted, every merchant that is not listed as ineligible may.
+        expire_approval_hours:
+          description: How long after its request an unapproved payout expires.
+          format: int64
+          type: integer
+        expire_authorized_hours:
+          description: How long an authorized payout can be held back, by arrears or a suspended service, before it expires.
+          format: int64
+          type: integer
+        expire_claim_hours:
+          description: How long a customer has to claim a payout, or to correct an account that the provider rejected.
+          format: int64
+          type: integer
+        expire_sms_minutes:
+          description: How long after its last code an unconfirmed payout expires.
+          format: int64
+          type: integer
+        ineligible_entity_types:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Entity types that cannot open the service. This overrides the eligible lists.
+        ineligible_modes:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Cooperation modes that cannot open the service. This overrides the eligible lists.
+        label:
+          description: Display name for payouts. Each payout keeps the label that applied when it was requested.
+          type: string
+        merchant_daily_amount:
+          description: Maximum total of a merchant's payouts per day in its time zone.
+          type: string
+        name:
+          description: The name in the path. Required in YAML
+          type: string
+        name_unsettled:
+          description: A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.
+          type: boolean
+        order_count_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
+        order_percent_max:
+          description: Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.
+          type: string
+        order_required:
+          description: Every request must refer to an order that exists in the order source.
+          type: boolean
+        order_states:
+          anyOf:
+            - additionalProperties:
+                type: string
+              type: object
+            - enum:
+                - none
+              type: string
+          description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
+        order_states_denied:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states."
+        order_window_days:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.
+        owner_self_approval:
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
+          type: string
+        payee_customers_days:
+          description: Rolling period for payee_customers_max. A day is 24 hours.
+          format: int64
+          type: integer
+        payee_customers_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
+          description: Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.
+        payee_not_on_order:
+          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account."
+          type: string
+        payee_review_max:
+          description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
+          type: string
+        payee_source:
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
+          type: string
+        platform_approval_above:
+          description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
+          type: string
+        reason_labels:
+          anyOf:
+            - additionalProperties:
+                type: string
+              type: object
+            - enum:
+                - none
+              type: string
+          description: Display names for reasons, by code. Each payout keeps the label that applied when it was requested.
+        reasons_allowed:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Allowed payout reasons. If omitted, any reason that is not denied is allowed.
+        reasons_denied:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Denied payout reasons. This overrides reasons_allowed.
+        return_days:
+          description: How long after payment the money can come back. The bank's date counts, if it is known. A day is 24 hours.
+          format: int64
+          type: integer
+        rollout:
+          description: If true, only invited merchants may open the service. Merchants that already opened it are not affected.
+          type: boolean
+        self_after_sales_required:
+          description: The merchant must manage its own after-sales service.
+          type: boolean
+        sms_cover_max:
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
           type: string
         sms_cover_minutes_max:
           description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
@@ -10383,46 +10863,74 @@ components:
           description: Maximum total of exempt payouts per account per day; further payouts require a code.
           type: string
         sms_exempt_daily_count:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of exempt payouts per account per day; further payouts require a code.
-          format: int64
-          type: integer
         sms_exempt_max:
           description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
           type: string
         sms_exempt_phone_hours:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: How long the exemption and new covers are suspended after an account's phone number changes.
-          format: int64
-          type: integer
         sms_phone_day_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of codes per phone number in any 24 hours, across all merchants.
-          format: int64
-          type: integer
         sms_phone_failures_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of incorrect codes per phone number per day in the merchant's time zone, across all payouts.
-          format: int64
-          type: integer
         sms_phone_hour_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of codes per phone number in any 60 minutes, across all merchants.
-          format: int64
-          type: integer
         sms_resend_seconds:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Minimum interval between code requests.
-          format: int64
-          type: integer
         sms_seconds:
           description: How long a code is valid.
           format: int64
           type: integer
         sms_sends_max:
+          anyOf:
+            - format: int64
+              type: integer
+            - enum:
+                - none
+              type: string
           description: Maximum number of codes per payout. A code that no provider accepted counts toward neither this limit nor the phone limits.
-          format: int64
-          type: integer
         sms_tries:
           description: Incorrect attempts after which the payout is locked until a new code is requested.
           format: int64
           type: integer
         supervisor_approval_max:
-          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. With this key, a supervisor whose quota is disabled cannot approve either.
+          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. Unless it is none, a supervisor whose quota is disabled cannot approve either.
           type: string
         typed_orders:
           description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
@@ -10478,7 +10986,7 @@ components:
         name:
           type: string
         policy:
-          $ref: "#/components/schemas/StoredPolicy"
+          $ref: "#/components/schemas/PolicyDocument"
         published_at:
           description: Time of publication. Returned only in lists
           format: date-time
@@ -10829,6 +11337,7 @@ components:
             - agreement
             - phone
             - upheld
+            - empty_wallet
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -10970,6 +11479,9 @@ components:
           description: Expiry time, the time by which the customer must use a link, or the response deadline of a dispute
           format: date-time
           type: string
+        upheld:
+          description: For an approval, whether it pays no more than an upheld case has left owed
+          type: boolean
         yours:
           description: Whether the caller can act on this task
           type: boolean
@@ -11103,7 +11615,7 @@ components:
           minimum: 0
           type: integer
         keep_disabled:
-          description: Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED
+          description: Defaults to true. false also enables a disabled or deleted quota, with the warning STOP_LIFTED
           type: boolean
         monthly_amount:
           $ref: "#/components/schemas/Money"
@@ -11114,14 +11626,15 @@ components:
           description: Start from the suggested limits instead of the current ones
           type: boolean
         without:
-          description: Limits to remove
+          description: Limits to lift. A limit that is merely omitted stays
           items:
             enum:
               - per_payout
               - daily_amount
+              - daily_count
               - monthly_amount
             type: string
-          maxItems: 3
+          maxItems: 4
           type: array
       type: object
     QuotaPut:
@@ -11136,13 +11649,13 @@ components:
           minimum: 0
           type: integer
         keep_disabled:
-          description: Leave a disabled quota disabled. Otherwise it is enabled, with the warning STOP_LIFTED
+          description: "Has no effect: a disabled quota stays disabled"
           type: boolean
         monthly_amount:
           $ref: "#/components/schemas/Money"
         per_payout:
           $ref: "#/components/schemas/Money"
-          description: Maximum amount per payout. Omit for no limit
+          description: Maximum amount per payout
       type: object
     QuotaRemovedData:
       additionalProperties: true
@@ -11708,31 +12221,6 @@ components:
       required:
         - type
         - data
-      type: object
-    RecommendedSetting:
-      additionalProperties: false
-      properties:
-        effect:
-          description: What turning it on changes, also for programs
-          type: string
-        name:
-          examples:
-            - name_unsettled
-          type: string
-      required:
-        - name
-        - effect
-      type: object
-    RecommendedSettings:
-      additionalProperties: false
-      properties:
-        settings:
-          items:
-            $ref: "#/components/schemas/RecommendedSetting"
-          maxItems: 100
-          type: array
-      required:
-        - settings
       type: object
     Reconciliation:
       additionalProperties: false
@@ -13179,11 +13667,13 @@ components:
     Sandbox:
       additionalProperties: false
       properties:
+        no_rail:
+          description: "For a merchant: it has no rail although the sandbox is closed, so its requests are rejected"
+          type: boolean
         payouts:
-          description: "Which payouts go to the sandbox rail, which moves no money. some: those of merchants without a live rail"
+          description: "Which payouts go to the sandbox rail, which moves no money. none: a real rail is connected for any merchant"
           enum:
             - all
-            - some
             - none
           type: string
         replaced_at:
@@ -13196,6 +13686,25 @@ components:
       required:
         - payouts
         - sms
+      type: object
+    SandboxLeftovers:
+      additionalProperties: false
+      properties:
+        backfilled:
+          description: Merchants of amends backfill. No rail can be connected for them, nor for anybody unless the ledger is already live
+          items:
+            type: string
+          maxItems: 100000
+          type: array
+        live:
+          description: Whether the ledger is already live for others
+          type: boolean
+        top_ups:
+          description: Top-ups from before the first rail. A rail that takes effect at once needs keep_top_ups for them
+          items:
+            $ref: "#/components/schemas/SandboxTopUp"
+          maxItems: 100000
+          type: array
       type: object
     SandboxReplacedData:
       additionalProperties: true
@@ -13580,22 +14089,6 @@ components:
       required:
         - sessions
       type: object
-    SettingsChoice:
-      additionalProperties: false
-      properties:
-        accept:
-          description: Settings to turn on, even if they were declined earlier
-          items:
-            type: string
-          maxItems: 100
-          type: array
-        decline:
-          description: Settings to stop offering. Nothing is turned off. limits_missing:POLICY ends that condition for a policy, until it lacks something else. merchant_without_rail:MERCHANT ends that condition for a merchant. orders_redirected ends the search for orders that 0.10.0 may have redirected
-          items:
-            type: string
-          maxItems: 100
-          type: array
-      type: object
     Settlement:
       additionalProperties: false
       properties:
@@ -13835,6 +14328,10 @@ components:
           maxItems: 4096
           minItems: 1
           type: array
+        encoding:
+          description: Character encoding that the file was read in, if somebody had to name it
+          maxLength: 64
+          type: string
         id:
           description: Identifies this import of the file
           type: string
@@ -13903,6 +14400,10 @@ components:
           maxItems: 4096
           minItems: 1
           type: array
+        encoding:
+          description: Character encoding that the file was read in, if somebody had to name it
+          maxLength: 64
+          type: string
         movements:
           description: All transactions of an account statement with a closing balance, oldest first, for the bank reconciliation. Not returned
           items:
@@ -14810,6 +15311,12 @@ components:
             type: string
           maxItems: 16
           type: array
+        unstored:
+          description: Further order numbers that end with the text and are known only from recent payouts, such as those of typed orders
+          items:
+            type: string
+          maxItems: 20
+          type: array
         uploaded_at:
           description: If nothing matches, the time of the last recent upload or edit of the merchant's orders
           format: date-time
@@ -14909,7 +15416,7 @@ components:
           format: int64
           type: integer
         expire_claim_hours:
-          description: How long a customer has to claim a payout, or to correct an account that the provider rejected. Defaults to 168.
+          description: How long a customer has to claim a payout, or to correct an account that the provider rejected.
           format: int64
           type: integer
         expire_sms_minutes:
@@ -14951,7 +15458,7 @@ components:
           description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
           type: object
         order_states_denied:
-          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states."
           items:
             type: string
           type: array
@@ -14971,7 +15478,7 @@ components:
           format: int64
           type: integer
         payee_not_on_order:
-          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account. Defaults to allow, which amends doctor warns about."
+          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account."
           type: string
         payee_review_max:
           $ref: "#/components/schemas/StoredMoney"
@@ -15009,7 +15516,7 @@ components:
           type: boolean
         sms_cover_max:
           $ref: "#/components/schemas/StoredMoney"
-          description: Largest total that an owner can let one code cover, for payouts from the login session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
         sms_cover_minutes_max:
           description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
           format: int64
@@ -15062,7 +15569,7 @@ components:
           type: integer
         supervisor_approval_max:
           $ref: "#/components/schemas/StoredMoney"
-          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. With this key, a supervisor whose quota is disabled cannot approve either.
+          description: A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. Unless it is none, a supervisor whose quota is disabled cannot approve either.
         typed_orders:
           description: An agent can request a payout on an order that is not stored yet, by typing its total and customer. It always needs approval.
           type: boolean
@@ -15334,6 +15841,7 @@ components:
             - agreement
             - phone
             - upheld
+            - empty_wallet
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -15468,6 +15976,9 @@ components:
           description: Expiry time, the time by which the customer must use a link, or the response deadline of a dispute
           format: date-time
           type: string
+        upheld:
+          description: For an approval, whether it pays no more than an upheld case has left owed
+          type: boolean
         yours:
           description: Whether the caller can act on this task
           type: boolean
@@ -16273,7 +16784,7 @@ components:
           type: boolean
         stated_order:
           $ref: "#/components/schemas/StatedOrder"
-          description: For an approval, the figures that limit the payout, if its request has overruled the stored order's total or refund
+          description: For an approval, the figures that limit the payout, if its request's copy has a lower total or a larger refund than the stored order
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why the verification code was not sent, was not delivered or is no longer valid
@@ -16663,6 +17174,7 @@ components:
           io.amends.OrdersChanged.v1: "#/components/schemas/OrdersChangedWebhook"
           io.amends.OwnerChanged.v1: "#/components/schemas/OwnerChangedWebhook"
           io.amends.PaidElsewhereRecorded.v1: "#/components/schemas/PaidElsewhereRecordedWebhook"
+          io.amends.PaidElsewhereSourceChanged.v1: "#/components/schemas/PaidElsewhereSourceChangedWebhook"
           io.amends.PaidElsewhereWithdrawn.v1: "#/components/schemas/PaidElsewhereWithdrawnWebhook"
           io.amends.PayeeAsked.v1: "#/components/schemas/PayeeAskedWebhook"
           io.amends.PayoutApproved.v1: "#/components/schemas/PayoutApprovedWebhook"
@@ -16792,6 +17304,7 @@ components:
         - $ref: "#/components/schemas/OrdersChangedWebhook"
         - $ref: "#/components/schemas/OwnerChangedWebhook"
         - $ref: "#/components/schemas/PaidElsewhereRecordedWebhook"
+        - $ref: "#/components/schemas/PaidElsewhereSourceChangedWebhook"
         - $ref: "#/components/schemas/PaidElsewhereWithdrawnWebhook"
         - $ref: "#/components/schemas/PayeeAskedWebhook"
         - $ref: "#/components/schemas/PayoutApprovedWebhook"
@@ -17189,6 +17702,12 @@ paths:
               schema:
                 type: string
           description: Metrics in the Prometheus text format
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: The request is not a direct one on loopback, and has no token. It needs one that may use get-health
       security: []
       summary: Retrieve Prometheus metrics
       tags:
@@ -18181,23 +18700,8 @@ paths:
         - platform
   /v1/connections:go-live:
     post:
-      description: Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. A ledger with imported payouts keeps its log instead, and its tests are voided. Later requests wait for the switch; list-connections shows its result. Needs the administrator in person, and is recorded as an access change.
+      description: Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. A sandbox with imported payouts is refused. Later requests wait for the switch; list-connections shows its result. Needs the administrator in person, and is recorded as an access change.
       operationId: go-live
-      parameters:
-        - description: Start a new log although that drops imported payouts
-          explode: false
-          in: query
-          name: drop_imported
-          schema:
-            description: Start a new log although that drops imported payouts
-            type: boolean
-        - description: "With imported payouts: the top-ups that were recorded in the sandbox are real money"
-          explode: false
-          in: query
-          name: keep_top_ups
-          schema:
-            description: "With imported payouts: the top-ups that were recorded in the sandbox are real money"
-            type: boolean
       requestBody:
         content:
           application/json:
@@ -18660,6 +19164,8 @@ paths:
       summary: Retrieve the conditions that need attention, the version, the age of the backup and certificates
       tags:
         - operations
+      x-abilities:
+        - read-metrics
       x-roles:
         - platform
         - auditor
@@ -19307,7 +19813,7 @@ paths:
         - platform
     put:
       description: |-
-        Can be repeated with every change of the merchant. An owner with another ID is refused with MERCHANT_EXISTS: use change-owner first.
+        The same registration can be repeated. Another is refused with MERCHANT_EXISTS: use change-merchant for the profile, and change-owner for the owner.
 
         With a platform token:
 
@@ -19335,12 +19841,12 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: Respond with MERCHANT_EXISTS instead of replacing the profile of a registered merchant
+        - description: True if omitted. With false, replace the whole profile of a registered merchant, which clears every field that is omitted
           explode: false
           in: query
           name: register_only
           schema:
-            description: Respond with MERCHANT_EXISTS instead of replacing the profile of a registered merchant
+            description: True if omitted. With false, replace the whole profile of a registered merchant, which clears every field that is omitted
             type: boolean
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
@@ -19407,7 +19913,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Register a merchant or replace its profile
+      summary: Register a merchant
       tags:
         - merchants
         - common
@@ -23619,6 +24125,11 @@ paths:
           name: Amends-Actor
           schema:
             type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -23816,13 +24327,29 @@ paths:
             description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
             format: date-time
             type: string
-        - description: End time, exclusive, in the same format as from
+        - description: "End time, exclusive. A date without a time is refused: use through or before"
           explode: false
           in: query
           name: to
           schema:
-            description: End time, exclusive, in the same format as from
+            description: "End time, exclusive. A date without a time is refused: use through or before"
             format: date-time
+            type: string
+        - description: Last day in the merchant's time zone, inclusive. Alternative to to
+          explode: false
+          in: query
+          name: through
+          schema:
+            description: Last day in the merchant's time zone, inclusive. Alternative to to
+            maxLength: 10
+            type: string
+        - description: First day or time that is left out. Alternative to to
+          explode: false
+          in: query
+          name: before
+          schema:
+            description: First day or time that is left out. Alternative to to
+            maxLength: 64
             type: string
         - description: Month in the merchant's time zone. Alternative to from and to
           explode: false
@@ -24129,7 +24656,7 @@ paths:
         - finance
     post:
       description: |-
-        Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.
+        Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded. A request whose order field names another customer or account than the stored order gets 422 ORDER_CONFLICT. One whose order_no lacks the # or the zeros of a stored order, and that names no customer, gets 422 ORDER_AMBIGUOUS. Those two are not recorded, and leave the key unused.
 
         With a platform token:
 
@@ -24163,6 +24690,11 @@ paths:
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
+          schema:
+            type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
           schema:
             type: string
       requestBody:
@@ -24275,6 +24807,11 @@ paths:
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
+          schema:
+            type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
           schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
@@ -26077,6 +26614,11 @@ paths:
           name: Amends-Actor
           schema:
             type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -26807,9 +27349,21 @@ paths:
           schema:
             description: Evaluate each row as if the earlier rows had been applied, without recording anything
             type: boolean
+        - description: Do not request a row that would have repeats_payout or bounced_payout in a dry run. Its status is SKIPPED, and nothing is recorded
+          explode: false
+          in: query
+          name: skip_doubtful
+          schema:
+            description: Do not request a row that would have repeats_payout or bounced_payout in a dry run. Its status is SKIPPED, and nothing is recorded
+            type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
+          schema:
+            type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
           schema:
             type: string
       requestBody:
@@ -26886,6 +27440,11 @@ paths:
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
+          schema:
+            type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
           schema:
             type: string
       requestBody:
@@ -27058,6 +27617,11 @@ paths:
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
+          schema:
+            type: string
+        - description: "With Amends-Actor: your own ID of that person's login session, at most 256 ASCII characters. If the policy and the owner allow it, a code that is entered in the session covers its further payouts, under the same key. Only a hash is recorded"
+          in: header
+          name: Amends-Session
           schema:
             type: string
       requestBody:
@@ -27293,7 +27857,7 @@ paths:
         - owner
   /v1/merchants/{merchant}/payouts:void-tests:
     post:
-      description: Going live voids a merchant's tests, but releases up to 0.9.0 kept them. Real and imported payouts stay. A call that failed halfway can be repeated.
+      description: Going live voids a merchant's tests, but earlier releases kept them. Real and imported payouts stay. A call that failed halfway can be repeated.
       operationId: void-tests
       parameters:
         - description: Merchant ID
@@ -28329,6 +28893,7 @@ paths:
         - viewer
         - finance
     patch:
+      description: Changes only the limits that the request names; without lifts one. An agent's first quota is enabled. A disabled quota stays disabled until enable-quota, and a deleted one is set again only with keep_disabled false.
       operationId: change-quota
       parameters:
         - description: Merchant ID
@@ -28421,7 +28986,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Update the given limits and enable the quota
+      summary: Update limits of an agent's quota
       tags:
         - quotas
       x-abilities:
@@ -28430,13 +28995,15 @@ paths:
         - owner
     put:
       description: |-
+        Changes only the limits that the request names; without lifts one. An agent's first quota is enabled. A disabled quota stays disabled until enable-quota, and a deleted one is set again only with keep_disabled false.
+
         With a platform token:
 
         ```sh
         curl -X PUT "$URL/v1/merchants/m1/quotas/amy" \
           -H "Authorization: Bearer $TOKEN" \
           -H 'Amends-Actor: owner' \
-          --json '{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20,"keep_disabled":true}'
+          --json '{"per_payout":{"amount":"50.00","currency":"CNY"},"daily_count":20}'
         ```
       operationId: set-quota
       parameters:
@@ -28485,9 +29052,8 @@ paths:
                 amount: "50.00"
                 currency: CNY
               daily_count: 20
-              keep_disabled: true
             schema:
-              $ref: "#/components/schemas/QuotaPut"
+              $ref: "#/components/schemas/QuotaPatch"
         required: true
       responses:
         "200":
@@ -28536,7 +29102,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Replace and enable an agent's quota
+      summary: Set limits of an agent's quota
       tags:
         - quotas
         - common
@@ -29702,7 +30268,7 @@ paths:
         - finance
     put:
       description: |-
-        Records the accepted version, who accepted it and when.
+        Records the accepted version, who accepted it and when. A dry run tells whether the merchant is eligible, with the same refusals.
 
         With a platform token:
 
@@ -29731,6 +30297,13 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: "Decide as usual, but record nothing: neither the acceptance nor a refusal"
+          explode: false
+          in: query
+          name: dry_run
+          schema:
+            description: "Decide as usual, but record nothing: neither the acceptance nor a refusal"
+            type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
@@ -29972,7 +30545,7 @@ paths:
         - owner
   /v1/merchants/{merchant}/sms-cover:
     put:
-      description: A code then also covers further payouts of the login session that entered it, within the policy's sms_cover_max and sms_cover_minutes_max. A change ends all open covers. API tokens get no cover.
+      description: A code then also covers further payouts of the session that entered it, within the policy's sms_cover_max and sms_cover_minutes_max. A change ends all open covers. An API token or key gets a cover only for a session that it names in Amends-Session.
       operationId: set-sms-cover
       parameters:
         - description: Merchant ID
@@ -30692,6 +31265,28 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same
+          explode: false
+          in: query
+          name: brief
+          schema:
+            description: Leaves out what a decision needs, such as the customer, the account and the order's figures. The tasks and counts are the same
+            type: boolean
+        - description: A payout whose tasks have their details also with brief
+          explode: false
+          in: query
+          name: details_of
+          schema:
+            description: A payout whose tasks have their details also with brief
+            maxLength: 64
+            type: string
+        - description: "Adds tasks of the kind empty_wallet, except for agents: requests of the last 7 days that the wallet could not cover, once money has come in, and until their order has a payout"
+          explode: false
+          in: query
+          name: refusals
+          schema:
+            description: "Adds tasks of the kind empty_wallet, except for agents: requests of the last 7 days that the wallet could not cover, once money has come in, and until their order has a payout"
+            type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
@@ -31495,13 +32090,29 @@ paths:
             description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
             format: date-time
             type: string
-        - description: End time, exclusive, in the same format as from
+        - description: "End time, exclusive. A date without a time is refused: use through or before"
           explode: false
           in: query
           name: to
           schema:
-            description: End time, exclusive, in the same format as from
+            description: "End time, exclusive. A date without a time is refused: use through or before"
             format: date-time
+            type: string
+        - description: Last day in the merchant's time zone, inclusive. Alternative to to
+          explode: false
+          in: query
+          name: through
+          schema:
+            description: Last day in the merchant's time zone, inclusive. Alternative to to
+            maxLength: 10
+            type: string
+        - description: First day or time that is left out. Alternative to to
+          explode: false
+          in: query
+          name: before
+          schema:
+            description: First day or time that is left out. Alternative to to
+            maxLength: 64
             type: string
         - description: Month in the merchant's time zone. Alternative to from and to
           explode: false
@@ -31722,13 +32333,29 @@ paths:
             description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
             format: date-time
             type: string
-        - description: End time, exclusive, in the same format as from
+        - description: "End time, exclusive. A date without a time is refused: use through or before"
           explode: false
           in: query
           name: to
           schema:
-            description: End time, exclusive, in the same format as from
+            description: "End time, exclusive. A date without a time is refused: use through or before"
             format: date-time
+            type: string
+        - description: Last day in the merchant's time zone, inclusive. Alternative to to
+          explode: false
+          in: query
+          name: through
+          schema:
+            description: Last day in the merchant's time zone, inclusive. Alternative to to
+            maxLength: 10
+            type: string
+        - description: First day or time that is left out. Alternative to to
+          explode: false
+          in: query
+          name: before
+          schema:
+            description: First day or time that is left out. Alternative to to
+            maxLength: 64
             type: string
         - description: Month in the merchant's time zone. Alternative to from and to
           explode: false
@@ -31965,7 +32592,7 @@ paths:
         - finance
     post:
       description: |-
-        The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.
+        The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response. The endpoint is stopped when the caller's subject has no access left; replay-webhook resumes it.
 
         With a platform token:
 
@@ -32592,13 +33219,29 @@ paths:
             description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
             format: date-time
             type: string
-        - description: End time, exclusive, in the same format as from
+        - description: "End time, exclusive. A date without a time is refused: use through or before"
           explode: false
           in: query
           name: to
           schema:
-            description: End time, exclusive, in the same format as from
+            description: "End time, exclusive. A date without a time is refused: use through or before"
             format: date-time
+            type: string
+        - description: Last day in the merchant's time zone, inclusive. Alternative to to
+          explode: false
+          in: query
+          name: through
+          schema:
+            description: Last day in the merchant's time zone, inclusive. Alternative to to
+            maxLength: 10
+            type: string
+        - description: First day or time that is left out. Alternative to to
+          explode: false
+          in: query
+          name: before
+          schema:
+            description: First day or time that is left out. Alternative to to
+            maxLength: 64
             type: string
         - description: Month in the merchant's time zone. Alternative to from and to
           explode: false
@@ -32933,7 +33576,7 @@ paths:
         - finance
         - processor
     put:
-      description: Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced. The response lists the limits that end or get looser.
+      description: Send the policy as get-policy returns it, or as a policy file in YAML or JSON. An omitted protection gets its default, and the value none lifts one. An omission that would loosen the previous version is refused. The response lists the limits that end or get looser.
       operationId: publish-policy
       parameters:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
@@ -32968,7 +33611,7 @@ paths:
           application/json:
             schema:
               anyOf:
-                - $ref: "#/components/schemas/StoredPolicy"
+                - $ref: "#/components/schemas/PolicyDocument"
                 - $ref: "#/components/schemas/PolicyFile"
               type: object
           application/yaml:
@@ -33639,105 +34282,6 @@ paths:
       summary: Test the keys, clock, permissions and balance of live rails without paying
       tags:
         - rails
-      x-roles:
-        - platform
-  /v1/recommended-settings:
-    get:
-      operationId: list-recommended-settings
-      parameters:
-        - description: ETag of a cached response. Returns 304 if the response is unchanged
-          in: header
-          name: If-None-Match
-          schema:
-            type: string
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecommendedSettings"
-          description: OK
-          headers:
-            ETag:
-              description: Entity tag, for use in If-None-Match and If-Match
-              schema:
-                type: string
-        "304":
-          description: Not modified
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        "500":
-          $ref: "#/components/responses/InternalServerError"
-        "503":
-          $ref: "#/components/responses/ServiceUnavailable"
-        "507":
-          $ref: "#/components/responses/InsufficientStorage"
-      security:
-        - token: []
-      summary: List the settings that a new set-up has and this ledger lacks
-      tags:
-        - operations
-      x-roles:
-        - platform
-        - auditor
-        - viewer
-        - finance
-  /v1/recommended-settings:decide:
-    post:
-      description: Publishes a new version of each policy that lacks an accepted setting, and returns the settings that are still on offer. A request that failed halfway can be repeated.
-      operationId: decide-recommended-settings
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SettingsChoice"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecommendedSettings"
-          description: OK
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "408":
-          $ref: "#/components/responses/RequestTimeout"
-        "409":
-          $ref: "#/components/responses/Conflict"
-        "413":
-          $ref: "#/components/responses/RequestEntityTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableEntity"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        "500":
-          $ref: "#/components/responses/InternalServerError"
-        "503":
-          $ref: "#/components/responses/ServiceUnavailable"
-        "507":
-          $ref: "#/components/responses/InsufficientStorage"
-      security:
-        - token: []
-      summary: Turn recommended settings on, or decline them
-      tags:
-        - operations
       x-roles:
         - platform
   /v1/recovery:
@@ -34485,7 +35029,7 @@ paths:
         - finance
   /v1/tasks:
     get:
-      description: Breaks that belong to no merchant are listed by GET /v1/recovery. The tasks of the queue unpaid have the kinds that list-tasks gives them.
+      description: "Breaks that belong to no merchant are listed by GET /v1/recovery. The tasks of the queue unpaid have the kinds that list-tasks gives them. The queue underpaid has the upheld cases whose rest is still owed, earliest deadline first, as tasks of the kind dispute. Its pages may be short: follow the cursor."
       operationId: list-queue
       parameters:
         - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
@@ -34527,6 +35071,7 @@ paths:
               - break
               - dispute
               - unpaid
+              - underpaid
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
