@@ -11,7 +11,7 @@ import (
 // A key without its rule would be shown as refusing, although the policy lets an approver lift it.
 func TestEveryMainLimitHasItsRule(t *testing.T) {
 	t.Parallel()
-	p := defaults.OwnerPolicy("CNY")
+	p := defaults.OwnerPolicy("CNY", "", "en")
 	p.PlatformApprovalAbove, p.PayeeNotOnOrder, p.ApprovalRules = p.AmountMax, domain.PayeeRequireApproval, domain.Overridable
 	for _, l := range mainLimits(&p) {
 		if approvable(&p, l.key) == slices.Contains(thresholds, l.key) {

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
@@ -116,7 +117,7 @@ func showPolicies(v *visit, d *draft) (any, error) {
 		if len(all.Policies) > 0 {
 			name = ""
 		}
-		template := policy.Default(v.shopCurrency(""))
+		template := defaults.BuiltinPolicy(v.shopCurrency(""))
 		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(name, template))}
 	}
 	return view, nil

@@ -42,7 +42,7 @@ func Stock(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Langu
 	if err != nil {
 		return err
 	}
-	p := policy.Default(currency)
+	p := policy.Marketplace(currency)
 	platform, owner := domain.Actor{Role: domain.RolePlatform, ID: "demo"}, domain.Actor{Role: domain.RoleOwner, ID: Owner}
 	for _, step := range []struct {
 		key      string

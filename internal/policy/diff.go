@@ -76,6 +76,9 @@ func (k Key) same(old, new *domain.Policy) bool {
 		gone, come := k.entries(old, new)
 		return len(gone)+len(come) == 0
 	}
+	if k.BuiltIn > 0 {
+		return k.written(old) == k.written(new)
+	}
 	w := texts.In("en")
 	return k.Given(old) == k.Given(new) && k.words(w, old) == k.words(w, new)
 }

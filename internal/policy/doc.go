@@ -10,7 +10,7 @@
 //	order_count_max: 3
 //	reasons_allowed: [price_difference, shipping]
 //
-// A protection that it omits gets its default, and the value none lifts one. Parse
+// A key that it omits gets its default, and the value none lifts one. Parse
 // fills the defaults in, so a published policy is complete and never changes with
 // a release. Amounts and percentages stand in quotes, amounts with all
 // decimal digits of their currency, so that no YAML tool takes them for floating

@@ -14,14 +14,15 @@ import (
 )
 
 // Format writes a policy as a document without comments, its keys in the order of
-// Keys. A protection that it lacks is written as none, so Parse reads the same policy back.
+// Keys. A key whose default it lacks is written as none, so Parse reads the same policy back.
 func Format(name string, p domain.Policy) []byte {
 	var b bytes.Buffer
 	writeHead(&b, name, currencyOf(&p))
+	standard := Default(currencyOf(&p))
 	for _, k := range Keys() {
 		if k.Given(&p) {
 			k.write(&b, &p)
-		} else if k.Protects {
+		} else if k.isLifted(&p, &standard) {
 			fmt.Fprintf(&b, "%s: %s\n", k.Name, k.written(&p))
 		}
 	}

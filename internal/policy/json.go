@@ -14,16 +14,18 @@ import (
 
 var noneJSON = json.RawMessage(`"` + None + `"`)
 
-// JSON writes a policy for the API. A protection that it lacks is written as none, so publishing the
+// JSON writes a policy for the API. A key whose default it lacks is written as none, so publishing the
 // result gives the same policy.
 func JSON(p domain.Policy) json.RawMessage {
-	return withNone(&p, func(k Key) bool { return k.Protects })
+	standard := Default(currencyOf(&p))
+	return withNone(&p, func(k Key) bool { return k.isLifted(&p, &standard) })
 }
 
 // CompleteJSON is JSON with none for every limit that the policy lacks, so that it can replace a version
 // that has more.
 func CompleteJSON(p domain.Policy) json.RawMessage {
-	return withNone(&p, func(k Key) bool { return k.BuiltIn == 0 && k.isLiftable() })
+	standard := Default(currencyOf(&p))
+	return withNone(&p, func(k Key) bool { return k.isLifted(&p, &standard) || k.BuiltIn == 0 && k.isLiftable() })
 }
 
 func withNone(p *domain.Policy, mentions func(Key) bool) json.RawMessage {
@@ -36,8 +38,8 @@ func withNone(p *domain.Policy, mentions func(Key) bool) json.RawMessage {
 			b = append(b, ',')
 		}
 		value := noneJSON
-		if k.Kind() == Flag {
-			value = encode(false)
+		if k.Kind() == Flag || k.BuiltIn > 0 {
+			value = json.RawMessage(k.written(p))
 		}
 		b = fmt.Appendf(b, "%q:%s", k.Name, value)
 	}

@@ -6,7 +6,6 @@ import (
 	"sort"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 // Kind says how the value of a key is written.
@@ -44,13 +43,12 @@ type Key struct {
 	Example string // in YAML, for a key that the default policy leaves out
 	More    Effect // of a greater value, or of one more entry
 
-	// Protects says that a document that omits the key gets its default.
-	Protects bool
-	// AbsentIsTightest says that leaving it out is the strictest, as of an
-	// exemption. Otherwise what is left out does not limit.
+	// AbsentIsTightest says that none is the strictest value, as of an exemption. Otherwise none does not limit.
 	AbsentIsTightest bool
-	// BuiltIn is what holds where a count is left out; 0 if nothing does.
+	// BuiltIn is what holds where a stored policy lacks a count; 0 if nothing does.
 	BuiltIn int
+	// Needs names the key without which this one has no default.
+	Needs string
 
 	field   func(*domain.Policy) any // a pointer to the field
 	choices func() []string          // the values that a text may have, in order from the default; nil: any
@@ -159,9 +157,6 @@ func currencyOf(p *domain.Policy) domain.Currency {
 	}
 	return ""
 }
-
-// counted is a count with its unit, in English: "1 payout", "90 days".
-func (k Key) counted(n int) string { return counted(texts.In("en"), n, k.Unit) }
 
 // Units of counts.
 const (

@@ -6,7 +6,7 @@ const sectionPayee = "Payee accounts"
 
 var payeeKeys = []Key{
 	{
-		Name: "payee_not_on_order", Section: sectionPayee, More: Tighter, Protects: true, choices: domain.PayeeModes,
+		Name: "payee_not_on_order", Section: sectionPayee, More: Tighter, choices: domain.PayeeModes,
 		Meaning: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: " +
 			"allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. " +
 			"The owner's own request needs no approval, but needs a code if the order has a different account.",
@@ -17,11 +17,11 @@ var payeeKeys = []Key{
 		Name: "payee_source", Section: sectionPayee, Example: "order", choices: domain.PayeeSources,
 		Meaning: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). " +
 			"With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. " +
-			"With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account.",
+			"With any of these the sandbox needs an account, as a real rail does. With none, the sandbox pays without an account.",
 		field: func(p *domain.Policy) any { return &p.PayeeSource },
 	},
 	{
-		Name: "payee_customers_max", Section: sectionPayee, Unit: customers, More: Looser, Protects: true,
+		Name: "payee_customers_max", Section: sectionPayee, Unit: customers, More: Looser,
 		Meaning: "Maximum number of a merchant's customers paid to one account within payee_customers_days. " +
 			"Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.",
 		Reason: "a family may share an account; more customers than that suggest fraud",

@@ -12,24 +12,24 @@ const (
 var exemptionKeys = []Key{
 	{
 		Name: "sms_exempt_max", Section: sectionExemption, More: Looser, AbsentIsTightest: true,
-		Meaning: "Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.",
+		Meaning: "Largest amount that an owner can exempt from SMS verification. With none, no exemption is allowed.",
 		Reason:  "this covers most small payouts; nothing is exempt until the owner enables it",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptMax },
 	},
 	{
-		Name: "sms_exempt_daily_count", Section: sectionExemption, Unit: payouts, More: Looser, Protects: true,
+		Name: "sms_exempt_daily_count", Section: sectionExemption, Unit: payouts, More: Looser,
 		Meaning: "Maximum number of exempt payouts per account per day; further payouts require a code.",
 		Reason:  "a per-payout threshold alone can be bypassed by splitting a payout",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptDailyCount },
 	},
 	{
-		Name: "sms_exempt_daily_amount", Section: sectionExemption, More: Looser, Protects: true,
+		Name: "sms_exempt_daily_amount", Section: sectionExemption, More: Looser,
 		Meaning: "Maximum total of exempt payouts per account per day; further payouts require a code.",
 		Reason:  "a per-payout threshold alone can be bypassed by splitting a payout",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptDailyAmount },
 	},
 	{
-		Name: "sms_exempt_phone_hours", Section: sectionExemption, Unit: hours, More: Tighter, Protects: true,
+		Name: "sms_exempt_phone_hours", Section: sectionExemption, Unit: hours, More: Tighter,
 		Meaning: "How long the exemption and new covers are suspended after an account's phone number changes.",
 		Reason:  "changing the phone number is a common step in an account takeover",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptPhoneHours },
@@ -40,7 +40,7 @@ var smsKeys = []Key{
 	{
 		Name: "sms_cover_max", Section: sectionSMS, More: Looser, AbsentIsTightest: true, Example: `"2000.00"`,
 		Meaning: "Largest total that an owner can let one code cover, for payouts from the session that entered it. " +
-			"If omitted, a code confirms only the payouts that it was sent for.",
+			"With none, a code confirms only the payouts that it was sent for.",
 		field: func(p *domain.Policy) any { return &p.SMSCoverMax },
 	},
 	{
@@ -67,31 +67,31 @@ var smsKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.SMSTries },
 	},
 	{
-		Name: "sms_resend_seconds", Section: sectionSMS, Unit: seconds, More: Tighter, Protects: true,
+		Name: "sms_resend_seconds", Section: sectionSMS, Unit: seconds, More: Tighter,
 		Meaning: "Minimum interval between code requests.",
 		Reason:  "the strictest of the carriers' rules",
 		field:   func(p *domain.Policy) any { return &p.SMSResendSeconds },
 	},
 	{
-		Name: "sms_sends_max", Section: sectionSMS, Unit: codes, More: Looser, Protects: true,
+		Name: "sms_sends_max", Section: sectionSMS, Unit: codes, More: Looser,
 		Meaning: "Maximum number of codes per payout. A code that no provider accepted counts toward neither this limit nor the phone limits.",
 		Reason:  "the strictest of the carriers' rules",
 		field:   func(p *domain.Policy) any { return &p.SMSSendsMax },
 	},
 	{
-		Name: "sms_phone_hour_max", Section: sectionSMS, Unit: codes, More: Looser, Protects: true,
+		Name: "sms_phone_hour_max", Section: sectionSMS, Unit: codes, More: Looser,
 		Meaning: "Maximum number of codes per phone number in any 60 minutes, across all merchants.",
 		Reason:  "the strictest of the carriers' rules",
 		field:   func(p *domain.Policy) any { return &p.SMSPhoneHourMax },
 	},
 	{
-		Name: "sms_phone_day_max", Section: sectionSMS, Unit: codes, More: Looser, Protects: true,
+		Name: "sms_phone_day_max", Section: sectionSMS, Unit: codes, More: Looser,
 		Meaning: "Maximum number of codes per phone number in any 24 hours, across all merchants.",
 		Reason:  "the strictest of the carriers' rules",
 		field:   func(p *domain.Policy) any { return &p.SMSPhoneDayMax },
 	},
 	{
-		Name: "sms_phone_failures_max", Section: sectionSMS, Unit: tries, More: Looser, Protects: true,
+		Name: "sms_phone_failures_max", Section: sectionSMS, Unit: tries, More: Looser,
 		Meaning: "Maximum number of incorrect codes per phone number per day in the merchant's time zone, across all payouts.",
 		Reason:  "20 guesses a day at a 6-digit code have a 2 in 100,000 chance of success",
 		field:   func(p *domain.Policy) any { return &p.SMSPhoneFailures },
@@ -108,13 +108,13 @@ var timeKeys = []Key{
 	{
 		Name: "expire_approval_hours", Section: sectionTime, Unit: hours, BuiltIn: domain.DefaultExpireApprovalHours,
 		Meaning: "How long after its request an unapproved payout expires.",
-		Reason:  "funds must not stay reserved indefinitely; the template's 96 hours reach from Friday morning to Monday evening",
+		Reason:  "funds must not stay reserved indefinitely; 96 hours reach from Friday morning to Monday evening",
 		field:   func(p *domain.Policy) any { return &p.ExpireApprovalHours },
 	},
 	{
 		Name: "expire_authorized_hours", Section: sectionTime, Unit: hours, BuiltIn: domain.DefaultExpireAuthorizedHours,
 		Meaning: "How long an authorized payout can be held back, by arrears or a suspended service, before it expires.",
-		Reason:  "funds must not stay reserved indefinitely; the template's 96 hours span a weekend",
+		Reason:  "funds must not stay reserved indefinitely; 96 hours span a weekend",
 		field:   func(p *domain.Policy) any { return &p.ExpireAuthorizedHours },
 	},
 	{

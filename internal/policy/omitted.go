@@ -1,7 +1,6 @@
 package policy
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -12,41 +11,37 @@ import (
 // None is the value that lifts a limit.
 const None = "none"
 
-// approvable has the limits that an approval overrides by default, by their rule.
-var approvable = []struct {
-	rule domain.Rule
-	keys []string
-}{
-	{domain.RuleAmountAboveMax, []string{"amount_max"}},
-	{domain.RuleCustomerLimitExceeded, []string{"customer_daily_amount", "customer_count_max"}},
-}
-
-// Protect returns the policy with the defaults of the named protections, where it lacks them. A limit
-// brings what makes it bearable: an approval in place of a refusal, and the floor of approval_percent.
-func Protect(p domain.Policy, c domain.Currency, names ...string) domain.Policy {
-	standard := domain.DefaultPolicy(c)
-	given, filled := map[string]bool{}, map[string]bool{}
-	for _, k := range Keys() {
-		given[k.Name] = k.Given(&p)
-		if k.Protects && !given[k.Name] && slices.Contains(names, k.Name) {
-			k.copy(&p, &standard)
-			filled[k.Name] = true
-		}
-	}
-	for _, a := range approvable {
-		isFirm := slices.ContainsFunc(a.keys, func(key string) bool { return given[key] }) // the rule would soften that limit too
-		isNew := slices.ContainsFunc(a.keys, func(key string) bool { return filled[key] })
-		if isNew && !isFirm && !slices.Contains(p.ApprovalRules, a.rule) {
-			p.ApprovalRules = append(slices.Clip(p.ApprovalRules), a.rule)
-		}
-	}
-	if filled["approval_percent"] {
-		p.ApprovalFloor = cmp.Or(p.ApprovalFloor, standard.ApprovalFloor)
-	}
-	if filled["customer_count_days"] && p.CustomerCountMax == 0 { // the limit is lifted, and a period alone is invalid
-		p.CustomerCountDays = 0
+// Default has the value of each key that a document omits. Who is eligible, and under which agreement, is the
+// platform's to say: a default there would lock an ordinary shop out.
+func Default(c domain.Currency) domain.Policy {
+	p := domain.DefaultPolicy(c)
+	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
+	p.SelfAfterSales, p.WalletRequired = false, false
+	if c != "CNY" { // the labels are Chinese
+		p.Label, p.ReasonLabels = "", nil
 	}
 	return p
+}
+
+// WithDefault returns the policy with the default of one key, if it lacks that key.
+func WithDefault(p domain.Policy, c domain.Currency, name string) domain.Policy {
+	if k := keyNamed(name); !k.Given(&p) {
+		k.copy(&p, new(Default(c)))
+	}
+	return p
+}
+
+func keyNamed(name string) Key {
+	all := Keys()
+	return all[slices.IndexFunc(all, func(k Key) bool { return k.Name == name })]
+}
+
+// DefaultValue is the key's default as a document has it.
+func (k Key) DefaultValue(c domain.Currency) string { return k.written(new(Default(c))) }
+
+// isLifted reports whether a policy lacks the key, although omitting it would give it another value.
+func (k Key) isLifted(p, standard *domain.Policy) bool {
+	return !k.Given(p) && !k.same(p, standard)
 }
 
 // lifts reports whether the document gives a key as none.
@@ -58,21 +53,15 @@ func (d *document) lifts(k Key) bool {
 // isLiftable is false for a key that has none among its ordinary values.
 func (k Key) isLiftable() bool { return k.choices == nil || !slices.Contains(k.choices(), None) }
 
-// omitted names the protections that the document does not mention.
-func (d *document) omitted() (names []string) {
-	for _, k := range Keys() {
-		if k.Protects && !d.top.Has(k.Name) {
-			names = append(names, k.Name)
-		}
-	}
-	return names
-}
-
-// fill gives the omitted protections their defaults.
+// fill gives the omitted keys their defaults.
 func (d *document) fill() {
-	d.policy = Protect(d.policy, d.currency, d.omitted()...)
-	for _, k := range Keys() {
-		if d.lifts(k) {
+	standard := Default(d.currency)
+	omitted := slices.DeleteFunc(Keys(), func(k Key) bool { return d.top.Has(k.Name) })
+	for _, k := range omitted {
+		k.copy(&d.policy, &standard)
+	}
+	for _, k := range omitted {
+		if k.Needs != "" && !keyNamed(k.Needs).Given(&d.policy) {
 			k.clear(&d.policy)
 		}
 	}
@@ -81,30 +70,32 @@ func (d *document) fill() {
 	}
 }
 
-// Omissions returns a mistake for each key whose omission from a valid document would loosen the
-// previous version of its policy. Whoever means that has to write it.
+// Omissions returns a mistake for each key whose omission from a valid document would loosen the previous
+// version of its policy, or take reasons away that it allows. Whoever means that has to write it.
 func Omissions(file string, data []byte, previous domain.Policy) []Mistake {
 	var noted yamlnode.Mistakes
 	d := readDocument(file, data, &noted)
 	if noted.Count() > 0 {
 		return noted.First
 	}
-	// What comes with a limit that the previous version lacked loosens nothing.
-	previous = Protect(previous, cmp.Or(d.currency, currencyOf(&previous)), d.omitted()...)
 	for _, k := range Keys() {
-		if d.top.Has(k.Name) || !k.omissionLoosens(&previous, &d.policy) {
-			continue
+		if !d.top.Has(k.Name) && k.mustBeNamed(&previous, &d.policy) {
+			d.reader.Mistakes.Add(d.start(), "%s is omitted, so it would change to its default; write %s: %s to keep it, or give its new value",
+				k.Name, k.Name, k.written(&previous))
 		}
-		d.reader.Mistakes.Add(d.start(), "%s is omitted, which would loosen the published version; write %s: %s to keep it, or give its new value",
-			k.Name, k.Name, k.written(&previous))
 	}
 	return noted.First
 }
 
-func (k Key) omissionLoosens(old, new *domain.Policy) bool {
+func (k Key) mustBeNamed(old, new *domain.Policy) bool {
 	const byTwoLists = "eligible_" // they work together, so neither has an effect of its own
-	if strings.HasPrefix(k.Name, byTwoLists) && k.Given(old) {
+	switch {
+	case strings.HasPrefix(k.Name, byTwoLists) && k.Given(old):
 		return len(new.EligibleModes)+len(new.EligibleTypes) == 0
+	case k.Name == "reasons_allowed": // a shop's own reasons would be refused
+		return !k.same(old, new)
+	case k.Needs == "approval_percent" && old.ApprovalPercent == nil: // the floor of a new limit loosens nothing
+		return false
 	}
 	return k.loosens(old, new)
 }

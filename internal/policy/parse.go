@@ -22,7 +22,7 @@ const (
 
 // Parse reads a document. file is what mistakes call it. With mistakes, which are
 // in the order of reading and at most yamlnode.MaxMistakes, the policy must not be
-// used; without, it has the defaults of the omitted protections, and can be published as it is.
+// used; without, it has the defaults of the omitted keys, and can be published as it is.
 func Parse(file string, data []byte) (name string, p domain.Policy, mistakes []Mistake) {
 	var noted yamlnode.Mistakes
 	d := readDocument(file, data, &noted)

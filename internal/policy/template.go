@@ -16,14 +16,14 @@ const TemplateName = "standard"
 // templateWidth is how many characters a line of comment has at most.
 const templateWidth = 100
 
-// Default is domain.DefaultPolicy as the service publishes it: with the current agreement.
-func Default(c domain.Currency) domain.Policy {
+// Marketplace is Default with a marketplace's rules on who is eligible, and the current agreement.
+func Marketplace(c domain.Currency) domain.Policy {
 	p := domain.DefaultPolicy(c)
 	p.AgreementVersion = domain.DefaultAgreement
 	return p
 }
 
-// Template is a document with the default policy, scaled to a currency, each key with
+// Template is a document with the policy Marketplace, scaled to a currency, each key with
 // what it means and why its default is what it is. What the default leaves out
 // stands there as a comment. An *domain.Invalid error says that ISO 4217 does not
 // list the currency.
@@ -31,12 +31,12 @@ func Template(c domain.Currency) ([]byte, error) {
 	if _, ok := c.Scale(); !ok {
 		return nil, &domain.Invalid{Field: "currency", Why: strconv.Quote(string(c)) + " is not an ISO 4217 code, such as CNY"}
 	}
-	p := Default(c)
+	p := Marketplace(c)
 	var b bytes.Buffer
 	for _, paragraph := range []string{
 		"Platform policy: the rules and limits that apply to payouts.",
-		"A protection that is omitted or commented out gets the default shown here; to lift it, give it the value " +
-			"none. Any other omitted key is off, unless its description says otherwise. Limits are inclusive: a value equal to the limit passes.",
+		"A key that is omitted or commented out gets its default, and the value none lifts it. Each value here is the default, " +
+			"unless its comment names another. Limits are inclusive: a value equal to the limit passes.",
 		"Quote amounts and percentages, but not other numbers. Write amounts with all the currency's decimal places.",
 	} {
 		comment(&b, paragraph)
@@ -57,7 +57,7 @@ func Template(c domain.Currency) ([]byte, error) {
 			fmt.Fprintf(&b, "\n# ---- %s ----\n", section)
 		}
 		b.WriteString("\n")
-		k.explain(&b, k.Given(&p))
+		k.explain(&b, &p)
 		if k.Given(&p) {
 			k.write(&b, &p)
 		} else {
@@ -75,30 +75,18 @@ func conversion(c domain.Currency) string {
 }
 
 // explain writes what stands above a key.
-func (k Key) explain(b *bytes.Buffer, given bool) {
+func (k Key) explain(b *bytes.Buffer, shown *domain.Policy) {
 	comment(b, k.Meaning)
 	if k.Kind() == Count {
 		least, most := k.Range()
-		comment(b, fmt.Sprintf("A number of %s, %d to %d.%s", k.Unit, least, most, k.ifAbsent()))
+		comment(b, fmt.Sprintf("A number of %s, %d to %d.", k.Unit, least, most))
 	}
-	if k.Protects {
-		comment(b, "A protection: if omitted, it gets this default.")
+	if standard := Default(currencyOf(shown)); !k.Given(shown) || !k.same(shown, &standard) {
+		comment(b, "Default: "+k.written(&standard)+".")
 	}
-	switch {
-	case k.Reason == "":
-	case given:
+	if k.Reason != "" {
 		comment(b, "Why: "+k.Reason+".")
-	default:
-		comment(b, "Default: omitted. Why: "+k.Reason+".")
 	}
-}
-
-// ifAbsent says what holds where a count is left out, if something does.
-func (k Key) ifAbsent() string {
-	if k.BuiltIn == 0 {
-		return ""
-	}
-	return " Defaults to " + strconv.Itoa(k.BuiltIn) + "."
 }
 
 // example is a value for a key that the default leaves out. An example amount has

@@ -13,7 +13,7 @@ import (
 func (d *document) set(k Key) {
 	if d.lifts(k) {
 		if k.BuiltIn > 0 {
-			d.wrong(d.top.Text(k.Name), "%s cannot be none; give a number, such as %d", k.Name, k.BuiltIn)
+			d.wrong(d.top.Text(k.Name), "%s cannot be none; give a number, such as %s", k.Name, k.DefaultValue(d.currency))
 		}
 		return
 	}
@@ -103,7 +103,7 @@ func (d *document) count(k Key) int {
 	case err != nil || strconv.Itoa(n) != text.Value || n < 0:
 		d.wrong(text, "%s: %q is not a whole number, such as 3", k.Name, text.Value)
 	case n == 0 && k.BuiltIn > 0:
-		d.wrong(text, "%s cannot be 0; omit the key for the default of %s", k.Name, k.counted(k.BuiltIn))
+		d.wrong(text, "%s cannot be 0; omit the key for the default of %s %s", k.Name, k.DefaultValue(d.currency), k.Unit)
 	case n == 0:
 		d.wrong(text, "%s cannot be 0; write none for no limit", k.Name)
 	default:

@@ -36,7 +36,7 @@ func (all eventSchemas) describePolicy(doc *huma.OpenAPI) {
 		}
 		all["StoredPolicy"].Properties[k.Name].Description = k.Meaning
 		file.Properties[k.Name] = orNone(file.Properties[k.Name], k)
-		if k.Protects { // a response omits any other limit that is off
+		if k.DefaultValue("CNY") != policy.None { // a response omits any other limit that is off
 			document.Properties[k.Name] = orNone(document.Properties[k.Name], k)
 		}
 		file.Properties[k.Name].Description, document.Properties[k.Name].Description = k.Meaning, k.Meaning

@@ -73,11 +73,11 @@ func (a *App) setUpEvents(ctx context.Context, h datadir.Home) (eventstore.Store
 
 func copySetUp(ctx context.Context, from *call.Session, to eventstore.Store) error {
 	types := append(upgrade.EventTypes(), domain.TypeName(domain.RailWentLive{}), domain.TypeName(domain.SMSWentLive{}))
-	meta, err := domain.AppendMeta(nil, &domain.Meta{}, 0, 1)
-	if err != nil {
-		return err
-	}
 	for e, err := range from.Events(ctx, client.EventFilter{Types: types}) {
+		if err != nil {
+			return err
+		}
+		meta, err := domain.AppendMeta(nil, &domain.Meta{Actor: domain.ParseActor(e.Actor)}, 0, 1)
 		if err != nil {
 			return err
 		}

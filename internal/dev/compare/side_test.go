@@ -104,11 +104,7 @@ const setupCallers = 32
 // createLedger runs the setup commands before it registers the merchants.
 func (s *side) createLedger(ctx context.Context, home string, merchants int, setup ...[]string) (err error) {
 	file := filepath.Join(s.dir, "policy.yaml")
-	template, err := s.command(ctx, home, "policy", "show", "--template")
-	if err != nil {
-		return err
-	}
-	if err := os.WriteFile(file, []byte(testpolicy.Short(policy, template.out)), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(testpolicy.Short(policy)), 0o600); err != nil {
 		return err
 	}
 	for _, args := range append([][]string{{"policy", "publish", file}}, setup...) {

@@ -4,11 +4,12 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 const builtinPrefix = "builtin-"
 
-// BuiltinName names the policy of a merchant that is registered without one.
+// BuiltinName names the default policy of a currency that the policy standard is not in.
 func BuiltinName(c domain.Currency) string { return builtinPrefix + string(c) }
 
 // IsBuiltin reports whether a name is the BuiltinName of a currency.
@@ -18,11 +19,9 @@ func IsBuiltin(name string) bool {
 	return prefixed && known
 }
 
-// BuiltinPolicy is published under BuiltinName.
+// BuiltinPolicy is the default with the current agreement. It is published where a merchant needs a policy and has none.
 func BuiltinPolicy(c domain.Currency) domain.Policy {
-	p := ShopPolicy(c)
-	if c != "CNY" { // the labels are Chinese
-		p.Label, p.ReasonLabels = "", nil
-	}
+	p := policy.Default(c)
+	p.AgreementVersion = domain.DefaultAgreement
 	return p
 }

@@ -1,4 +1,4 @@
-// Package defaults derives what new merchants start with from domain.DefaultPolicy. Each variant
+// Package defaults derives what new merchants start with from policy.Default. Each variant
 // differs from it only by an answer of the user.
 package defaults
 
@@ -7,21 +7,20 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// ShopPolicy is the default without a marketplace's eligibility rules, which would refuse a shop that
-// runs its own ledger.
-func ShopPolicy(c domain.Currency) domain.Policy {
-	p := policy.Default(c)
-	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
-	p.SelfAfterSales, p.WalletRequired = false, false
-	return p
-}
-
-// OwnerPolicy is ShopPolicy for an owner who administers the ledger alone. The console's set-up publishes it.
-func OwnerPolicy(c domain.Currency) domain.Policy {
-	p := ShopPolicy(c)
+// OwnerPolicy is BuiltinPolicy for an owner who administers the ledger alone, and has said how customers are paid.
+// Its labels are in the owner's language.
+func OwnerPolicy(c domain.Currency, payeeSource string, lang explain.Lang) domain.Policy {
+	p := BuiltinPolicy(c)
+	p.PayeeSource = payeeSource
+	p.ClaimLinksToStaff = true // no platform delivers its links, which WeChat needs too
+	p.Label, p.ReasonLabels = texts.In(string(lang)).Say("setup.policy.label"), map[string]string{}
+	for _, reason := range p.ReasonsAllowed {
+		p.ReasonLabels[reason] = explain.Label(lang, explain.Reason, reason) // unchanged, so that other languages still translate it
+	}
 	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
 	p.SMSCoverMax = &domain.Money{Minor: 10 * p.AmountMax.Minor, Currency: c}
 	p.TypedOrders = true                 // such a shop uploads its orders

@@ -24,6 +24,8 @@ type Plan struct {
 	Profiles []ProfileRepair
 	// OnlyMerchant gets the orders that are shared. It is "" if the ledger has several, or none.
 	OnlyMerchant string
+
+	parts []string // the IDs of those that it completes
 }
 
 // PolicyRepair is the next version of a policy.
@@ -40,7 +42,7 @@ func (s *survey) plan() *Plan {
 	if !s.isPending() {
 		return nil
 	}
-	plan := &Plan{}
+	plan := &Plan{parts: []string{approvalsID}}
 	currencies := map[string]map[domain.Currency]bool{} // of each policy's merchants
 	for _, id := range slices.Sorted(maps.Keys(s.merchants)) {
 		m := s.merchants[id]
@@ -59,7 +61,8 @@ func (s *survey) plan() *Plan {
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.policies)) {
 		p := s.policies[name]
-		if p.level >= safeLevel || p.isImporting() {
+		isChosen := p.level >= safeLevel && !p.byUpgrade
+		if isChosen || p.isImporting() {
 			continue
 		}
 		currency := defaults.CurrencyOf(&p.Policy)
@@ -69,6 +72,11 @@ func (s *survey) plan() *Plan {
 		if next := s.repair(p, currency); policy.Diff("en", p.Policy, next) != nil {
 			plan.Policies = append(plan.Policies, PolicyRepair{Was: p.PolicyPublished, Next: next})
 		}
+	}
+	if s.done[defaultsID] {
+		plan.Profiles, plan.OnlyMerchant = nil, ""
+	} else {
+		plan.parts = []string{defaultsID, approvalsID}
 	}
 	return plan
 }
@@ -80,22 +88,33 @@ func (p *storedPolicy) isImporting() bool {
 	return provisional.IsPolicy(p.Name) && p.Version == 1 && p.level >= limitsAfterImport
 }
 
-// repair adds the protections that 0.11.0 warned about. Any other omitted limit stays lifted. Without a
-// currency no amount is added, because it would lock out the merchants of all but one.
+// repair adds the protections that 0.11.0 warned about, and those against paying twice or above the order. Any other
+// omitted limit stays lifted. Without a currency no amount is added, because it would lock out the merchants of all but one.
 func (s *survey) repair(stored *storedPolicy, c domain.Currency) domain.Policy {
 	p := stored.Policy
-	add := func(key string, wanted bool) {
-		if next := policy.Protect(p, c, key); wanted && !s.declined[key] && next.Validate() == nil {
+	// An omission may have been meant, so a limit with a rule asks for an approval, and does not refuse.
+	add := func(key string, wanted bool, rules ...domain.Rule) {
+		next := policy.WithDefault(p, c, key)
+		if !wanted || s.declined[key] || policy.Diff("en", p, next) == nil {
+			return
+		}
+		rules = slices.DeleteFunc(rules, func(r domain.Rule) bool { return slices.Contains(p.ApprovalRules, r) })
+		next.ApprovalRules = slices.Concat(p.ApprovalRules, rules)
+		if next.Validate() == nil {
 			p = next
 		}
 	}
-	basics := !s.declined[stored.gapName()]
-	add("amount_max", basics && c != "")
-	add("order_states_denied", basics)
-	add("name_unsettled", true)
-	add("payee_not_on_order", true)
-	add("supervisor_approval_max", p.AmountMax != nil)
-	add("closed_wallet_stops", !p.WalletRequired)
+	if !s.done[defaultsID] {
+		basics := !s.declined[stored.gapName()]
+		add("amount_max", basics && c != "", domain.RuleAmountAboveMax)
+		add("order_states_denied", basics)
+		add("name_unsettled", true)
+		add("payee_not_on_order", true)
+		add("supervisor_approval_max", p.AmountMax != nil)
+		add("closed_wallet_stops", !p.WalletRequired)
+	}
+	add("order_percent_max", true, domain.RuleOrderAmountExceeded)
+	add("duplicate_minutes", true, domain.RuleDuplicateSuspected)
 	return p
 }
 
@@ -108,7 +127,7 @@ type GiveOrders func(ctx context.Context, merchant string, limits *domain.Policy
 // and apply that. Several nodes may apply theirs at once.
 func (p *Plan) Apply(ctx context.Context, l *ledger.Ledger, give GiveOrders) error {
 	do := func(r ledger.Request) error {
-		r.Key, r.Actor = doneID+"/"+r.Key, upgrader
+		r.Key, r.Actor = approvalsID+"/"+r.Key, upgrader
 		if _, err := workflow.Do(ctx, l, r); err != nil {
 			return fmt.Errorf("%s: %w", domain.CommandName(r.Command), err)
 		}
@@ -132,7 +151,12 @@ func (p *Plan) Apply(ctx context.Context, l *ledger.Ledger, give GiveOrders) err
 			return err
 		}
 	}
-	return do(ledger.Request{Key: "done", Command: domain.RecordAccess{Action: domain.AccessConnectionSaved, Interface: "upgrade", ID: doneID}})
+	for _, id := range p.parts {
+		if err := do(ledger.Request{Key: id, Command: domain.RecordAccess{Action: domain.AccessConnectionSaved, Interface: "upgrade", ID: id}}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // requests leaves out what somebody has changed since the plan was read.

@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"iter"
@@ -24,23 +25,27 @@ const (
 	declinedID = "recommended/declined/"
 )
 
-// doneID records the upgrade in the same way.
-const doneID = "upgrade/safe-defaults"
+// The upgrade has two parts, and records each in the same way. Release 0.12.0 made only the first.
+const (
+	defaultsID  = "upgrade/safe-defaults"
+	approvalsID = "upgrade/approvals"
+)
 
 // survey folds the events that a Plan depends on. Its zero value is ready.
 type survey struct {
 	level     int
-	upgraded  bool // a release below safeLevel has published a policy
-	done      bool
+	upgraded  bool            // a release below safeLevel has published a policy
+	done      map[string]bool // by the part's ID
 	declined  map[string]bool
 	policies  map[string]*storedPolicy
 	merchants map[string]*merchant
 }
 
 type storedPolicy struct {
-	domain.PolicyPublished     // the latest version
-	level                  int // of the ledger, when that version was published
-	gapSince               int // the version from which on it has lacked the same basic limits
+	domain.PolicyPublished      // the latest version
+	level                  int  // of the ledger, when that version was published
+	byUpgrade              bool // nobody has chosen what it lacks
+	gapSince               int  // the version from which on it has lacked the same basic limits
 }
 
 type merchant struct {
@@ -58,20 +63,17 @@ func merchantTypes() []string {
 }
 
 // note folds a stored event. The events of each stream must come in order.
-func (s *survey) note(stream, eventType string, version int, data []byte) error {
-	event, err := domain.Decode(eventType, version, data)
-	if err != nil {
-		return fmt.Errorf("read %s of %s: %w", eventType, stream, err)
-	}
+func (s *survey) note(stream string, event domain.Event, by domain.Actor) {
 	if s.policies == nil {
 		s.declined, s.policies, s.merchants = map[string]bool{}, map[string]*storedPolicy{}, map[string]*merchant{}
+		s.done = map[string]bool{}
 	}
 	id, _ := domain.MerchantOfStream(stream)
 	switch e := event.(type) {
 	case domain.NewerReleaseRequired:
 		s.level = max(s.level, e.Level)
 	case domain.PolicyPublished:
-		next := &storedPolicy{PolicyPublished: e, level: s.level, gapSince: e.Version}
+		next := &storedPolicy{PolicyPublished: e, level: s.level, byUpgrade: by == upgrader, gapSince: e.Version}
 		if was := s.policies[e.Name]; was != nil && gapOf(&was.Policy) == gapOf(&e.Policy) {
 			next.gapSince = was.gapSince
 		}
@@ -85,14 +87,13 @@ func (s *survey) note(stream, eventType string, version int, data []byte) error 
 	case domain.PolicyAdopted:
 		s.merchants[id].deciding = e.Name
 	}
-	return nil
 }
 
 func (s *survey) noteChoice(e domain.AccessChanged) {
 	if e.Action != domain.AccessConnectionSaved {
 		return
 	}
-	s.done = s.done || e.ID == doneID
+	s.done[e.ID] = true
 	if name, ok := strings.CutPrefix(e.ID, declinedID); ok {
 		s.declined[name] = true
 	}
@@ -112,7 +113,7 @@ func (p *storedPolicy) gapName() string {
 }
 
 // isPending reports whether an earlier release has used the ledger, and the upgrade is not recorded.
-func (s *survey) isPending() bool { return s.upgraded && !s.done }
+func (s *survey) isPending() bool { return s.upgraded && !s.done[approvalsID] }
 
 // Read returns the plan for a log, or nil if it needs none. Only a log that needs one is read through.
 func Read(ctx context.Context, log eventstore.Store) (*Plan, error) {
@@ -138,12 +139,15 @@ func Declined(ctx context.Context, log eventstore.Store, setting string) (bool, 
 
 func (s *survey) noteAll(events iter.Seq2[eventstore.Recorded, error]) error {
 	for rec, err := range events {
-		if err == nil {
-			err = s.note(rec.Stream, rec.Type, rec.Version, rec.Data)
-		}
 		if err != nil {
 			return err
 		}
+		event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
+		meta, _, metaErr := domain.DecodeMeta(rec.Meta)
+		if err := cmp.Or(err, metaErr); err != nil {
+			return fmt.Errorf("read %s of %s: %w", rec.Type, rec.Stream, err)
+		}
+		s.note(rec.Stream, event, meta.Actor)
 	}
 	return nil
 }

@@ -211,8 +211,7 @@ func (u *upgrade) awaitPayouts() {
 func (u *upgrade) seed(binary string, payouts int) {
 	const limits = "name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\n"
 	u.start(0, binary)
-	template := u.run(0, binary, "policy", "show", "--template")
-	u.must(os.WriteFile(u.path("policy.yaml"), []byte(testpolicy.Short(limits, template)), 0o600))
+	u.must(os.WriteFile(u.path("policy.yaml"), []byte(testpolicy.Short(limits)), 0o600))
 	u.run(0, binary, "policy", "publish", u.path("policy.yaml"))
 	for _, line := range []string{
 		"merchant register m1 --name Shop --mode POP-SOP --phone 13800138000 --self-after-sales --wallet-open",

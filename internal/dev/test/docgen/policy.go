@@ -21,11 +21,11 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 		"A policy is a set of limits: the rules are code, and the limits are data. The platform publishes a policy under a name, with versions "+
 			"numbered from 1. Before the first decision that uses a new version, the whole policy is copied into the merchant's stream "+
 			"([PolicyAdopted](events.md#policyadopted)), so that the stream is self-contained.",
-		"A policy is a YAML document. A key that is marked as a **protection** gets its default if it is omitted, and the value `none` lifts it. Any other omitted key is off. "+
-			"The defaults are filled in at publishing, so a later release changes no published policy. A document whose omission would loosen the previous version is refused.",
-		"A filled-in `amount_max` or customer limit brings its entry in `approval_rules`, so a larger payout waits instead of being refused. A filled-in `approval_percent` brings `approval_floor`.",
+		"A policy is a YAML document. A key that it omits gets the default below, and the value `none` lifts a key. A default that depends on a lifted key is lifted with it, "+
+			"as `approval_floor` is with `approval_percent`.",
+		"The defaults are filled in at publishing, so a later release changes no published policy. A new version is refused if an omission would loosen the previous one, or change `reasons_allowed`.",
 		"Quote amounts and percentages, and write amounts with all decimal places of the currency. Do not quote other numbers. Unknown and duplicate "+
-			"keys are errors, reported with their line and column. [policy.yaml](policy.yaml) is the default policy, with every key explained.")
+			"keys are errors, reported with their line and column. [policy.yaml](policy.yaml) explains every key, and has a marketplace's rules on eligibility beside the defaults.")
 	p.line("")
 	p.line("```yaml\n%s```", shortPolicy)
 	p.table([]string{"key", "type", "default", "description"}, [][]string{
@@ -33,12 +33,13 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 		{code("currency"), "currency code", "required", "Currency of every amount in the policy, and of the wallets of its merchants."},
 	})
 	p.heading(2, "The built-in policy")
-	p.paragraph("Until the platform has published a policy, a merchant can be registered without one. It then gets `builtin-CURRENCY`, such as `builtin-CNY`, " +
-		"which has the defaults below, with `closed_wallet_stops` and the agreement as its only rules under Eligibility. Afterwards a registration must name a published policy, or the built-in one.")
-	p.paragraph("The built-in policy is published at its first use, and also as `standard` if that name is unpublished when its first merchant opens the service. " +
-		"To change it, edit the output of `amends policy show builtin-CNY` and publish that. `PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
-	p.paragraph("All default maximums, and suggested quotas, are 10, 100 or 1,000 times as high in currencies with small units, such as JPY, KRW and VND. They are otherwise not converted: review them.")
-	standard, section := policy.Default(templateCurrency), ""
+	p.paragraph("A merchant that is registered without a policy gets `standard`. If nobody has published that when its first merchant opens the service, Amends publishes the built-in policy under that name: " +
+		"the defaults below, with agreement " + domain.DefaultAgreement + ". To change it, edit the output of `amends policy show standard` and publish that. " +
+		"`PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
+	p.paragraph("The built-in policy of each currency also has a name of its own, such as `builtin-USD`. A merchant gets that instead if `standard` is in another currency, or if the ledger uses that name and has no `standard`. " +
+		"Once the platform has published policies, and no `standard` in the merchant's currency is among them, a registration must name its policy.")
+	p.paragraph("All default maximums, and suggested quotas, are 10, 100 or 1,000 times as high in currencies with small units, such as JPY, KRW and VND. They are otherwise not converted: review them. Only CNY has default labels.")
+	section := ""
 	var rows [][]string
 	flush := func() {
 		p.table([]string{"key", "type", "default", "description"}, rows)
@@ -50,7 +51,7 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 			section = k.Section
 			p.heading(2, section)
 		}
-		rows = append(rows, []string{code(k.Name), typeOfKey(k), defaultOfKey(k, standard), meaningOfKey(k)})
+		rows = append(rows, []string{code(k.Name), typeOfKey(k), k.DefaultValue(templateCurrency), meaningOfKey(k)})
 	}
 	flush()
 	pages["policy.md"] = p.Bytes()
@@ -86,21 +87,8 @@ func typeOfKey(k policy.Key) string {
 	return "string"
 }
 
-func defaultOfKey(k policy.Key, standard domain.Policy) string {
-	if !k.Given(&standard) {
-		return "omitted"
-	}
-	return k.Value(&standard)
-}
-
 func meaningOfKey(k policy.Key) string {
 	text := k.Meaning
-	if k.Protects {
-		text = "**Protection.** " + text
-	}
-	if k.BuiltIn > 0 {
-		text += fmt.Sprintf(" If omitted, the value is %d.", k.BuiltIn)
-	}
 	if k.Reason != "" {
 		text += " *Why:* " + k.Reason + "."
 	}

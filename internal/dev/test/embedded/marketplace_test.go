@@ -229,7 +229,7 @@ func TestBuiltinPolicy(t *testing.T) {
 	t.Log("a policy file is the same policy as its JSON")
 	file := must(policy.Template("CNY"))
 	must(c.PublishPolicy(ctx, "standard", file))
-	must(c.PublishPolicy(ctx, "json", must(json.Marshal(policy.Default("CNY")))))
+	must(c.PublishPolicy(ctx, "json", must(json.Marshal(policy.Marketplace("CNY")))))
 	if got, want := must(c.Policy(ctx, "standard")).Policy, must(c.Policy(ctx, "json")).Policy; string(got) != string(want) {
 		t.Errorf("got %s\nwant %s", got, want)
 	}
