@@ -171,6 +171,12 @@ func (c *Client) PublishPolicy(ctx context.Context, name string, p types.Policy,
 	return give[types.Changed](ctx, c, c.policyDocument(name, p, opts))
 }
 
+// ForMerchant makes PublishPolicy or CheckPolicy change the limits of one merchant, and of no other.
+func ForMerchant(id string) Option { return func(c *call) { c.set("merchant", id) } }
+
+// KeepKeys makes ChangeOwner leave the merchant's API keys valid. Pass it only if the former owner has none of them.
+func KeepKeys() Option { return func(c *call) { c.set("keep_keys", "true") } }
+
 // CheckPolicy is PublishPolicy without publishing. The result's Loosened and Notes say what may be a mistake.
 func (c *Client) CheckPolicy(ctx context.Context, name string, p types.Policy, opts ...Option) (types.Changed, error) {
 	call := c.policyDocument(name, p, opts)

@@ -21,3 +21,6 @@ func (m Merchant) ExportPerson(ctx context.Context, r types.PersonRequest, opts 
 func (m Merchant) ErasePerson(ctx context.Context, r types.PersonRequest, opts ...Option) (Answer[types.PersonErased], error) {
 	return give[types.PersonErased](ctx, m.c, m.call("erase person", http.MethodPost, opts, fixed("/people:erase")).json(r))
 }
+
+// EvenIfUnpaid lets ErasePerson or Erase erase a customer who is still owed money, and can then never be paid.
+func EvenIfUnpaid() Option { return func(c *call) { c.set("even_if_unpaid", "true") } }

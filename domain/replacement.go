@@ -146,6 +146,7 @@ func (t *PayoutTerms) link(m *Merchant, at time.Time) error {
 	if original != nil {
 		last := m.lastOfChain(original)
 		t.Replaces = last.No
+		t.External = cmp.Or(t.External, last.External, original.External) // a help desk follows its ticket to the payment
 		// A program corrects a failed account in its order and repeats the request, which is its choice.
 		// Falling back on an account that the requester had overruled is not.
 		if !named && !last.Redirected && !t.paysAccountOf(last) {

@@ -20,6 +20,8 @@ type MerchantProfile struct {
 type MerchantPut struct {
 	Profile MerchantProfile `json:"profile"`
 	Owner   *Operator       `json:"owner,omitempty" doc:"Owner account. Required for a new merchant. For a registered one, the ID must be its owner's, and the phone is ignored"`
+
+	PayeeSource string `json:"payee_source,omitempty" enum:"order,typed,claim" doc:"How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator"`
 }
 
 // Operator is an account and the phone that its codes go to.
@@ -60,6 +62,8 @@ type MerchantPatch struct {
 	Zone           *string `json:"zone,omitempty" doc:"IANA time zone that defines the merchant's days and months" maxLength:"64" example:"Asia/Shanghai"`
 	Currency       *string `json:"currency,omitempty" doc:"Cannot be changed" maxLength:"3" example:"CNY"`
 	Policy         *string `json:"policy,omitempty" doc:"Name of the platform policy that applies to the merchant" maxLength:"64" example:"standard"`
+
+	PayeeSource string `json:"payee_source,omitempty" enum:"order,typed,claim" doc:"How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator"`
 }
 
 // Service is the state of a merchant's payout service.
@@ -77,6 +81,7 @@ type Service struct {
 type ServiceOpen struct {
 	Agreement string `json:"agreement" doc:"Agreement version that the owner has read and accepts" minLength:"1" maxLength:"64" example:"2026-01"`
 	TextHash  string `json:"text_hash,omitempty" doc:"Hash of the text shown to the owner, from get-agreement. Recorded with the acceptance" maxLength:"64"`
+	SMSCover  bool   `json:"sms_cover,omitempty" doc:"At the first opening: let one SMS code cover a session's payouts for four hours, up to a quarter of the policy's sms_cover_max"`
 }
 
 // Agreement is the text that an owner accepts.

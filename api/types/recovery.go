@@ -32,7 +32,7 @@ type Resumption struct {
 	VoidAccess bool   `json:"void_access,omitempty" doc:"Lock every login until its password is reset, and stop every restored webhook endpoint until it is replayed"`
 	Complete   bool   `json:"complete,omitempty" doc:"The restore left no gap. Otherwise paying an earlier promise needs an approval"`
 
-	StatementsRead bool `json:"statements_read,omitempty" doc:"Every payment in the gap's statements is booked. Until then, a request for an order from before the restore needs an approval"`
+	StatementsRead bool `json:"statements_read,omitempty" doc:"Every payment in the gap's statements is booked. Until then, a request for an order from before the restore needs an approval. It counts only from 96 hours after the restore, because a lost transfer may be pending that long"`
 	Checked        bool `json:"checked,omitempty" doc:"An administrator has checked the gap's payments at the provider. This ends that approval, also for the amounts of lost payouts without an order"`
 }
 

@@ -31,7 +31,7 @@ type MemberInvite struct {
 	Role    string `json:"role" enum:"finance,agent,owner,auditor,viewer,platform"`
 	Account string `json:"account,omitempty" doc:"The agent's ID, or any ID for other roles. It appears in events, so it must not be personal data. Optional for an owner" maxLength:"128" example:"accounting"`
 
-	HandOver string `json:"hand_over,omitempty" enum:"shop,ledger" doc:"For an administrator who invites the new owner after change-owner. shop ends the former owner's other roles at the merchant, the merchant's keys, and its tokens that they issued. With ledger, whoever accepts also takes the caller's role as administrator; that ends the caller's login, the tokens that the caller issued, and all that cover the merchant"`
+	HandOver string `json:"hand_over,omitempty" enum:"shop,ledger" doc:"For an administrator who invites the new owner after change-owner. shop replaces any earlier link, and ends the merchant's keys, also after keep_keys. With ledger, whoever accepts also takes the caller's role as administrator; that ends the caller's login, the tokens that the caller issued, and all that cover the merchant"`
 }
 
 // The values of MemberInvite.HandOver.

@@ -5,9 +5,7 @@ import (
 	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
@@ -29,19 +27,15 @@ func (v *visit) cover() (*coverView, error) {
 	return &coverView{Now: v.about.SMSCover, Most: most, Sets: v.can("set-sms-cover")}, nil
 }
 
-// startCover gives a new shop the default cover.
-func (v *visit) startCover(owner client.Merchant) error {
-	p, err := v.nextPolicy()
-	if err != nil {
-		return err
-	}
-	total, minutes, allowed := defaults.Cover(p)
-	if !allowed {
-		return nil
-	}
-	cover := types.SMSCover{Total: types.Money{Amount: total.Amount(), Currency: string(total.Currency)}, Minutes: minutes}
-	_, err = owner.SetSMSCover(v.Context(), cover, v.key("cover"))
-	return err
+// offersCover reports whether the form that opens the service asks about a cover.
+func (v *visit) offersCover(p *domain.Policy) bool {
+	neverOpened := v.about.Service.State == "" || v.about.Service.State == "none"
+	return neverOpened && p.SMSCoverMax != nil
+}
+
+// openingTyped is what a form says on opening the service.
+func (v *visit) openingTyped() types.ServiceOpen {
+	return types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash"), SMSCover: v.PostFormValue("sms_cover") != ""}
 }
 
 func (v *visit) setCover() (any, error) {

@@ -112,7 +112,7 @@ func (v *visit) describeHandOver(shop client.Merchant, scope string) (confirmati
 		v.fact("merchant", v.shopName()), v.entered("hand_over.id", "id"), v.entered("hand_over.phone", "phone"),
 	}}
 	owner := types.Membership{Role: string(domain.RoleOwner), Merchant: shop.ID(), Account: v.about.Owner}
-	c.Remaining = remaining.AfterOwnerChange(v.remainingOf(owner))
+	c.Remaining = remaining.AfterHandOver(shop.ID(), remaining.AfterOwnerChange(v.remainingOf(owner)))
 	if scope == "" {
 		return c, nil
 	}
@@ -142,7 +142,6 @@ func (v *visit) describeHandOver(shop client.Merchant, scope string) (confirmati
 			return c, err
 		}
 		effects = append(effects, warning)
-		c.Remaining = remaining.AfterHandOver(shop.ID(), c.Remaining)
 	}
 	c.Warning = strings.TrimSpace(strings.Join(effects, " "))
 	return c, nil

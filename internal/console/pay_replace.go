@@ -175,7 +175,10 @@ func (p *payView) refill(v *visit, was *types.Payout) {
 	}
 	p.Article = was.Article
 	p.Failure = v.earlierCause(was)
-	p.BuyerNote, p.InternalNote, p.External = was.BuyerNote, was.InternalNote, was.External
+	p.BuyerNote, p.InternalNote = was.BuyerNote, was.InternalNote
+	if was.Status == string(domain.Refused) { // the form repeats that request, and replaces nothing
+		p.External = was.External
+	}
 }
 
 func (v *visit) whyEnded(p *types.Payout) string {

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/policy/provisional"
 )
@@ -82,6 +83,9 @@ type profileForm struct {
 	Folded                    bool // an owner of all shops needs none of it
 }
 
+// builtinChoice stands for the built-in policy of the currency that is typed beside it.
+const builtinChoice = "builtin"
+
 // profileForm offers the codes that are built in or that a policy names, and those that the
 // profile has already: saving the form must not change them.
 func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error) {
@@ -104,8 +108,11 @@ func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error)
 		}
 	}
 	isRegistered := profile.Policy != ""
-	if first := cmp.Or(profile.Policy, firstPolicy); isRegistered || !hasOwn || slices.Contains(f.Policies, first) { // it may not be published yet
+	if first := cmp.Or(profile.Policy, policy.TemplateName); isRegistered || !hasOwn || slices.Contains(f.Policies, first) { // it may not be published yet
 		f.Policies = distinct([]string{first}, f.Policies)
+	}
+	if !isRegistered {
+		f.Policies = append(f.Policies, builtinChoice)
 	}
 	return f, nil
 }
@@ -126,8 +133,8 @@ func (v *visit) register() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if profile.Policy, err = v.startingPolicy(profile); err != nil {
-		return nil, err
+	if profile.Policy == builtinChoice {
+		profile.Policy = defaults.BuiltinName(domain.Currency(profile.Currency))
 	}
 	if err := v.confirm(confirmation{Action: "register", Warning: warning, Facts: []keyValue{
 		v.entered("platform.id", "id"), v.fact("name", profile.Name), v.fact("currency", profile.Currency), v.fact("policy", profile.Policy),
@@ -140,11 +147,8 @@ func (v *visit) register() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := v.publishFirstPolicy(profile); err != nil {
-		return nil, err
-	}
 	if v.text("own") != "" {
-		return v.takeShop(id)
+		return v.takeShop(id, profile.Policy)
 	}
 	if !v.can("invite-member") { // this server has no logins
 		return v.goTo(shopsPath + escape(id))
@@ -152,17 +156,14 @@ func (v *visit) register() (any, error) {
 	return v.inviteOwner(id)
 }
 
-// takeShop makes the administrator the owner of a new merchant, and leads to its agreement.
-func (v *visit) takeShop(id string) (any, error) {
-	owner, err := v.asOwner(id)
-	if err == nil {
-		v.about, err = owner.Get(v.Context())
-	}
-	if err == nil {
-		err = v.startCover(owner)
-	}
-	if err != nil {
+// takeShop makes the administrator the owner of a new merchant. It leads to the agreement, or to the set-up if
+// there is no policy yet.
+func (v *visit) takeShop(id, policyName string) (any, error) {
+	if _, err := v.asOwner(id); err != nil {
 		return nil, err
+	}
+	if _, err := v.api.Policy(v.Context(), policyName); client.IsNotFound(err) {
+		return v.goTo(withMerchant(setupPath, id))
 	}
 	return v.goTo(withMerchant(Root+"/service", id))
 }

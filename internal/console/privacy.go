@@ -82,8 +82,10 @@ func (v *visit) erasePerson() (any, error) {
 		{v.say("privacy.payouts"), strconv.Itoa(p.Payouts)},
 		{v.say("attachment.title"), strconv.Itoa(p.Attachments)},
 	}}
-	if len(p.Unpaid) > 0 {
-		c.Warning = v.say("privacy.unpaid", "payouts", strings.Join(p.Unpaid, ", "))
+	options := []client.Option{v.key("erase")}
+	if unpaid := strings.Join(p.Unpaid, ", "); unpaid != "" {
+		c.Warning, c.Figures = v.say("privacy.unpaid", "payouts", unpaid), hashOf(unpaid) // a further one is asked about again
+		options = append(options, client.EvenIfUnpaid())
 	}
 	if scope.ID() != v.merchant.ID() {
 		c.Action, c.Everywhere = "erase_all", true
@@ -91,7 +93,7 @@ func (v *visit) erasePerson() (any, error) {
 	if err := v.confirm(c); err != nil {
 		return nil, err
 	}
-	_, err = scope.ErasePerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")}, v.key("erase"))
+	_, err = scope.ErasePerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")}, options...)
 	if err != nil {
 		return nil, err
 	}

@@ -47,7 +47,7 @@ func (v *visit) actOnService() (err error) {
 		if v.PostFormValue("read") == "" {
 			return v.wrongField("read", "service.tick")
 		}
-		_, err = m.AcceptAgreement(ctx, types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash")}, key)
+		_, err = m.AcceptAgreement(ctx, v.openingTyped(), key)
 	case "suspend":
 		_, err = m.SuspendService(ctx, v.PostFormValue("why"), key)
 	case "resume":
@@ -87,9 +87,10 @@ type serviceView struct {
 	SingleShop bool        // the page of merchants has no tab
 	Obstacle   *problemBox // what is to be done before the service can be opened
 	// Agreement is the text to accept; nil where the one in force was accepted.
-	Agreement *types.Agreement
-	Text      template.HTML
-	Accepted  bool // the text is the one that was accepted
+	Agreement         *types.Agreement
+	Text              template.HTML
+	AskCover, OwnShop bool
+	Accepted          bool // the text is the one that was accepted
 }
 
 func showService(v *visit) (any, error) {
@@ -98,6 +99,11 @@ func showService(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	policy, err := v.nextPolicy()
+	if err != nil {
+		return nil, err
+	}
+	view.AskCover, view.OwnShop = v.offersCover(policy), v.administrator != nil
 	wanted := ""
 	obstacles.Failures = slices.DeleteFunc(obstacles.Failures, func(f types.Failure) bool {
 		if f.Rule == string(domain.RuleAgreementRequired) {
@@ -109,9 +115,7 @@ func showService(v *visit) (any, error) {
 		view.Obstacle = v.problem(obstacles)
 	}
 	if wanted == "" {
-		if wanted, err = v.agreementInForce(); err != nil {
-			return nil, err
-		}
+		wanted = cmp.Or(policy.AgreementVersion, v.about.Service.Agreement, domain.DefaultAgreement)
 		view.Accepted = wanted == view.Service.Agreement && view.Service.State != "closed"
 	}
 	text, err := v.api.Agreement(v.Context(), wanted)
@@ -130,16 +134,6 @@ func showService(v *visit) (any, error) {
 func (v *visit) obstacles() (*types.Problem, error) {
 	limits, err := v.merchant.PayoutLimits(v.Context(), "", "")
 	return &types.Problem{Status: http.StatusUnprocessableEntity, Failures: limits.Obstacles}, err
-}
-
-// agreementInForce is the version that the merchant's policy demands. If it demands none, it is
-// the one that was accepted, or the one for new shops.
-func (v *visit) agreementInForce() (string, error) {
-	policy, err := v.policy()
-	if err != nil || policy.AgreementVersion == "" {
-		return cmp.Or(v.about.Service.Agreement, domain.DefaultAgreement), err
-	}
-	return policy.AgreementVersion, nil
 }
 
 // policy is the one that the merchant is under.

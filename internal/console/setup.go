@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // setupPage has one form that takes an empty ledger to its first payout, and afterwards links to
@@ -48,6 +49,7 @@ type setupView struct {
 	AskShop, AskPolicy bool
 	Agreement          *types.Agreement // nil unless the person can accept it as the owner
 	Text               template.HTML
+	AskCover           bool
 	Samples            bool // sample orders and sandbox money are on offer
 
 	Steps   []setupStep // listed once the form is done with
@@ -125,7 +127,7 @@ func showSetup(v *visit) (*setupView, error) {
 // policyOfShop is the merchant's policy or, before there is a merchant, the one that it would get.
 func (v *visit) policyOfShop() (*types.PolicyVersion, error) {
 	all, err := v.api.Policies(v.Context())
-	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.about.Profile.Policy, firstPolicy) })
+	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.about.Profile.Policy, policy.TemplateName) })
 	if err != nil || len(all.Policies) == 0 || i < 0 && v.merchant.ID() != "" {
 		return nil, err
 	}
@@ -134,12 +136,13 @@ func (v *visit) policyOfShop() (*types.PolicyVersion, error) {
 
 func (s *setupView) addAgreement(v *visit) error {
 	version := domain.DefaultAgreement
+	s.AskCover = s.AskPolicy // the policy of the set-up allows one
 	if s.policy != nil {
 		p, err := policyIn(s.policy)
 		if err != nil {
 			return err
 		}
-		version = cmp.Or(p.AgreementVersion, version)
+		version, s.AskCover = cmp.Or(p.AgreementVersion, version), v.offersCover(&p)
 	}
 	agreement, err := v.api.Agreement(v.Context(), version)
 	if client.IsNotFound(err) {

@@ -62,6 +62,7 @@ func (s *Service) HoldErasures() (release func()) {
 type Caller struct {
 	ledger.Request      // without a command
 	Restricted     bool // the caller must learn nothing of other merchants
+	EvenIfUnpaid   bool // an erasure may leave the customer unpaid
 }
 
 func (c Caller) request(merchant string, command domain.Command) ledger.Request {

@@ -4,12 +4,20 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
+
+// StillUnpaid refuses the erasure of a customer who could then never get the money of these payouts.
+type StillUnpaid []string
+
+func (numbers StillUnpaid) Error() string {
+	return "the customer is still unpaid, and could not be paid after an erasure: " + strings.Join(numbers, ", ")
+}
 
 // unpaid lists the payouts whose customer is still unpaid. It follows the records, as To do does: the
 // state also has old failures of earlier releases, which nobody is asked to close.

@@ -14,18 +14,29 @@ import (
 	"github.com/amends-ledger/amends/internal/auth/users"
 )
 
-// handOver completes a change of owner. It ends what the former owner could still log in or pay with, and
-// invites the new one to the role g.
+// EndAccessOfOwner ends what a former owner could log in or pay with, beside that role.
+func (s *Handlers) EndAccessOfOwner(ctx context.Context, c *route.Call, former users.Grant, keepKeys bool) error {
+	if s.Users == nil || former.Account == "" {
+		return nil
+	}
+	d, err := s.users(ctx)
+	if err != nil {
+		return err
+	}
+	var all remaining.Inventory
+	if err := s.readCredentials(ctx, &all); err != nil {
+		return err
+	}
+	return s.endAccess(ctx, c, d, all.AccessOfOwner(former, keepKeys))
+}
+
+// handOver invites a new owner to the role g, and ends the keys that change-owner has kept.
 func (s *Handlers) handOver(ctx context.Context, c *route.Call, d *users.Directory, g users.Grant, scope string) (*route.Body[types.Invitation], error) {
 	former, err := s.checkHandOver(ctx, c, d, g, scope)
 	if err != nil {
 		return nil, err
 	}
-	var all remaining.Inventory
-	if err := s.readCredentials(ctx, &all); err != nil {
-		return nil, err
-	}
-	if err := s.endAccess(ctx, c, d, all.AccessOfOwner(former)); err != nil {
+	if err := s.EndAccessOfOwner(ctx, c, former, false); err != nil {
 		return nil, err
 	}
 	left := remaining.AfterOwnerChange(s.remainingOf(ctx, c, remaining.Leaver{Role: former}))

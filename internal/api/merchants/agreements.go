@@ -50,6 +50,13 @@ func (s *Handlers) openService(ctx context.Context, c *route.Call, key string, b
 		}
 	}
 	command := domain.OpenService{Agreement: b.Agreement, TextHash: b.TextHash}
+	var cover domain.SetSMSCover
+	var err error
+	if b.SMSCover {
+		if cover, err = s.firstCover(ctx, c, key, command); err != nil {
+			return nil, err
+		}
+	}
 	builtin, err := s.missingBuiltin(ctx, c.Merchant, true)
 	if err != nil {
 		return nil, err
@@ -60,5 +67,12 @@ func (s *Handlers) openService(ctx context.Context, c *route.Call, key string, b
 	if err := s.publishBuiltin(ctx, builtin); err != nil {
 		return nil, err
 	}
-	return s.changeOrTry(ctx, c, key, command, dry)
+	out, err := s.changeOrTry(ctx, c, key, command, dry)
+	if err != nil || dry || !b.SMSCover {
+		return out, err
+	}
+	if _, isFirst := eventIn[domain.ServiceOpened](&out.Body); !isFirst {
+		return out, nil
+	}
+	return out, s.follow(ctx, c, c.Merchant, key, "cover", cover)
 }

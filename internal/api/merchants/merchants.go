@@ -1,7 +1,6 @@
 package merchants
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/query"
 	"github.com/amends-ledger/amends/internal/api/route"
-	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -108,16 +106,23 @@ type merchantPut struct {
 type merchantProfilePut struct {
 	types.MerchantProfile
 	WalletOpen *bool  `json:"wallet_open,omitempty" doc:"Whether the merchant's enterprise wallet is open. The built-in policy stops payouts only if it is given as false, or is left out after it has been given"`
-	Policy     string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. Required once the platform has published a policy. Until then a new merchant gets the built-in one of its currency, such as builtin-CNY" maxLength:"64" example:"standard"`
+	Policy     string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. A new merchant gets standard, or else the built-in policy of its currency. Required if the platform has published policies, and no standard in that currency" maxLength:"64" example:"standard"`
 }
 
-// setProfile issues a command that may assign the built-in policy.
-func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, command domain.Command) (*route.Written[types.Changed], error) {
+// setProfile issues a command that sets the profile p, and publishes the policy that comes with it.
+func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, command domain.Command, p domain.Profile, payeeSource string) (*route.Written[types.Changed], error) {
 	var was domain.Profile
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { was = m.Profile }); err != nil {
 		return nil, err
 	}
+	owners, err := s.ownersPolicy(c, p, payeeSource)
+	if err != nil {
+		return nil, err
+	}
 	out, err := s.Change(ctx, c, key, command)
+	if err == nil && owners != nil {
+		err = s.follow(ctx, c, "", key, "policy", *owners)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -149,10 +154,10 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { was = m.Profile }); err != nil {
 		return nil, err
 	}
-	if err := s.checkPolicyName(ctx, "body.profile.policy", p.Policy, p.Currency, was); err != nil {
+	var err error
+	if p.Policy, err = s.choosePolicy(ctx, "body.profile.policy", p.Policy, p.Currency, was); err != nil {
 		return nil, err
 	}
-	p.Policy = cmp.Or(p.Policy, was.Policy, defaults.BuiltinName(p.Currency))
 	p.WalletClosed = was.WalletOpen || was.WalletClosed // clients leave out false, and so does get-merchant
 	if open := in.Body.Profile.WalletOpen; open != nil {
 		p.WalletOpen, p.WalletClosed = *open, !*open
@@ -160,14 +165,14 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	if in.Body.Owner == nil && !replaces {
 		return nil, route.BadRequest("body.owner", "is required to register a merchant; to change a profile, use PATCH")
 	} else if in.Body.Owner == nil {
-		return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p})
+		return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p}, p, in.Body.PayeeSource)
 	}
 	phone, err := s.phone(ctx, c, "owner.phone", &in.Body.Owner.Phone, p.Zone)
 	if err != nil {
 		return nil, err
 	}
 	owner := domain.Operator{ID: in.Body.Owner.ID, Phone: phone}
-	return s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: owner, OrUpdate: replaces})
+	return s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: owner, OrUpdate: replaces}, p, in.Body.PayeeSource)
 }
 
 // changeMerchant changes what is named and keeps the rest: a profile is stored whole, but who
@@ -184,14 +189,15 @@ func (s *Handlers) changeMerchant(ctx context.Context, c *route.Call, in *route.
 	if name := in.Body.Policy; name != nil && *name == "" {
 		return nil, route.BadRequest("body.policy", "must name a published policy")
 	} else if name != nil {
-		if err := s.checkPolicyName(ctx, "body.policy", *name, now.Currency, now); err != nil {
+		if _, err := s.choosePolicy(ctx, "body.policy", *name, now.Currency, now); err != nil {
 			return nil, err
 		}
 	}
 	route.LookedUp(c, string(route.JSON(in.Body)), func(e domain.MerchantProfileChanged) domain.Command {
 		return domain.UpdateMerchantProfile{Profile: patchedProfile(e.Profile, &in.Body)}
 	})
-	return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: patchedProfile(now, &in.Body)})
+	p := patchedProfile(now, &in.Body)
+	return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p}, p, in.Body.PayeeSource)
 }
 
 func patchedProfile(p domain.Profile, by *types.MerchantPatch) domain.Profile {

@@ -16,12 +16,16 @@ func (s *Handlers) ownerRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "change-owner", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/owner",
 		Summary: "Change a merchant's owner", Tags: []string{"merchants"}, Errors: route.CommandErrors,
-		Description: "Ends the former owner's login, tokens, second factor, webhooks and automated agents, and cancels their unconfirmed payouts. " +
-			"An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains, such as the shop's keys.",
+		Description: "Ends the former owner's login, roles at the merchant, tokens, second factor, webhooks and automated agents, the tokens that they issued, and the merchant's API keys. " +
+			"Cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains.",
 	}, s.changeOwner)
 }
 
-func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *route.ChangeInput[types.Operator]) (*route.Written[types.Changed], error) {
+func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *struct {
+	route.ChangeInput[types.Operator]
+	KeepKeys bool `query:"keep_keys" doc:"Leave the merchant's API keys valid, because the platform holds them and the former owner has none"`
+},
+) (*route.Written[types.Changed], error) {
 	phone, err := s.phone(ctx, c, "phone", &in.Body.Phone, "")
 	if err != nil {
 		return nil, err
@@ -29,12 +33,14 @@ func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *route.Cha
 	command := domain.ChangeOwner{Owner: domain.Operator{ID: in.Body.ID, Phone: phone}}
 	out, err := s.Logins.ChangeEnding(ctx, c, in.Key, command, func(events []domain.Event) (ends func() error) {
 		var leaving []users.Grant
+		var former users.Grant
 		for _, e := range events {
 			switch e := e.(type) {
 			case domain.AgentRemoved:
 				leaving = append(leaving, users.Grant{Role: domain.RoleAgent, Merchant: c.Merchant, Account: e.Agent})
 			case domain.OwnerChanged:
-				leaving = append(leaving, users.Grant{Role: domain.RoleOwner, Merchant: c.Merchant, Account: e.Former})
+				former = users.Grant{Role: domain.RoleOwner, Merchant: c.Merchant, Account: e.Former}
+				leaving = append(leaving, former)
 			}
 		}
 		if leaving == nil {
@@ -42,6 +48,9 @@ func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *route.Cha
 		}
 		return func() error {
 			if err := s.RemoveOwnersWebhooks(ctx, c); err != nil {
+				return err
+			}
+			if err := s.Logins.EndAccessOfOwner(ctx, c, former, in.KeepKeys); err != nil {
 				return err
 			}
 			return s.Logins.EndRoles(ctx, c, leaving)

@@ -20,22 +20,23 @@ func (s *Handlers) ruleRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "publish-policy", Method: http.MethodPut, Path: "/v1/policies/{policy}",
 		Summary: "Publish a new version of a policy", Tags: []string{"policies"}, Errors: route.CommandErrors,
-		Description: "Send the policy as get-policy returns it, or as a policy file in YAML or JSON. An omitted protection gets its default, and the value none lifts one. " +
+		Description: "Send the policy as get-policy returns it, or as a policy file in YAML or JSON. An omitted key gets its default, and the value none lifts one. " +
 			"An omission that would loosen the previous version is refused. The response lists the limits that end or get looser.",
 		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/json": {}, "application/yaml": {}}}, SkipValidateBody: true,
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.Keyed
-		Policy  string `path:"policy" maxLength:"64" example:"standard"`
-		Type    string `header:"Content-Type" hidden:"true"`
-		DryRun  bool   `query:"dry_run" doc:"Return loosened and notes without publishing"`
-		RawBody []byte
+		Policy   string `path:"policy" maxLength:"64" example:"standard"`
+		Type     string `header:"Content-Type" hidden:"true"`
+		DryRun   bool   `query:"dry_run" doc:"Return loosened and notes without publishing"`
+		Merchant string `query:"merchant" maxLength:"128" doc:"Change the limits of this merchant only, and put it under the policy. If other merchants have the policy or would get it, it is published as NAME-MERCHANT"`
+		RawBody  []byte
 	},
 	) (*route.Written[types.Changed], error) {
 		document, err := s.policyDocument(in.Policy, in.Type, in.RawBody)
 		if err != nil {
 			return nil, err
 		}
-		return s.publish(ctx, c, in.Key, in.Policy, document, in.DryRun)
+		return s.publish(ctx, c, publication{key: in.Key, name: in.Policy, merchant: in.Merchant, document: document, dry: in.DryRun})
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-policy", Method: http.MethodGet, Path: "/v1/policies/{policy}",

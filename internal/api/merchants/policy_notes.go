@@ -19,18 +19,34 @@ import (
 // maxNotes is the limit of types.Changed.Notes.
 const maxNotes = 200
 
+// publication is a request to publish a document.
+type publication struct {
+	key, name string
+	merchant  string // if it is for one only
+	document  []byte
+	dry       bool
+}
+
 // publish publishes a document or tries that, and says what may be a mistake in it.
-func (s *Handlers) publish(ctx context.Context, c *route.Call, key, name string, document []byte, dry bool) (*route.Written[types.Changed], error) {
-	named, p, err := route.ParsePolicy("body", document)
+func (s *Handlers) publish(ctx context.Context, c *route.Call, in publication) (*route.Written[types.Changed], error) {
+	named, p, err := route.ParsePolicy("body", in.document)
 	if err != nil {
 		return nil, err
 	}
-	if named != name {
-		return nil, route.BadRequest("body.name", "the file names the policy "+named+", but the path names "+name)
+	if named != in.name {
+		return nil, route.BadRequest("body.name", "the file names the policy "+named+", but the path names "+in.name)
 	}
-	command := domain.PublishPolicy{Name: name, Policy: p}
-	if err := s.checkOmissions(ctx, c, key, command, document); err != nil {
+	name, replaces, err := s.targetOf(ctx, in, &p)
+	if err != nil {
 		return nil, err
+	}
+	key, dry, command := in.key, in.dry, domain.PublishPolicy{Name: name, Policy: p}
+	previous, hasPrevious := s.Ledger.Policy(replaces)
+	if hasPrevious { // a retry gets its stored response, whatever was published since
+		omissions := route.PolicyProblem("body", policy.Omissions(route.PolicyFile, in.document, previous.Policy))
+		if err := s.unlessRepeated(ctx, c, key, command, omissions); err != nil {
+			return nil, err
+		}
 	}
 	if !dry && s.RequireUpgrade != nil { // the upgrade would take this version's lifted limits for omissions
 		if err := s.RequireUpgrade(ctx, "publishing a policy"); err != nil {
@@ -38,28 +54,25 @@ func (s *Handlers) publish(ctx context.Context, c *route.Call, key, name string,
 		}
 	}
 	out, err := s.changeOrTry(ctx, c, key, command, dry)
+	moves := name != replaces
+	if err == nil && moves && !dry {
+		err = s.assign(ctx, c, in, name)
+	}
 	if err != nil {
 		return nil, err
 	}
 	was, err := s.replacedBy(ctx, out.Body.Events)
+	if moves && hasPrevious {
+		was = &previous.Policy
+	}
 	if was != nil {
 		for _, change := range policy.Loosened(string(c.Lang), *was, p) {
 			out.Body.Loosened = append(out.Body.Loosened, change.In(string(c.Lang)))
 		}
 	}
-	notes := s.policyNotes(ctx, texts.In(string(c.Lang)), name, &p)
+	notes := s.policyNotes(ctx, texts.In(string(c.Lang)), in.merchant, name, &p)
 	out.Body.Notes = notes[:min(len(notes), maxNotes)]
 	return out, err
-}
-
-// checkOmissions refuses a document that loosens its policy without saying so. A retry gets its
-// stored response, whatever was published since.
-func (s *Handlers) checkOmissions(ctx context.Context, c *route.Call, key string, command domain.PublishPolicy, document []byte) error {
-	previous, published := s.Ledger.Policy(command.Name)
-	if !published {
-		return nil
-	}
-	return s.unlessRepeated(ctx, c, key, command, route.PolicyProblem("body", policy.Omissions(route.PolicyFile, document, previous.Policy)))
 }
 
 // unlessRepeated returns a problem, which may be nil, unless the key has a stored response.
@@ -93,8 +106,11 @@ func (s *Handlers) replacedBy(ctx context.Context, events []types.Event) (*domai
 }
 
 // policyNotes says what may be a mistake in a policy.
-func (s *Handlers) policyNotes(ctx context.Context, words *texts.Language, name string, p *domain.Policy) []string {
-	notes := s.notesOnUse(ctx, words, name, p)
+func (s *Handlers) policyNotes(ctx context.Context, words *texts.Language, merchant, name string, p *domain.Policy) []string {
+	notes := []string{words.Say("published.for", "name", name, "merchant", merchant)}
+	if merchant == "" {
+		notes = s.notesOnUse(ctx, words, name, p)
+	}
 	for _, state := range p.OrderStatesDenied {
 		if _, known := p.ReadOrderState(state); !known {
 			notes = append(notes, words.Say("published.state", "state", state))

@@ -6,36 +6,92 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/api/query"
 	"github.com/amends-ledger/amends/internal/api/route"
 	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/policy/provisional"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 // policiesNamed is how many policies a refusal lists.
 const policiesNamed = 10
 
-// checkPolicyName refuses a name under which a merchant would not get the limits that were meant. name is ""
-// if the request has none. A merchant gets the built-in policy unasked only while the platform has
-// published none of its own.
-func (s *Handlers) checkPolicyName(ctx context.Context, place, name string, c domain.Currency, was domain.Profile) error {
+// choosePolicy returns the policy of a profile, and refuses a name under which the merchant would not get the
+// limits that were meant. name is "" if the request has none.
+func (s *Handlers) choosePolicy(ctx context.Context, place, name string, c domain.Currency, was domain.Profile) (string, error) {
 	isNew := was == domain.Profile{}
-	keepsItsOwn := !isNew && (name == "" || name == was.Policy)
-	if keepsItsOwn || name == defaults.BuiltinName(c) {
-		return nil
+	if !isNew && (name == "" || name == was.Policy) {
+		return was.Policy, nil
+	}
+	if name == defaults.BuiltinName(c) {
+		return name, nil
 	}
 	all, err := s.Ledger.PolicyNames(ctx)
-	if err != nil || slices.Contains(all, name) {
-		return err
+	if err != nil {
+		return "", err
 	}
-	own := slices.DeleteFunc(all, func(name string) bool { return defaults.IsBuiltin(name) || provisional.IsPolicy(name) })
-	isDefault := name == "" || name == policy.TemplateName
-	if isNew && isDefault && len(own) == 0 {
-		return nil
+	fitting := slices.DeleteFunc(slices.Clone(all), func(name string) bool { return !s.fits(name, c) })
+	own := slices.DeleteFunc(slices.Clone(all), func(name string) bool { return !s.isOwn(name) })
+	refuse := func(why string) (string, error) {
+		choices := slices.DeleteFunc(fitting, func(name string) bool { return defaults.IsBuiltin(name) || provisional.IsPolicy(name) })
+		choices = append(choices[:min(len(choices), policiesNamed)], defaults.BuiltinName(c))
+		return "", route.BadRequest(place, why+" name one of "+strings.Join(choices, ", "))
 	}
-	choices := strings.Join(append(own[:min(len(own), policiesNamed)], defaults.BuiltinName(c)), ", ")
-	if name == "" {
-		return route.BadRequest(place, "is required, because the platform has published its own; name one of "+choices)
+	const standard = policy.TemplateName
+	switch {
+	case slices.Contains(fitting, name):
+		return name, nil
+	case slices.Contains(all, name):
+		return refuse("the policy " + name + " is not in " + string(c) + ";")
+	case name == standard && isNew && len(own) == 0:
+		return name, nil
+	case name != "":
+		return refuse("no policy " + name + " is published; publish it first, or")
+	case slices.Contains(own, standard) && slices.Contains(fitting, standard):
+		return standard, nil
+	case len(own) > 0:
+		return refuse("is required, because the platform has published its own;")
 	}
-	return route.BadRequest(place, "no policy "+name+" is published; publish it first, or name one of "+choices)
+	return s.defaultPolicy(ctx, c)
+}
+
+// defaultPolicy is that of a new merchant on a ledger whose platform has published none of its own.
+func (s *Handlers) defaultPolicy(ctx context.Context, c domain.Currency) (string, error) {
+	standard, builtin := policy.TemplateName, defaults.BuiltinName(c)
+	if s.fits(standard, c) {
+		return standard, nil
+	}
+	if s.isPublished(standard) || s.isPublished(builtin) {
+		return builtin, nil
+	}
+	if err := s.Wait(ctx, query.Fresh{}, wallet.Name); err != nil {
+		return "", err
+	}
+	currencies, err := wallet.Currencies(ctx, s.Views)
+	if slices.ContainsFunc(currencies, func(other string) bool { return other != string(c) }) { // standard will be in that one
+		return builtin, err
+	}
+	return standard, err
+}
+
+func (s *Handlers) isPublished(name string) bool {
+	_, published := s.Ledger.Policy(name)
+	return published
+}
+
+// fits reports whether a policy is published, and a merchant of the currency can pay under it.
+func (s *Handlers) fits(name string, c domain.Currency) bool {
+	p, published := s.Ledger.Policy(name)
+	currency := defaults.CurrencyOf(&p.Policy)
+	return published && (currency == "" || currency == c)
+}
+
+// isOwn reports whether a policy is published, and is the platform's own work.
+func (s *Handlers) isOwn(name string) bool {
+	p, published := s.Ledger.Policy(name)
+	if name == policy.TemplateName && published {
+		return policy.Diff("en", defaults.BuiltinPolicy(defaults.CurrencyOf(&p.Policy)), p.Policy) != nil
+	}
+	return published && !defaults.IsBuiltin(name) && !provisional.IsPolicy(name)
 }

@@ -90,6 +90,9 @@ func (s *Handlers) changeQuota(ctx context.Context, c *route.Call, in *agentChan
 		return nil, err
 	}
 	s.noteQuotaState(ctx, c, &out.Body, command)
+	if in.Body.Suggested || in.Body.DailyCount != nil {
+		s.noteCodeLimit(ctx, c, &out.Body, command)
+	}
 	return out, nil
 }
 

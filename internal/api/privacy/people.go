@@ -43,7 +43,7 @@ func Register(router *route.Router, deps Deps) {
 	}, s.exportPerson)
 	route.Add(router, huma.Operation{
 		OperationID: "erase-person", Method: http.MethodPost, Path: path + ":erase", Summary: "Permanently erase a person's data", Tags: tags, Errors: route.CommandErrors,
-		Description: "Affects this merchant only. Refused with ERASURE_HELD while the person has an open case or payout. Limits still apply if the person returns. " +
+		Description: "Affects this merchant only. Refused with ERASURE_HELD while the person has an open case or payout, and without even_if_unpaid while they are unpaid. Limits still apply if the person returns. " +
 			"If the request is interrupted, retry with the same Idempotency-Key to complete it.",
 	}, s.erasePerson)
 	const person = "/v1/merchants/{merchant}/personal-data/{pseudonym}"
@@ -77,10 +77,33 @@ func (s *Handlers) exportPerson(ctx context.Context, c *route.Call, in *route.Bo
 	return route.OK(out.PersonExport), err
 }
 
-func (s *Handlers) erasePerson(ctx context.Context, c *route.Call, in *route.ChangeInput[types.PersonRequest]) (*route.Written[types.PersonErased], error) {
-	erased, last, err := s.Privacy.Erase(ctx, callerOf(c, in.Key), in.Body)
+func (s *Handlers) erasePerson(ctx context.Context, c *route.Call, in *struct {
+	route.ChangeInput[types.PersonRequest]
+	Erasing
+},
+) (*route.Written[types.PersonErased], error) {
+	erased, last, err := s.Privacy.Erase(ctx, in.caller(c, in.Key), in.Body)
 	body := types.PersonErased{PersonRecords: erased, Position: int64(last.Position)}
-	return route.Respond(http.StatusOK, last, body), accountProblem(err, in.Body.PersonQuery)
+	return route.Respond(http.StatusOK, last, body), accountProblem(unpaidProblem(err), in.Body.PersonQuery)
+}
+
+// Erasing is the word that erases a customer who is owed money.
+type Erasing struct {
+	EvenIfUnpaid bool `query:"even_if_unpaid" doc:"Erase a customer who is still unpaid. Those payouts can then only be closed"`
+}
+
+func (e Erasing) caller(c *route.Call, key string) privacy.Caller {
+	caller := callerOf(c, key)
+	caller.EvenIfUnpaid = e.EvenIfUnpaid
+	return caller
+}
+
+func unpaidProblem(err error) error {
+	if unpaid, ok := errors.AsType[privacy.StillUnpaid](err); ok {
+		return route.NewProblem(http.StatusConflict, string(domain.RuleErasureHeld), unpaid.Error(),
+			"pay or close those payouts first, or erase with even_if_unpaid (--even-if-unpaid)")
+	}
+	return err
 }
 
 func callerOf(c *route.Call, key string) privacy.Caller {
@@ -119,7 +142,11 @@ func (s *Handlers) reveal(ctx context.Context, c *route.Call, in *OfPerson) (*ro
 	}), nil
 }
 
-func (s *Handlers) erasePseudonym(ctx context.Context, c *route.Call, in *OfPerson) (*route.Written[types.Changed], error) {
-	receipt, err := s.Privacy.ErasePseudonym(ctx, callerOf(c, in.Key), in.Pseudonym, in.Body.Why)
-	return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), err
+func (s *Handlers) erasePseudonym(ctx context.Context, c *route.Call, in *struct {
+	OfPerson
+	Erasing
+},
+) (*route.Written[types.Changed], error) {
+	receipt, err := s.Privacy.ErasePseudonym(ctx, in.caller(c, in.Key), in.Pseudonym, in.Body.Why)
+	return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), unpaidProblem(err)
 }

@@ -37,6 +37,9 @@ func (s *Router) admitOwner(r *http.Request, entry access.Entry, merchant string
 		if c.Actor, p = actorIn(text); p != nil {
 			return nil, p
 		}
+		if c.NamedSession, p = namedSession(r, &c.Principal); p != nil {
+			return nil, p
+		}
 	}
 	if entry.Command != "" || entry.Scope != access.Merchant {
 		return c, nil

@@ -17,12 +17,14 @@ type Access struct {
 }
 
 // AccessOfOwner returns what a former owner still has at their merchant: their login's other roles, the
-// shop's keys, and the tokens that they issued.
-func (in *Inventory) AccessOfOwner(former users.Grant) Access {
+// tokens that they issued, and the shop's keys unless the platform keeps them.
+func (in *Inventory) AccessOfOwner(former users.Grant, keepKeys bool) Access {
 	l := in.listing(Leaver{Role: former}, nil)
+	issued := l.issuedTokens()
+	stays := func(t identity.Listed) bool { return t.Merchant != former.Merchant || keepKeys && !issued[t.ID] }
 	return Access{
 		Roles:  slices.DeleteFunc(l.otherRoles(), func(g users.Grant) bool { return g.Merchant != former.Merchant }),
-		Tokens: slices.DeleteFunc(l.knownTokens(), func(t identity.Listed) bool { return t.Merchant != former.Merchant }),
+		Tokens: slices.DeleteFunc(l.knownTokens(), stays),
 	}
 }
 

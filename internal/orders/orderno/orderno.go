@@ -33,3 +33,11 @@ func Read(text string) (string, error) {
 func isUnreadable(c rune) bool { return unicode.IsControl(c) || c == utf8.RuneError }
 
 func isInvisible(c rune) bool { return c > unicode.MaxASCII && unicode.Is(unicode.Cf, c) }
+
+// SamplePrefix and one digit number the orders that the set-up makes up for the sandbox.
+const SamplePrefix = "SAMPLE-100"
+
+// IsSample reports whether a number is that of such an order.
+func IsSample(no string) bool {
+	return len(no) == len(SamplePrefix)+1 && strings.HasPrefix(no, SamplePrefix)
+}
