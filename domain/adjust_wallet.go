@@ -44,6 +44,9 @@ type WalletAdjusted struct {
 	Reverses string `json:"reverses,omitempty"`
 }
 
+// Change is what the adjustment adds to the wallet, in minor units; negative for a debit.
+func (e WalletAdjusted) Change() int64 { return adjustmentSigns[e.Category] * e.Money.Minor }
+
 // adjustmentKind is the kind of an adjustment's booking. A break's ID takes one debit and one
 // credit, whichever command or category books it.
 func adjustmentKind(category, reference string) string {

@@ -201,6 +201,8 @@ type lastBackup struct {
 	Position uint64    `json:"position"`
 	Events   int64     `json:"events"`
 	Error    string    `json:"error,omitempty"` // why the continuous backup is failing
+
+	WithSecrets bool `json:"with_secrets,omitempty"`
 }
 
 // noteBackup leaves a note for doctor. It is no part of the backup: should a crash
@@ -211,7 +213,7 @@ func noteBackup(h datadir.Home, s *fileset.Set) error {
 	if err != nil {
 		return err
 	}
-	b, err := json.MarshalIndent(lastBackup{folder, s.MadeAt, s.Position, s.Events, ""}, "", "  ")
+	b, err := json.MarshalIndent(lastBackup{Folder: folder, MadeAt: s.MadeAt, Position: s.Position, Events: s.Events, WithSecrets: s.Secrets}, "", "  ")
 	if err != nil {
 		return err
 	}

@@ -36,7 +36,10 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 	if err == nil && p.Rail != nil {
 		err = m.Live.Refused(live.Everybody)
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return m.findStrays(ctx)
 }
 
 // goLive records the node's providers before it accepts a command. A command that only looks at the ledger

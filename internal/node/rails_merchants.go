@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/config/connection"
 	"github.com/amends-ledger/amends/internal/config/datadir"
+	"github.com/amends-ledger/amends/internal/node/live"
 )
 
 // CodeNoMerchant begins the report of UnknownMerchants.
@@ -46,6 +48,36 @@ func FindUnknownMerchants(ctx context.Context, h datadir.Home, store eventstore.
 	return all, nil
 }
 
+// findStrays notes a rail of this node that names an unknown merchant, or that none does any more.
+func (m *Node) findStrays(ctx context.Context) error {
+	var first *UnknownMerchants
+	for _, l := range m.Connected.all {
+		if l.Closed || first != nil {
+			continue
+		}
+		var err error
+		if first, err = unknownMerchants(ctx, m.Unchecked, l.Name, l.Merchants); err != nil {
+			return fmt.Errorf("check the merchants of rail %s: %w", l.Name, err)
+		}
+	}
+	m.strays.Store(first)
+	return nil
+}
+
+// strayTimeout limits the look at whether an unknown merchant has been registered since.
+const strayTimeout = 2 * time.Second
+
+// Stray is the rail whose unknown merchant keeps the default rails from paying, or nil.
+func (m *Node) Stray() *UnknownMerchants {
+	if m.strays.Load() == nil || m.Connected.byMerchant[live.Everybody] == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), strayTimeout)
+	defer cancel()
+	_ = m.findStrays(ctx) // what was found last still holds
+	return m.strays.Load()
+}
+
 // unknownMerchants returns nil if all merchants are registered.
 func unknownMerchants(ctx context.Context, store eventstore.Store, rail string, merchants []string) (*UnknownMerchants, error) {
 	var ids []string
@@ -62,7 +94,7 @@ func unknownMerchants(ctx context.Context, store eventstore.Store, rail string, 
 	file := "rails/" + rail + ".yaml"
 	return &UnknownMerchants{
 		Rail: rail,
-		What: CodeNoMerchant + ": no merchant has the id " + strings.Join(ids, ", ") + ", which " + file + " names; if that is a typo, the merchant that was meant has no rail, or the default one",
+		What: CodeNoMerchant + ": no merchant has the id " + strings.Join(ids, ", ") + ", which " + file + " names; that may be a typo for any merchant without a rail of its own, so no default rail pays for those",
 		Fix:  "spell it in " + file + " as amends merchant ls does and restart, or register the merchant",
 	}, nil
 }

@@ -18,6 +18,8 @@ type route struct {
 	links []link // closed ones too
 	// lost is the merchant's own rail according to the log, if no settings on this node name the merchant.
 	lost string
+	// doubt is set with lost, if that rail names an unknown merchant which may be this one.
+	doubt *UnknownMerchants
 }
 
 // route finds a merchant's rails. own is the last rail that the log records as the merchant's own,
@@ -41,7 +43,16 @@ func (m *Node) route(merchant string) route {
 	if m.Live.Refused(merchant) != nil {
 		return route{}
 	}
-	return m.Connected.route(merchant, m.Live.OwnRail(merchant))
+	own := m.Live.OwnRail(merchant)
+	r := m.Connected.route(merchant, own)
+	byDefault := merchant != live.Everybody && own == "" && m.Connected.byMerchant[merchant] == nil
+	if !byDefault {
+		return r
+	}
+	if u := m.Stray(); u != nil {
+		return route{lost: u.Rail, doubt: u}
+	}
+	return r
 }
 
 func (r route) inSandbox() bool { return r.links == nil && r.lost == "" }
@@ -61,6 +72,9 @@ type wait struct {
 // that the customer chose, if any. For a kind that the merchant has no rail for, it returns one that
 // will refuse the account. It is not for a route in the sandbox.
 func (r route) choose(kind, claimed string) (rails.Rail, *wait) {
+	if r.doubt != nil {
+		return nil, &wait{r.lost, r.doubt.String()}
+	}
 	if claimed != "" {
 		i := slices.IndexFunc(r.links, func(l link) bool { return l.Name == claimed && !l.Closed })
 		if i < 0 {

@@ -72,6 +72,7 @@ type Node struct {
 	Bank            *sandbox.Bank            // nil: nobody has one, or all nodes the same
 	Demo            simulated.Bank           // whichever it is
 	Connected       connected
+	strays          atomic.Pointer[UnknownMerchants] // nil unless a connected rail names one
 	Live            *live.State
 	identity        *live.Identity // nil unless the log replaced a sandbox's
 	guard           *lossguard.Guard

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/orders/orderno"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
@@ -172,6 +173,8 @@ func oneUnit(currency domain.Currency) domain.Money {
 // checkRail returns why no rail could pay the request with this amount: a workflow.NoRail or a *domain.Invalid.
 func (p *payment) checkRail(money domain.Money) error {
 	switch {
+	case orderno.IsSample(p.terms.OrderNo) && !p.rails.InSandbox():
+		return &domain.Invalid{Field: "order_no", Why: "is a sample order of the sandbox, which no real rail pays; use one of the shop's own orders"}
 	case p.byClaim:
 		return nil
 	case p.absent != nil:

@@ -11,8 +11,6 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/backup"
 	"github.com/amends-ledger/amends/internal/config/connection"
 	"github.com/amends-ledger/amends/internal/config/settings"
@@ -78,20 +76,11 @@ func reviewSender(c *connection.Connection) (sender sms.Sender, found []rails.Fi
 
 // checkRecoveryKey keeps a bucket from being saved while its only key is on the machine that it insures.
 func (s *connector) checkRecoveryKey(ctx context.Context) error {
-	missing := errors.New("download the recovery key first: without it nobody can read the backup")
-	if head, err := s.Store.Head(ctx, domain.AccessStream); err != nil || head < 0 {
-		return errors.Join(err, missing)
+	saved, err := backup.KeyIsSaved(ctx, s.Store)
+	if err == nil && !saved {
+		return errors.New("download the recovery key first: without it nobody can read the backup")
 	}
-	for rec, err := range s.Store.ReadStream(ctx, domain.AccessStream, 0, eventstore.ReadOptions{}) {
-		if err != nil {
-			return err
-		}
-		event, _ := domain.Decode(rec.Type, rec.Version, rec.Data) // what cannot be read is no download
-		if e, ok := event.(domain.AccessChanged); ok && e.Action == domain.AccessRecoveryKeyShown {
-			return nil
-		}
-	}
-	return missing
+	return err
 }
 
 // ledgerCheckPath is below /claim/, which is all that a proxy for the claim pages must forward.

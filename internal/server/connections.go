@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -220,8 +219,8 @@ func (s *connector) RecoveryKey(ctx context.Context, record func(string) error) 
 	if err != nil {
 		return types.RecoveryKey{}, err
 	}
-	content, err := json.MarshalIndent(backup.RecoveryKey{Secrets: secrets, Backup: s.backupAddress(ctx)}, "", "  ")
-	return types.RecoveryKey{Content: string(content) + "\n"}, err
+	content, err := backup.RecoveryKey{Secrets: secrets, Backup: s.backupAddress(ctx)}.File()
+	return types.RecoveryKey{Content: string(content)}, err
 }
 
 // backupAddress includes a bucket that waits for going live. It is "" if none can be opened: the

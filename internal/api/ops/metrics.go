@@ -8,15 +8,17 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/auth/access"
 )
 
-// metrics cover all merchants, so they are for this machine, and for whoever may read the service's health.
+// metrics cover all merchants, so they are for whoever may read the service's health. Only a sandbox also serves
+// them to this machine, because a proxy that adds no header looks like a local caller.
 func (s *Handlers) metrics() http.Handler {
 	page := promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{EnableOpenMetrics: true})
 	health := access.Of("get-health")
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !isDirectLoopback(r) {
+		if s.SandboxOf("").Payouts != types.SandboxAll || !isDirectLoopback(r) {
 			if _, p := s.router.Enter(r, health, "", false, nil); p != nil {
 				if p.Status == http.StatusUnauthorized || p.Status == http.StatusForbidden {
 					p.Hint = "send Authorization: Bearer KEY, with a key from: amends token issue --subject prometheus --can read-metrics"

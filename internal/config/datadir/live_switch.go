@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/feed/webhooks"
+	"github.com/amends-ledger/amends/internal/orders/orderno"
 	"github.com/amends-ledger/amends/internal/storage/lite"
 	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
@@ -145,7 +146,7 @@ func (h Home) removeSampleOrders(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = db.ExecContext(ctx, `DELETE FROM orders WHERE order_no GLOB ?`, SampleOrderPrefix+"?")
+	_, err = db.ExecContext(ctx, `DELETE FROM orders WHERE order_no GLOB ?`, orderno.SamplePrefix+"?")
 	return errors.Join(err, db.Close())
 }
 
@@ -197,6 +198,3 @@ func (h Home) applyStaged() error {
 	}
 	return os.RemoveAll(staged)
 }
-
-// SampleOrderPrefix starts the numbers of the orders that the console's set-up makes up.
-const SampleOrderPrefix = "SAMPLE-100"

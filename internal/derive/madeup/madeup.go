@@ -27,7 +27,7 @@ func Money(e domain.Event, key string) bool {
 	return false
 }
 
-// OwnMoney is what people have topped up and not taken out again, in minor units.
+// OwnMoney is what people have put into the wallet and not taken out again, in minor units.
 type OwnMoney int64
 
 // Note folds an event of the merchant. Money that payouts move does not count, and neither does an import's.
@@ -47,6 +47,8 @@ func (o *OwnMoney) Note(e domain.Event, key string) {
 		}
 	case domain.TopUpReversed:
 		change = -e.Money.Minor
+	case domain.WalletAdjusted:
+		change = e.Change()
 	}
 	*o = max(0, *o+OwnMoney(change))
 }

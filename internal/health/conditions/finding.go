@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -51,6 +52,7 @@ type Source struct {
 	waits  lastingWaits
 
 	withoutTests sync.Map // the live merchants that are known to have none
+	keySaved     atomic.Bool
 }
 
 // Finding is one occurrence of a condition. Rail and Subject tell it from the others of its row.

@@ -27,6 +27,9 @@ func (s *Source) missing(ctx context.Context) ([]live.Missing, error) {
 		return live.MissingProviders(ctx, s.Home, s.Store)
 	}
 	all := s.Node.Missing()
+	if u := s.Node.Stray(); u != nil {
+		all = append(all, live.Missing{Rail: u.Rail, What: u.What, Fix: u.Fix})
+	}
 	for _, u := range s.Node.Settings.LastUnapplied() {
 		if !u.New {
 			continue

@@ -200,6 +200,15 @@ var Table = []*Row{
 		When: "a ledger with a real rail has no continuous backup, and no other from the last 26 hours",
 	},
 	{
+		Name: "recovery_key_unsaved", Warning: true, Topic: notices.Backup, Doctor: "backup", find: (*Source).recoveryKeyUnsaved, offline: true,
+		fixedBy: eventtypes.Of(domain.AccessChanged{}),
+		When:    "a ledger with a real rail has a backup that opens only with the recovery key, and nobody has saved that key",
+	},
+	{
+		Name: "sms_simulated", Warning: true, Topic: notices.SMS, Doctor: "sms", find: (*Source).smsSimulated, instant: true,
+		When: "a ledger with a real rail has no SMS provider, so codes reach only `amends inbox`",
+	},
+	{
 		Name: "merchant_loading", Warning: true, Topic: notices.Server, Doctor: "components", find: (*Source).merchantLoading, instant: true,
 		When: "a node [reads a large merchant's events](../operating/capacity.md#loading-a-merchant), because it has no current snapshot",
 	},

@@ -5,19 +5,14 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/cluster/logcopy"
-	"github.com/amends-ledger/amends/internal/config/datadir"
+	"github.com/amends-ledger/amends/internal/orders/orderno"
 )
-
-func isSampleOrder(no string) bool {
-	return len(no) == len(datadir.SampleOrderPrefix)+1 && strings.HasPrefix(no, datadir.SampleOrderPrefix)
-}
 
 // carriesOver reports whether a sandbox's event is also true of the live ledger. Every event type is listed.
 func carriesOver(e domain.Event) (bool, error) {
@@ -32,17 +27,17 @@ func carriesOver(e domain.Event) (bool, error) {
 		return true, nil
 	case domain.OrdersChanged:
 		listed := e.AccountsAdded.Orders
-		return len(listed) != e.Added || e.Replaced > 0 || slices.ContainsFunc(listed, func(no string) bool { return !isSampleOrder(no) }), nil
+		return len(listed) != e.Added || e.Replaced > 0 || slices.ContainsFunc(listed, func(no string) bool { return !orderno.IsSample(no) }), nil
 	case domain.RefundObserved: // a real order's refund limits its payouts
-		return !isSampleOrder(e.OrderNo), nil
+		return !orderno.IsSample(e.OrderNo), nil
 	case domain.PaidElsewhereRecorded: // it was paid, whether the ledger is a sandbox or not
-		return !isSampleOrder(e.OrderNo), nil
+		return !orderno.IsSample(e.OrderNo), nil
 	case domain.PaidElsewhereSourceChanged:
-		return !isSampleOrder(e.OrderNo), nil
+		return !orderno.IsSample(e.OrderNo), nil
 	case domain.PaidElsewhereWithdrawn:
-		return !isSampleOrder(e.OrderNo), nil
+		return !orderno.IsSample(e.OrderNo), nil
 	case domain.RefundCorrected:
-		return !isSampleOrder(e.OrderNo), nil
+		return !orderno.IsSample(e.OrderNo), nil
 	case domain.EpochStarted, domain.RailWentLive, domain.RecoveryStarted, domain.RecoveryEnded, domain.LostPayoutAssigned, domain.LostOrderAwaited,
 		domain.LostOrderNamed, domain.SandboxReplaced:
 		return false, nil // the history of the sandbox's log

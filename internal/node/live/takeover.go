@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/internal/config/connection"
 	"github.com/amends-ledger/amends/internal/derive/madeup"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
 // Backfilled is why a replay of past payouts cannot go live: the rows that it refused, or that have the shop's
@@ -136,15 +137,17 @@ type sandboxWallet struct {
 	backfilled bool
 	all, tests madeup.OwnMoney
 	real       map[string]bool // references
+	breaks     map[string]bool // of the sandbox
 }
 
 var walletEvents = []string{
 	domain.TypeName(domain.MerchantRegistered{}), domain.TypeName(domain.WalletCredited{}),
 	domain.TypeName(domain.WalletDebited{}), domain.TypeName(domain.TopUpReversed{}),
+	domain.TypeName(domain.WalletAdjusted{}), domain.TypeName(domain.BreakOpened{}),
 }
 
 func readSandboxWallet(ctx context.Context, store eventstore.Store, merchant string, realFrom eventstore.Position) (*sandboxWallet, error) {
-	w := &sandboxWallet{real: map[string]bool{}}
+	w := &sandboxWallet{real: map[string]bool{}, breaks: map[string]bool{}}
 	for rec, err := range store.ReadStream(ctx, domain.MerchantStream(merchant), 0, eventstore.ReadOptions{}) {
 		if err != nil {
 			return nil, err
@@ -178,6 +181,12 @@ func (w *sandboxWallet) note(e domain.Event, key string, isReal bool) {
 		w.real[e.Reference] = isReal
 	case domain.TopUpReversed:
 		aboutTests = !w.real[e.Reference]
+	case domain.BreakOpened:
+		w.breaks[e.Break] = e.Rail == sandbox.Name
+	case domain.WalletAdjusted:
+		if w.breaks[e.Reference] { // going live reverses it
+			return
+		}
 	}
 	if aboutTests {
 		w.tests.Note(e, key)
