@@ -74,7 +74,7 @@ func (a *app) confirmCommand() *cobra.Command {
 			"a new code for the rest.",
 	}
 	f.flag(cmd)
-	d := a.Action(cmd, domain.RoleOwner).Watched(cmd)
+	d := a.Action(cmd, domain.RoleOwner).Watched(cmd).InSession(cmd)
 	describeRequesterDefault(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		code := ""

@@ -228,6 +228,7 @@ var examples = map[string][]string{
 	"doctor":          {"amends doctor"},
 	"fsck":            {"amends fsck --quick"},
 	"backup":          {"amends backup /mnt/backups/amends"},
+	"backup key":      {"amends backup key /media/usb/recovery-key.json"},
 	"backup confirm":  {"amends backup confirm"},
 	"backup ls":       {"amends backup ls /mnt/backups/amends"},
 	"backup verify":   {"amends backup verify /mnt/backups/amends --all"},

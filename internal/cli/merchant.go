@@ -32,8 +32,8 @@ func (a *app) nameMerchant(args []string) error {
 
 // profileFlags are what the platform says of a merchant.
 type profileFlags struct {
-	name, mode, entity, zone, currency, policy string
-	selfAfterSales, walletOpen                 bool
+	name, mode, entity, zone, currency, policy, payeeSource string
+	selfAfterSales, walletOpen                              bool
 }
 
 func (p *profileFlags) flags(cmd *cobra.Command) {
@@ -45,7 +45,8 @@ func (p *profileFlags) flags(cmd *cobra.Command) {
 	f.BoolVar(&p.walletOpen, "wallet-open", false, "the merchant's enterprise wallet is open")
 	f.StringVar(&p.zone, "zone", "Asia/Shanghai", "IANA time `zone` for daily and monthly limits")
 	f.StringVar(&p.currency, "currency", "CNY", "ISO 4217 currency `code` of the wallet; cannot be changed later")
-	f.StringVar(&p.policy, "policy", "standard", "`name` of the platform policy that applies")
+	f.StringVar(&p.policy, "policy", "", "`name` of the platform policy that applies (default standard for a new merchant)")
+	f.StringVar(&p.payeeSource, "payee-source", "", "for your own shop, before its policy exists: `how` customers are paid: order, typed or claim")
 }
 
 func (p *profileFlags) profile() types.MerchantProfile {
@@ -76,7 +77,7 @@ func (a *app) merchantRegister() *cobra.Command {
 		}
 		register := call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			return call.Command{Type: domain.RegisterMerchant{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				put := types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}}
+				put := types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}, PayeeSource: p.payeeSource}
 				return a.withWarnings(s.ThisMerchant.Put(ctx, put, o...))
 			}}, nil
 		})
@@ -90,18 +91,24 @@ func (a *app) merchantRegister() *cobra.Command {
 
 func (a *app) merchantOwner() *cobra.Command {
 	var owner types.Operator
+	var keepKeys bool
 	cmd := &cobra.Command{
 		Use: "owner [ID]", Short: "Change a merchant's owner", Args: cobra.MaximumNArgs(1),
-		Long: "Change a merchant's owner. The former owner's login, tokens, second factor, webhooks and automated agents end, and their unconfirmed payouts are cancelled.",
+		Long: "Change a merchant's owner. The former owner's login, tokens, second factor, webhooks and automated\n" +
+			"agents end, and so do the merchant's API keys. Their unconfirmed payouts are cancelled.",
 	}
 	cmd.Flags().StringVar(&owner.ID, "owner", "", "`id` of the new owner's account")
 	cmd.Flags().StringVar(&owner.Phone, "phone", "", "phone `number` that receives the new owner's SMS codes")
+	cmd.Flags().BoolVar(&keepKeys, "keep-keys", false, "leave the merchant's API keys valid, because the platform holds them")
 	d := a.Action(cmd, domain.RolePlatform)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := cmp.Or(a.nameMerchant(args), call.Required(cmd, "owner"), call.Required(cmd, "phone")); err != nil {
 			return err
 		}
 		return d.Give(cmd.Context(), call.Changes(domain.ChangeOwner{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+			if keepKeys {
+				o = append(o, client.KeepKeys())
+			}
 			return m.ChangeOwner(ctx, owner, o...)
 		}))
 	}
@@ -165,6 +172,7 @@ func (p *profileFlags) patch(cmd *cobra.Command) (out types.MerchantPatch) {
 			*text.to = text.from
 		}
 	}
+	out.PayeeSource = p.payeeSource
 	if cmd.Flag("self-after-sales").Changed {
 		out.SelfAfterSales = &p.selfAfterSales
 	}

@@ -50,6 +50,8 @@ func (a *app) onAccount(cmd *cobra.Command, p personAction) *cobra.Command {
 		switch r.Account = strings.TrimSpace(r.Account); {
 		case r.Account == "":
 			return problem.Usage("the ACCOUNT is empty")
+		case everywhere && a.Given("merchant"):
+			return problem.Usage("--all-merchants conflicts with --merchant: give only one")
 		case p.why && r.Why == "":
 			return problem.Usage("--why is required: the reason is recorded in the log")
 		case p.check != nil && p.check() != nil:
@@ -134,17 +136,18 @@ func (a *app) peopleExport() *cobra.Command {
 }
 
 func (a *app) peopleErase() *cobra.Command {
-	var sure bool
+	var e erasureFlags
 	cmd := &cobra.Command{
 		Use: "erase ACCOUNT", Short: "Erase a person's data permanently",
 		Long: "Erase a person's accounts and attachments at one merchant, permanently. Other merchants are not affected.\n" +
-			"An open case or payout prevents it. Limits still apply if the person returns with a new order.",
+			"An open case or payout prevents it, and so does money that the customer is still owed.\n" +
+			"Limits still apply if the person returns with a new order.",
 	}
-	cmd.Flags().BoolVar(&sure, "confirm", false, "confirm that the erasure is permanent")
+	e.add(cmd)
 	return a.onAccount(cmd, personAction{
-		command: domain.ErasePersonalData{}, why: true, check: func() error { return confirmedErasure(sure) },
+		command: domain.ErasePersonalData{}, why: true, check: e.check,
 		send: func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error {
-			done, err := m.ErasePerson(ctx, r, o...)
+			done, err := m.ErasePerson(ctx, r, e.options(o)...)
 			if err != nil {
 				return err
 			}
@@ -161,9 +164,24 @@ func (a *app) peopleErase() *cobra.Command {
 	})
 }
 
-func confirmedErasure(sure bool) error {
-	if !sure {
+// erasureFlags are the explicit words that an erasure takes.
+type erasureFlags struct{ sure, evenIfUnpaid bool }
+
+func (e *erasureFlags) add(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&e.sure, "confirm", false, "confirm that the erasure is permanent")
+	cmd.Flags().BoolVar(&e.evenIfUnpaid, "even-if-unpaid", false, "erase a customer who is still owed money, and can then never be paid")
+}
+
+func (e *erasureFlags) check() error {
+	if !e.sure {
 		return problem.Usage("erasure cannot be undone: add --confirm to proceed")
 	}
 	return nil
+}
+
+func (e *erasureFlags) options(o []client.Option) []client.Option {
+	if e.evenIfUnpaid {
+		return append(o, client.EvenIfUnpaid())
+	}
+	return o
 }

@@ -41,8 +41,8 @@ func (a *app) policyShow() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "show [NAME]", Short: "List policies, or print one as YAML", Args: cobra.MaximumNArgs(1),
 		Long: "List the published policies, or print the named one as YAML for policy check and policy publish.\n" +
-			"With --merchant, print the policy that applies to that merchant. With --template, print the default\n" +
-			"policy with a comment on each key.",
+			"With --merchant, print the policy that applies to that merchant. With --template, print the defaults\n" +
+			"and a marketplace's rules on eligibility, with a comment on each key.",
 	}
 	cmd.Flags().BoolVar(&template, "template", false, "print the default policy as a commented template")
 	cmd.Flags().StringVar(&currency, "currency", "CNY", "`currency` of the template")
@@ -199,6 +199,13 @@ func (a *app) inForce(ctx context.Context, name string) (out publishedPolicy, er
 		}
 	}
 	err = a.Dial(ctx, call.Needs{}, func(ctx context.Context, s *call.Session) error {
+		if a.Given("merchant") && a.Merchant != call.AllMerchants { // publishing would replace that merchant's
+			m, err := s.Merchant(a.Merchant).Get(ctx)
+			if err != nil {
+				return err
+			}
+			name = m.Profile.Policy
+		}
 		p, err := s.Policy(ctx, name)
 		if client.IsNotFound(err) {
 			return nil
@@ -235,8 +242,10 @@ func (a *app) policyPublish() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "publish FILE", Short: "Publish a new version of a policy", Args: cobra.ExactArgs(1),
 		Long: "Publish a new version of a policy. It applies from each merchant's next decision, when a copy is\n" +
-			"recorded in that merchant's event stream. A protection that the file omits gets its default, and the\n" +
-			"value none lifts one. An omission that would loosen the previous version is refused.",
+			"recorded in that merchant's event stream. A key that the file omits gets its default, and the value\n" +
+			"none lifts one. An omission that would loosen the previous version is refused.\n\n" +
+			"With --merchant ID, only that merchant gets these limits. To change a policy that several merchants\n" +
+			"share, pass --merchant -.",
 	}
 	d := a.Action(cmd, domain.RolePlatform)
 	d.Begins = true
@@ -245,11 +254,26 @@ func (a *app) policyPublish() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return d.Give(cmd.Context(), func(_ context.Context, s *call.Session) (call.Command, error) {
-			return call.Command{Type: domain.PublishPolicy{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return call.Receipt(s.PublishPolicy(ctx, f.name, f.text, o...))
-			}}, nil
+		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
+			return a.publication(ctx, s, f.name, f.text, f.limits)
 		})
 	}
 	return cmd
+}
+
+// publication publishes a document for the merchants that are meant. A new name, or the same limits again, reach nobody.
+func (a *app) publication(ctx context.Context, s *call.Session, name string, document []byte, limits domain.Policy) (call.Command, error) {
+	merchant, err := a.Meant(ctx, func(ctx context.Context) (bool, error) {
+		found, err := s.Policy(ctx, name)
+		if client.IsNotFound(err) {
+			return false, nil
+		}
+		if was, unreadable := policy.ReadJSON(found.Policy); err == nil && unreadable == nil && policy.Diff("en", was, limits) == nil {
+			return false, nil
+		}
+		return s.Shares(name)(ctx)
+	})
+	return call.Command{Type: domain.PublishPolicy{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+		return call.Receipt(s.PublishPolicy(ctx, name, document, append(o, client.ForMerchant(merchant))...))
+	}}, err
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/cli/call"
 	"github.com/amends-ledger/amends/internal/policy"
@@ -22,17 +21,27 @@ func (a *app) policyAllowance() *cobra.Command {
 	d := a.Action(cmd, domain.RolePlatform)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
-			document, err := withAllowance(ctx, s, args[0], args[1])
-			return call.Command{Type: domain.PublishPolicy{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
-				return call.Receipt(s.PublishPolicy(ctx, args[0], document, o...))
-			}}, err
+			limits, err := withAllowance(ctx, s, args[0], args[1])
+			if err != nil {
+				return call.Command{}, err
+			}
+			return a.publication(ctx, s, args[0], policy.CompleteJSON(*limits), *limits)
 		})
 	}
 	return cmd
 }
 
 // withAllowance is the latest version of a policy with another allowance.
-func withAllowance(ctx context.Context, s *call.Session, name, amount string) ([]byte, error) {
+func withAllowance(ctx context.Context, s *call.Session, name, amount string) (*domain.Policy, error) {
+	if s.Call.Given("merchant") && s.Call.Merchant != call.AllMerchants {
+		m, err := s.Merchant(s.Call.Merchant).Get(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if m.Profile.Policy != name { // it would get that policy's other limits too
+			return nil, problem.Usage("merchant %s has the policy %s: name that one", m.ID, m.Profile.Policy)
+		}
+	}
 	found, err := s.Policy(ctx, name)
 	if err != nil {
 		return nil, err
@@ -54,5 +63,5 @@ func withAllowance(ctx context.Context, s *call.Session, name, amount string) ([
 		allowance = &m
 	}
 	defaults.SetAllowance(&latest.limits, allowance)
-	return policy.CompleteJSON(latest.limits), nil
+	return &latest.limits, nil
 }

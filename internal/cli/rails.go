@@ -78,6 +78,9 @@ func (a *app) railsCancel() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.Dial(cmd.Context(), call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
 				no := strings.ToUpper(args[0])
+				if err := s.CheckPayoutsMerchant(ctx, no); err != nil {
+					return err
+				}
 				if err := s.CancelAtRail(ctx, no); err != nil {
 					return err
 				}
@@ -243,6 +246,9 @@ func (a *app) sandboxSettle() *cobra.Command {
 			}
 			return a.Dial(cmd.Context(), call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
 				no := strings.ToUpper(args[0])
+				if err := s.CheckPayoutsMerchant(ctx, no); err != nil {
+					return err
+				}
 				err := s.SettleAtRail(ctx, no, outcome == "paid")
 				if said, ok := errors.AsType[*client.Problem](err); ok && client.IsNotFound(err) {
 					return problem.NotFound(said.Detail, a.Hint("rails sandbox ls"))

@@ -45,11 +45,11 @@ func (a *app) requestCommand() *cobra.Command {
 	f.StringVar(&q.because, "because", "", "`why` --replaces names a payout that is waiting or paid: mistake cancels it, lowered rejects it, not_received opens a case")
 	f.BoolVar(&q.newAccount, "new-account", false, "confirm that a replacement goes to the order's account although the replaced payout had another one")
 	f.StringSliceVar(&q.additionalTo, "additional-to", nil, "`numbers` of payouts that this one neither replaces nor duplicates")
-	f.StringVar(&q.external, "external", "", "your external reference `number` for this request")
+	f.StringVar(&q.external, "external", "", "your external reference `number` for this request (default that of the payout that it replaces)")
 	f.StringVar(&q.buyerNote, "note", "", "`text` for the buyer, at most 60 characters")
 	f.StringVar(&q.railNote, "rail-note", "", "`text` shown on the transfer, at most 32 characters")
 	f.StringVar(&q.internalNote, "internal-note", "", "`text` for staff, at most 200 characters")
-	d := a.Action(cmd, domain.RoleOwner).Watched(cmd)
+	d := a.Action(cmd, domain.RoleOwner).Watched(cmd).InSession(cmd)
 	f.BoolVar(&d.Check, "check", false, "dry run: evaluate the request without recording anything")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if err := call.Required(cmd, "amount", "reason"); err != nil {

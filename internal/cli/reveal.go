@@ -114,7 +114,7 @@ func (a *app) revealCommand() *cobra.Command {
 
 func (a *app) eraseCommand() *cobra.Command {
 	var w whose
-	var sure bool
+	var e erasureFlags
 	cmd := &cobra.Command{
 		Use: "erase [PSEUDONYM]", Short: "Erase the personal data behind a pseudonym permanently", Args: cobra.MaximumNArgs(1),
 		Long: "Erase the personal data behind a pseudonym permanently, as amends people erase does by account. Events\n" +
@@ -122,17 +122,17 @@ func (a *app) eraseCommand() *cobra.Command {
 			"command is interrupted, rerun it with the same idempotency key.",
 	}
 	w.flags(cmd)
-	cmd.Flags().BoolVar(&sure, "confirm", false, "confirm that the erasure is permanent")
+	e.add(cmd)
 	d := a.Action(cmd, domain.RoleAuditor)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := w.check(args); err != nil {
 			return err
 		}
-		if err := confirmedErasure(sure); err != nil {
+		if err := e.check(); err != nil {
 			return err
 		}
 		return d.Give(cmd.Context(), w.onPerson(domain.ErasePersonalData{}, args, func(ctx context.Context, s *call.Session, pseudonym string, o ...client.Option) (call.Result, error) {
-			out, err := call.Receipt(s.ThisMerchant.Erase(ctx, pseudonym, w.why, o...))
+			out, err := call.Receipt(s.ThisMerchant.Erase(ctx, pseudonym, w.why, e.options(o)...))
 			out.Also = a.Words.Say("erased", "pseudonym", pseudonym)
 			return out, err
 		}))

@@ -35,16 +35,15 @@ func (a *app) dialUsers(ctx context.Context, fn func(context.Context, *call.Sess
 	return a.Dial(ctx, call.Needs{}, fn)
 }
 
-// merchantOfRole returns the merchant that a role is at; "" for all. Only --merchant itself
-// restricts a role that can cover all, as in token issue.
-func (a *app) merchantOfRole(ctx context.Context, s *call.Session, role string) (string, error) {
-	switch {
-	case role == string(domain.RoleOwner) || role == string(domain.RoleAgent):
+// merchantOfRole returns the merchant that a role is at; "" for all. several is as for call.Call.Meant.
+func (a *app) merchantOfRole(ctx context.Context, s *call.Session, role string, several func(context.Context) (bool, error)) (string, error) {
+	switch domain.Role(role) {
+	case domain.RoleOwner, domain.RoleAgent:
 		return s.Named(ctx)
-	case a.Given("merchant"):
-		return a.Merchant, nil
+	case domain.RolePlatform:
+		several = call.SaysAll
 	}
-	return "", nil
+	return a.Meant(ctx, several)
 }
 
 // linkFacts is an invitation as scripts read it.
@@ -97,7 +96,8 @@ func (a *app) userInvite() *cobra.Command {
 		Long: "Create a single-use link for a role: platform (an administrator), owner, agent, finance, auditor or\n" +
 			"viewer (a read-only auditor).\n" +
 			"Whoever opens it chooses a login name and password. ACCOUNT is the agent's ID, or any ID for other\n" +
-			"roles; an owner needs none. Finance and auditors cover all merchants unless you pass --merchant.",
+			"roles; an owner needs none. With several merchants, finance and auditors need --merchant ID, or\n" +
+			"--merchant - for all.",
 	}, func(ctx context.Context, s *call.Session, args []string) (types.Invitation, error) {
 		invite := types.MemberInvite{Role: args[0]}
 		if len(args) > 1 {
@@ -105,7 +105,7 @@ func (a *app) userInvite() *cobra.Command {
 		} else if invite.Role != string(domain.RoleOwner) {
 			return types.Invitation{}, problem.Usage("ACCOUNT is required for the role %s", problem.OneLine(invite.Role))
 		}
-		merchant, err := a.merchantOfRole(ctx, s, invite.Role)
+		merchant, err := a.merchantOfRole(ctx, s, invite.Role, s.HasSeveral)
 		switch {
 		case err != nil:
 			return types.Invitation{}, err
@@ -163,7 +163,7 @@ func (a *app) userRemove() *cobra.Command {
 		Use: "rm ROLE ACCOUNT", Short: "Remove a role from its login and revoke its tokens", Args: cobra.ExactArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.dialUsers(cmd.Context(), func(ctx context.Context, s *call.Session) error {
-				merchant, err := a.merchantOfRole(ctx, s, args[0])
+				merchant, err := a.merchantOfRole(ctx, s, args[0], call.SaysAll)
 				if err != nil {
 					return err
 				}

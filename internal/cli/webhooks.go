@@ -16,16 +16,13 @@ func (a *app) webhooksCommand() *cobra.Command {
 		a.webhooksAdd(), a.webhooksList(), a.webhooksTest(), a.webhooksDeliveries(), a.webhooksReplay(), a.webhooksRenew(), a.webhooksRemove())
 }
 
-// forAllMerchants is the merchant of an endpoint that serves them all.
-const forAllMerchants = "-"
-
-// seeWebhooks is See, which would look for a merchant named forAllMerchants.
+// seeWebhooks is See, which would look for a merchant named call.AllMerchants.
 func (a *app) seeWebhooks(ctx context.Context, look func(context.Context, *call.Session) error) error {
-	if a.Merchant != forAllMerchants {
+	if a.Merchant != call.AllMerchants {
 		return a.See(ctx, look)
 	}
 	return a.Dial(ctx, call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
-		s.ThisMerchant = s.Merchant(forAllMerchants)
+		s.ThisMerchant = s.Merchant(call.AllMerchants)
 		return look(ctx, s)
 	})
 }
@@ -88,7 +85,7 @@ func (a *app) webhooksList() *cobra.Command {
 			show := func() error {
 				return print.Listing[webhookFacts]{Name: "webhooks", Rows: print.Each(all)}.Show(&a.Printer)
 			}
-			if a.Merchant != forAllMerchants {
+			if a.Merchant != call.AllMerchants {
 				return a.SeeAll(cmd.Context(), collect, show)
 			}
 			if err := a.seeWebhooks(cmd.Context(), collect); err != nil {

@@ -22,13 +22,14 @@ import (
 
 // Action is a verb that gives the ledger a command.
 type Action struct {
-	Call   *Call
-	role   domain.Role // whose verb it is
-	As     string      // --as
-	Key    string      // --idempotency-key
-	Begins bool        // it may be the first one of a ledger
-	Check  bool        // --check: decide and record nothing
-	Watch  bool        // --watch: then tell what happens to the payout until it rests
+	Call    *Call
+	role    domain.Role // whose verb it is
+	As      string      // --as
+	Key     string      // --idempotency-key
+	session string      // --session
+	Begins  bool        // it may be the first one of a ledger
+	Check   bool        // --check: decide and record nothing
+	Watch   bool        // --watch: then tell what happens to the payout until it rests
 }
 
 // Action adds the flags of verbs that act. Whoever can read and write the ledger's
@@ -44,6 +45,12 @@ func (c *Call) Action(cmd *cobra.Command, role domain.Role) *Action {
 // Watched adds --watch, for verbs about one payout.
 func (d *Action) Watched(cmd *cobra.Command) *Action {
 	cmd.Flags().BoolVar(&d.Watch, "watch", false, "follow the payout afterwards, like payouts watch")
+	return d
+}
+
+// InSession adds --session, for commands on which the cover of an SMS code bears.
+func (d *Action) InSession(cmd *cobra.Command) *Action {
+	cmd.Flags().StringVar(&d.session, "session", "", "`name` of the requester's session, so that one SMS code can cover its next payouts")
 	return d
 }
 
@@ -79,7 +86,7 @@ func (d *Action) By(s *Session, by domain.Actor) (domain.Actor, []client.Option,
 			Why: "on a remote server, other roles come from the access token", Try: "use a context whose token has the role " + string(who.Role),
 		}
 	}
-	return who, []client.Option{client.As(who.String())}, nil
+	return who, []client.Option{client.As(who.String()), client.InSession(d.session)}, nil
 }
 
 // drawKey generates an idempotency key unless one was given.

@@ -265,6 +265,8 @@ func (s *Session) stands(ans *answer, p *Progress) {
 		why = p.holds()
 	case p.state == domain.AwaitingSMS && p.unsent:
 		key += ".unsent"
+	case p.state == domain.AwaitingSMS && p.shown && ans.Livemode != nil && *ans.Livemode:
+		key += ".inbox"
 	case p.state == domain.Submitted && p.asked != "":
 		key += ".asked"
 	case p.state == domain.AwaitingApproval:

@@ -10,7 +10,8 @@ import (
 // Hint is a command to type next, with the ledger and the merchant of this one.
 func (c *Call) Hint(parts ...string) string {
 	line := "amends " + strings.Join(parts, " ")
-	if c.Merchant != "" && (c.server == nil || c.Merchant != c.server.Merchant) {
+	isImplied := c.server != nil && c.Merchant == c.server.Merchant
+	if c.Merchant != "" && !isImplied && ScopeOf(strings.Join(parts, " ")) != OfLedger {
 		line += " --merchant " + problem.Quoted(c.Merchant)
 	}
 	if c.server != nil && c.Given("context") {

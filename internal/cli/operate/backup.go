@@ -25,8 +25,8 @@ func (a *App) BackupCommand() *cobra.Command {
 			"reported. Full log segments are shared with the previous backup instead of being copied again. An\n" +
 			"interrupted backup does not affect earlier ones, and you can delete any backup with rm -r. Data that\n" +
 			"several nodes share in the --views database is not included: back that up separately.\n\n" +
-			"Secrets are included only with --with-secrets. A backup is unusable without secrets.json, so keep a\n" +
-			"copy of that file elsewhere. Backups contain unencrypted personal data: protect them like the\n" +
+			"Secrets are included only with --with-secrets. A backup is unusable without them, so save them with\n" +
+			"amends backup key. Backups contain unencrypted personal data: protect them like the\n" +
 			"ledger. For a continuous, encrypted backup to a directory or S3, use amends serve --backup-to.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
@@ -49,7 +49,7 @@ func (a *App) BackupCommand() *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&withSecrets, "with-secrets", false, "include the secrets; anyone who has the backup then has full access")
-	cmd.AddCommand(a.backupList(), a.backupVerify(), a.backupConfirm())
+	cmd.AddCommand(a.backupList(), a.backupVerify(), a.backupConfirm(), a.backupKey())
 	return cmd
 }
 

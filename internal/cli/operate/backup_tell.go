@@ -70,7 +70,7 @@ func (a *App) tellBackup(h datadir.Home, made backup.Result, strangers []string)
 		a.Note("! the configuration (%s) was not backed up because it may contain passwords: keep a copy elsewhere", settings.NodeFile)
 	}
 	if !s.Secrets {
-		a.Note("! the secrets (%s) were not backed up: keep a copy elsewhere, because backups are unusable without them", strings.Join(h.SecretsThere(), ", "))
+		a.Note("! the secrets (%s) were not backed up: keep a copy elsewhere, because backups are unusable without them; amends backup key FILE saves the recovery key", strings.Join(h.SecretsThere(), ", "))
 	}
 	if a.Format != print.AsTable {
 		return a.Object(backupFacts{

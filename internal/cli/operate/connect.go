@@ -68,6 +68,21 @@ func (a *App) connect(ctx context.Context, c connection.Connection, typed []stri
 	return err
 }
 
+// merchantsOf returns the merchants of a connection, or none for all. named are those of --for.
+func (a *App) merchantsOf(ctx context.Context, named []string) ([]string, error) {
+	if named != nil {
+		if a.Given("merchant") && !slices.Contains(named, a.Merchant) {
+			return nil, problem.Usage("--merchant %s conflicts with --for: name every merchant with --for", problem.OneLine(a.Merchant))
+		}
+		return named, nil
+	}
+	merchant, err := a.Meant(ctx, a.HomeHasSeveral)
+	if merchant == "" {
+		return nil, err
+	}
+	return []string{merchant}, nil
+}
+
 // recordSaved only warns if the log is unavailable: the operator may be repairing the ledger, and could write the file anyway.
 func (a *App) recordSaved(ctx context.Context, id string) error {
 	ctx, cancel := a.Bounded(ctx)

@@ -27,7 +27,8 @@ func (a *App) noticesAdd() *cobra.Command {
 		Use: "add " + kindsOf(connection.NoticeKinds), Short: "Add a chat or email notification channel", Args: cobra.ExactArgs(1),
 		Long: "Add a notification channel: a WeCom, DingTalk or Feishu group, or email. Notifications cover payouts\n" +
 			"that need approval or have failed, low balances, breaks, unknown outcomes, rail failures and missing\n" +
-			"statements.\n\n" +
+			"statements. With several merchants, name the channel's own with --merchant or --for, or pass\n" +
+			"--merchant - for all.\n\n" +
 			"The settings are saved to a file in the data directory; restart a running server to apply them. A\n" +
 			"value of file:PATH or env:NAME is read from that file or environment variable. Secrets (*) must use\n" +
 			"one of these forms." + settingsOf(connection.NoticeKinds),
@@ -37,6 +38,10 @@ func (a *App) noticesAdd() *cobra.Command {
 	f.StringArrayVar(&merchants, "for", nil, "notify only about this `merchant` (repeatable)")
 	f.StringVar(&name, "name", "", "channel `name`; required for a second channel of the same kind")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		merchants, err := a.merchantsOf(cmd.Context(), merchants)
+		if err != nil {
+			return err
+		}
 		if a.Language != "" && !slices.ContainsFunc(settings, func(s string) bool { return strings.HasPrefix(s, "language=") }) {
 			settings = append(settings, "language="+a.Language)
 		}

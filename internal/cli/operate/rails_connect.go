@@ -27,6 +27,8 @@ func (a *App) RailsAdd() *cobra.Command {
 	const about = "Add a live payment rail. The settings are saved to a file in the data directory; restart a running\n" +
 		"server to apply them. A value of file:PATH or env:NAME is read from that file or environment\n" +
 		"variable. Secrets (*) must use one of these forms.\n\n" +
+		"With several merchants, name the rail's own with --merchant or --for, or pass --merchant - for all that\n" +
+		"have no other.\n\n" +
 		"Every rail also accepts at_once and per_second, which limit the calls of one process.\n\n" +
 		"Run amends rails test before moving money. Once a server starts or a command changes the ledger with\n" +
 		"the rail configured, the ledger is live: the tests of that rail's merchants are voided, and the\n" +
@@ -43,6 +45,10 @@ func (a *App) RailsAdd() *cobra.Command {
 	f.BoolVar(&claimsOnly, "claims-only", false, "pay only customers who choose this rail on the claim page, beside the merchant's other rail")
 	f.BoolVar(&keepTopUps, "keep-top-ups", false, "the top-ups that were recorded in the sandbox are real money at the provider")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		merchants, err := a.merchantsOf(cmd.Context(), merchants)
+		if err != nil {
+			return err
+		}
 		rail := connection.Connection{Name: name, Kind: args[0], Merchants: merchants, ClaimsOnly: claimsOnly, KeepTopUps: keepTopUps}
 		return a.connect(cmd.Context(), rail, settings, connecting{
 			kinds: connection.Kinds, try: "rails test NAME",
@@ -61,6 +67,10 @@ func (a *App) checkRail(ctx context.Context, c *connection.Connection) ([]string
 	}
 	for _, lack := range c.Lacks(a.hasClaimPage()) {
 		warnings = append(warnings, lack.Tell)
+	}
+	folder, _ := a.HomeFolder() // the caller has found it
+	if sender, err := connection.ReadSender(datadir.Home(folder).Texting()); sender == nil && err == nil {
+		warnings = append(warnings, a.Words.Say("connect.no_sms"))
 	}
 	return warnings, a.checkTakeover(ctx, c)
 }

@@ -83,8 +83,8 @@ func (a *App) tokenIssue() *cobra.Command {
 		Use: "issue", Short: "Issue an access token", Args: cobra.NoArgs,
 		Long: "Issue an access token and print it. The token is not stored; if you lose it, issue a new one. It\n" +
 			"carries a role and, for owners and agents, a merchant. An agent's permissions and quota are still\n" +
-			"checked on every request. Tokens for other roles are limited to one merchant if you pass --merchant.\n" +
-			"Removing an agent or changing a phone revokes that account's tokens.\n\n" +
+			"checked on every request. With several merchants, other roles need --merchant ID, or --merchant -\n" +
+			"for all; --role platform also says all. Removing an agent or changing a phone revokes that account's tokens.\n\n" +
 			"For a program, pass --can. The token is then an API key: it can do only what its abilities include,\n" +
 			"its role is platform unless you pass --role, and it lasts until it is revoked unless you pass --ttl.\n" +
 			"The ability record-top-ups cannot be combined with another.",
@@ -97,6 +97,10 @@ func (a *App) tokenIssue() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		ctx, cancel := a.Bounded(cmd.Context())
 		defer cancel()
+		several := a.HomeHasSeveral
+		if role == string(domain.RolePlatform) || can == "read-metrics" { // the metrics are the whole ledger's
+			several = call.SaysAll
+		}
 		if can != "" {
 			role = cmp.Or(role, string(domain.RolePlatform))
 			if !f.Changed("ttl") {
@@ -110,14 +114,17 @@ func (a *App) tokenIssue() *cobra.Command {
 			return problem.Usage("--can needs at least one ability")
 		case role == "" || g.Subject == "":
 			return call.Required(cmd, "role", "subject")
-		case within && g.Merchant == "":
+		case within && (g.Merchant == "" || g.Merchant == call.AllMerchants):
 			return problem.Usage("--merchant is required for the role %s", role)
-		case !within && !a.Given("merchant"):
-			g.Merchant = "" // what the surroundings name binds nobody
 		}
 		var err error
 		if g.Abilities, err = access.ParseAbilities(g.Role, can); err != nil {
 			return problem.Usage("--can: %v", err)
+		}
+		if !within {
+			if g.Merchant, err = a.Meant(ctx, several); err != nil {
+				return err
+			}
 		}
 		ring, err := a.openRing(ctx)
 		if err != nil {
@@ -196,7 +203,8 @@ func (a *App) tokenList() *cobra.Command {
 		}
 		var rows []tokenFacts
 		for _, t := range tokens {
-			if (all || t.State == "live") && (a.Merchant == "" || t.Merchant == a.Merchant) {
+			reaches := a.Merchant == "" || t.Merchant == "" || t.Merchant == a.Merchant
+			if reaches && (all || t.State == "live") {
 				rows = append(rows, factsOfToken(t.Issued, t.State))
 			}
 		}
@@ -269,7 +277,7 @@ func (a *App) tokenRevoke() *cobra.Command {
 		ctx, cancel := a.Bounded(cmd.Context())
 		defer cancel()
 		merchant := ""
-		if a.Given("merchant") { // what the surroundings name narrows nothing down
+		if a.Given("merchant") && a.Merchant != call.AllMerchants { // what the surroundings name narrows nothing down
 			merchant = a.Merchant
 		}
 		switch ways := len(ids); {
@@ -285,6 +293,10 @@ func (a *App) tokenRevoke() *cobra.Command {
 		before, err := ring.Tokens()
 		if err != nil {
 			return err
+		}
+		ofAnother := func(t identity.Listed) bool { return t.Merchant != merchant && slices.Contains(ids, t.ID) }
+		if i := slices.IndexFunc(before, ofAnother); merchant != "" && i >= 0 {
+			return problem.Usage("token %s is not limited to merchant %s: revoke it without --merchant", before[i].ID, problem.OneLine(merchant))
 		}
 		defer a.noteRemaining(ctx, ring, before)
 		if len(ids) == 0 {

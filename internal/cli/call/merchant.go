@@ -1,0 +1,173 @@
+package call
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/config/datadir"
+	"github.com/amends-ledger/amends/internal/problem"
+)
+
+// AllMerchants is the value of --merchant that says "all".
+const AllMerchants = "-"
+
+// Scope is what a merchant means to a command.
+type Scope int
+
+// The scopes. The zero value is that of a command which has declared none.
+const (
+	// OfShop acts on the merchant that is named or selected, or else on the only one. A list covers all by default.
+	OfShop Scope = iota + 1
+	// OfShops grants access, sends money or data, or changes limits. With several merchants it needs --merchant,
+	// because a selected one must neither narrow it nor be passed over: see Call.Meant.
+	OfShops
+	// OfLedger refuses --merchant.
+	OfLedger
+)
+
+// scopes has each command by its path. A path stands for the commands below it, unless they are listed too.
+var scopes = map[Scope][]string{
+	OfShop: {
+		"request", "confirm", "resend", "approve", "reject", "cancel", "inbox", "payouts", "orders", "refusals", "stats",
+		"merchant", "service", "agent", "quota", "phone", "sms-exempt", "customers", "totp", "policy show", "policy check", "user ls", "user rm",
+		"wallet", "refund", "disputes", "attachments", "statement", "breaks", "export",
+		"audit authority", "audit bundle", "audit detect", "audit replay", "audit sample", "findings", "events", "reveal", "erase", "people",
+		"rails cancel", "rails sandbox next", "rails sandbox settle", "webhooks", "token ls", "token revoke",
+		"recover", "context add", "context step-up", "config show", "config check",
+	},
+	OfShops: {"rails add", "notices add", "token issue", "user invite", "policy publish", "policy allowance"},
+	OfLedger: {
+		"user reset", "statement files", "statement download", "funds", "audit extends", "audit key", "audit page", "audit witness", "audit witnesses", "verify",
+		"rails ls", "rails test", "rails sandbox ls", "rails sandbox clear", "sms", "notices ls", "notices test", "mappings", "token check", "token keys",
+		"serve", "worker", "config push", "config reference", "config rm", "context ls", "context rm", "context select", "context show",
+		"doctor", "fsck", "backup", "restore", "history", "anew", "store", "projections", "clock", "bench", "demo", "backfill", "simulate", "man", "version",
+	},
+}
+
+// ScopeOf returns the scope of a command line, given without the program's name.
+func ScopeOf(line string) Scope {
+	for words := strings.Fields(line); len(words) > 0; words = words[:len(words)-1] {
+		for scope, paths := range scopes {
+			if slices.Contains(paths, strings.Join(words, " ")) {
+				return scope
+			}
+		}
+	}
+	return 0
+}
+
+// Meant returns the merchant of a command of the scope OfShops, or "" for all. several is asked only without --merchant.
+func (c *Call) Meant(ctx context.Context, several func(context.Context) (bool, error)) (string, error) {
+	switch {
+	case c.Given("merchant") && c.Merchant == AllMerchants:
+		return "", nil
+	case c.Given("merchant"):
+		return c.Merchant, nil
+	}
+	const cure = "pass --merchant ID for one merchant, or --merchant " + AllMerchants + " for all"
+	reaches, err := several(ctx)
+	if err != nil {
+		p := *problem.Of(err)
+		p.Try = strings.TrimPrefix(p.Try+"; or "+cure, "; or ")
+		return "", &p
+	}
+	if reaches {
+		return "", &problem.Problem{Exit: problem.ExitUsage, Code: "USAGE", Message: "this command would reach other merchants too: " + cure, Try: "amends merchant ls"}
+	}
+	return "", nil
+}
+
+// SaysAll is the question of Meant for a command that covers all merchants by its own words.
+func SaysAll(context.Context) (bool, error) { return false, nil }
+
+// HasSeveral reports whether the ledger has several merchants. It is false for a caller who cannot list them, whose
+// credential is limited to one.
+func (s *Session) HasSeveral(ctx context.Context) (bool, error) {
+	if s.emptyLog {
+		return false, nil
+	}
+	page, err := s.MerchantsPage(ctx, client.Page{Limit: 2}, s.Fresh)
+	if isForbidden(err) {
+		return false, nil
+	}
+	return len(page.Merchants) > 1, err
+}
+
+// Shares returns the question of Meant for a policy: whether more than one merchant has it, or another than the selected one.
+func (s *Session) Shares(policy string) func(context.Context) (bool, error) {
+	return func(ctx context.Context) (bool, error) {
+		user := s.Call.Merchant
+		for m, err := range s.Merchants(ctx, s.Fresh) {
+			switch {
+			case isForbidden(err): // such a key is the platform's, for publishing alone
+				return false, nil
+			case err != nil:
+				return false, err
+			case m.Policy != policy || m.Merchant == user:
+			case user != "":
+				return true, nil
+			default:
+				user = m.Merchant
+			}
+		}
+		return false, nil
+	}
+}
+
+func isForbidden(err error) bool {
+	said, ok := errors.AsType[*client.Problem](err)
+	return ok && said.Status == http.StatusForbidden
+}
+
+// HomeHasSeveral is Session.HasSeveral for the data directory. Unless that is served, it reads only the log, so it
+// works while the settings that are being repaired keep the ledger from opening.
+func (c *Call) HomeHasSeveral(ctx context.Context) (several bool, _ error) {
+	ctx, cancel := c.Bounded(ctx)
+	defer cancel()
+	folder, err := c.HomeFolder()
+	if err != nil {
+		return false, err
+	}
+	h := datadir.Home(folder)
+	if there, err := h.Exists(); err != nil || !there {
+		return false, err
+	}
+	served, err := c.DialServed(ctx, h, func(ctx context.Context, s *Session) (err error) {
+		several, err = s.HasSeveral(ctx)
+		return err
+	})
+	if served || err != nil {
+		return several, err
+	}
+	log, err := datadir.InTurn(ctx, h.OpenLog)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	} else if err != nil {
+		return false, err
+	}
+	defer log.Close()
+	n := 0
+	for _, err := range log.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 2) {
+		if err != nil {
+			return false, err
+		}
+		n++
+	}
+	return n > 1, nil
+}
+
+// CheckPayoutsMerchant is for a command that takes a payout of any merchant: with --merchant, it must be that one's.
+func (s *Session) CheckPayoutsMerchant(ctx context.Context, no string) error {
+	if !s.Call.Given("merchant") {
+		return nil
+	}
+	_, err := s.Merchant(s.Call.Merchant).Payout(ctx, no, s.Fresh)
+	return err
+}
