@@ -6,9 +6,12 @@ import (
 )
 
 // A payout that was both requested and paid in a gap leaves no promise behind, so any request for an order
-// of that time may repeat it. Such a request needs an approval until the gap's statements are read. From
-// then on, it needs one only if it has the amount of a lost payout whose order is unknown. A transfer that
-// was still pending is in none of them, and counts once a later statement shows it.
+// of that time may repeat it. Such a request needs an approval until the gap's statements are read. A
+// transfer that was still pending is only in a later statement, so those count once GapSettlesAfter has passed. From
+// then on, a request needs an approval only if it has the amount of a lost payout whose order is unknown.
+
+// GapSettlesAfter is how long after a restore a lost transfer may still be pending: over a weekend.
+const GapSettlesAfter = weekendHours * time.Hour
 
 // Names of those REPLACEMENT_AT_RISK failures.
 const (
@@ -40,10 +43,11 @@ func (c CheckGap) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	unread, unplaced := m.GapDoubts()
 	inDoubt := unread || unplaced != nil
+	hasSettled := !meta.EffectiveAt.Before(m.UnreadGap.RestoredAt.Add(GapSettlesAfter))
 	switch {
 	case c.Manual && inDoubt:
 		return []Event{GapChecked{Manual: true}}, nil
-	case unread && !c.Since.After(m.UnreadGap.Since):
+	case unread && hasSettled && !c.Since.After(m.UnreadGap.Since):
 		return []Event{GapChecked{Since: c.Since.UTC()}}, nil
 	}
 	return nil, nil

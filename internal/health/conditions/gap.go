@@ -27,7 +27,7 @@ func (s *Source) restoreUnchecked(ctx context.Context) (all []Finding, _ error) 
 		return nil, err
 	}
 	if len(g.unread) > 0 {
-		return []Finding{{Detail: "requests for orders from before the restore need an approval: a statement is unread, or an item is unresolved"}}, nil
+		return []Finding{{Detail: "requests for orders from before the restore need an approval: a lost transfer may still be pending, a statement is unread, or an item is unresolved"}}, nil
 	}
 	for _, merchant := range slices.Sorted(maps.Keys(g.withLostPayouts)) {
 		var unplaced []string

@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"context"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -40,10 +41,14 @@ func (r *run) checkGap(ctx context.Context) error {
 	if r.report.Active || r.request.DryRun {
 		return nil
 	}
-	read := r.state.Since != nil && !r.awaitsStatement && len(r.report.Unresolved) == 0
+	var settled time.Time // the ledger takes no earlier statements for the whole gap
+	if r.state.StartedAt != nil && r.report.Gap {
+		settled = r.state.StartedAt.Add(domain.GapSettlesAfter)
+	}
+	read := r.state.Since != nil && !r.awaitsStatement && len(r.report.Unresolved) == 0 && !r.o.Now().Before(settled)
 	if !read && !r.request.Checked {
 		if r.report.Gap {
-			r.check(r.say("recover.gap.unread"))
+			r.check(r.say("recover.gap.unread", "time", settled.UTC().Format(time.RFC3339)))
 		}
 		return nil
 	}
