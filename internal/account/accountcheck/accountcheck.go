@@ -18,6 +18,7 @@ const (
 	Masked     Defect = "account.masked"
 	MaskedName Defect = "account.masked_name"
 	WrongIBAN  Defect = "account.iban"
+	TooShort   Defect = "account.short"
 )
 
 // Error names no part of the account.
@@ -27,6 +28,8 @@ func (d Defect) Error() string {
 		return "a spreadsheet has rounded the account number; copy it again from its source, into a cell formatted as text"
 	case Masked:
 		return "the account number is masked; enter all of it"
+	case TooShort:
+		return "the account number is too short; enter all of it"
 	case MaskedName:
 		return "the holder's name is masked; enter the full name"
 	}
@@ -36,6 +39,9 @@ func (d Defect) Error() string {
 const (
 	keptDigits   = 15 // the precision of a spreadsheet's numbers
 	issuerDigits = 6
+
+	// shortestAccount is the length of the shortest bank account numbers, such as Australia's and Japan's older ones.
+	shortestAccount = 6
 )
 
 var (
@@ -57,6 +63,8 @@ func Check(kind, id, name string) error {
 		return Rounded
 	case masked.MatchString(id), crossed.MatchString(id):
 		return Masked
+	case bank && id != "" && len(id) < shortestAccount:
+		return TooShort
 	case bank && checkdigit.WrongIBAN(id):
 		return WrongIBAN
 	case strings.ContainsAny(name, "*＊"):

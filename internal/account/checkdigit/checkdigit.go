@@ -14,7 +14,8 @@ var ibanCountries = strings.Fields(`AD AE AL AT AZ BA BE BG BH BI BR BY CH CR CY
 
 var (
 	iban   = regexp.MustCompile(`^[A-Z]{2}[0-9]{2}[A-Z0-9]{10,}$`)
-	card   = regexp.MustCompile(`^[0-9]{15,20}$`) // 16 to 19 digits, or one that was dropped or doubled
+	card   = regexp.MustCompile(`^[0-9]{15,20}$`)  // 16 to 19 digits, or one that was dropped or doubled
+	cut    = regexp.MustCompile(`^62[0-9]{4,12}$`) // the start of a UnionPay card
 	mobile = regexp.MustCompile(`^(\+?86)?1[3-9][0-9]{9}$`)
 )
 
@@ -24,10 +25,11 @@ func WrongIBAN(number string) bool {
 	return iban.MatchString(number) && slices.Contains(ibanCountries, number[:2]) && !Mod97(number)
 }
 
-// DoubtfulCard reports whether a number is a Chinese mobile number, or has the length of a card's and
+// DoubtfulCard reports whether a number is a Chinese mobile number or the start of a card's, or has the length of a card's and
 // fails its check. That is only a warning: passbook and company accounts can look the same.
 func DoubtfulCard(number string) bool {
-	return mobile.MatchString(number) || card.MatchString(number) && !Luhn(number)
+	mistyped := card.MatchString(number) && !Luhn(number)
+	return mistyped || mobile.MatchString(number) || cut.MatchString(number)
 }
 
 // Luhn reports whether ASCII digits end in the check digit of ISO/IEC 7812.

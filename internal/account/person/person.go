@@ -32,6 +32,17 @@ func Account(said, country string) string {
 	return Fold(said)
 }
 
+// Unlearnt is the form that an account had while the phone library did not know its range, or "" if it never had another.
+func Unlearnt(said, country string) string {
+	if kindOf(said) != numeric || homeMobile(said, country) != "" {
+		return ""
+	}
+	if folded := Fold(said); folded != Account(said, country) {
+		return folded
+	}
+	return ""
+}
+
 // NeedsCountry tells whether the country can make a difference for Account.
 func NeedsCountry(said string) bool {
 	return kindOf(said) == numeric && !abroad(said)

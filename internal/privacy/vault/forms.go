@@ -16,7 +16,7 @@ import (
 // count what went out under any of them.
 
 // typed is a value with its form. bare is the form that it has where nobody knows the
-// country, "" if that is the same.
+// country, or had before the phone library learnt its range; "" if that is the same.
 type typed struct{ form, value, bare string }
 
 func typedIn(kind Kind, country, value string) typed {
@@ -25,6 +25,9 @@ func typedIn(kind Kind, country, value string) typed {
 		if bare := formOf(kind, value, ""); bare != t.form {
 			t.bare = bare
 		}
+	}
+	if t.bare == "" && kind == Customer {
+		t.bare = person.Unlearnt(value, country)
 	}
 	return t
 }
