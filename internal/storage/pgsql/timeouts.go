@@ -30,6 +30,7 @@ const (
 type (
 	scanKey   struct{}
 	cancelKey struct{}
+	commitKey struct{}
 )
 
 // Scan allows statements to take as long as building an index or exporting a table does.
@@ -57,13 +58,29 @@ func hasKeyword(statement, keyword string) bool {
 }
 
 // TraceQueryStart implements pgx.QueryTracer.
-func (t timeouts) TraceQueryStart(ctx context.Context, _ *pgx.Conn, q pgx.TraceQueryStartData) context.Context {
+func (t timeouts) TraceQueryStart(ctx context.Context, conn *pgx.Conn, q pgx.TraceQueryStartData) context.Context {
+	if hasKeyword(q.SQL, "COMMIT") {
+		toggleCancelKey(conn)
+		ctx = context.WithValue(ctx, commitKey{}, true)
+	}
 	return t.start(ctx, q.SQL)
 }
 
 // TraceQueryEnd implements pgx.QueryTracer.
-func (t timeouts) TraceQueryEnd(ctx context.Context, _ *pgx.Conn, _ pgx.TraceQueryEndData) {
+func (t timeouts) TraceQueryEnd(ctx context.Context, conn *pgx.Conn, _ pgx.TraceQueryEndData) {
+	if ctx.Value(commitKey{}) != nil && !conn.IsClosed() {
+		toggleCancelKey(conn)
+	}
 	t.end(ctx)
+}
+
+// toggleCancelKey makes the server ignore requests to cancel the connection's statement, or heed them again. pgx
+// sends one whenever it gives up, and has no option against it. A commit that waits for a synchronous standby
+// would then become visible without that standby, and the next reader would take the write for durable.
+func toggleCancelKey(conn *pgx.Conn) {
+	if key := conn.PgConn().SecretKey(); len(key) > 0 {
+		key[0] ^= 0xff
+	}
 }
 
 // TraceCopyFromStart implements pgx.CopyFromTracer.
