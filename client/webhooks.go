@@ -37,7 +37,7 @@ func (m Merchant) RemoveWebhook(ctx context.Context, id string, opts ...Option) 
 // RenewWebhook draws a new secret, which the answer has this once. The one before signs too
 // for a day.
 func (m Merchant) RenewWebhook(ctx context.Context, id string, opts ...Option) (types.Webhook, error) {
-	return ask[types.Webhook](ctx, m.c, m.webhook("rotate webhook secret", http.MethodPost, id, opts, fixed(":renew")).atMostOnce())
+	return ask[types.Webhook](ctx, m.c, m.webhook("rotate webhook secret", http.MethodPost, id, opts, fixed(":renew")).asCommand())
 }
 
 // TestWebhook sends an event of the type WebhookTested, and tells what became of it.

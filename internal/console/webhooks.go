@@ -202,7 +202,7 @@ func (v *visit) actOnWebhook(id string, result *webhookView) (to string, err err
 	}
 	switch v.action() {
 	case "rotate":
-		w, err = m.RenewWebhook(ctx, id)
+		w, err = m.RenewWebhook(ctx, id, v.key(""))
 		result.NewSecret = w.Secret
 		return "", err
 	case "remove":

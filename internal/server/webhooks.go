@@ -32,7 +32,21 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h datadir.Home, ri
 		return nil, err
 	}
 	options := webhooks.Options{Store: m.Index, Views: m.DB, File: h.Webhooks(), Shared: m.Shared(), Key: key, Guard: guard, Clock: wall, Log: slog.Default()}
-	options.AccessEnded = accessEnded(m, h, ring, wall)
+	logins := lazyLogins(m, h, ring, wall)
+	options.AccessEnded = func(ctx context.Context, creator, merchant string) (bool, error) {
+		d, err := logins(ctx)
+		if err != nil {
+			return false, err
+		}
+		return remaining.AccessEnded(d, creator, merchant)
+	}
+	creatorOf := func(ctx context.Context, merchant, id string) (string, error) {
+		d, err := logins(ctx)
+		if err != nil {
+			return "", err
+		}
+		return remaining.CreatorInLog(ctx, m.Index, d, merchant, id)
+	}
 	if address := o.Config.Text("claims.webhook"); address != "" && m.Claims != nil {
 		if options.ClaimAddress, err = guard.Address(address); err != nil {
 			return nil, problem.Usage("claims.webhook: %v", err)
@@ -53,23 +67,26 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h datadir.Home, ri
 		if err != nil {
 			return err
 		}
+		if err := sender.NameCreators(ctx, creatorOf); err != nil {
+			slog.Warn("webhooks: older endpoints do not stop with their creator's access until the next start", "error", err)
+		}
 		return m.BackupGate.UnlessReplaced(sender.Run)(ctx)
 	}))
 	return sender, nil
 }
 
-// accessEnded opens the logins when they are first needed, as the API does.
-func accessEnded(m *node.Node, h datadir.Home, ring *identity.Ring, wall clock.Clock) func(ctx context.Context, creator, merchant string) (bool, error) {
+// lazyLogins opens the logins when they are first needed, as the API does.
+func lazyLogins(m *node.Node, h datadir.Home, ring *identity.Ring, wall clock.Clock) func(context.Context) (*users.Directory, error) {
 	var opened atomic.Pointer[users.Directory]
-	return func(ctx context.Context, creator, merchant string) (bool, error) {
+	return func(ctx context.Context) (*users.Directory, error) {
 		if opened.Load() == nil {
 			stores, err := m.OpenUsers(ctx, h, ring)
 			if err != nil {
-				return false, err
+				return nil, err
 			}
 			opened.Store(users.New(stores.Ring, stores.Users, stores.Attempts, wall))
 		}
-		return remaining.AccessEnded(opened.Load(), creator, merchant)
+		return opened.Load(), nil
 	}
 }
 

@@ -78,12 +78,16 @@ func (s *Handlers) webhookRoutes() {
 		}
 		return nil, s.removeWebhook(ctx, c, w)
 	})
-	addWebhookRoute(s, op("renew-webhook", http.MethodPost, "/{webhook}:renew", "Rotate a webhook endpoint's signing secret", "The new secret is returned only in this response. Both secrets sign deliveries for 24 hours."),
-		func(ctx context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.Webhook], error) {
+	addWebhookRoute(s, op("renew-webhook", http.MethodPost, "/{webhook}:renew", "Rotate a webhook endpoint's signing secret", "The new secret is returned only in this response, and to a retry with the same Idempotency-Key, which changes nothing. Both secrets sign deliveries for 24 hours."),
+		func(ctx context.Context, c *route.Call, in *struct {
+			OfWebhook
+			Key string `header:"Idempotency-Key" maxLength:"128" doc:"Makes a retry return the same secret"`
+		},
+		) (*route.Body[types.Webhook], error) {
 			if err := s.mayManage(c, in.Webhook, ""); err != nil {
 				return nil, err
 			}
-			w, secret, err := s.Webhooks.Renew(ctx, c.Merchant, in.Webhook)
+			w, secret, err := s.Webhooks.Renew(ctx, c.Merchant, in.Webhook, renewalKey(c, in.Key))
 			return route.OK(webhookOf(w, secret)), err
 		})
 	addWebhookRoute(s, op("replay-webhook", http.MethodPost, "/{webhook}:replay", "Redeliver events to a webhook endpoint", "Resends events from a log position, in order and with their original IDs."),
@@ -132,6 +136,14 @@ func (s *Handlers) webhookRoutes() {
 		})
 }
 
+// renewalKey keeps another caller from reading a secret by guessing its key.
+func renewalKey(c *route.Call, key string) string {
+	if key == "" {
+		return ""
+	}
+	return c.Principal.Actor().String() + "\x00" + key
+}
+
 func (s *Handlers) removeWebhook(ctx context.Context, c *route.Call, w webhooks.Webhook) error {
 	if err := s.Webhooks.Remove(ctx, c.Merchant, w.ID); err != nil { // first, so that a failing log cannot keep data flowing
 		return err
@@ -156,6 +168,7 @@ func addWebhookRoute[I, O any](s *Handlers, op huma.Operation, handle func(conte
 var webhookErrors = []route.ErrorResponse{
 	route.On(webhooks.ErrUnknown, http.StatusNotFound, "NOT_FOUND", ""),
 	route.On(webhooks.ErrTaken, http.StatusConflict, "WEBHOOK_EXISTS", "update the existing webhook or rotate its secret"),
+	route.On(webhooks.ErrRenewedSince, http.StatusUnprocessableEntity, "IDEMPOTENCY_KEY_REUSED", "use the newer secret, or rotate with a new key"),
 	route.On(webhooks.ErrFull, http.StatusConflict, "WEBHOOKS_FULL", "delete an unused webhook"),
 }
 

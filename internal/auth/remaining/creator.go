@@ -1,14 +1,19 @@
 package remaining
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/auth/identity"
 	"github.com/amends-ledger/amends/internal/auth/users"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
+	"github.com/amends-ledger/amends/internal/eventlog/logindex"
 )
 
 // creator is the credential with which a webhook's address was chosen. It is stored with the webhook.
@@ -44,4 +49,65 @@ func AccessEnded(d *users.Directory, described, merchant string) (bool, error) {
 	}
 	hasLogin, err := d.HasLogin(c.Grant)
 	return err == nil && !hasLogin, err
+}
+
+// CreatorInLog is the Creator of a webhook that was stored without one, by who the log says chose its address. It is
+// "" if they have no access now: that may have been a rotation, which ended nothing at the time.
+func CreatorInLog(ctx context.Context, log eventstore.Store, d *users.Directory, merchant, id string) (string, error) {
+	by, err := whoChose(ctx, log, merchant, id)
+	actor := by.Actor
+	if by.Via != "" {
+		actor = domain.ParseActor(by.Via)
+	}
+	if err != nil || actor.ID == "" || by.Person == domain.PersonOperator || strings.HasPrefix(by.Person, domain.PersonProvider) {
+		return "", err
+	}
+	tokens, err := d.Ring().Tokens()
+	if err != nil {
+		return "", err
+	}
+	for _, t := range slices.Backward(tokens) {
+		if t.State == "live" && t.Role == actor.Role && t.Subject == actor.ID && covers(t.Merchant, merchant) {
+			return Creator(identity.Principal{
+				Role: t.Role, Merchant: t.Merchant, Subject: t.Subject, Method: identity.MethodBuiltIn, TokenID: t.ID, IssuedAt: t.Issued.Issued, Abilities: t.Abilities(),
+			}), nil
+		}
+	}
+	members, err := d.Members("")
+	for _, m := range members {
+		if m.User != "" && m.Role == actor.Role && m.Account == actor.ID && covers(m.Merchant, merchant) {
+			return Creator(identity.Principal{Role: m.Role, Merchant: m.Merchant, Subject: m.Account, Method: identity.MethodBuiltIn}), nil
+		}
+	}
+	return "", err
+}
+
+// whoChose returns the metadata of the event that last set a webhook's address; the zero value if there is none.
+func whoChose(ctx context.Context, log eventstore.Store, merchant, id string) (by domain.Meta, _ error) {
+	events := logindex.Read(ctx, log, domain.MerchantStream(merchant), 0, eventtypes.Of(domain.WebhookAdded{}, domain.WebhookChanged{}))
+	if merchant == "" {
+		events = log.ReadStream(ctx, domain.AccessStream, 0, eventstore.ReadOptions{})
+	}
+	for rec, err := range events {
+		if err != nil {
+			return by, err
+		}
+		event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
+		chose := false
+		switch e := event.(type) {
+		case domain.WebhookAdded:
+			chose = e.Webhook == id
+		case domain.WebhookChanged:
+			chose = e.Webhook == id
+		case domain.AccessChanged:
+			chose = strings.HasPrefix(e.ID, "events/"+id+"@")
+		}
+		if chose {
+			by, _, err = domain.DecodeMeta(rec.Meta)
+		}
+		if err != nil {
+			return by, err
+		}
+	}
+	return by, nil
 }

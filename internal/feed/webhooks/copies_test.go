@@ -43,7 +43,7 @@ func TestCopies(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			_, secret, err := s.Renew(t.Context(), "m1", w.ID)
+			_, secret, err := s.Renew(t.Context(), "m1", w.ID, "")
 			if err != nil {
 				t.Fatal(err)
 			}

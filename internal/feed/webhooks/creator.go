@@ -1,6 +1,7 @@
 package webhooks
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -81,4 +82,25 @@ func (s *Sender) Adopt(ctx context.Context, merchant, id, creator string) error 
 		h.epoch++
 	})
 	return err
+}
+
+// NameCreators gives a Wanted.Creator to each webhook that has none, as those of releases before 0.12.0 do.
+// creatorOf returns "" for one that depends on nobody.
+func (s *Sender) NameCreators(ctx context.Context, creatorOf func(ctx context.Context, merchant, id string) (string, error)) error {
+	s.mu.RLock()
+	endpoints := s.allEndpoints()
+	s.mu.RUnlock()
+	for _, h := range endpoints {
+		if h.now().place.Creator != "" {
+			continue
+		}
+		creator, err := creatorOf(ctx, h.merchant, h.id)
+		if err == nil && creator != "" {
+			_, err = s.change(ctx, h.merchant, h.id, func(h *hook) { h.place.Creator = cmp.Or(h.place.Creator, creator) })
+		}
+		if err != nil && !errors.Is(err, ErrUnknown) {
+			return fmt.Errorf("find the creator of webhook %s: %w", h.id, err)
+		}
+	}
+	return nil
 }

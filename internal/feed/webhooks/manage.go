@@ -1,8 +1,10 @@
 package webhooks
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
 	"encoding/base32"
 	"encoding/json"
 	"errors"
@@ -220,10 +222,28 @@ func (s *Sender) Change(ctx context.Context, merchant, id string, w Wanted) (Web
 	return changed, s.resumeLanes(ctx, changed, nil)
 }
 
-// Renew gives a webhook a new secret. The one before it signs too for Overlap.
-func (s *Sender) Renew(ctx context.Context, merchant, id string) (w Webhook, secret string, err error) {
-	sealed, secret := s.seal.draw(id)
+// ErrRenewedSince answers the retry of a rotation that another has followed.
+var ErrRenewedSince = errors.New("the secret of this idempotency key has been rotated again")
+
+// maxRenewals is how many rotations a retry may be late by.
+const maxRenewals = 8
+
+// Renew gives a webhook a new secret. The one before it signs too for Overlap. A key, unless it is "", makes a
+// retry change nothing and return the same secret.
+func (s *Sender) Renew(ctx context.Context, merchant, id, key string) (w Webhook, secret string, err error) {
+	sealed, _ := s.seal.draw(id)
+	renewal := fmt.Sprintf("%.16x", sha256.Sum256([]byte(cmp.Or(key, rand.Text()))))
+	var current []byte
 	w, err = s.change(ctx, merchant, id, func(h *hook) {
+		earlier := h.place.Renewals
+		if i := slices.Index(earlier, renewal); i >= 0 {
+			if i == len(earlier)-1 {
+				current = h.secrets.now
+			}
+			return
+		}
+		current = sealed
+		h.place.Renewals = append(slices.Clone(earlier[max(0, len(earlier)+1-maxRenewals):]), renewal)
 		h.secrets = secrets{now: sealed, before: h.secrets.now, until: s.o.Clock.Now().Add(Overlap)}
 		if h.place.Tries > 0 { // it may have waited for this
 			h.place.now(s.o.Clock.Now())
@@ -233,10 +253,14 @@ func (s *Sender) Renew(ctx context.Context, merchant, id string) (w Webhook, sec
 	if err != nil {
 		return w, "", err
 	}
+	if current == nil {
+		return w, "", ErrRenewedSince
+	}
 	if err := s.resumeLanes(ctx, w, nil); err != nil { // the caller must still get the secret
 		s.o.Log.Warn("webhooks: retries keep their schedule after a rotation", "error", err)
 	}
-	return w, secret, nil
+	secret, err = s.seal.show(id, current)
+	return w, secret, err
 }
 
 // Remove ends a webhook. A delivery that is under way may still arrive.

@@ -40,6 +40,8 @@ type place struct {
 	Restored time.Time `json:"restored,omitzero"`
 	// Creator is Wanted.Creator. It is stored here so that the tables keep their columns.
 	Creator string `json:"creator,omitempty"`
+	// Renewals are the hashed keys of the latest rotations of its secret, the newest last.
+	Renewals []string `json:"renewals,omitempty"`
 }
 
 // aside is an event that was refused, while later ones go on.
@@ -150,7 +152,7 @@ func (p *place) failed(key string, which int, revision int64, r *result, now tim
 // from sets the place anew.
 func (p *place) from(next int64) {
 	kept := slices.DeleteFunc(slices.Clone(p.Aside), func(a aside) bool { return a.Revision >= next })
-	*p = place{Next: next, Aside: kept, Took: p.Took, Restored: p.Restored, Creator: p.Creator}
+	*p = place{Next: next, Aside: kept, Took: p.Took, Restored: p.Restored, Creator: p.Creator, Renewals: p.Renewals}
 }
 
 // now lets everything that waits have its turn, and all of the receiver's patience again: somebody
@@ -160,5 +162,5 @@ func (p *place) now(at time.Time) {
 	for i := range all {
 		all[i].Due, all[i].Since = time.Time{}, at
 	}
-	*p = place{Next: p.Next, Aside: all, Took: p.Took, Restored: p.Restored, Creator: p.Creator}
+	*p = place{Next: p.Next, Aside: all, Took: p.Took, Restored: p.Restored, Creator: p.Creator, Renewals: p.Renewals}
 }

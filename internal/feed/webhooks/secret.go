@@ -42,6 +42,15 @@ func (s sealer) draw(id string) (sealed []byte, shown string) {
 	return s.aead.Seal(nil, nil, secret, []byte("webhook "+id)), secretPrefix + base64.StdEncoding.EncodeToString(secret)
 }
 
+// show is a sealed secret as draw has shown it.
+func (s sealer) show(id string, sealed []byte) (string, error) {
+	secret, err := s.aead.Open(nil, nil, sealed, []byte("webhook "+id))
+	if err != nil {
+		return "", errSealed
+	}
+	return secretPrefix + base64.StdEncoding.EncodeToString(secret), nil
+}
+
 // secrets sign a webhook's deliveries. Both are sealed.
 type secrets struct {
 	now, before []byte

@@ -110,7 +110,7 @@ func TestRenew(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, second, err := s.Renew(t.Context(), "m1", w.ID)
+		_, second, err := s.Renew(t.Context(), "m1", w.ID, "")
 		if err != nil || first == second {
 			t.Fatalf("%v, or the same secret", err)
 		}
