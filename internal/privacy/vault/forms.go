@@ -32,6 +32,15 @@ func typedIn(kind Kind, country, value string) typed {
 	return t
 }
 
+// inGeneration is the value of somebody who has returned after so many erasures.
+func (t typed) inGeneration(n int) typed {
+	t.form = formInGeneration(t.form, n)
+	if t.bare != "" {
+		t.bare = formInGeneration(t.bare, n)
+	}
+	return t
+}
+
 // adopt gives rows that were stored without a country the form that the value has, now
 // that somebody says where it is from: they are of the same person.
 func (w *writer) adopt(kind Kind, t typed) error {

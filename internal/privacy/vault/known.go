@@ -14,7 +14,11 @@ func (v *Vault) Known(ctx context.Context, kind Kind, country, value string) ([]
 	if err := check(kind, []string{value}); err != nil {
 		return nil, fmt.Errorf("look up a pseudonym: %w", err)
 	}
-	t := typedIn(kind, country, value)
+	return v.namesUnder(ctx, kind, typedIn(kind, country, value))
+}
+
+// namesUnder lists the pseudonyms that have either form of a value.
+func (v *Vault) namesUnder(ctx context.Context, kind Kind, t typed) ([]string, error) {
 	var all []string
 	for _, form := range []string{t.form, t.bare} {
 		if form == "" {

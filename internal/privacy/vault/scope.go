@@ -175,9 +175,9 @@ func (s Scope) Known(ctx context.Context, kind Kind, country, value string) ([]s
 		first = 1
 	}
 	for n := first; n <= erased[0].generation; n++ {
-		restored, err := s.v.rows.namesOf(ctx, whom{kind, formInGeneration(t.form, n)})
+		restored, err := s.v.namesUnder(ctx, kind, t.inGeneration(n))
 		if err != nil {
-			return nil, nil, fmt.Errorf("look up a pseudonym: %w", err)
+			return nil, nil, err
 		}
 		names = append(restored, names...)
 	}

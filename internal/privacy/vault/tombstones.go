@@ -99,7 +99,7 @@ func (s Scope) erasure(kind Kind, value typed, of []tombstone) *Erasure {
 		e.earlier, e.generation = append(e.earlier, t.Pseudonym), max(e.generation, t.Generation+1)
 	}
 	if s.merchant != "" { // a shared order must have the pseudonym that any merchant would get
-		e.next = typed{form: formInGeneration(value.form, e.generation), value: value.value}
+		e.next = value.inGeneration(e.generation)
 	}
 	return e
 }
