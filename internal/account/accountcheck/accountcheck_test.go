@@ -44,7 +44,12 @@ func TestCheck(t *testing.T) {
 		"bank:1001234567890120":               nil, // nor has a company account
 		"bank:0200001234567890000":            nil, // a spreadsheet would have dropped the leading zero
 		"bank:1234.56.78901":                  nil,
-		"bank:12E34":                          nil,
+		"bank:12E345":                         nil,
+		"bank:123":                            accountcheck.TooShort,
+		"bank:6222, Lin Mei":                  accountcheck.TooShort,
+		"bank:12 3-45":                        accountcheck.TooShort,
+		"bank:123456":                         nil,
+		"alipay:a@b.c":                        nil,
 		"alipay:2088000000000010":             nil,
 		"alipay:xxxx1@example.com, Lin Mei":   nil,
 		"wechat:o-MYE42l80oelYMDE34nYD456Xoy": nil,
@@ -73,7 +78,7 @@ func TestCheck(t *testing.T) {
 }
 
 func TestEveryDefectHasAMessage(t *testing.T) {
-	for _, d := range []accountcheck.Defect{accountcheck.Rounded, accountcheck.Masked, accountcheck.MaskedName, accountcheck.WrongIBAN} {
+	for _, d := range []accountcheck.Defect{accountcheck.Rounded, accountcheck.Masked, accountcheck.MaskedName, accountcheck.WrongIBAN, accountcheck.TooShort} {
 		if _, ok := texts.In("en").Text(string(d)); !ok {
 			t.Errorf("no message %s", string(d))
 		}

@@ -25,8 +25,8 @@ func WrongIBAN(number string) bool {
 	return iban.MatchString(number) && slices.Contains(ibanCountries, number[:2]) && !Mod97(number)
 }
 
-// DoubtfulCard reports whether a number is a Chinese mobile number or the start of a card's, or has the length of a card's and
-// fails its check. That is only a warning: passbook and company accounts can look the same.
+// DoubtfulCard reports whether a number is a Chinese mobile number or the start of a card's, or has the
+// length of a card's and fails its check. That is only a warning: passbook and company accounts can look the same.
 func DoubtfulCard(number string) bool {
 	mistyped := card.MatchString(number) && !Luhn(number)
 	return mistyped || mobile.MatchString(number) || cut.MatchString(number)

@@ -13,6 +13,9 @@ func TestTypingErrors(t *testing.T) {
 		"4111111111111112":       {false, true},
 		"411111111111111":        {false, true},
 		"12345678":               {},
+		"622202":                 {false, true},
+		"62220212345678":         {false, true},
+		"6222021234567894":       {},
 	} {
 		if got := [2]bool{WrongIBAN(number), DoubtfulCard(number)}; got != want {
 			t.Errorf("%s: got %v, want %v", number, got, want)

@@ -60,6 +60,7 @@ func TestTypedAccounts(t *testing.T) {
 		{"bank", "６２２２ 0212-3456 7894", " 李四 ", "http bank:6222021234567894, 李四", ""},
 		{"alipay", "bea@example.com", "Li, Bea", "http alipay:bea@example.com, Li, Bea", ""},
 		{"bank", "", "李四", "", "bank-account"},
+		{"bank", "6222", "李四", "", "bank-account"},
 		{"bank", "DE89 3704 0044 0532 0130 09", "Bea", "", "bank-account"},
 		{"bank", "李四", "6222021234567894", "", "bank-account bank-name"},
 		{"bank", "6222021234567894, 王五", "李四", "", "bank-account"},
@@ -87,7 +88,7 @@ func TestTypedAccounts(t *testing.T) {
 
 func TestTypedAccountIsReviewedFirst(t *testing.T) {
 	s := newSite(t)
-	for number, doubtful := range map[string]bool{"4111111111111111": false, "4111111111111112": true} {
+	for number, doubtful := range map[string]bool{"4111111111111111": false, "4111111111111112": true, "622202123456": true} {
 		fields := []string{"rail", "http", "kind", "bank", "account", number, "name", "李四"}
 		review := s.browser("").post(append(fields, "do", "review")...).body
 		if !strings.Contains(review, "<strong>"+number) || strings.Contains(review, `id="doubt"`) != doubtful {
@@ -110,7 +111,7 @@ func TestRefusedClaims(t *testing.T) {
 		errors.New("failed on " + token): http.StatusServiceUnavailable, // and stays out of the log
 	} {
 		s.with(func() { s.refusal = refusal })
-		if got := s.browser("").post("do", "claim", "rail", "http", "kind", "bank", "account", "6222", "name", "李四"); got.status != want {
+		if got := s.browser("").post("do", "claim", "rail", "http", "kind", "bank", "account", "6222021234567894", "name", "李四"); got.status != want {
 			t.Errorf("%v: got %d, want %d", refusal, got.status, want)
 		}
 	}
