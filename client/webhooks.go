@@ -34,8 +34,8 @@ func (m Merchant) RemoveWebhook(ctx context.Context, id string, opts ...Option) 
 	return err
 }
 
-// RenewWebhook draws a new secret, which the answer has this once. The one before signs too
-// for a day.
+// RenewWebhook draws a new secret, which only the answer has, and that of a retry with the same
+// key. The one before signs too for a day.
 func (m Merchant) RenewWebhook(ctx context.Context, id string, opts ...Option) (types.Webhook, error) {
 	return ask[types.Webhook](ctx, m.c, m.webhook("rotate webhook secret", http.MethodPost, id, opts, fixed(":renew")).asCommand())
 }

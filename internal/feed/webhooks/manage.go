@@ -235,6 +235,7 @@ func (s *Sender) Renew(ctx context.Context, merchant, id, key string) (w Webhook
 	renewal := fmt.Sprintf("%.16x", sha256.Sum256([]byte(cmp.Or(key, rand.Text()))))
 	var current []byte
 	w, err = s.change(ctx, merchant, id, func(h *hook) {
+		current = nil // an earlier try has lost against another node
 		earlier := h.place.Renewals
 		if i := slices.Index(earlier, renewal); i >= 0 {
 			if i == len(earlier)-1 {

@@ -300,6 +300,7 @@ func (s *Sender) settle(ctx context.Context, h *hook, j *job, made []Delivery) {
 		return
 	}
 	at := &j.place
+	at.Creator, at.Renewals = h.place.Creator, h.place.Renewals // they change without a new epoch
 	if h.epoch == j.epoch {
 		h.place = *at
 	} else {
