@@ -19,6 +19,12 @@ func (w chainWorld) loseAnHour() RecordGap {
 	return gap
 }
 
+// readStatements checks a gap by its statements, once no lost transfer can be pending.
+func (w chainWorld) readStatements(since time.Time) {
+	w.now = w.now.Add(GapSettlesAfter)
+	w.do(CheckGap{Since: since}, byPlatform)
+}
+
 func placedAt(at time.Time) func(*PayoutTerms) {
 	return func(t *PayoutTerms) { t.Order.PlacedAt = at }
 }
@@ -38,8 +44,15 @@ func TestOlderOrdersNeedAnApprovalUntilTheStatementIsRead(t *testing.T) {
 	w.wantFirstAnswer(asksForStatement, "", func(t *PayoutTerms) { t.Order = nil })
 	w.wantFirstAnswer("yes", "", placedAt(gap.RestoredAt.Add(time.Second)))
 
+	older := placedAt(gap.Since)
+	w.now = gap.RestoredAt.Add(GapSettlesAfter - time.Second) // a lost transfer may still be pending
 	w.do(CheckGap{Since: gap.Since}, byPlatform)
-	w.wantFirstAnswer("yes", "")
+	w.wantFirstAnswer(asksForStatement, "", older)
+
+	w.now = gap.RestoredAt.Add(GapSettlesAfter)
+	w.wantFirstAnswer(asksForStatement, "", older) // time alone reads no statement
+	w.do(CheckGap{Since: gap.Since}, byPlatform)
+	w.wantFirstAnswer("yes", "", older)
 }
 
 func TestOneApprovalPaysAnOlderOrder(t *testing.T) {
@@ -64,14 +77,15 @@ func TestLostAmountNeedsAnApprovalOnOlderOrders(t *testing.T) {
 		}
 		w.do(gap, byPlatform)
 		lost := w.bookLost("")
-		w.do(CheckGap{Since: gap.Since}, byPlatform)
+		w.readStatements(gap.Since)
 
-		w.wantFirstAnswer(asksAboutAmount, lost)
-		w.wantFirstAnswer(asksAboutAmount, lost, onTopOf(lost))
-		w.wantFirstAnswer("yes", lost, ofAmount(7))
+		older := placedAt(gap.Since)
+		w.wantFirstAnswer(asksAboutAmount, lost, older)
+		w.wantFirstAnswer(asksAboutAmount, lost, older, onTopOf(lost))
+		w.wantFirstAnswer("yes", lost, older, ofAmount(7))
 		w.wantFirstAnswer("yes", lost, placedAt(gap.RestoredAt.Add(time.Second)))
 		w.bookLost("O2")
-		w.wantFirstAnswer("yes", lost)
+		w.wantFirstAnswer("yes", lost, older)
 	}
 }
 
@@ -105,11 +119,11 @@ func TestLaterStatementsLeaveAnEarlierGapUnread(t *testing.T) {
 	w.now = w.now.Add(time.Hour)
 	second := w.loseAnHour()
 	between := placedAt(second.Since)
-	w.do(CheckGap{Since: second.Since}, byPlatform)
+	w.readStatements(second.Since)
 	w.wantFirstAnswer(asksForStatement, "", between)
-	w.do(CheckGap{Since: first.Since}, byPlatform)
+	w.readStatements(first.Since)
 	w.wantFirstAnswer("yes", lost, between)
-	w.wantFirstAnswer(asksAboutAmount, lost)
+	w.wantFirstAnswer(asksAboutAmount, lost, placedAt(first.Since))
 }
 
 func TestRepeatedLostPayoutOpensABreakOnceItIsPlaced(t *testing.T) {
@@ -183,7 +197,7 @@ func TestUnbookedPaymentNeedsAnApprovalAfterAGap(t *testing.T) {
 	} {
 		w := newChainWorld(t, Policy{})
 		if c.gap {
-			w.do(CheckGap{Since: w.loseAnHour().Since}, byPlatform)
+			w.readStatements(w.loseAnHour().Since)
 		}
 		line := StatementLine{Reference: c.reference, Money: *yuan(10), Outcome: c.outcome}
 		settled, later := w.now.Add(-time.Hour), c.want

@@ -5,9 +5,15 @@ import (
 	"errors"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 )
+
+// settledClock is when no transfer that a restore at testClock's time has lost can be pending.
+type settledClock struct{ testClock }
+
+func (c settledClock) Now() time.Time { return c.testClock.Now().Add(domain.GapSettlesAfter) }
 
 func TestRequestsWaitUntilTheGapIsChecked(t *testing.T) {
 	h, ctx := newHarness(t), t.Context()
@@ -38,6 +44,11 @@ func TestRequestsWaitUntilTheGapIsChecked(t *testing.T) {
 	}
 	after("resumed", h.Resume(ctx, ""), "m", "n")
 	after("booked", bookWithoutOrder("first"), "m", "n")
+	after("read-early", h.CheckGap(ctx, domain.CheckGap{}), "m", "n")
+	if err := h.CheckGap(ctx, domain.CheckGap{}); err != nil { // this must not use up the key of the next check
+		t.Fatal(err)
+	}
+	h.o.Clock = settledClock{}
 	after("read", h.CheckGap(ctx, domain.CheckGap{}), "m")
 	after("checked", h.CheckGap(ctx, manual))
 	after("booked-again", bookWithoutOrder("second"), "m")

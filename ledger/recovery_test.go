@@ -119,12 +119,12 @@ func TestRetryClaimsAnUnassignedPayment(t *testing.T) {
 	}
 }
 
-// afterGap is a ledger that has resumed after a restore with a gap, and has read its statements.
+// afterGap is a ledger that has resumed after a restore with a gap, and whose gap was checked.
 func afterGap(t *testing.T, credit int64) *harness {
 	h := newHarness(t)
 	h.merchant("m", credit, 50_00)
 	h.startRecovery()
-	if err := errors.Join(h.Resume(t.Context(), ""), h.CheckGap(t.Context(), domain.CheckGap{})); err != nil {
+	if err := errors.Join(h.Resume(t.Context(), ""), h.CheckGap(t.Context(), domain.CheckGap{Manual: true})); err != nil {
 		t.Fatal(err)
 	}
 	return h

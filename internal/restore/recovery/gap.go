@@ -35,17 +35,21 @@ func (r *run) reportGap(ctx context.Context) error {
 	return r.listSubmitted(ctx, "recover.submitted")
 }
 
+// settledAt is when no lost transfer is pending any more. The ledger takes no earlier statements for the whole gap.
+func (r *run) settledAt() time.Time { return timeOf(r.state.StartedAt).Add(domain.GapSettlesAfter) }
+
 // checkGap tells a resumed ledger that the gap's payments are accounted for, or else the operator what
 // their absence means.
 func (r *run) checkGap(ctx context.Context) error {
 	if r.report.Active || r.request.DryRun {
 		return nil
 	}
-	var settled time.Time // the ledger takes no earlier statements for the whole gap
-	if r.state.StartedAt != nil && r.report.Gap {
-		settled = r.state.StartedAt.Add(domain.GapSettlesAfter)
+	settled := r.settledAt()
+	mayBePending := r.lacksLater || r.o.Now().Before(settled)
+	read := r.state.Since != nil && !r.awaitsStatement && len(r.report.Unresolved) == 0
+	if r.report.Gap && mayBePending {
+		read = false
 	}
-	read := r.state.Since != nil && !r.awaitsStatement && len(r.report.Unresolved) == 0 && !r.o.Now().Before(settled)
 	if !read && !r.request.Checked {
 		if r.report.Gap {
 			r.check(r.say("recover.gap.unread", "time", settled.UTC().Format(time.RFC3339)))

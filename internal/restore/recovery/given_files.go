@@ -61,8 +61,15 @@ func (r *run) fileMayCover(rail string, day time.Time) bool {
 // checkFilesReachRestore is for a rail without downloads, whose exports often end yesterday.
 func (r *run) checkFilesReachRestore(rail string) {
 	r.check(r.say("recover.file.since", "rail", rail, "day", r.state.Since.Format(time.DateOnly)))
-	reachesRestore := func(p period) bool { return p.mayReach(r.state.StartedAt.In(cmp.Or(p.zone, time.UTC))) }
-	if !slices.ContainsFunc(r.periodsOf(rail), reachesRestore) {
+	reaches := func(t time.Time) bool {
+		return slices.ContainsFunc(r.periodsOf(rail), func(p period) bool { return p.mayReach(t.In(cmp.Or(p.zone, time.UTC))) })
+	}
+	lastDay := r.settledAt().AddDate(0, 0, -1)
+	switch {
+	case !reaches(*r.state.StartedAt):
 		r.lacksStatement(true, r.say("recover.file.short", "rail", rail))
+	case !reaches(lastDay) && !r.state.Complete && !r.o.Now().Before(r.settledAt()):
+		r.lacksLater = true
+		r.check(r.say("recover.file.day", "rail", rail, "day", lastDay.Format(time.DateOnly)))
 	}
 }

@@ -92,6 +92,7 @@ type run struct {
 	report    Report
 
 	awaitsStatement bool // one of the gap could not be read
+	lacksLater      bool // so could one of the days after the restore, in which a lost transfer may have settled
 
 	uploadedFirst continuous.Guarantee // of the restored log
 

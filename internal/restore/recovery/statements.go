@@ -176,6 +176,7 @@ func (r *run) reportUnavailable(rail string, day time.Time, published, afterRest
 	case !afterRestore:
 		r.lacksStatement(!published, text)
 	case published:
+		r.lacksLater = r.lacksLater || day.Before(r.settledAt())
 		r.check(text)
 	}
 }

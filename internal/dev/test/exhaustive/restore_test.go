@@ -57,9 +57,18 @@ func (w *world) restore(hasStatement bool) bool {
 	return w.do(platform, domain.RecordGap{Since: opening, RestoredAt: w.now})
 }
 
+// checkGap reads the statements once they count. Only this command sees that time: deadlines pass in daysPass,
+// so that stories with and without them are both searched.
 func (w *world) checkGap() bool {
 	w.statementRead = true
-	return w.do(platform, domain.CheckGap{Since: opening})
+	now := w.now
+	w.now = now.Add(domain.GapSettlesAfter)
+	accepted := w.do(platform, domain.CheckGap{Since: opening})
+	w.now = now
+	if unread, _ := w.state.GapDoubts(); unread {
+		panic("the gap stays unread, so no story reaches the checked state")
+	}
+	return accepted
 }
 
 func (w *world) readStatement() bool {
