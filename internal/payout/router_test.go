@@ -76,6 +76,9 @@ func newRoutedShop(t *testing.T) *shop {
 	s.put("wechat-only", sale("", wechat))
 	s.put("alipay-customer", sale(alipay, ""))
 	s.put("wechat-customer", sale(wechat, ""))
+	s.put("SAMPLE-1001", sale("lily", alipay))
+	s.put("SAMPLE-1002", sale("lily", ""))
+	s.put("SAMPLE-10012", sale("lily", alipay))
 	s.put("refused", sale("rose", otherAlipay))
 	s.failed(asking("refused", 7_00, "other"))
 	return s
@@ -99,6 +102,11 @@ func TestClaimLinkAndRail(t *testing.T) {
 		{name: "a payee source with an account", rails: inSandbox, order: "alipay", source: "order"},
 		{name: "history needs no account or link", rails: inSandbox, order: "nickname", source: "order", page: true, backfill: true},
 		{name: "a backfill on a real rail", rails: withAlipay, order: "nickname", page: true, backfill: true, claim: "account"},
+
+		{name: "a sample order in the sandbox", rails: inSandbox, order: "SAMPLE-1001"},
+		{name: "a sample order on a real rail", rails: withAlipay, order: "SAMPLE-1001", veto: "order_no"},
+		{name: "a sample order by link", rails: withAlipay, order: "SAMPLE-1002", page: true, claim: "account", veto: "order_no"},
+		{name: "an order that resembles a sample", rails: withAlipay, order: "SAMPLE-10012"},
 
 		{name: "no rail", order: "alipay", veto: "no rail"},
 		{name: "a closed rail", rails: connected{rail: closedRail{}}, order: "alipay", veto: "no rail"},

@@ -2,6 +2,7 @@
 package madeup
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
@@ -27,6 +28,11 @@ func Money(e domain.Event, key string) bool {
 	return false
 }
 
+// IsSurplus reports whether an adjustment books or reverses a surplus. Every other credit only returns an earlier debit.
+func IsSurplus(e domain.WalletAdjusted) bool {
+	return cmp.Or(e.Reverses, e.Category) == domain.AdjustSurplus
+}
+
 // OwnMoney is what people have put into the wallet and not taken out again, in minor units.
 type OwnMoney int64
 
@@ -48,7 +54,9 @@ func (o *OwnMoney) Note(e domain.Event, key string) {
 	case domain.TopUpReversed:
 		change = -e.Money.Minor
 	case domain.WalletAdjusted:
-		change = e.Change()
+		if IsSurplus(e) {
+			change = e.Change()
+		}
 	}
 	*o = max(0, *o+OwnMoney(change))
 }

@@ -31,8 +31,11 @@ func (b Backfilled) Error() string {
 // TopUpsLeft lists the merchants that were topped up in the sandbox. A real rail would pay with that money.
 type TopUpsLeft []types.SandboxTopUp
 
+// ReverseTests is the cure for TopUpsLeft. Reversing a top-up does not find a surplus.
+const ReverseTests = "reverse the top-ups with amends wallet reverse (a surplus: send its adjustment again with reverse: true)"
+
 func (t TopUpsLeft) Error() string {
-	return t.Cause() + ": reverse the top-ups with amends wallet reverse, and record the real ones once it is live"
+	return t.Cause() + ": " + ReverseTests + ", and record the real ones once it is live"
 }
 
 // Cause is Error without the cure.
@@ -133,11 +136,12 @@ func (p *providers) sandboxMerchants(ctx context.Context, store eventstore.Store
 
 // sandboxWallet tells test top-ups from those after endOfSimulation, which are real.
 type sandboxWallet struct {
-	currency   domain.Currency
-	backfilled bool
-	all, tests madeup.OwnMoney
-	real       map[string]bool // references
-	breaks     map[string]bool // of the sandbox
+	currency    domain.Currency
+	backfilled  bool
+	all, tests  madeup.OwnMoney
+	real        map[string]bool // references
+	realSurplus map[string]bool // references
+	breaks      map[string]bool // of the sandbox
 }
 
 var walletEvents = []string{
@@ -147,7 +151,7 @@ var walletEvents = []string{
 }
 
 func readSandboxWallet(ctx context.Context, store eventstore.Store, merchant string, realFrom eventstore.Position) (*sandboxWallet, error) {
-	w := &sandboxWallet{real: map[string]bool{}, breaks: map[string]bool{}}
+	w := &sandboxWallet{real: map[string]bool{}, realSurplus: map[string]bool{}, breaks: map[string]bool{}}
 	for rec, err := range store.ReadStream(ctx, domain.MerchantStream(merchant), 0, eventstore.ReadOptions{}) {
 		if err != nil {
 			return nil, err
@@ -187,6 +191,10 @@ func (w *sandboxWallet) note(e domain.Event, key string, isReal bool) {
 		if w.breaks[e.Reference] { // going live reverses it
 			return
 		}
+		if madeup.IsSurplus(e) && e.Reverses == "" {
+			w.realSurplus[e.Reference] = isReal
+		}
+		aboutTests = !w.realSurplus[e.Reference]
 	}
 	if aboutTests {
 		w.tests.Note(e, key)
@@ -258,7 +266,7 @@ func (r *refusal) missing() Missing {
 	m := Missing{Rail: r.Rail, What: "rail " + r.Rail + " is not in use, because " + r.why.Error(), Fix: "correct or delete " + file + ", and restart"}
 	if topUps, is := r.why.(TopUpsLeft); is {
 		m.What = "rail " + r.Rail + " is not in use, because " + topUps.Cause()
-		m.Fix = "reverse the top-ups with amends wallet reverse, or add keep_top_ups: true to " + file + " if they are real, and restart"
+		m.Fix = ReverseTests + ", or add keep_top_ups: true to " + file + " if they are real, and restart"
 	}
 	if r.Merchant != Everybody {
 		m.Merchants = []string{r.Merchant}

@@ -16,6 +16,12 @@ func TestOnlyTopUpsThatASimulationCouldSpendAreTests(t *testing.T) {
 		testReversed = domain.TopUpReversed{Money: yuan(500), TopUp: yuan(500), Reference: "test"}
 		realReversed = domain.TopUpReversed{Money: yuan(900), TopUp: yuan(900), Reference: "real"}
 		withdrawn    = func(n int64) domain.Event { return domain.WalletDebited{Money: yuan(n), Reference: "out"} }
+		adjusted     = func(category, reverses, reference string) domain.Event {
+			return domain.WalletAdjusted{Category: category, Reverses: reverses, Money: yuan(45), Reference: reference}
+		}
+		surplus, surplusReversed = adjusted("surplus", "", "found"), adjusted("loss", "surplus", "found")
+		fee, feeReversed         = adjusted("fee", "", "bank"), adjusted("fee_refund", "fee", "bank")
+		sandboxBreak             = domain.BreakOpened{Break: "found", Rail: "sandbox"}
 	)
 	for name, c := range map[string]struct {
 		before, after []domain.Event
@@ -23,6 +29,14 @@ func TestOnlyTopUpsThatASimulationCouldSpendAreTests(t *testing.T) {
 		left          string
 	}{
 		"only a test payout":         {before: []domain.Event{requested("a", "api"), submitted("a", "sandbox"), paid("a", "sandbox")}},
+		"a surplus":                  {before: []domain.Event{surplus}, left: "45.00"},
+		"a reversed surplus":         {before: []domain.Event{surplus, surplusReversed}},
+		"a surplus reversed later":   {before: []domain.Event{surplus}, after: []domain.Event{real, surplusReversed}},
+		"a real surplus":             {after: []domain.Event{surplus}},
+		"a real surplus is reversed": {before: []domain.Event{test}, after: []domain.Event{surplus, surplusReversed}, left: "500.00"},
+		"voiding reverses a surplus": {before: []domain.Event{sandboxBreak, surplus}},
+		"a reversed fee":             {before: []domain.Event{fee, feeReversed}},
+		"a reversed loss":            {before: []domain.Event{adjusted("loss", "", "gone"), adjusted("surplus", "loss", "gone")}},
 		"partly withdrawn":           {before: []domain.Event{test, withdrawn(100)}, left: "400.00"},
 		"reversed":                   {before: []domain.Event{test, testReversed}},
 		"after the first rail":       {after: []domain.Event{real}},
