@@ -67,7 +67,8 @@ func shopAt(t *testing.T) datadir.Home {
 // onlyLimits completes a policy for a test that is about something else: whatever it omits is lifted.
 func onlyLimits(document string) string {
 	for _, k := range policy.Keys() {
-		if k.Protects && !strings.Contains(document, "\n"+k.Name+":") {
+		isOnByDefault := k.BuiltIn == 0 && k.DefaultValue("CNY") != policy.None
+		if isOnByDefault && !strings.Contains(document, "\n"+k.Name+":") {
 			document += k.Name + ": " + policy.None + "\n"
 		}
 	}

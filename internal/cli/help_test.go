@@ -40,7 +40,7 @@ func withSubcommands(cmd *cobra.Command) []*cobra.Command {
 var imperatives = strings.Fields(`Accept Add Approve Attach Back Benchmark Cancel Change Check Clear Close Compare Complete Confirm Copy Correct Count
 	Create Credit Debit Describe Detect Disable Download Enable Erase Exempt Export Fetch Follow Generate Import Inject Inspect Invite
 	Issue List Manage Mark Migrate Open Print Publish Raise Read Rebuild Reconcile Record Recover Register Reinitialize Reinstate Reject Remove
-	Replay Reply Request Require Resolve Restore Resume Retry Reveal Reverse Review Revoke Rotate Run Scan Seal Select Send Set Settle Show
+	Replay Reply Request Require Resolve Restore Resume Retry Reveal Reverse Review Revoke Rotate Run Save Scan Seal Select Send Set Settle Show
 	Simulate Summarize Suspend Test Update Validate Verify Void Withdraw Write`)
 
 func TestHelpStartsWithImperative(t *testing.T) {

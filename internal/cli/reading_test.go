@@ -34,7 +34,7 @@ var writing = strings.Split(`orders paid-elsewhere add,orders paid-elsewhere imp
 	`wallet arrears record,wallet credit,wallet debit,wallet reverse,audit witness,erase,findings close,findings raise,people erase,people export,`+
 	`people find,reveal,mappings rm,notices add,notices test,rails add,rails cancel,rails sandbox clear,rails sandbox next,rails sandbox settle,`+
 	`rails test,sms add,sms test,token issue,token keys revoke,token keys rotate,token revoke,webhooks add,webhooks renew,webhooks replay,webhooks rm,`+
-	`webhooks test,anew,backup confirm,bench,clock confirm,config push,config rm,context add,context rm,context select,context step-up,history accept,`+
+	`webhooks test,anew,backup confirm,backup key,bench,clock confirm,config push,config rm,context add,context rm,context select,context step-up,history accept,`+
 	`projections rebuild,recover,restore,serve,store copy,worker,backfill,demo,simulate`, ",")
 
 func TestEveryCommandReadsOrWrites(t *testing.T) {

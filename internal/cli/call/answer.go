@@ -265,7 +265,7 @@ func (s *Session) stands(ans *answer, p *Progress) {
 		why = p.holds()
 	case p.state == domain.AwaitingSMS && p.unsent:
 		key += ".unsent"
-	case p.state == domain.AwaitingSMS && p.shown && ans.Livemode != nil && *ans.Livemode:
+	case p.state == domain.AwaitingSMS && p.ReachesNoPhone():
 		key += ".inbox"
 	case p.state == domain.Submitted && p.asked != "":
 		key += ".asked"

@@ -44,7 +44,7 @@ var scopes = map[Scope][]string{
 	},
 	OfShops: {"rails add", "notices add", "token issue", "user invite", "policy publish", "policy allowance"},
 	OfLedger: {
-		"user reset", "statement files", "statement download", "funds", "audit extends", "audit key", "audit page", "audit witness", "audit witnesses", "verify",
+		"user reset", "statement files", "statement download", "statement withdraw", "funds", "audit extends", "audit key", "audit page", "audit witness", "audit witnesses", "verify",
 		"rails ls", "rails test", "rails sandbox ls", "rails sandbox clear", "sms", "notices ls", "notices test", "mappings", "token check", "token keys",
 		"serve", "worker", "config push", "config reference", "config rm", "context ls", "context rm", "context select", "context show",
 		"doctor", "fsck", "backup", "restore", "history", "anew", "store", "projections", "clock", "bench", "demo", "backfill", "simulate", "man", "version",

@@ -56,6 +56,7 @@ type Progress struct {
 	by                   domain.Actor
 	sent, unsent, locked bool // its code
 	shown                bool // in the demo inbox, and on no phone
+	live                 bool // it moves real money
 	retry, deadline      time.Time
 	heldBack             bool
 	obstacles            []types.Failure // that hold it back now
@@ -69,7 +70,7 @@ func progressOf(r *types.Payout, events []types.Event) (*Progress, error) {
 	m, err := domain.ParseMoney(r.Money.Amount, domain.Currency(r.Money.Currency))
 	p := &Progress{no: r.PayoutNo, Order: r.OrderNo, rail: r.Rail, state: domain.PayoutState(r.Status), by: domain.ParseActor(r.RequestedBy), Money: m}
 	p.payee, p.origin = r.Payee, domain.PayeeOrigin(r.PayeeOrigin)
-	p.obstacles = domain.Each(r.HeldBack)
+	p.obstacles, p.live = domain.Each(r.HeldBack), r.Livemode
 	p.revoked = r.ClaimLink != nil && r.ClaimLink.Revoked
 	if w := r.Waiting; w != nil {
 		p.Phone, p.over, p.unclaimed = w.Phone, w.Over, w.For == "claim"
@@ -97,6 +98,9 @@ func progressOf(r *types.Payout, events []types.Event) (*Progress, error) {
 	}
 	return p, err
 }
+
+// ReachesNoPhone reports whether the code of a real payout is only in the demo inbox.
+func (p *Progress) ReachesNoPhone() bool { return p.shown && p.live }
 
 // waits is what a payout waits for that comes by itself, as a key of words; "" if it rests.
 func (s *Session) waits(p *Progress) string {

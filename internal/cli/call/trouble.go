@@ -87,7 +87,7 @@ func (s *Session) together(ctx context.Context, ans *answer, first *Progress, al
 		}
 		if p.state == domain.AwaitingSMS && first != nil { // one message is what all of them wait for
 			p.sent, p.unsent, p.locked, p.Expires, p.retry, p.Phone = first.sent, first.unsent, first.locked, first.Expires, first.retry, first.Phone
-			p.whyUnsent = first.whyUnsent
+			p.whyUnsent, p.shown = first.whyUnsent, first.shown
 		} else if s.waits(p) != "" {
 			if p, *position, err = s.Follow(ctx, no, *position, nil); p == nil || err != nil && !Interrupted(err) {
 				return err
@@ -106,6 +106,8 @@ func (s *Session) together(ctx context.Context, ans *answer, first *Progress, al
 		key := "now.together"
 		if waiting.unsent {
 			key += ".unsent"
+		} else if waiting.ReachesNoPhone() {
+			key += ".inbox"
 		}
 		ans.Words = []string{s.Call.Words.Say(key, "n", n, "money", total.String(), "phone", waiting.Phone,
 			"expires", s.Local(waiting.Expires), "retry", s.Local(waiting.retry))}

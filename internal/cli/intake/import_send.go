@@ -173,6 +173,9 @@ func (b *batch) tellCodes(ctx context.Context, rows []types.BatchRow, now map[st
 		if len(all) == 1 {
 			key = "now.AWAITING_SMS"
 		}
+		if p.ReachesNoPhone() {
+			key += ".inbox"
+		}
 		b.Call.Note("%s", b.Call.Words.Say(key, "n", fmt.Sprint(len(all)), "payout", r.PayoutNo, "order", p.Order, "money", total.String(),
 			"phone", p.Phone, "expires", b.Local(p.Expires)))
 		b.Call.Note("  %s %s", b.Call.Words.Say("next"), b.Call.Hint("confirm", all[0], "CODE"))
