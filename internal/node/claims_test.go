@@ -30,12 +30,16 @@ func TestClaimCorrectAndDispute(t *testing.T) {
 	connectClaimBank(t, h, "foreign", "claims_only: true\nmerchants: [m2]\n")
 	s := serveClaims(t, h)
 	s.openShop()
+	s.Give("m2", "register", ledgertest.Platform, time.Time{}, domain.RegisterMerchant{ // or no default rail pays
+		Profile: domain.Profile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "test"},
+		Owner:   domain.Operator{ID: ledgertest.Owner.ID, Phone: domain.Subject{Pseudonym: "ph_m2"}},
+	})
 	no, token := s.offer("bea")
 	view := s.until(token, claims.Open)
 	if diff := cmp.Diff([]claims.Rail{{Name: "first", Kinds: []string{"bank"}}, {Name: "second", Kinds: []string{"bank"}}}, view.Rails); diff != "" || view.Note != "sorry" {
 		t.Errorf("note %q, rails: %s", view.Note, diff)
 	}
-	for rail, account := range map[string]rails.Account{"foreign": card("1"), "sandbox": {}, "first": {}, "second": {Kind: rails.KindAlipay, ID: "2088"}} {
+	for rail, account := range map[string]rails.Account{"foreign": card("62221234"), "sandbox": {}, "first": {}, "second": {Kind: rails.KindAlipay, ID: "2088"}} {
 		if _, err := s.Claims.Claim(ctx, token, rail, account); !errors.As(err, new(*claims.AccountError)) {
 			t.Errorf("a claim on %s with %v: %v", rail, account, err)
 		}

@@ -46,7 +46,7 @@ func TestLogRolledBackUnderNode(t *testing.T) {
 	s.Eventually(func() string { return "the node to turn unready" }, func() bool {
 		return slices.ContainsFunc(s.Ready(t.Context()), func(c types.Check) bool { return c.Name == "history" && !c.OK })
 	})
-	if _, err := s.request("m", "again", "bank:6222"); problem.Of(err).Code != "LOG_BEHIND" {
+	if _, err := s.request("m", "again", "bank:62220001"); problem.Of(err).Code != "LOG_BEHIND" {
 		t.Errorf("a payout after the rollback: %v", err)
 	}
 	_ = s.Node.Close() // the checkpoint cannot be signed

@@ -17,7 +17,7 @@ import (
 
 func (s *served) wantNoRail(t *testing.T, merchant string) {
 	t.Helper()
-	_, err := s.request(merchant, "no rail", "bank:6222")
+	_, err := s.request(merchant, "no rail", "bank:62220001")
 	if _, rejected := errors.AsType[workflow.NoRail](err); !rejected || !s.Live.Sandbox(merchant).NoRail {
 		t.Errorf("a request of %s: %v; its sandbox is %+v", merchant, err, s.Live.Sandbox(merchant))
 	}

@@ -25,7 +25,7 @@ func TestConnectedWhileServing(t *testing.T) {
 	})
 	refused := func() {
 		t.Helper()
-		if _, err := s.request("m1", "refused", "bank:6222"); err == nil || !strings.Contains(err.Error(), "restart") {
+		if _, err := s.request("m1", "refused", "bank:62220001"); err == nil || !strings.Contains(err.Error(), "restart") {
 			t.Errorf("a payout before the restart: %v", err)
 		}
 	}
@@ -68,7 +68,7 @@ func TestChangedWhileServing(t *testing.T) {
 	if all, err := s.Settings.Unapplied(); err != nil || len(all) != 2 || all[0].New || all[1].New {
 		t.Errorf("with changed files: %+v, %v", all, err)
 	}
-	if _, err := s.request("m1", "refused", "bank:6222"); err == nil || !strings.Contains(err.Error(), "restart") {
+	if _, err := s.request("m1", "refused", "bank:62220001"); err == nil || !strings.Contains(err.Error(), "restart") {
 		t.Errorf("a payout of the merchant that the file now names: %v", err)
 	}
 }

@@ -99,7 +99,7 @@ func (s *served) shopWithCodes(t *testing.T, merchant string) {
 
 func (s *served) payout(t *testing.T, merchant, key string) string {
 	t.Helper()
-	r, err := s.request(merchant, key, "bank:6222")
+	r, err := s.request(merchant, key, "bank:62220001")
 	if err != nil || r.Refusal() != nil {
 		t.Fatalf("request %s: %v %v", key, err, r.Refusal())
 	}
@@ -150,7 +150,7 @@ func TestLiveWithoutSettings(t *testing.T) {
 	s.wantSandbox(t, "", types.SandboxNone, true)
 	s.wantSandbox(t, "m1", types.SandboxNone, true)
 	s.wantNoRail(t, "m2")
-	if _, err := s.request("m1", "new", "bank:6222"); !errors.As(err, new(*domain.Invalid)) || !strings.Contains(err.Error(), "rails/http.yaml") {
+	if _, err := s.request("m1", "new", "bank:62220001"); !errors.As(err, new(*domain.Invalid)) || !strings.Contains(err.Error(), "rails/http.yaml") {
 		t.Errorf("a new payout: %v", err)
 	}
 	missing, err := live.MissingProviders(t.Context(), h, s.Node.Store)

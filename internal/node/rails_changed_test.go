@@ -77,7 +77,7 @@ func (b *banked) troubled(code string) {
 func (b *banked) unpaid(why string) {
 	b.t.Helper()
 	var no *domain.Invalid
-	if _, err := b.request("m1", "no rail", "bank:6333"); !errors.As(err, &no) || !strings.Contains(no.Why, "rail http") || !strings.Contains(no.Why, why) {
+	if _, err := b.request("m1", "no rail", "bank:63330001"); !errors.As(err, &no) || !strings.Contains(no.Why, "rail http") || !strings.Contains(no.Why, why) {
 		b.t.Errorf("a payout that no rail takes: %v", err)
 	}
 }
@@ -93,7 +93,7 @@ func (b *banked) has(bank int) int {
 func TestAnotherAccount(t *testing.T) {
 	b := newBanked(t, 2)
 	b.again("address: " + b.at[0])
-	first, err := b.request("m1", "first", "bank:6222")
+	first, err := b.request("m1", "first", "bank:62220001")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,7 +101,7 @@ func TestAnotherAccount(t *testing.T) {
 	b.again("address: " + b.at[1])
 	b.troubled("OTHER_ACCOUNT")
 	b.banks[1].confirm()
-	next, err := b.request("m1", "next", "bank:6333")
+	next, err := b.request("m1", "next", "bank:63330001")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,7 +123,7 @@ func TestAnotherAccount(t *testing.T) {
 func TestRemovedRail(t *testing.T) {
 	b := newBanked(t, 1)
 	b.again("address: " + b.at[0])
-	first, err := b.request("m1", "first", "bank:6222")
+	first, err := b.request("m1", "first", "bank:62220001")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -143,7 +143,7 @@ func TestClosedRail(t *testing.T) {
 	for _, whose := range []string{"", "merchants: [m1]"} {
 		b := newBanked(t, 1)
 		b.again("address: "+b.at[0], whose)
-		first, err := b.request("m1", "first", "bank:6222")
+		first, err := b.request("m1", "first", "bank:62220001")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -34,12 +34,12 @@ func TestChangedToken(t *testing.T) {
 			t.Cleanup(gateway.Close)
 			b.again("address: " + gateway.URL)
 			if c.paidBefore {
-				first, err := b.request("m1", "first", "bank:6222")
+				first, err := b.request("m1", "first", "bank:62220001")
 				check(t, err)
 				b.Wait("m1", first.Payout(), "PayoutPaid")
 			}
 			down.Store(true)
-			unknown, err := b.request("m1", "unknown", "bank:6333")
+			unknown, err := b.request("m1", "unknown", "bank:63330001")
 			check(t, err, os.WriteFile(b.token, []byte("new"), 0o600))
 			b.Wait("m1", unknown.Payout(), "PayoutOutcomeUnknown")
 			b.again("address: " + gateway.URL)

@@ -148,7 +148,7 @@ func TestRails(t *testing.T) {
 	if again, err := s.request("m1", "demo", ""); err != nil || !again.Repeated {
 		t.Errorf("what was answered before: %+v, %v", again, err)
 	}
-	if _, err := s.request("m2", "early", "bank:6222"); !errors.As(err, &no) || !strings.Contains(no.Why, "not connected") {
+	if _, err := s.request("m2", "early", "bank:62220001"); !errors.As(err, &no) || !strings.Contains(no.Why, "not connected") {
 		t.Errorf("a rail without its secret: %v", err)
 	}
 	first, err := s.request("m1", "first", "bank:6222 0212 3456, 李四")
@@ -172,12 +172,12 @@ func TestRails(t *testing.T) {
 	}
 	s = serve(t, home)
 	banks[1].confirm()
-	own, err := s.request("m2", "own", "bank:6333")
+	own, err := s.request("m2", "own", "bank:63330001")
 	if err != nil {
 		t.Fatal(err)
 	}
 	s.Wait("m2", own.Payout(), "PayoutPaid")
-	if len(banks[0].paid) != 1 || banks[1].paid[own.Payout()] != "6333" {
+	if len(banks[0].paid) != 1 || banks[1].paid[own.Payout()] != "63330001" {
 		t.Errorf("the banks paid %v and %v", banks[0].paid, banks[1].paid)
 	}
 }
