@@ -9,7 +9,7 @@ serve:
   # domain: ledger.shop.example
   # Or, behind a proxy, the address at which people reach it:
   # url: https://ledger.shop.example
-  # For a local proxy, and for metrics without a key. A non-loopback address requires tls_cert and tls_key.
+  # For a local proxy, and for metrics, which need a key on a live ledger. A non-loopback address requires tls_cert and tls_key.
   listen: 127.0.0.1:8787
   # tls_cert: /etc/amends/tls/fullchain.pem
   # tls_key: /etc/amends/tls/privkey.pem

@@ -214,9 +214,11 @@ var conditionCases = map[string]conditionCase{
 			valueOf(w.service.Backups(w.home).BackUp(w.t.Context(), w.t.TempDir(), backup.Options{Now: w.now()}))
 		},
 	},
-	"rail_missing":     missingFileCase("rails/http.yaml"),
-	"rail_blocked":     bankCase(http.StatusUnauthorized),
-	"rail_unreachable": bankCase(http.StatusBadGateway),
+	"recovery_key_unsaved": recoveryKeyUnsavedCase,
+	"sms_simulated":        smsSimulatedCase,
+	"rail_missing":         missingFileCase("rails/http.yaml"),
+	"rail_blocked":         bankCase(http.StatusUnauthorized),
+	"rail_unreachable":     bankCase(http.StatusBadGateway),
 	"payout_stuck": {clear: payAfterRepair, raise: func(w *watched) {
 		w.fail("/bank/payments", http.StatusConflict, `{"code":"other_content"}`)
 		w.request("5.00", somePayee)

@@ -239,6 +239,9 @@ func (w *watched) restart(changes ...func()) {
 // openShop starts the service, and pays once. Payouts up to 20.00 need no code.
 func (w *watched) openShop() {
 	w.start()
+	if w.env["AMENDS_BACKUP_TO"] != "" {
+		w.saveRecoveryKey()
+	}
 	w.registerShop()
 	w.pay()
 }
@@ -315,6 +318,17 @@ func (w *watched) get(path string) string {
 	response := valueOf(w.browser.Get(w.service.Address + path))
 	defer response.Body.Close()
 	return string(valueOf(io.ReadAll(response.Body)))
+}
+
+// scrape reads the metrics from this machine.
+func (w *watched) scrape(token string) (status int, page string) {
+	r := valueOf(http.NewRequestWithContext(w.t.Context(), http.MethodGet, w.service.Address+"/metrics", nil))
+	if token != "" {
+		r.Header.Set("Authorization", "Bearer "+token)
+	}
+	response := valueOf(w.browser.Do(r))
+	defer response.Body.Close()
+	return response.StatusCode, string(valueOf(io.ReadAll(response.Body)))
 }
 
 func (w *watched) addOwner() {

@@ -58,12 +58,21 @@ func (c conditionCase) run(t *testing.T, row *conditions.Row) {
 	w.openShop()
 	w.addOwner()
 	w.await(row.Name, false, 0)
+	scraper := w.issue("platform", "", "prometheus", "read-metrics")
 	shows := func(detail string) (doctor, metric bool) {
 		checks := valueOf(w.api.Checkup(t.Context())).Checks
 		start, _, _ := strings.Cut(detail, ":") // a cause may differ between two calls
 		doctor = slices.ContainsFunc(checks, func(c types.Checked) bool { return (!c.OK || c.Warning) && strings.HasPrefix(c.What, start) })
 		series := fmt.Sprintf("amends_condition{condition=%q,severity=%q,stops=%q} 1\n", row.Name, row.Severity(), row.Stops)
-		return doctor, strings.Contains(w.get("/metrics"), series)
+		status, page := w.scrape(scraper.Token)
+		if status == http.StatusUnauthorized && strings.HasPrefix(row.Name, "restore_") { // a forced recovery voids all access
+			scraper = w.issue("platform", "", "prometheus", "read-metrics")
+			status, page = w.scrape(scraper.Token)
+		}
+		if status != http.StatusOK {
+			t.Errorf("the metrics answer %d: %s", status, page)
+		}
+		return doctor, strings.Contains(page, series)
 	}
 
 	c.raise(w)

@@ -200,7 +200,7 @@ var Table = []*Row{
 		When: "a ledger with a real rail has no continuous backup, and no other from the last 26 hours",
 	},
 	{
-		Name: "recovery_key_unsaved", Warning: true, Topic: notices.Backup, Doctor: "backup", find: (*Source).recoveryKeyUnsaved, offline: true,
+		Name: "recovery_key_unsaved", Warning: true, Topic: notices.Backup, Doctor: "secrets", find: (*Source).recoveryKeyUnsaved, offline: true,
 		fixedBy: eventtypes.Of(domain.AccessChanged{}),
 		When:    "a ledger with a real rail has a backup that opens only with the recovery key, and nobody has saved that key",
 	},
