@@ -103,7 +103,7 @@ func merchant(ctx context.Context, t *testing.T, w *world, market *client.Client
 	published, err := market.Policy(ctx, "other")
 	must(t, err)
 	equal(t, published.Version, 1)
-	profile := types.MerchantProfile{Zone: "Europe/London", Currency: "GBP", Policy: "standard"}
+	profile := types.MerchantProfile{Zone: "Europe/London", Currency: "CNY", Policy: "standard"}
 	took(m.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "chief", Phone: "+447700900123"}}))(t)
 	name := "second"
 	last := took(m.Change(ctx, types.MerchantPatch{Name: &name}))(t)

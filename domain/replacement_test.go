@@ -97,6 +97,22 @@ func TestReplacementFollowsTheNewestPayout(t *testing.T) {
 	w.recallAll()
 }
 
+func TestReplacementKeepsItsTicket(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	forTicket := func(ticket string) func(*PayoutTerms) { return func(t *PayoutTerms) { t.External = ticket } }
+	a := w.payoutIn("failed", forTicket("T-9"))
+	named := w.payoutIn("failed", replacing(a))
+	repeated := w.payoutIn("failed")
+	other := w.payoutIn("failed", replacing(a), forTicket("T-10"))
+	newest := w.payoutIn("paid", replacing(a))
+	unrelated := w.payoutIn("code", ofAmount(3), forReason(ReasonQuality))
+	for no, want := range map[string]string{named: "T-9", repeated: "T-9", other: "T-10", newest: "T-10", unrelated: ""} {
+		if got := w.m.Payouts[no].External; got != want {
+			t.Errorf("%s has the ticket %q, want %q", no, got, want)
+		}
+	}
+}
+
 func TestReplacementIsForTheSameOrderAndCustomer(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	a := w.payoutIn("failed")

@@ -15,7 +15,9 @@ func TestRegistrationNamesAPolicy(t *testing.T) {
 		published, named string
 		gets             string // "" is a refusal
 	}{
-		"nothing published":           {"", "", "builtin-CNY"},
+		"nothing published":           {"", "", "standard"},
+		"the platform's standard":     {"standard", "", "standard"},
+		"the built-in one in use":     {"builtin-CNY", "", "builtin-CNY"},
 		"the template's name":         {"", "standard", "standard"},
 		"a typo":                      {"", "standrad", ""},
 		"omitted beside a policy":     {"strict", "", ""},
@@ -23,9 +25,9 @@ func TestRegistrationNamesAPolicy(t *testing.T) {
 		"the platform's":              {"strict", "strict", "strict"},
 		"the built-in one, named":     {"strict", "builtin-CNY", "builtin-CNY"},
 		"another currency's":          {"strict", "builtin-USD", ""},
-		"only a built-in one":         {"builtin-USD", "", "builtin-CNY"},
+		"only a built-in one":         {"builtin-USD", "", "standard"},
 		"a numbered built-in one":     {"builtin-CNY-2", "", ""},
-		"only the policy of a replay": {"backfill-0123456789ab", "", "builtin-CNY"},
+		"only the policy of a replay": {"backfill-0123456789ab", "", "standard"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -57,7 +59,7 @@ func TestProfileChangeNamesAPublishedPolicy(t *testing.T) {
 	t.Parallel()
 	w := newWorldWith(t, lazyRoutes)
 	w.must(asPlatform, "PUT", m1, map[string]any{
-		"profile": map[string]any{"zone": "UTC", "currency": "CNY"}, "owner": types.Operator{ID: "boss", Phone: "+8613800138000"},
+		"profile": map[string]any{"zone": "UTC", "currency": "CNY", "policy": "builtin-CNY"}, "owner": types.Operator{ID: "boss", Phone: "+8613800138000"},
 	})
 	change := func(name string, status int) {
 		t.Helper()
@@ -71,7 +73,7 @@ func TestProfileChangeNamesAPublishedPolicy(t *testing.T) {
 	change("builtin-CNY", 200)
 }
 
-func TestPublishingFillsInProtections(t *testing.T) {
+func TestPublishingFillsInDefaults(t *testing.T) {
 	t.Parallel()
 	w := newWorldWith(t, lazyRoutes)
 	const path = "/v1/policies/standard"

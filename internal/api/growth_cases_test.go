@@ -165,6 +165,9 @@ func (w *agedWorld) prepare(routes []operation, id string) func() {
 				query += fmt.Sprint("&", p["name"], "=", recent[p["name"]])
 			}
 		}
+		if id == "metrics" { // a live ledger needs a token
+			q.token = asPlatform
+		}
 		send = func() reply { return w.send(q.token, http.MethodGet, path+"?"+query, nil) }
 	}
 	return func() {

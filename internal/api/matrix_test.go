@@ -60,7 +60,8 @@ func TestAuthorizationMatrix(t *testing.T) {
 			}
 			open := access.Of(r.id).Scope == access.Open
 			for _, token := range []string{"", "nonsense"} {
-				if got := ask(token).StatusCode; open == (got == 401) {
+				needsToken := !open || r.id == "metrics" // on a live ledger, as get-health does
+				if got := ask(token).StatusCode; needsToken != (got == 401) {
 					t.Errorf("%s with the token %q: %d", r.id, token, got)
 				}
 				cells[401]++

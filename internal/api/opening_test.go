@@ -1,60 +1,155 @@
 package api
 
 import (
+	"slices"
 	"testing"
-
-	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/api/route"
-	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
-func TestDryRunOfOpening(t *testing.T) {
-	t.Parallel()
-	for name, c := range map[string]struct {
-		published, walletOpen, suspended bool
-		agreement                        string
-		status                           int
-	}{
-		"eligible":                         {published: true, walletOpen: true, agreement: "1.1", status: 200},
-		"closed wallet":                    {published: true, agreement: "1.1", status: 422},
-		"suspended":                        {published: true, walletOpen: true, suspended: true, agreement: "1.1", status: 422},
-		"outdated agreement":               {published: true, walletOpen: true, agreement: "1", status: 422},
-		"eligible, by a built-in policy":   {walletOpen: true, agreement: "1.1", status: 200},
-		"closed wallet, by a built-in one": {agreement: "1.1", status: 422},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			w := newWorldWith(t, lazyRoutes)
-			if c.published {
-				w.must(asPlatform, "PUT", "/v1/policies/standard", testpolicy.JSON(domain.Policy{WalletRequired: true, AgreementVersion: "1.1"}))
-			}
-			w.must(asPlatform, "PUT", m1, map[string]any{
-				"profile": map[string]any{"zone": "UTC", "currency": "CNY", "policy": "standard", "wallet_open": c.walletOpen},
-				"owner":   types.Operator{ID: "boss", Phone: "+8613800138000"},
-			})
-			if c.suspended {
-				w.must(asPlatform, "POST", m1+"/suspension", types.Why{Why: "under review"})
-			}
-			type outcome struct {
-				Failures []types.Failure
-				Events   []struct{ Type string }
-			}
-			open := func(query string) (got outcome) {
-				w.want(w.send(asPlatform, "PUT", m1+"/service"+query, types.ServiceOpen{Agreement: c.agreement}, route.ActorHeader, "owner"), c.status, &got)
-				return got
-			}
-			before := w.tail()
-			w.want(w.send(asOwner, "PUT", m1+"/service?dry_run=", types.ServiceOpen{Agreement: c.agreement}), 400, nil)
-			tried := open("?dry_run=true")
-			if after := w.tail(); after != before {
-				t.Errorf("the dry run moved the log from %s to %s", before, after)
-			}
-			if diff := cmp.Diff(open(""), tried); diff != "" || len(tried.Failures)+len(tried.Events) == 0 {
-				t.Errorf("%+v (-opening +dry run):\n%s", tried, diff)
-			}
-		})
+func registration(currency, payeeSource string) map[string]any {
+	put := map[string]any{"profile": map[string]any{"zone": "UTC", "currency": currency}, "owner": types.Operator{ID: "boss", Phone: "+8613800138000"}}
+	if payeeSource != "" {
+		put["payee_source"] = payeeSource
 	}
+	return put
+}
+
+// openOwn registers a merchant without a policy, and opens its service.
+func (w *world) openOwn(id, currency string) {
+	w.t.Helper()
+	w.must(asPlatform, "PUT", "/v1/merchants/"+id, registration(currency, ""))
+	w.must("owner:"+id+":boss", "PUT", "/v1/merchants/"+id+"/service", types.ServiceOpen{Agreement: "1.1"})
+}
+
+func (w *world) about(id string) (m types.Merchant) {
+	w.t.Helper()
+	w.want(w.send(asPlatform, "GET", "/v1/merchants/"+id, nil), 200, &m)
+	return m
+}
+
+// limitsOf returns the name and the content of the policy that a merchant's profile names.
+func (w *world) limitsOf(id string) (string, domain.Policy) {
+	w.t.Helper()
+	var v types.PolicyVersion
+	w.want(w.send(asPlatform, "GET", "/v1/policies/"+w.about(id).Profile.Policy, nil), 200, &v)
+	p, err := policy.ReadJSON(v.Policy)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return v.Name, p
+}
+
+func (w *world) wantMaximum(id, want string) {
+	w.t.Helper()
+	if name, p := w.limitsOf(id); name+" "+p.AmountMax.Amount() != want {
+		w.t.Errorf("merchant %s has %s %s, want %s", id, name, p.AmountMax.Amount(), want)
+	}
+}
+
+func maximumOf(amount string) string { return `{"currency":"CNY","amount_max":"` + amount + `"}` }
+
+func TestStandardReachesMerchantsThatNamedNoPolicy(t *testing.T) {
+	t.Parallel()
+	w := newWorldWith(t, lazyRoutes)
+	w.must(asPlatform, "PUT", m1, registration("CNY", ""))
+	w.must(asPlatform, "PUT", "/v1/merchants/early", registration("USD", "")) // before standard has a currency
+	w.openOwn("m1", "CNY")
+	w.openOwn("late", "USD")
+	w.fails(w.send(asPlatform, "PUT", "/v1/policies/builtin-CNY", maximumOf("20.00")), 400, "INVALID_REQUEST")
+	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("20.00"))
+	w.openOwn("m2", "CNY")
+	for id, want := range map[string]string{"m1": "standard 20.00", "m2": "standard 20.00", "early": "builtin-USD 200.00", "late": "builtin-USD 200.00"} {
+		w.wantMaximum(id, want)
+	}
+	w.fails(w.send(asPlatform, "PUT", "/v1/merchants/m3", registration("USD", "")), 400, "INVALID_REQUEST")
+	w.fails(w.send(asPlatform, "PATCH", "/v1/merchants/late", `{"policy":"standard"}`), 400, "INVALID_REQUEST")
+}
+
+func TestPolicyForOneMerchantReachesNoOther(t *testing.T) {
+	t.Parallel()
+	w := newWorldWith(t, lazyRoutes)
+	publish := func(name, merchant, amount string, more ...string) reply {
+		return w.send(asPlatform, "PUT", "/v1/policies/"+name+"?merchant="+merchant, maximumOf(amount), more...)
+	}
+	w.openOwn("m1", "CNY")
+	w.want(publish("standard", "m1", "100.00"), 200, nil)
+	w.wantMaximum("m1", "standard 100.00") // the only merchant needs no copy
+
+	w.openOwn("m2", "CNY")
+	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard?merchant=m1&dry_run=true", maximumOf("900.00")), 200, nil)
+	w.wantMaximum("m1", "standard 100.00")
+	var changed types.Changed
+	if w.want(publish("standard", "m1", "900.00", "Idempotency-Key", "raise"), 200, &changed); len(changed.Loosened) != 1 {
+		t.Errorf("the response lists %q as loosened", changed.Loosened)
+	}
+	w.wantMaximum("m1", "standard-m1 900.00")
+	w.wantMaximum("m2", "standard 100.00")
+
+	w.want(publish("standard", "m2", "50.00"), 200, nil) // later merchants get standard too
+	w.openOwn("m3", "CNY")
+	w.wantMaximum("m2", "standard-m2 50.00")
+	w.wantMaximum("m3", "standard 100.00")
+
+	w.must(asPlatform, "PATCH", m1, `{"policy":"standard"}`)
+	w.want(publish("standard", "m1", "900.00", "Idempotency-Key", "raise"), 200, nil)
+	w.wantMaximum("m1", "standard 100.00") // a retry assigns nothing
+
+	w.must(asPlatform, "PATCH", "/v1/merchants/m3", `{"policy":"standard-m1"}`)
+	w.fails(publish("standard", "m1", "5.00"), 400, "INVALID_REQUEST")
+	w.fails(publish("standard", "nobody", "5.00"), 404, "NOT_FOUND")
+	w.fails(w.send(asPlatform, "PUT", "/v1/policies/own?merchant=m2", `{"currency":"CNY"}`), 400, "INVALID_REQUEST") // it would raise 50.00
+	w.fails(w.send(asPlatform, "PUT", "/v1/policies/own?merchant=m2", `{"currency":"USD","amount_max":"5.00"}`), 400, "INVALID_REQUEST")
+	w.wantMaximum("m3", "standard-m1 900.00")
+}
+
+func TestAnswersOfAnOwnShop(t *testing.T) {
+	t.Parallel()
+	const boss = "owner:m1:boss"
+	w, opening := newWorldWith(t, lazyRoutes), types.ServiceOpen{Agreement: "1.1", SMSCover: true}
+	w.must(asPlatform, "PUT", m1, registration("CNY", "typed"))
+	w.must(asPlatform, "PUT", m1, registration("CNY", "typed"))
+	w.fails(w.send(asPlatform, "PATCH", m1, `{"payee_source":"order"}`), 400, "INVALID_REQUEST")
+	if _, p := w.limitsOf("m1"); p.PayeeSource != "typed" || !p.TypedOrders {
+		t.Errorf("the policy is %+v", p)
+	}
+	w.want(w.send(boss, "PUT", m1+"/service", opening, "Idempotency-Key", "open"), 200, nil)
+	if cover := w.about("m1").SMSCover; cover == nil || *cover != (types.SMSCover{Total: cny("500.00"), Minutes: 240}) {
+		t.Errorf("the cover is %v", cover)
+	}
+	if notes := w.suggestQuota(boss); notes != nil {
+		t.Errorf("a quota beside a cover has the notes %q", notes)
+	}
+
+	w.must(boss, "PUT", m1+"/sms-cover", types.SMSCover{Total: cny("0.00")})
+	w.want(w.send(boss, "PUT", m1+"/service", opening, "Idempotency-Key", "open"), 200, nil)
+	w.fails(w.send(boss, "PUT", m1+"/service", opening, "Idempotency-Key", "again"), 400, "INVALID_REQUEST")
+	if cover := w.about("m1").SMSCover; cover != nil {
+		t.Errorf("opening again brought the cover back: %v", cover)
+	}
+}
+
+func TestShopWithoutAnswersGetsNoCover(t *testing.T) {
+	t.Parallel()
+	const boss = "owner:m1:boss"
+	w := newWorldWith(t, lazyRoutes)
+	w.must(asPlatform, "PUT", m1, registration("CNY", ""))
+	w.fails(w.send(boss, "PUT", m1+"/service", types.ServiceOpen{Agreement: "1.1", SMSCover: true}), 400, "INVALID_REQUEST")
+	w.openOwn("m1", "CNY")
+	if notes := w.suggestQuota(boss); len(notes) != 1 {
+		t.Errorf("a quota that the codes cannot reach has the notes %q", notes)
+	}
+	if _, p := w.limitsOf("m1"); p.TypedOrders || p.SMSCoverMax != nil || !slices.Contains(p.ApprovalRules, domain.RuleQuotaExceeded) {
+		t.Errorf("the policy is %+v", p)
+	}
+}
+
+// suggestQuota adds an agent with the suggested quota, and returns the response's notes.
+func (w *world) suggestQuota(owner string) []string {
+	var changed types.Changed
+	w.must(owner, "POST", m1+"/agents", types.Operator{ID: "amy", Phone: "+8613900139000"})
+	w.want(w.send(owner, "PATCH", m1+"/quotas/amy", `{"suggested":true}`), 200, &changed)
+	return changed.Notes
 }

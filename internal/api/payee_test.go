@@ -72,7 +72,7 @@ func TestPayeeAsTyped(t *testing.T) {
 		{first, "", first},
 		{meant, "", meant},
 		{first, "", first},
-		{meant, "bank:6222", "bank:6222"},
+		{meant, "bank:62220212", "bank:62220212"},
 		{"Bea", "", "Bea"},
 		{"bea", "", "Bea"}, // no account: nothing but a person
 	} {

@@ -36,7 +36,7 @@ var repeatCases = map[string]repeatCase{
 	"publish-policy": func(_ *world, q *exampleRequest) func() {
 		strict, standard := testpolicy.Plain("CNY"), q.with(nil)
 		strict.OrderCountMax = 1
-		q.body, standard.body = strict, testpolicy.Plain("CNY")
+		q.body, standard.body = testpolicy.JSON(strict), testpolicy.JSON(testpolicy.Plain("CNY"))
 		return standard.do
 	},
 

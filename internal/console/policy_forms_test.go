@@ -13,7 +13,7 @@ import (
 
 func (s *formSite) latestPolicy() domain.Policy {
 	s.t.Helper()
-	published, err := s.As(apitest.Platform).Policy(s.t.Context(), firstPolicy)
+	published, err := s.As(apitest.Platform).Policy(s.t.Context(), "standard")
 	s.must(nil, err)
 	p, err := policyIn(&published)
 	s.must(nil, err)
@@ -26,7 +26,7 @@ func TestPolicyForms(t *testing.T) {
 	s := &formSite{site: newSite(t)}
 	b, want := s.session(apitest.Platform), s.latestPolicy()
 	post := func(fields string) shown {
-		return b.post(policiesPath+firstPolicy, append([]string{"key", hashOf(fields), "do"}, strings.Fields(fields)...)...)
+		return b.post(policiesPath+"standard", append([]string{"key", hashOf(fields), "do"}, strings.Fields(fields)...)...)
 	}
 	publish := func(fields string) {
 		t.Helper()

@@ -38,12 +38,12 @@ func TestFirstMerchantForSomebodyElse(t *testing.T) {
 	admin := s.as(apitest.Platform)
 	add := func(id string) shown {
 		return admin.confirmed(admin.post(platformPath, "key", id, "do", "register", "id", id, "name", "Tea", "owner", "li", "phone", "13800138002",
-			"zone", "Asia/Tokyo", "currency", "jpy", "policy", firstPolicy))
+			"zone", "Asia/Tokyo", "currency", "jpy", "policy", "standard"))
 	}
 	owner, _ := s.join(s.shownText(add("m1"), "link"), "li")
 	owner.get(Root+"/service").has(t, `name="text_hash"`)
 	add("m2")
-	p, err := s.As(apitest.Platform).Policy(t.Context(), firstPolicy)
+	p, err := s.As(apitest.Platform).Policy(t.Context(), "standard")
 	if err != nil || p.Version != 1 || s.latestPolicy().AmountMax.Currency != "JPY" {
 		t.Errorf("policy %+v, %v", p, err)
 	}

@@ -107,9 +107,9 @@ func (k Key) words(w *texts.Language, p *domain.Policy) string {
 func (k Key) absent(w *texts.Language) string {
 	switch kind := k.Kind(); {
 	case k.BuiltIn > 0:
-		return w.Say("change.built-in", "value", counted(w, k.BuiltIn, k.Unit))
+		return counted(w, k.BuiltIn, k.Unit)
 	case k.choices != nil:
-		return w.Say("change.built-in", "value", strconv.Quote(k.choices()[0]))
+		return strconv.Quote(k.choices()[0])
 	case kind == Flag:
 		return w.Say("change.no")
 	case k.AbsentIsTightest || k.More == Neutral:

@@ -17,14 +17,22 @@ import (
 // parsed is a policy with these lines, and no other limit.
 func parsed(t *testing.T, lines string) domain.Policy {
 	t.Helper()
-	for _, key := range append(protections(), "approval_rules") {
-		if !strings.Contains("\n"+lines, "\n"+key+":") {
-			lines += "\n" + key + ": none"
+	var absent []Key
+	for _, k := range Keys() {
+		switch {
+		case strings.Contains("\n"+lines, "\n"+k.Name+":"):
+		case k.BuiltIn > 0 || !k.isLiftable():
+			absent = append(absent, k)
+		default:
+			lines += "\n" + k.Name + ": none"
 		}
 	}
 	_, p, mistakes := Parse("p", []byte(head+lines))
 	if len(mistakes) > 0 {
 		t.Fatal(mistakes)
+	}
+	for _, k := range absent {
+		k.clear(&p)
 	}
 	return p
 }
@@ -44,7 +52,7 @@ func TestDiff(t *testing.T) {
 		"an exemption":            {"", "sms_exempt_max: \"20.00\"", []Effect{Looser}},
 		"no exemption":            {"sms_exempt_max: \"20.00\"", "", []Effect{Tighter}},
 		"a share":                 {"order_percent_max: \"100\"", "order_percent_max: \"12.5\"", []Effect{Tighter}},
-		"built in, the same":      {"", "sms_tries: 5", []Effect{Neutral}},
+		"built in, the same":      {"", "sms_tries: 5", nil},
 		"built in, fewer":         {"", "sms_tries: 1", []Effect{Tighter}},
 		"payees are controlled":   {"", "payee_not_on_order: require_approval", []Effect{Tighter}},
 		"payees are allowed":      {"payee_not_on_order: forbid", "payee_not_on_order: allow", []Effect{Looser}},

@@ -25,7 +25,7 @@ func TestTemplate(t *testing.T) {
 		if name != TemplateName || len(mistakes) > 0 {
 			t.Errorf("%s: name %q, mistakes %v", c, name, mistakes)
 		}
-		if diff := cmp.Diff(Default(c), p); diff != "" {
+		if diff := cmp.Diff(Marketplace(c), p); diff != "" {
 			t.Errorf("%s (-default +template):\n%s", c, diff)
 		}
 		for _, k := range Keys() {
@@ -173,6 +173,11 @@ func TestFormatReadsBack(t *testing.T) {
 		again, q, mistakes := Parse("p", document)
 		if again != name || len(mistakes) > 0 {
 			t.Fatalf("%q reads back as %q, %v:\n%s", name, again, mistakes, document)
+		}
+		for _, k := range Keys() { // a count that the policy lacks may come back as the value that holds without it
+			if k.BuiltIn > 0 && !k.Given(&p) && *k.field(&q).(*int) == k.BuiltIn {
+				k.clear(&q)
+			}
 		}
 		if diff := cmp.Diff(p, q); diff != "" {
 			t.Fatalf("(-before +after):\n%s\n%s", diff, document)

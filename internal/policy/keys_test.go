@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 // TestKeysAreTheFields: a limit that the domain gets shows here, once, under the
@@ -46,6 +47,7 @@ func TestKeysAreExplained(t *testing.T) {
 			left[section] = true
 			section = k.Section
 		}
+		count := func(n int) string { return counted(texts.In("en"), n, k.Unit) }
 		switch {
 		case left[k.Section]:
 			t.Errorf("%s: section %q is in two pieces", k.Name, k.Section)
@@ -55,7 +57,7 @@ func TestKeysAreExplained(t *testing.T) {
 			t.Errorf("%s: the reason ends with a period: %q", k.Name, k.Reason)
 		case (k.Kind() == Count) != (k.Unit != ""):
 			t.Errorf("%s: unit %q of a value of kind %s", k.Name, k.Unit, k.Kind())
-		case k.Unit != "" && (!strings.HasPrefix(k.counted(2), "2 ") || k.counted(1)[1:] == k.counted(2)[1:]):
+		case k.Unit != "" && (!strings.HasPrefix(count(2), "2 ") || count(1)[1:] == count(2)[1:]):
 			t.Errorf("%s: unit %s has no singular", k.Name, k.Unit)
 		case k.Given(&p) != (k.Example == ""):
 			t.Errorf("%s: the default policy has it: %v; example %q", k.Name, k.Given(&p), k.Example)

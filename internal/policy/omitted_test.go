@@ -11,48 +11,44 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-func protections() (names []string) {
-	for _, k := range Keys() {
-		if k.Protects {
-			names = append(names, k.Name)
-		}
-	}
-	return names
-}
-
-// A key of the default policy is a protection, unless it is listed here with a reason.
-func TestOmittedKeysGetOnlyProtections(t *testing.T) {
+func TestOmittedKeysGetTheirDefaults(t *testing.T) {
 	t.Parallel()
 	want := domain.DefaultPolicy("CNY")
 	// These would lock out honest shops.
 	want.EligibleModes, want.EligibleTypes, want.IneligibleModes, want.IneligibleTypes = nil, nil, nil, nil
-	want.SelfAfterSales, want.WalletRequired, want.AgreementVersion, want.ReasonsAllowed = false, false, "", nil
-	// These would loosen a policy.
-	want.SMSExemptMax, want.AllowanceReason, want.AllowanceAmount = nil, "", nil
-	want.ApprovalRules = []domain.Rule{domain.RuleAmountAboveMax, domain.RuleCustomerLimitExceeded}
-	// These are words, or have a value when absent.
-	want.Label, want.ReasonLabels = "", nil
-	for _, k := range Keys() {
-		if k.BuiltIn > 0 {
-			k.clear(&want)
-		}
-	}
+	want.SelfAfterSales, want.WalletRequired = false, false
 	if diff := cmp.Diff(want, filled(t, "")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-}
-
-func TestProtectAddsNoExemption(t *testing.T) {
-	t.Parallel()
-	if changes := Diff("en", domain.Policy{}, Protect(domain.Policy{}, "CNY", "sms_exempt_max")); changes != nil {
-		t.Errorf("a key that is no protection got its default: %v", changes)
+	for _, k := range Keys() {
+		if changes := Diff("en", want, filled(t, k.Name+": "+defaultLine(k))); changes != nil {
+			t.Errorf("writing the default of %s changes %v", k.Name, changes)
+		}
 	}
 }
 
-func TestNoneLiftsAProtection(t *testing.T) {
+func defaultLine(k Key) string {
+	if value := k.DefaultValue("CNY"); k.Kind() != Labels || value == None {
+		return value
+	}
+	return "{" + k.DefaultValue("CNY") + "}"
+}
+
+func TestAFileChangesOnlyWhatItNames(t *testing.T) {
+	t.Parallel()
+	var changed []string
+	for _, c := range Diff("en", Default("CNY"), filled(t, "amount_max: \"50.00\"\norder_window_days: none\n")) {
+		changed = append(changed, c.Key)
+	}
+	if got := strings.Join(changed, " "); got != "order_window_days amount_max" {
+		t.Errorf("the manual's example changes %s", got)
+	}
+}
+
+func TestNoneLiftsAKey(t *testing.T) {
 	t.Parallel()
 	for _, k := range Keys() {
-		if !k.Protects || k.Name == "customer_count_days" { // that belongs to its limit
+		if k.BuiltIn > 0 || !k.isLiftable() || k.Name == "customer_count_days" { // that belongs to its limit
 			continue
 		}
 		if p := filled(t, k.Name+": none\n"); k.Given(&p) {
@@ -69,28 +65,22 @@ func TestNoneLiftsAProtection(t *testing.T) {
 	}
 }
 
-func TestOnlyAFilledLimitBringsItsApproval(t *testing.T) {
+func TestADefaultIsLiftedWithWhatItNeeds(t *testing.T) {
 	t.Parallel()
-	const amount, customer = domain.RuleAmountAboveMax, domain.RuleCustomerLimitExceeded
-	for lines, want := range map[string][]domain.Rule{
-		`amount_max: "25.00"`:              {customer},
-		`customer_daily_amount: "25.00"`:   {amount},
-		"customer_count_max: none":         {amount, customer},
-		"approval_rules: none":             nil,
-		"approval_rules: [QUOTA_EXCEEDED]": {domain.RuleQuotaExceeded, amount, customer},
-		"approval_rules: [AMOUNT_ABOVE_MAX]\ncustomer_count_max: none\ncustomer_daily_amount: none": {amount},
+	for lines, want := range map[string]string{
+		"approval_percent: none":   "approval_percent approval_floor",
+		`approval_percent: "50"`:   "approval_percent",
+		"customer_count_max: none": "customer_count_max customer_count_days",
+		"allowance_amount: none":   "allowance_reason allowance_amount",
+		"allowance_reason: none":   "allowance_reason allowance_amount",
+		"allowance_reason: other":  "allowance_reason",
 	} {
-		if diff := cmp.Diff(want, filled(t, lines).ApprovalRules); diff != "" {
-			t.Errorf("%s (-want +got):\n%s", lines, diff)
+		var changed []string
+		for _, c := range Diff("en", Default("CNY"), filled(t, lines)) {
+			changed = append(changed, c.Key)
 		}
-	}
-	for lines, want := range map[string]string{"": "20.00", `approval_floor: "5.00"`: "5.00", `approval_percent: "50"`: "", "approval_floor: none": ""} {
-		got := ""
-		if floor := filled(t, lines).ApprovalFloor; floor != nil {
-			got = floor.Amount()
-		}
-		if got != want {
-			t.Errorf("%q has the floor %q, want %q", lines, got, want)
+		if got := strings.Join(changed, " "); got != want {
+			t.Errorf("%q changes %q, want %q", lines, got, want)
 		}
 	}
 }
@@ -103,7 +93,12 @@ func TestOmissions(t *testing.T) {
 		{"order_count_max: 1", "order_count_max: none", ""},
 		{"order_count_max: 5", "", ""},
 		{"order_count_max: none", "", ""},
-		{`amount_max: "200.00"`, "", "approval_rules"},
+		{`amount_max: "200.00"`, "", ""},
+		{"approval_rules: none\nallowance_amount: none\nsms_exempt_max: none", "", "allowance_amount approval_rules sms_exempt_max"},
+		{"approval_floor: none", "", "approval_floor"},
+		{"reasons_allowed: none", "", "reasons_allowed"},
+		{"reasons_allowed: none", "reasons_allowed: none", ""},
+		{`agreement_version: "1"`, "", ""},
 		{"amount_max: none\napproval_percent: none", "", ""},
 		{"order_states_denied: [shipped]", "", "order_states_denied"},
 		{"ineligible_entity_types: [individual]", "", "ineligible_entity_types"},
@@ -112,7 +107,8 @@ func TestOmissions(t *testing.T) {
 		{"reasons_allowed: [shipping]", "", "reasons_allowed"},
 		{`platform_approval_above: "5.00"`, "", "platform_approval_above"},
 		{"sms_tries: 3", "", "sms_tries"},
-		{`sms_exempt_max: "5.00"`, "", ""},
+		{`sms_exempt_max: "5.00"`, "", "sms_exempt_max"},
+		{`sms_exempt_max: "50.00"`, "", ""},
 		{"label: goodwill", "", ""},
 	} {
 		var refused []string

@@ -38,7 +38,9 @@ reason_labels: {quality: 商品質量}
 		AgreementVersion: "2", ReasonsAllowed: []string{"shipping", "quality"}, ApprovalRules: []domain.Rule{domain.RuleAmountAboveMax},
 		Label: "小額打款", ReasonLabels: map[string]string{"quality": "商品質量"},
 	}
-	want = Protect(want, "JPY", protections()...)
+	for _, k := range Keys() {
+		want = WithDefault(want, "JPY", k.Name)
+	}
 	if name != "spring sale" || len(mistakes) > 0 {
 		t.Errorf("name %q, mistakes %v", name, mistakes)
 	}

@@ -79,6 +79,30 @@ func TestHoldAtOneMerchantStopsTheErasureAtAll(t *testing.T) {
 	w.expect("at m1", w.values("m1", bea), []string{"bea"})
 }
 
+func TestUnpaidCustomerIsErasedOnlyOnAnExplicitWord(t *testing.T) {
+	w := newWorld(t)
+	bea := w.customer("bea")
+	no := w.openPayout("m2", bea, domain.PayoutTerms{})
+	w.give("m2", ledgertest.Owner, domain.CloseService{}) // which cancels it, and leaves her unpaid
+	w.expect("unpaid", w.find("m2", "", "bea").Unpaid, []string{no})
+	_, pseudonymErr := w.ErasePseudonym(w.ctx, auditorOf("m2"), bea, "asked")
+	_, _, everywhereErr := w.Erase(w.ctx, auditorOf(""), about("", "bea"))
+	for _, err := range []error{pseudonymErr, everywhereErr} {
+		unpaid, _ := errors.AsType[StillUnpaid](err)
+		w.expect("refusal", unpaid, StillUnpaid{no})
+	}
+	w.expect("before", w.values("m2", bea), []string{"bea"})
+
+	sure := auditorOf("m2")
+	sure.Key, sure.EvenIfUnpaid = "erase", true
+	for range 2 { // a retry needs no second word
+		_, _, err := w.Erase(w.ctx, sure, about("", "bea"))
+		w.check(err)
+		sure.EvenIfUnpaid = false
+	}
+	w.expect("after", w.find("m2", "", "bea").Found, false)
+}
+
 func TestWhereAnErasureForAllIsRecorded(t *testing.T) {
 	w := newWorld(t)
 	for account, c := range map[string]struct{ orders, recorded []string }{

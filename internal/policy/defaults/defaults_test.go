@@ -18,7 +18,7 @@ func TestAmountsFitTheCurrency(t *testing.T) {
 		"KRW": {"1", "20000", "3000", "5000000", "5000", "500000"},
 		"IDR": {"0.10", "200000.00", "30000.00", "50000000.00", "50000.00", "5000000.00"},
 	} {
-		p, q := ShopPolicy(currency), Quota("amy", currency)
+		p, q := BuiltinPolicy(currency), Quota("amy", currency)
 		var got []string
 		for _, m := range []*domain.Money{p.AmountMin, p.AmountMax, p.AllowanceAmount, p.MerchantDailyAmount, q.PerPayout, q.MonthlyAmount} {
 			got = append(got, m.Amount())
@@ -64,7 +64,7 @@ func TestSetAllowance(t *testing.T) {
 
 func TestNewShopsCoverIsAnAgentsDailyQuota(t *testing.T) {
 	for _, currency := range []domain.Currency{"CNY", "JPY"} {
-		p := OwnerPolicy(currency)
+		p := OwnerPolicy(currency, "order", "en")
 		total, minutes, ok := Cover(&p)
 		if want := *Quota("amy", currency).DailyAmount; total != want || minutes != 240 || !ok || *p.PayeeReviewMax != *p.AmountMax {
 			t.Errorf("the cover is %s for %d minutes, and the review limit %s; want %s", total, minutes, p.PayeeReviewMax, want)
@@ -74,21 +74,22 @@ func TestNewShopsCoverIsAnAgentsDailyQuota(t *testing.T) {
 			t.Errorf("the cover lasts %d minutes, and the policy allows 60", minutes)
 		}
 	}
-	if _, _, ok := Cover(new(ShopPolicy("CNY"))); ok {
+	if _, _, ok := Cover(new(BuiltinPolicy("CNY"))); ok {
 		t.Error("a policy without covers gets one")
 	}
 }
 
 // The built-in policy and the console's differ from the default only by what a user has answered.
 func TestOneSetOfDefaults(t *testing.T) {
-	isNoMarketplace := []string{"EligibleModes", "EligibleTypes", "IneligibleModes", "IneligibleTypes", "SelfAfterSales", "WalletRequired"}
-	runsItAlone := []string{"CodeBeforeApproval", "OwnerSelfApproval", "SMSCoverMax", "TypedOrders", "PayeeReviewMax"}
+	runsItAlone := []string{
+		"AgreementVersion", "CodeBeforeApproval", "OwnerSelfApproval", "SMSCoverMax", "TypedOrders", "PayeeReviewMax", "PayeeSource", "ClaimLinksToStaff", "Label", "ReasonLabels",
+	}
 	for name, c := range map[string]struct {
 		got      domain.Policy
 		answered []string
 	}{
-		"built-in": {BuiltinPolicy("CNY"), isNoMarketplace},
-		"set-up":   {OwnerPolicy("CNY"), append(runsItAlone, isNoMarketplace...)},
+		"built-in": {BuiltinPolicy("CNY"), []string{"AgreementVersion"}},
+		"set-up":   {OwnerPolicy("CNY", "order", "en"), runsItAlone},
 	} {
 		if diff := cmp.Diff(policy.Default("CNY"), c.got, cmpopts.IgnoreFields(domain.Policy{}, c.answered...)); diff != "" {
 			t.Errorf("%s (-default +got):\n%s", name, diff)

@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -21,16 +22,17 @@ func (h history) plan(t *testing.T) *Plan {
 		if registered, ok := e.(domain.MerchantRegistered); ok {
 			stream = domain.MerchantStream(registered.Merchant)
 		}
-		stored, err := domain.Encode(e, domain.Meta{}, 0, 1)
-		if err == nil {
-			err = s.note(stream, stored.Type, stored.Version, stored.Data)
-		}
-		if err != nil {
-			t.Fatal(err)
+		if p, ok := e.(byUpgrade); ok {
+			s.note(stream, p.PolicyPublished, upgrader)
+		} else {
+			s.note(stream, e, domain.Actor{Role: domain.RolePlatform})
 		}
 	}
 	return s.plan()
 }
+
+// byUpgrade is a version that the upgrade has published.
+type byUpgrade struct{ domain.PolicyPublished }
 
 func published(version int, p domain.Policy) domain.PolicyPublished {
 	return domain.PolicyPublished{Name: "p", Version: version, Policy: p}
@@ -47,12 +49,13 @@ func choice(id string) domain.AccessChanged {
 func TestPolicyRepairs(t *testing.T) {
 	t.Parallel()
 	const (
-		basics = "order_states_denied amount_max approval_rules "
-		all    = "closed_wallet_stops " + basics + "supervisor_approval_max name_unsettled payee_not_on_order"
-		free   = "closed_wallet_stops order_states_denied name_unsettled payee_not_on_order" // they need no currency
+		approvals = "order_percent_max approval_rules duplicate_minutes"
+		all       = "closed_wallet_stops order_states_denied amount_max order_percent_max approval_rules supervisor_approval_max duplicate_minutes name_unsettled payee_not_on_order"
+		free      = "closed_wallet_stops order_states_denied " + approvals + " name_unsettled payee_not_on_order" // they need no currency
 	)
 	empty, shop := published(1, domain.Policy{}), registered("m1", "CNY", "p")
 	maximum := domain.Policy{AmountMax: &domain.Money{Minor: 100, Currency: "CNY"}}
+	level := domain.NewerReleaseRequired{Level: safeLevel}
 	imported := domain.PolicyPublished{Name: "backfill-0123456789ab", Version: 1}
 	for name, c := range map[string]struct {
 		history
@@ -64,11 +67,14 @@ func TestPolicyRepairs(t *testing.T) {
 		"two currencies":       {history{empty, shop, registered("m2", "USD", "p")}, free},
 		"an open wallet":       {history{published(1, domain.Policy{WalletRequired: true})}, strings.TrimPrefix(free, "closed_wallet_stops ")},
 		"a higher minimum":     {history{published(1, domain.Policy{AmountMin: &domain.Money{Minor: 300_00, Currency: "CNY"}})}, free},
-		"a declined setting":   {history{empty, choice(declinedID + "name_unsettled")}, "closed_wallet_stops order_states_denied payee_not_on_order"},
+		"a declined setting":   {history{empty, choice(declinedID + "name_unsettled")}, "closed_wallet_stops order_states_denied " + approvals + " payee_not_on_order"},
 		"accepted after all":   {history{empty, choice(declinedID + "name_unsettled"), choice(acceptedID + "name_unsettled")}, free},
-		"declined limits":      {history{empty, shop, choice(declinedID + "limits_missing:p@1"), published(2, domain.Policy{OrderCountMax: 1})}, "closed_wallet_stops name_unsettled payee_not_on_order"},
+		"declined limits":      {history{empty, shop, choice(declinedID + "limits_missing:p@1"), published(2, domain.Policy{OrderCountMax: 1})}, "closed_wallet_stops " + approvals + " name_unsettled payee_not_on_order"},
 		"a later gap":          {history{published(1, maximum), shop, choice(declinedID + "limits_missing:p@1"), published(2, domain.Policy{})}, all},
 		"lifted since":         {history{empty, shop, domain.NewerReleaseRequired{Level: safeLevel}, published(2, domain.Policy{})}, ""},
+		"upgraded by 0.12.0":   {history{empty, shop, level, byUpgrade{published(2, maximum)}, choice(defaultsID)}, approvals},
+		"left by 0.12.0":       {history{empty, shop, level, choice(defaultsID)}, approvals},
+		"chosen after 0.12.0":  {history{empty, shop, level, byUpgrade{published(2, maximum)}, choice(defaultsID), published(3, maximum)}, ""},
 		"only the level":       {history{empty, shop, domain.NewerReleaseRequired{Level: safeLevel}}, all},
 		"an unfinished import": {history{domain.NewerReleaseRequired{Level: 8}, imported}, ""},
 		"no import":            {history{domain.NewerReleaseRequired{Level: 9}, empty}, free},
@@ -89,7 +95,7 @@ func TestPolicyRepairs(t *testing.T) {
 func TestOnlyAnEarlierReleasesLedgerHasAPlan(t *testing.T) {
 	t.Parallel()
 	level, empty := domain.NewerReleaseRequired{Level: safeLevel}, published(1, domain.Policy{})
-	for name, h := range map[string]history{"empty": nil, "new": {level, empty}, "upgraded": {empty, level, choice(doneID), choice("rail")}} {
+	for name, h := range map[string]history{"empty": nil, "new": {level, empty}, "upgraded": {empty, level, choice(defaultsID), choice(approvalsID), choice("rail")}} {
 		if plan := h.plan(t); plan != nil {
 			t.Errorf("%s: %+v", name, plan)
 		}
@@ -100,13 +106,31 @@ func TestProfileRepairs(t *testing.T) {
 	t.Parallel()
 	p := published(1, domain.DefaultPolicy("CNY"))
 	one := history{p, registered("typo", "CNY", "p"), domain.PolicyAdopted(p), domain.MerchantProfileChanged{Profile: domain.Profile{Currency: "CNY", Policy: "q"}}}
-	want := &Plan{Profiles: []ProfileRepair{{Merchant: "typo", Named: "q", Deciding: "p"}}, OnlyMerchant: "typo"}
-	if diff := cmp.Diff(want, one.plan(t)); diff != "" {
+	want := &Plan{Profiles: []ProfileRepair{{Merchant: "typo", Named: "q", Deciding: "p"}}, OnlyMerchant: "typo", parts: []string{defaultsID, approvalsID}}
+	if diff := cmp.Diff(want, one.plan(t), cmp.AllowUnexported(Plan{})); diff != "" {
 		t.Errorf("one merchant (-want +got):\n%s", diff)
 	}
 	want.OnlyMerchant = ""
 	several := append(one, registered("right", "CNY", "p"), domain.PolicyAdopted(p), registered("unopened", "CNY", "standard"))
-	if diff := cmp.Diff(want, several.plan(t)); diff != "" {
+	if diff := cmp.Diff(want, several.plan(t), cmp.AllowUnexported(Plan{})); diff != "" {
 		t.Errorf("several (-want +got):\n%s", diff)
+	}
+	if diff := cmp.Diff(&Plan{parts: []string{approvalsID}}, append(one, choice(defaultsID)).plan(t), cmp.AllowUnexported(Plan{})); diff != "" {
+		t.Errorf("after 0.12.0 (-want +got):\n%s", diff)
+	}
+}
+
+// An omission may have been meant.
+func TestAddedLimitsAskForAnApproval(t *testing.T) {
+	t.Parallel()
+	firm := domain.Policy{DuplicateMinutes: 5, AmountMax: &domain.Money{Minor: 100, Currency: "CNY"}}
+	for want, p := range map[string]domain.Policy{
+		"[AMOUNT_ABOVE_MAX ORDER_AMOUNT_EXCEEDED DUPLICATE_SUSPECTED]": {},
+		"[ORDER_AMOUNT_EXCEEDED]":                                      firm,
+	} {
+		plan := history{published(1, p), registered("m1", "CNY", "p")}.plan(t)
+		if got := fmt.Sprint(plan.Policies[0].Next.ApprovalRules); got != want {
+			t.Errorf("approval_rules is %s, want %s", got, want)
+		}
 	}
 }

@@ -196,7 +196,7 @@ func TestBuiltinPolicy(t *testing.T) {
 		p := must(policy.ReadJSON(must(c.Policy(ctx, must(shop.Get(ctx)).Profile.Policy)).Policy))
 		return p.AmountMax.Amount()
 	}
-	for n, name := range []string{"", "standard"} {
+	for n, name := range []string{"", "standard", "builtin-CNY"} {
 		shop := openShop(t, c, n, types.MerchantProfile{Policy: name})
 		for _, state := range []string{"cancelled", "refunded"} {
 			request := payoutOn(1)
