@@ -150,10 +150,13 @@ var unassignedBreak = regexp.MustCompile(`^U-[0-9a-f]{16}$`)
 
 // atBreak selects the merchant of a break, unless it has none.
 func atBreak(ctx context.Context, s *call.Session, id string) (unassigned bool, err error) {
-	if unassignedBreak.MatchString(id) {
-		return true, nil
+	if !unassignedBreak.MatchString(id) {
+		return false, atMerchantOfBreak(ctx, s, id)
 	}
-	return false, atMerchantOfBreak(ctx, s, id)
+	if s.Call.NamesOne() {
+		return true, problem.Usage("break %s belongs to no merchant: close it without --merchant", id)
+	}
+	return true, nil
 }
 
 // atMerchantOfBreak is AtNamed, and finds the merchant by an open break where none is named.

@@ -201,7 +201,7 @@ var examples = map[string][]string{
 	"mappings show":        {"amends mappings show jd-orders > mapping.yaml"},
 	"token issue": {
 		"amends token issue --subject shop --merchant shop1 --can write-orders,request-payouts",
-		"amends token issue --subject billing --can record-top-ups",
+		"amends token issue --subject billing --role platform --can record-top-ups",
 		"amends token issue --role platform --subject backoffice",
 		"amends token issue --role agent --subject amy --merchant shop1 --ttl 8h > amy.token",
 	},

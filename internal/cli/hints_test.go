@@ -6,6 +6,7 @@ import (
 	"go/parser"
 	"go/token"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -33,7 +34,7 @@ func TestHintsCanBeTyped(t *testing.T) {
 			switch n := n.(type) {
 			case *ast.CallExpr:
 				if hints(n, name) {
-					words = typed(n.Args)
+					words = withSelectedMerchant(typed(n.Args))
 				}
 			case *ast.KeyValueExpr:
 				if key, ok := n.Key.(*ast.Ident); ok && key.Name == "Try" {
@@ -81,6 +82,14 @@ func typed(args []ast.Expr) (words []string) {
 	return words
 }
 
+// withSelectedMerchant is what Hint makes of words when a merchant is selected.
+func withSelectedMerchant(words []string) []string {
+	if words == nil {
+		return nil
+	}
+	return strings.Fields((&call.Call{Merchant: "toys"}).Hint(words...))[1:]
+}
+
 // tried are the words of the first command line in an advice; none if it begins with
 // something else.
 func tried(e ast.Expr) []string {
@@ -101,6 +110,9 @@ func untypable(words []string) string {
 	}
 	if !cmd.Runnable() {
 		return "it is no verb by itself"
+	}
+	if slices.Contains(words, "--merchant") && call.ScopeOf(verbPath(cmd)) == call.OfLedger {
+		return "it refuses --merchant"
 	}
 	for _, w := range words {
 		if flag, ok := strings.CutPrefix(w, "--"); ok && cmd.Flag(strings.SplitN(flag, "=", 2)[0]) == nil {

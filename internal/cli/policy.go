@@ -58,6 +58,9 @@ func (a *app) policyShow() *cobra.Command {
 		return a.Dial(cmd.Context(), call.Needs{}, func(ctx context.Context, s *call.Session) error {
 			switch {
 			case len(args) == 1:
+				if err := checkMerchantsPolicy(ctx, s, args[0]); err != nil {
+					return err
+				}
 				if !s.Own {
 					return a.printPolicy(s.Policy(ctx, args[0]))
 				}
@@ -89,6 +92,18 @@ func (a *app) policyShow() *cobra.Command {
 		})
 	}
 	return cmd
+}
+
+// checkMerchantsPolicy is for a command that takes a policy's name: with --merchant, it must be that one's.
+func checkMerchantsPolicy(ctx context.Context, s *call.Session, name string) error {
+	if !s.Call.NamesOne() {
+		return nil
+	}
+	m, err := s.Merchant(s.Call.Merchant).Get(ctx)
+	if err == nil && m.Profile.Policy != name {
+		return problem.Usage("merchant %s has the policy %s: name that one", m.ID, m.Profile.Policy)
+	}
+	return err
 }
 
 // published is a policy as scripts read it.
@@ -199,7 +214,7 @@ func (a *app) inForce(ctx context.Context, name string) (out publishedPolicy, er
 		}
 	}
 	err = a.Dial(ctx, call.Needs{}, func(ctx context.Context, s *call.Session) error {
-		if a.Given("merchant") && a.Merchant != call.AllMerchants { // publishing would replace that merchant's
+		if a.NamesOne() { // publishing would replace that merchant's
 			m, err := s.Merchant(a.Merchant).Get(ctx)
 			if err != nil {
 				return err

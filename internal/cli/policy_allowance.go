@@ -33,14 +33,8 @@ func (a *app) policyAllowance() *cobra.Command {
 
 // withAllowance is the latest version of a policy with another allowance.
 func withAllowance(ctx context.Context, s *call.Session, name, amount string) (*domain.Policy, error) {
-	if s.Call.Given("merchant") && s.Call.Merchant != call.AllMerchants {
-		m, err := s.Merchant(s.Call.Merchant).Get(ctx)
-		if err != nil {
-			return nil, err
-		}
-		if m.Profile.Policy != name { // it would get that policy's other limits too
-			return nil, problem.Usage("merchant %s has the policy %s: name that one", m.ID, m.Profile.Policy)
-		}
+	if err := checkMerchantsPolicy(ctx, s, name); err != nil { // else it would get that policy's other limits too
+		return nil, err
 	}
 	found, err := s.Policy(ctx, name)
 	if err != nil {

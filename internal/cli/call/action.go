@@ -78,6 +78,8 @@ func (d *Action) By(s *Session, by domain.Actor) (domain.Actor, []client.Option,
 	case s.Own && d.As == "" && by.Role == domain.RoleAgent:
 		who = by
 	case s.Own:
+	case d.As == "" && d.session != "":
+		return who, nil, problem.Usage("--session needs --as on a remote server: add --as owner or --as agent/ID, with a token that may act for them")
 	case d.As == "":
 		return who, nil, nil
 	case who.Role != domain.RoleOwner && who.Role != domain.RoleAgent:

@@ -32,21 +32,21 @@ const (
 	OfLedger
 )
 
-// scopes has each command by its path. A path stands for the commands below it, unless they are listed too.
-var scopes = map[Scope][]string{
+// Scopes has each command by its path. A path stands for the commands below it, unless they are listed too.
+var Scopes = map[Scope][]string{
 	OfShop: {
 		"request", "confirm", "resend", "approve", "reject", "cancel", "inbox", "payouts", "orders", "refusals", "stats",
 		"merchant", "service", "agent", "quota", "phone", "sms-exempt", "customers", "totp", "policy show", "policy check", "user ls", "user rm",
 		"wallet", "refund", "disputes", "attachments", "statement", "breaks", "export",
 		"audit authority", "audit bundle", "audit detect", "audit replay", "audit sample", "findings", "events", "reveal", "erase", "people",
 		"rails cancel", "rails sandbox next", "rails sandbox settle", "webhooks", "token ls", "token revoke",
-		"recover", "context add", "context step-up", "config show", "config check",
+		"recover", "context add", "context step-up", "config show",
 	},
 	OfShops: {"rails add", "notices add", "token issue", "user invite", "policy publish", "policy allowance"},
 	OfLedger: {
 		"user reset", "statement files", "statement download", "statement withdraw", "funds", "audit extends", "audit key", "audit page", "audit witness", "audit witnesses", "verify",
 		"rails ls", "rails test", "rails sandbox ls", "rails sandbox clear", "sms", "notices ls", "notices test", "mappings", "token check", "token keys",
-		"serve", "worker", "config push", "config reference", "config rm", "context ls", "context rm", "context select", "context show",
+		"serve", "worker", "config check", "config push", "config reference", "config rm", "context ls", "context rm", "context select", "context show",
 		"doctor", "fsck", "backup", "restore", "history", "anew", "store", "projections", "clock", "bench", "demo", "backfill", "simulate", "man", "version",
 	},
 }
@@ -54,7 +54,7 @@ var scopes = map[Scope][]string{
 // ScopeOf returns the scope of a command line, given without the program's name.
 func ScopeOf(line string) Scope {
 	for words := strings.Fields(line); len(words) > 0; words = words[:len(words)-1] {
-		for scope, paths := range scopes {
+		for scope, paths := range Scopes {
 			if slices.Contains(paths, strings.Join(words, " ")) {
 				return scope
 			}
@@ -62,6 +62,9 @@ func ScopeOf(line string) Scope {
 	}
 	return 0
 }
+
+// NamesOne reports whether --merchant is on the command line, and does not say "all".
+func (c *Call) NamesOne() bool { return c.Given("merchant") && c.Merchant != AllMerchants }
 
 // Meant returns the merchant of a command of the scope OfShops, or "" for all. several is asked only without --merchant.
 func (c *Call) Meant(ctx context.Context, several func(context.Context) (bool, error)) (string, error) {

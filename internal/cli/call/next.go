@@ -18,7 +18,8 @@ func (s *Session) next(ctx context.Context, ans *answer, p *Progress, events []d
 	}
 	switch e := events[len(events)-1].(type) {
 	case domain.PolicyPublished:
-		if e.Version == 1 {
+		if e.Version == 1 && !s.Call.NamesOne() { // else the policy is that merchant's own
+			s.Call.Merchant = ""
 			add("merchant register ID --policy", problem.Quoted(e.Name), "--name NAME --phone NUMBER --mode MODE --self-after-sales --wallet-open")
 		}
 		return nil

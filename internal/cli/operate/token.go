@@ -203,7 +203,7 @@ func (a *App) tokenList() *cobra.Command {
 		}
 		var rows []tokenFacts
 		for _, t := range tokens {
-			reaches := a.Merchant == "" || t.Merchant == "" || t.Merchant == a.Merchant
+			reaches := a.Merchant == "" || a.Merchant == call.AllMerchants || t.Merchant == "" || t.Merchant == a.Merchant
 			if reaches && (all || t.State == "live") {
 				rows = append(rows, factsOfToken(t.Issued, t.State))
 			}
@@ -277,7 +277,7 @@ func (a *App) tokenRevoke() *cobra.Command {
 		ctx, cancel := a.Bounded(cmd.Context())
 		defer cancel()
 		merchant := ""
-		if a.Given("merchant") && a.Merchant != call.AllMerchants { // what the surroundings name narrows nothing down
+		if a.NamesOne() { // what the surroundings name narrows nothing down
 			merchant = a.Merchant
 		}
 		switch ways := len(ids); {
