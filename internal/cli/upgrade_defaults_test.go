@@ -1,14 +1,22 @@
 package cli
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/config/datadir"
 	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 func TestUpgradeAddsProtectionsOnce(t *testing.T) {
@@ -54,4 +62,62 @@ func TestUpgradeAddsProtectionsOnce(t *testing.T) {
 		t.Errorf("a second start restored what was lifted:\n%s", lifted)
 	}
 	succeeds(t, home, "fsck")
+}
+
+// storedPolicies are the latest versions, by name.
+func storedPolicies(t *testing.T, home string) map[string]domain.Policy {
+	all := map[string]domain.Policy{}
+	log := required(datadir.Home(home).OpenUnchecked(t.Context(), datadir.Engine{}))
+	defer log.Close()
+	for rec, err := range log.ReadStream(t.Context(), domain.PlatformStream, 0, eventstore.ReadOptions{}) {
+		check(t, err)
+		if e, ok := required(domain.Decode(rec.Type, rec.Version, rec.Data)).(domain.PolicyPublished); ok {
+			all[e.Name] = e.Policy
+		}
+	}
+	return all
+}
+
+func TestUpgradeChangesPoliciesOnlyAsAnnounced(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
+	for release := range releases {
+		t.Run(release, func(t *testing.T) {
+			home := released(t, release, "home")
+			before := storedPolicies(t, home)
+			exit, _, notes := here(t, "config", "check", "--home", home)
+			if exit != 0 || len(before) == 0 {
+				t.Fatalf("config check exits with %d for %d policies: %s", exit, len(before), notes)
+			}
+			words := texts.In("en")
+			prefix, _, _ := strings.Cut(words.Say("upgrade.policy", "name", "NAME", "change", ""), "NAME")
+			announced := slices.DeleteFunc(strings.Split(notes, "\n"), func(line string) bool { return !strings.HasPrefix(line, prefix) })
+
+			t.Setenv(testClock, afterReleases)
+			s := serveHome(t, datadir.Home(home))
+			if exit := s.stop(syscall.SIGTERM); exit != 0 {
+				t.Fatalf("serve exits with %d\n%s", exit, &s.errs)
+			}
+
+			var changed []string
+			after := storedPolicies(t, home)
+			for _, name := range slices.Sorted(maps.Keys(after)) {
+				for _, change := range policy.Diff("en", before[name], after[name]) {
+					changed = append(changed, words.Say("upgrade.policy", "name", name, "change", change.String()))
+				}
+				// What an operator is shown, and may publish again, has gained no default either.
+				_, shown, mistakes := policy.Parse("", []byte(succeeds(t, home, "policy", "show", name)))
+				if diff := policy.Diff("en", after[name], shown); mistakes != nil || diff != nil {
+					t.Errorf("policy show %s differs from the stored policy: %v %v", name, diff, mistakes)
+				}
+			}
+			if diff := cmp.Diff(announced, changed, cmpopts.EquateEmpty()); diff != "" {
+				t.Errorf("-announced +changed:\n%s", diff)
+			}
+			if release == "c153b44d" && changed != nil { // it began under 0.12.0, so its omissions were chosen
+				t.Errorf("the upgrade changes %v", changed)
+			}
+		})
+	}
 }
