@@ -65,7 +65,8 @@ func (c conditionCase) run(t *testing.T, row *conditions.Row) {
 		doctor = slices.ContainsFunc(checks, func(c types.Checked) bool { return (!c.OK || c.Warning) && strings.HasPrefix(c.What, start) })
 		series := fmt.Sprintf("amends_condition{condition=%q,severity=%q,stops=%q} 1\n", row.Name, row.Severity(), row.Stops)
 		status, page := w.scrape(scraper.Token)
-		if status == http.StatusUnauthorized && strings.HasPrefix(row.Name, "restore_") { // a forced recovery voids all access
+		restores := row.Name == "recovery" || strings.HasPrefix(row.Name, "restore_")
+		if restores && status == http.StatusUnauthorized { // a restore ends every token
 			scraper = w.issue("platform", "", "prometheus", "read-metrics")
 			status, page = w.scrape(scraper.Token)
 		}
