@@ -142,7 +142,7 @@ func (l *Ledger) Client() *client.Client { return l.client }
 
 // Handler serves what amends serve does: the HTTP API, the web console and the claim pages. Mount it
 // at the root of a host, behind TLS. Requests need their own tokens, except that the health
-// checks and the documentation are public, and so is /metrics to a direct request on loopback.
+// checks and the documentation are public, and so is a sandbox's /metrics to a direct request on loopback.
 func (l *Ledger) Handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if l.running.Err() != nil {

@@ -109,7 +109,7 @@ func (a accounts) Account(_ context.Context, pseudonym string) (rails.Account, e
 
 func (a accounts) At(string) raildispatch.Payees { return a }
 
-var bea = rails.Account{Kind: rails.KindBank, ID: "6222"}
+var bea = rails.Account{Kind: rails.KindBank, ID: "62220212"}
 
 // A merchant's own rail is given the account behind the payee; it may have to hear an order
 // twice, and may wait for the payee.
