@@ -29,6 +29,45 @@ func (m *Merchant) followedCase(t *PayoutTerms) *Case {
 	return k
 }
 
+// keepCase makes a request that replaces the follow-up of an open underpaid case its next follow-up. Other
+// cases are not taken over, because naming their payout accepts what has become known about it since.
+func (t *PayoutTerms) keepCase(m *Merchant) {
+	disputed := m.disputedBehind(t)
+	if disputed == "" {
+		return
+	}
+	if k := m.openCase(disputed); k != nil && k.Kind == DisputeUnderpaid && m.findPayout(t.Replaces).chain().has(k.FollowUp) {
+		t.Earlier = disputed
+	}
+}
+
+// disputedBehind returns the payout whose case the replaced payout was requested to settle. It is "" if there is
+// none, or the request has its own Earlier.
+func (m *Merchant) disputedBehind(t *PayoutTerms) string {
+	if t.Earlier != "" || t.Replaces == "" {
+		return ""
+	}
+	replaced := m.findPayout(t.Replaces)
+	if replaced == nil || replaced.DisputedBegan == 0 {
+		return ""
+	}
+	for no := range m.findOrder(t.orderNo()).numbers() {
+		if p := m.findPayout(no); p != nil && p.Began == replaced.DisputedBegan {
+			return no
+		}
+	}
+	return ""
+}
+
+// appendKeptCase appends the keys of the case that keepCase may find, once the order's payouts are in memory.
+func (m *Merchant) appendKeptCase(keys []ColdKey, t *PayoutTerms) []ColdKey {
+	disputed := m.disputedBehind(t)
+	if disputed == "" {
+		return keys
+	}
+	return m.appendRests(append(keys, disputeKeys(disputed)...), &PayoutTerms{Earlier: disputed})
+}
+
 // caseNamedBy returns the open case of the payout that a request names as Earlier, if it is on the same order.
 func (m *Merchant) caseNamedBy(t *PayoutTerms) *Case {
 	if t.Earlier == "" {
