@@ -275,6 +275,8 @@ func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
 			return err
 		}
 		c = confirmation{Action: "save_limits", Facts: []keyValue{{v.say("limits.shops"), shops}}, Changes: d.Changes, Everywhere: true}
+	} else if !v.oneShop() {
+		c.Facts = append(c.Facts, keyValue{v.say("limits.shops"), v.merchantsUnder(d.Name)})
 	}
 	written := policy.CompleteJSON(p)
 	if v.action() == "publish" { // the forms change a policy that is in use, and know its states and currency
@@ -289,4 +291,25 @@ func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
 	}
 	_, err = v.api.PublishPolicy(v.Context(), d.Name, written, v.key(""))
 	return err
+}
+
+// merchantsNamed is how many merchants the confirmation of a policy lists.
+const merchantsNamed = 10
+
+// merchantsUnder names the merchants that a change of a policy reaches.
+func (v *visit) merchantsUnder(policy string) string {
+	var names []string
+	for m, err := range v.api.Merchants(v.Context()) {
+		switch {
+		case err != nil: // limits can be tightened while the views are unavailable
+			v.c.o.Log.WarnContext(v.Context(), "console: cannot list a policy's merchants", "policy", policy, "error", err)
+			return ""
+		case m.Policy != policy:
+		case len(names) == merchantsNamed:
+			return strings.Join(append(names, "…"), ", ")
+		default:
+			names = append(names, cmp.Or(m.Name, m.Merchant))
+		}
+	}
+	return strings.Join(names, ", ")
 }
