@@ -105,6 +105,7 @@ func newConsole(t testing.TB, server *api.Server, change func(*Options)) *Consol
 		t.Fatal(err)
 	}
 	c.exportSoon, c.warningsTimeout, c.viewWait = poll.Timeout, poll.Timeout, poll.Timeout
+	watchWrites(t, c)
 	return c
 }
 
