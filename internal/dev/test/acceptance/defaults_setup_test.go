@@ -23,6 +23,9 @@ type defaultsShop struct {
 	way    shortestWay
 	ledger *amends.Ledger  // nil unless the test embeds it
 	tabs   map[string]*tab // of the console's users
+
+	withoutSMS bool     // it goes live without an SMS provider
+	stored     []string // see record
 }
 
 func newDefaultsShop(t *testing.T, entrance func(*defaultsShop) shortestWay) *defaultsShop {
@@ -73,6 +76,14 @@ func (s *defaultsShop) beginLive(railFlags ...string) {
 	s.equip(s.merchant)
 }
 
+// beginLiveEmpty starts a live ledger without a shop.
+func (s *defaultsShop) beginLiveEmpty() {
+	s.must(s.open(nil))
+	s.must(s.ledger.Close())
+	s.addProviders()
+	s.begin()
+}
+
 // equip gives an open shop its money, and the agent lan.
 func (s *defaultsShop) equip(m client.Merchant) {
 	ctx := s.t.Context()
@@ -98,8 +109,23 @@ func (s *defaultsShop) session() string {
 
 // stageProviders saves the providers of a sandbox, and returns the session that may take it live.
 func (s *defaultsShop) stageProviders() string {
-	s.invitedAdministrator()
+	s.stagingAdministrator()
 	return s.api("", "POST /v1/sessions", "", object{"name": "boss", "password": password}).Token
+}
+
+func (s *defaultsShop) stagingAdministrator() *tab {
+	if !s.withoutSMS {
+		return s.invitedAdministrator()
+	}
+	code := s.api(s.token, "POST /v1/members", "", object{"role": "platform", "account": "admin"}).Code
+	boss := newTab(s.t, s.service.url+"/console/join?code="+code).do("", "name", "boss", "password", password)
+	return boss.open("/console/platform/connections/http?new=1").do("save", "set.address", s.bank, "set.token", exampleBankToken, "password", password)
+}
+
+func (s *defaultsShop) addSMSProvider() {
+	if !s.withoutSMS {
+		s.run("sms", "add", "webhook", "--set", "address="+s.receiver, "--set", "secret=file:"+s.dir+"/"+s.write("sms.secret", []byte(gatewaySecret)))
+	}
 }
 
 func (s *defaultsShop) bankSettings() map[string]string {

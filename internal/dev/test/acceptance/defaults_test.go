@@ -49,12 +49,10 @@ var safeDefaults = map[string]func(*defaultsShop){
 func TestEveryDefaultAtEveryEntrance(t *testing.T) {
 	t.Parallel()
 	for name, holds := range safeDefaults {
-		for entrance, way := range shortestWays {
-			t.Run(name+"/"+entrance, func(t *testing.T) {
-				t.Parallel()
-				holds(newDefaultsShop(t, way))
-			})
-		}
+		t.Run(name, func(t *testing.T) { atEveryEntrance(t, holds) })
+	}
+	for name, holds := range sameActions {
+		t.Run(name, func(t *testing.T) { atEveryEntrance(t, holds) })
 	}
 }
 

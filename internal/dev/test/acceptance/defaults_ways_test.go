@@ -17,6 +17,7 @@ import (
 
 // shortestWay does each job through one entrance, and omits all that it may. An error is the entrance's refusal.
 type shortestWay interface {
+	wholeActions
 	register(merchant, policy string) error // "" omits the policy
 	choosePolicy(name string) error
 	publish(name, file string) error
@@ -58,6 +59,7 @@ func (c inConsole) admin() *tab { return c.login("/v1", "platform", "admin") }
 
 func (c inConsole) register(merchant, policy string) error {
 	fields := []string{"id", merchant, "phone", ownerPhone, "currency", "CNY", "zone", "Asia/Shanghai"}
+	fields = append(fields, "self_after_sales", "", "wallet_open", "") // the form suggests yes, and the others take no answer for no
 	if policy != "" {
 		fields = append(fields, "policy", policy)
 	}
@@ -95,7 +97,7 @@ func (c inConsole) addRailFor(merchant string) error {
 }
 
 func (c inConsole) goLive() error {
-	return c.press(c.invitedAdministrator(), "/console/platform/live", "go_live", "password", password)
+	return c.press(c.stagingAdministrator(), "/console/platform/live", "go_live", "password", password)
 }
 
 func (c inConsole) revoke(token string) error {
@@ -157,6 +159,7 @@ func (c onCommandLine) addRailFor(merchant string) error {
 func (c onCommandLine) goLive() error {
 	c.service.stop()
 	defer c.start()
+	c.addSMSProvider()
 	return c.do(c.railsAdd()...)
 }
 
@@ -307,6 +310,7 @@ type inProgram struct{ inGo }
 
 func (c inProgram) goLive() error {
 	c.must(c.ledger.Close())
+	c.addSMSProvider()
 	err := c.open(c.bankRail())
 	if err != nil {
 		c.must(c.open(nil))
