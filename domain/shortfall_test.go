@@ -57,6 +57,34 @@ func TestRestIsOwedUntilItIsPaid(t *testing.T) {
 	}
 }
 
+func TestReplacedFollowUpKeepsItsOpenUnderpaidCase(t *testing.T) {
+	for name, c := range map[string]struct {
+		followUp func(w chainWorld, no string) string
+		kept     bool
+	}{
+		"open": {func(w chainWorld, no string) string { return w.payoutIn("failed", naming(no), ofAmount(18)) }, true},
+		"resolved": {func(w chainWorld, no string) string {
+			failed := w.payoutIn("failed", naming(no), ofAmount(18))
+			w.uphold(no, ResolveDispute{})
+			return failed
+		}, false},
+		"no follow-up": {func(w chainWorld, _ string) string {
+			return w.payoutIn("failed", forReason(ReasonQuality), ofAmount(18))
+		}, false},
+	} {
+		w := newChainWorld(t, Policy{})
+		no := w.underpaid()
+		again, events := w.ask(replacing(c.followUp(w, no)), ofAmount(18))
+		requested, _ := events[0].(PayoutRequested)
+		expect(t, name+": accepted", requested.Payout, again)
+		expect(t, name+": names the disputed payout", requested.Earlier == no, c.kept)
+		if c.kept {
+			w.recallAll()
+			expect(t, "the case's follow-up", w.m.openCase(no).FollowUp, again)
+		}
+	}
+}
+
 func TestDismissalLeavesNoRest(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	no := w.underpaid()

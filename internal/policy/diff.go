@@ -76,11 +76,9 @@ func (k Key) same(old, new *domain.Policy) bool {
 		gone, come := k.entries(old, new)
 		return len(gone)+len(come) == 0
 	}
-	if k.BuiltIn > 0 {
-		return k.written(old) == k.written(new)
-	}
 	w := texts.In("en")
-	return k.Given(old) == k.Given(new) && k.words(w, old) == k.words(w, new)
+	hasValueIfAbsent := k.BuiltIn > 0 || k.choices != nil
+	return k.words(w, old) == k.words(w, new) && (hasValueIfAbsent || k.Given(old) == k.Given(new))
 }
 
 // words is the key's value for people.

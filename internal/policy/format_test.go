@@ -192,7 +192,8 @@ func TestFormatReadsBack(t *testing.T) {
 // are in each: as a name, in a list, as a key and as what it stands for.
 func TestFormatAwkwardWords(t *testing.T) {
 	for _, word := range []string{"-", "--", "---", "...", "?", "? a", "- a", "=", "<<", "~", "null", "Off", "1", "1_000", "0o7", "+1", ".5", "1e3", ".inf", "a ", " a", "2026-01-02", "\\", "%", "é"} {
-		p := domain.Policy{AgreementVersion: word, ReasonsAllowed: []string{word}, ReasonLabels: map[string]string{word: word}}
+		p := Default("CNY")
+		p.AgreementVersion, p.ReasonsAllowed, p.ReasonLabels = word, []string{word}, map[string]string{word: word}
 		document := Format(word, p)
 		name, q, mistakes := Parse("p", document)
 		if name != word || len(mistakes) > 0 {

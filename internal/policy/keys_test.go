@@ -40,7 +40,7 @@ func TestKeysAreTheFields(t *testing.T) {
 
 // TestKeysAreExplained: what a template and the reference are made of is there.
 func TestKeysAreExplained(t *testing.T) {
-	p := Default("CNY")
+	p := Marketplace("CNY")
 	section, left := "", map[string]bool{}
 	for _, k := range Keys() {
 		if k.Section != section {

@@ -20,10 +20,7 @@ func (s *Handlers) targetOf(ctx context.Context, in publication, p *domain.Polic
 	if in.merchant == "" && !isNewBuiltin {
 		return in.name, in.name, nil
 	}
-	if err := s.Wait(ctx, query.Fresh{}, wallet.Name); err != nil {
-		return "", "", err
-	}
-	all, err := policyuse.All(ctx, s.Views)
+	all, err := s.policyUsers(ctx)
 	if err != nil {
 		return "", "", err
 	}
@@ -49,6 +46,17 @@ func (s *Handlers) targetOf(ctx context.Context, in publication, p *domain.Polic
 		return "", "", route.BadRequest("body.name", "is shared with other merchants, and so is "+name+"; give the policy a name of its own")
 	}
 	return name, all[i].Policy, nil
+}
+
+// policyUsers needs no view on a ledger without merchants.
+func (s *Handlers) policyUsers(ctx context.Context) ([]policyuse.User, error) {
+	if first, err := s.firstCurrency(ctx); err != nil || first == "" {
+		return nil, err
+	}
+	if err := s.Wait(ctx, query.Fresh{}, wallet.Name); err != nil {
+		return nil, err
+	}
+	return policyuse.All(ctx, s.Views)
 }
 
 // checkNewBuiltin refuses limits that are meant for the merchants without a policy of their own, and would miss them.

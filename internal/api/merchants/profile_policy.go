@@ -6,12 +6,11 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/api/query"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/api/route"
 	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/policy/provisional"
-	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 // policiesNamed is how many policies a refusal lists.
@@ -65,14 +64,25 @@ func (s *Handlers) defaultPolicy(ctx context.Context, c domain.Currency) (string
 	if s.isPublished(standard) || s.isPublished(builtin) {
 		return builtin, nil
 	}
-	if err := s.Wait(ctx, query.Fresh{}, wallet.Name); err != nil {
-		return "", err
-	}
-	currencies, err := wallet.Currencies(ctx, s.Views)
-	if slices.ContainsFunc(currencies, func(other string) bool { return other != string(c) }) { // standard will be in that one
+	first, err := s.firstCurrency(ctx)
+	if first != "" && first != c { // standard will be in that one
 		return builtin, err
 	}
 	return standard, err
+}
+
+// firstCurrency is that of the ledger's first merchant, or "" if it has none. It reads the log, because a new
+// ledger's views may not be built yet.
+func (s *Handlers) firstCurrency(ctx context.Context) (domain.Currency, error) {
+	for rec, err := range s.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 1) {
+		if err != nil {
+			return "", err
+		}
+		event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
+		registered, _ := event.(domain.MerchantRegistered)
+		return registered.Profile.Currency, err
+	}
+	return "", nil
 }
 
 func (s *Handlers) isPublished(name string) bool {

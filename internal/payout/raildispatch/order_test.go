@@ -33,7 +33,7 @@ func lastOf[E domain.Event](w *world) (last E) {
 
 // A rejected order fails the payout only with proof that no transfer exists.
 func TestRejectedOrder(t *testing.T) {
-	rejected := answer{err: &rails.Rejection{Code: "INVALID_REQUEST", Why: "the name of 6222 is wrong"}}
+	rejected := answer{err: &rails.Rejection{Code: "INVALID_REQUEST", Why: "the name of 62220212 is wrong"}}
 	busy := answer{err: rails.ErrNotBegun}
 	for name, c := range map[string]struct {
 		pays, asks []answer
