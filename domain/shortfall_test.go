@@ -74,7 +74,7 @@ func TestReplacedFollowUpKeepsItsOpenUnderpaidCase(t *testing.T) {
 	} {
 		w := newChainWorld(t, Policy{})
 		no := w.underpaid()
-		again, events := w.ask(replacing(c.followUp(w, no)), ofAmount(18))
+		again, events := w.ask(replacing(c.followUp(w, no)), ofAmount(18), forReason(ReasonQuality))
 		requested, _ := events[0].(PayoutRequested)
 		expect(t, name+": accepted", requested.Payout, again)
 		expect(t, name+": names the disputed payout", requested.Earlier == no, c.kept)

@@ -68,7 +68,7 @@ func TestPlatformListsReachEveryMerchant(t *testing.T) {
 	}
 
 	dollars := types.MerchantPut{
-		Profile: types.MerchantProfile{Zone: "UTC", Currency: "USD", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138001"},
+		Profile: types.MerchantProfile{Zone: "UTC", Currency: "USD", Policy: "builtin-USD"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138001"},
 	}
 	if _, err := s.As(apitest.Platform).Merchant("the-last").Put(t.Context(), dollars); err != nil {
 		t.Fatal(err)

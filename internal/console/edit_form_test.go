@@ -29,7 +29,7 @@ import (
 // request. A form is named by its template and its last button.
 var editsNothing = []string{
 	// These create something.
-	"platform.html register", "setup.html start", "team.html add", "team.html add_automated", "tokens.html issue", "webhooks.html add",
+	"platform.html register", "setup.html start", "service.html open", "team.html add", "team.html add_automated", "tokens.html issue", "webhooks.html add",
 	"marks.html mark", "paid_elsewhere.html record", "parts_cases.html dispute", "pay.html check", "several.html ask",
 	// These decide, import, log in or search.
 	"case.html", "finance.html accept", "finance.html close", "finance.html explain", "merchant.html change_owner",

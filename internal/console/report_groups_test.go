@@ -43,7 +43,7 @@ func TestReportLeadsToItsPayouts(t *testing.T) {
 	t.Parallel()
 	s, teapots, other, refused := reportSite(t)
 	dollars := types.MerchantPut{
-		Profile: types.MerchantProfile{Zone: "UTC", Currency: "USD", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138001"},
+		Profile: types.MerchantProfile{Zone: "UTC", Currency: "USD", Policy: "builtin-USD"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138001"},
 	}
 	if _, err := s.As(apitest.Platform).Merchant("m2").Put(t.Context(), dollars); err != nil {
 		t.Fatal(err)

@@ -68,7 +68,7 @@ func TestSetupForm(t *testing.T) {
 		hash := attribute(readDocument(t, b.get(setupPath)).find("name", "text_hash"), "value")
 		start := func(phone string) shown {
 			return b.post(setupPath, "key", client.NewKey(), "do", "start", "name", "Shop", "phone", phone, "currency", "jpy", "zone", "Asia/Tokyo",
-				"payee_source", "order", "samples", "yes", "read", "yes", "agreement", domain.DefaultAgreement, "text_hash", hash)
+				"payee_source", "order", "sms_cover", "yes", "samples", "yes", "read", "yes", "agreement", domain.DefaultAgreement, "text_hash", hash)
 		}
 		if page := start("1"); page.status < http.StatusBadRequest {
 			t.Errorf("a wrong phone number: %d at %s", page.status, page.at)

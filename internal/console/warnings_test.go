@@ -41,7 +41,8 @@ func TestFirstMerchantForSomebodyElse(t *testing.T) {
 			"zone", "Asia/Tokyo", "currency", "jpy", "policy", "standard"))
 	}
 	owner, _ := s.join(s.shownText(add("m1"), "link"), "li")
-	owner.get(Root+"/service").has(t, `name="text_hash"`)
+	hash := attribute(readDocument(t, owner.get(Root+"/service")).find("name", "text_hash"), "value")
+	owner.post(Root+"/service", "key", "open", "do", "open", "read", "yes", "agreement", domain.DefaultAgreement, "text_hash", hash)
 	add("m2")
 	p, err := s.As(apitest.Platform).Policy(t.Context(), "standard")
 	if err != nil || p.Version != 1 || s.latestPolicy().AmountMax.Currency != "JPY" {

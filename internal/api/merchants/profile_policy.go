@@ -44,7 +44,10 @@ func (s *Handlers) choosePolicy(ctx context.Context, place, name string, c domai
 	case slices.Contains(all, name):
 		return refuse("the policy " + name + " is not in " + string(c) + ";")
 	case name == standard && isNew && len(own) == 0:
-		return name, nil
+		if first, err := s.firstCurrency(ctx); err != nil || first == "" || first == c {
+			return name, err
+		}
+		return refuse("the policy standard will be in the currency of the first merchant; publish another, or")
 	case name != "":
 		return refuse("no policy " + name + " is published; publish it first, or")
 	case slices.Contains(own, standard) && slices.Contains(fitting, standard):
