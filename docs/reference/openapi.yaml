@@ -6101,7 +6101,7 @@ components:
           maxLength: 128
           type: string
         hand_over:
-          description: For an administrator who invites the new owner after change-owner. shop ends the former owner's other roles at the merchant, the merchant's keys, and its tokens that they issued. With ledger, whoever accepts also takes the caller's role as administrator; that ends the caller's login, the tokens that the caller issued, and all that cover the merchant
+          description: For an administrator who invites the new owner after change-owner. shop replaces any earlier link, and ends the merchant's keys, also after keep_keys. With ledger, whoever accepts also takes the caller's role as administrator; that ends the caller's login, the tokens that the caller issued, and all that cover the merchant
           enum:
             - shop
             - ledger
@@ -6299,6 +6299,13 @@ components:
         name:
           maxLength: 256
           type: string
+        payee_source:
+          description: How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator
+          enum:
+            - order
+            - typed
+            - claim
+          type: string
         policy:
           description: Name of the platform policy that applies to the merchant
           examples:
@@ -6444,7 +6451,7 @@ components:
           maxLength: 256
           type: string
         policy:
-          description: Name of the policy that applies to the merchant. Required once the platform has published a policy. Until then a new merchant gets the built-in one of its currency, such as builtin-CNY
+          description: Name of the policy that applies to the merchant. A new merchant gets standard, or else the built-in policy of its currency. Required if the platform has published policies, and no standard in that currency
           examples:
             - standard
           maxLength: 64
@@ -6472,6 +6479,13 @@ components:
         owner:
           $ref: "#/components/schemas/Operator"
           description: Owner account. Required for a new merchant. For a registered one, the ID must be its owner's, and the phone is ignored
+        payee_source:
+          description: How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator
+          enum:
+            - order
+            - typed
+            - claim
+          type: string
         profile:
           $ref: "#/components/schemas/MerchantProfilePut"
       required:
@@ -10293,10 +10307,14 @@ components:
       additionalProperties: true
       properties:
         agreement_version:
-          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
+          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it. With none, any version will do.
           type: string
         allowance_amount:
-          $ref: "#/components/schemas/StoredMoney"
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
         allowance_reason:
           description: The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. All other limits apply, and reasons_allowed must list it.
@@ -10316,16 +10334,24 @@ components:
               type: string
           description: Minimum amount per payout.
         approval_floor:
-          $ref: "#/components/schemas/StoredMoney"
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
           description: approval_percent does not apply while an order's payouts total no more than this amount.
         approval_percent:
           description: A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.
           type: string
         approval_rules:
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
           description: Limits that send a request for approval instead of refusing it. Approval cannot override permissions, the wallet balance or arrears.
-          items:
-            type: string
-          type: array
         claim_links_to_staff:
           description: "If true, owners and agents can copy a payout's claim link. Each access is recorded, and payee_not_on_order applies to the account that claims with it: with require_approval, a link that an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it."
           type: boolean
@@ -10375,7 +10401,7 @@ components:
             type: string
           type: array
         eligible_modes:
-          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are omitted, every merchant that is not listed as ineligible may.
+          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are none, every merchant that is not listed as ineligible may.
           items:
             type: string
           type: array
@@ -10455,7 +10481,7 @@ components:
               type: string
           description: How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.
         owner_self_approval:
-          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved."
           type: string
         payee_customers_days:
           description: Rolling period for payee_customers_max. A day is 24 hours.
@@ -10476,21 +10502,29 @@ components:
           $ref: "#/components/schemas/StoredMoney"
           description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
         payee_source:
-          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. With none, the sandbox pays without an account."
           type: string
         platform_approval_above:
           $ref: "#/components/schemas/StoredMoney"
           description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
         reason_labels:
-          additionalProperties:
-            type: string
+          anyOf:
+            - additionalProperties:
+                type: string
+              type: object
+            - enum:
+                - none
+              type: string
           description: Display names for reasons, by code. Each payout keeps the label that applied when it was requested.
-          type: object
         reasons_allowed:
-          description: Allowed payout reasons. If omitted, any reason that is not denied is allowed.
-          items:
-            type: string
-          type: array
+          anyOf:
+            - items:
+                type: string
+              type: array
+            - enum:
+                - none
+              type: string
+          description: Allowed payout reasons. With none, any reason that is not denied is allowed.
         reasons_denied:
           description: Denied payout reasons. This overrides reasons_allowed.
           items:
@@ -10508,7 +10542,7 @@ components:
           type: boolean
         sms_cover_max:
           $ref: "#/components/schemas/StoredMoney"
-          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. With none, a code confirms only the payouts that it was sent for.
         sms_cover_minutes_max:
           description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
           format: int64
@@ -10533,8 +10567,12 @@ components:
               type: string
           description: Maximum number of exempt payouts per account per day; further payouts require a code.
         sms_exempt_max:
-          $ref: "#/components/schemas/StoredMoney"
-          description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
+          anyOf:
+            - $ref: "#/components/schemas/StoredMoney"
+            - enum:
+                - none
+              type: string
+          description: Largest amount that an owner can exempt from SMS verification. With none, no exemption is allowed.
         sms_exempt_phone_hours:
           anyOf:
             - format: int64
@@ -10609,7 +10647,7 @@ components:
       additionalProperties: true
       properties:
         agreement_version:
-          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
+          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it. With none, any version will do.
           type: string
         allowance_amount:
           description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
@@ -10697,7 +10735,7 @@ components:
             - enum:
                 - none
               type: string
-          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are omitted, every merchant that is not listed as ineligible may.
+          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are none, every merchant that is not listed as ineligible may.
         expire_approval_hours:
           description: How long after its request an unapproved payout expires.
           format: int64
@@ -10785,7 +10823,7 @@ components:
               type: string
           description: How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.
         owner_self_approval:
-          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved."
           type: string
         payee_customers_days:
           description: Rolling period for payee_customers_max. A day is 24 hours.
@@ -10806,7 +10844,7 @@ components:
           description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
           type: string
         payee_source:
-          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. With none, the sandbox pays without an account."
           type: string
         platform_approval_above:
           description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
@@ -10828,7 +10866,7 @@ components:
             - enum:
                 - none
               type: string
-          description: Allowed payout reasons. If omitted, any reason that is not denied is allowed.
+          description: Allowed payout reasons. With none, any reason that is not denied is allowed.
         reasons_denied:
           anyOf:
             - items:
@@ -10849,7 +10887,7 @@ components:
           description: The merchant must manage its own after-sales service.
           type: boolean
         sms_cover_max:
-          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. With none, a code confirms only the payouts that it was sent for.
           type: string
         sms_cover_minutes_max:
           description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
@@ -10871,7 +10909,7 @@ components:
               type: string
           description: Maximum number of exempt payouts per account per day; further payouts require a code.
         sms_exempt_max:
-          description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
+          description: Largest amount that an owner can exempt from SMS verification. With none, no exemption is allowed.
           type: string
         sms_exempt_phone_hours:
           anyOf:
@@ -12801,7 +12839,7 @@ components:
           maxLength: 200
           type: string
         statements_read:
-          description: Every payment in the gap's statements is booked. Until then, a request for an order from before the restore needs an approval
+          description: Every payment in the gap's statements is booked. Until then, a request for an order from before the restore needs an approval. It counts only from 96 hours after the restore, because a lost transfer may be pending that long
           type: boolean
         void_access:
           description: Lock every login until its password is reset, and stop every restored webhook endpoint until it is replayed
@@ -13924,6 +13962,9 @@ components:
           maxLength: 64
           minLength: 1
           type: string
+        sms_cover:
+          description: "At the first opening: let one SMS code cover a session's payouts for four hours, up to a quarter of the policy's sms_cover_max"
+          type: boolean
         text_hash:
           description: Hash of the text shown to the owner, from get-agreement. Recorded with the acceptance
           maxLength: 64
@@ -15345,7 +15386,7 @@ components:
       additionalProperties: true
       properties:
         agreement_version:
-          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
+          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it. With none, any version will do.
           type: string
         allowance_amount:
           $ref: "#/components/schemas/StoredMoney"
@@ -15403,7 +15444,7 @@ components:
             type: string
           type: array
         eligible_modes:
-          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are omitted, every merchant that is not listed as ineligible may.
+          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are none, every merchant that is not listed as ineligible may.
           items:
             type: string
           type: array
@@ -15467,7 +15508,7 @@ components:
           format: int64
           type: integer
         owner_self_approval:
-          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved."
           type: string
         payee_customers_days:
           description: Rolling period for payee_customers_max. A day is 24 hours.
@@ -15484,7 +15525,7 @@ components:
           $ref: "#/components/schemas/StoredMoney"
           description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. Requires payee_customers_max.
         payee_source:
-          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. With none, the sandbox pays without an account."
           type: string
         platform_approval_above:
           $ref: "#/components/schemas/StoredMoney"
@@ -15495,7 +15536,7 @@ components:
           description: Display names for reasons, by code. Each payout keeps the label that applied when it was requested.
           type: object
         reasons_allowed:
-          description: Allowed payout reasons. If omitted, any reason that is not denied is allowed.
+          description: Allowed payout reasons. With none, any reason that is not denied is allowed.
           items:
             type: string
           type: array
@@ -15516,7 +15557,7 @@ components:
           type: boolean
         sms_cover_max:
           $ref: "#/components/schemas/StoredMoney"
-          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+          description: Largest total that an owner can let one code cover, for payouts from the session that entered it. With none, a code confirms only the payouts that it was sent for.
         sms_cover_minutes_max:
           description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
           format: int64
@@ -15534,7 +15575,7 @@ components:
           type: integer
         sms_exempt_max:
           $ref: "#/components/schemas/StoredMoney"
-          description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
+          description: Largest amount that an owner can exempt from SMS verification. With none, no exemption is allowed.
         sms_exempt_phone_hours:
           description: How long the exemption and new covers are suspended after an account's phone number changes.
           format: int64
@@ -23902,7 +23943,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/owner:
     put:
-      description: Ends the former owner's login, tokens, second factor, webhooks and automated agents, and cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains, such as the shop's keys.
+      description: Ends the former owner's login, roles at the merchant, tokens, second factor, webhooks and automated agents, the tokens that they issued, and the merchant's API keys. Cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains.
       operationId: change-owner
       parameters:
         - description: Merchant ID
@@ -23922,6 +23963,13 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: Leave the merchant's API keys valid, because the platform holds them and the former owner has none
+          explode: false
+          in: query
+          name: keep_keys
+          schema:
+            description: Leave the merchant's API keys valid, because the platform holds them and the former owner has none
+            type: boolean
       requestBody:
         content:
           application/json:
@@ -27906,7 +27954,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/people:erase:
     post:
-      description: Affects this merchant only. Refused with ERASURE_HELD while the person has an open case or payout. Limits still apply if the person returns. If the request is interrupted, retry with the same Idempotency-Key to complete it.
+      description: Affects this merchant only. Refused with ERASURE_HELD while the person has an open case or payout, and without even_if_unpaid while they are unpaid. Limits still apply if the person returns. If the request is interrupted, retry with the same Idempotency-Key to complete it.
       operationId: erase-person
       parameters:
         - description: Merchant ID, or - for all merchants if the token is not restricted to one
@@ -27926,6 +27974,13 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: Erase a customer who is still unpaid. Those payouts can then only be closed
+          explode: false
+          in: query
+          name: even_if_unpaid
+          schema:
+            description: Erase a customer who is still unpaid. Those payouts can then only be closed
+            type: boolean
       requestBody:
         content:
           application/json:
@@ -28132,6 +28187,13 @@ paths:
             description: Pseudonym, as it appears in events and records
             maxLength: 64
             type: string
+        - description: Erase a customer who is still unpaid. Those payouts can then only be closed
+          explode: false
+          in: query
+          name: even_if_unpaid
+          schema:
+            description: Erase a customer who is still unpaid. Those payouts can then only be closed
+            type: boolean
       requestBody:
         content:
           application/json:
@@ -32987,7 +33049,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/webhooks/{webhook}:renew:
     post:
-      description: The new secret is returned only in this response. Both secrets sign deliveries for 24 hours.
+      description: The new secret is returned only in this response, and to a retry with the same Idempotency-Key, which changes nothing. Both secrets sign deliveries for 24 hours.
       operationId: renew-webhook
       parameters:
         - description: Merchant ID, or - for all merchants if the token is not restricted to one
@@ -33007,6 +33069,13 @@ paths:
             examples:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
+            type: string
+        - description: Makes a retry return the same secret
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: Makes a retry return the same secret
+            maxLength: 128
             type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
@@ -33576,7 +33645,7 @@ paths:
         - finance
         - processor
     put:
-      description: Send the policy as get-policy returns it, or as a policy file in YAML or JSON. An omitted protection gets its default, and the value none lifts one. An omission that would loosen the previous version is refused. The response lists the limits that end or get looser.
+      description: Send the policy as get-policy returns it, or as a policy file in YAML or JSON. An omitted key gets its default, and the value none lifts one. An omission that would loosen the previous version is refused. The response lists the limits that end or get looser.
       operationId: publish-policy
       parameters:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
@@ -33601,6 +33670,14 @@ paths:
           schema:
             description: Return loosened and notes without publishing
             type: boolean
+        - description: Change the limits of this merchant only, and put it under the policy. If other merchants have the policy or would get it, it is published as NAME-MERCHANT
+          explode: false
+          in: query
+          name: merchant
+          schema:
+            description: Change the limits of this merchant only, and put it under the policy. If other merchants have the policy or would get it, it is published as NAME-MERCHANT
+            maxLength: 128
+            type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
           name: If-Match
