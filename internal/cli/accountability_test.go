@@ -34,6 +34,7 @@ var accessCommands = []struct {
 	{"totp rm", "--merchant m1", domain.AccessFactorRemoved},
 	{"user invite", "auditor eve", domain.AccessInvited},
 	{"user rm", "auditor eve", domain.AccessRoleRemoved},
+	{"backup key", "$recovery", domain.AccessRecoveryKeyShown},
 }
 
 // commandsOutsideTheLog says why the other commands that open the data directory themselves need no
@@ -65,6 +66,7 @@ func TestEveryAccessCommandNamesTheOperator(t *testing.T) {
 		}
 		return out
 	}
+	values["recovery"] = filepath.Join(t.TempDir(), "recovery-key.json")
 	values["policy"] = filepath.Join(t.TempDir(), "policy.yaml")
 	if err := os.WriteFile(values["policy"], run("policy show --template"), 0o600); err != nil {
 		t.Fatal(err)

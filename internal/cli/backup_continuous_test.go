@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -25,14 +26,27 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
 
+// scrape reads /metrics, with a key from the moment that the ledger asks for one.
+func (s *running) scrape() []byte {
+	s.t.Helper()
+	get := func() (int, []byte) { return s.ask("", "GET", "/metrics", "", "", "Authorization", s.scraper) }
+	status, page := get()
+	if status == http.StatusUnauthorized {
+		key, _, _ := strings.Cut(s.verb(0, "token", "issue", "--subject", "prometheus", "--can", "read-metrics"), "\n")
+		s.scraper = "Bearer " + key
+		status, page = get()
+	}
+	if status != http.StatusOK {
+		s.t.Fatalf("/metrics answers %d: %s", status, page)
+	}
+	return page
+}
+
 // metricMatches waits until a line of /metrics matches.
 func (s *running) metricMatches(line string) {
 	s.t.Helper()
 	pattern := regexp.MustCompile("(?m)^" + line)
-	s.until(line, func() bool {
-		_, b := s.ask("", "GET", "/metrics", "", "")
-		return pattern.Match(b)
-	})
+	s.until(line, func() bool { return pattern.Match(s.scrape()) })
 }
 
 func (s *running) payOrder(order int) string {

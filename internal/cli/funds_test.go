@@ -99,7 +99,7 @@ func TestFundsCheck(t *testing.T) {
 	s := serveHome(t, h, "--nats", "off")
 	metrics := func(want, absent string) {
 		t.Helper()
-		_, page := s.ask("", "GET", "/metrics", "", "")
+		page := s.scrape()
 		if !strings.Contains(string(page), want+"\n") || strings.Contains(string(page), absent) {
 			t.Errorf("want %s and no %s in the metrics", want, absent)
 		}

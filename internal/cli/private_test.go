@@ -160,8 +160,7 @@ func TestNothingNamesAnybody(t *testing.T) {
 		_, out, errs := amends(t, 0, append(strings.Fields(words), "--home", string(home))...)
 		seen["amends "+words] = string(out) + string(errs)
 	}
-	_, metrics := s.ask("", "GET", "/metrics", "", "")
-	seen["metrics"] = string(metrics)
+	seen["metrics"] = string(s.scrape())
 	s.stop(syscall.SIGTERM)
 	seen["the log"], seen["traces"] = s.errs.String(), s.out.String()
 	if err := filepath.WalkDir(string(home), func(name string, e fs.DirEntry, err error) error {

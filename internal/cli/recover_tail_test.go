@@ -26,7 +26,7 @@ func TestRecoveryErrsOnTheSafeSide(t *testing.T) {
 	}
 	settings()
 	claim := regexp.MustCompile(`P[0-9A-Z]{20}`).FindString(l.run(0, "request", "--merchant", "m1", "--amount", "1.00", "--reason", "shipping"))
-	l.run(0, "user", "invite", "auditor", "eve")
+	l.run(0, "user", "invite", "auditor", "eve", "--merchant", "-")
 	l.run(0, "backup", l.path("sets"), "--with-secrets")
 	check(t, copyFolder(l.path("older"), filepath.Join(old, "log")))
 	tokens, s := l.owners(), l.serve()

@@ -71,7 +71,7 @@ func newBankedLedger(t *testing.T, credit string) *bankedLedger {
 	}))
 	t.Cleanup(front.Close)
 	l.addMerchants(credit, bankedMerchants...)
-	l.run(0, "rails", "add", "http", "--keep-top-ups", "--set", "address="+front.URL, "--set", "token=file:"+token)
+	l.run(0, "rails", "add", "http", "--merchant", "-", "--keep-top-ups", "--set", "address="+front.URL, "--set", "token=file:"+token)
 	return l
 }
 
@@ -181,10 +181,8 @@ func (l *bankedLedger) settled(s *running, tokens map[string]string) map[string]
 // metric is the value of a metric without labels; -1 if it is absent.
 func (l *bankedLedger) metric(s *running, name string) float64 {
 	l.t.Helper()
-	text, err := fetchText(s.url + "/metrics")
-	check(l.t, err)
 	value := -1.0
-	for line := range strings.Lines(text) {
+	for line := range strings.Lines(string(s.scrape())) {
 		if rest, ok := strings.CutPrefix(line, name+" "); ok {
 			_, err := fmt.Sscan(rest, &value)
 			check(l.t, err)

@@ -70,7 +70,7 @@ func TestRunbooks(t *testing.T) {
 		d := newDrill(t, server)
 		erased := ledger.PayoutOfKey("m1", "before-dump")
 		d.run(0, "erase", "--payout", erased, "--why", "request 1", "--confirm", "--merchant", "m1")
-		d.run(0, "notices", "add", "wecom", "--set", "address=file:"+d.write("robot", d.receiver))
+		d.run(0, "notices", "add", "wecom", "--merchant", "-", "--set", "address=file:"+d.write("robot", d.receiver))
 		for range 2 { // the first check may have begun before the dump
 			before := readGuideFile(t, filepath.Join(d.home, "history.json"))
 			d.service.until("the node has checked the database since the dump", func() bool {
@@ -180,7 +180,7 @@ func (d *drill) follow(heading string) {
 	for _, command := range slices.Concat(sections[i].blocks...) {
 		switch {
 		case strings.HasPrefix(command, "amends serve"):
-			d.stop, d.service = d.shell.start(command, d.shell.serving), &running{t: d.t, url: d.shell.url}
+			d.stop, d.service = d.shell.start(command, d.shell.serving), &running{t: d.t, home: datadir.Home(d.home), url: d.shell.url}
 		case command == "amends recover": // the drill loses a payout, so it passes what survived
 			d.shell.follow(command + " --payouts requests.csv")
 		case d.postgres != "" || !strings.HasPrefix(command, "pg_dump"):

@@ -71,6 +71,7 @@ type running struct {
 	out     output // what it writes on standard output
 	errs    output
 	stopped sync.Once
+	scraper string   // see scrape
 	alive   *os.File // if set, a pipe that the process and its children hold open
 }
 

@@ -94,7 +94,7 @@ func TestTelemetry(t *testing.T) {
 	s.addIdleConsumer()
 	var metrics []byte
 	s.until("a witness countersigns", func() bool {
-		_, metrics = s.ask("", "GET", "/metrics", "", "")
+		metrics = s.scrape()
 		return bytes.Contains(metrics, []byte("amends_witness_age_seconds{")) && bytes.Contains(metrics, []byte("amends_consumer_lag_events{"))
 	})
 	if exit := s.stop(syscall.SIGTERM); exit != problem.ExitOK {

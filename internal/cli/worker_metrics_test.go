@@ -19,7 +19,7 @@ import (
 
 // addIdleConsumer creates a durable consumer that reads nothing.
 func (s *running) addIdleConsumer() {
-	token, _, _ := strings.Cut(s.verb(problem.ExitOK, "token", "issue", "--role", "auditor", "--subject", "reports"), "\n")
+	token, _, _ := strings.Cut(s.verb(problem.ExitOK, "token", "issue", "--role", "auditor", "--subject", "reports", "--merchant", "-"), "\n")
 	conn, err := nats.Connect(s.events().String(), nats.Token(token), nats.Timeout(poll.Timeout))
 	check(s.t, err)
 	defer conn.Close()
@@ -39,7 +39,7 @@ func TestOperatorSeesWorkersAndConsumers(t *testing.T) {
 	h := shopHome(t)
 	fundedBank(t, h)
 	s := serveHome(t, h, "--nats-listen", "127.0.0.1:0")
-	token, _, _ := strings.Cut(s.verb(problem.ExitOK, "token", "issue", "--role", "processor", "--subject", "worker-1"), "\n")
+	token, _, _ := strings.Cut(s.verb(problem.ExitOK, "token", "issue", "--role", "processor", "--subject", "worker-1", "--merchant", "-"), "\n")
 	file := filepath.Join(t.TempDir(), "token")
 	check(t, os.WriteFile(file, []byte(token), 0o600))
 	worker := exec.Command("amends", "worker", "--home", string(h), "--rail", "http", "--nats", s.events().String(), "--token-file", file)

@@ -23,7 +23,9 @@ func TestWorkerGetsNewToken(t *testing.T) {
 		t.Skip("long: several processes")
 	}
 	t.Parallel()
-	s := serveHome(t, shopHome(t), "--nats-listen", "127.0.0.1:0", "--merchant", "m1")
+	selecting := filepath.Join(t.TempDir(), "amends.yaml")
+	check(t, os.WriteFile(selecting, []byte("merchant: m1\n"), 0o600))
+	s := serveHome(t, shopHome(t), "--nats-listen", "127.0.0.1:0", "--config", selecting)
 	if strings.Contains(s.errs.String(), "token issue --role platform --subject me --merchant") {
 		t.Errorf("the token that serve speaks of would be bound to a merchant: %s", &s.errs)
 	}

@@ -38,6 +38,9 @@ func (a *App) statementFetch() *cobra.Command {
 	f.BoolVar(&skip, "skip-reconciled", false, "do nothing if imported statements already cover the day and its payouts")
 	answerFlags(cmd, &accounts, &asIs)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
+		if file != "" && a.NamesOne() {
+			return problem.Usage("--file saves the rail's whole statement, and takes no --merchant: remove one of them")
+		}
 		biller, err := a.biller(rail)
 		if err != nil {
 			return err
