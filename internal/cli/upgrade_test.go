@@ -160,7 +160,7 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 		}
 		first("projections verify", func(t *testing.T, home string) { // which never builds a view, and says so
 			want := problem.ExitNotFound
-			if release == "0dde134d" { // no view has changed since
+			if release == "0dde134d" || release == "c153b44d" { // no view has changed since
 				want = problem.ExitOK
 			}
 			must(t, want, "projections", "verify", "--home", home)
