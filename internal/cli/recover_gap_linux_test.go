@@ -143,8 +143,11 @@ func TestNobodyIsPaidTwiceAfterAGap(t *testing.T) {
 				requireTexts(t, said, map[string]bool{"awaiting approval": true, "approve only if there is none": true})
 				s.run(0, "recover", "--merchant", "m1")
 			}
-			s.ask("other-amount", "older", "7.00", domain.Paid)
+			s.ask("other-amount", "older", "7.00", domain.AwaitingApproval) // no statement shows a transfer that is still pending
 			s.supplyOrder()
+			s.awaitUnchecked(true)
+			s.run(0, "recover", "--checked", "--merchant", "m1")
+			s.ask("checked", "older", "8.00", domain.Paid)
 			s.ask("same-amount", "older", "10.00", domain.Paid)
 			s.requirePayments(4)
 			s.awaitUnchecked(false)

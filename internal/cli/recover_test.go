@@ -337,6 +337,7 @@ func TestRecoveryOfALiveLedger(t *testing.T) {
 	accept(l.run(0, "user", "reset", login.Name))
 	_, err = anonymous.LogIn(t.Context(), login)
 	check(t, err)
+	l.run(0, "recover", "--checked")
 	_, err = l.request(m1, "new", "1.00")
 	check(t, err)
 	if n := l.requireBalanced(s, tokens); n != 5 || l.orders.Load() != orders+1 {

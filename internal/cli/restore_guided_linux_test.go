@@ -313,7 +313,7 @@ func TestGuidedRestoreFromAManualBackup(t *testing.T) {
 	s.bucket.SetDown(true)
 	p = inTerminal(t, "restore", "--home", older, "--merchant", "m1")
 	p.answer("y", "y")
-	requireTexts(t, p.exits(0), map[string]bool{"booked without an order": true, "statements are read": true})
+	requireTexts(t, p.exits(0), map[string]bool{"booked without an order": true, "statements are read": false, "recover --checked": true})
 }
 
 func TestDoctorAsksTheBucket(t *testing.T) {

@@ -69,6 +69,7 @@ func (s stockedShop) fill(path, example, receiver string) []string {
 		"BREAK", "D-"+s.order+"-B1", "F-1", "F-"+s.order, "TOKEN", s.token, "CODE", s.code, "ATTACHMENT", fmt.Sprintf("%x", sha256.Sum256([]byte(s.attachment()))), "WEBHOOK", s.webhook, "POLICY", "limits-"+s.order,
 		"refund-31", "refund-"+s.order, "bank-1001", "bank-"+s.order, "2026-12-01 2027-01-01", "2026-03-01 2026-03-03", "2026-12", "2026-03", ".xlsx", ".csv",
 		" --merchant shop1", "", " --merchant m1", "", " shop1", " "+s.id, "https://shop.example", receiver, "https://ledger.example", receiver,
+		"/mnt/backups/amends", "backups", "s3://backups/amends", "backups",
 	).Replace(example))[1:]
 }
 
@@ -259,7 +260,7 @@ func TestCommandsOfAShopLeaveOthersAlone(t *testing.T) {
 // ownExits are the exit codes of the commands whose examples need something that a stockedShop lacks.
 var ownExits = map[string]int{
 	"context step-up": problem.ExitUsage, "payouts void-tests": problem.ExitUsage, "payouts link": problem.ExitConflict,
-	"statement fetch": problem.ExitNotFound, "totp verify": problem.ExitNotFound, "totp confirm": problem.ExitRefused,
+	"restore": problem.ExitNotFound, "statement fetch": problem.ExitNotFound, "totp verify": problem.ExitNotFound, "totp confirm": problem.ExitRefused,
 	"merchant register": problem.ExitRefused, "resend": problem.ExitRefused, "service close": problem.ExitRefused,
 }
 

@@ -40,14 +40,14 @@ var Scopes = map[Scope][]string{
 		"wallet", "refund", "disputes", "attachments", "statement", "breaks", "export",
 		"audit authority", "audit bundle", "audit detect", "audit replay", "findings", "events", "reveal", "erase", "people",
 		"rails cancel", "rails sandbox next", "rails sandbox settle", "webhooks", "token ls", "token revoke",
-		"recover", "context add", "context step-up", "config show",
+		"recover", "restore", "context add", "context step-up", "config show",
 	},
 	OfShops: {"rails add", "notices add", "token issue", "user invite", "policy publish", "policy allowance"},
 	OfLedger: {
 		"user reset", "statement files", "statement download", "statement withdraw", "funds", "audit extends", "audit key", "audit page", "audit sample", "audit witness", "audit witnesses", "verify",
 		"rails ls", "rails test", "rails sandbox ls", "rails sandbox clear", "sms", "notices ls", "notices test", "mappings", "token check", "token keys",
 		"serve", "worker", "config check", "config push", "config reference", "config rm", "context ls", "context rm", "context select", "context show",
-		"doctor", "fsck", "backup", "restore", "history", "anew", "store", "projections", "clock", "bench", "demo", "backfill", "simulate", "man", "version",
+		"doctor", "fsck", "backup", "history", "anew", "store", "projections", "clock", "bench", "demo", "backfill", "simulate", "man", "version",
 	},
 }
 

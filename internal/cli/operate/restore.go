@@ -40,7 +40,8 @@ func (a *App) RestoreCommand(resume func(context.Context) error) *cobra.Command 
 		Use: "restore [DEST]", Short: "Restore a ledger from a backup", Args: cobra.MaximumNArgs(1),
 		Long: "Restore a ledger from a backup.\n\n" +
 			"Without arguments, in a terminal, restore asks for the recovery key and whatever else it needs, restores\n" +
-			"into the data directory, books lost payments and resumes the ledger. Run it again if it was interrupted.\n\n" +
+			"into the data directory, books lost payments and resumes the ledger. Run it again if it was interrupted.\n" +
+			"The whole ledger is restored: --merchant only names the merchant of lost payments, as for amends recover.\n\n" +
 			"Otherwise it restores the newest backup in DEST, or the one named by --at, into --home. Every file\n" +
 			"is verified against its hash, and the log against its checkpoint. Derived data is rebuilt when the\n" +
 			"ledger is next opened. An existing ledger is never overwritten: the directory may contain only\n" +
