@@ -55,17 +55,33 @@ func TestStandardReachesMerchantsThatNamedNoPolicy(t *testing.T) {
 	t.Parallel()
 	w := newWorldWith(t, lazyRoutes)
 	w.must(asPlatform, "PUT", m1, registration("CNY", ""))
-	w.must(asPlatform, "PUT", "/v1/merchants/early", registration("USD", "")) // before standard has a currency
+	w.fails(w.send(asPlatform, "PUT", "/v1/merchants/early", registration("USD", "")), 400, "INVALID_REQUEST") // standard has no currency yet
 	w.openOwn("m1", "CNY")
 	w.openOwn("late", "USD")
 	w.fails(w.send(asPlatform, "PUT", "/v1/policies/builtin-CNY", maximumOf("20.00")), 400, "INVALID_REQUEST")
 	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("20.00"))
 	w.openOwn("m2", "CNY")
-	for id, want := range map[string]string{"m1": "standard 20.00", "m2": "standard 20.00", "early": "builtin-USD 200.00", "late": "builtin-USD 200.00"} {
+	for id, want := range map[string]string{"m1": "standard 20.00", "m2": "standard 20.00", "late": "builtin-USD 200.00"} {
 		w.wantMaximum(id, want)
 	}
 	w.fails(w.send(asPlatform, "PUT", "/v1/merchants/m3", registration("USD", "")), 400, "INVALID_REQUEST")
 	w.fails(w.send(asPlatform, "PATCH", "/v1/merchants/late", `{"policy":"standard"}`), 400, "INVALID_REQUEST")
+}
+
+func TestMerchantsOnTheBuiltinPolicyDoNotDrawNewOnes(t *testing.T) {
+	t.Parallel()
+	w, named := newWorldWith(t, lazyRoutes), registration("CNY", "")
+	named["profile"].(map[string]any)["policy"] = "builtin-CNY"
+	w.must(asPlatform, "PUT", m1, named)
+	w.must("owner:m1:boss", "PUT", m1+"/service", types.ServiceOpen{Agreement: "1.1"})
+	w.openOwn("m2", "CNY")
+	w.fails(w.send(asPlatform, "PUT", "/v1/policies/builtin-CNY", maximumOf("30.00")), 400, "INVALID_REQUEST")
+	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("20.00"))
+	w.must(asPlatform, "PUT", "/v1/policies/builtin-CNY", maximumOf("30.00"))
+	w.openOwn("m3", "CNY")
+	for id, want := range map[string]string{"m1": "builtin-CNY 30.00", "m2": "standard 20.00", "m3": "standard 20.00"} {
+		w.wantMaximum(id, want)
+	}
 }
 
 func TestPolicyForOneMerchantReachesNoOther(t *testing.T) {
@@ -75,10 +91,13 @@ func TestPolicyForOneMerchantReachesNoOther(t *testing.T) {
 		return w.send(asPlatform, "PUT", "/v1/policies/"+name+"?merchant="+merchant, maximumOf(amount), more...)
 	}
 	w.openOwn("m1", "CNY")
-	w.want(publish("standard", "m1", "100.00"), 200, nil)
-	w.wantMaximum("m1", "standard 100.00") // the only merchant needs no copy
-
+	w.want(publish("standard", "m1", "150.00"), 200, nil)
 	w.openOwn("m2", "CNY")
+	w.wantMaximum("m1", "standard-m1 150.00")
+	w.wantMaximum("m2", "standard 200.00") // although m1 was the only merchant then
+
+	w.must(asPlatform, "PATCH", m1, `{"policy":"standard"}`)
+	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("100.00"))
 	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard?merchant=m1&dry_run=true", maximumOf("900.00")), 200, nil)
 	w.wantMaximum("m1", "standard 100.00")
 	var changed types.Changed

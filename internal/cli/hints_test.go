@@ -121,3 +121,14 @@ func untypable(words []string) string {
 	}
 	return ""
 }
+
+func TestHintsDoNotDecideForASelectedMerchant(t *testing.T) {
+	selected := &call.Call{Merchant: "toys"}
+	for line, want := range map[string]string{
+		"agent ls": "amends agent ls --merchant toys", "recover --resume": "amends recover --resume", "rails add": "amends rails add",
+	} {
+		if got := selected.Hint(line); got != want {
+			t.Errorf("the hint is %q, want %q", got, want)
+		}
+	}
+}

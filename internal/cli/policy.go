@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/cli/print"
 	"github.com/amends-ledger/amends/internal/config/datadir"
 	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/internal/storage/namedfile"
 )
@@ -71,11 +72,15 @@ func (a *app) policyShow() *cobra.Command {
 				return a.printPolicy(slices.MinFunc(append(all.Policies, types.PolicyVersion{}), func(x, y types.PolicyVersion) int {
 					return y.Version - x.Version
 				}), err)
-			case a.Merchant != "" || !s.Own:
+			case a.Merchant != call.AllMerchants && (a.Merchant != "" || !s.Own):
 				if err := s.AtNamed(ctx); err != nil {
 					return err
 				}
-				p, err := s.Policy(ctx, s.Profile.Profile.Policy)
+				m, err := s.ThisMerchant.Get(ctx)
+				if client.IsNotFound(err) {
+					return err
+				}
+				p, err := s.Policy(ctx, m.Profile.Policy)
 				if err != nil { // it is not published, or this key cannot read it
 					p, err = s.ThisMerchant.Policy(ctx)
 				}
@@ -280,11 +285,11 @@ func (a *app) policyPublish() *cobra.Command {
 func (a *app) publication(ctx context.Context, s *call.Session, name string, document []byte, limits domain.Policy) (call.Command, error) {
 	merchant, err := a.Meant(ctx, func(ctx context.Context) (bool, error) {
 		found, err := s.Policy(ctx, name)
-		if client.IsNotFound(err) {
-			return false, nil
-		}
 		if was, unreadable := policy.ReadJSON(found.Policy); err == nil && unreadable == nil && policy.Diff("en", was, limits) == nil {
 			return false, nil
+		}
+		if name == policy.TemplateName || defaults.IsBuiltin(name) { // it also reaches merchants that come later
+			return s.HasSeveral(ctx)
 		}
 		return s.Shares(name)(ctx)
 	})

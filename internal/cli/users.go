@@ -35,15 +35,13 @@ func (a *app) dialUsers(ctx context.Context, fn func(context.Context, *call.Sess
 	return a.Dial(ctx, call.Needs{}, fn)
 }
 
-// merchantOfRole returns the merchant that a role is at; "" for all. several is as for call.Call.Meant.
-func (a *app) merchantOfRole(ctx context.Context, s *call.Session, role string, several func(context.Context) (bool, error)) (string, error) {
-	switch domain.Role(role) {
-	case domain.RoleOwner, domain.RoleAgent:
+// merchantOfRole returns the merchant that a role is at; "" for all. saysAll is as for call.Call.Granted.
+func (a *app) merchantOfRole(ctx context.Context, s *call.Session, role string, saysAll bool) (string, error) {
+	r := domain.Role(role)
+	if r == domain.RoleOwner || r == domain.RoleAgent {
 		return s.Named(ctx)
-	case domain.RolePlatform:
-		several = call.SaysAll
 	}
-	return a.Meant(ctx, several)
+	return a.Granted(ctx, saysAll || r == domain.RolePlatform, s.HasSeveral)
 }
 
 // linkFacts is an invitation as scripts read it.
@@ -105,7 +103,7 @@ func (a *app) userInvite() *cobra.Command {
 		} else if invite.Role != string(domain.RoleOwner) {
 			return types.Invitation{}, problem.Usage("ACCOUNT is required for the role %s", problem.OneLine(invite.Role))
 		}
-		merchant, err := a.merchantOfRole(ctx, s, invite.Role, s.HasSeveral)
+		merchant, err := a.merchantOfRole(ctx, s, invite.Role, false)
 		switch {
 		case err != nil:
 			return types.Invitation{}, err
@@ -163,7 +161,7 @@ func (a *app) userRemove() *cobra.Command {
 		Use: "rm ROLE ACCOUNT", Short: "Remove a role from its login and revoke its tokens", Args: cobra.ExactArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.dialUsers(cmd.Context(), func(ctx context.Context, s *call.Session) error {
-				merchant, err := a.merchantOfRole(ctx, s, args[0], call.SaysAll)
+				merchant, err := a.merchantOfRole(ctx, s, args[0], true)
 				if err != nil {
 					return err
 				}

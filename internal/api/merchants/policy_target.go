@@ -16,8 +16,8 @@ import (
 // targetOf returns the name under which a publication reaches the merchants that it is meant for and no others, and
 // the policy that those have now.
 func (s *Handlers) targetOf(ctx context.Context, in publication, p *domain.Policy) (name, replaces string, _ error) {
-	isNewBuiltin := defaults.IsBuiltin(in.name) && !s.isPublished(in.name)
-	if in.merchant == "" && !isNewBuiltin {
+	isFirstEdit := defaults.IsBuiltin(in.name) && !s.isEdited(in.name)
+	if in.merchant == "" && !isFirstEdit {
 		return in.name, in.name, nil
 	}
 	all, err := s.policyUsers(ctx)
@@ -25,7 +25,7 @@ func (s *Handlers) targetOf(ctx context.Context, in publication, p *domain.Polic
 		return "", "", err
 	}
 	if in.merchant == "" {
-		return in.name, in.name, s.checkNewBuiltin(in.name, all)
+		return in.name, in.name, s.checkBuiltinReaches(in.name, all)
 	}
 	i := slices.IndexFunc(all, func(u policyuse.User) bool { return u.Merchant == in.merchant })
 	if i < 0 {
@@ -39,7 +39,7 @@ func (s *Handlers) targetOf(ctx context.Context, in publication, p *domain.Polic
 	}
 	name = in.name
 	isForNewMerchants := name == policy.TemplateName || defaults.IsBuiltin(name)
-	if reachesOthers(name) || isForNewMerchants && len(all) > 1 {
+	if reachesOthers(name) || isForNewMerchants {
 		name += "-" + in.merchant
 	}
 	if reachesOthers(name) {
@@ -59,13 +59,13 @@ func (s *Handlers) policyUsers(ctx context.Context) ([]policyuse.User, error) {
 	return policyuse.All(ctx, s.Views)
 }
 
-// checkNewBuiltin refuses limits that are meant for the merchants without a policy of their own, and would miss them.
-func (s *Handlers) checkNewBuiltin(name string, all []policyuse.User) error {
+// checkBuiltinReaches refuses limits that are meant for the merchants without a policy of their own, and would miss them.
+func (s *Handlers) checkBuiltinReaches(name string, all []policyuse.User) error {
 	wouldMiss := func(u policyuse.User) bool {
 		return u.Policy == policy.TemplateName && defaults.BuiltinName(domain.Currency(u.Currency)) == name
 	}
-	if !s.isOwn(policy.TemplateName) && slices.ContainsFunc(all, wouldMiss) {
-		return route.BadRequest("body.name", "merchants that were registered without a policy have standard, and none has "+name+"; publish it as standard")
+	if !s.isEdited(policy.TemplateName) && slices.ContainsFunc(all, wouldMiss) {
+		return route.BadRequest("body.name", "merchants that were registered without a policy have standard, which "+name+" would miss; publish the limits as standard first")
 	}
 	return nil
 }

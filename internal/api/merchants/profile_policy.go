@@ -35,43 +35,29 @@ func (s *Handlers) choosePolicy(ctx context.Context, place, name string, c domai
 	refuse := func(why string) (string, error) {
 		choices := slices.DeleteFunc(fitting, func(name string) bool { return defaults.IsBuiltin(name) || provisional.IsPolicy(name) })
 		choices = append(choices[:min(len(choices), policiesNamed)], defaults.BuiltinName(c))
-		return "", route.BadRequest(place, why+" name one of "+strings.Join(choices, ", "))
+		return "", route.BadRequest(place, why+" set policy (--policy) to one of "+strings.Join(choices, ", "))
 	}
-	const standard = policy.TemplateName
+	standard, builtin := policy.TemplateName, defaults.BuiltinName(c)
 	switch {
 	case slices.Contains(fitting, name):
 		return name, nil
 	case slices.Contains(all, name):
 		return refuse("the policy " + name + " is not in " + string(c) + ";")
-	case name == standard && isNew && len(own) == 0:
-		if first, err := s.firstCurrency(ctx); err != nil || first == "" || first == c {
-			return name, err
-		}
-		return refuse("the policy standard will be in the currency of the first merchant; publish another, or")
-	case name != "":
+	case name != "" && (name != standard || !isNew || len(own) > 0):
 		return refuse("no policy " + name + " is published; publish it first, or")
-	case slices.Contains(own, standard) && slices.Contains(fitting, standard):
+	case name == "" && s.isEdited(builtin) && !s.isEdited(standard): // the platform keeps its limits there
+		return builtin, nil
+	case slices.Contains(fitting, standard):
 		return standard, nil
 	case len(own) > 0:
-		return refuse("is required, because the platform has published its own;")
-	}
-	return s.defaultPolicy(ctx, c)
-}
-
-// defaultPolicy is that of a new merchant on a ledger whose platform has published none of its own.
-func (s *Handlers) defaultPolicy(ctx context.Context, c domain.Currency) (string, error) {
-	standard, builtin := policy.TemplateName, defaults.BuiltinName(c)
-	if s.fits(standard, c) {
-		return standard, nil
-	}
-	if s.isPublished(standard) || s.isPublished(builtin) {
+		return refuse("the merchant needs a policy, because the platform has published its own;")
+	case s.isPublished(standard):
 		return builtin, nil
 	}
-	first, err := s.firstCurrency(ctx)
-	if first != "" && first != c { // standard will be in that one
-		return builtin, err
+	if first, err := s.firstCurrency(ctx); err != nil || first == "" || first == c {
+		return standard, err
 	}
-	return standard, err
+	return refuse("the merchant needs a policy, because standard will be in the currency of the first merchant;")
 }
 
 // firstCurrency is that of the ledger's first merchant, or "" if it has none. It reads the log, because a new
@@ -100,11 +86,16 @@ func (s *Handlers) fits(name string, c domain.Currency) bool {
 	return published && (currency == "" || currency == c)
 }
 
-// isOwn reports whether a policy is published, and is the platform's own work.
-func (s *Handlers) isOwn(name string) bool {
+// isEdited reports whether a policy is published, and differs from the built-in one.
+func (s *Handlers) isEdited(name string) bool {
 	p, published := s.Ledger.Policy(name)
-	if name == policy.TemplateName && published {
-		return policy.Diff("en", defaults.BuiltinPolicy(defaults.CurrencyOf(&p.Policy)), p.Policy) != nil
+	return published && policy.Diff("en", defaults.BuiltinPolicy(defaults.CurrencyOf(&p.Policy)), p.Policy) != nil
+}
+
+// isOwn reports whether a policy that is published is the platform's own work.
+func (s *Handlers) isOwn(name string) bool {
+	if name == policy.TemplateName {
+		return s.isEdited(name)
 	}
-	return published && !defaults.IsBuiltin(name) && !provisional.IsPolicy(name)
+	return !defaults.IsBuiltin(name) && !provisional.IsPolicy(name)
 }

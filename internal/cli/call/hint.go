@@ -11,7 +11,9 @@ import (
 func (c *Call) Hint(parts ...string) string {
 	line := "amends " + strings.Join(parts, " ")
 	isImplied := c.server != nil && c.Merchant == c.server.Merchant
-	if c.Merchant != "" && !isImplied && ScopeOf(strings.Join(parts, " ")) != OfLedger {
+	scope := ScopeOf(strings.Join(parts, " "))
+	isDecision := scope == OfShops || strings.HasPrefix(line, "amends recover") // there, a selected merchant would be a guess
+	if c.Merchant != "" && !isImplied && scope != OfLedger && (!isDecision || c.Given("merchant")) {
 		line += " --merchant " + problem.Quoted(c.Merchant)
 	}
 	if c.server != nil && c.Given("context") {

@@ -87,8 +87,17 @@ func (c *Call) Meant(ctx context.Context, several func(context.Context) (bool, e
 	return "", nil
 }
 
-// SaysAll is the question of Meant for a command that covers all merchants by its own words.
-func SaysAll(context.Context) (bool, error) { return false, nil }
+// Granted is Meant for access. Whoever has selected the only merchant grants access to it, and not to later ones.
+// saysAll is for a command that covers all merchants by its own words.
+func (c *Call) Granted(ctx context.Context, saysAll bool, several func(context.Context) (bool, error)) (string, error) {
+	if saysAll {
+		return c.Meant(ctx, func(context.Context) (bool, error) { return false, nil })
+	}
+	if _, err := c.Meant(ctx, several); err != nil || c.Merchant == AllMerchants {
+		return "", err
+	}
+	return c.Merchant, nil
+}
 
 // HasSeveral reports whether the ledger has several merchants. It is false for a caller who cannot list them, whose
 // credential is limited to one.

@@ -84,7 +84,7 @@ func (a *App) checkTakeover(ctx context.Context, c *connection.Connection) error
 	// The operator may be repairing a ledger whose log cannot be read. The node checks again when it opens.
 	err = left.Check(c.Merchants, c.KeepTopUps)
 	if topUps, is := errors.AsType[live.TopUpsLeft](err); is {
-		return errors.New(topUps.Cause() + ": reverse the top-ups with amends wallet reverse, or add --keep-top-ups if they are real")
+		return errors.New(topUps.Cause() + ": " + live.ReverseTests + ", or add --keep-top-ups if they are real")
 	}
 	return err
 }

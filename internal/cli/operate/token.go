@@ -97,10 +97,7 @@ func (a *App) tokenIssue() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		ctx, cancel := a.Bounded(cmd.Context())
 		defer cancel()
-		several := a.HomeHasSeveral
-		if role == string(domain.RolePlatform) || can == "read-metrics" { // the metrics are the whole ledger's
-			several = call.SaysAll
-		}
+		saysAll := role == string(domain.RolePlatform) || can == "read-metrics" // the metrics are the whole ledger's
 		if can != "" {
 			role = cmp.Or(role, string(domain.RolePlatform))
 			if !f.Changed("ttl") {
@@ -122,7 +119,7 @@ func (a *App) tokenIssue() *cobra.Command {
 			return problem.Usage("--can: %v", err)
 		}
 		if !within {
-			if g.Merchant, err = a.Meant(ctx, several); err != nil {
+			if g.Merchant, err = a.Granted(ctx, saysAll, a.HomeHasSeveral); err != nil {
 				return err
 			}
 		}
@@ -297,6 +294,14 @@ func (a *App) tokenRevoke() *cobra.Command {
 		ofAnother := func(t identity.Listed) bool { return t.Merchant != merchant && slices.Contains(ids, t.ID) }
 		if i := slices.IndexFunc(before, ofAnother); merchant != "" && i >= 0 {
 			return problem.Usage("token %s is not limited to merchant %s: revoke it without --merchant", before[i].ID, problem.OneLine(merchant))
+		}
+		// Two merchants can each have an amy.
+		isNamesake := func(t identity.Listed) bool {
+			return t.State == "live" && t.Subject == subject && t.Merchant != "" && t.Merchant != a.Merchant
+		}
+		if i := slices.IndexFunc(before, isNamesake); a.Merchant != "" && !a.Given("merchant") && i >= 0 {
+			return problem.Usage("%s also has a token in merchant %s: pass --merchant ID for one merchant, or --merchant %s for all",
+				problem.OneLine(subject), problem.OneLine(before[i].Merchant), call.AllMerchants)
 		}
 		defer a.noteRemaining(ctx, ring, before)
 		if len(ids) == 0 {

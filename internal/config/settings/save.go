@@ -77,6 +77,8 @@ func (ch Change) check(c, old *connection.Connection, others []connection.Connec
 		return errors.New("invalid name: use lowercase letters, digits and hyphens")
 	case old != nil && !ch.Replace && ch.Console:
 		return fmt.Errorf("the name %s is in use: choose another", c.Name)
+	case old != nil && !ch.Replace && g.Several:
+		return fmt.Errorf("the connection %s already exists: give a further one its own --name, or edit %s", old.Name, old.File)
 	case old != nil && !ch.Replace:
 		return fmt.Errorf("the connection already exists: edit %s, or remove it with amends config rm", old.File)
 	}

@@ -114,7 +114,9 @@ func (s *survey) repair(stored *storedPolicy, c domain.Currency) domain.Policy {
 		add("closed_wallet_stops", !p.WalletRequired)
 	}
 	add("order_percent_max", true, domain.RuleOrderAmountExceeded)
-	add("duplicate_minutes", true, domain.RuleDuplicateSuspected)
+	// Its rule also guards payouts that are under way or in doubt, and listing it would let an approval pass those.
+	// The requester lifts the refusal by naming the earlier payout.
+	add("duplicate_minutes", true)
 	return p
 }
 

@@ -125,8 +125,8 @@ func TestAddedLimitsAskForAnApproval(t *testing.T) {
 	t.Parallel()
 	firm := domain.Policy{DuplicateMinutes: 5, AmountMax: &domain.Money{Minor: 100, Currency: "CNY"}}
 	for want, p := range map[string]domain.Policy{
-		"[AMOUNT_ABOVE_MAX ORDER_AMOUNT_EXCEEDED DUPLICATE_SUSPECTED]": {},
-		"[ORDER_AMOUNT_EXCEEDED]":                                      firm,
+		"[AMOUNT_ABOVE_MAX ORDER_AMOUNT_EXCEEDED]": {},
+		"[ORDER_AMOUNT_EXCEEDED]":                  firm,
 	} {
 		plan := history{published(1, p), registered("m1", "CNY", "p")}.plan(t)
 		if got := fmt.Sprint(plan.Policies[0].Next.ApprovalRules); got != want {

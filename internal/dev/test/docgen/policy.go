@@ -36,7 +36,7 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 	p.paragraph("A merchant that is registered without a policy gets `standard`. If nobody has published that when its first merchant opens the service, Amends publishes the built-in policy under that name: " +
 		"the defaults below, with agreement " + domain.DefaultAgreement + ". To change it, edit the output of `amends policy show standard` and publish that. " +
 		"`PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
-	p.paragraph("The built-in policy of each currency also has a name of its own, such as `builtin-USD`. A merchant gets that instead if `standard` is in another currency, or if the ledger uses that name and has no `standard`. " +
+	p.paragraph("The built-in policy of each currency also has a name of its own, such as `builtin-USD`. A merchant gets that instead if `standard` is in another currency, or if the platform has changed that policy and not `standard`. " +
 		"Once the platform has published policies, and no `standard` in the merchant's currency is among them, a registration must name its policy.")
 	p.paragraph("All default maximums, and suggested quotas, are 10, 100 or 1,000 times as high in currencies with small units, such as JPY, KRW and VND. They are otherwise not converted: review them. Only CNY has default labels.")
 	section := ""
