@@ -26,7 +26,7 @@ type paid = evidence.Payout
 func samplePayouts(b *testing.B, r *bench.Rig, events, merchants int) (some []paid) {
 	b.Helper()
 	const batch = 500
-	p := bench.NewPayouts(r, bench.Many, merchants, 1)
+	p := bench.NewPayouts(r, merchants, 1)
 	processor := domain.Actor{Role: domain.RoleProcessor}
 	every := max(1, events/4/batch/100)
 	for n := range events / 4 / batch {

@@ -24,11 +24,7 @@ func lifecycles(tb testing.TB, dir string, n, merchants int) {
 		tb.Fatal(err)
 	}
 	defer r.Close()
-	spread := bench.Many
-	if merchants == 1 {
-		spread = bench.Hot
-	}
-	p := bench.NewPayouts(r, spread, merchants, 1)
+	p := bench.NewPayouts(r, merchants, 1)
 	const batch = 500
 	processor := domain.Actor{Role: domain.RoleProcessor}
 	for done := 0; done < n; done += batch {

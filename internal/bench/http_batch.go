@@ -14,18 +14,6 @@ type batchLoad struct {
 	heads [][]byte
 }
 
-func newBatchLoad(rig *HTTPRig, conns, rows int) (*batchLoad, error) {
-	l, err := rig.load(conns)
-	if err != nil {
-		return nil, err
-	}
-	b := &batchLoad{httpLoad: l, rows: rows}
-	for i := range rig.agents {
-		b.heads = append(b.heads, payoutHead(":batch", rig.Token, MerchantName(0), AgentName(i)))
-	}
-	return b, nil
-}
-
 // do sends one batch and looks at the answer to each row; it is a function for Run.
 func (l *batchLoad) do(caller, _ int) error {
 	first := l.next.Add(int64(l.rows)) - int64(l.rows)

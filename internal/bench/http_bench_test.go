@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/server/tune"
 )
 
-// BenchmarkHTTP is for profiles of what http_64 and http_batch measure. The client is
+// BenchmarkHTTP is for profiles of what http_64 measures. The client is
 // in the figures, and the process is tuned as amends serve is, but for the processors:
 // let -cpu be two more than there are.
 func BenchmarkHTTP(b *testing.B) {
@@ -26,7 +26,7 @@ func BenchmarkHTTP(b *testing.B) {
 			b.Fatal(err)
 		}
 		defer load.close()
-		repeat(b, httpConnections, 1, load.do)
+		repeat(b, httpConnections, load.do)
 	})
 	b.Run("payouts", func(b *testing.B) {
 		load, err := benchRig(b).load(httpConnections)
@@ -34,21 +34,13 @@ func BenchmarkHTTP(b *testing.B) {
 			b.Fatal(err)
 		}
 		defer load.close()
-		repeat(b, httpConnections, 1, load.do)
-	})
-	b.Run("batch", func(b *testing.B) {
-		load, err := newBatchLoad(benchRig(b), batchConnections, batchRowsOfOne)
-		if err != nil {
-			b.Fatal(err)
-		}
-		defer load.close()
-		repeat(b, batchConnections, batchRowsOfOne, load.do)
+		repeat(b, httpConnections, load.do)
 	})
 }
 
 func benchRig(b *testing.B) *HTTPRig {
 	b.Helper()
-	rig, err := OpenHTTPRig(b.Context(), HTTPRigOptions{RigOptions: RigOptions{Dir: filepath.Join(b.TempDir(), "ledger"), Merchants: 1}})
+	rig, err := OpenHTTPRig(b.Context(), RigOptions{Dir: filepath.Join(b.TempDir(), "ledger"), Merchants: 1})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -60,8 +52,8 @@ func benchRig(b *testing.B) *HTTPRig {
 	return rig
 }
 
-// repeat lets callers do b.N payouts, so many with each call.
-func repeat(b *testing.B, callers, each int, do func(caller, call int) error) {
+// repeat lets callers do b.N payouts.
+func repeat(b *testing.B, callers int, do func(caller, call int) error) {
 	b.Helper()
 	var next atomic.Int64
 	var all sync.WaitGroup
@@ -71,7 +63,7 @@ func repeat(b *testing.B, callers, each int, do func(caller, call int) error) {
 	cpu := CPUTime()
 	for c := range callers {
 		all.Go(func() {
-			for call := 0; next.Add(int64(each)) <= int64(b.N+each-1); call++ {
+			for call := 0; next.Add(1) <= int64(b.N); call++ {
 				if err := do(c, call); err != nil {
 					b.Error(err)
 					return

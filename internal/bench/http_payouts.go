@@ -64,19 +64,14 @@ func (l *httpLoad) close() { l.conns.close() }
 
 // do asks for one payout; it is a function for Run.
 func (l *httpLoad) do(caller, _ int) error {
-	status, answer, err := l.ask(caller)
+	n, b := l.next.Add(1)-1, &l.bufs[caller]
+	b.key = strconv.AppendInt(append(b.key[:0], l.run...), n, 36)
+	b.body = l.appendPayout(b.body[:0], n, b.key)
+	status, answer, err := l.conns[caller].post(l.heads[n%int64(len(l.heads))], b.key, b.body)
 	if err == nil && status != http.StatusCreated {
 		err = fmt.Errorf("payout request returned HTTP %d: %s", status, answer)
 	}
 	return err
-}
-
-// ask asks for one payout and takes any answer.
-func (l *httpLoad) ask(caller int) (status int, answer []byte, err error) {
-	n, b := l.next.Add(1)-1, &l.bufs[caller]
-	b.key = strconv.AppendInt(append(b.key[:0], l.run...), n, 36)
-	b.body = l.appendPayout(b.body[:0], n, b.key)
-	return l.conns[caller].post(l.heads[n%int64(len(l.heads))], b.key, b.body)
 }
 
 // customersBetween is how many customers are new between two payouts of one: more than

@@ -23,7 +23,7 @@ import (
 // log, key index, snapshots, vault, order facts and token ring are files, and its
 // handler is the one that amends serve has, middleware, gate and rate limits
 // included. The rates are high, so that they are counted and never met. The views
-// are not followed: what that costs is a row of its own.
+// are not followed: the service's rows include them.
 type HTTPRig struct {
 	*Rig
 	Token  string // of a platform, which acts for the agents
@@ -39,16 +39,10 @@ const headerTimeout = 10 * time.Minute
 // unmet is a rate that is kept and that no caller here reaches.
 var unmet = limit.Rate{Count: 1_000_000_000, Per: time.Second, Burst: 1_000_000_000}
 
-// HTTPRigOptions say where a rig lives and what bounds it.
-type HTTPRigOptions struct {
-	RigOptions
-	Gate *limit.Gate // nil: the default of amends serve
-}
-
 // OpenHTTPRig makes a ledger in an empty directory of the operating system, as
 // OpenRig does, and serves it.
-func OpenHTTPRig(ctx context.Context, o HTTPRigOptions) (*HTTPRig, error) {
-	inner, err := OpenRig(ctx, o.RigOptions)
+func OpenHTTPRig(ctx context.Context, o RigOptions) (*HTTPRig, error) {
+	inner, err := OpenRig(ctx, o)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +53,7 @@ func OpenHTTPRig(ctx context.Context, o HTTPRigOptions) (*HTTPRig, error) {
 	return r, nil
 }
 
-func (r *HTTPRig) serve(ctx context.Context, o HTTPRigOptions) (err error) {
+func (r *HTTPRig) serve(ctx context.Context, o RigOptions) (err error) {
 	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
 		return err
 	}
@@ -89,14 +83,11 @@ func (r *HTTPRig) serve(ctx context.Context, o HTTPRigOptions) (err error) {
 	if err != nil {
 		return err
 	}
-	if o.Gate == nil {
-		o.Gate = limit.NewGate(0, 0, 0)
-	}
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
 	server := api.New(api.Options{
 		Ledger: r.Ledger, Store: r.Store, Views: r.views, Runner: runner, Vault: r.vault, Orders: table, Tokens: tokens,
 		Limits: limit.New(limit.Config{Person: unmet, System: unmet, Merchant: unmet, Routes: limit.Defaults.Routes, Failed: limit.Defaults.Failed}),
-		Gate:   o.Gate, Log: log, Version: "measured",
+		Gate:   limit.NewGate(0, 0, 0), Log: log, Version: "measured",
 	})
 	r.server, err = serveHTTP(&http.Server{Handler: server, ReadHeaderTimeout: headerTimeout, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelInfo)})
 	return err

@@ -9,38 +9,15 @@ import (
 
 // Performance goals for HTTP.
 const (
-	goalHTTP      = 0.7     // of L2, at 64 connections
-	goalHTTPCPU   = 100     // microseconds a payout
-	goalHTTPBatch = 100_000 // rows a second
-	// goalOverload: what is answered under overload, by what is at 64 connections.
-	// Nine of ten callers are turned away meanwhile, and that is not free.
-	goalOverload = 0.5
+	goalHTTP    = 0.7 // of L2, at 64 connections
+	goalHTTPCPU = 100 // microseconds a payout
 )
 
 const (
 	httpConnections = 64
-	// batchConnections send a full batch each: some are read while one is decided
-	// and others wait for the disk.
-	batchConnections = 8
-	batchRowsOfOne   = 1_000
 	// httpWarmUp is long enough for every connection to be answered some times.
 	httpWarmUp = 300 * time.Millisecond
 )
-
-// httpMeasurements are the rows of the service.
-func httpMeasurements() []Measurement {
-	return []Measurement{
-		{
-			Name: "http", Budget: 6 * time.Second, Measure: measureHTTP,
-			Rows: []string{"http_64", "http_cpu_us"},
-		},
-		{Name: "batches", Budget: 2 * time.Second, Measure: measureBatch, Rows: []string{"http_batch"}},
-		{
-			Name: "overload", Budget: 6 * time.Second, Measure: measureOverload,
-			Rows: []string{"http_overload", "http_overload_p99_ms"},
-		},
-	}
-}
 
 // httpAtWork is what the rows of HTTP share.
 type httpAtWork struct {
@@ -56,7 +33,7 @@ func measureHTTP(ctx context.Context, e *Env) (rows []Row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if w.rig, err = OpenHTTPRig(ctx, HTTPRigOptions{RigOptions: RigOptions{Dir: dir, Merchants: 1}}); err != nil {
+	if w.rig, err = OpenHTTPRig(ctx, RigOptions{Dir: dir, Merchants: 1}); err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, w.rig.Close()) }()
@@ -82,7 +59,7 @@ func (w *httpAtWork) pair(i int, ours, other *httpLoad) (mine, theirs Result, er
 
 // single measures single payouts against L2.
 func (w *httpAtWork) single(ctx context.Context) ([]Row, error) {
-	bytes, err := NewPayouts(w.rig.Rig, Hot, 1, 1).Bytes(ctx)
+	bytes, err := NewPayouts(w.rig.Rig, 1, 1).Bytes(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -125,34 +102,4 @@ func wanted(e *Env, rows []Row) (out []Row) {
 		}
 	}
 	return out
-}
-
-// measureBatch measures payouts:batch, in a ledger of its own: it leaves ten times as many
-// payouts in memory as single requests do, and would slow those down.
-func measureBatch(ctx context.Context, e *Env) (rows []Row, err error) {
-	dir, err := e.Sub("ledger")
-	if err != nil {
-		return nil, err
-	}
-	rig, err := OpenHTTPRig(ctx, HTTPRigOptions{RigOptions: RigOptions{Dir: dir, Merchants: 1}})
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, rig.Close()) }()
-	load, err := newBatchLoad(rig, batchConnections, e.Size.Of(20, batchRowsOfOne, batchRowsOfOne, batchRowsOfOne))
-	if err != nil {
-		return nil, err
-	}
-	defer load.close()
-	row, err := e.Row(ctx, Row{
-		Name: "http_batch", Unit: "rows/s", Goal: AtLeast(goalHTTPBatch),
-		What: "durable payouts through payouts:batch, each row with its own outcome",
-		Size: fmt.Sprintf("%d connections, %d rows per batch, rounds of %s", batchConnections, load.rows, e.Size.RoundTime()),
-	}, func(int) (Round, error) {
-		r, err := Run(batchConnections, e.Size.RoundTime(), load.do)
-		rows := float64(load.rows)
-		return Round{Ours: r.PerSecond() * rows, OursCPU: microseconds(r.CPUPerAck()) / rows}, err
-	})
-	row.Note = fmt.Sprintf("%d payouts of one merchant at the end, all open", load.next.Load())
-	return []Row{row}, err
 }

@@ -2,36 +2,9 @@ package bench
 
 import (
 	"bufio"
-	"context"
-	"slices"
 	"strings"
 	"testing"
 )
-
-// Every row of HTTP can be measured, and leaves nothing behind. How
-// fast it was is not for a test.
-func TestHTTPRows(t *testing.T) {
-	if testing.Short() {
-		t.Skip("long: runs a benchmark")
-	}
-	dir := t.TempDir()
-	rep, err := Suite(context.Background(), httpMeasurements(), Options{Dir: dir, Size: Tiny})
-	if err != nil {
-		t.Fatal(err)
-	}
-	var got, want []string
-	for _, m := range httpMeasurements() {
-		want = append(want, m.Rows...)
-	}
-	for _, r := range rep.Rows {
-		got = append(got, r.Name)
-		checkRow(t, r)
-	}
-	if !slices.Equal(got, want) {
-		t.Errorf("rows %v, want %v", got, want)
-	}
-	checkEmpty(t, dir)
-}
 
 // A client that measures must not take a broken answer for a good one.
 func TestHTTPClientReadsAnswers(t *testing.T) {

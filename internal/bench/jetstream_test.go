@@ -46,7 +46,7 @@ func TestHotMerchantSharesAppendsOnCluster(t *testing.T) {
 	if err := prepare(t.Context(), rig.Ledger, 1, true); err != nil {
 		t.Fatal(err)
 	}
-	load := NewPayouts(rig, Hot, 1, 1)
+	load := NewPayouts(rig, 1, 1)
 	results := make(chan error, payouts)
 	store.appends.Store(0)
 	store.gate.Lock()
@@ -73,7 +73,7 @@ func BenchmarkHotMerchantOnCluster(b *testing.B) {
 		b.Fatal(err)
 	}
 	measure := func(callers int) float64 {
-		r, err := Run(callers, round, NewPayouts(rig, Hot, 1, callers).Do)
+		r, err := Run(callers, round, NewPayouts(rig, 1, callers).Do)
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -141,7 +141,7 @@ func threeLedgers(t testing.TB, merchants int) (rigs []*Rig) {
 func shareOut(t testing.TB, rigs []*Rig, merchants, callers int, run func(*Payouts) error) {
 	var all sync.WaitGroup
 	for i, rig := range rigs {
-		load := NewPayouts(rig, Many, merchants/len(rigs), callers/len(rigs))
+		load := NewPayouts(rig, merchants/len(rigs), callers/len(rigs))
 		for m := range load.merchants {
 			load.merchants[m].name = MerchantName(m*len(rigs) + i)
 		}

@@ -15,27 +15,20 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 )
 
-// manyMerchants is what payouts are spread over, where they are.
-const manyMerchants = 10_000
-
 var (
-	spreads = []bench.Spread{bench.Hot, bench.Many, bench.Zipf}
-	callers = []int{1, 64, 1024}
+	merchantCounts = []int{1, 10_000}
+	callers        = []int{1, 64, 1024}
 )
 
 // rig is a ledger on the disk or, to see what the processor alone does, on files in
 // memory, and payouts to ask it for.
-func rig(b *testing.B, fs vfs.FS, spread bench.Spread, callers int) (*bench.Rig, *bench.Payouts) {
+func rig(b *testing.B, fs vfs.FS, merchants, callers int) (*bench.Rig, *bench.Payouts) {
 	b.Helper()
-	n := manyMerchants
-	if spread == bench.Hot {
-		n = 1
-	}
 	dir := "/bench"
 	if fs == vfs.OS {
 		dir = b.TempDir()
 	}
-	r, err := bench.OpenRig(context.Background(), bench.RigOptions{Dir: dir, FS: fs, Merchants: n})
+	r, err := bench.OpenRig(context.Background(), bench.RigOptions{Dir: dir, FS: fs, Merchants: merchants})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -44,21 +37,21 @@ func rig(b *testing.B, fs vfs.FS, spread bench.Spread, callers int) (*bench.Rig,
 			b.Error(err)
 		}
 	})
-	return r, bench.NewPayouts(r, spread, n, callers)
+	return r, bench.NewPayouts(r, merchants, callers)
 }
 
 // BenchmarkRequestPayout measures durable payouts on the exempt path with every rule
 // on: all are accepted, every tenth goes to a new customer.
 func BenchmarkRequestPayout(b *testing.B) {
 	for _, where := range []string{"disk", "memory"} {
-		for _, spread := range spreads {
+		for _, merchants := range merchantCounts {
 			for _, n := range callers {
-				b.Run(fmt.Sprintf("%s/%s/callers=%d", where, spread, n), func(b *testing.B) {
+				b.Run(fmt.Sprintf("%s/merchants=%d/callers=%d", where, merchants, n), func(b *testing.B) {
 					var fs vfs.FS = vfs.OS
 					if where == "memory" {
 						fs = vfs.NewMem()
 					}
-					_, p := rig(b, fs, spread, n)
+					_, p := rig(b, fs, merchants, n)
 					b.ReportAllocs()
 					b.ResetTimer()
 					cpu := bench.CPUTime()
@@ -98,10 +91,10 @@ const (
 // BenchmarkShareOfCeiling measures payouts against a group commit of the same bytes,
 // and one caller against a single append. Run it with -benchtime 1x.
 func BenchmarkShareOfCeiling(b *testing.B) {
-	for _, spread := range spreads {
+	for _, merchants := range merchantCounts {
 		for _, n := range callers {
-			b.Run(fmt.Sprintf("%s/callers=%d", spread, n), func(b *testing.B) {
-				_, p := rig(b, vfs.OS, spread, n)
+			b.Run(fmt.Sprintf("merchants=%d/callers=%d", merchants, n), func(b *testing.B) {
+				_, p := rig(b, vfs.OS, merchants, n)
 				bytes, err := p.Bytes(context.Background())
 				if err != nil {
 					b.Fatal(err)
@@ -155,7 +148,7 @@ func BenchmarkFoldAll(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer r.Close()
-	p := bench.NewPayouts(r, bench.Many, 100, 256)
+	p := bench.NewPayouts(r, 100, 256)
 	for r.Appended() < events {
 		if _, err := bench.Run(256, 100*time.Millisecond, p.Do); err != nil {
 			b.Fatal(err)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/binary"
 	"fmt"
-	"math/rand/v2"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -13,29 +12,13 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 )
 
-// Spread says which merchants are asked for payouts.
-type Spread int
-
-const (
-	Hot  Spread = iota // one
-	Many               // all, in turn
-	Zipf               // the first far more often than the last
-)
-
-func (s Spread) String() string { return [...]string{"hot", "many", "zipf"}[s] }
-
-const (
-	// payoutsPerCustomer: every tenth payout goes to a customer who had none.
-	payoutsPerCustomer = 10
-	// zipfExponent gives the first of 10,000 merchants about a tenth of all payouts.
-	zipfExponent = 1.01
-)
+// payoutsPerCustomer: every tenth payout goes to a customer who had none.
+const payoutsPerCustomer = 10
 
 // Payouts asks a rig for payouts that are accepted and need no SMS. Each is on an
 // order of its own, with the facts that the policy asks for.
 type Payouts struct {
 	rig       *Rig
-	spread    Spread
 	merchants []merchantLoad
 	turn      atomic.Int64
 	callers   []callerLoad
@@ -50,30 +33,21 @@ type merchantLoad struct {
 
 // callerLoad is what a caller uses alone.
 type callerLoad struct {
-	zipf *rand.Zipf
-	buf  []byte
-	_    [64]byte // its own cache line
+	buf []byte
+	_   [64]byte // its own cache line
 }
 
 var runs atomic.Int64
 
-// NewPayouts asks for payouts of the rig's first so many merchants, from so many
+// NewPayouts asks for payouts of the rig's first so many merchants in turn, from so many
 // callers.
-func NewPayouts(rig *Rig, spread Spread, merchants, callers int) *Payouts {
-	if spread == Hot {
-		merchants = 1
-	}
+func NewPayouts(rig *Rig, merchants, callers int) *Payouts {
 	p := &Payouts{
-		rig: rig, spread: spread, merchants: make([]merchantLoad, merchants), callers: make([]callerLoad, callers),
+		rig: rig, merchants: make([]merchantLoad, merchants), callers: make([]callerLoad, callers),
 		placed: time.Now().Add(-3 * day).UTC().Truncate(time.Second), run: "r" + strconv.FormatInt(runs.Add(1), 36) + "-",
 	}
 	for i := range p.merchants {
 		p.merchants[i].name = MerchantName(i)
-	}
-	for i := range p.callers {
-		if merchants > 1 {
-			p.callers[i].zipf = rand.NewZipf(rand.New(rand.NewPCG(uint64(i), 7)), zipfExponent, 1, uint64(merchants-1))
-		}
 	}
 	return p
 }
@@ -92,7 +66,7 @@ func (p *Payouts) Do(caller, _ int) error {
 
 // Next is the next request of a caller, who uses it alone.
 func (p *Payouts) Next(caller int) ledger.Request {
-	m := &p.merchants[p.choose(caller)]
+	m := &p.merchants[p.turn.Add(1)%int64(len(p.merchants))]
 	n := m.next.Add(1) - 1
 	c := &p.callers[caller]
 	c.buf = strconv.AppendInt(append(append(c.buf[:0], p.run...), m.name[1:]...), n, 36)
@@ -114,16 +88,6 @@ func (p *Payouts) Next(caller int) ledger.Request {
 			Customer: customer,
 		}},
 	}
-}
-
-func (p *Payouts) choose(caller int) int {
-	switch p.spread {
-	case Many:
-		return int(p.turn.Add(1) % int64(len(p.merchants)))
-	case Zipf:
-		return int(p.callers[caller].zipf.Uint64())
-	}
-	return 0
 }
 
 // pseudonym has the form and the lengths of the vault's.

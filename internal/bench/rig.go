@@ -35,9 +35,6 @@ type RigOptions struct {
 	SMS bool
 	// SegmentBytes is the size of the log's files, 0 for the default.
 	SegmentBytes int64
-	// Uncompressed leaves full files as they were written, until somebody opens the log
-	// without this.
-	Uncompressed bool
 }
 
 // OpenRig makes a ledger in an empty directory, publishes a policy with every rule
@@ -55,7 +52,7 @@ func OpenRig(ctx context.Context, o RigOptions) (*Rig, error) {
 		r.Close()
 		return nil, fmt.Errorf("open the benchmark ledger: %w", err)
 	}
-	if err := r.prepare(ctx, o); err != nil {
+	if err := prepare(ctx, r.Ledger, o.Merchants, !o.SMS); err != nil {
 		r.Close()
 		return nil, fmt.Errorf("prepare the benchmark ledger: %w", err)
 	}
@@ -63,7 +60,7 @@ func OpenRig(ctx context.Context, o RigOptions) (*Rig, error) {
 }
 
 func (r *Rig) open(ctx context.Context, o RigOptions) (err error) {
-	if r.Store, err = segment.Open(ctx, segment.Options{Dir: filepath.Join(o.Dir, "log"), FS: o.FS, SegmentBytes: o.SegmentBytes, Uncompressed: o.Uncompressed}); err != nil {
+	if r.Store, err = segment.Open(ctx, segment.Options{Dir: filepath.Join(o.Dir, "log"), FS: o.FS, SegmentBytes: o.SegmentBytes}); err != nil {
 		return err
 	}
 	if r.keys, err = keyindex.Open(keyindex.Options{FS: o.FS, Dir: filepath.Join(o.Dir, "keys")}); err != nil {
@@ -133,10 +130,6 @@ func Policy() domain.Policy {
 	return p
 }
 
-func (r *Rig) prepare(ctx context.Context, o RigOptions) error {
-	return prepare(ctx, r.Ledger, o.Merchants, !o.SMS)
-}
-
 // prepare makes so many merchants who may pay.
 func prepare(ctx context.Context, l *ledger.Ledger, merchants int, exempt bool) error {
 	if err := accept(ctx, l, []ledger.Request{{
@@ -201,10 +194,6 @@ func AgentName(i int) string { return fmt.Sprint("amy", i) }
 func MerchantName(i int) string { return fmt.Sprint("b", i) }
 
 // accept fails on anything but success.
-func (r *Rig) accept(ctx context.Context, rs []ledger.Request) error {
-	return accept(ctx, r.Ledger, rs)
-}
-
 func accept(ctx context.Context, l *ledger.Ledger, rs []ledger.Request) error {
 	for i, res := range l.DoBatch(ctx, rs) {
 		if err := accepted(res.Receipt, res.Err); err != nil {

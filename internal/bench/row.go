@@ -70,9 +70,6 @@ const (
 // RatioAtLeast is the goal of a row that has a ceiling.
 func RatioAtLeast(share float64) *Goal { return &Goal{Of: ofRatio, AtLeast: share} }
 
-// RatioAtMost is the goal of a row whose ceiling is a time or a cost.
-func RatioAtMost(times float64) *Goal { return &Goal{Of: ofRatio, AtMost: times} }
-
 // AtLeast is the goal of a row where more is better.
 func AtLeast(v float64) *Goal { return &Goal{Of: ofOurs, AtLeast: v} }
 
@@ -105,17 +102,10 @@ func (r *Row) finish() error {
 		ratio := r.Ours / c
 		r.Ceiling, r.Ratio = &c, &ratio
 	}
-	r.aim(r.Goal)
-	return nil
-}
-
-// aim gives the row a goal, which it reaches or not; nil takes it away.
-func (r *Row) aim(g *Goal) {
-	r.Goal, r.Reached = g, nil
-	if g != nil {
-		met := g.Met(*r)
-		r.Reached = &met
+	if r.Goal != nil {
+		r.Reached = new(r.Goal.Met(*r))
 	}
+	return nil
 }
 
 // median of some figures, which are sorted; of an even number the mean of the two in

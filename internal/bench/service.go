@@ -20,6 +20,7 @@ const (
 	goalServiceLag  = 250   // milliseconds that views are behind under load
 	goalServiceP99  = 5     // milliseconds at half of the most
 	goalServiceDisk = 1_100 // bytes a payout, views included
+	goalGrowth      = 0.8   // of the rate of an empty ledger
 )
 
 const serviceWallets = 1_000
@@ -30,14 +31,10 @@ func serviceTime(s Size) time.Duration {
 	return time.Duration(s.Of(60, 400, 12_000, 20_000)) * time.Millisecond
 }
 
-// serviceMeasurements are the rows of amends serve as a user starts it: a process of its
-// own, with the sandbox rail, all views, and an event feed that nobody reads.
-func serviceMeasurements() []Measurement {
-	return []Measurement{{
-		Name: "service", Budget: 11 * time.Second, Measure: measureService,
-		Rows: []string{"service_hot", "service_many", "service_cpu_us", "service_view_lag_ms", "service_half_p99_ms", "service_grown", "service_disk_bytes"},
-		Full: []string{"service_grown"},
-	}}
+// serviceRows measure amends serve as a user starts it: a process of its own, with the sandbox
+// rail, all views, and an event feed that nobody reads.
+var serviceRows = []string{
+	"service_hot", "service_many", "service_cpu_us", "service_view_lag_ms", "service_half_p99_ms", "service_grown", "service_disk_bytes",
 }
 
 // serviceAtWork is a service that is measured.
@@ -55,7 +52,7 @@ func measureService(ctx context.Context, e *Env) (rows []Row, err error) {
 		return nil, err
 	}
 	if !strings.HasPrefix(filepath.Base(program), "amends") {
-		for _, name := range serviceMeasurements()[0].Rows {
+		for _, name := range serviceRows {
 			if e.Wants(name) {
 				e.Skip(name, "this benchmark starts amends serve, and the running program is not amends")
 			}

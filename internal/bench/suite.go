@@ -15,10 +15,6 @@ import (
 
 // Measurement measures one or more rows together, because they share what it takes
 // to set them up. To add rows: write one, and a line in Measurements.
-//
-// A quick run of all measurements stays under a minute on two cores: 23 s for the log and
-// the ledger (ledgerrows.go), 12 s for HTTP, 10 s for the whole service, 13 s for views and
-// exports. What can't be had in that is for full runs (Full).
 type Measurement struct {
 	// Name is of the group, such as "http". --only takes it as well as names of rows.
 	Name string
@@ -27,8 +23,6 @@ type Measurement struct {
 	Rows []string
 	// Full rows are measured in full runs only, or when --only names them.
 	Full []string
-	// Budget is what a quick run of it takes at most on two cores.
-	Budget time.Duration
 	// Measure returns those of Rows that Env.Wants says, finished by Env.Row. It ends
 	// soon after ctx does, with its error, and leaves nothing running. A row that this
 	// machine can't measure is left out with Env.Skip.
@@ -37,12 +31,11 @@ type Measurement struct {
 
 // Measurements are all that there are, in the order of the table.
 func Measurements() []Measurement {
-	return slices.Concat(
-		ledgerMeasurements(),
-		httpMeasurements(),
-		serviceMeasurements(),
-		viewsMeasurements(),
-	)
+	return []Measurement{
+		{Name: "callers", Measure: measureCallers, Rows: []string{"hot_64", "single"}},
+		{Name: "http", Measure: measureHTTP, Rows: []string{"http_64", "http_cpu_us"}},
+		{Name: "service", Measure: measureService, Rows: serviceRows, Full: []string{"service_grown"}},
+	}
 }
 
 // Size says how much is measured.

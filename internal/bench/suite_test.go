@@ -11,48 +11,35 @@ import (
 	"testing"
 )
 
-// Every row of the log and the ledger can be measured, in a folder that is empty
-// afterwards, and its figures follow from its rounds. How fast it was is not for a
-// test.
-func TestLedgerRows(t *testing.T) {
+// Every row that runs in this process can be measured, in a folder that is empty afterwards, and
+// its figures follow from its rounds. How fast it was is not for a test.
+func TestRows(t *testing.T) {
 	if testing.Short() {
-		t.Skip("long: large input")
+		t.Skip("long: runs a benchmark")
 	}
 	dir := t.TempDir()
 	var said []string
-	rep, err := Suite(context.Background(), ledgerMeasurements(), Options{
-		Dir: dir, Size: Tiny, Only: append(namesOf(ledgerMeasurements()), "grown_1024"), Say: func(s string) { said = append(said, s) },
+	rep, err := Suite(t.Context(), Measurements(), Options{
+		Dir: dir, Size: Tiny, Only: []string{"callers", "http"}, Say: func(s string) { said = append(said, s) },
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	var got, want []string
-	for _, m := range ledgerMeasurements() {
-		want = append(want, m.Rows...)
-	}
+	var got []string
 	for _, r := range rep.Rows {
 		got = append(got, r.Name)
 		checkRow(t, r)
-	}
-	if !slices.Equal(got, want) {
-		t.Errorf("rows %v, want %v", got, want)
-	}
-	for _, name := range []string{"hot_64", "hot_1024", "many_64", "many_1024", "zipf_1024", "single", "batch", "fold", "fsck", "p99_half_load", "grown_1024"} {
-		if i := slices.Index(got, name); i < 0 || rep.Rows[i].Ratio == nil {
-			t.Errorf("%s has no ceiling of the same run", name)
+		if r.Ratio == nil {
+			t.Errorf("%s has no ceiling of the same run", r.Name)
 		}
+	}
+	if want := []string{"hot_64", "single", "http_64", "http_cpu_us"}; !slices.Equal(got, want) {
+		t.Errorf("rows %v, want %v", got, want)
 	}
 	if len(said) == 0 {
 		t.Error("nobody was told what is going on")
 	}
 	checkEmpty(t, dir)
-}
-
-func namesOf(all []Measurement) (names []string) {
-	for _, m := range all {
-		names = append(names, m.Name)
-	}
-	return names
 }
 
 // checkRow compares a row with its rounds.
@@ -178,8 +165,6 @@ func TestGoals(t *testing.T) {
 		{RatioAtLeast(0.5), Row{Ratio: &half}, true},
 		{RatioAtLeast(0.51), Row{Ratio: &half}, false},
 		{RatioAtLeast(0.1), Row{}, false},
-		{RatioAtMost(0.5), Row{Ratio: &half}, true},
-		{RatioAtMost(0.4), Row{Ratio: &half}, false},
 		{AtLeast(7), Row{Ours: 7}, true},
 		{AtLeast(7), Row{Ours: 6.9}, false},
 		{AtMost(7), Row{Ours: 7}, true},
@@ -214,12 +199,7 @@ func TestRowAsJSON(t *testing.T) {
 
 func TestMeasurementsAreOneTable(t *testing.T) {
 	seen := map[string]bool{}
-	var quick float64
 	for _, m := range Measurements() {
-		quick += m.Budget.Seconds()
-		if m.Budget <= 0 || m.Measure == nil {
-			t.Errorf("measurement %s: budget %s", m.Name, m.Budget)
-		}
 		for _, name := range append([]string{m.Name}, m.Rows...) {
 			if seen[name] {
 				t.Errorf("two rows or measurements are called %s", name)
@@ -231,8 +211,5 @@ func TestMeasurementsAreOneTable(t *testing.T) {
 				t.Errorf("%s is in full runs only, and no row of %s", name, m.Name)
 			}
 		}
-	}
-	if quick >= 60 {
-		t.Errorf("a quick run may take %.0f s by the budgets, want less than a minute", quick)
 	}
 }

@@ -28,7 +28,7 @@ func BenchmarkTreeCost(b *testing.B) {
 				b.Fatal(err)
 			}
 			defer signed.Leave()
-			p := bench.NewPayouts(r, bench.Many, merchants, 1)
+			p := bench.NewPayouts(r, merchants, 1)
 			requests := make([]ledger.Request, batch)
 			payouts := 0
 			cpu := bench.CPUTime()

@@ -9,10 +9,20 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/exposure"
+	"github.com/amends-ledger/amends/projections/quota"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/refusals"
+	"github.com/amends-ledger/amends/projections/statistics"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 // mostViewBytes is what all views in PostgreSQL may take of a payout with SMS, indexes included.
 const mostViewBytes = 6_000
+
+var viewsMeasured = []*projections.View{
+	wallet.View(), quota.View(), records.View(), exposure.View(), refusals.View(), statistics.View(),
+}
 
 // What a payout takes in PostgreSQL decides how long a large ledger can keep its views.
 func TestViewBytesInPostgres(t *testing.T) {
@@ -28,7 +38,7 @@ func TestViewBytesInPostgres(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer rig.Close()
-			if err := NewPayouts(rig, Many, merchants, 1).Fill(t.Context(), payouts, nil); err != nil {
+			if err := NewPayouts(rig, merchants, 1).Fill(t.Context(), payouts); err != nil {
 				t.Fatal(err)
 			}
 			address := projtest.PostgresURL(t)
@@ -37,7 +47,7 @@ func TestViewBytesInPostgres(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer db.Close()
-			if _, err := projbench.Build(t.Context(), rig.Store, db, viewsMeasured()); err != nil {
+			if _, err := projbench.Build(t.Context(), rig.Store, db, viewsMeasured); err != nil {
 				t.Fatal(err)
 			}
 			conn, err := pgx.Connect(t.Context(), address)

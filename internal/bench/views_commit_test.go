@@ -29,8 +29,8 @@ func BenchmarkViewCommit(b *testing.B) {
 			db, err := projections.OpenSQLite(filepath.Join(b.TempDir(), "views.db"), projections.Options{})
 			must(err)
 			defer db.Close()
-			load := NewPayouts(rig, Many, merchants, 1)
-			must(load.Fill(b.Context(), existing, nil))
+			load := NewPayouts(rig, merchants, 1)
+			must(load.Fill(b.Context(), existing))
 			runner, err := projections.NewRunner(rig.Store, db, node.Views(), projections.RunnerOptions{Gather: time.Hour}) // it commits for readers only
 			must(err)
 			ctx, stop := context.WithCancel(b.Context())
@@ -46,7 +46,7 @@ func BenchmarkViewCommit(b *testing.B) {
 			var used time.Duration
 			for b.Loop() {
 				b.StopTimer()
-				must(load.Fill(ctx, payouts, nil))
+				must(load.Fill(ctx, payouts))
 				b.StartTimer()
 				before := CPUTime()
 				commit()

@@ -32,7 +32,7 @@ func TestBenchUsage(t *testing.T) {
 			t.Errorf("bench %v: exit code %d, %s%s", c.args, code, out, errs)
 		}
 	}
-	if code, out, errs := here(t, "bench", "--list"); code != problem.ExitOK || !strings.Contains(out, "hot_1024") || !strings.Contains(out, "with --full") {
+	if code, out, errs := here(t, "bench", "--list"); code != problem.ExitOK || !strings.Contains(out, "hot_64") || !strings.Contains(out, "with --full") {
 		t.Errorf("exit code %d, %s%s", code, out, errs)
 	}
 }
@@ -43,7 +43,7 @@ func TestBenchInterrupted(t *testing.T) {
 		t.Skip("long: several processes")
 	}
 	dir := t.TempDir()
-	cmd := exec.CommandContext(t.Context(), "amends", "bench", "--quick", "--only", "many_64", "--dir", dir)
+	cmd := exec.CommandContext(t.Context(), "amends", "bench", "--only", "hot_64", "--dir", dir)
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir}
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs

@@ -1,5 +1,4 @@
-// Package projbench measures views: how fast they are built against how fast the same
-// rows can be inserted, and how late they are while events come in.
+// Package projbench measures how fast views are built, and how late they are while events come in.
 package projbench
 
 import (
@@ -28,26 +27,6 @@ func Build(ctx context.Context, store eventstore.Store, db *projections.DB, view
 		return 0, fmt.Errorf("build views: %w", err)
 	}
 	return time.Since(began), nil
-}
-
-// Rows counts what views have in a database.
-func Rows(ctx context.Context, db *projections.DB, views []*projections.View) (rows int, err error) {
-	for _, v := range views {
-		err := db.Read(ctx, v.Name, func(r *projections.Reader) error {
-			for _, s := range v.Tables {
-				n, err := r.Count(s.Name)
-				if err != nil {
-					return err
-				}
-				rows += int(n)
-			}
-			return nil
-		})
-		if err != nil {
-			return rows, err
-		}
-	}
-	return rows, nil
 }
 
 // run keeps a runner at work while fn waits for something.

@@ -49,7 +49,7 @@ func (a *App) BenchCommand() *cobra.Command {
 	f := cmd.Flags()
 	f.BoolVar(&o.quick, "quick", false, "run three short rounds")
 	f.BoolVar(&o.full, "full", false, "run long rounds with ten million events, including the slowest benchmarks")
-	f.StringSliceVar(&o.only, "only", nil, "`benchmarks` or groups to run, such as hot_64,fold (see --list)")
+	f.StringSliceVar(&o.only, "only", nil, "`benchmarks` or groups to run, such as hot_64,service (see --list)")
 	f.StringVar(&o.dir, "dir", "", "`directory` on the disk to measure (default the system's temporary directory)")
 	f.BoolVar(&o.list, "list", false, "list the benchmarks and their groups without running them")
 	f.BoolVar(&o.markdown, "markdown", false, "print the results as a Markdown table")

@@ -3,71 +3,22 @@ package bench
 import (
 	"context"
 	"fmt"
-	"slices"
-	"strconv"
-	"sync"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
 )
 
-const (
-	// fillers ask at the same time, so that one decides while another waits for the
-	// disk; fillBatch payouts at once.
-	fillers   = 3
-	fillBatch = 2_000
-	// EventsOfPayout is what the whole life of a payout without SMS leaves in the
-	// log: requested, authorized, submitted, paid.
-	EventsOfPayout = 4
-	// EventsOfSMSPayout is that of one with SMS: requested, a code issued, sent,
-	// tried and confirmed, authorized, submitted, paid; and one in the phone's stream.
-	EventsOfSMSPayout = 9
-)
+// fillBatch is how many payouts are requested at once.
+const fillBatch = 2_000
 
-// Fill asks for payouts and has them paid, so many that the ledger has
-// EventsOfPayout times as many events more: this is how a ledger of a given size is
-// made. progress, if not nil, is told now and then how many are done.
-func (p *Payouts) Fill(ctx context.Context, payouts int, progress func(done int)) error {
-	tail, err := p.rig.Store.Tail(ctx)
-	if err != nil {
-		return fmt.Errorf("fill a ledger: %w", err)
+// Fill requests so many payouts and has them paid.
+func (p *Payouts) Fill(ctx context.Context, payouts int) error {
+	for left := payouts; left > 0; left -= fillBatch {
+		if err := p.pay(ctx, min(left, fillBatch)); err != nil {
+			return fmt.Errorf("fill a ledger: %w", err)
+		}
 	}
-	// No key and no customer comes twice, whatever process fills: customers are told
-	// apart by the beginning of this.
-	run := []byte(strconv.FormatUint(uint64(tail), 36) + "f-")
-	slices.Reverse(run[:len(run)-2])
-	p.run = string(run)
-	var (
-		mu     sync.Mutex
-		done   int
-		left   = payouts
-		failed error
-		all    sync.WaitGroup
-	)
-	for caller := range min(fillers, len(p.callers)) {
-		all.Go(func() {
-			for n := 0; ; {
-				mu.Lock()
-				if done += n; n > 0 && progress != nil {
-					progress(done)
-				}
-				n = min(fillBatch, left)
-				left -= n
-				stop := failed != nil || n == 0
-				mu.Unlock()
-				if stop {
-					return
-				}
-				if err := p.pay(ctx, caller, n); err != nil {
-					mu.Lock()
-					failed = fmt.Errorf("fill a ledger: %w", err)
-					mu.Unlock()
-				}
-			}
-		})
-	}
-	all.Wait()
-	return failed
+	return nil
 }
 
 var (
@@ -76,10 +27,10 @@ var (
 )
 
 // pay brings n payouts from request to paid.
-func (p *Payouts) pay(ctx context.Context, caller, n int) error {
+func (p *Payouts) pay(ctx context.Context, n int) error {
 	asked := make([]ledger.Request, n)
 	for i := range asked {
-		asked[i] = p.Next(caller)
+		asked[i] = p.Next(0)
 	}
 	results := p.rig.DoBatch(ctx, asked)
 	submitted, paid := make([]ledger.Request, n), make([]ledger.Request, n)
@@ -106,10 +57,10 @@ func (p *Payouts) pay(ctx context.Context, caller, n int) error {
 	if err := p.confirm(ctx, waiting, asked); err != nil {
 		return err
 	}
-	if err := p.rig.accept(ctx, submitted); err != nil {
+	if err := accept(ctx, p.rig.Ledger, submitted); err != nil {
 		return err
 	}
-	return p.rig.accept(ctx, paid)
+	return accept(ctx, p.rig.Ledger, paid)
 }
 
 // confirm sends each payout its code and gives it back. All payouts that were asked
@@ -136,7 +87,7 @@ func (p *Payouts) confirm(ctx context.Context, waiting []ledger.Receipt, asked [
 		})
 	}
 	for _, step := range [][]ledger.Request{counted, sent, confirmed} {
-		if err := p.rig.accept(ctx, step); err != nil {
+		if err := accept(ctx, p.rig.Ledger, step); err != nil {
 			return err
 		}
 	}
