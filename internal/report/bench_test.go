@@ -19,7 +19,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/bench/projbench"
+	"github.com/amends-ledger/amends/internal/dev/test/projbench"
 	"github.com/amends-ledger/amends/internal/orders"
 	"github.com/amends-ledger/amends/internal/orders/article"
 	"github.com/amends-ledger/amends/projections/statistics"

@@ -26,7 +26,7 @@ const application = tools + " " + programs + " " + node
 var layerRules = []layerRule{
 	{from: "domain", deny: ".", tests: true, why: "a decision must be replayable from the domain alone"},
 	{from: ".", except: tools, deny: "root", why: "the root package is the entry point of other programs"},
-	{from: ".", except: application, deny: programs + " " + node, allow: "root internal/bench/projbench", tests: true, why: "libraries do not import the application"},
+	{from: ".", except: application, deny: programs + " " + node, allow: "root", tests: true, why: "libraries do not import the application"},
 	{from: ground, except: "internal/text/explain", deny: ".", allow: ground, why: "the ground knows nothing of payouts"},
 	{from: "eventstore internal/eventlog", deny: ".", allow: "eventstore internal/eventlog " + ground, why: "an event store deals in bytes"},
 	{
