@@ -3,7 +3,6 @@ package sms
 import (
 	"crypto/hmac"
 	"crypto/sha256"
-	"crypto/subtle"
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
@@ -88,12 +87,6 @@ func (c *Codes) mac(in ledger.CodeInput, draw uint64) []byte {
 	h := hmac.New(sha256.New, c.key)
 	h.Write(b)
 	return h.Sum(nil)
-}
-
-// Match compares a code with what was typed, in a time that does not tell how
-// much of it is right.
-func Match(code, typed string) bool {
-	return subtle.ConstantTimeCompare([]byte(code), []byte(typed)) == 1
 }
 
 // PhoneHash names the stream of a phone: a keyed hash, since there are few enough

@@ -39,7 +39,7 @@ func TestCodeIsBoundToEverything(t *testing.T) {
 	in := input()
 	in.Digits = 10 // so that two codes are not equal by chance
 	want := c.Code(in)
-	if again := c.Code(in); again != want || !Match(want, again) {
+	if again := c.Code(in); again != want {
 		t.Fatalf("the same challenge has codes %s and %s", want, again)
 	}
 	for what, change := range map[string]func(*ledger.CodeInput){
@@ -55,7 +55,7 @@ func TestCodeIsBoundToEverything(t *testing.T) {
 	} {
 		other := in
 		change(&other)
-		if got := c.Code(other); got == want || Match(want, got) {
+		if got := c.Code(other); got == want {
 			t.Errorf("another %s has the same code", what)
 		}
 	}
@@ -119,24 +119,6 @@ func TestCodesAreEven(t *testing.T) {
 		}
 		if chi > 33.7 {
 			t.Errorf("place %d: %v, chi-squared %.1f", place, count, chi)
-		}
-	}
-}
-
-func TestMatch(t *testing.T) {
-	for _, tt := range []struct {
-		code, typed string
-		want        bool
-	}{
-		{"012345", "012345", true},
-		{"012345", "12345", false},
-		{"012345", "012346", false},
-		{"012345", "", false},
-		{"012345", "0123450", false},
-		{"012345", "０１２３４５", false},
-	} {
-		if got := Match(tt.code, tt.typed); got != tt.want {
-			t.Errorf("Match(%q, %q) = %v", tt.code, tt.typed, got)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package jetstream
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"strings"
 	"testing"
@@ -160,22 +161,28 @@ func TestDenied(t *testing.T) {
 
 func TestAddresses(t *testing.T) {
 	t.Parallel()
+	const invalid = "invalid"
 	for address, want := range map[string]string{
-		"nats://a:4222":                         "nats://a:4222/AMENDS",
-		"nats://me:secret@a:4222,b:4222/LEDGER": "nats://me:xxxxx@a:4222,nats://me:xxxxx@b:4222/LEDGER",
-		"tls://a, tls://b/X":                    "tls://a,tls://b/X",
-		"http://a":                              "an invalid URL",
-		"nats://":                               "an invalid URL",
-		"nats://a/A.B":                          "an invalid URL",
-		"nats://a:secret@%zz":                   "an invalid URL",
-		"nats://secret@a:4222":                  "nats://xxxxx@a:4222/AMENDS",
-		"nats://secret@a:4222?tls=true":         "an invalid URL",
-		"nats://a:4/secret@b":                   "an invalid URL",
+		"nats://a:4222":                         "[nats://a:4222] AMENDS",
+		"nats://me:secret@a:4222,b:4222/LEDGER": "[nats://me:secret@a:4222 nats://me:secret@b:4222] LEDGER",
+		"tls://a, tls://b/X":                    "[tls://a tls://b] X",
+		"http://a":                              invalid,
+		"nats://":                               invalid,
+		"nats://a/A.B":                          invalid,
+		"nats://a:secret@%zz":                   invalid,
+		"nats://secret@a:4222":                  "[nats://secret@a:4222] AMENDS",
+		"nats://secret@a:4222?tls=true":         invalid,
+		"nats://a:4/secret@b":                   invalid,
 	} {
-		if _, _, err := split(address); err != nil && strings.Contains(err.Error(), "secret") {
-			t.Error(err)
+		servers, stream, err := split(address)
+		got := fmt.Sprintf("%s %s", servers, stream)
+		if err != nil {
+			got = invalid
+			if strings.Contains(err.Error(), "secret") {
+				t.Error(err)
+			}
 		}
-		if got := Shown(address); got != want {
+		if got != want {
 			t.Errorf("%s: got %s, want %s", address, got, want)
 		}
 	}

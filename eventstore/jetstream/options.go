@@ -50,22 +50,6 @@ type Options struct {
 	Patience time.Duration
 }
 
-// Shown is an address without its password, or the token that stands where a name does.
-func Shown(address string) string {
-	servers, stream, err := split(address)
-	if err != nil {
-		return "an invalid URL"
-	}
-	shown := make([]string, len(servers))
-	for i, u := range servers {
-		if _, named := u.User.Password(); u.User != nil && !named {
-			u.User = url.User("xxxxx")
-		}
-		shown[i] = u.Redacted()
-	}
-	return strings.Join(shown, ",") + "/" + stream
-}
-
 // split takes an address apart.
 func split(address string) (servers []*url.URL, stream string, err error) {
 	const form = "use nats://HOST:PORT or tls://HOST:PORT, with commas between several servers, and /STREAM for a stream other than " + DefaultStream

@@ -9,7 +9,6 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/auth/identity"
 	"github.com/amends-ledger/amends/internal/auth/totp"
-	"github.com/amends-ledger/amends/internal/auth/users"
 	"github.com/amends-ledger/amends/internal/report/export"
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/ledger"
@@ -108,9 +107,6 @@ type UserStores struct {
 	// Factors has the second factor that is removed with an owner's login. Default Options.Factors.
 	Factors *totp.Guard
 }
-
-// InspectUsers validates the content of UserStores.Users and returns its number of logins.
-func InspectUsers(content []byte) (int, error) { return users.Inspect(content) }
 
 // StepUp makes a token for a principal who has just proved a second factor, such as
 // identity.Ring.StepUp.
