@@ -160,7 +160,7 @@ func (s *stream) run(ctx context.Context, call *call) verdict {
 		return verdict{err: err}
 	}
 	r.Header.Set("Accept", accept)
-	if s.filter.AfterEvent != "" { // older servers reject an unknown query parameter
+	if s.filter.AfterEvent != "" {
 		r.Header.Set("Ledger-After-Event", s.filter.AfterEvent)
 	}
 	if s.filter.Epoch != "" {

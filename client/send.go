@@ -172,7 +172,7 @@ func problemOf(a *answer) *Problem {
 	if media, _, _ := strings.Cut(a.header.Get("Content-Type"), ";"); strings.TrimSpace(media) == "application/problem+json" &&
 		json.Unmarshal(a.body, p) == nil && p.Code != "" {
 		p.Status, p.Replayed = a.status, a.header.Get("Idempotency-Replayed") == "true"
-		p.At, _ = time.Parse(time.RFC3339Nano, a.header.Get("Idempotency-Decided")) // none of older servers
+		p.At, _ = time.Parse(time.RFC3339Nano, a.header.Get("Idempotency-Decided")) // zero if the header is absent
 		return p
 	}
 	text := strings.Map(func(r rune) rune {

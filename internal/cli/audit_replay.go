@@ -169,7 +169,7 @@ func printConclusion(w io.Writer, v *narrative.View) {
 		fmt.Fprintln(w, v.Title)
 	}
 	facts := slices.Concat(v.People.Facts, v.Proof.Facts, v.Rules.Facts)
-	if v.Overview.Cases == nil { // an earlier release's server sends no summary
+	if v.Overview.Cases == nil { // an earlier release's evidence has no summary
 		facts = append(facts, v.Disputes...)
 	}
 	for _, fact := range facts {
@@ -334,7 +334,7 @@ func pastChanges(ctx context.Context, s *call.Session, from, to string) error {
 	if err := json.Unmarshal(got.Moment, &until); err != nil {
 		return err
 	}
-	if got.Since != nil && s.Call.Format == print.AsTable { // an earlier release's server does not say
+	if got.Since != nil && s.Call.Format == print.AsTable {
 		s.Call.Note("%s", s.Call.Words.Say("past.moments", "from", s.Local(*got.Since), "to", s.Local(until.At)))
 	}
 	return print.Listing[types.PastChange]{

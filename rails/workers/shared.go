@@ -47,7 +47,7 @@ func Share(r rails.Rail, l Limits) *Shared {
 //
 // Several services may have one queue, such as the nodes of a ledger, and each knows its own calls
 // alone. So each hears of them at an address of its own, since whoever asks takes the first
-// answer; what everybody hears is for a worker of an older release, or whose service has ended.
+// answer; what everybody hears is for a worker whose service has ended.
 func (s *Shared) With(q Queue) error {
 	for _, address := range []string{s.Name(), addressOf(s.Name(), s.life)} {
 		if err := q.Hear(address, s.hear); err != nil {

@@ -128,7 +128,7 @@ func (w *worker) say(ctx context.Context, word said) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, asking)
 	defer cancel()
 	answer, err := w.bench.Say(ctx, addressOf(w.rail.Name(), word.ID), text)
-	if errors.Is(err, nats.ErrNoResponders) { // that service has ended, or is of an older release
+	if errors.Is(err, nats.ErrNoResponders) { // that service has ended
 		return w.bench.Say(ctx, w.rail.Name(), text)
 	}
 	return answer, err

@@ -32,7 +32,7 @@ func (c *concluder) overview() *overview.View {
 	})
 }
 
-// rowsOfStory is for a caller who has only the story, as from a server of an earlier release.
+// rowsOfStory is for a caller who has only the story, as from the evidence of an earlier release.
 func (c *concluder) rowsOfStory() *types.Compensation {
 	var rows []types.CompensationRow
 	if c.Promise == nil {
