@@ -21,38 +21,6 @@ func (p *Policy) Validate() error {
 	return nil
 }
 
-type amountField struct {
-	name  string
-	money *Money
-}
-
-func (p *Policy) amounts() [12]amountField {
-	return [...]amountField{
-		{"amount_min", p.AmountMin},
-		{"amount_max", p.AmountMax},
-		{"approval_floor", p.ApprovalFloor},
-		{allowanceKey, p.AllowanceAmount},
-		{"merchant_daily_amount", p.MerchantDailyAmount},
-		{"customer_daily_amount", p.CustomerDailyAmount},
-		{"platform_approval_above", p.PlatformApprovalAbove},
-		{supervisorApprovalKey, p.SupervisorApprovalMax},
-		{"payee_review_max", p.PayeeReviewMax},
-		{"sms_cover_max", p.SMSCoverMax},
-		{"sms_exempt_max", p.SMSExemptMax},
-		{"sms_exempt_daily_amount", p.SMSExemptDailyAmount},
-	}
-}
-
-// currency is that of the policy's amounts; "" if it has none.
-func (p *Policy) currency() Currency {
-	for _, a := range p.amounts() {
-		if a.money != nil {
-			return a.money.Currency
-		}
-	}
-	return ""
-}
-
 func (p *Policy) validateAmounts() error {
 	for _, a := range p.amounts() {
 		if a.money == nil {
