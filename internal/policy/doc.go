@@ -19,7 +19,8 @@
 //
 // # Related packages
 //
-// Start with parse.go. A policy's fields and rules are in package domain.
+// Start with parse.go. A policy's fields, defaults and rules are in package domain. Everything else about a key
+// is in its Key, which documents, the console, backfill and the reference read.
 //
 //   - defaults has what a new merchant starts with, and upgrade adds protections to an older ledger.
 //   - agreement has the texts that merchants accept.

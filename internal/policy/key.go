@@ -50,13 +50,46 @@ type Key struct {
 	// Needs names the key without which this one has no default.
 	Needs string
 
+	// Rule enforces a main limit, unless that is a threshold.
+	Rule domain.Rule
+	// Console is the place of a main limit. Other keys are edited as YAML.
+	Console Place
+	// Backfill is the key's position, from 1, among those that the plan of a backfill accepts; 0 if it is not accepted.
+	Backfill int
+
 	field   func(*domain.Policy) any // a pointer to the field
 	choices func() []string          // the values that a text may have, in order from the default; nil: any
 }
 
+var allKeys = slices.Concat(whoKeys, orderKeys, limitKeys, payeeKeys, claimKeys, exemptionKeys, smsKeys, timeKeys, wordKeys)
+
 // Keys lists every key, in the order of documents.
-func Keys() []Key {
-	return slices.Concat(whoKeys, orderKeys, limitKeys, payeeKeys, claimKeys, exemptionKeys, smsKeys, timeKeys, wordKeys)
+func Keys() []Key { return slices.Clone(allKeys) }
+
+// KeyNamed panics if there is no such key, so the name must not come from a user.
+func KeyNamed(name string) Key {
+	return allKeys[slices.IndexFunc(allKeys, func(k Key) bool { return k.Name == name })]
+}
+
+// BackfillKeys lists the keys that the plan of a backfill accepts.
+func BackfillKeys() []Key { return ordered(func(k Key) int { return k.Backfill }) }
+
+// ordered lists the keys that have a position, by position.
+func ordered(position func(Key) int) []Key {
+	all := slices.DeleteFunc(Keys(), func(k Key) bool { return position(k) == 0 })
+	slices.SortFunc(all, func(a, b Key) int { return position(a) - position(b) })
+	return all
+}
+
+// Field points to the key's value in p. Its type depends on Kind.
+func (k Key) Field(p *domain.Policy) any { return k.field(p) }
+
+// Amount is the key's value in p; nil if p lacks it, or it is of another kind.
+func (k Key) Amount(p *domain.Policy) *domain.Money {
+	if f, ok := k.field(p).(**domain.Money); ok {
+		return *f
+	}
+	return nil
 }
 
 // Kind of the key's value.
@@ -148,11 +181,11 @@ func (k Key) copy(to, from *domain.Policy) {
 	reflect.ValueOf(k.field(to)).Elem().Set(reflect.ValueOf(k.field(from)).Elem())
 }
 
-// currencyOf is that of the policy's amounts; "" if it has none.
-func currencyOf(p *domain.Policy) domain.Currency {
-	for _, k := range Keys() {
-		if f, ok := k.field(p).(**domain.Money); ok && *f != nil {
-			return (*f).Currency
+// CurrencyOf is the currency of a policy's amounts, or "" if it has none.
+func CurrencyOf(p *domain.Policy) domain.Currency {
+	for _, k := range allKeys {
+		if amount := k.Amount(p); amount != nil {
+			return amount.Currency
 		}
 	}
 	return ""

@@ -24,8 +24,10 @@ var payeeKeys = []Key{
 		Name: "payee_customers_max", Section: sectionPayee, Unit: customers, More: Looser,
 		Meaning: "Maximum number of a merchant's customers paid to one account within payee_customers_days. " +
 			"Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.",
-		Reason: "a family may share an account; more customers than that suggest fraud",
-		field:  func(p *domain.Policy) any { return &p.PayeeCustomersMax },
+		Reason:  "a family may share an account; more customers than that suggest fraud",
+		Rule:    domain.RulePayeeLimitExceeded,
+		Console: Place{Line: 11, Rare: true, period: "payee_customers_days"},
+		field:   func(p *domain.Policy) any { return &p.PayeeCustomersMax },
 	},
 	{
 		Name: "payee_customers_days", Section: sectionPayee, Unit: days, More: Tighter, BuiltIn: domain.DefaultPayeeCustomersDays,
@@ -38,6 +40,10 @@ var payeeKeys = []Key{
 		Meaning: "With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount " +
 			"and the account has received none for another customer within payee_customers_days. It needs an SMS code, a cover or an exemption for typed accounts, and the owner reviews it afterwards. " +
 			"Requires payee_customers_max.",
+		Console: Place{
+			Line: 2, Rare: true, Threshold: true, CapsPayout: true,
+			onlyIf: func(p *domain.Policy) bool { return p.PayeeNotOnOrder == domain.PayeeRequireApproval },
+		},
 		field: func(p *domain.Policy) any { return &p.PayeeReviewMax },
 	},
 	{
@@ -45,6 +51,10 @@ var payeeKeys = []Key{
 		Meaning: "A payout above this amount waits for the platform's approval if its account did not come from the platform: " +
 			"staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. " +
 			"This applies to the owner's requests too, and the owner cannot approve it.",
+		Console: Place{
+			Line: 3, Rare: true, Threshold: true, CapsPayout: true,
+			onlyIf: func(p *domain.Policy) bool { return p.PlatformApprovalAbove != nil },
+		},
 		field: func(p *domain.Policy) any { return &p.PlatformApprovalAbove },
 	},
 }

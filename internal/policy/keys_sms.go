@@ -11,19 +11,19 @@ const (
 
 var exemptionKeys = []Key{
 	{
-		Name: "sms_exempt_max", Section: sectionExemption, More: Looser, AbsentIsTightest: true,
+		Name: "sms_exempt_max", Section: sectionExemption, More: Looser, AbsentIsTightest: true, Backfill: 13,
 		Meaning: "Largest amount that an owner can exempt from SMS verification. With none, no exemption is allowed.",
 		Reason:  "this covers most small payouts; nothing is exempt until the owner enables it",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptMax },
 	},
 	{
-		Name: "sms_exempt_daily_count", Section: sectionExemption, Unit: payouts, More: Looser,
+		Name: "sms_exempt_daily_count", Section: sectionExemption, Unit: payouts, More: Looser, Backfill: 14,
 		Meaning: "Maximum number of exempt payouts per account per day; further payouts require a code.",
 		Reason:  "a per-payout threshold alone can be bypassed by splitting a payout",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptDailyCount },
 	},
 	{
-		Name: "sms_exempt_daily_amount", Section: sectionExemption, More: Looser,
+		Name: "sms_exempt_daily_amount", Section: sectionExemption, More: Looser, Backfill: 15,
 		Meaning: "Maximum total of exempt payouts per account per day; further payouts require a code.",
 		Reason:  "a per-payout threshold alone can be bypassed by splitting a payout",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptDailyAmount },

@@ -95,3 +95,17 @@ func TestRange(t *testing.T) {
 		}
 	}
 }
+
+// Two keys with one position would be listed in an arbitrary order.
+func TestPositionsAreConsecutive(t *testing.T) {
+	for list, position := range map[string]func(Key) int{
+		"console":  func(k Key) int { return k.Console.Line },
+		"backfill": func(k Key) int { return k.Backfill },
+	} {
+		for i, k := range ordered(position) {
+			if position(k) != i+1 {
+				t.Errorf("%s: %s has position %d, want %d", list, k.Name, position(k), i+1)
+			}
+		}
+	}
+}

@@ -25,15 +25,10 @@ func Default(c domain.Currency) domain.Policy {
 
 // WithDefault returns the policy with the default of one key, if it lacks that key.
 func WithDefault(p domain.Policy, c domain.Currency, name string) domain.Policy {
-	if k := keyNamed(name); !k.Given(&p) {
+	if k := KeyNamed(name); !k.Given(&p) {
 		k.copy(&p, new(Default(c)))
 	}
 	return p
-}
-
-func keyNamed(name string) Key {
-	all := Keys()
-	return all[slices.IndexFunc(all, func(k Key) bool { return k.Name == name })]
 }
 
 // DefaultValue is the key's default as a document has it.
@@ -61,7 +56,7 @@ func (d *document) fill() {
 		k.copy(&d.policy, &standard)
 	}
 	for _, k := range omitted {
-		if k.Needs != "" && !keyNamed(k.Needs).Given(&d.policy) {
+		if k.Needs != "" && !KeyNamed(k.Needs).Given(&d.policy) {
 			k.clear(&d.policy)
 		}
 	}

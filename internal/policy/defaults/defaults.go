@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
@@ -69,9 +70,4 @@ func SetAllowance(p *domain.Policy, amount *domain.Money) {
 }
 
 // CurrencyOf is the currency of a policy's amounts, or "" if it has none.
-func CurrencyOf(p *domain.Policy) domain.Currency {
-	return cmp.Or(
-		p.AmountMin, p.AmountMax, p.ApprovalFloor, p.AllowanceAmount, p.MerchantDailyAmount, p.CustomerDailyAmount,
-		p.PlatformApprovalAbove, p.SupervisorApprovalMax, p.PayeeReviewMax, p.SMSCoverMax, p.SMSExemptMax, p.SMSExemptDailyAmount, &domain.Money{},
-	).Currency
-}
+func CurrencyOf(p *domain.Policy) domain.Currency { return policy.CurrencyOf(p) }
