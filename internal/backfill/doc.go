@@ -28,10 +28,7 @@
 //	agent: {column: COLUMN, default: NAME} or {id: A1}    # optional
 //	timezone: Europe/London         # of quota days and months, wallet months and local times
 //	policy:                         # optional; a limit that is not named is off
-//	  amount_min, amount_max, order_count_max, order_percent_max, order_window_days,
-//	  reasons_allowed, reasons_denied, merchant_daily_amount, customer_daily_amount,
-//	  customer_count_max with customer_count_days, duplicate_minutes,
-//	  sms_exempt_max, sms_exempt_daily_count, sms_exempt_daily_amount
+//	  amount_max: "200.00"          # or any other of policy.BackfillKeys
 //	quota:                          # optional; the same for every agent
 //	  per_payout, daily_amount, daily_count, monthly_amount
 //	wallet:                         # optional; the same for every merchant

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // limit is one entry of policy or quota, as it stands in the plan.
@@ -20,77 +21,65 @@ type limits struct {
 	quota  domain.Quota
 }
 
-// limitKey is a key of policy or quota. set puts its values where they belong;
-// amounts are in currency c.
+// limitKey is a key of policy or quota.
 type limitKey struct {
-	name string
-	list bool
-	set  func(to *limits, values []text, c domain.Currency) error
+	name  string
+	field func(*limits) any // a pointer to the value
 }
 
-var policyLimits = []limitKey{
-	amountKey("amount_min", func(l *limits) **domain.Money { return &l.policy.AmountMin }),
-	amountKey("amount_max", func(l *limits) **domain.Money { return &l.policy.AmountMax }),
-	countKey("order_count_max", func(l *limits) *int { return &l.policy.OrderCountMax }),
-	percentKey("order_percent_max", func(l *limits) **domain.Percent { return &l.policy.OrderPercentMax }),
-	countKey("order_window_days", func(l *limits) *int { return &l.policy.OrderWindowDays }),
-	listKey("reasons_allowed", func(l *limits) *[]string { return &l.policy.ReasonsAllowed }),
-	listKey("reasons_denied", func(l *limits) *[]string { return &l.policy.ReasonsDenied }),
-	amountKey("merchant_daily_amount", func(l *limits) **domain.Money { return &l.policy.MerchantDailyAmount }),
-	amountKey("customer_daily_amount", func(l *limits) **domain.Money { return &l.policy.CustomerDailyAmount }),
-	countKey("customer_count_max", func(l *limits) *int { return &l.policy.CustomerCountMax }),
-	countKey("customer_count_days", func(l *limits) *int { return &l.policy.CustomerCountDays }),
-	countKey("duplicate_minutes", func(l *limits) *int { return &l.policy.DuplicateMinutes }),
-	amountKey("sms_exempt_max", func(l *limits) **domain.Money { return &l.policy.SMSExemptMax }),
-	countKey("sms_exempt_daily_count", func(l *limits) *int { return &l.policy.SMSExemptDailyCount }),
-	amountKey("sms_exempt_daily_amount", func(l *limits) **domain.Money { return &l.policy.SMSExemptDailyAmount }),
+func policyLimits() (all []limitKey) {
+	for _, k := range policy.BackfillKeys() {
+		all = append(all, limitKey{k.Name, func(l *limits) any { return k.Field(&l.policy) }})
+	}
+	return all
 }
 
 var quotaLimits = []limitKey{
-	amountKey("per_payout", func(l *limits) **domain.Money { return &l.quota.PerPayout }),
-	amountKey("daily_amount", func(l *limits) **domain.Money { return &l.quota.DailyAmount }),
-	countKey("daily_count", func(l *limits) *int { return &l.quota.DailyCount }),
-	amountKey("monthly_amount", func(l *limits) **domain.Money { return &l.quota.MonthlyAmount }),
+	{"per_payout", func(l *limits) any { return &l.quota.PerPayout }},
+	{"daily_amount", func(l *limits) any { return &l.quota.DailyAmount }},
+	{"daily_count", func(l *limits) any { return &l.quota.DailyCount }},
+	{"monthly_amount", func(l *limits) any { return &l.quota.MonthlyAmount }},
 }
 
-func amountKey(name string, field func(*limits) **domain.Money) limitKey {
-	return limitKey{name: name, set: func(to *limits, values []text, c domain.Currency) error {
+func (k limitKey) isList() bool {
+	_, ok := k.field(&limits{}).(*[]string)
+	return ok
+}
+
+// set puts the key's values where they belong; amounts are in currency c.
+func (k limitKey) set(to *limits, values []text, c domain.Currency) error {
+	switch field := k.field(to).(type) {
+	case **domain.Money:
 		m, err := parseAmount(values[0].Value, c)
-		*field(to) = &m
+		*field = &m
 		return err
-	}}
-}
-
-func percentKey(name string, field func(*limits) **domain.Percent) limitKey {
-	return limitKey{name: name, set: func(to *limits, values []text, _ domain.Currency) error {
+	case **domain.Percent:
 		p, err := domain.ParsePercent(values[0].Value)
-		*field(to) = &p
+		*field = &p
 		return err
-	}}
+	case *int:
+		n, err := parseCount(values[0].Value)
+		*field = n
+		return err
+	case *[]string:
+		for _, v := range values {
+			*field = append(*field, v.Value)
+		}
+		return nil
+	}
+	panic("backfill: a plan cannot hold a value of key " + k.name)
 }
 
 // maxCount bounds counts and days; a hundred years have fewer days.
 const maxCount = 100_000
 
-// countKey reads a whole number from 1 on: zero would be an absent limit.
-func countKey(name string, field func(*limits) *int) limitKey {
-	return limitKey{name: name, set: func(to *limits, values []text, _ domain.Currency) error {
-		n, err := strconv.Atoi(values[0].Value)
-		if err != nil || n < 1 || n > maxCount || strconv.Itoa(n) != values[0].Value {
-			return fmt.Errorf("%q is not a whole number from 1 to %d", values[0].Value, maxCount)
-		}
-		*field(to) = n
-		return nil
-	}}
-}
-
-func listKey(name string, field func(*limits) *[]string) limitKey {
-	return limitKey{name: name, list: true, set: func(to *limits, values []text, _ domain.Currency) error {
-		for _, v := range values {
-			*field(to) = append(*field(to), v.Value)
-		}
-		return nil
-	}}
+// parseCount reads a whole number from 1 on: zero would be an absent limit.
+func parseCount(s string) (int, error) {
+	n, err := strconv.Atoi(s)
+	if err != nil || n < 1 || n > maxCount || strconv.Itoa(n) != s {
+		return 0, fmt.Errorf("%q is not a whole number from 1 to %d", s, maxCount)
+	}
+	return n, nil
 }
 
 // limits reads the mapping of limits under section, and tells where it is.
@@ -106,7 +95,7 @@ func (m section) limits(section string, keys []limitKey) ([]limit, Place) {
 	var found []limit
 	for _, key := range keys {
 		var values []text
-		if key.list {
+		if key.isList() {
 			values = inner.List(key.name)
 		} else if t := inner.Text(key.name); t.Given() {
 			values = []text{t}

@@ -84,7 +84,7 @@ func readPlan(name string, content io.Reader, mistakes *Mistakes) *plan {
 	p.merchant = m.party("merchant", "column", "id")
 	p.agent = m.party("agent", "column", "default", "id")
 	p.readZone(m)
-	p.limits, p.policyAt = m.limits("policy", policyLimits)
+	p.limits, p.policyAt = m.limits("policy", policyLimits())
 	p.quota, p.quotaAt = m.limits("quota", quotaLimits)
 	p.readWallet(m)
 	p.checkLimits(mistakes)
