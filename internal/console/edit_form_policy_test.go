@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"slices"
 	"testing"
+
+	"github.com/amends-ledger/amends/domain"
 )
 
 func TestStaleFormChangesOnlyWhatWasEdited(t *testing.T) {
@@ -22,7 +24,7 @@ func TestStaleFormChangesOnlyWhatWasEdited(t *testing.T) {
 	if p.OrderCountMax != 7 || p.ReasonLabels["quality"] != "Defect" {
 		t.Errorf("the edits were lost: %+v", p)
 	}
-	if p.AmountMax.Minor != 250_00 || slices.Contains(p.ApprovalRules, limitRules["amount_max"]) || !slices.Equal(p.ReasonsAllowed, reasons) {
+	if p.AmountMax.Minor != 250_00 || slices.Contains(p.ApprovalRules, domain.RuleAmountAboveMax) || !slices.Equal(p.ReasonsAllowed, reasons) {
 		t.Errorf("the other tab's changes were reverted: %+v", p)
 	}
 }

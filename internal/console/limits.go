@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
@@ -81,25 +82,6 @@ func (f *limitsForm) Groups() []limitGroup {
 	return slices.DeleteFunc([]limitGroup{approval, refused}, func(g limitGroup) bool { return g.Usual == nil && g.Rare == nil })
 }
 
-var (
-	// thresholds never refuse.
-	thresholds = []string{reviewKey, platformKey, supervisorKey, "approval_percent", "approval_floor"}
-	// rareLimits seldom decide a small shop's payout.
-	rareLimits = []string{reviewKey, platformKey, supervisorKey, "payee_customers_max", "customer_daily_amount", "merchant_daily_amount"}
-)
-
-// limitRules are the rules that enforce a policy's limits, by key.
-var limitRules = map[string]domain.Rule{
-	"amount_max": domain.RuleAmountAboveMax, "order_count_max": domain.RuleOrderCountExceeded, "order_percent_max": domain.RuleOrderAmountExceeded,
-	"customer_daily_amount": domain.RuleCustomerLimitExceeded, "merchant_daily_amount": domain.RuleMerchantLimitExceeded,
-	"customer_count_max": domain.RuleCustomerLimitExceeded, "payee_customers_max": domain.RulePayeeLimitExceeded,
-	"order_window_days": domain.RuleOrderWindowClosed,
-}
-
-func approvable(p *domain.Policy, key string) bool {
-	return slices.Contains(p.ApprovalRules, limitRules[key])
-}
-
 // aroundField splits a message at its {field}, so that each language has its own word order.
 func (v *visit) aroundField(name string, pairs ...any) (before, after string) {
 	const marker = "\x00"
@@ -124,51 +106,11 @@ func (v *visit) exemptionLimits(p *domain.Policy) (all []string) {
 	return append(all, v.say("team.exemption.except.approval"))
 }
 
-// limit points at one of a policy's main limits; one of its pointers is set.
-type limit struct {
-	key     string
-	amount  **domain.Money
-	percent **domain.Percent
-	count   *int
-	days    int // the period of a count, if it has one
-}
-
-const (
-	reviewKey     = "payee_review_max"
-	platformKey   = "platform_approval_above"
-	supervisorKey = "supervisor_approval_max"
-	// customerDays is the period of customer_count_max in a policy that had no such limit.
-	customerDays = 30
-)
-
-// mainLimits are the limits that can decide an everyday payout under a policy.
-func mainLimits(p *domain.Policy) []limit {
-	all := []limit{{key: "amount_max", amount: &p.AmountMax}}
-	if p.PayeeNotOnOrder == domain.PayeeRequireApproval {
-		all = append(all, limit{key: reviewKey, amount: &p.PayeeReviewMax})
-	}
-	if p.PlatformApprovalAbove != nil {
-		all = append(all, limit{key: platformKey, amount: &p.PlatformApprovalAbove})
-	}
-	if p.SupervisorApprovalMax != nil {
-		all = append(all, limit{key: supervisorKey, amount: &p.SupervisorApprovalMax})
-	}
-	return append(all,
-		limit{key: "approval_percent", percent: &p.ApprovalPercent},
-		limit{key: "approval_floor", amount: &p.ApprovalFloor},
-		limit{key: "order_percent_max", percent: &p.OrderPercentMax},
-		limit{key: "order_count_max", count: &p.OrderCountMax},
-		limit{key: "order_window_days", count: &p.OrderWindowDays},
-		limit{key: "customer_count_max", count: &p.CustomerCountMax, days: cmp.Or(p.CustomerCountDays, customerDays)},
-		limit{key: "payee_customers_max", count: &p.PayeeCustomersMax, days: cmp.Or(p.PayeeCustomersDays, domain.DefaultPayeeCustomersDays)},
-		limit{key: "customer_daily_amount", amount: &p.CustomerDailyAmount},
-		limit{key: "merchant_daily_amount", amount: &p.MerchantDailyAmount},
-	)
-}
+const reviewKey = "payee_review_max"
 
 // currencyOf is the currency of a policy's amounts or, if it has none yet, that of its shops.
 func (v *visit) currencyOf(p *domain.Policy) domain.Currency {
-	return cmp.Or(defaults.CurrencyOf(p), v.shopCurrency(v.PathValue("policy")))
+	return cmp.Or(policy.CurrencyOf(p), v.shopCurrency(v.PathValue("policy")))
 }
 
 // shopCurrency prefers a shop that names the policy to the page's shop, and that to any other.
@@ -184,34 +126,34 @@ func (v *visit) shopCurrency(policy string) domain.Currency {
 }
 
 func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
-	return &limitsForm{Form: v.newForm(), Fields: v.limitFields(p), Firm: !approvable(p, "amount_max")}
+	return &limitsForm{Form: v.newForm(), Fields: v.limitFields(p), Firm: !policy.KeyNamed("amount_max").Approvable(p)}
 }
 
 func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
 	sign := signOf(&types.Money{Currency: string(v.currencyOf(p))})
-	for _, l := range mainLimits(p) {
-		field := limitField{Name: l.key, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
-		field.Before, field.After = v.aroundField("limits."+l.key, "days", l.days)
-		field.approval = approvable(p, l.key) || slices.Contains(thresholds, l.key)
-		field.rare = slices.Contains(rareLimits, l.key)
-		if help := "limits." + l.key + ".help"; hasText(help) {
+	for _, k := range policy.MainLimits(p) {
+		field := limitField{Name: k.Name, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
+		field.Before, field.After = v.aroundField("limits."+k.Name, "days", k.Days(p))
+		field.approval = k.Approvable(p) || k.Console.Threshold
+		field.rare = k.Console.Rare
+		if help := "limits." + k.Name + ".help"; hasText(help) {
 			field.Help = v.say(help)
 		}
-		if l.key == reviewKey || l.key == "approval_floor" { // left empty, it allows less
+		if k.AbsentIsTightest {
 			field.Placeholder = v.say("limits.off")
 		}
-		switch {
-		case l.amount != nil:
-			if field.Prefix = sign; *l.amount != nil {
-				field.Value = strings.TrimSuffix((*l.amount).Amount(), ".00") // also valid in a currency without decimals
+		switch value := k.Field(p).(type) {
+		case **domain.Money:
+			if field.Prefix = sign; *value != nil {
+				field.Value = strings.TrimSuffix((*value).Amount(), ".00") // also valid in a currency without decimals
 			}
-		case l.percent != nil:
-			if *l.percent != nil {
-				field.Value = (*l.percent).String()
+		case **domain.Percent:
+			if *value != nil {
+				field.Value = (*value).String()
 			}
-		default:
-			if field.Mode = "numeric"; *l.count != 0 {
-				field.Value = strconv.Itoa(*l.count)
+		case *int:
+			if field.Mode = "numeric"; *value != 0 {
+				field.Value = strconv.Itoa(*value)
 			}
 		}
 		all = append(all, field)
@@ -236,52 +178,53 @@ func (v *visit) allowanceField(p *domain.Policy, sign string) limitField {
 	return field
 }
 
-// set parses a field of the form. An empty one removes the limit.
-func (l limit) set(text string, currency domain.Currency) (valid bool) {
-	switch {
-	case l.amount != nil:
-		if *l.amount = nil; text == "" {
+// setLimit parses a field of the form into p. An empty one removes the limit.
+func setLimit(p *domain.Policy, k policy.Key, text string, currency domain.Currency) (valid bool) {
+	switch value := k.Field(p).(type) {
+	case **domain.Money:
+		if *value = nil; text == "" {
 			return true
 		}
 		a, err := typedAmount(text, currency)
 		m, invalid := domain.ParseMoney(a.Text, currency)
-		*l.amount = &m
+		*value = &m
 		return err == nil && invalid == nil && !a.Negative && m.Minor > 0
-	case l.percent != nil:
-		if *l.percent = nil; text == "" {
+	case **domain.Percent:
+		if *value = nil; text == "" {
 			return true
 		}
 		percent, err := domain.ParsePercent(strings.TrimSuffix(text, "%"))
-		*l.percent = &percent
+		*value = &percent
 		return err == nil && percent > 0
+	case *int:
+		n, err := strconv.Atoi(text)
+		*value = n
+		return text == "" || err == nil && n > 0
 	}
-	n, err := strconv.Atoi(text)
-	*l.count = n
-	return text == "" || err == nil && n > 0
+	return false
 }
 
 // setLimits puts the limits that were entered into p. Those that the form lacks stay as they are.
 func (v *visit) setLimits(p *domain.Policy) error {
-	allowance := p.AllowanceAmount
 	currency := v.currencyOf(p)
-	for _, l := range append(mainLimits(p), limit{key: allowanceKey, amount: &allowance}) {
-		if !v.PostForm.Has(l.key) {
+	for _, k := range append(policy.MainLimits(p), policy.KeyNamed(allowanceKey)) {
+		if !v.PostForm.Has(k.Name) {
 			continue
 		}
-		valid := l.set(pasted.Number(v.text(l.key)), currency)
+		valid := setLimit(p, k, pasted.Number(v.text(k.Name)), currency)
 		switch {
 		case valid:
-		case l.key == allowanceKey, l.key == reviewKey:
-			return v.wrongField(l.key, "pay.amount.positive")
+		case k.Name == allowanceKey, k.Name == reviewKey:
+			return v.wrongField(k.Name, "pay.amount.positive")
 		default:
-			return v.wrongField(l.key, "limits.wrong")
+			return v.wrongField(k.Name, "limits.wrong")
 		}
 	}
-	defaults.SetAllowance(p, allowance)
+	defaults.SetAllowance(p, p.AllowanceAmount)
 	if v.PostForm.Has("amount_max") {
 		p.ApprovalRules = setMember(p.ApprovalRules, domain.RuleAmountAboveMax, v.text("firm") == "")
 	}
-	p.CustomerCountDays = cmp.Or(p.CustomerCountDays, customerDays)
+	p.CustomerCountDays = policy.KeyNamed("customer_count_max").Days(p)
 	if p.CustomerCountMax == 0 {
 		p.CustomerCountDays = 0
 	}

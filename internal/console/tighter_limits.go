@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // An owner sets one figure for an agent: the quota per payout, which is how much they may pay without
@@ -23,20 +24,15 @@ func (v *visit) tighterLimits(p *domain.Policy, q *types.Quota) (all []tighterLi
 		return nil
 	}
 	figure := figureOf(q)
-	note := func(key string, limit *domain.Money) {
-		if limit != nil && limit.Minor < figure {
-			all = append(all, tighterLimit{key, v.say("team.tighter."+key, "amount", amounts(limit.String()))})
+	for _, k := range policy.MainLimits(p) {
+		switch limit := k.Amount(p); {
+		case !k.Console.CapsPayout:
+		case limit == nil && k.Name == reviewKey:
+			all = append(all, tighterLimit{k.Name, v.say("team.tighter.typed")})
+		case limit != nil && limit.Minor < figure:
+			all = append(all, tighterLimit{k.Name, v.say("team.tighter."+k.Name, "amount", amounts(limit.String()))})
 		}
 	}
-	note("amount_max", p.AmountMax)
-	if p.PayeeNotOnOrder == domain.PayeeRequireApproval && p.PayeeReviewMax == nil {
-		all = append(all, tighterLimit{reviewKey, v.say("team.tighter.typed")})
-	} else if p.PayeeNotOnOrder == domain.PayeeRequireApproval {
-		note(reviewKey, p.PayeeReviewMax)
-	}
-	note(platformKey, p.PlatformApprovalAbove)
-	note("customer_daily_amount", p.CustomerDailyAmount)
-	note("merchant_daily_amount", p.MerchantDailyAmount)
 	if share := p.OrderPercentMax; share != nil && share.Of(100) < 100 { // nobody expects to pay more than the order
 		all = append(all, tighterLimit{"order_percent_max", v.say("team.tighter.order_percent_max", "percent", share.String())})
 	}

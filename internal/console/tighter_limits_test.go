@@ -100,7 +100,7 @@ func TestCountLimitsKeepThePolicyValid(t *testing.T) {
 	for _, step := range []struct {
 		count string
 		days  int
-	}{{"", 0}, {"5", customerDays}} {
+	}{{"", 0}, {"5", 30}} {
 		s.wang.confirmed(s.wang.act(standardPolicy, "limits", "customer_count_max", step.count))
 		if p := s.latestPolicy(); p.CustomerCountDays != step.days {
 			t.Errorf("a count of %q has a period of %d days", step.count, p.CustomerCountDays)

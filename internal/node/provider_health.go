@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/config/connection"
 	"github.com/amends-ledger/amends/internal/config/datadir"
+	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/wechat"
 )
@@ -58,16 +59,16 @@ func (m *Node) ExcessLimits(ctx context.Context, h datadir.Home) (all []types.Ex
 			p := policies[name]
 			for _, l := range []struct {
 				key  string
-				ours *domain.Money
 				yuan int64
 			}{
-				{"amount_max", p.AmountMax, 200},
-				{"customer_daily_amount", p.CustomerDailyAmount, perPayee},
-				{"merchant_daily_amount", p.MerchantDailyAmount, perDay},
+				{"amount_max", 200},
+				{"customer_daily_amount", perPayee},
+				{"merchant_daily_amount", perDay},
 			} {
+				ours := policy.KeyNamed(l.key).Amount(&p)
 				theirs := domain.Money{Minor: l.yuan * 100, Currency: "CNY"}
-				unlimited := l.ours == nil && l.key == "amount_max"
-				if unlimited || l.ours != nil && l.ours.Currency == theirs.Currency && l.ours.Minor > theirs.Minor {
+				unlimited := ours == nil && l.key == "amount_max"
+				if unlimited || ours != nil && ours.Currency == theirs.Currency && ours.Minor > theirs.Minor {
 					all = append(all, types.ExcessLimit{Rail: c.Name, Policy: name, Key: l.key, Allowed: types.Money{Amount: theirs.Amount(), Currency: "CNY"}})
 				}
 			}

@@ -1,0 +1,20 @@
+package console
+
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/internal/policy"
+)
+
+// The names of these messages are built from the keys.
+func TestMainLimitsHaveTheirMessages(t *testing.T) {
+	t.Parallel()
+	for _, k := range policy.Keys() {
+		if k.Console.Line > 0 && !hasText("limits."+k.Name) {
+			t.Errorf("there is no message limits.%s", k.Name)
+		}
+		if k.Console.CapsPayout && !hasText("team.tighter."+k.Name) {
+			t.Errorf("there is no message team.tighter.%s", k.Name)
+		}
+	}
+}
