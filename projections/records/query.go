@@ -25,24 +25,7 @@ var (
 	}
 	brief = projections.List[Record]{
 		View: Name, Table: payouts, Sort: []string{"requested_position"},
-		Only: []string{
-			"requested_position", "payout_no", "merchant", "status", "failure_code", "order_no", "customer", "reason", "reason_label",
-			"currency", "amount", "order_total", "order_refunded", "requested_at", "confirmed_at", "paid_at", "requested_by", "entry",
-			"confirm_method", "rail", "rail_ref", "rail_id", "external", "revision", "event_id", "position",
-			"buyer_note", "rail_note", "internal_note", "payee", "payee_origin", "claim",
-			"requested_day", "paid_day", "returned_day", "bank_date", "recovered", "replaces", "replaced_by", "unpaid_at", "provider_error",
-			"article", "requested_person", "approved_by", "approved_person", "voided",
-		},
-		Fields: func(r *Record) []any {
-			return []any{
-				&r.RequestedPosition, &r.Payout, &r.Merchant, &r.Status, &r.FailureCode, &r.OrderNo, &r.Customer, &r.Reason, &r.ReasonLabel,
-				&r.Currency, &r.Amount, &r.OrderTotal, &r.OrderRefunded, &r.RequestedAt, &r.ConfirmedAt, &r.PaidAt, &r.RequestedBy, &r.Entry,
-				&r.ConfirmMethod, &r.Rail, &r.RailRef, &r.RailID, &r.External, &r.Revision, &r.EventID, &r.Position,
-				&r.BuyerNote, &r.RailNote, &r.InternalNote, &r.Payee, &r.PayeeOrigin, &r.Claim,
-				&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate, &r.Recovered, &r.Replaces, &r.ReplacedBy, &r.UnpaidAt, &r.ProviderError,
-				&r.Article, &r.RequestedPerson, &r.ApprovedBy, &r.ApprovedPerson, &r.Voided,
-			}
-		},
+		Only: briefColumns.names(), Fields: briefColumns.fields,
 	}
 	steps = projections.List[Step]{
 		View: Name, Table: history, Fields: (*Step).fields, Sort: []string{"requested_position", "position"},
@@ -279,9 +262,8 @@ func Each(ctx context.Context, db *projections.DB, f Filter, each func(Record) e
 	return asLogged.Each(ctx, db, w, each)
 }
 
-// EachBrief is Each without what most lists leave out: names and reasons
-// of failures, times of approval and return, the rail's own number, disputes. It
-// reads twice as fast.
+// EachBrief is Each without what most lists leave out, such as the reasons of failures, the times
+// of approval and return, and the open dispute. It reads twice as fast.
 func EachBrief(ctx context.Context, db *projections.DB, f Filter, each func(Record) error) (eventstore.Position, error) {
 	w, err := f.condition(ctx, db)
 	if err != nil {
