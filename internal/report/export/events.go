@@ -30,40 +30,27 @@ type eventRow struct {
 }
 
 var eventTable = table[eventRow]{
-	name: "events",
-	columns: []Column{
-		{"position", Integer},
-		{"stream", ID},
-		{"merchant", ID},
-		{"revision", Integer},
-		{"event_id", ID},
-		{"type", Text},
-		{"version", Integer},
-		{"effective_at", Time},
-		{"recorded_at", Time},
-		{"actor", ID},
-		{"data", Text},
-		{"day", ID},
-		{"via", ID},
+	name: "events", status: "type",
+	fields: Fields[eventRow]{
+		{"position", Integer, func(e *eventRow) Cell { return integer(int64(e.Position)) }},
+		{"stream", ID, func(e *eventRow) Cell { return text(e.Stream) }},
+		{"merchant", ID, func(e *eventRow) Cell { return merchantOf(e.Stream) }},
+		{"revision", Integer, func(e *eventRow) Cell { return integer(e.Revision) }},
+		{"event_id", ID, func(e *eventRow) Cell { return text(e.ID.String()) }},
+		{"type", Text, func(e *eventRow) Cell { return text(e.Type) }},
+		{"version", Integer, func(e *eventRow) Cell { return integer(int64(e.Version)) }},
+		{"effective_at", Time, func(e *eventRow) Cell { return instant(projections.InstantOf(e.meta.EffectiveAt)) }},
+		{"recorded_at", Time, func(e *eventRow) Cell { return instant(projections.InstantOf(e.RecordedAt)) }},
+		{"actor", ID, func(e *eventRow) Cell { return Cell{Text: e.actor, None: e.day == ""} }},
+		{"data", Text, func(e *eventRow) Cell { return text(string(redact.Fields(e.Data))) }},
+		{"day", ID, func(e *eventRow) Cell { return text(e.day) }},
+		{"via", ID, func(e *eventRow) Cell { return Cell{Text: e.meta.Via, None: e.meta.Via == ""} }},
 	},
-	amount: -1, status: 5,
-	cells: func(e eventRow, into []Cell) {
-		merchant, known := domain.MerchantOfStream(e.Stream)
-		copy(into, []Cell{
-			{Int: int64(e.Position)},
-			{Text: e.Stream},
-			{Text: merchant, None: !known},
-			{Int: e.Revision},
-			{Text: e.ID.String()},
-			{Text: e.Type},
-			{Int: int64(e.Version)},
-			instant(projections.InstantOf(e.meta.EffectiveAt)), instant(projections.InstantOf(e.RecordedAt)),
-			{Text: e.actor, None: e.day == ""},
-			{Text: string(redact.Fields(e.Data))},
-			{Text: e.day},
-			{Text: e.meta.Via, None: e.meta.Via == ""},
-		})
-	},
+}
+
+func merchantOf(stream string) Cell {
+	merchant, known := domain.MerchantOfStream(stream)
+	return Cell{Text: merchant, None: !known}
 }
 
 // Events writes the events of the log to w, in order, with their data as the JSON that is stored,

@@ -130,7 +130,10 @@ func TestWalletQuotaEvents(t *testing.T) {
 
 // Every column has a name in both languages, and no two of a table have the same.
 func TestHeaders(t *testing.T) {
-	for _, columns := range [][]Column{payoutColumns, walletColumns, quotaTable(Options{}).columns, eventTable.columns} {
+	var o Options
+	for _, columns := range [][]Column{
+		payouts(o).fields.Columns(), walletTable(o).fields.Columns(), quotaTable(o).fields.Columns(), eventTable.fields.Columns(),
+	} {
 		for _, language := range []string{"zh-Hans", "zh-Hant"} {
 			names := map[string]string{}
 			for _, c := range columns {

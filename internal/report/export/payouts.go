@@ -3,7 +3,6 @@ package export
 import (
 	"context"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
@@ -12,63 +11,101 @@ import (
 	"github.com/amends-ledger/amends/internal/text/redact"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
 )
 
-// payoutColumns are the columns of a payout record. New ones come at the end.
-var payoutColumns = []Column{
-	{"payout_no", ID},
-	{"order_no", ID},
-	{"customer_account", ID},
-	{"reason", Text},
-	{"reason_label", Text},
-	{"status", Text},
-	{"failure_code", Text},
-	{"amount", Amount},
-	{"currency", Text},
-	{"requested_at", Time},
-	{"confirmed_at", Time},
-	{"paid_at", Time},
-	{"requested_by", ID},
-	{"entry", Text},
-	{"confirm_method", Text},
-	{"rail", Text},
-	{"rail_ref", ID},
-	{"order_total", Amount},
-	{"order_refunded", Amount},
-	{"revision", Integer},
-	{"event_id", ID},
-	{"position", Integer},
-	{"merchant", ID},
-	{"external", ID},
-	{"buyer_note", Text},
-	{"rail_note", Text},
-	{"internal_note", Text},
-	{"payee", ID},
-	{"payee_origin", Text},
-	{"payee_id", ID},
-	{"requested_day", ID},
-	{"paid_day", ID},
-	{"returned_day", ID},
-	{"bank_date", ID},
-	{"recovered", Amount},
-	{"rail_id", ID},
-	{"item", Text},
-	{"customer_label", ID},
-	{"replaces", ID},
-	{"replaced_by", ID},
-	{"unpaid_since", Time},
-	{"article", Text},
-	{"articles", Text},
-	{"tracking_numbers", ID},
-	{"voided", Integer},
-	{"requested_person", ID},
-	{"approved_by", ID},
-	{"approved_person", ID},
+// lookups has what is known of a payout beyond its record. Each lookup serves several columns.
+type lookups struct {
+	Goods
+	payee, payeeID string
+	booked         statistics.Day
 }
 
-// bookedColumns follow them if Options.Booked is set. A payout's amount and status cannot add up to a period's
+// payoutFields are the columns of a payout record. New ones come at the end. found is for the current row.
+func payoutFields(o Options, found *lookups) Fields[records.Record] {
+	return Fields[records.Record]{
+		{"payout_no", ID, func(r *records.Record) Cell { return text(r.Payout) }},
+		{"order_no", ID, func(r *records.Record) Cell { return text(r.OrderNo) }},
+		{"customer_account", ID, func(r *records.Record) Cell { return o.customerAccount(r) }},
+		{"reason", Text, func(r *records.Record) Cell { return text(r.Reason) }},
+		{"reason_label", Text, func(r *records.Record) Cell { return text(o.shownReason(r)) }},
+		{"status", Text, func(r *records.Record) Cell { return text(r.Status) }},
+		{"failure_code", Text, func(r *records.Record) Cell { return text(o.Failure(r)) }},
+		{"amount", Amount, func(r *records.Record) Cell { return money(r.Amount, r.Currency) }},
+		{"currency", Text, func(r *records.Record) Cell { return text(r.Currency) }},
+		{"requested_at", Time, func(r *records.Record) Cell { return instant(r.RequestedAt) }},
+		{"confirmed_at", Time, func(r *records.Record) Cell { return instant(r.ConfirmedAt) }},
+		{"paid_at", Time, func(r *records.Record) Cell { return instant(r.PaidAt) }},
+		{"requested_by", ID, func(r *records.Record) Cell { return text(o.actorName(r.Merchant, r.RequestedBy)) }},
+		{"entry", Text, func(r *records.Record) Cell { return text(r.Entry) }},
+		{"confirm_method", Text, func(r *records.Record) Cell { return text(r.ConfirmMethod) }},
+		{"rail", Text, func(r *records.Record) Cell { return text(r.Rail) }},
+		{"rail_ref", ID, func(r *records.Record) Cell { return text(r.RailRef) }},
+		{"order_total", Amount, func(r *records.Record) Cell { return optionalMoney(r.OrderTotal, r.Currency) }},
+		{"order_refunded", Amount, func(r *records.Record) Cell { return optionalMoney(r.OrderRefunded, r.Currency) }},
+		{"revision", Integer, func(r *records.Record) Cell { return integer(r.Revision) }},
+		{"event_id", ID, func(r *records.Record) Cell { return text(r.EventID) }},
+		{"position", Integer, func(r *records.Record) Cell { return integer(r.Position) }},
+		{"merchant", ID, func(r *records.Record) Cell { return text(r.Merchant) }},
+		{"external", ID, func(r *records.Record) Cell { return text(r.External) }},
+		{"buyer_note", Text, func(r *records.Record) Cell { return note(r, r.BuyerNote) }},
+		{"rail_note", Text, func(r *records.Record) Cell { return note(r, r.RailNote) }},
+		{"internal_note", Text, func(r *records.Record) Cell { return note(r, r.InternalNote) }},
+		{"payee", ID, func(*records.Record) Cell { return text(found.payee) }},
+		{"payee_origin", Text, func(r *records.Record) Cell { return text(r.PayeeOrigin) }},
+		{"payee_id", ID, func(*records.Record) Cell { return text(found.payeeID) }},
+		{"requested_day", ID, func(r *records.Record) Cell { return text(r.RequestedDay) }},
+		{"paid_day", ID, func(r *records.Record) Cell { return text(r.PaidDay) }},
+		{"returned_day", ID, func(r *records.Record) Cell { return text(r.ReturnedDay) }},
+		{"bank_date", ID, func(r *records.Record) Cell { return text(r.BankDate) }},
+		{"recovered", Amount, func(r *records.Record) Cell { return money(r.Recovered, r.Currency) }},
+		{"rail_id", ID, func(r *records.Record) Cell { return text(r.RailID) }},
+		{"item", Text, func(*records.Record) Cell { return text(found.Item) }},
+		{"customer_label", ID, func(r *records.Record) Cell { return text(person.Label(r.Customer)) }},
+		{"replaces", ID, func(r *records.Record) Cell { return text(r.Replaces) }},
+		{"replaced_by", ID, func(r *records.Record) Cell { return text(r.ReplacedBy) }},
+		{"unpaid_since", Time, func(r *records.Record) Cell { return instant(r.UnpaidSince(o.Now)) }},
+		{"article", Text, func(*records.Record) Cell { return text(found.Article) }},
+		{"articles", Text, func(*records.Record) Cell { return list(found.Articles) }},
+		{"tracking_numbers", ID, func(*records.Record) Cell { return list(found.TrackingNumbers) }},
+		{"voided", Integer, func(r *records.Record) Cell { return integer(r.Voided) }},
+		{"requested_person", ID, func(r *records.Record) Cell { return text(r.RequestedPerson) }},
+		{"approved_by", ID, func(r *records.Record) Cell { return text(o.actorName(r.Merchant, r.ApprovedBy)) }},
+		{"approved_person", ID, func(r *records.Record) Cell { return text(r.ApprovedPerson) }},
+	}
+}
+
+// bookedFields follow them if Options.Booked is set. A payout's amount and status cannot add up to a period's
 // figures, since it may be paid in one period and come back in another.
-var bookedColumns = []Column{{"booked_paid", Amount}, {"booked_returned", Amount}, {"booked_recovered", Amount}, {"booked_net", Amount}}
+func bookedFields(d *statistics.Day) Fields[records.Record] {
+	return Fields[records.Record]{
+		{"booked_paid", Amount, func(r *records.Record) Cell { return money(d.BookedPaid.Amount, r.Currency) }},
+		{"booked_returned", Amount, func(r *records.Record) Cell { return money(d.BookedReturned.Amount, r.Currency) }},
+		{"booked_recovered", Amount, func(r *records.Record) Cell { return money(d.BookedRecovered.Amount, r.Currency) }},
+		{"booked_net", Amount, func(r *records.Record) Cell { return money(d.BookedNet(), r.Currency) }},
+	}
+}
+
+func (o *Options) customerAccount(r *records.Record) Cell {
+	if r.Customer == "" {
+		return Cell{None: true}
+	}
+	return text(o.CustomerAt(r.Merchant, r.Customer))
+}
+
+// shownReason prefers what the customer was told then.
+func (o *Options) shownReason(r *records.Record) string {
+	if r.ReasonLabel != "" {
+		return r.ReasonLabel
+	}
+	return o.ReasonLabel(r.Reason)
+}
+
+// note masks a note, which earlier releases did not do.
+func note(r *records.Record, s string) Cell { return text(redact.Evident(s, r.OrderNo)) }
+
+// list joins the values of a cell. No article's name contains the separator.
+func list(values []string) Cell { return text(strings.Join(values, "; ")) }
 
 // Goods is what a payout's order says about it.
 type Goods struct {
@@ -77,9 +114,6 @@ type Goods struct {
 	Articles        []string // those that share the payout's money; the first ones get the odd minor units
 	TrackingNumbers []string
 }
-
-// listSeparator joins the values of a cell. No article's name contains it.
-const listSeparator = "; "
 
 // goodsOfItems is Options.Goods for a caller that has only Options.Items, or neither.
 func (o Options) goodsOfItems(of []records.Record) ([]Goods, error) {
@@ -126,13 +160,14 @@ func payouts(o Options) *table[records.Record] {
 	if o.Failure == nil {
 		o.Failure = func(r *records.Record) string { return r.FailureCode }
 	}
-	columns := payoutColumns
+	var found lookups
+	fields := payoutFields(o, &found)
 	if o.Booked != nil {
-		columns = slices.Concat(columns, bookedColumns)
+		fields = append(fields, bookedFields(&found.booked)...)
 	}
 	goods := map[int64]Goods{} // of the current batch
 	return &table[records.Record]{
-		name: "payouts", columns: columns, amount: 7, status: 5, paid: string(domain.Paid),
+		name: "payouts", fields: fields, amount: "amount", status: "status", paid: string(domain.Paid),
 		prepare: func(batch []records.Record) error {
 			if o.Prefetch != nil {
 				if err := o.Prefetch(batch); err != nil {
@@ -140,58 +175,19 @@ func payouts(o Options) *table[records.Record] {
 				}
 			}
 			clear(goods)
-			found, err := o.Goods(batch)
-			for i, g := range found {
+			all, err := o.Goods(batch)
+			for i, g := range all {
 				goods[batch[i].RequestedPosition] = g
 			}
 			return err
 		},
-		cells: func(r records.Record, into []Cell) {
-			currency := domain.Currency(r.Currency)
-			text := func(s string) Cell { return Cell{Text: s} }
-			note := func(s string) Cell { return text(redact.Evident(s, r.OrderNo)) } // earlier releases did not mask notes
-			time := func(i projections.Instant) Cell { return Cell{Int: int64(i), None: i == 0} }
-			money := func(n projections.Null) Cell { return Cell{Int: n.V, Currency: currency, None: !n.Valid} }
-			label := r.ReasonLabel // what the customer was told then
-			if label == "" {
-				label = o.ReasonLabel(r.Reason)
+		lookUp: func(r *records.Record) {
+			found = lookups{Goods: goods[r.RequestedPosition], payee: r.Payee}
+			if r.Payee != "" && o.Payee != nil {
+				found.payee, found.payeeID = o.Payee(r.Merchant, r.Payee)
 			}
-			customer := Cell{None: r.Customer == ""}
-			if !customer.None {
-				customer.Text = o.CustomerAt(r.Merchant, r.Customer)
-			}
-			payee, payeeID := r.Payee, ""
-			if payee != "" && o.Payee != nil {
-				payee, payeeID = o.Payee(r.Merchant, r.Payee)
-			}
-			g := goods[r.RequestedPosition]
-			copy(into, []Cell{
-				text(r.Payout), text(r.OrderNo), customer, text(r.Reason), text(label),
-				text(r.Status), text(o.Failure(&r)),
-				{Int: r.Amount, Currency: currency},
-				text(r.Currency),
-				time(r.RequestedAt), time(r.ConfirmedAt), time(r.PaidAt),
-				text(o.actorName(r.Merchant, r.RequestedBy)), text(r.Entry), text(r.ConfirmMethod), text(r.Rail), text(r.RailRef),
-				money(r.OrderTotal), money(r.OrderRefunded),
-				{Int: r.Revision},
-				text(r.EventID),
-				{Int: r.Position},
-				text(r.Merchant), text(r.External),
-				note(r.BuyerNote), note(r.RailNote), note(r.InternalNote),
-				text(payee), text(r.PayeeOrigin), text(payeeID),
-				text(r.RequestedDay), text(r.PaidDay), text(r.ReturnedDay), text(r.BankDate),
-				{Int: r.Recovered, Currency: currency},
-				text(r.RailID), text(g.Item), text(person.Label(r.Customer)),
-				text(r.Replaces), text(r.ReplacedBy), time(r.UnpaidSince(o.Now)),
-				text(g.Article), text(strings.Join(g.Articles, listSeparator)), text(strings.Join(g.TrackingNumbers, listSeparator)),
-				{Int: r.Voided},
-				text(r.RequestedPerson), text(o.actorName(r.Merchant, r.ApprovedBy)), text(r.ApprovedPerson),
-			})
 			if o.Booked != nil {
-				d := o.Booked(&r)
-				for i, minor := range []int64{d.BookedPaid.Amount, d.BookedReturned.Amount, d.BookedRecovered.Amount, d.BookedNet()} {
-					into[len(payoutColumns)+i] = Cell{Int: minor, Currency: currency}
-				}
+				found.booked = o.Booked(r)
 			}
 		},
 	}

@@ -3,21 +3,20 @@ package export
 import (
 	"crypto/sha256"
 	"io"
-	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 )
 
-// table is what can be exported: columns, and how a row fills them.
+// table is what can be exported.
 type table[R any] struct {
 	name    string
-	columns []Column
-	cells   func(r R, into []Cell) // into has a zero Cell for each column
-	prepare func(batch []R) error  // optional: called before the cells of these rows are asked for
-	amount  int                    // the column that is added up; -1 for none
-	status  int                    // the column that subtotals are made by; -1 for none
-	paid    string                 // the status of rows whose amount went out; "" where no amount is asked for
+	fields  Fields[R]
+	prepare func(batch []R) error // optional: called before the cells of these rows are asked for
+	lookUp  func(row *R)          // optional: likewise, for one row
+	amount  string                // the column that is added up; "" for none
+	status  string                // the column that subtotals are made by; "" for none
+	paid    string                // the status of rows whose amount went out; "" where no amount is asked for
 }
 
 // source calls each for every row and tells the position that they hold.
@@ -29,8 +28,9 @@ func (t *table[R]) write(w io.Writer, from source[R], filter any, o Options) (Ma
 		o.Format = CSVFormat(false)
 	}
 	m := Manifest{Export: t.name, Format: o.Format.Name, Ledger: o.Ledger, Filter: filter, CreatedAt: o.Now}
-	headers := make([]string, len(t.columns))
-	for i, c := range t.columns {
+	columns := t.fields.Columns()
+	headers := make([]string, len(columns))
+	for i, c := range columns {
 		m.Columns = append(m.Columns, c.Name)
 		headers[i] = c.Name
 		if o.Headers != nil {
@@ -42,7 +42,7 @@ func (t *table[R]) write(w io.Writer, from source[R], filter any, o Options) (Ma
 	if c, ok := format.(io.Closer); ok {
 		defer c.Close()
 	}
-	if err := format.Begin(t.name, t.columns, headers); err != nil {
+	if err := format.Begin(t.name, columns, headers); err != nil {
 		return m, err
 	}
 	work := worker[R]{table: t, format: format, o: o, parts: map[string]*totals{}}
@@ -133,8 +133,8 @@ func (t *table[R]) hang(cells []Cell, zone func(merchant string) *time.Location)
 	if zone == nil {
 		return
 	}
-	merchant := slices.IndexFunc(t.columns, func(c Column) bool { return c.Name == "merchant" })
-	for i, c := range t.columns {
+	merchant := t.fields.index("merchant")
+	for i, c := range t.fields {
 		if c.Kind == Time && !cells[i].None {
 			cells[i].Zone = zone(cells[merchant].Text)
 		}
@@ -147,18 +147,22 @@ func (k *worker[R]) write(batch []R) error {
 			return err
 		}
 	}
-	cells := make([]Cell, len(k.table.columns))
-	for _, r := range batch {
-		clear(cells)
-		k.table.cells(r, cells)
+	fields := k.table.fields
+	amountAt, statusAt := fields.index(k.table.amount), fields.index(k.table.status)
+	cells := make([]Cell, len(fields))
+	for i := range batch {
+		if k.table.lookUp != nil {
+			k.table.lookUp(&batch[i])
+		}
+		fields.Fill(cells, &batch[i])
 		k.table.hang(cells, k.o.Zone)
 		amount := Cell{None: true}
-		if k.table.amount >= 0 {
-			amount = cells[k.table.amount]
+		if amountAt >= 0 {
+			amount = cells[amountAt]
 		}
 		k.sum.add(amount)
-		if k.table.status >= 0 {
-			status := cells[k.table.status].Text
+		if statusAt >= 0 {
+			status := cells[statusAt].Text
 			if k.parts[status] == nil {
 				k.parts[status] = &totals{}
 			}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
@@ -12,63 +11,37 @@ import (
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// walletColumns are the columns of a wallet entry. New ones come at the end.
-var walletColumns = []Column{
-	{"merchant", ID},
-	{"position", Integer},
-	{"kind", Text},
-	{"amount", Amount},
-	{"currency", Text},
-	{"available", Amount},
-	{"held", Amount},
-	{"payout_no", ID},
-	{"reference", ID},
-	{"effective_at", Time},
-	{"recorded_at", Time},
-	{"revision", Integer},
-	{"owed", Amount},
-	{"day", ID},
-	{"category", Text},
-	{"net", Amount},
-	{"rail", Text},
-	{"bank_date", ID},
-	{"reason", Text},
-	{"requested_by", ID},
-}
-
 func walletTable(o Options) *table[wallet.Entry] {
 	var requests map[string]statistics.Request // of the current batch
 	return &table[wallet.Entry]{
-		name: "wallet", columns: walletColumns, amount: 3, status: 2,
+		name: "wallet", amount: "amount", status: "kind",
 		prepare: func(batch []wallet.Entry) (err error) {
 			if o.Requests != nil {
 				requests, err = o.Requests(batch)
 			}
 			return err
 		},
-		cells: func(e wallet.Entry, into []Cell) {
-			currency := domain.Currency(e.Currency)
-			copy(into, []Cell{
-				{Text: e.Merchant},
-				{Int: e.Position},
-				{Text: e.Kind},
-				{Int: e.Amount, Currency: currency},
-				{Text: e.Currency},
-				{Int: e.Available, Currency: currency},
-				{Int: e.Held, Currency: currency},
-				{Text: e.Payout},
-				{Text: e.Reference},
-				instant(e.EffectiveAt), instant(e.RecordedAt),
-				{Int: e.Revision},
-				{Int: e.Owed, Currency: currency},
-				{Text: e.Day},
-				{Text: e.Category},
-				{Int: e.Net(), Currency: currency},
-				{Text: e.Rail},
-				{Text: e.BankDate},
-				{Text: requests[e.Payout].Reason},
-				{Text: o.actorName(e.Merchant, requests[e.Payout].RequestedBy)},
-			})
+		fields: Fields[wallet.Entry]{ // new ones come at the end
+			{"merchant", ID, func(e *wallet.Entry) Cell { return text(e.Merchant) }},
+			{"position", Integer, func(e *wallet.Entry) Cell { return integer(e.Position) }},
+			{"kind", Text, func(e *wallet.Entry) Cell { return text(e.Kind) }},
+			{"amount", Amount, func(e *wallet.Entry) Cell { return money(e.Amount, e.Currency) }},
+			{"currency", Text, func(e *wallet.Entry) Cell { return text(e.Currency) }},
+			{"available", Amount, func(e *wallet.Entry) Cell { return money(e.Available, e.Currency) }},
+			{"held", Amount, func(e *wallet.Entry) Cell { return money(e.Held, e.Currency) }},
+			{"payout_no", ID, func(e *wallet.Entry) Cell { return text(e.Payout) }},
+			{"reference", ID, func(e *wallet.Entry) Cell { return text(e.Reference) }},
+			{"effective_at", Time, func(e *wallet.Entry) Cell { return instant(e.EffectiveAt) }},
+			{"recorded_at", Time, func(e *wallet.Entry) Cell { return instant(e.RecordedAt) }},
+			{"revision", Integer, func(e *wallet.Entry) Cell { return integer(e.Revision) }},
+			{"owed", Amount, func(e *wallet.Entry) Cell { return money(e.Owed, e.Currency) }},
+			{"day", ID, func(e *wallet.Entry) Cell { return text(e.Day) }},
+			{"category", Text, func(e *wallet.Entry) Cell { return text(e.Category) }},
+			{"net", Amount, func(e *wallet.Entry) Cell { return money(e.Net(), e.Currency) }},
+			{"rail", Text, func(e *wallet.Entry) Cell { return text(e.Rail) }},
+			{"bank_date", ID, func(e *wallet.Entry) Cell { return text(e.BankDate) }},
+			{"reason", Text, func(e *wallet.Entry) Cell { return text(requests[e.Payout].Reason) }},
+			{"requested_by", ID, func(e *wallet.Entry) Cell { return text(o.actorName(e.Merchant, requests[e.Payout].RequestedBy)) }},
 		},
 	}
 }
@@ -84,39 +57,21 @@ func Wallet(ctx context.Context, db *projections.DB, w io.Writer, f wallet.Entry
 
 func quotaTable(o Options) *table[quota.Use] {
 	return &table[quota.Use]{
-		name: "quota",
-		columns: []Column{
-			{"merchant", ID},
-			{"account", ID},
-			{"kind", Text},
-			{"period", ID},
-			{"amount", Amount},
-			{"currency", Text},
-			{"count", Integer},
-			{"limit_amount", Amount},
-			{"limit_count", Integer},
-			{"first_at", Time},
-			{"last_at", Time},
-			{"position", Integer},
-			{"requested_by", ID},
-		},
-		amount: 4, status: 2,
-		cells: func(u quota.Use, into []Cell) {
-			currency := domain.Currency(u.Currency)
-			copy(into, []Cell{
-				{Text: u.Merchant},
-				{Text: u.Account},
-				{Text: u.Kind},
-				{Text: u.Period},
-				{Int: u.Amount, Currency: currency},
-				{Text: u.Currency},
-				{Int: u.Count},
-				{Int: u.LimitAmount.V, Currency: currency, None: !u.LimitAmount.Valid},
-				{Int: u.LimitCount.V, None: !u.LimitCount.Valid},
-				instant(u.FirstAt), instant(u.LastAt),
-				{Int: u.Position},
-				{Text: o.accountName(u.Merchant, u.Account)},
-			})
+		name: "quota", amount: "amount", status: "kind",
+		fields: Fields[quota.Use]{
+			{"merchant", ID, func(u *quota.Use) Cell { return text(u.Merchant) }},
+			{"account", ID, func(u *quota.Use) Cell { return text(u.Account) }},
+			{"kind", Text, func(u *quota.Use) Cell { return text(u.Kind) }},
+			{"period", ID, func(u *quota.Use) Cell { return text(u.Period) }},
+			{"amount", Amount, func(u *quota.Use) Cell { return money(u.Amount, u.Currency) }},
+			{"currency", Text, func(u *quota.Use) Cell { return text(u.Currency) }},
+			{"count", Integer, func(u *quota.Use) Cell { return integer(u.Count) }},
+			{"limit_amount", Amount, func(u *quota.Use) Cell { return optionalMoney(u.LimitAmount, u.Currency) }},
+			{"limit_count", Integer, func(u *quota.Use) Cell { return Cell{Int: u.LimitCount.V, None: !u.LimitCount.Valid} }},
+			{"first_at", Time, func(u *quota.Use) Cell { return instant(u.FirstAt) }},
+			{"last_at", Time, func(u *quota.Use) Cell { return instant(u.LastAt) }},
+			{"position", Integer, func(u *quota.Use) Cell { return integer(u.Position) }},
+			{"requested_by", ID, func(u *quota.Use) Cell { return text(o.accountName(u.Merchant, u.Account)) }},
 		},
 	}
 }
@@ -128,5 +83,3 @@ func Quota(ctx context.Context, db *projections.DB, w io.Writer, f quota.UseFilt
 		return quota.EachUse(ctx, db, f, each)
 	}, f, o)
 }
-
-func instant(i projections.Instant) Cell { return Cell{Int: int64(i), None: i == 0} }
