@@ -73,8 +73,8 @@ func TestPage(t *testing.T) {
 	described(export.Wallet(ctx, nil, io.Discard, wallet.EntryFilter{}, o))
 	described(export.Quota(ctx, nil, io.Discard, quota.UseFilter{}, o))
 	described(export.Events(ctx, nil, io.Discard, export.EventFilter{}, o))
-	described(nil, p.Begin(Journal, voucherColumns, nil))
-	described(nil, p.Begin(TrialBalance, trialColumns, nil))
+	described(nil, p.Begin(Journal, voucherFields.Columns(), nil))
+	described(nil, p.Begin(TrialBalance, trialFields.Columns(), nil))
 	for key := range p.meanings {
 		if !p.used[key] {
 			t.Errorf("testdata/columns.txt describes %s, which no export has", key)

@@ -90,17 +90,17 @@ func (q Request) write(w io.Writer, from source) (export.Manifest, error) {
 	if o.Format.Name == Hledger {
 		out = newHledger(w, q, words, written)
 	} else {
-		t := table{o.Format.Open(w), written}
+		t := &table{Writer: o.Format.Open(w), written: written}
 		if c, ok := t.Writer.(io.Closer); ok {
 			defer c.Close()
 		}
-		columns := voucherColumns
+		columns := voucherFields.Columns()
 		v := vouchers{t, words, cmp.Or(q.Chart.voucherType, words.Say("journal.voucher_type")), cmp.Or(q.Chart.preparer, q.Preparer)}
 		if out = v; q.ByDay {
 			out = &dailyVouchers{v, map[dailyKey]*dailyTotal{}}
 		}
 		if q.What == TrialBalance {
-			columns, out = trialColumns, &trial{t, words, map[trialKey]*trialRow{}}
+			columns, out = trialFields.Columns(), &trial{t, words, map[trialKey]*trialRow{}}
 		}
 		var err error
 		if m.Columns, err = t.begin(q.What, columns, o.Headers); err != nil {

@@ -9,22 +9,40 @@ import (
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-var trialColumns = []export.Column{
-	{Name: "account_code", Kind: export.ID},
-	{Name: "account_name", Kind: export.Text},
-	{Name: "currency", Kind: export.Text},
-	{Name: "opening_debit", Kind: export.Amount},
-	{Name: "opening_credit", Kind: export.Amount},
-	{Name: "debit", Kind: export.Amount},
-	{Name: "credit", Kind: export.Amount},
-	{Name: "closing_debit", Kind: export.Amount},
-	{Name: "closing_credit", Kind: export.Amount},
-	{Name: "sub_account", Kind: export.ID},
+// trialLine is an account or a total, as it is written.
+type trialLine struct {
+	trialKey
+	openingDebit, openingCredit int64
+	debit, credit               int64
+	closingDebit, closingCredit int64
+}
+
+var trialFields = export.Fields[trialLine]{
+	{Name: "account_code", Kind: export.ID, Cell: func(l *trialLine) export.Cell { return text(l.code) }},
+	{Name: "account_name", Kind: export.Text, Cell: func(l *trialLine) export.Cell { return text(l.name) }},
+	{Name: "currency", Kind: export.Text, Cell: func(l *trialLine) export.Cell { return text(l.currency) }},
+	{Name: "opening_debit", Kind: export.Amount, Cell: func(l *trialLine) export.Cell { return amount(l.openingDebit, l.currency) }},
+	{Name: "opening_credit", Kind: export.Amount, Cell: func(l *trialLine) export.Cell { return amount(l.openingCredit, l.currency) }},
+	{Name: "debit", Kind: export.Amount, Cell: func(l *trialLine) export.Cell { return amount(l.debit, l.currency) }},
+	{Name: "credit", Kind: export.Amount, Cell: func(l *trialLine) export.Cell { return amount(l.credit, l.currency) }},
+	{Name: "closing_debit", Kind: export.Amount, Cell: func(l *trialLine) export.Cell { return amount(l.closingDebit, l.currency) }},
+	{Name: "closing_credit", Kind: export.Amount, Cell: func(l *trialLine) export.Cell { return amount(l.closingCredit, l.currency) }},
+	{Name: "sub_account", Kind: export.ID, Cell: func(l *trialLine) export.Cell { return text(l.detail) }},
+}
+
+func (l *trialLine) add(r *trialRow) {
+	closing := r.opening + r.debit - r.credit
+	l.openingDebit += max(r.opening, 0)
+	l.openingCredit += max(-r.opening, 0)
+	l.debit += r.debit
+	l.credit += r.credit
+	l.closingDebit += max(closing, 0)
+	l.closingCredit += max(-closing, 0)
 }
 
 // trial writes a trial balance (试算平衡表): a row per account, then a total per currency.
 type trial struct {
-	table
+	*table
 	words *texts.Language
 	rows  map[trialKey]*trialRow
 }
@@ -53,38 +71,25 @@ func (b *trial) add(t *transaction) error {
 	return nil
 }
 
-// figures are the amounts of a row, in the order of the columns.
-type figures [6]int64
-
 func (b *trial) end() error {
 	keys := slices.SortedFunc(maps.Keys(b.rows), func(x, y trialKey) int {
 		return cmp.Or(cmp.Compare(x.currency, y.currency), cmp.Compare(x.code, y.code), cmp.Compare(x.name, y.name), cmp.Compare(x.detail, y.detail))
 	})
-	var total figures
+	var total trialLine
 	for i, key := range keys {
-		r := b.rows[key]
-		closing := r.opening + r.debit - r.credit
-		f := figures{max(r.opening, 0), max(-r.opening, 0), r.debit, r.credit, max(closing, 0), max(-closing, 0)}
-		if err := b.write(key, f); err != nil {
+		line := trialLine{trialKey: key}
+		line.add(b.rows[key])
+		if err := b.row(trialFields, &line); err != nil {
 			return err
 		}
-		for n := range f {
-			total[n] += f[n]
-		}
+		total.add(b.rows[key])
 		if i+1 == len(keys) || keys[i+1].currency != key.currency {
-			if err := b.write(trialKey{name: b.words.Say("journal.total"), currency: key.currency}, total); err != nil {
+			total.trialKey = trialKey{name: b.words.Say("journal.total"), currency: key.currency}
+			if err := b.row(trialFields, &total); err != nil {
 				return err
 			}
-			total = figures{}
+			total = trialLine{}
 		}
 	}
 	return b.End()
-}
-
-func (b *trial) write(key trialKey, f figures) error {
-	cells := []export.Cell{text(key.code), text(key.name), text(key.currency)}
-	for _, minor := range f {
-		cells = append(cells, amount(minor, key.currency))
-	}
-	return b.row(append(cells, text(key.detail))...)
 }

@@ -13,10 +13,11 @@ import (
 type table struct {
 	export.Writer
 	written func()
+	cells   []export.Cell // of the current row
 }
 
 // begin writes the header and returns the names of the columns.
-func (t table) begin(name string, columns []export.Column, translate func(string) string) (names []string, err error) {
+func (t *table) begin(name string, columns []export.Column, translate func(string) string) (names []string, err error) {
 	var headers []string
 	for _, c := range columns {
 		names, headers = append(names, c.Name), append(headers, c.Name)
@@ -24,12 +25,14 @@ func (t table) begin(name string, columns []export.Column, translate func(string
 			headers[len(headers)-1] = translate(c.Name)
 		}
 	}
+	t.cells = make([]export.Cell, len(columns))
 	return names, t.Begin(name, columns, headers)
 }
 
-func (t table) row(cells ...export.Cell) error {
+func (t *table) row[R any](fields export.Fields[R], row *R) error {
 	t.written()
-	return t.Row(cells)
+	fields.Fill(t.cells, row)
+	return t.Row(t.cells)
 }
 
 func amount(minor int64, currency string) export.Cell {
@@ -38,31 +41,52 @@ func amount(minor int64, currency string) export.Cell {
 
 func text(s string) export.Cell { return export.Cell{Text: s} }
 
-var voucherColumns = []export.Column{
-	{Name: "day", Kind: export.ID},
-	{Name: "voucher", Kind: export.Integer},
-	{Name: "line", Kind: export.Integer},
-	{Name: "summary", Kind: export.Text},
-	{Name: "account_code", Kind: export.ID},
-	{Name: "account_name", Kind: export.Text},
-	{Name: "debit", Kind: export.Amount},
-	{Name: "credit", Kind: export.Amount},
-	{Name: "currency", Kind: export.Text},
-	{Name: "merchant", Kind: export.ID},
-	{Name: "category", Kind: export.Text},
-	{Name: "payout_no", Kind: export.ID},
-	{Name: "reference", Kind: export.ID},
-	{Name: "position", Kind: export.Integer},
-	{Name: "voucher_type", Kind: export.Text},
-	{Name: "preparer", Kind: export.ID},
-	{Name: "order_no", Kind: export.ID},
-	{Name: "reason_label", Kind: export.Text},
-	{Name: "sub_account", Kind: export.ID},
+func integer(n int64) export.Cell { return export.Cell{Int: n} }
+
+// The numbers of a voucher's lines.
+const debitLine, creditLine = 1, 2
+
+// voucherLine is one side of a transaction.
+type voucherLine struct {
+	*transaction
+	number                             int64
+	account                            posted
+	description, voucherType, preparer string
+}
+
+// amountOn is the amount if l is that line, and no value otherwise.
+func (l *voucherLine) amountOn(line int64) export.Cell {
+	if l.number != line {
+		return export.Cell{None: true}
+	}
+	return amount(l.Amount, l.Currency)
+}
+
+var voucherFields = export.Fields[voucherLine]{
+	{Name: "day", Kind: export.ID, Cell: func(l *voucherLine) export.Cell { return text(l.Day) }},
+	{Name: "voucher", Kind: export.Integer, Cell: func(l *voucherLine) export.Cell { return integer(l.voucher) }},
+	{Name: "line", Kind: export.Integer, Cell: func(l *voucherLine) export.Cell { return integer(l.number) }},
+	{Name: "summary", Kind: export.Text, Cell: func(l *voucherLine) export.Cell { return text(l.description) }},
+	{Name: "account_code", Kind: export.ID, Cell: func(l *voucherLine) export.Cell { return text(l.account.code) }},
+	{Name: "account_name", Kind: export.Text, Cell: func(l *voucherLine) export.Cell { return text(l.account.title) }},
+	{Name: "debit", Kind: export.Amount, Cell: func(l *voucherLine) export.Cell { return l.amountOn(debitLine) }},
+	{Name: "credit", Kind: export.Amount, Cell: func(l *voucherLine) export.Cell { return l.amountOn(creditLine) }},
+	{Name: "currency", Kind: export.Text, Cell: func(l *voucherLine) export.Cell { return text(l.Currency) }},
+	{Name: "merchant", Kind: export.ID, Cell: func(l *voucherLine) export.Cell { return text(l.Merchant) }},
+	{Name: "category", Kind: export.Text, Cell: func(l *voucherLine) export.Cell { return text(l.Category) }},
+	{Name: "payout_no", Kind: export.ID, Cell: func(l *voucherLine) export.Cell { return text(l.Payout) }},
+	{Name: "reference", Kind: export.ID, Cell: func(l *voucherLine) export.Cell { return text(l.Reference) }},
+	{Name: "position", Kind: export.Integer, Cell: func(l *voucherLine) export.Cell { return integer(l.Position) }},
+	{Name: "voucher_type", Kind: export.Text, Cell: func(l *voucherLine) export.Cell { return text(l.voucherType) }},
+	{Name: "preparer", Kind: export.ID, Cell: func(l *voucherLine) export.Cell { return text(l.preparer) }},
+	{Name: "order_no", Kind: export.ID, Cell: func(l *voucherLine) export.Cell { return text(l.order) }},
+	{Name: "reason_label", Kind: export.Text, Cell: func(l *voucherLine) export.Cell { return text(l.reason) }},
+	{Name: "sub_account", Kind: export.ID, Cell: func(l *voucherLine) export.Cell { return text(l.account.detail) }},
 }
 
 // vouchers writes two rows per transaction, the debit first.
 type vouchers struct {
-	table
+	*table
 	words                 *texts.Language
 	voucherType, preparer string // 凭证字 and 制单人
 }
@@ -76,16 +100,13 @@ func (v vouchers) write(t *transaction, description string) error {
 	if t.earlier {
 		return nil
 	}
-	line := func(n int64, a posted, debit, credit export.Cell) error {
-		return v.row(text(t.Day), export.Cell{Int: t.voucher}, export.Cell{Int: n}, text(description), text(a.code), text(a.title), debit, credit,
-			text(t.Currency), text(t.Merchant), text(t.Category), text(t.Payout), text(t.Reference), export.Cell{Int: t.Position},
-			text(v.voucherType), text(v.preparer), text(t.order), text(t.reason), text(a.detail))
-	}
-	sum, none := amount(t.Amount, t.Currency), export.Cell{None: true}
-	if err := line(1, t.debit, sum, none); err != nil {
+	line := voucherLine{transaction: t, description: description, voucherType: v.voucherType, preparer: v.preparer}
+	line.number, line.account = debitLine, t.debit
+	if err := v.row(voucherFields, &line); err != nil {
 		return err
 	}
-	return line(2, t.credit, none, sum)
+	line.number, line.account = creditLine, t.credit
+	return v.row(voucherFields, &line)
 }
 
 func (v vouchers) end() error { return v.End() }
