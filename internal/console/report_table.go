@@ -160,57 +160,69 @@ func (v *visit) ruleName(code string) string {
 	return capital(v.lang, explain.Title(v.lang, domain.Rule(code)))
 }
 
+// downloadRow is a row of the report's CSV file.
+type downloadRow struct {
+	reportSum
+	name       string
+	hasSales   bool
+	article    types.ArticleRate
+	onlyCounts bool // see countRow
+}
+
+func (r *reportView) downloadFields() (fields export.Fields[downloadRow]) {
+	add := func(name string, kind export.Kind, cell func(*downloadRow) export.Cell) {
+		fields = append(fields, export.Field[downloadRow]{Name: name, Kind: kind, Cell: cell})
+	}
+	currency := domain.Currency(r.Currency)
+	add("report.by."+r.By, export.Text, func(d *downloadRow) export.Cell { return export.Cell{Text: d.name} })
+	add("column.currency", export.Text, func(*downloadRow) export.Cell { return export.Cell{Text: r.Currency} })
+	add("report.net", export.Amount, func(d *downloadRow) export.Cell { return export.Cell{Int: d.net, Currency: currency} })
+	add("report.payouts", export.Integer, func(d *downloadRow) export.Cell { return export.Cell{Int: d.payouts} })
+	add("report.outcome.refused", export.Integer, func(d *downloadRow) export.Cell { return export.Cell{Int: d.refused} })
+	add("report.requested", export.Amount, func(d *downloadRow) export.Cell { return export.Cell{Int: d.refusedAmount, Currency: currency} })
+	if byTime(r.By) {
+		add("report.sales.amount", export.Amount, func(d *downloadRow) export.Cell {
+			return export.Cell{Int: d.sales, Currency: currency, None: !d.hasSales}
+		})
+	}
+	if r.By == report.ByItem {
+		add("report.orders", export.Integer, func(d *downloadRow) export.Cell {
+			return export.Cell{Int: d.article.Orders, None: d.article.Orders == 0}
+		})
+		add("report.rate", export.Text, func(d *downloadRow) export.Cell { return export.Cell{Text: d.article.Rate, None: d.onlyCounts} })
+	}
+	return fields
+}
+
 // download sends the table as CSV. It names customers only by label.
 func (r *reportView) download(v *visit) (any, error) {
 	found, err := r.statistics(v, r.Period, r.By, 0)
 	if err != nil {
 		return nil, err
 	}
-	columns := []export.Column{
-		{Name: "report.by." + r.By, Kind: export.Text},
-		{Name: "column.currency", Kind: export.Text},
-		{Name: "report.net", Kind: export.Amount},
-		{Name: "report.payouts", Kind: export.Integer},
-		{Name: "report.outcome.refused", Kind: export.Integer},
-		{Name: "report.requested", Kind: export.Amount},
-	}
-	if byTime(r.By) {
-		columns = append(columns, export.Column{Name: "report.sales.amount", Kind: export.Amount})
-	}
-	if r.By == report.ByItem {
-		columns = append(columns, export.Column{Name: "report.orders", Kind: export.Integer}, export.Column{Name: "report.rate", Kind: export.Text})
-	}
+	fields := r.downloadFields()
 	var headers []string
-	for _, c := range columns {
-		headers = append(headers, capital(v.lang, v.say(c.Name)))
+	for _, f := range fields {
+		headers = append(headers, capital(v.lang, v.say(f.Name)))
 	}
-	var file bytes.Buffer
-	out, currency := export.NewCSV(&file, true), domain.Currency(r.Currency)
-	err = out.Begin("report", columns, headers)
+	var rows []downloadRow
 	for _, g := range r.sorted(found.Groups) {
-		s := sumGroup(g)
-		cells := []export.Cell{
-			{Text: r.groupName(v, g)},
-			{Text: r.Currency},
-			{Int: s.net, Currency: currency},
-			{Int: s.payouts},
-			{Int: s.refused},
-			{Int: s.refusedAmount, Currency: currency},
+		row := downloadRow{reportSum: sumGroup(g), name: r.groupName(v, g), hasSales: g.Sales != nil}
+		if g.Article != nil {
+			row.article = *g.Article
 		}
-		if byTime(r.By) {
-			cells = append(cells, export.Cell{Int: s.sales, Currency: currency, None: g.Sales == nil})
-		}
-		if r.By == report.ByItem {
-			a := cmp.Or(g.Article, &types.ArticleRate{})
-			cells = append(cells, export.Cell{Int: a.Orders, None: a.Orders == 0}, export.Cell{Text: a.Rate})
-		}
-		err = cmp.Or(err, out.Row(cells))
+		rows = append(rows, row)
 	}
 	for _, c := range v.countRows(found.Groups) {
-		cells := []export.Cell{{Text: c.name}, {Text: r.Currency}, {Currency: currency}, {Int: c.payouts}, {Int: c.refused}, {Currency: currency}}
-		for len(cells) < len(columns) {
-			cells = append(cells, export.Cell{None: true})
-		}
+		row := downloadRow{name: c.name, onlyCounts: true}
+		row.payouts, row.refused = c.payouts, c.refused
+		rows = append(rows, row)
+	}
+	var file bytes.Buffer
+	out, cells := export.NewCSV(&file, true), make([]export.Cell, len(fields))
+	err = out.Begin("report", fields.Columns(), headers)
+	for i := range rows {
+		fields.Fill(cells, &rows[i])
 		err = cmp.Or(err, out.Row(cells))
 	}
 	if err = cmp.Or(err, out.End()); err != nil {
