@@ -2,6 +2,9 @@ package records
 
 import "github.com/amends-ledger/amends/projections"
 
+// version of all the view's tables. A change rebuilds them.
+const version = 23
+
 // Record is a payout, or a request that was refused. Amounts are minor units of
 // Currency. Times are effective.
 type Record struct {
@@ -87,7 +90,7 @@ type Record struct {
 	ApprovedPerson  string // behind ApprovedBy
 }
 
-// recordColumns are the columns of the table of payouts. A change needs a new version of the view.
+// recordColumns are the columns of the table of payouts. A change needs a new version.
 var recordColumns = columns[Record]{
 	{"requested_position", projections.Integer, plain, func(r *Record) any { return &r.RequestedPosition }},
 	{"payout_no", projections.Text, fixed, func(r *Record) any { return &r.Payout }},

@@ -20,9 +20,6 @@ import (
 // Name of the view.
 const Name = "records"
 
-// version of the tables; another one is built anew.
-const version = 23
-
 // View describes the view.
 func View() *projections.View {
 	return &projections.View{
