@@ -130,7 +130,7 @@ func (c AdjustWallet) failures(m *Merchant, meta Meta) []Failure {
 	return nil
 }
 
-func (WalletAdjusted) spec() eventSpec { return eventSpec{"WalletAdjusted", 1, ""} }
+func (WalletAdjusted) spec() eventSpec { return eventSpec{"WalletAdjusted", 1, "", none} }
 
 func (e WalletAdjusted) kind() string {
 	if e.Reverses != "" {

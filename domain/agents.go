@@ -122,10 +122,10 @@ func (c RemoveAgent) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return append(m.replaceSeenLinks(whyAgentRemoved, Actor{RoleAgent, c.Agent}), AgentRemoved(c)), nil
 }
 
-func (AgentAdded) spec() eventSpec         { return eventSpec{"AgentAdded", 1, ""} }
+func (AgentAdded) spec() eventSpec         { return eventSpec{"AgentAdded", 1, "", none} }
 func (e AgentAdded) person() Subject       { return e.Agent.Phone }
-func (PermissionsGranted) spec() eventSpec { return eventSpec{"PermissionsGranted", 1, ""} }
-func (AgentRemoved) spec() eventSpec       { return eventSpec{"AgentRemoved", 1, ""} }
+func (PermissionsGranted) spec() eventSpec { return eventSpec{"PermissionsGranted", 1, "", none} }
+func (AgentRemoved) spec() eventSpec       { return eventSpec{"AgentRemoved", 1, "", none} }
 
 // An agent that comes back under the same id starts without permissions and
 // quota, but with what it used; another phone is a change of phone.

@@ -174,9 +174,11 @@ func (m *Merchant) approvalOf(payout string, meta Meta, order *OrderFacts) (*Pay
 	return p, m.ownerOnly(meta)
 }
 
-func (e ApprovalRequested) spec() eventSpec { return eventSpec{"ApprovalRequested", 1, e.Payout} }
-func (e PayoutApproved) spec() eventSpec    { return eventSpec{"PayoutApproved", 1, e.Payout} }
-func (e PayoutRejected) spec() eventSpec    { return eventSpec{"PayoutRejected", 1, e.Payout} }
+func (e ApprovalRequested) spec() eventSpec { return eventSpec{"ApprovalRequested", 1, e.Payout, none} }
+
+func (e PayoutApproved) spec() eventSpec { return eventSpec{"PayoutApproved", 1, e.Payout, none} }
+
+func (e PayoutRejected) spec() eventSpec { return eventSpec{"PayoutRejected", 1, e.Payout, EffectStop} }
 
 func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)
@@ -207,6 +209,8 @@ func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 		m.noteApprover(p, &meta)
 	}
 }
+
+func (e PayoutRejected) effect() Effect { return Effect{Ends: Rejected, Released: e.Money} }
 
 func (e PayoutRejected) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -65,9 +65,9 @@ func (c ClearArrears) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{ArrearsCleared(c)}, nil
 }
 
-func (ArrearsRecorded) spec() eventSpec  { return eventSpec{"ArrearsRecorded", 1, ""} }
+func (ArrearsRecorded) spec() eventSpec  { return eventSpec{"ArrearsRecorded", 1, "", none} }
 func (e ArrearsRecorded) booked() string { return bookingID(bookedArrears, e.Reference) }
-func (ArrearsCleared) spec() eventSpec   { return eventSpec{"ArrearsCleared", 1, ""} }
+func (ArrearsCleared) spec() eventSpec   { return eventSpec{"ArrearsCleared", 1, "", none} }
 func (e ArrearsCleared) booked() string  { return bookingID(bookedPayment, e.Reference) }
 
 func (e ArrearsRecorded) apply(m *Merchant, _ Meta) {

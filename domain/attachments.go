@@ -178,9 +178,12 @@ func (m *Merchant) mayAttach(no, requestedBy string, meta Meta, roles ...Role) [
 	return nil
 }
 
-func (e FileAttached) spec() eventSpec       { return eventSpec{"FileAttached", 1, e.Payout} }
-func (e ReceiptRequested) spec() eventSpec   { return eventSpec{"ReceiptRequested", 1, e.Payout} }
-func (e ReceiptUnavailable) spec() eventSpec { return eventSpec{"ReceiptUnavailable", 1, e.Payout} }
+func (e FileAttached) spec() eventSpec     { return eventSpec{"FileAttached", 1, e.Payout, none} }
+func (e ReceiptRequested) spec() eventSpec { return eventSpec{"ReceiptRequested", 1, e.Payout, none} }
+
+func (e ReceiptUnavailable) spec() eventSpec {
+	return eventSpec{"ReceiptUnavailable", 1, e.Payout, none}
+}
 
 func (FileAttached) apply(*Merchant, Meta)       {}
 func (ReceiptRequested) apply(*Merchant, Meta)   {}

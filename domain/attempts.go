@@ -244,8 +244,8 @@ func (m *Merchant) superseded(p *Payout) bool {
 	})
 }
 
-func (e TransferRefused) spec() eventSpec { return eventSpec{"TransferRefused", 1, e.Payout} }
-func (e TransferRetried) spec() eventSpec { return eventSpec{"TransferRetried", 1, e.Payout} }
+func (e TransferRefused) spec() eventSpec { return eventSpec{"TransferRefused", 1, e.Payout, none} }
+func (e TransferRetried) spec() eventSpec { return eventSpec{"TransferRetried", 1, e.Payout, none} }
 
 func (e TransferRefused) apply(m *Merchant, _ Meta) {
 	p := m.findPayout(e.Payout)

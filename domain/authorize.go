@@ -7,7 +7,7 @@ type PayoutAuthorized struct {
 	Cover  string `json:"cover,omitempty"` // ID of the challenge whose code covers the payout
 }
 
-func (e PayoutAuthorized) spec() eventSpec { return eventSpec{"PayoutAuthorized", 1, e.Payout} }
+func (e PayoutAuthorized) spec() eventSpec { return eventSpec{"PayoutAuthorized", 1, e.Payout, none} }
 
 func (e PayoutAuthorized) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -77,7 +77,7 @@ func (m *Merchant) automatedAgents() (n int) {
 	return n
 }
 
-func (AgentAutomated) spec() eventSpec { return eventSpec{"AgentAutomated", 1, ""} }
+func (AgentAutomated) spec() eventSpec { return eventSpec{"AgentAutomated", 1, "", none} }
 
 func (e AgentAutomated) apply(m *Merchant, meta Meta) {
 	a := m.Agents[e.Agent]

@@ -107,7 +107,7 @@ func (m *Merchant) hear(p *Payout, outcome, said string) {
 	}
 }
 
-func (e BreakOpened) spec() eventSpec { return eventSpec{"BreakOpened", 1, e.Payout} }
+func (e BreakOpened) spec() eventSpec { return eventSpec{"BreakOpened", 1, e.Payout, none} }
 
 func (e BreakOpened) apply(m *Merchant, meta Meta) {
 	if !m.Registered { // the recovery stream keeps no state

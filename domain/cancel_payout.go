@@ -61,7 +61,11 @@ func (c CancelPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return events, nil
 }
 
-func (e PayoutCancelled) spec() eventSpec { return eventSpec{"PayoutCancelled", 1, e.Payout} }
+func (e PayoutCancelled) spec() eventSpec {
+	return eventSpec{"PayoutCancelled", 1, e.Payout, EffectStop}
+}
+
+func (e PayoutCancelled) effect() Effect { return Effect{Ends: Cancelled, Released: e.Money} }
 
 func (e PayoutCancelled) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -58,7 +58,7 @@ func (c ChangeOwner) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return append(events, OwnerChanged{Owner: c.Owner.ID, Former: m.Owner.ID}, PhoneChanged{Account: c.Owner.ID, Phone: c.Owner.Phone}), nil
 }
 
-func (OwnerChanged) spec() eventSpec { return eventSpec{"OwnerChanged", 1, ""} }
+func (OwnerChanged) spec() eventSpec { return eventSpec{"OwnerChanged", 1, "", none} }
 
 // Each person keeps their account, with what it has used. The former owner's is that of a removed agent.
 func (e OwnerChanged) apply(m *Merchant, _ Meta) {

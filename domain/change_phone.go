@@ -46,7 +46,7 @@ func (c ChangePhone) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{PhoneChanged(c)}, nil
 }
 
-func (PhoneChanged) spec() eventSpec   { return eventSpec{"PhoneChanged", 1, ""} }
+func (PhoneChanged) spec() eventSpec   { return eventSpec{"PhoneChanged", 1, "", none} }
 func (e PhoneChanged) person() Subject { return e.Phone }
 
 func (e PhoneChanged) apply(m *Merchant, meta Meta) {

@@ -229,9 +229,9 @@ func claimOrigin(shownTo Role) PayeeOrigin {
 	return PayeeClaimed
 }
 
-func (e ClaimOpened) spec() eventSpec   { return eventSpec{"ClaimOpened", 1, e.Payout} }
-func (e PayoutClaimed) spec() eventSpec { return eventSpec{"PayoutClaimed", 1, e.Payout} }
-func (e ClaimAccepted) spec() eventSpec { return eventSpec{"ClaimAccepted", 1, e.Payout} }
+func (e ClaimOpened) spec() eventSpec   { return eventSpec{"ClaimOpened", 1, e.Payout, none} }
+func (e PayoutClaimed) spec() eventSpec { return eventSpec{"PayoutClaimed", 1, e.Payout, none} }
+func (e ClaimAccepted) spec() eventSpec { return eventSpec{"ClaimAccepted", 1, e.Payout, none} }
 
 func (e ClaimOpened) apply(m *Merchant, _ Meta) { m.setDeadline(m.findPayout(e.Payout), e.ExpiresAt) }
 

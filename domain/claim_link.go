@@ -262,10 +262,12 @@ func (c OpenClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{ClaimLinkOpened(c)}, nil
 }
 
-func (e ClaimLinkOpened) spec() eventSpec  { return eventSpec{"ClaimLinkOpened", 1, e.Payout} }
-func (e ClaimLinkIssued) spec() eventSpec  { return eventSpec{"ClaimLinkIssued", 1, e.Payout} }
-func (e ClaimLinkRevoked) spec() eventSpec { return eventSpec{"ClaimLinkRevoked", 1, e.Payout} }
-func (e ClaimLinkShown) spec() eventSpec   { return eventSpec{"ClaimLinkShown", 1, e.Payout} }
+func (e ClaimLinkOpened) spec() eventSpec { return eventSpec{"ClaimLinkOpened", 1, e.Payout, none} }
+
+func (e ClaimLinkIssued) spec() eventSpec { return eventSpec{"ClaimLinkIssued", 1, e.Payout, none} }
+
+func (e ClaimLinkRevoked) spec() eventSpec { return eventSpec{"ClaimLinkRevoked", 1, e.Payout, none} }
+func (e ClaimLinkShown) spec() eventSpec   { return eventSpec{"ClaimLinkShown", 1, e.Payout, none} }
 
 func (e ClaimLinkIssued) apply(m *Merchant, _ Meta) {
 	c := m.claimOf(e.Payout)

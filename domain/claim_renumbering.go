@@ -30,6 +30,6 @@ func (c RenumberClaimLinks) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{ClaimLinksRenumbered{Base: int(1+max(c.RestoredAt.Unix(), 0)%linkBlocks) * linkBlock}}, nil
 }
 
-func (ClaimLinksRenumbered) spec() eventSpec { return eventSpec{"ClaimLinksRenumbered", 1, ""} }
+func (ClaimLinksRenumbered) spec() eventSpec { return eventSpec{"ClaimLinksRenumbered", 1, "", none} }
 
 func (e ClaimLinksRenumbered) apply(m *Merchant, _ Meta) { m.LinkBase = e.Base }

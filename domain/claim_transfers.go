@@ -131,7 +131,7 @@ func (m *Merchant) rejectTransfer(p *Payout, c *RecordFailed, at time.Time) []Ev
 	return []Event{rejected, m.openClaim(p.No, at)}
 }
 
-func (e TransferRejected) spec() eventSpec { return eventSpec{"TransferRejected", 1, e.Payout} }
+func (e TransferRejected) spec() eventSpec { return eventSpec{"TransferRejected", 1, e.Payout, none} }
 
 func (e TransferRejected) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -70,7 +70,7 @@ func (c CloseBreak) decide(m *Merchant, meta Meta) ([]Event, error) {
 // has other business too, and a month's statement repeats that of each day.
 const maxExplained = 2_000
 
-func (e BreakClosed) spec() eventSpec { return eventSpec{"BreakClosed", 1, e.Payout} }
+func (e BreakClosed) spec() eventSpec { return eventSpec{"BreakClosed", 1, e.Payout, none} }
 
 func (e BreakClosed) apply(m *Merchant, _ Meta) {
 	b, withdrawn := m.Breaks[e.Break], e.Resolution == ResolvedWithdrawn

@@ -55,7 +55,7 @@ func (c CloseService) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return append(events, ServiceClosed(c)), nil
 }
 
-func (ServiceClosed) spec() eventSpec { return eventSpec{"ServiceClosed", 1, ""} }
+func (ServiceClosed) spec() eventSpec { return eventSpec{"ServiceClosed", 1, "", none} }
 
 func (e ServiceClosed) apply(m *Merchant, _ Meta) {
 	m.Service, m.Suspension.Resume = ServiceIsClosed, false

@@ -59,7 +59,8 @@ const (
 type eventSpec struct {
 	name    string // name and version are its key in eventTypes
 	version int
-	payout  string // the existing payout that apply may read or change; "" for none
+	payout  string     // the existing payout that apply may read or change; "" for none
+	effect  EffectKind // any kind but none needs the method effect
 }
 
 // Properties that only some commands and events have are optional methods, with value receivers.
@@ -75,6 +76,9 @@ type (
 	}
 	// bookedEvent is the event that answers a booker. It returns the same id.
 	bookedEvent interface{ booked() string }
+	// effective is an event that can end its payout or change the money paid. EffectOf adds the
+	// kind and the payout from its spec.
+	effective interface{ effect() Effect }
 	// personal is a command or event that names a person: see PersonOf.
 	personal interface{ person() Subject }
 	// withLookups has fields that were looked up for the caller: see AppendSaid. withLookup clears

@@ -14,7 +14,7 @@ type CommandRefused struct {
 	Remedy *Remedy `json:"remedy,omitempty"`
 }
 
-func (e CommandRefused) spec() eventSpec { return eventSpec{"CommandRefused", 1, e.Payout} }
+func (e CommandRefused) spec() eventSpec { return eventSpec{"CommandRefused", 1, e.Payout, none} }
 
 // A refusal changes nothing, but a try of a code that it answers is done with.
 func (e CommandRefused) apply(m *Merchant, _ Meta) {

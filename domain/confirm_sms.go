@@ -248,9 +248,11 @@ func (m *Merchant) refusalOfCode(group []*Payout, meta Meta, orders []*OrderFact
 	return "", nil
 }
 
-func (e SMSAttempted) spec() eventSpec       { return eventSpec{"SMSAttempted", 1, e.Payout} }
-func (e SMSConfirmed) spec() eventSpec       { return eventSpec{"SMSConfirmed", 1, e.Payout} }
-func (e SMSChallengeLocked) spec() eventSpec { return eventSpec{"SMSChallengeLocked", 1, e.Payout} }
+func (e SMSAttempted) spec() eventSpec { return eventSpec{"SMSAttempted", 1, e.Payout, none} }
+func (e SMSConfirmed) spec() eventSpec { return eventSpec{"SMSConfirmed", 1, e.Payout, none} }
+func (e SMSChallengeLocked) spec() eventSpec {
+	return eventSpec{"SMSChallengeLocked", 1, e.Payout, none}
+}
 
 func (e SMSAttempted) apply(m *Merchant, _ Meta) {
 	p := m.findPayout(e.Payout)

@@ -57,7 +57,7 @@ func (c CorrectRefund) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{corrected, o.suspect(ObserveRefund{c.OrderNo, Money{change, c.Money.Currency}, c.Reference})}, nil
 }
 
-func (RefundCorrected) spec() eventSpec { return eventSpec{"RefundCorrected", 1, ""} }
+func (RefundCorrected) spec() eventSpec { return eventSpec{"RefundCorrected", 1, "", none} }
 
 func (e RefundCorrected) booked() string {
 	return bookingID(bookedRefund, ofOrder(e.OrderNo, e.Reference))

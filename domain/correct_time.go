@@ -82,7 +82,7 @@ func (c CorrectTime) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{e}, nil
 }
 
-func (TimeCorrected) spec() eventSpec { return eventSpec{"TimeCorrected", 1, ""} }
+func (TimeCorrected) spec() eventSpec { return eventSpec{"TimeCorrected", 1, "", none} }
 
 func (e TimeCorrected) apply(m *Merchant, meta Meta) {
 	now := meta.EffectiveAt

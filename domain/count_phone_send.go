@@ -96,8 +96,8 @@ func (c UncountPhoneSend) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{PhoneSendUncounted(c)}, nil
 }
 
-func (PhoneSendUncounted) spec() eventSpec { return eventSpec{"PhoneSendUncounted", 1, ""} }
-func (PhoneSendCounted) spec() eventSpec   { return eventSpec{"PhoneSendCounted", 1, ""} }
+func (PhoneSendUncounted) spec() eventSpec { return eventSpec{"PhoneSendUncounted", 1, "", none} }
+func (PhoneSendCounted) spec() eventSpec   { return eventSpec{"PhoneSendCounted", 1, "", none} }
 
 func (e PhoneSendUncounted) apply(m *Merchant, _ Meta) {
 	if i := m.countedSend(e.Challenge); i >= 0 {

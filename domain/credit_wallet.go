@@ -128,10 +128,12 @@ func (c DebitWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return append([]Event{debited}, breaks...), nil
 }
 
-func (WalletCredited) spec() eventSpec  { return eventSpec{"WalletCredited", 1, ""} }
+func (WalletCredited) spec() eventSpec  { return eventSpec{"WalletCredited", 1, "", none} }
 func (e WalletCredited) booked() string { return bookingID(bookedCredit, e.Reference) }
-func (e WalletDebited) spec() eventSpec { return eventSpec{"WalletDebited", 1, e.Payout} }
-func (e WalletDebited) booked() string  { return bookingID(bookedDebit, e.Reference) }
+func (e WalletDebited) spec() eventSpec {
+	return eventSpec{"WalletDebited", 1, e.Payout, EffectCorrection}
+}
+func (e WalletDebited) booked() string { return bookingID(bookedDebit, e.Reference) }
 
 func (e WalletCredited) apply(m *Merchant, _ Meta) {
 	m.Wallet.credit(e.Money.Minor)
@@ -141,6 +143,13 @@ func (e WalletCredited) apply(m *Merchant, _ Meta) {
 		return
 	}
 	m.book(bookedCredit, e.Reference, e.Money.Minor)
+}
+
+func (e WalletDebited) effect() Effect {
+	if e.Payout == "" { // a withdrawal
+		return Effect{}
+	}
+	return Effect{Category: CategoryRecoveryReversal, Net: e.Money}
 }
 
 func (e WalletDebited) apply(m *Merchant, meta Meta) {

@@ -26,6 +26,6 @@ func (c InformCustomer) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{CustomerInformed(c)}, nil
 }
 
-func (e CustomerInformed) spec() eventSpec { return eventSpec{"CustomerInformed", 1, e.Payout} }
+func (e CustomerInformed) spec() eventSpec { return eventSpec{"CustomerInformed", 1, e.Payout, none} }
 
 func (CustomerInformed) apply(*Merchant, Meta) {}

@@ -143,8 +143,8 @@ func checkMarkedOtherwise(r *request) {
 	}
 }
 
-func (CustomerMarked) spec() eventSpec   { return eventSpec{"CustomerMarked", 1, ""} }
-func (CustomerUnmarked) spec() eventSpec { return eventSpec{"CustomerUnmarked", 1, ""} }
+func (CustomerMarked) spec() eventSpec   { return eventSpec{"CustomerMarked", 1, "", none} }
+func (CustomerUnmarked) spec() eventSpec { return eventSpec{"CustomerUnmarked", 1, "", none} }
 
 func (e CustomerMarked) apply(m *Merchant, meta Meta) {
 	if m.MarkedCustomers == nil {

@@ -46,6 +46,6 @@ func (c RemindDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{DisputeReminded{Dispute: k.ID, Payout: c.Payout, AnswerBy: k.AnswerBy}}, nil
 }
 
-func (e DisputeReminded) spec() eventSpec { return eventSpec{"DisputeReminded", 1, e.Payout} }
+func (e DisputeReminded) spec() eventSpec { return eventSpec{"DisputeReminded", 1, e.Payout, none} }
 
 func (e DisputeReminded) apply(m *Merchant, _ Meta) { m.changeCase(e.Payout).RemindAt = time.Time{} }

@@ -70,7 +70,7 @@ func errTooManyReplies() error {
 	return &Invalid{"dispute", "has reached the limit of " + itoa(MaxDisputeReplies) + " replies for this side"}
 }
 
-func (e DisputeReplied) spec() eventSpec { return eventSpec{"DisputeReplied", 1, e.Payout} }
+func (e DisputeReplied) spec() eventSpec { return eventSpec{"DisputeReplied", 1, e.Payout, none} }
 
 func (e DisputeReplied) apply(m *Merchant, _ Meta) {
 	k := m.changeCase(e.Payout)

@@ -198,8 +198,8 @@ func DisputeDeadline(answerBy, at time.Time) time.Time {
 	return answerBy.UTC()
 }
 
-func (e DisputeOpened) spec() eventSpec { return eventSpec{"DisputeOpened", 1, e.Payout} }
-func (e DisputeJoined) spec() eventSpec { return eventSpec{"DisputeJoined", 1, e.Payout} }
+func (e DisputeOpened) spec() eventSpec { return eventSpec{"DisputeOpened", 1, e.Payout, none} }
+func (e DisputeJoined) spec() eventSpec { return eventSpec{"DisputeJoined", 1, e.Payout, none} }
 
 func (e DisputeOpened) apply(m *Merchant, meta Meta) {
 	k := &Case{ID: e.Dispute, Kind: e.Kind, Legacy: e.Side == "", Refused: e.Refused}

@@ -181,7 +181,7 @@ func closeDuplicates(p *Payout, open []string, surplus int, evidence string) (cl
 	return closed, open
 }
 
-func (e ReturnNoted) spec() eventSpec { return eventSpec{"ReturnNoted", 1, e.Payout} }
+func (e ReturnNoted) spec() eventSpec { return eventSpec{"ReturnNoted", 1, e.Payout, none} }
 
 func (e ReturnNoted) transfer() Transfer {
 	t := returnOf(e.RailID, e.Evidence)

@@ -21,6 +21,6 @@ type EpochStarted struct {
 	CommonEvent string `json:"last_common_event"` // ID of that event
 }
 
-func (EpochStarted) spec() eventSpec { return eventSpec{"EpochStarted", 1, ""} }
+func (EpochStarted) spec() eventSpec { return eventSpec{"EpochStarted", 1, "", none} }
 
 func (EpochStarted) apply(*Merchant, Meta) {}

@@ -66,8 +66,8 @@ func (c CloseFinding) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{FindingClosed(c)}, nil
 }
 
-func (FindingRaised) spec() eventSpec { return eventSpec{"FindingRaised", 1, ""} }
-func (FindingClosed) spec() eventSpec { return eventSpec{"FindingClosed", 1, ""} }
+func (FindingRaised) spec() eventSpec { return eventSpec{"FindingRaised", 1, "", none} }
+func (FindingClosed) spec() eventSpec { return eventSpec{"FindingClosed", 1, "", none} }
 
 func (e FindingRaised) apply(m *Merchant, _ Meta) {
 	if m.Findings == nil {

@@ -35,7 +35,7 @@ func (c RecordGap) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{GapRecorded{Since: c.Since.UTC(), RestoredAt: c.RestoredAt.UTC()}}, nil
 }
 
-func (GapRecorded) spec() eventSpec { return eventSpec{"GapRecorded", 1, ""} }
+func (GapRecorded) spec() eventSpec { return eventSpec{"GapRecorded", 1, "", none} }
 
 func (e GapRecorded) apply(m *Merchant, _ Meta) {
 	m.Gap = m.Rev

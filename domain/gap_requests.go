@@ -53,7 +53,7 @@ func (c CheckGap) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return nil, nil
 }
 
-func (GapChecked) spec() eventSpec { return eventSpec{"GapChecked", 1, ""} }
+func (GapChecked) spec() eventSpec { return eventSpec{"GapChecked", 1, "", none} }
 
 func (e GapChecked) apply(m *Merchant, _ Meta) {
 	m.UnreadGap = GapRecorded{}

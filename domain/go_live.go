@@ -62,13 +62,13 @@ func (c GoLive) decide(_ *Merchant, meta Meta) ([]Event, error) {
 	return events, nil
 }
 
-func (RailWentLive) spec() eventSpec { return eventSpec{"RailWentLive", 1, ""} }
-func (SMSWentLive) spec() eventSpec  { return eventSpec{"SMSWentLive", 1, ""} }
+func (RailWentLive) spec() eventSpec { return eventSpec{"RailWentLive", 1, "", none} }
+func (SMSWentLive) spec() eventSpec  { return eventSpec{"SMSWentLive", 1, "", none} }
 
 func (RailWentLive) apply(*Merchant, Meta) {}
 
 func (SMSWentLive) apply(*Merchant, Meta) {}
 
-func (SandboxReplaced) spec() eventSpec { return eventSpec{"SandboxReplaced", 1, ""} }
+func (SandboxReplaced) spec() eventSpec { return eventSpec{"SandboxReplaced", 1, "", none} }
 
 func (SandboxReplaced) apply(*Merchant, Meta) {}

@@ -269,7 +269,7 @@ func (c ImportStatement) needs() []ColdKey {
 	return keys
 }
 
-func (StatementImported) spec() eventSpec { return eventSpec{"StatementImported", 1, ""} }
+func (StatementImported) spec() eventSpec { return eventSpec{"StatementImported", 1, "", none} }
 
 func (e StatementImported) apply(m *Merchant, _ Meta) {
 	s := m.findStatement(e.Statement)

@@ -23,6 +23,6 @@ func (c InviteMerchant) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{MerchantInvited(c)}, nil
 }
 
-func (MerchantInvited) spec() eventSpec { return eventSpec{"MerchantInvited", 1, ""} }
+func (MerchantInvited) spec() eventSpec { return eventSpec{"MerchantInvited", 1, "", none} }
 
 func (e MerchantInvited) apply(m *Merchant, _ Meta) { m.Invited = true }

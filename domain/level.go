@@ -11,6 +11,6 @@ type NewerReleaseRequired struct {
 	Level int `json:"level"` // the lowest level of a release that may write
 }
 
-func (NewerReleaseRequired) spec() eventSpec { return eventSpec{"NewerReleaseRequired", 1, ""} }
+func (NewerReleaseRequired) spec() eventSpec { return eventSpec{"NewerReleaseRequired", 1, "", none} }
 
 func (e NewerReleaseRequired) apply(m *Merchant, _ Meta) { m.Level = max(m.Level, e.Level) }

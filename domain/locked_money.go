@@ -50,7 +50,7 @@ func (m *Merchant) returnsDue(rail string, by time.Time) (due []*Payout) {
 	return due
 }
 
-func (e ReturnAwaited) spec() eventSpec { return eventSpec{"ReturnAwaited", 1, e.Payout} }
+func (e ReturnAwaited) spec() eventSpec { return eventSpec{"ReturnAwaited", 1, e.Payout, none} }
 
 func (e ReturnAwaited) apply(m *Merchant, _ Meta) { m.setDeadline(m.findPayout(e.Payout), e.Due) }
 

@@ -107,8 +107,8 @@ func (m *Merchant) forgetOrderless(no string) {
 	}
 }
 
-func (e LostOrderAwaited) spec() eventSpec { return eventSpec{"LostOrderAwaited", 1, e.Payout} }
-func (e LostOrderNamed) spec() eventSpec   { return eventSpec{"LostOrderNamed", 1, e.Payout} }
+func (e LostOrderAwaited) spec() eventSpec { return eventSpec{"LostOrderAwaited", 1, e.Payout, none} }
+func (e LostOrderNamed) spec() eventSpec   { return eventSpec{"LostOrderNamed", 1, e.Payout, none} }
 
 func (e LostOrderAwaited) apply(m *Merchant, meta Meta) {
 	if m.Orderless == nil {

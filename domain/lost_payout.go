@@ -178,6 +178,6 @@ func (c AssignLostPayout) decide(_ *Merchant, meta Meta) ([]Event, error) {
 	return platformOnly(c, meta, LostPayoutAssigned(c)), nil
 }
 
-func (LostPayoutAssigned) spec() eventSpec { return eventSpec{"LostPayoutAssigned", 1, ""} }
+func (LostPayoutAssigned) spec() eventSpec { return eventSpec{"LostPayoutAssigned", 1, "", none} }
 
 func (LostPayoutAssigned) apply(*Merchant, Meta) {}

@@ -6,6 +6,6 @@ type NothingChanged struct {
 	Command string `json:"command"`
 }
 
-func (NothingChanged) spec() eventSpec { return eventSpec{"NothingChanged", 1, ""} }
+func (NothingChanged) spec() eventSpec { return eventSpec{"NothingChanged", 1, "", none} }
 
 func (NothingChanged) apply(*Merchant, Meta) {}

@@ -58,8 +58,8 @@ func (c OpenService) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return events, nil
 }
 
-func (AgreementAccepted) spec() eventSpec { return eventSpec{"AgreementAccepted", 1, ""} }
-func (ServiceOpened) spec() eventSpec     { return eventSpec{"ServiceOpened", 1, ""} }
+func (AgreementAccepted) spec() eventSpec { return eventSpec{"AgreementAccepted", 1, "", none} }
+func (ServiceOpened) spec() eventSpec     { return eventSpec{"ServiceOpened", 1, "", none} }
 
 func (e AgreementAccepted) apply(m *Merchant, meta Meta) {
 	m.Agreement = Agreement{Version: e.Version, By: meta.Actor, At: meta.EffectiveAt}

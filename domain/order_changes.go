@@ -86,6 +86,6 @@ func (c RecordOrderChange) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{OrdersChanged(c)}, nil
 }
 
-func (OrdersChanged) spec() eventSpec { return eventSpec{"OrdersChanged", 1, ""} }
+func (OrdersChanged) spec() eventSpec { return eventSpec{"OrdersChanged", 1, "", none} }
 
 func (OrdersChanged) apply(*Merchant, Meta) {}

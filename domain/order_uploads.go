@@ -21,6 +21,6 @@ func (c SetOrderUploads) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{OrderUploadsSet(c)}, nil
 }
 
-func (OrderUploadsSet) spec() eventSpec { return eventSpec{"OrderUploadsSet", 1, ""} }
+func (OrderUploadsSet) spec() eventSpec { return eventSpec{"OrderUploadsSet", 1, "", none} }
 
 func (e OrderUploadsSet) apply(m *Merchant, _ Meta) { m.OrderUploads = e.Allowed }

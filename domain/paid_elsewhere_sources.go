@@ -68,7 +68,7 @@ func (c WithdrawPaidElsewhere) removeSource(known *OrderPayout, currency Currenc
 }
 
 func (PaidElsewhereSourceChanged) spec() eventSpec {
-	return eventSpec{"PaidElsewhereSourceChanged", 1, ""}
+	return eventSpec{"PaidElsewhereSourceChanged", 1, "", none}
 }
 
 func (e PaidElsewhereSourceChanged) apply(m *Merchant, _ Meta) {

@@ -65,7 +65,7 @@ func (c RecordPayeeAsked) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return refuse(c, c.Payout, p.wrongState()), nil
 }
 
-func (e PayeeAsked) spec() eventSpec { return eventSpec{"PayeeAsked", 1, e.Payout} }
+func (e PayeeAsked) spec() eventSpec { return eventSpec{"PayeeAsked", 1, e.Payout, none} }
 
 func (e PayeeAsked) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

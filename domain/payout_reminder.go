@@ -78,6 +78,6 @@ func (c RemindPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{PayoutReminded{Payout: p.No, Money: p.Money, For: r.Kind, Until: r.Until}}, nil
 }
 
-func (e PayoutReminded) spec() eventSpec { return eventSpec{"PayoutReminded", 1, e.Payout} }
+func (e PayoutReminded) spec() eventSpec { return eventSpec{"PayoutReminded", 1, e.Payout, none} }
 
 func (e PayoutReminded) apply(m *Merchant, _ Meta) { m.findPayout(e.Payout).Reminded = e.For }

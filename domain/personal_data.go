@@ -130,8 +130,8 @@ func checkPersonal(pseudonym, why string) error {
 	return checkText("why", why, MaxWhyChars)
 }
 
-func (PersonalDataRevealed) spec() eventSpec { return eventSpec{"PersonalDataRevealed", 1, ""} }
-func (PersonalDataErased) spec() eventSpec   { return eventSpec{"PersonalDataErased", 1, ""} }
+func (PersonalDataRevealed) spec() eventSpec { return eventSpec{"PersonalDataRevealed", 1, "", none} }
+func (PersonalDataErased) spec() eventSpec   { return eventSpec{"PersonalDataErased", 1, "", none} }
 
 func (e PersonalDataRevealed) apply(*Merchant, Meta) {}
 func (e PersonalDataErased) apply(*Merchant, Meta)   {}

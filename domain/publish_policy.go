@@ -56,8 +56,8 @@ func (c PublishPolicy) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{PolicyPublished{Name: c.Name, Version: last.Version + 1, Policy: c.Policy}}, nil
 }
 
-func (PolicyPublished) spec() eventSpec { return eventSpec{"PolicyPublished", 1, ""} }
-func (PolicyAdopted) spec() eventSpec   { return eventSpec{"PolicyAdopted", 1, ""} }
+func (PolicyPublished) spec() eventSpec { return eventSpec{"PolicyPublished", 1, "", none} }
+func (PolicyAdopted) spec() eventSpec   { return eventSpec{"PolicyAdopted", 1, "", none} }
 
 func (e PolicyPublished) apply(m *Merchant, _ Meta) {
 	if m.Policies == nil {

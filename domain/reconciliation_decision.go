@@ -66,6 +66,6 @@ func (c DecideReconciliation) decide(_ *Merchant, meta Meta) ([]Event, error) {
 	return []Event{ReconciliationDecided(c)}, nil
 }
 
-func (ReconciliationDecided) spec() eventSpec { return eventSpec{"ReconciliationDecided", 1, ""} }
+func (ReconciliationDecided) spec() eventSpec { return eventSpec{"ReconciliationDecided", 1, "", none} }
 
 func (ReconciliationDecided) apply(*Merchant, Meta) {}

@@ -78,6 +78,6 @@ func (c RecordAccess) decide(*Merchant, Meta) ([]Event, error) {
 	return []Event{AccessChanged(c)}, nil
 }
 
-func (AccessChanged) spec() eventSpec { return eventSpec{"AccessChanged", 1, ""} }
+func (AccessChanged) spec() eventSpec { return eventSpec{"AccessChanged", 1, "", none} }
 
 func (AccessChanged) apply(*Merchant, Meta) {}

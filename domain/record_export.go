@@ -51,6 +51,6 @@ func (c RecordExport) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{PersonalDataExported(c)}, nil
 }
 
-func (PersonalDataExported) spec() eventSpec { return eventSpec{"PersonalDataExported", 1, ""} }
+func (PersonalDataExported) spec() eventSpec { return eventSpec{"PersonalDataExported", 1, "", none} }
 
 func (PersonalDataExported) apply(*Merchant, Meta) {}

@@ -206,7 +206,13 @@ func (m *Merchant) canReturn(p *Payout, at time.Time) bool {
 	return p.Recovered == 0 && p.surplusBreak() == "" && age <= time.Duration(days)*day24
 }
 
-func (e PayoutReturned) spec() eventSpec { return eventSpec{"PayoutReturned", 1, e.Payout} }
+func (e PayoutReturned) spec() eventSpec {
+	return eventSpec{"PayoutReturned", 1, e.Payout, EffectCorrection}
+}
+
+func (e PayoutReturned) effect() Effect {
+	return Effect{From: Paid, Ends: Returned, Category: CategoryReturned, Net: e.Money.negated(), Rail: e.Rail}
+}
 
 func (e PayoutReturned) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -95,8 +95,8 @@ func (m *Merchant) sendOf(payout string, meta Meta) (*Payout, []Failure) {
 	return m.payout(payout)
 }
 
-func (e SMSSent) spec() eventSpec       { return eventSpec{"SMSSent", 1, e.Payout} }
-func (e SMSSendFailed) spec() eventSpec { return eventSpec{"SMSSendFailed", 1, e.Payout} }
+func (e SMSSent) spec() eventSpec       { return eventSpec{"SMSSent", 1, e.Payout, none} }
+func (e SMSSendFailed) spec() eventSpec { return eventSpec{"SMSSendFailed", 1, e.Payout, none} }
 
 func (e SMSSent) apply(m *Merchant, _ Meta) {
 	c := m.findPayout(e.Payout).challenge()

@@ -54,9 +54,9 @@ func (c RecordWebhook) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{WebhookChanged{Webhook: c.Webhook, Host: c.NewHost, OldHost: c.OldHost}}, nil
 }
 
-func (WebhookAdded) spec() eventSpec   { return eventSpec{"WebhookAdded", 1, ""} }
-func (WebhookChanged) spec() eventSpec { return eventSpec{"WebhookChanged", 1, ""} }
-func (WebhookRemoved) spec() eventSpec { return eventSpec{"WebhookRemoved", 1, ""} }
+func (WebhookAdded) spec() eventSpec   { return eventSpec{"WebhookAdded", 1, "", none} }
+func (WebhookChanged) spec() eventSpec { return eventSpec{"WebhookChanged", 1, "", none} }
+func (WebhookRemoved) spec() eventSpec { return eventSpec{"WebhookRemoved", 1, "", none} }
 
 func (WebhookAdded) apply(*Merchant, Meta)   {}
 func (WebhookChanged) apply(*Merchant, Meta) {}

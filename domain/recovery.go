@@ -52,8 +52,8 @@ func platformOnly(c Command, meta Meta, e Event) []Event {
 	return []Event{e}
 }
 
-func (RecoveryStarted) spec() eventSpec { return eventSpec{"RecoveryStarted", 1, ""} }
-func (RecoveryEnded) spec() eventSpec   { return eventSpec{"RecoveryEnded", 1, ""} }
+func (RecoveryStarted) spec() eventSpec { return eventSpec{"RecoveryStarted", 1, "", none} }
+func (RecoveryEnded) spec() eventSpec   { return eventSpec{"RecoveryEnded", 1, "", none} }
 
 func (RecoveryStarted) apply(*Merchant, Meta) {}
 func (RecoveryEnded) apply(*Merchant, Meta)   {}

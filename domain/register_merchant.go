@@ -88,7 +88,7 @@ func (p Profile) check() error {
 	return nil
 }
 
-func (MerchantRegistered) spec() eventSpec   { return eventSpec{"MerchantRegistered", 1, ""} }
+func (MerchantRegistered) spec() eventSpec   { return eventSpec{"MerchantRegistered", 1, "", none} }
 func (e MerchantRegistered) person() Subject { return e.Owner.Phone }
 
 func (e MerchantRegistered) apply(m *Merchant, _ Meta) {

@@ -201,7 +201,7 @@ func (m *Merchant) chainOf(t *PayoutTerms) *Chain {
 	return p.chain()
 }
 
-func (e PayoutReplaced) spec() eventSpec { return eventSpec{"PayoutReplaced", 1, e.Payout} }
+func (e PayoutReplaced) spec() eventSpec { return eventSpec{"PayoutReplaced", 1, e.Payout, none} }
 
 func (e PayoutReplaced) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -59,7 +59,13 @@ func (c ReverseReturn) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{ReturnReversed{Payout: p.No, Money: p.Money, Rail: p.Rail, Evidence: c.Evidence}}, m.recalledOrder(p)
 }
 
-func (e ReturnReversed) spec() eventSpec { return eventSpec{"ReturnReversed", 1, e.Payout} }
+func (e ReturnReversed) spec() eventSpec {
+	return eventSpec{"ReturnReversed", 1, e.Payout, EffectCorrection}
+}
+
+func (e ReturnReversed) effect() Effect {
+	return Effect{From: Returned, Ends: Paid, Category: CategoryReturnReversal, Net: e.Money, Rail: e.Rail}
+}
 
 func (e ReturnReversed) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -90,7 +90,7 @@ func (c ReverseTopUp) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{TopUpReversed{Money: rest, TopUp: c.Money, Reference: c.Reference, Why: c.Why}}, nil
 }
 
-func (TopUpReversed) spec() eventSpec  { return eventSpec{"TopUpReversed", 1, ""} }
+func (TopUpReversed) spec() eventSpec  { return eventSpec{"TopUpReversed", 1, "", none} }
 func (e TopUpReversed) booked() string { return reversalID(e.Reference, e.TopUp) }
 
 func (e TopUpReversed) apply(m *Merchant, _ Meta) {

@@ -156,7 +156,7 @@ func (m *Merchant) resumeReview(p *Payout) {
 	m.awaitReview(p)
 }
 
-func (e PayoutReviewed) spec() eventSpec { return eventSpec{"PayoutReviewed", 1, e.Payout} }
+func (e PayoutReviewed) spec() eventSpec { return eventSpec{"PayoutReviewed", 1, e.Payout, none} }
 
 func (e PayoutReviewed) apply(m *Merchant, _ Meta) {
 	if e.Agent == "" {

@@ -32,7 +32,7 @@ func (c ReviewPayouts) reviewRefund(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{*c.Refund}, nil
 }
 
-func (RefundReviewed) spec() eventSpec { return eventSpec{"RefundReviewed", 1, ""} }
+func (RefundReviewed) spec() eventSpec { return eventSpec{"RefundReviewed", 1, "", none} }
 
 // Like the warning that it answers, a review is for people: no decision reads it.
 func (RefundReviewed) apply(*Merchant, Meta) {}

@@ -104,6 +104,6 @@ func (m *Merchant) SealDue(now time.Time, zone *time.Location) (day string, ok b
 	return day, day > m.Sealed.Day && m.Sealed.Since.In(zone).Format(time.DateOnly) <= day
 }
 
-func (StatementSealed) spec() eventSpec { return eventSpec{"StatementSealed", 1, ""} }
+func (StatementSealed) spec() eventSpec { return eventSpec{"StatementSealed", 1, "", none} }
 
 func (e StatementSealed) apply(m *Merchant, _ Meta) { m.Sealed = Seal{Day: e.Day, Since: e.Unsealed} }

@@ -73,7 +73,7 @@ func (c SetQuota) check(currency Currency) error {
 	return nil
 }
 
-func (QuotaSet) spec() eventSpec { return eventSpec{"QuotaSet", 1, ""} }
+func (QuotaSet) spec() eventSpec { return eventSpec{"QuotaSet", 1, "", none} }
 
 func (e QuotaSet) apply(m *Merchant, _ Meta) {
 	m.Agents[e.Agent].Quota = &Quota{

@@ -38,7 +38,7 @@ func (c SetSMSExemption) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{SMSExemptionSet(c)}, nil
 }
 
-func (SMSExemptionSet) spec() eventSpec { return eventSpec{"SMSExemptionSet", 1, ""} }
+func (SMSExemptionSet) spec() eventSpec { return eventSpec{"SMSExemptionSet", 1, "", none} }
 
 func (e SMSExemptionSet) apply(m *Merchant, _ Meta) {
 	m.Exemption = e.Max

@@ -44,10 +44,12 @@ func promisePayout(e Event) string {
 	switch e := e.(type) {
 	case PayoutRequested:
 		return e.Payout
-	case PayoutReplaced, PayoutSubmitted, PayoutPaid, PayoutFailed, PayoutReturned, ReturnReversed, ReturnNoted, PayoutExpired,
-		PayoutRejected, PayoutCancelled, TransferRejected, DeliveryChanged, UnpaidClosed, LostOrderNamed, PayoutVoided,
-		DisputeOpened, DisputeResolved, DisputeSettled, WalletDebited, BreakOpened, BreakClosed:
+	case PayoutReplaced, PayoutSubmitted, ReturnNoted, TransferRejected, DeliveryChanged, UnpaidClosed, LostOrderNamed,
+		DisputeOpened, DisputeSettled, BreakOpened, BreakClosed:
 		return e.spec().payout
+	}
+	if s := e.spec(); s.effect != none {
+		return s.payout
 	}
 	return ""
 }

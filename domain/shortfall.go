@@ -240,7 +240,7 @@ func (s *settlement) settleShortfalls(promise Promise) {
 	}
 }
 
-func (e DisputeSettled) spec() eventSpec { return eventSpec{"DisputeSettled", 1, e.Payout} }
+func (e DisputeSettled) spec() eventSpec { return eventSpec{"DisputeSettled", 1, e.Payout, none} }
 
 func (e DisputeSettled) apply(m *Merchant, _ Meta) {
 	d := m.changeDisputes(e.Payout)

@@ -62,7 +62,9 @@ func (p *Payout) challenge() *Challenge {
 	return p.Challenge
 }
 
-func (e SMSChallengeIssued) spec() eventSpec { return eventSpec{"SMSChallengeIssued", 1, e.Payout} }
+func (e SMSChallengeIssued) spec() eventSpec {
+	return eventSpec{"SMSChallengeIssued", 1, e.Payout, none}
+}
 
 func (e SMSChallengeIssued) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -166,8 +166,8 @@ func (a *Account) useCover(session string, minor int64) {
 	}
 }
 
-func (SMSCoverSet) spec() eventSpec      { return eventSpec{"SMSCoverSet", 1, ""} }
-func (e SMSCoverOpened) spec() eventSpec { return eventSpec{"SMSCoverOpened", 1, e.Payout} }
+func (SMSCoverSet) spec() eventSpec      { return eventSpec{"SMSCoverSet", 1, "", none} }
+func (e SMSCoverOpened) spec() eventSpec { return eventSpec{"SMSCoverOpened", 1, e.Payout, none} }
 
 func (e SMSCoverSet) apply(m *Merchant, _ Meta) {
 	m.CoverLimit = e.CoverLimit

@@ -65,8 +65,8 @@ func (p *Payout) codeWasTyped() bool {
 	return p.State != AwaitingSMS && p.State != Cancelled && p.State != Expired
 }
 
-func (e SMSDelivered) spec() eventSpec    { return eventSpec{"SMSDelivered", 1, e.Payout} }
-func (e SMSNotDelivered) spec() eventSpec { return eventSpec{"SMSNotDelivered", 1, e.Payout} }
+func (e SMSDelivered) spec() eventSpec    { return eventSpec{"SMSDelivered", 1, e.Payout, none} }
+func (e SMSNotDelivered) spec() eventSpec { return eventSpec{"SMSNotDelivered", 1, e.Payout, none} }
 
 func (e SMSDelivered) apply(m *Merchant, _ Meta) {
 	c := m.findPayout(e.Payout).challenge()

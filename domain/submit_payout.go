@@ -140,8 +140,8 @@ func (m *Merchant) HeldBackBy() []Failure {
 	return r.failures
 }
 
-func (e PayoutSubmitted) spec() eventSpec { return eventSpec{"PayoutSubmitted", 1, e.Payout} }
-func (e PayoutHeldBack) spec() eventSpec  { return eventSpec{"PayoutHeldBack", 1, e.Payout} }
+func (e PayoutSubmitted) spec() eventSpec { return eventSpec{"PayoutSubmitted", 1, e.Payout, none} }
+func (e PayoutHeldBack) spec() eventSpec  { return eventSpec{"PayoutHeldBack", 1, e.Payout, none} }
 
 func (e PayoutSubmitted) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

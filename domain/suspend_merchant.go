@@ -69,8 +69,8 @@ func (c ReinstateMerchant) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{MerchantReinstated(c)}, nil
 }
 
-func (MerchantSuspended) spec() eventSpec  { return eventSpec{"MerchantSuspended", 1, ""} }
-func (MerchantReinstated) spec() eventSpec { return eventSpec{"MerchantReinstated", 1, ""} }
+func (MerchantSuspended) spec() eventSpec  { return eventSpec{"MerchantSuspended", 1, "", none} }
+func (MerchantReinstated) spec() eventSpec { return eventSpec{"MerchantReinstated", 1, "", none} }
 
 func (e MerchantSuspended) apply(m *Merchant, _ Meta) {
 	m.Suspension = Suspension{Active: true, Why: e.Why, Resume: e.WasOpen}

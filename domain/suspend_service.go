@@ -56,8 +56,8 @@ func (m *Merchant) serviceNotOpen() Failure {
 	return Failure{Rule: RuleServiceNotOpen, Name: string(m.Service)}
 }
 
-func (ServiceSuspended) spec() eventSpec { return eventSpec{"ServiceSuspended", 1, ""} }
-func (ServiceResumed) spec() eventSpec   { return eventSpec{"ServiceResumed", 1, ""} }
+func (ServiceSuspended) spec() eventSpec { return eventSpec{"ServiceSuspended", 1, "", none} }
+func (ServiceResumed) spec() eventSpec   { return eventSpec{"ServiceResumed", 1, "", none} }
 
 func (e ServiceSuspended) apply(m *Merchant, _ Meta) {
 	m.Service, m.Suspension.Resume = ServiceIsSuspended, false

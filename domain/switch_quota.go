@@ -82,9 +82,9 @@ func (m *Merchant) quotaOf(agent string, meta Meta) (*Quota, []Failure) {
 	return a.Quota, nil
 }
 
-func (QuotaEnabled) spec() eventSpec  { return eventSpec{"QuotaEnabled", 1, ""} }
-func (QuotaDisabled) spec() eventSpec { return eventSpec{"QuotaDisabled", 1, ""} }
-func (QuotaRemoved) spec() eventSpec  { return eventSpec{"QuotaRemoved", 1, ""} }
+func (QuotaEnabled) spec() eventSpec  { return eventSpec{"QuotaEnabled", 1, "", none} }
+func (QuotaDisabled) spec() eventSpec { return eventSpec{"QuotaDisabled", 1, "", none} }
+func (QuotaRemoved) spec() eventSpec  { return eventSpec{"QuotaRemoved", 1, "", none} }
 
 func (e QuotaEnabled) apply(m *Merchant, _ Meta)  { m.switchQuota(e.Agent, true) }
 func (e QuotaDisabled) apply(m *Merchant, _ Meta) { m.switchQuota(e.Agent, false) }

@@ -33,6 +33,8 @@ func (c UpdateMerchantProfile) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{MerchantProfileChanged(c)}, nil
 }
 
-func (MerchantProfileChanged) spec() eventSpec { return eventSpec{"MerchantProfileChanged", 1, ""} }
+func (MerchantProfileChanged) spec() eventSpec {
+	return eventSpec{"MerchantProfileChanged", 1, "", none}
+}
 
 func (e MerchantProfileChanged) apply(m *Merchant, _ Meta) { m.Profile = e.Profile }

@@ -35,7 +35,7 @@ func TestVoidingDropsAFinding(t *testing.T) {
 				return p.NotReceived || p.Delivery == DeliveryMisdirected || w.m.strangerOf(p).Finding != ""
 			}
 			expect(t, "a finding before", hasFinding(), true)
-			paid := VoidedBooking{Category: movedPaid, Money: w.m.Payouts[no].Money, Day: w.m.Payouts[no].Day}
+			paid := VoidedBooking{Category: CategoryPaid, Money: w.m.Payouts[no].Money, Day: w.m.Payouts[no].Day}
 			w.do(VoidPayout{Payout: no, Bookings: &[]VoidedBooking{paid}}, byPlatform)
 			w.recallAll()
 			expect(t, "a finding afterwards", hasFinding(), false)
@@ -47,7 +47,7 @@ func (w chainWorld) voidTest(no string, maybeMeant bool) {
 	w.t.Helper()
 	c := VoidPayout{Payout: no, MaybeMeant: maybeMeant}
 	if p := w.payout(no); p.State == Paid {
-		c.Bookings = &[]VoidedBooking{{Category: movedPaid, Money: p.Money, Day: p.Day}}
+		c.Bookings = &[]VoidedBooking{{Category: CategoryPaid, Money: p.Money, Day: p.Day}}
 	}
 	w.do(c, byPlatform)
 }

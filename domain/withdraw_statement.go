@@ -182,7 +182,7 @@ func (all transfers) booked() bool {
 // stands reports whether the statement was imported and is not withdrawn. s may be nil.
 func (s *Statement) stands() bool { return s != nil && !s.Withdrawn }
 
-func (StatementWithdrawn) spec() eventSpec { return eventSpec{"StatementWithdrawn", 1, ""} }
+func (StatementWithdrawn) spec() eventSpec { return eventSpec{"StatementWithdrawn", 1, "", none} }
 
 func (e StatementWithdrawn) apply(m *Merchant, _ Meta) {
 	if s := m.findStatement(e.Statement); s != nil {
