@@ -110,34 +110,11 @@ type change struct {
 	ends   bool  // no money went out: it does not count, unless it turns out to be paid
 }
 
+// changeOf is false for the payment of a hold, which has counted since its request.
 func changeOf(body domain.Event) (change, bool) {
-	switch b := body.(type) {
-	case domain.PayoutFailed:
-		return change{payout: b.Payout, minor: b.Money.Minor, ends: true}, true
-	case domain.PayoutPaid:
-		if b.Retakes() {
-			return change{payout: b.Payout, minor: -b.Money.Minor}, true
-		}
-	case domain.PayoutCancelled:
-		return change{payout: b.Payout, minor: b.Money.Minor, ends: true}, true
-	case domain.PayoutRejected:
-		return change{payout: b.Payout, minor: b.Money.Minor, ends: true}, true
-	case domain.PayoutExpired:
-		return change{payout: b.Payout, minor: b.Money.Minor, ends: true}, true
-	case domain.PayoutVoided:
-		return change{payout: b.Payout, minor: b.Booking.Net(), ends: b.State != ""}, b.Booking != nil
-	case domain.PayoutReturned:
-		return change{payout: b.Payout, minor: b.Money.Minor}, true
-	case domain.ReturnReversed:
-		return change{payout: b.Payout, minor: -b.Money.Minor}, true
-	case domain.WalletDebited:
-		return change{payout: b.Payout, minor: -b.Money.Minor}, b.Payout != ""
-	case domain.DisputeResolved:
-		if b.Recovered != nil {
-			return change{payout: b.Payout, minor: b.Recovered.Minor}, true
-		}
-	}
-	return change{}, false
+	effect := domain.EffectOf(body)
+	minor := effect.Released.Minor - effect.Net.Minor
+	return change{effect.Payout, minor, effect.Ends.GaveBack()}, minor != 0
 }
 
 func (w *writer) apply(e *projections.Event) error {

@@ -5,6 +5,8 @@
 package exposure
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/projections"
@@ -20,12 +22,10 @@ const version = 8
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: eventtypes.Of(
-			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
-			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.PayoutVoided{}, domain.ReturnReversed{}, domain.LostOrderNamed{},
-			domain.DisputeResolved{}, domain.WalletDebited{}, domain.RefundObserved{}, domain.RefundCorrected{}, domain.DuplicateSuspected{},
+		Types: slices.Concat(domain.EffectAny.Types(), eventtypes.Of(
+			domain.PayoutRequested{}, domain.LostOrderNamed{}, domain.RefundObserved{}, domain.RefundCorrected{}, domain.DuplicateSuspected{},
 			domain.RefundReviewed{}, domain.PaidElsewhereRecorded{}, domain.PaidElsewhereWithdrawn{},
-		),
+		)),
 		Tables: []*projections.Schema{orders, payouts, refunds, suspicions},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

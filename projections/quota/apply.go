@@ -89,35 +89,6 @@ func (w *writer) applyAll(tx *projections.Tx, events []projections.Event) error 
 	return nil
 }
 
-// ending is how a payout ends.
-type ending int
-
-const (
-	unpaid ending = iota
-	paid
-	paidAfterAll // it had ended unpaid
-)
-
-// ends is the payout that the event ends, if it does.
-func ends(e *projections.Event) (payout string, how ending, ok bool) {
-	switch b := e.Body.(type) {
-	case domain.PayoutPaid:
-		if b.Retakes() {
-			return b.Payout, paidAfterAll, true
-		}
-		return b.Payout, paid, true
-	case domain.PayoutFailed:
-		return b.Payout, unpaid, true
-	case domain.PayoutCancelled:
-		return b.Payout, unpaid, true
-	case domain.PayoutRejected:
-		return b.Payout, unpaid, true
-	case domain.PayoutExpired:
-		return b.Payout, unpaid, true
-	}
-	return "", unpaid, false
-}
-
 func (w *writer) wantOpen(e *projections.Event) {
 	if b, ok := e.Body.(domain.PayoutRequested); ok {
 		w.open.New(b.Payout)
@@ -130,8 +101,8 @@ func (w *writer) wantOpen(e *projections.Event) {
 	if b, ok := e.Body.(domain.PayoutVoided); ok {
 		w.open.Want(b.Payout)
 	}
-	if payout, _, ok := ends(e); ok {
-		w.open.Want(payout)
+	if effect := domain.EffectOf(e.Body); effect.Is(domain.EffectEnd) {
+		w.open.Want(effect.Payout)
 	}
 }
 
@@ -177,8 +148,8 @@ func (w *writer) wantAccount(e *projections.Event) {
 		if a := agent(e); a != "" {
 			w.accounts.Want(accountKey{e.Merchant, a})
 		}
-		if payout, _, ok := ends(e); ok {
-			if c := w.open.Get(payout); c != nil {
+		if effect := domain.EffectOf(e.Body); effect.Is(domain.EffectEnd) {
+			if c := w.open.Get(effect.Payout); c != nil {
 				w.accounts.Want(accountKey{c.Merchant, c.Account})
 			}
 		}
@@ -207,8 +178,8 @@ func (w *writer) wantUses(e *projections.Event) {
 			w.wantPeriods(e.Merchant, account, a.Day, a.Month)
 		}
 	}
-	if payout, _, ok := ends(e); ok {
-		if c := w.open.Get(payout); c != nil {
+	if effect := domain.EffectOf(e.Body); effect.Is(domain.EffectEnd) {
+		if c := w.open.Get(effect.Payout); c != nil {
 			w.wantPeriods(c.Merchant, c.Account, c.Day, c.Month)
 		}
 	}
@@ -244,8 +215,8 @@ func (w *writer) apply(e *projections.Event) error {
 		w.void(e, &b)
 		return nil
 	}
-	if payout, how, ok := ends(e); ok {
-		return w.end(e, payout, how)
+	if effect := domain.EffectOf(e.Body); effect.Is(domain.EffectEnd) {
+		return w.end(e, &effect)
 	}
 	return w.change(e)
 }
@@ -337,16 +308,17 @@ func (w *writer) add(e *projections.Event, a *Account, kind, period string, mino
 // end takes a payout off the open ones and, if it was not paid, gives its amount
 // back to each of its periods that is still the account's latest. If it turns out to be
 // paid, those have it again, also where they are over.
-func (w *writer) end(e *projections.Event, payout string, how ending) error {
+func (w *writer) end(e *projections.Event, effect *domain.Effect) error {
+	payout, paid, paidAfterAll := effect.Payout, effect.Ends == domain.Paid, effect.From.GaveBack()
 	c := w.open.Get(payout)
-	if c == nil || c.Merchant != e.Merchant || (how == paidAfterAll) != (c.Ended == 1) {
+	if c == nil || c.Merchant != e.Merchant || paidAfterAll != (c.Ended == 1) {
 		return fmt.Errorf("payout %s of merchant %q is not open", payout, e.Merchant)
 	}
 	closed := *c
-	if how != unpaid {
+	if paid {
 		w.open.Delete(payout)
 	}
-	if how == paid {
+	if paid && !paidAfterAll {
 		return nil
 	}
 	a := w.accounts.Change(accountKey{closed.Merchant, closed.Account})
@@ -354,7 +326,7 @@ func (w *writer) end(e *projections.Event, payout string, how ending) error {
 		return fmt.Errorf("merchant %q has no account %q", closed.Merchant, closed.Account)
 	}
 	minor, n := closed.Amount, int64(1)
-	if how != paidAfterAll {
+	if !paid {
 		minor, n = -minor, -n
 		if a.Day != closed.Day {
 			closed.Day = ""
@@ -362,8 +334,6 @@ func (w *writer) end(e *projections.Event, payout string, how ending) error {
 		if a.Month != closed.Month {
 			closed.Month = ""
 		}
-	}
-	if how == unpaid {
 		closed.Ended = 1
 		*w.open.Change(payout) = closed
 	}

@@ -11,6 +11,8 @@
 package quota
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/derive/authority"
 	"github.com/amends-ledger/amends/internal/derive/eventtypes"
@@ -27,13 +29,12 @@ const version = 5
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: append(eventtypes.Of(
+		Types: slices.Concat(domain.EffectEnd.Types(), grantTypes, eventtypes.Of(
 			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.AgentRemoved{},
 			domain.OwnerChanged{},
 			domain.QuotaSet{}, domain.QuotaEnabled{}, domain.QuotaDisabled{}, domain.QuotaRemoved{},
-			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{},
-			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.TimeCorrected{}, domain.PayoutVoided{},
-		), grantTypes...),
+			domain.PayoutRequested{}, domain.TimeCorrected{}, domain.PayoutVoided{},
+		)),
 		Tables: []*projections.Schema{merchants, accounts, uses, open, authority.Table},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

@@ -67,14 +67,12 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 			w.calendar.Want(events[i].Merchant)
 		case domain.MerchantRegistered, domain.MerchantProfileChanged:
 			w.calendar.Want(events[i].Merchant)
-		case domain.PayoutPaid, domain.PayoutReturned, domain.ReturnReversed, domain.DisputeResolved, domain.WalletDebited:
-			if no := payoutOf(b); no != "" {
-				w.payouts.Want(no)
-			}
-			w.calendar.Want(events[i].Merchant)
 		default:
 			if no := payoutOf(b); no != "" {
 				w.payouts.Want(no)
+			}
+			if domain.EffectOf(b).Category != "" {
+				w.calendar.Want(events[i].Merchant)
 			}
 		}
 	}
@@ -287,6 +285,11 @@ func (r *Record) change(e *projections.Event) error {
 	if err := r.foldProviderError(e.Body); err != nil {
 		return err
 	}
+	if effect := domain.EffectOf(e.Body); effect.Is(domain.EffectUnpaid) {
+		details := DetailsOf(e.Body)
+		r.end(effect.Ends, details.Code, details.Why)
+		return nil
+	}
 	switch b := e.Body.(type) {
 	case domain.PayoutReplaced:
 		r.ReplacedBy = b.By
@@ -327,14 +330,6 @@ func (r *Record) change(e *projections.Event) error {
 		if b.Payee != "" {
 			r.Payee = b.Payee
 		}
-	case domain.PayoutFailed:
-		r.end(domain.Failed, b.Code, b.Why)
-	case domain.PayoutCancelled:
-		r.end(domain.Cancelled, "", b.Why)
-	case domain.PayoutRejected:
-		r.end(domain.Rejected, "", b.Why)
-	case domain.PayoutExpired:
-		r.end(domain.Expired, "", "")
 	case domain.PayoutReturned:
 		r.end(domain.Returned, b.Code, b.Why)
 		r.ReturnedAt, r.BankDate = at, b.BankDate // an open dispute stays open

@@ -35,37 +35,23 @@ func (b *booking) fields() []any {
 	return []any{&b.position, &b.requestedPosition, &b.merchant, &b.requestedDay, &b.day, &b.category, &b.currency, &b.amount, &b.asRequested}
 }
 
-// moneyMoved returns the category of the money that an event moved, or "".
-func moneyMoved(body domain.Event) (category string, money domain.Money) {
-	switch b := body.(type) {
-	case domain.PayoutPaid:
-		return "paid", b.Money
-	case domain.PayoutReturned:
-		return "returned", b.Money
-	case domain.ReturnReversed:
-		return "returned", domain.Money{Minor: -b.Money.Minor, Currency: b.Money.Currency}
-	case domain.DisputeResolved:
-		if b.Recovered != nil {
-			return "recovered", *b.Recovered
-		}
-	case domain.WalletDebited:
-		return "recovered", domain.Money{Minor: -b.Money.Minor, Currency: b.Money.Currency}
-	}
-	return "", money
-}
-
 // book adds the booking of an event that has been applied to its record.
 func (w *writer) book(e *projections.Event, r *Record) error {
-	category, money := moneyMoved(e.Body)
+	effect := domain.EffectOf(e.Body)
+	if effect.Category == "" || effect.Is(domain.EffectVoid) {
+		return nil
+	}
+	category, amount := effect.Total()
+	currency := string(effect.Net.Currency)
 	// A lost payout can take over the record of a refused retry, which may have another amount.
 	var asRequested int64
-	if category == "paid" && money.Minor == r.Amount && string(money.Currency) == r.Currency {
+	if category == domain.CategoryPaid && amount == r.Amount && currency == r.Currency {
 		asRequested = 1
 	}
-	if category == "" || asRequested == 1 && r.PaidDay == r.RequestedDay {
+	if asRequested == 1 && r.PaidDay == r.RequestedDay {
 		return nil
 	}
 	day, err := w.calendar.Day(e)
-	w.bookings.Add(booking{int64(e.Position), r.RequestedPosition, money.Minor, asRequested, r.Merchant, r.RequestedDay, day, category, string(money.Currency)})
+	w.bookings.Add(booking{int64(e.Position), r.RequestedPosition, amount, asRequested, r.Merchant, r.RequestedDay, day, category, currency})
 	return err
 }

@@ -29,8 +29,12 @@ func (r *Record) foldProviderError(body domain.Event) error {
 		if b.InDoubt {
 			r.ProviderError = ""
 		}
-	case domain.PayoutPaid, domain.PayoutOutcomeUnknown, domain.PayeeAsked, domain.PayoutClaimed, domain.PayoutCancelled, domain.PayoutExpired, domain.PayoutRejected:
+	case domain.PayoutPaid, domain.PayoutOutcomeUnknown, domain.PayeeAsked, domain.PayoutClaimed:
 		r.ProviderError = ""
+	default:
+		if domain.EffectOf(body).Is(domain.EffectStop) {
+			r.ProviderError = ""
+		}
 	}
 	return nil
 }

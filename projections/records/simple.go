@@ -102,6 +102,26 @@ func (s *simple) Add(e projections.Event) {
 	}
 }
 
+// moneyMoved returns the category of the money that an event moved, or "". It checks domain.EffectOf,
+// so it must not call that.
+func moneyMoved(body domain.Event) (category string, money domain.Money) {
+	switch b := body.(type) {
+	case domain.PayoutPaid:
+		return "paid", b.Money
+	case domain.PayoutReturned:
+		return "returned", b.Money
+	case domain.ReturnReversed:
+		return "returned", domain.Money{Minor: -b.Money.Minor, Currency: b.Money.Currency}
+	case domain.DisputeResolved:
+		if b.Recovered != nil {
+			return "recovered", *b.Recovered
+		}
+	case domain.WalletDebited:
+		return "recovered", domain.Money{Minor: -b.Money.Minor, Currency: b.Money.Currency}
+	}
+	return "", money
+}
+
 func (s *simple) Rows() map[string][]projections.Row {
 	out := map[string][]projections.Row{}
 	for _, row := range s.calendar.Rows() {

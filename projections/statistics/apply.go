@@ -1,6 +1,7 @@
 package statistics
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/amends-ledger/amends/domain"
@@ -29,51 +30,23 @@ func (w *writer) Caches() []projections.Cache {
 	return []projections.Cache{w.calendar, w.days, w.payouts}
 }
 
-// outcome is what an event makes of an open payout.
-type outcome struct {
-	payout string
-	into   func(d *Day) *Tally
-}
-
-func outcomeOf(body domain.Event) (outcome, bool) {
-	switch b := body.(type) {
-	case domain.PayoutPaid:
-		return outcome{b.Payout, func(d *Day) *Tally { return &d.Paid }}, true
-	case domain.PayoutFailed:
-		return outcome{b.Payout, func(d *Day) *Tally { return &d.Failed }}, true
-	case domain.PayoutCancelled:
-		return outcome{b.Payout, func(d *Day) *Tally { return &d.Cancelled }}, true
-	case domain.PayoutRejected:
-		return outcome{b.Payout, func(d *Day) *Tally { return &d.Rejected }}, true
-	case domain.PayoutExpired:
-		return outcome{b.Payout, func(d *Day) *Tally { return &d.Expired }}, true
-	case domain.PayoutReturned:
-		return outcome{b.Payout, func(d *Day) *Tally { return &d.Returned }}, true
-	case domain.ReturnReversed:
-		return outcome{b.Payout, func(d *Day) *Tally { return &d.Paid }}, true
-	}
-	return outcome{}, false
-}
-
 // tallyOf is where a payout in a state counts.
-func tallyOf(state domain.PayoutState) func(d *Day) *Tally {
-	return func(d *Day) *Tally {
-		switch state {
-		case domain.Failed:
-			return &d.Failed
-		case domain.Cancelled:
-			return &d.Cancelled
-		case domain.Rejected:
-			return &d.Rejected
-		case domain.Expired:
-			return &d.Expired
-		case domain.Paid:
-			return &d.Paid
-		case domain.Returned:
-			return &d.Returned
-		}
-		return &d.Open
+func (d *Day) tallyOf(state domain.PayoutState) *Tally {
+	switch state {
+	case domain.Failed:
+		return &d.Failed
+	case domain.Cancelled:
+		return &d.Cancelled
+	case domain.Rejected:
+		return &d.Rejected
+	case domain.Expired:
+		return &d.Expired
+	case domain.Paid:
+		return &d.Paid
+	case domain.Returned:
+		return &d.Returned
 	}
+	return &d.Open
 }
 
 // Apply loads payouts first: they name the days of their outcomes.
@@ -82,12 +55,8 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 		w.calendar.Want(events[i].Merchant)
 		if b, ok := events[i].Body.(domain.PayoutRequested); ok {
 			projections.WantRequest(w.payouts, &events[i], b.Payout)
-		} else if b, ok := events[i].Body.(domain.PayoutVoided); ok {
-			w.payouts.Want(b.Payout)
-		} else if o, ok := outcomeOf(events[i].Body); ok {
-			w.payouts.Want(o.payout)
-		} else if b, ok := bookingOf(events[i].Body); ok {
-			w.payouts.Want(b.payout)
+		} else if no := domain.EffectOf(events[i].Body).Payout; no != "" {
+			w.payouts.Want(no)
 		}
 	}
 	if err := w.calendar.Load(tx); err != nil {
@@ -114,29 +83,24 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 	return nil
 }
 
-// booking is money that an event moved, and the tally that counts it on the event's own day.
-type booking struct {
-	payout string
-	minor  int64
-	into   func(d *Day) *Tally
-}
-
-func bookingOf(body domain.Event) (booking, bool) {
-	switch b := body.(type) {
-	case domain.PayoutPaid:
-		return booking{b.Payout, b.Money.Minor, func(d *Day) *Tally { return &d.BookedPaid }}, true
-	case domain.PayoutReturned:
-		return booking{b.Payout, b.Money.Minor, func(d *Day) *Tally { return &d.BookedReturned }}, true
-	case domain.ReturnReversed:
-		return booking{b.Payout, -b.Money.Minor, func(d *Day) *Tally { return &d.BookedReturned }}, true
-	case domain.DisputeResolved:
-		if b.Recovered != nil {
-			return booking{b.Payout, b.Recovered.Minor, func(d *Day) *Tally { return &d.BookedRecovered }}, true
-		}
-	case domain.WalletDebited:
-		return booking{b.Payout, -b.Money.Minor, func(d *Day) *Tally { return &d.BookedRecovered }}, b.Payout != ""
+// book counts money that moved on the day, or takes back a test's.
+func (d *Day) book(effect *domain.Effect) {
+	total, change := effect.Total()
+	tally := &d.BookedPaid
+	switch total {
+	case domain.CategoryReturned:
+		tally = &d.BookedReturned
+	case domain.CategoryRecovered:
+		tally = &d.BookedRecovered
 	}
-	return booking{}, false
+	switch {
+	case total != effect.Category: // a reversal is not another recovery or return
+		tally.Amount += change
+	case effect.Is(domain.EffectVoid):
+		tally.take(-change)
+	default:
+		tally.add(change)
+	}
 }
 
 // wantDays wants the rows that the event counts in, and returns its day. It stores a request at
@@ -159,17 +123,14 @@ func (w *writer) wantDays(e *projections.Event) (day string, err error) {
 		w.days.Want(k)
 	case domain.PayoutRefused:
 		w.days.Want(keyOf(e, day, &b.PayoutTerms))
-	case domain.PayoutVoided:
-		w.wantVoided(&b)
-	}
-	if o, ok := outcomeOf(e.Body); ok {
-		if c := w.payouts.Get(o.payout); c != nil {
-			w.days.Want(c.on(c.Day))
+	default:
+		effect := domain.EffectOf(e.Body)
+		if effect.Payout == "" {
+			break
 		}
-	}
-	if b, ok := bookingOf(e.Body); ok {
-		if c := w.payouts.Get(b.payout); c != nil {
-			w.days.Want(c.on(day))
+		if c := w.payouts.Get(effect.Payout); c != nil {
+			w.days.Want(c.on(c.Day))
+			w.days.Want(c.on(cmp.Or(effect.Day, day)))
 		}
 	}
 	return day, nil
@@ -193,17 +154,6 @@ func keyOf(e *projections.Event, day string, t *domain.PayoutTerms) key {
 }
 
 func (w *writer) apply(e *projections.Event, day string) error {
-	if b, ok := bookingOf(e.Body); ok {
-		c, err := w.counted(e, b.payout)
-		if err != nil {
-			return err
-		}
-		if tally := b.into(w.day(e, c.on(day))); b.minor < 0 { // a correction is not another recovery or return
-			tally.Amount += b.minor
-		} else {
-			tally.add(b.minor)
-		}
-	}
 	switch b := e.Body.(type) {
 	case domain.PayoutRequested:
 		d := w.day(e, keyOf(e, day, &b.PayoutTerms))
@@ -216,16 +166,8 @@ func (w *writer) apply(e *projections.Event, day string) error {
 		w.day(e, keyOf(e, day, &b.PayoutTerms)).Refused.add(b.Money.Minor)
 	case domain.PayoutVoided:
 		return w.void(e, &b)
-	case domain.PayoutReturned:
-		return w.end(e, func(d *Day) *Tally { return &d.Paid })
-	case domain.ReturnReversed:
-		return w.end(e, func(d *Day) *Tally { return &d.Returned })
-	case domain.PayoutPaid:
-		return w.end(e, tallyOf(b.After))
 	default:
-		if _, ok := outcomeOf(b); ok {
-			return w.end(e, func(d *Day) *Tally { return &d.Open })
-		}
+		return w.applyEffect(e, day)
 	}
 	return nil
 }
@@ -236,15 +178,23 @@ func (w *writer) day(e *projections.Event, k key) *Day {
 	return d
 }
 
-// end moves a payout from one tally to that of its outcome.
-func (w *writer) end(e *projections.Event, from func(d *Day) *Tally) error {
-	o, _ := outcomeOf(e.Body)
-	c, err := w.counted(e, o.payout)
+// applyEffect counts money on the event's day, and an outcome on the day of its request.
+func (w *writer) applyEffect(e *projections.Event, day string) error {
+	effect := domain.EffectOf(e.Body)
+	if effect.Category == "" && effect.Ends == "" {
+		return nil
+	}
+	c, err := w.counted(e, effect.Payout)
 	if err != nil {
 		return err
 	}
-	d := w.day(e, c.on(c.Day))
-	from(d).take(c.Amount)
-	o.into(d).add(c.Amount)
+	if effect.Category != "" {
+		w.day(e, c.on(day)).book(&effect)
+	}
+	if effect.Ends != "" {
+		d := w.day(e, c.on(c.Day))
+		d.tallyOf(effect.From).take(c.Amount)
+		d.tallyOf(effect.Ends).add(c.Amount)
+	}
 	return nil
 }

@@ -24,11 +24,7 @@ const version = 10
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: slices.Concat(projections.CalendarTypes, eventtypes.Of(
-			domain.PayoutRequested{}, domain.PayoutRefused{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
-			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.ReturnReversed{}, domain.DisputeResolved{}, domain.WalletDebited{},
-			domain.PayoutVoided{},
-		)),
+		Types:  slices.Concat(projections.CalendarTypes, domain.EffectAny.Types(), eventtypes.Of(domain.PayoutRequested{}, domain.PayoutRefused{})),
 		Tables: []*projections.Schema{days, payouts, merchants},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

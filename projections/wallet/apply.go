@@ -160,16 +160,14 @@ func (w *writer) want(e *projections.Event) {
 		w.holds.New(b.Payout)
 	case domain.RailWentLive:
 		w.live.Want(b.Merchant)
-	case domain.PayoutVoided:
-		balance(b.Money)
-	case domain.PayoutReturned:
-		balance(b.Money)
-	case domain.ReturnReversed:
-		balance(b.Money)
 	default:
-		if end, ok := endOf(e.Body); ok {
-			balance(end.money)
-			w.holds.Want(end.payout)
+		effect := domain.EffectOf(e.Body)
+		if effect.Category != "" {
+			balance(effect.Net)
+		}
+		if endsHold(&effect) {
+			balance(effect.Released)
+			w.holds.Want(effect.Payout)
 		}
 	}
 }
@@ -183,21 +181,30 @@ type movement struct {
 	day                               string // if it is not the event's
 }
 
-// endOf is the movement that ends a payout's hold.
-func endOf(body domain.Event) (movement, bool) {
-	switch b := body.(type) {
+func endsHold(effect *domain.Effect) bool { return effect.Released != domain.Money{} }
+
+// applyEffect books what an event does to its payout. A voided entry is repeated with a negative
+// amount, so that every sum by day and category loses it.
+func (w *writer) applyEffect(e *projections.Event) error {
+	effect := domain.EffectOf(e.Body)
+	m := movement{category: effect.Category, money: effect.Booked(), payout: effect.Payout, rail: effect.Rail, day: effect.Day}
+	switch b := e.Body.(type) {
 	case domain.PayoutPaid:
-		return movement{category: CategoryPaid, money: b.Money, payout: b.Payout, reference: b.RailID, rail: b.Rail, retake: b.Retakes()}, true
-	case domain.PayoutFailed:
-		return movement{category: CategoryRelease, money: b.Money, payout: b.Payout}, true
-	case domain.PayoutCancelled:
-		return movement{category: CategoryRelease, money: b.Money, payout: b.Payout}, true
-	case domain.PayoutRejected:
-		return movement{category: CategoryRelease, money: b.Money, payout: b.Payout}, true
-	case domain.PayoutExpired:
-		return movement{category: CategoryRelease, money: b.Money, payout: b.Payout}, true
+		m.reference = b.RailID
+	case domain.PayoutReturned:
+		m.reference, m.bankDate = b.RailID, b.BankDate
 	}
-	return movement{}, false
+	switch {
+	case effect.Is(domain.EffectUnpaid):
+		m.category, m.money = CategoryRelease, effect.Released
+		return w.settle(e, m)
+	case endsHold(&effect):
+		return w.settle(e, m)
+	case effect.Category != "":
+		m.retake = effect.Category == CategoryPaid
+		return w.move(e, m)
+	}
+	return nil
 }
 
 func (w *writer) apply(e *projections.Event) error {
@@ -214,7 +221,7 @@ func (w *writer) apply(e *projections.Event) error {
 			Merchant: k.merchant, Currency: k.currency,
 			Revision: e.Revision, Position: int64(e.Position), EffectiveAt: projections.InstantOf(e.EffectiveAt),
 		})
-	case domain.DisputeResolved:
+	case domain.DisputeResolved: // the next event credits its money
 		if b.Recovered != nil {
 			*w.recoveries.Ensure(e.Merchant, recovery{}) = recovery{e.Merchant, b.Payout, e.Revision}
 		}
@@ -260,15 +267,12 @@ func (w *writer) apply(e *projections.Event) error {
 	case domain.RailWentLive:
 		w.live.Insert(b.Merchant, b.Merchant)
 	case domain.PayoutVoided:
-		return w.void(e, &b)
-	case domain.PayoutReturned:
-		return w.move(e, movement{category: CategoryReturned, money: b.Money, payout: b.Payout, reference: b.RailID, rail: b.Rail, bankDate: b.BankDate})
-	case domain.ReturnReversed:
-		return w.move(e, movement{category: CategoryReturnReversal, money: b.Money, payout: b.Payout, rail: b.Rail})
-	default:
-		if end, ok := endOf(e.Body); ok {
-			return w.settle(e, end)
+		if b.State != "" {
+			w.voided.Add(voidedPayout{b.Payout, e.Merchant, int64(e.Position)})
 		}
+		return w.applyEffect(e)
+	default:
+		return w.applyEffect(e)
 	}
 	return nil
 }
@@ -293,9 +297,6 @@ func (w *writer) reserve(e *projections.Event, payout string, m domain.Money) er
 // settle ends a hold. It must be the same merchant's and of the same amount:
 // else money would appear or vanish here.
 func (w *writer) settle(e *projections.Event, end movement) error {
-	if end.retake { // its hold ended when it was taken for failed
-		return w.move(e, end)
-	}
 	h := w.holds.Get(end.payout)
 	if h == nil || h.Merchant != e.Merchant {
 		return fmt.Errorf("payout %s has no hold on the wallet of merchant %q", end.payout, e.Merchant)

@@ -13,15 +13,15 @@ import (
 // suffix _reversal they are their reversals.
 const (
 	CategoryTopUp            = "top_up"
-	CategoryReversal         = "reversal"          // of a top-up
-	CategoryWithdrawal       = "withdrawal"        // any other debit
-	CategoryPaid             = "paid"              // stays paid if the payout is returned or recovered later
-	CategoryReturned         = "returned"          // by the bank
-	CategoryRecovered        = "recovered"         // from the customer, through a dispute
-	CategoryRecoveryReversal = "recovery_reversal" // of a recovery that was too high, or a part of it
-	CategoryReturnReversal   = "return_reversal"   // of a return that did not happen
-	CategoryHold             = "hold"              // moves no money
-	CategoryRelease          = "release"           // moves no money
+	CategoryReversal         = "reversal"                      // of a top-up
+	CategoryWithdrawal       = "withdrawal"                    // any other debit
+	CategoryPaid             = domain.CategoryPaid             // stays paid if the payout is returned or recovered later
+	CategoryReturned         = domain.CategoryReturned         // by the bank
+	CategoryRecovered        = domain.CategoryRecovered        // from the customer, through a dispute
+	CategoryRecoveryReversal = domain.CategoryRecoveryReversal // of a recovery that was too high, or a part of it
+	CategoryReturnReversal   = domain.CategoryReturnReversal   // of a return that did not happen
+	CategoryHold             = "hold"                          // moves no money
+	CategoryRelease          = "release"                       // moves no money
 )
 
 // kinds maps a category to its kind. A payment that has no hold is a Retake instead.

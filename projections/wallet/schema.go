@@ -10,6 +10,8 @@
 package wallet
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/projections"
@@ -26,16 +28,14 @@ const version = 17
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: eventtypes.Of(
-			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.WalletCredited{}, domain.WalletDebited{},
+		Types: slices.Concat(domain.EffectAny.Types(), eventtypes.Of(
+			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.WalletCredited{},
 			domain.TopUpReversed{}, domain.WalletAdjusted{}, domain.ArrearsRecorded{}, domain.ArrearsCleared{},
-			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
-			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.ReturnReversed{},
-			domain.DisputeResolved{}, domain.ServiceOpened{}, domain.ServiceSuspended{}, domain.ServiceResumed{},
+			domain.PayoutRequested{}, domain.ServiceOpened{}, domain.ServiceSuspended{}, domain.ServiceResumed{},
 			domain.ServiceClosed{}, domain.BreakOpened{}, domain.BreakClosed{},
 			domain.PayoutSubmitted{}, domain.StatementImported{}, domain.StatementWithdrawn{}, domain.StatementSealed{},
-			domain.PayoutVoided{}, domain.RailWentLive{},
-		),
+			domain.RailWentLive{},
+		)),
 		Tables: []*projections.Schema{
 			balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, breakEvents, books, usedRails, accruals, allBreaks, days,
 			simulatedSums, liveMerchants, voidedPayouts,

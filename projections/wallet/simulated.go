@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/derive/madeup"
 	"github.com/amends-ledger/amends/projections"
 )
@@ -73,19 +72,6 @@ func railOfBooking(e *projections.Event) string {
 		return sandboxRail
 	}
 	return ""
-}
-
-// void repeats an entry with a negative amount, so that every sum by day and category loses it.
-func (w *writer) void(e *projections.Event, b *domain.PayoutVoided) error {
-	if b.State != "" {
-		w.voided.Add(voidedPayout{b.Payout, e.Merchant, int64(e.Position)})
-	}
-	if b.Booking == nil {
-		return nil
-	}
-	back := movement{category: b.Booking.Category, money: b.Booking.Money, payout: b.Payout, rail: b.Booking.Rail, day: b.Booking.Day}
-	back.money.Minor, back.retake = -back.money.Minor, back.category == CategoryPaid
-	return w.move(e, back)
 }
 
 // sumSimulated adds what a batch has booked on the sandbox rail, or has voided.
