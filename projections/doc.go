@@ -10,7 +10,7 @@
 //
 // The package's example (example_test.go) is a whole program: four commands, their events, three views, and a
 // view of your own. The simplest such view is a loop over the store's events with [Decode]. For one that is
-// stored, example_view_test.go has a whole [View], which sums what was paid by reason.
+// stored, example_view_test.go has a whole [View], which sums the net amount paid by reason with [domain.EffectOf].
 //
 // A [View] declares tables and how each event changes their rows; the subpackages wallet, quota and
 // records each have one, with its queries. A [Runner] follows the store and commits the rows together

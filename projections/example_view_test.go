@@ -7,10 +7,10 @@ import (
 	"github.com/amends-ledger/amends/projections"
 )
 
-// paidView stores what each payout has paid. Pass it to NewRunner, and read it with paidByReason.
-// The sums are gross: for the net after returns and voided tests, add up NetAmount of the client's events.
+// paidView stores what each payout has paid, net of returns, repayments and voided tests.
+// Pass it to NewRunner, and read it with paidByReason.
 var paidView = &projections.View{
-	Name: "paid", Version: 1, Types: []string{"PayoutRequested", "PayoutPaid"}, Tables: []*projections.Schema{paidTable},
+	Name: "paid", Version: 1, Types: append(domain.EffectMoney.Types(), "PayoutRequested"), Tables: []*projections.Schema{paidTable},
 	New: func() projections.Writer {
 		return paidWriter{projections.NewTable(paidTable, (*paid).fields, paidTable.Key, func(no string) []any { return []any{no} })}
 	},
@@ -34,12 +34,12 @@ func (w paidWriter) Caches() []projections.Cache { return []projections.Cache{w.
 // Apply names each row (Want), reads it (Load), and changes it in memory (Ensure). The runner writes the rows.
 func (w paidWriter) Apply(tx *projections.Tx, events []projections.Event) error {
 	for _, event := range events {
-		var change paid
-		switch e := event.Body.(type) {
-		case domain.PayoutRequested:
+		effect := domain.EffectOf(event.Body)
+		change := paid{Payout: effect.Payout, Minor: effect.Net.Minor}
+		if e, ok := event.Body.(domain.PayoutRequested); ok {
 			change = paid{e.Payout, e.Reason, string(e.Money.Currency), 0}
-		case domain.PayoutPaid:
-			change = paid{e.Payout, "", string(e.Money.Currency), e.Money.Minor}
+		} else if change.Minor == 0 {
+			continue
 		}
 		w.Want(change.Payout)
 		if err := w.Load(tx); err != nil {

@@ -5,12 +5,11 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/projections"
 )
 
-func TestExampleViewEqualsTheLog(t *testing.T) {
+func TestExampleViewEqualsTheLedger(t *testing.T) {
 	t.Parallel()
 	ctx, log, db := t.Context(), projtest.NewLog(), openViews(t)
 	story := must(projtest.NewStory(8, log, 3))
@@ -20,23 +19,26 @@ func TestExampleViewEqualsTheLog(t *testing.T) {
 		must(0, r.WaitFor(ctx, must(log.Tail(ctx))))
 		stop()
 	}
-	want, got, reasons := map[[2]string]int64{}, map[[2]string]int64{}, map[string]string{}
+	want, got := map[[2]string]int64{}, map[[2]string]int64{}
+	var returned, repaid bool
 	for _, m := range story.Merchants() {
-		for no, p := range m.Payouts {
-			reasons[no] = p.Reason
+		for _, p := range m.Payouts {
+			key := [2]string{p.Reason, string(p.Money.Currency)}
+			if p.State == domain.Paid {
+				want[key] += p.Money.Minor
+			}
+			want[key] -= p.Recovered
+			returned = returned || p.State == domain.Returned
+			repaid = repaid || p.Recovered > 0
 		}
 	}
-	for stored, err := range log.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
-		if e, ok := must(projections.Decode(must(stored, err))).Body.(domain.PayoutPaid); ok {
-			want[[2]string{reasons[e.Payout], string(e.Money.Currency)}] += e.Money.Minor
-		}
+	if !returned || !repaid {
+		t.Fatalf("the scenario needs a return (%t) and a repayment (%t)", returned, repaid)
 	}
 	for _, sum := range must(paidByReason(ctx, db)) {
-		if sum.Minor != 0 {
-			got[[2]string{sum.Reason, sum.Currency}] = sum.Minor
-		}
+		got[[2]string{sum.Reason, sum.Currency}] = sum.Minor
 	}
 	if !maps.Equal(got, want) || len(want) < 2 {
-		t.Errorf("the view has %v, and the log %v", got, want)
+		t.Errorf("the view has %v, and the ledger %v", got, want)
 	}
 }
