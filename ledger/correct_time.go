@@ -88,11 +88,6 @@ func (l *Ledger) payoutsSince(ctx context.Context, stream, month string) (map[st
 			if meta.Actor.Role == domain.RoleAgent {
 				all[e.Payout].agent = meta.Actor.ID
 			}
-		case domain.PayoutPaid, domain.PayoutFailed, domain.PayoutCancelled, domain.PayoutExpired, domain.PayoutRejected:
-			no, _ := domain.PayoutOf(rec.Data) // it was just decoded
-			if _, paid := e.(domain.PayoutPaid); all[no] != nil {
-				all[no].unpaid = !paid
-			}
 		case domain.OwnerChanged:
 			for _, p := range all {
 				switch p.agent {
@@ -107,6 +102,10 @@ func (l *Ledger) payoutsSince(ctx context.Context, stream, month string) (map[st
 				p.day, p.month = min(p.day, e.Day), min(p.month, e.Month)
 			}
 			maps.DeleteFunc(all, func(_ string, p *countedPayout) bool { return p.month < month })
+		default:
+			if effect := domain.EffectOf(event); effect.Is(domain.EffectEnd) && all[effect.Payout] != nil {
+				all[effect.Payout].unpaid = effect.Is(domain.EffectUnpaid)
+			}
 		}
 	}
 	return all, nil

@@ -172,9 +172,7 @@ func (l *Ledger) findFirstCode(ctx context.Context, request *Receipt, before int
 // Types of the events that end a payout's wait for its first code.
 var (
 	challengeIssued = domain.TypeName(domain.SMSChallengeIssued{})
-	endsWithoutCode = []string{
-		domain.TypeName(domain.PayoutCancelled{}), domain.TypeName(domain.PayoutExpired{}), domain.TypeName(domain.PayoutRejected{}),
-	}
+	endsWithoutCode = domain.EffectStop.Types()
 )
 
 // needsCode tells whether the events of a request say that a code is asked for apart

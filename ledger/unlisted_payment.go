@@ -46,11 +46,7 @@ func needsApproval(e domain.Event) bool {
 func (l *Ledger) mayEndPayout(ctx context.Context, r *Request) bool {
 	dryRun, err := l.Check(ctx, *r)
 	return err != nil || slices.ContainsFunc(dryRun.Events, func(e domain.Event) bool {
-		switch e.(type) {
-		case domain.PayoutRejected, domain.PayoutCancelled, domain.PayoutExpired:
-			return true
-		}
-		return false
+		return domain.EffectOf(e).Is(domain.EffectStop)
 	})
 }
 

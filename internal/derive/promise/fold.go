@@ -14,14 +14,13 @@ import (
 
 // folded are the events that a summary follows from. Without the others, a payout merely seems to be at an
 // earlier step of its wait.
-var folded = eventtypes.Of(
+var folded = slices.Concat(domain.EffectAny.Types(), eventtypes.Of(
 	domain.PayoutRequested{}, domain.PayoutApproved{}, domain.PayoutClaimed{}, domain.PayoutSubmitted{}, domain.TransferRejected{},
-	domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{},
-	domain.PayoutReturned{}, domain.PayoutVoided{}, domain.ReturnNoted{}, domain.ReturnReversed{}, domain.DeliveryChanged{},
+	domain.ReturnNoted{}, domain.DeliveryChanged{},
 	domain.PayoutReplaced{}, domain.UnpaidClosed{}, domain.PayoutReminded{}, domain.LostOrderNamed{},
-	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeResolved{}, domain.DisputeSettled{}, domain.WalletDebited{},
+	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeSettled{},
 	domain.BreakOpened{}, domain.BreakClosed{},
-)
+))
 
 // Concerns reports whether events of a type belong to the history of their payout's promise.
 func Concerns(eventType string) bool { return slices.Contains(folded, eventType) }

@@ -33,12 +33,10 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 			return "", about{}, "", err
 		}
 		return Approval, about{Merchant: merchant, Payout: event.Payout}, line, nil
-	case domain.PayoutFailed, domain.PayoutReturned, domain.PayoutExpired, domain.PayoutRejected, domain.PayoutCancelled, domain.PayoutReminded:
-		payout, err := domain.PayoutOf(e.Data)
-		if err != nil {
-			return "", about{}, "", err
-		}
-		return t.readUnpaid(ctx, merchant, payout, e, event)
+	case domain.PayoutReturned:
+		return t.readUnpaid(ctx, merchant, event.Payout, e, event)
+	case domain.PayoutReminded:
+		return t.readUnpaid(ctx, merchant, event.Payout, e, event)
 	case domain.PayoutVoided:
 		if event.StillUnpaid {
 			return t.readUnpaid(ctx, merchant, event.Payout, e, event)
@@ -95,6 +93,10 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 	case domain.PayoutPaid:
 		if event.After == "" { // what was held went out: the balance is what it was
 			return "", about{}, "", nil
+		}
+	default:
+		if effect := domain.EffectOf(event); effect.Is(domain.EffectUnpaid) {
+			return t.readUnpaid(ctx, merchant, effect.Payout, e, event)
 		}
 	}
 	return Balance, about{}, "", nil

@@ -148,11 +148,10 @@ func (t *Teller) run(ctx context.Context) error {
 		<-ctx.Done()
 		return ctx.Err()
 	}
-	types := eventtypes.Of(
-		domain.ApprovalRequested{}, domain.BreakOpened{},
-		domain.PayoutFailed{}, domain.PayoutReturned{}, domain.PayoutExpired{}, domain.PayoutRejected{}, domain.PayoutCancelled{}, domain.PayoutReminded{},
+	types := slices.Concat(domain.EffectUnpaid.Types(), eventtypes.Of(
+		domain.ApprovalRequested{}, domain.BreakOpened{}, domain.PayoutReturned{}, domain.PayoutReminded{},
 		domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReminded{}, domain.DisputeResolved{}, domain.DeliveryChanged{}, domain.PayoutVoided{},
-	)
+	))
 	if slices.Contains(t.o.About, Unknown) {
 		types = append(types, domain.TypeName(domain.PayoutOutcomeUnknown{}))
 	}

@@ -72,13 +72,12 @@ func declinedByAnother(event domain.Event, by, requester domain.Actor) bool {
 // cause says why a customer has no money. It leaves out what people wrote, which a chat group may
 // not be entitled to read.
 func (t *Teller) cause(event domain.Event) string {
-	state := domain.Cancelled
+	state := cmp.Or(domain.EffectOf(event).Ends, domain.Cancelled)
 	switch e := event.(type) {
 	case domain.PayoutFailed:
 		if e.Evidence == "" {
 			return t.providerCause(e.Cause, e.Code, e.Why)
 		}
-		state = domain.Failed
 	case domain.DisputeResolved:
 		return t.say("todo.misdirected")
 	case domain.DeliveryChanged:
@@ -89,14 +88,9 @@ func (t *Teller) cause(event domain.Event) string {
 	case domain.PayoutReminded:
 		return t.say("notice.pending")
 	case domain.PayoutReturned:
-		state = domain.Returned
 		if e.Cause != "" {
 			return explain.Label(t.o.Language, explain.State, string(state)) + " · " + t.providerCause(e.Cause, e.Code, e.Why)
 		}
-	case domain.PayoutExpired:
-		state = domain.Expired
-	case domain.PayoutRejected:
-		state = domain.Rejected
 	}
 	return explain.Label(t.o.Language, explain.State, string(state))
 }

@@ -14,12 +14,11 @@ import (
 )
 
 // changeStanding are the events after which a promise may stand elsewhere.
-var changeStanding = eventtypes.Of(
+var changeStanding = slices.Concat(domain.EffectAny.Types(), eventtypes.Of(
 	domain.PayoutRequested{}, domain.PayoutApproved{}, domain.TransferRejected{}, domain.PayoutReminded{},
-	domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{},
-	domain.PayoutReturned{}, domain.PayoutVoided{}, domain.ReturnReversed{}, domain.DeliveryChanged{}, domain.PayoutReplaced{}, domain.UnpaidClosed{},
-	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeResolved{}, domain.WalletDebited{}, domain.BreakClosed{},
-)
+	domain.DeliveryChanged{}, domain.PayoutReplaced{}, domain.UnpaidClosed{},
+	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.BreakClosed{},
+))
 
 var (
 	paidType     = domain.TypeName(domain.PayoutPaid{})
@@ -142,27 +141,14 @@ func netAmount(rec *eventstore.Recorded) (net, day string, _ error) {
 		return "", "", nil
 	}
 	event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-	switch e := event.(type) {
-	case domain.PayoutPaid:
-		net = e.Money.Amount()
-	case domain.PayoutReturned:
-		net = "-" + e.Money.Amount()
-	case domain.ReturnReversed:
-		net = e.Money.Amount()
-	case domain.WalletDebited:
-		net = e.Money.Amount()
-	case domain.DisputeResolved:
-		if e.Recovered != nil {
-			net = "-" + e.Recovered.Amount()
-		}
-	case domain.PayoutVoided:
-		if e.Booking != nil {
-			net, day = domain.Money{Minor: -e.Booking.Net(), Currency: e.Money.Currency}.Amount(), e.Booking.Day
-		}
+	if err != nil {
+		return "", "", err
 	}
-	return net, day, err
+	effect := domain.EffectOf(event)
+	if effect.Category == "" {
+		return "", "", nil
+	}
+	return effect.Net.Amount(), effect.Day, nil
 }
 
-var moveNet = eventtypes.Of(
-	domain.PayoutPaid{}, domain.PayoutReturned{}, domain.ReturnReversed{}, domain.DisputeResolved{}, domain.WalletDebited{}, domain.PayoutVoided{},
-)
+var moveNet = domain.EffectMoney.Types()

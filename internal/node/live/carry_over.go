@@ -46,18 +46,21 @@ func carriesOver(e domain.Event) (bool, error) {
 		domain.ClaimLinkIssued, domain.ClaimLinksRenumbered, domain.GapRecorded, domain.GapChecked, domain.ClaimLinkRevoked, domain.ClaimLinkOpened, domain.ClaimLinkShown, domain.SMSDelivered,
 		domain.SMSNotDelivered:
 		return false, nil // codes and links
-	case domain.WalletCredited, domain.WalletDebited, domain.TopUpReversed, domain.WalletAdjusted, domain.ArrearsRecorded, domain.ArrearsCleared,
-		domain.PayoutReturned, domain.StatementImported, domain.BreakOpened, domain.BreakClosed, domain.StatementSealed, domain.TimeCorrected, domain.ReturnAwaited,
-		domain.ReturnNoted, domain.ReturnReversed, domain.StatementWithdrawn:
+	case domain.WalletCredited, domain.TopUpReversed, domain.WalletAdjusted, domain.ArrearsRecorded, domain.ArrearsCleared,
+		domain.StatementImported, domain.BreakOpened, domain.BreakClosed, domain.StatementSealed, domain.TimeCorrected, domain.ReturnAwaited,
+		domain.ReturnNoted, domain.StatementWithdrawn:
 		return false, nil // simulated money and its reconciliation
 	case domain.ReconciliationDecided, domain.PersonalDataExported, domain.PayoutRefused, domain.NothingChanged, domain.CommandRefused, domain.PayoutRequested, domain.PayoutAuthorized,
-		domain.PayoutCancelled, domain.PayoutHeldBack, domain.PayoutSubmitted, domain.PayoutPaid, domain.PayoutFailed, domain.PayoutOutcomeUnknown,
-		domain.ApprovalRequested, domain.PayoutReviewed, domain.CustomerInformed, domain.PayoutApproved, domain.PayoutRejected, domain.PayoutExpired, domain.DuplicateSuspected, domain.RefundReviewed,
-		domain.DisputeJoined, domain.DisputeOpened, domain.DisputeReminded, domain.DisputeReplied, domain.DisputeResolved, domain.DisputeSettled, domain.FindingRaised,
+		domain.PayoutHeldBack, domain.PayoutSubmitted, domain.PayoutOutcomeUnknown,
+		domain.ApprovalRequested, domain.PayoutReviewed, domain.CustomerInformed, domain.PayoutApproved, domain.DuplicateSuspected, domain.RefundReviewed,
+		domain.DisputeJoined, domain.DisputeOpened, domain.DisputeReminded, domain.DisputeReplied, domain.DisputeSettled, domain.FindingRaised,
 		domain.FindingClosed, domain.PersonalDataRevealed, domain.PayeeAsked, domain.TransferRejected, domain.FileAttached, domain.ReceiptRequested,
 		domain.ReceiptUnavailable, domain.PayoutReplaced, domain.UnpaidClosed, domain.PayoutReminded, domain.TransferRefused, domain.TransferRetried,
-		domain.DeliveryChanged, domain.PayoutVoided:
+		domain.DeliveryChanged:
 		return false, nil // simulated payouts, and what was done about them
+	}
+	if domain.EffectOf(e).Is(domain.EffectAny) {
+		return false, nil // the end of a simulated payout, or its money
 	}
 	return false, fmt.Errorf("event %s does not state whether it carries over on going live", domain.TypeName(e))
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/amends-ledger/amends/internal/derive/promise"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
@@ -137,35 +136,25 @@ func (s *sandboxPast) noteAdjustment(e domain.WalletAdjusted) {
 
 // follow folds an event about a test, which was booked on a day.
 func (s *sandboxPast) follow(t *test, e domain.Event, day string) {
-	book := func(category string, m domain.Money, rail string) {
-		t.bookings = append(t.bookings, domain.VoidedBooking{Category: category, Money: m, Day: day, Rail: rail})
+	switch effect := domain.EffectOf(e); {
+	case effect.Is(domain.EffectVoid):
+		s.voided[t.no] = true
+		delete(s.tests, t.no)
+	case effect.Is(domain.EffectStop):
+		t.ended = true
+	case effect.Category != "":
+		t.bookings = append(t.bookings, domain.VoidedBooking{Category: effect.Category, Money: effect.Booked(), Day: day, Rail: effect.Rail})
 	}
 	switch e := e.(type) {
 	case domain.PayoutSubmitted:
 		s.noteRail(t, e.Rail)
 	case domain.PayoutPaid:
 		s.noteRail(t, e.Rail)
-		book(wallet.CategoryPaid, e.Money, e.Rail)
 		if t.imported {
 			delete(s.tests, t.no)
 		}
-	case domain.PayoutCancelled, domain.PayoutRejected, domain.PayoutExpired:
-		t.ended = true
 	case domain.PayoutReplaced:
 		t.resend = e.By
-	case domain.PayoutReturned:
-		book(wallet.CategoryReturned, e.Money, e.Rail)
-	case domain.ReturnReversed:
-		book(wallet.CategoryReturnReversal, e.Money, e.Rail)
-	case domain.DisputeResolved:
-		if e.Recovered != nil {
-			book(wallet.CategoryRecovered, *e.Recovered, "")
-		}
-	case domain.WalletDebited:
-		book(wallet.CategoryRecoveryReversal, e.Money, "")
-	case domain.PayoutVoided:
-		s.voided[t.no] = true
-		delete(s.tests, t.no)
 	}
 }
 

@@ -1,6 +1,8 @@
 package raildispatch
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
@@ -14,22 +16,19 @@ var (
 	typeUnknown    = domain.TypeName(domain.PayoutOutcomeUnknown{})
 	typeRetried    = domain.TypeName(domain.TransferRetried{})
 	typePaid       = domain.TypeName(domain.PayoutPaid{})
-	typeFailed     = domain.TypeName(domain.PayoutFailed{})
-	typeCancelled  = domain.TypeName(domain.PayoutCancelled{})
-	typeExpired    = domain.TypeName(domain.PayoutExpired{})
 	typeOpened     = domain.TypeName(domain.ClaimOpened{})
 	typeAccepted   = domain.TypeName(domain.ClaimAccepted{})
-	typeRejected   = domain.TypeName(domain.PayoutRejected{})
 	typeProfile    = domain.TypeName(domain.MerchantProfileChanged{})
 	typePolicy     = domain.TypeName(domain.PolicyAdopted{})
 	typeCleared    = domain.TypeName(domain.ArrearsCleared{})
 	typeResumed    = domain.TypeName(domain.ServiceResumed{})
 
+	ending = domain.EffectEnd.Types()
 	// followed are the types that Read knows.
-	followed = []string{
-		typeAuthorized, typeHeldBack, typeSubmitted, typeAsked, typeUnknown, typePaid, typeFailed, typeCancelled, typeExpired, typeCleared, typeResumed,
-		typeOpened, typeAccepted, typeRejected, typeProfile, typePolicy,
-	}
+	followed = slices.Concat(ending, []string{
+		typeAuthorized, typeHeldBack, typeSubmitted, typeAsked, typeUnknown, typeCleared, typeResumed,
+		typeOpened, typeAccepted, typeProfile, typePolicy,
+	})
 )
 
 // Read implements follow.Handler: the open work of a payout is its last event
@@ -49,12 +48,15 @@ func (d *Dispatcher) Read(e *eventstore.Recorded) (follow.Change, error) {
 		return follow.Change{}, err
 	case typeHeldBack:
 		op = follow.Park
-	case typePaid, typeFailed, typeCancelled, typeExpired, typeRejected, typeOpened: // a claim is the next work
+	case typeOpened: // a claim is the next work
 		op = follow.Close
 	case typeCleared, typeResumed, typeProfile, typePolicy:
 		return follow.Change{Op: follow.Release}, nil
 	default:
-		return follow.Change{}, nil
+		if !slices.Contains(ending, e.Type) {
+			return follow.Change{}, nil
+		}
+		op = follow.Close
 	}
 	payout, err := domain.PayoutOf(e.Data)
 	if op == follow.Close {

@@ -104,12 +104,10 @@ func (b Codebook) Open(ctx context.Context, merchant string) ([]sms.Message, err
 			}
 		case domain.SMSChallengeLocked:
 			delete(open, ev.Payout) // a new code may follow
-		case domain.PayoutCancelled:
-			over = ev.Payout
-		case domain.PayoutExpired:
-			over = ev.Payout
-		case domain.PayoutRejected:
-			over = ev.Payout
+		default:
+			if effect := domain.EffectOf(decoded); effect.Is(domain.EffectStop) {
+				over = effect.Payout
+			}
 		}
 		delete(open, over)
 		delete(requests, over)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -20,15 +21,11 @@ var (
 	typeSendFailed = domain.TypeName(domain.SMSSendFailed{})
 	typeConfirmed  = domain.TypeName(domain.SMSConfirmed{})
 	typeLocked     = domain.TypeName(domain.SMSChallengeLocked{})
-	typeCancelled  = domain.TypeName(domain.PayoutCancelled{})
-	typeExpired    = domain.TypeName(domain.PayoutExpired{})
-	typeRejected   = domain.TypeName(domain.PayoutRejected{}) // a replacement stops when its original proves paid
 
+	// closing are the types after which no code is to be sent.
+	closing = append(domain.EffectStop.Types(), typeConfirmed, typeLocked)
 	// followed are the types that Read knows.
-	followed = []string{
-		typeAdopted, typeMoved, typeRequested, typeIssued, typeSent, typeSendFailed, typeConfirmed, typeLocked, typeCancelled, typeExpired,
-		typeRejected,
-	}
+	followed = slices.Concat(closing, []string{typeAdopted, typeMoved, typeRequested, typeIssued, typeSent, typeSendFailed})
 )
 
 // request is the event of a request, as it is stored.
@@ -65,7 +62,8 @@ func (d *Dispatcher) Read(e *eventstore.Recorded) (follow.Change, error) {
 	case typeSent, typeSendFailed:
 		a, err := readAbout(e)
 		return follow.Change{Op: follow.Close, Key: a.Payout, Tag: reference(a.Challenge, a.Send)}, err
-	case typeConfirmed, typeLocked, typeCancelled, typeExpired, typeRejected:
+	}
+	if slices.Contains(closing, e.Type) {
 		payout, err := domain.PayoutOf(e.Data)
 		return follow.Change{Op: follow.Close, Key: payout}, err
 	}

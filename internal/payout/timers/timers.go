@@ -136,11 +136,8 @@ var (
 	// atProvider are those after which its provider may owe an outcome or the locked money.
 	atProvider = []string{domain.TypeName(domain.PayoutSubmitted{}), domain.TypeName(domain.ReturnAwaited{}), domain.TypeName(domain.ReturnNoted{})}
 	opening    = slices.Concat(waiting, atProvider)
-	closing    = []string{
-		domain.TypeName(domain.PayoutPaid{}), domain.TypeName(domain.PayoutFailed{}), domain.TypeName(domain.PayoutCancelled{}),
-		domain.TypeName(domain.PayoutRejected{}), domain.TypeName(domain.PayoutExpired{}),
-	}
-	followed = slices.Concat(opening, closing, disputeTypes)
+	closing    = domain.EffectEnd.Types()
+	followed   = slices.Concat(opening, closing, disputeTypes)
 )
 
 // Read implements follow.Handler: a payout is watched from its request until it

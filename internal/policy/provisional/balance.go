@@ -56,11 +56,6 @@ func readBalance(ctx context.Context, log eventstore.Store, merchant string) (b 
 }
 
 func (b *balance) note(e domain.Event, key string) {
-	onSandbox := func(rail string, minor int64) {
-		if rail == madeup.Rail {
-			b.left += minor
-		}
-	}
 	switch e := e.(type) {
 	case domain.WalletCredited:
 		if madeup.Money(e, key) {
@@ -71,15 +66,9 @@ func (b *balance) note(e domain.Event, key string) {
 			b.left -= e.Money.Minor
 			b.withdrawals++
 		}
-	case domain.PayoutPaid:
-		onSandbox(e.Rail, -e.Money.Minor)
-	case domain.PayoutReturned:
-		onSandbox(e.Rail, e.Money.Minor)
-	case domain.ReturnReversed:
-		onSandbox(e.Rail, -e.Money.Minor)
-	case domain.PayoutVoided:
-		if e.Booking != nil {
-			onSandbox(e.Booking.Rail, e.Booking.Net())
+	default:
+		if effect := domain.EffectOf(e); effect.Rail == madeup.Rail {
+			b.left -= effect.Net.Minor
 		}
 	}
 }
