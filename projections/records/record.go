@@ -1,6 +1,11 @@
 package records
 
-import "github.com/amends-ledger/amends/projections"
+import (
+	"encoding/json"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
+)
 
 // version of all the view's tables. A change rebuilds them.
 const version = 23
@@ -163,3 +168,152 @@ var briefColumns = recordColumns.without(detail)
 func (r *Record) fields() []any { return recordColumns.fields(r) }
 
 func (r *Record) appendFields(fields []any) []any { return recordColumns.appendFields(fields, r) }
+
+// requestedRecord is the first state of an accepted request.
+func requestedRecord(e *projections.Event, b *domain.PayoutRequested) Record {
+	r := Record{Status: string(domain.Requested), ConfirmMethod: b.Confirm, Label: b.Label, ReasonLabel: b.ReasonLabel}
+	r.setRequest(e, b.Payout, &b.PayoutTerms)
+	r.Replaces = b.Replaces
+	r.dropAssumedPayee()
+	return r
+}
+
+// dropAssumedPayee is for a payout that a restore lost. Its booking has the order's account, whichever was paid.
+func (r *Record) dropAssumedPayee() {
+	if r.ConfirmMethod == domain.ConfirmRecovered {
+		r.Payee, r.PayeeOrigin = "", ""
+	}
+}
+
+// setRequest sets the fields that accepted and refused requests share.
+func (r *Record) setRequest(e *projections.Event, no string, t *domain.PayoutTerms) {
+	r.RequestedPosition, r.Payout, r.Merchant = int64(e.Position), no, e.Merchant
+	r.Reason, r.Currency, r.Amount = t.Reason, string(t.Money.Currency), t.Money.Minor
+	r.OrderNo = t.OrderNo
+	if t.Order != nil {
+		if r.OrderNo == "" {
+			r.OrderNo = t.Order.ID
+		}
+		r.OrderTotal = projections.Null{V: t.Order.Total.Minor, Valid: true}
+		r.OrderRefunded = projections.Null{V: t.Order.Refunded.Minor, Valid: true}
+	}
+	if t.Customer != nil {
+		r.Customer = t.Customer.Pseudonym
+	}
+	if origin := t.PayeeOrigin(); origin != "" {
+		r.Payee, r.PayeeOrigin = t.PaidTo(), string(origin)
+	}
+	r.RequestedAt, r.RequestedBy, r.Entry = projections.InstantOf(e.EffectiveAt), e.Actor.String(), t.Entry
+	r.RequestedPerson = e.Person
+	r.External, r.Earlier, r.Claim = t.External, t.Earlier, claimsAtFirst[t.Claim]
+	r.BuyerNote, r.RailNote, r.InternalNote = t.BuyerNote, t.RailNote, t.InternalNote
+	r.Article = int64(t.Article)
+	r.foldImported(e.Body)
+	r.from(e)
+}
+
+// from notes the event that made the row what it is.
+func (r *Record) from(e *projections.Event) {
+	r.Revision, r.EventID, r.Position = e.Revision, e.ID.String(), int64(e.Position)
+	r.ChangedAt, r.RecordedAt = projections.InstantOf(e.EffectiveAt), projections.InstantOf(e.RecordedAt)
+}
+
+func (r *Record) change(e *projections.Event) error {
+	at := projections.InstantOf(e.EffectiveAt)
+	r.foldImported(e.Body)
+	r.foldUnpaid(e)
+	if err := r.foldProviderError(e.Body); err != nil {
+		return err
+	}
+	if effect := domain.EffectOf(e.Body); effect.Is(domain.EffectUnpaid) {
+		details := DetailsOf(e.Body)
+		r.end(effect.Ends, details.Code, details.Why)
+		return nil
+	}
+	switch b := e.Body.(type) {
+	case domain.PayoutReplaced:
+		r.ReplacedBy = b.By
+	case domain.PayoutRequested:
+		r.Status, r.ConfirmMethod = string(domain.Requested), b.Confirm
+		r.dropAssumedPayee()
+	case domain.SMSChallengeIssued:
+		r.Status = string(domain.AwaitingSMS)
+	case domain.ApprovalRequested:
+		r.Status = string(domain.AwaitingApproval)
+		return marshal(&r.Excess, b.Excess)
+	case domain.PayoutApproved:
+		r.ApprovedAt, r.ApprovedBy, r.ApprovedPerson = at, e.Actor.String(), e.Person
+	case domain.PayoutAuthorized:
+		r.Status, r.ConfirmedAt, r.ConfirmMethod = string(domain.Authorized), at, b.By
+	case domain.PayoutHeldBack:
+		return marshal(&r.HeldBack, b.Failures)
+	case domain.PayoutSubmitted:
+		r.Status, r.SubmittedAt, r.HeldBack = string(domain.Submitted), at, ""
+		r.Rail, r.RailRef = b.Rail, b.Reference
+	case domain.PayoutOutcomeUnknown:
+		r.Status = string(domain.Unknown)
+	case domain.TransferRefused:
+		r.Status = string(domain.Submitted)
+	case domain.PayeeAsked:
+		if b.After != "" {
+			r.Status = string(domain.Submitted)
+		}
+	case domain.PayoutPaid:
+		r.Status, r.PaidAt, r.RailID = string(domain.Paid), at, b.RailID
+		if b.After != "" { // the history keeps what it was taken for
+			r.FailureCode, r.FailureWhy, r.HeldBack = "", "", ""
+			r.Rail, r.RailRef = b.Rail, b.Payout
+		}
+		if b.Reference != "" {
+			r.Rail, r.RailRef = b.Rail, b.Reference
+		}
+		if b.Payee != "" {
+			r.Payee = b.Payee
+		}
+	case domain.PayoutReturned:
+		r.end(domain.Returned, b.Code, b.Why)
+		r.ReturnedAt, r.BankDate = at, b.BankDate // an open dispute stays open
+	case domain.ReturnReversed:
+		r.end(domain.Paid, "", "")
+		r.ReturnedAt, r.ReturnedDay, r.BankDate = 0, "", ""
+	case domain.PayoutVoided:
+		r.void(&b)
+	case domain.UnpaidClosed, domain.DeliveryChanged:
+		r.Irregular = 1
+	case domain.DisputeOpened:
+		r.Dispute, r.Irregular = b.Dispute, 1
+	case domain.DisputeResolved:
+		r.Dispute = ""
+		if b.Recovered != nil {
+			r.Recovered += b.Recovered.Minor
+		}
+	case domain.WalletDebited:
+		r.Recovered -= b.Money.Minor
+	default:
+		r.changeClaim(b)
+	}
+	return nil
+}
+
+// void leaves nothing in the record that a sum of money would find.
+func (r *Record) void(b *domain.PayoutVoided) {
+	if b.State == "" {
+		return
+	}
+	r.Voided, r.Irregular = 1, 1
+	if b.Booking != nil {
+		r.end(domain.Cancelled, "", "")
+		r.PaidAt, r.PaidDay, r.ReturnedAt, r.ReturnedDay, r.BankDate, r.Recovered = 0, "", 0, "", "", 0
+	}
+}
+
+// end notes the state in which a payout has ended, and why.
+func (r *Record) end(state domain.PayoutState, code, why string) {
+	r.Status, r.FailureCode, r.FailureWhy, r.HeldBack = string(state), code, why, ""
+}
+
+func marshal(into *string, v any) error {
+	b, err := json.Marshal(v)
+	*into = string(b)
+	return err
+}
