@@ -16,9 +16,8 @@ var ErrNotEmpty = errors.New("database already contains views")
 
 // Bulk makes the tables of views in an empty database, with their indexes, and writes
 // rows straight into them: values are in the order of the schema's columns, rows of a
-// table follow each other. There are no events behind them, so it is for measuring
-// alone: it is what plain inserts of the same rows take, every index kept at each, and how
-// a database for measuring queries is filled. No Runner must run on it.
+// table follow each other. There are no events behind them, so it is only for
+// testing queries on large tables. No Runner must run on it.
 func Bulk(ctx context.Context, db *DB, views []*View, rows iter.Seq2[*Schema, []any]) (written int, err error) {
 	tables := map[*Schema]int64{}
 	err = db.write(ctx, func(tx *Tx) error {
@@ -70,31 +69,4 @@ func Bulk(ctx context.Context, db *DB, views []*View, rows iter.Seq2[*Schema, []
 		batch = append(batch, append(slices.Clip(values), make([]any, len(s.Private))...))
 	}
 	return written, flush()
-}
-
-// RowsOf reads all rows of views into memory, as Bulk takes them.
-func RowsOf(ctx context.Context, db *DB, views []*View) (iter.Seq2[*Schema, []any], error) {
-	type row struct {
-		s      *Schema
-		values []any
-	}
-	var all []row
-	for _, v := range views {
-		err := db.Read(ctx, v.Name, func(r *Reader) error {
-			return r.rows(v, func(s *Schema) string { return s.Name })(func(s *Schema, values []any) error {
-				all = append(all, row{s, slices.Clone(values)}) // they are used again
-				return nil
-			})
-		})
-		if err != nil {
-			return nil, err
-		}
-	}
-	return func(yield func(*Schema, []any) bool) {
-		for _, r := range all {
-			if !yield(r.s, r.values) {
-				return
-			}
-		}
-	}, nil
 }

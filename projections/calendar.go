@@ -37,15 +37,6 @@ func CalendarSchema(name string) *Schema {
 	}
 }
 
-// ZoneIn reads a merchant's zone from a view's calendar; "" for one that is not known.
-func ZoneIn(ctx context.Context, db *DB, view string, s *Schema, merchant string) (string, error) {
-	page, err := zoneRow(ctx, db, view, s, merchant)
-	if err != nil || len(page.Rows) == 0 {
-		return "", err
-	}
-	return page.Rows[0].Zone, nil
-}
-
 // ZoneUnchangedIn returns the position up to which a view's calendar has seen a merchant keep its
 // first zone. It is 0 if the zone has changed, or the merchant is not known.
 func ZoneUnchangedIn(ctx context.Context, db *DB, view string, s *Schema, merchant string) (eventstore.Position, error) {

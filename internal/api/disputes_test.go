@@ -10,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
-	"github.com/amends-ledger/amends/projections/records"
 )
 
 // disputeIDs lists disputes as the platform.
@@ -59,19 +58,6 @@ func TestDisputeOfRefusedRequest(t *testing.T) {
 	if c.MayResolve || c.Kind != domain.DisputeNotReceived || c.Why != "nothing came" || *c.Claimed != cny("12.30") || !c.CustomerIsParty || c.OrderNo != "o1" {
 		t.Errorf("the case that the customer joined is %+v", c.Dispute)
 	}
-	story, err := records.Show(t.Context(), w.views, "m1", no)
-	if err != nil {
-		t.Fatal(err)
-	}
-	wantOpen := func(merchant string, want ...string) {
-		t.Helper()
-		if got, err := records.OpenDisputesOf(t.Context(), w.views, merchant, story.Customer); err != nil || !cmp.Equal(got, want) {
-			t.Errorf("the customer's open cases at %q are %v (%v), want %v", merchant, got, err, want)
-		}
-	}
-	wantOpen("m1", id)
-	wantOpen("", id)
-	wantOpen("m2")
 
 	followUp := w.paid("o1")
 	w.must("auditor::ann", "POST", path+"/-:resolve", types.DisputeResolve{Outcome: domain.DisputeUpheld, Reason: "owed", Why: "see the chat", FollowUp: followUp})
@@ -80,7 +66,6 @@ func TestDisputeOfRefusedRequest(t *testing.T) {
 	if c.State != "unsettled" || c.FollowUp != followUp || *c.FollowUpMoney != cny("12.30") || c.Reason != "owed" || c.Note != "see the chat" {
 		t.Errorf("the case whose follow-up came back is %+v", c.Dispute)
 	}
-	wantOpen("m1")
 	var shown []string
 	for _, e := range c.History {
 		if !e.Internal {

@@ -12,10 +12,7 @@ import (
 )
 
 // followed are the event types that a row waits for.
-var followed = eventtypes.Of(
-	domain.SMSSent{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutOutcomeUnknown{},
-	domain.PayoutHeldBack{}, domain.PayoutCancelled{}, domain.PayoutExpired{}, domain.PayoutRejected{},
-)
+var followed = append(domain.EffectEnd.Types(), eventtypes.Of(domain.SMSSent{}, domain.PayoutOutcomeUnknown{}, domain.PayoutHeldBack{})...)
 
 // progress is what the log says of one payout after its request.
 type progress struct {

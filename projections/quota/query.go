@@ -41,11 +41,6 @@ func (w Window) Left() (int64, bool) {
 	return max(0, w.Limit.V-w.Used), w.Limit.Valid
 }
 
-// CountLeft is how many payouts may still be made; false if nothing limits them.
-func (w Window) CountLeft() (int64, bool) {
-	return max(0, w.MaxCount.V-w.Count), w.MaxCount.Valid
-}
-
 // Standing is an account's quota and what is left of it at one moment.
 type Standing struct {
 	Account

@@ -62,9 +62,6 @@ func TestStanding(t *testing.T) {
 	if left, ok := s.Today.Left(); left != 0 || !ok { // the limit was lowered since
 		t.Errorf("left %d, %v", left, ok)
 	}
-	if left, ok := s.Today.CountLeft(); left != 1 || !ok {
-		t.Errorf("count left %d, %v", left, ok)
-	}
 	if _, ok := s.ThisMonth.Left(); ok || s.ThisMonth.Used != 300_00 || s.ThisMonth.ResetsAt != want.ResetsAt {
 		t.Errorf("this month: %+v", s.ThisMonth)
 	}

@@ -50,6 +50,15 @@ func (cs columns[R]) without(t traits) columns[R] {
 	return slices.DeleteFunc(slices.Clone(cs), func(c column[R]) bool { return c.traits&t != 0 })
 }
 
+// only returns the named columns, in that order.
+func (cs columns[R]) only(names ...string) columns[R] {
+	out := make(columns[R], len(names))
+	for i, name := range names {
+		out[i] = cs[slices.Index(cs.names(), name)]
+	}
+	return out
+}
+
 // fields returns a pointer to the row's field for each column.
 func (cs columns[R]) fields(row *R) []any {
 	return cs.appendFields(make([]any, 0, len(cs)), row)

@@ -98,20 +98,3 @@ func latestCase(ctx context.Context, db *projections.DB, merchant string, w proj
 	}
 	return c, nil
 }
-
-// OpenDisputesOf returns the IDs of the open cases of a customer, who is named by pseudonyms, at a
-// merchant; "" means at any.
-func OpenDisputesOf(ctx context.Context, db *projections.DB, merchant string, customers ...string) (ids []string, err error) {
-	if len(customers) == 0 {
-		return nil, nil
-	}
-	var w projections.Where
-	w.And(isOpenDispute)
-	w.In("customer", customers)
-	w.Besides("merchant", merchant)
-	_, err = newestDisputes.Each(ctx, db, w, func(d Dispute) error {
-		ids = append(ids, d.ID)
-		return nil
-	})
-	return ids, err
-}

@@ -2,69 +2,23 @@ package records
 
 import (
 	"reflect"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 )
 
-// payoutEvents are the events in a payout's history. Each names the payout in its field Payout.
-var payoutEvents = []domain.Event{
-	domain.PayoutRequested{},
-	domain.PayoutRefused{},
-	domain.CommandRefused{},
-	domain.PayoutAuthorized{},
-	domain.PayoutHeldBack{},
-	domain.SMSChallengeIssued{},
-	domain.SMSSent{},
-	domain.SMSSendFailed{},
-	domain.SMSDelivered{},
-	domain.SMSNotDelivered{},
-	domain.SMSAttempted{},
-	domain.SMSConfirmed{},
-	domain.SMSCoverOpened{},
-	domain.PayoutReviewed{},
-	domain.CustomerInformed{},
-	domain.LostOrderNamed{},
-	domain.SMSChallengeLocked{},
-	domain.ApprovalRequested{},
-	domain.PayoutApproved{},
-	domain.PayoutRejected{},
-	domain.PayoutExpired{},
-	domain.PayoutSubmitted{},
-	domain.PayoutPaid{},
-	domain.PayoutFailed{},
-	domain.PayoutOutcomeUnknown{},
-	domain.PayoutCancelled{},
-	domain.PayoutReturned{},
-	domain.DisputeOpened{},
-	domain.DisputeJoined{},
-	domain.DisputeReplied{},
-	domain.DisputeReminded{},
-	domain.DisputeSettled{},
-	domain.DisputeResolved{},
-	domain.WalletDebited{},
-	domain.PayeeAsked{},
-	domain.ReturnAwaited{},
-	domain.ReturnNoted{},
-	domain.ReturnReversed{},
-	domain.ClaimOpened{},
-	domain.PayoutClaimed{},
-	domain.ClaimAccepted{},
-	domain.TransferRejected{},
-	domain.ClaimLinkIssued{},
-	domain.ClaimLinkRevoked{},
-	domain.ClaimLinkShown{},
-	domain.ClaimLinkOpened{},
-	domain.FileAttached{},
-	domain.ReceiptRequested{},
-	domain.ReceiptUnavailable{},
-	domain.PayoutReplaced{},
-	domain.UnpaidClosed{},
-	domain.PayoutVoided{},
-	domain.DeliveryChanged{},
-	domain.PayoutReminded{},
-	domain.TransferRefused{},
-	domain.TransferRetried{},
-}
+// payoutEvents are the events in a payout's history: those with a field Payout, apart from a few that are no step of it.
+var payoutEvents = func() (all []domain.Event) {
+	noSteps := eventtypes.Of(domain.BreakOpened{}, domain.BreakClosed{}, domain.PhoneSendCounted{}, domain.PhoneSendUncounted{}, domain.LostOrderAwaited{})
+	for _, name := range domain.EventNames() {
+		e, _ := domain.Decode(name, 1, []byte("{}")) // which is valid for every type
+		if _, names := reflect.TypeOf(e).FieldByName("Payout"); names && !slices.Contains(noSteps, name) {
+			all = append(all, e)
+		}
+	}
+	return all
+}()
 
 // payoutFields has the index of the field Payout by event type, because a search by name for each
 // event would slow a rebuild down.

@@ -272,11 +272,6 @@ func EachBrief(ctx context.Context, db *projections.DB, f Filter, each func(Reco
 	return brief.Each(ctx, db, w, each)
 }
 
-// Zone is the time zone of a merchant; "" for one that is not known.
-func Zone(ctx context.Context, db *projections.DB, merchant string) (string, error) {
-	return projections.ZoneIn(ctx, db, Name, merchants, merchant)
-}
-
 // ZoneUnchanged returns the position up to which a merchant is known to have kept its first time
 // zone, or 0.
 func ZoneUnchanged(ctx context.Context, db *projections.DB, merchant string) (eventstore.Position, error) {

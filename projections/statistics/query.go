@@ -10,8 +10,6 @@ import (
 	"github.com/amends-ledger/amends/projections"
 )
 
-var dayList = projections.List[Day]{View: Name, Table: days, Fields: (*Day).fields, Sort: days.Key}
-
 // Filter chooses rows; an empty field chooses all.
 type Filter struct {
 	Merchant    string
@@ -53,11 +51,6 @@ func (f Filter) where() projections.Where {
 	w.Is("requested_by", f.RequestedBy)
 	w.Is("currency", f.Currency)
 	return w
-}
-
-// Days lists rows by merchant and day.
-func Days(ctx context.Context, db *projections.DB, f Filter, o projections.PageOptions) (projections.Page[Day], error) {
-	return dayList.Page(ctx, db, f.where(), o)
 }
 
 // Request is what all of a payout's money counts under.

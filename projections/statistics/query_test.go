@@ -104,12 +104,12 @@ func TestSumsEqualTheRecords(t *testing.T) {
 	if _, _, err := statistics.Sum(t.Context(), db, statistics.Filter{}, "1; DROP TABLE x"); err == nil {
 		t.Error("a grouping that is none was accepted")
 	}
-	days, err := statistics.Days(t.Context(), db, statistics.Filter{Merchant: one, From: "2024-04-01", To: "2024-04-30"}, projections.PageOptions{})
-	if err != nil || len(days.Rows) == 0 {
-		t.Fatalf("days of April: %v, %v", days.Rows, err)
+	days, _, err := statistics.Sum(t.Context(), db, statistics.Filter{Merchant: one, From: "2024-04-01", To: "2024-04-30"}, statistics.ByDay)
+	if err != nil || len(days) == 0 {
+		t.Fatalf("days of April: %v, %v", days, err)
 	}
-	for _, d := range days.Rows {
-		if d.Merchant != one || d.Day < "2024-04-01" || d.Day > "2024-04-30" {
+	for _, d := range days {
+		if d.Day < "2024-04-01" || d.Day > "2024-04-30" {
 			t.Errorf("the filter let through %+v", d)
 		}
 		if sum := d.Open.Count + d.Paid.Count + d.Failed.Count + d.Cancelled.Count + d.Rejected.Count + d.Expired.Count + d.Returned.Count; sum != d.Accepted.Count {

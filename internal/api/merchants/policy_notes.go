@@ -10,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/internal/api/query"
 	"github.com/amends-ledger/amends/internal/api/route"
 	"github.com/amends-ledger/amends/internal/policy"
-	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/policy/policyuse"
 	"github.com/amends-ledger/amends/internal/text/texts"
 	"github.com/amends-ledger/amends/projections/wallet"
@@ -132,7 +131,7 @@ func (s *Handlers) notesOnUse(ctx context.Context, words *texts.Language, name s
 	if len(users) == 0 {
 		return []string{words.Say("published.unused", "name", name)}
 	}
-	currency := string(defaults.CurrencyOf(p))
+	currency := string(policy.CurrencyOf(p))
 	for _, u := range users {
 		if currency != "" && u.Currency != currency {
 			return []string{words.Say("published.currency", "currency", currency, "merchant", u.Merchant, "own", u.Currency)}

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
@@ -68,6 +67,3 @@ func SetAllowance(p *domain.Policy, amount *domain.Money) {
 		p.ReasonsAllowed = slices.Insert(p.ReasonsAllowed, afterShipping, reason)
 	}
 }
-
-// CurrencyOf is the currency of a policy's amounts, or "" if it has none.
-func CurrencyOf(p *domain.Policy) domain.Currency { return policy.CurrencyOf(p) }

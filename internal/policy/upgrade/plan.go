@@ -12,7 +12,6 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/policy"
-	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/policy/provisional"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
@@ -65,7 +64,7 @@ func (s *survey) plan() *Plan {
 		if isChosen || p.isImporting() {
 			continue
 		}
-		currency := defaults.CurrencyOf(&p.Policy)
+		currency := policy.CurrencyOf(&p.Policy)
 		if used := slices.Collect(maps.Keys(currencies[name])); len(used) == 1 {
 			currency = cmp.Or(currency, used[0])
 		}

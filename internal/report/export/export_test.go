@@ -2,6 +2,7 @@ package export_test
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"encoding/csv"
 	"encoding/hex"
@@ -61,7 +62,7 @@ func TestPayoutsFile(t *testing.T) {
 	projtest.Run(t, log, db, views(), projections.RunnerOptions{})
 	path := filepath.Join(t.TempDir(), "payouts.csv")
 	var progress atomic.Int64
-	m, err := export.PayoutsFile(t.Context(), db, path, records.Filter{}, export.Options{
+	m, err := payoutsFile(t.Context(), db, path, records.Filter{}, export.Options{
 		Customer: func(p string) string { return "c***" + p[len(p)-1:] }, Rows: &progress,
 		ReasonLabel: func(r string) string { return map[string]string{"shipping": "補運費"}[r] },
 	})
@@ -206,7 +207,7 @@ func TestFailureLeavesNothing(t *testing.T) {
 	}
 	full := errors.New("disk full")
 	for after := range 3 {
-		_, err := export.PayoutsFile(t.Context(), db, path, records.Filter{}, export.Options{
+		_, err := payoutsFile(t.Context(), db, path, records.Filter{}, export.Options{
 			Format: export.Format{Name: "failing", Open: func(io.Writer) export.Writer { return &failing{after, full} }},
 		})
 		if !errors.Is(err, full) {
@@ -222,7 +223,7 @@ func TestFailureLeavesNothing(t *testing.T) {
 			t.Errorf("%s is %q, %v", name, got, err)
 		}
 	}
-	if _, err := export.PayoutsFile(t.Context(), db, filepath.Join(dir, "no", "such", "folder.csv"), records.Filter{}, export.Options{}); err == nil {
+	if _, err := payoutsFile(t.Context(), db, filepath.Join(dir, "no", "such", "folder.csv"), records.Filter{}, export.Options{}); err == nil {
 		t.Error("an export into a folder that is not there succeeded")
 	}
 }
@@ -271,4 +272,8 @@ func TestManifestTellsPaid(t *testing.T) {
 			t.Errorf("of refused requests %v, %v was paid", none.Sum, none.Paid)
 		}
 	}
+}
+
+func payoutsFile(ctx context.Context, db *projections.DB, path string, f records.Filter, o export.Options) (export.Manifest, error) {
+	return export.File(path, func(w io.Writer) (export.Manifest, error) { return export.Payouts(ctx, db, w, f, o) })
 }

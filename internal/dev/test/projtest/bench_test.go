@@ -112,40 +112,22 @@ func backfillLog(tb testing.TB, requests int) *projtest.Log {
 	return log
 }
 
-// BenchmarkBuild builds all views from a log of some 180,000 events, and for comparison
-// inserts the same rows into the same tables of the same engine.
+// BenchmarkBuild builds all views from a log of some 180,000 events.
 func BenchmarkBuild(b *testing.B) {
 	for name, open := range map[string]func(testing.TB) projtest.Opener{"sqlite": projtest.SQLite, "postgres": projtest.Postgres} {
 		b.Run(name, func(b *testing.B) {
 			open(b) // skip before the log is made
 			log := backfillLog(b, 29_128)
 			for b.Loop() {
-				db, bare := open(b)(b, projections.Options{}), open(b)(b, projections.Options{})
+				db := open(b)(b, projections.Options{})
 				used := cpu()
 				built, err := projbench.Build(b.Context(), log, db, views())
 				if err != nil {
 					b.Fatal(err)
 				}
-				builtCPU := cpu() - used
-				rows, err := projections.RowsOf(b.Context(), db, views())
-				if err != nil {
-					b.Fatal(err)
-				}
-				used = cpu()
-				began := time.Now()
-				n, err := projections.Bulk(b.Context(), bare, views(), rows)
-				inserted := time.Since(began)
-				if err != nil {
-					b.Fatal(err)
-				}
+				b.ReportMetric((cpu() - used).Seconds(), "cpu-s")
 				b.ReportMetric(float64(log.Len())/built.Seconds(), "events/s")
-				b.ReportMetric(float64(n)/built.Seconds(), "rows/s")
-				b.ReportMetric(float64(n)/inserted.Seconds(), "bare-rows/s")
-				b.ReportMetric(100*inserted.Seconds()/built.Seconds(), "%-of-bare")
-				b.ReportMetric(builtCPU.Seconds(), "cpu-s")
-				b.ReportMetric((cpu() - used).Seconds(), "bare-cpu-s")
 				db.Close()
-				bare.Close()
 			}
 		})
 	}

@@ -37,7 +37,7 @@ var sampleStart = time.Date(2024, 1, 1, 0, 0, 0, 0, time.UTC)
 func oneMerchant(n int) iter.Seq2[*projections.Schema, []any] {
 	return func(yield func(*projections.Schema, []any) bool) {
 		i := 0
-		for s, values := range records.Samples(n) {
+		for s, values := range samples(n) {
 			set := func(column string, v any) {
 				values[slices.IndexFunc(s.Columns, func(c projections.Column) bool { return c.Name == column })] = v
 			}

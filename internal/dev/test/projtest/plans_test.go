@@ -166,7 +166,7 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer db.Close()
-		if _, err := projections.Bulk(t.Context(), db, views(), records.Samples(100)); err != nil {
+		if _, err := projections.Bulk(t.Context(), db, views(), samples(100)); err != nil {
 			t.Fatal(err)
 		}
 		raw, err := sql.Open("sqlite", path)
@@ -195,7 +195,7 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer db.Close()
-		if _, err := projections.Bulk(t.Context(), db, views(), records.Samples(20_000)); err != nil {
+		if _, err := projections.Bulk(t.Context(), db, views(), samples(20_000)); err != nil {
 			t.Fatal(err)
 		}
 		raw, err := sql.Open("pgx", address)

@@ -89,9 +89,6 @@ func TestPostgresAnswersAsSQLite(t *testing.T) {
 			rows, asOf, err := refusals.ByRule(t.Context(), db, refusals.Filter{Merchant: m})
 			return projections.Page[refusals.Total]{Rows: rows, AsOf: asOf}, err
 		})
-		same(t, "statistics", sqlite, postgres, func(db *projections.DB, o projections.PageOptions) (projections.Page[statistics.Day], error) {
-			return statistics.Days(t.Context(), db, statistics.Filter{Merchant: m, Reasons: []string{"quality", "other"}}, o)
-		})
 		for _, by := range []string{statistics.ByDay, statistics.ByReason, statistics.ByRequester, statistics.ByMerchant} {
 			same(t, "statistics by "+by, sqlite, postgres, func(db *projections.DB, o projections.PageOptions) (projections.Page[statistics.Day], error) {
 				rows, asOf, err := statistics.Sum(t.Context(), db, statistics.Filter{Merchant: m}, by)
