@@ -40,18 +40,14 @@ func CalendarSchema(name string) *Schema {
 // ZoneUnchangedIn returns the position up to which a view's calendar has seen a merchant keep its
 // first zone. It is 0 if the zone has changed, or the merchant is not known.
 func ZoneUnchangedIn(ctx context.Context, db *DB, view string, s *Schema, merchant string) (eventstore.Position, error) {
-	page, err := zoneRow(ctx, db, view, s, merchant)
+	var w Where
+	w.And("merchant = ?", merchant)
+	list := List[merchantZone]{View: view, Table: s, Fields: (*merchantZone).fields, Sort: s.Key}
+	page, err := list.Page(ctx, db, w, PageOptions{Limit: 1})
 	if err != nil || len(page.Rows) == 0 || page.Rows[0].Earliest != "" {
 		return 0, err
 	}
 	return page.AsOf, nil
-}
-
-func zoneRow(ctx context.Context, db *DB, view string, s *Schema, merchant string) (Page[merchantZone], error) {
-	var w Where
-	w.And("merchant = ?", merchant)
-	list := List[merchantZone]{View: view, Table: s, Fields: (*merchantZone).fields, Sort: s.Key}
-	return list.Page(ctx, db, w, PageOptions{Limit: 1})
 }
 
 // NewCalendar makes a calendar that is kept in a table of this schema.

@@ -142,6 +142,3 @@ func plain(s string) bool {
 	}
 	return true
 }
-
-// Value is the key's value in a policy that gives it, as it stands in a document.
-func (k Key) Value(p *domain.Policy) string { return k.yaml(p) }

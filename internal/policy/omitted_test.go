@@ -52,7 +52,7 @@ func TestNoneLiftsAKey(t *testing.T) {
 			continue
 		}
 		if p := filled(t, k.Name+": none\n"); k.Given(&p) {
-			t.Errorf("none leaves %s at %s", k.Name, k.Value(&p))
+			t.Errorf("none leaves %s at %s", k.Name, k.yaml(&p))
 		}
 	}
 	if p := filled(t, "name_unsettled: false\n"); p.NameUnsettled {
