@@ -139,6 +139,16 @@ func loadOf(addr, token string, shops, callers int) (*httpLoad, error) {
 	return newLoad(addr, callers, heads)
 }
 
+// Request sends the requests of Service.Run to any server, for a time, and waits for nothing else.
+func Request(addr, token string, merchants int, d time.Duration) (Result, error) {
+	load, err := loadOf(addr, token, merchants, httpConnections)
+	if err != nil {
+		return Result{}, err
+	}
+	defer load.close()
+	return Run(httpConnections, d, load.do)
+}
+
 // Run requests payouts and waits until all are paid and in the views. The elapsed time includes
 // that wait.
 func (s *Service) Run(ctx context.Context, l Load) (r Served, err error) {

@@ -14,7 +14,7 @@ import (
 
 // The filter is SQL, and must agree with the domain for every state and time.
 func TestUnpaidFilterEqualsTheDomain(t *testing.T) {
-	now := sampleBegin.Add(time.Hour)
+	now := time.Date(2024, 1, 1, 1, 0, 0, 0, time.UTC)
 	states := []domain.PayoutState{
 		domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized, domain.Submitted, domain.Unknown,
 		domain.Paid, domain.Failed, domain.Cancelled, domain.Expired, domain.Rejected, domain.Returned, domain.Refused,
@@ -23,7 +23,7 @@ func TestUnpaidFilterEqualsTheDomain(t *testing.T) {
 	var want []string
 	for _, state := range states {
 		for _, at := range []time.Time{{}, now.Add(-time.Minute), now, now.Add(time.Minute)} {
-			r := sample(len(rows))
+			r := &Record{RequestedPosition: int64(len(rows) + 1), RequestedAt: projections.InstantOf(now.Add(-time.Hour))}
 			r.Payout, r.Status, r.UnpaidAt = "P"+strconv.Itoa(len(rows)), string(state), projections.InstantOf(at)
 			rows = append(rows, r)
 			if domain.IsUnpaid(state, at, now) {
@@ -66,4 +66,27 @@ func TestUnpaidFilterEqualsTheDomain(t *testing.T) {
 	if err != nil || count != 22 || !oldest.Equal(now.Add(-time.Minute)) {
 		t.Errorf("counted %d since %v, want 22 since a minute ago: %v", count, oldest, err)
 	}
+}
+
+// valuesOf are the values of a row in the order of its columns.
+func valuesOf(r *Record) []any {
+	fields := r.fields()
+	out := make([]any, len(fields))
+	for i, f := range fields {
+		switch f := f.(type) {
+		case *string:
+			out[i] = *f
+		case *int64:
+			out[i] = *f
+		case *projections.Instant:
+			if *f != 0 {
+				out[i] = int64(*f)
+			}
+		case *projections.Null:
+			if f.Valid {
+				out[i] = f.V
+			}
+		}
+	}
+	return out
 }
