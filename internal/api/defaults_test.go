@@ -17,7 +17,7 @@ func TestRegistrationNamesAPolicy(t *testing.T) {
 	}{
 		"nothing published":           {"", "", "standard"},
 		"the platform's standard":     {"standard", "", "standard"},
-		"the built-in one in use":     {"builtin-CNY", "", "standard"},
+		"a changed built-in one":      {"builtin-CNY", "", "builtin-CNY"},
 		"the template's name":         {"", "standard", "standard"},
 		"a typo":                      {"", "standrad", ""},
 		"omitted beside a policy":     {"strict", "", ""},
