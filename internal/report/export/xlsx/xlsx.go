@@ -11,6 +11,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strconv"
 	"time"
 	"unicode/utf16"
@@ -82,8 +84,9 @@ func (w *writer) makeStyles() (err error) {
 		moment: style(excelize.Style{CustomNumFmt: ptr(momentFormat)}),
 		amount: map[int]int{}, offset: map[string]int{},
 	}
-	for scale, format := range map[int]string{0: "#,##0", 2: "#,##0.00", 3: "#,##0.000", 4: "#,##0.0000"} {
-		w.styles.amount[scale] = style(excelize.Style{CustomNumFmt: &format})
+	formats := map[int]string{0: "#,##0", 2: "#,##0.00", 3: "#,##0.000", 4: "#,##0.0000"}
+	for _, scale := range slices.Sorted(maps.Keys(formats)) { // so that the same rows give the same file
+		w.styles.amount[scale] = style(excelize.Style{CustomNumFmt: new(formats[scale])})
 	}
 	return err
 }
