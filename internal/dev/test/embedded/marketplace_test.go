@@ -217,7 +217,7 @@ func TestBuiltinPolicy(t *testing.T) {
 	}
 
 	t.Log("it replaces neither a published version nor a merchant's policy")
-	for n, name := range []string{"builtin-CNY", "standard"} {
+	for n, name := range []string{"standard", "builtin-CNY"} {
 		must(c.PublishPolicy(ctx, name, testpolicy.Only(`{"amount_max":{"amount":"5.00","currency":"CNY"}}`)))
 		shop := openShop(t, c, 20+n, types.MerchantProfile{Policy: name})
 		must(shop.Change(ctx, types.MerchantPatch{Zone: new("UTC")}))
