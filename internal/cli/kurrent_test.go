@@ -54,7 +54,7 @@ func TestKurrentDeletedStream(t *testing.T) {
 	}
 	register(problem.ExitOK, "m1")
 	register(problem.ExitOK, "m2")
-	run(problem.ExitOK, "policy", "publish", filepath.Join("..", "policy", "testdata", "template.yaml"))
+	run(problem.ExitOK, "policy", "publish", filepath.Join("..", "policy", "testdata", "template.yaml"), "--merchant", "-")
 	run(problem.ExitOK, "wallet", "credit", "40.00", "--reference", "bank-1", "--merchant", "m1")
 	failedChecks(problem.ExitOK)
 

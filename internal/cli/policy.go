@@ -291,6 +291,9 @@ func (a *app) publication(ctx context.Context, s *call.Session, name string, doc
 		if name == policy.TemplateName || defaults.IsBuiltin(name) { // it also reaches merchants that come later
 			return s.HasSeveral(ctx)
 		}
+		if client.IsNotFound(err) {
+			return false, nil
+		}
 		return s.Shares(name)(ctx)
 	})
 	return call.Command{Type: domain.PublishPolicy{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
