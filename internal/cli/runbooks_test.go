@@ -54,6 +54,7 @@ func TestRunbooks(t *testing.T) {
 		d.follow(runbookMachine)
 		d.requirePaused()
 		d.follow(runbookResume)
+		d.run(0, "recover", "--checked") // the drill's orders have no date, so they would wait for approvals
 		d.requireNewTokens()
 		d.requireWorking(4)
 	})
@@ -77,6 +78,7 @@ func TestRunbooks(t *testing.T) {
 				return readGuideFile(t, filepath.Join(d.home, "history.json")) != before
 			})
 		}
+		d.service.scrape()
 		d.loseDatabase()
 		d.service.until("the metrics show the outage", func() bool {
 			return d.metric(d.service, "amends_database_up") == 0 && d.metric(d.service, "amends_ready") == 0
@@ -105,6 +107,7 @@ func TestRunbooks(t *testing.T) {
 		d.follow(runbookCluster)
 		d.requirePaused()
 		d.follow(runbookResume)
+		d.run(0, "recover", "--checked") // the drill's orders have no date, so they would wait for approvals
 		d.requireNewTokens()
 		d.requireWorking(4)
 		d.stop()

@@ -1,10 +1,12 @@
 package ops
 
 import (
+	"crypto/sha256"
 	"net/http"
 	"net/netip"
 	"net/url"
 	"slices"
+	"sync/atomic"
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
@@ -17,15 +19,25 @@ import (
 func (s *Handlers) metrics() http.Handler {
 	page := promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{EnableOpenMetrics: true})
 	health := access.Of("get-health")
+	var scraper atomic.Value // the digest of the credential that was admitted last
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if s.SandboxOf("").Payouts != types.SandboxAll || !isDirectLoopback(r) {
-			if _, p := s.router.Enter(r, health, "", false, nil); p != nil {
-				if p.Status == http.StatusUnauthorized || p.Status == http.StatusForbidden {
-					p.Hint = "send Authorization: Bearer KEY, with a key from: amends token issue --subject prometheus --can read-metrics"
-				}
-				p.Write(w)
-				return
-			}
+		if s.SandboxOf("").Payouts == types.SandboxAll && isDirectLoopback(r) {
+			page.ServeHTTP(w, r)
+			return
+		}
+		credential := sha256.Sum256([]byte(r.Header.Get("Authorization")))
+		switch _, p := s.router.Enter(r, health, "", false, nil); {
+		case p == nil:
+			scraper.Store(credential)
+		case p.Status == http.StatusServiceUnavailable && scraper.Load() == credential:
+			// A cluster's keys are in the database, whose outage the metrics must show.
+		case p.Status == http.StatusUnauthorized || p.Status == http.StatusForbidden:
+			scraper.CompareAndSwap(credential, [sha256.Size]byte{})
+			p.Hint = "send Authorization: Bearer KEY, with a key from: amends token issue --subject prometheus --can read-metrics"
+			fallthrough
+		default:
+			p.Write(w)
+			return
 		}
 		page.ServeHTTP(w, r)
 	})
