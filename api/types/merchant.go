@@ -21,7 +21,7 @@ type MerchantPut struct {
 	Profile MerchantProfile `json:"profile"`
 	Owner   *Operator       `json:"owner,omitempty" doc:"Owner account. Required for a new merchant. For a registered one, the ID must be its owner's, and the phone is ignored"`
 
-	PayeeSource string `json:"payee_source,omitempty" enum:"order,typed,claim" doc:"How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator"`
+	PayeeSource string `json:"payee_source,omitempty" enum:"none,order,typed,claim" doc:"How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator"`
 }
 
 // Operator is an account and the phone that its codes go to.
@@ -63,7 +63,7 @@ type MerchantPatch struct {
 	Currency       *string `json:"currency,omitempty" doc:"Cannot be changed" maxLength:"3" example:"CNY"`
 	Policy         *string `json:"policy,omitempty" doc:"Name of the platform policy that applies to the merchant" maxLength:"64" example:"standard"`
 
-	PayeeSource string `json:"payee_source,omitempty" enum:"order,typed,claim" doc:"How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator"`
+	PayeeSource string `json:"payee_source,omitempty" enum:"none,order,typed,claim" doc:"How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator"`
 }
 
 // Service is the state of a merchant's payout service.

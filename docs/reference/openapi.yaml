@@ -6302,6 +6302,7 @@ components:
         payee_source:
           description: How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator
           enum:
+            - none
             - order
             - typed
             - claim
@@ -6482,6 +6483,7 @@ components:
         payee_source:
           description: How the customers of a shop that runs its own ledger are paid. Publishes the merchant's policy, which must not exist yet, for an owner who is also the administrator
           enum:
+            - none
             - order
             - typed
             - claim

@@ -188,7 +188,16 @@ func (s *claimShop) claimAtBank(browser context.Context) string {
 
 func (s *claimShop) fetch(address string, status int) string {
 	s.t.Helper()
-	response, err := http.Get(address)
+	return s.fetchWith("", address, status)
+}
+
+func (s *claimShop) fetchWith(key, address string, status int) string {
+	s.t.Helper()
+	r, err := http.NewRequestWithContext(s.t.Context(), http.MethodGet, address, nil)
+	if s.must(err); key != "" {
+		r.Header.Set("Authorization", "Bearer "+key)
+	}
+	response, err := http.DefaultClient.Do(r)
 	s.must(err)
 	defer response.Body.Close()
 	body, err := io.ReadAll(response.Body)
@@ -200,7 +209,8 @@ func (s *claimShop) fetch(address string, status int) string {
 
 // checkSecrecy stops the service, and looks for tokens in all that it has written or sent.
 func (s *claimShop) checkSecrecy() {
-	metrics := s.fetch(s.service.url+"/metrics", http.StatusOK)
+	key := strings.TrimSpace(string(s.run("token", "issue", "--subject", "prometheus", "--can", "read-metrics")))
+	metrics := s.fetchWith(key, s.service.url+"/metrics", http.StatusOK)
 	s.service.stop()
 	s.wechat.Mu.Lock()
 	defer s.wechat.Mu.Unlock()
