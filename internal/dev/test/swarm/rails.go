@@ -36,6 +36,9 @@ func (w *world) addRailByCLI(b *bank) {
 	for _, id := range b.merchants {
 		args = append(args, "--for", id)
 	}
+	if len(b.merchants) == 0 {
+		args = append(args, "--merchant", "-")
+	}
 	if !w.onRelease() {
 		args = append(args, "--keep-top-ups")
 	}
