@@ -275,11 +275,15 @@ func (s *Service) figures(ctx context.Context) (f serviceFigures, err error) {
 		return f, err
 	}
 	r.Header.Set("Accept-Encoding", "identity") // compression would count as the payouts' CPU time
+	r.Header.Set("Authorization", "Bearer "+s.Token)
 	answer, err := http.DefaultClient.Do(r)
 	if err != nil {
 		return f, err
 	}
 	defer answer.Body.Close()
+	if answer.StatusCode != http.StatusOK {
+		return f, fmt.Errorf("read the service's metrics: %s", answer.Status)
+	}
 	lines := bufio.NewScanner(answer.Body)
 	for lines.Scan() {
 		name, text, _ := strings.Cut(lines.Text(), " ")
