@@ -68,6 +68,13 @@ func TestReplacedFollowUpKeepsItsOpenUnderpaidCase(t *testing.T) {
 			w.uphold(no, ResolveDispute{})
 			return failed
 		}, false},
+		"opened again": {func(w chainWorld, no string) string {
+			failed := w.payoutIn("failed", naming(no), ofAmount(18))
+			w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 1), Outcome: DisputeDismissed}, byPlatform)
+			w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(18)}, byPlatform)
+			expect(t, "the second case is open", w.m.openCase(no) != nil, true)
+			return failed
+		}, false},
 		"no follow-up": {func(w chainWorld, _ string) string {
 			return w.payoutIn("failed", forReason(ReasonQuality), ofAmount(18))
 		}, false},
@@ -83,6 +90,16 @@ func TestReplacedFollowUpKeepsItsOpenUnderpaidCase(t *testing.T) {
 			expect(t, "the case's follow-up", w.m.openCase(no).FollowUp, again)
 		}
 	}
+}
+
+func TestReplacedFollowUpKeepsTheEarlierPayoutThatItNames(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	no := w.underpaid()
+	other := w.payoutIn("paid", forReason(ReasonActivity), ofAmount(4))
+	failed := w.payoutIn("failed", naming(no), ofAmount(18))
+	_, events := w.ask(replacing(failed), naming(other), onTopOf(no), ofAmount(18))
+	requested, _ := events[0].(PayoutRequested)
+	expect(t, "the earlier payout", requested.Earlier, other)
 }
 
 func TestDismissalLeavesNoRest(t *testing.T) {

@@ -165,3 +165,28 @@ func filled(t *testing.T, lines string) domain.Policy {
 	}
 	return p
 }
+
+func TestWithDefaultKeepsAGivenValue(t *testing.T) {
+	t.Parallel()
+	for given, want := range map[int]int{0: Default("CNY").DuplicateMinutes, 5: 5} {
+		if got := WithDefault(domain.Policy{DuplicateMinutes: given}, "CNY", "duplicate_minutes").DuplicateMinutes; got != want {
+			t.Errorf("%d minutes became %d, want %d", given, got, want)
+		}
+	}
+}
+
+func TestOnlyYuanGetsChineseLabels(t *testing.T) {
+	t.Parallel()
+	for c, want := range map[domain.Currency]bool{"CNY": true, "USD": false} {
+		if p := Default(c); (p.Label != "") != want || (p.ReasonLabels != nil) != want {
+			t.Errorf("%s has the labels %q and %v", c, p.Label, p.ReasonLabels)
+		}
+	}
+}
+
+func TestCompleteJSONChoosesNoSourceOfPayees(t *testing.T) {
+	t.Parallel()
+	if text := string(CompleteJSON(domain.Policy{})); strings.Contains(text, `"payee_source"`) || !strings.Contains(text, `"amount_max":"none"`) {
+		t.Errorf("an empty policy is written as %s", text)
+	}
+}
