@@ -17750,7 +17750,19 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: The request is not a direct one on loopback, and has no token. It needs one that may use get-health
+          description: The request has no valid token. Only a sandbox answers a direct request on loopback without one
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: The token may not use get-health
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Tokens cannot be checked, and this is not the one that was admitted last
       security: []
       summary: Retrieve Prometheus metrics
       tags:

@@ -101,6 +101,7 @@ func (s *Handlers) describeOpen(doc *huma.OpenAPI) {
 	}
 	ready := map[string]*huma.MediaType{"application/json": {Schema: s.router.Schema(types.Ready{})}}
 	document := &huma.Schema{Type: huma.TypeObject, AdditionalProperties: true}
+	refusal := map[string]*huma.MediaType{"application/problem+json": {Schema: s.router.Schema(route.Problem{})}}
 	for _, o := range []struct {
 		id, path, summary string
 		responses         map[string]*huma.Response
@@ -113,8 +114,11 @@ func (s *Handlers) describeOpen(doc *huma.OpenAPI) {
 			Description: "The sandbox status", Content: map[string]*huma.MediaType{"application/json": {Schema: s.router.Schema(types.Sandbox{})}},
 		}}},
 		{"metrics", "/metrics", "Retrieve Prometheus metrics", map[string]*huma.Response{"401": {
-			Description: "The request is not a direct one on loopback, and has no token. It needs one that may use get-health",
-			Content:     map[string]*huma.MediaType{"application/problem+json": {Schema: s.router.Schema(route.Problem{})}},
+			Description: "The request has no valid token. Only a sandbox answers a direct request on loopback without one", Content: refusal,
+		}, "403": {
+			Description: "The token may not use get-health", Content: refusal,
+		}, "503": {
+			Description: "Tokens cannot be checked, and this is not the one that was admitted last", Content: refusal,
 		}, "200": {
 			Description: "Metrics in the Prometheus text format", Content: map[string]*huma.MediaType{
 				"text/plain": {Schema: &huma.Schema{Type: huma.TypeString}}, "application/openmetrics-text": {Schema: &huma.Schema{Type: huma.TypeString}},
