@@ -117,7 +117,10 @@ func TestErasureOnRequestWarnsOfUnpaidCustomer(t *testing.T) {
 	if got := must(s.auditor().FindPerson(t.Context(), bea)).Unpaid; !slices.Equal(got, []string{s.first}) {
 		t.Errorf("unpaid: %v, want %s", got, s.first)
 	}
-	must(s.auditor().ErasePerson(t.Context(), types.PersonRequest{PersonQuery: bea, Why: "requested"}))
+	request := types.PersonRequest{PersonQuery: bea, Why: "requested"}
+	wantError(t, errorOf(s.auditor().ErasePerson(t.Context(), request)), "ERASURE_HELD", s.first)
+	s.expectReplaceable("yes")
+	must(s.auditor().ErasePerson(t.Context(), request, client.EvenIfUnpaid()))
 	s.expectReplaceable("")
 	wantError(t, errorOf(s.RequestPayout(t.Context(), s.request, asOwner)), "PERSON_ERASED")
 }
