@@ -144,7 +144,8 @@ func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
 		}
 		switch value := k.Field(p).(type) {
 		case **domain.Money:
-			if field.Prefix = sign; *value != nil {
+			field.Prefix = sign
+			if *value != nil {
 				field.Value = strings.TrimSuffix((*value).Amount(), ".00") // also valid in a currency without decimals
 			}
 		case **domain.Percent:
@@ -152,7 +153,8 @@ func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
 				field.Value = (*value).String()
 			}
 		case *int:
-			if field.Mode = "numeric"; *value != 0 {
+			field.Mode = "numeric"
+			if *value != 0 {
 				field.Value = strconv.Itoa(*value)
 			}
 		}
@@ -182,7 +184,8 @@ func (v *visit) allowanceField(p *domain.Policy, sign string) limitField {
 func setLimit(p *domain.Policy, k policy.Key, text string, currency domain.Currency) (valid bool) {
 	switch value := k.Field(p).(type) {
 	case **domain.Money:
-		if *value = nil; text == "" {
+		*value = nil
+		if text == "" {
 			return true
 		}
 		a, err := typedAmount(text, currency)
@@ -190,7 +193,8 @@ func setLimit(p *domain.Policy, k policy.Key, text string, currency domain.Curre
 		*value = &m
 		return err == nil && invalid == nil && !a.Negative && m.Minor > 0
 	case **domain.Percent:
-		if *value = nil; text == "" {
+		*value = nil
+		if text == "" {
 			return true
 		}
 		percent, err := domain.ParsePercent(strings.TrimSuffix(text, "%"))

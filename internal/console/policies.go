@@ -190,7 +190,8 @@ func (v *visit) values(p *domain.Policy) (lines []keyValue) {
 				codes[i] = explain.Title(v.lang, domain.Rule(code))
 			}
 		}
-		if line.Value = strings.Join(codes, ", "); policy.KeyNamed(c.Key).Approvable(p) {
+		line.Value = strings.Join(codes, ", ")
+		if policy.KeyNamed(c.Key).Approvable(p) {
 			line.Value += " · " + v.say("pay.room.approvable")
 		}
 		lines = append(lines, line)
