@@ -10,7 +10,7 @@ import (
 // paidView stores what each payout has paid, net of returns, repayments and voided tests.
 // Pass it to NewRunner, and read it with paidByReason.
 var paidView = &projections.View{
-	Name: "paid", Version: 1, Types: append(domain.EffectMoney.Types(), "PayoutRequested"), Tables: []*projections.Schema{paidTable},
+	Name: "paid", Version: 2, Types: append(domain.EffectMoney.Types(), "PayoutRequested"), Tables: []*projections.Schema{paidTable},
 	New: func() projections.Writer {
 		return paidWriter{projections.NewTable(paidTable, (*paid).fields, paidTable.Key, func(no string) []any { return []any{no} })}
 	},
