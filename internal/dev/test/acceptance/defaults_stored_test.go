@@ -75,8 +75,9 @@ func (s *defaultsShop) decisions() (all []types.Event) {
 	return all
 }
 
-// generated matches payout numbers, times, and what is derived from a ledger's own keys.
-var generated = regexp.MustCompile(`\bP[0-9A-Z]{20}\b|\b[a-z]{2}_[0-9A-Z]{16}\b|\d{4}-\d\d-\d\d(T[\d:.]+(Z|[+-][\d:]+))?|[A-Za-z0-9+/=_-]*\d[A-Za-z0-9+/=_-]{20,}|[A-Za-z0-9+/=_-]{20,}\d[A-Za-z0-9+/=_-]*`)
+// generated matches payout numbers, times, and what is derived from a ledger's own keys. A digest in base64
+// is also matched by its length, because it may have no digit.
+var generated = regexp.MustCompile(`\bP[0-9A-Z]{20}\b|\b[a-z]{2}_[0-9A-Z]{16}\b|\d{4}-\d\d-\d\d(T[\d:.]+(Z|[+-][\d:]+))?|[A-Za-z0-9+/=_-]*\d[A-Za-z0-9+/=_-]{20,}|[A-Za-z0-9+/=_-]{20,}\d[A-Za-z0-9+/=_-]*|[A-Za-z0-9_-]{43}`)
 
 // ofTheEntrance are the fields that say how a command came in. Only the console shows an agreement's text.
 var ofTheEntrance = []string{"entry", "session", "text_hash"}
