@@ -178,7 +178,9 @@ func (e ApprovalRequested) spec() eventSpec { return eventSpec{"ApprovalRequeste
 
 func (e PayoutApproved) spec() eventSpec { return eventSpec{"PayoutApproved", 1, e.Payout, none} }
 
-func (e PayoutRejected) spec() eventSpec { return eventSpec{"PayoutRejected", 1, e.Payout, EffectStop} }
+func (e PayoutRejected) spec() eventSpec {
+	return eventSpec{"PayoutRejected", 1, e.Payout, declare(e, EffectStop)}
+}
 
 func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
 	p := m.findPayout(e.Payout)

@@ -62,7 +62,7 @@ func (c CancelPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 }
 
 func (e PayoutCancelled) spec() eventSpec {
-	return eventSpec{"PayoutCancelled", 1, e.Payout, EffectStop}
+	return eventSpec{"PayoutCancelled", 1, e.Payout, declare(e, EffectStop)}
 }
 
 func (e PayoutCancelled) effect() Effect { return Effect{Ends: Cancelled, Released: e.Money} }

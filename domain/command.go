@@ -59,8 +59,8 @@ const (
 type eventSpec struct {
 	name    string // name and version are its key in eventTypes
 	version int
-	payout  string     // the existing payout that apply may read or change; "" for none
-	effect  EffectKind // any kind but none needs the method effect
+	payout  string // the existing payout that apply may read or change; "" for none
+	effect  declaredKind
 }
 
 // Properties that only some commands and events have are optional methods, with value receivers.

@@ -131,7 +131,7 @@ func (c DebitWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
 func (WalletCredited) spec() eventSpec  { return eventSpec{"WalletCredited", 1, "", none} }
 func (e WalletCredited) booked() string { return bookingID(bookedCredit, e.Reference) }
 func (e WalletDebited) spec() eventSpec {
-	return eventSpec{"WalletDebited", 1, e.Payout, EffectCorrection}
+	return eventSpec{"WalletDebited", 1, e.Payout, declare(e, EffectCorrection)}
 }
 func (e WalletDebited) booked() string { return bookingID(bookedDebit, e.Reference) }
 

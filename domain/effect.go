@@ -33,8 +33,17 @@ const (
 // EffectKind is what the events of a type can do to a payout. Kinds combine with |.
 type EffectKind uint8
 
+// declaredKind is none, or the result of declare.
+type declaredKind EffectKind
+
 // none is the kind of the events that neither end a payout nor change the money paid.
-const none EffectKind = 0
+const none declaredKind = 0
+
+// declare states the kind of an event's effect. It does not compile for an event without the method effect.
+func declare[E effective](_ E, kind EffectKind) declaredKind { return declaredKind(kind) }
+
+// hasEffect reports whether the event's type has one of the kinds.
+func hasEffect(e Event, kinds EffectKind) bool { return EffectKind(e.spec().effect)&kinds != 0 }
 
 // Kinds of effect. Each type of event has at most one.
 const (
@@ -61,7 +70,7 @@ func EffectOf(e Event) Effect {
 		return Effect{}
 	}
 	effect, s := declared.effect(), e.spec()
-	effect.Kind, effect.Payout = s.effect, s.payout
+	effect.Kind, effect.Payout = EffectKind(s.effect), s.payout
 	return effect
 }
 
@@ -111,7 +120,7 @@ var effectKinds = sync.OnceValue(func() map[string]EffectKind {
 	kinds := map[string]EffectKind{}
 	for _, decode := range eventTypes {
 		zero, _ := decode([]byte("null")) // which is valid for every type
-		kinds[TypeName(zero)] = zero.spec().effect
+		kinds[TypeName(zero)] = EffectKind(zero.spec().effect)
 	}
 	return kinds
 })

@@ -41,7 +41,9 @@ func (c ExpirePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{PayoutExpired{Payout: p.No, Money: p.Money, State: p.State}}, nil
 }
 
-func (e PayoutExpired) spec() eventSpec { return eventSpec{"PayoutExpired", 1, e.Payout, EffectStop} }
+func (e PayoutExpired) spec() eventSpec {
+	return eventSpec{"PayoutExpired", 1, e.Payout, declare(e, EffectStop)}
+}
 
 func (e PayoutExpired) effect() Effect { return Effect{Ends: Expired, Released: e.Money} }
 

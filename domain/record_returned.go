@@ -207,7 +207,7 @@ func (m *Merchant) canReturn(p *Payout, at time.Time) bool {
 }
 
 func (e PayoutReturned) spec() eventSpec {
-	return eventSpec{"PayoutReturned", 1, e.Payout, EffectCorrection}
+	return eventSpec{"PayoutReturned", 1, e.Payout, declare(e, EffectCorrection)}
 }
 
 func (e PayoutReturned) effect() Effect {

@@ -60,7 +60,7 @@ func (c ReverseReturn) decide(m *Merchant, meta Meta) ([]Event, error) {
 }
 
 func (e ReturnReversed) spec() eventSpec {
-	return eventSpec{"ReturnReversed", 1, e.Payout, EffectCorrection}
+	return eventSpec{"ReturnReversed", 1, e.Payout, declare(e, EffectCorrection)}
 }
 
 func (e ReturnReversed) effect() Effect {

@@ -153,11 +153,10 @@ func (s *Session) describe(ans *answer, actor domain.Actor, events []domain.Even
 func flows(events []domain.Event) bool {
 	return slices.ContainsFunc(events, func(e domain.Event) bool {
 		switch e.(type) {
-		case domain.ApprovalRequested, domain.PayoutRequested, domain.SMSChallengeIssued, domain.PayoutAuthorized, domain.PayoutApproved,
-			domain.PayoutRejected, domain.PayoutCancelled, domain.PayoutPaid, domain.PayoutFailed, domain.PayoutReturned:
+		case domain.ApprovalRequested, domain.PayoutRequested, domain.SMSChallengeIssued, domain.PayoutAuthorized, domain.PayoutApproved, domain.PayoutReturned:
 			return true
 		}
-		return false
+		return domain.EffectOf(e).Is(domain.EffectEnd)
 	})
 }
 

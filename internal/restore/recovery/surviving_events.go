@@ -242,13 +242,6 @@ func (r *run) survived(e exportedEvent) error {
 		}
 		r.noteMaybeSent(event.Payout, merchant)
 		return nil
-	case domain.PayoutFailed:
-		r.noteEnd(event.Payout, event.Money, e.Revision)
-		return nil
-	case domain.PayoutExpired:
-		delete(r.maybeSent, event.Payout)
-		r.noteEnd(event.Payout, event.Money, e.Revision)
-		return nil
 	case domain.PayoutReturned:
 		r.noteEnd(event.Payout, event.Money, e.Revision)
 	case domain.PayoutRejected: // for the restored payout, a cancellation has the same effect
@@ -282,6 +275,13 @@ func (r *run) survived(e exportedEvent) error {
 			return nil
 		}
 	default:
+		effect := domain.EffectOf(event)
+		if effect.Is(domain.EffectStop) {
+			delete(r.maybeSent, effect.Payout)
+		}
+		if effect.Is(domain.EffectUnpaid) {
+			r.noteEnd(effect.Payout, effect.Released, e.Revision)
+		}
 		if no, err := domain.PayoutOf(e.Data); err == nil && no != "" {
 			return nil
 		}
