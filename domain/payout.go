@@ -14,10 +14,10 @@ func (m *Merchant) reserve(p *Payout, facts *OrderFacts) (o *Order) {
 	m.Counts.Requested++
 	minor := p.Money.Minor
 	m.Wallet.reserve(minor)
-	m.MerchantDay.add(p.Day, minor)
 	a := m.spender(p.By)
-	a.Day.add(p.Day, minor)
-	a.Month.add(p.Month, minor)
+	for _, c := range m.counters(p, a) {
+		c.add(c.period, minor)
+	}
 	if p.Exempt {
 		a.ExemptDay.add(p.Day, minor)
 	}
@@ -39,10 +39,10 @@ func (m *Merchant) reserve(p *Payout, facts *OrderFacts) (o *Order) {
 func (m *Merchant) release(p *Payout, state PayoutState, at time.Time) {
 	minor := p.Money.Minor
 	m.Wallet.release(minor)
-	m.MerchantDay.giveBack(p.Day, minor)
 	a := m.spender(p.By)
-	a.Day.giveBack(p.Day, minor)
-	a.Month.giveBack(p.Month, minor)
+	for _, c := range m.counters(p, a) {
+		c.giveBack(c.period, minor)
+	}
 	if p.Order != "" {
 		o := m.findOrder(p.Order)
 		o.remove(p)
@@ -65,10 +65,9 @@ func (m *Merchant) reopen(p *Payout) {
 	m.resumeReview(p)
 	m.Counts.add(p.State, -1)
 	m.Wallet.reserve(minor)
-	m.MerchantDay.takeAgain(p.Day, minor)
-	a := m.spender(p.By)
-	a.Day.takeAgain(p.Day, minor)
-	a.Month.takeAgain(p.Month, minor)
+	for _, c := range m.counters(p, m.spender(p.By)) {
+		c.takeAgain(c.period, minor)
+	}
 	if p.Order != "" {
 		m.findOrder(p.Order).add(p)
 		m.findOrder(p.Order).Undecided++
