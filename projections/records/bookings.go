@@ -9,19 +9,9 @@ import (
 // recoveries, and payments on a later day. A report reads the requests of its period and these
 // rows, so the usual payout writes nothing for it.
 var bookings = &projections.Schema{
-	Name: "records_bookings",
-	Columns: []projections.Column{
-		{Name: "position", Type: projections.Integer},
-		{Name: "requested_position", Type: projections.Integer},
-		{Name: "merchant", Type: projections.Text},
-		{Name: "requested_day", Type: projections.Text},
-		{Name: "day", Type: projections.Text},
-		{Name: "category", Type: projections.Text}, // paid, returned or recovered
-		{Name: "currency", Type: projections.Text},
-		{Name: "amount", Type: projections.Amount},        // negative for the correction of a recovery or a return
-		{Name: "as_requested", Type: projections.Integer}, // 1 for a payment of the record's own amount
-	},
-	Key: []string{"position"},
+	Name:    "records_bookings",
+	Columns: bookingColumns.schema(),
+	Key:     []string{"position"},
 	// The last columns let a report skip most rows without reading them.
 	Indexes: [][]string{{"day", "merchant", "requested_day", "as_requested"}, {"requested_day", "merchant", "day", "as_requested"}},
 }
@@ -31,8 +21,16 @@ type booking struct {
 	merchant, requestedDay, day, category, currency  string
 }
 
-func (b *booking) fields() []any {
-	return []any{&b.position, &b.requestedPosition, &b.merchant, &b.requestedDay, &b.day, &b.category, &b.currency, &b.amount, &b.asRequested}
+var bookingColumns = columns[booking]{
+	{"position", projections.Integer, plain, func(b *booking) any { return &b.position }},
+	{"requested_position", projections.Integer, plain, func(b *booking) any { return &b.requestedPosition }},
+	{"merchant", projections.Text, plain, func(b *booking) any { return &b.merchant }},
+	{"requested_day", projections.Text, plain, func(b *booking) any { return &b.requestedDay }},
+	{"day", projections.Text, plain, func(b *booking) any { return &b.day }},
+	{"category", projections.Text, plain, func(b *booking) any { return &b.category }}, // paid, returned or recovered
+	{"currency", projections.Text, plain, func(b *booking) any { return &b.currency }},
+	{"amount", projections.Amount, plain, func(b *booking) any { return &b.amount }},             // negative for the correction of a recovery or a return
+	{"as_requested", projections.Integer, plain, func(b *booking) any { return &b.asRequested }}, // 1 for a payment of the record's own amount
 }
 
 // book adds the booking of an event that has been applied to its record.

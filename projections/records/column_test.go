@@ -13,21 +13,29 @@ func TestColumnsAreTheFields(t *testing.T) {
 	t.Parallel()
 	checkColumns(t, recordColumns)
 	checkColumns(t, stepColumns)
+	checkColumns(t, bookingColumns)
+	checkColumns(t, decisionColumns)
+	checkColumns(t, disputeColumns)
+	checkColumns(t, entryColumns)
+	checkColumns(t, followUpColumns)
+	checkColumns(t, referenceColumns)
+	checkColumns(t, upgradeColumns)
 }
 
 func checkColumns[R any](t *testing.T, cs columns[R]) {
 	t.Helper()
 	var row R
-	names := map[any][]string{} // by pointer to the field
+	names := map[uintptr][]string{} // by the address of the field
 	for _, c := range cs {
 		field := c.field(&row)
-		names[field] = append(names[field], c.name)
+		at := reflect.ValueOf(field).Pointer()
+		names[at] = append(names[at], c.name)
 		if !holds(c, field) {
 			t.Errorf("column %s of %T cannot hold a %T", c.name, row, field)
 		}
 	}
 	for field, value := range reflect.ValueOf(&row).Elem().Fields() {
-		if got := names[value.Addr().Interface()]; len(got) != 1 {
+		if got := names[value.Addr().Pointer()]; len(got) != 1 {
 			t.Errorf("%T.%s has the columns %q, want one", row, field.Name, got)
 		}
 	}

@@ -25,23 +25,21 @@ type Decision struct {
 
 // decisions is a table of its own, so that the usual payout writes nothing for it.
 var decisions = &projections.Schema{
-	Name: "records_decisions",
-	Columns: []projections.Column{
-		{Name: "position", Type: projections.Integer},
-		{Name: "payout_no", Type: projections.Text},
-		{Name: "merchant", Type: projections.Text},
-		{Name: "requested_by", Type: projections.Text},
-		{Name: "kind", Type: projections.Text},
-		{Name: "decided_by", Type: projections.Text},
-		{Name: "decided_at", Type: projections.Moment},
-		{Name: "why", Type: projections.Text},
-	},
+	Name:    "records_decisions",
+	Columns: decisionColumns.schema(),
 	Key:     []string{"position"},
 	Indexes: [][]string{{"merchant", "decided_at", "position"}, {"payout_no"}},
 }
 
-func (d *Decision) fields() []any {
-	return []any{&d.Position, &d.Payout, &d.Merchant, &d.RequestedBy, &d.Kind, &d.DecidedBy, &d.DecidedAt, &d.Why}
+var decisionColumns = columns[Decision]{
+	{"position", projections.Integer, plain, func(d *Decision) any { return &d.Position }},
+	{"payout_no", projections.Text, plain, func(d *Decision) any { return &d.Payout }},
+	{"merchant", projections.Text, plain, func(d *Decision) any { return &d.Merchant }},
+	{"requested_by", projections.Text, plain, func(d *Decision) any { return &d.RequestedBy }},
+	{"kind", projections.Text, plain, func(d *Decision) any { return &d.Kind }},
+	{"decided_by", projections.Text, plain, func(d *Decision) any { return &d.DecidedBy }},
+	{"decided_at", projections.Moment, plain, func(d *Decision) any { return &d.DecidedAt }},
+	{"why", projections.Text, plain, func(d *Decision) any { return &d.Why }},
 }
 
 // decisionOf returns the decision that an event records, if a person made one.
@@ -76,7 +74,7 @@ type DecisionFilter struct {
 }
 
 var latestDecisions = projections.List[Decision]{
-	View: Name, Table: decisions, Fields: (*Decision).fields, Sort: []string{"decided_at", "position"}, Descending: true,
+	View: Name, Table: decisions, Fields: decisionColumns.fields, Sort: []string{"decided_at", "position"}, Descending: true,
 }
 
 // FindDecisions lists decisions, the latest first.

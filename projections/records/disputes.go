@@ -56,38 +56,10 @@ type Dispute struct {
 const isOpenDispute = "state = 'open'"
 
 var disputes = &projections.Schema{
-	Name: "records_disputes",
-	Columns: []projections.Column{
-		{Name: "position", Type: projections.Integer},
-		{Name: "dispute", Type: projections.Text, Fixed: true},
-		{Name: "merchant", Type: projections.Text, Fixed: true},
-		{Name: "payout_no", Type: projections.Text, Fixed: true},
-		{Name: "order_no", Type: projections.Text, Fixed: true},
-		{Name: "customer", Type: projections.Text, Fixed: true},
-		{Name: "currency", Type: projections.Text, Fixed: true},
-		{Name: "amount", Type: projections.Amount, Fixed: true},
-		{Name: "state", Type: projections.Text},
-		{Name: "kind", Type: projections.Text},
-		{Name: "claimed", Type: projections.Amount, Nullable: true},
-		{Name: "why", Type: projections.Text},
-		{Name: "side", Type: projections.Text},
-		{Name: "opened_by", Type: projections.Text, Fixed: true},
-		{Name: "opened_at", Type: projections.Moment, Fixed: true},
-		{Name: "answer_by", Type: projections.Moment},
-		{Name: "reminded_at", Type: projections.Moment, Nullable: true},
-		{Name: "customer_is_party", Type: projections.Integer},
-		{Name: "outcome", Type: projections.Text},
-		{Name: "reason", Type: projections.Text},
-		{Name: "note", Type: projections.Text},
-		{Name: "resolved_by", Type: projections.Text},
-		{Name: "resolved_at", Type: projections.Moment, Nullable: true},
-		{Name: "recovered", Type: projections.Amount, Nullable: true},
-		{Name: "follow_up", Type: projections.Text},
-		{Name: "follow_up_amount", Type: projections.Amount, Nullable: true},
-		{Name: "rest_owed", Type: projections.Integer},
-	},
-	Key:    []string{"position"},
-	Unique: [][]string{{"dispute"}},
+	Name:    "records_disputes",
+	Columns: disputeColumns.schema(),
+	Key:     []string{"position"},
+	Unique:  [][]string{{"dispute"}},
 	// Cases are written rarely, so every filter can have its index.
 	Indexes: [][]string{
 		{"payout_no", "position"},
@@ -102,12 +74,34 @@ var disputes = &projections.Schema{
 	Partial: []projections.PartialIndex{{Columns: []string{"customer", "merchant"}, Where: isOpenDispute}},
 }
 
-func (d *Dispute) fields() []any {
-	return []any{
-		&d.Position, &d.ID, &d.Merchant, &d.Payout, &d.OrderNo, &d.Customer, &d.Currency, &d.Amount, &d.State,
-		&d.Kind, &d.Claimed, &d.Why, &d.Side, &d.OpenedBy, &d.OpenedAt, &d.AnswerBy, &d.RemindedAt, &d.CustomerIsParty,
-		&d.Outcome, &d.Reason, &d.Note, &d.ResolvedBy, &d.ResolvedAt, &d.Recovered, &d.FollowUp, &d.FollowUpAmount, &d.RestOwed,
-	}
+var disputeColumns = columns[Dispute]{
+	{"position", projections.Integer, plain, func(d *Dispute) any { return &d.Position }},
+	{"dispute", projections.Text, fixed, func(d *Dispute) any { return &d.ID }},
+	{"merchant", projections.Text, fixed, func(d *Dispute) any { return &d.Merchant }},
+	{"payout_no", projections.Text, fixed, func(d *Dispute) any { return &d.Payout }},
+	{"order_no", projections.Text, fixed, func(d *Dispute) any { return &d.OrderNo }},
+	{"customer", projections.Text, fixed, func(d *Dispute) any { return &d.Customer }},
+	{"currency", projections.Text, fixed, func(d *Dispute) any { return &d.Currency }},
+	{"amount", projections.Amount, fixed, func(d *Dispute) any { return &d.Amount }},
+	{"state", projections.Text, plain, func(d *Dispute) any { return &d.State }},
+	{"kind", projections.Text, plain, func(d *Dispute) any { return &d.Kind }},
+	{"claimed", projections.Amount, optional, func(d *Dispute) any { return &d.Claimed }},
+	{"why", projections.Text, plain, func(d *Dispute) any { return &d.Why }},
+	{"side", projections.Text, plain, func(d *Dispute) any { return &d.Side }},
+	{"opened_by", projections.Text, fixed, func(d *Dispute) any { return &d.OpenedBy }},
+	{"opened_at", projections.Moment, fixed, func(d *Dispute) any { return &d.OpenedAt }},
+	{"answer_by", projections.Moment, plain, func(d *Dispute) any { return &d.AnswerBy }},
+	{"reminded_at", projections.Moment, optional, func(d *Dispute) any { return &d.RemindedAt }},
+	{"customer_is_party", projections.Integer, plain, func(d *Dispute) any { return &d.CustomerIsParty }},
+	{"outcome", projections.Text, plain, func(d *Dispute) any { return &d.Outcome }},
+	{"reason", projections.Text, plain, func(d *Dispute) any { return &d.Reason }},
+	{"note", projections.Text, plain, func(d *Dispute) any { return &d.Note }},
+	{"resolved_by", projections.Text, plain, func(d *Dispute) any { return &d.ResolvedBy }},
+	{"resolved_at", projections.Moment, optional, func(d *Dispute) any { return &d.ResolvedAt }},
+	{"recovered", projections.Amount, optional, func(d *Dispute) any { return &d.Recovered }},
+	{"follow_up", projections.Text, plain, func(d *Dispute) any { return &d.FollowUp }},
+	{"follow_up_amount", projections.Amount, optional, func(d *Dispute) any { return &d.FollowUpAmount }},
+	{"rest_owed", projections.Integer, plain, func(d *Dispute) any { return &d.RestOwed }},
 }
 
 // DisputeEntry is one event in the history of a case.
@@ -126,26 +120,24 @@ type DisputeEntry struct {
 }
 
 var disputeEntries = &projections.Schema{
-	Name: "records_dispute_entries",
-	Columns: []projections.Column{
-		{Name: "position", Type: projections.Integer},
-		{Name: "dispute", Type: projections.Text},
-		{Name: "type", Type: projections.Text},
-		{Name: "effective_at", Type: projections.Moment},
-		{Name: "actor", Type: projections.Text},
-		{Name: "side", Type: projections.Text},
-		{Name: "text", Type: projections.Text},
-		{Name: "internal", Type: projections.Integer},
-		{Name: "kind", Type: projections.Text},
-		{Name: "currency", Type: projections.Text},
-		{Name: "amount", Type: projections.Amount, Nullable: true},
-	},
+	Name:    "records_dispute_entries",
+	Columns: entryColumns.schema(),
 	Key:     []string{"position"},
 	Indexes: [][]string{{"dispute", "position"}},
 }
 
-func (e *DisputeEntry) fields() []any {
-	return []any{&e.Position, &e.Dispute, &e.Type, &e.At, &e.Actor, &e.Side, &e.Text, &e.Internal, &e.Kind, &e.Currency, &e.Amount}
+var entryColumns = columns[DisputeEntry]{
+	{"position", projections.Integer, plain, func(e *DisputeEntry) any { return &e.Position }},
+	{"dispute", projections.Text, plain, func(e *DisputeEntry) any { return &e.Dispute }},
+	{"type", projections.Text, plain, func(e *DisputeEntry) any { return &e.Type }},
+	{"effective_at", projections.Moment, plain, func(e *DisputeEntry) any { return &e.At }},
+	{"actor", projections.Text, plain, func(e *DisputeEntry) any { return &e.Actor }},
+	{"side", projections.Text, plain, func(e *DisputeEntry) any { return &e.Side }},
+	{"text", projections.Text, plain, func(e *DisputeEntry) any { return &e.Text }},
+	{"internal", projections.Integer, plain, func(e *DisputeEntry) any { return &e.Internal }},
+	{"kind", projections.Text, plain, func(e *DisputeEntry) any { return &e.Kind }},
+	{"currency", projections.Text, plain, func(e *DisputeEntry) any { return &e.Currency }},
+	{"amount", projections.Amount, optional, func(e *DisputeEntry) any { return &e.Amount }},
 }
 
 // followUp links a payout to the case that it settled.
@@ -153,11 +145,14 @@ type followUp struct{ payout, dispute string }
 
 var followUps = &projections.Schema{
 	Name:    "records_follow_ups",
-	Columns: []projections.Column{{Name: "payout_no", Type: projections.Text}, {Name: "dispute", Type: projections.Text}},
+	Columns: followUpColumns.schema(),
 	Key:     []string{"payout_no"},
 }
 
-func (f *followUp) fields() []any { return []any{&f.payout, &f.dispute} }
+var followUpColumns = columns[followUp]{
+	{"payout_no", projections.Text, plain, func(f *followUp) any { return &f.payout }},
+	{"dispute", projections.Text, plain, func(f *followUp) any { return &f.dispute }},
+}
 
 // disputeEntry is the history entry of an event of a case. Its Dispute is empty for other events,
 // and for a return or its reversal, which do not name the case.

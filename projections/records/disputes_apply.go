@@ -19,9 +19,9 @@ type disputeWriter struct {
 func newDisputeWriter(payouts *projections.Table[string, storedRecord]) disputeWriter {
 	key := func(k string) []any { return []any{k} }
 	return disputeWriter{
-		cases:     projections.NewTable(disputes, (*Dispute).fields, []string{"dispute"}, key),
-		followUps: projections.NewTable(followUps, (*followUp).fields, followUps.Key, key),
-		entries:   projections.NewLog(disputeEntries, (*DisputeEntry).fields),
+		cases:     projections.NewTable(disputes, disputeColumns.fields, []string{"dispute"}, key),
+		followUps: projections.NewTable(followUps, followUpColumns.fields, followUps.Key, key),
+		entries:   projections.NewLog(disputeEntries, entryColumns.fields),
 		payouts:   payouts,
 	}
 }

@@ -11,9 +11,9 @@ import (
 )
 
 var (
-	newestDisputes = projections.List[Dispute]{View: Name, Table: disputes, Fields: (*Dispute).fields, Sort: []string{"position"}, Descending: true}
-	dueDisputes    = projections.List[Dispute]{View: Name, Table: disputes, Fields: (*Dispute).fields, Sort: []string{"answer_by", "position"}}
-	disputeHistory = projections.List[DisputeEntry]{View: Name, Table: disputeEntries, Fields: (*DisputeEntry).fields, Sort: []string{"position"}}
+	newestDisputes = projections.List[Dispute]{View: Name, Table: disputes, Fields: disputeColumns.fields, Sort: []string{"position"}, Descending: true}
+	dueDisputes    = projections.List[Dispute]{View: Name, Table: disputes, Fields: disputeColumns.fields, Sort: []string{"answer_by", "position"}}
+	disputeHistory = projections.List[DisputeEntry]{View: Name, Table: disputeEntries, Fields: entryColumns.fields, Sort: []string{"position"}}
 )
 
 // DisputeFilter selects cases; an empty field selects all.

@@ -16,12 +16,8 @@ const maxReferenced = 100
 // references has the providers' references that are not a record's rail_id: those of returns, and
 // any that a later payment has replaced.
 var references = &projections.Schema{
-	Name: "records_references",
-	Columns: []projections.Column{
-		{Name: "position", Type: projections.Integer},
-		{Name: "rail_id", Type: projections.Text},
-		{Name: "payout_no", Type: projections.Text},
-	},
+	Name:    "records_references",
+	Columns: referenceColumns.schema(),
 	Key:     []string{"position"},
 	Indexes: [][]string{{"rail_id"}},
 }
@@ -31,9 +27,13 @@ type reference struct {
 	railID, payout string
 }
 
-func (r *reference) fields() []any { return []any{&r.position, &r.railID, &r.payout} }
+var referenceColumns = columns[reference]{
+	{"position", projections.Integer, plain, func(r *reference) any { return &r.position }},
+	{"rail_id", projections.Text, plain, func(r *reference) any { return &r.railID }},
+	{"payout_no", projections.Text, plain, func(r *reference) any { return &r.payout }},
+}
 
-var referencing = projections.List[reference]{View: Name, Table: references, Fields: (*reference).fields, Sort: references.Key}
+var referencing = projections.List[reference]{View: Name, Table: references, Fields: referenceColumns.fields, Sort: references.Key}
 
 // condition is where with the search, which needs a lookup of its own.
 func (f Filter) condition(ctx context.Context, db *projections.DB) (projections.Where, error) {

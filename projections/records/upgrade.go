@@ -19,13 +19,16 @@ const recoveredEntry = "recovery"
 // upgrades has a row once the upgrade is done, so that a later level does not repeat it.
 var upgrades = &projections.Schema{
 	Name:    "records_upgrades",
-	Columns: []projections.Column{{Name: "level", Type: projections.Integer}, {Name: "position", Type: projections.Integer}},
+	Columns: upgradeColumns.schema(),
 	Key:     []string{"level"},
 }
 
 type upgrade struct{ level, position int64 }
 
-func (u *upgrade) fields() []any { return []any{&u.level, &u.position} }
+var upgradeColumns = columns[upgrade]{
+	{"level", projections.Integer, plain, func(u *upgrade) any { return &u.level }},
+	{"position", projections.Integer, plain, func(u *upgrade) any { return &u.position }},
+}
 
 // olderPayout is what the upgrade reads of a record.
 type olderPayout struct {
