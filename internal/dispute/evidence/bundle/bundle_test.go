@@ -210,6 +210,8 @@ func TestStoryOfAnotherRelease(t *testing.T) {
 	for with, good := range map[string]string{
 		`{"form":1,"payout_no":"` + of[1] + `"}`: "yes", `{"form":1,"payout_no":"` + of[1] + `","more":1}`: "no",
 		`{"form":99,"anything":true}`: "later", `[]`: "no",
+		`{"form":1,"decision":{"policy":{"limits":{"of_a_later_release":1}}}}`: "later",
+		`{"form":1,"decision":{"policy":{"limits":{"order_count_max":77}}}}`:   "no",
 	} {
 		b := w.bundle(t, of[0], of[1])
 		b.Story = []byte(with)

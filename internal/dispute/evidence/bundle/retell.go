@@ -3,6 +3,7 @@ package bundle
 import (
 	"bytes"
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"slices"
@@ -38,12 +39,15 @@ func (b *Bundle) retell(c *Checked) error {
 		Decision  struct {
 			Checks []domain.Check `json:"checks"`
 			Again  bool           `json:"decided_again"`
+			Policy struct {
+				Limits json.RawMessage `json:"limits"`
+			} `json:"policy"`
 		} `json:"decision"`
 	}
 	if json.Unmarshal(b.Story, &said) != nil {
 		return wrong("the payout history cannot be parsed")
 	}
-	if said.Form > replay.FormStated || errors.Is(err, replay.ErrOpening) {
+	if said.Form > replay.FormStated || hasUnknownKey(said.Decision.Policy.Limits) || errors.Is(err, replay.ErrOpening) {
 		c.Story.Why = fmt.Errorf("the payout history was written by release %s, and this release cannot reproduce it", b.Release)
 		return nil
 	}
@@ -94,6 +98,11 @@ func (b *Bundle) retell(c *Checked) error {
 		c.Since = max(c.Since, s.Since)
 	}
 	return nil
+}
+
+// hasUnknownKey reports a policy of a later release, whose new key therefore needs no form of its own.
+func hasUnknownKey(policy json.RawMessage) bool {
+	return errors.Is(jsonv2.Unmarshal(policy, new(domain.Policy), jsonv2.RejectUnknownMembers(true)), jsonv2.ErrUnknownName)
 }
 
 // asEarlierReleases returns the file's table of checks if it differs from ours only in the limits
