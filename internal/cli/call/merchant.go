@@ -102,14 +102,23 @@ func (c *Call) Granted(ctx context.Context, saysAll bool, several func(context.C
 // HasSeveral reports whether the ledger has several merchants. It is false for a caller who cannot list them, whose
 // credential is limited to one.
 func (s *Session) HasSeveral(ctx context.Context) (bool, error) {
+	ids, err := s.firstMerchants(ctx)
+	return len(ids) > 1, err
+}
+
+// firstMerchants returns at most two IDs, which tell none, one and several apart.
+func (s *Session) firstMerchants(ctx context.Context) (ids []string, _ error) {
 	if s.emptyLog {
-		return false, nil
+		return nil, nil
 	}
 	page, err := s.MerchantsPage(ctx, client.Page{Limit: 2}, s.Fresh)
 	if isForbidden(err) {
-		return false, nil
+		return nil, nil
 	}
-	return len(page.Merchants) > 1, err
+	for _, m := range page.Merchants {
+		ids = append(ids, m.Merchant)
+	}
+	return ids, err
 }
 
 // Shares returns the question of Meant for a policy: whether more than one merchant has it, or another than the selected one.
@@ -138,41 +147,56 @@ func isForbidden(err error) bool {
 	return ok && said.Status == http.StatusForbidden
 }
 
-// HomeHasSeveral is Session.HasSeveral for the data directory. Unless that is served, it reads only the log, so it
-// works while the settings that are being repaired keep the ledger from opening.
-func (c *Call) HomeHasSeveral(ctx context.Context) (several bool, _ error) {
+// HomeHasSeveral is Session.HasSeveral for the data directory.
+func (c *Call) HomeHasSeveral(ctx context.Context) (bool, error) {
+	ids, err := c.firstMerchantsAtHome(ctx)
+	return len(ids) > 1, err
+}
+
+// HomeOnlyMerchant returns the data directory's merchant, or "" unless there is exactly one.
+func (c *Call) HomeOnlyMerchant(ctx context.Context) (string, error) {
+	ids, err := c.firstMerchantsAtHome(ctx)
+	if len(ids) != 1 {
+		return "", err
+	}
+	return ids[0], err
+}
+
+// firstMerchantsAtHome reads only the log, unless the directory is served. So it works while the settings that are
+// being repaired keep the ledger from opening.
+func (c *Call) firstMerchantsAtHome(ctx context.Context) (ids []string, _ error) {
 	ctx, cancel := c.Bounded(ctx)
 	defer cancel()
 	folder, err := c.HomeFolder()
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	h := datadir.Home(folder)
 	if there, err := h.Exists(); err != nil || !there {
-		return false, err
+		return nil, err
 	}
 	served, err := c.DialServed(ctx, h, func(ctx context.Context, s *Session) (err error) {
-		several, err = s.HasSeveral(ctx)
+		ids, err = s.firstMerchants(ctx)
 		return err
 	})
 	if served || err != nil {
-		return several, err
+		return ids, err
 	}
 	log, err := datadir.InTurn(ctx, h.OpenLog)
 	if errors.Is(err, fs.ErrNotExist) {
-		return false, nil
+		return nil, nil
 	} else if err != nil {
-		return false, err
+		return nil, err
 	}
 	defer log.Close()
-	n := 0
-	for _, err := range log.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 2) {
+	for rec, err := range log.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 2) {
 		if err != nil {
-			return false, err
+			return nil, err
 		}
-		n++
+		id, _ := domain.MerchantOfStream(rec.Stream)
+		ids = append(ids, id)
 	}
-	return n > 1, nil
+	return ids, nil
 }
 
 // CheckPayoutsMerchant is for a command that takes a payout of any merchant: with --merchant, it must be that one's.

@@ -87,6 +87,7 @@ func (a *App) tokenIssue() *cobra.Command {
 			"for all; --role platform also says all. Removing an agent or changing a phone revokes that account's tokens.\n\n" +
 			"For a program, pass --can. The token is then an API key: it can do only what its abilities include,\n" +
 			"its role is platform unless you pass --role, and it lasts until it is revoked unless you pass --ttl.\n" +
+			"With one merchant, a key that can pay is for that merchant alone, unless it can manage merchants.\n" +
 			"The ability record-top-ups cannot be combined with another.",
 	}
 	f := cmd.Flags()
@@ -119,7 +120,7 @@ func (a *App) tokenIssue() *cobra.Command {
 			return problem.Usage("--can: %v", err)
 		}
 		if !within {
-			if g.Merchant, err = a.Granted(ctx, saysAll, a.HomeHasSeveral); err != nil {
+			if g.Merchant, err = a.merchantOfToken(ctx, g.Abilities, saysAll); err != nil {
 				return err
 			}
 		}
@@ -152,6 +153,15 @@ func (a *App) tokenIssue() *cobra.Command {
 		return nil
 	}
 	return cmd
+}
+
+// merchantOfToken returns the merchant to which a token is limited, or "" for all. saysAll is as for call.Call.Granted.
+func (a *App) merchantOfToken(ctx context.Context, can identity.Abilities, saysAll bool) (string, error) {
+	merchant, err := a.Granted(ctx, saysAll, a.HomeHasSeveral)
+	if err != nil || saysAll || a.Merchant != "" || !access.IsShopsOwn(can) {
+		return merchant, err
+	}
+	return a.HomeOnlyMerchant(ctx)
 }
 
 // agentLookupTimeout keeps token issue quick on a ledger that is busy or slow to open.
