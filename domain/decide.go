@@ -39,7 +39,7 @@ func Decide(m *Merchant, cmd Command, meta Meta, policy *PolicyPublished) ([]Eve
 		}
 		return nameUnknown(m, events), meta, nil
 	}
-	if c := policy.Policy.currency(); c != "" && c != m.Profile.Currency {
+	if c := policy.Policy.Currency(); c != "" && c != m.Profile.Currency {
 		return nil, meta, &Invalid{"policy", "limits of " + policy.Name + " are in " + string(c) +
 			", the merchant's wallet is in " + string(m.Profile.Currency)}
 	}

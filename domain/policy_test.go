@@ -3,7 +3,6 @@ package domain
 import (
 	"encoding/json"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 
@@ -19,7 +18,7 @@ func TestDefaultPolicy(t *testing.T) {
 		if err := p.Validate(); err != nil {
 			t.Errorf("%s: %v", c, err)
 		}
-		if got := p.currency(); got != c {
+		if got := p.Currency(); got != c {
 			t.Errorf("the limits for %s are in %s", c, got)
 		}
 	}
@@ -109,17 +108,6 @@ func TestPolicyFieldsAreValidated(t *testing.T) {
 		err := p.Validate()
 		if invalid, ok := err.(*Invalid); !ok || invalid.Field != name {
 			t.Errorf("a wrong %s gives %v", name, err)
-		}
-	}
-	// Each amount that the policy has is one of amounts().
-	var names []string
-	for _, a := range new(Policy).amounts() {
-		names = append(names, a.name)
-	}
-	for i := range typ.NumField() {
-		name, _, _ := strings.Cut(typ.Field(i).Tag.Get("json"), ",")
-		if typ.Field(i).Type == reflect.TypeFor[*Money]() && !slices.Contains(names, name) {
-			t.Errorf("%s is not among the amounts", name)
 		}
 	}
 }

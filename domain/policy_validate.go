@@ -22,15 +22,13 @@ func (p *Policy) Validate() error {
 }
 
 func (p *Policy) validateAmounts() error {
-	for _, a := range p.amounts() {
-		if a.money == nil {
-			continue
-		}
-		if err := checkPositive(a.name, *a.money, ""); err != nil {
+	c := p.Currency()
+	for key, amount := range p.amounts() {
+		if err := checkPositive(key, amount, ""); err != nil {
 			return err
 		}
-		if c := p.currency(); a.money.Currency != c {
-			return &Invalid{a.name, "is in " + string(a.money.Currency) + ", but other amounts are in " + string(c)}
+		if amount.Currency != c {
+			return &Invalid{key, "is in " + string(amount.Currency) + ", but other amounts are in " + string(c)}
 		}
 	}
 	for _, s := range [...]struct {

@@ -42,7 +42,7 @@ func (c PublishPolicy) decide(m *Merchant, meta Meta) ([]Event, error) {
 		if c.IfAbsent {
 			return nil, nil
 		}
-		if was, is := last.Policy.currency(), c.Policy.currency(); was != "" && is != "" && was != is {
+		if was, is := last.Policy.Currency(), c.Policy.Currency(); was != "" && is != "" && was != is {
 			return nil, &Invalid{"policy", "limits are in " + string(is) + ", but version " + itoa(last.Version) +
 				" has them in " + string(was) + ": use another name"}
 		}

@@ -46,7 +46,7 @@ func withAllowance(ctx context.Context, s *call.Session, name, amount string) (*
 	}
 	var allowance *domain.Money
 	if amount != "off" {
-		currency := policy.CurrencyOf(&latest.limits)
+		currency := latest.limits.Currency()
 		if currency == "" {
 			return nil, problem.Usage("policy %s has no amounts, so its currency is unknown: add currency, allowance_reason and allowance_amount to its file", name)
 		}

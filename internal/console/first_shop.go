@@ -10,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/orders/orderno"
-	"github.com/amends-ledger/amends/internal/policy"
 )
 
 const (
@@ -69,7 +68,7 @@ func (v *visit) registerShop(published *types.PolicyVersion, payeeSource string)
 		if err != nil {
 			return err
 		}
-		profile.Currency, profile.Policy = cmp.Or(string(policy.CurrencyOf(&p)), profile.Currency, "CNY"), published.Name
+		profile.Currency, profile.Policy = cmp.Or(string(p.Currency()), profile.Currency, "CNY"), published.Name
 		profile.WalletOpen = p.WalletRequired
 	}
 	if _, known := domain.Currency(profile.Currency).Scale(); !known {

@@ -110,7 +110,7 @@ const reviewKey = "payee_review_max"
 
 // currencyOf is the currency of a policy's amounts or, if it has none yet, that of its shops.
 func (v *visit) currencyOf(p *domain.Policy) domain.Currency {
-	return cmp.Or(policy.CurrencyOf(p), v.shopCurrency(v.PathValue("policy")))
+	return cmp.Or(p.Currency(), v.shopCurrency(v.PathValue("policy")))
 }
 
 // shopCurrency prefers a shop that names the policy to the page's shop, and that to any other.

@@ -17,8 +17,8 @@ import (
 // Keys. A key whose default it lacks is written as none, so Parse reads the same policy back.
 func Format(name string, p domain.Policy) []byte {
 	var b bytes.Buffer
-	writeHead(&b, name, CurrencyOf(&p))
-	standard := Default(CurrencyOf(&p))
+	writeHead(&b, name, p.Currency())
+	standard := Default(p.Currency())
 	for _, k := range Keys() {
 		if k.Given(&p) {
 			k.write(&b, &p)

@@ -17,14 +17,14 @@ var noneJSON = json.RawMessage(`"` + None + `"`)
 // JSON writes a policy for the API. A key whose default it lacks is written as none, so publishing the
 // result gives the same policy.
 func JSON(p domain.Policy) json.RawMessage {
-	standard := Default(CurrencyOf(&p))
+	standard := Default(p.Currency())
 	return withNone(&p, func(k Key) bool { return k.isLifted(&p, &standard) })
 }
 
 // CompleteJSON is JSON with none for every limit that the policy lacks, so that it can replace a version
 // that has more.
 func CompleteJSON(p domain.Policy) json.RawMessage {
-	standard := Default(CurrencyOf(&p))
+	standard := Default(p.Currency())
 	return withNone(&p, func(k Key) bool { return k.isLifted(&p, &standard) || k.BuiltIn == 0 && k.isLiftable() })
 }
 

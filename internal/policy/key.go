@@ -181,16 +181,6 @@ func (k Key) copy(to, from *domain.Policy) {
 	reflect.ValueOf(k.field(to)).Elem().Set(reflect.ValueOf(k.field(from)).Elem())
 }
 
-// CurrencyOf is the currency of a policy's amounts, or "" if it has none.
-func CurrencyOf(p *domain.Policy) domain.Currency {
-	for _, k := range allKeys {
-		if amount := k.Amount(p); amount != nil {
-			return amount.Currency
-		}
-	}
-	return ""
-}
-
 // Units of counts.
 const (
 	days      = "days"

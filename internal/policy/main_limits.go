@@ -33,6 +33,6 @@ func (k Key) Days(p *domain.Policy) int {
 	if k.Console.period == "" {
 		return 0
 	}
-	filled := WithDefault(*p, CurrencyOf(p), k.Console.period)
+	filled := WithDefault(*p, p.Currency(), k.Console.period)
 	return *KeyNamed(k.Console.period).field(&filled).(*int)
 }

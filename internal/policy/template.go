@@ -81,7 +81,7 @@ func (k Key) explain(b *bytes.Buffer, shown *domain.Policy) {
 		least, most := k.Range()
 		comment(b, fmt.Sprintf("A number of %s, %d to %d.", k.Unit, least, most))
 	}
-	if standard := Default(CurrencyOf(shown)); !k.Given(shown) || !k.same(shown, &standard) {
+	if standard := Default(shown.Currency()); !k.Given(shown) || !k.same(shown, &standard) {
 		comment(b, "Default: "+k.written(&standard)+".")
 	}
 	if k.Reason != "" {

@@ -131,7 +131,7 @@ func (s *Handlers) notesOnUse(ctx context.Context, words *texts.Language, name s
 	if len(users) == 0 {
 		return []string{words.Say("published.unused", "name", name)}
 	}
-	currency := string(policy.CurrencyOf(p))
+	currency := string(p.Currency())
 	for _, u := range users {
 		if currency != "" && u.Currency != currency {
 			return []string{words.Say("published.currency", "currency", currency, "merchant", u.Merchant, "own", u.Currency)}

@@ -31,7 +31,7 @@ func (s *Handlers) targetOf(ctx context.Context, in publication, p *domain.Polic
 	if i < 0 {
 		return "", "", route.NoMerchant()
 	}
-	if c := string(policy.CurrencyOf(p)); c != "" && c != all[i].Currency {
+	if c := string(p.Currency()); c != "" && c != all[i].Currency {
 		return "", "", route.BadRequest("body.currency", "is "+c+", but merchant "+in.merchant+" pays in "+all[i].Currency)
 	}
 	reachesOthers := func(name string) bool {

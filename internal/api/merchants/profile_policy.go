@@ -82,14 +82,14 @@ func (s *Handlers) isPublished(name string) bool {
 // fits reports whether a policy is published, and a merchant of the currency can pay under it.
 func (s *Handlers) fits(name string, c domain.Currency) bool {
 	p, published := s.Ledger.Policy(name)
-	currency := policy.CurrencyOf(&p.Policy)
+	currency := p.Policy.Currency()
 	return published && (currency == "" || currency == c)
 }
 
 // isEdited reports whether a policy is published, and differs from the built-in one.
 func (s *Handlers) isEdited(name string) bool {
 	p, published := s.Ledger.Policy(name)
-	return published && policy.Diff("en", defaults.BuiltinPolicy(policy.CurrencyOf(&p.Policy)), p.Policy) != nil
+	return published && policy.Diff("en", defaults.BuiltinPolicy(p.Policy.Currency()), p.Policy) != nil
 }
 
 // isOwn reports whether a policy that is published is the platform's own work.

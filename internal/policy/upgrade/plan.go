@@ -64,7 +64,7 @@ func (s *survey) plan() *Plan {
 		if isChosen || p.isImporting() {
 			continue
 		}
-		currency := policy.CurrencyOf(&p.Policy)
+		currency := p.Policy.Currency()
 		if used := slices.Collect(maps.Keys(currencies[name])); len(used) == 1 {
 			currency = cmp.Or(currency, used[0])
 		}
