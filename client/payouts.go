@@ -107,6 +107,13 @@ func (m Merchant) CloseUnpaid(ctx context.Context, payoutNos []string, why strin
 	return give[types.Changed](ctx, m.c, m.call("close unpaid payouts", http.MethodPost, opts, fixed("/payouts:close")).json(body))
 }
 
+// CloseAsPaidElsewhere records that the rests of upheld cases were paid outside the ledger. Call
+// [Merchant.RecordPaidElsewhere] first: the records since each complaint must cover its rest.
+func (m Merchant) CloseAsPaidElsewhere(ctx context.Context, disputes []string, why string, opts ...Option) (Answer[types.Changed], error) {
+	body := types.UnpaidClose{Payouts: disputes, Why: why, PaidElsewhere: true}
+	return give[types.Changed](ctx, m.c, m.call("close unpaid payouts", http.MethodPost, opts, fixed("/payouts:close")).json(body))
+}
+
 // VoidTests voids the tests that the merchant kept when an earlier release took it live.
 func (m Merchant) VoidTests(ctx context.Context, opts ...Option) (types.VoidedTests, error) {
 	return ask[types.VoidedTests](ctx, m.c, m.call("void tests", http.MethodPost, opts, fixed("/payouts:void-tests")))

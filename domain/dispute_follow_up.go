@@ -80,16 +80,18 @@ func (m *Merchant) caseNamedBy(t *PayoutTerms) *Case {
 	return k
 }
 
-// followUpMayExceed reports whether approval can lift a rule because the request settles a case. A case
-// that the merchant opened itself does not count, or the owner could lift these limits at will.
+// followUpMayExceed reports whether approval can lift a rule because the request settles a case.
 func (r *request) followUpMayExceed(rule Rule) bool {
 	linked := r.terms.AdditionalTo != nil || r.terms.Replaces != "" // unlike the requests of earlier releases: see link
 	if rule != RuleOrderCountExceeded && (rule != RuleOrderWindowClosed || !linked) {
 		return false
 	}
-	if r.terms.Upheld != "" {
-		return true
-	}
+	return r.terms.Upheld != "" || r.followsOutsideCase()
+}
+
+// followsOutsideCase reports whether the request is the follow-up of an open case. One that the merchant
+// opened itself does not count, or the owner could lift limits at will.
+func (r *request) followsOutsideCase() bool {
 	k := r.m.followedCase(r.terms)
 	return k != nil && k.External
 }

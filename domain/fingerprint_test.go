@@ -31,6 +31,7 @@ var unfingerprinted = []string{
 	".OrderMissing",                                                                                              // likewise
 	"RequestPayout.PayoutTerms.InDoubt", "RequestPayout.PayoutTerms.Upheld", "RecordPaidElsewhere.OrderCustomer", // the ledger sets it
 	"RequestPayout.PayoutTerms.Uncounted", "RequestPayout.PayoutTerms.Unproven", "RequestPayout.Beside", // likewise
+	"RequestPayout.PayoutTerms.UpheldBy",                       // as Upheld
 	"ImportStatement.Lines.Confirmed",                          // as BankDate
 	"RequestPayout.PayoutTerms.Mode", "SubmitPayout.FirstLive", // the node knows whether the merchant is live
 	"SubmitPayout.Unasked",      // the dispatcher repeats the command under its key once it has asked

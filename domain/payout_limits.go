@@ -78,7 +78,7 @@ func (m *Merchant) asRequested(t *PayoutTerms) *PayoutTerms {
 	if disputed, _ := m.followed(t); disputed != nil {
 		usual.Money = disputed.Money
 	}
-	usual.Upheld = m.upheldFor(&usual, 1)
+	usual.Upheld, usual.UpheldBy = m.upheldFor(&usual, 1)
 	usual.InDoubt = m.inDoubtBeside(&usual)
 	return &usual
 }

@@ -3,6 +3,9 @@ package domain
 // platformApprovalKey is the policy key, and the name of the failure that it causes.
 const platformApprovalKey = "platform_approval_above"
 
+// ownCaseName is that of the ROLE_FORBIDDEN failure of a merchant who would lift a limit for its own case.
+const ownCaseName = "own_case"
+
 // fromStaff reports whether staff chose who is paid. A payout without an account goes to whoever
 // the customer is, through a claim link, so the customer must come from the platform.
 func (t *PayoutTerms) fromStaff() bool {
@@ -31,6 +34,9 @@ func (p *Payout) reservedForPlatform(approver Actor) []Failure {
 	for _, f := range p.Excess {
 		if f.Rule == RulePayeeNotOnOrder && f.Name == platformApprovalKey {
 			return []Failure{f}
+		}
+		if f.isLiftedByCase() && p.Basis != nil && p.Basis.OwnCase {
+			return []Failure{{Rule: RuleRoleForbidden, Name: ownCaseName, Earlier: p.Basis.Upheld}}
 		}
 	}
 	return nil

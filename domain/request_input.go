@@ -87,6 +87,9 @@ func (t *PayoutTerms) checkOtherPayouts() error {
 	if err := checkOptionalID("unproven", t.Unproven, MaxReferenceBytes); err != nil {
 		return err
 	}
+	if err := checkOptionalID("upheld_by", t.UpheldBy, MaxIDBytes); err != nil {
+		return err
+	}
 	if err := checkOptionalID("upheld", t.Upheld, MaxReferenceBytes); err != nil {
 		return err
 	}

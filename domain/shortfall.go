@@ -3,6 +3,7 @@ package domain
 import (
 	"cmp"
 	"slices"
+	"time"
 )
 
 // Upholding a complaint of too small an amount admits a debt that no payout has. It stays with the case
@@ -19,13 +20,15 @@ type Shortfall struct {
 }
 
 // DisputeSettled records that nothing more is owed for an underpaid case that was upheld with rest_owed.
-// Either the rest was paid, or a person decided not to pay it, or a later case took its place.
+// The rest was paid, here or elsewhere, or a person decided not to pay it, or a later case took its place.
 type DisputeSettled struct {
 	Dispute  string `json:"dispute"`
 	Payout   string `json:"payout_no"`
 	FollowUp string `json:"follow_up,omitempty"` // the payout that completed the rest
 	RestPaid *Money `json:"rest_paid,omitempty"` // by that payout and any before it
 	Why      string `json:"why,omitempty"`       // the person's reason, never shown to the customer
+	// PaidElsewhere has the numbers of the records that a person says have paid the rest outside the ledger.
+	PaidElsewhere *[]string `json:"paid_elsewhere,omitempty"`
 }
 
 // noteShortfall folds a complaint before its side becomes a party. The first amount from outside counts, or
@@ -195,6 +198,25 @@ func (m *Merchant) closeShortfall(id, why string) []Event {
 		return nil
 	}
 	return []Event{DisputeSettled{Dispute: id, Payout: no, Why: why}}
+}
+
+// closeAsPaidElsewhere is closeShortfall for a rest that the records since its complaint have paid.
+func (m *Merchant) closeAsPaidElsewhere(id, why string, now time.Time) ([]Event, error) {
+	no := PayoutOfDispute(id)
+	s := m.owedFor(no)
+	if s == nil || s.Dispute != id {
+		return nil, nil
+	}
+	purchase := m.linkedPurchase(s.Order)
+	numbers, recorded := purchase.elsewhereAfter(s.Since), Money{Currency: m.Profile.Currency}
+	for _, record := range numbers {
+		recorded.Minor += purchase.entry(record).Amount
+	}
+	if rest, _ := m.RestLeft(no, now); numbers == nil || recorded.Minor < rest.Minor {
+		return nil, &Invalid{"paid_elsewhere", "needs records that cover the rest of " + id + ", but only " + recorded.Amount() +
+			" was recorded since the complaint: record what was paid elsewhere first"}
+	}
+	return []Event{DisputeSettled{Dispute: id, Payout: no, Why: why, PaidElsewhere: &numbers}}, nil
 }
 
 // waitingToward names a payout toward a case's rest that can still be cancelled. Closing the rest would not stop it.

@@ -5,15 +5,15 @@ import (
 	"slices"
 )
 
-// An approver can let a payout exceed its order's count and age to pay what a case has upheld. The finding must not
-// be the merchant's alone, or the owner could lift these limits at will.
+// An approver can let a payout exceed its order's count and age to pay what a case has upheld. If the finding is
+// the merchant's alone, that approver is the platform, or the owner could lift these limits at will.
 
 // Upheld is what cases have upheld about a payout. A value is never changed.
 type Upheld struct {
 	Lost bool `json:",omitempty"` // somebody other than the merchant found that its money did not reach the customer
 	// Rest outlasts its payment, which may come back. It ends if a person decides not to pay it.
 	Rest *Shortfall `json:",omitempty"`
-	// OwnRest is set if only the merchant has upheld Rest, which then lifts no limit.
+	// OwnRest is set if only the merchant has upheld Rest, so that only the platform lifts a limit for it.
 	OwnRest bool `json:",omitempty"`
 }
 
@@ -47,27 +47,58 @@ func (m *Merchant) upheldOf(no string) Upheld {
 	return Upheld{}
 }
 
-// upheldFor is PayoutTerms.Upheld, if the request were for so many minor units.
-func (m *Merchant) upheldFor(t *PayoutTerms, minor int64) string {
+// upheldFor returns PayoutTerms.Upheld and UpheldBy, if the request were for so many minor units.
+func (m *Merchant) upheldFor(t *PayoutTerms, minor int64) (disputed, by string) {
 	if t.Earlier == "" && t.AdditionalTo == nil && t.Replaces == "" {
-		return ""
+		return "", ""
 	}
-	return m.upheldCovering(&Payout{Money: Money{Minor: minor}, Order: t.orderNo(), Began: m.Rev + 1, AdditionalTo: t.declared()}, m.candidateFor(t).others)
+	pays, promise := &Payout{Money: Money{Minor: minor}, Order: t.orderNo(), Began: m.Rev + 1, AdditionalTo: t.declared()}, m.candidateFor(t).others
+	if no := m.upheldCovering(pays, promise, false); no != "" {
+		return no, ""
+	}
+	if no := m.upheldCovering(pays, promise, true); no != "" {
+		return no, SideMerchant
+	}
+	return "", ""
 }
 
-// upheldCovering returns the disputed payout for which the amount of a payout is owed, or "". promise may lack that payout.
-func (m *Merchant) upheldCovering(pays *Payout, promise Promise) string {
+// needsCase reports whether only a case lets an approver lift a failure.
+func (r *request) needsCase(f Failure) bool {
+	return f.isLiftedByCase() && !slices.Contains(r.policy.ApprovalRules, f.Rule)
+}
+
+func (f Failure) isLiftedByCase() bool {
+	return f.Rule == RuleOrderCountExceeded || f.Rule == RuleOrderWindowClosed
+}
+
+// dropUnusedOwnCase keeps a request from waiting for the platform unless it fails a limit that the merchant may not lift.
+func (r *request) dropUnusedOwnCase(t *PayoutTerms) {
+	if t.UpheldBy == "" {
+		return
+	}
+	if r.followsOutsideCase() || !slices.ContainsFunc(r.failures, r.needsCase) {
+		t.Upheld, t.UpheldBy = "", ""
+	}
+}
+
+// upheldCovering returns the disputed payout for which the amount of a payout is owed, or "". promise may lack that
+// payout. ownToo also counts what only the merchant has found.
+func (m *Merchant) upheldCovering(pays *Payout, promise Promise, ownToo bool) string {
 	minor, named, lost := pays.Money.Minor, slices.Clone(Each(pays.AdditionalTo)), ""
 	for _, p := range promise.payouts {
-		if m.upheldOf(p.No).Lost && minor <= p.Money.Minor {
+		isLost := m.upheldOf(p.No).Lost
+		if ownToo && p.IsMisdirected() {
+			isLost = true
+		}
+		if isLost && minor <= p.Money.Minor {
 			lost = cmp.Or(lost, p.No)
 		}
 		named = append(named, m.restsOf(p)...)
 	}
 	repeats := promise.has(func(p *Payout) bool { return p.No != pays.No })
 	for _, no := range named {
-		s := m.upheldOf(no).Rest
-		if s == nil || m.upheldOf(no).OwnRest || s.Order != pays.Order || promise.includes(no) {
+		s, counts := m.upheldOf(no).Rest, ownToo || !m.upheldOf(no).OwnRest
+		if s == nil || !counts || s.Order != pays.Order || promise.includes(no) {
 			continue
 		}
 		if pays.Began < s.Since { // it was for an earlier case, and would not count toward this one
@@ -106,12 +137,8 @@ func checkStillUpheld(r *request) {
 	if p == nil || p.Basis.Upheld == "" {
 		return
 	}
-	needsCase := func(f Failure) bool {
-		isLifted := f.Rule == RuleOrderCountExceeded || f.Rule == RuleOrderWindowClosed
-		return isLifted && !slices.Contains(r.policy.ApprovalRules, f.Rule)
-	}
-	exceeds := slices.ContainsFunc(p.Excess, needsCase) || slices.ContainsFunc(Each(p.clearance().Granted), needsCase)
-	if exceeds && r.m.upheldCovering(p, r.candidate.whole()) == "" {
+	exceeds := slices.ContainsFunc(p.Excess, r.needsCase) || slices.ContainsFunc(Each(p.clearance().Granted), r.needsCase)
+	if exceeds && r.m.upheldCovering(p, r.candidate.whole(), p.Basis.OwnCase) == "" {
 		r.fail(forbidden("not_owed", p.Basis.Upheld))
 	}
 }

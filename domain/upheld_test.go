@@ -57,7 +57,7 @@ func TestRestMayExceedTheCountWithAnApproval(t *testing.T) {
 		"once it is closed":         {15, closes, 0},
 		"no amount, beside a part":  {0, part("approval"), 0},
 		"raised by the platform":    {15, claimsAgain(byPlatform, DisputeUpheld), 40},
-		"raised by the owner alone": {15, claimsAgain(byOwner, DisputeUpheld), 0},
+		"raised by the owner alone": {15, claimsAgain(byOwner, DisputeUpheld), 40},
 		"after a dismissed claim":   {15, claimsAgain(byPlatform, DisputeDismissed), 15},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -76,18 +76,6 @@ func TestRestMayExceedTheCountWithAnApproval(t *testing.T) {
 	}
 }
 
-func TestOnlyAFindingFromOutsideLiftsTheCount(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct {
-		opener, judge Actor
-		want          string
-	}{{byOwner, byOwner, refusesByCount}, {byOwner, byPlatform, asksForCount}} {
-		w, no := fullOrder(t, DisputeUnderpaid, 0, c.opener, c.judge)
-		expect(t, "unrelated", w.answerTo(forReason(ReasonOther), ofAmount(15)), refusesByCount)
-		expect(t, "the rest", w.answerTo(naming(no), ofAmount(15)), c.want)
-	}
-}
-
 func TestRestLiftsNoLimitOfAnotherOrder(t *testing.T) {
 	t.Parallel()
 	w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
@@ -95,7 +83,8 @@ func TestRestLiftsNoLimitOfAnotherOrder(t *testing.T) {
 	for order, want := range map[string]string{"O1": no, "O2": ""} {
 		terms := w.terms("15.00")
 		terms.OrderNo, terms.Order.ID, terms.AdditionalTo = order, order, &[]string{no}
-		expect(t, "the case behind a request on "+order, w.m.upheldFor(&terms, terms.Money.Minor), want)
+		got, _ := w.m.upheldFor(&terms, terms.Money.Minor)
+		expect(t, "the case behind a request on "+order, got, want)
 	}
 }
 
@@ -106,7 +95,8 @@ func TestRestLiftsNoLimitForTheDisputedPayoutItself(t *testing.T) {
 	w.recallAll()
 	terms := w.terms("10.00")
 	terms.Replaces = no
-	expect(t, "the case behind its replacement", w.m.upheldFor(&terms, terms.Money.Minor), "")
+	got, _ := w.m.upheldFor(&terms, terms.Money.Minor)
+	expect(t, "the case behind its replacement", got, "")
 }
 
 func TestRestOfAnOldOrder(t *testing.T) {
@@ -240,7 +230,7 @@ func TestRestAfterMoneyPaidElsewhereNeedsAnApproval(t *testing.T) {
 
 func TestLostPayoutIsPaidAgainOnAFullOrder(t *testing.T) {
 	t.Parallel()
-	for by, lifts := range map[Actor]bool{byPlatform: true, byOwner: false} {
+	for by, needsPlatform := range map[Actor]bool{byPlatform: false, byOwner: true} {
 		w, no := fullOrder(t, DisputeNotReceived, 0, by, by)
 		w.do(OpenDispute{Payout: no, Kind: DisputeNotReceived}, byOwner) // which neither adds to a finding nor ends it
 		w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 2), Outcome: DisputeUpheld}, byOwner)
@@ -249,7 +239,8 @@ func TestLostPayoutIsPaidAgainOnAFullOrder(t *testing.T) {
 		again, _ := w.ask(replacing(no))
 		w.recallAll()
 		p := w.m.findPayout(again)
-		expect(t, "awaits an approval", p != nil && p.State == AwaitingApproval, lifts)
+		expect(t, "awaits an approval", p.State, AwaitingApproval)
+		expect(t, "needs the platform", p.NeedsPlatform(), needsPlatform)
 	}
 }
 

@@ -202,6 +202,9 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 	if len(v.PayoutTerms.Upheld) > 0 {
 		b = appendString(append(b, `,"upheld":`...), v.PayoutTerms.Upheld)
 	}
+	if len(v.PayoutTerms.UpheldBy) > 0 {
+		b = appendString(append(b, `,"upheld_by":`...), v.PayoutTerms.UpheldBy)
+	}
 	if len(v.PayoutTerms.NewAccount) > 0 {
 		b = appendString(append(b, `,"new_account":`...), string(v.PayoutTerms.NewAccount))
 	}
@@ -364,6 +367,9 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 		return false
 	}
 	if r.lit(`,"upheld":`) && !readText(r, &v.PayoutTerms.Upheld) {
+		return false
+	}
+	if r.lit(`,"upheld_by":`) && !readText(r, &v.PayoutTerms.UpheldBy) {
 		return false
 	}
 	if r.lit(`,"new_account":`) && !readText(r, &v.PayoutTerms.NewAccount) {
@@ -541,6 +547,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	}
 	if len(v.PayoutTerms.Upheld) > 0 {
 		b = appendString(append(b, `,"upheld":`...), v.PayoutTerms.Upheld)
+	}
+	if len(v.PayoutTerms.UpheldBy) > 0 {
+		b = appendString(append(b, `,"upheld_by":`...), v.PayoutTerms.UpheldBy)
 	}
 	if len(v.PayoutTerms.NewAccount) > 0 {
 		b = appendString(append(b, `,"new_account":`...), string(v.PayoutTerms.NewAccount))
@@ -721,6 +730,9 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if r.lit(`,"upheld":`) && !readText(r, &v.PayoutTerms.Upheld) {
+		return false
+	}
+	if r.lit(`,"upheld_by":`) && !readText(r, &v.PayoutTerms.UpheldBy) {
 		return false
 	}
 	if r.lit(`,"new_account":`) && !readText(r, &v.PayoutTerms.NewAccount) {
@@ -1720,6 +1732,7 @@ var (
 		Because       Because
 		Unproven      string
 		Upheld        string
+		UpheldBy      string
 		NewAccount    AccountChoice
 		AdditionalTo  *[]string
 		InDoubt       *[]string

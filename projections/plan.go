@@ -57,12 +57,6 @@ func (w *Where) Only(keys []int64) {
 	w.keys = new(string(list))
 }
 
-// Varying adds the one term whose arguments may change from page to page of a List, such as the
-// current time: a cursor does not depend on it.
-func (w *Where) Varying(term string, args ...any) {
-	w.varying = &Where{terms: []string{term}, Args: args}
-}
-
 // merchantsOf is a query for the merchants of a table, which skips from each to the next.
 func merchantsOf(s *Schema) string {
 	first := "SELECT min(merchant) FROM " + s.Name
@@ -75,9 +69,6 @@ func (l *List[R]) plan(r *Reader, w Where, limit int) (query string, args []any,
 	var shortcuts []shortcut
 	if w.indexed != nil {
 		shortcuts = slices.Concat(w.shortcuts, l.Table.facetShortcuts(&w, r.d))
-	}
-	if w.varying != nil {
-		w.bound(w.varying.terms[0], w.varying.Args...)
 	}
 	if w.keys != nil {
 		w.bound(fmt.Sprintf(r.d.listed, l.Table.Key[0]), *w.keys)

@@ -179,7 +179,6 @@ type Where struct {
 	ranges        []interval // of Between
 	everyMerchant bool
 	keys          *string // of Only
-	varying       *Where  // of Varying
 }
 
 // And adds a term with its arguments.

@@ -20,10 +20,10 @@ type Changed struct {
 // Outstanding is what a merchant's customers are still waiting for.
 type Outstanding struct {
 	OpenPayouts OutstandingTotal `json:"open_payouts"`
-	Unpaid      OutstandingTotal `json:"unpaid" doc:"Payouts that have ended with their customer unpaid"`
-	OpenCases   OutstandingTotal `json:"open_cases" doc:"Disputes that are open or unsettled, with the amounts of their payouts or of the rest that is owed"`
+	Unpaid      OutstandingTotal `json:"unpaid" doc:"What customers are owed for payouts that have ended, and for upheld disputes, apart from simulated"`
+	OpenCases   OutstandingTotal `json:"open_cases" doc:"Disputes that are open, with the amounts of their payouts"`
 
-	Simulated OutstandingTotal `json:"simulated,omitzero" required:"false" doc:"For a merchant without a rail on a live ledger, the payouts that only the sandbox has paid. Omitted if there are none"`
+	Simulated OutstandingTotal `json:"simulated,omitzero" required:"false" doc:"What customers may be owed for payouts that were only simulated on a live ledger. Omitted if there are none"`
 }
 
 // OutstandingTotal counts one kind of outstanding work.

@@ -54,7 +54,7 @@ type ExportRequest struct {
 	RequestedBy   string `json:"requested_by,omitempty" maxLength:"140" doc:"Filter payouts by requester, as role/account"`
 	Booked        bool   `json:"booked,omitempty" doc:"Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days. Adds the columns booked_paid, booked_returned, booked_recovered and booked_net, which add up to the period's figures"`
 
-	Unpaid bool `json:"unpaid,omitempty" doc:"Export only payouts whose customer is still unpaid. Not with after or since"`
+	Unpaid bool `json:"unpaid,omitempty" doc:"Export only payouts whose customer is still unpaid or is owed a rest, and add the columns still_owed and rest_dispute. Not with after or since"`
 }
 
 // ExportBefore is what the manifest of an earlier export says.

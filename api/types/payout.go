@@ -176,6 +176,7 @@ type Payout struct {
 	Recovered     *Money         `json:"recovered,omitempty" doc:"Amount that was paid back, less corrections"`
 	ReplacedBy    string         `json:"replaced_by,omitempty" doc:"Number of the payout that replaces this one"`
 	UnpaidSince   *time.Time     `json:"unpaid_since,omitempty" doc:"Present while the customer is still unpaid: the payout failed, was returned, expired, was rejected automatically, did not reach the customer or has been at its provider for over a day, and nobody has replaced or closed it"`
+	Owed          *Owed          `json:"owed,omitempty" doc:"Present while the payout is on the list of what customers are owed, which the filter unpaid selects"`
 	Closed        *UnpaidClosing `json:"closed,omitempty" doc:"Present if a person decided that the customer will not be paid, and nothing has overtaken that"`
 	Chain         *[]ChainPayout `json:"chain,omitempty" doc:"The original payout and its replacements, oldest first and including this one. Omitted if there is no replacement. Returned only by get-payout" maxItems:"50"`
 	Replaceable   string         `json:"replaceable,omitempty" enum:"yes,at_risk" doc:"Present if the payout has ended without payment or is unpaid, and no payout of its chain is paid or waiting. Absent for a rejected or cancelled one that was requested anew. at_risk: an approver must accept that the customer may be paid twice. Returned only by get-payout"`

@@ -7,7 +7,7 @@ type Tasks struct {
 	Tasks    []Task `json:"tasks" doc:"Tasks, starting with those that the caller can act on" maxItems:"1000"`
 	Yours    int    `json:"yours" doc:"Number of tasks that the caller can act on"`
 	Total    int    `json:"total" doc:"Total number of tasks, including any that are not listed"`
-	Unpaid   int    `json:"unpaid" required:"false" doc:"Number of payouts among the tasks whose customer is still unpaid, including any that are not listed"`
+	Unpaid   int    `json:"unpaid" required:"false" doc:"Number of tasks whose customer is still unpaid, including any that are not listed"`
 	Reviews  int    `json:"reviews" required:"false" doc:"Number of reviews among the tasks, including any that are not listed"`
 	Revision int64  `json:"revision" doc:"Revision of the merchant's stream"`
 }
@@ -59,7 +59,7 @@ type Task struct {
 	CustomerLabel string `json:"customer_label,omitempty" doc:"For an approval or a review, the payout's customer_label"`
 
 	Status      string     `json:"status,omitempty" doc:"Current status of the payout"`
-	Unpaid      bool       `json:"unpaid,omitempty" doc:"Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed"`
+	Unpaid      bool       `json:"unpaid,omitempty" doc:"Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed. For the kind dispute, a rest is owed: pay a follow-up, or close it by its id"`
 	StoppedBy   string     `json:"stopped_by,omitempty" doc:"For an expired payout, the rule that kept it from going on, if one did"`
 	Simulated   bool       `json:"simulated,omitempty" doc:"For an unpaid payout, whether it was only simulated. Pay it again only if a real customer was meant"`
 	Replaceable string     `json:"replaceable,omitempty" enum:"yes,at_risk" doc:"Same as a payout's replaceable"`

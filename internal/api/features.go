@@ -31,6 +31,7 @@ import (
 	"github.com/amends-ledger/amends/internal/feed/published"
 	"github.com/amends-ledger/amends/internal/orders/purchase"
 	"github.com/amends-ledger/amends/internal/payout"
+	"github.com/amends-ledger/amends/internal/payout/outstanding"
 	"github.com/amends-ledger/amends/internal/payout/todo"
 	"github.com/amends-ledger/amends/internal/privacy"
 	reports "github.com/amends-ledger/amends/internal/report"
@@ -65,6 +66,7 @@ func (s *Server) assemble() {
 	reader.ViewMerchant, reader.ViewPayouts = o.Ledger.View, o.Ledger.ViewPayouts
 	reader.Finder = purchase.Finder{Orders: store, Ledger: o.Ledger}
 	reader.Now = o.Clock.Now
+	reader.Owed = outstanding.Source{Ledger: o.Ledger, Views: o.Views, Now: o.Clock.Now}
 	reader.Modes = published.New(o.Store, o.Views)
 	reader.Remote, _ = index.Store.(query.SubscribedStore)
 	router := route.New(route.Options{
@@ -106,7 +108,7 @@ func (s *Server) assemble() {
 		StoredItem: reader.Reports.StoredItem, OtherShops: s.logins.OtherShops, Router: o.PayoutRouter,
 	}
 	paying := payouts.Register(router, payouts.Deps{
-		ToDo:     &todo.Lister{Preparer: preparer, Reader: reader.Reader, Reports: reader.Reports, Log: commands.Log},
+		ToDo:     &todo.Lister{Preparer: preparer, Reader: reader.Reader, Reports: reader.Reports, Owed: reader.Owed, Log: commands.Log},
 		Commands: commands, Reader: reader, Orders: store, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
 		Administrator: s.logins.Administrator, Preparer: preparer,
 	})

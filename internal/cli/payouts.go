@@ -50,7 +50,7 @@ func (f *recordFilter) flags(cmd *cobra.Command) {
 	flags.StringSliceVar(&f.reasons, "reason", nil, "filter by payout `reason`")
 	flags.StringSliceVar(&f.codes, "failure", nil, "filter by failure `code` (first failed rule or rail code), such as QUOTA_EXCEEDED")
 	flags.StringSliceVar(&f.entries, "entry", nil, "filter by entry `point`, such as order_detail or batch")
-	flags.BoolVar(&f.unpaid, "unpaid", false, "only payouts whose customer is still unpaid")
+	flags.BoolVar(&f.unpaid, "unpaid", false, "only payouts whose customer is still unpaid, or is owed a rest")
 	flags.StringVar(&f.least, "min-amount", "", "minimum `amount`, such as 5.00")
 	flags.StringVar(&f.most, "max-amount", "", "maximum `amount`")
 	flags.StringVar(&f.currency, "currency", "", "filter by `currency`; required with amount filters if there are several")

@@ -30,7 +30,7 @@ var actionRows = []actionRow{
 	{page: "agent", actions: "grant quota enable disable delete_quota phone remove invite limits"},
 	{page: "batch", actions: "confirm resend"},
 	{page: "batch", actions: "cancel", independent: eachSelected},
-	{page: "case", actions: "reply attach receipt close_rest"},
+	{page: "case", actions: "reply attach receipt close_rest rest_elsewhere"},
 	{page: "case", actions: "uphold dismiss", independent: "resolves the case, and approves the waiting resend that it showed; without the approval, that keeps waiting"},
 	{page: "case", actions: "stranger", independent: "adds the complaint wrong_payee to the open case, and then does what uphold does"},
 	{page: "connect", actions: "save remove"},

@@ -2,9 +2,7 @@ package console
 
 import (
 	"cmp"
-	"errors"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -18,7 +16,7 @@ import (
 var casePage = page{
 	name: "case", path: casesPath + "/{case}", needs: []string{"get-dispute", "replay-payout", "list-attachments"},
 	does:    map[string]string{"disputes show": casesPath + "/{1}"},
-	actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest"},
+	actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest", "rest_elsewhere"},
 	get:     showCase,
 	post:    func(v *visit) (any, error) { return v.orShow(showCase)(v.actOnCase()) },
 }
@@ -69,7 +67,8 @@ type caseView struct {
 	Resend    *earlierPayout // Unlinked, if that takes the place of the disputed payout
 	Waiting   *waitingResend
 	Goods     string
-	Missing   *types.Money // of a rest that is owed, after what was paid toward it
+	Missing   *types.Money // of a rest that is owed, apart from what a payout stands for
+	Elsewhere *restElsewhere
 	Question  caseQuestion
 	Requested *moment
 	NoteBy    string
@@ -125,11 +124,19 @@ func showCase(v *visit) (any, error) {
 	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
 		return nil, err
 	}
-	view.CloseRest = d.RestOwed && v.can("close-unpaid-payouts")
+	if owed := view.Payout.Owed; owed != nil && owed.Dispute == view.number() {
+		view.Missing = owed.Rest
+	}
+	view.CloseRest = d.RestOwed && v.mayCloseRest()
+	if view.CloseRest {
+		if view.Elsewhere, err = v.restElsewhere(&d.Dispute); err != nil {
+			return nil, err
+		}
+	}
 	settled := slices.ContainsFunc(d.History, func(e types.DisputeEntry) bool { return e.Type == "settled" })
 	mayBeOwed := open || d.RestOwed || leavesUnderpaid(d.Kind, d.Outcome, d.FollowUp)
 	if mayBeOwed && d.OrderNo != "" {
-		err = errors.Join(view.addFollowUps(v), view.addMissing(v))
+		err = view.addFollowUps(v)
 		view.PayLater = view.followUpAddress(v)
 	}
 	if open && err == nil {
@@ -148,53 +155,19 @@ func leavesUnderpaid(kind, outcome, followUp string) bool {
 	return kind == domain.DisputeUnderpaid && outcome == domain.DisputeUpheld && followUp == ""
 }
 
-// closeRest records, once it is confirmed, that the rest of an underpaid case will not be paid.
-func (v *visit) closeRest(d *types.Dispute) error {
-	why := v.text("close_why")
-	if why == "" {
-		return v.wrongField("close_why", "unpaid.why.missing")
-	}
-	c := confirmation{Action: "close_rest", NoAmount: true, Danger: true, Facts: []keyValue{{v.say("unpaid.why"), why}}}
-	if err := v.confirmPayout(d.PayoutNo, c); err != nil {
-		return err
-	}
-	_, err := v.merchant.CloseUnpaid(v.Context(), []string{d.Dispute}, why, v.key("close"))
-	return err
-}
-
 // followUpAddress is the Pay form with the disputed payout's reason and what is missing, unless a payout for that is under way.
 func (c *caseView) followUpAddress(v *visit) string {
-	if !v.open(&payPage) {
-		return ""
-	}
-	form := url.Values{"order": {c.OrderNo}, "case": {c.number()}, "reason": {c.Payout.Reason}}
-	isOpen := func(row recordRow) bool { return slices.Contains(openStates(), row.Status) }
+	var amount *types.Money
 	switch {
-	case c.Missing != nil && !slices.ContainsFunc(c.Later, isOpen):
-		form.Set("amount", c.Missing.Amount)
+	case c.RestOwed:
+		amount = c.Missing
 	case c.Unlinked != "":
 	case c.Claimed != nil:
-		form.Set("amount", c.Claimed.Amount)
+		amount = c.Claimed
 	case isAboutArrival(&c.Dispute):
-		form.Set("amount", c.Money.Amount)
+		amount = &c.Money
 	}
-	return Root + payPage.path + "?" + form.Encode()
-}
-
-func (c *caseView) addMissing(v *visit) error {
-	if !c.RestOwed || !v.can("get-payout-limits") {
-		return nil
-	}
-	limits, err := v.merchant.PayoutLimits(v.Context(), c.OrderNo, "")
-	for _, earlier := range limits.EarlierPayouts {
-		if earlier.PayoutNo == c.PayoutNo {
-			c.Missing = earlier.Missing
-		}
-	}
-	if client.IsFinal(err) { // the order can no longer be paid, and the case stays readable
-		return nil
-	}
-	return err
+	return v.followUpForm(c.OrderNo, c.number(), c.Payout.Reason, amount)
 }
 
 func (c *caseView) addFollowUps(v *visit) error {
@@ -285,6 +258,8 @@ func (v *visit) actOnCase() (any, error) {
 		_, err = speaker.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
 	case "close_rest":
 		err = v.closeRest(&d.Dispute)
+	case "rest_elsewhere":
+		err = v.closeRestElsewhere(&d.Dispute)
 	case answerUphold, answerDismiss, answerStranger:
 		return v.answerCase(&d.Dispute)
 	default:

@@ -63,7 +63,7 @@ var (
 		"/cases/{case} uphold", "/cases/{case} dismiss", "/cases/{case} stranger", "/platform/merchants/{id} change_owner", "/findings finding", "/privacy erase", "/finance break", "/finance accept", "/finance assign", "/upload/orders allow",
 		"/team remove", "/team stop_agent", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
-		"/team/{agent} limits", "/platform/health void_tests", "/cases/{case} close_rest",
+		"/team/{agent} limits", "/platform/health void_tests", "/cases/{case} close_rest", "/cases/{case} rest_elsewhere",
 		"/platform/policies/{policy} limits", "/platform/policies/{policy} reasons", "/platform/policies/{policy} payee", "/platform/policies/{policy} eligibility",
 		"/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate", "/platform/merchants/{id} owner", "/platform/merchants/{id} own",
 		"/webhooks/{webhook} rotate", "/webhooks/{webhook} remove", "/webhooks/{webhook} replay",

@@ -44,6 +44,7 @@ type recordRow struct {
 	By    string
 	Href  string
 	Rule  string // that refused it
+	Debt  string // what its customer is owed, in words
 	Shop  string // its merchant, in a list of several
 }
 
@@ -54,6 +55,9 @@ func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
 		row := &rows[len(rows)-1]
 		if p.Status == string(domain.Refused) {
 			row.Rule = v.ruleName(p.DecidingRule)
+		}
+		if p.Owed != nil {
+			row.Debt = v.debtInWords(&p)
 		}
 		if v.coversCurrency() {
 			name, there := profiles.visit(v, p.Merchant)

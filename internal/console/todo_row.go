@@ -27,6 +27,7 @@ type taskRow struct {
 
 	Next     string // the label of a button that opens Href
 	Again    string // address of the Pay form that replaces the payout
+	FollowUp string // address of the Pay form for a rest
 	MayClose bool   // as not to be paid
 	Close    bool   // the row has the form that ends a finding
 	Dismiss  bool   // the row has the button that ends a refund's reminder
@@ -53,7 +54,7 @@ type taskRow struct {
 
 // pin makes the row's links name its merchant, which may not be the page's. A payout's number names it already.
 func (r *taskRow) pin(merchant string) {
-	for _, address := range []*string{&r.Href, &r.Again, &r.Less} {
+	for _, address := range []*string{&r.Href, &r.Again, &r.FollowUp, &r.Less} {
 		if *address != "" {
 			*address = withMerchant(*address, merchant)
 		}
@@ -115,8 +116,26 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	if t.Unpaid {
 		row.Tone, row.MayClose = "bad", v.mayClose(t.By)
 	}
+	if todo.IsRest(&t) {
+		row.describeRest(v)
+	}
 	return row
 }
+
+// describeRest leads to the case, unless the person cannot open it.
+func (r *taskRow) describeRest(v *visit) {
+	r.What, r.Next, r.MayClose = v.say("todo.dispute.rest"), v.say("todo.next.dispute"), v.mayCloseRest()
+	r.FollowUp = v.followUpForm(r.OrderNo, r.ID, r.Reason, r.Money)
+	switch {
+	case !v.can("get-dispute"):
+		r.Href, r.Next = payoutAddress(r.PayoutNo), ""
+	case r.MayClose && r.Elsewhere != nil:
+		r.Href, r.Next = r.Href+"#rest-elsewhere", v.say("confirm.rest_elsewhere")
+	}
+}
+
+// Debt is the number by which the row is closed.
+func (r taskRow) Debt() string { return cmp.Or(r.ID, r.PayoutNo) }
 
 // describe adds what depends on the kind of task.
 func (r *taskRow) describe(v *visit) {
@@ -192,9 +211,6 @@ func (r *taskRow) describe(v *visit) {
 		}
 		if r.Complaint != "" {
 			r.Why = v.say("todo.dispute.complaint", "text", r.Complaint)
-		}
-		if r.Detail == domain.DisputeUnderpaid {
-			r.What = v.say("todo.dispute.rest")
 		}
 		if r.Detail == "unsettled" {
 			r.What = v.say("todo.dispute.unsettled")

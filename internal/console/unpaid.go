@@ -18,7 +18,7 @@ func (v *visit) mayClose(requester string) bool {
 	return v.can("close-unpaid-payouts") && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(requester))
 }
 
-// closeUnpaid records, once it is confirmed, that the customers of the payouts will not be paid.
+// closeUnpaid records, once it is confirmed, that the customers of the payouts, or the rests of the cases, will not be paid.
 func (v *visit) closeUnpaid(numbers []string) error {
 	why := v.text("close_why")
 	if len(numbers) == 0 {
@@ -30,17 +30,25 @@ func (v *visit) closeUnpaid(numbers []string) error {
 	c := confirmation{Action: "close_unpaid", Danger: true, Facts: []keyValue{{v.say("unpaid.why"), why}}}
 	var amounts []types.Money
 	for some := range slices.Chunk(numbers, payoutsPerFilter) {
-		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
+		var payouts []string
+		for _, no := range some {
+			payouts = append(payouts, cmp.Or(domain.PayoutOfDispute(no), no))
+		}
+		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: payouts}, client.Page{Limit: payoutsPerFilter})
 		if err != nil {
 			return err
 		}
 		for _, p := range page.Payouts {
+			if p.Owed != nil && slices.Contains(some, p.Owed.Dispute) {
+				amounts = c.addDebt(amounts, p.Owed.Dispute, p.OrderNo, p.Owed.Rest)
+			}
+			if !slices.Contains(some, p.PayoutNo) {
+				continue
+			}
 			if p.Promise != nil && domain.PayoutState(p.Status).GaveBack() { // a declined one may have been mistyped
 				p.Money = *cmp.Or(p.Promise.Due, &p.Promise.Promised)
 			}
-			amounts = append(amounts, p.Money)
-			money, _ := showMoney(p.Money) // the API wrote it
-			c.Facts = append(c.Facts, keyValue{p.PayoutNo, strings.TrimSpace(p.OrderNo + " " + money)})
+			amounts = c.addDebt(amounts, p.PayoutNo, p.OrderNo, &p.Money)
 			if slices.Contains(openStates(), p.Status) {
 				c.Warning = v.say("unpaid.close.pending")
 			}
@@ -57,6 +65,17 @@ func (v *visit) closeUnpaid(numbers []string) error {
 	return err
 }
 
+// addDebt shows a debt that is to be closed, and appends its amount unless that is nil.
+func (c *confirmation) addDebt(amounts []types.Money, no, orderNo string, amount *types.Money) []types.Money {
+	if amount == nil {
+		c.Facts = append(c.Facts, keyValue{no, cmp.Or(orderNo, "–")})
+		return amounts
+	}
+	money, _ := showMoney(amount) // the API wrote it
+	c.Facts = append(c.Facts, keyValue{no, strings.TrimSpace(orderNo + " " + money)})
+	return append(amounts, *amount)
+}
+
 // unpaidView is what a payout's page says about whether its customer has been paid.
 type unpaidView struct {
 	IsListed bool   // as unpaid, in To do
@@ -65,24 +84,39 @@ type unpaidView struct {
 	// Reopen is the merchant's page, if its service is closed and the platform must see to the payment.
 	Reopen string
 
+	Rest *restView // nil unless a case about it has left one
+
 	ClosedBy string
 	ClosedAt *moment
 
 	PaidTwice []types.Task // the open breaks that name it and another payout
 }
 
-// isExpiredInDispute reports whether a resend has expired while a case asks if the first payout arrived. To do
-// then shows only that case.
-func isExpiredInDispute(p *types.Payout) bool {
-	isDisputed := func(other types.PromisePayout) bool { return other.Result == string(domain.ResultDisputed) }
-	return p.Status == string(domain.Expired) && p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, isDisputed)
+// restView is a rest on its payout's page, with the addresses that pay and close it.
+type restView struct {
+	Amount     *types.Money
+	Pay, Close string
+}
+
+// debtInWords names the amount that is owed for a listed payout, if that is known and not the payout's own.
+func (v *visit) debtInWords(p *types.Payout) string {
+	words := v.say("todo.unpaid")
+	if p.UnpaidSince == nil {
+		words = v.say("todo.dispute.rest")
+	}
+	isOwnAmount := p.Owed.Dispute == "" && p.Owed.Money == p.Money
+	if isOwnAmount || isZero(p.Owed.Money) {
+		return words
+	}
+	money, _ := showMoney(p.Owed.Money) // the API wrote it
+	return words + " · " + money
 }
 
 func (v *visit) unpaidView(p *types.Payout) unpaidView {
 	refused := p.ProviderError != nil && p.ProviderError.Retrying
 	retried := (refused || p.Status == string(domain.Unknown)) && p.Closed == nil // closing it stops the retries
 	closable := p.UnpaidSince != nil || retried
-	view := unpaidView{IsListed: p.UnpaidSince != nil && !isExpiredInDispute(p), MayClose: closable && v.mayClose(p.RequestedBy)}
+	view := unpaidView{IsListed: p.Owed != nil, MayClose: closable && v.mayClose(p.RequestedBy)}
 	fits := p.Replaceable != "" && p.AllowanceLeft == nil
 	offered := fits || p.Status == string(domain.Refused)
 	if offered && p.OrderNo != "" && v.can("request-payout") {
@@ -90,6 +124,12 @@ func (v *visit) unpaidView(p *types.Payout) unpaidView {
 	}
 	if p.UnpaidSince != nil && v.about.Service.State == "closed" && v.can("change-owner") && !v.runsOwnShops() {
 		view.Reopen = shopsPath + escape(v.about.ID)
+	}
+	if p.Owed != nil && p.Owed.Dispute != "" {
+		view.Rest = &restView{Amount: p.Owed.Rest, Pay: v.followUpForm(p.OrderNo, p.Owed.Dispute, p.Reason, p.Owed.Rest)}
+		if v.mayCloseRest() && v.open(&casePage) {
+			view.Rest.Close = caseAddress(p.Owed.Dispute) + "#close-rest"
+		}
 	}
 	if p.Closed != nil {
 		view.ClosedBy, view.ClosedAt = v.who(p.Closed.By), v.at(&p.Closed.At)

@@ -49,6 +49,9 @@ func (m *Node) goLive(ctx context.Context) {
 	if err := m.Live.Record(ctx, m.Ledger); err != nil {
 		slog.Warn("going live is postponed until a provider is first used", "error", err)
 	}
+	if err := m.Live.VoidSimulated(ctx, m.Ledger); err != nil {
+		slog.Warn("going live: customers of simulated payouts are not listed until the next start", "error", err)
+	}
 	m.Live.ReportMissing()
 }
 

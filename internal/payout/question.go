@@ -96,12 +96,6 @@ func CountsEarlier(rule domain.Rule) bool {
 	}, rule)
 }
 
-// MissingOf returns what is still missing of the rest that is owed for a payout; 0 if that is not known.
-func (p *Preparer) MissingOf(ctx context.Context, merchant, payoutNo string) (missing domain.Money, err error) {
-	err = p.try(ctx, merchant, domain.Actor{Role: domain.RoleOwner}, domain.PayoutTerms{}, func(t trial) { missing, _ = t.m.RestOwed(payoutNo) })
-	return missing, err
-}
-
 // ElsewhereBeforeComplaint is [domain.Merchant.ElsewhereBeforeComplaint].
 func (p *Preparer) ElsewhereBeforeComplaint(ctx context.Context, merchant, payoutNo string) (numbers []string, err error) {
 	err = p.try(ctx, merchant, domain.Actor{Role: domain.RoleOwner}, domain.PayoutTerms{}, func(t trial) { numbers = t.m.ElsewhereBeforeComplaint(payoutNo) })

@@ -108,9 +108,6 @@ func TestOnlyAPersonIsAskedAboutARest(t *testing.T) {
 	no := s.paid(asking("o1", 8_00, "quality"))
 	s.give(owner, domain.OpenDispute{Payout: no, Kind: "underpaid", Claimed: new(cny(10_00))})
 	s.give(owner, domain.ResolveDispute{Payout: no, Dispute: no + "-D1", Outcome: domain.DisputeUpheld})
-	missing, err := s.MissingOf(s.ctx, "m1", no)
-	s.check(err)
-	expect(t, "missing", missing, cny(10_00))
 	q := s.question("o1")
 	expect(t, "a person", s.earlier(q), "A: rest(A) unrelated")
 	q.Actor = bot

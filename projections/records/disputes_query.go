@@ -53,6 +53,21 @@ func FindDisputes(ctx context.Context, db *projections.DB, f DisputeFilter, o pr
 	return page, err
 }
 
+// OwingRest returns the upheld cases whose rest is not settled: of one merchant or of all (""), and about some
+// payouts or about any (nil).
+func OwingRest(ctx context.Context, db *projections.DB, merchant string, payouts []string) (all []Dispute, err error) {
+	var w projections.Where
+	w.Is("state", DisputeUnsettled)
+	w.Is("merchant", merchant)
+	w.In("payout_no", payouts)
+	w.And("rest_owed = 1")
+	_, err = dueDisputes.Each(ctx, db, w, func(d Dispute) error {
+		all = append(all, d)
+		return nil
+	})
+	return all, err
+}
+
 // Case is a dispute with its history, the first entry first.
 type Case struct {
 	Dispute

@@ -82,6 +82,10 @@ type Filter struct {
 	// Unpaid keeps the payouts whose customer is still unpaid at Now, as domain.IsUnpaid says.
 	Unpaid bool      `json:"unpaid,omitempty"`
 	Now    time.Time `json:"-"`
+	// NotOwed and Rests amend Unpaid with what only the ledger's state knows, by RequestedPosition: the first are left
+	// out, and the second added. They may change from page to page.
+	NotOwed []int64 `json:"-"`
+	Rests   []int64 `json:"-"`
 
 	DecidingRule string `json:"deciding_rule,omitempty"` // of a refused request
 
@@ -110,10 +114,10 @@ func (f *Filter) During(s projections.Span) {
 	f.From, f.To, f.LocalFrom, f.LocalTo = s.From, s.To, s.LocalFrom, s.LocalTo
 }
 
-// where is the filter without its search: see condition.
+// where is the filter without what needs a lookup: see condition.
 func (f Filter) where() projections.Where {
 	var w projections.Where
-	listing := f.Search == "" && len(f.Customers) == 0 && len(f.Payouts) == 0 && f.Order == "" && f.External == "" && f.Only == nil
+	listing := f.Search == "" && len(f.Customers) == 0 && len(f.Payouts) == 0 && f.Order == "" && f.External == "" && f.Only == nil && !f.Unpaid
 	if listing {
 		w.Is("merchant", f.Merchant)
 	} else {
@@ -122,10 +126,6 @@ func (f Filter) where() projections.Where {
 	w.Within("requested_at", "utc_offset", projections.Span{From: f.From, To: f.To, LocalFrom: f.LocalFrom, LocalTo: f.LocalTo})
 	if f.Disputed {
 		w.And(disputed)
-	}
-	if f.Unpaid {
-		w.And(mayBeUnpaid)
-		w.Varying(unpaidAsOf, int64(projections.InstantOf(f.Now)))
 	}
 	if len(f.Statuses) == 1 { // each status has its own range of an index
 		f.status(&w)
@@ -156,9 +156,6 @@ func (f Filter) where() projections.Where {
 	if f.NoCustomer {
 		w.And("customer = ''")
 	}
-	if f.Only != nil {
-		w.Only(f.Only.Positions)
-	}
 	w.Is("customer", f.Customer)
 	w.In("customer", f.Customers)
 	w.Is("currency", f.Currency)
@@ -183,16 +180,21 @@ func (f Filter) changed(w *projections.Where) {
 	keys := "SELECT requested_position FROM " + payouts.Name + " WHERE "
 	term, among := "position > ?", keys+"position > ? ORDER BY position"
 	if len(f.Repeat) > 0 {
-		numbers := make([]string, len(f.Repeat)) // there may be more than a query can have parameters
-		for i, key := range f.Repeat {
-			numbers[i] = strconv.FormatInt(key, 10)
-		}
-		repeated := "requested_position IN (" + strings.Join(numbers, ",") + ")"
+		repeated := "requested_position IN (" + listOf(f.Repeat) + ")"
 		term = "(" + term + " OR " + repeated + ")"
 		among = keys + repeated + " UNION ALL SELECT requested_position FROM (" + among + ") AS changed"
 	}
 	w.And(term, int64(f.After))
 	w.Among(among, int64(f.After))
+}
+
+// listOf writes keys into a query, because there may be more than it can have parameters.
+func listOf(keys []int64) string {
+	numbers := make([]string, len(keys))
+	for i, key := range keys {
+		numbers[i] = strconv.FormatInt(key, 10)
+	}
+	return strings.Join(numbers, ",")
 }
 
 func (f Filter) order(w *projections.Where) {
@@ -235,7 +237,7 @@ func (f Filter) requester(w *projections.Where) {
 // status adds the statuses, and reports whether the partial indexes hold their rows.
 func (f Filter) status(w *projections.Where) bool {
 	w.In("status", f.Statuses)
-	if f.Unpaid || slices.Contains(f.Statuses, string(domain.Paid)) { // the index of unpaid payouts is smaller
+	if f.Unpaid || slices.Contains(f.Statuses, string(domain.Paid)) { // unpaid payouts are found by their keys
 		return false
 	}
 	w.And(notPaid)

@@ -35,9 +35,12 @@ func (r *reference) fields() []any { return []any{&r.position, &r.railID, &r.pay
 
 var referencing = projections.List[reference]{View: Name, Table: references, Fields: (*reference).fields, Sort: references.Key}
 
-// condition is where with the search, which needs a lookup of its own.
+// condition is where with the chosen keys and the search, which need lookups of their own.
 func (f Filter) condition(ctx context.Context, db *projections.DB) (projections.Where, error) {
 	w := f.where()
+	if err := f.limitToKeys(ctx, db, &w); err != nil {
+		return w, err
+	}
 	if f.Search == "" {
 		return w, nil
 	}

@@ -2,6 +2,7 @@ package records
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -38,15 +39,54 @@ func (r *Record) UnpaidSince(now time.Time) projections.Instant {
 	return r.UnpaidAt
 }
 
-// CountUnpaid counts the records that f chooses and whose customer is still unpaid at f.Now. It also
-// returns the earliest UnpaidSince. It reads only the filter's merchant, statuses and Requesters.
-func CountUnpaid(ctx context.Context, db *projections.DB, f Filter) (count int, oldest time.Time, err error) {
-	var w projections.Where
+// unpaid is the condition of Filter.Unpaid, with the terms that its index can use.
+func (f Filter) unpaid() (w projections.Where) {
 	w.Is("merchant", f.Merchant)
 	w.And(mayBeUnpaid)
 	w.And(unpaidAsOf, int64(projections.InstantOf(f.Now)))
 	w.In("status", f.Statuses)
 	w.In("requested_by", f.Requesters)
+	if len(f.NotOwed) > 0 {
+		w.And("requested_position NOT IN (" + listOf(f.NotOwed) + ")")
+	}
+	return w
+}
+
+// limitToKeys applies Unpaid and Only. No index has both the unpaid payouts and the rests, so their keys are read first.
+func (f Filter) limitToKeys(ctx context.Context, db *projections.DB, w *projections.Where) error {
+	if !f.Unpaid {
+		if f.Only != nil {
+			w.Only(f.Only.Positions)
+		}
+		return nil
+	}
+	var keys []int64
+	err := db.Read(ctx, Name, func(r *projections.Reader) (err error) {
+		unpaid := f.unpaid()
+		query := "SELECT requested_position FROM " + payouts.Name + unpaid.String()
+		keys, err = projections.Collect(projections.Select(r, func(key *int64) []any { return []any{key} }, query, unpaid.Args...))
+		return err
+	})
+	keys = append(keys, f.Rests...)
+	slices.Sort(keys)
+	if f.Only != nil {
+		keys = slices.DeleteFunc(slices.Sorted(slices.Values(f.Only.Positions)), notIn(keys))
+	}
+	w.Only(slices.Compact(keys))
+	return err
+}
+
+func notIn(sorted []int64) func(int64) bool {
+	return func(key int64) bool {
+		_, found := slices.BinarySearch(sorted, key)
+		return !found
+	}
+}
+
+// CountUnpaid counts the records that f chooses and whose customer is still unpaid at f.Now. It also
+// returns the earliest UnpaidSince. It reads only the filter's merchant, statuses, Requesters and NotOwed.
+func CountUnpaid(ctx context.Context, db *projections.DB, f Filter) (count int, oldest time.Time, err error) {
+	w := f.unpaid()
 	type total struct {
 		count  int64
 		oldest projections.Instant

@@ -185,6 +185,9 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 		return nil, err
 	}
 	payouts.During(span)
+	if err := s.NarrowToOwed(ctx, &payouts); err != nil {
+		return nil, err
+	}
 	figure, err := s.Narrow(ctx, &payouts, reportFilter(q))
 	if err != nil {
 		return nil, err

@@ -21,7 +21,7 @@ func (s *Handlers) closeRoutes() {
 		Description: "Records that the customers will not be paid through the ledger, and why. An agent can close their own payouts, and those of the automated agents " +
 			"whose approver they are. If one payout is refused, none is closed. A closed payout can still be replaced, with an approval.",
 	}, route.Command(s.Commands, func(_ context.Context, _ *route.Call, b *types.UnpaidClose) (domain.Command, error) {
-		return domain.CloseUnpaid{Payouts: payoutNumbers(b.Payouts), Why: b.Why}, nil
+		return domain.CloseUnpaid{Payouts: payoutNumbers(b.Payouts), Why: b.Why, PaidElsewhere: b.PaidElsewhere}, nil
 	}))
 }
 

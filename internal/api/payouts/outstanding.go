@@ -31,11 +31,7 @@ func (s *Handlers) outstanding(ctx context.Context, c *route.Call, fresh query.F
 	if err := s.Wait(ctx, fresh, records.Name); err != nil {
 		return types.Outstanding{}, err
 	}
-	left, err := s.ToDo.Outstanding(ctx, c.Merchant)
-	if err == nil && s.SandboxOf(c.Merchant).NoRail { // earlier releases simulated its payouts
-		left.Simulated, err = s.ToDo.Simulated(ctx, c.Merchant)
-	}
-	return left, err
+	return s.ToDo.Outstanding(ctx, c.Merchant)
 }
 
 // WarnOfOutstanding adds what is outstanding to the response of a command with which a merchant leaves.

@@ -53,6 +53,9 @@ func (s *Handlers) recordRoutes() {
 		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
 			return nil, err
 		}
+		if err := s.NarrowToOwed(ctx, &filter); err != nil {
+			return nil, err
+		}
 		figure, err := s.Narrow(ctx, &filter, in.ReportFilter)
 		if err != nil {
 			return nil, err

@@ -26,7 +26,7 @@ func (s *Handlers) taskRoutes() {
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
 		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), " +
 			"the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved and complaints that were dismissed in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance, amounts owed, and the agreement and phone that the owner of an imported shop has yet to give. " +
-			"A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, and the amount that is still missing. Agents see only their own payouts, and those that they can approve. " +
+			"A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, counts as unpaid, and has the amount that no follow-up stands for. Agents see only their own payouts, and those that they can approve. " +
 			"At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.",
 	}, s.listTasks)
 	s.outstandingRoutes()
@@ -73,8 +73,8 @@ func (s *Handlers) queueRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-queue", Method: http.MethodGet, Path: "/v1/tasks",
 		Summary: "List one kind of task across all merchants, newest first", Tags: []string{"payouts"},
-		Description: "Breaks that belong to no merchant are listed by GET /v1/recovery. The tasks of the queue unpaid have the kinds that list-tasks gives them. " +
-			"The queue underpaid has the upheld cases whose rest is still owed, earliest deadline first, as tasks of the kind dispute. Its pages may be short: follow the cursor.",
+		Description: "Breaks that belong to no merchant are listed by GET /v1/recovery. The queue unpaid is the list of what customers are owed, with the kinds that list-tasks gives them. " +
+			"The queue underpaid has only its rests of upheld cases, which are tasks of the kind dispute. A payout can have both tasks, so a page may exceed its limit.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		query.Paged
 		Kind string `query:"kind" enum:"approval,unknown,break,dispute,unpaid,underpaid" default:"approval"`

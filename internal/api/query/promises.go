@@ -37,7 +37,7 @@ func (s *Reader) Payouts(ctx context.Context, rows []records.Record) ([]types.Pa
 			return nil, err
 		}
 	}
-	return all, nil
+	return all, s.addOwed(ctx, rows, all)
 }
 
 // IsOrdinary reports whether a record has all that there is to know about its promise. Nearly all do, and

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/eventlog/moves"
 	"github.com/amends-ledger/amends/internal/feed/published"
 	"github.com/amends-ledger/amends/internal/orders/purchase"
+	"github.com/amends-ledger/amends/internal/payout/outstanding"
 	"github.com/amends-ledger/amends/internal/privacy"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/report"
@@ -30,6 +31,7 @@ type Reader struct {
 	Privacy  *privacy.Service
 	Finder   purchase.Finder
 	Reports  report.Source
+	Owed     outstanding.Source
 	Moves    *moves.Table
 	Sandbox  func(merchant string) types.Sandbox
 	Modes    *published.Describer // knows from which position the log is live

@@ -91,7 +91,7 @@ type RecordFilter struct {
 	MinChanged int64     `query:"changed_after" minimum:"0" doc:"Return only payouts changed after this position"`
 	AfterEvent string    `query:"after_event" maxLength:"36" doc:"ID of the event at changed_after. Required if the position is ambiguous after an event store migration"`
 
-	Unpaid bool `query:"unpaid" doc:"Return only payouts whose customer is still unpaid: see unpaid_since"`
+	Unpaid bool `query:"unpaid" doc:"Return only payouts whose customer is still unpaid or is owed a rest: see owed"`
 }
 
 // states are what status may be.

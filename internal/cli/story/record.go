@@ -47,6 +47,8 @@ type Record struct {
 	ReplacedBy    string `json:"replaced_by" col:"replaced by,wide"`
 	UnpaidSince   string `json:"unpaid_since" col:"unpaid since,wide"`
 	Voided        bool   `json:"voided" col:"voided,wide"`
+	StillOwed     string `json:"still_owed" col:"still owed,right,main"`
+	RestDispute   string `json:"rest_dispute" col:"rest of dispute"`
 
 	simulated string // in tables: the status, marked as simulated; "" for any other payout
 	ownLabel  string // in tables: the reason's label, if the policy has its own wording
@@ -71,6 +73,13 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 	if c.Format == print.AsTable && explain.ReasonLabel(c.Lang(), r.Reason, r.ReasonLabel) != explain.Label(c.Lang(), explain.Reason, r.Reason) {
 		ownLabel = r.ReasonLabel
 	}
+	stillOwed, restDispute := "", ""
+	if r.Owed != nil {
+		restDispute = r.Owed.Dispute
+		if r.Owed.Rest != nil || r.UnpaidSince != nil { // else nobody has named the amount
+			stillOwed = r.Owed.Money.Amount
+		}
+	}
 	return Record{
 		Payout: r.PayoutNo, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Amount: r.Money.Amount, Currency: r.Money.Currency,
 		Reason: r.Reason, ReasonLabel: label, OrderNo: r.OrderNo, Customer: r.Customer, RequestedAt: c.MomentOn(r.Merchant, r.RequestedAt, r.RequestedDay), ConfirmedAt: print.MomentAt(r.ConfirmedAt),
@@ -79,7 +88,7 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 		Revision: r.Revision, EventID: r.EventID, Position: r.Position,
 		BuyerNote: r.BuyerNote, RailNote: r.RailNote, InternalNote: r.InternalNote,
 		Payee: r.Payee, PayeeOrigin: r.PayeeOrigin, PayeeID: r.PayeeID, Voided: r.Voided, simulated: simulated, ownLabel: ownLabel,
-		Replaces: r.Replaces, ReplacedBy: r.ReplacedBy, UnpaidSince: print.MomentAt(r.UnpaidSince),
+		Replaces: r.Replaces, ReplacedBy: r.ReplacedBy, UnpaidSince: print.MomentAt(r.UnpaidSince), StillOwed: stillOwed, RestDispute: restDispute,
 	}
 }
 

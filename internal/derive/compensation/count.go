@@ -15,24 +15,17 @@ func (s *summarizer) countPayout(r *row, p *domain.Payout) {
 	promise := s.m.PromiseOf(p)
 	sum := promise.Summary(s.asOf)
 	var own domain.PromisePayout
-	var listed, closed, doubted string
+	var closed string
 	for _, member := range sum.Payouts {
 		other := s.m.Payouts[member.No]
 		if other == p {
 			own = member
 		}
-		if s.m.IsUnpaid(other, s.asOf) {
-			listed = member.No
-		}
 		if s.row(member.No).Closed != nil && other.Closing != "" {
 			closed = member.No
 		}
-		if other.State == domain.Paid && other.DoubtedBy != "" {
-			doubted = member.No
-		}
 	}
-	// A resend that has expired leaves no debt while the case about the first payment is undecided.
-	undecided := sum.Standing == domain.StandingUnpaid && doubted != "" && s.m.Payouts[listed].State == domain.Expired
+	owed := s.m.DueOn(p, s.asOf).Minor
 	s.link(p.No, sum.No)
 	r.describe(p, own.Result)
 	due, kept := cmp.Or(sum.Due, sum.Promised).Minor, own.Money.Minor-own.Repaid.Minor
@@ -43,12 +36,10 @@ func (s *summarizer) countPayout(r *row, p *domain.Payout) {
 	case r.Result == string(domain.ResultReceived):
 		r.count(Received, kept)
 		r.paidTwice = sum.Standing == domain.StandingPaidTwice
-	case undecided:
-		if doubted == p.No {
-			r.count(Pending, kept)
-		}
-	case sum.Standing == domain.StandingUnpaid && listed == p.No:
-		r.count(Owed, due)
+	case promise.AwaitingRuling(s.asOf) == p:
+		r.count(Pending, kept)
+	case owed > 0:
+		r.count(Owed, owed)
 	case sum.Standing == domain.StandingClosed && closed == p.No:
 		r.count(Closed, due)
 	case sum.Standing == domain.StandingUnderWay && promise.Current() == p:
@@ -81,6 +72,8 @@ type rest struct {
 	missing domain.Money
 	toward  map[string]int64
 	closed  *types.CompensationAct
+
+	paidElsewhere []string // the records with which it was closed
 }
 
 func (s *summarizer) restOf(k *dispute, closed *types.CompensationAct) *rest {
@@ -91,7 +84,7 @@ func (s *summarizer) restOf(k *dispute, closed *types.CompensationAct) *rest {
 	if missing.Currency == "" { // the order has only refused requests
 		missing.Currency = domain.Currency(s.row(k.PayoutNo).Money.Currency)
 	}
-	return &rest{missing, s.m.PayoutsTowardRest(k.PayoutNo), closed}
+	return &rest{missing: missing, toward: s.m.PayoutsTowardRest(k.PayoutNo), closed: closed}
 }
 
 // countRest gives a case a row for as much of its rest as no payout stands for.
@@ -103,11 +96,18 @@ func (s *summarizer) countRest(k *dispute) {
 	if left == nil || s.row(k.PayoutNo).Result == ResultVoided {
 		return
 	}
+	isLeft := true
 	if left.missing.Minor > 0 {
 		left.missing.Minor -= s.countedToward(left)
-		if left.missing.Minor <= 0 {
-			return
-		}
+		isLeft = left.missing.Minor > 0
+	}
+	if left.closed == nil {
+		var owed domain.Money
+		owed, isLeft = s.m.RestLeft(k.PayoutNo, s.asOf)
+		left.missing.Minor = owed.Minor
+	}
+	if !isLeft || s.hasRecords(left.paidElsewhere) {
+		return
 	}
 	r := s.add(k.Dispute, ResultRest, left.missing, k.Ruling, k.ruled)
 	r.Created.Why, r.Closed = "", left.closed
@@ -117,6 +117,11 @@ func (s *summarizer) countRest(k *dispute) {
 	} else {
 		r.count(Owed, left.missing.Minor)
 	}
+}
+
+// hasRecords reports whether there are payments elsewhere with these numbers, and none was withdrawn.
+func (s *summarizer) hasRecords(numbers []string) bool {
+	return len(numbers) > 0 && !slices.ContainsFunc(numbers, func(no string) bool { return s.row(no).Number == "" })
 }
 
 // countedToward is the part of a rest that the rows of payouts count already.

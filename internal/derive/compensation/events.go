@@ -189,6 +189,9 @@ func (s *summarizer) noteCase(event domain.Event, from origin) {
 			k.rest = s.restOf(k, from.act(e.Why))
 			k.ruled = from.revision
 		}
+		if k.rest != nil {
+			k.rest.paidElsewhere = domain.Each(e.PaidElsewhere)
+		}
 		k.pending = false
 		s.noteFollowUp(k, e.FollowUp)
 	case domain.UnpaidClosed:

@@ -113,8 +113,7 @@ func (s *Lister) addDetails(ctx context.Context, caller *tasks, all []types.Task
 
 // addPaidElsewhere shows beside a debt what may have settled it, and beside a review what the payout may repeat.
 func (s *Lister) addPaidElsewhere(ctx context.Context, merchant string, t *types.Task) error {
-	isDebt := t.Unpaid || t.Kind == Dispute && t.Detail == domain.DisputeUnderpaid
-	matters := isDebt || t.Kind == Review || t.Kind == EmptyWallet
+	matters := t.Unpaid || t.Kind == Review || t.Kind == EmptyWallet
 	if !matters || t.OrderNo == "" {
 		return nil
 	}

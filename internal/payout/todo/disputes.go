@@ -1,7 +1,6 @@
 package todo
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -45,31 +44,6 @@ func isAboutArrival(kind string) bool {
 	return kind == domain.DisputeNotReceived || kind == domain.DisputeWrongPayee
 }
 
-// disputedBefore returns the paid payout that an expired one was to resend, while its arrival is disputed.
-// Until that is answered, nobody knows that the customer is unpaid. Otherwise it returns "".
-func (s *Lister) disputedBefore(ctx context.Context, r *records.Record) (string, error) {
-	if r.Status != string(domain.Expired) {
-		return "", nil
-	}
-	filter := records.Filter{Merchant: r.Merchant, Disputed: true, Statuses: []string{string(domain.Paid)}}
-	err := s.Ledger.ViewPayouts(ctx, r.Merchant, []string{r.Payout}, func(m *domain.Merchant) {
-		if p := m.Payouts[r.Payout]; p != nil {
-			filter.Payouts = slices.Clone(domain.Each(p.Promise))
-		}
-	})
-	if err != nil || len(filter.Payouts) == 0 {
-		return "", err
-	}
-	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: tasksShown})
-	for _, paid := range page.Rows {
-		d, err := records.ShowDispute(ctx, s.Views, paid.Merchant, paid.Dispute)
-		if err != nil || isAboutArrival(d.Kind) {
-			return paid.Payout, err
-		}
-	}
-	return "", err
-}
-
 // describeDisputeTask completes the task of a payout's open dispute.
 func (s *Lister) describeDisputeTask(ctx context.Context, caller *tasks, r *records.Record, task *types.Task) error {
 	d, err := records.ShowDispute(ctx, s.Views, r.Merchant, r.Dispute)
@@ -78,54 +52,26 @@ func (s *Lister) describeDisputeTask(ctx context.Context, caller *tasks, r *reco
 	return err
 }
 
+// tasksOfUnsettled adds the cases whose follow-up payout came back, until that is replaced or closed. The debt is that
+// payout's own task.
 func (s *Lister) tasksOfUnsettled(ctx context.Context, t *tasks) error {
-	return s.eachUnsettled(ctx, t.Merchant, func(d *records.Dispute, detail string, owed projections.Null) {
-		t.all = append(t.all, t.unsettledTask(d, detail, owed))
-	})
-}
-
-func (t *tasks) unsettledTask(d *records.Dispute, detail string, owed projections.Null) types.Task {
-	return types.Task{
-		Kind: Dispute, ID: d.ID, Detail: detail, Yours: t.May("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
-		Money: optionalMoney(owed, d.Currency), OpenedBy: d.OpenedBy, Since: instant(d.ResolvedAt),
-	}
-}
-
-// restOf is what an underpaid case still owes. It is absent if the case names no amount.
-func (s *Lister) restOf(ctx context.Context, d *records.Dispute) (projections.Null, error) {
-	missing, err := s.MissingOf(ctx, d.Merchant, d.Payout)
-	return projections.Null{V: missing.Minor, Valid: d.Claimed.Valid}, err
-}
-
-// eachUnsettled visits the cases whose follow-up payout came back, until that is replaced or closed, and
-// those whose rest is still owed.
-func (s *Lister) eachUnsettled(ctx context.Context, merchant string, visit func(d *records.Dispute, detail string, owed projections.Null)) error {
-	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: merchant, State: records.DisputeUnsettled}, projections.PageOptions{Limit: tasksShown})
-	if err != nil || len(page.Rows) == 0 {
-		return err
-	}
-	followUps, owed := records.Filter{Merchant: merchant}, map[string]bool{}
-	for _, d := range page.Rows {
-		followUps.Payouts = append(followUps.Payouts, cmp.Or(d.FollowUp, d.Payout))
-	}
-	_, err = records.Each(ctx, s.Views, followUps, func(r records.Record) error {
-		owed[r.Payout] = r.UnpaidAt != 0
-		return nil
-	})
+	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{Merchant: t.Merchant, State: records.DisputeUnsettled}, projections.PageOptions{Limit: tasksShown})
 	if err != nil {
 		return err
 	}
-	for _, d := range page.Rows {
-		detail, amount := records.DisputeUnsettled, d.FollowUpAmount
-		if d.RestOwed == 1 {
-			detail = domain.DisputeUnderpaid
-			if amount, err = s.restOf(ctx, &d); err != nil {
-				return err
-			}
-		} else if !owed[d.FollowUp] {
-			continue
-		}
-		visit(&d, detail, amount)
+	cases := slices.DeleteFunc(page.Rows, func(d records.Dispute) bool { return d.RestOwed == 1 })
+	var numbers []string
+	for _, d := range cases {
+		numbers = append(numbers, d.FollowUp)
 	}
-	return nil
+	followUps, err := s.recordsOf(ctx, t.Merchant, numbers)
+	for _, d := range cases {
+		if r := followUps[d.FollowUp]; r != nil && r.UnpaidAt != 0 {
+			t.all = append(t.all, types.Task{
+				Kind: Dispute, ID: d.ID, Detail: records.DisputeUnsettled, Yours: t.May("open-dispute"), PayoutNo: d.Payout, OrderNo: d.OrderNo,
+				Money: optionalMoney(d.FollowUpAmount, d.Currency), OpenedBy: d.OpenedBy, Since: instant(d.ResolvedAt),
+			})
+		}
+	}
+	return err
 }

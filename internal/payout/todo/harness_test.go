@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/orders"
 	"github.com/amends-ledger/amends/internal/orders/purchase"
 	"github.com/amends-ledger/amends/internal/payout"
+	"github.com/amends-ledger/amends/internal/payout/outstanding"
 	"github.com/amends-ledger/amends/internal/privacy"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/report"
@@ -120,6 +121,7 @@ func (s *shop) assemble() {
 	s.lister = &Lister{
 		Preparer: &payout.Preparer{Ledger: s.Ledger, Vault: people, Privacy: private, Clock: s.Clock, Purchases: purchases},
 		Reader:   reader, Reports: report.New(s.Ledger, db, people, s.orders), Log: log,
+		Owed: outstanding.Source{Ledger: s.Ledger, Views: db, Now: s.Clock.Now},
 	}
 }
 

@@ -77,6 +77,7 @@ var sources = []source{
 	}},
 	{seenBy: everybody, inViews: (*Lister).tasksOfUnpaid, kinds: map[Kind]details{
 		Failed: ofUnpaid, Returned: ofUnpaid, Expired: ofUnpaid, Rejected: ofUnpaid, Cancelled: ofUnpaid, Misdirected: ofUnpaid,
+		Dispute: purpose,
 	}},
 	{seenBy: allowedTo("list-disputes"), inViews: (*Lister).tasksOfDisputes, kinds: map[Kind]details{Dispute: purpose}},
 	{seenBy: allowedTo("list-disputes"), inViews: (*Lister).tasksOfUnsettled, kinds: map[Kind]details{Dispute: none}},
@@ -113,7 +114,7 @@ func needsOf(t *types.Task) (needs details) {
 	for _, from := range sources {
 		needs |= from.kinds[t.Kind]
 	}
-	if t.Unpaid {
+	if t.Unpaid && !IsRest(t) {
 		needs |= ofUnpaid
 	}
 	return needs

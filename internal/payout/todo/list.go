@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/payout"
+	"github.com/amends-ledger/amends/internal/payout/outstanding"
 	"github.com/amends-ledger/amends/internal/report"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections"
@@ -25,6 +26,7 @@ type Lister struct {
 	*payout.Preparer
 	workflow.Reader
 	Reports report.Source
+	Owed    outstanding.Source
 	Log     *slog.Logger
 }
 

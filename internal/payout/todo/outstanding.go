@@ -5,9 +5,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow"
-	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -19,14 +17,9 @@ type tally struct {
 
 func (t *tally) add(minor int64) { t.count, t.minor = t.count+1, t.minor+minor }
 
-func (t *tally) addRecord(r records.Record) error {
-	t.add(r.Amount)
-	return nil
-}
-
 // Outstanding adds up what a merchant would leave behind. The view of records must be current.
 func (s *Lister) Outstanding(ctx context.Context, merchant string) (types.Outstanding, error) {
-	var open, unpaid, cases tally
+	var open, cases tally
 	var currency domain.Currency
 	err := workflow.View(ctx, s.Ledger, merchant, func(m *domain.Merchant) {
 		currency = m.Profile.Currency
@@ -39,40 +32,50 @@ func (s *Lister) Outstanding(ctx context.Context, merchant string) (types.Outsta
 	if err != nil {
 		return types.Outstanding{}, err
 	}
-	ended := records.Filter{Merchant: merchant, Statuses: mayBeUnpaid, Unpaid: true, Now: s.Clock.Now()}
-	if _, err := records.Each(ctx, s.Views, ended, unpaid.addRecord); err != nil {
+	unpaid, simulated, err := s.addUpDebts(ctx, merchant)
+	if err != nil {
 		return types.Outstanding{}, err
 	}
-	if _, err := records.Each(ctx, s.Views, records.Filter{Merchant: merchant, Disputed: true}, cases.addRecord); err != nil {
-		return types.Outstanding{}, err
-	}
-	err = s.eachUnsettled(ctx, merchant, func(_ *records.Dispute, _ string, owed projections.Null) { cases.add(owed.V) })
+	_, err = records.Each(ctx, s.Views, records.Filter{Merchant: merchant, Disputed: true}, func(r records.Record) error {
+		cases.add(r.Amount)
+		return nil
+	})
 	total := func(t tally) types.OutstandingTotal {
 		return types.OutstandingTotal{Count: t.count, Money: *money(t.minor, string(currency))}
 	}
-	return types.Outstanding{OpenPayouts: total(open), Unpaid: total(unpaid), OpenCases: total(cases)}, err
+	left := types.Outstanding{OpenPayouts: total(open), Unpaid: total(unpaid), OpenCases: total(cases)}
+	if simulated.count > 0 {
+		left.Simulated = total(simulated)
+	}
+	return left, err
 }
 
-// Simulated adds up the payouts that only the sandbox has paid. It is zero if there are none.
-// Those that nobody has touched since the ledger went live were rehearsals.
-func (s *Lister) Simulated(ctx context.Context, merchant string) (total types.OutstandingTotal, err error) {
-	filter := records.Filter{Merchant: merchant, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
-	for rec, err := range s.Store.ReadStream(ctx, domain.LiveStream, 0, eventstore.ReadOptions{}) {
-		if err != nil {
-			return total, err
-		}
-		if rec.Type == domain.TypeName(domain.RailWentLive{}) {
-			filter.After = rec.Position
-			break
-		}
+// addUpDebts leaves out open payouts, which have their own total.
+func (s *Lister) addUpDebts(ctx context.Context, merchant string) (unpaid, simulated tally, err error) {
+	list, err := s.Owed.Read(ctx, merchant)
+	if err != nil {
+		return unpaid, simulated, err
 	}
-	var paid tally
+	for i := range list.Rests {
+		unpaid.add(list.Rests[i].Amount)
+	}
+	filter := records.Filter{Merchant: merchant, Statuses: mayBeUnpaid}
+	list.NarrowToPromises(&filter)
+	var ended []records.Record
 	_, err = records.Each(ctx, s.Views, filter, func(r records.Record) error {
-		if r.Imported == 0 {
-			paid.add(r.Amount)
-			total = types.OutstandingTotal{Count: paid.count, Money: *money(paid.minor, r.Currency)}
-		}
+		ended = append(ended, r)
 		return nil
 	})
-	return total, err
+	if err != nil {
+		return unpaid, simulated, err
+	}
+	debts, err := s.Owed.Debts(ctx, ended)
+	for i := range ended {
+		total := &unpaid
+		if ended[i].Voided == 1 {
+			total = &simulated
+		}
+		total.add(debts[ended[i].Payout].Due)
+	}
+	return unpaid, simulated, err
 }

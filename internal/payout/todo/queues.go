@@ -19,8 +19,10 @@ var payoutQueues = map[string]struct {
 	Approval: {records.Filter{Statuses: []string{string(domain.AwaitingApproval)}}, "approve-payout"},
 	Unknown:  {records.Filter{Statuses: []string{string(domain.Unknown)}}, "resolve-payout"},
 	Dispute:  {records.Filter{Disputed: true}, "resolve-dispute"},
-	"unpaid": {records.Filter{Unpaid: true}, "close-unpaid-payouts"},
 }
+
+// unpaidQueue is the list of what customers are owed. The queue underpaid has only its rests.
+const unpaidQueue = "unpaid"
 
 // Paging is a page without its rows.
 type Paging = projections.Page[struct{}]
@@ -31,8 +33,8 @@ func (s *Lister) Queue(ctx context.Context, c Caller, kind Kind, o projections.P
 	switch kind {
 	case Break:
 		list = s.breakQueue
-	case domain.DisputeUnderpaid:
-		list = s.restQueue
+	case unpaidQueue, domain.DisputeUnderpaid:
+		list = s.debtQueue
 	}
 	queue, paging, err := list(ctx, &tasks{Caller: c}, kind, o)
 	for i := 0; err == nil && i < len(queue.Tasks); i++ {
@@ -49,39 +51,54 @@ func (s *Lister) Queue(ctx context.Context, c Caller, kind Kind, o projections.P
 
 func (s *Lister) payoutQueue(ctx context.Context, caller *tasks, kind Kind, o projections.PageOptions) (types.Queue, Paging, error) {
 	q := payoutQueues[kind]
-	q.filter.Now = s.Clock.Now()
-	page, err := records.Find(ctx, s.Views, q.filter, o)
 	queue := types.Queue{Tasks: []types.QueuedTask{}}
+	page, err := records.Find(ctx, s.Views, q.filter, o)
+	if err != nil {
+		return queue, Paging{}, err
+	}
+	debts, err := s.Owed.Debts(ctx, page.Rows)
 	for i := 0; err == nil && i < len(page.Rows); i++ {
 		r := &page.Rows[i]
 		task := taskOf(kind, r)
-		if kind == "unpaid" {
-			task, err = s.unpaidTask(ctx, r)
-		}
 		task.Yours = caller.May(q.operation)
 		if kind == Dispute {
 			err = s.describeDisputeTask(ctx, caller, r, &task)
 		} else {
-			task.Unpaid = r.UnpaidSince(q.filter.Now) != 0
+			task.Unpaid = debts[r.Payout].Due > 0
 		}
 		queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: r.Merchant, Task: task})
 	}
 	return queue, Paging{Next: page.Next, AsOf: page.AsOf}, err
 }
 
-// restQueue lists the upheld cases whose rest is still owed. No payout stands for that debt yet, so the
-// queue unpaid lacks it.
-func (s *Lister) restQueue(ctx context.Context, caller *tasks, _ Kind, o projections.PageOptions) (types.Queue, Paging, error) {
-	page, err := records.FindDisputes(ctx, s.Views, records.DisputeFilter{State: records.DisputeUnsettled}, o)
+func (s *Lister) debtQueue(ctx context.Context, caller *tasks, kind Kind, o projections.PageOptions) (types.Queue, Paging, error) {
 	queue := types.Queue{Tasks: []types.QueuedTask{}}
+	list, err := s.Owed.Read(ctx, "")
+	if err != nil {
+		return queue, Paging{}, err
+	}
+	var filter records.Filter
+	list.Narrow(&filter)
+	if kind != unpaidQueue {
+		filter = records.Filter{Only: &records.Selection{Positions: filter.Rests}}
+	}
+	page, err := records.Find(ctx, s.Views, filter, o)
+	if err != nil {
+		return queue, Paging{}, err
+	}
+	debts, err := s.Owed.Debts(ctx, page.Rows)
+	yours := caller.May("close-unpaid-payouts")
 	for i := 0; err == nil && i < len(page.Rows); i++ {
-		d := &page.Rows[i]
-		if d.RestOwed == 0 {
-			continue
+		r, debt := &page.Rows[i], debts[page.Rows[i].Payout]
+		if kind == unpaidQueue && debt.Due > 0 {
+			var task types.Task
+			task, err = s.unpaidTask(ctx, r)
+			task.Yours, task.Due = yours, dueInstead(debt.Due, domain.Money{Minor: r.Amount, Currency: domain.Currency(r.Currency)})
+			queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: r.Merchant, Task: task})
 		}
-		var rest projections.Null
-		rest, err = s.restOf(ctx, d)
-		queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: d.Merchant, Task: caller.unsettledTask(d, domain.DisputeUnderpaid, rest)})
+		if debt.Rest != nil {
+			queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: r.Merchant, Task: caller.restTask(debt.Rest, r, yours)})
+		}
 	}
 	return queue, Paging{Next: page.Next, AsOf: page.AsOf}, err
 }

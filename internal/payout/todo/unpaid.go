@@ -13,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/internal/derive/promise"
 	"github.com/amends-ledger/amends/internal/payout"
-	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/payout/outstanding"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -43,29 +43,32 @@ func (t *tasks) answersFor(m *domain.Merchant) []string {
 	return all
 }
 
-// tasksOfUnpaid adds the payouts that ended with their customer unpaid. The open ones come from the state.
+// tasksOfUnpaid adds the list of what customers are owed. Its open payouts have come from the state.
 func (s *Lister) tasksOfUnpaid(ctx context.Context, t *tasks) error {
-	filter := records.Filter{Merchant: t.Merchant, Statuses: mayBeUnpaid, Unpaid: true, Now: t.now}
+	list, err := s.Owed.Read(ctx, t.Merchant)
+	if err != nil {
+		return err
+	}
+	filter := records.Filter{Merchant: t.Merchant, Statuses: mayBeUnpaid}
 	if t.isAgent() {
 		filter.Requesters = t.requesters
 	}
+	list.NarrowToPromises(&filter)
 	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: tasksShown})
 	if err != nil {
 		return err
 	}
 	yours := t.May("request-payout")
+	t.noteNotOwed(list.NotOwed)
+	for i := range list.Rests {
+		if rest := &list.Rests[i]; !t.isAgent() || slices.Contains(t.requesters, rest.Disputed.RequestedBy) {
+			t.all = append(t.all, t.restTask(rest, &rest.Disputed, yours))
+		}
+	}
 	for i := range page.Rows {
 		task, err := s.unpaidTask(ctx, &page.Rows[i])
 		if err != nil {
 			return err
-		}
-		disputed, err := s.disputedBefore(ctx, &page.Rows[i])
-		if err != nil {
-			return err
-		}
-		if disputed != "" {
-			t.expired[disputed] = task.Money
-			continue
 		}
 		task.Yours = yours
 		t.addEnded(task)
@@ -79,6 +82,33 @@ func (s *Lister) tasksOfUnpaid(ctx context.Context, t *tasks) error {
 	t.out.Unpaid += unlisted
 	return err
 }
+
+// noteNotOwed keeps the task of a hanging transfer, which is no debt, and leaves an expired resend to its case.
+func (t *tasks) noteNotOwed(all []outstanding.NotOwed) {
+	for _, r := range all {
+		if r.Disputed != "" {
+			t.expired[r.Disputed] = money(r.Amount, r.Currency)
+		}
+		if i := slices.IndexFunc(t.all, func(task types.Task) bool { return task.PayoutNo == r.Payout }); i >= 0 {
+			t.all[i].Unpaid = false
+		}
+	}
+}
+
+// restTask is the task of a rest, which is about the disputed payout.
+func (c *Caller) restTask(rest *outstanding.Rest, disputed *records.Record, yours bool) types.Task {
+	task := taskOf(Dispute, disputed)
+	task.ID, task.Detail, task.Unpaid, task.Yours = rest.Case.ID, domain.DisputeUnderpaid, true, yours
+	task.Since = instant(rest.Case.ResolvedAt)
+	task.Money = optionalMoney(projections.Null{V: rest.Amount, Valid: rest.Amount > 0}, rest.Case.Currency)
+	if c.May("list-disputes") {
+		task.OpenedBy = rest.Case.OpenedBy
+	}
+	return task
+}
+
+// IsRest reports whether a task is the rest of an upheld case.
+func IsRest(t *types.Task) bool { return t.Kind == Dispute && t.Detail == domain.DisputeUnderpaid }
 
 // addEnded adds the task of a payout that has ended, unless it has one: as unpaid, or because the state still had it as open.
 func (t *tasks) addEnded(task types.Task) {
@@ -192,14 +222,12 @@ func loweredTo(r, next *records.Record) *types.Money {
 	return money(next.Amount, next.Currency)
 }
 
-// dueInstead is types.Task.Due.
-func dueInstead(m *domain.Merchant, p *domain.Payout) *types.Money {
-	summary := m.PromiseOf(p).Summary(m.At)
-	due := cmp.Or(summary.Due, summary.Promised)
-	if due == p.Money || p.IsOpen() {
+// dueInstead is types.Task.Due for a payout of an amount.
+func dueInstead(due int64, own domain.Money) *types.Money {
+	if due == 0 || due == own.Minor {
 		return nil
 	}
-	return workflow.WireMoney(due)
+	return money(due, string(own.Currency))
 }
 
 // addReplaceable says of unpaid and ended payouts whether they can be paid again, and whether a later payout
@@ -213,13 +241,13 @@ func (s *Lister) addReplaceable(ctx context.Context, merchant string, concerned 
 		numbers = append(numbers, task.PayoutNo)
 	}
 	terms := make([]*domain.PayoutTerms, len(concerned))
-	customers := make([]string, len(concerned))
+	customers, now := make([]string, len(concerned)), s.Clock.Now()
 	err := s.Ledger.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
 		for i, task := range concerned {
 			if p := m.Payouts[task.PayoutNo]; p != nil {
 				task.Replaceable = payout.Replaceable(m, p)
 				if task.Unpaid {
-					task.PaidLater, task.Due = payout.PaidLater(m, p), dueInstead(m, p)
+					task.PaidLater, task.Due = payout.PaidLater(m, p), dueInstead(m.DueOn(p, now).Minor, p.Money)
 				}
 				customers[i] = p.Customer.Pseudonym
 				terms[i] = payout.AgainFromAllowance(p, task.Replaceable)

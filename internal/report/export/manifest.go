@@ -128,6 +128,9 @@ type Options struct {
 	// Booked returns the money that a payout moved in the period that the rows were chosen by. If it is
 	// set, payouts get the columns booked_paid, booked_returned, booked_recovered and booked_net.
 	Booked func(*records.Record) statistics.Day
+	// Owed returns what is owed under the numbers of a batch of payouts. If it is set, payouts get the columns
+	// still_owed and rest_dispute.
+	Owed func([]records.Record) (map[string]Owed, error)
 	// Failure returns what stands for a payout's failure code; nil leaves the code.
 	Failure func(*records.Record) string
 	// Requests returns the requests of the payouts of wallet entries, by payout number; nil leaves

@@ -160,6 +160,9 @@ func payouts(o Options) *table[records.Record] {
 	if o.Booked != nil {
 		fields = append(fields, bookedFields(&found.booked)...)
 	}
+	if o.Owed != nil {
+		fields = append(fields, owedFields(&o)...)
+	}
 	goods := map[int64]Goods{} // of the current batch
 	return &table[records.Record]{
 		name: "payouts", fields: fields, amount: "amount", status: "status", paid: string(domain.Paid),

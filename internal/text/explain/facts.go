@@ -119,6 +119,9 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		f.Dispute = e.Dispute
 	case domain.DisputeSettled:
 		f.Dispute, f.Why, f.Reference = e.Dispute, e.Why, e.FollowUp
+		if e.PaidElsewhere != nil {
+			f.Outcome = "elsewhere"
+		}
 	case domain.DisputeReminded:
 		f.Dispute, f.Expires = e.Dispute, e.AnswerBy
 	case domain.DisputeResolved:

@@ -112,6 +112,8 @@ func (f Facts) variant() string {
 		return f.Type + ".together"
 	case f.is(domain.SMSChallengeIssued{}) && f.First != "":
 		return f.Type + ".shared"
+	case f.is(domain.DisputeSettled{}) && f.Outcome != "":
+		return f.Type + "." + f.Outcome
 	case f.is(domain.DisputeResolved{}) && f.Kind == restOwed:
 		return f.Type + "." + restOwed
 	case (f.is(domain.DisputeResolved{}) || f.is(domain.PayoutVoided{}) || f.is(domain.OrderUploadsSet{}) || f.is(domain.PayoutApproved{})) && f.Outcome != "":

@@ -1,4 +1,3 @@
-// Package outstanding words what a merchant would leave behind, for the console and the command line.
 package outstanding
 
 import (
