@@ -41,7 +41,7 @@ type StatisticsGroup struct {
 	Others int    `json:"others,omitempty" doc:"Number of groups beyond the limit that this row adds up. Its group is empty"`
 	Sales  *Tally `json:"sales,omitempty" doc:"With sales=true, the stored orders that were placed then, except those that never became sales. Omitted where they are no measure of sales"`
 
-	Compensations *int64 `json:"compensations,omitempty" doc:"Only by item or customer: the payments booked in the period that have not come back. A returned payout and its replacement are one"`
+	Compensations *int64 `json:"compensations,omitempty" doc:"Only by item or customer: the payments booked in the period that have not come back. A payout and its replacements are one, also if the first went to somebody else"`
 
 	Article *ArticleRate `json:"article,omitempty" doc:"Only by item. In the other fields, a payout's articles share its amount and the first counts it, so that the rows add up"`
 }

@@ -26,16 +26,16 @@ type fact struct {
 	position, minor int64 // position identifies the record
 	order, customer string
 	article         int64 // the request's tag
+	repeat          bool  // see markRepeats
 
 	// Of an article's share:
 	origin  int  // the index of the whole fact
 	further bool // another share has counted it
 }
 
-// isCompensation reports whether it is a payment that has not come back. Of a returned payout and
-// its replacement, only the latter is one.
+// isCompensation reports whether it is the first payment of its promise that has not come back.
 func (f *fact) isCompensation() bool {
-	return f.category == wallet.CategoryPaid && cmp.Or(f.status, f.payoutStatus) != string(domain.Returned)
+	return f.category == wallet.CategoryPaid && !f.repeat && cmp.Or(f.status, f.payoutStatus) != string(domain.Returned)
 }
 
 func (f *fact) isRefusal() bool { return f.status == string(domain.Refused) }
@@ -105,6 +105,7 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 	if err != nil {
 		return nil, 0, err
 	}
+	var paid []link
 	err = s.Views.Read(ctx, records.Name, func(r *projections.Reader) (err error) {
 		c := collector{Reader: r, filter: f, by: by, kinds: map[kind]*kind{}}
 		defer func() { all, asOf = c.facts, r.AsOf }()
@@ -113,6 +114,11 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 			requested.And("status = 'REFUSED' AND status <> 'PAID'")
 			c.row.status = string(domain.Refused)
 			return c.read("deciding_rule", "records_payouts b", requested, &c.row.detail)
+		}
+		if by != "" { // only groups count compensations
+			if paid, err = paidIn(r, f); err != nil {
+				return err
+			}
 		}
 		if c.unusual, err = unusualOutcomes(r, f, span); err != nil {
 			return err
@@ -131,7 +137,10 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 		booked.And("p.voided = 0")
 		return c.read("category", "records_bookings b JOIN records_payouts p ON p.requested_position = b.requested_position", booked, &c.row.category)
 	})
-	return all, asOf, err
+	if err != nil {
+		return nil, 0, err
+	}
+	return all, asOf, s.markRepeats(ctx, all, paid)
 }
 
 func requestedIn(merchant string, span projections.Span) (w projections.Where) {

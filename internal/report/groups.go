@@ -34,7 +34,7 @@ type Group struct {
 	statistics.Day
 	Sales   *statistics.Tally // nil if they are not known
 	Article *Article          // only by item
-	// Compensations are the payments that have not come back. Only by item and by customer.
+	// Compensations are the payments that have not come back, one for each promise. Only by item and by customer.
 	Compensations int64
 }
 

@@ -29,11 +29,13 @@ type Source struct {
 	Orders Orders // nil: there are neither items nor sales
 	// Policy returns the policy that reads the states of a merchant's orders.
 	Policy func(ctx context.Context, merchant string) (*domain.Policy, error)
+	// ViewPayouts is the ledger's, which knows the promises.
+	ViewPayouts func(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error
 }
 
 // New returns the source of a ledger's reports. stored may be nil.
 func New(l *ledger.Ledger, views *projections.DB, v *vault.Vault, stored *orders.File) Source {
-	s := Source{Views: views, Vault: v, Policy: func(ctx context.Context, merchant string) (*domain.Policy, error) {
+	s := Source{Views: views, Vault: v, ViewPayouts: l.ViewPayouts, Policy: func(ctx context.Context, merchant string) (*domain.Policy, error) {
 		name := ""
 		err := l.View(ctx, merchant, func(m *domain.Merchant) { name = m.Profile.Policy })
 		published, _ := l.Policy(name) // without one, the well-known states apply

@@ -48,6 +48,7 @@ func newRig(t testing.TB, postgres bool) *rig {
 	r.Policy = func(context.Context, string) (*domain.Policy, error) {
 		return &domain.Policy{OrderStates: map[string]string{"binned": domain.OrderCancelled}}, nil
 	}
+	r.ViewPayouts = func(context.Context, string, []string, func(*domain.Merchant)) error { return nil } // the API's tests have promises
 	var err error
 	r.Vault, err = vault.OpenMemory(key, nil)
 	check(t, err)

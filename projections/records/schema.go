@@ -41,6 +41,8 @@ const (
 	mayBeUnpaid = "unpaid_at IS NOT NULL"
 
 	hasRailID = "rail_id <> ''"
+
+	mayShareItsPromise = "(irregular = 1 OR replaces <> '' OR replaced_by <> '' OR earlier <> '')"
 )
 
 var payouts = &projections.Schema{
@@ -91,6 +93,7 @@ var payouts = &projections.Schema{
 		{Columns: []string{"rail_id"}, Where: hasRailID},
 		{Columns: []string{"merchant", "requested_at", "requested_position"}, Where: mayBeUnpaid},
 		{Columns: []string{"requested_at", "requested_position"}, Where: mayBeUnpaid},
+		{Columns: []string{"paid_day"}, Where: mayShareItsPromise},
 	},
 }
 

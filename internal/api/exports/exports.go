@@ -329,6 +329,7 @@ func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, ro
 	o = export.Options{
 		Format: export.Format{Name: q.Format}, Now: s.Clock.Now().UTC(), Rows: rows,
 		Goods:    func(of []records.Record) ([]export.Goods, error) { return s.Reports.Goods(ctx, of) },
+		Promises: func(of []records.Record) (map[string]domain.PromiseSummary, error) { return s.Promises(ctx, of) },
 		Requests: func(of []wallet.Entry) (map[string]statistics.Request, error) { return s.requestsOf(ctx, of) },
 		Prefetch: func(of []records.Record) (err error) {
 			people, err = s.Privacy.ReadPayouts(ctx, of)

@@ -20,6 +20,7 @@ import (
 var translatedColumns = map[string]explain.Kind{
 	"payouts.status": explain.State, "payouts.reason": explain.Reason,
 	"payouts.entry": explain.Entry, "payouts.confirm_method": explain.Confirm, "payouts.payee_origin": explain.PayeeOrigin,
+	"payouts.promise_standing": "standing", "payouts.result": "result",
 	"payouts.payee": "payee", "wallet.kind": explain.WalletEntry, "wallet.category": explain.WalletCategory, "quota.kind": "period",
 	"journal.category": explain.WalletCategory, "wallet.reason": explain.Reason,
 }

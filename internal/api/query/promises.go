@@ -27,7 +27,7 @@ func (s *Reader) Payouts(ctx context.Context, rows []records.Record) ([]types.Pa
 		}
 		switch {
 		case IsOrdinary(r):
-			all[i].Promise = s.ordinaryPromise(r)
+			all[i].Promise = new(promise.Wire(s.ordinaryPromise(r)))
 		case r.Status != string(domain.Refused):
 			irregular[r.Merchant] = append(irregular[r.Merchant], &all[i])
 		}
@@ -40,6 +40,34 @@ func (s *Reader) Payouts(ctx context.Context, rows []records.Record) ([]types.Pa
 	return all, s.addOwed(ctx, rows, all)
 }
 
+// Promises returns the promise of each record, by payout number. A refused request has none.
+func (s *Reader) Promises(ctx context.Context, rows []records.Record) (map[string]domain.PromiseSummary, error) {
+	all := make(map[string]domain.PromiseSummary, len(rows))
+	irregular := map[string][]string{} // by merchant
+	for i := range rows {
+		r := &rows[i]
+		switch {
+		case IsOrdinary(r):
+			all[r.Payout] = s.ordinaryPromise(r)
+		case r.Status != string(domain.Refused):
+			irregular[r.Merchant] = append(irregular[r.Merchant], r.Payout)
+		}
+	}
+	for merchant, numbers := range irregular {
+		err := s.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
+			for _, no := range numbers {
+				if p := m.Payouts[no]; p != nil {
+					all[no] = m.PromiseOf(p).Summary(s.Now())
+				}
+			}
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
 // IsOrdinary reports whether a record has all that there is to know about its promise. Nearly all do, and
 // reading the ledger's state for them would hold up their merchant's commands.
 func IsOrdinary(r *records.Record) bool {
@@ -48,12 +76,12 @@ func IsOrdinary(r *records.Record) bool {
 	return !withoutPayment && r.Irregular == 0 && r.Replaces == "" && r.ReplacedBy == "" && r.Earlier == ""
 }
 
-func (s *Reader) ordinaryPromise(r *records.Record) *types.Promise {
+func (s *Reader) ordinaryPromise(r *records.Record) domain.PromiseSummary {
 	p := &domain.Payout{
 		No: r.Payout, State: domain.PayoutState(r.Status), Money: domain.Money{Minor: r.Amount, Currency: domain.Currency(r.Currency)},
 		ClosedAt: r.PaidAt.Time(), UnpaidAt: r.UnpaidAt.Time(),
 	}
-	return new(promise.Wire(noState.PromiseOf(p).Summary(s.Now())))
+	return noState.PromiseOf(p).Summary(s.Now())
 }
 
 // noState suffices for a payout that is a promise by itself.

@@ -131,6 +131,8 @@ type Options struct {
 	// Owed returns what is owed under the numbers of a batch of payouts. If it is set, payouts get the columns
 	// still_owed and rest_dispute.
 	Owed func([]records.Record) (map[string]Owed, error)
+	// Promises returns the promise of each payout, by payout number; nil leaves its columns empty.
+	Promises func([]records.Record) (map[string]domain.PromiseSummary, error)
 	// Failure returns what stands for a payout's failure code; nil leaves the code.
 	Failure func(*records.Record) string
 	// Requests returns the requests of the payouts of wallet entries, by payout number; nil leaves

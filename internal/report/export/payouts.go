@@ -19,6 +19,7 @@ type lookups struct {
 	Goods
 	payee, payeeID string
 	booked         statistics.Day
+	promise        domain.PromiseSummary
 }
 
 // payoutFields are the columns of a payout record. New ones come at the end. found is for the current row.
@@ -160,15 +161,23 @@ func payouts(o Options) *table[records.Record] {
 	if o.Booked != nil {
 		fields = append(fields, bookedFields(&found.booked)...)
 	}
+	fields = append(fields, promiseFields(&found.promise)...)
 	if o.Owed != nil {
 		fields = append(fields, owedFields(&o)...)
 	}
-	goods := map[int64]Goods{} // of the current batch
+	// These are of the current batch.
+	goods := map[int64]Goods{}
+	var promises map[string]domain.PromiseSummary
 	return &table[records.Record]{
 		name: "payouts", fields: fields, amount: "amount", status: "status", paid: string(domain.Paid),
-		prepare: func(batch []records.Record) error {
+		prepare: func(batch []records.Record) (err error) {
 			if o.Prefetch != nil {
 				if err := o.Prefetch(batch); err != nil {
+					return err
+				}
+			}
+			if o.Promises != nil {
+				if promises, err = o.Promises(batch); err != nil {
 					return err
 				}
 			}
@@ -180,7 +189,7 @@ func payouts(o Options) *table[records.Record] {
 			return err
 		},
 		lookUp: func(r *records.Record) {
-			found = lookups{Goods: goods[r.RequestedPosition], payee: r.Payee}
+			found = lookups{Goods: goods[r.RequestedPosition], payee: r.Payee, promise: promises[r.Payout]}
 			if r.Payee != "" && o.Payee != nil {
 				found.payee, found.payeeID = o.Payee(r.Merchant, r.Payee)
 			}

@@ -61,3 +61,43 @@ func (s *Story) PlayDisputes() error {
 	}
 	return errors.Join(errs...)
 }
+
+// MisdirectedOrder is the order of PlayMisdirected.
+const MisdirectedOrder = "misdirected"
+
+// PlayMisdirected adds a merchant whose payout of 8.00 goes to a stranger, who repays 2.00. Its replacement is paid 100
+// days after the first request.
+func (s *Story) PlayMisdirected() error {
+	if err := s.enter(len(s.cast), 1); err != nil {
+		return err
+	}
+	p := s.cast[len(s.cast)-1]
+	var errs []error
+	do := func(by domain.Actor, c domain.Command) { errs = append(errs, s.do(p, by, c)) }
+	terms := domain.PayoutTerms{Money: domain.Money{Minor: 8_00, Currency: "CNY"}, Reason: reasons[0], Entry: "api", OrderNo: MisdirectedOrder}
+	pay := func() (no string) {
+		if do(owner, domain.RequestPayout{PayoutTerms: terms}); len(p.open) == 0 {
+			errs = append(errs, errors.New("a payout of the misdirected order was refused"))
+			return ""
+		}
+		no = p.open[len(p.open)-1]
+		if p.m.Payouts[no].State == domain.AwaitingApproval {
+			do(platform, domain.ApprovePayout{Payout: no})
+		}
+		if payout := p.m.Payouts[no]; payout.State == domain.AwaitingSMS {
+			errs = append(errs, s.try(p, payout, true))
+		}
+		do(processor, domain.SubmitPayout{Payout: no, Rail: "bank"})
+		do(processor, domain.RecordPaid{Payout: no, RailID: "r-" + no})
+		return no
+	}
+	terms.Replaces = pay()
+	do(platform, domain.OpenDispute{Payout: terms.Replaces, Kind: domain.DisputeWrongPayee})
+	do(platform, domain.ResolveDispute{
+		Dispute: domain.DisputeID(terms.Replaces, 1), Payout: terms.Replaces, Outcome: domain.DisputeUpheld,
+		Recovered: &domain.Money{Minor: 2_00, Currency: "CNY"}, RepaidBy: "account_holder",
+	})
+	p.now = p.now.Add(100 * 24 * time.Hour)
+	pay()
+	return errors.Join(errs...)
+}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/report/export"
@@ -36,6 +37,9 @@ func openShop(t *testing.T) *shop {
 		t.Fatal(err)
 	}
 	s.db = projtest.SQLite(t)(t, projections.Options{})
+	if err := s.story.PlayMisdirected(); err != nil {
+		t.Fatal(err)
+	}
 	s.play(t, 900)
 	return s
 }
@@ -59,8 +63,22 @@ func (s *shop) export(t *testing.T, name string, format export.Format, write fun
 
 func (s *shop) payouts(t *testing.T, after eventstore.Position) func(io.Writer, export.Options) (export.Manifest, error) {
 	return func(w io.Writer, o export.Options) (export.Manifest, error) {
+		o.Promises = s.promises
 		return export.Payouts(t.Context(), s.db, w, records.Filter{After: after}, o)
 	}
+}
+
+// promises asks the story's state, as the API asks the ledger's.
+func (s *shop) promises(rows []records.Record) (map[string]domain.PromiseSummary, error) {
+	all := map[string]domain.PromiseSummary{}
+	for _, m := range s.story.Merchants() {
+		for _, r := range rows {
+			if p := m.Payouts[r.Payout]; p != nil {
+				all[r.Payout] = m.PromiseOf(p).Summary(m.At)
+			}
+		}
+	}
+	return all, nil
 }
 
 // files exports what the page's queries read, and tells the manifest of the payouts.

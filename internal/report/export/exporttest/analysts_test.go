@@ -170,6 +170,32 @@ func TestAnalystsDuckDB(t *testing.T) {
 	}
 }
 
+// asksAboutPromises reports whether a query needs the columns that only an export has.
+func asksAboutPromises(query string) bool {
+	return strings.Contains(query, "promise_no") || strings.Contains(query, "misdirected")
+}
+
+func TestAnalystsWaitingAndLosses(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: builds or starts third-party programs")
+	}
+	t.Parallel()
+	s := openShop(t)
+	s.files(t)
+	queries := slices.DeleteFunc(blocks(t, "duckdb"), func(q string) bool { return !asksAboutPromises(q) })
+	answers := duck(t, s.dir, queries...)
+	waits, losses := answers[0].plainly().Rows, answers[1].plainly().Rows
+	isMisdirected := func(row []string) bool { return row[1] == projtest.MisdirectedOrder }
+	i := slices.IndexFunc(losses, isMisdirected)
+	if i < 0 || !slices.Equal(losses[i][2:], []string{"CNY", "14", "6"}) {
+		t.Fatalf("the losses are %v, want a cost of 14.00 of which 6.00 are lost", losses)
+	}
+	waitedLong := func(row []string) bool { return row[0] == losses[i][0] && row[1] == "paid" && row[4] == "2400" }
+	if !slices.ContainsFunc(waits, waitedLong) {
+		t.Errorf("the waits are %v, want a longest one of 2400 hours at %s", waits, losses[i][0])
+	}
+}
+
 // The same questions to DuckDB and to PostgreSQL have the same answers.
 func TestAnalystsBoth(t *testing.T) {
 	if testing.Short() {
@@ -180,7 +206,7 @@ func TestAnalystsBoth(t *testing.T) {
 	s.files(t)
 	there := openServer(t, s.log)
 	postgres := blocks(t, "postgres")
-	files := blocks(t, "duckdb")[:len(postgres)]
+	files := slices.DeleteFunc(blocks(t, "duckdb"), asksAboutPromises)[:len(postgres)]
 	here := duck(t, s.dir, files...)
 	for i, got := range there.ask(t, postgres...) {
 		if diff := cmp.Diff(here[i].plainly(), got.plainly()); diff != "" {
