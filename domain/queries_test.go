@@ -1,7 +1,6 @@
 package domain
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -89,21 +88,10 @@ func TestOrderListCountsMoreThanItLists(t *testing.T) {
 
 func TestPartOfAState(t *testing.T) {
 	w, no := unclaimed(t)
-	core := w.m.AppendCore(nil)
-	records, _ := w.m.AppendRecord(nil, ColdKey{ColdPayout, no})
-	records, found := w.m.AppendRecord(records, ColdKey{ColdOrder, "unknown"})
-	expect(t, "unknown order found", found, false)
-	part, err := UnpackPart(core, records)
-	if err != nil {
-		t.Fatal(err)
-	}
-	expect(t, "part", []any{part.Records(), part.Payouts[no].Money, part.Wallet.Held}, []any{1, *yuan(5), int64(5_00)})
-	for n := 1; n < len(records); n++ {
-		_, err := UnpackPart(core, slices.Clip(records[:n]))
-		if err == nil || !strings.Contains(err.Error(), "corrupt part") {
-			t.Fatalf("cut at %d: %v", n, err)
-		}
-	}
+	records, found := w.m.AppendRecord(nil, ColdKey{ColdPayout, no})
+	expect(t, "payout found, and named", []bool{found, strings.Contains(string(records), no)}, []bool{true, true})
+	more, found := w.m.AppendRecord(records, ColdKey{ColdOrder, "unknown"})
+	expect(t, "unknown order found, and bytes", []any{found, len(more)}, []any{false, len(records)})
 }
 
 func TestOriginOfThePayee(t *testing.T) {

@@ -164,7 +164,7 @@ func TestPlanted(t *testing.T) {
 		of := func(detector string) bool {
 			return slices.ContainsFunc(h.Payouts, func(no string) bool { return strings.HasPrefix(no, "P"+detector+"-") })
 		}
-		if !slices.ContainsFunc(Names(), of) { // not a single planted payout
+		if !slices.ContainsFunc(detectors, of) { // not a single planted payout
 			c.alarms++
 		} else if name := h.Payouts[len(h.Payouts)-1]; of(h.Detector) && !found[name[:strings.LastIndexByte(name, '-')]] {
 			found[name[:strings.LastIndexByte(name, '-')]] = true
@@ -176,7 +176,7 @@ func TestPlanted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range Names() {
+	for _, name := range detectors {
 		c := got[name]
 		row := fmt.Sprintf("| `%s` | %d of %d | %d |", name, c.found, planted, c.alarms)
 		t.Logf("%s of %d events", row, n)
@@ -227,3 +227,5 @@ func TestExactlyTheOwnersLimitIsNotNearIt(t *testing.T) {
 		}
 	}
 }
+
+var detectors = []string{NearLimit, Splitting, Pair, ManyShops, AfterHours, RefundAfter, SharedAccount}

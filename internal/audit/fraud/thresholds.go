@@ -13,11 +13,6 @@ const (
 	RefundAfter   = "refund-after"   // a refund of an order that was compensated before
 )
 
-// Names lists the detectors.
-func Names() []string {
-	return []string{NearLimit, Splitting, Pair, ManyShops, AfterHours, RefundAfter, SharedAccount}
-}
-
 // Thresholds say from when on something is a hit. docs/audit.md says what each detector
 // means and misses.
 type Thresholds struct {
