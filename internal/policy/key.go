@@ -131,55 +131,23 @@ func (k Key) Range() (least, most int) {
 	return least, least + sort.Search(enough, func(n int) bool { return !allowed(least + n + 1) })
 }
 
-// Given tells whether the policy sets the key.
+// value is the key's field in p.
+func (k Key) value(p *domain.Policy) reflect.Value { return reflect.ValueOf(k.field(p)).Elem() }
+
+// Given tells whether the policy sets the key. An empty list does not.
 func (k Key) Given(p *domain.Policy) bool {
-	switch f := k.field(p).(type) {
-	case **domain.Money:
-		return *f != nil
-	case **domain.Percent:
-		return *f != nil
-	case *int:
-		return *f != 0
-	case *bool:
-		return *f
-	case *[]string:
-		return len(*f) > 0
-	case *[]domain.Rule:
-		return len(*f) > 0
-	case *string:
-		return *f != ""
-	case *map[string]string:
-		return len(*f) > 0
+	v := k.value(p)
+	if v.Kind() == reflect.Slice || v.Kind() == reflect.Map {
+		return v.Len() > 0
 	}
-	return false
+	return !v.IsZero()
 }
 
 // clear takes the key out of the policy.
-func (k Key) clear(p *domain.Policy) {
-	switch f := k.field(p).(type) {
-	case **domain.Money:
-		*f = nil
-	case **domain.Percent:
-		*f = nil
-	case *int:
-		*f = 0
-	case *bool:
-		*f = false
-	case *[]string:
-		*f = nil
-	case *[]domain.Rule:
-		*f = nil
-	case *string:
-		*f = ""
-	case *map[string]string:
-		*f = nil
-	}
-}
+func (k Key) clear(p *domain.Policy) { k.value(p).SetZero() }
 
 // copy gives a policy another one's value of the key.
-func (k Key) copy(to, from *domain.Policy) {
-	reflect.ValueOf(k.field(to)).Elem().Set(reflect.ValueOf(k.field(from)).Elem())
-}
+func (k Key) copy(to, from *domain.Policy) { k.value(to).Set(k.value(from)) }
 
 // Units of counts.
 const (
