@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/workflow"
@@ -82,6 +83,10 @@ func TestCustomersOfAMerchantWithoutARailAreListed(t *testing.T) {
 	closed := valueOf(m2.CheckCloseService(ctx, "", asOwner))
 	if left := closed.Outstanding; left == nil || left.Simulated != (types.OutstandingTotal{Count: 1, Money: yuan("5.00")}) {
 		t.Errorf("the merchant would leave %+v", left)
+	}
+	unpaid := valueOf(m2.PayoutsPage(ctx, client.PayoutFilter{Unpaid: true}, client.Page{}, asOwner)).Payouts
+	if len(unpaid) != 1 || unpaid[0].PayoutNo != simulated || valueOf(m2.Payout(ctx, waiting)).Voided {
+		t.Errorf("before it has a rail, the unpaid payouts are %+v", unpaid)
 	}
 
 	w.restart(w.railForAll)

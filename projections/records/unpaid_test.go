@@ -62,6 +62,16 @@ func TestUnpaidFilterEqualsTheDomain(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("unpaid payouts (-domain +view):\n%s", diff)
 	}
+	first := int64(slices.IndexFunc(rows, func(r *Record) bool { return r.Payout == want[0] }) + 1)
+	amended := Filter{Unpaid: true, Now: now, NotOwed: []int64{first}, Rests: []int64{1}, Only: &Selection{Positions: []int64{first + 1, first, 2, 1}}}
+	got = nil
+	_, err = Each(t.Context(), db, amended, func(r Record) error {
+		got = append(got, r.Payout)
+		return nil
+	})
+	if err != nil || !slices.Equal(got, []string{"P0", want[1]}) {
+		t.Errorf("a selection of the amended list has %v: %v", got, err)
+	}
 	count, oldest, err := CountUnpaid(t.Context(), db, Filter{Now: now})
 	if err != nil || count != 22 || !oldest.Equal(now.Add(-time.Minute)) {
 		t.Errorf("counted %d since %v, want 22 since a minute ago: %v", count, oldest, err)

@@ -56,6 +56,14 @@ func TestRows(t *testing.T) {
 		"only its payout closed":     {[]events{short(30), failed("P2", 25, toward), closed("P2")}, "P1 received 40, P1-D1 owed 30, P2"},
 		"rest closed":                {[]events{short(40), paid("P2", 25, toward), restClosed}, "P1 received 40, P2 received 25, P1-D1 closed 15"},
 		"rest settled":               {[]events{short(30), paid("P2", 30, toward), {domain.DisputeSettled{Payout: "P1", Dispute: "P1-D1", FollowUp: "P2"}}}, "P1 received 40, P2 received 30"},
+		"rest paid elsewhere":        {[]events{short(10), packet(10), restPaidElsewhere}, "P1 received 40, E1 elsewhere 10"},
+		"its record withdrawn": {
+			[]events{short(10), packet(10), restPaidElsewhere, {domain.PaidElsewhereWithdrawn{Number: "E1", OrderNo: "o1", Money: yuan(10)}}}, "P1 received 40, P1-D1 closed 10",
+		},
+		"resend without the rest after all": {
+			[]events{failed("P1", 40), upheld("P1", domain.DisputeUnderpaid, 30), failed("P2", 70, replacing("P1")), sent("P3", 40, replacing("P2"))},
+			"P1, P1-D1 owed 30, P2, P3 pending 40",
+		},
 		"part resent after the closing": {
 			[]events{short(30), failed("P2", 25, toward), restClosed, paid("P3", 25, replacing("P2"))}, "P1 received 40, P2, P1-D1 closed 5, P3 received 25",
 		},

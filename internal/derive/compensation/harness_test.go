@@ -86,6 +86,8 @@ func short(claimed int64) events {
 
 var restClosed = events{domain.DisputeSettled{Payout: "P1", Dispute: "P1-D1", Why: "secret coupon"}}
 
+var restPaidElsewhere = events{domain.DisputeSettled{Payout: "P1", Dispute: "P1-D1", Why: "red packet", PaidElsewhere: &[]string{"E1"}}}
+
 func closed(no string) events { return events{domain.UnpaidClosed{Payout: no, Why: "in cash"}} }
 
 func packet(n int64) events {

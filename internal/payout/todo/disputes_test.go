@@ -58,6 +58,9 @@ func TestUpheldCaseStaysWhileItsRestIsOwed(t *testing.T) {
 	no := s.owingRest()
 	task := s.sees(owner, no, "your dispute")
 	s.equal("debt", []string{task.Detail, figure(task.Money), task.Status}, []string{domain.DisputeUnderpaid, "5.00", "PAID"})
+	s.equal("counts as unpaid", task.Unpaid, true)
+	s.equal("the case's opener, for its requester", s.sees(amy, no, "your dispute").OpenedBy, "")
+	s.sees(bob, no)
 	s.pay(s.request(owner, 2, s.onTopOf(no)))
 	s.equal("after a part", figure(s.sees(owner, no, "your dispute").Money), "3.00")
 	s.pay(s.request(owner, 3, s.onTopOf(no)))
@@ -65,6 +68,40 @@ func TestUpheldCaseStaysWhileItsRestIsOwed(t *testing.T) {
 
 	unstated := s.resolve(s.dispute(s.pay(s.request(amy, exempt)), platform, domain.DisputeUnderpaid), domain.DisputeUpheld)
 	s.equal("without a claimed amount", figure(s.sees(owner, unstated, "your dispute").Money), "")
+}
+
+func TestRestIsListedOnceBesideItsFollowUp(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no := s.owingRest()
+	followUp := s.request(owner, 5, s.onTopOf(no))
+	s.sees(owner, no)
+	s.sees(owner, s.fail(followUp), "your failed")
+	s.sees(owner, no)
+	s.do(owner, domain.CloseUnpaid{Payouts: &[]string{followUp}, Why: "another account is needed"})
+	s.sees(owner, no, "your dispute")
+}
+
+func TestReturnedPayoutWithARestHasBothDebts(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no := s.owingRest()
+	s.do(processor, domain.RecordReturned{Payout: no, Code: "CLOSED"})
+	tasks := about(s.list(s.caller(owner)), no)
+	s.equal("what can be paid again", []string{tasks[0].Kind + " " + tasks[0].Replaceable, tasks[1].Kind + " " + tasks[1].Replaceable}, []string{"returned yes", "dispute "})
+	s.queue(platform, "unpaid", 2)
+	s.queue(platform, domain.DisputeUnderpaid, 1)
+}
+
+func TestHangingTransferIsNoDebtOnceItsReplacementIsPaid(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	no := s.submit(s.request(amy, exempt))
+	s.Clock.Advance(day)
+	s.equal("before", s.sees(owner, no, "your pending").Unpaid, true)
+	s.pay(s.request(amy, exempt, s.replacing(no)))
+	s.equal("unpaid customers", s.list(s.caller(owner)).Unpaid, 0)
+	s.queue(platform, "unpaid", 0)
 }
 
 func (s *shop) settledCase() (no, followUp string) {
@@ -108,6 +145,7 @@ func TestExpiredResendStaysInsideItsDispute(t *testing.T) {
 		s.equal("resend", figure(s.sees(owner, no, "your dispute").ExpiredResend), "20.00")
 		s.sees(owner, resend)
 		s.sees(amy, resend)
+		s.queue(platform, "unpaid", 0)
 		s.resolve(no, outcome)
 		s.sees(owner, resend, afterwards...)
 	}

@@ -26,5 +26,5 @@ func TestOutstandingAddsUpWhatAShopWouldLeaveBehind(t *testing.T) {
 	total := func(count int, major int64) types.OutstandingTotal {
 		return types.OutstandingTotal{Count: count, Money: *workflow.WireMoney(yuan(major))}
 	}
-	s.equal("outstanding", got, types.Outstanding{OpenPayouts: total(2, 151), Unpaid: total(1, 2), OpenCases: total(2, 13)})
+	s.equal("outstanding", got, types.Outstanding{OpenPayouts: total(2, 151), Unpaid: total(2, 7), OpenCases: total(1, 8)})
 }

@@ -84,7 +84,7 @@ var rests = []action{
 	once("admit-rest", common, func(w *world) bool {
 		open := w.payouts[0].caseOpen
 		w.payouts[0].caseOpen = false
-		return open && w.do(platform, domain.ResolveDispute{
+		return open && w.do(w.judge(), domain.ResolveDispute{
 			Dispute: domain.DisputeID(numbers[0], 1), Payout: numbers[0], Outcome: domain.DisputeUpheld, FollowUp: domain.NoFollowUp, Reason: "owed",
 		})
 	}),
@@ -149,7 +149,18 @@ func (w *world) complain(i int, kind string) bool {
 		return false
 	}
 	p.complaint, p.caseOpen = kind, true
+	if w.ownCases {
+		return w.do(owner, domain.OpenDispute{Payout: numbers[i], Kind: kind})
+	}
 	return w.do(platform, domain.OpenDispute{Payout: numbers[i], Kind: kind, Side: domain.SideCustomer})
+}
+
+// judge is who resolves cases.
+func (w *world) judge() domain.Actor {
+	if w.ownCases {
+		return owner
+	}
+	return platform
 }
 
 // followUp pays the promise again because of a complaint. That accepts paying it beside the disputed payout.
@@ -187,7 +198,7 @@ func (w *world) resolve(i int, c domain.ResolveDispute) bool {
 	}
 	p.caseOpen = false
 	hasNothing := w.status(i) != domain.Paid && !w.some(p.promise, w.standing)
-	if !w.do(platform, c) {
+	if !w.do(w.judge(), c) {
 		return false
 	}
 	if p.writtenOff && hasNothing && !w.some(p.promise, w.listed) { // also after a closing

@@ -26,6 +26,7 @@ type configuration struct {
 	twoOrders    bool                 // the second promise is for another order number
 	postage      bool                 // both promises are for return postage
 	lateCases    bool                 // customers also complain about payouts that ended without payment
+	ownCases     bool                 // the owner opens and resolves the cases, instead of the platform
 	afterRestore int                  // so many of the payouts can only be requested after a restore
 }
 
@@ -79,6 +80,13 @@ var configurations = []*configuration{
 		name: "full-order", maxPayouts: 3, maxRare: 2, quick: true, policy: func(p *domain.Policy) { p.OrderCountMax = 1 },
 		actions: slices.Concat(
 			oneRequest, only(everyday, "replace", "approve", "send", "reject", "paid", "failed"), only(underpayments, "underpaid"), rests, fullOrders,
+		),
+	},
+	{
+		name: "own-cases", maxPayouts: 3, maxRare: 2, quick: true, ownCases: true, policy: func(p *domain.Policy) { p.OrderCountMax = 1 },
+		actions: slices.Concat(
+			oneRequest, only(everyday, "replace", "approve", "send", "reject", "paid", "failed"), only(underpayments, "underpaid"), rests, fullOrders,
+			only(complaints, "not-received", "uphold"),
 		),
 	},
 	{

@@ -34,6 +34,7 @@ const (
 	deadEnd       violation = "dead-end"       // listed, but Pay again does not get through
 	stuck         violation = "stuck"          // listed, and nobody can pay or close it
 	restUnpayable violation = "rest-unpayable" // an upheld rest is listed, but its follow-up does not get through
+	selfLifted    violation = "self-lifted"    // the owner can lift a limit for the merchant's own case
 
 	// The customer is listed, but is owed nothing.
 	falseDebt        violation = "false-debt"

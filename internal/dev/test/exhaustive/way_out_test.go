@@ -1,10 +1,17 @@
 package exhaustive
 
-import "github.com/amends-ledger/amends/domain"
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+)
 
 // checkWayOut is the law that a permitted action pays or closes whatever is listed as owed.
 func (w *world) checkWayOut() violation {
 	for i := range w.count {
+		if w.ownerLiftsOwnLimit(i) {
+			return selfLifted
+		}
 		isListed := func(w *world) bool { return w.listed(i) }
 		if isListed(w) && !w.canClose(numbers[i], isListed) && !w.canPayAgain(i) {
 			return stuck
@@ -20,6 +27,19 @@ func (w *world) checkWayOut() violation {
 		return restUnpayable
 	}
 	return ""
+}
+
+// ownerLiftsOwnLimit reports whether the owner can approve a payout beyond the order's count, although only the
+// merchant has found that it is owed.
+func (w *world) ownerLiftsOwnLimit(i int) bool {
+	isCount := func(f domain.Failure) bool { return f.Rule == domain.RuleOrderCountExceeded }
+	if !w.ownCases || w.status(i) != domain.AwaitingApproval || !slices.ContainsFunc(w.record(i).Excess, isCount) {
+		return false
+	}
+	attempt := w.fork()
+	attempt.probing = true
+	attempt.do(owner, domain.ApprovePayout{Payout: numbers[i], Order: w.orderOf(i)})
+	return attempt.status(i) != domain.AwaitingApproval
 }
 
 func (w *world) owesRest() bool {

@@ -129,6 +129,9 @@ type task struct {
 	Unpaid bool
 }
 
+// isUnpaidPromise is false for the rest of a case, which has no promise yet.
+func (t task) isUnpaidPromise() bool { return t.Unpaid && t.Kind != "dispute" }
+
 type openBreak struct {
 	Payout string `json:"payout_no"`
 	Other  string `json:"other_payout_no"`
@@ -200,7 +203,7 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 func (in inbox) lists(all []*request) (listed, unpaid bool) {
 	for _, t := range in.Tasks {
 		if t.Kind != "review" && t.Kind != "break" && slices.ContainsFunc(all, func(r *request) bool { return r.No == t.Payout }) {
-			listed, unpaid = true, unpaid || t.Unpaid
+			listed, unpaid = true, unpaid || t.isUnpaidPromise()
 		}
 	}
 	return listed, unpaid

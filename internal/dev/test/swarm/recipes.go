@@ -73,7 +73,7 @@ func (w *world) readReportAndToDo(s *shop) recipes {
 			No string `json:"promise_no"`
 		}
 	}
-	for _, t := range slices.DeleteFunc(w.readInbox(s).Tasks, func(t task) bool { return !t.Unpaid }) {
+	for _, t := range slices.DeleteFunc(w.readInbox(s).Tasks, func(t task) bool { return !t.isUnpaidPromise() }) {
 		listed := decode[payout](w, w.must(w.backend, s.route("GET", "/payouts/"+t.Payout), nil).body)
 		r.unpaid[cmp.Or(listed.Promise.No, t.Payout)] = true
 	}

@@ -1,0 +1,183 @@
+package console
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+)
+
+// tangle plays a random history of a shop through the API. The ledger may refuse any step.
+type tangle struct {
+	*formSite
+	dice    *rand.Rand
+	numbers []string        // of its accepted requests
+	seen    map[string]bool // what has happened at least once
+	story   []string
+}
+
+var tangledOrders = []string{"o1", "o2", "o3"}
+
+// did notes a step if the ledger has accepted it.
+func (h *tangle) did(what, no string, err error) bool {
+	h.t.Helper()
+	if err != nil && !client.IsFinal(err) {
+		h.t.Fatalf("%s %s: %v", what, no, err)
+	}
+	if err == nil {
+		h.seen[what], h.story = true, append(h.story, what+" "+no)
+	}
+	return err == nil
+}
+
+func (h *tangle) amount() types.Money { return apitest.CNY(fmt.Sprint(2+h.dice.IntN(12), ".00")) }
+
+// pick returns the zero value if no payout has one of the statuses.
+func (h *tangle) pick(statuses ...string) (p types.Payout) {
+	for _, i := range h.dice.Perm(len(h.numbers)) {
+		if p := h.payout(h.numbers[i]); slices.Contains(statuses, p.Status) {
+			return p
+		}
+	}
+	return p
+}
+
+// ask requests a payout, and says that it comes on top of whatever the ledger asks about.
+func (h *tangle) ask(what string, q types.PayoutRequest) (no string) {
+	ctx, amy := h.t.Context(), h.As(apitest.Agent).Merchant("m1")
+	q.Reason = cmp.Or(q.Reason, "quality")
+	_, err := amy.CheckPayout(ctx, q)
+	for tries := 0; tries < 5 && failuresOf(err, domain.RuleDuplicateSuspected) != nil; tries++ {
+		for _, f := range failuresOf(err, domain.RuleDuplicateSuspected) {
+			q.AdditionalTo = domain.Several(withThe(f.Earlier, domain.Each(q.AdditionalTo)...))
+		}
+		_, err = amy.CheckPayout(ctx, q)
+	}
+	if !h.did(what, fmt.Sprint(q.Money.Amount, " ", q.OrderNo, " ", q.Replaces, q.Earlier), err) {
+		return ""
+	}
+	asked, err := amy.RequestPayout(ctx, q)
+	h.must(asked, err)
+	h.numbers, h.story = append(h.numbers, asked.Value.PayoutNo), append(h.story, "= "+asked.Value.PayoutNo)
+	return asked.Value.PayoutNo
+}
+
+// finish approves and confirms a payout, and reports whether it was paid.
+func (h *tangle) finish(no string) bool {
+	ctx := h.t.Context()
+	for range 4 { // a code and an approval, and one more of each if facts have changed
+		var p types.Payout
+		poll.Until(h.t, "the payout rests", func() bool {
+			p = h.payout(no)
+			return !slices.Contains([]string{"REQUESTED", "AUTHORIZED", "SUBMITTED"}, p.Status)
+		})
+		switch p.Status {
+		case "AWAITING_APPROVAL":
+			h.seen["approval by the platform alone"] = h.seen["approval by the platform alone"] || p.Waiting.NeedsPlatform
+			_, err := h.platform().Approve(ctx, no, "")
+			h.did("approve", no, err)
+		case "AWAITING_SMS":
+			code, err := h.Code(ctx, no)
+			h.must(code, err)
+			_, err = h.As(apitest.Agent).Merchant("m1").ConfirmSMS(ctx, no, code)
+			h.did("confirm", no, err)
+		default:
+			return p.Status == "PAID"
+		}
+	}
+	poll.Until(h.t, "the payout rests", func() bool { return !slices.Contains([]string{"AUTHORIZED", "SUBMITTED"}, h.payout(no).Status) })
+	return h.payout(no).Status == "PAID"
+}
+
+// uphold lets the owner or the platform open a case about a payout, and mostly uphold it at once.
+func (h *tangle) uphold(kind string) {
+	ctx, p := h.t.Context(), h.pick("PAID")
+	if p.PayoutNo == "" {
+		return
+	}
+	judge, complaint := h.owner(), types.DisputeOpen{Kind: kind, Why: "a complaint"}
+	if h.dice.IntN(2) == 0 {
+		judge, complaint.Side = h.platform(), domain.SideCustomer
+	}
+	if kind == domain.DisputeUnderpaid && h.dice.IntN(6) > 0 {
+		complaint.Claimed = new(h.amount())
+	}
+	_, err := judge.Contest(ctx, p.PayoutNo, complaint)
+	if !h.did("complain "+kind, p.PayoutNo, err) || h.dice.IntN(5) == 0 {
+		return
+	}
+	open, err := judge.DisputesPage(ctx, client.DisputeFilter{Payout: p.PayoutNo, State: "open"}, client.Page{})
+	h.must(open, err)
+	end := types.DisputeResolve{Outcome: domain.DisputeUpheld, Reason: "checked", FollowUp: domain.NoFollowUp}
+	_, err = judge.ResolveDispute(ctx, p.PayoutNo, open.Disputes[0].Dispute, end)
+	h.did("uphold "+kind, p.PayoutNo, err)
+}
+
+// payment is the request that pays an amount of a debt.
+func (d debt) payment(amount types.Money) types.PayoutRequest {
+	if disputed := domain.PayoutOfDispute(d.number); disputed != "" {
+		return types.PayoutRequest{OrderNo: d.order, Money: amount, Earlier: disputed}
+	}
+	return types.PayoutRequest{OrderNo: d.order, Money: amount, Replaces: d.number}
+}
+
+// close ends a debt, and a rest half of the time as paid by a red packet.
+func (h *tangle) close(d debt) bool {
+	ctx, numbers := h.t.Context(), []string{d.number}
+	if !d.isRest() || h.dice.IntN(2) == 0 {
+		_, err := h.owner().CloseUnpaid(ctx, numbers, "a voucher")
+		return h.did("close", d.number, err)
+	}
+	packet := types.PaidElsewhereRequest{Money: d.whole(), External: fmt.Sprint("packet-", len(h.story))}
+	h.must(h.owner().RecordPaidElsewhere(ctx, d.order, packet))
+	h.story = append(h.story, "red packet "+d.order)
+	_, err := h.owner().CloseAsPaidElsewhere(ctx, numbers, "a red packet")
+	return h.did("close as paid elsewhere", d.number, err)
+}
+
+// step takes one random action. debts is the list as it was before.
+func (h *tangle) step(debts []debt) {
+	ctx, requested := h.t.Context(), ""
+	switch n := h.dice.IntN(20); {
+	case n < 3 || len(h.numbers) < 2:
+		requested = h.ask("request", types.PayoutRequest{OrderNo: tangledOrders[h.dice.IntN(len(tangledOrders))], Money: h.amount()})
+	case n < 6:
+		if no := h.pick("PAID").PayoutNo; no != "" {
+			_, err := h.platform().ResolvePayout(ctx, no, types.Outcome{Outcome: "returned", Evidence: "the bank's letter"})
+			h.did("return", no, err)
+		}
+	case n < 10:
+		h.uphold(domain.DisputeUnderpaid)
+	case n < 11:
+		h.uphold([]string{domain.DisputeNotReceived, domain.DisputeWrongPayee}[h.dice.IntN(2)])
+	case n < 12:
+		if no := h.pick("AWAITING_SMS", "AWAITING_APPROVAL").PayoutNo; no != "" {
+			_, err := h.owner().Cancel(ctx, no, "not now")
+			h.did("cancel", no, err)
+		}
+	case n < 13:
+		requested = h.pick("AWAITING_SMS", "AWAITING_APPROVAL").PayoutNo
+	case len(debts) == 0:
+	case n < 15:
+		h.close(debts[h.dice.IntN(len(debts))])
+	default:
+		d, amount := debts[h.dice.IntN(len(debts))], h.amount()
+		what := "replace"
+		if d.isRest() {
+			what = "follow up"
+		}
+		requested = h.ask(what, d.payment(amount))
+		if requested != "" && d.isRest() && minorOf(types.Sum(amount)) < d.minor {
+			h.seen["partial follow-up"] = true
+		}
+	}
+	if requested != "" && h.dice.IntN(5) > 0 {
+		h.finish(requested)
+	}
+}
