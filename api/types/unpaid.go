@@ -26,7 +26,7 @@ type UnpaidClosing struct {
 // Owed is what a customer is owed under one payout's number, apart from what is under way.
 type Owed struct {
 	Money   Money  `json:"money" doc:"The amount to pay again, plus any rest. More is owed if there is a dispute but no rest"`
-	Dispute string `json:"dispute,omitempty" doc:"The upheld underpaid dispute whose rest is owed. Pay it with a follow-up, or close it by this ID"`
+	Dispute string `json:"dispute,omitempty" doc:"The upheld underpaid dispute whose rest is owed. Pay it with this payout in additional_to, or close it by this ID"`
 	Rest    *Money `json:"rest,omitempty" doc:"The part of money that is that rest. Absent if no complaint named an amount"`
 }
 

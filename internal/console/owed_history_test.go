@@ -24,16 +24,18 @@ type tangle struct {
 
 var tangledOrders = []string{"o1", "o2", "o3"}
 
-// did notes a step if the ledger has accepted it.
+// did notes a step, and reports whether the ledger has accepted it.
 func (h *tangle) did(what, no string, err error) bool {
 	h.t.Helper()
 	if err != nil && !client.IsFinal(err) {
 		h.t.Fatalf("%s %s: %v", what, no, err)
 	}
-	if err == nil {
-		h.seen[what], h.story = true, append(h.story, what+" "+no)
+	if err != nil {
+		h.story = append(h.story, fmt.Sprintf("(%s %s: %v)", what, no, err))
+		return false
 	}
-	return err == nil
+	h.seen[what], h.story = true, append(h.story, what+" "+no)
+	return true
 }
 
 func (h *tangle) amount() types.Money { return apitest.CNY(fmt.Sprint(2+h.dice.IntN(12), ".00")) }
@@ -59,12 +61,12 @@ func (h *tangle) ask(what string, q types.PayoutRequest) (no string) {
 		}
 		_, err = amy.CheckPayout(ctx, q)
 	}
-	if !h.did(what, fmt.Sprint(q.Money.Amount, " ", q.OrderNo, " ", q.Replaces, q.Earlier), err) {
+	if !h.did(what, fmt.Sprint(q.Money.Amount, " ", q.OrderNo, " ", q.Replaces, domain.Each(q.AdditionalTo)), err) {
 		return ""
 	}
 	asked, err := amy.RequestPayout(ctx, q)
 	h.must(asked, err)
-	h.numbers, h.story = append(h.numbers, asked.Value.PayoutNo), append(h.story, "= "+asked.Value.PayoutNo)
+	h.numbers, h.story = append(h.numbers, asked.Value.PayoutNo), append(h.story, fmt.Sprint("= ", asked.Value.PayoutNo, " on top of ", domain.Each(q.AdditionalTo)))
 	return asked.Value.PayoutNo
 }
 
@@ -122,23 +124,28 @@ func (h *tangle) uphold(kind string) {
 // payment is the request that pays an amount of a debt.
 func (d debt) payment(amount types.Money) types.PayoutRequest {
 	if disputed := domain.PayoutOfDispute(d.number); disputed != "" {
-		return types.PayoutRequest{OrderNo: d.order, Money: amount, Earlier: disputed}
+		return types.PayoutRequest{OrderNo: d.order, Money: amount, AdditionalTo: &[]string{disputed}}
 	}
 	return types.PayoutRequest{OrderNo: d.order, Money: amount, Replaces: d.number}
 }
 
-// close ends a debt, and a rest half of the time as paid by a red packet.
+// close ends a debt, and a rest half of the time as paid by a red packet. If the ledger refuses that because a
+// follow-up is waiting, it cancels that one, as the refusal says, and closes the whole rest.
 func (h *tangle) close(d debt) bool {
 	ctx, numbers := h.t.Context(), []string{d.number}
-	if !d.isRest() || h.dice.IntN(2) == 0 {
-		_, err := h.owner().CloseUnpaid(ctx, numbers, "a voucher")
-		return h.did("close", d.number, err)
+	what, closing := "close", h.owner().CloseUnpaid
+	if d.isRest() && h.dice.IntN(2) == 0 {
+		packet := types.PaidElsewhereRequest{Money: d.whole(), External: fmt.Sprint("packet-", len(h.story))}
+		h.must(h.owner().RecordPaidElsewhere(ctx, d.order, packet))
+		what, closing = "close as paid elsewhere", h.owner().CloseAsPaidElsewhere
 	}
-	packet := types.PaidElsewhereRequest{Money: d.whole(), External: fmt.Sprint("packet-", len(h.story))}
-	h.must(h.owner().RecordPaidElsewhere(ctx, d.order, packet))
-	h.story = append(h.story, "red packet "+d.order)
-	_, err := h.owner().CloseAsPaidElsewhere(ctx, numbers, "a red packet")
-	return h.did("close as paid elsewhere", d.number, err)
+	_, err := closing(ctx, numbers, "agreed")
+	for waiting := failuresOf(err, domain.RuleReplacementForbidden); waiting != nil; waiting = failuresOf(err, domain.RuleReplacementForbidden) {
+		h.must(h.owner().Cancel(ctx, waiting[0].Earlier, "the rest is closed"))
+		what = "close"
+		_, err = h.owner().CloseUnpaid(ctx, numbers, "agreed")
+	}
+	return h.did(what, d.number, err)
 }
 
 // step takes one random action. debts is the list as it was before.

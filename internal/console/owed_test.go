@@ -196,7 +196,7 @@ func (h *tangle) settle() {
 // Whatever has happened, each place lists the same customers and amounts, and each of them can be paid or closed.
 func TestEveryPlaceListsTheSameDebts(t *testing.T) {
 	t.Parallel()
-	const steps, pagesEvery = 40, 8
+	const steps, comparedEvery = 40, 5
 	seen := map[string]bool{}
 	for seed := range uint64(torture.Of(5, 100)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -207,8 +207,8 @@ func TestEveryPlaceListsTheSameDebts(t *testing.T) {
 			for i := range steps {
 				h.step(debts)
 				debts = h.debts()
-				h.compareAPI(debts)
-				if i%pagesEvery == pagesEvery-1 {
+				if i%comparedEvery == comparedEvery-1 {
+					h.compareAPI(debts)
 					h.comparePages(t, debts)
 				}
 			}

@@ -6,7 +6,7 @@
 //   - smsdispatch sends the SMS codes, and inbox keeps them in the sandbox.
 //   - raildispatch sends authorized payouts to a rail, with retries and queries.
 //   - timers expires payouts that waited too long.
-//   - todo builds the To do list, and outstanding describes what a leaving merchant still has open.
+//   - todo builds the To do list, and outstanding is the list of what customers are owed.
 //
 // This folder is in the layer subjects, and may import other subjects, the core, the ground and the contracts.
 package payout

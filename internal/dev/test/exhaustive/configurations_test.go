@@ -83,11 +83,14 @@ var configurations = []*configuration{
 		),
 	},
 	{
-		name: "own-cases", maxPayouts: 3, maxRare: 2, quick: true, ownCases: true, policy: func(p *domain.Policy) { p.OrderCountMax = 1 },
+		name: "own-rests", maxPayouts: 3, maxRare: 2, quick: true, ownCases: true, policy: func(p *domain.Policy) { p.OrderCountMax = 1 },
 		actions: slices.Concat(
 			oneRequest, only(everyday, "replace", "approve", "send", "reject", "paid", "failed"), only(underpayments, "underpaid"), rests, fullOrders,
-			only(complaints, "not-received", "uphold"),
 		),
+	},
+	{
+		name: "own-complaints", maxPayouts: 3, maxRare: 2, ciRare: 1, ciStates: 4_000, ownCases: true, policy: func(p *domain.Policy) { p.OrderCountMax = 1 },
+		actions: slices.Concat(oneRequest, only(everyday, "replace", "approve", "send", "reject", "paid", "failed"), complaints),
 	},
 	{
 		name: "second-order", maxPayouts: 3, maxRare: 2, ciStates: 4_000, twoOrders: true,
