@@ -54,6 +54,9 @@ func house(ctx context.Context, t *testing.T, boss client.Merchant, market *clie
 	if _, err := boss.CloseUnpaid(ctx, []string{"P2V7K9M4X1QRT8WY6ZJ3N"}, "refunded instead"); !client.IsRefusal(err) {
 		t.Errorf("closing a payout that does not exist: %v", err)
 	}
+	if _, err := boss.CloseAsPaidElsewhere(ctx, []string{"P2V7K9M4X1QRT8WY6ZJ3N"}, "red packet"); !client.IsFinal(err) || client.IsRefusal(err) {
+		t.Errorf("closing a payout instead of a case as paid elsewhere: %v", err)
+	}
 	exempt, err := boss.SMSExemption(ctx)
 	must(t, err)
 	equal(t, exempt.Max, cny("0.00"))

@@ -164,6 +164,9 @@ func TestStepsGolden(t *testing.T) {
 			for _, f.Outcome = range []string{domain.DisputeUpheld, domain.DisputeDismissed} {
 				show(f)
 			}
+		case "DisputeSettled":
+			f.Outcome = "elsewhere"
+			show(f)
 		case "FileAttached":
 			for _, f.Kind = range []string{domain.AttachmentReceipt, domain.AttachmentStatementLine} {
 				show(f)
