@@ -1272,7 +1272,7 @@ components:
             $ref: schemas/events/DisputeResolved.v1.json
     io.amends.DisputeSettled.v1:
       name: DisputeSettled
-      summary: DisputeSettled records that nothing more is owed for an underpaid case that was upheld with rest_owed. Either the rest was paid, or a person decided not to pay it, or a later case took its place.
+      summary: DisputeSettled records that nothing more is owed for an underpaid case that was upheld with rest_owed. The rest was paid, here or elsewhere, or a person decided not to pay it, or a later case took its place.
       payload:
         type: object
         required:

@@ -4034,6 +4034,10 @@ components:
           type: string
         follow_up:
           type: string
+        paid_elsewhere:
+          items:
+            type: string
+          type: array
         payout_no:
           type: string
         rest_paid:
@@ -5169,7 +5173,7 @@ components:
           maxItems: 100
           type: array
         unpaid:
-          description: Export only payouts whose customer is still unpaid. Not with after or since
+          description: Export only payouts whose customer is still unpaid or is owed a rest, and add the columns still_owed and rest_dispute. Not with after or since
           type: boolean
         what:
           description: Type of records to export. Agents cannot export events
@@ -7549,15 +7553,15 @@ components:
       properties:
         open_cases:
           $ref: "#/components/schemas/OutstandingTotal"
-          description: Disputes that are open or unsettled, with the amounts of their payouts or of the rest that is owed
+          description: Disputes that are open, with the amounts of their payouts
         open_payouts:
           $ref: "#/components/schemas/OutstandingTotal"
         simulated:
           $ref: "#/components/schemas/OutstandingTotal"
-          description: For a merchant without a rail on a live ledger, the payouts that only the sandbox has paid. Omitted if there are none
+          description: What customers may be owed for payouts that were only simulated on a live ledger. Omitted if there are none
         unpaid:
           $ref: "#/components/schemas/OutstandingTotal"
-          description: Payouts that have ended with their customer unpaid
+          description: What customers are owed for payouts that have ended, and for upheld disputes, apart from simulated
       required:
         - open_payouts
         - unpaid
@@ -7573,6 +7577,21 @@ components:
           $ref: "#/components/schemas/Money"
       required:
         - count
+        - money
+      type: object
+    Owed:
+      additionalProperties: false
+      properties:
+        dispute:
+          description: The upheld underpaid dispute whose rest is owed. Pay it with this payout in additional_to, or close it by this ID
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+          description: The amount to pay again, plus any rest. More is owed if there is a dispute but no rest
+        rest:
+          $ref: "#/components/schemas/Money"
+          description: The part of money that is that rest. Absent if no complaint named an amount
+      required:
         - money
       type: object
     OwnerChangedData:
@@ -8182,6 +8201,9 @@ components:
           $ref: "#/components/schemas/Money"
         order_total:
           $ref: "#/components/schemas/Money"
+        owed:
+          $ref: "#/components/schemas/Owed"
+          description: Present while the payout is on the list of what customers are owed, which the filter unpaid selects
         paid_again_as:
           description: For a payout that ended unpaid, the open or paid payout that took its place. Returned only when retrieving a single payout
           type: string
@@ -8929,6 +8951,8 @@ components:
           type: string
         upheld:
           type: string
+        upheld_by:
+          type: string
       required:
         - payout_no
         - money
@@ -9312,6 +9336,8 @@ components:
         unproven:
           type: string
         upheld:
+          type: string
+        upheld_by:
           type: string
       required:
         - payout_no
@@ -11513,7 +11539,7 @@ components:
           $ref: "#/components/schemas/TypedOrderCheck"
           description: For an approval, or a review with a detail, how an order that its agent typed compares with the one uploaded since
         unpaid:
-          description: Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed
+          description: "Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed. For the kind dispute, a rest is owed: pay a follow-up, or close it by its id"
           type: boolean
         until:
           description: Expiry time, the time by which the customer must use a link, or the response deadline of a dispute
@@ -16013,7 +16039,7 @@ components:
           $ref: "#/components/schemas/TypedOrderCheck"
           description: For an approval, or a review with a detail, how an order that its agent typed compares with the one uploaded since
         unpaid:
-          description: Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed
+          description: "Whether the payout's customer is still unpaid. The task stays until the payout is paid, replaced or closed. For the kind dispute, a rest is owed: pay a follow-up, or close it by its id"
           type: boolean
         until:
           description: Expiry time, the time by which the customer must use a link, or the response deadline of a dispute
@@ -16051,7 +16077,7 @@ components:
           format: int64
           type: integer
         unpaid:
-          description: Number of payouts among the tasks whose customer is still unpaid, including any that are not listed
+          description: Number of tasks whose customer is still unpaid, including any that are not listed
           format: int64
           type: integer
         yours:
@@ -16465,6 +16491,9 @@ components:
     UnpaidClose:
       additionalProperties: false
       properties:
+        paid_elsewhere:
+          description: Whether the rests were paid outside the ledger, as with a red packet. Only for disputes, whose orders must have records of what was paid elsewhere since the complaint that cover the rest
+          type: boolean
         payouts:
           description: Payout numbers, or IDs of upheld underpaid disputes whose rest will not be paid. Those that are not unpaid are ignored
           items:
@@ -24568,12 +24597,12 @@ paths:
             description: ID of the event at changed_after. Required if the position is ambiguous after an event store migration
             maxLength: 36
             type: string
-        - description: "Return only payouts whose customer is still unpaid: see unpaid_since"
+        - description: "Return only payouts whose customer is still unpaid or is owed a rest: see owed"
           explode: false
           in: query
           name: unpaid
           schema:
-            description: "Return only payouts whose customer is still unpaid: see unpaid_since"
+            description: "Return only payouts whose customer is still unpaid or is owed a rest: see owed"
             type: boolean
         - description: Filter payouts by the exact name of an article that they are for, or by the whole item of their order
           explode: false
@@ -31319,7 +31348,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved and complaints that were dismissed in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance, amounts owed, and the agreement and phone that the owner of an imported shop has yet to give. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, and the amount that is still missing. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, payouts that their provider refuses, payouts whose customer is still unpaid (until they are paid, replaced or closed), the caller's payouts that somebody else rejected or cancelled in the last 7 days, an agent's payouts that were approved and complaints that were dismissed in that time, payouts to review, recent refunds after a payout, disputes, breaks, a bank's return that is not yet assigned to a payout, findings, a low balance, amounts owed, and the agreement and phone that the owner of an imported shop has yet to give. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. One whose rest is still owed has the detail underpaid, counts as unpaid, and has the amount that no follow-up stands for. Agents see only their own payouts, and those that they can approve. At most 200 unpaid payouts and 200 other tasks are listed; the counts include the rest, and list-payouts with unpaid=true has all unpaid payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID
@@ -35120,7 +35149,7 @@ paths:
         - finance
   /v1/tasks:
     get:
-      description: "Breaks that belong to no merchant are listed by GET /v1/recovery. The tasks of the queue unpaid have the kinds that list-tasks gives them. The queue underpaid has the upheld cases whose rest is still owed, earliest deadline first, as tasks of the kind dispute. Its pages may be short: follow the cursor."
+      description: Breaks that belong to no merchant are listed by GET /v1/recovery. The queue unpaid is the list of what customers are owed, with the kinds that list-tasks gives them. The queue underpaid has only its rests of upheld cases, which are tasks of the kind dispute. A payout can have both tasks, so a page may exceed its limit.
       operationId: list-queue
       parameters:
         - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
