@@ -32,7 +32,7 @@ var editsNothing = []string{
 	"platform.html register", "setup.html start", "service.html open", "team.html add", "team.html add_automated", "tokens.html issue", "webhooks.html add",
 	"marks.html mark", "paid_elsewhere.html record", "parts_cases.html dispute", "pay.html check", "several.html ask",
 	// These decide, import, log in or search.
-	"case.html", "finance.html accept", "finance.html close", "finance.html explain", "merchant.html change_owner",
+	"case.html", "case.html rest_elsewhere", "finance.html accept", "finance.html close", "finance.html explain", "merchant.html change_owner",
 	"elsewhere_upload.html undo", "order_upload.html import", "statement_upload.html import", "statement_upload.html preview",
 	"join.html", "login.html", "privacy.html find",
 }
