@@ -26,6 +26,7 @@ type configuration struct {
 	twoOrders    bool                 // the second promise is for another order number
 	postage      bool                 // both promises are for return postage
 	lateCases    bool                 // customers also complain about payouts that ended without payment
+	ownCases     bool                 // the owner opens and resolves the cases, instead of the platform
 	afterRestore int                  // so many of the payouts can only be requested after a restore
 }
 
@@ -80,6 +81,16 @@ var configurations = []*configuration{
 		actions: slices.Concat(
 			oneRequest, only(everyday, "replace", "approve", "send", "reject", "paid", "failed"), only(underpayments, "underpaid"), rests, fullOrders,
 		),
+	},
+	{
+		name: "own-rests", maxPayouts: 3, maxRare: 2, quick: true, ownCases: true, policy: func(p *domain.Policy) { p.OrderCountMax = 1 },
+		actions: slices.Concat(
+			oneRequest, only(everyday, "replace", "approve", "send", "reject", "paid", "failed"), only(underpayments, "underpaid"), rests, fullOrders,
+		),
+	},
+	{
+		name: "own-complaints", maxPayouts: 3, maxRare: 2, ciRare: 1, ciStates: 4_000, ownCases: true, policy: func(p *domain.Policy) { p.OrderCountMax = 1 },
+		actions: slices.Concat(oneRequest, only(everyday, "replace", "approve", "send", "reject", "paid", "failed"), complaints),
 	},
 	{
 		name: "second-order", maxPayouts: 3, maxRare: 2, ciStates: 4_000, twoOrders: true,
