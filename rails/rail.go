@@ -28,7 +28,7 @@ type Rail interface {
 	// Query asks what became of a reference. NotFound means that the rail does not
 	// know it, at this moment: a Pay whose answer was lost may still arrive. So
 	// NotFound is no proof of failure; paying again with the same reference is
-	// the only safe way on. An error means that nothing was learned.
+	// the only safe way on. An error means that nothing was learned; see also ErrNoQuery.
 	Query(ctx context.Context, reference string) (Result, error)
 }
 

@@ -31,6 +31,10 @@ var ErrOtherAmount error = &Trouble{Code: "OTHER_AMOUNT", Do: "the rail has a di
 // call is made later.
 var ErrNotBegun = errors.New("the rail has not been called")
 
+// ErrNoQuery is the error of Query for a provider that offers no query. A replacement does not wait for
+// such a transfer, as it does after any other error: its approval decides.
+var ErrNoQuery = errors.New("the provider offers no query")
+
 // TroubleOf is the Trouble in an error, nil if there is none.
 func TroubleOf(err error) *Trouble {
 	t, _ := errors.AsType[*Trouble](err)

@@ -14,7 +14,7 @@ type Tasks struct {
 
 // Task is something that waits for somebody, or that somebody should know.
 type Task struct {
-	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved,bank_return,dismissed,agreement,phone,upheld,empty_wallet"`
+	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed,returned,cancelled,pending,refused,misdirected,approved,bank_return,dismissed,agreement,phone,upheld,empty_wallet,replacement"`
 	Yours       bool       `json:"yours" doc:"Whether the caller can act on this task"`
 	ID          string     `json:"id,omitempty" doc:"ID of the break or finding"`
 	PayoutNo    string     `json:"payout_no,omitempty"`
@@ -63,7 +63,7 @@ type Task struct {
 	StoppedBy   string     `json:"stopped_by,omitempty" doc:"For an expired payout, the rule that kept it from going on, if one did"`
 	Simulated   bool       `json:"simulated,omitempty" doc:"For an unpaid payout, whether it was only simulated. Pay it again only if a real customer was meant"`
 	Replaceable string     `json:"replaceable,omitempty" enum:"yes,at_risk" doc:"Same as a payout's replaceable"`
-	Replaces    string     `json:"replaces,omitempty" doc:"For an approval or a review, the payout that this one replaces"`
+	Replaces    string     `json:"replaces,omitempty" doc:"For an approval or a review, the payout that this one replaces. For the kind replacement, the payout whose transfer it waits for"`
 	OtherPayout string     `json:"other_payout_no,omitempty" doc:"For a PAID_TWICE break, the other payout"`
 	DecidedBy   string     `json:"decided_by,omitempty" doc:"For a payout that a person rejected or cancelled, who did" example:"owner/boss"`
 	Blocked     bool       `json:"blocked,omitempty" doc:"For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order"`

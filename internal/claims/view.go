@@ -23,7 +23,7 @@ const (
 	Confirm    Status = "confirm"    // the provider waits for the customer
 	Paid       Status = "paid"
 	Failed     Status = "failed"   // failed, returned or paid to somebody else, for good
-	Replaced   Status = "replaced" // a later payout of its promise has taken its place
+	Replaced   Status = "replaced" // another payout of its promise has taken its place
 )
 
 // Rail is a rail that the customer can choose.
@@ -70,6 +70,7 @@ type found struct {
 	link
 	payout      domain.Payout
 	promise     domain.PromiseSummary
+	paidInstead bool // the customer has received another payout of the promise
 	profile     domain.Profile
 	reasonLabel string
 	source      string // the policy's payee_source
@@ -89,7 +90,7 @@ func (s *Service) find(ctx context.Context, token string) (f *found, err error) 
 		if p := m.Payouts[l.payout]; p != nil && m.LinkWorks(p, l.number, s.o.Clock.Now()) {
 			f = &found{link: l, payout: *p, profile: m.Profile, reasonLabel: m.Adopted.Policy.ReasonLabels[p.Reason], source: m.Adopted.Policy.PayeeSource}
 			f.payout.Claim = new(*p.Claim)
-			f.promise = m.PromiseOf(p).Summary(s.o.Clock.Now())
+			f.promise, f.paidInstead = m.PromiseOf(p).Summary(s.o.Clock.Now()), m.PaidByAnother(p)
 		}
 	})
 	if err != nil {
@@ -108,18 +109,19 @@ func (s *Service) find(ctx context.Context, token string) (f *found, err error) 
 	return f, nil
 }
 
-func statusOf(p *domain.Payout, promise domain.PromiseSummary) Status {
+func statusOf(p *domain.Payout, promise domain.PromiseSummary, paidInstead bool) Status {
 	own := slices.IndexFunc(promise.Payouts, func(other domain.PromisePayout) bool { return other.No == p.No })
 	later := promise.Payouts[own+1:]
-	paidInstead := slices.ContainsFunc(later, func(other domain.PromisePayout) bool { return other.Result == domain.ResultReceived })
 	switch {
 	case p.AwaitsClaim():
 		return Open
 	case p.State == domain.AwaitingApproval:
 		return InReview
+	case p.IsOpen() && paidInstead:
+		return Replaced
 	case p.Confirming:
 		return Confirm
-	case p.IsOpen() && !paidInstead:
+	case p.IsOpen():
 		return Processing
 	case p.Reached():
 		return Paid
@@ -132,7 +134,7 @@ func statusOf(p *domain.Payout, promise domain.PromiseSummary) Status {
 func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 	p := &f.payout
 	v := View{
-		Status: statusOf(p, f.promise), Merchant: f.merchant, Payout: p.No, Shop: f.profile.Name, Zone: f.profile.Zone,
+		Status: statusOf(p, f.promise, f.paidInstead), Merchant: f.merchant, Payout: p.No, Shop: f.profile.Name, Zone: f.profile.Zone,
 		Money: p.Money, Promise: f.promise, OrderNo: p.Order, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note, Opened: p.Claim.Opened,
 	}
 	if a := p.AttemptsSoFar(); p.WaitsAfterRefusal() {
@@ -153,8 +155,12 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 		}
 		return v, nil
 	}
-	if v.Rail, v.Confirmation = p.Claim.Rail, p.Asked; p.Rail != "" {
+	v.Rail = p.Claim.Rail
+	if p.Rail != "" {
 		v.Rail, v.Reference = p.Rail, p.Reference()
+	}
+	if v.Status == Confirm {
+		v.Confirmation = p.Asked
 	}
 	if v.Status == Paid {
 		v.PaidAt, v.ProviderReference = p.ClosedAt, p.RailID

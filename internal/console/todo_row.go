@@ -129,7 +129,7 @@ func (r *taskRow) describe(v *visit) {
 		} else if !hasTypedOrder(over) || r.TypedOrder != nil { // the owner cannot request a payout on an unknown order
 			r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
 		}
-		r.Check = v.approversCheck(over)
+		r.Check = cmp.Or(v.approversCheck(over), v.openTransferAdvice(over))
 		for _, f := range over {
 			r.Over = append(r.Over, v.rule(&f))
 		}
@@ -139,6 +139,8 @@ func (r *taskRow) describe(v *visit) {
 		} else if r.Yours {
 			r.What = v.say("todo." + r.Kind + ".send")
 		}
+	case todo.Replacement:
+		r.Href, r.Why = payoutAddress(r.Replaces), v.say("todo.replacement.why", "payout", r.Replaces)
 	case todo.Break:
 		r.Href = Root + "/finance?open=" + url.QueryEscape(r.ID) + "#opened"
 		r.Why, r.Tone = v.label(explain.BreakKind, r.Detail), "bad"

@@ -68,7 +68,7 @@ func TestUnansweredCallNamesItsWorker(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := Share(breaks{}, Limits{AtOnce: 1})
 		s.queue = silentWorker{service: s}
-		s.gate.try()
+		s.gate.try(false)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		if _, err := s.Query(ctx, "P1"); !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), "silent") {

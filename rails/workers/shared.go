@@ -77,23 +77,24 @@ func (s *Shared) Query(ctx context.Context, reference string) (rails.Result, err
 }
 
 func (s *Shared) call(ctx context.Context, q question, here func() (rails.Result, error)) (rails.Result, error) {
-	if s.gate.try() {
-		defer s.gate.leave()
+	isQuery := q.Call == query
+	if s.gate.try(isQuery) {
+		defer s.gate.leave(isQuery)
 		return here()
 	}
 	place, taken := s.patience(ctx)
 	defer taken()
 	id, w := s.post(ctx, q, taken)
 	defer s.forget(id)
-	err := s.gate.enter(place)
+	err := s.gate.enter(place, isQuery)
 	switch begun := s.withdraw(id); {
 	case !begun && err == nil:
-		defer s.gate.leave()
+		defer s.gate.leave(isQuery)
 		return here()
 	case !begun:
 		return rails.Result{}, fmt.Errorf("%w: wait for a place: %w", rails.ErrNotBegun, err)
 	case err == nil: // a worker was as fast
-		s.gate.leave()
+		s.gate.leave(isQuery)
 	}
 	select {
 	case a := <-w.answered:

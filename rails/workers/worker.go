@@ -37,10 +37,10 @@ func Work(ctx context.Context, bench Bench, r rails.Rail, l Limits, log *slog.Lo
 	defer stop()
 	places, faults, told := newGate(l), 0, map[string]bool{}
 	var calls sync.WaitGroup
-	for places.enter(ctx) == nil {
+	for places.enter(ctx, false) == nil {
 		id, done, err := bench.Take(ctx, r.Name())
 		if err != nil {
-			places.leave()
+			places.leave(false)
 			if ctx.Err() != nil {
 				break
 			}
@@ -55,7 +55,7 @@ func Work(ctx context.Context, bench Bench, r rails.Rail, l Limits, log *slog.Lo
 		faults = 0
 		clear(told)
 		calls.Go(func() {
-			defer places.leave()
+			defer places.leave(false)
 			done(w.do(id))
 		})
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/route"
 	"github.com/amends-ledger/amends/internal/payout"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/smscause"
@@ -23,6 +24,7 @@ import (
 // merchant's stream, and so may be newer than the record around it.
 func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *types.Waiting, err error) {
 	var phone, order string
+	sharesPromise := false
 	var issued domain.SMSChallengeIssued
 	var lost explain.Facts   // why its text is not on the phone
 	var spent domain.Failure // why its code counts no more
@@ -36,7 +38,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 		if p == nil {
 			return
 		}
-		order = p.Order
+		order, sharesPromise = p.Order, p.Promise != nil
 		ofRequest := aboutRequest(about, p)
 		switch p.State {
 		case domain.AwaitingApproval:
@@ -102,6 +104,13 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 			}
 		}
 	})
+	if err == nil && out != nil && out.For == "customer" && sharesPromise {
+		err = s.Ledger.ViewPayouts(ctx, c.Merchant, []string{no}, func(m *domain.Merchant) {
+			if p := m.Payouts[no]; p == nil || m.PaidByAnother(p) { // confirming would pay twice
+				out = nil
+			}
+		})
+	}
 	if err != nil || out == nil {
 		return nil, err
 	}
@@ -177,10 +186,18 @@ func noteBlocked(w *types.Waiting, m *domain.Merchant, p *domain.Payout, lang ex
 func (s *Handlers) obstacles(ctx context.Context, c *route.Call, no string) (*[]types.Failure, error) {
 	var out []types.Failure
 	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant), HTTP: c.FromProgram()}
-	holdsBack := func(m *domain.Merchant) bool { return len(m.HeldBackBy()) > 0 }
+	holdsBack := func(m *domain.Merchant) bool {
+		p := m.Payouts[no]
+		replaces := p != nil && p.Promise != nil
+		return replaces || len(m.HeldBackBy()) > 0
+	}
 	err := s.Ledger.ViewIf(ctx, c.Merchant, holdsBack, func(m *domain.Merchant) {
-		if p := m.Payouts[no]; p == nil || p.State != domain.Authorized || p.AwaitsClaim() {
+		p := m.Payouts[no]
+		if p == nil || p.State != domain.Authorized || p.AwaitsClaim() {
 			return
+		}
+		if other := raildispatch.Awaited(m, p); other != nil {
+			out = append(out, route.Failure(c.Lang, domain.Failure{Rule: domain.RuleReplacementAtRisk, Name: "awaited", Earlier: other.No}, about))
 		}
 		for _, f := range m.HeldBackBy() {
 			out = append(out, route.Failure(c.Lang, f, about))

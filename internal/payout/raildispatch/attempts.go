@@ -35,7 +35,7 @@ type standing struct {
 	stopped    bool // no further order may be sent: see domain.Merchant.MayResend
 	found      bool // a query has just found the transfer
 	// beside are the open transfers of its promise's other payouts, and needless is set if one has arrived.
-	beside   []domain.OpenTransfer
+	beside   []otherTransfer
 	needless bool
 	// byRefusal is set when the only proof of a failure is that no attempt was accepted.
 	byRefusal bool
@@ -68,7 +68,7 @@ func (j job) stand(ctx context.Context, rail rails.Rail, e domain.PayoutSubmitte
 		if !s.ended {
 			s.Attempts, s.allRefused = p.AttemptsSoFar(), p.AllRefused()
 			s.stopped, hasOthers = !m.MayResend(p), p.Promise != nil
-			s.beside, s.needless = m.OpenTransfersBeside(p, p.Rail), m.PaidByAnother(p)
+			s.beside, s.needless = transfersBeside(m, p, p.Rail), m.PaidByAnother(p)
 			s.heldBack = s.allRefused && m.HeldBackBy() != nil
 		}
 	}

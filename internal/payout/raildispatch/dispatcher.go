@@ -125,7 +125,8 @@ var processor = domain.Actor{Role: domain.RoleProcessor}
 // A verified refusal goes back as RecordRefused. Each order after it is preceded by RetryTransfer, so
 // that the log knows whether every order was refused; see domain.Attempts.
 //
-// Before a replacement is sent or sent again, the open transfers of its promise are queried.
+// Before a replacement is sent or sent again, the open transfers of its promise are queried, and
+// cancelled where that is possible. It waits while their provider could still pay one.
 //
 // A payout that is held back waits, as a pointer into the log, for a change of its merchant's
 // arrears, service, profile or policy. One that waits for its customer's account is no work
@@ -281,10 +282,10 @@ func (j job) submit(ctx context.Context, rail rails.Rail, key string, w follow.W
 	inherited := w.Event.RecordedAt.Before(j.d.started)
 	submit.Late = resumed || inherited || j.d.o.Now().Sub(w.Event.RecordedAt) > lateAfter
 	if submit.Late {
-		go j.sendSubmit(ctx, key, submit, w.GoOn, answer) // the ledger looks the order up, and the caller must not wait
+		go j.sendSubmit(ctx, key, submit, w, answer) // the ledger looks the order up, and the caller must not wait
 		return
 	}
-	j.sendSubmit(ctx, key, submit, w.GoOn, answer)
+	j.sendSubmit(ctx, key, submit, w, answer)
 }
 
 // awaitOrders waits until the ledger can look orders up.
@@ -300,13 +301,14 @@ func (d *Dispatcher) awaitOrders(ctx context.Context) error {
 	}
 }
 
-func (j job) sendSubmit(ctx context.Context, key string, submit domain.SubmitPayout, goOn bool, answer func(follow.Answer, error)) {
+func (j job) sendSubmit(ctx context.Context, key string, submit domain.SubmitPayout, w follow.Work, answer func(follow.Answer, error)) {
 	if submit.Late {
 		if err := j.d.awaitOrders(ctx); err != nil {
 			answer(follow.Answer{}, err)
 			return
 		}
 	}
+	goOn, attempt := w.GoOn, w.Attempt // or the closure would move w to the heap
 	j.do(ctx, key, submit, func(receipt ledger.Receipt, err error) {
 		switch {
 		case errors.Is(err, ledger.ErrKeyReused): // submitted already, to the rail that was in use then
@@ -316,7 +318,7 @@ func (j job) sendSubmit(ctx context.Context, key string, submit domain.SubmitPay
 			answer(follow.Answer{}, err)
 			return
 		case len(receipt.Events) == 0 && submit.Unasked:
-			go j.submitAfterAsking(ctx, key, submit, goOn, answer)
+			go j.submitAfterAsking(ctx, key, submit, follow.Work{GoOn: goOn, Attempt: attempt}, answer)
 			return
 		case len(receipt.Events) == 0: // nothing new: it is still held back
 			answer(follow.Answer{Outcome: follow.Aside}, nil)

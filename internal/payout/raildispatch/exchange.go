@@ -36,7 +36,9 @@ func (j job) exchange(ctx context.Context, rail rails.Rail, e domain.PayoutSubmi
 			return rails.Result{}, err
 		}
 		return j.pay(ctx, rail, e, w)
-	case result.State == rails.Pending && result.Repeat && !s.needless:
+	case result.State == rails.Pending && s.needless:
+		return j.cancel(ctx, rail, e, result)
+	case result.State == rails.Pending && result.Repeat:
 		return j.repeat(ctx, rail, e, w, result)
 	}
 	return result, nil
@@ -203,6 +205,7 @@ const (
 const (
 	codeNotConnected = "NOT_CONNECTED" // its settings are gone
 	codeOtherRecord  = "OTHER_RECORD"  // the provider's transfer is not the one that was ordered
+	codeNotResent    = "NOT_RESENT"    // an order that had no answer, or was refused, may not be sent now
 	codeLongLink     = "LINK_TOO_LONG"
 	codeClosed       = "CLOSED" // and no other one pays
 )

@@ -4,107 +4,156 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/eventlog/consumer"
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 )
 
 // After an outage, minutes can pass until a transfer's own job queries it again, and nobody queries one that
-// a person has failed. So the payout that replaces it asks for itself. It only records what it learns: the
-// ledger's rules then stop it.
+// a person has failed. So the payout that replaces it asks for itself, and waits while the provider could
+// still pay. It records what it learns, and the ledger's rules stop it if the customer has been paid.
 
 // submitAfterAsking submits a payout that the ledger has kept back because of domain.SubmitPayout.Unasked.
-// It is harmless for one that was kept back for another reason.
-func (j job) submitAfterAsking(ctx context.Context, key string, submit domain.SubmitPayout, goOn bool, answer func(follow.Answer, error)) {
-	var open []domain.OpenTransfer
-	err := j.viewPromise(ctx, func(m *domain.Merchant) {
-		if p := m.Payouts[j.payout]; p != nil && p.State == domain.Authorized {
-			open = m.OpenTransfersBeside(p, submit.Rail)
+// One that was kept back for another reason is put aside: no transfer is cancelled for it.
+func (j job) submitAfterAsking(ctx context.Context, key string, submit domain.SubmitPayout, w follow.Work, answer func(follow.Answer, error)) {
+	var open []otherTransfer
+	due := false
+	err := j.d.o.Ledger.ViewPayouts(ctx, j.merchant, []string{j.payout}, func(m *domain.Merchant) {
+		if p := m.Payouts[j.payout]; p != nil && isDue(m, p) {
+			open, due = transfersBeside(m, p, submit.Rail), true
 		}
 	})
-	ended := false
+	var learned inquiry
 	if err == nil {
-		ended, err = j.askAbout(ctx, open)
+		learned, err = j.askAbout(ctx, open)
 	}
-	if err != nil || ended {
+	switch {
+	case err != nil, learned.ended:
 		answer(follow.Answer{}, err)
-		return
+	case !due:
+		answer(follow.Answer{Outcome: follow.Aside}, nil)
+	case learned.awaited != "": // more often than a transfer's own job, because no event ends this wait
+		after := follow.Backoff(j.payout, w.Attempt, j.d.o.AskFirst, j.d.o.AskMax/looksPerAsk)
+		answer(follow.Answer{Outcome: follow.Again, After: after}, nil)
+	default:
+		submit.Unasked = false
+		j.sendSubmit(ctx, key, submit, w, answer)
 	}
-	submit.Unasked = false
-	j.sendSubmit(ctx, key, submit, goOn, answer)
 }
 
-// viewPromise shows the merchant with the payout's promise in memory.
-func (j job) viewPromise(ctx context.Context, look func(*domain.Merchant)) error {
-	return j.d.o.Ledger.ViewPayouts(ctx, j.merchant, []string{j.payout}, look)
-}
-
-// askBeforeResending stops an order if the news about its promise's other transfers changes its standing.
+// askBeforeResending stops an order that has to wait for another transfer of its promise, or whose
+// standing the news about those transfers has changed.
 func (j job) askBeforeResending(ctx context.Context) error {
 	s := j.standing
 	stoppedAnyway := s.stopped && !s.found && !s.allRefused // see announce
 	if s.beside == nil || stoppedAnyway {
 		return nil
 	}
-	if _, err := j.askAbout(ctx, s.beside); err != nil {
+	learned, err := j.askAbout(ctx, s.beside)
+	if err != nil {
 		return errors.Join(errNotRecorded, err)
 	}
-	return j.checkStanding(ctx)
+	if err := j.checkStanding(ctx); err != nil || learned.awaited == "" {
+		return err
+	}
+	return &rails.Trouble{Code: codeNotResent, Do: "not sent again while the provider may still pay payout " + learned.awaited + ": wait, or resolve that payout"}
 }
 
-// askAbout queries transfers of other payouts, and records those that are paid. It reports whether that has
-// ended the job's own payout.
-func (j job) askAbout(ctx context.Context, transfers []domain.OpenTransfer) (ended bool, _ error) {
+// inquiry is what asking about the other transfers means for the job's own payout.
+type inquiry struct {
+	ended   bool   // the news has ended it
+	awaited string // the payout that it has to wait for, if any
+}
+
+// askAbout queries transfers of other payouts, and records those that have ended.
+func (j job) askAbout(ctx context.Context, transfers []otherTransfer) (learned inquiry, _ error) {
+	endsOwn := func(e domain.Event) bool {
+		rejected, ok := e.(domain.PayoutRejected)
+		return ok && rejected.Payout == j.payout
+	}
 	for _, t := range transfers {
 		other := job{d: j.d, merchant: j.merchant, at: j.at, payout: t.Payout, reference: t.Reference, transfer: transferOf(t.Reference), standing: &standing{}}
-		news, err := other.queryOpen(ctx, t)
+		news, undecided, err := other.queryOpen(ctx, t)
 		if err != nil {
-			return false, err
+			return inquiry{}, err
+		}
+		if undecided && t.holds {
+			learned.awaited = t.Payout
 		}
 		if news.command == nil {
 			continue
 		}
 		receipt, err := other.doAndWait(ctx, news.key(t.Reference), news.command)
 		if err != nil && !errors.Is(err, ledger.ErrKeyReused) { // its own job has been faster
-			return false, err
+			return inquiry{}, err
 		}
-		for _, e := range receipt.Events {
-			if rejected, ok := e.(domain.PayoutRejected); ok && rejected.Payout == j.payout {
-				return true, nil
-			}
+		if slices.ContainsFunc(receipt.Events, endsOwn) {
+			return inquiry{ended: true}, nil
 		}
 	}
-	return false, nil
+	return learned, nil
 }
 
-// queryOpen returns what to record of a transfer. A provider that cannot answer is no error: the approval stands.
-func (j job) queryOpen(ctx context.Context, t domain.OpenTransfer) (outcome, error) {
-	e, err := j.submission(ctx, t)
+// queryOpen returns what to record of a transfer, and whether asking again may tell how it ends. Where
+// nothing could be learned by waiting, the approval decides.
+func (j job) queryOpen(ctx context.Context, t otherTransfer) (news outcome, undecided bool, _ error) {
+	e, err := j.submission(ctx, t.OpenTransfer)
 	if err != nil {
-		return outcome{}, err
+		return outcome{}, false, err
 	}
 	rail := j.d.rails[e.Rail]
 	if rail == nil || rails.CheckSource(rail, e.Source) != nil {
-		return outcome{}, nil
+		return outcome{}, false, nil
 	}
 	j.payee = e.Payee
+	resume := consumer.Yield(ctx) // a provider that hangs must not use up the workers of other payouts
 	result, err := j.query(ctx, rail, e)
+	if t.replaced && result.State == rails.Pending {
+		result, err = j.cancel(ctx, rail, e, result)
+	}
+	resume()
 	other, differs := errors.AsType[*mismatchError](err)
-	unasked := errors.Is(err, rails.ErrNotBegun)
 	switch {
 	case differs:
-		return other.outcome(), nil
-	case unasked, err != nil && j.standing.found: // the fault is ours, not the provider's
-		return outcome{}, j.discreet(ctx, err)
+		return other.outcome(), true, nil
+	case errors.Is(err, rails.ErrNoQuery):
+		return outcome{}, false, nil
+	case errors.Is(err, rails.ErrNotBegun), err != nil && j.standing.found: // the provider has not been silent
+		return outcome{}, false, j.discreet(ctx, err)
 	case err != nil:
 		j.d.o.Log.Warn("rail: replaced transfer not checked", "payout", j.payout, "rail", e.Rail, "error", j.discreet(ctx, err))
-	case result.State == rails.Paid && !result.Returned:
-		return j.paid(result), nil
+		return outcome{}, true, ctx.Err()
+	case result.State == rails.Pending:
+		_, cancels := rails.As[rails.Canceller](rail)
+		return outcome{}, cancels || !result.AwaitsCustomer(), nil
+	case result.State == rails.NotFound:
+		return outcome{}, t.inFlight, nil
+	case result.State == rails.Failed:
+		failed := j.failed(ctx, rail, result)
+		failed.Correctable = failed.Correctable && !t.replaced // its link must not open beside the replacement
+		return outcome{name: "failed", command: failed}, false, nil
+	case result.Returned:
+		return outcome{}, false, nil
 	}
-	return outcome{}, ctx.Err()
+	return j.paid(result), false, nil
+}
+
+// cancel asks the provider to take a pending transfer back, if it can, and returns the transfer's state then.
+func (j job) cancel(ctx context.Context, rail rails.Rail, e domain.PayoutSubmitted, pending rails.Result) (rails.Result, error) {
+	canceller, cancels := rails.As[rails.Canceller](rail)
+	if !cancels {
+		return pending, nil
+	}
+	_, err := j.call(ctx, rail, "cancel", func(ctx context.Context) (rails.Result, error) { return pending, canceller.Cancel(ctx, e.Reference) })
+	if err != nil { // the customer may just have confirmed, so a query follows in any case
+		j.d.o.Log.Warn("rail: transfer not cancelled", "payout", j.payout, "rail", e.Rail, "error", j.discreet(ctx, err))
+	}
+	return j.query(ctx, rail, e)
 }
 
 // submission reads a transfer's order from the log. It is zero if the log has none.

@@ -41,15 +41,24 @@ func (r replacing) View(_ context.Context, merchant string, look func(*domain.Me
 }
 
 func newReplacing(t *testing.T, meanwhile ...func(first string) domain.Command) replacing {
+	unanswered := func(first string) domain.Command { return domain.RecordUnknown{Payout: first} }
+	return replacingAfter(t, append([]func(string) domain.Command{unanswered}, meanwhile...)...)
+}
+
+// replacingAfter leaves the first payout SUBMITTED, unless the commands change that.
+func replacingAfter(t *testing.T, meanwhile ...func(first string) domain.Command) replacing {
 	r := replacing{logged: newLogged(t)}
 	order := domain.OrderFacts{ID: "O1", State: "completed", Total: ledgertest.CNY(100_00)}
 	terms := domain.PayoutTerms{Money: fiveYuan, Reason: "quality", Entry: "cli", OrderNo: "O1", Order: &order}
 	r.first = r.give(ledgertest.Owner, domain.RequestPayout{PayoutTerms: terms}).Payout()
 	r.give(processor, domain.SubmitPayout{Payout: r.first, Rail: "former", Source: "ours"})
 	r.Others = []rails.Rail{formerRail{scriptedRail{r.fixture, "former"}, "ours", r.first}}
-	r.give(processor, domain.RecordUnknown{Payout: r.first})
 	for _, command := range meanwhile {
-		r.give(ledgertest.Platform, command(r.first))
+		c, by := command(r.first), processor
+		if _, byHand := c.(domain.RecordFailed); byHand {
+			by = ledgertest.Platform
+		}
+		r.give(by, c)
 	}
 	terms.Replaces = r.first
 	r.second = r.give(ledgertest.Owner, domain.RequestPayout{PayoutTerms: terms}).Payout()
@@ -90,8 +99,9 @@ func (r replacing) submitUnsent() {
 }
 
 const (
-	stoppedByAsking = "SubmitPayout ask RecordPaid done"
-	sentAfterAsking = "SubmitPayout ask SubmitPayout done"
+	stoppedByAsking  = "SubmitPayout ask RecordPaid done"
+	sentAfterAsking  = "SubmitPayout ask SubmitPayout done"
+	waitsAfterAsking = "SubmitPayout ask again"
 )
 
 func TestReplacedTransferIsQueriedFirst(t *testing.T) {
@@ -101,13 +111,16 @@ func TestReplacedTransferIsQueriedFirst(t *testing.T) {
 		trace         string
 		first, second domain.PayoutState
 	}{
-		"paid":           {isPaid, stoppedByAsking, domain.Paid, domain.Rejected},
-		"pending":        {isPending, sentAfterAsking, domain.Unknown, domain.Submitted},
-		"not found":      {isMissing, sentAfterAsking, domain.Unknown, domain.Submitted},
-		"returned":       {rails.Result{State: rails.Paid, Returned: true}, sentAfterAsking, domain.Unknown, domain.Submitted},
-		"no answer":      {errDown, sentAfterAsking, domain.Unknown, domain.Submitted},
-		"not yet called": {rails.ErrNotBegun, "SubmitPayout ask error", domain.Unknown, domain.Authorized},
-		"another amount": {rails.Result{State: rails.Paid, Money: ledgertest.CNY(1)}, "SubmitPayout ask RecordMismatch SubmitPayout done", domain.Unknown, domain.Submitted},
+		"paid":            {isPaid, stoppedByAsking, domain.Paid, domain.Rejected},
+		"pending":         {isPending, waitsAfterAsking, domain.Unknown, domain.Authorized},
+		"failed":          {isCancelled, "SubmitPayout ask RecordFailed SubmitPayout done", domain.Failed, domain.Submitted},
+		"no cancellation": {isConfirming, sentAfterAsking, domain.Unknown, domain.Submitted},
+		"no query":        {rails.ErrNoQuery, sentAfterAsking, domain.Unknown, domain.Submitted},
+		"not found":       {isMissing, sentAfterAsking, domain.Unknown, domain.Submitted},
+		"returned":        {rails.Result{State: rails.Paid, Returned: true}, sentAfterAsking, domain.Unknown, domain.Submitted},
+		"no answer":       {errDown, waitsAfterAsking, domain.Unknown, domain.Authorized},
+		"not yet called":  {rails.ErrNotBegun, "SubmitPayout ask error", domain.Unknown, domain.Authorized},
+		"another amount":  {rails.Result{State: rails.Paid, Money: ledgertest.CNY(1)}, "SubmitPayout ask RecordMismatch again", domain.Unknown, domain.Authorized},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newReplacing(t)
@@ -178,7 +191,7 @@ func TestReplacementIsNotSentAgainOnceTheFirstIsPaid(t *testing.T) {
 			r.Mine, send = func(string) bool { return true }, "query ask RetryTransfer pay RecordUnknown again"
 		}
 		r.submitUnsent()
-		r.restarted(send, isMissing, errDown, errDown)
+		r.restarted(send, isMissing, isMissing, errDown)
 		r.restarted("query ask RecordPaid again", isMissing, isPaid)
 		r.restarted("query RecordUnknown !NOT_RESENT again", isMissing)
 		equal(t, "the first payout", r.state(r.first), domain.Paid)
@@ -190,7 +203,7 @@ func TestRefusedReplacementFailsOnceTheFirstIsPaid(t *testing.T) {
 	r := newReplacing(t)
 	r.submitUnsent()
 	r.try(0, refusedFirst, errFunds, isMissing)
-	r.restarted("query ask RetryTransfer pay query RecordRefused !EMPTY again", isMissing, isPending, errFunds, isMissing)
+	r.restarted("query ask RetryTransfer pay query RecordRefused !EMPTY again", isMissing, isMissing, errFunds, isMissing)
 	r.restarted("query ask RecordPaid again", isMissing, isPaid)
 	r.restarted("query RetryTransfer again", isMissing)
 	equal(t, "the replacement", r.state(r.second), domain.Failed)
@@ -202,7 +215,7 @@ func TestStalledReplacementIsNotContinuedOnceTheFirstIsPaid(t *testing.T) {
 	stalled := rails.Result{State: rails.Pending, Repeat: true}
 	r := newReplacing(t)
 	r.submitUnsent()
-	r.restarted("query ask pay again", stalled, isPending, stalled)
+	r.restarted("query ask pay again", stalled, isMissing, stalled)
 	r.give(ledgertest.Owner, domain.SuspendService{}) // which does not stop a transfer that the provider has
 	r.restarted("query ask RecordPaid again", stalled, isPaid)
 	r.restarted("query again", stalled)

@@ -10,7 +10,7 @@ import (
 
 // notResent leaves the outcome unknown: an earlier order may yet arrive, so a person has to end the payout.
 func notResent(because string) error {
-	return &rails.Trouble{Code: "NOT_RESENT", Do: "not sent again, because the payout " + because + ": check at the provider, then resolve it"}
+	return &rails.Trouble{Code: codeNotResent, Do: "not sent again, because the payout " + because + ": check at the provider, then resolve it"}
 }
 
 // checkResend returns an error unless an order that had no answer may be sent again.

@@ -15,7 +15,7 @@ import (
 var authorized = domain.PayoutAuthorized{Payout: "P1"}
 
 // heldBack is the trace of a submission that stores nothing: see submitAfterAsking.
-const heldBack = "SubmitPayout SubmitPayout aside"
+const heldBack = "SubmitPayout aside"
 
 func TestRailOfASubmission(t *testing.T) {
 	choice := func(name string, err error) func(context.Context, string, string) (string, error) {
@@ -40,7 +40,7 @@ func TestRailOfASubmission(t *testing.T) {
 			f.Others, f.Own = []rails.Rail{scriptedRail{f, "other"}}, c.options.Own
 			f.Claimed, f.Choose = c.options.Claimed, c.options.Choose
 			f.expect(f.work(c.event), heldBack)
-			f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: c.rail, Late: c.late})
+			f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: c.rail, Late: c.late, Unasked: true})
 			equal(t, "key", f.request.Key, c.key)
 		})
 	}
@@ -92,7 +92,7 @@ func TestOnlyALateSubmissionWaitsForOrders(t *testing.T) {
 		equal(t, "answers before orders are ready", len(answers), 0)
 		close(ready)
 		equal(t, "answer", <-answers, nil)
-		f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: "bank", Late: true})
+		f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: "bank", Late: true, Unasked: true})
 	})
 }
 
@@ -101,7 +101,7 @@ func TestSubmissionFromBeforeTheStartIsLate(t *testing.T) {
 	w := f.work(authorized)
 	w.Event.RecordedAt = noon.Add(-time.Second)
 	f.expect(w, heldBack)
-	f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: "bank", Late: true})
+	f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: "bank", Late: true, Unasked: true})
 }
 
 func TestForeignWorkIsAnError(t *testing.T) {

@@ -17,6 +17,7 @@ const (
 	Approval    Kind = "approval"
 	Code        Kind = "code"
 	HeldBack    Kind = "held_back"
+	Replacement Kind = "replacement"
 	Claim       Kind = "claim"
 	Customer    Kind = "customer"
 	Refused     Kind = "refused"
@@ -70,10 +71,11 @@ type source struct {
 
 // sources declare every kind of task. They run in this order, and a later one skips what is listed already.
 var sources = []source{
-	{seenBy: everybody, inState: (*tasks).ofOpenPayouts, kinds: map[Kind]details{
+	{seenBy: everybody, inState: (*tasks).ofOpenPayouts, inViews: (*Lister).dropNeedlessConfirmations, kinds: map[Kind]details{
 		Approval: purpose | account | order | decision,
 		Claim:    purpose | order, // a colleague may have paid the customer in another way
 		Code:     none, HeldBack: none, Customer: none, Refused: none, Unknown: none, Pending: none,
+		Replacement: purpose,
 	}},
 	{seenBy: everybody, inViews: (*Lister).tasksOfUnpaid, kinds: map[Kind]details{
 		Failed: ofUnpaid, Returned: ofUnpaid, Expired: ofUnpaid, Rejected: ofUnpaid, Cancelled: ofUnpaid, Misdirected: ofUnpaid,

@@ -57,6 +57,7 @@ type tasks struct {
 
 	requesters []string                // see answersFor
 	listed     map[string]bool         // the payouts that have a task about their status
+	confirming []string                // payouts that wait for their customer, and share their promise
 	resends    map[string]string       // the payout that awaits approval, by each other payout of its promise
 	expired    map[string]*types.Money // the amount of an expired resend, by the disputed payout
 	unreviewed []string                // payout numbers

@@ -1,11 +1,14 @@
 package todo
 
 import (
+	"context"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/payout"
+	"github.com/amends-ledger/amends/internal/payout/raildispatch"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -28,6 +31,7 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 			Since: workflow.OptionalTime(p.RequestedAt), Until: workflow.OptionalTime(p.Deadline),
 		}
 		overdue := one.Unpaid && !t.now.Before(p.ConfirmBy)
+		awaited := raildispatch.Awaited(m, p)
 		switch {
 		case p.State == domain.AwaitingApproval:
 			one.Kind, one.Yours = Approval, t.May("approve-payout") && t.Rights(m, p).Approve
@@ -47,9 +51,14 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 			one.Kind, one.Yours = Claim, t.seesClaimLink(p)
 		case p.State == domain.Authorized && held:
 			one.Kind = HeldBack
+		case awaited != nil:
+			one.Kind, one.Replaces = Replacement, awaited.No
 		case p.State == domain.Submitted && p.Confirming && !overdue:
 			one.Kind, one.Until = Customer, workflow.OptionalTime(p.ConfirmBy)
 			one.Yours = responsible && t.sendsConfirmation(p)
+			if p.Promise != nil {
+				t.confirming = append(t.confirming, p.No)
+			}
 		case p.WaitsAfterRefusal():
 			a := p.AttemptsSoFar()
 			one.ProviderError = payout.ProviderError(records.ProviderError{Cause: a.Cause, Code: a.Code, Why: a.Why, Until: a.Until}, p.State)
@@ -72,6 +81,20 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 		t.all = append(t.all, one)
 		t.listed[p.No] = true
 	}
+}
+
+// dropNeedlessConfirmations keeps staff from asking a customer to confirm who has been paid by another
+// payout of the promise. That one has ended, so ofOpenPayouts may not have it in memory.
+func (s *Lister) dropNeedlessConfirmations(ctx context.Context, t *tasks) error {
+	if t.confirming == nil {
+		return nil
+	}
+	return s.Ledger.ViewPayouts(ctx, t.Merchant, t.confirming, func(m *domain.Merchant) {
+		t.all = slices.DeleteFunc(t.all, func(task types.Task) bool {
+			p := m.Payouts[task.PayoutNo]
+			return task.Kind == Customer && p != nil && m.PaidByAnother(p)
+		})
+	})
 }
 
 // seesClaimLink reports whether a caller who is responsible for a payout can see its claim link.

@@ -137,3 +137,32 @@ func TestTransfersStuckAtTheProvider(t *testing.T) {
 	s.sees(platform, slow, "pending")
 	s.equal("reason of an unpaid payout", s.sees(amy, slow, "your pending").Reason, domain.ReasonQuality)
 }
+
+func TestReplacementNamesTheTransferThatItWaitsFor(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	first := s.submit(s.request(amy, exempt))
+	second := s.authorize(s.request(amy, exempt, s.replacing(first)))
+	task := s.sees(owner, second, "replacement")
+	s.equal("awaited payout", task.Replaces, first)
+	s.equal("deadline", task.Until, new(s.payout(second).Deadline))
+	s.sees(amy, second, "replacement")
+
+	s.do(platform, domain.RecordFailed{Payout: first, Code: "X", Evidence: "a call"})
+	s.sees(owner, second)
+}
+
+func TestPaidCustomerIsNotAskedToConfirm(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	first, unrelated := s.submit(s.request(amy, exempt)), s.submit(s.request(amy, exempt))
+	for _, no := range []string{first, unrelated} {
+		s.do(processor, domain.RecordPayeeAsked{Payout: no, Link: "https://pay.example/1"})
+	}
+	second := s.submit(s.request(amy, exempt, s.replacing(first)))
+	s.sees(amy, first, "your customer")
+
+	s.do(processor, domain.RecordPaid{Payout: second})
+	s.sees(amy, first)
+	s.sees(amy, unrelated, "your customer")
+}
