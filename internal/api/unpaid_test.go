@@ -276,3 +276,29 @@ func TestPaidTwiceNamesBothPayouts(t *testing.T) {
 		}
 	}
 }
+
+func TestReplacementBesideAnOpenTransfer(t *testing.T) {
+	t.Parallel()
+	w := unpaidWorld(t)
+	original := w.submitted("o1", "sandbox")
+	w.process(domain.RecordPayeeAsked{Payout: original, Link: "https://pay.example/1"}, "asked")
+	replacement := w.accepted(asOwner, again("o1", original)).PayoutNo
+	w.must(asPlatform, "POST", m1+"/payouts/"+replacement+":approve", types.Deed{})
+	code, err := w.inbox.Code(t.Context(), "m1", replacement)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.must(asOwner, "POST", m1+"/payouts/"+replacement+":confirm", types.Deed{Code: code})
+	if held := domain.Each(w.payout(replacement).HeldBack); len(held) != 1 || held[0].Name != "awaited" || held[0].Earlier != original {
+		t.Errorf("the replacement is held back by %+v", held)
+	}
+	if waiting := w.payout(original).Waiting; waiting == nil || waiting.Link == "" {
+		t.Errorf("the original of an unpaid promise waits for %+v", waiting)
+	}
+
+	w.process(domain.SubmitPayout{Payout: replacement, Rail: "sandbox"}, "submit the replacement")
+	w.process(domain.RecordPaid{Payout: replacement}, "paid")
+	if waiting := w.payout(original).Waiting; waiting != nil {
+		t.Errorf("the original of a paid promise waits for %+v", waiting)
+	}
+}

@@ -146,6 +146,6 @@ func TestBankThatHangsOnQueriesPaysNobodyTwice(t *testing.T) {
 			equal(t, "listed as waiting", Awaited(m, replacement) != nil, fate == rails.Pending)
 			equal(t, "customer paid", m.PromiseOf(replacement).Standing(o.Clock.Now()) == domain.StandingPaid, fate != rails.Pending)
 		}
-		equal(t, "breaks", len(m.Breaks), 0)
+		equal(t, "breaks, for the transfers that the bank does not know", len(m.Breaks), promises/len(fates))
 	})
 }
