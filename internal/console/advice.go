@@ -56,11 +56,14 @@ func (v *visit) advice(f *types.Failure) []step {
 
 // approversCheck is what an approver should find out first, or "".
 func (v *visit) approversCheck(over []types.Failure) string {
-	risk := promise.RestoreRisk(over)
+	risk := promise.RiskToCheck(over)
 	if risk == nil {
 		return ""
 	}
-	return v.say("advice." + risk.Rule + "/" + risk.Name)
+	if key := "advice." + risk.Rule + "/" + risk.Name; hasText(key) {
+		return v.say(key)
+	}
+	return v.say("advice." + risk.Rule)
 }
 
 func hasTypedOrder(over []types.Failure) bool {

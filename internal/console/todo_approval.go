@@ -75,17 +75,6 @@ func (v *visit) explainObstacles(rows []taskRow) error {
 	return nil
 }
 
-// openTransferAdvice tells the approver of a replacement when their approval alone decides. It is ""
-// unless a provider may still pay an earlier transfer.
-func (v *visit) openTransferAdvice(over []types.Failure) string {
-	for _, f := range over {
-		if f.Rule == string(domain.RuleReplacementAtRisk) && f.Name == "provider" {
-			return v.say("advice.REPLACEMENT_AT_RISK")
-		}
-	}
-	return ""
-}
-
 // explainClosing gives the reason of a decision not to pay, which approving would overrule.
 func (r *taskRow) explainClosing(v *visit) error {
 	for i, f := range domain.Each(r.Task.Over) {

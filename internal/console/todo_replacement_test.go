@@ -27,7 +27,7 @@ func TestReplacementWaitsUntilTheTransferIsResolved(t *testing.T) {
 	amy.act(payoutAddress(replacement), "confirm", "code", code)
 
 	owner.get(todoAddress).has(t, english("todo.replacement"), "payout "+first, `href="`+payoutAddress(first))
-	amy.get(payoutAddress(replacement)).has(t, english("advice.REPLACEMENT_AT_RISK/awaited"))
+	amy.get(payoutAddress(replacement)).has(t, capital("en", english("refusal.REPLACEMENT_AT_RISK/awaited.what", "earlier", first)))
 
 	s.resolve(first, "failed")
 	poll.Until(t, "the replacement is paid", func() bool { return s.payout(replacement).Status == "PAID" })

@@ -129,7 +129,7 @@ func (r *taskRow) describe(v *visit) {
 		} else if !hasTypedOrder(over) || r.TypedOrder != nil { // the owner cannot request a payout on an unknown order
 			r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
 		}
-		r.Check = cmp.Or(v.approversCheck(over), v.openTransferAdvice(over))
+		r.Check = v.approversCheck(over)
 		for _, f := range over {
 			r.Over = append(r.Over, v.rule(&f))
 		}

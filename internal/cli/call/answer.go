@@ -274,7 +274,7 @@ func (s *Session) stands(ans *answer, p *Progress) {
 		for _, f := range p.over {
 			over = append(over, f.What)
 		}
-		if risk := promise.RestoreRisk(p.over); risk != nil {
+		if risk := promise.RiskToCheck(p.over); risk != nil {
 			over = append(over, risk.Try)
 		}
 		why = strings.Join(over, "; ")

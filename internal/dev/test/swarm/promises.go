@@ -71,6 +71,9 @@ func (w *world) follow(p payment) {
 	if bankReturned(r) && r.unsure && w.claims[p.Payee.Account] != nil {
 		r.payments = nil // a recovery leaves a lost claim open if its money came back
 	}
+	if r.transfer.from == nil {
+		w.judgeOrder(r, p)
+	}
 	r.transfer = p
 	switch p.State {
 	case statePaid:
@@ -80,6 +83,20 @@ func (w *world) follow(p payment) {
 	}
 	if p.Code != "" && w.replaced == nil {
 		w.unpaidEarlier = append(w.unpaidEarlier, p.Reference)
+	}
+}
+
+// judgeOrder holds the first order of a replacement against the transfer that it replaces. Only within one
+// paying account does the book say which came first, and can the ledger still ask.
+func (w *world) judgeOrder(r *request, p payment) {
+	if r.replaces == "" || r.early || w.replaced != nil {
+		return
+	}
+	for _, old := range w.requests {
+		open := old.No == r.replaces && bankDelays(old) && old.transfer.from == p.from
+		if open && !old.failedByHand {
+			w.broke(customersPaid, r, "a replacement is sent beside a pending transfer", "the bank has the %s, and got the %s", old, r)
+		}
 	}
 }
 

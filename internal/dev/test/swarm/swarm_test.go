@@ -149,3 +149,23 @@ func TestRepeatedAmountsAreToldApart(t *testing.T) {
 		wantFinding(t, w, kind)
 	}
 }
+
+func TestReplacementBesideAPendingTransfer(t *testing.T) {
+	for _, c := range []struct {
+		state        transferState
+		failedByHand bool
+		kind         string
+	}{
+		{statePending, false, "a replacement is sent beside a pending transfer"},
+		{statePending, true, ""},
+		{stateFailed, false, ""},
+	} {
+		o, account := &order{shop: &shop{}}, &bankAccount{}
+		old, r := &request{order: o}, &request{order: o, replaces: "P1"}
+		old.No, old.failedByHand = "P1", c.failedByHand
+		old.transfer = payment{State: c.state, from: account}
+		w := &world{requests: []*request{old, r}, current: &entry{}}
+		w.judgeOrder(r, payment{from: account})
+		wantFinding(t, w, c.kind)
+	}
+}
