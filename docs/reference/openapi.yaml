@@ -11378,6 +11378,7 @@ components:
             - phone
             - upheld
             - empty_wallet
+            - replacement
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -11464,7 +11465,7 @@ components:
             - at_risk
           type: string
         replaces:
-          description: For an approval or a review, the payout that this one replaces
+          description: For an approval or a review, the payout that this one replaces. For the kind replacement, the payout whose transfer it waits for
           type: string
         requested_by:
           description: Requester of the payout
@@ -15885,6 +15886,7 @@ components:
             - phone
             - upheld
             - empty_wallet
+            - replacement
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -15967,7 +15969,7 @@ components:
             - at_risk
           type: string
         replaces:
-          description: For an approval or a review, the payout that this one replaces
+          description: For an approval or a review, the payout that this one replaces. For the kind replacement, the payout whose transfer it waits for
           type: string
         requested_by:
           description: Requester of the payout
