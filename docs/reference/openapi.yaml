@@ -11404,6 +11404,7 @@ components:
             - phone
             - upheld
             - empty_wallet
+            - replacement
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -11490,7 +11491,7 @@ components:
             - at_risk
           type: string
         replaces:
-          description: For an approval or a review, the payout that this one replaces
+          description: For an approval or a review, the payout that this one replaces. For the kind replacement, the payout whose transfer it waits for
           type: string
         requested_by:
           description: Requester of the payout
@@ -15911,6 +15912,7 @@ components:
             - phone
             - upheld
             - empty_wallet
+            - replacement
           type: string
         lowered_payout_no:
           description: Number of the payout of lowered_to
@@ -15993,7 +15995,7 @@ components:
             - at_risk
           type: string
         replaces:
-          description: For an approval or a review, the payout that this one replaces
+          description: For an approval or a review, the payout that this one replaces. For the kind replacement, the payout whose transfer it waits for
           type: string
         requested_by:
           description: Requester of the payout

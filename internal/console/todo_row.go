@@ -158,6 +158,8 @@ func (r *taskRow) describe(v *visit) {
 		} else if r.Yours {
 			r.What = v.say("todo." + r.Kind + ".send")
 		}
+	case todo.Replacement:
+		r.Href, r.Why = payoutAddress(r.Replaces), v.say("todo.replacement.why", "payout", r.Replaces)
 	case todo.Break:
 		r.Href = Root + "/finance?open=" + url.QueryEscape(r.ID) + "#opened"
 		r.Why, r.Tone = v.label(explain.BreakKind, r.Detail), "bad"
