@@ -1,6 +1,10 @@
 package projections
 
-import "time"
+import (
+	"time"
+
+	"github.com/amends-ledger/amends/internal/clock/localday"
+)
 
 // In is the span between two instants, of a merchant whose clock is in zone. A zero time is no
 // bound.
@@ -10,8 +14,7 @@ func (s Span) In(zone *time.Location) (from, to time.Time) {
 		if !ok {
 			return t
 		}
-		y, m, d := wall.Date()
-		return time.Date(y, m, d, wall.Hour(), wall.Minute(), wall.Second(), wall.Nanosecond(), zone)
+		return localday.FirstInstant(wall, zone).In(zone)
 	}
 	return at(s.From, s.LocalFrom), at(s.To, s.LocalTo)
 }

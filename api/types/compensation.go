@@ -21,6 +21,7 @@ type CompensationTotals struct {
 	Pending   Money `json:"pending" doc:"Under way or disputed"`
 	Closed    Money `json:"closed" doc:"It was owed, and a person decided not to pay it"`
 	Elsewhere Money `json:"elsewhere" doc:"Recorded by staff as paid outside the ledger"`
+	Lost      Money `json:"lost" doc:"Paid out without reaching the customer, less what was paid back. It is the sum of the rows' lost"`
 }
 
 // CompensationRow is a request, a record of a payment elsewhere, or the unpaid rest of an upheld case.
@@ -31,6 +32,7 @@ type CompensationRow struct {
 	Status   string   `json:"status,omitempty" doc:"Of a payout"`
 	Total    string   `json:"total,omitempty" enum:"received,owed,pending,closed,elsewhere" doc:"The total that the row counts in, if any"`
 	Counted  *Money   `json:"counted,omitempty" doc:"What it adds to that total"`
+	Lost     *Money   `json:"lost,omitempty" doc:"Of a payout that did not reach the customer, what nobody has paid back"`
 	Warnings []string `json:"warnings,omitempty" doc:"Any of bank_differs, paid_twice, may_have_arrived, no_amount and unlinked_payment" maxItems:"5"`
 
 	Reason      string `json:"reason,omitempty"`
@@ -80,6 +82,9 @@ type CompensationCase struct {
 	Outcome    string                  `json:"outcome,omitempty" enum:"upheld,dismissed"`
 	Ruling     *CompensationAct        `json:"ruling,omitempty"`
 	Arrived    *CompensationAct        `json:"arrived,omitempty" doc:"Takes back the finding that the money did not arrive"`
+
+	PaidSince  *Money `json:"paid_since,omitempty" doc:"While an underpaid case is open, what follow-ups have paid toward its claim"`
+	PaidInFull bool   `json:"paid_in_full,omitempty" doc:"With paid_since, whether upholding the case leaves nothing owed"`
 }
 
 // CompensationComplaint opened or joined a case.

@@ -88,7 +88,10 @@ func (s *Story) Attest(scope *Scope, formerOwners []string) {
 	}
 	statesMore := scope != nil && (scope.Sandbox || scope.Records != nil)
 	if statesMore || formerOwners != nil {
-		s.Form = FormStated
+		s.Form = max(s.Form, FormStated)
+	}
+	if scope != nil && s.LastQuotaChange() > 0 { // only files of earlier releases lack a scope, and their form selects their rules
+		s.Form = max(s.Form, FormQuota)
 	}
 }
 

@@ -104,6 +104,8 @@ type Step struct {
 	After       Standing        `json:"after"`
 	// Policy is the name and version of the policy in force, if it is not that of the request.
 	Policy string `json:"policy,omitempty"`
+	// Quota has the limits that an approval repeats, and that were others by then.
+	Quota []QuotaChange `json:"quota_changes,omitempty"`
 	// Since is the revision of the first event that the figures follow from: 0 where
 	// they follow from the whole stream, and else what was before it is the ledger's word.
 	Since int64 `json:"since"`

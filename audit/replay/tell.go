@@ -136,7 +136,7 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 		Revision: rec.Revision, Event: rec.ID.String(), Type: rec.Type, Version: rec.Version, By: meta.Actor.String(), Via: meta.Via,
 		Person: meta.Person, Credential: meta.Credential,
 		EffectiveAt: meta.EffectiveAt.UTC(), RecordedAt: rec.RecordedAt.UTC(), Said: slices.Clone(rec.Data),
-		Before: standing(m, t.payout, counted), Since: since,
+		Before: standing(m, t.payout, counted), Quota: quotaChanges(e, accountOf(m, t.asked.By)), Since: since,
 	}
 	if was, now := &t.story.Decision.Policy, &m.Adopted; now.Name != was.Name || now.Version != was.Version {
 		step.Policy = fmt.Sprint(now.Name, " ", now.Version)

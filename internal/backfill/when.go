@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/sheet/cell"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 )
 
 // Years that a month may be in: those of the times of rows.
@@ -34,7 +34,7 @@ func (m month) String() string { return time.Time(m).Format("2006-01") }
 func monthStarts(first, last month, zone *time.Location) []time.Time {
 	var starts []time.Time
 	for t := time.Time(first); !t.After(time.Time(last)); t = t.AddDate(0, 1, 0) {
-		starts = append(starts, cell.FirstInstant(t, zone))
+		starts = append(starts, localday.FirstInstant(t, zone))
 	}
 	return starts
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -37,8 +35,8 @@ func (a *app) auditReplay() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "replay [NUMBER]", Short: "Replay past decisions from the event log", Args: cobra.MaximumNArgs(1),
 		Long: "Replay past decisions from the event log. Nothing is written.\n\n" +
-			"  NUMBER             of a payout, a case or an order: show what the customer got on the order and\n" +
-			"                     what is owed, then the payout's people, proof, rules and history\n" +
+			"  NUMBER             of a payout, a case or an order: show what the customer got on the order,\n" +
+			"                     what is owed and what is lost, then the history. --checks adds the details\n" +
 			"  --at TIME          show the merchant's state at that time\n" +
 			"  --diff TIME TIME   show what changed between two times; a date means its start\n" +
 			"  --policy FILE      show what another policy would have decided for one --payout, for one\n" +
@@ -50,7 +48,7 @@ func (a *app) auditReplay() *cobra.Command {
 	fl.StringVar(&f.diff, "diff", "", "show changes between this `time` and a second time, given as an argument")
 	fl.StringVar(&f.policy, "policy", "", "evaluate requests against the policy in this `file`")
 	fl.BoolVar(&f.html, "html", false, "write a printable HTML report (requires a number)")
-	fl.BoolVar(&f.checks, "checks", false, "also list the checks that passed (requires a number)")
+	fl.BoolVar(&f.checks, "checks", false, "also show the payout's people, proof, checks and balances (requires a number)")
 	fl.BoolVar(&f.json, "json", false, "same as -o json")
 	f.when.Flags(cmd, "with --policy, only requests made ")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -143,42 +141,18 @@ func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
 			{Key: "actor", Title: "by", Value: func(e narrative.Step) string { return e.By }},
 			{Key: "words", Title: "description", Value: func(e narrative.Step) string { return e.What }},
 			{Key: "state", Title: "state", Value: func(e narrative.Step) string { return e.State }},
-			{Key: "details", Title: "changes", Value: func(e narrative.Step) string {
-				var moved []string
-				for _, m := range e.Moved {
-					moved = append(moved, m.Name+" "+m.Before+" → "+m.After)
-				}
-				return strings.Join(moved, ", ")
-			}},
+			{Key: "details", Title: "changes", Value: func(e narrative.Step) string { return strings.Join(movesOf(e), ", ") }},
 			{Key: "revision", Title: "revision", Right: true, Value: func(e narrative.Step) string { return print.Number(e.Revision) }},
 		},
 	}
 	if a.Format == print.AsCSV {
 		return steps.Show(&a.Printer)
 	}
-	return tellReplay(a, v, f.checks)
-}
-
-// printConclusion prints the order's summary, and then the people, the proof and the rules of the payout.
-func printConclusion(w io.Writer, v *narrative.View) {
-	fmt.Fprintln(w, problem.OneLine(strings.TrimSuffix(v.Overview.Title+" · "+v.Overview.About, " · ")))
-	for _, line := range v.Overview.Lines() {
-		fmt.Fprintln(w, problem.OneLine(line))
+	if f.checks {
+		return printDetails(a, v)
 	}
-	if len(v.Overview.Rows) > 1 {
-		fmt.Fprintln(w, v.Title)
-	}
-	facts := slices.Concat(v.People.Facts, v.Proof.Facts, v.Rules.Facts)
-	if v.Overview.Cases == nil { // an earlier release's evidence has no summary
-		facts = append(facts, v.Disputes...)
-	}
-	for _, fact := range facts {
-		fmt.Fprintf(w, "  %s: %s\n", fact.Name, problem.OneLine(fact.Value))
-	}
-	fmt.Fprintln(w)
-	if v.Decided != "" {
-		fmt.Fprintln(w, v.Decided)
-	}
+	printBrief(a, v)
+	return nil
 }
 
 // payoutMeant returns a payout's or a case's number as it is. For an order, it returns the newest request that
@@ -217,62 +191,6 @@ func newestRequest(ctx context.Context, s *call.Session, m client.Merchant, filt
 		}
 	}
 	return cmp.Or(accepted, newest), nil
-}
-
-// tellReplay writes a story for people.
-func tellReplay(a *call.Call, v *narrative.View, allChecks bool) error {
-	p := &a.Printer
-	printConclusion(p.Out, v)
-	checks, passed := v.Failed(), v.Passed()
-	if allChecks {
-		checks = append(checks, passed...)
-	}
-	if len(checks) > 0 {
-		if err := checkListing(checks).Show(p); err != nil {
-			return err
-		}
-	}
-	if !allChecks && len(passed) > 0 {
-		fmt.Fprintln(p.Out, a.Words.Say("replay.passed_folded", "n", len(passed)))
-	}
-	fmt.Fprintln(p.Out)
-	last := ""
-	for _, e := range v.Steps {
-		fmt.Fprintf(p.Out, "  %s  %s\n", e.At.Format(time.DateTime), problem.OneLine(e.What))
-		moved := []string{problem.OneLine(e.By)}
-		if e.State != "" { // another payout's step has none
-			moved = append(moved, e.State)
-		}
-		for _, m := range e.Moved {
-			moved = append(moved, m.Name+" "+m.Before+" → "+m.After)
-		}
-		if line := strings.Join(moved, " · "); line != last { // else the same person went on, and nothing changed
-			fmt.Fprintf(p.Out, "  %19s  %s\n", "", p.Painter(p.Out).Quiet(line))
-			last = line
-		}
-	}
-	return nil
-}
-
-func checkMark(holds bool) string {
-	if holds {
-		return "✓"
-	}
-	return "✗"
-}
-
-func checkListing(checks []narrative.Check) print.Listing[narrative.Check] {
-	return print.Listing[narrative.Check]{
-		Name: "checks", Rows: print.Each(checks),
-		Columns: []print.Column[narrative.Check]{
-			{Key: "result", Value: func(c narrative.Check) string { return checkMark(c.Holds) }},
-			{Key: "rule", Title: "rule", Value: func(c narrative.Check) string { return c.Title }},
-			{Key: "limit", Title: "limit", Right: true, Value: func(c narrative.Check) string { return c.Limit }},
-			{Key: "used", Title: "used", Right: true, Value: func(c narrative.Check) string { return c.Used }},
-			{Key: "asked", Title: "requested", Right: true, Value: func(c narrative.Check) string { return c.Asked }},
-			{Key: "code", Title: "code", Value: func(c narrative.Check) string { return c.Rule }},
-		},
-	}
 }
 
 func past(ctx context.Context, s *call.Session, at string) error {

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"context"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/cli/call"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/problem"
 )
@@ -56,7 +56,7 @@ func completePaidElsewhere(s *call.Session, paid *types.PaidElsewhereRequest, or
 		return err
 	}
 	if day != "" {
-		at, err := time.ParseInLocation(time.DateOnly, day, s.Zone)
+		at, _, err := localday.Bounds(day, s.Zone)
 		if err != nil {
 			return problem.Usage("invalid --paid-on %s: use a day such as 2026-03-01", day)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dispute/narrative"
 )
@@ -58,7 +59,7 @@ func (c *caseView) answer(v *visit, action string) caseAnswer {
 		a.Next = v.say(key + ".next")
 	}
 	if action == answerUphold && c.Kind == domain.DisputeUnderpaid {
-		a.Next = cmp.Or(c.underpaidWarning(v), a.Next)
+		a.Next = cmp.Or(c.paidInFull(v), c.underpaidWarning(v), a.Next)
 	}
 	resend := c.Resend
 	if c.Waiting != nil {
@@ -91,6 +92,26 @@ func (c *caseView) answer(v *visit, action string) caseAnswer {
 		a.Next += " " + v.say("case.resend.less", "money", money, "disputed", disputed)
 	}
 	return a
+}
+
+// Summary is the case as the replay has it. It is empty until the replay is read.
+func (c *caseView) Summary() types.CompensationCase {
+	for _, k := range cmp.Or(c.Replay, &narrative.View{}).Cases {
+		if k.Dispute == c.number() {
+			return k
+		}
+	}
+	return types.CompensationCase{}
+}
+
+// paidInFull is "" unless follow-ups have paid all that the complaint claims.
+func (c *caseView) paidInFull(v *visit) string {
+	k := c.Summary()
+	if !k.PaidInFull {
+		return ""
+	}
+	money, _ := showMoney(k.PaidSince) // the API wrote it
+	return v.say("case.underpaid.ends", "money", money)
 }
 
 // question needs the replay and the follow-ups.

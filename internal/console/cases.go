@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 )
 
 const casesPath = "/cases"
@@ -164,8 +165,8 @@ func (v *visit) deadline(field string) (*time.Time, error) {
 	if v.text(field) == "" {
 		return nil, nil
 	}
-	day, err := time.ParseInLocation(time.DateOnly, v.text(field), v.zone)
-	end := day.AddDate(0, 0, 1).Add(-time.Second)
+	_, next, err := localday.Bounds(v.text(field), v.zone)
+	end := next.Add(-time.Second)
 	if err != nil || !end.After(v.c.now()) {
 		return nil, v.wrongField(field, "case.due.wrong")
 	}

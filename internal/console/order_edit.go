@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/account/person"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
@@ -166,7 +167,7 @@ func (o *orderEditView) update(e *edit) (put types.OrderPut, err error) {
 	}
 	refunded.Currency, put.Refunded = o.Sample.Currency, &refunded
 	if changed("placed", "placed_at") {
-		day, err := time.ParseInLocation(time.DateOnly, v.text("placed"), v.zone)
+		day, _, err := localday.Bounds(v.text("placed"), v.zone)
 		if err != nil || day.After(now) {
 			return put, v.wrongField("placed", "order_edit.placed")
 		}

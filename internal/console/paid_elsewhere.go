@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
@@ -105,7 +106,7 @@ func (p *paidElsewhereView) record(v *visit) error {
 		return err
 	}
 	paid := types.PaidElsewhereRequest{Money: money, Reason: p.Reasons.Value, Note: p.Note}
-	day, err := time.ParseInLocation(time.DateOnly, p.Day, v.zone)
+	day, _, err := localday.Bounds(p.Day, v.zone)
 	if err != nil {
 		return v.wrongField("day", "paid_elsewhere.day.wrong")
 	}

@@ -1,21 +1,12 @@
 package console
 
 import (
-	"slices"
-	"strings"
-
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/text/explain"
-	"github.com/amends-ledger/amends/rails"
 )
 
 // accountText shows an account with its kind in words.
-func accountText(lang explain.Lang, payee string) string {
-	if kind, rest, ok := strings.Cut(payee, ":"); ok && slices.Contains(rails.Kinds, kind) {
-		return say(lang, "account.kind."+kind) + " " + rest
-	}
-	return payee
-}
+func accountText(lang explain.Lang, payee string) string { return explain.Account(lang, payee) }
 
 // isUsual reports whether an account's origin follows from the shop's way of paying. Auditors
 // judge that for themselves.

@@ -110,6 +110,9 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	_, step.smsSent = event.(domain.SMSSent)
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
+	if actor.Role == domain.RoleOwner && v.about.FormerOwners != nil && v.withOwnerID(e.Actor) != "owner/"+v.about.Owner {
+		facts.Actor.Role = explain.FormerOwner
+	}
 	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
 	if v.lang != explain.English && isSMSFailure(event) { // the administrator needs the provider's own words
 		step.Original += " · " + facts.Why
@@ -118,8 +121,6 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 		facts.Actor.Role = domain.RoleOwner
 	} else if e.Actor == firstAdministrator {
 		facts.Actor.Role = "administrator" // selects the message actor.administrator
-	} else if actor.Role == domain.RoleOwner && v.about.FormerOwners != nil && v.withOwnerID(e.Actor) != "owner/"+v.about.Owner {
-		facts.Actor.Role = explain.FormerOwner
 	}
 	step.What = v.local(explain.Step(v.lang, v.withoutCodes(facts, event, actor), v.zone))
 	if requested, ok := event.(domain.PayoutRequested); ok && requested.Confirm != domain.ConfirmRecovered {
@@ -186,7 +187,7 @@ func (v *visit) withoutCodes(facts explain.Facts, event domain.Event, actor doma
 	}
 	facts.Code = cmp.Or(meaning, railtext.Code(lang, facts.Code))
 	facts.Provider = railtext.SMSProvider(lang, facts.Provider)
-	facts.Rail, facts.RailID = railtext.Name(lang, facts.Rail), ""
+	facts.RailID = ""
 	return facts
 }
 

@@ -227,9 +227,11 @@ func (v *visit) who(actor string) string {
 
 // isOwnerAsAdministrator reports whether an actor is the user, who owns this shop, in their other role.
 // The console chooses the role for each action, so the two should not look like two people.
+// That account passes from owner to owner, so once the shop has changed hands, it is called by its role.
 func (v *visit) isOwnerAsAdministrator(actor string) bool {
 	isActor := func(m types.Membership) bool { return m.Role+"/"+m.Account == actor }
-	return actor == firstAdministrator && slices.ContainsFunc(v.caller.Roles, isActor) && v.ownerRole(v.about.ID).Role != ""
+	isFounder := v.about.FormerOwners == nil
+	return actor == firstAdministrator && isFounder && slices.ContainsFunc(v.caller.Roles, isActor) && v.ownerRole(v.about.ID).Role != ""
 }
 
 // ownerName is what lists call the merchant's owner.

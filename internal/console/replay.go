@@ -3,14 +3,12 @@ package console
 import (
 	"context"
 	"encoding/json"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dispute/narrative"
-	"github.com/amends-ledger/amends/rails"
 )
 
 // replayPage is what was known of a payout and which rule decided, to read and to print.
@@ -50,7 +48,7 @@ func (v *visit) replayWithin(ctx context.Context, no string) (*narrative.View, e
 		return nil, err
 	}
 	o := narrative.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, Compensation: got.Compensation}
-	if v.isAuditor() { // auditors need what the log says, to the letter
+	if v.isAuditor() { // auditors need the IDs and codes that the log has
 		return v.withOverview(narrative.Of(&story, o)), nil
 	}
 	o.Names, o.Merchant = true, v.shopName()
@@ -71,14 +69,11 @@ func (v *visit) withOverview(view *narrative.View) *narrative.View {
 
 func (v *visit) plainFigures(texts ...*string) {
 	for _, text := range texts {
-		*text = writtenAccount.ReplaceAllStringFunc(amounts(*text), func(account string) string { return accountText(v.lang, account) })
+		*text = amounts(*text)
 	}
 }
 
-// writtenAccount is a masked account as the log has it, such as bank:****0013.
-var writtenAccount = regexp.MustCompile(`\b(` + strings.Join(rails.Kinds, "|") + `):[^\s/]`)
-
-// inShopsWords writes a replay's amounts and accounts as the other pages do.
+// inShopsWords writes a replay's amounts as the other pages do.
 func (v *visit) inShopsWords(view *narrative.View) {
 	plain := v.plainFigures
 	for _, facts := range [][]narrative.Fact{view.Facts, view.Conclusion, view.Warnings, view.People.Facts, view.Proof.Facts, view.Rules.Facts} {
@@ -87,7 +82,7 @@ func (v *visit) inShopsWords(view *narrative.View) {
 		}
 	}
 	for i := range view.Checks {
-		plain(&view.Checks[i].Limit, &view.Checks[i].Used, &view.Checks[i].Asked)
+		plain(&view.Checks[i].Limit, &view.Checks[i].Used, &view.Checks[i].Asked, &view.Checks[i].Finding)
 	}
 	for i := range view.Steps {
 		step := &view.Steps[i]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/storage/pgsql"
 )
 
@@ -67,10 +68,7 @@ func dayStarts(from, to time.Time) (micros []int64) {
 	for at := from; at.Before(to); {
 		micros = append(micros, at.UnixMicro())
 		year, month, day := at.Date()
-		at = time.Date(year, month, day+1, 0, 0, 0, 0, at.Location())
-		for at.Day() == day { // the clocks skip that midnight
-			at = at.Add(time.Hour)
-		}
+		at = localday.Start(year, month, day+1, at.Location())
 	}
 	return append(micros, to.UnixMicro())
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -113,11 +114,11 @@ func stand(a Account, at time.Time, zone *time.Location) Standing {
 		Account: a, Zone: zone.String(), AssessedAt: at.UTC(),
 		Today: Window{
 			Period: at.In(zone).Format(time.DateOnly), Limit: a.DailyAmount, MaxCount: a.DailyCount,
-			ResetsAt: startOfDay(year, month, day+1, zone),
+			ResetsAt: localday.Start(year, month, day+1, zone).UTC(),
 		},
 		ThisMonth: Window{
 			Period: at.In(zone).Format("2006-01"), Limit: a.MonthlyAmount,
-			ResetsAt: startOfDay(year, month+1, 1, zone),
+			ResetsAt: localday.Start(year, month+1, 1, zone).UTC(),
 		},
 	}
 	// A period that is not over counts; so does a later one (see countIn).
@@ -128,29 +129,6 @@ func stand(a Account, at time.Time, zone *time.Location) Standing {
 		s.ThisMonth.Used, s.ThisMonth.Count = a.MonthAmount, a.MonthCount
 	}
 	return s
-}
-
-// startOfDay is the first instant of a local date: midnight, the first one if
-// the clock is put back over it, and the end of the gap if it is put forward
-// over it.
-func startOfDay(year int, month time.Month, day int, zone *time.Location) time.Time {
-	noon := time.Date(year, month, day, 12, 0, 0, 0, zone)
-	under := func(t time.Time) time.Time { // midnight, by the offset in force at t
-		_, offset := t.In(zone).Zone()
-		return time.Date(year, month, day, 0, 0, 0, 0, time.UTC).Add(-time.Duration(offset) * time.Second)
-	}
-	midnight := under(noon)
-	began, _ := noon.ZoneBounds() // when the clock was last changed before noon
-	if began.IsZero() {
-		return midnight
-	}
-	if earlier := under(began.Add(-1)); earlier.Before(began) {
-		return earlier // it was changed between midnight and noon
-	}
-	if midnight.Before(began) {
-		return began.UTC()
-	}
-	return midnight
 }
 
 // UseFilter chooses periods; an empty field chooses all.

@@ -31,7 +31,7 @@ func (s *Handlers) customerOf(ctx context.Context, merchant, orderNo string) (st
 	return order.Customer, err
 }
 
-// changeSearch limits the events before a request that enteredBy reads: some days of a busy shop.
+// changeSearch limits the events that enteredBy and dateQuotaChanges read: some days of a busy shop.
 const changeSearch = 5000
 
 // enteredBy is replay.Story.OrderEntered. An order's own details do not show what an administrator uploaded.
@@ -62,6 +62,24 @@ func (s *Handlers) enteredBy(ctx context.Context, story *replay.Story) (*replay.
 		}
 	}
 	return nil, nil
+}
+
+// dateQuotaChanges leaves them undated if the approval came too many events after the request.
+func (s *Handlers) dateQuotaChanges(ctx context.Context, story *replay.Story) error {
+	request := story.Steps[0].Revision
+	between := story.LastQuotaChange() - request
+	if between <= 0 || between > changeSearch {
+		return nil
+	}
+	for rec, err := range s.Store.ReadStream(ctx, domain.MerchantStream(story.Merchant), request, eventstore.ReadOptions{Limit: int(between)}) {
+		if err == nil {
+			err = story.DateQuotaChanges(&rec)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // personsAct is nil for a token and for the operator, which programs use too.

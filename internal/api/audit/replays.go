@@ -88,6 +88,9 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 	if story.OrderEntered, err = s.enteredBy(ctx, story); err != nil {
 		return nil, err
 	}
+	if err := s.dateQuotaChanges(ctx, story); err != nil {
+		return nil, err
+	}
 	body := types.PayoutReplay{Story: redact.Fields(route.JSON(story)), Conclusion: redact.Fields(route.JSON(replay.Conclude(story))), Phones: map[string]string{}}
 	for i := range story.Steps {
 		code := story.Steps[i].After.Code

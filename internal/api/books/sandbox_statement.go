@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/route"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/workflow"
 )
 
@@ -43,7 +44,7 @@ func (s *Handlers) getSandboxStatement(ctx context.Context, c *route.Call, _ *ro
 	}
 	now := s.Clock.Now().In(s.Zone(ctx, c.Merchant))
 	// Whole days, because an import expects every payout of the days that the lines touch.
-	from := time.Date(now.Year(), now.Month(), now.Day()+1-sandboxStatementDays, 0, 0, 0, 0, now.Location())
+	from := localday.Start(now.Year(), now.Month(), now.Day()+1-sandboxStatementDays, now.Location())
 	out := types.SandboxStatement{Lines: []types.StatementLine{}}
 	for _, l := range lines {
 		no, _ := domain.ParseReference(l.Reference)

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/api/query"
 	"github.com/amends-ledger/amends/internal/api/route"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/orders"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/projections"
@@ -139,12 +140,8 @@ func (s *Handlers) placedBetween(ctx context.Context, c *route.Call, in *orderSe
 		return from, before, route.BadRequest("query.q", "cannot be combined with days: a search covers all orders")
 	}
 	zone := s.Zone(ctx, c.Merchant)
-	if day, err := time.ParseInLocation(time.DateOnly, first, zone); err == nil {
-		from = day
-	}
-	if day, err := time.ParseInLocation(time.DateOnly, last, zone); err == nil {
-		before = day.AddDate(0, 0, 1)
-	}
+	from, _, _ = localday.Bounds(first, zone) // in.Bounds has checked both; an open end is ""
+	_, before, _ = localday.Bounds(last, zone)
 	return from, before, nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/books/bankwords"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -114,10 +115,10 @@ func statementsByRail(m *domain.Merchant, lines []pairedLine) map[string]*domain
 		if l.minor < 0 && p.Statement != "" { // its debit is known, and another date would make it a second one
 			continue
 		}
-		day, _ := time.ParseInLocation(time.DateOnly, l.row.day, zone) // checked with its file
+		start, end, _ := localday.Bounds(l.row.day, zone) // checked with its file
 		rail := cmp.Or(p.Rail, l.row.rail)
 		if all[rail] == nil {
-			all[rail] = &domain.ImportStatement{Rail: rail, From: day.UTC(), Currency: p.Money.Currency, Account: true}
+			all[rail] = &domain.ImportStatement{Rail: rail, From: start.UTC(), Currency: p.Money.Currency, Account: true}
 		}
 		line := domain.StatementLine{Reference: p.Reference(), Money: p.Money, Outcome: domain.LinePaid, BankDate: l.row.day}
 		if l.minor > 0 {
@@ -126,7 +127,7 @@ func statementsByRail(m *domain.Merchant, lines []pairedLine) map[string]*domain
 		if line.Confirmed { // a code would confirm it too
 			line.Code = bankwords.CauseCode(l.row.text)
 		}
-		all[rail].To, all[rail].Lines = day.AddDate(0, 0, 1).UTC(), append(all[rail].Lines, line)
+		all[rail].To, all[rail].Lines = end.UTC(), append(all[rail].Lines, line)
 	}
 	return all
 }

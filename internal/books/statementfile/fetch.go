@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/rails"
@@ -71,8 +72,9 @@ type Download struct {
 // ErrReconciled, an *UnavailableError, or the ledger's.
 func Fetch(ctx context.Context, r FetchRequest) (*Download, error) {
 	year, month, day := r.Day.Date()
-	begin := time.Date(year, month, day, 0, 0, 0, 0, r.Biller.Ready(r.Day).Location())
-	d := &Download{rail: r.Rail, day: r.Day.Format(time.DateOnly), begin: begin.UTC(), end: begin.AddDate(0, 0, 1).UTC()}
+	zone := r.Biller.Ready(r.Day).Location()
+	begin, end := localday.Start(year, month, day, zone), localday.Start(year, month, day+1, zone)
+	d := &Download{rail: r.Rail, day: r.Day.Format(time.DateOnly), begin: begin.UTC(), end: end.UTC()}
 	var known railDay
 	ask := func(s *Session) (err error) {
 		known, err = readRailDay(ctx, s, d)

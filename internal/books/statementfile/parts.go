@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/books/bankwords"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/sheet/fault"
 )
 
@@ -250,14 +251,14 @@ func (b *Statement) period(lines []domain.StatementLine, zone *time.Location) (f
 // DayOf is the beginning of the local day of t, some days later.
 func DayOf(t time.Time, zone *time.Location, later int) time.Time {
 	y, m, d := t.In(zone).Date()
-	return time.Date(y, m, d+later, 0, 0, 0, 0, zone).UTC()
+	return localday.Start(y, m, d+later, zone).UTC()
 }
 
-// timeIn reads a time: RFC 3339, or a date, which is local midnight.
+// timeIn reads a time: RFC 3339, or a date, which means its start.
 func timeIn(text string, zone *time.Location) (time.Time, error) {
 	for _, layout := range []string{time.DateOnly, slashedDate} {
-		if t, err := time.ParseInLocation(layout, text, zone); err == nil {
-			return t.UTC(), nil
+		if t, err := time.Parse(layout, text); err == nil {
+			return localday.FirstInstant(t, zone), nil
 		}
 	}
 	t, err := parseTime(text)

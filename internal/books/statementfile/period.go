@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
@@ -24,8 +25,8 @@ func (d datedRow) day() string {
 }
 
 func (d datedRow) in(zone *time.Location) time.Time {
-	if w := d.wall; d.exact.IsZero() {
-		return time.Date(w.Year(), w.Month(), w.Day(), w.Hour(), w.Minute(), w.Second(), w.Nanosecond(), zone)
+	if d.exact.IsZero() {
+		return localday.FirstInstant(d.wall, zone).In(zone)
 	}
 	return d.exact
 }

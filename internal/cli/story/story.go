@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/cli/print"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/railtext"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -160,8 +161,8 @@ func stepOf(c *call.Call, r *types.Payout, e *types.Event, actor domain.Actor) (
 	if _, ok := c.Words.Text("short.step." + e.Type); ok && d.Payouts == 0 && d.First == "" { // a code for several has more to say
 		words = c.Words.Say("short.step."+e.Type,
 			"who", explain.Actor(c.Lang(), actor), "phone", e.Phone, "expires", c.Time(r.Merchant, print.Moment(d.ExpiresAt)),
-			"send", print.Count(d.Send), "provider", d.Provider, "attempt", print.Count(d.Attempt), "tries", print.Count(d.Tries), "rail", d.Rail,
-			"code", d.Code, "why", d.Why, "command", d.Command, "evidence", d.Evidence,
+			"send", print.Count(d.Send), "provider", d.Provider, "attempt", print.Count(d.Attempt), "tries", print.Count(d.Tries),
+			"rail", railtext.Name(string(c.Lang()), d.Rail), "code", d.Code, "why", d.Why, "command", d.Command, "evidence", d.Evidence,
 		)
 	}
 	return step{

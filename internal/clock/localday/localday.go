@@ -1,6 +1,7 @@
 // Package localday assigns instants to days in time zones that can change, without ever
 // returning to an earlier day. It holds its state in memory, for code that reads a log from
 // its start. Views store the same state in a projections.Calendar, and are checked against this.
+// [Start] is the other direction: the instant at which a day begins.
 package localday
 
 import "time"

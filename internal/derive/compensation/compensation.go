@@ -69,6 +69,7 @@ func SummarizeOrder(payout string, events []eventstore.Recorded, asOf time.Time,
 	}
 	for _, k := range s.cases {
 		s.countRest(k)
+		s.notePaidToward(k)
 	}
 	s.markOtherCustomers(s.row(payout), customer)
 	return s.result(s.row(payout).Money.Currency), nil
@@ -122,6 +123,7 @@ func (s *summarizer) result(currency string) *types.Compensation {
 	for _, r := range s.rows {
 		if r.OtherCustomer {
 			r.count("", 0)
+			r.Lost = nil
 		} else {
 			s.warn(r)
 		}
@@ -152,7 +154,15 @@ func totals(rows []types.CompensationRow, currency string) *types.CompensationTo
 		}
 		return money(n, currency)
 	}
-	return &types.CompensationTotals{Received: sum(Received), Owed: sum(Owed), Pending: sum(Pending), Closed: sum(Closed), Elsewhere: sum(Elsewhere)}
+	var lost int64
+	for _, r := range rows {
+		if r.Lost != nil {
+			lost += Minor(*r.Lost)
+		}
+	}
+	return &types.CompensationTotals{
+		Received: sum(Received), Owed: sum(Owed), Pending: sum(Pending), Closed: sum(Closed), Elsewhere: sum(Elsewhere), Lost: money(lost, currency),
+	}
 }
 
 // Minor reads an amount of a summary.

@@ -35,6 +35,7 @@ func (s *summarizer) countPayout(r *row, p *domain.Payout) {
 	undecided := sum.Standing == domain.StandingUnpaid && doubted != "" && s.m.Payouts[listed].State == domain.Expired
 	s.link(p.No, sum.No)
 	r.describe(p, own.Result)
+	r.countLoss(p)
 	due, kept := cmp.Or(sum.Due, sum.Promised).Minor, own.Money.Minor-own.Repaid.Minor
 	if p.IsOpen() { // as To do has it
 		due = p.Money.Minor

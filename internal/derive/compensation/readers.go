@@ -121,6 +121,9 @@ func DropTotals(c *types.Compensation) {
 	for i := range c.Rows {
 		c.Rows[i].Total, c.Rows[i].Counted = "", nil
 	}
+	for i := range c.Cases { // a follow-up may be among the others
+		c.Cases[i].PaidSince, c.Cases[i].PaidInFull = nil, false
+	}
 }
 
 // DiscountSimulated is for a live ledger, where a reader would take the sandbox's payouts for real ones. A debt that
@@ -131,7 +134,7 @@ func DiscountSimulated(c *types.Compensation) {
 		if !r.Simulated {
 			continue
 		}
-		r.Result, r.RailID, r.Payee, r.StaffPayee = ResultSimulated, "", "", false
+		r.Result, r.RailID, r.Payee, r.StaffPayee, r.Lost = ResultSimulated, "", "", false, nil
 		if r.Total == Received || r.Total == Pending {
 			r.Total, r.Counted = "", nil
 		}

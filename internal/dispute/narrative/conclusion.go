@@ -79,9 +79,27 @@ func (c *concluder) warnings() facts {
 	if c.Source == replay.SourceTyped || c.Source == replay.SourceUpload || c.Source == replay.SourceClaimSeen {
 		all.add(c.of("source"), c.source())
 	}
+	return append(all, c.openBreaks()...)
+}
+
+func (c *concluder) openBreaks() facts {
 	open := *c
 	open.Breaks = slices.DeleteFunc(slices.Clone(c.Breaks), func(b replay.Break) bool { return b.Closed != nil })
-	return append(all, open.breaks()...)
+	return open.breaks()
+}
+
+// alerts is View.Alerts. The summary says whose account came from staff.
+func (c *concluder) alerts() facts {
+	c = new(*c)
+	c.Names, c.named = true, nil
+	all := append(c.people(), c.openBreaks()...)
+	awaitsApproval := c.State == domain.AwaitingApproval
+	if awaitsApproval || len(c.Refusals)+len(c.StoppedBy) > 0 {
+		for _, rule := range c.rules() {
+			all.add(c.of("deciding_rule"), rule)
+		}
+	}
+	return all
 }
 
 // disputes states the complaints and the outcome of each case.
@@ -191,6 +209,9 @@ func (c *concluder) confirmation() string {
 
 func (c *concluder) account() string {
 	p := c.Payee
+	if p != nil {
+		p = &replay.Payee{Pseudonym: p.Pseudonym, Origin: p.Origin, Masked: explain.Account(c.Lang, p.Masked)}
+	}
 	switch {
 	case c.wasLost():
 		return c.of("lost")
@@ -252,13 +273,10 @@ func (c *concluder) proofs() (all []string) {
 
 func (c *concluder) proof(p *replay.Proof) string {
 	outcome, at := c.label(explain.State, string(p.Outcome)), p.At.In(c.Zone).Format(clock)
-	if c.Names {
-		p = new(*p)
-		p.Rail = railtext.Name(string(c.Options.Lang), p.Rail)
-		p.Code = railtext.Code(string(c.Options.Lang), p.Code)
-		if !c.ForCustomer { // they may have to show that their receipt is the original
-			p.SHA256 = ""
-		}
+	p = new(*p)
+	p.Rail, p.Code = railtext.Name(string(c.Lang), p.Rail), outcomeCode(p.Code)
+	if c.Names && !c.ForCustomer { // they may have to show that their receipt is the original
+		p.SHA256 = ""
 	}
 	switch p.Kind {
 	case replay.ProofStatement:
@@ -303,7 +321,10 @@ func (c *concluder) rules() (all []string) {
 	for _, f := range c.explained(c.StoppedBy) {
 		all = append(all, c.Say("replay.rule.stopped", "what", f.What, "code", f.Code))
 	}
-	for _, f := range c.explained(c.Excess) {
+	for i, f := range c.explained(c.Excess) {
+		if both, changed := c.withQuotaChange(c.Say("replay.ruling.found", "at", c.time(c.foundAt(c.Excess[i])), "what", f.What), c.Excess[i]); changed {
+			f.What = both
+		}
 		all = append(all, c.Say("replay.rule.approval", "what", f.What, "code", f.Code))
 	}
 	switch {

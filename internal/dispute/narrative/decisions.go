@@ -22,6 +22,16 @@ func (c *concluder) earlierApprovals() (all facts) {
 	return all
 }
 
+// foundAt is the time of the first decision that has a failure.
+func (c *concluder) foundAt(f domain.Failure) time.Time {
+	for _, d := range c.Decisions {
+		if slices.Contains(d.Rules, f) {
+			return d.At
+		}
+	}
+	return c.Requested.At
+}
+
 // decisions lists each decision with its person, facts and rules, after the changes that preceded it.
 func (c *concluder) decisions() (all facts) {
 	found := map[domain.Failure]time.Time{}
@@ -40,6 +50,9 @@ func (c *concluder) decisions() (all facts) {
 			// An approval repeats the figures that were found before, whatever the limits are by then.
 			if at, seen := found[d.Rules[i]]; seen && d.Outcome != "refused" && d.Rules[i].Limit != "" {
 				f.What = c.Say("replay.ruling.found", "at", c.time(at), "what", f.What)
+				if d.Outcome == "approved" {
+					f.What, _ = c.withQuotaChange(f.What, d.Rules[i])
+				}
 			} else {
 				found[d.Rules[i]] = d.At
 			}

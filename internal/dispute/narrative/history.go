@@ -14,13 +14,13 @@ import (
 // history has the steps of the promise and of its follow-ups.
 func (c *concluder) history() (all []Step) {
 	for _, e := range stepsOf(c.story, append([]replay.Promise{*cmp.Or(c.story.Promise, &replay.Promise{})}, c.story.FollowUps...)) {
-		isOwn := e.payout.No == ""
-		imported := isImported(c.story) && isOwn
+		imported := isImported(c.story) && e.isOwn()
 		if imported && isSimulatedStep(e.Type) {
 			continue
 		}
-		told := c.step(&e)
 		event, _ := domain.Decode(e.Type, e.Version, e.Said) // nil for an event of a later release
+		told := c.step(&e, event)
+		usual := told.What
 		switch event := event.(type) {
 		case domain.DisputeOpened:
 			if c.isRepayment(event.Dispute) {
@@ -40,12 +40,20 @@ func (c *concluder) history() (all []Step) {
 				told.What = c.proof(&replay.Proof{Kind: replay.ProofReceipt, SHA256: event.SHA256})
 			}
 		case domain.PayoutExpired:
-			if isOwn && c.StoppedBy != nil {
+			if e.isOwn() && c.StoppedBy != nil {
 				told.What = c.Say("replay.step.stopped", "what", c.obstacles())
 			}
 		}
 		if imported && isSimulatedOutcome(e.Type) {
 			told.What = c.Say("replay.imported.outcome", "state", told.State)
+		}
+		told.payout = cmp.Or(e.payout.No, c.story.Payout)
+		told.row, told.brief = c.rowName(told.payout), c.brief(&e, event)
+		if told.brief != "" && told.What != usual {
+			told.brief = told.What
+		}
+		if !e.isOwn() {
+			told.What = c.Say("replay.line", "name", c.Say("replay.payout.other", "no", e.payout.No), "value", told.What)
 		}
 		told.By = c.staff(&replay.Act{By: e.By, Via: e.Via, Person: e.Person})
 		all = append(all, told)
@@ -93,36 +101,40 @@ func (c *concluder) refusal(sentence string, failures []domain.Failure) string {
 	return sentence + " · " + explain.Title(c.Lang, failures[0].Rule)
 }
 
-func (c *concluder) step(e *promiseStep) Step {
-	s, t, o, by := c.story, c.words, c.Options, c.actorOf(e.By)
-	facts := explain.Facts{Type: e.Type, Actor: by}
-	if event, err := domain.Decode(e.Type, e.Version, e.Said); err == nil { // a later release's event has its name alone
-		facts = explain.FactsOf(event, by)
-		if c := e.After.Code; c != nil {
-			facts.Phone = c.Phone
-			if o.Phones[c.Phone] != "" {
-				facts.Phone = o.Phones[c.Phone]
-			}
-		}
-		facts.Money = cmp.Or(facts.Money, e.payout.Money)
-		if facts.Money.Currency == "" {
-			facts.Money, _ = domain.ParseMoney(s.Amount, s.Currency) // the ledger wrote it
-		}
+// stepFacts are what the sentence of a step says. A later release's event is nil, and has its name alone.
+func (c *concluder) stepFacts(e *promiseStep, event domain.Event) explain.Facts {
+	if event == nil {
+		return explain.Facts{Type: e.Type, Actor: c.actorOf(e.By)}
 	}
-	if o.Names {
-		facts.Rail = railtext.Name(string(o.Lang), facts.Rail)
-		facts.Provider = railtext.SMSProvider(string(o.Lang), facts.Provider)
-		facts.Code = railtext.Code(string(o.Lang), facts.Code)
-		if attached, _ := domain.EventName(domain.FileAttached{}); e.Type == attached {
-			facts.Reference = ""
-		}
+	facts := explain.FactsOf(event, c.actorOf(e.By))
+	if code := e.After.Code; code != nil {
+		facts.Phone = cmp.Or(c.Phones[code.Phone], code.Phone)
 	}
+	facts.Money = cmp.Or(facts.Money, e.payout.Money)
+	if facts.Money.Currency == "" {
+		facts.Money, _ = domain.ParseMoney(c.story.Amount, c.story.Currency) // the ledger wrote it
+	}
+	facts.Provider = railtext.SMSProvider(string(c.Lang), facts.Provider)
+	facts.Code = outcomeCode(facts.Code)
+	if _, attached := event.(domain.FileAttached); attached && c.Names {
+		facts.Reference = ""
+	}
+	return facts
+}
+
+// outcomeCode is a provider's code. The sentence of an outcome that staff entered says so without one.
+func outcomeCode(code string) string {
+	if code == railtext.ByHand {
+		return ""
+	}
+	return code
+}
+
+func (c *concluder) step(e *promiseStep, event domain.Event) Step {
+	s, t, o := c.story, c.words, c.Options
 	out := Step{
-		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), What: explain.Step(o.Lang, facts, o.Zone),
+		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), What: explain.Step(o.Lang, c.stepFacts(e, event), o.Zone),
 		State: explain.Label(o.Lang, explain.State, string(e.After.State)), Revision: e.Revision, Type: e.Type, Event: e.Event,
-	}
-	if e.payout.No != "" {
-		out.What = t.Say("replay.line", "name", t.Say("replay.payout.other", "no", e.payout.No), "value", out.What)
 	}
 	move := func(name, before, after string) {
 		if before != after {

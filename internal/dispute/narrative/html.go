@@ -36,7 +36,7 @@ ol{padding-left:1.2rem}li{margin-bottom:.8rem;break-inside:avoid}tr{break-inside
 var page = template.Must(template.New("report").Parse(`
 {{- define "facts"}}<dl>{{range .}}<dt>{{.Name}}</dt><dd>{{.Value}}</dd>{{end}}</dl>{{end}}
 {{- define "head"}}<thead><tr><th>{{.T "rule"}}</th><th class="n">{{.T "limit"}}</th><th class="n">{{.T "used"}}</th><th class="n">{{.T "this"}}</th><th>{{.T "decision"}}</th></tr></thead>{{end}}
-{{- define "check"}}<td>{{.Title}}<br><small>{{.Rule}}</small></td><td class="n">{{.Limit}}</td><td class="n">{{.Used}}</td><td class="n">{{.Asked}}</td>{{end -}}
+{{- define "check"}}<td>{{.Title}}{{with .Finding}}<br>{{.}}{{end}}<br><small>{{.Rule}}</small></td><td class="n">{{.Limit}}</td><td class="n">{{.Used}}</td><td class="n">{{.Asked}}</td><td>{{.Result}}</td>{{end -}}
 <!DOCTYPE html>
 <html lang="{{.Lang}}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>{{.Title}}</title>
 <style>` + Style + overview.PrintStyle + `</style></head><body>
@@ -50,10 +50,10 @@ var page = template.Must(template.New("report").Parse(`
 {{with .Decided}}<p>{{.}}</p>{{end}}{{template "facts" .Rules.Facts}}
 {{else}}{{template "facts" .Conclusion}}{{template "facts" .Facts}}
 {{end}}{{if .Checks}}{{with .Failed}}<table>{{template "head" $}}<tbody>
-{{range .}}<tr class="bad">{{template "check" .}}<td>{{$.T "fails"}}</td></tr>
+{{range .}}<tr{{if not .Approved}} class="bad"{{end}}>{{template "check" .}}</tr>
 {{end}}</tbody></table>
 {{end}}{{with .Passed}}<details{{if $.AllChecks}} open{{end}}><summary>{{$.Say "replay.passed" "n" (len .)}}</summary><table>{{template "head" $}}<tbody>
-{{range .}}<tr>{{template "check" .}}<td>{{$.T "holds"}}</td></tr>
+{{range .}}<tr>{{template "check" .}}</tr>
 {{end}}</tbody></table></details>
 {{end}}{{end}}{{with .Steps}}<h2>{{$.T "steps"}}</h2>
 <ol>{{range .}}<li>{{.What}}<br>

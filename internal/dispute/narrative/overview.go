@@ -21,8 +21,15 @@ type Section struct {
 	Warns       bool // it should not be folded
 }
 
+func (c *concluder) summary() *types.Compensation {
+	if c.Compensation == nil {
+		return c.rowsOfStory()
+	}
+	return c.Compensation
+}
+
 func (c *concluder) overview() *overview.View {
-	summary := cmp.Or(c.Compensation, c.rowsOfStory())
+	summary := c.summary()
 	if c.ForCustomer {
 		summary = compensation.ForCustomer(summary, c.story.Payout)
 	}
@@ -86,7 +93,7 @@ func (c *concluder) sections(v *View, people, proof, rules facts) {
 	v.People = Section{c.of("people"), c.peopleGist(), people, warns(people)}
 	v.Proof = Section{c.of("proof"), c.proofGist(), proof, warns(proof) || c.isUnconfirmed() || c.bankDiffers()}
 	differs := !c.Partial && !c.story.Decision.Again
-	v.Rules = Section{c.of("checks"), c.Say("replay.gist.checks", "n", len(v.Passed()), "all", len(v.Checks)), rules, differs || len(c.Refusals)+len(c.StoppedBy) > 0}
+	v.Rules = Section{c.of("checks"), c.checksGist(), rules, differs || len(c.Refusals)+len(c.StoppedBy) > 0}
 	v.History.Title = c.of("steps")
 	if n := len(v.Steps); n > 0 {
 		v.History.Gist = c.Say("replay.gist.history", "n", n, "from", v.Steps[0].At.Format(time.DateOnly), "to", v.Steps[n-1].At.Format(time.DateOnly))

@@ -65,6 +65,8 @@ type promiseStep struct {
 	payout domain.PromisePayout // zero for the story's own
 }
 
+func (e *promiseStep) isOwn() bool { return e.payout.No == "" }
+
 // stepsOfPromise returns the story's steps with the promise's further events, in order.
 func stepsOfPromise(s *replay.Story) []promiseStep {
 	return stepsOf(s, []replay.Promise{*cmp.Or(s.Promise, &replay.Promise{})})

@@ -22,7 +22,7 @@ type Options struct {
 	// and the steps.
 	ForCustomer bool
 	AllChecks   bool // HTML unfolds the passed checks, so that they are printed
-	// Names shows the names of rails, providers and logins, and leaves out their IDs and the digests of files.
+	// Names shows the names of logins, and leaves out their IDs, the codes of rules and the digests of files.
 	Names    bool
 	Merchant string // as it is shown; "" is its ID
 	// OwnerAlso is an actor, as "role/account", that is the owner in another role. With Names, it is called the owner.
@@ -51,9 +51,13 @@ type View struct {
 	// Warnings repeats the lines of Conclusion about weakened separation of duties, access from
 	// somebody else, an account from staff and open breaks.
 	Warnings []Fact
+	// Alerts are what a short replay must not leave out: Warnings that the summary lacks, and the rules that stopped the payout.
+	Alerts []Fact
 
 	// Overview is the order's summary, for this module's pages. Programs read Options.Compensation.
 	Overview *overview.View
+	// Cases are those of Overview, as facts.
+	Cases []types.CompensationCase
 	// The sections have Conclusion and Facts by subject. They are empty for a customer.
 	People, Proof, Rules, History Section
 }
@@ -95,6 +99,10 @@ type Check struct {
 	Asked  string
 	Holds  bool
 	Figure bool // it has figures
+
+	Finding  string // why it does not hold, where no figures say that
+	Result   string // passed, failed, or what became of the approval that it needed
+	Approved bool   // it does not hold, and an approver has accepted that
 }
 
 // Step is something that happened, and what it did.
@@ -106,6 +114,8 @@ type Step struct {
 	Moved        []Move // what it changed in wallet, quota and order
 	Revision     int64
 	Type, Event  string
+
+	payout, row, brief string // see View.Brief
 }
 
 // Move is a figure that changed.
@@ -116,6 +126,7 @@ func Of(s *replay.Story, o Options) *View {
 	if o.Zone == nil {
 		o.Zone = time.UTC
 	}
+	o.Customer = explain.Account(o.Lang, o.Customer)
 	t := words{texts.In(string(o.Lang))}
 	d := &s.Decision
 	lead := &concluder{replay.Conclude(s), t, o, s, map[naming]bool{}}
@@ -126,7 +137,8 @@ func Of(s *replay.Story, o Options) *View {
 	if o.ForCustomer {
 		return v
 	}
-	v.Disputes, v.Warnings = lead.disputes(), lead.warnings()
+	v.Disputes, v.Warnings, v.Cases = lead.disputes(), lead.warnings(), lead.summary().Cases
+	v.Alerts = lead.alerts()
 	switch {
 	case o.Partial:
 	case d.Again:
@@ -134,17 +146,7 @@ func Of(s *replay.Story, o Options) *View {
 	default:
 		v.Decided = t.of("otherwise")
 	}
-	for _, c := range d.Checks {
-		row := Check{Rule: string(c.Rule), Title: explain.CheckName(o.Lang, c), Limit: c.Limit, Used: c.Used, Asked: c.Asked, Holds: c.Holds}
-		row.Figure = row.Limit != ""
-		if c.Name != "" && row.Figure {
-			row.Rule += " " + c.Name
-		} else if c.Name != "" {
-			row.Limit = c.Name
-		}
-		v.Checks = append(v.Checks, row)
-	}
-	v.Steps = lead.history()
+	v.Checks, v.Steps = lead.checks(), lead.history()
 	lead.sections(v, people, proof, rules)
 	return v
 }

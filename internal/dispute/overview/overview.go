@@ -34,6 +34,8 @@ type View struct {
 	Cases           []Case // the replayed payout's first, and otherwise the newest
 	Rows            []Row
 	Links           string // what precedes a payout's number in its address; "" for no links
+
+	briefNotes []string // without what the totals say
 }
 
 // Total is a sum of rows.
@@ -46,6 +48,7 @@ type Total struct {
 type Case struct {
 	Payout     string
 	Statements []Statement
+	Folded     bool // a page may show it on demand
 }
 
 // Statement is a complaint or a ruling.
@@ -56,6 +59,8 @@ type Row struct {
 	N                                                             int
 	Payout, What, By, Amount, Result, Tone, Detail, Payee, RailID string
 	Own, Counts                                                   bool
+
+	briefDetail string // without what the history and the totals say
 }
 
 type writer struct {
@@ -70,7 +75,9 @@ func Of(c *types.Compensation, o Options) *View {
 		o.Customer = ""
 	}
 	w := writer{texts.In(string(o.Lang)), o, c}
-	v := &View{Language: w.Language, Totals: w.totals(), Notes: w.notes()}
+	v := &View{Language: w.Language, Totals: w.totals(), Notes: w.notes(true)}
+	isMarked := func(r types.CompensationRow) bool { return r.Simulated && r.Total == compensation.Received }
+	v.briefNotes = w.notes(!slices.ContainsFunc(c.Rows, isMarked))
 	v.Title = w.Say("overview.title", "order", o.Order)
 	if !c.AsOf.IsZero() {
 		parts := slices.DeleteFunc(slices.Clone(c.Orders), func(no string) bool { return no == o.Order })
@@ -94,49 +101,25 @@ func Of(c *types.Compensation, o Options) *View {
 	for _, own := range []bool{true, false} {
 		for _, k := range slices.Backward(c.Cases) {
 			if (k.PayoutNo == o.Payout) == own {
-				v.Cases = append(v.Cases, w.dispute(&k))
+				told := w.dispute(&k)
+				told.Folded = len(v.Cases) > 0 && !w.isAboutWrongPerson(&k)
+				v.Cases = append(v.Cases, told)
 			}
 		}
 	}
 	return v
 }
 
-func (w writer) totals() (all []Total) {
-	t := w.c.Totals
-	if t == nil {
-		return nil
-	}
-	add := func(name string, m types.Money, always bool) {
-		some, value := compensation.Minor(m) > 0, amount(&m)
-		unnamed := slices.ContainsFunc(w.c.Rows, func(r types.CompensationRow) bool { return r.Total == name && isUnnamed(&r) })
-		switch {
-		case unnamed && some:
-			value = w.Say("overview.more_than", "money", value)
-		case unnamed:
-			some, value = true, w.Say("overview.unnamed")
-		}
-		if some || always {
-			all = append(all, Total{w.Say("overview.total." + name), value, some && name == compensation.Owed})
-		}
-	}
-	add(compensation.Received, t.Received, true)
-	add(compensation.Pending, t.Pending, false)
-	add(compensation.Closed, t.Closed, false)
-	add(compensation.Elsewhere, t.Elsewhere, false)
-	add(compensation.Owed, t.Owed, true)
-	return all
-}
-
 func isUnnamed(r *types.CompensationRow) bool {
 	return r.Result == compensation.ResultRest && compensation.Minor(r.Money) == 0
 }
 
-func (w writer) notes() (all []string) {
+func (w writer) notes(countSimulated bool) (all []string) {
 	if w.c.Totals == nil {
 		all = append(all, w.Say("overview.partial"))
 	}
 	simulated := slices.DeleteFunc(slices.Clone(w.c.Rows), func(r types.CompensationRow) bool { return !r.Simulated || r.OtherCustomer })
-	if n := len(simulated); n > 0 {
+	if n := len(simulated); n > 0 && countSimulated {
 		all = append(all, w.Say("overview.simulated", "n", n))
 	}
 	if n := w.c.OthersOmitted; n > 0 {
@@ -146,32 +129,6 @@ func (w writer) notes() (all []string) {
 		all = append(all, w.Say("overview.refused_omitted", "n", n))
 	}
 	return all
-}
-
-func (w writer) dispute(k *types.CompensationCase) Case {
-	out := Case{Payout: k.PayoutNo}
-	add := func(name, what string, a *types.CompensationAct) {
-		out.Statements = append(out.Statements, Statement{name, what, quote(a.Why), join(w.day(a), w.Who(a))})
-	}
-	for _, said := range k.Complaints {
-		what := w.Say("overview.claim", "kind", w.label(explain.DisputeKind, said.Kind), "money", amount(said.Claimed))
-		if len(w.c.Rows) > 1 {
-			what = w.Say("overview.of_row", "row", w.rowOf(k.PayoutNo), "text", what)
-		}
-		add(w.Say("replay.complaint"), what, &said.CompensationAct)
-		if said.Side == domain.SideCustomer && domain.ParseActor(said.By).Role != domain.RoleCustomer {
-			out.Statements[len(out.Statements)-1].By = join(w.day(&said.CompensationAct), w.Say("overview.for_customer", "who", w.Who(&said.CompensationAct)))
-		}
-	}
-	if k.Ruling == nil {
-		out.Statements = append(out.Statements, Statement{Name: w.Say("overview.ruling"), What: w.Say("overview.undecided")})
-		return out
-	}
-	add(w.Say("overview.ruling"), w.label(explain.Outcome, k.Outcome), k.Ruling)
-	if k.Arrived != nil {
-		add(w.Say("overview.ruling"), w.Say("step.UnpaidClosed.arrived"), k.Arrived)
-	}
-	return out
 }
 
 // rowOf is 0 if no row has the number.
@@ -187,13 +144,18 @@ func (w writer) row(n int, r *types.CompensationRow) Row {
 		By: join(w.day(&r.Created), w.by("overview.asked_by", &r.Created)), Own: r.Number == w.Payout, Counts: r.Total != "",
 	}
 	if r.Payee != "" {
-		out.Payee = explain.Payee(w.Lang, r.Payee, domain.PayeeOfOrder)
+		out.Payee = explain.Payee(w.Lang, explain.Account(w.Lang, r.Payee), domain.PayeeOfOrder)
 	}
+	if r.Simulated && r.Total == compensation.Received {
+		out.Result = w.Say("named.simulated", "status", out.Result)
+	}
+	whose := ""
 	if r.UnknownCustomer {
-		out.Detail = join(out.Detail, w.Say("overview.unknown_customer"))
+		whose = w.Say("overview.unknown_customer")
 	} else if r.OtherCustomer {
-		out.Detail = join(out.Detail, w.Say("overview.other_customer"))
+		whose = w.Say("overview.other_customer")
 	}
+	out.Detail = join(out.Detail, whose)
 	if r.StaffPayee {
 		out.Payee = join(out.Payee, w.Say("overview.typed"))
 	}
@@ -214,6 +176,9 @@ func (w writer) row(n int, r *types.CompensationRow) Row {
 	if isUnnamed(r) {
 		out.Amount = "–"
 	}
+	plain := *r
+	plain.Approved, plain.Lost = nil, nil
+	out.briefDetail = join(w.detail(&plain), whose)
 	return out
 }
 
@@ -260,6 +225,9 @@ func (w writer) detail(r *types.CompensationRow) string {
 	}
 	for _, back := range r.Repayments {
 		parts = append(parts, w.Say("overview.repaid", "money", amount(&back.Money), "who", w.label("repayer", back.By)))
+	}
+	if r.Lost != nil && len(r.Repayments) > 0 {
+		parts = append(parts, w.Say("overview.lost", "money", amount(r.Lost)))
 	}
 	if r.Imported {
 		parts = append(parts, w.Say("overview.imported"))

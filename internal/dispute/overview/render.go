@@ -28,33 +28,58 @@ func (v *View) totals() string {
 }
 
 // Lines is the summary for a terminal, without its title. The lines may contain any text that users typed.
-func (v *View) Lines() (lines []string) {
+func (v *View) Lines() []string {
+	lines := v.head(v.Notes)
+	if len(v.Rows) == 1 {
+		r := v.Rows[0]
+		return append(lines, join(r.Payout, r.Amount, r.Result, r.Detail), "")
+	}
+	for _, r := range v.Rows {
+		lines = append(lines, v.rowLine(r, join(r.Result, r.Detail, r.Payee, r.RailID)), "    "+join(r.What, r.By, r.Payout))
+	}
+	return append(lines, "")
+}
+
+// Brief is Lines with one line for each row. A history follows, which says who requested and approved some of the payouts.
+func (v *View) Brief(inHistory func(payout string) bool) []string {
+	lines := v.head(v.briefNotes)
+	for _, r := range v.Rows {
+		text := join(r.Result, r.Detail, r.Payee, r.What, r.By, r.Payout)
+		if inHistory(r.Payout) {
+			text = join(r.Result, r.briefDetail, r.Payee, r.What, r.Payout)
+		}
+		if len(v.Rows) == 1 {
+			return append(lines, join(r.Amount, text), "")
+		}
+		lines = append(lines, v.rowLine(r, text))
+	}
+	return append(lines, "")
+}
+
+// head is what precedes the rows.
+func (v *View) head(notes []string) (lines []string) {
 	if v.Totals != nil {
 		lines = append(lines, v.totals())
 	}
 	for _, warning := range v.Warnings {
 		lines = append(lines, "! "+warning)
 	}
-	lines = append(append(lines, v.Notes...), "")
+	lines = append(append(lines, notes...), "")
 	for _, k := range v.Cases {
 		lines = append(append(lines, v.caseLines(k)...), "")
 	}
-	if len(v.Rows) == 1 {
-		r := v.Rows[0]
-		return append(lines, join(r.Payout, r.Amount, r.Result, r.Detail), "")
+	return lines
+}
+
+func (v *View) rowLine(r Row, text string) string {
+	width, mark := 0, " "
+	for _, other := range v.Rows {
+		width = max(width, len(other.Amount))
 	}
-	width := 0
-	for _, r := range v.Rows {
-		width = max(width, len(r.Amount))
+	if r.Own {
+		mark = ">"
 	}
-	for _, r := range v.Rows {
-		mark := " "
-		if r.Own {
-			mark = ">"
-		}
-		lines = append(lines, fmt.Sprintf("%s%-2d %*s  %s", mark, r.N, width, r.Amount, join(r.Result, r.Detail, r.Payee, r.RailID)), "    "+join(r.What, r.By, r.Payout))
-	}
-	return append(lines, "")
+	return fmt.Sprintf("%s%-2d %*s  %s", mark, r.N, width, r.Amount, text)
 }
 
 func (v *View) caseLines(k Case) (lines []string) {
@@ -81,7 +106,7 @@ func (v *View) Beside() []string {
 	return lines
 }
 
-// Figures are the texts with amounts or accounts, for a page that writes those in its own way.
+// Figures are the texts with amounts, for a page that writes those in its own way.
 func (v *View) Figures() (all []*string) {
 	for i := range v.Totals {
 		all = append(all, &v.Totals[i].Value)
@@ -95,7 +120,7 @@ func (v *View) Figures() (all []*string) {
 		}
 	}
 	for i := range v.Rows {
-		all = append(all, &v.Rows[i].Amount, &v.Rows[i].Detail, &v.Rows[i].Payee)
+		all = append(all, &v.Rows[i].Amount, &v.Rows[i].Detail)
 	}
 	return all
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/sheet/fault"
 )
 
@@ -41,7 +42,7 @@ func (h *Habits) Time(c Cell, zone *time.Location) (at, wall time.Time, err erro
 	}
 	if len(s) == len(time.DateTime) { // as most exports write it
 		if wall, err := time.Parse(time.DateTime, s); err == nil {
-			return bounded(FirstInstant(wall, zone), wall, said)
+			return bounded(localday.FirstInstant(wall, zone), wall, said)
 		}
 	}
 	if t, err := time.Parse(time.RFC3339Nano, s); err == nil {
@@ -58,7 +59,7 @@ func (h *Habits) Time(c Cell, zone *time.Location) (at, wall time.Time, err erro
 	}
 	if y == 0 {
 		if wall, ok := fromSerial(s); ok {
-			return bounded(FirstInstant(wall, zone), wall, said)
+			return bounded(localday.FirstInstant(wall, zone), wall, said)
 		}
 		return at, wall, fault.New("time.not", "text", strconv.Quote(said))
 	}
@@ -67,7 +68,7 @@ func (h *Habits) Time(c Cell, zone *time.Location) (at, wall time.Time, err erro
 		return at, wall, fault.New("time.not", "text", strconv.Quote(said))
 	}
 	if rest == "" {
-		return bounded(FirstInstant(wall, zone), wall, said)
+		return bounded(localday.FirstInstant(wall, zone), wall, said)
 	}
 	since, offset, fixed, ok := ofDay(rest)
 	if !ok {
@@ -77,7 +78,7 @@ func (h *Habits) Time(c Cell, zone *time.Location) (at, wall time.Time, err erro
 	if fixed {
 		return bounded(wall.Add(-offset), wall, said)
 	}
-	return bounded(FirstInstant(wall, zone), wall, said)
+	return bounded(localday.FirstInstant(wall, zone), wall, said)
 }
 
 func bounded(at, wall time.Time, said string) (time.Time, time.Time, error) {
@@ -211,24 +212,4 @@ func fromSerial(s string) (time.Time, bool) {
 	part, _ := strconv.Atoi((strings.TrimPrefix(p[2], ".") + "000000000")[:9]) // of a day, in billionths
 	seconds := (part*86_400 + 500_000_000) / 1_000_000_000
 	return time.Date(1899, 12, 30+days, 0, 0, seconds, 0, time.UTC), true
-}
-
-// FirstInstant is the first instant at which a clock in zone shows wall (given as
-// if it were UTC) or, where a change of clocks skips wall, shows more. time.Date
-// does not promise which of two it takes.
-func FirstInstant(wall time.Time, zone *time.Location) time.Time {
-	const farthest = 26 * time.Hour // no offset from UTC is as large
-	for at := wall.Add(-farthest); ; {
-		local := at.In(zone)
-		_, offset := local.Zone()
-		_, end := local.ZoneBounds()
-		shows := wall.Add(-time.Duration(offset) * time.Second) // wall, while this offset is in force
-		if shows.Before(at) {
-			shows = at
-		}
-		if end.IsZero() || shows.Before(end) {
-			return shows.UTC()
-		}
-		at = end
-	}
 }

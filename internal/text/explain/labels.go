@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -69,6 +70,18 @@ func Payee(l Lang, masked string, origin domain.PayeeOrigin) string {
 	}
 	return t.Say("named.payee.marked", "account", masked, "mark", t.label(PayeeOrigin, string(origin)))
 }
+
+// Account puts the type of a masked account into words: "Bank ****9876" for "bank:****9876".
+func Account(l Lang, masked string) string {
+	kind, rest, hasKind := strings.Cut(masked, ":")
+	if name, known := in(l).Text("account.kind." + kind); hasKind && known {
+		return name + " " + rest
+	}
+	return masked
+}
+
+// Figure writes a limit of a failure with its unit.
+func Figure(l Lang, figure, unit string) string { return in(l).figure(figure, unit) }
 
 // Actor is who gave a command, within a sentence: "agent amy", "the owner".
 func Actor(l Lang, a domain.Actor) string { return in(l).actor(a) }

@@ -68,8 +68,11 @@ func withoutCodeset(locale string) string {
 }
 
 // speaker puts things into words in one language.
-type speaker struct{ *texts.Language }
+type speaker struct {
+	*texts.Language
+	lang Lang
+}
 
 // in is the speaker of a language: of English for a Lang that is none of the constants, since
 // something has to be said.
-func in(l Lang) speaker { return speaker{texts.In(string(l))} }
+func in(l Lang) speaker { return speaker{texts.In(string(l)), l} }

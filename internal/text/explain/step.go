@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/text/railtext"
 	"github.com/amends-ledger/amends/internal/text/smscause"
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
@@ -180,7 +181,7 @@ func (t speaker) fact(f Facts, place string, zone *time.Location) string {
 func (t speaker) rarerFact(f Facts, place string) string {
 	switch place {
 	case "rail":
-		return f.Rail
+		return railtext.Name(string(t.lang), f.Rail)
 	case "reference":
 		return f.Reference
 	case "link":

@@ -25,9 +25,12 @@ func SMSProvider(lang, provider string) string {
 	return provider
 }
 
+// ByHand is the code of an outcome that staff entered.
+const ByHand = "BY_HAND"
+
 // Code puts the code of an outcome that staff entered into words. A provider's code stays as it is.
 func Code(lang, code string) string {
-	if code == "BY_HAND" {
+	if code == ByHand {
 		return texts.In(lang).Say("payment.by_hand")
 	}
 	return code

@@ -103,7 +103,7 @@ func (c *Checked) payeeClaim(lang string) (claim string, proved bool) {
 			account, key, proved = vault.Mask(vault.Payee, v.Value.Value), "evidence.payee", true
 		}
 	}
-	return texts.In(lang).Say(key, "payee", explain.Payee(explain.Lang(lang), account, p.Origin)), proved
+	return texts.In(lang).Say(key, "payee", explain.Payee(explain.Lang(lang), explain.Account(explain.Lang(lang), account), p.Origin)), proved
 }
 
 // whole tells whether all events of the merchant are there, from its first one to which.

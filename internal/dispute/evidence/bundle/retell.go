@@ -43,7 +43,7 @@ func (b *Bundle) retell(c *Checked) error {
 	if json.Unmarshal(b.Story, &said) != nil {
 		return wrong("the payout history cannot be parsed")
 	}
-	if said.Form > replay.FormStated || errors.Is(err, replay.ErrOpening) {
+	if said.Form > replay.FormQuota || errors.Is(err, replay.ErrOpening) {
 		c.Story.Why = fmt.Errorf("the payout history was written by release %s, and this release cannot reproduce it", b.Release)
 		return nil
 	}
