@@ -52,3 +52,14 @@ func TestSpanText(t *testing.T) {
 		}
 	}
 }
+
+func TestSpanOfADayWithoutMidnight(t *testing.T) {
+	zone, err := time.LoadLocation("America/Sao_Paulo") // on 4 November 2018, 23:59 was followed by 01:00
+	if err != nil {
+		t.Fatal(err)
+	}
+	from, to := projections.Span{LocalFrom: "2018-11-04T00:00:00", LocalTo: "2018-11-05T00:00:00"}.In(zone)
+	if got := from.Format(time.RFC3339); got != "2018-11-04T01:00:00-02:00" || to.Sub(from) != 23*time.Hour {
+		t.Errorf("the day is from %s to %s", got, to)
+	}
+}

@@ -118,3 +118,27 @@ func TestFormerOwnerIsNamedSo(t *testing.T) {
 		w.says(text, "decided by the former owner", "by the owner")
 	}
 }
+
+func TestApprovalAfterTheQuotaWasRaised(t *testing.T) {
+	t.Parallel()
+	w := signingWorld(t)
+	w.must(asOwner, "PUT", m1+"/quotas/amy", node{"per_payout": cny("5.00")})
+	var got types.PayoutReceipt
+	w.want(w.must(asAgent, "POST", m1+"/payouts", types.PayoutRequest{Money: cny("12.30"), Reason: "shipping", OrderNo: "o1"}), 201, &got)
+	w.must(asOwner, "PUT", m1+"/quotas/amy", node{"per_payout": cny("100.00")})
+	w.must(asOwner, "POST", m1+"/payouts/"+got.PayoutNo+":approve", types.Deed{})
+	w.checkReplays()
+	told := w.tellings(got.PayoutNo)
+	w.says(told[0], "CNY 5.00; that limit was changed to CNY 100.00 at ", "before the approval")
+	w.says(told[1], "CNY 5.00; that limit was changed to CNY 100.00 before the approval at ", "100.00 at ")
+}
+
+func TestSandboxAmountIsCalledSimulated(t *testing.T) {
+	t.Parallel()
+	w := signingWorld(t)
+	no := w.paid("o1")
+	w.must(asPlatform, "POST", m1+"/payouts/"+no+"/disputes", types.DisputeOpen{Kind: "underpaid", Side: "customer"})
+	for _, text := range append(w.tellings(no), w.customersCopy(no)) {
+		w.says(text, "Received through Amends (simulated)", "Received through Amends CNY")
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -68,6 +69,17 @@ func TestActing(t *testing.T) {
 			files = append(files, strings.Replace(pattern, "*", name, 1))
 		}
 	}
+	runStories(t, files...)
+}
+
+// A tangled compensation is told in few words, and each of its sentences is true.
+func TestReplayOfATangledCompensation(t *testing.T) {
+	t.Parallel()
+	runStories(t, filepath.Join("testdata", "replay", "tangled.txt"))
+}
+
+func runStories(t *testing.T, files ...string) {
+	t.Helper()
 	testscript.Run(t, testscript.Params{
 		Files: files, RequireExplicitExec: true, RequireUniqueNames: true, ContinueOnError: true,
 		Setup: func(env *testscript.Env) error {
@@ -90,6 +102,7 @@ var actingCmds = map[string]func(*testscript.TestScript, bool, []string){
 	"code":    cmdCode,
 	"edit":    cmdEdit,
 	"flip":    cmdFlip,
+	"words":   cmdWords,
 }
 
 // runLocal runs the program on the script's own ledger.
@@ -199,6 +212,18 @@ func cmdCapture(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("nothing matches %s in\n%s", args[1], ts.ReadFile("stdout"))
 	}
 	ts.Setenv(args[0], found[1])
+}
+
+// words limits the length of what the last program wrote: words MOST.
+func cmdWords(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 1 {
+		ts.Fatalf("usage: words MOST")
+	}
+	most, err := strconv.Atoi(args[0])
+	ts.Check(err)
+	if n := len(strings.Fields(ts.ReadFile("stdout"))); n > most {
+		ts.Fatalf("the output has %d words, want at most %d", n, most)
+	}
 }
 
 // later moves the clock: later 61s.

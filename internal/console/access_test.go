@@ -1,7 +1,9 @@
 package console
 
 import (
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/api/apitest"
@@ -29,6 +31,24 @@ func TestAuditorSeesAccess(t *testing.T) {
 	auditor.get("/console/access?show=logins").has(t, "fay-li", "login:")
 	auditor.get("/console/access?show=tokens").has(t, token.ID, "Platform market")
 	s.upToDate(apitest.Owner).get("/console/access").has(t, "fay-li")
+}
+
+func TestSuccessorIsNotNamedForTheAdministratorsActs(t *testing.T) {
+	t.Parallel()
+	v := &visit{lang: "en", zone: time.UTC}
+	v.about = types.Merchant{ID: "m1", Owner: "ning", FormerOwners: &[]string{"mei"}}
+	v.caller.Roles = []types.Membership{{Role: "platform", Account: "admin"}, {Role: "owner", Merchant: "m1"}}
+	for actor, want := range map[string]string{firstAdministrator: english("people.administrator"), "owner": "mei", "owner/ning": "ning"} {
+		if got := v.who(actor); got != want {
+			t.Errorf("%s is called %q, want %q", actor, got, want)
+		}
+	}
+	for actor, want := range map[string]string{firstAdministrator: "the administrator", "owner/mei": "the former owner"} {
+		step, _, err := v.step(&types.Event{Type: "PayoutReviewed", Version: 1, Actor: actor, Data: []byte(`{"payout_no":"P1"}`)}, &types.Payout{})
+		if err != nil || step.What != "reviewed by "+want || strings.Contains(step.Original, "the owner") {
+			t.Errorf("%s: %+v, %v", actor, step, err)
+		}
+	}
 }
 
 func TestOwnerWhoAdministersHasOneName(t *testing.T) {

@@ -122,6 +122,22 @@ func TestUpholdingPointsToARestPaidBeforeTheComplaint(t *testing.T) {
 	s.wang.act(complain(rest), "uphold", "reason", "she is right").has(t, english("case.underpaid.stays"))
 }
 
+func TestCaseSaysThatItsFollowUpIsPaid(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	no := s.sendToCard("", "r1", "8.00", "6200000000000013", "PAID")
+	s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("3.00"), Reason: "shipping", Earlier: no, PayeeOf: no}, "PAID")
+	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "too little", "claimed", "12").at
+	advice := english("case.underpaid.paid", "money", "¥3.00")
+	s.wang.get(opened).has(t, english("case.claimed"), advice)
+	rest := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("12.00"), Reason: "quality", Earlier: no, PayeeOf: no}, "PAID")
+	page := s.wang.get(opened)
+	page.has(t, english("case.paid_since"), english("case.underpaid.ends", "money", "¥12.00"))
+	page.lacks(t, english("case.claimed"), advice)
+	s.wang.get(payoutAddress(no)+"/replay").has(t, english("overview.undecided.paid", "money", "¥12.00"))
+	s.wang.act(opened, "uphold", "follow_up", rest).lacks(t, english("case.underpaid.stays"))
+}
+
 func TestCaseSaysWhoPaysAFollowUp(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}

@@ -3,7 +3,6 @@ package narrative
 import (
 	"slices"
 	"strconv"
-	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/text/explain"
@@ -63,23 +62,16 @@ func (v *View) Brief() []string {
 	return append(v.Overview.Brief(inHistory), v.briefHistory()...)
 }
 
-// briefHistory has one line for each step that the summary does not imply, with its date where that changes.
+// briefHistory has one line for each step that the summary does not imply.
 func (v *View) briefHistory() (lines []string) {
-	const noDate = "          "
-	previous := ""
 	for _, step := range v.Steps {
-		if step.brief == "" {
-			continue
-		}
-		date, what := step.At.Format(time.DateOnly), step.brief
+		line := step.At.Format("2006-01-02T15:04:05") + "  " // the title has the offset
 		if len(v.Overview.Rows) > 1 {
-			what = step.row + "  " + what
+			line += step.row + "  "
 		}
-		shown := date
-		if date == previous {
-			shown = noDate
+		if step.brief != "" {
+			lines = append(lines, line+step.brief)
 		}
-		lines, previous = append(lines, shown+" "+step.At.Format(time.TimeOnly)+"  "+what), date
 	}
 	return lines
 }

@@ -236,7 +236,7 @@ func TestPageLeadsWithTheConclusion(t *testing.T) {
 	rest := html(t, approved(t), narrative.Options{})
 	for _, want := range []string{
 		"order-4471", "secret-amy", "secret-desk", "secret-boss", "shipping", "as &lt;b&gt;promised", "secret note",
-		"bank:****9876", "2026030122", "ab12", "S-0301", "PAYEE_NOT_ON_ORDER",
+		"Bank ****9876", "2026030122", "ab12", "S-0301", "PAYEE_NOT_ON_ORDER",
 		"PAYEE_NOT_ON_ORDER", "<details>", "SERVICE_NOT_OPEN", "</details>",
 	} {
 		var found bool

@@ -102,7 +102,7 @@ func TestSeparation(t *testing.T) {
 func TestClaimIsNotCalledTheCustomersOwnAccount(t *testing.T) {
 	s := withLink(t, shown, claimed)
 	s.Payee.Masked = "bank:****9876"
-	if got := strings.Join(narrative.Of(s, narrative.Options{}).Lines(), "\n"); !strings.Contains(got, "Payee: bank:****9876\n") {
+	if got := strings.Join(narrative.Of(s, narrative.Options{}).Lines(), "\n"); !strings.Contains(got, "Payee: Bank ****9876\n") {
 		t.Error(got)
 	}
 	s.Payee = nil // a sandbox claim names no account

@@ -84,3 +84,12 @@ func TestCheckNamesAreDistinct(t *testing.T) {
 		}
 	}
 }
+
+func TestAccountInWords(t *testing.T) {
+	t.Parallel()
+	for masked, want := range map[string]string{"bank:****0226, F**": "Bank ****0226, F**", "bank": "bank", "tb:x**y": "tb:x**y", "": ""} {
+		if got := Account(English, masked); got != want {
+			t.Errorf("%q: got %q, want %q", masked, got, want)
+		}
+	}
+}

@@ -58,16 +58,18 @@ func (s *shop) compareTotals(no string, online, offline *types.Compensation, rep
 	sums := map[string]int64{}
 	for _, r := range c.Rows {
 		sums[r.Total] += minor(r.Counted)
+		sums["lost"] += minor(r.Lost)
 		other, seen := s.summaries[r.Number]
 		sameOrder := seen && slices.Contains(c.Orders, s.payouts[r.Number].OrderNo) && c.RefusedOmitted+other.RefusedOmitted == 0
 		if sameOrder && !gocmp.Equal(c, other) {
 			report("the payouts of an order have different summaries", gocmp.Diff(c, other))
 		}
 		s.compareBook(&r, report)
+		s.compareLoss(&r, report)
 	}
 	s.summaries[no] = c
 	t := c.Totals
-	for name, total := range map[string]types.Money{"received": t.Received, "owed": t.Owed, "pending": t.Pending, "closed": t.Closed, "elsewhere": t.Elsewhere} {
+	for name, total := range map[string]types.Money{"received": t.Received, "owed": t.Owed, "pending": t.Pending, "closed": t.Closed, "elsewhere": t.Elsewhere, "lost": t.Lost} {
 		if minor(&total) != sums[name] {
 			report("a total is not the sum of its rows", fmt.Sprintf("%s: %v and %d", name, total, sums[name]))
 		}
@@ -87,6 +89,17 @@ func (s *shop) compareBook(r *types.CompensationRow, report Report) {
 	}
 	if paid, known := s.facts.Book(r.Number); known && paid != minor(&r.Money) {
 		report("received does not fit the provider's book", fmt.Sprintf("%s: %v, and the provider paid %d", r.Number, r.Money, paid))
+	}
+}
+
+// compareLoss checks a row against its payout's record.
+func (s *shop) compareLoss(r *types.CompensationRow, report Report) {
+	var lost int64
+	if p := s.payouts[r.Number]; r.Result == string(domain.ResultMisdirected) {
+		lost = minor(&p.Money) - minor(p.Recovered)
+	}
+	if minor(r.Lost) != lost {
+		report("the loss differs from the payout's record", fmt.Sprintf("%s: %v, and the record has %d", r.Number, r.Lost, lost))
 	}
 }
 
