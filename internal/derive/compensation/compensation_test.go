@@ -105,7 +105,7 @@ func TestTotals(t *testing.T) {
 	t.Parallel()
 	dollars := func(t *domain.PayoutTerms) { t.Money.Currency = "USD" }
 	c := summary(t, "P5", short(40), paid("P2", 25, onTopOf("P1")), restClosed, packet(3), asked("P3", 2), failed("P4", 1), refused("P5", 9, dollars))
-	want(t, "totals", fmt.Sprint(*c.Totals), "{{65.00 CNY} {1.00 CNY} {2.00 CNY} {15.00 CNY} {3.00 CNY}}")
+	want(t, "totals", fmt.Sprint(*c.Totals), "{{65.00 CNY} {1.00 CNY} {2.00 CNY} {15.00 CNY} {3.00 CNY} {0.00 CNY}}")
 	want(t, "follow-ups", c.Rows[1].FollowsUp+c.Rows[4].FollowsUp, "P1-D1")
 	DropTotals(c)
 	want(t, "without totals", fmt.Sprint(c.Totals, brief(c)), "<nil>P1, P2, P1-D1, E1, P3, P4, P5")

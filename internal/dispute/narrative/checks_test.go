@@ -60,7 +60,7 @@ func TestProviderAndAccountAreInWords(t *testing.T) {
 func TestApprovalHasBothQuotas(t *testing.T) {
 	t.Parallel()
 	raised := time.Date(2026, 3, 1, 9, 1, 30, 0, time.UTC)
-	const found = "as found at 2026-03-01 09:00:00 +00:00: CNY 12.00 exceeds the per-payout quota of agent amy, CNY 10.00; that limit was "
+	const found = "as found at 2026-03-01 09:00:00 +00:00: CNY 12.00 exceeds the per-payout quota of agent amy, CNY 10.00"
 	for want, change := range map[string]replay.QuotaChange{
 		"changed to CNY 100.00 at 2026-03-01 09:01:30":                     {Name: "per_payout", Limit: "100.00", At: raised},
 		"changed to CNY 100.00 before the approval at 2026-03-01 09:02:00": {Name: "per_payout", Limit: "100.00"},
@@ -68,7 +68,7 @@ func TestApprovalHasBothQuotas(t *testing.T) {
 	} {
 		s := throughBackend(t, "owner/boss")
 		s.Steps[2].Quota = []replay.QuotaChange{{Name: "daily_count", Limit: "7"}, change}
-		wantTimes(t, strings.Join(narrative.Of(s, narrative.Options{}).Lines(), "\n"), map[string]int{found + want: 2}) // the deciding rule and the approval
+		wantTimes(t, strings.Join(narrative.Of(s, narrative.Options{}).Lines(), "\n"), map[string]int{found: 2, "; that limit was " + want: 2}) // the deciding rule and the approval
 	}
 }
 
