@@ -129,17 +129,11 @@ func TestReadmePage(t *testing.T) {
 	}
 }
 
-var (
-	readmeReplay = regexp.MustCompile("(?s)```text\n((?:Compensation for order|订单) .*?(P[0-9A-Z]{20}).*?)```")
-	// The sample shop's history ends today, so its totals depend on the date.
-	runningTotal = regexp.MustCompile(`[\d.]+ → [\d.]+`)
-)
+var readmeReplay = regexp.MustCompile("(?s)```text\n((?:Compensation for order|订单) .*?(P[0-9A-Z]{20}).*?)```")
 
-// checkReadmeReplay requires that the demo prints every line of the READMEs' replay. It may print more:
-// once it is served, a background job attaches a receipt.
+// checkReadmeReplay requires that the demo prints every line of the READMEs' replay.
 func checkReadmeReplay(t *testing.T, replay func(args string) string) {
 	t.Helper()
-	mask := func(text string) string { return runningTotal.ReplaceAllString(text, "*") }
 	for _, page := range readmePages {
 		shown := readmeReplay.FindStringSubmatch(readPage(t, page))
 		if shown == nil {
@@ -149,7 +143,7 @@ func checkReadmeReplay(t *testing.T, replay func(args string) string) {
 		if page == "README.zh-CN.md" {
 			args += " --lang zh-Hans"
 		}
-		if err := checkOutput("```output\n"+mask(shown[1])+"```", mask(replay(args))); err != nil {
+		if err := checkOutput("```output\n"+shown[1]+"```", replay(args)); err != nil {
 			t.Errorf("%s: %v", page, err)
 		}
 	}
