@@ -122,6 +122,7 @@ func TestFormerOwnerIsNamedSo(t *testing.T) {
 func TestApprovalAfterTheQuotaWasRaised(t *testing.T) {
 	t.Parallel()
 	w := signingWorld(t)
+	w.order("o1")
 	w.must(asOwner, "PUT", m1+"/quotas/amy", node{"per_payout": cny("5.00")})
 	var got types.PayoutReceipt
 	w.want(w.must(asAgent, "POST", m1+"/payouts", types.PayoutRequest{Money: cny("12.30"), Reason: "shipping", OrderNo: "o1"}), 201, &got)
