@@ -2554,6 +2554,12 @@ components:
             - upheld
             - dismissed
           type: string
+        paid_in_full:
+          description: With paid_since, whether upholding the case leaves nothing owed
+          type: boolean
+        paid_since:
+          $ref: "#/components/schemas/Money"
+          description: While an underpaid case is open, what follow-ups have paid toward its claim
         payout_no:
           type: string
         ruling:
@@ -2626,6 +2632,9 @@ components:
           type: boolean
         imported:
           type: boolean
+        lost:
+          $ref: "#/components/schemas/Money"
+          description: Of a payout that did not reach the customer, what nobody has paid back
         money:
           $ref: "#/components/schemas/Money"
           description: Zero for a rest whose amount nobody named
@@ -2707,6 +2716,9 @@ components:
         elsewhere:
           $ref: "#/components/schemas/Money"
           description: Recorded by staff as paid outside the ledger
+        lost:
+          $ref: "#/components/schemas/Money"
+          description: Paid out without reaching the customer, less what was paid back. It is the sum of the rows' lost
         owed:
           $ref: "#/components/schemas/Money"
           description: More is owed if a row has the warning no_amount
@@ -2722,6 +2734,7 @@ components:
         - pending
         - closed
         - elsewhere
+        - lost
       type: object
     Condition:
       additionalProperties: false
