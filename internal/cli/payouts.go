@@ -122,7 +122,11 @@ func (a *app) payoutsCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return show(a, &p, story.Records(a.Words), func(r types.Payout) story.Record { return story.RecordOf(a.Call, &r) },
+				listing := story.Records(a.Words)
+				if f.unpaid {
+					listing = story.UnpaidRecords(a.Words)
+				}
+				return show(a, &p, listing, func(r types.Payout) story.Record { return story.RecordOf(a.Call, &r) },
 					func(of client.Page, o ...client.Option) ([]types.Payout, types.Paging, error) {
 						out, err := m.PayoutsPage(ctx, chosen, of, o...)
 						return out.Payouts, out.Paging, err

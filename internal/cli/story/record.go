@@ -47,8 +47,8 @@ type Record struct {
 	ReplacedBy    string `json:"replaced_by" col:"replaced by,wide"`
 	UnpaidSince   string `json:"unpaid_since" col:"unpaid since,wide"`
 	Voided        bool   `json:"voided" col:"voided,wide"`
-	StillOwed     string `json:"still_owed" col:"still owed,right,main"`
-	RestDispute   string `json:"rest_dispute" col:"rest of dispute"`
+	StillOwed     string `json:"still_owed"`
+	RestDispute   string `json:"rest_dispute"`
 
 	simulated string // in tables: the status, marked as simulated; "" for any other payout
 	ownLabel  string // in tables: the reason's label, if the policy has its own wording
@@ -93,12 +93,19 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 }
 
 // Records is how records are listed; the rows are the caller's.
-func Records(words *texts.Language) print.Listing[Record] {
+func Records(words *texts.Language) print.Listing[Record] { return recordListing(words, false) }
+
+// UnpaidRecords is Records with what is owed in its table too.
+func UnpaidRecords(words *texts.Language) print.Listing[Record] { return recordListing(words, true) }
+
+func recordListing(words *texts.Language, unpaid bool) print.Listing[Record] {
 	return print.Listing[Record]{
 		Name: "payouts", Empty: words.Say("none.payouts"),
 		Columns: []print.Column[Record]{
 			{Key: "status", Title: "status", Kind: explain.State, After: "merchant", Value: func(r Record) string { return cmp.Or(r.simulated, r.Status) }},
 			{Key: "reason", Title: "reason", Kind: explain.Reason, After: "currency", Value: func(r Record) string { return cmp.Or(r.ownLabel, r.Reason) }},
+			{Key: "still_owed", Title: "still owed", Right: true, Wide: !unpaid, Main: unpaid, After: "voided", Value: func(r Record) string { return r.StillOwed }},
+			{Key: "rest_dispute", Title: "rest of dispute", Wide: !unpaid, After: "still_owed", Value: func(r Record) string { return r.RestDispute }},
 		},
 	}
 }
