@@ -33,12 +33,13 @@ func (r *replacing) letRailsCancel() {
 }
 
 // awaited is the payout that To do names for the replacement.
-func (r replacing) awaited() string {
-	m := r.w.State("m1")
-	if other := Awaited(m, m.Payouts[r.second]); other != nil {
-		return other.No
-	}
-	return ""
+func (r replacing) awaited() (no string) {
+	_ = r.View(r.t.Context(), "m1", func(m *domain.Merchant) { // it returns no error
+		if other := Awaited(m, m.Payouts[r.second]); other != nil {
+			no = other.No
+		}
+	})
+	return no
 }
 
 func failedByHand(provider domain.ProviderState) func(string) domain.Command {
@@ -163,4 +164,26 @@ func TestTransferIsCancelledOnceItsPromiseIsPaid(t *testing.T) {
 	r.give(processor, domain.RecordPaid{Payout: r.second})
 	r.restarted("ask cancel ask RecordFailed done", isConfirming, heard, isCancelled)
 	equal(t, "the first payout", r.state(r.first), domain.Failed)
+}
+
+func TestReplacedPayoutDoesNotAskForAnotherAccount(t *testing.T) {
+	t.Parallel()
+	wrongAccount := rails.Result{State: rails.Failed, Code: "CLOSED", Cause: domain.CausePayee}
+	for _, replaced := range []bool{true, false} {
+		r := newReplacing(t)
+		var failed domain.RecordFailed
+		r.before = func(c domain.Command) error {
+			if report, ok := c.(domain.RecordFailed); ok {
+				failed = report
+			}
+			return nil
+		}
+		if replaced {
+			r.dispatch("SubmitPayout ask RecordFailed SubmitPayout done", wrongAccount)
+		} else {
+			r.asFirst()
+			r.restarted("ask query:"+r.second+" RecordFailed pay again", isStalled, wrongAccount, isPending)
+		}
+		equal(t, "correctable", failed.Correctable, !replaced)
+	}
 }
