@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/derive/promise"
 	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/railtext"
 )
 
 // answer is what an accepted command came to, as scripts read it.
@@ -279,7 +280,7 @@ func (s *Session) stands(ans *answer, p *Progress) {
 		why = strings.Join(over, "; ")
 	}
 	ans.Words = append(ans.Words, s.Call.Words.Say(key, "payout", p.no, "money", p.Money.String(), "order", p.Order,
-		"phone", p.Phone, "expires", s.Local(p.Expires), "retry", s.Local(p.retry), "deadline", s.Local(p.deadline), "rail", p.rail, "link", p.asked, "why", why))
+		"phone", p.Phone, "expires", s.Local(p.Expires), "retry", s.Local(p.retry), "deadline", s.Local(p.deadline), "rail", railtext.Name(string(s.Call.Lang()), p.rail), "link", p.asked, "why", why))
 	if p.payee != "" {
 		ans.Words = append(ans.Words, s.Call.Words.Say("now.payee", "payee", explain.Payee(s.Call.Lang(), p.payee, p.origin)))
 	}
