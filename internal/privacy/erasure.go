@@ -47,8 +47,8 @@ func (s *Service) erase(ctx context.Context, c Caller, command domain.ErasePerso
 	}
 	if len(receipts) > 0 { // a retry must not erase someone who has returned since
 		h = h.only(erasedBy(receipts))
-	} else if unpaid := h.at(c.Merchant).unpaid(s.o.Clock.Now()); unpaid != nil && !c.EvenIfUnpaid {
-		return nil, StillUnpaid(unpaid)
+	} else if err := s.checkNotOwed(ctx, c, h); err != nil {
+		return nil, err
 	}
 	merchants, unregistered, err := s.erasingMerchants(ctx, c, h)
 	c.Key = workflow.KeyOrNew(c.Key)

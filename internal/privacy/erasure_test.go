@@ -103,6 +103,20 @@ func TestUnpaidCustomerIsErasedOnlyOnAnExplicitWord(t *testing.T) {
 	w.expect("after", w.find("m2", "", "bea").Found, false)
 }
 
+func TestCustomerWhoIsOwedARestIsNotErasedUnasked(t *testing.T) {
+	w := newWorld(t)
+	no := w.closedPayout("m1", w.customer("bea"), domain.PayoutTerms{})
+	w.give("m1", ledgertest.Owner, domain.OpenDispute{Payout: no, Kind: domain.DisputeUnderpaid})
+	w.give("m1", ledgertest.Platform, domain.ResolveDispute{Payout: no, Dispute: no + "-D1", Outcome: domain.DisputeUpheld})
+	_, _, err := w.Erase(w.ctx, auditorOf("m1"), about("", "bea"))
+	unpaid, _ := errors.AsType[StillUnpaid](err)
+	w.expect("refusal", unpaid, StillUnpaid{no})
+
+	w.give("m1", ledgertest.Owner, domain.CloseUnpaid{Payouts: &[]string{no + "-D1"}, Why: "sent a voucher"})
+	_, _, err = w.Erase(w.ctx, auditorOf("m1"), about("", "bea"))
+	w.check(err)
+}
+
 func TestWhereAnErasureForAllIsRecorded(t *testing.T) {
 	w := newWorld(t)
 	for account, c := range map[string]struct{ orders, recorded []string }{

@@ -124,7 +124,11 @@ func (s *Service) holdingsOfPseudonym(ctx context.Context, c Caller, pseudonym s
 
 // count summarizes the records.
 func (s *Service) count(ctx context.Context, h *holdings) (types.PersonRecords, error) {
-	out := types.PersonRecords{Pseudonyms: append([]string{}, h.pseudonyms...), Unpaid: h.unpaid(s.o.Clock.Now())}
+	unpaid, err := s.unpaid(ctx, h)
+	if err != nil {
+		return types.PersonRecords{}, err
+	}
+	out := types.PersonRecords{Pseudonyms: append([]string{}, h.pseudonyms...), Unpaid: unpaid}
 	for _, r := range h.records {
 		switch {
 		case r.payout != nil:

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
@@ -19,22 +18,44 @@ func (numbers StillUnpaid) Error() string {
 	return "the customer is still unpaid, and could not be paid after an erasure: " + strings.Join(numbers, ", ")
 }
 
-// unpaid lists the payouts whose customer is still unpaid. It follows the records, as To do does: the
-// state also has old failures of earlier releases, which nobody is asked to close.
-func (h *holdings) unpaid(now time.Time) (numbers []string) {
+// unpaid lists the payouts whose customer is still unpaid, or is owed a rest. It follows the records, as To do does:
+// the state also has old failures of earlier releases, which nobody is asked to close.
+func (s *Service) unpaid(ctx context.Context, h *holdings) (numbers []string, _ error) {
+	var disputed []string
 	for _, r := range h.records {
-		if r.payout != nil && r.payout.UnpaidSince(now) != 0 {
+		switch {
+		case r.payout == nil:
+		case r.payout.UnpaidSince(s.o.Clock.Now()) != 0:
 			numbers = append(numbers, r.payout.Payout)
+		case r.payout.Irregular == 1:
+			disputed = append(disputed, r.payout.Payout)
 		}
 	}
-	return numbers
+	if disputed == nil {
+		return numbers, nil
+	}
+	cases, err := records.OwingRest(ctx, s.o.Views, "", disputed)
+	for _, c := range cases {
+		numbers = append(numbers, c.Payout)
+	}
+	return numbers, err
+}
+
+// checkNotOwed refuses the erasure of a customer who could then not be paid, unless the caller accepts that.
+func (s *Service) checkNotOwed(ctx context.Context, c Caller, h *holdings) error {
+	unpaid, err := s.unpaid(ctx, h.at(c.Merchant))
+	if err == nil && unpaid != nil && !c.EvenIfUnpaid {
+		return StillUnpaid(unpaid)
+	}
+	return err
 }
 
 // isUnsettled reports whether a customer is owed money, or has a payout with an open break. Their
 // orders count too, because an unpaid payout may have the pseudonym from before an erasure.
 func (s *Service) isUnsettled(ctx context.Context, merchant string, h *holdings) (unsettled bool, err error) {
-	if len(h.unpaid(s.o.Clock.Now())) > 0 {
-		return true, nil
+	unpaid, err := s.unpaid(ctx, h)
+	if err != nil || unpaid != nil {
+		return unpaid != nil, err
 	}
 	inBreak := map[string]bool{}
 	err = s.o.Ledger.View(ctx, merchant, func(m *domain.Merchant) {
