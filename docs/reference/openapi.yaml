@@ -15066,7 +15066,7 @@ components:
         cancelled:
           $ref: "#/components/schemas/Tally"
         compensations:
-          description: "Only by item or customer: the payments booked in the period that have not come back. A returned payout and its replacement are one"
+          description: "Only by item or customer: the payments booked in the period that have not come back. A payout and its replacements are one, also if the first went to somebody else"
           format: int64
           type: integer
         expired:
