@@ -8,7 +8,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
 )
 
@@ -202,33 +201,11 @@ func TestReplacementWarnsOfARefusedAccount(t *testing.T) {
 	}
 }
 
-// Whether a replacement takes over a case is the ledger's decision, so the form adds no case of its own.
-func TestFollowUpIsReplacedAsAtOtherEntrances(t *testing.T) {
+func TestFollowUpKeepsItsCase(t *testing.T) {
 	t.Parallel()
 	s := newFormSite(t, ledgerState{"case", (*formSite).followUpCase})
-	s.refusal.Store(nil)
 	s.giveBack(s.payouts[1])
-	owner := s.session(apitest.Owner)
-	form := owner.payAgain(s.payouts[1])
-	form.lacks(t, `name="case"`)
-	sent := owner.confirmed(owner.pressOn(form, "ask"))
-	if p := s.payout(payoutAt(sent)); p.Replaces != s.payouts[1] {
-		t.Errorf("the payout replaces %q, want %s", p.Replaces, s.payouts[1])
-	}
-}
-
-func TestRegistrationStatesOnlyWhatAPolicyAsksAbout(t *testing.T) {
-	t.Parallel()
-	for _, required := range []bool{false, true} {
-		s := newSite(t)
-		s.publish(func(p *domain.Policy) { p.SelfAfterSales, p.WalletRequired = required, required })
-		page := s.as(apitest.Platform).get(Root + "/platform")
-		for _, box := range []string{"self_after_sales", "wallet_open"} {
-			if got := strings.Contains(page.html, `name="`+box+`" value="yes" checked`); got != required {
-				t.Errorf("required: %v; %s is ticked: %v", required, box, got)
-			}
-		}
-	}
+	s.session(apitest.Owner).payAgain(s.payouts[1]).has(t, `id="replaces"`, `name="case" value="`+s.payouts[0])
 }
 
 func TestPayAgainInThePanel(t *testing.T) {

@@ -75,7 +75,7 @@ func (p *payView) relate(v *visit) error {
 			p.Failure = v.whyEnded(p.Replaced)
 			return nil
 		}
-		if err := p.refillCase(v, no); err != nil {
+		if err := p.keepCase(v, no); err != nil {
 			return err
 		}
 	}
@@ -197,7 +197,7 @@ func (p *payView) replace(v *visit, was *types.Payout) (err error) {
 	if p.Replaced.Replaceable == "" && was.Replaceable != "" { // the customer has paid the newest one back
 		p.Replaced = was
 	}
-	return nil
+	return p.keepCase(v, p.Replaced.PayoutNo)
 }
 
 // newestOfChain keeps to the payout that the form showed, so that a form that is sent again makes the same
@@ -214,14 +214,17 @@ func (v *visit) newestOfChain(p *types.Payout) string {
 	return newest
 }
 
-// refillCase repeats the case that a refused request named, if that is still open.
-func (p *payView) refillCase(v *visit, no string) error {
+// keepCase makes the request a follow-up for the open case that a payout followed up, if any.
+func (p *payView) keepCase(v *visit, no string) error {
 	if p.Case != "" || p.InPanel || !v.can("list-payout-events") {
 		return nil
 	}
 	disputed := ""
 	err := v.eachEvent(no, func(event domain.Event) {
-		if e, ok := event.(domain.PayoutRefused); ok {
+		switch e := event.(type) {
+		case domain.PayoutRequested:
+			disputed = e.Earlier
+		case domain.PayoutRefused:
 			disputed = e.Earlier
 		}
 	})

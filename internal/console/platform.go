@@ -64,7 +64,7 @@ func showPlatform(v *visit) (any, error) {
 	}
 	view.Pager, view.OwnShops = v.newPager(list.Next), v.runsOwnShops()
 	if v.can("put-merchant") {
-		view.Profile, err = v.profileForm(types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"})
+		view.Profile, err = v.profileForm(types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", SelfAfterSales: true, WalletOpen: true})
 	}
 	return view, err
 }
@@ -95,21 +95,19 @@ func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error)
 	}
 	f := &profileForm{MerchantProfile: profile, Modes: distinct([]string{"", profile.Mode}, knownCodes["mode"]), Entities: distinct([]string{"", profile.EntityType}, knownCodes["entity"])}
 	f.Folded = v.runsOwnShops()
-	isRegistered, hasOwn := profile.Policy != "", false
+	hasOwn := false
 	for _, published := range all.Policies {
 		p, err := policyIn(&published)
 		if err != nil {
 			return nil, err
 		}
 		f.Modes, f.Entities = distinct(f.Modes, p.EligibleModes, p.IneligibleModes), distinct(f.Entities, p.EligibleTypes, p.IneligibleTypes)
-		if !isRegistered { // as at every entrance, nothing is stated that no policy asks about
-			f.SelfAfterSales, f.WalletOpen = f.SelfAfterSales || p.SelfAfterSales, f.WalletOpen || p.WalletRequired
-		}
 		if !provisional.IsPolicy(published.Name) {
 			f.Policies = append(f.Policies, published.Name)
 			hasOwn = hasOwn || !defaults.IsBuiltin(published.Name)
 		}
 	}
+	isRegistered := profile.Policy != ""
 	if first := cmp.Or(profile.Policy, policy.TemplateName); isRegistered || !hasOwn || slices.Contains(f.Policies, first) { // it may not be published yet
 		f.Policies = distinct([]string{first}, f.Policies)
 	}
