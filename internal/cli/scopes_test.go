@@ -180,6 +180,7 @@ func TestKeyThatPaysBelongsToTheOnlyShop(t *testing.T) {
 		"approves": {"--can handle-tasks", true},
 		"reads":    {"--can read-events", false},
 		"backend":  {"--can manage-merchants,request-payouts", false},
+		"metrics":  {"--can write-orders,read-metrics", false},
 		"platform": {"--can request-payouts --role platform", false},
 		"dash":     {"--can request-payouts --merchant -", false},
 	}

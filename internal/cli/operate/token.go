@@ -87,7 +87,7 @@ func (a *App) tokenIssue() *cobra.Command {
 			"for all; --role platform also says all. Removing an agent or changing a phone revokes that account's tokens.\n\n" +
 			"For a program, pass --can. The token is then an API key: it can do only what its abilities include,\n" +
 			"its role is platform unless you pass --role, and it lasts until it is revoked unless you pass --ttl.\n" +
-			"With one merchant, a key that can pay is for that merchant alone, unless it can manage merchants.\n" +
+			"With one merchant, a key that can pay is for that merchant alone, unless it can manage merchants or read metrics.\n" +
 			"The ability record-top-ups cannot be combined with another.",
 	}
 	f := cmd.Flags()
