@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -35,6 +36,8 @@ type outcomeCount struct {
 	Automated tally  `json:"automated"`
 	Others    int    `json:"others,omitempty"`
 	Sales     tally  `json:"sales,omitzero"`
+
+	Compensations *int64 `json:"compensations,omitempty"`
 
 	Article  types.ArticleRate `json:"article,omitzero"`
 	ShopRate string            `json:"shop_payouts_per_100_orders,omitempty"`
@@ -100,6 +103,9 @@ func outcomeColumns(by string, sales bool) []print.Column[outcomeCount] {
 	}
 	if by == report.ByItem || by == report.ByCustomer {
 		all = append(all, column{Key: "others", Title: "other groups", Right: true, Value: func(c outcomeCount) string { return print.Number(int64(c.Others)) }})
+	}
+	if by == report.ByCustomer {
+		all = append(all, column{Key: "compensations", Right: true, Main: true, Value: func(c outcomeCount) string { return print.Number(*cmp.Or(c.Compensations, &c.Booked.Paid.Count)) }})
 	}
 	if by == report.ByItem {
 		for i := range all { // only a payout's first article counts it, so these would mislead people
@@ -202,7 +208,7 @@ func outcomeCountOf(g *types.StatisticsGroup) outcomeCount {
 		sales = t(*g.Sales)
 	}
 	return outcomeCount{
-		Others: g.Others, Sales: sales,
+		Others: g.Others, Sales: sales, Compensations: g.Compensations,
 		Group: g.Group, Currency: g.Accepted.Sum.Currency, Accepted: t(g.Accepted), Refused: t(g.Refused), Open: t(g.Open), Paid: t(g.Paid),
 		Failed: t(g.Failed), Cancelled: t(g.Cancelled), Rejected: t(g.Rejected), Expired: t(g.Expired), Returned: t(g.Returned),
 		Booked: booked{t(g.Booked.Paid), t(g.Booked.Returned), t(g.Booked.Recovered), g.Booked.Net.Amount}, Automated: t(g.Automated),
