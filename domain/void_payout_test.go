@@ -52,6 +52,22 @@ func (w chainWorld) voidTest(no string, maybeMeant bool) {
 	w.do(c, byPlatform)
 }
 
+func TestVoidingKeepsTheRestOfARealCustomer(t *testing.T) {
+	for maybeMeant, want := range map[bool]string{false: "", true: "10.00, rest 12.00"} {
+		w := newChainWorld(t, Policy{})
+		test := w.payoutIn("paid")
+		w.upholdShortfall(test, 12)
+		w.voidTest(test, maybeMeant)
+		expect(t, "owed", w.debts(test), want)
+		if maybeMeant {
+			w.payoutIn("paid", naming(test), ofAmount(12))
+			expect(t, "owed once the rest is paid", w.debts(test), "10.00")
+			w.do(CloseUnpaid{Payouts: &[]string{test}, Why: "paid in cash"}, byOwner)
+			expect(t, "owed in the end", w.debts(test), "")
+		}
+	}
+}
+
 func TestRealResendOutlastsItsVoidedTest(t *testing.T) {
 	for _, maybeMeant := range []bool{false, true} { // 0.10.0 voided such a test as not meant
 		w := newChainWorld(t, Policy{})

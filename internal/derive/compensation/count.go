@@ -94,7 +94,10 @@ func (s *summarizer) countRest(k *dispute) {
 	if k.pending && k.Ruling != nil {
 		left = s.restOf(k, nil)
 	}
-	if left == nil || s.row(k.PayoutNo).Result == ResultVoided {
+	if left == nil {
+		return
+	}
+	if left.closed != nil && s.row(k.PayoutNo).Result == ResultVoided {
 		return
 	}
 	isLeft := true
