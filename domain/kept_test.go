@@ -289,6 +289,7 @@ func TestAffected(t *testing.T) {
 			switch {
 			case !field.IsValid() || slices.Contains(nothing, x.Type), (x.Type == "BreakOpened" || x.Type == "ReturnReversed") && f.field == "Statement":
 			case x.Type == "WalletDebited": // the example is a withdrawal, which has no payout
+			case x.Type == "DisputeSettled" && f.kind == ColdOrder: // the example has no records: see TestARecordPaysOneRest
 			case f.kind == ColdCustomer:
 				if s, ok := field.Interface().(*Subject); ok {
 					want = append(want, ColdKey{f.kind, s.Pseudonym})

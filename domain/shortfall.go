@@ -3,7 +3,6 @@ package domain
 import (
 	"cmp"
 	"slices"
-	"time"
 )
 
 // Upholding a complaint of too small an amount admits a debt that no payout has. It stays with the case
@@ -29,6 +28,7 @@ type DisputeSettled struct {
 	Why      string `json:"why,omitempty"`       // the person's reason, never shown to the customer
 	// PaidElsewhere has the numbers of the records that a person says have paid the rest outside the ledger.
 	PaidElsewhere *[]string `json:"paid_elsewhere,omitempty"`
+	OrderNo       string    `json:"order_no,omitempty"` // of those records
 }
 
 // noteShortfall folds a complaint before its side becomes a party. The first amount from outside counts, or
@@ -200,25 +200,6 @@ func (m *Merchant) closeShortfall(id, why string) []Event {
 	return []Event{DisputeSettled{Dispute: id, Payout: no, Why: why}}
 }
 
-// closeAsPaidElsewhere is closeShortfall for a rest that the records since its complaint have paid.
-func (m *Merchant) closeAsPaidElsewhere(id, why string, now time.Time) ([]Event, error) {
-	no := PayoutOfDispute(id)
-	s := m.owedFor(no)
-	if s == nil || s.Dispute != id {
-		return nil, nil
-	}
-	purchase := m.linkedPurchase(s.Order)
-	numbers, recorded := purchase.elsewhereAfter(s.Since), Money{Currency: m.Profile.Currency}
-	for _, record := range numbers {
-		recorded.Minor += purchase.entry(record).Amount
-	}
-	if rest, _ := m.RestLeft(no, now); numbers == nil || recorded.Minor < rest.Minor {
-		return nil, &Invalid{"paid_elsewhere", "needs records that cover the rest of " + id + ", but only " + recorded.Amount() +
-			" was recorded since the complaint: record what was paid elsewhere first"}
-	}
-	return []Event{DisputeSettled{Dispute: id, Payout: no, Why: why, PaidElsewhere: &numbers}}, nil
-}
-
 // waitingToward names a payout toward a case's rest that can still be cancelled. Closing the rest would not stop it.
 func (m *Merchant) waitingToward(id string) []Failure {
 	s := m.owedFor(PayoutOfDispute(id))
@@ -267,6 +248,7 @@ func (e DisputeSettled) spec() eventSpec { return eventSpec{"DisputeSettled", 1,
 func (e DisputeSettled) apply(m *Merchant, _ Meta) {
 	d := m.changeDisputes(e.Payout)
 	d.Owed = nil
+	m.useRecords(e)
 	if e.FollowUp == "" && d.Upheld != nil {
 		d.setUpheld(Upheld{Lost: d.Upheld.Lost})
 	}
