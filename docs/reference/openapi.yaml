@@ -4047,6 +4047,8 @@ components:
           type: string
         follow_up:
           type: string
+        order_no:
+          type: string
         paid_elsewhere:
           items:
             type: string
