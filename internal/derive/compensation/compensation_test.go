@@ -29,6 +29,9 @@ func TestRows(t *testing.T) {
 		return events{domain.PaidElsewhereRecorded{Number: "E1", OrderNo: "o1", Money: yuan(3), PaidAt: start.Add(hours * time.Hour)}}
 	}
 	claim := upheld("P1", domain.DisputeUnderpaid, 5)
+	voided := events{ // as the ledger writes it, which first closes the rest of a mere test
+		domain.DisputeSettled{Dispute: "P1-D1", Payout: "P1", Why: "a test"}, domain.PayoutVoided{Payout: "P1", State: domain.Paid, Money: yuan(40)},
+	}
 	for name, c := range map[string]struct {
 		steps []events
 		want  string
@@ -36,7 +39,8 @@ func TestRows(t *testing.T) {
 		"paid":                       {[]events{paid("P1", 40)}, "P1 received 40"},
 		"waiting":                    {[]events{asked("P1", 40)}, "P1 pending 40"},
 		"refused":                    {[]events{refused("P1", 40)}, "P1"},
-		"voided":                     {[]events{short(10), {domain.PayoutVoided{Payout: "P1", State: domain.Paid, Money: yuan(40)}}}, "P1"},
+		"voided":                     {[]events{short(10), voided}, "P1"},
+		"voided, but owed a rest":    {[]events{short(10), {domain.PayoutVoided{Payout: "P1", State: domain.Paid, Money: yuan(40), StillUnpaid: true}}}, "P1 owed 40, P1-D1 owed 10"},
 		"voided, but meant":          {[]events{paid("P1", 40), {domain.PayoutVoided{Payout: "P1", State: domain.Paid, Money: yuan(40), StillUnpaid: true}}}, "P1 owed 40"},
 		"failed twice":               {[]events{failed("P1", 40), failed("P2", 40, replacing("P1"))}, "P1, P2 owed 40"},
 		"paid while a resend is out": {[]events{failed("P1", 40), sent("P2", 40, replacing("P1")), paidLate("P1", 40)}, "P1 received 40, P2 may_have_arrived"},
