@@ -19,7 +19,7 @@ var identifierFields = strings.Fields(`
 	others outcome payee payout_no payouts permissions policy provider pseudonym rail rail_id reference requested_by session settings sha256 side sms_provider source
 	state statement text_hash version webhook what zone
 	account_upload action approver bank_reference by category interface items login orders repaid_by role supersedes unregistered_merchant upload vacated
-	additional_to cause figures in_doubt new_account parts replaces rows uncounted because unproven upheld
+	additional_to cause figures in_doubt new_account parts replaces rows uncounted because unproven upheld upheld_by
 
 	agreement_version allowance_reason approval_rules eligible_entity_types eligible_modes ineligible_entity_types ineligible_modes label order_states
 	order_states_denied owner_self_approval payee_not_on_order payee_source reason_labels reasons_allowed reasons_denied`)
