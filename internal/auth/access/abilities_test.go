@@ -57,3 +57,15 @@ func TestKeyOfOneMerchantReachesNoOther(t *testing.T) {
 		}
 	}
 }
+
+func TestIsShopsOwn(t *testing.T) {
+	for key, want := range map[identity.Abilities]bool{
+		RequestPayouts: true, WriteOrders + "," + ReadRecords: true, HandleTasks: true,
+		"": false, ReadEvents: false, RecordTopUps: false,
+		RequestPayouts + "," + ManageMerchants: false, WriteOrders + "," + ReadMetrics: false,
+	} {
+		if got := IsShopsOwn(key); got != want {
+			t.Errorf("%q: got %v", key, got)
+		}
+	}
+}
