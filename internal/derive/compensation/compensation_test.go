@@ -59,6 +59,10 @@ func TestRows(t *testing.T) {
 		"rest failed":                {[]events{short(30), failed("P2", 25, toward)}, "P1 received 40, P1-D1 owed 5, P2 owed 25"},
 		"only its payout closed":     {[]events{short(30), failed("P2", 25, toward), closed("P2")}, "P1 received 40, P1-D1 owed 30, P2"},
 		"rest closed":                {[]events{short(40), paid("P2", 25, toward), restClosed}, "P1 received 40, P2 received 25, P1-D1 closed 15"},
+		"closed, then paid":          {[]events{short(7), restClosed, paid("P2", 7, toward)}, "P1 received 40, P2 received 7"},
+		"closed, then partly paid":   {[]events{short(7), restClosed, paid("P2", 5, toward)}, "P1 received 40, P1-D1 closed 2, P2 received 5"},
+		"closed, then more closed":   {[]events{short(7), restClosed, failed("P2", 10, toward), closed("P2")}, "P1 received 40, P1-D1 closed 7, P2 closed 3"},
+		"closed, then another":       {[]events{short(7), restClosed, paid("P2", 7)}, "P1 received 40, P1-D1 closed 7, P2 received 7"},
 		"rest settled":               {[]events{short(30), paid("P2", 30, toward), {domain.DisputeSettled{Payout: "P1", Dispute: "P1-D1", FollowUp: "P2"}}}, "P1 received 40, P2 received 30"},
 		"rest paid elsewhere":        {[]events{short(10), packet(10), restPaidElsewhere}, "P1 received 40, E1 elsewhere 10"},
 		"its record withdrawn": {
@@ -258,6 +262,8 @@ func TestReaders(t *testing.T) {
 	copied := ForCustomer(c, "P1")
 	want(t, "rows", brief(copied), "P1 received 38, P2 pending 5,  closed 25, E1 elsewhere 1, P6 closed 6, P7 owed 8")
 	want(t, "pending", copied.Totals.Pending.Amount, "5.00")
+	want(t, "their follow-up", copied.Rows[1].FollowsUp, "P1")
+	want(t, "another case's follow-up", ForCustomer(c, "P3").Rows[1].FollowsUp, "")
 	want(t, "their account", copied.Rows[1].Payee, "pa_own")
 	want(t, "their repayment", fmt.Sprint(copied.Rows[0].Repayments), "[{{2.00 CNY} }]")
 	want(t, "the closing", copied.Rows[2].Closed.At, start.Add(2*time.Minute))

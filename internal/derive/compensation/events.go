@@ -139,14 +139,22 @@ func (r *row) note(event domain.Event, from origin) {
 
 // noteOnTop takes the payouts that a request names as earlier ones.
 func (s *summarizer) noteOnTop(r *row, earlier []string) {
+	var closed *rest // of the newest case
 	for _, k := range s.cases {
-		if !k.pending || !slices.Contains(earlier, k.PayoutNo) {
+		if !slices.Contains(earlier, k.PayoutNo) {
+			continue
+		}
+		closed = k.rest
+		if !k.pending {
 			continue
 		}
 		r.FollowsUp = k.Dispute
 		if k.kind == domain.DisputeUnderpaid { // it pays the rest
 			s.link(r.Number, k.PayoutNo)
 		}
+	}
+	if closed != nil && closed.paidElsewhere == nil { // the merchant pays it after all
+		closed.toward[r.Number] = min(Minor(r.Money), closed.missing.Minor)
 	}
 }
 

@@ -201,6 +201,9 @@ func ForCustomer(c *types.Compensation, disputed string) *types.Compensation {
 		if r.Result != ResultRest { // its number may be another case's
 			copied.Number, shown[r.Number] = r.Number, r.Number
 		}
+		if domain.PayoutOfDispute(r.FollowsUp) == disputed { // without the case's number, which may be the merchant's own
+			copied.FollowsUp = disputed
+		}
 		if r.Closed != nil {
 			copied.Closed = &types.CompensationAct{At: r.Closed.At}
 		}
