@@ -13,20 +13,17 @@ import (
 	"github.com/amends-ledger/amends/projections/statistics"
 )
 
-// linked selects the records that may share their promise with another. A partial index of the view has the same text.
-const linked = "(irregular = 1 OR replaces <> '' OR replaced_by <> '' OR earlier <> '')"
-
 // payoutsPerView limits how long a reader holds up a merchant's commands.
 const payoutsPerView = 256
 
-// link is a linked record.
+// link is a record that may share its promise with another.
 type link struct {
 	merchant, payout string
 	position         int64
 }
 
 func readLinks(r *projections.Reader, w projections.Where) ([]link, error) {
-	w.And(linked)
+	w.And(records.MayShareItsPromise)
 	fields := func(l *link) []any { return []any{&l.merchant, &l.payout, &l.position} }
 	return projections.Collect(projections.Select(r, fields, "SELECT merchant, payout_no, requested_position FROM records_payouts"+w.String(), w.Args...))
 }
@@ -58,7 +55,7 @@ func (s Source) eachPromise(ctx context.Context, links []link, visit func(m *dom
 	return nil
 }
 
-// paidIn returns the linked records that are PAID, and were paid in the filter's period.
+// paidIn returns the links that are PAID, and were paid in the filter's period.
 func paidIn(r *projections.Reader, f statistics.Filter) ([]link, error) {
 	var w projections.Where
 	w.And("paid_day BETWEEN ? AND ?", cmp.Or(f.From, firstDay), cmp.Or(f.To, lastDay))

@@ -41,9 +41,15 @@ const (
 	mayBeUnpaid = "unpaid_at IS NOT NULL"
 
 	hasRailID = "rail_id <> ''"
-
-	mayShareItsPromise = "(irregular = 1 OR replaces <> '' OR replaced_by <> '' OR earlier <> '')"
 )
+
+// MayShareItsPromise is [Record.MayShareItsPromise] in SQL, as its partial index has it.
+const MayShareItsPromise = "(irregular = 1 OR replaces <> '' OR replaced_by <> '' OR earlier <> '')"
+
+// MayShareItsPromise reports whether only the ledger's state can say what else belongs to a record's promise.
+func (r *Record) MayShareItsPromise() bool {
+	return r.Irregular == 1 || r.Replaces != "" || r.ReplacedBy != "" || r.Earlier != ""
+}
 
 var payouts = &projections.Schema{
 	Name:    "records_payouts",
@@ -93,7 +99,7 @@ var payouts = &projections.Schema{
 		{Columns: []string{"rail_id"}, Where: hasRailID},
 		{Columns: []string{"merchant", "requested_at", "requested_position"}, Where: mayBeUnpaid},
 		{Columns: []string{"requested_at", "requested_position"}, Where: mayBeUnpaid},
-		{Columns: []string{"paid_day"}, Where: mayShareItsPromise},
+		{Columns: []string{"paid_day"}, Where: MayShareItsPromise},
 	},
 }
 

@@ -18,22 +18,24 @@ func (s *Reader) Payouts(ctx context.Context, rows []records.Record) ([]types.Pa
 		return nil, err
 	}
 	all := make([]types.Payout, len(rows))
-	irregular := map[string][]*types.Payout{} // by merchant
 	for i := range rows {
-		r := &rows[i]
-		all[i], err = s.payout(ctx, r, people)
-		if err != nil {
+		if all[i], err = s.payout(ctx, &rows[i], people); err != nil {
 			return nil, err
 		}
-		switch {
-		case IsOrdinary(r):
-			all[i].Promise = new(promise.Wire(s.ordinaryPromise(r)))
-		case r.Status != string(domain.Refused):
-			irregular[r.Merchant] = append(irregular[r.Merchant], &all[i])
-		}
 	}
-	for merchant, payouts := range irregular {
-		if err := s.addPromises(ctx, merchant, payouts); err != nil {
+	err = s.eachPromise(ctx, rows, func(i int, summary domain.PromiseSummary, p *domain.Payout) {
+		body := &all[i]
+		body.Promise = new(promise.Wire(summary))
+		if p != nil {
+			body.InDoubt, body.Misdirected = p.Delivery == domain.DeliveryUnconfirmed, p.IsMisdirected()
+			body.MaybePaidBack = p.Delivery == domain.DeliveryCredited
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	for i := range all {
+		if all[i].Closed, err = s.closing(ctx, &all[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -43,29 +45,37 @@ func (s *Reader) Payouts(ctx context.Context, rows []records.Record) ([]types.Pa
 // Promises returns the promise of each record, by payout number. A refused request has none.
 func (s *Reader) Promises(ctx context.Context, rows []records.Record) (map[string]domain.PromiseSummary, error) {
 	all := make(map[string]domain.PromiseSummary, len(rows))
-	irregular := map[string][]string{} // by merchant
+	return all, s.eachPromise(ctx, rows, func(i int, summary domain.PromiseSummary, _ *domain.Payout) { all[rows[i].Payout] = summary })
+}
+
+// eachPromise visits the index of each record that has a promise. The payout is nil if the record is ordinary.
+func (s *Reader) eachPromise(ctx context.Context, rows []records.Record, visit func(int, domain.PromiseSummary, *domain.Payout)) error {
+	irregular := map[string][]int{} // by merchant
 	for i := range rows {
-		r := &rows[i]
-		switch {
+		switch r := &rows[i]; {
 		case IsOrdinary(r):
-			all[r.Payout] = s.ordinaryPromise(r)
+			visit(i, s.ordinaryPromise(r), nil)
 		case r.Status != string(domain.Refused):
-			irregular[r.Merchant] = append(irregular[r.Merchant], r.Payout)
+			irregular[r.Merchant] = append(irregular[r.Merchant], i)
 		}
 	}
-	for merchant, numbers := range irregular {
+	for merchant, indexes := range irregular {
+		var numbers []string
+		for _, i := range indexes {
+			numbers = append(numbers, rows[i].Payout)
+		}
 		err := s.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
-			for _, no := range numbers {
-				if p := m.Payouts[no]; p != nil {
-					all[no] = m.PromiseOf(p).Summary(s.Now())
+			for _, i := range indexes {
+				if p := m.Payouts[rows[i].Payout]; p != nil {
+					visit(i, m.PromiseOf(p).Summary(s.Now()), p)
 				}
 			}
 		})
 		if err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return all, nil
+	return nil
 }
 
 // IsOrdinary reports whether a record has all that there is to know about its promise. Nearly all do, and
@@ -73,7 +83,7 @@ func (s *Reader) Promises(ctx context.Context, rows []records.Record) (map[strin
 func IsOrdinary(r *records.Record) bool {
 	state := domain.PayoutState(r.Status)
 	withoutPayment := state.GaveBack() || state == domain.Returned || state == domain.Refused
-	return !withoutPayment && r.Irregular == 0 && r.Replaces == "" && r.ReplacedBy == "" && r.Earlier == ""
+	return !withoutPayment && !r.MayShareItsPromise()
 }
 
 func (s *Reader) ordinaryPromise(r *records.Record) domain.PromiseSummary {
@@ -86,32 +96,6 @@ func (s *Reader) ordinaryPromise(r *records.Record) domain.PromiseSummary {
 
 // noState suffices for a payout that is a promise by itself.
 var noState = &domain.Merchant{}
-
-// addPromises asks the ledger about payouts of one merchant.
-func (s *Reader) addPromises(ctx context.Context, merchant string, payouts []*types.Payout) error {
-	var numbers []string
-	for _, p := range payouts {
-		numbers = append(numbers, p.PayoutNo)
-	}
-	err := s.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
-		for _, body := range payouts {
-			if p := m.Payouts[body.PayoutNo]; p != nil {
-				body.Promise = new(promise.Wire(m.PromiseOf(p).Summary(s.Now())))
-				body.InDoubt, body.Misdirected = p.Delivery == domain.DeliveryUnconfirmed, p.IsMisdirected()
-				body.MaybePaidBack = p.Delivery == domain.DeliveryCredited
-			}
-		}
-	})
-	if err != nil {
-		return err
-	}
-	for _, p := range payouts {
-		if p.Closed, err = s.closing(ctx, p); err != nil {
-			return err
-		}
-	}
-	return nil
-}
 
 // closing returns the latest decision to close a payout's promise, if that is closed. A payout that waits for
 // an approver to lift the closing has none.

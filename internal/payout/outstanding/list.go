@@ -88,7 +88,7 @@ func (s Source) notOwed(ctx context.Context, merchant string, now time.Time) (al
 	var related []records.Record // a payout that is a promise by itself is always owed
 	filter := records.Filter{Merchant: merchant, Statuses: mayNotBeOwed, Unpaid: true, Now: now}
 	_, err = records.Each(ctx, s.Views, filter, func(r records.Record) error {
-		if r.Replaces != "" || r.ReplacedBy != "" || r.Earlier != "" || r.Irregular == 1 {
+		if r.MayShareItsPromise() {
 			related = append(related, r)
 		}
 		return nil
