@@ -244,6 +244,17 @@ func TestLostPayoutIsPaidAgainOnAFullOrder(t *testing.T) {
 	}
 }
 
+func TestReturnedFollowUpOnAFullOrderIsPaidOnceItsCaseIsUpheld(t *testing.T) {
+	t.Parallel()
+	w := newChainWorld(t, Policy{OrderCountMax: 1})
+	no := w.payoutIn("paid")
+	w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(15)}, byPlatform)
+	returned := w.payoutIn("returned", naming(no), ofAmount(15))
+	t.Log(w.answerTo(replacing(returned), ofAmount(15)))
+	w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 1), Outcome: DisputeUpheld, Reason: "checked"}, byPlatform)
+	expect(t, "its replacement", w.answerTo(replacing(returned), ofAmount(15)), asksForCount)
+}
+
 func TestWaitingRestStopsAfterALaterCase(t *testing.T) {
 	t.Parallel()
 	for _, approved := range []bool{false, true} {
