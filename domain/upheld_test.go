@@ -250,7 +250,7 @@ func TestReturnedFollowUpOnAFullOrderIsPaidOnceItsCaseIsUpheld(t *testing.T) {
 	no := w.payoutIn("paid")
 	w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(15)}, byPlatform)
 	returned := w.payoutIn("returned", naming(no), ofAmount(15))
-	t.Log(w.answerTo(replacing(returned), ofAmount(15)))
+	expect(t, "while the case is open", w.answerTo(replacing(returned), ofAmount(15)), refusesByCount)
 	w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, 1), Outcome: DisputeUpheld, Reason: "checked"}, byPlatform)
 	expect(t, "its replacement", w.answerTo(replacing(returned), ofAmount(15)), asksForCount)
 }
