@@ -84,6 +84,43 @@ func TestWorkbookIsReadAsItShows(t *testing.T) {
 	}
 }
 
+func TestOnlyALinksOwnColourIsNoMark(t *testing.T) {
+	t.Parallel()
+	blue, red := &excelize.Font{Color: "0000FF"}, &excelize.Font{Color: "FF0000"}
+	yellow := excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{"FFFF00"}}
+	f := excelize.NewFile()
+	defer f.Close()
+	err := f.SetSheetRow("Sheet1", "A1", &[]string{"order_no", "total", "customer"})
+	var want, got []string
+	for i, c := range []struct {
+		style  excelize.Style
+		isLink bool
+		fill   string
+	}{
+		{excelize.Style{Font: blue}, true, ""},
+		{excelize.Style{Font: blue}, false, "text #0000FF"},
+		{excelize.Style{Font: red}, true, "text #FF0000"},
+		{excelize.Style{Font: blue, Fill: yellow}, true, "#FFFF00"},
+	} {
+		at := fmt.Sprint("C", i+2)
+		style, styleErr := f.NewStyle(&c.style)
+		err = errors.Join(err, styleErr, f.SetSheetRow("Sheet1", fmt.Sprint("A", i+2), &[]any{"T1", 5, "zhou@example.com"}), f.SetCellStyle("Sheet1", at, at, style))
+		if c.isLink {
+			err = errors.Join(err, f.SetCellHyperLink("Sheet1", at, "mailto:zhou@example.com", "External"))
+		}
+		want = append(want, c.fill)
+	}
+	var file bytes.Buffer
+	if err := errors.Join(err, f.Write(&file)); err != nil {
+		t.Fatal(err)
+	}
+	_, table := read(t, file.Bytes(), orderFields, Options{})
+	err = table.EachRaw(func(row cell.Row) { got = append(got, row[2].Fill) })
+	if diff := cmp.Diff(want, got[1:]); diff != "" || err != nil {
+		t.Error(err, diff)
+	}
+}
+
 func TestSecondBlockUnderASynonymOrAMapping(t *testing.T) {
 	t.Parallel()
 	fields := []columns.Field{{Name: "order_no", Need: true, Kind: columns.Reference, Synonyms: []string{"no"}}}

@@ -125,6 +125,7 @@ type bookSource struct {
 	row    []byte
 	hidden int // rows that a filter hides
 	merges []xlsx.Merge
+	links  xlsx.Links
 	filled int // rows that are not empty
 }
 
@@ -139,7 +140,7 @@ func (s *bookSource) fill(book *xlsx.Book, sheet xlsx.Sheet, o Options, room int
 	for n := 1; ; n++ {
 		row, err := rows.Read()
 		if errors.Is(err, io.EOF) {
-			s.merges = rows.Merges
+			s.merges, s.links = rows.Merges, rows.Links
 			slices.SortFunc(s.merges, func(a, b xlsx.Merge) int { return a.First - b.First })
 			return nil
 		}
@@ -229,6 +230,7 @@ func (r *bookReading) Read() (cell.Row, error) {
 			for _, look := range looks(&c) {
 				*look, text = cutSized(text)
 			}
+			r.s.links.Uncolour(&c)
 		}
 		r.row = append(r.row, c)
 	}

@@ -54,7 +54,8 @@ const (
 	HiddenRow
 	// HiddenColumn is a cell in a column that is hidden or has no width. Its heading has the mark too.
 	HiddenColumn
-	// Uncomputed is a formula whose result the file lacks, because a script wrote it. Its Text is empty.
+	// Uncomputed is a formula whose result the file lacks, because a script wrote it. Its Text is empty,
+	// or the placeholder 0, which the keys of batches cover.
 	Uncomputed
 )
 

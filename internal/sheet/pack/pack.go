@@ -20,6 +20,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 
 	"github.com/amends-ledger/amends/internal/sheet/fault"
+	"github.com/amends-ledger/amends/internal/text/oneline"
 )
 
 // Kind is what a file is.
@@ -211,13 +212,13 @@ func (c *Content) unzip(inside bool) error {
 	}
 	var files []*zip.File
 	for _, f := range z.File {
-		switch f.Name {
-		case "xl/workbook.xml", "xl/workbook.bin":
-			if f.Name == "xl/workbook.bin" {
-				return fault.New("file.opendocument", "what", ".xlsb")
-			}
+		switch PartName(f.Name) {
+		case "xl/workbook.xml", "_rels/.rels": // the second says where the first is
 			c.Kind = Workbook
-			return nil
+		case "xl/workbook.bin":
+			return fault.New("file.opendocument", "what", ".xlsb")
+		}
+		switch f.Name {
 		case "mimetype", "content.xml":
 			return fault.New("file.opendocument", "what", ".ods")
 		case "Index/Document.iwa", "index.apxl":
@@ -226,6 +227,9 @@ func (c *Content) unzip(inside bool) error {
 		if !strings.HasSuffix(f.Name, "/") && !strings.HasPrefix(f.Name, "__MACOSX/") && !strings.HasPrefix(path.Base(f.Name), ".") {
 			files = append(files, f)
 		}
+	}
+	if c.Kind == Workbook {
+		return nil
 	}
 	if inside {
 		return fault.New("file.other", "what", "ZIP")
@@ -238,7 +242,7 @@ func (c *Content) unzip(inside bool) error {
 		for _, f := range files[:min(len(files), 5)] {
 			names = append(names, nameOf(f))
 		}
-		return fault.New("file.archive", "names", strings.Join(names, ", "))
+		return fault.New("file.archive", "names", oneline.Printable(strings.Join(names, ", "), 1_000))
 	}
 	f := files[0]
 	if f.Flags&1 != 0 {
@@ -270,6 +274,9 @@ func (c *Content) unzip(inside bool) error {
 	c.member, c.Size = f, int64(f.UncompressedSize64)
 	return nil
 }
+
+// PartName normalizes the name of a workbook's part, in which case does not count (ECMA-376, part 2).
+func PartName(name string) string { return strings.ToLower(strings.TrimPrefix(name, "/")) }
 
 // nameOf is a name in an archive. Programs in China write them in GBK without saying so.
 func nameOf(f *zip.File) string {

@@ -86,6 +86,24 @@ func TestOpen(t *testing.T) {
 	}
 }
 
+func TestWorkbookByItsParts(t *testing.T) {
+	t.Parallel()
+	for _, part := range []string{"xl/workbook.xml", "XL/Workbook.xml", "_rels/.rels"} {
+		c, err := Open(bytes.NewReader(zipped(t, part, "x", "xl/other.xml", "x")), 1000)
+		if err := errors.Join(err, c.Close()); err != nil || c.Kind != Workbook {
+			t.Errorf("with %s: kind %d, %v", part, c.Kind, err)
+		}
+	}
+}
+
+func TestNamesInAnArchiveArePrintable(t *testing.T) {
+	t.Parallel()
+	c, err := Open(bytes.NewReader(zipped(t, "a\x1b[2J.csv", "x", "b.csv", "y")), 1000)
+	if err := errors.Join(err, c.Close()); err == nil || !strings.Contains(err.Error(), "a [2J.csv, b.csv") {
+		t.Errorf("%q", err)
+	}
+}
+
 func TestRefused(t *testing.T) {
 	long := strings.Repeat("0", 5000)
 	for name, test := range map[string]struct {
@@ -95,6 +113,7 @@ func TestRefused(t *testing.T) {
 		"nothing":           {nil, "file.empty"},
 		"an old workbook":   {[]byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), "file.oldworkbook"},
 		"OpenDocument":      {zipped(t, "mimetype", "x"), "file.opendocument"},
+		"a binary workbook": {zipped(t, "_rels/.rels", "x", "xl/workbook.bin", "x"), "file.opendocument"},
 		"several files":     {zipped(t, "a.csv", "x", "b.csv", "y"), "file.archive"},
 		"a web page":        {[]byte("\n<HTML><body>"), "file.other"},
 		"too large":         {[]byte(long), "file.large"},

@@ -30,12 +30,14 @@ type Book struct {
 	Hidden    []string // names of the other sheets
 	Since1904 bool     // days count from 1904, as in old workbooks of Macs
 
-	ctx    context.Context
-	most   int64
-	left   uint64 // of most
-	files  map[string]*zip.File
-	styles []style // by their numbers
-	texts  texts
+	ctx        context.Context
+	most       int64
+	left       uint64               // of most
+	files      map[string]*zip.File // by pack.PartName
+	related    []relation           // the parts that the workbook refers to
+	recomputes bool                 // it asks a spreadsheet to compute all formulas on opening
+	styles     []style              // by their numbers
+	texts      texts
 }
 
 // maxSheets is more than anybody finds his way in; each is looked at.
@@ -56,7 +58,7 @@ func Open(ctx context.Context, at io.ReaderAt, size, most int64) (*Book, error) 
 		return b, broken(err)
 	}
 	for _, f := range z.File {
-		b.files[strings.TrimPrefix(f.Name, "/")] = f
+		b.files[pack.PartName(f.Name)] = f
 	}
 	for _, step := range []func() error{b.readSheets, b.readStyles, b.readTexts} {
 		if err := step(); err != nil {
@@ -77,12 +79,12 @@ func broken(err error) error {
 	if err == nil || errors.As(err, &f) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 		return err
 	}
-	return fault.New("file.workbook", "why", err.Error())
+	return fault.New("file.workbook", "why", printable(err.Error()))
 }
 
 // charge counts a part against the workbook's limit. A part that several sheets name counts for each.
 func (b *Book) charge(name string) error {
-	f := b.files[name]
+	f := b.files[pack.PartName(name)]
 	if f == nil {
 		return nil
 	}
@@ -95,7 +97,7 @@ func (b *Book) charge(name string) error {
 
 // part opens a part that has been charged; ok is false if the workbook has none of that name.
 func (b *Book) part(name string) (in io.ReadCloser, ok bool, err error) {
-	f := b.files[name]
+	f := b.files[pack.PartName(name)]
 	if f == nil {
 		return nil, false, nil
 	}
@@ -127,6 +129,9 @@ func (b *Book) readSheets() error {
 		Properties struct {
 			Since1904 string `xml:"date1904,attr"`
 		} `xml:"workbookPr"`
+		Calculation struct {
+			OnLoad string `xml:"fullCalcOnLoad,attr"`
+		} `xml:"calcPr"`
 		Sheets []struct {
 			Name  string `xml:"name,attr"`
 			State string `xml:"state,attr"`
@@ -134,16 +139,21 @@ func (b *Book) readSheets() error {
 			Other string `xml:"http://purl.oclc.org/ooxml/officeDocument/relationships id,attr"` // strict form
 		} `xml:"sheets>sheet"`
 	}
-	if ok, err := b.decode("xl/workbook.xml", &book); !ok {
-		return cmp.Or(err, errors.New("the sheet list is missing"))
-	}
-	b.Since1904 = isTrue(book.Properties.Since1904)
-	relations, err := b.relations("xl/workbook.xml")
+	root, err := b.relations("")
 	if err != nil {
 		return err
 	}
+	name := b.partOfType(root, "officeDocument", "xl/workbook.xml")
+	if ok, err := b.decode(name, &book); !ok {
+		return cmp.Or(err, errors.New("the sheet list is missing"))
+	}
+	b.Since1904 = isTrue(book.Properties.Since1904)
+	b.recomputes = isTrue(book.Calculation.OnLoad)
+	if b.related, err = b.relations(name); err != nil {
+		return err
+	}
 	targets := map[string]string{}
-	for _, r := range relations {
+	for _, r := range b.related {
 		targets[r.ID] = r.Target
 	}
 	for _, s := range book.Sheets {
@@ -162,7 +172,7 @@ func (b *Book) readSheets() error {
 	return nil
 }
 
-// printable returns a sheet's name without the characters that would steer a terminal.
+// printable returns the name of a sheet or a part without the characters that would steer a terminal.
 func printable(name string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {
@@ -178,7 +188,7 @@ type relation struct {
 	Target string `xml:"Target,attr"`
 }
 
-// relations returns the parts that a part refers to, each by its full name.
+// relations returns the parts that a part refers to, each by its full name. "" is the package itself.
 func (b *Book) relations(part string) ([]relation, error) {
 	var list struct {
 		All []relation `xml:"Relationship"`
@@ -195,6 +205,16 @@ func (b *Book) relations(part string) ([]relation, error) {
 		list.All[i].Target = target
 	}
 	return list.All, nil
+}
+
+// partOfType returns the name of the related part of a type. Some exporters state none, and use the usual name.
+func (b *Book) partOfType(relations []relation, kind, usual string) string {
+	for _, r := range relations {
+		if path.Base(r.Type) == kind && b.files[pack.PartName(r.Target)] != nil {
+			return r.Target
+		}
+	}
+	return usual
 }
 
 // texts are the texts that cells share, with the place where each ends.
@@ -236,7 +256,7 @@ func (t *texts) end(i int) (int64, error) {
 }
 
 func (b *Book) readTexts() error {
-	const name = "xl/sharedStrings.xml"
+	name := b.partOfType(b.related, "sharedStrings", "xl/sharedStrings.xml")
 	if err := b.charge(name); err != nil {
 		return err
 	}

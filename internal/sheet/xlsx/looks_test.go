@@ -23,6 +23,12 @@ func written(ctx context.Context, t *testing.T, most int64, parts map[string]str
 	}
 	parts["xl/workbook.xml"] = `<workbook xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets>` + sheets + `</sheets></workbook>`
 	parts["xl/_rels/workbook.xml.rels"] = `<Relationships><Relationship Id="r1" Target="worksheets/sheet1.xml"/></Relationships>`
+	return packed(ctx, t, most, parts)
+}
+
+// packed opens a workbook that has just these parts.
+func packed(ctx context.Context, t *testing.T, most int64, parts map[string]string) (*Book, error) {
+	t.Helper()
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
 	for name, text := range parts {

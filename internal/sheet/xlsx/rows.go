@@ -23,6 +23,7 @@ const granted = 1 << 20
 type Rows struct {
 	Hidden int     // rows that people don't see, up to here: a filter hides them
 	Merges []Merge // complete after the last row
+	Links  Links   // likewise
 
 	book     *Book
 	in       io.ReadCloser
@@ -98,6 +99,8 @@ func (r *Rows) begin() error {
 		switch start.Name.Local {
 		case "mergeCell":
 			r.addMerge(attribute(start, "ref"))
+		case "hyperlink":
+			r.Links.add(attribute(start, "ref"))
 		case "col":
 			r.addColumns(start)
 		case "row":
@@ -283,7 +286,10 @@ func (r *Rows) cell(kind string, s style) (cell.Cell, error) {
 	if s.struck && c.Text != "" {
 		c.Marks |= cell.Struck
 	}
-	if givesEmptyText := kind == "str" && content.hasValue; content.formula && c.Text == "" && !givesEmptyText {
+	givesEmptyText := kind == "str" && content.hasValue
+	lacksResult := c.Text == "" && !givesEmptyText
+	isPlaceholder := r.book.recomputes && content.value == "0" && kind != "s" // XlsxWriter stores it for every formula
+	if content.formula && (lacksResult || isPlaceholder) {
 		c.Marks |= cell.Uncomputed
 	}
 	if c.Fill = s.fill; c.Text != "" {
@@ -295,6 +301,9 @@ func (r *Rows) cell(kind string, s style) (cell.Cell, error) {
 func (r *Rows) value(kind string, f format, text string) (cell.Cell, error) {
 	switch kind {
 	case "s":
+		if text == "" { // the value is optional
+			return cell.Cell{}, nil
+		}
 		return r.book.texts.get(text)
 	case "str", "inlineStr":
 		return cell.Cell{Text: unescaped(text), Kind: cell.Text}, nil

@@ -106,7 +106,7 @@ func (b *Book) readStyles() error {
 			Fill   uint `xml:"fillId,attr"`
 		} `xml:"cellXfs>xf"`
 	}
-	if _, err := b.decode("xl/styles.xml", &styles); err != nil {
+	if _, err := b.decode(b.partOfType(b.related, "styles", "xl/styles.xml"), &styles); err != nil {
 		return err
 	}
 	if len(styles.Cells) > maxStyles {

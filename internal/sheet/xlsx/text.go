@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode/utf16"
 
 	"github.com/amends-ledger/amends/internal/sheet/cell"
 	"github.com/amends-ledger/amends/internal/sheet/pack"
@@ -53,15 +54,20 @@ func readText(d *pack.XML, element string) (cell.Cell, error) {
 	}
 }
 
-// escape is how a workbook writes a character that XML cannot hold (ECMA-376, ST_Xstring).
-var escape = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
+// escapes are how a workbook writes characters that XML cannot hold (ECMA-376, ST_Xstring). Each is a unit of
+// UTF-16, so an emoji takes two.
+var escapes = regexp.MustCompile(`(_x[0-9A-Fa-f]{4}_)+`)
 
 func unescaped(text string) string {
 	if !strings.Contains(text, "_x") {
 		return text
 	}
-	return escape.ReplaceAllStringFunc(text, func(code string) string {
-		n, _ := strconv.ParseUint(code[2:6], 16, 16) // the pattern has checked it
-		return string(rune(n))
+	return escapes.ReplaceAllStringFunc(text, func(run string) string {
+		var units []uint16
+		for code := range strings.FieldsSeq(strings.ReplaceAll(run, "_", " ")) {
+			n, _ := strconv.ParseUint(code[1:], 16, 16) // the pattern has checked it
+			units = append(units, uint16(n))
+		}
+		return string(utf16.Decode(units))
 	})
 }
