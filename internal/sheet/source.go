@@ -51,8 +51,11 @@ func (t *Table) openText(m *columns.Matcher) (source, error) {
 	defer whole.Close()
 	t.page, err = codepage.Choose(pack.Until(t.o.Context, whole), t.o.Encoding, t.o.CodePage)
 	undetected := err
-	if errors.Is(err, fault.New("text.which")) { // for a look at its start
+	switch { // for a look at its start
+	case errors.Is(err, fault.New("text.which")):
 		t.page, err = codepage.Named("windows-1252")
+	case errors.Is(err, &fault.Fault{Code: "text.either"}):
+		t.page, err = codepage.Named("utf-8")
 	}
 	if err != nil {
 		return nil, err

@@ -259,6 +259,15 @@ func TestSaid(t *testing.T) {
 	}
 }
 
+func TestTableThatIsValidInTwoEncodings(t *testing.T) {
+	t.Parallel()
+	file := inCode(t, simplifiedchinese.GBK.NewEncoder().Bytes, "order_no,total,customer\n1,2,郑伟\n")
+	rows, _ := read(t, file, orderFields, Options{Encoding: "gb18030"})
+	if diff := cmp.Diff([]string{wrongAt("1:1", "text.either", "name", "gb18030")}, rows); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestMostRows(t *testing.T) {
 	rows, _ := read(t, []byte("order_no,total\n1,2\n2,3\n3,4\n"), orderFields, Options{MaxRows: 2})
 	if len(rows) != 3 || rows[2] != wrongAt("4:1", "file.rows", "most", "2") {

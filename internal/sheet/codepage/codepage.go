@@ -3,6 +3,7 @@
 // The encoding is that of the byte-order mark, else UTF-8 if the text is that, else the one
 // that somebody names, else the code page of the merchant's currency. Nothing is inferred from
 // the words of a text: a one-byte code page decodes anything, so a wrong guess would be silent.
+// A text that may as well be UTF-8 as in that code page is refused.
 package codepage
 
 import (
@@ -12,7 +13,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/htmlindex"
@@ -59,7 +59,7 @@ func Of(currency string) string {
 }
 
 // Choose reads all of a text to choose its encoding. named is what somebody said, or "". usual is called
-// only if the text is not Unicode and none is named; it may be nil, or return "".
+// only if the text may not be Unicode and none is named; it may be nil, or return "".
 func Choose(r io.Reader, named string, usual func() (string, error)) (Page, error) {
 	in := bufio.NewReaderSize(r, 256<<10)
 	start, err := in.Peek(3)
@@ -69,29 +69,43 @@ func Choose(r io.Reader, named string, usual func() (string, error)) (Page, erro
 	if p, ok := marked(start); ok {
 		return p, nil
 	}
-	var said Page
 	if named != "" {
-		if said, err = Named(named); err != nil || strings.HasPrefix(said.Name, "utf-16") { // its zeros are valid UTF-8
+		if said, err := Named(named); err != nil || strings.HasPrefix(said.Name, "utf-16") { // its zeros are valid UTF-8
 			return said, err
 		}
 	}
-	wide, broken, err := count(in)
-	switch {
-	case err != nil:
+	seen, err := count(in)
+	if err != nil {
 		return Page{}, err
-	case broken > 0 && named != "":
-		return said, nil
-	case broken == 0, wide > broken: // exports cut titles within a character, which is reported at its cell
+	}
+	isValid := seen.broken == 0
+	isDamaged := !isValid && seen.wide > seen.broken && named == "" // exports cut titles within a character, which is reported at its cell
+	isCertain := isValid && !seen.mayBeDoubleByte()
+	if isCertain || isDamaged {
 		return Page{Name: "utf-8"}, nil
-	case usual != nil:
+	}
+	if named == "" && usual != nil {
 		if named, err = usual(); err != nil {
 			return Page{}, err
 		}
 	}
-	if named == "" {
+	switch {
+	case isValid:
+		return utf8Unless(named)
+	case named == "":
 		return Page{}, fault.New("text.which")
 	}
 	return Named(named)
+}
+
+// utf8Unless refuses a text that may be in a double-byte code page, if the named one is such. The name cannot
+// decide: scripts pass it for all their files, and a batch that is decoded differently gets other keys.
+func utf8Unless(named string) (Page, error) {
+	switch other, _ := Named(named); other.Name {
+	case "gb18030", "gbk", "big5", "euc-kr", "euc-jp", "shift_jis":
+		return Page{}, fault.New("text.either", "name", other.Name)
+	}
+	return Page{Name: "utf-8"}, nil
 }
 
 // Named looks up a name of the WHATWG's Encoding Standard, or the number of a common Windows code page.
@@ -126,29 +140,6 @@ func marked(start []byte) (Page, bool) {
 		return Page{Name: "utf-16be", enc: unicode.UTF16(unicode.BigEndian, unicode.UseBOM)}, true
 	}
 	return Page{}, false
-}
-
-// count returns how many characters of a text are UTF-8 beyond ASCII, and how many bytes are not UTF-8.
-func count(in *bufio.Reader) (wide, broken int, _ error) {
-	for {
-		piece, err := in.Peek(in.Size())
-		isLast := errors.Is(err, io.EOF)
-		if err != nil && !isLast {
-			return 0, 0, err
-		}
-		at := 0
-		for at < len(piece) && (isLast || utf8.FullRune(piece[at:])) {
-			c, size := utf8.DecodeRune(piece[at:])
-			if at += size; size > 1 {
-				wide++
-			} else if c == utf8.RuneError {
-				broken++
-			}
-		}
-		if _, err := in.Discard(at); err != nil || isLast {
-			return wide, broken, err
-		}
-	}
 }
 
 // Reader makes UTF-8 of a text. What is not in the encoding becomes U+FFFD, but stays as

@@ -84,3 +84,31 @@ func TestNoCodePageIsGuessed(t *testing.T) {
 		}
 	}
 }
+
+func TestTextThatIsValidInTwoEncodings(t *testing.T) {
+	t.Parallel()
+	gbk := func(name string) string { return "name,amount\n" + encoded(t, simplifiedchinese.GBK, name) + ",5\n" }
+	for _, test := range []struct {
+		name, text, named, currency string
+		isRefused                   bool
+	}{
+		{"a GBK name, with its encoding", gbk("郑伟"), "gbk", "", true},
+		{"a GBK name, in a shop that pays yuan", gbk("郑伟"), "", "CNY", true},
+		{"a GBK name with a space", gbk("郑 伟"), "gb18030", "", true},
+		{"a GBK name that begins like a sign", gbk("楼伟"), "gb18030", "", true},
+		{"UTF-8 by name", gbk("郑伟"), "utf-8", "CNY", false},
+		{"UTF-8 by its mark", "\ufeff" + gbk("郑伟"), "gb18030", "", false},
+		{"a one-byte code page", "да", "windows-1251", "", false},
+		{"no code page", "да", "", "EUR", false},
+		{"Chinese", "郑伟,é", "gb18030", "", false},
+		{"an accent at the end", "José", "gb18030", "", false},
+		{"an accent at the start", "émile", "gb18030", "", false},
+		{"Cyrillic", "Иван", "gb18030", "", false},
+		{"signs", "¥ 5,£5", "gb18030", "", false},
+	} {
+		p, err := Choose(strings.NewReader(test.text), test.named, usualFor(test.currency))
+		if isRefused := errors.Is(err, fault.New("text.either")); isRefused != test.isRefused || !isRefused && p.Name != "utf-8" {
+			t.Errorf("%s: %s, %v", test.name, p.Name, err)
+		}
+	}
+}
