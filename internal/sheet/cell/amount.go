@@ -38,7 +38,7 @@ func (h *Habits) Amount(c Cell, currency string, decimals int) (Amount, error) {
 		return Amount{}, fault.New("amount.not", "text", c.quoted())
 	}
 	if n.currency != "" && currency != "" && n.currency != currency && !sharesSign(n.currency, currency) {
-		return Amount{}, fault.New("amount.currency", "text", c.quoted(), "said", n.currency, "currency", currency)
+		return Amount{}, fault.New("amount.currency", "text", c.quoted(), "said", fewCodes(n.currency), "currency", currency)
 	}
 	point := n.sure()
 	if c.Kind == Number {
