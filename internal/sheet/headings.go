@@ -55,12 +55,21 @@ func (t *Table) findHeader(m *columns.Matcher) error {
 }
 
 func (t *Table) setHeader(row cell.Row, found *columns.Match) {
-	t.match, t.Layout, t.Header, t.top = found, found.Layout, row, row[0].Line
+	t.match, t.Layout, t.Header, t.top = found, found.Layout, printable(row), row[0].Line
 	t.Passed.Unused, t.wide, t.named = found.Unused, len(row), len(row)
 	for t.named > 0 && row[t.named-1:].Empty() {
 		t.named--
 	}
 	t.habits = t.statedHabits()
+}
+
+// printable returns a header that is safe in messages and saved mappings.
+func printable(header cell.Row) cell.Row {
+	header = slices.Clone(header)
+	for i := range header {
+		header[i].Text = columns.Printable(header[i].Text)
+	}
+	return header
 }
 
 // stacked is the header that two adjacent rows make, or nil: the lower headings, and the upper ones over their gaps.
@@ -164,7 +173,7 @@ func (t *Table) missingHeader(m *columns.Matcher) error {
 	if len(at) > 0 {
 		line = at[0].Line
 	}
-	t.Header, t.Lacks = at, m.Lacks()
+	t.Header, t.Lacks = printable(at), m.Lacks()
 	if t.Encoding != "" && t.Encoding != "utf-8" { // a file in another one decodes too
 		faults = append(faults, fault.New("text.read", "name", t.Encoding))
 	}

@@ -57,7 +57,7 @@ type Passed struct {
 type Table struct {
 	Layout   *columns.Layout // of whose making the file is, or nil
 	Encoding string          // the name of the one that a text was read in, such as "utf-8" or "gb18030"; "" for a workbook
-	Header   cell.Row        // as the file has it
+	Header   cell.Row        // as the file has it, but see columns.Printable
 	Passed   Passed          // complete after Survey, and after Each
 	Rows     int             // complete after Survey
 	Lacks    []string        // fields that no column says: then there was no header, and Header is the nearest to one

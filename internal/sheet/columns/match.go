@@ -75,10 +75,13 @@ func (m *Matcher) Known(row cell.Row) int {
 	return len(m.match(row, names, m.Said).Index)
 }
 
+// nameOf folds a heading as messages show it, so that a mapping can name a column by that text.
+func nameOf(heading string) string { return Fold(Printable(heading)) }
+
 func folded(row cell.Row) []string {
 	names := make([]string, len(row))
 	for i, c := range row {
-		names[i] = Fold(c.Text)
+		names[i] = nameOf(c.Text)
 	}
 	return names
 }
@@ -89,7 +92,7 @@ func (m *Matcher) marked(names []string) *Layout {
 	if m.Said != nil && len(m.Said.Columns) > 0 {
 		layouts = []*Layout{m.Said}
 	}
-	has := func(heading string) bool { return slices.Contains(names, Fold(heading)) }
+	has := func(heading string) bool { return slices.Contains(names, nameOf(heading)) }
 	lacks := func(mark string) bool { return !has(mark) && !slices.ContainsFunc(strings.Split(mark, "|"), has) }
 	for _, l := range layouts {
 		if len(l.Marks) > 0 && !slices.ContainsFunc(l.Marks, lacks) {
@@ -132,13 +135,13 @@ func (m *Matcher) match(row cell.Row, names []string, l *Layout) *Match {
 		}
 		if !named && len(found.Index[f.Name]) == 0 && (f.Need || foreign) {
 			for _, heading := range f.Fallbacks {
-				if at := slices.Index(names, Fold(heading)); at >= 0 {
+				if at := slices.Index(names, nameOf(heading)); at >= 0 {
 					used[at], found.Index[f.Name], foreign = true, append(found.Index[f.Name], at), true
 				}
 			}
 		}
 		for _, heading := range f.Synonyms {
-			if at := slices.Index(names, Fold(heading)); at >= 0 && !named && len(found.Index[f.Name]) == 0 {
+			if at := slices.Index(names, nameOf(heading)); at >= 0 && !named && len(found.Index[f.Name]) == 0 {
 				used[at], found.Index[f.Name] = true, []int{at}
 			}
 		}
@@ -181,7 +184,7 @@ func withoutIgnored(names []string, layouts ...*Layout) []string {
 	names = slices.Clone(names)
 	for _, l := range layouts {
 		for i, name := range names {
-			if l != nil && slices.ContainsFunc(l.Ignored, func(heading string) bool { return Fold(heading) == name }) {
+			if l != nil && slices.ContainsFunc(l.Ignored, func(heading string) bool { return nameOf(heading) == name }) {
 				names[i] = ""
 			}
 		}
@@ -193,7 +196,7 @@ func withoutIgnored(names []string, layouts ...*Layout) []string {
 // way exclude the others, so that a mapping can choose between "total" and "Total".
 func columnsNamed(row cell.Row, names []string, heading string, exact bool) []int {
 	var same, spelled []int
-	name := Fold(heading)
+	name := nameOf(heading)
 	for i := range row {
 		if names[i] == name || isNumbered(names[i], name) {
 			same = append(same, i)
@@ -234,7 +237,7 @@ func (m *Matcher) notThere(names []string) (all []string) {
 	}
 	for _, field := range sorted(m.Said.Columns) {
 		for _, heading := range m.Said.Columns[field] {
-			if !slices.Contains(names, Fold(heading)) {
+			if !slices.Contains(names, nameOf(heading)) {
 				all = append(all, heading)
 			}
 		}
@@ -280,8 +283,18 @@ func (m *Matcher) Lacks() (all []string) {
 	return all
 }
 
-// OneLine returns a heading for a message, with its line breaks as spaces.
-func OneLine(heading string) string { return strings.Join(strings.Fields(heading), " ") }
+// Printable returns a heading with spaces for the characters that would steer a terminal. Tabs and line breaks stay.
+func Printable(heading string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.In(r, unicode.Cc, unicode.Bidi_Control) && !strings.ContainsRune("\t\n\r", r) {
+			return ' '
+		}
+		return r
+	}, heading)
+}
+
+// OneLine returns a printable heading for a message, with its line breaks as spaces.
+func OneLine(heading string) string { return strings.Join(strings.Fields(Printable(heading)), " ") }
 
 // Headings lists the headings of a row for a message.
 func Headings(row cell.Row) string {
