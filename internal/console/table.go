@@ -125,7 +125,7 @@ func lacksHeader(row cell.Row) bool {
 
 func (t *batchTable) open(v *visit, form importer.Form, mapping *columns.Layout) (*importer.Table, error) {
 	o := importer.Options{
-		Mapping: mapping, Lang: v.lang, MaxBytes: maxForm, Context: v.Context(), CodePage: v.codePage,
+		Mapping: mapping, Lang: v.lang, Context: v.Context(), CodePage: v.codePage,
 		Say: func(name string, pairs ...any) string { return t.say(v, name, pairs...) },
 	}
 	o.OnlySheet = v.PostFormValue(sheetOption)

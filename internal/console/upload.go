@@ -21,7 +21,7 @@ import (
 // node has to store it; in base64 it must fit into maxForm.
 const (
 	maxUpload         = 5 << 20
-	maxUploadUnpacked = 64 << 20
+	maxUploadUnpacked = importer.MaxUnpacked
 	maxUploadRows     = 200_000
 )
 

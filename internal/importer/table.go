@@ -15,7 +15,6 @@ import (
 	"github.com/amends-ledger/amends/internal/sheet"
 	"github.com/amends-ledger/amends/internal/sheet/columns"
 	"github.com/amends-ledger/amends/internal/sheet/fault"
-	"github.com/amends-ledger/amends/internal/sheet/pack"
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/texts"
 	"github.com/amends-ledger/amends/internal/text/yamlnode"
@@ -108,7 +107,7 @@ type Table struct {
 
 	source     io.Reader
 	recognized bool
-	held       int               // cells that Hold has kept, with those of earlier sheets
+	held       int64             // bytes that Hold has kept, with those of earlier sheets
 	unread     []string          // the columns that are ignored, each with some values
 	quoted     []string          // the lines of a batch that are no rows
 	label      string            // name of the sheet, if several are read
@@ -123,7 +122,7 @@ func Open(r io.Reader, form Form, o Options) (*Table, error) {
 	var err error
 	in.Table, err = sheet.Open(r, sheet.Options{
 		Fields: form.Fields, Said: o.Mapping, Layouts: LayoutsFor(form.About, o.Saved), Encoding: o.Encoding, Sheet: o.OnlySheet,
-		MaxBytes: o.MaxBytes, MaxRows: cmp.Or(o.MaxRows, max(form.Most, form.Among)), EverySheet: form.About == columns.Elsewhere,
+		MaxBytes: least(o.MaxBytes, heldForms[form.About].file), MaxRows: cmp.Or(o.MaxRows, max(form.Most, form.Among)), EverySheet: form.About == columns.Elsewhere,
 		Key: form.key, JudgesMarks: form.About == columns.Payouts, Sides: form.About == columns.Statement, CodePage: o.CodePage, Context: o.Context,
 		Progress: func(rows, of int) {
 			if in.Progress != nil {
@@ -270,15 +269,13 @@ func (in *Table) each(read pass, row func(*sheet.Row) error) error {
 
 var errTooMany = errors.New("too many rows") // which is noted where they end
 
-// bytesPerCell is what a held cell counts against MaxBytes. An empty one takes memory, but hardly any of the file.
-const bytesPerCell = 16
-
 // Hold reads all rows, or those that about wants, for imports that take few. That there are none at
 // all is a mistake, unless none may be.
 func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
 	if in.Mistakes.Count() > 0 {
 		return nil, nil
 	}
+	defer in.limitSkipped()()
 	err = in.each(in.EachUntil, func(r *sheet.Row) error {
 		if about != nil && !about(in.RowOf(r)) {
 			return nil
@@ -287,8 +284,7 @@ func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
 			in.AddMistake(sheet.Mistake{Line: r.Line, Col: 1, Err: fault.New("file.rows", "most", strconv.Itoa(in.Form.Most))})
 			return errTooMany
 		}
-		if in.held += len(r.Cells); in.MaxBytes > 0 && int64(in.held) > in.MaxBytes/bytesPerCell {
-			in.AddMistake(sheet.Mistake{Line: r.Line, Col: 1, Err: fault.New("file.unfolds", "most", pack.Bytes(in.MaxBytes))})
+		if !in.reserve(r.Cells) {
 			return errTooMany
 		}
 		held := *r
@@ -299,7 +295,7 @@ func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
 		rows = append(rows, in.RowOf(&held))
 		return nil
 	})
-	if errors.Is(err, errTooMany) {
+	if errors.Is(err, errTooMany) || in.isFull() {
 		return nil, nil
 	}
 	if in.Rows == 0 && !none && in.Mistakes.Count() == 0 && err == nil {
