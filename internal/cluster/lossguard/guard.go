@@ -3,7 +3,6 @@ package lossguard
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"sync"
 	"sync/atomic"
@@ -11,10 +10,8 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/eventlog/epochs"
 	"github.com/amends-ledger/amends/internal/eventlog/follow"
 	"github.com/amends-ledger/amends/internal/payout/raildispatch"
-	"github.com/amends-ledger/amends/internal/problem"
 	"github.com/amends-ledger/amends/internal/storage/pgsql"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -104,28 +101,8 @@ func OpenGuard(ctx context.Context, o GuardOptions) (g *Guard, run func(context.
 	return g, g.run, nil
 }
 
-// Err is the mismatch that has stopped the node, or nil.
-func (g *Guard) Err() error {
-	if err := g.stop.Load(); err != nil {
-		return *err
-	}
-	return nil
-}
-
 // Acknowledged is the position of the node's newest write to a remote store, or 0.
 func (g *Guard) Acknowledged() eventstore.Position { return g.acks.position() }
-
-// stopOn stops the node if err is a mismatch.
-func (g *Guard) stopOn(err error) error {
-	if !IsMismatch(err) {
-		return err
-	}
-	stop := fmt.Errorf("%w (%w)", err, epochs.ErrDiverged)
-	if g.stop.CompareAndSwap(nil, &stop) {
-		slog.Error("history check: payouts are stopped", "code", problem.Of(err).Code, "error", err, "fix", problem.Of(err).Try)
-	}
-	return *g.stop.Load()
-}
 
 func (g *Guard) run(ctx context.Context) error {
 	tick := time.NewTicker(Interval)
@@ -146,20 +123,6 @@ func (g *Guard) run(ctx context.Context) error {
 		cancel()
 	}
 	return ctx.Err()
-}
-
-// check stops the node on a mismatch, which lasts until a restart, with one exception: a leader
-// that is cut off from its cluster briefly serves an outdated log. The node resumes once the log
-// has everything again, unless it wrote to the outdated log.
-func (g *Guard) check(ctx context.Context) {
-	stop := g.stop.Load()
-	if stop == nil {
-		_ = g.stopOn(g.poll(ctx)) // outages are reported by the parts that wait for them
-		return
-	}
-	if errors.Is(*stop, ErrLogBehind) && g.poll(ctx) == nil && !g.acks.diverged.Load() && g.stop.CompareAndSwap(stop, nil) {
-		slog.Warn("history check: the log has all events again; payouts resume")
-	}
 }
 
 // poll compares everything once, and stores the marks.
