@@ -21,13 +21,17 @@ const (
 // write before it, so checking the newest one suffices, except that a write after the rollback
 // would hide it. Such a write follows a gap in time, or reuses a position: its predecessor is then
 // kept as a suspect.
+//
+// A reused position proves no rollback. The repeat of a write whose response was lost gets the
+// position of the original, and a store cannot always tell that it stored nothing. So such a write
+// is kept too, until one log is found to have both it and what the node had seen.
 type acknowledgments struct {
 	mu       sync.Mutex
 	newest   EventMark
 	at       time.Time // of the latest acknowledgment
 	pending  bool      // newest is not checked yet
 	suspects []EventMark
-	diverged atomic.Bool   // a write has reused a position
+	reused   []EventMark   // no write is admitted before they are checked, which limits their number
 	signs    atomic.Uint64 // of a rollback: reused positions, shortened streams and failed readers
 }
 
@@ -49,15 +53,16 @@ func (a *acknowledgments) add(w *eventstore.Write, r eventstore.Result, before e
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	now, reused := time.Now(), r.Position < before+eventstore.Position(len(w.Events))
+	mark := markOf(&eventstore.Recorded{Event: w.Events[len(w.Events)-1], Stream: w.Stream, Revision: r.Revision, Position: r.Position})
 	if reused {
-		a.diverged.Store(true)
+		a.reused = append(a.reused, mark)
 		a.signs.Add(1)
 	}
 	if a.pending && (reused || now.Sub(a.at) >= outageGap) && len(a.suspects) < maxSuspects && !slices.Contains(a.suspects, a.newest) {
 		a.suspects = append(a.suspects, a.newest)
 	}
 	if a.at = now; r.Position > a.newest.Position {
-		a.newest = markOf(&eventstore.Recorded{Event: w.Events[len(w.Events)-1], Stream: w.Stream, Revision: r.Revision, Position: r.Position})
+		a.newest = mark
 		a.pending = true
 	}
 }
@@ -78,4 +83,18 @@ func (a *acknowledgments) checked(found []EventMark) {
 	defer a.mu.Unlock()
 	a.suspects = slices.DeleteFunc(a.suspects, func(m EventMark) bool { return slices.Contains(found, m) })
 	a.pending = a.pending && !slices.Contains(found, a.newest)
+}
+
+// atReusedPositions returns the writes that were either repeats, or stored in an older log.
+func (a *acknowledgments) atReusedPositions() []EventMark {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return slices.Clone(a.reused)
+}
+
+// wereRepeats forgets the first n of them.
+func (a *acknowledgments) wereRepeats(n int) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.reused = slices.Delete(a.reused, 0, n)
 }

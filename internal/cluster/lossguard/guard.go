@@ -32,6 +32,7 @@ type Guard struct {
 	db     *pgsql.Shared // nil: there is none
 	keeper follow.Keeper
 	stop   atomic.Pointer[error] // the mismatch; see check for how long it lasts
+	failed string                // the code of why the last check of a stopped node had no result
 
 	acks acknowledgments
 
@@ -132,7 +133,8 @@ func (g *Guard) poll(ctx context.Context) error {
 	g.polled.Store(&own)
 	last, err := eventstore.Last(ctx, g.store)
 	if err != nil {
-		return errors.Join(g.CheckLog(ctx), err)
+		_, behind := g.advance(ctx, EventMark{}) // to its readers, an older log may look corrupt
+		return errors.Join(behind, err)
 	}
 	log, err := Identify(ctx, g.store)
 	if err != nil {
@@ -271,6 +273,9 @@ func (g *Guard) findSeen(ctx context.Context) error {
 		unchecked = append(unchecked, g.received()...)
 	}
 	if err := findAll(ctx, g.store, append([]EventMark{g.newest}, unchecked...)); err != nil {
+		return err
+	}
+	if err := g.checkReusedPositions(ctx, unchecked, doubts); err != nil {
 		return err
 	}
 	if inDoubt && g.db != nil {

@@ -98,7 +98,20 @@ func (m EventMark) Find(ctx context.Context, store eventstore.Store) (EventMark,
 		}
 		break
 	}
-	return m, fmt.Errorf("%w: event %s of %s, seen at position %d, is missing",
+	return m, m.missing()
+}
+
+// findInPlace is Find for an event that must not have moved.
+func (m EventMark) findInPlace(ctx context.Context, store eventstore.Store) error {
+	found, err := m.Find(ctx, store)
+	if err == nil && found != m {
+		return m.missing()
+	}
+	return err
+}
+
+func (m EventMark) missing() error {
+	return fmt.Errorf("%w: event %s of %s, seen at position %d, is missing",
 		ErrLogBehind, m.ID, time.Unix(0, m.RecordedAt).UTC().Format(time.RFC3339), m.Position)
 }
 

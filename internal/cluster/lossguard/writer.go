@@ -39,6 +39,34 @@ func (g *Guard) checkIfInDoubt(ctx context.Context) error {
 	return err
 }
 
+// checkReusedPositions returns ErrLogBehind if the node has written to an older log. It needs the turn.
+// No event may have moved: a repeat stores its events anew in an older log that lacks them.
+func (g *Guard) checkReusedPositions(ctx context.Context, unchecked []EventMark, doubts uint64) error {
+	writes := g.acks.atReusedPositions()
+	if len(writes) == 0 {
+		return nil
+	}
+	for _, seen := range append([]EventMark{g.newest}, unchecked...) {
+		if err := seen.findInPlace(ctx, g.store); err != nil {
+			return err
+		}
+	}
+	for _, w := range writes {
+		err := w.findInPlace(ctx, g.store)
+		if errors.Is(err, ErrLogBehind) {
+			return fmt.Errorf("%w: this node wrote event %s to an older log, at position %d; "+
+				"the log has all other events that the node has seen, so restart the node", ErrLogBehind, w.ID, w.Position)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if g.doubts() == doubts { // else two logs may have responded, and the check is repeated
+		g.acks.wereRepeats(len(writes))
+	}
+	return nil
+}
+
 // Explain checks the log after a reader has failed, which is how a rollback may first show.
 func (g *Guard) Explain(ctx context.Context) error {
 	g.acks.signs.Add(1)
