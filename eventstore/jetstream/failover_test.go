@@ -38,6 +38,9 @@ func TestLeaderKilled(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
+	if n, err := s.Servers(t.Context()); err != nil || n != 3 {
+		t.Errorf("%d servers, %v", n, err)
+	}
 	const writers, rounds = 8, 3
 	var (
 		acked   [writers]atomic.Int64

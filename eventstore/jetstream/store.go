@@ -58,6 +58,9 @@ func (s *Store) Interruptions() uint64 {
 	return s.outages.Load() + s.link.conn.Stats().Reconnects
 }
 
+// Servers counts the stream's replicas.
+func (s *Store) Servers(context.Context) (int, error) { return max(s.replicas, 1), nil }
+
 // Tail implements eventstore.Store.
 func (s *Store) Tail(ctx context.Context) (eventstore.Position, error) {
 	seq, err := s.lastSequence(ctx)

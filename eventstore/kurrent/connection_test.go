@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -174,5 +175,15 @@ func TestBatchPositions(t *testing.T) {
 	awaitSubscriptions(t, f, 1)
 	if sent := batch(4); sent != 5 {
 		t.Errorf("with a subscription, the server sent %d events for 5", sent)
+	}
+}
+
+func TestServersOfAClusterThatTheAddressOmits(t *testing.T) {
+	t.Parallel()
+	for _, want := range []int{1, 3} {
+		address := regexp.MustCompile(`,[^?]*`).ReplaceAllString(kurrenttest.New(t, want).URL(), "")
+		if got, err := open(t, address).Servers(t.Context()); err != nil || got != want {
+			t.Errorf("%d servers, %v; want %d", got, err, want)
+		}
 	}
 }

@@ -158,6 +158,24 @@ func (r *remote) askForLeader(ctx context.Context, server string) (leader string
 	return leader, nil
 }
 
+// Servers counts the members of the cluster. The address may name only one of them.
+func (s *Store) Servers(ctx context.Context) (n int, err error) {
+	err = s.patiently(ctx, func(ctx context.Context) error {
+		c, err := s.remote.begin(ctx, readLane, "$gossip")
+		if err != nil {
+			return err
+		}
+		defer c.end()
+		info, err := gossip.NewGossipClient(c.conn).Read(s.remote.with(ctx), &shared.Empty{})
+		if err != nil {
+			return c.explain(nil, err)
+		}
+		n = len(info.GetMembers())
+		return nil
+	})
+	return max(n, len(s.remote.seeds)), err
+}
+
 // watch drops a link whose server is no longer the leader. Open calls do not notice: a
 // subscription stays open on a follower, and a frozen server holds a call until the keepalive fails.
 func (r *remote) watch(ctx context.Context, l *link) {

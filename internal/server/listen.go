@@ -46,9 +46,14 @@ func (o *Options) listen(ctx context.Context) (net.Listener, error) {
 	}
 }
 
-// open opens the ledger, and waits for a command that has it open: a statement download that
-// outlived a killed server must not prevent the restart. It does not wait for another server.
+// open opens the ledger once it is free, and the store serves its current log.
 func (o *Options) open(ctx context.Context) (*node.Node, error) {
+	return openCurrent(ctx, o.openInTurn, func(ctx context.Context) (bool, error) { return o.Home.HasSeveralServers(ctx, o.Open.Store) })
+}
+
+// openInTurn waits for a command that has the ledger open: a statement download that
+// outlived a killed server must not prevent the restart. It does not wait for another server.
+func (o *Options) openInTurn(ctx context.Context) (*node.Node, error) {
 	waiting, giveUp := context.WithCancel(ctx)
 	defer giveUp()
 	var logged bool

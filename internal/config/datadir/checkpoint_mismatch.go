@@ -35,3 +35,17 @@ func (h Home) compareWithMark(ctx context.Context, store eventstore.Store) error
 	}
 	return own.Compare(ctx, store, log, lossguard.ErrDirectoryEpoch)
 }
+
+// HasSeveralServers reports whether the log is on a cluster, whose former leader may have an outdated one.
+func (h Home) HasSeveralServers(ctx context.Context, asked Engine) (bool, error) {
+	is, _, err := h.engine(asked)
+	if err != nil || is.Address == "" {
+		return false, err
+	}
+	store, err := OpenEngine(ctx, is, true)
+	if err != nil {
+		return false, err
+	}
+	n, err := store.Servers(ctx)
+	return n > 1, errors.Join(err, store.Close())
+}

@@ -13,4 +13,6 @@ type Engine interface {
 	Span(ctx context.Context, from, to eventstore.Position) ([]eventstore.Recorded, error)
 	// Interruptions changes whenever the server may have been restarted or replaced.
 	Interruptions() uint64
+	// Servers counts the servers that keep the log, including those that are down.
+	Servers(context.Context) (int, error)
 }
