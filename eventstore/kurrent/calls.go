@@ -167,7 +167,13 @@ func (r *remote) readAll(ctx context.Context, from uint64, backwards bool, count
 func (r *remote) subscribe(ctx context.Context, after uint64, prefix string, each func(wire) bool) error {
 	o := reading(false, 0)
 	o.CountOption = &streams.ReadReq_Options_Subscription{Subscription: &streams.ReadReq_Options_SubscriptionOptions{}}
-	return r.read(ctx, subscriptionLane, allStream, selectAll(o, after, []string{prefix, metadataPrefix + prefix}), each)
+	err := r.read(ctx, subscriptionLane, allStream, selectAll(o, after, []string{prefix, metadataPrefix + prefix}), each)
+	// The log has been replaced, perhaps by one that has all of the ledger's events: the next attempt
+	// finds out. Servers before 24.2 give no reason, so that is their only treatment too.
+	if errors.Is(err, eventstore.ErrPosition) {
+		return fmt.Errorf("%w: the server no longer has position %d", errNoAnswer, after)
+	}
+	return err
 }
 
 func (r *remote) read(ctx context.Context, l lane, stream string, o *streams.ReadReq_Options, each func(wire) bool) error {

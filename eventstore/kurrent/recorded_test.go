@@ -62,8 +62,9 @@ type callError struct {
 	Trailers      map[string]string
 }
 
-// TestRecordedResponses requires the responses of KurrentDB 26.1.0 from the fake, and from the
-// server that AMENDS_TEST_KURRENT names. Nobody else may write to that server meanwhile.
+// TestRecordedResponses requires the exact responses of KurrentDB 26.1.0 from the fake. From the fake
+// as an older version, and from the server that AMENDS_TEST_KURRENT names, it requires what the
+// adapter relies on. Nobody else may write to that server meanwhile.
 func TestRecordedResponses(t *testing.T) {
 	var cases [][]recordedCall
 	for line := range bytes.Lines(recording) {
@@ -83,7 +84,16 @@ func TestRecordedResponses(t *testing.T) {
 			t.Run(calls[0].Case, func(t *testing.T) { c.replay(t, calls) })
 		}
 	}
-	t.Run("fake", func(t *testing.T) { run(t, dialCluster(t, kurrenttest.New(t, 3).URL())) })
+	for _, version := range []string{recordedVersion, "23.10.8", "22.10.5"} {
+		t.Run("fake "+version, func(t *testing.T) {
+			if testing.Short() && version == "22.10.5" {
+				t.Skip("long: its subscriptions do not say when they have caught up")
+			}
+			c := dialCluster(t, fakeOf(t, version, 3).URL())
+			c.exact = version == recordedVersion
+			run(t, c)
+		})
+	}
 	t.Run("real", func(t *testing.T) {
 		address := os.Getenv("AMENDS_TEST_KURRENT")
 		if address == "" {
@@ -100,6 +110,7 @@ type cluster struct {
 	config           *esdb.Configuration
 	leader, follower streams.StreamsClient
 	real             bool
+	exact            bool // its responses must be the recorded ones in every detail
 }
 
 func dialCluster(t *testing.T, address string) *cluster {
@@ -181,10 +192,10 @@ func (c *cluster) replay(t *testing.T, calls []recordedCall) {
 		}
 	}
 	for i, call := range calls {
-		diff := difference(call.Got, r.do(t, call))
+		diff := c.compare(call, r.do(t, call))
 		for try := 0; diff != "" && c.real && call.Count > 0 && try < settleTries; try++ {
 			time.Sleep(100 * time.Millisecond)
-			diff = difference(call.Got, r.do(t, call))
+			diff = c.compare(call, r.do(t, call))
 		}
 		if diff != "" && c.real && call.Case == "append: size" {
 			t.Skip("SKIPPED: the server's MaxAppendSize or MaxAppendEventSize is not that of the recording")
@@ -193,6 +204,13 @@ func (c *cluster) replay(t *testing.T, calls []recordedCall) {
 			t.Fatalf("call %d, %s (-recorded +got):\n%s", i+1, call.Op, diff)
 		}
 	}
+}
+
+func (c *cluster) compare(call recordedCall, got response) string {
+	if c.exact {
+		return difference(call.Got, got)
+	}
+	return difference(reliedOn(call, call.Got), reliedOn(call, got))
 }
 
 // difference compares responses. In the recording, "…" stands for any text.

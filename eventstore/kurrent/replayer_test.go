@@ -59,7 +59,7 @@ func (r *replayer) do(t *testing.T, c recordedCall) (got response) {
 			StreamIdentifier: stream, ExpectedStreamRevision: &streams.TombstoneReq_Options_Any{Any: anyRevision},
 		}}, option)
 	default:
-		got, err = r.read(ctx, r.readOptions(c, stream), option)
+		got, err = r.read(ctx, c.Got, r.readOptions(c, stream), option)
 	}
 	if err != nil {
 		s := status.Convert(err)
@@ -222,12 +222,26 @@ func (r *replayer) readOptions(c recordedCall, stream *shared.StreamIdentifier) 
 	return o
 }
 
-// read lists the messages of a read. A subscription that catches up counts as open.
-func (r *replayer) read(ctx context.Context, o *streams.ReadReq_Options, option grpc.CallOption) (got response, err error) {
+// openAfter is the silence after which the recording calls a subscription open.
+const openAfter = 1500 * time.Millisecond
+
+// read lists the messages of a read. A subscription counts as open when it catches up. Servers before
+// 23.10 do not say so: there it must stay silent after the recorded events.
+func (r *replayer) read(ctx context.Context, recorded response, o *streams.ReadReq_Options, option grpc.CallOption) (got response, err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	call, err := r.client.Read(ctx, &streams.ReadReq{Options: o}, option)
 	for err == nil {
+		var silence *time.Timer
+		if recorded.Open && !r.exact && len(got.events()) == len(recorded.events()) {
+			silence = time.AfterFunc(openAfter, cancel)
+		}
 		var m *streams.ReadResp
 		m, err = call.Recv()
+		if silence != nil && !silence.Stop() && m == nil {
+			got.Open = true
+			return got, nil
+		}
 		switch e := m.GetEvent().GetEvent(); {
 		case m == nil, m.GetCheckpoint() != nil:
 		case e != nil:

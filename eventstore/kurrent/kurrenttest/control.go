@@ -55,13 +55,6 @@ func (f *Fake) Damage(stream string, revision int, replace func(data, metadata [
 	})
 }
 
-// SetVersion changes the version that the servers report, and nothing else.
-func (f *Fake) SetVersion(version string) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.version = version
-}
-
 // LagReads hides the newest record from the next reads of its stream. The server checks an
 // append against revisions that readers do not see yet (IndexWriter.cs, GetStreamLastEventNumber).
 func (f *Fake) LagReads(reads int) {

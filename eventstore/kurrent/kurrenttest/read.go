@@ -113,10 +113,14 @@ func (f *Fake) readAll(o *streams.ReadReq_Options) ([]*streams.ReadResp, error) 
 		result = "FilteredReadAllResult"
 	}
 	at, exact := l.search(position)
+	startsInLog := backwards(o) || at < len(l.records)
+	invalid := startsInLog && !exact && position != l.size
 	switch {
+	case invalid && f.before("24"):
+		return nil, status.Errorf(codes.Unknown, "Unexpected %s: Error", result)
 	case backwards(o) && position > l.size:
 		return nil, status.Errorf(codes.Unknown, "Unexpected %s: Error >> position %d is past the end", result, position)
-	case !exact && position != l.size && (backwards(o) || at < len(l.records)):
+	case invalid:
 		return nil, status.Errorf(codes.Unknown, "Unexpected %s: InvalidPosition >> no record at %d", result, position)
 	}
 	step := 1
@@ -146,7 +150,8 @@ func (f *Fake) scan(o *streams.ReadReq_Options, at, step int, count uint64) (res
 // subscribe delivers what follows a position. The position and the leader are checked only if
 // there is history to read: a subscription past the end is accepted, even by a follower, and
 // skips every event up to its position. Recorded: the cases "subscribe: …" and "a follower";
-// Enumerator.AllSubscriptionFiltered.cs, MainLoop and GoLive.
+// Enumerator.AllSubscriptionFiltered.cs, MainLoop and GoLive. A server before 24 reads at the
+// position first, and confirms only then (Enumerators.AllSubscriptionFiltered.cs of 23.10.8, Subscribe).
 func (n *Node) subscribe(o *streams.ReadReq_Options, call streams.Streams_ReadServer) error {
 	f, ctx := n.fake, call.Context()
 	f.mu.Lock()
@@ -155,6 +160,7 @@ func (n *Node) subscribe(o *streams.ReadReq_Options, call streams.Streams_ReadSe
 		after = newest
 	}
 	_, exact := f.log.search(after)
+	readsFirst := f.before("24") && o.GetAll().GetEnd() == nil
 	f.counts.Subscriptions++
 	f.mu.Unlock()
 	defer func() {
@@ -162,6 +168,14 @@ func (n *Node) subscribe(o *streams.ReadReq_Options, call streams.Streams_ReadSe
 		defer f.mu.Unlock()
 		f.counts.Subscriptions--
 	}()
+	if readsFirst {
+		if after < newest && !exact {
+			return status.Error(codes.Unknown, "Exception was thrown by handler.")
+		}
+		if err := n.requireLeader(ctx); err != nil {
+			return err
+		}
+	}
 	if err := send(call, &streams.ReadResp{Content: &streams.ReadResp_Confirmation{Confirmation: &streams.ReadResp_SubscriptionConfirmation{SubscriptionId: "1"}}}); err != nil {
 		return err
 	}
@@ -189,9 +203,10 @@ func (n *Node) deliver(o *streams.ReadReq_Options, after uint64, call streams.St
 		if next > from {
 			after = f.log.records[next-1].GetCommitPosition()
 		}
+		silent := f.before("23.10")
 		f.mu.Unlock()
 		more := len(responses) == deliverAtOnce
-		if !more && !live {
+		if !more && !live && !silent {
 			live = true
 			responses = append(responses,
 				&streams.ReadResp{Content: &streams.ReadResp_Checkpoint_{Checkpoint: &streams.ReadResp_Checkpoint{CommitPosition: after, PreparePosition: after}}},
