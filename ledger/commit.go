@@ -31,7 +31,7 @@ func (lp *loop) committer() {
 // A crash before the append returns leaves nothing or whole commands; a crash after
 // it leaves stored answers that callers get by their keys.
 func (lp *loop) write(r *round) {
-	ctx, cancel := context.WithTimeout(context.Background(), appendTimeout)
+	ctx, cancel := context.WithTimeout(lp.l.work, appendTimeout)
 	defer cancel()
 	token := lp.l.o.Keys.Begin()
 	observer := lp.l.o.Observer
@@ -101,7 +101,7 @@ func (lp *loop) store(r *round) []*task {
 
 // adopt shows the policies that are stored to all loops.
 func (lp *loop) adopt() {
-	ctx, cancel := context.WithTimeout(context.Background(), appendTimeout)
+	ctx, cancel := context.WithTimeout(lp.l.work, appendTimeout)
 	defer cancel()
 	if st, err := lp.state(ctx, domain.PlatformStream); err == nil {
 		lp.l.adopt(st.m)

@@ -13,7 +13,7 @@ import (
 // decide takes each task against the state in memory, as if all before it were
 // already stored. Where a task is answered at once or parked, batch is nil afterwards.
 func (lp *loop) decide(r *round, batch []*task) {
-	ctx, cancel := context.WithTimeout(context.Background(), appendTimeout)
+	ctx, cancel := context.WithTimeout(lp.l.work, appendTimeout)
 	defer cancel()
 	r.ready = errors.Join(lp.l.o.Keys.Ready(), lp.l.o.Snapshots.Ready())
 	lp.confirmAll(ctx, batch)

@@ -137,6 +137,9 @@ const (
 	maxTries = 8
 	// appendTimeout bounds one append. A disk that takes longer is broken.
 	appendTimeout = 60 * time.Second
+	// closeGrace is how long Close lets accepted commands wait for a remote store. While that is
+	// unavailable, each of their requests would use up its own timeout, one after another.
+	closeGrace = 10 * time.Second
 	// queueWait is how long a caller waits for a place in a full queue.
 	queueWait = 2 * time.Second
 )
@@ -166,6 +169,8 @@ type Ledger struct {
 	stampers sync.Pool // of *stamper
 	tasks    sync.Pool // of *task
 
+	work    context.Context // of the loops' calls to the store
+	abandon context.CancelFunc
 	closed  sync.Once
 	drained sync.WaitGroup
 }
@@ -243,6 +248,7 @@ func Open(ctx context.Context, o Options) (_ *Ledger, err error) {
 		l.drained.Go(func() { l.keyReader(reading) })
 	}
 	l.loader = newLoader()
+	l.work, l.abandon = context.WithCancel(context.Background())
 	for range o.Loops {
 		lp := newLoop(l)
 		l.loops = append(l.loops, lp)
@@ -258,6 +264,7 @@ func Open(ctx context.Context, o Options) (_ *Ledger, err error) {
 // Close answers what was accepted, takes snapshots of what has changed, and stops
 // the loops. It closes neither the store nor the key index nor the snapshots: who
 // opened them closes them, after the ledger. Commands that wait for a load get ErrClosed.
+// Those that a remote store has not responded to within ten seconds fail as in any outage.
 func (l *Ledger) Close() error {
 	l.closed.Do(func() {
 		l.loader.stop()
@@ -268,7 +275,11 @@ func (l *Ledger) Close() error {
 			lp.queue.close()
 		}
 	})
+	if l.several != nil {
+		defer time.AfterFunc(closeGrace, l.abandon).Stop()
+	}
 	l.drained.Wait()
+	l.abandon()
 	return l.closeDefaults()
 }
 

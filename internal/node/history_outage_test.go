@@ -119,3 +119,20 @@ func TestStopWhileTheLogIsBehind(t *testing.T) {
 	poll.Until(t, "the node to stop paying", func() bool { return s.HistoryErr() != nil })
 	check(t, s.Node.Close())
 }
+
+// Each waiting command would hold the ledger for a timeout of its own.
+func TestStopWhileTheStoreIsAway(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: waits for the ledger to give up")
+	}
+	t.Parallel()
+	s, fake, _ := onKurrent(t, datadir.Home(t.TempDir()))
+	s.shops("m")
+	fake.Stop()
+	for i := range 6 {
+		credit := domain.CreditWallet{Money: ledgertest.CNY(100), Reference: fmt.Sprint("waits-", i)}
+		r := ledger.Request{Merchant: "m", Key: credit.Reference, Actor: domain.Actor{Role: domain.RolePlatform}, Command: credit}
+		s.Node.Ledger.DoLater(t.Context(), r, func(ledger.Receipt, error) {})
+	}
+	check(t, s.Node.Close())
+}
