@@ -134,7 +134,7 @@ func (a *app) begin(cmd *cobra.Command) error {
 		return problem.Usage("invalid --timeout %v: must not be negative", a.Timeout)
 	}
 	if err := settings.CheckViewsAddress(a.Views); err != nil {
-		return err
+		return problem.Usage("--views: %v", err)
 	}
 	a.running, a.Reads = true, reads(cmd)
 	return a.chooseContext(cmd)

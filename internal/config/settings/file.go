@@ -143,7 +143,7 @@ func (r *settingsReader) top(root *yaml.Node, named, exposed bool) {
 			continue
 		}
 		if err := s.verify(t.Value); err != nil {
-			r.Mistakes.Add(t.Place, "%s: %s", s.Name, strings.TrimPrefix(err.Error(), s.Flag+": "))
+			r.Mistakes.Add(t.Place, "%s: %v", s.Name, err)
 			continue
 		}
 		if (s.Name == "views" || s.Name == "store.url") && exposed && hasPassword(t.Value) {

@@ -2,6 +2,7 @@ package settings
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"net/url"
 	"slices"
@@ -9,7 +10,6 @@ import (
 
 	"github.com/amends-ledger/amends/internal/feed/bus"
 	"github.com/amends-ledger/amends/internal/network/natsurl"
-	"github.com/amends-ledger/amends/internal/problem"
 )
 
 // storeSchemes are how an address of --store may begin.
@@ -22,12 +22,9 @@ func CheckStore(address string) error {
 		return nil
 	}
 	if !slices.ContainsFunc(storeSchemes, func(scheme string) bool { return strings.HasPrefix(address, scheme) }) {
-		return problem.Usage("--store: must be nats://HOST:PORT, kurrentdb://USER:PASSWORD@HOST:2113, or folder for the data directory")
+		return errors.New("must be nats://HOST:PORT, kurrentdb://USER:PASSWORD@HOST:2113, or folder for the data directory")
 	}
-	if err := checkEscaped(address); err != nil {
-		return problem.Usage("--store: %v", err)
-	}
-	return nil
+	return checkEscaped(address)
 }
 
 // StoreShown is an address as it may be shown: without its password.
@@ -50,12 +47,9 @@ var viewsSchemes = []string{"postgres://", "postgresql://"}
 func CheckViewsAddress(address string) error {
 	known := func(scheme string) bool { return strings.HasPrefix(address, scheme) }
 	if address != "" && !slices.ContainsFunc(viewsSchemes, known) {
-		return problem.Usage("--views: must be postgres://USER@HOST/DATABASE, or empty for a file in the data directory")
+		return errors.New("must be postgres://USER@HOST/DATABASE, or empty for a file in the data directory")
 	}
-	if err := checkEscaped(address); err != nil {
-		return problem.Usage("--views: %v", err)
-	}
-	return nil
+	return checkEscaped(address)
 }
 
 // ViewsShown is an address as it may be shown: without its password.

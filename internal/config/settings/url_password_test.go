@@ -56,3 +56,15 @@ func TestNoSettingShowsPartOfAPassword(t *testing.T) {
 		}
 	}
 }
+
+func TestWrongAddressNamesItsFlagOnce(t *testing.T) {
+	t.Parallel()
+	for flag, scheme := range map[string]string{"store": "kurrentdb", "views": "postgres"} {
+		for _, address := range []string{scheme + "://u:a/b@host", "ftp://host"} {
+			_, err := New(File{}, func(string) string { return "" }, func(name string) (string, bool) { return address, name == flag })
+			if err == nil || strings.Count(err.Error(), "--"+flag) != 1 {
+				t.Errorf("--%s %s: %v", flag, address, err)
+			}
+		}
+	}
+}
