@@ -2,6 +2,7 @@ package projections
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -185,6 +186,9 @@ func (tx *Tx) publish(v *View, number int64, d dialect, again bool) error {
 	return err
 }
 
+// errOvertaken is no fault: the next session continues from the stored marks.
+var errOvertaken = errors.New("another process has advanced it, or a rebuild has replaced it")
+
 // advance moves a generation from one mark to another. It fails if the row is
 // not where this runner left it: then another runner writes to these views, and
 // applying events twice must not happen.
@@ -202,7 +206,7 @@ func (tx *Tx) advance(g *generation, to mark, stopped string) error {
 		" WHERE view_name = ? AND generation = ? AND position = ? AND is_current = ?",
 		int64(to.position), to.stream, to.revision, id, &to.recordedAt, stopped, g.view, g.number, int64(g.position), current)
 	if err == nil && n != 1 {
-		return fmt.Errorf("advance view %s from position %d: another process has advanced it, or a rebuild has replaced it", g.view, g.position)
+		return fmt.Errorf("advance view %s from position %d: %w", g.view, g.position, errOvertaken)
 	}
 	return err
 }

@@ -135,7 +135,11 @@ func (r *Runner) Run(ctx context.Context) error {
 			attempt = 0
 		}
 		delay := backoff.Delay(attempt, firstRetry, lastRetry)
-		r.o.Log.Warn("views: update failed", "error", err, "retry_in", delay)
+		if errors.Is(err, errOvertaken) {
+			r.o.Log.Info("views: continuing from the stored position", "reason", err, "retry_in", delay)
+		} else {
+			r.o.Log.Warn("views: update failed", "error", err, "retry_in", delay)
+		}
 		if clock.Sleep(ctx, delay) != nil {
 			return nil
 		}

@@ -57,6 +57,11 @@ type step struct {
 // before it is applied, it and what follows is not.
 func (t *track) fold(tx *Tx, d dialect, batch []Event, end mark) (step, error) {
 	tx = tx.of(t.generation.number)
+	if tx.careful { // a row was there already, perhaps because another process has applied the batch
+		if err := tx.advance(t.generation, t.generation.mark, ""); err != nil {
+			return step{}, err
+		}
+	}
 	events := t.events[:0]
 	defer func() { // bodies are not kept, their place is
 		clear(events)
