@@ -12,6 +12,9 @@ func (c *Client) Connections(ctx context.Context, opts ...Option) (types.Connect
 	return ask[types.Connections](ctx, c, newCall("list connections", http.MethodGet, "/v1/connections", opts))
 }
 
+// SkipLeftovers makes Connections omit the Leftovers, for which a sandbox reads its whole log.
+func SkipLeftovers() Option { return func(c *call) { c.set("skip_leftovers", "true") } }
+
 // SaveConnection tests a connection, and saves it if the test passes.
 func (c *Client) SaveConnection(ctx context.Context, save types.ConnectionSave, opts ...Option) (types.ConnectionResult, error) {
 	return ask[types.ConnectionResult](ctx, c, newCall("save connection", http.MethodPost, "/v1/connections:save", opts).json(save).atMostOnce())

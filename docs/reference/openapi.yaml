@@ -18757,6 +18757,13 @@ paths:
     get:
       operationId: list-connections
       parameters:
+        - description: Omit leftovers, for which a sandbox reads its whole log
+          explode: false
+          in: query
+          name: skip_leftovers
+          schema:
+            description: Omit leftovers, for which a sandbox reads its whole log
+            type: boolean
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match

@@ -19,6 +19,10 @@ func (recordedConnections) List(context.Context) (types.Connections, error) {
 	return types.Connections{}, nil
 }
 
+func (recordedConnections) Leftovers(context.Context) (types.SandboxLeftovers, error) {
+	return types.SandboxLeftovers{}, nil
+}
+
 func (recordedConnections) Save(_ context.Context, c types.ConnectionSave, _ explain.Lang, record func(string) error) (types.ConnectionResult, error) {
 	return types.ConnectionResult{Changed: true}, record(c.Kind)
 }

@@ -51,7 +51,9 @@ type DemoRail interface {
 // Connections changes the providers that a running server uses. A method calls record before its
 // change takes effect, and changes nothing if that fails.
 type Connections interface {
+	// List leaves out the Leftovers, for which the whole log is read.
 	List(ctx context.Context) (types.Connections, error)
+	Leftovers(ctx context.Context) (types.SandboxLeftovers, error)
 	// Save tests a connection, and saves it if the test passes.
 	Save(ctx context.Context, c types.ConnectionSave, lang explain.Lang, record func(id string) error) (types.ConnectionResult, error)
 	Remove(ctx context.Context, kind, name string, record func(id string) error) (types.ConnectionResult, error)

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/railtext"
 )
@@ -42,7 +43,7 @@ type connectionsView struct {
 }
 
 func showConnections(v *visit) (any, error) {
-	all, err := v.api.Connections(v.Context())
+	all, err := v.api.Connections(v.Context(), client.SkipLeftovers())
 	if err != nil {
 		return nil, err
 	}
@@ -166,7 +167,7 @@ func (v *visit) editedConnection(kind string) string {
 }
 
 func (v *visit) connectForm() (*connectView, error) {
-	all, err := v.api.Connections(v.Context())
+	all, err := v.api.Connections(v.Context(), client.SkipLeftovers())
 	if err != nil {
 		return nil, err
 	}

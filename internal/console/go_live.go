@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -34,7 +35,7 @@ type goLiveView struct {
 }
 
 func showGoLive(v *visit) (any, error) {
-	all, err := v.api.Connections(v.Context())
+	all, err := v.api.Connections(v.Context(), client.SkipLeftovers())
 	if err != nil {
 		return nil, err
 	}

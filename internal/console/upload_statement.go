@@ -86,10 +86,7 @@ func showStatementUpload(v *visit) (_ any, err error) {
 	view.Choice = view.Choice && !v.oneShop()
 	view.Account, view.AsIs = v.PostFormValue(optionPrefix+"account"), v.PostFormValue(optionPrefix+"as_is") != ""
 	b := view.statement(v, books.Rails)
-	if view.Sandbox {
-		statement, err := v.merchant.SandboxStatement(v.Context())
-		view.NoPayments = err == nil && len(statement.Lines) == 0 // the download reports a failure
-	}
+	view.NoPayments = view.Sandbox && v.sandboxPaidNothing()
 	if !v.hasUpload() {
 		return view, nil
 	}
@@ -208,6 +205,14 @@ func (v *visit) countOpen() *int {
 		return nil
 	}
 	return new(len(closing.Bank.Differences))
+}
+
+// sandboxPaidNothing asks the list of payouts, because the statement reads all of the merchant's events.
+// In doubt it is false: the download reports an empty statement too.
+func (v *visit) sandboxPaidNothing() bool {
+	mayBePaid := []string{string(domain.Submitted), string(domain.Unknown), string(domain.Paid), string(domain.Returned)}
+	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{Rail: types.SandboxRail, Statuses: mayBePaid}, client.Page{Limit: 1})
+	return err == nil && len(page.Payouts) == 0
 }
 
 // sendSandboxStatement sends a file that this page accepts.

@@ -22,7 +22,7 @@ func TestGoLiveSurvivesCrashes(t *testing.T) {
 	s := open(t, tried, node.Options{Serves: true})
 	wantObstacle := func(s *served, h datadir.Home, want string) {
 		t.Helper()
-		if got, err := s.Live.Obstacle(ctx, h, false); got != want || err != nil {
+		if got, err := s.Live.Obstacle(ctx, h, false, live.Shortcuts{}); got != want || err != nil {
 			t.Errorf("obstacle %q, %v; want %q", got, err, want)
 		}
 	}

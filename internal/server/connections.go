@@ -78,12 +78,13 @@ func (s *connector) List(ctx context.Context) (types.Connections, error) {
 			out.Connections = append(out.Connections, one)
 		}
 	}
-	if out.Live, err = s.goingLive(ctx); err != nil {
-		return out, err
-	}
-	left, err := live.ReadLeftovers(ctx, s.Store)
-	out.Leftovers = types.SandboxLeftovers(left)
+	out.Live, err = s.goingLive(ctx, live.Shortcuts{Index: s.Index, Views: s.DB})
 	return out, err
+}
+
+func (s *connector) Leftovers(ctx context.Context) (types.SandboxLeftovers, error) {
+	left, err := live.ReadLeftovers(ctx, s.Store)
+	return types.SandboxLeftovers(left), err
 }
 
 // refusal is the result of a change that was not made.

@@ -8,11 +8,11 @@ import (
 	"github.com/amends-ledger/amends/internal/node/live"
 )
 
-func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err error) {
+func (s *connector) goingLive(ctx context.Context, short live.Shortcuts) (status types.GoingLive, err error) {
 	if failure := s.host.liveFailure.Load(); failure != nil {
 		status.Failure = *failure
 	}
-	status.Obstacle, err = s.Live.Obstacle(ctx, s.Home, s.Shared() != nil)
+	status.Obstacle, err = s.Live.Obstacle(ctx, s.Home, s.Shared() != nil, short)
 	if status.Obstacle == "" && len(s.IncompleteRails(s.Home)) > 0 {
 		status.Obstacle = types.LiveRailIncomplete
 	}
@@ -23,7 +23,7 @@ func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err 
 func (s *connector) GoLive(ctx context.Context, record func(string) error) (out types.ConnectionResult, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	status, err := s.goingLive(ctx)
+	status, err := s.goingLive(ctx, live.Shortcuts{}) // the switch cannot be undone, so it relies on the log alone
 	switch {
 	case err != nil || s.leavesSandbox || status.Obstacle == types.LiveAlready:
 		return out, err

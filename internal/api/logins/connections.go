@@ -17,10 +17,15 @@ import (
 // connections is api.Connections.
 type connections interface {
 	List(ctx context.Context) (types.Connections, error)
+	Leftovers(ctx context.Context) (types.SandboxLeftovers, error)
 	Save(ctx context.Context, c types.ConnectionSave, lang explain.Lang, record func(id string) error) (types.ConnectionResult, error)
 	Remove(ctx context.Context, kind, name string, record func(id string) error) (types.ConnectionResult, error)
 	RecoveryKey(ctx context.Context, record func(id string) error) (types.RecoveryKey, error)
 	GoLive(ctx context.Context, record func(id string) error) (types.ConnectionResult, error)
+}
+
+type connectionsQuery struct {
+	SkipLeftovers bool `query:"skip_leftovers" doc:"Omit leftovers, for which a sandbox reads its whole log"`
 }
 
 // ConnectionRoutes adds the routes that change the providers' credentials. all may be nil.
@@ -44,11 +49,14 @@ func (s *Handlers) ConnectionRoutes(all connections) {
 	}
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-connections", Method: http.MethodGet, Path: "/v1/connections", Summary: "List connections and their kinds", Tags: []string{"operations"},
-	}, func(ctx context.Context, _ *route.Call, _ *struct{}) (*route.Body[types.Connections], error) {
+	}, func(ctx context.Context, _ *route.Call, in *connectionsQuery) (*route.Body[types.Connections], error) {
 		if all == nil {
 			return route.OK(types.Connections{Connections: []types.Connection{}, Kinds: []types.ConnectionKind{}}), nil
 		}
 		list, err := all.List(ctx)
+		if err == nil && !in.SkipLeftovers {
+			list.Leftovers, err = all.Leftovers(ctx)
+		}
 		return route.OK(list), err
 	})
 	route.Add(s.router, op("save-connection", "/v1/connections:save", "Test and save a connection", "Nothing is saved unless the test passes. A rail that only lacks a setting is saved, with a finding that names it."),

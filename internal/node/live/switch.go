@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -20,13 +19,12 @@ import (
 	"github.com/amends-ledger/amends/internal/cluster/level"
 	"github.com/amends-ledger/amends/internal/config/connection"
 	"github.com/amends-ledger/amends/internal/config/datadir"
-	"github.com/amends-ledger/amends/internal/derive/madeup"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/storage/vfs"
 )
 
 // Obstacle is why the ledger cannot go live now, as in types.GoingLive; "" if it can.
-func (l *State) Obstacle(ctx context.Context, h datadir.Home, shared bool) (string, error) {
+func (l *State) Obstacle(ctx context.Context, h datadir.Home, shared bool, short Shortcuts) (string, error) {
 	if err := l.Refresh(ctx); err != nil {
 		return "", err
 	}
@@ -42,7 +40,7 @@ func (l *State) Obstacle(ctx context.Context, h datadir.Home, shared bool) (stri
 	case datadir.PathExists(h.Path("logins")):
 		return types.LiveDemo, nil
 	}
-	if imported, err := hasImport(ctx, l.store); err != nil {
+	if imported, err := hasImport(ctx, l.store, short); err != nil {
 		return "", err
 	} else if imported {
 		return types.LiveBackfilled, nil
@@ -58,21 +56,6 @@ func (l *State) Obstacle(ctx context.Context, h datadir.Home, shared bool) (stri
 		return types.LiveNoSMS, nil
 	}
 	return "", nil
-}
-
-// hasImport reports whether a new log would drop past payouts, or keep the set-up that their import made up.
-// It reads the log, because a view may be behind.
-func hasImport(ctx context.Context, store eventstore.Store) (bool, error) {
-	err := datadir.EachEvent(ctx, store, Everybody, func(_ string, e domain.Event, meta domain.Meta) error {
-		if strings.HasPrefix(meta.Key, madeup.KeyPrefix) || domain.ImportedAfter(e, false) {
-			return Backfilled{}
-		}
-		return nil
-	}, domain.MerchantRegistered{}, domain.PayoutRequested{})
-	if errors.Is(err, Backfilled{}) {
-		return true, nil
-	}
-	return false, err
 }
 
 // Switch replaces the sandbox with a live ledger that has its set-up. No node may have it open.

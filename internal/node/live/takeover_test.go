@@ -97,7 +97,7 @@ func TestNewLogDropsNoImportedPayout(t *testing.T) {
 	for entry, want := range map[string]bool{"api": false, domain.EntryBackfill: true} {
 		log := newWrittenLog("shop")
 		log.add("shop", requested("a", entry))
-		if got := must(hasImport(t.Context(), log)); got != want {
+		if got := must(hasImport(t.Context(), log, Shortcuts{})); got != want {
 			t.Errorf("entry %s: %t", entry, got)
 		}
 	}
