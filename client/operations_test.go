@@ -291,7 +291,10 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 		{OrderNo: "o9", OrderFacts: types.OrderFacts{Total: cny("11.00"), Customer: "li"}}, {OrderNo: "o10", OrderFacts: types.OrderFacts{Total: cny("12.00"), Customer: "wu"}},
 	})
 	must(t, err)
-	equal(t, stored, types.OrdersStored{Added: 1, Replaced: 1})
+	equal(t, stored, types.OrdersStored{Added: 1, Replaced: 1, Raised: 1, FirstRaised: "o9"})
+	tried, err := market.CheckOrders(ctx, []types.OrderPut{{OrderNo: "o9", OrderFacts: types.OrderFacts{Total: cny("9.00")}}})
+	must(t, err)
+	equal(t, (*tried.Preview)[0].State, "completed")
 	warned, err := market.CheckRefund(ctx, "o1", types.Refund{Money: cny("299.00"), Reference: "r-2"})
 	must(t, err)
 	equal(t, warned.Events[len(warned.Events)-1].Type, "DuplicateSuspected")

@@ -21,6 +21,13 @@ func (m Merchant) PutOrders(ctx context.Context, orders []types.OrderPut, opts .
 	return ask[types.OrdersStored](ctx, m.c, m.call("put orders", http.MethodPost, opts, fixed("/orders")).json(types.OrdersPut{Orders: orders}))
 }
 
+// CheckOrders answers like PutOrders, with a preview of the first orders, and stores nothing.
+func (m Merchant) CheckOrders(ctx context.Context, orders []types.OrderPut, opts ...Option) (types.OrdersStored, error) {
+	c := m.call("check orders", http.MethodPost, opts, fixed("/orders")).json(types.OrdersPut{Orders: orders})
+	c.set("dry_run", "true")
+	return ask[types.OrdersStored](ctx, m.c, c)
+}
+
 // CompareOrders finds the orders that are not stored with these digests: see types.OrderPut.
 func (m Merchant) CompareOrders(ctx context.Context, digests types.OrderDigests, opts ...Option) (types.ChangedOrders, error) {
 	return ask[types.ChangedOrders](ctx, m.c, m.call("compare orders", http.MethodPost, opts, fixed("/orders:compare")).json(digests))

@@ -7174,6 +7174,9 @@ components:
         closed_items:
           $ref: "#/components/schemas/Money"
           description: Part of refunded that is for closed items. Other refunds, which are recorded or stated for sub-orders, come on top of it
+        closed_requests:
+          $ref: "#/components/schemas/Money"
+          description: Sum of the refund requests that ended without a payment. If such a request was stored as refunded while it was open, the update removes it, even without a date
         correction:
           description: Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value. It cannot leave a refund above the total
           type: boolean
@@ -7221,6 +7224,75 @@ components:
             type: string
           maxItems: 9
           type: array
+      type: object
+    OrderPreview:
+      additionalProperties: false
+      properties:
+        articles:
+          description: Names of the articles, without quantities, in place of item. Each is cut to 200 characters
+          items:
+            type: string
+          maxItems: 100
+          type: array
+        changed_at:
+          description: Time of the last change in the source system
+          format: date-time
+          type: string
+        completed_at:
+          format: date-time
+          type: string
+        customer_account:
+          description: Customer account of the order
+          maxLength: 256
+          type: string
+        customer_namespace:
+          description: Name of the system in which customer_account belongs to one person only, such as taobao. Omit it for a nickname. payee_of works across stored orders that have the same customer in the same namespace. A payout request ignores it
+          maxLength: 32
+          type: string
+        item:
+          description: What was bought; a semicolon and a space separate articles. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
+          maxLength: 200
+          type: string
+        order_no:
+          type: string
+        other_numbers:
+          description: Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. Those of a payout request join them
+          items:
+            type: string
+          maxItems: 200
+          type: array
+        payee:
+          description: Account to pay, in the same format as in a payout request
+          maxLength: 240
+          type: string
+        placed_at:
+          format: date-time
+          type: string
+        refunded:
+          $ref: "#/components/schemas/Money"
+          description: Total refunded so far. If omitted, a stored refund stays; send 0.00 with a newer version or changed_at to correct it
+        state:
+          description: State of the order in the marketplace. If omitted, a stored state stays, and so do placed_at and completed_at
+          examples:
+            - completed
+          maxLength: 64
+          type: string
+        total:
+          $ref: "#/components/schemas/Money"
+          description: Amount that the customer paid
+        tracking_numbers:
+          description: Numbers of the order's parcels. Each finds the order. If omitted, the stored ones stay. A payout request ignores them
+          items:
+            type: string
+          maxItems: 200
+          type: array
+        version:
+          description: Version of these details in the source system
+          maxLength: 64
+          type: string
+      required:
+        - order_no
+        - total
       type: object
     OrderPut:
       additionalProperties: false
@@ -7480,6 +7552,9 @@ components:
         first_protected:
           description: Number of the first such order
           type: string
+        first_raised:
+          description: Number of the first such order
+          type: string
         first_refund_missing:
           description: Number of the first such order
           type: string
@@ -7502,8 +7577,18 @@ components:
           description: Number of orders stored with refunds above their total
           format: int64
           type: integer
+        preview:
+          description: In a dry run, the first orders as they would be stored. An account that the request does not give is masked
+          items:
+            $ref: "#/components/schemas/OrderPreview"
+          maxItems: 5
+          type: array
         protected:
           description: Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff
+          format: int64
+          type: integer
+        raised:
+          description: Number of paid orders whose total has risen
           format: int64
           type: integer
         refund_missing:
@@ -23085,6 +23170,13 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: Return the result and a preview without storing anything
+          explode: false
+          in: query
+          name: dry_run
+          schema:
+            description: Return the result and a preview without storing anything
+            type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor

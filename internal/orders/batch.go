@@ -83,10 +83,13 @@ func (b *batch) locate(known []entry, p *Patch) (out outcome, shown *record) {
 
 // apply counts a patch and returns its outcome.
 func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
-	mayAdd := !p.keeps("total")
+	mayAdd, fromFile := !p.keeps("total"), len(p.Keep) > 0 && !p.Correction
 	p = p.keepingUnreadable()
 	m, no := &b.done, p.Facts.ID
 	out, shown := b.locate(known, p)
+	if b.DryRun {
+		defer func() { b.preview(cmp.Or(out.next.facts, shown)) }()
+	}
 	stored := shown.unreported().unblocked()
 	p = p.keepingReported(shown).keepingOmitted(stored)
 	if b.InRequest {
@@ -101,6 +104,10 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	}
 	if out.at >= 0 && known[out.at].merchant == "" && out.next.merchant != "" && shown.report() != nil {
 		out.at = -1 // the merchant gets a copy, so that the others keep the report
+	}
+	stored = b.withoutClosedRequests(p, stored)
+	if fromFile {
+		p = b.keepingRefundedTotal(p, stored)
 	}
 	rival := stored
 	if b.Staff == "" {
@@ -142,6 +149,9 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	kept = kept || outdated
 	if next.Refunded.Minor > next.Total.Minor {
 		m.OverRefunded = append(m.OverRefunded, no)
+	}
+	if b.raisesTotal(stored, next) {
+		m.Raised = append(m.Raised, no)
 	}
 	detailsChanged := b.carryOver(p, cmp.Or(stored, shown), next)
 	changed := stored == nil || detailsChanged || !next.sameFacts(stored) || !maps.Equal(next.Refunds, stored.Refunds)
@@ -188,6 +198,22 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 		err = b.note(stored, next)
 	}
 	return out, err
+}
+
+// raisesTotal leaves out an unpaid order, whose total exports give as 0. stored may be nil.
+func (b *batch) raisesTotal(stored, next *record) bool {
+	wasPaid := stored != nil && b.read(stored.State) != domain.OrderBeforePayment
+	return wasPaid && next.Total.Currency == stored.Total.Currency && next.Total.Minor > stored.Total.Minor
+}
+
+// previewOrders is how many orders a dry run returns.
+const previewOrders = 5
+
+// preview adds an order, which may be nil, to the first ones.
+func (b *batch) preview(r *record) {
+	if r != nil && !r.onlyReported() && len(b.done.First) < previewOrders {
+		b.done.First = append(b.done.First, r.found(b.merchant, ""))
+	}
 }
 
 // onlyConfirms is the outcome of an upload that changes no facts. Its time would look like a change to a waiting

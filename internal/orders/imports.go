@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
@@ -26,16 +27,21 @@ func reached(state string) int {
 	return progress(state)
 }
 
+// failedPayment matches the words for an unpaid order that can also follow a payment, which then has bounced.
+var failedPayment = regexp.MustCompile(`(?i)fail|declined|失[败敗]`)
+
 // keepingProgress returns p, or a copy if p is an undated row from before known, which may be nil: it has an earlier
 // state or a lower refund. Such a row can limit the order, because an order's items need not move together, but it
 // never leaves more to pay. If its earlier state comes with another customer or account, the order is blocked.
+// A failed payment stops the order, because nothing shows whether it came before the stored state or after it.
 func (b *batch) keepingProgress(p *Patch, known *record) (_ *Patch, outdated bool) {
 	undatedRow := p.keeps("changed_at") && !dated(&p.Facts) && !p.Correction
 	if known == nil || !undatedRow {
 		return p, false
 	}
 	state := b.read(p.Facts.State)
-	earlier := !p.keeps("state") && progress(state) > 0 && progress(state) < reached(b.read(known.State))
+	failed := state == domain.OrderBeforePayment && failedPayment.MatchString(p.Facts.State)
+	earlier := !p.keeps("state") && !failed && progress(state) > 0 && progress(state) < reached(b.read(known.State))
 	lowerRefund := !p.keeps("refunded") && len(p.Refunds) == 0 && p.Facts.Refunded.Minor < known.Refunded.Minor
 	if !earlier && !lowerRefund {
 		return p, false
@@ -58,6 +64,25 @@ func (b *batch) keepingProgress(p *Patch, known *record) (_ *Patch, outdated boo
 		own.Keep, own.Unreadable = append(own.Keep, "customer", "payee"), slices.Concat(p.Unreadable, disputed)
 	}
 	return &own, true
+}
+
+// keepingRefundedTotal returns p, or a copy if p gives a refunded order a total of 0: some exports reset what was paid
+// once all of it has gone back. The stored total then counts as refunded, so nothing more is left to pay.
+func (b *batch) keepingRefundedTotal(p *Patch, stored *record) *Patch {
+	if stored == nil || p.Facts.Total.Minor > 0 || p.keeps("total") || p.keeps("state") {
+		return p
+	}
+	addsBack := p.lacksRefunds() || p.TotalAfterRefunds && p.Facts.Refunded.Minor > 0
+	next := record{OrderFacts: p.Facts}
+	b.followShipment(&next, stored)
+	if addsBack || b.read(next.State) != domain.OrderRefunded || p.Facts.Total.Currency != stored.Total.Currency {
+		return p
+	}
+	own := *p
+	own.Keep = slices.DeleteFunc(slices.Clone(p.Keep), func(fact string) bool { return fact == "refunded" })
+	own.Facts.Total, own.Facts.Refunded, own.TotalAfterRefunds = stored.Total, stored.Total, false
+	own.Facts.Refunded.Minor = max(stored.Total.Minor, p.Facts.Refunded.Minor)
+	return &own
 }
 
 // otherParties names the customer and the account of known that p would replace.

@@ -74,6 +74,10 @@ func testSequencesOfFiles(t *testing.T, f *File) {
 		"then the current file":             {[]Patch{to(done, "x", "new"), to(row("paid", 100, 0), "x", "old"), to(done, "x", "new")}, "completed 100 0"},
 		"back with a first account":         {[]Patch{to(done, "x", ""), to(row("paid", 100, 0), "x", "a")}, "completed 100 0"},
 
+		"a failed payment":            {[]Patch{done, row("failed", 100, 0)}, "failed 100 0"},
+		"refunded, with a total of 0": {[]Patch{done, row("refunded", 0, none)}, "refunded 100 100"},
+		"the same from a program":     {[]Patch{row("completed", 100, 30), put(row("refunded", 0, none), "")}, "refunded 0 30"},
+
 		"a lower total":             {[]Patch{done, lower}, blocked + " 100 0"},
 		"a fitting total":           {[]Patch{net("completed", 5, 95), lower}, "completed 100 95"},
 		"a higher total":            {[]Patch{net("completed", 5, 95), net("completed", 100, none)}, "completed 100 95"},

@@ -22,6 +22,8 @@ type Origin struct {
 	OnlyRedirects bool
 	// InRequest marks the copy in a payout request. It is no update, and can only narrow its order: see reports.
 	InRequest bool
+	// DryRun rolls the update back instead of recording it, and fills Merged.First.
+	DryRun bool
 
 	shortReports map[string]*record // by number: see reportUnderShortNumber
 }

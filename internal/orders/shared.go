@@ -110,6 +110,9 @@ func (s *shared) update(ctx context.Context, merchant string, from Origin, patch
 			}
 		}
 		done = c.done
+		if from.DryRun {
+			return nil
+		}
 		change, due = c.toRecord()
 		if due = due && !reflect.DeepEqual(change, recorded); due {
 			return nil

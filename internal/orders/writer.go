@@ -109,6 +109,9 @@ func (w *writer) update(ctx context.Context, merchant string, from Origin, patch
 			return Merged{}, fmt.Errorf("put order %s: %w", patches[i].Facts.ID, err)
 		}
 	}
+	if from.DryRun {
+		return b.done, nil
+	}
 	if change, due := b.toRecord(); due {
 		if err := from.Record(change); err != nil {
 			return Merged{}, err

@@ -30,36 +30,37 @@ func resultOf(done *orders.Merged) *orderStored {
 	return &orderStored{"applied"}
 }
 
-func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyInput[types.OrdersPut]) (*route.Body[types.OrdersStored], error) {
-	done, err := s.Purchases.PutAll(ctx, c.OrderSupplier(), in.Body.Orders)
+// ordersInput is the request of put-orders.
+type ordersInput struct {
+	route.OfMerchant
+	DryRun bool `query:"dry_run" doc:"Return the result and a preview without storing anything"`
+	Body   types.OrdersPut
+}
+
+func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *ordersInput) (*route.Body[types.OrdersStored], error) {
+	caller := c.OrderSupplier()
+	caller.DryRun = in.DryRun
+	done, err := s.Purchases.PutAll(ctx, caller, in.Body.Orders)
 	if err != nil {
 		return nil, err
 	}
-	out := types.OrdersStored{Added: done.Added, Replaced: done.Replaced, Older: done.Older, Unknown: len(done.Unknown), OverRefunded: len(done.OverRefunded)}
-	out.Erased, out.Returned = done.Erased, done.Returned
-	if out.Unknown > 0 {
-		out.FirstUnknown = done.Unknown[0]
-	}
-	if out.OverRefunded > 0 {
-		out.FirstOverRefunded = done.OverRefunded[0]
-	}
-	out.RefundMissing = len(done.RefundMissing)
-	if out.RefundMissing > 0 {
-		out.FirstRefundMissing = done.RefundMissing[0]
-	}
-	out.Hidden = len(done.Hidden)
-	if out.Hidden > 0 {
-		out.FirstHidden = done.Hidden[0]
-	}
-	out.Protected = len(done.Protected)
-	if out.Protected > 0 {
-		out.FirstProtected = done.Protected[0]
-	}
-	out.OtherCurrency = len(done.OtherCurrency)
-	if out.OtherCurrency > 0 {
-		out.FirstOtherCurrency = done.OtherCurrency[0]
-	}
+	out := types.OrdersStored{Added: done.Added, Replaced: done.Replaced, Older: done.Older, Erased: done.Erased, Returned: done.Returned}
+	out.Unknown, out.FirstUnknown = countAndFirst(done.Unknown)
+	out.OverRefunded, out.FirstOverRefunded = countAndFirst(done.OverRefunded)
+	out.RefundMissing, out.FirstRefundMissing = countAndFirst(done.RefundMissing)
+	out.Hidden, out.FirstHidden = countAndFirst(done.Hidden)
+	out.Protected, out.FirstProtected = countAndFirst(done.Protected)
+	out.OtherCurrency, out.FirstOtherCurrency = countAndFirst(done.OtherCurrency)
+	out.Raised, out.FirstRaised = countAndFirst(done.Raised)
+	out.Preview = domain.Several(done.Preview)
 	return route.OK(out), nil
+}
+
+func countAndFirst(numbers []string) (int, string) {
+	if len(numbers) == 0 {
+		return 0, ""
+	}
+	return len(numbers), numbers[0]
 }
 
 // orderUploadRoutes are the platform's permission for an owner to store orders.

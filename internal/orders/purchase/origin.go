@@ -15,7 +15,7 @@ import (
 // waits for the log nor fills it.
 func (s *Registry) origin(ctx context.Context, c Caller) (orders.Origin, error) {
 	policy, err := s.policy(ctx, c.Merchant)
-	from := orders.Origin{Upload: uuid.NewString(), Now: s.Clock.Now(), Policy: policy, InRequest: c.inRequest}
+	from := orders.Origin{Upload: uuid.NewString(), Now: s.Clock.Now(), Policy: policy, InRequest: c.inRequest, DryRun: c.DryRun}
 	if c.Actor.Role != domain.RolePlatform {
 		from.Staff = c.Actor.String()
 	}

@@ -94,7 +94,7 @@ func (s *Registry) orderPatches(ctx context.Context, c Caller, all []types.Order
 			return nil, nil, err
 		}
 	}
-	customers, err := s.Vault.At(c.Merchant).Issue(ctx, vault.Customer, s.Privacy.Country(ctx, c.Merchant, accounts...), accounts...)
+	customers, err := s.vaultOf(c).Issue(ctx, vault.Customer, s.Privacy.Country(ctx, c.Merchant, accounts...), accounts...)
 	for i := 0; err == nil && i < len(customers); i++ {
 		of[i].Facts.Customer, err = s.Privacy.StoredPseudonym(ctx, c.Merchant, &of[i].Facts, customers[i], erased)
 	}
@@ -111,10 +111,17 @@ func (s *Registry) orderPatches(ctx context.Context, c Caller, all []types.Order
 			patches[i].Digest = ""
 		}
 	}
-	if len(erased.Withheld)+len(erased.Returned) > 0 {
+	if len(erased.Withheld)+len(erased.Returned) > 0 && !c.DryRun {
 		s.Log.InfoContext(ctx, "api: orders name erased people", "merchant", c.Merchant, "erased", len(erased.Withheld), "returned", len(erased.Returned))
 	}
 	return patches, erased, err
+}
+
+func (s *Registry) vaultOf(c Caller) vault.Scope {
+	if c.DryRun {
+		return s.Vault.At(c.Merchant).DryRun()
+	}
+	return s.Vault.At(c.Merchant)
 }
 
 // readPatch reads an order, except for its customer and payee.
@@ -147,6 +154,12 @@ func readPatch(o *types.OrderPut, p *orders.Patch) error {
 			return invalid("order.merge.closed_items", "the closed items of order "+o.OrderNo+" must be a part of its refunded amount")
 		}
 		p.ClosedItems = m.Minor
+	}
+	if closed := o.Merge.ClosedRequests; closed != nil {
+		p.ClosedRequests, err = parseMoney("order.merge.closed_requests", *closed)
+		if err != nil {
+			return err
+		}
 	}
 	for _, refund := range o.Merge.Refunds {
 		m, err := parseMoney("order.merge.refunds.money", refund.Money)
@@ -206,7 +219,7 @@ func (s *Registry) issuePayees(ctx context.Context, c Caller, all []types.OrderP
 	if len(accounts) == 0 {
 		return nil
 	}
-	payees, err := s.Vault.At(c.Merchant).IssuePayees(ctx, accounts...)
+	payees, err := s.vaultOf(c).IssuePayees(ctx, accounts...)
 	for i := 0; err == nil && i < len(payees); i++ {
 		of[i].Facts.Payee, err = s.Privacy.StoredPseudonym(ctx, c.Merchant, &of[i].Facts, payees[i], erased)
 	}

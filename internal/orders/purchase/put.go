@@ -56,6 +56,7 @@ type Stored struct {
 	orders.Merged
 	Erased, Returned int      // orders that name an erased person: see privacy.ErasedOrders
 	OtherCurrency    []string // orders that cannot be paid, because they are not in the merchant's currency
+	Preview          []types.OrderPreview
 }
 
 // PutAll checks and stores orders, all of them or none.
@@ -73,7 +74,11 @@ func (s *Registry) PutAll(ctx context.Context, c Caller, all []types.OrderPut) (
 	if err != nil {
 		return done, err
 	}
-	s.warnOfRefunds(ctx, c, patches)
+	if c.DryRun {
+		done.Preview, err = s.preview(ctx, c.Merchant, done.First, all, patches)
+	} else {
+		s.warnOfRefunds(ctx, c, patches)
+	}
 	done.Erased, done.Returned = len(erased.Withheld), len(erased.Returned)
 	// A shop's export may mix currencies, and its other orders are payable.
 	for i := range patches {
@@ -83,7 +88,7 @@ func (s *Registry) PutAll(ctx context.Context, c Caller, all []types.OrderPut) (
 			done.OtherCurrency = append(done.OtherCurrency, p.Facts.ID)
 		}
 	}
-	return done, nil
+	return done, err
 }
 
 // currency is that of the call's merchant, or "" if it has none: orders may precede their merchant.

@@ -34,6 +34,7 @@ type Caller struct {
 	Via, Person, Credential string
 	RequestID               string
 	IsProgram               bool // it is neither a person in the console nor the operator
+	DryRun                  bool // PutAll stores nothing, and returns a preview
 
 	inRequest bool // see orders.Origin
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"strings"
+
+	"github.com/amends-ledger/amends/domain"
 )
 
 // Known lists the pseudonyms of the person whom a value names, typed in country as IssueIn
@@ -31,6 +33,23 @@ func (v *Vault) namesUnder(ctx context.Context, kind Kind, t typed) ([]string, e
 		all = append(all, names...)
 	}
 	return all, nil
+}
+
+// knownOrStandIns is rows.issue for a dry run.
+func (v *Vault) knownOrStandIns(ctx context.Context, kind Kind, values []typed) (all []domain.Subject, err error) {
+	all = make([]domain.Subject, len(values))
+	for i := 0; err == nil && i < len(values); i++ {
+		all[i], err = v.knownOrStandIn(ctx, kind, values[i])
+	}
+	return all, err
+}
+
+func (v *Vault) knownOrStandIn(ctx context.Context, kind Kind, t typed) (domain.Subject, error) {
+	names, err := v.namesUnder(ctx, kind, t)
+	if len(names) == 0 {
+		return domain.Subject{Pseudonym: prefixes[kind] + lookupWith(v.rows.macKey(), whom{kind, t.form})}, err
+	}
+	return domain.Subject{Pseudonym: names[0]}, nil
 }
 
 func (v *file) namesOf(ctx context.Context, p whom) ([]string, error) {

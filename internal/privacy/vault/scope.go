@@ -19,10 +19,17 @@ import (
 type Scope struct {
 	v        *Vault
 	merchant string
+	dry      bool
 }
 
 // At returns the scope of a merchant. "" is the scope of the orders that all merchants share.
-func (v *Vault) At(merchant string) Scope { return Scope{v, merchant} }
+func (v *Vault) At(merchant string) Scope { return Scope{v: v, merchant: merchant} }
+
+// DryRun returns a scope that stores no value. One that has no pseudonym gets a stand-in, which must not be stored.
+func (s Scope) DryRun() Scope {
+	s.dry = true
+	return s
+}
 
 // Erasure is a merchant's erasure of a value.
 type Erasure struct {
@@ -33,6 +40,7 @@ type Erasure struct {
 	next       typed    // the row that the value gets if it is restored
 	earlier    []string // all erased pseudonyms of the value
 	generation int      // that follows the erased ones
+	dry        bool     // a dry run has met it, so Restore stores nothing
 }
 
 // Issued is the subject of a value or, if the merchant has erased the value, that erasure.
@@ -132,7 +140,11 @@ func (s Scope) issue(ctx context.Context, kind Kind, values []typed) ([]Issued, 
 		}
 		values = kept
 	}
-	subjects, err := s.v.rows.issue(ctx, kind, values)
+	issue := s.v.rows.issue
+	if s.dry {
+		issue = s.v.knownOrStandIns
+	}
+	subjects, err := issue(ctx, kind, values)
 	if err != nil {
 		return nil, err
 	}
@@ -148,6 +160,9 @@ func (s Scope) issue(ctx context.Context, kind Kind, values []typed) ([]Issued, 
 // another merchant still has the old one, so what was erased stays erased. The old pseudonyms
 // are in Subject.Also.
 func (s Scope) Restore(ctx context.Context, e *Erasure) (domain.Subject, error) {
+	if e.dry {
+		return s.v.knownOrStandIn(ctx, e.kind, e.next)
+	}
 	subject, err := s.v.issueOne(ctx, e.kind, e.next)
 	if err != nil {
 		return subject, err

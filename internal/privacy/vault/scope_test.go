@@ -121,3 +121,22 @@ func TestErasuresInReleasedVaults(t *testing.T) {
 	}
 	wantErasedAtM1(t, other, bea)
 }
+
+func TestDryRunStoresNobody(t *testing.T) {
+	eachPlace(t, func(t *testing.T, p place) {
+		v := p.open(t)
+		m1, dry := v.At("m1"), v.At("m1").DryRun()
+		bea, before := issueAt(t, m1, "bea@example.com").Pseudonym, count(t, v)
+		known, standIn := issueAt(t, dry, " BEA@example.com").Pseudonym, issueAt(t, dry, "new@example.com").Pseudonym
+		if known != bea || standIn == "" || standIn == issueAt(t, dry, "other@example.com").Pseudonym {
+			t.Errorf("%s is %s, and somebody new is %q", bea, known, standIn)
+		}
+		if err := m1.Erase(t.Context(), erasedAt, bea); err != nil {
+			t.Fatal(err)
+		}
+		restored, err := m1.Restore(t.Context(), issueAt(t, dry, "bea@example.com").Erased)
+		if err != nil || restored.Pseudonym == bea || count(t, v) != before {
+			t.Errorf("restored as %+v, %v; %d values, %d before", restored, err, count(t, v), before)
+		}
+	})
+}

@@ -94,7 +94,7 @@ func (s Scope) erasure(kind Kind, value typed, of []tombstone) *Erasure {
 	})
 	of = slices.Compact(of)
 	last := of[len(of)-1]
-	e := &Erasure{Pseudonym: last.Pseudonym, At: time.UnixMicro(last.At).UTC(), kind: kind, next: value}
+	e := &Erasure{Pseudonym: last.Pseudonym, At: time.UnixMicro(last.At).UTC(), kind: kind, next: value, dry: s.dry}
 	for _, t := range of {
 		e.earlier, e.generation = append(e.earlier, t.Pseudonym), max(e.generation, t.Generation+1)
 	}
