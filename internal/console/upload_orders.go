@@ -5,12 +5,10 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/importer"
-	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
 // orderUploadPage imports a marketplace's export of orders. There the platform also decides
@@ -40,6 +38,7 @@ type orderUploadView struct {
 	Decides       bool // whether the owner may
 
 	Count   int
+	Older   int // orders that would be skipped
 	Heads   []string
 	Preview [][]string
 
@@ -95,58 +94,48 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	if in.TotalAfterRefunds() {
 		view.Notes = append(view.Notes, v.say("order_upload.after_refunds"))
 	}
-	if err := view.preview(v, in, orders); err != nil {
-		return view, err
+	if view.confirmed(v) {
+		view.rememberMapping(v)
+		return view.store(v, in, orders)
 	}
-	if !view.confirmed(v) {
-		view.Shop, view.OtherShop = v.merchantName(v.pinnedMerchant()), v.shopWithOrders(view.Preview)
-		missing, err := orders.MissingFacts()
-		view.Notes = append(view.Notes, missing...)
-		return view, err
-	}
-	view.rememberMapping(v)
-	return view.store(v, in, orders)
+	result, err := orders.Preview(v.Context(), v.merchant, func(int) {})
+	view.show(v, result.First)
+	view.Warnings, view.Older = result.Warnings(in), result.Older
+	view.Shop, view.OtherShop = v.merchantName(v.pinnedMerchant()), v.shopWithOrders(view.Preview)
+	return view, err
 }
 
-// preview shows the first orders as they would be stored, with a column for each field that has a value.
-func (o *orderUploadView) preview(v *visit, in *importer.Table, orders *importer.Orders) error {
-	rows, err := orders.Preview()
-	o.Preview = make([][]string, len(rows))
-	for _, f := range in.Form.Fields {
-		ofField := func(c importer.PreviewCell) bool { return c.Field == f.Name }
-		if f.Name == "currency" || !slices.ContainsFunc(slices.Concat(rows...), ofField) {
+// show lists orders, with a column for each field that has a value.
+func (o *orderUploadView) show(v *visit, orders []types.OrderPreview) {
+	o.Preview = make([][]string, len(orders))
+	for _, f := range importer.OrderForm.Fields {
+		if !slices.ContainsFunc(orders, func(order types.OrderPreview) bool { return v.previewText(&order, f.Name) != "" }) {
 			continue
 		}
 		o.Heads = append(o.Heads, v.say("upload.field."+f.Name))
-		for row, cells := range rows {
-			text := "–"
-			if i := slices.IndexFunc(cells, ofField); i >= 0 {
-				text = v.previewText(f, cells[i].Taken)
-			}
-			o.Preview[row] = append(o.Preview[row], text)
+		for i := range orders {
+			o.Preview[i] = append(o.Preview[i], cmp.Or(v.previewText(&orders[i], f.Name), "–"))
 		}
 	}
-	return err
 }
 
-func (v *visit) previewText(f columns.Field, parsed string) string {
-	if at, err := time.Parse(time.RFC3339, parsed); err == nil && f.Kind == columns.Time {
-		return v.at(&at).Text
+func (v *visit) previewText(o *types.OrderPreview, field string) string {
+	total, _ := showMoney(o.Total) // it accepts Money
+	texts := map[string]string{
+		"order_no": o.OrderNo, "total": total, "customer": o.Customer, "payee": o.Payee, "state": v.orderState(o.State), "item": o.Item,
+		"placed_at": cmp.Or(v.at(o.PlacedAt), &moment{}).Text, "completed_at": cmp.Or(v.at(o.CompletedAt), &moment{}).Text,
+		"other_numbers": strings.Join(domain.Each(o.OtherNumbers), " "), "tracking_numbers": strings.Join(domain.Each(o.TrackingNumbers), " "),
 	}
-	if amount, currency, ok := strings.Cut(parsed, " "); ok && f.Kind == columns.Amount {
-		parsed, _ = showMoney(types.Sum{Amount: amount, Currency: currency}) // it accepts a Sum
+	if o.Refunded != nil {
+		texts["refunded"], _ = showMoney(o.Refunded)
 	}
-	if f.Name == "state" {
-		return v.orderState(parsed)
-	}
-	return parsed
+	return texts[field]
 }
 
 // lacksAccounts reports whether the shop pays to accounts on orders that have none, and the person can change that.
 func (o *orderUploadView) lacksAccounts(v *visit) bool {
 	p, err := v.nextPolicy()
-	hasAccounts := slices.Contains(o.Heads, v.say("upload.field.payee"))
-	return err == nil && p.PayeeSource == domain.PayeeSourceOrder && !hasAccounts && v.open(&limitsPage)
+	return err == nil && p.PayeeSource == domain.PayeeSourceOrder && !o.Result.HasPayees && v.open(&limitsPage)
 }
 
 // store imports the orders. If that takes several batches, the page is sent while it runs, so that

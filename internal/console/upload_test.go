@@ -97,6 +97,10 @@ func TestUploadOrders(t *testing.T) {
 	if got := s.storedOrder("T1"); got != want {
 		t.Errorf("stored %s, want %s", got, want)
 	}
+	raised := b.upload(ordersPath, "own.csv", []byte("order_no,total\nT1,200.00\n"))
+	if got := wordsAt(t, raised, "preview"); !strings.Contains(got, "¥28.00") || !strings.Contains(got, english("orders.raised", "n", 1, "order", "T1")[1:]) {
+		t.Errorf("the preview lacks the stored refund, or the higher total: %s", got)
+	}
 	// Another column for the total is taken as it is, and needs a new preview.
 	changed := b.pressOn(b.upload(ordersPath, "export.csv", bytes.Replace(taobao, []byte("T1"), []byte("T2"), 1)), "import", "column_2", "total", "column_3", unused)
 	if got := s.storedOrder("T2"); got != "none" {
@@ -175,7 +179,7 @@ func TestUploadProgress(t *testing.T) {
 	s := newSiteWith(t, nil, func(o *Options) {
 		api := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if r.Method == http.MethodPost && strings.HasSuffix(r.URL.Path, "/orders") && batches.Add(1) == 2 {
+			if r.Method == http.MethodPost && strings.HasSuffix(r.URL.RequestURI(), "/orders") && batches.Add(1) == 2 {
 				http.Error(w, "refused", http.StatusConflict)
 				return
 			}
@@ -221,7 +225,7 @@ func TestPreviewJoinsTheRowsOfAnOrder(t *testing.T) {
 	b := s.as(apitest.Platform)
 	page := b.upload(ordersPath, "o.csv", []byte("order_no,total,refunded\nA,10.00,1.00\nB,7.00,0\nA,50.00,39.00\n"))
 	page = b.pressOn(page, "preview", "option_rows", "add", "option_totals", "after_refunds")
-	if got := wordsAt(t, page, "preview"); !strings.Contains(got, "A ¥100.00 ¥40.00 B ¥7.00 ¥0.00") || strings.Contains(got, "¥50.00") {
+	if got := wordsAt(t, page, "preview"); !strings.Contains(got, "B ¥7.00 – A ¥100.00 ¥40.00") || strings.Contains(got, "¥50.00") {
 		t.Errorf("the preview shows %q", got)
 	}
 	page.has(t, english("orders.no_date", "n", 2))

@@ -77,8 +77,7 @@ type Orders struct {
 
 	findings findings // of the latest pass
 
-	first []fileOrder // for the preview
-	day   string      // part of each digest; "" sends none
+	day string // part of each digest; "" sends none
 
 	payeeKinds func() []string   // see BatchTerms.PayeeKinds
 	payees     map[string]string // valid accounts, by their text in the file

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -48,10 +47,6 @@ func TestArticlesOfAnOrder(t *testing.T) {
 		r.Currency = "CNY"
 		if err := r.check(); err != nil {
 			t.Fatal(file, err)
-		}
-		rows, err := r.Preview()
-		if err != nil || !slices.ContainsFunc(rows[0], func(c PreviewCell) bool { return c.Taken == want || strings.HasSuffix(c.Taken, "…") }) {
-			t.Errorf("%s has the preview %+v: %v", file, rows, err)
 		}
 		err = r.requests(&OrderResult{}, func(o types.OrderPut) error {
 			if got := cmp.Or(o.Item, strings.Join(domain.Each(o.Articles), "|")); got != want {

@@ -18,7 +18,7 @@ const mostApart = 100_000
 func (r *Orders) check() error {
 	seen, err := r.validate(r.in.SurveyEach)
 	if errors.Is(err, sheet.ErrReadAgain) {
-		r.in.Mistakes, r.refunds, r.passes, r.listed, r.first = yamlnode.Mistakes{}, nil, 0, 0, nil
+		r.in.Mistakes, r.refunds, r.passes, r.listed = yamlnode.Mistakes{}, nil, 0, 0
 		seen, err = r.validate(r.in.EachUntil)
 	}
 	if err != nil {
@@ -44,7 +44,6 @@ func (r *Orders) validate(read pass) (*orderNumbers, error) {
 	seen := &orderNumbers{seed: maphash.MakeSeed(), repeated: map[uint64]bool{}}
 	err := r.each(read, func(o fileOrder) error {
 		seen.add(o.ID)
-		r.keepFirst(o)
 		r.findings.anyOrder = r.findings.anyOrder || len(o.unread) == 0
 		if r.needsMapping(seen) || len(seen.repeated) >= mostApart+maxMistakes {
 			return errStopped

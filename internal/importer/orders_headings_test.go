@@ -74,7 +74,19 @@ func TestWooCommerceDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer in.Close()
-	if orders, err := ReadOrders(t.Context(), nil, in, nil); err != nil || orders.first[0].PlacedAt.Format(time.DateTime) != "2026-03-02 09:30:00" {
+	if orders, err := ReadOrders(t.Context(), nil, in, nil); err != nil || fileOrders(t, orders)[0].PlacedAt.Format(time.DateTime) != "2026-03-02 09:30:00" {
 		t.Errorf("%+v, %v", orders, err)
 	}
+}
+
+func fileOrders(t *testing.T, r *Orders) (all []fileOrder) {
+	t.Helper()
+	err := r.each(r.in.EachUntil, func(o fileOrder) error {
+		all = append(all, o)
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
 }

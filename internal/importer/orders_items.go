@@ -55,9 +55,19 @@ func (o *fileOrder) countOnlyGivenBack() {
 	}
 }
 
+// restoreTotal gives a wholly refunded order what was paid for it, if the export has reset that.
+func (o *fileOrder) restoreTotal() {
+	if o.dead {
+		o.Total.Minor = max(o.Total.Minor, o.back.total)
+	}
+	if o.refund.paid {
+		o.Total.Minor = cmp.Or(o.Total.Minor, o.Refunded.Minor)
+	}
+}
+
 // continueRefund adds the refund of a row that leaves the total to an earlier one.
 func (r *Orders) continueRefund(o *fileOrder, row Row) {
-	m, assumed := row.refunded(o.Total, r.policies)
+	m, assumed := r.refunded(o, row)
 	switch {
 	case m.Minor == 0, assumed && o.Refunded.Minor > 0, o.assumed: // a status may be that of another row's amount
 		return

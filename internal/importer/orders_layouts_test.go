@@ -1,12 +1,12 @@
 package importer
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
@@ -100,13 +100,19 @@ func TestEveryLayoutReadsItsFacts(t *testing.T) {
 			}
 
 			for refunded, want := range map[string]bool{"50.00": false, facts.refunded: facts.refunded != ""} {
-				r, err := checkedOrders(t, file(facts.shipped, facts.tracking, refunded), Options{})
-				if err != nil {
-					t.Fatal(err)
+				s := sendOrders(t, file(facts.shipped, facts.tracking, refunded), Options{})
+				put, back := s.puts[0], int64(0)
+				all := put.Merge.Refunds
+				if put.Refunded != nil {
+					all = append(all, types.Refund{Money: *put.Refunded})
 				}
-				warnings, err := r.MissingFacts()
-				if err != nil || slices.Contains(warnings, "orders.over_refunded 1 A") != want {
-					t.Errorf("a refund of %q gives %q: %v", refunded, warnings, err)
+				for _, refund := range all {
+					m, _ := domain.ParseMoney(refund.Money.Amount, "CNY")
+					back += m.Minor
+				}
+				total, _ := domain.ParseMoney(put.Total.Amount, "CNY")
+				if over := !put.Merge.TotalAfterRefunds && back > total.Minor; over != want {
+					t.Errorf("a refund of %q gives %s", refunded, described(put))
 				}
 			}
 		})

@@ -54,17 +54,8 @@ func TestOtherNumbersOfAnOrder(t *testing.T) {
 }
 
 func TestUnreadNumberIsNamed(t *testing.T) {
-	in, err := Open(strings.NewReader("order_no,total,快递单号\nA,8.00,SF01\nB,8.00,#N/A\n"), OrderForm, Options{Say: sayKey})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { in.Close() })
-	r := &Orders{in: in, Zone: time.UTC, Currency: "CNY"}
-	if err := r.check(); err != nil {
-		t.Fatal(err)
-	}
-	warnings, err := r.MissingFacts()
-	if err != nil || !strings.Contains(strings.Join(warnings, " "), "orders.unread_numbers") {
-		t.Errorf("got %q, %v", warnings, err)
+	s := sendOrders(t, "order_no,total,快递单号\nA,8.00,SF01\nB,8.00,#N/A\n", Options{})
+	if warnings := s.result.Warnings(s.in); !strings.Contains(strings.Join(warnings, " "), "orders.unread_numbers") {
+		t.Errorf("got %q", warnings)
 	}
 }

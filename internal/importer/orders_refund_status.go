@@ -7,15 +7,17 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
 
 // These refund statuses, folded, add to the order states that mean the same. They are not order
 // states themselves: 已取消 or "pending" says something else of a refund than of an order.
 var (
+	refundNone   = foldWords("无售后", "否", "no")
 	refundClosed = foldWords(
-		"已取消", "已关闭", "已撤销", "已拒绝", "退款取消", "退款已取消", "退款已关闭", "售后取消", "售后已取消", "售后已关闭", "无售后", "否",
-		"closed", "cancelled", "canceled", "rejected", "declined", "no",
+		"已取消", "已关闭", "已撤销", "已拒绝", "退款取消", "退款已取消", "退款已关闭", "售后取消", "售后已取消", "售后已关闭",
+		"退款关闭", "退款關閉", "售后关闭", "售後關閉", "无售后或售后取消", "closed", "cancelled", "canceled", "rejected", "declined",
 	)
 	refundPaid = foldWords("已全额退款", "同意退款，退款成功", "退款完成", "退款已完成")
 	refundPart = foldWords("部分退款", "已部分退款", "部分退款成功", "partially refunded")
@@ -28,18 +30,15 @@ var (
 	)
 )
 
-// refundStatusPrefix starts the order state that stands for an unknown refund status. The ledger
-// then blocks the order, logs the word and reads the policy's order_states, as for any other state.
-const refundStatusPrefix = "refund status: "
-
 // maxStateChars is the API's limit.
 const maxStateChars = 64
 
 // refundStatus is what the rows of an order say of its refunds, besides the amount.
 type refundStatus struct {
-	open    bool
-	paid    bool
-	unknown []string // sorted
+	open, paid, closed bool
+	unknown            []string // sorted
+	hides              bool     // the amount is that of an open request, behind which an earlier refund may be
+	closedSum          int64    // what the closed requests had asked for
 }
 
 func saysRefundPaid(status string) bool {
@@ -47,23 +46,21 @@ func saysRefundPaid(status string) bool {
 }
 
 // refundStatus reads the column of that name.
-func (r Row) refundStatus() refundStatus {
-	status := r.OneLine("refund_state")
-	if status == "" || saysNoRefund(status) {
-		return refundStatus{}
-	}
-	if saysRefundPaid(status) {
-		return refundStatus{paid: true}
-	}
+func (r *Orders) refundStatus(row Row) refundStatus {
+	status := row.OneLine("refund_state")
 	word := domain.FoldWord(status)
-	givesAmount := !isNoAmount(r.Text("refunded")) || r.Text("refund_items") != ""
+	givesAmount := !isNoAmount(row.Text("refunded")) || row.Text("refund_items") != ""
 	switch {
 	case slices.Contains(refundClosed, word):
+		return refundStatus{closed: true}
+	case status == "", saysNoRefund(status), slices.Contains(refundNone, word), slices.Contains(refundPart, word) && givesAmount:
 		return refundStatus{}
+	case saysRefundPaid(status):
+		return refundStatus{paid: true}
 	case slices.Contains(refundOpen, word), domain.OrderState(status) == domain.OrderCancelling:
 		return refundStatus{open: true}
-	case slices.Contains(refundPart, word) && givesAmount:
-		return refundStatus{}
+	case r.readsAs(fitState(types.RefundStatusPrefix+status), domain.OrderRefundOpen):
+		return refundStatus{open: true}
 	}
 	return refundStatus{unknown: []string{status}}
 }
@@ -72,6 +69,9 @@ func (r Row) refundStatus() refundStatus {
 func (s *refundStatus) add(row refundStatus) {
 	s.open = s.open || row.open
 	s.paid = s.paid || row.paid
+	s.closed = s.closed || row.closed
+	s.hides = s.hides || row.hides
+	s.closedSum = min(s.closedSum+row.closedSum, domain.MaxMinor)
 	if len(row.unknown) > 0 {
 		s.unknown = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.unknown, row.unknown))))
 	}
@@ -84,7 +84,7 @@ func (s refundStatus) state(own string, policies []domain.Policy) string {
 		return own
 	}
 	known, payable := readState(own, policies)
-	words := refundStatusPrefix + strings.Join(s.unknown, "; ")
+	words := types.RefundStatusPrefix + strings.Join(s.unknown, "; ")
 	switch {
 	case len(s.unknown) > 0 && !known: // mapping only one of them must not release the order
 		return fitState(own + "; " + words)

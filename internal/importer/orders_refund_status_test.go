@@ -14,7 +14,7 @@ import (
 
 func TestRefundStatusBecomesTheState(t *testing.T) {
 	policy := testpolicy.Plain("CNY")
-	policy.OrderStates = map[string]string{"refund status: 钱已退": "refunded", "refund status: 已换货": "completed"}
+	policy.OrderStates = map[string]string{"refund status: 钱已退": "refunded", "refund status: 已换货": "completed", "refund status: 待仲裁": "refund_open"}
 	for _, test := range []struct {
 		name     string
 		rows     []string // state, refund status and refunded amount of items of 10.00
@@ -32,6 +32,7 @@ func TestRefundStatusBecomesTheState(t *testing.T) {
 		{"unknown", []string{"已完成,平台介入,4.00"}, "refund status: 平台介入", "4.00", true},
 		{"a payable order state", []string{"已完成,已完成,"}, "refund status: 已完成", "", true},
 		{"mapped to a refund", []string{"已完成,钱已退,"}, "refund status: 钱已退", "10.00", false},
+		{"mapped to a request", []string{"已完成,待仲裁,4.00"}, "refund_open", "", false},
 		{"mapped to none", []string{"已完成,已换货,"}, "refund status: 已换货", "", false},
 		{"mapped to none, on a blocked order", []string{"待付款,已换货,"}, "待付款", "", false},
 		{"beside an unknown state", []string{"S3,平台介入,"}, "S3; refund status: 平台介入", "", true},
@@ -71,7 +72,7 @@ func TestRefundStatusBecomesTheState(t *testing.T) {
 }
 
 func TestLongRefundStatusesStayApart(t *testing.T) {
-	long := refundStatusPrefix + strings.Repeat("退", 60)
+	long := types.RefundStatusPrefix + strings.Repeat("退", 60)
 	a, b := fitState(long+"a"), fitState(long+"b")
 	if a == b || len(a) > domain.MaxReferenceBytes || len([]rune(a)) > 64 {
 		t.Errorf("%q and %q", a, b)

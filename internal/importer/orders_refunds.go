@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/sheet/cell"
+	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
 const (
@@ -38,20 +39,38 @@ func saysNoRefund(text string) bool {
 	return text != "" && (strings.Trim(text, "-—") == "" || slices.Contains(noRefund, domain.FoldWord(text)))
 }
 
-// refunded is the refunded amount of a row, without a currency if the row gives none. A
-// successful refund without an amount is assumed to be the whole total: less could overpay.
-func (r Row) refunded(total domain.Money, policies []domain.Policy) (m domain.Money, assumed bool) {
-	amount, state := r.Text("refunded"), r.Text("refund_state")
+// requestAmount matches the folded headings under which an amount belongs to the row's refund status. One such as
+// "refunded" or 已退款金额 says that the money went back, whatever became of a further request.
+var requestAmount = regexp.MustCompile(`^([买買]家|申[请請])?退款金[额額]|^(requested)?refund(amount)?$`)
+
+// refunded adds a row's refund status to its order, and returns the amount that was paid back, without a currency if
+// the row gives none. A successful refund without an amount is assumed to be the whole total: less could overpay.
+func (r *Orders) refunded(o *fileOrder, row Row) (m domain.Money, assumed bool) {
+	status := r.refundStatus(row)
+	unpaid := (status.open || status.closed) && requestAmount.MatchString(columns.Fold(r.in.Heading("refunded")))
+	if unpaid && status.closed {
+		quiet := Row{row.Row, row.of, new([]flaw)} // this amount limits no payout, so it cannot block the order
+		asked, _, _ := quiet.signed("refunded", o.Total.Currency)
+		status.closedSum = asked.Minor
+		if asked.Minor == 0 && row.Text("total") != "" {
+			status.closedSum = o.Total.Minor
+		}
+	}
+	status.hides = unpaid && status.open
+	o.refund.add(status)
+	amount, state, items := row.Text("refunded"), row.Text("refund_state"), row.Text("refund_items")
 	switch {
-	case state != "" && isNoAmount(amount) && r.Text("refund_items") == "" && refundSucceeded(state, policies) && !r.of.TotalAfterRefunds():
-		return total, true
-	case saysNoRefund(amount), amount != "" && slices.Contains(noRefund, domain.FoldWord(state)):
-		return domain.Money{Currency: total.Currency}, false
+	case unpaid && items != "":
+		return row.refundItems(o.Total.Currency), false
+	case state != "" && isNoAmount(amount) && items == "" && refundSucceeded(state, r.policies) && !r.afterRefunds:
+		return o.Total, true
+	case unpaid, saysNoRefund(amount), amount != "" && slices.Contains(noRefund, domain.FoldWord(state)):
+		return domain.Money{Currency: o.Total.Currency}, false
 	case amount != "":
-		m, _, _ = r.signed("refunded", total.Currency)
+		m, _, _ = row.signed("refunded", o.Total.Currency)
 		return m, false
-	case r.Text("refund_items") != "":
-		return r.refundItems(total.Currency), false
+	case items != "":
+		return row.refundItems(o.Total.Currency), false
 	}
 	return m, false
 }
@@ -64,7 +83,7 @@ func isNoAmount(text string) bool {
 // refundSucceeded reports whether a refund status is known, or mapped, to mean that the money went back.
 func refundSucceeded(status string, policies []domain.Policy) bool {
 	return saysRefundPaid(status) || slices.ContainsFunc(policies, func(p domain.Policy) bool {
-		state, _ := p.ReadOrderState(fitState(refundStatusPrefix + status))
+		state, _ := p.ReadOrderState(fitState(types.RefundStatusPrefix + status))
 		return state == domain.OrderRefunded
 	})
 }
@@ -129,17 +148,4 @@ func (r *Orders) refundRow(row Row, order string, currency domain.Currency) bool
 	}
 	r.refunds[order] = append(r.refunds[order], types.Refund{Money: types.Money{Amount: m.Amount(), Currency: string(currency)}, Reference: fmt.Sprint(stem, rank)})
 	return true
-}
-
-func sumOfRefunds(refunds []types.Refund) (minor int64) {
-	for _, refund := range refunds {
-		minor += minorUnits(refund.Money)
-	}
-	return minor
-}
-
-// minorUnits reads an amount that the importer wrote.
-func minorUnits(m types.Money) int64 {
-	parsed, _ := domain.ParseMoney(m.Amount, domain.Currency(m.Currency))
-	return parsed.Minor
 }

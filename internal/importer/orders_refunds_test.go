@@ -22,7 +22,12 @@ func TestRefundsInFiles(t *testing.T) {
 	}{
 		{"words", taobao + "S1,A,50.00,没有申请退款,无退款申请\nS2,A,10.00,退款成功,4.00\n", []string{"A 6000 400"}},
 		{"a closed refund", taobao + "S1,A,50.00,退款关闭,50.00\n", []string{"A 5000 0"}},
-		{"a pending refund", taobao + "S1,A,50.00,买家已经申请退款，等待卖家同意,5.00\n", []string{"A 5000 500"}},
+		{"a pending refund", taobao + "S1,A,50.00,买家已经申请退款，等待卖家同意,5.00\n", []string{"A 5000 0"}},
+		{"a refused refund beside a paid one", taobao + "S1,A,50.00,卖家拒绝退款,5.00\nS2,A,10.00,退款成功,4.00\n", []string{"A 6000 400"}},
+		{"a withdrawn refund", "order_no,total,refund_status,refund_amount\nA,5.00,cancelled,2.00\n", []string{"A 500 0"}},
+		{"a closed refund without a readable amount", taobao + "S1,A,50.00,退款关闭,已撤销\n", []string{"A 5000 0"}},
+		{"a paid refund and a further request", "order_no,total,refund_state,refunded\nA,5.00,pending,2.00\nB,5.00,rejected,1.00\n", []string{"A 500 200", "B 500 100"}},
+		{"a refund without an after-sales case", taobao + "S1,A,50.00,无售后,5.00\n", []string{"A 5000 500"}},
 		{"unknown words", taobao + "S1,A,50.00,,部分退款\n", nil},
 		{"a dash", "order_no,total,refunded\nA,5.00,--\n", []string{"A 500 0"}},
 		{"a negative refund", "order_no,total,refunded\nA,5.00,-2.00\n", []string{"A 500 200"}},

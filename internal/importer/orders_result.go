@@ -30,6 +30,14 @@ type OrderResult struct {
 	Erased        int `json:"erased_customers"`     // orders from before their customer's erasure, stored without the accounts
 	Returned      int `json:"returned_customers"`   // orders placed after their customer's erasure
 
+	Raised      int  `json:"raised_totals,omitempty"` // paid orders whose total has risen
+	RefundList  bool `json:"refund_list,omitempty"`   // the file seems to list refunds, and not orders
+	firstRaised string
+	withRefund  int // orders with a refund or a request for one
+
+	HasPayees bool                 `json:"-"`
+	First     []types.OrderPreview `json:"-"` // of a preview
+
 	// Orders for which the file lacks a fact that a rule needs.
 	NoCustomer int `json:"without_customer"`
 	NoDate     int `json:"without_date"`
@@ -66,11 +74,15 @@ func (r *OrderResult) add(u types.OrdersStored) {
 	r.Hidden, r.firstHidden = r.Hidden+u.Hidden, cmp.Or(r.firstHidden, u.FirstHidden)
 	r.Protected, r.firstProtected = r.Protected+u.Protected, cmp.Or(r.firstProtected, u.FirstProtected)
 	r.otherCurrency, r.firstOtherCurrency = r.otherCurrency+u.OtherCurrency, cmp.Or(r.firstOtherCurrency, u.FirstOtherCurrency)
+	r.Raised, r.firstRaised = r.Raised+u.Raised, cmp.Or(r.firstRaised, u.FirstRaised)
+	if r.First == nil {
+		r.First = domain.Each(u.Preview)
+	}
 }
 
 // note counts what the user should know about an order.
 func (r *OrderResult) note(o fileOrder, policies []domain.Policy) {
-	if strings.Contains(o.State, refundStatusPrefix) {
+	if strings.Contains(o.State, types.RefundStatusPrefix) {
 		r.UnknownRefunds = withUnknown(r.UnknownRefunds, o.State, policies)
 	} else {
 		r.Unknown = withUnknown(r.Unknown, o.State, policies)
@@ -78,6 +90,10 @@ func (r *OrderResult) note(o fileOrder, policies []domain.Policy) {
 	if o.State == domain.OrderRefundOpen {
 		r.RefundsOpen++
 	}
+	if s := o.refund; o.Refunded.Minor > 0 || s.open || s.paid || s.closed {
+		r.withRefund++
+	}
+	r.HasPayees = r.HasPayees || o.payee != ""
 	if o.account != "" && !person.Identifies(o.account) {
 		r.Masked++
 	}
@@ -133,6 +149,9 @@ func quoted(words []string) string {
 // Warnings describes what the user should check after an import.
 func (r *OrderResult) Warnings(in *Table) (all []string) {
 	all = r.cellWarnings(in)
+	if r.RefundList {
+		all = append(all, in.Say("orders.refund_list"))
+	}
 	if r.Unregistered != "" {
 		all = append(all, in.Say("orders.unregistered", "merchant", r.Unregistered))
 	}
@@ -158,23 +177,19 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 	if r.UnreadNumbers > 0 {
 		all = append(all, in.Say("orders.unread_numbers", "n", r.UnreadNumbers, "order", r.firstUnread, "text", fmt.Sprintf("%.40q", r.unreadText)))
 	}
-	if r.Assumed > 0 {
-		all = append(all, in.Say("orders.assumed", "n", r.Assumed, "order", r.firstAssumed))
+	example := func(key string, n int, order string) {
+		if n > 0 {
+			all = append(all, in.Say(key, "n", n, "order", order))
+		}
 	}
-	if r.OverRefunded > 0 {
-		all = append(all, in.Say("orders.over_refunded", "n", r.OverRefunded, "order", r.firstOver))
-	}
-	if r.Hidden > 0 {
-		all = append(all, in.Say("orders.hidden", "n", r.Hidden, "order", r.firstHidden))
-	}
+	example("orders.assumed", r.Assumed, r.firstAssumed)
+	example("orders.over_refunded", r.OverRefunded, r.firstOver)
+	example("orders.raised", r.Raised, r.firstRaised)
+	example("orders.hidden", r.Hidden, r.firstHidden)
 	if r.RefundMissing > 0 {
 		all = append(all, in.Say("orders.refund_missing", "n", r.RefundMissing, "order", r.firstMissing, "heading", "退款金额"))
 	}
-	if r.otherCurrency > 0 {
-		all = append(all, in.Say("orders.other_currency", "n", r.otherCurrency, "order", r.firstOtherCurrency))
-	}
-	if r.Protected > 0 {
-		all = append(all, in.Say("orders.protected", "n", r.Protected, "order", r.firstProtected))
-	}
+	example("orders.other_currency", r.otherCurrency, r.firstOtherCurrency)
+	example("orders.protected", r.Protected, r.firstProtected)
 	return all
 }

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -11,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
-	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
 func TestWarningsOfTheServer(t *testing.T) {
@@ -48,22 +46,6 @@ func TestWarningsOfTheFile(t *testing.T) {
 	}
 	if s := sendOrders(t, many, Options{}, testpolicy.Plain("CNY")); len(s.result.Unknown) != maxUnknown {
 		t.Errorf("%d states are named", len(s.result.Unknown))
-	}
-}
-
-func TestNoWarningOfRefundsWithoutATotalBeforeThem(t *testing.T) {
-	for file, mapping := range map[string]*columns.Layout{
-		"order_no,total,refunded\nA,1,7\n": {Totals: columns.AfterRefunds},
-		"order_no,total\nA,-7\n":           {Negative: columns.Refund},
-	} {
-		r, err := checkedOrders(t, file, Options{Mapping: mapping})
-		if err != nil {
-			t.Fatal(err)
-		}
-		warnings, err := r.MissingFacts()
-		if err != nil || slices.Contains(warnings, "orders.over_refunded 1 A") {
-			t.Errorf("%sgives %q: %v", file, warnings, err)
-		}
 	}
 }
 

@@ -130,7 +130,6 @@ func (r Row) orderNumber() string {
 // continueOrder adds a row that has no total.
 func (r *Orders) continueOrder(o *fileOrder, row Row) {
 	r.addArticles(o, row)
-	o.refund.add(row.refundStatus())
 	o.numbers.add(row.otherNumbers())
 	o.shipped = o.shipped || row.hasShippingTime()
 	r.continueRefund(o, row)
@@ -141,11 +140,10 @@ func (r *Orders) continueOrder(o *fileOrder, row Row) {
 
 func (r *Orders) readFacts(o *fileOrder, row Row, currency domain.Currency) {
 	o.Total, _ = row.Money("total", currency)
-	o.Refunded, o.assumed = row.refunded(o.Total, r.policies)
+	o.Refunded, o.assumed = r.refunded(o, row)
 	if r.afterRefunds && o.Total.Minor+o.Refunded.Minor > domain.MaxMinor {
 		row.fault("total", fault.New("amount.invalid", "why", "exceeds the maximum amount with its refunds"))
 	}
-	o.refund = row.refundStatus()
 	if !row.namesCurrency() {
 		o.keep = append(o.keep, "currency")
 	}

@@ -176,33 +176,3 @@ func TestRefundRows(t *testing.T) {
 		t.Error("too many refunds in one file are accepted")
 	}
 }
-
-func TestPreviewHasStoredAmounts(t *testing.T) {
-	for _, test := range []struct {
-		mapping    columns.Layout
-		rows, want string
-	}{
-		{columns.Layout{}, "A,8,\nB,9,1", "A 8.00 CNY|B 9.00 CNY 1.00 CNY"},
-		{columns.Layout{Rows: columns.Add}, "A,5,\nB,1,\nA,3,", "A 8.00 CNY|B 1.00 CNY"},
-		{columns.Layout{Totals: columns.AfterRefunds}, "A,5,3", "A 8.00 CNY 3.00 CNY"},
-		{columns.Layout{Negative: columns.Refund}, "A,8,\nA,-3,", "A 8.00 CNY 3.00 CNY|A -3.00 CNY"},
-		{columns.Layout{}, "A,1,\nB,1,\nC,1,\nD,1,\nE,1,\nF,1,", "A 1.00 CNY|B 1.00 CNY|C 1.00 CNY|D 1.00 CNY|E 1.00 CNY"},
-	} {
-		r, err := checkedOrders(t, "order_no,total,refunded\n"+test.rows+"\n", Options{Mapping: &test.mapping})
-		if err != nil {
-			t.Fatal(err)
-		}
-		rows, err := r.Preview()
-		var got []string
-		for _, row := range rows {
-			var cells []string
-			for _, c := range row {
-				cells = append(cells, c.Taken)
-			}
-			got = append(got, strings.Join(cells, " "))
-		}
-		if err != nil || strings.Join(got, "|") != test.want {
-			t.Errorf("%s\ngives %q: %v", test.rows, got, err)
-		}
-	}
-}

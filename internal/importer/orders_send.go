@@ -16,7 +16,17 @@ import (
 // stored after each batch but the last. After an error, the result counts the batches that were
 // stored, and storing the same file again is safe.
 func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(stored int)) (OrderResult, error) {
-	b := &batches{to: to, done: OrderResult{Unknown: []string{}, Unregistered: r.unregistered}, progress: progress}
+	return r.send(ctx, &batches{to: to, progress: progress})
+}
+
+// Preview is Store, rolled back: its result has the first orders as they would be stored. It uses up
+// the refund rows, so Store must not follow.
+func (r *Orders) Preview(ctx context.Context, to client.Merchant, progress func(checked int)) (OrderResult, error) {
+	return r.send(ctx, &batches{to: to, dry: true, progress: progress})
+}
+
+func (r *Orders) send(ctx context.Context, b *batches) (OrderResult, error) {
+	b.done = OrderResult{Unknown: []string{}, Unregistered: r.unregistered}
 	err := r.requests(&b.done, func(o types.OrderPut) (err error) {
 		if r.day != "" {
 			o.Digest, err = r.digest(o)
@@ -33,35 +43,6 @@ func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(st
 	return b.done, err
 }
 
-// MissingFacts returns the warnings about facts that the file lacks or has in unknown words, for a preview. It uses up
-// the refund rows, so Store must not follow.
-func (r *Orders) MissingFacts() ([]string, error) {
-	var done, over OrderResult
-	err := r.requests(&done, func(o types.OrderPut) error {
-		if refundsExceedTotal(&o) { // in an import the server tells, which also has the stored refunds
-			over.OverRefunded, over.firstOver = over.OverRefunded+1, cmp.Or(over.firstOver, o.OrderNo)
-		}
-		return nil
-	})
-	missing := OrderResult{NoCustomer: done.NoCustomer, NoDate: done.NoDate, NoState: done.NoState, NoRefunds: done.NoRefunds}
-	missing.Unknown, missing.UnknownRefunds = done.Unknown, done.UnknownRefunds
-	missing.Unreadable, missing.Skipped, missing.Damaged, missing.Cells = done.Unreadable, done.Skipped, done.Damaged, done.Cells
-	missing.OverRefunded, missing.firstOver = over.OverRefunded, over.firstOver
-	missing.UnreadNumbers, missing.firstUnread, missing.unreadText = done.UnreadNumbers, done.firstUnread, done.unreadText
-	return missing.Warnings(r.in), err
-}
-
-func refundsExceedTotal(o *types.OrderPut) bool {
-	if o.Merge.TotalAfterRefunds || slices.Contains(o.Merge.Keep, "total") || slices.Contains(o.Merge.Unreadable, "total") {
-		return false
-	}
-	refunded := sumOfRefunds(o.Merge.Refunds)
-	if o.Refunded != nil {
-		refunded = max(refunded, minorUnits(*o.Refunded))
-	}
-	return refunded > minorUnits(o.Total)
-}
-
 // batchesAtOnce lets the server decode one batch and store its customers while it stores the
 // orders of the other. No order is in two batches, so their sequence does not matter.
 const batchesAtOnce = 2
@@ -72,6 +53,7 @@ const maxArticleBytes = 1 << 20
 // batches sends orders while the next ones are read.
 type batches struct {
 	to       client.Merchant
+	dry      bool
 	done     OrderResult
 	progress func(stored int)
 
@@ -113,7 +95,7 @@ func (b *batches) send(ctx context.Context) error {
 	orders, result := b.next, make(chan storedBatch, 1)
 	b.next, b.sent = make([]types.OrderPut, 0, len(orders)), append(b.sent, result)
 	go func() {
-		stored, err := putChanged(ctx, b.to, orders)
+		stored, err := b.put(ctx, orders)
 		result <- storedBatch{stored, err}
 	}()
 	return nil
@@ -138,6 +120,9 @@ func (b *batches) receive() error {
 	return stored.err
 }
 
+// minRefundList is how many orders, each with a refund, are no longer a coincidence.
+const minRefundList = 5
+
 // requests calls send once for each order, and notes in done what the user should know of it.
 func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) error {
 	missing := r.missingFacts()
@@ -149,6 +134,9 @@ func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) er
 		}
 		if o.isOpaque() {
 			return send(r.blockRequest(o))
+		}
+		if !r.afterRefunds {
+			o.restoreTotal()
 		}
 		done.noteMissing(o, showsRefunds)
 		o.State = o.refund.state(o.State, r.policies)
@@ -176,6 +164,7 @@ func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) er
 			return err
 		}
 	}
+	done.RefundList = r.in.ListsRefunds() || r.Count >= minRefundList && done.withRefund == r.Count
 	for _, order := range slices.Sorted(maps.Keys(r.refunds)) { // placed before the file's period
 		if err := send(r.refundsRequest(order)); err != nil {
 			return err
@@ -246,7 +235,11 @@ func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 		closed := domain.Money{Minor: o.back.refunded, Currency: o.Total.Currency}
 		merge.ClosedItems = &types.Money{Amount: closed.Amount(), Currency: string(closed.Currency)}
 	}
-	if o.Refunded.Currency != "" {
+	if closed := (domain.Money{Minor: o.refund.closedSum, Currency: o.Total.Currency}); closed.Minor > 0 {
+		merge.ClosedRequests = &types.Money{Amount: closed.Amount(), Currency: string(closed.Currency)}
+	}
+	unknown := o.refund.hides && o.Refunded.Minor == 0 // so a stored refund stays
+	if o.Refunded.Currency != "" && !unknown {
 		put.Refunded = &types.Money{Amount: o.Refunded.Amount(), Currency: string(o.Refunded.Currency)}
 	} else if !r.in.Has("refunded") && !r.in.Has("refund_items") {
 		merge.Keep = append(merge.Keep, "refunded")

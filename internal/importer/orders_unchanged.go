@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -41,17 +40,20 @@ func (r *Orders) isPayable(state string) bool {
 	return false
 }
 
-// putChanged stores the orders whose digest the server does not have. It counts the others as replaced.
-func putChanged(ctx context.Context, to client.Merchant, orders []types.OrderPut) (stored types.OrdersStored, err error) {
+// put stores the orders whose digest the server does not have. It counts the others as replaced.
+func (b *batches) put(ctx context.Context, orders []types.OrderPut) (stored types.OrdersStored, err error) {
+	if b.dry {
+		return b.to.CheckOrders(ctx, orders)
+	}
 	if orders[0].Digest == "" {
-		return to.PutOrders(ctx, orders)
+		return b.to.PutOrders(ctx, orders)
 	}
 	var asked types.OrderDigests
 	for i := range orders {
 		asked.OrderNos = append(asked.OrderNos, orders[i].OrderNo)
 		asked.Digests = append(asked.Digests, orders[i].Digest)
 	}
-	answer, err := to.CompareOrders(ctx, asked)
+	answer, err := b.to.CompareOrders(ctx, asked)
 	if err != nil {
 		return stored, err
 	}
@@ -66,7 +68,7 @@ func putChanged(ctx context.Context, to client.Merchant, orders []types.OrderPut
 		}
 	}
 	if len(changed) > 0 {
-		stored, err = to.PutOrders(ctx, changed)
+		stored, err = b.to.PutOrders(ctx, changed)
 	}
 	if err == nil {
 		stored.Replaced += len(orders) - len(changed)

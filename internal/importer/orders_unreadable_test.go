@@ -284,20 +284,3 @@ func TestFilesThatAreRefusedWhole(t *testing.T) {
 		t.Errorf("a file whose only readable row is a refund gives %s", s.outcomes())
 	}
 }
-
-func TestPreviewNamesWhatCannotBeRead(t *testing.T) {
-	r, err := checkedOrders(t, "order_no,total,item\nA,8,Caf\ufffd\nB,much,x\n,8,x\n", Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	rows, err := r.Preview()
-	if err != nil || len(rows) != 2 || len(rows[0]) != 3 || len(rows[1]) != 1 {
-		t.Errorf("the preview is %+v: %v", rows, err)
-	}
-	warnings, err := r.MissingFacts()
-	for _, want := range []string{"orders.unreadable 1", "orders.skipped_rows 1", "orders.damaged 1", "orders.cell 2 item A fault.text.lost"} {
-		if !slices.Contains(warnings, want) {
-			t.Errorf("%q lack %q: %v", warnings, want, err)
-		}
-	}
-}

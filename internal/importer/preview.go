@@ -80,8 +80,6 @@ func (r Row) understood(zone *time.Location, currency domain.Currency) (all []Pr
 				u.Taken = c.Currency()
 			case "customer":
 				u.Taken = r.customer()
-			case "state":
-				u.Taken = domain.OrderState(u.Taken)
 			case "reason":
 				u.Taken, _ = Coded(explain.Reason, u.Taken, Reasons...)
 			}

@@ -33,7 +33,7 @@ func TestPreviewOfCells(t *testing.T) {
 		got = append(got, c.Column+"|"+c.Field+"|"+c.Taken)
 	}
 	want := []string{
-		"订单编号|order_no|1004571", "实付金额|total|-8.00 CNY", "|currency|CNY", "state|state|completed", "placed_at|placed_at|2026-03-01T10:00:00+08:00", "订单编号|order_no|B",
+		"订单编号|order_no|1004571", "实付金额|total|-8.00 CNY", "|currency|CNY", "state|state|已完成", "placed_at|placed_at|2026-03-01T10:00:00+08:00", "订单编号|order_no|B",
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil || cells[len(cells)-1].Row != previewRows {
 		t.Error(err, len(cells), diff)

@@ -73,7 +73,9 @@ func TestLastRowDecidesHowAllAreRead(t *testing.T) {
 		})
 		if _, refused := errors.AsType[*FileError](err); refused != (tc.total == 0) {
 			t.Errorf("%s: %v", tc.name, err)
-		} else if o := r.first; !refused && (r.Count != rows || o[1].Total.Minor != tc.total || o[1].PlacedAt.Month() != tc.month) {
+		} else if refused {
+			continue
+		} else if o := fileOrders(t, r); r.Count != rows || o[1].Total.Minor != tc.total || o[1].PlacedAt.Month() != tc.month {
 			t.Errorf("%s: %d orders, the second %+v", tc.name, r.Count, o[1])
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/cli/call"
 	"github.com/amends-ledger/amends/internal/cli/print"
 	"github.com/amends-ledger/amends/internal/importer"
@@ -58,7 +59,7 @@ func (a *App) OrdersImport() *cobra.Command {
 	}
 	said.flags(cmd)
 	f := cmd.Flags()
-	f.BoolVar(&dry, "dry-run", false, "preview how the first rows are parsed, without storing anything")
+	f.BoolVar(&dry, "dry-run", false, "show the warnings and the first orders as they would be stored, without storing anything")
 	f.BoolVar(&example, "example", false, "write an example file to the current directory")
 	f.DurationVar(&within, "next-within", 0, "report that imports have stopped unless another succeeds within this `duration`, such as 30m")
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -154,7 +155,7 @@ func ordersOwner(ctx context.Context, s *call.Session, dry bool) (owner client.M
 	case len(all) == 1:
 		return s.Merchant(all[0]), all, nil
 	case len(all) == 0 && dry: // a file can be tried before any merchant is registered
-		return owner, nil, nil
+		return s.AllMerchants(), nil, nil
 	}
 	return owner, nil, problem.Usage("the orders need a merchant: pass --merchant ID, or --merchant - to let every merchant read and pay them")
 }
@@ -170,25 +171,23 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, to c
 		return err
 	}
 	printNotes(c, in.Notes())
+	send := orders.Store
 	if dry {
-		missing, err := orders.MissingFacts()
-		if err != nil {
-			return err
-		}
-		printNotes(c, missing)
-		if err := preview(c, in, orders.Zone, orders.Currency); err != nil {
-			return err
-		}
-		return incomplete(c, orders, nil)
-	}
-	if scheduled {
+		send = orders.Preview
+	} else if scheduled {
 		orders.SkipUnchanged(time.Now())
 	}
 	progress, over := c.Progress(orders.Count, "orders")
-	r, err := orders.Store(ctx, to, progress)
+	r, err := send(ctx, to, progress)
 	over()
 	if err != nil {
 		return err
+	}
+	if dry {
+		if err := printOrderPreview(c, in, to.ID(), &r); err != nil {
+			return err
+		}
+		return incomplete(c, orders, nil)
 	}
 	if err := printOrderResult(c, in, &r); err != nil {
 		return err
@@ -223,4 +222,34 @@ func printOrderResult(c *call.Call, in *importer.Table, r *importer.OrderResult)
 	_, err := fmt.Fprintf(c.Out, "%s %s\n", c.Painter(c.Out).Good("✓"),
 		c.Words.Say("orders.stored", "n", fmt.Sprint(r.Rows-r.Older), "replaced", print.Count(r.Replaced), "older", print.Count(r.Older)))
 	return err
+}
+
+// previewedOrder is an order as a dry run would store it.
+type previewedOrder struct {
+	Merchant string `json:"merchant" col:"merchant,wide"`
+	OrderNo  string `json:"order_no" col:"order,main"`
+	Total    string `json:"total" col:"total,right,main"`
+	Refunded string `json:"refunded" col:"refunded,right,main"`
+	Currency string `json:"currency" col:"currency"`
+	State    string `json:"state" col:"state,main,kind=order_state"`
+	Customer string `json:"customer_account" col:"customer"`
+	Payee    string `json:"payee" col:"payee"`
+	PlacedAt string `json:"placed_at" col:"placed"`
+	Item     string `json:"item" col:"item"`
+}
+
+func printOrderPreview(c *call.Call, in *importer.Table, merchant string, r *importer.OrderResult) error {
+	var rows []previewedOrder
+	for _, o := range r.First {
+		rows = append(rows, previewedOrder{
+			merchant, o.OrderNo, o.Total.Amount, cmp.Or(o.Refunded, &types.Money{}).Amount, o.Total.Currency,
+			domain.OrderState(o.State), o.Customer, o.Payee, print.MomentAt(o.PlacedAt), o.Item,
+		})
+	}
+	if err := (print.Listing[previewedOrder]{Name: "preview", Rows: print.Each(rows)}).Show(&c.Printer); err != nil {
+		return err
+	}
+	printNotes(c, append(r.Warnings(in), in.EncodingNotes()...))
+	c.Note("%s", c.Words.Say("check.refused"))
+	return nil
 }
