@@ -61,6 +61,7 @@ type PaidElsewhereResult struct {
 	Problem     *Problem `json:"problem,omitempty"`
 
 	OrderTotal    *Money `json:"order_total,omitempty" doc:"What the customer paid for the order, if that is known"`
+	PayoutNo      string `json:"payout_no,omitempty" doc:"A payout of the same amount that the order's customer has received, which may be this very payment"`
 	SourceChanged bool   `json:"source_changed,omitempty" doc:"Whether the record stays, and has gained or lost the row's source"`
 
 	Skipped bool             `json:"skipped,omitempty" doc:"Whether skip_alike left the row out"`

@@ -161,7 +161,7 @@ func TestUploadPastPayouts(t *testing.T) {
 		}
 	}
 	first := wantFigures(preview(short), "1 1 1")
-	first.has(t, "Line 3", "order o99 was not found")
+	first.has(t, `id="line-3"`, "order o99 was not found")
 	wantRecords(0, 0)
 	wantFigures(s.wang.pressOn(first, "import"), "1 1 1")
 	longer := wantFigures(s.wang.pressOn(preview(short+"o1,3,\n"), "import"), "2 1 1 1")

@@ -78,10 +78,9 @@ func TestBatchTemplateAndReasons(t *testing.T) {
 	b := newSite(t).as(apitest.Owner)
 	for _, b.lang = range []string{"zh-Hans", "zh-Hant", "en"} {
 		page := b.post(Root+"/several", "do", "judge", "table", b.get(Root+"/several?template").html+"o1,1.00,shipping,,,,,\no2,1.00,mood,,,,,\n")
-		page.has(t, `value="ask"`)
-		if b.lang == "en" && strings.Count(page.html, fragment("several.reasons")) != 2 { // beside the row, and under the table
-			t.Errorf("the unknown reason lists no valid ones: %s", page.html)
-		}
+		page.lacks(t, `value="ask"`)
+		wantRequested(t, b.pressOn(page, "judge", nameOf(reasonPrefix, "mood"), "reason:mood=-"), "3")
+		b.pressOn(page, "judge", nameOf(reasonPrefix, "mood"), "reason:mood=other").has(t, `value="ask"`)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
@@ -110,7 +111,7 @@ func setMember[T comparable](list []T, code T, member bool) []T {
 }
 
 func (v *visit) reasonFields(p *domain.Policy) (all []reasonField) {
-	for _, code := range distinct(p.ReasonsAllowed, knownReasons, slices.Sorted(maps.Keys(p.ReasonLabels)), p.ReasonsDenied) {
+	for _, code := range distinct(p.ReasonsAllowed, importer.Reasons, slices.Sorted(maps.Keys(p.ReasonLabels)), p.ReasonsDenied) {
 		allowed := (len(p.ReasonsAllowed) == 0 || slices.Contains(p.ReasonsAllowed, code)) && !slices.Contains(p.ReasonsDenied, code)
 		all = append(all, reasonField{code, capital(v.lang, explain.ReasonLabel(v.lang, code, p.ReasonLabels[code])), allowed})
 	}

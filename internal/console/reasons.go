@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/texts"
@@ -88,14 +89,7 @@ func (v *visit) allowedReasons() ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := slices.Clone(policy.ReasonsAllowed)
-	if len(all) == 0 { // any: those that have a label
-		all = slices.Clone(knownReasons)
-		for _, code := range slices.Sorted(maps.Keys(policy.ReasonLabels)) {
-			all = withThe(code, all...)
-		}
-	}
-	return slices.DeleteFunc(all, func(r string) bool { return slices.Contains(policy.ReasonsDenied, r) }), nil
+	return importer.ReasonsOf(policy), nil
 }
 
 // reasonCode matches the codes in a list of reasons.

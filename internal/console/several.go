@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/importer"
 )
 
 // severalPage pays several customers at once: a table is pasted or chosen, every row is
@@ -48,12 +49,14 @@ func (v *visit) submitBatch(ask bool) (any, error) {
 	if err != nil {
 		return view, err
 	}
-	sheet, err := v.readTable(content, view.File.Content == "")
-	if err != nil {
+	view.Sheet, err = view.File.readTable(v, importer.BatchForm, content, func(in *importer.Table, terms importer.Terms) (_ *importer.Sheet, err error) {
+		view.batch, err = importer.ReadBatch(in, terms)
+		return view.batch.Sheet, err
+	})
+	if view.Toggled = joinTicks(v.toggledTicks()); err != nil {
 		return view, err
 	}
-	view.Sheet, view.Toggled = sheet, joinTicks(v.toggledTicks())
-	if sheet.Mistakes != nil {
+	if view.Sheet.Mistakes != nil {
 		return view, v.wrong("several.mistakes")
 	}
 	if ask && view.isAsPreviewed(v) {
@@ -69,18 +72,17 @@ type severalView struct {
 	Table   string // as pasted
 	File    upload // its Content is "" unless one was chosen
 	Reasons string // that the policy allows
-	Sheet   *batchTable
+	Sheet   *keptTable
+	batch   *importer.Batch
 
+	tablePage
 	Rows    []*previewRow
-	Pages   *selectField // nil if all rows are shown
-	Changed bool         // nothing was requested, because the form differs from the last preview
+	Changed bool // nothing was requested, because the form differs from the last preview
 
 	// These travel with the form.
 	Requested string // the lines to request
 	Unfunded  string // the lines that are requested only to be refused: see lacksOnlyMoney
 	Again     string // not empty if a person has ticked a row that may repeat a batch, or whose account has bounced
-	Shown     string // the checkboxes of this page
-	Toggled   string // see toggledTicks
 	Judged    string // the digest of all that the preview was made with
 
 	Good int
@@ -170,10 +172,10 @@ func (s *severalView) request(v *visit) (any, error) {
 	var rows []types.BatchRequest
 	var isCounted []bool
 	var skipped []string
-	for _, r := range s.Sheet.sheet.Rows {
+	for _, r := range s.batch.Requests {
 		line := strconv.Itoa(s.Sheet.line(r.Line))
 		chosen := slices.Contains(counted, line) || slices.Contains(unfunded, line)
-		if canRequest(r) && chosen {
+		if chosen && r.IsOffered() && r.Faults() == nil {
 			rows = append(rows, types.BatchRequest{PayoutRequest: r.Request})
 			isCounted = append(isCounted, slices.Contains(counted, line))
 		} else if !r.Paid {

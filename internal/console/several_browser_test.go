@@ -19,7 +19,7 @@ func (s *clearingSite) shopsBatch() string {
 	defer book.Close()
 	for i, line := range []string{
 		"小满家居 1月第一周待返款",
-		"序号,订单编号,返款金额,问题,户名,银行卡号,店长意见,备注",
+		"序号,订单编号,返款金额,缘由,户名,银行卡号,店长意见,备注",
 		"1,b1,8,退差价,王芳,6200000000000013,同意,",
 		"2,b2,15,少发,李娜,6200000000000021,同意,",
 		"3,b3,5,运费,张伟,6200000000000039,同意,先别打，等退货到仓",
@@ -57,21 +57,19 @@ func TestShopsOwnBatchInBrowser(t *testing.T) {
 		}
 	}
 	upload()
-	wang.sees("未找到“打款金额”列")
+	wang.sees("未找到打款金额对应的列")
 	wang.sound("batch-columns")
 	choose("column_2", "amount")
 	choose("column_3", "reason")
-	choose("column_6", "status")
 	wang.press("button[value=judge]")
-	wang.sees("还有 2 项需要确认")
+	wang.sees("“店长意见”中，哪些值表示该行现在需要打款？")
 	wang.sound("batch-questions")
-	choose("column_7", unused)
-	choose(nameOf(statusPrefix, "店长意见:同意"), "pay")
-	choose(nameOf(reasonPrefix, "少发"), "other")
+	wang.run(click(`[value="pay=店长意见:同意"]`))
+	choose(nameOf(reasonPrefix, "少发"), "reason:少发=other")
 	choose(nameOf(linePrefix, "9 以下已打款"), lineHoldsBelow)
 	wang.press("button[value=judge]")
 	ticked("b1 b2")
-	for _, words := range []string{"小满家居 1月第一周待返款", "备注：“先别打，等退货到仓”", "C7 的批注：“客户要改卡号”", "状态“再看看”未表示需要打款"} {
+	for _, words := range []string{"小满家居 1月第一周待返款", "备注：“先别打，等退货到仓”", "C7 的批注：“客户要改卡号”", "已跳过：“店长意见”为“再看看”"} {
 		wang.sees(words)
 	}
 	wang.sound("batch-preview")

@@ -1,8 +1,6 @@
 package console
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,11 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/importer"
 )
-
-// rowsShown keeps a page short. A longer table begins with the rows that need a look.
-const rowsShown = 60
 
 // judgedRow is a row and what would become of it.
 type judgedRow struct {
@@ -36,22 +30,12 @@ func (r judgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Un
 
 func (r judgedRow) notOnOrder() bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
 
-// previewRow is a line of the table as the preview shows it.
+// previewRow is a line of a batch as the preview shows it.
 type previewRow struct {
 	judgedRow
-	Text string       // of a line that is no row
-	Ask  *selectField // what that line says about the rows
-
-	Cells  []keyValue // by heading: all but the order and the amount
-	Amount string     // as written
-	Faults []string
-	Skip   string   // why it cannot be ticked
-	Holds  []string // why it starts unticked
-	Tick   string   // the value of its checkbox; "" if it has none
-	Ticked bool
+	*tableRow
 
 	request *types.BatchRequest // nil unless the row can be requested
-	cells   string              // hash of its cells, and of how many equal rows are before it
 }
 
 func (r *previewRow) isRequested() bool { return r.Ticked && r.Problem == nil }
@@ -81,71 +65,20 @@ func (r *previewRow) urgency() int {
 	return 4
 }
 
-// The value of a checkbox begins with how it starts. It names its row by the cells and by what holds it back, so a
-// person's choice outlasts other edits, but is void if the row gets another remark.
-const startsTicked, startsUnticked = "t", "u"
-
-// toggledTicks returns the checkboxes that a person has changed from how they start, on any page of the preview.
-func (v *visit) toggledTicks() map[string]bool {
-	toggled := map[string]bool{}
-	for tick := range strings.FieldsSeq(v.PostFormValue("toggled")) {
-		toggled[tick] = true
-	}
-	for tick := range strings.FieldsSeq(v.PostFormValue("shown")) {
-		toggled[tick] = slices.Contains(v.PostForm["tick"], tick) != strings.HasPrefix(tick, startsTicked)
-	}
-	maps.DeleteFunc(toggled, func(_ string, is bool) bool { return !is })
-	return toggled
-}
-
-func joinTicks(ticks map[string]bool) string {
-	return strings.Join(slices.Sorted(maps.Keys(ticks)), " ")
-}
-
 // previewRows returns the rows and lines in the table's order.
-func (t *batchTable) previewRows(v *visit) (all []*previewRow) {
-	seen := map[string]int{}
-	for _, r := range t.sheet.Rows {
-		row := &previewRow{Skip: r.Skip, Holds: slices.Clone(r.Remarks)}
-		q := &types.BatchRequest{PayoutRequest: r.Request}
-		row.judgedRow = newJudgedRow(q, types.BatchRow{})
-		row.Line, row.OrderNo, row.Amount = t.line(r.Line), r.Text("order_no"), r.Text("amount")
-		for i, c := range r.Cells {
-			text, _ := c.Said()
-			row.cells += text + "\n"
-			if text != "" && !slices.Contains(r.Table.Columns("order_no"), i) && !slices.Contains(r.Table.Columns("amount"), i) {
-				row.Cells = append(row.Cells, keyValue{t.heading(i), text})
-			}
-		}
-		seen[row.cells]++
-		row.cells = hashOf(row.cells + strconv.Itoa(seen[row.cells]))
-		switch {
-		case r.Paid:
-			row.Skip = v.say("several.marked_paid")
-		case r.Skip != "":
-		case r.Faults() != nil:
-			row.Faults = r.Faults()
-		default:
-			row.request, row.Reason = q, v.reason(q.Reason)
-		}
-		all = append(all, row)
-	}
-	rows := all
-	for _, l := range t.sheet.Lines {
-		line := &previewRow{judgedRow: judgedRow{Line: t.line(l.Line)}, Text: l.Text}
-		all = append(all, line)
-		if !l.Asks {
+func (s *severalView) previewRows(v *visit) (all []*previewRow) {
+	for _, r := range s.Sheet.rows(v) {
+		row := &previewRow{tableRow: r}
+		if all = append(all, row); r.index < 0 {
 			continue
 		}
-		line.Ask = new(t.lines[l.Line])
-		for _, row := range rows {
-			below, above := line.Ask.Value == lineHoldsBelow && row.Line > line.Line, line.Ask.Value == lineHoldsAbove && row.Line < line.Line
-			if below || above {
-				row.Holds = append(row.Holds, v.say("several.line.holds", "line", line.Line, "text", l.Text))
-			}
+		read := s.batch.Requests[r.index]
+		q := &types.BatchRequest{PayoutRequest: read.Request}
+		row.judgedRow = newJudgedRow(q, types.BatchRow{})
+		if row.Line = s.Sheet.line(read.Line); r.isOffered() {
+			row.request, row.Reason = q, v.reason(q.Reason)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *previewRow) int { return a.Line - b.Line })
 	return all
 }
 
@@ -169,7 +102,7 @@ func (v *visit) check(rows []*previewRow) error {
 
 // judge fills in the preview.
 func (s *severalView) judge(v *visit) error {
-	all := s.Sheet.previewRows(v)
+	all := s.previewRows(v)
 	rows := slices.DeleteFunc(slices.Clone(all), func(r *previewRow) bool { return r.request == nil })
 	if err := v.check(rows); err != nil {
 		return err
@@ -181,7 +114,8 @@ func (s *severalView) judge(v *visit) error {
 	toggled := v.toggledTicks()
 	for _, r := range rows {
 		r.Rejection = rejections[r.request.OrderNo].text
-		r.setTick(v, toggled)
+		r.holdDoubtful(v)
+		r.setTick(r.Holds == nil, toggled)
 	}
 	if len(all) > rowsShown {
 		slices.SortStableFunc(all, func(a, b *previewRow) int { return a.urgency() - b.urgency() })
@@ -198,18 +132,13 @@ func (s *severalView) judge(v *visit) error {
 	return nil
 }
 
-func (r *previewRow) setTick(v *visit, toggled map[string]bool) {
+func (r *previewRow) holdDoubtful(v *visit) {
 	if r.RepeatsPayout != "" {
 		r.Holds = append(r.Holds, v.say("several.before", "payout", r.RepeatsPayout))
 	}
 	if r.BouncedPayout != "" {
 		r.Holds = append(r.Holds, v.say("several.bounced", "payout", r.BouncedPayout))
 	}
-	r.Tick = startsTicked + r.cells
-	if r.Holds != nil {
-		r.Tick = startsUnticked + hashOf(r.cells+strings.Join(r.Holds, "\n"))
-	}
-	r.Ticked = (r.Holds == nil) != toggled[r.Tick]
 }
 
 func (s *severalView) count(v *visit, rows []*previewRow) {
@@ -240,32 +169,21 @@ func (s *severalView) count(v *visit, rows []*previewRow) {
 
 // showPage describes the rows of the chosen page.
 func (s *severalView) showPage(v *visit, all []*previewRow) {
-	if len(all) > rowsShown {
-		var choices []keyValue
-		for from := 0; from < len(all); from += rowsShown {
-			choices = append(choices, keyValue{strconv.Itoa(from), v.say("several.page.rows", "from", from+1, "to", min(from+rowsShown, len(all)), "of", len(all))})
-		}
-		s.Pages = new(v.selected("page", v.say("several.page"), choices))
-		from, _ := strconv.Atoi(cmp.Or(s.Pages.Value, "0")) // it is one of the choices
-		all = all[from:min(from+rowsShown, len(all))]
-	}
-	var shown []string
-	for _, r := range all {
+	from, to := s.choosePage(v, len(all))
+	s.Rows = all[from:to]
+	for _, r := range s.Rows {
 		if r.Problem != nil {
-			r.explainRefusal(v, s.Reasons)
+			r.explainRefusal(v)
 			if r.Ticked && r.Holds == nil && !r.lacksOnlyMoney() { // there is nothing to choose
 				r.Tick = ""
 			}
 		}
-		if r.Tick != "" {
-			shown = append(shown, r.Tick)
-		}
+		s.show(s.Sheet, r.tableRow)
 		r.PayeeOrigin = v.unusualOrigin(r.PayeeOrigin)
 	}
-	s.Rows, s.Shown = all, strings.Join(shown, " ")
 }
 
-func (r *previewRow) explainRefusal(v *visit, reasons string) {
+func (r *previewRow) explainRefusal(v *visit) {
 	box := v.problem(r.Problem)
 	if box.Detail == v.say("problem.field.payee") { // which describes the API's single field
 		box.Detail = v.say("several.account")
@@ -277,9 +195,6 @@ func (r *previewRow) explainRefusal(v *visit, reasons string) {
 		r.Rules = []ruleBox{{What: v.say("several.repeats", "line", r.RepeatsRow)}}
 	} else {
 		r.addCause(v, r.request)
-	}
-	if allowed, err := v.allowedReasons(); err == nil && !slices.Contains(allowed, r.request.Reason) {
-		r.Rules = append(r.Rules, ruleBox{What: v.say("several.reasons", "reasons", reasons)})
 	}
 }
 
@@ -296,6 +211,3 @@ func (r *judgedRow) addCause(v *visit, q *types.BatchRequest) {
 		}
 	}
 }
-
-// canRequest reports whether nothing in the table itself forbids a row.
-func canRequest(r importer.BatchRow) bool { return !r.Paid && r.Skip == "" && r.Faults() == nil }

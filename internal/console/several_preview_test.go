@@ -39,12 +39,32 @@ func (b *browser) toggle(t *testing.T, page shown, line int, action string) show
 	t.Helper()
 	tick := attribute(tickOf(t, page, line), "value")
 	for _, f := range readDocument(t, page).forms {
-		if values := f.values(func(*html.Node) bool { return true }); attribute(f.node, "id") == "several" {
+		if values := f.values(func(*html.Node) bool { return true }); slices.Contains(f.actions(), action) {
 			values["tick"] = setMember(values["tick"], tick, !slices.Contains(values["tick"], tick))
 			return b.submit(f, with(values, "do", action)).shown
 		}
 	}
 	t.Fatal("no form")
+	return shown{}
+}
+
+// answer ticks the checkboxes that have these entries, and presses a button.
+func (b *browser) answer(t *testing.T, page shown, action string, entries ...string) shown {
+	t.Helper()
+	for _, f := range readDocument(t, page).forms {
+		if !slices.Contains(f.actions(), action) {
+			continue
+		}
+		values := f.values(func(*html.Node) bool { return true })
+		for _, entry := range entries {
+			if !slices.ContainsFunc(f.fields, func(n *html.Node) bool { return attribute(n, "value") == entry }) {
+				t.Fatalf("no checkbox has %q: %s", entry, page.html)
+			}
+			values.Add(answerField, entry)
+		}
+		return b.submit(f, with(values, "do", action)).shown
+	}
+	t.Fatalf("no button %s: %s", action, page.html)
 	return shown{}
 }
 
@@ -75,20 +95,18 @@ func TestShopsOwnSheetIsAnsweredInPlace(t *testing.T) {
 	if err := s.Orders(t.Context(), "o4", "o5", "o6"); err != nil {
 		t.Fatal(err)
 	}
-	const header = "一月售后,,,,\n单子,返款,问题,进度,备注\n"
+	const header = "一月售后,,,,\n单子,返款,缘由,进度,备注\n"
 	file, err := simplifiedchinese.GBK.NewEncoder().String(header + "o1,3,少发,可以打,\no2,4,运费,可以打,先别打\no3,5,运费,等店长,\no4,待定,运费,可以打,\n")
 	if err != nil {
 		t.Fatal(err)
 	}
 	amy := s.as(apitest.Agent)
 	page := amy.chooseBatch(file)
-	page.has(t, "GB18030", english("several.fault.column.missing", "field", english("several.field.amount")))
-	page = amy.pressOn(page, "judge", "column_0", "order_no", "column_1", "amount", "column_2", "reason", "column_3", "status")
+	page.has(t, "GB18030", english("upload.fault.column.header"))
+	page = amy.pressOn(page, "judge", "column_0", "order_no", "column_1", "amount", "column_2", "reason")
 	page.has(t, `id="open"`, "一月售后", "先别打")
-	page = amy.pressOn(page, "judge", nameOf(statusPrefix, "进度:可以打"), "pay", nameOf(reasonPrefix, "少发"), "other")
-	wantRequested(t, page, "3")
-	page.lacks(t, `value="ask"`)
-	page = amy.pressOn(page, "judge", "column_4", unused)
+	page.lacks(t, `value="ask"`, `可以打" checked`)
+	page = amy.pressOn(amy.answer(t, page, "judge", "pay=进度:可以打"), "judge", nameOf(reasonPrefix, "少发"), "reason:少发=other")
 	wantRequested(t, page, "3")
 	if tickOf(t, page, 4) == nil || tickOf(t, page, 5) != nil || tickOf(t, page, 6) != nil {
 		t.Errorf("only the row with a remark can be ticked: %s", page.html)

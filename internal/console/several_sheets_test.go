@@ -14,14 +14,55 @@ func TestRememberedAnswerPassesOverNoColumnOfRemarks(t *testing.T) {
 	t.Parallel()
 	amy := newSite(t).as(apitest.Agent)
 	const header = "订单号,金额,原因,客服,情况\n"
-	page := amy.chooseBatch(header + "o1,3,运费,小周,\no2,4,运费,小周,先别打\n")
-	amy.pressOn(amy.pressOn(page, "judge", "column_3", unused, "column_4", unused), "ask")
+	page := amy.chooseBatch(header + "o1,3,运费,小周,\no2,4,运费,小周,先别打\no3,4,运费,小周,\n")
+	amy.pressOn(amy.answer(t, page, "judge", "ignore=客服"), "ask")
 
-	amy.chooseBatch(header+"o3,5,运费,小李,\n").has(t, `value="ask"`)
-	page = amy.chooseBatch(header + "o3,5,运费,小李,已退货\n")
+	amy.chooseBatch(header+"o2,5,运费,小周,\n").has(t, `value="ask"`, `id="recalled"`)
+	for cells, answer := range map[string]string{"小周,已退货": "ignore=情况", "不同意,": "ignore=客服"} {
+		page = amy.chooseBatch(header + "o2,5,运费," + cells)
+		page.has(t, english("several.open", "n", 1))
+		page = amy.pressOn(page, "judge")
+		page.lacks(t, `value="ask"`)
+		amy.answer(t, page, "judge", answer).has(t, `value="ask"`)
+	}
+}
+
+func TestUnknownReasonsShareOneAnswer(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	amy := s.as(apitest.Agent)
+	page := amy.chooseBatch("订单号,金额,原因\no1,3,少发\no2,4,破损\no3,5,慢\n")
 	page.has(t, english("several.open", "n", 1))
-	page.lacks(t, `value="ask"`)
-	amy.pressOn(page, "judge", "column_4", unused).has(t, `value="ask"`)
+	amy.pressOn(amy.pressOn(page, "judge", nameOf(reasonPrefix, "破损"), "reason:破损=quality", nameOf(reasonPrefix, "*"), "reason:*=other"), "ask")
+	if got, want := s.batchPayouts(), []string{"o1 3.00 other", "o2 4.00 quality", "o3 5.00 other"}; !slices.Equal(got, want) {
+		t.Errorf("requested %q, want %q", got, want)
+	}
+}
+
+func TestOtherColumnsShareOneAnswer(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	if err := s.Orders(t.Context(), "o4", "o5"); err != nil {
+		t.Fatal(err)
+	}
+	amy := s.as(apitest.Agent)
+	const header = "订单号,金额,原因,日期,实付,电话\n"
+	page := amy.chooseBatch(header + "o1,3,运费,1.3,300,13812340001\no2,4,运费,1.4,300,13812340002\n")
+	page.has(t, english("several.open", "n", 1), english("sheet.redundant", "names", "实付"))
+	amy.pressOn(amy.answer(t, page, "judge", "ignore=日期\tignore=电话"), "ask")
+	amy.pressOn(amy.chooseBatch(header+"o4,3,运费,2.7,300,13812340004\n"), "ask")
+	if got := s.batchPayouts(); len(got) != 3 {
+		t.Errorf("requested %q", got)
+	}
+}
+
+func TestColumnThatIsChosenForOneFieldIsNoLongerAnother(t *testing.T) {
+	t.Parallel()
+	amy := newSite(t).as(apitest.Agent)
+	page := amy.chooseBatch("订单号,金额,原因,状态\no1,3,运费,T-17\n")
+	wantRequested(t, amy.pressOn(page, "judge", "column_3", "external"), "2")
+	amy.pressOn(page, "judge", "column_1", "external").has(t, english("upload.lacks", "field", english("several.field.amount")))
+	amy.pressOn(page, "judge", "column_1", "amount", "column_3", "amount").has(t, fragment("upload.taken"))
 }
 
 func TestBatchReadsTheChosenSheet(t *testing.T) {

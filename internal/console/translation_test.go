@@ -65,7 +65,7 @@ func TestValidationErrorsAreTranslated(t *testing.T) {
 			"amount":     {draft("amount_max: 200\n"), say(lang, "policy.expected.amount")},
 			"range":      {draft("sms_digits: 3\n"), say(lang, "policy.expected.count", "least", 4, "most", 10)},
 			"policy key": {draft("amount_mix: 1\n"), say(lang, "policy.invalid.line", "line", 3)},
-			"column":     {batch("order_no,reason\no1,shipping\n"), say(lang, "several.fault.column.missing", "field", say(lang, "several.field.amount"))},
+			"column":     {batch("order_no,reason\no1,shipping\n"), say(lang, "upload.fault.column.missing", "field", say(lang, "several.field.amount"))},
 		} {
 			if got := errorsOn(t, c.page); !strings.Contains(got, c.want) || englishPhrase.MatchString(got) {
 				t.Errorf("%s, %s: the page says %q, want %q and no English", lang, name, got, c.want)
@@ -164,9 +164,9 @@ func TestFileErrorsNameNoFlags(t *testing.T) {
 		if !slices.Contains([]string{"fault", "order", "orders", "currency", "passed", "bill"}, kind) {
 			continue
 		}
-		shown := []string{uploadText(name)}
-		if hasText("several." + name) { // on the page for batches
-			shown = append(shown, "several."+name)
+		shown := slices.DeleteFunc([]string{"upload." + name, "several." + name}, func(name string) bool { return !hasText(name) })
+		if len(shown) == 0 {
+			shown = []string{name}
 		}
 		for _, name := range shown {
 			for _, lang := range explain.Langs() {

@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"encoding/base64"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"net/url"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/sheet/codepage"
+	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
 // Limits of an upload. The file travels with the form from the preview to the import, so that no
@@ -35,8 +37,8 @@ type upload struct {
 	Name, Content string // of the chosen file; Content is "" before there is one
 	Digest        string // of the settings that the preview was made with
 	Changed       bool   // the settings were changed after the preview, so nothing was imported
+	Headings      string // hash of its header
 	Recalled      bool   // the mapping is that of the last import of such a file
-	memory        string // name of the cookie with that mapping
 	Ready         bool   // the file has no errors
 
 	Asks            bool // a required column was not recognized, or an unread one may matter
@@ -45,6 +47,9 @@ type upload struct {
 	Notes, Mistakes []string
 	Encoding        []string // names that of a text file
 	MoreMistakes    string
+
+	saved   url.Values        // what the browser remembers of that import
+	wording map[string]string // messages of the page, by those of the importer that they replace
 }
 
 func (v *visit) newUpload() upload {
@@ -65,16 +70,14 @@ func (u *upload) receive(v *visit) ([]byte, error) {
 	if v.ContentLength > maxForm {
 		return nil, tooLarge
 	}
-	var source io.Reader
 	u.Name = v.PostFormValue("file_name")
 	carried := v.PostFormValue("content")
-	if file, header, err := v.FormFile("file"); err == nil {
+	content, err := uncarry(carried, maxUpload+1)
+	if file, header, missing := v.FormFile("file"); missing == nil {
 		defer file.Close()
-		source, u.Name, carried = file, header.Filename, ""
-	} else if source, err = gzip.NewReader(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(carried))); err != nil {
-		return nil, v.wrongField("file", "upload.missing")
+		u.Name, carried = header.Filename, ""
+		content, err = io.ReadAll(io.LimitReader(file, maxUpload+1))
 	}
-	content, err := io.ReadAll(io.LimitReader(source, maxUpload+1))
 	switch {
 	case err != nil:
 		return nil, v.wrongField("file", "upload.missing")
@@ -94,6 +97,15 @@ func carry(content []byte) string {
 	_, _ = z.Write(content) // a buffer accepts everything
 	_ = z.Close()
 	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
+}
+
+// uncarry decodes at most so many bytes of what carry has encoded.
+func uncarry(text string, most int64) ([]byte, error) {
+	z, err := gzip.NewReader(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(text)))
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(io.LimitReader(z, most))
 }
 
 // settingsDigest covers the fields that change how a file is imported.
@@ -120,9 +132,14 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	return u.read(v, form, content, func() {})
+}
+
+// read is open for some content. listed may change the lists before they become the mapping.
+func (u *upload) read(v *visit, form importer.Form, content []byte, listed func()) (*importer.Table, error) {
 	o := importer.Options{
-		Name: u.Name, Encoding: v.PostFormValue(optionPrefix + "encoding"), Lang: v.lang, Say: v.sayOfUpload,
-		MaxBytes: maxUploadUnpacked, MaxRows: maxUploadRows, Context: v.Context(), CodePage: sync.OnceValues(v.codePage),
+		Name: u.Name, Encoding: v.PostFormValue(optionPrefix + "encoding"), OnlySheet: v.PostFormValue(sheetOption), Lang: v.lang, Say: u.sayOf(v, form.About),
+		MaxBytes: maxUploadUnpacked, Context: v.Context(), CodePage: sync.OnceValues(v.codePage), MaxRows: min(maxUploadRows, max(form.Most, form.Among)),
 	}
 	detected, err := importer.Open(bytes.NewReader(content), form, o)
 	if err != nil {
@@ -131,7 +148,8 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 	u.Encoding = detected.EncodingNotes()
 	u.recallMapping(v, detected)
 	u.Digest = settingsDigest(v.PostForm)
-	u.Columns, u.Options = v.columnQuestions(detected), v.optionFields(form.About)
+	u.Columns, u.Options = v.columnQuestions(detected), v.optionFields(detected)
+	listed()
 	if o.Mapping = mappingOf(detected, u.Columns, u.Options); o.Mapping == nil {
 		u.describeColumns(v, detected)
 		return detected, nil
@@ -142,11 +160,6 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 	}
 	if err := detected.Close(); err != nil {
 		return nil, err
-	}
-	for field := range o.Mapping.Columns {
-		if !slices.ContainsFunc(u.Columns, func(q columnQuestion) bool { return q.Value == field }) {
-			o.Detected = append(o.Detected, field)
-		}
 	}
 	mapped, err := importer.Open(bytes.NewReader(content), form, o)
 	if err == nil {
@@ -163,25 +176,36 @@ func (v *visit) codePage() (string, error) {
 	return importer.CodePageOf(v.Context(), v.api, "")
 }
 
-// uploadText is the name of the console's own wording of an importer's message, where the CLI's
-// names a flag or a command or quotes an untranslated cause.
-func uploadText(name string) string {
-	for _, prefix := range []string{"upload.", "several."} {
-		if hasText(prefix + name) {
-			return prefix + name
-		}
+// sayOf returns the console's wording of an importer's messages, where the CLI's names a flag or a command, or quotes
+// an untranslated cause.
+func (u *upload) sayOf(v *visit, about string) func(name string, pairs ...any) string {
+	prefixes := []string{"upload.", "several."}
+	if about == columns.Payouts {
+		slices.Reverse(prefixes)
 	}
-	return name
+	return func(name string, pairs ...any) string {
+		if i := slices.Index(pairs, any("field")); i%2 == 0 {
+			pairs = slices.Clone(pairs)
+			pairs[i+1] = v.fieldLabel(about, fmt.Sprint(pairs[i+1]))
+		}
+		if i := slices.IndexFunc(prefixes, func(prefix string) bool { return hasText(prefix + name) }); i >= 0 && u.wording[name] == "" {
+			name = prefixes[i] + name
+		}
+		return v.say(cmp.Or(u.wording[name], name), pairs...)
+	}
 }
 
-func (v *visit) sayOfUpload(name string, pairs ...any) string {
-	for i := 0; i+1 < len(pairs); i += 2 { // fields go by the names that the form gives them
-		if field, _ := pairs[i+1].(string); pairs[i] == "field" && hasText("upload.field."+field) {
-			pairs = slices.Clone(pairs)
-			pairs[i+1] = v.say("upload.field." + field)
-		}
+// fieldLabel is what the form calls a field of a kind of table.
+func (v *visit) fieldLabel(about, field string) string {
+	names := []string{"upload.field." + field}
+	isPastStatus := about == columns.Elsewhere && field == "status"
+	if about == columns.Payouts || isPastStatus {
+		names = []string{"several.field." + field, "pay.payee.kind." + strings.ReplaceAll(strings.TrimPrefix(field, "payee_"), "_", "-")}
 	}
-	return v.say(uploadText(name), pairs...)
+	if i := slices.IndexFunc(names, hasText); i >= 0 {
+		return v.say(names[i])
+	}
+	return field
 }
 
 // explain lists a file's validation errors on the page, and returns the error to show above them.

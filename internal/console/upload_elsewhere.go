@@ -1,11 +1,11 @@
 package console
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
@@ -16,76 +16,77 @@ var elsewhereUploadPage = page{
 	get:     showElsewhereUpload, post: showElsewhereUpload,
 }
 
-// Limits of the lists on that page.
-const elsewherePreviewed, elsewhereExamples, elsewhereListed = 5, 3, 200
-
 type elsewhereUploadView struct {
 	upload
-	Preview      [][]string
+	Sheet *keptTable
+	tablePage
+	Rows    []*pastRow
+	Plain   int          // rows that are only counted
+	Remarks *selectField // whether the rows of a long table start ticked despite their remarks
+
 	Result       importer.ElsewhereResult
 	Done, Undone bool
-	Unread       []string // names the sheets that are not read
-	Failures     []findingGroup
-	Doubts       []findingGroup
-	Added        string // the rows that Undo withdraws: see rangesOf
+	Undo         []hidden // the form that undoes what was done
 }
 
-// Settings are the answers that the file was read with.
-func (u *elsewhereUploadView) Settings() []selectField {
-	return append(listsOf(u.Columns), u.Options...)
+// pastRow is a line of past payouts as the preview shows it.
+type pastRow struct {
+	*tableRow
+	Recorded bool
+	Doubts   []string
+	Money    types.Money
 }
 
-func showElsewhereUpload(v *visit) (_ any, err error) {
+func showElsewhereUpload(v *visit) (any, error) {
 	view := &elsewhereUploadView{upload: v.newUpload()}
 	if !v.hasUpload() {
 		return view, nil
 	}
-	in, err := view.open(v, importer.ElsewhereForm)
-	defer func() { err = errors.Join(err, in.Close()) }()
+	content, err := view.receive(v)
 	if err != nil {
 		return view, err
 	}
-	table, err := importer.ReadElsewhere(v.Context(), v.api, v.merchant, in)
-	if err != nil {
-		view.ask(in.Asked)
+	var table *importer.Elsewhere
+	view.Sheet, err = view.readTable(v, importer.ElsewhereForm, content, func(in *importer.Table, terms importer.Terms) (_ *importer.Sheet, err error) {
+		table, err = importer.ReadElsewhere(v.Context(), v.merchant, in, terms)
+		return table.Sheet, err
+	})
+	switch {
+	case err != nil:
 		return view, view.explain(v, err)
+	case view.Mistakes != nil:
+		return view, v.wrong("upload.mistakes")
 	}
-	view.Ready, view.Unread = true, in.Unread()
-	view.Notes = slices.DeleteFunc(in.Notes(), func(note string) bool { return slices.Contains(view.Unread, note) })
-	view.preview(v, table)
-	return view, view.send(v, table)
+	view.Digest, view.Ready = view.Sheet.digest(), view.Sheet.Open() == 0
+	rows := view.tick(v, table)
+	if err := view.send(v, table); err != nil {
+		return view, err
+	}
+	view.preview(v, rows, table)
+	return view, nil
 }
 
-// ask presents the importer's doubts about columns as a question, with those columns first.
-func (u *elsewhereUploadView) ask(headings []string) {
-	var asked, others []columnQuestion
-	for _, q := range u.Columns {
-		if slices.Contains(headings, q.Label) {
-			asked, u.Asks = append(asked, q), true
-		} else {
-			others = append(others, q)
+// tick applies the form's checkboxes to the table.
+func (u *elsewhereUploadView) tick(v *visit, table *importer.Elsewhere) []*tableRow {
+	rows, toggled, takesRemarks := u.Sheet.rows(v), v.toggledTicks(), false
+	if len(rows) > rowsShown && slices.ContainsFunc(table.Records, importer.ElsewhereRow.HasOnlyRemarks) {
+		u.Remarks = new(v.selected("remarks", v.say("elsewhere_upload.held"), []keyValue{{"", v.say("several.unticked")}, {"tick", v.say("elsewhere_upload.held.tick")}}))
+		takesRemarks = u.Remarks.Value != ""
+	}
+	for _, r := range rows {
+		if r.isOffered() && !table.Records[r.index].Recorded {
+			record := table.Records[r.index]
+			r.setTick(r.Holds == nil || takesRemarks && record.HasOnlyRemarks(), toggled)
+			record.Ticked = &r.Ticked
 		}
 	}
-	u.Columns = append(asked, others...)
+	u.Toggled = joinTicks(toggled)
+	return rows
 }
 
-func (u *elsewhereUploadView) preview(v *visit, table *importer.Elsewhere) {
-	for _, row := range table.Rows[:min(len(table.Rows), elsewherePreviewed)] {
-		money, _ := showMoney(row.Money) // the importer wrote it
-		reason, paid := v.say("paid_elsewhere.reason.any"), ""
-		if row.Reason != "" {
-			reason = v.reason(row.Reason)
-		}
-		if at := v.at(row.PaidAt); at != nil {
-			paid = at.Text
-		}
-		u.Preview = append(u.Preview, []string{row.OrderNo, money, reason, paid, row.Note})
-	}
-}
-
-// send is a dry run unless the person has confirmed what the preview showed.
+// send is a dry run unless the person has confirmed the answers that the preview showed.
 func (u *elsewhereUploadView) send(v *visit, table *importer.Elsewhere) (err error) {
-	done := u.confirmed(v)
+	done := u.confirmed(v) && u.Ready
 	action := importer.ElsewhereAction{Withdraw: v.action() == "undo" && v.PostFormValue("previewed") == u.Digest}
 	action.Unsourced = v.PostFormValue("unsourced") != ""
 	action.DryRun, u.Changed = !done && !action.Withdraw, u.Changed || v.action() == "undo" && !action.Withdraw
@@ -99,45 +100,56 @@ func (u *elsewhereUploadView) send(v *visit, table *importer.Elsewhere) (err err
 		}
 		return err
 	}
-	if done {
-		u.rememberMapping(v)
+	if u.Done, u.Undone = done, action.Withdraw; done {
+		u.Sheet.remember(v)
 	}
-	u.Done, u.Undone, u.Added = done, action.Withdraw, rangesOf(u.Result.Indexes)
-	u.Failures, u.Doubts = v.findingGroups(u.Result.Failures), v.findingGroups(u.Result.Doubts)
+	if done && u.Result.Indexes != nil {
+		u.Undo = append(v.carried("do", "added", "key", "merchant", formField), hidden{"added", rangesOf(u.Result.Indexes)})
+	}
 	return nil
 }
 
-// findingGroup has the rows of one cause.
-type findingGroup struct {
-	Cause          string
-	Count          int
-	Examples, Rest []string
-	Unlisted       int
-}
-
-func (v *visit) findingGroups(all []importer.Finding) (groups []findingGroup) {
-	for _, f := range all {
-		i := slices.IndexFunc(groups, func(g findingGroup) bool { return g.Cause == f.Cause })
-		if i < 0 {
-			i, groups = len(groups), append(groups, findingGroup{Cause: f.Cause})
+// preview shows all rows of a short table. Of a long one, and after the import, it shows those that stand out.
+func (u *elsewhereUploadView) preview(v *visit, rows []*tableRow, table *importer.Elsewhere) {
+	for _, r := range rows {
+		row := &pastRow{tableRow: r}
+		if r.index >= 0 {
+			record := &table.Records[r.index]
+			if row.Recorded, row.Doubts = record.Recorded, record.Doubts; record.Failure != "" {
+				r.Faults, r.Tick = []string{record.Failure}, ""
+			} else if r.isOffered() {
+				row.Money = record.Record.Money
+			}
 		}
-		g := &groups[i]
-		g.Count++
-		if g.Count > elsewhereListed {
-			g.Unlisted++
-			continue
+		if u.Done || u.Undone {
+			r.Tick, r.Ask = "", nil
 		}
-		line := v.say("upload.mistake", "line", f.Line, "column", f.Column, "what", f.What)
-		if f.Sheet != "" {
-			line = f.Sheet + " · " + line
-		}
-		if g.Count > elsewhereExamples {
-			g.Rest = append(g.Rest, line)
-		} else {
-			g.Examples = append(g.Examples, line)
+		isPlain := r.isOffered() && r.Holds == nil && row.Doubts == nil && (r.Ticked || row.Recorded)
+		if isPlain && (len(rows) > rowsShown || u.Done || u.Undone) {
+			u.Plain++
+		} else if !u.Undone || r.Faults != nil {
+			u.Rows = append(u.Rows, row)
 		}
 	}
-	return groups
+	if len(u.Rows) > rowsShown {
+		slices.SortStableFunc(u.Rows, func(a, b *pastRow) int { return a.urgency() - b.urgency() })
+	}
+	from, to := u.choosePage(v, len(u.Rows))
+	u.Rows = u.Rows[from:to]
+	for _, r := range u.Rows {
+		u.show(u.Sheet, r.tableRow)
+	}
+}
+
+// urgency orders the rows of a long table.
+func (r *pastRow) urgency() int {
+	switch {
+	case r.Ask != nil:
+		return 0
+	case r.Holds != nil && r.Skip == "":
+		return 1
+	}
+	return 2
 }
 
 // rangesOf writes ascending indexes as "0-99 120-120". Undoing a longer file must leave the rows of the shorter one.

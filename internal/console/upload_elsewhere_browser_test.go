@@ -57,11 +57,17 @@ func TestShopsOwnWorkbookInBrowser(t *testing.T) {
 	wang.press("button[value=preview]")
 	wang.run(chromedp.SetValue(chromedp.CSS("#f-column_7"), "amount"))
 	wang.press("button[value=preview]")
-	wang.sees("“财务处理”列可能表示哪些行已打款")
+	wang.sees("“财务处理”中，哪些值表示该行已经赔付？")
 	wang.sound("past-question")
-	wang.run(chromedp.SetValue(chromedp.CSS("#f-column_9"), "status"))
+	wang.run(click(`[value="pay=财务处理:转好了"]`))
 	wang.press("button[value=preview]")
-	wang.sees("无法判断是否已打款（3 行）")
+	for ask[bool](wang.tab, `!!document.querySelector('.question.open :not(:checked)[value^="ignore="]')`) {
+		wang.run(click(`.question.open :not(:checked)[value^="ignore="]`))
+	}
+	wang.press("button[value=preview]")
+	for _, line := range []string{"3", "5"} { // they have remarks
+		wang.run(click(`[id="line-11月/` + line + `"] [name=tick]`))
+	}
 	wang.sees("未读取的工作表：填表说明")
 	wang.sound("past-preview")
 	wang.press("button[value=import]")

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -16,6 +17,8 @@ const (
 	columnPrefix, optionPrefix = "column_", "option_"
 	// unused is the choice not to read something.
 	unused = "-"
+	// sheetOption is the list of a workbook's sheets.
+	sheetOption = optionPrefix + "sheet"
 )
 
 // selectField is a drop-down list.
@@ -46,12 +49,21 @@ var uploadOptions = []struct {
 	{"encoding", "", []string{"utf-8", "gb18030", "big5", "windows-1252", "windows-1250", "windows-1251", "windows-1253", "windows-1257", "shift_jis", "euc-kr"}},
 }
 
-func (v *visit) optionFields(about string) (all []selectField) {
+func (v *visit) optionFields(in *importer.Table) (all []selectField) {
+	about, automatic := in.Form.About, keyValue{"", v.say("upload.automatic")}
+	if about == columns.Payouts && len(in.Sheets) > 1 {
+		choices := []keyValue{automatic}
+		for _, name := range in.Sheets {
+			choices = append(choices, keyValue{name, name})
+		}
+		all = append(all, v.selected(sheetOption, v.say("several.sheet"), choices))
+	}
 	for _, o := range uploadOptions {
-		if o.about != "" && o.about != about {
+		hasNoDates := o.name == "dates" && about == columns.Payouts
+		if isForOthers := o.about != "" && o.about != about; isForOthers || hasNoDates {
 			continue
 		}
-		choices := []keyValue{{"", v.say("upload.automatic")}}
+		choices := []keyValue{automatic}
 		for _, value := range o.values {
 			label := strings.ToUpper(value)
 			if o.name != "encoding" {
@@ -64,7 +76,6 @@ func (v *visit) optionFields(about string) (all []selectField) {
 	if about != columns.Statement {
 		return all
 	}
-	automatic := keyValue{"", v.say("upload.automatic")}
 	return append(all,
 		v.selected(optionPrefix+"direction", v.say("upload.field.direction"), []keyValue{automatic, {"out", v.say("upload.direction.out")}, {"signed", v.say("upload.direction.signed")}}),
 		v.selected(optionPrefix+"balance", v.say("upload.field.balance"), []keyValue{automatic, {unused, v.say("upload.unused")}}))
@@ -81,13 +92,8 @@ func mappingOf(detected *importer.Table, questions []columnQuestion, options []s
 	if changed {
 		l = detected.DetectedMapping()
 	}
-	answers := map[string][]string{} // by field: each sheet may have its own heading for it
 	for _, q := range questions {
 		q.apply(l)
-		answers[q.Value] = append(answers[q.Value], q.Label)
-		if q.further && l.Columns[q.Value] != nil {
-			l.Columns[q.Value] = answers[q.Value]
-		}
 	}
 	if len(detected.Further) > 0 { // their other columns are still detected
 		l.Marks = nil
@@ -113,34 +119,46 @@ func mappingOf(detected *importer.Table, questions []columnQuestion, options []s
 }
 
 // mappingLife is how long, in seconds, a browser remembers a mapping after its last use.
-const mappingLife = 365 * 24 * 60 * 60
+const mappingLife, mappingCookie = 365 * 24 * 60 * 60, "amends_mapping_"
 
 // recallMapping fills in the form of a newly chosen file as it was when this browser last imported
 // one with the same headings for the merchant. A cookie holds it, so every node has it.
 func (u *upload) recallMapping(v *visit, in *importer.Table) {
-	u.memory = "amends_mapping_" + hashOf(v.merchant.ID()+"\n"+columns.Headings(in.Header))
-	k, err := cookieOf(v.Request, u.memory)
-	if err != nil || v.PostFormValue("content") != "" {
+	u.Headings = hashOf(v.merchant.ID() + "\n" + columns.Headings(in.Header))
+	if k, err := cookieOf(v.Request, mappingCookie+u.Headings); err == nil {
+		u.saved, _ = url.ParseQuery(k.Value) // whatever is left of it is checked against the choices
+	}
+	if v.PostFormValue("headings") == u.Headings {
 		return
 	}
-	saved, _ := url.ParseQuery(k.Value) // whatever is left of it is checked against the choices
-	for name := range saved {
+	if v.PostForm.Has("headings") { // another table was pasted
+		maps.DeleteFunc(v.PostForm, func(name string, _ []string) bool { return strings.HasPrefix(name, columnPrefix) || isAnswerField(name) })
+	}
+	for name := range u.saved {
 		if strings.HasPrefix(name, columnPrefix) || strings.HasPrefix(name, optionPrefix) {
-			v.PostForm.Set(name, saved.Get(name))
-			u.Recalled = true
+			v.PostForm.Set(name, u.saved.Get(name))
 		}
+		u.Recalled = true
 	}
 }
 
-// rememberMapping saves the form's choices, or forgets earlier ones if there are none.
-func (u *upload) rememberMapping(v *visit) {
-	chosen := url.Values{}
-	for _, f := range slices.Concat(listsOf(u.Columns), u.Options) {
-		if f.Value != "" && f.Name != optionPrefix+"encoding" { // the next file may have another
+// lists are those of the columns and the options.
+func (u *upload) lists() []selectField {
+	all := slices.Clone(u.Options)
+	for _, q := range u.Columns {
+		all = append(all, q.selectField)
+	}
+	return all
+}
+
+// rememberMapping saves the form's choices beside some further ones, or forgets earlier ones if there are none.
+func (u *upload) rememberMapping(v *visit, chosen url.Values) {
+	for _, f := range u.lists() {
+		if f.Value != "" && f.Name != optionPrefix+"encoding" && f.Name != sheetOption { // the next file may have another
 			chosen.Set(f.Name, f.Value)
 		}
 	}
-	k := cookie(v.Request, u.memory, chosen.Encode())
+	k := cookie(v.Request, mappingCookie+u.Headings, chosen.Encode())
 	if k.Path, k.MaxAge = v.URL.Path, mappingLife; len(chosen) == 0 {
 		k.MaxAge = -1
 	}

@@ -3,6 +3,7 @@ package console
 import (
 	"cmp"
 	"errors"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -95,7 +96,7 @@ func showOrderUpload(v *visit) (_ any, err error) {
 		view.Notes = append(view.Notes, v.say("order_upload.after_refunds"))
 	}
 	if view.confirmed(v) {
-		view.rememberMapping(v)
+		view.rememberMapping(v, url.Values{})
 		return view.store(v, in, orders)
 	}
 	result, err := orders.Preview(v.Context(), v.merchant, func(int) {})

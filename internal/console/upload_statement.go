@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"errors"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
@@ -177,7 +178,7 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 	}
 	s.Imported, s.Summary = !dry, statementfile.Summarize(results)
 	if s.Imported {
-		s.rememberMapping(v)
+		s.rememberMapping(v, url.Values{})
 		s.Open = v.countOpen()
 	}
 	for _, r := range results {

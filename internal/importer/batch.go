@@ -3,12 +3,12 @@ package importer
 import (
 	"cmp"
 	"context"
-	"maps"
 	"net/http"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -53,10 +53,14 @@ var BatchForm = Form{About: columns.Payouts, Most: client.MaxBatch, key: "order_
 // labelledBatchFields are the columns that the batch keys of release 0.11.0 cover.
 var labelledBatchFields = withPayLabels(ReleasedBatchFields)
 
+// lastResort are loose headings, for what a batch cannot do without.
+var lastResort = map[string][]string{"reason": {"事由", "问题", "問題", "售后问题", "售後問題", "issue", "problem"}}
+
 func withEverydayHeadings(labelled []columns.Field) []columns.Field {
 	fields := slices.Clone(labelled)
 	for i, f := range fields {
-		fields[i].Synonyms = slices.Concat(f.Synonyms, everydayHeadings[f.Name])
+		f.Synonyms = slices.Concat(f.Synonyms, everydayHeadings[f.Name], lastResort[f.Name])
+		fields[i] = withUnit(f)
 	}
 	return fields
 }
@@ -136,22 +140,34 @@ func labelled(text string, codes []string, labels func(code string) []string) st
 	return text
 }
 
-// BatchTerms is what reading a batch needs of its merchant.
-type BatchTerms struct {
-	Currency       domain.Currency
-	ReasonLabels   map[string]string // of its policy
-	ReasonsAllowed []string
-	Reasons        map[string]string // the codes that a person chose for texts of the reason's column, also for none
-	PayeeKinds     func() []string   // called only for an account without a built-in kind
+// Terms are what reading a hand-kept table needs of its merchant.
+type Terms struct {
+	Currency   domain.Currency
+	Zone       *time.Location
+	Policy     domain.Policy
+	PayeeKinds func() []string              // called only for an account without a built-in kind
+	Order      func(no string) *types.Order // returns nil for one that cannot be read; may be nil
 }
 
 // TermsOf looks up a merchant's terms. Without a readable policy, the built-in reasons are known.
-func TermsOf(ctx context.Context, api *client.Client, m client.Merchant, profile types.MerchantProfile) (BatchTerms, error) {
-	policy, err := policyOf(ctx, api, profile)
-	return BatchTerms{
-		Currency: domain.Currency(profile.Currency), ReasonLabels: policy.ReasonLabels, ReasonsAllowed: policy.ReasonsAllowed,
-		PayeeKinds: sync.OnceValue(func() []string { return PayeeKinds(ctx, m) }),
-	}, err
+func TermsOf(ctx context.Context, api *client.Client, m client.Merchant, profile types.MerchantProfile) (Terms, error) {
+	zone, err := time.LoadLocation(profile.Zone)
+	if err != nil {
+		return Terms{}, zoneError(err)
+	}
+	t := Terms{Currency: domain.Currency(profile.Currency), Zone: zone, PayeeKinds: sync.OnceValue(func() []string { return PayeeKinds(ctx, m) })}
+	orders := map[string]*types.Order{}
+	t.Order = func(no string) *types.Order {
+		if _, isRead := orders[no]; !isRead {
+			orders[no] = nil
+			if o, err := m.Order(ctx, no); err == nil { // else a column is only asked about
+				orders[no] = &o
+			}
+		}
+		return orders[no]
+	}
+	t.Policy, err = policyOf(ctx, api, profile)
+	return t, err
 }
 
 // policyOf is empty if the merchant's policy is not published, or the caller may not read it.
@@ -176,7 +192,8 @@ func PayeeKinds(ctx context.Context, m client.Merchant) []string {
 	return order.PayeeKinds
 }
 
-func (t BatchTerms) request(r Row) types.PayoutRequest {
+// request reads a row. reason is the code that a person chose for it, if any.
+func (t Terms) request(r Row, reason string) types.PayoutRequest {
 	note := func(field string, most int) string {
 		if n := utf8.RuneCountInString(r.Text(field)); n > most {
 			r.fault(field, fault.New("batch.note", "field", field, "length", strconv.Itoa(n), "most", strconv.Itoa(most)))
@@ -193,7 +210,7 @@ func (t BatchTerms) request(r Row) types.PayoutRequest {
 	if r.Text("order_no") == "" {
 		r.fault("order_no", fault.New("cell.empty", "field", "order_no"))
 	}
-	if q.Reason = cmp.Or(t.Reasons[r.Text("reason")], q.Reason); q.Reason == "" {
+	if q.Reason = cmp.Or(reason, q.Reason); q.Reason == "" {
 		r.fault("reason", fault.New("cell.empty", "field", "reason"))
 	}
 	c := r.Currency(t.Currency, "amount")
@@ -210,26 +227,8 @@ func (t BatchTerms) request(r Row) types.PayoutRequest {
 	return q
 }
 
-// reason returns the code of a reason that is named by its code, by a label or by an everyday word.
-func (t BatchTerms) reason(text string) string {
-	code := t.labelledReason(text)
-	if _, own := t.ReasonLabels[code]; own || slices.Contains(t.ReasonsAllowed, code) {
-		return code
-	}
-	return cmp.Or(everydayReasons[code], code)
-}
-
-func (t BatchTerms) labelledReason(text string) string {
-	text = labelled(text, slices.Sorted(maps.Keys(t.ReasonLabels)), func(code string) []string { return []string{t.ReasonLabels[code]} })
-	if _, own := t.ReasonLabels[text]; own {
-		return text
-	}
-	text, _ = Coded(explain.Reason, text, Reasons...)
-	return labelled(text, Reasons, func(code string) []string { return translations("short.label.reason." + code) })
-}
-
 // payee joins a row's account columns. The number's column may also hold a whole account.
-func (t BatchTerms) payee(r Row) string {
+func (t Terms) payee(r Row) string {
 	column, number := r.accountNumber()
 	holder := r.OneLine("payee_name")
 	kind := labelled(r.OneLine("payee_kind"), rails.Kinds, func(kind string) []string {

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"fmt"
 	"maps"
@@ -10,10 +11,11 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/xuri/excelize/v2"
 
-	"github.com/amends-ledger/amends/internal/sheet/columns"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 // payoutsByLine is what a batch requests. A payout maps each heading to what the request has for it.
@@ -32,10 +34,10 @@ var cellMeanings = map[string]map[string]string{
 	"DO NOT PAY": nil, "合计": nil, "Sum": nil, "x": nil, "√": nil, "否": nil, "无": nil, "#N/A": nil, "12月已付": nil, "订单号": nil,
 }
 
-// randomBatch has only what a saved mapping answers. It returns the header's index and the right payouts.
-func randomBatch(random *rand.Rand) (grid [][]string, header int, want payoutsByLine) {
+// randomBatch has a status with which its rows are taken. It returns the header's index and the right payouts.
+func randomBatch(random *rand.Rand, status string) (grid [][]string, header int, want payoutsByLine) {
 	headings := []string{"订单号", "金额", "原因"}
-	for _, optional := range []string{"状态", "支付宝账号", "快递", "备注"} {
+	for _, optional := range []string{"状态", "支付宝账号", "快递", "审核", "备注"} {
 		if random.IntN(2) == 0 {
 			headings = append(headings, optional)
 		}
@@ -63,7 +65,7 @@ func randomBatch(random *rand.Rand) (grid [][]string, header int, want payoutsBy
 		n, amount := strconv.Itoa(i+1), 20+random.IntN(50)
 		sum += amount
 		add(map[string]string{
-			"序号": n, "订单号": "o" + n, "金额": strconv.Itoa(amount), "原因": "运费", "状态": "待打款", "支付宝账号": "b" + n + "@example.com", "快递": "SF" + n,
+			"序号": n, "订单号": "o" + n, "金额": strconv.Itoa(amount), "原因": "运费", "状态": status, "审核": "同意", "支付宝账号": "b" + n + "@example.com", "快递": "SF" + n,
 		})
 		want[len(grid)] = map[string]string{"订单号": "o" + n, "金额": strconv.Itoa(amount) + ".00", "原因": "shipping", "支付宝账号": ""}
 		if slices.Contains(headings, "支付宝账号") {
@@ -88,27 +90,92 @@ func payoutsOf(rows []BatchRow) payoutsByLine {
 
 func samePayouts(a, b payoutsByLine) bool { return maps.EqualFunc(a, b, maps.Equal) }
 
-// Changing or adding any one cell below the headings leaves the payouts as they are and is shown, or changes
-// them as the cell says, or stops with its cause.
-func TestNoCellOfABatchIsPassedOver(t *testing.T) {
+// tableKind is a batch, or past payouts.
+type tableKind struct {
+	status, answers string
+	read            func(*testing.T, []byte, Options) (got payoutsByLine, s *Sheet, told string, stopped bool)
+}
+
+func batchOutcome(t *testing.T, file []byte, o Options) (payoutsByLine, *Sheet, string, bool) {
+	rows, b, told, stopped := outcomeWith(t, file, o, Terms{})
+	return payoutsOf(rows), b.Sheet, told, stopped
+}
+
+// pastOutcome is for a ledger without records or payouts.
+func pastOutcome(t *testing.T, file []byte, o Options) (got payoutsByLine, _ *Sheet, told string, stopped bool) {
+	o.Say = texts.In("en").Say
+	in, err := Open(bytes.NewReader(file), ElsewhereForm, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	s, err := examine(in, Terms{Currency: "CNY", Zone: time.UTC})
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := &Elsewhere{Sheet: s}
+	if e.readRows(); e.Decide(ElsewhereAction{}) != nil {
+		for _, m := range in.Mistakes.First {
+			told += fmt.Sprintf("line %d: %s\n", m.Line, m.What)
+		}
+		return nil, s, told, true
+	}
+	var result ElsewhereResult
+	e.unsent(&result, false)
+	for _, f := range slices.Concat(result.LeftOut, result.Failures) {
+		told += fmt.Sprintf("line %d: %s\n", f.Line, f.What)
+	}
+	got = payoutsByLine{}
+	for _, a := range e.offered {
+		if a.IsTaken() { // an unknown reason is dropped, so that the record counts for every reason
+			got[a.Line] = map[string]string{"订单号": a.Record.OrderNo, "金额": a.Record.Money.Amount, "原因": cmp.Or(a.Record.Reason, a.Text("reason")), "支付宝账号": ""}
+		}
+	}
+	return got, s, told + strings.Join(append(s.Notes(), s.LineNotes()...), "\n"), false
+}
+
+// Changing or adding any one cell below the headings of a table whose answers are remembered leaves the payouts as
+// they are and is shown, or changes them as the cell says, or stops with its cause.
+func TestNoCellOfATableIsPassedOver(t *testing.T) {
 	t.Parallel()
-	saved := Options{Mapping: &columns.Layout{Name: "mine", Ignored: []string{"快递", "备注"}}}
+	for name, kind := range map[string]tableKind{
+		"batch":                   {"待打款", "ignore=快递,ignore=审核", batchOutcome},
+		"batch with named values": {"可以打", "ignore=快递,pay=审核:同意,pay=可以打", batchOutcome},
+		"past payouts":            {"已打款", "ignore=快递,ignore=支付宝账号,ignore=审核", pastOutcome},
+		"past, with named values": {"转好了", "ignore=快递,ignore=支付宝账号,pay=审核:同意,pay=转好了", pastOutcome},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			changeCells(t, kind)
+		})
+	}
+}
+
+func changeCells(t *testing.T, kind tableKind) {
 	texts, outcomes := slices.Sorted(maps.Keys(cellMeanings)), map[string]int{}
-	for seed := range uint64(400) {
+	for seed := range uint64(150) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		grid, header, want := randomBatch(random)
+		grid, header, want := randomBatch(random, kind.status)
+		if strings.Contains(kind.answers, "支付宝账号") {
+			for _, payout := range want {
+				payout["支付宝账号"] = ""
+			}
+		}
 		look, inBook := func(*excelize.File) error { return nil }, seed%10 == 0
-		read := func() (payoutsByLine, string, bool) {
+		mapping := answer(t, kind.answers)
+		read := func() (payoutsByLine, *Sheet, string, bool) {
 			var file bytes.Buffer
 			if inBook {
 				file.Write(batchBook(t, grid, look))
 			} else if err := csv.NewWriter(&file).WriteAll(grid); err != nil {
 				t.Fatal(err)
 			}
-			rows, told, stopped := outcomeOf(t, file.Bytes(), saved)
-			return payoutsOf(rows), told, stopped
+			return kind.read(t, file.Bytes(), Options{Mapping: mapping})
 		}
-		if got, told, _ := read(); !samePayouts(got, want) {
+		_, answered, _, _ := read()
+		answered.Remember(mapping)
+		mapping.Name = "mine"
+		if got, _, told, _ := read(); !samePayouts(got, want) {
 			t.Fatalf("seed %d: the unchanged %q gives %v: %s", seed, grid, got, told)
 		}
 		headings := append(slices.Clone(grid[header]), "")
@@ -126,14 +193,14 @@ func TestNoCellOfABatchIsPassedOver(t *testing.T) {
 		default:
 			grid[y][x] = text
 		}
-		got, told, stopped := read()
+		got, _, told, stopped := read()
 		outcome := judgeChange(want, got, line, heading, text, told, stopped)
 		if outcomes[outcome]++; outcome == "" {
-			t.Errorf("seed %d: %q in %s of %q gives %v, and says: %s", seed, text, place, grid, got, told)
+			t.Errorf("seed %d: %q in %s says %s\nand %q gives %v", seed, text, place, told, grid, got)
 		}
 	}
-	for _, outcome := range []string{"stopped", "shown", "skipped", "changed"} {
-		if outcomes[outcome] < 10 {
+	for _, outcome := range []string{"stopped", "skipped", "changed"} {
+		if outcomes[outcome] < 3 {
 			t.Errorf("too few changes are %s: %v", outcome, outcomes)
 		}
 	}
@@ -143,20 +210,27 @@ func TestNoCellOfABatchIsPassedOver(t *testing.T) {
 func judgeChange(want, got payoutsByLine, line int, heading, text, told string, stopped bool) string {
 	namesLine := strings.Contains(strings.ToLower(told), fmt.Sprint("line ", line)) || strings.HasSuffix(told, fmt.Sprint("not requested: ", line))
 	isShown := text != "" && strings.Contains(told, text)
+	codes := []string{"8", "-8", "¥12.5", "10%", "$5", "o99"}
+	hasCodes := heading == "序号" || heading == "快递" || heading == "支付宝账号" && want[line] != nil && want[line][heading] == ""
+	mayForbid := want[line] != nil && heading != "序号" && strings.ContainsAny(text, "不已待否D")
 	others := maps.Clone(want)
 	delete(others, line)
 	switch {
 	case stopped && (namesLine || isShown):
 		return "stopped"
-	case stopped && heading == "快递" && strings.Contains(told, "快递: "): // emptied, it sets the other rows apart
+	case stopped && hasCodes && slices.Contains(codes, text) && strings.Contains(told, "ignore="+heading):
 		return "stopped"
 	case stopped && heading == "金额" && strings.Contains(told, "合计"): // the total no longer adds up
 		return "stopped"
 	case stopped:
 		return ""
-	case samePayouts(got, want) && isShown:
+	case samePayouts(got, want) && isShown && !mayForbid:
 		return "shown"
-	case samePayouts(got, want) && (text == "" || heading == "序号" && text == "8"):
+	case samePayouts(got, want) && heading == "状态" && text == "已打款" && !strings.Contains(told, "not requested"): // of a past payout
+		return "says nothing"
+	case samePayouts(got, want) && (text == "" || heading == "备注" && text == "无"):
+		return "says nothing"
+	case samePayouts(got, want) && hasCodes && slices.Contains(codes, text): // the answer was about a column of those
 		return "says nothing"
 	case want[line] == nil:
 		return ""

@@ -16,7 +16,7 @@ import (
 
 func TestBatchPassesOverNothing(t *testing.T) {
 	t.Parallel()
-	const head, asks = "订单号,金额,原因", "unread.question.payouts"
+	const head, asks = "订单号,金额,原因", "sheet.ask"
 	for _, c := range []struct{ name, file, answer, want string }{
 		{"an unread column", head + ",x\no1,3,运费,a", "", asks},
 		{"an ignored column", head + ",x\no1,3,运费,a", "ignore=x", "o1"},
@@ -39,16 +39,18 @@ func TestBatchPassesOverNothing(t *testing.T) {
 		{"a kind without an account", head + ",账户类型\no1,3,运费,勿付", "", asks},
 		{"a second value", head + ",x\no1,3,运费,4", "amount=金额,amount=x", asks},
 		{"two statuses", head + ",审核,已转\no1,3,运费,是,否\no2,3,运费,是,是\no3,3,运费,否,否", "status=审核,status=已转,pay=审核:是,pay=已转:否", "o1"},
-		{"two statuses and a bare answer", head + ",审核,已转\no1,3,运费,是,是", "status=审核,status=已转,pay=是", "batch.status"},
-		{"a divider with a number", head + ",状态\no1,3,运费,待打款\n12月以下暂缓,,等确认,\no2,4,运费,待打款", "", "batch.line"},
+		{"two statuses and a bare answer", head + ",审核,已转\no1,3,运费,是,是", "status=审核,status=已转,pay=是", "sheet.value"},
+		{"a divider with a number", head + ",状态\no1,3,运费,待打款\n12月以下暂缓,,等确认,\no2,4,运费,待打款", "", asks},
 		{"true totals", head + "\no1,3,运费\n小计,3,\no2,4,运费\n小计,4,\n合计,7,", "", "o1 o2"},
 		{"totals in words", head + "\no1,3,运费\n小计：3元,,\no2,4,运费\n共计,7,2笔", "", "o1 o2"},
 		{"a total with a remark", head + "\no1,3,运费\n合计：3元 已打款,,", "", asks},
 		{"a total in words that does not add up", head + "\no1,3,运费\n合计：9元,,", "", asks},
 		{"a total that does not add up", head + "\no1,3,运费\n合计,9,", "", asks},
-		{"a divider", head + "\no1,3,运费\n以下已打款,,\no2,4,运费", "ignore=3:3", "batch.line"},
-		{"a divider beside statuses", head + ",状态\no1,3,运费,待打款\n以下暂缓,,等确认,\no2,4,运费,待打款", "", "batch.line"},
+		{"a divider", head + "\no1,3,运费\n以下已打款,,\no2,4,运费", "", asks},
+		{"an answered divider", head + "\no1,3,运费\n第二周,,\no2,4,运费", "ignore=3:3", "o1 o2"},
+		{"a divider beside statuses", head + ",状态\no1,3,运费,待打款\n以下暂缓,,等确认,\no2,4,运费,待打款", "", asks},
 		{"statuses", head + ",状态\no1,3,运费,待打款\no2,3,运费,待审核\no3,3,运费,\no4,much,,已打款", "", "o1"},
+		{"a status of none", head + ",状态\no1,3,运费,无", "", "sheet.value"},
 		{"named statuses", head + ",x\no1,3,运费,是\no2,3,运费,否\no3,3,运费,", "status=x,pay=是,pay=(empty)", "o1 o3"},
 	} {
 		answer, err := columns.ParseFlag(c.answer, BatchForm.Fields)
@@ -68,47 +70,57 @@ func TestBatchPassesOverNothing(t *testing.T) {
 func TestOnlyATableThatTheLastReleaseReadHasItsKeys(t *testing.T) {
 	t.Parallel()
 	for header, want := range map[string]int{"order_no,amount,reason": 1, "订单编号,差价金额,赔付原因": 0} {
-		rows, told, _ := outcomeOf(t, []byte(header+"\no1,3,运费"), Options{})
-		if len(rows) != 1 {
-			t.Fatalf("%s: %s", header, told)
+		_, b, err := decided(opened(t, header+"\no1,3,运费", BatchForm, Options{}), Terms{Currency: "CNY"})
+		if err != nil {
+			t.Fatalf("%s: %v", header, err)
 		}
-		terms := BatchTerms{Currency: "CNY", PayeeKinds: func() []string { return nil }}
-		if _, old := terms.AsReleased(rows[0].of, rows, nil); len(old) != want {
+		if _, old := b.AsReleased(nil); len(old) != want {
 			t.Errorf("%s: %d rows, want %d", header, len(old), want)
 		}
-	}
-}
-
-func TestPrintableTextCannotSteerATerminal(t *testing.T) {
-	t.Parallel()
-	if got, want := printable("a\x1b[2J\nb"), "a [2J b"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
 // outcomeOf reads a batch in English. It returns the orders to request, and all that the user is told.
 func outcomeOf(t *testing.T, file []byte, o Options) (rows []BatchRow, told string, stopped bool) {
 	t.Helper()
+	rows, _, told, stopped = outcomeWith(t, file, o, Terms{})
+	return rows, told, stopped
+}
+
+func outcomeWith(t *testing.T, file []byte, o Options, terms Terms) (rows []BatchRow, b *Batch, told string, stopped bool) {
+	t.Helper()
+	terms.Currency, terms.PayeeKinds = "CNY", func() []string { return nil }
 	o.Say = texts.In("en").Say
 	in, err := Open(bytes.NewReader(file), BatchForm, o)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer in.Close()
-	rows, _, err = ReadBatch(in, BatchTerms{Currency: "CNY", PayeeKinds: func() []string { return nil }})
+	rows, b, err = decided(in, terms)
 	if file, ok := errors.AsType[*FileError](err); ok {
 		for _, m := range file.Mistakes {
 			told += fmt.Sprintf("line %d: %s\n", m.Line, m.What)
 		}
-		return nil, told, true
+		return nil, b, told, true
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, r := range in.Held {
-		told += fmt.Sprintf("line %d: %s %s\n", r.Line, r.Request.OrderNo, r.Skip)
+	for _, r := range b.Requests {
+		if !r.IsTaken() {
+			told += fmt.Sprintf("line %d: %s %s\n", r.Line, r.Request.OrderNo, r.WhyLeftOut())
+		}
 	}
-	return rows, told + strings.Join(in.Notes(), "\n"), false
+	return rows, b, told + strings.Join(append(b.Notes(), b.LineNotes()...), "\n"), false
+}
+
+// flagged are the spans of a flag.
+func flagged(texts ...string) (all []Span) {
+	for _, text := range texts {
+		span, _ := ParseSpan(text)
+		all = append(all, span)
+	}
+	return all
 }
 
 func ordersOf(rows []BatchRow) (orders string) {
@@ -128,12 +140,12 @@ func TestEachRemarkNeedsItsOwnAnswer(t *testing.T) {
 		orders, told string
 	}{
 		"no row is answered":    {Options{Mapping: given}, "", "先别打"},
-		"one is answered":       {Options{Mapping: given, PayLines: []int{3}}, "", "--skip-lines 4"},
-		"both are answered":     {Options{Mapping: given, PayLines: []int{3}, SkipLines: []int{4}}, "a1b2", "line 4"},
-		"contradicting":         {Options{Mapping: given, PayLines: []int{3, 4}, SkipLines: []int{4}}, "a1b2", "line 4"},
-		"a line that is none":   {Options{Mapping: given, PayLines: []int{3, 4}, SkipLines: []int{5}}, "", "no payout row"},
+		"one is answered":       {Options{Mapping: given, PayLines: flagged("3")}, "", "--skip-lines 4"},
+		"both are answered":     {Options{Mapping: given, PayLines: flagged("3"), SkipLines: flagged("4")}, "a1b2", "line 4"},
+		"contradicting":         {Options{Mapping: given, PayLines: flagged("3", "4"), SkipLines: flagged("4")}, "a1b2", "line 4"},
+		"a line that is none":   {Options{Mapping: given, PayLines: flagged("3", "4"), SkipLines: flagged("5")}, "", "no payout row"},
 		"a saved mapping":       {Options{Mapping: saved}, "", "--skip-lines 4"},
-		"a saved line's answer": {Options{Mapping: saved, PayLines: []int{3, 4}}, "", "ignore=5:5"},
+		"a saved line's answer": {Options{Mapping: saved, PayLines: flagged("3", "4")}, "", "ignore=5:5"},
 	} {
 		if rows, told, _ := outcomeOf(t, file, c.o); ordersOf(rows) != c.orders || !strings.Contains(told, c.told) {
 			t.Errorf("%s: requests %q, and says %s", name, ordersOf(rows), told)
@@ -149,7 +161,7 @@ func TestQuestionLeavesOutNoWord(t *testing.T) {
 	}
 	file += "o30,3,shipping,no,1\no31,3,shipping,no,2\no32,3,shipping," + strings.Repeat("x", 200) + " STOP\x1b,3\n"
 	_, told, _ := outcomeOf(t, []byte(file), Options{})
-	if !strings.Contains(told, "“no”") || !strings.Contains(told, "STOP”") || strings.Contains(told, "13800000029") {
+	if !strings.Contains(told, "“no”") || !strings.Contains(told, "STOP”") || strings.Contains(told, "13800000015") {
 		t.Error(told)
 	}
 }
@@ -209,8 +221,8 @@ func TestBatchReadsWhatAWorkbookShows(t *testing.T) {
 		orders, told string
 	}{
 		"a comment":               {commented("B3", "wait"), nil, "", "comment on B3: “wait”"},
-		"a colour":                {styled("A3", "C3", yellow), nil, "", "A3 has a colour"},
-		"red text":                {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "FF0000"}}), nil, "", "A3 has a colour"},
+		"a colour":                {styled("A3", "C3", yellow), nil, "", "line 3, order b2 (coloured"},
+		"red text":                {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "FF0000"}}), nil, "", "line 3, order b2 (coloured"},
 		"pasted grey text":        {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "333333"}}), nil, "a1b2", ""},
 		"a coloured column":       {styled("B1", "B3", yellow), nil, "a1b2", ""},
 		"a coloured header":       {styled("A1", "C1", yellow), nil, "a1b2", ""},
@@ -218,9 +230,10 @@ func TestBatchReadsWhatAWorkbookShows(t *testing.T) {
 		"a rounded amount":        {format("B3", "0"), nil, "a1", "shows as 5, but the cell holds 4.5"},
 		"a format with all of it": {format("B3", "0.00"), nil, "a1b2", ""},
 		"a struck cell":           {styled("C2", "C2", struck), nil, "b2", "C2 is struck"},
-		"hidden amounts":          {hideAmounts, nil, "", "a hidden column: amount=金额"},
+		"hidden amounts":          {hideAmounts, nil, "", "this one: amount=金额"},
 		"hidden and named":        {hideAmounts, &columns.Layout{Columns: amount}, "a1b2", ""},
-		"hidden and saved":        {hideAmounts, &columns.Layout{Name: "mine", Columns: amount}, "", "a hidden column"},
+		"hidden and saved":        {hideAmounts, &columns.Layout{Name: "mine", Columns: amount}, "", "is hidden"},
+		"a filtered row":          {func(f *excelize.File) error { return f.SetRowVisible("Sheet1", 3, false) }, nil, "", "(hidden or filtered out): --pay-lines 3 or --skip-lines 3"},
 	} {
 		if got, told, _ := outcomeOf(t, batchBook(t, rows, c.change), Options{Mapping: c.mapping}); ordersOf(got) != c.orders || !strings.Contains(told, c.told) {
 			t.Errorf("%s: requests %q, and says %s", name, ordersOf(got), told)

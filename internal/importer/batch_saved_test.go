@@ -21,7 +21,8 @@ func TestSavedMappingPassesOverNoColumnOfRemarks(t *testing.T) {
 		mapping       *columns.Layout
 		asks          bool
 	}{
-		{"客服", "小周", saved, false},
+		{"客服", "A-17", saved, false},
+		{"客服", "小周", saved, true}, // which an answer of 0.12.0 has not seen
 		{"备注", "无", saved, false},
 		{"备注", "不要打", saved, true},
 		{"打款日期", "1月3日", saved, true},
@@ -29,7 +30,7 @@ func TestSavedMappingPassesOverNoColumnOfRemarks(t *testing.T) {
 		{"内部备注", "不要打", &columns.Layout{Name: "mine", Columns: map[string][]string{"internal_note": {"内部备注"}}}, true},
 	} {
 		_, told, asks := outcomeOf(t, []byte("订单号,金额,原因,"+c.heading+"\na1,3,运费,"+c.cell), Options{Mapping: c.mapping})
-		if asks != c.asks || !strings.Contains(told, c.cell) {
+		if asks != c.asks || !strings.Contains(told, c.cell) && c.cell != "无" {
 			t.Errorf("%s %s: asks %v, and says %s", c.heading, c.cell, asks, told)
 		}
 	}

@@ -19,6 +19,16 @@ const (
 	someOpenID = "oServiceAccount0000000000001"
 )
 
+// decided reads a batch as the CLI does.
+func decided(in *Table, terms Terms) ([]BatchRow, *Batch, error) {
+	b, err := ReadBatch(in, terms)
+	if err != nil {
+		return nil, b, err
+	}
+	rows, err := b.Decide()
+	return rows, b, err
+}
+
 // batchOf returns a batch's requests, the columns that are not read, and the keys of its errors.
 func batchOf(t *testing.T, text string, mapping *columns.Layout) (asked []types.PayoutRequest, unread, errs []string) {
 	t.Helper()
@@ -27,12 +37,15 @@ func batchOf(t *testing.T, text string, mapping *columns.Layout) (asked []types.
 		t.Fatal(err)
 	}
 	defer in.Close()
-	rows, _, err := ReadBatch(in, BatchTerms{Currency: "CNY", PayeeKinds: func() []string { return nil }})
+	rows, b, err := decided(in, Terms{Currency: "CNY", PayeeKinds: func() []string { return nil }})
+	for _, c := range b.Columns {
+		unread = append(unread, c.Name)
+	}
 	if file, ok := errors.AsType[*FileError](err); ok {
 		for _, m := range file.Mistakes {
 			errs = append(errs, m.What)
 		}
-		return nil, in.unread, errs
+		return nil, unread, errs
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -40,7 +53,7 @@ func batchOf(t *testing.T, text string, mapping *columns.Layout) (asked []types.
 	for _, r := range rows {
 		asked = append(asked, r.Request)
 	}
-	return asked, in.unread, nil
+	return asked, unread, nil
 }
 
 func TestBatchReadsTheLabelsOfPay(t *testing.T) {
@@ -88,8 +101,8 @@ func TestBatchAccountColumns(t *testing.T) {
 func TestBatchNamesTheLinesMarkedAsPaid(t *testing.T) {
 	t.Parallel()
 	in := opened(t, "订单号,金额,原因,状态\no1,3,shipping,已打款\no2,3,shipping,未打款\no3,3,shipping,已打款\n", BatchForm, Options{})
-	_, _, err := ReadBatch(in, BatchTerms{Currency: "CNY"})
-	if diff := cmp.Diff([]string{"batch.marked_paid 2, 4"}, in.Unread()); diff != "" || err != nil {
+	_, b, err := decided(in, Terms{Currency: "CNY"})
+	if diff := cmp.Diff([]string{"batch.marked_paid 2,4"}, b.LineNotes()); diff != "" || err != nil {
 		t.Error(err, diff)
 	}
 }
@@ -106,7 +119,7 @@ func TestBatchErrors(t *testing.T) {
 		"\n": "fault.file.norows",
 		"\n" + translations("several.example")[0] + ",3,shipping": "fault.file.norows",
 		"\n,3,shipping":                    "fault.cell.empty",
-		"\no1,3,":                          "fault.cell.empty",
+		"\no1,3,":                          "sheet.ask\n  - sheet.ask.reasons",
 		"\no1,0,shipping":                  "fault.amount.zero",
 		"\no1,-3,shipping":                 "fault.amount.negative",
 		"\no1,-0,shipping":                 "fault.amount.zero",
@@ -129,21 +142,8 @@ func TestBatchErrors(t *testing.T) {
 	}
 }
 
-func TestBatchWithHiddenRows(t *testing.T) {
-	in := opened(t, "order_no,amount,reason\no1,3,shipping\n", BatchForm, Options{})
-	in.Passed.Hidden = 1
-	if _, _, err := ReadBatch(in, BatchTerms{Currency: "CNY"}); err == nil {
-		t.Error("the batch is accepted")
-	}
-	in = opened(t, "a,b\n", BatchForm, Options{})
-	in.Passed.Hidden = 1
-	if _, _, err := ReadBatch(in, BatchTerms{Currency: "CNY"}); err == nil || in.Mistakes.Count() != 1 {
-		t.Errorf("a file that is no batch has the errors %v", in.Mistakes.First)
-	}
-}
-
 func TestBatchReasons(t *testing.T) {
-	terms := BatchTerms{ReasonLabels: map[string]string{"late": "Late parcel", "Quality": "Scratched", "bare": ""}}
+	terms := Terms{Policy: domain.Policy{ReasonLabels: map[string]string{"late": "Late parcel", "Quality": "Scratched", "bare": ""}}}
 	for text, want := range map[string]string{
 		"late parcel": "late", "Scratched": "Quality", "Return-Shipping": "return_shipping", "补运费": "shipping", "unheard of": "unheard of", "": "",
 	} {
@@ -164,7 +164,7 @@ func TestBatchAccountKinds(t *testing.T) {
 		{"", ",,\"alipay:13812340001, Li Si\",", "alipay:13812340001, Li Si"},
 	} {
 		in := opened(t, "order_no,amount,reason,支付宝账号,payee_kind,payee,payee_name\no1,3,shipping,"+test.cells+"\n", BatchForm, Options{})
-		rows, _, err := ReadBatch(in, BatchTerms{Currency: "CNY", PayeeKinds: func() []string { return strings.Fields(test.kinds) }})
+		rows, _, err := decided(in, Terms{Currency: "CNY", PayeeKinds: func() []string { return strings.Fields(test.kinds) }})
 		if err != nil || rows[0].Request.Payee != test.want {
 			t.Errorf("%+v gives %+v: %v", test, rows, in.Mistakes.First)
 		}
@@ -173,10 +173,10 @@ func TestBatchAccountKinds(t *testing.T) {
 
 func TestEverydayWordStaysIfThePolicyAllowsIt(t *testing.T) {
 	t.Parallel()
-	if got := (BatchTerms{}).reason("退差价"); got != "price_difference" {
+	if got := (Terms{}).reason("退差价"); got != "price_difference" {
 		t.Errorf("the everyday word is %q", got)
 	}
-	if got := (BatchTerms{ReasonsAllowed: []string{"退差价"}}).reason("退差价"); got != "退差价" {
+	if got := (Terms{Policy: domain.Policy{ReasonsAllowed: []string{"退差价"}}}).reason("退差价"); got != "退差价" {
 		t.Errorf("the policy's own reason is %q", got)
 	}
 }

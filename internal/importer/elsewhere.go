@@ -26,10 +26,10 @@ const maxElsewhereRows = 200_000
 // ElsewhereForm describes a table of compensations that the ledger did not pay.
 var ElsewhereForm = Form{About: columns.Elsewhere, Most: maxElsewhereRows, key: "order_no", Fields: []columns.Field{
 	withSynonyms(Field("order_no", columns.Reference, true), everydayHeadings["order_no"]...),
-	withSynonyms(Field("amount", columns.Amount, true), append(slices.Clone(everydayHeadings["amount"]), "amount paid")...), // in a batch, that is the price
+	withSynonyms(withUnit(Field("amount", columns.Amount, true)), append(slices.Clone(everydayHeadings["amount"]), "amount paid")...), // in a batch, that is the price
 	withSynonyms(Field("reason", columns.Text, false, "reason_label"), everydayHeadings["reason"]...),
 	withSynonyms(Field("paid_at", columns.Time, false),
-		"打款时间", "打款時間", "打款日期", "赔付时间", "賠付時間", "赔付日期", "賠付日期", "日期", "时间", "時間", "申请时间", "申請時間", "date", "paid on", "refund date", "requested_at", "at"),
+		"打款时间", "打款時間", "打款日期", "赔付时间", "賠付時間", "赔付日期", "賠付日期", "日期", "时间", "時間", "申请时间", "申請時間", "date paid", "paid date", "payment date", "date", "paid on", "refund date", "requested_at", "at"),
 	withSynonyms(columns.Field{Name: "note", Descriptive: true}, "打款方式", "赔付方式", "賠付方式", "方式", "渠道", "paid via", "method"), // no remarks: they name people, and the log is never erased
 	withSynonyms(countedOnce(Field("external", columns.Reference, false)), "打款单号", "打款單號", "流水号", "流水號", "payout_no", "reference", "refund id"),
 	withSynonyms(columns.Field{Name: "status"}, everydayHeadings["status"]...),
@@ -44,6 +44,13 @@ var everydayHeadings = map[string][]string{
 		"compensation", "refund amount", "差价金额", "差價金額", "差价金额(元)", "差價金額(元)"),
 	"reason": {"原因", "赔付原因", "賠付原因", "补偿原因", "補償原因", "退款原因", "赔付类型", "賠付類型", "打款类型", "打款類型", "refund reason"},
 	"status": {"打款状态", "打款狀態", "状态", "狀態"},
+}
+
+func withUnit(f columns.Field) columns.Field {
+	if f.Kind == columns.Amount {
+		f.WithUnit = f.Name
+	}
+	return f
 }
 
 func countedOnce(f columns.Field) columns.Field {
@@ -72,136 +79,96 @@ func ElsewhereReference(orderNo, day string, money types.Money, reason string) s
 	return strings.Join(strings.Fields(string(order[max(0, len(order)-orderRunes):])+" "+day+" "+money.Amount+" "+reason), " ")
 }
 
-// Elsewhere is a table of compensations that the ledger did not pay.
+// Elsewhere is a sheet of compensations that the ledger did not pay.
 type Elsewhere struct {
-	Zone     *time.Location // of times without an offset
-	Currency domain.Currency
-	Rows     []ElsewhereRow
+	*Sheet
+	Zone    *time.Location // of times without an offset
+	Records []ElsewhereRow // one for each of its rows
 
-	unread []Finding      // rows that are neither paid nor unpaid, or cannot be read
-	unpaid int            // rows whose status says that nothing was paid
-	denied []ElsewhereRow // what an earlier import may have recorded, and this one would not
-
-	merchantZone *time.Location
-	policy       domain.Policy
-	reasons      map[string]string // by cell: a file has few, and each takes a search through every language
+	offered, denied []*attempt // the readable rows that the answers about columns take, and the others
+	source          string
 }
 
-// ElsewhereRow is a row that could be read.
+// ElsewhereRow is a row with its record.
 type ElsewhereRow struct {
-	types.PaidElsewhereRow
-	row     Row
-	traits  traits
-	partial bool // an optional cell was dropped or cut
-	undated bool // it lacks the day of payment that other rows have, so it may be unpaid
-	misread bool // its money is the row's ReplacedAmount
+	*SheetRow
+	Record   types.PaidElsewhereRow
+	Recorded bool // the ledger has it already
 
-	under           string // see pastRow
+	// What Send has found.
+	Failure string
+	Doubts  []string
+
+	traits  traits
+	partial bool     // an optional cell was dropped or cut
+	overdue []string // remarks of a row that is recorded already
+
+	ownRemarks      int    // how many of its remarks are about its own cells
 	formerReference string // under which 0.11.0 recorded it, which read no day such as 12.21
 }
 
-// ReadElsewhere reads all rows. One that has an error is reported with the result, and does not stop the others.
-func ReadElsewhere(ctx context.Context, api *client.Client, m client.Merchant, in *Table) (*Elsewhere, error) {
-	about, err := m.Get(ctx)
-	if err != nil {
-		return nil, err
-	}
-	policy, err := policyOf(ctx, api, about.Profile)
-	if err != nil {
-		return nil, err
-	}
-	rows, err := in.holdSheets(func(orders []string) orderTotal {
-		return totalsOf(ctx, m, domain.Currency(about.Profile.Currency), orders)
-	})
-	if err := cmp.Or(err, in.Err("the file has errors; nothing was recorded")); err != nil {
-		return nil, err
-	}
-	own, err := time.LoadLocation(about.Profile.Zone)
-	if err != nil {
-		return nil, zoneError(err)
-	}
-	e := &Elsewhere{Currency: domain.Currency(about.Profile.Currency), merchantZone: own, policy: policy, reasons: map[string]string{}}
-	e.Zone, err = in.Zone(own)
-	if err != nil {
-		return nil, zoneError(err)
-	}
-	e.add(rows)
-	return e, nil
+// HasOnlyRemarks reports whether nothing but its own cells holds a row back: no line, other sheet or payout.
+func (r ElsewhereRow) HasOnlyRemarks() bool {
+	return r.IsOffered() && r.Remarks != nil && len(r.Remarks) == r.ownRemarks
 }
 
-func (e *Elsewhere) add(past []pastRow) {
-	rows, formerlySeen := plainRows(past), map[string]int{}
-	seen, sheets, leftOut := map[string]int{}, sheetRows{}, isLeftOut(rows)
-	hasDays := slices.ContainsFunc(rows, func(r Row) bool { return r.Text("paid_at") != "" })
-	e.Rows = make([]ElsewhereRow, 0, len(rows))
-	for _, p := range past {
-		var flaws []flaw
-		r := p.Row
-		r.flaws = &flaws
-		row := e.read(r)
-		row.under = p.under
-		if (leftOut(r) || p.isUnderDivider()) && len(flaws) == 0 {
-			e.deny(row)
-		}
-		if money, ok := r.ReplacedAmount(e.Currency); ok && money != row.Money && len(flaws) == 0 {
-			misread := row
-			misread.Money, misread.misread = money, true
-			e.deny(misread)
-		}
-		switch {
-		case r.status() == statusUnpaid:
-			e.unpaid++
-		case p.isUnderDivider():
-			e.unread = append(e.unread, row.finding("status", "order_no", r.Say("elsewhere.row.divider", "text", p.under)))
-		case r.CheckMarks("status") != nil:
-			e.unread = append(e.unread, row.cell("status", "elsewhere.row.status"))
-		case r.status() == statusUnclear:
-			e.unread = append(e.unread, row.cell("status", "elsewhere.row.status"))
-		case leftOut(r):
-			e.unread = append(e.unread, row.finding("status", "status", r.Say("elsewhere.row.no_status")))
-		case r.status() == statusEmpty && r.of.Sheet != "" && saysUnpaid.MatchString(foldCell(r.of.Sheet)):
-			e.unread = append(e.unread, row.finding("status", "order_no", r.Say("elsewhere.row.status", "text", r.of.Sheet)))
-		case r.status() == statusEmpty && saysUnpaid.MatchString(foldCell(row.Note)):
-			e.unread = append(e.unread, row.finding("status", "note", r.Say("elsewhere.row.status", "text", row.Note)))
-		case len(flaws) > 0:
-			e.unread = append(e.unread, row.finding(flaws[0].field, flaws[0].field, flaws[0].What))
-		case sheets.originalOf(&row) != "":
-			e.unread = append(e.unread, row.finding("copy", "order_no", r.Say("elsewhere.row.copy", "sheet", sheets.originalOf(&row))))
-		default:
-			sheets.add(&row)
-			row.undated = hasDays && r.lacksDayOfPayment()
-			if row.External == "" {
-				row.External = numbered(seen, row.reference())
-				row.formerReference = numbered(formerlySeen, row.referenceWith(dayWithoutYear))
-			}
-			e.Rows = append(e.Rows, row)
-		}
+// ReadElsewhere reads all rows, and compares them with the ledger's records and payouts. What keeps the whole file from
+// being read is left in the table's Mistakes. A row's error is reported with the result, and does not stop the others.
+func ReadElsewhere(ctx context.Context, m client.Merchant, in *Table, terms Terms) (*Elsewhere, error) {
+	s, err := examine(in, terms)
+	e := &Elsewhere{Sheet: s}
+	if err != nil || in.Mistakes.Count() > 0 {
+		return e, err
 	}
+	if e.Zone, err = in.Zone(terms.Zone); err != nil {
+		return e, zoneError(err)
+	}
+	e.readRows()
+	return e, e.look(ctx, m)
 }
 
-// lacksDayOfPayment reports whether a row has no status, and nothing under a heading such as 打款日期. Our
-// own heading is documented as optional.
-func (r Row) lacksDayOfPayment() bool {
-	if r.Text("paid_at") != "" || r.status() != statusEmpty {
-		return false
+func (e *Elsewhere) readRows() {
+	seen, formerlySeen, sheets := map[string]int{}, map[string]int{}, sheetRows{}
+	decides := func(c *Column) bool { return c.Decides && c.Name != columns.Sheet }
+	daysMayDecide := !slices.ContainsFunc(e.Columns, decides) && slices.ContainsFunc(e.Rows, func(r *SheetRow) bool { return r.Text("paid_at") != "" })
+	e.Records = make([]ElsewhereRow, len(e.Rows))
+	for i, r := range e.Rows {
+		row := &e.Records[i]
+		if *row = e.read(r); len(*r.flaws) > 0 {
+			continue
+		}
+		a, record := &attempt{ElsewhereRow: row, index: i}, &row.Record
+		if !r.IsOffered() {
+			record.External, e.denied = cmp.Or(record.External, row.reference()), append(e.denied, a)
+			continue
+		}
+		if record.External == "" {
+			record.External = numbered(seen, row.reference())
+			row.formerReference = numbered(formerlySeen, row.referenceWith(dayWithoutYear))
+		}
+		heading := r.of.Heading("paid_at")
+		if daysMayDecide && r.Text("paid_at") == "" && heading != "" && heading != "paid_at" { // our own heading is documented as optional
+			r.Remarks = append(r.Remarks, r.Say("elsewhere.row.undated", "heading", columns.OneLine(heading)))
+		}
+		if record.Note != "" && r.Remarks == nil && r.of.soundsContrary(record.Note) {
+			r.Remarks = []string{r.Say("batch.remark", "heading", columns.OneLine(r.of.Heading("note")), "text", inQuotes(record.Note))}
+		}
+		row.ownRemarks = len(r.Remarks)
+		if sheet := sheets.originalOf(row); sheet != "" {
+			r.Remarks = append(r.Remarks, r.Say("elsewhere.row.copy", "sheet", columns.OneLine(sheet)))
+		}
+		e.offered = append(e.offered, a)
 	}
-	heading := foldCell(r.of.Heading("paid_at"))
-	return heading != "paid_at" && paymentHeading.MatchString(heading)
-}
-
-func (e *Elsewhere) deny(row ElsewhereRow) {
-	row.External = cmp.Or(row.External, row.reference())
-	e.denied = append(e.denied, row)
 }
 
 func (r *ElsewhereRow) reference() string { return r.referenceWith(anyDayWithoutYear) }
 
 func (r *ElsewhereRow) referenceWith(withoutYear *regexp.Regexp) string {
 	day := r.traits.day
-	if text := r.row.Text("paid_at"); withoutYear.MatchString(text) {
+	if text := r.Text("paid_at"); withoutYear.MatchString(text) {
 		day = text
 	}
-	return ElsewhereReference(r.OrderNo, day, r.Money, r.Reason)
+	return ElsewhereReference(r.Record.OrderNo, day, r.Record.Money, r.traits.reason)
 }
 
 // numbered tells equal rows apart. Each is a payment, and a longer file numbers them alike.
@@ -220,22 +187,24 @@ var (
 	anyDayWithoutYear = regexp.MustCompile(`^(\d{1,2})[月/.-](\d{1,2})[日号號]?$`)
 )
 
-func (e *Elsewhere) read(r Row) ElsewhereRow {
-	row := ElsewhereRow{row: r}
-	row.OrderNo = r.ID("order_no")
-	if row.OrderNo == "" {
+func (e *Elsewhere) read(r *SheetRow) ElsewhereRow {
+	row, currency := ElsewhereRow{SheetRow: r}, e.terms.Currency
+	record := &row.Record
+	record.OrderNo = r.ID("order_no")
+	if record.OrderNo == "" {
 		r.fault("order_no", fault.New("cell.empty", "field", "order_no"))
 	}
-	if said := r.Currency(e.Currency, "amount"); said != e.Currency {
-		r.fault("currency", fault.New("batch.currency", "said", string(said), "currency", string(e.Currency)))
+	if said := r.Currency(currency, "amount"); said != currency {
+		r.fault("currency", fault.New("batch.currency", "said", string(said), "currency", string(currency)))
 	}
-	money, ok := r.Money("amount", e.Currency)
+	money, ok := r.Money("amount", currency)
 	if ok && money.Minor == 0 {
 		r.fault("amount", fault.New("amount.zero", "text", strconv.Quote(r.Text("amount"))))
 	}
-	row.Money = *workflow.WireMoney(money)
-	e.readOptional(&row)
-	row.traits = traitsOf(row.Reason, row.External, row.Note, row.PaidAt, e.merchantZone, anyDayWithoutYear.MatchString(r.Text("paid_at")))
+	record.Money = *workflow.WireMoney(money)
+	record.Reason = cmp.Or(r.reason, r.known) // its traits lack the answer, so that another answer finds the same record
+	row.partial = e.readOptional(r.Row, record)
+	row.traits = traitsOf(r.known, record.External, record.Note, record.PaidAt, e.terms.Zone, anyDayWithoutYear.MatchString(r.Text("paid_at")))
 	return row
 }
 
@@ -243,12 +212,9 @@ func (e *Elsewhere) read(r Row) ElsewhereRow {
 const maxElsewhereNote = 200
 
 // readOptional drops what it cannot read, because the row protects its order without it.
-func (e *Elsewhere) readOptional(row *ElsewhereRow) {
-	r := row.row
-	row.Reason = e.reason(r.Text("reason"))
+func (e *Elsewhere) readOptional(r Row, row *types.PaidElsewhereRow) (isPartial bool) {
 	external, err := r.Reference("external")
-	isPlaceholder := strings.Trim(external, "-—/无無") == ""
-	if err == nil && !isPlaceholder && len(external) <= domain.MaxReferenceBytes && r.CheckControls("external", false) == nil {
+	if err == nil && !isPlaceholder(external) && len(external) <= domain.MaxReferenceBytes && r.CheckControls("external", false) == nil {
 		row.External = external
 	}
 	text := strings.Join(strings.FieldsFunc(r.Text("note"), unicode.IsControl), " ")
@@ -264,34 +230,5 @@ func (e *Elsewhere) readOptional(row *ElsewhereRow) {
 	note := []rune(columns.OneLine(text))
 	row.Note = string(note[:min(len(note), maxElsewhereNote)])
 	lost := func(field string, isEmpty bool) bool { return isEmpty && r.Text(field) != "" }
-	row.partial = lost("reason", row.Reason == "") || lost("external", row.External == "") || lost("paid_at", row.PaidAt == nil) || len(note) > maxElsewhereNote
-}
-
-// reason returns the code of a reason that a request can have, or else "", which matches every reason.
-func (e *Elsewhere) reason(text string) string {
-	code, found := e.reasons[text]
-	if found {
-		return code
-	}
-	code = BatchTerms{ReasonLabels: e.policy.ReasonLabels, ReasonsAllowed: e.policy.ReasonsAllowed}.reason(text)
-	if !e.isReason(code) {
-		code = ""
-	}
-	e.reasons[text] = code
-	return code
-}
-
-func (e *Elsewhere) isReason(code string) bool {
-	if len(e.policy.ReasonsAllowed) > 0 {
-		return slices.Contains(e.policy.ReasonsAllowed, code)
-	}
-	_, labelled := e.policy.ReasonLabels[code]
-	return labelled || slices.Contains(Reasons, code)
-}
-
-// everydayReasons are what staff write in place of a reason's label.
-var everydayReasons = map[string]string{
-	"差价": domain.ReasonPriceDifference, "差價": domain.ReasonPriceDifference, "退差价": domain.ReasonPriceDifference, "退差價": domain.ReasonPriceDifference,
-	"运费": domain.ReasonShipping, "運費": domain.ReasonShipping, "邮费": domain.ReasonShipping, "郵費": domain.ReasonShipping,
-	"质量": domain.ReasonQuality, "质量问题": domain.ReasonQuality, "品質": domain.ReasonQuality, "品質問題": domain.ReasonQuality,
+	return lost("reason", row.Reason == "") || lost("external", row.External == "") || lost("paid_at", row.PaidAt == nil) || len(note) > maxElsewhereNote
 }

@@ -93,39 +93,43 @@ type pairedRecord struct {
 // attempt is a row on its way to the ledger.
 type attempt struct {
 	*ElsewhereRow
+	index  int // of Elsewhere.Records
 	sent   types.PaidElsewhereRow
 	result types.PaidElsewhereResult
 	record *pairedRecord
+
+	isAnswered bool // by the latest request that it was meant for
+	isPayout   bool // only a payout of the ledger holds it back
 
 	own       *types.PaidElsewhere // the record that undoing the table releases
 	unsourced *types.PaidElsewhere // the record of unknown source that has the row's reference
 }
 
 // group is the key of the row's alike.
-func (a *attempt) group() [2]string { return [2]string{a.result.OrderNo, a.Money.Amount} }
+func (a *attempt) group() [2]string { return [2]string{a.result.OrderNo, a.Record.Money.Amount} }
 
 // pair matches as many rows as possible with a record each, so the order of the rows does not matter. A row whose
 // number a record has is always matched, which leaves the numbers of the others free.
 func (g *alike) pair() {
 	for i := range g.records {
 		record := &g.records[i]
-		if at := slices.IndexFunc(g.rows, func(a *attempt) bool { return a.record == nil && a.External == record.reference }); at >= 0 {
+		if at := slices.IndexFunc(g.rows, func(a *attempt) bool { return a.record == nil && a.Record.External == record.reference }); at >= 0 {
 			row := g.rows[at]
 			record.row, record.pinned, row.record = row, row.traits.external != "" || row.result.Changed, record
 		}
 	}
 	first, tried := map[string]*attempt{}, make([]bool, len(g.records))
 	for _, row := range g.rows {
-		if first[row.External] != nil {
+		if first[row.Record.External] != nil {
 			continue
 		}
-		first[row.External] = row
+		first[row.Record.External] = row
 		if row.record == nil && g.place(row, tried) {
 			clear(tried) // after a failure, the same records would fail again
 		}
 	}
 	for _, row := range g.rows { // rows with one number are one payment
-		row.record = first[row.External].record
+		row.record = first[row.Record.External].record
 	}
 }
 
@@ -185,4 +189,24 @@ func pairAll(paid, unpaid []*attempt, zone *time.Location) {
 			g.takeFree(a)
 		}
 	}
+}
+
+// sheetRows are the rows of a workbook with several sheets, by order and amount.
+type sheetRows map[[2]string][]*ElsewhereRow
+
+// originalOf returns an earlier sheet that may have the same payment, or else adds the row. A summary repeats the months,
+// often with other columns and other words for its reasons.
+func (all sheetRows) originalOf(r *ElsewhereRow) (sheet string) {
+	key, traits := [2]string{r.Record.OrderNo, r.Record.Money.Amount}, r.traits
+	traits.reason = ""
+	for _, earlier := range all[key] {
+		if earlier.of == r.of {
+			break
+		}
+		if earlier.traits.fit(traits) {
+			return earlier.of.label
+		}
+	}
+	all[key] = append(all[key], r)
+	return ""
 }

@@ -138,21 +138,6 @@ func TestDaysWithoutAYearTellPaymentsApart(t *testing.T) {
 	s.wantCompensated("o1", "10.00")
 }
 
-func TestMissingDayOfPaymentIsADoubt(t *testing.T) {
-	t.Parallel()
-	s := openPastShop(t)
-	for file, doubts := range map[string]int{
-		"订单号,金额,打款日期\no1,5,11月3日\no2,5,":            1,
-		"订单号,金额,日期\no1,5,11月3日\no2,5,":              0,
-		"订单号,金额,打款日期\no1,5,\no2,5,":                 0,
-		"订单号,金额,打款日期,状态\no1,5,11月3日,已打款\no2,5,,已打款": 0,
-	} {
-		if r := s.send(file, importer.ElsewhereAction{DryRun: true}); len(r.Doubts) != doubts || r.Changed != 2 {
-			t.Errorf("%q: %+v", file, r)
-		}
-	}
-}
-
 func TestStoppedImportCountsItsRowsAndResumes(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
@@ -168,7 +153,7 @@ func TestStoppedImportCountsItsRowsAndResumes(t *testing.T) {
 	defer server.Close()
 	failing, err := client.New(server.URL, client.Options{Tokens: apitest.Owner})
 	s.check(err)
-	_, table, err := s.read(file, nil)
+	_, table, err := s.read(file, importing)
 	s.check(err)
 	if r, err := table.Send(t.Context(), failing.Merchant("m1"), importer.ElsewhereAction{}); err == nil || r.Changed != 500 || r.Unchanged != 0 {
 		t.Errorf("%d rows recorded, %d known, error %v", r.Changed, r.Unchanged, err)

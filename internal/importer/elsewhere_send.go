@@ -9,7 +9,10 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/sheet/columns"
 	"github.com/amends-ledger/amends/internal/text/yamlnode"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // elsewhereAtOnce is the API's limit.
@@ -21,10 +24,10 @@ type ElsewhereAction struct {
 	// Unsourced is the user's word that no other table and no person stands for the records without a source.
 	Unsourced bool
 	DryRun    bool
-	Only      func(index int) bool // of Elsewhere.Rows; nil takes all
+	Only      func(index int) bool // of Elsewhere.Records; nil takes all
 }
 
-func (a ElsewhereAction) takes(index int) bool { return a.Only == nil || a.Only(index) }
+func (a ElsewhereAction) takes(row *attempt) bool { return a.Only == nil || a.Only(row.index) }
 
 // ElsewhereResult is what became of a table, or would.
 type ElsewhereResult struct {
@@ -32,75 +35,120 @@ type ElsewhereResult struct {
 	Changed   int `json:"changed"`   // recorded, or withdrawn
 	Unchanged int `json:"unchanged"` // they were already
 	Orders    int `json:"orders"`    // that have a row's record, or had one withdrawn
-	Unpaid    int `json:"unpaid"`    // skipped for their status
+	Unpaid    int `json:"unpaid"`    // left out by a value or a tick
 	Failed    int `json:"failed"`
 	Partial   int `json:"partial,omitempty"`   // recorded without an optional cell, or with a note that was cut
 	Kept      int `json:"kept,omitempty"`      // of Unchanged: not withdrawn, since another upload or a person stands for the record
 	Unsourced int `json:"unsourced,omitempty"` // rows whose record has no source, so that only ElsewhereAction.Unsourced withdraws it
 	Own       int `json:"-"`                   // records that the table stood for before, or may have
 
-	Failures []Finding `json:"-"` // by sheet and line
-	Doubts   []Finding `json:"-"` // changed rows that may be a typo or known money, and rows whose record may be another payment's
-	Indexes  []int     `json:"-"` // of the rows whose records were changed, if only in their sources
+	// What a person should know about rows. A doubt is about one that may be a typo, known money, or another payment than its record.
+	Failures, LeftOut, Doubts []yamlnode.Mistake `json:"-"`
+
+	Indexes []int `json:"-"` // of the rows whose records were changed, if only in their sources
 }
 
-// Finding is what a person should know about a row.
-type Finding struct {
-	yamlnode.Mistake
-	Sheet string // if several are read
-	Cause string // the field at fault, or copy, other, unpaid or doubt
+// look pairs the rows with the ledger's records, and holds back those that may be its payouts.
+func (e *Elsewhere) look(ctx context.Context, m client.Merchant) error {
+	e.source = sourceOf(e.offered)
+	misread, heading := e.withDetectedAmounts()
+	all := slices.Concat(e.offered, e.denied, misread)
+	for _, a := range all {
+		a.sent = a.Record
+		a.sent.Source = e.source
+	}
+	if err := submit(ctx, m, all, types.PaidElsewhereBatch{SkipAlike: true}, true); err != nil {
+		return err
+	}
+	pairAll(e.offered, all[len(e.offered):], e.terms.Zone)
+	for _, a := range misread {
+		if a.record != nil {
+			a.Remarks = append(a.Remarks, a.Say("elsewhere.row.misread", "money", a.Record.Money.Amount, "heading", heading))
+		}
+	}
+	for _, a := range e.offered {
+		switch {
+		case a.record != nil:
+			a.Recorded, a.overdue, a.Remarks = true, a.Remarks, nil
+		case a.result.PayoutNo != "":
+			a.Remarks = append(a.Remarks, a.Say("elsewhere.row.payout", "payout", a.result.PayoutNo))
+			a.isPayout = len(a.Remarks) == 1
+		}
+	}
+	return nil
 }
 
-// Send records the rows that have no record yet, and adds the table to the sources of the other rows' records. To
-// withdraw is to take it out of them again. After an error, the result has what was done until then.
-func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action ElsewhereAction) (ElsewhereResult, error) {
-	source := e.source()
-	paid, unpaid := attemptsOf(e.Rows, source), attemptsOf(e.denied, source)
-	if action.Only != nil {
-		unpaid = nil
+// withDetectedAmounts returns the rows with the amounts that are read unless a mapping names another column, as it does
+// here. An earlier import of the file may have recorded those.
+func (e *Elsewhere) withDetectedAmounts() (all []*attempt, heading string) {
+	detected := map[*Table][]int{}
+	for _, t := range e.tables {
+		found, _ := (&columns.Matcher{Fields: t.Form.Fields}).Find(t.Header)
+		detected[t] = slices.DeleteFunc(found.Index["amount"], func(i int) bool { return slices.Contains(t.Columns("amount"), i) })
 	}
-	// Most rows are the first of their order and amount, and are recorded by the request that finds that out.
-	onlyLooks := action.Withdraw || action.Only != nil
-	look := types.PaidElsewhereBatch{SkipAlike: true, Withdraw: action.Withdraw}
-	err := submit(ctx, m, paid, look, action.DryRun || onlyLooks)
-	if err == nil {
-		err = submit(ctx, m, unpaid, look, true)
+	for _, a := range e.offered {
+		for _, i := range detected[a.of] {
+			amount, err := a.of.AmountOf(a.Cells[i])
+			if money, invalid := domain.ParseMoney(amount.Text, e.terms.Currency); err == nil && invalid == nil {
+				other := *a.ElsewhereRow
+				other.Record.Money = *workflow.WireMoney(money)
+				all, heading = append(all, &attempt{ElsewhereRow: &other}), a.HeadingAt(i)
+			}
+		}
 	}
-	pairAll(paid, unpaid, e.merchantZone)
-	findUnsourced(paid, action.Withdraw && action.Unsourced)
-	findOwn(paid, source)
+	return all, heading
+}
+
+// Decide is Sheet.Ask. A row that only matches a payout of Amends is left out without a question. An undo has none if
+// the ledger knows the table.
+func (e *Elsewhere) Decide(action ElsewhereAction) error {
+	isKnown := false
+	for _, a := range e.offered {
+		isKnown = isKnown || a.record != nil && slices.Contains(a.record.sources, e.source)
+		if a.isPayout || a.result.Problem != nil || action.Withdraw {
+			a.Ticked = new(!a.isPayout)
+		}
+	}
+	if !action.Withdraw || !isKnown {
+		e.Ask()
+	}
+	return e.in.Err("the file has errors or open questions; nothing was recorded")
+}
+
+// Send records the rows that are taken and have no record yet, and adds the table to the sources of the other rows'
+// records. To withdraw is to take it out of them again. After an error, the result has what was done until then. Call it once.
+func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action ElsewhereAction) (_ ElsewhereResult, err error) {
+	// Release 0.12.0 named a table without the rows below a divider.
+	former := sourceOf(slices.DeleteFunc(slices.Clone(e.offered), func(a *attempt) bool { return !a.IsTaken() }))
+	if slices.ContainsFunc(e.offered, func(a *attempt) bool { return a.record != nil && slices.Contains(a.record.sources, former) }) {
+		e.source = former
+	}
+	findUnsourced(e.offered, action.Withdraw && action.Unsourced)
+	findOwn(e.offered, e.source)
 	var rest []*attempt
-	for i, a := range paid {
-		isOpen := a.result.Skipped || onlyLooks
-		if !isOpen || a.result.Problem != nil {
+	for _, a := range e.offered {
+		if action.Withdraw && a.result.OrderNo != "" { // what would stop its recording does not matter
+			a.result.Problem = nil
+		}
+		isPreviewed := action.DryRun && !action.Withdraw && !a.result.Skipped
+		if a.result.Problem != nil || isPreviewed {
 			continue
 		}
-		a.result.Changed, a.result.SourceChanged = false, false
+		a.result.Changed, a.result.SourceChanged, a.isAnswered, a.sent.Source = false, false, false, e.source
 		if a.record != nil {
 			a.sent.External = a.record.reference
 		}
-		isListed := a.record != nil && slices.Contains(a.record.sources, source)
-		if !isListed && action.takes(i) {
+		isListed := a.record != nil && slices.Contains(a.record.sources, e.source)
+		if !isListed && a.IsTaken() {
 			rest = append(rest, a)
 		}
 	}
-	switch {
-	case err != nil:
-	case action.Withdraw:
-		err = undo(ctx, m, paid, source, action)
-	default:
+	if action.Withdraw {
+		err = undo(ctx, m, e.offered, e.source, action)
+	} else {
 		err = submit(ctx, m, rest, types.PaidElsewhereBatch{}, action.DryRun)
 	}
-	return e.resultOf(paid, unpaid, action), err
-}
-
-func attemptsOf(rows []ElsewhereRow, source string) (all []*attempt) {
-	for i := range rows {
-		a := &attempt{ElsewhereRow: &rows[i], sent: rows[i].PaidElsewhereRow}
-		a.sent.Source = source
-		all = append(all, a)
-	}
-	return all
+	return e.resultOf(action), err
 }
 
 // submit sends rows with a batch's options, and notes their results.
@@ -119,40 +167,51 @@ func submit(ctx context.Context, m client.Merchant, all []*attempt, batch types.
 			return err
 		}
 		for i, result := range results.Rows {
-			some[i].result = result
+			some[i].result, some[i].isAnswered = result, true
 		}
 	}
 	return nil
 }
 
-func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r ElsewhereResult) {
-	if action.Only == nil {
-		r.Unpaid, r.Failures = e.unpaid, slices.Clone(e.unread)
-	}
-	r.Rows = r.Unpaid + len(r.Failures)
-	for _, a := range unpaid {
-		switch {
-		case a.record == nil:
-		case a.misread:
-			r.Doubts = append(r.Doubts, a.finding("doubt", "amount", a.row.Say("elsewhere.row.similar", "order", a.result.OrderNo)))
-		default:
-			r.Doubts = append(r.Doubts, a.finding("unpaid", "status", a.row.Say("elsewhere.row.unpaid", "text", cmp.Or(a.row.Text("status"), a.under, "—"), "order", a.result.OrderNo)))
+// unsent adds the rows that the ledger was not asked to change.
+func (e *Elsewhere) unsent(r *ElsewhereResult, withdraws bool) {
+	for i := range e.Records {
+		row := &e.Records[i]
+		isUnticked := !row.IsTaken() && !withdraws
+		if flaws := *row.flaws; !row.IsOffered() || isUnticked {
+			r.LeftOut = append(r.LeftOut, row.finding("order_no", row.Say("elsewhere.row.left_out", "order", columns.OneLine(row.Text("order_no")), "why", row.WhyLeftOut())))
+		} else if len(flaws) > 0 {
+			r.fail(row, flaws[0].field, flaws[0].What)
 		}
 	}
+	r.Unpaid, r.Rows = len(r.LeftOut), len(r.LeftOut)+len(r.Failures)
+	for _, a := range slices.Concat(e.offered, e.denied) {
+		why := strings.Join(a.overdue, "; ")
+		if !a.IsTaken() {
+			why = cmp.Or(why, a.WhyLeftOut())
+		}
+		r.doubt(a, a.record != nil && why != "" && !withdraws, "order_no", "unpaid", "why", why)
+	}
+}
+
+func (e *Elsewhere) resultOf(action ElsewhereAction) (r ElsewhereResult) {
+	if action.Only == nil {
+		e.unsent(&r, action.Withdraw)
+	}
 	orders, withdrawn := map[string]bool{}, map[[2]string]bool{}
-	for _, a := range paid {
+	for _, a := range e.offered {
 		if action.Withdraw && a.result.Changed {
 			withdrawn[[2]string{a.result.OrderNo, a.sent.External}] = true
 		}
 	}
-	for i, a := range paid {
-		if !action.takes(i) {
-			continue
-		}
-		r.Rows++
+	for _, a := range e.offered {
 		if a.own != nil || a.unsourced != nil {
 			r.Own++
 		}
+		if !action.takes(a) || !a.IsTaken() && !action.Withdraw {
+			continue
+		}
+		r.Rows++
 		// Undoing only the rows that an upload added says nothing about the older records.
 		staysUnsourced := a.unsourced != nil && !a.ownsUnsourced() && action.Only == nil
 		if staysUnsourced {
@@ -160,17 +219,23 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 		}
 		switch {
 		case a.result.Problem != nil:
-			r.Failures = append(r.Failures, a.explain(a.result.Problem))
+			field, what := a.explain(a.result.Problem)
+			r.fail(a.ElsewhereRow, field, what)
 		case a.result.Changed:
-			r.Changed, r.Indexes, r.Doubts = r.Changed+1, append(r.Indexes, i), append(r.Doubts, a.doubts()...)
-			orders[a.result.OrderNo] = true
-			if a.partial && !action.Withdraw {
+			r.Changed, r.Indexes, orders[a.result.OrderNo] = r.Changed+1, append(r.Indexes, a.index), true
+			if action.Withdraw {
+				continue
+			}
+			r.doubt(a, a.result.AboveTotal, "amount", "above", "text", a.Record.Money.Amount)
+			r.doubt(a, a.result.BeforeOrder, "paid_at", "early", "text", a.Text("paid_at"))
+			r.doubt(a, a.result.Similar && a.result.PayoutNo == "", "amount", "similar") // else a person has ticked it all the same
+			if a.partial {
 				r.Partial++
 			}
-		case a.result.OrderNo != "": // or else the import stopped before it
+		case a.isAnswered, a.record != nil, action.Withdraw: // or else the import stopped before it
 			r.Unchanged++
 			if a.result.SourceChanged {
-				r.Indexes = append(r.Indexes, i)
+				r.Indexes = append(r.Indexes, a.index)
 			}
 			if action.Withdraw {
 				isOthers := a.record != nil && !withdrawn[[2]string{a.result.OrderNo, a.record.reference}]
@@ -180,51 +245,40 @@ func (e *Elsewhere) resultOf(paid, unpaid []*attempt, action ElsewhereAction) (r
 				continue
 			}
 			orders[a.result.OrderNo] = true
-			if a.record != nil && a.traits.mayBeAnother(a.record.traits) {
-				r.Doubts = append(r.Doubts, a.finding("doubt", "amount", a.row.Say("elsewhere.row.matched", "order", a.result.OrderNo)))
-			}
+			r.doubt(a, a.record != nil && a.traits.mayBeAnother(a.record.traits), "amount", "matched")
 		}
 	}
-	slices.SortStableFunc(r.Failures, func(a, b Finding) int { return cmp.Or(cmp.Compare(a.Sheet, b.Sheet), cmp.Compare(a.Line, b.Line)) })
+	slices.SortStableFunc(r.Failures, func(a, b yamlnode.Mistake) int {
+		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
+	})
 	r.Orders, r.Failed = len(orders), len(r.Failures)
 	return r
 }
 
-func (a *attempt) doubts() (all []Finding) {
-	say, order := a.row.Say, a.result.OrderNo
-	if a.result.AboveTotal {
-		all = append(all, a.finding("doubt", "amount", say("elsewhere.row.above", "text", a.Money.Amount, "order", order)))
+func (r *ElsewhereResult) fail(row *ElsewhereRow, field, what string) {
+	row.Failure, r.Failures = what, append(r.Failures, row.finding(field, what))
+}
+
+func (r *ElsewhereResult) doubt(a *attempt, applies bool, field, message string, pairs ...any) {
+	if applies {
+		what := a.Say("elsewhere.row."+message, append(pairs, "order", a.result.OrderNo)...)
+		a.Doubts, r.Doubts = append(a.Doubts, what), append(r.Doubts, a.finding(field, what))
 	}
-	if a.result.BeforeOrder {
-		all = append(all, a.finding("doubt", "paid_at", say("elsewhere.row.early", "text", a.row.Text("paid_at"), "order", order)))
-	}
-	if a.undated {
-		all = append(all, a.finding("doubt", "paid_at", say("elsewhere.row.undated")))
-	}
-	if a.result.Similar {
-		all = append(all, a.finding("doubt", "amount", say("elsewhere.row.similar", "order", order)))
-	}
-	return all
 }
 
 // explain puts the API's problem at the cell that causes it, in the words of the file.
-func (r *ElsewhereRow) explain(p *types.Problem) Finding {
+func (r Row) explain(p *types.Problem) (field, what string) {
 	switch {
 	case p.Code == "NOT_FOUND":
-		return r.cell("order_no", "elsewhere.row.order")
+		return "order_no", r.Say("elsewhere.row.order", "text", r.Text("order_no"))
 	case p.Code == "ORDER_AMBIGUOUS":
-		return r.cell("order_no", "elsewhere.row.ambiguous")
+		return "order_no", r.Say("elsewhere.row.ambiguous", "text", r.Text("order_no"))
 	case slices.ContainsFunc(p.Errors, func(e types.Mistake) bool { return strings.HasSuffix(e.Location, "paid_at") }):
-		return r.cell("paid_at", "elsewhere.row.future")
+		return "paid_at", r.Say("elsewhere.row.future", "text", r.Text("paid_at"))
 	}
-	return r.finding("other", "order_no", p.Detail)
+	return "order_no", p.Detail
 }
 
-// cell is a finding whose message quotes the cell at fault.
-func (r *ElsewhereRow) cell(field, message string) Finding {
-	return r.finding(field, field, r.row.Say(message, "text", r.row.Text(field)))
-}
-
-func (r *ElsewhereRow) finding(cause, field, what string) Finding {
-	return Finding{r.row.of.describe(r.row.Wrong(field, errors.New(what))), r.row.of.label, cause}
+func (r Row) finding(field, what string) yamlnode.Mistake {
+	return r.of.describe(r.Wrong(field, errors.New(what)))
 }

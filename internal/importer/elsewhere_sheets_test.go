@@ -8,7 +8,6 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/amends-ledger/amends/internal/importer"
-	"github.com/amends-ledger/amends/internal/sheet/columns"
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
@@ -43,46 +42,57 @@ func TestEverySheetIsReadOrNamed(t *testing.T) {
 	file := s.workbook(
 		"a B2:B4 C3:C4 D2:D4\n序号,订单号,金额,状态\n1,o1,1,已打款\n2,,2\n3\n4,o1,4\n5,o1,8,审核成功\n6",
 		"b\n金额,订单号,财务\n1,o2,转好了\n2,o2,还没转",
-		"c\n订单号,金额,财务\no2,4,√\no2,8,×",
+		"c-1\n订单号,金额,财务\no2,4,√\no2,8,×\no2,16,√",
 		"summary\n订单号,金额\no1,1",
 		"other\n订单号,返款\no3,1", "old hidden\n订单号,金额\no3,2", "待打款\n订单号,金额\no3,4")
-	for _, answer := range []*columns.Layout{nil, {Columns: map[string][]string{"status": {"typo"}}}} {
-		if in, _, err := s.read(file, answer); err == nil || in.Mistakes.Count() != 1 {
-			t.Errorf("with %v: %v", answer, in.Mistakes.First)
-		}
+	if asked := s.asks(file); strings.Count(asked, "Which values") != 3 || !strings.Contains(asked, "“待打款” (line 待打款/2)") {
+		t.Error(asked)
 	}
-	in, table, err := s.read(file, &columns.Layout{Columns: map[string][]string{"status": {"财务"}}})
+	if asked := s.asks(file, "status=typo"); !strings.Contains(asked, "typo") {
+		t.Error(asked)
+	}
+	answers := strings.Fields("status=状态 status=财务 pay=财务:转好了 pay=财务:√ pay=状态:已打款 pay=(sheet):a pay=(sheet):b pay=(sheet):c-1 pay=(sheet):summary -c_1/4")
+	if asked := s.asks(file, answers...); !strings.Contains(asked, "(the sheet a has the same row): --pay-lines summary/2") {
+		t.Error(asked)
+	}
+	in, table, err := s.read(file, importing, append(answers, "-summary/2")...)
 	s.check(err)
-	r, err := table.Send(t.Context(), s.owner, importer.ElsewhereAction{})
+	r, err := table.Send(t.Context(), s.owner, importing)
 	s.check(err)
 	got := in.Passed.Sheets
-	for _, f := range r.Failures {
-		got = append(got, fmt.Sprint(f.Sheet, f.Line, f.Cause))
+	for _, f := range r.LeftOut {
+		got = append(got, fmt.Sprint(f.File, f.Line))
 	}
-	if want := "other old 待打款 a5status a6status summary2copy"; strings.Join(got, " ") != want || r.Unpaid != 2 {
+	if want := "other old [a]5 [a]6 [b]3 [c-1]3 [c-1]4 [summary]2 [待打款]2"; strings.Join(got, " ") != want {
 		t.Errorf("named %v, want %s; %+v", got, want, r)
 	}
 	s.wantCompensated("o1", "3.00")
 	s.wantCompensated("o2", "5.00")
 	s.wantCompensated("o3", "0.00")
-	if _, _, err := s.read(s.workbook("a\n订单号,金额\no1,1,√\no2,1"), nil); err == nil {
+	if s.asks(s.workbook("a\n订单号,金额\no3,1,√\no3,2")) == "" {
 		t.Error("ticks to the right of the headings raise no question")
 	}
 }
 
+// batchIn reads a batch as the CLI does. It has no rows if it has a question.
+func (s *pastShop) batchIn(file string) (*importer.Batch, []importer.BatchRow) {
+	in, err := importer.Open(strings.NewReader(file), importer.BatchForm, importer.Options{Say: texts.In("en").Say})
+	s.check(err)
+	defer in.Close()
+	b, err := importer.ReadBatch(in, importer.Terms{Currency: "CNY"})
+	s.check(err)
+	rows, _ := b.Decide()
+	return b, rows
+}
+
 func TestBatchInAWorkbook(t *testing.T) {
 	t.Parallel()
-	file := (&pastShop{t: t}).workbook("a D2:D3\n订单号,金额,原因,状态\no1,1,补差价,已打款\no2,1,补差价\no3,1,补差价,待打款", "November\n订单号,返款\no3,1")
-	in, err := importer.Open(strings.NewReader(file), importer.BatchForm, importer.Options{Say: texts.In("en").Say})
-	if err != nil {
-		t.Fatal(err)
+	s := &pastShop{t: t}
+	b, rows := s.batchIn(s.workbook("a D2:D3\n订单号,金额,原因,状态\no1,1,补差价,已打款\no2,1,补差价\no3,1,补差价,待打款", "November\n订单号,返款\no3,1"))
+	if len(rows) != 1 || len(b.Rows) != 3 || !strings.Contains(fmt.Sprint(b.Notes()), "November") {
+		t.Fatal(rows, b.Notes())
 	}
-	defer in.Close()
-	rows, _, err := importer.ReadBatch(in, importer.BatchTerms{Currency: "CNY"})
-	if err != nil || len(rows) != 1 || len(in.Held) != 2 || !strings.Contains(fmt.Sprint(in.Notes()), "November") {
-		t.Fatal(rows, in.Notes(), err)
-	}
-	if in.Held[1].Stored[3].Text != "" {
+	if b.Rows[1].Stored[3].Text != "" {
 		t.Error("the merged cell changes the batch's key")
 	}
 }
@@ -90,93 +100,35 @@ func TestBatchInAWorkbook(t *testing.T) {
 func TestMonthThatIsNotMarkedYet(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
-	_, _, err := s.read(s.workbook("a\n订单号,金额,状态,财务\no1,1,已打款,已转", "b\n订单号,金额,状态,财务\no2,1,未打款"), nil)
-	s.check(err) // the status column has said it
-	for mark, asks := range map[string]bool{"": true, "已转": false} {
-		_, _, err := s.read(s.workbook("a\n订单号,金额,财务,客服,空\no1,1,已转,小兰", "b\n订单号,金额,财务,客服\no2,1,"+mark), nil)
-		if (err != nil) != asks {
-			t.Errorf("%q: %v", mark, err)
-		}
+	file := s.workbook("a\n订单号,金额,财务\no1,1,已转", "b\n订单号,金额,财务\no2,1")
+	if r := s.send(file, importing, "ignore=(sheet)", "pay=财务:已转"); r.Changed != 1 || r.Unpaid != 1 {
+		t.Errorf("%+v", r)
 	}
 }
 
-func TestUnmarkedMonthWaitsForTheAnswerAboutAStatus(t *testing.T) {
-	t.Parallel()
-	s := openPastShop(t)
-	file := s.workbook("a\n订单号,金额,财务,甲\no1,1,已转,√\no1,2,已转,×", "b\n订单号,金额,财务\no2,1,")
-	if in, _, err := s.read(file, nil); err == nil || in.Mistakes.Count() != 1 {
-		t.Errorf("asks %v, want one question", in.Mistakes.First)
-	}
-}
-
-func TestSheetOfOrdersIsNamedAndNotRecorded(t *testing.T) {
-	t.Parallel()
-	s := openPastShop(t)
-	order, err := s.owner.Order(t.Context(), "o2")
-	s.check(err)
-	month, whole := "a\n订单号,金额\no1,1", "\no2,"+order.Paid.Amount
-	for want, sheets := range map[string][]string{
-		"1 [b]": {month, "b\n订单号,金额" + whole},
-		"2 []":  {month, "b\n订单号,赔付金额" + whole},
-		"1 []":  {"b\n订单号,金额" + whole},
-	} {
-		in, table, err := s.read(s.workbook(sheets...), nil)
-		s.check(err)
-		if got := fmt.Sprint(len(table.Rows), in.Passed.Sheets); got != want {
-			t.Errorf("%q: rows and unread sheets are %s, want %s", sheets, got, want)
-		}
-	}
-}
-
-func TestNameOfTheOnlySheetIsTheStatusOfUnmarkedRows(t *testing.T) {
+func TestNameOfTheOnlySheetIsAskedAboutIfItSaysOtherwise(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
 	for _, c := range []struct {
-		sheet, status       string
-		recorded, requested int
-	}{{"十月", "", 1, 1}, {"已打款", "", 1, 0}, {"待打款", "", 0, 1}, {"已打款", "未打款", 0, 1}, {"待打款", "已打款", 1, 0}, {"已审核待打款", "", 0, 1}} {
+		sheet, status string
+		past, batch   bool // whether they ask
+	}{{"十月", "", false, false}, {"已打款", "", false, true}, {"待打款", "", true, false}, {"已打款", "未打款", false, false}, {"已审核待打款", "", true, false}} {
 		file := s.workbook(c.sheet + "\n订单号,金额,原因,状态\no1,1,补差价," + c.status)
-		_, past, err := s.read(file, nil)
-		s.check(err)
-		in, err := importer.Open(strings.NewReader(file), importer.BatchForm, importer.Options{Say: texts.In("en").Say})
-		s.check(err)
-		rows, _, _ := importer.ReadBatch(in, importer.BatchTerms{Currency: "CNY"}) // it fails if no row is left
-		in.Close()
-		if len(past.Rows) != c.recorded || len(rows) != c.requested {
-			t.Errorf("%+v: %d recorded, %d requested", c, len(past.Rows), len(rows))
+		if _, rows := s.batchIn(file); (rows == nil) != c.batch || (s.asks(file) != "") != c.past {
+			t.Errorf("%+v: requests %d, and asks %q", c, len(rows), s.asks(file))
 		}
 	}
 }
 
-func TestSheetsOfOpenCasesAreNamedAndNotRecorded(t *testing.T) {
+func TestCopyInAnotherSheetIsAskedAbout(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
-	for names, unread := range map[string]string{
-		"十月 十一月": "", "已处理 处理中 等账号 拒赔 不予赔付": "处理中 等账号 拒赔 不予赔付", "十月已打款 搁置 十一月已打款": "搁置",
+	const header = "\n订单号,金额,paid_at,流水号,原因\n"
+	for second, asks := range map[string]bool{
+		"o1,5": true, "o1,5,2020-11-03,A1": true, "o1,5,11月3日": true, "o1,5,,,质量": true, "o1,5,2020-12-08": false, "o1,5,12月8日": false, "o1,6\no1,6": false,
 	} {
-		var sheets []string
-		for i, name := range strings.Fields(names) {
-			sheets = append(sheets, fmt.Sprint(name, "\n订单号,金额\no1,", i+1))
-		}
-		in, table, err := s.read(s.workbook(sheets...), nil)
-		s.check(err)
-		if got := strings.Join(in.Passed.Sheets, " "); got != unread || len(table.Rows) != len(sheets)-len(in.Passed.Sheets) {
-			t.Errorf("of %s, %q are unread, want %q; %d rows", names, got, unread, len(table.Rows))
-		}
-	}
-}
-
-func TestCopyInAnotherSheetIsNotRecorded(t *testing.T) {
-	t.Parallel()
-	s := openPastShop(t)
-	const header = "\n订单号,金额,日期,流水号,原因\n"
-	for second, rows := range map[string]int{
-		"o1,5": 1, "o1,5,2020-11-03,A1": 1, "o1,5,11月3日": 1, "o1,5,,,质量": 1, "o1,5,2020-12-08": 2, "o1,5,12月8日": 2, "o1,6": 2, "o1,6\no1,6": 3,
-	} {
-		_, table, err := s.read(s.workbook("a"+header+"o1,5,2020-11-03,,运费", "b"+header+second), nil)
-		s.check(err)
-		if len(table.Rows) != rows {
-			t.Errorf("%q: %d rows, want %d", second, len(table.Rows), rows)
+		if asked := s.asks(s.workbook("a"+header+"o1,5,2020-11-03,,运费", "b"+header+second), "ignore=(sheet)"); (asked != "") != asks {
+			t.Errorf("%q asks %q", second, asked)
 		}
 	}
 }

@@ -38,19 +38,48 @@ func (s *pastShop) check(err error) {
 	}
 }
 
-func (s *pastShop) read(file string, mapping *columns.Layout) (*importer.Table, *importer.Elsewhere, error) {
+// read applies answers as the CLI does: a mapping such as pay=状态:成功, and lines such as +3 or -4 to take or leave out.
+func (s *pastShop) read(file string, action importer.ElsewhereAction, answers ...string) (*importer.Table, *importer.Elsewhere, error) {
 	s.t.Helper()
-	in, err := importer.Open(strings.NewReader(file), importer.ElsewhereForm, importer.Options{Mapping: mapping, Say: texts.In("en").Say})
+	o := importer.Options{Mapping: columns.New(), Say: texts.In("en").Say}
+	for _, answer := range answers {
+		span, _ := importer.ParseSpan(answer[1:])
+		switch answer[0] {
+		case '+':
+			o.PayLines = append(o.PayLines, span)
+		case '-':
+			o.SkipLines = append(o.SkipLines, span)
+		default:
+			s.check(o.Mapping.Add(answer, importer.ElsewhereForm.Fields))
+		}
+	}
+	in, err := importer.Open(strings.NewReader(file), importer.ElsewhereForm, o)
 	s.check(err)
 	s.t.Cleanup(func() { s.check(in.Close()) })
-	table, err := importer.ReadElsewhere(s.t.Context(), s.As(apitest.Owner), s.owner, in)
-	return in, table, err
+	about, err := s.owner.Get(s.t.Context())
+	s.check(err)
+	terms, err := importer.TermsOf(s.t.Context(), s.As(apitest.Owner), s.owner, about.Profile)
+	s.check(err)
+	table, err := importer.ReadElsewhere(s.t.Context(), s.owner, in, terms)
+	s.check(err)
+	return in, table, table.Decide(action)
 }
 
-func (s *pastShop) send(file string, action importer.ElsewhereAction) importer.ElsewhereResult {
+// asks returns the questions about a file.
+func (s *pastShop) asks(file string, answers ...string) (questions string) {
+	in, _, _ := s.read(file, importing, answers...)
+	for _, m := range in.Mistakes.First {
+		questions += m.What
+	}
+	return questions
+}
+
+func (s *pastShop) send(file string, action importer.ElsewhereAction, answers ...string) importer.ElsewhereResult {
 	s.t.Helper()
-	_, table, err := s.read(file, nil)
-	s.check(err)
+	in, table, err := s.read(file, action, answers...)
+	if err != nil {
+		s.t.Fatalf("%.200q: %v", file, in.Mistakes.First)
+	}
 	result, err := table.Send(s.t.Context(), s.owner, action)
 	s.check(err)
 	return result
@@ -70,7 +99,7 @@ func TestElsewhereRowsFailAlone(t *testing.T) {
 	s := openPastShop(t)
 	const file = `order_no,amount,reason,paid_at,external,currency
 o1,1.00,shipping,2020-01-01,a,
-,1.00,,,,
+,1.00,shipping,,,
 o1,0,,,,
 o1,-1.00,,,,
 o1,much,,,,
@@ -136,8 +165,8 @@ func TestElsewhereAsShopsWriteIt(t *testing.T) {
 	s.check(s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "main", facts))
 	s.check(s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "undated", types.OrderFacts{Customer: "lily", Total: facts.Total}))
 	const header = "订单编号,赔付金额（元）,赔付日期,状态\n"
-	r := s.send(header+"a,5,12月22日,已打款\nb,5,12月22日,打款成功\no1,1,,待审核\no1,1,,not paid\no1,1,,处理中\nundated,3,2020-01-01,Paid\n", importer.ElsewhereAction{})
-	if r.Changed != 3 || r.Unpaid != 2 || len(r.Failures) != 1 || r.Failures[0].Line != 6 || r.Doubts != nil {
+	r := s.send(header+"a,5,12月22日,已打款\nb,5,12月22日,打款成功\no1,1,,待审核\no1,1,,not paid\no1,1,,处理中\nundated,3,2020-01-01,Paid\n", importing, "pay=打款成功")
+	if r.Changed != 3 || r.Unpaid != 3 || r.Failed > 0 || r.LeftOut[2].Line != 6 || r.Doubts != nil {
 		t.Errorf("%+v", r)
 	}
 	s.wantCompensated("main", "10.00")
@@ -188,7 +217,7 @@ func TestElsewhereOfAnOrderWithoutATotal(t *testing.T) {
 	s := openPastShop(t)
 	_, err := s.As(apitest.Platform).Merchant("m1").ObserveRefund(t.Context(), "bare", types.Refund{Money: apitest.CNY("2.00"), Reference: "r1"})
 	s.check(err)
-	s.send("订单号,金额,甲\nbare,5,1\n", importer.ElsewhereAction{}) // 甲 would be asked about if 5 were the order's total
+	s.send("订单号,金额\nbare,5\n", importing)
 	s.wantCompensated("bare", "5.00")
 }
 
@@ -196,31 +225,94 @@ func TestRemarksStayOutAndANoteIsCut(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
 	long := strings.Repeat("红", 200)
-	s.send("订单号,金额,备注\no1,1,王芳 文三路\n", importer.ElsewhereAction{})
-	r := s.send("order_no,amount,note,external\no1,2,"+long+"包,\no1,3,"+long+",\no1,4,,1.2E+17\no1,5,未打款,\n", importer.ElsewhereAction{})
+	s.send("订单号,金额,备注\no1,1,王芳 文三路\n", importing, "ignore=备注")
+	r := s.send("order_no,amount,note,external\no1,2,"+long+"包,\no1,3,"+long+",\no1,4,,1.2E+17\no1,5,未打款,\n", importing, "-5")
 	order, err := s.owner.Order(t.Context(), "o1")
 	s.check(err)
-	if got := order.PaidElsewhere; len(got) != 4 || got[0].Note != "" || got[1].Note != long || r.Partial != 2 || r.Failed != 1 {
+	if got := order.PaidElsewhere; len(got) != 4 || got[0].Note != "" || got[1].Note != long || r.Partial != 2 || r.Unpaid != 1 {
 		t.Errorf("%+v gives %+v", r, got)
 	}
 }
 
-func TestRecordOfAMisreadRowIsNamed(t *testing.T) {
+func TestAnotherColumnOfAmountsAddsNothingUnasked(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
-	s.send("订单号,金额\no1,30\no2,6", importer.ElsewhereAction{})
-	const file = "订单号,金额,实返,状态\no1,30,5,已打款\no2,6,6,\no3,30,5,已打款\no3,7,7,"
-	_, table, err := s.read(file, &columns.Layout{Columns: map[string][]string{"amount": {"实返"}}})
-	s.check(err)
-	for _, action := range []importer.ElsewhereAction{{}, {Withdraw: true}} {
-		result, err := table.Send(t.Context(), s.owner, action)
-		s.check(err)
-		var got []string
-		for _, f := range result.Doubts {
-			got = append(got, fmt.Sprint(f.Line, f.Cause))
-		}
-		if want := "2doubt 3unpaid"; strings.Join(got, " ") != want || result.Changed != 2 {
-			t.Errorf("withdraw %t: changed %d and named %v, want 2 and %s", action.Withdraw, result.Changed, got, want)
+	const file = "订单号,金额,实返\no1,30,5\no2,6,6"
+	s.send(file, importing, "ignore=实返")
+	longer, other := file+"\no3,30,5", []string{"amount=实返", "ignore=金额"}
+	if asked := s.asks(longer, other...); !strings.Contains(asked, "line 2, order o1 (the order has a record of 30.00") || strings.Count(asked, "--pay-lines") != 1 {
+		t.Error(asked)
+	}
+	if r := s.send(longer, importing, append(other, "-2")...); r.Changed != 1 || r.Unchanged != 1 {
+		t.Errorf("%+v", r)
+	}
+}
+
+func TestPastPayoutsAskWhatABatchDoes(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	for file, want := range map[string]string{
+		"订单号,金额,状态\no1,5,已打款\no2,5,未打款\no3,5,FAILED": "",
+		"订单号,金额,状态\no1,5,成功":                         "pay=状态:VALUE",
+		"订单号,金额,状态\no1,5,已打款\no2,5,":                 "“(empty)”",
+		"订单号,金额,备注\no1,5,\no2,5,作废":                  "--skip-lines 3",
+		"订单号,金额,方式\no1,5,红包\no2,5,还没转账":              "--skip-lines 3",
+		"订单号,金额,方式\no1,5,红包\no2,5,":                  "",
+		"订单号,金额\no1,5\n12月,\no2,5":                   "--skip-lines 3-4",
+		"未打款名单,\n订单号,金额\no1,5":                       "ignore=1:1",
+		"订单号,金额,打款日期\no1,5,11月3日\no2,5,":             "打款日期 is empty",
+		"订单号,金额,打款日期\no1,5,\no2,5,":                  "",
+		"订单号,金额,paid_at\no1,5,11月3日\no2,5,":          "",
+		"订单号,金额,日期,状态\no1,5,11月3日,已打款\no2,5,,已打款":    "",
+		"订单号,金额,备注\no9,5,作废\no2,5,":                  "",
+
+		"payout_no,order_no,amount,currency,status,rail\nP1,o1,5,CNY,PAID,bank": "",
+	} {
+		if asked := s.asks(file); !strings.Contains(asked, want) || (asked == "") != (want == "") {
+			t.Errorf("%q asks %q, want %q", file, asked, want)
 		}
 	}
+}
+
+func TestRowThatMatchesAPayoutIsLeftOut(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	request := func(order string) string {
+		asked, err := s.owner.RequestPayout(t.Context(), types.PayoutRequest{OrderNo: order, Money: apitest.CNY("5.00"), Reason: "quality"})
+		s.check(err)
+		return asked.Value.PayoutNo
+	}
+	paid := request("o1")
+	code, err := s.Code(t.Context(), paid)
+	s.check(err)
+	_, err = s.owner.Confirm(t.Context(), paid, code)
+	s.check(err)
+	_, err = s.owner.AwaitPayout(t.Context(), paid)
+	s.check(err)
+	request("o2")
+	const file = "订单号,金额\no1,5\no1,6\no2,5" // the request on o2 has paid nothing yet
+	if r := s.send(file, importing); r.Changed != 2 || len(r.LeftOut) != 1 || !strings.Contains(r.LeftOut[0].What, paid) {
+		t.Errorf("%+v", r)
+	}
+	if r := s.send(file, importing, "+2"); r.Changed != 1 || r.Doubts != nil {
+		t.Errorf("named: %+v", r)
+	}
+	if r := s.send(file, importing); r.Unchanged != 3 || r.Doubts != nil {
+		t.Errorf("again: %+v", r)
+	}
+}
+
+func TestOtherAnswersFindTheSameRecords(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const file = "订单号,金额,原因,备注\no1,5,漏发,\no1,5,漏发,老客\no2,5,,作废"
+	s.send(file, importing, "reason:漏发=quality", "+3", "-4")
+	order, err := s.owner.Order(t.Context(), "o1")
+	if s.check(err); order.PaidElsewhere[0].Reason != "quality" {
+		t.Errorf("%+v", order.PaidElsewhere)
+	}
+	if r := s.send(file, importing, "reason:漏发=other", "-4"); r.Changed > 0 || len(r.Doubts) != 1 || !strings.Contains(r.Doubts[0].What, "老客") {
+		t.Errorf("%+v", r)
+	}
+	s.wantUndone(file, 2, 0)
 }

@@ -13,12 +13,12 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// source names the table among the sources of its records. It depends only on the payments, so the table may be
+// sourceOf names a table among the sources of its records. It depends only on the payments, so the table may be
 // sorted, or saved in another format, before it is undone.
-func (e *Elsewhere) source() string {
-	rows := make([]string, len(e.Rows))
-	for i, r := range e.Rows {
-		rows[i] = r.OrderNo + "\x00" + r.Money.Amount + "\x00" + r.External
+func sourceOf(all []*attempt) string {
+	rows := make([]string, len(all))
+	for i, a := range all {
+		rows[i] = a.Record.OrderNo + "\x00" + a.Record.Money.Amount + "\x00" + a.Record.External
 	}
 	slices.Sort(rows)
 	sum := sha256.Sum256([]byte(strings.Join(rows, "\n")))
@@ -56,7 +56,7 @@ func findUnsourced(rows []*attempt, areOwn bool) {
 	free := alikeOf(rows)
 	for _, a := range rows {
 		a.unsourced = free.take(a, func(r types.PaidElsewhere) bool {
-			return slices.Contains(r.Sources, domain.SourceUnknown) && r.External == cmp.Or(a.formerReference, a.External)
+			return slices.Contains(r.Sources, domain.SourceUnknown) && r.External == cmp.Or(a.formerReference, a.Record.External)
 		})
 		if areOwn {
 			a.own = a.unsourced
@@ -78,7 +78,7 @@ func findOwn(rows []*attempt, source string) {
 				continue
 			}
 			a.own = free.take(a, func(r types.PaidElsewhere) bool {
-				fits := anyReference || r.External == a.External
+				fits := anyReference || r.External == a.Record.External
 				return fits && slices.Contains(r.Sources, source)
 			})
 		}
@@ -91,8 +91,8 @@ func (a *attempt) ownsUnsourced() bool { return a.own != nil && a.own == a.unsou
 // undo takes the table out of the sources of its records. The ledger withdraws those that have no other.
 func undo(ctx context.Context, m client.Merchant, rows []*attempt, source string, action ElsewhereAction) error {
 	var own, twice []*attempt
-	for i, a := range rows {
-		if a.own == nil || !action.takes(i) {
+	for _, a := range rows {
+		if a.own == nil || !action.takes(a) {
 			continue
 		}
 		a.sent.External = a.own.External

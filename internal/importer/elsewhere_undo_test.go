@@ -5,9 +5,8 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"strings"
-	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/xuri/excelize/v2"
 
@@ -73,7 +72,7 @@ func TestOwnerCannotUndoThePlatformsUpload(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
 	const platforms, owners = "order_no,amount\no1,5", "order_no,amount\no1,5\no2,5"
-	_, table, err := s.read(platforms, nil)
+	_, table, err := s.read(platforms, importing)
 	s.check(err)
 	_, err = table.Send(t.Context(), s.As(apitest.Platform).Merchant("m1"), importing)
 	s.check(err)
@@ -94,43 +93,13 @@ func TestDottedDays(t *testing.T) {
 	s.wantCompensated("o1", "15.00")
 }
 
-func TestRowsUnderADividerAreNamed(t *testing.T) {
+// Release 0.12.0 named a table by the rows that it recorded.
+func TestUndoOfATableWhoseDividerLeftRowsOut(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
-	for lines, recorded := range map[string]int{
-		"以下未打款：,,": 1, "以下未打款,,": 1, "等老板确认,,": 1, "On hold,,": 1, ",,以下未打款": 1, "以下未打款,,\n12月,,": 1,
-		"12月份补偿,,": 2, "本月小计：5元,,": 2, "合计：5元 以下等老板确认,,": 1,
-		"12月,,": 2, "December 2026,,": 2, "小计,5,": 2, "订单号,金额,商品": 2, ",,杯盖": 2, "以下未打款,,\n以下已打款,,": 2,
-	} {
-		r := s.send("订单号,金额,商品\no1,5,\n"+lines+"\no2,5,", importer.ElsewhereAction{DryRun: true})
-		if r.Changed != recorded || r.Failed != 2-recorded {
-			t.Errorf("%q: %+v", lines, r)
-		}
-	}
-}
-
-func TestManySheetsTakeOneLookUp(t *testing.T) {
-	t.Parallel()
-	s := openPastShop(t)
-	var sheets []string
-	for n := range 20 {
-		sheets = append(sheets, fmt.Sprintf("w%d\n订单号,金额\no1,%d\no2,%[2]d", n, n+1))
-	}
-	var requests atomic.Int32
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		requests.Add(1)
-		s.Server.ServeHTTP(w, r)
-	}))
-	defer server.Close()
-	counted, err := client.New(server.URL, client.Options{Tokens: apitest.Owner})
-	s.check(err)
-	in, err := importer.Open(strings.NewReader(s.workbook(sheets...)), importer.ElsewhereForm, importer.Options{Say: texts.In("en").Say})
-	s.check(err)
-	defer in.Close()
-	table, err := importer.ReadElsewhere(t.Context(), counted, counted.Merchant("m1"), in)
-	s.check(err)
-	if len(table.Rows) != 40 || requests.Load() > 3 { // the merchant, its policy and the orders
-		t.Errorf("%d rows took %d requests", len(table.Rows), requests.Load())
+	s.send("订单号,金额\no1,5", importing)
+	if r := s.send("订单号,金额\no1,5\n以下未打款,\no2,5", undoing, "-3-4"); r.Changed != 1 {
+		t.Errorf("%+v", r)
 	}
 }
 
@@ -168,8 +137,8 @@ func TestEmptyCellsCountAgainstTheLimitOfAllSheets(t *testing.T) {
 		s.check(errors.Join(err, book.Close()))
 		in, err := importer.Open(file, importer.ElsewhereForm, importer.Options{Say: texts.In("en").Say, MaxBytes: 600_000})
 		s.check(err)
-		if _, err := importer.ReadElsewhere(t.Context(), s.As(apitest.Owner), s.owner, in); (err != nil) != isRefused {
-			t.Errorf("%d sheets: %v", sheets, err)
+		if _, err := importer.ReadElsewhere(t.Context(), s.owner, in, importer.Terms{Currency: "CNY", Zone: time.UTC}); err != nil || (in.Mistakes.Count() > 0) != isRefused {
+			t.Errorf("%d sheets: %v, %v", sheets, err, in.Mistakes.First)
 		}
 		s.check(in.Close())
 	}

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"strings"
 
@@ -31,7 +30,7 @@ func CodePageOf(ctx context.Context, api *client.Client, merchant string, option
 }
 
 func unlessUnknown(err error) error {
-	if p, ok := errors.AsType[*client.Problem](err); ok && (p.Status == http.StatusForbidden || p.Status == http.StatusNotFound) {
+	if hasStatus(err, http.StatusForbidden, http.StatusNotFound) {
 		return nil
 	}
 	return err

@@ -1,6 +1,8 @@
 package importer
 
 import (
+	"cmp"
+
 	"github.com/amends-ledger/amends/internal/sheet"
 	"github.com/amends-ledger/amends/internal/sheet/cell"
 	"github.com/amends-ledger/amends/internal/sheet/columns"
@@ -24,12 +26,7 @@ var heldForms = map[string]struct {
 const bytesPerCell = 16
 
 // least is the lower of two limits, of which 0 is none.
-func least(a, b int64) int64 {
-	if a == 0 || b == 0 {
-		return a + b
-	}
-	return min(a, b)
-}
+func least(a, b int64) int64 { return min(cmp.Or(a, b), cmp.Or(b, a)) }
 
 func (in *Table) maxHeld() int64 { return least(in.MaxBytes, heldForms[in.Form.About].cells) }
 
@@ -47,17 +44,4 @@ func (in *Table) reserve(line cell.Row) bool {
 		in.AddMistake(sheet.Mistake{Line: line[0].Line, Col: 1, Err: fault.New("file.cells", "most", pack.Bytes(in.maxHeld()))})
 	}
 	return !in.isFull()
-}
-
-// limitSkipped counts the lines that are no rows too, until restore is called, since their receiver may keep them.
-func (in *Table) limitSkipped() (restore func()) {
-	receive := in.Skipped
-	if receive != nil {
-		in.Skipped = func(line cell.Row) {
-			if in.reserve(line) {
-				receive(line)
-			}
-		}
-	}
-	return func() { in.Skipped = receive }
 }

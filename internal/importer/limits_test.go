@@ -7,20 +7,17 @@ import (
 	"testing"
 
 	"github.com/xuri/excelize/v2"
-
-	"github.com/amends-ledger/amends/internal/sheet/cell"
 )
 
 // heldOf returns how many rows and other lines of a file are held, and its mistakes.
 func heldOf(t *testing.T, file string, form Form) (rows, lines int, mistakes string) {
 	t.Helper()
 	in := opened(t, file, form, Options{})
-	in.Skipped = func(cell.Row) { lines++ }
-	held, err := in.Hold(false, nil)
+	s, err := examine(in, Terms{Currency: "CNY"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return len(held), lines, in.Mistakes.Error()
+	return len(s.Rows), len(s.Lines), in.Mistakes.Error()
 }
 
 // withSharedText is a workbook whose rows all have one long text. Its second sheet is not read.

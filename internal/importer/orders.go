@@ -79,7 +79,7 @@ type Orders struct {
 
 	day string // part of each digest; "" sends none
 
-	payeeKinds func() []string   // see BatchTerms.PayeeKinds
+	payeeKinds func() []string   // see Terms.PayeeKinds
 	payees     map[string]string // valid accounts, by their text in the file
 
 	namespaces map[string]*namespace // by heading

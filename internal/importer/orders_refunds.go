@@ -50,7 +50,7 @@ func (r *Orders) refunded(o *fileOrder, row Row) (m domain.Money, assumed bool) 
 	unpaid := (status.open || status.closed) && requestAmount.MatchString(columns.Fold(r.in.Heading("refunded")))
 	if unpaid && status.closed {
 		quiet := Row{row.Row, row.of, new([]flaw)} // this amount limits no payout, so it cannot block the order
-		asked, _, _ := quiet.signed("refunded", o.Total.Currency)
+		asked, _, _ := quiet.Signed("refunded", o.Total.Currency)
 		status.closedSum = asked.Minor
 		if asked.Minor == 0 && row.Text("total") != "" {
 			status.closedSum = o.Total.Minor
@@ -67,7 +67,7 @@ func (r *Orders) refunded(o *fileOrder, row Row) (m domain.Money, assumed bool) 
 	case unpaid, saysNoRefund(amount), amount != "" && slices.Contains(noRefund, domain.FoldWord(state)):
 		return domain.Money{Currency: o.Total.Currency}, false
 	case amount != "":
-		m, _, _ = row.signed("refunded", o.Total.Currency)
+		m, _, _ = row.Signed("refunded", o.Total.Currency)
 		return m, false
 	case items != "":
 		return row.refundItems(o.Total.Currency), false
@@ -123,8 +123,8 @@ func (r *Orders) refundRow(row Row, order string, currency domain.Currency) bool
 		return true
 	}
 	flawsBefore := len(*row.flaws)
-	m, _, _ := row.signed("total", currency)
-	at := row.moment("placed_at", time.UTC)
+	m, _, _ := row.Signed("total", currency)
+	at := row.Moment("placed_at", time.UTC)
 	if len(*row.flaws) > flawsBefore { // under a wrong identity, the refund would count twice after a repair
 		return true
 	}

@@ -162,8 +162,8 @@ func (r *Orders) readFacts(o *fileOrder, row Row, currency domain.Currency) {
 	if o.dead {
 		o.back = r.givenBack(o)
 	}
-	o.PlacedAt, o.CompletedAt = row.moment("placed_at", r.Zone), row.moment("completed_at", r.Zone)
-	o.ChangedAt = row.moment("changed_at", r.Zone)
+	o.PlacedAt, o.CompletedAt = row.Moment("placed_at", r.Zone), row.Moment("completed_at", r.Zone)
+	o.ChangedAt = row.Moment("changed_at", r.Zone)
 }
 
 // joinRows adds further rows to an order, which cannot be read if they contradict it.

@@ -95,7 +95,7 @@ func (r *Orders) checkTexts(row Row) {
 	}
 	for _, field := range [...]string{"state", "version"} {
 		if len(row.Text(field)) > domain.MaxReferenceBytes {
-			row.tooLong(field)
+			row.TooLong(field)
 		}
 	}
 }

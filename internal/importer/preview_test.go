@@ -58,14 +58,10 @@ func TestNotes(t *testing.T) {
 			}
 		}
 	}
-	in := opened(t, "order_no,amount,reason,x\no1,3,shipping,1\n", BatchForm, Options{Mapping: &columns.Layout{Ignored: []string{"x"}}})
-	if in.Unread() != nil {
-		t.Errorf("before the rows are read: %s", in.Unread())
-	}
-	_, _, err := ReadBatch(in, BatchTerms{Currency: "CNY"})
-	in.Passed.Hidden = 2
-	if diff := cmp.Diff([]string{"batch.unread x (“1”)", "passed.hidden 2"}, in.Notes()); diff != "" || err != nil {
-		t.Error(err, diff)
+	in := opened(t, "order_no,total\no1,3\n", OrderForm, Options{})
+	in.Passed.Hidden, in.Passed.Sheets = 2, []string{"old"}
+	if diff := cmp.Diff([]string{"passed.sheets old", "passed.hidden 2"}, in.Notes()); diff != "" {
+		t.Error(diff)
 	}
 }
 

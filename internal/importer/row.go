@@ -3,6 +3,7 @@ package importer
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -24,6 +25,9 @@ type Row struct {
 	flaws *[]flaw // if set, it takes the row's errors in place of the table
 }
 
+// RowOf makes a row of the sheet report its errors to the table.
+func (in *Table) RowOf(r *sheet.Row) Row { return Row{Row: r, of: in} }
+
 // flaw is a cell that cannot be read.
 type flaw struct {
 	field string
@@ -34,6 +38,9 @@ type flaw struct {
 func (r Row) Errorf(field, format string, args ...any) {
 	r.fault(field, fmt.Errorf(format, args...))
 }
+
+// Fault records err, unless it is nil, as a validation error at a cell.
+func (r Row) Fault(field string, err error) { r.fault(field, err) }
 
 // Say returns a message in the language of the import.
 func (r Row) Say(name string, pairs ...any) string { return r.of.Say(name, pairs...) }
@@ -53,12 +60,13 @@ func (r Row) ID(field string) string {
 	said, err := r.Reference(field)
 	r.fault(field, err)
 	if len(said) > domain.MaxReferenceBytes {
-		r.tooLong(field)
+		r.TooLong(field)
 	}
 	return said
 }
 
-func (r Row) tooLong(field string) {
+// TooLong records that a cell is longer than a reference may be.
+func (r Row) TooLong(field string) {
 	r.fault(field, fault.New("cell.long", "field", field, "most", strconv.Itoa(domain.MaxReferenceBytes)))
 }
 
@@ -75,8 +83,8 @@ func (r Row) Note(field string) string {
 	return r.Text(field)
 }
 
-// signed is an amount, and whether it has a sign that says less than nothing.
-func (r Row) signed(field string, c domain.Currency) (m domain.Money, negative, ok bool) {
+// Signed is an amount, and whether it has a sign that says less than nothing.
+func (r Row) Signed(field string, c domain.Currency) (m domain.Money, negative, ok bool) {
 	scale, known := c.Scale()
 	if !known {
 		return m, false, false // which is told at the currency
@@ -95,7 +103,7 @@ func (r Row) signed(field string, c domain.Currency) (m domain.Money, negative, 
 
 // Money is an amount that can't be less than zero.
 func (r Row) Money(field string, c domain.Currency) (domain.Money, bool) {
-	m, negative, ok := r.signed(field, c)
+	m, negative, ok := r.Signed(field, c)
 	if negative {
 		r.fault(field, fault.New("amount.negative", "text", strconv.Quote(r.Text(field))))
 	}
@@ -122,8 +130,8 @@ func (r Row) namesCurrency() bool {
 	return r.Text("currency") != "" || r.Currency("", "total") != ""
 }
 
-// moment is a time, zero where the row has none.
-func (r Row) moment(field string, zone *time.Location) time.Time {
+// Moment is a time, zero where the row has none.
+func (r Row) Moment(field string, zone *time.Location) time.Time {
 	if r.Text(field) == "" {
 		return time.Time{}
 	}
@@ -135,18 +143,8 @@ func (r Row) moment(field string, zone *time.Location) time.Time {
 // Coded is the code that people's word stands for, in any language and spelling; a word that
 // nobody knows is its own code.
 func Coded(kind explain.Kind, said string, codes ...string) (code string, known bool) {
-	folded := domain.FoldWord(said)
-	for _, code := range codes {
-		if domain.FoldWord(code) == folded {
-			return code, true
-		}
-		for _, l := range explain.Langs() {
-			if domain.FoldWord(explain.Label(l, kind, code)) == folded {
-				return code, true
-			}
-		}
-	}
-	return said, false
+	code = labelled(said, codes, func(code string) []string { return append(translations("label."+string(kind)+"."+code), code) })
+	return code, slices.Contains(codes, code)
 }
 
 // Payee reads the account that somebody is paid to. One that is none is better known with its

@@ -37,7 +37,7 @@ func readBatch(t *testing.T, file io.Reader) error {
 		t.Fatal(err)
 	}
 	defer in.Close()
-	_, _, err = ReadBatch(in, BatchTerms{Currency: "CNY", PayeeKinds: func() []string { return []string{"bank"} }})
+	_, _, err = decided(in, Terms{Currency: "CNY", PayeeKinds: func() []string { return []string{"bank"} }})
 	return err
 }
 

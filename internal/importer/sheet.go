@@ -1,13 +1,12 @@
 package importer
 
 import (
-	"regexp"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/sheet"
 	"github.com/amends-ledger/amends/internal/sheet/cell"
@@ -15,104 +14,129 @@ import (
 	"github.com/amends-ledger/amends/internal/sheet/fault"
 )
 
-// BatchSheet is everything that a batch has: what is read, and what only a person can judge.
-type BatchSheet struct {
-	Rows     []BatchRow
+// Sheet is a hand-kept table, a batch or past payouts: what is read, and what only a person can judge. Its rows are
+// taken, which is to request or to record them, or left out.
+type Sheet struct {
+	Rows     []*SheetRow
 	Examples []Row // of the console's template
-	Lines    []BatchLine
-	Unread   []UnreadColumn
-	Statuses []BatchStatus
+	Lines    []*SheetLine
+	Columns  []*Column // that are not understood
+	Reasons  []*OwnReason
+
+	in     *Table
+	terms  Terms
+	tables []*Table // one for each sheet of a workbook
 }
 
-// BatchRow is a row with its request.
-type BatchRow struct {
+// SheetRow is a row, and what may keep it from being taken.
+type SheetRow struct {
 	Row
-	Request types.PayoutRequest
-
-	Paid    bool     // it plainly says so
-	Skip    string   // why it cannot be requested otherwise
+	Paid    bool     // a batch says that it was paid before
+	Skip    string   // why it cannot be taken otherwise
 	Remarks []string // which hold it back until a person has seen them
+	Ticked  *bool    // that person's answer
+
+	known, reason string // the code of its reason, if the policy has it, and else the one that a person chose
+}
+
+// IsOffered reports whether the table and the answers about its columns allow a row.
+func (r *SheetRow) IsOffered() bool { return !r.Paid && r.Skip == "" }
+
+// IsTaken reports whether a row is requested or recorded, if it can be read.
+func (r *SheetRow) IsTaken() bool {
+	return r.IsOffered() && *cmp.Or(r.Ticked, new(r.Remarks == nil))
 }
 
 // Faults describes the cells that cannot be read.
-func (r BatchRow) Faults() (all []string) {
+func (r *SheetRow) Faults() (all []string) {
 	for _, f := range *r.flaws {
 		all = append(all, f.What)
 	}
 	return all
 }
 
-// LineKind is where a line that is no row stands, or what it is.
-type LineKind uint8
+// Place is where a row stands.
+func (r Row) Place() Place { return Place{r.of.label, r.Line} }
 
-// The kinds of line.
-const (
-	Title   LineKind = iota
-	Total            // that adds up
-	Divider          // between rows
-	Footer
-)
-
-// BatchLine is a line that is no row.
-type BatchLine struct {
-	Line int
-	Kind LineKind
-	Text string
-	Asks bool // it may say something about the rows
+// Place is a line, as a spreadsheet numbers it.
+type Place struct {
+	Sheet string // if several are read
+	Line  int
 }
 
-// ExamineBatch reads a batch, and decides nothing. What keeps the whole file from being read is left in the
-// table's Mistakes.
-func ExamineBatch(in *Table, terms BatchTerms) (*BatchSheet, error) {
-	s := &BatchSheet{}
-	rows, lines, err := in.holdBatch()
-	if err != nil || rows == nil && in.Mistakes.Count() > 0 {
-		return s, err
+// examine reads a table, and decides nothing. What keeps the whole file from being read is left in its Mistakes.
+func examine(in *Table, terms Terms) (*Sheet, error) {
+	s := &Sheet{in: in, terms: terms}
+	if in.Mistakes.Count() > 0 {
+		return s, nil
 	}
-	if in.Passed.Hidden > 0 { // nobody has reviewed them
-		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.hidden", "n", strconv.Itoa(in.Passed.Hidden))})
+	s.tables = []*Table{in}
+	for _, further := range in.Further {
+		if err := further.Survey(); err != nil {
+			return s, err
+		}
+		in.label = in.Sheet
+		s.tables = append(s.tables, &Table{Table: further, Options: in.Options, Form: in.Form, label: further.Sheet})
 	}
-	examples := translations("several.example")
+	for _, t := range s.tables {
+		t.held = in.held
+		if err := s.hold(t); err != nil {
+			return s, err
+		}
+		if in.held = t.held; t != in {
+			addMistakes(&in.Mistakes, t.Mistakes.First...)
+		}
+	}
+	if len(s.Rows)+in.Mistakes.Count() == 0 {
+		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.norows")})
+	}
+	s.findColumns()
+	s.findReasons()
+	s.findRemarks()
+	return s, nil
+}
+
+func (in *Table) isBatch() bool { return in.Form.About == columns.Payouts }
+
+// hold adds the rows and the lines of one sheet.
+func (s *Sheet) hold(t *Table) error {
+	var lines []cell.Row
+	var lastOrder string
+	t.Unnamed = true
+	t.Skipped = func(line cell.Row) {
+		if t.reserve(line) {
+			lines = append(lines, slices.Clone(line))
+		}
+	}
+	defer func() { t.Skipped = nil }()
+	rows, err := t.Hold(true, func(r Row) bool {
+		own := r.Stored
+		if r.isNumbered() {
+			own = own[1:]
+		}
+		said, order := saidIn(own), r.Text("order_no")
+		sharesAmount := r.Text("amount") == "" && r.Cell("amount").Marks&cell.Shared != 0
+		switch {
+		case sharesAmount && order == lastOrder && !t.isBatch(): // a further item of the payment above
+		case r.isPayout(said):
+			lastOrder = order
+			return true
+		case len(said) > 0: // else it was numbered in advance
+			t.Skipped(r.Stored)
+		}
+		return false
+	})
+	first, examples := len(s.Rows), translations("several.example")
 	for _, r := range rows {
 		if slices.Contains(examples, r.Text("order_no")) {
 			s.Examples = append(s.Examples, r)
 			continue
 		}
 		r.flaws = new([]flaw)
-		s.Rows = append(s.Rows, BatchRow{Row: r, Request: terms.request(r), Skip: r.misleads(terms.Currency)})
+		s.Rows = append(s.Rows, &SheetRow{Row: r, Skip: r.misleads(s.terms.Currency)})
 	}
-	if len(s.Rows) == 0 {
-		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.norows")})
-		return s, nil
-	}
-	s.sortLines(in, lines, terms.Currency)
-	s.readStatuses(in)
-	s.findUnread(in)
-	s.findRemarks(in)
-	return s, nil
-}
-
-// holdBatch returns the rows, and in order the lines that are none.
-func (in *Table) holdBatch() (rows []Row, lines []cell.Row, err error) {
-	if !in.recognized {
-		return nil, nil, nil
-	}
-	in.Unnamed = true
-	in.Skipped = func(line cell.Row) { lines = append(lines, slices.Clone(line)) }
-	defer func() { in.Skipped = nil }()
-	rows, err = in.Hold(false, func(r Row) bool {
-		own := r.Stored
-		if r.isNumbered() {
-			own = own[1:]
-		}
-		said := saidIn(own)
-		isRow := r.isPayout(said)
-		if !isRow && len(said) > 0 { // else it was numbered in advance
-			in.Skipped(r.Stored)
-		}
-		return isRow
-	})
-	return rows, lines, err
+	s.addLines(t, lines, s.Rows[first:])
+	return err
 }
 
 // isPayout tells a row, even a faulty one, from a line about rows. said are its texts.
@@ -123,7 +147,10 @@ func (r Row) isPayout(said []string) bool {
 		return hasDigit && !isSentence(order) && len(said) > 1
 	}
 	isLabelledSum := isSentence(order) && len(said) <= 2
-	return hasDigit && !isLabelledSum || r.Text("reason") != "" && !slices.ContainsFunc(said, sheet.IsSum)
+	isOrder := hasDigit && !isLabelledSum
+	needsNoReason := !r.of.isBatch() && order != "" && !isSentence(order)
+	hasMore := r.Text("reason") != "" || needsNoReason
+	return isOrder || hasMore && !slices.ContainsFunc(said, sheet.IsSum)
 }
 
 func isSentence(text string) bool {
@@ -148,16 +175,18 @@ func (r Row) misleads(currency domain.Currency) string {
 	for i, c := range r.Cells {
 		switch {
 		case c.Marks&cell.Struck != 0:
-			return r.Say("row.struck", "cell", r.place(i))
+			return r.Say("row.struck", "cell", r.cellName(i))
+		case !r.of.isBatch(): // package sheet reads its other marks as in any file that moves no money
 		case c.Marks&cell.Covered != 0:
-			return r.Say("row.covered", "cell", r.place(i), "text", inQuotes(c.Text))
+			return r.Say("row.covered", "cell", r.cellName(i), "text", inQuotes(c.Text))
 		case c.Marks&cell.Uncomputed != 0:
-			return r.Say("batch.uncomputed", "cell", r.place(i))
+			return r.Say("batch.uncomputed", "cell", r.cellName(i))
 		}
 	}
 	switch amount := r.Cell("amount"); {
+	case !r.of.isBatch():
 	case amount.Unit != "" && !isUnitOf(amount.Unit, currency):
-		return r.Say("row.unit", "unit", printable(amount.Unit), "currency", string(currency))
+		return r.Say("row.unit", "unit", columns.OneLine(amount.Unit), "currency", string(currency))
 	case amount.Marks&cell.Shared != 0: // for each row, or for all together?
 		return r.Say("row.shared")
 	case amount.Shown != "":
@@ -172,77 +201,21 @@ func isUnitOf(unit string, currency domain.Currency) bool {
 	return err == nil
 }
 
-// place names a cell of the row as a spreadsheet does.
-func (r Row) place(column int) string { return columnName(column) + strconv.Itoa(r.Line) }
+// cellName is what a spreadsheet calls a cell of the row.
+func (r Row) cellName(column int) string { return columnName(column) + strconv.Itoa(r.Line) }
 
-func (s *BatchSheet) sortLines(in *Table, lines []cell.Row, currency domain.Currency) {
-	header := in.Header[0].Line
-	for _, c := range in.Header {
-		if c.Comment != "" {
-			s.Lines = append(s.Lines, BatchLine{Line: header, Kind: Title, Text: printable(c.Text + ": " + c.Comment)})
-		}
+// columnName is A for 0, as in a spreadsheet.
+func columnName(i int) string {
+	if i < 26 {
+		return string(rune('A' + i))
 	}
-	var total, subtotal int64
-	next := 0
-	for _, cells := range lines {
-		said := saidIn(cells)
-		l := BatchLine{Line: cells[0].Line, Kind: Footer, Text: printable(strings.Join(said, " ")), Asks: true}
-		for ; next < len(s.Rows) && s.Rows[next].Line < l.Line; next++ {
-			m, _ := domain.ParseMoney(s.Rows[next].Request.Money.Amount, currency) // the row reports it
-			total, subtotal = total+m.Minor, subtotal+m.Minor
-		}
-		switch {
-		case l.Line < header: // like a sheet's name, it may call the whole list paid
-			l.Kind, l.Asks = Title, saysPaid.MatchString(foldCell(l.Text))
-		case slices.Equal(said, saidIn(in.Header)): // pages were put together
-			continue
-		case next > 0 && in.isTotal(cells, currency, total, subtotal):
-			l.Kind, l.Asks, subtotal = Total, false, 0
-		case next < len(s.Rows):
-			l.Kind = Divider
-		}
-		s.Lines = append(s.Lines, l)
-	}
-	slices.SortStableFunc(s.Lines, func(a, b BatchLine) int { return a.Line - b.Line })
+	return columnName(i/26-1) + columnName(i%26)
 }
 
-var (
-	// totalLabel matches the start of a cell such as 本周合计：11元.
-	totalLabel = regexp.MustCompile(`^\s*(本[日周週月]|\d+月份?)?[合总總小共][计計](金[额額])?[:：\s]*`)
-	rowCount   = regexp.MustCompile(`共?\s*\d+\s*[笔筆单單条條][,，\s]*`)
-)
+// Shown is a cell's text for people: one line, and a day without the midnight that a workbook gives it.
+func Shown(text string) string { return strings.TrimSuffix(columns.OneLine(text), " 00:00:00") }
 
-// isTotal reports whether a line has only a label and numbers, with one of the sums after the label or in the
-// amount's column.
-func (in *Table) isTotal(line cell.Row, currency domain.Currency, sums ...int64) bool {
-	addsUp := false
-	for i, c := range line {
-		if c.Comment != "" {
-			return false
-		}
-		isLabelled := totalLabel.MatchString(c.Text)
-		c.Text = rowCount.ReplaceAllString(totalLabel.ReplaceAllString(c.Text, ""), "")
-		if (cell.Row{c}).Empty() || sheet.IsSum(c.Text) {
-			continue
-		}
-		amount, err := in.AmountOf(c)
-		isOrder := !isLabelled && slices.Contains(in.Columns("order_no"), i)
-		if err != nil || isOrder {
-			return false
-		}
-		if m, err := domain.ParseMoney(amount.Text, currency); isLabelled || slices.Contains(in.Columns("amount"), i) {
-			addsUp = err == nil && slices.Contains(sums, m.Minor)
-		}
-	}
-	return addsUp
-}
-
-// printable is a text in one line that cannot steer a terminal. It is never cut, since its end may be what matters.
-func printable(text string) string {
-	return strings.Join(strings.FieldsFunc(text, func(c rune) bool { return unicode.IsSpace(c) || unicode.IsControl(c) }), " ")
-}
-
-func inQuotes(text string) string { return "“" + printable(text) + "”" }
+func inQuotes(text string) string { return "“" + Shown(text) + "”" }
 
 // rowNumbers are the folded headings of a column that numbers the rows.
 var rowNumbers = []string{"序号", "序號", "項次", "编号", "編號", "no", "nr", "#", "row"}

@@ -2,42 +2,74 @@ package importer
 
 import (
 	"cmp"
-	"maps"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/sheet/cell"
 	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
-// UnreadColumn is a column with values that Amends does not understand, or a hidden one that it would read.
-// Amends never guesses whether it matters.
-type UnreadColumn struct {
-	Index   int
-	Heading string // or its letters, such as F:F
-	Values  string
-	Answer  string // for --columns; "" if a mapping has given it
-	Hidden  bool
-	Sparse  bool // only some rows have a value, which holds each of them back
-	// AllRemarks is set for a column of remarks that every row fills. No row stands out then, so only an answer
-	// for this very file shows that somebody has read them.
-	AllRemarks bool
-	isRead     bool
+// ColumnKind says how a person is asked about a column.
+type ColumnKind uint8
+
+// The kinds, the most urgent first.
+const (
+	ByValues   ColumnKind = iota // a status, or a few repeated values: which of them take a row?
+	Hidden                       // it would be read, but nobody sees it
+	Amounts                      // it would be read as the amount, but has the orders' totals, or names another unit
+	AllRemarks                   // of remarks in every row, so that no row stands out
+	Other                        // these share one question
+	Remarks                      // no question: each row that has a value is held back
+	Redundant                    // no question: it has row numbers, or what the stored orders say
+)
+
+// Column is a column that Amends does not understand. It never guesses whether one matters.
+type Column struct {
+	Name    string // in answers: its heading, or its letters, such as F:F
+	Heading string
+	Kind    ColumnKind
+	Values  []*Value // the most frequent first
+	Answer  string   // the entry of --columns that says that it changes nothing; "" if only its values can be named
+	Open    bool     // the table waits for an answer
+	Decides bool     // a row is taken only if its value is
+
+	field    string         // that it is read as, if any
+	index    map[*Table]int // on each sheet that has it; noCell if its value is the sheet's name or a fixed status
+	cells    map[string]int // rows by text, without the empty ones
+	empty    int
+	hasFew   bool // values
+	isHidden bool
 }
 
-// ColumnLetters names a column in a mapping by its place: F:F for 5.
-func ColumnLetters(i int) string { return columnName(i) + ":" + columnName(i) }
+const noCell = -1
 
-// IsLineRange reports whether an entry of columns.Layout.Ignored names a line, such as 9:9. That answer holds
-// for one file only.
-func IsLineRange(ignored string) bool {
-	first, last, ok := strings.Cut(ignored, ":")
-	_, err := strconv.Atoi(first)
-	return ok && first == last && err == nil
+// text is the row's cell, or "" for a placeholder. has is false if the row's sheet lacks the column.
+func (c *Column) text(r Row) (text string, has bool) {
+	i, has := c.index[r.of]
+	switch {
+	case !has:
+		return "", false
+	case c.Name == columns.Sheet:
+		return r.of.Sheet, true
+	case i == noCell:
+		return r.Text(c.field), true
+	case c.field == "status": // a dash is no approval
+		return textAt(r.Cells, i), true
+	}
+	return valueAt(r.Cells, i), true
 }
 
-func headingAt(header cell.Row, i int) string { return printable(textAt(header, i)) }
+func valueAt(row cell.Row, i int) string {
+	if text := textAt(row, i); !isPlaceholder(text) {
+		return text
+	}
+	return ""
+}
+
+func isPlaceholder(text string) bool { return strings.Trim(text, "-—/无無") == "" }
+
+func headingAt(header cell.Row, i int) string { return columns.OneLine(textAt(header, i)) }
 
 func textAt(row cell.Row, i int) string {
 	text, _ := cellAt(row, i).Said()
@@ -51,32 +83,169 @@ func cellAt(row cell.Row, i int) cell.Cell {
 	return row[i]
 }
 
-// BatchFieldsOf returns the field of each column that needs no answer, also if the header lacks a required one.
-func BatchFieldsOf(header cell.Row) map[int]string {
-	found, _ := (&columns.Matcher{Fields: BatchForm.Fields}).Find(header)
-	delete(found.Index, "internal_note")
-	if !slices.ContainsFunc(numberColumns, func(c numberColumn) bool { return len(found.Index[c.field]) > 0 }) {
-		found.Index["payee_name"] = slices.DeleteFunc(found.Index["payee_name"], func(i int) bool { return mayBeAnyName(header[i].Text) })
-	}
-	fields := map[int]string{}
-	for _, f := range BatchForm.Fields {
-		if index := found.Index[f.Name]; len(index) > 0 && header[index[0]].Marks&cell.HiddenColumn == 0 {
-			fields[index[0]] = cmp.Or(fields[index[0]], f.Name)
+// findColumns collects the columns with values, and applies the answers about them.
+func (s *Sheet) findColumns() {
+	for _, c := range s.collectColumns() {
+		if s.classify(c) {
+			s.Columns = append(s.Columns, c)
 		}
 	}
-	return fields
+	slices.SortStableFunc(s.Columns, func(a, b *Column) int { return cmp.Compare(a.Kind, b.Kind) })
 }
 
-// mayBeAnyName reports whether a heading, such as 姓名, names an account's holder only beside an account.
-func mayBeAnyName(heading string) bool {
-	heading = columns.Fold(heading)
-	return slices.ContainsFunc(batchSynonyms["payee_name"], func(text string) bool { return columns.Fold(text) == heading })
+// collectColumns joins the columns that have one name on several sheets.
+func (s *Sheet) collectColumns() (all []*Column) {
+	named, placed, rows := map[string]*Column{}, map[*Table][]*Column{}, map[*Table]int{}
+	add := func(t *Table, i int, name, heading, field string) *Column {
+		if named[name] == nil {
+			named[name] = &Column{Name: name, Heading: heading, field: field, index: map[*Table]int{}, cells: map[string]int{}}
+			all = append(all, named[name])
+		}
+		named[name].index[t] = i
+		return named[name]
+	}
+	for _, r := range s.Rows {
+		t := r.of
+		rows[t]++
+		for i := len(placed[t]); i < len(r.Cells); i++ {
+			c := add(t, i, t.nameOfColumn(i), headingAt(t.Header, i), t.fieldOf(i))
+			c.isHidden = c.isHidden || cellAt(t.Header, i).Marks&cell.HiddenColumn != 0
+			placed[t] = append(placed[t], c)
+		}
+		for i := range r.Cells {
+			text, _ := placed[t][i].text(r.Row)
+			placed[t][i].cells[text]++
+		}
+		if t.Has("status") && t.Columns("status") == nil {
+			add(t, noCell, "status", "status", "status").cells[r.Text("status")]++
+		}
+		isNamedOtherwise := r.Text("status") == "" && t.Sheet != "" && t.soundsContrary(t.Sheet)
+		if len(s.tables) > 1 || isNamedOtherwise {
+			add(t, noCell, columns.Sheet, columns.Sheet, "").cells[t.Sheet]++
+		}
+	}
+	for _, c := range all {
+		delete(c.cells, "")
+		for t := range c.index {
+			c.empty += rows[t]
+		}
+		c.empty = max(0, c.empty-c.filled())
+	}
+	return slices.DeleteFunc(all, func(c *Column) bool { return len(c.cells) == 0 })
 }
 
-// nameIsNoHolder reports whether the table has a column such as 姓名, but no account for it.
-func (in *Table) nameIsNoHolder() bool {
-	hasNumber := slices.ContainsFunc(numberColumns, func(c numberColumn) bool { return in.Has(c.field) })
-	return !hasNumber && mayBeAnyName(in.Heading("payee_name"))
+func (c *Column) filled() (n int) {
+	for _, rows := range c.cells {
+		n += rows
+	}
+	return n
+}
+
+// nameOfColumn is its heading if that can name it: in a later file, other columns may stand before it.
+func (in *Table) nameOfColumn(i int) string {
+	heading := headingAt(in.Header, i)
+	differs := func(c cell.Cell) bool { return columns.Fold(c.Text) != columns.Fold(heading) }
+	if heading == "" || strings.ContainsAny(heading, `,"'`) || len(slices.DeleteFunc(slices.Clone(in.Header), differs)) > 1 {
+		return lettersOf(i)
+	}
+	return heading
+}
+
+func lettersOf(i int) string { return columnName(i) + ":" + columnName(i) }
+
+func (in *Table) fieldOf(i int) string {
+	for _, f := range in.Form.Fields {
+		if slices.Contains(in.Columns(f.Name), i) {
+			return f.Name
+		}
+	}
+	return ""
+}
+
+// These match the folded headings of free text, and of who has handled a row. They choose the form of a question.
+var (
+	remarkHeading = regexp.MustCompile(`[备備][注註]|[说說]明|留言|note|remark|comment`)
+	staffHeading  = regexp.MustCompile(`^(客服|[经經][手办辦]人?|(登[记記]|申[请請]|[处處]理|操作)人|handledby|agent|staff|who)$`)
+)
+
+// classify reports false for a column that is read and understood.
+func (s *Sheet) classify(c *Column) bool {
+	in, now := s.in, s.in.givenNow()
+	isMapped := func(l *columns.Layout) bool { return len(l.Columns[c.field]) > 0 }
+	mayBeMisread := c.Heading != c.field && !in.anyMapping(isMapped) // a program writes the field's own name
+	hadRemarks := in.anyMapping(func(l *columns.Layout) bool { return c.isListed(l.Remarks) })
+	isOfRemarks := hadRemarks || c.Heading == "" || remarkHeading.MatchString(columns.Fold(c.Heading))
+	c.Answer = "ignore=" + c.Name
+	switch {
+	case c.field == "internal_note", c.field == "note" && c.Heading != c.field && isOfRemarks: // stored, but not understood
+		c.Answer = c.field + "=" + c.Heading
+	case c.field == "payee_name" && in.nameIsNoHolder():
+	case c.field == "" && s.isOwnListing():
+		return false
+	case c.field == "":
+	case c.isHidden && !isMapped(now):
+		c.Kind, c.Answer, c.Open = Hidden, c.field+"="+c.Heading, true
+		return true
+	case c.field == "amount" && mayBeMisread && s.hasOtherAmounts(c):
+		c.Kind, c.Answer, c.Open = Amounts, c.field+"="+c.Heading, true
+		return true
+	case mayBeMisread && s.hasNames(c):
+		c.Kind, c.Answer, c.Open = Other, "ignore="+c.Heading, true
+		return true
+	case c.field != "status":
+		return false
+	}
+	ignores := func(l *columns.Layout) bool { return c.isListed(l.Ignored) || isMapped(l) }
+	isIgnoredNow := ignores(now) || lists(now.Ignored, c.letters(in))
+	isIgnored := isIgnoredNow || in.anyMapping(ignores)
+	isNamedNow := slices.ContainsFunc(now.Pay, c.isAbout)
+	wasNamed := in.anyMapping(func(l *columns.Layout) bool { return slices.ContainsFunc(l.Pay, c.isAbout) })
+	wasSeen := in.anyMapping(func(l *columns.Layout) bool { return slices.ContainsFunc(l.Seen, c.isAbout) })
+	c.Decides = c.field == "status" || isNamedNow || wasNamed && !isIgnoredNow
+	c.countValues()
+	switch {
+	case c.Decides:
+		s.applyValues(c, isNamedNow)
+	case c.field == "" && s.isRedundant(c, isIgnored):
+		c.Kind = Redundant
+	case c.empty > 0 && (isOfRemarks || !c.hasFew):
+		c.Kind = Remarks
+	case c.hasFew, wasSeen:
+		c.Open = !isIgnoredNow && (!isIgnored || slices.ContainsFunc(c.Values, s.isUnseenIn(c)))
+		if c.empty > 0 && c.Open { // ignoring it would make remarks of its values
+			c.Answer = ""
+		} else if c.empty == 0 && !wasSeen && staffHeading.MatchString(columns.Fold(c.Heading)) {
+			c.Kind = Other
+		}
+	case isOfRemarks:
+		c.Kind, c.Open = AllRemarks, !isIgnoredNow
+	default:
+		c.Kind, c.Open = Other, !isIgnored
+	}
+	return true
+}
+
+// HasRemarks reports whether each row with a value in the column is held back.
+func (c *Column) HasRemarks() bool {
+	isIgnored := c.Kind == ByValues && !c.Decides && !c.Open
+	return c.Kind == Remarks || isIgnored && c.empty > 0
+}
+
+func (c *Column) letters(t *Table) string {
+	if i, has := c.index[t]; has && i != noCell {
+		return lettersOf(i)
+	}
+	return ""
+}
+
+func (c *Column) isListed(names []string) bool {
+	return lists(names, c.Name) || lists(names, c.Heading)
+}
+
+// isOwnListing reports whether past payouts are a list that Amends wrote, whose columns leave no doubt.
+func (s *Sheet) isOwnListing() bool {
+	_, numbered := (&columns.Matcher{Fields: []columns.Field{Field("payout_no", columns.Text, true)}}).Find(s.in.Header)
+	return numbered && !s.in.isBatch() && s.in.Has("status") && s.in.Has("currency")
 }
 
 // givenNow is the mapping that a person gave for this very file. It is empty if they named a saved one.
@@ -87,183 +256,14 @@ func (in *Table) givenNow() *columns.Layout {
 	return in.Mapping
 }
 
-func (s *BatchSheet) width() (width int) {
-	for _, r := range s.Rows {
-		width = max(width, len(r.Cells))
-	}
-	return width
-}
-
-func (s *BatchSheet) findUnread(in *Table) {
-	fields := map[int]string{}
-	for _, field := range in.Named() {
-		for _, i := range in.Columns(field) {
-			fields[i] = field
-		}
-	}
-	isNumbered := !slices.ContainsFunc(s.Rows, func(r BatchRow) bool { return !r.isNumbered() })
-	for i := range s.width() {
-		field, heading, letters := fields[i], headingAt(in.Header, i), ColumnLetters(i)
-		isMapped := func(l *columns.Layout) bool { return len(l.Columns[field]) > 0 }
-		c := UnreadColumn{Index: i, Heading: cmp.Or(heading, letters), Hidden: cellAt(in.Header, i).Marks&cell.HiddenColumn != 0}
-		c.isRead = field != "" && field != "internal_note" && (field != "payee_name" || !in.nameIsNoHolder()) // a note is stored, but not understood
-		isTrusted := c.isRead && (!c.Hidden || isMapped(in.givenNow()))
-		if isTrusted || i == 0 && field == "" && isNumbered {
-			continue
-		}
-		if c.Values = s.values(in, i); c.Values == "" {
-			continue
-		}
-		// In a later file, other columns may stand before it. Only one without a heading of its own goes by its place.
-		byPlace := heading == "" || in.repeats(heading) || strings.ContainsAny(heading, `,"'`)
-		filled := s.rowsWithValue(i)
-		c.Sparse = !c.isRead && filled > 0 && filled < len(s.Rows)
-		hadRemarks := in.anyMapping(func(l *columns.Layout) bool { return lists(l.Remarks, heading) || lists(l.Remarks, letters) })
-		isOfRemarks := hadRemarks || heading == "" || remarkHeading.MatchString(columns.Fold(heading))
-		c.AllRemarks = !c.isRead && filled == len(s.Rows) && isOfRemarks
-		answers := func(l *columns.Layout) bool {
-			return lists(l.Ignored, heading) || byPlace && lists(l.Ignored, letters) || field != "" && isMapped(l)
-		}
-		switch {
-		case c.isRead:
-			c.Answer = field + "=" + heading
-		case answers(in.givenNow()), lists(in.givenNow().Ignored, letters):
-		case !c.AllRemarks && in.anyMapping(answers):
-		case field == "internal_note":
-			c.Answer = field + "=" + heading
-		case byPlace:
-			c.Answer = "ignore=" + letters
-		default:
-			c.Answer = "ignore=" + heading
-		}
-		s.Unread = append(s.Unread, c)
-	}
-}
-
-// hasValue takes a placeholder for an empty cell.
-func (r BatchRow) hasValue(column int) bool {
-	return strings.Trim(textAt(r.Cells, column), "-—/无無") != ""
-}
-
-func (s *BatchSheet) rowsWithValue(column int) (n int) {
-	for _, r := range s.Rows {
-		if r.hasValue(column) {
-			n++
-		}
-	}
-	return n
-}
-
-// values quotes what a column says, the rarest first. Only numbers and dates may be left out, since any word
-// may forbid a row.
-func (s *BatchSheet) values(in *Table, column int) string {
-	const mostNumbers = 6
-	counts := map[string]int{}
-	for _, r := range s.Rows {
-		if text := textAt(r.Cells, column); text != "" {
-			counts[text]++
-		}
-	}
-	var shown []string
-	numbers := 0
-	for _, text := range slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(counts[a]-counts[b], strings.Compare(a, b)) }) {
-		isNumber := strings.Trim(text, "0123456789.,:/- ") == ""
-		if isNumber {
-			numbers++
-		}
-		if !isNumber || numbers <= mostNumbers {
-			shown = append(shown, inQuotes(text))
-		}
-	}
-	if numbers > mostNumbers {
-		shown = append(shown, in.Say("batch.numbers", "n", numbers-mostNumbers))
-	}
-	return strings.Join(shown, ", ")
-}
-
-// findRemarks notes what sets a row apart from the others in a way that Amends cannot read.
-func (s *BatchSheet) findRemarks(in *Table) {
-	for _, c := range s.Unread {
-		for i, r := range s.Rows {
-			if c.Sparse && r.hasValue(c.Index) {
-				s.Rows[i].remark(in, c.Index)
-			}
-		}
-	}
-	mixed := make([]bool, s.width()) // columns with several fills
-	for _, r := range s.Rows {
-		for i := range mixed {
-			mixed[i] = mixed[i] || cellAt(r.Cells, i).Fill != cellAt(s.Rows[0].Cells, i).Fill
-		}
-	}
-	fields := in.Named()
-	for i := range s.Rows {
-		s.Rows[i].noteLooks(in, mixed)
-		s.Rows[i].noteUnused(in, fields)
-	}
-}
-
-func (r *BatchRow) remark(in *Table, column int) {
-	heading := cmp.Or(headingAt(in.Header, column), columnName(column))
-	r.Remarks = append(r.Remarks, in.Say("batch.remark", "heading", heading, "text", inQuotes(textAt(r.Cells, column))))
-}
-
-func (r *BatchRow) noteLooks(in *Table, mixed []bool) {
-	coloured := ""
-	for i, c := range r.Cells {
-		if c.Comment != "" {
-			r.Remarks = append(r.Remarks, in.Say("batch.remark.comment", "cell", r.place(i), "text", inQuotes(c.Comment)))
-		}
-		if c.Fill != "" && mixed[i] && coloured == "" {
-			coloured = r.place(i)
-		}
-	}
-	if coloured != "" {
-		r.Remarks = append(r.Remarks, in.Say("batch.remark.fill", "cell", coloured))
-	}
-}
-
-// noteUnused finds cells of a field that the request does not use: a second value, a kind without an account, or
-// words beside an account.
-func (r *BatchRow) noteUnused(in *Table, fields []string) {
-	for _, field := range fields {
-		for _, i := range in.Columns(field) {
-			text := textAt(r.Cells, i)
-			isSecond := field != "status" && r.Text(field) != "" && text != r.Text(field)
-			lacksAccount := field == "payee_kind" && r.Request.Payee == "" && len(*r.flaws) == 0
-			isNumber := slices.ContainsFunc(numberColumns, func(c numberColumn) bool { return c.field == field })
-			hasMore := isNumber && isSentence(text) && saysMoreThanAccount(text, r.Request.Payee)
-			if strings.Trim(text, "-—") != "" && (isSecond || lacksAccount || hasMore) {
-				r.remark(in, i)
-			}
-		}
-	}
-}
-
+// anyMapping tests the mapping that a person gave, and the saved one that fits the table.
 func (in *Table) anyMapping(test func(*columns.Layout) bool) bool {
-	return in.Mapping != nil && test(in.Mapping) || in.Layout != nil && test(in.Layout)
+	isGiven := in.Mapping != nil && test(in.Mapping)
+	isSaved := in.Layout != nil && in.Layout.Name != "" && test(in.Layout)
+	return isGiven || isSaved
 }
 
 // lists reports whether a mapping's list has a heading, or a range such as F:F.
 func lists(names []string, name string) bool {
 	return name != "" && slices.ContainsFunc(names, func(listed string) bool { return columns.Fold(listed) == columns.Fold(name) })
-}
-
-// repeats reports whether several columns have a heading.
-func (in *Table) repeats(heading string) bool {
-	n := 0
-	for _, c := range in.Header {
-		if columns.Fold(c.Text) == columns.Fold(heading) {
-			n++
-		}
-	}
-	return n > 1
-}
-
-// columnName is A for 0, as in a spreadsheet.
-func columnName(i int) string {
-	if i < 26 {
-		return string(rune('A' + i))
-	}
-	return columnName(i/26-1) + columnName(i%26)
 }

@@ -32,6 +32,16 @@ type Form struct {
 	Hint        string // the fault that is added if no header row is recognized
 }
 
+// IsHandKept reports whether the table is read as a Sheet.
+func (f Form) IsHandKept() bool { return f.About == columns.Payouts || f.About == columns.Elsewhere }
+
+// WithOptional returns a form in which a field needs no column.
+func (f Form) WithOptional(name string) Form {
+	f.Fields = slices.Clone(f.Fields)
+	f.Fields[slices.IndexFunc(f.Fields, func(field columns.Field) bool { return field.Name == name })].Need = false
+	return f
+}
+
 // Names lists the fields, those that are needed first.
 func (f Form) Names() string {
 	var need, may []string
@@ -72,7 +82,6 @@ func Field(name string, kind columns.Kind, need bool, keys ...string) columns.Fi
 type Options struct {
 	Name      string                 // of the file, for messages
 	Mapping   *columns.Layout        // given by the user, or nil
-	Detected  []string               // fields whose columns Mapping lists although nobody chose them
 	Saved     []*columns.Layout      // tried before the built-in layouts
 	Encoding  string                 // of a text that is not Unicode; "" asks CodePage
 	CodePage  func() (string, error) // see CodePageOf; may be nil
@@ -83,8 +92,8 @@ type Options struct {
 	Say      func(name string, pairs ...any) string
 	Progress func(rows, of int) // optional; may be replaced between passes over an open table
 
-	// The rows of a batch, by line, to request despite their remarks, and to leave out.
-	PayLines, SkipLines []int
+	// The rows of a hand-kept table to take despite their remarks, and to leave out.
+	PayLines, SkipLines []Span
 
 	// These limits are optional, and apply in addition to the form's.
 	MaxBytes int64 // after decompression
@@ -101,24 +110,17 @@ type Table struct {
 	Options
 	Form     Form
 	Mistakes yamlnode.Mistakes
-	Asked    []string   // headings of the columns that some of the mistakes ask about
-	Held     []BatchRow // rows that ReadBatch left out; a batch's keys still cover them
-	Sparse   []string   // headings of a batch's columns with remarks, for columns.Layout.Remarks
 
 	source     io.Reader
 	recognized bool
-	held       int64             // bytes that Hold has kept, with those of earlier sheets
-	unread     []string          // the columns that are ignored, each with some values
-	quoted     []string          // the lines of a batch that are no rows
-	label      string            // name of the sheet, if several are read
-	statuses   map[string]status // by cell: a file has few
-	replaced   *[]int            // columns of ReplacedAmount, once it has looked
+	held       int64  // bytes that Hold has kept, with those of earlier sheets
+	label      string // name of the sheet, if several are read
 }
 
 // Open finds the table in r. Validation errors are collected, not returned: see
 // Err. Close the table even after an error; that closes r if it is an io.Closer.
 func Open(r io.Reader, form Form, o Options) (*Table, error) {
-	in := &Table{Options: o, Form: form, source: r, statuses: map[string]status{}}
+	in := &Table{Options: o, Form: form, source: r}
 	var err error
 	in.Table, err = sheet.Open(r, sheet.Options{
 		Fields: form.Fields, Said: o.Mapping, Layouts: LayoutsFor(form.About, o.Saved), Encoding: o.Encoding, Sheet: o.OnlySheet,
@@ -275,7 +277,6 @@ func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
 	if in.Mistakes.Count() > 0 {
 		return nil, nil
 	}
-	defer in.limitSkipped()()
 	err = in.each(in.EachUntil, func(r *sheet.Row) error {
 		if about != nil && !about(in.RowOf(r)) {
 			return nil
@@ -304,7 +305,7 @@ func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
 	return rows, err
 }
 
-// Notes describes the detected layout and the parts of the file that were skipped.
+// Notes describes the detected layout and the parts of the file that were skipped. A hand-kept table has Sheet.Notes.
 func (in *Table) Notes() (notes []string) {
 	say, p := in.Say, in.Passed
 	var all []string
@@ -321,11 +322,9 @@ func (in *Table) Notes() (notes []string) {
 	if len(p.Unused) > named {
 		names += ", …"
 	}
-	notes = in.Unread()
-	if in.Form.About == columns.Payouts { // it has quoted them
-		all = nil
-	} else if len(in.unread) == 0 {
-		add("passed.columns", len(p.Unused), "names", names)
+	add("passed.columns", len(p.Unused), "names", names)
+	if len(p.Sheets) > 0 {
+		notes = append(notes, say("passed.sheets", "names", texts.In(string(in.Lang)).Join("clauses", p.Sheets)))
 	}
 	if in.Layout != nil && in.Layout.Title != "" {
 		title := in.Layout.Title

@@ -166,11 +166,14 @@ func (s *Handlers) commandOf(ctx context.Context, merchant string, row *types.Pa
 	if cost.Paid > 0 {
 		result.OrderTotal = workflow.WireMoney(domain.Money{Minor: cost.Paid, Currency: cost.Currency})
 	}
+	money, err := route.ParseMoney("money", row.Money)
+	if err != nil {
+		return nil, err
+	}
+	if result.PayoutNo, err = s.Purchases.ReceivedPayout(ctx, merchant, &cost, money.Minor); err != nil {
+		return nil, err
+	}
 	if batch.SkipAlike && len(cost.Elsewhere) > 0 {
-		money, err := route.ParseMoney("money", row.Money)
-		if err != nil {
-			return nil, err
-		}
 		amount := *workflow.WireMoney(money)
 		alike := slices.DeleteFunc(cost.PaidElsewhere(), func(e types.PaidElsewhere) bool { return e.Money != amount })
 		if len(alike) > 0 {

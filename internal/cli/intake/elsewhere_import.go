@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -20,12 +21,14 @@ func (a *App) ElsewhereImport() *cobra.Command {
 		Use: "import FILE", Short: "Record past compensations from a CSV or spreadsheet file", Args: cobra.ExactArgs(1),
 		Long: "Record each row of a file as paid elsewhere. Import the orders first. FILE has these columns:\n\n" +
 			"  " + importer.ElsewhereForm.Names() + "\n\n" +
+			"The file is read like a batch: anything that could change which rows count as paid stops the import\n" +
+			"with a question, which names its answer for --columns, --pay-lines or --skip-lines. A row that matches\n" +
+			"a payout of Amends is left out, unless --pay-lines names it.\n\n" +
 			"Rows may come in any order. Importing the same or a longer file adds only the new rows. A row with an\n" +
-			"unknown order, an unclear status or a future date is listed, the others are recorded, and the command\n" +
-			"exits with 2. If an unread column may hold a status or the amount, nothing is recorded until --columns\n" +
-			"maps or ignores it. The column that is read as note cannot be erased later.",
+			"unknown order or a future date is listed, the others are recorded, and the command exits with 2. The\n" +
+			"column that is read as note cannot be erased later.",
 	}
-	said.flags(cmd)
+	said.sheetFlags(cmd, "record")
 	cmd.Flags().BoolVar(&action.DryRun, "dry-run", false, "preview the first rows and the result, without recording anything")
 	cmd.Flags().BoolVar(&action.Withdraw, "undo", false, "withdraw the records that only this table stands for; those of other tables and of staff stay")
 	cmd.Flags().BoolVar(&action.Unsourced, "undo-unsourced", false, "like --undo, and also withdraw the table's records that have no source; only if no other table and no record by hand has them")
@@ -40,18 +43,31 @@ func (a *App) ElsewhereImport() *cobra.Command {
 			if err := s.AtNamed(ctx); err != nil {
 				return err
 			}
-			return importElsewhere(ctx, s, in, action)
+			return a.importElsewhere(ctx, s, in, said.keep, action)
 		})
 	}
 	return cmd
 }
 
-func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, action importer.ElsewhereAction) error {
-	table, err := importer.ReadElsewhere(ctx, s.Client, s.ThisMerchant, in)
+func (a *App) importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, keep string, action importer.ElsewhereAction) error {
+	about, err := s.ThisMerchant.Get(ctx)
 	if err != nil {
 		return err
 	}
-	printNotes(s.Call, in.Notes())
+	terms, err := importer.TermsOf(ctx, s.Client, s.ThisMerchant, about.Profile)
+	if err != nil {
+		return err
+	}
+	table, err := importer.ReadElsewhere(ctx, s.ThisMerchant, in, terms)
+	if err != nil {
+		return err
+	}
+	if err := table.Decide(action); err != nil {
+		return err
+	}
+	if err := a.acceptSheet(s.Call, in, table.Sheet, keep); err != nil {
+		return err
+	}
 	if action.DryRun {
 		if err := previewBeside(s.Call, in, table.Zone); err != nil {
 			return err
@@ -67,18 +83,14 @@ func importElsewhere(ctx context.Context, s *call.Session, in *importer.Table, a
 	if result.Partial > 0 {
 		s.Call.Note("%s", s.Call.Words.Say("elsewhere.partial", "n", result.Partial))
 	}
-	for _, doubt := range result.Doubts {
-		s.Call.Note("%s", doubt)
+	for _, finding := range slices.Concat(result.LeftOut, result.Doubts) {
+		s.Call.Note("%s", finding)
 	}
 	if err := printElsewhereResult(s.Call, &result, action); err != nil {
 		return err
 	}
 	if result.Failed > 0 {
-		failed := &importer.FileError{Message: s.Call.Words.Say("elsewhere.failed", "n", result.Failed)}
-		for _, f := range result.Failures {
-			failed.Mistakes = append(failed.Mistakes, f.Mistake)
-		}
-		return failed
+		return &importer.FileError{Message: s.Call.Words.Say("elsewhere.failed", "n", result.Failed), Mistakes: result.Failures}
 	}
 	if action.Withdraw && result.Unsourced > 0 {
 		return &importer.FileError{Message: s.Call.Words.Say("elsewhere.unsourced", "n", result.Unsourced)}

@@ -16,9 +16,9 @@ import (
 func TestStoppedImportCountsItsRows(t *testing.T) {
 	t.Parallel()
 	s := openShop(t)
-	var posts atomic.Int32
+	var posts atomic.Int32 // of which two look at the ledger, and the third is the first to record
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodPost && posts.Add(1) > 1 {
+		if r.Method == http.MethodPost && posts.Add(1) > 3 {
 			w.WriteHeader(http.StatusForbidden)
 			return
 		}
@@ -28,12 +28,12 @@ func TestStoppedImportCountsItsRows(t *testing.T) {
 	failing, err := client.New(server.URL, client.Options{Tokens: apitest.Owner, Tries: 1})
 	s.check(err)
 	s.ThisMerchant = failing.Merchant("m1")
-	file := "order_no,amount\no1,1\no2,1\n" + strings.Repeat("unknown,1\n", 500) // more than one request takes
+	file := "order_no,amount\n" + strings.Repeat("o1,1\no2,1\n", 251) // more than one request takes
 	for _, dryRun := range []bool{true, false} {
-		posts.Store(0)
+		posts.Store(map[bool]int32{true: 2}[dryRun])
 		s.notes.Reset()
-		err := importElsewhere(t.Context(), s.Session, s.open(file, importer.ElsewhereForm, nil), importer.ElsewhereAction{DryRun: dryRun})
-		if says := strings.Contains(s.notes.String(), s.Call.Words.Say("elsewhere.stopped", "n", 2)); err == nil || says == dryRun {
+		err := new(App).importElsewhere(t.Context(), s.Session, s.open(file, importer.ElsewhereForm, nil), "", importer.ElsewhereAction{DryRun: dryRun})
+		if says := strings.Contains(s.notes.String(), s.Call.Words.Say("elsewhere.stopped", "n", 500)); err == nil || says == dryRun {
 			t.Errorf("dry run %t: %v, after %q", dryRun, err, &s.notes)
 		}
 	}
@@ -44,7 +44,7 @@ func TestImportCountsRowsThatLostACell(t *testing.T) {
 	s := openShop(t)
 	for row, want := range map[string]string{"o1,1,shipping": "", "o2,1,whim": s.Call.Words.Say("elsewhere.partial", "n", 1) + "\n"} {
 		s.notes.Reset()
-		s.check(importElsewhere(t.Context(), s.Session, s.open("order_no,amount,reason\n"+row, importer.ElsewhereForm, nil), importer.ElsewhereAction{}))
+		s.check(new(App).importElsewhere(t.Context(), s.Session, s.open("order_no,amount,reason\n"+row, importer.ElsewhereForm, nil), "", importer.ElsewhereAction{}))
 		if s.notes.String() != want {
 			t.Errorf("%s: printed %q, want %q", row, &s.notes, want)
 		}
@@ -59,7 +59,7 @@ func TestUndoFailsUnlessRecordsWithoutASourceAreClaimed(t *testing.T) {
 	_, err := s.ThisMerchant.BatchPaidElsewhere(t.Context(), types.PaidElsewhereBatch{Rows: []types.PaidElsewhereRow{{OrderNo: "o1", PaidElsewhereRequest: paid}}})
 	s.check(err)
 	send := func(action importer.ElsewhereAction) error {
-		return importElsewhere(t.Context(), s.Session, s.open("order_no,amount\no1,1", importer.ElsewhereForm, nil), action)
+		return new(App).importElsewhere(t.Context(), s.Session, s.open("order_no,amount\no1,1", importer.ElsewhereForm, nil), "", action)
 	}
 	s.check(send(importer.ElsewhereAction{}))
 	if err := send(importer.ElsewhereAction{Withdraw: true}); err == nil || !strings.Contains(err.Error(), "--undo-unsourced") {

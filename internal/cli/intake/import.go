@@ -25,8 +25,8 @@ var (
 
 // rowResult is the answer to one row.
 type rowResult struct {
-	Row       int               `json:"row" col:"row,right"` // 1 is the first behind the header
-	Line      int               `json:"line" col:"line,right,wide"`
+	Row       int               `json:"row" col:"row,right,wide"` // 1 is the first behind the header
+	Line      int               `json:"line" col:"line,right"`
 	Payout    string            `json:"payout_no" col:"payout no."`
 	Status    string            `json:"status" col:"status"` // REFUSED, SKIPPED, FAULT, or where the payout stands
 	Order     string            `json:"order_no" col:"order no."`
@@ -51,15 +51,14 @@ type rowResult struct {
 func (a *App) PayoutsImport() *cobra.Command {
 	var said tableFlags
 	var again bool
-	var payLines, skipLines []int
 	cmd := &cobra.Command{
 		Use: "import FILE", Short: "Request up to 1,000 payouts from a CSV or spreadsheet file", Args: cobra.ExactArgs(1),
 		Long: "Request up to 1,000 payouts from a CSV or spreadsheet file, and report the result of each row.\n\n" +
 			"Required columns: " + strings.Join(batchNeeds, ", ") + "\nOptional columns: " + strings.Join(batchMay, ", ") + ", payee, payee_kind, payee_name, replaces\n\n" +
-			"The labels of the console's Pay form work as headings too. Any other column with values stops the\n" +
-			"import until you map or ignore it with --columns. A row with a status is requested only if that says\n" +
-			"to pay it, or you name it with --columns pay=VALUE. A row with a remark, a comment or a colour of its\n" +
-			"own stops the import until you name its line in --pay-lines or --skip-lines.\n\n" +
+			"The labels of the console's Pay form work as headings too. Anything else that could change who is paid\n" +
+			"stops the import with a question: another column, an unknown reason, a line between the rows, or a row\n" +
+			"with a remark, a comment or a colour. The question names its answer for --columns, --pay-lines or\n" +
+			"--skip-lines.\n\n" +
 			"FILE may be compressed with gzip or ZIP. The whole file is validated first; if it has errors, nothing\n" +
 			"is submitted. Importing the same file again returns the same results and pays nothing twice, even\n" +
 			"after a spreadsheet program has re-saved it: each row's idempotency key is the SHA-256 of the\n" +
@@ -69,10 +68,8 @@ func (a *App) PayoutsImport() *cobra.Command {
 	}
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.Flags().BoolVar(&d.Check, "dry-run", false, "evaluate each row as if the earlier rows were submitted, without recording anything")
-	said.flags(cmd)
+	said.sheetFlags(cmd, "request")
 	cmd.Flags().BoolVar(&again, "again", false, "also request the rows that resemble an earlier batch, whose account has bounced, or that were refused")
-	cmd.Flags().IntSliceVar(&payLines, "pay-lines", nil, "request the rows on these `lines` despite their remarks")
-	cmd.Flags().IntSliceVar(&skipLines, "skip-lines", nil, "do not request the rows on these `lines`")
 	cmd.Flags().Lookup("idempotency-key").Hidden = true
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if d.Key != "" {
@@ -83,7 +80,6 @@ func (a *App) PayoutsImport() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		in.PayLines, in.SkipLines = payLines, skipLines
 		return a.sendBatch(cmd.Context(), d, in, said.keep, again)
 	}
 	return cmd
@@ -110,22 +106,23 @@ func (a *App) sendBatch(ctx context.Context, d *call.Action, in *importer.Table,
 		if err != nil {
 			return err
 		}
-		rows, examples, err := importer.ReadBatch(in, terms)
+		file, err := importer.ReadBatch(in, terms)
 		if err != nil {
 			return err
 		}
-		if keep != "" { // only now, since a saved mapping answers for every column that it lists
-			if err := a.keepMapping(keep, in); err != nil {
-				return err
-			}
+		rows, err := file.Decide()
+		if err != nil {
+			return err
 		}
-		printNotes(d.Call, in.Notes())
+		if err := a.acceptSheet(d.Call, in, file.Sheet, keep); err != nil {
+			return err
+		}
 		if d.Check {
 			if err := previewBeside(d.Call, in, s.Zone); err != nil {
 				return err
 			}
 		}
-		key, err := batchKeyOf(ctx, s, in, terms, rows, examples)
+		key, err := batchKeyOf(ctx, s, in, file)
 		if err != nil {
 			return err
 		}
@@ -143,16 +140,20 @@ func (a *App) sendBatch(ctx context.Context, d *call.Action, in *importer.Table,
 		if err := allAgain(ctx, s, results); err != nil {
 			return err
 		}
-		return tellBatch(d.Call, withSkipped(results, in.Held, d.Check), d.Check)
+		results = withSkipped(results, file.Requests, d.Check)
+		if err := b.recall(ctx, results); err != nil {
+			return err
+		}
+		return tellBatch(d.Call, results, d.Check)
 	})
 }
 
 // withSkipped adds the rows that the file itself holds back. A note names those that it marks as paid.
-func withSkipped(results []rowResult, held []importer.BatchRow, dry bool) []rowResult {
-	for _, r := range held {
-		if q := r.Request; !r.Paid {
+func withSkipped(results []rowResult, rows []importer.BatchRow, dry bool) []rowResult {
+	for _, r := range rows {
+		if q := r.Request; !r.Paid && !r.IsTaken() {
 			results = append(results, rowResult{
-				Row: r.Number, Line: r.Line, Status: types.RowSkipped, Order: q.OrderNo, Amount: q.Money.Amount, Currency: q.Money.Currency, Words: r.Skip, DryRun: dry,
+				Row: r.Number, Line: r.Line, Status: types.RowSkipped, Order: q.OrderNo, Amount: q.Money.Amount, Currency: q.Money.Currency, Words: r.WhyLeftOut(), DryRun: dry,
 			})
 		}
 	}

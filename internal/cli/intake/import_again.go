@@ -26,11 +26,10 @@ func askedFor(ctx context.Context, s *call.Session, key string) (types.Payout, b
 
 // batchKeyOf is the key of a file's rows: that of an earlier release if it has paid any of them.
 // Otherwise the rows are numbered without the examples, so that deleting those changes no key.
-func batchKeyOf(ctx context.Context, s *call.Session, in *importer.Table, terms importer.BatchTerms, rows []importer.BatchRow, examples []importer.Row) (string, error) {
-	rows = slices.Concat(rows, in.Held) // with another answer, or in an earlier release, those are requested too
-	slices.SortFunc(rows, func(a, b importer.BatchRow) int { return a.Line - b.Line })
+func batchKeyOf(ctx context.Context, s *call.Session, in *importer.Table, file *importer.Batch) (string, error) {
+	rows := file.Requests // with another answer, or in an earlier release, those that are left out are requested too
 	key := batchKey(in.Named(), rows)
-	for _, earlier := range earlierBatchKeys(in, rows, examples) {
+	for _, earlier := range earlierBatchKeys(in, rows, file.Examples) {
 		if earlier == "" || earlier == key {
 			continue
 		}
@@ -61,7 +60,7 @@ func batchKeyOf(ctx context.Context, s *call.Session, in *importer.Table, terms 
 		mappings = []*columns.Layout{in.Mapping, &unanswered, nil}
 	}
 	for _, mapping := range mappings {
-		if names, old := terms.AsReleased(in, rows, mapping); old != nil {
+		if names, old := file.AsReleased(mapping); old != nil {
 			keys = append(keys, batchKey(names, old))
 		}
 	}

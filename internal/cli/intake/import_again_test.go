@@ -53,10 +53,13 @@ func (s *shop) open(file string, form importer.Form, mapping *columns.Layout) *i
 
 func (s *shop) readBatch(file string, mapping *columns.Layout) (string, []importer.BatchRow) {
 	in := s.open(file, importer.BatchForm, mapping)
-	terms := importer.BatchTerms{Currency: "CNY"}
-	rows, examples, err := importer.ReadBatch(in, terms)
+	read, err := importer.ReadBatch(in, importer.Terms{Currency: "CNY"})
 	s.check(err)
-	key, err := batchKeyOf(s.t.Context(), s.Session, in, terms, rows, examples)
+	rows, err := read.Decide()
+	if err != nil {
+		s.t.Fatalf("%q: %v", file, in.Mistakes.First)
+	}
+	key, err := batchKeyOf(s.t.Context(), s.Session, in, read)
 	s.check(err)
 	return key, rows
 }
@@ -145,7 +148,7 @@ func TestFilesThatAReleasePaidAreNotPaidAgain(t *testing.T) {
 		{"order_no,amount,reason\no1,3,shipping\no2,4,shipping\n", plain, []string{""}, nil},
 		{
 			"1月补偿,,,,\n序号,订单号,金额,原因,快递\n1,o1,3,补运费,中通\n2,o2,4,补运费,圆通\n合计,,7,,\n", plain,
-			[]string{"ignore=快递", "customer=快递", "external=快递", "internal_note=快递", "status=快递,pay=圆通", "ignore=快递,external=序号"},
+			[]string{"ignore=快递", "pay=快递:圆通", "customer=快递", "external=快递", "internal_note=快递", "status=快递,pay=圆通", "ignore=快递,external=序号"},
 			nil,
 		},
 		{
@@ -187,5 +190,26 @@ func TestFilesThatAReleasePaidAreNotPaidAgain(t *testing.T) {
 		if all, err := s.ThisMerchant.PayoutsPage(t.Context(), client.PayoutFilter{}, client.Page{Limit: 100}); err != nil || len(all.Payouts) != 2 {
 			t.Errorf("%q has led to %d requests: %v", c.file, len(all.Payouts), err)
 		}
+	}
+}
+
+func TestRowThatWasRefusedForItsWordIsRequestedOnceThatHasAnAnswer(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	const file = "order_no,amount,reason\no1,3,shipping\no2,4,torn"
+	for _, c := range []struct{ answer, status string }{{"", ""}, {"reason:torn=quality", "AWAITING_SMS"}, {"reason:torn=other", ""}} {
+		mapping, err := columns.ParseFlag(c.answer, importer.BatchForm.Fields)
+		s.check(err)
+		b := batch{Session: s.Session}
+		b.key, b.rows = s.readBatch(file, mapping)
+		s.check(b.prepare(t.Context(), false))
+		out, err := s.ThisMerchant.Batch(t.Context(), b.asked, b.who...)
+		s.check(err)
+		if s.Fresh = client.MinPosition(out.Position); b.key != keyOfCells(file) || out.Value[1].Status != c.status {
+			t.Errorf("%q has the key %s, and gives %+v", c.answer, b.key, out.Value)
+		}
+	}
+	if all, err := s.ThisMerchant.PayoutsPage(t.Context(), client.PayoutFilter{}, client.Page{Limit: 100}, s.Fresh); err != nil || len(all.Payouts) != 3 {
+		t.Errorf("%d requests: %v", len(all.Payouts), err)
 	}
 }

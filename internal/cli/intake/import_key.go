@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -27,7 +28,7 @@ func batchKey(names []string, rows []importer.BatchRow) string {
 			case "amount":
 				cells[n] = importer.ShortAmount(r.Request.Money.Amount)
 			case "reason":
-				cells[n] = r.Request.Reason
+				cells[n] = cmp.Or(r.OwnWord, r.Request.Reason)
 			case "currency":
 				cells[n] = r.Cell(name).Currency()
 			default:
@@ -45,7 +46,7 @@ func earlierBatchKeys(in *importer.Table, rows []importer.BatchRow, examples []i
 	rows = slices.Clone(rows)
 	for _, r := range examples {
 		amount, _ := r.Amount("amount", "", 2)
-		rows = slices.Insert(rows, min(r.Number-1, len(rows)), importer.BatchRow{Row: r, Request: types.PayoutRequest{Money: types.Money{Amount: amount.Text}}})
+		rows = slices.Insert(rows, min(r.Number-1, len(rows)), importer.BatchRow{SheetRow: &importer.SheetRow{Row: r}, Request: types.PayoutRequest{Money: types.Money{Amount: amount.Text}}})
 	}
 	for i, r := range rows {
 		rows[i].Request.Reason, _ = importer.Coded(explain.Reason, r.Text("reason"), importer.Reasons...)

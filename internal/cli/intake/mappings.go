@@ -68,24 +68,24 @@ func (a *App) mappingOf(said tableFlags, form importer.Form, kept []*columns.Lay
 	}
 }
 
-// keepMapping keeps what --columns says of a file that was read by it.
-func (a *App) keepMapping(name string, in *importer.Table) error {
+// keepMapping keeps what --columns says of a file that was read by it. sheet is nil unless that is hand-kept.
+func (a *App) keepMapping(name string, in *importer.Table, sheet *importer.Sheet) error {
 	if name == "" || len(name) > domain.MaxIDBytes || strings.ContainsAny(name, `/\. `) {
 		return problem.Usage("invalid --keep %s: use letters, digits and hyphens", name)
 	}
 	l := *in.Mapping
-	if len(l.Columns) == 0 && len(l.Ignored)+len(l.Pay) > 0 { // the rest was detected
+	if len(l.Columns) == 0 && (len(l.Ignored) > 0 || sheet != nil) { // the rest was detected, or saved before
 		said := l
 		l = *in.DetectedMapping()
-		l.Ignored, l.Rows, l.Totals, l.Negative = said.Ignored, cmp.Or(said.Rows, l.Rows), cmp.Or(said.Totals, l.Totals), cmp.Or(said.Negative, l.Negative)
+		l.Ignored, l.Rows, l.Totals, l.Negative = slices.Concat(l.Ignored, said.Ignored), cmp.Or(said.Rows, l.Rows), cmp.Or(said.Totals, l.Totals), cmp.Or(said.Negative, l.Negative)
 		l.Zone, l.Dates, l.Decimal = cmp.Or(said.Zone, l.Zone), cmp.Or(said.Dates, l.Dates), cmp.Or(said.Decimal, l.Decimal)
-		l.Pay = said.Pay
+		l.Ignored, l.Pay = slices.Compact(l.Ignored), slices.Concat(l.Pay, said.Pay)
 		maps.Copy(l.Fixed, said.Fixed)
 	}
 	l.Name, l.For = name, in.Form.About
-	if l.For == columns.Payouts { // its answers hold for the same headings, and for no line of another file
-		l.Ignored, l.Marks = slices.DeleteFunc(slices.Clone(l.Ignored), importer.IsLineRange), nil
-		l.Remarks = slices.Compact(slices.Sorted(slices.Values(slices.Concat(l.Remarks, in.Sparse))))
+	if sheet != nil { // its answers hold for the same headings
+		sheet.Remember(&l)
+		l.Marks = nil
 		for _, c := range in.Header {
 			if heading, _ := c.Said(); heading != "" {
 				l.Marks = append(l.Marks, heading)

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 // tableFlags are what people say of a file that can't say it itself.
 type tableFlags struct {
 	encoding, columns, keep string
+	payLines, skipLines     []string
 	cmd                     *cobra.Command
 }
 
@@ -31,6 +33,24 @@ func (i *tableFlags) flags(cmd *cobra.Command) {
 	f.StringVar(&i.keep, "keep", "", "save the --columns mapping under this `name` and apply it to matching files automatically")
 }
 
+// sheetFlags are flags with those of a hand-kept table. verb is what becomes of a row that is taken.
+func (i *tableFlags) sheetFlags(cmd *cobra.Command, verb string) {
+	i.flags(cmd)
+	cmd.Flags().StringSliceVar(&i.payLines, "pay-lines", nil, verb+" the rows on these `lines`, such as 4,7-9, despite their remarks")
+	cmd.Flags().StringSliceVar(&i.skipLines, "skip-lines", nil, "do not "+verb+" the rows on these `lines`")
+}
+
+func spansOf(flag string, texts []string) (all []importer.Span, _ error) {
+	for _, text := range texts {
+		span, ok := importer.ParseSpan(strings.TrimSpace(text))
+		if !ok {
+			return nil, problem.Usage("%s: %q is not a line or a range of lines, such as 4 or 7-9", flag, text)
+		}
+		all = append(all, span)
+	}
+	return all, nil
+}
+
 // take opens a file as the flags say. Close the table in any case.
 func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.Table, error) {
 	kept, err := a.keptMappings()
@@ -39,6 +59,11 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 	}
 	mapping, err := a.mappingOf(said, form, kept)
 	if err != nil {
+		return nil, err
+	}
+	pay, payErr := spansOf("--pay-lines", said.payLines)
+	skip, skipErr := spansOf("--skip-lines", said.skipLines)
+	if err := cmp.Or(payErr, skipErr); err != nil {
 		return nil, err
 	}
 	file, err := namedfile.Open(name)
@@ -53,11 +78,11 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 	defer over()
 	in, err := importer.Open(file, form, importer.Options{
 		Name: name, Mapping: mapping, Saved: kept, Encoding: said.encoding, Lang: a.Lang(), Say: a.Words.Say, Progress: read,
-		Context: ctx, CodePage: func() (string, error) { return a.codePage(ctx, form) },
+		PayLines: pay, SkipLines: skip, Context: ctx, CodePage: func() (string, error) { return a.codePage(ctx, form) },
 	})
-	in.Progress = nil // its bar ends here
-	if err == nil && said.keep != "" && form.About != columns.Payouts && in.Mistakes.Count() == 0 {
-		err = a.keepMapping(said.keep, in)
+	in.Progress = nil                                                                    // its bar ends here
+	if err == nil && said.keep != "" && !form.IsHandKept() && in.Mistakes.Count() == 0 { // else it is saved with all its answers
+		err = a.keepMapping(said.keep, in, nil)
 	}
 	return in, err
 }
@@ -94,6 +119,17 @@ func asProblem(err error) error {
 		return problem.NotFound(statementfile.ErrNoMerchant.Error(), "amends merchant register ID --phone NUMBER")
 	}
 	return err
+}
+
+// acceptSheet follows the last answer about a hand-kept table. keep names the mapping to save, if any.
+func (a *App) acceptSheet(c *call.Call, in *importer.Table, sheet *importer.Sheet, keep string) error {
+	if keep != "" {
+		if err := a.keepMapping(keep, in, sheet); err != nil {
+			return err
+		}
+	}
+	printNotes(c, append(sheet.LineNotes(), sheet.Notes()...))
+	return nil
 }
 
 func printNotes(c *call.Call, notes []string) {

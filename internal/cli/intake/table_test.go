@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/cli/call"
 	"github.com/amends-ledger/amends/internal/cli/print"
 	"github.com/amends-ledger/amends/internal/importer"
@@ -37,7 +38,11 @@ func taken(t *testing.T, content string, said tableFlags) (*importer.Table, []im
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows, _, err := importer.ReadBatch(in, importer.BatchTerms{Currency: "CNY"})
+	file, err := importer.ReadBatch(in, importer.Terms{Currency: "CNY"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows, err := file.Decide()
 	if err != nil && in.Mistakes.Count() == 0 {
 		t.Fatal(err)
 	}
@@ -144,7 +149,8 @@ func TestOwnTables(t *testing.T) {
 func TestConsoleTemplate(t *testing.T) {
 	const file = "order_no,amount,reason,Account type,Account number,Account holder\nEXAMPLE,5,Shipping,,,\no1,3.50,Promotion,支付宝,li@example.com,Li Si\n"
 	in, _, _, _ := taken(t, file, tableFlags{})
-	rows, examples, err := importer.ReadBatch(in, importer.BatchTerms{Currency: "CNY", ReasonLabels: map[string]string{"own": "promotion"}})
+	read, err := importer.ReadBatch(in, importer.Terms{Currency: "CNY", Policy: domain.Policy{ReasonLabels: map[string]string{"own": "promotion"}}})
+	rows, examples := read.Requests, read.Examples
 	if err != nil || len(rows) != 1 || rows[0].Request.Payee != "alipay:li@example.com, Li Si" || rows[0].Request.Reason != "own" {
 		t.Fatalf("%+v, %v", rows, err)
 	}

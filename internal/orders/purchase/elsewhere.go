@@ -63,6 +63,28 @@ func (c *Cost) Resembles(minor int64, paidAt time.Time) bool {
 	return c.Refunded == minor || slices.ContainsFunc(c.Payouts, sameAmount) || slices.ContainsFunc(c.Elsewhere, sameRow)
 }
 
+// ReceivedPayout returns a payout of an amount that has reached the purchase's customer, or "". One that has not may
+// have been made up for elsewhere.
+func (f Finder) ReceivedPayout(ctx context.Context, merchant string, c *Cost, minor int64) (no string, err error) {
+	var numbers []string
+	for _, p := range c.Payouts {
+		if p.Amount == minor {
+			numbers = append(numbers, p.Payout)
+		}
+	}
+	if numbers == nil {
+		return "", nil
+	}
+	err = f.Ledger.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
+		for _, number := range numbers {
+			if p := m.Payouts[number]; p != nil && p.Reached() {
+				no = number
+			}
+		}
+	})
+	return no, err
+}
+
 // CostOfTyped returns the cost of the purchase that a typed number means, and its facts. Those are nil if only
 // the ledger knows the order. If nothing does, the error is a workflow.NotFound.
 func (s *Registry) CostOfTyped(ctx context.Context, merchant, text string) (Cost, *domain.OrderFacts, error) {

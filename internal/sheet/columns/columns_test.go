@@ -13,8 +13,11 @@ func TestFormat(t *testing.T) {
 	own := &Layout{
 		Name: "shop", Title: `Orders of "our" shop: all`, For: Orders, Marks: []string{"单号", "#"}, Rows: Add, Zone: "Asia/Shanghai", Dates: DayFirst, Decimal: Comma,
 		Columns: map[string][]string{"order_no": {"单号"}, "total": {"实付", "a, b", "a\nb"}}, Fixed: map[string]string{"currency": "CNY"}, Ends: []string{"合计"},
+		Pay: []string{"审核:同意"}, Seen: []string{"审核:0a1b2c3d"}, Reasons: map[string]string{"a: b": Skip},
 	}
-	for _, l := range append(BuiltIn(), own) {
+	bare := New()
+	bare.Name, bare.For = "bare", Payouts
+	for _, l := range append(BuiltIn(), own, bare) {
 		again, err := Parse(l.Name, l.Format())
 		if diff := cmp.Diff(l, again); diff != "" || err != nil {
 			t.Errorf("%s: %v\n%s", l.Name, err, diff)

@@ -37,8 +37,10 @@ type Layout struct {
 	Columns  map[string][]string // headings by field; of several the first that says something counts
 	Fixed    map[string]string   // what every row says that the file does not, by field
 	Ignored  []string            // headings of columns that are deliberately not read
-	Remarks  []string            // those of a batch's unread columns that had a value in only some rows
-	Pay      []string            // further statuses with which a batch's row is requested
+	Remarks  []string            // those of a hand-kept table's unread columns that had a value in only some rows
+	Pay      []string            // the values with which its rows are taken: HEADING:VALUE, or a status
+	Seen     []string            // the values that those answers were given for: HEADING:HASH
+	Reasons  map[string]string   // the code for each of its own words, or for Any; Skip leaves the rows out
 	Rows     string              // how rows of one order belong together; see the constants
 	Totals   string              // BeforeRefunds or AfterRefunds; "" is BeforeRefunds
 	Negative string              // Refund, or "" if a negative total is an error
@@ -48,8 +50,14 @@ type Layout struct {
 	Ends     []string            // beginnings of rows behind which no more rows of the table come
 }
 
-// Empty stands for an empty cell in Layout.Pay.
-const Empty = "(empty)"
+// What the answers about a hand-kept table may name besides headings and cells.
+const (
+	Empty  = "(empty)"  // an empty cell
+	Number = "(number)" // any number, code or date
+	Sheet  = "(sheet)"  // as a heading: the name of a row's sheet
+	Any    = "*"        // every word that has no answer of its own
+	Skip   = "-"
+)
 
 // How several rows of one order belong together.
 const (
@@ -114,6 +122,8 @@ type Field struct {
 	Fallbacks []string
 	// Synonyms are the last resort: the first of them that the table has is read, and no other.
 	Synonyms []string
+	// WithUnit comes after even those: this heading before any parentheses, as in "Amount ($)". The reader checks the unit.
+	WithUnit string
 }
 
 // Kind is how the cells of a field are read.

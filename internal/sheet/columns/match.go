@@ -145,6 +145,11 @@ func (m *Matcher) match(row cell.Row, names []string, l *Layout) *Match {
 				used[at], found.Index[f.Name] = true, []int{at}
 			}
 		}
+		if f.WithUnit != "" && !named && len(found.Index[f.Name]) == 0 {
+			if at := slices.IndexFunc(names, func(name string) bool { return strings.HasPrefix(name, f.WithUnit+"(") }); at >= 0 {
+				used[at], found.Index[f.Name] = true, []int{at}
+			}
+		}
 		if f.Need && f.Kind == Reference && !isBuiltIn(l) {
 			found.addRepeats(f.Name, row, used)
 		}

@@ -9,7 +9,7 @@ import (
 )
 
 // keys of a mapping file, as Format writes them.
-var keys = []string{"name", "title", "for", "marks", "columns", "fixed", "ignore", "remarks", "pay", "rows", "totals", "negative", "zone", "dates", "decimal", "ends"}
+var keys = []string{"name", "title", "for", "marks", "columns", "fixed", "ignore", "remarks", "pay", "seen", "reasons", "rows", "totals", "negative", "zone", "dates", "decimal", "ends"}
 
 // choices of the keys that take one of a few words.
 var choices = map[string][]string{
@@ -34,27 +34,17 @@ func Parse(file string, text []byte) (*Layout, error) {
 		return nil, mistakes
 	}
 	m.Need("name", "for", "columns")
-	l := &Layout{Columns: map[string][]string{}, Fixed: map[string]string{}}
+	l := New()
 	for key, to := range l.words() {
 		t := m.Text(key)
 		if *to = t.Value; t.Given() && choices[key] != nil && !slices.Contains(choices[key], t.Value) {
 			mistakes.Add(t.Place, "%s: %q is none of %s", key, t.Value, strings.Join(choices[key], ", "))
 		}
 	}
-	for _, t := range m.List("marks") {
-		l.Marks = append(l.Marks, t.Value)
-	}
-	for _, t := range m.List("ignore") {
-		l.Ignored = append(l.Ignored, t.Value)
-	}
-	for _, t := range m.List("remarks") {
-		l.Remarks = append(l.Remarks, t.Value)
-	}
-	for _, t := range m.List("pay") {
-		l.Pay = append(l.Pay, t.Value)
-	}
-	for _, t := range m.List("ends") {
-		l.Ends = append(l.Ends, t.Value)
+	for key, to := range l.lists() {
+		for _, t := range m.List(key) {
+			*to = append(*to, t.Value)
+		}
 	}
 	if columns, ok := m.In("columns", nil); ok {
 		for _, key := range columns.Keys {
@@ -67,15 +57,27 @@ func Parse(file string, text []byte) (*Layout, error) {
 			}
 		}
 	}
-	if fixed, ok := m.In("fixed", nil); ok {
-		for _, key := range fixed.Keys {
-			l.Fixed[key.Value] = fixed.Text(key.Value).Value
+	for name, to := range map[string]map[string]string{"fixed": l.Fixed, "reasons": l.Reasons} {
+		if texts, ok := m.In(name, nil); ok {
+			for _, key := range texts.Keys {
+				to[key.Value] = texts.Text(key.Value).Value
+			}
 		}
 	}
 	if mistakes.Count() > 0 {
 		return nil, mistakes
 	}
 	return l, nil
+}
+
+// New returns an empty mapping.
+func New() *Layout {
+	return &Layout{Columns: map[string][]string{}, Fixed: map[string]string{}, Reasons: map[string]string{}}
+}
+
+// lists are the members that are lists, by their keys.
+func (l *Layout) lists() map[string]*[]string {
+	return map[string]*[]string{"marks": &l.Marks, "ignore": &l.Ignored, "remarks": &l.Remarks, "pay": &l.Pay, "seen": &l.Seen, "ends": &l.Ends}
 }
 
 // words are the members that are one word each, by their keys.
@@ -90,7 +92,7 @@ func (l *Layout) words() map[string]*string {
 // with a comma stands in quotes, a value for every row behind two equals signs:
 // currency==CNY. known are the fields that there are.
 func ParseFlag(text string, known []Field) (*Layout, error) {
-	l := &Layout{Columns: map[string][]string{}, Fixed: map[string]string{}}
+	l := New()
 	inQuotes := false
 	parts := strings.FieldsFunc(text, func(r rune) bool {
 		if r == '"' {
@@ -99,40 +101,42 @@ func ParseFlag(text string, known []Field) (*Layout, error) {
 		return r == ',' && !inQuotes
 	})
 	for _, part := range parts {
-		key, value, ok := strings.Cut(part, "=")
-		key, value = strings.TrimSpace(key), strings.Trim(strings.TrimSpace(value), `"`)
-		if !ok || key == "" || value == "" {
-			return nil, fmt.Errorf("%q is not FIELD=HEADING", part)
-		}
-		if key == "ignore" {
-			l.Ignored = append(l.Ignored, value)
-			continue
-		}
-		if key == "pay" {
-			l.Pay = append(l.Pay, value)
-			continue
-		}
-		if to := l.words()[key]; to != nil && key != "name" && key != "title" && key != "for" {
-			if choices[key] != nil && !slices.Contains(choices[key], value) {
-				return nil, fmt.Errorf("%s=%s: the value must be one of %s", key, value, strings.Join(choices[key], ", "))
-			}
-			*to = value
-			continue
-		}
-		if !slices.ContainsFunc(known, func(f Field) bool { return f.Name == key }) {
-			var names []string
-			for _, f := range known {
-				names = append(names, f.Name)
-			}
-			return nil, fmt.Errorf("unknown field %q; use one of %s, or the options ignore, pay, rows, totals, negative, zone, dates, decimal", key, strings.Join(names, ", "))
-		}
-		if fixed, ok := strings.CutPrefix(value, "="); ok {
-			l.Fixed[key] = fixed
-		} else {
-			l.Columns[key] = append(l.Columns[key], value)
+		if err := l.Add(part, known); err != nil {
+			return nil, err
 		}
 	}
 	return l, nil
+}
+
+// Add reads one entry of --columns into a mapping that New has made.
+func (l *Layout) Add(entry string, known []Field) error {
+	key, value, ok := strings.Cut(entry, "=")
+	key, value = strings.TrimSpace(key), strings.Trim(strings.TrimSpace(value), `"`)
+	word, isReason := strings.CutPrefix(key, "reason:")
+	isOption := l.words()[key] != nil && !slices.Contains([]string{"name", "title", "for"}, key)
+	switch {
+	case !ok || key == "" || value == "":
+		return fmt.Errorf("%q is not FIELD=HEADING", entry)
+	case key == "ignore", key == "pay":
+		*l.lists()[key] = append(*l.lists()[key], value)
+	case isReason:
+		l.Reasons[word] = value
+	case isOption && choices[key] != nil && !slices.Contains(choices[key], value):
+		return fmt.Errorf("%s=%s: the value must be one of %s", key, value, strings.Join(choices[key], ", "))
+	case isOption:
+		*l.words()[key] = value
+	case !slices.ContainsFunc(known, func(f Field) bool { return f.Name == key }):
+		var names []string
+		for _, f := range known {
+			names = append(names, f.Name)
+		}
+		return fmt.Errorf("unknown field %q; use one of %s, or the options ignore, pay, reason:WORD, rows, totals, negative, zone, dates, decimal", key, strings.Join(names, ", "))
+	case strings.HasPrefix(value, "="):
+		l.Fixed[key] = value[1:]
+	default:
+		l.Columns[key] = append(l.Columns[key], value)
+	}
+	return nil
 }
 
 // Format writes a layout as a mapping file, which Parse reads.
@@ -156,7 +160,10 @@ func (l *Layout) Format() []byte {
 	if len(l.Marks) > 0 {
 		fmt.Fprintf(&b, "marks: %s\n", list(l.Marks))
 	}
-	b.WriteString("columns:\n")
+	if b.WriteString("columns:"); len(l.Columns) == 0 {
+		b.WriteString(" {}")
+	}
+	b.WriteString("\n")
 	for _, field := range sorted(l.Columns) {
 		if one := l.Columns[field]; len(one) == 1 {
 			fmt.Fprintf(&b, "  %s: %s\n", field, quoted(one[0]))
@@ -173,17 +180,16 @@ func (l *Layout) Format() []byte {
 	for _, key := range []string{"rows", "totals", "negative", "zone", "dates", "decimal"} {
 		word(key, *l.words()[key])
 	}
-	if len(l.Ignored) > 0 {
-		fmt.Fprintf(&b, "ignore: %s\n", list(l.Ignored))
+	for _, key := range []string{"ignore", "remarks", "pay", "seen", "ends"} {
+		if all := *l.lists()[key]; len(all) > 0 {
+			fmt.Fprintf(&b, "%s: %s\n", key, list(all))
+		}
 	}
-	if len(l.Remarks) > 0 {
-		fmt.Fprintf(&b, "remarks: %s\n", list(l.Remarks))
-	}
-	if len(l.Pay) > 0 {
-		fmt.Fprintf(&b, "pay: %s\n", list(l.Pay))
-	}
-	if len(l.Ends) > 0 {
-		fmt.Fprintf(&b, "ends: %s\n", list(l.Ends))
+	if len(l.Reasons) > 0 {
+		b.WriteString("reasons:\n")
+		for _, word := range sorted(l.Reasons) {
+			fmt.Fprintf(&b, "  %s: %s\n", quoted(word), quoted(l.Reasons[word]))
+		}
 	}
 	return []byte(b.String())
 }
