@@ -7908,6 +7908,9 @@ components:
         order_total:
           $ref: "#/components/schemas/Money"
           description: What the customer paid for the order, if that is known
+        payout_no:
+          description: A payout of the same amount that the order's customer has received, which may be this very payment
+          type: string
         problem:
           $ref: "#/components/schemas/Problem"
         similar:
