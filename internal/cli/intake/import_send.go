@@ -144,7 +144,10 @@ func (b *batch) refreshCodes(ctx context.Context, rows []types.BatchRow, now map
 
 // tellCodes says which codes were texted for the payouts of a batch, and what to type.
 func (b *batch) tellCodes(ctx context.Context, rows []types.BatchRow, now map[string]string) error {
-	told := map[string]bool{}
+	told, amounts := map[string]bool{}, map[string]types.Money{}
+	for i, r := range rows {
+		amounts[r.PayoutNo] = b.asked[i].Money
+	}
 	for _, r := range rows {
 		if r.Challenge == "" || r.Unsent != nil || told[r.Challenge] || now[r.PayoutNo] != string(domain.AwaitingSMS) {
 			continue
@@ -154,20 +157,9 @@ func (b *batch) tellCodes(ctx context.Context, rows []types.BatchRow, now map[st
 		if err != nil {
 			return err
 		}
-		all, total := []string{r.PayoutNo}, p.Money
-		if record, err := b.ThisMerchant.Payout(ctx, r.PayoutNo); err != nil {
+		all, total, err := b.sharers(ctx, r.PayoutNo, amounts)
+		if err != nil {
 			return err
-		} else if record.Waiting != nil && len(record.Waiting.Payouts) > 0 {
-			all, total.Minor = record.Waiting.Payouts, 0
-		}
-		for i, other := range rows {
-			if len(all) > 1 && slices.Contains(all, other.PayoutNo) {
-				m, err := domain.ParseMoney(b.asked[i].Money.Amount, total.Currency)
-				if err != nil {
-					return err
-				}
-				total.Minor += m.Minor
-			}
 		}
 		key := "now.together"
 		if len(all) == 1 {
@@ -181,6 +173,33 @@ func (b *batch) tellCodes(ctx context.Context, rows []types.BatchRow, now map[st
 		b.Call.Note("  %s %s", b.Call.Words.Say("next"), b.Call.Hint("confirm", all[0], "CODE"))
 	}
 	return nil
+}
+
+// sharers returns the payouts that a payout's code confirms, and their total. amounts lacks those that an earlier import
+// requested and this one leaves out.
+func (b *batch) sharers(ctx context.Context, no string, amounts map[string]types.Money) (all []string, total domain.Money, _ error) {
+	record, err := b.ThisMerchant.Payout(ctx, no)
+	if err != nil {
+		return nil, total, err
+	}
+	if all = []string{no}; record.Waiting != nil && len(record.Waiting.Payouts) > 0 {
+		all = record.Waiting.Payouts
+	}
+	for _, other := range all {
+		money, isKnown := amounts[other]
+		if !isKnown {
+			if record, err = b.ThisMerchant.Payout(ctx, other); err != nil {
+				return nil, total, err
+			}
+			money = record.Money
+		}
+		m, err := domain.ParseMoney(money.Amount, domain.Currency(money.Currency))
+		if err != nil {
+			return nil, total, err
+		}
+		total = domain.Money{Minor: total.Minor + m.Minor, Currency: m.Currency}
+	}
+	return all, total, nil
 }
 
 // results tells what became of each row.
