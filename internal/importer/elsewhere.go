@@ -139,12 +139,12 @@ func (e *Elsewhere) readRows() {
 		}
 		a, record := &attempt{ElsewhereRow: row, index: i}, &row.Record
 		if !r.IsOffered() {
-			record.External, e.denied = cmp.Or(record.External, row.reference()), append(e.denied, a)
+			record.External, e.denied = cmp.Or(record.External, row.reference(anyDayWithoutYear)), append(e.denied, a)
 			continue
 		}
 		if record.External == "" {
-			record.External = numbered(seen, row.reference())
-			row.formerReference = numbered(formerlySeen, row.referenceWith(dayWithoutYear))
+			record.External = numbered(seen, row.reference(anyDayWithoutYear))
+			row.formerReference = numbered(formerlySeen, row.reference(dayWithoutYear))
 		}
 		heading := r.of.Heading("paid_at")
 		if daysMayDecide && r.Text("paid_at") == "" && heading != "" && heading != "paid_at" { // our own heading is documented as optional
@@ -161,9 +161,7 @@ func (e *Elsewhere) readRows() {
 	}
 }
 
-func (r *ElsewhereRow) reference() string { return r.referenceWith(anyDayWithoutYear) }
-
-func (r *ElsewhereRow) referenceWith(withoutYear *regexp.Regexp) string {
+func (r *ElsewhereRow) reference(withoutYear *regexp.Regexp) string {
 	day := r.traits.day
 	if text := r.Text("paid_at"); withoutYear.MatchString(text) {
 		day = text

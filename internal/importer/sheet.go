@@ -23,9 +23,10 @@ type Sheet struct {
 	Columns  []*Column // that are not understood
 	Reasons  []*OwnReason
 
-	in     *Table
-	terms  Terms
-	tables []*Table // one for each sheet of a workbook
+	in         *Table
+	terms      Terms
+	tables     []*Table // one for each sheet of a workbook
+	hasColours bool     // that set rows apart
 }
 
 // SheetRow is a row, and what may keep it from being taken.

@@ -256,11 +256,12 @@ func (in *Table) givenNow() *columns.Layout {
 	return in.Mapping
 }
 
-// anyMapping tests the mapping that a person gave, and the saved one that fits the table.
+// anyMapping tests the mapping that a person gave, and then the saved one that fits the table.
 func (in *Table) anyMapping(test func(*columns.Layout) bool) bool {
-	isGiven := in.Mapping != nil && test(in.Mapping)
-	isSaved := in.Layout != nil && in.Layout.Name != "" && test(in.Layout)
-	return isGiven || isSaved
+	if in.Mapping != nil && test(in.Mapping) {
+		return true
+	}
+	return in.Layout != nil && in.Layout.Name != "" && test(in.Layout)
 }
 
 // lists reports whether a mapping's list has a heading, or a range such as F:F.

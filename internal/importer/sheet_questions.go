@@ -193,7 +193,7 @@ func (s *Sheet) rowQuestions() (open []string) {
 		open = append(open, s.in.Say("batch.ask.row", "line", listLines(rows[text]), "order", order, "remarks", text))
 	}
 	for _, l := range s.Lines { // a legend may say what a colour means
-		if open != nil && len(l.Above) == 0 {
+		if open != nil && s.hasColours && len(l.Above) == 0 {
 			open = append(open, s.in.Say("sheet.ask.title", "line", l.String(), "text", inQuotes(l.Text)))
 		}
 	}

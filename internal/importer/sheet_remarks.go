@@ -47,6 +47,7 @@ func (s *Sheet) findRemarks() {
 			r.Remarks = append(r.Remarks, r.Say("sheet.remark.hidden"))
 		}
 		r.noteSecondValues(fields)
+		s.hasColours = s.hasColours || hasColour
 	}
 }
 

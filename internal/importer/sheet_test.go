@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/xuri/excelize/v2"
+
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
@@ -186,11 +188,13 @@ func TestRowThatAnAnswerLeftOutGetsNoAdvice(t *testing.T) {
 	}
 }
 
-func TestQuestionAboutRowsQuotesTheTitle(t *testing.T) {
+func TestQuestionAboutAColourQuotesTheLegend(t *testing.T) {
 	t.Parallel()
-	_, told, stopped := outcomeOf(t, []byte("星号的别打,,,\n订单号,金额,问题,备注\no1,5,运费,*\no2,5,运费,\n"), Options{})
-	if !stopped || !strings.Contains(told, "note line 1: “星号的别打”") {
-		t.Error(told)
+	rows := [][]string{{"黄色的别打"}, {"订单号", "金额", "问题"}, {"a1", "5", "运费"}, {"b2", "5", "运费"}}
+	for quotes, change := range map[bool]func(*excelize.File) error{true: styled("A4", "C4", yellow), false: commented("A4", "老客")} {
+		if _, told, stopped := outcomeOf(t, batchBook(t, rows, change), Options{}); !stopped || strings.Contains(told, "note line 1: “黄色的别打”") != quotes {
+			t.Error(told)
+		}
 	}
 }
 
@@ -233,6 +237,10 @@ func TestUnknownReasons(t *testing.T) {
 	}
 	if got := outcome([]byte("订单号,金额,原因\no1,5,不赔"), saved); !strings.Contains(got, "reason:不赔=CODE") {
 		t.Errorf("a new word: %s", got)
+	}
+	saved.Mapping = answer(t, "reason:漏发=shipping,reason:*=quality")
+	if got := outcome([]byte("订单号,金额,原因\no1,5,包装破损\no2,5,漏发\no3,5,划痕"), saved); got != "other shipping quality " {
+		t.Errorf("new answers beside the saved ones: %s", got)
 	}
 }
 
