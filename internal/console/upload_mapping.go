@@ -132,7 +132,9 @@ func (u *upload) recallMapping(v *visit, in *importer.Table) {
 		return
 	}
 	if v.PostForm.Has("headings") { // another table was pasted
-		maps.DeleteFunc(v.PostForm, func(name string, _ []string) bool { return strings.HasPrefix(name, columnPrefix) || isAnswerField(name) })
+		maps.DeleteFunc(v.PostForm, func(name string, _ []string) bool {
+			return strings.HasPrefix(name, columnPrefix) || isAnswerField(name)
+		})
 	}
 	for name := range u.saved {
 		if strings.HasPrefix(name, columnPrefix) || strings.HasPrefix(name, optionPrefix) {
