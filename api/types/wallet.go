@@ -115,10 +115,6 @@ type Entries struct {
 	Paging
 }
 
-// RefundStatusPrefix starts the order state that stands for a file's unknown refund status. The ledger
-// then blocks the order, logs the word and reads the policy's order_states, as for any other state.
-const RefundStatusPrefix = "refund status: "
-
 // OrdersPut states the facts of many orders.
 type OrdersPut struct {
 	Orders []OrderPut `json:"orders" minItems:"1" maxItems:"5000"`
@@ -138,7 +134,6 @@ type OrderMerge struct {
 	TotalAfterRefunds bool     `json:"total_after_refunds,omitempty" doc:"Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too, and a lower one blocks the order until an update gives the refund"`
 	Refunds           []Refund `json:"refunds,omitempty" doc:"Refunds that the source lists one by one. They join those of earlier updates; each reference counts once" maxItems:"1000"`
 	ClosedItems       *Money   `json:"closed_items,omitempty" doc:"Part of refunded that is for closed items. Other refunds, which are recorded or stated for sub-orders, come on top of it"`
-	ClosedRequests    *Money   `json:"closed_requests,omitempty" doc:"Sum of the refund requests that ended without a payment. If such a request was stored as refunded while it was open, the update removes it, even without a date"`
 	Correction        bool     `json:"correction,omitempty" doc:"Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value. It cannot leave a refund above the total"`
 	Unreadable        []string `json:"unreadable,omitempty" doc:"Details that the source has but that could not be read. They keep their stored value. The order has the state import_unreadable, and cannot be paid, until an update that is not older gives them" enum:"total,refunded,state,customer,payee,placed_at,completed_at,version,changed_at" maxItems:"9"`
 }

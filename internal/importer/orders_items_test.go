@@ -44,24 +44,6 @@ func TestRefundOfAnUnreadableOrderIsNoFurtherError(t *testing.T) {
 	}
 }
 
-func TestClosedRequestsAreSummed(t *testing.T) {
-	t.Parallel()
-	for rows, want := range map[string]string{
-		"A,50,退款关闭,20\nA,30,已撤销,5\nA,9,退款中,9": "25.00",
-		"A,50,退款关闭,0\nA,30,退款成功,5":            "50.00",
-		"A,50,无售后,0": "",
-	} {
-		s := sendOrders(t, "order_no,total,退款状态,退款金额\n"+rows+"\n", Options{Mapping: &columns.Layout{Rows: columns.Add}})
-		got := ""
-		if closed := s.puts[0].Merge.ClosedRequests; closed != nil {
-			got = closed.Amount
-		}
-		if got != want {
-			t.Errorf("%s\nhas closed requests of %q, want %q", rows, got, want)
-		}
-	}
-}
-
 func TestClosedItemsAreNamedAmongTheRefunds(t *testing.T) {
 	t.Parallel()
 	for rows, want := range map[string]string{

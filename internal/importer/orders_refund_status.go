@@ -7,7 +7,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -30,6 +29,10 @@ var (
 	)
 )
 
+// refundStatusPrefix starts the order state that stands for an unknown refund status. The ledger
+// then blocks the order, logs the word and reads the policy's order_states, as for any other state.
+const refundStatusPrefix = "refund status: "
+
 // maxStateChars is the API's limit.
 const maxStateChars = 64
 
@@ -38,7 +41,6 @@ type refundStatus struct {
 	open, paid, closed bool
 	unknown            []string // sorted
 	hides              bool     // the amount is that of an open request, behind which an earlier refund may be
-	closedSum          int64    // what the closed requests had asked for
 }
 
 func saysRefundPaid(status string) bool {
@@ -59,7 +61,7 @@ func (r *Orders) refundStatus(row Row) refundStatus {
 		return refundStatus{paid: true}
 	case slices.Contains(refundOpen, word), domain.OrderState(status) == domain.OrderCancelling:
 		return refundStatus{open: true}
-	case r.readsAs(fitState(types.RefundStatusPrefix+status), domain.OrderRefundOpen):
+	case r.readsAs(fitState(refundStatusPrefix+status), domain.OrderRefundOpen):
 		return refundStatus{open: true}
 	}
 	return refundStatus{unknown: []string{status}}
@@ -71,7 +73,6 @@ func (s *refundStatus) add(row refundStatus) {
 	s.paid = s.paid || row.paid
 	s.closed = s.closed || row.closed
 	s.hides = s.hides || row.hides
-	s.closedSum = min(s.closedSum+row.closedSum, domain.MaxMinor)
 	if len(row.unknown) > 0 {
 		s.unknown = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.unknown, row.unknown))))
 	}
@@ -84,7 +85,7 @@ func (s refundStatus) state(own string, policies []domain.Policy) string {
 		return own
 	}
 	known, payable := readState(own, policies)
-	words := types.RefundStatusPrefix + strings.Join(s.unknown, "; ")
+	words := refundStatusPrefix + strings.Join(s.unknown, "; ")
 	switch {
 	case len(s.unknown) > 0 && !known: // mapping only one of them must not release the order
 		return fitState(own + "; " + words)

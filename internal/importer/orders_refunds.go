@@ -48,14 +48,6 @@ var requestAmount = regexp.MustCompile(`^([买買]家|申[请請])?退款金[额
 func (r *Orders) refunded(o *fileOrder, row Row) (m domain.Money, assumed bool) {
 	status := r.refundStatus(row)
 	unpaid := (status.open || status.closed) && requestAmount.MatchString(columns.Fold(r.in.Heading("refunded")))
-	if unpaid && status.closed {
-		quiet := Row{row.Row, row.of, new([]flaw)} // this amount limits no payout, so it cannot block the order
-		asked, _, _ := quiet.Signed("refunded", o.Total.Currency)
-		status.closedSum = asked.Minor
-		if asked.Minor == 0 && row.Text("total") != "" {
-			status.closedSum = o.Total.Minor
-		}
-	}
 	status.hides = unpaid && status.open
 	o.refund.add(status)
 	amount, state, items := row.Text("refunded"), row.Text("refund_state"), row.Text("refund_items")
@@ -83,7 +75,7 @@ func isNoAmount(text string) bool {
 // refundSucceeded reports whether a refund status is known, or mapped, to mean that the money went back.
 func refundSucceeded(status string, policies []domain.Policy) bool {
 	return saysRefundPaid(status) || slices.ContainsFunc(policies, func(p domain.Policy) bool {
-		state, _ := p.ReadOrderState(fitState(types.RefundStatusPrefix + status))
+		state, _ := p.ReadOrderState(fitState(refundStatusPrefix + status))
 		return state == domain.OrderRefunded
 	})
 }

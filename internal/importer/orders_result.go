@@ -82,7 +82,7 @@ func (r *OrderResult) add(u types.OrdersStored) {
 
 // note counts what the user should know about an order.
 func (r *OrderResult) note(o fileOrder, policies []domain.Policy) {
-	if strings.Contains(o.State, types.RefundStatusPrefix) {
+	if strings.Contains(o.State, refundStatusPrefix) {
 		r.UnknownRefunds = withUnknown(r.UnknownRefunds, o.State, policies)
 	} else {
 		r.Unknown = withUnknown(r.Unknown, o.State, policies)

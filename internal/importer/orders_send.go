@@ -235,9 +235,6 @@ func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 		closed := domain.Money{Minor: o.back.refunded, Currency: o.Total.Currency}
 		merge.ClosedItems = &types.Money{Amount: closed.Amount(), Currency: string(closed.Currency)}
 	}
-	if closed := (domain.Money{Minor: o.refund.closedSum, Currency: o.Total.Currency}); closed.Minor > 0 {
-		merge.ClosedRequests = &types.Money{Amount: closed.Amount(), Currency: string(closed.Currency)}
-	}
 	unknown := o.refund.hides && o.Refunded.Minor == 0 // so a stored refund stays
 	if o.Refunded.Currency != "" && !unknown {
 		put.Refunded = &types.Money{Amount: o.Refunded.Amount(), Currency: string(o.Refunded.Currency)}

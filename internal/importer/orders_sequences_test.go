@@ -72,8 +72,7 @@ func TestFilesInSequence(t *testing.T) {
 		"paid beside an open one":    {[]string{paid + second}, "refund_open 168.00 20.00"},
 		"and then a stale closure":   {[]string{paid + second, closed + "\n#,,39,已发货,,"}, "completed 168.00 20.00"},
 		"a second request, dated":    {[]string{dated + "#,80,completed,refunded,20,1", dated + "#,80,completed,pending,30,2"}, "refund_open 80.00 20.00"},
-		"a request, after refunds":   {[]string{net + "#,129,已发货,退款中,129", net + "#,129,交易成功,退款关闭,129"}, "completed 129.00 0.00"},
-		"a second one, after them":   {[]string{net + "#,109,已发货,退款成功,20", net + "#,109,已发货,退款中,9"}, "refund_open 129.00 20.00"},
+		"deducted, whatever follows": {[]string{net + "#,70,交易成功,退款成功,30", net + "#,70,交易成功,退款关闭,30"}, "completed 100.00 30.00"},
 		"all requested, not shipped": {[]string{items + "#,,129,买家已付款,退款中,129"}, "refund_open 129.00 0.00"},
 
 		"all refunded":           {[]string{items + "#,,0,交易关闭,退款成功,129"}, "cancelled 129.00 129.00"},

@@ -105,7 +105,6 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if out.at >= 0 && known[out.at].merchant == "" && out.next.merchant != "" && shown.report() != nil {
 		out.at = -1 // the merchant gets a copy, so that the others keep the report
 	}
-	stored = b.withoutClosedRequests(p, stored)
 	if fromFile {
 		p = b.keepingRefundedTotal(p, stored)
 	}

@@ -1,7 +1,6 @@
 package orders
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -32,8 +31,6 @@ type Patch struct {
 	Refunds map[string]int64
 	// ClosedItems is the part of Facts.Refunded that is for closed items: see Purchase.CountOtherRefunds.
 	ClosedItems int64
-	// ClosedRequests is the sum of the refund requests that ended without a payment: see withoutClosedRequests.
-	ClosedRequests domain.Money
 	// Item says what was bought, for people to recognize the order. It never enters the log.
 	// Several articles are separated by "; ". "" keeps the stored one.
 	Item string
@@ -58,8 +55,6 @@ type record struct {
 	domain.OrderFacts
 	Refunds map[string]int64 `json:"refund_rows,omitempty"`
 	Item    string           `json:"item,omitempty"`
-	// RefundKind goes with Refunded. It is "" without a refund, and in an order from release 0.12.0 or earlier.
-	RefundKind refundKind `json:"refund_kind,omitempty"`
 	// Platform is what the platform stated, while facts from staff are in force; nil if nothing.
 	Platform *record `json:"platform,omitempty"`
 
@@ -183,9 +178,6 @@ func (p *Patch) over(stored *record) (*record, error) {
 		}
 		next.Refunds, next.Refunded = all, domain.Money{Minor: max(next.Refunded.Minor, sum(all)), Currency: next.Total.Currency}
 	}
-	if next.Refunded.Minor > 0 {
-		next.RefundKind = cmp.Or(next.RefundKind, refundPaid)
-	}
 	next.listClosedItems(p.ClosedItems)
 	if p.TotalAfterRefunds && !p.keeps("total") {
 		next.Total.Minor += next.Refunded.Minor
@@ -250,7 +242,7 @@ func (p *Patch) keepAmounts(next, stored *record) error {
 		next.Total = stored.Total
 	}
 	if p.keeps("refunded") {
-		next.Refunded, next.RefundKind = stored.Refunded, stored.RefundKind
+		next.Refunded = stored.Refunded
 	}
 	if next.Refunded.Minor >= sum(stored.Refunds) { // a lower amount corrects them
 		next.Refunds = stored.Refunds

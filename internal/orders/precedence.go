@@ -62,7 +62,7 @@ func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept b
 		return false
 	}
 	if kept = next.Refunded.Minor < known.Refunded.Minor; kept {
-		next.Refunded, next.Refunds, next.RefundKind = known.Refunded, known.Refunds, known.RefundKind
+		next.Refunded, next.Refunds = known.Refunded, known.Refunds
 		if next.Total.Currency != known.Total.Currency {
 			next.Total = known.Total
 		}
@@ -161,7 +161,7 @@ func (o *Origin) subordinate(next, platform *record) (kept bool) {
 		next.Total, kept = platform.Total, true
 	}
 	if foreign || next.Refunded.Minor < platform.Refunded.Minor {
-		next.Refunded, next.Refunds, next.RefundKind, kept = platform.Refunded, platform.Refunds, platform.RefundKind, true
+		next.Refunded, next.Refunds, kept = platform.Refunded, platform.Refunds, true
 	}
 	// A policy may deny any state, so staff can leave one that is not payable only for a firmer stop.
 	was, is := o.stage(platform.State), o.stage(next.State)

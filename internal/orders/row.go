@@ -64,8 +64,6 @@ type rareFacts struct {
 	Reports           *reports  `json:"reports,omitempty"`
 	OwnSale           bool      `json:"own_sale,omitempty"`
 	Taken             bool      `json:"taken,omitempty"`
-
-	RefundKind refundKind `json:"refund_kind,omitempty"`
 }
 
 func newRow(merchant string, o *record) (row, error) {
@@ -87,8 +85,8 @@ func newRow(merchant string, o *record) (row, error) {
 		}
 		r.times[i] = string(text)
 	}
-	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil || o.Shipped || o.Block != nil || o.CustomerNamespace != "" || !o.Reported.IsZero() || o.Reports != nil || o.OwnSale || o.Taken || o.RefundKind != "" {
-		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected, o.Shipped, o.Block, o.CustomerNamespace, o.Reported, o.Reports, o.OwnSale, o.Taken, o.RefundKind})
+	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil || o.Shipped || o.Block != nil || o.CustomerNamespace != "" || !o.Reported.IsZero() || o.Reports != nil || o.OwnSale || o.Taken {
+		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected, o.Shipped, o.Block, o.CustomerNamespace, o.Reported, o.Reports, o.OwnSale, o.Taken})
 		if err != nil {
 			return r, err
 		}
@@ -130,7 +128,7 @@ func (r *row) record() (*record, error) {
 		Refunded: domain.Money{Minor: r.refunded, Currency: domain.Currency(r.refundCurrency)},
 	}}
 	o.Digest, o.Uncorrected, o.Taken = rare.Digest, rare.Uncorrected, rare.Taken
-	o.Shipped, o.Block, o.RefundKind = rare.Shipped, rare.Block, rare.RefundKind
+	o.Shipped, o.Block = rare.Shipped, rare.Block
 	o.CustomerNamespace, o.Reported, o.Reports, o.OwnSale = rare.CustomerNamespace, rare.Reported, rare.Reports, rare.OwnSale
 	for i, t := range o.times() {
 		if r.times[i] == "" {

@@ -20,7 +20,7 @@ const (
 	fullOrder = `{"id":"full","state":"已完成","customer":"cu_a","payee":"pa_a","total":{"amount":"3.00","currency":"CNY"},` +
 		`"refunded":{"amount":"1.00","currency":"CNY"},"placed_at":"2026-01-01T00:00:00.123456789+08:00","completed_at":"2026-01-02T00:00:00Z",` +
 		`"version":"7","changed_at":"2026-01-03T00:00:00Z","fetched_at":"2026-01-04T00:00:00Z","supplied":{"by":"owner/boss","upload":"u"},` +
-		`"refund_rows":{"r":100},"item":"mug","refund_kind":"paid","platform":{"id":"full","total":{"amount":"4.00","currency":"CNY"}},` +
+		`"refund_rows":{"r":100},"item":"mug","platform":{"id":"full","total":{"amount":"4.00","currency":"CNY"}},` +
 		`"numbers":{"other":["a"],"staff":["b"],"tracking":["c"]},"first_seen":"2026-01-05T00:00:00Z",` +
 		`"digest":"d","uncorrected":{"state":"paid","parties":{"payee":"pa_b"}},"shipped":true,` +
 		`"block":{"state":"paid","facts":["total"],"by_staff":true,"version":"8","changed_at":"2026-01-06T00:00:00Z","placeholder":true},` +

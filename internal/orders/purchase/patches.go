@@ -155,12 +155,6 @@ func readPatch(o *types.OrderPut, p *orders.Patch) error {
 		}
 		p.ClosedItems = m.Minor
 	}
-	if closed := o.Merge.ClosedRequests; closed != nil {
-		p.ClosedRequests, err = parseMoney("order.merge.closed_requests", *closed)
-		if err != nil {
-			return err
-		}
-	}
 	for _, refund := range o.Merge.Refunds {
 		m, err := parseMoney("order.merge.refunds.money", refund.Money)
 		if err != nil {

@@ -11,7 +11,6 @@ columns:
   tracking_numbers: 物流单号
   state: 订单状态
   refunded: 退款金额
-  refund_state: 退款状态
   placed_at: [订单创建时间, 订单付款时间]
   shipped_at: 发货时间
   completed_at: 确认收货时间
