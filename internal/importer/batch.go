@@ -59,10 +59,9 @@ var lastResort = map[string][]string{"reason": {"事由", "问题", "問題", "�
 func withEverydayHeadings(labelled []columns.Field) []columns.Field {
 	fields := slices.Clone(labelled)
 	for i, f := range fields {
-		f.Synonyms = slices.Concat(f.Synonyms, everydayHeadings[f.Name], lastResort[f.Name])
-		fields[i] = withUnit(f)
+		fields[i].Synonyms = slices.Concat(f.Synonyms, everydayHeadings[f.Name], lastResort[f.Name])
 	}
-	return fields
+	return withUnit(fields)
 }
 
 // ReleasedBatchFields are the columns that the batch keys of release 0.5.0 cover.
@@ -181,15 +180,10 @@ func policyOf(ctx context.Context, api *client.Client, profile types.MerchantPro
 	return p, err
 }
 
-// PayeeKinds are the kinds of account that a merchant's rails pay; none if that is not known. An older
-// server states them only with an order, and any order will do.
+// PayeeKinds are the kinds of account that a merchant's rails pay; none if that is not known.
 func PayeeKinds(ctx context.Context, m client.Merchant) []string {
-	found, err := m.SearchOrders(ctx, "", client.Page{Limit: 1})
-	if err != nil || len(found.PayeeKinds) > 0 || len(found.Orders) == 0 {
-		return found.PayeeKinds
-	}
-	order, _ := m.Order(ctx, found.Orders[0].OrderNo) // then rows name their kind
-	return order.PayeeKinds
+	found, _ := m.SearchOrders(ctx, "", client.Page{Limit: 1}) // then rows name their kind
+	return found.PayeeKinds
 }
 
 // request reads a row. reason is the code that a person chose for it, if any.

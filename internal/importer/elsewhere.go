@@ -24,9 +24,9 @@ import (
 const maxElsewhereRows = 200_000
 
 // ElsewhereForm describes a table of compensations that the ledger did not pay.
-var ElsewhereForm = Form{About: columns.Elsewhere, Most: maxElsewhereRows, key: "order_no", Fields: []columns.Field{
+var ElsewhereForm = Form{About: columns.Elsewhere, Most: maxElsewhereRows, key: "order_no", Fields: withUnit([]columns.Field{
 	withSynonyms(Field("order_no", columns.Reference, true), everydayHeadings["order_no"]...),
-	withSynonyms(withUnit(Field("amount", columns.Amount, true)), append(slices.Clone(everydayHeadings["amount"]), "amount paid")...), // in a batch, that is the price
+	withSynonyms(Field("amount", columns.Amount, true), append(slices.Clone(everydayHeadings["amount"]), "amount paid")...), // in a batch, that is the price
 	withSynonyms(Field("reason", columns.Text, false, "reason_label"), everydayHeadings["reason"]...),
 	withSynonyms(Field("paid_at", columns.Time, false),
 		"打款时间", "打款時間", "打款日期", "赔付时间", "賠付時間", "赔付日期", "賠付日期", "日期", "时间", "時間", "申请时间", "申請時間", "date paid", "paid date", "payment date", "date", "paid on", "refund date", "requested_at", "at"),
@@ -34,7 +34,7 @@ var ElsewhereForm = Form{About: columns.Elsewhere, Most: maxElsewhereRows, key: 
 	withSynonyms(countedOnce(Field("external", columns.Reference, false)), "打款单号", "打款單號", "流水号", "流水號", "payout_no", "reference", "refund id"),
 	withSynonyms(columns.Field{Name: "status"}, everydayHeadings["status"]...),
 	Field("currency", columns.Text, false),
-}}
+})}
 
 // everydayHeadings are those of a batch and of past payouts. They count if a table has no exact one.
 var everydayHeadings = map[string][]string{
@@ -46,11 +46,9 @@ var everydayHeadings = map[string][]string{
 	"status": {"打款状态", "打款狀態", "状态", "狀態"},
 }
 
-func withUnit(f columns.Field) columns.Field {
-	if f.Kind == columns.Amount {
-		f.WithUnit = f.Name
-	}
-	return f
+func withUnit(fields []columns.Field) []columns.Field {
+	fields[slices.IndexFunc(fields, func(f columns.Field) bool { return f.Name == "amount" })].WithUnit = "amount"
+	return fields
 }
 
 func countedOnce(f columns.Field) columns.Field {

@@ -183,10 +183,25 @@ func pairAll(paid, unpaid []*attempt, zone *time.Location) {
 	}
 	for _, g := range groups {
 		g.pair()
+		for _, a := range g.rows {
+			g.noteOtherDay(a, zone)
+		}
 	}
 	for _, a := range unpaid {
 		if g := groups[a.group()]; g != nil {
 			g.takeFree(a)
+		}
+	}
+}
+
+// noteOtherDay holds back a new row if a free record has the day of another of its cells: an earlier import may have read that.
+func (g *alike) noteOtherDay(a *attempt, zone *time.Location) {
+	for i, c := range a.Cells {
+		at, err := a.of.TimeOf(c, zone)
+		day := at.In(zone).Format(time.DateOnly)
+		hasDay := func(r pairedRecord) bool { return r.row == nil && r.day == day }
+		if err == nil && a.record == nil && day != a.traits.day && slices.ContainsFunc(g.records, hasDay) {
+			a.Remarks = append(a.Remarks, a.Say("elsewhere.row.other_day", "day", day, "heading", a.HeadingAt(i)))
 		}
 	}
 }

@@ -50,7 +50,7 @@ type ElsewhereResult struct {
 
 // look pairs the rows with the ledger's records, and holds back those that may be its payouts.
 func (e *Elsewhere) look(ctx context.Context, m client.Merchant) error {
-	e.source = sourceOf(e.offered)
+	e.source = sourceOf(e.offered, false)
 	misread, heading := e.withDetectedAmounts()
 	all := slices.Concat(e.offered, e.denied, misread)
 	for _, a := range all {
@@ -66,13 +66,19 @@ func (e *Elsewhere) look(ctx context.Context, m client.Merchant) error {
 			a.Remarks = append(a.Remarks, a.Say("elsewhere.row.misread", "money", a.Record.Money.Amount, "heading", heading))
 		}
 	}
+	matches := map[string]int{} // by payout: it is at most one of its rows, and only a person knows which
+	for _, a := range e.offered {
+		if a.record == nil {
+			matches[a.result.PayoutNo]++
+		}
+	}
 	for _, a := range e.offered {
 		switch {
 		case a.record != nil:
 			a.Recorded, a.overdue, a.Remarks = true, a.Remarks, nil
 		case a.result.PayoutNo != "":
 			a.Remarks = append(a.Remarks, a.Say("elsewhere.row.payout", "payout", a.result.PayoutNo))
-			a.isPayout = len(a.Remarks) == 1
+			a.isPayout = len(a.Remarks) == 1 && matches[a.result.PayoutNo] == 1
 		}
 	}
 	return nil
@@ -102,9 +108,8 @@ func (e *Elsewhere) withDetectedAmounts() (all []*attempt, heading string) {
 // Decide is Sheet.Ask. A row that only matches a payout of Amends is left out without a question. An undo has none if
 // the ledger knows the table.
 func (e *Elsewhere) Decide(action ElsewhereAction) error {
-	isKnown := false
+	isKnown := e.knownSource() != ""
 	for _, a := range e.offered {
-		isKnown = isKnown || a.record != nil && slices.Contains(a.record.sources, e.source)
 		if a.isPayout || a.result.Problem != nil || action.Withdraw {
 			a.Ticked = new(!a.isPayout)
 		}
@@ -118,11 +123,7 @@ func (e *Elsewhere) Decide(action ElsewhereAction) error {
 // Send records the rows that are taken and have no record yet, and adds the table to the sources of the other rows'
 // records. To withdraw is to take it out of them again. After an error, the result has what was done until then. Call it once.
 func (e *Elsewhere) Send(ctx context.Context, m client.Merchant, action ElsewhereAction) (_ ElsewhereResult, err error) {
-	// Release 0.12.0 named a table without the rows below a divider.
-	former := sourceOf(slices.DeleteFunc(slices.Clone(e.offered), func(a *attempt) bool { return !a.IsTaken() }))
-	if slices.ContainsFunc(e.offered, func(a *attempt) bool { return a.record != nil && slices.Contains(a.record.sources, former) }) {
-		e.source = former
-	}
+	e.source = cmp.Or(e.knownSource(), e.source)
 	findUnsourced(e.offered, action.Withdraw && action.Unsourced)
 	findOwn(e.offered, e.source)
 	var rest []*attempt

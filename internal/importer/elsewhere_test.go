@@ -294,12 +294,37 @@ func TestRowThatMatchesAPayoutIsLeftOut(t *testing.T) {
 	if r := s.send(file, importing); r.Changed != 2 || len(r.LeftOut) != 1 || !strings.Contains(r.LeftOut[0].What, paid) {
 		t.Errorf("%+v", r)
 	}
+	if asked := s.asks("订单号,金额,流水号\no1,5,WX1\no1,5,"); !strings.Contains(asked, "--pay-lines 2-3") {
+		t.Errorf("one payout explains two rows: %s", asked)
+	}
 	if r := s.send(file, importing, "+2"); r.Changed != 1 || r.Doubts != nil {
 		t.Errorf("named: %+v", r)
 	}
 	if r := s.send(file, importing); r.Unchanged != 3 || r.Doubts != nil {
 		t.Errorf("again: %+v", r)
 	}
+}
+
+func TestAnotherColumnOfDaysAddsNothingUnasked(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const header, other = "Order,Amount,Date,Date paid\n", "ignore=Date"
+	s.send(header+"o1,5,2020-01-01,2020-01-04", importing, "paid_at=Date", "ignore=Date paid")
+	if asked := s.asks(header+"o1,5,2020-01-01,2020-01-04", other); !strings.Contains(asked, "from 2020-01-01, which this row has under Date") {
+		t.Error(asked)
+	}
+	if r := s.send(header+"o1,5,2020-01-02,2020-01-04", importing, other); r.Changed != 1 {
+		t.Errorf("a second payment: %+v", r)
+	}
+}
+
+func TestTableIsUndoneAlthoughMoreOfItIsRead(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	const file = "Order,Amount,Date paid\no1,5,2020-01-04\no2,6,2020-01-05"
+	s.send(file, importing, "ignore=Date paid")
+	s.send(file, importing)
+	s.wantUndone(file, 2, 0)
 }
 
 func TestOtherAnswersFindTheSameRecords(t *testing.T) {

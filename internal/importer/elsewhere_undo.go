@@ -15,14 +15,30 @@ import (
 
 // sourceOf names a table among the sources of its records. It depends only on the payments, so the table may be
 // sorted, or saved in another format, before it is undone.
-func sourceOf(all []*attempt) string {
+func sourceOf(all []*attempt, asRecorded bool) string {
 	rows := make([]string, len(all))
 	for i, a := range all {
-		rows[i] = a.Record.OrderNo + "\x00" + a.Record.Money.Amount + "\x00" + a.Record.External
+		reference := a.Record.External
+		if asRecorded && a.record != nil {
+			reference = a.record.reference
+		}
+		rows[i] = a.Record.OrderNo + "\x00" + a.Record.Money.Amount + "\x00" + reference
 	}
 	slices.Sort(rows)
 	sum := sha256.Sum256([]byte(strings.Join(rows, "\n")))
 	return "table-" + hex.EncodeToString(sum[:8])
+}
+
+// knownSource is the name under which the ledger has the table, or "". An earlier import may have read fewer of its
+// columns, and release 0.12.0 named a table without the rows below a divider.
+func (e *Elsewhere) knownSource() string {
+	taken := slices.DeleteFunc(slices.Clone(e.offered), func(a *attempt) bool { return !a.IsTaken() })
+	for _, name := range []string{e.source, sourceOf(taken, false), sourceOf(e.offered, true), sourceOf(taken, true)} {
+		if slices.ContainsFunc(e.offered, func(a *attempt) bool { return a.record != nil && slices.Contains(a.record.sources, name) }) {
+			return name
+		}
+	}
+	return ""
 }
 
 // freeRecords are the records of each order and amount that no row has taken.

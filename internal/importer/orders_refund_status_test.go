@@ -72,7 +72,7 @@ func TestRefundStatusBecomesTheState(t *testing.T) {
 }
 
 func TestLongRefundStatusesStayApart(t *testing.T) {
-	long := types.RefundStatusPrefix + strings.Repeat("退", 60)
+	long := refundStatusPrefix + strings.Repeat("退", 60)
 	a, b := fitState(long+"a"), fitState(long+"b")
 	if a == b || len(a) > domain.MaxReferenceBytes || len([]rune(a)) > 64 {
 		t.Errorf("%q and %q", a, b)

@@ -34,12 +34,12 @@ type Column struct {
 	Open    bool     // the table waits for an answer
 	Decides bool     // a row is taken only if its value is
 
-	field    string         // that it is read as, if any
-	index    map[*Table]int // on each sheet that has it; noCell if its value is the sheet's name or a fixed status
-	cells    map[string]int // rows by text, without the empty ones
-	empty    int
-	hasFew   bool // values
-	isHidden bool
+	field string         // that it is read as, if any
+	index map[*Table]int // on each sheet that has it; noCell if its value is the sheet's name or a fixed status
+	cells map[string]int // rows by text, without the empty ones
+
+	filled, empty    int // rows
+	hasFew, isHidden bool
 }
 
 const noCell = -1
@@ -126,19 +126,15 @@ func (s *Sheet) collectColumns() (all []*Column) {
 	}
 	for _, c := range all {
 		delete(c.cells, "")
+		for _, n := range c.cells {
+			c.filled += n
+		}
 		for t := range c.index {
 			c.empty += rows[t]
 		}
-		c.empty = max(0, c.empty-c.filled())
+		c.empty = max(0, c.empty-c.filled)
 	}
 	return slices.DeleteFunc(all, func(c *Column) bool { return len(c.cells) == 0 })
-}
-
-func (c *Column) filled() (n int) {
-	for _, rows := range c.cells {
-		n += rows
-	}
-	return n
 }
 
 // nameOfColumn is its heading if that can name it: in a later file, other columns may stand before it.

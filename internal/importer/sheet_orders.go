@@ -4,12 +4,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
-	"github.com/amends-ledger/amends/internal/sheet/cell"
 	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
@@ -36,17 +34,17 @@ func (s *Sheet) allRows(c *Column, holds fact) (found int, ok bool) {
 	return found, found > 0
 }
 
-// isRedundant reports whether a column provably says nothing new. isAnswered spares the requests for its orders,
-// unless its values would be asked about.
+// isRedundant reports whether a column provably says nothing new. No day does: a payment may be of its order's.
+// isAnswered spares the requests for its orders, unless its values would be asked about.
 func (s *Sheet) isRedundant(c *Column, isAnswered bool) bool {
 	if s.numbersRows(c) {
 		return true
 	}
 	needsNoProof := isAnswered && !c.hasFew && c.empty == 0
-	if needsNoProof || len(s.Rows) > mostCompared {
+	if needsNoProof || len(s.Rows) > mostCompared || s.in.soundsContrary(c.Heading) {
 		return false
 	}
-	return slices.ContainsFunc([]fact{isCustomer, isTotalOf, isArticle, isNumberOf, s.isDayOf}, func(f fact) bool {
+	return slices.ContainsFunc([]fact{isCustomer, isTotalOf, isArticle, isNumberOf}, func(f fact) bool {
 		_, ok := s.allRows(c, f)
 		return ok
 	})
@@ -107,12 +105,4 @@ func isArticle(_ Row, text string, o *types.Order) bool {
 
 func isNumberOf(_ Row, text string, o *types.Order) bool {
 	return slices.Contains(slices.Concat([]string{o.OrderNo}, domain.Each(o.OtherNumbers), domain.Each(o.TrackingNumbers)), text)
-}
-
-func (s *Sheet) isDayOf(_ Row, text string, o *types.Order) bool {
-	if o.PlacedAt == nil || s.terms.Zone == nil {
-		return false
-	}
-	_, wall, err := new(cell.Habits).Time(cell.Cell{Text: text}, s.terms.Zone)
-	return err == nil && wall.Format(time.DateOnly) == o.PlacedAt.In(s.terms.Zone).Format(time.DateOnly)
 }

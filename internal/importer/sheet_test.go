@@ -72,8 +72,8 @@ func TestKindsOfColumn(t *testing.T) {
 		{"实付", "128,-128", Other},
 		{"商品", "茶壶,茶壶", Redundant},
 		{"快递", "SFo0,SFo1", Redundant},
-		{"下单", "2026-03-01,2026/3/1", Redundant},
-		{"下单", "2026-03-01,2026-03-02", Other},
+		{"打款日期", "2026-03-01,2026/3/1", Other},
+		{"已退款", "128,128", Other},
 		{"商品", strings.Repeat("茶壶,", 9) + "不明,茶壶", Redundant},
 		{"商品", strings.Repeat("茶壶,", mostCompared) + "茶壶", ByValues},
 	} {

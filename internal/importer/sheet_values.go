@@ -63,13 +63,13 @@ func (c *Column) countValues() {
 	for text, rows := range c.cells {
 		count(text, rows)
 	}
-	words, filled := len(values), c.filled()
+	words := len(values)
 	if c.empty > 0 {
 		count("", c.empty)
 	}
 	c.Values = slices.SortedFunc(maps.Values(values), func(a, b *Value) int { return cmp.Or(b.Rows-a.Rows, strings.Compare(a.Text, b.Text)) })
-	repeat := len(c.cells) <= repeated && len(c.cells) < filled
-	areRare := filled < c.empty && filled < 2*words
+	repeat := len(c.cells) <= repeated && len(c.cells) < c.filled
+	areRare := c.filled < c.empty && c.filled < 2*words
 	areNumbers := len(values) == 1 && values[columns.Number] != nil
 	c.hasFew = c.Name == columns.Sheet || (len(values) <= few || repeat) && !areRare && !areNumbers
 }

@@ -139,6 +139,12 @@ func (r *Row) Time(field string, zone *time.Location) (at, wall time.Time, err e
 	return at, wall, r.Table.noteDoubt(err)
 }
 
+// TimeOf reads any cell as a time, in zone where it has no offset.
+func (t *Table) TimeOf(c cell.Cell, zone *time.Location) (time.Time, error) {
+	at, _, err := t.habits.times.Time(c, zone)
+	return at, err
+}
+
 // Wrong is a fault of a field, at its place.
 func (r *Row) Wrong(field string, err error) Mistake {
 	c := r.Cell(field)

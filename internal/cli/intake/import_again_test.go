@@ -193,16 +193,20 @@ func TestFilesThatAReleasePaidAreNotPaidAgain(t *testing.T) {
 	}
 }
 
-func TestRowThatWasRefusedForItsWordIsRequestedOnceThatHasAnAnswer(t *testing.T) {
+// Staff may have paid such a row by hand meanwhile.
+func TestRowThatWasRefusedForItsWordIsRequestedOnlyWithAgain(t *testing.T) {
 	t.Parallel()
 	s := openShop(t)
 	const file = "order_no,amount,reason\no1,3,shipping\no2,4,torn"
-	for _, c := range []struct{ answer, status string }{{"", ""}, {"reason:torn=quality", "AWAITING_SMS"}, {"reason:torn=other", ""}} {
+	for _, c := range []struct {
+		answer, status string
+		again          bool
+	}{{"", "", false}, {"reason:torn=quality", "", false}, {"reason:torn=quality", "AWAITING_SMS", true}, {"reason:torn=other", "", true}} {
 		mapping, err := columns.ParseFlag(c.answer, importer.BatchForm.Fields)
 		s.check(err)
 		b := batch{Session: s.Session}
 		b.key, b.rows = s.readBatch(file, mapping)
-		s.check(b.prepare(t.Context(), false))
+		s.check(b.prepare(t.Context(), c.again))
 		out, err := s.ThisMerchant.Batch(t.Context(), b.asked, b.who...)
 		s.check(err)
 		if s.Fresh = client.MinPosition(out.Position); b.key != keyOfCells(file) || out.Value[1].Status != c.status {

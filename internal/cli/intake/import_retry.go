@@ -12,7 +12,7 @@ import (
 )
 
 // rowKeys returns the key of each row's latest request. With again, a row whose latest request was
-// refused gets the next key, and so a new decision, as does one that was refused with another reason. A row that was accepted never does, unless that was
+// refused gets the next key, and so a new decision. A row that was accepted never does, unless that was
 // a test.
 func rowKeys(ctx context.Context, s *call.Session, key string, rows []importer.BatchRow, again bool) ([]string, error) {
 	sent, err := keyUsed(ctx, s, key, rows, func(types.Payout) bool { return true })
@@ -20,7 +20,7 @@ func rowKeys(ctx context.Context, s *call.Session, key string, rows []importer.B
 	for i := 0; err == nil && i < len(rows); i++ {
 		keys[i] = rowKey(key, rows[i].Number)
 		if sent {
-			keys[i], err = latestKey(ctx, s, keys[i], rows[i].Request.Reason, again)
+			keys[i], err = latestKey(ctx, s, keys[i], again)
 		}
 	}
 	return keys, err
@@ -34,7 +34,7 @@ func (b *batch) recall(ctx context.Context, results []rowResult) error {
 		if !isLeftOut && !r.DryRun {
 			continue
 		}
-		key, err := latestKey(ctx, b.Session, rowKey(b.key, r.Row), "", true) // of an accepted request, or unused
+		key, err := latestKey(ctx, b.Session, rowKey(b.key, r.Row), true) // of an accepted request, or unused
 		if err != nil {
 			return err
 		}
@@ -53,21 +53,21 @@ func (b *batch) recall(ctx context.Context, results []rowResult) error {
 	return nil
 }
 
-func latestKey(ctx context.Context, s *call.Session, first, reason string, again bool) (string, error) {
-	refused, key, isChanged := first, first, false
+func latestKey(ctx context.Context, s *call.Session, first string, again bool) (string, error) {
+	refused, key := first, first
 	for attempt := 2; ; attempt++ {
 		was, there, err := askedFor(ctx, s, key)
 		switch {
 		case err != nil:
 			return "", err
-		case !there && !again && !isChanged:
+		case !there && !again:
 			return refused, nil
 		case !there:
 			return key, nil
 		case was.Status != string(domain.Refused) && !was.Voided:
 			return key, nil
 		}
-		refused, key, isChanged = key, fmt.Sprintf("%s:%d", first, attempt), was.Reason != reason
+		refused, key = key, fmt.Sprintf("%s:%d", first, attempt)
 		if was.Voided {
 			refused = key // nothing real was asked yet
 		}
