@@ -134,8 +134,10 @@ func Run(ctx context.Context, o Options) (err error) {
 	}
 	go func() { h.ended <- fmt.Errorf("serve HTTP: %w", o.answer(h.main.server, listener)) }() // says that it is not ready, until it is
 	for {
-		switch err := o.serveLedger(ctx, h); {
-		case h.opened && ctx.Err() != nil && errors.Is(err, context.Canceled): // stopped while it reopened
+		err := o.serveLedger(ctx, h)
+		stoppedWhileOpening := ctx.Err() != nil && errors.Is(err, context.Canceled)
+		switch {
+		case stoppedWhileOpening && (h.opened || !o.embedded()): // a program must learn that its ledger never opened
 			return nil
 		case !errors.Is(err, errReopen):
 			return err

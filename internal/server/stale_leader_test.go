@@ -102,6 +102,21 @@ func TestStartOutlastsAStaleLeader(t *testing.T) {
 	}
 }
 
+func TestStopWhileWaitingForTheLeaderIsNoFailure(t *testing.T) {
+	o, _ := behindItsNode(t, kurrenttest.NewWithoutTLS(t, 3))
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	waiting := make(warning)
+	o.Log = waiting
+	go func() {
+		<-waiting
+		stop()
+	}()
+	if err := Run(ctx, o); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestStartOnOneServerDoesNotWait(t *testing.T) {
 	o, _ := behindItsNode(t, kurrenttest.NewWithoutTLS(t, 1))
 	waiting := make(warning)

@@ -30,7 +30,7 @@ const SeeManual = ": docs/operating/recover.md"
 var (
 	ErrLogBehind = problem.Sentinel("the log has lost events", problem.ExitIntegrity, "LOG_BEHIND",
 		"the lost events may include paid payouts, whose money would be spent again",
-		"put the newest log back and restart; or stop all nodes and run amends history accept"+SeeManual)
+		"put the newest log back, or on a cluster wait a minute for a former leader to step down; if there is no newer log, stop all nodes and run amends history accept"+SeeManual)
 	ErrDatabaseBehind = problem.Sentinel("the shared database has lost changes", problem.ExitIntegrity, "DATABASE_BEHIND",
 		"erased personal data and revoked tokens may be back",
 		"put the newest database back and restart; or stop all nodes and run amends history accept"+SeeManual)

@@ -55,7 +55,8 @@ func (g *Guard) checkReusedPositions(ctx context.Context, unchecked []EventMark,
 		err := w.findInPlace(ctx, g.store)
 		if errors.Is(err, ErrLogBehind) {
 			return fmt.Errorf("%w: this node wrote event %s to an older log, at position %d; "+
-				"the log has all other events that the node has seen, so restart the node", ErrLogBehind, w.ID, w.Position)
+				"the log has all other events that the node has seen, so restart the node; "+
+				"if it has signed that event, it then reports CHECKPOINT_MISMATCH: see docs/operating/cluster.md", ErrLogBehind, w.ID, w.Position)
 		}
 		if err != nil {
 			return err

@@ -112,7 +112,7 @@ func OpenEngine(ctx context.Context, e Engine, mustExist bool) (remotelog.Engine
 	case errors.Is(err, jetstream.ErrUnfit) && errors.Is(err, errors.ErrUnsupported): // no other stream would help
 		return nil, &problem.Problem{Exit: problem.ExitConflict, Code: "STORE_UNFIT", Message: err.Error(), Try: "install the newest release of nats-server"}
 	case errors.Is(err, jetstream.ErrUnfit):
-		return nil, &problem.Problem{Exit: problem.ExitConflict, Code: "STORE_UNFIT", Message: err.Error(), Try: "name a stream that does not exist yet; Amends creates it with the right configuration"}
+		return nil, &problem.Problem{Exit: problem.ExitConflict, Code: "STORE_UNFIT", Message: err.Error(), Try: "correct the server's configuration; if the stream itself is unsuitable, name one that does not exist yet, which Amends then creates"}
 	case errors.Is(err, eventstore.ErrDenied):
 		return nil, &problem.Problem{Exit: problem.ExitNotAllowed, Code: "STORE_DENIED", Message: err.Error(), Try: "check the user in --store, or the credentials"}
 	case errors.Is(err, eventstore.ErrInvalid):

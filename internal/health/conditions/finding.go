@@ -86,8 +86,10 @@ func (f Finding) remedy() string {
 	return cmp.Or(f.Try, texts.In("en").Say("condition."+f.Name+".fix"))
 }
 
-// Unreachable reports whether the log or the database does not respond.
-func (f Finding) Unreachable() bool { return f.Name == logUnavailable || f.Name == databaseUnavailable }
+// Unreachable reports whether the log or the database does not respond, or lacks what reads would wait for.
+func (f Finding) Unreachable() bool {
+	return f.Name == logUnavailable || f.Name == databaseUnavailable || f.Name == historyLost
+}
 
 // Condition is the finding as the API has it.
 func (f Finding) Condition() types.Condition {

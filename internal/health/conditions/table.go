@@ -69,7 +69,7 @@ var Table = []*Row{
 		When: "another copy of the ledger writes its continuous backup",
 	},
 	{
-		Name: "history_lost", Stops: Payouts, Topic: notices.Store, Doctor: "history", find: (*Source).historyLost, instant: true,
+		Name: historyLost, Stops: Payouts, Topic: notices.Store, Doctor: "history", find: (*Source).historyLost, instant: true,
 		When: "the log or the shared database went back in time",
 	},
 	{
@@ -252,6 +252,7 @@ const (
 	// recovery silences all other conditions.
 	recovery = "recovery"
 
+	historyLost         = "history_lost"
 	logUnavailable      = "log_unavailable"
 	databaseUnavailable = "database_unavailable"
 )
