@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/privacy/vault"
+	"github.com/amends-ledger/amends/internal/account/mask"
 	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
@@ -84,14 +84,14 @@ func (s *Sheet) hasNames(c *Column) bool {
 		return true
 	}
 	found, ok := s.allRows(c, func(r Row, text string, o *types.Order) bool {
-		return o.Customer != "" && !strings.EqualFold(vault.Mask(vault.Customer, text), o.Customer)
+		return o.Customer != "" && !strings.EqualFold(mask.Of(mask.Customer, text), o.Customer)
 	})
 	return ok && found >= leastForDoubt
 }
 
 // isCustomer compares what the API shows of an account.
 func isCustomer(_ Row, text string, o *types.Order) bool {
-	return strings.Trim(o.Customer, "*") != "" && strings.EqualFold(vault.Mask(vault.Customer, text), o.Customer)
+	return strings.Trim(o.Customer, "*") != "" && strings.EqualFold(mask.Of(mask.Customer, text), o.Customer)
 }
 
 func isTotalOf(r Row, text string, o *types.Order) bool {

@@ -103,9 +103,9 @@ func (s *Sheet) columnQuestions() (open []string) {
 // count says how many rows have a text, or which.
 func (s *Sheet) count(text, example string, rows int, first *SheetRow) string {
 	if rows == 1 {
-		return s.in.Say("sheet.count", "text", text, "example", example, "line", first.Place().String())
+		return s.in.Say("sheet.count", "text", text, "example", example, "line", first.Place().String(), "n", "")
 	}
-	return s.in.Say("sheet.count", "text", text, "example", example, "n", rows)
+	return s.in.Say("sheet.count", "text", text, "example", example, "line", "", "n", rows)
 }
 
 func (s *Sheet) describe(c *Column) string { return c.Label(s.in) + " (" + s.Samples(c) + ")" }

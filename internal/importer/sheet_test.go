@@ -10,7 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/privacy/vault"
+	"github.com/amends-ledger/amends/internal/account/mask"
 	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
@@ -38,7 +38,7 @@ var shopTerms = Terms{Zone: time.UTC, Order: func(no string) *types.Order {
 		return nil
 	}
 	return &types.Order{
-		OrderNo: no, Customer: vault.Mask(vault.Customer, "山间小鹿"+no), Paid: &types.Money{Amount: "128.00", Currency: "CNY"}, Item: "茶壶",
+		OrderNo: no, Customer: mask.Of(mask.Customer, "山间小鹿"+no), Paid: &types.Money{Amount: "128.00", Currency: "CNY"}, Item: "茶壶",
 		PlacedAt: new(time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC)), TrackingNumbers: &[]string{"SF" + no},
 	}
 }}
