@@ -7174,9 +7174,6 @@ components:
         closed_items:
           $ref: "#/components/schemas/Money"
           description: Part of refunded that is for closed items. Other refunds, which are recorded or stated for sub-orders, come on top of it
-        closed_requests:
-          $ref: "#/components/schemas/Money"
-          description: Sum of the refund requests that ended without a payment. If such a request was stored as refunded while it was open, the update removes it, even without a date
         correction:
           description: Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value. It cannot leave a refund above the total
           type: boolean
