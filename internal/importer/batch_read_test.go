@@ -221,6 +221,7 @@ func TestBatchReadsWhatAWorkbookShows(t *testing.T) {
 		orders, told string
 	}{
 		"a comment":               {commented("B3", "wait"), nil, "", "comment on B3: “wait”"},
+		"a comment on a heading":  {commented("B1", "in cents"), nil, "a1b2", "Line 1 is no payout: “金额: in cents”"},
 		"a colour":                {styled("A3", "C3", yellow), nil, "", "line 3, order b2 (coloured"},
 		"red text":                {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "FF0000"}}), nil, "", "line 3, order b2 (coloured"},
 		"pasted grey text":        {styled("A3", "C3", excelize.Style{Font: &excelize.Font{Color: "333333"}}), nil, "a1b2", ""},

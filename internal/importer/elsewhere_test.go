@@ -305,6 +305,15 @@ func TestRowThatMatchesAPayoutIsLeftOut(t *testing.T) {
 	}
 }
 
+func TestAnswerAboutUnknownReasonsSparesRowsWithoutOne(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	if r := s.send("订单号,金额,原因\no1,5,\no2,5,作废", importing, "reason:*=-"); r.Changed != 1 || len(r.LeftOut) != 1 {
+		t.Errorf("%+v", r)
+	}
+	s.wantCompensated("o1", "5.00")
+}
+
 func TestAnotherColumnOfDaysAddsNothingUnasked(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)

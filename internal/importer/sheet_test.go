@@ -167,6 +167,16 @@ func TestRememberedAnswerHoldsForTheValuesThatItSaw(t *testing.T) {
 	}
 }
 
+func TestIgnoredColumnThatNowRepeatsItsOrdersIsNotAskedAbout(t *testing.T) {
+	t.Parallel()
+	saved := Options{Saved: []*columns.Layout{remembered(t, nil, withColumn("商品", "茶杯,茶杯"), "ignore=商品", shopTerms)}}
+	for cells, asks := range map[string]bool{"茶壶,茶壶": false, "茶壶,别打": true} {
+		if _, _, told, stopped := outcomeWith(t, withColumn("商品", cells), saved, shopTerms); stopped != asks {
+			t.Errorf("%s: %s", cells, told)
+		}
+	}
+}
+
 func TestNewValueAmongStaffAsksAgain(t *testing.T) {
 	t.Parallel()
 	saved := Options{Saved: []*columns.Layout{remembered(t, nil, withColumn("经手人", "小周,阿杰,小周"), "ignore=经手人", Terms{})}}
@@ -228,8 +238,10 @@ func TestUnknownReasons(t *testing.T) {
 			t.Errorf("%s gives %s", said, got)
 		}
 	}
-	if got := outcome(file, Options{SkipLines: flagged("3-4")}); got != "shipping " {
-		t.Errorf("rows that are left out: %s", got)
+	for _, o := range []Options{{SkipLines: flagged("3-4")}, {Mapping: answer(t, "reason:*=-")}} {
+		if got := outcome(file, o); got != "shipping " {
+			t.Errorf("rows that are left out: %s", got)
+		}
 	}
 	saved := Options{Saved: []*columns.Layout{remembered(t, nil, file, "reason:*=other", terms)}}
 	if got := outcome(file, saved); got != "shipping other other " {
