@@ -55,9 +55,9 @@ func (r BatchRow) noteUnusedAccount() {
 
 // Decide is Sheet.Ask, and returns the rows to request. It fails if one of them cannot be read, or there is none.
 func (b *Batch) Decide() (taken []BatchRow, _ error) {
-	in, isAnswered := b.in, b.Ask()
+	in, asks := b.in, b.in.Mistakes.Count() == 0 && !b.Ask()
 	for _, r := range b.Requests {
-		if !isAnswered || !r.IsTaken() {
+		if asks || !r.IsTaken() {
 			continue
 		}
 		for _, f := range *r.flaws {

@@ -177,6 +177,17 @@ func TestIgnoredColumnThatNowRepeatsItsOrdersIsNotAskedAbout(t *testing.T) {
 	}
 }
 
+func TestRemarkInAnIgnoredColumnIsAskedAboutOnceEveryRowHasIt(t *testing.T) {
+	t.Parallel()
+	l := answer(t, "ignore=甲")
+	_, b, _, _ := outcomeWith(t, withColumn("甲", "别打,"), Options{Mapping: l, SkipLines: flagged("2")}, Terms{})
+	b.Remember(l)
+	l.Name = "mine"
+	if _, told, stopped := outcomeOf(t, withColumn("甲", "别打"), Options{Mapping: l}); !stopped {
+		t.Error(told)
+	}
+}
+
 func TestNewValueAmongStaffAsksAgain(t *testing.T) {
 	t.Parallel()
 	saved := Options{Saved: []*columns.Layout{remembered(t, nil, withColumn("经手人", "小周,阿杰,小周"), "ignore=经手人", Terms{})}}

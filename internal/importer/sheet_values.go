@@ -201,11 +201,11 @@ func (s *Sheet) Remember(l *columns.Layout) {
 	})
 	l.Pay, l.Seen, l.Remarks = slices.Clone(l.Pay), slices.Clone(l.Seen), slices.Clone(l.Remarks)
 	for _, c := range s.Columns {
-		keepsValues := c.Kind < Remarks && (c.Decides || c.hasFew)
+		keepsValues := c.Kind < Remarks && !c.HasRemarks() && (c.Decides || c.hasFew)
 		if !keepsValues || c.field != "status" && c.Decides != slices.ContainsFunc(l.Pay, c.isAbout) {
 			l.Pay, l.Seen = slices.DeleteFunc(l.Pay, c.isAbout), slices.DeleteFunc(l.Seen, c.isAbout)
 		}
-		if c.Kind == Remarks {
+		if c.HasRemarks() { // each held its row back, so none may pass later as a value that was seen
 			l.Remarks = append(l.Remarks, c.Name)
 		}
 		if c.field == "" && !c.Decides && lists(l.Ignored, c.letters(s.in)) {
