@@ -107,7 +107,7 @@ func (u *upload) readTable(v *visit, form importer.Form, content []byte, read sh
 func (t *keptTable) completePasted() {
 	t.content = []byte(asciiCommas(string(t.content)))
 	in, err := importer.Open(bytes.NewReader(t.content), importer.BatchForm, importer.Options{Say: func(string, ...any) string { return "" }})
-	defer in.Close() // it is read again, with its errors
+	defer func() { _ = in.Close() }() // also after an error; it is read again, with its errors
 	row := in.Header
 	found, _ := (&columns.Matcher{Fields: importer.BatchForm.Fields}).Find(row)
 	isPayout := len(row) < 2 || strings.ContainsFunc(row[0].Text+row[1].Text, unicode.IsDigit)
