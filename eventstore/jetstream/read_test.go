@@ -2,6 +2,7 @@ package jetstream
 
 import (
 	"context"
+	"errors"
 	"testing"
 
 	"github.com/nats-io/nats-server/v2/server"
@@ -87,5 +88,34 @@ func TestLastMessageIsCachedUntilItChanges(t *testing.T) {
 	both, err := s.Span(t.Context(), endOf(1), endOf(2))
 	if err != nil || len(both) != 3 {
 		t.Errorf("a span that ends in the last message has %d events, %v; want 3", len(both), err)
+	}
+}
+
+func TestOlderLogIsSearchedOnce(t *testing.T) {
+	t.Parallel()
+	url := listening(t, server.Options{})
+	s, watcher := mustOpen(t, url), mustOpen(t, url).link.conn
+	searches, err := watcher.SubscribeSync("$JS.API.STREAM.MSG.GET." + s.o.Stream)
+	if err := errors.Join(err, watcher.Flush()); err != nil {
+		t.Fatal(err)
+	}
+	tailSearches := func() bool {
+		t.Helper()
+		before, _, _ := searches.Pending()
+		tail, err := s.Tail(t.Context())
+		if err := errors.Join(err, s.readLink.conn.Flush(), watcher.Flush()); err != nil || tail != endOf(0) {
+			t.Fatalf("tail of an empty log: got %d, %v", tail, err)
+		}
+		after, _, _ := searches.Pending()
+		return after > before
+	}
+	for seq := range uint64(2) {
+		s.grown.raise(seq + 1) // as if the server had lost that message
+		if !tailSearches() {
+			t.Errorf("message %d was not searched for", seq+1)
+		}
+		if tailSearches() {
+			t.Errorf("message %d was searched for again", seq+1)
+		}
 	}
 }

@@ -32,6 +32,7 @@ type Store struct {
 	suspects      chan uint64 // sequences that a replica did not return
 
 	lastFrame atomic.Pointer[frame] // see Span
+	lost      atomic.Uint64         // a message that no replica had; see lastMessage
 
 	life     *distant.Life
 	watching sync.WaitGroup
@@ -78,6 +79,8 @@ func (s *Store) lastSequence(ctx context.Context) (uint64, error) {
 // lastMessage asks the leader for the last message. One that was just deposed and does not
 // know it may not have what was acknowledged to this process: it is asked again. storedAt is zero
 // if the leader lacks messages.
+//
+// A search of all replicas takes seconds, so an older log is searched once, and not by every read.
 func (s *Store) lastMessage(ctx context.Context) (seq uint64, storedAt time.Time, _ error) {
 	known := s.grown.level()
 	d := distant.LastPause / 8
@@ -88,15 +91,23 @@ func (s *Store) lastMessage(ctx context.Context) (seq uint64, storedAt time.Time
 		}
 		if i.State.LastSeq >= known {
 			s.grown.raise(i.State.LastSeq)
+			s.lost.Store(0)
 			if i.missing() == 0 {
 				storedAt = i.State.LastTime
 			}
 			return i.State.LastSeq, storedAt, nil
 		}
+		if s.lost.Load() == known {
+			return i.State.LastSeq, time.Time{}, nil
+		}
 		if try == behindTries {
 			m, err := s.streams.search(ctx, getQuestion{Seq: known}, func(*stored, bool) (bool, error) { return true, nil })
+			if err != nil {
+				return 0, time.Time{}, err
+			}
 			if m == nil {
-				return i.State.LastSeq, time.Time{}, err
+				s.lost.Store(known)
+				return i.State.LastSeq, time.Time{}, nil
 			}
 			s.suspect(known)
 			return known, time.Time{}, nil
