@@ -63,7 +63,9 @@ func (s *shop) export(t *testing.T, name string, format export.Format, write fun
 
 func (s *shop) payouts(t *testing.T, after eventstore.Position) func(io.Writer, export.Options) (export.Manifest, error) {
 	return func(w io.Writer, o export.Options) (export.Manifest, error) {
-		o.Promises = s.promises
+		if s.story != nil {
+			o.Promises = s.promises
+		}
 		return export.Payouts(t.Context(), s.db, w, records.Filter{After: after}, o)
 	}
 }
