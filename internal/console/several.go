@@ -53,7 +53,8 @@ func (v *visit) submitBatch(ask bool) (any, error) {
 		view.batch, err = importer.ReadBatch(in, terms)
 		return view.batch.Sheet, err
 	})
-	if view.Toggled = joinTicks(v.toggledTicks()); err != nil {
+	view.Toggled = joinTicks(v.toggledTicks())
+	if err != nil {
 		return view, err
 	}
 	if view.Sheet.Mistakes != nil {

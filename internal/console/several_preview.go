@@ -69,13 +69,15 @@ func (r *previewRow) urgency() int {
 func (s *severalView) previewRows(v *visit) (all []*previewRow) {
 	for _, r := range s.Sheet.rows(v) {
 		row := &previewRow{tableRow: r}
-		if all = append(all, row); r.index < 0 {
+		all = append(all, row)
+		if r.index < 0 {
 			continue
 		}
 		read := s.batch.Requests[r.index]
 		q := &types.BatchRequest{PayoutRequest: read.Request}
 		row.judgedRow = newJudgedRow(q, types.BatchRow{})
-		if row.Line = s.Sheet.line(read.Line); r.isOffered() {
+		row.Line = s.Sheet.line(read.Line)
+		if r.isOffered() {
 			row.request, row.Reason = q, v.reason(q.Reason)
 		}
 	}

@@ -39,11 +39,10 @@ func (t *keptTable) IsRead() bool { return t.sheet.Rows != nil }
 // separatorOf guesses the column separator of pasted text.
 func separatorOf(text string) string {
 	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-	switch {
-	case strings.Contains(first, "\t"):
-		return "\t"
-	case strings.Contains(first, ";"):
-		return ";"
+	for _, separator := range []string{"\t", ";"} {
+		if strings.Contains(first, separator) {
+			return separator
+		}
 	}
 	return ","
 }

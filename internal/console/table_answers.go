@@ -32,7 +32,8 @@ func (t *keptTable) readAnswers(v *visit, form importer.Form) {
 	}
 	for i := range t.Columns {
 		q := &t.Columns[i]
-		if q.apply(l); slices.Contains(l.Ignored, q.Label) {
+		q.apply(l)
+		if slices.Contains(l.Ignored, q.Label) {
 			q.Value = unused
 		}
 		for field, headings := range l.Columns {
@@ -63,7 +64,8 @@ func (t *keptTable) remember(v *visit) {
 		l.Pay, l.Seen, l.Reasons = nil, nil, nil
 	}
 	l.Columns, l.Ignored = t.answers.Columns, t.answers.Ignored
-	if t.sheet.Remember(l); len(l.Columns)+len(l.Ignored)+len(l.Seen)+len(l.Reasons)+len(l.Remarks) > 0 {
+	t.sheet.Remember(l)
+	if len(l.Columns)+len(l.Ignored)+len(l.Seen)+len(l.Reasons)+len(l.Remarks) > 0 {
 		chosen.Set(answerField, carry(l.Format()))
 	}
 	t.rememberMapping(v, chosen)

@@ -89,7 +89,7 @@ func (t *keptTable) askAboutReasons(v *visit, in *importer.Table, allowed []stri
 	}
 	for _, word := range words {
 		text := cmp.Or(map[string]string{columns.Empty: v.say("several.empty"), columns.Any: v.say("several.reason.others")}[word.Text], word.Text)
-		list := selectField{Name: nameOf(reasonPrefix, word.Text), Label: v.say("several.value", "heading", v.fieldLabel(in.Form.About, "reason"), "text", text)}
+		list := selectField{Name: reasonPrefix + hashOf(word.Text), Label: v.say("several.value", "heading", v.fieldLabel(in.Form.About, "reason"), "text", text)}
 		list.Choices = []keyValue{{"", v.say("several.choose")}}
 		if in.Form.About == columns.Elsewhere {
 			list.Choices[0].Value = v.say("paid_elsewhere.reason.any")
@@ -104,8 +104,6 @@ func (t *keptTable) askAboutReasons(v *visit, in *importer.Table, allowed []stri
 		t.Reasons = append(t.Reasons, reasonQuestion{list, len(word.Rows), word.Open})
 	}
 }
-
-func nameOf(prefix, text string) string { return prefix + hashOf(text) }
 
 // What a line says about the rows.
 const linePrefix, lineIgnored, lineHoldsBelow, lineHoldsAbove = "line_", "ignore", "below", "above"
@@ -124,7 +122,7 @@ func (t *keptTable) askAboutLines(v *visit) {
 				choices = append(choices, keyValue{side, v.say("several.line." + side)})
 			}
 		}
-		t.lines[l] = v.selected(nameOf(linePrefix, l.String()+" "+l.Text), v.say("several.line.ask"), choices)
+		t.lines[l] = v.selected(linePrefix+hashOf(l.String()+" "+l.Text), v.say("several.line.ask"), choices)
 		why := v.say("several.line.holds", "line", t.line(l.Line), "text", l.Text)
 		for _, r := range held[t.lines[l].Value] {
 			r.Remarks = append(r.Remarks, why)

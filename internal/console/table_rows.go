@@ -49,7 +49,8 @@ func (t *keptTable) rows(v *visit) (all []*tableRow) {
 	var last []*tableRow
 	for _, l := range t.sheet.Lines {
 		line := at(l.Place, -1)
-		if line.Text = l.Text; l.Asks {
+		line.Text = l.Text
+		if l.Asks {
 			line.Ask = new(t.lines[l])
 		}
 		if len(l.Below) > 0 {

@@ -22,9 +22,8 @@ import (
 // Limits of an upload. The file travels with the form from the preview to the import, so that no
 // node has to store it; in base64 it must fit into maxForm.
 const (
-	maxUpload         = 5 << 20
-	maxUploadUnpacked = importer.MaxUnpacked
-	maxUploadRows     = 200_000
+	maxUpload     = 5 << 20
+	maxUploadRows = 200_000
 )
 
 // upload is what the pages that import a file have in common.
@@ -139,7 +138,7 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 func (u *upload) read(v *visit, form importer.Form, content []byte, listed func()) (*importer.Table, error) {
 	o := importer.Options{
 		Name: u.Name, Encoding: v.PostFormValue(optionPrefix + "encoding"), OnlySheet: v.PostFormValue(sheetOption), Lang: v.lang, Say: u.sayOf(v, form.About),
-		MaxBytes: maxUploadUnpacked, Context: v.Context(), CodePage: sync.OnceValues(v.codePage), MaxRows: min(maxUploadRows, max(form.Most, form.Among)),
+		MaxBytes: importer.MaxUnpacked, Context: v.Context(), CodePage: sync.OnceValues(v.codePage), MaxRows: min(maxUploadRows, max(form.Most, form.Among)),
 	}
 	detected, err := importer.Open(bytes.NewReader(content), form, o)
 	if err != nil {
@@ -150,11 +149,8 @@ func (u *upload) read(v *visit, form importer.Form, content []byte, listed func(
 	u.Digest = settingsDigest(v.PostForm)
 	u.Columns, u.Options = v.columnQuestions(detected), v.optionFields(detected)
 	listed()
-	if o.Mapping = mappingOf(detected, u.Columns, u.Options); o.Mapping == nil {
-		u.describeColumns(v, detected)
-		return detected, nil
-	}
-	if err := u.checkAnswers(v, detected, o.Mapping); err != nil {
+	o.Mapping = mappingOf(detected, u.Columns, u.Options)
+	if err := u.checkAnswers(v, detected, o.Mapping); err != nil || o.Mapping == nil {
 		u.describeColumns(v, detected)
 		return detected, err
 	}

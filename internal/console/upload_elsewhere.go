@@ -100,7 +100,8 @@ func (u *elsewhereUploadView) send(v *visit, table *importer.Elsewhere) (err err
 		}
 		return err
 	}
-	if u.Done, u.Undone = done, action.Withdraw; done {
+	u.Done, u.Undone = done, action.Withdraw
+	if done {
 		u.Sheet.remember(v)
 	}
 	if done && u.Result.Indexes != nil {
@@ -115,7 +116,8 @@ func (u *elsewhereUploadView) preview(v *visit, rows []*tableRow, table *importe
 		row := &pastRow{tableRow: r}
 		if r.index >= 0 {
 			record := &table.Records[r.index]
-			if row.Recorded, row.Doubts = record.Recorded, record.Doubts; record.Failure != "" {
+			row.Recorded, row.Doubts = record.Recorded, record.Doubts
+			if record.Failure != "" {
 				r.Faults, r.Tick = []string{record.Failure}, ""
 			} else if r.isOffered() {
 				row.Money = record.Record.Money

@@ -204,7 +204,8 @@ func (t Terms) request(r Row, reason string) types.PayoutRequest {
 	if r.Text("order_no") == "" {
 		r.fault("order_no", fault.New("cell.empty", "field", "order_no"))
 	}
-	if q.Reason = cmp.Or(reason, q.Reason); q.Reason == "" {
+	q.Reason = cmp.Or(reason, q.Reason)
+	if q.Reason == "" {
 		r.fault("reason", fault.New("cell.empty", "field", "reason"))
 	}
 	c := r.Currency(t.Currency, "amount")

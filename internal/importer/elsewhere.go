@@ -132,7 +132,8 @@ func (e *Elsewhere) readRows() {
 	e.Records = make([]ElsewhereRow, len(e.Rows))
 	for i, r := range e.Rows {
 		row := &e.Records[i]
-		if *row = e.read(r); len(*r.flaws) > 0 {
+		*row = e.read(r)
+		if len(*r.flaws) > 0 {
 			continue
 		}
 		a, record := &attempt{ElsewhereRow: row, index: i}, &row.Record

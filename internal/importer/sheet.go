@@ -84,7 +84,8 @@ func examine(in *Table, terms Terms) (*Sheet, error) {
 		if err := s.hold(t); err != nil {
 			return s, err
 		}
-		if in.held = t.held; t != in {
+		in.held = t.held
+		if t != in {
 			addMistakes(&in.Mistakes, t.Mistakes.First...)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/sheet"
@@ -117,15 +116,10 @@ func linesIgnoredBy(entry string) (Span, bool) {
 	return span, ok && strings.Contains(entry, ":")
 }
 
+var notLetterOrDigit = regexp.MustCompile(`[^\pL\p{Nd}]`)
+
 // sheetKey is a sheet's name without what a shell or a list would take apart.
-func sheetKey(name string) string {
-	return strings.Map(func(c rune) rune {
-		if unicode.IsLetter(c) || unicode.IsDigit(c) {
-			return c
-		}
-		return '_'
-	}, name)
-}
+func sheetKey(name string) string { return notLetterOrDigit.ReplaceAllString(name, "_") }
 
 func spanOf(from, to Place) Span { return Span{sheetKey(from.Sheet), from.Line, to.Line} }
 

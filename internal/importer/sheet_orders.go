@@ -26,7 +26,8 @@ func (s *Sheet) allRows(c *Column, holds fact) (found int, ok bool) {
 			continue
 		}
 		if o := s.terms.Order(no); o != nil {
-			if found++; !holds(r.Row, text, o) {
+			found++
+			if !holds(r.Row, text, o) {
 				return found, false
 			}
 		}

@@ -118,7 +118,8 @@ func (s *Sheet) Samples(c *Column) string {
 	}
 	rank := map[string]int{}
 	for text, rows := range c.cells {
-		if rank[text] = rows; c.valueOf(text) == columns.Number {
+		rank[text] = rows
+		if c.valueOf(text) == columns.Number {
 			rank[text] += len(s.Rows)
 		}
 	}
@@ -180,7 +181,8 @@ func (s *Sheet) rowQuestions() (open []string) {
 	for _, r := range s.Rows {
 		if r.IsOffered() && r.Remarks != nil && r.Ticked == nil {
 			text := strings.Join(r.Remarks, "; ")
-			if rows[text] = append(rows[text], r); len(rows[text]) == 1 {
+			rows[text] = append(rows[text], r)
+			if len(rows[text]) == 1 {
 				remarks = append(remarks, text)
 			}
 		}

@@ -61,7 +61,8 @@ func (s *Sheet) findReasons() {
 			word.Open = word.Code == "" && isRefused && in.isBatch()
 			words[text], s.Reasons = word, append(s.Reasons, word)
 		}
-		if word.Rows, r.reason = append(word.Rows, r), word.Code; word.Code == columns.Skip {
+		word.Rows, r.reason = append(word.Rows, r), word.Code
+		if word.Code == columns.Skip {
 			r.reason, r.Skip = "", in.Say("sheet.reason.skipped", "text", inQuotes(text))
 		}
 	}

@@ -40,15 +40,10 @@ func (c *Column) valueOf(text string) string {
 	return cmp.Or(plainWord(text), columns.Empty)
 }
 
+var answerPunctuation = strings.NewReplacer(",", " ", `"`, " ", "'", " ", "=", " ")
+
 // plainWord is a text without what would end an answer in --columns, or the quotes around that.
-func plainWord(text string) string {
-	return columns.OneLine(strings.Map(func(c rune) rune {
-		if strings.ContainsRune(`,"'=`, c) {
-			return ' '
-		}
-		return c
-	}, text))
-}
+func plainWord(text string) string { return columns.OneLine(answerPunctuation.Replace(text)) }
 
 func (c *Column) countValues() {
 	const few, repeated = 3, 8 // values: so few that a short table has them, and the most that a longer one repeats
@@ -56,7 +51,8 @@ func (c *Column) countValues() {
 	count := func(text string, rows int) {
 		name := c.valueOf(text)
 		v := cmp.Or(values[name], &Value{Text: name, Answer: "pay=" + c.Name + ":" + name})
-		if v.Rows, values[name] = v.Rows+rows, v; name == columns.Number {
+		v.Rows, values[name] = v.Rows+rows, v
+		if name == columns.Number {
 			v.Example = max(v.Example, Shown(text))
 		}
 	}

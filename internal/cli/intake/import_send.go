@@ -182,7 +182,8 @@ func (b *batch) sharers(ctx context.Context, no string, amounts map[string]types
 	if err != nil {
 		return nil, total, err
 	}
-	if all = []string{no}; record.Waiting != nil && len(record.Waiting.Payouts) > 0 {
+	all = []string{no}
+	if record.Waiting != nil && len(record.Waiting.Payouts) > 0 {
 		all = record.Waiting.Payouts
 	}
 	for _, other := range all {

@@ -160,7 +160,8 @@ func (l *Layout) Format() []byte {
 	if len(l.Marks) > 0 {
 		fmt.Fprintf(&b, "marks: %s\n", list(l.Marks))
 	}
-	if b.WriteString("columns:"); len(l.Columns) == 0 {
+	b.WriteString("columns:")
+	if len(l.Columns) == 0 {
 		b.WriteString(" {}")
 	}
 	b.WriteString("\n")
