@@ -79,8 +79,8 @@ func TestBatchTemplateAndReasons(t *testing.T) {
 	for _, b.lang = range []string{"zh-Hans", "zh-Hant", "en"} {
 		page := b.post(Root+"/several", "do", "judge", "table", b.get(Root+"/several?template").html+"o1,1.00,shipping,,,,,\no2,1.00,mood,,,,,\n")
 		page.lacks(t, `value="ask"`)
-		wantRequested(t, b.pressOn(page, "judge", nameOf(reasonPrefix, "mood"), "reason:mood=-"), "3")
-		b.pressOn(page, "judge", nameOf(reasonPrefix, "mood"), "reason:mood=other").has(t, `value="ask"`)
+		wantRequested(t, b.pressOn(page, "judge", reasonPrefix+hashOf("mood"), "reason:mood=-"), "3")
+		b.pressOn(page, "judge", reasonPrefix+hashOf("mood"), "reason:mood=other").has(t, `value="ask"`)
 	}
 }
 

@@ -65,8 +65,8 @@ func TestShopsOwnBatchInBrowser(t *testing.T) {
 	wang.sees("“店长意见”中，哪些值表示该行现在需要打款？")
 	wang.sound("batch-questions")
 	wang.run(click(`[value="pay=店长意见:同意"]`))
-	choose(nameOf(reasonPrefix, "少发"), "reason:少发=other")
-	choose(nameOf(linePrefix, "9 以下已打款"), lineHoldsBelow)
+	choose(reasonPrefix+hashOf("少发"), "reason:少发=other")
+	choose(linePrefix+hashOf("9 以下已打款"), lineHoldsBelow)
 	wang.press("button[value=judge]")
 	ticked("b1 b2")
 	for _, words := range []string{"小满家居 1月第一周待返款", "备注：“先别打，等退货到仓”", "C7 的批注：“客户要改卡号”", "已跳过：“店长意见”为“再看看”"} {
@@ -86,7 +86,7 @@ func TestShopsOwnBatchInBrowser(t *testing.T) {
 	upload()
 	wang.sees("已沿用上次相同表头的选择")
 	wang.sees("还有 1 项需要确认")
-	choose(nameOf(linePrefix, "9 以下已打款"), lineHoldsBelow)
+	choose(linePrefix+hashOf("9 以下已打款"), lineHoldsBelow)
 	wang.press("button[value=judge]")
 	ticked("")
 }

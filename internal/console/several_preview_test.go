@@ -106,7 +106,7 @@ func TestShopsOwnSheetIsAnsweredInPlace(t *testing.T) {
 	page = amy.pressOn(page, "judge", "column_0", "order_no", "column_1", "amount", "column_2", "reason")
 	page.has(t, `id="open"`, "一月售后", "先别打")
 	page.lacks(t, `value="ask"`, `可以打" checked`)
-	page = amy.pressOn(amy.answer(t, page, "judge", "pay=进度:可以打"), "judge", nameOf(reasonPrefix, "少发"), "reason:少发=other")
+	page = amy.pressOn(amy.answer(t, page, "judge", "pay=进度:可以打"), "judge", reasonPrefix+hashOf("少发"), "reason:少发=other")
 	wantRequested(t, page, "3")
 	if tickOf(t, page, 4) == nil || tickOf(t, page, 5) != nil || tickOf(t, page, 6) != nil {
 		t.Errorf("only the row with a remark can be ticked: %s", page.html)
@@ -130,7 +130,7 @@ func TestBatchAsksWhatADividerMeans(t *testing.T) {
 	page := amy.act(Root+"/several", "judge", "table", "订单号,金额,原因\no1,3,运费\n以下已打款,,\no2,4,运费")
 	page.lacks(t, `value="ask"`)
 	for answer, lines := range map[string]string{lineHoldsBelow: "2", lineHoldsAbove: "4", lineIgnored: "2 4"} {
-		answered := amy.pressOn(page, "judge", nameOf(linePrefix, "3 以下已打款"), answer)
+		answered := amy.pressOn(page, "judge", linePrefix+hashOf("3 以下已打款"), answer)
 		wantRequested(t, answered, lines)
 		answered.has(t, `value="ask"`)
 	}

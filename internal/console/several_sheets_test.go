@@ -33,7 +33,7 @@ func TestUnknownReasonsShareOneAnswer(t *testing.T) {
 	amy := s.as(apitest.Agent)
 	page := amy.chooseBatch("订单号,金额,原因\no1,3,少发\no2,4,破损\no3,5,慢\n")
 	page.has(t, english("several.open", "n", 1))
-	amy.pressOn(amy.pressOn(page, "judge", nameOf(reasonPrefix, "破损"), "reason:破损=quality", nameOf(reasonPrefix, "*"), "reason:*=other"), "ask")
+	amy.pressOn(amy.pressOn(page, "judge", reasonPrefix+hashOf("破损"), "reason:破损=quality", reasonPrefix+hashOf("*"), "reason:*=other"), "ask")
 	if got, want := s.batchPayouts(), []string{"o1 3.00 other", "o2 4.00 quality", "o3 5.00 other"}; !slices.Equal(got, want) {
 		t.Errorf("requested %q, want %q", got, want)
 	}

@@ -69,7 +69,7 @@ func (s *disputeShop) neverGotIt() {
 	eve.contains("#files", "余额明细.png")
 	eve.await(`#receipt[data-status=attached]`)
 	eve.await(`#statement-line[data-status=attached]`)
-	eve.contains("#conclusion", "alipay", "day-1")
+	eve.contains("#conclusion", "支付宝于", "day-1")
 	receipt := eve.download(`#files [data-kind=receipt] a`)
 	if !strings.HasPrefix(receipt, "%PDF") {
 		s.t.Errorf("the receipt is not a PDF: %.40q", receipt)
