@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/storage/pgsql"
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
@@ -38,16 +37,4 @@ func (f *sqliteTable) longNumbers(ctx context.Context, merchant, short string) (
 		return nil, err
 	}
 	return readStrings(f.among.QueryContext(ctx, string(candidates), merchant))
-}
-
-func (s *shared) longNumbers(ctx context.Context, merchant, short string) (all []string, err error) {
-	err = s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
-		all = nil // the function is called again after a lost connection
-		var no string
-		return l.Each(ctx, []any{&no}, func() error {
-			all = append(all, no)
-			return nil
-		}, `SELECT DISTINCT order_no FROM ~orders WHERE order_no = ANY ($1) AND merchant || '' IN ('', $2) ORDER BY 1`, pasted.LongNumbers(short), merchant)
-	})
-	return all, err
 }

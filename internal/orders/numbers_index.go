@@ -84,18 +84,6 @@ func (f *sqliteTable) listing(ctx context.Context, merchant, key string) (all []
 	return all, rows.Err()
 }
 
-func (s *shared) listing(ctx context.Context, merchant, key string) (all []string, err error) {
-	err = s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
-		all = nil // the function is called again after a lost connection
-		var no string
-		return l.Each(ctx, []any{&no}, func() error {
-			all = append(all, no)
-			return nil
-		}, `SELECT DISTINCT order_no FROM ~order_numbers WHERE number = $1 AND merchant IN ('', $2) ORDER BY order_no LIMIT $3`, key, merchant, maxListing)
-	})
-	return all, err
-}
-
 // indexEntry is a row of order_numbers, without the order's number.
 type indexEntry struct{ number, merchant string }
 

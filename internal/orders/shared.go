@@ -35,13 +35,16 @@ const (
 
 // shared has orders in a database. Nothing of them is kept in memory: what one node was given
 // counts on all.
-type shared struct{ db *pgsql.Shared }
+type shared struct {
+	db *pgsql.Shared
+	lookups
+}
 
 // OpenShared opens the table that several nodes share, or begins it. from is a file that is
 // taken over first, once, while nobody else has it open; "" is none. The table does not close
 // db.
 func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*File, error) {
-	s := &shared{db}
+	s := &shared{db, newLookups(db)}
 	err := db.Make(ctx, sharedTables)
 	if err == nil {
 		err = db.Make(ctx, sharedNumbers)
@@ -62,28 +65,6 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*File, erro
 }
 
 func (s *shared) close() error { return nil }
-
-func (s *shared) order(ctx context.Context, merchant, orderNo string) (*record, error) {
-	var owner, text string
-	var sum int64
-	var there bool
-	err := s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) (err error) {
-		there, err = l.One(ctx, []any{&owner, &text, &sum}, `SELECT merchant, facts, sum FROM ~orders
-			WHERE order_no = $1 AND merchant IN ('', $2) ORDER BY merchant DESC LIMIT 1`, orderNo, merchant)
-		return err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("look up order %s: %w", orderNo, err)
-	}
-	if !there {
-		return nil, nil
-	}
-	facts, err := readRow(orderNo, owner, text, sum)
-	if err != nil {
-		return nil, fmt.Errorf("read order %s: %w", orderNo, err)
-	}
-	return facts, nil
-}
 
 func (s *shared) update(ctx context.Context, merchant string, from Origin, patches []Patch) (done Merged, err error) {
 	numbers, names := make([]string, len(patches)), make([]string, len(patches))

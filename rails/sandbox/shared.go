@@ -28,14 +28,18 @@ const sharedPart = "demo rail"
 
 // Shared is the sandbox rail of a ledger that has several nodes: one book for all of them, in a
 // database. So are its standing orders.
-type Shared struct{ db *pgsql.Shared }
+type Shared struct {
+	db       *pgsql.Shared
+	bookings *pgsql.Gatherer[booking, *Entry]
+}
 
 var _ rails.Rail = (*Shared)(nil)
 
 // OpenShared opens the book, or begins it. from is the file of a Bank whose book is taken over
 // first, once; "" is none.
 func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*Shared, error) {
-	s := &Shared{db}
+	s := &Shared{db: db}
+	s.bookings = pgsql.Gather(s.book)
 	err := db.Make(ctx, sharedTable)
 	if err == nil {
 		err = db.Make(ctx, sharedFaultTables)
@@ -52,44 +56,8 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*Shared, er
 	return s, nil
 }
 
-func put(ctx context.Context, l pgsql.Look, e *Entry) error {
-	_, err := l.Exec(ctx, `INSERT INTO ~demo_rail (reference, merchant, amount, currency, payee, note, state, code, why)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT DO NOTHING`,
-		e.Reference, e.Merchant, e.Money.Minor, string(e.Money.Currency), e.Payee, e.Note, e.State, e.Code, e.Why)
-	return err
-}
-
 // Name implements rails.Rail.
 func (s *Shared) Name() string { return Name }
-
-// Pay implements rails.Rail. It answers when the payment is durable in the book.
-func (s *Shared) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
-	if err := valid(p); err != nil {
-		return rails.Result{}, fmt.Errorf("pay %s: %w", p.Reference, err)
-	}
-	var there Entry
-	var fault Fault
-	err := s.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) (err error) {
-		if fault, err = takeFault(ctx, l, &p); err != nil || fault.Kind == LoseRequest {
-			return err
-		}
-		if err := put(ctx, l, &Entry{Payment: p, State: fault.state(), Code: fault.code(), Why: fault.Why}); err != nil {
-			return err
-		}
-		_, err = find(ctx, l, p.Reference, &there)
-		return err
-	})
-	if err == nil && fault.losesAnswer() {
-		err = ErrTimeout
-	}
-	if err == nil && (there.Merchant != p.Merchant || there.Money != p.Money || there.Payee != p.Payee || there.Note != p.Note) {
-		err = ErrOtherContent
-	}
-	if err != nil {
-		return rails.Result{}, fmt.Errorf("pay %s: %w", p.Reference, err)
-	}
-	return there.result(), nil
-}
 
 // Query implements rails.Rail.
 func (s *Shared) Query(ctx context.Context, reference string) (rails.Result, error) {
@@ -115,7 +83,10 @@ func (s *Shared) Query(ctx context.Context, reference string) (rails.Result, err
 	return e.result(), nil
 }
 
-const sharedColumns = `SELECT no, reference, merchant, amount, currency, payee, note, state, code, why FROM ~demo_rail`
+const (
+	entryColumns  = `no, reference, merchant, amount, currency, payee, note, state, code, why`
+	sharedColumns = `SELECT ` + entryColumns + ` FROM ~demo_rail`
+)
 
 func (e *Entry) fields() []any {
 	return []any{&e.no, &e.Reference, &e.Merchant, &e.Money.Minor, &e.Money.Currency, &e.Payee, &e.Note, &e.State, &e.Code, &e.Why}

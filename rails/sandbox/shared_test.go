@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"iter"
 	"os"
+	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -89,6 +91,37 @@ func TestSharedMeetsFaultsLikeBank(t *testing.T) {
 	got := meetFaults(t, func() faultyRail { a, b = b, a; return a })
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-bank +two nodes):\n%s", diff)
+	}
+}
+
+func TestConcurrentPaymentsAreBookedOnce(t *testing.T) {
+	s, err := OpenShared(t.Context(), roundrobin.Database(t), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const references, amounts = 20, 2
+	var booked [references]atomic.Int64 // the amount that was accepted
+	var paying sync.WaitGroup
+	for n := range references * amounts * 2 {
+		paying.Go(func() {
+			i, minor := n%references, int64(1+n/references%amounts)
+			r, err := s.Pay(t.Context(), rails.Payment{Reference: fmt.Sprint("P", i), Merchant: "m1", Money: domain.Money{Minor: minor, Currency: "CNY"}})
+			if errors.Is(err, ErrOtherContent) {
+				return
+			}
+			other := booked[i].Swap(minor)
+			if err != nil || r.State != rails.Paid || other != 0 && other != minor {
+				t.Errorf("P%d with %d after %d: %+v, %v", i, minor, other, r, err)
+			}
+		})
+	}
+	paying.Wait()
+	want := Total{Payments: references}
+	for i := range booked {
+		want.Minor += booked[i].Load()
+	}
+	if totals, err := s.Totals(t.Context()); err != nil || totals["CNY"] != want {
+		t.Errorf("the book has %+v, %v; want %+v", totals, err, want)
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"sync"
+	"sync/atomic"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/storage/pgsql"
@@ -38,9 +38,6 @@ CREATE TABLE IF NOT EXISTS ~vault (
 const (
 	sharedVersion = 1
 	sharedPart    = "vault"
-	// askers is how many batches are under way at once: while one waits for the database,
-	// the next gathers.
-	askers = 4
 	// maxRounds is more than other nodes can be first with a value, or with a pseudonym of 80 bits.
 	maxRounds = 10
 )
@@ -60,7 +57,10 @@ type SharedOptions struct {
 // shared is a vault in a database. Nothing of it is kept in memory, so that what one node erases
 // is gone on all.
 type shared struct {
-	line
+	lookups
+	issues *pgsql.Gatherer[issuing, []domain.Subject]
+	closed atomic.Bool
+
 	db    *pgsql.Shared
 	owned bool
 	key   []byte
@@ -80,11 +80,6 @@ func OpenShared(ctx context.Context, o SharedOptions) (*Vault, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open vault in the database: %w", err)
 	}
-	var work sync.WaitGroup
-	for range askers {
-		work.Go(s.work)
-	}
-	go func() { work.Wait(); close(s.ended) }()
 	return newVault(s), nil
 }
 
@@ -96,7 +91,8 @@ func openShared(ctx context.Context, o SharedOptions) (*shared, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &shared{line: newLine(), db: o.DB, owned: o.Owned, key: bytes.Clone(o.Key), seal: seal}
+	s := &shared{lookups: newLookups(o.DB), db: o.DB, owned: o.Owned, key: bytes.Clone(o.Key), seal: seal}
+	s.issues = pgsql.Gather(s.serve)
 	if err := s.db.Make(ctx, sharedTables); err != nil {
 		return nil, err
 	}
@@ -129,37 +125,35 @@ func openShared(ctx context.Context, o SharedOptions) (*shared, error) {
 }
 
 func (s *shared) close() error {
-	s.end()
+	s.closed.Store(true)
 	if !s.owned {
 		return nil
 	}
 	return s.db.Close()
 }
 
-func (s *shared) work() {
-	for {
-		select {
-		case t := <-s.queue:
-			batch := s.gather([]*task{t})
-			err := s.serve(context.Background(), batch)
-			for _, t := range batch {
-				t.done <- err
-			}
-		case <-s.closing:
-			return
-		}
-	}
+// issuing is what one caller asks for.
+type issuing struct {
+	kind   Kind
+	values []typed
 }
 
 func (s *shared) issue(ctx context.Context, kind Kind, values []typed) ([]domain.Subject, error) {
 	if len(values) == 0 {
 		return []domain.Subject{}, nil
 	}
-	t := &task{kind: kind, values: values, done: make(chan error, 1)}
-	if err := s.do(ctx, t); err != nil {
+	if s.closed.Load() {
+		return nil, fmt.Errorf("issue pseudonym: %w", ErrClosed)
+	}
+	ask := s.issues.Ask
+	if len(values) > pgsql.MaxShared {
+		ask = s.issues.AskAlone
+	}
+	subjects, err := ask(ctx, issuing{kind, values})
+	if err != nil {
 		return nil, fmt.Errorf("issue pseudonym: %w", err)
 	}
-	return t.subjects, nil
+	return subjects, nil
 }
 
 // wanted are the people whom a batch asks for, by their look-ups.
@@ -168,7 +162,7 @@ type wanted struct {
 	bare           map[string]string // the look-up that somebody may have who was stored without a country
 }
 
-func (s *shared) serve(ctx context.Context, batch []*task) error {
+func (s *shared) serve(ctx context.Context, batch []issuing) ([][]domain.Subject, error) {
 	w := wanted{map[string]*entry{}, map[string]*entry{}, map[string]string{}}
 	lookups := make([][]string, len(batch))
 	for i, t := range batch {
@@ -186,21 +180,22 @@ func (s *shared) serve(ctx context.Context, batch []*task) error {
 	}
 	for round := 0; len(w.missing) > 0; round++ {
 		if round == maxRounds {
-			return errors.New("store values: too many conflicts with concurrent writers")
+			return nil, errors.New("store values: too many conflicts with concurrent writers")
 		}
 		if err := s.find(ctx, &w); err != nil {
-			return fmt.Errorf("find values: %w", err)
+			return nil, fmt.Errorf("find values: %w", err)
 		}
 		if err := s.add(ctx, &w); err != nil {
-			return fmt.Errorf("store values: %w", err)
+			return nil, fmt.Errorf("store values: %w", err)
 		}
 	}
-	for i, t := range batch {
+	subjects := make([][]domain.Subject, len(batch))
+	for i := range batch {
 		for _, lookup := range lookups[i] {
-			t.subjects = append(t.subjects, w.found[lookup].subject)
+			subjects[i] = append(subjects[i], w.found[lookup].subject)
 		}
 	}
-	return nil
+	return subjects, nil
 }
 
 // find moves people who are there from missing to found.
@@ -270,7 +265,7 @@ func (s *shared) add(ctx context.Context, w *wanted) error {
 		all.add(s, sharedRow{pseudonym: pseudonym, lookup: lookup, salt: salt, whom: e.whom, value: e.value})
 	}
 	var added []string
-	err := s.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
+	err := s.db.Write(ctx, func(ctx context.Context, l pgsql.Look) error {
 		added = nil
 		var lookup string
 		return l.Each(ctx, []any{&lookup}, func() error { added = append(added, lookup); return nil },
@@ -310,30 +305,6 @@ func (s *shared) adopt(ctx context.Context, was, lookup string, p whom) error {
 		}
 		return nil
 	})
-}
-
-func (s *shared) named(ctx context.Context, pseudonym string) (*entry, error) {
-	var kind string
-	var sealed []byte
-	var there bool
-	err := s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) (err error) {
-		there, err = l.One(ctx, []any{&kind, &sealed}, `SELECT kind, sealed FROM ~persons WHERE pseudonym = $1`, pseudonym)
-		return err
-	})
-	switch {
-	case err != nil:
-		return nil, err
-	case !there:
-		return nil, ErrUnknown
-	case sealed == nil:
-		return nil, ErrErased
-	}
-	value, salt, form, err := s.open(pseudonym, sealed)
-	if err != nil {
-		return nil, err
-	}
-	e := &entry{whom: whom{Kind(kind), form}, value: value}
-	return e, e.fill(pseudonym, salt)
 }
 
 func (s *shared) namesOf(ctx context.Context, p whom) (names []string, err error) {

@@ -26,7 +26,7 @@ type tombstone struct {
 type tombstoneTable interface {
 	// addTombstones is durable, and keeps the tombstones that exist.
 	addTombstones(ctx context.Context, all []tombstone) error
-	// tombstones returns a merchant's that have one of the keys as their pseudonym or look-up.
+	// tombstones returns a merchant's that have one of the keys as their pseudonym or look-up. One may be repeated.
 	tombstones(ctx context.Context, merchant string, keys []string) ([]tombstone, error)
 	// someTombstones returns up to limit of a merchant's.
 	someTombstones(ctx context.Context, merchant string, limit int) ([]tombstone, error)

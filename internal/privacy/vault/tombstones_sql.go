@@ -84,38 +84,22 @@ func (v *file) readTombstones(ctx context.Context, query string, args ...any) (a
 	return all, err
 }
 
-func (s *shared) tombstones(ctx context.Context, merchant string, keys []string) ([]tombstone, error) {
-	const from = `SELECT ` + tombstoneColumns + ` FROM ~erasures WHERE merchant = $1 AND `
-	return s.readTombstones(ctx, from+`pseudonym = ANY ($2) UNION `+from+`lookup = ANY ($2)`, merchant, keys)
-}
-
 func (v *file) someTombstones(ctx context.Context, merchant string, limit int) ([]tombstone, error) {
 	return v.readTombstones(ctx, `SELECT `+tombstoneColumns+` FROM erasures WHERE merchant = ? LIMIT ?`, merchant, limit)
 }
 
-func (s *shared) someTombstones(ctx context.Context, merchant string, limit int) ([]tombstone, error) {
-	return s.readTombstones(ctx, `SELECT `+tombstoneColumns+` FROM ~erasures WHERE merchant = $1 LIMIT $2`, merchant, limit)
-}
-
-func (s *shared) readTombstones(ctx context.Context, query string, args ...any) (all []tombstone, err error) {
+func (s *shared) someTombstones(ctx context.Context, merchant string, limit int) (all []tombstone, err error) {
 	var t tombstone
 	err = s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
 		all = nil
-		return l.Each(ctx, t.fields(), func() error { all = append(all, t); return nil }, query, args...)
+		return l.Each(ctx, t.fields(), func() error { all = append(all, t); return nil },
+			`SELECT `+tombstoneColumns+` FROM ~erasures WHERE merchant = $1 LIMIT $2`, merchant, limit)
 	})
 	return all, err
 }
 
 func (v *file) hasTombstones(ctx context.Context, merchant string) (has bool, err error) {
 	err = v.read.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM erasures WHERE merchant = ?)`, merchant).Scan(&has)
-	return has, err
-}
-
-func (s *shared) hasTombstones(ctx context.Context, merchant string) (has bool, err error) {
-	err = s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
-		_, err := l.One(ctx, []any{&has}, `SELECT EXISTS (SELECT 1 FROM ~erasures WHERE merchant = $1)`, merchant)
-		return err
-	})
 	return has, err
 }
 

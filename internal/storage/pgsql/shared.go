@@ -25,9 +25,9 @@ const (
 	// who may read the views may not read this.
 	Beside = "_nodes"
 
-	// patience is how long something is tried again: a server that restarts, or a standby that
-	// takes over, needs some seconds. Callers wait meanwhile, so it is not longer.
-	patience = 5 * time.Second
+	// patience is how long something is tried again, as for the log: a server that restarts, or a
+	// standby that takes over, needs some seconds. It is half of a request's deadline.
+	patience = 15 * time.Second
 	pause    = 100 * time.Millisecond
 
 	// maxConns bounds what one node takes of the server's connections, 100 by default.
@@ -233,6 +233,14 @@ func (s *Shared) Repeat(ctx context.Context, change func(context.Context, Look) 
 	return s.again(ctx, statementLimit, true, func(ctx context.Context) error { return s.once(ctx, change) })
 }
 
+// Write is Repeat for a change of one statement, which then needs no round trips to begin and to commit.
+func (s *Shared) Write(ctx context.Context, change func(context.Context, Look) error) error {
+	if s.volatile { // only a transaction can ask for a durable commit
+		return s.Repeat(ctx, change)
+	}
+	return s.again(committing(ctx), statementLimit, true, func(ctx context.Context) error { return change(ctx, Look{s, s.db}) })
+}
+
 func (s *Shared) once(ctx context.Context, change func(context.Context, Look) error) error {
 	tx, err := s.db.BeginTx(ctx, nil)
 	if err != nil {
@@ -268,22 +276,28 @@ func mayHaveCommitted(err error) bool {
 
 // again tries what goes wrong for a moment until it works, or patience is over.
 func (s *Shared) again(ctx context.Context, limit time.Duration, repeatable bool, try func(context.Context) error) error {
-	collisions := 0
+	return Await(ctx, func() error {
+		for collisions := 0; ; collisions++ {
+			once, cancel := context.WithTimeout(ctx, limit)
+			err := try(once)
+			cancel()
+			if !repeatable && errors.Is(err, ErrUnsure) {
+				return err
+			}
+			if !collided(err) || collisions == maxCollisions || ctx.Err() != nil {
+				return Unavailable(err)
+			}
+		}
+	})
+}
+
+// Await repeats a call that fails with ErrUnreachable, until patience is over or ctx ends.
+func Await(ctx context.Context, call func() error) error {
 	for began := time.Now(); ; {
-		once, cancel := context.WithTimeout(ctx, limit)
-		err := try(once)
-		cancel()
-		if collided(err) && collisions < maxCollisions && ctx.Err() == nil {
-			collisions++
-			continue
-		}
-		switch {
-		case err == nil || !repeatable && errors.Is(err, ErrUnsure) || !passing(err):
+		err := call()
+		if !errors.Is(err, ErrUnreachable) || time.Since(began) > patience || clock.Sleep(ctx, pause) != nil {
 			return err
-		case ctx.Err() != nil || time.Since(began) > patience:
-			return fmt.Errorf("%w: %w", ErrUnreachable, oneLine{err})
 		}
-		_ = clock.Sleep(ctx, pause) // if ctx has ended, the next try reports it
 	}
 }
 

@@ -139,3 +139,16 @@ func TestCommitThatIsGivenUpWaitsForItsStandby(t *testing.T) {
 		t.Errorf("without a standby, the write is visible: %t; its retry is done: %t", visible, done.Load())
 	}
 }
+
+func TestSingleWriteThatIsGivenUpWaitsForItsStandby(t *testing.T) {
+	t.Parallel()
+	p := startLonePrimary(t)
+	db, cancels := p.pool(func(c *pgx.ConnConfig) { c.RuntimeParams["synchronous_commit"] = "on" })
+	p.giveUp("SyncRep", cancels, func(ctx context.Context) error {
+		_, err := db.ExecContext(pgsql.Committing(ctx), "INSERT INTO notes VALUES ($1)", "single")
+		return err
+	})
+	if !p.waitsFor("SyncRep") || p.has("notes WHERE name = 'single'") {
+		t.Error("the write has stopped waiting for its standby")
+	}
+}

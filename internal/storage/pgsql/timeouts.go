@@ -36,6 +36,11 @@ type (
 // Scan allows statements to take as long as building an index or exporting a table does.
 func Scan(ctx context.Context) context.Context { return context.WithValue(ctx, scanKey{}, true) }
 
+// committing marks a statement that ends with a commit: see toggleCancelKey.
+func committing(ctx context.Context) context.Context {
+	return context.WithValue(ctx, commitKey{}, true)
+}
+
 // timeouts applies the limits. A tracer is the one hook through which pgx passes every statement.
 type timeouts struct{}
 
@@ -60,8 +65,10 @@ func hasKeyword(statement, keyword string) bool {
 // TraceQueryStart implements pgx.QueryTracer.
 func (t timeouts) TraceQueryStart(ctx context.Context, conn *pgx.Conn, q pgx.TraceQueryStartData) context.Context {
 	if hasKeyword(q.SQL, "COMMIT") {
+		ctx = committing(ctx)
+	}
+	if ctx.Value(commitKey{}) != nil {
 		toggleCancelKey(conn)
-		ctx = context.WithValue(ctx, commitKey{}, true)
 	}
 	return t.start(ctx, q.SQL)
 }
