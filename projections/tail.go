@@ -75,7 +75,7 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 const (
 	quietBatch   = 8 // events of one payout, SMS included
 	maxPause     = 200 * time.Millisecond
-	sharedPause  = 10 * time.Millisecond
+	sharedPause  = time.Millisecond // for each event of the last commit
 	readerMemory = 10 * time.Second // for how long after a reader has waited another is expected
 )
 
@@ -88,7 +88,7 @@ func (r *Runner) pause(events int) time.Duration {
 	case r.db.dialect.shared && events <= quietBatch:
 		return 0
 	case r.db.dialect.shared:
-		return sharedPause
+		return min(time.Duration(events)*sharedPause, DefaultGather)
 	case r.expectsReaders() && events > quietBatch:
 		return DefaultGather
 	}

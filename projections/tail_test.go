@@ -18,7 +18,8 @@ func TestPauseFollowsLoad(t *testing.T) {
 		{name: "lone payout on a shared database", events: 4, dialect: postgresDialect},
 		{name: "heavy load", events: 5_000, want: maxPause},
 		{name: "after a reader", events: 5_000, reader: true, want: DefaultGather},
-		{name: "readers on other nodes", events: 5_000, dialect: postgresDialect, want: sharedPause},
+		{name: "readers on other nodes", events: 5_000, dialect: postgresDialect, want: DefaultGather},
+		{name: "light load on a shared database", events: 12, dialect: postgresDialect, want: 12 * time.Millisecond},
 		{name: "fixed", events: 1, gather: time.Hour, want: time.Hour},
 	} {
 		r, err := NewRunner(nil, &DB{dialect: tc.dialect}, []*View{{Name: "v"}}, RunnerOptions{Gather: tc.gather})
