@@ -93,7 +93,7 @@ func (s *Router) Enter(r *http.Request, entry access.Entry, merchant string, gat
 	}
 	late := hold != nil && r.ContentLength != 0
 	if late {
-		if c, p = s.admit(r, entry, merchant); p != nil {
+		if c, p = s.admit(r, entry, merchant, false); p != nil {
 			return nil, p
 		}
 		hold()
@@ -103,7 +103,7 @@ func (s *Router) Enter(r *http.Request, entry access.Entry, merchant string, gat
 		return nil, Overloaded()
 	}
 	if !late { // under too much work the gate comes before all that costs
-		if c, p = s.admit(r, entry, merchant); p != nil {
+		if c, p = s.admit(r, entry, merchant, gated); p != nil {
 			if gated {
 				s.Gate.Leave()
 			}
@@ -123,8 +123,9 @@ func (c *Call) Leave() {
 	}
 }
 
-// admit tells who calls and whether they may, before anything of the body is read.
-func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*Call, *Problem) {
+// admit tells who calls and whether they may, before anything of the body is read. inGate says that
+// the request has a place there.
+func (s *Router) admit(r *http.Request, entry access.Entry, merchant string, inGate bool) (*Call, *Problem) {
 	if entry.Scope == access.Open {
 		return s.admitAnonymous(r)
 	}
@@ -132,7 +133,7 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 		return s.admitOwner(r, entry, merchant)
 	}
 	inprocess.Authorize(r, entry.Operation)
-	principal, err := s.Identify(r.Context(), r.Header)
+	principal, err := s.awaitIdentity(r, inGate)
 	if err != nil {
 		return nil, s.unidentified(r, err)
 	}

@@ -131,13 +131,15 @@ func (r *Ring) now() time.Time { return r.clock.Now().UTC().Truncate(time.Second
 // look is the file as it was at most RevocationDelay ago. All who find it older
 // wait for the one who reads it.
 func (r *Ring) look(now time.Time) *ringState {
-	if s := r.latest.Load(); s.fresh(now) {
-		return s
+	seen := r.latest.Load()
+	if seen.fresh(now) {
+		return seen
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	last := r.latest.Load()
-	if last.fresh(now) {
+	failedMeanwhile := last != seen && last.err != nil // else each caller in the queue would wait for its own timeout
+	if last.fresh(now) || failedMeanwhile {
 		return last
 	}
 	raw, err := r.file.Read()

@@ -20,6 +20,7 @@ import (
 	"io/fs"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -128,6 +129,7 @@ type Directory struct {
 	raw    []byte
 	cached *content // never modified
 	readAt time.Time
+	failed atomic.Pointer[error] // the latest failure to read
 }
 
 // New returns the directory in store. attempts holds the failed login attempts.
@@ -140,8 +142,12 @@ func (d *Directory) Ring() *identity.Ring { return d.ring }
 
 // read returns the document as it was at most maxAge ago. The caller must not modify it.
 func (d *Directory) read(maxAge time.Duration) (*content, error) {
+	earlier := d.failed.Load()
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	if failed := d.failed.Load(); failed != earlier { // else each caller in the queue would wait for its own timeout
+		return nil, *failed
+	}
 	now := d.clock.Now()
 	if age := now.Sub(d.readAt); d.cached != nil && age >= 0 && age < maxAge {
 		return d.cached, nil
@@ -154,8 +160,9 @@ func (d *Directory) read(maxAge time.Duration) (*content, error) {
 		d.cached, err = decode(raw)
 	}
 	if err != nil {
-		d.cached = nil
-		return nil, fmt.Errorf("read users: %w", err)
+		d.cached, err = nil, fmt.Errorf("read users: %w", err)
+		d.failed.Store(&err)
+		return nil, err
 	}
 	d.raw, d.readAt = raw, now
 	return d.cached, nil

@@ -23,6 +23,7 @@ import (
 
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/audit"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/config/datadir"
 	"github.com/amends-ledger/amends/internal/dev/test/postgres"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
@@ -35,12 +36,13 @@ const (
 	outagePause   = 200 * time.Millisecond // between the payouts of a caller
 )
 
-// outageLengths end before a node gives up a statement, after that, and after the server has ended
-// idle transactions. There is one more than there are kinds of outage, so that each meets each.
-var outageLengths = []time.Duration{time.Second, 6 * time.Second, 2 * time.Second, 11 * time.Second}
+// outageLengths end before a node gives up a connection, after that, after the server has ended idle
+// transactions, and after a request's patience. There is one more than there are kinds of outage, so that each meets each.
+var outageLengths = []time.Duration{time.Second, 16 * time.Second, 3 * time.Second, 11 * time.Second}
 
-// TestDatabaseOutages stops, freezes and crashes PostgreSQL while two nodes pay through the example bank.
-func TestDatabaseOutages(t *testing.T) {
+// startBankLoad starts two nodes that pay through the example bank, and returns the file of its book too.
+func startBankLoad(t *testing.T) (_ *bankLoad, _ *postgres.Server, book string) {
+	t.Helper()
 	if testing.Short() {
 		t.Skip("long: real servers")
 	}
@@ -55,14 +57,61 @@ func TestDatabaseOutages(t *testing.T) {
 	u := newUpgrade(t, natstest.New(t).URL, 2)
 	u.views = db.URL
 	u.seed(thisRelease, 0)
-	book := u.connectBank()
+	book = u.connectBank()
 	u.run(0, thisRelease, "store", "copy", "--to", u.store)
 	load := &bankLoad{u: u, accepted: map[string]string{}}
 	for i := range u.nodes {
 		u.start(i, thisRelease, u.clusterFlags(i)...)
 		load.nodes = append(load.nodes, u.client(i))
 	}
+	return load, db, book
+}
 
+var outageKinds = []string{"stopped", "frozen", "crashed"}
+
+// TestRequestsWaitForTheDatabase sends four requests a second through six outages, and retries none.
+func TestRequestsWaitForTheDatabase(t *testing.T) {
+	load, db, book := startBankLoad(t)
+	u := load.u
+	var sending sync.WaitGroup
+	var failed sync.Map
+	sent := 0
+	ctx, stop := context.WithCancel(t.Context())
+	defer sending.Wait()
+	defer stop()
+	sending.Go(func() {
+		for range clock.Ticks(ctx, 250*time.Millisecond) {
+			node, key := load.nodes[sent%len(load.nodes)], fmt.Sprintf("7%06d", sent)
+			sent++
+			sending.Go(func() {
+				if !load.request(t.Context(), node, key) {
+					failed.Store(key, node)
+				}
+			})
+		}
+	})
+	for round := range 6 {
+		u.awaitPayouts()
+		u.interrupt(db, outageKinds[round%len(outageKinds)], 10*time.Second)
+	}
+	u.awaitPayouts()
+	stop()
+	sending.Wait()
+	failures := u.retries.Load()
+	t.Logf("%d of %d requests failed", failures, sent)
+	if int(failures) > sent/100 {
+		t.Errorf("more than 1 %% of the requests failed")
+	}
+	for key, node := range failed.Range { // the bank's book can be judged only once each has its answer
+		u.await("a failed request's answer", func() bool { return load.request(t.Context(), node.(*client.Client), key.(string)) })
+	}
+	load.judge(book)
+}
+
+// TestDatabaseOutages stops, freezes and crashes PostgreSQL while callers retry.
+func TestDatabaseOutages(t *testing.T) {
+	load, db, book := startBankLoad(t)
+	u := load.u
 	ctx, stop := context.WithCancel(t.Context())
 	var paying sync.WaitGroup
 	defer paying.Wait()
@@ -71,9 +120,9 @@ func TestDatabaseOutages(t *testing.T) {
 		paying.Go(func() { load.run(ctx, caller) })
 	}
 	u.awaitPayouts()
-	kinds, rounds := []string{"stopped", "frozen", "crashed"}, torture.Of(3, 30)
+	rounds := torture.Of(3, 30)
 	for round := range rounds {
-		kind, length := kinds[round%len(kinds)], outageLengths[round%len(outageLengths)]
+		kind, length := outageKinds[round%len(outageKinds)], outageLengths[round%len(outageLengths)]
 		u.interrupt(db, kind, length)
 		back := time.Now()
 		for i, node := range load.nodes {
