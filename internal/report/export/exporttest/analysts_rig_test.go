@@ -2,6 +2,7 @@ package exporttest
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net/url"
 	"path/filepath"
@@ -37,10 +38,10 @@ func openShop(t *testing.T) *shop {
 		t.Fatal(err)
 	}
 	s.db = projtest.SQLite(t)(t, projections.Options{})
-	if err := s.story.PlayMisdirected(); err != nil {
+	if err := errors.Join(s.story.Play(900), s.story.PlayMisdirected()); err != nil { // last, or random commands would change it
 		t.Fatal(err)
 	}
-	s.play(t, 900)
+	s.play(t, 0)
 	return s
 }
 

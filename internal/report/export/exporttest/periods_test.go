@@ -60,7 +60,7 @@ func TestPeriodsAgree(t *testing.T) {
 	}
 }
 
-// The first query of the manual for each engine has the same totals. DuckDB reads Parquet.
+// The manual's query of monthly totals for each engine has the same totals. DuckDB reads Parquet.
 func TestPeriodsAgreeForAnalysts(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: builds or starts third-party programs")
@@ -72,7 +72,7 @@ func TestPeriodsAgreeForAnalysts(t *testing.T) {
 		{"DuckDB", func(t *testing.T, b *books) monthly {
 			s := &shop{log: b.log, db: b.views, dir: t.TempDir()}
 			s.files(t)
-			return totalsOf(duck(t, s.dir, blocks(t, "duckdb")[0])[0])
+			return totalsOf(duck(t, s.dir, slices.DeleteFunc(blocks(t, "duckdb"), asksAboutPromises)[0])[0])
 		}},
 	})
 }
