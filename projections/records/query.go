@@ -127,6 +127,9 @@ func (f Filter) where() projections.Where {
 	if f.Disputed {
 		w.And(disputed)
 	}
+	if !f.ApprovedFrom.IsZero() {
+		w.And(approved)
+	}
 	if len(f.Statuses) == 1 { // each status has its own range of an index
 		f.status(&w)
 	}

@@ -41,6 +41,8 @@ const (
 	mayBeUnpaid = "unpaid_at IS NOT NULL"
 
 	hasRailID = "rail_id <> ''"
+
+	approved = "approved_at IS NOT NULL"
 )
 
 // MayShareItsPromise is [Record.MayShareItsPromise] in SQL, as its partial index has it.
@@ -100,6 +102,7 @@ var payouts = &projections.Schema{
 		{Columns: []string{"merchant", "requested_at", "requested_position"}, Where: mayBeUnpaid},
 		{Columns: []string{"requested_at", "requested_position"}, Where: mayBeUnpaid},
 		{Columns: []string{"paid_day"}, Where: MayShareItsPromise},
+		{Columns: []string{"merchant", "requested_at", "requested_position"}, Where: approved},
 	},
 }
 

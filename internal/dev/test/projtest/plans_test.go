@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 	_ "modernc.org/sqlite"
@@ -46,6 +47,7 @@ var lookups = []struct {
 	{"a merchant's open payouts", "status", findRecords(records.Filter{Merchant: "m", Statuses: []string{"AWAITING_SMS"}})},
 	{"all that wait for approval", "_p2", findRecords(records.Filter{Statuses: []string{"AWAITING_APPROVAL"}})},
 	{"all unpaid payouts", "_p8", findRecords(records.Filter{Unpaid: true})},
+	{"an agent's approved payouts", "_p10", findRecords(records.Filter{Merchant: "m", Requesters: []string{"agent/amy"}, From: time.Unix(1, 0), ApprovedFrom: time.Unix(2, 0)})},
 	{"a payout's story", "payout_no", func(ctx context.Context, db *projections.DB) error {
 		_, err := records.Show(ctx, db, "m", "P1")
 		return ignoreMissing(err)
