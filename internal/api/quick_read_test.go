@@ -124,6 +124,17 @@ func readBothWays(t *testing.T, s *Server, body []byte) (taken bool) {
 	return taken
 }
 
+func TestQuickReadsEscapedTexts(t *testing.T) {
+	t.Parallel()
+	s := schemaServer()
+	for note, want := range map[string]bool{`\u5c0d\u4e0d\u8d77 \ud83d\ude47`: true, `a\"b\\`: true, `half \ud83d`: false, `\u0020untidy`: false} {
+		body := `{"money": {"amount": "1.00", "currency": "CNY"}, "buyer_note": "` + note + `", "reason": "shipping"}`
+		if taken := readBothWays(t, s, []byte(body)); taken != want {
+			t.Errorf("the fast path takes %s: %t", note, taken)
+		}
+	}
+}
+
 // declined has the fields that the fast path leaves to the ordinary one, each with a value.
 var declined = map[string]string{
 	"new_account": `true`, "additional_to": `["P1"]`, "articles": `["Mug"]`, "other_numbers": `["A1"]`, "tracking_numbers": `["T1"]`,

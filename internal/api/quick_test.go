@@ -19,7 +19,7 @@ import (
 )
 
 // slowly makes a request go huma's way, and changes nothing of its answer.
-const slowly = "application/json, application/problem+json"
+const slowly = "?min_position=0"
 
 // ask asks for a payout both ways: first in the given order, with a new key, and
 // then once more each, which gets the stored answer if there is one. All that may
@@ -28,10 +28,11 @@ func (w *world) bothWays(t *testing.T, token, key, body string, headers ...strin
 	t.Helper()
 	send := func(slow bool) reply {
 		all := append([]string{"Idempotency-Key", key, "Request-Id", "r1"}, headers...)
+		path := "/v1/merchants/m1/payouts"
 		if slow {
-			all = append(all, "Accept", slowly)
+			path += slowly
 		}
-		r := w.send(token, "POST", "/v1/merchants/m1/payouts", body, all...)
+		r := w.send(token, "POST", path, body, all...)
 		r.Header.Del("Date")
 		return r
 	}
@@ -99,6 +100,9 @@ func TestQuickRefusesTheSame(t *testing.T) {
 		{asPlatform, 403, []string{"Amends-Actor", "agent/nobody"}},
 		{asAgent, 422, []string{"Accept-Language", "zh-Hans"}},
 		{asAgent, 422, []string{"Content-Type", "application/json; charset=utf-8"}},
+		{asAgent, 422, []string{"Accept", "application/json, text/plain, */*"}},
+		{asAgent, 422, []string{"Accept", "text/html"}},
+		{asAgent, 415, []string{"Content-Type", "application/json; a=b+c"}},
 		{asAgent, 415, []string{"Content-Type", "text/plain"}},
 		{asAgent, 400, []string{"Idempotency-Key", ""}},
 		{asAgent, 400, []string{"Idempotency-Key", strings.Repeat("k", 129)}},
@@ -124,7 +128,7 @@ func TestQuickRefusesTheSame(t *testing.T) {
 	w.server.router.Limits = limit.New(c)
 	w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "the hour's only one")
 	r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "k1")
-	slow := w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "k1", "Accept", slowly)
+	slow := w.send(asAgent, "POST", "/v1/merchants/m1/payouts"+slowly, body, "Idempotency-Key", "k1")
 	if r.StatusCode != 429 || slow.StatusCode != 429 || r.Header.Get("Retry-After") == "" || slow.Header.Get("Retry-After") == "" {
 		t.Errorf("too many are answered with %d (%q) and %d (%q)", r.StatusCode, r.Header.Get("Retry-After"), slow.StatusCode, slow.Header.Get("Retry-After"))
 	}
@@ -174,7 +178,8 @@ func oddBodies() (all []oddBody) {
 		`{"money":{"amount":"1","currency":"XXY"},`+reason+`}`, `{"money":{"amount":"1","currency":"CNYY"},`+reason+`}`, `{"money":null,`+reason+`}`, `{"money":"1.00",`+reason+`}`,
 		`{`+money+`,"reason":""}`, `{`+money+`,"reason":7}`, `{`+money+`,"reason":["shipping"]}`, `{`+money+`,"reason":"`+strings.Repeat("r", 65)+`"}`,
 		`{`+ok+`,"order_no":"a`+"\x00"+`"}`, `{`+ok+`,"order_no":"a`+"\n"+`"}`, `{`+ok+`,"order_no":"`+strings.Repeat("o", 129)+`"}`,
-		`{`+ok+`,"buyer_note":"`+strings.Repeat("對", 61)+`"}`, `{`+ok+`,"buyer_note":"\q"}`, `{`+ok+`,"customer_account":"`+strings.Repeat("c", 257)+`"}`,
+		`{`+ok+`,"buyer_note":"`+strings.Repeat("對", 61)+`"}`, `{`+ok+`,"buyer_note":"\q"}`, `{`+ok+`,"buyer_note":"\u5c0`, `{`+ok+`,"buyer_note":"a\"}`,
+		`{`+ok+`,"buyer_note":"`+strings.Repeat(`\u5c0d`, 61)+`"}`, `{`+ok+`,"customer_account":"`+strings.Repeat("c", 257)+`"}`,
 		`{`+ok+`,"order":{}}`, strings.Repeat("[", 40), `{`+ok+` "order_no":"o1"}`, `{`+ok+`,"order_no" "o1"}`, `{`+ok+`,order_no:"o1"}`)
 	add(403, `{`+ok+`,"order_no":"o1","order":{"total":{"amount":"99.00","currency":"CNY"}}}`) // only a platform may
 	return all

@@ -143,10 +143,13 @@ func quickMerchant(r *http.Request) (merchant string, ok bool) {
 			return "", false
 		}
 	}
-	kind, key, accept := h["Content-Type"], h["Idempotency-Key"], h["Accept"]
-	return merchant, len(kind) == 1 && kind[0] == "application/json" &&
-		len(key) == 1 && key[0] != "" && len(key[0]) <= ledger.MaxKeyBytes && ascii(key[0]) &&
-		(len(accept) == 0 || len(accept) == 1 && (accept[0] == "*/*" || accept[0] == "application/json"))
+	kind, key := h["Content-Type"], h["Idempotency-Key"] // the response is JSON, whatever Accept says
+	if len(kind) != 1 || len(key) != 1 {
+		return "", false
+	}
+	mediaType, parameters, _ := strings.Cut(kind[0], ";")
+	isJSON := mediaType == "application/json" && !strings.Contains(parameters, "+") // huma looks for a suffix there too
+	return merchant, isJSON && key[0] != "" && len(key[0]) <= ledger.MaxKeyBytes && ascii(key[0])
 }
 
 // plainName tells whether a segment of a path reads the same to everybody.

@@ -1,6 +1,7 @@
 package payouts
 
 import (
+	"encoding/json/jsontext"
 	"time"
 	"unicode/utf8"
 
@@ -10,7 +11,7 @@ import (
 )
 
 // ReadPayout reads a plain request for a payout: one JSON object, each member at most
-// once and known by its exact name, texts without escapes and within their bounds.
+// once and known by its exact name, texts within their bounds.
 // It reports false at anything else, also where a more patient reader would go on;
 // q is then of no use. key, if not nil, takes the member that only a row of a batch
 // has. The rare because, new_account and additional_to are left to that reader. room is empty and
@@ -159,9 +160,30 @@ func (r *quickReader) raw() ([]byte, bool) {
 	return nil, r.fail()
 }
 
+// unescaped is raw for a text that may have escapes, as Python writes Chinese.
+func (r *quickReader) unescaped() ([]byte, bool) {
+	r.skip()
+	begin := r.at
+	if text, ok := r.raw(); ok {
+		return text, true
+	}
+	end := begin + 1
+	for ; end < len(r.b) && r.b[end] != '"'; end++ {
+		if r.b[end] == '\\' {
+			end++
+		}
+	}
+	if end >= len(r.b) {
+		return nil, false
+	}
+	text, err := jsontext.AppendUnquote(nil, r.b[begin:end+1])
+	r.at, r.bad = end+1, err != nil
+	return text, err == nil
+}
+
 // text reads a text of at most so many bytes: a bound of characters is kept too then.
 func (r *quickReader) text(to *string, most int) bool {
-	raw, ok := r.raw()
+	raw, ok := r.unescaped()
 	if !ok || len(raw) > most || !cell.Tidied(raw) {
 		return r.fail()
 	}
