@@ -163,6 +163,9 @@ func (f *htmlForm) filled() url.Values {
 	if all.Get(formField) == "file" { // a table that is valid as orders and as a statement
 		all.Set("content", carry([]byte("order_no,total,reference,outcome,amount,settled_at\no9,9.00,X-1,paid,1.00,2026-03-02\n")))
 	}
+	if all.Get(formField) == "file" && strings.Contains(f.to, "/paid-elsewhere") { // which would wait for answers about those columns
+		all.Set("content", carry([]byte("order_no,amount\no9,1.00\n")))
+	}
 	for _, n := range f.fields {
 		name := attribute(n, "name")
 		valid, special := validInput[name]

@@ -129,7 +129,6 @@ func (s *severalView) judge(v *visit) error {
 	}
 	s.count(v, rows)
 	s.showPage(v, all)
-	s.Toggled = joinTicks(toggled)
 	s.Judged = s.digest()
 	return nil
 }

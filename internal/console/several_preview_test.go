@@ -2,6 +2,7 @@ package console
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -134,6 +135,21 @@ func TestBatchAsksWhatADividerMeans(t *testing.T) {
 		wantRequested(t, answered, lines)
 		answered.has(t, `value="ask"`)
 	}
+}
+
+func TestAnswersOutlastAMistakeInTheColumns(t *testing.T) {
+	t.Parallel()
+	amy := newSite(t).as(apitest.Agent)
+	page := amy.chooseBatch("订单号,金额,原因,进度\no1,3,少发,可以打\no2,4,运费,等店长\no3,5,运费,可以打\n以下已打款,,,\no4,6,运费,可以打\n")
+	page = amy.answer(t, page, "judge", "pay=进度:可以打")
+	page = amy.pressOn(page, "judge", reasonPrefix+hashOf("少发"), "reason:少发=other", linePrefix+hashOf("5 以下已打款"), lineHoldsBelow)
+	page = amy.pressOn(amy.toggle(t, page, 4, "judge"), "judge", "column_1", unused)
+	if page.status != http.StatusUnprocessableEntity {
+		t.Fatalf("a table without amounts got the status %d", page.status)
+	}
+	page = amy.pressOn(page, "judge", "column_1", "")
+	wantRequested(t, page, "2")
+	page.has(t, `value="ask"`)
 }
 
 func TestBatchIsRequestedOnlyAsPreviewed(t *testing.T) {

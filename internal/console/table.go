@@ -3,6 +3,7 @@ package console
 import (
 	"bytes"
 	"errors"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -17,6 +18,8 @@ type keptTable struct {
 	*upload
 	Questions []sheetQuestion
 	Reasons   []reasonQuestion
+	IsRead    bool     // its rows could be read
+	Answered  []hidden // travel with the form while they cannot
 
 	content     []byte
 	headerAdded bool            // the first line is the console's, not the user's
@@ -32,9 +35,6 @@ func (t *keptTable) line(read int) int {
 	}
 	return read
 }
-
-// IsRead reports whether the table's rows could be read.
-func (t *keptTable) IsRead() bool { return t.sheet.Rows != nil }
 
 // separatorOf guesses the column separator of pasted text.
 func separatorOf(text string) string {
@@ -75,6 +75,7 @@ func (u *upload) readTable(v *visit, form importer.Form, content []byte, read sh
 	}
 	in, err := u.read(v, form.WithOptional("reason"), t.content, func() { t.readAnswers(v, form) }) // a person may choose one for all rows
 	defer func() { err = errors.Join(err, in.Close()) }()
+	t.Answered = slices.DeleteFunc(v.carried(), func(f hidden) bool { return !isAnswerField(f.Name) && !strings.HasPrefix(f.Name, linePrefix) })
 	if u.Content == "" {
 		u.Options, u.Encoding = nil, nil
 	}
@@ -94,7 +95,7 @@ func (u *upload) readTable(v *visit, form importer.Form, content []byte, read sh
 		u.Mistakes = append(u.Mistakes, v.say("several.mistake", "line", t.line(m.Line), "what", m.What))
 	}
 	if err == nil && u.Mistakes == nil {
-		t.sheet, u.Notes = sheet, sheet.Notes()
+		t.sheet, t.IsRead, u.Notes = sheet, true, sheet.Notes()
 		t.askAboutColumns(v, in)
 		t.askAboutReasons(v, in, importer.ReasonsOf(&terms.Policy))
 		t.askAboutLines(v)

@@ -51,6 +51,7 @@ func showElsewhereUpload(v *visit) (any, error) {
 		table, err = importer.ReadElsewhere(v.Context(), v.merchant, in, terms)
 		return table.Sheet, err
 	})
+	view.Toggled = joinTicks(v.toggledTicks())
 	switch {
 	case err != nil:
 		return view, view.explain(v, err)
@@ -80,7 +81,6 @@ func (u *elsewhereUploadView) tick(v *visit, table *importer.Elsewhere) []*table
 			record.Ticked = &r.Ticked
 		}
 	}
-	u.Toggled = joinTicks(toggled)
 	return rows
 }
 
