@@ -13,7 +13,9 @@ const (
 	// MaxShared is how many keys one caller may add to a shared statement. An import asks alone, or it
 	// would delay payouts.
 	MaxShared = 64
-	// gatherPause lets the next statement grow once callers queue. One who is alone never waits for it.
+	// After a statement for a crowd, the next grows for gatherPause. That is about what their own statements
+	// would have taken, so a few callers with many questions each, such as batches, are never slowed.
+	crowd       = 8
 	gatherPause = 2 * time.Millisecond
 )
 
@@ -89,7 +91,7 @@ func (g *Gatherer[Q, A]) serve() {
 			}
 			c.done <- err
 		}
-		if len(calls) > 1 {
+		if len(calls) >= crowd {
 			time.Sleep(gatherPause)
 		}
 	}

@@ -82,12 +82,24 @@ func TestWaitingCallersShareTheNextStatement(t *testing.T) {
 		if errors.Join(g.results["first"], g.results["a"], g.results["b"]) != nil || !errors.Is(g.results["gone"], context.Canceled) {
 			t.Errorf("results: %v", g.results)
 		}
-		began := time.Now()
-		g.ask(t.Context(), "c", "d")
-		if g.callers.Wait(); time.Since(began) > 0 || len(g.statements) != 4 {
-			t.Errorf("callers who were alone waited %v, for %q", time.Since(began), g.statements)
-		}
 	})
+}
+
+func TestOnlyACrowdDelaysTheNextStatement(t *testing.T) {
+	for callers, waits := range map[int]bool{7: false, 8: true} {
+		synctest.Test(t, func(t *testing.T) {
+			g := newGathering(t, nil)
+			g.ask(t.Context(), strings.Split("abcdefgh"[:callers], "")...)
+			close(g.release)
+			g.callers.Wait()
+			began := time.Now()
+			g.ask(t.Context(), "next")
+			g.callers.Wait()
+			if waited := time.Since(began) > 0; waited != waits {
+				t.Errorf("after %d callers, the next waited: %t", callers, waited)
+			}
+		})
+	}
 }
 
 func TestOnlyAnOutageFailsAllCallers(t *testing.T) {
