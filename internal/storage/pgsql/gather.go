@@ -17,6 +17,8 @@ const (
 	// would have taken, so a few callers with many questions each, such as batches, are never slowed.
 	crowd       = 8
 	gatherPause = 2 * time.Millisecond
+	// stallLimit is how long a statement may hold up the next, since its connection may have gone silent.
+	stallLimit = 200 * time.Millisecond
 )
 
 // Gatherer lets concurrent callers share a statement, which costs the server about as much for
@@ -74,26 +76,34 @@ func (g *Gatherer[Q, A]) AskAlone(ctx context.Context, question Q) (answer A, _ 
 	return answers[0], nil
 }
 
-// serve runs one statement at a time, so that the next gathers meanwhile.
+// serve runs one statement at a time, so that the next gathers meanwhile. If one stalls, a successor takes over.
 func (g *Gatherer[Q, A]) serve() {
 	for calls := g.take(); len(calls) > 0; calls = g.take() {
-		questions := make([]Q, len(calls))
-		for i, c := range calls {
-			questions[i] = c.question
-		}
-		answers, err := g.ask(context.Background(), questions)
-		if err != nil && len(calls) > 1 && !errors.Is(err, ErrUnreachable) { // one caller's text must not fail the others
-			err = errNotShared
-		}
-		for i, c := range calls {
-			if err == nil {
-				c.answer = answers[i]
-			}
-			c.done <- err
+		successor := time.AfterFunc(stallLimit, g.serve)
+		g.answer(calls)
+		if !successor.Stop() {
+			return
 		}
 		if len(calls) >= crowd {
 			time.Sleep(gatherPause)
 		}
+	}
+}
+
+func (g *Gatherer[Q, A]) answer(calls []*call[Q, A]) {
+	questions := make([]Q, len(calls))
+	for i, c := range calls {
+		questions[i] = c.question
+	}
+	answers, err := g.ask(context.Background(), questions)
+	if err != nil && len(calls) > 1 && !errors.Is(err, ErrUnreachable) { // one caller's text must not fail the others
+		err = errNotShared
+	}
+	for i, c := range calls {
+		if err == nil {
+			c.answer = answers[i]
+		}
+		c.done <- err
 	}
 }
 

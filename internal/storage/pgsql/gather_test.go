@@ -102,6 +102,26 @@ func TestOnlyACrowdDelaysTheNextStatement(t *testing.T) {
 	}
 }
 
+func TestStalledStatementHoldsUpOnlyItsCallers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := pgsql.Gather(func(_ context.Context, takes []time.Duration) ([]bool, error) {
+			time.Sleep(slices.Max(takes))
+			return make([]bool, len(takes)), nil
+		})
+		var stalled sync.WaitGroup
+		defer stalled.Wait()
+		for range 2 {
+			stalled.Go(func() { _, _ = g.Ask(t.Context(), 30*time.Second) })
+			synctest.Wait()
+			began := time.Now()
+			if _, err := g.Ask(t.Context(), 0); err != nil || time.Since(began) > time.Second {
+				t.Errorf("the next caller got %v after %v", err, time.Since(began))
+			}
+			synctest.Wait()
+		}
+	})
+}
+
 func TestOnlyAnOutageFailsAllCallers(t *testing.T) {
 	for failure, want := range map[error]error{errBadText: nil, pgsql.ErrUnreachable: pgsql.ErrUnreachable} {
 		synctest.Test(t, func(t *testing.T) {
