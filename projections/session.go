@@ -33,15 +33,7 @@ type sqlReaders struct {
 
 func (r *sqlReaders) close() error { return r.db.Close() }
 
-func (r *sqlReaders) look(ctx context.Context) (s session, err error) {
-	err = pgsql.Await(ctx, func() error {
-		s, err = r.tryLook(ctx)
-		return err
-	})
-	return s, err
-}
-
-func (r *sqlReaders) tryLook(ctx context.Context) (session, error) {
+func (r *sqlReaders) look(ctx context.Context) (session, error) {
 	opts := r.d.snapshot
 	tx, err := r.db.BeginTx(ctx, &opts)
 	if err != nil {

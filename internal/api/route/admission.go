@@ -133,7 +133,7 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string, inG
 		return s.admitOwner(r, entry, merchant)
 	}
 	inprocess.Authorize(r, entry.Operation)
-	principal, err := s.awaitIdentity(r, inGate)
+	principal, err := s.awaitIdentity(r, entry.Operation, inGate)
 	if err != nil {
 		return nil, s.unidentified(r, err)
 	}

@@ -103,7 +103,11 @@ func Add[I, O any](s *Router, op huma.Operation, handle func(context.Context, *C
 			c := CallOf(ctx)
 			ctx, cancel := s.bounded(ctx)
 			defer cancel()
-			out, err := handle(ctx, c, in)
+			var out *O
+			err := awaitRead(ctx, &op, func() (err error) {
+				out, err = handle(ctx, c, in)
+				return err
+			})
 			if err != nil {
 				return nil, s.Failed(ctx, c, err)
 			}
