@@ -89,7 +89,7 @@ func (r *Ring) issueAPIKey(ctx context.Context, g Grant) (key string, issued Iss
 // verifyAPIKey is Verifier.Verify for an API key.
 func (r *Ring) verifyAPIKey(now time.Time, key string) (Principal, error) {
 	id, s := apiKeyID(key), r.look(now)
-	if _, listed := s.apiKeys[id]; !listed {
+	if _, listed := s.apiKeys[id]; !listed && s.err == nil {
 		s = r.readSince(now) // another process may have issued it a moment ago
 	}
 	if s.err != nil {
