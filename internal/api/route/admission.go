@@ -1,9 +1,7 @@
 package route
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -17,7 +15,6 @@ import (
 	"github.com/amends-ledger/amends/internal/auth/identity"
 	"github.com/amends-ledger/amends/internal/auth/panel"
 	"github.com/amends-ledger/amends/internal/auth/users"
-	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/network/inprocess"
 	"github.com/amends-ledger/amends/internal/network/limit"
 	"github.com/amends-ledger/amends/internal/text/explain"
@@ -200,28 +197,6 @@ func actorHint(entry access.Entry, p identity.Principal, merchant string) string
 	return "to act on behalf of someone whom the platform has authenticated, send " + strings.Join(actors, " or ")
 }
 
-// tooOften is the answer to who asks too often.
-func tooOften(wait time.Duration) *Problem {
-	p := NewProblem(http.StatusTooManyRequests, "RATE_LIMITED", "rate limit exceeded", "the request had no effect; retry with the same Idempotency-Key")
-	return p.Retry(int((wait + time.Second - 1) / time.Second))
-}
-
-// mistrusts is how long an address must wait after too many wrong passwords or links. Those can be
-// guessed, so the limit applies before they are checked.
-func (s *Router) mistrusts(address string) time.Duration {
-	if s.Limits == nil || address == "" {
-		return 0
-	}
-	return s.Limits.Refused(address, s.Clock.Now())
-}
-
-// CountRefused counts a password or link that was refused, and not one that could not be checked.
-func (s *Router) CountRefused(address string, err error) {
-	if s.Limits != nil && address != "" && identity.KindOf(err) != identity.Unavailable && !errors.Is(err, clock.ErrJumped) {
-		s.Limits.CountRefused(address, s.Clock.Now())
-	}
-}
-
 // Denied is the answer to who may not.
 func Denied(d *access.Denial) *Problem {
 	if d.Status == http.StatusNotFound {
@@ -305,41 +280,6 @@ var DefaultLanguage = explain.Match("")
 // maxLanguages bounds how much of a header is looked at.
 const maxLanguages = 8
 
-// Charge takes so many requests' worth from the caller's limits. The answer to who
-// asked too often is a problem.
-func (s *Router) Charge(c *Call, operation string, cost int) *Problem {
-	if s.Limits == nil || cost <= 0 || c.Owned {
-		return nil
-	}
-	wait, _ := s.Limits.Allow(c.limited(operation, cost), s.Clock.Now())
-	if wait <= 0 {
-		return nil
-	}
-	return tooOften(wait)
-}
-
-func (s *Router) succeeded(c *Call, operation string) {
-	if s.Limits != nil && !c.Owned {
-		s.Limits.Succeeded(c.limited(operation, 1), s.Clock.Now())
-	}
-}
-
-// limited describes the call to the rate limits.
-func (c *Call) limited(operation string, cost int) limit.Request {
-	p := &c.Principal
-	r := limit.Request{
-		Actor: string(p.Role) + "/" + p.Merchant + "/" + p.Subject, System: p.Role != domain.RoleOwner && p.Role != domain.RoleAgent,
-		Merchant: c.Merchant, Operation: operation, Cost: cost,
-	}
-	switch c.Actor.Role {
-	case domain.RoleOwner: // a merchant has one, who can be named with or without an ID
-		r.Person = "owner/" + cmp.Or(p.Merchant, c.Merchant)
-	case domain.RoleAgent:
-		r.Person = "agent/" + cmp.Or(p.Merchant, c.Merchant) + "/" + c.Actor.ID
-	}
-	return r
-}
-
 // NameSpan names the span of a request, where it is traced, by its operation, and ties
 // it to the log by the request's id. Whoever serves begins and ends the span.
 func NameSpan(r *http.Request, operation string) {
@@ -347,48 +287,6 @@ func NameSpan(r *http.Request, operation string) {
 		span.SetName(operation)
 		span.SetAttributes(attribute.String("amends.operation", operation), attribute.String("amends.request_id", r.Header.Get(RequestHeader)))
 	}
-}
-
-// Identify is the principal of a request's header, or of the pay panel that the console asks for.
-func (s *Router) Identify(ctx context.Context, h http.Header) (identity.Principal, error) {
-	if k := panel.CredentialOf(ctx); k != nil {
-		return k.Link.Principal(), s.VerifyPanel(ctx, k)
-	}
-	token, err := identity.Bearer(h)
-	if err != nil {
-		return identity.Principal{}, err
-	}
-	p, err := s.Tokens.Verify(ctx, token)
-	if err == nil && users.IsSession(p) {
-		p, err = s.VerifySession(ctx, p)
-	}
-	switch identity.KindOf(err) {
-	case identity.Expired, identity.NotYet, identity.FromFuture: // a good token may look like that by a wrong clock
-		if jumped := s.Jumped(); jumped != nil {
-			return p, jumped
-		}
-	}
-	return p, err
-}
-
-// unidentified answers a request without a sender.
-func (s *Router) unidentified(r *http.Request, err error) *Problem {
-	err = withCause(r.Context(), err)
-	if errors.Is(err, clock.ErrJumped) || errors.Is(err, errStoreSilent) {
-		return problemOf(err)
-	}
-	if identity.KindOf(err) == identity.Unavailable || errors.Is(err, context.DeadlineExceeded) {
-		return NewProblem(http.StatusServiceUnavailable, "TOKENS_UNAVAILABLE", identity.UnavailableText, "").Retry(5)
-	}
-	// Only now is the limit applied: others at the same address may have valid tokens.
-	from := stranger(r)
-	if s.Limits != nil && from != "" {
-		if wait := s.Limits.InvalidToken(from, s.Clock.Now()); wait > 0 {
-			return tooOften(wait)
-		}
-	}
-	s.Log.InfoContext(r.Context(), "api: authentication failed", "request_id", r.Header.Get(RequestHeader), "address", from, "reason", err)
-	return NewProblem(http.StatusUnauthorized, "UNAUTHENTICATED", identity.PublicText, "send Authorization: Bearer TOKEN; create a token with amends token issue")
 }
 
 // admitAnonymous is admit for the operations by which a caller gets a token.
