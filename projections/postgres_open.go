@@ -34,7 +34,7 @@ func OpenPostgres(ctx context.Context, dsn string, o Options) (*DB, error) {
 		// A commit does not wait for the server's disk: a crash of the server may take the
 		// last ones, rows and position together, and they are made again from the log,
 		// which is what is durable.
-		e := &postgresEngine{conn: conn, statement: o.Statement, opening: "BEGIN; SET LOCAL synchronous_commit = off; " + pgsql.LimitIdle + begin}
+		e := &postgresEngine{conn: conn, statement: o.Statement, opening: "BEGIN; SET LOCAL synchronous_commit = off; " + byIndex + pgsql.LimitIdle + begin}
 		if e.statement == nil {
 			e.statement = func(string) error { return nil }
 		}
@@ -47,3 +47,6 @@ func OpenPostgres(ctx context.Context, dsn string, o Options) (*DB, error) {
 	read := pgsql.Pool(config, maxReaders)
 	return &DB{queried: o.Query, dialect: postgresDialect, read: &sqlReaders{read, postgresDialect, strings.TrimPrefix(begin, "; ")}, engine: first, open: open}, nil
 }
+
+// byIndex makes a commit find its rows by their keys. The planner would read a table of some ten thousand payouts whole.
+const byIndex = "SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off; "

@@ -42,9 +42,10 @@ func (r *Runner) tail(ctx context.Context, events chan<- Event, history eventsto
 // Events up to history were in the log when the session began.
 func (r *Runner) write(ctx context.Context, events <-chan Event, history eventstore.Position) error {
 	var batch []Event
+	var committed time.Time
 	for pause := r.pause(0); ; {
 		var err error
-		if batch, err = r.gather(ctx, events, batch[:0], pause, history); err != nil {
+		if batch, err = r.gather(ctx, events, batch[:0], pause, committed, history); err != nil {
 			return err
 		}
 		end := markOf(&batch[len(batch)-1])
@@ -60,7 +61,7 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 		if err != nil {
 			return err
 		}
-		pause = r.pause(len(batch))
+		pause, committed = r.pause(len(batch)), time.Now()
 		if r.o.Applied != nil {
 			r.o.Applied(batch, began)
 		}
@@ -73,22 +74,26 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 // A commit costs the pages that it touches, and a payout whose events share a batch is written once.
 // So events are gathered until a reader waits, or for maxPause.
 const (
-	quietBatch   = 8 // events of one payout, SMS included
-	maxPause     = 200 * time.Millisecond
-	sharedPause  = time.Millisecond // for each event of the last commit
-	readerMemory = 10 * time.Second // for how long after a reader has waited another is expected
+	quietBatch     = 8 // events of one payout, SMS included
+	maxPause       = 200 * time.Millisecond
+	sharedPause    = time.Millisecond       // for each event of the last commit
+	maxSharedPause = 400 * time.Millisecond // outlasts most payouts, whose rows are then written once
+	readerMemory   = 10 * time.Second       // for how long after a reader has waited another is expected
 )
 
 // pause returns for how long to gather, after a commit of so many events. Under load it stays short where
-// readers are expected: they wait for the whole batch, and those of other nodes cannot end a pause.
+// readers are expected, since they wait for the whole batch. Those of other nodes cannot end a pause, so on a
+// shared database it is long only under a load that keeps the commits large.
 func (r *Runner) pause(events int) time.Duration {
 	switch {
 	case r.o.Gather != 0:
 		return r.o.Gather
 	case r.db.dialect.shared && events <= quietBatch:
 		return 0
-	case r.db.dialect.shared:
+	case r.db.dialect.shared && r.expectsReaders():
 		return min(time.Duration(events)*sharedPause, DefaultGather)
+	case r.db.dialect.shared:
+		return min(time.Duration(events)*sharedPause, maxSharedPause)
 	case r.expectsReaders() && events > quietBatch:
 		return DefaultGather
 	}
@@ -102,7 +107,7 @@ func (r *Runner) expectsReaders() bool {
 // gather waits for an event and takes what else is there. If no reader waits, it also
 // takes what comes during the pause. Of history it takes a large batch: it is sure to come, and who waits
 // waits for the end of it.
-func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event, pause time.Duration, history eventstore.Position) ([]Event, error) {
+func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event, pause time.Duration, committed time.Time, history eventstore.Position) ([]Event, error) {
 	for {
 		select {
 		case e := <-events:
@@ -122,6 +127,9 @@ func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event,
 	}
 	if batch = r.drain(events, batch); len(batch) == r.o.Batch {
 		return batch, nil
+	}
+	if r.db.dialect.shared && r.o.Gather == 0 { // the load that set the pause may be over
+		pause -= time.Since(committed)
 	}
 	if pause <= 0 || r.waiting.Load() > 0 {
 		return batch, nil

@@ -3,6 +3,7 @@ package projections
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -18,7 +19,8 @@ func TestPauseFollowsLoad(t *testing.T) {
 		{name: "lone payout on a shared database", events: 4, dialect: postgresDialect},
 		{name: "heavy load", events: 5_000, want: maxPause},
 		{name: "after a reader", events: 5_000, reader: true, want: DefaultGather},
-		{name: "readers on other nodes", events: 5_000, dialect: postgresDialect, want: DefaultGather},
+		{name: "after a reader on a shared database", events: 5_000, dialect: postgresDialect, reader: true, want: DefaultGather},
+		{name: "heavy load on a shared database", events: 5_000, dialect: postgresDialect, want: maxSharedPause},
 		{name: "light load on a shared database", events: 12, dialect: postgresDialect, want: 12 * time.Millisecond},
 		{name: "fixed", events: 1, gather: time.Hour, want: time.Hour},
 	} {
@@ -35,4 +37,21 @@ func TestPauseFollowsLoad(t *testing.T) {
 			t.Errorf("%s: pause of %s, want %s", tc.name, got, tc.want)
 		}
 	}
+}
+
+// A reader on another node cannot end a pause, so a lone payout after a load must not inherit that load's.
+func TestPauseOnASharedDatabaseCountsFromTheLastCommit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r, err := NewRunner(nil, &DB{dialect: postgresDialect}, []*View{{Name: "v"}}, RunnerOptions{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for ago, want := range map[time.Duration]time.Duration{time.Second: 0, maxSharedPause / 4: 3 * maxSharedPause / 4} {
+			events, began := make(chan Event, 1), time.Now()
+			events <- Event{}
+			if _, err := r.gather(t.Context(), events, nil, maxSharedPause, began.Add(-ago), 0); err != nil || time.Since(began) != want {
+				t.Errorf("%v after a commit: waited %v, want %v (%v)", ago, time.Since(began), want, err)
+			}
+		}
+	})
 }

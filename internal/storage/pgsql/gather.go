@@ -13,10 +13,9 @@ const (
 	// MaxShared is how many keys one caller may add to a shared statement. An import asks alone, or it
 	// would delay payouts.
 	MaxShared = 64
-	// After a statement for a crowd, the next grows for gatherPause. That is about what their own statements
-	// would have taken, so a few callers with many questions each, such as batches, are never slowed.
-	crowd       = 8
-	gatherPause = 2 * time.Millisecond
+	// After a statement for a crowd, the next grows for gatherPause. Callers who come one by one never wait.
+	crowd       = 4
+	gatherPause = 4 * time.Millisecond
 	// stallLimit is how long a statement may hold up the next, since its connection may have gone silent.
 	stallLimit = 200 * time.Millisecond
 )
