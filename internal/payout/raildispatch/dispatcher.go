@@ -144,6 +144,7 @@ type Dispatcher struct {
 	payments   map[string]*atomic.Int64 // made by each rail, for this process
 	confirming payoutSet                // payouts that wait for their payees
 	follower   *follow.Follower
+	crew       crew // calls the rails
 }
 
 // NewDispatcher is a dispatcher that is ready to Run.
@@ -169,7 +170,7 @@ func NewDispatcher(o Options) *Dispatcher {
 	if o.Later == nil {
 		o.Later = waitFor(o.Ledger)
 	}
-	d := &Dispatcher{o: o, started: o.Now(), rails: make(map[string]rails.Rail), payments: make(map[string]*atomic.Int64)}
+	d := &Dispatcher{o: o, started: o.Now(), crew: make(crew), rails: make(map[string]rails.Rail), payments: make(map[string]*atomic.Int64)}
 	for _, r := range slices.Concat(o.Others, slices.Collect(maps.Values(o.Own)), []rails.Rail{o.Rail}) {
 		d.rails[r.Name()], d.payments[r.Name()] = r, new(atomic.Int64)
 	}
@@ -247,7 +248,7 @@ func (d *Dispatcher) Begin(ctx context.Context, w follow.Work, answer func(follo
 		answer(follow.Answer{}, fmt.Errorf("event %s requires no action", w.Event.Type))
 		return
 	}
-	go j.settle(ctx, submitted, w, answer)
+	d.crew.start(ctx, func() { j.settle(ctx, submitted, w, answer) })
 }
 
 // job is the work on one event of a payout.
@@ -335,9 +336,12 @@ func (j job) sendSubmit(ctx context.Context, key string, submit domain.SubmitPay
 		}
 		j.at = follow.AnsweredAt(receipt.EffectiveAt, receipt.RecordedAt)
 		w := follow.Work{Key: j.payout, Event: eventstore.Recorded{Event: eventstore.Event{RecordedAt: receipt.RecordedAt}, Position: receipt.Position}, Fresh: true}
-		go j.settle(ctx, submitted, w, func(a follow.Answer, err error) {
-			a.Also = receipt.Last
-			answer(a, err)
+		also := receipt.Last
+		j.d.crew.start(ctx, func() {
+			j.settle(ctx, submitted, w, func(a follow.Answer, err error) {
+				a.Also = also
+				answer(a, err)
+			})
 		})
 	})
 }
