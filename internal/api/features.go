@@ -151,7 +151,7 @@ func (s *Server) assemble() {
 		s.ops.PublicRoutes()
 		s.feed.DescribeEvents(router.OpenAPI())
 	}
-	s.router, s.handler = router, router.Wrap(booking.WithCallbacks(paying.WithSMSReceipts(router)), paying.WithFastPath)
+	s.router, s.handler = router, router.Wrap(booking.WithCallbacks(paying.WithSMSReceipts(router)))
 }
 
 func (o *Options) userStores() func(context.Context) (users.Stores, error) {

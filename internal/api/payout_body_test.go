@@ -1,43 +1,56 @@
 package api
 
 import (
+	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
+	"errors"
 	"maps"
 	"math/rand/v2"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/api/payouts"
 	"github.com/amends-ledger/amends/internal/api/route"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
+	"github.com/amends-ledger/amends/internal/sheet/cell"
 )
 
-// humaReads is how huma reads a body: twice, against the schema in between.
-func humaReads(s *Server, body []byte, row bool) (any, error) {
+// librariesRead is the judge of route.Shape: huma validates the whole body, and encoding/json decodes it.
+func librariesRead(registry huma.Registry, schema *huma.Schema, body []byte, into any) error {
+	body = bytes.TrimPrefix(body, []byte("\ufeff"))
+	if !utf8.Valid(body) {
+		return errors.New("not UTF-8")
+	}
 	var v any
-	if err := route.StrictJSON(body, &v); err != nil {
-		return nil, err
+	exact := jsonv2.JoinOptions(json.DefaultOptionsV1(), jsonv2.MatchCaseInsensitiveNames(false), jsonv2.RejectUnknownMembers(true), jsontext.AllowDuplicateNames(false))
+	if err := errors.Join(json.Unmarshal(body, &v), jsonv2.Unmarshal(body, into, exact)); err != nil {
+		return err
 	}
-	var into any = &types.PayoutRequest{}
-	schema := &huma.Schema{Ref: route.SchemaPrefix + "PayoutRequest"}
-	if row {
-		into, schema = &types.BatchRequest{}, &huma.Schema{Ref: route.SchemaPrefix + "BatchRequest"}
+	dropNulls(v)
+	var found huma.ValidateResult
+	huma.Validate(registry, schema, huma.NewPathBuffer(nil, 0), huma.ModeWriteToServer, v, &found)
+	return errors.Join(found.Errors...)
+}
+
+func dropNulls(v any) {
+	object, _ := v.(map[string]any)
+	for name, field := range object {
+		if dropNulls(field); field == nil {
+			delete(object, name)
+		}
 	}
-	route.ExactNames(v)
-	res := &huma.ValidateResult{}
-	huma.Validate(s.OpenAPI().Components.Schemas, schema, huma.NewPathBuffer(nil, 0), huma.ModeWriteToServer, v, res)
-	if len(res.Errors) > 0 {
-		return nil, res.Errors[0]
-	}
-	return into, route.StrictJSON(body, into)
 }
 
 // schemaServer is a server that only has its document.
@@ -45,12 +58,28 @@ func schemaServer() *Server {
 	return New(Options{Tokens: testTokens{}, Version: "test"})
 }
 
-// What the quick way reads, huma reads as the same.
-func FuzzReadPayout(f *testing.F) {
+// seedBodies are payout requests and batch rows, most of them odd.
+func seedBodies(t testing.TB) [][]byte {
+	bodies := [][]byte{full(t)}
 	for _, x := range oddBodies() {
-		f.Add([]byte(x.body))
+		bodies = append(bodies, []byte(x.body))
 	}
-	f.Add(full(f))
+	const total = `"order":{"total":{"amount":"99.00","currency":"CNY"}`
+	for _, field := range []string{
+		`"buyer_note":"\u5c0d\u4e0d\u8d77 \ud83d\ude47"`, `"buyer_note":"half \ud83d"`, `"external":null`, `"because":"why not"`, `"new_account":1`,
+		`"additional_to":[null]`, `"order":null`, `"order":[]`, total + `,"refunded":null,"placed_at":null}`, total + `,"id":"x"}`,
+		total + `,"placed_at":"2026-02-03T00:00:00.5\u002B08:00"}`, total + `,"placed_at":"2026-02-30T00:00:00Z"}`, total + `,"placed_at":"2026-02-03t00:00:00z"}`,
+		total + `,"placed_at":"2026-02-03T00:00:00,5Z"}`, total + `,"placed_at":"2026-02-03T1:00:00Z"}`, total + `,"placed_at":"2026-02-03T00:00:00+24:00"}`,
+	} {
+		bodies = append(bodies, []byte(`{"money":{"amount":"1","currency":"CNY"},"reason":"shipping",`+field+`}`))
+	}
+	return bodies
+}
+
+func FuzzReadPayout(f *testing.F) {
+	for _, body := range seedBodies(f) {
+		f.Add(body)
+	}
 	s := schemaServer()
 	f.Fuzz(func(t *testing.T, body []byte) { readBothWays(t, s, body) })
 }
@@ -62,10 +91,7 @@ func TestReadPayoutOfMutants(t *testing.T) {
 	}
 	t.Parallel()
 	s, rng := schemaServer(), rand.New(rand.NewPCG(1, 2))
-	bodies := [][]byte{full(t)}
-	for _, x := range oddBodies() {
-		bodies = append(bodies, []byte(x.body))
-	}
+	bodies := seedBodies(t)
 	pieces := []string{
 		`"`, `\`, `{`, `}`, `,`, `:`, ` `, `0`, `.`, `"reason"`, `"Reason":"x",`, `"order":{`, `null`, `"money":{"amount":"1","currency":"CNY"},`, "\xff", "é", "\x00", `"amount"`, `[]`,
 	}
@@ -91,156 +117,115 @@ func TestReadPayoutOfMutants(t *testing.T) {
 		}
 	}
 	if taken < mutants/30 {
-		t.Errorf("only %d bodies were taken the quick way", taken)
+		t.Errorf("only %d bodies were accepted", taken)
 	}
 }
 
-// readBothWays fails if the quick way takes what huma does not take as the same. It
-// tells whether the quick way took it.
-func readBothWays(t *testing.T, s *Server, body []byte) (taken bool) {
+// readBothWays fails unless route.Shape and the libraries agree on a body, as a request and as a row of a batch.
+// It reports whether they accept it as either.
+func readBothWays(t *testing.T, s *Server, body []byte) (accepted bool) {
 	t.Helper()
-	var q types.PayoutRequest
-	if payouts.ReadPayout(body, &q, nil, &payouts.OrderRoom{}) {
-		taken = true
-		want, err := humaReads(s, body, false)
-		if err != nil {
-			t.Fatalf("%q is not what huma takes: %v", body, err)
-		}
-		if diff := cmp.Diff(want, any(&q)); diff != "" {
-			t.Fatalf("%q was read as another request: %s", body, diff)
-		}
-	}
-	var row types.BatchRequest
-	if payouts.ReadPayout(body, &row.PayoutRequest, &row.Key, &payouts.OrderRoom{}) {
-		taken = true
-		want, err := humaReads(s, body, true)
-		if err != nil {
-			t.Fatalf("row %q is not what huma takes: %v", body, err)
-		}
-		if diff := cmp.Diff(want, any(&row)); diff != "" {
-			t.Fatalf("row %q was read as another request: %s", body, diff)
+	registry := s.OpenAPI().Components.Schemas
+	for _, of := range []reflect.Type{reflect.TypeFor[types.PayoutRequest](), reflect.TypeFor[types.BatchRequest]()} {
+		schema, got, want := &huma.Schema{Ref: route.SchemaPrefix + of.Name()}, reflect.New(of).Interface(), reflect.New(of).Interface()
+		p, err := route.NewShape(registry, schema, of).Read(body, got), librariesRead(registry, schema, body, want)
+		switch {
+		case (p == nil) != (err == nil):
+			t.Fatalf("%s %q: got %v, want %v", of.Name(), body, p, err)
+		case p != nil && p.Code != "INVALID_REQUEST":
+			t.Fatalf("%s %q: got %s", of.Name(), body, p.Code)
+		case p == nil:
+			accepted = true
+			if diff := cmp.Diff(want, got, cmpopts.AcyclicTransformer("Tidy", cell.Tidy)); diff != "" {
+				t.Fatalf("%s %q was read as another request: %s", of.Name(), body, diff)
+			}
 		}
 	}
-	return taken
+	return accepted
 }
 
-func TestQuickReadsEscapedTexts(t *testing.T) {
-	t.Parallel()
-	s := schemaServer()
-	for note, want := range map[string]bool{`\u5c0d\u4e0d\u8d77 \ud83d\ude47`: true, `a\"b\\`: true, `half \ud83d`: false, `\u0020untidy`: false} {
-		body := `{"money": {"amount": "1.00", "currency": "CNY"}, "buyer_note": "` + note + `", "reason": "shipping"}`
-		if taken := readBothWays(t, s, []byte(body)); taken != want {
-			t.Errorf("the fast path takes %s: %t", note, taken)
-		}
-	}
-}
-
-// declined has the fields that the fast path leaves to the ordinary one, each with a value.
-var declined = map[string]string{
-	"new_account": `true`, "additional_to": `["P1"]`, "articles": `["Mug"]`, "other_numbers": `["A1"]`, "tracking_numbers": `["T1"]`,
-	"customer_namespace": `"taobao"`, "because": `"mistake"`,
-}
-
-func TestQuickDeclinesRareFields(t *testing.T) {
-	t.Parallel()
-	for name, value := range declined {
-		field := `"` + name + `":` + value
-		if strings.HasSuffix(name, "_numbers") || name == "customer_namespace" {
-			field = `"order":{"total":{"amount":"1","currency":"CNY"},` + field + `}`
-		}
-		body := `{"money":{"amount":"1","currency":"CNY"},"reason":"shipping",` + field + `}`
-		if payouts.ReadPayout([]byte(body), &types.PayoutRequest{}, nil, &payouts.OrderRoom{}) {
-			t.Errorf("the fast path takes %s, and would drop it", name)
-		}
-	}
-}
-
-// full is a request with every member that is not declined, each text as long as its
-// tag allows.
+// full is a batch row with every field, each text as long as its tag allows.
 func full(t testing.TB) []byte {
 	t.Helper()
-	v := reflect.New(reflect.TypeFor[types.BatchRequest]()).Elem()
-	fill(t, v)
-	b, err := json.Marshal(v.Interface())
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
+	var row types.BatchRequest
+	fill(t, reflect.ValueOf(&row).Elem())
+	return route.JSON(row)
 }
 
 func fill(t testing.TB, v reflect.Value) {
 	t.Helper()
 	for i := range v.NumField() {
 		f, tag := v.Field(i), v.Type().Field(i).Tag
-		if name, _, _ := strings.Cut(tag.Get("json"), ","); declined[name] != "" {
-			continue
-		}
 		if f.Kind() == reflect.Pointer {
 			f.Set(reflect.New(f.Type().Elem()))
 			f = f.Elem()
 		}
-		switch {
-		case f.Type() == reflect.TypeFor[time.Time]():
-			f.Set(reflect.ValueOf(time.Date(2026, 3, 1, 8, 0, 0, 5000, time.UTC)))
-		case f.Type() == reflect.TypeFor[types.Money]():
-			f.Set(reflect.ValueOf(types.Money{Amount: "1234567890123.123", Currency: "CNY"}))
-		case f.Kind() == reflect.Struct:
-			fill(t, f)
-		case f.Kind() == reflect.String:
-			most, err := strconv.Atoi(tag.Get("maxLength"))
-			if err != nil {
-				t.Fatalf("%s has no bound", v.Type().Field(i).Name)
-			}
-			f.SetString(strings.Repeat("x", most))
+		switch to := f.Addr().Interface().(type) {
+		case *time.Time:
+			*to = time.Date(2026, 3, 1, 8, 0, 0, 5000, time.UTC)
+		case *types.Money:
+			*to = types.Money{Amount: "1234567890123.123", Currency: "CNY"}
+		case *bool:
+			*to = true
+		case *[]string:
+			*to = []string{"a", "b"}
+		case *string:
+			most, _ := strconv.Atoi(tag.Get("maxLength"))
+			first, _, _ := strings.Cut(tag.Get("enum"), ",")
+			*to = first + strings.Repeat("x", most)
 		default:
-			t.Fatalf("%s is of a kind that the quick way does not know", v.Type().Field(i).Name)
+			fill(t, f)
 		}
 	}
 }
 
-// The quick way knows every member of the types, each at its full length and no
-// longer: who changes a type is told here.
-func TestQuickKnowsTheTypes(t *testing.T) {
+func TestEveryFieldOfAPayoutIsReadUpToItsLimit(t *testing.T) {
 	t.Parallel()
-	body := full(t)
-	var row types.BatchRequest
-	if !payouts.ReadPayout(body, &row.PayoutRequest, &row.Key, &payouts.OrderRoom{}) {
+	s, body := schemaServer(), full(t)
+	if !readBothWays(t, s, body) {
 		t.Fatalf("%s is not read", body)
 	}
-	s := schemaServer()
-	want, err := humaReads(s, body, true)
-	if err != nil {
-		t.Fatal(err)
+	texts := regexp.MustCompile(`"x+"`).FindAllIndex(body, -1)
+	for _, at := range texts {
+		if longer := slices.Insert(slices.Clone(body), at[0]+1, 'x'); readBothWays(t, s, longer) {
+			t.Errorf("the text after %s is accepted although it is too long", body[max(0, at[0]-20):at[0]])
+		}
 	}
-	if diff := cmp.Diff(want, any(&row)); diff != "" {
-		t.Error(diff)
+	if len(texts) < 15 {
+		t.Errorf("only %d texts were tried", len(texts))
 	}
-	var members map[string]any
-	if err := json.Unmarshal(body, &members); err != nil {
-		t.Fatal(err)
+}
+
+// route.Shape leaves scalars to huma, but checks objects and lists itself.
+func TestBodiesUseOnlyKeywordsThatAreChecked(t *testing.T) {
+	t.Parallel()
+	doc, seen := schemaServer().OpenAPI(), map[*huma.Schema]bool{nil: true}
+	var visit func(operation string, s *huma.Schema)
+	visit = func(operation string, s *huma.Schema) {
+		if seen[s] {
+			return
+		}
+		seen[s] = true
+		isUnchecked := s.UniqueItems || s.MinProperties != nil || len(s.DependentRequired) > 0 || s.OneOf != nil || s.AllOf != nil || s.AnyOf != nil
+		if isUnchecked {
+			t.Errorf("%s has a rule that nothing checks: %s", operation, route.JSON(s))
+		}
+		values, _ := s.AdditionalProperties.(*huma.Schema)
+		for _, inner := range slices.AppendSeq([]*huma.Schema{values, s.Items, doc.Components.Schemas.SchemaFromRef(s.Ref)}, maps.Values(s.Properties)) {
+			visit(operation, inner)
+		}
 	}
-	tried := 0
-	var longer func(m map[string]any)
-	longer = func(m map[string]any) {
-		for _, name := range slices.Sorted(maps.Keys(m)) {
-			switch was := m[name].(type) {
-			case map[string]any:
-				longer(was)
-			case string:
-				m[name] = was + "x"
-				changed, err := json.Marshal(members)
-				if err != nil {
-					t.Fatal(err)
-				}
-				if payouts.ReadPayout(changed, &types.PayoutRequest{}, new(string), &payouts.OrderRoom{}) {
-					t.Errorf("%s is taken although it is too long", name)
-				}
-				m[name], tried = was, tried+1
+	for _, path := range doc.Paths {
+		for _, op := range []*huma.Operation{path.Post, path.Put, path.Patch, path.Delete} {
+			if op == nil || op.RequestBody == nil || strings.Contains(op.Path, "polic") { // package policy validates those
+				continue
+			}
+			for _, body := range op.RequestBody.Content {
+				visit(op.OperationID, body.Schema)
 			}
 		}
 	}
-	longer(members)
-	if tried < 20 {
-		t.Errorf("only %d texts were tried", tried)
+	if len(seen) < 100 {
+		t.Errorf("only %d schemas were visited", len(seen))
 	}
 }

@@ -4,66 +4,43 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/amends-ledger/amends/internal/api/route"
 	"github.com/amends-ledger/amends/internal/auth/identity"
-	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/internal/network/limit"
 )
 
-// slowly makes a request go huma's way, and changes nothing of its answer.
-const slowly = "?min_position=0"
-
-// ask asks for a payout both ways: first in the given order, with a new key, and
-// then once more each, which gets the stored answer if there is one. All that may
-// differ between first and second time is the header that says so.
-func (w *world) bothWays(t *testing.T, token, key, body string, headers ...string) reply {
+// twice sends a payout request and repeats it. All that may differ is the header that marks a stored response.
+func (w *world) twice(t *testing.T, token, key, body string, headers ...string) reply {
 	t.Helper()
-	send := func(slow bool) reply {
-		all := append([]string{"Idempotency-Key", key, "Request-Id", "r1"}, headers...)
-		path := "/v1/merchants/m1/payouts"
-		if slow {
-			path += slowly
-		}
-		r := w.send(token, "POST", path, body, all...)
+	send := func() reply {
+		r := w.send(token, "POST", "/v1/merchants/m1/payouts", body, append([]string{"Idempotency-Key", key, "Request-Id", "r1"}, headers...)...)
 		r.Header.Del("Date")
 		return r
 	}
-	quick := len(key)%2 == 0 // which way is first must not matter
-	first, other, again := send(!quick), send(quick), send(!quick)
-	for _, r := range []reply{other, again} {
-		if r.StatusCode != first.StatusCode || string(r.body) != string(first.body) {
-			t.Fatalf("both ways answer %s\n%d %s\n%d %s", body, first.StatusCode, first.body, r.StatusCode, r.body)
-		}
-	}
-	if diff := cmp.Diff(other.Header, again.Header); diff != "" {
-		t.Fatalf("the headers differ for %s: %s", body, diff)
+	first, again := send(), send()
+	if again.StatusCode != first.StatusCode || string(again.body) != string(first.body) {
+		t.Fatalf("two responses to %s\n%d %s\n%d %s", body, first.StatusCode, first.body, again.StatusCode, again.body)
 	}
 	if first.StatusCode == http.StatusCreated || first.Header.Get("Ledger-Position") != "" { // a refusal is stored too
-		if first.Header.Get("Idempotency-Replayed") != "" || other.Header.Get("Idempotency-Replayed") != "true" {
-			t.Fatalf("replayed is %q and %q", first.Header.Get("Idempotency-Replayed"), other.Header.Get("Idempotency-Replayed"))
+		if first.Header.Get("Idempotency-Replayed") != "" || again.Header.Get("Idempotency-Replayed") != "true" {
+			t.Fatalf("replayed is %q and %q", first.Header.Get("Idempotency-Replayed"), again.Header.Get("Idempotency-Replayed"))
 		}
 		first.Header.Set("Idempotency-Replayed", "true")
-		other.Header.Del("Idempotency-Decided") // of a refusal: when the first answer was given
+		again.Header.Del("Idempotency-Decided") // of a refusal: when the first answer was given
 	}
-	if diff := cmp.Diff(first.Header, other.Header); diff != "" {
+	if diff := cmp.Diff(first.Header, again.Header); diff != "" {
 		t.Fatalf("the headers differ for %s: %s", body, diff)
 	}
 	return first
 }
 
-// The quick way and huma's give the same answers, byte for byte. That the second way
-// gets the stored answer of the first, and is not told that the key was used for
-// another request, shows that both make the same command: its fingerprint covers
-// every field.
-func TestQuickIsTheSame(t *testing.T) {
+func TestOddPayoutBodies(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.open()
@@ -71,15 +48,14 @@ func TestQuickIsTheSame(t *testing.T) {
 		w.order(fmt.Sprint("o", n+1))
 	}
 	for i, x := range oddBodies() {
-		r := w.bothWays(t, x.token, fmt.Sprintf("key-%d", i), x.body)
+		r := w.twice(t, x.token, fmt.Sprintf("key-%d", i), x.body)
 		if r.StatusCode != x.status {
 			t.Errorf("%s was answered with %d, not %d: %s", x.body, r.StatusCode, x.status, r.body)
 		}
 	}
 }
 
-// Who may not, is answered in the same way too.
-func TestQuickRefusesTheSame(t *testing.T) {
+func TestOddPayoutHeaders(t *testing.T) {
 	t.Parallel()
 	roundrobin.Skip(t, "each node has its own rate limits and gate")
 	w := newWorld(t)
@@ -107,19 +83,17 @@ func TestQuickRefusesTheSame(t *testing.T) {
 		{asAgent, 400, []string{"Idempotency-Key", ""}},
 		{asAgent, 400, []string{"Idempotency-Key", strings.Repeat("k", 129)}},
 	} {
-		if r := w.bothWays(t, x.token, fmt.Sprintf("who-%d", i), body, x.header...); r.StatusCode != x.status {
+		if r := w.twice(t, x.token, fmt.Sprintf("who-%d", i), body, x.header...); r.StatusCode != x.status {
 			t.Errorf("%s %v was answered with %d, not %d: %s", x.token, x.header, r.StatusCode, x.status, r.body)
 		}
 	}
-	for i, name := range route.SingleHeaders { // whatever somebody makes a header mean, it means both ways
-		w.bothWays(t, asAgent, fmt.Sprintf("header-%d", i), body, name, "x")
-		w.bothWays(t, asAgent, fmt.Sprintf("header-odd-%d", i), body, name, "\u00e9")
-	}
+	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts?dry_run=true", body, "Idempotency-Key", "query"), 400, "INVALID_REQUEST")
+	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts?min_position=0", body, "Idempotency-Key", "query"), 422, "ORDER_MISSING")
 	w.server.router.Gate = limit.NewGate(1, 1, time.Millisecond)
 	if err := w.server.router.Gate.Enter(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if r := w.bothWays(t, asAgent, "gate", body); r.StatusCode != 503 || r.Header.Get("Retry-After") != "1" {
+	if r := w.twice(t, asAgent, "gate", body); r.StatusCode != 503 || r.Header.Get("Retry-After") != "1" {
 		t.Errorf("a full gate answers %d, to be tried again after %q", r.StatusCode, r.Header.Get("Retry-After"))
 	}
 	w.server.router.Gate.Leave()
@@ -128,9 +102,8 @@ func TestQuickRefusesTheSame(t *testing.T) {
 	w.server.router.Limits = limit.New(c)
 	w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "the hour's only one")
 	r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "k1")
-	slow := w.send(asAgent, "POST", "/v1/merchants/m1/payouts"+slowly, body, "Idempotency-Key", "k1")
-	if r.StatusCode != 429 || slow.StatusCode != 429 || r.Header.Get("Retry-After") == "" || slow.Header.Get("Retry-After") == "" {
-		t.Errorf("too many are answered with %d (%q) and %d (%q)", r.StatusCode, r.Header.Get("Retry-After"), slow.StatusCode, slow.Header.Get("Retry-After"))
+	if r.StatusCode != 429 || r.Header.Get("Retry-After") == "" {
+		t.Errorf("too many are answered with %d (%q)", r.StatusCode, r.Header.Get("Retry-After"))
 	}
 	if g := w.server.router.Gate.Stats(); g.InFlight != 0 {
 		t.Errorf("%d places in the gate were not given back", g.InFlight)
@@ -185,50 +158,18 @@ func oddBodies() (all []oddBody) {
 	return all
 }
 
-// What a platform states of an order is read the same both ways.
-func TestQuickReadsFactsTheSame(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.open()
-	now := clocktest.Now().UTC().Truncate(time.Second)
-	before := now.Add(-time.Hour).Format(time.RFC3339)
-	for i, order := range []string{
-		`{"total":{"amount":"99.00","currency":"CNY"},"state":"completed","customer_account":"b-1","placed_at":"` + before + `","completed_at":"` + before + `"}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"state":"completed","customer_account":"b-2","refunded":{"amount":"1","currency":"CNY"},"placed_at":"` + now.Add(-time.Hour).In(time.FixedZone("", 8*3600)).Format(time.RFC3339Nano) + `","completed_at":"` + now.Add(-time.Minute).Format("2006-01-02T15:04:05.000Z") + `","version":"7","changed_at":"` + before + `"}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"state":"completed","customer_account":"b-3","refunded":null,"placed_at":null}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"placed_at":"2026-02-30T00:00:00Z"}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"placed_at":"2026-02-03t00:00:00z"}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"placed_at":"2026-02-03T00:00:00,5Z"}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"placed_at":"2026-02-03T1:00:00Z"}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"placed_at":"2026-02-03T00:00:00+24:00"}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"state":"` + strings.Repeat("s", 65) + `"}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"id":"x"}`,
-		`{"total":{"amount":"9.900","currency":"CNY"}}`,
-		`{"total":{"amount":"99.00","currency":"CNY"},"customer_account":"` + strings.Repeat("c", 257) + `"}`,
-		`null`, `[]`, `7`,
-	} {
-		body := `{"money":{"amount":"1.00","currency":"CNY"},"reason":"shipping","entry":"order_detail","order_no":"f` + strconv.Itoa(i) + `","order":` + order + `}`
-		w.bothWays(t, asPlatform, fmt.Sprintf("facts-%d", i), body, "Amends-Actor", "agent/amy")
-	}
-}
-
-// A body that arrives in pieces, ends early or is longer than it says is read as it
-// would be without the quick way.
-func TestQuickGivesTheBodyBack(t *testing.T) {
+func TestPayoutBodyAtItsLimit(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")
-	long := `{"money":{"amount":"1.00","currency":"CNY"},"reason":"shipping","entry":"order_detail","order_no":"o1","internal_note":"` +
-		strings.Repeat(`\u0041`, 190) + `"}`
-	if r := w.bothWays(t, asAgent, "escaped", long); r.StatusCode != 201 {
-		t.Errorf("answered with %d: %s", r.StatusCode, r.body)
-	}
-	w.bothWays(t, asAgent, "huge", `{"money":`+strings.Repeat(" ", 300<<10)+`}`)
+	body := `{"money":{"amount":"1.00","currency":"CNY"},"reason":"shipping","order_no":"o1"}`
+	body += strings.Repeat(" ", 256<<10-len(body))
+	w.refusedWith(w.twice(t, asAgent, "large", body), 413, "REQUEST_TOO_LARGE")
+	w.want(w.twice(t, asAgent, "large", body[:len(body)-2]), 201, nil)
 }
 
-// A token that is void is refused on the quick way at once.
-func TestQuickAsksWhoEachTime(t *testing.T) {
+func TestRevokedTokenCannotRepeatAPayout(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.open()

@@ -15,7 +15,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/api/route"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
@@ -79,9 +78,6 @@ func TestReplacementsInEveryKindOfRequest(t *testing.T) {
 	w := unpaidWorld(t)
 	for name, request := range map[string]func(q types.PayoutRequest) (no string){
 		"single": func(q types.PayoutRequest) string { return w.accepted(asAgent, q).PayoutNo },
-		"both ways": func(q types.PayoutRequest) string {
-			return w.recordOf(w.bothWays(t, asAgent, "ways", string(route.JSON(q)))).PayoutNo
-		},
 		"batch": func(q types.PayoutRequest) string {
 			return rowsIn(t, w.batch("batch", []types.BatchRequest{{PayoutRequest: q}}))[0].PayoutNo
 		},

@@ -69,7 +69,7 @@ func Register(router *route.Router, deps Deps) {
 		}
 		router.HoldBody(w, r, maxMessageBytes+1)
 		if body := route.HeldBody(r, maxMessageBytes+1); json.Valid(body) { // the SDK reports other bodies
-			if p := route.CheckJSON(nil, nil, body); p != nil {
+			if p := route.AnyShape.Check(body); p != nil {
 				p.Write(w)
 				return
 			}

@@ -22,7 +22,7 @@ func (s *Handlers) ruleRoutes() {
 		Summary: "Publish a new version of a policy", Tags: []string{"policies"}, Errors: route.CommandErrors,
 		Description: "Send the policy as get-policy returns it, or as a policy file in YAML or JSON. An omitted key gets its default, and the value none lifts one. " +
 			"An omission that would loosen the previous version is refused. The response lists the limits that end or get looser.",
-		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/json": {}, "application/yaml": {}}}, SkipValidateBody: true,
+		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/json": {}, "application/yaml": {}}},
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.Keyed
 		Policy   string `path:"policy" maxLength:"64" example:"standard"`

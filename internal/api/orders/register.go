@@ -30,6 +30,6 @@ type Handlers struct {
 func Register(router *route.Router, deps Deps) {
 	s := &Handlers{Deps: deps, router: router}
 	// Now, because requests read the registry of schemas without a lock.
-	s.Sources.schemas, s.Sources.schema = router.OpenAPI().Components.Schemas, router.Schema(types.OrderPut{})
+	s.Sources.shape = router.Shape(types.OrderPut{})
 	s.orderRoutes()
 }

@@ -1,12 +1,11 @@
 package orders
 
 import (
+	"bytes"
 	"context"
-	"net/http"
+	"encoding/json"
 	"slices"
 	"strings"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -21,8 +20,7 @@ type Sources struct {
 	OrderSource func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
 	Shop        func(merchant string) (*shop.Shop, error)
 
-	schemas huma.Registry
-	schema  *huma.Schema
+	shape *route.Shape // of an order
 }
 
 // Of is purchase.Registry.SourceOf. A connected shop overrides the embedding program.
@@ -59,22 +57,12 @@ func (s *Sources) embedded() purchase.Source {
 // readResponse reads a shop's order as strictly as one of put-orders: a misspelt field could be
 // the refund.
 func (s *Sources) readResponse(body []byte, orderNo string) (*types.OrderPut, error) {
-	var untyped any
-	if err := route.StrictJSON(body, &untyped); err != nil {
-		return nil, &shop.Error{Cause: "invalid JSON: " + err.Error()}
-	}
-	route.ExactNames(untyped)
-	var checked huma.ValidateResult
-	path := huma.NewPathBuffer(nil, 0)
-	path.Push("body")
-	huma.Validate(s.schemas, s.schema, path, huma.ModeWriteToServer, untyped, &checked)
-	if len(checked.Errors) > 0 {
-		return nil, &shop.Error{Cause: mistakeIn(route.FromHuma(http.StatusBadRequest, route.InvalidRequest, checked.Errors...))}
-	}
 	var order types.OrderPut
-	switch err := route.StrictJSON(body, &order); {
-	case err != nil:
-		return nil, &shop.Error{Cause: err.Error()}
+	switch p := s.shape.Read(body, &order); {
+	case p != nil && !json.Valid(bytes.TrimPrefix(body, []byte("\ufeff"))):
+		return nil, &shop.Error{Cause: "invalid JSON: " + p.Errors[0].Message}
+	case p != nil:
+		return nil, &shop.Error{Cause: mistakeIn(p)}
 	case !hasNumber(&order, orderNo): // a shop that ignores the query must not get its order paid
 		return nil, &shop.Error{Cause: "order_no: differs from the number that was requested, which is in neither other_numbers nor tracking_numbers"}
 	case order.Merge != nil:

@@ -36,23 +36,22 @@ const (
 // batchRoutes adds payouts:batch and its query. The first speaks NDJSON, so that it reads and writes
 // its bodies itself.
 func (s *Handlers) batchRoutes() {
-	rowSchema := s.router.Schema(types.BatchRequest{})
+	rowShape := s.router.Shape(types.BatchRequest{})
 	route.Add(s.router, huma.Operation{
 		OperationID: "batch-payouts", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:batch",
 		Summary: "Request up to 1,000 payouts", Tags: []string{"payouts"}, MaxBodyBytes: MaxBatchBytes,
 		Description: "Send one request per line. The response has one result per line, in the same order; rows succeed or fail independently. " +
 			"The status is 200 even if rows fail. Up to 200 payouts share one verification code.",
-		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{route.NDJSON: {Schema: rowSchema}}},
+		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{route.NDJSON: {Schema: s.router.Schema(types.BatchRequest{})}}},
 		Responses: map[string]*huma.Response{"200": {
 			Description: "One result per row", Content: map[string]*huma.MediaType{route.NDJSON: {Schema: s.router.Schema(types.BatchRow{})}},
 		}},
-		SkipValidateBody: true,
 	}, func(ctx context.Context, c *route.Call, in *batchInput) (*huma.StreamResponse, error) {
 		if kind, _, err := mime.ParseMediaType(in.Type); err != nil || kind != route.NDJSON {
 			return nil, route.NewProblem(http.StatusUnsupportedMediaType, "UNSUPPORTED_MEDIA_TYPE", "the body of a batch must be "+route.NDJSON, "send Content-Type: "+route.NDJSON)
 		}
 		b := batches.Get().(*batchMemory)
-		if err := s.batchAnswer(ctx, c, in, rowSchema, b); err != nil {
+		if err := s.batchAnswer(ctx, c, in, rowShape, b); err != nil {
 			return nil, err
 		}
 		return &huma.StreamResponse{Body: func(hc huma.Context) {
@@ -104,7 +103,6 @@ type batchInput struct {
 // batchMemory is the memory of one batch: a megabyte, for the next when it is answered.
 type batchMemory struct {
 	rows     []batch.Row
-	orders   []OrderRoom
 	requests []ledger.Request
 	out      []byte
 }
@@ -113,14 +111,13 @@ var batches = sync.Pool{New: func() any { return new(batchMemory) }}
 
 func (b *batchMemory) recycle() {
 	clear(b.rows)
-	clear(b.orders)
 	clear(b.requests)
-	*b = batchMemory{b.rows[:0], b.orders[:0], b.requests[:0], b.out[:0]}
+	*b = batchMemory{b.rows[:0], b.requests[:0], b.out[:0]}
 	batches.Put(b)
 }
 
 // batchAnswer decides all rows of a batch and answers each, a line for a line.
-func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, in *batchInput, rowSchema *huma.Schema, b *batchMemory) error {
+func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, in *batchInput, rowShape *route.Shape, b *batchMemory) error {
 	key, dry := in.Key, in.DryRun
 	if dry && key == "" {
 		key = workflow.DryKey
@@ -138,8 +135,7 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, in *batchInpu
 		return p
 	}
 	b.rows = slices.Grow(b.rows, n)[:n]
-	b.orders = slices.Grow(b.orders, n)[:n]
-	outcome, err := s.runBatch(ctx, c, in, rowSchema, key, body, b)
+	outcome, err := s.runBatch(ctx, c, in, rowShape, key, body, b)
 	if err != nil {
 		return err
 	}
@@ -180,11 +176,13 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, in *batchInpu
 const rowRoom = 112
 
 // runBatch reads the lines into b, and decides them.
-func (s *Handlers) runBatch(ctx context.Context, c *route.Call, in *batchInput, rowSchema *huma.Schema, key string, body []byte, b *batchMemory) (*batch.Outcome, error) {
+func (s *Handlers) runBatch(ctx context.Context, c *route.Call, in *batchInput, rowShape *route.Shape, key string, body []byte, b *batchMemory) (*batch.Outcome, error) {
 	for i := range b.rows {
 		line, rest, _ := bytes.Cut(body, []byte("\n"))
 		body = rest
-		b.rows[i].Err = s.readRow(rowSchema, line, &b.rows[i].BatchRequest, &b.orders[i])
+		if p := rowShape.Read(line, &b.rows[i].BatchRequest); p != nil {
+			b.rows[i].Err = p
+		}
 	}
 	return batch.Runner{Preparer: s.Preparer, Views: s.Views}.Run(ctx, &batch.Batch{
 		Merchant: c.Merchant, Key: key, Dry: in.DryRun, SkipDoubtful: in.SkipDoubtful, Rows: b.rows, Buffer: b.requests,
@@ -196,21 +194,6 @@ func (s *Handlers) runBatch(ctx context.Context, c *route.Call, in *batchInput, 
 		},
 		AwaitRecords: func() error { return s.Wait(ctx, in.Fresh, records.Name) },
 	})
-}
-
-// readRow reads a row as strictly as the body of a single request.
-func (s *Handlers) readRow(schema *huma.Schema, line []byte, q *types.BatchRequest, order *OrderRoom) error {
-	if ReadPayout(line, &q.PayoutRequest, &q.Key, order) {
-		return nil
-	}
-	*q = types.BatchRequest{} // of what was read before the surprise nothing may stay
-	if p := route.CheckJSON(s.router.OpenAPI().Components.Schemas, schema, line); p != nil {
-		return p
-	}
-	if err := route.StrictJSON(line, q); err != nil {
-		return route.BadRequest("body", err.Error())
-	}
-	return nil
 }
 
 // appendRow appends the answer to a row that the ledger was asked for.

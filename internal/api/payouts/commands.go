@@ -23,24 +23,14 @@ type checkInput struct {
 
 // payoutRoutes are the commands about payouts.
 func (s *Handlers) payoutRoutes() {
-	route.Add(s.router, huma.Operation{
+	route.AddDirect[types.PayoutRequest, types.PayoutReceipt](s.router, huma.Operation{
 		OperationID: "request-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts",
 		Summary: "Request a payout", Tags: []string{"payouts"}, DefaultStatus: http.StatusCreated,
 		Description: "Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded. " +
 			"A request whose order field names another customer or account than the stored order gets 422 ORDER_CONFLICT. " +
 			"One whose order_no lacks the # or the zeros of a stored order, and that names no customer, gets 422 ORDER_AMBIGUOUS. Those two are not recorded, and leave the key unused.",
 		Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity},
-	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.PayoutRequest]) (*route.Written[types.PayoutReceipt], error) {
-		r, err := s.Prepare(ctx, c, in.Key, &in.Body)
-		if err != nil {
-			return nil, err
-		}
-		receipt, err := s.Issue(ctx, c, r)
-		if err != nil {
-			return nil, err
-		}
-		return s.payoutAnswer(ctx, http.StatusCreated, receipt.Payout(), receipt)
-	})
+	}, s.requestPayout)
 	route.Add(s.router, huma.Operation{
 		OperationID: "check-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:check",
 		Summary: "Check a payout request (dry run)", Tags: []string{"payouts"},
@@ -94,6 +84,22 @@ func (s *Handlers) payoutRoutes() {
 	s.payoutVerb("cancel", "Cancel a payout that has not been submitted", "", func(no string, d types.Deed) domain.Command {
 		return domain.CancelPayout{Payout: no, Why: d.Why, StillUnpaid: d.StillUnpaid, Others: payoutNumbers(domain.Each(d.Others))}
 	})
+}
+
+func (s *Handlers) requestPayout(ctx context.Context, c *route.Call, in *route.ChangeInput[types.PayoutRequest], room []byte) (*route.Written[[]byte], error) {
+	r, err := s.Prepare(ctx, c, in.Key, &in.Body)
+	if err != nil {
+		return nil, err
+	}
+	receipt, err := s.Issue(ctx, c, r)
+	if err != nil {
+		return nil, err
+	}
+	body, err := s.payoutReceipt(ctx, c, receipt.Payout(), &receipt)
+	if err != nil {
+		return nil, err
+	}
+	return route.Respond(http.StatusCreated, receipt, appendReceipt(room, &body, &receipt)), nil
 }
 
 func confirmPayout(no string, d types.Deed) domain.Command {

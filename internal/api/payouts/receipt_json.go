@@ -14,7 +14,8 @@ import (
 )
 
 // appendReceipt appends body, with the receipt's events, as the JSON that
-// encoding/json makes of it without escaping for HTML. body has no events of its own.
+// encoding/json makes of it without escaping for HTML. body has no events of its own, and
+// nothing that only a dry run returns.
 func appendReceipt(b []byte, body *types.PayoutReceipt, receipt *ledger.Receipt) []byte {
 	b = appendText(append(b, `{"payout_no":`...), body.PayoutNo)
 	b = appendMember(b, `,"status":`, body.Status)
@@ -36,6 +37,9 @@ func appendReceipt(b []byte, body *types.PayoutReceipt, receipt *ledger.Receipt)
 	}
 	if len(body.Warnings) > 0 {
 		b = appendJSON(append(b, `,"warnings":`...), body.Warnings)
+	}
+	if len(body.Payouts) > 0 {
+		b = appendJSON(append(b, `,"payouts":`...), body.Payouts)
 	}
 	if body.Unsent != nil {
 		b = appendJSON(append(b, `,"unsent":`...), body.Unsent)

@@ -47,6 +47,7 @@ func TestAppendReceipt(t *testing.T) {
 		for _, body := range []types.PayoutReceipt{
 			{},
 			{PayoutNo: text, Status: text, Money: &types.Money{Amount: "1.00", Currency: text}, OrderNo: text, Reason: text, Phone: text, ExpiresAt: &at, EffectiveAt: at, Position: 3, Revision: -1},
+			{Livemode: new(true), Warnings: []string{text}, Payouts: []string{text, "P2"}, Clearance: &types.Clearance{}, RefundOpen: true},
 			{Unsent: &types.Unsent{Code: "SMS_LIMIT_EXCEEDED", Detail: text, Hint: text, RetryAt: &at}},
 		} {
 			got := appendReceipt(nil, &body, &receipt)

@@ -2,6 +2,7 @@ package route
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"net/http"
 	"strings"
@@ -33,26 +34,34 @@ func (s *Router) bodyTime(r *http.Request) time.Duration {
 // for somebody else to read. While a sender takes its time it has no place in the gate
 // and holds no lock: else a few callers with bodies that never end keep all others out.
 func (s *Router) HoldBody(w http.ResponseWriter, r *http.Request, limit int64) {
-	if _, held := r.Body.(heldBody); held || r.ContentLength == 0 {
+	if _, held := r.Body.(*heldBody); held || r.ContentLength == 0 {
 		return
 	}
-	ctl, until := http.NewResponseController(w), time.Now().Add(s.bodyTime(r))
-	_ = ctl.SetReadDeadline(until)              // a writer of a test has none
+	b := &heldBody{read: bodyPool.Get().(*bytes.Buffer), conn: *http.NewResponseController(w), until: time.Now().Add(s.bodyTime(r))}
+	_ = b.conn.SetReadDeadline(b.until)         // a writer of a test has none
 	size := min(max(r.ContentLength, 0), limit) // as far as it is said
-	held := bodyPool.Get().(*bytes.Buffer)
-	held.Grow(int(min(size, firstRoom)) + bytes.MinRead)
-	_, err := io.Copy(held, io.LimitReader(r.Body, min(limit, firstRoom)))
-	if err == nil && limit > firstRoom && held.Len() == firstRoom {
-		held.Grow(int(max(size-firstRoom, 0)) + bytes.MinRead) // once, instead of by doubling
-		_, err = io.Copy(held, io.LimitReader(r.Body, limit-firstRoom))
+	b.read.Grow(int(min(size, firstRoom)) + bytes.MinRead)
+	_, b.err = b.read.ReadFrom(io.LimitReader(r.Body, min(limit, firstRoom)))
+	if b.err == nil && limit > firstRoom && b.read.Len() == firstRoom {
+		b.read.Grow(int(max(size-firstRoom, 0)) + bytes.MinRead) // once, instead of by doubling
+		_, b.err = b.read.ReadFrom(io.LimitReader(r.Body, limit-firstRoom))
 	}
-	if err == nil && int64(held.Len()) < limit {
+	if b.err == nil && int64(b.read.Len()) < limit {
 		// The connection is listened to from now on, and who misses a deadline then would
 		// be taken for gone.
-		until = time.Time{}
-		_ = ctl.SetReadDeadline(until)
+		b.until = time.Time{}
+		_ = b.conn.SetReadDeadline(b.until)
 	}
-	GiveBack(w, r, held, err, until, sync.OnceFunc(func() { recycleBody(held) }))
+	r.Body = b
+}
+
+// HeldBody returns what HoldBody has read, or nil if the body is incomplete or reaches the limit.
+func HeldBody(r *http.Request, limit int64) []byte {
+	b, held := r.Body.(*heldBody)
+	if !held || b.err != nil || b.read == nil || int64(b.read.Len()) >= limit {
+		return nil
+	}
+	return b.read.Bytes()
 }
 
 // bodyPool has room for bodies. Who closes one gives its room to the next.
@@ -72,29 +81,29 @@ func recycleBody(b *bytes.Buffer) {
 // much of it is there.
 const firstRoom = 64 << 10
 
-// GiveBack makes the body of a request what was read of it, and how that ended. For what
-// has not come net/http waits until then, after the answer. closed is called when nobody
-// will read it any more, as often as it is closed.
-func GiveBack(w http.ResponseWriter, r *http.Request, read io.Reader, err error, until time.Time, closed func()) {
-	if err != nil {
-		read = io.MultiReader(read, failedReader{err})
-	}
-	r.Body = heldBody{read, func() error {
-		closed()
-		return http.NewResponseController(w).SetReadDeadline(until)
-	}}
-}
-
-// heldBody is a body that was read already. Its reader closes it, as huma does, which
-// has lifted the deadline before.
+// heldBody is a body that was read already.
 type heldBody struct {
-	io.Reader
-	close func() error
+	read  *bytes.Buffer // nil once it is closed
+	err   error         // with which reading ended
+	conn  http.ResponseController
+	until time.Time // net/http waits for the rest until then, after the response; zero if nothing is left
 }
 
-func (b heldBody) Close() error { return b.close() }
+func (b *heldBody) Read(p []byte) (int, error) {
+	if b.read == nil || b.read.Len() == 0 {
+		return 0, cmp.Or(b.err, io.EOF)
+	}
+	return b.read.Read(p)
+}
 
-// failedReader says again how reading ended.
-type failedReader struct{ err error }
-
-func (f failedReader) Read([]byte) (int, error) { return 0, f.err }
+// Close frees the memory, and sets the deadline again, which huma has lifted.
+func (b *heldBody) Close() error {
+	if b.read != nil {
+		recycleBody(b.read)
+		b.read = nil
+	}
+	if b.until.IsZero() {
+		return nil
+	}
+	return b.conn.SetReadDeadline(b.until)
+}

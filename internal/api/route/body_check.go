@@ -1,44 +1,29 @@
 package route
 
 import (
-	"bytes"
 	"net/http"
+	"reflect"
 	"slices"
+	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 )
 
-const (
-	// smallBody is the size up to which a body is cheap to decode, whatever it contains.
-	smallBody = 4 << 10
-	// maxUntyped limits the values of a body for which its schema states no limit. The largest
-	// policy has fewer.
-	maxUntyped = 5_000
-)
-
-// withBodyCheck validates a large JSON body before huma decodes it into maps, which can take a
-// hundred times its size. On routes for bulk data, this replaces huma's validation. Small bodies
-// are checked too if an embedding program's error type would swallow what huma finds.
+// withBodyCheck validates a JSON body with its Shape in place of huma, which would decode it twice.
 func (s *Router) withBodyCheck(api huma.API, op huma.Operation) huma.Operation {
-	limit, bulk := op.MaxBodyBytes, op.MaxBodyBytes > maxBody
+	limit := op.MaxBodyBytes
 	op.MaxBodyBytes-- // HoldBody cuts a body at the limit, so huma must refuse that size
-	op.SkipValidateBody = op.SkipValidateBody || bulk
+	op.SkipValidateBody = true
+	shapeOf := bodyShape(api, nil)
 	op.Middlewares = append(slices.Clip(op.Middlewares), func(hc huma.Context, next func(huma.Context)) {
-		r, w := humago.Unwrap(hc)
-		declared := hc.Operation().RequestBody
-		if declared == nil || declared.Content["application/json"] == nil {
+		shape := shapeOf(hc)
+		if shape == nil {
 			next(hc)
 			return
 		}
-		if bulk && r.ContentLength == 0 { // a request that was built in this process may still have a body
-			r.ContentLength = -1
-			s.HoldBody(w, r, limit)
-		}
-		body := HeldBody(r, limit)
-		checked := len(body) > smallBody || bulk || s.checksAllBodies
-		if checked && len(body) > 0 && s.IsJSON(r.Header.Get("Content-Type")) {
-			if p := CheckJSON(api.OpenAPI().Components.Schemas, declared.Content["application/json"].Schema, body); p != nil {
+		if body := s.jsonBody(hc, limit); len(body) > 0 {
+			if p := shape.Check(body); p != nil {
 				writeProblem(hc, p)
 				return
 			}
@@ -48,16 +33,35 @@ func (s *Router) withBodyCheck(api huma.API, op huma.Operation) huma.Operation {
 	return op
 }
 
-// IsJSON reports whether a body with this Content-Type is read as JSON.
-func (s *Router) IsJSON(contentType string) bool {
-	return s.api.Unmarshal(contentType, []byte("0"), new(int)) == nil
+// bodyShape returns the shape of one operation's JSON body, or nil if it takes none. That is prepared at the first
+// request, since huma derives the schema after it has taken the middlewares.
+func bodyShape(api huma.API, t reflect.Type) func(huma.Context) *Shape {
+	var once sync.Once
+	var shape *Shape
+	return func(hc huma.Context) *Shape {
+		once.Do(func() {
+			if declared := hc.Operation().RequestBody; declared != nil && declared.Content["application/json"] != nil {
+				shape = NewShape(api.OpenAPI().Components.Schemas, declared.Content["application/json"].Schema, t)
+			}
+		})
+		return shape
+	}
 }
 
-// HeldBody returns what HoldBody has read, or nil if the body is incomplete or reaches the limit.
-func HeldBody(r *http.Request, limit int64) []byte {
-	held, _ := r.Body.(heldBody)
-	if whole, ok := held.Reader.(*bytes.Buffer); ok && int64(whole.Len()) < limit {
-		return whole.Bytes()
+// jsonBody returns nothing for a body that is absent, incomplete, too large or not JSON: huma reports those.
+func (s *Router) jsonBody(hc huma.Context, limit int64) []byte {
+	r, w := humago.Unwrap(hc)
+	if r.Body == nil || r.Body == http.NoBody || !s.IsJSON(r.Header.Get("Content-Type")) {
+		return nil
 	}
-	return nil
+	if r.ContentLength == 0 { // a request that was built in this process may still have a body
+		r.ContentLength = -1
+	}
+	s.HoldBody(w, r, limit)
+	return HeldBody(r, limit)
+}
+
+// IsJSON reports whether a body with this Content-Type is read as JSON.
+func (s *Router) IsJSON(contentType string) bool {
+	return contentType == "application/json" || s.api.Unmarshal(contentType, []byte("0"), new(int)) == nil
 }

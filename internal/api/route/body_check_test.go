@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -16,39 +17,32 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 )
 
-// A bulk route, which CheckJSON alone validates, gives the same value or the same problem as huma.
-func TestBulkBody(t *testing.T) {
+// checkedRoute serves a route that returns its body.
+func checkedRoute[B any]() http.Handler {
 	mux := http.NewServeMux()
 	api := humago.New(mux, config("test"))
-	huma.Register(api, huma.Operation{OperationID: "plain", Method: http.MethodPost, Path: "/plain", Middlewares: huma.Middlewares{withProblems}},
-		func(_ context.Context, in *struct{ Body types.OrdersPut }) (*Body[types.OrdersPut], error) {
-			return OK(in.Body), nil
-		})
-	router := &Router{api: api}
-	hold := func(hc huma.Context, next func(huma.Context)) {
-		r, w := humago.Unwrap(hc)
-		router.HoldBody(w, r, 2*maxBody)
-		next(hc)
-	}
-	bulk := huma.Operation{OperationID: "bulk", Method: http.MethodPost, Path: "/bulk", MaxBodyBytes: 2 * maxBody, Middlewares: huma.Middlewares{hold}}
-	huma.Register(api, router.withBodyCheck(api, bulk), func(_ context.Context, in *struct{ Body types.OrdersPut }) (*Body[types.OrdersPut], error) {
-		return OK(in.Body), nil
-	})
-	sameWords := true
+	op := huma.Operation{OperationID: "echo", Method: http.MethodPost, Path: "/", MaxBodyBytes: 2 * maxBody}
+	huma.Register(api, (&Router{api: api}).withBodyCheck(api, op), func(_ context.Context, in *Body[B]) (*Body[B], error) { return in, nil })
+	return mux
+}
+
+// A body gives the same value or the same problem at any size.
+func TestBulkBody(t *testing.T) {
+	mux := checkedRoute[types.OrdersPut]()
 	compare := func(contentType, body string, status int) {
 		var got [2]string
-		for i, path := range []string{"/plain", "/bulk"} {
-			if path == "/bulk" && body != "" {
-				body += strings.Repeat(" ", maxBody) // for readBulk
+		for i, size := range []string{"plain", "bulk"} {
+			if size == "bulk" && body != "" {
+				body += strings.Repeat(" ", maxBody) // for growLists
 			}
-			w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, path, strings.NewReader(body))
+			w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, "/", strings.NewReader(body))
 			r.Header.Set("Content-Type", contentType)
 			if mux.ServeHTTP(w, r); w.Code != status {
-				t.Errorf("%s %s: status %d, want %d", path, body, w.Code, status)
+				t.Errorf("%s %s: status %d, want %d", size, body, w.Code, status)
 			}
 			got[i] = w.Body.String()
 		}
-		if sameWords && got[0] != got[1] {
+		if got[0] != got[1] {
 			t.Errorf("%s\nplain: %s\nbulk:  %s", body, got[0], got[1])
 		}
 	}
@@ -70,9 +64,28 @@ func TestBulkBody(t *testing.T) {
 		compare("application/json", body, http.StatusBadRequest)
 	}
 	compare("text/csv", order(""), http.StatusUnsupportedMediaType)
-	sameWords = false
 	for _, body := range []string{order("") + "1", order(`,"":1`), order(`,"total":` + money), order(`,"misspelt":null`), order(`,"state":1e999`), "1"} {
 		compare("application/json", body, http.StatusBadRequest)
+	}
+}
+
+// A body that states no length is checked too, as one that was built in this process may be.
+func TestBodyWithoutALength(t *testing.T) {
+	for body, want := range map[string]int{`{"amount":"1","currency":"CNY"}`: http.StatusOK, `{"amount":"x","currency":"CNY"}`: http.StatusBadRequest} {
+		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, "/", strings.NewReader(body))
+		r.ContentLength = 0
+		if checkedRoute[types.Money]().ServeHTTP(w, r); w.Code != want {
+			t.Errorf("%s: status %d, want %d", body, w.Code, want)
+		}
+	}
+}
+
+func TestReadTidiesTexts(t *testing.T) {
+	registry := newSchemas()
+	var q types.PayoutRequest
+	body := `{"money":{"amount":"1","currency":"CNY"},"reason":"shipping","order_no":" e\u0301 ","additional_to":[" P1"]}`
+	if p := NewShape(registry, schemaOf(registry, q), reflect.TypeOf(q)).Read([]byte(body), &q); p != nil || q.OrderNo != "\u00e9" || (*q.AdditionalTo)[0] != "P1" {
+		t.Errorf("got %+v, %v", q, p)
 	}
 }
 
@@ -94,10 +107,10 @@ func TestRejectingCostsLittleMemory(t *testing.T) {
 		{types.OrdersPut{}, `{"orders":` + list(`{"order_no":"1","total":{"amount":"1","currency":"CNY"}}`, 4_999) + `}`, "body.orders[4999]: expected required"},
 		{types.WhatIf{}, `{"policy":{"label":` + list("{}", many) + `}}`, "at most 5000 values"},
 	} {
-		schema, body := schemaOf(registry, c.of), []byte(c.body)
+		shape, body := NewShape(registry, schemaOf(registry, c.of), nil), []byte(c.body)
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		p := CheckJSON(registry, schema, body)
+		p := shape.Check(body)
 		runtime.ReadMemStats(&after)
 		if p == nil || !strings.Contains(p.Error(), c.want) {
 			t.Errorf("%.50s: got %.300v, want %s", body, p, c.want)

@@ -2,7 +2,6 @@ package route
 
 import (
 	"errors"
-	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
 )
@@ -67,13 +66,8 @@ func writeProblem(hc huma.Context, p *Problem) {
 	if p.RequestID == "" {
 		p.RequestID = hc.Header(RequestHeader)
 	}
+	p.headers(hc.SetHeader)
 	hc.SetHeader("Content-Type", problemJSON)
 	hc.SetStatus(p.Status)
 	_ = writeJSON(hc.BodyWriter(), p) // fails only if the caller has left
-}
-
-// humaKeepsMistakes reports whether asProblem can read what huma finds wrong with a request.
-func humaKeepsMistakes() bool {
-	_, ok := huma.NewError(http.StatusBadRequest, "").(*huma.ErrorModel)
-	return ok
 }

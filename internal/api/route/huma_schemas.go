@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"reflect"
 	"strconv"
-	"strings"
-	"unicode/utf8"
 
 	"github.com/danielgtaylor/huma/v2"
 )
@@ -65,39 +63,4 @@ func describeProblems(doc *huma.OpenAPI, op *huma.Operation) {
 		problem := &huma.MediaType{Schema: schemaOf(doc.Components.Schemas, Problem{})}
 		op.Responses[strconv.Itoa(status)].Content = map[string]*huma.MediaType{problemJSON: problem}
 	}
-}
-
-// inexact marks a field's name for huma.Validate. No decoded text has this byte, which is not UTF-8.
-const inexact = "\xff"
-
-// ExactNames prepares a decoded value for huma.Validate, which by default takes "Reason" for "reason".
-// All our fields are lowercase ASCII, so it marks every other name. mistakeOf removes the mark.
-func ExactNames(v any) {
-	switch v := v.(type) {
-	case map[string]any:
-		var others []string
-		for name, member := range v {
-			ExactNames(member)
-			if strings.ContainsFunc(name, func(c rune) bool { return c >= utf8.RuneSelf || 'A' <= c && c <= 'Z' }) {
-				others = append(others, name)
-			}
-		}
-		for _, name := range others {
-			v[name+inexact] = v[name]
-			delete(v, name)
-		}
-	case []any:
-		for _, member := range v {
-			ExactNames(member)
-		}
-	}
-}
-
-// readBody is StrictJSON for huma, which decodes a body into an any only to validate it.
-func readBody(data []byte, v any) error {
-	err := StrictJSON(data, v)
-	if untyped, ok := v.(*any); ok {
-		ExactNames(*untyped)
-	}
-	return err
 }

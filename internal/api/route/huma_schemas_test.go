@@ -1,16 +1,12 @@
 package route
 
 import (
-	"context"
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/danielgtaylor/huma/v2"
-	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/amends-ledger/amends/api/types"
 )
@@ -19,21 +15,22 @@ func TestNamesAreExact(t *testing.T) {
 	type Ticket struct {
 		Task   string           `json:"task"`
 		Limits []map[string]int `json:"limits,omitempty"`
+		Labels map[string]int   `json:"labels,omitempty" maxProperties:"1"`
 	}
-	mux := http.NewServeMux()
-	op := huma.Operation{OperationID: "add", Method: http.MethodPost, Path: "/", Middlewares: huma.Middlewares{withProblems}}
-	huma.Register(humago.New(mux, config("test")), op, func(context.Context, *struct{ Body Ticket }) (*struct{}, error) { return nil, nil })
+	mux := checkedRoute[Ticket]()
 	for body, want := range map[string][]string{
 		`{"task":"a","limits":[{"CNY":1}]}`:   nil,
 		`{"task":"a","limits":[{"CNY":"1"}]}`: {"body.limits[0].CNY"},
-		`{"Task":"a"}`:                        {"body", "body.Task"},
-		`{"ta\u017fk":"a"}`:                   {"body", "body.ta\u017fk"}, // a long s folds to s
+		`{"task":"a","labels":{"a":1}}`:       nil,
+		`{"task":"a","labels":{"a":1,"b":2}}`: {"body.labels"},
+		`{"Task":"a"}`:                        {"body.Task", "body"},
+		`{"ta\u017fk":"a"}`:                   {"body.ta\u017fk", "body"}, // a long s folds to s
 	} {
 		w := httptest.NewRecorder()
 		mux.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/", strings.NewReader(body)))
 		var p types.Problem
 		var got []string
-		if w.Code != http.StatusNoContent {
+		if w.Code != http.StatusOK {
 			if err := json.Unmarshal(w.Body.Bytes(), &p); err != nil || w.Code != http.StatusBadRequest || w.Header().Get("Content-Type") != problemJSON {
 				t.Fatalf("%s: %d %s %s", body, w.Code, w.Header(), w.Body)
 			}

@@ -3,7 +3,6 @@ package route
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"reflect"
@@ -16,21 +15,18 @@ import (
 	"github.com/amends-ledger/amends/internal/sheet/cell"
 )
 
-// StrictJSON reads one JSON value and nothing behind it. A doubled member is an
-// error: two readers would take different ones for the request's meaning. Members
-// that v does not have are an error too, since a limit that is misspelt is no limit.
-func StrictJSON(data []byte, v any) error {
-	data, err := unmarked(data)
-	if err != nil {
-		return err
+// byteOrderMark is what some programs begin a text with.
+var byteOrderMark = []byte("\xef\xbb\xbf")
+
+// decodeChecked decodes a text that a Shape has accepted.
+func decodeChecked(text []byte, v any) error {
+	text = bytes.TrimPrefix(text, byteOrderMark)
+	if len(text) > maxBody {
+		growLists(text, reflect.ValueOf(v).Elem())
 	}
-	if len(data) > maxBody {
-		return readBulk(data, v)
-	}
-	if err := readJSON(data, v); !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
-		return err
-	}
-	return errors.New("unexpected end of JSON input")
+	err := json.Unmarshal(text, v)
+	tidy(reflect.ValueOf(v))
+	return err
 }
 
 func writeJSON(w io.Writer, v any) error {
@@ -39,52 +35,11 @@ func writeJSON(w io.Writer, v any) error {
 	return enc.Encode(v)
 }
 
-func readJSON(data []byte, v any) error {
-	if _, untyped := v.(*any); untyped { // the first of two passes: its value is checked against the schema
-		if err := UniqueMembers(data); err != nil {
-			return err
-		}
-	}
-	dec := json.NewDecoder(bytes.NewReader(data))
-	dec.DisallowUnknownFields()
-	if err := dec.Decode(v); err != nil {
-		return err
-	}
-	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
-		return errors.New("unexpected data after the JSON value")
-	}
-	if first, untyped := v.(*any); untyped {
-		leaveOutNulls(*first)
-	} else {
-		tidy(reflect.ValueOf(v))
-	}
-	return nil
-}
-
-// leaveOutNulls takes members that are null out of what is checked against the schema,
-// so that one that is needed is missing: no list of permissions is not an empty one.
-func leaveOutNulls(v any) {
-	switch v := v.(type) {
-	case map[string]any:
-		for name, member := range v {
-			if member == nil {
-				delete(v, name)
-			}
-			leaveOutNulls(member)
-		}
-	case []any:
-		for _, member := range v {
-			leaveOutNulls(member)
-		}
-	}
-}
-
 // maxDepth bounds nesting: the deepest request has four levels.
 const maxDepth = 32
 
-// UniqueMembers checks that every object of a JSON text names each member once. It looks at
-// strings and brackets only, and leaves other faults to the decoder, whose tokens would cost
-// more than decoding the text does.
+// UniqueMembers checks that every object of a JSON text names each member once: two readers could
+// take different ones for the request's meaning. It looks at strings and brackets only.
 func UniqueMembers(data []byte) error {
 	var names [][]byte // of the open objects, folded
 	var open []int     // where each open object or array starts in names
@@ -141,18 +96,6 @@ func foldedName(quoted []byte) []byte {
 		return quoted // the decoder reports it
 	}
 	return []byte(strings.ToLower(name))
-}
-
-// errNotUTF8 is a body in another encoding, whose names would become other names.
-var errNotUTF8 = errors.New("the request body must be valid UTF-8")
-
-// unmarked is a body without the byte-order mark that some programs begin a text with.
-func unmarked(body []byte) ([]byte, error) {
-	body = bytes.TrimPrefix(body, []byte("\xef\xbb\xbf"))
-	if !utf8.Valid(body) {
-		return nil, errNotUTF8
-	}
-	return body, nil
 }
 
 // tidy makes each text of a request what the same text is in a file: without blanks around

@@ -3,26 +3,46 @@ package route
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
+	"errors"
 	"net/http"
+	"reflect"
+	"slices"
+	"strconv"
+	"time"
+	"unicode/utf8"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/validation"
+
+	"github.com/amends-ledger/amends/internal/sheet/cell"
 )
 
-// CheckJSON validates a text against a schema, decoding one scalar at a time. A nil schema accepts
-// any shape.
-func CheckJSON(registry huma.Registry, schema *huma.Schema, text []byte) *Problem {
-	text, err := unmarked(text)
-	if err == nil && !json.Valid(text) {
-		err = json.Unmarshal(text, new(struct{})) // names the syntax error
+// maxUntyped limits the values of a body for which its schema states no limit. The largest
+// policy has fewer.
+const maxUntyped = 5_000
+
+// Check validates a text. It decodes one scalar at a time: maps of the whole could take a hundred times its size.
+func (s *Shape) Check(text []byte) *Problem { return s.check(text, reflect.Value{}) }
+
+// Read is Check, and fills v, a pointer to the shape's type, in the same pass. After a problem, v is of no use.
+func (s *Shape) Read(text []byte, v any) *Problem { return s.check(text, reflect.ValueOf(v).Elem()) }
+
+func (s *Shape) check(text []byte, to reflect.Value) *Problem {
+	text = bytes.TrimPrefix(text, byteOrderMark)
+	if !utf8.Valid(text) { // its names would become other names
+		return BadRequest("body", "the request body must be valid UTF-8")
 	}
-	if err != nil {
-		return BadRequest("body", err.Error())
+	if !json.Valid(text) {
+		return BadRequest("body", json.Unmarshal(text, new(struct{})).Error()) // names the syntax error
 	}
-	c := jsonCheck{registry: registry, rest: text, path: huma.NewPathBuffer(make([]byte, 0, 256), 0)}
-	c.path.Push("body")
-	if c.value(schema); len(c.found.Errors) > 0 {
+	c := jsonCheck{rest: text}
+	if c.value(s, to); len(c.found.Errors) > 0 {
+		c.locate(0, "body")
 		return FromHuma(http.StatusBadRequest, InvalidRequest, c.found.Errors...)
+	}
+	if c.untyped == 0 { // all names are the schema's, each once
+		return nil
 	}
 	if err := UniqueMembers(text); err != nil {
 		return BadRequest("body", err.Error())
@@ -32,18 +52,26 @@ func CheckJSON(registry huma.Registry, schema *huma.Schema, text []byte) *Proble
 
 // jsonCheck walks a text whose syntax is valid.
 type jsonCheck struct {
-	registry huma.Registry
-	rest     []byte
-	path     *huma.PathBuffer
-	found    huma.ValidateResult
-	untyped  int // values so far that count toward maxUntyped
+	rest    []byte
+	found   huma.ValidateResult
+	here    huma.PathBuffer // stays empty: see locate
+	untyped int             // values so far that count toward maxUntyped
 }
 
 func (c *jsonCheck) done() bool { return len(c.found.Errors) >= mistakesTold || c.untyped > maxUntyped }
 
 func (c *jsonCheck) fail(format string, args ...any) {
 	if !c.done() {
-		c.found.Addf(c.path, nil, format, args...)
+		c.found.Addf(&c.here, nil, format, args...)
+	}
+}
+
+// locate puts a step before the locations of the errors from an index on. So a valid text costs no path.
+func (c *jsonCheck) locate(from int, step string) {
+	for _, err := range c.found.Errors[from:] {
+		if detail, ok := errors.AsType[*huma.ErrorDetail](err); ok {
+			detail.Location = step + detail.Location
+		}
 	}
 }
 
@@ -54,89 +82,139 @@ func (c *jsonCheck) countUntyped() {
 	c.untyped++
 }
 
-var anyJSON = &huma.Schema{}
-
-func (c *jsonCheck) value(s *huma.Schema) {
-	if s == nil {
-		s = anyJSON
-	} else if s.Ref != "" {
-		s = c.registry.SchemaFromRef(s.Ref)
-	}
-	switch first := c.peek(); {
+// value checks the next value, and stores it unless to is the zero Value.
+func (c *jsonCheck) value(s *Shape, to reflect.Value) {
+	first, start := c.peek(), c.rest
+	switch {
 	case c.done():
 		c.skip()
-	case first == '{' && (s.Type == "" || s.Type == huma.TypeObject):
-		c.object(s)
-	case first == '[' && (s.Type == "" || s.Type == huma.TypeArray):
+	case first == '{' && s.isStruct:
+		c.object(s, to)
+		return
+	case first == '{' && s.isObject:
+		c.object(s, reflect.Value{})
+	case first == '[' && s.isArray:
 		c.array(s)
+	case first == '"':
+		if c.text(s, to) {
+			return
+		}
 	default:
-		huma.Validate(c.registry, s, c.path, huma.ModeWriteToServer, scalar(c.skip()), &c.found)
+		huma.Validate(s.registry, s.schema, &c.here, huma.ModeWriteToServer, scalar(c.skip()), &c.found)
+	}
+	if !to.IsValid() || len(c.found.Errors) > 0 {
+		return
+	}
+	if err := decodeChecked(start[:len(start)-len(c.rest)], to.Addr().Interface()); err != nil {
+		c.fail("%s", err)
 	}
 }
 
-func (c *jsonCheck) array(s *huma.Schema) {
-	n, before := 0, len(c.found.Errors)
+// text checks a string, and reports whether it has also stored it.
+func (c *jsonCheck) text(s *Shape, to reflect.Value) bool {
+	raw := unquoted(c.skip())
+	text := string(raw)
+	if text == "" || len(text) > s.freeText {
+		huma.Validate(s.registry, s.schema, &c.here, huma.ModeWriteToServer, text, &c.found)
+	}
+	if to.Kind() == reflect.String {
+		to.SetString(cell.Tidy(text))
+		return true
+	}
+	if to.Kind() != reflect.Struct {
+		return false
+	}
+	at, isTime := to.Addr().Interface().(*time.Time)
+	return isTime && at.UnmarshalText(raw) == nil
+}
+
+func (c *jsonCheck) array(s *Shape) {
+	n, before, most := 0, len(c.found.Errors), s.schema.MaxItems
 	for c.bracket(); c.peek() != ']'; n++ {
-		if s.MaxItems == nil {
+		if most == nil {
 			c.countUntyped()
 		}
-		if c.done() || s.MaxItems != nil && n >= *s.MaxItems {
+		isBeyond := most != nil && n >= *most
+		if c.done() || isBeyond {
 			c.skip()
 			continue
 		}
-		c.path.PushIndex(n)
-		c.value(s.Items)
-		c.path.Pop()
+		known := len(c.found.Errors)
+		if c.value(s.items, reflect.Value{}); len(c.found.Errors) > known {
+			c.locate(known, "["+strconv.Itoa(n)+"]")
+		}
 	}
 	c.bracket()
-	if s.MaxItems != nil && n > *s.MaxItems {
+	if most != nil && n > *most {
 		c.found.Errors = c.found.Errors[:before] // the errors of its items would crowd this one out
-		c.fail(validation.MsgExpectedMaxItems, *s.MaxItems)
-	} else if s.MinItems != nil && n < *s.MinItems {
-		c.fail(validation.MsgExpectedMinItems, *s.MinItems)
+		c.fail(validation.MsgExpectedMaxItems, *most)
+	} else if least := s.schema.MinItems; least != nil && n < *least {
+		c.fail(validation.MsgExpectedMinItems, *least)
 	}
 }
 
-func (c *jsonCheck) object(s *huma.Schema) {
-	given := map[string]bool{} // false for null, which counts as omitted
-	for c.bracket(); c.peek() != '}'; {
+func (c *jsonCheck) object(s *Shape, to reflect.Value) {
+	// Indexes of the schema's fields. Null is named, but not given. UniqueMembers looks at the other names.
+	named, given, n := make([]int, 0, 16), make([]int, 0, 16), 0
+	for c.bracket(); c.peek() != '}'; n++ {
 		quoted := c.skip()
 		if c.done() { // skips names and values alike
 			continue
 		}
 		name := unquoted(quoted)
-		if _, twice := given[name]; twice {
+		i := s.fieldIndex(name)
+		switch {
+		case i < 0:
+		case slices.Contains(named, i):
 			c.fail("duplicate field %q", name)
+		case c.peek() == 'n':
+			named = append(named, i)
+		default:
+			named, given = append(named, i), append(given, i)
 		}
-		given[name] = c.peek() != 'n'
-		c.field(s, name)
+		known := len(c.found.Errors)
+		if c.field(s, i, to); len(c.found.Errors) > known {
+			c.locate(known, "."+string(name))
+		}
 	}
 	c.bracket()
-	for _, name := range s.Required {
-		if !given[name] {
-			c.fail(validation.MsgExpectedRequiredProperty, name)
+	if most := s.schema.MaxProperties; most != nil && n > *most {
+		c.fail(validation.MsgExpectedMaxProperties, *most)
+	}
+	for _, i := range s.required {
+		if !slices.Contains(given, i) {
+			c.fail(validation.MsgExpectedRequiredProperty, s.fields[i].name)
 		}
 	}
 }
 
-func (c *jsonCheck) field(of *huma.Schema, name string) {
-	parent := *c.path // Pop would stop at a dot in the name
-	c.path.Push(name)
-	s := of.Properties[name]
-	if s == nil {
+// field checks the value of an object's field i, which is -1 if the schema lacks it.
+func (c *jsonCheck) field(of *Shape, i int, to reflect.Value) {
+	if i < 0 {
 		c.countUntyped()
-		s, _ = of.AdditionalProperties.(*huma.Schema)
 	}
 	switch {
-	case s == nil && of.AdditionalProperties == false:
+	case i < 0 && of.others == nil:
 		c.fail("%s", validation.MsgUnexpectedProperty)
 		c.skip()
 	case c.peek() == 'n':
 		c.skip()
+	case i < 0:
+		c.value(of.others, reflect.Value{})
+	case to.IsValid():
+		c.value(of.fields[i].Shape, allocated(to.FieldByIndex(of.fields[i].index)))
 	default:
-		c.value(s)
+		c.value(of.fields[i].Shape, to)
 	}
-	*c.path = parent
+}
+
+// allocated returns v, or what it points to from now on.
+func allocated(v reflect.Value) reflect.Value {
+	if v.Kind() != reflect.Pointer {
+		return v
+	}
+	v.Set(reflect.New(v.Type().Elem()))
+	return v.Elem()
 }
 
 // peek returns the first byte of the next value, or a closing bracket.
@@ -182,11 +260,8 @@ func (c *jsonCheck) skip() []byte {
 	}
 }
 
-// scalar decodes a value. A list, an object or a number out of range fails every schema's type.
+// scalar decodes a value that is not a string. A list, an object or a number out of range fails every schema's type.
 func scalar(text []byte) any {
-	if text[0] == '"' {
-		return unquoted(text)
-	}
 	var v any
 	if text[0] == '{' || text[0] == '[' || json.Unmarshal(text, &v) != nil {
 		return struct{}{}
@@ -194,11 +269,10 @@ func scalar(text []byte) any {
 	return v
 }
 
-func unquoted(text []byte) string {
+func unquoted(text []byte) []byte {
 	if bytes.IndexByte(text, '\\') < 0 {
-		return string(text[1 : len(text)-1])
+		return text[1 : len(text)-1]
 	}
-	var s string
-	_ = json.Unmarshal(text, &s) // the syntax is valid
-	return s
+	plain, _ := jsontext.AppendUnquote(nil, text) // half of a surrogate pair becomes U+FFFD, as in encoding/json
+	return plain
 }

@@ -16,9 +16,8 @@ func TestUniqueMembers(t *testing.T) {
 		if err := UniqueMembers([]byte(text)); (err == nil) != unique {
 			t.Errorf("%s: %v", text, err)
 		}
-		for end := range len(text) { // a fragment is the decoder's to refuse
-			var v any
-			if StrictJSON([]byte(text[:end]), &v) == nil {
+		for end := range len(text) {
+			if AnyShape.Check([]byte(text[:end])) == nil {
 				t.Errorf("%s was accepted", text[:end])
 			}
 		}

@@ -25,14 +25,13 @@ const maxRequestID = 128
 
 // Wrap adds what every answer has: an id, safe headers, compression, a line in
 // the log, and an answer even where a handler panics. It ends the registration of routes and schemas.
-func (s *Router) Wrap(next http.Handler, fastPath func(compress func(http.Handler) http.Handler, next http.Handler) http.Handler) http.Handler {
+func (s *Router) Wrap(next http.Handler) http.Handler {
 	s.OpenAPI().Components.Schemas.(*schemas).sealed = true
-	compress, err := gzhttp.NewWrapper(gzhttp.MinSize(CompressFrom), gzhttp.ExceptContentTypes([]string{"text/event-stream"}))
+	compress, err := gzhttp.NewWrapper(gzhttp.MinSize(compressFrom), gzhttp.ExceptContentTypes([]string{"text/event-stream"}))
 	if err != nil {
 		panic("api: invalid compression options: " + err.Error())
 	}
-	squeeze := func(h http.Handler) http.Handler { return compress(h) }
-	return s.logged(s.recovered(fastPath(squeeze, squeeze(s.withLargeBodies(s.recovered(next))))))
+	return s.logged(s.recovered(compress(s.withLargeBodies(s.recovered(next)))))
 }
 
 // withLargeBodies lets a large response, such as evidence with attachments, outlast the request's deadline.
@@ -55,9 +54,9 @@ func (w largeBodyWriter) Write(b []byte) (int, error) {
 	return w.Writer.Write(b)
 }
 
-// CompressFrom is the size in bytes of a body from which compressing pays: less fits
+// compressFrom is the size in bytes of a body from which compressing pays: less fits
 // one packet anyway.
-const CompressFrom = 1_400
+const compressFrom = 1_400
 
 // answerTime is how long a reader may take for an answer, beyond what making it takes:
 // a megabyte over a poor line.

@@ -20,12 +20,11 @@ const maxPolicyEntries = 5_000
 
 // PolicyDocument turns a policy in JSON into a document. place is where the request has it.
 func PolicyDocument(place, name string, text []byte) ([]byte, error) {
-	var untyped any
-	if err := StrictJSON(text, &untyped); err != nil {
-		return nil, BadRequest(place, err.Error())
+	if p := AnyShape.Check(text); p != nil {
+		return nil, BadRequest(place, p.Errors[0].Message)
 	}
 	var values map[string]json.RawMessage
-	if err := StrictJSON(text, &values); err != nil || values == nil {
+	if err := decodeChecked(text, &values); err != nil || values == nil {
 		return nil, BadRequest(place, "expected object")
 	}
 	document, err := policy.DocumentOf(name, values)

@@ -121,7 +121,7 @@ const mistakesTold = 50
 // a member too many is the object around it.
 func mistakeOf(err error) types.Mistake {
 	if d, ok := err.(huma.ErrorDetailer); ok {
-		return types.Mistake{Location: strings.ReplaceAll(d.ErrorDetail().Location, inexact, ""), Message: wanted(d.ErrorDetail())}
+		return types.Mistake{Location: d.ErrorDetail().Location, Message: wanted(d.ErrorDetail())}
 	}
 	return types.Mistake{Message: err.Error()}
 }

@@ -48,7 +48,7 @@ func (s *Router) Charge(c *Call, operation string, cost int) *Problem {
 }
 
 func (s *Router) succeeded(c *Call, operation string) {
-	if s.Limits != nil && !c.Owned {
+	if s.Limits != nil && !c.Owned && limit.CountsOnlyFailures(operation) {
 		s.Limits.Succeeded(c.limited(operation, 1), s.Clock.Now())
 	}
 }

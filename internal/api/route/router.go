@@ -65,15 +65,12 @@ type Router struct {
 	streams map[string]bool // such as "GET /v1/events": responses that must not be buffered
 	locks   pathLocks
 	seconds *prometheus.HistogramVec
-
-	checksAllBodies bool // see withBodyCheck
 }
 
 // New returns a Router without routes.
 func New(o Options) *Router {
 	s := &Router{
 		Options: o, BodyTimeout: bodyTimeout, mux: http.NewServeMux(), streams: map[string]bool{}, locks: newPathLocks(), seconds: requestSeconds(o.Metrics),
-		checksAllBodies: !humaKeepsMistakes(),
 	}
 	s.api = huma.NewAPI(config(o.Version), humago.NewAdapter(s, ""))
 	s.mux.HandleFunc("/", s.elsewhere)
@@ -100,21 +97,28 @@ func Add[I, O any](s *Router, op huma.Operation, handle func(context.Context, *C
 	op = s.withAdmission(op, reflect.TypeFor[I]())
 	s.route(op, func(api huma.API) {
 		huma.Register(api, s.withBodyCheck(api, op), func(ctx context.Context, in *I) (*O, error) {
-			c := CallOf(ctx)
-			ctx, cancel := s.bounded(ctx)
-			defer cancel()
 			var out *O
-			err := awaitRead(ctx, &op, func() (err error) {
+			if p := s.serve(ctx, &op, func(ctx context.Context, c *Call) (err error) {
 				out, err = handle(ctx, c, in)
 				return err
-			})
-			if err != nil {
-				return nil, s.Failed(ctx, c, err)
+			}); p != nil {
+				return nil, p
 			}
-			s.succeeded(c, op.OperationID)
 			return out, nil
 		})
 	})
+}
+
+// serve calls the handler of an admitted request.
+func (s *Router) serve(ctx context.Context, op *huma.Operation, handle func(context.Context, *Call) error) *Problem {
+	c := CallOf(ctx)
+	ctx, cancel := s.bounded(ctx)
+	defer cancel()
+	if err := awaitRead(ctx, op, func() error { return handle(ctx, c) }); err != nil {
+		return s.Failed(ctx, c, err)
+	}
+	s.succeeded(c, op.OperationID)
+	return nil
 }
 
 // withAdmission adds what all routes share to an operation. It is not part of Add, which is compiled
@@ -154,7 +158,6 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 		}
 		c, p := s.Enter(r, entry, hc.Param("merchant"), !stream, hold)
 		if p != nil {
-			p.headers(hc.SetHeader)
 			writeProblem(hc, p)
 			return
 		}
@@ -202,7 +205,7 @@ func requestSeconds(r prometheus.Registerer) *prometheus.HistogramVec {
 }
 
 func config(version string) huma.Config {
-	json := huma.Format{Marshal: writeJSON, Unmarshal: readBody}
+	json := huma.Format{Marshal: writeJSON, Unmarshal: decodeChecked}
 	c := huma.Config{
 		OpenAPI: &huma.OpenAPI{
 			OpenAPI: "3.1.0",

@@ -1,7 +1,6 @@
 package route
 
 import (
-	"net/http"
 	"testing"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -12,9 +11,9 @@ import (
 func TestSchemasEndWithRegistration(t *testing.T) {
 	t.Parallel()
 	s := New(Options{Metrics: prometheus.NewRegistry()})
-	money := s.Schema(types.Money{})
-	s.Wrap(s, func(_ func(http.Handler) http.Handler, next http.Handler) http.Handler { return next })
-	if p := CheckJSON(s.OpenAPI().Components.Schemas, money, []byte(`{"amount":"1.00","currency":"CNY"}`)); p != nil {
+	money := s.Shape(types.Money{})
+	s.Wrap(s)
+	if p := money.Check([]byte(`{"amount":"1.00","currency":"CNY"}`)); p != nil {
 		t.Errorf("a registered schema no longer validates: %v", p)
 	}
 	defer func() {

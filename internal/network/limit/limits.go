@@ -117,9 +117,14 @@ func (l *Limits) Allow(r Request, now time.Time) (wait time.Duration, by string)
 // Succeeded reports that an allowed request was carried out. A correct SMS code was no guess, so it
 // no longer counts toward the rate of its operation.
 func (l *Limits) Succeeded(r Request, now time.Time) {
-	if route := l.routes[r.Operation]; route != nil && (r.Operation == "confirm-payout" || r.Operation == "confirm-payouts") {
+	if route := l.routes[r.Operation]; route != nil && CountsOnlyFailures(r.Operation) {
 		route.giveBack(r.person(), max(r.Cost, 1), now)
 	}
+}
+
+// CountsOnlyFailures reports whether Succeeded gives anything back for an operation.
+func CountsOnlyFailures(operation string) bool {
+	return operation == "confirm-payout" || operation == "confirm-payouts"
 }
 
 // rowsOfOne is how many rows of a batch cost as much as a request of its own: they

@@ -99,6 +99,9 @@ func blank(s string) bool { return strings.TrimFunc(s, unseen) == "" }
 // unseen is what stands around a value without being a part of it: blanks of all widths,
 // tabs, marks of byte order and direction, and what fixed-width exports fill up with.
 func unseen(r rune) bool {
+	if r < utf8.RuneSelf {
+		return r <= ' ' || r == 0x7f
+	}
 	return unicode.IsSpace(r) || unicode.Is(unicode.Zs, r) || unicode.IsControl(r) || unicode.Is(unicode.Cf, r)
 }
 
