@@ -61,7 +61,7 @@ func (s *preparation) issueAccount(ctx context.Context, field, typed string, cus
 	if err != nil {
 		return "", err
 	}
-	subject, err := s.Privacy.SubjectIn(ctx, s.Merchant, order, issued[0])
+	subject, err := s.subjectIn(ctx, order, issued[0])
 	return subject.Pseudonym, err
 }
 
@@ -69,8 +69,11 @@ func (s *preparation) issueAccount(ctx context.Context, field, typed string, cus
 // spelling and has the first one, but to a rail another capital may be another account. So where
 // they differ, what was typed now is an account of its own; otherwise it returns "".
 func (s *preparation) customerAsTyped(ctx context.Context) (string, error) {
+	if !mayBeAccount(s.customerName) { // most customers are called by something else
+		return "", nil
+	}
 	account, err := rails.ReadAccount(s.customerName, s.Privacy.AccountKinds()...)
-	if err != nil { // most customers are called by something else
+	if err != nil {
 		return "", nil
 	}
 	first, err := s.Privacy.Value(ctx, s.Merchant, s.Terms.Customer.Pseudonym)
@@ -129,9 +132,12 @@ func (s *preparation) needsDescription(order *domain.OrderFacts) bool {
 		return order.Supplied.Account != ""
 	}
 	// The rail gets the spelling that the vault saw first, which may be an account where this one is
-	// not. All spellings of an account have a colon.
-	return strings.ContainsAny(s.Customer, ":：")
+	// not.
+	return mayBeAccount(s.Customer)
 }
+
+// mayBeAccount reports whether a name has a colon, as all spellings of an account do.
+func mayBeAccount(name string) bool { return strings.ContainsAny(name, ":：") }
 
 func (s *preparation) identityOf(account string) string {
 	return privacy.AccountIdentity(account, s.Privacy.AccountKinds()...)
@@ -174,8 +180,8 @@ func (s *preparation) orderedAccount(ctx context.Context, order *domain.OrderFac
 	switch {
 	case order.Payee != "":
 		text, err = s.Privacy.Value(ctx, s.Merchant, order.Payee)
-	case s.Order.customer() != "": // the vault may know them with other capitals
-		text = s.Order.customer()
+	case s.statedCustomer != "": // the vault may know them with other capitals
+		text = s.statedCustomer
 	case order.Customer != "":
 		text, err = s.Privacy.Value(ctx, s.Merchant, order.Customer)
 	}

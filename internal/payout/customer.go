@@ -40,7 +40,7 @@ func (s *preparation) namedCustomer(ctx context.Context, order *domain.OrderFact
 		return nil, err
 	}
 	if issued.Erased == nil || order == nil || order.Customer == "" {
-		subject, err := s.Privacy.SubjectIn(ctx, s.Merchant, order, issued)
+		subject, err := s.subjectIn(ctx, order, issued)
 		return &subject, err
 	}
 	// Somebody else's order must not bring them back.
@@ -50,6 +50,14 @@ func (s *preparation) namedCustomer(ctx context.Context, order *domain.OrderFact
 		err = privacy.ErrErased
 	}
 	return &subject, err
+}
+
+// subjectIn is privacy.Service.SubjectIn, which may store an erased person again.
+func (s *preparation) subjectIn(ctx context.Context, order *domain.OrderFacts, issued vault.Issued) (domain.Subject, error) {
+	if s.Tentative && issued.Erased != nil {
+		return domain.Subject{}, ErrOutOfTurn
+	}
+	return s.Privacy.SubjectIn(ctx, s.Merchant, order, issued)
 }
 
 // issueCustomer returns a customer's pseudonym, which is durable before anything names it.

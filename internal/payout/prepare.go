@@ -3,6 +3,7 @@ package payout
 import (
 	"cmp"
 	"context"
+	"errors"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/account/person"
@@ -43,7 +44,13 @@ type Request struct {
 	Order    *StatedOrder // nil unless the request has the order's details
 
 	Customers Customers // of the request's batch, if any
+	// Tentative is for a row that is prepared before the rows above it are done. It changes no order and
+	// brings no erased person back; where it would, its veto is ErrOutOfTurn.
+	Tentative bool
 }
+
+// ErrOutOfTurn vetoes a tentative request, which must be prepared again in its turn.
+var ErrOutOfTurn = errors.New("the request stores something that later rows of its batch may read")
 
 // Prepared is a request as the ledger takes it. The fields are those of [ledger.Request].
 type Prepared struct {
@@ -63,11 +70,12 @@ type preparation struct {
 	*Preparer
 	Request
 
-	askedOrderNo string  // Terms.OrderNo becomes the main number
-	shortOrderNo string  // set if the payout keeps that number instead
-	customerName string  // as typed, in the request or in its order
-	namesBuyer   bool    // the request says who the customer is, and does not leave that to the stored order
-	payment      payment // set by chooseClaim
+	askedOrderNo   string  // Terms.OrderNo becomes the main number
+	shortOrderNo   string  // set if the payout keeps that number instead
+	statedCustomer string  // of Order; "" for a masked name or a placeholder
+	customerName   string  // as typed, in the request or in its order
+	namesBuyer     bool    // the request says who the customer is, and does not leave that to the stored order
+	payment        payment // set by chooseClaim
 }
 
 type step func(*preparation, context.Context) error
@@ -129,7 +137,8 @@ func (p *Preparer) begin(r Request) *preparation {
 	if !person.Identifies(r.Customer) {
 		r.Customer = ""
 	}
-	return &preparation{Preparer: p, Request: r, askedOrderNo: r.Terms.OrderNo, customerName: cmp.Or(r.Customer, r.Order.customer())}
+	stated := r.Order.customer()
+	return &preparation{Preparer: p, Request: r, askedOrderNo: r.Terms.OrderNo, statedCustomer: stated, customerName: cmp.Or(r.Customer, stated)}
 }
 
 func (s *preparation) run(ctx context.Context, steps []step) error {

@@ -117,6 +117,13 @@ func (s *preparation) remember(ctx context.Context, stated *StatedOrder, known *
 	if stated.Key == "" {
 		return false, nil
 	}
+	if s.Tentative {
+		adds, err := s.Purchases.HasNews(ctx, s.Merchant, stated.Statement, known)
+		if adds {
+			err = ErrOutOfTurn
+		}
+		return false, err
+	}
 	return s.Purchases.Remember(ctx, stated.From, stated.Key, stated.Statement, known)
 }
 
@@ -159,12 +166,12 @@ func (s *preparation) longOrder(ctx context.Context, known *domain.OrderFacts) (
 // addStatedParties adds the customer and the payee to the facts. It returns that customer, or nil if
 // the order names none.
 func (s *preparation) addStatedParties(ctx context.Context, order *domain.OrderFacts) (customer *domain.Subject, err error) {
-	if name := s.Order.customer(); name != "" {
+	if name := s.statedCustomer; name != "" {
 		issued, err := s.issueCustomer(ctx, "order.customer_account", name)
 		if err != nil {
 			return nil, err
 		}
-		subject, err := s.Privacy.SubjectIn(ctx, s.Merchant, order, issued)
+		subject, err := s.subjectIn(ctx, order, issued)
 		if err != nil {
 			return nil, err
 		}

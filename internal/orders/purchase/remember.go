@@ -33,6 +33,12 @@ func (s *Registry) Remember(ctx context.Context, c Caller, key string, st Statem
 	return true, nil
 }
 
+// HasNews reports whether Remember may store something.
+func (s *Registry) HasNews(ctx context.Context, merchant string, st Statement, known *domain.OrderFacts) (bool, error) {
+	reports, err := s.reportsBy(ctx, merchant, st, known)
+	return reports != nil, err
+}
+
 // isRetry reports whether a request has been decided. Its copy must not bring back a lock that has ended since.
 func (s *Registry) isRetry(ctx context.Context, merchant, key string) bool {
 	before, err := s.Ledger.Lookup(ctx, domain.MerchantStream(merchant), key)
@@ -48,10 +54,10 @@ func (s *Registry) reportsBy(ctx context.Context, merchant string, st Statement,
 		return nil, err
 	}
 	awaitsOrder := orders.ProvesNewer(stated, nil, s.Clock.Now())
-	report := st.update()
+	onlyWaits := known == nil && !adds // for a late update
 	switch {
-	case known == nil && !adds:
-		adds, report.OtherNumbers = awaitsOrder, nil // it only waits for a late update
+	case onlyWaits:
+		adds = awaitsOrder
 	case known == nil:
 	case known.ID != stated.ID:
 		return s.reportsOfPart(ctx, merchant, st, known, stops)
@@ -64,6 +70,10 @@ func (s *Registry) reportsBy(ctx context.Context, merchant string, st Statement,
 	}
 	if err != nil || !adds {
 		return nil, err
+	}
+	report := st.update()
+	if onlyWaits {
+		report.OtherNumbers = nil
 	}
 	return []*types.OrderPut{report}, nil
 }

@@ -3,14 +3,11 @@
 package batch
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/orders/purchase"
 	"github.com/amends-ledger/amends/internal/payout"
 	"github.com/amends-ledger/amends/ledger"
@@ -37,6 +34,7 @@ type Batch struct {
 	Rows          []Row
 	Buffer        []ledger.Request // optional memory for Outcome.Requests
 
+	// Read and Prepare are called concurrently, and may be called twice for a row.
 	Read         func(context.Context, *types.PayoutRequest) (payout.Request, error)
 	Prepare      func(ctx context.Context, key string, asked payout.Request) ledger.Request
 	AwaitRecords func() error // until the view of records is current
@@ -90,66 +88,6 @@ func (b *Batch) withoutDoubtful(requests []ledger.Request) []ledger.Request {
 	}
 	clear(requests[kept:])
 	return requests[:kept]
-}
-
-func (s Runner) prepare(ctx context.Context, b *Batch) []ledger.Request {
-	ctx = s.prefetchOrders(ctx, b.Merchant, b.Key, b.Rows)
-	customers := s.IssueCustomers(ctx, b.Merchant, customerNames(b.Rows))
-	requests := slices.Grow(b.Buffer[:0], len(b.Rows))
-	for i := range b.Rows {
-		row := &b.Rows[i]
-		if row.Err != nil {
-			continue
-		}
-		asked, err := b.Read(ctx, &row.PayoutRequest)
-		if asked.Order != nil && asked.Order.Typed {
-			err = ErrTypedOrder
-		}
-		if err != nil {
-			row.Err = err
-			continue
-		}
-		if row.Key == "" {
-			row.Key = RowKey(b.Key, i+1)
-		}
-		asked.Customers = customers
-		requests = append(requests, b.Prepare(ctx, row.Key, asked))
-	}
-	return requests
-}
-
-// prefetchOrders skips the rows that are decided already, so that each retry of a batch that was
-// too large for its source gets further.
-func (s Runner) prefetchOrders(ctx context.Context, merchant, key string, rows []Row) context.Context {
-	if !s.Purchases.HasSource(merchant) {
-		return ctx
-	}
-	var orderNos []string
-	for i := range rows {
-		row := &rows[i]
-		if row.Err != nil || row.OrderNo == "" {
-			continue
-		}
-		before, err := s.Ledger.Lookup(ctx, domain.MerchantStream(merchant), cmp.Or(row.Key, RowKey(key, i+1)))
-		if err != nil || !before.Repeated {
-			orderNos = append(orderNos, row.OrderNo)
-		}
-	}
-	return s.Purchases.Prefetch(ctx, merchant, orderNos)
-}
-
-// customerNames lists the customers that the readable rows name, in themselves or in their orders.
-func customerNames(rows []Row) []string {
-	names := make([]string, 0, 2*len(rows))
-	for i := range rows {
-		if row := &rows[i]; row.Err == nil {
-			names = append(names, row.Customer)
-			if row.Order != nil {
-				names = append(names, row.Order.Customer)
-			}
-		}
-	}
-	return names
 }
 
 // RowKey is the key of a row that has none of its own.
