@@ -196,7 +196,7 @@ bench:
 	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench . -benchmem ./eventstore/... ./ledger ./internal/eventlog/distant ./internal/eventlog/follow ./internal/eventlog/keyindex ./internal/eventlog/snapshot ./internal/payout/timers ./internal/payout/inbox ./domain/...
 	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench 'RequestPayout|ShareOfCeiling|FoldAll' -benchmem ./internal/bench
 
-# RELEASE may also name a binary, and TREE one of the working tree. ARGS='-args -h' lists the sizes that can be set.
+# RELEASE may also be a binary or none, and TREE a binary of the working tree. ARGS='-args -h' lists the sizes that can be set.
 ## bench-compare: compare the speed of RELEASE and the working tree; ONLY=idle selects
 bench-compare:
 	$(GO) test ./internal/dev/compare -run '^$$' -bench Compare -benchtime 1x -timeout 0 -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)

@@ -21,6 +21,8 @@ type benchmark struct {
 	measure func(*side, context.Context) ([]figure, error)
 	once    bool // it is slow, so it runs in the last round only, unless -only names it
 	alone   bool // it measures elapsed time, so the sides take turns
+	// onRequest is set if it needs servers to be installed, so it runs only if -only names it.
+	onRequest bool
 }
 
 var benchmarks = []benchmark{
@@ -36,6 +38,7 @@ var benchmarks = []benchmark{
 	{name: "idle", measure: (*side).idle, alone: true},
 	{name: "throughput", measure: (*side).throughput, alone: true},
 	{name: "read_back", measure: (*side).readBack, alone: true},
+	{name: "cluster", measure: (*side).cluster, alone: true, onRequest: true},
 	{name: "order_import", measure: (*side).orderImport},
 	{name: "backfill", measure: (*side).backfill, once: true},
 	{name: "disk", measure: (*side).disk, once: true},

@@ -39,10 +39,13 @@ type sizes struct {
 	plans     string // directory
 }
 
+// noRelease measures the tree alone, which then has the machine to itself.
+const noRelease = "none"
+
 var o options
 
 func init() {
-	flag.StringVar(&o.release, "release", "c153b44d", "`commit` to build, or a binary")
+	flag.StringVar(&o.release, "release", "c153b44d", "`commit` to build, a binary, or "+noRelease)
 	flag.StringVar(&o.tree, "tree", "", "`binary` to compare with it (default: build the working tree)")
 	flag.StringVar(&o.dir, "dir", "", "`directory` on the disk to measure (default: the temporary directory)")
 	flag.IntVar(&o.rounds, "rounds", 5, "how often each binary runs each benchmark")
@@ -84,6 +87,9 @@ func run(ctx context.Context, tb testing.TB, out, progress io.Writer) (err error
 	}
 	var sides [2]*side
 	for i, source := range []string{o.release, o.tree} {
+		if source == noRelease {
+			continue
+		}
 		s := &side{tb: tb, name: []string{"release", "tree"}[i], sizes: o.sizes}
 		s.dir = filepath.Join(dir, s.name)
 		fmt.Fprintln(progress, "preparing the", s.name)
@@ -92,12 +98,13 @@ func run(ctx context.Context, tb testing.TB, out, progress io.Writer) (err error
 		}
 		sides[i] = s
 	}
+	sides[release] = cmp.Or(sides[release], sides[tree])
 	filled := sync.OnceValues(func() (string, error) {
 		return sides[release].largeLedger(ctx, cmp.Or(o.largeDir, dir))
 	})
 	sides[release].filled, sides[tree].filled = filled, filled
 	var results table
-	defer results.print(out) // also the rounds before a failure or an interrupt
+	defer results.print(out, o.release != noRelease) // also the rounds before a failure or an interrupt
 	for round := range o.rounds {
 		for _, b := range chosen {
 			if b.once && o.only == "" && round < o.rounds-1 {
@@ -117,6 +124,11 @@ func run(ctx context.Context, tb testing.TB, out, progress io.Writer) (err error
 
 // measureBoth runs both sides at the same moment, so that whatever slows the machine slows both.
 func measureBoth(ctx context.Context, sides [2]*side, b benchmark, round int) (figures [2][]figure, err error) {
+	if sides[release] == sides[tree] {
+		sides[tree].meet = func() {}
+		alone, err := sides[tree].measure(ctx, b)
+		return [2][]figure{alone, alone}, err
+	}
 	group, ctx := errgroup.WithContext(ctx)
 	meeting := make(chan struct{})
 	if b.alone {
@@ -147,7 +159,7 @@ func measureBoth(ctx context.Context, sides [2]*side, b benchmark, round int) (f
 // choose returns the benchmarks of a comma-separated list, or all for an empty one.
 func choose(only string) (chosen []benchmark, err error) {
 	if only == "" {
-		return benchmarks, nil
+		return slices.DeleteFunc(slices.Clone(benchmarks), func(b benchmark) bool { return b.onRequest }), nil
 	}
 	for name := range strings.SplitSeq(only, ",") {
 		i := slices.IndexFunc(benchmarks, func(b benchmark) bool { return b.name == name })

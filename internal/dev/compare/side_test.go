@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -199,7 +200,7 @@ func (s *side) timed(ctx context.Context, args ...string) (finished, error) {
 func (s *side) command(ctx context.Context, home string, args ...string) (finished, error) {
 	cmd := exec.CommandContext(ctx, s.binary, append(args, "--home", home)...)
 	var out, errs bytes.Buffer
-	cmd.Stdout, cmd.Stderr, cmd.Env = &out, &errs, append(os.Environ(), "AMENDS_CONTEXT=")
+	cmd.Stdout, cmd.Stderr, cmd.Env = &out, &errs, slices.Concat(os.Environ(), []string{"AMENDS_CONTEXT="}, s.env)
 	if err := cmd.Run(); err != nil {
 		return finished{}, fmt.Errorf("amends %s: %w\n%s%s", strings.Join(args, " "), err, &out, &errs)
 	}

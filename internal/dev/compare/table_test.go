@@ -41,18 +41,25 @@ func (t *table) add(ofRelease, ofTree []figure) {
 }
 
 // print writes a Markdown table.
-func (t *table) print(out io.Writer) {
+func (t *table) print(out io.Writer, compared bool) {
 	if len(*t) == 0 {
 		return
 	}
 	w := tabwriter.NewWriter(out, 0, 0, 1, ' ', 0)
+	defer w.Flush()
+	if !compared {
+		fmt.Fprintln(w, "| Figure\t| Result\t| Unit\t|\n|---\t|--:\t|---\t|")
+		for _, r := range *t {
+			fmt.Fprintf(w, "| `%s`\t| %s\t| %s\t|\n", r.name, rounded(median(r.values[tree])), r.unit)
+		}
+		return
+	}
 	fmt.Fprintln(w, "| Figure\t| Release\t| Tree\t| Unit\t| Ratio\t| Noise\t| Verdict\t|")
 	fmt.Fprintln(w, "|---\t|--:\t|--:\t|---\t|--:\t|--:\t|---\t|")
 	for _, r := range *t {
 		fmt.Fprintf(w, "| `%s`\t| %s\t| %s\t| %s\t| %.2f\t| %.0f %%\t| %s\t|\n",
 			r.name, rounded(median(r.values[release])), rounded(median(r.values[tree])), r.unit, r.ratio(), 100*r.noise(), r.verdict())
 	}
-	w.Flush()
 }
 
 // ratios compares the sides within each round, in which they had the same machine.
