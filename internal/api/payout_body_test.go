@@ -3,7 +3,6 @@ package api
 import (
 	"bytes"
 	"encoding/json"
-	"encoding/json/jsontext"
 	jsonv2 "encoding/json/v2"
 	"errors"
 	"maps"
@@ -34,23 +33,28 @@ func librariesRead(registry huma.Registry, schema *huma.Schema, body []byte, int
 		return errors.New("not UTF-8")
 	}
 	var v any
-	exact := jsonv2.JoinOptions(json.DefaultOptionsV1(), jsonv2.MatchCaseInsensitiveNames(false), jsonv2.RejectUnknownMembers(true), jsontext.AllowDuplicateNames(false))
-	if err := errors.Join(json.Unmarshal(body, &v), jsonv2.Unmarshal(body, into, exact)); err != nil {
+	strict := jsonv2.JoinOptions(json.DefaultOptionsV1(), jsonv2.RejectUnknownMembers(true))
+	if err := errors.Join(json.Unmarshal(body, &v), jsonv2.Unmarshal(body, into, strict), route.UniqueMembers(body)); err != nil {
 		return err
 	}
-	dropNulls(v)
+	if !dropNulls(v) {
+		return errors.New("a name has a capital")
+	}
 	var found huma.ValidateResult
 	huma.Validate(registry, schema, huma.NewPathBuffer(nil, 0), huma.ModeWriteToServer, v, &found)
 	return errors.Join(found.Errors...)
 }
 
-func dropNulls(v any) {
+// dropNulls reports whether the other names are in lower case, as all of the API's are. The libraries ignore case.
+func dropNulls(v any) (isLower bool) {
 	object, _ := v.(map[string]any)
+	maps.DeleteFunc(object, func(_ string, field any) bool { return field == nil })
 	for name, field := range object {
-		if dropNulls(field); field == nil {
-			delete(object, name)
+		if name != strings.ToLower(strings.ToUpper(name)) || !dropNulls(field) {
+			return false
 		}
 	}
+	return true
 }
 
 // schemaServer is a server that only has its document.
@@ -66,7 +70,7 @@ func seedBodies(t testing.TB) [][]byte {
 	}
 	const total = `"order":{"total":{"amount":"99.00","currency":"CNY"}`
 	for _, field := range []string{
-		`"buyer_note":"\u5c0d\u4e0d\u8d77 \ud83d\ude47"`, `"buyer_note":"half \ud83d"`, `"external":null`, `"because":"why not"`, `"new_account":1`,
+		`"buyer_note":"\u5c0d\u4e0d\u8d77 \ud83d\ude47"`, `"buyer_note":"half \ud83d"`, `"external":null`, `"Payee":null`, `"because":"why not"`, `"new_account":1`,
 		`"additional_to":[null]`, `"order":null`, `"order":[]`, total + `,"refunded":null,"placed_at":null}`, total + `,"id":"x"}`,
 		total + `,"placed_at":"2026-02-03T00:00:00.5\u002B08:00"}`, total + `,"placed_at":"2026-02-30T00:00:00Z"}`, total + `,"placed_at":"2026-02-03t00:00:00z"}`,
 		total + `,"placed_at":"2026-02-03T00:00:00,5Z"}`, total + `,"placed_at":"2026-02-03T1:00:00Z"}`, total + `,"placed_at":"2026-02-03T00:00:00+24:00"}`,

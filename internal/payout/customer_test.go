@@ -63,3 +63,13 @@ func TestBatchIssuesEachCustomerOnce(t *testing.T) {
 	s.Vault, r.Customer = nil, "rose"
 	expect(t, "customer of a row, without the vault", s.command(r).PaidTo(), want)
 }
+
+func TestTentativeRequestBringsNobodyBack(t *testing.T) {
+	s := newShop(t)
+	s.startViews()
+	s.erase(s.pseudonym("lily"))
+	r := s.stating("o1", sale("lily", ""))
+	r.Tentative = true
+	expect(t, "veto", s.veto(r), ErrOutOfTurn.Error())
+	expect(t, "veto in its turn", s.veto(s.stating("o1", sale("lily", ""))), "")
+}

@@ -148,3 +148,17 @@ func TestLongOrderKeepsTheAccountThatAnEarlierReleaseLeftUnmarked(t *testing.T) 
 		expect(t, no+" keeps its account", s.StoredOrder(s.ctx, "m1", no).Payee == waiting.Order.Payee, !marked)
 	}
 }
+
+func TestTentativeRequestStoresNoOrder(t *testing.T) {
+	s := newShop(t)
+	first, cheaper := sale("lily", ""), sale("lily", "")
+	first.Version, cheaper.Version = "1", "2"
+	s.put("o1", first)
+	cheaper.Total = *workflow.WireMoney(cny(40_00))
+	for stated, want := range map[*types.OrderFacts]string{first: "", cheaper: ErrOutOfTurn.Error()} {
+		r := s.stating("o1", stated)
+		r.Order.Key, r.Tentative = s.key(), true
+		expect(t, "veto of version "+stated.Version, s.veto(r), want)
+	}
+	expect(t, "stored total", s.StoredOrder(s.ctx, "m1", "o1").Total, cny(300_00))
+}

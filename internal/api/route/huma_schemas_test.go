@@ -23,6 +23,9 @@ func TestNamesAreExact(t *testing.T) {
 		`{"task":"a","limits":[{"CNY":"1"}]}`: {"body.limits[0].CNY"},
 		`{"task":"a","labels":{"a":1}}`:       nil,
 		`{"task":"a","labels":{"a":1,"b":2}}`: {"body.labels"},
+		`{"task":"a","Limits":null}`:          nil,
+		`{"task":"a","limit":null}`:           {"body.limit"},
+		`{"task":"a","Task":null}`:            {"body"},
 		`{"Task":"a"}`:                        {"body.Task", "body"},
 		`{"ta\u017fk":"a"}`:                   {"body.ta\u017fk", "body"}, // a long s folds to s
 	} {

@@ -173,7 +173,7 @@ func (c *jsonCheck) object(s *Shape, to reflect.Value) {
 			named, given = append(named, i), append(given, i)
 		}
 		known := len(c.found.Errors)
-		if c.field(s, i, to); len(c.found.Errors) > known {
+		if c.field(s, i, name, to); len(c.found.Errors) > known {
 			c.locate(known, "."+string(name))
 		}
 	}
@@ -189,15 +189,19 @@ func (c *jsonCheck) object(s *Shape, to reflect.Value) {
 }
 
 // field checks the value of an object's field i, which is -1 if the schema lacks it.
-func (c *jsonCheck) field(of *Shape, i int, to reflect.Value) {
+func (c *jsonCheck) field(of *Shape, i int, name []byte, to reflect.Value) {
 	if i < 0 {
 		c.countUntyped()
 	}
+	isKnown, isOmitted := i >= 0 || of.others != nil, false
+	if c.peek() == 'n' { // a misspelt name is refused even then
+		isOmitted = isKnown || of.hasInAnyCase(name)
+	}
 	switch {
-	case i < 0 && of.others == nil:
-		c.fail("%s", validation.MsgUnexpectedProperty)
+	case isOmitted:
 		c.skip()
-	case c.peek() == 'n':
+	case !isKnown:
+		c.fail("%s", validation.MsgUnexpectedProperty)
 		c.skip()
 	case i < 0:
 		c.value(of.others, reflect.Value{})

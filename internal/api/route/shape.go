@@ -107,6 +107,10 @@ func (s *Shape) fieldIndex(name []byte) int {
 	return slices.IndexFunc(s.fields, func(f field) bool { return f.name == string(name) })
 }
 
+func (s *Shape) hasInAnyCase(name []byte) bool {
+	return slices.ContainsFunc(s.fields, func(f field) bool { return strings.EqualFold(f.name, string(name)) })
+}
+
 // fieldNamed finds a field of a struct by its JSON name.
 func fieldNamed(t reflect.Type, name string) reflect.StructField {
 	for _, f := range reflect.VisibleFields(t) {
