@@ -86,10 +86,10 @@ func TestWaitingCallersShareTheNextStatement(t *testing.T) {
 }
 
 func TestOnlyACrowdDelaysTheNextStatement(t *testing.T) {
-	for callers, waits := range map[int]bool{7: false, 8: true} {
+	for callers, waits := range map[int]bool{3: false, 4: true} {
 		synctest.Test(t, func(t *testing.T) {
 			g := newGathering(t, nil)
-			g.ask(t.Context(), strings.Split("abcdefgh"[:callers], "")...)
+			g.ask(t.Context(), strings.Split("abcd"[:callers], "")...)
 			close(g.release)
 			g.callers.Wait()
 			began := time.Now()
