@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/claims"
 	"github.com/amends-ledger/amends/internal/derive/promise"
 	"github.com/amends-ledger/amends/internal/text/qr"
@@ -123,6 +124,14 @@ func (v *visit) showView(status int, view claims.View, submitted form) (err erro
 			p.Sandbox = p.Sandbox || m.Kind == sandbox.Name || m.Rail == sandbox.Name
 			scan = scan || m.Kind == rails.KindWechat && m.Authorize == "" && !m.Identified
 		}
+	case claims.Failed:
+		if wasReturned(view) {
+			p.State = "returned"
+		}
+	case claims.Replaced:
+		if wasReturned(view) {
+			p.State = "returned_replaced"
+		}
 	case claims.Processing:
 		if view.AccountKind == rails.KindWechat && !p.Sandbox { // WeChat does not tell the customer when it is time
 			p.State = "confirm_later"
@@ -163,6 +172,11 @@ func (v *visit) showView(status int, view claims.View, submitted form) (err erro
 	}
 	v.render(status, "payout", p)
 	return nil
+}
+
+// wasReturned reports whether the provider has sent the money back. The link may have shown it as paid before.
+func wasReturned(view claims.View) bool {
+	return slices.ContainsFunc(view.Promise.Payouts, func(p domain.PromisePayout) bool { return p.No == view.Payout && p.Result == domain.ResultReturned })
 }
 
 // version changes whenever an open page should be reloaded.
