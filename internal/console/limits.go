@@ -55,11 +55,11 @@ type limitField struct {
 	Name, Value, Prefix, Mode, Placeholder string
 	Before, After, Help                    string
 
-	approval bool // a payout above it waits, and is not refused
-	rare     bool
+	group string // see limitGroup
+	rare  bool
 }
 
-// limitGroup is the limits with one consequence: "approval" or "refused".
+// limitGroup is the limits with one consequence: "approval", "refused" or "codes".
 type limitGroup struct {
 	Name        string
 	Usual, Rare []limitField
@@ -67,19 +67,16 @@ type limitGroup struct {
 
 // Groups leaves out a group without limits.
 func (f *limitsForm) Groups() []limitGroup {
-	approval, refused := limitGroup{Name: "approval"}, limitGroup{Name: "refused"}
+	all := []limitGroup{{Name: "approval"}, {Name: "refused"}, {Name: "codes"}}
 	for _, field := range f.Fields {
-		group := &refused
-		if field.approval {
-			group = &approval
-		}
+		group := &all[slices.IndexFunc(all, func(g limitGroup) bool { return g.Name == field.group })]
 		if field.rare {
 			group.Rare = append(group.Rare, field)
 		} else {
 			group.Usual = append(group.Usual, field)
 		}
 	}
-	return slices.DeleteFunc([]limitGroup{approval, refused}, func(g limitGroup) bool { return g.Usual == nil && g.Rare == nil })
+	return slices.DeleteFunc(all, func(g limitGroup) bool { return g.Usual == nil && g.Rare == nil })
 }
 
 // aroundField splits a message at its {field}, so that each language has its own word order.
@@ -134,8 +131,12 @@ func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
 	for _, k := range policy.MainLimits(p) {
 		field := limitField{Name: k.Name, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
 		field.Before, field.After = v.aroundField("limits."+k.Name, "days", k.Days(p))
-		field.approval = k.Approvable(p) || k.Console.Threshold
-		field.rare = k.Console.Rare
+		field.group, field.rare = "refused", k.Console.Rare
+		if k.Console.Ceiling {
+			field.group = "codes"
+		} else if k.Approvable(p) || k.Console.Threshold {
+			field.group = "approval"
+		}
 		if help := "limits." + k.Name + ".help"; hasText(help) {
 			field.Help = v.say(help)
 		}
@@ -168,7 +169,7 @@ const allowanceKey = "allowance_amount"
 // allowanceField differs from the limits: left empty, it allows less.
 func (v *visit) allowanceField(p *domain.Policy, sign string) limitField {
 	reason := cmp.Or(p.AllowanceReason, domain.ReasonReturnShipping)
-	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.say("limits.off")}
+	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.say("limits.off"), group: "refused"}
 	field.Before, field.After = v.aroundField("limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
 	if p.AllowanceAmount == nil {
 		usual := domain.DefaultPolicy(v.currencyOf(p)).AllowanceAmount
@@ -218,7 +219,7 @@ func (v *visit) setLimits(p *domain.Policy) error {
 		valid := setLimit(p, k, pasted.Number(v.text(k.Name)), currency)
 		switch {
 		case valid:
-		case k.Name == allowanceKey, k.Name == reviewKey:
+		case k.AbsentIsTightest: // an empty field does not mean "no limit"
 			return v.wrongField(k.Name, "pay.amount.positive")
 		default:
 			return v.wrongField(k.Name, "limits.wrong")

@@ -12,6 +12,7 @@ const (
 var exemptionKeys = []Key{
 	{
 		Name: "sms_exempt_max", Section: sectionExemption, More: Looser, AbsentIsTightest: true, Backfill: 13,
+		Console: Place{Line: 14, Ceiling: true},
 		Meaning: "Largest amount that an owner can exempt from SMS verification. With none, no exemption is allowed.",
 		Reason:  "this covers most small payouts; nothing is exempt until the owner enables it",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptMax },
@@ -39,6 +40,7 @@ var exemptionKeys = []Key{
 var smsKeys = []Key{
 	{
 		Name: "sms_cover_max", Section: sectionSMS, More: Looser, AbsentIsTightest: true, Example: `"2000.00"`,
+		Console: Place{Line: 15, Ceiling: true},
 		Meaning: "Largest total that an owner can let one code cover, for payouts from the session that entered it. " +
 			"With none, a code confirms only the payouts that it was sent for.",
 		field: func(p *domain.Policy) any { return &p.SMSCoverMax },

@@ -12,6 +12,7 @@ type Place struct {
 	Line      int  // in the form of limits, from 1
 	Rare      bool // it seldom decides a small shop's payout
 	Threshold bool // a payout above it waits for an approval, and is never refused
+	Ceiling   bool // it limits an owner's setting that saves SMS codes, and no payout
 	// CapsPayout marks an amount that can stop an agent below their quota. Its message is team.tighter.KEY.
 	CapsPayout bool
 

@@ -17,8 +17,8 @@ func TestEveryMainLimitHasItsRule(t *testing.T) {
 			if k.Rule != "" || k.Console.CapsPayout {
 				t.Errorf("%s is described as a main limit, but has no line", k.Name)
 			}
-		case k.Approvable(&p) == k.Console.Threshold:
-			t.Errorf("%s must either have a rule that approval_rules may list, or be a threshold", k.Name)
+		case k.Approvable(&p) == (k.Console.Threshold || k.Console.Ceiling):
+			t.Errorf("%s must either have a rule that approval_rules may list, or be a threshold or a ceiling", k.Name)
 		case !slices.Contains([]Kind{Amount, Percent, Count}, k.Kind()):
 			t.Errorf("%s: the console has no field of kind %s", k.Name, k.Kind())
 		case k.Console.CapsPayout && k.Kind() != Amount:
@@ -29,7 +29,7 @@ func TestEveryMainLimitHasItsRule(t *testing.T) {
 
 func TestMainLimitsDependOnThePolicy(t *testing.T) {
 	const usual = "approval_percent approval_floor order_percent_max order_count_max order_window_days " +
-		"customer_count_max payee_customers_max customer_daily_amount merchant_daily_amount"
+		"customer_count_max payee_customers_max customer_daily_amount merchant_daily_amount sms_exempt_max sms_cover_max"
 	amount := &domain.Money{Minor: 1, Currency: "CNY"}
 	for _, c := range []struct {
 		policy domain.Policy
