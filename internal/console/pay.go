@@ -274,6 +274,9 @@ func (p *payView) prepare(v *visit) error {
 	p.Records, p.MayRecord = v.elsewhereRows(order.PaidElsewhere), p.Typed == nil && v.open(&paidElsewherePage)
 	p.Compensated = v.compensated(p.OrderNo)
 	p.Awaited = v.awaitedOnOtherOrder(&order)
+	if err := p.checkOvertaken(v); err != nil {
+		return err
+	}
 	reasons, err := v.allowedReasons()
 	if err != nil {
 		return err
@@ -303,6 +306,7 @@ func (p *payView) prepare(v *visit) error {
 	if err := p.findResent(v); err != nil {
 		return err
 	}
+	p.Room.NeedsCustomer = p.Room.NeedsCustomer || p.asksTypedCustomer()
 	p.TotalAfter = p.totalAfter(v)
 	if p.Room.OnlyReason != "" {
 		p.offerOnly(v, p.Room.OnlyReason)
@@ -320,21 +324,16 @@ func (p *payView) prepare(v *visit) error {
 
 // request is what the form asks for.
 func (p *payView) request(v *visit) (types.PayoutRequest, error) {
-	q := types.PayoutRequest{
-		OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, BuyerNote: p.BuyerNote, InternalNote: p.InternalNote,
-		Earlier: domain.PayoutOfDispute(p.Case), External: p.External,
-	}
-	if slices.Contains(p.Articles, p.Article) { // an import may have renamed it meanwhile, which must not stop the payout
-		q.Article = p.Article
-	}
+	q := p.newRequest("")
 	if p.Room.NeedsCustomer {
-		q.Customer = p.Customer
-		if !person.Identifies(q.Customer) {
+		q = p.newRequest(p.Customer)
+		if !person.Identifies(p.Customer) {
 			return q, v.wrongField("customer_account", "pay.customer.missing")
 		}
 	}
-	if p.Typed != nil {
-		q.Order, q.Customer = &types.OrderFacts{Total: *p.Typed, Customer: q.Customer}, ""
+	q.Reason, q.BuyerNote, q.InternalNote, q.External = p.Reason, p.BuyerNote, p.InternalNote, p.External
+	if slices.Contains(p.Articles, p.Article) { // an import may have renamed it meanwhile, which must not stop the payout
+		q.Article = p.Article
 	}
 	var err error
 	if q.Money, err = v.money(p.Amount); err != nil {

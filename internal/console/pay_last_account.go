@@ -43,7 +43,8 @@ func (p *payView) offerLastAccount(v *visit) error {
 }
 
 func (p *payView) offerAccountOf(v *visit, last *types.Payout) error {
-	trial := types.PayoutRequest{OrderNo: p.OrderNo, Customer: p.Customer, Entry: p.Entry, Money: last.Money, Reason: last.Reason, PayeeOf: last.PayoutNo}
+	trial := p.newRequest(p.Customer)
+	trial.Money, trial.Reason, trial.PayeeOf = last.Money, last.Reason, last.PayoutNo
 	checked, err := v.merchant.CheckPayout(v.Context(), trial)
 	if statusOf(err) >= http.StatusInternalServerError {
 		return err

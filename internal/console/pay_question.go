@@ -168,11 +168,14 @@ func (p *payView) listEarlier(v *visit) error {
 	return nil
 }
 
-// addSuspect gives only the number of a payout that the user cannot read.
 func (p *payView) addSuspect(v *visit, no string) {
-	if no == "" || p.asksAbout(no) {
-		return
+	if no != "" && !p.asksAbout(no) {
+		p.Suspects = append(p.Suspects, p.describe(v, no))
 	}
+}
+
+// describe gives only the number of a payout that the user cannot read.
+func (p *payView) describe(v *visit, no string) earlierPayout {
 	suspect := earlierPayout{Facts: no}
 	suspect.PayoutNo = no
 	if i := slices.IndexFunc(p.Records, func(r elsewhereRow) bool { return r.Number == no }); i >= 0 {
@@ -182,7 +185,7 @@ func (p *payView) addSuspect(v *visit, no string) {
 	if err == nil && (!p.InPanel || v.panelCovers(found.OrderNo)) {
 		suspect = v.earlierPayout(found)
 	}
-	p.Suspects = append(p.Suspects, suspect)
+	return suspect
 }
 
 // complete adds the answers to a request, or reports that one is missing.

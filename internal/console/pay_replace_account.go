@@ -61,7 +61,8 @@ func (p *payView) chooseAccount(v *visit) error {
 		return p.offerLastAccount(v)
 	}
 	was, answer := p.Replaced, v.text("account")
-	trial := types.PayoutRequest{OrderNo: p.OrderNo, Customer: p.Customer, Entry: p.Entry, Money: was.Money, Reason: was.Reason, Replaces: was.PayoutNo}
+	trial := p.newRequest(p.Customer)
+	trial.Money, trial.Reason, trial.Replaces = was.Money, was.Reason, was.PayoutNo
 	if p.Lowers() {
 		trial.Because = string(domain.BecauseMistake) // which takes any amount
 	} else {

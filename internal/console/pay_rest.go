@@ -2,6 +2,7 @@ package console
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -21,7 +22,8 @@ func (p *payView) totalAfter(v *visit) *types.Money {
 
 // askFirst shows the questions that the ledger has about a follow-up as its form opens.
 func (p *payView) askFirst(v *visit) {
-	q := types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, Earlier: domain.PayoutOfDispute(p.Case)}
+	q := p.newRequest("")
+	q.Reason = p.Reason
 	if p.Replaced != nil {
 		q.Replaces = p.Replaced.PayoutNo
 	}
@@ -41,12 +43,36 @@ func (p *payView) askFirst(v *visit) {
 // refused request would stay in the case's replay and evidence.
 func (p *payView) askInstead(v *visit, refusal error) error {
 	suspects := failuresOf(refusal, domain.RuleDuplicateSuspected)
-	isSentAgain := slices.Contains(p.Order.Payouts, v.payoutOfForm())
-	if p.Case == "" || suspects == nil || isSentAgain {
+	if p.Case == "" || suspects == nil || p.isSentAgain(v) {
 		return nil
 	}
 	p.askAbout(v, refusal)
 	return p.explainResend(v, refusal)
+}
+
+func (p *payView) isSentAgain(v *visit) bool {
+	return slices.Contains(p.Order.Payouts, v.payoutOfForm())
+}
+
+// checkOvertaken ends a form for a follow-up or a rest if its order has had a payout since it was shown. Its
+// amount was meant for what was owed then, and the question about a duplicate would offer to pay that twice.
+func (p *payView) checkOvertaken(v *visit) error {
+	if !v.PostForm.Has("seen") || p.isSentAgain(v) {
+		return nil
+	}
+	seen := strings.Fields(v.text("seen"))
+	for _, no := range slices.Backward(p.Order.Payouts) {
+		if slices.Contains(seen, no) {
+			continue
+		}
+		newer := p.describe(v, no)
+		try := []step{{Text: v.say("pay.overtaken.try") + " "}}
+		if newer.Href != "" {
+			try = append(try, step{v.say("advice.link", "page", no), newer.Href})
+		}
+		return &mistake{text: v.say("pay.overtaken", "payout", newer.Facts), try: try}
+	}
+	return nil
 }
 
 // completeRest keeps the answer once the rest is paid, so that a form that is sent again makes the same request.

@@ -39,14 +39,29 @@ func (p *payView) orderOrTyped(v *visit) (types.Order, error) {
 	if limits.TypedOrderNo == "" || knownByPayouts && !slices.ContainsFunc(limits.Obstacles, isOrderMissing) {
 		return order, err
 	}
-	total, wrong := v.money(v.FormValue("order_total"))
+	continued := p.continued(v, limits.TypedOrderNo)
+	total, wrong := v.money(cmp.Or(v.FormValue("order_total"), amountOf(continued.OrderTotal)))
 	if wrong != nil {
 		p.offerTyping(v, order.Paid)
 		p.possible.hadRequest = knownByPayouts
 		return order, errNoOrder
 	}
 	p.Typed, p.OrderNo = &total, limits.TypedOrderNo
-	return p.typedOrder(v)
+	return p.typedOrder(v, continued.Customer)
+}
+
+// continued returns the order's payout that the form pays again or follows up, or else the zero value. A
+// refused request does not count, because a mistyped total may be why it was refused.
+func (p *payView) continued(v *visit, orderNo string) types.Payout {
+	no := cmp.Or(v.FormValue("from"), domain.PayoutOfDispute(p.Case))
+	if no == "" {
+		return types.Payout{}
+	}
+	was, err := v.merchant.Payout(v.Context(), no)
+	if err != nil || was.OrderNo != orderNo || was.Status == string(domain.Refused) {
+		return types.Payout{}
+	}
+	return was
 }
 
 func isOrderMissing(f types.Failure) bool { return f.Rule == string(domain.RuleOrderMissing) }
@@ -92,14 +107,34 @@ func longerUsualLength(number string, orders []types.StoredOrder) int {
 }
 
 // typedOrder has the typed total, and the payouts that the order has had so far.
-func (p *payView) typedOrder(v *visit) (types.Order, error) {
+func (p *payView) typedOrder(v *visit, customer string) (types.Order, error) {
 	order, err := v.merchant.Order(v.Context(), p.OrderNo)
 	if client.IsNotFound(err) {
 		zero := minor(0, domain.Currency(p.Typed.Currency))
 		order, err = types.Order{OrderNo: p.OrderNo, Refunded: zero, Compensated: zero, PaidOut: zero, AskedFor: zero}, nil
 	}
+	order.Customer = customer
 	order.Paid, order.Remaining, order.PayeeKinds = p.Typed, nil, importer.PayeeKinds(v.Context(), v.merchant)
 	return order, err
+}
+
+// asksTypedCustomer keeps the customer's field on a form that an answer has turned into a replacement, so that the
+// ledger compares what was entered.
+func (p *payView) asksTypedCustomer() bool {
+	continues := p.From != "" || p.Case != ""
+	if continues && p.Customer == "" {
+		return false
+	}
+	return p.Typed != nil
+}
+
+// newRequest is what the form's request and its dry runs have in common.
+func (p *payView) newRequest(customer string) types.PayoutRequest {
+	q := types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Earlier: domain.PayoutOfDispute(p.Case), Customer: customer}
+	if p.Typed != nil {
+		q.Order, q.Customer = &types.OrderFacts{Total: *p.Typed, Customer: customer}, ""
+	}
+	return q
 }
 
 // limits reads the limits for the form's order.

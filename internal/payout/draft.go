@@ -31,6 +31,7 @@ func (p *Preparer) draft(ctx context.Context, r Request) (s *preparation, needs 
 		return nil, needs, err
 	}
 	s = p.begin(r)
+	s.isDraft = true
 	if err := s.run(ctx, partySteps); err != nil {
 		return nil, needs, err
 	}

@@ -75,6 +75,7 @@ type preparation struct {
 	statedCustomer string  // of Order; "" for a masked name or a placeholder
 	customerName   string  // as typed, in the request or in its order
 	namesBuyer     bool    // the request says who the customer is, and does not leave that to the stored order
+	isDraft        bool    // the request is not filled in yet
 	payment        payment // set by chooseClaim
 }
 

@@ -1,6 +1,7 @@
 package payout
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -54,5 +55,25 @@ func (s *preparation) takeTypedOrder(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := s.keepTypedCustomer(ctx); err != nil {
+		return err
+	}
+	if s.Terms.Order.Customer == "" && !s.isDraft {
+		return ErrCannotType
+	}
 	return s.Purchases.AddToTyped(ctx, s.Merchant, s.Terms.OrderNo, s.Terms.Order)
+}
+
+// keepTypedCustomer gives a typed order that names nobody the customer of its payout that the request replaces or
+// follows up. An agent sees that customer only masked, and so could not copy the name.
+func (s *preparation) keepTypedCustomer(ctx context.Context) error {
+	order, no := s.Terms.Order, cmp.Or(s.Terms.Replaces, s.Terms.Earlier)
+	if order.Customer != "" || no == "" {
+		return nil
+	}
+	return s.Ledger.ViewPayouts(ctx, s.Merchant, []string{no}, func(m *domain.Merchant) {
+		if p := m.Payouts[no]; p != nil && p.Order == order.ID {
+			order.Customer = p.Customer.Pseudonym
+		}
+	})
 }

@@ -145,7 +145,7 @@ func (s *Handlers) readStatedOrder(c *route.Call, q *types.PayoutRequest) (*payo
 // readTypedOrder returns the order of an agent's request.
 func readTypedOrder(q *types.PayoutRequest) (*payout.StatedOrder, error) {
 	bare := types.OrderFacts{Total: q.Order.Total, Customer: q.Order.Customer}
-	if *q.Order != bare || !person.Identifies(bare.Customer) || q.OrderNo == "" {
+	if *q.Order != bare || q.OrderNo == "" {
 		return nil, requestProblem("body.", payout.ErrCannotType)
 	}
 	statement, err := purchase.ReadStatement(q.OrderNo, q.Order)
