@@ -28,7 +28,7 @@ func (p *payView) find(v *visit) (only string, err error) {
 	if !v.can("search-orders") {
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	}
-	found, err := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: payMatches})
+	found, err := v.findOrders(v.merchant, p.OrderNo, payMatches)
 	if err != nil {
 		return "", err
 	}
@@ -128,11 +128,7 @@ func (v *visit) namesCustomer(text string, newest []types.StoredOrder) bool {
 	if v.isWholeNumber() {
 		return !pasted.MayBeOrderNumber(text)
 	}
-	var known []string
-	for _, o := range newest {
-		known = append(known, o.OrderNo)
-	}
-	return pasted.NamesCustomer(text, known)
+	return pasted.NamesCustomer(text, orderMatches{Orders: newest}.numbers())
 }
 
 // isWholeNumber reports whether the person has overruled the guess that the text is a customer, or

@@ -33,7 +33,7 @@ type recordsView struct {
 	Head     *tableHead
 	Booked   string // address of the list behind net paid, if that is another one
 	Customer *customerCard
-	Orders   []choice // whose numbers end with a search that found nothing
+	Orders   []choice // see ordersMeant
 	Pay      bool     // the person may request a payout
 }
 
@@ -141,7 +141,8 @@ func showRecords(v *visit) (any, error) {
 		return view, err
 	}
 	if len(page.Payouts) == 0 {
-		if view.Orders = v.ordersEnding(*f); len(view.Orders) == 1 {
+		var isCertain bool
+		if view.Orders, isCertain = v.ordersMeant(*f); isCertain {
 			return redirect(view.Orders[0].Href), nil
 		}
 	}
@@ -178,19 +179,27 @@ func (view *recordsView) separateNets(v *visit, asked client.PayoutFilter, liste
 	}
 }
 
-// ordersEnding links to the records of each order whose number ends with the filter's search.
-func (v *visit) ordersEnding(f recordFilter) (links []choice) {
-	ending := f.Search
-	if ending == "" || !v.can("search-orders") {
-		return nil
+// ordersMeant links to the records of each order that a search without payouts may mean.
+// isCertain is true for the only one, unless that is a guess.
+func (v *visit) ordersMeant(f recordFilter) (links []choice, isCertain bool) {
+	if f.Search == "" || !v.can("search-orders") {
+		return nil, false
 	}
-	found, _ := v.covered().SearchOrders(v.Context(), ending, client.Page{Limit: payMatches}) // not every source of orders can search
-	for _, o := range found.Orders {
-		if f.Search = o.OrderNo; o.OrderNo != ending && strings.HasSuffix(o.OrderNo, ending) {
-			links = append(links, choice{Name: o.OrderNo, Href: v.URL.Path + f.query()})
+	if len(f.Fields()) > 1 { // the other filters may have emptied the list
+		unfiltered, err := v.covered().PayoutsPage(v.Context(), client.PayoutFilter{Search: f.Search}, client.Page{Limit: 1})
+		if err != nil || len(unfiltered.Payouts) > 0 {
+			return nil, false
 		}
 	}
-	return links
+	found, _ := v.findOrders(v.covered(), f.Search, payMatches) // not every source of orders can search
+	numbers := found.numbers()
+	if slices.Contains(numbers, f.Search) {
+		return nil, false
+	}
+	for _, f.Search = range numbers {
+		links = append(links, choice{Name: f.Search, Href: v.URL.Path + f.query()})
+	}
+	return links, found.isCertain()
 }
 
 // reasonsOffered limits the filter if programs invent reasons.

@@ -128,11 +128,34 @@ func customerFound(query string, found *types.Payouts) string {
 	return withMerchant(customerAddress(first.CustomerLabel), first.Merchant)
 }
 
+// orderMatches are the orders that a text may mean, stored or not.
+type orderMatches types.StoredOrders
+
+// findOrders is the search for an order behind Pay, Records and the search box.
+func (v *visit) findOrders(scope client.Merchant, text string, limit int) (orderMatches, error) {
+	found, err := scope.SearchOrders(v.Context(), text, client.Page{Limit: limit})
+	if own := v.merchant.ID(); err == nil && own != "" && own != scope.ID() { // only one merchant's records can be searched so
+		ofOwn, _ := v.merchant.SearchOrders(v.Context(), text, client.Page{Limit: limit}) // the page has the other results
+		found.Unstored = ofOwn.Unstored
+	}
+	return orderMatches(found), err
+}
+
+func (m orderMatches) numbers() (all []string) {
+	for _, o := range m.Orders {
+		all = append(all, o.OrderNo)
+	}
+	return append(all, m.Unstored...)
+}
+
+// isCertain reports whether there is one match, and not by part of a nickname.
+func (m orderMatches) isCertain() bool { return len(m.Orders)+len(m.Unstored) == 1 && !m.Partial }
+
 // ordersFound is how many of a customer's newest orders are listed above their payouts.
 const ordersFound = 10
 
 func (s *searchView) addOrders(v *visit, scope client.Merchant, everywhere bool) error {
-	found, err := scope.SearchOrders(v.Context(), s.Query, client.Page{Limit: ordersFound})
+	found, err := v.findOrders(scope, s.Query, ordersFound)
 	for _, o := range found.Orders {
 		row := v.orderRow(o)
 		if everywhere {
@@ -141,10 +164,6 @@ func (s *searchView) addOrders(v *visit, scope client.Merchant, everywhere bool)
 		s.Orders = append(s.Orders, row)
 	}
 	s.Unstored = found.Unstored
-	if everywhere && err == nil && v.merchant.ID() != "" { // only one merchant's records can be searched so
-		own, _ := v.merchant.SearchOrders(v.Context(), s.Query, client.Page{Limit: ordersFound}) // the page has the other results
-		s.Unstored = own.Unstored
-	}
 	s.OrderHead = &tableHead{Count: int64(len(s.Orders)), More: found.Next != ""}
 	if s.OrderHead.More {
 		all := url.Values{"q": {s.Query}, "merchant": {cmp.Or(s.Orders[0].Merchant, v.merchant.ID())}}

@@ -67,3 +67,30 @@ func TestWholeNumberOverrulesTheGuess(t *testing.T) {
 		}
 	}
 }
+
+func TestRecordsFindWhatTheOtherBoxesFind(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.allowTypedOrders()
+	const typed, stored = "4123456789012347788", "4123456789012367788"
+	no := s.requestOnTyped(typed, "lily", firstCard+", 林梅")
+	s.amy.get(Root+"/records?search=7788").has(t, payoutAddress(no))
+
+	s.addOrderWithoutAccount(stored, "emma")
+	for _, b := range []*browser{s.amy, s.wang} {
+		b.get(Root+"/records?search=7788").has(t, "search="+typed, "search="+stored)
+		b.get(Root+"/records?search=47788").has(t, payoutAddress(no))
+	}
+	guess := Root + "/records?search=emm"
+	s.wang.expect(s.wang.get(guess), guess, "search="+stored)
+}
+
+func TestFilteredRecordsKeepAWholeNumber(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	s.allowTypedOrders()
+	s.requestOnTyped("7788", "lily", firstCard+", 林梅")
+	s.addOrderWithoutAccount("4123456789012367788", "emma")
+	filtered := Root + "/records?search=7788&status=PAID"
+	s.wang.expect(s.wang.get(filtered), filtered, english("records.none"))
+}
