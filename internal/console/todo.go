@@ -170,25 +170,7 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 		return nil, err
 	}
 	view := &shopTasks{Name: v.shopName(), Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
-	for _, t := range tasks.Tasks {
-		row := v.taskRow(t)
-		row.pin(v.pinnedMerchant())
-		switch {
-		case t.Kind == "review":
-			row.Why = cmp.Or(v.troubleWith(t.PayoutNo, tasks.Tasks), row.Why, rejections[t.OrderNo].before(*t.Since))
-			view.Reviews.add(v, row)
-		case t.Unpaid:
-			view.Unpaid = append(view.Unpaid, row)
-		case t.Kind == todo.EmptyWallet:
-			view.Refused = append(view.Refused, row)
-		case isAnswer(&t):
-			view.Decided = append(view.Decided, row)
-		case t.Yours:
-			view.Yours = append(view.Yours, row)
-		default:
-			view.Others = append(view.Others, row)
-		}
-	}
+	view.sortIn(v, tasks.Tasks, rejections)
 	view.Yours, view.Others = v.foldBreaks(view.Yours), v.foldBreaks(view.Others)
 	if err := v.completeApprovals(view.Yours, rejections); err != nil {
 		return nil, err
@@ -202,6 +184,28 @@ func (v *visit) shopTasks() (*shopTasks, error) {
 	}
 	v.noteAnswersShown(tasks.Tasks)
 	return view, nil
+}
+
+// sortIn puts each task into its section.
+func (t *shopTasks) sortIn(v *visit, tasks []types.Task, rejections map[string]rejection) {
+	for _, row := range v.doubtfulFirst(tasks) {
+		row.pin(v.pinnedMerchant())
+		switch {
+		case row.Kind == "review":
+			row.Why = cmp.Or(v.troubleWith(row.PayoutNo, tasks), row.Why, rejections[row.OrderNo].before(*row.Task.Since))
+			t.Reviews.add(v, row)
+		case row.Unpaid:
+			t.Unpaid = append(t.Unpaid, row)
+		case row.Kind == todo.EmptyWallet:
+			t.Refused = append(t.Refused, row)
+		case isAnswer(&row.Task):
+			t.Decided = append(t.Decided, row)
+		case row.Yours:
+			t.Yours = append(t.Yours, row)
+		default:
+			t.Others = append(t.Others, row)
+		}
+	}
 }
 
 // breaksListed is how many breaks get a row each. One statement can open hundreds.

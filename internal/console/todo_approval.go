@@ -1,10 +1,8 @@
 package console
 
 import (
-	"cmp"
 	"slices"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/text/explain"
@@ -193,14 +191,12 @@ func (v *visit) checkRowIsCurrent(no string) error {
 	if p.Waiting.RequesterRemoved {
 		return v.wrong("todo.removed")
 	}
-	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
+	waiting, err := v.currentApprovals()
 	if err != nil {
 		return err
 	}
-	asShown := func(t types.Task) bool {
-		return t.Kind == "approval" && t.PayoutNo == no && taskRow{Task: t}.OrderShown() == v.PostFormValue("order_shown")
-	}
-	if p.Waiting.Figures == v.PostFormValue("shown") && slices.ContainsFunc(tasks.Tasks, asShown) {
+	t, waits := waiting[no]
+	if waits && p.Waiting.Figures == v.PostFormValue("shown") && (taskRow{Task: t}).OrderShown() == v.PostFormValue("order_shown") {
 		return nil
 	}
 	money, _ := showMoney(p.Money) // the API wrote it

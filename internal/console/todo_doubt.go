@@ -13,6 +13,7 @@ const (
 	doubtTwice  = "todo.doubt.twice"
 	doubtPerson = "todo.doubt.person"
 	doubtOrder  = "todo.doubt.order"
+	doubtRefund = "todo.doubt.refund"
 )
 
 // doubtOf is "" for a routine reason to ask for approval.
@@ -35,6 +36,9 @@ func (r taskRow) Doubts() (all []string) {
 	if r.OtherPayout != "" || r.asksAbout(doubtTwice, r.mayPayTwice()) {
 		all = append(all, doubtTwice)
 	}
+	if r.asksAbout(doubtRefund, r.Kind == todo.Approval && r.Compensated != nil) {
+		all = append(all, doubtRefund)
+	}
 	if r.asksAbout(doubtPerson, r.mayPayStranger()) {
 		all = append(all, doubtPerson)
 	}
@@ -42,6 +46,19 @@ func (r taskRow) Doubts() (all []string) {
 		all = append(all, doubtOrder)
 	}
 	return all
+}
+
+// doubtfulFirst makes the rows of tasks, and otherwise keeps their order.
+func (v *visit) doubtfulFirst(tasks []types.Task) []taskRow {
+	var doubtful, routine []taskRow
+	for _, t := range tasks {
+		if row := v.taskRow(t); row.Doubts() != nil {
+			doubtful = append(doubtful, row)
+		} else {
+			routine = append(routine, row)
+		}
+	}
+	return append(doubtful, routine...)
 }
 
 // asksAbout reports whether the person has to settle a doubt, which a rule or another sign has raised.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/api/apitest"
@@ -81,6 +82,45 @@ func TestOneNamesakeIsNoDoubt(t *testing.T) {
 	for namesakes, want := range []bool{false, false, true} {
 		if got := (taskRow{Task: types.Task{SameHolder: namesakes}}).mayPayStranger(); got != want {
 			t.Errorf("%d other customers have an account holder of this name: %t", namesakes, got)
+		}
+	}
+}
+
+func TestRefundIsADoubtBeforeTheApproval(t *testing.T) {
+	t.Parallel()
+	s := newTypingShop(t)
+	routine := s.sendToCard("", "r1", "90.00", "6200000000000013", "AWAITING_APPROVAL")
+	s.addOrderWithoutAccount("r2", "emma")
+	no := s.send(types.PayoutRequest{OrderNo: "r2", Money: apitest.CNY("80.00"), Reason: "quality", Payee: "bank:6200000000000047, 钱进"}, "AWAITING_APPROVAL")
+	s.wang.get(todoAddress).lacks(t, `class="flag"`)
+
+	s.must(nil, s.platform().PutOrder(t.Context(), "r2", types.OrderFacts{State: "completed", Customer: "emma", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("200.00"))}))
+	first, rest, _ := strings.Cut(s.wang.get(todoAddress).html, `<li data-payout="`+routine)
+	if !strings.Contains(first, `class="doubt" data-payout="`+no) || !strings.Contains(first, english(doubtRefund)) || strings.Contains(rest, `class="flag"`) {
+		t.Errorf("the refunded order's request does not lead alone: %s", first)
+	}
+	s.wang.get(payoutAddress(no)).has(t, english(doubtRefund))
+	s.wang.get(payoutAddress(routine)).lacks(t, english(doubtRefund))
+}
+
+func TestDoubtsLeadEverySection(t *testing.T) {
+	t.Parallel()
+	v := &visit{c: newSite(t).consoles[0], lang: "en", zone: time.UTC}
+	tasks := []types.Task{
+		{Kind: "failed", PayoutNo: "routine", Yours: true, Unpaid: true},
+		{Kind: "failed", PayoutNo: "doubtful", Yours: true, Unpaid: true, PaidLater: "P1"},
+		{Kind: "empty_wallet", PayoutNo: "routine"},
+		{Kind: "empty_wallet", PayoutNo: "doubtful", PaidLater: "P1"},
+		{Kind: "review", PayoutNo: "routine", Yours: true, Since: new(v.c.now()), Detail: "paid_back"},
+		{Kind: "review", PayoutNo: "doubtful", Yours: true, Since: new(v.c.now()), SameAmount: "P1"},
+		{Kind: "break", PayoutNo: "routine"},
+		{Kind: "break", PayoutNo: "doubtful", OtherPayout: "P1"},
+	}
+	view := &shopTasks{}
+	view.sortIn(v, tasks, nil)
+	for section, rows := range map[string][]taskRow{"unpaid": view.Unpaid, "refused": view.Refused, "reviews": view.Reviews.Unusual, "others": view.Others} {
+		if len(rows) != 2 || rows[0].PayoutNo != "doubtful" {
+			t.Errorf("%s: %+v", section, rows)
 		}
 	}
 }

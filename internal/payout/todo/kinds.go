@@ -90,7 +90,7 @@ var sources = []source{
 	{seenBy: allButAgents, inState: (*tasks).ofBooks, kinds: map[Kind]details{Break: amount, Finding: none, Arrears: none, Owed: none}},
 	{seenBy: allButAgents, inViews: (*Lister).taskOfBalance, kinds: map[Kind]details{LowBalance: none}},
 	{seenBy: allButAgents, inViews: (*Lister).tasksOfImport, kinds: map[Kind]details{Agreement: none, Phone: none}},
-	{seenBy: allButAgents, inViews: (*Lister).tasksOfRefunds, kinds: map[Kind]details{Refund: none}},
+	{seenBy: everybody, inViews: (*Lister).tasksOfRefunds, kinds: map[Kind]details{Refund: none}},
 	{seenBy: allButAgents, inViews: (*Lister).taskOfBankReturn, kinds: map[Kind]details{BankReturn: none}},
 	{seenBy: (*tasks).wantsRefusals, inViews: (*Lister).tasksOfEmptyWallet, kinds: map[Kind]details{EmptyWallet: purpose}},
 }

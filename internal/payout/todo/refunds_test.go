@@ -54,3 +54,22 @@ func TestOrderHasOneRefundTask(t *testing.T) {
 	}
 	s.equal("latest total", figure(s.sees(owner, noPayout, "refund", "refund").Money), "20.00")
 }
+
+func TestApprovalWarnsOfARefundBeforeItPays(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	routine := s.request(amy, needsApproval, onOrder("other"))
+	no := s.request(amy, needsApproval, onOrder("o1"))
+	s.pay(s.request(amy, exempt, onOrder("paid")))
+	s.refund("o1", 30)
+	s.refund("paid", 30)
+	warned := figure(s.sees(owner, no, "your approval").Money)
+	for _, who := range []domain.Actor{owner, supervisor} {
+		s.equal("compensated", figure(s.sees(who, no, "your approval").Compensated), warned)
+		s.equal("without a refund", figure(s.sees(who, routine, "your approval").Compensated), "")
+	}
+	s.sees(supervisor, noPayout)
+
+	s.do(owner, domain.ApprovePayout{Payout: no})
+	s.sees(owner, noPayout, "refund", "refund")
+}
