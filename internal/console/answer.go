@@ -247,7 +247,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	v.viewsDown = v.viewsDown || status >= http.StatusInternalServerError
 	s := screenView{
 		Lang: v.lang, Langs: explain.Langs(), Page: name, Title: v.say(name + ".title"), Here: v.address(), Menu: v.menu(),
-		Who: cmp.Or(v.caller.User, v.caller.Subject), Role: v.caller.Role, Merchant: v.shopName(), Content: content, Shortfall: v.shortfall(),
+		Who: v.ownName(), Role: v.caller.Role, Merchant: v.shopName(), Content: content, Shortfall: v.shortfall(),
 		Section: v.sectionTabs(), Switches: v.hasOtherRoles(), Shops: v.switcher(), pinned: v.pinnedMerchant(),
 	}
 	if name == "nothing" && isPreparing(err) {

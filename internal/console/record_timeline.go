@@ -177,15 +177,14 @@ func (v *visit) withoutCodes(facts explain.Facts, event domain.Event, actor doma
 	case domain.FileAttached, domain.PayoutAuthorized, domain.PayoutSubmitted:
 		facts.Reference = ""
 	}
-	meaning := railtext.Meaning(lang, facts.Code)
-	needsNoQuote := facts.Code == "" || meaning != ""
+	needsNoQuote := facts.Code == "" || railtext.Meaning(lang, facts.Code) != ""
 	if facts.Rail != "" && actor.Role == domain.RoleProcessor && needsNoQuote {
 		facts.Why, facts.Link = "", ""
 	}
 	if v.lang != explain.English && actor.Role == domain.RoleProcessor && facts.Why != "" {
 		facts.Why = withoutEnglishAdvice(lang, event, facts.Why)
 	}
-	facts.Code = cmp.Or(meaning, railtext.Code(lang, facts.Code))
+	facts.Code = railtext.Code(lang, facts.Code)
 	facts.Provider = railtext.SMSProvider(lang, facts.Provider)
 	facts.RailID = ""
 	return facts

@@ -264,6 +264,14 @@ func (v *visit) withOwnerID(actor string) string {
 	return domain.Actor{Role: domain.RoleOwner, ID: first}.String()
 }
 
+// ownName is the user's login, but for an agent the account, as in every list.
+func (v *visit) ownName() string {
+	if v.caller.Role == string(domain.RoleAgent) || v.caller.User == "" {
+		return v.caller.Subject
+	}
+	return v.caller.User
+}
+
 // isCaller reports whether an actor is the user.
 func (v *visit) isCaller(actor string) bool {
 	return v.withOwnerID(actor) == v.caller.Role+"/"+v.caller.Subject

@@ -90,7 +90,7 @@ func failureLabels(lang explain.Lang) func(*records.Record) string {
 		if e := payout.ProviderErrorOf(r); e != nil && railtext.Meaning(in, code) == "" {
 			return railtext.Failure(in, e.Cause, code, "")
 		}
-		return cmp.Or(railtext.Meaning(in, code), railtext.Code(in, code))
+		return railtext.Code(in, code)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/railtext"
 )
 
 // LineResult is the result of one line, or of a payout that has none.
@@ -94,7 +95,9 @@ func (p *Part) results(file *importer.Table, actor domain.Actor, events []domain
 		all[i].Words, all[i].Repeated, all[i].DryRun = file.Say("line.agrees"), repeated, dry
 	}
 	for _, e := range events {
-		words := explain.Step(file.Lang, explain.FactsOf(e, actor), p.zone)
+		facts := explain.FactsOf(e, actor)
+		facts.Code = railtext.Code(string(file.Lang), facts.Code)
+		words := explain.Step(file.Lang, facts, p.zone)
 		switch e := e.(type) {
 		case domain.BreakOpened:
 			if e.Line == 0 {

@@ -274,7 +274,10 @@ func (c *concluder) proofs() (all []string) {
 func (c *concluder) proof(p *replay.Proof) string {
 	outcome, at := c.label(explain.State, string(p.Outcome)), p.At.In(c.Zone).Format(clock)
 	p = new(*p)
-	p.Rail, p.Code = railtext.Name(string(c.Lang), p.Rail), outcomeCode(p.Code)
+	if c.Names && railtext.Meaning(string(c.Lang), p.Code) != "" { // the history has it in words
+		p.Code = ""
+	}
+	p.Rail, p.Code = railtext.Name(string(c.Lang), p.Rail), c.outcomeCode(p.Code)
 	if c.Names && !c.ForCustomer { // they may have to show that their receipt is the original
 		p.SHA256 = ""
 	}

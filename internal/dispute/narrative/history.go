@@ -115,17 +115,20 @@ func (c *concluder) stepFacts(e *promiseStep, event domain.Event) explain.Facts 
 		facts.Money, _ = domain.ParseMoney(c.story.Amount, c.story.Currency) // the ledger wrote it
 	}
 	facts.Provider = railtext.SMSProvider(string(c.Lang), facts.Provider)
-	facts.Code = outcomeCode(facts.Code)
+	facts.Code = c.outcomeCode(facts.Code)
 	if _, attached := event.(domain.FileAttached); attached && c.Names {
 		facts.Reference = ""
 	}
 	return facts
 }
 
-// outcomeCode is a provider's code. The sentence of an outcome that staff entered says so without one.
-func outcomeCode(code string) string {
-	if code == railtext.ByHand {
+// outcomeCode is a provider's code, in words for staff. The sentence of an outcome that staff entered says so without one.
+func (c *concluder) outcomeCode(code string) string {
+	switch {
+	case code == railtext.ByHand:
 		return ""
+	case c.Names:
+		return railtext.Code(string(c.Lang), code)
 	}
 	return code
 }

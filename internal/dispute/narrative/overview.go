@@ -63,11 +63,20 @@ func (c *concluder) name(by, person string) string {
 		return ""
 	}
 	actor := c.actorOf(by)
-	name := cmp.Or(c.Logins[person], actor.ID)
+	name := cmp.Or(c.shortLogin(by, person), actor.ID)
 	if name == "" || name == string(actor.Role) || actor.OnSeenLink() {
 		return explain.Actor(c.Lang, actor)
 	}
 	return c.Say("overview.person", "name", name, "role", c.label("role", string(actor.Role)))
+}
+
+// shortLogin is the login that stands for a person, or "". Staff know an agent by the account, which every
+// step and list names, so a login in its place would look like a second person.
+func (c *concluder) shortLogin(by, person string) string {
+	if c.Names && domain.ParseActor(by).Role == domain.RoleAgent {
+		return ""
+	}
+	return c.Logins[person]
 }
 
 // sections sorts the rest of a view under its four headings.

@@ -86,7 +86,7 @@ func (n naming) isBackend() bool {
 func (c *concluder) isKnownByName(a *replay.Act) bool {
 	for other := range c.named {
 		if other.by == a.By && other.person != a.Person && other.person != "" {
-			return c.Logins[a.Person] != ""
+			return c.shortLogin(a.By, a.Person) != ""
 		}
 	}
 	return true

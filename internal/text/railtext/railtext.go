@@ -28,12 +28,12 @@ func SMSProvider(lang, provider string) string {
 // ByHand is the code of an outcome that staff entered.
 const ByHand = "BY_HAND"
 
-// Code puts the code of an outcome that staff entered into words. A provider's code stays as it is.
+// Code puts a usual code, or that of an outcome that staff entered, into words. Any other stays as it is.
 func Code(lang, code string) string {
 	if code == ByHand {
 		return texts.In(lang).Say("payment.by_hand")
 	}
-	return code
+	return cmp.Or(Meaning(lang, code), code)
 }
 
 // Cause says why a provider made no transfer, and who can fix that.
