@@ -54,7 +54,7 @@ type Task struct {
 	SameAmount   string `json:"same_amount_payout_no,omitempty" doc:"For a review, an earlier paid or open payout of the same amount on the order"`
 	SameExternal string `json:"same_external_payout_no,omitempty" doc:"For a review, an earlier payout on the order with the same external number"`
 
-	Compensated *Money `json:"compensated,omitempty" doc:"For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance"`
+	Compensated *Money `json:"compensated,omitempty" doc:"For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance. An approval has it if its order has such a refund to review"`
 
 	CustomerLabel string `json:"customer_label,omitempty" doc:"For an approval or a review, the payout's customer_label"`
 

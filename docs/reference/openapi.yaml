@@ -11423,7 +11423,7 @@ components:
           type: boolean
         compensated:
           $ref: "#/components/schemas/Money"
-          description: For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance
+          description: For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance. An approval has it if its order has such a refund to review
         complaint:
           description: For an open dispute, the complaint's text
           type: string
@@ -15931,7 +15931,7 @@ components:
           type: boolean
         compensated:
           $ref: "#/components/schemas/Money"
-          description: For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance
+          description: For a refund, the total of the order's payouts at that time, or now if that is less, without those from an allowance. An approval has it if its order has such a refund to review
         complaint:
           description: For an open dispute, the complaint's text
           type: string
