@@ -225,6 +225,7 @@ type screenView struct {
 	Content     any
 
 	layout    string          // the template around the content; "" for the shell
+	isStep    bool            // it was loaded by GET, whatever its request says
 	pinned    string          // see pinnedMerchant
 	submitted *submission     // to put back into its form; nil for none
 	invalid   *formErrors     // to show beside their fields; nil for none
@@ -287,7 +288,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if err == nil {
 		v.kept.tell(v, &s)
 	}
-	s.Posted = v.Method == http.MethodPost && v.kept == nil
+	s.isStep = v.kept != nil
 	s.Saved, s.Search = v.takeSaved(), v.can("list-payouts")
 	if v.Method == http.MethodPost && name == v.page.name && (s.Problem != nil || v.wentBack()) {
 		s.submitted = &submission{v.address(), v.PostForm}
@@ -321,6 +322,7 @@ func (v *visit) address() string { return v.URL.RequestURI() }
 // write writes a page, whole or not at all.
 func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *screenView) {
 	s.Sandbox = c.sandboxNotice(r)
+	s.Posted = r.Method == http.MethodPost && !s.isStep
 	if c.o.BackupAlert != nil && s.Who != "" {
 		s.BackupAlert = c.backupAlert()
 	}

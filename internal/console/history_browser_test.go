@@ -26,7 +26,7 @@ func (b *tab) move(button string) {
 		arrived, err := chromedp.Run(b, chromedp.Evaluate[bool](fmt.Sprintf(`window.left !== %v && document.readyState === 'complete'`, left)))
 		return err == nil && arrived // a page that is being left cannot answer
 	})
-	if at := ask[string](b, `location.href`); !strings.HasPrefix(at, b.s.URL+Root) || !ask[bool](b, `!!document.querySelector('#menu')`) {
+	if at := ask[string](b, `location.href`); !strings.HasPrefix(at, b.s.URL+Root) || !ask[bool](b, `!!document.querySelector('#menu, .page.join')`) {
 		b.t.Fatalf("%s leads to %s: %s", button, at, ask[string](b, `document.body.innerText`))
 	}
 }

@@ -21,7 +21,18 @@ type loginView struct {
 	Providers []*gate
 }
 
-func (c *Console) showLogin(w http.ResponseWriter, r *http.Request) { c.login(w, r, "") }
+// showLogin skips a reason that a later login has outdated. Back leads to its address, and would
+// otherwise say that nothing was paid after a payout.
+func (c *Console) showLogin(w http.ResponseWriter, r *http.Request) {
+	why := r.URL.Query().Get("why")
+	current, err := cookieOf(r, reasonCookie)
+	isCurrent := err == nil && current.Value == why
+	if slices.Contains(told, why) && !isCurrent {
+		http.Redirect(w, r, inside(r.FormValue("to")), http.StatusSeeOther)
+		return
+	}
+	c.login(w, r, "")
+}
 
 // told are the reasons that an address of the login page may name: a login that went
 // through other pages ends there.
@@ -35,11 +46,8 @@ func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
 	if c.demoFor(r) {
 		view.Demo = c.o.Demo.Logins
 	}
-	s := &screenView{
-		Lang: lang, Langs: explain.Langs(), Page: "login", Title: say(lang, "login.title"), Here: r.URL.RequestURI(), Content: view,
-		Posted: r.Method == http.MethodPost,
-	}
-	if s.Posted {
+	s := &screenView{Lang: lang, Langs: explain.Langs(), Page: "login", Title: say(lang, "login.title"), Here: r.URL.RequestURI(), Content: view}
+	if r.Method == http.MethodPost {
 		s.Here = Root + "/login?" + url.Values{"to": {view.To}}.Encode()
 	}
 	status := http.StatusOK

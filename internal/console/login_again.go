@@ -50,13 +50,19 @@ func (v *visit) wayBack() string {
 
 // loginAgain sends somebody to log in, and then to an address of the console, if any.
 func (c *Console) loginAgain(w http.ResponseWriter, r *http.Request, why, to string) {
+	http.Redirect(w, r, loginAddress(w, r, why, to), http.StatusSeeOther)
+}
+
+// loginAddress is that of the login page, which shows the reason until the next login.
+func loginAddress(w http.ResponseWriter, r *http.Request, why, to string) string {
 	q := url.Values{}
 	if to != "" {
 		q.Set("to", to)
 	}
 	if why != "" {
 		q.Set("why", why)
+		http.SetCookie(w, cookie(r, reasonCookie, why))
 	}
 	login := url.URL{Path: Root + "/login", RawQuery: q.Encode()}
-	http.Redirect(w, r, login.RequestURI(), http.StatusSeeOther)
+	return login.RequestURI()
 }

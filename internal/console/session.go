@@ -15,6 +15,7 @@ import (
 const (
 	tokenCookie    = "amends_token"
 	languageCookie = "amends_language"
+	reasonCookie   = "amends_login_reason" // see showLogin
 )
 
 const (
@@ -95,10 +96,10 @@ func (c *Console) keepToken(w http.ResponseWriter, r *http.Request, token string
 	for _, k := range stepCookies(r) { // they open only with the token before
 		dropCookie(w, r, k.Name)
 	}
-	if _, err := cookieOf(r, provedCookie); err == nil { // it was of the token before
-		k := cookie(r, provedCookie, "")
-		k.MaxAge = -1
-		http.SetCookie(w, k)
+	for _, name := range []string{provedCookie, reasonCookie} { // they were of the token before
+		if k, err := cookieOf(r, name); err == nil {
+			dropCookie(w, r, k.Name)
+		}
 	}
 	for i := range tokenCookies {
 		part := token[:min(len(token), cookieRoom)]

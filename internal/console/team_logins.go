@@ -64,5 +64,5 @@ func (v *visit) changeOwnPhone() (any, error) {
 		return v.goTo(Root + "/team")
 	}
 	v.c.keepToken(v.w, v.Request, "", nil)
-	return v.goOn(Root + "/login?why=phone&to=" + Root + "/team")
+	return v.goOn(loginAddress(v.w, v.Request, "phone", Root+"/team"))
 }
