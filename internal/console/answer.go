@@ -273,7 +273,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if v.c.o.Demo != nil {
 		s.Inbox = v.c.o.Demo.Inbox
 	}
-	if v.can("list-changes") && v.merchant.ID() != "" && (v.Method != http.MethodPost || v.isForwarded() || name == "record" && v.action() == "show") {
+	if v.can("list-changes") && v.merchant.ID() != "" && v.staysLive(name) {
 		s.Position, s.MerchantID = v.horizon.before(v.caller.Position), v.merchant.ID()
 	}
 	if err != nil {

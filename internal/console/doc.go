@@ -92,8 +92,8 @@
 // a th, amounts have the class amount.
 //
 // A part with an id and data-live is replaced by itself when something of the merchant
-// changes; if data-live has a value, only when that changes. The script adds that, and no page
-// needs it.
+// changes; if data-live has a value, only when that changes. The form with the focus keeps its
+// entries. The script adds that, and no page needs it.
 //
 // Start with pages.go, the table of pages. The subpackage manual serves the manual, and aftersales is a sample
 // help desk page with the pay panel.

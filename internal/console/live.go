@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"time"
 
@@ -75,4 +76,12 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
+}
+
+// staysLive reports whether a refresh would show the same page. After most forms it would not, but a
+// code page that has refused a code still has to show what the next one does.
+func (v *visit) staysLive(name string) bool {
+	isPayout := name == "record" || name == "batch"
+	showsItAgain := isPayout && slices.Contains([]string{"show", "confirm", "resend"}, v.action())
+	return v.Method != http.MethodPost || v.isForwarded() || showsItAgain
 }

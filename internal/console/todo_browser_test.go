@@ -39,8 +39,7 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 	owner.sound("todo-batch-open")
 	owner.sees("批量打款 10 笔")
 	owner.sees("¥600.00")
-	ask[bool](owner.tab, `document.activeElement.blur(), true`) // a part that has the focus is not refreshed
-	s.must(s.owner().Approve(t.Context(), batch[0], ""))        // the list is refreshed, and must not tick the box again
+	s.must(s.owner().Approve(t.Context(), batch[0], "")) // the list is refreshed, and must not tick the box again
 	poll.Until(t, "the refresh", func() bool { return ask[int](owner.tab, `document.querySelectorAll('[name=ticked]').length`) == 10 })
 	if ask[int](owner.tab, `document.querySelectorAll('[name=ticked]:checked').length`) != 9 {
 		t.Error("the refresh has ticked the box again")

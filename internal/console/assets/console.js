@@ -182,16 +182,17 @@ const keepLeftOut = (form) => {
   boxes.forEach((box) => { box.checked = !sessionStorage.getItem(keyOf(box)); });
   if (!boxes.some((box) => box.checked)) boxes[0].closest('details').open = true; // its buttons need a tick
   count();
-  form.elements.why.addEventListener('keydown', (event) => {
+  // The form can outlast a refresh, so each handler replaces the one before.
+  form.elements.why.onkeydown = (event) => {
     if (event.key !== 'Enter' || event.isComposing) return;
     event.preventDefault();
     form.requestSubmit(form.querySelector('[value=reject_batch]'));
-  });
-  form.addEventListener('change', ({ target }) => {
+  };
+  form.onchange = ({ target }) => {
     if (!boxes.includes(target)) return;
     sessionStorage.setItem(keyOf(target), target.checked ? '' : 'yes');
     count();
-  });
+  };
 };
 
 // A part with forms names its version, so that other changes leave what was entered in them.
@@ -207,18 +208,47 @@ const enhance = (root) => {
 };
 enhance(document);
 
-// typedIn is the field with the focus, or an edited one whose button has it, as in the middle of a click.
-const typedIn = () => {
-  const focused = document.activeElement;
-  if (focused.matches('input, select, textarea')) return focused;
-  return [...focused.form?.querySelectorAll('input, textarea') ?? []].find((field) => field.value !== field.defaultValue);
+const isEdited = (field) => field.value !== field.defaultValue || field.checked !== field.defaultChecked;
+
+// controlKey recognizes a control in a newer page, also by what its form acts on.
+const controlKey = (control) => {
+  const subject = control.form?.querySelectorAll('[type=hidden]:not([name=key], [name=together], [name$=shown])') ?? [];
+  const choice = control.matches('button, [type=checkbox], [type=radio]') && control.value;
+  return JSON.stringify([control.name, choice, ...[...subject].map((field) => field.value)]);
+};
+
+// replaceAround makes old like now, except that kept stays in the place of its twin. A field that
+// left the page even for a moment would lose the phone's keyboard, and a button half of a click.
+const replaceAround = (old, now, kept, twin) => {
+  const holder = (parent, control) => [...parent.children].find((child) => child.contains(control));
+  const mine = holder(old, kept), theirs = holder(now, twin), arrived = old === kept && now === twin;
+  if (old.tagName !== now.tagName || !(arrived || (mine && theirs))) return old.replaceWith(now);
+  for (const { name, value } of now.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+  if (arrived) return old.matches('button') && old.replaceChildren(...now.childNodes);
+  const siblings = [...now.childNodes], at = siblings.indexOf(theirs);
+  [...old.childNodes].filter((node) => node !== mine).forEach((node) => node.remove());
+  mine.before(...siblings.slice(0, at));
+  mine.after(...siblings.slice(at + 1));
+  replaceAround(mine, theirs, kept, twin);
+};
+
+// renew shows the newer version of a part, and keeps the entries of the form that has the focus.
+const renew = (old, now) => {
+  const focused = document.activeElement, form = old.contains(focused) ? focused.form : null;
+  const twinOf = (control) => [...now.querySelectorAll('[name]')].find((other) => other.name === control.name && controlKey(other) === controlKey(control));
+  const edited = [...form?.querySelectorAll('input, select, textarea') ?? []].filter(isEdited);
+  const inUse = form && (edited.length > 0 || !focused.matches('button'));
+  edited.filter((field) => field !== focused).forEach((field) => twinOf(field)?.replaceWith(field));
+  replaceAround(old, now, focused, inUse ? twinOf(focused) : null);
+  const part = old.isConnected ? old : now;
+  enhance(part);
+  return part;
 };
 
 // sectionKey recognizes a collapsible section in a newer page. In a list, only its row tells it apart.
 const sectionKey = (details) => details.id || details.textContent + details.parentElement.textContent;
 
-// refresh puts the parts of a newer page marked data-live in the place of the old ones,
-// but for one that somebody is typing in.
+// refresh puts the parts of a newer page marked data-live in the place of the old ones.
 const refresh = async () => {
   const answer = await fetchPage({ headers: { 'Amends-Refresh': 'true' } });
   if (answer.redirected) return; // to log in, which a reload will show
@@ -227,14 +257,10 @@ const refresh = async () => {
   document.querySelectorAll('[data-live]').forEach((old) => {
     const now = page.getElementById(old.id);
     if (!now || versionOf(now) === served.get(old.id)) return;
-    const field = typedIn();
-    if (field && old.contains(field) && now.querySelector('[name="' + CSS.escape(field.name) + '"]')) return;
     served.set(old.id, versionOf(now));
     if (old.id !== 'menu') now.classList.add('fresh');
     const opened = [...old.querySelectorAll('details[open]')].map(sectionKey);
-    old.replaceWith(now);
-    enhance(now);
-    now.querySelectorAll('details').forEach((details) => { details.open ||= opened.includes(sectionKey(details)); });
+    renew(old, now).querySelectorAll('details').forEach((details) => { details.open ||= opened.includes(sectionKey(details)); });
   });
 };
 

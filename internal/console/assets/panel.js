@@ -64,10 +64,7 @@ const followPayout = async (signal) => {
     if (signal.aborted) return;
     const page = await load(address), now = page?.main.querySelector('#payment');
     if (page?.expired) return show(page);
-    if (now && stateOf(now) !== stateOf(payment)) {
-      payment.replaceWith(now);
-      enhance(now);
-    }
+    if (now && stateOf(now) !== stateOf(payment)) renew(payment, now);
   }
 };
 
