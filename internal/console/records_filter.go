@@ -101,10 +101,17 @@ func (f *recordFilter) Linked() []hidden {
 	})
 }
 
-// applied names the filters of a link, each with the address that removes it.
+// applied names the statuses that no tab shows and the filters of a link, each with the address that removes it.
 func (f *recordFilter) applied(v *visit) (all []choice) {
+	if !f.hasTab() {
+		for i, status := range f.Status {
+			other := *f
+			other.Status = slices.Delete(slices.Clone(f.Status), i, i+1)
+			all = append(all, choice{Name: stateLabel(v.lang, status), Href: v.URL.Path + other.query()})
+		}
+	}
 	if len(f.Linked()) == 0 && f.Label == "" {
-		return nil
+		return all
 	}
 	names := map[string]string{
 		"month": f.Month, "from": v.say("records.from") + " " + f.From, "to": v.say("records.to") + " " + f.To, "item": f.Item, "label": f.Label,
@@ -122,6 +129,16 @@ func (f *recordFilter) applied(v *visit) (all []choice) {
 		}
 	}
 	return all
+}
+
+// hasTab reports whether the marked tab says which statuses are chosen.
+func (f *recordFilter) hasTab() bool {
+	for _, g := range stateGroups {
+		if slices.Equal(f.Status, g.states) {
+			return f.Unpaid == ""
+		}
+	}
+	return false
 }
 
 // More tells whether something is chosen that the first line does not show.

@@ -62,16 +62,13 @@ func (c *Console) parse(files fs.FS) (map[string]screen, error) {
 // functions are what templates can call; see the package's documentation.
 func (c *Console) functions(lang explain.Lang) template.FuncMap {
 	return template.FuncMap{
-		"t":         func(name string, pairs ...any) string { return say(lang, name, pairs...) },
-		"label":     func(kind, code string) string { return capital(lang, explain.Label(lang, explain.Kind(kind), code)) },
-		"isZeroSum": func(s types.Sum) bool { return minorOf(s) == 0 },
-		"head":      func(listing, key string) string { return explain.Header(lang, listing, key) },
-		"account":   func(payee string) string { return accountText(lang, payee) },
-		"customer":  func(account string) string { return customerText(lang, account) },
-		"stateLabel": func(code string) string {
-			short, _ := texts.In(string(lang)).Text("short.label.state." + code) // exports must keep their label
-			return cmp.Or(short, capital(lang, explain.Label(lang, "state", code)))
-		},
+		"t":          func(name string, pairs ...any) string { return say(lang, name, pairs...) },
+		"label":      func(kind, code string) string { return capital(lang, explain.Label(lang, explain.Kind(kind), code)) },
+		"isZeroSum":  func(s types.Sum) bool { return minorOf(s) == 0 },
+		"head":       func(listing, key string) string { return explain.Header(lang, listing, key) },
+		"account":    func(payee string) string { return accountText(lang, payee) },
+		"customer":   func(account string) string { return customerText(lang, account) },
+		"stateLabel": func(code string) string { return stateLabel(lang, code) },
 		"rail":       func(name string) string { return railtext.Name(string(lang), name) },
 		"cause":      func(cause string) string { return railtext.Cause(string(lang), cause) },
 		"trouble":    func(text string) string { return troubleText(lang, text) },
@@ -262,4 +259,10 @@ func newField(name, label, value string, more ...any) (field, error) {
 		}
 	}
 	return f, nil
+}
+
+// stateLabel is a payout's state as pages name it.
+func stateLabel(lang explain.Lang, code string) string {
+	short, _ := texts.In(string(lang)).Text("short.label.state." + code) // exports must keep their label
+	return cmp.Or(short, capital(lang, explain.Label(lang, "state", code)))
 }
