@@ -42,6 +42,7 @@ func TestTypedOrderKeepsTheCustomerOfItsPayout(t *testing.T) {
 	expect(t, "a replacement", customerOf(typing("7002", "", no, "")), "rose")
 	expect(t, "a follow-up", customerOf(typing("7002", "", "", no)), "rose")
 	expect(t, "a typed name", customerOf(typing("7002", "lily", no, "")), "lily")
+	expect(t, "its order's customer", s.reveal(s.command(typing("7002", "lily", no, "")).Order.Customer), "lily")
 	expect(t, "no payout", s.veto(typing("7002", "", "", "")), problemOf(ErrCannotType))
 	expect(t, "another order's payout", s.veto(typing("7003", "", no, "")), problemOf(ErrCannotType))
 }

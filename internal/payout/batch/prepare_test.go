@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/payout"
 	"github.com/amends-ledger/amends/ledger"
@@ -27,7 +28,7 @@ func TestRowsTakeTurnsFromTheFirstThatStoresSomething(t *testing.T) {
 				wantInTurn = append(wantInTurn, rows[i].OrderNo)
 			}
 		}
-		rows[unreadable].Err = errors.New("unreadable")
+		rows[unreadable].Err, rows[2].Order = errors.New("unreadable"), &types.OrderFacts{State: "paid"}
 		prepare := func(_ context.Context, _ string, asked payout.Request) ledger.Request {
 			r := ledger.Request{Command: domain.RequestPayout{PayoutTerms: asked.Terms}}
 			if !asked.Tentative {

@@ -86,12 +86,12 @@ func row(order, amount string) (r Row) {
 	return r
 }
 
-// read takes any stated order for a typed one.
+// read takes an order without a state for a typed one.
 func read(_ context.Context, q *types.PayoutRequest) (r payout.Request, err error) {
 	r.Terms = domain.PayoutTerms{Reason: domain.ReasonQuality, Entry: "batch", OrderNo: q.OrderNo}
 	r.Terms.Order = &domain.OrderFacts{ID: q.OrderNo, Total: ledgertest.CNY(1000_00), PlacedAt: ledgertest.Day(39)}
 	if q.Order != nil {
-		r.Order = &payout.StatedOrder{Typed: true}
+		r.Order = &payout.StatedOrder{Typed: q.Order.State == ""}
 	}
 	r.Terms.Money, err = domain.ParseMoney(q.Money.Amount, "CNY")
 	return r, err
