@@ -38,7 +38,9 @@ func Identifies(name string) bool {
 		return false
 	}
 	first, _ := utf8.DecodeRuneInString(name)
-	return commonHan(first) || !otherPlaceholder.MatchString(name)
+	local, _, _ := strings.Cut(name, "@")
+	isNumbered := strings.ContainsAny(local, "23456789")
+	return commonHan(first) || isNumbered || !otherPlaceholder.MatchString(name)
 }
 
 // inChinesePattern reports whether chinesePlaceholder spells out c. Each of its matches has such a character.
