@@ -113,19 +113,21 @@ func (c *jsonCheck) value(s *Shape, to reflect.Value) {
 // text checks a string, and reports whether it has also stored it.
 func (c *jsonCheck) text(s *Shape, to reflect.Value) bool {
 	raw := unquoted(c.skip())
+	if to.Kind() == reflect.Struct {
+		at, isTime := to.Addr().Interface().(*time.Time)
+		if isTime && at.UnmarshalText(raw) == nil { // is stricter than the schema's format
+			return true
+		}
+	}
 	text := string(raw)
 	if text == "" || len(text) > s.freeText {
 		huma.Validate(s.registry, s.schema, &c.here, huma.ModeWriteToServer, text, &c.found)
 	}
-	if to.Kind() == reflect.String {
-		to.SetString(cell.Tidy(text))
-		return true
-	}
-	if to.Kind() != reflect.Struct {
+	if to.Kind() != reflect.String {
 		return false
 	}
-	at, isTime := to.Addr().Interface().(*time.Time)
-	return isTime && at.UnmarshalText(raw) == nil
+	to.SetString(cell.Tidy(text))
+	return true
 }
 
 func (c *jsonCheck) array(s *Shape) {
@@ -254,11 +256,13 @@ func (c *jsonCheck) skip() []byte {
 			}
 			n++
 		default:
-			if n = bytes.IndexAny(c.rest, ",]}"); n < 0 {
+			n = bytes.IndexAny(c.rest, ",]}")
+			if n < 0 {
 				n = len(c.rest)
 			}
 		}
-		if c.rest = c.rest[n:]; depth == 0 {
+		c.rest = c.rest[n:]
+		if depth == 0 {
 			return start[:len(start)-len(c.rest)]
 		}
 	}
