@@ -32,7 +32,7 @@ func (s Runner) prepare(ctx context.Context, b *Batch) []ledger.Request {
 				if i >= len(b.Rows) {
 					return
 				}
-				requests[i] = b.prepareRow(ctx, i, customers, true)
+				requests[i] = b.tryRow(ctx, i, customers)
 				if errors.Is(requests[i].Veto, payout.ErrOutOfTurn) {
 					stopped.Store(true)
 				}
@@ -53,6 +53,16 @@ func (s Runner) prepare(ctx context.Context, b *Batch) []ledger.Request {
 	}
 	clear(requests[kept:])
 	return requests[:kept]
+}
+
+// tryRow leaves a row that panics for its turn, where that ends the request instead of the process.
+func (b *Batch) tryRow(ctx context.Context, i int, customers payout.Customers) (r ledger.Request) {
+	defer func() {
+		if recover() != nil {
+			r = ledger.Request{Veto: payout.ErrOutOfTurn}
+		}
+	}()
+	return b.prepareRow(ctx, i, customers, true)
 }
 
 // prepareRow sets the row's Err if it cannot become a request.

@@ -47,3 +47,10 @@ func TestRowsTakeTurnsFromTheFirstThatStoresSomething(t *testing.T) {
 		s.equal("rows that were prepared in their turn", inTurn, wantInTurn)
 	}
 }
+
+func TestAPanicAboutARowReachesTheCaller(t *testing.T) {
+	s := openShop(t)
+	prepare := func(context.Context, string, payout.Request) ledger.Request { panic("a fault") }
+	defer func() { s.equal("panic", recover(), any("a fault")) }()
+	s.runner.prepare(s.ctx, &Batch{Merchant: "m1", Key: "k", Rows: []Row{row("1", "5"), row("2", "5")}, Read: read, Prepare: prepare})
+}
