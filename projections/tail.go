@@ -74,30 +74,31 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 // A commit costs the pages that it touches, and a payout whose events share a batch is written once.
 // So events are gathered until a reader waits, or for maxPause.
 const (
-	quietBatch     = 8 // events of one payout, SMS included
-	maxPause       = 200 * time.Millisecond
-	sharedPause    = time.Millisecond       // for each event of the last commit
-	maxSharedPause = 400 * time.Millisecond // outlasts most payouts, whose rows are then written once
-	readerMemory   = 10 * time.Second       // for how long after a reader has waited another is expected
+	quietBatch   = 8 // events of one payout, SMS included
+	quietPause   = 200 * time.Millisecond
+	eventPause   = time.Millisecond       // for each event of the last commit
+	maxPause     = 400 * time.Millisecond // outlasts most payouts, whose rows are then written once
+	readerMemory = 10 * time.Second       // for how long after a reader has waited another is expected
 )
 
 // pause returns for how long to gather, after a commit of so many events. Under load it stays short where
 // readers are expected, since they wait for the whole batch. Those of other nodes cannot end a pause, so on a
 // shared database it is long only under a load that keeps the commits large.
 func (r *Runner) pause(events int) time.Duration {
+	byLoad := min(time.Duration(events)*eventPause, maxPause)
 	switch {
 	case r.o.Gather != 0:
 		return r.o.Gather
 	case r.db.dialect.shared && events <= quietBatch:
 		return 0
 	case r.db.dialect.shared && r.expectsReaders():
-		return min(time.Duration(events)*sharedPause, DefaultGather)
+		return min(byLoad, DefaultGather)
 	case r.db.dialect.shared:
-		return min(time.Duration(events)*sharedPause, maxSharedPause)
+		return byLoad
 	case r.expectsReaders() && events > quietBatch:
 		return DefaultGather
 	}
-	return maxPause
+	return max(byLoad, quietPause)
 }
 
 func (r *Runner) expectsReaders() bool {

@@ -15,12 +15,13 @@ func TestPauseFollowsLoad(t *testing.T) {
 		events       int
 		gather, want time.Duration
 	}{
-		{name: "lone payout", events: 4, reader: true, want: maxPause},
+		{name: "lone payout", events: 4, reader: true, want: quietPause},
 		{name: "lone payout on a shared database", events: 4, dialect: postgresDialect},
+		{name: "light load", events: 12, want: quietPause},
 		{name: "heavy load", events: 5_000, want: maxPause},
 		{name: "after a reader", events: 5_000, reader: true, want: DefaultGather},
 		{name: "after a reader on a shared database", events: 5_000, dialect: postgresDialect, reader: true, want: DefaultGather},
-		{name: "heavy load on a shared database", events: 5_000, dialect: postgresDialect, want: maxSharedPause},
+		{name: "heavy load on a shared database", events: 5_000, dialect: postgresDialect, want: maxPause},
 		{name: "light load on a shared database", events: 12, dialect: postgresDialect, want: 12 * time.Millisecond},
 		{name: "fixed", events: 1, gather: time.Hour, want: time.Hour},
 	} {
@@ -46,10 +47,10 @@ func TestPauseOnASharedDatabaseCountsFromTheLastCommit(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for ago, want := range map[time.Duration]time.Duration{time.Second: 0, maxSharedPause / 4: 3 * maxSharedPause / 4} {
+		for ago, want := range map[time.Duration]time.Duration{time.Second: 0, maxPause / 4: 3 * maxPause / 4} {
 			events, began := make(chan Event, 1), time.Now()
 			events <- Event{}
-			if _, err := r.gather(t.Context(), events, nil, maxSharedPause, began.Add(-ago), 0); err != nil || time.Since(began) != want {
+			if _, err := r.gather(t.Context(), events, nil, maxPause, began.Add(-ago), 0); err != nil || time.Since(began) != want {
 				t.Errorf("%v after a commit: waited %v, want %v (%v)", ago, time.Since(began), want, err)
 			}
 		}
