@@ -31,7 +31,15 @@ func (s *Router) Wrap(next http.Handler) http.Handler {
 	if err != nil {
 		panic("api: invalid compression options: " + err.Error())
 	}
-	return s.logged(s.recovered(compress(s.withLargeBodies(s.recovered(next)))))
+	plain := s.withLargeBodies(s.recovered(next))
+	compressed := s.recovered(compress(plain))
+	return s.logged(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header["Accept-Encoding"] == nil {
+			plain.ServeHTTP(w, r)
+			return
+		}
+		compressed.ServeHTTP(w, r)
+	}))
 }
 
 // withLargeBodies lets a large response, such as evidence with attachments, outlast the request's deadline.

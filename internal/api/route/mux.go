@@ -32,12 +32,13 @@ func (s *Router) HandleFunc(pattern string, handler func(http.ResponseWriter, *h
 func (s *Router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	// http.ServeMux answers a path with dots, double slashes or nothing with a
 	// redirect, and asks nobody for a token first.
-	if raw := r.URL.EscapedPath(); raw != cleaned(raw) {
+	raw := r.URL.EscapedPath()
+	if raw != cleaned(raw) {
 		s.unknownRoute(w, r)
 		return
 	}
 	if r.Method == http.MethodPost {
-		if split := splitVerb(r.URL.EscapedPath()); split != r.URL.EscapedPath() {
+		if split := splitVerb(raw); split != raw {
 			r = r.Clone(r.Context())
 			r.URL.Path, r.URL.RawPath = splitVerb(r.URL.Path), split
 		}

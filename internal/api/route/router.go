@@ -94,7 +94,7 @@ func (s *Router) Latency(operation string, status int) prometheus.Observer {
 // Add adds a route. Who may use it stands in package access under its operation
 // id; a route that has no entry there can't be made.
 func Add[I, O any](s *Router, op huma.Operation, handle func(context.Context, *Call, *I) (*O, error)) {
-	op = s.withAdmission(op, reflect.TypeFor[I]())
+	op = s.withAdmission(op, reflect.TypeFor[I](), toHuma)
 	s.route(op, func(api huma.API) {
 		huma.Register(api, s.withBodyCheck(api, op), func(ctx context.Context, in *I) (*O, error) {
 			var out *O
@@ -121,9 +121,16 @@ func (s *Router) serve(ctx context.Context, op *huma.Operation, handle func(cont
 	return nil
 }
 
+// admitted continues a request that may pass. ctx has its Call.
+type admitted func(ctx context.Context, hc huma.Context, next func(huma.Context))
+
+func toHuma(ctx context.Context, hc huma.Context, next func(huma.Context)) {
+	next(huma.WithContext(hc, ctx))
+}
+
 // withAdmission adds what all routes share to an operation. It is not part of Add, which is compiled
 // again for each route.
-func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Operation {
+func (s *Router) withAdmission(op huma.Operation, input reflect.Type, serve admitted) huma.Operation {
 	entry := access.Of(op.OperationID)
 	op.Security = []map[string][]string{{"token": {}}}
 	if entry.Scope == access.Open {
@@ -136,6 +143,7 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 	op.Errors = append(op.Errors, http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound,
 		http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusInsufficientStorage)
 	lists := sync.OnceValue(func() []string { return listParameters(input) })
+	stream := s.streams[op.Method+" "+op.Path]
 	op.Middlewares = append(op.Middlewares, func(hc huma.Context, next func(huma.Context)) {
 		began := time.Now()
 		defer func() {
@@ -145,7 +153,6 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 		joinRepeated(r.URL, lists())
 		dropUnusedNoWait(r.URL, hc.Operation())
 		var hold func()
-		stream := s.streams[op.Method+" "+op.Path]
 		if op.Method == http.MethodGet {
 			ctx, cancel := s.readContext(r.Context())
 			defer cancel()
@@ -165,7 +172,7 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 		c.Epoch = hc.Header(epochs.Header)
 		c.maySkipWait = takesMinPosition(hc.Operation()) && hc.Query(minPosition) != "0"
 		called := context.WithValue(hc.Context(), callKey{}, c)
-		next(huma.WithContext(hc, readfloor.With(called)))
+		serve(readfloor.With(called), hc, next)
 	})
 	return op
 }
