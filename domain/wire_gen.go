@@ -3,6 +3,8 @@
 package domain
 
 import (
+	"maps"
+	"slices"
 	"strconv"
 	"time"
 )
@@ -1615,6 +1617,75 @@ func (r *wireReader) readOrderSupply(v *OrderSupply) bool {
 	return r.lit(`}`)
 }
 
+// equal reports whether all fields are the same. An empty list equals an absent one, as it does once it is stored.
+func (p *Policy) equal(q *Policy) bool {
+	return slices.Equal(p.EligibleModes, q.EligibleModes) &&
+		slices.Equal(p.EligibleTypes, q.EligibleTypes) &&
+		slices.Equal(p.IneligibleModes, q.IneligibleModes) &&
+		slices.Equal(p.IneligibleTypes, q.IneligibleTypes) &&
+		p.Rollout == q.Rollout &&
+		p.SelfAfterSales == q.SelfAfterSales &&
+		p.WalletRequired == q.WalletRequired &&
+		p.ClosedWalletStops == q.ClosedWalletStops &&
+		p.AgreementVersion == q.AgreementVersion &&
+		p.CustomerRequired == q.CustomerRequired &&
+		p.OrderRequired == q.OrderRequired &&
+		p.TypedOrders == q.TypedOrders &&
+		slices.Equal(p.OrderStatesDenied, q.OrderStatesDenied) &&
+		maps.Equal(p.OrderStates, q.OrderStates) &&
+		slices.Equal(p.ReasonsAllowed, q.ReasonsAllowed) &&
+		slices.Equal(p.ReasonsDenied, q.ReasonsDenied) &&
+		p.OrderWindowDays == q.OrderWindowDays &&
+		samePointee(p.AmountMin, q.AmountMin) &&
+		samePointee(p.AmountMax, q.AmountMax) &&
+		p.OrderCountMax == q.OrderCountMax &&
+		samePointee(p.OrderPercentMax, q.OrderPercentMax) &&
+		p.AllowanceReason == q.AllowanceReason &&
+		samePointee(p.AllowanceAmount, q.AllowanceAmount) &&
+		samePointee(p.ApprovalPercent, q.ApprovalPercent) &&
+		samePointee(p.ApprovalFloor, q.ApprovalFloor) &&
+		slices.Equal(p.ApprovalRules, q.ApprovalRules) &&
+		p.CodeBeforeApproval == q.CodeBeforeApproval &&
+		p.OwnerSelfApproval == q.OwnerSelfApproval &&
+		p.DuplicateMinutes == q.DuplicateMinutes &&
+		p.NameUnsettled == q.NameUnsettled &&
+		samePointee(p.MerchantDailyAmount, q.MerchantDailyAmount) &&
+		samePointee(p.CustomerDailyAmount, q.CustomerDailyAmount) &&
+		p.CustomerCountMax == q.CustomerCountMax &&
+		p.CustomerCountDays == q.CustomerCountDays &&
+		p.PayeeNotOnOrder == q.PayeeNotOnOrder &&
+		p.PayeeCustomersMax == q.PayeeCustomersMax &&
+		p.PayeeCustomersDays == q.PayeeCustomersDays &&
+		samePointee(p.PayeeReviewMax, q.PayeeReviewMax) &&
+		samePointee(p.PlatformApprovalAbove, q.PlatformApprovalAbove) &&
+		samePointee(p.SupervisorApprovalMax, q.SupervisorApprovalMax) &&
+		p.PayeeSource == q.PayeeSource &&
+		p.ClaimLinksToStaff == q.ClaimLinksToStaff &&
+		p.ExpireClaimHours == q.ExpireClaimHours &&
+		samePointee(p.SMSExemptMax, q.SMSExemptMax) &&
+		p.SMSExemptDailyCount == q.SMSExemptDailyCount &&
+		samePointee(p.SMSExemptDailyAmount, q.SMSExemptDailyAmount) &&
+		p.SMSExemptPhoneHours == q.SMSExemptPhoneHours &&
+		samePointee(p.SMSCoverMax, q.SMSCoverMax) &&
+		p.SMSCoverMinutesMax == q.SMSCoverMinutesMax &&
+		p.SMSDigits == q.SMSDigits &&
+		p.SMSSeconds == q.SMSSeconds &&
+		p.SMSTries == q.SMSTries &&
+		p.SMSResendSeconds == q.SMSResendSeconds &&
+		p.SMSSendsMax == q.SMSSendsMax &&
+		p.SMSPhoneHourMax == q.SMSPhoneHourMax &&
+		p.SMSPhoneDayMax == q.SMSPhoneDayMax &&
+		p.SMSPhoneFailures == q.SMSPhoneFailures &&
+		p.ExpireSMSMinutes == q.ExpireSMSMinutes &&
+		p.ExpireApprovalHours == q.ExpireApprovalHours &&
+		p.ExpireAuthorizedHours == q.ExpireAuthorizedHours &&
+		p.ReturnDays == q.ReturnDays &&
+		p.Label == q.Label &&
+		maps.Equal(p.ReasonLabels, q.ReasonLabels)
+}
+
+func samePointee[T comparable](a, b *T) bool { return a == b || a != nil && b != nil && *a == *b }
+
 // What does not compile here has other fields than when this file was made.
 var (
 	_ = struct {
@@ -1747,6 +1818,71 @@ var (
 		Administrator string
 		Mode          string
 	}(PayoutTerms{}) // changed? run: go generate ./domain
+	_ = struct {
+		EligibleModes         []string
+		EligibleTypes         []string
+		IneligibleModes       []string
+		IneligibleTypes       []string
+		Rollout               bool
+		SelfAfterSales        bool
+		WalletRequired        bool
+		ClosedWalletStops     bool
+		AgreementVersion      string
+		CustomerRequired      bool
+		OrderRequired         bool
+		TypedOrders           bool
+		OrderStatesDenied     []string
+		OrderStates           map[string]string
+		ReasonsAllowed        []string
+		ReasonsDenied         []string
+		OrderWindowDays       int
+		AmountMin             *Money
+		AmountMax             *Money
+		OrderCountMax         int
+		OrderPercentMax       *Percent
+		AllowanceReason       string
+		AllowanceAmount       *Money
+		ApprovalPercent       *Percent
+		ApprovalFloor         *Money
+		ApprovalRules         []Rule
+		CodeBeforeApproval    bool
+		OwnerSelfApproval     string
+		DuplicateMinutes      int
+		NameUnsettled         bool
+		MerchantDailyAmount   *Money
+		CustomerDailyAmount   *Money
+		CustomerCountMax      int
+		CustomerCountDays     int
+		PayeeNotOnOrder       string
+		PayeeCustomersMax     int
+		PayeeCustomersDays    int
+		PayeeReviewMax        *Money
+		PlatformApprovalAbove *Money
+		SupervisorApprovalMax *Money
+		PayeeSource           string
+		ClaimLinksToStaff     bool
+		ExpireClaimHours      int
+		SMSExemptMax          *Money
+		SMSExemptDailyCount   int
+		SMSExemptDailyAmount  *Money
+		SMSExemptPhoneHours   int
+		SMSCoverMax           *Money
+		SMSCoverMinutesMax    int
+		SMSDigits             int
+		SMSSeconds            int
+		SMSTries              int
+		SMSResendSeconds      int
+		SMSSendsMax           int
+		SMSPhoneHourMax       int
+		SMSPhoneDayMax        int
+		SMSPhoneFailures      int
+		ExpireSMSMinutes      int
+		ExpireApprovalHours   int
+		ExpireAuthorizedHours int
+		ReturnDays            int
+		Label                 string
+		ReasonLabels          map[string]string
+	}(Policy{}) // changed? run: go generate ./domain
 	_ = struct {
 		LiftedBy []string
 		Largest  *Money

@@ -1,6 +1,6 @@
 // Command wiregen writes domain/wire_gen.go: for the events that are written and folded
 // most, a function that appends their JSON and one that reads it back, both without
-// reflection. The others are left to encoding/json.
+// reflection. The others are left to encoding/json. It also writes the comparison of two policies.
 //
 //	go generate ./domain
 //
