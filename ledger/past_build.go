@@ -42,8 +42,9 @@ type recorder struct {
 	hasOpen bool // all open payouts are among seen
 }
 
-// recordPoint must precede applying e to the state.
-func (l *Ledger) recordPoint(st *state, e domain.Event) {
+// recordPoint must precede applying e to the state. recalled says that what e affects in this very state has been
+// looked up: most of it is new, so it would be looked for in vain again.
+func (l *Ledger) recordPoint(st *state, e domain.Event, recalled bool) {
 	r, m, every := &st.points, st.m, l.pointEvery()
 	if m.Rev+1 < every { // folded from the first event
 		return
@@ -60,24 +61,25 @@ func (l *Ledger) recordPoint(st *state, e domain.Event) {
 	if !r.hasOpen && m.OpenPayouts <= PastOpen {
 		r.addOpen(m)
 	}
-	if l.addAffected(st, e) != nil {
+	if l.addAffected(st, e, recalled) != nil {
 		r.part = nil // a command must not fail for this: Past notices the gap, and folds the stream itself
 	}
 }
 
 // addAffected adds the records that an event reads or changes.
-func (l *Ledger) addAffected(st *state, e domain.Event) error {
+func (l *Ledger) addAffected(st *state, e domain.Event, recalled bool) error {
 	var room [8]domain.ColdKey
-	// Payouts come first, because they name their order and customer.
-	payouts := slices.DeleteFunc(st.m.AppendAffected(room[:0], e), func(k domain.ColdKey) bool { return k.Kind != domain.ColdPayout })
-	if err := l.recall(st, payouts); err != nil {
+	if !recalled {
+		if err := l.recallAll(st, func() []domain.ColdKey { return st.m.AppendAffected(room[:0], e) }); err != nil {
+			return err
+		}
+	}
+	affected := st.m.AppendAffected(room[:0], e)
+	keys := appendRead(affected, e)
+	if err := l.recall(st, keys[len(affected):]); err != nil {
 		return err
 	}
-	unseen := slices.DeleteFunc(appendRead(st.m.AppendAffected(room[:0], e), e), func(k domain.ColdKey) bool { return st.points.seen[k] })
-	if err := l.recall(st, unseen); err != nil {
-		return err
-	}
-	for _, k := range unseen {
+	for _, k := range slices.DeleteFunc(keys, func(k domain.ColdKey) bool { return st.points.seen[k] }) {
 		st.points.add(st.m, k)
 	}
 	return l.addRelated(st, e)
